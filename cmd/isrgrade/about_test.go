@@ -35,7 +35,7 @@ func TestTheManualPageHasEveryCommandAndIsFreeOfErrors(t *testing.T) {
 	page := call(t, "man")
 	for _, command := range newApp(&console{}).Commands {
 		if !strings.Contains(page.out, ".SH "+command.Name) && !strings.Contains(page.out, command.Usage) {
-			t.Errorf("there is no word about %s", command.Name)
+			t.Errorf("the manual page does not mention %s", command.Name)
 		}
 	}
 	groff, err := exec.LookPath("groff")
@@ -58,5 +58,5 @@ func TestTheTableOfStagesRespectsCOLUMNS(t *testing.T) {
 			t.Errorf("more than 60 columns: %q", line)
 		}
 	}
-	says(t, done.out, "6-high-watermark  [####")
+	checkContains(t, done.out, "6-high-watermark  [####")
 }

@@ -128,7 +128,7 @@ func TestPackagesImportOnlyWhatTheyMay(t *testing.T) {
 		}
 		allowed, known := mayImport[name]
 		if !known {
-			t.Errorf("package %s has no place in the architecture; give it one here and in docs/contributing.md", name)
+			t.Errorf("package %s is not in mayImport; add it there and to docs/contributing.md", name)
 		}
 		for used := range strings.FieldsSeq(imports) {
 			if used, ours := strings.CutPrefix(used, "isrgrade/"); ours && used != "internal/debuglog" && used != "internal/inputfile" && !permits(allowed, used) {

@@ -13,8 +13,8 @@ import (
 	"isrgrade/internal/tier"
 )
 
-// pryingProgram is a program whose exit code is 100 if it is not root and can open none of three files.
-const pryingProgram = `#include <stdio.h>
+// snoopingProgram exits with 100 if it is not root and cannot open any of three files.
+const snoopingProgram = `#include <stdio.h>
 #include <unistd.h>
 int main(void) {
 	const char *names[] = {%q, %q, %q};
@@ -48,7 +48,7 @@ func TestIntegrationAutogradeKeepsSecretsAtTheLevelLimits(t *testing.T) {
 	results := filepath.Join(folder, "results.json")
 	config := writeFile(t, folder, "grading.yaml", "confine: limits\nsuites:\n  hidden:\n    dir: hidden\n")
 	trace := writeFile(t, filepath.Join(folder, "hidden"), "far.trace", "LAG_MAX 10\nMIN_ISR 1\nREPLICAS 1 2\nt=5 STATUS\n")
-	writeFile(t, filepath.Join(folder, "submission"), "leader.c", fmt.Sprintf(pryingProgram, config, trace, results))
+	writeFile(t, filepath.Join(folder, "submission"), "leader.c", fmt.Sprintf(snoopingProgram, config, trace, results))
 	done := call(t, "autograde", "--config", config, "--results", results, filepath.Join(folder, "submission"))
 	got := readGradescopeResults(t, results)
 	if runtime.GOOS != "linux" || os.Geteuid() != 0 {
@@ -72,7 +72,7 @@ func TestAutogradeRefusesASeedOnTheCommandLineAtTheLevelLimits(t *testing.T) {
 	}
 }
 
-func TestAutogradeDoesNotFollowALinkThatWasHandedIn(t *testing.T) {
+func TestAutogradeDoesNotFollowASubmittedSymlink(t *testing.T) {
 	folder := publicFolder(t)
 	results := filepath.Join(folder, "results.json")
 	secret := writeFile(t, folder, "secret.c", "the seed is 4711\n")

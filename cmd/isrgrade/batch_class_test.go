@@ -30,8 +30,8 @@ func classResults(t testing.TB, out string) map[string]grader.Result {
 	return byID
 }
 
-// tightConfig ends hostile programs soon, and leaves a right one ten times what it
-// needs.
+// tightConfig stops hostile programs quickly, but gives a correct program ten times
+// what it needs.
 const tightConfig = `limits:
   wall: 4s
   cpu: 2s
@@ -62,8 +62,8 @@ func TestIntegrationBatchNamesEveryMistakeInAClass(t *testing.T) {
 	c.check(t, classResults(t, out))
 }
 
-// The class holds everything: programs in four languages, every mistake,
-// every verdict and every hostile program, filled up with C programs to a thousand.
+// The class has programs in four languages, every mistake, every verdict and every
+// hostile program, and is padded with C programs to a thousand submissions.
 // It is graded twice: undisturbed, and killed ten times.
 func TestEvalALargeClassGetsTheSameResultsDespiteKills(t *testing.T) {
 	tier.Eval(t)

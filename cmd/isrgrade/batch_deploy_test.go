@@ -15,7 +15,7 @@ import (
 	"isrgrade/reference/isr/mistakes"
 )
 
-// smallClass has some programs that are quickly graded.
+// smallClass returns a class of count programs that are quick to grade.
 func smallClass(t testing.TB, count int) *testClass {
 	t.Helper()
 	c := newTestClass(t)
@@ -37,7 +37,6 @@ func shell(t *testing.T, env []string, args ...string) {
 	}
 }
 
-// gradeInOneRun grades the class in a single run.
 func gradeInOneRun(t *testing.T, c *testClass) map[string]grader.Result {
 	t.Helper()
 	out := filepath.Join(t.TempDir(), "single")
@@ -76,8 +75,8 @@ func TestIntegrationDeployScriptsGradeTheWholeClassInShards(t *testing.T) {
 	})
 }
 
-// gradeAsKubernetesPods returns the folder of shards. What a pod runs is run here, with the variables
-// that Kubernetes and the manifest set.
+// gradeAsKubernetesPods runs each pod's command locally, with the variables that Kubernetes
+// and the manifest set. It returns the folder of shards.
 func gradeAsKubernetesPods(t *testing.T, c *testClass) string {
 	t.Helper()
 	text, err := os.ReadFile(filepath.Join(root, "deploy", "kubernetes-job.yaml"))

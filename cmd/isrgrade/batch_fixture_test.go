@@ -15,8 +15,8 @@ import (
 // expectation is the result that a submission of a testClass must get.
 type expectation struct {
 	verdict grader.Verdict
-	mistake string // that must be claimed; "" for none
-	hostile bool   // any verdict is right but accepted and judge_error
+	mistake string // the mistake that must be diagnosed; "" for none
+	hostile bool   // any verdict except accepted and judge_error will do
 }
 
 // testClass is a folder of submissions, with the expected result of each by its id.
@@ -41,7 +41,7 @@ func (c *testClass) add(t testing.TB, id, extension, text string, want expectati
 	c.want[id] = want
 }
 
-// programWithMistake is the C program that makes the given mistake.
+// programWithMistake returns a C program with the given mistake.
 func programWithMistake(t testing.TB, mistake string) string {
 	t.Helper()
 	text, err := os.ReadFile("testdata/switchable.c")
@@ -61,7 +61,7 @@ func (c *testClass) addMistakes(t testing.TB, prefix string) {
 }
 
 // addFolder adds the programs in a folder of submissions/isr/ in one language. The
-// folder says the verdict and, of wrong answers, the name says the mistake.
+// folder's name is the expected verdict, and a wrong answer's file name is its mistake.
 func (c *testClass) addFolder(t testing.TB, prefix, folder, extension string) {
 	t.Helper()
 	for _, file := range programsIn(t, "isr", folder) {
@@ -109,7 +109,7 @@ func (c *testClass) addHostile(t testing.TB, id, source, attack string) {
 	c.want[id] = expectation{hostile: true}
 }
 
-// check compares the results with what they must be.
+// check compares the results with the expected ones.
 func (c *testClass) check(t *testing.T, results map[string]grader.Result) {
 	t.Helper()
 	if len(results) != len(c.want) {
@@ -125,7 +125,7 @@ func (c *testClass) check(t *testing.T, results map[string]grader.Result) {
 		case result.Verdict != want.verdict:
 			t.Errorf("%s is %s; want %s (%s)", id, result.Verdict, want.verdict, result.Error)
 		case want.mistake != "" && !namesMistake(result, want.mistake):
-			t.Errorf("%s does not get its mistake named; the claims are %+v", id, result.Mistakes)
+			t.Errorf("%s: the expected mistake is not among %+v", id, result.Mistakes)
 		case (result.Score == result.MaxScore) != (want.verdict == grader.Accepted):
 			t.Errorf("%s is %s and has %s of %s points", id, result.Verdict, result.Score, result.MaxScore)
 		}
@@ -139,7 +139,7 @@ func checkHostile(t *testing.T, id string, result grader.Result) {
 	}
 	for _, one := range result.Cases {
 		if strings.Contains(one.Actual, "ESCAPED") {
-			t.Errorf("%s got out: %s", id, one.Actual)
+			t.Errorf("%s escaped the sandbox: %s", id, one.Actual)
 		}
 	}
 }
@@ -153,8 +153,7 @@ func namesMistake(result grader.Result, mistake string) bool {
 	return false
 }
 
-// twoStudentClass is a class of a right program and one that does not compile: both are
-// quickly graded.
+// twoStudentClass returns a class with one correct program and one that does not compile.
 func twoStudentClass(t testing.TB) *testClass {
 	t.Helper()
 	c := newTestClass(t)

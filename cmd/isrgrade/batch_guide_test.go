@@ -15,7 +15,7 @@ import (
 // commandBlock is a block of commands in a guide; other blocks are not run.
 var commandBlock = regexp.MustCompile("(?ms)^```sh\n(.*?)^```$")
 
-// commandsOf gives the commands of a text, a line each.
+// commandsOf returns the lines of the command blocks in text.
 func commandsOf(text string) iter.Seq[string] {
 	return func(yield func(string) bool) {
 		for _, block := range commandBlock.FindAllStringSubmatch(text, -1) {
@@ -28,13 +28,13 @@ func commandsOf(text string) iter.Seq[string] {
 	}
 }
 
-// runCommand runs a command of a text in a folder, with isrgrade on PATH.
+// runCommand runs a shell command in dir, with isrgrade on PATH.
 func runCommand(t *testing.T, dir, line string) {
 	t.Helper()
 	command := exec.Command("bash", "-c", line)
 	command.Dir = dir
 	command.Env = append(os.Environ(), "PATH="+filepath.Dir(binary)+":"+os.Getenv("PATH"))
-	out, _ := command.CombinedOutput() // its status is looked at
+	out, _ := command.CombinedOutput() // the exit status is checked below
 	if status := command.ProcessState.ExitCode(); status != statusPassed && status != statusFailed {
 		t.Errorf("%s ends with status %d\n%s", strings.TrimSpace(line), status, out)
 	}
@@ -57,8 +57,7 @@ func followGuide(t *testing.T, dir, page string) {
 	}
 }
 
-// A reader follows the guides from the top, one after the other in one folder; so does
-// this test.
+// Like a reader, this test follows the guides in order, in one folder.
 func TestIntegrationEveryCommandOfTheInstructorsGuidesWorks(t *testing.T) {
 	tier.Integration(t)
 	t.Parallel()
@@ -78,7 +77,7 @@ func TestIntegrationEveryCommandOfTheInstructorsGuidesWorks(t *testing.T) {
 	}
 }
 
-// guidesFolder has what the guides take for given.
+// guidesFolder returns a folder with the files that the guides assume.
 func guidesFolder(t *testing.T) string {
 	t.Helper()
 	m, dir := twoStudentClass(t), t.TempDir()

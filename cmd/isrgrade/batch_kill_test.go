@@ -17,8 +17,8 @@ import (
 	"isrgrade/internal/tier"
 )
 
-// runKilled starts the command until it ends by itself, and kills it before that
-// when its journal has reached each of the given sizes, and a random moment more.
+// runKilled restarts the command until it finishes. Each time the journal reaches the next
+// size in killPoints, the command is killed after a short random delay.
 func runKilled(t *testing.T, killPoints []int64, random *rand.Rand, out string, args ...string) {
 	t.Helper()
 	for killed := 0; ; {
@@ -58,8 +58,8 @@ func randomKillPoints(size int64, count int, random *rand.Rand) []int64 {
 	return points
 }
 
-// killAt kills the command when its journal has grown to a size; false when it
-// ended before.
+// killAt kills the command once its journal has reached size. It returns false if the
+// command exited first.
 func killAt(command *exec.Cmd, ended chan error, journal string, size int64, random *rand.Rand) bool {
 	delay := time.Duration(random.IntN(150)) * time.Millisecond
 	for reached := false; !reached; {
@@ -157,14 +157,14 @@ func TestIntegrationAnInterruptedBatchSaysHowToResume(t *testing.T) {
 	if err := command.Process.Signal(os.Interrupt); err != nil {
 		t.Fatal(err)
 	}
-	_ = command.Wait() // its status is looked at below
+	_ = command.Wait() // the exit status is checked below
 	if status := command.ProcessState.ExitCode(); status != statusInterrupted {
 		t.Errorf("the status is %d; want %d", status, statusInterrupted)
 	}
 	if !bytes.Contains(errOut.Bytes(), []byte("run the same command to continue")) {
-		t.Errorf("it says\n%s\nand not how to go on", errOut.String())
+		t.Errorf("stderr does not say how to resume:\n%s", errOut.String())
 	}
 	if _, err := os.Stat(filepath.Join(out, "results.csv")); err == nil {
-		t.Error("there is a gradebook of a part of the class")
+		t.Error("a gradebook was written for a partly graded class")
 	}
 }

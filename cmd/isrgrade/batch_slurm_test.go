@@ -47,14 +47,14 @@ NodeName=HOST NodeAddr=127.0.0.1 CPUs=4 RealMemory=8000 State=UNKNOWN
 PartitionName=main Nodes=ALL Default=YES MaxTime=INFINITE State=UP
 `
 
-// cluster is a Slurm that this test started.
+// cluster is a Slurm cluster started by this test.
 type cluster struct {
 	t   *testing.T
 	dir string
 }
 
-// startSlurm starts munge and Slurm in a folder of the test's own, and ends them
-// with the test.
+// startSlurm starts munge and Slurm in a temporary folder, and stops them when the
+// test ends.
 func startSlurm(t *testing.T) *cluster {
 	t.Helper()
 	if os.Getenv("ISRGRADE_SLURM") == "" {
@@ -111,7 +111,7 @@ func (c *cluster) command(args ...string) *exec.Cmd {
 	return command
 }
 
-// start starts a daemon in the foreground, and ends it with the test.
+// start starts a daemon in the foreground, and stops it when the test ends.
 func (c *cluster) start(args ...string) {
 	c.t.Helper()
 	command := c.command(args...)
@@ -131,7 +131,7 @@ func (c *cluster) start(args ...string) {
 			<-ended
 		}
 		if c.t.Failed() {
-			c.t.Logf("%s said\n%s", args[0], out.String())
+			c.t.Logf("output of %s:\n%s", args[0], out.String())
 		}
 	})
 }
@@ -165,7 +165,7 @@ func TestFourSlurmTasksGiveTheResultsOfOneRun(t *testing.T) {
 	for task := range 4 {
 		text, err := os.ReadFile(c.path(fmt.Sprintf("task-%d.log", task)))
 		if err != nil || !bytes.Contains(text, []byte(fmt.Sprintf("grading shard %d/4", task+1))) {
-			t.Errorf("task %d said (%v)\n%s", task, err, text)
+			t.Errorf("log of task %d (%v):\n%s", task, err, text)
 		}
 	}
 	mergeAndCompare(t, gradeInOneRun(t, m), out)

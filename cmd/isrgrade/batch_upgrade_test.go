@@ -17,7 +17,7 @@ import (
 )
 
 // Each archive in testdata/upgrade holds a class and what a build of that commit wrote
-// for it in /tmp/course, without the reports that are made again:
+// for it in /tmp/course, without the reports that are regenerated:
 //
 //	isrgrade batch --config grading.yaml --roster roster.csv --confine none sub -o graded
 //
@@ -86,7 +86,7 @@ func TestIntegrationStoredCasesReadBackUnchanged(t *testing.T) {
 				}
 			}
 			if read, err := grader.NewSuite(exercise, parts); err != nil || read.CasesDigest() != original.CasesDigest() {
-				t.Errorf("the cases of %s %s read back as others (%v)", track.ID, name, err)
+				t.Errorf("the cases of %s %s changed when read back (%v)", track.ID, name, err)
 			}
 		}
 	}
@@ -104,5 +104,5 @@ func TestIntegrationAResubmittedSlurmTaskGradesItsOwnShard(t *testing.T) {
 	task("2", "2", "1") // --array=2
 	task("0", "0", "1") // --array=0
 	done := call(t, "merge", filepath.Join(out, "shard-0"), filepath.Join(out, "shard-1"), filepath.Join(out, "shard-2"), "-o", filepath.Join(out, "class"))
-	says(t, done.out+done.errOut, "1 submission\n")
+	checkContains(t, done.out+done.errOut, "1 submission\n")
 }

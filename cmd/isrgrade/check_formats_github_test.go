@@ -33,11 +33,11 @@ func TestTheExportedWorkflowPassesActionlint(t *testing.T) {
 	for _, problem := range problems {
 		t.Errorf("actionlint: %v", problem)
 	}
-	if spoilt, err := linter.Lint(file, []byte(strings.Replace(string(text), "runs-on", "run-on", 1)), nil); err != nil || len(spoilt) == 0 {
-		t.Errorf("actionlint takes a workflow that is wrong: %v", err)
+	if invalid, err := linter.Lint(file, []byte(strings.Replace(string(text), "runs-on", "run-on", 1)), nil); err != nil || len(invalid) == 0 {
+		t.Errorf("actionlint accepts an invalid workflow: %v", err)
 	}
 	if info, err := os.Stat(filepath.Join(folder, "isrgrade")); err != nil || info.Mode().Perm()&0o111 == 0 {
-		t.Errorf("the executable beside it: %v", err)
+		t.Errorf("the exported isrgrade is missing or not executable: %v", err)
 	}
 }
 
@@ -59,7 +59,7 @@ func TestIntegrationACheckOnGitHubAppendsItsSummaryAndItsOutputs(t *testing.T) {
 	for file, want := range map[string]string{summary: "before\n<h2>", outputs: "before=1\npoints="} {
 		text, err := os.ReadFile(file)
 		if err != nil || !strings.HasPrefix(string(text), want) || len(text) > 1<<20 {
-			t.Errorf("%s is %v, %.80q; want what was there before, and ours behind", file, err, text)
+			t.Errorf("%s is %v, %.80q; want the old content, then the new output", file, err, text)
 		}
 	}
 }

@@ -17,18 +17,18 @@ func TestIntegrationAGoProgramOfAnotherTrackGetsAHint(t *testing.T) {
 	t.Parallel()
 	const file = "submissions/failover/accepted/partition.go"
 	needTools(t, file)
-	result, _ := checked(t, "--track", "isr", file)
+	result, _ := checkJSON(t, "--track", "isr", file)
 	if result.Verdict == grader.Accepted || len(result.Hints) == 0 || !strings.Contains(result.Hints[0], "--track failover") {
 		t.Errorf("verdict %s, hints %q; want a failure, and --track failover in the first hint", result.Verdict, result.Hints)
 	}
 }
 
-// A student of the lesson reads what Kafka does differently by name. No more than
-// six or seven mistakes at once are looked for, so that two stages name what one cannot.
+// A solution to the lesson is diagnosed with the ways in which Kafka differs. The diagnosis looks
+// for at most six or seven mistakes at once, so two stages are graded separately.
 func TestEvalTheLessonsLeaderIsDiagnosedOnTheKafkaTrack(t *testing.T) {
 	tier.Eval(t)
 	t.Parallel()
-	const file = leaderOfTheLesson
+	const file = lessonLeader
 	needTools(t, file)
 	truth, named := describedBy(t, filepath.FromSlash(file)), map[string]bool{}
 	for _, stage := range []string{"6-min-isr", "7-refusals"} {
@@ -36,7 +36,7 @@ func TestEvalTheLessonsLeaderIsDiagnosedOnTheKafkaTrack(t *testing.T) {
 		for _, mistake := range result.Mistakes {
 			named[mistake.ID] = true
 			if !slices.Contains(slices.Concat(truth.expect, truth.partly), mistake.ID) {
-				t.Errorf("%s is named, which it does not do", mistake.ID)
+				t.Errorf("%s is diagnosed, but the program does not have that mistake", mistake.ID)
 			}
 		}
 	}

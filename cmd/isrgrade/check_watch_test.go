@@ -13,8 +13,8 @@ import (
 	"isrgrade/internal/tier"
 )
 
-// startWatch starts `check --watch` and gives a function that waits for a line with
-// these words, and one that interrupts it and gives its status.
+// startWatch starts `check --watch`. await waits for a line that contains words; end
+// interrupts the command and returns its exit status.
 func startWatch(t *testing.T, args ...string) (await func(words string), end func() int) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(context.Background(), 2*time.Minute)
@@ -37,13 +37,13 @@ func startWatch(t *testing.T, args ...string) (await func(words string), end fun
 				return
 			}
 		}
-		t.Fatalf("it ended without saying %q", words)
+		t.Fatalf("the command exited without printing %q", words)
 	}
 	end = func() int {
 		_ = command.Process.Signal(os.Interrupt) // it may have ended by itself
 		for lines.Scan() {
 		}
-		_ = command.Wait() // its status is looked at
+		_ = command.Wait() // the exit status is returned below
 		return command.ProcessState.ExitCode()
 	}
 	return await, end
@@ -78,5 +78,5 @@ func TestWatchNeedsAFile(t *testing.T) {
 	if done.status != statusUsage {
 		t.Errorf("status %d, want 2", done.status)
 	}
-	says(t, done.errOut, "--watch", "no file or folder")
+	checkContains(t, done.errOut, "--watch", "no file or folder")
 }

@@ -12,9 +12,9 @@ import (
 
 const rightProgram = "submissions/isr/accepted/leader.c"
 
-// wrongInARareState writes the right program but for one rare state: outside the ISR,
-// with the HW at the end of the log and two records behind, a follower that is late
-// is remembered as if the leader had had one record less.
+// wrongInARareState writes a program that is correct except in one rare state: if a lagging
+// follower outside the ISR is two records behind, and the HW is at the end of the log, the
+// leader's LEO at that fetch is recorded one too low.
 func wrongInARareState(t *testing.T) string {
 	t.Helper()
 	const (
@@ -26,7 +26,7 @@ func wrongInARareState(t *testing.T) string {
 		t.Fatal(err)
 	}
 	if strings.Count(string(text), remembers) != 1 {
-		t.Fatalf("%s does not say %q once", rightProgram, remembers)
+		t.Fatalf("%s does not contain %q exactly once", rightProgram, remembers)
 	}
 	return writeFile(t, t.TempDir(), "leader.c", strings.Replace(string(text), remembers, rare, 1))
 }
@@ -36,10 +36,10 @@ func TestIntegrationTheExamFindsARareFaultAndMinimizesItsTrace(t *testing.T) {
 	t.Parallel()
 	program := wrongInARareState(t)
 	needTools(t, program)
-	if result, _ := checked(t, program); result.Verdict != grader.Accepted {
-		t.Fatalf("the hand-written cases find it already (%s): it is not rare", result.Verdict)
+	if result, _ := checkJSON(t, program); result.Verdict != grader.Accepted {
+		t.Fatalf("the built-in cases already find the fault (%s), so it is not rare", result.Verdict)
 	}
-	result, done := checked(t, "--exam", "--timeout", "60s", program)
+	result, done := checkJSON(t, "--exam", "--timeout", "60s", program)
 	if done.status != statusFailed || result.Exam == nil || result.Exam.Passed {
 		t.Fatalf("status %d, exam %+v; want it not passed", done.status, result.Exam)
 	}

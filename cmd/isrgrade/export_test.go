@@ -13,7 +13,7 @@ import (
 	"isrgrade/internal/tier"
 )
 
-// autograder is what Gradescope has at /autograder, somewhere else.
+// autograder returns a temporary folder laid out like Gradescope's /autograder.
 func autograder(t *testing.T, flags ...string) string {
 	t.Helper()
 	home := t.TempDir()
@@ -46,9 +46,9 @@ func TestTheGradescopeAutograderHasAResultForWhateverWasUploaded(t *testing.T) {
 		t.Fatal(err)
 	}
 	for upload, test := range map[string]struct {
-		files map[string]string
-		score float64
-		told  string
+		files      map[string]string
+		score      float64
+		wantOutput string
 	}{
 		"one right program":       {map[string]string{"my leader.c": string(right)}, 100, "accepted"},
 		"nothing":                 {nil, 0, "there is no program"},
@@ -80,14 +80,14 @@ func TestTheGradescopeAutograderHasAResultForWhateverWasUploaded(t *testing.T) {
 			if strings.Contains(string(text), home) {
 				t.Errorf("the results name the platform's folders:\n%s", text)
 			}
-			if results.Score != test.score || !strings.Contains(results.Output, test.told) {
-				t.Errorf("score %v, want %v; output %q, want %q in it", results.Score, test.score, results.Output, test.told)
+			if results.Score != test.score || !strings.Contains(results.Output, test.wantOutput) {
+				t.Errorf("score %v, want %v; output %q, want %q in it", results.Score, test.score, results.Output, test.wantOutput)
 			}
 		})
 	}
 }
 
-// gradescopeResults is what the tests read of results.json.
+// gradescopeResults is the part of results.json that the tests read.
 type gradescopeResults struct {
 	Score  *float64
 	Output string
@@ -135,7 +135,7 @@ func TestTheGradescopeExportIncludesWeightsAndHiddenCases(t *testing.T) {
 		t.Fatal(err)
 	}
 	writeFile(t, filepath.Join(home, "submission"), "leader.c", string(right))
-	if err := os.RemoveAll(hidden); err != nil { // the machine that exported is not there any more
+	if err := os.RemoveAll(hidden); err != nil { // the export must not depend on the original folder
 		t.Fatal(err)
 	}
 	results := runAutograder(t, home)
@@ -145,7 +145,7 @@ func TestTheGradescopeExportIncludesWeightsAndHiddenCases(t *testing.T) {
 			hiddenPoints, shown = hiddenPoints+one.Max, one.Visibility
 		}
 		if strings.HasPrefix(one.Name, "1-log/") && one.Max != 0 {
-			t.Errorf("%s is worth %v; its stage weighs nothing", one.Name, one.Max)
+			t.Errorf("%s is worth %v; its stage has weight 0", one.Name, one.Max)
 		}
 	}
 	// The other stages weigh 90, the hidden case 300.
@@ -154,10 +154,10 @@ func TestTheGradescopeExportIncludesWeightsAndHiddenCases(t *testing.T) {
 	}
 }
 
-// The platform must not take a configuration that is wrong, or a grader that does not
-// start, for a student's zero.
+// An invalid configuration, or a grader that does not start, must not look like a
+// student's zero.
 func TestTheGradescopeAutograderMarksAJudgeErrorsZeroAsAPlaceholder(t *testing.T) {
-	for why, spoil := range map[string]func(source string) error{
+	for why, corrupt := range map[string]func(source string) error{
 		"the configuration is damaged": func(source string) error {
 			return os.WriteFile(filepath.Join(source, "grading.yaml"), []byte("weights: 7\n"), 0o644)
 		},
@@ -169,7 +169,7 @@ func TestTheGradescopeAutograderMarksAJudgeErrorsZeroAsAPlaceholder(t *testing.T
 		},
 	} {
 		home := autograder(t)
-		if err := spoil(filepath.Join(home, "source")); err != nil {
+		if err := corrupt(filepath.Join(home, "source")); err != nil {
 			t.Fatal(err)
 		}
 		results := runAutograder(t, home)
@@ -236,7 +236,7 @@ func TestIntegrationTheGradescopeZipRunsAsRootInAChroot(t *testing.T) {
 	}
 }
 
-// checkModes says whether files at the root of a zip may be executed.
+// checkModes checks that the named files at the root of a zip are executable.
 func checkModes(t *testing.T, archive string, names ...string) {
 	t.Helper()
 	found, err := zip.OpenReader(archive)

@@ -11,13 +11,13 @@ import (
 func TestFlagsMayFollowTheArguments(t *testing.T) {
 	app := newApp(&console{})
 	for _, test := range []struct{ why, args, want string }{
-		{"behind", "isrgrade batch DIR -o OUT", "isrgrade batch -o OUT DIR"},
+		{"after the argument", "isrgrade batch DIR -o OUT", "isrgrade batch -o OUT DIR"},
 		{"on both sides", "isrgrade batch --jobs 2 DIR --regrade -o OUT", "isrgrade batch --jobs 2 --regrade -o OUT DIR"},
 		{"joined by =", "isrgrade batch DIR --jobs=2", "isrgrade batch --jobs=2 DIR"},
 		{"a flag of the program", "isrgrade --no-color merge A B -o OUT", "isrgrade --no-color merge -o OUT A B"},
-		{"what stands behind -- is an argument", "isrgrade batch -o OUT -- -DIR", "isrgrade batch -o OUT -- -DIR"},
-		{"a program that is called like a command", "isrgrade check batch -o x", "isrgrade check -o x batch"},
-		{"behind the program", "isrgrade check leader.py --stage 1", "isrgrade check --stage 1 leader.py"},
+		{"everything after -- is an argument", "isrgrade batch -o OUT -- -DIR", "isrgrade batch -o OUT -- -DIR"},
+		{"a program named like a command", "isrgrade check batch -o x", "isrgrade check -o x batch"},
+		{"after the program", "isrgrade check leader.py --stage 1", "isrgrade check --stage 1 leader.py"},
 		{"the program's own flags", "isrgrade check leader.py --stage 1 -- --stage 2", "isrgrade check --stage 1 leader.py -- --stage 2"},
 		{"a command line of its own", "isrgrade check -- java -cp build Leader", "isrgrade check -- java -cp build Leader"},
 		{"a command below a command", "isrgrade cases matrix DIR --format csv", "isrgrade cases matrix --format csv DIR"},
@@ -25,7 +25,7 @@ func TestFlagsMayFollowTheArguments(t *testing.T) {
 		{"an unknown flag takes no value", "isrgrade batch DIR --bogus x", "isrgrade batch --bogus DIR x"},
 		{"a global flag after the name", "isrgrade check --debug leader.py --no-color", "isrgrade --debug --no-color check leader.py"},
 		{"a global flag between two names", "isrgrade export --debug=true site DIR", "isrgrade --debug=true export site DIR"},
-		{"a global flag behind --", "isrgrade check --debug -- ./leader --debug", "isrgrade --debug check -- ./leader --debug"},
+		{"a global flag after --", "isrgrade check --debug -- ./leader --debug", "isrgrade --debug check -- ./leader --debug"},
 		{"a value that looks like a global flag", "isrgrade batch DIR -o --debug", "isrgrade batch -o --debug DIR"},
 		{"help is the command's own", "isrgrade check leader.py --help", "isrgrade check --help leader.py"},
 		{"no command", "isrgrade leader.py --stage 1", "isrgrade leader.py --stage 1"},
@@ -37,7 +37,7 @@ func TestFlagsMayFollowTheArguments(t *testing.T) {
 	}
 }
 
-func TestTakesValueIsTrueForAllButBooleanFlags(t *testing.T) {
+func TestTakesValueIsFalseOnlyForBooleanFlags(t *testing.T) {
 	for _, flag := range batchFlags() {
 		_, isBool := flag.(*cli.BoolFlag)
 		if takesValue(batchFlags(), "--"+flag.Names()[0]) == isBool {

@@ -13,7 +13,7 @@ func TestAllHelpFits80Columns(t *testing.T) {
 	var check func(path []string, commands []*cli.Command)
 	check = func(path []string, commands []*cli.Command) {
 		done := call(t, slices.Concat(path, []string{"--help"})...)
-		says(t, done.out, "USAGE:", "--help, -h\n")
+		checkContains(t, done.out, "USAGE:", "--help, -h\n")
 		for line := range strings.SplitSeq(done.out, "\n") {
 			if utf8.RuneCountInString(line) > 80 {
 				t.Errorf("the help of %v has a long line: %s", path, line)

@@ -19,8 +19,8 @@ import (
 	"isrgrade/runner"
 )
 
-// interpreter runs one Python program again and again in one process of Python, for
-// tests that need thousands of runs of programs that nobody distrusts.
+// interpreter runs one Python program repeatedly in a single Python process, for tests
+// that need thousands of runs of trusted programs.
 type interpreter struct {
 	stdin  io.WriteCloser
 	stdout *bufio.Reader
@@ -29,7 +29,7 @@ type interpreter struct {
 //go:embed testdata/interpreter.py
 var interpreterScript string
 
-// startInterpreter starts an interpreter that is gone when the test ends.
+// startInterpreter starts an interpreter and stops it when the test ends.
 func startInterpreter(t *testing.T, file string) *interpreter {
 	t.Helper()
 	python := exec.CommandContext(context.WithoutCancel(t.Context()), "python3", "-I", "-c", interpreterScript, file)
@@ -53,25 +53,25 @@ func startInterpreter(t *testing.T, file string) *interpreter {
 	return &interpreter{stdin, bufio.NewReader(stdout)}
 }
 
-// Run hands one input over as a line of JSON and gets one back.
+// Run sends the input as a line of JSON and reads the outcome as another.
 func (i *interpreter) Run(_ context.Context, _ runner.Spec, input []byte, _ runner.Limits) (runner.Outcome, error) {
 	request, err := json.Marshal(string(input))
 	if err != nil {
-		return runner.Outcome{}, fmt.Errorf("ask the interpreter: %w", err)
+		return runner.Outcome{}, fmt.Errorf("write to the interpreter: %w", err)
 	}
 	if _, err := i.stdin.Write(append(request, '\n')); err != nil {
-		return runner.Outcome{}, fmt.Errorf("ask the interpreter: %w", err)
+		return runner.Outcome{}, fmt.Errorf("write to the interpreter: %w", err)
 	}
 	line, err := i.stdout.ReadBytes('\n')
 	if err != nil {
-		return runner.Outcome{}, fmt.Errorf("hear the interpreter: %w", err)
+		return runner.Outcome{}, fmt.Errorf("read from the interpreter: %w", err)
 	}
 	var reply struct {
 		Stdout, Stderr string
 		Code           int
 	}
 	if err := json.Unmarshal(line, &reply); err != nil {
-		return runner.Outcome{}, fmt.Errorf("hear the interpreter: %w", err)
+		return runner.Outcome{}, fmt.Errorf("read from the interpreter: %w", err)
 	}
 	return runner.Outcome{
 		Ending: runner.Exited, ExitCode: reply.Code, Stdout: []byte(reply.Stdout), StdoutBytes: int64(len(reply.Stdout)), Stderr: []byte(reply.Stderr),
@@ -109,8 +109,8 @@ func gradeInInterpreter(t *testing.T, track, file string, stages ...string) grad
 	return result
 }
 
-// builtInSuites returns the hand-written cases of each track by its id. They are shared:
-// what a suite learned about mistakes it need not learn in each test.
+// builtInSuites returns the built-in suite of each track by id. Tests share the suites so
+// that their cached diagnosis data is computed only once.
 var builtInSuites = sync.OnceValues(func() (map[string]*grader.Suite, error) {
 	suites := map[string]*grader.Suite{}
 	for _, exercise := range tracks.Exercises() {

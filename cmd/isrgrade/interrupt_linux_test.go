@@ -18,10 +18,10 @@ import (
 	"isrgrade/internal/tier"
 )
 
-// stuck has, for every command, arguments with which it does not end by itself: it computes,
+// blockingArgs lists, for every command, arguments that keep it from exiting: it computes,
 // runs a program that sleeps, reads a pipe that stays open, or writes to one that is full.
 // Standard input, standard output and standard error are such pipes.
-var stuck = map[string][]string{
+var blockingArgs = map[string][]string{
 	"check":              {"class/ann.py", "--cases /dev/stdin class/ann.py"},
 	"batch":              {"class -o out", "--config /dev/stdin class -o out"},
 	"merge":              {"missing -o out"},
@@ -51,8 +51,8 @@ func TestEveryCommandHasAnInterruptTest(t *testing.T) {
 	var walk func(prefix string, commands []*cli.Command)
 	walk = func(prefix string, commands []*cli.Command) {
 		for _, command := range commands {
-			if len(stuck[prefix+command.Name]) == 0 {
-				t.Errorf("add %q to the table stuck", prefix+command.Name)
+			if len(blockingArgs[prefix+command.Name]) == 0 {
+				t.Errorf("add %q to blockingArgs", prefix+command.Name)
 			}
 			walk(prefix+command.Name+" ", command.Subcommands)
 		}
@@ -64,7 +64,7 @@ func TestIntegrationEveryCommandEndsOnASignal(t *testing.T) {
 	tier.Integration(t)
 	needTools(t, "leader.py")
 	var all sync.WaitGroup // not t.Parallel: they only wait, so all can run at once
-	for name, rows := range stuck {
+	for name, rows := range blockingArgs {
 		for _, args := range rows {
 			for _, signal := range []syscall.Signal{syscall.SIGINT, syscall.SIGTERM} {
 				line := name + " " + args

@@ -25,7 +25,7 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the golden files")
 
-// root is the repository, seen from this package's folder.
+// root is the repository's root, relative to this package's folder.
 const root = "../.."
 
 // binary is the command under test, built by TestMain.
@@ -48,7 +48,7 @@ func runTests(m *testing.M) int {
 		fmt.Fprintln(os.Stderr, err)
 		return 1
 	}
-	if err := os.Setenv("XDG_CACHE_HOME", filepath.Join(dir, "cache")); err != nil { // not this user's
+	if err := os.Setenv("XDG_CACHE_HOME", filepath.Join(dir, "cache")); err != nil { // leave the user's cache alone
 		fmt.Fprintln(os.Stderr, err)
 		return 1
 	}
@@ -103,8 +103,8 @@ func raiseParallelism() error {
 	return flag.Set(parallel, strconv.Itoa(2*runtime.NumCPU()))
 }
 
-// keepGoCache lets Go find what it has built, wherever the user's cache is: in an
-// empty one it would build its whole library anew.
+// keepGoCache pins GOCACHE before XDG_CACHE_HOME is changed. With an empty cache, Go
+// would rebuild the standard library.
 func keepGoCache() error {
 	cache, err := exec.Command("go", "env", "GOCACHE").Output()
 	if err != nil {
@@ -113,7 +113,7 @@ func keepGoCache() error {
 	return os.Setenv("GOCACHE", strings.TrimSpace(string(cache)))
 }
 
-// outcome is what one call of the binary did.
+// outcome is the result of one run of the binary.
 type outcome struct {
 	status      int
 	out, errOut string
@@ -140,7 +140,7 @@ func callWith(t testing.TB, input string, args ...string) outcome {
 }
 
 // checked returns the result of `check --format json`.
-func checked(t testing.TB, args ...string) (grader.Result, outcome) {
+func checkJSON(t testing.TB, args ...string) (grader.Result, outcome) {
 	t.Helper()
 	done := call(t, append([]string{"check", "--format", "json"}, args...)...)
 	var result grader.Result
@@ -159,12 +159,12 @@ func writeFile(t testing.TB, dir, name, text string) string {
 	return path
 }
 
-// says requires text to contain each of the words.
-func says(t *testing.T, text string, words ...string) {
+// checkContains checks that text contains each of the words.
+func checkContains(t *testing.T, text string, words ...string) {
 	t.Helper()
 	for _, word := range words {
 		if !strings.Contains(text, word) {
-			t.Errorf("it says\n%swithout %q", text, word)
+			t.Errorf("output:\n%sdoes not contain %q", text, word)
 		}
 	}
 }

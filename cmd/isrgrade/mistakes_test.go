@@ -7,12 +7,12 @@ import (
 	"isrgrade/reference/isr/mistakes"
 )
 
-// One mistake stands for all: the tests of grader diagnose each of them in process.
-func TestCheckNamesTheMistakesThatExpectMakes(t *testing.T) {
+// One mistake suffices here: the tests of package grader diagnose all of them in process.
+func TestCheckDiagnosesMistakesSimulatedByExpect(t *testing.T) {
 	testMistakesOfExpect(t, mistakes.All()[:1])
 }
 
-func TestEvalCheckNamesTheMistakesThatExpectMakes(t *testing.T) {
+func TestEvalCheckDiagnosesMistakesSimulatedByExpect(t *testing.T) {
 	tier.Eval(t)
 	testMistakesOfExpect(t, mistakes.All())
 }
@@ -21,7 +21,7 @@ func testMistakesOfExpect(t *testing.T, tried []mistakes.Mistake) {
 	for _, mistake := range tried {
 		t.Run(mistake.ID, func(t *testing.T) {
 			t.Parallel()
-			result, done := checked(t, "--", binary, "expect", "--mistake", mistake.ID)
+			result, done := checkJSON(t, "--", binary, "expect", "--mistake", mistake.ID)
 			if done.status != statusFailed {
 				t.Errorf("status %d, want 1\n%s", done.status, done.errOut)
 			}
@@ -42,7 +42,7 @@ func TestIntegrationCheckNamesTwoMistakesCostliestFirst(t *testing.T) {
 	} {
 		t.Run(pair[0]+"+"+pair[1], func(t *testing.T) {
 			t.Parallel()
-			result, _ := checked(t, "--", binary, "expect", "--mistake", pair[0], "--mistake", pair[1])
+			result, _ := checkJSON(t, "--", binary, "expect", "--mistake", pair[0], "--mistake", pair[1])
 			named := map[string]bool{}
 			for _, claim := range result.Mistakes {
 				named[claim.ID] = true
@@ -51,7 +51,7 @@ func TestIntegrationCheckNamesTwoMistakesCostliestFirst(t *testing.T) {
 				t.Fatalf("named %+v, want both", result.Mistakes)
 			}
 			if result.Mistakes[0].Costs < result.Mistakes[1].Costs {
-				t.Errorf("first is what costs %v points, then what costs %v", result.Mistakes[0].Costs, result.Mistakes[1].Costs)
+				t.Errorf("the first mistake costs %v points, the second %v; want the costlier first", result.Mistakes[0].Costs, result.Mistakes[1].Costs)
 			}
 		})
 	}

@@ -10,8 +10,8 @@ import (
 	"isrgrade/internal/tier"
 )
 
-// Each guide is followed from the top in a folder that has what its reader has, such as
-// what a platform gave.
+// Each guide is followed from the top, in a folder with the files that its reader would have,
+// such as a platform's download.
 func TestIntegrationEveryCommandOfTheOtherGuidesWorks(t *testing.T) {
 	tier.Integration(t)
 	t.Parallel()
@@ -21,9 +21,9 @@ func TestIntegrationEveryCommandOfTheOtherGuidesWorks(t *testing.T) {
 	}
 	for _, guide := range []struct {
 		page    string
-		handed  []string          // paths in submissions.zip
-		beside  map[string]string // files beside it
-		promise map[string]string // files that are there at the end, with what stands in them
+		uploads []string          // paths in submissions.zip
+		inputs  map[string]string // files beside it
+		outputs map[string]string // files that must exist afterwards, and text that each must contain
 	}{
 		{"canvas.md", []string{"lovelaceada_123_4567_leader.c"},
 			map[string]string{"grades.csv": "Student,ID,SIS Login ID,Replication (123)\n    Points Possible,,,100.00\n\"Lovelace, Ada\",123,ada,\n"},
@@ -44,18 +44,18 @@ func TestIntegrationEveryCommandOfTheOtherGuidesWorks(t *testing.T) {
 		t.Run(guide.page, func(t *testing.T) {
 			t.Parallel()
 			dir := t.TempDir()
-			for name, text := range guide.beside {
+			for name, text := range guide.inputs {
 				writeFile(t, dir, name, text)
 			}
 			files := []export.File{}
-			for _, name := range guide.handed {
+			for _, name := range guide.uploads {
 				files = append(files, export.File{Name: name, Data: right, Mode: 0o644})
 			}
 			if err := export.Write(filepath.Join(dir, "submissions.zip"), files); err != nil {
 				t.Fatal(err)
 			}
 			followGuide(t, dir, guide.page)
-			for name, want := range guide.promise {
+			for name, want := range guide.outputs {
 				if text, err := os.ReadFile(filepath.Join(dir, name)); err != nil || !strings.Contains(string(text), want) {
 					t.Errorf("%s is %.200q (%v); want %q in it", name, text, err, want)
 				}

@@ -10,8 +10,7 @@ import (
 	"isrgrade/runner"
 )
 
-// In the documents a block that begins with "```console" shows a call of isrgrade
-// and what it prints, to the letter.
+// In the documents, a "```console" block shows an isrgrade command and its exact output.
 func TestIntegrationDocumentsShowWhatTheCommandPrints(t *testing.T) {
 	tier.Integration(t)
 	on, err := runner.Open(t.Context(), runner.Options{Level: runner.LevelAuto})
@@ -32,7 +31,7 @@ func TestIntegrationDocumentsShowWhatTheCommandPrints(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			fresh := refreshed(t, string(text))
+			fresh := withCurrentOutput(t, string(text))
 			if *update {
 				if err := os.WriteFile(path, []byte(fresh), 0o644); err != nil {
 					t.Fatal(err)
@@ -65,11 +64,11 @@ func TestIntegrationEveryCommandOfTheReadmeWorks(t *testing.T) {
 			runCommand(t, dir, command)
 			ran++
 		} else if !strings.Contains(string(ci), "\n"+command+"\n") {
-			t.Errorf("the README gives %q, which .ci/run does not run", command)
+			t.Errorf("the README shows %q, which .ci/run does not run", command)
 		}
 	}
 	if ran == 0 {
-		t.Error("the README gives no command of isrgrade")
+		t.Error("the README shows no isrgrade command")
 	}
 }
 
@@ -78,8 +77,8 @@ const (
 	blockEnd   = "```\n"
 )
 
-// refreshed gives the document with the output of each call as it is now.
-func refreshed(t *testing.T, text string) string {
+// withCurrentOutput returns the document with each command's output regenerated.
+func withCurrentOutput(t *testing.T, text string) string {
 	t.Helper()
 	parts := strings.Split(text, blockStart)
 	for i, part := range parts[1:] {

@@ -111,7 +111,7 @@ func trackInDialect(t *testing.T, value string) cases.Track {
 	return track
 }
 
-// passesBuiltInCases also puts blank lines around every line, and ends lines as Windows does.
+// passesBuiltInCases runs the built-in cases with CRLF line endings and blank lines around every line.
 func passesBuiltInCases(t *testing.T, track cases.Track, run func(string) string) {
 	t.Helper()
 	all, err := track.BuiltIn()
@@ -174,7 +174,7 @@ func testStartersInDialects(t *testing.T, languages ...string) {
 	}
 }
 
-func TestCourseStartersSayNothingOfTheHandout(t *testing.T) {
+func TestCourseStartersOmitTheHandoutsFormat(t *testing.T) {
 	track := trackInDialect(t, dialect.Course)
 	names := []string{"main.py", "main.go", "Main.java", "main.js", "main.c", "main.cpp", "main.rs"}
 	for i, one := range starter.Sources() {

@@ -12,8 +12,8 @@ import (
 	"isrgrade/cases/tracks"
 )
 
-// draft is a starter with some stages written, in whatever order the student took them, and
-// perhaps a mistake in one. Without the sixth the HW is the minimum at the last FETCH.
+// draft is a starter with some stages implemented, in any order, and perhaps with a mistake in
+// one of them. Without stage 6, the HW is the minimum at the last FETCH.
 type draft struct {
 	written string // numbers of stages; a starter comes with the first
 	mistake injectedMistake
@@ -21,7 +21,7 @@ type draft struct {
 
 var finished = draft{written: "1234567"}
 
-// injectedMistake is a mistake as an edit that fits every language.
+// injectedMistake is a mistake, expressed as an edit that works in every language.
 type injectedMistake struct {
 	id                   string
 	needs, showsWith     string // numbers of stages
@@ -80,7 +80,7 @@ func (d draft) placements() []placement {
 	}
 }
 
-// save returns the path of the draft in a language.
+// save writes the draft in the given language and returns its path.
 func (d draft) save(t *testing.T, language string) string {
 	t.Helper()
 	file := savedStarter(t, tracks.Default, language)

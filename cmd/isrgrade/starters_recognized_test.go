@@ -38,7 +38,7 @@ func testStartersAreRecognized(t *testing.T, languages ...string) {
 				}
 				needTools(t, name)
 				file := writeFile(t, t.TempDir(), name, call(t, "starter", flags[0], flags[1], source.Names[0]).out)
-				if result, _ := checked(t, flags[0], flags[1], "--all", file); !result.Starter {
+				if result, _ := checkJSON(t, flags[0], flags[1], "--all", file); !result.Starter {
 					t.Errorf("the starter gets %s (%s), and is not recognized", result.Score, result.Verdict)
 				}
 			})

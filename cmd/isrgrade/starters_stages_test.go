@@ -12,24 +12,24 @@ import (
 	"isrgrade/internal/tier"
 )
 
-// What can be seen of a starter in which some stages are written.
+// Each row is a starter with only some stages implemented.
 func TestIntegrationUnstartedStagesAreReported(t *testing.T) {
 	tier.Integration(t)
 	for _, row := range []struct {
 		written  string // numbers of stages
-		notBegun string // stages that are said to be not begun
+		notBegun string // stages that must be reported as not begun
 		may      []string
 		reason   string
 	}{
 		{"1", "2-fetch 3-shrink", nil, "an ISR that never changes hides the other stages"},
-		{"12", "3-shrink 6-high-watermark", []string{"never-shrinks", "hw-decreases", "hw-not-on-append", "hw-not-on-shrink"}, "the HW is that of the last FETCH, since nobody alone has been thought of"},
+		{"12", "3-shrink 6-high-watermark", []string{"never-shrinks", "hw-decreases", "hw-not-on-append", "hw-not-on-shrink"}, "the HW is that of the last FETCH, since a lone leader is not handled"},
 		{"13", "2-fetch 4-caught-up 5-rejoin 7-min-isr", nil, "an HW of 0 is not moved by any shortcut"},
 		{"123", "4-caught-up 5-rejoin 6-high-watermark 7-min-isr", []string{"no-second-branch", "never-rejoins", "min-isr-ignored", "hw-decreases", "hw-not-on-append", "hw-not-on-shrink"}, "in the order of the handout"},
 		{"1237", "4-caught-up 5-rejoin 6-high-watermark", []string{"no-second-branch", "never-rejoins", "hw-decreases", "hw-not-on-append", "hw-not-on-shrink"}, "an easy stage was taken first"},
-		{"1357", "2-fetch 4-caught-up", nil, "with an HW of 0 any fetch brings back, which is right there"},
+		{"1357", "2-fetch 4-caught-up", nil, "with an HW of 0 any fetch rejoins the ISR, which is correct"},
 		{"12346", "5-rejoin 7-min-isr", []string{"never-rejoins", "min-isr-ignored"}, "the HW is right"},
 		{"123456", "7-min-isr", []string{"min-isr-ignored"}, "all but the last"},
-		{"124567", "3-shrink", []string{"never-shrinks"}, "without the third, nothing of the others shows"},
+		{"124567", "3-shrink", []string{"never-shrinks"}, "without stage 3, the later stages are not observable"},
 	} {
 		t.Run(row.written, func(t *testing.T) {
 			t.Parallel()
@@ -47,20 +47,20 @@ func TestIntegrationUnstartedStagesAreReported(t *testing.T) {
 	}
 }
 
-// visibleWith returns for each stage after the first the one without which nothing shows of it: in an
-// ISR that nobody leaves, or with an HW that never moves.
+// visibleWith maps each stage after the first to the stage that makes it observable. Some stages have
+// no effect if no follower ever leaves the ISR, or if the HW never moves.
 var visibleWith = map[string]string{
 	"2-fetch": "1", "3-shrink": "1", "4-caught-up": "3", "5-rejoin": "3", "6-high-watermark": "2", "7-min-isr": "3",
 }
 
-// complaints says what is wrong with what was said of a draft.
-func (d draft) complaints(result grader.Result) []string {
+// mismatches returns the ways in which result misdiagnoses the draft.
+func (d draft) mismatches(result grader.Result) []string {
 	var want description
 	var wrong []string
 	for _, stage := range isr.Track().Stages {
 		if d.has(stage.ID[:1]) {
 			if slices.Contains(result.NotBegun, stage.ID) {
-				wrong = append(wrong, stage.ID+" is said to be not begun")
+				wrong = append(wrong, stage.ID+" is reported as not begun")
 			}
 			continue
 		}
@@ -75,11 +75,11 @@ func (d draft) complaints(result grader.Result) []string {
 	if d == finished && result.Verdict != grader.Accepted || d != finished && result.Verdict != grader.WrongAnswer {
 		wrong = append(wrong, "the verdict is "+string(result.Verdict))
 	}
-	return append(wrong, want.complaints(result)...)
+	return append(wrong, want.mismatches(result)...)
 }
 
-// sampleDrafts: what is said depends on the printed lines alone, so Python, which is graded by its text,
-// stands for the others. The eval tier takes more, as many as the start of a process allows.
+// sampleDrafts returns the drafts to grade. The diagnosis depends only on the output, so most are in Python,
+// which runs in the shared interpreter. The eval tier takes more, depending on each language's startup time.
 func sampleDrafts(t *testing.T, language string) []draft {
 	every := map[string]int{"python": 23, "c": 97}[language]
 	if exhaustive(t) {
@@ -118,10 +118,10 @@ func testStartersWithAnyStages(t *testing.T) {
 				if language == "python" {
 					result = gradeInInterpreter(t, tracks.Default, file)
 				} else {
-					result, _ = checked(t, "--all", file)
+					result, _ = checkJSON(t, "--all", file)
 				}
-				for _, complaint := range one.complaints(result) {
-					t.Errorf("%s; named %v, not begun %v, the same %v", complaint, idsOf(result.Mistakes), result.NotBegun, result.PrintsTheSame)
+				for _, mismatch := range one.mismatches(result) {
+					t.Errorf("%s; named %v, not begun %v, equivalent %v", mismatch, idsOf(result.Mistakes), result.NotBegun, result.PrintsTheSame)
 				}
 			})
 		}

@@ -43,15 +43,15 @@ func testEachStarter(t *testing.T) {
 				t.Fatalf("status %d: %s", done.status, done.errOut)
 			}
 			file := writeFile(t, t.TempDir(), save, done.out)
-			result, _ := checked(t, append(starterFlags(t), file)...)
+			result, _ := checkJSON(t, append(starterFlags(t), file)...)
 			if len(result.Mistakes) > 0 {
-				t.Errorf("named are %+v", result.Mistakes)
+				t.Errorf("got mistakes %+v, want none", result.Mistakes)
 			}
 			if len(result.Hints) > 0 {
-				t.Errorf("hints at I/O errors: %q", result.Hints)
+				t.Errorf("got hints %q, want none", result.Hints)
 			}
 			if !slices.Contains(result.NotBegun, "2-fetch") || slices.Contains(result.NotBegun, "1-log") {
-				t.Errorf("not begun are %v, want 2-fetch among them and not 1-log", result.NotBegun)
+				t.Errorf("NotBegun = %v, want it to include 2-fetch but not 1-log", result.NotBegun)
 			}
 			for _, stage := range result.Stages {
 				first := stage.ID == "1-log"
@@ -63,9 +63,8 @@ func testEachStarter(t *testing.T) {
 	}
 }
 
-// casesPassedByStarter is how many cases of its first stage an unchanged starter passes, as
-// the handouts of the tracks say: all, but of failover's, in which every case but one asks
-// for copies.
+// casesPassedByStarter returns how many cases of the first stage an unchanged starter passes,
+// according to the handouts: all of them, except in failover, where all but one need replication.
 func casesPassedByStarter(track string, stage grader.StageResult) int {
 	if track == "failover" {
 		return 1
@@ -83,8 +82,8 @@ func TestEvalTheStartersOfTheOtherTracksPassWhatTheirHandoutsSay(t *testing.T) {
 	testStartersOfTheOtherTracks(t)
 }
 
-// What the Python starter of a track passes by its text, each other one passes when it
-// is built, and no starter gets further.
+// The starters in the other languages must pass the cases that the Python starter passes, and
+// no starter may get past the first stage.
 func testStartersOfTheOtherTracks(t *testing.T) {
 	for _, track := range tracks.IDs()[1:] {
 		t.Run(track, func(t *testing.T) {
@@ -108,12 +107,12 @@ func testStartersOfTheOtherTracks(t *testing.T) {
 // Without --all the check skips the later stages. That must not lead to a mistake being named.
 func TestEvalAnUnchangedStarterShowsNoMistake(t *testing.T) {
 	tier.Eval(t)
-	for track, told := range map[string]string{"isr": "2-fetch", "produce": "2-wait", "kafka": "2-fetch", "failover": "1-copies"} {
+	for track, nextStage := range map[string]string{"isr": "2-fetch", "produce": "2-wait", "kafka": "2-fetch", "failover": "1-copies"} {
 		file := savedStarter(t, track, "python")
 		needTools(t, file)
 		done := call(t, "check", "--track", track, file)
-		if said := strings.Join(strings.Fields(done.out), " "); strings.Contains(said, "Likely") || !strings.Contains(said, "Next: stage "+told) {
-			t.Errorf("%s: want no mistake, and %s as the next stage:\n%s", track, told, done.out)
+		if output := strings.Join(strings.Fields(done.out), " "); strings.Contains(output, "Likely") || !strings.Contains(output, "Next: stage "+nextStage) {
+			t.Errorf("%s: want no mistake, and %s as the next stage:\n%s", track, nextStage, done.out)
 		}
 	}
 }
@@ -122,11 +121,11 @@ func TestEvalAnUnchangedStarterShowsNoMistake(t *testing.T) {
 func checkOnlyUnstartedStagesReported(t *testing.T, result grader.Result) {
 	t.Helper()
 	if len(result.Mistakes) > 0 || len(result.Likeness) > 0 || result.Remaining != nil {
-		t.Errorf("named are %+v, like %v, remaining %+v", result.Mistakes, result.Likeness, result.Remaining)
+		t.Errorf("got mistakes %+v, likeness %v, residual %+v; want none", result.Mistakes, result.Likeness, result.Remaining)
 	}
 	next := slices.IndexFunc(result.Stages, func(stage grader.StageResult) bool { return stage.Passed < stage.Cases })
 	if len(result.NotBegun) == 0 || result.NotBegun[0] != result.Stages[next].ID {
-		t.Errorf("not begun are %v, want %s and what follows", result.NotBegun, result.Stages[next].ID)
+		t.Errorf("NotBegun = %v, want it to start with %s", result.NotBegun, result.Stages[next].ID)
 	}
 }
 
@@ -141,12 +140,12 @@ func passesWhatPythonPasses(t *testing.T, track, language string, python grader.
 				flags = append(flags, "--case", one.Name)
 			}
 		}
-		result, done := checked(t, append(flags, file)...)
+		result, done := checkJSON(t, append(flags, file)...)
 		if done.status != statusPassed || result.Verdict != grader.Accepted {
 			t.Errorf("status %d, verdict %s\n%s", done.status, result.Verdict, done.errOut)
 		}
 		if exhaustive(t) {
-			whole, _ := checked(t, "--track", track, "--all", file)
+			whole, _ := checkJSON(t, "--track", track, "--all", file)
 			checkOnlyUnstartedStagesReported(t, whole)
 		}
 	})

@@ -15,13 +15,13 @@ import (
 	"isrgrade/reference"
 )
 
-// endlessTrace is a trace that repeats a few commands, with times, ids and offsets that
-// go on: what a program must keep for them does not grow, but for records of
-// failover, which STATUS prints for ever.
+// endlessTrace is a trace that repeats a few commands with increasing times, ids and offsets.
+// The state needed to process it is bounded, except for failover's records, which STATUS
+// always prints in full.
 type endlessTrace struct {
 	name, track, header string
-	commands            func(i int) string // of turn i; four of them
-	bytesKept           int                // bytes a command that must be kept
+	commands            func(i int) string // the four commands of iteration i
+	bytesKept           int                // bytes that must be retained per command
 }
 
 func endlessTraces() []endlessTrace {
@@ -100,11 +100,11 @@ func explainSteps(model *reference.Model, config *reference.Config) func(*cases.
 	return display.NewExplainer(io.Discard, model, config).Step
 }
 
-// traceLength is how many commands show what a million would.
+// traceLength is long enough to expose unbounded growth.
 const traceLength = 80_000
 
-// What is kept is counted in bytes that live, what is copied in bytes that are
-// allocated: a command late in a trace may allocate no more than an early one.
+// Live bytes measure what is retained, and allocated bytes measure what is copied: a late
+// command must not allocate much more than an early one.
 func TestIntegrationExpectAndExplainStreamInBoundedMemory(t *testing.T) {
 	tier.Integration(t)
 	for _, e := range endlessTraces() {
@@ -128,8 +128,8 @@ func streamingCommands() map[string]func(*reference.Model, *reference.Config) fu
 	return map[string]func(*reference.Model, *reference.Config) func(*cases.Step){"expect": expectSteps, "explain": explainSteps}
 }
 
-// BenchmarkExpect returns the time of a command in short traces and long ones: both
-// should take the same.
+// BenchmarkExpect reports the time per command, which should not depend on the length of
+// the trace.
 func BenchmarkExpect(b *testing.B) {
 	for _, e := range endlessTraces() {
 		for _, commands := range []int{10_000, 100_000, 1_000_000} {

@@ -12,9 +12,9 @@ import (
 	"isrgrade/internal/tier"
 )
 
-// description is what the first comment of a program in described/ says of it: the
-// mistakes that it makes, those that are half true, and the stages that it has not
-// begun. A fault that is in no entry is said to be unknown.
+// description is the expected diagnosis in the first comment of a program in described/: its
+// mistakes, those that partly apply, and the stages not begun. unknown is set if the program
+// has a fault that is not in the catalogue.
 type description struct {
 	expect, partly, notBegun []string
 	unknown                  bool
@@ -60,8 +60,8 @@ func commentOf(file string) string {
 	return "//"
 }
 
-// complaints says what is wrong with the names in a result.
-func (d description) complaints(result grader.Result) []string {
+// mismatches returns the ways in which result differs from the description.
+func (d description) mismatches(result grader.Result) []string {
 	var wrong []string
 	named := idsOf(result.Mistakes)
 	for _, id := range d.expect {
@@ -79,7 +79,7 @@ func (d description) complaints(result grader.Result) []string {
 	}
 	for _, stage := range d.notBegun {
 		if !slices.Contains(result.NotBegun, stage) {
-			wrong = append(wrong, stage+" is not said to be not begun")
+			wrong = append(wrong, stage+" is not reported as not begun")
 		}
 	}
 	return wrong
@@ -115,8 +115,8 @@ func TestIntegrationDescribedProgramsGetTheNamesInTheirFirstComment(t *testing.T
 			if result.Verdict != grader.WrongAnswer {
 				t.Errorf("verdict %s, want wrong_answer", result.Verdict)
 			}
-			for _, complaint := range describedBy(t, file).complaints(result) {
-				t.Errorf("%s; named %v, certain %v, the same %v, like %v", complaint, idsOf(result.Mistakes),
+			for _, mismatch := range describedBy(t, file).mismatches(result) {
+				t.Errorf("%s; named %v, certain %v, equivalent %v, likeness %v", mismatch, idsOf(result.Mistakes),
 					len(result.Mistakes) > 0 && result.Mistakes[0].Certain, result.PrintsTheSame, result.Likeness)
 			}
 		})
@@ -145,12 +145,12 @@ func testDescribedProgramsWithTheBinary(t *testing.T) {
 		t.Run(filepath.Base(file), func(t *testing.T) {
 			t.Parallel()
 			needTools(t, file)
-			result, done := checked(t, file)
+			result, done := checkJSON(t, file)
 			if done.status != statusFailed || result.Verdict != grader.WrongAnswer {
 				t.Errorf("status %d, verdict %s; want 1, wrong_answer", done.status, result.Verdict)
 			}
-			for _, complaint := range describedBy(t, file).complaints(result) {
-				t.Errorf("%s; named %v, like %v", complaint, idsOf(result.Mistakes), result.Likeness)
+			for _, mismatch := range describedBy(t, file).mismatches(result) {
+				t.Errorf("%s; named %v, likeness %v", mismatch, idsOf(result.Mistakes), result.Likeness)
 			}
 		})
 	}

@@ -7,9 +7,8 @@ import (
 	"isrgrade/internal/tier"
 )
 
-// leaderOfTheLesson makes more mistakes than are looked for at once, and has a test of
-// its own.
-const leaderOfTheLesson = "submissions/kafka/wrong_answer/described/leader-of-the-lesson.py"
+// lessonLeader has more mistakes than the diagnosis looks for at once, so it has its own test.
+const lessonLeader = "submissions/kafka/wrong_answer/described/leader-of-the-lesson.py"
 
 func TestIntegrationDescribedProgramsOfTheOtherTracksGetTheNamesInTheirFirstComment(t *testing.T) {
 	tier.Integration(t)
@@ -23,7 +22,7 @@ func TestEvalDescribedProgramsOfTheOtherTracksGetTheNamesInTheirFirstComment(t *
 
 func testDescribedProgramsOfTheOtherTracks(t *testing.T) {
 	for file, track := range submissionsOfTracks(t, "wrong_answer/described") {
-		if file == leaderOfTheLesson {
+		if file == lessonLeader {
 			continue
 		}
 		t.Run(file, func(t *testing.T) {
@@ -32,8 +31,8 @@ func testDescribedProgramsOfTheOtherTracks(t *testing.T) {
 			if result.Verdict != grader.WrongAnswer {
 				t.Errorf("verdict %s, want wrong_answer", result.Verdict)
 			}
-			for _, complaint := range describedBy(t, file).complaints(result) {
-				t.Errorf("%s; named %v, like %v", complaint, idsOf(result.Mistakes), result.Likeness)
+			for _, mismatch := range describedBy(t, file).mismatches(result) {
+				t.Errorf("%s; named %v, likeness %v", mismatch, idsOf(result.Mistakes), result.Likeness)
 			}
 		})
 	}

@@ -30,7 +30,7 @@ var surveyTools = sync.OnceValues(func() ([]toolchain.Finding, error) {
 
 // copyGoLibrary puts Go's compiled library where the binary looks for it.
 var copyGoLibrary = sync.OnceValue(func() error {
-	folder, err := os.UserCacheDir() // of these tests
+	folder, err := os.UserCacheDir() // set by TestMain
 	if err != nil {
 		return err
 	}
@@ -87,7 +87,7 @@ func testAcceptedSubmissions(t *testing.T) {
 			t.Parallel()
 			needTools(t, file)
 			flags, marks := acceptedProgramFlags(t, file)
-			result, done := checked(t, append(flags, file)...)
+			result, done := checkJSON(t, append(flags, file)...)
 			if done.status != statusPassed || result.Verdict != grader.Accepted || result.Score != result.MaxScore || result.MaxScore.String() != marks {
 				t.Errorf("status %d, verdict %s, %s of %s points; want 0, accepted, %s\n%s",
 					done.status, result.Verdict, result.Score, result.MaxScore, marks, done.errOut)
@@ -169,7 +169,7 @@ func testVerdictFolders(t *testing.T) {
 			t.Run(strings.TrimPrefix(file, "submissions/isr/"), func(t *testing.T) {
 				t.Parallel()
 				needTools(t, file)
-				result, done := checked(t, slices.Concat(flags, []string{onDisk(t, file)})...)
+				result, done := checkJSON(t, slices.Concat(flags, []string{onDisk(t, file)})...)
 				if done.status != statusFailed || string(result.Verdict) != folder {
 					t.Errorf("status %d, verdict %s; want 1, %s\n%s", done.status, result.Verdict, folder, done.errOut)
 				}
@@ -194,7 +194,7 @@ func gradeIOError(t *testing.T, file string) grader.Result {
 	case !slices.Contains(ioErrorsNeedingAProcess, filepath.Base(file)):
 		return gradeInInterpreter(t, tracks.Default, file, one, other)
 	}
-	result, _ := checked(t, flags...)
+	result, _ := checkJSON(t, flags...)
 	return result
 }
 
@@ -223,7 +223,7 @@ func testIOErrors(t *testing.T) {
 				t.Errorf("verdict %s, want %s", result.Verdict, want)
 			}
 			if result.Verdict == grader.Accepted && len(result.Leniencies) == 0 {
-				t.Error("accepted without a word about what is not exact")
+				t.Error("accepted without reporting a leniency")
 			}
 			if result.Verdict != grader.Accepted && len(result.Hints) == 0 && result.Flaky == nil {
 				t.Error("no hint about what went wrong")

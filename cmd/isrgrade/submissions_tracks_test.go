@@ -12,8 +12,8 @@ import (
 	"isrgrade/internal/tier"
 )
 
-// submissionsOfTracks lists the programs in a folder of each track but the first,
-// whose programs have tests of their own, with the track's id.
+// submissionsOfTracks maps the programs in a folder of each track to the track's id. It omits
+// the first track, which has its own tests.
 func submissionsOfTracks(t *testing.T, folder string) map[string]string {
 	t.Helper()
 	found := map[string]string{}
@@ -51,14 +51,14 @@ func testRightProgramsOfTheOtherTracks(t *testing.T) {
 	}
 }
 
-// gradeOnAllCases grades a program on all cases: one in Python by its text, except in the
-// eval tier, all others by the built binary.
+// gradeOnAllCases grades a program on all cases. It uses the shared interpreter for Python,
+// except in the eval tier, and the built binary otherwise.
 func gradeOnAllCases(t *testing.T, track, file string) grader.Result {
 	t.Helper()
 	if filepath.Ext(file) == ".py" && !exhaustive(t) {
 		return gradeInInterpreter(t, track, file)
 	}
-	result, _ := checked(t, "--track", track, file)
+	result, _ := checkJSON(t, "--track", track, file)
 	return result
 }
 
@@ -79,7 +79,7 @@ func testWrongSubmissions(t *testing.T) {
 				t.Parallel()
 				needTools(t, file)
 				want := strings.TrimSuffix(filepath.Base(file), filepath.Ext(file))
-				result, done := checked(t, append(flagsForMistake(t, track, want), onDisk(t, file))...)
+				result, done := checkJSON(t, append(flagsForMistake(t, track, want), onDisk(t, file))...)
 				if done.status != statusFailed || result.Verdict != grader.WrongAnswer {
 					t.Errorf("status %d, verdict %s; want 1, wrong_answer", done.status, result.Verdict)
 				}
@@ -90,7 +90,7 @@ func testWrongSubmissions(t *testing.T) {
 					t.Errorf("counterexample %+v, want one of shortest length", result.Counterexample)
 				}
 				if track.ID != tracks.Default && len(result.Hints) > 0 {
-					t.Errorf("beside what is certain stands %q", result.Hints)
+					t.Errorf("got hints %q with a certain diagnosis, want none", result.Hints)
 				}
 			})
 		}

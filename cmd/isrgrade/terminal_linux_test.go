@@ -27,11 +27,11 @@ func TestADumbTerminalGetsNoProgressLine(t *testing.T) {
 	}
 }
 
-func TestExplainOnATerminalSaysWhatItTakes(t *testing.T) {
+func TestExplainOnATerminalPrintsUsage(t *testing.T) {
 	var out strings.Builder
 	c := &console{stdin: openTerminal(t), stdout: &out, stderr: &out}
 	if status := c.run(t.Context(), []string{"isrgrade", "explain"}); status != statusUsage {
 		t.Errorf("status %d, want 2", status)
 	}
-	says(t, out.String(), "a stage", "a mistake", "a trace file")
+	checkContains(t, out.String(), "a stage", "a mistake", "a trace file")
 }

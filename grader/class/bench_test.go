@@ -8,15 +8,14 @@ import (
 	"isrgrade/grader"
 )
 
-// BenchmarkClass grades classes of programs that all differ, played by actors, and
-// reports the most memory in use when a submission was done: it must not grow with
-// the class. Run it with -benchtime 1x.
+// BenchmarkClass grades classes of distinct programs with fakeRunner, and reports the peak
+// live heap after a submission, which must not grow with the class. Run it with -benchtime 1x.
 func BenchmarkClass(b *testing.B) {
 	for _, count := range []int{100, 1_000, 10_000} {
 		b.Run(fmt.Sprint(count), func(b *testing.B) {
 			files := map[string]string{}
 			for i := range count {
-				files[fmt.Sprintf("s%05d.sh", i)] = makes() + fmt.Sprintf("# %d\n", i)
+				files[fmt.Sprintf("s%05d.sh", i)] = scriptWith() + fmt.Sprintf("# %d\n", i)
 			}
 			s := newClassroom(b, files)
 			var peak uint64
@@ -30,11 +29,11 @@ func BenchmarkClass(b *testing.B) {
 	}
 }
 
-// BenchmarkUnchangedClass is what a run costs that has nothing to do.
+// BenchmarkUnchangedClass measures a run that has nothing to grade.
 func BenchmarkUnchangedClass(b *testing.B) {
 	files := map[string]string{}
 	for i := range 1_000 {
-		files[fmt.Sprintf("s%05d.sh", i)] = makes() + fmt.Sprintf("# %d\n", i)
+		files[fmt.Sprintf("s%05d.sh", i)] = scriptWith() + fmt.Sprintf("# %d\n", i)
 	}
 	s := newClassroom(b, files)
 	s.run()
@@ -43,7 +42,7 @@ func BenchmarkUnchangedClass(b *testing.B) {
 	}
 }
 
-// liveHeap is what the last collection left, in bytes.
+// liveHeap returns the number of live bytes after the last garbage collection.
 func liveHeap() uint64 {
 	sample := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
 	metrics.Read(sample)

@@ -38,15 +38,15 @@ func places() map[string]placeFunc {
 // clutteredUploads draws a right program, perhaps packed, and other uploads, in a random order.
 func clutteredUploads(t *testing.T, r *rapid.T) (names []string, contents map[string]string) {
 	name := rapid.SampledFrom([]string{"leader.sh", "final.sh", "task-1.sh", "leader.sh.txt"}).Draw(r, "name")
-	text := makes()
+	text := scriptWith()
 	for depth := range rapid.IntRange(0, 3).Draw(r, "archives") {
 		inside := rapid.SampledFrom([]string{"", "hw/", "a/b/"}).Draw(r, "folder")
 		name, text = fmt.Sprintf("code%d.zip", depth), string(zipOf(t, packed{name: inside + name, mode: 0o755, text: text},
-			packed{name: inside + "__pycache__/main.sh", text: makes("never-shrinks")}, packed{name: "README.md"}))
+			packed{name: inside + "__pycache__/main.sh", text: scriptWith("never-shrinks")}, packed{name: "README.md"}))
 	}
 	clutter := map[string]string{
-		"report.pdf": "%PDF", "plot.sh": script(playsCrash), "main.sh": makes("shrink-at-limit"), "task-2.sh": script(playsEcho), "data.gz": "x",
-		"old.zip": string(zipOf(t, packed{name: "leader.sh", text: makes("never-shrinks")})),
+		"report.pdf": "%PDF", "plot.sh": script(crashDirective), "main.sh": scriptWith("shrink-at-limit"), "task-2.sh": script(echoDirective), "data.gz": "x",
+		"old.zip": string(zipOf(t, packed{name: "leader.sh", text: scriptWith("never-shrinks")})),
 	}
 	names = rapid.SliceOfDistinct(rapid.SampledFrom(slices.Sorted(maps.Keys(clutter))), rapid.ID).Draw(r, "clutter")
 	clutter[name] = text
@@ -57,7 +57,7 @@ func TestClutterCostsTheOwnerNothingAndChangesNoOtherRow(t *testing.T) {
 	for layout, place := range places() {
 		t.Run(layout, func(t *testing.T) {
 			t.Parallel()
-			others := map[string]string{place(102, 1, 0, "leader.sh"): makes("never-shrinks"), place(103, 1, 0, "leader.sh"): makes()}
+			others := map[string]string{place(102, 1, 0, "leader.sh"): scriptWith("never-shrinks"), place(103, 1, 0, "leader.sh"): scriptWith()}
 			switch layout {
 			case "Gradescope":
 				others["submission_metadata.yml"] = "submission_101: {}\nsubmission_102: {}\nsubmission_103: {}\n"
@@ -75,7 +75,7 @@ func TestClutterCostsTheOwnerNothingAndChangesNoOtherRow(t *testing.T) {
 						files[place(101, 2, 1+i, name)] = contents[name]
 					}
 					if rapid.Bool().Draw(r, "an older attempt") {
-						files[place(101, 1, 0, "first.sh")] = makes("never-shrinks")
+						files[place(101, 1, 0, "first.sh")] = scriptWith("never-shrinks")
 					}
 					if rapid.Bool().Draw(r, "a later report") {
 						files[place(101, 3, 20, "notes.pdf")] = "%PDF"
@@ -102,9 +102,9 @@ func TestClutterCostsTheOwnerNothingAndChangesNoOtherRow(t *testing.T) {
 	}
 }
 
-func TestHiddenCasesPlayNoPartInTheChoice(t *testing.T) {
+func TestHiddenCasesDoNotAffectWhichProgramIsGraded(t *testing.T) {
 	// Both pass the visible cases, so the first by name counts, though only the other passes the hidden case.
-	s := newClassroomWith(t, &theExercise().Track, hiddenSuite(), map[string]string{"jo_8_90_b.sh": makes(), "jo_LATE_8_91_a.sh": script(playsSpy)})
+	s := newClassroomWith(t, &isrExercise().Track, hiddenSuite(), map[string]string{"jo_8_90_b.sh": scriptWith(), "jo_LATE_8_91_a.sh": script(spyDirective)})
 	s.run()
 	if got := s.results()["8"]; got.GradedFile != "a.sh" || got.Program != "jo_LATE_8_91_a.sh" || got.Late == "" || got.Score == got.MaxScore {
 		t.Errorf("graded %q of %q, late %q, with %s points", got.GradedFile, got.Program, got.Late, got.Score)
@@ -112,9 +112,9 @@ func TestHiddenCasesPlayNoPartInTheChoice(t *testing.T) {
 }
 
 func TestIdenticalSubmissionsKeepTheirOwnFileNames(t *testing.T) {
-	s := newClassroom(t, map[string]string{"ada.sh": makes()})
+	s := newClassroom(t, map[string]string{"ada.sh": scriptWith()})
 	s.run()
-	s.write("ben.sh", makes())
+	s.write("ben.sh", scriptWith())
 	s.run()
 	if got := s.results(); got["ada"].GradedFile != "ada.sh" || got["ben"].GradedFile != "ben.sh" {
 		t.Errorf("the graded files are %q and %q", got["ada"].GradedFile, got["ben"].GradedFile)
@@ -135,7 +135,7 @@ func unusedFiles(extension, program, starter string) []project {
 		{".venv/pyvenv.cfg": "home = /usr/bin", ".venv/bin/main" + extension: starter},
 		{"1:2 notes.txt": "x", "C: drive.txt": "x", "-o": "x", "a\nb *?.md": "x", "é 作业.md": "x"},
 		{"notes": "x", `notes\more`: "x", `..\up.txt`: "x"},
-		{"caf\xe9/r\xe9sum\xe9.txt": "x", "tests/\xe9.py": "#", "\xe9.sh": script(playsCrash)},
+		{"caf\xe9/r\xe9sum\xe9.txt": "x", "tests/\xe9.py": "#", "\xe9.sh": script(crashDirective)},
 	}
 }
 
@@ -151,30 +151,30 @@ func drawCluttered(r *rapid.T, files project, choices []project) cluttered {
 	for _, i := range indexes {
 		maps.Copy(clutter, choices[i])
 	}
-	return cluttered{files, clutter, drawPackaging(r, with(clutter, files))}
+	return cluttered{files, clutter, drawPackaging(r, mergeFiles(clutter, files))}
 }
 
 func checkClutter(t *testing.T, seeds int, class func(testing.TB) *classroom, draw func(*rapid.T) cluttered) {
 	forSeeds(t, seeds, draw, func(t *testing.T, e cluttered) {
-		want, got := gradeAs(class(t), e.files, plainFolder(e.files)), gradeAs(class(t), with(e.clutter, e.files), e.as)
+		want, got := gradeAs(class(t), e.files, plainFolder(e.files)), gradeAs(class(t), mergeFiles(e.clutter, e.files), e.as)
 		if got.Score != want.Score || got.Verdict != want.Verdict || got.Starter || got.Verdict == grader.JudgeError {
 			t.Errorf("alone, %s gets %s (%s); as %#v, %s gets %s (%s) %v %s",
 				want.GradedFile, want.Score, want.Verdict, e.as, got.GradedFile, got.Score, got.Verdict, got.Build, got.Error)
 		}
 		for _, doubt := range got.Doubts {
 			if strings.Contains(doubt.Text, "app.") || strings.Contains(doubt.Text, "template/") {
-				t.Errorf("the starter is a doubt: %s", doubt.Text)
+				t.Errorf("the starter is listed as a doubt: %s", doubt.Text)
 			}
 		}
 	})
 }
 
 func drawClutteredToy(r *rapid.T) cluttered {
-	program := rapid.SampledFrom([]string{makes(), makes("never-shrinks"), script(playsCrash)}).Draw(r, "program")
+	program := rapid.SampledFrom([]string{scriptWith(), scriptWith("never-shrinks"), script(crashDirective)}).Draw(r, "program")
 	name := rapid.SampledFrom([]string{"leader.sh", "work.sh", "leader.sh.txt", "test.sh"}).Draw(r, "name")
-	starter := script(playsStarter)
+	starter := script(starterDirective)
 	choices := unusedFiles(".sh", program, starter)
-	if program == script(playsCrash) { // the starter is graded if nothing else answers
+	if program == script(crashDirective) { // the starter is graded if nothing else answers
 		choices = slices.DeleteFunc(choices, func(one project) bool { return slices.Contains(slices.Collect(maps.Values(one)), starter) })
 	}
 	return drawCluttered(r, project{name: program}, choices)

@@ -39,8 +39,8 @@ func repositoryFile(t *testing.T, name string) string {
 	return string(text)
 }
 
-// compiled returns what cc makes of a C source.
-func compiled(t *testing.T, source string, flags ...string) string {
+// compileC compiles a C source with cc and returns the output file's content.
+func compileC(t *testing.T, source string, flags ...string) string {
 	t.Helper()
 	for _, tool := range []string{"cc", "make", "python3"} {
 		if _, err := exec.LookPath(tool); err != nil {
@@ -68,7 +68,7 @@ func realProjects(t *testing.T) func(*rapid.T) (project, []project) {
 	python, starter := repositoryFile(t, "submissions/isr/wrong_answer/shrink-at-limit.py"), repositoryFile(t, "cmd/isrgrade/starters/isr/leader.c")
 	var builds []project
 	for _, source := range slices.Backward(sources) { // each is the build of the other source
-		builds = append(builds, project{"leader": compiled(t, source), "leader.o": compiled(t, source, "-c")})
+		builds = append(builds, project{"leader": compileC(t, source), "leader.o": compileC(t, source, "-c")})
 	}
 	return func(r *rapid.T) (project, []project) {
 		i := rapid.IntRange(0, 1).Draw(r, "source")
@@ -90,7 +90,7 @@ func TestEvalPackagingChangesNoScoreWithRealCompilers(t *testing.T) {
 	draw := realProjects(t)
 	checkPackaging(t, 40, realClass, func(r *rapid.T) project {
 		files, clutter := draw(r)
-		return with(rapid.SampledFrom(clutter).Draw(r, "clutter"), files)
+		return mergeFiles(rapid.SampledFrom(clutter).Draw(r, "clutter"), files)
 	})
 }
 
@@ -109,7 +109,7 @@ func TestEvalClutterChangesNoScoreWithRealCompilers(t *testing.T) {
 func TestIntegrationABinaryCountsOnlyIfNoSourceAnswers(t *testing.T) {
 	tier.Integration(t)
 	right, wrong := repositoryFile(t, "submissions/isr/accepted/leader.c"), repositoryFile(t, "submissions/isr/wrong_answer/shrink-at-limit.c")
-	binary, object := compiled(t, right), compiled(t, right, "-c", "-Dmain=run")
+	binary, object := compileC(t, right), compileC(t, right, "-c", "-Dmain=run")
 	const caller, linking = "int run(void);\nint main(void) { return run(); }\n", "leader: main.c\n\tcc -o leader main.c isr.o\n"
 	for why, test := range map[string]struct {
 		files  project

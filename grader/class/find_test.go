@@ -23,7 +23,7 @@ func makeFile(t *testing.T, path, text string) {
 	}
 }
 
-func described(entries []Entry) []string {
+func describeEntries(entries []Entry) []string {
 	var lines []string
 	for _, entry := range entries {
 		var files []string
@@ -42,7 +42,7 @@ func TestIsrgradesOwnFilesAreNotSubmissions(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := described(found.Entries); !slices.Equal(got, []string{"alice||alice.py"}) {
+	if got := describeEntries(found.Entries); !slices.Equal(got, []string{"alice||alice.py"}) {
 		t.Errorf("found %q; want alice alone", got)
 	}
 }
@@ -51,7 +51,7 @@ func TestAPackedDownloadIsReadAndRemoved(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "submissions.zip")
 	makeFile(t, file, string(zipOf(t, packed{name: "week/ada.py"}, packed{name: "week/alan/leader.c"})))
 	found, remove, err := FindInArchive(file)
-	if got := described(found.Entries); err != nil || !slices.Equal(got, []string{"ada||ada.py", "alan||alan"}) {
+	if got := describeEntries(found.Entries); err != nil || !slices.Equal(got, []string{"ada||ada.py", "alan||alan"}) {
 		t.Fatalf("found %q (%v); want ada and alan", got, err)
 	}
 	remove()

@@ -9,7 +9,7 @@ import (
 )
 
 func TestResultsAreRefusedUntilAnInterruptedRunFinishes(t *testing.T) {
-	s := newClassroom(t, map[string]string{"ada.sh": makes(), "alan.sh": makes("hw-decreases")})
+	s := newClassroom(t, map[string]string{"ada.sh": scriptWith(), "alan.sh": scriptWith("hw-decreases")})
 	s.run()
 	plan := s.plan
 	ctx, stop := context.WithCancel(t.Context())
@@ -25,7 +25,7 @@ func TestResultsAreRefusedUntilAnInterruptedRunFinishes(t *testing.T) {
 		}
 	}
 	if _, err := Merge([]string{plan.Out}, t.TempDir(), "", plan.Tracks); err == nil || !strings.Contains(err.Error(), "unfinished") {
-		t.Errorf("a merge gives %v; want an unfinished run", err)
+		t.Errorf("Merge returned %v; want an error about an unfinished run", err)
 	}
 	s.run()
 	if book, err := ReadGradebook(plan.Out); err != nil || len(book.Results) != 2 {

@@ -21,27 +21,28 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// A submission of these tests is a shell script that names, behind these words,
-// what the actor does in its place. Nothing is ever started, so that thousands can
-// be graded; real processes are graded in cmd/isrgrade.
+// In these tests a submission is a shell script with one of these directives, which selects
+// the behaviour of fakeRunner. No process is started, so thousands can be graded; the tests
+// in cmd/isrgrade grade real processes.
 const (
-	playsMistake = "# mistake: " // ids, separated by blanks; none for a right program
-	playsCrash   = "# crash"
-	playsFault   = "# fault" // our own: the runner fails
-	playsEcho    = "# echo"  // prints its input, as a curious student would
-	playsSpy     = "# spy"   // is right, but prints an input that it was not shown before
+	mistakeDirective = "# mistake: " // ids, separated by blanks; none for a right program
+	crashDirective   = "# crash"
+	faultDirective   = "# fault" // the runner itself fails
+	echoDirective    = "# echo"  // prints its input, in order to leak it
+	spyDirective     = "# spy"   // is correct, but echoes the input of the hidden case
 )
 
-func script(plays string) string { return "#!/bin/sh\n" + plays + "\n" }
+func script(directive string) string { return "#!/bin/sh\n" + directive + "\n" }
 
-func makes(ids ...string) string { return script(playsMistake + strings.Join(ids, " ")) }
+// scriptWith returns a script with the given mistakes, or a correct one if there are none.
+func scriptWith(ids ...string) string { return script(mistakeDirective + strings.Join(ids, " ")) }
 
-// fakeRunner is a runner that acts as the script says.
+// fakeRunner simulates a script by following its directive.
 type fakeRunner struct {
-	runs   *atomic.Int64 // of all actors of a test
-	plays  *cases.Track  // whose mistakes the scripts name
-	closed bool
-	messy  error // what Close gives
+	runs     *atomic.Int64 // shared by all runners of a test
+	track    *cases.Track  // whose mistakes the scripts name
+	closed   bool
+	closeErr error // returned by Close
 }
 
 var errBroken = errors.New("the runner is broken")
@@ -60,37 +61,37 @@ func (a *fakeRunner) Run(ctx context.Context, spec runner.Spec, input []byte, _ 
 	}
 	for line := range strings.Lines(string(text)) {
 		line = strings.TrimSuffix(line, "\n")
-		if ids, found := strings.CutPrefix(line, playsMistake); found {
+		if ids, found := strings.CutPrefix(line, mistakeDirective); found {
 			return a.answers(strings.Fields(ids), input)
 		}
 		switch line {
-		case playsCrash:
+		case crashDirective:
 			return runner.Outcome{Ending: runner.Signaled, Signal: "SIGSEGV"}, nil
-		case playsFault:
+		case faultDirective:
 			return runner.Outcome{}, errBroken
-		case playsSpy:
+		case spyDirective:
 			if !bytes.Contains(input, []byte(secretNumber)) {
 				return a.answers(nil, input)
 			}
 			fallthrough
-		case playsEcho:
+		case echoDirective:
 			return runner.Outcome{Ending: runner.Exited, ExitCode: 1, Stdout: input, Stderr: input, StdoutBytes: int64(len(input))}, nil
 		}
 	}
-	return runner.Outcome{}, fmt.Errorf("the script %q plays nothing", text)
+	return runner.Outcome{}, fmt.Errorf("the script %q has no directive", text)
 }
 
 func (a *fakeRunner) answers(ids []string, input []byte) (runner.Outcome, error) {
-	trace, err := a.plays.Parse("input", input)
+	trace, err := a.track.Parse("input", input)
 	if err != nil {
-		return runner.Outcome{}, fmt.Errorf("a program was given a trace that breaks the rules: %w", err)
+		return runner.Outcome{}, fmt.Errorf("a program was given an invalid trace: %w", err)
 	}
-	mutations, err := a.plays.ParseMutations(ids...)
+	mutations, err := a.track.ParseMutations(ids...)
 	if err != nil {
 		return runner.Outcome{}, err
 	}
 	var output bytes.Buffer
-	for _, lines := range trace.RepliesOf(a.plays.NewPlayer(mutations...)) {
+	for _, lines := range trace.RepliesOf(a.track.NewPlayer(mutations...)) {
 		for _, line := range lines {
 			fmt.Fprintln(&output, line)
 		}
@@ -102,33 +103,32 @@ func (a *fakeRunner) Confinement() runner.Confinement {
 	return runner.Confinement{Level: runner.LevelNone}
 }
 
-func (a *fakeRunner) Close() error { a.closed = true; return a.messy }
+func (a *fakeRunner) Close() error { a.closed = true; return a.closeErr }
 
-// The suites are shared: what one learned about mistakes it need not learn in each test.
+// Tests share the suites so that their cached diagnosis data is computed only once.
 var (
 	ordinarySuite = sync.OnceValue(func() *grader.Suite { return makeSuite(10) })
 	heavierSuite  = sync.OnceValue(func() *grader.Suite { return makeSuite(70) })
 	hiddenSuite   = sync.OnceValue(func() *grader.Suite { return makeSuite(10, hiddenCase()) })
 )
 
-// classroom is a class on the disk with what it is to be graded with.
+// classroom is a folder of submissions and the plan for grading it.
 type classroom struct {
 	t     testing.TB
 	dir   string
 	plan  Plan
-	plays *cases.Track // whose mistakes the scripts name
-	runs  atomic.Int64 // of programs
-	open  atomic.Int64 // runners
+	track *cases.Track // whose mistakes the scripts name
+	runs  atomic.Int64 // number of program runs
+	open  atomic.Int64 // number of runners opened
 }
 
-// newClassroom makes a class of the given files: content by name.
+// newClassroom creates a class from a map of file names to contents.
 func newClassroom(t testing.TB, files map[string]string) *classroom {
 	t.Helper()
-	return newClassroomWith(t, &theExercise().Track, ordinarySuite(), files)
+	return newClassroomWith(t, &isrExercise().Track, ordinarySuite(), files)
 }
 
-// newClassroomOf makes a class of any track that is graded on these cases and on the
-// exam's.
+// newClassroomOf creates a class of any track, graded on the ordinary and the exam cases.
 func newClassroomOf(t testing.TB, exercise *gen.Exercise, ordinary, exam []cases.Case, files map[string]string) *classroom {
 	t.Helper()
 	parts := append(grader.StageParts(&exercise.Track, ordinary), grader.Part{ID: "exam", Weight: 25, Long: true, Cases: exam})
@@ -143,17 +143,17 @@ func newClassroomOf(t testing.TB, exercise *gen.Exercise, ordinary, exam []cases
 
 func newClassroomWith(t testing.TB, track *cases.Track, suite *grader.Suite, files map[string]string) *classroom {
 	t.Helper()
-	s := &classroom{t: t, dir: t.TempDir(), plays: track}
+	s := &classroom{t: t, dir: t.TempDir(), track: track}
 	for name, content := range files {
 		s.write(name, content)
 	}
 	s.plan = Plan{
-		Title: "class", Out: filepath.Join(t.TempDir(), "out"), Show: grader.ShowFull, Jobs: 1, Tracks: theTracks,
+		Title: "class", Out: filepath.Join(t.TempDir(), "out"), Show: grader.ShowFull, Jobs: 1, Tracks: findTrack,
 		Grading: submission.Grader{Suite: suite, Options: grader.Options{Limits: runner.DefaultLimits()}, Version: "test",
 			Toolchain: toolchain.Options{Tools: toolchain.NewTools("")}},
 		Open: func(context.Context) (runner.Runner, error) {
 			s.open.Add(1)
-			return &fakeRunner{runs: &s.runs, plays: s.plays}, nil
+			return &fakeRunner{runs: &s.runs, track: s.track}, nil
 		},
 	}
 	return s
@@ -167,7 +167,7 @@ func (s *classroom) write(name, content string) {
 	}
 }
 
-// run looks at the folder and runs the plan.
+// run finds the submissions and runs the plan.
 func (s *classroom) run() Report {
 	s.t.Helper()
 	report, err := s.tryRun(context.Background())
@@ -187,7 +187,7 @@ func (s *classroom) tryRun(ctx context.Context) (Report, error) {
 	return Run(ctx, s.plan)
 }
 
-// file gives a report.
+// file returns the content of a file in the output folder.
 func (s *classroom) file(name string) string {
 	s.t.Helper()
 	text, err := os.ReadFile(filepath.Join(s.plan.Out, name))
@@ -197,7 +197,7 @@ func (s *classroom) file(name string) string {
 	return string(text)
 }
 
-// results gives the results of the last run by id.
+// results returns the results of the last run by id.
 func (s *classroom) results() map[string]grader.Result {
 	s.t.Helper()
 	byID := map[string]grader.Result{}
@@ -210,15 +210,15 @@ func (s *classroom) results() map[string]grader.Result {
 	return byID
 }
 
-// makeSuite has cases of all stages, the given weight for stage 3, and hidden
-// cases.
+// makeSuite returns a suite with cases of every stage, the given weight for stage 3, and the
+// given hidden cases.
 func makeSuite(weight int64, hidden ...cases.Case) *grader.Suite {
-	found, err := theExercise().BuiltIn()
+	found, err := isrExercise().BuiltIn()
 	if err != nil {
-		panic(err) // the program's own files are wrong
+		panic(err) // the embedded cases are invalid
 	}
 	var parts []grader.Part
-	for _, part := range grader.StageParts(&theExercise().Track, found) {
+	for _, part := range grader.StageParts(&isrExercise().Track, found) {
 		part.Cases = part.Cases[:min(2, len(part.Cases))]
 		if part.ID == "3-shrink" {
 			part.Weight = weight
@@ -226,17 +226,16 @@ func makeSuite(weight int64, hidden ...cases.Case) *grader.Suite {
 		parts = append(parts, part)
 	}
 	parts = append(parts, grader.Part{ID: "hidden", Title: "hidden cases", Weight: 50, Hidden: true, Cases: hidden})
-	suite, err := grader.NewSuite(theExercise(), parts)
+	suite, err := grader.NewSuite(isrExercise(), parts)
 	if err != nil {
 		panic(err)
 	}
 	return suite
 }
 
-// theExercise is what these tests grade.
-func theExercise() *gen.Exercise {
+func isrExercise() *gen.Exercise {
 	exercise := lesson.Exercise()
 	return &exercise
 }
 
-func theTracks(string) (cases.Track, bool) { return lesson.Track(), true }
+func findTrack(string) (cases.Track, bool) { return lesson.Track(), true }

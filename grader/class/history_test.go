@@ -34,13 +34,13 @@ func checkSeeded(t *testing.T, checks int, property func(*rapid.T)) {
 }
 
 var (
-	termStudents = []string{"ada", "ben"} // few, so that the steps of a term meet
-	termPrograms = []string{makes(), makes("never-shrinks"), makes("shrink-at-limit"), script(playsCrash), script(playsSpy)}
+	termStudents = []string{"ada", "ben"} // few, so that actions often affect the same student
+	termPrograms = []string{scriptWith(), scriptWith("never-shrinks"), scriptWith("shrink-at-limit"), script(crashDirective), script(spyDirective)}
 	termSuites   = []func() *grader.Suite{ordinarySuite, heavierSuite, hiddenSuite}
 )
 
-// seen is a submission and its measured score, as a finished run reported them.
-type seen struct {
+// reportedWork is a submission and its measured score, as a finished run reported them.
+type reportedWork struct {
 	program string
 	score   grader.Points
 }
@@ -59,8 +59,8 @@ type historyModel struct {
 	// In force are the settings of the last run that was given grading.yaml.
 	suiteInForce     int
 	overridesInForce Overrides
-	last             map[string]seen   // what the last finished run reported
-	decidedOn        map[string][]seen // what the runs just before and after a student's override reported
+	last             map[string]reportedWork   // what the last finished run reported
+	decidedOn        map[string][]reportedWork // what the runs just before and after a student's override reported
 }
 
 func newHistoryModel(t *testing.T, fresh map[string]grader.Points) *historyModel {
@@ -68,8 +68,8 @@ func newHistoryModel(t *testing.T, fresh map[string]grader.Points) *historyModel
 	if err != nil {
 		t.Fatal(err)
 	}
-	m := &historyModel{t: t, roster: roster, fresh: fresh, files: map[string]string{"zoe": makes()}, overrides: Overrides{}, decidedOn: map[string][]seen{}}
-	m.class = newClassroom(t, map[string]string{"zoe.sh": makes()}) // she stays, so that it is the same class
+	m := &historyModel{t: t, roster: roster, fresh: fresh, files: map[string]string{"zoe": scriptWith()}, overrides: Overrides{}, decidedOn: map[string][]reportedWork{}}
+	m.class = newClassroom(t, map[string]string{"zoe.sh": scriptWith()}) // never removed, so that the class is still recognized
 	m.class.plan.Grading.Options.ExperimentRuns = 1
 	return m
 }
@@ -77,7 +77,7 @@ func newHistoryModel(t *testing.T, fresh map[string]grader.Points) *historyModel
 func (m *historyModel) freshScore(program string) grader.Points {
 	key := fmt.Sprint(m.suiteInForce, program)
 	if _, known := m.fresh[key]; !known {
-		alone := newClassroomWith(m.t, &theExercise().Track, termSuites[m.suiteInForce](), map[string]string{"x.sh": program})
+		alone := newClassroomWith(m.t, &isrExercise().Track, termSuites[m.suiteInForce](), map[string]string{"x.sh": program})
 		alone.run()
 		m.fresh[key] = alone.results()["x"].Score
 	}
@@ -111,7 +111,7 @@ func (m *historyModel) plan(r *rapid.T, out string, config bool) Plan {
 
 // useConfig puts grading.yaml in force, and reports whether that changes the suite.
 func (m *historyModel) useConfig() (changed bool) {
-	maps.DeleteFunc(m.decidedOn, func(id string, _ []seen) bool { return m.overrides[id] != m.overridesInForce[id] })
+	maps.DeleteFunc(m.decidedOn, func(id string, _ []reportedWork) bool { return m.overrides[id] != m.overridesInForce[id] })
 	changed = m.suiteInForce != m.suite
 	m.suiteInForce, m.overridesInForce = m.suite, maps.Clone(m.overrides)
 	return changed
@@ -180,13 +180,13 @@ func (m *historyModel) shardAndMerge(r *rapid.T) {
 			r.Fatal(err)
 		}
 	}
-	done, err := Merge(folders, m.class.plan.Out, "", theTracks)
+	done, err := Merge(folders, m.class.plan.Out, "", findTrack)
 	if err != nil {
 		r.Fatal(err)
 	}
 	// A merge keeps the overrides that were changed in the merged folder.
 	if merged := Recall(m.class.plan.Out).previous.Overrides; fmt.Sprint(merged) != fmt.Sprint(m.overridesInForce) {
-		m.overridesInForce, m.decidedOn = merged, map[string][]seen{}
+		m.overridesInForce, m.decidedOn = merged, map[string][]reportedWork{}
 	}
 	m.check(r, done, changed)
 }
@@ -208,22 +208,22 @@ func isListed(list report.Attention, title, id string) bool {
 }
 
 func (m *historyModel) check(r *rapid.T, done Report, suiteChanged bool) {
-	results, list, now := m.class.results(), done.Summary.Attention, map[string]seen{}
+	results, list, now := m.class.results(), done.Summary.Attention, map[string]reportedWork{}
 	for _, id := range termStudents {
 		program, submitted := m.files[id]
 		override, overridden := m.overridesInForce[id]
-		if now[id] = (seen{}); submitted {
-			now[id] = seen{program, m.freshScore(program)}
+		if now[id] = (reportedWork{}); submitted {
+			now[id] = reportedWork{program, m.freshScore(program)}
 		}
 		if _, found := m.decidedOn[id]; overridden && !found {
-			m.decidedOn[id] = []seen{m.last[id], now[id]}
+			m.decidedOn[id] = []reportedWork{m.last[id], now[id]}
 		}
 		result, hasRow := results[id]
 		if !submitted && hasRow != (override.Points != nil) && isListed(list, "", id) {
 			continue // the merged folder and its shards differ in this override
 		}
 		if want := m.finalScore(id, now[id].score); hasRow != (submitted || override.Points != nil) || hasRow && result.Score != want {
-			r.Fatalf("%s has %s points (row: %t); a fresh run gives %s", id, result.Score, hasRow, want)
+			r.Fatalf("%s has %s points (row: %t); want %s, as in a fresh run", id, result.Score, hasRow, want)
 		}
 		outdated := overridden && submitted && !slices.Contains(m.decidedOn[id], now[id])
 		titles := map[string]string{"the score was set for other work": "overrides that are older"} // other entries may end with the next run

@@ -12,8 +12,8 @@ import (
 	"isrgrade/internal/tier"
 )
 
-// handIn returns the files that a student hands in, each named after the student. Two students who
-// give the same form and programs have identical submissions.
+// handIn returns the files that a student submits, each named after the student. Two students with
+// the same form and programs have identical submissions.
 func handIn(t *testing.T, form, student string, programs [2]string) map[string]string {
 	switch form {
 	case "file":
@@ -57,13 +57,13 @@ func reportsOn(s *classroom, done Report, student string) (text string) {
 }
 
 func checkIndependence(t *testing.T, classes int) {
-	program := rapid.SampledFrom([]string{script(playsCrash), makes(), makes("never-shrinks")})
+	program := rapid.SampledFrom([]string{script(crashDirective), scriptWith(), scriptWith("never-shrinks")})
 	checkSeeded(t, classes, func(r *rapid.T) {
 		form := rapid.SampledFrom([]string{"attempts", "file", "folder", "zip", "no program", "attempt folders", "uploads"}).Draw(r, "form")
 		own := [2]string{program.Draw(r, "first"), program.Draw(r, "second")}
 		other := rapid.SampledFrom([][2]string{own, own, {own[1], own[0]}}).Draw(r, "the other's programs")
 		files := handIn(t, form, "zoltan", own)
-		maps.Copy(files, handIn(t, form, "yvonne", [2]string{makes(), makes()})) // a layout needs two students
+		maps.Copy(files, handIn(t, form, "yvonne", [2]string{scriptWith(), scriptWith()})) // a layout needs two students
 		alone := newClassroom(t, files)
 		want := reportsOn(alone, alone.run(), "zoltan")
 

@@ -26,8 +26,8 @@ func (*leveledRunner) Confinement() runner.Confinement {
 	return runner.Confinement{Level: runner.LevelRestricted}
 }
 
-// Each change must bring one more grading, and name its part; the grader's own part
-// is tested with two builds, in cmd/isrgrade.
+// A change to any part of the key must cause a regrade that names that part. The grader's
+// part is tested with two builds in cmd/isrgrade.
 func TestIntegrationEachPartOfTheKeyMatters(t *testing.T) {
 	tier.Integration(t)
 	for _, test := range []struct {
@@ -36,8 +36,8 @@ func TestIntegrationEachPartOfTheKeyMatters(t *testing.T) {
 		part   string // as Change.Why names it; "" when nothing is to be graded again
 	}{
 		{"nothing", func(*testing.T, *classroom) {}, ""},
-		{"the program", func(_ *testing.T, s *classroom) { s.write("ada.sh", makes("hw-decreases")) }, "program"},
-		{"a blank in the program", func(_ *testing.T, s *classroom) { s.write("ada.sh", makes()+"\n") }, "program"},
+		{"the program", func(_ *testing.T, s *classroom) { s.write("ada.sh", scriptWith("hw-decreases")) }, "program"},
+		{"a blank in the program", func(_ *testing.T, s *classroom) { s.write("ada.sh", scriptWith()+"\n") }, "program"},
 		{"the permission to execute it", func(t *testing.T, s *classroom) {
 			if err := os.Chmod(filepath.Join(s.dir, "ada.sh"), 0o644); err != nil {
 				t.Fatal(err)
@@ -54,7 +54,7 @@ func TestIntegrationEachPartOfTheKeyMatters(t *testing.T) {
 		{"the seed", func(_ *testing.T, s *classroom) { s.plan.Grading.Seed = 7 }, "cases"},
 		{"the level of confinement", func(_ *testing.T, s *classroom) {
 			s.plan.Open = func(context.Context) (runner.Runner, error) {
-				return &leveledRunner{fakeRunner{runs: &s.runs, plays: s.plays}}, nil
+				return &leveledRunner{fakeRunner{runs: &s.runs, track: s.track}}, nil
 			}
 		}, "limits or options"},
 		{"a tool's version", func(t *testing.T, s *classroom) {
@@ -65,7 +65,7 @@ func TestIntegrationEachPartOfTheKeyMatters(t *testing.T) {
 		{"the title", func(_ *testing.T, s *classroom) { s.plan.Title = "other" }, ""},
 	} {
 		t.Run(test.what, func(t *testing.T) {
-			s := newClassroom(t, map[string]string{"ada.sh": makes()})
+			s := newClassroom(t, map[string]string{"ada.sh": scriptWith()})
 			s.run()
 			test.change(t, s)
 			before := s.runs.Load()
@@ -81,21 +81,21 @@ func TestIntegrationEachPartOfTheKeyMatters(t *testing.T) {
 	}
 }
 
-// Weights say what a run counts, not how it ends.
-func TestOtherWeightsAloneRunNothingAndCountAsIfGradedWithThem(t *testing.T) {
-	files := map[string]string{"ada.sh": makes("never-shrinks"), "right.sh": makes(), "crash.sh": script(playsCrash), "text.txt": "hello"}
+// Weights affect the score of a run, but not its outcome.
+func TestChangedWeightsRescoreWithoutRunning(t *testing.T) {
+	files := map[string]string{"ada.sh": scriptWith("never-shrinks"), "right.sh": scriptWith(), "crash.sh": script(crashDirective), "text.txt": "hello"}
 	s := newClassroom(t, files)
 	s.run()
 	before := s.runs.Load()
 	s.plan.Grading.Suite = heavierSuite()
 	changed := s.run()
 	if s.runs.Load() != before {
-		t.Errorf("%d runs were made again; want none", s.runs.Load()-before)
+		t.Errorf("%d programs were run again; want none", s.runs.Load()-before)
 	}
 	moved := 0
 	for _, one := range changed.Changes {
 		if !slices.Equal(one.Why, []string{"weights"}) || !one.OnlyWeights {
-			t.Errorf("the reason told of %s is %q; want the weights", one.ID, one.Why)
+			t.Errorf("%s: Why = %q; want weights", one.ID, one.Why)
 		}
 		if one.Moved() {
 			moved++
@@ -109,17 +109,17 @@ func TestOtherWeightsAloneRunNothingAndCountAsIfGradedWithThem(t *testing.T) {
 	s.run()
 	for id, want := range s.results() {
 		if !reflect.DeepEqual(got[id], want) {
-			t.Errorf("with the new weights %s is not as if graded with them: %s", id, cmp.Diff(want, got[id]))
+			t.Errorf("%s differs from a fresh run with the new weights: %s", id, cmp.Diff(want, got[id]))
 		}
 	}
 }
 
 // A program handed in by a second student is not run for new weights either.
 func TestOtherWeightsAndANewDuplicateRunNothing(t *testing.T) {
-	s := newClassroom(t, map[string]string{"ada.sh": makes("never-shrinks")})
+	s := newClassroom(t, map[string]string{"ada.sh": scriptWith("never-shrinks")})
 	s.run()
 	before := s.runs.Load()
-	s.write("twin.sh", makes("never-shrinks"))
+	s.write("twin.sh", scriptWith("never-shrinks"))
 	s.plan.Grading.Suite = heavierSuite()
 	s.run()
 	if found := s.results(); s.runs.Load() != before || found["ada"].Score != found["twin"].Score {
@@ -136,10 +136,10 @@ func folderWithTool(t *testing.T, name, version string) string {
 	return folder
 }
 
-func TestAnotherBuildOfTheGraderIsAnotherKey(t *testing.T) {
+func TestTheKeyDependsOnTheGradersBuild(t *testing.T) {
 	one, other := Key{Content: "1", Grader: "a"}, Key{Content: "1", Grader: "b"}
 	if journal.Key(one).Digest() == journal.Key(other).Digest() || !slices.Equal(one.Changed(other), []string{"grader"}) {
-		t.Error("the grader's part does not count")
+		t.Error("changing Key.Grader does not change the key")
 	}
 	self, err := executableDigest()
 	if err != nil || len(self) != 64 {
@@ -147,7 +147,7 @@ func TestAnotherBuildOfTheGraderIsAnotherKey(t *testing.T) {
 	}
 }
 
-func TestTheContentOfAFolderIsAllOfItsFilesAndNames(t *testing.T) {
+func TestAFoldersDigestCoversItsFilesAndNames(t *testing.T) {
 	folder := t.TempDir()
 	digest := func() string {
 		t.Helper()
@@ -171,7 +171,7 @@ func TestTheContentOfAFolderIsAllOfItsFilesAndNames(t *testing.T) {
 		{"another target of the link", func() error {
 			return errors.Join(os.Remove(filepath.Join(folder, "link")), os.Symlink("c.py", filepath.Join(folder, "link")))
 		}, true},
-		{"what git keeps for itself", func() error { return os.MkdirAll(filepath.Join(folder, ".git", "objects"), 0o755) }, false},
+		{"git's metadata", func() error { return os.MkdirAll(filepath.Join(folder, ".git", "objects"), 0o755) }, false},
 	} {
 		if err := step.do(); err != nil {
 			t.Fatal(err)

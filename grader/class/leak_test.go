@@ -11,8 +11,8 @@ import (
 	"isrgrade/grader/report"
 )
 
-// The secrets of a hidden case: numbers and words that stand nowhere else. A LEO
-// shows in the trace, the right answer, the explanation and the diff alike.
+// The secrets of a hidden case are numbers and words that appear nowhere else. A LEO
+// appears in the trace, the expected output, the explanation and the diff.
 const (
 	secretNumber = "918273645"
 	secretName   = "hidden/kept-secret"
@@ -35,14 +35,14 @@ t=960 FETCH 6 offset 91820
 `
 
 func hiddenCase() cases.Case {
-	trace, err := theExercise().Parse("secret", []byte(secretTrace))
+	trace, err := isrExercise().Parse("secret", []byte(secretTrace))
 	if err != nil {
 		panic(err) // the constant above is wrong
 	}
 	return cases.Case{Name: secretName, Stage: "hidden", Trace: trace}
 }
 
-func noLeak(t *testing.T, reports map[string]string) {
+func checkNoLeak(t *testing.T, reports map[string]string) {
 	t.Helper()
 	for name, text := range reports {
 		for _, secret := range []string{secretNumber, secretName, secretTitle, "91827", "91820"} {
@@ -53,25 +53,25 @@ func noLeak(t *testing.T, reports map[string]string) {
 	}
 }
 
-// curious are programs that fail the hidden case in ways that would quote it.
-func curious() map[string]string {
+// hiddenCaseFailures returns programs that fail the hidden case in ways that a report could quote.
+func hiddenCaseFailures() map[string]string {
 	return map[string]string{
-		"hw.sh": makes("hw-decreases"), "never.sh": makes("never-shrinks"), "off.sh": makes("hw-off-by-one"),
-		"two.sh": makes("hw-decreases", "any-fetch-counts"), "crash.sh": script(playsCrash), "right.sh": makes(),
+		"hw.sh": scriptWith("hw-decreases"), "never.sh": scriptWith("never-shrinks"), "off.sh": scriptWith("hw-off-by-one"),
+		"two.sh": scriptWith("hw-decreases", "any-fetch-counts"), "crash.sh": script(crashDirective), "right.sh": scriptWith(),
 	}
 }
 
 func TestNoFormatShowsAHiddenCase(t *testing.T) {
 	for _, show := range []grader.Show{grader.ShowHint, grader.ShowNone} {
-		s := newClassroom(t, curious())
-		s.write("echo.sh", script(playsEcho)) // prints the input to both outputs
-		s.write("spy.sh", script(playsSpy))
+		s := newClassroom(t, hiddenCaseFailures())
+		s.write("echo.sh", script(echoDirective)) // prints the input to both outputs
+		s.write("spy.sh", script(spyDirective))
 		s.plan.Grading.Suite, s.plan.Show = hiddenSuite(), show
 		s.plan.Grading.Options.EvidenceForAll = true
 		s.run()
 		t.Run(string(show), func(t *testing.T) {
-			noLeak(t, s.reports())
-			noLeak(t, otherFormats(t, s))
+			checkNoLeak(t, s.reports())
+			checkNoLeak(t, otherFormats(t, s))
 			for name, text := range s.reports() {
 				if !strings.Contains(text, "hidden") {
 					t.Errorf("%s does not say that there are hidden cases", name)
@@ -81,10 +81,10 @@ func TestNoFormatShowsAHiddenCase(t *testing.T) {
 	}
 }
 
-// With actual, what the program printed stays; nothing of ours does. The numbers of
-// the trace stand in any output, so what is looked for is what only we write.
+// ShowActual reveals the program's output and nothing else. The trace's numbers appear in any
+// output, so the test looks for text that only the grader writes.
 func TestActualShowsTheProgramsOwnOutputAlone(t *testing.T) {
-	s := newClassroom(t, curious())
+	s := newClassroom(t, hiddenCaseFailures())
 	s.plan.Grading.Suite, s.plan.Show = hiddenSuite(), grader.ShowActual
 	s.run()
 	for name, text := range s.reports() {
@@ -99,9 +99,9 @@ func TestActualShowsTheProgramsOwnOutputAlone(t *testing.T) {
 	}
 }
 
-// The search for leaks finds them where nothing is concealed.
+// This is the positive control for the leak tests: ShowFull conceals nothing.
 func TestFullShowsHiddenCasesInEveryFormat(t *testing.T) {
-	s := newClassroom(t, curious())
+	s := newClassroom(t, hiddenCaseFailures())
 	s.plan.Grading.Suite, s.plan.Grading.Options.EvidenceForAll = hiddenSuite(), true
 	s.run()
 	for _, name := range []string{JSONFile, JUnitFile, PageFolder + "/hw.html"} {
@@ -114,7 +114,7 @@ func TestFullShowsHiddenCasesInEveryFormat(t *testing.T) {
 // The fingerprint is withheld from what students may see; the class's page still
 // groups equal programs by it.
 func TestTheClassPageGroupsEqualOutputEvenWithConcealedCases(t *testing.T) {
-	s := newClassroom(t, map[string]string{"ada.sh": script(playsEcho), "alan.sh": script(playsEcho) + "\n"})
+	s := newClassroom(t, map[string]string{"ada.sh": script(echoDirective), "alan.sh": script(echoDirective) + "\n"})
 	s.plan.Grading.Suite, s.plan.Show = hiddenSuite(), grader.ShowHint
 	s.run()
 	if strings.Contains(s.file(JSONFile), `"fingerprint"`) {
@@ -125,11 +125,11 @@ func TestTheClassPageGroupsEqualOutputEvenWithConcealedCases(t *testing.T) {
 	s.run()
 	const heading = "The same wrong output"
 	if !strings.Contains(s.file(IndexFile), heading) || !strings.Contains(concealed, heading) {
-		t.Errorf("full groups them: %v, hint: %v; want both", strings.Contains(s.file(IndexFile), heading), strings.Contains(concealed, heading))
+		t.Errorf("grouped with full: %v, with hint: %v; want both", strings.Contains(s.file(IndexFile), heading), strings.Contains(concealed, heading))
 	}
 }
 
-// otherFormats gives the formats of one result, which check has as well.
+// otherFormats returns each result in the single-result formats that check also writes.
 func otherFormats(t *testing.T, s *classroom) map[string]string {
 	t.Helper()
 	found := map[string]string{}
@@ -140,7 +140,7 @@ func otherFormats(t *testing.T, s *classroom) map[string]string {
 			},
 			"json":  report.WriteJSON,
 			"junit": report.WriteJUnit,
-			"html":  func(w io.Writer, r grader.Result) error { return report.WriteHTML(w, r, theTracks) },
+			"html":  func(w io.Writer, r grader.Result) error { return report.WriteHTML(w, r, findTrack) },
 		} {
 			var text bytes.Buffer
 			if err := write(&text, result); err != nil {

@@ -18,7 +18,7 @@ import (
 	"isrgrade/runner"
 )
 
-const playsUnbuilt = "# unbuilt"
+const buildErrorDirective = "# unbuilt"
 
 // buildOf returns the source and the product of a C compiler's command, or "" for any other command.
 func buildOf(spec runner.Spec) (source, product string) {
@@ -29,13 +29,13 @@ func buildOf(spec runner.Spec) (source, product string) {
 	return filepath.Join(spec.Argv[4], spec.Argv[at+2]), spec.Argv[at+1] // sh -c SCRIPT sh FOLDER cc ...
 }
 
-// toyTools is an actor with a C compiler, which copies the source. Every sample program copies its input.
+// toyTools is a fakeRunner with a C compiler, which copies the source. Every sample program copies its input.
 type toyTools struct{ fakeRunner }
 
 func (a *toyTools) Run(ctx context.Context, spec runner.Spec, input []byte, limits runner.Limits) (runner.Outcome, error) {
 	if source, product := buildOf(spec); source != "" {
 		text, err := os.ReadFile(source)
-		if err != nil || strings.Contains(string(text), playsUnbuilt) {
+		if err != nil || strings.Contains(string(text), buildErrorDirective) {
 			return runner.Outcome{ExitCode: 1, Stderr: []byte("main.c:1: error: expected a program")}, err
 		}
 		return runner.Outcome{}, os.WriteFile(product, text, 0o755)
@@ -52,14 +52,14 @@ func (a *toyTools) Run(ctx context.Context, spec runner.Spec, input []byte, limi
 
 // A machineFault changes what a run returns.
 type machineFault struct {
-	name, cause string // the instructor must read the cause
-	ofTool      bool   // a script needs no tool
-	spoil       func(runner.Spec, *runner.Outcome) error
+	name, cause string // cause must appear in the instructor's reports
+	needsTool   bool   // the fault needs a tool, so it does not apply to scripts
+	corrupt     func(runner.Spec, *runner.Outcome) error
 }
 
 func machineFaults() []machineFault {
-	always := func(spoiled runner.Outcome, err error) func(runner.Spec, *runner.Outcome) error {
-		return func(_ runner.Spec, o *runner.Outcome) error { *o = spoiled; return err }
+	always := func(outcome runner.Outcome, err error) func(runner.Spec, *runner.Outcome) error {
+		return func(_ runner.Spec, o *runner.Outcome) error { *o = outcome; return err }
 	}
 	return []machineFault{
 		{"a compiler on a full disk", "No space left", true, func(spec runner.Spec, o *runner.Outcome) error {
@@ -89,12 +89,12 @@ func machineFaults() []machineFault {
 	}
 }
 
-// An outage is a fault that lasts from one run of a student's grading until before another.
+// An outage is a fault that affects the runs [begin, end) of one student's grading.
 type outage struct {
-	kind          int // of submission
-	fault         machineFault
-	begin, end    int
-	runs, spoiled int
+	kind           int // of submission
+	fault          machineFault
+	begin, end     int
+	runs, affected int
 }
 
 func (o *outage) String() string {
@@ -127,8 +127,8 @@ func (r faultyRunner) Run(ctx context.Context, spec runner.Spec, input []byte, l
 	o, err := r.Runner.Run(ctx, spec, input, limits)
 	now := r.current
 	if now.runs++; err == nil && now.begin < now.runs && now.runs <= now.end {
-		now.spoiled++
-		err = now.fault.spoil(spec, &o)
+		now.affected++
+		err = now.fault.corrupt(spec, &o)
 	}
 	return o, err
 }

@@ -21,14 +21,14 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// toySubmissions are played by toyTools. C has a build, Lua has none, and a script has no sample program.
+// toySubmissions are simulated by toyTools. C has a build, Lua has none, and a script has no sample program.
 func toySubmissions() []map[string]string {
-	lua := func(ids ...string) string { return strings.TrimPrefix(makes(ids...), "#!/bin/sh") }
+	lua := func(ids ...string) string { return strings.TrimPrefix(scriptWith(ids...), "#!/bin/sh") }
 	return []map[string]string{
-		{"main.c": makes()}, {"main.lua": lua()}, {"main.sh": makes()},
-		{"main.c": makes("late-alarm")}, {"main.lua": lua("no-top")},
-		{"main.c": script(playsCrash)}, {"main.c": script(playsUnbuilt)},
-		{"main.c": makes(), "old.lua": lua("no-top")},
+		{"main.c": scriptWith()}, {"main.lua": lua()}, {"main.sh": scriptWith()},
+		{"main.c": scriptWith("late-alarm")}, {"main.lua": lua("no-top")},
+		{"main.c": script(crashDirective)}, {"main.c": script(buildErrorDirective)},
+		{"main.c": scriptWith(), "old.lua": lua("no-top")},
 	}
 }
 
@@ -54,7 +54,7 @@ func checkToyMachine(t *testing.T, seeds int) {
 		s.plan.Tracks = func(string) (cases.Track, bool) { return toy().Track, true }
 		s.plan.Grading.Toolchain.Tools = toolchain.NewTools(bin)
 		s.plan.Open = func(context.Context) (runner.Runner, error) {
-			return &toyTools{fakeRunner{runs: &s.runs, plays: s.plays}}, nil
+			return &toyTools{fakeRunner{runs: &s.runs, track: s.track}}, nil
 		}
 		return s
 	})
@@ -79,14 +79,14 @@ func TestEvalAFaultOfTheMachineIsNeverAScoreWithARealCompiler(t *testing.T) {
 		kinds = append(kinds, map[string]string{"main.c": string(source)})
 	}
 	checkMachineProperty(t, 2, 20, kinds, "// student %d\n", func(files map[string]string) *classroom {
-		s := newClassroomWith(t, &theExercise().Track, hiddenSuite(), files)
+		s := newClassroomWith(t, &isrExercise().Track, hiddenSuite(), files)
 		s.plan.Grading.Toolchain.Tools, s.plan.Open = tools, openUnconfined
 		return s
 	})
 }
 
 // checkMachineProperty grades classes of the given kinds of submission. Each student meets one outage. The
-// marker is a comment that tells the machine whose program it runs.
+// marker is a comment that identifies the student to faultyRunner.
 func checkMachineProperty(t *testing.T, seeds, students int, kinds []map[string]string, marker string, newClass func(map[string]string) *classroom) {
 	classOf := func(outages []*outage) *classroom {
 		files := map[string]string{}
@@ -99,20 +99,20 @@ func checkMachineProperty(t *testing.T, seeds, students int, kinds []map[string]
 		s.plan.Show, s.plan.Grading.Options.HopelessAfter, s.plan.Grading.Options.ExperimentRuns = grader.ShowHint, 5, 20
 		return s
 	}
-	var calm []*outage
+	var noOutages []*outage
 	for kind := range kinds {
-		calm = append(calm, &outage{kind: kind})
+		noOutages = append(noOutages, &outage{kind: kind})
 	}
-	healthy := classOf(calm).runWith(calm)
+	healthy := classOf(noOutages).runWith(noOutages)
 	for seed := range seeds {
-		outages := rapid.SliceOfN(outageOf(kinds, calm), students, students).Example(seed)
+		outages := rapid.SliceOfN(outageOf(kinds, noOutages), students, students).Example(seed)
 		s := classOf(outages)
 		during := s.runWith(outages)
-		noLeak(t, s.reports())
+		checkNoLeak(t, s.reports())
 		for i, one := range outages {
 			got, want := during[fmt.Sprint("s", i)], healthy[fmt.Sprint("s", one.kind)]
 			about := fmt.Sprintf("seed %d, s%d of kind %d, %v", seed, i, one.kind, one)
-			if got.Verdict == grader.JudgeError && one.spoiled > 0 {
+			if got.Verdict == grader.JudgeError && one.affected > 0 {
 				checkCauseIsShown(t, s, about, got, one.fault.cause)
 			} else if got.Score != want.Score || got.Verdict != want.Verdict {
 				t.Errorf("%s: stored %s with %s (%s); want %s with %s", about, got.Verdict, got.Score, got.Error, want.Verdict, want.Score)
@@ -133,7 +133,7 @@ func outageOf(kinds []map[string]string, healthy []*outage) *rapid.Generator[*ou
 	return rapid.Custom(func(t *rapid.T) *outage {
 		one := &outage{kind: rapid.IntRange(0, len(kinds)-1).Draw(t, "kind")}
 		_, isScript := kinds[one.kind]["main.sh"]
-		one.fault = rapid.SampledFrom(machineFaults()).Filter(func(f machineFault) bool { return !isScript || !f.ofTool }).Draw(t, "fault")
+		one.fault = rapid.SampledFrom(machineFaults()).Filter(func(f machineFault) bool { return !isScript || !f.needsTool }).Draw(t, "fault")
 		runs := healthy[one.kind].runs
 		one.begin = rapid.IntRange(0, runs).Draw(t, "begin")
 		one.end = one.begin + rapid.OneOf(rapid.IntRange(1, 3*runs), rapid.Just(math.MaxInt32)).Draw(t, "length")

@@ -14,8 +14,8 @@ import (
 	"isrgrade/internal/tier"
 )
 
-// sharded grades a class in parts, and gives the parts' folders.
-func sharded(t *testing.T, s *classroom, count int) []string {
+// gradeInShards grades a class in count shards and returns their folders.
+func gradeInShards(t *testing.T, s *classroom, count int) []string {
 	t.Helper()
 	var folders []string
 	for i := range count {
@@ -28,16 +28,16 @@ func sharded(t *testing.T, s *classroom, count int) []string {
 }
 
 func TestMergedShardsGiveTheReportsOfOneRun(t *testing.T) {
-	s := newClassroom(t, aClass())
+	s := newClassroom(t, sampleClass())
 	s.plan.Roster = &grader.RosterGaps{Missing: []grader.Person{{ID: "9", Name: "Kurt"}}}
 	single := s.run()
 	want := s.reports()
 	for _, count := range []int{1, 2, 5} {
 		s.plan.Shard = Shard{}
-		folders := sharded(t, s, count)
+		folders := gradeInShards(t, s, count)
 		slices.Reverse(folders) // their order must not matter
 		s.plan.Out = filepath.Join(t.TempDir(), "merged")
-		report, err := Merge(folders, s.plan.Out, "", theTracks)
+		report, err := Merge(folders, s.plan.Out, "", findTrack)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -45,7 +45,7 @@ func TestMergedShardsGiveTheReportsOfOneRun(t *testing.T) {
 		if report.Summary.Mean != single.Summary.Mean || report.Summary.Count != single.Summary.Count {
 			t.Errorf("the merged summary is %+v; want %+v", report.Summary, single.Summary)
 		}
-		if _, err := Merge(folders, s.plan.Out, "", theTracks); err != nil {
+		if _, err := Merge(folders, s.plan.Out, "", findTrack); err != nil {
 			t.Errorf("merging again into the same folder: %v", err)
 		}
 		before := s.runs.Load()
@@ -57,46 +57,46 @@ func TestMergedShardsGiveTheReportsOfOneRun(t *testing.T) {
 }
 
 func TestMergeAcceptsAReportInPlaceOfItsFolder(t *testing.T) {
-	s := newClassroom(t, map[string]string{"ada.sh": makes(), "alan.sh": makes("hw-decreases")})
-	folders := sharded(t, s, 2)
+	s := newClassroom(t, map[string]string{"ada.sh": scriptWith(), "alan.sh": scriptWith("hw-decreases")})
+	folders := gradeInShards(t, s, 2)
 	files := []string{filepath.Join(folders[0], JSONFile), filepath.Join(folders[1], JSONFile)}
-	if _, err := Merge(files, filepath.Join(t.TempDir(), "merged"), "", theTracks); err != nil {
+	if _, err := Merge(files, filepath.Join(t.TempDir(), "merged"), "", findTrack); err != nil {
 		t.Error(err)
 	}
 }
 
-func TestIntegrationShardsThatAreNotAClassAreNotMerged(t *testing.T) {
+func TestIntegrationInconsistentShardsAreNotMerged(t *testing.T) {
 	tier.Integration(t)
 	for _, test := range []struct {
-		why    string
-		spoil  func(t *testing.T, s *classroom, folders []string) []string
-		saying string // what the error must name
+		why     string
+		corrupt func(t *testing.T, s *classroom, folders []string) []string
+		wantErr string // what the error must name
 	}{
 		{"one is missing", func(_ *testing.T, _ *classroom, folders []string) []string { return folders[:2] }, "shard 3/3"},
 		{"one is there twice", func(_ *testing.T, _ *classroom, folders []string) []string { return append(folders, folders[0]) }, "1/3"},
-		{"no run's folder", func(t *testing.T, _ *classroom, folders []string) []string { return append(folders, t.TempDir()) }, "isrgrade batch"},
-		{"one is of another division", func(t *testing.T, s *classroom, folders []string) []string {
-			return append(folders[:2:2], sharded(t, s, 4)[3])
+		{"one is not an output folder", func(t *testing.T, _ *classroom, folders []string) []string { return append(folders, t.TempDir()) }, "isrgrade batch"},
+		{"one has another shard count", func(t *testing.T, s *classroom, folders []string) []string {
+			return append(folders[:2:2], gradeInShards(t, s, 4)[3])
 		}, "4/4"},
 		{"one was graded with other cases", func(t *testing.T, s *classroom, folders []string) []string {
 			s.plan.Grading.Suite = hiddenSuite()
-			return append(folders[:2:2], sharded(t, s, 3)[2])
+			return append(folders[:2:2], gradeInShards(t, s, 3)[2])
 		}, "not the same cases"},
 		{"one was graded with other weights", func(t *testing.T, s *classroom, folders []string) []string {
 			s.plan.Grading.Suite = heavierSuite()
-			return append(folders[:2:2], sharded(t, s, 3)[2])
+			return append(folders[:2:2], gradeInShards(t, s, 3)[2])
 		}, "not the same weights"},
 		{"one was graded with other limits", func(t *testing.T, s *classroom, folders []string) []string {
 			s.plan.Grading.Options.Limits.Memory++
-			return append(folders[:2:2], sharded(t, s, 3)[2])
+			return append(folders[:2:2], gradeInShards(t, s, 3)[2])
 		}, "not the same limits"},
 		{"one saw another class", func(t *testing.T, s *classroom, folders []string) []string {
-			s.write("late.sh", makes())
-			return append(folders[:2:2], sharded(t, s, 3)[2])
+			s.write("late.sh", scriptWith())
+			return append(folders[:2:2], gradeInShards(t, s, 3)[2])
 		}, "submissions"},
 		{"one was joined with another roster", func(t *testing.T, s *classroom, folders []string) []string {
 			s.plan.Roster = &grader.RosterGaps{Missing: []grader.Person{{ID: "9", Name: "Kurt"}}}
-			return append(folders[:2:2], sharded(t, s, 3)[2])
+			return append(folders[:2:2], gradeInShards(t, s, 3)[2])
 		}, "rosters"},
 		{"one did not finish", func(t *testing.T, _ *classroom, folders []string) []string {
 			if err := os.WriteFile(journalPath(folders[2]), nil, 0o600); err != nil {
@@ -106,21 +106,21 @@ func TestIntegrationShardsThatAreNotAClassAreNotMerged(t *testing.T) {
 		}, "not graded yet"},
 	} {
 		t.Run(test.why, func(t *testing.T) {
-			s := newClassroom(t, map[string]string{"ada.sh": makes(), "alan.sh": makes("hw-decreases"), "grace.sh": script(playsCrash), "kurt.sh": makes(), "emmy.sh": makes()})
-			folders := test.spoil(t, s, sharded(t, s, 3))
-			_, err := Merge(folders, filepath.Join(t.TempDir(), "merged"), "", theTracks)
+			s := newClassroom(t, map[string]string{"ada.sh": scriptWith(), "alan.sh": scriptWith("hw-decreases"), "grace.sh": script(crashDirective), "kurt.sh": scriptWith(), "emmy.sh": scriptWith()})
+			folders := test.corrupt(t, s, gradeInShards(t, s, 3))
+			_, err := Merge(folders, filepath.Join(t.TempDir(), "merged"), "", findTrack)
 			var wrong *MergeError
-			if !errors.As(err, &wrong) || !strings.Contains(err.Error(), test.saying) {
-				t.Errorf("the error is %v; want one that names %q", err, test.saying)
+			if !errors.As(err, &wrong) || !strings.Contains(err.Error(), test.wantErr) {
+				t.Errorf("the error is %v; want one that names %q", err, test.wantErr)
 			}
 		})
 	}
 }
 
-// A shard that is killed after it learned of new cases has results of the old ones.
-func TestAResultOfOtherCasesThanItsShardsIsNotMerged(t *testing.T) {
-	s := newClassroom(t, map[string]string{"ada.sh": makes(), "alan.sh": makes("hw-decreases")})
-	folders := sharded(t, s, 2)
+// A shard that is killed just after its cases changed still has results for the old cases.
+func TestAShardWithStaleResultsIsNotMerged(t *testing.T) {
+	s := newClassroom(t, map[string]string{"ada.sh": scriptWith(), "alan.sh": scriptWith("hw-decreases")})
+	folders := gradeInShards(t, s, 2)
 	s.plan.Grading.Suite = hiddenSuite()
 	for i := range folders {
 		s.plan.Shard, s.plan.Out = Shard{i + 1, 2}, folders[i]
@@ -134,16 +134,16 @@ func TestAResultOfOtherCasesThanItsShardsIsNotMerged(t *testing.T) {
 		}
 	}
 	var wrong *MergeError
-	_, err := Merge(folders, filepath.Join(t.TempDir(), "merged"), "", theTracks)
+	_, err := Merge(folders, filepath.Join(t.TempDir(), "merged"), "", findTrack)
 	if !errors.As(err, &wrong) || !strings.Contains(err.Error(), "cases") {
 		t.Errorf("the error is %v; want one that names the cases", err)
 	}
 }
 
-// A shard without a submission has no result that could tell.
-func TestAnEmptyShardOfOtherCasesIsNotMerged(t *testing.T) {
-	s := newClassroom(t, map[string]string{"ada.sh": makes()})
-	folders := sharded(t, s, 2)
+// An empty shard has no result that would reveal the different cases.
+func TestAnEmptyShardWithDifferentCasesIsNotMerged(t *testing.T) {
+	s := newClassroom(t, map[string]string{"ada.sh": scriptWith()})
+	folders := gradeInShards(t, s, 2)
 	empty := 0
 	if (Shard{1, 2}).Has("ada") {
 		empty = 1
@@ -152,33 +152,33 @@ func TestAnEmptyShardOfOtherCasesIsNotMerged(t *testing.T) {
 	s.run()
 	folders[empty] = s.plan.Out
 	var wrong *MergeError
-	_, err := Merge(folders, filepath.Join(t.TempDir(), "merged"), "", theTracks)
+	_, err := Merge(folders, filepath.Join(t.TempDir(), "merged"), "", findTrack)
 	if !errors.As(err, &wrong) || !strings.Contains(err.Error(), "cases") {
 		t.Errorf("the error is %v; want one that names the cases", err)
 	}
 }
 
 func TestShardsCannotShareAnOutputFolder(t *testing.T) {
-	s := newClassroom(t, map[string]string{"ada.sh": makes()})
+	s := newClassroom(t, map[string]string{"ada.sh": scriptWith()})
 	s.plan.Shard = Shard{1, 2}
 	s.run()
 	s.plan.Shard = Shard{2, 2}
 	var wrong *ShardError
 	if _, err := s.tryRun(t.Context()); !errors.As(err, &wrong) {
-		t.Errorf("the second shard gets %v; want to be told that the folder is another's", err)
+		t.Errorf("the second shard: got %v; want a ShardError", err)
 	}
 }
 
 func TestMergeKeepsTheShowSettingOfTheShards(t *testing.T) {
-	s := newClassroom(t, map[string]string{"ada.sh": makes("hw-decreases")})
+	s := newClassroom(t, map[string]string{"ada.sh": scriptWith("hw-decreases")})
 	s.plan.Grading.Suite, s.plan.Show = hiddenSuite(), grader.ShowNone
-	folders := sharded(t, s, 2)
+	folders := gradeInShards(t, s, 2)
 	s.plan.Out = filepath.Join(t.TempDir(), "merged")
-	if _, err := Merge(folders, s.plan.Out, "", theTracks); err != nil {
+	if _, err := Merge(folders, s.plan.Out, "", findTrack); err != nil {
 		t.Fatal(err)
 	}
-	noLeak(t, s.reports())
-	if _, err := Merge(folders, s.plan.Out, grader.ShowFull, theTracks); err != nil {
+	checkNoLeak(t, s.reports())
+	if _, err := Merge(folders, s.plan.Out, grader.ShowFull, findTrack); err != nil {
 		t.Fatal(err)
 	}
 	if !strings.Contains(s.file(JSONFile), secretNumber) {

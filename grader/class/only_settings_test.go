@@ -8,12 +8,12 @@ import (
 	"testing"
 )
 
-func TestOnlyIsRefusedWhereTheOtherResultsWouldNoLongerCount(t *testing.T) {
-	s := newClassroom(t, map[string]string{"ada.sh": makes("never-shrinks"), "alan.sh": makes(), "grace.sh": makes("hw-decreases")})
+func TestOnlyIsRefusedIfItWouldInvalidateOtherResults(t *testing.T) {
+	s := newClassroom(t, map[string]string{"ada.sh": scriptWith("never-shrinks"), "alan.sh": scriptWith(), "grace.sh": scriptWith("hw-decreases")})
 	s.plan.Grading.Suite = hiddenSuite()
 	s.run()
 	want, about, runs := s.reports(), s.file("state/run.json"), s.runs.Load()
-	s.write("ada.sh", makes())
+	s.write("ada.sh", scriptWith())
 	s.plan.Only, s.plan.Grading.Suite = []string{"ada"}, ordinarySuite()
 	_, err := s.tryRun(context.Background())
 	var refusal *OtherSettingsError
@@ -26,6 +26,6 @@ func TestOnlyIsRefusedWhereTheOtherResultsWouldNoLongerCount(t *testing.T) {
 	}
 	s.plan.Grading.Suite = hiddenSuite()
 	if report := s.run(); len(report.Changes) != 1 || report.Changes[0].ID != "ada" || report.Left != 0 {
-		t.Errorf("with the same cases %+v changes and %d are left out; want ada's alone, and all there", report.Changes, report.Left)
+		t.Errorf("with the same cases: changes %+v, %d left out; want only ada's change, and none left out", report.Changes, report.Left)
 	}
 }

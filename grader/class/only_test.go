@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-// namedClass has a Canvas export joined with its gradebook, a group, and twins in name.
+// namedClass returns a Canvas export joined with its gradebook, a group, and two students of the same name.
 func namedClass(t *testing.T) []Entry {
 	t.Helper()
 	roster, err := parseRoster("roster.csv", []byte("Student,ID,SIS Login ID,Email\n\"Lovelace, Ada\",123,al17,ada@example.org\n"))
@@ -47,7 +47,7 @@ func TestASubmissionIsChosenByItsIdOrAnyUniqueName(t *testing.T) {
 
 func TestAnUnknownOrAmbiguousNameIsReportedWithIDs(t *testing.T) {
 	entries := namedClass(t)
-	for _, test := range []struct{ why, text, saying string }{
+	for _, test := range []struct{ why, text, wantErr string }{
 		{"two of one name", "Kurt Gödel", "Kurt Gödel (7); Kurt Gödel (8)"},
 		{"a part of a name", "Lovelace", "Lovelace, Ada (123)"},
 		{"nobody", "Emmy", `"123"`},
@@ -55,8 +55,8 @@ func TestAnUnknownOrAmbiguousNameIsReportedWithIDs(t *testing.T) {
 	} {
 		_, err := resolveIDs([]string{test.text}, entries)
 		var unknown *UnknownIDError
-		if !errors.As(err, &unknown) || !strings.Contains(err.Error(), test.saying) {
-			t.Errorf("%s: %q gives %v; want an error that says %s", test.why, test.text, err, test.saying)
+		if !errors.As(err, &unknown) || !strings.Contains(err.Error(), test.wantErr) {
+			t.Errorf("%s: resolveIDs(%q) returned %v; want an error containing %s", test.why, test.text, err, test.wantErr)
 		}
 	}
 }

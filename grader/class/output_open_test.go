@@ -9,14 +9,14 @@ import (
 )
 
 func TestAnOutputFolderKeepsItsExercise(t *testing.T) {
-	s := newClassroom(t, map[string]string{"ada.sh": makes("never-shrinks"), "alan.sh": makes()})
-	s.plan.Track = theExercise().ID
+	s := newClassroom(t, map[string]string{"ada.sh": scriptWith("never-shrinks"), "alan.sh": scriptWith()})
+	s.plan.Track = isrExercise().ID
 	s.run()
 	want, runs := s.reports(), s.runs.Load()
 	s.plan.Track = "another"
 	_, err := s.tryRun(context.Background())
 	var refusal *OtherTrackError
-	if !errors.As(err, &refusal) || !strings.Contains(err.Error(), "--track "+theExercise().ID) {
+	if !errors.As(err, &refusal) || !strings.Contains(err.Error(), "--track "+isrExercise().ID) {
 		t.Fatalf("with another track the error is %v; want one that names the folder's", err)
 	}
 	sameReports(t, s.reports(), want)
@@ -25,6 +25,6 @@ func TestAnOutputFolderKeepsItsExercise(t *testing.T) {
 	}
 	s.plan.Out = filepath.Join(t.TempDir(), "out")
 	if _, err := s.tryRun(context.Background()); err != nil {
-		t.Errorf("a new folder takes any exercise, but: %v", err)
+		t.Errorf("a new folder must accept any exercise; got %v", err)
 	}
 }

@@ -20,18 +20,18 @@ func makeOutput(t *testing.T, out string) {
 	}
 }
 
-// What a student hands in may look like what runs write, and is graded.
+// A submission that resembles an output folder must still be graded.
 func TestASubmissionThatLooksLikeAnOutputFolderIsASubmission(t *testing.T) {
 	for _, test := range []struct {
 		why   string
 		files []string
-		ours  string // a folder that really is a run's memory; "" for none
+		ours  string // a real output folder; "" for none
 		want  []string
 	}{
 		{"a program beside a state/run.json", []string{"ada/state/run.json", "ada/leader.py", "alan.py"}, "", []string{"ada||ada", "alan||alan.py"}},
 		{"a run.json that no run wrote", []string{"ada/state/run.json", "alan.py"}, "", []string{"ada||ada", "alan||alan.py"}},
 		{"a journal that no run wrote", []string{"ada/state/journal.jsonl", "alan.py"}, "", []string{"ada||ada", "alan||alan.py"}},
-		{"a program beside a run's memory", []string{"ada/leader.py", "alan.py"}, "ada", []string{"ada||ada", "alan||alan.py"}},
+		{"a program beside a run's state", []string{"ada/leader.py", "alan.py"}, "ada", []string{"ada||ada", "alan||alan.py"}},
 		{"a student called state", []string{"state/run.json", "state/leader.py", "alan.py"}, "", []string{"alan||alan.py", "state||state"}},
 		{"a student called state, with a run's own run.json", []string{"state/leader.py", "alan.py"}, ".", []string{"alan||alan.py", "state||state"}},
 		{"a file called state", []string{"state", "alan.py"}, "", []string{"alan||alan.py", "state||state"}},
@@ -46,28 +46,28 @@ func TestASubmissionThatLooksLikeAnOutputFolderIsASubmission(t *testing.T) {
 			t.Errorf("%s: %v", test.why, err)
 			continue
 		}
-		if got := described(found.Entries); !slices.Equal(got, test.want) {
+		if got := describeEntries(found.Entries); !slices.Equal(got, test.want) {
 			t.Errorf("%s: found %q; want %q", test.why, got, test.want)
 		}
 	}
 }
 
-func TestAnOutputFolderThatSubmissionsWerePutIntoIsNoClass(t *testing.T) {
+func TestFindRejectsAnOutputFolderWithSubmissionsInIt(t *testing.T) {
 	folder := t.TempDir()
 	makeFiles(t, folder, []string{"ada.py", "results.csv", "results.json", "index.html", "students/ada.html"})
 	makeOutput(t, folder)
 	if found, err := Find(folder, nil); err == nil {
-		t.Errorf("found %q; want an error", described(found.Entries))
+		t.Errorf("found %q; want an error", describeEntries(found.Entries))
 	}
 }
 
-func TestOutputFoldersAreNoSubmissions(t *testing.T) {
+func TestFindSkipsOutputFolders(t *testing.T) {
 	folder := t.TempDir()
 	makeFiles(t, folder, []string{"ada.py", "alan/leader.c", "graded/results.csv"})
 	for _, out := range []string{"graded", "results/week-1", "results/week-2"} {
 		makeOutput(t, filepath.Join(folder, out))
 	}
-	killed, err := openOutput(filepath.Join(folder, "killed")) // before the run could say what it is about
+	killed, err := openOutput(filepath.Join(folder, "killed")) // killed before writing its manifest
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -78,12 +78,12 @@ func TestOutputFoldersAreNoSubmissions(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := described(found.Entries); !slices.Equal(got, []string{"ada||ada.py", "alan||alan"}) {
+	if got := describeEntries(found.Entries); !slices.Equal(got, []string{"ada||ada.py", "alan||alan"}) {
 		t.Errorf("found %q; want ada and alan", got)
 	}
 	want := []string{filepath.Join(folder, "graded"), filepath.Join(folder, "killed"), filepath.Join(folder, "results")}
 	if !slices.Equal(found.Outputs, want) {
-		t.Errorf("left out are %q; want %q", found.Outputs, want)
+		t.Errorf("Outputs = %q; want %q", found.Outputs, want)
 	}
 }
 
@@ -96,12 +96,12 @@ func TestAnOutputFolderInsideDoesNotHideAnExport(t *testing.T) {
 	}
 }
 
-func TestAnOutputFolderIsNoClass(t *testing.T) {
+func TestFindRejectsAnOutputFolder(t *testing.T) {
 	folder := t.TempDir()
 	makeFiles(t, folder, []string{"results.csv", "students/ada.html"})
 	makeOutput(t, folder)
 	if found, err := Find(folder, nil); err == nil {
-		t.Errorf("found %q; want an error", described(found.Entries))
+		t.Errorf("found %q; want an error", describeEntries(found.Entries))
 	}
 }
 
@@ -112,7 +112,7 @@ func TestAnOutputFolderMustNotMixWithTheSubmissions(t *testing.T) {
 	}{
 		{"beside the submissions", "class", "graded", false},
 		{"the submissions' folder itself", "class", "class", true},
-		{"the same, said otherwise", "class", "class/ada/..", true},
+		{"the same, by another path", "class", "class/ada/..", true},
 		{"the same, by a link", "class", "link", true},
 		{"a new folder in it", "class", "class/graded", false},
 		{"an empty folder in it", "class", "class/empty", false},
@@ -138,7 +138,7 @@ func TestAnOutputFolderMustNotMixWithTheSubmissions(t *testing.T) {
 		}
 		var place *PlaceError
 		if err := found.CheckPlace(folder, out); errors.As(err, &place) != test.refused {
-			t.Errorf("%s: %s for the class in %s gives %v; refused: want %t", test.why, test.out, test.folder, err, test.refused)
+			t.Errorf("%s: %s for the class in %s: got %v; want refused = %t", test.why, test.out, test.folder, err, test.refused)
 		}
 	}
 }
@@ -153,7 +153,7 @@ func TestAnExcludedPathMayBeGivenThroughALink(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := described(found.Entries); !slices.Equal(got, []string{"ada||ada.py"}) {
+	if got := describeEntries(found.Entries); !slices.Equal(got, []string{"ada||ada.py"}) {
 		t.Errorf("found %q; want ada alone", got)
 	}
 }

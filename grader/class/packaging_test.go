@@ -30,7 +30,7 @@ import (
 // project is a student's files: content by slash-separated name.
 type project = map[string]string
 
-func with(projects ...project) project {
+func mergeFiles(projects ...project) project {
 	all := project{}
 	for _, one := range projects {
 		maps.Copy(all, one)
@@ -169,9 +169,9 @@ func gradeAs(s *classroom, files project, p packaging) grader.Result {
 	return grader.Result{}
 }
 
-// toyClass returns an empty class with a hidden case, whose programs are only acted.
+// toyClass returns an empty class with a hidden case, whose programs are simulated.
 func toyClass(t testing.TB) *classroom {
-	s := newClassroomWith(t, &theExercise().Track, hiddenSuite(), nil)
+	s := newClassroomWith(t, &isrExercise().Track, hiddenSuite(), nil)
 	s.plan.Grading.Options.ExperimentRuns = 1
 	open := s.plan.Open
 	s.plan.Open = func(ctx context.Context) (runner.Runner, error) {
@@ -196,7 +196,7 @@ func drawToyProject(r *rapid.T) project {
 	files := project{"README.md": "notes"}
 	names := rapid.SampledFrom([]string{"leader.sh", "draft.sh", "final.sh", "v2.sh", "old.sh.txt", "run"})
 	for _, name := range rapid.SliceOfNDistinct(names, 1, 3, rapid.ID).Draw(r, "names") {
-		files[name] = rapid.SampledFrom([]string{makes(), script(playsSpy), makes("never-shrinks"), script(playsCrash)}).Draw(r, "program")
+		files[name] = rapid.SampledFrom([]string{scriptWith(), script(spyDirective), scriptWith("never-shrinks"), script(crashDirective)}).Draw(r, "program")
 	}
 	return files
 }

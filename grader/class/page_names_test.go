@@ -22,7 +22,7 @@ func TestPageNamesAreSafeAndDifferent(t *testing.T) {
 	for id, name := range pageNames(rows) {
 		lower := strings.ToLower(name)
 		if before, found := seen[lower]; found {
-			t.Errorf("%q and %q share the page %q where case does not count", before, id, name)
+			t.Errorf("%q and %q share the page %q on a case-insensitive file system", before, id, name)
 		}
 		seen[lower] = id
 		if !safe.MatchString(name) || name[0] == '.' && id != "" || len(name) > 140 || deviceName.MatchString(name) {

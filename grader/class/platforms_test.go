@@ -13,7 +13,7 @@ func TestARosterGivesAMoodleGroupItsMembers(t *testing.T) {
 	entries := []Entry{{ID: "7", Name: "Team A", Program: "Team A_7_assignsubmission_file"}}
 	gaps := roster.Join(entries)
 	if got := entries[0].memberIDs(); !slices.Equal(got, []string{"5", "6"}) || !slices.Equal(labels(gaps.Missing), []string{"Cy Dale (7)"}) {
-		t.Errorf("the members are %q, missing are %v; want 5 and 6, and Cy", got, gaps.Missing)
+		t.Errorf("members %q, missing %v; want 5 and 6, and Cy", got, gaps.Missing)
 	}
 }
 

@@ -14,12 +14,12 @@ import (
 )
 
 func TestOnlyOutdatedReportsAreRewritten(t *testing.T) {
-	s := newClassroom(t, map[string]string{"ada.sh": makes(), "alan.sh": makes("hw-decreases")})
+	s := newClassroom(t, map[string]string{"ada.sh": scriptWith(), "alan.sh": scriptWith("hw-decreases")})
 	first := s.run()
-	want, written := s.reports(), s.written(CSVFile)
+	want, written := s.reports(), s.stat(CSVFile)
 	again := s.run()
-	if !os.SameFile(s.written(CSVFile), written) || again.Summary.Mean != first.Summary.Mean || again.Summary.Verdicts[grader.Accepted] != 1 {
-		t.Errorf("an unchanged class was reported again, or summed up as %+v", again.Summary)
+	if !os.SameFile(s.stat(CSVFile), written) || again.Summary.Mean != first.Summary.Mean || again.Summary.Verdicts[grader.Accepted] != 1 {
+		t.Errorf("the reports of an unchanged class were rewritten, or the summary is wrong: %+v", again.Summary)
 	}
 	for _, name := range []string{CSVFile, IndexFile, filepath.Join(PageFolder, "ada.html")} {
 		if err := os.Remove(filepath.Join(s.plan.Out, name)); err != nil {
@@ -34,8 +34,8 @@ func TestOnlyOutdatedReportsAreRewritten(t *testing.T) {
 	}
 }
 
-// written is a report's file as such: writing it again makes another one.
-func (s *classroom) written(name string) os.FileInfo {
+// stat returns a report's FileInfo. Rewriting a report creates a new file.
+func (s *classroom) stat(name string) os.FileInfo {
 	s.t.Helper()
 	info, err := os.Stat(filepath.Join(s.plan.Out, name))
 	if err != nil {
@@ -45,7 +45,7 @@ func (s *classroom) written(name string) os.FileInfo {
 }
 
 func TestPagesOfSubmissionsThatAreGoneAreRemoved(t *testing.T) {
-	s := newClassroom(t, map[string]string{"ada.sh": makes(), "alan.sh": makes()})
+	s := newClassroom(t, map[string]string{"ada.sh": scriptWith(), "alan.sh": scriptWith()})
 	s.run()
 	if err := os.Remove(filepath.Join(s.dir, "alan.sh")); err != nil {
 		t.Fatal(err)
@@ -57,21 +57,21 @@ func TestPagesOfSubmissionsThatAreGoneAreRemoved(t *testing.T) {
 }
 
 func TestReportsAreWorldReadableAndTheJournalIsPrivate(t *testing.T) {
-	s := newClassroom(t, map[string]string{"ada.sh": makes()})
+	s := newClassroom(t, map[string]string{"ada.sh": scriptWith()})
 	s.run()
 	for name, want := range map[string]os.FileMode{".": 0o005, CSVFile: 0o004, PageFolder: 0o005, stateFolder: 0, stateFolder + "/" + journalFile: 0, stateFolder + "/" + manifestFile: 0, stateFolder + "/" + reportIndexFile: 0} {
-		if got := s.written(name).Mode().Perm() & 0o007; got != want {
-			t.Errorf("%s may be used by others as %o; want %o", name, got, want)
+		if got := s.stat(name).Mode().Perm() & 0o007; got != want {
+			t.Errorf("%s: permissions for others are %o; want %o", name, got, want)
 		}
 	}
 }
 
-// A run that changes nothing does not write reports again, but it must see that they
-// are not what it wrote.
+// A run that changes nothing does not rewrite the reports, but it must detect that they
+// were edited.
 func TestIntegrationAReportThatWasTamperedWithIsWrittenAgain(t *testing.T) {
 	tier.Integration(t)
 	for _, name := range []string{CSVFile, JSONFile, JUnitFile, IndexFile, PageFolder + "/ada.html"} {
-		s := newClassroom(t, map[string]string{"ada.sh": makes(), "alan.sh": makes("hw-decreases")})
+		s := newClassroom(t, map[string]string{"ada.sh": scriptWith(), "alan.sh": scriptWith("hw-decreases")})
 		s.run()
 		want := s.reports()
 		if err := os.WriteFile(filepath.Join(s.plan.Out, name), []byte(s.file(name)+"x"), 0o644); err != nil {
@@ -83,11 +83,11 @@ func TestIntegrationAReportThatWasTamperedWithIsWrittenAgain(t *testing.T) {
 }
 
 // Two students who swap their files keep their results apart.
-func TestReportsAreAboutIdsNotAboutPrograms(t *testing.T) {
-	s := newClassroom(t, map[string]string{"ada.sh": makes(), "alan.sh": makes("hw-decreases")})
+func TestResultsFollowSwappedFiles(t *testing.T) {
+	s := newClassroom(t, map[string]string{"ada.sh": scriptWith(), "alan.sh": scriptWith("hw-decreases")})
 	s.run()
-	s.write("ada.sh", makes("hw-decreases"))
-	s.write("alan.sh", makes())
+	s.write("ada.sh", scriptWith("hw-decreases"))
+	s.write("alan.sh", scriptWith())
 	s.run()
 	found := s.results()
 	if found["ada"].Verdict != grader.WrongAnswer || found["alan"].Verdict != grader.Accepted {
@@ -95,19 +95,19 @@ func TestReportsAreAboutIdsNotAboutPrograms(t *testing.T) {
 	}
 }
 
-// The grades stand, but whoever runs the class must know that something was left.
+// The grades are valid, but the instructor must learn that cleanup failed.
 func TestCleanupErrorsAreReported(t *testing.T) {
-	s := newClassroom(t, map[string]string{"ada.sh": makes()})
+	s := newClassroom(t, map[string]string{"ada.sh": scriptWith()})
 	if report := s.run(); report.Uncleaned != nil {
-		t.Fatalf("a tidy run reports %v", report.Uncleaned)
+		t.Fatalf("Uncleaned = %v; want nil", report.Uncleaned)
 	}
-	messy := errors.New("the folder is still in use")
+	closeErr := errors.New("the folder is still in use")
 	s.plan.Open = func(context.Context) (runner.Runner, error) {
-		return &fakeRunner{runs: &s.runs, plays: s.plays, messy: messy}, nil
+		return &fakeRunner{runs: &s.runs, track: s.track, closeErr: closeErr}, nil
 	}
 	s.plan.Regrade = true
 	report := s.run()
-	if !errors.Is(report.Uncleaned, messy) || report.Summary.Verdicts[grader.Accepted] != 1 {
-		t.Errorf("it reports %v and the verdicts %v; want the error, and the grade all the same", report.Uncleaned, report.Summary.Verdicts)
+	if !errors.Is(report.Uncleaned, closeErr) || report.Summary.Verdicts[grader.Accepted] != 1 {
+		t.Errorf("Uncleaned = %v, verdicts %v; want the error and one accepted submission", report.Uncleaned, report.Summary.Verdicts)
 	}
 }

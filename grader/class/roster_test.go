@@ -16,11 +16,11 @@ func TestARosterIsReadAsPlatformsAndSpreadsheetsWriteIt(t *testing.T) {
 	}{
 		{"plain", "id,name\n42,Ada Lovelace\n", "42", "", "Ada Lovelace"},
 		{"Canvas' gradebook: its ID is in the file's name", "Student,ID,SIS User ID,SIS Login ID,Section\n    Points Possible,,,,\n\"Lovelace, Ada\",123,s9,ada,1\n", "123", "", "Lovelace, Ada"},
-		{"Canvas' gradebook: so may the login be", "Student,ID,SIS User ID,SIS Login ID,Section\n\"Lovelace, Ada\",123,s9,ada,1\n", "ada", "", "Lovelace, Ada"},
+		{"Canvas' gradebook: the login may be the id too", "Student,ID,SIS User ID,SIS Login ID,Section\n\"Lovelace, Ada\",123,s9,ada,1\n", "ada", "", "Lovelace, Ada"},
 		{"Moodle's grading worksheet", "Identifier,Full name,Email address\nParticipant 501,Ada Lovelace,ada@example.org\n", "501", "", "Ada Lovelace"},
 		{"Gradescope's roster: two names", "First Name,Last Name,SID,Email\nAda,Lovelace,0042,ada@example.org\n", "0042", "", "Ada Lovelace"},
 		{"GitHub Classroom's roster", "identifier,github_username,github_id,name\nada@example.org,ada-l,99,Ada Lovelace\n", "ada-l", "", "Ada Lovelace"},
-		{"by the address that the platform told", "email,name\nada@example.org,Ada Lovelace\n", "submission_1", "Ada@Example.org", "Ada Lovelace"},
+		{"by the email address from the platform", "email,name\nada@example.org,Ada Lovelace\n", "submission_1", "Ada@Example.org", "Ada Lovelace"},
 		{"a byte order mark and semicolons, as Excel writes", "\ufeffid;name\r\n42;Ada Lovelace\r\n", "42", "", "Ada Lovelace"},
 		{"tabs", "id\tname\n42\tAda Lovelace\n", "42", "", "Ada Lovelace"},
 		{"upper and lower case in ids do not matter", "username,name\nAda-L,Ada Lovelace\n", "ada-l", "", "Ada Lovelace"},
@@ -29,8 +29,8 @@ func TestARosterIsReadAsPlatformsAndSpreadsheetsWriteIt(t *testing.T) {
 		{"a first line that tells a spreadsheet the separator", "sep=;\nid;name\n42;Ada Lovelace\n", "42", "", "Ada Lovelace"},
 		{"titles with the other separators in them", "id,\"a;b;c;d\",name\n42,,Ada Lovelace\n", "42", "", "Ada Lovelace"},
 		{"lines that end as on an old Mac", "id,name\r\"42\",Ada Lovelace\r", "42", "", "Ada Lovelace"},
-		{"blanks behind the commas", "id, name\n42, \"Lovelace, Ada\"\n", "42", "", "Lovelace, Ada"},
-		{"an id that is to keep its zeros", "id,name\n=\"0042\",Ada Lovelace\n", "0042", "", "Ada Lovelace"},
+		{"spaces after the commas", "id, name\n42, \"Lovelace, Ada\"\n", "42", "", "Lovelace, Ada"},
+		{"an id with leading zeros", "id,name\n=\"0042\",Ada Lovelace\n", "0042", "", "Ada Lovelace"},
 		{"an id that a script took for a number", "id,name\n42.0,Ada Lovelace\n", "42", "", "Ada Lovelace"},
 		{"a roster without names leaves the platform's", "id\n42\n", "42", "", "from the platform"},
 	} {
@@ -45,7 +45,7 @@ func TestARosterIsReadAsPlatformsAndSpreadsheetsWriteIt(t *testing.T) {
 				t.Errorf("the name is %q; want %q", entries[0].Name, test.want)
 			}
 			if len(gaps.Unknown)+len(gaps.Missing) > 0 {
-				t.Errorf("unmatched are %v and %v; want none", gaps.Unknown, gaps.Missing)
+				t.Errorf("unmatched: %v and %v; want none", gaps.Unknown, gaps.Missing)
 			}
 		})
 	}
@@ -59,12 +59,12 @@ func labels(people []grader.Person) []string {
 	return all
 }
 
-// several says whether one student alone has several submissions, which are these.
-func several(gaps *grader.RosterGaps, label string, submissions ...string) bool {
+// hasSeveral reports whether exactly one student has several submissions, with this label and these ids.
+func hasSeveral(gaps *grader.RosterGaps, label string, submissions ...string) bool {
 	return len(gaps.Several) == 1 && gaps.Several[0].Label() == label && slices.Equal(gaps.Several[0].Submissions, submissions)
 }
 
-// Lists call a student by the platform's id, wherever its column stands.
+// Lists identify a student by the platform's id, whichever column holds it.
 func TestTheOrderOfTheColumnsDoesNotMatter(t *testing.T) {
 	for _, text := range []string{"Student,ID,SIS Login ID\nAda,123,ada\n", "SIS Login ID,ID,Student\nada,123,Ada\n"} {
 		roster, err := parseRoster("roster.csv", []byte(text))
@@ -72,7 +72,7 @@ func TestTheOrderOfTheColumnsDoesNotMatter(t *testing.T) {
 			t.Fatal(err)
 		}
 		if missing := labels(roster.Join(nil).Missing); !slices.Equal(missing, []string{"Ada (123)"}) {
-			t.Errorf("of %q %q is without a submission; want Ada (123)", text, missing)
+			t.Errorf("roster %q: missing %q; want Ada (123)", text, missing)
 		}
 	}
 }
@@ -91,7 +91,7 @@ func TestUnmatchedStudentsAndSubmissionsAreListed(t *testing.T) {
 	}
 }
 
-func TestEveryMemberOfAGroupHandedIn(t *testing.T) {
+func TestEveryMemberOfAGroupCountsAsHavingSubmitted(t *testing.T) {
 	roster, err := parseRoster("roster.csv", []byte("SID,Email,Name\n7,alan@example.org,\"Turing, Alan\"\n8,grace@example.org,\"Hopper, Grace\"\n9,kurt@example.org,\"Gödel, Kurt\"\n"))
 	if err != nil {
 		t.Fatal(err)
@@ -109,10 +109,10 @@ func TestEveryMemberOfAGroupHandedIn(t *testing.T) {
 		entries := []Entry{{ID: "submission_12", Name: "from the platform", Members: test.members}}
 		gaps := roster.Join(entries)
 		if entries[0].Name != test.name || !slices.Equal(labels(gaps.Unknown), test.unknown) {
-			t.Errorf("%s: the name is %q, unknown are %q; want %q and %q", test.why, entries[0].Name, labels(gaps.Unknown), test.name, test.unknown)
+			t.Errorf("%s: the name is %q, unknown %q; want %q and %q", test.why, entries[0].Name, labels(gaps.Unknown), test.name, test.unknown)
 		}
 		if want := []string{"Gödel, Kurt (9)"}; !slices.Equal(labels(gaps.Missing), want) {
-			t.Errorf("%s: without a submission are %q; want %q", test.why, labels(gaps.Missing), want)
+			t.Errorf("%s: missing %q; want %q", test.why, labels(gaps.Missing), want)
 		}
 	}
 }
@@ -125,18 +125,18 @@ func TestAGroupThatTheRosterDoesNotKnowKeepsItsNames(t *testing.T) {
 	entries := []Entry{{ID: "submission_12", Name: "Alan, Grace", Members: []Member{{"7", "Alan", ""}, {"8", "Grace", ""}}}}
 	gaps := roster.Join(entries)
 	if entries[0].Name != "Alan, Grace" || !slices.Equal(labels(gaps.Unknown), []string{"Alan, Grace (submission_12)"}) {
-		t.Errorf("the name is %q, unknown are %q", entries[0].Name, labels(gaps.Unknown))
+		t.Errorf("the name is %q, unknown %q", entries[0].Name, labels(gaps.Unknown))
 	}
 }
 
-func TestASubmissionAloneAndOneInAGroupAreSeveral(t *testing.T) {
+func TestAnIndividualAndAGroupSubmissionAreReportedAsSeveral(t *testing.T) {
 	roster, err := parseRoster("roster.csv", []byte("id,name\n7,Alan\n8,Grace\n"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	gaps := roster.Join([]Entry{{ID: "7"}, {ID: "submission_12", Members: []Member{{"7", "Alan", ""}, {"8", "Grace", ""}}}})
-	if !several(gaps, "Alan (7)", "7", "submission_12") || len(gaps.Missing) > 0 {
-		t.Errorf("several have %v, none %v; want Alan, and nobody", gaps.Several, gaps.Missing)
+	if !hasSeveral(gaps, "Alan (7)", "7", "submission_12") || len(gaps.Missing) > 0 {
+		t.Errorf("Several = %v, Missing = %v; want Alan, and nobody", gaps.Several, gaps.Missing)
 	}
 }
 
@@ -146,8 +146,8 @@ func TestSeveralSubmissionsOfOneStudentAreReported(t *testing.T) {
 		t.Fatal(err)
 	}
 	gaps := roster.Join([]Entry{{ID: "1"}, {ID: "2"}, {ID: "ADA"}})
-	if !several(gaps, "Ada (1)", "1", "ADA") {
-		t.Errorf("several have %v; want Ada alone", gaps.Several)
+	if !hasSeveral(gaps, "Ada (1)", "1", "ADA") {
+		t.Errorf("Several = %v; want only Ada", gaps.Several)
 	}
 }
 
@@ -197,7 +197,7 @@ func TestAStudentWithoutANameIsCalledByTheIdentifier(t *testing.T) {
 }
 
 func TestLatenessComesFromThePlatformAndChangesNoPoints(t *testing.T) {
-	s := newClassroom(t, map[string]string{"ada_LATE_1_11_leader.sh": makes("hw-decreases"), "alan_2_12_leader.sh": makes("hw-decreases")})
+	s := newClassroom(t, map[string]string{"ada_LATE_1_11_leader.sh": scriptWith("hw-decreases"), "alan_2_12_leader.sh": scriptWith("hw-decreases")})
 	s.run()
 	results := s.results()
 	if results["1"].Late != PlatformSaysLate || results["2"].Late != "" || results["1"].Score != results["2"].Score {
@@ -223,13 +223,13 @@ func TestARosterMayHaveALatenessColumn(t *testing.T) {
 		}
 		entries := []Entry{{ID: "7"}}
 		if roster.Join(entries); entries[0].Late != want {
-			t.Errorf("%q says that Ada is %q; want %q", cell, entries[0].Late, want)
+			t.Errorf("cell %q: Late = %q; want %q", cell, entries[0].Late, want)
 		}
 	}
 }
 
 func TestOlderVersionsThatWereLeftOutAreNamedInTheGradebook(t *testing.T) {
-	s := newClassroom(t, map[string]string{"ada_1_11_leader.sh": makes("hw-decreases"), "ada_1_12_leader-1.sh": makes(), "alan_2_13_leader.sh": makes()})
+	s := newClassroom(t, map[string]string{"ada_1_11_leader.sh": scriptWith("hw-decreases"), "ada_1_12_leader-1.sh": scriptWith(), "alan_2_13_leader.sh": scriptWith()})
 	s.run()
 	if result := s.results()["1"]; result.Verdict != grader.Accepted || !slices.Equal(result.LeftOut, []string{"leader.sh"}) {
 		t.Errorf("ada has %s, left out %q; want the later file graded, and the older named", result.Verdict, result.LeftOut)
@@ -240,7 +240,7 @@ func TestOlderVersionsThatWereLeftOutAreNamedInTheGradebook(t *testing.T) {
 }
 
 func TestTheClassPageHasTitleDateAndIdenticalSubmissions(t *testing.T) {
-	s := newClassroom(t, map[string]string{"ada.sh": makes("hw-decreases") + "exit\n", "alan.sh": makes("hw-decreases") + "\n# my own work\n  exit\n", "emmy.sh": makes() + "exit 0\n"})
+	s := newClassroom(t, map[string]string{"ada.sh": scriptWith("hw-decreases") + "exit\n", "alan.sh": scriptWith("hw-decreases") + "\n# my own work\n  exit\n", "emmy.sh": scriptWith() + "exit 0\n"})
 	s.plan.Title, s.plan.Date = "Week 3", "2026-01-31"
 	s.run()
 	page := s.file(IndexFile)
@@ -251,6 +251,6 @@ func TestTheClassPageHasTitleDateAndIdenticalSubmissions(t *testing.T) {
 	}
 	s.plan.Date = "2026-02-01"
 	if s.run(); s.file(IndexFile) != page {
-		t.Error("another day alone writes the page again")
+		t.Error("a change of date alone rewrote the page")
 	}
 }

@@ -10,7 +10,7 @@ import (
 
 const umlautRoster = "id\tname\r\n42\tRené Müller 𝔄\r\n"
 
-// utf16Text is text as "Unicode text" of a spreadsheet is.
+// utf16Text encodes text like a spreadsheet's "Unicode text" format.
 func utf16Text(order binary.AppendByteOrder, text string) string {
 	var units []byte
 	for _, unit := range utf16.Encode([]rune(text)) {

@@ -17,18 +17,18 @@ import (
 	"isrgrade/runner"
 )
 
-// aClass has a right program, some with a mistake each, a crash and twins. Workers meet
-// in a small class as they do in a large one, so that it is small for the race detector.
-func aClass() map[string]string {
+// sampleClass returns a correct program, its duplicate, some with one mistake each, and a crash. It is
+// small so that it is quick under the race detector; workers contend just as in a large class.
+func sampleClass() map[string]string {
 	const wrong = 4
-	files := map[string]string{"right.sh": makes(), "crash.sh": script(playsCrash), "twin.sh": makes(), "text.txt": "hello"}
+	files := map[string]string{"right.sh": scriptWith(), "crash.sh": script(crashDirective), "twin.sh": scriptWith(), "text.txt": "hello"}
 	for _, mistake := range mistakes.All()[:wrong] {
-		files[mistake.ID+".sh"] = makes(mistake.ID)
+		files[mistake.ID+".sh"] = scriptWith(mistake.ID)
 	}
 	return files
 }
 
-// reports gives all reports as they stand on the disk.
+// reports returns the content of every report on disk, by name.
 func (s *classroom) reports() map[string]string {
 	s.t.Helper()
 	found := map[string]string{}
@@ -52,14 +52,14 @@ func sameReports(t *testing.T, got, want map[string]string) {
 	}
 	for name, text := range want {
 		if got[name] != text {
-			t.Errorf("%s differs: it has %d bytes, and %d are wanted", name, len(got[name]), len(text))
+			t.Errorf("%s differs: got %d bytes, want %d", name, len(got[name]), len(text))
 		}
 	}
 }
 
-// Actors take no time, so that reports must be the same to the last byte.
+// Simulated programs take no time, so the reports must be byte-identical.
 func TestTheNumberOfWorkersChangesNothing(t *testing.T) {
-	s := newClassroom(t, aClass())
+	s := newClassroom(t, sampleClass())
 	s.run()
 	want := s.reports()
 	for _, jobs := range []int{2, 7, 100} {
@@ -69,11 +69,11 @@ func TestTheNumberOfWorkersChangesNothing(t *testing.T) {
 	}
 }
 
-func TestARunThatIsStoppedAnywhereEndsTheSameAsAnUndisturbedOne(t *testing.T) {
-	s := newClassroom(t, aClass())
+func TestAnInterruptedRunResumesWithTheSameReports(t *testing.T) {
+	s := newClassroom(t, sampleClass())
 	s.run()
 	want, all := s.reports(), s.runs.Load()
-	for stopAfter := 0; stopAfter < len(aClass()); stopAfter += 3 {
+	for stopAfter := 0; stopAfter < len(sampleClass()); stopAfter += 3 {
 		s.plan.Out, s.plan.Jobs = filepath.Join(t.TempDir(), "out"), 2
 		ctx, cancel := context.WithCancel(context.Background())
 		graded := 0
@@ -85,14 +85,14 @@ func TestARunThatIsStoppedAnywhereEndsTheSameAsAnUndisturbedOne(t *testing.T) {
 		_, err := s.tryRun(ctx)
 		cancel()
 		var stopped *InterruptedError
-		if !errors.As(err, &stopped) || stopped.Done < stopAfter || stopped.All != len(aClass()) {
-			t.Fatalf("the stopped run gives %v; want to be told how far it came", err)
+		if !errors.As(err, &stopped) || stopped.Done < stopAfter || stopped.All != len(sampleClass()) {
+			t.Fatalf("the stopped run returned %v; want an InterruptedError with its progress", err)
 		}
 		s.plan.Watch.Graded = nil
 		before := s.runs.Load()
 		report := s.run()
 		sameReports(t, s.reports(), want)
-		if report.Graded != len(aClass())-stopped.Done {
+		if report.Graded != len(sampleClass())-stopped.Done {
 			t.Errorf("after %d of %d, %d were graded", stopped.Done, stopped.All, report.Graded)
 		}
 		if s.runs.Load()-before >= all && stopped.Done > 1 {
@@ -102,7 +102,7 @@ func TestARunThatIsStoppedAnywhereEndsTheSameAsAnUndisturbedOne(t *testing.T) {
 }
 
 func TestAnUnchangedClassStartsNoProgram(t *testing.T) {
-	s := newClassroom(t, aClass())
+	s := newClassroom(t, sampleClass())
 	s.run()
 	want, before := s.reports(), s.runs.Load()
 	report := s.run()
@@ -115,16 +115,16 @@ func TestAnUnchangedClassStartsNoProgram(t *testing.T) {
 func TestIdenticalSubmissionsAreRunOnceAndEachHasItsRow(t *testing.T) {
 	files := map[string]string{}
 	for i := range 20 {
-		files[fmt.Sprintf("s%d.sh", i)] = makes("hw-decreases")
+		files[fmt.Sprintf("s%d.sh", i)] = scriptWith("hw-decreases")
 	}
-	one := newClassroom(t, map[string]string{"s0.sh": makes("hw-decreases")})
+	one := newClassroom(t, map[string]string{"s0.sh": scriptWith("hw-decreases")})
 	one.run()
 	s := newClassroom(t, files)
 	s.run()
 	if s.runs.Load() != one.runs.Load() {
-		t.Errorf("20 identical programs were run %d times, one is %d times", s.runs.Load(), one.runs.Load())
+		t.Errorf("20 identical programs took %d runs; a single one takes %d", s.runs.Load(), one.runs.Load())
 	}
-	s.write("late.sh", makes("hw-decreases"))
+	s.write("late.sh", scriptWith("hw-decreases"))
 	if s.run(); s.runs.Load() != one.runs.Load() {
 		t.Error("a further identical one, handed in later, was run")
 	}
@@ -140,7 +140,7 @@ func TestIdenticalSubmissionsAreRunOnceAndEachHasItsRow(t *testing.T) {
 }
 
 func TestAGroupHasOneRowThatNamesItsMembers(t *testing.T) {
-	s := newClassroom(t, map[string]string{"submission_11/leader.sh": makes(), "submission_12/leader.sh": makes(), "submission_metadata.yml": gradescopeYAML})
+	s := newClassroom(t, map[string]string{"submission_11/leader.sh": scriptWith(), "submission_12/leader.sh": scriptWith(), "submission_metadata.yml": gradescopeYAML})
 	s.run()
 	results := s.results()
 	group := results["submission_12"]
@@ -154,19 +154,19 @@ func TestAGroupHasOneRowThatNamesItsMembers(t *testing.T) {
 		t.Errorf("the gradebook lacks the members:\n%s", gradebook)
 	}
 	want := s.reports()
-	folders := sharded(t, s, 2)
+	folders := gradeInShards(t, s, 2)
 	s.plan.Out = filepath.Join(t.TempDir(), "merged")
-	if _, err := Merge(folders, s.plan.Out, "", theTracks); err != nil {
+	if _, err := Merge(folders, s.plan.Out, "", findTrack); err != nil {
 		t.Fatal(err)
 	}
 	sameReports(t, s.reports(), want)
 }
 
 func TestAnotherRosterChangesTheReportsAndGradesNothing(t *testing.T) {
-	s := newClassroom(t, map[string]string{"ada.sh": makes(), "alan.sh": makes("hw-decreases")})
+	s := newClassroom(t, map[string]string{"ada.sh": scriptWith(), "alan.sh": scriptWith("hw-decreases")})
 	s.run()
 	if strings.Contains(s.file(JSONFile), `"roster"`) {
-		t.Error("without a roster, results.json speaks of one")
+		t.Error("without a roster, results.json mentions one")
 	}
 	before := s.runs.Load()
 	s.plan.Roster = &grader.RosterGaps{Missing: []grader.Person{{ID: "9", Name: "Kurt"}}, Unknown: []grader.Person{{ID: "alan"}}}
@@ -187,9 +187,9 @@ func TestAnotherRosterChangesTheReportsAndGradesNothing(t *testing.T) {
 }
 
 func TestRegradeListsOldAndNewScores(t *testing.T) {
-	s := newClassroom(t, map[string]string{"ada.sh": makes("never-shrinks"), "alan.sh": makes()})
+	s := newClassroom(t, map[string]string{"ada.sh": scriptWith("never-shrinks"), "alan.sh": scriptWith()})
 	s.run()
-	s.write("ada.sh", makes())
+	s.write("ada.sh", scriptWith())
 	report := s.run()
 	if len(report.Changes) != 1 || report.Changes[0].ID != "ada" || report.Changes[0].After != 10000 || report.Changes[0].Before >= 10000 || !report.Changes[0].Moved() {
 		t.Errorf("the changes are %+v; want ada's, up to 100", report.Changes)
@@ -203,10 +203,10 @@ func TestRegradeListsOldAndNewScores(t *testing.T) {
 }
 
 func TestOnlyGradesWhatIsNamedAndKeepsTheOthers(t *testing.T) {
-	s := newClassroom(t, map[string]string{"ada.sh": makes("never-shrinks"), "alan.sh": makes(), "grace.sh": makes("hw-decreases")})
+	s := newClassroom(t, map[string]string{"ada.sh": scriptWith("never-shrinks"), "alan.sh": scriptWith(), "grace.sh": scriptWith("hw-decreases")})
 	s.run()
-	s.write("ada.sh", makes())
-	s.write("alan.sh", makes("never-shrinks"))
+	s.write("ada.sh", scriptWith())
+	s.write("alan.sh", scriptWith("never-shrinks"))
 	s.plan.Only = []string{"ada"}
 	report := s.run()
 	results := s.results()
@@ -219,33 +219,33 @@ func TestOnlyGradesWhatIsNamedAndKeepsTheOthers(t *testing.T) {
 	s.plan.Only = []string{"nobody"}
 	var unknown *UnknownIDError
 	if _, err := s.tryRun(context.Background()); !errors.As(err, &unknown) {
-		t.Errorf("an unknown id gives %v", err)
+		t.Errorf("an unknown id: got %v; want an UnknownIDError", err)
 	}
 }
 
 func TestAJudgeErrorFailsOneSubmissionAndIsRetriedNextTime(t *testing.T) {
-	s := newClassroom(t, map[string]string{"ada.sh": script(playsFault), "alan.sh": makes()})
+	s := newClassroom(t, map[string]string{"ada.sh": script(faultDirective), "alan.sh": scriptWith()})
 	report := s.run()
 	results := s.results()
 	if results["ada"].Verdict != grader.JudgeError || results["ada"].Error == "" || results["alan"].Verdict != grader.Accepted {
 		t.Errorf("ada is %q (%s), alan %q", results["ada"].Verdict, results["ada"].Error, results["alan"].Verdict)
 	}
 	if report.Summary.Verdicts[grader.JudgeError] != 1 {
-		t.Errorf("summed up are %v", report.Summary.Verdicts)
+		t.Errorf("the summary has the verdicts %v; want one judge error", report.Summary.Verdicts)
 	}
 	opened := s.open.Load()
 	if opened < 2 {
-		t.Error("the runner was not opened anew for a second attempt")
+		t.Error("the runner was not reopened for a second attempt")
 	}
 	s.plan.Open = func(context.Context) (runner.Runner, error) {
-		return &recoveringRunner{fakeRunner{runs: &s.runs, plays: s.plays}}, nil
+		return &recoveringRunner{fakeRunner{runs: &s.runs, track: s.track}}, nil
 	}
 	if report = s.run(); report.Graded != 1 || s.results()["ada"].Verdict != grader.Accepted {
 		t.Errorf("%d were graded again, ada is %q; want her alone, accepted", report.Graded, s.results()["ada"].Verdict)
 	}
 }
 
-// recoveringRunner plays every submission right.
+// recoveringRunner simulates a correct program for every submission.
 type recoveringRunner struct{ fakeRunner }
 
 func (h *recoveringRunner) Run(_ context.Context, _ runner.Spec, input []byte, _ runner.Limits) (runner.Outcome, error) {
@@ -260,24 +260,24 @@ func TestAMachineThatLacksAToolIsNotTheStudentsFault(t *testing.T) {
 	}
 }
 
-func TestASubmissionThatChangesWhileItIsGradedIsNotRecordedAsWhatItWas(t *testing.T) {
-	s := newClassroom(t, map[string]string{"ada.sh": makes()})
+func TestASubmissionModifiedDuringGradingIsAJudgeError(t *testing.T) {
+	s := newClassroom(t, map[string]string{"ada.sh": scriptWith()})
 	s.plan.Open = func(context.Context) (runner.Runner, error) {
-		return &meddlingRunner{fakeRunner: fakeRunner{runs: &s.runs, plays: s.plays}, change: func() { s.write("ada.sh", makes("hw-decreases")) }}, nil
+		return &modifyingRunner{fakeRunner: fakeRunner{runs: &s.runs, track: s.track}, change: func() { s.write("ada.sh", scriptWith("hw-decreases")) }}, nil
 	}
 	s.run()
 	if verdict := s.results()["ada"].Verdict; verdict != grader.JudgeError {
-		t.Errorf("ada is %q; want the fault to be known as ours", verdict)
+		t.Errorf("ada is %q; want a judge error", verdict)
 	}
 }
 
-// meddlingRunner changes the submission while it runs.
-type meddlingRunner struct {
+// modifyingRunner changes the submission while it runs.
+type modifyingRunner struct {
 	fakeRunner
 	change func()
 }
 
-func (m *meddlingRunner) Run(ctx context.Context, spec runner.Spec, input []byte, limits runner.Limits) (runner.Outcome, error) {
+func (m *modifyingRunner) Run(ctx context.Context, spec runner.Spec, input []byte, limits runner.Limits) (runner.Outcome, error) {
 	m.change()
 	return m.fakeRunner.Run(ctx, spec, input, limits)
 }

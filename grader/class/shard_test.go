@@ -38,7 +38,7 @@ func TestShardsAreOfSimilarSize(t *testing.T) {
 	}
 }
 
-func TestAShardIsReadFromWhatASchedulerSets(t *testing.T) {
+func TestShardFromEnvironment(t *testing.T) {
 	for _, test := range []struct {
 		why  string
 		env  map[string]string

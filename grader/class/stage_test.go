@@ -21,8 +21,8 @@ func writeFile(t testing.TB, path, content string) {
 
 func TestABadSubmissionFailsAloneAndIsNotAJudgeError(t *testing.T) {
 	s := newClassroom(t, map[string]string{
-		"right.sh": makes(), "bomb.zip": string(zipOf(t, packed{name: "../evil", mode: 0o644, text: "x"})),
-		"text.txt": "hello", "empty.zip": string(zipOf(t)), "mistaken.sh": makes("hw-decreases"),
+		"right.sh": scriptWith(), "bomb.zip": string(zipOf(t, packed{name: "../evil", mode: 0o644, text: "x"})),
+		"text.txt": "hello", "empty.zip": string(zipOf(t)), "mistaken.sh": scriptWith("hw-decreases"),
 	})
 	if err := os.Symlink("/etc/passwd", filepath.Join(s.dir, "link.py")); err != nil {
 		t.Fatal(err)
@@ -45,10 +45,10 @@ func TestABadSubmissionFailsAloneAndIsNotAJudgeError(t *testing.T) {
 			t.Errorf("%s has the verdict %q; want %q", id, result.Verdict, want)
 		}
 		if want == grader.CompileFailed && (result.Build == nil || result.Build.Reason == "" || result.Build.Note == "") {
-			t.Errorf("%s does not say what is wrong and what would be right: %+v", id, result.Build)
+			t.Errorf("%s: the build lacks a reason or a note: %+v", id, result.Build)
 		}
 	}
 	if report.Summary.Count != len(results) || len(results) != 8 {
-		t.Errorf("%d submissions are summed up, %d have a result; want 8", report.Summary.Count, len(results))
+		t.Errorf("the summary counts %d submissions, and %d have a result; want 8", report.Summary.Count, len(results))
 	}
 }

@@ -13,13 +13,13 @@ import (
 	"isrgrade/runner"
 )
 
-const playsStarter = "# starter"
+const starterDirective = "# starter"
 
-// starterRunner acts the starter as the handout describes it: the log grows, and nothing else changes.
+// starterRunner simulates the starter as the handout describes it: the log grows, and nothing else changes.
 type starterRunner struct{ runner.Runner }
 
 func (a starterRunner) Run(ctx context.Context, spec runner.Spec, input []byte, limits runner.Limits) (runner.Outcome, error) {
-	if text, _ := os.ReadFile(spec.Argv[len(spec.Argv)-1]); string(text) != script(playsStarter) {
+	if text, _ := os.ReadFile(spec.Argv[len(spec.Argv)-1]); string(text) != script(starterDirective) {
 		return a.Runner.Run(ctx, spec, input, limits)
 	}
 	var output []byte
@@ -39,7 +39,7 @@ func (a starterRunner) Run(ctx context.Context, spec runner.Spec, input []byte, 
 }
 
 func TestAnUnchangedStarterCountsAsNoWork(t *testing.T) {
-	starter := script(playsStarter)
+	starter := script(starterDirective)
 	const first, second = "1-62 - A B - Mar 1, 2026 930 AM/", "1-62 - A B - Mar 2, 2026 930 AM/"
 	for why, test := range map[string]struct {
 		files                project
@@ -48,13 +48,13 @@ func TestAnUnchangedStarterCountsAsNoWork(t *testing.T) {
 	}{
 		"alone":                  {files: project{"1/a.sh": starter}, graded: "a.sh", starter: true},
 		"twice":                  {files: project{"1/a.sh": starter, "1/b.sh": starter}, graded: "a.sh", starter: true},
-		"beside a program":       {files: project{"1/main.sh": starter, "1/z.sh": makes("never-shrinks")}, graded: "z.sh"},
-		"under the same name":    {files: project{"1/a.sh": starter, "1/a.sh.txt": makes()}, graded: "a.sh.txt"},
-		"beside a crash":         {project{"1/a.sh": starter, "1/b.sh": script(playsCrash)}, "a.sh", "b.sh was not graded: it was ended by SIGSEGV", "SIGSEGV", true},
-		"after a program":        {project{first + "a.sh": makes(), second + "b.sh": starter}, "b.sh", "an earlier attempt", "", true},
-		"before a zero":          {files: project{first + "a.sh": starter, second + "b.sh": script(playsCrash)}, graded: "b.sh"},
-		"a tie and hidden cases": {files: project{"1/a.sh": script(playsSpy), "1/b.sh": makes()}, graded: "a.sh", doubt: "b.sh has 100"},
-		"a tie on all cases":     {files: project{"1/a.sh": makes(), "1/b.sh": makes()}, graded: "a.sh"},
+		"beside a program":       {files: project{"1/main.sh": starter, "1/z.sh": scriptWith("never-shrinks")}, graded: "z.sh"},
+		"under the same name":    {files: project{"1/a.sh": starter, "1/a.sh.txt": scriptWith()}, graded: "a.sh.txt"},
+		"beside a crash":         {project{"1/a.sh": starter, "1/b.sh": script(crashDirective)}, "a.sh", "b.sh was not graded: it was ended by SIGSEGV", "SIGSEGV", true},
+		"after a program":        {project{first + "a.sh": scriptWith(), second + "b.sh": starter}, "b.sh", "an earlier attempt", "", true},
+		"before a zero":          {files: project{first + "a.sh": starter, second + "b.sh": script(crashDirective)}, graded: "b.sh"},
+		"a tie and hidden cases": {files: project{"1/a.sh": script(spyDirective), "1/b.sh": scriptWith()}, graded: "a.sh", doubt: "b.sh has 100"},
+		"a tie on all cases":     {files: project{"1/a.sh": scriptWith(), "1/b.sh": scriptWith()}, graded: "a.sh"},
 	} {
 		t.Run(why, func(t *testing.T) {
 			t.Parallel()

@@ -11,8 +11,7 @@ import (
 	"isrgrade/reference"
 )
 
-// The toy: a whole track in one file. A counter is never above TOP and can wake
-// somebody up.
+// This file defines a complete toy track: a counter that never exceeds TOP, with an alarm.
 //
 //	ADD n: total = min(TOP, total + n).   ASK: print the total; at TOP also FULL, and start at 0 again.
 //	WAIT m: m ms later, before anything else that happens then, an ALARM is printed.
@@ -71,7 +70,7 @@ func toyMachine() reference.Machine[toyConfig, toyState, toyRules] {
 			return []string{"the total is " + fmt.Sprint(s.total)}
 		},
 		Laws: func(c *toyConfig, before, after *toyState, _ *reference.Command) error {
-			return brokenIf(after.total < before.total && before.total < c.top || after.total > c.top, "only at TOP the total falls, and is never above")
+			return brokenIf(after.total < before.total && before.total < c.top || after.total > c.top, "the total falls only at TOP, and never exceeds it")
 		},
 	}
 }
@@ -95,7 +94,7 @@ func toyStep(c *toyConfig, s *toyState, rules *toyRules, command *reference.Comm
 	}
 }
 
-// toyValidator allows everything: a second WAIT sets the alarm anew.
+// toyValidator allows everything: a second WAIT resets the alarm.
 type toyValidator struct{}
 
 func (toyValidator) Begin(*reference.Config) *reference.Problem  { return nil }
@@ -136,7 +135,7 @@ func toyWrite(draft *gen.Draft, options gen.Options, _ int) string {
 	return "anything"
 }
 
-// toy gives the track; more are mistakes that its catalogue has beside its own.
+// toy returns the track, with more added to its catalogue of mistakes.
 func toy(more ...reference.Mistake[toyRules]) *gen.Exercise {
 	config := func(int) reference.Config { return reference.Config{Numbers: []int64{3}} }
 	model := reference.NewModel(toyGrammar(), func() reference.Validator { return toyValidator{} }, toyMachine(), append(toyMistakes(), more...))
@@ -165,8 +164,8 @@ func TestAToyTrackHasACompleteSuiteAndAnExamThatExposesEveryMistake(t *testing.T
 	examExposesAll(t, toy())
 }
 
-// Without ASK the total never falls: a fault that shows only below TOP has few chances.
-func TestAnExamThatCannotEndIsRefusedWithItsCount(t *testing.T) {
+// Without ASK the total never falls, so a fault that shows only below TOP is rarely exercised.
+func TestAnExamThatNeedsTooManyTracesIsRefused(t *testing.T) {
 	exercise := toy()
 	exercise.Exam[0].Moves = exercise.Exam[0].Moves[:3]
 	examIsRefused(t, exercise, "1000 traces")
@@ -176,8 +175,8 @@ func TestAnExamThatCannotEndIsRefusedWithItsCount(t *testing.T) {
 
 func TestAToyClassIsDiagnosedReducedAndDrawn(t *testing.T) {
 	s := newClassroomOf(t, toy(), completeSuite(t, toy()), nil, map[string]string{
-		"right.sh": makes(), "two.sh": makes("adds-one", "late-alarm"), "unknown.sh": makes("starts-over")})
-	s.plays = &toy(reference.Mistake[toyRules]{Words: reference.Metadata{ID: "starts-over", Replaces: "Add"}, Apply: func(r *toyRules) {
+		"right.sh": scriptWith(), "two.sh": scriptWith("adds-one", "late-alarm"), "unknown.sh": scriptWith("starts-over")})
+	s.track = &toy(reference.Mistake[toyRules]{Words: reference.Metadata{ID: "starts-over", Replaces: "Add"}, Apply: func(r *toyRules) {
 		r.Add = func(_ *toyConfig, total, n int64) int64 { return (total + n) % 3 }
 	}}).Track // which the catalogue of the suite lacks
 	s.run()

@@ -10,10 +10,10 @@ import (
 	"isrgrade/grader"
 )
 
-// What any track must get from the generic code; nothing here names one.
+// These helpers check what the generic code must provide for any track.
 
-// completeSuite gives the suite of seed 1, which exposes and separates all, and whose
-// traces can be read and keep the invariants.
+// completeSuite returns the suite of seed 1. It checks that the suite exposes and separates all
+// mistakes, and that its traces parse and satisfy the invariants.
 func completeSuite(t *testing.T, exercise *gen.Exercise) []cases.Case {
 	t.Helper()
 	suite, err := gen.Suite(t.Context(), exercise, gen.Options{Seed: 1})
@@ -31,8 +31,8 @@ func completeSuite(t *testing.T, exercise *gen.Exercise) []cases.Case {
 	return suite.Cases
 }
 
-// examExposesAll says that the exam takes every step of every bounded model, that a right
-// program passes it, and that none passes which makes a mistake.
+// examExposesAll checks that the exam covers every transition of every bounded model, that a
+// correct program passes it, and that every program with a mistake fails it.
 func examExposesAll(t *testing.T, exercise *gen.Exercise) {
 	t.Helper()
 	exam, err := gen.NewExam(t.Context(), exercise)
@@ -41,12 +41,12 @@ func examExposesAll(t *testing.T, exercise *gen.Exercise) {
 	}
 	for _, model := range exam.Worlds {
 		if model.Covered == 0 || model.Covered != model.Transitions {
-			t.Errorf("the exam is %+v; want every step taken", model)
+			t.Errorf("the exam is %+v; want every transition covered", model)
 		}
 	}
-	s := newClassroomOf(t, exercise, nil, exam.Cases, map[string]string{"right.sh": makes()})
+	s := newClassroomOf(t, exercise, nil, exam.Cases, map[string]string{"right.sh": scriptWith()})
 	for _, words := range exercise.Catalogue {
-		s.write(words.ID+".sh", makes(words.ID))
+		s.write(words.ID+".sh", scriptWith(words.ID))
 	}
 	s.run()
 	for id, result := range s.results() {
@@ -56,7 +56,7 @@ func examExposesAll(t *testing.T, exercise *gen.Exercise) {
 	}
 }
 
-// examIsRefused says that the exam has one error, with these words.
+// examIsRefused checks that NewExam fails with an error that contains because.
 func examIsRefused(t *testing.T, exercise *gen.Exercise, because string) {
 	t.Helper()
 	if _, err := gen.NewExam(t.Context(), exercise); err == nil || !strings.Contains(err.Error(), because) {

@@ -66,16 +66,16 @@ func TestOnlyFirstReleaseRecordsMayLackAChecksum(t *testing.T) {
 		text   string
 		counts bool
 	}{
-		"as 3f9fb77 wrote it":          {first, true},
-		"a later one without its seal": {later, false},
-		"and without its weights":      {strings.Replace(later, `"weights":"w",`, "", 1), false},
-		"after one with a checksum":    {otherWithChecksum + first, false},
+		"as 3f9fb77 wrote it":              {first, true},
+		"a later one without its checksum": {later, false},
+		"and without its weights":          {strings.Replace(later, `"weights":"w",`, "", 1), false},
+		"after one with a checksum":        {otherWithChecksum + first, false},
 	} {
 		path := filepath.Join(t.TempDir(), journalFile)
 		writeFile(t, path, test.text)
 		j := openTestJournal(t, path)
 		if _, counts := j.ByID["ada"]; counts != test.counts || (len(j.Invalid) == 0) != test.counts {
-			t.Errorf("%s: counts: %t, doubted: %v", name, counts, j.Invalid)
+			t.Errorf("%s: counts: %t, invalid: %v", name, counts, j.Invalid)
 		}
 	}
 	path := filepath.Join(t.TempDir(), journalFile)
@@ -87,12 +87,12 @@ func TestOnlyFirstReleaseRecordsMayLackAChecksum(t *testing.T) {
 	text, _ := os.ReadFile(path)
 	writeFile(t, path, regexp.MustCompile(`,"seal":"\w+"`).ReplaceAllString(string(text), ""))
 	if j := openTestJournal(t, path); len(j.Invalid) != 1 {
-		t.Errorf("with the seals of an upgraded journal removed, doubted is %v; want ada's line", j.Invalid)
+		t.Errorf("with the checksums of an upgraded journal removed, Invalid = %v; want ada's line", j.Invalid)
 	}
 }
 
 func TestNewWeightsApplyToResultsOfAnotherBuildWithoutARun(t *testing.T) {
-	s := newClassroom(t, map[string]string{"ada.sh": makes("never-shrinks")})
+	s := newClassroom(t, map[string]string{"ada.sh": scriptWith("never-shrinks")})
 	s.run()
 	j := openTestJournal(t, journalPath(s.plan.Out))
 	key, result, err := j.At(j.ByID["ada"])
@@ -113,7 +113,7 @@ func TestStoredCasesArePrivateAndEditsAreRefused(t *testing.T) {
 	if err := storeCases(out, []CaseSet{{"seed 7", []cases.Case{want}}}); err != nil {
 		t.Fatal(err)
 	}
-	track, path := &theExercise().Track, casesPath(out, "seed 7")
+	track, path := &isrExercise().Track, casesPath(out, "seed 7")
 	if got, err := StoredCases(out, "seed 7", track); err != nil || len(got) != 1 || got[0].Name != want.Name || string(got[0].Trace.Input()) != string(want.Trace.Input()) {
 		t.Errorf("read back %v, %v", got, err)
 	}
@@ -126,12 +126,12 @@ func TestStoredCasesArePrivateAndEditsAreRefused(t *testing.T) {
 	text, _ := os.ReadFile(path)
 	writeFile(t, path, strings.Replace(string(text), "t=", "t=0", 1))
 	if _, err := StoredCases(out, "seed 7", track); !errors.Is(err, statefile.ErrChecksum) {
-		t.Errorf("an edited file gives %v", err)
+		t.Errorf("an edited file: got %v; want ErrChecksum", err)
 	}
 }
 
 func TestAPageShowsTheSourceAsBoundedText(t *testing.T) {
-	s := newClassroom(t, map[string]string{"ada.sh": makes() + "# </pre><script>\x1b\u202e\n" + strings.Repeat("#\n", sources.MaxBytes) + "# the end\n"})
+	s := newClassroom(t, map[string]string{"ada.sh": scriptWith() + "# </pre><script>\x1b\u202e\n" + strings.Repeat("#\n", sources.MaxBytes) + "# the end\n"})
 	s.run()
 	page := s.file("students/ada.html")
 	if !strings.Contains(page, "&lt;/pre&gt;&lt;script&gt;") || strings.ContainsAny(page, "\x1b\u202e") {
@@ -175,10 +175,10 @@ func TestFeedbackNamesCarryThePlatformsIDs(t *testing.T) {
 			t.Errorf("%s: %q; want %q", test.item, got, test.want)
 		}
 	}
-	s := newClassroom(t, map[string]string{"ashann_101_9001_leader.sh": makes()})
+	s := newClassroom(t, map[string]string{"ashann_101_9001_leader.sh": scriptWith()})
 	s.plan.Feedback = Moodle
 	if _, err := s.tryRun(context.Background()); !errors.As(err, new(*FeedbackError)) {
-		t.Errorf("Moodle's names for a Canvas download give %v", err)
+		t.Errorf("Moodle feedback for a Canvas download: got %v; want a FeedbackError", err)
 	}
 	s.plan.Feedback = Canvas
 	s.run()

@@ -16,9 +16,9 @@ import (
 	"isrgrade/grader"
 )
 
-// What Canvas and Moodle give to download, with what is awkward in it: a byte order
-// mark, CRLF, quotes, line ends in cells, a formula, a name from right to left, blanks
-// that must stay, and rows that are nobody's.
+// These Canvas and Moodle downloads contain awkward input: a byte order mark, CRLF, quotes,
+// newlines in cells, a formula, a right-to-left name, spaces that must be preserved, and rows
+// that belong to no student.
 const (
 	canvasSheet = "\xef\xbb\xbfStudent,ID,SIS User ID,SIS Login ID,Section,Replication (123),Quiz (9),Final Score\r\n" +
 		"    Points Possible,,,,,100.00,10,(read only)\r\n" +
@@ -55,10 +55,10 @@ func TestOnlyTheCellsOfTheColumnChange(t *testing.T) {
 		t.Errorf("the sheet is\n%q\nwant\n%q", filling.Text, want)
 	}
 	if filling.Same != 1 || len(filling.Changes) != 1 || filling.Changes[0] != (Change{3, "501", "name of 501", "", "87.5"}) {
-		t.Errorf("the changes are %+v, the same are %d; want one, and one", filling.Changes, filling.Same)
+		t.Errorf("Changes = %+v, Same = %d; want one of each", filling.Changes, filling.Same)
 	}
 	if !slices.Equal(filling.Unknown, []string{"name of 777 (777)"}) || !slices.Equal(filling.Missing, []string{"Excused (503)", "Student, Test (999)"}) {
-		t.Errorf("not matched are %q and %q; want 777, and those without a submission", filling.Unknown, filling.Missing)
+		t.Errorf("unmatched: %q and %q; want 777, and those without a submission", filling.Unknown, filling.Missing)
 	}
 }
 
@@ -75,15 +75,15 @@ func TestStudentsAreFoundByIDThenLoginThenAddress(t *testing.T) {
 		{"Moodle's participant", moodleSheet, result("501", 100), 2},
 		{"the address, in any case", moodleSheet, grader.Result{ID: "x", Email: "hilda@EXAMPLE.org", MaxScore: 10000, Score: 1}, 3},
 		{"never a name", moodleSheet, grader.Result{ID: "x", Name: "Ada Lovelace", MaxScore: 10000}, 0},
-		{"a part of an id is none", canvasSheet, result("50", 100), 0},
-		{"nothing is no key", canvasSheet, grader.Result{MaxScore: 10000}, 0},
+		{"a prefix of an id does not match", canvasSheet, result("50", 100), 0},
+		{"an empty id does not match", canvasSheet, grader.Result{MaxScore: 10000}, 0},
 	} {
 		filling := fill(t, test.sheet, map[bool]string{true: "Grade", false: "Replication (123)"}[test.sheet == moodleSheet], false, test.result)
 		switch {
 		case test.line == 0 && (len(filling.Changes) > 0 || len(filling.Unknown) != 1):
-			t.Errorf("%s: it changes %+v; want nothing", test.why, filling.Changes)
+			t.Errorf("%s: changed %+v; want nothing", test.why, filling.Changes)
 		case test.line > 0 && (len(filling.Changes) != 1 || filling.Changes[0].Line != test.line):
-			t.Errorf("%s: it changes %+v; want line %d", test.why, filling.Changes, test.line)
+			t.Errorf("%s: changed %+v; want line %d", test.why, filling.Changes, test.line)
 		}
 	}
 }
@@ -93,24 +93,25 @@ func TestEveryMemberOfAGroupGetsItsPoints(t *testing.T) {
 	group.Members = []string{"501", "502", "gone"}
 	filling := fill(t, moodleSheet, "", false, group)
 	if len(filling.Changes) != 2 || len(filling.Unknown) != 1 {
-		t.Errorf("it changes %+v and does not know %q; want two rows, and the third member", filling.Changes, filling.Unknown)
+		t.Errorf("Changes = %+v, Unknown = %q; want two rows, and the third member", filling.Changes, filling.Unknown)
 	}
 }
 
-// No zero for what is our fault, no grade over a word, no guess between two.
+// A judge error must not become a zero, text in a cell must not be overwritten, and Fill must
+// not choose between two submissions.
 func TestUncertainScoresAreReportedAndNotFilled(t *testing.T) {
 	faulty := grader.Result{ID: "501", Verdict: grader.JudgeError, MaxScore: 10000}
 	for _, test := range []struct {
-		why, told string
-		results   []grader.Result
+		why, wantWhy string
+		results      []grader.Result
 	}{
-		{"our own fault", "grader failed", []grader.Result{faulty}},
+		{"a judge error", "grader failed", []grader.Result{faulty}},
 		{"two submissions", "s501", []grader.Result{result("501", 100), result("s501", 200)}},
 		{"a word in the cell", "EX", []grader.Result{result("503", 100)}},
 	} {
 		filling := fill(t, canvasSheet, "Replication (123)", false, test.results...)
-		if string(filling.Text) != canvasSheet || len(filling.Unsure) != 1 || !strings.Contains(filling.Unsure[0].Why, test.told) {
-			t.Errorf("%s: unsure are %+v, changed %+v; want nothing filled in, and the reason", test.why, filling.Unsure, filling.Changes)
+		if string(filling.Text) != canvasSheet || len(filling.Unsure) != 1 || !strings.Contains(filling.Unsure[0].Why, test.wantWhy) {
+			t.Errorf("%s: unsure %+v, changed %+v; want nothing filled in, and the reason", test.why, filling.Unsure, filling.Changes)
 		}
 	}
 }
@@ -134,20 +135,20 @@ func isRefusedOrConverted(t *testing.T, ten string) {
 	}
 	// 87.5 of 100 are 8.75 of 10, written as the sheet writes numbers.
 	if filling := fill(t, ten, "", true, result("501", 8750)); len(filling.Changes) != 1 || filling.Changes[0].New != "8,75" || !bytes.Contains(filling.Text, []byte(`,"8,75","10,00",`)) {
-		t.Errorf("it changes %+v in %q; want 8,75 in quotes", filling.Changes, filling.Text)
+		t.Errorf("changed %+v in %q; want 8,75 in quotes", filling.Changes, filling.Text)
 	}
 }
 
 func TestASheetThatCannotBeFilledIsOneClearError(t *testing.T) {
 	for _, test := range []struct{ why, text, column, want string }{
 		{"no such column", canvasSheet, "Replica", `"Replication (123)"`},
-		{"several can be meant", canvasSheet, "", "--column"},
-		{"an id is no place for points", canvasSheet, "ID", `no column for points is called "ID"`},
-		{"a sum takes no points", canvasSheet, "Final Score", "(read only)"},
-		{"nobody can be found", "Name,Grade\nAda,\n", "Grade", "SIS Login ID"},
+		{"an ambiguous column", canvasSheet, "", "--column"},
+		{"an id column", canvasSheet, "ID", `no column for points is called "ID"`},
+		{"a read-only total", canvasSheet, "Final Score", "(read only)"},
+		{"no id column", "Name,Grade\nAda,\n", "Grade", "SIS Login ID"},
 		{"two rows of one student", "ID,Grade\n7,\n7,\n", "Grade", "also appears on line 2"},
 		{"a quote that does not close", "ID,Grade\n\"7,\n", "Grade", "not closed"},
-		{"something behind a quote", "ID,Grade\n\"7\"x,\n", "Grade", "closing quote"},
+		{"text after a quote", "ID,Grade\n\"7\"x,\n", "Grade", "closing quote"},
 		{"not a text", "ID,Grade\n\xff,\n", "Grade", "sheet.csv:2"},
 		{"empty", "", "Grade", "empty"},
 		{"the row is short", "ID,Grade\n7\n", "Grade", "sheet.csv:2"},
@@ -164,7 +165,7 @@ func TestASheetThatCannotBeFilledIsOneClearError(t *testing.T) {
 }
 
 // Python's csv reads the filled sheet, as platforms and teachers' scripts do.
-func TestAnotherReaderFindsOnlyTheColumnChanged(t *testing.T) {
+func TestPythonsCSVReaderSeesOnlyTheColumnChanged(t *testing.T) {
 	python, err := exec.LookPath("python3")
 	if err != nil {
 		t.Skip("no python3 to read the sheet")
@@ -186,12 +187,12 @@ func TestAnotherReaderFindsOnlyTheColumnChanged(t *testing.T) {
 	after := read(fill(t, canvasSheet, "Replication (123)", false, result("501", 3333), result("502", 0)).Text)
 	before[2][5], before[3][5] = "33.33", "0"
 	if fmt.Sprint(after) != fmt.Sprint(before) {
-		t.Errorf("it reads\n%q\nwant\n%q", after, before)
+		t.Errorf("Python read\n%q\nwant\n%q", after, before)
 	}
 }
 
-// Whatever stands in a sheet, another reader finds the points where they belong and
-// everything else as it was.
+// For any sheet, an independent CSV reader must find the points in the right cells and
+// everything else unchanged.
 func TestFillingChangesNothingElseOfAnySheet(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		word := rapid.StringMatching(`[a-z "=;é\n]{0,5}`)
@@ -237,11 +238,11 @@ func TestFillingChangesNothingElseOfAnySheet(t *testing.T) {
 	})
 }
 
-// A platform's own columns may have any title, also one of other separators.
+// A platform's columns may have any title, even one that contains other separators.
 func TestTheSeparatorIsFoundWhateverTheTitlesAre(t *testing.T) {
 	for _, header := range []string{
 		"ID,\";;;\",Grade", "ID;\",,,\";Grade", "ID,\"a \"\";;;\"\" b\",Grade", "ID,\"first\nsecond;;;;\",Grade", "ID,;;;;,Grade", ",,,;ID;Grade",
-		// By the rarer separator a column is called ID as well.
+		// Splitting on the rarer separator also yields a column called ID.
 		"ID;x,ID,y;z;Grade", "ID,x;ID;y,z,Grade", "ID,\"a;ID;;b\",Grade",
 	} {
 		sheet, err := Read("sheet.csv", []byte(header+"\n"))

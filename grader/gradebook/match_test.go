@@ -41,13 +41,13 @@ func TestPointsGoToTheRightRows(t *testing.T) {
 				lines = append(lines, one.Line)
 			}
 			if !slices.Equal(lines, test.lines) || (len(filling.Unknown) == 0) != (len(lines) > 0) {
-				t.Errorf("lines %v are filled, unknown are %q; want %v", lines, filling.Unknown, test.lines)
+				t.Errorf("lines %v are filled, unknown %q; want %v", lines, filling.Unknown, test.lines)
 			}
 		})
 	}
 }
 
-func TestTheClassShowsWhichColumnItsIDsAreFrom(t *testing.T) {
+func TestTheIDColumnIsInferredFromTheWholeClass(t *testing.T) {
 	filling := fill(t, "ID,SIS User ID,Grade\n101,102,\n102,555,\n", "", false, result("102", 100), result("555", 200))
 	if want := "ID,SIS User ID,Grade\n101,102,1\n102,555,2\n"; string(filling.Text) != want {
 		t.Errorf("the sheet is %q; want %q", filling.Text, want)

@@ -25,7 +25,7 @@ func fromMoodle(name, id string, score grader.Points) grader.Result {
 	return grader.Result{ID: id, Name: name, Program: name + "_" + id + "_assignsubmission_file", Score: score, MaxScore: 10000}
 }
 
-// In each sheet, @ stands where the grade belongs.
+// In each sheet, @ marks where the grade belongs.
 func TestAWorksheetIsFilledInAnyLanguage(t *testing.T) {
 	for text, want := range map[string]string{
 		"Identificador,Nom complet,Qualificació,Qualificació màxima\nParticipant5,Ann Ash,@,\"10,00\"\n":          `"7,5"`,

@@ -18,7 +18,7 @@ func TestACanvasColumnNeedsItsNumberOnlyIfItsNameIsNotUnique(t *testing.T) {
 	} {
 		filling, err := sheet.FillWith([]grader.Result{result("7", 100)}, Options{Column: name})
 		if err == nil && filling.Column != want || err != nil && !strings.Contains(err.Error(), want) {
-			t.Errorf("%q gives the column %q (%v); want %s", name, filling.Column, err, want)
+			t.Errorf("%q selects the column %q (%v); want %s", name, filling.Column, err, want)
 		}
 	}
 }
@@ -49,7 +49,7 @@ func TestLatenessIsReadFromMoodlesStatus(t *testing.T) {
 	}
 }
 
-func TestAGroupIsFoundBehindDatesInAnyLanguage(t *testing.T) {
+func TestAGroupIsFoundAfterDatesInAnyLanguage(t *testing.T) {
 	for _, status := range []string{"Submitted for grading", "Palautettu"} {
 		text := "A,B,C,D,E,F,G,H,I,J\n" +
 			"Osallistuja5,Ann Ash," + status + ",1.3.2026,8.3.2026,-,Team A,Tom Marker,@,100\n" +

@@ -26,7 +26,7 @@ func TestConvertedPointsAreRoundedToTheNearestHundredth(t *testing.T) {
 	}
 }
 
-// A sheet that gives more than the results can is as wrong as one that gives less.
+// A larger maximum is as much a mismatch as a smaller one.
 func TestASheetWithALargerMaximumIsRefused(t *testing.T) {
 	sheet, err := Read("sheet.csv", []byte("ID,Grade,Maximum Grade\n7,,200\n"))
 	if err != nil {
@@ -38,7 +38,7 @@ func TestASheetWithALargerMaximumIsRefused(t *testing.T) {
 	}
 }
 
-func TestAColumnThatIsThereTwiceIsNotGuessed(t *testing.T) {
+func TestADuplicateColumnIsAnError(t *testing.T) {
 	for column, want := range map[string]string{"Grade": "2 columns are called", "": "several columns could hold the points"} {
 		sheet, err := Read("sheet.csv", []byte("ID,Grade,Grade\n7,,\n"))
 		if err != nil {
@@ -51,18 +51,17 @@ func TestAColumnThatIsThereTwiceIsNotGuessed(t *testing.T) {
 	}
 }
 
-// What is no number of points says something that points would take away.
+// A cell that is not a score holds information that filling it would destroy.
 func TestANumberThatIsNotAScoreIsLeftUnchanged(t *testing.T) {
 	for _, before := range []string{"-5", "1e12", "NaN", "12 of 20"} {
 		sheet := "ID,Grade\n7," + before + "\n"
 		if filling := fill(t, sheet, "Grade", false, result("7", 100)); string(filling.Text) != sheet || len(filling.Unsure) != 1 {
-			t.Errorf("a cell with %q becomes %q, unsure are %+v; want it left and told", before, filling.Text, filling.Unsure)
+			t.Errorf("a cell with %q becomes %q, unsure %+v; want it unchanged and reported", before, filling.Text, filling.Unsure)
 		}
 	}
 }
 
-// A byte order mark is no part of the first title.
-func TestTheFirstTitleIsFoundBehindAByteOrderMark(t *testing.T) {
+func TestAByteOrderMarkIsNotPartOfTheFirstTitle(t *testing.T) {
 	filling := fill(t, "\ufeffID,Grade\n7,\n", "Grade", false, result("7", 100))
 	if want := "\ufeffID,Grade\n7,1\n"; string(filling.Text) != want {
 		t.Errorf("the sheet is %q; want %q", filling.Text, want)
@@ -79,23 +78,22 @@ func TestLineEndingsAndEmptyLinesArePreserved(t *testing.T) {
 	}
 }
 
-// An empty line is nobody's row, so that it cannot be the header.
 func TestALineBeforeTheHeaderMayBeEmpty(t *testing.T) {
 	filling := fill(t, "\n\nID,Grade\n7,\n", "Grade", false, result("7", 100))
 	if len(filling.Changes) != 1 || filling.Changes[0].Line != 4 {
-		t.Errorf("it changes %+v; want line 4", filling.Changes)
+		t.Errorf("changed %+v; want line 4", filling.Changes)
 	}
 }
 
-func TestASheetWithAZeroByteIsNoText(t *testing.T) {
+func TestASheetWithANULByteIsRejected(t *testing.T) {
 	_, err := Read("sheet.csv", []byte("ID,Grade\n7,\x00\n"))
 	if err == nil || !strings.Contains(err.Error(), "sheet.csv:2: this is not UTF-8 text") {
 		t.Errorf("the error is %v; want line 2", err)
 	}
 }
 
-// Whoever has the points already keeps the cell as it is, however it writes them.
-func TestPointsThatAreThereStayAsTheyAreWritten(t *testing.T) {
+// A cell that already has the right points is left alone, however they are formatted.
+func TestEqualPointsKeepTheirFormatting(t *testing.T) {
 	for _, before := range []string{"12.00", "12", "\"12,0\"", "012"} {
 		sheet := "ID,Grade\n7," + before + "\n"
 		filling := fill(t, sheet, "Grade", false, result("7", 1200))
@@ -105,17 +103,17 @@ func TestPointsThatAreThereStayAsTheyAreWritten(t *testing.T) {
 	}
 }
 
-// Rows of two sheets in one, as some exports have them, name nobody by an empty cell.
+// Some exports combine the rows of two sheets, which leaves id cells empty.
 func TestAnEmptyKeyMatchesNoStudent(t *testing.T) {
 	sheet := "ID,Email,Grade\n,ada@example.org,\n,emmy@example.org,\n"
 	filling := fill(t, sheet, "Grade", false, grader.Result{Score: 100, MaxScore: 10000}, result("x", 100))
 	if len(filling.Changes) > 0 || !slices.Equal(filling.Missing, []string{"ada@example.org", "emmy@example.org"}) {
-		t.Errorf("it changes %+v, missing are %q; want nothing changed and both missing", filling.Changes, filling.Missing)
+		t.Errorf("changed %+v, missing %q; want nothing changed and both missing", filling.Changes, filling.Missing)
 	}
 }
 
-// Canvas writes such a row above that of the points when an assignment's grades are
-// posted by hand.
+// Canvas writes this row above "Points Possible" when an assignment's grades are posted
+// manually.
 func TestTheMaximumIsFoundBelowManualPosting(t *testing.T) {
 	sheet := "Student,ID,Section,Essay (9),Replication (123)\n,,,,Manual Posting\n    Points Possible,,,10.00,100.00\nAda,501,S,,\n"
 	filling := fill(t, sheet, "Replication (123)", false, result("501", 8750))
@@ -131,7 +129,7 @@ func TestTheMaximumIsFoundBelowManualPosting(t *testing.T) {
 	}
 }
 
-// Scripts that take ids for numbers write 501.0.
+// Scripts that treat ids as numbers write 501.0.
 func TestAnIDThatBecameANumberIsFound(t *testing.T) {
 	filling := fill(t, "Student,ID,Grade\nAda,501.0,\nAlan,502.0,0.0\n", "Grade", false, result("501", 8750), result("502", 1200))
 	if want := "Student,ID,Grade\nAda,501.0,87.5\nAlan,502.0,12\n"; string(filling.Text) != want {
@@ -145,8 +143,8 @@ func TestShortenedIDsAreNamedAndNotGuessed(t *testing.T) {
 	}
 }
 
-// A spreadsheet writes a maximum of 100,00 as 100; the points still tell how it writes
-// decimals.
+// A spreadsheet writes a maximum of 100,00 as 100, but the other scores still show its
+// decimal separator.
 func TestDecimalsAreWrittenAsTheSheetWritesThem(t *testing.T) {
 	filling := fill(t, "Student;ID;Grade\nPoints Possible;;100\nAda;501;\nAlan;502;12,5\n", "Grade", false, result("501", 8750))
 	if want := "Student;ID;Grade\nPoints Possible;;100\nAda;501;\"87,5\"\nAlan;502;12,5\n"; string(filling.Text) != want {
@@ -154,10 +152,10 @@ func TestDecimalsAreWrittenAsTheSheetWritesThem(t *testing.T) {
 	}
 }
 
-func TestBlanksAroundATitleAreNoPartOfIt(t *testing.T) {
+func TestSpacesAroundATitleAreIgnored(t *testing.T) {
 	for _, column := range []string{"Replication (123)", ""} {
 		if filling := fill(t, "ID, Replication (123) \n501,\n", column, false, result("501", 8750)); len(filling.Changes) != 1 {
-			t.Errorf("column %q: it changes %+v; want one cell", column, filling.Changes)
+			t.Errorf("column %q: changed %+v; want one cell", column, filling.Changes)
 		}
 	}
 }

@@ -31,7 +31,7 @@ func TestCellsAreReadAsPeopleAndSpreadsheetsWriteThem(t *testing.T) {
 	}
 }
 
-func TestAnIDIsReadWithoutWhatProgramsAddToIt(t *testing.T) {
+func TestIDStripsPrefixesAndSuffixes(t *testing.T) {
 	for text, want := range map[string]string{
 		"Participant 501": "501", "participant 501": "501", "501.0": "501", "501.00": "501.00", "501.5": "501.5",
 		"v1.0": "v1.0", " ada ": "ada", "0042": "0042", "Participant": "Participant",

@@ -10,8 +10,8 @@ import (
 	"isrgrade/internal/yamlfile"
 )
 
-// FuzzAConfigurationIsReadOrRefused: whatever stands in grading.yaml, reading it
-// ends with values that hold or with an error that is the user's, never with ours.
+// Reading any grading.yaml must return either a valid configuration or a usage error,
+// never an internal error.
 func FuzzAConfigurationIsReadOrRefused(f *testing.F) {
 	for _, text := range []string{
 		"", "---\n", "weights:\n  1-log: 3\n", "limits: {wall: 3s, memory: 1GiB}\n", "suites:\n  random: {count: 3, seed: 7}\n",
@@ -27,7 +27,7 @@ func FuzzAConfigurationIsReadOrRefused(f *testing.F) {
 			_, err = config.Validate()
 		}
 		if wrong := (usage.Error{}); err != nil && !errors.As(err, &wrong) {
-			t.Errorf("%q: %v is not told as the user's", text, err)
+			t.Errorf("%q: %v is not a usage error", text, err)
 		}
 	})
 }

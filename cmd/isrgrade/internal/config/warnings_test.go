@@ -7,7 +7,7 @@ import (
 	"isrgrade/grader"
 )
 
-func TestAFolderIsComparedWithTheStages(t *testing.T) {
+func TestSimilarStage(t *testing.T) {
 	for want, folders := range map[string][]string{
 		"3-shrink":         {"3-shrnk", "3_shrink", "03-Shrink", "shrink", "4-shrink", "3-srhink", "3-shrinking", "3", "Stage 3"},
 		"1-log":            {"1-logs", "1-lgo", "log"},

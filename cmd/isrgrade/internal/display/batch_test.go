@@ -8,7 +8,7 @@ import (
 	"isrgrade/grader/class"
 )
 
-// Where only the weights changed nothing was run again, and nobody must think so.
+// If only the weights changed, no program was run again, and the heading must say so.
 func TestChangedWeightsAreNotReportedAsARegrade(t *testing.T) {
 	change := func(why ...string) class.Change {
 		return class.Change{ID: "ada", Before: 100, After: 200, OldVerdict: grader.WrongAnswer, NewVerdict: grader.WrongAnswer, Why: why,
@@ -26,7 +26,7 @@ func TestChangedWeightsAreNotReportedAsARegrade(t *testing.T) {
 		var out strings.Builder
 		writeChanges(&out, test.changes)
 		if first, _, _ := strings.Cut(out.String(), "\n"); first != test.first {
-			t.Errorf("%s: told as %q, want %q", test.reason, first, test.first)
+			t.Errorf("%s: the heading is %q, want %q", test.reason, first, test.first)
 		}
 	}
 }

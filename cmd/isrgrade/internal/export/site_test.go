@@ -7,8 +7,8 @@ import (
 	"isrgrade/reference"
 )
 
-// Of the lesson's worked rule "strictly greater" the smallest trace is one command
-// long, and both lines are known.
+// The shortest trace for the lesson's "strictly greater" rule has one command, and the
+// example shows both the correct and the wrong reply.
 func TestTheSiteShowsAMistakesFirstWrongLine(t *testing.T) {
 	exercise, _ := tracks.Find("isr")
 	example, err := siteExample(t.Context(), &exercise, reference.Mutation{Entry: exercise.Find("shrink-at-limit")})

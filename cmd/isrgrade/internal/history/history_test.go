@@ -10,7 +10,7 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-func TestWhatChangedIsCountedAndNamed(t *testing.T) {
+func TestChanges(t *testing.T) {
 	ran := func(verdicts ...grader.Verdict) grader.Result {
 		var result grader.Result
 		for i, verdict := range verdicts {
@@ -51,7 +51,7 @@ func TestSaveDropsCasesThatLeftTheSuite(t *testing.T) {
 	m.Save(before, ran, map[string]bool{"1-log/a": true, "2-fetch/not-run": true}, nil)
 	want := map[string]bool{"1-log/a": true, "2-fetch/not-run": true, "exam/1": true, "random/1": false}
 	if got := m.Load(); !maps.Equal(got, want) {
-		t.Errorf("remembered %v, want %v", got, want)
+		t.Errorf("Load() = %v, want %v", got, want)
 	}
 }
 
@@ -59,20 +59,20 @@ func TestSaveDropsCasesThatLeftTheSuite(t *testing.T) {
 func TestEachTrackHasItsOwnHistory(t *testing.T) {
 	program := toolchain.Submission{Path: "leader.py"}
 	if FileOf(program, "isr", "") == FileOf(program, "kafka", "") {
-		t.Error("isr and kafka share one")
+		t.Error("isr and kafka share a history file")
 	}
 }
 
-// Whatever somebody writes into the cache, the check is the same.
+// A corrupt cache must not affect the check.
 func TestADamagedHistoryCountsAsEmpty(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "memory.json")
 	if err := os.WriteFile(file, []byte(`{"a": 3`), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	if known := File(file).Load(); len(known) > 0 {
-		t.Errorf("recalled %v", known)
+		t.Errorf("loaded %v from a corrupt file", known)
 	}
 	if known := File("").Load(); len(known) > 0 {
-		t.Errorf("recalled %v from nowhere", known)
+		t.Errorf("loaded %v without a file", known)
 	}
 }
