@@ -13,14 +13,14 @@ import (
 // exam's state graph that brings the correct program to an equivalent state. The remaining commands
 // are kept, with their times and offsets shifted to match. If a program's failure depends only on
 // that state, the program fails on both traces. Shortcut returns nil if the trace is not from the
-// exam.
+// exam, or if its model has a custom tour and thus no such graph.
 func Shortcut(exercise *Exercise, trace *cases.Trace, from int) *cases.Trace {
 	if from < 1 || from >= len(trace.Steps) {
 		return nil
 	}
 	for i := range exercise.Exam {
 		model := &exercise.Exam[i]
-		if !model.matchesHeader(&trace.Config) {
+		if model.Tour != nil || !model.matchesHeader(&trace.Config) {
 			continue
 		}
 		graph, err := newExamGraph(context.Background(), exercise.Model, model)

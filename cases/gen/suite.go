@@ -11,6 +11,9 @@ import (
 // maxPoolSize is the number of candidates at which Suite stops looking for a complete suite.
 const maxPoolSize = 12 * batchSize
 
+// maxUselessPoolSize is the number of candidates at which Suite gives up if none exposes a mistake.
+const maxUselessPoolSize = 10 * maxPoolSize
+
 // Suite generates a suite of cases. It is not an error if the suite misses some mistakes: the
 // Result lists them. The error is either an *OptionError or ctx.Err().
 func Suite(ctx context.Context, exercise *Exercise, options Options) (Result, error) {
@@ -50,6 +53,9 @@ func selectFrom(ctx context.Context, pool *candidatePool, options Options) (*sel
 	for len(s.traces) < options.Count {
 		if s.addExtra(pool.candidates) {
 			continue
+		}
+		if len(s.traces) == 0 && len(pool.candidates) >= maxUselessPoolSize {
+			break
 		}
 		if err := pool.grow(ctx); err != nil {
 			return nil, err

@@ -4,7 +4,7 @@
 // as a library (wasip1, -buildmode=c-shared) and serves the JSON requests of package
 // play. It does no I/O.
 //
-// A page calls the export "room" with the size of its request, writes the request to the
+// A page calls the export "allocate" with the size of its request, writes the request to the
 // returned address, and calls the export "answer". That call returns the address of the
 // response, which begins with its length as a little-endian uint32.
 package main
@@ -24,7 +24,7 @@ var (
 	response []byte
 )
 
-//go:wasmexport room
+//go:wasmexport allocate
 func allocateRequest(size uint32) unsafe.Pointer {
 	request = make([]byte, size)
 	return unsafe.Pointer(unsafe.SliceData(request))

@@ -85,10 +85,11 @@ func (c *Config) Validate() (Settings, error) {
 	if err := c.checkSuites(); err != nil {
 		return settings, err
 	}
-	for path, count := range map[string]int{"suites.random.count": c.Suites.Random.Count, "suites.hidden.count": c.Suites.Hidden.Count} {
-		if count < 0 {
-			return settings, c.errorAt(path, "give 0 or more", "it is %d", count)
-		}
+	if count := c.Suites.Random.Count; count < 0 {
+		return settings, c.errorAt("suites.random.count", "give 0 or more", "it is %d", count)
+	}
+	if count := c.Suites.Hidden.Count; count < 0 {
+		return settings, c.errorAt("suites.hidden.count", "give 0 or more", "it is %d", count)
 	}
 	if c.Suites.Random.Count > 0 {
 		settings.Seed = c.Suites.Random.Seed

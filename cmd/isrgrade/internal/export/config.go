@@ -72,6 +72,7 @@ func ConfigFiles(ctx context.Context, cfg config.Config, notes io.Writer) ([]Fil
 }
 
 // traceFiles returns the files in the folder dir, if it is not "", as those of the folder exportDir.
+// dir may also be a single case file.
 func traceFiles(dir, exportDir string) ([]File, error) {
 	if dir == "" {
 		return nil, nil
@@ -84,6 +85,9 @@ func traceFiles(dir, exportDir string) ([]File, error) {
 		relative, err := filepath.Rel(dir, path)
 		if err != nil {
 			return err
+		}
+		if path == dir {
+			relative = entry.Name()
 		}
 		text, err := inputfile.Read(path, cases.MaxFileSize)
 		files = append(files, plainFile(exportDir+"/"+filepath.ToSlash(relative), text))

@@ -61,8 +61,8 @@ const engine = (() => {
   async function ask(question) {
     const exports = await (started ??= start());
     const text = new TextEncoder().encode(JSON.stringify(question));
-    const room = exports.room(text.length);
-    new Uint8Array(exports.memory.buffer, room, text.length).set(text);
+    const request = exports.allocate(text.length);
+    new Uint8Array(exports.memory.buffer, request, text.length).set(text);
     const at = exports.answer();
     const length = new DataView(exports.memory.buffer).getUint32(at, true);
     return JSON.parse(new TextDecoder().decode(new Uint8Array(exports.memory.buffer, at + 4, length)));
