@@ -13,8 +13,8 @@ import (
 	"isrgrade/reference"
 )
 
-// every is a grammar that has each way of writing a value once; no track has it.
-var every = reference.Grammar{
+// testGrammar uses every kind of argument. It belongs to no track.
+var testGrammar = reference.Grammar{
 	Header: []reference.HeaderLine{
 		{Name: "ROOM", Args: []reference.Arg{{Kind: reference.Millis}}, Example: "ROOM 5"},
 		{Name: "HOSTS", Args: []reference.Arg{{Kind: reference.Brokers}, {Kind: reference.Epoch, Joint: "@"}}, Example: "HOSTS 5@50 6@60"},
@@ -37,10 +37,10 @@ var every = reference.Grammar{
 	Replies: []reference.Shape{{Name: "echo", Fields: []reference.Arg{{Label: "N", Kind: reference.Count}}, Example: "t=0 N=1"}},
 }
 
-// echo answers ASK with the number of commands so far, once a command. Its validator
-// takes a name once.
+// echo returns a model that answers ASK with the number of commands so far and its negation. Its
+// validator rejects a name that was used before.
 func echo() *reference.Model {
-	return reference.NewModel(every, func() reference.Validator { return &onceValidator{} }, reference.Machine[int, int64, int]{
+	return reference.NewModel(testGrammar, func() reference.Validator { return &onceValidator{} }, reference.Machine[int, int64, int]{
 		Read: func(*reference.Config) int { return 0 }, Right: func() int { return 0 },
 		Begin: func(*int, *int) int64 { return 0 }, Clone: func(s *int64) int64 { return *s },
 		Step: func(_ *int, s *int64, _ *int, command *reference.Command, reply *reference.Reply) {
@@ -78,12 +78,12 @@ func (l *onceValidator) Fields() []reference.Field       { return nil }
 func (l *onceValidator) Row(row []int64) ([]int64, bool) { return row, true }
 func (l *onceValidator) SetRow([]int64)                  {}
 
-const everyHead = "ROOM 5\nHOSTS 5@50 6@60 7@70\nPILE 6 TOP 2\nLIGHT on\n"
+const testHeader = "ROOM 5\nHOSTS 5@50 6@60 7@70\nPILE 6 TOP 2\nLIGHT on\n"
 
 func track() *cases.Track { return &cases.Track{ID: "every", Model: echo()} }
 
 func TestEveryKindOfArgumentRoundTrips(t *testing.T) {
-	const text = "# All.\n" + everyHead +
+	const text = "# All.\n" + testHeader +
 		"t=0 CALL 6@60 at 4\n> t=0 N=1\n> t=0 N=2\nt=1 CALL 7@0 at 0 last 3\n# Seats.\nt=1 SEAT all 7,5,6 some 5\n" +
 		"t=2 NAME red7 for ever times 1\nt=2 NAME Blue for 0 times 9\nt=3 ASK\n> t=3 N=6\n# End.\n"
 	trace, err := track().Parse("every.trace", []byte(text))
@@ -101,41 +101,41 @@ func TestEveryKindOfArgumentRoundTrips(t *testing.T) {
 	}
 }
 
-// oneWrong lists what is wrong in one place, after a right header of four lines.
-var oneWrong = []struct {
+// singleErrors lists traces with exactly one error each.
+var singleErrors = []struct {
 	reason, text string
 	line         int
-	says         string
+	wantText     string
 }{
 	{"two numbers on one line, the second without its word", "ROOM 5\nHOSTS 5@50\nPILE 6 2\n", 3, `PILE is "6 2"; give a number from 0`},
-	{"a word of the header that is none of the choices", strings.Replace(everyHead, "on", "maybe", 1), 4, `LIGHT is "maybe"; give off or on, as in "LIGHT on"`},
+	{"an invalid choice in the header", strings.Replace(testHeader, "on", "maybe", 1), 4, `LIGHT is "maybe"; give off or on, as in "LIGHT on"`},
 	{"a host without its number", "ROOM 5\nHOSTS 5@50 6\n", 2, `"6" is not a broker id with its number`},
-	{"a header that is wrong as a whole", strings.Replace(everyHead, "TOP 2", "TOP 7", 1), 4, "TOP is above PILE; lower it"},
-	{"a host that is not listed", everyHead + "t=0 CALL 8@1 at 0\n", 5, "broker 8 is not in HOSTS"},
-	{"nothing joined", everyHead + "t=0 CALL 5 at 0\n", 5, `write "t=0 CALL 5@50 at 1"`},
-	{"a word too many", everyHead + "t=0 CALL 5@1 at 0 last 2 3\n", 5, "is not a command"},
-	{"a list with one twice", everyHead + "t=0 SEAT all 5,6,5 some 5\n", 5, "broker 5 is listed twice"},
-	{"an empty list", everyHead + "t=0 SEAT all  some 5\n", 5, `"" is not a broker id`},
-	{"a name with a dash", everyHead + "t=0 NAME a-b for 0 times 1\n", 5, `NAME is given "a-b"; give a word of letters and digits`},
-	{"another choice", everyHead + "t=0 NAME a for 2 times 1\n", 5, `the for is "2"; give 0, 1 or ever`},
-	{"a number below the least", everyHead + "t=0 NAME a for 0 times 0\n", 5, `the times is "0"; give a number from 1`},
-	{"a name twice", everyHead + "t=0 NAME a for 0 times 1\nt=0 NAME a for 1 times 1\n", 6, "the name is taken; take another"},
-	{"an unknown command", everyHead + "t=0 SIT\n", 5, "the commands are CALL, SEAT, NAME, ASK"},
-	{"a third line of a reply", everyHead + "t=0 CALL 5@1 at 0\n> a\n> b\n> c\n", 8, "CALL has"},
-	{"a reply of a command that never speaks", everyHead + "t=0 NAME a for 0 times 1\n> t=0 N=1\n", 6, "put it directly under a CALL or ASK"},
+	{"a header that is wrong as a whole", strings.Replace(testHeader, "TOP 2", "TOP 7", 1), 4, "TOP is above PILE; lower it"},
+	{"a host that is not listed", testHeader + "t=0 CALL 8@1 at 0\n", 5, "broker 8 is not in HOSTS"},
+	{"nothing joined", testHeader + "t=0 CALL 5 at 0\n", 5, `write "t=0 CALL 5@50 at 1"`},
+	{"a word too many", testHeader + "t=0 CALL 5@1 at 0 last 2 3\n", 5, "is not a command"},
+	{"a list with a duplicate", testHeader + "t=0 SEAT all 5,6,5 some 5\n", 5, "broker 5 is listed twice"},
+	{"an empty list", testHeader + "t=0 SEAT all  some 5\n", 5, `"" is not a broker id`},
+	{"a name with a dash", testHeader + "t=0 NAME a-b for 0 times 1\n", 5, `NAME is given "a-b"; give a word of letters and digits`},
+	{"another choice", testHeader + "t=0 NAME a for 2 times 1\n", 5, `the for is "2"; give 0, 1 or ever`},
+	{"a number below the minimum", testHeader + "t=0 NAME a for 0 times 0\n", 5, `the times is "0"; give a number from 1`},
+	{"a name twice", testHeader + "t=0 NAME a for 0 times 1\nt=0 NAME a for 1 times 1\n", 6, "the name is taken; take another"},
+	{"an unknown command", testHeader + "t=0 SIT\n", 5, "the commands are CALL, SEAT, NAME, ASK"},
+	{"a third line of a reply", testHeader + "t=0 CALL 5@1 at 0\n> a\n> b\n> c\n", 8, "CALL has"},
+	{"a reply of a command that prints nothing", testHeader + "t=0 NAME a for 0 times 1\n> t=0 N=1\n", 6, "put it directly under a CALL or ASK"},
 }
 
 func TestAProblemIsReportedWithItsLine(t *testing.T) {
-	for _, row := range oneWrong {
+	for _, row := range singleErrors {
 		_, err := track().Parse("bad.trace", []byte(row.text))
-		if at := fmt.Sprintf("bad.trace:%d: ", row.line); err == nil || !strings.HasPrefix(err.Error(), at) || !strings.Contains(err.Error(), row.says) {
-			t.Errorf("%s: the error is\n  %v\nwant one at %s that says %s", row.reason, err, at, row.says)
+		if at := fmt.Sprintf("bad.trace:%d: ", row.line); err == nil || !strings.HasPrefix(err.Error(), at) || !strings.Contains(err.Error(), row.wantText) {
+			t.Errorf("%s: the error is\n  %v\nwant one at %s that says %s", row.reason, err, at, row.wantText)
 		}
 	}
 }
 
-func TestAllProblemsOfATraceAreNamedAtOnce(t *testing.T) {
-	text := everyHead + "t=5 ASK\nt=4 ASK\n\nt=6 NAME a for 9 times 1\nt=7 SIT\nt=8 ASK\n"
+func TestAllProblemsOfATraceAreReportedAtOnce(t *testing.T) {
+	text := testHeader + "t=5 ASK\nt=4 ASK\n\nt=6 NAME a for 9 times 1\nt=7 SIT\nt=8 ASK\n"
 	_, err := track().Parse("bad.trace", []byte(text))
 	var problems cases.Problems
 	if !errors.As(err, &problems) {
@@ -146,53 +146,53 @@ func TestAllProblemsOfATraceAreNamedAtOnce(t *testing.T) {
 		lines = append(lines, problem.Line)
 	}
 	if got := fmt.Sprint(lines); got != "[6 8 9]" {
-		t.Errorf("problems are named on lines %s, want [6 8 9]:\n%v", got, err)
+		t.Errorf("problems are reported on lines %s, want [6 8 9]:\n%v", got, err)
 	}
-	many := everyHead + strings.Repeat("t=0 SIT\n", 50)
+	many := testHeader + strings.Repeat("t=0 SIT\n", 50)
 	if _, err := track().Parse("bad.trace", []byte(many)); strings.Count(err.Error(), "\n") != 9 {
-		t.Errorf("of 50 problems these are named:\n%v\nwant ten", err)
+		t.Errorf("of 50 problems these are reported:\n%v\nwant ten", err)
 	}
 }
 
-// After a line that cannot be read, what depends on it is not called wrong.
+// Lines that depend on a malformed line are not reported as errors.
 func TestOneErrorCausesNoErrorsOnLaterLines(t *testing.T) {
-	text := strings.Replace(everyHead, "HOSTS 5@50", "HOSTS 5", 1) + "t=0 CALL 5@1 at 0\nt=1 ASK\n"
+	text := strings.Replace(testHeader, "HOSTS 5@50", "HOSTS 5", 1) + "t=0 CALL 5@1 at 0\nt=1 ASK\n"
 	_, err := track().Parse("bad.trace", []byte(text))
 	if err == nil || strings.Contains(err.Error(), "\n") {
 		t.Errorf("the error is\n%v\nwant one line", err)
 	}
 }
 
-func TestLineEndsOfEitherSystemAreRead(t *testing.T) {
-	text := "# Dos.\n" + everyHead + "t=0 ASK\n> t=0 N=1\n"
+func TestCRLFLineEndsAreAccepted(t *testing.T) {
+	text := "# Dos.\n" + testHeader + "t=0 ASK\n> t=0 N=1\n"
 	trace, err := track().Parse("dos.trace", []byte(strings.ReplaceAll(text, "\n", "\r\n")))
 	if err != nil || trace.String() != text {
 		t.Errorf("read as\n%v\n%v", trace, err)
 	}
 }
 
-func TestWrongRepliesOfAFileAreAllNamed(t *testing.T) {
-	for _, row := range []struct{ reason, replies, says string }{
+func TestWrongRepliesAreReported(t *testing.T) {
+	for _, row := range []struct{ reason, replies, wantText string }{
 		{"a second line that is missing", "> t=0 N=1\n", `bad.trace:7: a reply is missing; the reference says "t=0 N=-1"`},
 		{"a third line", "> t=0 N=1\n> t=0 N=-1\n> t=0 N=1\n", `bad.trace:8: the reply is "t=0 N=1"; the reference says nothing more`},
 		{"another first line", "> t=0 N=2\n> t=0 N=-1\n", `bad.trace:6: the reply is "t=0 N=2"; the reference says "t=0 N=1"`},
 	} {
 		track := track()
-		track.Files = fstest.MapFS{"bad.trace": {Data: []byte(everyHead + "t=0 ASK\n" + row.replies)}}
+		track.Files = fstest.MapFS{"bad.trace": {Data: []byte(testHeader + "t=0 ASK\n" + row.replies)}}
 		_, err := track.BuiltIn()
-		if err == nil || !strings.HasSuffix(err.Error(), row.says) {
-			t.Errorf("%s: the error is %v, want %s", row.reason, err, row.says)
+		if err == nil || !strings.HasSuffix(err.Error(), row.wantText) {
+			t.Errorf("%s: the error is %v, want %s", row.reason, err, row.wantText)
 		}
 	}
 }
 
-// endless is a trace of so many commands that is never whole in memory.
-type endless struct {
+// commandStream generates a long trace without holding it in memory.
+type commandStream struct {
 	left int
 	rest string
 }
 
-func (e *endless) Read(p []byte) (int, error) {
+func (e *commandStream) Read(p []byte) (int, error) {
 	if e.rest == "" {
 		if e.left == 0 {
 			return 0, io.EOF
@@ -207,7 +207,7 @@ func (e *endless) Read(p []byte) (int, error) {
 
 func TestReaderMemoryDoesNotGrowWithTheTrace(t *testing.T) {
 	const commands = 300_000
-	reader := cases.NewReader(echo(), "endless", io.MultiReader(strings.NewReader(everyHead), &endless{left: commands}))
+	reader := cases.NewReader(echo(), "endless", io.MultiReader(strings.NewReader(testHeader), &commandStream{left: commands}))
 	if _, err := reader.Header(); err != nil {
 		t.Fatal(err)
 	}
@@ -222,13 +222,13 @@ func TestReaderMemoryDoesNotGrowWithTheTrace(t *testing.T) {
 		t.Fatalf("%d commands were read, %v", read, err)
 	}
 	if allocated := after.TotalAlloc - before.TotalAlloc; allocated > 1<<20 {
-		t.Errorf("%d commands allocated %d bytes, want next to nothing", commands, allocated)
+		t.Errorf("%d commands allocated %d bytes, want at most 1 MiB", commands, allocated)
 	}
 }
 
-func TestALineWithoutEndIsRefused(t *testing.T) {
-	endless := io.MultiReader(strings.NewReader(everyHead), strings.NewReader("#"+strings.Repeat("x", 2<<20)))
-	reader := cases.NewReader(echo(), "long", endless)
+func TestAnOverlongLineIsRejected(t *testing.T) {
+	input := io.MultiReader(strings.NewReader(testHeader), strings.NewReader("#"+strings.Repeat("x", 2<<20)))
+	reader := cases.NewReader(echo(), "long", input)
 	if _, err := reader.Header(); err != nil {
 		t.Fatal(err)
 	}

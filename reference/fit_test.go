@@ -34,14 +34,14 @@ func TestFitFindsTheShapeOfALine(t *testing.T) {
 		{"a negative number before the joint", "t=1 APPEND -1-3 OK", 1},
 		{"another shape with the same keyword", "t=1 APPEND NO", 2},
 		{"no time", "LEO=4 ISR=- LOST=- WRITES=OK", -1},
-		{"a word that is none of the choices", "t=1 APPEND 0-3 MAYBE", -1},
+		{"an invalid choice", "t=1 APPEND 0-3 MAYBE", -1},
 		{"a joint too few", "t=1 APPEND 0 OK", -1},
 		{"a field too few", "t=1 LEO=4 ISR=5 LOST=-", -1},
 		{"a field too many", "t=1 APPEND NO more", -1},
 		{"two blanks", "t=1  APPEND NO", -1},
 		{"no number", "t=1 LEO=x ISR=- LOST=- WRITES=OK", -1},
 		{"a name with a dot", "t=1 LEO=4 ISR=- LOST=m.1 WRITES=OK", -1},
-		{"an empty list where it is written -", "t=1 LEO=4 ISR= LOST=- WRITES=OK", -1},
+		{"an empty list not written as -", "t=1 LEO=4 ISR= LOST=- WRITES=OK", -1},
 		{"nothing", "", -1},
 	} {
 		fitted, ok := grammar.Fit(row.line)

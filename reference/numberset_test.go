@@ -10,16 +10,16 @@ import (
 func TestANumberSetHasWhatWasAddedAndNothingElse(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		number := rapid.OneOf(rapid.Int64Range(-200, 200), rapid.Int64(), rapid.Just(int64(math.MaxInt64)), rapid.Just(int64(math.MinInt64)))
-		set, slow := NumberSet{}, map[int64]bool{}
+		set, want := NumberSet{}, map[int64]bool{}
 		for _, n := range rapid.SliceOf(number).Draw(t, "added") {
 			set.Add(n)
-			slow[n] = true
+			want[n] = true
 		}
-		if set.Len() != len(slow) {
-			t.Fatalf("%d numbers, want %d", set.Len(), len(slow))
+		if set.Len() != len(want) {
+			t.Fatalf("%d numbers, want %d", set.Len(), len(want))
 		}
 		for _, n := range rapid.SliceOf(number).Draw(t, "asked") {
-			if set.Has(n) != slow[n] {
+			if set.Has(n) != want[n] {
 				t.Fatalf("Has(%d) = %v", n, set.Has(n))
 			}
 		}
@@ -33,6 +33,6 @@ func TestConsecutiveNumbersShareAnEntryOfANumberSet(t *testing.T) {
 		set.Add(n)
 	}
 	if len(set) != 1000 {
-		t.Errorf("64,000 neighbours take %d blocks, want 1,000", len(set))
+		t.Errorf("64,000 consecutive numbers take %d blocks, want 1,000", len(set))
 	}
 }

@@ -8,8 +8,8 @@ import (
 	. "isrgrade/reference"
 )
 
-// every has each way of writing a value once.
-var every = Grammar{
+// testGrammar uses every kind of argument.
+var testGrammar = Grammar{
 	Header: []HeaderLine{
 		{Name: "LIMIT", Args: []Arg{{Kind: Millis}}},
 		{Name: "BROKERS", Args: []Arg{{Kind: Brokers}, {Kind: Epoch, Joint: "@"}}},
@@ -42,7 +42,7 @@ func appendSum(line []byte, _ *Config, values []int64) []byte {
 	return fmt.Appendf(line, "%d:%d", len(values), sum)
 }
 
-func everyConfig() *Config {
+func testConfig() *Config {
 	names := &NameTable{}
 	names.Add("red")
 	names.Add("blue")
@@ -51,7 +51,7 @@ func everyConfig() *Config {
 
 func TestHeaderIsWrittenAsItsGrammarSays(t *testing.T) {
 	const want = "LIMIT 500\nBROKERS 5@50 6@60 70@71\nLOG 6 HW 2\nELR on\n"
-	if got := string(every.AppendHeader(nil, everyConfig())); got != want {
+	if got := string(testGrammar.AppendHeader(nil, testConfig())); got != want {
 		t.Errorf("the header is\n%swant\n%s", got, want)
 	}
 }
@@ -67,7 +67,7 @@ func TestCommandsAreWrittenAsTheirGrammarSays(t *testing.T) {
 		{"t=1 PRODUCE blue acks all", Command{Verb: 2, Time: 1, Args: [MaxArgs]int64{1, 2}}},
 		{"t=1 PRODUCE m8 acks 0", Command{Verb: 2, Time: 1, Args: [MaxArgs]int64{7, 0}}},
 	} {
-		if got := string(every.AppendCommand(nil, everyConfig(), &row.command)); got != row.want {
+		if got := string(testGrammar.AppendCommand(nil, testConfig(), &row.command)); got != row.want {
 			t.Errorf("the command is %q, want %q", got, row.want)
 		}
 	}
@@ -83,7 +83,7 @@ func TestRepliesAreWrittenAsTheirGrammarSays(t *testing.T) {
 		"t=8 LEADER=70 ISR=5,70 LOST=blue,red LOG=2:9",
 		"t=9 LEADER=- ISR=- LOST=- LOG=0:0",
 	}
-	if got := every.Lines(everyConfig(), &reply); !slices.Equal(got, want) {
+	if got := testGrammar.Lines(testConfig(), &reply); !slices.Equal(got, want) {
 		t.Errorf("the lines are %q, want %q", got, want)
 	}
 }
@@ -110,10 +110,10 @@ func TestRepliesAreEqualWhenTheyPrintTheSame(t *testing.T) {
 	b.Reset()
 	b.Print(0, 8).With(0, 3)
 	if a.Equal(&b) {
-		t.Error("lines of different times are taken for equal")
+		t.Error("lines of different times compare equal")
 	}
 	b.Reset()
 	if a.Equal(&b) {
-		t.Error("a line and none are taken for equal")
+		t.Error("a line and none compare equal")
 	}
 }

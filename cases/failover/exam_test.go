@@ -104,7 +104,7 @@ func (f fault) inject(right *rules.State) (rules.State, bool) {
 	return s, !reflect.DeepEqual(s, right.Clone())
 }
 
-const kindsOfFaults = 14
+const numFaultKinds = 14
 
 // repliesDiffer runs the commands on both states and reports whether any reply differs.
 func repliesDiffer(c *rules.Config, right, wrong rules.State, commands iter.Seq[rules.Command]) bool {
@@ -154,24 +154,24 @@ func TestEvalTheExamExposesPlantedFaults(t *testing.T) {
 			t.Fatal(err)
 		}
 		where := occurrences(tour)
-		for exposedHere := 0; exposedHere < faults/len(chosen); {
+		for counted := 0; counted < faults/len(chosen); {
 			from := int32(random.IntN(len(tour.graph.Edges)))
 			if len(tour.graph.Edges[from]) == 0 {
 				continue
 			}
-			f := fault{edge{from, random.IntN(len(tour.graph.Edges[from]))}, random.IntN(kindsOfFaults), random.IntN(1 << 10)}
+			f := fault{edge{from, random.IntN(len(tour.graph.Edges[from]))}, random.IntN(numFaultKinds), random.IntN(1 << 10)}
 			found, right, wrong, isFault := tour.exposes(f, where[f.edge])
 			switch {
 			case !isFault:
 				continue
 			case found:
 				exposed++
-				exposedHere++
+				counted++
 			case slices.ContainsFunc(make([]struct{}, walks), func(struct{}) bool {
 				return repliesDiffer(&m.config, right, wrong, randomWalk(random, &m.config, right))
 			}):
 				missed++
-				exposedHere++
+				counted++
 				t.Logf("%s: missed kind %d", m.name, f.kind)
 			}
 		}

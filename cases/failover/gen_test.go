@@ -53,7 +53,7 @@ func TestTheRareMistakesShowInManyCandidates(t *testing.T) {
 
 func TestShortestTracesAreNoLongerThanTheHandouts(t *testing.T) {
 	exercise := failover.Exercise()
-	for id, commands := range map[string]int{ // page, "Mistakes"
+	for id, commands := range map[string]int{ // the known shortest lengths
 		"acks-on-append": 1, "hw-not-on-shrink": 2, "isr-reset-on-election": 5, "truncate-to-leader-leo": 5,
 		"divergence-by-offset-only": 8, "leader-end-only": 8, "last-leader-though-dead": 6, "elr-not-cleared": 4,
 	} {
@@ -62,7 +62,7 @@ func TestShortestTracesAreNoLongerThanTheHandouts(t *testing.T) {
 			t.Fatal(err)
 		}
 		if !found.Exists() || len(found.Trace.Steps) > commands {
-			t.Errorf("%s: found %v, the page has %d commands", id, found.Trace, commands)
+			t.Errorf("%s: found %v, want at most %d commands", id, found.Trace, commands)
 		}
 	}
 }

@@ -16,11 +16,11 @@ import (
 	"isrgrade/reference"
 )
 
-// sceneFile is the page of the five scenes, with its pictures beside it.
+// sceneFile is the document that describes the five scenes.
 const sceneFile = "../../docs/failover-scenes.md"
 
-// scenePicture is one picture of the page: a case as the right program plays it, or
-// as one does that makes a mistake.
+// scenePicture is one picture in sceneFile. It shows a case as run by a program with the given
+// mistake, or by a correct program if mistake is empty.
 type scenePicture struct{ file, caseName, mistake string }
 
 var scenePictures = []scenePicture{
@@ -33,8 +33,8 @@ var scenePictures = []scenePicture{
 	{"failover-power-cut.svg", "5-loss/a-power-cut-on-both", ""},
 }
 
-// With -update the pictures are drawn anew; look at them before they are committed.
-func TestThePicturesOfTheScenesAreThoseOfTheCases(t *testing.T) {
+// With -update the pictures are redrawn; review them before committing.
+func TestScenePicturesAreUpToDate(t *testing.T) {
 	page, err := os.ReadFile(sceneFile)
 	if err != nil {
 		t.Fatal(err)
@@ -50,13 +50,13 @@ func TestThePicturesOfTheScenesAreThoseOfTheCases(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		if kept, err := os.ReadFile(file); err != nil || !bytes.Equal(kept, drawn) {
-			t.Errorf("%s is not the picture of its case (%v); see `go test ./cases/failover -update`", file, err)
+		if stored, err := os.ReadFile(file); err != nil || !bytes.Equal(stored, drawn) {
+			t.Errorf("%s is out of date (%v); see `go test ./cases/failover -update`", file, err)
 		}
 	}
 }
 
-func TestThePageOfTheScenesNamesCasesThatExist(t *testing.T) {
+func TestScenePageNamesExistingCases(t *testing.T) {
 	page, err := os.ReadFile(sceneFile)
 	if err != nil {
 		t.Fatal(err)
@@ -92,8 +92,7 @@ func newSimulator(t *testing.T, mistake string) reference.Simulator {
 	return track.NewPlayer(reference.Mutation{Entry: entry})
 }
 
-// The measures of a picture, in pixels. Time runs down, a row a command; a column
-// is a broker.
+// The dimensions of a picture, in pixels. Each row is a command and each column is a broker.
 const (
 	rowHeight    = 30
 	textWidth    = 190
@@ -103,10 +102,10 @@ const (
 	headHeight   = 64
 )
 
-// fills are the colours of epochs; the number stands in each record as well.
+// fills are the background colours of records, by epoch.
 var fills = []string{"#dbeafe", "#fde68a", "#bbf7d0", "#fbcfe8", "#ddd6fe", "#e5e7eb"}
 
-// drawing is a picture while it is drawn.
+// drawing accumulates the SVG text of a picture.
 type drawing struct{ bytes.Buffer }
 
 func (d *drawing) add(format string, values ...any) { fmt.Fprintf(&d.Buffer, format+"\n", values...) }
@@ -118,8 +117,7 @@ func (d *drawing) text(x, y int, class, text string) {
 const style = `<style>text{font:13px monospace;fill:#111}.head{font-weight:bold}.said{fill:#065f46}.bad{fill:#b91c1c;font-weight:bold}` +
 	`.small{font-size:9px}.gone{fill:#6b7280}</style>`
 
-// draw shows all brokers after each command: their logs with epochs, HW, who
-// leads, who is in the ISR, who is down, what was answered and lost.
+// draw returns an SVG picture of the replies and of all brokers after each command.
 func draw(trace *cases.Trace, simulator reference.Simulator) []byte {
 	rows := &drawing{}
 	y := headHeight
@@ -165,17 +163,17 @@ func (d *drawing) row(trace *cases.Trace, i int, reply *reference.Reply, view re
 }
 
 func (d *drawing) broker(b *reference.BrokerView, x, y int) {
-	standing := " "
+	status := " "
 	switch {
 	case b.Down:
-		standing = "x"
+		status = "x"
 	case b.Leads:
-		standing = "L"
+		status = "L"
 	}
 	if b.InISR {
-		standing += "="
+		status += "="
 	}
-	d.text(x, y+15, "head", standing)
+	d.text(x, y+15, "head", status)
 	x += 24
 	for i, entry := range b.Log {
 		d.record(entry, b.Down, x+i*recordWidth, y)

@@ -6,7 +6,7 @@ import (
 	"isrgrade/cases/failover"
 )
 
-var update = flag.Bool("update", false, "draw the pictures of the scenes anew")
+var update = flag.Bool("update", false, "redraw the pictures of the scenes")
 
 // track is the track under test.
 var track = failover.Track()

@@ -9,9 +9,9 @@ import (
 
 // fakeState is the shared part of a fake simulator and a fake validator, whose state is a row of numbers.
 type fakeState struct {
-	fields []reference.Field
-	row    []int64
-	print  []int64 // a line for each, which a step prints
+	fields  []reference.Field
+	row     []int64
+	printed []int64 // each step prints one line per value
 }
 
 func (r *fakeState) Fields() []reference.Field                   { return r.fields }
@@ -28,7 +28,7 @@ func (p *fakeSimulator) Begin(*reference.Config)    {}
 func (p *fakeSimulator) Clone() reference.Simulator { return &fakeSimulator{p.fakeState} }
 func (p *fakeSimulator) Step(_ *reference.Command, reply *reference.Reply) {
 	reply.Reset()
-	for _, value := range p.print {
+	for _, value := range p.printed {
 		reply.Print(0, 0).With(value)
 	}
 }
@@ -93,32 +93,32 @@ func TestEquivalentStatesGetTheSameID(t *testing.T) {
 		return row
 	}
 	for _, row := range []struct {
-		one, other []int64
-		same       bool
-		why        string
+		first, other []int64
+		same         bool
+		why          string
 	}{
 		{with(), with([2]int64{anchorField, 30}, [2]int64{offsetField, 29}), true, "as far behind the anchor"},
 		{with(), with([2]int64{offsetField, 18}), false, "further behind the anchor"},
 		{with(), with([2]int64{ageField, now - 1}), false, "another age"},
 		{with([2]int64{ageField, now - 2}), with([2]int64{ageField, now - 3}), false, "an age at the bound and one before it"},
-		{with([2]int64{ageField, now - 3}), with([2]int64{ageField, now - 4}), true, "ages from the bound on"},
+		{with([2]int64{ageField, now - 3}), with([2]int64{ageField, now - 4}), true, "ages at or above the bound"},
 		{with([2]int64{deadlineField, now}), with(), false, "a deadline or none"},
 		{with([2]int64{deadlineField, now}), with([2]int64{deadlineField, now - 5}), true, "deadlines that have passed"},
-		{with([2]int64{deadlineField, now}), with([2]int64{deadlineField, now + 1}), false, "one that has passed and one to come"},
+		{with([2]int64{deadlineField, now}), with([2]int64{deadlineField, now + 1}), false, "a past and a future deadline"},
 		{with([2]int64{deadlineField, now + 3}), with([2]int64{deadlineField, now + 9}), true, "deadlines beyond the longest wait"},
 		{with([2]int64{idField, 4}, [2]int64{otherIDField, 7}), with([2]int64{idField, 5}, [2]int64{otherIDField, 90}), true, "ids in the same order"},
 		{with([2]int64{idField, 4}, [2]int64{otherIDField, 7}), with([2]int64{idField, 7}, [2]int64{otherIDField, 4}), false, "ids in another order"},
 		{with([2]int64{idField, 4}, [2]int64{otherIDField, 4}), with([2]int64{idField, 4}, [2]int64{otherIDField, 7}), false, "the same id twice, or two"},
 		{with([2]int64{idField, 4}), with(), false, "an id or none"},
-		{with([2]int64{smallField, 1}), with([2]int64{smallField, 2}), false, "cases of their own"},
-		{with([2]int64{cappedField, 2}), with([2]int64{cappedField, 8}), true, "all values from the last on, where they are capped"},
+		{with([2]int64{smallField, 1}), with([2]int64{smallField, 2}), false, "distinct small values"},
+		{with([2]int64{cappedField, 2}), with([2]int64{cappedField, 8}), true, "values at or above the cap"},
 	} {
 		m, simulator := newFakeModel(t)
-		simulator.row = row.one
-		one := m.save(now)
+		simulator.row = row.first
+		first := m.save(now)
 		simulator.row = row.other
-		if other := m.save(now); one == outOfBounds || other == outOfBounds || (one == other) != row.same {
-			t.Errorf("%s: states %d and %d", row.why, one, other)
+		if other := m.save(now); first == outOfBounds || other == outOfBounds || (first == other) != row.same {
+			t.Errorf("%s: states %d and %d", row.why, first, other)
 		}
 	}
 }
@@ -180,8 +180,7 @@ func TestTickAdvancesAgesAndDeadlines(t *testing.T) {
 	}
 }
 
-// Two states in which the same move prints something else are told apart by it, in
-// whichever line.
+// The fingerprint of a move must depend on every line that the move prints.
 func TestOutputOfAMoveCoversEveryLine(t *testing.T) {
 	output := map[fingerprint]string{}
 	for name, lines := range map[string][]int64{
@@ -189,11 +188,11 @@ func TestOutputOfAMoveCoversEveryLine(t *testing.T) {
 	} {
 		m, simulator := newFakeModel(t)
 		s := m.start()
-		simulator.print = lines
-		print := m.applyMove(s, 1).output
-		if other, known := output[print]; known {
-			t.Errorf("a move that prints %s says what one says that prints %s", name, other)
+		simulator.printed = lines
+		hash := m.applyMove(s, 1).output
+		if other, known := output[hash]; known {
+			t.Errorf("moves that print %s and %s have the same fingerprint", name, other)
 		}
-		output[print] = name
+		output[hash] = name
 	}
 }

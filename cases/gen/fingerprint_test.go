@@ -28,20 +28,20 @@ func TestFingerprintCoversEveryTimeShapeAndValue(t *testing.T) {
 		{line(3, 0, 7, 4, 2, 5, 6, 1, 0), "an extra 0"},
 	} {
 		if hashLines(status) == hashLines(row.other) {
-			t.Errorf("two lines that differ in %s are taken for the same", row.why)
+			t.Errorf("two lines that differ in %s have the same fingerprint", row.why)
 		}
 	}
 	for _, row := range []struct {
-		one, other []reference.Line
-		why        string
+		first, other []reference.Line
+		why          string
 	}{
 		{[]reference.Line{status}, []reference.Line{status, status}, "a line more"},
 		{[]reference.Line{status}, nil, "no line"},
 		{[]reference.Line{line(3, 0, 1), line(4, 0, 2)}, []reference.Line{line(4, 0, 2), line(3, 0, 1)}, "the order"},
 		{[]reference.Line{line(3, 0, 1), line(3, 0)}, []reference.Line{line(3, 0), line(3, 0, 1)}, "which line has the value"},
 	} {
-		if hashLines(row.one...) == hashLines(row.other...) {
-			t.Errorf("two outputs that differ in %s are taken for the same", row.why)
+		if hashLines(row.first...) == hashLines(row.other...) {
+			t.Errorf("two outputs that differ in %s have the same fingerprint", row.why)
 		}
 	}
 	copied := line(3, 0, 7, 4, 2, 5, 6, 1)

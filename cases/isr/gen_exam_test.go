@@ -16,21 +16,21 @@ import (
 	"isrgrade/reference/isr/mistakes"
 )
 
-// theExam is made once for all tests; none changes it.
-var theExam = sync.OnceValues(func() (gen.Exam, error) { exercise := Exercise(); return gen.NewExam(context.Background(), &exercise) })
+// cachedExam generates the exam once for all tests, which must not modify it.
+var cachedExam = sync.OnceValues(func() (gen.Exam, error) { exercise := Exercise(); return gen.NewExam(context.Background(), &exercise) })
 
 func newExam(t testing.TB) gen.Exam {
 	t.Helper()
-	exam, err := theExam()
+	exam, err := cachedExam()
 	if err != nil {
 		t.Fatal(err)
 	}
 	return exam
 }
 
-// relative is a state as brute force keeps it: numbers relative to now and to the
-// leader's LEO, as text.
-func relative(s *reference.State, now int64) string {
+// stateKey encodes a state as text, with times relative to now and offsets relative to the leader's
+// LEO.
+func stateKey(s *reference.State, now int64) string {
 	leo := s.LeaderLEO()
 	text := fmt.Sprint(leo - s.HW)
 	for _, r := range s.Replicas[1:] {
@@ -39,12 +39,12 @@ func relative(s *reference.State, now int64) string {
 	return text
 }
 
-// bruteForceModel finds every state of the bounded model by running the lesson, without
-// tables: the states, and as "state wait command" the transitions.
+// bruteForceModel enumerates the states and transitions of the bounded model by running the
+// lesson's rules directly. A transition is encoded as "state wait command".
 func bruteForceModel(followers int) (states, transitions map[string]bool) {
 	lesson := reference.Lesson()
 	config := reference.Config{LagMax: 2, MinISR: 1, Replicas: replicaIDs(followers)}
-	type moment struct {
+	type timedState struct {
 		state reference.State
 		now   int64
 	}
@@ -53,37 +53,38 @@ func bruteForceModel(followers int) (states, transitions map[string]bool) {
 	for i := range begin.Replicas {
 		begin.Replicas[i].LEO, begin.Replicas[i].LastFetchLeaderLEO = 100, 100
 	}
-	todo := []moment{{begin, 0}}
-	states, transitions = map[string]bool{relative(&begin, 0): true}, map[string]bool{}
+	todo := []timedState{{begin, 0}}
+	states, transitions = map[string]bool{stateKey(&begin, 0): true}, map[string]bool{}
 	for ; len(todo) > 0; todo = todo[1:] {
 		from := todo[0]
 		for _, command := range smallCommands(followers, from.state.LeaderLEO()) {
 			to, now := from.state.Clone(), from.now+command.Time
-			name := fmt.Sprint(relative(&from.state, from.now), " ", command.Time, nameOf(command, to.LeaderLEO()))
+			name := fmt.Sprint(stateKey(&from.state, from.now), " ", command.Time, commandKey(command, to.LeaderLEO()))
 			command.Time = now
 			lesson.Step(&config, &to, command, &reference.Reply{})
-			if tooWide(&to) {
+			if exceedsBounds(&to) {
 				continue
 			}
 			transitions[name] = true
-			if key := relative(&to, now); !states[key] {
+			if key := stateKey(&to, now); !states[key] {
 				states[key] = true
-				todo = append(todo, moment{to, now})
+				todo = append(todo, timedState{to, now})
 			}
 		}
 	}
 	return states, transitions
 }
 
-// nameOf gives the command with its offset relative to the leader's LEO.
-func nameOf(command reference.Command, leo int64) string {
+// commandKey encodes a command, with its offset relative to the leader's LEO.
+func commandKey(command reference.Command, leo int64) string {
 	if command.Kind != reference.Fetch {
 		return fmt.Sprint(command.Kind, command.Records)
 	}
 	return fmt.Sprint(command.Kind, command.Follower, leo-command.Offset)
 }
 
-// smallCommands: waits of 0 to 3 half LAG_MAX, APPEND 1 and 2, offsets within 2.
+// smallCommands returns the commands of the bounded model: waits of 0 to 3 ms, appends of 1 or 2
+// records, and fetches at most 2 behind the leader's LEO.
 func smallCommands(followers int, leo int64) []reference.Command {
 	var all []reference.Command
 	for wait := range int64(4) {
@@ -99,7 +100,7 @@ func smallCommands(followers int, leo int64) []reference.Command {
 	return all
 }
 
-func tooWide(s *reference.State) bool {
+func exceedsBounds(s *reference.State) bool {
 	return s.LeaderLEO()-s.HW > 2 || slices.ContainsFunc(s.Replicas, func(r reference.Replica) bool { return s.LeaderLEO()-r.LEO > 2 })
 }
 
@@ -110,13 +111,13 @@ func TestIntegrationExamTakesEveryTransitionOfTheBoundedModels(t *testing.T) {
 		followers := i + 1
 		states, transitions := bruteForceModel(followers)
 		if model.States != len(states) || model.Transitions != len(transitions) {
-			t.Errorf("%d followers: the exam counts %d states and %d transitions, the slow way %d and %d",
+			t.Errorf("%d followers: the exam counts %d states and %d transitions, brute force finds %d and %d",
 				followers, model.States, model.Transitions, len(states), len(transitions))
 		}
-		for _, one := range exam.Cases {
-			if len(one.Trace.Config.Brokers)-1 == followers {
-				config, commands := typed(one.Trace)
-				strike(*config, commands, transitions)
+		for _, tc := range exam.Cases {
+			if len(tc.Trace.Config.Brokers)-1 == followers {
+				config, commands := typed(tc.Trace)
+				removeTaken(*config, commands, transitions)
 			}
 		}
 		if len(transitions) > 0 || model.Covered != model.Transitions {
@@ -126,59 +127,59 @@ func TestIntegrationExamTakesEveryTransitionOfTheBoundedModels(t *testing.T) {
 	}
 }
 
-// strike removes the transitions that a trace takes. It fails nothing: what the
-// trace does outside the bounded model is not in the set.
-func strike(config reference.Config, commands []reference.Command, transitions map[string]bool) {
+// removeTaken deletes the transitions that the commands take. Steps outside the bounded model are
+// not in the set and are ignored.
+func removeTaken(config reference.Config, commands []reference.Command, transitions map[string]bool) {
 	right := reference.Lesson()
 	state, now := right.Begin(&config), int64(0)
 	for _, command := range commands {
-		delete(transitions, fmt.Sprint(relative(&state, now), " ", command.Time-now, nameOf(command, state.LeaderLEO())))
+		delete(transitions, fmt.Sprint(stateKey(&state, now), " ", command.Time-now, commandKey(command, state.LeaderLEO())))
 		now = command.Time
 		right.Step(&config, &state, command, &reference.Reply{})
 	}
 }
 
-// notInSmallNumbers is what no model of small numbers can show: there nobody is
-// more records behind than LAG_MAX.
-var notInSmallNumbers = []string{"lag-in-time-and-records", "offsets-in-32-bits"}
+// needLargeNumbers lists the mistakes that the bounded models cannot expose: offsets are small
+// there, and no follower is more than LAG_MAX records behind.
+var needLargeNumbers = []string{"lag-in-time-and-records", "offsets-in-32-bits"}
 
 func TestIntegrationTheExamIsValidAndExposesEveryMistakeThatSmallNumbersCanShow(t *testing.T) {
 	tier.Integration(t)
 	model, exam := mistakes.Model(), newExam(t).Cases
-	tracktest.Exam(t, model, tracktest.TracesOf(exam), notInSmallNumbers...)
-	for _, id := range notInSmallNumbers {
+	tracktest.Exam(t, model, tracktest.TracesOf(exam), needLargeNumbers...)
+	for _, id := range needLargeNumbers {
 		program := model.NewPlayer(frame.Mutation{Entry: model.Find(id)})
-		if slices.ContainsFunc(exam, func(one cases.Case) bool { return tracktest.Exposes(program, one.Trace) }) {
-			t.Errorf("the exam exposes %s, and is said not to", id)
+		if slices.ContainsFunc(exam, func(tc cases.Case) bool { return tracktest.Exposes(program, tc.Trace) }) {
+			t.Errorf("the exam exposes %s, which is listed as needing large numbers", id)
 		}
 	}
 }
 
-// In no catalogue: a follower is kept out when it asks for all but the last record,
-// is exactly LAG_MAX late, and the other one is two records behind, holds the HW
-// there and was caught up a moment ago.
+// The injected fault is not in the catalogue. It keeps a follower out of the ISR if it is one
+// record behind and exactly LAG_MAX late, while the other follower is two records behind,
+// determines the HW and has just been caught up.
 func TestExamExposesAFaultInARareState(t *testing.T) {
 	rare := reference.Lesson()
 	joins := rare.Joins
-	struck := 0
+	triggered := 0
 	rare.Joins = func(c *reference.Config, s *reference.State, follower int, now int64) bool {
 		f, other := &s.Replicas[follower], &s.Replicas[len(s.Replicas)-follower]
 		if len(s.Replicas) == 3 && f.LEO == s.LeaderLEO()-1 && now-f.LastCaughtUpTime == c.LagMax &&
 			other.InISR && other.LEO == s.HW && s.HW == f.LEO-1 && other.LastCaughtUpTime == now {
-			struck++
+			triggered++
 			return false
 		}
 		return joins(c, s, follower, now)
 	}
 	machine := reference.Machine()
 	program := frame.NewSimulator(&machine, rare)
-	exposed := func(one cases.Case) bool { return tracktest.Exposes(program, one.Trace) }
+	exposed := func(tc cases.Case) bool { return tracktest.Exposes(program, tc.Trace) }
 	if !slices.ContainsFunc(newExam(t).Cases, exposed) {
-		t.Errorf("the exam does not expose the fault, which struck %d times", struck)
+		t.Errorf("the exam does not expose the fault, which was triggered %d times", triggered)
 	}
-	for _, one := range suite(t, gen.Options{Seed: 1}).Cases {
-		if exposed(one) {
-			t.Errorf("%s exposes the fault too: it is not rare", one.Name)
+	for _, tc := range suite(t, gen.Options{Seed: 1}).Cases {
+		if exposed(tc) {
+			t.Errorf("%s exposes the fault too: it is not rare", tc.Name)
 		}
 	}
 }

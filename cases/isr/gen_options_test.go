@@ -11,7 +11,7 @@ import (
 	"isrgrade/reference/isr/mistakes"
 )
 
-// byID gives the places of mistakes in the catalogue, each as often as it is named.
+// byID returns the catalogue indices of the named mistakes, keeping duplicates.
 func byID(t testing.TB, ids ...string) []int {
 	t.Helper()
 	model := mistakes.Model()
@@ -40,31 +40,31 @@ func TestImpossibleOptionsAreRefusedByName(t *testing.T) {
 		options gen.Options
 		option  string
 	}{
-		{"less than no trace", gen.Options{Count: -1}, "the number of traces"},
-		{"more traces than anybody could want", gen.Options{Count: 10_001}, "the number of traces"},
+		{"a negative count", gen.Options{Count: -1}, "the number of traces"},
+		{"too many traces", gen.Options{Count: 10_001}, "the number of traces"},
 		{"a replica list has at most 7", gen.Options{Followers: maxFollowers + 1}, "the number of followers"},
-		{"less than no command", gen.Options{Commands: -1}, "the number of commands"},
-		{"stages have ids", gen.Options{Stage: "shrink"}, "the stage"},
-		{"twice the same", gen.Options{Mistakes: byID(t, "hw-decreases", "hw-decreases")}, "the list of mistakes"},
-		{"no trace of the stage may show it", gen.Options{Stage: "3-shrink", Mistakes: byID(t, "hw-decreases")}, "the mistake"},
+		{"a negative number of commands", gen.Options{Commands: -1}, "the number of commands"},
+		{"an unknown stage", gen.Options{Stage: "shrink"}, "the stage"},
+		{"a duplicate mistake", gen.Options{Mistakes: byID(t, "hw-decreases", "hw-decreases")}, "the list of mistakes"},
+		{"a mistake of a later stage", gen.Options{Stage: "3-shrink", Mistakes: byID(t, "hw-decreases")}, "the mistake"},
 	}
 	for _, test := range tests {
 		exercise := Exercise()
 		_, err := gen.Suite(t.Context(), &exercise, test.options)
-		if wrong := (*gen.OptionError)(nil); !errors.As(err, &wrong) || wrong.Option != test.option {
-			t.Errorf("%s: the error is %v; want an gen.OptionError about %s", test.reason, err, test.option)
+		if optionErr := (*gen.OptionError)(nil); !errors.As(err, &optionErr) || optionErr.Option != test.option {
+			t.Errorf("%s: the error is %v; want a gen.OptionError about %s", test.reason, err, test.option)
 		}
 	}
 }
 
 func TestOptionsBoundEveryTrace(t *testing.T) {
 	for _, followers := range []int{1, 3, maxFollowers} {
-		for _, one := range suite(t, gen.Options{Seed: 3, Followers: followers, Commands: 20, Count: 10}).Cases {
-			if got := len(one.Trace.Config.Brokers) - 1; got != followers {
-				t.Errorf("%s has %d followers, want %d", one.Name, got, followers)
+		for _, tc := range suite(t, gen.Options{Seed: 3, Followers: followers, Commands: 20, Count: 10}).Cases {
+			if got := len(tc.Trace.Config.Brokers) - 1; got != followers {
+				t.Errorf("%s has %d followers, want %d", tc.Name, got, followers)
 			}
-			if got := len(one.Trace.Steps); got == 0 || got > 20 {
-				t.Errorf("%s has %d commands, want 1 to 20", one.Name, got)
+			if got := len(tc.Trace.Steps); got == 0 || got > 20 {
+				t.Errorf("%s has %d commands, want 1 to 20", tc.Name, got)
 			}
 		}
 	}
@@ -75,9 +75,9 @@ func TestCountIsHonouredAndNamesAreUnique(t *testing.T) {
 		result := suite(t, gen.Options{Seed: 9, Count: count})
 		names := map[string]bool{}
 		inputs := map[string]bool{}
-		for _, one := range result.Cases {
-			names[one.Name] = true
-			inputs[string(one.Trace.Input())] = true
+		for _, tc := range result.Cases {
+			names[tc.Name] = true
+			inputs[string(tc.Trace.Input())] = true
 		}
 		if len(result.Cases) != count || len(names) != count || len(inputs) != count {
 			t.Errorf("count %d gives %d traces, %d names, %d different inputs", count, len(result.Cases), len(names), len(inputs))
@@ -86,10 +86,10 @@ func TestCountIsHonouredAndNamesAreUnique(t *testing.T) {
 }
 
 func TestSuiteExposesAndSeparatesTheChosenMistakes(t *testing.T) {
-	aimed := []string{"rejoin-only-if-recent", "hw-waits-for-joiners", "no-second-branch"}
-	aim := byID(t, aimed...)
-	result := suite(t, gen.Options{Seed: 4, Mistakes: aim})
-	if !result.Complete() || !slices.Equal(ids(result.Aim), aimed) {
+	targetIDs := []string{"rejoin-only-if-recent", "hw-waits-for-joiners", "no-second-branch"}
+	targets := byID(t, targetIDs...)
+	result := suite(t, gen.Options{Seed: 4, Mistakes: targets})
+	if !result.Complete() || !slices.Equal(ids(result.Aim), targetIDs) {
 		t.Errorf("aimed at %v: survivors %v, unseparated %v", ids(result.Aim), ids(result.Survivors), result.Unseparated)
 	}
 	if whole := suite(t, gen.Options{Seed: 4}); len(result.Cases) > len(whole.Cases) {
@@ -97,9 +97,9 @@ func TestSuiteExposesAndSeparatesTheChosenMistakes(t *testing.T) {
 	}
 }
 
-// One follower can neither share its memory with another nor be readmitted by
-// another's fetch, and it returns only as the leader's equal, since a leader that
-// is alone has its own LEO for HW.
+// These mistakes cannot show with one follower. It has no other follower to share state with or to
+// be readmitted by, and it can rejoin only at the leader's LEO, because the HW of a lone leader
+// equals its LEO.
 func TestSuiteReportsTheMistakesThatItMisses(t *testing.T) {
 	result := suite(t, gen.Options{Seed: 1, Followers: 1})
 	for _, id := range []string{"shared-fetch-state", "rejoin-readmits-all", "rejoin-at-leader-leo", "rejoin-only-if-recent"} {

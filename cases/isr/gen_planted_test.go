@@ -10,13 +10,13 @@ import (
 	reference "isrgrade/reference/isr"
 )
 
-// measures are a state as numbers of the bounded model: distances behind the leader's
-// LEO and ages, the HW first, then five of each follower.
-type measures [11]int64
+// stateVector is a state of the bounded model as distances behind the leader's LEO and ages: first
+// the HW, then five fields per follower.
+type stateVector [11]int64
 
-func measured(s *reference.State, now int64) measures {
+func vectorOf(s *reference.State, now int64) stateVector {
 	leo := s.LeaderLEO()
-	m := measures{leo - s.HW}
+	m := stateVector{leo - s.HW}
 	for i, r := range s.Replicas[1:] {
 		in := int64(0)
 		if r.InISR {
@@ -27,16 +27,16 @@ func measured(s *reference.State, now int64) measures {
 	return m
 }
 
-// fault is one field that is off after one transition of the right program.
+// fault adds delta to one field of the state after one transition of the correct program.
 type fault struct {
-	before  measures
+	before  stateVector
 	command reference.Command // its Time is 0 and its Offset a distance
-	field   int               // index in measures
-	off     int64
+	field   int               // index in stateVector
+	delta   int64
 }
 
-// biggest gives the largest value of a field of measures.
-func biggest(field int) int64 {
+// maxValue returns the largest value of a field of stateVector.
+func maxValue(field int) int64 {
 	if field == 0 {
 		return 2
 	}
@@ -51,22 +51,22 @@ func relativeTo(command reference.Command, leo int64) reference.Command {
 	return command
 }
 
-// step carries out the command by the right rules and, if this is the transition,
-// spoils the state.
+// step runs the command with the correct rules, and corrupts the state if this is the faulty
+// transition.
 func (f *fault) step(c *reference.Config, s *reference.State, command reference.Command, reply *reference.Reply) bool {
 	rules := reference.Lesson()
-	strikes := relativeTo(command, s.LeaderLEO()) == f.command && measured(s, command.Time) == f.before
+	triggered := relativeTo(command, s.LeaderLEO()) == f.command && vectorOf(s, command.Time) == f.before
 	replied := rules.Step(c, s, command, reply)
-	if strikes {
-		f.spoil(s, command.Time)
+	if triggered {
+		f.corrupt(s, command.Time)
 	}
 	return replied
 }
 
-// spoil puts the field off, if it can hold that.
-func (f *fault) spoil(s *reference.State, now int64) {
-	value := measured(s, now)[f.field] + f.off
-	if value < 0 || value > biggest(f.field) {
+// corrupt changes the field, unless the new value is out of range.
+func (f *fault) corrupt(s *reference.State, now int64) {
+	value := vectorOf(s, now)[f.field] + f.delta
+	if value < 0 || value > maxValue(f.field) {
 		return
 	}
 	if f.field == 0 {
@@ -88,7 +88,7 @@ func (f *fault) spoil(s *reference.State, now int64) {
 	}
 }
 
-// showsIn says whether the fault makes a program print something else.
+// showsIn reports whether the fault changes any reply to the commands.
 func (f *fault) showsIn(c *reference.Config, commands []reference.Command) bool {
 	rules := reference.Lesson()
 	right, wrong := rules.Begin(c), rules.Begin(c)
@@ -106,30 +106,30 @@ func sameReply(a, b *reference.Reply) bool {
 	return a.LEO == b.LEO && a.HW == b.HW && a.WritesAccepted == b.WritesAccepted && slices.Equal(a.ISR, b.ISR)
 }
 
-// plant draws a fault of a transition that the commands make.
-func plant(random *rand.Rand, c *reference.Config, commands []reference.Command) *fault {
+// randomFault returns a random fault on one of the transitions that the commands take.
+func randomFault(random *rand.Rand, c *reference.Config, commands []reference.Command) *fault {
 	rules := reference.Lesson()
 	state := rules.Begin(c)
-	strike := 10 + random.IntN(min(2_000, len(commands)-10))
+	faultAt := 10 + random.IntN(min(2_000, len(commands)-10))
 	var reply reference.Reply
-	for _, command := range commands[:strike] {
+	for _, command := range commands[:faultAt] {
 		rules.Step(c, &state, command, &reply)
 	}
-	command := commands[strike]
+	command := commands[faultAt]
 	f := &fault{
-		before: measured(&state, command.Time), command: relativeTo(command, state.LeaderLEO()),
+		before: vectorOf(&state, command.Time), command: relativeTo(command, state.LeaderLEO()),
 		field: random.IntN(1 + 5*(len(c.Replicas)-1)),
 	}
-	f.off = 1 + random.Int64N(biggest(f.field))
+	f.delta = 1 + random.Int64N(maxValue(f.field))
 	if random.IntN(2) == 0 {
-		f.off = -f.off
+		f.delta = -f.delta
 	}
 	return f
 }
 
-// canShow searches, state by state, for a path in the bounded model on which the fault
-// shows once it has struck; it looks at pairs of states by their measures.
-func (f *fault) canShow(followers int) bool {
+// isDetectable reports whether any path in the bounded model exposes the fault after it is
+// triggered.
+func (f *fault) isDetectable(followers int) bool {
 	rules := reference.Lesson()
 	c := &reference.Config{LagMax: examLagMax, MinISR: 1, Replicas: replicaIDs(followers)}
 	right, now := stateOf(c, f.before), int64(1000)
@@ -141,12 +141,11 @@ func (f *fault) canShow(followers int) bool {
 	var reply reference.Reply
 	rules.Step(c, &right, command, &reply)
 	f.step(c, &wrong, command, &reply)
-	return differ(c, right, wrong, now)
+	return distinguishable(c, right, wrong, now)
 }
 
-// stateOf gives a state with these measures at time 1000, with the leader's LEO at
-// 1000.
-func stateOf(c *reference.Config, m measures) reference.State {
+// stateOf returns the state for m at time 1000, with the leader's LEO at 1000.
+func stateOf(c *reference.Config, m stateVector) reference.State {
 	rules := reference.Lesson()
 	s := rules.Begin(c)
 	s.Replicas[0].LEO, s.HW = 1000, 1000-m[0]
@@ -157,14 +156,15 @@ func stateOf(c *reference.Config, m measures) reference.State {
 	return s
 }
 
-// differ says whether some commands make the two states print different lines.
-func differ(c *reference.Config, right, wrong reference.State, now int64) bool {
+// distinguishable reports whether some sequence of commands gets different replies from the two
+// states. It searches pairs of states breadth-first.
+func distinguishable(c *reference.Config, right, wrong reference.State, now int64) bool {
 	type pair struct {
 		right, wrong reference.State
 		now          int64
 	}
 	rules := reference.Lesson()
-	seen := map[[2]measures]bool{}
+	seen := map[[2]stateVector]bool{}
 	todo := []pair{{right, wrong, now}}
 	for ; len(todo) > 0; todo = todo[1:] {
 		at := todo[0]
@@ -176,8 +176,8 @@ func differ(c *reference.Config, right, wrong reference.State, now int64) bool {
 			if rules.Step(c, &next.wrong, command, &got); replied && !sameReply(&want, &got) {
 				return true
 			}
-			key := [2]measures{measured(&next.right, next.now), measured(&next.wrong, next.now)}
-			if key[0] != key[1] && !seen[key] && !tooWide(&next.right) && !tooWide(&next.wrong) {
+			key := [2]stateVector{vectorOf(&next.right, next.now), vectorOf(&next.wrong, next.now)}
+			if key[0] != key[1] && !seen[key] && !exceedsBounds(&next.right) && !exceedsBounds(&next.wrong) {
 				seen[key] = true
 				todo = append(todo, next)
 			}
@@ -186,50 +186,49 @@ func differ(c *reference.Config, right, wrong reference.State, now int64) bool {
 	return false
 }
 
-// The exam exposes what is planted by the meaning of the rules, not by the tables
-// that it was made from.
+// The faults are injected into the rules themselves, independently of the tables from which the
+// exam is generated.
 func TestEvalExamExposesPlantedSingleTransitionFaults(t *testing.T) {
 	tier.Eval(t)
 	const faults = 1_000 // in each model
 	exam := newExam(t)
 	for followers := 1; followers <= 2; followers++ {
 		traces, random := typedExam(exam, followers), rand.New(rand.NewPCG(1, uint64(followers)))
-		exposed, unseen := 0, 0
-		for exposed+unseen < faults {
-			one := traces[random.IntN(len(traces))]
-			switch f := plant(random, one.config, one.commands); {
-			case f.showsInOneOf(traces):
+		exposed, missed := 0, 0
+		for exposed+missed < faults {
+			tc := traces[random.IntN(len(traces))]
+			switch f := randomFault(random, tc.config, tc.commands); {
+			case f.showsInAny(traces):
 				exposed++
-			case f.canShow(followers):
-				unseen++
+			case f.isDetectable(followers):
+				missed++
 			}
 		}
 		t.Logf("%d followers: %d of %d exposed", followers, exposed, faults)
-		if unseen*100 > faults*2 {
-			t.Errorf("with %d followers the exam misses %d of %d planted faults; want at most 2 in 100", followers, unseen, faults)
+		if missed*100 > faults*2 {
+			t.Errorf("with %d followers the exam misses %d of %d planted faults; want at most 2 in 100", followers, missed, faults)
 		}
 	}
 }
 
-// typedTrace is a trace as the track's rules read it.
+// typedTrace is a trace converted to the track's own types.
 type typedTrace struct {
 	config   *reference.Config
 	commands []reference.Command
 }
 
-// typedExam gives the exam's traces of one model, so that a fault is planted in and tried
-// on traces that are read once.
+// typedExam returns the exam's traces for one model, converted once for all faults.
 func typedExam(exam gen.Exam, followers int) []typedTrace {
 	var all []typedTrace
-	for _, one := range exam.Cases {
-		if len(one.Trace.Config.Brokers)-1 == followers {
-			config, commands := typed(one.Trace)
+	for _, tc := range exam.Cases {
+		if len(tc.Trace.Config.Brokers)-1 == followers {
+			config, commands := typed(tc.Trace)
 			all = append(all, typedTrace{config, commands})
 		}
 	}
 	return all
 }
 
-func (f *fault) showsInOneOf(traces []typedTrace) bool {
-	return slices.ContainsFunc(traces, func(one typedTrace) bool { return f.showsIn(one.config, one.commands) })
+func (f *fault) showsInAny(traces []typedTrace) bool {
+	return slices.ContainsFunc(traces, func(tc typedTrace) bool { return f.showsIn(tc.config, tc.commands) })
 }

@@ -9,66 +9,65 @@ import (
 	reference "isrgrade/reference/isr"
 )
 
-// Each shape must turn up in at least one of fifty candidates; the numbers are
-// those of the exercise.
+// Each shape must occur in at least one in fifty candidates, as the exercise specifies.
 func TestCandidatesHaveEveryPromisedShape(t *testing.T) {
 	const pool, minCount = 1000, 20
 	shapes := []struct {
-		words string
-		has   func(*drafted) bool
+		name string
+		has  func(*typedCandidate) bool
 	}{
-		{"a leader alone in its replica list", func(c *drafted) bool { return len(c.config.Replicas) == 1 }},
-		{"seven replicas", func(c *drafted) bool { return len(c.config.Replicas) == maxFollowers+1 }},
-		{"replicas in no order", func(c *drafted) bool { return !slices.IsSorted(c.config.Replicas) }},
-		{"MIN_ISR 1", func(c *drafted) bool { return c.config.MinISR == 1 }},
-		{"MIN_ISR of all", func(c *drafted) bool { return c.config.MinISR == len(c.config.Replicas) }},
-		{"an LEO beyond 32 bits", func(c *drafted) bool { return lastLEO(c) > 1<<31 }},
-		{"more than LAG_MAX records", func(c *drafted) bool { return c.config.LagMax >= 500 && lastLEO(c) > c.config.LagMax }},
+		{"a leader alone in its replica list", func(c *typedCandidate) bool { return len(c.config.Replicas) == 1 }},
+		{"seven replicas", func(c *typedCandidate) bool { return len(c.config.Replicas) == maxFollowers+1 }},
+		{"replicas in no order", func(c *typedCandidate) bool { return !slices.IsSorted(c.config.Replicas) }},
+		{"MIN_ISR 1", func(c *typedCandidate) bool { return c.config.MinISR == 1 }},
+		{"MIN_ISR of all", func(c *typedCandidate) bool { return c.config.MinISR == len(c.config.Replicas) }},
+		{"an LEO beyond 32 bits", func(c *typedCandidate) bool { return lastLEO(c) > 1<<31 }},
+		{"more than LAG_MAX records", func(c *typedCandidate) bool { return c.config.LagMax >= 500 && lastLEO(c) > c.config.LagMax }},
 		{"an offset that goes back", goesBack},
 		{"equal times", equalTimes},
 		{"STATUS at exactly LAG_MAX", statusAtAge(func(lagMax int64) int64 { return lagMax })},
 		{"STATUS just past LAG_MAX", statusAtAge(func(lagMax int64) int64 { return lagMax + 1 })},
 		{"STATUS at one and a half LAG_MAX", statusAtAge(func(lagMax int64) int64 { return lagMax + lagMax/2 })},
-		{"a return at the HW", returnsWith(func(s *reference.State, o int64) bool { return o == s.HW && o < s.LeaderLEO() })},
-		{"a return above the HW", returnsWith(func(s *reference.State, o int64) bool { return o > s.HW })},
-		{"a fetch below the HW that does not return", returnsWith(func(s *reference.State, o int64) bool { return o == s.HW-1 })},
+		{"a rejoin at the HW", outsiderFetches(func(s *reference.State, o int64) bool { return o == s.HW && o < s.LeaderLEO() })},
+		{"a rejoin above the HW", outsiderFetches(func(s *reference.State, o int64) bool { return o > s.HW })},
+		{"a fetch below the HW that does not rejoin", outsiderFetches(func(s *reference.State, o int64) bool { return o == s.HW-1 })},
 		{"APPEND with the leader alone in the ISR", appendsAlone},
 		{"a follower credited by the second branch", creditedBySecondBranch},
 	}
 	seen := make([]int, len(shapes))
 	for i := range pool {
-		one := draftedOf(t, gen.Options{Seed: 1}, i)
+		candidate := newTypedCandidate(t, gen.Options{Seed: 1}, i)
 		for s, shape := range shapes {
-			if shape.has(&one) {
+			if shape.has(&candidate) {
 				seen[s]++
 			}
 		}
 	}
 	for s, shape := range shapes {
 		if seen[s] < minCount {
-			t.Errorf("%s: %d of %d candidates, want at least %d", shape.words, seen[s], pool, minCount)
+			t.Errorf("%s: %d of %d candidates, want at least %d", shape.name, seen[s], pool, minCount)
 		}
 	}
 }
 
-// drafted is a candidate as the rules read it.
-type drafted struct {
+// typedCandidate is a candidate trace converted to the track's own types.
+type typedCandidate struct {
 	trace    *cases.Trace
 	config   reference.Config
 	commands []reference.Command
 }
 
-func draftedOf(t interface{ Fatal(...any) }, options gen.Options, index int) drafted {
+func newTypedCandidate(t interface{ Fatal(...any) }, options gen.Options, index int) typedCandidate {
 	exercise := Exercise()
 	trace, err := gen.Candidate(&exercise, options, index)
 	if err != nil {
 		t.Fatal(err)
 	}
 	config, commands := typed(trace)
-	return drafted{trace, *config, commands}
+	return typedCandidate{trace, *config, commands}
 }
 
-func lastLEO(c *drafted) int64 {
+func lastLEO(c *typedCandidate) int64 {
 	leo := int64(0)
 	for _, command := range c.commands {
 		leo += command.Records
@@ -76,13 +75,13 @@ func lastLEO(c *drafted) int64 {
 	return leo
 }
 
-// anyStep says whether some command of the trace, met in some state, is it.
-func anyStep(c *drafted, is func(before *reference.State, command reference.Command) bool) bool {
+// anyStep reports whether match is true for some command and the state before it.
+func anyStep(c *typedCandidate, match func(before *reference.State, command reference.Command) bool) bool {
 	lesson := reference.Lesson()
 	state := lesson.Begin(&c.config)
 	var reply reference.Reply
 	for _, command := range c.commands {
-		if is(&state, command) {
+		if match(&state, command) {
 			return true
 		}
 		lesson.Step(&c.config, &state, command, &reply)
@@ -90,13 +89,13 @@ func anyStep(c *drafted, is func(before *reference.State, command reference.Comm
 	return false
 }
 
-func goesBack(c *drafted) bool {
+func goesBack(c *typedCandidate) bool {
 	return anyStep(c, func(s *reference.State, command reference.Command) bool {
 		return command.Kind == reference.Fetch && command.Offset < s.Replicas[command.Follower].LEO
 	})
 }
 
-func equalTimes(c *drafted) bool {
+func equalTimes(c *typedCandidate) bool {
 	for i := range c.commands[1:] {
 		if c.commands[i].Time == c.commands[i+1].Time {
 			return true
@@ -105,8 +104,8 @@ func equalTimes(c *drafted) bool {
 	return false
 }
 
-func statusAtAge(age func(lagMax int64) int64) func(*drafted) bool {
-	return func(c *drafted) bool {
+func statusAtAge(age func(lagMax int64) int64) func(*typedCandidate) bool {
+	return func(c *typedCandidate) bool {
 		return anyStep(c, func(s *reference.State, command reference.Command) bool {
 			return command.Kind == reference.Status && slices.ContainsFunc(s.Replicas[1:], func(f reference.Replica) bool {
 				return f.InISR && command.Time-f.LastCaughtUpTime == age(c.config.LagMax)
@@ -115,21 +114,21 @@ func statusAtAge(age func(lagMax int64) int64) func(*drafted) bool {
 	}
 }
 
-func returnsWith(is func(s *reference.State, offset int64) bool) func(*drafted) bool {
-	return func(c *drafted) bool {
+func outsiderFetches(match func(s *reference.State, offset int64) bool) func(*typedCandidate) bool {
+	return func(c *typedCandidate) bool {
 		return anyStep(c, func(s *reference.State, command reference.Command) bool {
-			return command.Kind == reference.Fetch && !s.Replicas[command.Follower].InISR && is(s, command.Offset)
+			return command.Kind == reference.Fetch && !s.Replicas[command.Follower].InISR && match(s, command.Offset)
 		})
 	}
 }
 
-func appendsAlone(c *drafted) bool {
+func appendsAlone(c *typedCandidate) bool {
 	return len(c.config.Replicas) > 1 && anyStep(c, func(s *reference.State, command reference.Command) bool {
 		return command.Kind == reference.Append && s.ISRSize() == 1
 	})
 }
 
-func creditedBySecondBranch(c *drafted) bool {
+func creditedBySecondBranch(c *typedCandidate) bool {
 	return anyStep(c, func(s *reference.State, command reference.Command) bool {
 		if command.Kind != reference.Fetch {
 			return false

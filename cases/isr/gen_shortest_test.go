@@ -13,8 +13,9 @@ import (
 	"isrgrade/reference/isr/mistakes"
 )
 
-// with gives the exercise with other mistakes, and with models of these bounds.
-func with(b bounds, changes ...frame.Mistake[reference.Rules]) *gen.Exercise {
+// exerciseWith returns the exercise with search models of the given bounds. Any changes replace its
+// catalogue.
+func exerciseWith(b bounds, changes ...frame.Mistake[reference.Rules]) *gen.Exercise {
 	exercise := Exercise()
 	exercise.Search, exercise.Bounds = b.models(), b.String()
 	if len(changes) > 0 {
@@ -25,15 +26,15 @@ func with(b bounds, changes ...frame.Mistake[reference.Rules]) *gen.Exercise {
 
 func shortest(t testing.TB, entry int) gen.Found {
 	t.Helper()
-	found, err := gen.Shortest(t.Context(), with(defaultBounds()), frame.Mutation{Entry: entry})
+	found, err := gen.Shortest(t.Context(), exerciseWith(defaultBounds()), frame.Mutation{Entry: entry})
 	if err != nil {
 		t.Fatal(err)
 	}
 	return found
 }
 
-// lengthsNamed are the lengths of the catalogue's "What a good suite must do".
-var lengthsNamed = map[string]int{
+// knownLengths are upper bounds on the lengths of the shortest traces for some mistakes.
+var knownLengths = map[string]int{
 	"shrink-at-limit": 1, "any-fetch-counts": 3, "hw-decreases": 4, "no-second-branch": 5, "check-on-every-command": 5,
 	"early-rejoin": 6, "hw-not-on-append": 6, "rejoin-at-leader-leo": 7, "follower-leo-never-back": 7, "rejoin-only-if-recent": 7,
 }
@@ -47,38 +48,37 @@ func TestEvalShortestTracesAreNoLongerThanTheCatalogueSays(t *testing.T) {
 			continue
 		}
 		length := len(found.Trace.Steps)
-		if named, ok := lengthsNamed[mistake.ID]; ok && length > named {
-			t.Errorf("%s: the shortest trace has %d commands, %d were known to do:\n%s", mistake.ID, length, named, found.Trace)
+		if limit, ok := knownLengths[mistake.ID]; ok && length > limit {
+			t.Errorf("%s: the shortest trace has %d commands, want at most %d:\n%s", mistake.ID, length, limit, found.Trace)
 		}
-		if differ := firstDifference(reference.Lesson(), mistakes.Apply(mistake), found); differ != length-1 {
-			t.Errorf("%s: the outputs differ at command %d of %d, want the last:\n%s", mistake.ID, differ+1, length, found.Trace)
+		if index := firstDifference(reference.Lesson(), mistakes.Apply(mistake), found); index != length-1 {
+			t.Errorf("%s: the outputs differ at command %d of %d, want the last:\n%s", mistake.ID, index+1, length, found.Trace)
 		}
 	}
 }
 
-// firstDifference is the index of the command at which the two first print
-// something else, or -1.
+// firstDifference returns the index of the first command at which a and b print different replies,
+// or -1.
 func firstDifference(a, b reference.Rules, found gen.Found) int {
 	config, commands := typed(found.Trace)
 	for i := range commands {
-		if !alike(a.Run(config, commands[:i+1]), b.Run(config, commands[:i+1])) {
+		if !sameReplies(a.Run(config, commands[:i+1]), b.Run(config, commands[:i+1])) {
 			return i
 		}
 	}
 	return -1
 }
 
-func alike(a, b []reference.Reply) bool {
+func sameReplies(a, b []reference.Reply) bool {
 	return slices.EqualFunc(a, b, func(x, y reference.Reply) bool { return x.String() == y.String() })
 }
 
-// The search against brute force: every trace of at most three commands, with
-// plain times, without remembering any state.
+// The brute-force search tries every trace of at most three commands, without deduplicating states.
 func TestSearchAgreesWithTryingEveryTrace(t *testing.T) {
 	const maxCommands = 3
 	bounds := bounds{Followers: []int{1}, LagMax: []int64{1}, LEO: 2}
 	for entry, mistake := range mistakes.All() {
-		found, err := gen.Shortest(t.Context(), with(bounds), frame.Mutation{Entry: entry})
+		found, err := gen.Shortest(t.Context(), exerciseWith(bounds), frame.Mutation{Entry: entry})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -96,11 +96,11 @@ func TestSearchAgreesWithTryingEveryTrace(t *testing.T) {
 	}
 }
 
-// tryAll gives the length of the shortest trace, longer than the commands and at
-// most so long, that tells the program from the lesson; else most+1.
+// tryAll returns the length of the shortest extension of commands that distinguishes the program
+// from the lesson, or maxCommands+1 if there is none within maxCommands.
 func tryAll(w *gen.SearchModel, program reference.Rules, commands []reference.Command, now int64, maxCommands int) int {
 	lesson, config := reference.Lesson(), reference.ReadConfig(&w.Config)
-	if len(commands) > 0 && !alike(lesson.Run(&config, commands), program.Run(&config, commands)) {
+	if len(commands) > 0 && !sameReplies(lesson.Run(&config, commands), program.Run(&config, commands)) {
 		return len(commands)
 	}
 	best := maxCommands + 1
@@ -124,26 +124,26 @@ func validatorAfter(w *gen.SearchModel, commands []reference.Command) frame.Vali
 	return validator
 }
 
-// Six ways to write a right program: the search must exhaust its space.
+// Each rewrite is a correct program, so the search must exhaust its space.
 func TestEvalNoTraceExposesTheSixEquivalentRewrites(t *testing.T) {
 	tier.Eval(t)
 	bounds := defaultBounds()
-	for words, change := range notMistakes {
-		exercise := with(bounds, frame.Mistake[reference.Rules]{Words: frame.Metadata{ID: words}, Apply: change})
+	for name, change := range equivalentRewrites {
+		exercise := exerciseWith(bounds, frame.Mistake[reference.Rules]{Words: frame.Metadata{ID: name}, Apply: change})
 		found, err := gen.Shortest(t.Context(), exercise, frame.Mutation{})
 		if err != nil {
 			t.Fatal(err)
 		}
 		if found.Exists() {
-			t.Errorf("%s is called a mistake:\n%s", words, found.Trace)
+			t.Errorf("%s is reported as a mistake:\n%s", name, found.Trace)
 		}
 		if found.States < 10_000 {
-			t.Errorf("%s: only %d states were looked at; the space is larger", words, found.States)
+			t.Errorf("%s: only %d states were looked at; the space is larger", name, found.States)
 		}
 	}
 }
 
-var notMistakes = map[string]func(*reference.Rules){
+var equivalentRewrites = map[string]func(*reference.Rules){
 	"leaving out max in the caught-up rule": func(r *reference.Rules) {
 		r.CaughtUp = func(s *reference.State, follower int, t, offset int64) int64 {
 			f := &s.Replicas[follower]
@@ -196,8 +196,8 @@ var notMistakes = map[string]func(*reference.Rules){
 	},
 }
 
-// What the search rests on: cutting every wait to the oldest age that counts
-// changes no reply of any program.
+// The search relies on this: capping every wait at the oldest relevant age changes no reply of any
+// program.
 func TestLongerWaitsThanTheOldestAgeMakeNoDifference(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w := newSearchModel(rapid.IntRange(0, 3).Draw(t, "followers"), rapid.Int64Range(0, 6).Draw(t, "LAG_MAX"), 1, 1, 6)
@@ -211,7 +211,7 @@ func TestLongerWaitsThanTheOldestAgeMakeNoDifference(t *testing.T) {
 	})
 }
 
-// drawWaits gives the same commands twice: with any waits, and with waits of at
+// drawWaits returns the same commands twice: with any waits, and with waits of at
 // most the oldest age.
 func drawWaits(t *rapid.T, w *gen.SearchModel) (long, cut []reference.Command) {
 	var longNow, cutNow int64
@@ -239,24 +239,24 @@ func TestEveryPairIsSeparatedWithinTheBounds(t *testing.T) {
 	}
 	for i, a := range catalogue {
 		for _, b := range catalogue[:i] {
-			one, other := mistakes.All()[a], mistakes.All()[b]
+			first, second := mistakes.All()[a], mistakes.All()[b]
 			within := defaultBounds()
-			if one.ID == "lag-in-whole-seconds" && other.ID == "never-shrinks" {
-				within = bounds{Followers: []int{1}, LagMax: []int64{2000}} // under the usual ones no second passes
+			if first.ID == "lag-in-whole-seconds" && second.ID == "never-shrinks" {
+				within = bounds{Followers: []int{1}, LagMax: []int64{2000}} // no full second passes within the default bounds
 			}
-			found, err := gen.ShortestBetween(t.Context(), with(within), []frame.Mutation{{Entry: a}}, []frame.Mutation{{Entry: b}})
+			found, err := gen.ShortestBetween(t.Context(), exerciseWith(within), []frame.Mutation{{Entry: a}}, []frame.Mutation{{Entry: b}})
 			if err != nil {
 				t.Fatal(err)
 			}
-			if !found.Exists() || firstDifference(mistakes.Apply(one), mistakes.Apply(other), found) != len(found.Trace.Steps)-1 {
-				t.Errorf("%s and %s: no trace within %s tells them apart at its last command", one.ID, other.ID, within)
+			if !found.Exists() || firstDifference(mistakes.Apply(first), mistakes.Apply(second), found) != len(found.Trace.Steps)-1 {
+				t.Errorf("%s and %s: no trace within %s distinguishes them at its last command", first.ID, second.ID, within)
 			}
 		}
 	}
 }
 
 func TestASearchEndsAtItsLimitOfStates(t *testing.T) {
-	exercise := with(defaultBounds())
+	exercise := exerciseWith(defaultBounds())
 	mutations := []frame.Mutation{{Entry: exercise.Find("no-second-branch")}}
 	for states, want := range map[int]bool{1: false, 1_000_000: true} {
 		found, err := gen.ShortestWithin(t.Context(), exercise, nil, mutations, states)
@@ -270,7 +270,7 @@ func TestBoundsDescribeTheSearchSpace(t *testing.T) {
 	want := "0, 1 or 2 followers, every MIN_ISR, LAG_MAX 2, any times, a leader's LEO of at most 3; " +
 		"with 0 or 1 followers also all offsets times 2^31"
 	if got := defaultBounds().String(); got != want {
-		t.Errorf("the bounds are said as %q, want %q", got, want)
+		t.Errorf("String() = %q, want %q", got, want)
 	}
 }
 

@@ -28,15 +28,15 @@ func suite(t testing.TB, options gen.Options) gen.Result {
 	return result
 }
 
-// The golden holds what programs read, not the comments, which quote the
-// catalogue's titles.
+// The golden file covers the programs' input but not the comments, which quote the catalogue's
+// titles.
 func TestSameSeedGivesTheSameBytesEverywhere(t *testing.T) {
 	var got strings.Builder
 	for _, options := range []gen.Options{{Seed: 1}, {Seed: 7}, {Seed: 1<<64 - 1}, {Seed: 7, Stage: "4-caught-up"}, {Seed: 7, Followers: 2, Commands: 25, Count: 12}} {
 		hash, generated := sha256.New(), suite(t, options).Cases
-		for _, one := range generated {
-			hash.Write([]byte(one.Name + "\n"))
-			hash.Write(one.Trace.Input())
+		for _, tc := range generated {
+			hash.Write([]byte(tc.Name + "\n"))
+			hash.Write(tc.Trace.Input())
 		}
 		recipe, _, _ := strings.Cut(generated[0].Trace.Title(), ", trace 1 of")
 		fmt.Fprintf(&got, "%s %x\n", recipe, hash.Sum(nil))
@@ -52,7 +52,7 @@ func TestSameSeedGivesTheSameBytesEverywhere(t *testing.T) {
 		t.Fatal(err)
 	}
 	if got.String() != string(want) {
-		t.Errorf("the bytes of some seeds changed. If that is meant, change gen.Version and run with -update.\ngot\n%swant\n%s", got.String(), want)
+		t.Errorf("the bytes of some seeds changed. If that is intended, change gen.Version and run with -update.\ngot\n%swant\n%s", got.String(), want)
 	}
 }
 
@@ -60,8 +60,8 @@ func TestBytesDoNotDependOnTheNumberOfCPUs(t *testing.T) {
 	texts := map[int]string{}
 	for _, cpus := range []int{1, 4} {
 		before := runtime.GOMAXPROCS(cpus)
-		for _, one := range suite(t, gen.Options{Seed: 5}).Cases {
-			texts[cpus] += one.Trace.String()
+		for _, tc := range suite(t, gen.Options{Seed: 5}).Cases {
+			texts[cpus] += tc.Trace.String()
 		}
 		runtime.GOMAXPROCS(before)
 	}
@@ -73,16 +73,16 @@ func TestBytesDoNotDependOnTheNumberOfCPUs(t *testing.T) {
 func TestFirstCommentSaysHowToRepeatAndWhatIsExposed(t *testing.T) {
 	result := suite(t, gen.Options{Seed: 7, Commands: 60})
 	named := map[string]bool{}
-	for i, one := range result.Cases {
+	for i, tc := range result.Cases {
 		start := fmt.Sprintf("isrgrade %s seed 7, commands 60, trace %d of %d: ", gen.Version, i+1, len(result.Cases))
-		if !strings.HasPrefix(one.Trace.Title(), start) {
-			t.Errorf("the title of %s is %q; it must start with %q", one.Name, one.Trace.Title(), start)
+		if !strings.HasPrefix(tc.Trace.Title(), start) {
+			t.Errorf("the title of %s is %q; it must start with %q", tc.Name, tc.Trace.Title(), start)
 		}
-		intro := strings.Join(one.Trace.Intro, " ")
-		table := gen.Matrix(mistakes.Model(), []cases.Case{one})
+		intro := strings.Join(tc.Trace.Intro, " ")
+		table := gen.Matrix(mistakes.Model(), []cases.Case{tc})
 		for m, mistake := range table.Mistakes {
-			if said := slices.Contains(strings.FieldsFunc(intro, isBetweenWords), mistake.ID); said != table.Exposed[m][0] {
-				t.Errorf("%s: exposing %s is %v, but its comment says %v", one.Name, mistake.ID, table.Exposed[m][0], said)
+			if mentioned := slices.Contains(strings.FieldsFunc(intro, isSeparator), mistake.ID); mentioned != table.Exposed[m][0] {
+				t.Errorf("%s: exposing %s is %v, but its comment says %v", tc.Name, mistake.ID, table.Exposed[m][0], mentioned)
 			}
 			named[mistake.ID] = named[mistake.ID] || table.Exposed[m][0]
 		}
@@ -92,7 +92,7 @@ func TestFirstCommentSaysHowToRepeatAndWhatIsExposed(t *testing.T) {
 	}
 }
 
-func isBetweenWords(r rune) bool { return r == ' ' || r == ',' || r == '.' }
+func isSeparator(r rune) bool { return r == ' ' || r == ',' || r == '.' }
 
 func BenchmarkSuite(b *testing.B) {
 	for seed := uint64(1); b.Loop(); seed = seed%200 + 1 {

@@ -7,24 +7,23 @@ import (
 	"strings"
 )
 
-// The exercise's "The input" once more, written with regular expressions and
-// numbers of any size, to hold the parser against.
+// An independent implementation of the exercise's input grammar, using regular expressions and big
+// integers. The parser is compared with it.
 var (
-	oneNumber = `(0|[1-9][0-9]*)`
-	header    = regexp.MustCompile(`^LAG_MAX ` + oneNumber + `\nMIN_ISR ` + oneNumber + `\nREPLICAS (` + oneNumber + `(?: ` + oneNumber + `)*)\n`)
-	command   = regexp.MustCompile(`^t=` + oneNumber + ` (?:APPEND ` + oneNumber + `|FETCH ` + oneNumber + ` offset ` + oneNumber + `|STATUS)$`)
-	limit     = new(big.Int).Lsh(big.NewInt(1), 63)
+	numberPattern = `(0|[1-9][0-9]*)`
+	header        = regexp.MustCompile(`^LAG_MAX ` + numberPattern + `\nMIN_ISR ` + numberPattern + `\nREPLICAS (` + numberPattern + `(?: ` + numberPattern + `)*)\n`)
+	command       = regexp.MustCompile(`^t=` + numberPattern + ` (?:APPEND ` + numberPattern + `|FETCH ` + numberPattern + ` offset ` + numberPattern + `|STATUS)$`)
+	limit         = new(big.Int).Lsh(big.NewInt(1), 63)
 )
 
-// grammarViolation says how input breaks the rules that the exercise gives for what a
-// program reads, or "".
+// grammarViolation describes how input violates the grammar, or returns "" if it is valid.
 func grammarViolation(input string) string {
 	found := header.FindStringSubmatch(input)
 	if found == nil {
 		return "no header"
 	}
 	replicas := strings.Split(found[3], " ")
-	if why := headerOffence(found[1], found[2], replicas); why != "" {
+	if why := headerViolation(found[1], found[2], replicas); why != "" {
 		return why
 	}
 	rest := input[len(found[0]):]
@@ -34,25 +33,25 @@ func grammarViolation(input string) string {
 	if !strings.HasSuffix(rest, "\n") {
 		return "the last line has no end"
 	}
-	return commandsOffence(strings.Split(strings.TrimSuffix(rest, "\n"), "\n"), replicas)
+	return commandsViolation(strings.Split(strings.TrimSuffix(rest, "\n"), "\n"), replicas)
 }
 
-func headerOffence(lagMax, minISR string, replicas []string) string {
+func headerViolation(lagMax, minISR string, replicas []string) string {
 	seen := map[string]bool{}
 	for _, id := range replicas {
-		if seen[id] || !fits(big64(id)) {
+		if seen[id] || !fitsInt64(parseBig(id)) {
 			return "replica " + id
 		}
 		seen[id] = true
 	}
-	n := big64(minISR)
-	if !fits(big64(lagMax)) || n.Sign() == 0 || n.Cmp(big.NewInt(int64(len(replicas)))) > 0 {
+	n := parseBig(minISR)
+	if !fitsInt64(parseBig(lagMax)) || n.Sign() == 0 || n.Cmp(big.NewInt(int64(len(replicas)))) > 0 {
 		return "LAG_MAX or MIN_ISR"
 	}
 	return ""
 }
 
-func commandsOffence(lines, replicas []string) string {
+func commandsViolation(lines, replicas []string) string {
 	now, leo := new(big.Int), new(big.Int)
 	followers := replicas[1:]
 	for _, line := range lines {
@@ -60,33 +59,33 @@ func commandsOffence(lines, replicas []string) string {
 		if found == nil {
 			return fmt.Sprintf("no command: %q", line)
 		}
-		if t := big64(found[1]); !fits(t) || t.Cmp(now) < 0 {
+		if t := parseBig(found[1]); !fitsInt64(t) || t.Cmp(now) < 0 {
 			return "time: " + line
 		} else {
 			now = t
 		}
 		if found[2] != "" {
-			if leo.Add(leo, big64(found[2])); found[2] == "0" || !fits(leo) {
+			if leo.Add(leo, parseBig(found[2])); found[2] == "0" || !fitsInt64(leo) {
 				return "records: " + line
 			}
 		}
-		if found[3] != "" && (!contains(followers, found[3]) || big64(found[4]).Cmp(leo) > 0) {
+		if found[3] != "" && (!contains(followers, found[3]) || parseBig(found[4]).Cmp(leo) > 0) {
 			return "follower or offset: " + line
 		}
 	}
 	return ""
 }
 
-func big64(digits string) *big.Int {
+func parseBig(digits string) *big.Int {
 	n, _ := new(big.Int).SetString(digits, 10)
 	return n
 }
 
-func fits(n *big.Int) bool { return n.Cmp(limit) < 0 }
+func fitsInt64(n *big.Int) bool { return n.Cmp(limit) < 0 }
 
 func contains(ids []string, id string) bool {
-	for _, one := range ids {
-		if one == id {
+	for _, other := range ids {
+		if other == id {
 			return true
 		}
 	}

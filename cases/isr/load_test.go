@@ -16,8 +16,8 @@ const (
 	badReply = "# Wrong HW.\n" + head + "t=0 APPEND 4\nt=1 STATUS\n> t=1 LEO=4 HW=4 ISR=5,6,7 WRITES=OK\n"
 )
 
-// write puts files, by name, into a new folder.
-func write(t *testing.T, files map[string]string) string {
+// writeFiles writes the files into a new temporary folder and returns its path.
+func writeFiles(t *testing.T, files map[string]string) string {
 	t.Helper()
 	folder := t.TempDir()
 	for name, text := range files {
@@ -32,8 +32,8 @@ func write(t *testing.T, files map[string]string) string {
 	return folder
 }
 
-func TestLoadGivesAFoldersCasesByName(t *testing.T) {
-	folder := write(t, map[string]string{
+func TestLoadReturnsAFoldersCasesSortedByName(t *testing.T) {
+	folder := writeFiles(t, map[string]string{
 		"3-shrink/mine.trace": goodCase,
 		"more/deep/one.txt":   goodCase,
 		"top":                 goodCase,
@@ -52,74 +52,74 @@ func TestLoadGivesAFoldersCasesByName(t *testing.T) {
 	if len(found) != len(want) {
 		t.Fatalf("%d cases, want %d", len(found), len(want))
 	}
-	for i, one := range found {
-		if one.Name != want[i].name || one.Stage != want[i].stage || one.Trace.Title() != "Fine." {
-			t.Errorf("case %d is %s in stage %s, want %s in %s", i, one.Name, one.Stage, want[i].name, want[i].stage)
+	for i, tc := range found {
+		if tc.Name != want[i].name || tc.Stage != want[i].stage || tc.Trace.Title() != "Fine." {
+			t.Errorf("case %d is %s in stage %s, want %s in %s", i, tc.Name, tc.Stage, want[i].name, want[i].stage)
 		}
 	}
 }
 
-func TestLoadGivesTheOneCaseOfAFile(t *testing.T) {
-	found, err := track.Load(filepath.Join(write(t, map[string]string{"mine.trace": goodCase}), "mine.trace"))
+func TestLoadReadsASingleFile(t *testing.T) {
+	found, err := track.Load(filepath.Join(writeFiles(t, map[string]string{"mine.trace": goodCase}), "mine.trace"))
 	if err != nil || len(found) != 1 || found[0].Name != "mine" || found[0].Stage != cases.OwnStage {
 		t.Errorf("found %+v, %v", found, err)
 	}
 }
 
 func TestLoadRejectsAWrongReply(t *testing.T) {
-	folder := write(t, map[string]string{"wrong.trace": badReply})
+	folder := writeFiles(t, map[string]string{"wrong.trace": badReply})
 	file := filepath.Join(folder, "wrong.trace")
 	for _, name := range []string{folder, file} {
 		found, err := track.Load(name)
 		checkSyntaxError(t, err, file, 7, `the reference says "t=1 LEO=4 HW=0 ISR=5,6,7 WRITES=OK"`)
 		if found != nil {
-			t.Errorf("a case with a wrong reply was given out")
+			t.Errorf("Load returned a case with a wrong reply")
 		}
 	}
 }
 
-// So an author mends all his files at once. Ten lines fill a screen.
+// Reporting several problems lets an author fix them in one pass; ten lines fit on a screen.
 func TestLoadReportsUpToTenProblemsWithTheirFiles(t *testing.T) {
 	files := map[string]string{"a.trace": badReply, "b/b.trace": "LAG_MAX\n", "c.trace": goodCase, "d.trace": badReply}
-	folder := write(t, files)
+	folder := writeFiles(t, files)
 	_, err := track.Load(folder)
 	if err == nil {
-		t.Fatal("broken files are taken")
+		t.Fatal("Load accepted broken files")
 	}
-	told := strings.Split(err.Error(), "\n")
+	lines := strings.Split(err.Error(), "\n")
 	var where []string
-	for _, line := range told {
+	for _, line := range lines {
 		name, _, _ := strings.Cut(strings.TrimPrefix(line, folder+"/"), " ")
 		where = append(where, name)
 	}
 	if want := []string{"a.trace:7:", "b/b.trace:1:", "d.trace:7:"}; !slices.Equal(where, want) {
-		t.Errorf("told at %v, want %v:\n%v", where, want, err)
+		t.Errorf("problems reported at %v, want %v:\n%v", where, want, err)
 	}
 	for i := range 12 {
 		files[fmt.Sprintf("e%d.trace", i)] = badReply
 	}
-	if _, err = track.Load(write(t, files)); strings.Count(err.Error(), "\n") != 9 {
-		t.Errorf("of 15 problems ten should be told:\n%v", err)
+	if _, err = track.Load(writeFiles(t, files)); strings.Count(err.Error(), "\n") != 9 {
+		t.Errorf("want 10 of the 15 problems reported:\n%v", err)
 	}
 }
 
 func TestLoadSaysWhatIsMissingOrAmbiguous(t *testing.T) {
 	for _, row := range []struct {
-		reason string
-		name   string
-		says   string
+		reason   string
+		name     string
+		wantText string
 	}{
 		{"no such file", filepath.Join(t.TempDir(), "absent"), "read the cases"},
 		{"an empty folder", t.TempDir(), "no trace file in this folder"},
-		{"two files of one name", write(t, map[string]string{"a.trace": goodCase, "a.txt": goodCase}), "two case files are named a"},
-		{"a malformed file deep inside", write(t, map[string]string{"x/y.trace": "LAG_MAX\n"}), "x/y.trace:1: LAG_MAX is"},
+		{"two files of one name", writeFiles(t, map[string]string{"a.trace": goodCase, "a.txt": goodCase}), "two case files are named a"},
+		{"a malformed file deep inside", writeFiles(t, map[string]string{"x/y.trace": "LAG_MAX\n"}), "x/y.trace:1: LAG_MAX is"},
 	} {
 		found, err := track.Load(row.name)
-		if err == nil || !strings.Contains(err.Error(), row.says) {
-			t.Errorf("%s: the error is %v, want one that says %q", row.reason, err, row.says)
+		if err == nil || !strings.Contains(err.Error(), row.wantText) {
+			t.Errorf("%s: the error is %v, want one that says %q", row.reason, err, row.wantText)
 		}
 		if found != nil {
-			t.Errorf("%s: cases were given out all the same", row.reason)
+			t.Errorf("%s: Load returned cases despite the error", row.reason)
 		}
 	}
 }

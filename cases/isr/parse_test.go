@@ -10,15 +10,15 @@ import (
 	reference "isrgrade/reference/isr"
 )
 
-// head is a right header of three lines; a command after it is on line 4.
+// head is a valid three-line header, so the first command after it is on line 4.
 const head = "LAG_MAX 500\nMIN_ISR 2\nREPLICAS 5 6 7\n"
 
-// malformed lists traces that break one rule each of the exercise's "The input".
+// malformed lists traces that each violate one rule of the input format.
 var malformed = []struct {
-	reason string
-	text   string
-	line   int
-	says   string // part of what is wrong or of what would be right
+	reason   string
+	text     string
+	line     int
+	wantText string // a substring of the error
 }{
 	{"an empty file", "", 1, "the file ends before LAG_MAX"},
 	{"nothing but a comment", "# Nothing.\n", 2, "the file ends before LAG_MAX"},
@@ -60,10 +60,10 @@ var malformed = []struct {
 	{"a time and a blank", head + "t=0 \n", 4, "is not a command"},
 
 	{"APPEND 0", head + "t=0 APPEND 0\n", 4, `APPEND is given "0"; append 1`},
-	{"APPEND of less than nothing", head + "t=0 APPEND -4\n", 4, `APPEND is given "-4"`},
+	{"APPEND of a negative number", head + "t=0 APPEND -4\n", 4, `APPEND is given "-4"`},
 	{"APPEND without a number", head + "t=0 APPEND\n", 4, "is not a command"},
 	{"APPEND with two numbers", head + "t=0 APPEND 4 4\n", 4, "is not a command"},
-	{"the LEO leaves 64 bits", head + "t=0 APPEND 9223372036854775807\nt=1 APPEND 1\n", 5, "9223372036854775807 + 1 does not fit"},
+	{"the LEO overflows", head + "t=0 APPEND 9223372036854775807\nt=1 APPEND 1\n", 5, "9223372036854775807 + 1 does not fit"},
 
 	{"the leader fetches", head + "t=0 FETCH 5 offset 0\n", 4, "broker 5 is the leader; only a follower fetches"},
 	{"an unknown broker fetches", head + "t=0 FETCH 8 offset 0\n", 4, "broker 8 is not in REPLICAS"},
@@ -82,16 +82,16 @@ var malformed = []struct {
 	{"a carriage return at the end of the file", head + "t=0 STATUS\r", 4, `the line contains '\r'`},
 	{"a no-break space", head + "t=0\u00a0STATUS\n", 4, "the line contains '\\u00a0'"},
 	{"digits of another script", head + "t=٣ STATUS\n", 4, "the line contains '٣'"},
-	{"a byte order mark that begins no file", head + "\ufefft=0 STATUS\n", 4, "the line contains '\\ufeff'"},
+	{"a byte order mark in the middle", head + "\ufefft=0 STATUS\n", 4, "the line contains '\\ufeff'"},
 	{"UTF-16", "\xff\xfeL\x00A\x00", 1, "the file is text in UTF-16; save it as UTF-8"},
-	{"UTF-16 of another machine", "\xfe\xff\x00L\x00A\x00\n", 1, "the file is text in UTF-16; save it as UTF-8"},
-	{"bytes that are no UTF-8", head + "t=0 STATUS\xff\n", 4, "use printable ASCII"},
+	{"big-endian UTF-16", "\xfe\xff\x00L\x00A\x00\n", 1, "the file is text in UTF-16; save it as UTF-8"},
+	{"invalid UTF-8", head + "t=0 STATUS\xff\n", 4, "use printable ASCII"},
 	{"a NUL", head + "t=0 STATUS\x00\n", 4, `the line contains '\x00'`},
 
 	{"a comment that rings the bell", "# \a\n" + head, 1, `the comment contains '\a'`},
 	{"a comment that colours the terminal", "# \x1b[31m\n" + head, 1, `the comment contains '\x1b'`},
 	{"a comment with an 8-bit escape", "# \u009b31m\n" + head, 1, `the comment contains '\u009b'`},
-	{"a comment that turns the text around", "# \u202e\n" + head, 1, `the comment contains '\u202e'`},
+	{"a comment with a right-to-left override", "# \u202e\n" + head, 1, `the comment contains '\u202e'`},
 	{"a comment in Latin-1", "# caf\xe9\n" + head, 1, "the comment is not valid UTF-8"},
 	{"a comment after a command", head + "t=0 STATUS # now\n", 4, "is not a command"},
 
@@ -108,15 +108,15 @@ func TestParseRejects(t *testing.T) {
 	for _, row := range malformed {
 		t.Run(row.reason, func(t *testing.T) {
 			trace, err := track.Parse("bad.trace", []byte(row.text))
-			checkSyntaxError(t, err, "bad.trace", row.line, row.says)
+			checkSyntaxError(t, err, "bad.trace", row.line, row.wantText)
 			if trace != nil {
-				t.Error("a malformed trace was given out")
+				t.Error("Parse returned a malformed trace")
 			}
 		})
 	}
 }
 
-func checkSyntaxError(t *testing.T, err error, file string, line int, says string) {
+func checkSyntaxError(t *testing.T, err error, file string, line int, wantText string) {
 	t.Helper()
 	var syntax *cases.SyntaxError
 	if !errors.As(err, &syntax) {
@@ -128,20 +128,19 @@ func checkSyntaxError(t *testing.T, err error, file string, line int, says strin
 	if syntax.What == "" || syntax.Want == "" {
 		t.Errorf("the error does not say both what is wrong and what would be right: %v", err)
 	}
-	if !strings.Contains(err.Error(), says) {
-		t.Errorf("the error is\n  %v\nand does not say\n  %s", err, says)
+	if !strings.Contains(err.Error(), wantText) {
+		t.Errorf("the error is\n  %v\nand does not say\n  %s", err, wantText)
 	}
 	if strings.ContainsFunc(err.Error(), func(r rune) bool { return r < ' ' || r == 0x7f }) {
-		t.Errorf("the error shows control characters as they are: %q", err)
+		t.Errorf("the error contains unescaped control characters: %q", err)
 	}
 }
 
-// The second reading of the rules rejects the same traces, comments and replies
-// left aside.
+// grammarViolation does not handle comments and replies, so traces with them are skipped.
 func TestGrammarCheckRejectsWhatParseRejects(t *testing.T) {
 	for _, row := range malformed {
 		if !strings.ContainsAny(row.text, "#>") && grammarViolation(row.text) == "" {
-			t.Errorf("%s: %q looks right to the second reading", row.reason, row.text)
+			t.Errorf("%s: grammarViolation accepts %q", row.reason, row.text)
 		}
 	}
 }
@@ -204,7 +203,7 @@ func TestParseReadsEveryPart(t *testing.T) {
 	}
 }
 
-func TestATraceAsPeopleTypeItIsRead(t *testing.T) {
+func TestParseNormalizesWhitespace(t *testing.T) {
 	const typed = "\n#\ta\u00a0title\nLAG_MAX 500 \nMIN_ISR 1\t\n\nREPLICAS 5 6\n  t=0 STATUS\u00a0\n> t=0 LEO=0 HW=0 ISR=5,6 WRITES=OK \n \n\n"
 	const want = "# a title\nLAG_MAX 500\nMIN_ISR 1\nREPLICAS 5 6\nt=0 STATUS\n> t=0 LEO=0 HW=0 ISR=5,6 WRITES=OK\n"
 

@@ -14,15 +14,15 @@ import (
 	"pgregory.net/rapid"
 )
 
-// FuzzParse feeds any bytes: Parse never panics, and whatever it accepts prints
-// and parses to the same again and obeys the exercise.
+// FuzzParse checks that Parse never panics, and that every trace it accepts round-trips and follows
+// the input grammar.
 func FuzzParse(f *testing.F) {
 	suite, err := track.BuiltIn()
 	if err != nil {
 		f.Fatal(err)
 	}
-	for _, one := range suite {
-		f.Add([]byte(one.Trace.String()))
+	for _, tc := range suite {
+		f.Add([]byte(tc.Trace.String()))
 	}
 	for _, row := range malformed {
 		f.Add([]byte(row.text))
@@ -30,17 +30,17 @@ func FuzzParse(f *testing.F) {
 	f.Fuzz(func(t *testing.T, text []byte) {
 		trace, err := track.Parse("fuzz.trace", text)
 		if err != nil {
-			checkSameJudgement(t, text, false)
+			checkAgreesWithGrammar(t, text, false)
 			return
 		}
-		checkSameJudgement(t, text, true)
-		checkStable(t, trace)
+		checkAgreesWithGrammar(t, text, true)
+		checkRoundTrip(t, trace)
 	})
 }
 
-// checkSameJudgement holds Parse against the second reading of the rules, on
-// texts that have nothing but what a program reads.
-func checkSameJudgement(t *testing.T, text []byte, accepted bool) {
+// checkAgreesWithGrammar compares Parse with grammarViolation on texts without comments and
+// replies.
+func checkAgreesWithGrammar(t *testing.T, text []byte, accepted bool) {
 	t.Helper()
 	if bytes.ContainsAny(text, "#>") {
 		return
@@ -48,11 +48,11 @@ func checkSameJudgement(t *testing.T, text []byte, accepted bool) {
 	input := strings.TrimPrefix(string(text), "\ufeff")
 	input = strings.TrimSuffix(strings.ReplaceAll(input, "\r\n", "\n"), "\n") + "\n"
 	if why := grammarViolation(input); (why == "") != accepted {
-		t.Errorf("Parse accepts: %t; the second reading finds %q in\n%q", accepted, why, text)
+		t.Errorf("Parse accepts: %t; grammarViolation finds %q in\n%q", accepted, why, text)
 	}
 }
 
-func checkStable(t interface{ Errorf(string, ...any) }, trace *cases.Trace) {
+func checkRoundTrip(t interface{ Errorf(string, ...any) }, trace *cases.Trace) {
 	printed := trace.String()
 	again, err := track.Parse("printed.trace", []byte(printed))
 	if err != nil {
@@ -64,7 +64,7 @@ func checkStable(t interface{ Errorf(string, ...any) }, trace *cases.Trace) {
 	}
 	input := string(trace.Input())
 	if why := grammarViolation(input); why != "" {
-		t.Errorf("the input breaks the exercise, %s:\n%s", why, input)
+		t.Errorf("the input violates the grammar, %s:\n%s", why, input)
 	}
 	fromInput, err := track.Parse("input.trace", []byte(input))
 	if err != nil {
@@ -72,7 +72,7 @@ func checkStable(t interface{ Errorf(string, ...any) }, trace *cases.Trace) {
 		return
 	}
 	if !slices.Equal(fromInput.Commands(), trace.Commands()) || !reflect.DeepEqual(fromInput.Config, trace.Config) {
-		t.Errorf("the input is another trace:\n%s", input)
+		t.Errorf("the input parses to a different trace:\n%s", input)
 	}
 }
 
@@ -90,7 +90,7 @@ func TestPrintThenParseGivesTheSameTrace(t *testing.T) {
 		if !reflect.DeepEqual(again, trace) {
 			t.Fatalf("parsed again:\n%#v\nwant:\n%#v", again, trace)
 		}
-		checkStable(t, trace)
+		checkRoundTrip(t, trace)
 	})
 }
 
@@ -110,7 +110,7 @@ func anyTrace(t *rapid.T) *cases.Trace {
 		}
 	}
 	if len(trace.Steps) == 0 {
-		trace.Steps = nil // as Parse gives it; and all comments are the intro then
+		trace.Steps = nil // as Parse returns it; without steps, all comments belong to the intro
 		return trace
 	}
 	trace.Trailing = comments.Draw(t, "trailing")
@@ -120,7 +120,7 @@ func anyTrace(t *rapid.T) *cases.Trace {
 // reply draws nil or the one line of a reply.
 var reply = rapid.OneOf(rapid.Just([]string(nil)), rapid.SliceOfN(rapid.StringMatching(`[!-~]([ -~]*[!-~])?`), 1, 1))
 
-// comments draws nil or some comment lines, as Parse would give them.
+// comments draws nil or some comment lines, as Parse would return them.
 var comments = rapid.OneOf(
 	rapid.Just([]string(nil)),
 	rapid.SliceOfN(rapid.StringMatching(`[ -~äß元✓]{0,20}`), 1, 3),

@@ -17,8 +17,8 @@ type gap struct {
 	edit  func(*reference.Rules)
 }
 
-// gapsOf gives, for each stage after the first, the ways in which it may still be
-// missing when a student works on the stage current.
+// gapsOf returns the ways in which the rules of stage may be missing while a student works on stage
+// current.
 func gapsOf(t *testing.T, stage, current string) []gap {
 	switch stage {
 	case "2-fetch":
@@ -44,13 +44,12 @@ func ignoreFetch(rules *reference.Rules) {
 	rules.Advance = func(int64, int64) int64 { return 0 }
 }
 
-// highWatermarkGaps gives every set of stage 6's shortcuts that a program can
-// take at once, with two exceptions.
+// highWatermarkGaps returns every compatible combination of stage 6's shortcuts, with two
+// exceptions.
 //
-// Raised neither by FETCH nor after the check there would be no HW at all, and
-// that is stage 2's. And stage 5 needs a HW over the ISR alone: over all replicas
-// it never passes a follower that is out, so nobody would ever be too low to
-// join.
+// A HW that is raised neither by FETCH nor after the check never moves, which is the gap of stage
+// 2. And stage 5 needs a HW over the ISR only: a HW over all replicas never passes a follower
+// outside the ISR, so no follower would ever be too far behind to join.
 func highWatermarkGaps(t *testing.T, current string) []gap {
 	shortcuts := []string{"hw-decreases", "hw-not-on-shrink", "hw-not-on-append", "hw-without-leader", "hw-only-at-status"}
 	if current != "5-rejoin" {
@@ -66,13 +65,13 @@ func highWatermarkGaps(t *testing.T, current string) []gap {
 	return gaps
 }
 
-func subsets(of []string) [][]string {
-	if len(of) == 0 {
+func subsets(items []string) [][]string {
+	if len(items) == 0 {
 		return [][]string{nil}
 	}
 	var all [][]string
-	for _, rest := range subsets(of[1:]) {
-		all = append(all, rest, slices.Concat(of[:1], rest))
+	for _, rest := range subsets(items[1:]) {
+		all = append(all, rest, slices.Concat(items[:1], rest))
 	}
 	return all
 }
@@ -93,26 +92,26 @@ func gapFromMistakes(t *testing.T, ids ...string) gap {
 	}}
 }
 
-// halfFinished gives the programs that are right up to the stage current and lack
-// some or all of what comes later.
+// halfFinished returns the programs that are correct up to stage current and lack some or all later
+// stages.
 func halfFinished(t *testing.T, current string) []gap {
 	later := stagesAfter(current)
 	var programs []gap
 	for _, stage := range later {
 		programs = append(programs, gapsOf(t, stage, current)...)
 	}
-	return append(programs, everyChoice(t, later, current)...)
+	return append(programs, gapCombinations(t, later, current)...)
 }
 
-// everyChoice gives the programs that lack all of the stages, one for each choice
-// of a gap a stage.
-func everyChoice(t *testing.T, stages []string, current string) []gap {
+// gapCombinations returns the programs that lack all of the stages, one for each way of choosing
+// one gap per stage.
+func gapCombinations(t *testing.T, stages []string, current string) []gap {
 	programs := []gap{{}}
 	for _, stage := range stages {
 		var longer []gap
 		for _, program := range programs {
 			for _, next := range gapsOf(t, stage, current) {
-				longer = append(longer, both(program, next))
+				longer = append(longer, combine(program, next))
 			}
 		}
 		programs = longer
@@ -120,7 +119,7 @@ func everyChoice(t *testing.T, stages []string, current string) []gap {
 	return programs
 }
 
-func both(a, b gap) gap {
+func combine(a, b gap) gap {
 	return gap{strings.TrimPrefix(a.names+", "+b.names, ", "), func(rules *reference.Rules) {
 		if a.edit != nil {
 			a.edit(rules)
@@ -151,9 +150,9 @@ func TestNoCaseNeedsARuleOfALaterStage(t *testing.T) {
 	suite := tracktest.BuiltIn(t, &track)
 	for _, stage := range track.Stages {
 		for _, program := range halfFinished(t, stage.ID) {
-			for _, one := range suite {
-				if one.Stage == stage.ID && exposes(one, program.rules()) {
-					t.Errorf("%s fails a program that lacks later rules only: %s", one.Name, program.names)
+			for _, tc := range suite {
+				if tc.Stage == stage.ID && exposes(tc, program.rules()) {
+					t.Errorf("%s fails a program that lacks later rules only: %s", tc.Name, program.names)
 				}
 			}
 		}
@@ -162,33 +161,33 @@ func TestNoCaseNeedsARuleOfALaterStage(t *testing.T) {
 
 // Otherwise points would be given for work not done.
 func TestEveryCaseNeedsARuleOfItsOwnStage(t *testing.T) {
-	for _, one := range tracktest.BuiltIn(t, &track) {
-		if one.Stage == track.Stages[0].ID {
+	for _, tc := range tracktest.BuiltIn(t, &track) {
+		if tc.Stage == track.Stages[0].ID {
 			continue
 		}
-		fails := func(program gap) bool { return exposes(one, program.rules()) }
-		if !slices.ContainsFunc(gapsOf(t, one.Stage, one.Stage), fails) {
-			t.Errorf("%s passes a program without the rules of its stage", one.Name)
+		fails := func(program gap) bool { return exposes(tc, program.rules()) }
+		if !slices.ContainsFunc(gapsOf(t, tc.Stage, tc.Stage), fails) {
+			t.Errorf("%s passes a program without the rules of its stage", tc.Name)
 		}
 	}
 }
 
-// Stage 1 is what the starters can do: no FETCH, nobody late, and followers that
-// hold the HW at 0.
+// Stage 1 is what the starters implement: there is no FETCH, no follower is late, and the followers
+// keep the HW at 0.
 func TestStage1NeedsOnlyALogAndAReply(t *testing.T) {
-	for _, one := range tracktest.BuiltIn(t, &track) {
-		if one.Stage != "1-log" {
+	for _, tc := range tracktest.BuiltIn(t, &track) {
+		if tc.Stage != "1-log" {
 			continue
 		}
-		if len(one.Trace.Config.Brokers) < 2 {
-			t.Errorf("%s: a leader alone commits what it appends, which is stage 6", one.Name)
+		if len(tc.Trace.Config.Brokers) < 2 {
+			t.Errorf("%s: a leader alone commits what it appends, which is stage 6", tc.Name)
 		}
-		for _, step := range one.Trace.Steps {
+		for _, step := range tc.Trace.Steps {
 			if reference.Typed(&step.Command).Kind == reference.Fetch {
-				t.Errorf("%s: stage 1 has no FETCH", one.Name)
+				t.Errorf("%s: stage 1 has no FETCH", tc.Name)
 			}
-			if step.Command.Time > reference.ReadConfig(&one.Trace.Config).LagMax {
-				t.Errorf("%s: t=%d is beyond LAG_MAX, so the followers would leave", one.Name, step.Command.Time)
+			if step.Command.Time > reference.ReadConfig(&tc.Trace.Config).LagMax {
+				t.Errorf("%s: t=%d is beyond LAG_MAX, so the followers would leave", tc.Name, step.Command.Time)
 			}
 		}
 	}

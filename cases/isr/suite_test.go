@@ -10,19 +10,19 @@ import (
 	reference "isrgrade/reference/isr"
 )
 
-// track is what all tests in here are about.
+// track is the track under test.
 var track = isr.Track()
 
-// exposes says whether the case tells a program with these rules from a right one.
-func exposes(one cases.Case, rules reference.Rules) bool {
+// exposes reports whether the case distinguishes a program with these rules from a correct one.
+func exposes(tc cases.Case, rules reference.Rules) bool {
 	machine := reference.Machine()
-	return tracktest.Exposes(frame.NewSimulator(&machine, rules), one.Trace)
+	return tracktest.Exposes(frame.NewSimulator(&machine, rules), tc.Trace)
 }
 
 func TestEveryInputObeysTheExercise(t *testing.T) {
-	for _, one := range tracktest.BuiltIn(t, &track) {
-		if why := grammarViolation(string(one.Trace.Input())); why != "" {
-			t.Errorf("%s: %s", one.Name, why)
+	for _, tc := range tracktest.BuiltIn(t, &track) {
+		if why := grammarViolation(string(tc.Trace.Input())); why != "" {
+			t.Errorf("%s: %s", tc.Name, why)
 		}
 	}
 }

@@ -5,7 +5,7 @@ import (
 	reference "isrgrade/reference/isr"
 )
 
-// typed gives a trace as the track's rules read it.
+// typed converts a trace to the track's own types.
 func typed(trace *cases.Trace) (*reference.Config, []reference.Command) {
 	config := reference.ReadConfig(&trace.Config)
 	return &config, reference.AllTyped(trace.Commands())

@@ -66,22 +66,22 @@ func (m *examModel) describe(current *timedState) string {
 	if !fits {
 		return ""
 	}
-	var of []map[string]int64 // the fields of the partition, and of each broker
+	var groups []map[string]int64 // the fields of the partition, and of each broker
 	var epochs, waiting []int64
 	for range len(c.Brokers) + 1 {
-		of = append(of, map[string]int64{})
+		groups = append(groups, map[string]int64{})
 	}
 	for i, field := range machine.Fields(c) {
-		fields := of[field.Broker+1]
+		fields := groups[field.Broker+1]
 		fields[field.Name] = row[i]
 		switch {
 		case field.Name == "known epoch" && fields["epoch is known"] == 1:
 			epochs = append(epochs, row[i])
 		case field.Name == "append's last offset" && fields["append waits"] == 1:
-			waiting = append(waiting, of[0]["LEO"]-row[i])
+			waiting = append(waiting, groups[0]["LEO"]-row[i])
 		}
 	}
-	partition := of[0]
+	partition := groups[0]
 	leo := partition["LEO"]
 	maxStart, before := m.maxBehind, int64(0)
 	if m.elections {
@@ -90,9 +90,9 @@ func (m *examModel) describe(current *timedState) string {
 	if n := len(epochs); n > 1 {
 		before = min(2, epochs[n-1]-epochs[n-2])
 	}
-	words := fmt.Sprintln("HW", leo-partition["HW"], "start", min(maxStart, leo-partition["start"]), "before", before, "waiting", waiting,
+	text := fmt.Sprintln("HW", leo-partition["HW"], "start", min(maxStart, leo-partition["start"]), "before", before, "waiting", waiting,
 		"pending", partition["PENDING"], "request", partition["request"], partition["request is current"])
-	for _, follower := range of[2:] {
+	for _, follower := range groups[2:] {
 		behind := int64(-9)
 		if follower["LEO is known"] == 1 {
 			behind = leo - follower["LEO"]
@@ -100,24 +100,24 @@ func (m *examModel) describe(current *timedState) string {
 		if leo-partition["HW"] > m.maxBehind || follower["replica"] == 1 && behind > m.maxBehind {
 			return ""
 		}
-		words += m.describeFollower(follower, leo, behind, current.now)
+		text += m.describeFollower(follower, leo, behind, current.now)
 	}
-	return words
+	return text
 }
 
 func (m *examModel) describeFollower(fields map[string]int64, leo, behind, now int64) string {
-	words := fmt.Sprint("health ", fields["health"])
+	text := fmt.Sprint("health ", fields["health"])
 	if fields["replica"] == 0 {
-		return words + " no replica\n"
+		return text + " no replica\n"
 	}
-	words += fmt.Sprint(" in ISR ", fields["in ISR"], " pending ", fields["pending"], " caught up ", min(2, now-fields["lastCaughtUpTime"]), " ago")
+	text += fmt.Sprint(" in ISR ", fields["in ISR"], " pending ", fields["pending"], " caught up ", min(2, now-fields["lastCaughtUpTime"]), " ago")
 	if fields["LEO is known"] == 0 {
-		return words + " LEO unknown\n"
+		return text + " LEO unknown\n"
 	}
 	brokerEpoch := int64(-1)
 	if fields["has fetched"] == 1 {
 		brokerEpoch = max(brokerEpoch, fields["broker epoch of its fetch"]-fields["broker epoch"])
 	}
-	return words + fmt.Sprintln(" behind", behind, "fetched", min(2, now-fields["lastFetchTime"]), "ago at",
+	return text + fmt.Sprintln(" behind", behind, "fetched", min(2, now-fields["lastFetchTime"]), "ago at",
 		min(m.maxBehind, leo-fields["lastFetchLeaderLEO"]), "in life", brokerEpoch)
 }

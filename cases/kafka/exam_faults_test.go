@@ -60,7 +60,7 @@ func randomFault(random *rand.Rand, followers int) fault {
 	return fault{corrupt: corrupt, follower: 1 + bits%followers, delta: faultDeltas[(bits>>3)%len(faultDeltas)]}
 }
 
-// isDetectable reports whether one of 600 random walks tells the two states apart.
+// isDetectable reports whether one of 600 random walks distinguishes the two states.
 func (m *examModel) isDetectable(random *rand.Rand, correct timedState, faulty rules.State) bool {
 	for range 600 {
 		if repliesDiffer(m.config(), correct.state, faulty, m.randomCommands(random, correct)) {

@@ -41,7 +41,7 @@ func TestEvalShortestTracesAreNoLongerThanTheHandouts(t *testing.T) {
 		case !found.Exists():
 			t.Errorf("%s: no trace shows it within the bounds", mistake.ID)
 		case len(found.Trace.Steps) > longest:
-			t.Errorf("%s: %d commands, the page has %d\n%s", mistake.ID, len(found.Trace.Steps), longest, found.Trace)
+			t.Errorf("%s: %d commands, the handout has %d\n%s", mistake.ID, len(found.Trace.Steps), longest, found.Trace)
 		case found.Trace.Steps[0].Command.Time <= found.Trace.Config.Numbers[0]:
 			t.Errorf("%s: the first LEADER is not later than LAG_MAX\n%s", mistake.ID, found.Trace)
 		}

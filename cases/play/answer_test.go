@@ -9,16 +9,16 @@ import (
 	"isrgrade/cases/tracks"
 )
 
-func TestADeskAnswersEveryQuestionInJSON(t *testing.T) {
+func TestEveryRequestGetsAJSONResponse(t *testing.T) {
 	for _, row := range []struct{ reason, question, want string }{
 		{"a track", `{"op":"track","track":"isr"}`, `"id":"isr"`},
 		{"a trace", `{"op":"play","track":"isr","trace":"LAG_MAX 1\nMIN_ISR 1\nREPLICAS 5\nt=0 STATUS\n"}`, `t=0 LEO=0 HW=0 ISR=5 WRITES=OK`},
 		{"buttons", `{"op":"buttons","track":"isr","trace":"LAG_MAX 1\nMIN_ISR 1\nREPLICAS 5\n","time":3}`, `"APPEND 1"`},
 		{"a quiz without traces is over", `{"op":"quiz","track":"isr","seed":1,"traces":[]}`, `"question":null`},
 		{"no such track", `{"op":"track","track":"x"}`, `unknown track`},
-		{"no such question", `{"op":"x","track":"isr"}`, `unknown operation`},
+		{"an unknown operation", `{"op":"x","track":"isr"}`, `unknown operation`},
 		{"no JSON", `{`, `"problem"`},
-		{"a quiz about a trace that is wrong", `{"op":"quiz","track":"isr","seed":2,"traces":["x"]}`, `"problem":"trace 1:1:`},
+		{"a quiz with an invalid trace", `{"op":"quiz","track":"isr","seed":2,"traces":["x"]}`, `"problem":"trace 1:1:`},
 	} {
 		answer := play.NewDesk(tracks.All()).Answer([]byte(row.question))
 		if !json.Valid(answer) || !strings.Contains(string(answer), row.want) {

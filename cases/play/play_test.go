@@ -13,8 +13,8 @@ import (
 
 const header = "LAG_MAX 500\nMIN_ISR 1\nREPLICAS 5 6 7\n"
 
-// worked is the lesson's trace.
-const worked = header + `t=0 APPEND 4
+// workedTrace is the lesson's worked trace.
+const workedTrace = header + `t=0 APPEND 4
 t=100 FETCH 6 offset 4
 t=120 FETCH 7 offset 2
 t=130 STATUS
@@ -30,7 +30,7 @@ func lesson() *cases.Track {
 }
 
 func TestPlayRepliesAsTheLessonSays(t *testing.T) {
-	session := play.Play(lesson(), worked, nil)
+	session := play.Play(lesson(), workedTrace, nil)
 	if len(session.Problems) > 0 {
 		t.Fatal(session.Problems)
 	}
@@ -47,23 +47,23 @@ func TestPlayRepliesAsTheLessonSays(t *testing.T) {
 		t.Errorf("it replies %q, want %q", replies, want)
 	}
 	if session.Parts != -1 || session.OtherStart != nil || session.Steps[3].Other != nil {
-		t.Error("without mistakes there is no second program")
+		t.Error("got a second program although no mistakes were given")
 	}
 }
 
 func TestPlayFindsTheFirstDivergence(t *testing.T) {
 	for _, row := range []struct {
-		reason string
-		trace  string
-		ids    []string
-		parts  int
+		reason     string
+		trace      string
+		ids        []string
+		divergence int
 	}{
 		{"500 is not more than 500", header + "t=0 APPEND 1\nt=100 STATUS\nt=500 STATUS\n", []string{"shrink-at-limit"}, 2},
-		{"39 of 67 wrong programs print the lesson's trace rightly, this one among them", worked, []string{"shrink-at-limit"}, -1},
+		{"the lesson's trace does not expose this mistake", workedTrace, []string{"shrink-at-limit"}, -1},
 		{"the second of two mistakes shows first", header + "t=0 APPEND 4\nt=1 STATUS\n", []string{"shrink-at-limit", "hw-is-leader-leo"}, 1},
 	} {
-		if got := play.Play(lesson(), row.trace, row.ids); got.Parts != row.parts || got.OtherStart == nil {
-			t.Errorf("%s: they part at step %d, want %d", row.reason, got.Parts, row.parts)
+		if got := play.Play(lesson(), row.trace, row.ids); got.Parts != row.divergence || got.OtherStart == nil {
+			t.Errorf("%s: first divergence at step %d, want %d", row.reason, got.Parts, row.divergence)
 		}
 	}
 }
@@ -76,13 +76,13 @@ func TestPlayShowsTheStepsBeforeAProblem(t *testing.T) {
 	if len(session.Steps) > 1 || session.Start == nil {
 		t.Errorf("%d steps are shown before the problem", len(session.Steps))
 	}
-	if got := play.Play(lesson(), worked, []string{"no-such"}); len(got.Problems) != 1 || !strings.Contains(got.Problems[0].Text, "no-such") {
+	if got := play.Play(lesson(), workedTrace, []string{"no-such"}); len(got.Problems) != 1 || !strings.Contains(got.Problems[0].Text, "no-such") {
 		t.Errorf("an unknown mistake gives %v", got.Problems)
 	}
 }
 
 func TestPlayMarksWhatChanged(t *testing.T) {
-	session := play.Play(lesson(), worked, nil)
+	session := play.Play(lesson(), workedTrace, nil)
 	changed := func(step int) (names []string) {
 		for _, fact := range session.Steps[step].View.Facts {
 			if fact.Changed {
@@ -102,26 +102,26 @@ func TestPlayMarksWhatChanged(t *testing.T) {
 	}
 }
 
-// A button may only offer what is valid: the trace with it has no problem.
+// Every button must be offered after at least one built-in case.
 func TestEveryButtonOfEveryTrackIsValidWhereItIsOffered(t *testing.T) {
 	for _, track := range tracks.All() {
 		builtIn, err := track.BuiltIn()
 		if err != nil {
 			t.Fatal(err)
 		}
-		pressed := map[string]bool{}
-		for _, one := range builtIn {
-			text := string(one.Trace.Input())
-			last := one.Trace.Steps[len(one.Trace.Steps)-1].Command.Time
+		offered := map[string]bool{}
+		for _, tc := range builtIn {
+			text := string(tc.Trace.Input())
+			last := tc.Trace.Steps[len(tc.Trace.Steps)-1].Command.Time
 			for _, group := range play.Buttons(&track, text, last+1) {
 				for _, press := range group.Buttons {
-					pressed[press.Label] = true
+					offered[press.Label] = true
 				}
 			}
 		}
 		for _, button := range track.Buttons {
-			if !pressed[button.Label] {
-				t.Errorf("%s: the button %q is offered behind no built-in case", track.ID, button.Label)
+			if !offered[button.Label] {
+				t.Errorf("%s: the button %q is not offered after any built-in case", track.ID, button.Label)
 			}
 		}
 	}
@@ -146,7 +146,7 @@ func TestButtonsAreOnlyThoseThatAreValidNow(t *testing.T) {
 		}
 	}
 	if got := play.Buttons(lesson(), "LAG_MAX x\n", 0); len(got) != 0 {
-		t.Errorf("behind a wrong trace there are buttons: %v", got)
+		t.Errorf("got buttons after an invalid trace: %v", got)
 	}
 }
 
@@ -161,7 +161,7 @@ func TestEveryTrackHasScenesThatExist(t *testing.T) {
 		}
 		for _, name := range track.Scenes {
 			if !slices.ContainsFunc(builtIn, func(c cases.Case) bool { return c.Name == name }) {
-				t.Errorf("%s: the scene %s is no built-in case", track.ID, name)
+				t.Errorf("%s: the scene %s is not a built-in case", track.ID, name)
 			}
 		}
 	}

@@ -24,7 +24,7 @@ func quizOf(t *testing.T, exercise *gen.Exercise, seed uint64) *play.Quiz {
 	return play.NewQuiz(&exercise.Track, traces, seed)
 }
 
-// answerAs answers a question as a program would that makes these mistakes.
+// answerAs returns the answer of a program with these mutations.
 func answerAs(t *testing.T, track *cases.Track, question play.Question, mutations ...reference.Mutation) string {
 	t.Helper()
 	trace, err := track.Parse("question", []byte(strings.Join(question.Trace, "\n")+"\n"))
@@ -35,7 +35,7 @@ func answerAs(t *testing.T, track *cases.Track, question play.Question, mutation
 	return strings.Join(replies[len(replies)-1], "\n")
 }
 
-func take(t *testing.T, track *cases.Track, quiz *play.Quiz, mutations ...reference.Mutation) play.Summary {
+func takeQuiz(t *testing.T, track *cases.Track, quiz *play.Quiz, mutations ...reference.Mutation) play.Summary {
 	t.Helper()
 	var answers []play.Answered
 	for {
@@ -52,25 +52,25 @@ func take(t *testing.T, track *cases.Track, quiz *play.Quiz, mutations ...refere
 
 func TestCorrectAnswersNameNoMistake(t *testing.T) {
 	for _, track := range tracks.Exercises() {
-		sum := take(t, &track.Track, quizOf(t, &track, 1))
-		if sum.Right != play.Questions || sum.Of != play.Questions || len(sum.Named) > 0 || len(sum.Open) > 0 || len(sum.Sit) == 0 {
-			t.Errorf("%s: ten right answers are summed up as %+v", track.ID, sum)
+		summary := takeQuiz(t, &track.Track, quizOf(t, &track, 1))
+		if summary.Right != play.Questions || summary.Of != play.Questions || len(summary.Named) > 0 || len(summary.Open) > 0 || len(summary.Sit) == 0 {
+			t.Errorf("%s: ten right answers are summarized as %+v", track.ID, summary)
 		}
 	}
 }
 
-// Nine of ten mistakes are found by ten questions.
+// Ten questions must identify at least 90% of the mistakes.
 func TestIntegrationTheQuizNamesTheMistakeBehindTheAnswers(t *testing.T) {
 	tier.Integration(t)
 	for _, track := range tracks.Exercises() {
 		quiz := quizOf(t, &track, 1)
 		named := 0
-		for entry, words := range track.Catalogue {
-			sum := take(t, &track.Track, quiz, reference.Mutation{Entry: entry})
-			if slices.ContainsFunc(sum.Named, func(n play.Named) bool { return n.ID == words.ID }) {
+		for entry, mistake := range track.Catalogue {
+			summary := takeQuiz(t, &track.Track, quiz, reference.Mutation{Entry: entry})
+			if slices.ContainsFunc(summary.Named, func(n play.Named) bool { return n.ID == mistake.ID }) {
 				named++
 			} else {
-				t.Logf("%s: %s is not named", track.ID, words.ID)
+				t.Logf("%s: %s is not named", track.ID, mistake.ID)
 			}
 		}
 		t.Logf("%s: %d of %d are named", track.ID, named, len(track.Catalogue))
@@ -80,7 +80,7 @@ func TestIntegrationTheQuizNamesTheMistakeBehindTheAnswers(t *testing.T) {
 	}
 }
 
-func TestAnAnswerIsJudgedAsPeopleWriteIt(t *testing.T) {
+func TestJudgeIgnoresCaseSpacingAndTime(t *testing.T) {
 	exercise := isr.Exercise()
 	track := &exercise.Track
 	quiz := quizOf(t, &exercise, 3)
@@ -90,9 +90,9 @@ func TestAnAnswerIsJudgedAsPeopleWriteIt(t *testing.T) {
 		reason, text string
 		right        bool
 	}{
-		{"to the letter", right, true},
-		{"in small letters, with blanks", "  " + strings.ToLower(strings.ReplaceAll(right, " ", "  ")) + " ", true},
-		{"without the time, which the question says", right[strings.Index(right, " ")+1:], true},
+		{"exact", right, true},
+		{"lower case, with extra spaces", "  " + strings.ToLower(strings.ReplaceAll(right, " ", "  ")) + " ", true},
+		{"without the time", right[strings.Index(right, " ")+1:], true},
 		{"another number", strings.Replace(right, "LEO=", "LEO=9", 1), false},
 		{"nothing", "-", false},
 	} {
@@ -105,7 +105,7 @@ func TestAnAnswerIsJudgedAsPeopleWriteIt(t *testing.T) {
 		}
 	}
 	if _, ok := quiz.Judge([]play.Answered{{Question: "no number", Text: right}}); ok {
-		t.Error("an answer to no question is judged")
+		t.Error("Judge accepted an unknown question ID")
 	}
 }
 
@@ -125,11 +125,11 @@ func TestASeedDecidesWhichQuestionsAreAsked(t *testing.T) {
 		}
 	}
 	if !slices.Equal(ids(1), ids(1)) {
-		t.Error("the same seed asks otherwise")
+		t.Error("the same seed produced different questions")
 	}
 }
 
-func TestAQuizBeginsGentlyAndGivesNothingAway(t *testing.T) {
+func TestFirstQuestionIsShortAndDoesNotRevealTheAnswer(t *testing.T) {
 	for _, track := range tracks.Exercises() {
 		quiz := quizOf(t, &track, 1)
 		first, _ := quiz.Next(nil)

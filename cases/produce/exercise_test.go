@@ -10,7 +10,7 @@ import (
 	"isrgrade/reference/produce/mistakes"
 )
 
-// shortest gives the lengths of the exercise's table.
+// shortest holds the known length of a shortest trace for each mistake.
 var shortest = map[string]int{
 	"acks-zero-answered": 1, "acks-one-waits": 1, "offset-is-last": 1, "offset-is-end": 1, "offset-minus-one": 1,
 	"acks-all-at-once": 1, "acks-all-min-isr": 1, "acks-all-majority": 2, "acks-all-any-follower": 2, "acks-all-whole-log": 3,

@@ -11,10 +11,9 @@ import (
 	"isrgrade/reference/produce"
 )
 
-// ofTheBooks are mistakes of the lesson that somebody brings along who builds this
-// track on a leader that is not quite right. Those that replace the order of the
-// lesson's steps are not among them: this track has steps of its own.
-var ofTheBooks = []string{
+// inheritedMistakes are mistakes of the isr track that a student may carry over into this one.
+// Those that reorder the lesson's steps are omitted, because this track has its own steps.
+var inheritedMistakes = []string{
 	"no-second-branch", "second-branch-now", "second-branch-strict", "any-fetch-counts", "previous-leo-only-when-caught-up",
 	"shrink-at-limit", "equality-to-stay", "never-shrinks", "equal-leo-exempt", "never-fetched-exempt", "late-by-half-more",
 	"early-rejoin", "rejoin-at-leader-leo", "rejoin-above-hw", "never-rejoins", "rejoin-only-if-recent", "rejoin-resets-clock",
@@ -23,17 +22,17 @@ var ofTheBooks = []string{
 
 func TestMistakesOfTrackISRAreExposedInThisTrackToo(t *testing.T) {
 	suite := tracktest.BuiltIn(t, &exercise)
-	for _, id := range ofTheBooks {
-		apply := ofTheLesson(t, id)
-		if !slices.ContainsFunc(suite, func(one cases.Case) bool {
-			return exposes(one, func(r *produce.Rules) { apply(&r.Lesson) })
+	for _, id := range inheritedMistakes {
+		apply := lessonMistake(t, id)
+		if !slices.ContainsFunc(suite, func(tc cases.Case) bool {
+			return exposes(tc, func(r *produce.Rules) { apply(&r.Lesson) })
 		}) {
 			t.Errorf("every case passes a program with %s", id)
 		}
 	}
 }
 
-func ofTheLesson(t *testing.T, id string) func(*isr.Rules) {
+func lessonMistake(t *testing.T, id string) func(*isr.Rules) {
 	t.Helper()
 	all := lesson.All()
 	at := slices.IndexFunc(all, func(m lesson.Mistake) bool { return m.ID == id })

@@ -13,9 +13,9 @@ import (
 	"isrgrade/reference/produce"
 )
 
-// canonical writes a state relative to the present: ages beyond LAG_MAX + 1 are one,
-// far deadlines are one, ids do not matter (nobody answers to a rank). Offsets are
-// distances behind the leader's LEO, or count from 0 when anchor is 0.
+// canonical encodes a state relative to now. Ages are capped at LAG_MAX + 1, distant deadlines are
+// capped too, and request ids are replaced by their order of arrival. Offsets are distances behind
+// anchor, or absolute if anchor is 0.
 func canonical(s *produce.State, now, anchor int64) string {
 	offset := func(o int64) int64 { return anchor - o }
 	if anchor == 0 {
@@ -50,11 +50,11 @@ func rank(s *produce.State, arrival int64) (n int) {
 	return n
 }
 
-// walked is what happens in a model: a state, and what comes next after which time.
-type walked func(state *produce.State, now, pause int64, move produce.Command)
+// visitFunc receives a transition: a state, the delay before the next move, and the move.
+type visitFunc func(state *produce.State, now, delay int64, move produce.Command)
 
-// visit goes through every state breadth-first, and tells of every transition.
-func visit(m *smallModel, tell walked) (states, transitions int) {
+// visit explores the model breadth-first and calls report for every transition.
+func visit(m *smallModel, report visitFunc) (states, transitions int) {
 	type node struct {
 		state produce.State
 		now   int64
@@ -74,7 +74,7 @@ func visit(m *smallModel, tell walked) (states, transitions int) {
 			validator.Begin(&uniform)
 			*validator.State() = at.state.Clone()
 			for _, move := range m.moves(validator) {
-				tell(&at.state, at.now, delay, move)
+				report(&at.state, at.now, delay, move)
 				state := at.state.Clone()
 				move.Time = at.now + delay
 				if move.ID > 0 {
@@ -107,7 +107,7 @@ func TestTheModelsAreAsLargeAsTheExerciseSays(t *testing.T) {
 	}
 }
 
-// transition names what happens by what matters to the rules alone.
+// transition returns a key for a transition that omits request ids and absolute times and offsets.
 func transition(state *produce.State, now, delay int64, move produce.Command) string {
 	leo := state.LeaderLEO()
 	if move.Kind == produce.Fetch || move.Kind == produce.Consume {
@@ -117,16 +117,16 @@ func transition(state *produce.State, now, delay int64, move produce.Command) st
 	return fmt.Sprint(canonical(state, now, leo+1), delay, move)
 }
 
-// The exam's models count offsets from the leader's LEO, so that they come back to
-// the same states; each state of the exercise's models is one of theirs.
+// The exam's models count offsets from the leader's LEO so that states recur. Each state of the
+// exercise's models maps to one of theirs.
 func TestIntegrationTheExamTakesEveryTransitionOfAllSevenModels(t *testing.T) {
 	tier.Integration(t)
 	exercise := Exercise()
 	var all []cases.Case
 	for i, m := range smallModels() {
-		one := exercise
-		one.Exam = exercise.Exam[i : i+1]
-		exam, err := gen.NewExam(context.Background(), &one)
+		single := exercise
+		single.Exam = exercise.Exam[i : i+1]
+		exam, err := gen.NewExam(context.Background(), &single)
 		if err != nil {
 			t.Fatal(err)
 		}

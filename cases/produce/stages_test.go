@@ -12,32 +12,32 @@ import (
 
 // gap is a way in which a program can lack the rules of a stage.
 type gap struct {
-	words string
-	edit  func(*produce.Rules)
+	description string
+	edit        func(*produce.Rules)
 }
 
-// gaps gives, for the stages whose rules can be missing, what a program may do that
-// has not got there. Stages 7 and 8 have commands of their own instead.
+// gaps returns, by stage, how a program may behave before it implements that stage. Stages 7 and 8
+// add commands instead, so they have no gaps.
 func gaps(t *testing.T) map[string][]gap {
 	return map[string][]gap{
-		"2-wait": {entry(t, "acks-all-at-once"), {"acks all is never answered", func(r *produce.Rules) {
+		"2-wait": {gapFromMistake(t, "acks-all-at-once"), {"acks all is never answered", func(r *produce.Rules) {
 			r.Reached = func(*produce.Config, *produce.State, *produce.Producer) bool { return false }
 		}}},
 		"3-shrink": {
-			entry(t, "answers-not-at-status"), entry(t, "acks-all-every-replica"),
+			gapFromMistake(t, "answers-not-at-status"), gapFromMistake(t, "acks-all-every-replica"),
 			{"answers are given in FETCH alone", func(r *produce.Rules) {
 				r.Steps.Status = []produce.Action{produce.ShrinkISR, produce.RaiseHW, produce.Print}
 				r.Steps.Append = []produce.Action{produce.GrowLog, produce.RaiseHW}
 				r.Steps.Produce = []produce.Action{produce.RefuseBelowMin, produce.GrowLog, produce.Settle, produce.ExpireArrived, produce.RaiseHW}
 			}},
 		},
-		"4-min-isr":      {entry(t, "min-isr-unchecked")},
-		"5-after-append": {entry(t, "after-append-unknown")},
-		"6-timeout":      {entry(t, "no-timeout")},
+		"4-min-isr":      {gapFromMistake(t, "min-isr-unchecked")},
+		"5-after-append": {gapFromMistake(t, "after-append-unknown")},
+		"6-timeout":      {gapFromMistake(t, "no-timeout")},
 	}
 }
 
-func entry(t *testing.T, id string) gap {
+func gapFromMistake(t *testing.T, id string) gap {
 	t.Helper()
 	for _, mistake := range mistakes.All() {
 		if mistake.ID == id {
@@ -50,20 +50,20 @@ func entry(t *testing.T, id string) gap {
 
 func TestNoCaseNeedsARuleOfALaterStage(t *testing.T) {
 	all := gaps(t)
-	for _, one := range tracktest.BuiltIn(t, &exercise) {
-		var together []func(*produce.Rules)
-		for _, stage := range exercise.Stages[exercise.StageIndex(one.Stage)+1:] {
+	for _, tc := range tracktest.BuiltIn(t, &exercise) {
+		var laterEdits []func(*produce.Rules)
+		for _, stage := range exercise.Stages[exercise.StageIndex(tc.Stage)+1:] {
 			for _, gap := range all[stage.ID] {
-				if exposes(one, gap.edit) {
-					t.Errorf("%s fails a program that lacks stage %s only: %s", one.Name, stage.ID, gap.words)
+				if exposes(tc, gap.edit) {
+					t.Errorf("%s fails a program that lacks stage %s only: %s", tc.Name, stage.ID, gap.description)
 				}
 			}
 			if len(all[stage.ID]) > 0 {
-				together = append(together, all[stage.ID][0].edit)
+				laterEdits = append(laterEdits, all[stage.ID][0].edit)
 			}
 		}
-		if exposes(one, together...) {
-			t.Errorf("%s fails a program that lacks all later stages", one.Name)
+		if exposes(tc, laterEdits...) {
+			t.Errorf("%s fails a program that lacks all later stages", tc.Name)
 		}
 	}
 }
@@ -71,34 +71,33 @@ func TestNoCaseNeedsARuleOfALaterStage(t *testing.T) {
 // Otherwise points would be given for work not done.
 func TestEveryCaseNeedsARuleOfItsOwnStage(t *testing.T) {
 	all := gaps(t)
-	for _, one := range tracktest.BuiltIn(t, &exercise) {
-		own := all[one.Stage]
-		if len(own) > 0 && !slices.ContainsFunc(own, func(gap gap) bool { return exposes(one, gap.edit) }) {
-			t.Errorf("%s passes a program without the rules of its stage", one.Name)
+	for _, tc := range tracktest.BuiltIn(t, &exercise) {
+		stageGaps := all[tc.Stage]
+		if len(stageGaps) > 0 && !slices.ContainsFunc(stageGaps, func(gap gap) bool { return exposes(tc, gap.edit) }) {
+			t.Errorf("%s passes a program without the rules of its stage", tc.Name)
 		}
 	}
 }
 
-// exercise: which commands the traces of a stage have. That none has a later stage's is
-// tried for every track.
+// That no trace has a command of a later stage is tested for every track in cases/tracks.
 func TestTheTracesOfAStageHaveItsCommands(t *testing.T) {
-	for _, one := range tracktest.BuiltIn(t, &exercise) {
-		place := exercise.StageIndex(one.Stage)
-		has := verbsOf(one)
-		for _, verb := range exercise.Stages[place].Verbs {
+	for _, tc := range tracktest.BuiltIn(t, &exercise) {
+		index := exercise.StageIndex(tc.Stage)
+		has := verbsOf(tc)
+		for _, verb := range exercise.Stages[index].Verbs {
 			if !has[verb] {
-				t.Errorf("%s has no %s", one.Name, verb)
+				t.Errorf("%s has no %s", tc.Name, verb)
 			}
 		}
-		if place < exercise.StageIndex("2-wait") && (has["FETCH"] || has["acks all"]) {
-			t.Errorf("%s: stage 1 has no FETCH and no acks all", one.Name)
+		if index < exercise.StageIndex("2-wait") && (has["FETCH"] || has["acks all"]) {
+			t.Errorf("%s: stage 1 has no FETCH and no acks all", tc.Name)
 		}
 	}
 }
 
-func verbsOf(one cases.Case) map[string]bool {
+func verbsOf(tc cases.Case) map[string]bool {
 	has := map[string]bool{}
-	for _, step := range one.Trace.Steps {
+	for _, step := range tc.Trace.Steps {
 		name := exercise.Grammar.Verbs[step.Command.Verb].Name
 		has[name] = true
 		if name == "PRODUCE" && step.Command.Args[1] == int64(produce.AcksAll) {
@@ -108,17 +107,17 @@ func verbsOf(one cases.Case) map[string]bool {
 	return has
 }
 
-// exercise: "timeouts beyond the end of the trace before stage 6".
+// From the exercise: "timeouts beyond the end of the trace before stage 6".
 func TestNoRequestTimesOutBeforeStage6(t *testing.T) {
-	for _, one := range tracktest.BuiltIn(t, &exercise) {
-		if exercise.StageIndex(one.Stage) >= exercise.StageIndex("6-timeout") {
+	for _, tc := range tracktest.BuiltIn(t, &exercise) {
+		if exercise.StageIndex(tc.Stage) >= exercise.StageIndex("6-timeout") {
 			continue
 		}
-		end := one.Trace.Steps[len(one.Trace.Steps)-1].Command.Time
-		for i, step := range one.Trace.Steps {
+		end := tc.Trace.Steps[len(tc.Trace.Steps)-1].Command.Time
+		for i, step := range tc.Trace.Steps {
 			args := step.Command.Args
 			if exercise.Grammar.Verbs[step.Command.Verb].Name == "PRODUCE" && args[1] == int64(produce.AcksAll) && step.Command.Time+args[3] <= end {
-				t.Errorf("%s: %s is up before the end", one.Name, one.Trace.Text(i))
+				t.Errorf("%s: %s times out before the trace ends", tc.Name, tc.Trace.Text(i))
 			}
 		}
 	}

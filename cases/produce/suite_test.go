@@ -13,13 +13,13 @@ import (
 
 var exercise = track.Track()
 
-// exposes says whether the case tells a program from a right one.
-func exposes(one cases.Case, edits ...func(*produce.Rules)) bool {
+// exposes reports whether the case distinguishes a program with these edits from a correct one.
+func exposes(tc cases.Case, edits ...func(*produce.Rules)) bool {
 	machine, rules := produce.Machine(), produce.Right()
 	for _, edit := range edits {
 		edit(&rules)
 	}
-	return tracktest.Exposes(reference.NewSimulator(&machine, rules), one.Trace)
+	return tracktest.Exposes(reference.NewSimulator(&machine, rules), tc.Trace)
 }
 
 func TestStageWeightsAreThoseOfTheExercise(t *testing.T) {

@@ -11,18 +11,18 @@ import (
 	"isrgrade/reference"
 )
 
-// What holds for the catalogue of mistakes of every track stands here, once. What needs
-// a track's own rules is in cases/tracktest.
+// These tests check the catalogue of mistakes of every track. Checks that need a track's own rules
+// are in cases/tracktest.
 
-// textsOf gives an entry's five texts by their names.
-func textsOf(words *reference.Metadata) map[string]string {
+// textsOf returns an entry's five texts by their names.
+func textsOf(mistake *reference.Metadata) map[string]string {
 	return map[string]string{
-		"Does": words.Does, "Tempting": words.Tempting, "LessonSays": words.LessonSays, "Shows": words.Shows, "Hint": words.Hint,
+		"Does": mistake.Does, "Tempting": mistake.Tempting, "LessonSays": mistake.LessonSays, "Shows": mistake.Shows, "Hint": mistake.Hint,
 	}
 }
 
-// ofEachEntry runs a check on every entry of every catalogue.
-func ofEachEntry(t *testing.T, check func(t *testing.T, track *cases.Track, words *reference.Metadata)) {
+// forEachEntry runs a check on every entry of every catalogue.
+func forEachEntry(t *testing.T, check func(t *testing.T, track *cases.Track, mistake *reference.Metadata)) {
 	for _, track := range All() {
 		t.Run(track.ID, func(t *testing.T) {
 			for i := range track.Catalogue {
@@ -33,43 +33,43 @@ func ofEachEntry(t *testing.T, check func(t *testing.T, track *cases.Track, word
 }
 
 func TestEveryEntryHasShortTexts(t *testing.T) {
-	const fewest, limit = 4, 45
+	const minWords, maxWords = 4, 45
 	stop := regexp.MustCompile(`[.?]"?$`)
-	ofEachEntry(t, func(t *testing.T, _ *cases.Track, words *reference.Metadata) {
-		for name, text := range textsOf(words) {
-			if n := len(strings.Fields(text)); n < fewest || n > limit {
-				t.Errorf("%s: %s has %d words, want %d to %d", words.ID, name, n, fewest, limit)
+	forEachEntry(t, func(t *testing.T, _ *cases.Track, mistake *reference.Metadata) {
+		for name, text := range textsOf(mistake) {
+			if n := len(strings.Fields(text)); n < minWords || n > maxWords {
+				t.Errorf("%s: %s has %d words, want %d to %d", mistake.ID, name, n, minWords, maxWords)
 			}
 			if !stop.MatchString(text) {
-				t.Errorf("%s: %s ends without a stop: %q", words.ID, name, text)
+				t.Errorf("%s: %s does not end with a period or question mark: %q", mistake.ID, name, text)
 			}
 		}
 	})
 }
 
-func TestEveryTitleIsAShortSentenceWithoutStop(t *testing.T) {
+func TestEveryTitleIsShortWithoutAPeriod(t *testing.T) {
 	const longest = 70
-	shape := regexp.MustCompile(`^(?:[a-z]|[A-Z_]{4,} ).*[^.]$`) // a word in capitals is one of the traces
-	ofEachEntry(t, func(t *testing.T, _ *cases.Track, words *reference.Metadata) {
-		if len(words.Title) > longest || !shape.MatchString(words.Title) {
-			t.Errorf("%s: %q", words.ID, words.Title)
+	shape := regexp.MustCompile(`^(?:[a-z]|[A-Z_]{4,} ).*[^.]$`) // an upper-case word is a trace keyword
+	forEachEntry(t, func(t *testing.T, _ *cases.Track, mistake *reference.Metadata) {
+		if len(mistake.Title) > longest || !shape.MatchString(mistake.Title) {
+			t.Errorf("%s: %q", mistake.ID, mistake.Title)
 		}
 	})
 }
 
-func TestEveryEntrySaysWhereItBelongs(t *testing.T) {
-	ofEachEntry(t, func(t *testing.T, track *cases.Track, words *reference.Metadata) {
-		if words.Topic == "" || words.Replaces == "" || track.StageIndex(words.Stage) < 0 {
-			t.Errorf("%s: topic %q, replaces %q, stage %q", words.ID, words.Topic, words.Replaces, words.Stage)
+func TestEveryEntryHasATopicRuleAndStage(t *testing.T) {
+	forEachEntry(t, func(t *testing.T, track *cases.Track, mistake *reference.Metadata) {
+		if mistake.Topic == "" || mistake.Replaces == "" || track.StageIndex(mistake.Stage) < 0 {
+			t.Errorf("%s: topic %q, replaces %q, stage %q", mistake.ID, mistake.Topic, mistake.Replaces, mistake.Stage)
 		}
 	})
 }
 
 func TestTheModelFindsEveryEntryAndNothingElse(t *testing.T) {
 	for _, track := range All() {
-		for i, words := range track.Catalogue {
-			if found := track.Find(words.ID); found != i {
-				t.Errorf("%s: %s is entry %d, found is %d", track.ID, words.ID, i, found)
+		for i, mistake := range track.Catalogue {
+			if found := track.Find(mistake.ID); found != i {
+				t.Errorf("%s: %s is entry %d, Find returns %d", track.ID, mistake.ID, i, found)
 			}
 		}
 		for _, id := range []string{"", "no-such-mistake", strings.ToUpper(track.Catalogue[0].ID)} {
@@ -87,7 +87,7 @@ func TestNoTwoTextsAreTheSame(t *testing.T) {
 			texts := textsOf(&track.Catalogue[i])
 			texts["Title"] = track.Catalogue[i].Title
 			if track.ID == "kafka" {
-				delete(texts, "Shows") // written from a trace, which may show two mistakes alike
+				delete(texts, "Shows") // written from a trace, so two mistakes may share it
 			}
 			for name, text := range texts {
 				if other, known := where[text]; known {
@@ -99,11 +99,11 @@ func TestNoTwoTextsAreTheSame(t *testing.T) {
 	}
 }
 
-func TestNoHintGivesALineOfCodeAway(t *testing.T) {
+func TestNoHintContainsCode(t *testing.T) {
 	code := regexp.MustCompile(`[<>=!]=|:=|\w\(|;$|[A-Za-z] = `)
-	ofEachEntry(t, func(t *testing.T, _ *cases.Track, words *reference.Metadata) {
-		if found := code.FindString(words.Hint); found != "" {
-			t.Errorf("%s: the hint contains %q", words.ID, found)
+	forEachEntry(t, func(t *testing.T, _ *cases.Track, mistake *reference.Metadata) {
+		if found := code.FindString(mistake.Hint); found != "" {
+			t.Errorf("%s: the hint contains %q", mistake.ID, found)
 		}
 	})
 }
@@ -116,20 +116,19 @@ type program struct {
 
 func everyProgram(track *cases.Track) []program {
 	programs := []program{{name: "a right program"}}
-	for entry, words := range track.Catalogue {
+	for entry, mistake := range track.Catalogue {
 		for variant := range track.Ways[entry] {
-			programs = append(programs, program{fmt.Sprintf("variant %d of %s", variant, words.ID), []reference.Mutation{{Entry: entry, Variant: variant}}})
+			programs = append(programs, program{fmt.Sprintf("variant %d of %s", variant, mistake.ID), []reference.Mutation{{Entry: entry, Variant: variant}}})
 		}
 	}
 	return programs
 }
 
-// Every variant of a mistake is wrong, and prints something else than every other
-// and than every other mistake. Programs that no trace has told apart yet stand in one
-// group.
+// Every variant must print differently from a correct program and from every other variant of any
+// mistake. A group holds the programs that no trace has distinguished yet.
 func TestSomeTraceSeparatesEveryVariantFromAllOtherMistakes(t *testing.T) {
 	const traces = 2_000
-	ofEachExercise(t, func(t *testing.T, exercise *gen.Exercise) {
+	forEachExercise(t, func(t *testing.T, exercise *gen.Exercise) {
 		groups := [][]program{everyProgram(&exercise.Track)}
 		for i := 0; i < traces && len(groups) > 0; i++ {
 			trace, err := gen.Candidate(exercise, gen.Options{Seed: 1}, i)
@@ -144,16 +143,17 @@ func TestSomeTraceSeparatesEveryVariantFromAllOtherMistakes(t *testing.T) {
 	})
 }
 
-// split gives the groups that still have more than one member.
-func split(groups [][]program, track *cases.Track, one cases.Case) [][]program {
+// split partitions each group by its output for the case, and returns the parts with more than one
+// member.
+func split(groups [][]program, track *cases.Track, tc cases.Case) [][]program {
 	var finer [][]program
 	for _, group := range groups {
-		alike := map[string][]program{}
+		byOutput := map[string][]program{}
 		for _, p := range group {
-			text := printed(track, []cases.Case{one}, p.mutations...)
-			alike[text] = append(alike[text], p)
+			text := printed(track, []cases.Case{tc}, p.mutations...)
+			byOutput[text] = append(byOutput[text], p)
 		}
-		for _, same := range alike {
+		for _, same := range byOutput {
 			if len(same) > 1 {
 				finer = append(finer, same)
 			}

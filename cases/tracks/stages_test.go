@@ -19,7 +19,7 @@ func TestEveryStageHasARuleAndAnExample(t *testing.T) {
 			if sentences := strings.Count(stage.Rule+" ", ". "); sentences < 2 || sentences > 5 {
 				t.Errorf("%s %s: the rule has %d sentences, want 2 to 5", track.ID, stage.ID, sentences)
 			}
-			if !slices.ContainsFunc(found, func(one cases.Case) bool { return one.Name == stage.ID+"/"+stage.Example }) {
+			if !slices.ContainsFunc(found, func(tc cases.Case) bool { return tc.Name == stage.ID+"/"+stage.Example }) {
 				t.Errorf("%s %s has no case %q", track.ID, stage.ID, stage.Example)
 			}
 		}

@@ -10,26 +10,25 @@ import (
 	"isrgrade/internal/tier"
 )
 
-// What holds for the suites that are generated for every track stands here, once.
+// These tests check the generated suites of every track.
 
-// promise is what the page of a track says of its suites.
-type promise struct {
-	seeds    uint64 // from 1 on, each gives a complete suite
-	commands int    // the most of a trace
+// suiteLimits holds what a track's handout guarantees about generated suites.
+type suiteLimits struct {
+	seeds    uint64 // seeds from 1 to this value must yield a complete suite
+	commands int    // maximum number of commands per trace
 }
 
-// promised has the tracks whose pages promise more than usual, and the one whose suites
-// take longest.
-var promised = map[string]promise{
+// suiteLimitsByTrack overrides the defaults in suiteLimitsOf.
+var suiteLimitsByTrack = map[string]suiteLimits{
 	"produce":  {seeds: 50, commands: 60},
 	"kafka":    {seeds: 50, commands: gen.MaxCommands},
 	"failover": {seeds: 50, commands: gen.MaxCommands},
 }
 
-func promiseOf(track string) promise {
-	p, special := promised[track]
-	if !special {
-		p = promise{seeds: 50, commands: gen.MaxCommands}
+func suiteLimitsOf(track string) suiteLimits {
+	p, ok := suiteLimitsByTrack[track]
+	if !ok {
+		p = suiteLimits{seeds: 50, commands: gen.MaxCommands}
 	}
 	if !tier.Large() {
 		p.seeds = 1
@@ -37,15 +36,15 @@ func promiseOf(track string) promise {
 	return p
 }
 
-func ofEachExercise(t *testing.T, check func(t *testing.T, exercise *gen.Exercise)) {
+func forEachExercise(t *testing.T, check func(t *testing.T, exercise *gen.Exercise)) {
 	for _, exercise := range Exercises() {
 		t.Run(exercise.ID, func(t *testing.T) { check(t, &exercise) })
 	}
 }
 
 func TestEverySeedExposesEveryMistakeAndSeparatesEveryPair(t *testing.T) {
-	ofEachExercise(t, func(t *testing.T, exercise *gen.Exercise) {
-		for seed := uint64(1); seed <= promiseOf(exercise.ID).seeds; seed++ {
+	forEachExercise(t, func(t *testing.T, exercise *gen.Exercise) {
+		for seed := uint64(1); seed <= suiteLimitsOf(exercise.ID).seeds; seed++ {
 			result := suiteOf(t, exercise, gen.Options{Seed: seed})
 			if len(result.Aim) != len(exercise.Catalogue) {
 				t.Errorf("seed %d aims at %d mistakes of %d", seed, len(result.Aim), len(exercise.Catalogue))
@@ -56,25 +55,25 @@ func TestEverySeedExposesEveryMistakeAndSeparatesEveryPair(t *testing.T) {
 }
 
 func TestASuiteOfAStageIsCompleteAndNeedsNothingOfALaterOne(t *testing.T) {
-	ofEachExercise(t, func(t *testing.T, exercise *gen.Exercise) {
+	forEachExercise(t, func(t *testing.T, exercise *gen.Exercise) {
 		stages := exercise.Stages
 		if !tier.Large() {
 			stages = stages[1:2] // the first stage has next to nothing
 		}
 		for _, stage := range stages {
-			for _, one := range suiteOf(t, exercise, gen.Options{Seed: 1, Stage: stage.ID}).Cases {
-				if one.Stage != stage.ID {
-					t.Errorf("%s is of stage %s, want %s", one.Name, one.Stage, stage.ID)
+			for _, tc := range suiteOf(t, exercise, gen.Options{Seed: 1, Stage: stage.ID}).Cases {
+				if tc.Stage != stage.ID {
+					t.Errorf("%s is of stage %s, want %s", tc.Name, tc.Stage, stage.ID)
 				}
-				usesNoLaterCommand(t, &exercise.Track, one)
-				needsNoLaterRule(t, &exercise.Track, one)
+				checkNoLaterCommand(t, &exercise.Track, tc)
+				checkNoLaterRule(t, &exercise.Track, tc)
 			}
 		}
 	})
 }
 
-// suiteOf makes a suite, which must be complete and small, its traces valid and their
-// replies right.
+// suiteOf generates a suite and checks that it is complete and small, with valid traces and correct
+// replies.
 func suiteOf(t *testing.T, exercise *gen.Exercise, options gen.Options) gen.Result {
 	t.Helper()
 	result, err := gen.Suite(t.Context(), exercise, options)
@@ -85,41 +84,41 @@ func suiteOf(t *testing.T, exercise *gen.Exercise, options gen.Options) gen.Resu
 		t.Errorf("seed %d %s: no trace exposes %s", options.Seed, options.Stage, mistake.ID)
 	}
 	for _, pair := range result.Unseparated {
-		if !alikeAt(options.Stage, pair) {
+		if !indistinguishableAt(options.Stage, pair) {
 			t.Errorf("seed %d %s: no trace separates %s and %s", options.Seed, options.Stage, pair[0].ID, pair[1].ID)
 		}
 	}
 	if n := len(result.Cases); n > gen.MaxTraces {
 		t.Errorf("seed %d %s: %d traces, want at most %d", options.Seed, options.Stage, n, gen.MaxTraces)
 	}
-	for _, one := range result.Cases {
-		if n, limit := len(one.Trace.Steps), promiseOf(exercise.ID).commands; n > limit {
-			t.Errorf("%s has %d commands, want at most %d", one.Name, n, limit)
+	for _, tc := range result.Cases {
+		if n, limit := len(tc.Trace.Steps), suiteLimitsOf(exercise.ID).commands; n > limit {
+			t.Errorf("%s has %d commands, want at most %d", tc.Name, n, limit)
 		}
-		isValidAndRight(t, &exercise.Track, one)
+		checkTraceAndReplies(t, &exercise.Track, tc)
 	}
 	return result
 }
 
-// alikeAt says whether two mistakes print the same in all traces of a stage: before the
-// first fetch nobody can see when a follower came into the ISR.
-func alikeAt(stage string, pair gen.Pair) bool {
+// indistinguishableAt reports whether two mistakes print the same in all traces of a stage. Before
+// the first fetch, the output does not show when a follower joined the ISR.
+func indistinguishableAt(stage string, pair gen.Pair) bool {
 	return stage == "1-log" && pair[0].ID == "isr-starts-with-leader" && pair[1].ID == "member-at-first-fetch"
 }
 
-func isValidAndRight(t *testing.T, track *cases.Track, one cases.Case) {
+func checkTraceAndReplies(t *testing.T, track *cases.Track, tc cases.Case) {
 	t.Helper()
-	text := one.Trace.String()
-	parsed, err := track.Parse(one.Name, []byte(text))
+	text := tc.Trace.String()
+	parsed, err := track.Parse(tc.Name, []byte(text))
 	if err != nil {
 		t.Error(err)
 	} else if parsed.WithReplies().String() != text {
-		t.Errorf("%s: the replies are not the reference's, or some are missing:\n%s", one.Name, text)
+		t.Errorf("%s: the replies are not the reference's, or some are missing:\n%s", tc.Name, text)
 	}
 }
 
 func TestEveryCandidateIsAValidTrace(t *testing.T) {
-	ofEachExercise(t, func(t *testing.T, exercise *gen.Exercise) {
+	forEachExercise(t, func(t *testing.T, exercise *gen.Exercise) {
 		stages := []string{""}
 		for _, stage := range exercise.Stages {
 			stages = append(stages, stage.ID)

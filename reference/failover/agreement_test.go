@@ -14,12 +14,12 @@ import (
 	"isrgrade/reference/failover"
 )
 
-// draw gives a number from 0 to below n.
+// draw returns a random number in [0, n).
 type draw func(n int) int
 
-// commandOf draws a valid command, by what the oracle knows: often what moves the
-// partition on, now and then what hardly ever happens.
-func (o *oracle) commandOf(draw draw, t, produced int) string {
+// randomCommand returns a random command that is valid in the oracle's state. Commands that make
+// progress are the most likely.
+func (o *oracle) randomCommand(draw draw, t, produced int) string {
 	for {
 		b := o.replicas[draw(len(o.replicas))]
 		up, leads := o.up[b], b == o.leader
@@ -45,8 +45,8 @@ func (o *oracle) commandOf(draw draw, t, produced int) string {
 	}
 }
 
-// disagreement plays a drawn trace to both and says where they part, where the
-// validator objects, or which invariant breaks; "" when nothing does.
+// disagreement runs a random trace on the rules and the oracle. It describes the first divergence,
+// validator error or broken invariant, or returns "" if there is none.
 func disagreement(t *testing.T, draw draw, length int) string {
 	t.Helper()
 	brokers := 1 + draw(4)
@@ -63,7 +63,7 @@ func disagreement(t *testing.T, draw draw, length int) string {
 	var trace []string
 	produced := 0
 	for i := range length {
-		line := o.commandOf(draw, i, produced)
+		line := o.randomCommand(draw, i, produced)
 		if strings.Contains(line, "PRODUCE") {
 			produced++
 		}
@@ -77,7 +77,7 @@ func disagreement(t *testing.T, draw draw, length int) string {
 		var reply reference.Reply
 		machine.Step(&typed, &state, &rules, &c, &reply)
 		o.printed = nil
-		o.obey(line)
+		o.execute(line)
 		if got := grammar.Lines(config, &reply); !slices.Equal(got, o.printed) {
 			return fmt.Sprintf("%s\nprints %q, the oracle says %q", strings.Join(trace, "\n"), got, o.printed)
 		}
@@ -104,12 +104,12 @@ func TestTheRulesAgreeWithTheOracleAndKeepTheInvariants(t *testing.T) {
 
 func TestRandomCommandsAgreeWithTheOracle(t *testing.T) {
 	const length = 50
-	commandsInAll := 20_000
+	totalCommands := 20_000
 	if tier.Large() {
-		commandsInAll = 1_000_000
+		totalCommands = 1_000_000
 	}
 	random := rand.New(rand.NewPCG(20_241, 1))
-	for trace := range commandsInAll / length {
+	for trace := range totalCommands / length {
 		if difference := disagreement(t, random.IntN, length); difference != "" {
 			t.Fatalf("trace %d: %s", trace, difference)
 		}

@@ -14,8 +14,8 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the goldens of this package; read the diff")
 
-// Each file in testdata/explained is a trace with the reasons for each command.
-// They were held against the page, sentence by sentence.
+// Each file in testdata/explained is a trace with the reasons for each command. The reasons were
+// checked by hand against the handout.
 func TestExplainGivesTheReasons(t *testing.T) {
 	files, err := filepath.Glob("testdata/explained/*.txt")
 	if err != nil || len(files) == 0 {
@@ -67,8 +67,8 @@ func explained(t *testing.T, trace string) string {
 	return string(text)
 }
 
-func TestExplainLeavesTheStateAlone(t *testing.T) {
-	config, commands, _ := read(t, restartInFrontOfALeadersDeath)
+func TestExplainDoesNotModifyTheState(t *testing.T) {
+	config, commands, _ := read(t, restartThenLeaderCrash)
 	machine := failover.Machine()
 	simulator := reference.NewSimulator(&machine, failover.Right())
 	simulator.Begin(config)

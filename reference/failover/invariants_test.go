@@ -19,17 +19,17 @@ type wrongRule struct {
 var (
 	twoBrokers        = Config{MinISR: 1, Replicas: []int64{5, 6}}
 	threeBrokers      = Config{MinISR: 1, Replicas: []int64{5, 6, 7}}
-	twoBrokersAndMore = Config{MinISR: 2, Replicas: []int64{5, 6}}
+	twoBrokersMinISR2 = Config{MinISR: 2, Replicas: []int64{5, 6}}
 	twoBrokersWithELR = Config{MinISR: 2, Replicas: []int64{5, 6}, ELR: true}
 )
 
-// The commands of these tests, by the index of the broker.
-func write(record Record) Command { return Command{Kind: Produce, Record: record} }
-func ask(broker int) Command      { return Command{Kind: Fetch, Broker: broker} }
-func die(broker int) Command      { return Command{Kind: Crash, Broker: broker} }
-func lose(broker, n int) Command  { return Command{Kind: Crash, Broker: broker, Lost: n} }
-func rise(broker int) Command     { return Command{Kind: Start, Broker: broker} }
-func flicker(broker int) Command  { return Command{Kind: Restart, Broker: broker} }
+// Command constructors. Brokers are given by index.
+func produceCmd(record Record) Command    { return Command{Kind: Produce, Record: record} }
+func fetchCmd(broker int) Command         { return Command{Kind: Fetch, Broker: broker} }
+func crashCmd(broker int) Command         { return Command{Kind: Crash, Broker: broker} }
+func lossyCrashCmd(broker, n int) Command { return Command{Kind: Crash, Broker: broker, Lost: n} }
+func startCmd(broker int) Command         { return Command{Kind: Start, Broker: broker} }
+func restartCmd(broker int) Command       { return Command{Kind: Restart, Broker: broker} }
 
 func wrongElections() []wrongRule {
 	return []wrongRule{
@@ -38,19 +38,19 @@ func wrongElections() []wrongRule {
 			func(r *Rules) { r.MemberToLead = func(_ *Config, s *State) int { return s.First((*Broker).IsUp) } },
 			twoBrokers,
 			// 5 is alone when it answers for m1; 6 is up and has nothing.
-			[]Command{die(1), write(0), rise(1), die(0)},
+			[]Command{crashCmd(1), produceCmd(0), startCmd(1), crashCmd(0)},
 		},
 		{
 			"the leader is up and in the ISR",
 			func(r *Rules) { r.PreferredMayLead = (*Broker).IsUp },
 			twoBrokers,
-			[]Command{die(0), rise(0), {Kind: ElectPreferred}},
+			[]Command{crashCmd(0), startCmd(0), {Kind: ElectPreferred}},
 		},
 		{
 			"the epoch never goes back, and increases with each change of leader",
 			func(r *Rules) { r.NextEpoch = func(epoch int, _ Change) int { return epoch } },
 			twoBrokers,
-			[]Command{die(0)},
+			[]Command{crashCmd(0)},
 		},
 	}
 }
@@ -61,13 +61,13 @@ func wrongMembers() []wrongRule {
 			"ISR and ELR are disjoint",
 			func(r *Rules) { r.StaysEligibleAsLeader = func() bool { return true } },
 			twoBrokersWithELR,
-			[]Command{die(0), {Kind: Stop, Broker: 1}, rise(1)},
+			[]Command{crashCmd(0), {Kind: Stop, Broker: 1}, startCmd(1)},
 		},
 		{
 			"without ELR the ISR is never empty and no broker is eligible",
 			func(r *Rules) { r.LeavesISR = func(*Config, *State) bool { return true } },
 			twoBrokers,
-			[]Command{die(0), die(1)},
+			[]Command{crashCmd(0), crashCmd(1)},
 		},
 		{
 			"with MIN_ISR members in the ISR no broker is eligible",
@@ -75,7 +75,7 @@ func wrongMembers() []wrongRule {
 				r.StaysEligible = func(_ *Config, m Membership) bool { return m.WasMember && !m.IsMember }
 			},
 			Config{MinISR: 1, Replicas: []int64{5, 6}, ELR: true},
-			[]Command{die(1)},
+			[]Command{crashCmd(1)},
 		},
 	}
 }
@@ -86,7 +86,7 @@ func wrongWatermarks() []wrongRule {
 			"no broker's HW is above its LEO",
 			func(r *Rules) { r.HWAfterCut = func(hw, _ int) int { return hw } },
 			twoBrokers,
-			[]Command{die(1), write(0), lose(0, 1)},
+			[]Command{crashCmd(1), produceCmd(0), lossyCrashCmd(0, 1)},
 		},
 		{
 			"the leader's HW never goes back while it leads",
@@ -95,7 +95,7 @@ func wrongWatermarks() []wrongRule {
 				r.Steps.Produce = []Action{AppendRecord, RaiseHW, ReadHW}
 			},
 			twoBrokers,
-			[]Command{write(0), ask(1), ask(1), write(1)},
+			[]Command{produceCmd(0), fetchCmd(1), fetchCmd(1), produceCmd(1)},
 		},
 		{
 			"below MIN_ISR no request is answered with NONE",
@@ -103,14 +103,14 @@ func wrongWatermarks() []wrongRule {
 				r.AcceptsWrites = func(*Config, int) bool { return true }
 				r.MovesHW = r.AcceptsWrites
 			},
-			twoBrokersAndMore,
-			[]Command{die(1), write(0)},
+			twoBrokersMinISR2,
+			[]Command{crashCmd(1), produceCmd(0)},
 		},
 		{
 			"what is acknowledged stays so, and what is lost was acknowledged and stays lost",
 			func(r *Rules) { r.LostTo = func(*State, *Broker) []Record { return []Record{0} } },
 			twoBrokers,
-			[]Command{write(0), lose(0, 1)},
+			[]Command{produceCmd(0), lossyCrashCmd(0, 1)},
 		},
 	}
 }
@@ -123,20 +123,19 @@ func wrongLogs() []wrongRule {
 				r.Steps.Fetch = slices.DeleteFunc(r.Steps.Fetch, func(a Action) bool { return a == CompareLogs })
 			},
 			twoBrokers,
-			// 5 keeps m1 where 6 has m2, and copies m3 behind it.
-			[]Command{write(0), die(0), write(1), write(2), rise(0), ask(0)},
+			// 5 keeps m1 where 6 has m2, and copies m3 after it.
+			[]Command{produceCmd(0), crashCmd(0), produceCmd(1), produceCmd(2), startCmd(0), fetchCmd(0)},
 		},
 		{
 			"a follower that keeps fetching ends with the leader's log and HW, in the ISR",
 			func(r *Rules) { r.CopiedEpoch = func(_ Entry, current int) int32 { return int32(current) } },
 			threeBrokers,
-			[]Command{write(0), ask(1), die(0), ask(2)},
+			[]Command{produceCmd(0), fetchCmd(1), crashCmd(0), fetchCmd(2)},
 		},
 	}
 }
 
-// Each invariant is broken by some wrong set of rules, so that none can be an invariant that
-// always holds.
+// Each invariant must be broken by some wrong rule, which shows that it is not vacuous.
 func TestEachInvariantIsBrokenBySomeWrongRule(t *testing.T) {
 	broken := slices.Concat(wrongElections(), wrongMembers(), wrongWatermarks(), wrongLogs())
 	for _, invariant := range invariants {
@@ -156,33 +155,34 @@ func TestEachInvariantIsBrokenBySomeWrongRule(t *testing.T) {
 	}
 }
 
-// breaks says whether rules break the invariant on the trace. CheckInvariants must then object
-// too, if perhaps with an earlier invariant.
-func breaks(rules *Rules, invariant invariant, on wrongRule) bool {
-	state := Begin(&on.config)
-	for _, command := range on.commands {
+// breaks reports whether rules break the invariant on the trace and CheckInvariants returns an
+// error, possibly for an earlier invariant.
+func breaks(rules *Rules, invariant invariant, wrong wrongRule) bool {
+	state := Begin(&wrong.config)
+	for _, command := range wrong.commands {
 		before := state.Clone()
-		rules.Step(&on.config, &state, command, &reference.Reply{})
-		if !invariant.holds(&on.config, &before, &state) {
-			return CheckInvariants(&on.config, &before, &state, command) != nil
+		rules.Step(&wrong.config, &state, command, &reference.Reply{})
+		if !invariant.holds(&wrong.config, &before, &state) {
+			return CheckInvariants(&wrong.config, &before, &state, command) != nil
 		}
 	}
 	return false
 }
 
-// The promise has two ways out, and no third.
+// Losing an acknowledged record is excused only after a broker lost records or after an unclean
+// election.
 func TestALossIsExcusedByALostRecordOrAnUncleanElection(t *testing.T) {
-	aloneWithM1 := []Command{die(1), write(0), rise(1)}
+	aloneWithM1 := []Command{crashCmd(1), produceCmd(0), startCmd(1)}
 	for _, test := range []struct {
 		reason   string
 		commands []Command
 		lost     bool
 		excused  bool
 	}{
-		{"the last member is waited for", []Command{die(0), ask(1), rise(0)}, false, false},
-		{"it comes back without its record", []Command{lose(0, 1), rise(0)}, true, true},
-		{"an operator does not wait for it", []Command{die(0), {Kind: ElectUnclean}}, true, true},
-		{"a quick restart that costs nothing", []Command{flicker(1), die(0), rise(0)}, false, false},
+		{"the last member is waited for", []Command{crashCmd(0), fetchCmd(1), startCmd(0)}, false, false},
+		{"it comes back without its record", []Command{lossyCrashCmd(0, 1), startCmd(0)}, true, true},
+		{"an operator does not wait for it", []Command{crashCmd(0), {Kind: ElectUnclean}}, true, true},
+		{"a quick restart that loses nothing", []Command{restartCmd(1), crashCmd(0), startCmd(0)}, false, false},
 	} {
 		rules, state := Right(), Begin(&twoBrokers)
 		for _, command := range slices.Concat(aloneWithM1, test.commands) {

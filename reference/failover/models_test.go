@@ -16,39 +16,39 @@ type boundedModel struct {
 	epochs   int // no CRASH, STOP, START or ELECT from this epoch on
 }
 
-// moves gives the commands of a model, as the page counts them: no FETCH without a
+// moves returns the commands of a model, as the specification counts them: no FETCH without a
 // leader, which does nothing, and no STOP with ELR off, which is a CRASH lost 0.
-func (w *boundedModel) moves(s *State, produced int) []Command {
+func (m *boundedModel) moves(s *State, produced int) []Command {
 	var moves []Command
-	if produced < w.produces {
+	if produced < m.produces {
 		moves = append(moves, Command{Kind: Produce, Record: Record(produced)})
 	}
 	for i := range s.Brokers {
 		b := &s.Brokers[i]
 		if b.Up && i != s.Leader {
-			moves = append(moves, losing(Restart, i, b)...)
+			moves = append(moves, lossMoves(Restart, i, b)...)
 		}
 		if b.Up && i != s.Leader && s.HasLeader() {
 			moves = append(moves, Command{Kind: Fetch, Broker: i})
 		}
 		switch {
-		case s.Epoch >= w.epochs:
+		case s.Epoch >= m.epochs:
 		case !b.Up:
 			moves = append(moves, Command{Kind: Start, Broker: i})
 		default:
-			moves = append(moves, losing(Crash, i, b)...)
-			if w.config.ELR {
+			moves = append(moves, lossMoves(Crash, i, b)...)
+			if m.config.ELR {
 				moves = append(moves, Command{Kind: Stop, Broker: i})
 			}
 		}
 	}
-	if s.Epoch < w.epochs {
+	if s.Epoch < m.epochs {
 		moves = append(moves, Command{Kind: ElectPreferred}, Command{Kind: ElectUnclean})
 	}
 	return moves
 }
 
-func losing(kind Kind, broker int, b *Broker) []Command {
+func lossMoves(kind Kind, broker int, b *Broker) []Command {
 	moves := []Command{{Kind: kind, Broker: broker}}
 	if b.LEO() > 0 {
 		moves = append(moves, Command{Kind: kind, Broker: broker, Lost: 1})
@@ -56,14 +56,14 @@ func losing(kind Kind, broker int, b *Broker) []Command {
 	return moves
 }
 
-type place struct {
+type node struct {
 	state    State
 	produced int
 }
 
-func (w *boundedModel) key(t *testing.T, p *place) string {
+func (m *boundedModel) key(t *testing.T, p *node) string {
 	t.Helper()
-	numbers, fits := row(&w.config, &p.state, nil)
+	numbers, fits := row(&m.config, &p.state, nil)
 	if !fits {
 		t.Fatal("a state of the model does not fit a row")
 	}
@@ -75,19 +75,19 @@ func (w *boundedModel) key(t *testing.T, p *place) string {
 }
 
 // explore counts the model breadth-first.
-func (w *boundedModel) explore(t *testing.T) (states, transitions int) {
-	rules, first := Right(), place{Begin(&w.config), 0}
-	seen := map[string]bool{w.key(t, &first): true}
-	for queue := []place{first}; len(queue) > 0; queue = queue[1:] {
+func (m *boundedModel) explore(t *testing.T) (states, transitions int) {
+	rules, first := Right(), node{Begin(&m.config), 0}
+	seen := map[string]bool{m.key(t, &first): true}
+	for queue := []node{first}; len(queue) > 0; queue = queue[1:] {
 		from := queue[0]
-		for _, command := range w.moves(&from.state, from.produced) {
+		for _, command := range m.moves(&from.state, from.produced) {
 			transitions++
-			to := place{from.state.Clone(), from.produced}
+			to := node{from.state.Clone(), from.produced}
 			if command.Kind == Produce {
 				to.produced++
 			}
-			rules.Step(&w.config, &to.state, command, &reference.Reply{})
-			if key := w.key(t, &to); !seen[key] {
+			rules.Step(&m.config, &to.state, command, &reference.Reply{})
+			if key := m.key(t, &to); !seen[key] {
 				seen[key] = true
 				queue = append(queue, to)
 			}
@@ -96,7 +96,6 @@ func (w *boundedModel) explore(t *testing.T) (states, transitions int) {
 	return len(seen), transitions
 }
 
-// page, "Small worlds".
 func TestTheModelsHaveTheHandoutsStatesAndTransitions(t *testing.T) {
 	for _, row := range []struct {
 		name                string
@@ -122,25 +121,25 @@ func TestTheModelsHaveTheHandoutsStatesAndTransitions(t *testing.T) {
 }
 
 func TestARowPreservesBehavior(t *testing.T) {
-	w := boundedModel{Config{MinISR: 2, Replicas: []int64{5, 6}, ELR: true}, 1, 3}
-	rules, first := Right(), place{Begin(&w.config), 0}
-	seen := map[string]bool{w.key(t, &first): true}
-	for queue := []place{first}; len(queue) > 0; queue = queue[1:] {
+	m := boundedModel{Config{MinISR: 2, Replicas: []int64{5, 6}, ELR: true}, 1, 3}
+	rules, first := Right(), node{Begin(&m.config), 0}
+	seen := map[string]bool{m.key(t, &first): true}
+	for queue := []node{first}; len(queue) > 0; queue = queue[1:] {
 		from := queue[0]
-		numbers, _ := row(&w.config, &from.state, nil)
-		restored := Begin(&w.config)
-		setRow(&w.config, &restored, numbers)
-		for _, command := range w.moves(&from.state, from.produced) {
-			a, b := place{from.state.Clone(), from.produced}, place{restored.Clone(), from.produced}
+		numbers, _ := row(&m.config, &from.state, nil)
+		restored := Begin(&m.config)
+		setRow(&m.config, &restored, numbers)
+		for _, command := range m.moves(&from.state, from.produced) {
+			a, b := node{from.state.Clone(), from.produced}, node{restored.Clone(), from.produced}
 			if command.Kind == Produce {
 				a.produced, b.produced = a.produced+1, b.produced+1
 			}
 			var replyA, replyB reference.Reply
-			rules.Step(&w.config, &a.state, command, &replyA)
-			rules.Step(&w.config, &b.state, command, &replyB)
-			key := w.key(t, &a)
-			if !replyA.Equal(&replyB) || key != w.key(t, &b) {
-				t.Fatalf("%v: from its row %v the state goes another way", command, numbers)
+			rules.Step(&m.config, &a.state, command, &replyA)
+			rules.Step(&m.config, &b.state, command, &replyB)
+			key := m.key(t, &a)
+			if !replyA.Equal(&replyB) || key != m.key(t, &b) {
+				t.Fatalf("%v: the state restored from row %v behaves differently", command, numbers)
 			}
 			if !seen[key] {
 				seen[key] = true

@@ -6,9 +6,8 @@ import (
 	"strings"
 )
 
-// oracle is the page's "Precise semantics" read line by line, with sets and maps
-// by broker id, logs of text, and no rule of the package. It is slow: it copies
-// and searches wherever that is the plainest thing to do.
+// oracle is a literal implementation of the handout's rules that shares no code with the package.
+// It uses sets and maps by broker id and logs of strings, and prefers simplicity to speed.
 type oracle struct {
 	minISR   int
 	replicas []int64
@@ -18,20 +17,20 @@ type oracle struct {
 	epoch        int
 	isr, elr     set
 	up, clean    set
-	log          map[int64][]stamped
+	log          map[int64][]logEntry
 	hw           map[int64]int
 	known        map[int64]int // a broker that is missing is unknown
 	start        int
-	waiting      []stamped // what was appended at which offset: epoch is the offset
+	waiting      []logEntry // unacknowledged records; the epoch field holds the offset
 	acknowledged []string
-	lost         words
+	lost         recordSet
 	printed      []string
 }
 
 type (
-	set     map[int64]bool
-	words   map[string]bool
-	stamped struct {
+	set       map[int64]bool
+	recordSet map[string]bool
+	logEntry  struct {
 		epoch  int
 		record string
 	}
@@ -42,8 +41,8 @@ const none = int64(-1)
 func newOracle(minISR int, replicas []int64, elrOn bool) *oracle {
 	o := &oracle{
 		minISR: minISR, replicas: replicas, elrOn: elrOn, leader: replicas[0], last: none,
-		isr: set{}, elr: set{}, up: set{}, clean: set{}, log: map[int64][]stamped{}, hw: map[int64]int{},
-		known: map[int64]int{}, lost: words{},
+		isr: set{}, elr: set{}, up: set{}, clean: set{}, log: map[int64][]logEntry{}, hw: map[int64]int{},
+		known: map[int64]int{}, lost: recordSet{},
 	}
 	for _, b := range replicas {
 		o.isr[b], o.up[b], o.known[b] = true, true, 0
@@ -94,7 +93,7 @@ func (o *oracle) lead(t int64, b int64) {
 	o.epoch++
 	o.known, o.waiting = map[int64]int{}, nil
 	for _, record := range o.acknowledged {
-		if !slices.ContainsFunc(o.log[b], func(s stamped) bool { return s.record == record }) {
+		if !slices.ContainsFunc(o.log[b], func(s logEntry) bool { return s.record == record }) {
 			o.lost[record] = true
 		}
 	}
@@ -116,9 +115,9 @@ func (o *oracle) members(target set, unclean int64) {
 	o.isr = target
 }
 
-func (o *oracle) firstUpIn(of set) int64 {
+func (o *oracle) firstUpIn(brokers set) int64 {
 	for _, b := range o.replicas {
-		if o.up[b] && of[b] {
+		if o.up[b] && brokers[b] {
 			return b
 		}
 	}
@@ -156,9 +155,9 @@ func (o *oracle) elect(t int64) {
 	o.lead(t, b)
 }
 
-// endOf is the largest epoch up to e that is known, or e, and the offset of the
-// first record with a later one, or the length.
-func endOf(log []stamped, e int) (largest, end int) {
+// endOf returns the largest epoch in the log that is at most e (or e if there is none), and the
+// offset of the first record with a later epoch (or the log's length).
+func endOf(log []logEntry, e int) (largest, end int) {
 	largest, end = -1, len(log)
 	for _, s := range log {
 		if s.epoch <= e {
@@ -180,37 +179,37 @@ func (o *oracle) fetch(t int64, b int64) {
 	if o.leader == none {
 		return
 	}
-	mine, theirs := o.log[b], o.log[o.leader]
-	offset := len(mine)
+	followerLog, leaderLog := o.log[b], o.log[o.leader]
+	offset := len(followerLog)
 	if offset > 0 {
-		e := mine[offset-1].epoch
-		le, end := endOf(theirs, e)
+		e := followerLog[offset-1].epoch
+		le, end := endOf(leaderLog, e)
 		if e == o.epoch {
-			le, end = o.epoch, len(theirs)
+			le, end = o.epoch, len(leaderLog)
 		}
 		if le < e || end < offset {
-			fe, fend := endOf(mine, le)
+			fe, fend := endOf(followerLog, le)
 			cut := min(fend, offset)
 			if fe == le {
 				cut = min(cut, end)
 			}
-			o.log[b] = mine[:cut]
+			o.log[b] = followerLog[:cut]
 			o.hw[b] = min(o.hw[b], cut)
 			return
 		}
 	}
-	told := o.hw[o.leader]
-	var records []stamped
-	if offset < len(theirs) {
-		records = theirs[offset:]
+	sentHW := o.hw[o.leader]
+	var records []logEntry
+	if offset < len(leaderLog) {
+		records = leaderLog[offset:]
 	}
 	o.known[b] = offset
 	if !o.isr[b] && offset >= o.hw[o.leader] && offset >= o.start {
 		o.members(o.isr.with(b), none)
 	}
 	o.raise(t)
-	o.log[b] = append(slices.Clone(mine), records...)
-	o.hw[b] = min(told, len(o.log[b]))
+	o.log[b] = append(slices.Clone(followerLog), records...)
+	o.hw[b] = min(sentHW, len(o.log[b]))
 }
 
 func (o *oracle) loseTail(b int64, n int) {
@@ -257,8 +256,8 @@ func (o *oracle) produce(t int64, record string) {
 	case len(o.isr) < o.minISR:
 		o.print(t, "PRODUCE=%s ERROR=NOT_ENOUGH_REPLICAS OFFSET=-1", record)
 	default:
-		o.waiting = append(o.waiting, stamped{len(o.log[o.leader]), record})
-		o.log[o.leader] = append(slices.Clone(o.log[o.leader]), stamped{o.epoch, record})
+		o.waiting = append(o.waiting, logEntry{len(o.log[o.leader]), record})
+		o.log[o.leader] = append(slices.Clone(o.log[o.leader]), logEntry{o.epoch, record})
 		o.raise(t)
 	}
 }
@@ -301,10 +300,10 @@ func id(b int64) string {
 	return fmt.Sprint(b)
 }
 
-func (o *oracle) list(of set) string {
+func (o *oracle) list(brokers set) string {
 	var ids []string
 	for _, b := range o.replicas {
-		if of[b] {
+		if brokers[b] {
 			ids = append(ids, fmt.Sprint(b))
 		}
 	}
@@ -318,7 +317,7 @@ func orDash(words []string, separator string) string {
 	return strings.Join(words, separator)
 }
 
-func runs(log []stamped) string {
+func runs(log []logEntry) string {
 	var all []string
 	for from := 0; from < len(log); {
 		var records []string
@@ -332,8 +331,8 @@ func runs(log []stamped) string {
 	return orDash(all, ";")
 }
 
-// obey carries out a command by its words, as the trace has them.
-func (o *oracle) obey(line string) {
+// execute parses and runs one line of a trace.
+func (o *oracle) execute(line string) {
 	var t, b int64
 	words := strings.Fields(line)
 	_, _ = fmt.Sscanf(words[0], "t=%d", &t)

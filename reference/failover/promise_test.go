@@ -14,11 +14,11 @@ func TestAnUnexcusedLossIsExplained(t *testing.T) {
 		reason, commands, printed string
 		broken                    bool
 	}{
-		{"a lost record in a trace where nobody lost any", restartInFrontOfALeadersDeath, lost, true},
-		{"nothing is lost", restartInFrontOfALeadersDeath, strings.Replace(lost, "LOST=m1", "LOST=-", 1), false},
-		{"a death took records with it", header(1, []int64{5, 6}, false) + excused, lost, false},
-		{"an operator did not wait", header(1, []int64{5, 6}, false) + "t=0 ELECT unclean", lost, false},
-		{"another line", restartInFrontOfALeadersDeath, "LOST", false},
+		{"a lost record in a trace where nobody lost any", restartThenLeaderCrash, lost, true},
+		{"nothing is lost", restartThenLeaderCrash, strings.Replace(lost, "LOST=m1", "LOST=-", 1), false},
+		{"a crash lost records", header(1, []int64{5, 6}, false) + excused, lost, false},
+		{"an unclean election", header(1, []int64{5, 6}, false) + "t=0 ELECT unclean", lost, false},
+		{"another line", restartThenLeaderCrash, "LOST", false},
 	} {
 		_, commands, _ := read(t, row.commands)
 		if got := failover.BrokenPromise(commands, []string{row.printed}); (len(got) > 0) != row.broken {

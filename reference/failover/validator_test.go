@@ -9,8 +9,8 @@ import (
 	"isrgrade/reference/failover"
 )
 
-// page, "What is not valid in a trace". The last line is the one that the validator
-// refuses; what the grammar refuses is tested with the parser.
+// In each trace the validator must reject only the last line. Syntax errors are tested with the
+// parser.
 func TestTheValidatorRefuses(t *testing.T) {
 	for _, row := range []struct{ reason, commands, text string }{
 		{"a FETCH of a broker that is down", "t=0 CRASH 6 lost 0\nt=1 FETCH 6", "broker 6 is down"},
@@ -19,12 +19,12 @@ func TestTheValidatorRefuses(t *testing.T) {
 		{"a RESTART of a broker that is down", "t=0 CRASH 6 lost 0\nt=1 RESTART 6 lost 0", "broker 6 is down"},
 		{"a START of a broker that is up", "t=0 START 6", "broker 6 is up"},
 		{"a FETCH of the leader", "t=0 FETCH 5", "broker 5 is the current leader"},
-		{"a FETCH of the leader of the moment", "t=0 CRASH 5 lost 0\nt=1 FETCH 6", "broker 6 is the current leader"},
+		{"a FETCH of a newly elected leader", "t=0 CRASH 5 lost 0\nt=1 FETCH 6", "broker 6 is the current leader"},
 		{"a RESTART of the leader", "t=0 RESTART 5 lost 0", "broker 5 is the current leader"},
 		{"more lost than there is", "t=0 PRODUCE m1\nt=1 CRASH 5 lost 2", "loses 2 records but has only 1"},
 		{"more lost than a follower has", "t=0 PRODUCE m1\nt=1 RESTART 6 lost 1", "loses 1 records but has only 0"},
 		{"a record's name used twice", "t=0 PRODUCE m1\nt=1 PRODUCE m1", "m1 was produced before"},
-		{"and after it was refused", "t=0 CRASH 5 lost 0\nt=1 CRASH 6 lost 0\nt=2 PRODUCE m1\nt=3 PRODUCE m1", "m1 was produced before"},
+		{"the name of a refused record used again", "t=0 CRASH 5 lost 0\nt=1 CRASH 6 lost 0\nt=2 PRODUCE m1\nt=3 PRODUCE m1", "m1 was produced before"},
 	} {
 		lines := strings.Split(row.commands, "\n")
 		for i, problem := range problems(t, row.commands) {

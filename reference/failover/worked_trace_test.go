@@ -11,9 +11,8 @@ import (
 	"isrgrade/reference/failover"
 )
 
-// The page's two worked traces, with its replies; what a program that cuts to the
-// HW prints instead stands in ../mistakes.
-const restartInFrontOfALeadersDeath = `MIN_ISR 1
+// The handout's two worked traces, with their replies.
+const restartThenLeaderCrash = `MIN_ISR 1
 REPLICAS 5 6
 ELR off
 t=0 PRODUCE m1
@@ -71,22 +70,21 @@ t=100 STATUS
 `
 
 func TestTheWorkedTraces(t *testing.T) {
-	for _, trace := range []string{restartInFrontOfALeadersDeath, lastReplicaStanding} {
+	for _, trace := range []string{restartThenLeaderCrash, lastReplicaStanding} {
 		config, commands, want := read(t, trace)
-		tracktest.EqualLines(t, "the right program", played(config, commands), want)
+		tracktest.EqualLines(t, "the right program", correctOutput(config, commands), want)
 	}
 }
 
-// page: "With ELR off line t=60 is LEADER=5 EPOCH=2 ISR=5 ELR=- LAST=- LOST=m1".
 func TestWithoutELRTheLastReplicaStandingLosesTheRecord(t *testing.T) {
 	config, commands, _ := read(t, strings.Replace(lastReplicaStanding, "ELR on", "ELR off", 1))
-	got := played(config, commands)
+	got := correctOutput(config, commands)
 	if want := "t=60 LEADER=5 EPOCH=2 ISR=5 ELR=- LAST=- LOST=m1"; !slices.Contains(got, want) {
 		t.Errorf("no line is %s:\n%s", want, strings.Join(got, "\n"))
 	}
 }
 
-func played(config *reference.Config, commands []reference.Command) []string {
+func correctOutput(config *reference.Config, commands []reference.Command) []string {
 	machine, grammar := failover.Machine(), failover.Grammar()
 	simulator := reference.NewSimulator(&machine, failover.Right())
 	var lines []string
@@ -97,8 +95,7 @@ func played(config *reference.Config, commands []reference.Command) []string {
 	return lines
 }
 
-// read takes a trace apart in the plainest way. The frame's own parser stands
-// above this package.
+// read is a minimal trace parser, independent of the one in package cases.
 func read(t *testing.T, text string) (*reference.Config, []reference.Command, []string) {
 	t.Helper()
 	config := &reference.Config{Numbers: []int64{0, 0}, Names: &reference.NameTable{}}

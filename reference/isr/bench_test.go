@@ -7,7 +7,7 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// BenchmarkStep gives the time of one command in a trace of three replicas under
+// BenchmarkStep measures one command in a trace of three replicas under
 // steady load: the leader appends, both followers fetch and are now and then late.
 func BenchmarkStep(b *testing.B) {
 	config := isr.Config{LagMax: 500, MinISR: 2, Replicas: []int64{5, 6, 7}}

@@ -45,8 +45,8 @@ func TestExplainReasonsAsTheWorkedTraceDoes(t *testing.T) {
 	}
 }
 
-// reasoning is a state, the command that comes, and the reasons to give.
-type reasoning struct {
+// explainTest is a state, the next command, and the expected explanation.
+type explainTest struct {
 	what    string
 	state   isr.State
 	command isr.Command
@@ -74,8 +74,8 @@ func beyond32Bits() isr.State {
 	}}
 }
 
-func reasonsForFetches() []reasoning {
-	return []reasoning{
+func reasonsForFetches() []explainTest {
+	return []explainTest{
 		{
 			"neither branch: two lines, since one would pass 78 columns", inSync(), fetch(700, 1, 3),
 			[]string{
@@ -110,8 +110,8 @@ func reasonsForFetches() []reasoning {
 	}
 }
 
-func reasonsForOtherCommands() []reasoning {
-	return []reasoning{
+func reasonsForOtherCommands() []explainTest {
+	return []explainTest{
 		{
 			"APPEND moves the LEO and nothing else while a follower holds the HW", inSync(), appendRecords(700, 2),
 			[]string{"leader LEO = 8", "HW = min(8,4) = 4      (it was 3)"},
@@ -121,7 +121,7 @@ func reasonsForOtherCommands() []reasoning {
 			[]string{"leader LEO = 7", "HW = min(7) = 7      (it was 4)"},
 		},
 		{
-			"one in sync of two: who is already out is not checked again", leaderAlone(), status(700),
+			"one in sync of two: a follower outside the ISR is not checked again", leaderAlone(), status(700),
 			[]string{"ISR = 5. HW = min(4) = 4", "1 in sync < min.insync.replicas 2: writes are refused"},
 		},
 		{
@@ -142,7 +142,7 @@ func TestExplainSaysWhatTheWorkedTraceDoesNotShow(t *testing.T) {
 	}
 }
 
-func TestExplainLeavesTheStateAlone(t *testing.T) {
+func TestExplainDoesNotModifyTheState(t *testing.T) {
 	config, commands := workedTrace()
 	rules := isr.Lesson()
 	state := rules.Begin(&config)

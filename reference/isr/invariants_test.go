@@ -13,17 +13,17 @@ type wrongRule struct {
 	commands  []Command
 }
 
-func grow(t, n int64) Command { return Command{Kind: Append, Time: t, Records: n} }
+func appendCmd(t, n int64) Command { return Command{Kind: Append, Time: t, Records: n} }
 
-func ask(t int64, follower int, offset int64) Command {
+func fetchCmd(t int64, follower int, offset int64) Command {
 	return Command{Kind: Fetch, Time: t, Follower: follower, Offset: offset}
 }
 
-func check(t int64) Command { return Command{Kind: Status, Time: t} }
+func statusCmd(t int64) Command { return Command{Kind: Status, Time: t} }
 
-// bothCaughtUp goes on from a state in which both followers have all 4 records.
+// bothCaughtUp prefixes the commands with ones that give both followers all 4 records.
 func bothCaughtUp(commands ...Command) []Command {
-	return append([]Command{grow(0, 4), ask(10, 1, 4), ask(20, 2, 4)}, commands...)
+	return append([]Command{appendCmd(0, 4), fetchCmd(10, 1, 4), fetchCmd(20, 2, 4)}, commands...)
 }
 
 func wrongOffsets() []wrongRule {
@@ -31,7 +31,7 @@ func wrongOffsets() []wrongRule {
 		{
 			"the HW never moves backwards",
 			func(r *Rules) { r.Advance = func(_, candidate int64) int64 { return candidate } },
-			bothCaughtUp(ask(30, 1, 2)),
+			bothCaughtUp(fetchCmd(30, 1, 2)),
 		},
 		{
 			"the HW is never above the leader's LEO",
@@ -46,7 +46,7 @@ func wrongOffsets() []wrongRule {
 		{
 			"only APPEND grows the log, and nothing shrinks it",
 			func(r *Rules) { r.Grow = func(_, n int64) int64 { return n } },
-			[]Command{grow(0, 4), grow(10, 2)},
+			[]Command{appendCmd(0, 4), appendCmd(10, 2)},
 		},
 	}
 }
@@ -56,27 +56,27 @@ func wrongISR() []wrongRule {
 		{
 			"the leader is always in the ISR",
 			func(r *Rules) { r.Leaves = func(*Config, *State, int, int64) bool { return true } },
-			[]Command{check(501)},
+			[]Command{statusCmd(501)},
 		},
 		{
 			"a follower joins only by a fetch of its own",
 			func(r *Rules) { r.Steps.Fetch = append(r.Steps.Fetch[:2:2], JoinEligible, RaiseHW) },
-			bothCaughtUp(check(600), ask(610, 1, 4)),
+			bothCaughtUp(statusCmd(600), fetchCmd(610, 1, 4)),
 		},
 		{
 			"a follower that joins is at or above the HW it joins under",
 			func(r *Rules) { r.Joins = func(*Config, *State, int, int64) bool { return true } },
-			bothCaughtUp(check(600), ask(610, 1, 3)),
+			bothCaughtUp(statusCmd(600), fetchCmd(610, 1, 3)),
 		},
 		{
 			"a follower leaves only in the check that STATUS runs",
 			func(r *Rules) { r.Steps.Append = []Action{ShrinkISR, GrowLog, RaiseHW} },
-			bothCaughtUp(grow(600, 1)),
+			bothCaughtUp(appendCmd(600, 1)),
 		},
 		{
 			"after the check no member of the ISR is later than LAG_MAX",
 			func(r *Rules) { r.Leaves = func(*Config, *State, int, int64) bool { return false } },
-			bothCaughtUp(check(521)),
+			bothCaughtUp(statusCmd(521)),
 		},
 		{
 			"a follower within LAG_MAX stays in the ISR",
@@ -85,7 +85,7 @@ func wrongISR() []wrongRule {
 					return i != Leader && t-s.Replicas[i].LastCaughtUpTime >= c.LagMax
 				}
 			},
-			bothCaughtUp(check(510)),
+			bothCaughtUp(statusCmd(510)),
 		},
 	}
 }
@@ -116,8 +116,7 @@ func wrongFollowerNumbers() []wrongRule {
 	}
 }
 
-// Each invariant is broken by some wrong set of rules, so that none can be an invariant that
-// always holds.
+// Each invariant must be broken by some wrong rule, which shows that it is not vacuous.
 func TestEachInvariantIsBrokenBySomeWrongRule(t *testing.T) {
 	config := Config{LagMax: 500, MinISR: 1, Replicas: []int64{5, 6, 7}}
 	broken := slices.Concat(wrongOffsets(), wrongISR(), wrongFollowerNumbers())
@@ -138,8 +137,8 @@ func TestEachInvariantIsBrokenBySomeWrongRule(t *testing.T) {
 	}
 }
 
-// breaks says whether rules break the invariant on the trace. CheckInvariants must then object
-// too, if perhaps with an earlier invariant.
+// breaks reports whether rules break the invariant on the trace and CheckInvariants returns an
+// error, possibly for an earlier invariant.
 func breaks(rules *Rules, invariant invariant, c *Config, commands []Command) bool {
 	state := rules.Begin(c)
 	for _, command := range commands {

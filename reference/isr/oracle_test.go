@@ -13,37 +13,37 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// moment is what the oracle says after one command, by replica.
-type moment struct {
+// snapshot is the oracle's state after one command. Its slices are indexed by replica.
+type snapshot struct {
 	leo, caughtUp []int64
 	inISR         []bool
 	hw            int64
 }
 
-// oracle is the lesson read as statements about the whole history, and not as
-// assignments: it keeps no lastFetchTime and no lastFetchLeaderLEO, and shares no
-// code with the rules. It takes time quadratic in the history.
-func oracle(c *isr.Config, history []isr.Command) []moment {
-	moments := make([]moment, 0, len(history)+1)
-	moments = append(moments, atTheStart(len(c.Replicas)))
+// oracle computes the state after each command from the whole history instead of updating it
+// incrementally. It keeps no lastFetchTime and no lastFetchLeaderLEO, and shares no code with the
+// rules. It takes quadratic time.
+func oracle(c *isr.Config, history []isr.Command) []snapshot {
+	snapshots := make([]snapshot, 0, len(history)+1)
+	snapshots = append(snapshots, initialSnapshot(len(c.Replicas)))
 	for i := range history {
-		moments = append(moments, after(c, history[:i+1], moments[i]))
+		snapshots = append(snapshots, after(c, history[:i+1], snapshots[i]))
 	}
-	return moments[1:]
+	return snapshots[1:]
 }
 
-func atTheStart(replicas int) moment {
-	m := moment{leo: make([]int64, replicas), caughtUp: make([]int64, replicas), inISR: make([]bool, replicas)}
+func initialSnapshot(replicas int) snapshot {
+	m := snapshot{leo: make([]int64, replicas), caughtUp: make([]int64, replicas), inISR: make([]bool, replicas)}
 	for i := range m.inISR {
 		m.inISR[i] = true
 	}
 	return m
 }
 
-// after looks at all of past, whose last command has just been carried out. Of the
-// moment before it takes only who was in the ISR and the HW.
-func after(c *isr.Config, past []isr.Command, before moment) moment {
-	m := atTheStart(len(c.Replicas))
+// after returns the state after the last command of past. From the previous state it uses only the
+// ISR and the HW.
+func after(c *isr.Config, past []isr.Command, before snapshot) snapshot {
+	m := initialSnapshot(len(c.Replicas))
 	m.hw = before.hw
 	m.leo[0] = recordsAppended(past)
 	last := past[len(past)-1]
@@ -77,10 +77,9 @@ func latestOffset(past []isr.Command, follower int) int64 {
 	return 0
 }
 
-// latestCaughtUp is the latest moment at which some fetch proves that the follower
-// had all: the fetch's own, if it asks for the end of the log, or the moment of the
-// fetch before, if it asks for all that the leader had then. Before the first
-// fetch there is the start, at time 0 with an empty log.
+// latestCaughtUp returns the latest time at which some fetch proves that the follower had every
+// record: the time of that fetch if it asks for the end of the log, or of the previous fetch if it
+// asks for all that the leader had then. The start counts as a fetch at time 0 with an empty log.
 func latestCaughtUp(past []isr.Command, follower int) int64 {
 	var leo, previousLEO, previousTime, latest int64
 	for _, command := range past {
@@ -101,9 +100,8 @@ func latestCaughtUp(past []isr.Command, follower int) int64 {
 	return latest
 }
 
-// heldByAll is the number of records, counted down from the leader's, that
-// everyone in the ISR holds.
-func heldByAll(m moment) int64 {
+// heldByAll returns the smallest LEO in the ISR.
+func heldByAll(m snapshot) int64 {
 	records := m.leo[0]
 	for f := range m.leo {
 		if m.inISR[f] && m.leo[f] < records {
@@ -113,8 +111,8 @@ func heldByAll(m moment) int64 {
 	return records
 }
 
-// line is the reply, written by other means than the reference's.
-func (m moment) line(c *isr.Config, t int64) string {
+// line formats the reply independently of the reference.
+func (m snapshot) line(c *isr.Config, t int64) string {
 	var ids []string
 	for i, in := range m.inISR {
 		if in {
@@ -128,13 +126,12 @@ func (m moment) line(c *isr.Config, t int64) string {
 	return fmt.Sprintf("t=%d LEO=%d HW=%d ISR=%s WRITES=%s", t, m.leo[0], m.hw, strings.Join(ids, ","), writes)
 }
 
-// draw gives a number from 0 to below n.
+// draw returns a random number in [0, n).
 type draw func(n int) int
 
-// shapedTrace is a valid trace that often comes near what the rules compare with:
-// times around LAG_MAX, offsets around the leader's LEO, now and at the previous
-// fetch, and offsets that go back.
-func shapedTrace(draw draw, length int) (isr.Config, []isr.Command) {
+// randomTrace returns a valid trace that favours the rules' boundary values: times around LAG_MAX,
+// offsets around the leader's LEO (now and at the previous fetch), and offsets that go back.
+func randomTrace(draw draw, length int) (isr.Config, []isr.Command) {
 	followers := draw(4)
 	config := isr.Config{LagMax: int64(draw(6)), MinISR: 1 + draw(followers+1)}
 	for i := range followers + 1 {
@@ -173,8 +170,8 @@ func nearby(draw draw, leo, leoAtPreviousFetch int64) int64 {
 	}
 }
 
-// disagreement runs the lesson's rules beside the oracle and says where they first
-// part, or an invariant breaks; "" when they never do.
+// disagreement runs the lesson's rules and the oracle. It describes the first divergence or broken
+// invariant, or returns "" if there is none.
 func disagreement(c *isr.Config, commands []isr.Command) string {
 	rules := isr.Lesson()
 	state := rules.Begin(c)
@@ -182,7 +179,7 @@ func disagreement(c *isr.Config, commands []isr.Command) string {
 	for i, want := range oracle(c, commands) {
 		before := state.Clone()
 		replied := rules.Step(c, &state, commands[i], &reply)
-		if difference := differs(&state, want); difference != "" {
+		if difference := describeDifference(&state, want); difference != "" {
 			return fmt.Sprintf("command %d, %s: %s", i+1, commands[i].Text(c), difference)
 		}
 		if line := want.line(c, commands[i].Time); replied && reply.String() != line {
@@ -195,7 +192,7 @@ func disagreement(c *isr.Config, commands []isr.Command) string {
 	return ""
 }
 
-func differs(state *isr.State, want moment) string {
+func describeDifference(state *isr.State, want snapshot) string {
 	if state.HW != want.hw {
 		return fmt.Sprintf("HW %d, the oracle says %d", state.HW, want.hw)
 	}
@@ -211,7 +208,7 @@ func differs(state *isr.State, want moment) string {
 func TestTheLessonAgreesWithTheOracleAndKeepsTheInvariants(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		draw := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "choice") }
-		config, commands := shapedTrace(draw, rapid.IntRange(1, 60).Draw(t, "length"))
+		config, commands := randomTrace(draw, rapid.IntRange(1, 60).Draw(t, "length"))
 		if difference := disagreement(&config, commands); difference != "" {
 			t.Fatalf("LAG_MAX %d, replicas %v: %s", config.LagMax, config.Replicas, difference)
 		}
@@ -221,13 +218,13 @@ func TestTheLessonAgreesWithTheOracleAndKeepsTheInvariants(t *testing.T) {
 // The oracle is quadratic, so the million commands come in short traces.
 func TestRandomCommandsAgreeWithTheOracle(t *testing.T) {
 	const length = 40
-	commandsInAll := 20_000
+	totalCommands := 20_000
 	if tier.Large() {
-		commandsInAll = 1_000_000
+		totalCommands = 1_000_000
 	}
 	random := rand.New(rand.NewPCG(20240, 1))
-	for trace := range commandsInAll / length {
-		config, commands := shapedTrace(random.IntN, length)
+	for trace := range totalCommands / length {
+		config, commands := randomTrace(random.IntN, length)
 		if difference := disagreement(&config, commands); difference != "" {
 			t.Fatalf("trace %d, LAG_MAX %d, replicas %v: %s", trace, config.LagMax, config.Replicas, difference)
 		}

@@ -138,9 +138,9 @@ func TestJoinRule(t *testing.T) {
 	}
 }
 
-// exercise: "joining changes no timestamp", "Nobody joins without a fetch of its
+// From the exercise: "joining changes no timestamp", "Nobody joins without a fetch of its
 // own".
-func TestJoiningConcernsTheFetcherAlone(t *testing.T) {
+func TestJoiningAffectsOnlyTheFetcher(t *testing.T) {
 	rules := isr.Lesson()
 	config := isr.Config{LagMax: 500, MinISR: 1, Replicas: []int64{5, 6, 7}}
 	out := isr.Replica{LEO: 4, LastCaughtUpTime: 20, LastFetchTime: 20, LastFetchLeaderLEO: 4}
@@ -186,7 +186,7 @@ func TestTheHWNeverMovesBackwards(t *testing.T) {
 	rules := isr.Lesson()
 	for _, test := range []struct{ hw, candidate, want int64 }{
 		{2, 4, 4}, // up
-		{4, 4, 4}, // stands still
+		{4, 4, 4}, // unchanged
 		{4, 2, 4}, // a follower lost its tail
 	} {
 		if got := rules.Advance(test.hw, test.candidate); got != test.want {
@@ -214,7 +214,7 @@ func TestMinISRRule(t *testing.T) {
 	}
 }
 
-// exercise: "At the start every replica is in the ISR; the leader's LEO, the HW,
+// From the exercise: "At the start every replica is in the ISR; the leader's LEO, the HW,
 // and for each follower [every number] are 0."
 func TestAtTheStartEveryReplicaIsInSyncAtZero(t *testing.T) {
 	rules := isr.Lesson()
@@ -225,7 +225,6 @@ func TestAtTheStartEveryReplicaIsInSyncAtZero(t *testing.T) {
 	}
 }
 
-// exercise: the order of the steps of each command.
 func TestEachCommandTakesItsStepsInTheOrderOfTheExercise(t *testing.T) {
 	steps := isr.Lesson().Steps
 	for _, test := range []struct {
@@ -248,7 +247,6 @@ func TestEachCommandTakesItsStepsInTheOrderOfTheExercise(t *testing.T) {
 	}
 }
 
-// exercise, "The output": the ISR in the order of REPLICAS, and WRITES.
 func TestReplies(t *testing.T) {
 	for _, test := range []struct {
 		reason   string

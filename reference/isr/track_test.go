@@ -10,18 +10,18 @@ import (
 	"isrgrade/reference/isr/mistakes"
 )
 
-// The erased leader prints what the typed one prints, right or wrong, also when it
-// goes on from a row.
+// The generic simulator prints what the typed rules print, for any mistake, even when its state is
+// saved to a row and restored before each command.
 func TestTheModelPrintsWhatTheRulesPrint(t *testing.T) {
 	model, catalogue := mistakes.Model(), mistakes.All()
 	rapid.Check(t, func(t *rapid.T) {
 		draw := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "choice") }
-		config, commands := shapedTrace(draw, rapid.IntRange(1, 60).Draw(t, "length"))
+		config, commands := randomTrace(draw, rapid.IntRange(1, 60).Draw(t, "length"))
 		entry := rapid.IntRange(0, len(catalogue)-1).Draw(t, "entry")
 		rules := mistakes.Apply(catalogue[entry])
 		want := rules.Run(&config, commands)
-		headerOf := isr.Header(config)
-		header := &headerOf
+		uniformConfig := isr.Header(config)
+		header := &uniformConfig
 		simulator := model.NewPlayer(reference.Mutation{Entry: entry})
 		simulator.Begin(header)
 		if problem := model.NewLedger().Begin(header); problem != nil {

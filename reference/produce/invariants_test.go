@@ -7,7 +7,7 @@ import (
 	"isrgrade/reference"
 )
 
-// brokenInvariant is a state after a command that no right leader reaches.
+// brokenInvariant is a wrong rule and a trace on which it breaks the invariant.
 type brokenInvariant struct {
 	invariant string
 	wrong     func(*Rules)
@@ -19,9 +19,9 @@ func produceAll(t, id, timeout int64) Command {
 }
 
 var (
-	has    = Command{Kind: Fetch, Time: 5, Follower: 1, Offset: 1}
-	status = Command{Kind: Status, Time: 20}
-	alone  = Command{Kind: Status, Time: 501}
+	fetchFirstRecord = Command{Kind: Fetch, Time: 5, Follower: 1, Offset: 1}
+	status           = Command{Kind: Status, Time: 20}
+	shrinkToLeader   = Command{Kind: Status, Time: 501}
 )
 
 func brokenInvariants() []brokenInvariant {
@@ -33,7 +33,7 @@ func brokenInvariants() []brokenInvariant {
 		{"no request waits past its deadline", func(r *Rules) { r.Due = func(int64, int64) bool { return false } }, []Command{
 			{Kind: Consume, ID: 1, Min: 1, Timeout: 0}, produceAll(0, 2, 10), {Kind: Append, Time: 20, Records: 1},
 		}},
-		{"a producer waits only for a HW that has not come", func(r *Rules) { r.Looks = func(bool) bool { return false } }, []Command{produceAll(0, 1, 900), has}},
+		{"a producer waits only for a HW that has not come", func(r *Rules) { r.Looks = func(bool) bool { return false } }, []Command{produceAll(0, 1, 900), fetchFirstRecord}},
 		{"no request waits for a leader that resigned", func(r *Rules) {
 			r.AtResign = func(bool) ResignOutcome { return ResignOutcome{Waits: true} }
 		}, []Command{produceAll(0, 1, 900), {Kind: Resign, Time: 5}}},
@@ -54,9 +54,8 @@ func TestWrongRulesBreakTheirInvariant(t *testing.T) {
 	}
 }
 
-// breaks says whether the invariant does not hold after some command, with what these rules
-// print.
-func breaks(rules *Rules, says string, commands []Command) bool {
+// breaks reports whether the rules violate the invariant with the given text after some command.
+func breaks(rules *Rules, text string, commands []Command) bool {
 	config := Config{LagMax: 500, MinISR: 1, Replicas: []int64{5, 6}}
 	state := rules.Begin(&config)
 	for _, command := range commands {
@@ -65,7 +64,7 @@ func breaks(rules *Rules, says string, commands []Command) bool {
 		rules.Step(&config, &state, command, &reply)
 		taken := transition{&config, &before, &state, command, &reply}
 		for _, invariant := range invariants {
-			if invariant.text == says && !invariant.holds(taken) {
+			if invariant.text == text && !invariant.holds(taken) {
 				return true
 			}
 		}
@@ -73,24 +72,24 @@ func breaks(rules *Rules, says string, commands []Command) bool {
 	return false
 }
 
-// What decides a command is in its reasons, with its numbers.
+// The explanation of a command must include the numbers that decide its outcome.
 func TestExplainGivesTheNumbersThatDecide(t *testing.T) {
 	config, rules := Config{LagMax: 500, MinISR: 2, Replicas: []int64{5, 6}}, Right()
 	for _, row := range []struct {
-		reason string
-		past   []Command
-		next   Command
-		says   []string
+		reason    string
+		past      []Command
+		next      Command
+		wantParts []string
 	}{
 		{"it waits", nil, produceAll(10, 1, 90), []string{"leader LEO = 1", "acks all: PRODUCE 1 waits for HW 0 + 1 = 1, until t=100"}},
 		{"time is up, and the records stay", []Command{produceAll(0, 1, 10)}, status, []string{"PRODUCE 1 times out at 10"}},
-		{"the HW has come", []Command{produceAll(0, 1, 90)}, has, []string{"HW(1) >= 1 and 2 in sync >= min.insync.replicas 2: PRODUCE 1 is safe"}},
-		{"the ISR is counted again", []Command{produceAll(0, 1, 900)}, alone, []string{"but 1 in sync < min.insync.replicas 2"}},
-		{"refused", []Command{alone}, produceAll(510, 1, 900), []string{"acks all and 1 in sync < min.insync.replicas 2: refused"}},
+		{"the HW is reached", []Command{produceAll(0, 1, 90)}, fetchFirstRecord, []string{"HW(1) >= 1 and 2 in sync >= min.insync.replicas 2: PRODUCE 1 is safe"}},
+		{"the ISR is counted again", []Command{produceAll(0, 1, 900)}, shrinkToLeader, []string{"but 1 in sync < min.insync.replicas 2"}},
+		{"refused", []Command{shrinkToLeader}, produceAll(510, 1, 900), []string{"acks all and 1 in sync < min.insync.replicas 2: refused"}},
 		{"acks 0", nil, Command{Kind: Produce, ID: 1, Records: 1}, []string{"acks 0: no answer"}},
 		{"a consumer waits", nil, Command{Kind: Consume, ID: 1, Min: 1, Timeout: 50}, []string{"HW(0) - 0 = 0 < 1: CONSUME 1 waits, until t=50"}},
 		{"the leader resigns", []Command{produceAll(0, 1, 900)}, Command{Kind: Resign, Time: 9}, []string{"1 waiting: each is answered at once"}},
-		{"and turns away", []Command{{Kind: Resign}}, produceAll(10, 1, 90), []string{"no longer the leader"}},
+		{"a resigned leader refuses", []Command{{Kind: Resign}}, produceAll(10, 1, 90), []string{"no longer the leader"}},
 	} {
 		state := rules.Begin(&config)
 		for _, command := range row.past {
@@ -98,7 +97,7 @@ func TestExplainGivesTheNumbersThatDecide(t *testing.T) {
 			rules.Step(&config, &state, command, &reply)
 		}
 		got := strings.Join(Explain(&config, &state, row.next), "\n")
-		for _, part := range row.says {
+		for _, part := range row.wantParts {
 			if !strings.Contains(got, part) {
 				t.Errorf("%s: the reasons are\n%s\nwhich do not say %q", row.reason, got, part)
 			}

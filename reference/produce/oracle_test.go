@@ -15,20 +15,19 @@ import (
 	"isrgrade/reference/produce"
 )
 
-// oracle is the exercise read as statements about the whole history: a request has
-// no state of its own, what becomes of it is looked up in all that has happened
-// since it came. It keeps no deadlines in order, has no lists of the waiting, and
+// oracle computes replies from the whole history: the outcome of a request is derived from
+// everything that happened since it arrived. It has no deadline queue and no waiting lists, and
 // shares no code with the rules.
 type oracle struct {
 	config   *produce.Config
-	history  []moment           // after each command
+	history  []snapshot         // after each command
 	fetches  map[int64][]fetch  // by broker id
 	inSync   map[int64]struct{} // broker ids
-	requests []*request         // all that were ever to be answered, in order of arrival
+	requests []*request         // all that need an answer, in order of arrival
 }
 
-// moment is what is true after a command.
-type moment struct {
+// snapshot is the state after a command.
+type snapshot struct {
 	time, leo, hw int64
 	members       int
 	resigned      bool
@@ -38,15 +37,15 @@ type fetch struct{ time, offset, leo int64 }
 
 // request is a PRODUCE or CONSUME that may get its answer later.
 type request struct {
-	command  produce.Command
-	came     int   // index of its command
-	base     int64 // PRODUCE
-	answered bool
+	command   produce.Command
+	arrivedAt int   // index of its command
+	base      int64 // PRODUCE
+	answered  bool
 }
 
-// said is a line with its place among the lines of its command.
-type said struct {
-	phase int // 0: time was up; 1: own answer; 2: consumers; 3: producers; 4: STATUS
+// outputLine is a line with its sort keys within the output of one command.
+type outputLine struct {
+	phase int // 0: timeouts; 1: the command's own answer; 2: consumers; 3: producers; 4: STATUS
 	time  int64
 	turn  int // order of arrival
 	line  string
@@ -60,44 +59,44 @@ func newOracle(c *produce.Config) *oracle {
 	return o
 }
 
-func (o *oracle) now() moment {
+func (o *oracle) now() snapshot {
 	if len(o.history) == 0 {
-		return moment{members: len(o.inSync)}
+		return snapshot{members: len(o.inSync)}
 	}
 	return o.history[len(o.history)-1]
 }
 
-// take follows a command and gives its lines in order.
-func (o *oracle) take(command produce.Command) []string {
+// execute runs a command and returns its lines in order.
+func (o *oracle) execute(command produce.Command) []string {
 	before := o.now()
-	own := o.ownLine(command, before)
-	o.history = append(o.history, o.after(command, before, own != ""))
-	spoken := o.fates()
-	if own != "" {
-		spoken = append(spoken, said{phase: 1, line: own})
+	refusal := o.rejection(command, before)
+	o.history = append(o.history, o.after(command, before, refusal != ""))
+	output := o.answers()
+	if refusal != "" {
+		output = append(output, outputLine{phase: 1, line: refusal})
 	}
 	if command.Kind == produce.Status {
-		spoken = append(spoken, said{phase: 4, line: o.statusLine(command.Time)})
+		output = append(output, outputLine{phase: 4, line: o.statusLine(command.Time)})
 	}
-	slices.SortStableFunc(spoken, func(a, b said) int {
+	slices.SortStableFunc(output, func(a, b outputLine) int {
 		return cmp.Or(cmp.Compare(a.phase, b.phase), cmp.Compare(a.time, b.time), cmp.Compare(a.turn, b.turn))
 	})
 	var lines []string
-	for _, one := range spoken {
-		lines = append(lines, one.line)
+	for _, item := range output {
+		lines = append(lines, item.line)
 	}
 	return lines
 }
 
-// ownLine is the answer to a request that nothing has to be waited for, and which
-// changes nothing; other requests are put on the list.
-func (o *oracle) ownLine(command produce.Command, before moment) string {
+// rejection returns the reply to a request that is rejected at once. It returns "" for any other
+// command, and records a request that needs an answer.
+func (o *oracle) rejection(command produce.Command, before snapshot) string {
 	t, id := command.Time, command.ID
 	switch {
 	case command.Kind == produce.Consume && before.resigned:
 		return fmt.Sprintf("t=%d CONSUME=%d ERROR=NOT_LEADER_OR_FOLLOWER OFFSET=%d RECORDS=0", t, id, command.Offset)
 	case command.Kind == produce.Consume:
-		o.requests = append(o.requests, &request{command: command, came: len(o.history)})
+		o.requests = append(o.requests, &request{command: command, arrivedAt: len(o.history)})
 	case command.Kind != produce.Produce:
 	case before.resigned && command.Acks == produce.AcksNone:
 		return fmt.Sprintf("t=%d CLOSED=%d", t, id)
@@ -106,13 +105,13 @@ func (o *oracle) ownLine(command produce.Command, before moment) string {
 	case command.Acks == produce.AcksAll && before.members < o.config.MinISR:
 		return fmt.Sprintf("t=%d PRODUCE=%d ERROR=NOT_ENOUGH_REPLICAS OFFSET=-1", t, id)
 	case command.Acks != produce.AcksNone:
-		o.requests = append(o.requests, &request{command: command, came: len(o.history), base: before.leo})
+		o.requests = append(o.requests, &request{command: command, arrivedAt: len(o.history), base: before.leo})
 	}
 	return ""
 }
 
-// after says what the books are when the command has been carried out.
-func (o *oracle) after(command produce.Command, before moment, turnedDown bool) moment {
+// after returns the state after the command.
+func (o *oracle) after(command produce.Command, before snapshot, rejected bool) snapshot {
 	next := before
 	next.time = command.Time
 	if command.Kind == produce.Resign {
@@ -121,7 +120,7 @@ func (o *oracle) after(command produce.Command, before moment, turnedDown bool) 
 	if next.resigned {
 		return next
 	}
-	grows := command.Kind == produce.Append || command.Kind == produce.Produce && !turnedDown
+	grows := command.Kind == produce.Append || command.Kind == produce.Produce && !rejected
 	if grows {
 		next.leo += command.Records
 	}
@@ -146,17 +145,17 @@ func (o *oracle) after(command produce.Command, before moment, turnedDown bool) 
 	return next
 }
 
-// caughtUp is the latest moment at which some fetch proves that the broker had all.
+// caughtUp returns the latest time at which some fetch proves that the broker had every record.
 func (o *oracle) caughtUp(id int64) (latest int64) {
 	previous := fetch{}
-	for _, one := range o.fetches[id] {
-		if one.offset >= previous.leo {
+	for _, item := range o.fetches[id] {
+		if item.offset >= previous.leo {
 			latest = max(latest, previous.time)
 		}
-		if one.offset >= one.leo {
-			latest = max(latest, one.time)
+		if item.offset >= item.leo {
+			latest = max(latest, item.time)
 		}
-		previous = one
+		previous = item
 	}
 	return latest
 }
@@ -191,18 +190,18 @@ func (o *oracle) statusLine(t int64) string {
 	return fmt.Sprintf("t=%d LEO=%d HW=%d ISR=%s WRITES=%s", t, now.leo, now.hw, strings.Join(ids, ","), writes)
 }
 
-// fates gives the lines of all requests whose answer belongs to the last command.
-func (o *oracle) fates() []said {
-	var lines []said
+// answers returns the lines of all requests that are answered at the last command.
+func (o *oracle) answers() []outputLine {
+	var lines []outputLine
 	for turn, r := range o.requests {
 		if r.answered {
 			continue
 		}
-		fate := o.produced
+		answerFor := o.answerProducer
 		if r.command.Kind == produce.Consume {
-			fate = o.consumed
+			answerFor = o.answerConsumer
 		}
-		if line, known := fate(r, len(o.history)-1); known {
+		if line, known := answerFor(r, len(o.history)-1); known {
 			r.answered, line.turn = true, turn
 			lines = append(lines, line)
 		}
@@ -210,21 +209,21 @@ func (o *oracle) fates() []said {
 	return lines
 }
 
-// produced says whether, and how, a producer is answered at command k.
-func (o *oracle) produced(r *request, k int) (said, bool) {
+// answerProducer returns a producer's answer at command k, and reports whether there is one.
+func (o *oracle) answerProducer(r *request, k int) (outputLine, bool) {
 	command, now := r.command, o.history[k]
-	answer := func(phase int, t int64, err string) (said, bool) {
-		return said{phase: phase, time: t, line: fmt.Sprintf("t=%d PRODUCE=%d ERROR=%s OFFSET=%d", t, command.ID, err, r.base)}, true
+	answer := func(phase int, t int64, err string) (outputLine, bool) {
+		return outputLine{phase: phase, time: t, line: fmt.Sprintf("t=%d PRODUCE=%d ERROR=%s OFFSET=%d", t, command.ID, err, r.base)}, true
 	}
 	deadline := command.Time + command.Timeout
 	safe := now.hw >= r.base+command.Records
 	switch {
-	case k == r.came && (command.Acks == produce.AcksOne || safe):
+	case k == r.arrivedAt && (command.Acks == produce.AcksOne || safe):
 		return answer(1, now.time, "NONE")
-	case k == r.came && command.Timeout == 0:
+	case k == r.arrivedAt && command.Timeout == 0:
 		return answer(1, now.time, "REQUEST_TIMED_OUT")
-	case k == r.came:
-		return said{}, false
+	case k == r.arrivedAt:
+		return outputLine{}, false
 	case now.time >= deadline:
 		return answer(0, deadline, "REQUEST_TIMED_OUT")
 	case now.resigned:
@@ -234,22 +233,22 @@ func (o *oracle) produced(r *request, k int) (said, bool) {
 	case safe:
 		return answer(3, now.time, "NONE")
 	}
-	return said{}, false
+	return outputLine{}, false
 }
 
-// consumed says whether, and how, a consumer is answered at command k.
-func (o *oracle) consumed(r *request, k int) (said, bool) {
+// answerConsumer returns a consumer's answer at command k, and reports whether there is one.
+func (o *oracle) answerConsumer(r *request, k int) (outputLine, bool) {
 	command, now := r.command, o.history[k]
-	answer := func(phase int, t int64, err string, records int64) (said, bool) {
-		return said{phase: phase, time: t, line: fmt.Sprintf("t=%d CONSUME=%d ERROR=%s OFFSET=%d RECORDS=%d", t, command.ID, err, command.Offset, records)}, true
+	answer := func(phase int, t int64, err string, records int64) (outputLine, bool) {
+		return outputLine{phase: phase, time: t, line: fmt.Sprintf("t=%d CONSUME=%d ERROR=%s OFFSET=%d RECORDS=%d", t, command.ID, err, command.Offset, records)}, true
 	}
 	deadline := command.Time + command.Timeout
 	enough := now.hw-command.Offset >= command.Min
 	switch {
-	case k == r.came && (enough || command.Timeout == 0):
+	case k == r.arrivedAt && (enough || command.Timeout == 0):
 		return answer(1, now.time, "NONE", now.hw-command.Offset)
-	case k == r.came:
-		return said{}, false
+	case k == r.arrivedAt:
+		return outputLine{}, false
 	case now.time >= deadline:
 		return answer(0, deadline, "NONE", o.history[k-1].hw-command.Offset)
 	case now.resigned:
@@ -257,21 +256,21 @@ func (o *oracle) consumed(r *request, k int) (said, bool) {
 	case enough:
 		return answer(2, now.time, "NONE", now.hw-command.Offset)
 	}
-	return said{}, false
+	return outputLine{}, false
 }
 
-// draw gives a number from 0 to below n.
+// draw returns a random number in [0, n).
 type draw func(n int) int
 
-// writer invents a valid trace that often comes near what the rules compare with.
-// What is valid it learns from the oracle.
+// writer generates a valid trace that favours the rules' boundary values. It uses the oracle's
+// state to choose valid commands.
 type writer struct {
-	draw   draw
-	oracle *oracle
-	now    int64
-	leoAt  []int64 // by replica: the leader's LEO at its latest fetch
-	ids    int64
-	calm   bool // no RESIGN in this trace
+	draw     draw
+	oracle   *oracle
+	now      int64
+	leoAt    []int64 // by replica: the leader's LEO at its latest fetch
+	ids      int64
+	noResign bool
 }
 
 func newWriter(draw draw) *writer {
@@ -280,7 +279,7 @@ func newWriter(draw draw) *writer {
 	for i := range followers + 1 {
 		config.Replicas = append(config.Replicas, int64(5+i))
 	}
-	return &writer{draw: draw, oracle: newOracle(config), leoAt: make([]int64, followers+1), calm: draw(3) > 0}
+	return &writer{draw: draw, oracle: newOracle(config), leoAt: make([]int64, followers+1), noResign: draw(3) > 0}
 }
 
 func (w *writer) next() produce.Command {
@@ -301,13 +300,13 @@ func (w *writer) next() produce.Command {
 		command.Kind, command.Follower = produce.Fetch, 1+w.draw(followers)
 		command.Offset = w.nearby(now.leo, w.leoAt[command.Follower])
 		w.leoAt[command.Follower] = now.leo
-	case kind == 10 && !w.calm && !now.resigned && w.draw(4) == 0:
+	case kind == 10 && !w.noResign && !now.resigned && w.draw(4) == 0:
 		command.Kind = produce.Resign
 	}
 	return command
 }
 
-// request gives a number that is new, and mostly larger than the last.
+// request sets the command's kind, a random timeout and a new id. The ids are not monotonic.
 func (w *writer) request(command *produce.Command, kind produce.Kind) {
 	w.ids++
 	command.Kind, command.ID = kind, w.ids^1
@@ -327,11 +326,11 @@ func (w *writer) nearby(leo, before int64) int64 {
 	}
 }
 
-// disagreement plays the right rules beside the oracle and says where they first
-// part, or an invariant breaks; "" when they never do.
+// disagreement runs a random trace on the correct rules and the oracle. It describes the first
+// divergence or broken invariant, or returns "" if there is none.
 func disagreement(draw draw, length int) string {
 	w, rules := newWriter(draw), produce.Right()
-	trace := written{config: *w.oracle.config}
+	trace := testTrace{config: *w.oracle.config}
 	state, config := rules.Begin(&trace.config), uniform(&trace.config)
 	var validator produce.Validator
 	validator.Begin(config)
@@ -347,7 +346,7 @@ func disagreement(draw draw, length int) string {
 		before := state.Clone()
 		reply.Reset()
 		rules.Step(&trace.config, &state, command, &reply)
-		got, want := grammar.Lines(config, &reply), w.oracle.take(command)
+		got, want := grammar.Lines(config, &reply), w.oracle.execute(command)
 		if !slices.Equal(got, want) {
 			return fmt.Sprintf("%s\nprinted %q, the oracle %q", trace, got, want)
 		}
@@ -369,12 +368,12 @@ func TestTheRightRulesAgreeWithTheOracleAndKeepTheInvariants(t *testing.T) {
 
 func TestRandomCommandsAgreeWithTheOracle(t *testing.T) {
 	const length = 40
-	commandsInAll := 20_000
+	totalCommands := 20_000
 	if tier.Large() {
-		commandsInAll = 1_000_000
+		totalCommands = 1_000_000
 	}
 	random := rand.New(rand.NewPCG(20241, 1))
-	for trace := range commandsInAll / length {
+	for trace := range totalCommands / length {
 		if difference := disagreement(random.IntN, length); difference != "" {
 			t.Fatalf("trace %d: %s", trace, difference)
 		}

@@ -12,16 +12,16 @@ import (
 	"isrgrade/reference/produce"
 )
 
-// written is a trace as a test writes it: "> " before each expected line.
-type written struct {
+// testTrace is a parsed trace with its expected replies.
+type testTrace struct {
 	config   produce.Config
 	commands []produce.Command
-	replies  [][]string // one list a command
+	replies  [][]string // one list per command
 }
 
-func parse(t *testing.T, text string) written {
+func parse(t *testing.T, text string) testTrace {
 	t.Helper()
-	var trace written
+	var trace testTrace
 	for line := range strings.Lines(text) {
 		line = strings.TrimSpace(line)
 		reply, isReply := strings.CutPrefix(line, "> ")
@@ -54,7 +54,7 @@ func header(t *testing.T, c *produce.Config, line string) {
 	}
 }
 
-// command reads a line whose words stand where the exercise puts them.
+// command parses a command line by the positions of its words.
 func command(t *testing.T, c *produce.Config, line string) produce.Command {
 	t.Helper()
 	words := strings.Fields(line)
@@ -95,13 +95,13 @@ func number(t *testing.T, word string) int64 {
 
 var grammar = produce.Grammar()
 
-// uniform gives the header as the frame knows it.
+// uniform returns the header in its track-independent form.
 func uniform(c *produce.Config) *reference.Config {
 	config := isr.Header(*c)
 	return &config
 }
 
-// play gives the lines that a program with these rules prints, command by command.
+// play returns the lines that a program with these rules prints, command by command.
 func play(rules *produce.Rules, c *produce.Config, commands []produce.Command) [][]string {
 	state, config := rules.Begin(c), uniform(c)
 	var printed [][]string
@@ -113,13 +113,13 @@ func play(rules *produce.Rules, c *produce.Config, commands []produce.Command) [
 	return printed
 }
 
-// text writes a command as a trace has it.
+// text formats a command as a line of a trace.
 func text(c *produce.Config, command produce.Command) string {
 	generic := command.Uniform()
 	return string(grammar.AppendCommand(nil, uniform(c), &generic))
 }
 
-func prints(t *testing.T, reason, trace string) {
+func checkReplies(t *testing.T, reason, trace string) {
 	t.Helper()
 	want, rules := parse(t, trace), produce.Right()
 	for i, got := range play(&rules, &want.config, want.commands) {
@@ -130,7 +130,7 @@ func prints(t *testing.T, reason, trace string) {
 	}
 }
 
-func (w written) String() string {
+func (w testTrace) String() string {
 	lines := []string{fmt.Sprintf("LAG_MAX %d MIN_ISR %d REPLICAS %v", w.config.LagMax, w.config.MinISR, w.config.Replicas)}
 	for _, command := range w.commands {
 		lines = append(lines, text(&w.config, command))

@@ -3,7 +3,7 @@ package produce_test
 import "testing"
 
 func TestTheWorkedTraceGivesTheRepliesOfTheExercise(t *testing.T) {
-	prints(t, "the worked trace", workedTrace)
+	checkReplies(t, "the worked trace", workedTrace)
 }
 
 const workedTrace = `

@@ -79,16 +79,16 @@ func TestCoverageCountsAnEdgeUntilItWasTakenOftenEnough(t *testing.T) {
 	g := &Graph[int, int]{Edges: [][]int32{{1, None}, {0}}}
 	c := g.NewCoverage(func(to int32) int { return int(to) + 1 }) // twice into 1, once into 0
 	if c.IsUncovered(0, 1) || c.Untaken() != 2 {
-		t.Fatalf("at the start: Due(0, 1) = %v, Untaken = %d; want false, 2", c.IsUncovered(0, 1), c.Untaken())
+		t.Fatalf("at the start: IsUncovered(0, 1) = %v, Untaken = %d; want false, 2", c.IsUncovered(0, 1), c.Untaken())
 	}
 	for i, step := range []struct {
 		state           int32
 		before, untaken int
-		due, done       bool
+		uncovered, done bool
 	}{{0, 0, 1, true, false}, {1, 0, 0, false, false}, {1, 1, 0, false, false}, {0, 1, 0, false, true}} {
 		before := c.Take(step.state, 0)
 		if before != step.before || c.Untaken() != step.untaken || c.Done() != step.done ||
-			c.IsUncovered(step.state, 0) != step.due || c.HasUncovered(step.state) != step.due {
+			c.IsUncovered(step.state, 0) != step.uncovered || c.HasUncovered(step.state) != step.uncovered {
 			t.Errorf("step %d: Take = %d, coverage %+v; want %+v", i, before, *c, step)
 		}
 	}

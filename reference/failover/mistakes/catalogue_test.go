@@ -8,15 +8,15 @@ import (
 	"isrgrade/reference/failover/mistakes"
 )
 
-// fixed is what the track's page says of an entry, and never changes.
-type fixed struct {
+// wantEntry is the expected description of a catalogue entry.
+type wantEntry struct {
 	id, stage string
 	commands  int // of a shortest trace
 	model     string
 }
 
-// page is the table "Mistakes" of the track's page, in its order.
-var page = []fixed{
+// wantCatalogue lists the specified mistakes in order.
+var wantCatalogue = []wantEntry{
 	{"acks-on-append", "1-copies", 1, "pair"},
 	{"sent-is-received", "1-copies", 2, "pair"},
 	{"hw-over-all-replicas", "2-members", 2, "pair"},
@@ -78,12 +78,12 @@ var page = []fixed{
 
 func TestTheCatalogueMatchesTheHandout(t *testing.T) {
 	all := mistakes.All()
-	if len(all) != len(page) || len(page) != 57 {
-		t.Fatalf("%d entries, the page has %d of 57", len(all), len(page))
+	if len(all) != len(wantCatalogue) || len(wantCatalogue) != 57 {
+		t.Fatalf("%d entries, the table has %d, want 57", len(all), len(wantCatalogue))
 	}
 	for i, m := range all {
-		if m.ID != page[i].id || m.Stage != page[i].stage {
-			t.Errorf("entry %d is %s of stage %s, the page has %s of %s", i+1, m.ID, m.Stage, page[i].id, page[i].stage)
+		if m.ID != wantCatalogue[i].id || m.Stage != wantCatalogue[i].stage {
+			t.Errorf("entry %d is %s of stage %s, want %s of %s", i+1, m.ID, m.Stage, wantCatalogue[i].id, wantCatalogue[i].stage)
 		}
 	}
 }

@@ -51,8 +51,8 @@ func newPairSearch(m boundedModel, mistake mistakes.Mistake) *pairSearch {
 	return ps
 }
 
-// commands gives all that are valid for the right program, and a few more that do
-// nothing.
+// commands returns all commands that are valid for the correct program, including some that have no
+// effect.
 func (ps *pairSearch) commands(p *pair) []reference.Command {
 	var all []reference.Command
 	add := func(verb int, args ...int64) {
@@ -63,8 +63,8 @@ func (ps *pairSearch) commands(p *pair) []reference.Command {
 	if p.produced < ps.model.produces {
 		add(0, p.produced)
 	}
-	open := p.right.Epoch < ps.model.epochs
-	if open {
+	belowEpochLimit := p.right.Epoch < ps.model.epochs
+	if belowEpochLimit {
 		add(6, 0)
 		add(6, 1)
 	}
@@ -77,21 +77,21 @@ func (ps *pairSearch) commands(p *pair) []reference.Command {
 			if b.Up && i != p.right.Leader {
 				add(5, id, lost)
 			}
-			if b.Up && open {
+			if b.Up && belowEpochLimit {
 				add(2, id, lost)
 			}
 		}
 		switch {
-		case open && b.Up:
+		case belowEpochLimit && b.Up:
 			add(3, id)
-		case open:
+		case belowEpochLimit:
 			add(4, id)
 		}
 	}
 	return all
 }
 
-// after gives the pair one command later and whether the two printed the same.
+// after returns the pair after the command, and reports whether both programs printed the same.
 func (ps *pairSearch) after(p *pair, command reference.Command) (*pair, bool) {
 	next := &pair{ps.machine.Clone(&p.right), ps.machine.Clone(&p.wrong), p.produced, p.commands + 1}
 	if command.Verb == 0 {
@@ -117,9 +117,8 @@ func (ps *pairSearch) key(t *testing.T, p *pair) string {
 	return string(key)
 }
 
-// shortest gives the number of commands of a shortest trace that shows the
-// mistake, or 0 when it has more than limit. STATUS is asked in thought after each
-// command.
+// shortest returns the length of a shortest trace that exposes the mistake, or 0 if it exceeds
+// limit. It also tries a STATUS after each command.
 func (ps *pairSearch) shortest(t *testing.T, limit int) int {
 	t.Helper()
 	first := &pair{right: ps.machine.Begin(&ps.config, &ps.right), wrong: ps.machine.Begin(&ps.config, &ps.wrong)}
@@ -152,8 +151,8 @@ func (ps *pairSearch) shortest(t *testing.T, limit int) int {
 
 func TestShortestTracesHaveTheHandoutsLengths(t *testing.T) {
 	for i, mistake := range mistakes.All() {
-		if got := newPairSearch(models[page[i].model], mistake).shortest(t, page[i].commands); got != page[i].commands {
-			t.Errorf("%s: %d commands in %s, the page says %d", mistake.ID, got, page[i].model, page[i].commands)
+		if got := newPairSearch(models[wantCatalogue[i].model], mistake).shortest(t, wantCatalogue[i].commands); got != wantCatalogue[i].commands {
+			t.Errorf("%s: %d commands in %s, want %d", mistake.ID, got, wantCatalogue[i].model, wantCatalogue[i].commands)
 		}
 	}
 }

@@ -9,15 +9,14 @@ import (
 	"isrgrade/reference/failover/mistakes"
 )
 
-// variantRow is what the variants of a mistake print for a trace with REPLICAS 5 6,
-// worked out by hand from the exercise's page and from what the variant changes; variant 0 is the
-// entry's own.
+// variantRow holds what the variants of a mistake print for a trace with REPLICAS 5 6, worked out
+// by hand from the handout and each variant's change. Variant 0 is the main form.
 type variantRow struct {
 	minISR   int
 	elr      string
-	trace    string // commands behind ", "; CRASH and RESTART lose nothing
+	trace    string // commands separated by ", "; CRASH and RESTART lose nothing
 	id       string
-	variants []string // lines behind ", ", without what is the same in all
+	variants []string // lines separated by ", ", without their constant parts
 	why      string
 }
 
@@ -30,13 +29,13 @@ func variantRows() []variantRow {
 		{1, "off", "CRASH 5, START 5, STATUS", "first-takes-back", []string{
 			"LEADER=5 EPOCH=2 ISR=5, 5 UP HW=0 LOG=-, 6 UP HW=0 LOG=-",
 			"LEADER=5 EPOCH=2 ISR=6, 5 UP HW=0 LOG=-, 6 UP HW=0 LOG=-",
-		}, "the first leads with the ISR of an election, or with the one that is"},
-		{1, "off", "PRODUCE m1, CRASH 6", "hw-not-on-shrink", []string{"", ""}, "a member that dies moves nothing"},
-		{1, "on", "PRODUCE m1, RESTART 6", "hw-not-on-shrink", []string{"", "P=m1 NONE 0"}, "nor does one that restarts, or it does"},
+		}, "the first replica leads with a new ISR, or with the current one"},
+		{1, "off", "PRODUCE m1, CRASH 6", "hw-not-on-shrink", []string{"", ""}, "a member's crash does not move the HW"},
+		{1, "on", "PRODUCE m1, RESTART 6", "hw-not-on-shrink", []string{"", "P=m1 NONE 0"}, "a member's restart moves the HW only in variant 1"},
 		{1, "off", "CRASH 5, CRASH 6, START 5, STATUS", "rejoin-on-start", []string{
 			"LEADER=5 EPOCH=3 ISR=5,6, 5 UP HW=0 LOG=-, 6 DOWN HW=0 LOG=-",
 			"LEADER=- EPOCH=2 ISR=5,6, 5 UP HW=0 LOG=-, 6 DOWN HW=0 LOG=-",
-		}, "who comes up is a member before the election, or after it"},
+		}, "a starting broker joins the ISR before the election, or after it"},
 		{1, "off", "PRODUCE m1, FETCH 6, FETCH 6, FETCH 6, RESTART 6, STATUS", "hw-lost-on-start", []string{
 			"P=m1 NONE 0, LEADER=5 EPOCH=0 ISR=5,6, 5 UP HW=1 LOG=0:m1, 6 UP HW=0 LOG=0:m1",
 			"P=m1 NONE 0, LEADER=5 EPOCH=0 ISR=5,6, 5 UP HW=1 LOG=0:m1, 6 UP HW=1 LOG=0:m1",
@@ -44,15 +43,15 @@ func variantRows() []variantRow {
 		{1, "off", "PRODUCE m1, FETCH 6, FETCH 6, FETCH 6, CRASH 6, START 6, STATUS", "hw-lost-on-start", []string{
 			"P=m1 NONE 0, LEADER=5 EPOCH=0 ISR=5, 5 UP HW=1 LOG=0:m1, 6 UP HW=0 LOG=0:m1",
 			"P=m1 NONE 0, LEADER=5 EPOCH=0 ISR=5, 5 UP HW=1 LOG=0:m1, 6 UP HW=0 LOG=0:m1",
-		}, "a START does in both ways"},
+		}, "a START forgets the HW in both variants"},
 		{2, "off", "PRODUCE m1, CRASH 6, CRASH 5, START 5, STATUS", "truncate-to-hw", []string{
 			"LEADER=5 EPOCH=2 ISR=5, 5 UP HW=0 LOG=-, 6 DOWN HW=0 LOG=-",
 			"LEADER=5 EPOCH=2 ISR=5, 5 UP HW=0 LOG=0:m1, 6 DOWN HW=0 LOG=-",
-		}, "who comes up and leads has cut its log before, or does not, as a leader"},
+		}, "a broker that starts and becomes leader truncates only in variant 0"},
 		{1, "off", "PRODUCE m1, CRASH 5, START 5, STATUS", "truncate-to-hw", []string{
 			"LEADER=6 EPOCH=1 ISR=6, 5 UP HW=0 LOG=-, 6 UP HW=0 LOG=-",
 			"LEADER=6 EPOCH=1 ISR=6, 5 UP HW=0 LOG=-, 6 UP HW=0 LOG=-",
-		}, "who comes up and follows cuts in both ways"},
+		}, "a broker that starts as a follower truncates in both variants"},
 		{1, "off", "PRODUCE m1, CRASH 5, PRODUCE m2, START 5, FETCH 5, PRODUCE m3, FETCH 5, STATUS", "no-truncation", []string{
 			"P=m2 NONE 0, LEADER=6 EPOCH=1 ISR=5,6, 5 UP HW=1 LOG=0:m1;1:m3, 6 UP HW=1 LOG=1:m2,m3",
 			"P=m2 NONE 0, P=m3 NONE 1, LEADER=6 EPOCH=1 ISR=6, 5 UP HW=0 LOG=0:m1, 6 UP HW=2 LOG=1:m2,m3",
@@ -60,7 +59,7 @@ func variantRows() []variantRow {
 	}
 }
 
-func TestEachVariantPrintsWhatItIsWrittenFor(t *testing.T) {
+func TestEachVariantPrintsItsExpectedOutput(t *testing.T) {
 	var rows []tracktest.Row
 	for _, row := range variantRows() {
 		text := fmt.Sprintf("MIN_ISR %d\nREPLICAS 5 6\nELR %s\n", row.minISR, row.elr)
@@ -70,12 +69,12 @@ func TestEachVariantPrintsWhatItIsWrittenFor(t *testing.T) {
 			}
 			text += "t=0 " + command + "\n"
 		}
-		of := tracktest.Row{Trace: text, Why: row.why}
+		testRow := tracktest.Row{Trace: text, Why: row.why}
 		for variant, want := range row.variants {
-			of.Ways = append(of.Ways, tracktest.Variant{ID: row.id, Variant: variant, Want: want})
+			testRow.Ways = append(testRow.Ways, tracktest.Variant{ID: row.id, Variant: variant, Want: want})
 		}
-		rows = append(rows, of)
+		rows = append(rows, testRow)
 	}
-	same := strings.NewReplacer("t=0 ", "", " ELR=- LAST=- LOST=-", "", "BROKER=", "", "STATE=", "", "PRODUCE=", "P=", "ERROR=", "", "OFFSET=", "")
-	tracktest.Rows(t, mistakes.Model(), rows, func(lines []string) string { return same.Replace(strings.Join(lines, ", ")) })
+	abbreviate := strings.NewReplacer("t=0 ", "", " ELR=- LAST=- LOST=-", "", "BROKER=", "", "STATE=", "", "PRODUCE=", "P=", "ERROR=", "", "OFFSET=", "")
+	tracktest.Rows(t, mistakes.Model(), rows, func(lines []string) string { return abbreviate.Replace(strings.Join(lines, ", ")) })
 }

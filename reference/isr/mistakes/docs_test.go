@@ -14,7 +14,7 @@ import (
 
 var update = flag.Bool("update", false, "rewrite docs/mistakes.md from the catalogue")
 
-func TestTheDocumentedCatalogueIsTheCatalogue(t *testing.T) {
+func TestCatalogueDocumentIsUpToDate(t *testing.T) {
 	path := filepath.Join("..", "..", "..", "docs", "mistakes.md")
 	want := catalogueAsMarkdown(t, examples(t))
 	if *update {
@@ -27,7 +27,7 @@ func TestTheDocumentedCatalogueIsTheCatalogue(t *testing.T) {
 		t.Fatal(err)
 	}
 	if !bytes.Equal(got, want) {
-		t.Errorf("docs/mistakes.md is not the catalogue; rewrite it by: go test ./reference/isr/mistakes -update")
+		t.Errorf("docs/mistakes.md is out of date; run go test ./reference/isr/mistakes -update")
 	}
 }
 

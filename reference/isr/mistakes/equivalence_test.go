@@ -7,7 +7,7 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// Mistakes that edit the same steps would else depend on how they are named.
+// Each pair edits the same steps, so the order of application could matter.
 func TestTheOrderInWhichMistakesAreNamedDoesNotMatter(t *testing.T) {
 	random := rand.New(rand.NewPCG(seed, 2))
 	for _, pair := range [][2]string{
@@ -16,33 +16,32 @@ func TestTheOrderInWhichMistakesAreNamedDoesNotMatter(t *testing.T) {
 		{"rejoin-in-check", "rejoin-readmits-all"},
 		{"rejoin-by-old-leo", "rejoin-readmits-all"},
 	} {
-		one, other := rulesWith(t, pair[0], pair[1]), rulesWith(t, pair[1], pair[0])
-		if trace := firstToTell(random, &one, &other); trace != nil {
+		forward, reversed := rulesWith(t, pair[0], pair[1]), rulesWith(t, pair[1], pair[0])
+		if trace := distinguishingTrace(random, &forward, &reversed); trace != nil {
 			t.Errorf("%s and %s: the two orders differ on\n%s", pair[0], pair[1], trace.text())
 		}
 	}
 }
 
-// "Not mistakes": other ways of writing a right program, with the reason why no
-// trace tells them from it.
+// Each row is another way to write a correct program, with the reason why it is equivalent.
 func TestCorrectRewritesPrintTheSame(t *testing.T) {
 	random := rand.New(rand.NewPCG(seed, 3))
 	for _, test := range []struct {
-		form  string
-		write func(*isr.Rules)
+		form    string
+		rewrite func(*isr.Rules)
 	}{
 		{"no max in the caught-up rule: time never goes back", withoutMax},
 		{"o == L: no follower asks for more than there is", withEquality},
-		{"the HW is raised before the join: who joins is not below it", raisingBeforeJoin},
+		{"the HW is raised before the join: a joining follower is not below it", raisingBeforeJoin},
 		{"max(L, previous) is kept: the log never shrinks", keepingTheLargerLEO},
 		{"nothing is kept of a fetch that was caught up: it is credited already", forgettingCaughtUpFetches},
 		{"lastFetchLeaderLEO starts very high: the first fetch could credit time 0 only", startingAt(1 << 62)},
-		{"lastFetchLeaderLEO starts below 0: so does every offset exceed it", startingAt(-1)},
+		{"lastFetchLeaderLEO starts below 0: every offset still exceeds it", startingAt(-1)},
 	} {
-		lesson, written := isr.Lesson(), isr.Lesson()
-		test.write(&written)
-		if trace := firstToTell(random, &lesson, &written); trace != nil {
-			t.Errorf("%s: told from the reference by\n%s", test.form, trace.text())
+		lesson, rewritten := isr.Lesson(), isr.Lesson()
+		test.rewrite(&rewritten)
+		if trace := distinguishingTrace(random, &lesson, &rewritten); trace != nil {
+			t.Errorf("%s: differs from the reference on\n%s", test.form, trace.text())
 		}
 	}
 }
@@ -108,12 +107,12 @@ func startingAt(leo int64) func(*isr.Rules) {
 	}
 }
 
-// Where an entry's words name two ways of writing it, both print the same.
+// Where an entry describes two forms of a mistake, both must print the same.
 func TestEquivalentFormsOfAMistakePrintTheSame(t *testing.T) {
 	random := rand.New(rand.NewPCG(seed, 4))
 	for _, test := range []struct {
 		id, form string
-		write    func(*isr.Rules)
+		rewrite  func(*isr.Rules)
 	}{
 		{"no-second-branch", "overwrites lastFetchLeaderLEO before testing it", func(r *isr.Rules) {
 			r.Steps.Fetch = []isr.Action{
@@ -128,29 +127,29 @@ func TestEquivalentFormsOfAMistakePrintTheSame(t *testing.T) {
 		}},
 	} {
 		catalogued := rulesWith(t, test.id)
-		written := isr.Lesson()
-		test.write(&written)
-		if trace := firstToTell(random, &catalogued, &written); trace != nil {
-			t.Errorf("%s, which %s: told apart by\n%s", test.id, test.form, trace.text())
+		rewritten := isr.Lesson()
+		test.rewrite(&rewritten)
+		if trace := distinguishingTrace(random, &catalogued, &rewritten); trace != nil {
+			t.Errorf("%s, which %s: outputs differ on\n%s", test.id, test.form, trace.text())
 		}
 	}
 }
 
-// hw-not-on-shrink has a near relative, which raises the HW just before the
-// shrink: it catches up at a STATUS that directly follows, and only there.
+// Raising the HW just before the shrink differs from hw-not-on-shrink only at a STATUS that
+// directly follows another.
 func TestRaisingBeforeTheShrinkShowsOnlyAtTheNextStatus(t *testing.T) {
 	random := rand.New(rand.NewPCG(seed, 5))
 	never := rulesWith(t, "hw-not-on-shrink")
 	before := isr.Lesson()
 	before.Steps.Status = []isr.Action{isr.RaiseHW, isr.ShrinkISR, isr.Print}
 	for range manyTraces {
-		sample := withoutStatusAfterStatus(shapedTrace(random, 40))
+		sample := withoutStatusAfterStatus(randomTrace(random, 40))
 		if output(&never, sample) != output(&before, sample) {
-			t.Fatalf("told apart by\n%s", sample.text())
+			t.Fatalf("outputs differ on\n%s", sample.text())
 		}
 	}
-	if firstToTell(random, &never, &before) == nil {
-		t.Error("no trace with a STATUS after a STATUS tells them apart")
+	if distinguishingTrace(random, &never, &before) == nil {
+		t.Error("no trace with a STATUS after a STATUS distinguishes them")
 	}
 }
 
@@ -166,10 +165,10 @@ func withoutStatusAfterStatus(all trace) trace {
 
 const manyTraces = 3_000
 
-// firstToTell gives a trace on which the two print different lines, or nil.
-func firstToTell(random *rand.Rand, a, b *isr.Rules) *trace {
+// distinguishingTrace returns a random trace on which a and b print different lines, or nil.
+func distinguishingTrace(random *rand.Rand, a, b *isr.Rules) *trace {
 	for range manyTraces {
-		t := shapedTrace(random, 40)
+		t := randomTrace(random, 40)
 		if output(a, t) != output(b, t) {
 			return &t
 		}

@@ -17,16 +17,16 @@ var topicsInOrder = []mistakes.Topic{
 	mistakes.HighWatermarkRule, mistakes.LogAndOffsets, mistakes.StartAndMinISR,
 }
 
-// fixed is what never changes about an entry, taken from the list of classic
-// mistakes and not from the catalogue.
-type fixed struct {
+// wantEntry holds the stable attributes of an entry. They come from the list of classic mistakes,
+// not from the catalogue under test.
+type wantEntry struct {
 	topic                  mistakes.Topic
 	id                     string
 	lesson                 bool
 	implementations, notes int
 }
 
-var catalogue = []fixed{
+var catalogue = []wantEntry{
 	{mistakes.CaughtUpRule, "no-second-branch", true, 10, 0},
 	{mistakes.CaughtUpRule, "second-branch-now", false, 0, 0},
 	{mistakes.CaughtUpRule, "second-branch-strict", false, 0, 0},
@@ -102,15 +102,14 @@ func TestTheCatalogueIsTheListOfClassicMistakesInItsOrder(t *testing.T) {
 		t.Fatalf("%d entries, want %d; a new mistake needs a row in this file's catalogue", len(all), len(catalogue))
 	}
 	for i, m := range all {
-		got := fixed{m.Topic, m.ID, m.Lesson, m.Seen.Implementations, m.Seen.Notes}
+		got := wantEntry{m.Topic, m.ID, m.Lesson, m.Seen.Implementations, m.Seen.Notes}
 		if got != catalogue[i] {
 			t.Errorf("entry %d is %+v, want %+v", i+1, got, catalogue[i])
 		}
 	}
 }
 
-// exercise, "What the exercise is not": right about Kafka and wrong here, and that
-// is said kindly.
+// These mistakes match Kafka's behaviour but not the exercise's, and their texts must say so.
 func TestMistakesThatMatchKafkaSaySo(t *testing.T) {
 	for _, id := range []string{"equal-leo-exempt", "hw-frozen-below-min-isr", "hw-waits-for-joiners"} {
 		m, _ := mistakes.ByID(id)
@@ -127,20 +126,20 @@ func TestEachEntryReplacesTheOneRuleThatItNames(t *testing.T) {
 			Words: reference.Metadata{ID: m.ID, Replaces: m.Replaces}, Variants: m.Variants,
 			Apply: func(r *isr.Rules) {
 				m.Apply(r)
-				r.Steps = withoutUntaught(r.Steps)
+				r.Steps = withoutExtraSteps(r.Steps)
 			},
 		})
 	}
 	tracktest.Catalogue(t, isr.Lesson, catalogue)
 }
 
-// withoutUntaught leaves out the steps that the lesson does not have: they keep what
-// only the replaced rule looks at.
-func withoutUntaught(steps isr.Steps) isr.Steps {
-	taught := func(all []isr.Action) []isr.Action {
+// withoutExtraSteps removes the steps that the lesson does not have. They only record data for the
+// replaced rule.
+func withoutExtraSteps(steps isr.Steps) isr.Steps {
+	filter := func(all []isr.Action) []isr.Action {
 		return slices.DeleteFunc(slices.Clone(all), func(a isr.Action) bool { return a > isr.Print })
 	}
-	return isr.Steps{Append: taught(steps.Append), Fetch: taught(steps.Fetch), Status: taught(steps.Status)}
+	return isr.Steps{Append: filter(steps.Append), Fetch: filter(steps.Fetch), Status: filter(steps.Status)}
 }
 
 func TestByIDFindsEveryEntryAndNothingElse(t *testing.T) {
@@ -227,8 +226,8 @@ func TestTheModelNamesTheConflictAndItsRule(t *testing.T) {
 
 func TestErrorsNameTheMistakesAndTheRemedy(t *testing.T) {
 	for _, test := range []struct {
-		err  error
-		says []string
+		err       error
+		wantParts []string
 	}{
 		{reference.UnknownMistakeError{ID: "at-limit", Near: "shrink-at-limit"}, []string{`"at-limit"`, "did you mean shrink-at-limit", "isrgrade mistakes"}},
 		{
@@ -236,7 +235,7 @@ func TestErrorsNameTheMistakesAndTheRemedy(t *testing.T) {
 			[]string{"shrink-at-limit", "never-shrinks", "Leaves", "only one"},
 		},
 	} {
-		for _, part := range test.says {
+		for _, part := range test.wantParts {
 			if !strings.Contains(test.err.Error(), part) {
 				t.Errorf("%q does not say %s", test.err, part)
 			}

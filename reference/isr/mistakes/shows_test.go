@@ -30,7 +30,7 @@ type example struct {
 	header       []string
 	config       isr.Config
 	commands     []isr.Command
-	right, wrong []string // one reply a STATUS
+	right, wrong []string // one reply per STATUS
 }
 
 func TestEachExampleMatchesItsEntry(t *testing.T) {
@@ -43,7 +43,7 @@ func TestEachExampleMatchesItsEntry(t *testing.T) {
 			rules, mutant := isr.Lesson(), mistakes.Apply(mistake)
 			tracktest.EqualLines(t, "the reference", replies(&rules, s), s.right)
 			tracktest.EqualLines(t, "the mistake", replies(&mutant, s), s.wrong)
-			showsWhatTheTraceShows(t, mistake.Shows, s)
+			checkShowsText(t, mistake.Shows, s)
 		})
 	}
 }
@@ -61,41 +61,41 @@ func TestEachEntryHasItsOwnExample(t *testing.T) {
 }
 
 var (
-	replyField = regexp.MustCompile(`\b(?:LEO|HW|ISR|WRITES)=-?\w+(?:,\d+)*`)
-	momentIn   = regexp.MustCompile(`\bt=\d+`)
-	headerIn   = regexp.MustCompile(`\b(?:LAG_MAX|MIN_ISR) \d+`)
+	replyField    = regexp.MustCompile(`\b(?:LEO|HW|ISR|WRITES)=-?\w+(?:,\d+)*`)
+	timePattern   = regexp.MustCompile(`\bt=\d+`)
+	headerPattern = regexp.MustCompile(`\b(?:LAG_MAX|MIN_ISR) \d+`)
 )
 
-// showsWhatTheTraceShows holds the words against the trace: the moments, header
-// lines and reply fields that they name occur in it, and what tells the mistake
-// from the right program is among them.
-func showsWhatTheTraceShows(t *testing.T, shows string, s example) {
+// checkShowsText compares an entry's Shows text with its example. The times, header lines and reply
+// fields that the text names must occur in the example, and one of the fields must distinguish the
+// mistake from a correct program.
+func checkShowsText(t *testing.T, shows string, s example) {
 	t.Helper()
-	for _, moment := range momentIn.FindAllString(shows, -1) {
-		if !strings.Contains(s.text, "\n"+moment+" ") {
-			t.Errorf("the words speak of %s, the trace has no command then", moment)
+	for _, timestamp := range timePattern.FindAllString(shows, -1) {
+		if !strings.Contains(s.text, "\n"+timestamp+" ") {
+			t.Errorf("Shows mentions %s, but the trace has no command at that time", timestamp)
 		}
 	}
-	for _, line := range headerIn.FindAllString(shows, -1) {
+	for _, line := range headerPattern.FindAllString(shows, -1) {
 		if !slices.Contains(s.header, line) {
-			t.Errorf("the words say %q, the trace's header does not", line)
+			t.Errorf("Shows mentions %q, which is not in the trace's header", line)
 		}
 	}
 	printed := strings.Fields(strings.Join(slices.Concat(s.right, s.wrong), " "))
 	right, wrong := firstDifference(s)
-	tells := false
+	distinguishes := false
 	for _, field := range replyField.FindAllString(shows, -1) {
 		if !slices.Contains(printed, field) {
-			t.Errorf("the words say %s, neither program prints that", field)
+			t.Errorf("Shows mentions %s, which neither program prints", field)
 		}
-		tells = tells || slices.Contains(wrong, field) && !slices.Contains(right, field)
+		distinguishes = distinguishes || slices.Contains(wrong, field) && !slices.Contains(right, field)
 	}
-	if !tells {
-		t.Error("the words name no field that only the mistake prints")
+	if !distinguishes {
+		t.Error("Shows names no field that only the mistake prints")
 	}
 }
 
-// firstDifference gives the fields of the first two replies that differ.
+// firstDifference returns the fields of the first two replies that differ.
 func firstDifference(s example) (right, wrong []string) {
 	for i := range s.right {
 		if s.right[i] != s.wrong[i] {
@@ -138,14 +138,14 @@ func examples(t *testing.T) []example {
 func parseExample(text string) (example, error) {
 	s := example{text: text}
 	for line := range strings.Lines(text) {
-		if err := s.take(strings.TrimSuffix(line, "\n")); err != nil {
+		if err := s.parseLine(strings.TrimSuffix(line, "\n")); err != nil {
 			return s, fmt.Errorf("%q: %w", line, err)
 		}
 	}
 	return s, nil
 }
 
-func (s *example) take(line string) error {
+func (s *example) parseLine(line string) error {
 	mark, rest, _ := strings.Cut(line, " ")
 	switch mark {
 	case ">":
@@ -156,13 +156,13 @@ func (s *example) take(line string) error {
 		return nil
 	case "LAG_MAX", "MIN_ISR", "REPLICAS":
 		s.header = append(s.header, line)
-		return s.takeHeader(mark, rest)
+		return s.parseHeader(mark, rest)
 	default:
-		return s.takeCommand(line)
+		return s.parseCommand(line)
 	}
 }
 
-func (s *example) takeHeader(name, value string) error {
+func (s *example) parseHeader(name, value string) error {
 	for field := range strings.FieldsSeq(value) {
 		n, err := strconv.ParseInt(field, 10, 64)
 		if err != nil {
@@ -180,7 +180,7 @@ func (s *example) takeHeader(name, value string) error {
 	return nil
 }
 
-func (s *example) takeCommand(line string) error {
+func (s *example) parseCommand(line string) error {
 	var command isr.Command
 	var broker int64
 	var err error

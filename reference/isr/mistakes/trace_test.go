@@ -10,16 +10,16 @@ import (
 // seed makes every run of these tests the same.
 const seed = 20_117
 
-// trace is a valid one, with no text.
+// trace is a valid trace in parsed form.
 type trace struct {
 	config   isr.Config
 	commands []isr.Command
 }
 
-// shaped draws a trace that comes near what rules compare with: followers that
-// keep up, lag, fall silent, come back and lose their tail; times around LAG_MAX;
-// logs from a few records to beyond 2^31.
-type shaped struct {
+// traceGenerator generates random traces near the rules' boundary values: followers that keep up,
+// lag, fall silent, come back and lose their tail; times around LAG_MAX; logs from a few records to
+// beyond 2^31.
+type traceGenerator struct {
 	random     *rand.Rand
 	trace      trace
 	scale      int64 // of a batch of records
@@ -27,8 +27,8 @@ type shaped struct {
 	leoAtFetch []int64 // by replica: the leader's LEO at its latest fetch
 }
 
-func shapedTrace(random *rand.Rand, length int) trace {
-	s := newShaped(random)
+func randomTrace(random *rand.Rand, length int) trace {
+	s := newTraceGenerator(random)
 	for range length {
 		s.now += s.pause()
 		s.trace.commands = append(s.trace.commands, s.command())
@@ -38,9 +38,9 @@ func shapedTrace(random *rand.Rand, length int) trace {
 	return s.trace
 }
 
-func newShaped(random *rand.Rand) *shaped {
+func newTraceGenerator(random *rand.Rand) *traceGenerator {
 	followers := random.IntN(4)
-	s := &shaped{random: random, leoAtFetch: make([]int64, followers+1)}
+	s := &traceGenerator{random: random, leoAtFetch: make([]int64, followers+1)}
 	s.trace.config.LagMax = []int64{0, 1, 2, 4, 9, 500}[random.IntN(6)]
 	s.trace.config.MinISR = 1 + random.IntN(followers+1)
 	for i := range followers + 1 {
@@ -50,12 +50,12 @@ func newShaped(random *rand.Rand) *shaped {
 	return s
 }
 
-func (s *shaped) pause() int64 {
+func (s *traceGenerator) pause() int64 {
 	limit := s.trace.config.LagMax
 	return []int64{0, 0, 1, 1, limit / 4, limit / 2, limit, limit + 1, limit + limit/2}[s.random.IntN(9)]
 }
 
-func (s *shaped) command() isr.Command {
+func (s *traceGenerator) command() isr.Command {
 	followers := len(s.leoAtFetch) - 1
 	command := isr.Command{Kind: isr.Status, Time: s.now}
 	switch kind := s.random.IntN(10); {
@@ -71,7 +71,7 @@ func (s *shaped) command() isr.Command {
 }
 
 // offset is mostly the end of the log, or what was its end at the previous fetch.
-func (s *shaped) offset(follower int) int64 {
+func (s *traceGenerator) offset(follower int) int64 {
 	switch s.random.IntN(8) {
 	case 0, 1, 2:
 		return s.leo

@@ -19,14 +19,14 @@ func TestAllVariantsBeginsWithTheMainForm(t *testing.T) {
 	}
 }
 
-// What each variant prints, worked out by hand from its description, at the border of
-// what it compares: with LAG_MAX 10 where the trace gives no other.
+// variantRows holds what each variant prints at its boundary values, worked out by hand from its
+// description.
 var variantRows = []struct {
 	id      string
 	variant int
 	why     string
 	lagMax  int64
-	trace   string // "time APPEND records", "time broker offset" or "time STATUS", each behind a comma
+	trace   string // "time APPEND records", "time broker offset" or "time STATUS", separated by commas
 	want    string // HW and ISR of each STATUS
 }{
 	{"any-progress-counts", 1, "moving on to 3 credits the fetch of t=5, 10 ms before the first STATUS", 10,
@@ -34,7 +34,7 @@ var variantRows = []struct {
 	{"any-progress-counts", 1, "asking for 3 twice is no progress", 10, "0 APPEND 10, 5 6 3, 9 6 3, 11 STATUS", "10:5"},
 	{"any-progress-counts", 2, "moving on to 1 of 1 credits t=5; asking for 1 once more does not credit t=10", 10,
 		"0 APPEND 1, 5 6 1, 10 6 1, 15 STATUS, 16 STATUS", "1:5,6 1:5"},
-	{"clock-starts-at-first-fetch", 1, "who never fetched is not late; who fetched first at t=60 is late 11 ms later", 10,
+	{"clock-starts-at-first-fetch", 1, "a follower that never fetched is not late; one that first fetched at t=60 is late 11 ms later", 10,
 		"0 APPEND 5, 50 STATUS, 60 6 1, 70 STATUS, 71 STATUS", "0:5,6 1:5,6 5:5"},
 	{"equality-to-stay", 1, "broker 6 leaves for one record, returns with it, and leaves 11 ms later though it has all", 10,
 		"0 APPEND 1, 1 STATUS, 2 6 1, 12 STATUS, 13 STATUS", "1:5 1:5,6 1:5"},
@@ -50,11 +50,11 @@ var variantRows = []struct {
 		"0 APPEND 1, 11 STATUS, 12 6 1, 13 APPEND 1, 14 STATUS", "1:5 2:5,6"},
 	{"rejoin-in-check", 3, "broker 6 is late and has the HW: one check removes it, the next lets it in", 10,
 		"0 APPEND 1, 0 6 1, 11 STATUS, 12 STATUS, 13 STATUS", "1:5 1:5,6 1:5"},
-	{"offset-is-last-held", 1, "asking for 2 is taken for having 3 of 4", 100, "0 APPEND 4, 50 6 2, 50 STATUS, 120 STATUS", "3:5,6 4:5"},
-	{"offset-is-last-held", 1, "and asking for 3 for having all 4, so that it is caught up", 100, "0 APPEND 4, 50 6 3, 50 STATUS, 120 STATUS", "4:5,6 4:5,6"},
-	{"offset-less-one", 1, "asking for 4 of 4 is taken for having 3, so that it is not caught up", 100,
+	{"offset-is-last-held", 1, "asking for 2 counts as having 3 of 4", 100, "0 APPEND 4, 50 6 2, 50 STATUS, 120 STATUS", "3:5,6 4:5"},
+	{"offset-is-last-held", 1, "asking for 3 counts as having all 4, so that it is caught up", 100, "0 APPEND 4, 50 6 3, 50 STATUS, 120 STATUS", "4:5,6 4:5,6"},
+	{"offset-less-one", 1, "asking for 4 of 4 counts as having 3, so that it is not caught up", 100,
 		"0 APPEND 4, 50 6 4, 50 STATUS, 101 STATUS", "3:5,6 4:5"},
-	{"follower-leo-never-back", 1, "asking for 3 after 8 is taken for 8 in the caught-up rule as well", 10,
+	{"follower-leo-never-back", 1, "asking for 3 after 8 counts as 8 in the caught-up rule as well", 10,
 		"0 APPEND 8, 5 6 8, 9 6 3, 19 STATUS, 20 STATUS", "8:5,6 8:5"},
 	{"check-at-fetch-only", 1, "broker 7's fetch throws out 6 and itself, and lets itself in again", 10,
 		"0 APPEND 1, 11 STATUS, 11 7 1, 11 STATUS", "0:5,6,7 1:5,7"},
@@ -77,7 +77,7 @@ var variantRows = []struct {
 	{"lag-in-time-and-records", 1, "10 records behind is not more than 10, 11 is", 10, "0 APPEND 10, 11 STATUS, 12 APPEND 1, 12 STATUS", "0:5,6 11:5"},
 	{"lag-in-time-and-records", 2, "a fetch 10 records behind is not too far, one 11 behind is", 10,
 		"0 APPEND 20, 1 6 10, 1 STATUS, 2 6 9, 2 STATUS", "10:5,6 20:5"},
-	{"never-caught-up-exempt", 1, "a follower whose clock stands at 0 never leaves, one that was caught up does", 10,
+	{"never-caught-up-exempt", 1, "a follower whose clock is still 0 never leaves, one that was caught up does", 10,
 		"0 APPEND 1, 100 STATUS, 101 6 1, 111 STATUS, 112 STATUS", "0:5,6 1:5,6 1:5"},
 }
 
@@ -85,7 +85,7 @@ func TestEachVariantPrintsItsExpectedOutput(t *testing.T) {
 	var rows []tracktest.Row
 	for _, row := range variantRows {
 		rows = append(rows, tracktest.Row{
-			Trace: handWritten(row.lagMax, row.trace), Why: row.why,
+			Trace: expandTrace(row.lagMax, row.trace), Why: row.why,
 			Ways: []tracktest.Variant{{ID: row.id, Variant: row.variant, Want: row.want}},
 		})
 	}
@@ -98,9 +98,9 @@ func TestEachVariantPrintsItsExpectedOutput(t *testing.T) {
 	})
 }
 
-// handWritten spells a short trace out. It has as many brokers from 5 on as it names, two
-// at least, and MIN_ISR 2.
-func handWritten(lagMax int64, short string) string {
+// expandTrace expands an abbreviated trace. The header has MIN_ISR 2 and the brokers from 5 to the
+// highest one named, at least 6.
+func expandTrace(lagMax int64, short string) string {
 	last, commands := "6", ""
 	for command := range strings.SplitSeq(short, ", ") {
 		words := strings.Fields(command)

@@ -10,9 +10,9 @@ import (
 	"isrgrade/reference/kafka/mistakes"
 )
 
-// fixed is what never changes, taken from the exercise's page and not from the
-// catalogue: the ids by stage.
-var fixed = map[string][]string{
+// wantIDs lists the ids by stage. They come from the specification, not from the catalogue under
+// test.
+var wantIDs = map[string][]string{
 	"1-log": {
 		"hw-not-at-append",
 	},
@@ -56,7 +56,7 @@ func TestTheCatalogueMatchesTheHandout(t *testing.T) {
 	for _, m := range mistakes.All() {
 		got[m.Stage] = append(got[m.Stage], m.ID)
 	}
-	for stage, want := range fixed {
+	for stage, want := range wantIDs {
 		slices.Sort(want)
 		slices.Sort(got[stage])
 		if !slices.Equal(got[stage], want) {

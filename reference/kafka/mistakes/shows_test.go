@@ -12,9 +12,8 @@ import (
 	"isrgrade/reference/kafka/mistakes"
 )
 
-// shownBy reads the trace of an entry; its commands are the exercise page's, its
-// replies Kafka's.
-func shownBy(t *testing.T, id string) *cases.Trace {
+// exampleTrace reads the trace that demonstrates an entry. Its replies are Kafka's.
+func exampleTrace(t *testing.T, id string) *cases.Trace {
 	t.Helper()
 	path := filepath.Join("testdata", "shows", id+".trace")
 	text, err := os.ReadFile(path)
@@ -31,53 +30,53 @@ func shownBy(t *testing.T, id string) *cases.Trace {
 
 func TestEveryMistakeShowsAtTheLastCommandOfItsTrace(t *testing.T) {
 	model := mistakes.Model()
-	for i, words := range model.Catalogue {
-		trace := shownBy(t, words.ID)
+	for i, mistake := range model.Catalogue {
+		trace := exampleTrace(t, mistake.ID)
 		right, wrong := trace.Expected(), trace.RepliesOf(model.NewPlayer(reference.Mutation{Entry: i}))
 		last := len(right) - 1
 		for k := range last {
 			if !slices.Equal(right[k], wrong[k]) {
-				t.Errorf("%s shows at command %d already", words.ID, k+1)
+				t.Errorf("%s shows at command %d already", mistake.ID, k+1)
 			}
 		}
 		if slices.Equal(right[last], wrong[last]) {
-			t.Errorf("%s does not show", words.ID)
+			t.Errorf("%s does not show", mistake.ID)
 		}
-		if want := sentence(right[last], wrong[last]); !strings.HasSuffix(words.Shows, want) {
-			t.Errorf("%s: Shows is %q, want it to end %q", words.ID, words.Shows, want)
+		if want := sentence(right[last], wrong[last]); !strings.HasSuffix(mistake.Shows, want) {
+			t.Errorf("%s: Shows is %q, want it to end %q", mistake.ID, mistake.Shows, want)
 		}
 	}
 }
 
 func TestTracesThatShowMistakesHaveRightReplies(t *testing.T) {
-	for _, words := range mistakes.Model().Catalogue {
-		trace := shownBy(t, words.ID)
+	for _, mistake := range mistakes.Model().Catalogue {
+		trace := exampleTrace(t, mistake.ID)
 		if got, want := trace.String(), trace.WithReplies().String(); got != want {
-			t.Errorf("%s.trace is\n%s\nand the rules say\n%s", words.ID, got, want)
+			t.Errorf("%s.trace is\n%s\nand the rules say\n%s", mistake.ID, got, want)
 		}
 	}
 }
 
-// sentence says how two programs differ.
+// sentence describes how the two outputs differ.
 func sentence(right, wrong []string) string {
 	return ": Kafka prints " + printed(right, wrong) + "; this program prints " + printed(wrong, right) + "."
 }
 
-// printed gives the lines that the other program does not print, without their
+// printed returns the lines that the other program does not print, without their
 // times.
 func printed(lines, other []string) string {
-	var own, common []string
+	var unique, common []string
 	for _, line := range lines {
 		_, text, _ := strings.Cut(line, " ")
 		if slices.Contains(other, line) {
 			common = append(common, text)
 		} else {
-			own = append(own, text)
+			unique = append(unique, text)
 		}
 	}
 	switch {
-	case len(own) > 0:
-		return strings.Join(own, " and ")
+	case len(unique) > 0:
+		return strings.Join(unique, " and ")
 	case len(common) > 0:
 		return strings.Join(common, " and ") + " alone"
 	default:

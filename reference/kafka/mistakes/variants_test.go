@@ -10,60 +10,60 @@ import (
 	"isrgrade/reference/kafka/mistakes"
 )
 
-// variantRow is what the variants of a mistake print for a trace, worked out by hand
-// from the exercise's page and from what the variant changes; variant 0 is the entry's own.
+// variantRow holds what the variants of a mistake print for a trace, worked out by hand from the
+// handout and each variant's change. Variant 0 is the main form.
 type variantRow struct {
-	log, trace string // "log length HW", and commands behind "; "
+	log, trace string // log is "length HW"; commands are separated by "; "
 	id         string
-	variants   map[int]string // lines behind "; ", without their times
+	variants   map[int]string // lines separated by "; ", without their times
 	why        string
 }
 
 const (
-	leads  = "t=1000 LEADER epoch 3 version 8 replicas 5,6,7 isr 5,6,7; "
-	asks   = leads + "t=1501 CHECK; "
-	asked  = "ALTER_PARTITION VERSION=8 ISR=5; "
-	status = "; t=1501 STATUS"
+	elected         = "t=1000 LEADER epoch 3 version 8 replicas 5,6,7 isr 5,6,7; "
+	shrinkRequested = elected + "t=1501 CHECK; "
+	shrinkRequest   = "ALTER_PARTITION VERSION=8 ISR=5; "
+	status          = "; t=1501 STATUS"
 )
 
 func variantRows() []variantRow {
-	pending := asked + "LEO=0 HW=0 ISR=5,6,7 PENDING=-6,7 VERSION=8 WRITES=OK"
-	undone := asked + "LEO=0 HW=0 ISR=5,6,7 PENDING=none VERSION=8 WRITES=OK"
+	pending := shrinkRequest + "LEO=0 HW=0 ISR=5,6,7 PENDING=-6,7 VERSION=8 WRITES=OK"
+	undone := shrinkRequest + "LEO=0 HW=0 ISR=5,6,7 PENDING=none VERSION=8 WRITES=OK"
 	overtaken := "t=1501 LEADER epoch 3 version 9 replicas 5,6,7 isr 5,6; "
 	rows := []variantRow{
-		{"0 0", asks + "t=1501 ANSWER OPERATION_NOT_ATTEMPTED" + status, "refusal-keeps-pending",
-			map[int]string{0: undone, 1: pending}, "whether the other refusal is one too"},
-		{"0 0", asks + "t=1501 ANSWER INELIGIBLE_REPLICA" + status, "refusal-keeps-pending",
+		{"0 0", shrinkRequested + "t=1501 ANSWER OPERATION_NOT_ATTEMPTED" + status, "refusal-keeps-pending",
+			map[int]string{0: undone, 1: pending}, "only variant 1 also mishandles this refusal"},
+		{"0 0", shrinkRequested + "t=1501 ANSWER INELIGIBLE_REPLICA" + status, "refusal-keeps-pending",
 			map[int]string{0: pending, 1: pending}, "the refusal itself"},
-		{"0 0", asks + overtaken + "t=1501 ANSWER OK" + status, "late-answer-counts",
-			map[int]string{0: asked + "LEO=0 HW=0 ISR=5 PENDING=none VERSION=10 WRITES=OK", 1: asked + "LEO=0 HW=0 ISR=5 PENDING=none VERSION=10 WRITES=OK"},
+		{"0 0", shrinkRequested + overtaken + "t=1501 ANSWER OK" + status, "late-answer-counts",
+			map[int]string{0: shrinkRequest + "LEO=0 HW=0 ISR=5 PENDING=none VERSION=10 WRITES=OK", 1: shrinkRequest + "LEO=0 HW=0 ISR=5 PENDING=none VERSION=10 WRITES=OK"},
 			"OK counts, also if LEADER came in between"},
-		{"0 0", asks + overtaken + "t=1501 ANSWER UNKNOWN_SERVER_ERROR" + status, "late-answer-counts",
-			map[int]string{1: asked + "LEO=0 HW=0 ISR=5,6 PENDING=none VERSION=9 WRITES=OK"}, "another answer does not count"},
-		{"6 6", leads + "t=1100 APPEND 2 acks 1; t=1510 FETCH 7@70 offset 6 epoch 3 last 2", "diverging-end-is-leo",
+		{"0 0", shrinkRequested + overtaken + "t=1501 ANSWER UNKNOWN_SERVER_ERROR" + status, "late-answer-counts",
+			map[int]string{1: shrinkRequest + "LEO=0 HW=0 ISR=5,6 PENDING=none VERSION=9 WRITES=OK"}, "another answer does not count"},
+		{"6 6", elected + "t=1100 APPEND 2 acks 1; t=1510 FETCH 7@70 offset 6 epoch 3 last 2", "diverging-end-is-leo",
 			map[int]string{0: "APPEND 6-7 OK; FETCH 7 OK HW=6", 1: "APPEND 6-7 OK; FETCH 7 DIVERGING EPOCH=0 END=8"},
-			"epoch 2 is not there: it is taken for known, or epoch 0 is found and ends at the LEO"},
+			"epoch 2 is not there: it is treated as known, or epoch 0 is found and ends at the LEO"},
 	}
 	all, without := "LEO=0 HW=0 ISR=5,6,7 PENDING=none VERSION=8 WRITES=OK", "LEO=0 HW=0 ISR=5,7 PENDING=none VERSION=8 WRITES=OK"
 	rows = append(rows,
-		variantRow{"0 0", leads + "t=1100 BROKER 6@60 FENCED; t=1100 STATUS", "fenced-leaves-at-once",
+		variantRow{"0 0", elected + "t=1100 BROKER 6@60 FENCED; t=1100 STATUS", "fenced-leaves-at-once",
 			map[int]string{0: without, 1: without}, "a fenced member leaves"},
-		variantRow{"0 0", leads + "t=1100 BROKER 6@60 SHUTTING_DOWN; t=1100 STATUS", "fenced-leaves-at-once",
+		variantRow{"0 0", elected + "t=1100 BROKER 6@60 SHUTTING_DOWN; t=1100 STATUS", "fenced-leaves-at-once",
 			map[int]string{0: all, 1: without}, "whether one that shuts down leaves too"},
 	)
 	for _, name := range []string{"INVALID_UPDATE_VERSION", "FENCED_LEADER_EPOCH"} {
-		rows = append(rows, variantRow{"0 0", asks + "t=1501 ANSWER " + name + status, "bad-version-reverts",
+		rows = append(rows, variantRow{"0 0", shrinkRequested + "t=1501 ANSWER " + name + status, "bad-version-reverts",
 			map[int]string{0: undone, 1: undone}, name + " is an answer that the entry names"})
 	}
 	for _, name := range []string{"UNKNOWN_TOPIC_OR_PARTITION", "UNKNOWN_TOPIC_ID", "INVALID_REQUEST", "NEW_LEADER_ELECTED"} {
-		rows = append(rows, variantRow{"0 0", asks + "t=1501 ANSWER " + name + status, "bad-version-reverts",
-			map[int]string{0: pending, 1: undone}, name + " says too that the leader is behind"})
+		rows = append(rows, variantRow{"0 0", shrinkRequested + "t=1501 ANSWER " + name + status, "bad-version-reverts",
+			map[int]string{0: pending, 1: undone}, name + " also means that the leader is behind"})
 	}
 	return slices.Concat(rows, lagRows(), brokerRows())
 }
 
-// lagRows are about the wrong measures of lag that are made everywhere, or in CHECK only:
-// then an outsider that is caught up by the right measure holds the HW, and no other.
+// lagRows cover the wrong lag tests, which apply either everywhere or only in CHECK. In the second
+// case the correct test decides whether a follower outside the ISR holds back the HW.
 func lagRows() []variantRow {
 	const (
 		alone = "t=1000 LEADER epoch 3 version 8 replicas 5,6 isr 5; t=1000 APPEND 1 acks 1; t=1000 FETCH 6@60 offset 0 epoch 3; "
@@ -71,24 +71,24 @@ func lagRows() []variantRow {
 		again = "t=1000 APPEND 1 acks 1; t=1000 FETCH 6@60 offset 1 epoch 3; "
 		twice = first + "; APPEND 1-1 OK; FETCH 6 OK HW=2"
 	)
-	leaves := strings.TrimSuffix(asked, "; ")
+	leaves := strings.TrimSuffix(shrinkRequest, "; ")
 	return []variantRow{
-		{"0 0", leads + "t=1500 CHECK", "lag-inclusive", map[int]string{0: leaves, 1: leaves}, "just LAG_MAX ago is too late in CHECK"},
-		{"0 0", leads + "t=1499 CHECK", "lag-inclusive", map[int]string{0: "", 1: ""}, "one ms less is in time"},
+		{"0 0", elected + "t=1500 CHECK", "lag-inclusive", map[int]string{0: leaves, 1: leaves}, "just LAG_MAX ago is too late in CHECK"},
+		{"0 0", elected + "t=1499 CHECK", "lag-inclusive", map[int]string{0: "", 1: ""}, "one ms less is in time"},
 		{"0 0", alone + again + "t=1500 APPEND 1 acks all", "lag-inclusive", map[int]string{0: twice + "; APPEND 2-2 OK", 1: twice},
 			"an outsider that was caught up just LAG_MAX ago holds the HW outside CHECK"},
-		{"0 0", leads + "t=1005 CHECK", "lag-from-last-fetch", map[int]string{0: leaves, 1: leaves, 2: ""}, "no member has fetched, which CHECK takes for late, or for heard of at the beginning"},
+		{"0 0", elected + "t=1005 CHECK", "lag-from-last-fetch", map[int]string{0: leaves, 1: leaves, 2: ""}, "no member has fetched, which CHECK treats as late, or as a fetch at the start"},
 		{"0 0", alone + "t=1501 APPEND 1 acks 1; t=1501 APPEND 1 acks all", "lag-from-last-fetch",
 			map[int]string{2: first + "; APPEND 1-1 OK; APPEND 2-2 OK"}, "an outsider that fetched too long ago does not hold the HW"},
-		{"0 0", leads + "t=1100 FETCH 6@60 offset 0 epoch 3; t=1100 FETCH 7@70 offset 0 epoch 3; t=1601 CHECK", "lag-from-last-fetch",
-			map[int]string{0: "FETCH 6 OK HW=0; FETCH 7 OK HW=0", 2: "FETCH 6 OK HW=0; FETCH 7 OK HW=0; " + leaves}, "who has everything and is silent is late, or not"},
+		{"0 0", elected + "t=1100 FETCH 6@60 offset 0 epoch 3; t=1100 FETCH 7@70 offset 0 epoch 3; t=1601 CHECK", "lag-from-last-fetch",
+			map[int]string{0: "FETCH 6 OK HW=0; FETCH 7 OK HW=0", 2: "FETCH 6 OK HW=0; FETCH 7 OK HW=0; " + leaves}, "a silent follower that has every record is late only in variant 2"},
 		{"0 0", alone + "t=1100 APPEND 1 acks all", "lag-from-last-fetch", map[int]string{0: first, 1: first + "; APPEND 1-1 OK"},
 			"an outsider that fetched just now and was never caught up does not hold the HW outside CHECK"},
 	}
 }
 
-// brokerRows are about fetches of another life, of a broker that is there and of one that is
-// fenced.
+// brokerRows cover fetches with an older, equal or newer broker epoch, from a live and from a
+// fenced broker.
 func brokerRows() []variantRow {
 	const served, refused = "FETCH 6 OK HW=0", "FETCH 6 NOT_LEADER_OR_FOLLOWER"
 	var rows []variantRow
@@ -105,9 +105,9 @@ func brokerRows() []variantRow {
 		{"60", true, [2]string{served, served}, [2]string{refused, served}},
 		{"59", true, [2]string{served, served}, [2]string{refused, refused}},
 	} {
-		trace, why := leads, "a broker of epoch 60 fetches as "+row.fetch
+		trace, why := elected, "a broker of epoch 60 fetches as "+row.fetch
 		if row.fenced {
-			trace, why = leads+"t=1100 BROKER 6@60 FENCED; ", why+" while it is fenced"
+			trace, why = elected+"t=1100 BROKER 6@60 FENCED; ", why+" while it is fenced"
 		}
 		trace += "t=1200 FETCH 6@" + row.fetch + " offset 0 epoch 3"
 		rows = append(rows,
@@ -118,16 +118,16 @@ func brokerRows() []variantRow {
 	return rows
 }
 
-func TestEachVariantPrintsWhatItIsWrittenFor(t *testing.T) {
+func TestEachVariantPrintsItsExpectedOutput(t *testing.T) {
 	var rows []tracktest.Row
 	for _, row := range variantRows() {
 		length, hw, _ := strings.Cut(row.log, " ")
 		header := fmt.Sprintf("LAG_MAX 500\nMIN_ISR 1\nBROKERS 5@50 6@60 7@70\nLOG %s HW %s\n", length, hw)
-		of := tracktest.Row{Trace: header + strings.ReplaceAll(row.trace, "; ", "\n") + "\n", Why: row.why}
+		testRow := tracktest.Row{Trace: header + strings.ReplaceAll(row.trace, "; ", "\n") + "\n", Why: row.why}
 		for variant, want := range row.variants {
-			of.Ways = append(of.Ways, tracktest.Variant{ID: row.id, Variant: variant, Want: want})
+			testRow.Ways = append(testRow.Ways, tracktest.Variant{ID: row.id, Variant: variant, Want: want})
 		}
-		rows = append(rows, of)
+		rows = append(rows, testRow)
 	}
 	tracktest.Rows(t, mistakes.Model(), rows, func(lines []string) string {
 		for i := range lines {

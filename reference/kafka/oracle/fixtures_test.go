@@ -14,7 +14,7 @@ import (
 	"testing"
 )
 
-var update = flag.Bool("update", false, "ask Kafka anew and rewrite testdata; needs a JDK 17 and Maven")
+var update = flag.Bool("update", false, "ask Kafka again and rewrite testdata; needs a JDK 17 and Maven")
 
 // The random fixtures.
 const (
@@ -22,7 +22,7 @@ const (
 	fixtureTraces = 2000
 )
 
-// replyMark stands before a reply in a fixture and in a case.
+// replyMark precedes a reply in a fixture and in a case.
 const replyMark = "> "
 
 // fixture is a file of traces with Kafka's replies.
@@ -45,8 +45,7 @@ var fixtures = []fixture{
 	}},
 }
 
-// traceFiles reads traces and leaves out what a program does not get: comments and
-// replies.
+// traceFiles reads the matching traces, without their comments and replies.
 func traceFiles(t *testing.T, pattern string) []string {
 	t.Helper()
 	paths, err := filepath.Glob(pattern)
@@ -65,7 +64,7 @@ func traceFiles(t *testing.T, pattern string) []string {
 	return traces
 }
 
-// tracesOfPage gives the fenced traces of a page.
+// tracesOfPage returns the fenced traces of a page.
 func tracesOfPage(t *testing.T, path string) []string {
 	t.Helper()
 	page, err := os.ReadFile(path)
@@ -91,7 +90,7 @@ func withoutReplies(text string) string {
 
 func (f fixture) path() string { return filepath.Join("testdata", f.name+".gz") }
 
-// answered gives the traces with Kafka's replies, as stored.
+// answered returns the traces with Kafka's replies, as stored.
 func (f fixture) answered(t testing.TB) []string {
 	t.Helper()
 	content := f.content(t)
@@ -143,18 +142,18 @@ const manifestPath = "testdata/MANIFEST"
 // traces on Kafka's classes and stores what comes back.
 func TestUpdateAsksKafka(t *testing.T) {
 	if !*update {
-		t.Skip("-update asks Kafka anew")
+		t.Skip("-update asks Kafka again")
 	}
-	itself := needKafka(t)
-	lines := []string{"kafka " + itself.version, "seed " + strconv.Itoa(fixtureSeed), "random " + strconv.Itoa(fixtureTraces)}
-	hashes, err := itself.hashes()
+	realKafka := needKafka(t)
+	lines := []string{"kafka " + realKafka.version, "seed " + strconv.Itoa(fixtureSeed), "random " + strconv.Itoa(fixtureTraces)}
+	hashes, err := realKafka.hashes()
 	if err != nil {
 		t.Fatal(err)
 	}
 	lines = append(lines, hashes...)
 	for _, f := range fixtures {
 		var content bytes.Buffer
-		answered, err := itself.replay(t.Context(), f.traces(t))
+		answered, err := realKafka.replay(t.Context(), f.traces(t))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -174,19 +173,19 @@ func TestNoFixtureCameFromOurRules(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	says := func(line string) bool { return bytes.Contains(manifest, []byte(line+"\n")) }
-	if !regexp.MustCompile(`(?m)^sha256 [0-9a-f]{64} kafka_2\.13-4\.4\.0\.jar$`).Match(manifest) || !says("kafka 4.4.0") {
+	hasLine := func(line string) bool { return bytes.Contains(manifest, []byte(line+"\n")) }
+	if !regexp.MustCompile(`(?m)^sha256 [0-9a-f]{64} kafka_2\.13-4\.4\.0\.jar$`).Match(manifest) || !hasLine("kafka 4.4.0") {
 		t.Error("MANIFEST does not name the jar of Kafka 4.4.0 that answered")
 	}
 	source, err := hashOf(javaSource)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if !says("sha256 " + source + " Oracle.java") {
-		t.Error("Oracle.java is another one than answered; ask Kafka anew with -update")
+	if !hasLine("sha256 " + source + " Oracle.java") {
+		t.Error("Oracle.java changed since the fixtures were recorded; ask Kafka again with -update")
 	}
 	for _, f := range fixtures {
-		if !says("sha256 " + hashOfBytes(f.content(t)) + " " + f.name) {
+		if !hasLine("sha256 " + hashOfBytes(f.content(t)) + " " + f.name) {
 			t.Errorf("%s was changed after Kafka answered", f.name)
 		}
 	}
@@ -199,7 +198,7 @@ func TestFixturesAreUpToDate(t *testing.T) {
 			stored = append(stored, withoutReplies(trace))
 		}
 		if !slices.Equal(stored, f.traces(t)) {
-			t.Errorf("%s holds other traces than there are; ask Kafka anew with -update", f.name)
+			t.Errorf("%s is out of date; ask Kafka again with -update", f.name)
 		}
 	}
 }

@@ -14,19 +14,19 @@ import (
 	"testing"
 )
 
-// kafkaItself is Kafka's classes, ready to replay traces.
-type kafkaItself struct {
+// kafkaOracle replays traces on Kafka's own classes.
+type kafkaOracle struct {
 	version string
 	jars    []string // paths, sorted
 }
 
 // buildOracle compiles Oracle.java and fetches Kafka's jars.
-func buildOracle(ctx context.Context) (*kafkaItself, error) {
-	var said bytes.Buffer
+func buildOracle(ctx context.Context) (*kafkaOracle, error) {
+	var stdout bytes.Buffer
 	maven := exec.CommandContext(ctx, "mvn", "-B", "-q", "compile")
-	maven.Stdout, maven.Stderr = &said, &said
+	maven.Stdout, maven.Stderr = &stdout, &stdout
 	if err := maven.Run(); err != nil {
-		return nil, fmt.Errorf("building the oracle with Maven: %w\n%s", err, said.String())
+		return nil, fmt.Errorf("building the oracle with Maven: %w\n%s", err, stdout.String())
 	}
 	jars, err := filepath.Glob("target/lib/*.jar")
 	if err != nil || len(jars) == 0 {
@@ -35,28 +35,28 @@ func buildOracle(ctx context.Context) (*kafkaItself, error) {
 	slices.Sort(jars)
 	for _, jar := range jars {
 		if version, ok := strings.CutPrefix(filepath.Base(jar), "kafka_2.13-"); ok {
-			return &kafkaItself{strings.TrimSuffix(version, ".jar"), jars}, nil
+			return &kafkaOracle{strings.TrimSuffix(version, ".jar"), jars}, nil
 		}
 	}
 	return nil, fmt.Errorf("target/lib has no kafka_2.13 jar")
 }
 
-// endOfTrace stands between traces.
+// endOfTrace separates traces.
 const endOfTrace = "---\n"
 
-// replay gives each trace back with Kafka's replies behind "> ".
-func (k *kafkaItself) replay(ctx context.Context, traces []string) ([]string, error) {
+// replay returns each trace with Kafka's replies, which are prefixed with "> ".
+func (k *kafkaOracle) replay(ctx context.Context, traces []string) ([]string, error) {
 	if len(traces) == 0 {
 		return nil, nil
 	}
-	var said, failed bytes.Buffer
+	var stdout, stderr bytes.Buffer
 	java := exec.CommandContext(ctx, "java", "-cp", "target/classes:target/lib/*", "Oracle")
 	java.Stdin = strings.NewReader(strings.Join(traces, endOfTrace) + endOfTrace)
-	java.Stdout, java.Stderr = &said, &failed
+	java.Stdout, java.Stderr = &stdout, &stderr
 	if err := java.Run(); err != nil {
-		return nil, fmt.Errorf("replaying %d traces on Kafka: %w\n%s", len(traces), err, failed.String())
+		return nil, fmt.Errorf("replaying %d traces on Kafka: %w\n%s", len(traces), err, stderr.String())
 	}
-	replayed := strings.SplitAfter(said.String(), endOfTrace)
+	replayed := strings.SplitAfter(stdout.String(), endOfTrace)
 	if len(replayed) != len(traces)+1 {
 		return nil, fmt.Errorf("Kafka answered %d of %d traces", len(replayed)-1, len(traces))
 	}
@@ -66,8 +66,8 @@ func (k *kafkaItself) replay(ctx context.Context, traces []string) ([]string, er
 	return replayed[:len(traces)], nil
 }
 
-// hashes gives a line for each jar and for Oracle.java.
-func (k *kafkaItself) hashes() ([]string, error) {
+// hashes returns a line for each jar and for Oracle.java.
+func (k *kafkaOracle) hashes() ([]string, error) {
 	var lines []string
 	for _, path := range append(slices.Clone(k.jars), javaSource) {
 		hash, err := hashOf(path)
@@ -94,18 +94,17 @@ func hashOfBytes(content []byte) string {
 	return hex.EncodeToString(sum[:])
 }
 
-// needKafka builds the oracle, or skips the test where there is no JDK, no Maven,
-// or nobody asked for it.
-func needKafka(t *testing.T) *kafkaItself {
+// needKafka builds the oracle, or skips the test if the JDK or Maven is missing.
+func needKafka(t *testing.T) *kafkaOracle {
 	t.Helper()
 	for _, tool := range []string{"javac", "mvn"} {
 		if _, err := exec.LookPath(tool); err != nil {
 			t.Skipf("NOT COMPARED WITH KAFKA: %s is missing; a JDK 17 and Maven are needed", tool)
 		}
 	}
-	itself, err := buildOracle(t.Context())
+	realKafka, err := buildOracle(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
-	return itself
+	return realKafka
 }

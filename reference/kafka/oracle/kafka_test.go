@@ -10,14 +10,14 @@ import (
 )
 
 // TestKafkaItselfAnswersAsTheRules replays fresh random traces on Kafka's classes.
-// ISRGRADE_ORACLE says how many, ISRGRADE_ORACLE_SEED which.
+// ISRGRADE_ORACLE sets the number of traces and ISRGRADE_ORACLE_SEED the seed.
 func TestKafkaItselfAnswersAsTheRules(t *testing.T) {
 	count, err := strconv.Atoi(os.Getenv("ISRGRADE_ORACLE"))
 	if err != nil {
-		t.Skip("ISRGRADE_ORACLE=2000 replays so many fresh traces on Kafka's own classes; the stored replies are compared without it")
+		t.Skip("ISRGRADE_ORACLE=2000 replays that many fresh traces on Kafka's own classes; the stored replies are compared without it")
 	}
-	itself, seed := needKafka(t), seedOfRun(t)
-	t.Logf("Kafka %s, ISRGRADE_ORACLE_SEED=%d", itself.version, seed)
+	realKafka, seed := needKafka(t), seedOfRun(t)
+	t.Logf("Kafka %s, ISRGRADE_ORACLE_SEED=%d", realKafka.version, seed)
 	commands, replies := 0, 0
 	const batch = 5000
 	for first := 0; first < count; first += batch {
@@ -27,7 +27,7 @@ func TestKafkaItselfAnswersAsTheRules(t *testing.T) {
 			commands += len(trace.Commands)
 			traces = append(traces, trace.Text())
 		}
-		answered, err := itself.replay(t.Context(), traces)
+		answered, err := realKafka.replay(t.Context(), traces)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -41,7 +41,7 @@ func TestKafkaItselfAnswersAsTheRules(t *testing.T) {
 	t.Logf("%d traces, %d commands, %d replies, none different", count, commands, replies)
 }
 
-// seedOfRun is a new one each time, unless it is given.
+// seedOfRun returns ISRGRADE_ORACLE_SEED if it is set, and a random seed otherwise.
 func seedOfRun(t *testing.T) uint64 {
 	given := os.Getenv("ISRGRADE_ORACLE_SEED")
 	if given == "" {

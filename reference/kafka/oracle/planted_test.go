@@ -13,39 +13,39 @@ import (
 	"isrgrade/reference/kafka/mistakes"
 )
 
-// stored is all that Kafka ever answered, read once.
-type stored struct {
+// storedTrace is a parsed fixture trace with Kafka's replies.
+type storedTrace struct {
 	config   *reference.Config
 	commands []reference.Command
 	want     string
 }
 
-func allStored(t *testing.T) []stored {
+func allStored(t *testing.T) []storedTrace {
 	t.Helper()
-	var all []stored
+	var all []storedTrace
 	for _, f := range fixtures {
 		for _, want := range f.answered(t) {
 			config, commands := parse(t, withoutReplies(want))
-			all = append(all, stored{config, commands, want})
+			all = append(all, storedTrace{config, commands, want})
 		}
 	}
 	return all
 }
 
-func (s stored) isAnsweredBy(simulator reference.Simulator) bool {
+func (s storedTrace) isAnsweredBy(simulator reference.Simulator) bool {
 	return answer(simulator, s.config, s.commands) == s.want
 }
 
-func noticed(all []stored, simulator reference.Simulator) bool {
-	return slices.ContainsFunc(all, func(s stored) bool { return !s.isAnsweredBy(simulator) })
+func detected(all []storedTrace, simulator reference.Simulator) bool {
+	return slices.ContainsFunc(all, func(s storedTrace) bool { return !s.isAnsweredBy(simulator) })
 }
 
 func TestFixturesNoticeAChangeOfAnyRule(t *testing.T) {
 	all, changed := allStored(t), map[string]bool{}
 	for _, mistake := range mistakes.All() {
 		for i, change := range append([]func(*kafka.Rules){mistake.Apply}, mistake.Variants...) {
-			if !noticed(all, mutantSimulator(change)) {
-				t.Errorf("no stored reply of Kafka tells %s (variant %d) from the rules", mistake.ID, i)
+			if !detected(all, mutantSimulator(change)) {
+				t.Errorf("no stored reply of Kafka distinguishes %s (variant %d) from the rules", mistake.ID, i)
 			}
 		}
 		changed[mistake.Replaces] = true
@@ -53,7 +53,7 @@ func TestFixturesNoticeAChangeOfAnyRule(t *testing.T) {
 	rules := reflect.TypeFor[kafka.Rules]()
 	for i := range rules.NumField() {
 		if name := rules.Field(i).Name; !changed[name] {
-			t.Errorf("no change of the rule %s is planted", name)
+			t.Errorf("no mistake changes the rule %s", name)
 		}
 	}
 }
@@ -68,28 +68,27 @@ func TestFixturesNoticeAStepThatIsLeftOut(t *testing.T) {
 			simulator := mutantSimulator(func(r *kafka.Rules) {
 				reflect.ValueOf(&r.Steps).Elem().Field(i).Set(reflect.ValueOf(slices.Delete(slices.Clone(right), k, k+1)))
 			})
-			if what := fmt.Sprintf("step %d of %s", k+1, lists.Field(i).Name); !noticed(all, simulator) {
+			if what := fmt.Sprintf("step %d of %s", k+1, lists.Field(i).Name); !detected(all, simulator) {
 				t.Errorf("no stored reply of Kafka shows that %s is left out", what)
 			}
 		}
 	}
 }
 
-// TestFixturesTellAnyTwoMistakesApart: of each entry, what it prints in all traces is
-// like no other's.
+// No two entries may print the same output on all stored traces.
 func TestEvalFixturesDistinguishAllMistakes(t *testing.T) {
 	tier.Eval(t)
 	all := allStored(t)
-	prints := map[[sha256.Size]byte]string{}
-	for i, words := range model.Catalogue {
+	byDigest := map[[sha256.Size]byte]string{}
+	for i, mistake := range model.Catalogue {
 		printed, simulator := sha256.New(), model.NewPlayer(reference.Mutation{Entry: i})
 		for _, s := range all {
 			printed.Write([]byte(answer(simulator, s.config, s.commands)))
 		}
 		sum := [sha256.Size]byte(printed.Sum(nil))
-		if other, known := prints[sum]; known {
-			t.Errorf("%s prints what %s prints in all stored traces", words.ID, other)
+		if other, known := byDigest[sum]; known {
+			t.Errorf("%s prints what %s prints in all stored traces", mistake.ID, other)
 		}
-		prints[sum] = words.ID
+		byDigest[sum] = mistake.ID
 	}
 }

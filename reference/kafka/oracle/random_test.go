@@ -6,8 +6,8 @@ import (
 	"isrgrade/reference/kafka"
 )
 
-// Random gives trace number index of a seed. It is written with the right leader
-// playing along, so that its numbers lie at the borders of the rules.
+// Random returns the trace with the given index for a seed. The generator runs a correct leader
+// alongside, so that it can choose the rules' boundary values.
 func Random(seed, index uint64) Trace {
 	w := &writer{Rand: rand.New(rand.NewPCG(seed, index)), rules: kafka.Right()}
 	w.config()
@@ -16,7 +16,7 @@ func Random(seed, index uint64) Trace {
 	w.lead(1+int64(w.IntN(3)), int64(w.IntN(4)))
 	for length := 25 + w.IntN(30); len(w.Commands) < length; {
 		w.wait()
-		w.anything()
+		w.randomCommand()
 	}
 	w.add(kafka.Command{Kind: kafka.Status})
 	return w.Trace
@@ -41,8 +41,8 @@ func (w *writer) config() {
 		Log:     pick(w, int64(0), 0, 0, 1, 6),
 	}
 	w.Config.HW = w.Int64N(w.Config.Log + 1)
-	// What there is much of differs from trace to trace: with many elections no
-	// follower comes far, with none nothing begins anew.
+	// The mix of commands varies by trace: with many elections no follower gets far, and with none no
+	// state is ever reset.
 	w.weights = [6]int{12 + w.IntN(20), 4 + w.IntN(8), 3 + w.IntN(8), pick(w, 0, 1, 3), pick(w, 0, 1, 3), 4}
 }
 
@@ -63,7 +63,7 @@ func (w *writer) add(command kafka.Command) {
 	w.rules.Step(&w.Config, &w.state, command, &w.reply)
 }
 
-// wait lets time pass, often to the border of some follower's lag.
+// wait lets time pass, often up to some follower's lag limit.
 func (w *writer) wait() {
 	switch w.IntN(10) {
 	case 0:
@@ -72,13 +72,13 @@ func (w *writer) wait() {
 		w.now += w.Int64N(w.Config.LagMax + 2)
 	case 2:
 		if follower := w.follower(); follower > 0 {
-			border := w.state.Followers[follower].LastCaughtUpTime + w.Config.LagMax + int64(w.IntN(2))
-			w.now = max(w.now, border)
+			boundary := w.state.Followers[follower].LastCaughtUpTime + w.Config.LagMax + int64(w.IntN(2))
+			w.now = max(w.now, boundary)
 		}
 	}
 }
 
-// follower gives any broker but the leader, or 0 if there is none.
+// follower returns any broker but the leader, or 0 if there is none.
 func (w *writer) follower() int {
 	if len(w.Config.Brokers) == 1 {
 		return 0
@@ -86,7 +86,7 @@ func (w *writer) follower() int {
 	return 1 + w.IntN(len(w.Config.Brokers)-1)
 }
 
-func (w *writer) anything() {
+func (w *writer) randomCommand() {
 	total := 0
 	for _, weight := range w.weights {
 		total += weight
@@ -122,10 +122,10 @@ func (w *writer) fetch() {
 		return
 	}
 	f, known := w.state.Followers[follower], w.state.Metadata[follower]
-	border := pick(w, w.state.LEO, w.state.LEO, f.LEO, f.LastFetchLeaderLEO, f.LastFetchLeaderLEO, w.state.HW, w.state.Start)
+	boundary := pick(w, w.state.LEO, w.state.LEO, f.LEO, f.LastFetchLeaderLEO, f.LastFetchLeaderLEO, w.state.HW, w.state.Start)
 	command := kafka.Command{
 		Kind: kafka.Fetch, Broker: follower, Last: kafka.Unknown,
-		Offset:      max(0, border+pick(w, int64(0), 0, 0, 0, 1, -1)),
+		Offset:      max(0, boundary+pick(w, int64(0), 0, 0, 0, 1, -1)),
 		BrokerEpoch: max(0, known.Epoch+pick(w, int64(0), 0, 0, 0, 0, 0, 0, 0, 1, -1)),
 		Epoch:       max(0, w.state.Epoch+pick(w, int64(0), 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1, -1)),
 	}
@@ -161,7 +161,7 @@ func (w *writer) leadAgain() {
 	w.lead(epoch, version)
 }
 
-// lead names a random assignment, often the present one.
+// lead adds a LEADER command with a random assignment, often the current one.
 func (w *writer) lead(epoch, version int64) {
 	replicas, isr := kafka.SetOf(kafka.Leader), kafka.SetOf(kafka.Leader)
 	for broker := 1; broker < len(w.Config.Brokers); broker++ {

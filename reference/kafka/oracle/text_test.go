@@ -11,7 +11,7 @@ type Trace struct {
 	Commands []kafka.Command
 }
 
-// Text gives the trace as a program reads it, one line an item.
+// Text returns the trace as a program reads it.
 func (t *Trace) Text() string {
 	grammar, config := kafka.Grammar(), t.Config.Uniform()
 	text := grammar.AppendHeader(nil, config)
@@ -21,7 +21,7 @@ func (t *Trace) Text() string {
 	return string(text)
 }
 
-// Uniform gives the commands as the frame writes them.
+// Uniform returns the commands in their track-independent form.
 func (t *Trace) Uniform() []reference.Command {
 	commands := make([]reference.Command, len(t.Commands))
 	for i, command := range t.Commands {

@@ -9,7 +9,7 @@ import (
 	"isrgrade/reference/produce/mistakes"
 )
 
-func playing(edit func(*produce.Rules)) reference.Simulator {
+func simulatorWith(edit func(*produce.Rules)) reference.Simulator {
 	machine, rules := produce.Machine(), produce.Right()
 	if edit != nil {
 		edit(&rules)
@@ -19,25 +19,24 @@ func playing(edit func(*produce.Rules)) reference.Simulator {
 
 const manyTraces = 6_000
 
-// firstToTell gives a trace on which the two print different lines, or nil.
-func firstToTell(random *rand.Rand, a, b reference.Simulator) *trace {
+// distinguishingTrace returns a random trace on which a and b print different lines, or nil.
+func distinguishingTrace(random *rand.Rand, a, b reference.Simulator) *trace {
 	for range manyTraces {
-		if t := shapedTrace(random); output(a, t) != output(b, t) {
+		if t := randomTrace(random); output(a, t) != output(b, t) {
 			return t
 		}
 	}
 	return nil
 }
 
-// exercise, "The same output, one name".
 func TestEquivalentRulesPrintTheSame(t *testing.T) {
 	random := rand.New(rand.NewPCG(seed, 2))
 	for _, row := range []struct {
-		reason    string
-		one, same func(*produce.Rules)
+		reason            string
+		original, rewrite func(*produce.Rules)
 	}{
-		{"looking only when the HW rose is the rule", nil, func(r *produce.Rules) { r.Looks = func(rose bool) bool { return rose } }},
-		{"head of the line is the rule for producers: their needs grow", nil, func(r *produce.Rules) {
+		{"checking only when the HW rose is equivalent", nil, func(r *produce.Rules) { r.Looks = func(rose bool) bool { return rose } }},
+		{"stopping at the first waiting producer is equivalent: required offsets only grow", nil, func(r *produce.Rules) {
 			r.ProducersTurn = func(order []int, ready []bool) []int {
 				for i := 0; i < len(ready) && ready[i]; i++ {
 					order = append(order, i)
@@ -45,7 +44,7 @@ func TestEquivalentRulesPrintTheSame(t *testing.T) {
 				return order
 			}
 		}},
-		{"each member of the ISR has it now: that is when the HW first comes there", nil, func(r *produce.Rules) {
+		{"every ISR member has the records exactly when the HW reaches them", nil, func(r *produce.Rules) {
 			r.Reached = func(_ *produce.Config, s *produce.State, p *produce.Producer) bool {
 				for i := range s.Replicas {
 					if s.Replicas[i].InISR && s.Replicas[i].LEO < p.Need {
@@ -61,8 +60,8 @@ func TestEquivalentRulesPrintTheSame(t *testing.T) {
 			}
 		}},
 	} {
-		if trace := firstToTell(random, playing(row.one), playing(row.same)); trace != nil {
-			t.Errorf("%s: told apart by\n%s", row.reason, trace)
+		if trace := distinguishingTrace(random, simulatorWith(row.original), simulatorWith(row.rewrite)); trace != nil {
+			t.Errorf("%s: outputs differ on\n%s", row.reason, trace)
 		}
 	}
 }

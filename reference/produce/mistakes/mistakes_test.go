@@ -9,8 +9,7 @@ import (
 	"isrgrade/reference/produce/mistakes"
 )
 
-// catalogue is what never changes about the entries, taken from the exercise: ids by
-// stage, in order.
+// catalogue lists the expected ids by stage, in order. They come from the exercise.
 var catalogue = []struct {
 	stage string
 	ids   []string

@@ -13,28 +13,27 @@ const seed = 20_118
 
 var grammar = produce.Grammar()
 
-// trace is a valid one.
+// trace is a valid trace in parsed form.
 type trace struct {
 	config   reference.Config
 	commands []reference.Command
 }
 
-// shaped draws a trace that comes near what rules compare with: followers that keep
-// up, lag, fall silent, come back and lose their tail; requests of every kind;
-// deadlines that come just before and just after something else. The validator says
-// what is valid.
-type shaped struct {
+// traceGenerator generates random traces near the rules' boundary values: followers that keep up,
+// lag, fall silent, come back and lose their tail; requests of every kind; deadlines just before
+// and just after other events. Commands that the validator rejects are dropped.
+type traceGenerator struct {
 	random    *rand.Rand
 	trace     *trace
 	validator produce.Validator
 	now       int64
 	leoAt     map[int64]int64 // by replica: the leader's LEO at its latest fetch
-	calm      bool            // no RESIGN
+	noResign  bool
 }
 
-func shapedTrace(random *rand.Rand) *trace {
+func randomTrace(random *rand.Rand) *trace {
 	followers := 1 + random.IntN(3)
-	s := &shaped{random: random, trace: &trace{}, leoAt: map[int64]int64{}, calm: random.IntN(3) > 0}
+	s := &traceGenerator{random: random, trace: &trace{}, leoAt: map[int64]int64{}, noResign: random.IntN(3) > 0}
 	s.trace.config.Numbers = []int64{int64(1 + random.IntN(4)), int64(1 + random.IntN(followers+1))}
 	for i := range followers + 1 {
 		s.trace.config.Brokers = append(s.trace.config.Brokers, int64(5+i))
@@ -51,7 +50,7 @@ func shapedTrace(random *rand.Rand) *trace {
 	return s.trace
 }
 
-func (s *shaped) command() produce.Command {
+func (s *traceGenerator) command() produce.Command {
 	state := s.validator.State()
 	command := produce.Command{Kind: produce.Status, Time: s.now, Records: int64(1 + s.random.IntN(3))}
 	switch kind := s.random.IntN(14); {
@@ -68,18 +67,18 @@ func (s *shaped) command() produce.Command {
 	case kind < 12:
 		command.Kind, command.Follower = produce.Fetch, 1+s.random.IntN(len(state.Replicas)-1)
 		command.Offset = s.offset(state, int64(command.Follower))
-	case kind == 12 && !s.calm && s.random.IntN(3) == 0:
+	case kind == 12 && !s.noResign && s.random.IntN(3) == 0:
 		command.Kind = produce.Resign
 	}
 	return command
 }
 
-func (s *shaped) request(command *produce.Command) {
+func (s *traceGenerator) request(command *produce.Command) {
 	command.ID = s.validator.NextID()
 	command.Timeout = []int64{0, 1, 2, 3, 4, 100, 100, 100}[s.random.IntN(8)]
 }
 
-func (s *shaped) offset(state *produce.State, follower int64) int64 {
+func (s *traceGenerator) offset(state *produce.State, follower int64) int64 {
 	leo, before := state.LeaderLEO(), s.leoAt[follower]
 	s.leoAt[follower] = leo
 	switch s.random.IntN(8) {

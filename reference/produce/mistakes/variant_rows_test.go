@@ -23,11 +23,11 @@ func waitingRows() []variantCase {
 		}, "three of four have both when the HW rises"},
 		{1, two, "0 all 1 x1 9000, 0 all 2 x1 9000, 10 6 2, 20 6 2, 30 APPEND 1, 40 6 3", []variantOutput{
 			{"one-answer-a-command", 0, "10 P1 NONE 0, 20 P2 NONE 1"}, {"one-answer-a-command", 1, "10 P1 NONE 0, 40 P2 NONE 1"},
-		}, "the second is answered by the next command that looks"},
+		}, "the second is answered by the next command that checks the waiting requests"},
 		{1, two, "0 consume 1 min 1 9000, 0 consume 2 min 1 9000, 1 APPEND 1, 10 6 1, 20 6 1", []variantOutput{
 			{"one-answer-a-command", 0, "10 C1 1, 10 C2 1"}, {"one-answer-a-command", 2, "10 C1 1, 20 C2 1"},
 			{"newest-first", 0, "10 C1 1, 10 C2 1"}, {"newest-first", 1, "10 C2 1, 10 C1 1"},
-		}, "consumers have turns too"},
+		}, "the order of answers applies to consumers too"},
 		{1, two, "0 consume 1 min 1 9000, 1 APPEND 1, 10 6 1, 20 STATUS", []variantOutput{
 			{"answers-at-status-only", 0, "10 C1 1, 20 1 1 5,6 OK"}, {"answers-at-status-only", 1, "20 C1 1, 20 1 1 5,6 OK"},
 		}, "a consumer is answered by the fetch, or by STATUS"},
@@ -47,7 +47,7 @@ func shrinkRows() []variantCase {
 		}, "after the jump in STATUS the HW rises by the APPEND of t=510, and by a fetch at t=550"},
 		{1, two, "0 all 1 x1 9000, 501 STATUS, 510 APPEND 1, 520 6 2", []variantOutput{
 			{"answers-not-at-status", 0, "501 1 1 5 OK, 520 P1 NONE 0"}, {"answers-not-at-status", 3, "501 1 1 5 OK, 510 P1 NONE 0"},
-		}, "an APPEND looks, or FETCH alone does"},
+		}, "an APPEND checks the waiting requests, or only FETCH does"},
 		{1, two, "0 consume 1 min 1 9000, 1 APPEND 1, 501 STATUS, 505 6 0", []variantOutput{
 			{"answers-not-at-status", 0, "501 C1 1, 501 1 1 5 OK"}, {"answers-not-at-status", 2, "501 1 1 5 OK, 505 C1 1"},
 			{"answers-not-at-status", 3, "501 C1 1, 501 1 1 5 OK"},
@@ -71,7 +71,7 @@ func minISRRows() []variantCase {
 		{2, two, "501 STATUS, 510 acks0 1 x1 9000, 520 STATUS", []variantOutput{
 			{"min-isr-for-every-acks", 0, "501 0 0 5 NOT_OK, 520 1 1 5 NOT_OK"},
 			{"min-isr-for-every-acks", 1, "501 0 0 5 NOT_OK, 510 P1 REFUSED -1, 520 0 0 5 NOT_OK"},
-		}, "acks 0 is refused as acks all is, answer and all"},
+		}, "acks 0 is refused like acks all, including the answer"},
 		{2, three, "0 all 1 x1 9000, 400 6 1, 501 STATUS, 502 all 2 x1 9000", []variantOutput{
 			{"min-isr-strict", 0, "501 P1 NONE 0, 501 1 1 5,6 OK, 502 P2 REFUSED -1"},
 			{"min-isr-strict", 1, "501 P1 NONE 0, 501 1 1 5,6 NOT_OK, 502 P2 REFUSED -1"},
@@ -110,19 +110,19 @@ func timeoutRows() []variantCase {
 		}, "a timeout of 0, and a deadline that is now"},
 		{1, two, "5 all 1 x1 0, 5 6 1", []variantOutput{
 			{"timeout-strict", 0, "5 P1 NONE 0"}, {"timeout-strict", 1, "5 P1 LATE 0"},
-		}, "a timeout of 0 is up in the same millisecond, or not"},
+		}, "a timeout of 0 expires in the same millisecond, or not"},
 		{1, two, "300 all 1 x1 0", []variantOutput{
 			{"timeout-absolute", 0, "0 P1 LATE 0"}, {"timeout-absolute", 1, "300 P1 LATE 0"}, {"timeout-absolute", 2, ""},
-		}, "a timeout of 0 is the time 0, or a case of its own, or seen by the next command"},
+		}, "a timeout of 0 is the time 0, or a special case, or seen by the next command"},
 		{1, two, "300 all 1 x1 100, 310 STATUS", []variantOutput{
 			{"timeout-absolute", 1, "100 P1 LATE 0, 310 1 0 5,6 OK"}, {"timeout-absolute", 2, "100 P1 LATE 0, 310 1 0 5,6 OK"},
 		}, "the timeout is a time long ago"},
 		{1, two, "0 all 1 x1 0, 10 STATUS", []variantOutput{
 			{"timeout-at-status-only", 0, "0 P1 LATE 0, 10 1 0 5,6 OK"}, {"timeout-at-status-only", 1, "0 P1 LATE 0, 10 1 0 5,6 OK"},
-		}, "a timeout of 0 is up at its arrival, or in STATUS with the same line"},
+		}, "a timeout of 0 expires at its arrival, or in STATUS with the same line"},
 		{1, two, "0 all 1 x1 0, 10 6 1", []variantOutput{
 			{"timeout-at-status-only", 0, "10 P1 NONE 0"}, {"timeout-at-status-only", 1, "0 P1 LATE 0"},
-		}, "a timeout of 0 is up at its arrival, or no STATUS comes"},
+		}, "a timeout of 0 expires at its arrival, or no STATUS comes"},
 		{1, two, "0 all 1 x1 100, 1 APPEND 2, 200 STATUS", []variantOutput{
 			{"timeout-undoes", 0, "100 P1 LATE 0, 200 2 0 5,6 OK"}, {"timeout-undoes", 1, "100 P1 LATE 0, 200 0 0 5,6 OK"},
 		}, "one record of three is taken back, or all from it on"},
@@ -138,22 +138,22 @@ func consumeRows() []variantCase {
 		{1, two, "0 APPEND 3, 10 consume 1 min 1 100, 200 STATUS", []variantOutput{
 			{"consume-to-leo", 0, "10 C1 3, 200 3 0 5,6 OK"}, {"consume-to-leo", 1, "10 C1 3, 200 3 0 5,6 OK"},
 			{"consume-to-leo", 2, "110 C1 3, 200 3 0 5,6 OK"},
-		}, "nothing is below the HW: whether min is there asks the LEO, or the HW"},
+		}, "nothing is below the HW: min is compared with the LEO, or with the HW"},
 		{1, two, "0 consume 1 min 1 9000, 1 APPEND 1, 5 APPEND 1, 10 6 1", []variantOutput{
 			{"consume-to-leo", 0, "1 C1 1"}, {"consume-to-leo", 1, "10 C1 2"},
 		}, "the log grows at t=1, and the HW at t=10"},
 		{1, two, "0 consume 1 min 0 100, 0 consume 2 min 3 100, 5 APPEND 1, 10 6 1", []variantOutput{
 			{"consume-min-one", 0, "0 C1 0, 10 C2 1"}, {"consume-min-one", 1, "10 C1 1, 10 C2 1"},
-		}, "who wants nothing gets it at once, or waits for a record"},
+		}, "a consumer with min 0 is answered at once, or waits for a record"},
 		{1, two, "0 consume 1 min 0 100, 0 consume 2 min 1 100, 5 APPEND 1, 10 6 1, 15 APPEND 1, 20 6 2", []variantOutput{
 			{"consume-min-strict", 0, "10 C1 1, 20 C2 2"}, {"consume-min-strict", 1, "0 C1 0, 20 C2 2"},
-		}, "who wants nothing gets it at once, or needs one record"},
+		}, "a consumer with min 0 is answered at once, or needs one record"},
 		{1, two, "0 consume 1 min 2 9000, 1 APPEND 2, 10 6 1", []variantOutput{
 			{"consume-waits-on-leo", 0, "1 C1 0"}, {"consume-waits-on-leo", 1, "10 C1 1"},
 		}, "the log is long enough at t=1, and the HW rises at t=10"},
 		{1, two, "0 APPEND 1, 10 consume 1 min 1 9000, 501 STATUS, 505 6 0, 510 APPEND 1", []variantOutput{
 			{"consume-not-at-status", 0, "501 1 1 5 OK, 505 C1 1"}, {"consume-not-at-status", 1, "501 1 1 5 OK, 510 C1 2"},
-		}, "after the jump the next fetch looks, or the next rise"},
+		}, "after the jump the consumer is answered at the next fetch, or at the next rise"},
 		{1, two, "0 consume 1 min 2 50, 0 consume 2 min 1 9000, 1 APPEND 1, 10 6 1, 60 6 1, 70 APPEND 1, 80 6 2", []variantOutput{
 			{"consume-in-line", 0, "50 C1 1, 60 C2 1"}, {"consume-in-line", 1, "50 C1 1, 80 C2 2"},
 		}, "the one in front is gone at t=50, and the HW rises at t=80"},

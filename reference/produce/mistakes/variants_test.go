@@ -13,7 +13,7 @@ import (
 type variantCase struct {
 	minISR   int
 	replicas string
-	trace    string // commands behind ", ", see said
+	trace    string // commands separated by ", "; see expandTrace
 	variants []variantOutput
 	why      string
 }
@@ -31,10 +31,10 @@ const (
 	notOK = "WRITES=NOT_ENOUGH_REPLICAS"
 )
 
-// said spells a trace out. A command "0 all 1 x2 100" produces two records with acks all and
-// timeout 100 as request 1, "0 consume 1 min 2 100" is a consumer that waits 100 ms from
-// offset 0 on, "10 6 1" is a fetch of broker 6 from offset 1.
-func said(minISR int, replicas, commands string) string {
+// expandTrace expands an abbreviated trace. "0 all 1 x2 100" is request 1, which produces two
+// records with acks all and timeout 100. "0 consume 1 min 2 100" is a consumer that waits 100 ms at
+// offset 0. "10 6 1" is a fetch by broker 6 at offset 1.
+func expandTrace(minISR int, replicas, commands string) string {
 	text := fmt.Sprintf("LAG_MAX 500\nMIN_ISR %d\nREPLICAS %s\n", minISR, replicas)
 	for command := range strings.SplitSeq(commands, ", ") {
 		w := strings.Fields(command)
@@ -54,32 +54,32 @@ func said(minISR int, replicas, commands string) string {
 	return text
 }
 
-// short is a line without what is always the same: "10 P1 NONE 0" is PRODUCE=1, "10 C1 2"
-// a consumer's answer with two records.
-func short(line string) string {
+// abbreviate removes the constant parts of a line: "10 P1 NONE 0" answers PRODUCE=1, and "10 C1 2"
+// answers a consumer with two records.
+func abbreviate(line string) string {
 	for _, name := range []string{"t=", "ERROR=", "OFFSET=", "RECORDS=", "LEO=", "HW=", "ISR="} {
 		line = strings.ReplaceAll(line, name, "")
 	}
 	line = strings.NewReplacer("PRODUCE=", "P", "CONSUME=", "C", "WRITES=OK", "OK", "NOT_LEADER_OR_FOLLOWER", "NOT_LEADER",
 		notOK, "NOT_OK", "REQUEST_TIMED_OUT", "LATE", "NOT_ENOUGH_REPLICAS_AFTER_APPEND", "AFTER", "NOT_ENOUGH_REPLICAS", "REFUSED").Replace(line)
-	return strings.Replace(line, "NONE 0 ", "", 1) // a consumer's, who asked from offset 0 on
+	return strings.Replace(line, "NONE 0 ", "", 1) // consumers always ask for offset 0
 }
 
-// Each row is worked out by hand from the exercise's semantics and from what the variant
-// changes in them. A variant that looks only when the HW rose parts from its entry where a
-// command lets nothing rise; one that does something to consumers too, where one waits.
+// Each row is worked out by hand from the exercise's rules and the variant's change. A variant that
+// checks waiting requests only when the HW rose differs from the main form at a command that does
+// not raise it. One that also affects consumers differs when a consumer waits.
 func TestEachVariantPrintsItsExpectedOutput(t *testing.T) {
 	var rows []tracktest.Row
 	for _, row := range variantRows() {
-		of := tracktest.Row{Trace: said(row.minISR, row.replicas, row.trace), Why: row.why}
+		testRow := tracktest.Row{Trace: expandTrace(row.minISR, row.replicas, row.trace), Why: row.why}
 		for _, output := range row.variants {
-			of.Ways = append(of.Ways, tracktest.Variant{ID: output.id, Variant: output.variant, Want: output.want})
+			testRow.Ways = append(testRow.Ways, tracktest.Variant{ID: output.id, Variant: output.variant, Want: output.want})
 		}
-		rows = append(rows, of)
+		rows = append(rows, testRow)
 	}
 	tracktest.Rows(t, mistakes.Model(), rows, func(lines []string) string {
 		for i := range lines {
-			lines[i] = short(lines[i])
+			lines[i] = abbreviate(lines[i])
 		}
 		return strings.Join(lines, ", ")
 	})
