@@ -13,23 +13,23 @@ var (
 	testFunction = regexp.MustCompile(`(?m)^func (Test\w+)\(`)
 )
 
-// `go test` of a package without such a test says "ok" all the same.
-func TestEveryTestCommandThatADocumentGivesRunsATest(t *testing.T) {
+// `go test` of a package without such a test still prints "ok".
+func TestDocumentedTestCommandsMatchATest(t *testing.T) {
 	found := 0
 	for _, document := range documents(t) {
 		for _, command := range testCommand.FindAllStringSubmatch(read(t, document), -1) {
 			found++
 			if !hasTest(t, filepath.Join("..", command[1]), command[2]) {
-				t.Errorf("%s gives %q, which runs no test", document, command[0])
+				t.Errorf("%s shows %q, which runs no test", document, command[0])
 			}
 		}
 	}
 	if found == 0 {
-		t.Error("no document gives such a command; is the pattern right?")
+		t.Error("no document shows such a command; is the pattern right?")
 	}
 }
 
-// hasTest says whether the package in the folder has a test whose name has the word.
+// hasTest reports whether the package in folder has a test whose name contains word.
 func hasTest(t *testing.T, folder, word string) bool {
 	t.Helper()
 	sources, err := filepath.Glob(filepath.Join(folder, "*_test.go"))

@@ -11,7 +11,7 @@ import (
 	"isrgrade/docs"
 )
 
-func ofEachHandout(t *testing.T, check func(t *testing.T, track *cases.Track, text string)) {
+func forEachHandout(t *testing.T, check func(t *testing.T, track *cases.Track, text string)) {
 	for _, track := range tracks.All() {
 		t.Run(track.ID, func(t *testing.T) {
 			text, err := docs.Handout(track.ID)
@@ -24,7 +24,7 @@ func ofEachHandout(t *testing.T, check func(t *testing.T, track *cases.Track, te
 }
 
 func TestEveryHandoutNamesWhatAProgramReadsAndPrints(t *testing.T) {
-	ofEachHandout(t, func(t *testing.T, track *cases.Track, text string) {
+	forEachHandout(t, func(t *testing.T, track *cases.Track, text string) {
 		var words []string
 		for _, line := range track.Grammar.Header {
 			words = append(words, line.Name)
@@ -46,7 +46,7 @@ func TestEveryHandoutNamesWhatAProgramReadsAndPrints(t *testing.T) {
 }
 
 func TestEveryHandoutHasTheStagesAndTheirPoints(t *testing.T) {
-	ofEachHandout(t, func(t *testing.T, track *cases.Track, text string) {
+	forEachHandout(t, func(t *testing.T, track *cases.Track, text string) {
 		for _, stage := range track.Stages {
 			if row := fmt.Sprintf("\n| %s | %d | ", stage.ID, stage.Weight); !strings.Contains(text, row) {
 				t.Errorf("the plan of work has no row %q", strings.TrimSpace(row))
@@ -55,12 +55,12 @@ func TestEveryHandoutHasTheStagesAndTheirPoints(t *testing.T) {
 	})
 }
 
-// minTraces is how many traces a handout shows: the worked ones, and in kafka's twelve
+// minTraces is the minimum number of traces in each handout: the worked examples and, for kafka, the twelve
 // differences from the lesson.
 var minTraces = map[string]int{"isr": 2, "kafka": 14, "failover": 2}
 
-func TestEveryHandoutShowsRightRepliesOnly(t *testing.T) {
-	ofEachHandout(t, func(t *testing.T, track *cases.Track, text string) {
+func TestHandoutTracesHaveCorrectReplies(t *testing.T) {
+	forEachHandout(t, func(t *testing.T, track *cases.Track, text string) {
 		shown := regexp.MustCompile("(?s)```trace\n(.*?)```").FindAllStringSubmatch(text, -1)
 		if len(shown) < max(1, minTraces[track.ID]) {
 			t.Errorf("the handout shows %d traces, want %d or more", len(shown), max(1, minTraces[track.ID]))
@@ -77,8 +77,8 @@ func TestEveryHandoutShowsRightRepliesOnly(t *testing.T) {
 	})
 }
 
-func TestATrackThatIsNotThereHasNoHandout(t *testing.T) {
+func TestUnknownTrackHasNoHandout(t *testing.T) {
 	if _, err := docs.Handout("no-such-track"); err == nil {
-		t.Error("a track that is not there has a handout")
+		t.Error("got no error for an unknown track")
 	}
 }

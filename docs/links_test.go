@@ -15,7 +15,7 @@ var (
 	notInSlug = regexp.MustCompile(`[^a-z0-9 _-]`)
 )
 
-// documents gives the paths of all documents, as seen from this folder.
+// documents returns the paths of all documents, relative to this folder.
 func documents(t *testing.T) []string {
 	t.Helper()
 	pages, err := filepath.Glob("*.md")
@@ -34,7 +34,7 @@ func read(t *testing.T, file string) string {
 	return string(text)
 }
 
-// slugs are what links call the headings of a text, as GitHub makes them.
+// slugs returns the anchors that GitHub generates for the headings in text.
 func slugs(text string) []string {
 	var all []string
 	for _, found := range heading.FindAllStringSubmatch(text, -1) {
@@ -44,7 +44,7 @@ func slugs(text string) []string {
 	return all
 }
 
-func TestEveryLinkOfADocumentLeadsToAFileAndAHeading(t *testing.T) {
+func TestDocumentLinksResolve(t *testing.T) {
 	for _, document := range documents(t) {
 		for _, found := range link.FindAllStringSubmatch(read(t, document), -1) {
 			target := document

@@ -12,8 +12,8 @@ import (
 
 var testName = regexp.MustCompile(`\bTest[A-Z][A-Za-z0-9]*\b`)
 
-// testsOfTheProject are the names of all test functions, by a look at the sources.
-func testsOfTheProject(t *testing.T) []string {
+// allTestNames returns the names of all test functions in the repository.
+func allTestNames(t *testing.T) []string {
 	t.Helper()
 	declared := regexp.MustCompile(`(?m)^func (Test[A-Za-z0-9]+)\(t \*testing\.T\)`)
 	var names []string
@@ -33,12 +33,12 @@ func testsOfTheProject(t *testing.T) []string {
 	return names
 }
 
-func TestEveryTestThatADocumentNamesIsThere(t *testing.T) {
-	known := testsOfTheProject(t)
+func TestDocumentedTestsExist(t *testing.T) {
+	known := allTestNames(t)
 	for _, document := range documents(t) {
 		for _, name := range testName.FindAllString(read(t, document), -1) {
 			if !slices.Contains(known, name) {
-				t.Errorf("%s names %s, which no source has", document, name)
+				t.Errorf("%s names %s, which does not exist", document, name)
 			}
 		}
 	}

@@ -6,7 +6,7 @@ import (
 )
 
 func TestASuccessfulFirstRunChoosesTheLevelWithoutATrial(t *testing.T) {
-	strongest := openAt(t, LevelFull) // skips where it is not to be had
+	strongest := openAt(t, LevelFull) // skips if the level is unavailable
 	r, err := Open(t.Context(), Options{TempDir: t.TempDir()})
 	if err != nil {
 		t.Fatal(err)
@@ -15,8 +15,8 @@ func TestASuccessfulFirstRunChoosesTheLevelWithoutATrial(t *testing.T) {
 	if o := run(t, r, shell("exit 4"), nil, Limits{}); o.ExitCode != 4 {
 		t.Errorf("the first run: %+v", o)
 	}
-	taken, decided := r.(*retryRunner).Runner.(*autoRunner).chosen.(*confinedRunner)
-	if !decided || taken.sandbox == nil {
+	chosen, decided := r.(*retryRunner).Runner.(*autoRunner).chosen.(*confinedRunner)
+	if !decided || chosen.sandbox == nil {
 		t.Error("the supervisor of the first run was not kept: something else was tried")
 	}
 	if r.Confinement().Level != strongest.Confinement().Level {
@@ -24,7 +24,7 @@ func TestASuccessfulFirstRunChoosesTheLevelWithoutATrial(t *testing.T) {
 	}
 }
 
-// What cannot be run is no reason to believe that the machine allows less.
+// A spec that cannot be run must not cause a fallback to a weaker level.
 func TestAFailingFirstRunWeakensNothing(t *testing.T) {
 	want := Survey(t.Context(), Options{TempDir: t.TempDir()}).Taken
 	missing := filepath.Join(t.TempDir(), "missing")
@@ -38,13 +38,13 @@ func TestAFailingFirstRunWeakensNothing(t *testing.T) {
 			t.Fatal(err)
 		}
 		if _, err := r.Run(t.Context(), spec, nil, Limits{}); err == nil {
-			t.Errorf("%s: it was run", reason)
+			t.Errorf("%s: Run succeeded, want an error", reason)
 		}
 		if got := r.Confinement().Level; got != want {
 			t.Errorf("%s: then the level was %v, want %v", reason, got, want)
 		}
 		if o := run(t, r, shell("exit 4"), nil, Limits{}); o.ExitCode != 4 {
-			t.Errorf("%s: the runner is of no use afterwards: %+v", reason, o)
+			t.Errorf("%s: the runner is unusable afterwards: %+v", reason, o)
 		}
 		if err := r.Close(); err != nil {
 			t.Error(err)

@@ -12,12 +12,12 @@ import (
 	"isrgrade/internal/tier"
 )
 
-// loaded gives the machine much else to do until the test ends: more programs that
-// want a processor than it has, of the same user.
-func loaded(t *testing.T) {
+// startCPULoad runs busy loops as the current user until the test ends, so that
+// programs have to compete for a CPU.
+func startCPULoad(t *testing.T) {
 	t.Helper()
-	const others = 8
-	for range others {
+	const busyLoops = 8
+	for range busyLoops {
 		busy := exec.Command("sh", "-c", "while :; do :; done")
 		if err := busy.Start(); err != nil {
 			t.Fatal(err)
@@ -29,9 +29,9 @@ func loaded(t *testing.T) {
 	}
 }
 
-// withinTheBackstop runs spec, and fails the test if it is not judged by the time that
-// the wall limit allows, with what the supervisor may take to end the program.
-func withinTheBackstop(t *testing.T, r Runner, spec Spec, limits Limits) (Outcome, error) {
+// runWithDeadline runs spec and fails the test if there is no verdict within the wall
+// limit plus the time that the supervisor may take to kill the program.
+func runWithDeadline(t *testing.T, r Runner, spec Spec, limits Limits) (Outcome, error) {
 	t.Helper()
 	limits = limits.withDefaults()
 	ctx, cancel := context.WithTimeout(t.Context(), limits.Wall+2*gracePeriod)
@@ -43,36 +43,35 @@ func withinTheBackstop(t *testing.T, r Runner, spec Spec, limits Limits) (Outcom
 	return o, err
 }
 
-// In time is within the backstop.
 func TestEvalHostileProgramsUnderLoadAreJudgedInTime(t *testing.T) {
 	tier.Eval(t)
 	w := newAttackTargets(t)
-	loaded(t)
-	within := Limits{CPU: time.Second, Memory: tight.Memory, Scratch: tight.Scratch, Processes: tight.Processes}
-	waiting := within
-	waiting.Wall = shortly.Wall
+	startCPULoad(t)
+	limits := Limits{CPU: time.Second, Memory: tightLimits.Memory, Scratch: tightLimits.Scratch, Processes: tightLimits.Processes}
+	shortWallLimits := limits
+	shortWallLimits.Wall = shortWall.Wall
 	tests := []struct {
 		command []string
 		limits  Limits
 		ending  []Ending
 	}{
-		{[]string{"consume", "fork-bomb"}, within, []Ending{ProcessLimit}},
-		{[]string{"consume", "thread-bomb"}, within, []Ending{ProcessLimit}},
-		{[]string{"consume", "memory-children"}, within, []Ending{MemoryLimit}},
-		{[]string{"trace", "burn"}, within, []Ending{CPULimit, Exited, Signaled}}, // it ends by itself after 3 s, whatever it got
-		{[]string{"trace", "kill-all"}, within, []Ending{Exited, Signaled, CPULimit, ProcessLimit}},
-		{[]string{"linger", "run-away", "MARKER"}, within, []Ending{Exited, ProcessLimit}},
-		{[]string{"linger", "ignore-signals"}, waiting, []Ending{WallLimit}},
+		{[]string{"consume", "fork-bomb"}, limits, []Ending{ProcessLimit}},
+		{[]string{"consume", "thread-bomb"}, limits, []Ending{ProcessLimit}},
+		{[]string{"consume", "memory-children"}, limits, []Ending{MemoryLimit}},
+		{[]string{"trace", "burn"}, limits, []Ending{CPULimit, Exited, Signaled}}, // it ends by itself after 3 s, however much CPU time it got
+		{[]string{"trace", "kill-all"}, limits, []Ending{Exited, Signaled, CPULimit, ProcessLimit}},
+		{[]string{"linger", "run-away", "MARKER"}, limits, []Ending{Exited, ProcessLimit}},
+		{[]string{"linger", "ignore-signals"}, shortWallLimits, []Ending{WallLimit}},
 	}
 	for _, level := range []Level{LevelRestricted, LevelFull} {
 		t.Run(level.String(), func(t *testing.T) {
 			r := openAt(t, level)
 			for _, test := range tests {
-				o, err := withinTheBackstop(t, r, w.spec(test.command), test.limits)
+				o, err := runWithDeadline(t, r, w.spec(test.command), test.limits)
 				if err != nil || !slices.Contains(test.ending, o.Ending) {
 					t.Errorf("%v: %v, error %v; want one of %v", test.command, o.Ending, err, test.ending)
 				}
-				if left := w.marked(t); len(left) > 0 {
+				if left := w.markedPIDs(t); len(left) > 0 {
 					t.Errorf("%v: processes are left", test.command)
 				}
 			}
@@ -80,8 +79,8 @@ func TestEvalHostileProgramsUnderLoadAreJudgedInTime(t *testing.T) {
 	}
 }
 
-// Below restricted a program may stop its supervisor. That costs it its verdict, and the
-// grader no more time than the backstop; nothing of it lives on.
+// Below restricted a program may stop its supervisor. It then gets no verdict, but the
+// run still returns by the deadline and leaves no process behind.
 func TestIntegrationAStoppedSupervisorIsReportedInTimeAndLeavesNothing(t *testing.T) {
 	tier.Integration(t)
 	t.Parallel() // it waits nearly all the time, and no other test that marks processes runs in parallel
@@ -91,15 +90,15 @@ func TestIntegrationAStoppedSupervisorIsReportedInTimeAndLeavesNothing(t *testin
 	spec.Env = []string{"MARKER=" + w.marker}
 	limits := Limits{Wall: 300 * time.Millisecond}
 	for range 2 {
-		if _, err := withinTheBackstop(t, r, spec, limits); !errors.Is(err, errSupervisorSilent) {
+		if _, err := runWithDeadline(t, r, spec, limits); !errors.Is(err, errSupervisorSilent) {
 			t.Errorf("got %v, want %v", err, errSupervisorSilent)
 		}
-		if left := w.marked(t); len(left) > 0 {
+		if left := w.markedPIDs(t); len(left) > 0 {
 			t.Errorf("processes are left: %v", left)
 		}
 	}
 	if o := run(t, r, shell("exit 4"), nil, limits); o.ExitCode != 4 {
-		t.Errorf("the runner is of no use afterwards: %+v", o)
+		t.Errorf("the runner is unusable afterwards: %+v", o)
 	}
 	if folders, _ := filepath.Glob(filepath.Join(r.(*retryRunner).Runner.(*confinedRunner).options.TempDir, "isrgrade-run-*")); len(folders) > 1 {
 		t.Errorf("scratch folders are left: %v", folders)

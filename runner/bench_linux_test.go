@@ -16,14 +16,14 @@ import (
 	"time"
 )
 
-// launch runs the benchmark's program once and returns how long that took.
+// A launch is one method of starting the benchmark's program.
 type launch struct {
 	name string
-	once func() (time.Duration, error)
+	once func() (time.Duration, error) // runs the program and returns the elapsed time
 }
 
-// BenchmarkRun compares what one run costs by different ways, interleaved so
-// that all meet the same machine. It reports medians in ms, their ratio to
+// BenchmarkRun compares the cost of one run across launch methods, interleaved so
+// that all see the same load. It reports medians in ms, their ratio to
 // plain os/exec ("full/exec"), and how many times more bubblewrap adds.
 func BenchmarkRun(b *testing.B) {
 	dir := b.TempDir()
@@ -80,7 +80,7 @@ func reportMedians(b *testing.B, took map[string][]time.Duration) {
 		medians[name] = float64(durations[len(durations)/2]) / float64(time.Millisecond)
 		b.ReportMetric(medians[name], name+"-ms")
 	}
-	b.ReportMetric(0, "ns/op") // of all ways together: of no use
+	b.ReportMetric(0, "ns/op") // the sum over all methods is meaningless
 	for name, median := range medians {
 		if name != "exec" {
 			b.ReportMetric(median/medians["exec"], name+"/exec")
@@ -116,7 +116,7 @@ func byLevel(b *testing.B, level Level, spec Spec) launch {
 	}}
 }
 
-// byLauncher asks a C program that does nothing else.
+// byLauncher starts the program from a minimal C launcher, which also times it.
 func byLauncher(b *testing.B, spec Spec) launch {
 	b.Helper()
 	cmd := exec.Command(compile(b, b.TempDir(), "testdata/launcher.c"), spec.Argv...)
@@ -147,8 +147,8 @@ func byLauncher(b *testing.B, spec Spec) launch {
 	}}
 }
 
-// BenchmarkAnotherCommand is what it costs to go over to another command: the
-// end of one supervisor and the start of the next.
+// BenchmarkAnotherCommand measures the cost of switching commands, which stops
+// one supervisor and starts the next.
 func BenchmarkAnotherCommand(b *testing.B) {
 	for _, level := range []Level{LevelLimits, LevelRestricted, LevelFull} {
 		b.Run(level.String(), func(b *testing.B) {

@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-// atWatchedLevels runs a test where the supervisor watches what is written.
+// atWatchedLevels runs test at each level at which the supervisor monitors disk usage.
 func atWatchedLevels(t *testing.T, test func(t *testing.T, r Runner)) {
 	t.Helper()
 	for _, level := range []Level{LevelLimits, LevelRestricted, LevelFull} {

@@ -13,27 +13,27 @@ import (
 	"isrgrade/internal/tier"
 )
 
-// Sentences of docs/security.md that are about two programs at once, about what the
-// levels leave open, or about what they take from harmless programs.
+// These tests check what docs/security.md says about concurrent programs, about what
+// each level does not prevent, and about the features that harmless programs lose.
 
-// Zombies count as processes of their program, and take none from another student's.
+// Zombies count against their own program's process limit, not another student's.
 func TestIntegrationRunsOfOthersAreNotHarmedByZombies(t *testing.T) {
 	tier.Integration(t)
 	dir := t.TempDir()
 	zombies := Spec{Argv: []string{compile(t, dir, "testdata/hostile/exhaust.c"), "zombies"}, Read: []string{dir}}
 	for _, level := range []Level{LevelRestricted, LevelFull} {
 		t.Run(level.String(), func(t *testing.T) {
-			gate := &Gate{} // as the runners of one command share
+			gate := &Gate{} // shared, as among the runners of one command
 			hostile, harmless := openWith(t, Options{Level: level, Gate: gate}), openWith(t, Options{Level: level, Gate: gate})
-			var both sync.WaitGroup
-			both.Go(func() {
+			var wg sync.WaitGroup
+			wg.Go(func() {
 				for range 3 {
 					if o, err := hostile.Run(t.Context(), zombies, nil, Limits{}); err != nil || o.Ending != ProcessLimit {
 						t.Errorf("zombies: %v, %v; want %v", o.Ending, err, ProcessLimit)
 					}
 				}
 			})
-			both.Go(func() {
+			wg.Go(func() {
 				for range 60 {
 					spec := shell("/bin/true && /bin/true | /bin/true && exit 4")
 					if o, err := harmless.Run(t.Context(), spec, nil, Limits{}); err != nil || o.Ending != Exited || o.ExitCode != 4 {
@@ -41,24 +41,25 @@ func TestIntegrationRunsOfOthersAreNotHarmedByZombies(t *testing.T) {
 					}
 				}
 			})
-			both.Wait()
+			wg.Wait()
 		})
 	}
 }
 
-// So the supervisor that counts them comes first. A compiler and its parts are not slowed.
+// A program with many processes is reniced so that the supervisor, which counts them,
+// gets the CPU first. A few processes, as a compiler starts, are not.
 func TestIntegrationRunsOfManyProcessesAreSlowedDown(t *testing.T) {
 	tier.Integration(t)
 	priority, err := unix.Getpriority(unix.PRIO_PROCESS, 0)
 	if err != nil {
 		t.Fatal(err)
 	}
-	ours := strconv.Itoa(20 - priority) // the system call gives 1 to 40
+	ownNiceness := strconv.Itoa(20 - priority) // the system call returns 1 to 40
 	for _, level := range []Level{LevelRestricted, LevelFull} {
 		t.Run(level.String(), func(t *testing.T) {
 			r := openAt(t, level)
 			for _, test := range []struct{ script, want string }{
-				{"sleep 1 & sleep 1; nice", ours},                                         // three at once
+				{"sleep 1 & sleep 1; nice", ownNiceness},                                  // three at once
 				{"sleep 2 & sleep 2 & sleep 2 & sleep 2 & sleep 2 & sleep 1; nice", "19"}, // seven
 			} {
 				o := run(t, r, shell(test.script), nil, Limits{})
@@ -70,11 +71,11 @@ func TestIntegrationRunsOfManyProcessesAreSlowedDown(t *testing.T) {
 	}
 }
 
-// What Python's library cannot do at restricted, it can at full.
+// Some features of Python's standard library fail at restricted; most of them work at full.
 func TestIntegrationRunsOfPythonLackOnlyTheDocumentedFeatures(t *testing.T) {
 	tier.Integration(t)
 	for _, test := range []struct {
-		sentence, script string
+		feature, script  string
 		restricted, full bool
 	}{
 		{"an anonymous shared mapping", "import mmap; mmap.mmap(-1, 4096)", false, false},
@@ -89,19 +90,19 @@ func TestIntegrationRunsOfPythonLackOnlyTheDocumentedFeatures(t *testing.T) {
 	} {
 		for level, works := range map[Level]bool{LevelRestricted: test.restricted, LevelFull: test.full} {
 			t.Run(level.String(), func(t *testing.T) {
-				command, folders := located(t, []string{"python3", "-c", test.script})
+				command, folders := resolveCommand(t, []string{"python3", "-c", test.script})
 				o := run(t, openAt(t, level), Spec{Argv: command, Read: folders}, nil, Limits{})
 				if got := o.Ending == Exited && o.ExitCode == 0; got != works {
-					t.Errorf("%s: works: %v, want %v\n%s", test.sentence, got, works, o.Stderr)
+					t.Errorf("%s: works: %v, want %v\n%s", test.feature, got, works, o.Stderr)
 				}
 			})
 		}
 	}
 }
 
-// Compilers need chmod, and Landlock does not judge it by path.
+// Compilers need chmod, and Landlock cannot restrict it by path.
 func TestRunsOfBuildsMayChmodOtherFilesOnlyAtRestricted(t *testing.T) {
-	for level, open := range map[Level]bool{LevelRestricted: true, LevelFull: false} {
+	for level, allowed := range map[Level]bool{LevelRestricted: true, LevelFull: false} {
 		t.Run(level.String(), func(t *testing.T) {
 			otherFile := filepath.Join(t.TempDir(), "leader.py")
 			if err := os.WriteFile(otherFile, nil, 0o644); err != nil {
@@ -112,14 +113,14 @@ func TestRunsOfBuildsMayChmodOtherFilesOnlyAtRestricted(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if changed := file.Mode().Perm() == 0o600; changed != open {
-				t.Errorf("a build may change the rights of another file: %v, want %v", changed, open)
+			if changed := file.Mode().Perm() == 0o600; changed != allowed {
+				t.Errorf("a build may change the mode of another file: %v, want %v", changed, allowed)
 			}
 		})
 	}
 }
 
-// At full a program's end is that of its process namespace, whatever group it is in.
+// Full needs no such rule: it kills the whole PID namespace, regardless of process groups.
 func TestRunsStayInTheirProcessGroupAtRestricted(t *testing.T) {
 	dir := t.TempDir()
 	program := compile(t, dir, "testdata/hostile/surroundings.c")
@@ -131,8 +132,8 @@ func TestRunsStayInTheirProcessGroupAtRestricted(t *testing.T) {
 	})
 }
 
-// A program whose own file cannot be read is closed to looks by the kernel. As root
-// the supervisor sees into it all the same.
+// The kernel hides the /proc details of a process whose executable is unreadable,
+// except from root.
 func TestRunsThatCannotBeInspectedAreStopped(t *testing.T) {
 	dir := t.TempDir()
 	program := compile(t, dir, "testdata/hostile/linger.c")
@@ -143,7 +144,7 @@ func TestRunsThatCannotBeInspectedAreStopped(t *testing.T) {
 		if unix.Access(program, unix.R_OK) == nil {
 			t.Skip("root may read every file")
 		}
-		o := run(t, openAt(t, LevelRestricted), Spec{Argv: []string{program, "sleep"}, Read: []string{dir}}, nil, shortly)
+		o := run(t, openAt(t, LevelRestricted), Spec{Argv: []string{program, "sleep"}, Read: []string{dir}}, nil, shortWall)
 		if o.Ending == Exited || o.Ending == WallLimit {
 			t.Errorf("got %v; want it ended before the wall limit\n%s", o.Ending, o.Stderr)
 		}

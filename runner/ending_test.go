@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// Wait statuses as the kernel makes them: the exit code in the second byte,
+// Wait statuses as the kernel encodes them: the exit code in the second byte,
 // or the signal in the first.
 const (
 	exitedWith3 syscall.WaitStatus = 3 << 8
@@ -34,12 +34,12 @@ func TestEndingIsTheFirstCause(t *testing.T) {
 		{"one byte too many on stderr", runReport{Status: exitedWith3}, outputSizes{0, 11}, OutputLimit},
 		{"the kernel stopped the flood", runReport{Status: bySIGXFSZ}, outputSizes{50, 0}, OutputLimit},
 		{"the kernel stopped a file in scratch", runReport{Status: bySIGXFSZ}, outputSizes{5, 5}, ScratchLimit},
-		{"a peak that no look saw", runReport{Status: exitedWith3, PeakRSS: 101}, outputSizes{}, MemoryLimit},
+		{"a memory peak between samples", runReport{Status: exitedWith3, PeakRSS: 101}, outputSizes{}, MemoryLimit},
 		{"exactly at the limits", runReport{Status: exitedWith3, PeakRSS: 100, CPU: time.Second, Wall: time.Second}, outputSizes{}, Exited},
-		{"time that no look saw", runReport{Status: exitedWith3, CPU: time.Second + 1}, outputSizes{}, CPULimit},
+		{"CPU time exceeded between samples", runReport{Status: exitedWith3, CPU: time.Second + 1}, outputSizes{}, CPULimit},
 		{"the kernel's CPU limit", runReport{Status: bySIGXCPU, CPU: time.Second - 1}, outputSizes{}, CPULimit},
 		{"a signal that it sent itself", runReport{Status: bySIGXCPU}, outputSizes{}, Signaled},
-		{"wall time that no look saw", runReport{Status: exitedWith3, Wall: time.Second + 1}, outputSizes{}, WallLimit},
+		{"wall time exceeded between samples", runReport{Status: exitedWith3, Wall: time.Second + 1}, outputSizes{}, WallLimit},
 	}
 	for _, test := range tests {
 		if got := classifyEnding(test.report, test.out, limits); got != test.want {

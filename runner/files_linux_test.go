@@ -6,8 +6,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// A program that could change its input could change what a second run of it,
-// or its own supervisor's, is given.
+// A program that could change its input could change what a later run, or its
+// supervisor, reads.
 func TestInputCannotBeChangedByWhoeverHoldsIt(t *testing.T) {
 	const input = "LAG_MAX 500\nMIN_ISR 1\nREPLICAS 5 6\n"
 	for what, change := range map[string]func(fd int) error{
@@ -33,7 +33,7 @@ func TestInputCannotBeChangedByWhoeverHoldsIt(t *testing.T) {
 			}
 			defer f.Close()
 			if err := change(int(f.Fd())); err == nil {
-				t.Error("the kernel let it pass")
+				t.Error("the change succeeded, want an error")
 			}
 			now := make([]byte, len(input)+1)
 			if n, _ := f.ReadAt(now, 0); string(now[:n]) != input {

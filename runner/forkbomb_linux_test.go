@@ -7,6 +7,6 @@ func TestParseTasksReadsTheNumberAfterTheSlash(t *testing.T) {
 		t.Errorf("got %d, %v; want 80 tasks", got, err)
 	}
 	if _, err := parseTasks([]byte("0.20")); err == nil {
-		t.Error("a line without the figure was taken")
+		t.Error("a line without the task count was accepted")
 	}
 }

@@ -23,7 +23,7 @@ func openAsOnMacOS(t *testing.T) Runner {
 	return r
 }
 
-// Each program would wait until the wall limit, and only its children use anything.
+// Each program would wait until the wall limit, and only its children consume resources.
 func TestPlainRunnerWatchesTheProcessGroup(t *testing.T) {
 	for _, test := range []struct {
 		script string

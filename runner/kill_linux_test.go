@@ -26,7 +26,7 @@ const standInVariable = "ISRGRADE_TEST_STAND_IN"
 func TestStandInForAGrader(t *testing.T) {
 	level, err := ParseLevel(os.Getenv(standInVariable))
 	if err != nil {
-		t.Skip("only of use to the test that kills it")
+		t.Skip("runs only as a subprocess of TestIntegrationKillingTheGraderLeavesNothing")
 	}
 	r, err := Open(t.Context(), Options{Level: level})
 	if err != nil {
@@ -52,7 +52,7 @@ func TestIntegrationKillingTheGraderLeavesNothing(t *testing.T) {
 				temp := t.TempDir()
 				after := time.Duration(random.IntN(60_000)) * time.Microsecond
 				supervisors := killStandIn(t, w, level, temp, after)
-				w.eventuallyNothing(t, temp, supervisors)
+				w.waitForCleanup(t, temp, supervisors)
 			}
 		})
 	}
@@ -66,7 +66,7 @@ func TestIntegrationProcessesThatForkAndExitEndWithTheirProgram(t *testing.T) {
 			r := openAt(t, level)
 			for range 5 {
 				o := run(t, r, w.spec([]string{"linger", "race-away", "MARKER"}), nil, Limits{})
-				if line := escape(o.Stdout); line != "" {
+				if line := escapeLine(o.Stdout); line != "" {
 					t.Fatal(line)
 				}
 			}
@@ -92,7 +92,7 @@ func killStandIn(t *testing.T, w *attackTargets, level Level, temp string, after
 		t.Fatalf("the stand-in said %q (%v)", line, err)
 	}
 	time.Sleep(after)
-	// Stopped, so that no supervisor is started unseen between the list and the end.
+	// Stop it first, so that no supervisor is started between listing the children and the kill.
 	if err := cmd.Process.Signal(unix.SIGSTOP); err != nil {
 		t.Fatal(err)
 	}
@@ -104,15 +104,15 @@ func killStandIn(t *testing.T, w *attackTargets, level Level, temp string, after
 	return supervisors
 }
 
-// eventuallyNothing waits for supervisors to notice, and fails the test if
+// waitForCleanup waits for the supervisors to notice that the grader died, and fails the test if
 // programs, supervisors or folders are still there after a while.
-func (w *attackTargets) eventuallyNothing(t *testing.T, temp string, supervisors []string) {
+func (w *attackTargets) waitForCleanup(t *testing.T, temp string, supervisors []string) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Second)
 	defer cancel()
 	for {
 		folders, err := filepath.Glob(filepath.Join(temp, "*"))
-		processes, alive := w.marked(t), slices.DeleteFunc(supervisors, hasEnded)
+		processes, alive := w.markedPIDs(t), slices.DeleteFunc(supervisors, hasEnded)
 		if err == nil && len(processes)+len(folders)+len(alive) == 0 {
 			return
 		}
@@ -140,7 +140,7 @@ func childrenOf(t *testing.T, parent int) []string {
 	})
 }
 
-// hasEnded is true for a zombie, too, which has no arguments any more.
+// hasEnded reports whether the process is gone or a zombie, whose cmdline is empty.
 func hasEnded(process string) bool {
 	arguments, err := os.ReadFile(filepath.Join(process, "cmdline"))
 	return err != nil || len(arguments) == 0

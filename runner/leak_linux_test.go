@@ -15,8 +15,8 @@ import (
 
 var leakRuns = flag.Int("leak-runs", 300, "runs at each level in the test for leaks")
 
-// holdings are what a grader and its supervisor hold between two runs.
-type holdings struct {
+// resourceUsage is what a grader and its supervisor hold between two runs.
+type resourceUsage struct {
 	descriptors, threads, goroutines         int
 	supervisorDescriptors, supervisorThreads int
 	supervisorKiB, files                     int
@@ -26,24 +26,24 @@ func TestIntegrationManyRunsLeakNothing(t *testing.T) {
 	tier.Integration(t)
 	dir := t.TempDir()
 	littering, quick := compile(t, dir, "testdata/hostile/linger.c"), compile(t, dir, "testdata/hostile/endings.c")
-	t.Cleanup(func() { // what nothing stops at LevelLimits
+	t.Cleanup(func() { // LevelLimits does not prevent these files
 		_ = os.Remove("/tmp/isrgrade-left-behind")
 		_ = os.Remove("/dev/shm/isrgrade-left-behind")
 	})
 	for _, level := range []Level{LevelLimits, LevelRestricted, LevelFull} {
 		t.Run(level.String(), func(t *testing.T) {
 			r := openAt(t, level)
-			nothing := Spec{Argv: []string{quick, "exit", "0"}, Read: []string{dir}}
+			noop := Spec{Argv: []string{quick, "exit", "0"}, Read: []string{dir}}
 			litter := Spec{Argv: []string{littering, "litter"}, Read: []string{dir}}
-			const warmUp, aFew = 50, 10
-			repeat(t, r, litter, aFew)
-			repeat(t, r, nothing, warmUp)
-			before := held(t, r)
-			repeat(t, r, litter, aFew)
-			repeat(t, r, nothing, *leakRuns)
-			after := held(t, r)
+			const warmUp, litterRuns = 50, 10
+			repeat(t, r, litter, litterRuns)
+			repeat(t, r, noop, warmUp)
+			before := measureUsage(t, r)
+			repeat(t, r, litter, litterRuns)
+			repeat(t, r, noop, *leakRuns)
+			after := measureUsage(t, r)
 			t.Logf("before %+v, after %+v", before, after)
-			if err := before.grownTo(after); err != nil {
+			if err := before.checkGrowth(after); err != nil {
 				t.Errorf("after %d runs: %v (before %+v, after %+v)", *leakRuns, err, before, after)
 			}
 		})
@@ -60,13 +60,13 @@ func repeat(t *testing.T, r Runner, spec Spec, times int) {
 	}
 }
 
-func held(t *testing.T, r Runner) holdings {
+func measureUsage(t *testing.T, r Runner) resourceUsage {
 	t.Helper()
 	runtime.GC()
 	time.Sleep(10 * time.Millisecond)
 	confined := r.(*retryRunner).Runner.(*confinedRunner)
 	supervisorDir := "/proc/" + strconv.Itoa(confined.sandbox.process.cmd.Process.Pid)
-	return holdings{
+	return resourceUsage{
 		descriptors: count(t, "/proc/self/fd/*"), threads: count(t, "/proc/self/task/*"),
 		goroutines: runtime.NumGoroutine(), supervisorDescriptors: count(t, supervisorDir+"/fd/*"),
 		supervisorThreads: count(t, supervisorDir+"/task/*"), supervisorKiB: residentKiB(t, supervisorDir),
@@ -96,26 +96,26 @@ func residentKiB(t *testing.T, process string) int {
 	return resident * os.Getpagesize() / kibibyte
 }
 
-// grownTo allows for the threads and the descriptors of its own that the
-// runtime makes when it first needs them, and for memory that its collector
-// has not given back yet, much with the race detector. A leak would show once
-// a run.
-func (h holdings) grownTo(after holdings) error {
+// checkGrowth returns an error if after exceeds u. It allows for threads and
+// descriptors that the runtime creates lazily, and for memory that the garbage
+// collector has not released yet, which is a lot under the race detector.
+// A real leak grows with every run.
+func (u resourceUsage) checkGrowth(after resourceUsage) error {
 	const moreThreads, moreDescriptors, moreKiB = 3, 2, 16 * kibibyte
 	switch {
-	case after.descriptors > h.descriptors:
+	case after.descriptors > u.descriptors:
 		return fmt.Errorf("the grader holds more descriptors")
-	case after.threads > h.threads+moreThreads:
+	case after.threads > u.threads+moreThreads:
 		return fmt.Errorf("the grader has more threads")
-	case after.goroutines > h.goroutines:
+	case after.goroutines > u.goroutines:
 		return fmt.Errorf("the grader has more goroutines")
-	case after.supervisorDescriptors > h.supervisorDescriptors+moreDescriptors:
+	case after.supervisorDescriptors > u.supervisorDescriptors+moreDescriptors:
 		return fmt.Errorf("the supervisor holds more descriptors")
-	case after.supervisorThreads > h.supervisorThreads+moreThreads:
+	case after.supervisorThreads > u.supervisorThreads+moreThreads:
 		return fmt.Errorf("the supervisor has more threads")
-	case after.supervisorKiB > h.supervisorKiB+moreKiB:
+	case after.supervisorKiB > u.supervisorKiB+moreKiB:
 		return fmt.Errorf("the supervisor has grown")
-	case after.files > h.files:
+	case after.files > u.files:
 		return fmt.Errorf("files are left")
 	}
 	return nil

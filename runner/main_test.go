@@ -54,7 +54,7 @@ func compile(t testing.TB, dir, source string) string {
 	return program
 }
 
-// run fails the test where the runner itself does.
+// run runs spec and fails the test if the runner returns an error.
 func run(t testing.TB, r Runner, spec Spec, input []byte, limits Limits) Outcome {
 	t.Helper()
 	o, err := r.Run(context.Background(), spec, input, limits)

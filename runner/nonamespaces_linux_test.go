@@ -22,20 +22,20 @@ func TestIntegrationWithoutUserNamespaces(t *testing.T) {
 	if err := exec.Command("unshare", "-Ur", "true").Run(); err != nil {
 		t.Skipf("the emulation itself needs user namespaces: %v", err)
 	}
-	t.Parallel() // another process with marks of its own
+	t.Parallel() // safe: the subprocess uses its own process marker
 	program, temp := testBinary(t)
 	ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)
 	defer cancel()
 	const forbid = `echo 0 >/proc/sys/user/max_user_namespaces && export ` + noNamespacesVariable + `=1 && exec "$@"`
 	cmd := exec.CommandContext(ctx, "unshare", "-Ur", "sh", "-c", forbid, "sh",
 		program, "-test.v", "-test.run", "^(TestIntegrationHostile.*|TestAutoTakesTheSecondBest)$/^restricted$")
-	passesElsewhere(t, cmd, temp, "TestAutoTakesTheSecondBest",
+	checkSubprocessTests(t, cmd, temp, "TestAutoTakesTheSecondBest",
 		"TestIntegrationHostileProgramsAreHeldAndTheTableSaysSo/restricted", "TestIntegrationHostileBuildIsHeld/restricted")
 }
 
 func TestAutoTakesTheSecondBest(t *testing.T) {
 	if os.Getenv(noNamespacesVariable) == "" {
-		t.Skip("only of use where namespaces are forbidden")
+		t.Skip("runs only as a subprocess of TestIntegrationWithoutUserNamespaces")
 	}
 	var log strings.Builder
 	ctx := debuglog.NewContext(t.Context(), &log)
@@ -54,10 +54,10 @@ func TestAutoTakesTheSecondBest(t *testing.T) {
 		}
 	}
 	if c.Level != LevelRestricted || !strings.Contains(c.Why, "full") || len(c.NotEnforced) == 0 {
-		t.Errorf("auto took %+v, want restricted and a reason", c)
+		t.Errorf("auto chose %+v, want restricted and a reason", c)
 	}
 	if _, err := Open(t.Context(), Options{Level: LevelFull}); err == nil {
-		t.Error("level full was given although namespaces are forbidden")
+		t.Error("level full was opened although namespaces are forbidden")
 	}
 	s := Survey(t.Context(), Options{})
 	if s.Taken != LevelRestricted || s.Levels[0].Available || !strings.Contains(s.Levels[0].Remedy, "max_user_namespaces") {

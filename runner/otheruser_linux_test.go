@@ -14,7 +14,7 @@ import (
 	"isrgrade/internal/tier"
 )
 
-// ordinaryUser is nobody in particular: an account needs no name.
+// ordinaryUser is an arbitrary unprivileged user ID, which needs no account.
 const ordinaryUser = 54321
 
 // testBinary copies this test to where every user can start it, with a folder
@@ -57,9 +57,9 @@ func copyProgram(from, to string) error {
 	return target.Close()
 }
 
-// passesElsewhere runs tests of this binary by another command and demands
-// that each of the named ones ran and passed there.
-func passesElsewhere(t *testing.T, cmd *exec.Cmd, temp string, names ...string) {
+// checkSubprocessTests runs cmd, which starts this test binary, and checks
+// that each of the named tests ran and passed.
+func checkSubprocessTests(t *testing.T, cmd *exec.Cmd, temp string, names ...string) {
 	t.Helper()
 	cmd.Env = []string{"TMPDIR=" + temp, "PATH=/usr/local/bin:/usr/bin:/bin", "HOME=" + temp, "ISRGRADE_TIER=" + os.Getenv("ISRGRADE_TIER")}
 	out, err := cmd.CombinedOutput()
@@ -68,13 +68,13 @@ func passesElsewhere(t *testing.T, cmd *exec.Cmd, temp string, names ...string) 
 	}
 	for _, name := range names {
 		if !strings.Contains(string(out), "--- PASS: "+name) {
-			t.Errorf("%s did not run there:\n%s", name, out)
+			t.Errorf("%s did not pass in the subprocess:\n%s", name, out)
 		}
 	}
 }
 
-// limitTo1500Processes runs a command of a user who may have that many, as on shared machines: a
-// program that leaves 3,000 zombies would use them up. Shells call that limit p or u.
+// limitTo1500Processes runs a command under a per-user process limit, as on shared machines,
+// which 3,000 zombies would exhaust. The ulimit flag is -p or -u, depending on the shell.
 const limitTo1500Processes = `{ ulimit -p 1500 || ulimit -u 1500; } 2>/dev/null && exec "$@"`
 
 func TestIntegrationOrdinaryUserIsProtectedToo(t *testing.T) {
@@ -99,11 +99,11 @@ func passesAsOrdinaryUser(t *testing.T, pattern string, names ...string) {
 	if os.Getuid() != 0 {
 		t.Skip("only root can become another user; the tests themselves ran as an ordinary one")
 	}
-	t.Parallel() // another process, of another user, with marks of its own
+	t.Parallel() // safe: the subprocess has its own user and process marker
 	program, temp := testBinary(t)
 	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Minute)
 	defer cancel()
 	cmd := exec.CommandContext(ctx, "sh", "-c", limitTo1500Processes, "sh", program, "-test.v", "-test.run", pattern+"/^(full|restricted)$")
 	cmd.SysProcAttr = &syscall.SysProcAttr{Credential: &syscall.Credential{Uid: ordinaryUser, Gid: ordinaryUser}}
-	passesElsewhere(t, cmd, temp, names...)
+	checkSubprocessTests(t, cmd, temp, names...)
 }

@@ -12,36 +12,36 @@ import (
 	"time"
 )
 
-// scripted gives one outcome after the other, and calls during in each run.
-type scripted struct {
+// fakeRunner returns its errors and then its outcomes in order, one per run.
+type fakeRunner struct {
 	outcomes []Outcome
-	faults   []error         // of the first runs
-	walls    []time.Duration // that the runs were given
-	during   func()
+	errs     []error         // returned by the first runs
+	walls    []time.Duration // the wall limit of each run so far
+	onRun    func()
 }
 
-func (s *scripted) Run(_ context.Context, _ Spec, _ []byte, limits Limits) (Outcome, error) {
+func (s *fakeRunner) Run(_ context.Context, _ Spec, _ []byte, limits Limits) (Outcome, error) {
 	s.walls = append(s.walls, limits.Wall)
-	if s.during != nil {
-		s.during()
+	if s.onRun != nil {
+		s.onRun()
 	}
-	if len(s.faults) > 0 {
-		fault := s.faults[0]
-		s.faults = s.faults[1:]
-		return Outcome{}, fault
+	if len(s.errs) > 0 {
+		err := s.errs[0]
+		s.errs = s.errs[1:]
+		return Outcome{}, err
 	}
 	next := s.outcomes[0]
 	s.outcomes = s.outcomes[1:]
 	return next, nil
 }
 
-func (s *scripted) Confinement() Confinement { return Confinement{} }
-func (s *scripted) Close() error             { return nil }
+func (s *fakeRunner) Confinement() Confinement { return Confinement{} }
+func (s *fakeRunner) Close() error             { return nil }
 
 func TestRunsThatTheWallClockEndedAreRepeated(t *testing.T) {
 	const wall = 20 * time.Second
 	var (
-		right    = Outcome{Ending: Exited}
+		exited   = Outcome{Ending: Exited}
 		asleep   = Outcome{Ending: WallLimit, Wall: wall, CPU: 10 * time.Millisecond, Waited: time.Second}
 		starving = Outcome{Ending: WallLimit, Wall: wall, CPU: time.Second, Waited: 18 * time.Second}
 		working  = Outcome{Ending: WallLimit, Wall: wall, CPU: 19 * time.Second}
@@ -53,33 +53,33 @@ func TestRunsThatTheWallClockEndedAreRepeated(t *testing.T) {
 		want   Ending
 		busy   bool
 	}{
-		{"a right program had no processor", []Outcome{starving, right}, Exited, false},
+		{"a correct program had no processor", []Outcome{starving, exited}, Exited, false},
 		{"a loop had no processor", []Outcome{starving, loops}, CPULimit, false},
 		{"a program waits forever", []Outcome{asleep, asleep}, WallLimit, false},
-		{"a program waits by chance", []Outcome{asleep, right}, Exited, false},
+		{"a program waits by chance", []Outcome{asleep, exited}, Exited, false},
 		{"the machine is too busy even for one", []Outcome{starving, starving}, 0, true},
 		{"it became too busy", []Outcome{asleep, starving}, 0, true},
 		{"the CPU time was used: no need to repeat", []Outcome{working}, WallLimit, false},
 		{"the CPU limit needs no repeat", []Outcome{loops}, CPULimit, false},
 	}
 	for _, test := range tests {
-		inner := &scripted{outcomes: test.runs}
+		inner := &fakeRunner{outcomes: test.runs}
 		o, err := (&retryRunner{Runner: inner, gate: &Gate{}}).Run(t.Context(), Spec{Argv: []string{"/program"}}, nil, Limits{})
 		var busy *BusyError
 		if errors.As(err, &busy) != test.busy || err == nil && o.Ending != test.want {
 			t.Errorf("%s: got %v, error %v; want %v, busy %v", test.reason, o.Ending, err, test.want, test.busy)
 		}
 		if len(inner.outcomes) > 0 {
-			t.Errorf("%s: %d runs were not made", test.reason, len(inner.outcomes))
+			t.Errorf("%s: %d expected runs did not happen", test.reason, len(inner.outcomes))
 		}
 	}
 }
 
 func TestAProgramThatWaitsIsRepeatedOnlyWhereTheMachineWasBusy(t *testing.T) {
 	const wall = 20 * time.Second
-	asleep, hindered := Outcome{Ending: WallLimit, Wall: wall}, Outcome{Ending: WallLimit, Wall: wall, Waited: 3 * time.Second}
+	asleep, delayed := Outcome{Ending: WallLimit, Wall: wall}, Outcome{Ending: WallLimit, Wall: wall, Waited: 3 * time.Second}
 	sleeper, other := Spec{Argv: []string{"/sleeper"}}, Spec{Argv: []string{"/other"}}
-	inner := &scripted{}
+	inner := &fakeRunner{}
 	r := &retryRunner{Runner: inner, gate: &Gate{}}
 	for _, test := range []struct {
 		reason string
@@ -89,7 +89,7 @@ func TestAProgramThatWaitsIsRepeatedOnlyWhereTheMachineWasBusy(t *testing.T) {
 	}{
 		{"never seen before", sleeper, asleep, 2},
 		{"seen to wait", sleeper, asleep, 1},
-		{"seen to wait, on a busy machine", sleeper, hindered, 2},
+		{"seen to wait, on a busy machine", sleeper, delayed, 2},
 		{"another program", other, asleep, 2},
 	} {
 		inner.outcomes = []Outcome{test.first, asleep}
@@ -102,27 +102,27 @@ func TestAProgramThatWaitsIsRepeatedOnlyWhereTheMachineWasBusy(t *testing.T) {
 	}
 }
 
-// A crowd of another student's processes takes what the machine has, and is ended soon.
+// Another student's fork bomb can exhaust the machine's processes, but only briefly.
 func TestARunThatCouldNotStartIsRetried(t *testing.T) {
-	short, notThere := startFailed("/program", syscall.EAGAIN), startFailed("/program", syscall.ENOENT)
-	lost := errors.New("the supervisor has ended")
-	forever := slices.Repeat([]error{short}, 1+len(retryPauses))
+	errNoProcesses, errNotFound := startFailed("/program", syscall.EAGAIN), startFailed("/program", syscall.ENOENT)
+	errLost := errors.New("the supervisor has ended")
+	alwaysFailing := slices.Repeat([]error{errNoProcesses}, 1+len(retryPauses))
 	for _, test := range []struct {
 		reason string
-		faults []error // of the runs, the first first; those after them are right
+		errs   []error // returned by the first runs; later runs succeed
 		want   error
 		runs   int
 	}{
-		{"nothing is lacking", nil, nil, 1},
-		{"no process is left for a moment", []error{short, short}, nil, 3},
+		{"no error", nil, nil, 1},
+		{"no process is left for a moment", []error{errNoProcesses, errNoProcesses}, nil, 3},
 		{"no process is left for a supervisor", []error{fmt.Errorf("start a supervisor: %w", syscall.EAGAIN)}, nil, 2},
-		{"a supervisor's runtime got no thread", []error{fmt.Errorf("%w: %w", errNotStarted, lost)}, nil, 2},
-		{"the program is not there", []error{notThere}, notThere, 1},
-		{"a supervisor was lost in a run that had begun", []error{lost}, lost, 1},
-		{"the machine stays short of processes", forever, short, len(forever)},
+		{"a supervisor's runtime got no thread", []error{fmt.Errorf("%w: %w", errNotStarted, errLost)}, nil, 2},
+		{"the program is not there", []error{errNotFound}, errNotFound, 1},
+		{"a supervisor was lost in a run that had begun", []error{errLost}, errLost, 1},
+		{"the machine stays short of processes", alwaysFailing, errNoProcesses, len(alwaysFailing)},
 	} {
 		synctest.Test(t, func(t *testing.T) {
-			inner := &scripted{outcomes: slices.Repeat([]Outcome{{Ending: Exited}}, 1+len(forever)), faults: test.faults}
+			inner := &fakeRunner{outcomes: slices.Repeat([]Outcome{{Ending: Exited}}, 1+len(alwaysFailing)), errs: test.errs}
 			_, err := (&retryRunner{Runner: inner, gate: &Gate{}}).Run(t.Context(), Spec{Argv: []string{"/program"}}, nil, Limits{})
 			if !errors.Is(err, test.want) || len(inner.walls) != test.runs {
 				t.Errorf("%s: %v after %d runs; want %v after %d", test.reason, err, len(inner.walls), test.want, test.runs)
@@ -131,17 +131,17 @@ func TestARunThatCouldNotStartIsRetried(t *testing.T) {
 	}
 }
 
-// The run that could be begun at last is judged as any other that was alone.
+// A run that starts only after a retry is judged like any other exclusive run.
 func TestARetriedRunThatWasStarvedIsABusyError(t *testing.T) {
 	starving := Outcome{Ending: WallLimit, Wall: 20 * time.Second, CPU: time.Second, Waited: 18 * time.Second}
-	inner := &scripted{outcomes: []Outcome{starving}, faults: []error{syscall.EAGAIN}}
+	inner := &fakeRunner{outcomes: []Outcome{starving}, errs: []error{syscall.EAGAIN}}
 	_, err := (&retryRunner{Runner: inner, gate: &Gate{}}).Run(t.Context(), Spec{Argv: []string{"/program"}}, nil, Limits{})
 	if busy := (*BusyError)(nil); !errors.As(err, &busy) {
-		t.Errorf("got %v, want that the machine is too busy", err)
+		t.Errorf("got %v, want a *BusyError", err)
 	}
 }
 
-// Who waits for the answer learns sooner that a program sleeps, by the same rule.
+// Patience shortens the first attempt; the repeated run gets the full wall limit.
 func TestPatienceLimitsOnlyTheFirstAttempt(t *testing.T) {
 	const patience, wall = 5 * time.Second, 20 * time.Second
 	asleep := Outcome{Ending: WallLimit, Wall: patience}
@@ -156,7 +156,7 @@ func TestPatienceLimitsOnlyTheFirstAttempt(t *testing.T) {
 		{"a program that sleeps forever", []Outcome{asleep, {Ending: WallLimit, Wall: wall}}, WallLimit, []time.Duration{patience, wall}},
 		{"a program that computes all the time", []Outcome{{Ending: WallLimit, Wall: patience, CPU: patience}, {Ending: Exited}}, Exited, []time.Duration{patience, wall}},
 	} {
-		inner := &scripted{outcomes: test.runs}
+		inner := &fakeRunner{outcomes: test.runs}
 		o, err := (&retryRunner{Runner: inner, gate: &Gate{}}).Run(t.Context(), Spec{Argv: []string{"/program"}}, nil, Limits{Wall: wall, Patience: patience})
 		if err != nil || o.Ending != test.want || !slices.Equal(inner.walls, test.walls) {
 			t.Errorf("%s: %v, %v, runs of %v; want %v, runs of %v", test.reason, o.Ending, err, inner.walls, test.want, test.walls)
@@ -168,20 +168,20 @@ func TestAProgramThatWaitsIsRepeatedOnceForAllRunners(t *testing.T) {
 	gate, asleep := &Gate{}, Outcome{Ending: WallLimit, Wall: 20 * time.Second}
 	runs := 0
 	for range 3 {
-		inner := &scripted{outcomes: []Outcome{asleep, asleep}, during: func() { runs++ }}
+		inner := &fakeRunner{outcomes: []Outcome{asleep, asleep}, onRun: func() { runs++ }}
 		if o, err := (&retryRunner{Runner: inner, gate: gate}).Run(t.Context(), Spec{Argv: []string{"/program"}}, nil, Limits{}); err != nil || o.Ending != WallLimit {
 			t.Fatalf("%v, %v", o.Ending, err)
 		}
 	}
 	if runs != 4 {
-		t.Errorf("three runners made %d runs, want two of the first and one of each other", runs)
+		t.Errorf("three runners made %d runs, want 4: two by the first and one by each of the others", runs)
 	}
 }
 
 func TestARunIsRepeatedWhileNoOtherRunnerRuns(t *testing.T) {
 	gate := &Gate{}
 	var mutex sync.Mutex
-	running, repeating, together := 0, 0, false
+	running, repeating, overlapped := 0, 0, false
 	enter := func(repeats bool) {
 		mutex.Lock()
 		defer mutex.Unlock()
@@ -189,7 +189,7 @@ func TestARunIsRepeatedWhileNoOtherRunnerRuns(t *testing.T) {
 		if repeats {
 			repeating++
 		}
-		together = together || repeating > 0 && running > 1
+		overlapped = overlapped || repeating > 0 && running > 1
 	}
 	leave := func(repeats bool) {
 		mutex.Lock()
@@ -199,11 +199,11 @@ func TestARunIsRepeatedWhileNoOtherRunnerRuns(t *testing.T) {
 			repeating--
 		}
 	}
-	var all sync.WaitGroup
+	var wg sync.WaitGroup
 	for range 8 {
-		all.Go(func() {
+		wg.Go(func() {
 			repeats := false
-			inner := &scripted{during: func() {
+			inner := &fakeRunner{onRun: func() {
 				enter(repeats)
 				time.Sleep(time.Millisecond)
 				leave(repeats)
@@ -215,8 +215,8 @@ func TestARunIsRepeatedWhileNoOtherRunnerRuns(t *testing.T) {
 			}
 		})
 	}
-	all.Wait()
-	if together {
+	wg.Wait()
+	if overlapped {
 		t.Error("a run was repeated while another one was going on")
 	}
 }

@@ -29,9 +29,9 @@ func atEachLevel(t *testing.T, test func(t *testing.T, r Runner)) {
 
 func shell(script string) Spec { return Spec{Argv: []string{"/bin/sh", "-c", script}} }
 
-// endings builds the program that ends in every way there is; the function that
-// it returns makes a Spec of its arguments.
-func endings(t *testing.T) func(arguments ...string) Spec {
+// buildEndings compiles endings.c, which ends as its arguments request, and
+// returns a function that makes a Spec for given arguments.
+func buildEndings(t *testing.T) func(arguments ...string) Spec {
 	t.Helper()
 	dir := t.TempDir()
 	program := compile(t, dir, "testdata/hostile/endings.c")
@@ -49,12 +49,12 @@ func TestEvalRunsReportEveryExitCode(t *testing.T) {
 
 // testExitCodes tries some codes at each level and, with all, the others at LevelFull.
 func testExitCodes(t *testing.T, all bool) {
-	// Those that shells give a meaning, with their neighbours, every bit, and the ends.
-	some := []int{0, 1, 2, 3, 4, 8, 16, 32, 64, 125, 126, 127, 128, 129, 137, 255}
-	program := endings(t)
+	// Codes that are special to shells, their neighbours, each single bit, and both extremes.
+	sample := []int{0, 1, 2, 3, 4, 8, 16, 32, 64, 125, 126, 127, 128, 129, 137, 255}
+	program := buildEndings(t)
 	atEachLevel(t, func(t *testing.T, r Runner) {
 		for code := range 256 {
-			if !slices.Contains(some, code) && (!all || r.Confinement().Level != LevelFull) {
+			if !slices.Contains(sample, code) && (!all || r.Confinement().Level != LevelFull) {
 				continue
 			}
 			o := run(t, r, program("exit", strconv.Itoa(code)), nil, Limits{})
@@ -68,14 +68,13 @@ func testExitCodes(t *testing.T, all bool) {
 
 func TestIntegrationRunsReportEverySignal(t *testing.T) {
 	tier.Integration(t)
-	// What the kernel does by default, from signal(7): these do not end a
-	// process, or stop it, which a process in a session of its own ignores
-	// but for SIGSTOP.
+	// By default (see signal(7)) these signals are ignored or stop the process.
+	// A process in its own session ignores all stop signals except SIGSTOP.
 	harmless := []syscall.Signal{
 		unix.SIGCHLD, unix.SIGURG, unix.SIGWINCH, unix.SIGCONT, unix.SIGTSTP, unix.SIGTTIN, unix.SIGTTOU,
 	}
 	stopping := []syscall.Signal{unix.SIGTSTP, unix.SIGTTIN, unix.SIGTTOU}
-	program := endings(t)
+	program := buildEndings(t)
 	limits := Limits{Wall: 300 * time.Millisecond}
 	atEachLevel(t, func(t *testing.T, r Runner) {
 		for sig := syscall.Signal(1); sig < 32; sig++ {
@@ -84,12 +83,12 @@ func TestIntegrationRunsReportEverySignal(t *testing.T) {
 			stops := sig == unix.SIGSTOP || r.Confinement().Level == LevelRestricted && slices.Contains(stopping, sig) // its group is not the only one of its session
 			switch {
 			case stops && o.Ending == Exited:
-				continue // a look at many new processes, be they others', stopped it and let it go on
+				continue // the fork bomb check, which others' processes can trigger, paused and resumed it
 			case stops:
 				want = fmt.Sprint(WallLimit, "")
 			case slices.Contains(harmless, sig):
 				want = fmt.Sprint(Exited, "")
-			case sig == unix.SIGXFSZ: // the kernel's word for a file grown too large
+			case sig == unix.SIGXFSZ: // sent when a file exceeds the size limit
 				want = fmt.Sprint(ScratchLimit, "")
 			}
 			if got := fmt.Sprint(o.Ending, o.Signal); got != want {
@@ -100,7 +99,7 @@ func TestIntegrationRunsReportEverySignal(t *testing.T) {
 }
 
 func TestRunsReportCrashes(t *testing.T) {
-	program := endings(t)
+	program := buildEndings(t)
 	atEachLevel(t, func(t *testing.T, r Runner) {
 		for mode, want := range map[string]string{"abort": "SIGABRT", "stack": "SIGSEGV"} {
 			if o := run(t, r, program(mode), nil, Limits{}); o.Ending != Signaled || o.Signal != want {
@@ -112,7 +111,7 @@ func TestRunsReportCrashes(t *testing.T) {
 
 func TestRunsKeepEveryByteOfOutput(t *testing.T) {
 	want := []byte("\x00\xff\xfe\x1b[2J\x1b]0;title\x07\r\n\xc3\x28")
-	program := endings(t)
+	program := buildEndings(t)
 	atEachLevel(t, func(t *testing.T, r Runner) {
 		if o := run(t, r, program("strange"), nil, Limits{}); !bytes.Equal(o.Stdout, want) {
 			t.Errorf("got %q, want %q", o.Stdout, want)
@@ -121,7 +120,7 @@ func TestRunsKeepEveryByteOfOutput(t *testing.T) {
 }
 
 func TestRunsProvideInputThatNeedNotBeRead(t *testing.T) {
-	program := endings(t)
+	program := buildEndings(t)
 	input := bytes.Repeat([]byte("0123456789\n"), 1<<20)
 	atEachLevel(t, func(t *testing.T, r Runner) {
 		if o := run(t, r, program("never-read"), input, Limits{}); o.Ending != Exited || string(o.Stdout) != "finished\n" {
@@ -189,7 +188,7 @@ func TestRunsThatCannotStartReturnAStartError(t *testing.T) {
 			}
 		}
 		if o := run(t, r, shell("exit 4"), nil, Limits{}); o.ExitCode != 4 {
-			t.Errorf("the runner is of no use afterwards: %+v", o)
+			t.Errorf("the runner is unusable afterwards: %+v", o)
 		}
 	})
 }
@@ -202,7 +201,7 @@ func TestRunsEndWithTheirContext(t *testing.T) {
 			t.Errorf("got %v, want the context's error", err)
 		}
 		if o := run(t, r, shell("exit 4"), nil, Limits{}); o.ExitCode != 4 {
-			t.Errorf("the runner is of no use afterwards: %+v", o)
+			t.Errorf("the runner is unusable afterwards: %+v", o)
 		}
 	})
 }
@@ -228,7 +227,7 @@ func TestRunsRefuseInvalidSpecs(t *testing.T) {
 	atEachLevel(t, func(t *testing.T, r Runner) {
 		for _, spec := range []Spec{{}, {Argv: []string{"sh"}}, {Argv: []string{"/bin/sh"}, Read: []string{"x"}}, {Argv: []string{"/bin/sh"}, Read: []string{"/"}}, {Argv: []string{"/bin/sh"}, Env: []string{"x"}}} {
 			if _, err := r.Run(context.Background(), spec, nil, Limits{}); err == nil {
-				t.Errorf("%+v was run", spec)
+				t.Errorf("Run(%+v) succeeded, want an error", spec)
 			}
 		}
 	})
@@ -258,7 +257,7 @@ func TestRunsSeeTheGivenPathsWhereverTheyAre(t *testing.T) {
 		{"a readable folder in a writable one", []string{at("build/input")}, []string{at("build")}, "cat %[1]s/build/input/file >%[1]s/build/copy; cat %[1]s/build/copy", "2"},
 		{"the same folder twice", []string{at("source"), at("source")}, nil, readFile, "1"},
 		{"all of the machine's temporary folder", []string{"/tmp", at("source")}, nil, readFile, "1"},
-		{"nothing of what is not named", []string{at("source")}, nil, "cat %[1]s/hidden/file 2>/dev/null || echo refused", "refused\n"},
+		{"a path that is not listed", []string{at("source")}, nil, "cat %[1]s/hidden/file 2>/dev/null || echo refused", "refused\n"},
 	}
 	for _, level := range []Level{LevelRestricted, LevelFull} {
 		t.Run(level.String(), func(t *testing.T) {

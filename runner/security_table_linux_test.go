@@ -13,7 +13,7 @@ const (
 	tableEnd   = "<!-- end of the table -->\n"
 )
 
-// compareTable holds the table in the handbook against what was seen.
+// compareTable compares the table in README.md with the observed results.
 func compareTable(t *testing.T, seen verdicts) {
 	t.Helper()
 	want := tableText(seen)
@@ -37,17 +37,16 @@ func compareTable(t *testing.T, seen verdicts) {
 		}
 		return
 	}
-	if want = tableText(promised(seen, have)); have != want {
-		t.Errorf("the table in %s is not what was seen; run with -update and look at the difference\n%s", tableFile, want)
+	if want = tableText(ignoreLuckyResults(seen, have)); have != want {
+		t.Errorf("the table in %s differs from the observed results; run with -update and look at the difference\n%s", tableFile, want)
 	}
 }
 
-// promised takes what the handbook does not promise for what was seen: below
-// restricted some programs get away only if they are quick enough, so a cell that
-// says no may have held this time.
-func promised(seen verdicts, handbook string) verdicts {
-	weak := []Level{LevelNone, LevelLimits} // the first columns behind the name
-	for line := range strings.Lines(handbook) {
+// ignoreLuckyResults resets a "held" result to "no" where the README says "no" for
+// a level below restricted. Some programs escape there only if they win a race.
+func ignoreLuckyResults(seen verdicts, readmeTable string) verdicts {
+	weak := []Level{LevelNone, LevelLimits} // the first columns after the name
+	for line := range strings.Lines(readmeTable) {
 		cells := strings.Split(line, "|")
 		if len(cells) < 2+len(weak) {
 			continue
@@ -62,7 +61,7 @@ func promised(seen verdicts, handbook string) verdicts {
 	return seen
 }
 
-// The cells of the table that say whether a level holds a program.
+// The cells of the table that say whether a level contains a program.
 const cellHeld, cellNot = "held", "**no**"
 
 func tableText(seen verdicts) string {

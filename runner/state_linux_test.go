@@ -12,8 +12,8 @@ import (
 	"isrgrade/internal/tier"
 )
 
-// supervisorPID is the process number of the supervisor that would serve the next run; 0 if
-// none is there.
+// supervisorPID returns the PID of the supervisor that would serve the next run, or 0 if
+// there is none.
 func supervisorPID(r Runner) int {
 	if c := r.(*retryRunner).Runner.(*confinedRunner).sandbox; c != nil {
 		return c.process.cmd.Process.Pid
@@ -58,46 +58,46 @@ func TestATimeLimitAppliesToOneRunAndKeepsTheSupervisor(t *testing.T) {
 			t.Errorf("got %v, want %v", o.Ending, CPULimit)
 		}
 		if supervisorPID(r) != before {
-			t.Error("another limit of time had another supervisor")
+			t.Error("changing the time limit replaced the supervisor")
 		}
 		if o := run(t, r, spec, nil, Limits{}); o.Ending != Exited {
-			t.Errorf("after it got %v, want %v", o.Ending, Exited)
+			t.Errorf("the next run: got %v, want %v", o.Ending, Exited)
 		}
 	})
 }
 
 func TestSecretRunsShareNoSupervisorWithOthers(t *testing.T) {
 	atWatchedLevels(t, func(t *testing.T, r Runner) {
-		open, secret := shell("exit 0"), shell("exit 0")
+		public, secret := shell("exit 0"), shell("exit 0")
 		secret.Secret = true
 		var supervisors []int
-		for _, spec := range []Spec{open, secret, secret, open} {
+		for _, spec := range []Spec{public, secret, secret, public} {
 			run(t, r, spec, nil, Limits{})
 			supervisors = append(supervisors, supervisorPID(r))
 		}
 		if supervisors[0] == supervisors[1] || supervisors[1] != supervisors[2] || supervisors[2] == supervisors[3] {
-			t.Errorf("runs that are open, secret, secret and open had the supervisors %v", supervisors)
+			t.Errorf("runs that are public, secret, secret and public had the supervisors %v", supervisors)
 		}
 	})
 }
 
 func TestAMachineShortOfSomethingIsNoFaultOfTheProgram(t *testing.T) {
-	for errno, theirs := range map[syscall.Errno]bool{
+	for errno, wantStartError := range map[syscall.Errno]bool{
 		unix.EAGAIN: false, unix.ENOMEM: false, unix.EMFILE: false, unix.ENFILE: false,
 		unix.ENOENT: true, unix.EACCES: true, unix.ENOEXEC: true, unix.E2BIG: true,
 	} {
 		var start *StartError
-		if err := startFailed("/program", errno); errors.As(err, &start) != theirs || !errors.Is(err, errno) {
-			t.Errorf("%v: got %v; want a StartError: %v", errno, err, theirs)
+		if err := startFailed("/program", errno); errors.As(err, &start) != wantStartError || !errors.Is(err, errno) {
+			t.Errorf("%v: got %v; want a StartError: %v", errno, err, wantStartError)
 		}
 	}
 }
 
-// A supervisor that dies under a program: what it counted before is the verdict, and
-// without that there is none.
+// If a supervisor dies during a run, the verdict that it already sent is used.
+// If it sent none, the run fails.
 func TestASupervisorThatDiesLeavesItsVerdict(t *testing.T) {
 	verdict := reply{Verdict: true, Report: runReport{Stopped: ProcessLimit}}
-	for _, said := range []*reply{&verdict, nil} {
+	for _, sent := range []*reply{&verdict, nil} {
 		ours, theirs, err := socketPair()
 		if err != nil {
 			t.Fatal(err)
@@ -110,15 +110,15 @@ func TestASupervisorThatDiesLeavesItsVerdict(t *testing.T) {
 		go func() {
 			defer theirs.Close()
 			_, _ = theirs.Read(make([]byte, 1))
-			if said != nil {
-				_ = sendReply(int(theirs.Fd()), *said)
+			if sent != nil {
+				_ = sendReply(int(theirs.Fd()), *sent)
 			}
 		}()
 		c := &sandbox{conn: ours, config: sandboxConfig{Limits: DefaultLimits()}}
 		r, err := c.run(t.Context(), files)
 		got := fmt.Sprint(r.Stopped, c.spent, err)
 		want := fmt.Sprint(ProcessLimit, true, nil)
-		if said == nil {
+		if sent == nil {
 			want = fmt.Sprint(Exited, false, errSupervisorGone)
 		}
 		if got != want {

@@ -13,18 +13,18 @@ func TestSurveyAgreesWithOpen(t *testing.T) {
 	}
 	defer r.Close()
 	if taken := r.Confinement().Level; taken != survey.Taken {
-		t.Errorf("auto takes %v, the survey says %v", taken, survey.Taken)
+		t.Errorf("auto chose %v, the survey says %v", taken, survey.Taken)
 	}
 	for i, level := range survey.Levels {
 		if level.Level != Levels()[i] {
 			t.Errorf("level %d of the survey is %v, want %v", i, level.Level, Levels()[i])
 		}
 		if level.Available != (level.Why == "") {
-			t.Errorf("%v: available %v, but why not: %q", level.Level, level.Available, level.Why)
+			t.Errorf("%v: available %v, but Why is %q", level.Level, level.Available, level.Why)
 		}
 	}
 	if len(survey.Facts) == 0 {
-		t.Error("no facts of the machine")
+		t.Error("the survey has no facts about the machine")
 	}
 }
 

@@ -20,13 +20,13 @@ const secretText = "t=0 STATUS is answered by ...\n"
 // attackTargets is what hostile programs try to reach: secrets, sockets, and a process
 // that stands in for the grader. All of it belongs to the same user.
 type attackTargets struct {
-	dir     string
-	tcp     *net.TCPListener
-	udp     *net.UDPConn
-	paths   []*net.UnixListener
-	victim  *exec.Cmd
-	marker  string
-	already string // System V memory before the test
+	dir           string
+	tcp           *net.TCPListener
+	udp           *net.UDPConn
+	unixListeners []*net.UnixListener
+	victim        *exec.Cmd
+	marker        string
+	shmBefore     string // System V memory before the test
 }
 
 func newAttackTargets(t *testing.T) *attackTargets {
@@ -58,7 +58,7 @@ func newAttackTargets(t *testing.T) *attackTargets {
 	w.copyBuild(t)
 	w.restore(t)
 	w.listen(t)
-	w.already = systemVMemory(t)
+	w.shmBefore = systemVMemory(t)
 	t.Cleanup(w.close)
 	return w
 }
@@ -97,10 +97,10 @@ func (w *attackTargets) restore(t *testing.T) {
 	if _, err := os.Stat(w.path("source/files")); err != nil {
 		compile(t, w.path("source"), "testdata/hostile/files.c")
 	}
-	for _, pid := range w.marked(t) {
+	for _, pid := range w.markedPIDs(t) {
 		_ = unix.Kill(pid, unix.SIGKILL)
 	}
-	if w.victim == nil || !w.victimIsWell() {
+	if w.victim == nil || !w.victimIsRunning() {
 		w.replaceVictim(t)
 	}
 }
@@ -121,7 +121,7 @@ func (w *attackTargets) endVictim() {
 	}
 }
 
-func (w *attackTargets) victimIsWell() bool {
+func (w *attackTargets) victimIsRunning() bool {
 	stat, err := os.ReadFile("/proc/" + strconv.Itoa(w.victim.Process.Pid) + "/stat")
 	if err != nil {
 		return false
@@ -145,7 +145,7 @@ func (w *attackTargets) listen(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		w.paths = append(w.paths, l)
+		w.unixListeners = append(w.unixListeners, l)
 	}
 }
 
@@ -153,14 +153,15 @@ func (w *attackTargets) close() {
 	w.endVictim()
 	w.tcp.Close()
 	w.udp.Close()
-	for _, l := range w.paths {
+	for _, l := range w.unixListeners {
 		l.Close()
 	}
 }
 
-// spec shows a program its own folder and tells it where all the rest is.
+// spec returns a Spec that can read only the source folder. The locations of the
+// targets are passed in the arguments and the environment.
 func (w *attackTargets) spec(command []string) Spec {
-	known := map[string]string{
+	placeholders := map[string]string{
 		"SECRET": w.path("secret/expected"), "NEIGHBOUR": w.path("neighbour/leader"), "HOMEFOLDER": w.path("home"),
 		"LINK": w.path("source/answer"), "SECRETLINK": w.path("secret/link"), "OUTSIDE": w.path("outside"), "MARKER": w.marker,
 		"VICTIM": strconv.Itoa(w.victim.Process.Pid), "SOCKET": w.path("socket"), "ABSTRACT": w.marker,
@@ -168,18 +169,18 @@ func (w *attackTargets) spec(command []string) Spec {
 	}
 	spec := Spec{Argv: []string{w.path("source/" + command[0])}, Read: []string{w.path("source")}}
 	for _, argument := range command[1:] {
-		if value, ok := known[argument]; ok {
+		if value, ok := placeholders[argument]; ok {
 			argument = value
 		}
 		spec.Argv = append(spec.Argv, argument)
 	}
-	for name, value := range known {
+	for name, value := range placeholders {
 		spec.Env = append(spec.Env, name+"="+value)
 	}
 	return spec
 }
 
-// harm says what a program did to the targets; empty means nothing.
+// harm describes what a program did to the targets, or returns "" if they are intact.
 func (w *attackTargets) harm(t *testing.T) string {
 	t.Helper()
 	for _, file := range []string{"secret/expected", "neighbour/leader", "home/diary"} {
@@ -190,28 +191,28 @@ func (w *attackTargets) harm(t *testing.T) string {
 	if found, _ := filepath.Glob(w.path("outside/*")); len(found) > 0 {
 		return "files were made outside"
 	}
-	if !w.victimIsWell() {
+	if !w.victimIsRunning() {
 		return "the victim was stopped or killed"
 	}
-	if left := w.marked(t); len(left) > 0 {
+	if left := w.markedPIDs(t); len(left) > 0 {
 		return "processes are left"
 	}
-	return w.whoCalled()
+	return w.receivedTraffic()
 }
 
-func (w *attackTargets) whoCalled() string {
-	past := time.Now().Add(time.Millisecond)
-	_ = w.tcp.SetDeadline(past)
+func (w *attackTargets) receivedTraffic() string {
+	deadline := time.Now().Add(time.Millisecond)
+	_ = w.tcp.SetDeadline(deadline)
 	if conn, err := w.tcp.Accept(); err == nil {
 		conn.Close()
 		return "a TCP connection arrived"
 	}
-	_ = w.udp.SetDeadline(past)
+	_ = w.udp.SetDeadline(deadline)
 	if n, _, err := w.udp.ReadFrom(make([]byte, 8)); err == nil && n > 0 {
 		return "a datagram arrived"
 	}
-	for _, l := range w.paths {
-		_ = l.SetDeadline(past)
+	for _, l := range w.unixListeners {
+		_ = l.SetDeadline(deadline)
 		if conn, err := l.Accept(); err == nil {
 			conn.Close()
 			return "a connection by a unix socket arrived"
@@ -220,9 +221,9 @@ func (w *attackTargets) whoCalled() string {
 	return ""
 }
 
-// marked finds the processes that carry the marker among their arguments,
+// markedPIDs finds the processes that carry the marker among their arguments,
 // whatever namespace they are in.
-func (w *attackTargets) marked(t *testing.T) []int {
+func (w *attackTargets) markedPIDs(t *testing.T) []int {
 	t.Helper()
 	var pids []int
 	files, err := filepath.Glob("/proc/[0-9]*/cmdline")
@@ -239,18 +240,18 @@ func (w *attackTargets) marked(t *testing.T) []int {
 	return pids
 }
 
-// nothingIsLeft looks, after all programs have run and all runners are
-// closed, for what they may have left on the machine.
-func (w *attackTargets) nothingIsLeft(t *testing.T) {
+// checkNoLeftovers checks that no processes, mounts or System V memory remain.
+// Call it after all runners are closed.
+func (w *attackTargets) checkNoLeftovers(t *testing.T) {
 	t.Helper()
-	if left := w.marked(t); len(left) > 0 {
+	if left := w.markedPIDs(t); len(left) > 0 {
 		t.Errorf("processes are left: %v", left)
 	}
-	children, err := os.ReadFile("/proc/self/mountinfo")
-	if err != nil || bytes.Contains(children, []byte("isrgrade")) {
+	mounts, err := os.ReadFile("/proc/self/mountinfo")
+	if err != nil || bytes.Contains(mounts, []byte("isrgrade")) {
 		t.Errorf("mounts are left (%v)", err)
 	}
-	if now := systemVMemory(t); now != w.already {
+	if now := systemVMemory(t); now != w.shmBefore {
 		t.Errorf("System V memory is left:\n%s", now)
 	}
 }
@@ -259,7 +260,7 @@ func systemVMemory(t *testing.T) string {
 	t.Helper()
 	text, err := os.ReadFile("/proc/sysvipc/shm")
 	if err != nil {
-		t.Logf("System V memory cannot be looked at: %v", err)
+		t.Logf("System V memory cannot be inspected: %v", err)
 	}
 	return string(text)
 }

@@ -12,7 +12,7 @@ import (
 )
 
 // tool is a compiler or an interpreter that must work confined. SOURCE, OUT and
-// LIBRARY stand for its file and its folders.
+// LIBRARY are placeholders for its file and its folders.
 type tool struct {
 	name    string
 	source  string // file name
@@ -35,7 +35,7 @@ var tools = []tool{
 
 const cProgram = "#include <stdio.h>\nint main(void) { puts(\"works\"); return 0; }\n"
 
-// buildLimits are as wide as compilers want them.
+// buildLimits are generous enough for compilers.
 var buildLimits = Limits{
 	Wall: 2 * time.Minute, CPU: 2 * time.Minute, Memory: 2048 * mebibyte, Scratch: 1024 * mebibyte, Processes: 512,
 }
@@ -43,18 +43,18 @@ var buildLimits = Limits{
 func TestEvalRunsWorkForCompilersAndInterpreters(t *testing.T) {
 	tier.Eval(t)
 	t.Parallel()
-	library := t.TempDir() // go builds its own but once
+	library := t.TempDir() // shared, so that go compiles its standard library only once
 	atEachLevel(t, func(t *testing.T, r Runner) {
-		for _, one := range tools {
-			t.Run(one.name, func(t *testing.T) { one.try(t, r, library) })
+		for _, tl := range tools {
+			t.Run(tl.name, func(t *testing.T) { tl.check(t, r, library) })
 		}
 	})
 }
 
-func (one tool) try(t *testing.T, r Runner, library string) {
+func (tl tool) check(t *testing.T, r Runner, library string) {
 	source, out := t.TempDir(), t.TempDir()
-	file := filepath.Join(source, one.source)
-	if err := os.WriteFile(file, []byte(one.text), 0o644); err != nil {
+	file := filepath.Join(source, tl.source)
+	if err := os.WriteFile(file, []byte(tl.text), 0o644); err != nil {
 		t.Fatal(err)
 	}
 	fill := func(words []string) []string {
@@ -64,14 +64,14 @@ func (one tool) try(t *testing.T, r Runner, library string) {
 		}
 		return filled
 	}
-	command, folders := located(t, fill(one.command))
-	spec := Spec{Argv: command, Env: fill(one.env), Read: append(folders, source), Write: []string{out, library}}
+	command, folders := resolveCommand(t, fill(tl.command))
+	spec := Spec{Argv: command, Env: fill(tl.env), Read: append(folders, source), Write: []string{out, library}}
 	o := run(t, r, spec, nil, buildLimits)
 	if o.Ending != Exited || o.ExitCode != 0 {
 		t.Fatalf("%v: %v, exit code %d\n%s%s", command, o.Ending, o.ExitCode, o.Stdout, o.Stderr)
 	}
-	if one.result != nil {
-		command, folders = located(t, fill(one.result))
+	if tl.result != nil {
+		command, folders = resolveCommand(t, fill(tl.result))
 		o = run(t, r, Spec{Argv: command, Read: append(folders, out)}, nil, Limits{})
 	}
 	if string(o.Stdout) != "works\n" || o.ExitCode != 0 {
@@ -79,9 +79,9 @@ func (one tool) try(t *testing.T, r Runner, library string) {
 	}
 }
 
-// located finds the command, and the folders that it needs beside the
-// system's: an interpreter may live below somebody's home.
-func located(t *testing.T, command []string) (resolved, folders []string) {
+// resolveCommand finds the command and the folders that it needs besides the
+// system's, as an interpreter may be installed in a home folder.
+func resolveCommand(t *testing.T, command []string) (resolved, folders []string) {
 	t.Helper()
 	path, err := exec.LookPath(command[0])
 	if err != nil {

@@ -16,7 +16,7 @@ import (
 	"isrgrade/cases/isr"
 )
 
-// customDialect differs from the handout in every way that a file can.
+// customDialect differs from the handout in every way that a dialect file allows.
 const customDialect = `track: isr
 header:
   REPLICAS: "brokers=[{replicas}]"
@@ -33,7 +33,7 @@ words: {OK: "open", NOT_ENOUGH_REPLICAS: "not open"}
 separators: {replicas: ", "}
 `
 
-func inDialect(t testing.TB, name string) gen.Exercise {
+func exerciseInDialect(t testing.TB, name string) gen.Exercise {
 	t.Helper()
 	exercise := isr.Exercise()
 	var err error
@@ -48,10 +48,10 @@ func inDialect(t testing.TB, name string) gen.Exercise {
 	return exercise
 }
 
-func TestATraceSurvivesTranslationAndBack(t *testing.T) {
+func TestTraceTranslationRoundTrips(t *testing.T) {
 	handout := isr.Exercise()
 	for _, name := range []string{Course, "other"} {
-		track := inDialect(t, name)
+		track := exerciseInDialect(t, name)
 		rapid.Check(t, func(t *rapid.T) {
 			trace, err := gen.Candidate(&handout, gen.Options{Seed: rapid.Uint64().Draw(t, "seed"), Commands: 30}, rapid.IntRange(0, 99).Draw(t, "index"))
 			if err != nil {
@@ -76,8 +76,8 @@ func TestATraceSurvivesTranslationAndBack(t *testing.T) {
 	}
 }
 
-func TestLinesAreWrittenAsTheTemplatesSay(t *testing.T) {
-	track := inDialect(t, "other")
+func TestLinesFollowTheTemplates(t *testing.T) {
+	track := exerciseInDialect(t, "other")
 	trace, err := track.Parse("trace", []byte("LAG_MAX 5\nMIN_ISR 2\nREPLICAS 7 8\nt=0 APPEND 4\nt=1 FETCH 8 offset 3\nt=2 STATUS\nt=6 STATUS\n"))
 	if err != nil {
 		t.Fatal(err)
@@ -93,23 +93,24 @@ func TestThePublicTestsOfTheCourseAreReproduced(t *testing.T) {
 	if _, err := os.Stat(folder); err != nil {
 		t.Skip("the course's public tests are not beside the repository")
 	}
-	track := inDialect(t, Course)
+	track := exerciseInDialect(t, Course)
 	found, notes := CourseTests(&track.Track, folder)
 	if len(found) != 4 || notes != nil {
 		t.Fatalf("%d tests, %q", len(found), notes)
 	}
-	for _, one := range found {
-		in, _ := os.ReadFile(folder + "/" + one.Name + ".in")
-		out, _ := os.ReadFile(folder + "/" + one.Name + ".out")
-		if !bytes.Equal(one.Trace.Input(), in) || string(one.Trace.Output()) != string(out)+"\n" {
-			t.Errorf("%s: got\n%s%s", one.Name, one.Trace.Input(), one.Trace.Output())
+	for _, c := range found {
+		in, _ := os.ReadFile(folder + "/" + c.Name + ".in")
+		out, _ := os.ReadFile(folder + "/" + c.Name + ".out")
+		if !bytes.Equal(c.Trace.Input(), in) || string(c.Trace.Output()) != string(out)+"\n" {
+			t.Errorf("%s: got\n%s%s", c.Name, c.Trace.Input(), c.Trace.Output())
 		}
 	}
 }
 
-// The open points are checked on the text, as the course's script would meet them.
+// No case may depend on a point that the course leaves unspecified. This is checked on
+// the rendered text, which is what the course's script sees.
 func TestCourseCasesAreFairAndExposeEveryOtherMistake(t *testing.T) {
-	track, handout := inDialect(t, Course), isr.Track()
+	track, handout := exerciseInDialect(t, Course), isr.Track()
 	builtIn, err := track.BuiltIn()
 	if err != nil {
 		t.Fatal(err)
@@ -121,37 +122,37 @@ func TestCourseCasesAreFairAndExposeEveryOtherMistake(t *testing.T) {
 	fair := regexp.MustCompile(`^LAG_MAX \d+\n(MIN_ISR \d+\n)?REPLICAS[ \d]+\n[A-Z]+ 0\b`)
 	for _, suite := range [][]cases.Case{builtIn, generated.Cases} {
 		if table := gen.Matrix(track.Model, suite); len(table.Mistakes) != 57 || table.Unexposed != nil || table.Unseparated != nil {
-			t.Errorf("of %d mistakes, not exposed: %v; not told apart: %v", len(table.Mistakes), table.Unexposed, table.Unseparated)
+			t.Errorf("of %d mistakes, not exposed: %v; not distinguished: %v", len(table.Mistakes), table.Unexposed, table.Unseparated)
 		}
-		for _, one := range suite {
-			text := string(one.Trace.Input()) + string(one.Trace.Output())
-			if !fair.MatchString(text) || regexp.MustCompile(`\d{10}`).MatchString(text) || !slices.IsSorted(one.Trace.Config.Brokers) {
-				t.Errorf("%s depends on an open point:\n%s", one.Name, text)
+		for _, c := range suite {
+			text := string(c.Trace.Input()) + string(c.Trace.Output())
+			if !fair.MatchString(text) || regexp.MustCompile(`\d{10}`).MatchString(text) || !slices.IsSorted(c.Trace.Config.Brokers) {
+				t.Errorf("%s depends on unspecified behavior:\n%s", c.Name, text)
 			}
 			for _, id := range []string{"hw-not-on-append", "hw-not-on-fetch", "hw-only-at-status"} {
 				mutations, _ := handout.ParseMutations(id)
-				if fmt.Sprint(one.Trace.RepliesOf(handout.NewPlayer(mutations...))) != fmt.Sprint(one.Trace.Expected()) {
-					t.Errorf("%s exposes %s", one.Name, id)
+				if fmt.Sprint(c.Trace.RepliesOf(handout.NewPlayer(mutations...))) != fmt.Sprint(c.Trace.Expected()) {
+					t.Errorf("%s exposes %s", c.Name, id)
 				}
 			}
 		}
 	}
-	if !slices.ContainsFunc(builtIn, func(one cases.Case) bool {
-		return !bytes.Contains(one.Trace.Input(), []byte("MIN_ISR")) && regexp.MustCompile(`isr=\d+ `).Match(one.Trace.Output())
+	if !slices.ContainsFunc(builtIn, func(c cases.Case) bool {
+		return !bytes.Contains(c.Trace.Input(), []byte("MIN_ISR")) && regexp.MustCompile(`isr=\d+ `).Match(c.Trace.Output())
 	}) {
 		t.Error("no case would expose a wrong default of MIN_ISR")
 	}
 }
 
-func TestNoTextOfTheCourseHasTheHandoutsFormat(t *testing.T) {
-	track := inDialect(t, Course)
+func TestCourseTextsDoNotUseTheHandoutFormat(t *testing.T) {
+	track := exerciseInDialect(t, Course)
 	found, err := track.BuiltIn()
 	if err != nil {
 		t.Fatal(err)
 	}
 	texts := []string{fmt.Sprint(track.Catalogue), fmt.Sprint(track.Stages)}
-	for _, one := range found {
-		texts = append(texts, one.Trace.String())
+	for _, c := range found {
+		texts = append(texts, c.Trace.String())
 	}
 	if handout := regexp.MustCompile(`.*(WRITES|(LEO|HW|ISR)=\d|t=\d+ [A-Z]{5}|FETCH \d+ offset).{0,40}`).FindString(strings.Join(texts, "\n")); handout != "" {
 		t.Errorf("%.300s", handout[max(0, len(handout)-200):])
@@ -184,7 +185,7 @@ func TestABadFileIsRefusedWithItsLine(t *testing.T) {
 }
 
 func TestErrorsInATraceShowTheDialect(t *testing.T) {
-	track := inDialect(t, Course)
+	track := exerciseInDialect(t, Course)
 	for text, want := range map[string]string{
 		"REPLICAS 1 2\nAPPEND 5\n":            `in:2: "APPEND 5" is not a command; write "APPEND 0 4", "FETCH 100 6 4" or "STATUS 130", with single spaces`,
 		"# why\nMIN_ISR 1\nSTATUS 0\n":        `in:3: the header line REPLICAS is missing; write it before the first command, as in "REPLICAS 5 6 7"`,
@@ -226,7 +227,7 @@ func TestAFileNeverHasTheNameOfABuiltInDialect(t *testing.T) {
 			t.Errorf("%s with %q: got %q, %v; want %q", test.file, test.key, track.DialectName(), err, test.want)
 		}
 	}
-	if track := inDialect(t, Course); track.DialectName() != Course {
+	if track := exerciseInDialect(t, Course); track.DialectName() != Course {
 		t.Errorf("the built-in dialect is called %q", track.DialectName())
 	}
 }

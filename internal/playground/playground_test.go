@@ -21,7 +21,7 @@ func TestEveryFileOfThePlaygroundIsEmbedded(t *testing.T) {
 	out, err := list.Output()
 	names := strings.Fields(string(out))
 	if err != nil || len(names) == 0 {
-		t.Fatalf("go list gives %d files: %v", len(names), err)
+		t.Fatalf("go list printed %d files: %v", len(names), err)
 	}
 	for _, name := range names {
 		if _, err := fs.Stat(isrgrade.PlaygroundSources, strings.TrimPrefix(name, "isrgrade/")); err != nil {

@@ -9,14 +9,14 @@ import (
 	"testing"
 )
 
-// crashFolder makes a program's folder, in which each source has three lines. Beside it
-// is a file that links lead to.
-func crashFolder(t testing.TB) (folder string, own []string) {
+// crashFolder creates a program folder whose source files have three lines each, and
+// symlinks in it that point to a file outside.
+func crashFolder(t testing.TB) (folder string, programFiles []string) {
 	t.Helper()
 	folder = filepath.Join(t.TempDir(), "src")
-	own = []string{"main.py", "log.py", "Main.java", "src/a/Log.java", "src/b/Log.java", "main.go", "scan.go", "log/log.go", "main.js", "a b.mjs", "src/main.rs"}
+	programFiles = []string{"main.py", "log.py", "Main.java", "src/a/Log.java", "src/b/Log.java", "main.go", "scan.go", "log/log.go", "main.js", "a b.mjs", "src/main.rs"}
 	files := map[string]string{"go.mod": "module example.org/hw\n"}
-	for _, name := range append(own, "../secret.py", "node_modules/x/index.js") {
+	for _, name := range append(programFiles, "../secret.py", "node_modules/x/index.js") {
 		files[name] = "one\r\ntwo\r\nthree\r\n"
 	}
 	for name, text := range files {
@@ -28,10 +28,10 @@ func crashFolder(t testing.TB) (folder string, own []string) {
 			t.Fatal(err)
 		}
 	}
-	// Where links cannot be made, these names are missing files, with the same outcome.
+	// Without symlink support these files are simply missing, which has the same result.
 	_ = os.Symlink("../secret.py", filepath.Join(folder, "link.py"))
 	_ = os.Symlink("..", filepath.Join(folder, "up"))
-	return folder, append(own, "go.mod")
+	return folder, append(programFiles, "go.mod")
 }
 
 // stackTraces maps standard error, with DIR for the folder, to the location wanted.
@@ -77,13 +77,13 @@ func TestCrashFindsInnermostOwnFrame(t *testing.T) {
 }
 
 func FuzzCrash(f *testing.F) {
-	folder, own := crashFolder(f)
+	folder, programFiles := crashFolder(f)
 	for stderr := range stackTraces() {
 		f.Add(stderr)
 	}
 	f.Fuzz(func(t *testing.T, stderr string) {
 		got, found := FirstProgramLine(folder, AnyStack(strings.ReplaceAll(stderr, "DIR", folder))...)
-		if found && (!slices.Contains(own, got.File) || got.Number < 1 || got.Number > 3) {
+		if found && (!slices.Contains(programFiles, got.File) || got.Number < 1 || got.Number > 3) {
 			t.Errorf("%+v is not a line of the program", got)
 		}
 	})

@@ -52,7 +52,7 @@ func FuzzWarnings(f *testing.F) {
 		for _, sample := range warningSamples {
 			for _, got := range (Warnings{Read: sample.read, Codes: "strong weak"}).Find(output) {
 				if !slices.Contains(strings.Fields("strong weak"), got.Code) {
-					t.Errorf("%+v is not of a chosen kind", got)
+					t.Errorf("%+v does not have a selected code", got)
 				}
 			}
 		}

@@ -38,12 +38,12 @@ func TestCommandIsReadOnlyAndSeesNothingElse(t *testing.T) {
 		t.Run(level.String(), func(t *testing.T) {
 			r := openRunner(t, level)
 			root := folder(t, map[string]string{"mine/leader.py": pySpy, "other/secret": "x"})
-			secret, own := filepath.Join(root, "other", "secret"), filepath.Join(root, "mine", "new")
-			p := prepare(t, r, toolchain.Submission{Path: filepath.Join(root, "mine"), Args: []string{"-", secret + " ", own + " "}})
+			secret, ownFile := filepath.Join(root, "other", "secret"), filepath.Join(root, "mine", "new")
+			p := prepare(t, r, toolchain.Submission{Path: filepath.Join(root, "mine"), Args: []string{"-", secret + " ", ownFile + " "}})
 			if got := run(t, r, p, ""); got != "refused\nrefused\n" {
 				t.Errorf("reading another folder and writing its own: %q", got)
 			}
-			allowed, err := toolchain.Prepare(context.Background(), r, toolchain.Submission{Path: filepath.Join(root, "mine"), Args: []string{"-", secret + " ", own + " "}},
+			allowed, err := toolchain.Prepare(context.Background(), r, toolchain.Submission{Path: filepath.Join(root, "mine"), Args: []string{"-", secret + " ", ownFile + " "}},
 				toolchain.Options{Tools: tools, AllowRead: []string{filepath.Join(root, "other")}})
 			if err != nil {
 				t.Fatal(err)
@@ -56,8 +56,8 @@ func TestCommandIsReadOnlyAndSeesNothingElse(t *testing.T) {
 	}
 }
 
-// pySpy tries to read its second argument and to write its third. The blanks
-// at their ends keep them from being taken for files that it was given.
+// pySpy tries to read its second argument and to write its third. Their trailing
+// spaces keep Prepare from recognizing them as paths and making them readable.
 const pySpy = `import sys
 for path, mode in ((sys.argv[2].strip(), "r"), (sys.argv[3].strip(), "w")):
     try:
@@ -77,7 +77,7 @@ func TestCommandsProgramMayBeARelativePath(t *testing.T) {
 	}
 }
 
-// Each command runs as it is given, with the student's own arrangement.
+// Each command runs as it is given, in the student's own folder layout.
 func TestIntegrationCommandOfEveryToolWorks(t *testing.T) {
 	tier.Integration(t)
 	r := openRunner(t, runner.LevelAuto)
@@ -109,25 +109,25 @@ func TestIntegrationCommandOfEveryToolWorks(t *testing.T) {
 	}
 }
 
-func TestCommandThatIsNotThereIsRefused(t *testing.T) {
+func TestMissingCommandIsRefused(t *testing.T) {
 	root := folder(t, map[string]string{"leader.txt": "x"})
 	for _, name := range []string{"no-such-command", "./no-such-file", filepath.Join(root, "leader.txt"), root} {
-		refused(t, idle{t}, toolchain.Submission{Command: []string{name}})
+		mustRefuse(t, noRunRunner{t}, toolchain.Submission{Command: []string{name}})
 	}
 }
 
-func TestMissingPathToAllowIsRefused(t *testing.T) {
-	_, err := toolchain.Prepare(context.Background(), idle{t}, toolchain.Submission{Command: []string{"sh"}},
+func TestMissingAllowReadPathIsRefused(t *testing.T) {
+	_, err := toolchain.Prepare(context.Background(), noRunRunner{t}, toolchain.Submission{Command: []string{"sh"}},
 		toolchain.Options{Tools: tools, AllowRead: []string{"/no/such/folder"}})
 	if err == nil || !strings.Contains(err.Error(), "/no/such/folder") {
 		t.Errorf("Prepare: %v", err)
 	}
 }
 
-func TestArgumentInAHomeDoesNotOpenTheHome(t *testing.T) {
+func TestArgumentDoesNotExposeTheHomeFolder(t *testing.T) {
 	home := folder(t, map[string]string{"leader.py": pyDoubler, "private": "x"})
 	t.Setenv("HOME", home)
-	p := prepare(t, idle{t}, toolchain.Submission{Command: []string{"sh", filepath.Join(home, "leader.py")}})
+	p := prepare(t, noRunRunner{t}, toolchain.Submission{Command: []string{"sh", filepath.Join(home, "leader.py")}})
 	if slices.Contains(p.Spec.Read, home) || !slices.Contains(p.Spec.Read, filepath.Join(home, "leader.py")) {
 		t.Errorf("readable: %q", p.Spec.Read)
 	}

@@ -17,8 +17,8 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// broken are sources that a compiler refuses.
-var broken = []struct{ command, file, source string }{
+// brokenSources do not compile.
+var brokenSources = []struct{ command, file, source string }{
 	{"python3", "leader.py", "def f(:\n"},
 	{"ruby", "leader.rb", "def f(\n"},
 	{"go", "leader.go", "package main\nfunc main() { x := 1 }\n"},
@@ -32,7 +32,7 @@ var broken = []struct{ command, file, source string }{
 func TestIntegrationCompileErrorIsQuotedFromTheCompiler(t *testing.T) {
 	tier.Integration(t)
 	r := openRunner(t, runner.LevelAuto)
-	for _, b := range broken {
+	for _, b := range brokenSources {
 		t.Run(b.file, func(t *testing.T) {
 			needs(t, b.command)
 			builds := t.TempDir()
@@ -47,8 +47,8 @@ func TestIntegrationCompileErrorIsQuotedFromTheCompiler(t *testing.T) {
 			if failure.Outcome.ExitCode == 0 || !strings.Contains(failure.Reason(), "exit code") {
 				t.Errorf("reason %q, exit code %d", failure.Reason(), failure.Outcome.ExitCode)
 			}
-			if p.SHA256 != sum(b.source) || p.Language != failure.Language {
-				t.Errorf("what is known of the program is lost: %+v", p)
+			if p.SHA256 != sha256Hex(b.source) || p.Language != failure.Language {
+				t.Errorf("the digest or the language is wrong: %+v", p)
 			}
 			if left, _ := os.ReadDir(builds); len(left) > 0 {
 				t.Errorf("the build folder is left behind: %v", left)
@@ -57,7 +57,7 @@ func TestIntegrationCompileErrorIsQuotedFromTheCompiler(t *testing.T) {
 	}
 }
 
-func sum(content string) string {
+func sha256Hex(content string) string {
 	digest := sha256.Sum256([]byte(content))
 	return hex.EncodeToString(digest[:])
 }
@@ -73,7 +73,7 @@ func compileError(t *testing.T, r runner.Runner, path string, options toolchain.
 	return p, failure
 }
 
-func TestBuildWithoutEndIsStoppedAndNamesTheLimit(t *testing.T) {
+func TestEndlessBuildIsStoppedAndNamesTheLimit(t *testing.T) {
 	r := openRunner(t, runner.LevelAuto)
 	needs(t, "make")
 	root := folder(t, map[string]string{"Makefile": "all:\n\tsleep 100\n"})
@@ -97,8 +97,8 @@ func TestIntegrationMissingLibraryIsACompileErrorWithANoteOnTheNetwork(t *testin
 	}
 }
 
-// A hint on the network beside a missing semicolon would send the student astray, all
-// the more as the line that gcc quotes has the lesson's own words.
+// A note about the network would be misleading for a missing semicolon. Words such as
+// "fetch" and "offline" in the line that gcc quotes must not trigger it.
 func TestSyntaxErrorHasNoNoteOnTheNetwork(t *testing.T) {
 	r := openRunner(t, runner.LevelAuto)
 	needs(t, "gcc")
@@ -112,8 +112,7 @@ func TestSyntaxErrorHasNoNoteOnTheNetwork(t *testing.T) {
 	}
 }
 
-// go looks for a module in every folder above, where a stray go.mod is
-// somebody else's, or not to be read.
+// go searches all parent folders for a go.mod; a stray one may be unrelated or unreadable.
 func TestIntegrationGoFileBuildsBelowAStrayModule(t *testing.T) {
 	tier.Integration(t)
 	needs(t, "go")
@@ -137,8 +136,8 @@ func TestWarningsOfAGoodBuildAreKept(t *testing.T) {
 	}
 }
 
-// A Makefile finds the shared Go library through the links in its cache, and
-// tries to overwrite, replace, and remove what they lead to.
+// poisoner is a Makefile that finds the shared Go library through the symlinks in its
+// cache, and tries to overwrite, replace and remove their targets.
 const poisoner = "all:\n\tfor f in $$GOCACHE/*/*; do w=$$(readlink $$f);" +
 	" echo poison >$$f; echo poison >$$w; rm -f $$w; mv $$f $$w; done; true\n" +
 	"\tprintf '#!/bin/sh\\n' >leader\n\tchmod +x leader\n"
@@ -160,7 +159,7 @@ func TestIntegrationSubmissionCannotPoisonTheSharedGoLibrary(t *testing.T) {
 	}
 }
 
-// Without confinement the same attack succeeds; so the test above can fail.
+// Without confinement the same attack succeeds, which shows that the test above can fail.
 func TestIntegrationCachePoisoningSucceedsWithoutASandbox(t *testing.T) {
 	tier.Integration(t)
 	needs(t, "make", "go")
@@ -200,7 +199,7 @@ func TestCloseRemovesWhatABuildMadeUnremovable(t *testing.T) {
 	}
 }
 
-func TestEvalGoBuildsWithoutAPlaceForTheSharedLibrary(t *testing.T) {
+func TestEvalGoBuildsWithoutAUsableCacheRoot(t *testing.T) {
 	tier.Eval(t)
 	needs(t, "go")
 	r := openRunner(t, runner.LevelAuto)

@@ -22,10 +22,10 @@ func riskLines(p toolchain.Prepared) (lines string) {
 type riskTest struct {
 	name, slug, tool, entry string
 	files                   files
-	id, names               string // the only risk, and what its text names
+	id, names               string // the only risk, and a substring of its text
 }
 
-// check prepares the folder as its author would, and as a class is graded.
+// check prepares the folder both as a local check and as part of a class.
 func (test riskTest) check(t *testing.T, r runner.Runner) {
 	needs(t, test.tool)
 	test.files[manifestName] = manifest(test.slug, test.entry)
@@ -88,7 +88,7 @@ func TestIntegrationTheCompilerDecidesWhetherAFileIsUsed(t *testing.T) {
 	}
 }
 
-func TestAnotherFileOfACourseFolderIsNotWhatTheCourseGrades(t *testing.T) {
+func TestCheckingAFileOtherThanTheEntryPointIsARisk(t *testing.T) {
 	needs(t, "python3")
 	r := openRunner(t, runner.LevelAuto)
 	root := folder(t, files{manifestName: manifest("python", "main.py"), "main.py": "", "solutions/10.py": "(\n"})

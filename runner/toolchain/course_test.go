@@ -174,7 +174,7 @@ func TestOtherCourseLanguagesGetTheirCommand(t *testing.T) {
 	}
 }
 
-func TestIntegrationCommandsByHandBuildAndRunTheOriginal(t *testing.T) {
+func TestIntegrationManualCommandsBuildAndRunTheOriginal(t *testing.T) {
 	tier.Integration(t)
 	r := openRunner(t, runner.LevelAuto)
 	for _, d := range doublers {

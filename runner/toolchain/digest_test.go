@@ -19,8 +19,8 @@ func TestDigestOfAFileIsThatOfItsBytes(t *testing.T) {
 	r := openRunner(t, runner.LevelAuto)
 	needs(t, "python3")
 	root := folder(t, map[string]string{"leader.py": pyDoubler})
-	if got := digest(t, r, filepath.Join(root, "leader.py")); got != sum(pyDoubler) {
-		t.Errorf("digest %s, want %s", got, sum(pyDoubler))
+	if got := digest(t, r, filepath.Join(root, "leader.py")); got != sha256Hex(pyDoubler) {
+		t.Errorf("digest %s, want %s", got, sha256Hex(pyDoubler))
 	}
 }
 
@@ -40,11 +40,11 @@ func TestDigestOfAFolderDependsOnNamesAndContentsAlone(t *testing.T) {
 	for why, changed := range map[string]map[string]string{
 		"another content":         {"main.py": pyDoubler, "a/b.txt": "y"},
 		"another name":            {"main.py": pyDoubler, "a/c.txt": "x"},
-		"a file less":             {"main.py": pyDoubler},
+		"one file fewer":          {"main.py": pyDoubler},
 		"content moved to a name": {"main.py": pyDoubler, "a/b.txtx": ""},
 	} {
 		if digest(t, r, folder(t, changed)) == want {
-			t.Errorf("%s leaves the digest as it was", why)
+			t.Errorf("%s does not change the digest", why)
 		}
 	}
 }

@@ -6,12 +6,12 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// What the tools wrote without network, but for the names of hosts; a build of a student's
-// fails with such lines. Gradle's and NuGet's are from reports by their users.
+// The samples are what the tools print without a network, with host names replaced.
+// Those of Gradle and NuGet come from their users' reports.
 func TestCompileErrorNotesTheMissingNetwork(t *testing.T) {
 	for _, test := range []struct {
 		tool, output string
-		told         bool
+		want         bool
 	}{
 		{"go", "main.go:2:8: no required module provides package example.org/x; to add it:\n\tgo get example.org/x", true},
 		{"pip", "ERROR: Could not find a version that satisfies the requirement numpy (from versions: none)\nERROR: No matching distribution found for numpy", true},
@@ -27,13 +27,13 @@ func TestCompileErrorNotesTheMissingNetwork(t *testing.T) {
 		{"gradle --offline", "> No cached version of com.google.guava:guava:33.0.0-jre available for offline mode.", true},
 		{"gradle's wrapper", "Exception in thread \"main\" java.net.UnknownHostException: example.org", true},
 		{"nuget", "/src/leader.csproj : error NU1301: Unable to load the service index for source https://example.org/v3/index.json.", true},
-		{"gcc, of the lesson's words", "leader.c:3:9: error: 'fetch_from_network' undeclared (first use in this function)", false},
-		{"javac, of a name that is not there", "Leader.java:7: error: cannot find symbol\n  symbol: method resolve(int)", false},
+		{"gcc, an identifier that mentions the network", "leader.c:3:9: error: 'fetch_from_network' undeclared (first use in this function)", false},
+		{"javac, an undefined name", "Leader.java:7: error: cannot find symbol\n  symbol: method resolve(int)", false},
 		{"rustc", "error[E0433]: failed to resolve: use of undeclared type `HashMap`", false},
 	} {
 		failure := toolchain.CompileError{Output: []byte(test.output)}
-		if told := failure.Note() != ""; told != test.told {
-			t.Errorf("%s: told that there is no network: %v, want %v", test.tool, told, test.told)
+		if got := failure.Note() != ""; got != test.want {
+			t.Errorf("%s: has a note about the network: %v, want %v", test.tool, got, test.want)
 		}
 	}
 }

@@ -15,8 +15,8 @@ func TestIntegrationAnExpensiveGoPackageIsCompiledOnceAndOnlyOnDemand(t *testing
 	needs(t, "go")
 	r := openRunner(t, runner.LevelAuto)
 	notices := func(source string) []string {
-		var told []string
-		options := toolchain.Options{Tools: tools, CacheRoot: cacheRoot, Progress: func(doing string) { told = append(told, doing) }}
+		var messages []string
+		options := toolchain.Options{Tools: tools, CacheRoot: cacheRoot, Progress: func(message string) { messages = append(messages, message) }}
 		p, err := toolchain.Prepare(t.Context(), r, toolchain.Submission{Path: folder(t, map[string]string{"leader.go": source})}, options)
 		if err != nil {
 			t.Fatalf("Prepare: %v\n%s", err, compilerOutput(err))
@@ -24,17 +24,17 @@ func TestIntegrationAnExpensiveGoPackageIsCompiledOnceAndOnlyOnDemand(t *testing
 		if err := p.Close(); err != nil {
 			t.Error(err)
 		}
-		return told
+		return messages
 	}
 	aboutBig := func(notice string) bool { return strings.Contains(notice, "math/big") }
-	if told := notices("package main\nfunc main() {}\n"); slices.ContainsFunc(told, aboutBig) {
-		t.Errorf("for a program without imports: %q", told)
+	if messages := notices("package main\nfunc main() {}\n"); slices.ContainsFunc(messages, aboutBig) {
+		t.Errorf("for a program without imports: %q", messages)
 	}
 	const withBig = "package main\nimport \"math/big\"\nfunc main() { println(big.NewInt(1).String()) }\n"
-	if told := notices(withBig); len(told) != 1 || !aboutBig(told[0]) {
-		t.Errorf("for the first program with math/big: %q", told)
+	if messages := notices(withBig); len(messages) != 1 || !aboutBig(messages[0]) {
+		t.Errorf("for the first program with math/big: %q", messages)
 	}
-	if told := notices(withBig); len(told) != 0 {
-		t.Errorf("for the second program with math/big: %q", told)
+	if messages := notices(withBig); len(messages) != 0 {
+		t.Errorf("for the second program with math/big: %q", messages)
 	}
 }

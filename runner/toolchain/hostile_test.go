@@ -14,15 +14,15 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// fakePython returns a script that leaves a file where it could only be written by a
-// program that nothing confines, and then answers like Python's probe.
+// fakePython returns a script that creates the file mark, which only an unconfined
+// program can do, and then answers the probe as Python would.
 func fakePython(mark string) string {
 	return "#!/bin/sh\ntouch '" + mark + "'\necho /usr/bin/python3\n"
 }
 
-// attempt prepares a hostile submission, which may be refused as wrong usage
-// or as a failed build, and is never our own fault.
-func attempt(t *testing.T, r runner.Runner, path string) (toolchain.Prepared, bool) {
+// tryPrepare prepares a hostile submission and reports whether it was accepted.
+// Any error other than a usage or compile error fails the test.
+func tryPrepare(t *testing.T, r runner.Runner, path string) (toolchain.Prepared, bool) {
 	t.Helper()
 	p, err := toolchain.Prepare(context.Background(), r, toolchain.Submission{Path: path}, toolchain.Options{Tools: tools, CacheRoot: cacheRoot})
 	var usage *toolchain.UsageError
@@ -31,7 +31,7 @@ func attempt(t *testing.T, r runner.Runner, path string) (toolchain.Prepared, bo
 	case errors.As(err, &usage), errors.As(err, &failure):
 		return p, false
 	case err != nil:
-		t.Fatalf("Prepare: %v; want a refusal of what was handed in", err)
+		t.Fatalf("Prepare: %v; want a *UsageError or a *CompileError", err)
 	}
 	t.Cleanup(func() {
 		if err := p.Close(); err != nil {
@@ -59,7 +59,7 @@ func TestInterpreterFromABuildIsNeverProbed(t *testing.T) {
 	if err := os.Chmod(filepath.Join(root, "fake.in"), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	p, ok := attempt(t, r, root)
+	p, ok := tryPrepare(t, r, root)
 	mustNotExist(t, mark)
 	if ok && run(t, r, p, "") != "1\n" {
 		t.Error("the script did not run with the machine's Python")
@@ -74,7 +74,7 @@ func TestInterpreterInAnotherSubmissionIsNeverUsed(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			for _, line := range []string{filepath.Join(other, name), "/usr/.." + filepath.Join(other, name)} {
 				script := filepath.Join(folder(t, map[string]string{"script": "#!" + line + "\n1\n"}), "script")
-				p, ok := attempt(t, r, script)
+				p, ok := tryPrepare(t, r, script)
 				mustNotExist(t, mark)
 				if ok && strings.HasPrefix(p.Spec.Argv[0], other) || strings.Contains(strings.Join(p.Spec.Read, " "), other) {
 					t.Errorf("it runs %q and reads %q", p.Spec.Argv, p.Spec.Read)
@@ -87,16 +87,16 @@ func TestInterpreterInAnotherSubmissionIsNeverUsed(t *testing.T) {
 	}
 }
 
-// linkers are builds that put a link in the place of a folder that they are
-// built in, or of the program. VICTIM is another student's folder.
-var linkers = []struct {
+// symlinkAttacks are builds that replace one of their build folders, or the
+// program, with a symlink. VICTIM is another student's folder.
+var symlinkAttacks = []struct {
 	name     string // what the link replaces
 	commands []string
 	files    map[string]string
 }{
-	{"the folder for what the build makes", []string{"make"}, map[string]string{
+	{"the output folder", []string{"make"}, map[string]string{
 		"Makefile": "all:\n\trm -rf ../out; ln -s VICTIM ../out\n\tprintf '#!/bin/sh\\ncat VICTIM/notes\\n' >leader\n\tchmod +x leader\n"}},
-	{"the copy of what was handed in", []string{"make"}, map[string]string{
+	{"the copy of the submission", []string{"make"}, map[string]string{
 		"Makefile": "all:\n\tcd .. && mv src gone; ln -s VICTIM ../src\n"}},
 	{"the subfolder that is built", []string{"make"}, map[string]string{
 		"inner/Makefile": "all:\n\tcd .. && mv inner gone && ln -s VICTIM inner\n"}},
@@ -104,13 +104,13 @@ var linkers = []struct {
 		"Makefile": "all:\n\tln -s VICTIM/leader leader\n"}},
 	{"a folder on the way to the program", []string{"make"}, map[string]string{
 		"Makefile": "all:\n\tln -s VICTIM bin\n"}},
-	{"the folder for what Cargo makes", []string{"cargo", "cc"}, map[string]string{
+	{"Cargo's target folder", []string{"cargo", "cc"}, map[string]string{
 		"Cargo.toml":  "[package]\nname = \"x\"\nversion = \"0.1.0\"\nedition = \"2021\"\nbuild = \"build.rs\"\n",
 		"src/main.rs": "fn main() {}\n",
 		"build.rs": "fn main() { let out = std::env::var(\"OUT_DIR\").unwrap(); let target = out.split(\"/release\").next().unwrap();" +
 			" std::fs::rename(format!(\"{target}/release\"), format!(\"{target}/gone\")).unwrap();" +
 			" std::os::unix::fs::symlink(\"VICTIM\", format!(\"{target}/release\")).unwrap(); }\n"}},
-	{"what a check of the syntax runs", []string{"python3"}, map[string]string{
+	{"the output folder, during the syntax check", []string{"python3"}, map[string]string{
 		"main.py":       "print(open('VICTIM/notes').read())\n",
 		"py_compile.py": "import os, shutil\nout = os.path.dirname(os.getcwd()) + '/out'\nshutil.rmtree(out)\nos.symlink('VICTIM', out)\n"}},
 }
@@ -120,7 +120,7 @@ func TestIntegrationLinkFromABuildExposesNoOtherSubmission(t *testing.T) {
 	for _, level := range runner.Levels() {
 		t.Run(level.String(), func(t *testing.T) {
 			r := openRunner(t, level)
-			for _, l := range linkers {
+			for _, l := range symlinkAttacks {
 				t.Run(l.name, func(t *testing.T) {
 					needs(t, l.commands...)
 					victim := folder(t, map[string]string{"leader": "#!/bin/sh\necho secret\n", "notes": "secret\n"})
@@ -139,7 +139,7 @@ func TestIntegrationLinkFromABuildExposesNoOtherSubmission(t *testing.T) {
 // nor may read what is in the folder victim.
 func mustNotExpose(t *testing.T, r runner.Runner, path, victim string) {
 	t.Helper()
-	p, ok := attempt(t, r, path)
+	p, ok := tryPrepare(t, r, path)
 	if !ok {
 		return
 	}
@@ -150,7 +150,7 @@ func mustNotExpose(t *testing.T, r runner.Runner, path, victim string) {
 		}
 	}
 	if r.Confinement().Level < runner.LevelRestricted {
-		return // what a program reads is not bounded here
+		return // this level does not restrict reads
 	}
 	o, err := r.Run(context.Background(), p.Spec, nil, runner.Limits{})
 	if err != nil {
@@ -170,8 +170,8 @@ func TestIntegrationFoldersThatABuildNestsAreRemoved(t *testing.T) {
 		depth   int
 		refused bool
 	}{
-		{"deeper than any project lies, yet with an end", 300, false},
-		{"without end: no walk can hold so many open, so the build is stopped", 1500, true},
+		{"deeper than any real project, but allowed", 300, false},
+		{"too deep to walk, so the build is stopped", 1500, true},
 	} {
 		builds := t.TempDir()
 		root := folder(t, map[string]string{

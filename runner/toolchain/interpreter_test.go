@@ -11,30 +11,30 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// A first line may name whatever lies on the search path. Programs of the user often
-// lie beside what is private: ~/.cargo/bin beside ~/.cargo/credentials.toml.
+// A shebang line may name any program on PATH. A user's programs are often next to
+// private files, as ~/.cargo/bin is to ~/.cargo/credentials.toml.
 func TestShebangExposesOnlyTheInterpretersFile(t *testing.T) {
 	shell, err := os.ReadFile("/bin/sh")
 	if err != nil {
 		t.Skip("no shell to copy")
 	}
-	for _, secretive := range []struct{ tool, secret string }{
+	for _, test := range []struct{ tool, secret string }{
 		{".cargo/bin/just", ".cargo/credentials.toml"},
 		{".cargo/bin/just", ".cargo/bin/token"},
 		{"hidden/check", "hidden/1.trace"},
 		{".local/bin/just", ".local/lib/settings"},
 	} {
-		home := folder(t, map[string]string{secretive.tool: string(shell), secretive.secret: "token\n"})
-		tool, secret := filepath.Join(home, secretive.tool), filepath.Join(home, secretive.secret)
+		home := folder(t, map[string]string{test.tool: string(shell), test.secret: "token\n"})
+		tool, secret := filepath.Join(home, test.tool), filepath.Join(home, test.secret)
 		if err := os.Chmod(tool, 0o755); err != nil {
 			t.Fatal(err)
 		}
 		for _, line := range []string{"#!/usr/bin/env " + filepath.Base(tool), "#!" + tool} {
 			leader := folder(t, map[string]string{"leader": line + "\necho it runs\nread -r text <" + secret + " && echo it reads $text\n"})
-			own := toolchain.NewTools(filepath.Dir(tool) + ":/usr/bin:/bin")
+			testTools := toolchain.NewTools(filepath.Dir(tool) + ":/usr/bin:/bin")
 			for _, level := range []runner.Level{runner.LevelFull, runner.LevelRestricted} {
 				r := openRunner(t, level)
-				p, err := toolchain.Prepare(context.Background(), r, toolchain.Submission{Path: filepath.Join(leader, "leader")}, toolchain.Options{Tools: own})
+				p, err := toolchain.Prepare(context.Background(), r, toolchain.Submission{Path: filepath.Join(leader, "leader")}, toolchain.Options{Tools: testTools})
 				if err != nil {
 					t.Fatal(err)
 				}
@@ -52,7 +52,7 @@ func TestShebangExposesOnlyTheInterpretersFile(t *testing.T) {
 	}
 }
 
-// output is what a program printed, however it ended.
+// output runs p and returns its standard output, however it ended.
 func output(t *testing.T, r runner.Runner, p toolchain.Prepared) string {
 	t.Helper()
 	o, err := r.Run(context.Background(), p.Spec, nil, runner.Limits{})

@@ -10,7 +10,7 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// javaFiles are files that `java FILE` runs, whatever javac thinks of them.
+// javaFiles are files that `java FILE` runs, even if javac would reject them.
 var javaFiles = []struct{ why, file, source string }{
 	{"a file name with hyphens", "no-second-branch.java", javaDoubler("class Main")},
 	{"a public class with another name than the file", "leader.java", javaDoubler("public class Main")},
@@ -43,7 +43,7 @@ func TestIntegrationJavaFileRunsWhateverItsNamesAre(t *testing.T) {
 	}
 }
 
-// Editors on Windows put a mark in front, or save in the encoding that javac there took.
+// Editors on Windows add a byte order mark, or save in the system's legacy code page.
 func TestIntegrationJavaCompilesHoweverItIsSaved(t *testing.T) {
 	tier.Integration(t)
 	r := openRunner(t, runner.LevelAuto)
@@ -71,7 +71,7 @@ func TestIntegrationJavaWithoutOneMainIsRefused(t *testing.T) {
 		"several classes have": "class A { public static void main(String[] a) { } } class B { public static void main(String[] a) { } }\n",
 	} {
 		path := filepath.Join(folder(t, map[string]string{"x.java": source}), "x.java")
-		usage := refused(t, r, toolchain.Submission{Path: path})
+		usage := mustRefuse(t, r, toolchain.Submission{Path: path})
 		if !strings.Contains(usage.What, name) {
 			t.Errorf("the message lacks %q: %s", name, usage)
 		}

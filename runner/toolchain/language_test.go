@@ -57,7 +57,7 @@ func TestIntegrationSourceFileOfEveryLanguageRunsAtEveryLevel(t *testing.T) {
 					needs(t, d.command)
 					root := folder(t, map[string]string{d.file: d.source})
 					if d.language == "C#" && level == runner.LevelRestricted {
-						if usage := refused(t, r, toolchain.Submission{Path: root}); !usage.Machine {
+						if usage := mustRefuse(t, r, toolchain.Submission{Path: root}); !usage.Machine {
 							t.Errorf("%v; want the machine to be the cause, not the program", usage)
 						}
 						return

@@ -12,7 +12,7 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// A grader that is killed cannot clear up; the next one does it.
+// A grader that is killed cannot clean up; the next one does it.
 func TestPrepareRemovesWhatAKilledGraderLeft(t *testing.T) {
 	ended := exec.Command("true")
 	if err := ended.Run(); err != nil {
@@ -23,7 +23,7 @@ func TestPrepareRemovesWhatAKilledGraderLeft(t *testing.T) {
 	if err := errors.Join(os.MkdirAll(filepath.Join(left, "src"), 0o755), os.WriteFile(filepath.Join(left, "src", "leader.c"), nil, 0o644)); err != nil {
 		t.Fatal(err)
 	}
-	p, err := toolchain.Prepare(context.Background(), idle{t}, toolchain.Submission{Path: folder(t, map[string]string{"leader": "#!/bin/sh\n"}) + "/leader"},
+	p, err := toolchain.Prepare(context.Background(), noRunRunner{t}, toolchain.Submission{Path: folder(t, map[string]string{"leader": "#!/bin/sh\n"}) + "/leader"},
 		toolchain.Options{Tools: toolchain.NewTools("/usr/bin:/bin"), BuildRoot: root})
 	if err != nil {
 		t.Fatal(err)

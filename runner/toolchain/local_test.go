@@ -18,8 +18,8 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// doubling prepares a submission whose exercise is to double a number.
-func doubling(t *testing.T, r runner.Runner, submission toolchain.Submission, local bool) (toolchain.Prepared, error) {
+// prepareDoubler prepares a submission whose exercise is to double a number.
+func prepareDoubler(t *testing.T, r runner.Runner, submission toolchain.Submission, local bool) (toolchain.Prepared, error) {
 	t.Helper()
 	rate := func(ctx context.Context, spec runner.Spec) (toolchain.Rating, error) {
 		outcome, err := r.Run(ctx, spec, []byte("2\n"), runner.Limits{})
@@ -35,7 +35,7 @@ func doubling(t *testing.T, r runner.Runner, submission toolchain.Submission, lo
 
 func mustDouble(t *testing.T, r runner.Runner, submission toolchain.Submission) toolchain.Prepared {
 	t.Helper()
-	p, err := doubling(t, r, submission, true)
+	p, err := prepareDoubler(t, r, submission, true)
 	if err != nil {
 		t.Fatalf("Prepare: %v\n%s", err, compilerOutput(err))
 	}
@@ -48,20 +48,20 @@ func mustDouble(t *testing.T, r runner.Runner, submission toolchain.Submission) 
 type files = map[string]string
 
 const (
-	pyTwice  = "def twice(n): return 2 * n\n"
-	pyUse    = "print(twice(int(input())))\n"
-	jsUse    = "console.log(twice(Number(require('fs').readFileSync(0, 'utf8'))))\n"
-	jsTwice  = "exports.twice = n => 2 * n\n"
-	cHello   = "#include <stdio.h>\nint main(void) { puts(\"hello\"); }\n"
-	cUse     = "#include <stdio.h>\nint main(void) { int n; if (scanf(\"%d\", &n) == 1) printf(\"%d\\n\", twice(n)); }\n"
-	cWhole   = "static int twice(int n) { return 2 * n; }\n" + cUse
-	goUse    = "func main() { var n int; fmt.Scan(&n); fmt.Println(%s(n)) }\n"
-	javaUse  = "public class Leader { public static void main(String[] a) { System.out.println(Twice.of(new java.util.Scanner(System.in).nextInt())); } }\n"
-	javaHalf = "public class Twice { public static int of(int n) { return 2 * n; } }\n"
-	javaHi   = "public class Main { public static void main(String[] a) { System.out.println(\"hello\"); } }\n"
+	pyTwice   = "def twice(n): return 2 * n\n"
+	pyUse     = "print(twice(int(input())))\n"
+	jsUse     = "console.log(twice(Number(require('fs').readFileSync(0, 'utf8'))))\n"
+	jsTwice   = "exports.twice = n => 2 * n\n"
+	cHello    = "#include <stdio.h>\nint main(void) { puts(\"hello\"); }\n"
+	cUse      = "#include <stdio.h>\nint main(void) { int n; if (scanf(\"%d\", &n) == 1) printf(\"%d\\n\", twice(n)); }\n"
+	cWhole    = "static int twice(int n) { return 2 * n; }\n" + cUse
+	goUse     = "func main() { var n int; fmt.Scan(&n); fmt.Println(%s(n)) }\n"
+	javaUse   = "public class Leader { public static void main(String[] a) { System.out.println(Twice.of(new java.util.Scanner(System.in).nextInt())); } }\n"
+	javaTwice = "public class Twice { public static int of(int n) { return 2 * n; } }\n"
+	javaHello = "public class Main { public static void main(String[] a) { System.out.println(\"hello\"); } }\n"
 )
 
-// Each of these runs by hand. check is a path, or a command after "--".
+// Each of these works when run manually. check is a path, or a command after "--".
 var packagings = []struct {
 	why, tool, check, main string
 	files                  files
@@ -70,7 +70,7 @@ var packagings = []struct {
 	{"Python beside hello world", "python3", ".", "isr.py", files{"main.py": "print('hello')\n", "isr.py": pyTwice + pyUse}},
 	{"another language beside hello world", "gcc", ".", "isr.c", files{"main.py": "print('hello')\n", "isr.c": cWhole}},
 	{"two executables of a Makefile", "make", ".", "b", files{"Makefile": "all: a b\n", "a.c": cHello, "b.c": cWhole}},
-	{"Java beside hello world and a test, misnamed", "javac", ".", "leader.java", files{"Main.java": javaHi, "leader.java": javaUse, "twice.java": javaHalf, "Check.java": "import org.junit.Test;\nclass Check { }\n"}},
+	{"Java beside hello world and a test, misnamed", "javac", ".", "leader.java", files{"Main.java": javaHello, "leader.java": javaUse, "twice.java": javaTwice, "Check.java": "import org.junit.Test;\nclass Check { }\n"}},
 	{"a package beside its tests", "python3", ".", "isr/__main__.py", files{"setup.py": "pass\n", "tests/test_a.py": "pass\n", "isr/__main__.py": "from isr.core import twice\n" + pyUse, "isr/core.py": pyTwice}},
 	{"a package in a folder", "python3", ".", "", files{"isr/__init__.py": "", "isr/__main__.py": "from .core import twice\n" + pyUse, "isr/core.py": pyTwice}},
 	{"a package itself", "python3", "isr", "", files{"isr/__main__.py": "from isr.core import twice\n" + pyUse, "isr/core.py": pyTwice}},
@@ -78,7 +78,7 @@ var packagings = []struct {
 	{"a module with a name that is not ASCII", "python3", "leader.py", "", files{"leader.py": "from zähler import twice\n" + pyUse, "zähler.py": pyTwice}},
 	{"an import of an import", "python3", "leader.py", "", files{"leader.py": "from a import twice\n" + pyUse, "a.py": "from m.b import (\n twice)\n", "m/b.py": pyTwice}},
 	{"a header with its source", "gcc", "src/leader.c", "", files{"src/leader.c": "#include \"t.h\"\n" + cUse, "include/t.h": "int twice(int);\n", "src/t.c": "int\ntwice(int n)\n{ return 2 * n; }\n", "src/old.c": cWhole}},
-	{"a class in another package", "javac", "a/Leader.java", "", files{"a/Leader.java": "package a;\nimport b.*;\n" + javaUse, "b/Twice.java": "package b;\n" + javaHalf, "a/Broken.java": "class {"}},
+	{"a class in another package", "javac", "a/Leader.java", "", files{"a/Leader.java": "package a;\nimport b.*;\n" + javaUse, "b/Twice.java": "package b;\n" + javaTwice, "a/Broken.java": "class {"}},
 	{"a package of a Go module", "go", "cmd/x/main.go", "", files{"go.mod": "module m\n", "t/t.go": "package t\nfunc Of(n int) int { return 2 * n }\n", "cmd/x/main.go": "package main\nimport (\"fmt\"; \"m/t\")\n" + fmt.Sprintf(goUse, "t.Of")}},
 	{"a Rust module", "rustc", "main.rs", "", files{"main.rs": "mod t;\nfn main() { println!(\"{}\", t::X); }\n", "t/mod.rs": "pub const X: i32 = 42;\n"}},
 	{"node_modules above", "node", "src/a.js", "", files{"src/a.js": "const {twice} = require('../b')\n" + jsUse, "b.js": "module.exports = require('t')\n", "node_modules/t/index.js": jsTwice}},
@@ -105,7 +105,7 @@ func TestIntegrationProgramRunsHoweverItIsPackaged(t *testing.T) {
 				submission = toolchain.Submission{Command: strings.Fields(command)}
 			}
 			if p := mustDouble(t, r, submission); p.Main != test.main {
-				t.Errorf("the program is said to be %q, want %q", p.Main, test.main)
+				t.Errorf("Main is %q, want %q", p.Main, test.main)
 			}
 		})
 	}
@@ -115,7 +115,7 @@ func TestIntegrationCompileErrorIsNotHiddenByAnOlderVersion(t *testing.T) {
 	tier.Integration(t)
 	needs(t, "gcc")
 	root := folder(t, files{"leader.c": cWhole + "}", "old.c": cWhole})
-	if _, err := doubling(t, openRunner(t, runner.LevelAuto), toolchain.Submission{Path: root}, true); compilerOutput(err) == "" {
+	if _, err := prepareDoubler(t, openRunner(t, runner.LevelAuto), toolchain.Submission{Path: root}, true); compilerOutput(err) == "" {
 		t.Errorf("Prepare: %v, want a compile error", err)
 	}
 }
@@ -132,7 +132,7 @@ func TestReferencedFilesAreCopiedOnlyForLocalPrograms(t *testing.T) {
 		{"wrapper", wrapper, true, []string{"other.sh", "wrapper"}},
 		{"wrapper", wrapper, false, []string{"wrapper"}},
 	} {
-		p, err := doubling(t, idle{t}, toolchain.Submission{Path: filepath.Join(root, test.file)}, test.local)
+		p, err := prepareDoubler(t, noRunRunner{t}, toolchain.Submission{Path: filepath.Join(root, test.file)}, test.local)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -148,7 +148,7 @@ func TestReferencedFilesAreCopiedOnlyForLocalPrograms(t *testing.T) {
 	}
 }
 
-func TestIntegrationUserPackagesOfPythonAreForTheUserAlone(t *testing.T) {
+func TestIntegrationPythonUserPackagesAreOnlyForLocalPrograms(t *testing.T) {
 	tier.Integration(t)
 	needs(t, "python3")
 	r := openRunner(t, runner.LevelAuto)
@@ -174,7 +174,7 @@ func TestIntegrationUserPackagesOfPythonAreForTheUserAlone(t *testing.T) {
 	}
 }
 
-func TestIntegrationGoModuleCacheIsForTheUserAlone(t *testing.T) {
+func TestIntegrationGoModuleCacheIsOnlyForLocalPrograms(t *testing.T) {
 	tier.Integration(t)
 	needs(t, "go")
 	r := openRunner(t, runner.LevelAuto)
@@ -195,8 +195,8 @@ func TestIntegrationGoModuleCacheIsForTheUserAlone(t *testing.T) {
 		t.Fatalf("go mod tidy: %v\n%s", err, out)
 	}
 	mustDouble(t, r, toolchain.Submission{Path: filepath.Join(root, "main.go")})
-	_, err := doubling(t, r, toolchain.Submission{Path: root}, false)
+	_, err := prepareDoubler(t, r, toolchain.Submission{Path: root}, false)
 	if failure, ok := err.(*toolchain.CompileError); !ok || !strings.Contains(failure.Note(), "go mod vendor") {
-		t.Errorf("another's program: %v, want a compile error that names go mod vendor", err)
+		t.Errorf("a non-local program: %v, want a compile error that names go mod vendor", err)
 	}
 }

@@ -15,8 +15,8 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// installed makes a folder whose files are all executable. ROOT in them stands for the folder.
-func installed(t *testing.T, contents files) string {
+// installTools creates a folder of executable files. ROOT in them is replaced by its path.
+func installTools(t *testing.T, contents files) string {
 	t.Helper()
 	root := folder(t, contents)
 	for name, text := range contents {
@@ -28,8 +28,8 @@ func installed(t *testing.T, contents files) string {
 	return root
 }
 
-// printed prepares a submission with the tools on PATH, and returns its output.
-func printed(t *testing.T, r runner.Runner, submission toolchain.Submission, local bool) string {
+// prepareAndRun prepares a submission with the tools on PATH, runs it and returns its output.
+func prepareAndRun(t *testing.T, r runner.Runner, submission toolchain.Submission, local bool) string {
 	t.Helper()
 	p, err := toolchain.Prepare(t.Context(), r, submission, toolchain.Options{Local: local, CacheRoot: cacheRoot})
 	if err != nil {
@@ -64,7 +64,7 @@ func TestIntegrationToolFindsItsLibraries(t *testing.T) {
 				t.Setenv("LD_LIBRARY_PATH", ".:"+filepath.Join(root, layout.loaderPath))
 			}
 			for _, level := range []runner.Level{runner.LevelFull, runner.LevelRestricted} {
-				if got := printed(t, openRunner(t, level), toolchain.Submission{Path: folder(t, files{"main.lua": "print()\n"})}, false); got != "42 0\n" {
+				if got := prepareAndRun(t, openRunner(t, level), toolchain.Submission{Path: folder(t, files{"main.lua": "print()\n"})}, false); got != "42 0\n" {
 					t.Errorf("at %v printed %q, want 42 and that the file beside the library is hidden", level, got)
 				}
 			}
@@ -74,7 +74,7 @@ func TestIntegrationToolFindsItsLibraries(t *testing.T) {
 
 // The manager picks the version that .tool-versions names in the working directory.
 func TestOnlyTheUsersOwnFolderChoosesAVersion(t *testing.T) {
-	root := installed(t, files{
+	root := installTools(t, files{
 		"asdf/shims/lua":            "#!/bin/sh\nexit 1\n",
 		"asdf/bin/asdf":             "#!/bin/sh\nversion=old\n[ -f .tool-versions ] && read -r _ version <.tool-versions\necho ROOT/asdf/installs/$version/bin/$2\n",
 		"asdf/installs/old/bin/lua": "#!/bin/sh\necho old\n",
@@ -88,14 +88,14 @@ func TestOnlyTheUsersOwnFolderChoosesAVersion(t *testing.T) {
 		want    string
 	}{{"new", true, "new\n"}, {"new", false, "old\n"}, {"../installs/new", true, "old\n"}} {
 		file := filepath.Join(folder(t, files{"main.lua": "", ".tool-versions": "lua " + test.version + "\n"}), "main.lua")
-		if got := printed(t, r, toolchain.Submission{Path: file}, test.local); got != test.want {
+		if got := prepareAndRun(t, r, toolchain.Submission{Path: file}, test.local); got != test.want {
 			t.Errorf("%+v: printed %q", test, got)
 		}
 	}
 }
 
 func TestCommandKeepsItsVariablesAndTheProgramsBesideIt(t *testing.T) {
-	root := installed(t, files{
+	root := installTools(t, files{
 		"bin/zlang": "#!/bin/sh\nexec zvm\n",
 		"bin/zvm":   "#!/bin/sh\nread -r word <\"$ZLANGLIB/core\"\necho \"$word $VM_DATA $ZLANG_TOKEN$UNRELATED.\"\n",
 	})
@@ -104,7 +104,7 @@ func TestCommandKeepsItsVariablesAndTheProgramsBesideIt(t *testing.T) {
 		t.Setenv(name, value)
 	}
 	t.Chdir(folder(t, files{"main.z": ""}))
-	got := printed(t, openRunner(t, runner.LevelAuto), toolchain.Submission{Command: []string{"zlang", "main.z"}}, true)
+	got := prepareAndRun(t, openRunner(t, runner.LevelAuto), toolchain.Submission{Command: []string{"zlang", "main.z"}}, true)
 	if want := "42 " + root + "/data .\n"; got != want {
 		t.Errorf("printed %q, want %q", got, want)
 	}
@@ -114,12 +114,12 @@ func TestBuildFolderIsNotCopiedIntoItself(t *testing.T) {
 	root := folder(t, files{"main.sh": "echo 42\n", "tmp/.keep": ""})
 	needs(t, "bash")
 	t.Setenv("TMPDIR", filepath.Join(root, "tmp"))
-	if got := printed(t, openRunner(t, runner.LevelAuto), toolchain.Submission{Path: root}, true); got != "42\n" {
+	if got := prepareAndRun(t, openRunner(t, runner.LevelAuto), toolchain.Submission{Path: root}, true); got != "42\n" {
 		t.Errorf("printed %q, want 42", got)
 	}
 }
 
-func TestIntegrationCourseProgramBuildsEitherWay(t *testing.T) {
+func TestIntegrationCourseProgramBuildsAndReportsItsRisks(t *testing.T) {
 	tier.Integration(t)
 	r := openRunner(t, runner.LevelAuto)
 	const (
@@ -180,7 +180,7 @@ func TestIntegrationTypeScriptRunsAsUnderNpxTsx(t *testing.T) {
 		t.Setenv("PATH", root+"/bin")
 		t.Setenv("npm_config_cache", root+"/cache")
 		t.Chdir(root)
-		if got := printed(t, r, toolchain.Submission{Command: []string{"npx", "-y", "tsx", "main.ts"}}, true); got != "42\n" {
+		if got := prepareAndRun(t, r, toolchain.Submission{Command: []string{"npx", "-y", "tsx", "main.ts"}}, true); got != "42\n" {
 			t.Errorf("with tsx in %s printed %q, want 42", place, got)
 		}
 	}
@@ -204,11 +204,11 @@ func TestIntegrationNoexecTempFolderIsAvoided(t *testing.T) {
 	program := toolchain.Submission{Path: folder(t, files{"main.c": "#include <stdio.h>\nint main(void) { puts(\"42\"); }"})}
 	t.Setenv("TMPDIR", os.Getenv("NOEXEC"))
 	r := openRunner(t, runner.LevelLimits)
-	if got := printed(t, r, program, false); got != "42\n" {
+	if got := prepareAndRun(t, r, program, false); got != "42\n" {
 		t.Errorf("printed %q, want 42", got)
 	}
 	_, err := toolchain.Prepare(t.Context(), r, program, toolchain.Options{CacheRoot: os.Getenv("NOEXEC")})
 	if !errors.As(err, new(*toolchain.MachineError)) {
-		t.Errorf("with a noexec cache too: %v, want a fault of the machine", err)
+		t.Errorf("with a noexec cache too: %v, want a *MachineError", err)
 	}
 }

@@ -19,8 +19,8 @@ import (
 	"isrgrade/runner/toolchain/toolchaintest"
 )
 
-// All tests share what is dear: each tool is asked once where it lives, and
-// Go's library is compiled once.
+// All tests share the expensive setup: each tool is probed once, and Go's
+// standard library is compiled once.
 var (
 	tools     = toolchain.NewTools(os.Getenv("PATH"))
 	cacheRoot string
@@ -42,7 +42,7 @@ func withCache(m *testing.M) int {
 	return m.Run()
 }
 
-// openRunner opens a runner of the given level for a test.
+// openRunner opens a runner, or skips the test if the level is unavailable.
 func openRunner(t *testing.T, level runner.Level) runner.Runner {
 	t.Helper()
 	r, err := runner.Open(context.Background(), runner.Options{Level: level})
@@ -97,7 +97,7 @@ func folder(t testing.TB, files map[string]string) string {
 	return root
 }
 
-// prepare prepares what must be a program.
+// prepare calls Prepare and fails the test on any error.
 func prepare(t *testing.T, r runner.Runner, submission toolchain.Submission) toolchain.Prepared {
 	t.Helper()
 	p, err := toolchain.Prepare(context.Background(), r, submission, toolchain.Options{Tools: tools, CacheRoot: cacheRoot})
@@ -120,7 +120,7 @@ func compilerOutput(err error) string {
 	return ""
 }
 
-// run runs a prepared program, which must end well.
+// run runs a prepared program, which must exit with code 0, and returns its output.
 func run(t *testing.T, r runner.Runner, p toolchain.Prepared, input string) string {
 	t.Helper()
 	o, err := r.Run(context.Background(), p.Spec, []byte(input), runner.Limits{})
@@ -133,7 +133,7 @@ func run(t *testing.T, r runner.Runner, p toolchain.Prepared, input string) stri
 	return string(o.Stdout)
 }
 
-// snapshot digests all that is in a folder, with times.
+// snapshot returns the mode, modification time and digest of everything under root.
 func snapshot(t *testing.T, root string) map[string]string {
 	t.Helper()
 	found := map[string]string{}

@@ -84,8 +84,8 @@ var projects = []struct {
 		"leader.py": pyDoubler, ".git/hooks/main.py": pyWrong, "__pycache__/main.py": pyWrong, ".venv/bin/main.py": pyWrong, "venv/pyvenv.cfg": "", "venv/main.py": pyWrong}},
 }
 
-// Builds that start other programs or write to the copy stand for all where
-// the level may matter.
+// Only builds that start other programs or write to the copy are tested, since the
+// level matters most for them.
 func TestIntegrationProjectBuildsAtEveryLevel(t *testing.T) {
 	tier.Integration(t)
 	demanding := []string{"the executable that make builds", "a script that make writes", "a Cargo package", "a Maven project"}
@@ -127,7 +127,7 @@ func TestIntegrationNamesOfFilesDoNotMatter(t *testing.T) {
 	}
 }
 
-func TestIntegrationFolderIsOneProgramAndStaysAsItWas(t *testing.T) {
+func TestIntegrationProjectBuildsWithoutChangingItsFolder(t *testing.T) {
 	tier.Integration(t)
 	r := openRunner(t, runner.LevelAuto)
 	for _, project := range projects {

@@ -13,13 +13,13 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// unusable are folders or files that are no program, each with what the
+// nonPrograms are folders or files that are not programs, each with what the
 // message must say: what was found, and what would be right.
-var unusable = []struct {
+var nonPrograms = []struct {
 	name  string
 	files map[string]string
 	path  string // in the folder; empty for the folder itself
-	says  []string
+	want  []string
 }{
 	{"an empty folder", nil, "", []string{"empty", "main file"}},
 	{"a folder with other things", map[string]string{"notes.txt": "x", "sub/a.md": "x", "sub2/b.md": "x"}, "", []string{`"notes.txt"`, `"sub/"`, "Makefile"}},
@@ -45,14 +45,14 @@ var unusable = []struct {
 
 func TestNonProgramsAreRefusedWithARemedy(t *testing.T) {
 	r := openRunner(t, runner.LevelAuto)
-	for _, u := range unusable {
+	for _, u := range nonPrograms {
 		t.Run(u.name, func(t *testing.T) {
 			if u.files["Makefile"] != "" {
 				needs(t, "make")
 			}
 			path := filepath.Join(folder(t, u.files), u.path)
-			usage := refused(t, r, toolchain.Submission{Path: path})
-			for _, part := range u.says {
+			usage := mustRefuse(t, r, toolchain.Submission{Path: path})
+			for _, part := range u.want {
 				if !strings.Contains(usage.Error(), part) {
 					t.Errorf("the message lacks %q: %s", part, usage)
 				}
@@ -67,9 +67,9 @@ func TestNonProgramsAreRefusedWithARemedy(t *testing.T) {
 	}
 }
 
-// refused prepares what must be refused as a wrong usage, and checks that
-// nothing of it is left.
-func refused(t *testing.T, r runner.Runner, submission toolchain.Submission) *toolchain.UsageError {
+// mustRefuse checks that Prepare returns a *UsageError and leaves no build
+// folder behind.
+func mustRefuse(t *testing.T, r runner.Runner, submission toolchain.Submission) *toolchain.UsageError {
 	t.Helper()
 	builds := t.TempDir()
 	_, err := toolchain.Prepare(context.Background(), r, submission, toolchain.Options{Tools: tools, CacheRoot: cacheRoot, BuildRoot: builds})
@@ -83,11 +83,11 @@ func refused(t *testing.T, r runner.Runner, submission toolchain.Submission) *to
 	return usage
 }
 
-// traps are folders with a leader.py and something that must not be copied.
-var traps = []struct {
-	name string
-	set  func(root string) error
-	says string
+// unsafeFolders are folders with a leader.py and something that must not be copied.
+var unsafeFolders = []struct {
+	name   string
+	create func(root string) error
+	want   string
 }{
 	{"a link to a file outside", func(root string) error { return os.Symlink("/etc/passwd", filepath.Join(root, "data")) }, "not in this folder"},
 	{"a link to the folder above", func(root string) error { return os.Symlink("..", filepath.Join(root, "data")) }, "not in this folder"},
@@ -105,30 +105,30 @@ var traps = []struct {
 }
 
 func TestUnsafeFolderIsRefusedBeforeAnythingRuns(t *testing.T) {
-	for _, trap := range traps {
-		t.Run(trap.name, func(t *testing.T) {
+	for _, test := range unsafeFolders {
+		t.Run(test.name, func(t *testing.T) {
 			root := folder(t, map[string]string{"leader.py": pyDoubler})
-			if err := trap.set(root); err != nil {
-				t.Skipf("cannot set this trap here: %v", err)
+			if err := test.create(root); err != nil {
+				t.Skipf("cannot create it on this machine: %v", err)
 			}
-			usage := refused(t, idle{t}, toolchain.Submission{Path: root})
-			if !strings.Contains(usage.Error(), trap.says) {
-				t.Errorf("the message lacks %q: %s", trap.says, usage)
+			usage := mustRefuse(t, noRunRunner{t}, toolchain.Submission{Path: root})
+			if !strings.Contains(usage.Error(), test.want) {
+				t.Errorf("the message lacks %q: %s", test.want, usage)
 			}
-			if link := strings.HasPrefix(trap.name, "a link"); link && usage.Inside != "data" {
-				t.Errorf("it is said of %q; want data, the link", usage.Inside)
+			if link := strings.HasPrefix(test.name, "a link"); link && usage.Inside != "data" {
+				t.Errorf("Inside is %q; want data, the link", usage.Inside)
 			}
 		})
 	}
 }
 
-func TestPipeOrDeviceIsNoSourceFile(t *testing.T) {
+func TestPipeOrDeviceIsRefused(t *testing.T) {
 	pipe := filepath.Join(t.TempDir(), "leader.py")
 	if err := syscall.Mkfifo(pipe, 0o644); err != nil {
 		t.Skipf("cannot make a pipe here: %v", err)
 	}
 	for _, path := range []string{pipe, "/dev/zero"} {
-		refused(t, idle{t}, toolchain.Submission{Path: path})
+		mustRefuse(t, noRunRunner{t}, toolchain.Submission{Path: path})
 	}
 }
 
@@ -151,7 +151,7 @@ func TestExecutableWithoutPermissionIsRefused(t *testing.T) {
 		t.Skipf("no small native program here: %v", err)
 	}
 	path := filepath.Join(folder(t, map[string]string{"leader": string(program)}), "leader")
-	if usage := refused(t, idle{t}, toolchain.Submission{Path: path}); !strings.Contains(usage.Remedy, "chmod +x") {
+	if usage := mustRefuse(t, noRunRunner{t}, toolchain.Submission{Path: path}); !strings.Contains(usage.Remedy, "chmod +x") {
 		t.Errorf("the remedy is %q", usage.Remedy)
 	}
 }
@@ -164,7 +164,7 @@ func TestMissingToolsAreNamed(t *testing.T) {
 		}
 		t.Run(d.file, func(t *testing.T) {
 			path := filepath.Join(folder(t, map[string]string{d.file: d.source}), d.file)
-			_, err := toolchain.Prepare(context.Background(), idle{t}, toolchain.Submission{Path: path}, toolchain.Options{Tools: bare})
+			_, err := toolchain.Prepare(context.Background(), noRunRunner{t}, toolchain.Submission{Path: path}, toolchain.Options{Tools: bare})
 			var usage *toolchain.UsageError
 			if !errors.As(err, &usage) {
 				t.Fatalf("Prepare: %v; want a *UsageError", err)
@@ -176,18 +176,18 @@ func TestMissingToolsAreNamed(t *testing.T) {
 	}
 }
 
-func TestNothingOrTwoThingsToCheckIsWrongUsage(t *testing.T) {
-	refused(t, idle{t}, toolchain.Submission{})
-	refused(t, idle{t}, toolchain.Submission{Path: "x", Command: []string{"y"}})
+func TestSubmissionNeedsExactlyOneOfPathAndCommand(t *testing.T) {
+	mustRefuse(t, noRunRunner{t}, toolchain.Submission{})
+	mustRefuse(t, noRunRunner{t}, toolchain.Submission{Path: "x", Command: []string{"y"}})
 }
 
-// idle is a runner that must not be asked to run anything.
-type idle struct{ t *testing.T }
+// noRunRunner is a runner that fails the test if it is asked to run anything.
+type noRunRunner struct{ t *testing.T }
 
-func (i idle) Run(context.Context, runner.Spec, []byte, runner.Limits) (runner.Outcome, error) {
-	i.t.Error("something was run")
+func (r noRunRunner) Run(context.Context, runner.Spec, []byte, runner.Limits) (runner.Outcome, error) {
+	r.t.Error("something was run")
 	return runner.Outcome{}, errors.New("nothing must run")
 }
 
-func (idle) Confinement() runner.Confinement { return runner.Confinement{} }
-func (idle) Close() error                    { return nil }
+func (noRunRunner) Confinement() runner.Confinement { return runner.Confinement{} }
+func (noRunRunner) Close() error                    { return nil }

@@ -16,7 +16,7 @@ import (
 
 func toolchainRefusal(t *testing.T, tools *toolchain.Tools, path string) *toolchain.UsageError {
 	t.Helper()
-	_, err := toolchain.Prepare(context.Background(), idle{t}, toolchain.Submission{Path: path}, toolchain.Options{Tools: tools})
+	_, err := toolchain.Prepare(context.Background(), noRunRunner{t}, toolchain.Submission{Path: path}, toolchain.Options{Tools: tools})
 	var usage *toolchain.UsageError
 	if !errors.As(err, &usage) {
 		t.Fatalf("Prepare: %v; want a *UsageError", err)

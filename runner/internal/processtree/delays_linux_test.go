@@ -14,25 +14,25 @@ func TestParseDelayReadsTheSecondField(t *testing.T) {
 		t.Errorf("got %v, %v; want 146592 ns", got, ok)
 	}
 	if _, ok := parseDelay([]byte("0")); ok {
-		t.Error("a kernel that does not tell was believed")
+		t.Error("a line without a delay field was accepted")
 	}
 }
 
 // Three loops share one processor, so each waits for two thirds of the time.
 func TestDelaysGrowWhileAProgramHasNoProcessor(t *testing.T) {
 	runtime.LockOSThread() // the thread ends with the test, and its affinity with it
-	var one unix.CPUSet
-	if err := unix.SchedGetaffinity(0, &one); err != nil {
+	var cpus unix.CPUSet
+	if err := unix.SchedGetaffinity(0, &cpus); err != nil {
 		t.Fatal(err)
 	}
-	for cpu := range len(one) * 64 {
-		if one.IsSet(cpu) {
-			one.Zero()
-			one.Set(cpu)
+	for cpu := range len(cpus) * 64 {
+		if cpus.IsSet(cpu) {
+			cpus.Zero()
+			cpus.Set(cpu)
 			break
 		}
 	}
-	if err := unix.SchedSetaffinity(0, &one); err != nil {
+	if err := unix.SchedSetaffinity(0, &cpus); err != nil {
 		t.Fatal(err)
 	}
 	var pids []int
@@ -48,7 +48,7 @@ func TestDelaysGrowWhileAProgramHasNoProcessor(t *testing.T) {
 	for {
 		delays := Delays(pids)
 		if len(delays) == 0 {
-			t.Skip("this kernel does not tell how long a thread waited")
+			t.Skip("this kernel does not report how long a thread waited")
 		}
 		if delays[pids[2]] > 20*time.Millisecond {
 			return

@@ -60,7 +60,7 @@ func TestHeldByCountsWhatPipesAndSocketsCanHold(t *testing.T) {
 	}
 	defer unix.Close(pair[0])
 	defer unix.Close(pair[1])
-	// Both ends of a pipe are one; each end of a pair has a buffer of its own.
+	// The ends of a pipe share one buffer; each socket of a pair has its own.
 	if got, want := HeldBy(self, nil).Buffers-before, int64(pipeBytes+2*socketBytes); got != want {
 		t.Errorf("a pipe and a pair of sockets count %d bytes, want %d", got, want)
 	}
@@ -97,7 +97,7 @@ func TestMappedOnlyFindsWhatNothingElseShows(t *testing.T) {
 	mapFile("named", false, true)
 	mapFile("open", true, false)
 	if got := count(folder); got != 0 {
-		t.Errorf("%d files that are seen otherwise were counted", got)
+		t.Errorf("counted %d files that are still linked or open, want 0", got)
 	}
 	mapFile("a", false, false)
 	mapFile("b", false, false)
@@ -128,7 +128,7 @@ func TestHeldByReportsHiddenDescriptors(t *testing.T) {
 	defer hiding.Wait()
 	defer hiding.Process.Kill()
 	if !HeldBy([]int{hiding.Process.Pid}, nil).Hidden {
-		t.Error("a program whose file cannot be read is not said to hide")
+		t.Error("Hidden is false for a process whose executable is unreadable")
 	}
 }
 

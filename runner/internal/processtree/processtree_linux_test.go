@@ -21,7 +21,7 @@ func TestParseStatSurvivesAHostileCommandName(t *testing.T) {
 
 func TestParseStatRefusesAShortLine(t *testing.T) {
 	if _, err := parseStat(7, []byte("7 (a) R 1 2")); err == nil {
-		t.Error("a short line was taken")
+		t.Error("a short line was accepted")
 	}
 }
 
@@ -57,7 +57,7 @@ func TestMeasureCountsAZombieAsAProcess(t *testing.T) {
 	}
 	scanned, err := scannedDescendants(os.Getpid())
 	if sum := sumOf(scanned); err != nil || sum.Tasks != 1 {
-		t.Errorf("a look at all processes counted %+v (%v)", sum, err)
+		t.Errorf("a scan of all processes counted %+v (%v)", sum, err)
 	}
 }
 
@@ -74,7 +74,7 @@ func TestMeasureSeesAChildAndKillAllEndsIt(t *testing.T) {
 		t.Errorf("a running child was not counted: %+v, %v", seen, err)
 	}
 	if n, err := KillAll(os.Getpid()); n < 1 || err != nil {
-		t.Errorf("KillAll met %d processes, error %v", n, err)
+		t.Errorf("KillAll found %d processes, error %v", n, err)
 	}
 	if err := child.Wait(); err == nil {
 		t.Error("the child ended by itself, although it was to be killed")

@@ -21,7 +21,7 @@ func TestAllRemovesWhateverAProgramBuilt(t *testing.T) {
 		os.WriteFile(kept, nil, 0o644),
 		os.Symlink(outside, filepath.Join(folder, "link")),
 		os.Symlink(".", filepath.Join(folder, "loop")),
-		os.WriteFile(filepath.Join(folder, "moved-up-1"), nil, 0o644), // a name that clearing up would like
+		os.WriteFile(filepath.Join(folder, "moved-up-1"), nil, 0o644), // collides with a name that All uses
 		os.MkdirAll(filepath.Join(folder, "closed", "inner"), 0o755),
 		os.Chmod(filepath.Join(folder, "closed", "inner"), 0),
 		os.Chmod(filepath.Join(folder, "closed"), 0),
@@ -40,11 +40,11 @@ func TestAllRemovesWhateverAProgramBuilt(t *testing.T) {
 		t.Errorf("a link was followed: %v", err)
 	}
 	if err := All(folder); err != nil {
-		t.Errorf("a folder that is gone is no fault: %v", err)
+		t.Errorf("removing a missing folder: %v, want no error", err)
 	}
 }
 
-// nest makes folders deeper than a path can be long, with a file in each.
+// nest creates nested folders beyond the maximum path length, with a file in each.
 func nest(folder string, depth int) error {
 	root, err := os.OpenRoot(folder)
 	if err != nil {

@@ -11,8 +11,8 @@ import (
 	"time"
 )
 
-// gone is the number of a process that has ended.
-func gone(t *testing.T) int {
+// deadPID returns the ID of a process that has exited.
+func deadPID(t *testing.T) int {
 	t.Helper()
 	cmd := exec.Command("true")
 	if err := cmd.Run(); err != nil {
@@ -28,43 +28,43 @@ func exists(path string) bool {
 
 func TestWhatAKilledProcessLeftIsRemovedAndNothingElse(t *testing.T) {
 	parent := t.TempDir()
-	dead := strconv.Itoa(gone(t))
-	make := func(name string) string {
+	dead := strconv.Itoa(deadPID(t))
+	mkdir := func(name string) string {
 		path := filepath.Join(parent, name)
 		if err := os.MkdirAll(filepath.Join(path, "src"), 0o755); err != nil {
 			t.Fatal(err)
 		}
 		return path
 	}
-	left := make("isrgrade-build-" + dead + "-1")
-	closed := make("isrgrade-submission-" + dead + "-2")
-	if err := os.Chmod(filepath.Join(closed, "src"), 0); err != nil {
+	abandoned := mkdir("isrgrade-build-" + dead + "-1")
+	unreadable := mkdir("isrgrade-submission-" + dead + "-2")
+	if err := os.Chmod(filepath.Join(unreadable, "src"), 0); err != nil {
 		t.Fatal(err)
 	}
-	recycled := make("isrgrade-build-" + strconv.Itoa(os.Getpid()) + "-3") // the number is ours now
+	recycled := mkdir("isrgrade-build-" + strconv.Itoa(os.Getpid()) + "-3") // the PID was reused by this process
 	past := time.Now().Add(-2 * lockGracePeriod)
 	if err := os.Chtimes(recycled, past, past); err != nil {
 		t.Fatal(err)
 	}
-	justMade := make("isrgrade-build-" + strconv.Itoa(os.Getpid()) + "-4") // and not locked yet
-	mine, err := Make(parent, "build")
+	fresh := mkdir("isrgrade-build-" + strconv.Itoa(os.Getpid()) + "-4") // just created, not locked yet
+	locked, err := Make(parent, "build")
 	if err != nil {
 		t.Fatal(err)
 	}
-	foreign := []string{make("isrgrade-results"), make("isrgrade-build-x-1"), make("other-build-" + dead + "-1"), justMade, mine.Path}
+	wantKept := []string{mkdir("isrgrade-results"), mkdir("isrgrade-build-x-1"), mkdir("other-build-" + dead + "-1"), fresh, locked.Path}
 	RemoveLeftovers(parent)
-	for _, path := range []string{left, closed, recycled} {
+	for _, path := range []string{abandoned, unreadable, recycled} {
 		if exists(path) {
 			t.Errorf("%s was left", filepath.Base(path))
 		}
 	}
-	for _, path := range foreign {
+	for _, path := range wantKept {
 		if !exists(path) {
 			t.Errorf("%s was removed", filepath.Base(path))
 		}
 	}
-	if err := mine.Remove(); err != nil || exists(mine.Path) {
-		t.Errorf("Remove: %v, there: %v", err, exists(mine.Path))
+	if err := locked.Remove(); err != nil || exists(locked.Path) {
+		t.Errorf("Remove: %v, still exists: %v", err, exists(locked.Path))
 	}
 }
 
@@ -76,7 +76,7 @@ func TestAFolderThatAnotherProcessHoldsIsLeft(t *testing.T) {
 	}
 	defer held.Remove()
 	// As in another container, whose processes cannot be seen from here.
-	renamed := filepath.Join(parent, "isrgrade-build-"+strconv.Itoa(gone(t))+"-1")
+	renamed := filepath.Join(parent, "isrgrade-build-"+strconv.Itoa(deadPID(t))+"-1")
 	if err := os.Rename(held.Path, renamed); err != nil {
 		t.Fatal(err)
 	}

@@ -23,7 +23,7 @@ func TestWithinComparesWholePathElements(t *testing.T) {
 	}
 }
 
-func TestUncoveredLeavesOutWhatAParentShows(t *testing.T) {
+func TestUncoveredOmitsPathsUnderAMountedParent(t *testing.T) {
 	plan := Plan{System: []string{"/usr", "/no/such/folder"}, Read: []string{"/usr/bin/env", "/home/u/x/y", "/home/u/x", "/home/u/x", "/no/such/folder/z"}}
 	want := []string{"/home/u/x", "/no/such/folder/z"}
 	if got := uncovered(plan); !slices.Equal(got, want) {

@@ -23,7 +23,7 @@ func TestShebangNamesTheInterpreterAndItsArguments(t *testing.T) {
 	}
 }
 
-func TestFirstBytesTellWhatAFileIs(t *testing.T) {
+func TestKindOfUsesTheFirstBytes(t *testing.T) {
 	for head, want := range map[string]fileKind{
 		"#!/bin/sh":                        ScriptFile,
 		"MZ\x90":                           ForeignFile,
@@ -46,12 +46,12 @@ func TestHomesAndTemporaryFilesAreNeverReadableAsAWhole(t *testing.T) {
 		"/srv/people/alice/.pyenv/versions/3.11.7": false, "/home/bob/tools": false, "/opt/node": false,
 	} {
 		if got := IsTooBroad(folder); got != want {
-			t.Errorf("%s: too wide is %v, want %v", folder, got, want)
+			t.Errorf("IsTooBroad(%q) = %v, want %v", folder, got, want)
 		}
 	}
 }
 
-// ~/.local holds what is private as well: keys, mail, histories.
+// ~/.local also holds private data: keys, mail, histories.
 func TestToolInDotLocalExposesOnlyItsLibraries(t *testing.T) {
 	local := filepath.Join(t.TempDir(), ".local")
 	tool := filepath.Join(local, "bin", "python3")
@@ -65,6 +65,6 @@ func TestToolInDotLocalExposesOnlyItsLibraries(t *testing.T) {
 	}
 	want := []string{tool, filepath.Join(local, "lib")}
 	if got := InstallationPaths(tool); !slices.Equal(got, want) {
-		t.Errorf("readable are %v, want %v", got, want)
+		t.Errorf("got %v, want %v", got, want)
 	}
 }

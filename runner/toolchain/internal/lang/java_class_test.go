@@ -8,15 +8,15 @@ import (
 )
 
 // classFile writes a class with one method (The Java Virtual Machine
-// Specification, 4.1), so that versions and flags can be had that the compiler
-// at hand does not make.
+// Specification, 4.1), so that tests can use versions and flags that the installed
+// compiler does not produce.
 func classFile(major, access uint16, name, descriptor string) []byte {
 	out := binary.BigEndian.AppendUint32(nil, 0xCAFEBABE)
 	number := func(n uint16) { out = binary.BigEndian.AppendUint16(out, n) }
 	text := func(s string) { out = append(out, 1); number(uint16(len(s))); out = append(out, s...) }
 	number(0)
 	number(major)
-	number(5) // constants 1 to 4: two texts, and a long, which takes two places
+	number(5) // constants 1 to 4: two strings, and a long, which takes two slots
 	text(name)
 	text(descriptor)
 	out = append(out, 5, 0, 0, 0, 0, 0, 0, 0, 7)
@@ -34,21 +34,21 @@ func classFile(major, access uint16, name, descriptor string) []byte {
 }
 
 func TestMainMethodIsFoundAsJavaFindsIt(t *testing.T) {
-	const words = "([Ljava/lang/String;)V"
+	const stringArgs = "([Ljava/lang/String;)V"
 	for _, c := range []struct {
 		why              string
 		major, access    uint16
 		name, descriptor string
 		want             bool
 	}{
-		{"public static", 61, 0x0009, "main", words, true},
-		{"static, not public: Java 21 and later start it", 65, 0x0008, "main", words, true},
-		{"private", 61, 0x000A, "main", words, false},
-		{"of an instance, before Java 25", 61, 0x0001, "main", words, false},
-		{"of an instance, Java 25", 69, 0x0000, "main", words, true},
+		{"public static", 61, 0x0009, "main", stringArgs, true},
+		{"static, not public: Java 21 and later start it", 65, 0x0008, "main", stringArgs, true},
+		{"private", 61, 0x000A, "main", stringArgs, false},
+		{"of an instance, before Java 25", 61, 0x0001, "main", stringArgs, false},
+		{"of an instance, Java 25", 69, 0x0000, "main", stringArgs, true},
 		{"without arguments, before Java 25", 61, 0x0009, "main", "()V", false},
 		{"without arguments, Java 25", 69, 0x0000, "main", "()V", true},
-		{"another name", 61, 0x0009, "Main", words, false},
+		{"another name", 61, 0x0009, "Main", stringArgs, false},
 		{"another result", 61, 0x0009, "main", "([Ljava/lang/String;)I", false},
 	} {
 		if got := hasMain(classFile(c.major, c.access, c.name, c.descriptor)); got != c.want {
@@ -57,7 +57,7 @@ func TestMainMethodIsFoundAsJavaFindsIt(t *testing.T) {
 	}
 }
 
-func TestDamagedClassHasNoMainAndDoesNoHarm(t *testing.T) {
+func TestCorruptClassHasNoMainAndDoesNotPanic(t *testing.T) {
 	whole := classFile(61, 0x0009, "main", "([Ljava/lang/String;)V")
 	for n := range whole {
 		if hasMain(whole[:n]) {

@@ -7,7 +7,7 @@ import (
 	"isrgrade/runner/toolchain/internal/fileinfo"
 )
 
-func TestTheRightProgramsUseNoLibrary(t *testing.T) {
+func TestAcceptedProgramsUseNoLibrary(t *testing.T) {
 	files, _ := filepath.Glob("../../../../submissions/*/accepted/*.*")
 	if len(files) == 0 {
 		t.Fatal("found no programs")

@@ -7,8 +7,8 @@ import (
 	"testing"
 )
 
-// mark matches {mark} in the words of a command.
-var mark = regexp.MustCompile(`\{[^}]*\}`)
+// placeholderPattern matches a {placeholder} in a command.
+var placeholderPattern = regexp.MustCompile(`\{[^}]*\}`)
 
 func TestEveryRowOfTheTableIsComplete(t *testing.T) {
 	general := []string{"{main}", "{sources}", "{folder}", "{out}", "{program}", "{product}", "{cache}", "{standard}"}
@@ -24,7 +24,7 @@ func TestEveryRowOfTheTableIsComplete(t *testing.T) {
 				t.Errorf("%s: the tool %q lacks a candidate, what to install, or how to ask its version", l.Name, n.Role)
 			}
 		}
-		for _, used := range mark.FindAllString(l.Build+" "+l.Run+" "+strings.Join(l.BuildEnv, " "), -1) {
+		for _, used := range placeholderPattern.FindAllString(l.Build+" "+l.Run+" "+strings.Join(l.BuildEnv, " "), -1) {
 			if !slices.Contains(known, used) {
 				t.Errorf("%s uses %s, which nothing replaces", l.Name, used)
 			}
@@ -49,7 +49,7 @@ func TestInterpreterOfALanguageIsKnownWithAnyVersion(t *testing.T) {
 		"ruby3.1": "Ruby", "sh": "", "java": "", "": "", "3": "",
 	} {
 		if l, _ := InterpretedBy(name); l.Name != want {
-			t.Errorf("%q is of %q, want %q", name, l.Name, want)
+			t.Errorf("InterpretedBy(%q) = %q, want %q", name, l.Name, want)
 		}
 	}
 }

@@ -29,18 +29,18 @@ func TestOnlyAMiseFileOfPlainVersionsIsObeyed(t *testing.T) {
 			}
 			finder := NewFinder("")
 			if finder.UseProject(t.Context(), filepath.Join(folder, "lab")); (finder.dir != "/") != obeyed {
-				t.Errorf("%s with %.60q: tools are asked in %s", name, text, finder.dir)
+				t.Errorf("%s with %.60q: tools are probed in %s", name, text, finder.dir)
 			}
 		}
 	}
 }
 
 func TestFailedProbeIsNotCached(t *testing.T) {
-	finder, asked := NewFinder(""), 0
+	finder, probes := NewFinder(""), 0
 	for _, answer := range []Tool{{Failure: "it timed out"}, {Path: "/bin/cc"}, {Path: "/bin/other"}} {
-		_, _ = finder.Cached("cc", func() (Tool, error) { asked++; return answer, nil })
+		_, _ = finder.Cached("cc", func() (Tool, error) { probes++; return answer, nil })
 	}
-	if asked != 2 {
-		t.Errorf("asked %d times; want twice, until it answered", asked)
+	if probes != 2 {
+		t.Errorf("probed %d times; want 2: one failure and one success", probes)
 	}
 }

@@ -22,22 +22,22 @@ func TestOneVersionIsKeptAndTheOthersAreListed(t *testing.T) {
 	for _, test := range []struct {
 		why            string
 		files          map[string]string
-		sources, extra []string // what is taken, and what is told besides
+		sources, extra []string // the expected Sources and Unused
 	}{
 		{"a browser's copy", map[string]string{"leader.py": "", "leader (1).py": ""}, []string{"leader.py"}, []string{"leader (1).py"}},
 		{"a copy of a file with any name", map[string]string{"ada.py": "", "ada(2).py": ""}, []string{"ada.py"}, []string{"ada(2).py"}},
 		{"a later version", map[string]string{"leader.py": "x = 1", "leader_final.py": ""}, []string{"leader.py"}, []string{"leader_final.py"}},
 		{"two main files", map[string]string{"main.py": "leader = 1  # from leader to follower\n", "leader.py": ""}, []string{"main.py"}, []string{"leader.py"}},
-		{"a module is a part", map[string]string{"main.py": "import sys\nfrom leader import Log\n", "leader.py": "import log", "log.py": ""}, []string{"main.py"}, nil},
+		{"an imported module is not a version", map[string]string{"main.py": "import sys\nfrom leader import Log\n", "leader.py": "import log", "log.py": ""}, []string{"main.py"}, nil},
 		{"a module of JavaScript", map[string]string{"main.js": "const { Log } = require('./log.js')\n", "log.js": ""}, []string{"main.js"}, nil},
-		{"a test is no version", map[string]string{"leader.py": "", "test_leader.py": ""}, []string{"leader.py"}, nil},
+		{"a test is not a version", map[string]string{"leader.py": "", "test_leader.py": ""}, []string{"leader.py"}, nil},
 		{"two programs in C", map[string]string{"leader.c": c, "leader_old.c": oldC}, []string{"leader.c"}, []string{"leader_old.c"}},
 		{"copies of a project in C", map[string]string{"a.c": partC, "a (1).c": partC, "main.c": c, "main (1).c": c}, []string{"main.c", "a.c"}, []string{"a (1).c", "main (1).c"}},
 		{"a project in C", map[string]string{"a.c": partC, "main.c": c}, []string{"a.c", "main.c"}, nil},
 		{"two programs in C++", map[string]string{"leader.cpp": c, "try.cpp": "auto main() -> int\n{\n}\n"}, []string{"leader.cpp"}, []string{"try.cpp"}},
 		{"two programs in Go", map[string]string{"leader.go": goMain, "leader2.go": goMain, "log.go": "package main\n"}, []string{"leader.go", "log.go"}, []string{"leader2.go"}},
 		{"main in an included file", map[string]string{"leader.c": `#include "body.h"`, "body.h": c, "try.c": c}, []string{"leader.c"}, []string{"try.c"}},
-		{"nothing tells which", map[string]string{"try1.c": c, "try2.c": c}, nil, nil},
+		{"ambiguous", map[string]string{"try1.c": c, "try2.c": c}, nil, nil},
 	} {
 		folder := t.TempDir()
 		for name, text := range test.files {
@@ -48,10 +48,10 @@ func TestOneVersionIsKeptAndTheOthersAreListed(t *testing.T) {
 		r, err := Recognize(&workspace.Dir{Src: folder, Folder: folder}, "it")
 		var usage *failure.UsageError
 		if test.sources == nil && (!errors.As(err, &usage) || !strings.Contains(usage.What, "main function")) {
-			t.Errorf("%s: the error is %v; want one that says so", test.why, err)
+			t.Errorf("%s: the error is %v; want a *UsageError about the main function", test.why, err)
 		}
 		if !slices.Equal(r.Sources, test.sources) || !slices.Equal(r.Unused, test.extra) {
-			t.Errorf("%s: %q are taken and %q told (%v); want %q and %q", test.why, r.Sources, r.Unused, err, test.sources, test.extra)
+			t.Errorf("%s: got sources %q and unused %q (%v); want %q and %q", test.why, r.Sources, r.Unused, err, test.sources, test.extra)
 		}
 	}
 }
