@@ -8,7 +8,7 @@ import (
 	reference "isrgrade/reference/isr"
 )
 
-// staticField makes one field of a follower a single variable.
+// staticField returns a fault that shares one field among all followers, like a static variable.
 func staticField(field func(*reference.Replica) *int64) func(*reference.Rules) {
 	return func(r *reference.Rules) {
 		remember := r.Remember
@@ -21,7 +21,7 @@ func staticField(field func(*reference.Replica) *int64) func(*reference.Rules) {
 	}
 }
 
-// minimumOver computes the HW from a part of the followers.
+// minimumOver returns a fault that computes the HW from a subset of the followers.
 func minimumOver(part func(followers []reference.Replica) []reference.Replica) func(*reference.Rules) {
 	return func(r *reference.Rules) {
 		r.HighWatermark = func(_ *reference.Config, s *reference.State, _ int64) int64 {
@@ -46,7 +46,7 @@ func checksOnlyTheLast(r *reference.Rules) {
 	}
 }
 
-// printsALocalHW has a STATUS that computes the HW for its reply alone.
+// printsALocalHW makes STATUS compute the HW for its reply without storing it.
 func printsALocalHW(r *reference.Rules) {
 	r.Steps.Status = []reference.Action{reference.ShrinkISR, reference.Print}
 	var state *reference.State
@@ -58,7 +58,7 @@ func printsALocalHW(r *reference.Rules) {
 	r.ReportedHW = func(hw int64) int64 { return max(hw, smallest(nil, state, 0)) }
 }
 
-// The programs are written here, not made from edits.
+// The faults are written by hand, independently of the edits that the diagnosis tries.
 func TestHandWrittenFaultsAreDescribedAsBehaviors(t *testing.T) {
 	losesHW := func(r *reference.Rules) { r.Advance = func(hw, _ int64) int64 { return hw } }
 	for _, test := range []struct {
@@ -82,7 +82,7 @@ func TestHandWrittenFaultsAreDescribedAsBehaviors(t *testing.T) {
 			result := gradeProgram(t, builtInSuite(t), programOf(rules))
 			if len(result.Behavior) != 1 || !strings.Contains(result.Behavior[0].Does, test.want) || result.Behavior[0].Counterexample == nil ||
 				!slices.Equal(ids(result), test.names) || slices.Contains(result.NotBegun, "2-fetch") != (result.Behavior[0].NotBegun == "2-fetch") || result.Remaining != nil {
-				t.Errorf("named %q, with %q not begun and %+v left, and said\n%s", ids(result), result.NotBegun, result.Remaining, behaviorTexts(result))
+				t.Errorf("named %q, not begun %q, residual %+v, behaviors:\n%s", ids(result), result.NotBegun, result.Remaining, behaviorTexts(result))
 			}
 		})
 	}

@@ -16,7 +16,7 @@ import (
 	"isrgrade/runner"
 )
 
-// behaviorTexts joins all that a result says the program does.
+// behaviorTexts joins the texts of all behaviors in a result.
 func behaviorTexts(result Result) string {
 	var all []string
 	for _, b := range result.Behavior {
@@ -28,7 +28,7 @@ func behaviorTexts(result Result) string {
 	return strings.Join(all, "\n")
 }
 
-// The programs are written here, not made from edits.
+// The faults are written by hand, independently of the edits that the diagnosis tries.
 func TestAFaultWithoutANameIsDescribed(t *testing.T) {
 	storesOffset := func(r *reference.Rules) {
 		r.Remember = func(s *reference.State, i int, t, offset int64) {
@@ -57,17 +57,17 @@ func TestAFaultWithoutANameIsDescribed(t *testing.T) {
 			result := gradeProgram(t, builtInSuite(t), programOf(rules))
 			missing := slices.ContainsFunc(test.want, func(words string) bool { return !strings.Contains(behaviorTexts(result), words) })
 			if missing || !slices.Equal(ids(result), test.names) || result.Remaining != nil {
-				t.Errorf("named %q, with %+v left, and said\n%s\nwant %q and %q", ids(result), result.Remaining, behaviorTexts(result), test.names, test.want)
+				t.Errorf("named %q, residual %+v, behaviors:\n%s\nwant %q and %q", ids(result), result.Remaining, behaviorTexts(result), test.names, test.want)
 			}
 		})
 	}
 }
 
-// Twice the limit is no edit, though a constant limit fits some cases.
+// No edit doubles LAG_MAX, although a constant limit fits some cases.
 func TestAFaultThatNoEditReproducesIsNotDescribed(t *testing.T) {
-	result := gradeProgram(t, builtInSuite(t), programOf(besides(t, func(lagMax int64) int64 { return 2 * lagMax })))
+	result := gradeProgram(t, builtInSuite(t), programOf(withLagLimit(t, func(lagMax int64) int64 { return 2 * lagMax })))
 	if len(result.Behavior) > 0 || result.Remaining == nil {
-		t.Errorf("said %q, with %+v left", behaviorTexts(result), result.Remaining)
+		t.Errorf("behaviors %q, residual %+v; want only a residual", behaviorTexts(result), result.Remaining)
 	}
 }
 
@@ -94,7 +94,8 @@ func randomEdits(random *rand.Rand, suite *Suite) (mutations []frame.Mutation) {
 	return mutations
 }
 
-// checkMinimal runs the program without each command of a trace that is said to be minimal.
+// checkMinimal checks that a counterexample fails and, if it is 1-minimal, that it passes when any
+// one command is removed.
 func checkMinimal(t *testing.T, suite *Suite, mutations []frame.Mutation, example *Counterexample) {
 	t.Helper()
 	trace, err := suite.exercise.Parse("counterexample", []byte(example.Trace))
@@ -114,7 +115,7 @@ func checkMinimal(t *testing.T, suite *Suite, mutations []frame.Mutation, exampl
 	}
 }
 
-func TestRandomEditsGetTrueTracesAndMostlyAnExplanation(t *testing.T) {
+func TestRandomEditsGetValidTracesAndAreMostlyExplained(t *testing.T) {
 	suite, random, programs := builtInSuite(t), rand.New(rand.NewPCG(7, 7)), 12
 	if tier.Large() {
 		programs = 400

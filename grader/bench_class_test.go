@@ -13,10 +13,9 @@ import (
 // classSize is how many submissions BenchmarkClassOverhead has.
 const classSize = 1000
 
-// What it costs to grade a class besides its runs, by as many goroutines as there are
-// cores and with one suite, as a batch does. A third of the programs are right; the others
-// make one to three mistakes, drawn anew for each. The programs answer without being
-// started.
+// BenchmarkClassOverhead measures the cost of grading a class, excluding process runs. Like a
+// batch, it shares one suite among GOMAXPROCS goroutines. A third of the simulated programs are
+// correct; the others have one to three random mistakes.
 func BenchmarkClassOverhead(b *testing.B) {
 	found, err := theExercise().BuiltIn()
 	if err != nil {
@@ -46,9 +45,9 @@ func classOf(suite *Suite) []diagnosis.Hypothesis {
 func gradeClass(b *testing.B, suite *Suite, class []diagnosis.Hypothesis) {
 	var group errgroup.Group
 	group.SetLimit(runtime.GOMAXPROCS(0))
-	for _, set := range class {
+	for _, hypothesis := range class {
 		group.Go(func() error {
-			gradeHypothesis(b, suite, set)
+			gradeHypothesis(b, suite, hypothesis)
 			return nil
 		})
 	}

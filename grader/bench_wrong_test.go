@@ -4,8 +4,8 @@ import (
 	"testing"
 )
 
-// What grading a wrong program costs besides its runs, with a suite made anew, as a
-// check of one program does.
+// BenchmarkDiagnosisOverhead measures the cost of grading a wrong program, excluding process runs.
+// Like a single check, it builds a new suite each time.
 func BenchmarkDiagnosisOverhead(b *testing.B) {
 	found, err := theExercise().BuiltIn()
 	if err != nil {

@@ -8,29 +8,28 @@ import (
 	"isrgrade/grader/internal/trial"
 )
 
-// What is told of a set of mistakes that was found.
 func TestAbsentMistakesAreNotNamed(t *testing.T) {
 	suite := builtInSuite(t)
-	track := suite.engine()
+	engine := suite.engine()
 	for _, row := range []struct {
 		found, named, notBegun []string
 		why                    string
 	}{
-		{[]string{"1-log", "hw-off-by-one"}, nil, []string{"1-log"}, "in a log that stays empty mistakes look alike"},
+		{[]string{"1-log", "hw-off-by-one"}, nil, []string{"1-log"}, "mistakes are indistinguishable while the log is empty"},
 		{[]string{"1-log", "never-shrinks"}, nil, []string{"1-log", "3-shrink"}, "neither stage is written"},
 		{[]string{"2-fetch", "never-shrinks"}, nil, []string{"2-fetch", "3-shrink"}, "the stage before it is not written either"},
-		{[]string{"2-fetch", "min-isr-strict"}, []string{"min-isr-strict"}, []string{"2-fetch"}, "a stage was written out of its turn, and wrongly"},
-		{[]string{"never-shrinks", "never-rejoins"}, []string{"never-shrinks", "never-rejoins"}, []string{"3-shrink", "5-rejoin"}, "rules that are missing have names too"},
-		{[]string{"hw-decreases", "shrink-at-limit"}, []string{"hw-decreases", "shrink-at-limit"}, nil, "one shortcut is a mistake like another"},
-		{[]string{"hw-decreases", "never-shrinks"}, []string{"hw-decreases", "never-shrinks"}, []string{"3-shrink"}, "one shortcut beside one stage that is not begun"},
-		{[]string{"hw-decreases", "never-shrinks", "min-isr-ignored"}, []string{"hw-decreases", "never-shrinks", "min-isr-ignored"}, []string{"3-shrink", "6-high-watermark", "7-min-isr"}, "where two other stages are missing it is one as well"},
+		{[]string{"2-fetch", "min-isr-strict"}, []string{"min-isr-strict"}, []string{"2-fetch"}, "a later stage was written first, with a mistake"},
+		{[]string{"never-shrinks", "never-rejoins"}, []string{"never-shrinks", "never-rejoins"}, []string{"3-shrink", "5-rejoin"}, "missing rules have names too"},
+		{[]string{"hw-decreases", "shrink-at-limit"}, []string{"hw-decreases", "shrink-at-limit"}, nil, "a single shortcut is an ordinary mistake"},
+		{[]string{"hw-decreases", "never-shrinks"}, []string{"hw-decreases", "never-shrinks"}, []string{"3-shrink"}, "one shortcut and one missing stage"},
+		{[]string{"hw-decreases", "never-shrinks", "min-isr-ignored"}, []string{"hw-decreases", "never-shrinks", "min-isr-ignored"}, []string{"3-shrink", "6-high-watermark", "7-min-isr"}, "with two other stages missing, a shortcut counts as a missing stage"},
 	} {
-		var set diagnosis.Hypothesis
+		var hypothesis diagnosis.Hypothesis
 		for _, id := range row.found {
-			set = set.With(diagnosis.Mutation{Entry: track.Find(id)})
+			hypothesis = hypothesis.With(diagnosis.Mutation{Entry: engine.Find(id)})
 		}
 		var result Result
-		suite.addClaims(&result, diagnosis.Verdict{Named: set, Certain: true}, nil)
+		suite.addClaims(&result, diagnosis.Verdict{Named: hypothesis, Certain: true}, nil)
 		named := ids(result)
 		slices.Sort(named)
 		slices.Sort(row.named)
@@ -40,67 +39,66 @@ func TestAbsentMistakesAreNotNamed(t *testing.T) {
 	}
 }
 
-// A stage is begun or not: a program does not behave a little like one.
+// A stage is either begun or not, so a program cannot merely resemble a missing stage.
 func TestLikenessListsNoMissingStage(t *testing.T) {
 	suite := builtInSuite(t)
-	track := suite.engine()
-	like := diagnosis.Hypothesis{{Entry: track.Find("2-fetch")}, {Entry: track.Find("shrink-at-limit")}}
+	engine := suite.engine()
+	like := diagnosis.Hypothesis{{Entry: engine.Find("2-fetch")}, {Entry: engine.Find("shrink-at-limit")}}
 	var result Result
 	suite.addClaims(&result, diagnosis.Verdict{Likeness: like}, nil)
 	if want := []string{"shrink-at-limit"}; !slices.Equal(result.Likeness, want) {
-		t.Errorf("it is like %v, want %v", result.Likeness, want)
+		t.Errorf("Likeness = %v, want %v", result.Likeness, want)
 	}
 }
 
-// Of two mistakes the one that costs most points is told first, wherever it stands in the
-// catalogue.
+// The mistake that costs more points is reported first, regardless of the catalogue's order.
 func TestCostliestMistakeComesFirst(t *testing.T) {
 	suite := builtInSuite(t)
-	track := suite.engine()
+	engine := suite.engine()
 	failed := make([]trial.Run, len(suite.cases))
 	for i, c := range suite.cases {
 		failed[i] = trial.Run{Case: c, Verdict: trial.WrongAnswer}
 	}
-	turned := 0 // pairs whose order in the catalogue is the other one
+	reordered := 0 // pairs that are not reported in catalogue order
 	for _, pair := range [][2]string{{"shrink-at-limit", "never-shrinks"}, {"never-shrinks", "hw-decreases"}, {"early-rejoin", "hw-off-by-one"}, {"shrink-at-limit", "hw-off-by-one"}} {
-		set := diagnosis.Hypothesis{{Entry: track.Find(pair[0])}}
-		if other := track.Find(pair[1]); track.Allows(set, other) {
-			set = set.With(diagnosis.Mutation{Entry: other})
+		hypothesis := diagnosis.Hypothesis{{Entry: engine.Find(pair[0])}}
+		if other := engine.Find(pair[1]); engine.Allows(hypothesis, other) {
+			hypothesis = hypothesis.With(diagnosis.Mutation{Entry: other})
 		}
 		var result Result
-		suite.addClaims(&result, diagnosis.Verdict{Named: set, Certain: true}, failed)
-		told := result.Mistakes
-		if len(told) < 2 {
+		suite.addClaims(&result, diagnosis.Verdict{Named: hypothesis, Certain: true}, failed)
+		reported := result.Mistakes
+		if len(reported) < 2 {
 			continue
 		}
-		if told[0].Costs < told[1].Costs {
-			t.Errorf("%s, which costs %s, is told before %s, which costs %s", told[0].ID, told[0].Costs, told[1].ID, told[1].Costs)
+		if reported[0].Costs < reported[1].Costs {
+			t.Errorf("%s, which costs %s, is reported before %s, which costs %s", reported[0].ID, reported[0].Costs, reported[1].ID, reported[1].Costs)
 		}
-		if told[0].ID != track.IDs(set)[0] {
-			turned++
+		if reported[0].ID != engine.IDs(hypothesis)[0] {
+			reordered++
 		}
 	}
-	if turned == 0 {
-		t.Error("every pair stands in the catalogue as it is to be told: this test could not fail")
+	if reordered == 0 {
+		t.Error("every pair is already in catalogue order, so the test is vacuous")
 	}
 }
 
 func TestMistakeWithEquallySmallAlternativeIsNotCertain(t *testing.T) {
 	suite := builtInSuite(t)
-	setOf := func(ids ...string) (set diagnosis.Hypothesis) {
+	hypothesisOf := func(ids ...string) (hypothesis diagnosis.Hypothesis) {
 		for _, id := range ids {
-			set = set.With(diagnosis.Mutation{Entry: suite.engine().Find(id)})
+			hypothesis = hypothesis.With(diagnosis.Mutation{Entry: suite.engine().Find(id)})
 		}
-		return set
+		return hypothesis
 	}
-	named := setOf("any-fetch-counts", "follower-leo-never-back")
+	named := hypothesisOf("any-fetch-counts", "follower-leo-never-back")
 	for _, row := range []struct {
 		same      diagnosis.Hypothesis
 		ambiguous string
 		why       string
 	}{
-		{setOf("caught-up-at-hw", "follower-leo-never-back"), "any-fetch-counts", "what both readings have stays certain"},
-		{setOf("caught-up-at-hw", "rejoin-resets-clock", "follower-leo-never-back"), "", "a reading with more mistakes is no rival"},
+		{hypothesisOf("caught-up-at-hw", "follower-leo-never-back"), "any-fetch-counts", "a mistake common to both hypotheses stays certain"},
+		{hypothesisOf("caught-up-at-hw", "rejoin-resets-clock", "follower-leo-never-back"), "", "a larger hypothesis is not an alternative"},
 	} {
 		var result Result
 		suite.addClaims(&result, diagnosis.Verdict{Named: named, Certain: true, Same: []diagnosis.Hypothesis{row.same}}, nil)
@@ -109,7 +107,7 @@ func TestMistakeWithEquallySmallAlternativeIsNotCertain(t *testing.T) {
 		}
 		for _, claim := range result.Mistakes {
 			if want := claim.ID == row.ambiguous; claim.Rivalled != want || claim.Certain == want {
-				t.Errorf("%s: certain %v, rivalled %v; %s", claim.ID, claim.Certain, claim.Rivalled, row.why)
+				t.Errorf("%s: certain %v, ambiguous %v; %s", claim.ID, claim.Certain, claim.Rivalled, row.why)
 			}
 		}
 	}

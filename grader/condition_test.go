@@ -12,7 +12,7 @@ import (
 	"isrgrade/runner"
 )
 
-// wrongWhen returns rules that also print the wrong word for writes in the states that pass the test.
+// wrongWhen returns rules that also print the wrong WRITES value in states that satisfy test.
 func wrongWhen(rules isr.Rules, test func(*isr.Config, *isr.State) bool) isr.Rules {
 	judged, accepts := rules.JudgedISR, rules.AcceptsWrites
 	var state *isr.State
@@ -21,21 +21,21 @@ func wrongWhen(rules isr.Rules, test func(*isr.Config, *isr.State) bool) isr.Rul
 	return rules
 }
 
-// conditionOf looks for the condition of a program whose mistakes are known.
+// conditionOf returns the failure condition found for a program with the named mistakes.
 func conditionOf(t *testing.T, program runner.Runner, budget int, named ...string) *Condition {
 	t.Helper()
-	suite, on := builtInSuite(t), []runner.Runner{program}
+	suite, runners := builtInSuite(t), []runner.Runner{program}
 	options := Options{Limits: runner.DefaultLimits(), ExperimentRuns: budget}
-	runs, err := runAll(t.Context(), on, Program{}, suite.cases, options, nil)
+	runs, err := runAll(t.Context(), runners, Program{}, suite.cases, options, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	var set diagnosis.Hypothesis
+	var hypothesis diagnosis.Hypothesis
 	for _, id := range named {
-		set = set.With(diagnosis.Mutation{Entry: suite.engine().Find(id)})
+		hypothesis = hypothesis.With(diagnosis.Mutation{Entry: suite.engine().Find(id)})
 	}
-	e := newExperimenter(on, Program{Language: "Java"}, options)
-	found, err := suite.findCondition(t.Context(), e, set, runs)
+	e := newExperimenter(runners, Program{Language: "Java"}, options)
+	found, err := suite.findCondition(t.Context(), e, hypothesis, runs)
 	if err != nil || e.runsLeft < 0 {
 		t.Fatalf("%d runs are left of %d: %v", e.runsLeft, budget, err)
 	}
@@ -138,6 +138,6 @@ func TestACrashAndAnUnscoredFailureGetTheirCondition(t *testing.T) {
 		t.Errorf("for the unscored trace, %s and %+v", result.Verdict, result.FailsWhen)
 	}
 	if found := gradeProgram(t, builtInSuite(t), programOf(rulesWith(t, "never-rejoins"))).FailsWhen; found != nil {
-		t.Errorf("beside a certain name, found %+v", found)
+		t.Errorf("with a certain mistake, found %+v, want no condition", found)
 	}
 }

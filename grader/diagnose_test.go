@@ -14,7 +14,7 @@ import (
 func TestEveryMistakeIsNamedWithCertaintyAndShownByAShortestTrace(t *testing.T) {
 	for _, mistake := range mistakes.All() {
 		t.Run(mistake.ID, func(t *testing.T) {
-			result := gradedWith(t, mistake).alone
+			result := gradedWith(t, mistake).plain
 			if len(result.Mistakes) != 1 || result.Mistakes[0].ID != mistake.ID || !result.Mistakes[0].Certain {
 				t.Fatalf("claims are %+v, want %s alone, certain", result.Mistakes, mistake.ID)
 			}
@@ -29,24 +29,24 @@ func TestEveryMistakeIsNamedWithCertaintyAndShownByAShortestTrace(t *testing.T) 
 	}
 }
 
-// gradings is what comes of a program with one of the lesson's mistakes: when nobody waits
-// for it, the same of one that plays by the model, and when a student waits.
-type gradings struct{ alone, byModel, staged Result }
+// gradings holds three results for one of the lesson's mistakes: with default options, with default
+// options on the simulator, and stage by stage.
+type gradings struct{ plain, simulated, staged Result }
 
-// gradedOnce holds the gradings of each mistake, by its id.
-var gradedOnce sync.Map
+// gradingsCache maps a mistake's id to its gradings.
+var gradingsCache sync.Map
 
-// gradedWith grades a mistake for all tests that look at it, once, and one way directly after
-// the other: what is found out for the first is still remembered for the others.
+// gradedWith returns the gradings of a mistake, computed once for all tests. The three run
+// consecutively so that the later ones reuse the diagnosis's cache.
 func gradedWith(t *testing.T, mistake mistakes.Mistake) gradings {
 	t.Helper()
-	if known, found := gradedOnce.Load(mistake.ID); found {
+	if known, found := gradingsCache.Load(mistake.ID); found {
 		return known.(gradings)
 	}
 	suite, program := builtInSuite(t), programOf(mistakes.Apply(mistake))
 	model := simulatedProgram(suite, frame.Mutation{Entry: suite.exercise.Find(mistake.ID)})
-	graded := gradings{gradeProgram(t, suite, program), gradeProgram(t, suite, model), gradeWith(t, waiting, program)}
-	gradedOnce.Store(mistake.ID, graded)
+	graded := gradings{gradeProgram(t, suite, program), gradeProgram(t, suite, model), gradeWith(t, interactiveOptions, program)}
+	gradingsCache.Store(mistake.ID, graded)
 	return graded
 }
 
@@ -86,8 +86,7 @@ func TestARightProgramWithDebugPrintsMakesNoMistake(t *testing.T) {
 	}
 }
 
-// A starter that does nothing at FETCH and never shrinks is not begun; nothing in it is
-// a mistake yet.
+// A starter that ignores FETCH and never shrinks the ISR has missing stages, not mistakes.
 func TestEmptyProgramHasNoNamedMistake(t *testing.T) {
 	rules := rulesWith(t, "never-shrinks", "min-isr-ignored")
 	rules.HighWatermark = func(*reference.Config, *reference.State, int64) int64 { return 0 }
@@ -97,7 +96,7 @@ func TestEmptyProgramHasNoNamedMistake(t *testing.T) {
 	}
 }
 
-// What a program did not come to print speaks neither for nor against a mistake.
+// Output that a crash cut off is evidence neither for nor against a mistake.
 func TestTruncatedRunDoesNotRefuteAMistake(t *testing.T) {
 	mistake, _ := mistakes.ByID("early-rejoin")
 	program := programOf(mistakes.Apply(mistake))

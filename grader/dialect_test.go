@@ -13,8 +13,8 @@ import (
 	"isrgrade/runner"
 )
 
-// courseRunner is a program in the course's format that plays by the handout's catalogue, in
-// which the course's open choices are mistakes.
+// courseRunner is a program in the course's dialect that simulates entries of the handout's
+// catalogue, which lists the behaviors that the course leaves unspecified as mistakes.
 type courseRunner struct {
 	faults.Runner
 	ids []string
@@ -49,18 +49,19 @@ func courseSuite(t *testing.T) *Suite {
 	return suite
 }
 
-// showsBeside says that a case tells a program with all these ids from one without the first:
-// one mistake can hide another.
-func showsBeside(suite *Suite, id string, all []string) bool {
+// isObservable reports whether removing id from the mistakes in all changes the output on some
+// case. One mistake can mask another.
+func isObservable(suite *Suite, id string, all []string) bool {
 	handout := theExercise()
 	with, _ := handout.ParseMutations(all...)
-	without, _ := handout.ParseMutations(slices.DeleteFunc(slices.Clone(all), func(one string) bool { return one == id })...)
+	without, _ := handout.ParseMutations(slices.DeleteFunc(slices.Clone(all), func(other string) bool { return other == id })...)
 	return slices.ContainsFunc(suite.cases, func(c trial.Case) bool {
 		return !slices.EqualFunc(c.Trace.RepliesOf(handout.NewPlayer(with...)), c.Trace.RepliesOf(handout.NewPlayer(without...)), slices.Equal)
 	})
 }
 
-// gradeInCourse checks that a program with a choice and some mistakes is told just the mistakes.
+// gradeInCourse checks that a program with an unspecified behavior (choice) and some mistakes is
+// diagnosed with exactly those mistakes.
 func gradeInCourse(t *testing.T, suite *Suite, choice string, mistakes ...string) {
 	t.Helper()
 	program := &courseRunner{faults.Runner{Exercise: suite.exercise}, slices.Concat(mistakes, strings.Fields(choice))}
@@ -70,7 +71,7 @@ func gradeInCourse(t *testing.T, suite *Suite, choice string, mistakes ...string
 		named = append(named, claim.ID)
 	}
 	falseName := slices.ContainsFunc(named, func(id string) bool { return !slices.Contains(mistakes, id) })
-	missed := slices.ContainsFunc(mistakes, func(id string) bool { return !slices.Contains(named, id) && showsBeside(suite, id, program.ids) })
+	missed := slices.ContainsFunc(mistakes, func(id string) bool { return !slices.Contains(named, id) && isObservable(suite, id, program.ids) })
 	if err != nil || falseName || missed || (result.Score == totalPoints) != (len(mistakes) == 0) {
 		t.Errorf("%q with %q: %v points, named %q or %q, %v %s", mistakes, choice, result.Score, named, result.PrintsTheSame, err, result.Error)
 	}
@@ -84,8 +85,8 @@ func gradeInCourse(t *testing.T, suite *Suite, choice string, mistakes ...string
 func TestEachMistakeIsNamedInTheCoursesDialect(t *testing.T) {
 	t.Parallel()
 	suite := courseSuite(t)
-	for _, words := range suite.exercise.Catalogue {
-		gradeInCourse(t, suite, "", words.ID)
+	for _, metadata := range suite.exercise.Catalogue {
+		gradeInCourse(t, suite, "", metadata.ID)
 	}
 }
 
@@ -93,8 +94,8 @@ func TestUnspecifiedBehaviorIsNoMistake(t *testing.T) {
 	t.Parallel()
 	suite := courseSuite(t)
 	var warned []int
-	for entry, words := range suite.exercise.Catalogue {
-		if words.Lesson {
+	for entry, metadata := range suite.exercise.Catalogue {
+		if metadata.Lesson {
 			warned = append(warned, entry)
 		}
 	}

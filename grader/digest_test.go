@@ -9,9 +9,9 @@ import (
 	"isrgrade/grader"
 )
 
-func TestTheDigestsOfASuiteDependOnAllThatAResultDependsOn(t *testing.T) {
+func TestSuiteDigestsCoverAllInputs(t *testing.T) {
 	text := "LAG_MAX 10\nMIN_ISR 1\nREPLICAS 1 2\nt=0 APPEND 3\nt=5 STATUS\n"
-	other := "LAG_MAX 11\nMIN_ISR 1\nREPLICAS 1 2\nt=0 APPEND 3\nt=5 STATUS\n" // the same right answer
+	other := "LAG_MAX 11\nMIN_ISR 1\nREPLICAS 1 2\nt=0 APPEND 3\nt=5 STATUS\n" // same expected output
 	digest := func(id, title, name, trace string, weight int64, hidden bool) [2]string {
 		t.Helper()
 		parsed, err := theExercise().Parse("trace", []byte(trace))
@@ -37,15 +37,15 @@ func TestTheDigestsOfASuiteDependOnAllThatAResultDependsOn(t *testing.T) {
 		"the weight": digest("a", "title", "name", text, 2, false), "whether it is hidden": digest("a", "title", "name", text, 1, true),
 	} {
 		if changed == first {
-			t.Errorf("%s does not count", what)
+			t.Errorf("changing %s does not change the digests", what)
 		}
 	}
 	if heavier := digest("a", "title", "name", text, 2, false); heavier[0] != first[0] {
-		t.Error("a weight counts as another case, so that programs would be run again")
+		t.Error("a weight changes the digest of the cases, which would cause programs to be rerun")
 	}
 }
 
-// theExercise is what these tests grade.
+// theExercise returns the exercise that these tests grade.
 func theExercise() *gen.Exercise {
 	exercise := lesson.Exercise()
 	return &exercise

@@ -6,10 +6,9 @@ import (
 	"isrgrade/reference/isr/mistakes"
 )
 
-// Each further run costs a student of a compiled program as much as a case: what is
-// certain of one mistake takes at most fourteen besides the probes, of which up to nine
-// refute the rules that nobody is known to write.
-const maxFurtherRuns = 14
+// maxExtraRuns bounds the runs, beyond cases and probes, needed to confirm one mistake. Up to
+// nine of them refute decoys. Each costs as much as a case.
+const maxExtraRuns = 14
 
 func TestOneMistakeNeedsFewExperiments(t *testing.T) {
 	suite := builtInSuite(t)
@@ -17,8 +16,8 @@ func TestOneMistakeNeedsFewExperiments(t *testing.T) {
 		program := programOf(mistakes.Apply(mistake))
 		result := gradeProgram(t, suite, program)
 		further := *program.calls - len(suite.cases) - len(suite.probes)
-		if len(result.Mistakes) != 1 || !result.Mistakes[0].Certain || further > maxFurtherRuns {
-			t.Errorf("%s: claims %+v after %d further runs, want it certain after at most %d", mistake.ID, result.Mistakes, further, maxFurtherRuns)
+		if len(result.Mistakes) != 1 || !result.Mistakes[0].Certain || further > maxExtraRuns {
+			t.Errorf("%s: claims %+v after %d further runs, want it certain after at most %d", mistake.ID, result.Mistakes, further, maxExtraRuns)
 		}
 	}
 }

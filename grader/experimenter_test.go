@@ -11,7 +11,7 @@ import (
 
 func TestResultReportsDiagnosisDeadline(t *testing.T) {
 	suite := builtInSuite(t)
-	for name, one := range map[string]struct {
+	for name, test := range map[string]struct {
 		budget time.Duration
 		want   bool
 	}{
@@ -20,13 +20,13 @@ func TestResultReportsDiagnosisDeadline(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			program := programOf(mistakes.Apply(mistakes.All()[0]))
-			options := Options{Limits: runner.DefaultLimits(), ExperimentTime: one.budget}
+			options := Options{Limits: runner.DefaultLimits(), ExperimentTime: test.budget}
 			result, err := suite.Grade(t.Context(), []runner.Runner{program}, Program{Name: "test"}, options, nil)
 			if err != nil {
 				t.Fatal(err)
 			}
-			if result.EndedByClock != one.want {
-				t.Errorf("ended by the clock: %t, want %t", result.EndedByClock, one.want)
+			if result.EndedByClock != test.want {
+				t.Errorf("EndedByClock = %t, want %t", result.EndedByClock, test.want)
 			}
 		})
 	}
@@ -44,7 +44,7 @@ func TestExperimentLimitsFollowTheSlowestRun(t *testing.T) {
 	}{
 		{"a quick program", []trial.Run{ended(time.Millisecond)}, 250 * time.Millisecond},
 		{"a slow start", []trial.Run{ended(20 * time.Millisecond), ended(90 * time.Millisecond)}, 900 * time.Millisecond},
-		{"a run that hung says nothing", []trial.Run{ended(40 * time.Millisecond), hung}, 400 * time.Millisecond},
+		{"a timeout is ignored", []trial.Run{ended(40 * time.Millisecond), hung}, 400 * time.Millisecond},
 		{"near the limit", []trial.Run{ended(time.Second)}, 2 * time.Second},
 	} {
 		if got := experimentLimits(row.runs, runner.Limits{CPU: 2 * time.Second}).CPU; got != row.want {
@@ -60,7 +60,7 @@ func TestExperimentsStopAfterThreeTimeouts(t *testing.T) {
 		spent bool
 	}{{0, false}, {2, false}, {3, true}} {
 		if e.timeouts = row.hung; e.Spent() != row.spent {
-			t.Errorf("after %d runs that hung: spent is %t", row.hung, e.Spent())
+			t.Errorf("after %d timeouts: Spent() = %t", row.hung, e.Spent())
 		}
 	}
 }

@@ -21,7 +21,7 @@ func TestARightProgramGetsAHundredPoints(t *testing.T) {
 		t.Errorf("%s, %s of %s points; want accepted, 100 of 100", result.Verdict, result.Score, result.MaxScore)
 	}
 	if len(result.Mistakes)+len(result.Hints)+len(result.Leniencies) > 0 || result.Counterexample != nil {
-		t.Errorf("found fault with it: %+v %q %q", result.Mistakes, result.Hints, result.Leniencies)
+		t.Errorf("got mistakes %+v, hints %q, leniencies %q; want none", result.Mistakes, result.Hints, result.Leniencies)
 	}
 }
 
@@ -51,8 +51,8 @@ func TestStageWeightsAreThoseOfTheCases(t *testing.T) {
 	}
 }
 
-// ended gives a program that prints right lines and then ends as told.
-func ended(how runner.Outcome) *rulesRunner {
+// endingWith returns a program that prints the correct output and then ends with the given outcome.
+func endingWith(how runner.Outcome) *rulesRunner {
 	program := programOf(reference.Lesson())
 	program.edit = func(_ int, output string) runner.Outcome {
 		outcome := how
@@ -62,7 +62,7 @@ func ended(how runner.Outcome) *rulesRunner {
 	return program
 }
 
-func TestVerdictsComeFromHowTheRunEndedNotFromWhatWasPrinted(t *testing.T) {
+func TestVerdictDependsOnHowTheRunEnded(t *testing.T) {
 	for _, test := range []struct {
 		how    runner.Outcome
 		want   Verdict
@@ -77,7 +77,7 @@ func TestVerdictsComeFromHowTheRunEndedNotFromWhatWasPrinted(t *testing.T) {
 		{runner.Outcome{Ending: runner.OutputLimit}, OutputLimitExceeded, "more than 16.0 MiB"},
 	} {
 		t.Run(fmt.Sprint(test.want, test.reason), func(t *testing.T) {
-			result := gradeProgram(t, builtInSuite(t), ended(test.how))
+			result := gradeProgram(t, builtInSuite(t), endingWith(test.how))
 			if result.Verdict != test.want || !strings.Contains(result.Cases[0].Reason, test.reason) {
 				t.Errorf("%s, %q; want %s, %q", result.Verdict, result.Cases[0].Reason, test.want, test.reason)
 			}
@@ -85,7 +85,7 @@ func TestVerdictsComeFromHowTheRunEndedNotFromWhatWasPrinted(t *testing.T) {
 	}
 }
 
-// brokenRunner is a runner that fails itself.
+// brokenRunner is a runner whose Run always returns an error.
 type brokenRunner struct{ *rulesRunner }
 
 func (brokenRunner) Run(context.Context, runner.Spec, []byte, runner.Limits) (runner.Outcome, error) {
@@ -130,7 +130,7 @@ func TestNarrowedSuiteKeepsThePointsOfItsCases(t *testing.T) {
 	}
 }
 
-// A program that is given up early is told of the same hidden cases as others.
+// HiddenCases includes the cases that were skipped because grading stopped early.
 func TestHiddenCasesCountWhetherTheyWereRunOrNot(t *testing.T) {
 	found, err := theExercise().BuiltIn()
 	if err != nil {
@@ -152,7 +152,7 @@ func TestHiddenCasesCountWhetherTheyWereRunOrNot(t *testing.T) {
 	}
 }
 
-func TestStoppedGradingGivesNoResult(t *testing.T) {
+func TestCanceledGradingReturnsTheContextError(t *testing.T) {
 	ctx, cancel := context.WithCancel(context.Background())
 	cancel()
 	_, err := builtInSuite(t).Grade(ctx, []runner.Runner{programOf(reference.Lesson())}, Program{}, Options{}, nil)
@@ -177,7 +177,7 @@ func TestAProgramThatAnswersDifferentlyIsFlakyAndNothingIsCertain(t *testing.T) 
 	}
 }
 
-// coinRunner is a program that decides at each start which of two it is.
+// coinRunner randomly runs one of two programs each time.
 type coinRunner struct {
 	*rulesRunner
 	other *rulesRunner
@@ -191,7 +191,7 @@ func (c *coinRunner) Run(ctx context.Context, spec runner.Spec, input []byte, li
 	return c.rulesRunner.Run(ctx, spec, input, limits)
 }
 
-// Such a program is right in half of its runs and wrong in few fields.
+// The program is correct in half of its runs, and wrong in only a few fields in the rest.
 func TestRandomOutputIsFlaky(t *testing.T) {
 	suite := builtInSuite(t)
 	wrong := reference.Lesson()
@@ -201,7 +201,7 @@ func TestRandomOutputIsFlaky(t *testing.T) {
 	for seed := range seeds {
 		program := &coinRunner{programOf(reference.Lesson()), programOf(wrong), rand.New(rand.NewPCG(seed, 0))}
 		if result := gradeProgram(t, suite, program); result.Flaky == nil {
-			t.Errorf("seed %d: not found flaky; claimed is %+v", seed, result.Mistakes)
+			t.Errorf("seed %d: not reported as flaky; mistakes: %+v", seed, result.Mistakes)
 		}
 	}
 }

@@ -13,18 +13,18 @@ import (
 	"isrgrade/reference"
 )
 
-// unseen gives thousands of traces of the track isr that no diagnosis uses.
+// unseen returns thousands of isr traces that the diagnosis does not use.
 var unseen = sync.OnceValue(func() []*cases.Trace { return faults.Unseen(theExercise()) })
 
-// printAlike says that the programs of two hypotheses print the same on the unseen traces.
-func printAlike(a, b diagnosis.Hypothesis) bool {
+// sameOutput reports whether two hypotheses produce the same output on the unseen traces.
+func sameOutput(a, b diagnosis.Hypothesis) bool {
 	return !faults.Differ(theExercise().NewPlayer(a.Mutations()...), theExercise().NewPlayer(b.Mutations()...), unseen())
 }
 
 // gradeHypothesis grades the program of a hypothesis.
-func gradeHypothesis(t testing.TB, suite *Suite, set diagnosis.Hypothesis) Result {
+func gradeHypothesis(t testing.TB, suite *Suite, hypothesis diagnosis.Hypothesis) Result {
 	t.Helper()
-	return gradeProgram(t, suite, simulatedProgram(suite, set.Mutations()...))
+	return gradeProgram(t, suite, simulatedProgram(suite, hypothesis.Mutations()...))
 }
 
 func simulatedProgram(suite *Suite, mutations ...reference.Mutation) faults.Runner {
@@ -32,11 +32,11 @@ func simulatedProgram(suite *Suite, mutations ...reference.Mutation) faults.Runn
 }
 
 // randomHypothesis draws size compatible mistakes.
-func randomHypothesis(random *rand.Rand, suite *Suite, size int) (set diagnosis.Hypothesis) {
+func randomHypothesis(random *rand.Rand, suite *Suite, size int) (hypothesis diagnosis.Hypothesis) {
 	for _, mutation := range faults.None(suite.exercise).Draw(random, suite.exercise, size) {
-		set = append(set, diagnosis.Mutation{Entry: mutation.Entry, Way: mutation.Variant})
+		hypothesis = append(hypothesis, diagnosis.Mutation{Entry: mutation.Entry, Way: mutation.Variant})
 	}
-	return set
+	return hypothesis
 }
 
 func ids(result Result) (all []string) {
@@ -50,8 +50,8 @@ func claimed(result Result, id string) bool { return slices.Contains(ids(result)
 
 func exact(result Result) bool { return len(result.Mistakes) > 0 && result.Mistakes[0].Exact() }
 
-// A fault that prints what a right program prints measures nothing. Some of isr show only beside
-// mistakes.
+// A fault that never changes the output is useless for measurement. The isr track is exempt because
+// some of its faults show only in combination with a mistake.
 func TestEvalEveryUnknownFaultShowsSomewhere(t *testing.T) {
 	tier.Eval(t)
 	forEachTrack(t, func(t *testing.T, suite *Suite) {

@@ -11,29 +11,28 @@ import (
 	"isrgrade/runner"
 )
 
-// witness notes, of all runners that share it, what was begun and what had ended
-// by then.
-type witness struct {
-	mutex sync.Mutex
-	begun []witnessed
-	ended int
+// runLog records the runs of all runners that share it.
+type runLog struct {
+	mutex   sync.Mutex
+	started []loggedRun
+	ended   int
 }
 
-type witnessed struct {
+type loggedRun struct {
 	input      string
-	secret     bool // as the runner was told
+	secret     bool // Spec.Secret
 	endedSoFar int
 }
 
-type witnessedRunner struct {
+type loggingRunner struct {
 	*rulesRunner
-	witness *witness
+	log *runLog
 }
 
-func (r witnessedRunner) Run(ctx context.Context, spec runner.Spec, input []byte, limits runner.Limits) (runner.Outcome, error) {
-	w := r.witness
+func (r loggingRunner) Run(ctx context.Context, spec runner.Spec, input []byte, limits runner.Limits) (runner.Outcome, error) {
+	w := r.log
 	w.mutex.Lock()
-	w.begun = append(w.begun, witnessed{string(input), spec.Secret, w.ended})
+	w.started = append(w.started, loggedRun{string(input), spec.Secret, w.ended})
 	w.mutex.Unlock()
 	outcome, err := r.rulesRunner.Run(ctx, spec, input, limits)
 	w.mutex.Lock()
@@ -57,27 +56,27 @@ func TestGradeRunsHiddenCasesAfterAllVisibleOnesAndTellsTheRunner(t *testing.T) 
 	for _, c := range hidden {
 		secret[string(c.Trace.Input())] = true
 	}
-	w := &witness{}
-	runners := []runner.Runner{witnessedRunner{programOf(reference.Lesson()), w}, witnessedRunner{programOf(reference.Lesson()), w}}
+	w := &runLog{}
+	runners := []runner.Runner{loggingRunner{programOf(reference.Lesson()), w}, loggingRunner{programOf(reference.Lesson()), w}}
 	result, err := suite.Grade(t.Context(), runners, Program{Name: "test"}, Options{Limits: runner.DefaultLimits()}, nil)
 	if err != nil || result.Verdict != Accepted || len(result.Cases) != len(found) {
 		t.Fatalf("verdict %v of %d cases (%v)", result.Verdict, len(result.Cases), err)
 	}
 	if result.Cases[0].Hidden != true || result.Cases[len(result.Cases)-1].Hidden {
-		t.Error("the results do not stand in the suite's order any more")
+		t.Error("the results are not in suite order")
 	}
-	for _, one := range w.begun {
-		if one.secret != secret[one.input] {
-			t.Errorf("the runner was told secret %v of an input that is Hidden: %v", one.secret, secret[one.input])
+	for _, run := range w.started {
+		if run.secret != secret[run.input] {
+			t.Errorf("Spec.Secret = %v, want %v", run.secret, secret[run.input])
 		}
-		if one.secret && one.endedSoFar < len(visible) {
-			t.Errorf("a hidden case began when %d of %d visible ones had ended", one.endedSoFar, len(visible))
+		if run.secret && run.endedSoFar < len(visible) {
+			t.Errorf("a hidden case began when %d of %d visible ones had ended", run.endedSoFar, len(visible))
 		}
 	}
 }
 
-// Whatever is made of a hidden case, to see whether the program tosses coins or to
-// make the case smaller, is as hidden as it.
+// Experiments derived from a hidden case, such as reruns that detect flakiness and reduced traces,
+// must be secret too.
 func TestExperimentsOnHiddenCasesAreSecret(t *testing.T) {
 	found, err := theExercise().BuiltIn()
 	if err != nil {
@@ -87,19 +86,19 @@ func TestExperimentsOnHiddenCasesAreSecret(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	w := &witness{}
+	w := &runLog{}
 	program := programOf(reference.Lesson())
 	program.edit = func(_ int, output string) runner.Outcome { return printed(output + "one line too many\n") }
-	_, err = suite.Grade(t.Context(), []runner.Runner{witnessedRunner{program, w}}, Program{Name: "test"}, Options{Limits: runner.DefaultLimits()}, nil)
+	_, err = suite.Grade(t.Context(), []runner.Runner{loggingRunner{program, w}}, Program{Name: "test"}, Options{Limits: runner.DefaultLimits()}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if experiments := w.begun[min(len(w.begun), len(found)):]; len(experiments) == 0 || !slices.ContainsFunc(experiments, func(one witnessed) bool { return one.secret }) {
-		t.Fatal("no experiment was made of a hidden case; the test shows nothing")
+	if experiments := w.started[min(len(w.started), len(found)):]; len(experiments) == 0 || !slices.ContainsFunc(experiments, func(run loggedRun) bool { return run.secret }) {
+		t.Fatal("no experiment was derived from a hidden case, so the test is vacuous")
 	}
-	for _, one := range w.begun[len(found):] {
-		if !one.secret && !isProbe(t, one.input) {
-			t.Error("an experiment that was made of a hidden case is not secret")
+	for _, run := range w.started[len(found):] {
+		if !run.secret && !isProbe(t, run.input) {
+			t.Error("an experiment derived from a hidden case is not secret")
 		}
 	}
 }

@@ -33,7 +33,7 @@ func TestCommonIOErrorsGetHints(t *testing.T) {
 		{"prompts, and an exception at the end", func(output string) runner.Outcome {
 			return exit(1, strings.Repeat("> ", 5)+strings.ReplaceAll(output, "\n", "\n> "), "EOFError: EOF when reading a line")
 		}, `prints "> "`},
-		{"prompts, and dies of the first line", func(string) runner.Outcome {
+		{"prompts, and crashes on the first line", func(string) runner.Outcome {
 			return exit(1, "How many? ", "ValueError: invalid literal for int() with base 10: 'LAG_MAX 500'\n")
 		}, `prints "How many? "`},
 		{"words before a reply", func(output string) runner.Outcome {
@@ -69,13 +69,13 @@ func TestCommonIOErrorsGetHints(t *testing.T) {
 		{"an index error that may come from any list", func(string) runner.Outcome {
 			return exit(1, "", "Exception in thread \"main\" java.lang.ArrayIndexOutOfBoundsException: Index 0 out of bounds for length 0\n")
 		}, "last words on standard error were: Exception"},
-		{"reads behind the end", func(output string) runner.Outcome {
+		{"reads past the end", func(output string) runner.Outcome {
 			return exit(1, output, "EOFError: EOF when reading a line\n")
 		}, "reads past the end of the input"},
 		{"an endless loop", func(string) runner.Outcome {
 			return runner.Outcome{Ending: runner.CPULimit}
 		}, "each loop that handles a command"},
-		{"an endless loop behind the last answer", func(output string) runner.Outcome {
+		{"an endless loop after the last reply", func(output string) runner.Outcome {
 			outcome := printed(output)
 			outcome.Ending = runner.CPULimit
 			return outcome
@@ -115,7 +115,7 @@ func TestCommonIOErrorsGetHints(t *testing.T) {
 	}
 }
 
-// hintsFor looks at the runs of the cases alone: hints need no diagnosis.
+// hintsFor returns the hints for a program's runs on the cases. Hints need no diagnosis.
 func hintsFor(t *testing.T, program runner.Runner) string {
 	t.Helper()
 	runs, err := runAll(t.Context(), []runner.Runner{program}, Program{}, builtInSuite(t).cases, Options{Limits: runner.DefaultLimits()}, nil)
@@ -133,11 +133,11 @@ func TestDebugPrintGetsNoMissingFieldHint(t *testing.T) {
 	}
 	hints := hintsFor(t, program)
 	if !strings.Contains(hints, "debug prints") || strings.Contains(hints, "missing") {
-		t.Errorf("hints are %q; want a word about the debug print alone", hints)
+		t.Errorf("hints are %q; want only the debug print hint", hints)
 	}
 }
 
-// A prompt leaves the last line open, and was once taken for a buffer.
+// A prompt leaves the last line unterminated, which must not be mistaken for an unflushed buffer.
 func TestPromptGetsNoBufferOrDebugPrintHint(t *testing.T) {
 	program := programOf(reference.Lesson())
 	program.edit = func(_ int, output string) runner.Outcome {
@@ -145,7 +145,7 @@ func TestPromptGetsNoBufferOrDebugPrintHint(t *testing.T) {
 	}
 	hints := hintsFor(t, program)
 	if strings.Contains(hints, "flush") || strings.Contains(hints, "debug prints") {
-		t.Errorf("hints are %q; want a word about the prompt alone", hints)
+		t.Errorf("hints are %q; want only the prompt hint", hints)
 	}
 }
 

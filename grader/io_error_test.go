@@ -19,7 +19,7 @@ func replacing(rules reference.Rules, pattern, with string) *rulesRunner {
 	return program
 }
 
-func TestEachFaultOfOutputHasOneHint(t *testing.T) {
+func TestEachOutputErrorHasOneHint(t *testing.T) {
 	for _, test := range []struct{ pattern, with, id, text string }{
 		{`HW=\d+`, "HW=NaN", "not-a-value", "`NaN`"},
 		{`HW=\d+`, "HW=undefined", "not-a-value", "`undefined`"},

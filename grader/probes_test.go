@@ -21,22 +21,21 @@ func TestProbesAreWellFormedAndFew(t *testing.T) {
 			t.Fatal(err)
 		}
 		if len(probes) == 0 || len(probes) > maxProbes {
-			t.Errorf("%d probes, want 1 to %d: each is a further run of every failed program", len(probes), maxProbes)
+			t.Errorf("%d probes, want 1 to %d: each is an extra run of every failed program", len(probes), maxProbes)
 		}
 	})
 }
 
-// Somebody who checks a single stage is named his mistake by its few cases and the
-// probes.
+// When a single stage is checked, the diagnosis has only that stage's few cases and the probes.
 func TestEveryMistakeShowsInAProbe(t *testing.T) {
 	forEachTrack(t, func(t *testing.T, suite *Suite) {
-		track := suite.engine()
-		for entry := range track.Entries {
-			if e := track.Entries[entry]; e.Unlisted || e.Spelling {
+		engine := suite.engine()
+		for entry := range engine.Entries {
+			if e := engine.Entries[entry]; e.Unlisted || e.Spelling {
 				continue
 			}
-			if !slices.ContainsFunc(suite.probes, func(probe trial.Case) bool { return track.Shows(diagnosis.Hypothesis{{Entry: entry}}, probe.Trace) }) {
-				t.Errorf("%s prints what a right program prints on all probes", track.Entries[entry].ID)
+			if !slices.ContainsFunc(suite.probes, func(probe trial.Case) bool { return engine.Shows(diagnosis.Hypothesis{{Entry: entry}}, probe.Trace) }) {
+				t.Errorf("%s prints what a right program prints on all probes", engine.Entries[entry].ID)
 			}
 		}
 	})
@@ -44,21 +43,21 @@ func TestEveryMistakeShowsInAProbe(t *testing.T) {
 
 func TestCasesAndProbesDistinguishAllMistakes(t *testing.T) {
 	forEachTrack(t, func(t *testing.T, suite *Suite) {
-		track := suite.engine()
-		printing := map[string][]string{} // the ids of what prints the same on all of them
-		for entry := range track.Entries {
-			if e := track.Entries[entry]; e.Unlisted || e.Spelling {
+		engine := suite.engine()
+		idsByOutput := map[string][]string{} // ids of mistakes, keyed by their output
+		for entry := range engine.Entries {
+			if e := engine.Entries[entry]; e.Unlisted || e.Spelling {
 				continue
 			}
 			var all strings.Builder
 			for _, c := range slices.Concat(suite.cases, suite.probes) {
-				fmt.Fprintln(&all, track.Lines(diagnosis.Hypothesis{{Entry: entry}}, c.Trace))
+				fmt.Fprintln(&all, engine.Lines(diagnosis.Hypothesis{{Entry: entry}}, c.Trace))
 			}
-			printing[all.String()] = append(printing[all.String()], track.Entries[entry].ID)
+			idsByOutput[all.String()] = append(idsByOutput[all.String()], engine.Entries[entry].ID)
 		}
-		for _, same := range printing {
+		for _, same := range idsByOutput {
 			if len(same) > 1 {
-				t.Errorf("nothing tells %v apart", same)
+				t.Errorf("no case or probe distinguishes %v", same)
 			}
 		}
 	})
@@ -82,9 +81,9 @@ func TestAProgramThatFailedIsRunOnTheProbesToo(t *testing.T) {
 		probes   int
 		why      string
 	}{
-		{runs, false, len(suite.probes), "it answers, and wrongly"},
-		{runs, true, 0, "one failure was to be the end"},
-		{silent, false, 0, "it answers nothing"},
+		{runs, false, len(suite.probes), "wrong replies"},
+		{runs, true, 0, "fail-fast"},
+		{silent, false, 0, "no replies"},
 	} {
 		options.FailFast = row.failFast
 		probed, err := suite.probe(t.Context(), runners, Program{}, options, row.runs)

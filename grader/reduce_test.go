@@ -10,7 +10,8 @@ import (
 	"isrgrade/runner"
 )
 
-// oneAtATime removes at most one follower a check: in no catalogue.
+// oneAtATime returns rules that remove at most one follower per check, a fault that is not in the
+// catalogue.
 func oneAtATime() reference.Rules {
 	rules := reference.Lesson()
 	inLesson := rules.Leaves

@@ -8,28 +8,28 @@ import (
 	"isrgrade/grader/internal/measure/faults"
 )
 
-// variantOf is a mistake by its id, with the index of its variant.
+// variantOf identifies a variant of a mistake.
 type variantOf struct {
 	id      string
 	variant int
 }
 
 // hypothesisOfVariants returns the hypothesis with the given members.
-func hypothesisOfVariants(t *testing.T, track *diagnosis.Engine, members []variantOf) diagnosis.Hypothesis {
+func hypothesisOfVariants(t *testing.T, engine *diagnosis.Engine, members []variantOf) diagnosis.Hypothesis {
 	t.Helper()
-	var set diagnosis.Hypothesis
+	var hypothesis diagnosis.Hypothesis
 	for _, member := range members {
-		entry := slices.IndexFunc(track.Entries, func(e diagnosis.Entry) bool { return e.ID == member.id })
+		entry := slices.IndexFunc(engine.Entries, func(e diagnosis.Entry) bool { return e.ID == member.id })
 		if entry < 0 {
 			t.Fatalf("no mistake %s", member.id)
 		}
-		set = set.With(diagnosis.Mutation{Entry: entry, Way: member.variant})
+		hypothesis = hypothesis.With(diagnosis.Mutation{Entry: entry, Way: member.variant})
 	}
-	return set
+	return hypothesis
 }
 
-// Programs of one to five mistakes that once were not explained, or of which a certain set
-// was told that prints something else. Each row says why.
+// Regression test for combinations of up to five mistakes that were left unexplained, or wrongly
+// explained with certainty. Each row gives the cause.
 func TestPreviouslyMissedCombinationsAreDiagnosed(t *testing.T) {
 	suite := builtInSuite(t)
 	for _, row := range []struct {
@@ -37,19 +37,19 @@ func TestPreviouslyMissedCombinationsAreDiagnosed(t *testing.T) {
 		mistakes []variantOf
 	}{
 		{
-			"two others look like the first, so that the search must drop two to go on",
+			"two other mistakes resemble the first, so the search must drop both to proceed",
 			[]variantOf{{"second-branch-now", 0}, {"lag-in-whole-seconds", 1}, {"hw-without-leader", 0}, {"offset-less-one", 1}, {"min-isr-is-everyone", 0}},
 		},
 		{
-			"of the two about rejoining neither brings a line further alone",
+			"neither rejoin mistake explains another line on its own",
 			[]variantOf{{"late-by-half-more", 0}, {"rejoin-only-if-recent", 0}, {"rejoin-resets-clock", 0}, {"append-sets-leo", 0}, {"sent-is-received", 0}},
 		},
 		{
-			"of the check on every command and the frozen HW neither brings a line further alone",
+			"neither the check on every command nor the frozen HW explains another line on its own",
 			[]variantOf{{"no-second-branch", 0}, {"check-on-every-command", 0}, {"hw-over-all-replicas", 0}, {"hw-not-on-append", 0}, {"hw-frozen-below-min-isr", 0}},
 		},
 		{
-			"three are missing where the search stops, of which two show together only",
+			"the search stops three mistakes short, two of which show only together",
 			[]variantOf{{"equality-to-stay", 0}, {"check-on-every-command", 0}, {"check-at-fetch-only", 1}, {"hw-is-leader-leo", 0}, {"sent-is-received", 0}},
 		},
 		{
@@ -57,7 +57,7 @@ func TestPreviouslyMissedCombinationsAreDiagnosed(t *testing.T) {
 			[]variantOf{{"check-at-fetch-only", 0}, {"hw-of-majority", 0}, {"hw-skips-unseen", 0}, {"hw-only-at-fetch", 0}},
 		},
 		{
-			"of the rejoin in the check and the clock that it resets neither brings a line further alone",
+			"neither the rejoin in the check nor the clock reset explains another line on its own",
 			[]variantOf{{"no-second-branch", 0}, {"rejoin-in-check", 2}, {"rejoin-only-if-recent", 0}, {"rejoin-resets-clock", 0}, {"hw-is-leader-leo", 0}},
 		},
 		{
@@ -65,11 +65,11 @@ func TestPreviouslyMissedCombinationsAreDiagnosed(t *testing.T) {
 			[]variantOf{{"hw-off-by-one", 0}, {"hw-waits-for-joiners", 0}, {"append-sets-leo", 0}},
 		},
 		{
-			"the first shows in six commands, but in none of the thousands of traces of chance",
+			"the first shows in six commands, but in none of thousands of random traces",
 			[]variantOf{{"previous-leo-only-when-caught-up", 0}, {"shrink-at-limit", 0}, {"rejoin-resets-clock", 0}, {"hw-waits-for-joiners", 0}, {"append-adds-one", 0}},
 		},
 		{
-			"one unlisted rule prints what the first two print",
+			"one decoy has the same output as the first two",
 			[]variantOf{{"any-fetch-counts", 0}, {"late-by-half-more", 0}, {"rejoin-by-old-leo", 0}, {"offsets-in-32-bits", 0}},
 		},
 		{
@@ -77,26 +77,26 @@ func TestPreviouslyMissedCombinationsAreDiagnosed(t *testing.T) {
 			[]variantOf{{"caught-up-at-hw", 0}, {"equal-leo-exempt", 0}, {"late-by-half-more", 0}},
 		},
 		{
-			"a climb ends at three others, from where an unlisted rule explains everything",
+			"hill climbing ends at three other mistakes, from which a decoy explains everything",
 			[]variantOf{{"caught-up-at-hw", 0}, {"offset-less-one", 1}},
 		},
 		{
-			"the two about rejoining let a follower return so seldom that it looks like never",
+			"the two rejoin mistakes make rejoining so rare that they resemble never-rejoins",
 			[]variantOf{{"equality-to-stay", 1}, {"rejoin-above-hw", 0}, {"rejoin-by-old-leo", 0}},
 		},
 		{
-			"every climb comes back to never-shrinks unless it must do without",
+			"hill climbing always returns to never-shrinks unless that is excluded",
 			[]variantOf{{"expels-below-hw", 0}, {"never-caught-up-exempt", 1}, {"offset-less-one", 1}},
 		},
 	} {
-		set := hypothesisOfVariants(t, suite.engine(), row.mistakes)
-		result := gradeHypothesis(t, suite, set)
+		hypothesis := hypothesisOfVariants(t, suite.engine(), row.mistakes)
+		result := gradeHypothesis(t, suite, hypothesis)
 		var named []variantOf
 		for _, claim := range result.Mistakes {
 			named = append(named, variantOf{claim.ID, claim.Way})
 		}
-		if !exact(result) || !printAlike(set, hypothesisOfVariants(t, suite.engine(), named)) {
-			t.Errorf("%s: named %v, certain %v; made %v", row.why, named, exact(result), row.mistakes)
+		if !exact(result) || !sameOutput(hypothesis, hypothesisOfVariants(t, suite.engine(), named)) {
+			t.Errorf("%s: named %v, certain %v; planted %v", row.why, named, exact(result), row.mistakes)
 		}
 	}
 }
@@ -110,8 +110,8 @@ func gradeFault(t *testing.T, name string, mistakes ...variantOf) Result {
 	return gradeProgram(t, suite, faults.Runner{Exercise: suite.exercise, Simulator: simulator})
 }
 
-// For these faults the search takes another rule for the HW, and two mistakes that make up for
-// some of what that rule gets wrong.
+// For these faults the search finds a different HW rule, plus two mistakes that partly compensate
+// for its errors.
 func TestCompensatingMistakeIsNotNamed(t *testing.T) {
 	for _, name := range []string{"the first follower decides", "min.insync.replicas have it"} {
 		result := gradeFault(t, name)
@@ -121,7 +121,8 @@ func TestCompensatingMistakeIsNotNamed(t *testing.T) {
 	}
 }
 
-// The two differ in one trace of a thousand, and the fault is an order of steps, not a rule for joining.
+// The fault changes the order of steps. It differs from a mistake in the join rule on only one
+// trace in a thousand.
 func TestAnotherOrderOfStepsIsNotTakenForAMistakeOfJoining(t *testing.T) {
 	if result := gradeFault(t, "an APPEND lets followers return", variantOf{"lag-in-time-and-records", 1}); !slices.Equal(ids(result), []string{"lag-in-time-and-records"}) {
 		t.Errorf("named %v", ids(result))

@@ -12,9 +12,9 @@ import (
 	"isrgrade/runner"
 )
 
-// besides gives a program that makes the mistakes of the catalogue and one that leaves
-// only those that are late by more than the limit gives.
-func besides(t *testing.T, limit func(lagMax int64) int64, ids ...string) reference.Rules {
+// withLagLimit returns rules with the given mistakes and one fault outside the catalogue: followers
+// are removed by limit(LAG_MAX) instead of LAG_MAX.
+func withLagLimit(t *testing.T, limit func(lagMax int64) int64, ids ...string) reference.Rules {
 	t.Helper()
 	rules := rulesWith(t, ids...)
 	leaves := rules.Leaves
@@ -26,23 +26,23 @@ func besides(t *testing.T, limit func(lagMax int64) int64, ids ...string) refere
 	return rules
 }
 
-// closer looks at a program of which the mistakes are known, and a fault is not.
-func closer(t *testing.T, rules reference.Rules, ids ...string) Result {
+// analyzeResidual describes and isolates the fault that remains when the given mistakes are known.
+func analyzeResidual(t *testing.T, rules reference.Rules, ids ...string) Result {
 	t.Helper()
 	suite := builtInSuite(t)
 	var named diagnosis.Hypothesis
 	for _, id := range ids {
 		named = named.With(diagnosis.Mutation{Entry: suite.engine().Find(id)})
 	}
-	on, options := []runner.Runner{programOf(rules)}, Options{Limits: runner.DefaultLimits()}
-	runs, err := runAll(t.Context(), on, Program{}, suite.cases, options, nil)
+	runners, options := []runner.Runner{programOf(rules)}, Options{Limits: runner.DefaultLimits()}
+	runs, err := runAll(t.Context(), runners, Program{}, suite.cases, options, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	experimenter := newExperimenter(on, Program{}, options)
+	experimenter := newExperimenter(runners, Program{}, options)
 	result := Result{Remaining: suite.describeResidual(named, runs)}
 	if result.Remaining == nil {
-		t.Fatal("nothing remains")
+		t.Fatal("no residual")
 	}
 	if result.Counterexample, err = suite.reduceSmallest(t.Context(), experimenter, runs); err != nil {
 		t.Fatal(err)
@@ -55,46 +55,45 @@ func closer(t *testing.T, rules reference.Rules, ids ...string) Result {
 
 func TestResidualTraceTriggersNoNamedMistake(t *testing.T) {
 	ids := []string{"hw-over-all-replicas", "early-rejoin"}
-	rules := besides(t, func(lagMax int64) int64 { return 2 * lagMax }, ids...)
+	rules := withLagLimit(t, func(lagMax int64) int64 { return 2 * lagMax }, ids...)
 	named := rulesWith(t, ids...)
-	found := closer(t, rules, ids...).Remaining.Counterexample
+	found := analyzeResidual(t, rules, ids...).Remaining.Counterexample
 	if found == nil || found.Minimal != OneMinimal {
-		t.Fatalf("the residual trace is %+v, want one in which nothing can be left out", found)
+		t.Fatalf("the residual trace is %+v, want a 1-minimal one", found)
 	}
 	trace, err := theExercise().Parse("remaining", []byte(found.Trace))
 	if err != nil {
 		t.Fatal(err)
 	}
 	right := strings.Join(found.Expected, " ")
-	if shown := strings.Join(answer(&named, trace), " "); shown != right {
-		t.Errorf("the named mistakes show: they print %s, right is %s", shown, right)
+	if shown := strings.Join(replyLines(&named, trace), " "); shown != right {
+		t.Errorf("the named mistakes affect the trace: got %s, want %s", shown, right)
 	}
-	if printed := strings.Join(answer(&rules, trace), " "); printed == right {
+	if printed := strings.Join(replyLines(&rules, trace), " "); printed == right {
 		t.Errorf("the program is right on\n%s", found.Trace)
 	}
 }
 
-// A program that takes LAG_MAX for at least 100 prints something else than the mistake alone on its
-// shortest trace.
-func TestTheTraceUnderAMistakeShowsTheMistakeAlone(t *testing.T) {
+// Raising LAG_MAX to at least 100 changes the output on the mistake's stored shortest trace.
+func TestMistakesTraceShowsOnlyThatMistake(t *testing.T) {
 	const id = "hw-over-all-replicas"
-	result := gradeProgram(t, builtInSuite(t), programOf(besides(t, func(lagMax int64) int64 { return max(lagMax, 100) }, id)))
+	result := gradeProgram(t, builtInSuite(t), programOf(withLagLimit(t, func(lagMax int64) int64 { return max(lagMax, 100) }, id)))
 	if !claimed(result, id) || result.Counterexample == nil {
-		t.Fatalf("named are %v, the trace is %v", ids(result), result.Counterexample)
+		t.Fatalf("named %v, the trace is %v", ids(result), result.Counterexample)
 	}
 	trace, err := theExercise().Parse("counterexample", []byte(result.Counterexample.Trace))
 	if err != nil {
 		t.Fatal(err)
 	}
 	mistaken := rulesWith(t, id)
-	if want := answer(&mistaken, trace); !slices.Equal(result.Counterexample.Actual, want) {
+	if want := replyLines(&mistaken, trace); !slices.Equal(result.Counterexample.Actual, want) {
 		t.Errorf("the program printed %q, with the mistake alone it prints %q", result.Counterexample.Actual, want)
 	}
 }
 
-// A program in JavaScript loses the last digits of large numbers, whatever else is wrong.
+// A JavaScript program loses the last digits of large numbers, in addition to its other faults.
 func TestFaultIsFoundDespiteRoundedNumbers(t *testing.T) {
-	program := programOf(besides(t, func(lagMax int64) int64 { return 2 * lagMax }, "rejoin-at-leader-leo"))
+	program := programOf(withLagLimit(t, func(lagMax int64) int64 { return 2 * lagMax }, "rejoin-at-leader-leo"))
 	program.edit = func(_ int, output string) runner.Outcome {
 		return printed(regexp.MustCompile(`\d+`).ReplaceAllStringFunc(output, func(number string) string {
 			float, _ := strconv.ParseFloat(number, 64)
@@ -103,9 +102,9 @@ func TestFaultIsFoundDespiteRoundedNumbers(t *testing.T) {
 	}
 	result := gradeProgram(t, builtInSuite(t), program)
 	if !claimed(result, "rejoin-at-leader-leo") {
-		t.Errorf("named are %v, want rejoin-at-leader-leo", ids(result))
+		t.Errorf("named %v, want rejoin-at-leader-leo", ids(result))
 	}
 	if result.Remaining == nil || result.Remaining.Field != "ISR" {
-		t.Errorf("what remains is %+v, want a wrong ISR", result.Remaining)
+		t.Errorf("the residual is %+v, want a wrong ISR", result.Remaining)
 	}
 }

@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// What remains is said of several cases, and of one without a word of "always".
+// The word "always" is used only if there are several cases.
 func TestResidualWords(t *testing.T) {
 	for _, row := range []struct {
 		reason string
@@ -21,8 +21,8 @@ func TestResidualWords(t *testing.T) {
 		{"one alone", Residual{Cases: 1, Field: "HW", Times: 1, Direction: "too high"},
 			"HW is wrong in one unexplained case, too high"},
 	} {
-		if said := strings.Join(row.is.Words(), "; "); said != row.words {
-			t.Errorf("%s:\n%s\nwant\n%s", row.reason, said, row.words)
+		if got := strings.Join(row.is.Words(), "; "); got != row.words {
+			t.Errorf("%s:\n%s\nwant\n%s", row.reason, got, row.words)
 		}
 	}
 }

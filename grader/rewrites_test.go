@@ -10,11 +10,11 @@ import (
 	"isrgrade/internal/tier"
 )
 
-func rewritesOf(t *testing.T, track *diagnosis.Engine) diagnosis.Hypothesis {
+func rewritesOf(t *testing.T, engine *diagnosis.Engine) diagnosis.Hypothesis {
 	t.Helper()
 	var all diagnosis.Hypothesis
-	for entry := range track.Entries {
-		if track.Entries[entry].Spelling {
+	for entry := range engine.Entries {
+		if engine.Entries[entry].Spelling {
 			all = append(all, diagnosis.Mutation{Entry: entry})
 		}
 	}
@@ -24,7 +24,7 @@ func rewritesOf(t *testing.T, track *diagnosis.Engine) diagnosis.Hypothesis {
 	return all
 }
 
-// One that is wrong would be a mistake of which nobody is told.
+// A rewrite that is not equivalent would be a mistake that is never reported.
 func TestRewritesAreEquivalentAloneAndTogether(t *testing.T) {
 	suite := builtInSuite(t)
 	all := rewritesOf(t, suite.engine())
@@ -33,9 +33,9 @@ func TestRewritesAreEquivalentAloneAndTogether(t *testing.T) {
 		t.Fatal(err)
 	}
 	traces = append(traces, unseen()...)
-	for _, set := range append(slices.Collect(slices.Chunk(all, 1)), all) {
-		if at := slices.IndexFunc(traces, func(trace *cases.Trace) bool { return suite.engine().Shows(set, trace) }); at >= 0 {
-			t.Errorf("%v is wrong on\n%s", suite.engine().IDs(set), traces[at])
+	for _, hypothesis := range append(slices.Collect(slices.Chunk(all, 1)), all) {
+		if at := slices.IndexFunc(traces, func(trace *cases.Trace) bool { return suite.engine().Shows(hypothesis, trace) }); at >= 0 {
+			t.Errorf("%v is wrong on\n%s", suite.engine().IDs(hypothesis), traces[at])
 		}
 	}
 }
@@ -43,23 +43,23 @@ func TestRewritesAreEquivalentAloneAndTogether(t *testing.T) {
 func TestEvalNoRewriteTurnsAMistakeIntoAnother(t *testing.T) {
 	tier.Eval(t)
 	suite := builtInSuite(t)
-	track := suite.engine()
-	for _, rewrite := range rewritesOf(t, track) {
+	engine := suite.engine()
+	for _, rewrite := range rewritesOf(t, engine) {
 		shown := 0
 		for entry, mistake := range suite.exercise.Catalogue {
-			set := diagnosis.Hypothesis{{Entry: entry}, rewrite}
-			if !track.Compatible(entry, rewrite.Entry) || !slices.ContainsFunc(suite.engine().Random(0), func(trace *cases.Trace) bool {
-				return diagnosis.Differ(track.Program(set), track.Program(set[:1]), trace)
+			hypothesis := diagnosis.Hypothesis{{Entry: entry}, rewrite}
+			if !engine.Compatible(entry, rewrite.Entry) || !slices.ContainsFunc(suite.engine().Random(0), func(trace *cases.Trace) bool {
+				return diagnosis.Differ(engine.Program(hypothesis), engine.Program(hypothesis[:1]), trace)
 			}) {
 				continue
 			}
 			shown++
-			if result := gradeHypothesis(t, suite, set); !exact(result) || !slices.Equal(ids(result), []string{mistake.ID}) {
-				t.Errorf("%v: %s, named %v, certain %v, the same %v", track.IDs(set), result.Verdict, ids(result), exact(result), result.PrintsTheSame)
+			if result := gradeHypothesis(t, suite, hypothesis); !exact(result) || !slices.Equal(ids(result), []string{mistake.ID}) {
+				t.Errorf("%v: %s, named %v, certain %v, the same %v", engine.IDs(hypothesis), result.Verdict, ids(result), exact(result), result.PrintsTheSame)
 			}
 		}
 		if shown == 0 {
-			t.Errorf("%s shows beside no mistake", track.Entries[rewrite.Entry].ID)
+			t.Errorf("%s affects the output of no mistake", engine.Entries[rewrite.Entry].ID)
 		}
 	}
 }

@@ -11,8 +11,8 @@ import (
 	"isrgrade/runner"
 )
 
-// reorderingRunner is a right program in the course's dialect, except for the order of the ids that it reads
-// and prints.
+// reorderingRunner is a program in the course's dialect that is correct except for the order of the
+// ids that it reads and prints.
 type reorderingRunner struct {
 	courseRunner
 	read, print func(ids []string) // may be nil
@@ -46,7 +46,7 @@ func riskIDs(risks []Risk) string {
 	return strings.Join(all, " ")
 }
 
-func TestEitherOrderOfTheISRIsNoRiskAndAnyOtherIs(t *testing.T) {
+func TestOnlyUnexpectedISROrdersAreRisks(t *testing.T) {
 	suite := courseSuite(t)
 	for name, test := range map[string]struct {
 		print func([]string)
@@ -128,6 +128,6 @@ func TestRisksQuoteVisibleRunsOnly(t *testing.T) {
 		t.Errorf("risks %v", risks)
 	}
 	if runs[0].Hidden = true; suite.runRisks(runs) != nil {
-		t.Errorf("a hidden case gives %v", suite.runRisks(runs))
+		t.Errorf("a hidden case has the risks %v", suite.runRisks(runs))
 	}
 }

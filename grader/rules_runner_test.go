@@ -15,9 +15,8 @@ import (
 	"isrgrade/runner"
 )
 
-// rulesRunner acts as a program: it parses its input as a student's program would
-// and answers by its rules. It lets thousands of programs be graded in a test;
-// real processes are tested end to end in cmd/isrgrade.
+// rulesRunner simulates a program: it parses its input and replies according to its rules. This
+// lets a test grade thousands of programs. Real processes are tested end to end in cmd/isrgrade.
 type rulesRunner struct {
 	rules reference.Rules
 	edit  func(call int, output string) runner.Outcome // nil leaves the output alone
@@ -31,10 +30,10 @@ func programOf(rules reference.Rules) *rulesRunner {
 func (r *rulesRunner) Run(_ context.Context, _ runner.Spec, input []byte, _ runner.Limits) (runner.Outcome, error) {
 	trace, err := theExercise().Parse("input", input)
 	if err != nil {
-		return runner.Outcome{}, fmt.Errorf("a program was given a trace that breaks the rules: %w", err)
+		return runner.Outcome{}, fmt.Errorf("the program was given an invalid trace: %w", err)
 	}
 	var output strings.Builder
-	for _, line := range answer(&r.rules, trace) {
+	for _, line := range replyLines(&r.rules, trace) {
 		output.WriteString(line + "\n")
 	}
 	*r.calls++
@@ -44,7 +43,7 @@ func (r *rulesRunner) Run(_ context.Context, _ runner.Spec, input []byte, _ runn
 	return printed(output.String()), nil
 }
 
-// rulesWith gives the lesson's rules with each named mistake made.
+// rulesWith returns the lesson's rules with the named mistakes applied.
 func rulesWith(t testing.TB, ids ...string) reference.Rules {
 	t.Helper()
 	var chosen []mistakes.Mistake
@@ -68,8 +67,8 @@ func (r *rulesRunner) Confinement() runner.Confinement {
 
 func (r *rulesRunner) Close() error { return nil }
 
-// answer gives the lines that a program with these rules prints.
-func answer(rules *reference.Rules, trace *cases.Trace) []string {
+// replyLines returns the lines that a program with these rules prints.
+func replyLines(rules *reference.Rules, trace *cases.Trace) []string {
 	config := reference.ReadConfig(&trace.Config)
 	replies := rules.Run(&config, reference.AllTyped(trace.Commands()))
 	lines := make([]string, len(replies))
@@ -79,7 +78,7 @@ func answer(rules *reference.Rules, trace *cases.Trace) []string {
 	return lines
 }
 
-// makeBuiltIn computes what each mistake prints on every case, once.
+// makeBuiltIn builds the suite of built-in cases once.
 var makeBuiltIn = sync.OnceValues(func() (*Suite, error) {
 	found, err := theExercise().BuiltIn()
 	if err != nil {
@@ -106,7 +105,7 @@ func gradeProgram(t testing.TB, suite *Suite, program runner.Runner) Result {
 	return result
 }
 
-// theExercise is what these tests grade.
+// theExercise returns the exercise that these tests grade.
 var theExercise = sync.OnceValue(func() *gen.Exercise {
 	exercise := lesson.Exercise()
 	return &exercise

@@ -15,10 +15,10 @@ import (
 	"isrgrade/runner"
 )
 
-// patient and waiting are how a class and a student have a program graded.
+// The options for grading a class and for a student's interactive check.
 var (
-	patient = Options{Limits: runner.DefaultLimits()}
-	waiting = Options{Limits: runner.DefaultLimits(), StageByStage: true, MostTimeouts: 2}
+	batchOptions       = Options{Limits: runner.DefaultLimits()}
+	interactiveOptions = Options{Limits: runner.DefaultLimits(), StageByStage: true, MostTimeouts: 2}
 )
 
 func gradeWith(t *testing.T, options Options, runners ...runner.Runner) Result {
@@ -30,8 +30,8 @@ func gradeWith(t *testing.T, options Options, runners ...runner.Runner) Result {
 	return result
 }
 
-// unfinished is what a starter does: it counts the leader's records, and its high
-// watermark stands at 0.
+// unfinishedProgram behaves like a starter: it counts the leader's records, but its high watermark
+// stays at 0.
 func unfinishedProgram() *rulesRunner {
 	program := programOf(reference.Lesson())
 	highWatermark := regexp.MustCompile(`HW=\d+ ISR=\S+`)
@@ -41,30 +41,29 @@ func unfinishedProgram() *rulesRunner {
 	return program
 }
 
-// gradedWaiting is what comes of the unfinished program when a student waits for it, and
-// what is told meanwhile.
-type gradedWaiting struct {
-	result Result
-	told   []string
-	err    error
+// stagedGrading is the outcome of grading stage by stage, with the progress messages.
+type stagedGrading struct {
+	result   Result
+	messages []string
+	err      error
 }
 
-// unfinishedWaiting grades it once for all tests that look at it: its mistakes are dear to
-// find.
-var unfinishedWaiting = sync.OnceValue(func() (graded gradedWaiting) {
+// unfinishedGrading grades the unfinished program once for all tests, because its diagnosis is
+// expensive.
+var unfinishedGrading = sync.OnceValue(func() (graded stagedGrading) {
 	suite, err := makeBuiltIn()
 	if err != nil {
-		return gradedWaiting{err: err}
+		return stagedGrading{err: err}
 	}
-	options := waiting
-	options.Tell = func(doing string) { graded.told = append(graded.told, doing) }
+	options := interactiveOptions
+	options.Tell = func(message string) { graded.messages = append(graded.messages, message) }
 	graded.result, graded.err = suite.Grade(context.Background(), []runner.Runner{unfinishedProgram()}, Program{Name: "test"}, options, nil)
 	return graded
 })
 
-func gradeUnfinishedByStage(t *testing.T) gradedWaiting {
+func gradeUnfinishedByStage(t *testing.T) stagedGrading {
 	t.Helper()
-	graded := unfinishedWaiting()
+	graded := unfinishedGrading()
 	if graded.err != nil {
 		t.Fatal(graded.err)
 	}
@@ -78,7 +77,7 @@ func TestLaterStagesAreSkippedForAnUnfinishedProgram(t *testing.T) {
 		ran[c.Stage]++
 	}
 	if ran["4-caught-up"] > 0 || ran["3-shrink"] == 0 || result.NotRun == 0 || result.NotRun+len(result.Cases) != builtInSuite(t).Len() {
-		t.Errorf("ran %v and left out %d; want no case behind the second stage that failed wholly", ran, result.NotRun)
+		t.Errorf("ran %v and skipped %d; want no case after the second stage that failed completely", ran, result.NotRun)
 	}
 	if !strings.Contains(result.NotRunBecause, "2-fetch and 3-shrink") || !strings.Contains(result.NotRunBecause, "--all") {
 		t.Errorf("the reason is %q; want the stages and how to run all", result.NotRunBecause)
@@ -86,7 +85,7 @@ func TestLaterStagesAreSkippedForAnUnfinishedProgram(t *testing.T) {
 }
 
 func TestCasesThatWereNotRunCountAsFailed(t *testing.T) {
-	few, all := gradeUnfinishedByStage(t).result, gradeWith(t, patient, unfinishedProgram())
+	few, all := gradeUnfinishedByStage(t).result, gradeWith(t, batchOptions, unfinishedProgram())
 	if few.MaxScore != totalPoints || few.Score > all.Score {
 		t.Errorf("%s of %s points; want 100 in all and no more than the %s when every case is run", few.Score, few.MaxScore, all.Score)
 	}
@@ -102,11 +101,11 @@ func TestCasesThatWereNotRunCountAsFailed(t *testing.T) {
 	}
 }
 
-// What is named for certain rests on every case, so that none may be left out.
+// A certain diagnosis depends on every case, so none may be skipped.
 func TestStageByStageNamesTheSameMistake(t *testing.T) {
 	for _, mistake := range mistakes.All() {
 		graded := gradedWith(t, mistake)
-		whole, staged := graded.alone, graded.staged
+		whole, staged := graded.plain, graded.staged
 		same := func(a, b Claim) bool { return reflect.DeepEqual(a, b) }
 		if !slices.EqualFunc(whole.Mistakes, staged.Mistakes, same) || whole.Score != staged.Score || staged.NotRun > 0 {
 			t.Errorf("%s: named %+v with %d cases left out, want %+v", mistake.ID, staged.Mistakes, staged.NotRun, whole.Mistakes)
@@ -115,21 +114,21 @@ func TestStageByStageNamesTheSameMistake(t *testing.T) {
 }
 
 func TestTwoMistakesThatFailTwoStagesAreStillNamedForCertain(t *testing.T) {
-	result := gradeWith(t, waiting, programOf(rulesWith(t, "append-sets-leo", "hw-off-by-one")))
+	result := gradeWith(t, interactiveOptions, programOf(rulesWith(t, "append-sets-leo", "hw-off-by-one")))
 	if len(result.Mistakes) != 2 || !result.Mistakes[0].Certain || result.NotRun > 0 {
 		t.Errorf("named %+v with %d cases left out; want both for certain", result.Mistakes, result.NotRun)
 	}
 }
 
-// endless never ends; two of it run at the same time, each waiting for the other.
-type endless struct {
+// endlessRunner always hits the CPU limit. Each of two concurrent runs waits for the other.
+type endlessRunner struct {
 	*rulesRunner
 	both *sync.WaitGroup
 	cpu  *[]time.Duration
 	lock *sync.Mutex
 }
 
-func (e endless) Run(_ context.Context, _ runner.Spec, _ []byte, limits runner.Limits) (runner.Outcome, error) {
+func (e endlessRunner) Run(_ context.Context, _ runner.Spec, _ []byte, limits runner.Limits) (runner.Outcome, error) {
 	e.lock.Lock()
 	*e.cpu = append(*e.cpu, limits.CPU)
 	e.lock.Unlock()
@@ -142,8 +141,8 @@ func TestGradingStopsAfterTwoTimeouts(t *testing.T) {
 	var both sync.WaitGroup
 	both.Add(2)
 	var cpu []time.Duration
-	program := endless{programOf(reference.Lesson()), &both, &cpu, new(sync.Mutex)}
-	result := gradeWith(t, waiting, program, program)
+	program := endlessRunner{programOf(reference.Lesson()), &both, &cpu, new(sync.Mutex)}
+	result := gradeWith(t, interactiveOptions, program, program)
 	if !slices.Equal(cpu, []time.Duration{5 * time.Second, 5 * time.Second}) {
 		t.Errorf("it was run with %v of CPU time; want twice, with 5s each", cpu)
 	}
@@ -153,9 +152,9 @@ func TestGradingStopsAfterTwoTimeouts(t *testing.T) {
 }
 
 func TestPhasesAreAnnounced(t *testing.T) {
-	told := gradeUnfinishedByStage(t).told
+	got := gradeUnfinishedByStage(t).messages
 	want := []string{"running 1-log", "running 2-fetch", "running 3-shrink", "looking for the mistake", "looking for the smallest trace"}
-	if !slices.Equal(told, want) {
-		t.Errorf("told %q, want %q", told, want)
+	if !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }

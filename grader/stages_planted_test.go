@@ -9,53 +9,52 @@ import (
 	"isrgrade/internal/tier"
 )
 
-// oneOf is how many programs there are for each that is tried, but in the audit.
-const oneOf = 10
+// sampleInterval is the number of programs per program tested.
+const sampleInterval = 10
 
 func TestEvalAMistakeInAWrittenStageIsNamedAndNoOther(t *testing.T) {
 	tier.Eval(t)
 	suite := builtInSuite(t)
-	track, stages := suite.engine(), suite.exercise.Stages
+	engine, stages := suite.engine(), suite.exercise.Stages
 	random := rand.New(rand.NewPCG(1, 4))
 	for bits := range uint(1) << len(stages) {
 		if bits&1 == 1 {
 			continue // every starter has its first stage, and in an empty log most mistakes look alike
 		}
-		h := leaveOut(track, stages, bits, random)
-		for entry := range track.Entries {
-			e := &track.Entries[entry]
-			if e.Nameless || e.Unwritten != "" || slices.Contains(h.unwritten, e.Stage) || !track.Allows(h.set(), entry) {
+		h := withoutStages(engine, stages, bits, random)
+		for entry := range engine.Entries {
+			e := &engine.Entries[entry]
+			if e.Nameless || e.Unwritten != "" || slices.Contains(h.unwritten, e.Stage) || !engine.Allows(h.hypothesis(), entry) {
 				continue
 			}
-			if random.IntN(oneOf) != 0 {
+			if random.IntN(sampleInterval) != 0 {
 				continue
 			}
 			h.planted = diagnosis.Hypothesis{{Entry: entry, Way: random.IntN(e.Ways)}}
-			result := gradeHypothesis(t, suite, h.set())
-			for _, wrong := range h.complaints(suite, result) {
-				t.Errorf("%v %v: %s; named %v, not begun %v, like %v, the same %v", h, track.IDs(h.set()), wrong, ids(result), result.NotBegun, result.Likeness, result.PrintsTheSame)
+			result := gradeHypothesis(t, suite, h.hypothesis())
+			for _, wrong := range h.diagnosisErrors(suite, result) {
+				t.Errorf("%v %v: %s; named %v, not begun %v, like %v, the same %v", h, engine.IDs(h.hypothesis()), wrong, ids(result), result.NotBegun, result.Likeness, result.PrintsTheSame)
 			}
 			h.planted = nil
 		}
 	}
 }
 
-// In the first line of every run that fails both are to be seen, so that neither alone
-// explains a line.
+// Both mistakes affect the first line of every failing run, so neither explains a line alone.
 func TestTwoMistakesThatHideEachOtherAreFound(t *testing.T) {
 	suite := builtInSuite(t)
-	track := suite.engine()
+	engine := suite.engine()
 	for _, wanted := range [][]string{
 		{"equality-to-stay", "hw-over-all-replicas"},
 		{"equality-to-stay", "never-rejoins", "hw-not-on-shrink"},
 	} {
-		var set diagnosis.Hypothesis
+		var hypothesis diagnosis.Hypothesis
 		for _, id := range wanted {
-			set = set.With(diagnosis.Mutation{Entry: track.Find(id)})
+			hypothesis = hypothesis.With(diagnosis.Mutation{Entry: engine.Find(id)})
 		}
-		result := gradeHypothesis(t, suite, set)
-		h := halfWritten{planted: set}
-		if wrong := h.complaints(suite, result); len(wrong) > 0 || len(result.Mistakes) == 0 || !result.Mistakes[0].Certain {
+		result := gradeHypothesis(t, suite, hypothesis)
+		h := partialProgram{planted: hypothesis}
+		if wrong := h.diagnosisErrors(suite, result); len(wrong) > 0 || len(result.Mistakes) == 0 || !result.Mistakes[0].Certain {
 			t.Errorf("%v: named %v: %v", wanted, ids(result), wrong)
 		}
 	}

@@ -13,9 +13,9 @@ import (
 	"isrgrade/runner"
 )
 
-// Who writes the stages one after the other is told which are not begun, and is not
-// accused of what is not there. With nothing but the first written that is the starter.
-// The step is the earliest stage that fails.
+// A student who writes the stages in order is told which are not begun, and is not blamed for
+// mistakes in them. The starter has only the first stage. The next step is the earliest stage that
+// fails.
 func TestPartialProgramsGetTheirMissingStages(t *testing.T) {
 	forEachTrack(t, func(t *testing.T, suite *Suite) {
 		stages := suite.exercise.Stages
@@ -34,15 +34,15 @@ func TestPartialProgramsGetTheirMissingStages(t *testing.T) {
 func checkNotBegun(t *testing.T, suite *Suite, written int) {
 	t.Helper()
 	track, stages := suite.engine(), suite.exercise.Stages
-	var set diagnosis.Hypothesis
+	var hypothesis diagnosis.Hypothesis
 	for _, stage := range stages[written:] {
 		for _, mutation := range leftOutOf(track, stage) {
-			if track.Allows(set, mutation.Entry) {
-				set = set.With(mutation)
+			if track.Allows(hypothesis, mutation.Entry) {
+				hypothesis = hypothesis.With(mutation)
 			}
 		}
 	}
-	program := simulatedProgram(suite, set.Mutations()...)
+	program := simulatedProgram(suite, hypothesis.Mutations()...)
 	options := Options{Limits: runner.DefaultLimits(), StageByStage: true}
 	result, err := suite.Grade(t.Context(), []runner.Runner{program}, Program{Name: "test"}, options, nil)
 	if err != nil {
@@ -54,7 +54,7 @@ func checkNotBegun(t *testing.T, suite *Suite, written int) {
 	}
 	for _, stage := range result.NotBegun {
 		if suite.exercise.StageIndex(stage) < written {
-			t.Errorf("%s is written and said to be not begun", stage)
+			t.Errorf("%s is written but reported as not begun", stage)
 		}
 	}
 	for _, claim := range result.Mistakes {
@@ -63,27 +63,27 @@ func checkNotBegun(t *testing.T, suite *Suite, written int) {
 		}
 	}
 	next := stages[written]
-	// One shortcut alone is a mistake like another, and is told by its name.
+	// A single shortcut is an ordinary mistake and is reported by name.
 	byName := slices.ContainsFunc(result.Mistakes, func(claim Claim) bool { return claim.NotBegun == next.ID })
-	if len(result.NotBegun) == 0 || result.NotBegun[0] != next.ID && !byName && suite.shows(set, leftOutOf(track, next)) {
+	if len(result.NotBegun) == 0 || result.NotBegun[0] != next.ID && !byName && suite.shows(hypothesis, leftOutOf(track, next)) {
 		t.Errorf("not begun is %v, want %s first; named %v", result.NotBegun, next.ID, ids(result))
 	}
 }
 
-// leftOutOf gives what a program does in which a stage is not written: what the track
-// says of it, or else what it leaves out, of shortcuts the first.
+// leftOutOf returns the hypothesis for an unwritten stage: the track's nameless entry for it if
+// there is one, and otherwise its LeftOut mistakes (only the first, if they are shortcuts).
 func leftOutOf(track *diagnosis.Engine, stage cases.Stage) diagnosis.Hypothesis {
 	if nameless := track.Find(stage.ID); nameless >= 0 {
 		return diagnosis.Hypothesis{{Entry: nameless}}
 	}
-	var set diagnosis.Hypothesis
+	var hypothesis diagnosis.Hypothesis
 	for _, id := range stage.LeftOut {
-		set = set.With(diagnosis.Mutation{Entry: track.Find(id)})
+		hypothesis = hypothesis.With(diagnosis.Mutation{Entry: track.Find(id)})
 		if stage.Shortcuts {
 			break
 		}
 	}
-	return set
+	return hypothesis
 }
 
 func hasNameless(suite *Suite, stage string) bool {
@@ -95,7 +95,7 @@ func checkStep(t *testing.T, suite *Suite, result Result, written int) {
 	t.Helper()
 	next := suite.exercise.Stages[written]
 	if next.Shortcuts && written == len(suite.exercise.Stages)-1 {
-		return // one shortcut alone is a slip
+		return // a single shortcut is an ordinary mistake
 	}
 	if result.Step == nil || result.Step.Stage != next.ID || result.Step.Rule != next.Rule {
 		t.Fatalf("the step is %+v, want %s; not begun %v", result.Step, next.ID, result.NotBegun)

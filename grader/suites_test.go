@@ -7,8 +7,8 @@ import (
 	"isrgrade/cases/tracks"
 )
 
-// makeSuites makes the suite of each track's hand-written cases, once; the lesson's is that
-// of makeBuiltIn, so that what was found out for one test need not be for another.
+// makeSuites builds each track's suite of hand-written cases once. It reuses makeBuiltIn for the
+// lesson so that tests share that suite's cache.
 var makeSuites = sync.OnceValues(func() ([]*Suite, error) {
 	lesson, err := makeBuiltIn()
 	if err != nil {
@@ -33,7 +33,7 @@ var makeSuites = sync.OnceValues(func() ([]*Suite, error) {
 	return suites, nil
 })
 
-// forEachTrack tests each track's suite.
+// forEachTrack runs test as a subtest for each track's suite.
 func forEachTrack(t *testing.T, test func(*testing.T, *Suite)) {
 	t.Helper()
 	suites, err := makeSuites()

@@ -14,13 +14,13 @@ func TestTallyStopsAtTheLimits(t *testing.T) {
 		runs    []Verdict
 		enough  bool
 	}{
-		{"nothing ends it by itself", Options{}, []Verdict{slow, wrong, slow}, false},
-		{"every run went to the limit", Options{HopelessAfter: 2}, []Verdict{slow, slow}, true},
+		{"no limit is set", Options{}, []Verdict{slow, wrong, slow}, false},
+		{"every run timed out", Options{HopelessAfter: 2}, []Verdict{slow, slow}, true},
 		{"one is too few", Options{HopelessAfter: 2}, []Verdict{slow}, false},
-		{"as many went to the limit, but one answered", Options{HopelessAfter: 2}, []Verdict{right, slow, slow}, false},
-		{"a wrong answer is an answer", Options{HopelessAfter: 2}, []Verdict{slow, wrong, slow}, false},
-		{"so many, whatever the others did", Options{MostTimeouts: 2}, []Verdict{slow, right, slow}, true},
-		{"one less", Options{MostTimeouts: 2}, []Verdict{slow, right, wrong}, false},
+		{"enough timeouts, but one run finished", Options{HopelessAfter: 2}, []Verdict{right, slow, slow}, false},
+		{"a wrong answer counts as finished", Options{HopelessAfter: 2}, []Verdict{slow, wrong, slow}, false},
+		{"the maximum number of timeouts, regardless of other runs", Options{MostTimeouts: 2}, []Verdict{slow, right, slow}, true},
+		{"one timeout fewer", Options{MostTimeouts: 2}, []Verdict{slow, right, wrong}, false},
 		{"the first failure", Options{FailFast: true}, []Verdict{right, wrong}, true},
 		{"no failure", Options{FailFast: true}, []Verdict{right, right}, false},
 	} {
@@ -30,7 +30,7 @@ func TestTallyStopsAtTheLimits(t *testing.T) {
 			tally.count(trial.Run{Verdict: trial.Verdict(verdict)})
 		}
 		if tally.shouldStop() != test.enough {
-			t.Errorf("%s: after %v it is enough: %t, want %t", test.why, test.runs, !test.enough, test.enough)
+			t.Errorf("%s: after %v, shouldStop() = %t, want %t", test.why, test.runs, !test.enough, test.enough)
 		}
 	}
 }

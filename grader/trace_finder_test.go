@@ -15,11 +15,11 @@ import (
 	"isrgrade/runner"
 )
 
-func hypothesisOfIDs(suite *Suite, ids ...string) (set diagnosis.Hypothesis) {
+func hypothesisOfIDs(suite *Suite, ids ...string) (hypothesis diagnosis.Hypothesis) {
 	for _, id := range ids {
-		set = set.With(diagnosis.Mutation{Entry: suite.engine().Find(id)})
+		hypothesis = hypothesis.With(diagnosis.Mutation{Entry: suite.engine().Find(id)})
 	}
-	return set
+	return hypothesis
 }
 
 func traceOf(t *testing.T, suite *Suite, example *Counterexample) *cases.Trace {
@@ -36,9 +36,9 @@ func traceOf(t *testing.T, suite *Suite, example *Counterexample) *cases.Trace {
 
 // actsAlone reports whether the program of a hypothesis prints the same wrong output as one of its mistakes,
 // and prints the right output without that mistake.
-func actsAlone(suite *Suite, set diagnosis.Hypothesis, mutation diagnosis.Mutation, trace *cases.Trace) bool {
+func actsAlone(suite *Suite, hypothesis diagnosis.Hypothesis, mutation diagnosis.Mutation, trace *cases.Trace) bool {
 	engine, alone := suite.engine(), diagnosis.Hypothesis{mutation}
-	return engine.Shows(alone, trace) && !engine.Shows(set.Except(alone), trace) && slices.Equal(engine.Lines(set, trace), engine.Lines(alone, trace))
+	return engine.Shows(alone, trace) && !engine.Shows(hypothesis.Except(alone), trace) && slices.Equal(engine.Lines(hypothesis, trace), engine.Lines(alone, trace))
 }
 
 func TestEachShownMistakeHasATraceOfItsOwn(t *testing.T) { checkShown(t, 2) }
@@ -52,15 +52,15 @@ func checkShown(t *testing.T, programs int) {
 	forEachTrack(t, func(t *testing.T, suite *Suite) {
 		random := rand.New(rand.NewPCG(4, 5))
 		for range programs {
-			set := randomHypothesis(random, suite, 2)
-			result := gradeHypothesis(t, suite, set)
+			hypothesis := randomHypothesis(random, suite, 2)
+			result := gradeHypothesis(t, suite, hypothesis)
 			for _, claim := range result.Mistakes {
 				mutation := diagnosis.Mutation{Entry: suite.engine().Find(claim.ID), Way: claim.Way}
-				alone := func(trace *cases.Trace) bool { return actsAlone(suite, set, mutation, trace) }
+				alone := func(trace *cases.Trace) bool { return actsAlone(suite, hypothesis, mutation, trace) }
 				switch {
 				case claim.Shown == nil:
 					t.Errorf("%s: Shown is not set", claim.ID)
-				case !slices.Contains(set, mutation):
+				case !slices.Contains(hypothesis, mutation):
 				case *claim.Shown && !alone(traceOf(t, suite, claim.Counterexample)):
 					t.Errorf("%v: %s does not act alone on\n%s", ids(result), claim.ID, claim.Counterexample.Trace)
 				case !*claim.Shown && slices.ContainsFunc(faults.Unseen(suite.exercise), alone):
@@ -77,13 +77,13 @@ func checkShown(t *testing.T, programs int) {
 // With MIN_ISR 1, the example of no-second-branch ends with an ISR of one, which min-isr-strict refuses.
 func TestAMistakeIsShownAlthoughAnotherSpoilsItsExample(t *testing.T) {
 	suite := builtInSuite(t)
-	set := hypothesisOfIDs(suite, "no-second-branch", "min-isr-strict")
-	result := gradeHypothesis(t, suite, set)
+	hypothesis := hypothesisOfIDs(suite, "no-second-branch", "min-isr-strict")
+	result := gradeHypothesis(t, suite, hypothesis)
 	if len(result.Mistakes) != 2 || result.Step != nil {
 		t.Fatalf("named %v, step %v", ids(result), result.Step)
 	}
 	for _, claim := range result.Mistakes {
-		if !actsAlone(suite, set, hypothesisOfIDs(suite, claim.ID)[0], traceOf(t, suite, claim.Counterexample)) {
+		if !actsAlone(suite, hypothesis, hypothesisOfIDs(suite, claim.ID)[0], traceOf(t, suite, claim.Counterexample)) {
 			t.Errorf("%s does not act alone on\n%s", claim.ID, claim.Counterexample.Trace)
 		}
 	}
@@ -104,17 +104,17 @@ func TestAMistakeThatAnotherCancelsIsNotShown(t *testing.T) {
 	}
 }
 
-// talkative adds twelve lines of standard error to each run.
-type talkative struct{ runner.Runner }
+// stderrRunner adds twelve lines of standard error to each run.
+type stderrRunner struct{ runner.Runner }
 
-func (r talkative) Run(ctx context.Context, spec runner.Spec, input []byte, limits runner.Limits) (runner.Outcome, error) {
+func (r stderrRunner) Run(ctx context.Context, spec runner.Spec, input []byte, limits runner.Limits) (runner.Outcome, error) {
 	outcome, err := r.Runner.Run(ctx, spec, input, limits)
 	outcome.Stderr = []byte("a\nb\nc\nd\ne\nf\ng\nh\ni\nj\nk\nl\n")
 	return outcome, err
 }
 
 func TestATraceHasTheLastTenLinesOfStandardError(t *testing.T) {
-	result := gradeProgram(t, builtInSuite(t), talkative{programOf(rulesWith(t, "shrink-at-limit"))})
+	result := gradeProgram(t, builtInSuite(t), stderrRunner{programOf(rulesWith(t, "shrink-at-limit"))})
 	if got := strings.Join(result.Mistakes[0].Counterexample.Stderr, ""); got != "cdefghijkl" {
 		t.Errorf("standard error is %q", got)
 	}
@@ -155,7 +155,7 @@ func TestABehaviorHasATraceWithoutTheNamedMistake(t *testing.T) {
 }
 
 // The broker ids of the hidden cases occur nowhere else.
-func TestNoFaultsTraceDerivesFromAHiddenCase(t *testing.T) {
+func TestExamplesNeverDeriveFromHiddenCases(t *testing.T) {
 	found, err := theExercise().BuiltIn()
 	if err != nil {
 		t.Fatal(err)
@@ -183,12 +183,13 @@ func TestNoFaultsTraceDerivesFromAHiddenCase(t *testing.T) {
 			}
 		}
 		if none := Conceal(result, ShowNone); none.Step != nil || len(none.Examples()) > 0 || len(result.Examples()) == 0 {
-			t.Errorf("%v: of %d traces, none shows %v and the step %v", program, len(result.Examples()), none.Examples(), none.Step)
+			t.Errorf("%v: of %d traces, ShowNone keeps %v and the step %v", program, len(result.Examples()), none.Examples(), none.Step)
 		}
 	}
 }
 
-// A program that never prints the leader prints what leader-removable does, but also when the leader is not late.
+// A program that never prints the leader matches leader-removable, but also omits a leader that is
+// not late.
 func TestAMistakeThatAnotherFaultImitatesIsNotShown(t *testing.T) {
 	suite := builtInSuite(t)
 	program := programOf(rulesWith(t))

@@ -42,7 +42,7 @@ func TestAWrongProgramThatPassesEveryCaseGetsACounterexampleAndItsPoints(t *test
 	}
 }
 
-func TestARightProgramHasNoCounterexampleAndFewFurtherRuns(t *testing.T) {
+func TestCorrectProgramHasNoCounterexampleAndFewExtraRuns(t *testing.T) {
 	forEachTrack(t, func(t *testing.T, suite *Suite) {
 		if result := gradeProgram(t, suite, simulatedProgram(suite)); result.Counterexample != nil || result.Error != "" {
 			t.Errorf("%+v %s", result.Counterexample, result.Error)

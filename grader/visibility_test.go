@@ -8,8 +8,8 @@ import (
 	"isrgrade/grader"
 )
 
-// hiddenResult has a visible and a hidden case that failed. Words that only the
-// hidden case knows begin with "secret", the program's own with "printed".
+// hiddenResult returns a result with one visible and one hidden failed case. The hidden case's data
+// begins with "secret", and the program's output with "printed".
 func hiddenResult() grader.Result {
 	evidence := func(word string) *grader.Evidence {
 		return &grader.Evidence{
@@ -82,15 +82,15 @@ func TestConcealChangesNoPointsAndCounts(t *testing.T) {
 		result := hiddenResult()
 		got := grader.Conceal(result, show)
 		if got.Score != 50 || got.MaxScore != 300 || got.HiddenCases != 1 || got.Verdict != grader.WrongAnswer || len(got.Cases) != 2 || got.Cases[1].MaxScore != 100 {
-			t.Errorf("%s changes what counts: %+v", show, got)
+			t.Errorf("%s changes points or counts: %+v", show, got)
 		}
 		if textOf(t, result) != before {
-			t.Errorf("%s changes the result that it is given", show)
+			t.Errorf("%s modifies its argument", show)
 		}
 	}
 }
 
-// A program that sleeps, takes memory or exits as its input says could tell it.
+// A program could leak its input through its run time, memory use or exit code.
 func TestMeasurementsAreConcealedLikeOutput(t *testing.T) {
 	for show, shown := range map[grader.Show]bool{grader.ShowFull: true, grader.ShowActual: true, grader.ShowHint: false, grader.ShowNone: false} {
 		result := grader.Conceal(hiddenResult(), show)
@@ -118,10 +118,10 @@ func TestShortestTraceIsNotConcealed(t *testing.T) {
 	result := hiddenResult()
 	result.Counterexample.Minimal = grader.Shortest
 	if grader.Conceal(result, grader.ShowHint).Counterexample == nil {
-		t.Error("it belongs to the named mistake, and hint names that")
+		t.Error("ShowHint conceals the shortest trace of a named mistake")
 	}
 	if grader.Conceal(result, grader.ShowNone).Counterexample != nil {
-		t.Error("none shows it all the same")
+		t.Error("ShowNone keeps the shortest trace")
 	}
 }
 
@@ -131,19 +131,19 @@ func TestDiagnosisIsKeptIfNoHiddenCaseFailed(t *testing.T) {
 	result.Cases[1] = grader.CaseResult{Name: "secret-name", Hidden: true, Verdict: grader.Accepted, Score: 100, MaxScore: 100}
 	got := grader.Conceal(result, grader.ShowNone)
 	if len(got.Mistakes) != 1 || len(got.Hints) != 1 || got.Counterexample == nil {
-		t.Error("what the visible cases show was left out")
+		t.Error("the diagnosis from the visible cases was concealed")
 	}
 	if got.Cases[1].Name != "" {
 		t.Error("a passed hidden case keeps its name")
 	}
 }
 
-func TestAFaultInAHiddenCaseDoesNotNameIt(t *testing.T) {
+func TestJudgeErrorDoesNotNameAHiddenCase(t *testing.T) {
 	result := hiddenResult()
 	result.Cases[1].Verdict, result.Cases[1].Reason = grader.JudgeError, "run case secret-name: broken"
 	result.Verdict, result.Error = grader.JudgeError, result.Cases[1].Reason
 	if text := textOf(t, grader.Conceal(result, grader.ShowHint)); strings.Contains(text, "secret") {
-		t.Errorf("it does: %s", text)
+		t.Errorf("the result names the hidden case: %s", text)
 	}
 }
 
@@ -155,7 +155,7 @@ func TestParseShow(t *testing.T) {
 	}
 	for _, name := range []string{"", "all", "fully"} {
 		if _, err := grader.ParseShow(name); err == nil {
-			t.Errorf("%q is read", name)
+			t.Errorf("ParseShow(%q) succeeded, want an error", name)
 		}
 	}
 }

@@ -14,7 +14,7 @@ import (
 	"isrgrade/runner"
 )
 
-// fakeServer speaks the protocol of package warm, and answers as its Runner does.
+// fakeServer implements the protocol of package warm by delegating to its Runner.
 type fakeServer struct {
 	runner.Runner
 	runs int
@@ -50,14 +50,14 @@ func TestFreshProcessesOverrideWarmRuns(t *testing.T) {
 		{"wrong only when warm", wrong, right, Accepted, true},
 		{"right only when warm", right, silent, WrongAnswer, true},
 	} {
-		suite, server, fresh := builtInSuite(t), &fakeServer{Runner: test.warm}, &witness{}
+		suite, server, fresh := builtInSuite(t), &fakeServer{Runner: test.warm}, &runLog{}
 		options := Options{Limits: runner.DefaultLimits(), Warm: server}
-		result, err := suite.Grade(t.Context(), []runner.Runner{witnessedRunner{test.fresh, fresh}}, program, options, nil)
+		result, err := suite.Grade(t.Context(), []runner.Runner{loggingRunner{test.fresh, fresh}}, program, options, nil)
 		if err != nil || result.Verdict != test.want {
 			t.Errorf("%s: verdict %v, %v; want %v", test.name, result.Verdict, err, test.want)
 		}
-		if startsOver := len(fresh.begun) >= suite.Len(); startsOver != test.startsOver || server.runs < suite.Len()-1 {
-			t.Errorf("%s: %d warm and %d fresh runs", test.name, server.runs, len(fresh.begun))
+		if startsOver := len(fresh.started) >= suite.Len(); startsOver != test.startsOver || server.runs < suite.Len()-1 {
+			t.Errorf("%s: %d warm and %d fresh runs", test.name, server.runs, len(fresh.started))
 		}
 	}
 }

@@ -16,9 +16,9 @@ func verified(t *testing.T, session *Session, h Hypothesis) bool {
 	return len(hypotheses) > 0
 }
 
-// Alternatives of a mistake are rules that the cases and probes do not tell from it. A
-// program with the mistake is found to have it; a program with an alternative, though all that
-// it has printed so far is what the mistake prints, is not.
+// An alternative of a mistake is a rule that the cases and probes do not distinguish from it.
+// verify must accept a program with the mistake, and reject one with the alternative even though
+// its output has matched so far.
 func TestVerifyRequiresAlternativesToBeRefuted(t *testing.T) {
 	forEachTrack(t, func(t *testing.T, engine *Engine) {
 		refuted := 0
@@ -31,10 +31,10 @@ func TestVerifyRequiresAlternativesToBeRefuted(t *testing.T) {
 			}
 			id := engine.exercise.Catalogue[entry].ID
 			if !verified(t, session, h) {
-				t.Errorf("a program with %s is not found to have it", id)
+				t.Errorf("a program with %s is not verified", id)
 			}
 			if verified(t, sessionOf(t, engine, alternative), h) {
-				t.Errorf("a program with an alternative of %s, %v, is taken for it", id, alternative)
+				t.Errorf("a program with an alternative of %s, %v, is wrongly verified", id, alternative)
 			}
 			if refuted++; refuted == 3 {
 				return
@@ -44,8 +44,8 @@ func TestVerifyRequiresAlternativesToBeRefuted(t *testing.T) {
 	})
 }
 
-// refutableAlternative returns an alternative that prints otherwise than the hypothesis on one of the traces that
-// every program is asked about before a name is certain, or nil.
+// refutableAlternative returns an alternative that differs from h on one of the long traces used
+// for verification, or nil.
 func refutableAlternative(t *testing.T, session *Session, h Hypothesis) Hypothesis {
 	t.Helper()
 	longTraces, err := session.engine.long()

@@ -6,7 +6,7 @@ import (
 	"isrgrade/cases"
 )
 
-// countingToy returns the toy, which counts the programs that are made.
+// countingToy returns the toy track and a counter of the programs that it creates.
 func countingToy() (track *Track, programs *int) {
 	track, programs = toy(), new(int)
 	program := track.Program
@@ -25,14 +25,14 @@ func TestCacheSimulatesEachHypothesisOnce(t *testing.T) {
 	first := track.Answers(&cache, hypotheses[:2], traces)
 	again := track.Answers(&cache, hypotheses, traces)
 	if *programs != 3 {
-		t.Errorf("%d programs were made for three hypotheses", *programs)
+		t.Errorf("%d programs were created for three hypotheses", *programs)
 	}
 	if a, b := first.Divisive(hypotheses[:2]), again.Divisive(hypotheses[:2]); a != b || a == nil {
-		t.Error("what is remembered divides the hypotheses otherwise than what was played")
+		t.Error("Divisive is nil, or differs between cached and simulated outputs")
 	}
 	fresh := track.Answers(new(Cache), hypotheses, traces)
 	if a, b := again.Refuting(nil, hypotheses[1:]), fresh.Refuting(nil, hypotheses[1:]); a != b || a == nil {
-		t.Error("what is remembered refutes the alternatives otherwise than what was played")
+		t.Error("Refuting is nil, or differs between cached and simulated outputs")
 	}
 }
 
@@ -48,17 +48,17 @@ func TestCacheDistinguishesListsOfTraces(t *testing.T) {
 	}{
 		{[]*cases.Trace{none}, nil, "the first list"},
 		{[]*cases.Trace{none, ten}, ten, "a longer list that begins with the same trace"},
-		{[]*cases.Trace{ten, none}, ten, "a list as long that begins with another"},
-		{[]*cases.Trace{one}, nil, "an equal trace, but another one"},
+		{[]*cases.Trace{ten, none}, ten, "a list of the same length in another order"},
+		{[]*cases.Trace{one}, nil, "an equal but distinct trace"},
 		{nil, nil, "no traces"},
 	} {
 		if got := track.Answers(&cache, hypotheses, row.traces).Divisive(hypotheses); got != row.want {
-			t.Errorf("%s is divided by %v", row.why, got)
+			t.Errorf("%s: Divisive = %v", row.why, got)
 		}
 	}
 }
 
-func TestFullCacheIsEmptiedAndGivesTheSameAnswers(t *testing.T) {
+func TestFullCacheIsEvictedWithoutChangingResults(t *testing.T) {
 	track, programs := countingToy()
 	hypotheses, traces := []Hypothesis{nil, single(aboveTen)}, distinguishingTraces()
 	var cache Cache
@@ -68,6 +68,6 @@ func TestFullCacheIsEmptiedAndGivesTheSameAnswers(t *testing.T) {
 		t.Fatalf("a full cache holds %d lists and %d answers; want the last one alone", len(cache.hashes), cache.size)
 	}
 	if after := track.Answers(&cache, hypotheses, traces).Divisive(hypotheses); after != before || *programs != 4 {
-		t.Errorf("after it forgot, %d programs were made; want the two played again, with the same answers", *programs-2)
+		t.Errorf("after eviction, %d programs were created; want 2, with the same outputs", *programs-2)
 	}
 }

@@ -9,8 +9,8 @@ import (
 	"isrgrade/reference"
 )
 
-// A right program answers 0 with A=0 and 1 with B=0. The candidate answers 0 with A=1; its
-// alternative does that too, and answers 1 with B=1.
+// A correct program replies to 0 with A=0 and to 1 with B=0. The candidate replies to 0 with A=1.
+// Its alternative does too, and also replies to 1 with B=1.
 const candidateEntry, alternativeEntry = 0, 1
 
 type candidateProgram struct {
@@ -49,7 +49,7 @@ func candidateTrack() *Track {
 	}
 }
 
-// repeatedRuns returns so many runs of a program that answers a number with a line.
+// repeatedRuns returns count runs in which the program replies to number with line.
 func repeatedRuns(count int, number int64, line string) []Run {
 	fields := []reference.Arg{{Label: "A", Kind: reference.Count}, {Label: "B", Kind: reference.Count}}
 	model := &reference.Model{Grammar: reference.Grammar{Replies: []reference.Shape{{Name: "both", Fields: fields}}}}
@@ -84,16 +84,16 @@ func TestCandidateIsConfirmedOnlyIfExperimentsSupportIt(t *testing.T) {
 	}{
 		{nil, slices.Concat(likeCandidate(4), unlikeAlternative(1)), true, "four runs for it, and one against its alternative"},
 		{nil, slices.Concat(likeCandidate(3), unlikeAlternative(1)), false, "three runs are too few"},
-		{likeCandidate(20), slices.Concat(likeCandidate(3), unlikeAlternative(1)), false, "what it was suspected for does not count"},
-		{nil, slices.Concat(likeCandidate(100), unlikeAlternative(1), likeCorrect(1)), false, "once it printed what a program without it prints"},
-		{likeCorrect(1), slices.Concat(likeCandidate(100), unlikeAlternative(1)), false, "even before it was a candidate"},
-		{nil, slices.Concat(likeCandidate(12), unlikeAlternative(1), likeNeither(2)), true, "one in six is something else still"},
-		{nil, slices.Concat(likeCandidate(11), unlikeAlternative(1), likeNeither(2)), false, "more than one in six is something else still"},
-		{nil, slices.Concat(likeCandidate(100), unlikeAlternative(2), likeAlternative(2)), true, "as many speak for the alternative as for it"},
-		{nil, slices.Concat(likeCandidate(100), unlikeAlternative(2), likeAlternative(3)), false, "more speak for the alternative"},
-		{nil, slices.Concat(likeCandidate(100), unlikeAlternative(1), unlikeBoth(3)), true, "once it was told from the alternative"},
-		{nil, slices.Concat(likeCandidate(100), unlikeBoth(1)), false, "where they diverge it printed what neither prints, and never what it would"},
-		{nil, likeCandidate(100), true, "no run was one on which the alternative prints otherwise"},
+		{likeCandidate(20), slices.Concat(likeCandidate(3), unlikeAlternative(1)), false, "runs from before the experiments do not count"},
+		{nil, slices.Concat(likeCandidate(100), unlikeAlternative(1), likeCorrect(1)), false, "one run matches a program without the candidate"},
+		{likeCorrect(1), slices.Concat(likeCandidate(100), unlikeAlternative(1)), false, "such a run counts even before the experiments"},
+		{nil, slices.Concat(likeCandidate(12), unlikeAlternative(1), likeNeither(2)), true, "one run in six matches neither"},
+		{nil, slices.Concat(likeCandidate(11), unlikeAlternative(1), likeNeither(2)), false, "more than one run in six matches neither"},
+		{nil, slices.Concat(likeCandidate(100), unlikeAlternative(2), likeAlternative(2)), true, "a tie with the alternative"},
+		{nil, slices.Concat(likeCandidate(100), unlikeAlternative(2), likeAlternative(3)), false, "more runs favor the alternative"},
+		{nil, slices.Concat(likeCandidate(100), unlikeAlternative(1), unlikeBoth(3)), true, "one run distinguishes it from the alternative"},
+		{nil, slices.Concat(likeCandidate(100), unlikeBoth(1)), false, "the only distinguishing run matches neither"},
+		{nil, likeCandidate(100), true, "no run distinguishes it from the alternative"},
 	} {
 		if convincing := confirmedBy(row.before, row.since); convincing != row.convincing {
 			t.Errorf("%s: convincing is %v", row.why, convincing)
@@ -118,10 +118,10 @@ func TestVerdictWithDecoyListsTwoHypothesesOrTheCommonMistakes(t *testing.T) {
 		why        string
 	}{
 		{[]Hypothesis{h(a, u)}, h(a), nil, "one hypothesis"},
-		{[]Hypothesis{h(a, u), h(a, v)}, h(a), nil, "one hypothesis beside either of two rules without a name"},
+		{[]Hypothesis{h(a, u), h(a, v)}, h(a), nil, "one hypothesis with either of two decoys"},
 		{[]Hypothesis{h(a, u), h(b, u)}, h(a), []Hypothesis{h(b)}, "two hypotheses"},
 		{[]Hypothesis{h(a, c, u), h(b, c, v), h(b, c, u)}, h(a, c), []Hypothesis{h(b, c)}, "two hypotheses, one of them twice"},
-		{[]Hypothesis{h(a, u), h(a, b, u)}, h(a), nil, "two of unlike size: what they share"},
+		{[]Hypothesis{h(a, u), h(a, b, u)}, h(a), nil, "two of different sizes: the common mistakes"},
 		{[]Hypothesis{h(a, c, u), h(b, c, u), h(a, b, u)}, h(), nil, "three that have nothing in common"},
 		{[]Hypothesis{h(a, c, u), h(b, c, u), h(c, u)}, h(c), nil, "three that share one"},
 	} {
@@ -135,8 +135,8 @@ func TestVerdictWithDecoyListsTwoHypothesesOrTheCommonMistakes(t *testing.T) {
 
 func mapped[A, B any](all []A, f func(A) B) []B {
 	var images []B
-	for _, one := range all {
-		images = append(images, f(one))
+	for _, item := range all {
+		images = append(images, f(item))
 	}
 	return images
 }

@@ -6,20 +6,19 @@ import (
 	"isrgrade/internal/tier"
 )
 
-// A candidate is held against all that was asked:
-// what a program makes stands, and another mistake about the same rule falls. It may stand
-// where the two print nearly the same.
+// Weighed against all runs, the planted mistake is accepted and other mistakes of the same topic
+// are rejected. A few whose output is nearly the same may be accepted.
 func TestEvalEvidenceRejectsOtherMistakesOfTheTopic(t *testing.T) {
 	tier.Eval(t)
-	const oneOf = 7
+	const stride = 7
 	forEachTrack(t, func(t *testing.T, engine *Engine) {
 		track := engine
-		fell, stood := 0, 0
-		for planted := 0; planted < len(engine.exercise.Catalogue); planted += oneOf {
+		rejected, accepted := 0, 0
+		for planted := 0; planted < len(engine.exercise.Catalogue); planted += stride {
 			h := Hypothesis{{Entry: planted}}
 			session := sessionOf(t, engine, h)
 			if !isConvincing(session.search.Weigh(h, 0, session.search.Runs)) {
-				t.Errorf("a program makes %v, and the name is taken back", track.IDs(h))
+				t.Errorf("the planted mistake %v is rejected", track.IDs(h))
 			}
 			for other := range engine.exercise.Catalogue {
 				named := Hypothesis{{Entry: other}}
@@ -27,19 +26,19 @@ func TestEvalEvidenceRejectsOtherMistakesOfTheTopic(t *testing.T) {
 					continue
 				}
 				if !isConvincing(session.search.Weigh(named, 0, session.search.Runs)) {
-					fell++
+					rejected++
 				} else {
-					stood++
+					accepted++
 				}
 			}
 		}
-		if fell == 0 || fell < 9*stood {
-			t.Errorf("of %d mistakes that the program does not make %d stand", fell+stood, stood)
+		if rejected == 0 || rejected < 9*accepted {
+			t.Errorf("of %d absent mistakes, %d are accepted", rejected+accepted, accepted)
 		}
 	})
 }
 
-// bothExact says that two mistakes print the same in all that was asked so far.
+// bothExact reports whether both hypotheses explain all runs so far.
 func bothExact(session *Session, a, b Hypothesis) bool {
 	one, two := session.search.Score(a), session.search.Score(b)
 	return one.Exact() && two.Exact()

@@ -11,8 +11,8 @@ import (
 	"isrgrade/internal/tier"
 )
 
-// A decoy that prints what the right one prints refutes nothing. A few differ
-// only beside a mistake, or in moments rarer than these; of each rule most must show.
+// A decoy with the same output as the correct rule refutes nothing. A few differ only in
+// combination with a mistake or in rarer states than these traces reach, but most must show.
 func TestEvalNearlyAllDecoysChangeTheOutput(t *testing.T) {
 	tier.Eval(t)
 	forEachTrack(t, func(t *testing.T, engine *Engine) {
@@ -35,15 +35,15 @@ func TestEvalNearlyAllDecoysChangeTheOutput(t *testing.T) {
 			all, hidden = all+variants, hidden+same
 		}
 		if all < 100 || hidden*10 > all {
-			t.Errorf("%d of %d decoys print what the right ones print", hidden, all)
+			t.Errorf("%d of %d decoys have the same output as the correct rules", hidden, all)
 		}
 	})
 }
 
-// A decoy that prints what mistakes of the catalogue print, or what a right program
-// prints, explains as much as they do and takes their names away. A pair costs a play of all
-// cases; what is the same there is held against hundreds of further traces. The lesson's
-// decoys are a grammar that names the same rule often, and are left out.
+// A decoy with the same output as catalogue mistakes, or as a correct program, explains the runs
+// equally well and keeps those mistakes from being named. Each pair is compared on all cases first,
+// and matches are then checked on hundreds of other traces. The lesson's decoys are skipped: they
+// are generated from a grammar that often yields the same rule.
 func TestEvalNoDecoyEqualsOneOrTwoMistakes(t *testing.T) {
 	tier.Eval(t)
 	forEachTrack(t, func(t *testing.T, engine *Engine) {
@@ -57,7 +57,7 @@ func TestEvalNoDecoyEqualsOneOrTwoMistakes(t *testing.T) {
 		track, further := engine.Track, slices.Concat(longTraces, faults.Unseen(engine.exercise))
 		decoysFound := decoysByOutput(track, builtIn(engine))
 		if len(decoysFound) < 50 {
-			t.Fatalf("%d decoys print something of their own", len(decoysFound))
+			t.Fatalf("only %d decoys have distinct outputs", len(decoysFound))
 		}
 		for _, h := range hypothesesUpToTwo(track) {
 			for _, decoy := range decoysFound[outputDigest(track, h, builtIn(engine))] {
@@ -70,7 +70,7 @@ func TestEvalNoDecoyEqualsOneOrTwoMistakes(t *testing.T) {
 	})
 }
 
-// decoysByOutput returns the decoys by what they print.
+// decoysByOutput groups the decoys by the digest of their output.
 func decoysByOutput(track *Track, traces []*cases.Trace) map[[sha256.Size]byte][]Hypothesis {
 	byDigest := map[[sha256.Size]byte][]Hypothesis{}
 	for entry := range track.Entries {
@@ -84,7 +84,7 @@ func decoysByOutput(track *Track, traces []*cases.Trace) map[[sha256.Size]byte][
 	return byDigest
 }
 
-// hypothesesUpToTwo are all hypotheses of at most two mistakes that are listed, or not begun.
+// hypothesesUpToTwo returns all hypotheses of at most two mistakes or missing stages.
 func hypothesesUpToTwo(track *Track) []Hypothesis {
 	hypotheses := []Hypothesis{nil}
 	for size := range 2 {
@@ -102,7 +102,7 @@ func hypothesesUpToTwo(track *Track) []Hypothesis {
 	return hypotheses
 }
 
-// outputDigest is a digest of all that the program of a hypothesis prints.
+// outputDigest returns a digest of a hypothesis's output on the traces.
 func outputDigest(track *Track, h Hypothesis, traces []*cases.Trace) [sha256.Size]byte {
 	program, text := track.Program(h), []byte(nil)
 	for _, trace := range traces {

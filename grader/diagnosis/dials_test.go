@@ -5,18 +5,18 @@ import (
 	"isrgrade/reference"
 )
 
-// A track to try a search on, with as many mistakes as a test wants: each line has
-// these many numbers, 0 in a right program, and a mistake turns some of them.
+// dials is the number of fields per reply in a synthetic track for testing the search. A correct
+// program prints 0 in each field (dial), and a mistake adds to some of them.
 const dials = 9
 
-// turn is what a mistake adds to a dial at a command of one number.
+// A turn adds an amount (by) to a dial when a command has a given number (at).
 type turn struct {
 	at   int64
 	dial int
 	by   int64
 }
 
-// dialTrack returns the track of these entries; turns has those of each.
+// dialTrack returns a track in which entries[i] applies turns[i].
 func dialTrack(entries []Entry, turns [][]turn) *Track {
 	for i := range entries {
 		entries[i].Ways = 1
@@ -56,7 +56,7 @@ func (p *dialProgram) Next() *reference.Line {
 	return &line
 }
 
-// dialTrace is the trace that sends these numbers to a program with dials.
+// dialTrace returns a trace of the dial track with one command per number.
 func dialTrace(numbers ...int64) *cases.Trace {
 	fields := make([]reference.Arg, dials)
 	for i := range fields {

@@ -30,25 +30,25 @@ func forEachTrack(t *testing.T, test func(*testing.T, *Engine)) {
 	}
 }
 
-// simulated is the program of a hypothesis.
+// simulated runs the program of a hypothesis in process.
 type simulated struct {
 	*Track
-	set Hypothesis
+	hypothesis Hypothesis
 }
 
 func (simulated) Spent() bool { return false }
 
 func (p simulated) Run(_ context.Context, traces []*cases.Trace) (runs []Run, _ error) {
 	for _, trace := range traces {
-		runs = append(runs, Run{Trace: trace, Printed: p.Lines(p.set, trace)})
+		runs = append(runs, Run{Trace: trace, Printed: p.Lines(p.hypothesis, trace)})
 	}
 	return runs, nil
 }
 
 func builtIn(engine *Engine) (traces []*cases.Trace) {
 	found, _ := engine.exercise.BuiltIn()
-	for _, one := range found {
-		traces = append(traces, one.Trace)
+	for _, c := range found {
+		traces = append(traces, c.Trace)
 	}
 	return traces
 }
@@ -86,7 +86,7 @@ func TestRandomTracesDoNotDependOnEarlierCalls(t *testing.T) {
 	}
 }
 
-// So that no user waits for a search.
+// The traces are stored so that users never wait for a search.
 func TestStoredTracesAreValidAndEachMistakeHasOneThatShowsIt(t *testing.T) {
 	forEachTrack(t, func(t *testing.T, engine *Engine) {
 		for _, pool := range []func() ([]*cases.Trace, error){engine.long, engine.rare} {

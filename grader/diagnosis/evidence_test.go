@@ -7,8 +7,9 @@ import (
 	"isrgrade/cases"
 )
 
-// What one run says of a candidate, above-ten, against a program without it. For the
-// trace it prints 4, 10 without level, 15; without it the second line has one.
+// The test weighs one run for the candidate above-ten against a program without it. On this trace
+// the sums are 4, 10 and 15. The candidate prints LEVEL=0 on the second line, where a correct
+// program prints LEVEL=1.
 func TestEvidenceIsTakenAtTheFirstDivergence(t *testing.T) {
 	trace := toyTrace(4, 6, 5)
 	for _, row := range []struct {
@@ -21,11 +22,11 @@ func TestEvidenceIsTakenAtTheFirstDivergence(t *testing.T) {
 		{[]string{"t=0 SUM=4 LEVEL=0", "t=0 SUM=10 LEVEL=1", "t=0 SUM=15 LEVEL=1"}, false, Evidence{Against: 1}, "what a right program prints"},
 		{[]string{"t=0 SUM=4 LEVEL=0", "t=0 SUM=11 LEVEL=0"}, false, Evidence{For: 1}, "another field is wrong as well: only what differs counts"},
 		{[]string{"t=0 SUM=4 LEVEL=0", "t=0 SUM=11 LEVEL=1"}, false, Evidence{Against: 1}, "another field is wrong as well"},
-		{[]string{"t=0 SUM=4 LEVEL=0", "t=0 SUM=10 LEVEL=7"}, false, Evidence{Neither: 1}, "neither the one nor the other"},
+		{[]string{"t=0 SUM=4 LEVEL=0", "t=0 SUM=10 LEVEL=7"}, false, Evidence{Neither: 1}, "matches neither"},
 		{[]string{"t=0 SUM=5 LEVEL=0", "t=0 SUM=10 LEVEL=0"}, false, Evidence{}, "it went wrong before they diverge"},
 		{[]string{"t=0 SUM=4 LEVEL=0"}, true, Evidence{}, "it was cut where they diverge"},
 		{[]string{"t=0 SUM=4 LEVEL=0"}, false, Evidence{Neither: 1}, "it ended where they diverge"},
-		{[]string{"t=0 SUM=4 LEVEL=0", "t=0 SUM=10 LEVEL=0", "t=0 SUM=16 LEVEL=1"}, false, Evidence{For: 1}, "it goes wrong behind that"},
+		{[]string{"t=0 SUM=4 LEVEL=0", "t=0 SUM=10 LEVEL=0", "t=0 SUM=16 LEVEL=1"}, false, Evidence{For: 1}, "it goes wrong after the divergence"},
 	} {
 		run := Run{Trace: trace, Printed: row.printed, Cut: row.cut}
 		if got := toy().Weigh(single(aboveTen), 0, []Run{run})[0]; got != row.want {
@@ -46,8 +47,8 @@ func TestRunThatTheCandidateDoesNotAffectIsNoEvidence(t *testing.T) {
 	}
 }
 
-// The alternatives are the other mistakes of the topic, and the candidate with other constants;
-// no decoy is among them.
+// The alternatives are the other mistakes of the topic and the candidate with other constants, but
+// no decoys.
 func TestCandidateIsWeighedAgainstItsTopicAndOtherConstants(t *testing.T) {
 	track := toy()
 	h := Hypothesis{{Entry: addsOne}, {Entry: aboveTen}}
@@ -65,11 +66,11 @@ func TestCandidateIsWeighedAgainstItsTopicAndOtherConstants(t *testing.T) {
 	}
 	evidence := track.Weigh(single(aboveTen), 0, runsOf(track, single(aboveTen), toyTrace(11)))
 	if want := []Evidence{{}, {For: 1, SameMistake: true}, {For: 1}, {For: 1}}; !slices.Equal(evidence, want) {
-		t.Errorf("a sum of eleven gives %+v, want %+v: it tells the alternatives from it, but not the right rule", evidence, want)
+		t.Errorf("a sum of eleven gives %+v, want %+v: it distinguishes the candidate from the alternatives, but not from the correct rule", evidence, want)
 	}
 }
 
-// A list's members are values each by itself, so that a missing one is seen as such.
+// Each member of a list is compared separately, so that a missing one is detected.
 func TestLinesAreComparedValueByValue(t *testing.T) {
 	for _, row := range []struct {
 		with, instead, printed, blamed string
@@ -79,12 +80,12 @@ func TestLinesAreComparedValueByValue(t *testing.T) {
 		{"ISR=5 HW=2", "ISR=5,6 HW=2", "ISR=5,7 HW=2", "", Evidence{For: 1}, "6 is gone, whatever else is there"},
 		{"ISR=5 HW=2", "ISR=5,6 HW=2", "ISR=6 HW=2", "", Evidence{Against: 1}, "6 is there"},
 		{"ISR=5 HW=2", "ISR=5,6 HW=1", "ISR=5 HW=1", "", Evidence{Neither: 1}, "half of what the candidate changes"},
-		{"ISR=5 HW=2", "ISR=5 HW=1", "ISR=5 HW=3", "", Evidence{Neither: 1}, "a value that nobody expects"},
+		{"ISR=5 HW=2", "ISR=5 HW=1", "ISR=5 HW=3", "", Evidence{Neither: 1}, "a value that neither predicts"},
 		{"ISR=5 HW=2", "ISR=5,6 HW=1", "ISR=5 HW=1", "HW", Evidence{For: 1}, "HW is wrong whatever the ISR does"},
-		{"ISR=5 HW=2", "ISR=5,6 HW=1", "ISR=5,6 HW=2", "HW", Evidence{Against: 1}, "that it fits says nothing either"},
-		{"ISR=5 HW=2", "ISR=5,6 HW=1", "ISR=5 HW=1", "LEO", Evidence{Neither: 1}, "the blamed field is not at odds"},
-		{"ISR=5 HW=2", "ISR=5 HW=1", "ISR=5 HW=3", "HW", Evidence{Neither: 1}, "nothing else is told apart"},
-		{"ISR=5 HW=2", "ISR=5 HW=1", "ISR=5 HW=1", "HW", Evidence{Against: 1}, "no value is at odds"},
+		{"ISR=5 HW=2", "ISR=5,6 HW=1", "ISR=5,6 HW=2", "HW", Evidence{Against: 1}, "a match in the unreliable field is ignored too"},
+		{"ISR=5 HW=2", "ISR=5,6 HW=1", "ISR=5 HW=1", "LEO", Evidence{Neither: 1}, "the unreliable field is not in dispute"},
+		{"ISR=5 HW=2", "ISR=5 HW=1", "ISR=5 HW=3", "HW", Evidence{Neither: 1}, "no other field distinguishes them"},
+		{"ISR=5 HW=2", "ISR=5 HW=1", "ISR=5 HW=1", "HW", Evidence{Against: 1}, "the values do not conflict"},
 	} {
 		var got Evidence
 		got.addLine(row.with, row.instead, row.printed, row.blamed)
@@ -107,22 +108,22 @@ func TestUnreliableField(t *testing.T) {
 		{append(slices.Repeat([][]string{sumWrong}, 9), bothWrong), "SUM", "nine of ten"},
 		{append(slices.Repeat([][]string{sumWrong}, 8), bothWrong), "", "eight of nine"},
 		{append(slices.Repeat([][]string{sumWrong}, 9), levelWrong, levelWrong), "", "the other field is wrong by itself"},
-		{append(slices.Repeat([][]string{right}, 30), slices.Repeat([][]string{sumWrong}, 8)...), "SUM", "where it is right nothing is to be blamed"},
+		{append(slices.Repeat([][]string{right}, 30), slices.Repeat([][]string{sumWrong}, 8)...), "SUM", "matching runs are ignored"},
 	} {
 		track := toy()
-		var weighings []prediction
+		var predictions []prediction
 		for _, printed := range row.printed {
 			run := Run{Trace: toyTrace(10), Printed: printed}
 			lines := linesOf(track.Program(single(aboveTen)), run.Trace)
-			weighings = append(weighings, prediction{run: &run, lines: lines, matched: run.matchingLines(lines)})
+			predictions = append(predictions, prediction{run: &run, lines: lines, matched: run.matchingLines(lines)})
 		}
-		if got := unreliableField(weighings); got != row.want {
+		if got := unreliableField(predictions); got != row.want {
 			t.Errorf("%s: %q is blamed, want %q", row.why, got, row.want)
 		}
 	}
 }
 
-// For the candidate, above-ten, a sum of ten has no level.
+// With the candidate above-ten, a sum of ten has level 0.
 func TestExperimentsExposeTheCandidateAlone(t *testing.T) {
 	track := toy()
 	h := Hypothesis{{Entry: addsOne}, {Entry: aboveTen}} // sums grow by one: ten is the tenth command
@@ -131,14 +132,14 @@ func TestExperimentsExposeTheCandidateAlone(t *testing.T) {
 	nothing := toyTrace(1, 1)
 	got := track.Experiments(h, 1, []*cases.Trace{nothing, disturbed, ten}, 1)
 	if len(got) != 1 || got[0] != ten {
-		t.Errorf("chosen are %v, want the trace on which the candidate alone shows", lengths(got))
+		t.Errorf("chose %v, want the trace on which the candidate alone shows", lengths(got))
 	}
 	if got = track.Experiments(h, 1, []*cases.Trace{nothing, disturbed, ten}, 5); len(got) != 2 || slices.Contains(got, nothing) {
-		t.Errorf("chosen are %v, want both that tell something", lengths(got))
+		t.Errorf("chose %v, want both informative traces", lengths(got))
 	}
 }
 
-// Every other experiment shows the candidate; those between tell it from its alternatives.
+// Experiments alternate between showing the candidate and distinguishing it from its alternatives.
 func TestExperimentsAlternateInKind(t *testing.T) {
 	track := toy()
 	shows := []*cases.Trace{toyTrace(10), toyTrace(9, 1), toyTrace(8, 2)}
@@ -154,8 +155,8 @@ func TestExperimentsAlternateInKind(t *testing.T) {
 	}
 }
 
-// An alternative that was not asked about yet counts more than one that was, and a short trace
-// more than a long one.
+// An untested alternative scores higher than a tested one, and a short trace higher than a long
+// one.
 func TestExperimentScore(t *testing.T) {
 	short, long := toyTrace(10), toyTrace(10, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1)
 	for _, row := range []struct {
@@ -163,8 +164,8 @@ func TestExperimentScore(t *testing.T) {
 		why       string
 	}{
 		{experiment{trace: long, shows: true}, experiment{trace: short, separates: []int{0, 1, 2}}, "the candidate's turn"},
-		{experiment{trace: short, shows: true, separates: []int{0}}, experiment{trace: short, shows: true, separates: []int{1}}, "0 was never asked about, 1 once"},
-		{experiment{trace: short, shows: true, separates: []int{1}}, experiment{trace: short, shows: true, separates: []int{2}}, "2 was asked about often enough"},
+		{experiment{trace: short, shows: true, separates: []int{0}}, experiment{trace: short, shows: true, separates: []int{1}}, "alternative 0 was never tested, 1 once"},
+		{experiment{trace: short, shows: true, separates: []int{1}}, experiment{trace: short, shows: true, separates: []int{2}}, "alternative 2 was tested often enough"},
 		{experiment{trace: short, shows: true, separates: []int{0}}, experiment{trace: short, shows: true, separates: []int{0}, interfering: 1}, "another mistake shows"},
 		{experiment{trace: short, shows: true}, experiment{trace: long, shows: true}, "shorter"},
 	} {
@@ -184,7 +185,7 @@ func TestMistakeInterferesIfItShowsNoLaterThanTheCandidate(t *testing.T) {
 		others int
 		why    string
 	}{
-		{toyTrace(10, 1), 0, "behind the line in which the candidate shows"},
+		{toyTrace(10, 1), 0, "after the line in which the candidate shows"},
 		{toyTrace(1, 10), 1, "in the same line"},
 		{toyTrace(1, 1, 10), 1, "before it"},
 	} {

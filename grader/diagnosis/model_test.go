@@ -14,7 +14,7 @@ func TestReusedProgramEqualsANewOne(t *testing.T) {
 				track.Reuse(used, h)
 				for _, trace := range engine.Random(0)[:10] {
 					if Differ(used, track.Program(h), trace) {
-						t.Fatalf("with %v something is left from before on\n%s", h, trace)
+						t.Fatalf("after Reuse with %v, the output differs from a new program's on\n%s", h, trace)
 					}
 				}
 			}

@@ -5,9 +5,9 @@ import (
 	"testing"
 )
 
-// independent returns so many mistakes, each of which shows in a dial of its own, at a
-// number of its own.
-func independent(count int) *Track {
+// independentTrack returns a track of count mistakes. Mistake i changes only dial i, on the number
+// i.
+func independentTrack(count int) *Track {
 	turns := make([][]turn, count)
 	for i := range turns {
 		turns[i] = []turn{{at: int64(i), dial: i, by: 1}}
@@ -15,7 +15,7 @@ func independent(count int) *Track {
 	return dialTrack(make([]Entry, count), turns)
 }
 
-// firstEntries is the hypothesis of so many entries, the first ones.
+// firstEntries returns the hypothesis of the first count entries.
 func firstEntries(count int) Hypothesis {
 	h := make(Hypothesis, count)
 	for i := range h {
@@ -24,11 +24,11 @@ func firstEntries(count int) Hypothesis {
 	return h
 }
 
-// docs/diagnosis.md: "Up to eight mistakes at once are found." A program of which half is not
-// written makes seven, and one more in what is.
+// docs/diagnosis.md: "Up to eight mistakes at once are found." A half-written program has seven for
+// its missing rules, and may have one more in the written part.
 func TestSearchFindsUpToEightMistakes(t *testing.T) {
 	const limit = 8
-	track := independent(limit + 1)
+	track := independentTrack(limit + 1)
 	all := tracePerNumber(0, 1, 2, 3, 4, 5, 6, 7, 8)
 	eight := Search{Track: track, Runs: runsOf(track, firstEntries(limit), all...)}
 	if best := eight.Best()[0]; !best.Exact() || best.Key() != firstEntries(limit).Key() {
@@ -49,12 +49,12 @@ func TestPriorOrdersMistakesWithTheSameOutput(t *testing.T) {
 		order = append(order, track.IDs(e.Set)...)
 	}
 	if !slices.Equal(order, []string{"often", "seldom", "never"}) {
-		t.Errorf("they stand as %v", order)
+		t.Errorf("the order is %v", order)
 	}
 }
 
-// A mistake may say the same of a program as that a stage is not begun. It has a name
-// and tells more, however often beginners come by.
+// A mistake can have the same output as a missing stage. The mistake is more informative, so it
+// wins even if the missing stage has the higher prior.
 func TestMistakeIsPreferredToABlankStageWithTheSameOutput(t *testing.T) {
 	same := []turn{{at: 1, by: 1}}
 	track := dialTrack([]Entry{
@@ -67,8 +67,8 @@ func TestMistakeIsPreferredToABlankStageWithTheSameOutput(t *testing.T) {
 	}
 }
 
-// Each of ten mistakes needs one of two others beside it, of which no other does: twenty
-// hypotheses explain everything, and no two with different first members have one in common.
+// Each of ten mistakes is exact only together with one of its own two partners. That makes twenty
+// exact hypotheses, and those with different first members are disjoint.
 func TestSearchReturnsAllSmallestExactHypotheses(t *testing.T) {
 	const pairs = 10
 	turns := make([][]turn, 3*pairs)
@@ -81,17 +81,17 @@ func TestSearchReturnsAllSmallestExactHypotheses(t *testing.T) {
 	search := Search{Track: track, Runs: runsOf(track, Hypothesis{{Entry: 0}, {Entry: pairs}}, tracePerNumber(0, 0, 1, 1, 2)...)}
 	best := search.Best()
 	if len(best) != 2*pairs {
-		t.Errorf("%d hypotheses are given, want %d", len(best), 2*pairs)
+		t.Errorf("got %d hypotheses, want %d", len(best), 2*pairs)
 	}
 	for _, e := range best {
 		if !e.Exact() || len(e.Set) != 2 {
-			t.Errorf("%v is given, exact %v", e.Set, e.Exact())
+			t.Errorf("got %v, exact %v", e.Set, e.Exact())
 		}
 	}
 }
 
-// Sixteen others look as good as the last but one, which a search in the order of the
-// entries therefore does not go on with; it explains everything with the last all the same.
+// Sixteen earlier entries score as well as the second to last, so a search in entry order does not
+// extend it. Yet it is exact together with the last entry.
 func TestSearchFindsAnAlternativeByExchangingOneMutation(t *testing.T) {
 	fits, repairs := 16, 17
 	turns := [][]turn{{{at: 0, by: 1}, {at: 2, dial: 2, by: 1}}}
@@ -101,19 +101,19 @@ func TestSearchFindsAnAlternativeByExchangingOneMutation(t *testing.T) {
 	turns = append(turns, turns[0], []turn{{at: 1, dial: 1, by: 1}, {at: 2, dial: 2, by: -1}})
 	track := dialTrack(make([]Entry, len(turns)), turns)
 	search := Search{Track: track, Runs: runsOf(track, Hypothesis{{Entry: 0}, {Entry: repairs}}, tracePerNumber(0, 0, 1, 1, 2)...)}
-	var given []string
+	var got []string
 	for _, e := range search.Best() {
-		given = append(given, e.Key())
+		got = append(got, e.Key())
 	}
 	want := []string{Hypothesis{{Entry: 0}, {Entry: repairs}}.Key(), Hypothesis{{Entry: fits}, {Entry: repairs}}.Key()}
-	if !slices.Equal(given, want) {
-		t.Errorf("given are %q, want %q", given, want)
+	if !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }
 
-// The first runs that are wrong may be beyond all mistakes.
+// No mistake may explain the first failing runs.
 func TestSearchFindsAMistakeAfterManyUnexplainedRuns(t *testing.T) {
-	track := independent(1)
+	track := independentTrack(1)
 	var runs []Run
 	for range 10 {
 		runs = append(runs, Run{Trace: dialTrace(9), Printed: []string{"nonsense"}})
@@ -124,9 +124,9 @@ func TestSearchFindsAMistakeAfterManyUnexplainedRuns(t *testing.T) {
 	}
 }
 
-// Sixteen mistakes that look like one of the two made explain more than that one does,
-// and the other stands beside each of them: only without it in their company is the
-// true pair found.
+// Sixteen look-alikes each explain more than one of the two planted mistakes, and the other planted
+// mistake combines with each of them. The search finds the true pair only by dropping the
+// look-alike.
 func TestSearchDropsALookAlikeForAnExactPair(t *testing.T) {
 	const alike = 16
 	turns := make([][]turn, alike, alike+2)
@@ -139,12 +139,12 @@ func TestSearchDropsALookAlikeForAnExactPair(t *testing.T) {
 	track := dialTrack(make([]Entry, alike+2), append(turns, first, second))
 	search := Search{Track: track, Runs: runsOf(track, planted, tracePerNumber(0, 0, 0, 1, 1, 1, 2, 3, 3)...)}
 	if best := search.Best()[0]; best.Key() != planted.Key() || !best.Exact() {
-		t.Errorf("best is %v, exact %v; want the two that are made", best.Set, best.Exact())
+		t.Errorf("best is %v, exact %v; want the two planted mistakes", best.Set, best.Exact())
 	}
 }
 
-// The first of the two mistakes explains what is wrong and breaks what is right; the second
-// mends that, and explains nothing.
+// The first mistake explains the wrong runs but breaks the correct ones. The second repairs those,
+// and explains nothing by itself.
 func TestSearchFindsAMistakeThatAnotherPartlyMasks(t *testing.T) {
 	track := dialTrack(make([]Entry, 2), [][]turn{
 		{{at: 0, by: 1}, {at: 1, dial: 1, by: 1}},
@@ -156,20 +156,20 @@ func TestSearchFindsAMistakeThatAnotherPartlyMasks(t *testing.T) {
 	}
 }
 
-// That nothing of a stage is there explains more runs than any one or two of the four
-// mistakes in it, but not all.
+// A missing stage explains more runs than any one or two of the four mistakes in that stage, but
+// not all runs.
 func TestSearchFindsMistakesThatResembleABlankStage(t *testing.T) {
 	const mistakes = 4
-	var nothingThere []turn
+	var blankStage []turn
 	turns := make([][]turn, mistakes)
 	for i := range turns {
 		shown := turn{at: int64(i), dial: i, by: 1}
-		nothingThere = append(nothingThere, shown)
+		blankStage = append(blankStage, shown)
 		turns[i] = []turn{shown, {at: mistakes, dial: i, by: 1}}
 	}
 	entries := make([]Entry, mistakes+1)
 	entries[mistakes] = Entry{ID: "1-sum", Unwritten: "1-sum", Nameless: true}
-	track := dialTrack(entries, append(turns, nothingThere))
+	track := dialTrack(entries, append(turns, blankStage))
 	search := Search{Track: track, Runs: runsOf(track, firstEntries(mistakes), tracePerNumber(0, 1, 2, 3, mistakes)...)}
 	if best := search.Best()[0]; best.Key() != firstEntries(mistakes).Key() {
 		t.Errorf("best is %v, exact %v; want the four mistakes", best.Set, best.Exact())
@@ -177,7 +177,7 @@ func TestSearchFindsMistakesThatResembleABlankStage(t *testing.T) {
 }
 
 func TestSearchFindsAMistakeInAnyOneOfThirtyRuns(t *testing.T) {
-	track := independent(1)
+	track := independentTrack(1)
 	for at := range 30 {
 		runs := slices.Repeat([]Run{{Trace: dialTrace(9), Printed: []string{"nonsense"}}}, 30)
 		runs[at] = runsOf(track, single(0), dialTrace(0))[0]
@@ -187,7 +187,7 @@ func TestSearchFindsAMistakeInAnyOneOfThirtyRuns(t *testing.T) {
 	}
 }
 
-// Who has a mistake in a stage has begun it.
+// A stage that contains a mistake has been begun.
 func TestMissingRuleCountsAsWrittenIfItsStageHasAMistake(t *testing.T) {
 	track := &Track{Entries: []Entry{{Stage: "1", Unwritten: "1"}, {Stage: "1"}, {Stage: "2"}}}
 	if same, other := track.Written(firstEntries(2)), track.Written(Hypothesis{{Entry: 0}, {Entry: 2}}); same != 2 || other != 1 {

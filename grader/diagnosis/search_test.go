@@ -7,7 +7,7 @@ import (
 	"isrgrade/cases"
 )
 
-// distinguishingTraces are traces on which all of the toy's mistakes differ.
+// distinguishingTraces returns traces that distinguish all of the toy's mistakes.
 func distinguishingTraces() []*cases.Trace {
 	return []*cases.Trace{toyTrace(1, 2, 3), toyTrace(10), toyTrace(5, 6), toyTrace(4, 200), toyTrace(12, 2), toyTrace(1, 1, 9), toyTrace(11)}
 }
@@ -20,7 +20,7 @@ func TestBestFindsThePlantedMistakes(t *testing.T) {
 	}{
 		{nil, "a right program needs no mistake"},
 		{single(addsOne), "one mistake"},
-		{Hypothesis{{Entry: keepsLast}, {Entry: aboveTen}}, "two at once, in rules that do not touch"},
+		{Hypothesis{{Entry: keepsLast}, {Entry: aboveTen}}, "two mistakes in independent rules"},
 		{Hypothesis{{Entry: noSum}}, "nothing is written"},
 	} {
 		search := Search{Track: track, Runs: runsOf(track, row.planted, distinguishingTraces()...)}
@@ -32,7 +32,7 @@ func TestBestFindsThePlantedMistakes(t *testing.T) {
 
 func TestSmallestDropsNeedlessMutations(t *testing.T) {
 	track := toy()
-	search := Search{Track: track, Runs: runsOf(track, single(addsOne), toyTrace(3), toyTrace(2, 5))} // no sum comes to ten
+	search := Search{Track: track, Runs: runsOf(track, single(addsOne), toyTrace(3), toyTrace(2, 5))} // no sum reaches ten
 	scored := search.Score(Hypothesis{{Entry: addsOne}, {Entry: neverLevel}})
 	if smallest := search.Smallest(scored); smallest.Key() != single(addsOne).Key() {
 		t.Errorf("smallest is %v, want adds-one alone", track.IDs(smallest.Set))
@@ -42,7 +42,7 @@ func TestSmallestDropsNeedlessMutations(t *testing.T) {
 // A search may find a mistake only together with one that explains nothing.
 func TestMinimizeDropsNeedlessMutationsAndDuplicates(t *testing.T) {
 	track := toy()
-	search := Search{Track: track, Runs: runsOf(track, single(addsOne), toyTrace(3), toyTrace(2, 5))} // no sum comes to ten
+	search := Search{Track: track, Runs: runsOf(track, single(addsOne), toyTrace(3), toyTrace(2, 5))} // no sum reaches ten
 	found := []ScoredHypothesis{search.Score(Hypothesis{{Entry: addsOne}, {Entry: neverLevel}}), search.Score(single(addsOne))}
 	if kept := search.minimize(found); len(kept) != 1 || kept[0].Key() != single(addsOne).Key() {
 		t.Errorf("kept %d hypotheses, the first %v; want adds-one alone, once", len(kept), track.IDs(kept[0].Set))
@@ -64,7 +64,7 @@ func TestSearchUsesDecoysOnlyIfAllowed(t *testing.T) {
 	}
 }
 
-// With two of them almost any program could be explained.
+// Two decoys could explain almost any program.
 func TestHypothesisHasAtMostOneDecoy(t *testing.T) {
 	track := toy()
 	planted := Hypothesis{{Entry: skipsLarge}, {Entry: risesAgain}}
@@ -80,10 +80,10 @@ func TestCompareLossPenalizesComplexity(t *testing.T) {
 		good, bad ScoredHypothesis
 		why       string
 	}{
-		{ScoredHypothesis{Set: firstEntries(8)}, ScoredHypothesis{Set: one, loss: tuning.runLoss}, "to explain everything is worth any number of mistakes"},
+		{ScoredHypothesis{Set: firstEntries(8)}, ScoredHypothesis{Set: one, loss: tuning.runLoss}, "an exact hypothesis wins regardless of its size"},
 		{ScoredHypothesis{Set: two, loss: 100}, ScoredHypothesis{Set: one, loss: 100 + tuning.runLoss}, "a run is worth a mistake"},
 		{ScoredHypothesis{Set: one, loss: 101}, ScoredHypothesis{Set: two, loss: 100}, "a line of a long run is not"},
-		{ScoredHypothesis{Set: two}, ScoredHypothesis{Set: one, hasDecoy: true}, "two known mistakes before a rule that nobody writes"},
+		{ScoredHypothesis{Set: two}, ScoredHypothesis{Set: one, hasDecoy: true}, "two known mistakes beat a decoy"},
 		{ScoredHypothesis{Set: one, hasDecoy: true}, ScoredHypothesis{Set: firstEntries(3)}, "but not three"},
 	} {
 		if compareLoss(&row.good, &row.bad) >= 0 || compareLoss(&row.bad, &row.good) <= 0 {
@@ -92,21 +92,21 @@ func TestCompareLossPenalizesComplexity(t *testing.T) {
 	}
 }
 
-// In the first line of every run both are to be seen, and neither alone brings it further.
+// Both mistakes affect the first line of every run, so neither explains a line alone.
 func TestTwoMistakesThatHideEachOtherAreFound(t *testing.T) {
 	track := toy()
 	planted := Hypothesis{{Entry: addsOne}, {Entry: risesAgain}}
 	track.Entries[risesAgain].Unlisted, track.Entries[risesAgain].Nameless = false, false
-	track.Program = hiding(track.Program)
+	track.Program = withConstantLevel(track.Program)
 	search := Search{Track: track, Runs: runsOf(track, planted, toyTrace(3), toyTrace(7, 7), toyTrace(20))}
 	if best := search.Best()[0]; best.Key() != planted.Key() {
 		t.Errorf("best is %v, want %v", track.IDs(best.Set), track.IDs(planted))
 	}
 }
 
-// hiding returns programs whose level is 5 from the start where the level rises again, and
-// whose sum is seen in the same line.
-func hiding(program func(Hypothesis) Program) func(Hypothesis) Program {
+// withConstantLevel makes risesAgain print level 5 from the start, so that it affects the same line
+// as a wrong sum.
+func withConstantLevel(program func(Hypothesis) Program) func(Hypothesis) Program {
 	return func(h Hypothesis) Program {
 		p := program(h).(*toyProgram)
 		if h.Has(risesAgain) {
@@ -119,24 +119,24 @@ func hiding(program func(Hypothesis) Program) func(Hypothesis) Program {
 func TestDivisiveMaximizesDistinctOutputs(t *testing.T) {
 	track := toy()
 	hypotheses := []Hypothesis{nil, single(aboveTen), single(neverLevel)}
-	none, two, three := toyTrace(1), toyTrace(10), toyTrace(10, 1) // so many answers
+	none, two, three := toyTrace(1), toyTrace(10), toyTrace(10, 1) // named by their number of distinct outputs
 	answers := track.Answers(new(Cache), hypotheses, []*cases.Trace{none, two, three})
 	if got := answers.Divisive(hypotheses); got != three {
 		t.Errorf("%v, want the trace on which all three differ", lengths([]*cases.Trace{got}))
 	}
 	if got := answers.Divisive(hypotheses[1:]); got != three {
-		t.Error("two that differ on one trace alone are not told apart by it")
+		t.Error("Divisive missed the only trace that distinguishes the two hypotheses")
 	}
 	if got := answers.Divisive(hypotheses[:1]); got != nil {
-		t.Error("one hypothesis is told apart from itself")
+		t.Error("Divisive returned a trace for a single hypothesis")
 	}
 	if got := track.Answers(new(Cache), hypotheses, []*cases.Trace{none}).Divisive(hypotheses); got != nil {
-		t.Error("a trace on which all print the same divides them")
+		t.Error("Divisive returned a trace on which all outputs are equal")
 	}
 }
 
-// Of hypotheses that explain everything the one that says least of what is written is
-// believed, and then the one that is met more often.
+// Among exact hypotheses, the one with the fewest mistakes in written code comes first, and then
+// the one with the higher prior.
 func TestLikelierOfTwoExactHypothesesComesFirst(t *testing.T) {
 	track := toy()
 	for _, row := range []struct {
@@ -145,8 +145,8 @@ func TestLikelierOfTwoExactHypothesesComesFirst(t *testing.T) {
 		first   int
 		why     string
 	}{
-		{toyTrace(10), aboveTen, neverLevel, "a rule that is not written, before one that is written wrongly"},
-		{toyTrace(0, 1), addsOne, addsOne, "alone it explains this"},
+		{toyTrace(10), aboveTen, neverLevel, "a missing rule before a wrong one"},
+		{toyTrace(0, 1), addsOne, addsOne, "the only explanation"},
 		{toyTrace(1), keepsLast, -1, "a right program explains it as well"},
 	} {
 		search := Search{Track: track, Runs: runsOf(track, single(row.planted), row.trace)}
@@ -156,7 +156,7 @@ func TestLikelierOfTwoExactHypothesesComesFirst(t *testing.T) {
 		}
 	}
 	if track.Prior(single(addsOne)) <= track.Prior(single(keepsLast)) || track.Prior(Hypothesis{{Entry: addsOne}, {Entry: keepsLast}}) != 8 {
-		t.Error("how often a hypothesis is met is not the sum of its members")
+		t.Error("the prior of a hypothesis is not the sum of its members' priors")
 	}
 }
 
@@ -182,7 +182,7 @@ func TestFitDivergence(t *testing.T) {
 	}
 	search := Search{Track: toy(), Runs: []Run{{Trace: trace, Printed: right}, {Trace: trace, Printed: []string{right[0], "t=0 SUM=4 LEVEL=0"}}}}
 	if scored := search.Score(nil); scored.Explained != 1 || scored.Explains(1) || scored.Exact() {
-		t.Errorf("held %+v; want one of two runs", scored)
+		t.Errorf("got %+v; want one of two runs", scored)
 	}
 }
 
@@ -197,18 +197,17 @@ func TestLossGrowsWithEarlierAndLargerErrors(t *testing.T) {
 		run := Run{Trace: toyTrace(1, 2), Printed: printed}
 		first, again := computeFit(toy().Program(nil), &run), computeFit(toy().Program(nil), &run)
 		if first.loss <= previous || again != first {
-			t.Errorf("%q: %+v, and from memory %+v; want the same, above %d", printed, first, again, previous)
+			t.Errorf("%q: %+v, and when cached %+v; want the same, above %d", printed, first, again, previous)
 		}
 		previous = first.loss
 	}
 }
 
-// A further run is evidence for a search that has answered already.
 func TestASearchSeesTheRunsThatAreAddedToIt(t *testing.T) {
 	track := toy()
 	search := Search{Track: track, Runs: runsOf(track, single(keepsLast), toyTrace(4))}
 	if best := search.Best()[0]; len(best.Set) > 0 {
-		t.Fatalf("%v of a program that was right so far", track.IDs(best.Set))
+		t.Fatalf("best is %v for a program that was correct so far", track.IDs(best.Set))
 	}
 	search.Runs = append(search.Runs, runsOf(track, single(keepsLast), toyTrace(4, 3))...)
 	if best := search.Best()[0]; best.Key() != single(keepsLast).Key() {
@@ -228,13 +227,13 @@ func TestExactAlternativesAddOrReplaceOneMutation(t *testing.T) {
 		{single(addsOne), []*cases.Trace{toyTrace(3, 5)}, []Hypothesis{
 			{{Entry: addsOne}, {Entry: aboveTen}}, {{Entry: addsOne}, {Entry: neverLevel}}, {{Entry: addsOne}, {Entry: evenOnly}}, {{Entry: addsOne}, {Entry: risesAgain}},
 			{likeAddsOne},
-		}, "beside it a rule of the level, which no sum comes to, or one in its place; beside it there is no room in the same rule"},
-		{single(aboveTen), []*cases.Trace{toyTrace(10, 2)}, []Hypothesis{{{Entry: aboveTen}, skips}}, "beside all: no number above 100 was added"},
-		{single(aboveTen), []*cases.Trace{toyTrace(10, 200)}, nil, "one was added, and not skipped"},
+		}, "add a level rule, which no sum triggers, or replace the mistake; one rule cannot have two mutations"},
+		{single(aboveTen), []*cases.Trace{toyTrace(10, 2)}, []Hypothesis{{{Entry: aboveTen}, skips}}, "add the decoy: no number above 100 occurred"},
+		{single(aboveTen), []*cases.Trace{toyTrace(10, 200)}, nil, "a number above 100 occurred and was not skipped"},
 		{Hypothesis{{Entry: addsOne}, {Entry: neverLevel}}, []*cases.Trace{toyTrace(3)}, []Hypothesis{
 			{{Entry: neverLevel}, likeAddsOne},
 			{{Entry: addsOne}, {Entry: aboveTen}}, {{Entry: addsOne}, {Entry: evenOnly}}, {{Entry: addsOne}, {Entry: risesAgain}},
-		}, "in the place of each member, while the other stays"},
+		}, "replace each member in turn"},
 	} {
 		search := Search{Track: track, Runs: runsOf(track, row.h, row.traces...)}
 		got := search.ExactAlternatives(row.h, anyHypothesis)
@@ -252,21 +251,21 @@ func TestHypothesisOperations(t *testing.T) {
 		t.Errorf("%v is not in the order of the entries", track.IDs(h))
 	}
 	if track.Allows(h, keepsLast) || track.Allows(h, addsOne) || !track.Allows(single(addsOne), neverLevel) {
-		t.Error("what can be made beside a hypothesis is not what replaces another rule")
+		t.Error("Allows must accept exactly the entries that replace another rule")
 	}
 	if !h.SameEntries(Hypothesis{{Entry: addsOne, Way: 1}, {Entry: aboveTen, Way: 1}}) || h.SameEntries(single(addsOne)) {
-		t.Error("hypotheses are told apart by the variants of writing")
+		t.Error("SameEntries must compare entries and ignore variants")
 	}
 	if (Hypothesis{{Entry: 1, Way: 11}}).Key() == (Hypothesis{{Entry: 11, Way: 1}}).Key() {
 		t.Error("two hypotheses have the same key")
 	}
 	if !track.Begun(single(skipsLarge)) || track.Begun(single(noSum)) || !track.Begun(single(neverLevel)) {
-		t.Error("not begun is what has no name and stands for a stage")
+		t.Error("Begun must be false exactly for a nameless entry that omits a stage")
 	}
 	if len(track.Named(Hypothesis{{Entry: noSum}, {Entry: neverLevel}})) != 1 {
 		t.Error("a nameless entry is named")
 	}
 }
 
-// anyHypothesis says of each alternative that it is worthwhile.
+// anyHypothesis is a filter that accepts every hypothesis.
 func anyHypothesis(Hypothesis) bool { return true }

@@ -5,8 +5,8 @@ import (
 	"isrgrade/reference"
 )
 
-// A track to try a diagnosis on: each command adds a number to a sum, and each line says
-// the sum and whether it has come to ten.
+// toyRules defines a toy track for testing the diagnosis. Each command adds a number to a sum, and
+// each reply has the sum and a level, which is 1 if the sum is at least ten.
 type toyRules struct {
 	add   func(sum, n int64) int64
 	level func(sum int64) int64
@@ -24,7 +24,7 @@ const (
 	risesAgain // decoy: the level rises again at 1000
 )
 
-// toyVariants has the variants of each entry, its altered ones behind.
+// toyVariants returns the variants of each entry, with those that alter a constant last.
 func toyVariants() [][]func(*toyRules) {
 	return [][]func(*toyRules){
 		addsOne:   {func(r *toyRules) { r.add = func(sum, _ int64) int64 { return sum + 1 } }},
@@ -90,7 +90,7 @@ func toy() *Track {
 	}
 }
 
-// toyProgram plays by the rules.
+// toyProgram simulates toyRules.
 type toyProgram struct {
 	toyRules
 	trace *cases.Trace
@@ -111,7 +111,7 @@ func (p *toyProgram) Next() *reference.Line {
 	return &p.line
 }
 
-// toyTrace is the trace of these numbers.
+// toyTrace returns a trace with one command per number.
 func toyTrace(numbers ...int64) *cases.Trace {
 	model := &reference.Model{Grammar: reference.Grammar{Replies: []reference.Shape{{
 		Name: "sum", Fields: []reference.Arg{{Label: "SUM", Kind: reference.Count}, {Label: "LEVEL", Kind: reference.Count}},
@@ -123,10 +123,10 @@ func toyTrace(numbers ...int64) *cases.Trace {
 	return cases.NewTrace(model, reference.Config{}, commands)
 }
 
-// single is the hypothesis of one mistake in its first variant.
+// single returns the hypothesis with only the first variant of one entry.
 func single(entry int) Hypothesis { return Hypothesis{{Entry: entry}} }
 
-// runsOf is what a program with these mistakes prints for traces.
+// runsOf returns the runs of a program with the mistakes h on the traces.
 func runsOf(t *Track, h Hypothesis, traces ...*cases.Trace) []Run {
 	var runs []Run
 	for _, trace := range traces {

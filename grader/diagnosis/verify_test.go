@@ -26,18 +26,18 @@ func TestVerifyKeepsOnlyHypothesesThatPredictTheProgram(t *testing.T) {
 		track      string
 		program    []string
 		hypotheses [][]string
-		want       int // of the hypotheses, or none
+		want       int // index into hypotheses, or -1 for none
 		why        string
 	}{
 		{"kafka", []string{"acks-off-by-one"}, [][]string{{"acks-off-by-one"}}, 0, "the true one is kept"},
 		{"kafka", []string{"acks-off-by-one"}, [][]string{{"acks-off-by-one", "hw-at-every-fetch"}}, -1,
-			"a mistake that hardly any trace shows is asked about where it shows"},
+			"a mistake that rarely shows is tested on a trace where it does"},
 		{"kafka", []string{"acks-off-by-one", "hw-at-every-fetch"}, [][]string{{"acks-off-by-one"}, {"acks-off-by-one", "hw-at-every-fetch"}}, 1,
-			"one trace of hundreds tells the two apart, and is asked"},
+			"the one trace in hundreds that distinguishes the two is run"},
 		{"kafka", []string{"acks-off-by-one", "hw-before-join"}, [][]string{{"acks-off-by-one"}}, -1,
-			"something is wrong that no trace made for the mistake shows, but a long one"},
+			"a second fault shows only on a long trace"},
 		{"kafka", []string{"acks-off-by-one", "hw-not-at-leader"}, [][]string{{"acks-off-by-one"}}, -1,
-			"something is wrong that the first long traces do not show, but others"},
+			"a second fault shows only on later long traces"},
 	} {
 		engine := engineOf(t, row.track)
 		var hypotheses []Hypothesis
@@ -53,7 +53,7 @@ func TestVerifyKeepsOnlyHypothesesThatPredictTheProgram(t *testing.T) {
 			want = hypotheses[row.want : row.want+1]
 		}
 		if !slices.EqualFunc(kept, want, func(a, b Hypothesis) bool { return a.Key() == b.Key() }) {
-			t.Errorf("%s: kept are %v, want %v", row.why, kept, want)
+			t.Errorf("%s: kept %v, want %v", row.why, kept, want)
 		}
 	}
 }
@@ -71,8 +71,8 @@ func TestNextRandomReturnsNewTraces(t *testing.T) {
 	}
 }
 
-// A single answer may be explained by many mistakes; the program is asked until only those
-// are left that it prints like.
+// Many mistakes can explain a single run. Experiments continue until only those that match the
+// program remain.
 func TestExplainIdentifiesAMistakeFromOneWrongRun(t *testing.T) {
 	for _, id := range []string{"any-fetch-counts", "rejoin-at-leader-leo", "hw-decreases", "hw-not-on-fetch"} {
 		engine := engineOf(t, "isr")
@@ -83,14 +83,14 @@ func TestExplainIdentifiesAMistakeFromOneWrongRun(t *testing.T) {
 		})
 		session.search.Runs, session.initialRuns = session.search.Runs[wrong:wrong+1], 1
 		if others := len(session.search.Best()); others < 2 {
-			t.Errorf("%s: its first wrong answer is explained by it alone, and shows nothing here", id)
+			t.Errorf("%s: no other hypothesis explains the first wrong run, so the test is vacuous", id)
 		}
-		what, found, err := session.Explain(t.Context())
+		verdict, found, err := session.Explain(t.Context())
 		if err != nil {
 			t.Fatal(err)
 		}
-		if !found || !what.Certain || what.Named.Key() != planted.Key() {
-			t.Errorf("%s is found to be %v, found %v, certain %v", id, session.search.IDs(what.Named), found, what.Certain)
+		if !found || !verdict.Certain || verdict.Named.Key() != planted.Key() {
+			t.Errorf("%s is found to be %v, found %v, certain %v", id, session.search.IDs(verdict.Named), found, verdict.Certain)
 		}
 	}
 }
@@ -113,7 +113,7 @@ func TestVerifyRunsTheExampleOfEachMistake(t *testing.T) {
 			}
 			asked := func(run Run) bool { return slices.Equal(run.Trace.Input(), shortest.Input()) }
 			if !slices.ContainsFunc(session.search.Runs, asked) {
-				t.Errorf("the program was not asked about %s where it shows", session.search.Entries[mutation.Entry].ID)
+				t.Errorf("the program was not run on the example of %s", session.search.Entries[mutation.Entry].ID)
 			}
 		}
 	}

@@ -10,7 +10,7 @@ import (
 	"isrgrade/grader/report"
 )
 
-func described() grader.Result {
+func withBehavior() grader.Result {
 	result := wrongAnswer()
 	result.Mistakes, result.NextStage = nil, "3-shrink"
 	result.Behavior = []grader.Behavior{{
@@ -26,7 +26,7 @@ func TestBehaviorsAppearWhereMistakesDo(t *testing.T) {
 		"HTML": writeHTML,
 	} {
 		var out bytes.Buffer
-		if err := write(&out, described()); err != nil || !strings.Contains(out.String(), "it forgot") {
+		if err := write(&out, withBehavior()); err != nil || !strings.Contains(out.String(), "it forgot") {
 			t.Errorf("%s does not show the behavior (%v)", name, err)
 		}
 		if text := out.String(); name == "text" && (!strings.Contains(text, "it ignored") || strings.Contains(text, "Next:") || strings.Contains(text, "No known")) {
@@ -37,7 +37,7 @@ func TestBehaviorsAppearWhereMistakesDo(t *testing.T) {
 
 func TestAClassIsGroupedByBehavior(t *testing.T) {
 	var out bytes.Buffer
-	err := report.WriteIndex(&out, report.Index{Summaries: []report.Summary{report.Summarize(described()), report.Summarize(described())}})
+	err := report.WriteIndex(&out, report.Index{Summaries: []report.Summary{report.Summarize(withBehavior()), report.Summarize(withBehavior())}})
 	if groups := strings.Count(out.String(), "behaves as if it forgot"); err != nil || groups != 1 {
 		t.Errorf("two equal programs are in %d groups (%v)", groups, err)
 	}

@@ -15,22 +15,22 @@ import (
 	"isrgrade/internal/tier"
 )
 
-// TestIntegrationBrowser looks at the pages in a real browser, each check in a tab of its own.
+// TestIntegrationBrowser checks the pages in a real browser, with one tab per subtest.
 func TestIntegrationBrowser(t *testing.T) {
 	tier.Integration(t)
 	started := browsertest.Start(t)
 	for name, check := range map[string]func(*testing.T, browsertest.Tab){
-		"pages are light and dark":                         pagesAreLightAndDark,
-		"paper folds nothing away":                         printHidesNothing,
-		"the picture says its states to the keyboard":      pictureIsKeyboardAccessible,
-		"the table sorts by click and by key":              tableSortsByClickAndByKey,
-		"the search narrows the table":                     searchNarrowsTheTable,
-		"links lead to the students":                       linksLeadToTheStudents,
-		"ten thousand rows unfold as they are scrolled to": rowsLoadOnScroll,
-		"nothing of a submission runs":                     submissionsCannotInjectScripts,
-		"what is no wrong answer is told apart":            alarmsNameTheCause,
-		"pages fit a telephone, a tablet and a laptop":     pagesFit,
-		"a narrow table of submissions says what is what":  narrowTableHasLabels,
+		"pages are light and dark":                  pagesAreLightAndDark,
+		"printing hides nothing":                    printHidesNothing,
+		"the picture is accessible by keyboard":     pictureIsKeyboardAccessible,
+		"the table sorts by click and by key":       tableSortsByClickAndByKey,
+		"the search narrows the table":              searchNarrowsTheTable,
+		"links lead to the students":                linksLeadToTheStudents,
+		"ten thousand rows load on scroll":          rowsLoadOnScroll,
+		"submissions cannot inject scripts":         submissionsCannotInjectScripts,
+		"compile and judge errors name their cause": alarmsNameTheCause,
+		"pages fit a phone, a tablet and a laptop":  pagesFit,
+		"a narrow table has labels":                 narrowTableHasLabels,
 	} {
 		t.Run(name, func(t *testing.T) { check(t, browsertest.NewTab(t, started)) })
 	}
@@ -38,7 +38,7 @@ func TestIntegrationBrowser(t *testing.T) {
 
 func pagesAreLightAndDark(t *testing.T, b browsertest.Tab) {
 	for name, address := range map[string]string{
-		"student": studentPage(t, failing(t, "hw-over-all-replicas", workedTrace)),
+		"student": studentPage(t, resultWithMistake(t, "hw-over-all-replicas", workedTrace)),
 		"compile": studentPage(t, compileError()),
 		"index":   indexPage(t, syntheticClass(160)),
 	} {
@@ -58,20 +58,20 @@ func pagesAreLightAndDark(t *testing.T, b browsertest.Tab) {
 
 func printHidesNothing(t *testing.T, b browsertest.Tab) {
 	b.Print(t)
-	b.Open(t, studentPage(t, failing(t, "hw-over-all-replicas", workedTrace)))
+	b.Open(t, studentPage(t, resultWithMistake(t, "hw-over-all-replicas", workedTrace)))
 	const folded = `[...document.querySelectorAll("details:not([open])")].filter((d) => d.lastElementChild.getBoundingClientRect().height === 0).length`
 	if got := browsertest.Value[int](t, b, folded); got != 0 {
-		t.Errorf("%d details stay folded on paper", got)
+		t.Errorf("%d details stay collapsed in print", got)
 	}
 	b.Capture(t, "student-print")
 	b.CheckQuiet(t)
 }
 
 func pictureIsKeyboardAccessible(t *testing.T, b browsertest.Tab) {
-	b.Open(t, studentPage(t, failing(t, "hw-over-all-replicas", workedTrace)))
+	b.Open(t, studentPage(t, resultWithMistake(t, "hw-over-all-replicas", workedTrace)))
 	const shown = `[...document.querySelectorAll(".step")].filter((g) => getComputedStyle(g.querySelector(".panel")).visibility === "visible").map((g) => g.querySelector("title").textContent.split("\n")[0]).join()`
 	if got := browsertest.Value[string](t, b, shown); got != "t=550 STATUS" {
-		t.Errorf("before a command is pointed at, the states after %q show; want the one where the output is wrong", got)
+		t.Errorf("initially the states after %q are visible; want the one with the wrong output", got)
 	}
 	b.Do(t, chromedp.Focus(chromedp.CSS(".step")), chromedp.KeyEvent(kb.Tab))
 	focused := browsertest.Value[string](t, b, `document.activeElement.querySelector("title").textContent`)
@@ -85,7 +85,7 @@ func pictureIsKeyboardAccessible(t *testing.T, b browsertest.Tab) {
 	b.CheckQuiet(t)
 }
 
-// firstColumn reads the first cells of the rows that are laid out.
+// firstRows reads one column of the visible rows.
 const firstRows = `[...document.querySelectorAll("#submissions tbody tr")].filter((r) => r.offsetParent).map((r) => r.cells[COLUMN].textContent)`
 
 func column(t *testing.T, b browsertest.Tab, number int) []string {
@@ -112,8 +112,7 @@ func tableSortsByClickAndByKey(t *testing.T, b browsertest.Tab) {
 	b.CheckQuiet(t)
 }
 
-// checkSorted demands numbers that rise (sign 1) or fall (-1), and that not all
-// are the same.
+// checkSorted checks that the numbers ascend (sign 1) or descend (sign -1) and are not all equal.
 func checkSorted(t *testing.T, texts []string, sign float64) {
 	t.Helper()
 	numbers := make([]float64, len(texts))
@@ -175,7 +174,7 @@ func rowsLoadOnScroll(t *testing.T, b browsertest.Tab) {
 	before := len(column(t, b, 0))
 	browsertest.Value[bool](t, b, `document.querySelector("#more").scrollIntoView(), true`)
 	if _, err := chromedp.Run(b, chromedp.Poll[bool](`[...document.querySelectorAll("#submissions tbody tr")].filter((row) => row.offsetParent).length > `+strconv.Itoa(before))); err != nil {
-		t.Errorf("scrolling to the end of the table unfolds no more rows: %v", err)
+		t.Errorf("scrolling to the end of the table loads no more rows: %v", err)
 	}
 	b.CheckQuiet(t)
 }
@@ -185,7 +184,7 @@ func submissionsCannotInjectScripts(t *testing.T, b browsertest.Tab) {
 		`"><img src=x onerror="document.title='owned'">`, `<script>document.title='owned'</script>`,
 		`</style><script>document.title='owned'</script>`, `</title><svg onload="document.title='owned'">`, `</textarea>]]>--><iframe src="javascript:top.document.title='owned'">`,
 	}
-	class := syntheticClass(300) // so many that the hostile rows are read later
+	class := syntheticClass(300) // enough that the hostile rows are loaded lazily
 	for _, text := range append(hostileTexts(), scripts...) {
 		if len(text) < 1000 {
 			class = append(class, report.Summarize(hostile(text)))
@@ -201,10 +200,10 @@ func submissionsCannotInjectScripts(t *testing.T, b browsertest.Tab) {
 		b.Open(t, address)
 		browsertest.Value[bool](t, b, `document.querySelector("#submissions button")?.click(), window.dispatchEvent(new Event("beforeprint"))`)
 		if got := browsertest.Value[int](t, b, `document.querySelectorAll("img, iframe, object, embed, textarea, base, link, [onerror], [onload], body script").length`); got != 0 {
-			t.Errorf("%s has %d elements that only a submission can have made", address, got)
+			t.Errorf("%s has %d injected elements", address, got)
 		}
 		if got := browsertest.Value[string](t, b, `document.title`); got == "owned" {
-			t.Errorf("%s ran what a submission says", address)
+			t.Errorf("%s ran an injected script", address)
 		}
 	}
 	b.Open(t, addresses[0])

@@ -11,7 +11,7 @@ import (
 	"isrgrade/grader/report"
 )
 
-// page writes a page to a file and gives its address.
+// page writes a page to a file and returns its URL.
 func page(t *testing.T, write func(io.Writer) error) string {
 	t.Helper()
 	name := filepath.Join(t.TempDir(), "page.html")

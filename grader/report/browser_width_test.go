@@ -17,8 +17,8 @@ import (
 	"isrgrade/reference/isr/mistakes"
 )
 
-// Names that have made pages too wide: a long word, many words, right to left, both
-// directions, and no blank to break at.
+// wideNames are names that can make a page too wide: a long word, many words, right-to-left text,
+// mixed directions, and text without spaces.
 var wideNames = []string{
 	"Wolfeschlegelsteinhausenbergerdorffvoralternwarengewissenhaftschaferswessenschafe",
 	"Pablo Diego José Francisco de Paula Juan Nepomuceno María de los Remedios Cipriano de la Santísima Trinidad Ruiz y Picasso",
@@ -27,8 +27,8 @@ var wideNames = []string{
 	"寿限無寿限無五劫の擦り切れ海砂利水魚の水行末雲来末風来末食う寝る処に住む処",
 }
 
-// wideClass has the names, long ids, hidden cases, lateness, and one student with
-// twelve mistakes.
+// wideClass returns a class with wideNames, long ids, hidden cases, late submissions, and one
+// student with twelve mistakes.
 func wideClass() []report.Summary {
 	class := syntheticClass(60)
 	for i := range class {
@@ -47,10 +47,10 @@ func wideClass() []report.Summary {
 	return class
 }
 
-// wideStudent is a result with everything that takes space.
+// wideStudent returns a result with long text in every part of the page.
 func wideStudent(t *testing.T) grader.Result {
 	t.Helper()
-	result := failing(t, "hw-over-all-replicas", workedTrace)
+	result := resultWithMistake(t, "hw-over-all-replicas", workedTrace)
 	result.Name, result.ID = wideNames[0], wideNames[2]
 	result.Stages[0].ID, result.Stages[0].Title = "6-high-watermark", "the HW jumps, stays, never goes back"
 	result.Stages[0].Cases, result.Stages[0].NotRun = 11, 4
@@ -60,22 +60,22 @@ func wideStudent(t *testing.T) grader.Result {
 	return result
 }
 
-// Nothing is wider than its place, whatever the width: no page, no table, no cell, and
-// no line is cut. The picture may be, which is as wide as its trace is long.
+// tooWide lists the elements that overflow their container. The picture is exempt, because its
+// width grows with the trace.
 const tooWide = `[...document.querySelectorAll("html, body, header, header *, .card, .card *")]
 	.filter((e) => e.checkVisibility() && !(e instanceof SVGElement) && !e.closest(".wide:has(.picture), .unseen, pre, .trace, .lines")
 		&& getComputedStyle(e).display !== "inline" && !e.matches("input, colgroup, col")
 		&& (e.scrollWidth > e.clientWidth + 1 || e.getBoundingClientRect().right > document.documentElement.clientWidth))
 	.slice(0, 5).map((e) => e.tagName + "." + e.className + ": " + e.scrollWidth + " in " + e.clientWidth + " px: " + e.textContent.slice(0, 60)).join("\n")`
 
-// No figure is broken into two lines.
+// brokenFigures lists the numbers that wrap onto a second line.
 const brokenFigures = `[...document.querySelectorAll("td, th, strong")].filter((e) => /^[0-9.]+$/.test(e.textContent) && e.checkVisibility()).filter((e) => {
 	const text = document.createRange();
 	text.selectNodeContents(e);
 	return text.getClientRects().length > 1;
 }).map((e) => e.textContent).join()`
 
-// No text of a table's cell, heading or list runs into that of the next one.
+// overlapping lists adjacent cells, headings and list items whose text overlaps.
 const overlapping = `[...document.querySelectorAll("tr, dl > div, .top, .mistake > summary")].flatMap((row) => {
 	const cells = [...row.children].filter((cell) => cell.checkVisibility() && !cell.querySelector(".unseen")).map((cell) => {
 		const text = document.createRange();
@@ -86,7 +86,7 @@ const overlapping = `[...document.querySelectorAll("tr, dl > div, .top, .mistake
 	return cells.flatMap((a, i) => cells.slice(i + 1).filter((b) => meet(a.box, b.box)).map((b) => a.cell.textContent + " and " + b.cell.textContent));
 }).slice(0, 5).join("; ")`
 
-// No word of ordinary length, in a name or anywhere else outside listings, is broken into two lines.
+// brokenWords lists the words of ordinary length, outside listings, that wrap onto a second line.
 const brokenWords = `(() => {
 	const broken = [], texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT), word = document.createRange();
 	for (let text; text = texts.nextNode();) {
@@ -100,7 +100,8 @@ const brokenWords = `(() => {
 	return broken.slice(0, 5).join();
 })()`
 
-// withStagesOf gives a class the stages of a track, hidden cases, and ordinary but long names and files.
+// withStagesOf returns a class with the stages of a track, hidden cases, and long but realistic
+// names and paths.
 func withStagesOf(track cases.Track) []report.Summary {
 	class := wideClass()[:20]
 	class[6].Name, class[7].Name = "Venkatanarasimha Subramanian", "Maximiliane Schwarzenberger-Oppenheimer"
@@ -150,7 +151,7 @@ func openAtWidth(t *testing.T, b browsertest.Tab, address string, width int64) {
 	b.Open(t, address)
 }
 
-// Where rows are stacked each figure has its heading beside it, and mistakes the whole
+// When the cells of a row are stacked, each number has a label and the mistakes take the full
 // width.
 func narrowTableHasLabels(t *testing.T, b browsertest.Tab) {
 	openAtWidth(t, b, indexPage(t, wideClass()), 390)

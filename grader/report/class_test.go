@@ -8,18 +8,18 @@ import (
 	"isrgrade/grader"
 )
 
-// wrong is a submission whose output has this fingerprint.
-func wrong(fingerprint string, mistakes ...ClaimedMistake) Summary {
+// wrongSummary returns the summary of a wrong submission with the given fingerprint.
+func wrongSummary(fingerprint string, mistakes ...ClaimedMistake) Summary {
 	return Summary{Verdict: grader.WrongAnswer, Fingerprint: fingerprint, Mistakes: mistakes, MaxScore: 10000}
 }
 
-func TestClassClustersOnlyWhatNothingExplains(t *testing.T) {
+func TestClassClustersOnlyUnexplainedFailures(t *testing.T) {
 	certain, likely := ClaimedMistake{ID: "m", Certain: true}, ClaimedMistake{ID: "m"}
 	accepted := Summary{Verdict: grader.Accepted, Fingerprint: "ok"}
 	broken := Summary{Verdict: grader.CompileFailed}
 	clusters := unexplainedClusters([]Summary{
-		wrong("a"), wrong("b"), wrong("a", likely), wrong("c", certain), wrong("c", certain),
-		accepted, accepted, broken, broken, wrong("d"), wrong("d"), wrong("d"),
+		wrongSummary("a"), wrongSummary("b"), wrongSummary("a", likely), wrongSummary("c", certain), wrongSummary("c", certain),
+		accepted, accepted, broken, broken, wrongSummary("d"), wrongSummary("d"), wrongSummary("d"),
 	})
 	if len(clusters) != 2 {
 		t.Fatalf("want the clusters d and a, got %+v", clusters)
@@ -32,7 +32,7 @@ func TestClassClustersOnlyWhatNothingExplains(t *testing.T) {
 func TestClassSortsMistakesByFrequency(t *testing.T) {
 	rare, common := ClaimedMistake{ID: "rare", Certain: true}, ClaimedMistake{ID: "common", Certain: true}
 	maybe := ClaimedMistake{ID: "common"}
-	got := byMistake([]Summary{wrong("", rare, common), wrong("", maybe), wrong("")})
+	got := byMistake([]Summary{wrongSummary("", rare, common), wrongSummary("", maybe), wrongSummary("")})
 	if len(got) != 2 || got[0].ID != "common" || !slices.Equal(got[0].Members, []int{0}) || !slices.Equal(got[0].Likely, []int{1}) || got[1].ID != "rare" {
 		t.Errorf("got %+v", got)
 	}
@@ -44,7 +44,7 @@ func TestClassLevelsOfPoints(t *testing.T) {
 		want            int
 	}{
 		{0, 1500, noPoints}, {1, 1500, underHalf}, {749, 1500, underHalf}, {750, 1500, halfOrMore}, {1499, 1500, halfOrMore}, {1500, 1500, allPoints},
-		{0, 0, allPoints}, // a stage that gives no points lacks none
+		{0, 0, allPoints}, // a stage worth no points counts as complete
 	} {
 		if got := levelOf(row.score, row.maxScore); got != row.want {
 			t.Errorf("%v of %v is level %d, want %d", row.score, row.maxScore, got, row.want)
@@ -75,7 +75,7 @@ func TestClassOutliersAreJudgedByTheirLanguage(t *testing.T) {
 	}
 }
 
-func TestClassWhereAllUseTheSameHasNoOutliers(t *testing.T) {
+func TestUniformClassHasNoOutliers(t *testing.T) {
 	class := slices.Repeat([]Summary{{Language: "C", CPUMS: 10, PeakRSSKB: 1}}, 9)
 	class = append(class, Summary{Language: "C", CPUMS: 20, PeakRSSKB: 1})
 	if got := outliers(class, func(s Summary) int64 { return s.CPUMS }); len(got) != 0 {

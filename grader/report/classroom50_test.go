@@ -20,7 +20,7 @@ func TestClassroom50ScoresAreIntegersThatSumToTheTotal(t *testing.T) {
 	}}
 	for verdict, want := range map[grader.Verdict]scores{grader.WrongAnswer: {4167, 10000}, grader.JudgeError: {}} {
 		result.Verdict = verdict
-		text := written(t, func(w *strings.Builder) error {
+		text := render(t, func(w *strings.Builder) error {
 			return report.WriteClassroom50(w, result, report.Classroom50Submission{})
 		})
 		var got struct {

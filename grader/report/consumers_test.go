@@ -18,16 +18,15 @@ import (
 	"isrgrade/grader/report"
 )
 
-// The formats are held against those who read them. `make consumers` fetches what is
-// not there by itself: the schema that Jenkins checks JUnit files with, and a parser of
-// TAP 14.
+// consumers is the folder of third-party tools that validate the formats. `make consumers` fetches
+// the JUnit schema that Jenkins uses and a TAP 14 parser into it.
 const consumers = "../../out/consumers"
 
-// awkward are the results that each consumer reads.
-func awkward() map[string]grader.Result {
+// consumerInputs returns the results that each consumer is tested on.
+func consumerInputs() map[string]grader.Result {
 	faulty := compileError()
 	faulty.Verdict, faulty.Error, faulty.Build = grader.JudgeError, "no memory", nil
-	return map[string]grader.Result{"odd": odd(), "accepted": accepted(), "wrong": wrongAnswer(), "unbuilt": compileError(), "faulty": faulty, "hostile": hostile("]]>\x00\n# \\ ok 1 \u202e")}
+	return map[string]grader.Result{"odd": edgeCaseResult(), "accepted": accepted(), "wrong": wrongAnswer(), "unbuilt": compileError(), "faulty": faulty, "hostile": hostile("]]>\x00\n# \\ ok 1 \u202e")}
 }
 
 func TestJUnitIsValidByTheSchemaOfJenkins(t *testing.T) {
@@ -39,7 +38,7 @@ func TestJUnitIsValidByTheSchemaOfJenkins(t *testing.T) {
 	if err != nil {
 		t.Skip("no xmllint to check the schema")
 	}
-	for name, result := range awkward() {
+	for name, result := range consumerInputs() {
 		folder := writeExports(t, result)
 		for _, file := range []string{"junit", "class-junit"} {
 			if out, err := exec.Command(xmllint, "--noout", "--schema", schema, filepath.Join(folder, file)).CombinedOutput(); err != nil {
@@ -49,8 +48,7 @@ func TestJUnitIsValidByTheSchemaOfJenkins(t *testing.T) {
 	}
 }
 
-// sarifSchema is the schema of the standard, as a library of others keeps it in its
-// source.
+// sarifSchema returns the standard's schema, extracted from the source of the go-sarif module.
 func sarifSchema(t *testing.T) string {
 	t.Helper()
 	folder, err := exec.Command("go", "list", "-m", "-f", "{{.Dir}}", "github.com/owenrumney/go-sarif/v3").Output()
@@ -79,21 +77,21 @@ func TestSARIFIsValidByItsSchema(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for name, result := range awkward() {
-		text := written(t, func(w *strings.Builder) error { return report.WriteSARIF(w, result) })
+	for name, result := range consumerInputs() {
+		text := render(t, func(w *strings.Builder) error { return report.WriteSARIF(w, result) })
 		checked, err := schema.Validate(gojsonschema.NewStringLoader(text))
 		if err != nil || !checked.Valid() {
 			t.Errorf("%s: %v %v", name, err, checked)
 		}
 	}
 	if checked, err := schema.Validate(gojsonschema.NewStringLoader(`{"version": "2.1.0", "runs": [{"tool": {}}]}`)); err != nil || checked.Valid() {
-		t.Errorf("the schema takes what is no SARIF: %v", err)
+		t.Errorf("the schema accepts invalid SARIF: %v", err)
 	}
 }
 
 // Code scanning shows a rule's help beside each result.
 func TestSARIFHasTheMistakesHelp(t *testing.T) {
-	log, err := sarif.FromString(written(t, func(w *strings.Builder) error { return report.WriteSARIF(w, wrongAnswer()) }))
+	log, err := sarif.FromString(render(t, func(w *strings.Builder) error { return report.WriteSARIF(w, wrongAnswer()) }))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -112,31 +110,30 @@ func TestSARIFHasTheMistakesHelp(t *testing.T) {
 
 func sarifRunOf(t *testing.T, result grader.Result) *sarif.Run {
 	t.Helper()
-	log, err := sarif.FromString(written(t, func(w *strings.Builder) error { return report.WriteSARIF(w, result) }))
+	log, err := sarif.FromString(render(t, func(w *strings.Builder) error { return report.WriteSARIF(w, result) }))
 	if err != nil {
 		t.Fatal(err)
 	}
 	return log.Runs[0]
 }
 
-// Code scanning takes a fault of the grader for a scan that found nothing, unless the
-// invocation says that it failed.
+// Code scanning treats a judge error as a clean scan unless the invocation is marked as failed.
 func TestSARIFReportsJudgeErrors(t *testing.T) {
 	for name, succeeded := range map[string]bool{"faulty": false, "wrong": true, "accepted": true, "unbuilt": true} {
-		if got := *sarifRunOf(t, awkward()[name]).Invocations[0].ExecutionSuccessful; got != succeeded {
+		if got := *sarifRunOf(t, consumerInputs()[name]).Invocations[0].ExecutionSuccessful; got != succeeded {
 			t.Errorf("%s: executionSuccessful is %v; want %v", name, got, succeeded)
 		}
 	}
 }
 
-// Places are those in the project: the folder in which it was graded is another
-// machine's. A folder in the project stays.
+// Paths are relative to the project, because the grading folder is on another machine. A relative
+// folder is kept.
 func TestSARIFNamesFilesByTheirPlaceInTheProject(t *testing.T) {
 	for program, want := range map[string]string{"/tmp/build/leader.go": "leader.go", "hw/leader.go": "hw/leader.go", "two words.go": "two%20words.go"} {
 		result := wrongAnswer()
 		result.Program = program
-		for _, one := range sarifRunOf(t, result).Results {
-			if got := *one.Locations[0].PhysicalLocation.ArtifactLocation.URI; got != want {
+		for _, finding := range sarifRunOf(t, result).Results {
+			if got := *finding.Locations[0].PhysicalLocation.ArtifactLocation.URI; got != want {
 				t.Errorf("%s: a result is at %s; want %s", program, got, want)
 			}
 		}
@@ -144,7 +141,7 @@ func TestSARIFNamesFilesByTheirPlaceInTheProject(t *testing.T) {
 }
 
 func TestSARIFHasEachRuleOnce(t *testing.T) {
-	result := odd() // a failed case in two stages, both wrong
+	result := edgeCaseResult() // a failed case in two stages, both wrong
 	second := result.Cases[len(result.Cases)-1]
 	second.Name, second.Stage = "1-log/c", "1-log"
 	result.Cases = append(result.Cases, second)
@@ -160,7 +157,7 @@ func TestSARIFHasEachRuleOnce(t *testing.T) {
 func TestTAPDistinguishesJudgeErrorsFromFailures(t *testing.T) {
 	result := wrongAnswer()
 	result.Cases[1].Verdict = grader.JudgeError
-	text := written(t, func(w *strings.Builder) error { return report.WriteTAP(w, result) })
+	text := render(t, func(w *strings.Builder) error { return report.WriteTAP(w, result) })
 	if strings.Count(text, "\n  severity: error\n") != 1 || strings.Count(text, "\n  severity: fail\n") != 1 {
 		t.Errorf("want one severity of each kind in\n%s", text)
 	}
@@ -171,8 +168,8 @@ func TestTAPIsReadByPerlsHarness(t *testing.T) {
 	if err != nil {
 		t.Skip("no prove to read TAP")
 	}
-	for name, result := range awkward() {
-		text := written(t, func(w *strings.Builder) error { return report.WriteTAP13(w, result) })
+	for name, result := range consumerInputs() {
+		text := render(t, func(w *strings.Builder) error { return report.WriteTAP13(w, result) })
 		file := filepath.Join(t.TempDir(), "result.tap")
 		if err := os.WriteFile(file, []byte(text), 0o644); err != nil {
 			t.Fatal(err)
@@ -189,9 +186,9 @@ func TestTAPIsReadByAParserOfVersion14(t *testing.T) {
 	if _, err := os.Stat(tapParser); err != nil {
 		t.Skip("no tap-parser; `make consumers` fetches it")
 	}
-	for name, result := range awkward() {
+	for name, result := range consumerInputs() {
 		command := exec.Command(tapParser, "--strict", "--omit-version")
-		command.Stdin = strings.NewReader(written(t, func(w *strings.Builder) error { return report.WriteTAP(w, result) }))
+		command.Stdin = strings.NewReader(render(t, func(w *strings.Builder) error { return report.WriteTAP(w, result) }))
 		out, err := command.CombinedOutput()
 		if passed := err == nil; passed != (result.Verdict == grader.Accepted) || strings.Contains(string(out), "tapError: '") {
 			t.Errorf("%s: tap-parser says %v:\n%s", name, err, out)
@@ -199,7 +196,7 @@ func TestTAPIsReadByAParserOfVersion14(t *testing.T) {
 	}
 }
 
-func TestLinesNameTheLineThatACompilerOrATraceNames(t *testing.T) {
+func TestLinesUseCompilerAndStackTraceLocations(t *testing.T) {
 	crashed := wrongAnswer()
 	crashed.Program, crashed.Mistakes = "work/leader.py", nil
 	crashed.Cases[1].Verdict, crashed.Cases[1].Reason = grader.RunTimeError, "exit code 1"
@@ -213,12 +210,12 @@ func TestLinesNameTheLineThatACompilerOrATraceNames(t *testing.T) {
 		{"the last line of the program in a trace", crashed, "work/leader.py:12: 3-shrink/exactly-lag-max: run time error"},
 		{"the first line where nothing is known", wrongAnswer(), "leader.go:1: certain: a follower exactly at the limit is removed (shrink-at-limit)"},
 	} {
-		text := written(t, func(w *strings.Builder) error { return report.WriteLines(w, test.result) })
+		text := render(t, func(w *strings.Builder) error { return report.WriteLines(w, test.result) })
 		if !strings.HasPrefix(text, test.want) {
 			t.Errorf("%s: the lines are\n%swant them to begin with %q", test.why, text, test.want)
 		}
 	}
-	if text := written(t, func(w *strings.Builder) error { return report.WriteLines(w, accepted()) }); text != "" {
+	if text := render(t, func(w *strings.Builder) error { return report.WriteLines(w, accepted()) }); text != "" {
 		t.Errorf("a right program has the lines %q", text)
 	}
 }

@@ -14,7 +14,7 @@ import (
 var stageIDs = []string{"1-log", "3-shrink", "6-high-watermark"}
 
 func csvOf(t *testing.T, results ...grader.Result) string {
-	return written(t, func(w *strings.Builder) error { return report.WriteCSV(w, stageIDs, sequence(results...)) })
+	return render(t, func(w *strings.Builder) error { return report.WriteCSV(w, stageIDs, sequence(results...)) })
 }
 
 func csvRows(t *testing.T, text string) [][]string {
@@ -26,7 +26,7 @@ func csvRows(t *testing.T, text string) [][]string {
 	return rows
 }
 
-func TestCSVIsAsDesigned(t *testing.T) {
+func TestCSVGolden(t *testing.T) {
 	checkGolden(t, "results.csv", csvOf(t, accepted(), wrongAnswer(), compileError()))
 }
 
@@ -44,8 +44,8 @@ func TestCSVNeutralisesFormulas(t *testing.T) {
 		{"plus", "+1+1", "'+1+1"},
 		{"minus", "-1+1", "'-1+1"},
 		{"at", "@SUM(A1)", "'@SUM(A1)"},
-		{"a blank in front is cut by some", " =1+1", "' =1+1"},
-		{"a quote in front is cut by others", `"=1+1`, `'"=1+1`},
+		{"some readers strip a leading space", " =1+1", "' =1+1"},
+		{"others strip a leading quote", `"=1+1`, `'"=1+1`},
 		{"a wide equals sign", "＝1+1", "'＝1+1"},
 		{"where cells split at ;", "x;=1+1", "x;'=1+1"},
 		{"a tab cannot hide it", "\t=1+1", "␉=1+1"},
@@ -79,13 +79,13 @@ func TestCSVRefusesAStageWithoutAColumn(t *testing.T) {
 }
 
 func TestNoteOfAFailedBuildQuotesTheCause(t *testing.T) {
-	for said, want := range map[string]string{
+	for output, want := range map[string]string{
 		"leader.c: In function 'main':\nleader.c:3:1: error: expected ';'\n":                                                            "leader.c:3:1: error: expected ';'",
 		"/usr/bin/ld: in function `_start':\n(.text+0x17): undefined reference to `main'\ncollect2: error: ld returned 1 exit status\n": "(.text+0x17): undefined reference to `main'",
 		"something else\n": "something else",
 	} {
 		result := compileError()
-		result.Build.Output = said
+		result.Build.Output = output
 		if got := report.Summarize(result).Note; !strings.Contains(got, "does not compile: "+want) {
 			t.Errorf("the note is %q, want the line %q", got, want)
 		}

@@ -20,13 +20,13 @@ import (
 	"isrgrade/grader/report"
 )
 
-// formats are all formats that a submission's words can reach, each with a check
-// that reads it as its readers do and demands that the words stayed words.
+// formats lists all formats that can contain text from a submission. Each check parses the output
+// as a consumer would and verifies that the text was escaped.
 var formats = map[string]struct {
 	write func(io.Writer, grader.Result) error
 	check func(*testing.T, string)
 }{
-	"text": {writeWholeText, func(*testing.T, string) {}}, // a terminal knows no markup beyond control characters
+	"text": {writeWholeText, func(*testing.T, string) {}}, // a terminal has no markup other than control characters
 	"json": {report.WriteJSON, checkJSON},
 	"class json": {func(w io.Writer, r grader.Result) error {
 		return report.WriteClassJSON(w, hostileRoster(r), sequence(r, r))
@@ -55,10 +55,10 @@ var formats = map[string]struct {
 		"lang charset http-equiv content name class aria-hidden aria-label role scope tabindex open width height viewbox preserveaspectratio x y dx dy rx d transform text-anchor href title id type for placeholder autocomplete data-number data-rows data-label hidden")},
 }
 
-// escapedInTAP matches what version 14 takes for a plain # or backslash.
+// escapedInTAP matches an escaped # or backslash in TAP 14.
 var escapedInTAP = regexp.MustCompile(`\\[\\#]`)
 
-// checkTAP demands that no line is a test, a plan or a command that a program wrote.
+// checkTAP checks that a program's text injects no test, plan or directive.
 func checkTAP(t *testing.T, text string) {
 	t.Helper()
 	ours := regexp.MustCompile(`^(TAP version 1[34]|1\.\.\d+|# .*|(not )?ok \d+ - .*|  (---|\.\.\.|score: .*|max_score: .*|severity: .*|(message|details): ".*"))$`)
@@ -66,20 +66,20 @@ func checkTAP(t *testing.T, text string) {
 	for line := range strings.Lines(text) {
 		line = strings.TrimSuffix(line, "\n")
 		if !ours.MatchString(line) {
-			t.Errorf("the line %.80q is none of ours", line)
+			t.Errorf("unexpected line %.80q", line)
 		}
 		_, _ = fmt.Sscanf(line, "1..%d", &planned)
 		if strings.HasPrefix(line, "ok ") || strings.HasPrefix(line, "not ok ") {
 			tests++
 			if strings.Contains(escapedInTAP.ReplaceAllString(line, ""), "#") {
-				t.Errorf("the test %.80q has a directive, and counts for nothing", line)
+				t.Errorf("the test %.80q has a directive, so it would not count", line)
 			}
 		}
 	}
 	for _, part := range strings.Split(text, "\n  ---\n")[1:] {
 		block, _, _ := strings.Cut(part, "\n  ...\n")
 		if err := yaml.Unmarshal([]byte(block), &map[string]any{}); err != nil {
-			t.Errorf("a block is no YAML: %v", err)
+			t.Errorf("a block is not valid YAML: %v", err)
 		}
 	}
 	if tests != planned {
@@ -87,22 +87,22 @@ func checkTAP(t *testing.T, text string) {
 	}
 }
 
-// checkLines demands that each line begins with the program's name.
+// checkLines checks that each line begins with the program's name.
 func checkLines(t *testing.T, text string) {
 	t.Helper()
 	for line := range strings.Lines(text) {
 		if !regexp.MustCompile(`^.+:\d+: .+\n$|^isrgrade: `).MatchString(line) || strings.ContainsAny(line, "\x1b\r\x00") {
-			t.Errorf("the line %.80q is no file:line: message", line)
+			t.Errorf("the line %.80q does not have the form file:line: message", line)
 		}
 	}
 }
 
-// checkOutputs demands that a value cannot begin another output.
+// checkOutputs checks that a value cannot inject another output.
 func checkOutputs(t *testing.T, text string) {
 	t.Helper()
 	for line := range strings.Lines(text) {
 		if name, _, _ := strings.Cut(line, "="); name != "points" && name != "max-points" && name != "result" {
-			t.Errorf("the output %q is none of ours", line)
+			t.Errorf("unexpected output %q", line)
 		}
 	}
 }
@@ -124,7 +124,7 @@ func writeHostileIndex(w io.Writer, result grader.Result) error {
 	return report.WriteIndex(w, report.Index{Title: result.Name, Summaries: []report.Summary{summary, summary}, Page: studentPath, Roster: hostileRoster(result)})
 }
 
-// hostileRoster has the words of a result in each place.
+// hostileRoster returns roster gaps with the result's id and name in every field.
 func hostileRoster(result grader.Result) *grader.RosterGaps {
 	person := grader.Person{ID: result.ID, Name: result.Name}
 	return &grader.RosterGaps{
@@ -144,7 +144,7 @@ func TestEveryFormatNamesTheConfinement(t *testing.T) {
 	result.Confinement = "level-of-this-run"
 	for name, format := range formats {
 		if name == "line" || name == "github outputs" {
-			continue // single values for programs, beside a report
+			continue // machine-readable values that accompany a report
 		}
 		if name == "classroom50" {
 			continue // the platform's schema has no field for it
@@ -173,16 +173,16 @@ func checkEveryFormat(t *testing.T, text string) {
 				t.Errorf("%s of %.60q: %v", name, text, err)
 				continue
 			}
-			if at := strings.IndexFunc(out.String(), func(r rune) bool { return r != '\n' && hides(r) }); at >= 0 {
-				t.Errorf("%s of %.60q passes on %q", name, text, out.String()[at:at+1])
+			if at := strings.IndexFunc(out.String(), func(r rune) bool { return r != '\n' && isInvisible(r) }); at >= 0 {
+				t.Errorf("%s of %.60q does not escape %q", name, text, out.String()[at:at+1])
 			}
 			format.check(t, out.String())
 		}
 	}
 }
 
-// hostileTrace is hostile where everything but the program's line is in order, so
-// that the line reaches the picture.
+// hostileTrace is like hostile, but keeps the counterexample valid so that the program's output
+// line reaches the picture.
 func hostileTrace(text string) grader.Result {
 	result := hostile(text)
 	result.Counterexample = wrongAnswer().Counterexample
@@ -197,7 +197,7 @@ func checkJSON(t *testing.T, text string) {
 		t.Errorf("the JSON does not parse: %v", err)
 	}
 	if strings.ContainsAny(text, "<>&") {
-		t.Error("the JSON cannot be put into a page as it is")
+		t.Error("the JSON is not safe to embed in HTML")
 	}
 }
 
@@ -244,8 +244,8 @@ func checkLog(t *testing.T, text string) {
 	}
 }
 
-// checkMarkup demands that a page has no other elements and attributes than those
-// that the templates have, and no link that runs something.
+// checkMarkup returns a check that a page has only the given elements and attributes, and no link
+// that runs a script.
 func checkMarkup(elements, attributes string) func(*testing.T, string) {
 	known, allowed := strings.Fields(elements), strings.Fields(attributes)
 	return func(t *testing.T, text string) {

@@ -18,10 +18,10 @@ import (
 	"isrgrade/grader/report"
 )
 
-// odd is a result with all that exports get wrong: thirds, a stage that is worth
-// nothing, hidden cases, cases that were not run, and names that turn around, quote,
-// break lines and look like formulas.
-func odd() grader.Result {
+// edgeCaseResult returns a result with what exports tend to get wrong: thirds of points, a stage
+// worth nothing, hidden and skipped cases, and names with right-to-left text, quotes, newlines and
+// formulas.
+func edgeCaseResult() grader.Result {
 	third := func(name string, verdict grader.Verdict, score, maxScore grader.Points) grader.CaseResult {
 		stage, _, _ := strings.Cut(name, "/")
 		return grader.CaseResult{Name: name, Stage: stage, Verdict: verdict, Score: score, MaxScore: maxScore, WallMS: 7}
@@ -45,7 +45,7 @@ func odd() grader.Result {
 	}
 }
 
-// exports are all formats that tell a total.
+// exports returns all formats that include a total.
 func exports() map[string]func(io.Writer, grader.Result) error {
 	return map[string]func(io.Writer, grader.Result) error{
 		"json": report.WriteJSON, "junit": report.WriteJUnit, "tap": report.WriteTAP, "sarif": report.WriteSARIF,
@@ -85,19 +85,18 @@ func writeExports(t *testing.T, result grader.Result) string {
 	return folder
 }
 
-// The readers are Python's, a YAML library, and the parser of browsers' HTML; none is
-// ours.
+// The exports are read by independent parsers: Python's, a YAML library and an HTML parser.
 func TestOneResultHasTheSameTotalInEveryExport(t *testing.T) {
-	folder := writeExports(t, odd())
+	folder := writeExports(t, edgeCaseResult())
 	totals := pythonTotals(t, folder)
 	totals["tap"] = tapTotal(t, folder)
 	for name, pattern := range map[string]string{
 		"html": `wrong answer.* (\d+\.?\d*) of 100`, "github-summary": `wrong answer: (\d+\.?\d*) of 100 points`, "index": `wrong answer (\d+\.?\d*) `,
 	} {
-		totals[name] = found(t, name, pattern, pageText(t, filepath.Join(folder, name)))
+		totals[name] = findTotal(t, name, pattern, pageText(t, filepath.Join(folder, name)))
 	}
-	totals["text"] = found(t, "text", `(?m)^ *total .* (\d+\.?\d*) of 100`, read(t, filepath.Join(folder, "text")))
-	totals["github"] = found(t, "github", `"totalPoints":(\d+\.?\d*)`, read(t, filepath.Join(folder, "github")))
+	totals["text"] = findTotal(t, "text", `(?m)^ *total .* (\d+\.?\d*) of 100`, readFile(t, filepath.Join(folder, "text")))
+	totals["github"] = findTotal(t, "github", `"totalPoints":(\d+\.?\d*)`, readFile(t, filepath.Join(folder, "github")))
 	for name, total := range totals {
 		if total != 5555 {
 			t.Errorf("the total of %s is %d hundredths; want 5555", name, total)
@@ -105,7 +104,7 @@ func TestOneResultHasTheSameTotalInEveryExport(t *testing.T) {
 	}
 }
 
-func read(t *testing.T, file string) string {
+func readFile(t *testing.T, file string) string {
 	t.Helper()
 	text, err := os.ReadFile(file)
 	if err != nil {
@@ -114,7 +113,7 @@ func read(t *testing.T, file string) string {
 	return string(text)
 }
 
-func found(t *testing.T, name, pattern, text string) int {
+func findTotal(t *testing.T, name, pattern, text string) int {
 	t.Helper()
 	match := regexp.MustCompile(pattern).FindStringSubmatch(text)
 	if match == nil {
@@ -149,23 +148,23 @@ func pythonTotals(t *testing.T, folder string) map[string]int {
 func tapTotal(t *testing.T, folder string) int {
 	t.Helper()
 	total := 0.0
-	for _, part := range strings.Split(read(t, filepath.Join(folder, "tap")), "\n  ---\n")[1:] {
+	for _, part := range strings.Split(readFile(t, filepath.Join(folder, "tap")), "\n  ---\n")[1:] {
 		block, _, _ := strings.Cut(part, "\n  ...\n")
 		var values struct {
 			Score float64 `yaml:"score"`
 		}
 		if err := yaml.Unmarshal([]byte(block), &values); err != nil {
-			t.Fatalf("no YAML: %v\n%s", err, block)
+			t.Fatalf("invalid YAML: %v\n%s", err, block)
 		}
 		total += values.Score * 100
 	}
 	return int(total + 0.5)
 }
 
-// pageText is what a page shows, blanks joined.
+// pageText returns the visible text of a page, with white space collapsed.
 func pageText(t *testing.T, file string) string {
 	t.Helper()
-	page, err := html.Parse(strings.NewReader(read(t, file)))
+	page, err := html.Parse(strings.NewReader(readFile(t, file)))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -24,7 +24,8 @@ func sectionOf(text, title string) string {
 	return section
 }
 
-// twoFaults has a line for its second mistake, and a variable for its first.
+// twoFaults returns a result with a confirmed line for its second mistake and a wrong variable for
+// its first.
 func twoFaults() grader.Result {
 	result := withResidual()
 	result.Mistakes[0].Certain, result.Mistakes[1].Certain, result.Explained = true, true, nil
@@ -69,8 +70,8 @@ func TestAMistakeThatIsNotShownIsOnlyCounted(t *testing.T) {
 }
 
 func mistakeIDsOf(summary report.Summary) (ids []string) {
-	for _, one := range summary.Mistakes {
-		ids = append(ids, one.ID)
+	for _, mistake := range summary.Mistakes {
+		ids = append(ids, mistake.ID)
 	}
 	return ids
 }
@@ -87,8 +88,8 @@ func TestUnfinishedProgramGetsOneStep(t *testing.T) {
 	}
 }
 
-func TestEveryReportEndsWithAShortSummaryAndPraisesNoRisk(t *testing.T) {
-	results := []func() grader.Result{accepted, wrongAnswer, compileError, likely, outOfTime, flaky, unfinished, nothingKnown, stopped, withResidual, crashed, twoFaults, described}
+func TestReportEndsWithAShortSummaryAndOmitsPraiseIfThereAreRisks(t *testing.T) {
+	results := []func() grader.Result{accepted, wrongAnswer, compileError, likely, outOfTime, flaky, unfinished, nothingKnown, stopped, withResidual, crashed, twoFaults, withBehavior}
 	sentence := rapid.StringMatching(`([a-z]{1,12} ){1,30}end\.`)
 	for seed := range 300 {
 		rapid.Custom(func(r *rapid.T) bool {
@@ -120,7 +121,7 @@ func TestEveryReportEndsWithAShortSummaryAndPraisesNoRisk(t *testing.T) {
 func TestABehaviorLeadsIfTheMistakesExplainFewCases(t *testing.T) {
 	for explains, first := range map[int]string{1: "Fix first: it behaves as if it forgot", 9: "Fix first: shrink-at-limit"} {
 		result := wrongAnswer()
-		result.Behavior, result.Mistakes[0].Explains, result.Mistakes[0].Of = described().Behavior, explains, 10
+		result.Behavior, result.Mistakes[0].Explains, result.Mistakes[0].Of = withBehavior().Behavior, explains, 10
 		wantParts(t, textOf(t, result, report.TextOptions{}), first)
 	}
 }

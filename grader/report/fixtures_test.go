@@ -32,8 +32,8 @@ func checkGolden(t *testing.T, name, got string) {
 	}
 }
 
-// written gives what write writes.
-func written(t *testing.T, write func(w *strings.Builder) error) string {
+// render returns the output of write.
+func render(t *testing.T, write func(w *strings.Builder) error) string {
 	t.Helper()
 	var text strings.Builder
 	if err := write(&text); err != nil {
@@ -55,8 +55,8 @@ func sequence(results ...grader.Result) iter.Seq2[grader.Result, error] {
 
 var errBroken = errors.New("the journal ends in the middle")
 
-// broken yields one result, then an error.
-func broken(yield func(grader.Result, error) bool) {
+// brokenSequence yields one result, then an error.
+func brokenSequence(yield func(grader.Result, error) bool) {
 	_ = yield(accepted(), nil) && yield(grader.Result{}, errBroken)
 }
 
@@ -67,7 +67,7 @@ var errFull = errors.New("the disk is full")
 
 func (brokenWriter) Write([]byte) (int, error) { return 0, errFull }
 
-// stages gives the results of three stages, as a suite of three would.
+// stages returns the results of three stages with the given scores.
 func stages(scores ...grader.Points) []grader.StageResult {
 	all := []grader.StageResult{
 		{ID: "1-log", Title: "the log grows, STATUS prints", MaxScore: 2000, Cases: 1},

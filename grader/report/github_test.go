@@ -10,18 +10,18 @@ import (
 	"isrgrade/grader/report"
 )
 
-// token stands for the random one of a run.
+// token replaces the random stop-commands token of a real run.
 const token = "7c1de8f0a2"
 
 func gitHubOf(t *testing.T, result grader.Result) string {
-	return written(t, func(w *strings.Builder) error { return report.WriteGitHub(w, result, token) })
+	return render(t, func(w *strings.Builder) error { return report.WriteGitHub(w, result, token) })
 }
 
 func gitHubSummaryOf(t *testing.T, result grader.Result) string {
-	return written(t, func(w *strings.Builder) error { return report.WriteGitHubSummary(w, result) })
+	return render(t, func(w *strings.Builder) error { return report.WriteGitHubSummary(w, result) })
 }
 
-func TestGitHubIsAsDesigned(t *testing.T) {
+func TestGitHubGolden(t *testing.T) {
 	checkGolden(t, "github.log", gitHubOf(t, wrongAnswer()))
 	checkGolden(t, "github-compile-error.log", gitHubOf(t, compileError()))
 	checkGolden(t, "github-summary.md", gitHubSummaryOf(t, wrongAnswer()))
@@ -40,13 +40,13 @@ func TestGitHubClassroomFindsTheTotal(t *testing.T) {
 	}
 }
 
-// runnerCommands gives the commands that the Actions runner finds in a log: "::"
-// after blanks at the start of a line, "##[" anywhere in it.
+// runnerCommands returns the commands that the Actions runner finds in a log: "::" at the start of
+// a line, after any spaces, or "##[" anywhere.
 func runnerCommands(log string) []string {
 	var found []string
 	for line := range strings.Lines(strings.ReplaceAll(log, "\r", "\n")) {
 		if line == "::stop-commands::"+token+"\n" || line == "::"+token+"::\n" {
-			continue // ours; the lines between have no command even so
+			continue // the report's own markers; the lines between them are still checked
 		}
 		if strings.HasPrefix(strings.TrimSpace(line), "::") {
 			name, _, _ := strings.Cut(strings.TrimSpace(line)[2:], " ")
@@ -75,19 +75,19 @@ func TestGitHubPreventsCommandInjection(t *testing.T) {
 	}
 }
 
-// Between the two, the runner obeys nothing.
+// The runner ignores commands between the stop-commands marker and its token.
 func TestGitHubEnclosesWhatAProgramPrinted(t *testing.T) {
 	log := gitHubOf(t, wrongAnswer())
 	begin, end := strings.Index(log, "::stop-commands::"+token+"\n"), strings.Index(log, "\n::"+token+"::\n")
 	printed := strings.Index(log, "\n  actual:   "+wrongReply+"\n")
 	if begin != 0 || printed < begin || end < printed || strings.Contains(log[end+len(token)+6:], "\n  actual:") {
-		t.Errorf("what the program printed stands at %d, between %d and %d:\n%s", printed, begin, end, log)
+		t.Errorf("the program's output is at %d, want it between %d and %d:\n%s", printed, begin, end, log)
 	}
 }
 
 func TestGitHubOutputsArePointsAndTheClassroomsResult(t *testing.T) {
 	outputs := map[string]string{}
-	for line := range strings.Lines(written(t, func(w *strings.Builder) error { return report.WriteGitHubOutputs(w, wrongAnswer()) })) {
+	for line := range strings.Lines(render(t, func(w *strings.Builder) error { return report.WriteGitHubOutputs(w, wrongAnswer()) })) {
 		name, value, _ := strings.Cut(strings.TrimSuffix(line, "\n"), "=")
 		outputs[name] = value
 	}
@@ -119,18 +119,18 @@ func TestGitHubOutputsArePointsAndTheClassroomsResult(t *testing.T) {
 func TestGitHubGivesNoPointsWhenTheGraderFails(t *testing.T) {
 	result := compileError()
 	result.Verdict, result.Error = grader.JudgeError, "no memory"
-	if text := written(t, func(w *strings.Builder) error { return report.WriteGitHubOutputs(w, result) }); strings.Contains(text, "points") {
-		t.Errorf("there are points for our fault:\n%s", text)
+	if text := render(t, func(w *strings.Builder) error { return report.WriteGitHubOutputs(w, result) }); strings.Contains(text, "points") {
+		t.Errorf("a judge error has points:\n%s", text)
 	}
 }
 
-func TestGitHubShowsNoMoreErrorsThanGitHubDoes(t *testing.T) {
+func TestGitHubLimitsErrorAnnotations(t *testing.T) {
 	result := wrongAnswer()
 	for range 30 {
 		result.Mistakes = append(result.Mistakes, result.Mistakes[0])
 	}
 	if got := strings.Count(gitHubOf(t, result), "::error "); got != 10 {
-		t.Errorf("%d errors; GitHub shows 10 a step", got)
+		t.Errorf("%d errors; GitHub shows 10 per step", got)
 	}
 }
 
@@ -159,8 +159,8 @@ func TestGitHubShowsATextAsItWasWritten(t *testing.T) {
 	}
 }
 
-// GitHub shows little of a long text; what is left out is told, and no character is
-// cut in two.
+// GitHub shows only the start of a long text. The report says how much was cut, and does not split
+// a character.
 func TestGitHubCutsALongTextBetweenCharacters(t *testing.T) {
 	for _, ahead := range []string{"", "x"} {
 		result := compileError()
@@ -185,7 +185,7 @@ func TestGitHubSummaryStaysSmall(t *testing.T) {
 	}
 }
 
-func TestGitHubSummaryNeverLeavesHTML(t *testing.T) {
+func TestGitHubSummaryHasNoBlankLines(t *testing.T) {
 	result := compileError()
 	result.Build.Output = "error:\n\n# a heading\n\n\t\n* a list"
 	for i, line := range strings.Split(strings.TrimSuffix(gitHubSummaryOf(t, result), "\n"), "\n") {

@@ -14,13 +14,13 @@ func gradescopeOf(t *testing.T, result grader.Result) string {
 }
 
 func gradescopeWith(t *testing.T, result grader.Result, show grader.Show, hidden string) string {
-	return written(t, func(w *strings.Builder) error {
+	return render(t, func(w *strings.Builder) error {
 		return report.WriteGradescope(w, result, report.GradescopeOptions{Show: show, Hidden: hidden})
 	})
 }
 
-// Hidden cases are for later, or for nobody; what is shown at once is no more of them
-// than a hint.
+// Hidden cases are revealed later or never. The text that is shown immediately has at most a hint
+// about them.
 func TestGradescopeHiddenCaseVisibility(t *testing.T) {
 	result := wrongAnswer()
 	result.Cases[3].Name, result.Cases[3].Actual = "hidden/secret", "t=918273 LEO=1"
@@ -28,7 +28,7 @@ func TestGradescopeHiddenCaseVisibility(t *testing.T) {
 	for _, test := range []struct {
 		hidden      string
 		show        grader.Show
-		onTop, told bool // whether the secret is in the text above, and in its test
+		onTop, told bool // whether the secret is in the top-level output, and in its test's output
 	}{
 		{"hidden", grader.ShowFull, false, true}, {"after_due_date", grader.ShowFull, false, true}, {"after_published", grader.ShowHint, false, false},
 		{"hidden", grader.ShowNone, false, false}, {"visible", grader.ShowFull, true, true}, {"visible", grader.ShowHint, false, false},
@@ -44,25 +44,25 @@ func TestGradescopeHiddenCaseVisibility(t *testing.T) {
 		if onTop := strings.Contains(document.Output, "918273"); onTop != test.onTop {
 			t.Errorf("%s, %s: the secret is above the tests: %t", test.hidden, test.show, onTop)
 		}
-		told := false
-		for _, one := range document.Tests {
+		inTest := false
+		for _, entry := range document.Tests {
 			want := "visible"
-			if strings.Contains(one.Name, "hidden") {
-				want, told = test.hidden, strings.Contains(one.Output, "918273")
+			if strings.Contains(entry.Name, "hidden") {
+				want, inTest = test.hidden, strings.Contains(entry.Output, "918273")
 			}
-			if one.Visibility != want {
-				t.Errorf("%s, %s: %s is shown %q; want %q", test.hidden, test.show, one.Name, one.Visibility, want)
+			if entry.Visibility != want {
+				t.Errorf("%s, %s: %s is shown %q; want %q", test.hidden, test.show, entry.Name, entry.Visibility, want)
 			}
 		}
-		if told != test.told {
-			t.Errorf("%s, %s: the hidden test tells the secret: %t", test.hidden, test.show, told)
+		if inTest != test.told {
+			t.Errorf("%s, %s: the hidden test reveals the secret: %t", test.hidden, test.show, inTest)
 		}
 	}
 }
 
-// A student who knows the points of all tests that are shown could tell from a total how
-// the hidden ones went.
-func TestGradescopesTextHasATotalOnlyOfWhatIsShown(t *testing.T) {
+// A student could subtract the visible points from the total to learn the score of the hidden
+// cases.
+func TestGradescopeOutputTotalsOnlyVisibleCases(t *testing.T) {
 	result := wrongAnswer() // 67.5 of 100, and a hidden case got 0 of 16.25
 	for hidden, want := range map[string]string{
 		"hidden":          "wrong answer: 67.5 of 83.75 points without the hidden cases\n",
@@ -79,9 +79,9 @@ func TestGradescopesTextHasATotalOnlyOfWhatIsShown(t *testing.T) {
 	}
 }
 
-// Nobody gets a zero for our fault, and the student does not see our machine.
+// A judge error must not become the student's grade, or reveal details of the grading machine.
 func TestGradescopeGivesNoPointsWhenTheGraderFails(t *testing.T) {
-	text := written(t, func(w *strings.Builder) error {
+	text := render(t, func(w *strings.Builder) error {
 		return report.WriteGradescopeFault(w, "set up the confinement: /dev/kvm")
 	})
 	var document map[string]any
@@ -89,20 +89,20 @@ func TestGradescopeGivesNoPointsWhenTheGraderFails(t *testing.T) {
 		t.Fatal(err)
 	}
 	if document["score"] != 0.0 || !strings.Contains(document["output"].(string), "placeholder") || strings.Contains(document["output"].(string), "/dev/kvm") {
-		t.Errorf("no placeholder score, or our fault in the student's text:\n%s", text)
+		t.Errorf("no placeholder score, or the judge error in the student's text:\n%s", text)
 	}
 	tests := document["tests"].([]any)
-	if one := tests[0].(map[string]any); one["visibility"] != "hidden" || !strings.Contains(one["output"].(string), "/dev/kvm") {
-		t.Errorf("the instructor is told %v; want the fault, in a hidden test", one)
+	if entry := tests[0].(map[string]any); entry["visibility"] != "hidden" || !strings.Contains(entry["output"].(string), "/dev/kvm") {
+		t.Errorf("the first test is %v; want the fault, in a hidden test", entry)
 	}
 }
 
-func TestGradescopeIsAsDesigned(t *testing.T) {
+func TestGradescopeGolden(t *testing.T) {
 	checkGolden(t, "gradescope.json", gradescopeOf(t, wrongAnswer()))
 	checkGolden(t, "gradescope-compile-error.json", gradescopeOf(t, compileError()))
 }
 
-func TestGradescopeTotalsAreTheResults(t *testing.T) {
+func TestGradescopeTotalsMatchTheResult(t *testing.T) {
 	for _, result := range []grader.Result{accepted(), wrongAnswer(), compileError()} {
 		var document struct {
 			Score grader.Points `json:"score"`
@@ -125,7 +125,7 @@ func TestGradescopeTotalsAreTheResults(t *testing.T) {
 	}
 }
 
-func TestGradescopeUsesTheDocumentedWords(t *testing.T) {
+func TestGradescopeUsesDocumentedValues(t *testing.T) {
 	var document struct {
 		OutputFormat     string `json:"output_format"`
 		Visibility       string `json:"visibility"`
@@ -173,7 +173,7 @@ func TestGradescopeOutputNamesTheNextStage(t *testing.T) {
 	}
 }
 
-// Paths of the platform's machine say nothing to a student.
+// Paths on the grading machine mean nothing to a student.
 func TestGradescopeShowsNoPathOfItsMachine(t *testing.T) {
 	result := compileError()
 	result.Program, result.Command = "/autograder/submission/leader.c", "isrgrade check /autograder/submission/leader.c"

@@ -7,7 +7,7 @@ import (
 	"isrgrade/grader"
 )
 
-// hostile gives a result in which every text is text.
+// hostile returns a result with every string field set to text.
 func hostile(text string) grader.Result {
 	result := wrongAnswer()
 	result.Build = &grader.Build{}
@@ -24,7 +24,7 @@ func hostile(text string) grader.Result {
 	return result
 }
 
-// fill sets every string in v, but verdicts, which are never a submission's.
+// fill sets every string in v to text, except verdicts, which a submission does not control.
 func fill(v reflect.Value, text string) {
 	switch v.Kind() {
 	case reflect.String:
@@ -46,7 +46,7 @@ func fill(v reflect.Value, text string) {
 	}
 }
 
-// hostileTexts are what programs, names and compilers may say to do harm.
+// hostileTexts returns malicious strings that could appear in output, names or compiler messages.
 func hostileTexts() []string {
 	return []string{
 		"<script>alert(1)</script>", "</textarea></title></style>", "a]]>b<c/>", "\x1b[31mred\x1b]0;t\a", "a\u202eb\u2066c", "a\x00b",

@@ -12,7 +12,7 @@ import (
 )
 
 func htmlOf(t *testing.T, result grader.Result) string {
-	return written(t, func(w *strings.Builder) error { return writeHTML(w, result) })
+	return render(t, func(w *strings.Builder) error { return writeHTML(w, result) })
 }
 
 func indexOf(t *testing.T, results ...grader.Result) string {
@@ -20,12 +20,12 @@ func indexOf(t *testing.T, results ...grader.Result) string {
 	for _, result := range results {
 		class = append(class, report.Summarize(result))
 	}
-	return written(t, func(w *strings.Builder) error {
+	return render(t, func(w *strings.Builder) error {
 		return report.WriteIndex(w, report.Index{Title: "A class", Summaries: class, Page: studentPath})
 	})
 }
 
-func TestPagesAreAsDesigned(t *testing.T) {
+func TestPagesGolden(t *testing.T) {
 	checkGolden(t, "student.html", htmlOf(t, wrongAnswer()))
 	checkGolden(t, "index.html", indexOf(t, accepted(), wrongAnswer(), compileError()))
 }
@@ -55,13 +55,13 @@ func TestThePageOfAProgramThatDoesNotCompileListsNoCases(t *testing.T) {
 	}
 }
 
-// They stand with the case in which the program dies.
+// The error message appears only with the case that crashed.
 func TestEachReportQuotesACrashOnce(t *testing.T) {
 	result := crashed()
 	result.Hints = append(result.Hints, "1-log/empty-log: nothing was printed")
 	for format, text := range map[string]string{"HTML": htmlOf(t, result), "Gradescope": gradescopeOf(t, result)} {
 		if strings.Count(text, "NameError") != 1 || !strings.Contains(text, "nothing was printed") {
-			t.Errorf("%s: want the last words once, and the other hint:\n%s", format, text)
+			t.Errorf("%s: want the error message once, and the other hint:\n%s", format, text)
 		}
 	}
 }
@@ -89,7 +89,7 @@ func TestPagesNeedNoOtherFileAndNoNetwork(t *testing.T) {
 			}
 		}
 		if !strings.Contains(text, "default-src &#39;none&#39;") {
-			t.Errorf("the page of a %s forbids nothing", name)
+			t.Errorf("the %s page has no restrictive content security policy", name)
 		}
 	}
 	if strings.Contains(htmlOf(t, wrongAnswer()), "<script") {
@@ -120,15 +120,15 @@ func TestEveryFormatSaysHowManyHiddenCasesThereAre(t *testing.T) {
 	result.HiddenCases = 4711
 	for name, format := range formats {
 		if name == "line" || name == "github outputs" {
-			continue // single values for programs, beside a report
+			continue // machine-readable values that accompany a report
 		}
 		if name == "classroom50" {
 			continue // the platform's schema has no field for it
 		}
 		if name == "csv" || name == "index" {
-			continue // told apart below: their columns and titles come from the test
+			continue // checked below, with this test's own columns and titles
 		}
-		if text := written(t, func(w *strings.Builder) error { return format.write(w, result) }); !strings.Contains(text, "4711") {
+		if text := render(t, func(w *strings.Builder) error { return format.write(w, result) }); !strings.Contains(text, "4711") {
 			t.Errorf("%s does not say it", name)
 		}
 	}
@@ -148,10 +148,10 @@ func TestReportsRevealNoMoreOfAHiddenCaseThanTheResult(t *testing.T) {
 		}
 	}
 	for name, format := range formats {
-		text := written(t, func(w *strings.Builder) error { return format.write(w, result) })
+		text := render(t, func(w *strings.Builder) error { return format.write(w, result) })
 		for _, secret := range []string{"exactly-lag-max", "t=600", rightReply, "LAG_MAX 500"} {
 			if strings.Contains(text, secret) {
-				t.Errorf("%s knows %q", name, secret)
+				t.Errorf("%s reveals %q", name, secret)
 			}
 		}
 	}
@@ -182,20 +182,20 @@ func BenchmarkStudentPage(b *testing.B) {
 	}
 }
 
-// writeHTML writes a page of the track that the fixtures are of.
+// writeHTML writes a student's page for the lesson's track.
 func writeHTML(w io.Writer, result grader.Result) error {
 	return report.WriteHTML(w, result, func(string) (cases.Track, bool) { return lesson.Track(), true })
 }
 
-// With a site the counterexample leads into its playground, mistakes switched on;
-// without one the page has no word about it, since its reader has none.
+// With a site, the counterexample links to its playground with the mistakes enabled. Without one,
+// the page does not mention the playground.
 func TestCounterexampleLeadsIntoThePlayground(t *testing.T) {
-	result := failing(t, "hw-over-all-replicas", workedTrace)
+	result := resultWithMistake(t, "hw-over-all-replicas", workedTrace)
 	if result.Counterexample == nil {
 		t.Fatal("the fixture has no counterexample")
 	}
 	if text := htmlOf(t, result); strings.Contains(text, "playground") || strings.Contains(text, "play.html") {
-		t.Error("without a site the page tells of a playground")
+		t.Error("without a site the page mentions a playground")
 	}
 	result.Site = "https://example.edu/replication"
 	want := `href="https://example.edu/replication/play.html#track=isr&amp;mistakes=hw-over-all-replicas&amp;trace=LAG_MAX`
@@ -205,7 +205,7 @@ func TestCounterexampleLeadsIntoThePlayground(t *testing.T) {
 }
 
 func TestReportsMentionTheDiagnosisDeadline(t *testing.T) {
-	const told = "the search for the mistake ran out of time"
+	const message = "the search for the mistake ran out of time"
 	for format, of := range map[string]func(grader.Result) string{
 		"text": func(result grader.Result) string {
 			return strings.Join(strings.Fields(textOf(t, result, report.TextOptions{})), " ")
@@ -214,12 +214,12 @@ func TestReportsMentionTheDiagnosisDeadline(t *testing.T) {
 		"CSV":  func(result grader.Result) string { return csvOf(t, result) },
 	} {
 		result := wrongAnswer()
-		if strings.Contains(of(result), told) {
-			t.Errorf("%s: told although the number of runs ended it", format)
+		if strings.Contains(of(result), message) {
+			t.Errorf("%s: the deadline is mentioned although it was not reached", format)
 		}
 		result.EndedByClock = true
-		if !strings.Contains(of(result), told) {
-			t.Errorf("%s: not told", format)
+		if !strings.Contains(of(result), message) {
+			t.Errorf("%s: the deadline is not mentioned", format)
 		}
 	}
 }

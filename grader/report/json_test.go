@@ -13,14 +13,14 @@ import (
 )
 
 func jsonOf(t *testing.T, result grader.Result) string {
-	return written(t, func(w *strings.Builder) error { return report.WriteJSON(w, result) })
+	return render(t, func(w *strings.Builder) error { return report.WriteJSON(w, result) })
 }
 
 func classJSONOf(t *testing.T, results ...grader.Result) string {
-	return written(t, func(w *strings.Builder) error { return report.WriteClassJSON(w, nil, sequence(results...)) })
+	return render(t, func(w *strings.Builder) error { return report.WriteClassJSON(w, nil, sequence(results...)) })
 }
 
-func TestJSONIsAsDesigned(t *testing.T) {
+func TestJSONGolden(t *testing.T) {
 	checkGolden(t, "result.json", jsonOf(t, wrongAnswer()))
 	checkGolden(t, "class.json", classJSONOf(t, accepted(), compileError()))
 }
@@ -141,7 +141,7 @@ func TestJSONShowsBytesThatAreNotUTF8(t *testing.T) {
 
 func TestClassWritersReturnErrors(t *testing.T) {
 	for name, write := range classWriters {
-		if err := write(io.Discard, broken); !errors.Is(err, errBroken) {
+		if err := write(io.Discard, brokenSequence); !errors.Is(err, errBroken) {
 			t.Errorf("%s: a broken sequence gives %v", name, err)
 		}
 		if err := write(brokenWriter{}, sequence(accepted())); !errors.Is(err, errFull) {

@@ -10,11 +10,11 @@ import (
 )
 
 func junitOf(t *testing.T, result grader.Result) string {
-	return written(t, func(w *strings.Builder) error { return report.WriteJUnit(w, result) })
+	return render(t, func(w *strings.Builder) error { return report.WriteJUnit(w, result) })
 }
 
 func classJUnitOf(t *testing.T, results ...grader.Result) string {
-	return written(t, func(w *strings.Builder) error { return report.WriteClassJUnit(w, sequence(results...)) })
+	return render(t, func(w *strings.Builder) error { return report.WriteClassJUnit(w, sequence(results...)) })
 }
 
 // junitSuite is what a CI server reads of a suite.
@@ -43,7 +43,7 @@ func readJUnit(t *testing.T, text string) []junitSuite {
 	return document.Suites
 }
 
-func TestJUnitIsAsDesigned(t *testing.T) {
+func TestJUnitGolden(t *testing.T) {
 	checkGolden(t, "junit.xml", junitOf(t, wrongAnswer()))
 	checkGolden(t, "junit-class.xml", classJUnitOf(t, accepted(), wrongAnswer(), compileError()))
 }
@@ -99,7 +99,7 @@ func TestJUnitReportsAnUnjudgedCaseAsAnError(t *testing.T) {
 	result.Cases[1].Verdict, result.Cases[1].Reason = grader.JudgeError, "no process could be started"
 	suite := readJUnit(t, junitOf(t, result))[2]
 	if suite.Errors != 1 || suite.Failures != 1 || suite.Cases[0].Failure != nil || suite.Cases[0].Error == nil {
-		t.Errorf("one case is our fault and one is wrong; got %+v", suite)
+		t.Errorf("want one judge error and one failure; got %+v", suite)
 	}
 }
 

@@ -9,7 +9,7 @@ import (
 	"isrgrade/grader/report"
 )
 
-func located() grader.Result {
+func withLocations() grader.Result {
 	result := wrongAnswer()
 	result.Program, result.HiddenCases = "hw/leader.py", 0
 	result.Divergence = &grader.Divergence{Command: "t=1 FETCH 6 offset 0", Variable: "followers[6].last_fetch_time", Actual: "0", Expected: "1"}
@@ -30,9 +30,9 @@ func wantParts(t *testing.T, got string, parts ...string) {
 }
 
 func TestTextShowsLocations(t *testing.T) {
-	result := located()
+	result := withLocations()
 	write := func(w *strings.Builder) error { return report.WriteText(w, result, report.TextOptions{}) }
-	wantParts(t, written(t, write), `Where it is wrong
+	wantParts(t, render(t, write), `Where it is wrong
   A small change on line 2 makes every case pass:
     2 |     if a < b:
 
@@ -43,19 +43,19 @@ Where to look
     44 | follower.last_fetch_time = now
 `)
 	result.Locations[0].Fix, result.HiddenCases = "if a <= b:", 1
-	wantParts(t, written(t, write), "every visible case pass:", "  With the change:\n    2 | if a <= b:\n")
+	wantParts(t, render(t, write), "every visible case pass:", "  With the change:\n    2 | if a <= b:\n")
 	result.Divergence.Repeats = 1
-	wantParts(t, written(t, write), "After the second `t=1 FETCH 6 offset 0`,")
+	wantParts(t, render(t, write), "After the second `t=1 FETCH 6 offset 0`,")
 }
 
 func TestAnEditIsNamedWithItsKindAndItsCases(t *testing.T) {
-	result := located()
+	result := withLocations()
 	scope := &grader.FixScope{Stages: []string{"3-shrink"}}
 	result.Locations = []grader.Location{
 		{File: "leader.py", Line: 2, Evidence: grader.EvidenceEdit, Change: grader.ChangeMove, Joint: true, Scope: scope},
 		{File: "leader.py", Line: 7, Evidence: grader.EvidenceEdit, Change: grader.ChangeRemove, Joint: true, Scope: scope},
 	}
-	wantParts(t, written(t, func(w *strings.Builder) error { return report.WriteLines(w, result) }),
+	wantParts(t, render(t, func(w *strings.Builder) error { return report.WriteLines(w, result) }),
 		"Moving the statement on line 2, together with the change on line 7, makes every case of 3-shrink pass.",
 		"Removing the statement on line 7, together with the change on line 2, makes")
 }
@@ -64,24 +64,24 @@ func TestCrashIsDistinguishedFromLoop(t *testing.T) {
 	for verdict, want := range map[grader.Verdict]string{
 		grader.RunTimeError: "The program crashed on line 2", grader.TimeLimitExceeded: "does not leave the loop on line 2, or in a call there",
 	} {
-		result := located()
+		result := withLocations()
 		result.Locations[0].Evidence, result.Cases = grader.EvidenceCrash, []grader.CaseResult{{Name: "a", Verdict: verdict}}
-		wantParts(t, written(t, func(w *strings.Builder) error { return report.WriteLines(w, result) }), want)
+		wantParts(t, render(t, func(w *strings.Builder) error { return report.WriteLines(w, result) }), want)
 	}
 }
 
 func TestLinesAndAnnotationsPointToLocations(t *testing.T) {
-	result := located()
+	result := withLocations()
 	lines := func(w *strings.Builder) error { return report.WriteLines(w, result) }
-	wantParts(t, written(t, lines), "hw/leader.py:2: A small change on line 2 makes every case pass.\nhw/log.py:44: After `t=1")
+	wantParts(t, render(t, lines), "hw/leader.py:2: A small change on line 2 makes every case pass.\nhw/log.py:44: After `t=1")
 	result.Program, result.Sources = "a,b", []string{"leader.py", "log.py"}
-	wantParts(t, written(t, lines), "a,b/leader.py:2: A small change on line 2 of leader.py")
-	wantParts(t, written(t, func(w *strings.Builder) error { return report.WriteGitHub(w, result, "token") }),
+	wantParts(t, render(t, lines), "a,b/leader.py:2: A small change on line 2 of leader.py")
+	wantParts(t, render(t, func(w *strings.Builder) error { return report.WriteGitHub(w, result, "token") }),
 		"\n::error file=a%2Cb/log.py,line=44,title=Where to look::After `t=1")
 }
 
 func TestSARIFPointsToLocations(t *testing.T) {
-	got := sarifRunOf(t, located()).Results[1].Locations[0].PhysicalLocation
+	got := sarifRunOf(t, withLocations()).Results[1].Locations[0].PhysicalLocation
 	if *got.ArtifactLocation.URI != "hw/log.py" || *got.Region.StartLine != 44 {
 		t.Errorf("the second result is at %s:%d, want hw/log.py:44", *got.ArtifactLocation.URI, *got.Region.StartLine)
 	}
@@ -90,20 +90,22 @@ func TestSARIFPointsToLocations(t *testing.T) {
 func TestPageHighlightsLocations(t *testing.T) {
 	source := report.Source{Files: []report.SourceFile{{Name: "other.py", Text: "a\nb\n"}, {Name: "leader.py", Text: "one\r\n<two>\r\nthree"}}}
 	noTracks := func(string) (cases.Track, bool) { return cases.Track{}, false }
-	wantParts(t, written(t, func(w *strings.Builder) error { return report.WriteHTMLWithSource(w, located(), noTracks, source) }),
+	wantParts(t, render(t, func(w *strings.Builder) error {
+		return report.WriteHTMLWithSource(w, withLocations(), noTracks, source)
+	}),
 		"<h3>Where it is wrong</h3>", "<h3>Where to look</h3>", "<code>a\nb\n</code>", "<details open><summary><code><bdi>leader.py",
 		"one\n<mark class=\"located\">&lt;two&gt;\n</mark>three")
 }
 
 func TestThePageOfAStoredResultQuotesItsLines(t *testing.T) {
-	result := located()
+	result := withLocations()
 	result.Locations[1].Line = 1
-	stored, err := report.ReadJSON(strings.NewReader(written(t, func(w *strings.Builder) error { return report.WriteJSON(w, result) })))
+	stored, err := report.ReadJSON(strings.NewReader(render(t, func(w *strings.Builder) error { return report.WriteJSON(w, result) })))
 	if err != nil {
 		t.Fatal(err)
 	}
 	source := report.Source{Files: []report.SourceFile{{Name: "leader.py", Text: "one\r\ntwo\r\n"}, {Name: "log.py", Text: "first\n"}}}
 	noTracks := func(string) (cases.Track, bool) { return cases.Track{}, false }
-	page := written(t, func(w *strings.Builder) error { return report.WriteHTMLWithSource(w, stored, noTracks, source) })
+	page := render(t, func(w *strings.Builder) error { return report.WriteHTMLWithSource(w, stored, noTracks, source) })
 	wantParts(t, page, "2 | two", "1 | first", "which did not run for this command")
 }

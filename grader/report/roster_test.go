@@ -10,7 +10,7 @@ import (
 	"isrgrade/grader/report"
 )
 
-func gaps() *grader.RosterGaps {
+func rosterGaps() *grader.RosterGaps {
 	return &grader.RosterGaps{
 		Unknown: []grader.Person{{ID: "s009", Name: "Mal Lory"}},
 		Missing: []grader.Person{{ID: "s004", Name: "Alan Turing"}, {ID: "s005"}},
@@ -19,11 +19,11 @@ func gaps() *grader.RosterGaps {
 }
 
 func TestAClassWithARosterReadsBack(t *testing.T) {
-	text := written(t, func(w *strings.Builder) error {
-		return report.WriteClassJSON(w, gaps(), sequence(accepted(), compileError()))
+	text := render(t, func(w *strings.Builder) error {
+		return report.WriteClassJSON(w, rosterGaps(), sequence(accepted(), compileError()))
 	})
 	var class grader.Class
-	if err := json.Unmarshal([]byte(text), &class); err != nil || !reflect.DeepEqual(class.Roster, gaps()) || len(class.Results) != 2 {
+	if err := json.Unmarshal([]byte(text), &class); err != nil || !reflect.DeepEqual(class.Roster, rosterGaps()) || len(class.Results) != 2 {
 		t.Errorf("the roster reads back as %+v (%v)", class.Roster, err)
 	}
 	count := 0
@@ -42,7 +42,7 @@ func TestAClassWithARosterReadsBack(t *testing.T) {
 }
 
 func TestARosterWithoutGapsHasEmptyLists(t *testing.T) {
-	text := written(t, func(w *strings.Builder) error { return report.WriteClassJSON(w, &grader.RosterGaps{}, sequence()) })
+	text := render(t, func(w *strings.Builder) error { return report.WriteClassJSON(w, &grader.RosterGaps{}, sequence()) })
 	for _, list := range []string{`"unknown": []`, `"missing": []`, `"several": []`} {
 		if !strings.Contains(text, list) {
 			t.Errorf("the class lacks %s:\n%s", list, text)
@@ -53,9 +53,9 @@ func TestARosterWithoutGapsHasEmptyLists(t *testing.T) {
 func TestIndexListsRosterMismatches(t *testing.T) {
 	index := report.Index{Title: "A class", Summaries: []report.Summary{report.Summarize(accepted())}}
 	page := func() string {
-		return written(t, func(w *strings.Builder) error { return report.WriteIndex(w, index) })
+		return render(t, func(w *strings.Builder) error { return report.WriteIndex(w, index) })
 	}
-	index.Roster = gaps()
+	index.Roster = rosterGaps()
 	for _, words := range []string{
 		"not in the roster: 1</h3>", "Mal Lory (s009)", "without a submission: 2</h3>", "Alan Turing (s004)", "<bdi>s005",
 		"do not count: 1</h3>", "Kurt Gödel (7): kurt, s007",
@@ -66,6 +66,6 @@ func TestIndexListsRosterMismatches(t *testing.T) {
 	}
 	index.Roster = &grader.RosterGaps{}
 	if strings.Contains(page(), "without a submission") {
-		t.Error("without gaps the page speaks of the roster")
+		t.Error("the page mentions the roster although it has no gaps")
 	}
 }

@@ -4,7 +4,7 @@ import "testing"
 
 // The fields are those that GitHub's page "SARIF support for code scanning" marks as required.
 func TestSARIFHasTheFieldsThatGitHubRequires(t *testing.T) {
-	for name, result := range awkward() {
+	for name, result := range consumerInputs() {
 		run := sarifRunOf(t, result)
 		for _, rule := range run.Tool.Driver.Rules {
 			if *rule.ShortDescription.Text == "" || *rule.FullDescription.Text == "" || *rule.Help.Text == "" {
@@ -12,8 +12,8 @@ func TestSARIFHasTheFieldsThatGitHubRequires(t *testing.T) {
 			}
 		}
 		seen := map[string]bool{"": true}
-		for _, one := range run.Results {
-			hash, region := one.PartialFingerprints["primaryLocationLineHash"], one.Locations[0].PhysicalLocation.Region
+		for _, finding := range run.Results {
+			hash, region := finding.PartialFingerprints["primaryLocationLineHash"], finding.Locations[0].PhysicalLocation.Region
 			if seen[hash] || region.StartColumn == nil || region.EndLine == nil || region.EndColumn == nil {
 				t.Errorf("%s: a result has the fingerprint %q and the region %+v", name, hash, region)
 			}

@@ -15,7 +15,7 @@ import (
 	"isrgrade/reference/isr/mistakes"
 )
 
-// outputOf gives what a program with these mistakes prints for a trace.
+// outputOf returns what a program with these mistakes prints for a trace.
 func outputOf(t *testing.T, trace *cases.Trace, ids ...string) []string {
 	t.Helper()
 	mutations, err := trace.Model.ParseMutations(ids...)
@@ -25,9 +25,9 @@ func outputOf(t *testing.T, trace *cases.Trace, ids ...string) []string {
 	return slices.Concat(trace.RepliesOf(trace.Model.NewPlayer(mutations...))...)
 }
 
-// failing gives the result of a program with one mistake, whose counterexample is
-// the trace.
-func failing(t *testing.T, id, text string) grader.Result {
+// resultWithMistake returns the result of a program with one mistake and the given trace as its
+// counterexample.
+func resultWithMistake(t *testing.T, id, text string) grader.Result {
 	t.Helper()
 	track := lesson.Track()
 	trace, err := track.Parse("test", []byte(text))
@@ -84,7 +84,7 @@ func reasoningOf(trace *cases.Trace) []string {
 	return lines
 }
 
-// workedTrace is the lesson's.
+// workedTrace is the lesson's worked example.
 const workedTrace = `LAG_MAX 500
 MIN_ISR 1
 REPLICAS 5 6 7
@@ -104,7 +104,7 @@ var (
 	languages  = strings.Fields("Python Python Python Java Java Go C C++ JavaScript Rust")
 )
 
-// syntheticClass gives the summaries of a class that never was, always the same.
+// syntheticClass returns deterministic summaries of n fictional students.
 func syntheticClass(n int) []report.Summary {
 	random := rand.New(rand.NewPCG(7, uint64(n)))
 	catalogue := mistakes.All()

@@ -9,9 +9,8 @@ import (
 	"isrgrade/grader/report"
 )
 
-// The terminal report, as a student reads it. Colour is off: tests write to no
-// terminal.
-func TestTextReportsLookAsReviewed(t *testing.T) {
+// The golden files have no colour, because the tests do not write to a terminal.
+func TestTextGolden(t *testing.T) {
 	for name, result := range map[string]grader.Result{
 		"accepted":         accepted(),
 		"wrong-answer":     wrongAnswer(),
@@ -38,10 +37,10 @@ func TestTextReportsLookAsReviewed(t *testing.T) {
 
 func textOf(t *testing.T, result grader.Result, options report.TextOptions) string {
 	t.Helper()
-	return written(t, func(w *strings.Builder) error { return report.WriteText(w, result, options) })
+	return render(t, func(w *strings.Builder) error { return report.WriteText(w, result, options) })
 }
 
-// likely is a program that dies in some cases, so that no claim is certain.
+// likely returns the result of a program that crashes in some cases, so that no claim is certain.
 func likely() grader.Result {
 	result := wrongAnswer()
 	result.Counterexample = nil
@@ -50,7 +49,7 @@ func likely() grader.Result {
 	return result
 }
 
-// unfinished is a program that lacks later rules besides its mistake.
+// unfinished returns the result of a program with a mistake and missing later stages.
 func unfinished() grader.Result {
 	result := likely()
 	result.Hints = nil
@@ -58,7 +57,7 @@ func unfinished() grader.Result {
 	return result
 }
 
-// withResidual is a program with a mistake that has a name and a fault that has none.
+// withResidual returns the result of a program with named mistakes and an unexplained fault.
 func withResidual() grader.Result {
 	result := wrongAnswer()
 	result.Mistakes[0].Certain = false
@@ -103,7 +102,7 @@ func nothingKnown() grader.Result {
 	return result
 }
 
-// stopped is a run that --fail-fast ended, with a leniency that --strict refused.
+// stopped returns a result that --fail-fast ended, with a leniency that --strict refused.
 func stopped() grader.Result {
 	result := nothingKnown()
 	result.Counterexample = nil
@@ -115,50 +114,49 @@ func stopped() grader.Result {
 	return result
 }
 
-// crashed is a program that prints nothing in one stage and dies in a later one.
+// crashed returns the result of a program that fails one stage and crashes in a later one.
 func crashed() grader.Result {
 	result := nothingKnown()
-	died := result.Cases[1]
-	died.Name, died.Verdict, died.Reason = "6-high-watermark/jumps", grader.RunTimeError, "ended with exit code 1"
-	died.Evidence = &grader.Evidence{Trace: []string{"t=600 STATUS"}, Stderr: []string{"NameError: name 'hw' is not defined"}}
-	result.Cases, result.NextStage = append(result.Cases, died), "3-shrink"
+	crash := result.Cases[1]
+	crash.Name, crash.Verdict, crash.Reason = "6-high-watermark/jumps", grader.RunTimeError, "ended with exit code 1"
+	crash.Evidence = &grader.Evidence{Trace: []string{"t=600 STATUS"}, Stderr: []string{"NameError: name 'hw' is not defined"}}
+	result.Cases, result.NextStage = append(result.Cases, crash), "3-shrink"
 	result.Hints = []string{"6-high-watermark/jumps: the program's last words on standard error were: NameError: name 'hw' is not defined"}
-	result.QuotedError = &grader.QuotedError{Message: died.Evidence.Stderr[0], Hint: result.Hints[0]}
+	result.QuotedError = &grader.QuotedError{Message: crash.Evidence.Stderr[0], Hint: result.Hints[0]}
 	return result
 }
 
-func TestACrashIsShownFirstAndNothingOfTheRules(t *testing.T) {
+func TestCrashIsShownFirstWithoutRules(t *testing.T) {
 	text := textOf(t, crashed(), report.TextOptions{})
-	lastWords := strings.Index(text, "NameError: name 'hw' is not defined")
-	if lastWords < 0 || !strings.Contains(text, "Fix first: the program crashes") {
+	errorIndex := strings.Index(text, "NameError: name 'hw' is not defined")
+	if errorIndex < 0 || !strings.Contains(text, "Fix first: the program crashes") {
 		t.Errorf("the crash is not the first thing to fix:\n%s", text)
 	}
 	if strings.Count(text, "NameError") > 1 {
-		t.Errorf("the last words are told twice:\n%s", text)
+		t.Errorf("the error message appears twice:\n%s", text)
 	}
 	for _, rule := range []string{"in sync", "caught up", "ISR =", "expected"} {
 		if strings.Contains(text, rule) {
-			t.Errorf("%q is told of a program that crashes:\n%s", rule, text)
+			t.Errorf("%q appears in the report of a crash:\n%s", rule, text)
 		}
 	}
 }
 
-// Where it dies helps before any rule, also beside a mistake that was found.
+// A crash is shown even if a mistake was found, because it must be fixed first.
 func TestACrashIsShownBesideANamedMistake(t *testing.T) {
 	result := withResidual()
-	died := crashed()
-	result.QuotedError = died.QuotedError
-	result.Cases, result.Hints = append(result.Cases, died.Cases[len(died.Cases)-1]), append(died.Hints, "1-log/empty-log: nothing was printed")
+	crash := crashed()
+	result.QuotedError = crash.QuotedError
+	result.Cases, result.Hints = append(result.Cases, crash.Cases[len(crash.Cases)-1]), append(crash.Hints, "1-log/empty-log: nothing was printed")
 	for _, options := range []report.TextOptions{{}, {Verbose: true}} {
 		text := textOf(t, result, options)
 		if !strings.Contains(text, "6-high-watermark/jumps: ") || strings.Count(text, "NameError") != 1 || !strings.Contains(text, "nothing was printed") {
-			t.Errorf("want the crash with its last words once, and the other hint:\n%s", text)
+			t.Errorf("want the crash with its error message once, and the other hint:\n%s", text)
 		}
 	}
 }
 
-// A trace that was reduced beside a likely mistake may show what else goes wrong, a
-// crash for example.
+// If the mistake is only likely, a reduced trace may show another fault, such as a crash.
 func TestATraceIsSaidToShowAMistakeOnlyIfItDoes(t *testing.T) {
 	for _, row := range []struct {
 		certain bool
@@ -182,17 +180,17 @@ func TestATraceIsSaidToShowAMistakeOnlyIfItDoes(t *testing.T) {
 	}
 }
 
-// "Explained: 95 of 95" beside "something else goes wrong" says nothing of where.
+// "Explained: 95 of 95" next to "something else goes wrong" would not say where.
 func TestReportMentionsFurtherTracesIfEveryCaseIsExplained(t *testing.T) {
 	result := withResidual()
 	result.Explained = &grader.Explained{Cases: 6, Of: 6}
 	text := strings.Join(strings.Fields(textOf(t, result, report.TextOptions{})), " ")
 	if !strings.Contains(text, "The difference appears only on further traces, or in how the program exits") || strings.Contains(text, "6 of 6") {
-		t.Errorf("it is not said where the rest showed:\n%s", text)
+		t.Errorf("the report does not say where the residual appears:\n%s", text)
 	}
 }
 
-func TestATraceStandsUnderItsOwnMistake(t *testing.T) {
+func TestTraceAppearsUnderItsMistake(t *testing.T) {
 	for _, id := range []string{"shrink-at-limit", "hw-decreases"} {
 		result := withResidual()
 		result.Counterexample.Mistake = id
@@ -207,12 +205,12 @@ func TestCrashHintAccompaniesStderr(t *testing.T) {
 	result.Hints = append(result.Hints, "1-log/empty-log: the program reads the arguments of its command line")
 	text := textOf(t, result, report.TextOptions{})
 	if !strings.Contains(text, "reads the arguments") || strings.Count(text, "NameError") > 1 {
-		t.Errorf("want the arguments told, and the last words once:\n%s", text)
+		t.Errorf("want the hint about arguments, and the error message once:\n%s", text)
 	}
 }
 
-// A report of one mistake fits a small terminal: what is complete, and what was not
-// run, needs no row of its own.
+// Consecutive passed or skipped stages share a row, so that a report of one mistake fits a small
+// terminal.
 func TestPassedOrSkippedStagesShareARow(t *testing.T) {
 	result, one := nothingKnown(), wrongAnswer()
 	row := func(id string, passed, cases, notRun int) grader.StageResult {
@@ -253,14 +251,14 @@ func TestDefaultReportLimitsLikenesses(t *testing.T) {
 	result := withResidual()
 	result.Likeness = []string{"late-by-half-more", "early-rejoin", "hw-over-all-replicas"}
 	for _, verbose := range []bool{false, true} {
-		told := strings.Contains(textOf(t, result, report.TextOptions{Verbose: verbose}), "hw-over-all-replicas")
-		if told != verbose {
-			t.Errorf("verbose %v: the third is told: %v", verbose, told)
+		shown := strings.Contains(textOf(t, result, report.TextOptions{Verbose: verbose}), "hw-over-all-replicas")
+		if shown != verbose {
+			t.Errorf("verbose %v: third likeness shown: %v", verbose, shown)
 		}
 	}
 }
 
-// Beside what the named mistakes leave, a case that they explain would mislead.
+// A case that the named mistakes explain would be a misleading example of the residual.
 func TestResidualShowsOnlyItsOwnExample(t *testing.T) {
 	result := withResidual()
 	result.Remaining.Counterexample = nil
@@ -274,12 +272,12 @@ func TestResidualShowsOnlyItsOwnExample(t *testing.T) {
 	}
 }
 
-// A trace on which no named mistake shows may be the smallest one of all.
+// The residual's trace may also be the result's overall counterexample.
 func TestOneTraceIsNotShownTwice(t *testing.T) {
 	result := withResidual()
-	header := "REPLICAS" // of a trace, once each
+	header := "REPLICAS" // occurs once per trace
 	if both := strings.Count(textOf(t, result, report.TextOptions{}), header); both != 2 {
-		t.Fatalf("%d traces are shown, want the mistake's and that of the rest", both)
+		t.Fatalf("%d traces are shown, want the mistake's and the residual's", both)
 	}
 	same := *result.Remaining.Counterexample
 	result.Counterexample = &same

@@ -9,8 +9,7 @@ import (
 	"isrgrade/reference"
 )
 
-// Pairs are counted among the mistakes that some case exposes; an author must not take the
-// count for one of all.
+// Pairs are counted only among the mistakes that some case exposes, and the text must say so.
 func TestMatrixCountsPairsAmongExposedMistakes(t *testing.T) {
 	one, two, three := reference.Metadata{ID: "one"}, reference.Metadata{ID: "two"}, reference.Metadata{ID: "three"}
 	table := gen.Table{
@@ -22,7 +21,7 @@ func TestMatrixCountsPairsAmongExposedMistakes(t *testing.T) {
 		pairs  []gen.Pair
 		says   string
 	}{
-		{"all are told apart", nil, "  ! no case exposes three\n\n1 case exposes 2 of 3 mistakes\nthe cases distinguish all exposed mistakes\n"},
+		{"all pairs are distinguished", nil, "  ! no case exposes three\n\n1 case exposes 2 of 3 mistakes\nthe cases distinguish all exposed mistakes\n"},
 		{"one pair is not", []gen.Pair{{one, two}}, "  ! no case distinguishes one from two\n\n1 case exposes 2 of 3 mistakes\namong the exposed mistakes, 1 pair is not distinguished\n"},
 	} {
 		table.Unseparated = row.pairs

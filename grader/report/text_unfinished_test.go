@@ -8,8 +8,8 @@ import (
 	"isrgrade/grader/report"
 )
 
-// halfWritten is a result in which two stages are not begun; certain says that nothing else
-// is wrong than the mistakes told.
+// halfWritten returns a result in which two stages are not begun. If certain is true, the mistakes
+// explain all failures.
 func halfWritten(certain bool, mistakes ...grader.Claim) grader.Result {
 	result := wrongAnswer()
 	result.NotBegun = []string{"4-caught-up", "5-rejoin"}
@@ -22,8 +22,8 @@ func halfWritten(certain bool, mistakes ...grader.Claim) grader.Result {
 	return result
 }
 
-// Who is in the middle of writing is told of what is written, and of the next stage where
-// that is right; not of every rule that is still to come.
+// The report of an unfinished program describes the mistakes in the written stages or, if there are
+// none, the next stage. It does not describe every missing rule.
 func TestOnlyTheNextMissingStageIsDescribed(t *testing.T) {
 	written := grader.Claim{ID: "shrink-at-limit", Does: "The check compares with >=."}
 	for _, row := range []struct {
@@ -37,7 +37,7 @@ func TestOnlyTheNextMissingStageIsDescribed(t *testing.T) {
 			[]string{"no-second-branch", "never-rejoins"}},
 		{"what is written is right", halfWritten(true),
 			[]string{"Your code has no effect yet in: 4-caught-up, 5-rejoin", "Only the very end counts.", "has no effect yet"}, []string{"never-rejoins"}},
-		{"something else is wrong, and nobody knows what", halfWritten(false),
+		{"an unexplained fault remains", halfWritten(false),
 			[]string{"Your code has no effect yet in: 4-caught-up, 5-rejoin"}, []string{"no-second-branch", "never-rejoins", "that shows it"}},
 	} {
 		text := strings.Join(strings.Fields(textOf(t, row.result, report.TextOptions{})), " ")

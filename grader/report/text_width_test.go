@@ -8,13 +8,12 @@ import (
 	"isrgrade/grader/report"
 )
 
-// Traces, lines of output and compilers' words are evidence, indented by four, and
-// are never broken.
+// Traces, program output and compiler messages are indented by four spaces and are never wrapped.
 func TestAReportFitsIntoANarrowTerminal(t *testing.T) {
 	result := wrongAnswer()
 	result.Stages[1].NotRun, result.NotRun, result.NotRunBecause = 3, 3, "2-fetch and 3-shrink failed in every case; --all runs everything"
 	for _, columns := range []int{60, 79} {
-		text := written(t, func(w *strings.Builder) error {
+		text := render(t, func(w *strings.Builder) error {
 			return report.WriteText(w, result, report.TextOptions{Columns: columns})
 		})
 		for line := range strings.Lines(text) {
@@ -31,8 +30,8 @@ func TestAReportFitsIntoANarrowTerminal(t *testing.T) {
 
 func TestAWideTerminalIsNotFilled(t *testing.T) {
 	usual, wide := report.TextOptions{}, report.TextOptions{Columns: 200}
-	narrowed := written(t, func(w *strings.Builder) error { return report.WriteText(w, wrongAnswer(), usual) })
-	if got := written(t, func(w *strings.Builder) error { return report.WriteText(w, wrongAnswer(), wide) }); got != narrowed {
+	narrowed := render(t, func(w *strings.Builder) error { return report.WriteText(w, wrongAnswer(), usual) })
+	if got := render(t, func(w *strings.Builder) error { return report.WriteText(w, wrongAnswer(), wide) }); got != narrowed {
 		t.Errorf("200 columns change the report:\n%s", got)
 	}
 }

@@ -25,7 +25,7 @@ func TestVisibleReplacesInvisibleCharacters(t *testing.T) {
 		{"tag characters lie beyond 16 bits", "\U000e0041", `\U000e0041`},
 		{"line separators", "\u2028", `\u2028`},
 		{"the blank of Braille is a symbol without ink", "4\u2800", `4\u2800`},
-		{"variation selectors change what stands before", "4\ufe0f", `4\ufe0f`},
+		{"variation selectors modify the preceding character", "4\ufe0f", `4\ufe0f`},
 		{"so do those of Mongolian", "4\u180b", `4\u180b`},
 		{"not UTF-8", "caf\xe9", `caf\xe9`},
 		{"a real replacement character is text", "\ufffd", "\ufffd"},
@@ -73,7 +73,7 @@ func FuzzVisible(f *testing.F) {
 
 func checkVisible(t interface{ Errorf(string, ...any) }, text string) {
 	got := report.Visible(text)
-	if !utf8.ValidString(got) || strings.IndexFunc(got, hides) >= 0 {
+	if !utf8.ValidString(got) || strings.IndexFunc(got, isInvisible) >= 0 {
 		t.Errorf("Visible(%q) = %q", text, got)
 	}
 	if again := report.Visible(got); again != got {
@@ -81,6 +81,6 @@ func checkVisible(t interface{ Errorf(string, ...any) }, text string) {
 	}
 }
 
-// hides finds control and format characters, the two kinds that no report may
-// pass on.
-func hides(r rune) bool { return unicode.In(r, unicode.Cc, unicode.Cf, unicode.Zl, unicode.Zp) }
+// isInvisible reports whether r is a control, format or separator character that reports must
+// escape.
+func isInvisible(r rune) bool { return unicode.In(r, unicode.Cc, unicode.Cf, unicode.Zl, unicode.Zp) }

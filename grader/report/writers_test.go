@@ -10,7 +10,7 @@ import (
 	"isrgrade/grader/report"
 )
 
-// classWriters are the formats for a class that are written as results come.
+// classWriters are the class formats that are written as a stream.
 var classWriters = map[string]func(io.Writer, iter.Seq2[grader.Result, error]) error{
 	"json": func(w io.Writer, results iter.Seq2[grader.Result, error]) error {
 		return report.WriteClassJSON(w, nil, results)
@@ -21,7 +21,7 @@ var classWriters = map[string]func(io.Writer, iter.Seq2[grader.Result, error]) e
 	},
 }
 
-func TestClassWritersKeepNoResult(t *testing.T) {
+func TestClassWritersStreamResults(t *testing.T) {
 	for _, name := range []string{"json", "junit"} {
 		var out strings.Builder
 		results := func(yield func(grader.Result, error) bool) {

@@ -16,13 +16,13 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// failedOnce is a result whose only case has the given verdict, after computing for long.
+// failedOnce returns a result whose only case has the given verdict and a high CPU time.
 func failedOnce(verdict grader.Verdict) grader.Result {
 	return grader.Result{Cases: []grader.CaseResult{{Verdict: verdict, CPUMS: 5000, Evidence: &grader.Evidence{Trace: []string{"input"}}}}}
 }
 
-// The lines that may be reported contain the word HERE. Each loop calls a function that has a
-// loop which ends.
+// The lines that may be reported contain the word HERE. Each endless loop calls a function with a
+// finite loop.
 func TestIntegrationCrashesAndLoopsAreLocated(t *testing.T) {
 	tier.Integration(t)
 	if runtime.GOOS != "linux" {
@@ -66,7 +66,7 @@ func TestIntegrationAGoLoopIsLocated(t *testing.T) {
 	if runtime.GOOS == "windows" {
 		t.Skip("needs SIGQUIT")
 	}
-	folder := write(t, "main.go", "package main\n\n//go:noinline\nfunc step(n int) int { return n * 3 }\n\nfunc main() {\n\tfor n := 0; n < 1; {\n\t\tn = step(n)\n\t}\n}\n")
+	folder := writeTempFile(t, "main.go", "package main\n\n//go:noinline\nfunc step(n int) int { return n * 3 }\n\nfunc main() {\n\tfor n := 0; n < 1; {\n\t\tn = step(n)\n\t}\n}\n")
 	program := filepath.Join(folder, "program")
 	if output, err := exec.Command("go", "build", "-o", program, filepath.Join(folder, "main.go")).CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, output)
@@ -110,12 +110,13 @@ func TestLoopSearchNeedsAVisibleCPUBoundCase(t *testing.T) {
 	}
 }
 
-// A program that fails at the end of its input has given every reply, so its evidence has no trace.
+// A program that fails at the end of its input has printed every reply, so its evidence has no
+// trace.
 func TestACaseWithoutATraceIsRunOnItsInput(t *testing.T) {
 	g, _ := newGrader(t)
 	const name = "1-log/empty-log"
 	got := g.inputOf(grader.CaseResult{Name: name, Evidence: &grader.Evidence{}})
-	if outcome, err := right(runner.Spec{}, got); err != nil || !strings.HasPrefix(string(outcome.Stdout), "t=0 LEO=0 HW=0 ") {
+	if outcome, err := runCorrectly(runner.Spec{}, got); err != nil || !strings.HasPrefix(string(outcome.Stdout), "t=0 LEO=0 HW=0 ") {
 		t.Errorf("got the input %.200q, %v", got, err)
 	}
 }

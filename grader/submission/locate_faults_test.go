@@ -11,7 +11,7 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// Traces in the course's dialect, each of which one mistake alone gets wrong.
+// Traces in the course's dialect, each of which exposes exactly one mistake.
 const (
 	lagsExactly  = "LAG_MAX 5\nREPLICAS 1 2\nSTATUS 5\n"
 	joinsAtHW    = "LAG_MAX 5\nREPLICAS 1 2\nSTATUS 6\nFETCH 7 2 0\nSTATUS 7\n"
@@ -23,7 +23,7 @@ const (
 // withMistake returns the right program of the course with each pair of texts replaced.
 func withMistake(t *testing.T, rightAndWrong ...string) string {
 	t.Helper()
-	source := acceptedPython(t, "course/accepted/main.py")
+	source := readSubmission(t, "course/accepted/main.py")
 	for pair := range slices.Chunk(rightAndWrong, 2) {
 		source, _ = plant(t, source, pair[0], pair[1])
 	}
@@ -36,10 +36,11 @@ func lineOf(t *testing.T, source, text string) int {
 	return line
 }
 
-// locatedWith locates the faults of a program whose mistakes have the given traces, which are also their ids.
-func locatedWith(t *testing.T, source string, step *grader.Step, traces ...string) grader.Result {
+// locateWithTraces locates the faults of a program whose mistakes have the given traces, which also
+// serve as their ids.
+func locateWithTraces(t *testing.T, source string, step *grader.Step, traces ...string) grader.Result {
 	t.Helper()
-	return locatedAt(t, runner.LevelAuto, "course", fileSubmission(t, "leader.py", source), "", func(_ *Grader, result *grader.Result) {
+	return locateAtLevel(t, runner.LevelAuto, "course", fileSubmission(t, "leader.py", source), "", func(_ *Grader, result *grader.Result) {
 		result.Step, result.Stages = step, []grader.StageResult{{ID: "1-log"}, {ID: "2-fetch"}, {ID: "3-shrink"}, {ID: "4-caught-up"}}
 		for _, trace := range traces {
 			result.Mistakes = append(result.Mistakes, grader.Claim{ID: trace, Counterexample: &grader.Counterexample{Trace: trace}})
@@ -50,7 +51,7 @@ func locatedWith(t *testing.T, source string, step *grader.Step, traces ...strin
 func TestIntegrationEachEditOfAPairBelongsToItsOwnFault(t *testing.T) {
 	tier.Integration(t)
 	source := withMistake(t, "> lag_max", ">= lag_max", "offset >= hw", "offset > hw")
-	result := locatedWith(t, source, nil, lagsExactly, joinsAtHW)
+	result := locateWithTraces(t, source, nil, lagsExactly, joinsAtHW)
 	want := map[int]string{lineOf(t, source, ">= lag_max"): lagsExactly, lineOf(t, source, "offset > hw"): joinsAtHW}
 	edits := editsOf(result)
 	if len(edits) != 2 || slices.ContainsFunc(edits, func(l grader.Location) bool { return l.Fault != want[l.Line] }) {
@@ -64,7 +65,7 @@ func TestIntegrationEachEditOfAPairBelongsToItsOwnFault(t *testing.T) {
 func TestIntegrationOnlyTheLinesOfTheNextStepAreSought(t *testing.T) {
 	tier.Integration(t)
 	source := withMistake(t, "> lag_max", ">= lag_max", "offset >= hw", "offset > hw", secondBranch, "")
-	result := locatedWith(t, source, &grader.Step{Stage: "3-shrink", Counterexample: &grader.Counterexample{Trace: lagsExactly}}, keepsUpLate)
+	result := locateWithTraces(t, source, &grader.Step{Stage: "3-shrink", Counterexample: &grader.Counterexample{Trace: lagsExactly}}, keepsUpLate)
 	line := lineOf(t, source, ">= lag_max")
 	if len(result.Locations) == 0 || result.Locations[0].Line != line || result.Divergence == nil || result.Divergence.Fault != grader.FaultStep ||
 		slices.ContainsFunc(result.Locations, func(l grader.Location) bool { return l.Fault != grader.FaultStep || l.Joint }) {
@@ -77,7 +78,7 @@ func TestIntegrationANeedlessStatementIsRemovedNotDisabled(t *testing.T) {
 	const guard = "if len(isr) < min_isr:"
 	for _, body := range []string{"return", "f[\"leo\"] = 0\n        return"} {
 		source := withMistake(t, "    if offset >= leo:", "    "+guard+"\n        "+body+"\n    if offset >= leo:")
-		edits := editsOf(locatedPython(t, "course", source))
+		edits := editsOf(locateInSource(t, "course", source))
 		if len(edits) == 0 || slices.ContainsFunc(edits, func(l grader.Location) bool { return l.Change != grader.ChangeRemove }) ||
 			body == "return" && edits[0].Line != lineOf(t, source, guard) {
 			t.Errorf("%s: got %+v, want only removals, of the whole if where it has one statement", body, edits)
@@ -89,7 +90,7 @@ func TestIntegrationANeedlessStatementIsRemovedNotDisabled(t *testing.T) {
 func TestIntegrationNoEditOffsetsAnotherFault(t *testing.T) {
 	tier.Integration(t)
 	source := withMistake(t, "leo={leo}", "leo={sorted([leo, hw + lag_max * 1])[:1].pop() ** 1}", "t={now}", "t={now + 1}")
-	result := locatedWith(t, source, &grader.Step{Stage: "1-log"})
+	result := locateWithTraces(t, source, &grader.Step{Stage: "1-log"})
 	if slices.ContainsFunc(editsOf(result), func(l grader.Location) bool { return strings.Contains(l.Source, "lag_max = ") }) {
 		t.Errorf("got %+v, want no edit of the line that reads LAG_MAX", result.Locations)
 	}
@@ -124,7 +125,7 @@ for line in sys.stdin:
 		{"pass", "self.end", 8}, // the log's end is right
 	} {
 		source := strings.NewReplacer("STORE", test.store, "VALUE", test.value).Replace(program)
-		result := locatedWith(t, source, nil, notFetched)
+		result := locateWithTraces(t, source, nil, notFetched)
 		if len(result.Locations) != 1 || result.Locations[0].Line != test.line || result.Locations[0].Fault != notFetched {
 			t.Errorf("%+v: got %+v and %+v", test, result.Locations, result.Divergence)
 		}
@@ -135,7 +136,7 @@ func TestIntegrationASharedRecordIsBlamedOnTheLineThatSharesIt(t *testing.T) {
 	tier.Integration(t)
 	const record = "dict(leo=0, caught_up=0, fetched=0, leader_leo=0)"
 	source := withMistake(t, "{r: "+record+" for r in numbers[1:]}", "dict(zip(numbers[1:], ["+record+"] * 99))")
-	result := locatedWith(t, source, nil, "LAG_MAX 5\nREPLICAS 1 2 3\nAPPEND 1 3\nFETCH 2 2 3\nSTATUS 2\n")
+	result := locateWithTraces(t, source, nil, "LAG_MAX 5\nREPLICAS 1 2 3\nAPPEND 1 3\nFETCH 2 2 3\nSTATUS 2\n")
 	if want := lineOf(t, source, record); len(result.Locations) != 1 || result.Locations[0].Line != want {
 		t.Errorf("got %+v, want only line %d", result.Locations, want)
 	}
@@ -161,8 +162,8 @@ func TestIntegrationUnusedCodeIsShownOnlyIfNothingElseIsKnown(t *testing.T) {
 		{grader.Result{Step: &grader.Step{}}, nil},
 	} {
 		var lines []int
-		for _, one := range g.warningLocations(t.Context(), r, prepared, test.result) {
-			lines = append(lines, one.Line)
+		for _, location := range g.warningLocations(t.Context(), r, prepared, test.result) {
+			lines = append(lines, location.Line)
 		}
 		if !slices.Equal(lines, test.want) {
 			t.Errorf("got the lines %v, want %v", lines, test.want)
@@ -172,7 +173,7 @@ func TestIntegrationUnusedCodeIsShownOnlyIfNothingElseIsKnown(t *testing.T) {
 
 func TestACrashOfALaterStageIsNotLocated(t *testing.T) {
 	g, _ := newGrader(t)
-	prepared := toolchain.Prepared{Folder: write(t, "main.go", "one\n")}
+	prepared := toolchain.Prepared{Folder: writeTempFile(t, "main.go", "one\n")}
 	r := &fakeRunner{run: func(runner.Spec, []byte) (runner.Outcome, error) {
 		return runner.Outcome{Stderr: []byte("\t./main.go:1\n")}, nil
 	}}

@@ -23,20 +23,21 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// locatedPython locates the fault of a program that is said to have failed a case. Grading it
-// would cost more than the search.
-func locatedPython(t *testing.T, dialectName, source string) grader.Result {
+// locateInSource locates the fault in a Python program, given a fake failed result. Grading the
+// program would cost more than the search.
+func locateInSource(t *testing.T, dialectName, source string) grader.Result {
 	t.Helper()
-	return locatedSubmission(t, dialectName, fileSubmission(t, "leader.py", source))
+	return locateInSubmission(t, dialectName, fileSubmission(t, "leader.py", source))
 }
 
-func locatedSubmission(t *testing.T, dialectName string, submission toolchain.Submission) grader.Result {
+func locateInSubmission(t *testing.T, dialectName string, submission toolchain.Submission) grader.Result {
 	t.Helper()
-	return locatedAt(t, runner.LevelAuto, dialectName, submission, "")
+	return locateAtLevel(t, runner.LevelAuto, dialectName, submission, "")
 }
 
-// locatedAt runs the Python code startup, if any, before the driver. adjust changes the setting.
-func locatedAt(t *testing.T, level runner.Level, dialectName string, submission toolchain.Submission, startup string, adjust ...func(*Grader, *grader.Result)) grader.Result {
+// locateAtLevel runs the Python code startup, if any, before the driver. The adjust functions
+// modify the grader and the result before the search.
+func locateAtLevel(t *testing.T, level runner.Level, dialectName string, submission toolchain.Submission, startup string, adjust ...func(*Grader, *grader.Result)) grader.Result {
 	t.Helper()
 	if _, err := exec.LookPath("python3"); err != nil {
 		t.Skip("python3 is not installed")
@@ -62,7 +63,7 @@ func locatedAt(t *testing.T, level runner.Level, dialectName string, submission 
 	must(err)
 	defer prepared.Close()
 	if startup != "" {
-		prepared.Spec.Env = append(prepared.Spec.Env, "PYTHONPATH="+write(t, "sitecustomize.py", startup))
+		prepared.Spec.Env = append(prepared.Spec.Env, "PYTHONPATH="+writeTempFile(t, "sitecustomize.py", startup))
 	}
 	g := Grader{Suite: suite, Options: grader.Options{Limits: runner.DefaultLimits()}}
 	result := grader.Result{Track: "isr", Verdict: grader.WrongAnswer, Cases: []grader.CaseResult{{Verdict: grader.WrongAnswer}}}
@@ -75,7 +76,7 @@ func locatedAt(t *testing.T, level runner.Level, dialectName string, submission 
 	return result
 }
 
-func acceptedPython(t *testing.T, name string) string {
+func readSubmission(t *testing.T, name string) string {
 	t.Helper()
 	text, err := os.ReadFile("../../submissions/" + name)
 	if err != nil {
@@ -84,7 +85,7 @@ func acceptedPython(t *testing.T, name string) string {
 	return string(text)
 }
 
-// plant replaces text that occurs once, and gives its line.
+// plant replaces text that must occur exactly once, and returns the new source and the line number.
 func plant(t *testing.T, source, right, wrong string) (planted string, line int) {
 	t.Helper()
 	before, after, _ := strings.Cut(source, right)
@@ -97,7 +98,7 @@ func plant(t *testing.T, source, right, wrong string) (planted string, line int)
 func TestIntegrationLocatePythonFindsThePlantedLine(t *testing.T) {
 	tier.Integration(t)
 	sources := map[string]string{
-		"handout": acceptedPython(t, "isr/accepted/leader.py"), "course": acceptedPython(t, "course/accepted/main.py"),
+		"handout": readSubmission(t, "isr/accepted/leader.py"), "course": readSubmission(t, "course/accepted/main.py"),
 	}
 	for _, slip := range []struct{ dialect, right, wrong, variable string }{
 		{"course", "if offset >= hw:", "if offset > hw:", "isr"},
@@ -105,7 +106,7 @@ func TestIntegrationLocatePythonFindsThePlantedLine(t *testing.T) {
 	} {
 		source := sources[slip.dialect]
 		planted, line := plant(t, source, slip.right, slip.wrong)
-		result := locatedPython(t, slip.dialect, planted)
+		result := locateInSource(t, slip.dialect, planted)
 		want := grader.Location{
 			File: "leader.py", Line: line, Evidence: grader.EvidenceEdit,
 			Source: strings.Split(planted, "\n")[line-1], Fix: strings.Split(source, "\n")[line-1],
@@ -123,11 +124,11 @@ func TestIntegrationLocatePythonFindsThePlantedLine(t *testing.T) {
 // The search must not need RLIMIT_DATA either, which macOS can refuse.
 func TestIntegrationLocatePythonLeavesFilesAloneWithoutASandbox(t *testing.T) {
 	tier.Integration(t)
-	notes := filepath.Join(write(t, "notes.txt", "mine"), "notes.txt")
-	source := acceptedPython(t, "course/accepted/main.py")
+	notes := filepath.Join(writeTempFile(t, "notes.txt", "mine"), "notes.txt")
+	source := readSubmission(t, "course/accepted/main.py")
 	planted, line := plant(t, fmt.Sprintf("if False: open(%q, 'w')\n%s", notes, source), "if offset >= hw:", "if offset > hw:")
 	const refuseLimits = "import resource\ndef refuse(*_): raise ValueError('not allowed')\nresource.setrlimit = refuse"
-	result := locatedAt(t, runner.LevelNone, "course", fileSubmission(t, "leader.py", planted), refuseLimits)
+	result := locateAtLevel(t, runner.LevelNone, "course", fileSubmission(t, "leader.py", planted), refuseLimits)
 	if text, err := os.ReadFile(notes); err != nil || string(text) != "mine" {
 		t.Errorf("the file has %q, %v", text, err)
 	}
@@ -145,16 +146,16 @@ func TestIntegrationLocatePythonSaysWhyItTriesNoEdits(t *testing.T) {
 		{"print(1)", "import sys\ndel sys.addaudithook", "cannot keep an edited program"},
 		{"print(1)", "import sys\nsys.addaudithook = id", "cannot keep an edited program"},
 	} {
-		result := locatedAt(t, runner.LevelNone, "handout", fileSubmission(t, "leader.py", test.source), test.startup)
+		result := locateAtLevel(t, runner.LevelNone, "handout", fileSubmission(t, "leader.py", test.source), test.startup)
 		if !strings.Contains(result.SearchNote, test.want) {
 			t.Errorf("the note is %q, want %q in it", result.SearchNote, test.want)
 		}
 	}
 }
 
-func TestIntegrationLocatePythonSaysNothingOfARightProgram(t *testing.T) {
+func TestIntegrationLocatePythonFindsNothingInACorrectProgram(t *testing.T) {
 	tier.Integration(t)
-	result := locatedPython(t, "handout", acceptedPython(t, "isr/accepted/leader.py"))
+	result := locateInSource(t, "handout", readSubmission(t, "isr/accepted/leader.py"))
 	if len(result.Locations) > 0 || result.Divergence != nil {
 		t.Errorf("got %+v and %+v, want nothing", result.Locations, result.Divergence)
 	}
@@ -162,7 +163,7 @@ func TestIntegrationLocatePythonSaysNothingOfARightProgram(t *testing.T) {
 
 func TestIntegrationLocatePythonLooksIntoTheModulesOfAPackage(t *testing.T) {
 	tier.Integration(t)
-	planted, line := plant(t, acceptedPython(t, "isr/accepted/leader.py"), "follower.last_fetch_time = now", "follower.last_fetch_tiem = now")
+	planted, line := plant(t, readSubmission(t, "isr/accepted/leader.py"), "follower.last_fetch_time = now", "follower.last_fetch_tiem = now")
 	folder := t.TempDir()
 	if err := os.CopyFS(folder, fstest.MapFS{
 		"app/__init__.py": {},
@@ -171,7 +172,7 @@ func TestIntegrationLocatePythonLooksIntoTheModulesOfAPackage(t *testing.T) {
 	}); err != nil {
 		t.Fatal(err)
 	}
-	result := locatedSubmission(t, "handout", toolchain.Submission{Path: folder})
+	result := locateInSubmission(t, "handout", toolchain.Submission{Path: folder})
 	if len(result.Locations) == 0 || path.Base(result.Locations[0].File) != "rules.py" || result.Locations[0].Line != line {
 		t.Errorf("got %+v, want line %d of rules.py first", result.Locations, line)
 	}
@@ -184,8 +185,8 @@ func TestIntegrationLocatePythonLooksIntoTheModulesOfAPackage(t *testing.T) {
 // The debug print tempts an edit to assign to sys.stderr, which would spoil all later runs.
 func TestIntegrationLocatePythonFindsTheVariableOfMissingCode(t *testing.T) {
 	tier.Integration(t)
-	source, _ := plant(t, acceptedPython(t, "isr/wrong_answer/no-second-branch.py"), "    for line in ", "    print(file=sys.stderr)\n    for line in ")
-	result := locatedPython(t, "handout", source)
+	source, _ := plant(t, readSubmission(t, "isr/wrong_answer/no-second-branch.py"), "    for line in ", "    print(file=sys.stderr)\n    for line in ")
+	result := locateInSource(t, "handout", source)
 	if result.Divergence == nil || !strings.Contains(result.Divergence.Variable, "caught_up") {
 		t.Errorf("got the divergence %+v, want one of the time when a follower was caught up", result.Divergence)
 	}
@@ -197,9 +198,9 @@ func editsOf(result grader.Result) []grader.Location {
 
 func TestIntegrationLocatePythonFindsTwoFaults(t *testing.T) {
 	tier.Integration(t)
-	source, first := plant(t, acceptedPython(t, "course/accepted/main.py"), "if offset >= hw:", "if offset > hw:")
+	source, first := plant(t, readSubmission(t, "course/accepted/main.py"), "if offset >= hw:", "if offset > hw:")
 	source, second := plant(t, source, ">= min_isr", "> min_isr")
-	edits := editsOf(locatedPython(t, "course", source))
+	edits := editsOf(locateInSource(t, "course", source))
 	if len(edits) != 2 || !edits[0].Joint || !edits[1].Joint || min(edits[0].Line, edits[1].Line) != first || max(edits[0].Line, edits[1].Line) != second {
 		t.Errorf("got %+v, want a pair on the lines %d and %d", edits, first, second)
 	}
@@ -208,10 +209,10 @@ func TestIntegrationLocatePythonFindsTwoFaults(t *testing.T) {
 // No edit restores the rule of a later stage.
 func TestIntegrationLocatePythonFixesTheSelectedStage(t *testing.T) {
 	tier.Integration(t)
-	source, _ := plant(t, acceptedPython(t, "course/accepted/main.py"), "if offset >= hw:", "if ():")
+	source, _ := plant(t, readSubmission(t, "course/accepted/main.py"), "if offset >= hw:", "if ():")
 	source, line := plant(t, source, "> lag_max", ">= lag_max")
-	edits := editsOf(locatedAt(t, runner.LevelAuto, "course", fileSubmission(t, "leader.py", source), "", func(g *Grader, result *grader.Result) {
-		g.Whole, g.Suite = g.Suite, g.Suite.Only(func(one cases.Case) bool { return one.Stage == "3-shrink" })
+	edits := editsOf(locateAtLevel(t, runner.LevelAuto, "course", fileSubmission(t, "leader.py", source), "", func(g *Grader, result *grader.Result) {
+		g.Whole, g.Suite = g.Suite, g.Suite.Only(func(c cases.Case) bool { return c.Stage == "3-shrink" })
 		result.Stages = []grader.StageResult{{ID: "3-shrink"}}
 	}))
 	if len(edits) == 0 || edits[0].Line != line || !reflect.DeepEqual(edits[0].Scope, &grader.FixScope{Stages: []string{"3-shrink"}}) {
@@ -219,12 +220,12 @@ func TestIntegrationLocatePythonFixesTheSelectedStage(t *testing.T) {
 	}
 }
 
-// The line that spoils the value does not assign to the attribute by name.
+// The line that corrupts the value does not assign to the attribute by name.
 func TestIntegrationLocatePythonNamesTheLineThatWroteTheValue(t *testing.T) {
 	tier.Integration(t)
 	const right = "follower.last_fetch_time = now"
-	source, line := plant(t, acceptedPython(t, "isr/accepted/leader.py"), right, right+"\n        vars(follower)['last_fetch_time'] += offset")
-	result := locatedPython(t, "handout", source)
+	source, line := plant(t, readSubmission(t, "isr/accepted/leader.py"), right, right+"\n        vars(follower)['last_fetch_time'] += offset")
+	result := locateInSource(t, "handout", source)
 	wrote := slices.DeleteFunc(result.Locations, func(l grader.Location) bool { return l.Evidence != grader.EvidenceState })
 	if len(wrote) != 1 || wrote[0].Line != line+1 || wrote[0].NotRun {
 		t.Errorf("got %+v, want only line %d", wrote, line+1)

@@ -36,7 +36,7 @@ func TestBestLocations(t *testing.T) {
 
 func TestOnlyVisibleCrashesAreLocated(t *testing.T) {
 	g, _ := newGrader(t)
-	prepared := toolchain.Prepared{Folder: write(t, "main.go", "one\ntwo\n")}
+	prepared := toolchain.Prepared{Folder: writeTempFile(t, "main.go", "one\ntwo\n")}
 	runners := []runner.Runner{&fakeRunner{run: func(runner.Spec, []byte) (runner.Outcome, error) {
 		return runner.Outcome{Stderr: []byte("\t./main.go:1\n\t./main.go:2\n")}, nil
 	}}}
@@ -65,16 +65,16 @@ func TestResultIsReportedBeforeTheSearchRuns(t *testing.T) {
 	result := grader.Result{Verdict: grader.RunTimeError, Cases: []grader.CaseResult{crashed}}
 	err := g.locate(t.Context(), []runner.Runner{r}, toolchain.Prepared{Folder: t.TempDir()}, &result)
 	if err != nil || !slices.Equal(runsBefore, []int{0}) || r.runs == 0 {
-		t.Errorf("handed over after %v of %d runs, %v", runsBefore, r.runs, err)
+		t.Errorf("BeforeLocating was called after %v of %d runs, error %v", runsBefore, r.runs, err)
 	}
 }
 
-// stalled is a runner whose runs last until their context ends.
-type stalled struct{ runner.Runner }
+// blockingRunner is a runner whose runs block until their context ends.
+type blockingRunner struct{ runner.Runner }
 
-func (stalled) Confinement() runner.Confinement { return runner.Confinement{} }
+func (blockingRunner) Confinement() runner.Confinement { return runner.Confinement{} }
 
-func (stalled) Run(ctx context.Context, _ runner.Spec, _ []byte, _ runner.Limits) (runner.Outcome, error) {
+func (blockingRunner) Run(ctx context.Context, _ runner.Spec, _ []byte, _ runner.Limits) (runner.Outcome, error) {
 	<-ctx.Done()
 	return runner.Outcome{}, ctx.Err()
 }
@@ -86,7 +86,7 @@ func TestTheSearchEndsWithItsBudgetAndSaysSo(t *testing.T) {
 		crashed := grader.CaseResult{Verdict: grader.RunTimeError, Evidence: &grader.Evidence{Trace: []string{"input"}}}
 		result := grader.Result{Track: "isr", Verdict: grader.RunTimeError, Cases: []grader.CaseResult{crashed}}
 		prepared := toolchain.Prepared{Folder: t.TempDir(), Language: language, Spec: runner.Spec{Argv: []string{"/python", "main.py"}}}
-		err := g.locate(t.Context(), []runner.Runner{stalled{}}, prepared, &result)
+		err := g.locate(t.Context(), []runner.Runner{blockingRunner{}}, prepared, &result)
 		var text strings.Builder
 		if err := cmp.Or(err, report.WriteLocations(&text, result, report.TextOptions{})); err != nil || !strings.Contains(text.String(), "ran out of time") {
 			t.Errorf("%s: the report is %q, %v", language, text.String(), err)
@@ -112,7 +112,7 @@ func TestABrokenDriverIsReportedAndLogged(t *testing.T) {
 }
 
 func TestOriginalFile(t *testing.T) {
-	inner := write(t, "main.py", "")
+	inner := writeTempFile(t, "main.py", "")
 	if err := os.WriteFile(filepath.Join(inner, "log.py"), nil, 0o644); err != nil {
 		t.Fatal(err)
 	}
@@ -133,7 +133,7 @@ func TestOriginalFile(t *testing.T) {
 func TestALineThatDidNotRunIsShownOnlyWithoutAFix(t *testing.T) {
 	idle, fix := grader.Location{Line: 19, Evidence: grader.EvidenceState, NotRun: true}, grader.Location{Line: 21, Evidence: grader.EvidenceEdit}
 	if got := bestLocations([]grader.Location{idle, fix}, false); len(got) != 1 || got[0].Line != fix.Line {
-		t.Errorf("beside a fix: %+v", got)
+		t.Errorf("with a fix: %+v", got)
 	}
 	if got := bestLocations([]grader.Location{idle}, false); len(got) != 1 {
 		t.Errorf("alone: %+v", got)

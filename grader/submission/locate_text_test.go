@@ -37,7 +37,7 @@ func TestIntegrationAnEditIsFoundInEachLanguage(t *testing.T) {
 					t.Fatal(err)
 				}
 			}
-			right := acceptedPython(t, path.Join("isr/accepted", test.name))
+			right := readSubmission(t, path.Join("isr/accepted", test.name))
 			source, line := plant(t, right, test.right, test.wrong)
 			prepared, err := toolchain.Prepare(t.Context(), r, fileSubmission(t, test.name, source), options)
 			if err != nil {
@@ -76,7 +76,7 @@ func TestIntegrationEditsNeedASandboxAndAnUnexplainedFault(t *testing.T) {
 		{grader.Result{Track: "isr", Behavior: []grader.Behavior{{}}}, false},
 		{grader.Result{Track: "isr", Mistakes: []grader.Claim{{Certain: true}}}, false},
 	} {
-		g.locateByTextEdits(t.Context(), []runner.Runner{stalled{}}, prepared, &test.result) // a run would never end
+		g.locateByTextEdits(t.Context(), []runner.Runner{blockingRunner{}}, prepared, &test.result) // a run would never end
 		if strings.Contains(test.result.SearchNote, "sandbox") != test.noted {
 			t.Errorf("%+v: want a note = %v", test.result, test.noted)
 		}
@@ -90,7 +90,7 @@ func TestANewSaveEndsTheSearch(t *testing.T) {
 	g.EndSearch = saved
 	crashed := grader.CaseResult{Verdict: grader.RunTimeError, Evidence: &grader.Evidence{Trace: []string{"input"}}}
 	result := grader.Result{Verdict: grader.RunTimeError, Cases: []grader.CaseResult{crashed}}
-	err := g.locate(t.Context(), []runner.Runner{stalled{}}, toolchain.Prepared{Folder: t.TempDir()}, &result)
+	err := g.locate(t.Context(), []runner.Runner{blockingRunner{}}, toolchain.Prepared{Folder: t.TempDir()}, &result)
 	if err != nil || !strings.Contains(result.SearchNote, "the program has changed") {
 		t.Errorf("the note is %q, and the error %v", result.SearchNote, err)
 	}

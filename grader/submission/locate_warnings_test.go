@@ -47,8 +47,8 @@ func TestIntegrationWarningsAndOverflowsAreLocated(t *testing.T) {
 			if err := report.WriteLocations(&text, wrong, report.TextOptions{}); err != nil {
 				t.Fatal(err)
 			}
-			said := strings.Join(strings.Fields(text.String()), " ")
-			if len(right.Locations) > 0 || len(wrong.Locations) != 1 || !strings.Contains(said, "HERE") || !strings.Contains(said, test.says) {
+			got := strings.Join(strings.Fields(text.String()), " ")
+			if len(right.Locations) > 0 || len(wrong.Locations) != 1 || !strings.Contains(got, "HERE") || !strings.Contains(got, test.says) {
 				t.Errorf("a right program has %+v, and a wrong one:\n%s", right.Locations, text.String())
 			}
 		})

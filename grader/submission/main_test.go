@@ -8,8 +8,8 @@ import (
 	"isrgrade/runner"
 )
 
-// ampleTime is the budget of a search for the line. With the default, what a test finds would
-// depend on the load of the machine.
+// ampleTime is the time budget for locating a fault. With the default, results would depend on the
+// machine's load.
 const ampleTime = 5 * time.Minute
 
 func TestMain(m *testing.M) {

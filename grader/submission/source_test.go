@@ -16,16 +16,16 @@ func TestAFileWithoutCodeIsCalledEmpty(t *testing.T) {
 		"# my leader\n\n  # later ": "the file is empty but for comments",
 		"// my leader\nmain()\n":    "",
 	} {
-		if got := emptyFileHint(filepath.Join(write(t, "leader", text), "leader")); got != want {
-			t.Errorf("of %q is said %q; want %q", text, got, want)
+		if got := emptyFileHint(filepath.Join(writeTempFile(t, "leader", text), "leader")); got != want {
+			t.Errorf("emptyFileHint for %q = %q, want %q", text, got, want)
 		}
 	}
 	if got := emptyFileHint(t.TempDir()); got != "" {
-		t.Errorf("of a folder is said %q", got)
+		t.Errorf("emptyFileHint for a folder = %q, want none", got)
 	}
 }
 
-// What is said of other silent programs would only distract.
+// The usual hint about a program that prints nothing would only distract.
 func TestEmptyFileGetsNoOtherHint(t *testing.T) {
 	silent := func(runner.Spec, []byte) (runner.Outcome, error) { return runner.Outcome{Ending: runner.Exited}, nil }
 	for text, empty := range map[string]bool{"#!/bin/sh\n# my leader\n": true, "#!/bin/sh\nread line\n": false} {
@@ -35,7 +35,7 @@ func TestEmptyFileGetsNoOtherHint(t *testing.T) {
 			t.Fatal(err)
 		}
 		silence := strings.Contains(strings.Join(result.Hints, "\n"), "prints nothing")
-		if told := slices.Equal(result.Hints, []string{"the file is empty but for comments"}); told != empty || silence == empty {
+		if hinted := slices.Equal(result.Hints, []string{"the file is empty but for comments"}); hinted != empty || silence == empty {
 			t.Errorf("%q has the hints %q", text, result.Hints)
 		}
 	}

@@ -19,7 +19,7 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// fakeRunner is a runner that starts nothing: it answers in the program's place.
+// fakeRunner calls a function instead of starting a process.
 type fakeRunner struct {
 	run  func(spec runner.Spec, input []byte) (runner.Outcome, error)
 	runs int
@@ -36,17 +36,17 @@ func (a *fakeRunner) Confinement() runner.Confinement {
 
 func (a *fakeRunner) Close() error { return nil }
 
-// right answers as a right program does.
-func right(_ runner.Spec, input []byte) (runner.Outcome, error) {
+// runCorrectly returns the outcome of a correct program.
+func runCorrectly(_ runner.Spec, input []byte) (runner.Outcome, error) {
 	track := lesson.Track()
 	trace, err := track.Parse("input", input)
 	if err != nil {
 		return runner.Outcome{}, err
 	}
-	return answered(trace), nil
+	return correctOutcome(trace), nil
 }
 
-func answered(trace *cases.Trace) runner.Outcome {
+func correctOutcome(trace *cases.Trace) runner.Outcome {
 	var out bytes.Buffer
 	for _, lines := range trace.Expected() {
 		for _, line := range lines {
@@ -56,8 +56,8 @@ func answered(trace *cases.Trace) runner.Outcome {
 	return runner.Outcome{Ending: runner.Exited, Stdout: out.Bytes(), StdoutBytes: int64(out.Len())}
 }
 
-// newGrader has the first stage's cases, a gcc that compiles nothing, and a folder
-// for builds.
+// newGrader returns a grader with the first stage's cases and a fake gcc, and its folder for
+// builds.
 func newGrader(t *testing.T) (g Grader, builds string) {
 	t.Helper()
 	exercise := lesson.Exercise()
@@ -72,12 +72,12 @@ func newGrader(t *testing.T) (g Grader, builds string) {
 	builds = t.TempDir()
 	return Grader{
 		Suite: suite, Options: grader.Options{Limits: runner.DefaultLimits()}, Seed: 7, Version: "1.2.3", LocateTime: ampleTime,
-		Toolchain: toolchain.Options{Tools: toolchain.NewTools(write(t, "gcc", "#!/bin/sh\necho 'gcc 99.1'\n")), BuildRoot: builds},
+		Toolchain: toolchain.Options{Tools: toolchain.NewTools(writeTempFile(t, "gcc", "#!/bin/sh\necho 'gcc 99.1'\n")), BuildRoot: builds},
 	}, builds
 }
 
-// write writes an executable file into a folder of its own, and gives the folder.
-func write(t *testing.T, name, text string) string {
+// writeTempFile writes an executable file into a new temporary folder and returns the folder.
+func writeTempFile(t *testing.T, name, text string) string {
 	t.Helper()
 	folder := t.TempDir()
 	if err := os.WriteFile(filepath.Join(folder, name), []byte(text), 0o755); err != nil {
@@ -88,7 +88,7 @@ func write(t *testing.T, name, text string) string {
 
 func fileSubmission(t *testing.T, name, text string) toolchain.Submission {
 	t.Helper()
-	return toolchain.Submission{Path: filepath.Join(write(t, name, text), name)}
+	return toolchain.Submission{Path: filepath.Join(writeTempFile(t, name, text), name)}
 }
 
 func checkVerdictAndMetadata(t *testing.T, result grader.Result, verdict grader.Verdict) {
@@ -101,7 +101,7 @@ func checkVerdictAndMetadata(t *testing.T, result grader.Result, verdict grader.
 
 func TestCorrectProgramGetsFullPointsAndMetadata(t *testing.T) {
 	g, builds := newGrader(t)
-	r := &fakeRunner{run: right}
+	r := &fakeRunner{run: runCorrectly}
 	result, err := g.Grade(t.Context(), []runner.Runner{r}, fileSubmission(t, "leader.sh", "#!/bin/sh\n"), "ada", nil)
 	if err != nil {
 		t.Fatal(err)
@@ -129,7 +129,7 @@ func rejecting(suffix, message string) *fakeRunner {
 func TestACompilerThatRejectsEverythingIsBlamedEachTime(t *testing.T) {
 	g, _ := newGrader(t)
 	r := rejecting(".c", "cannot execute cc1\n")
-	for i, want := range []int{4, 8} { // the build and the sample, each with a question for the version
+	for i, want := range []int{4, 8} { // the build and the sample, each with a version query
 		result, err := g.Grade(t.Context(), []runner.Runner{r}, fileSubmission(t, "leader.c", "thing\n"), "ada", nil)
 		if checkVerdictAndMetadata(t, result, grader.JudgeError); err != nil || !strings.Contains(result.Error, "cannot execute cc1") || r.runs != want {
 			t.Errorf("submission %d: %v, %q after %d runs", i+1, err, result.Error, r.runs)
@@ -146,14 +146,14 @@ func TestCompileErrorResultHasTheCompilersOutput(t *testing.T) {
 	}
 	checkVerdictAndMetadata(t, result, grader.CompileFailed)
 	if result.Build == nil || !strings.Contains(result.Build.Output, "leader.c:1: no such thing") || !strings.Contains(result.Build.Reason, "exit code 1") {
-		t.Errorf("the build is %+v; want the compiler's words and its exit code", result.Build)
+		t.Errorf("the build is %+v; want the compiler's output and its exit code", result.Build)
 	}
 	if result.Language != "C" || result.SHA256 == "" || result.Score != 0 || len(result.Cases) != g.Suite.Len() {
 		t.Errorf("%q, %q, %s points in %d cases; want C, its digest, none in all", result.Language, result.SHA256, result.Score, len(result.Cases))
 	}
 }
 
-// What a student cannot see here is that a build has no network.
+// A student has no other way to learn that builds have no network access.
 func TestFailedDownloadGetsANoteOnTheNetwork(t *testing.T) {
 	g, _ := newGrader(t)
 	r := rejecting("leader.c", "curl: (6) Could not resolve host: example.org\n")
@@ -166,8 +166,8 @@ func TestFailedDownloadGetsANoteOnTheNetwork(t *testing.T) {
 	}
 }
 
-// A program that passes nothing may have been written for another track. One that
-// passes something was not, and is not run again.
+// A program that passes no case may have been written for another track. One that passes any case
+// is not tried on other tracks.
 func TestAProgramThatPassesNothingIsTriedOnOtherTracks(t *testing.T) {
 	wrong := func(runner.Spec, []byte) (runner.Outcome, error) {
 		return runner.Outcome{Ending: runner.Exited, Stdout: []byte("nothing of this track\n"), StdoutBytes: 22}, nil
@@ -176,7 +176,7 @@ func TestAProgramThatPassesNothingIsTriedOnOtherTracks(t *testing.T) {
 	once := func(spec runner.Spec, input []byte) (runner.Outcome, error) {
 		if first == nil || bytes.Equal(first, input) {
 			first = input
-			return right(spec, input)
+			return runCorrectly(spec, input)
 		}
 		return wrong(spec, input)
 	}
@@ -188,11 +188,11 @@ func TestAProgramThatPassesNothingIsTriedOnOtherTracks(t *testing.T) {
 		want    string   // the first hint's beginning; "" for none of them
 		asked   bool
 	}{
-		{"for the second track", forOther(t, wrong), []string{"it is the other"}, "it is the other", true},
+		{"for the second track", otherTrackProgram(t, wrong), []string{"it is the other"}, "it is the other", true},
 		{"for neither track", wrong, []string{"it is the other"}, "", true},
-		{"for both, the first is told", forOther(t, wrong), []string{"one", "two"}, "one", true},
+		{"for both, where the first is reported", otherTrackProgram(t, wrong), []string{"one", "two"}, "one", true},
 		{"that passes something", once, []string{"it is the other"}, "", false},
-		{"that is right", right, []string{"it is the other"}, "", false},
+		{"that is right", runCorrectly, []string{"it is the other"}, "", false},
 	} {
 		g, _ := newGrader(t)
 		asked := false
@@ -208,14 +208,14 @@ func TestAProgramThatPassesNothingIsTriedOnOtherTracks(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		told := len(result.Hints) > 0 && slices.Contains(test.others, result.Hints[0])
-		if asked != test.asked || told != (test.want != "") || told && result.Hints[0] != test.want {
-			t.Errorf("a program %s: the other tracks are asked for: %v, hints are %q; want %v, and %q first", test.program, asked, result.Hints, test.asked, test.want)
+		hinted := len(result.Hints) > 0 && slices.Contains(test.others, result.Hints[0])
+		if asked != test.asked || hinted != (test.want != "") || hinted && result.Hints[0] != test.want {
+			t.Errorf("a program %s: other tracks tried: %v, hints are %q; want %v, and %q first", test.program, asked, result.Hints, test.asked, test.want)
 		}
 	}
 }
 
-// otherSuite has the first cases of another track.
+// otherSuite returns the first cases of another track.
 func otherSuite(t *testing.T) *grader.Suite {
 	t.Helper()
 	exercise := failover.Exercise()
@@ -230,8 +230,9 @@ func otherSuite(t *testing.T) *grader.Suite {
 	return suite.SmokeTest()
 }
 
-// forOther answers the other track's traces rightly, and all else as a wrong program.
-func forOther(t *testing.T, wrong func(runner.Spec, []byte) (runner.Outcome, error)) func(runner.Spec, []byte) (runner.Outcome, error) {
+// otherTrackProgram replies correctly to the other track's traces, and calls wrong for any other
+// input.
+func otherTrackProgram(t *testing.T, wrong func(runner.Spec, []byte) (runner.Outcome, error)) func(runner.Spec, []byte) (runner.Outcome, error) {
 	t.Helper()
 	track := failover.Track()
 	return func(spec runner.Spec, input []byte) (runner.Outcome, error) {
@@ -239,7 +240,7 @@ func forOther(t *testing.T, wrong func(runner.Spec, []byte) (runner.Outcome, err
 		if err != nil {
 			return wrong(spec, input)
 		}
-		return answered(trace), nil
+		return correctOutcome(trace), nil
 	}
 }
 
@@ -255,13 +256,13 @@ func TestBuildFolderIsRemovedFromErrorOutput(t *testing.T) {
 	}
 	checkVerdictAndMetadata(t, result, grader.RunTimeError)
 	text := fmt.Sprintf("%q", result.Hints)
-	for _, one := range result.Cases {
-		if one.Evidence != nil {
-			text += fmt.Sprintf(" %q", one.Evidence.Stderr)
+	for _, c := range result.Cases {
+		if c.Evidence != nil {
+			text += fmt.Sprintf(" %q", c.Evidence.Stderr)
 		}
 	}
 	if strings.Contains(text, builds) || !strings.Contains(text, "leader.sh: line 3: oh no") {
-		t.Errorf("what the program wrote is told as %s; want it without %s", text, builds)
+		t.Errorf("the reported standard error is %s; want it without %s", text, builds)
 	}
 }
 
@@ -280,7 +281,7 @@ func TestRunnerErrorIsAJudgeError(t *testing.T) {
 
 func TestNonProgramIsAUsageError(t *testing.T) {
 	g, _ := newGrader(t)
-	r := &fakeRunner{run: right}
+	r := &fakeRunner{run: runCorrectly}
 	for why, submission := range map[string]toolchain.Submission{
 		"a file that is not there":    {Path: filepath.Join(t.TempDir(), "none.sh")},
 		"a language without its tool": fileSubmission(t, "leader.py", "print()\n"),
@@ -317,6 +318,6 @@ func TestUngradableSubmissionsStillGetAResult(t *testing.T) {
 	faulty := g.Faulty("ada", errors.New("the disk is full"))
 	checkVerdictAndMetadata(t, faulty, grader.JudgeError)
 	if faulty.Error != "the disk is full" || len(faulty.Cases) != g.Suite.Len() {
-		t.Errorf("our own fault is told as %q in %d cases", faulty.Error, len(faulty.Cases))
+		t.Errorf("the judge error is %q, with %d cases", faulty.Error, len(faulty.Cases))
 	}
 }

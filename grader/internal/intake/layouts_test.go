@@ -11,24 +11,25 @@ import (
 	"pgregory.net/rapid"
 )
 
-// exportCase is what a platform exports and what must be found in it.
+// An exportCase is a platform's export and the submissions expected in it.
 type exportCase struct {
 	why    string
 	layout string
-	folder string   // below the temporary one
+	folder string   // relative to the temporary folder
 	files  []string // content does not matter
 	want   []string // "id|name|files as named"
 }
 
-// exportCases have names as the platforms make them; see the sources at the patterns.
+// exportCases returns file names in each platform's format. The comments on the patterns cite the
+// sources.
 func exportCases() []exportCase {
 	return []exportCase{
-		{"one entry a submission; the extension is no part of the id", "plain", "",
+		{"one entry per submission; the id has no extension", "plain", "",
 			[]string{"alice.py", "bob/main.c", "carol.tar.gz", "dave.ZIP", ".DS_Store"},
 			[]string{"alice||alice.py", "bob||bob", "carol||carol.tar.gz", "dave||dave.ZIP"}},
-		{"two of one stem keep their names apart", "plain", "",
+		{"two files with the same stem keep their extensions", "plain", "",
 			[]string{"alice.py", "alice.c"}, []string{"alice.c||alice.c", "alice.py||alice.py"}},
-		{"what systems and platforms leave is no student", "plain", "",
+		{"system and platform files are ignored", "plain", "",
 			[]string{"alice.py", "Thumbs.db", "desktop.ini", ".DS_Store", "__MACOSX/._alice.py", "README", "Readme.md", "README.txt"},
 			[]string{"alice||alice.py"}},
 		{"a folder, an archive or a source may have such a name", "plain", "",
@@ -46,7 +47,7 @@ func exportCases() []exportCase {
 		{"Canvas: text typed on the page is no submission", "Canvas", "",
 			[]string{"lovelaceada_123_text.html", "turingalan_45_3_leader.c"},
 			[]string{"45|turingalan|leader.c"}},
-		{"Moodle: a folder a student, with or without a last underscore", "Moodle", "",
+		{"Moodle: one folder per student, with or without a trailing underscore", "Moodle", "",
 			[]string{"Ada Lovelace_501_assignsubmission_file/leader.py", "Jean-Luc O'Neil_7_assignsubmission_file_/leader.c"},
 			[]string{"501|Ada Lovelace|Ada Lovelace_501_assignsubmission_file", "7|Jean-Luc O'Neil|Jean-Luc O'Neil_7_assignsubmission_file_"}},
 		{"Moodle: typed text is no submission", "Moodle", "",
@@ -55,21 +56,21 @@ func exportCases() []exportCase {
 		{"Moodle without folders", "Moodle", "",
 			[]string{"Ada Lovelace_501_assignsubmission_file_leader.py", "Ада Лавлейс_7_assignsubmission_file_my log.c"},
 			[]string{"501|Ada Lovelace|leader.py", "7|Ада Лавлейс|my log.c"}},
-		{"Moodle: a student's name cannot tell another student's number", "Moodle", "",
+		{"Moodle: a student's name cannot spoof another student's number", "Moodle", "",
 			[]string{"Ada Lovelace_501_assignsubmission_file/leader.py", "Eve_501_assignsubmission_file_ X_777_assignsubmission_file_/leader.py"},
 			[]string{"501|Ada Lovelace|Ada Lovelace_501_assignsubmission_file", "777|Eve_501_assignsubmission_file_ X|Eve_501_assignsubmission_file_ X_777_assignsubmission_file_"}},
-		// A file's name does not tell where the student's name ends: it is nobody's.
-		{"Moodle: neither a name nor a file can tell another student's number", "Moodle", "",
+		// The end of the student's name is ambiguous in such a file name, so it is assigned to nobody.
+		{"Moodle: neither a name nor a file can spoof another student's number", "Moodle", "",
 			[]string{"Ada Lovelace_501_assignsubmission_file_leader.py", "Mal Lory_502_assignsubmission_file_evil_501_assignsubmission_file_main.py",
 				"Eve_501_assignsubmission_file_777_assignsubmission_file_main.c", "Kurt_9_assignsubmission_file_main.c"},
 			[]string{"501|Ada Lovelace|leader.py", "9|Kurt|main.c",
 				"Eve_501_assignsubmission_file_777_assignsubmission_file_main||Eve_501_assignsubmission_file_777_assignsubmission_file_main.c",
 				"Mal Lory_502_assignsubmission_file_evil_501_assignsubmission_file_main||Mal Lory_502_assignsubmission_file_evil_501_assignsubmission_file_main.py"}},
 		// Canvas takes "_501_" out of a name, but not "_501" at its end.
-		{"Canvas: neither a name nor a file can tell another student's number", "Canvas", "",
+		{"Canvas: neither a name nor a file can spoof another student's number", "Canvas", "",
 			[]string{"ada_501_1_leader.py", "eve_501_777_2_leader.py", "mal_501_3_text.html", "kurt_9_4_leader.c", "emmy_LATE_8_5_2_leader.c"},
 			[]string{"501|ada|leader.py", "8|emmy|2_leader.c", "9|kurt|leader.c", "eve_501_777_2_leader||eve_501_777_2_leader.py", "mal_501_3_text||mal_501_3_text.html"}},
-		{"Canvas: of a file that was handed in again, the last upload counts", "Canvas", "",
+		{"Canvas: the last upload of a resubmitted file counts", "Canvas", "",
 			[]string{"ada_123_4567_leader.py", "ada_123_4600_leader-1.py", "kurt_9_99_leader-10.c", "kurt_9_100_leader.c", "kurt_9_7_log.h"},
 			[]string{"123|ada|leader-1.py", "9|kurt|log.h,leader.c"}},
 		{"Canvas: a browser's copy is a version of the same file", "Canvas", "",
@@ -78,22 +79,22 @@ func exportCases() []exportCase {
 		{"GitHub Classroom: a clone that is named as the assignment alone keeps its name", "GitHub Classroom", "leader-submissions",
 			[]string{"leader-/.git/HEAD", "leader-ada/.git/HEAD"},
 			[]string{"ada||leader-ada", "leader-||leader-"}},
-		{"GitHub Classroom: the folder's name tells the assignment", "GitHub Classroom", "isr-leader-submissions",
+		{"GitHub Classroom: the assignment comes from the folder's name", "GitHub Classroom", "isr-leader-submissions",
 			[]string{"isr-leader-ada-l/.git/HEAD", "isr-leader-alan/.git/HEAD"},
 			[]string{"ada-l||isr-leader-ada-l", "alan||isr-leader-alan"}},
-		{"GitHub Classroom: otherwise what all begin with", "GitHub Classroom", "clones",
+		{"GitHub Classroom: otherwise from the common prefix", "GitHub Classroom", "clones",
 			[]string{"hw3-ada/.git/HEAD", "hw3-alan/.git/HEAD"},
 			[]string{"ada||hw3-ada", "alan||hw3-alan"}},
 		{"one stray file does not hide a layout", "Moodle", "",
 			[]string{"A B_1_assignsubmission_file/a.py", "C D_2_assignsubmission_file/a.py", "extra.py"},
 			[]string{"1|A B|A B_1_assignsubmission_file", "2|C D|C D_2_assignsubmission_file", "extra||extra.py"}},
-		{"numbers in plain names are no Canvas", "plain", "",
+		{"numbers in plain names do not imply Canvas", "plain", "",
 			[]string{"2024_12_leader.py", "2025_12_leader.py"},
 			[]string{"2024_12_leader||2024_12_leader.py", "2025_12_leader||2025_12_leader.py"}},
 	}
 }
 
-func TestEachPlatformsExportGivesItsIdsAndNames(t *testing.T) {
+func TestFindReadsIDsAndNamesOfEachPlatform(t *testing.T) {
 	for _, test := range append(exportCases(), platformCases()...) {
 		t.Run(test.why, func(t *testing.T) {
 			folder := filepath.Join(t.TempDir(), test.folder)
@@ -106,15 +107,14 @@ func TestEachPlatformsExportGivesItsIdsAndNames(t *testing.T) {
 				t.Errorf("the layout is %s; want %s", found.Layout, test.layout)
 			}
 			slices.Sort(test.want)
-			if got := slices.Sorted(slices.Values(described(found.Submissions))); !slices.Equal(got, test.want) {
+			if got := slices.Sorted(slices.Values(describeSubmissions(found.Submissions))); !slices.Equal(got, test.want) {
 				t.Errorf("found\n%q\nwant\n%q", got, test.want)
 			}
 		})
 	}
 }
 
-// Pages and tables list students as people do.
-// Nobody's grade goes back to the platform without a number: the instructor has to know.
+// A grade cannot be uploaded without the platform's id, so the instructor must be warned.
 func TestNamesOutsideTheLayoutGetANote(t *testing.T) {
 	canvas := []string{"ada_123_1_leader.py", "kurt_9_2_leader.c", "emmy_8_3_leader.c", "alan_7_4_leader.c", "jean_6_5_leader.c", "anna_5_6_leader.c", "hugo_4_7_leader.c"}
 	for _, test := range []struct {
@@ -157,8 +157,8 @@ func TestSubmissionsAreInNaturalOrder(t *testing.T) {
 	}
 }
 
-// Sorting needs an order in which every two ids stand one way.
-func TestNaturalOrderIsAnOrder(t *testing.T) {
+// Sorting needs a total order.
+func TestIDOrderIsATotalOrder(t *testing.T) {
 	compareIDs := IDOrder()
 	rapid.Check(t, func(t *rapid.T) {
 		id := rapid.StringMatching(`[aB01 9\-é]{0,6}`)
@@ -167,7 +167,7 @@ func TestNaturalOrderIsAnOrder(t *testing.T) {
 			t.Fatalf("%q and %q: %d and %d", a, b, compareIDs(a, b), compareIDs(b, a))
 		}
 		if compareIDs(a, b) <= 0 && compareIDs(b, c) <= 0 && compareIDs(a, c) > 0 {
-			t.Fatalf("%q, %q and %q go round", a, b, c)
+			t.Fatalf("the order of %q, %q and %q is not transitive", a, b, c)
 		}
 	})
 }
@@ -188,7 +188,7 @@ func makeFile(t *testing.T, path, text string) {
 	}
 }
 
-func described(entries []Submission) []string {
+func describeSubmissions(entries []Submission) []string {
 	var lines []string
 	for _, entry := range entries {
 		var files []string
@@ -230,7 +230,7 @@ func TestGradescopeSubmittersComeFromTheMetadata(t *testing.T) {
 		"submission_12||submission_12",    // a group has no SID of its own
 		"submission_13||submission_13",    // not in the metadata
 	}
-	if got := described(found.Submissions); !slices.Equal(got, want) {
+	if got := describeSubmissions(found.Submissions); !slices.Equal(got, want) {
 		t.Errorf("found\n%q\nwant\n%q", got, want)
 	}
 	if members := found.Submissions[1].Members; !slices.Equal(members, []Member{{"7", "Alan Turing", ""}, {"8", "Grace Hopper", ""}}) {
@@ -252,12 +252,12 @@ func TestMetadataOutsideAGradescopeExportIsASubmission(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := []string{"ada||ada.py", "submission_11||submission_11", "submission_metadata||" + gradescopeMetadata}
-	if got := described(found.Submissions); found.Layout != PlainLayout || !slices.Equal(got, want) {
+	if got := describeSubmissions(found.Submissions); found.Layout != PlainLayout || !slices.Equal(got, want) {
 		t.Errorf("found %q, laid out as %s; want %q", got, found.Layout, want)
 	}
 }
 
-func TestMetadataThatIsNoYAMLIsOneClearError(t *testing.T) {
+func TestInvalidMetadataErrorNamesTheFile(t *testing.T) {
 	folder := t.TempDir()
 	makeFiles(t, folder, []string{gradescopeMetadata, "submission_1/a.py"})
 	_, err := Find(folder, skipNothing)
@@ -269,7 +269,7 @@ func TestMetadataThatIsNoYAMLIsOneClearError(t *testing.T) {
 func TestAnExportInsideOneFolderIsFound(t *testing.T) {
 	for _, test := range []struct {
 		why, layout, inner string
-		files              []string // content does not matter, but that of the metadata
+		files              []string // only the metadata file's content matters
 		want               []string // "id|name|files as named"
 	}{
 		{"Gradescope", "Gradescope", "assignment_123_export",
@@ -304,21 +304,21 @@ func TestAnExportInsideOneFolderIsFound(t *testing.T) {
 				t.Fatal(err)
 			}
 			slices.Sort(test.want)
-			if got := slices.Sorted(slices.Values(described(found.Submissions))); found.Layout != test.layout || !slices.Equal(got, test.want) {
+			if got := slices.Sorted(slices.Values(describeSubmissions(found.Submissions))); found.Layout != test.layout || !slices.Equal(got, test.want) {
 				t.Errorf("found %q, laid out as %s; want %q, as %s", got, found.Layout, test.want, test.layout)
 			}
 			if want := filepath.Join(folder, test.inner); found.Folder != want {
-				t.Errorf("the submissions are said to be in %s; want %s", found.Folder, want)
+				t.Errorf("Folder = %s, want %s", found.Folder, want)
 			}
 			if _, err := os.Lstat(found.Submissions[0].Uploads[0].Path); err != nil {
-				t.Errorf("the submission's path leads nowhere: %v", err)
+				t.Errorf("the submission's path does not exist: %v", err)
 			}
 		})
 	}
 }
 
-// A folder alone may be a class of one, or all submissions unpacked one level too
-// deep: nobody but the instructor can tell.
+// A single folder may be a class of one student, or a class unpacked one level too deep. Only the
+// instructor knows which.
 func TestOneFolderIsSetOnlyForASingleFolder(t *testing.T) {
 	for _, test := range []struct {
 		why   string
@@ -333,7 +333,7 @@ func TestOneFolderIsSetOnlyForASingleFolder(t *testing.T) {
 		folder := t.TempDir()
 		makeFiles(t, folder, test.files)
 		if found, err := Find(folder, skipNothing); err != nil || found.OneFolder != test.want {
-			t.Errorf("%s: told as a folder alone: %t (%v); want %t", test.why, found.OneFolder, err, test.want)
+			t.Errorf("%s: OneFolder = %t (%v), want %t", test.why, found.OneFolder, err, test.want)
 		}
 	}
 }
@@ -362,7 +362,7 @@ func TestIdsOfOneClassAreDifferent(t *testing.T) {
 	}
 }
 
-// Reports are JSON, which cannot hold other bytes: two such ids would become one.
+// Reports are JSON, which cannot hold invalid UTF-8, so two such ids would collide.
 func TestIdsAreValidUTF8AndStayDifferent(t *testing.T) {
 	folder := t.TempDir()
 	makeFiles(t, folder, []string{"x\xff.py", "x\xfe.py", "x\ufffd.py", `x\xff.c`, "y\xe4.py"})
@@ -372,12 +372,12 @@ func TestIdsAreValidUTF8AndStayDifferent(t *testing.T) {
 	}
 	want := []string{
 		`x\xfe||` + "x\xfe.py",
-		`x\xff (2)||` + "x\xff.py", // the name of the other is this one's escaped
+		`x\xff (2)||` + "x\xff.py", // collides with the next name once escaped
 		`x\xff||x\xff.c`,
 		`y\xe4||` + "y\xe4.py",
 		"x\ufffd||x\ufffd.py",
 	}
-	got := described(found.Submissions)
+	got := describeSubmissions(found.Submissions)
 	slices.Sort(got)
 	slices.Sort(want)
 	if !slices.Equal(got, want) {

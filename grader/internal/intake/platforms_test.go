@@ -6,8 +6,8 @@ import (
 	"testing"
 )
 
-// platformCases are further exportCases: attempts, index files, and names that only
-// resemble a platform's.
+// platformCases returns more exportCases: attempts, index files, and names that only resemble a
+// platform's.
 func platformCases() []exportCase {
 	return []exportCase{
 		{"Blackboard: attempts in their order; numbers do not make it Canvas", "Blackboard", "",
@@ -45,7 +45,7 @@ func TestBlackboardUserNameComesFromTheReceipt(t *testing.T) {
 	makeFile(t, filepath.Join(folder, "HW_s_1_attempt_2026-03-01-10-00-00.txt"), "Name: Ann Ash (s_1)\r\nAssignment: HW\r\n")
 	makeFiles(t, folder, []string{"HW_s_1_attempt_2026-03-01-10-00-00_a.c", "HW_s_2_attempt_2026-03-01-10-00-00_a.c"})
 	found, err := Find(folder, skipNothing)
-	if got, want := described(found.Submissions), []string{"s_1|Ann Ash|a.c", "s_2||a.c"}; err != nil || !slices.Equal(got, want) {
+	if got, want := describeSubmissions(found.Submissions), []string{"s_1|Ann Ash|a.c", "s_2||a.c"}; err != nil || !slices.Equal(got, want) {
 		t.Errorf("found %q (%v); want %q", got, err, want)
 	}
 }
@@ -63,12 +63,12 @@ func TestSakaiGradesOnlyAFolderKnownToBeTheStudents(t *testing.T) {
 		t.Fatal(err)
 	}
 	var graded, listed []string
-	for _, one := range found.Submissions {
-		graded = append(graded, filepath.Base(one.Uploads[0].Path))
+	for _, submission := range found.Submissions {
+		graded = append(graded, filepath.Base(submission.Uploads[0].Path))
 	}
-	for _, one := range found.Ungraded {
-		if one.Note != "" {
-			listed = append(listed, one.ID)
+	for _, submission := range found.Ungraded {
+		if submission.Note != "" {
+			listed = append(listed, submission.ID)
 		}
 	}
 	if !slices.Equal(graded, []string{"Einreichungsanhange", "Ficheros"}) || !slices.Equal(listed, []string{"alone", "unknown"}) {

@@ -33,7 +33,7 @@ func makeTree(t *testing.T, folder string, files []string) {
 		var content bytes.Buffer
 		packer := zip.NewWriter(&content)
 		for _, file := range inside {
-			w, _ := packer.Create(file[0]) // a buffer takes everything
+			w, _ := packer.Create(file[0]) // writing to a buffer cannot fail
 			_, _ = w.Write([]byte(file[1]))
 		}
 		if err := packer.Close(); err != nil {
@@ -70,9 +70,9 @@ func TestDownloadsSideBySideAreOneClass(t *testing.T) {
 		makeTree(t, folder, test.files)
 		found, err := Find(folder, skipNothing)
 		var ids []string
-		for _, one := range found.Submissions {
-			ids = append(ids, one.ID)
-			_, missing := os.Stat(one.Uploads[0].Path)
+		for _, submission := range found.Submissions {
+			ids = append(ids, submission.ID)
+			_, missing := os.Stat(submission.Uploads[0].Path)
 			err = errors.Join(err, missing)
 		}
 		if got := strings.Join(ids, " "); err != nil || got != test.ids {
@@ -98,7 +98,7 @@ func TestAZippedSectionIsNamedAndRemoved(t *testing.T) {
 	}
 }
 
-func TestSakaisOtherDownloadsGiveOnlyTheStudentsFiles(t *testing.T) {
+func TestOtherSakaiLayoutsYieldOnlyStudentFiles(t *testing.T) {
 	for why, test := range map[string]struct{ files, want []string }{
 		"anonymous": {
 			[]string{"1a-1b Anonymous/Submission attachment(s)/a.c", "1a-1b Anonymous/Feedback Attachment(s)/b.c", "2c-3d Anonymous/Feedback Attachment(s)/b.c", "grades.csv"},
@@ -121,16 +121,16 @@ func TestSakaisOtherDownloadsGiveOnlyTheStudentsFiles(t *testing.T) {
 		makeFiles(t, folder, test.files)
 		found, err := Find(folder, skipNothing)
 		var got []string
-		for _, one := range found.Submissions {
-			for _, upload := range one.Uploads {
+		for _, submission := range found.Submissions {
+			for _, upload := range submission.Uploads {
 				if info, _ := os.Stat(upload.Path); info.IsDir() {
 					upload.As = info.Name()
 				}
-				got = append(got, one.ID+": "+upload.As)
+				got = append(got, submission.ID+": "+upload.As)
 			}
 		}
-		for _, one := range found.Ungraded {
-			got = append(got, one.ID+" is listed")
+		for _, submission := range found.Ungraded {
+			got = append(got, submission.ID+" is listed")
 		}
 		if err != nil || !slices.Equal(got, test.want) {
 			t.Errorf("%s: found %q (%v); want %q", why, got, err, test.want)

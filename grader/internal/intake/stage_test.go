@@ -38,11 +38,11 @@ func zipped(contents files) string {
 	return out.String()
 }
 
-// scores is a Python program that the fake trial gives these points.
+// scores returns a Python program to which commentTester awards these points.
 func scores(points int) string { return fmt.Sprintf("# scores %d\n", points) }
 
-// staging stages the only submission in a class of these files.
-func staging(t *testing.T, contents files, choice string) (Staged, error) {
+// stageFiles stages the only submission in a class folder with these files.
+func stageFiles(t *testing.T, contents files, choice string) (Staged, error) {
 	t.Helper()
 	folder := t.TempDir()
 	for name, text := range contents {
@@ -78,9 +78,9 @@ func TestChosenProgramAndDoubts(t *testing.T) {
 	right := zipped(files{"p/a.py": scores(100)})
 	report := zipped(files{"report.pdf": ""})
 	code := strings.Repeat("if (late) {\n  leave(follower);\n}\n", 5)
-	crowd := files{"hw/a.py": scores(100)}
+	manyModules := files{"hw/a.py": scores(100)}
 	for i := range 10_100 {
-		crowd[fmt.Sprintf("hw/node_modules/p/%d.js", i)] = ""
+		manyModules[fmt.Sprintf("hw/node_modules/p/%d.js", i)] = ""
 	}
 	for why, test := range map[string]struct {
 		files          files
@@ -116,10 +116,10 @@ func TestChosenProgramAndDoubts(t *testing.T) {
 		"a virtual environment": {files: files{"jo.zip": zipped(files{
 			"a.py": "", ".venv/bin/python": "->python3", "my env/pyvenv.cfg": "", "my env/lib64": "->lib", "my env/bin/tool.py": "",
 		})}, graded: "a.py"},
-		"too many modules": {files: files{"jo.zip": zipped(crowd)}, graded: "hw/a.py"},
+		"too many modules": {files: files{"jo.zip": zipped(manyModules)}, graded: "hw/a.py"},
 	} {
 		t.Run(why, func(t *testing.T) {
-			staged, err := staging(t, test.files, test.choice)
+			staged, err := stageFiles(t, test.files, test.choice)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -148,7 +148,7 @@ func TestFilesThatTheProgramNeedsKeepTheirNames(t *testing.T) {
 		"the student numbered it": {files{"jo_8_90_a.c": `#include "log-2.h"`, "jo_8_91_log-2.h": ""}, "log-2.h"},
 		"a vendored module":       {files{"jo.zip": zipped(files{"a.js": "", "node_modules/m/index.js": "", "node_modules/.bin/m": "->../m/index.js"})}, "node_modules/m/index.js"},
 	} {
-		staged, err := staging(t, test.files, "")
+		staged, err := stageFiles(t, test.files, "")
 		if err == nil {
 			_, err = os.Stat(filepath.Join(staged.Parts[0].Path, test.want))
 		}
@@ -160,7 +160,7 @@ func TestFilesThatTheProgramNeedsKeepTheirNames(t *testing.T) {
 
 func TestAnEarlierAttemptsProgramIsOffered(t *testing.T) {
 	const earlier = "41-62 - Jo - Mar 1, 2026 930 AM - a.py"
-	staged, err := staging(t, files{earlier: "", "41-62 - Jo - Mar 2, 2026 930 AM - plot.py": ""}, "")
+	staged, err := stageFiles(t, files{earlier: "", "41-62 - Jo - Mar 2, 2026 930 AM - plot.py": ""}, "")
 	if got, _ := staged.EarlierAttempts(t.Context(), new(commentTester)); err != nil || len(got) != 1 || got[0].Kind != grader.DoubtAttempt || got[0].Upload != 1 {
 		t.Errorf("the doubts are %+v (%v)", got, err)
 	}
@@ -172,7 +172,7 @@ func TestSeveralEarlierAttemptsAreOffered(t *testing.T) {
 	for i := range 6 {
 		uploads[fmt.Sprintf(day, i+1)] = ""
 	}
-	staged, err := staging(t, uploads, "")
+	staged, err := stageFiles(t, uploads, "")
 	var got []string
 	doubts, _ := staged.EarlierAttempts(t.Context(), new(commentTester))
 	for _, doubt := range doubts {
@@ -183,12 +183,12 @@ func TestSeveralEarlierAttemptsAreOffered(t *testing.T) {
 	}
 }
 
-func TestOnlySoManyProgramsAreRunAndTheRestListed(t *testing.T) {
+func TestCandidatesBeyondTheLimitAreListedButNotRun(t *testing.T) {
 	many := files{"jo/leader.py": scores(50)}
 	for i := range 40 {
 		many[fmt.Sprintf("jo/a%02d.py", i)] = scores(50)
 	}
-	staged, err := staging(t, many, "")
+	staged, err := stageFiles(t, many, "")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -238,13 +238,13 @@ func TestStageErrors(t *testing.T) {
 	for range maxNesting {
 		nested = zipped(files{"a.zip": nested})
 	}
-	if _, err := staging(t, files{"jo.zip": nested}, ""); !errors.As(err, new(*archive.RefusedError)) {
+	if _, err := stageFiles(t, files{"jo.zip": nested}, ""); !errors.As(err, new(*archive.RefusedError)) {
 		t.Errorf("nested without end: %v", err)
 	}
-	if _, err := staging(t, files{"jo.zip": zipped(files{"a.py": "->/etc/passwd"})}, ""); !errors.As(err, new(*archive.RefusedError)) {
+	if _, err := stageFiles(t, files{"jo.zip": zipped(files{"a.py": "->/etc/passwd"})}, ""); !errors.As(err, new(*archive.RefusedError)) {
 		t.Errorf("a link: %v", err)
 	}
-	if _, err := staging(t, files{"jo/a.py": ""}, "b.py"); !errors.As(err, new(*NoSuchProgramError)) || !strings.Contains(err.Error(), "a.py") {
-		t.Errorf("a choice of nothing: %v", err)
+	if _, err := stageFiles(t, files{"jo/a.py": ""}, "b.py"); !errors.As(err, new(*NoSuchProgramError)) || !strings.Contains(err.Error(), "a.py") {
+		t.Errorf("an unknown choice: %v", err)
 	}
 }

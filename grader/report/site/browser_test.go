@@ -27,30 +27,30 @@ import (
 	"isrgrade/reference"
 )
 
-// TestIntegrationSite uses the site as people do, in a real browser.
+// TestIntegrationSite checks the site in a real browser.
 func TestIntegrationSite(t *testing.T) {
 	tier.Integration(t)
 	started := browsertest.Start(t)
 	dir := writeSite(t)
 	for name, check := range map[string]func(*testing.T, browsertest.Tab, string){
-		"a page opened as a file plays the whole trace":      playsEveryTrace,
-		"scenes can be typed and chosen":                     typesEveryScene,
-		"a wrong line is told where it stands":               reportsAWrongLine,
-		"two programs stand side by side where they part":    showsFirstDivergence,
-		"buttons add what comes next":                        buttonsAddCommands,
-		"keys alone are enough":                              worksByKeyboard,
-		"an address brings the trace, the step and mistakes": urlRestoresState,
-		"the cluster runs by itself":                         clusterRuns,
-		"the quiz praises answers or names their mistake":    quizWorks,
-		"pages fit a telephone":                              fitsAPhone,
-		"pages are light and dark":                           isLightAndDark,
-		"a web server is as good as a file":                  worksFromAServer,
+		"a page opened as a file plays the whole trace":         playsEveryTrace,
+		"scenes can be typed and chosen":                        typesEveryScene,
+		"an invalid line is reported with its number":           reportsAWrongLine,
+		"two programs are compared at their first divergence":   showsFirstDivergence,
+		"buttons add commands":                                  buttonsAddCommands,
+		"the page works by keyboard":                            worksByKeyboard,
+		"the URL restores the trace, the step and the mistakes": urlRestoresState,
+		"the cluster runs by itself":                            clusterRuns,
+		"the quiz praises answers or names their mistake":       quizWorks,
+		"pages fit a phone":                                     fitsAPhone,
+		"pages are light and dark":                              isLightAndDark,
+		"the site works from a web server":                      worksFromAServer,
 	} {
 		t.Run(name, func(t *testing.T) { check(t, browsertest.NewTab(t, started), dir) })
 	}
 }
 
-// writeSite writes the whole site, its quiz about generated suites.
+// writeSite writes the whole site, with generated traces for the quiz, and returns its folder.
 func writeSite(t *testing.T) string {
 	t.Helper()
 	all := contents(t)
@@ -85,8 +85,8 @@ func generated(t *testing.T, exercise *gen.Exercise, options gen.Options) []*cas
 		t.Fatal(err)
 	}
 	var traces []*cases.Trace
-	for _, one := range suite.Cases {
-		traces = append(traces, one.Trace)
+	for _, c := range suite.Cases {
+		traces = append(traces, c.Trace)
 	}
 	return traces
 }
@@ -99,10 +99,10 @@ func address(dir, page, fragment string) string {
 	return file + "#" + fragment
 }
 
-// visit opens a page and waits for its program.
+// visit opens a page and waits until its script is ready.
 func visit(t *testing.T, b browsertest.Tab, address string) {
 	t.Helper()
-	b.Open(t, "about:blank") // another fragment alone would load nothing
+	b.Open(t, "about:blank") // changing only the fragment would not reload the page
 	b.Open(t, address)
 	waitFor(t, b, `document.body.classList.contains("ready")`)
 }
@@ -148,7 +148,7 @@ const playAll = `(async (track, text) => {
 	return steps;
 })`
 
-// tracesPlayed is how many traces of each track the page must show as explain does.
+// tracesPlayed is the number of traces per track on which the page is compared with explain.
 const tracesPlayed = 5
 
 func playsEveryTrace(t *testing.T, b browsertest.Tab, dir string) {
@@ -160,17 +160,16 @@ func playsEveryTrace(t *testing.T, b browsertest.Tab, dir string) {
 		}
 		for _, trace := range traces {
 			got := browsertest.Value[[]playedStep](t, b, playAll+"("+quoted(exercise.ID)+", "+quoted(string(trace.Input()))+")")
-			if !slices.EqualFunc(got, explained(trace), sameShown) {
-				t.Fatalf("%s: the page shows\n%+v\nwant\n%+v\nof\n%s", exercise.ID, got, explained(trace), trace)
+			if !slices.EqualFunc(got, expectedSteps(trace), equalSteps) {
+				t.Fatalf("%s: the page shows\n%+v\nwant\n%+v\nof\n%s", exercise.ID, got, expectedSteps(trace), trace)
 			}
 		}
 	}
 	b.CheckQuiet(t)
 }
 
-// explained is what explain says of a trace: for each command its reasons and what
-// is printed.
-func explained(trace *cases.Trace) []playedStep {
+// expectedSteps returns the explanation and the replies for each command of a trace.
+func expectedSteps(trace *cases.Trace) []playedStep {
 	simulator := trace.Model.NewPlayer()
 	simulator.Begin(&trace.Config)
 	replies := trace.Expected()
@@ -184,7 +183,7 @@ func explained(trace *cases.Trace) []playedStep {
 	return all
 }
 
-func sameShown(a, b playedStep) bool {
+func equalSteps(a, b playedStep) bool {
 	return a.Command == b.Command && slices.Equal(a.Because, b.Because) && slices.Equal(a.Replies, b.Replies)
 }
 
@@ -209,9 +208,9 @@ func typesEveryScene(t *testing.T, b browsertest.Tab, dir string) {
 
 func reportsAWrongLine(t *testing.T, b browsertest.Tab, dir string) {
 	visit(t, b, address(dir, "play.html", "track=isr&trace="+url.QueryEscape("LAG_MAX 500\nMIN_ISR 1\nREPLICAS 5 6\nt=0 APPEND 1\nt=5 FETCH 6 offset 9\n")))
-	told := browsertest.Value[string](t, b, `byID("problems").hidden ? "" : byID("problems").textContent`)
-	if !strings.Contains(told, "line 5") {
-		t.Errorf("the page says %q, want line 5 in it", told)
+	got := browsertest.Value[string](t, b, `byID("problems").hidden ? "" : byID("problems").textContent`)
+	if !strings.Contains(got, "line 5") {
+		t.Errorf("the page says %q, want line 5 in it", got)
 	}
 	selected := browsertest.Value[string](t, b, `(byID("problems").querySelector("button").click(), byID("trace").value.slice(byID("trace").selectionStart, byID("trace").selectionEnd))`)
 	if selected != "t=5 FETCH 6 offset 9" {
@@ -271,7 +270,7 @@ func urlRestoresState(t *testing.T, b browsertest.Tab, dir string) {
 	visit(t, b, shared)
 	got := browsertest.Value[string](t, b, `[play.at, madeMistakes().join(), byID("trace").value].join("|")`)
 	if want := "2|shrink-at-limit|" + exactlyLagMax; got != want {
-		t.Errorf("the shared address brings %q, want %q", got, want)
+		t.Errorf("the shared URL restores %q, want %q", got, want)
 	}
 	b.CheckQuiet(t)
 }
@@ -290,8 +289,8 @@ func clusterRuns(t *testing.T, b browsertest.Tab, dir string) {
 	b.CheckQuiet(t)
 }
 
-// takeQuiz answers the quiz in the page as a program with the given mistakes would,
-// and reads the end.
+// takeQuiz answers the quiz as a program with the given mistakes would, and returns the final
+// heading and the named mistakes.
 const takeQuiz = `(async (ids) => {
 	await begin(quiz.seed);
 	while (quiz.question) {
@@ -335,10 +334,10 @@ func fitsAPhone(t *testing.T, b browsertest.Tab, dir string) {
 		}
 		b.Capture(t, "telephone-"+entry.Name())
 		if wide := browsertest.Value[int](t, b, `document.documentElement.scrollWidth`); wide > 390 {
-			t.Errorf("%s is %d pixels wide on a telephone of 390", entry.Name(), wide)
+			t.Errorf("%s is %d pixels wide on a phone of 390", entry.Name(), wide)
 		}
 		if broken := browsertest.Value[[]string](t, b, brokenWords); len(broken) > 0 {
-			t.Errorf("%s breaks these words on a telephone: %q", entry.Name(), broken)
+			t.Errorf("%s breaks these words on a phone: %q", entry.Name(), broken)
 		}
 	}
 	b.CheckQuiet(t)

@@ -14,8 +14,8 @@ import (
 	"isrgrade/internal/tier"
 )
 
-// contents gives every track with its hand-written cases as the quiz's traces, and
-// with no examples: nothing here waits for a search.
+// contents returns every track with its hand-written cases as the quiz's traces and a fake example,
+// so that no search is needed.
 func contents(t *testing.T) []site.Track {
 	t.Helper()
 	var all []site.Track
@@ -25,8 +25,8 @@ func contents(t *testing.T) []site.Track {
 			t.Fatal(err)
 		}
 		var traces []*cases.Trace
-		for _, one := range built {
-			traces = append(traces, one.Trace)
+		for _, c := range built {
+			traces = append(traces, c.Trace)
 		}
 		handout, err := docs.Handout(track.ID)
 		if err != nil {
@@ -50,7 +50,7 @@ func files(t *testing.T) map[string]string {
 	texts := map[string]string{}
 	for _, file := range siteFiles {
 		if _, twice := texts[file.Name]; twice {
-			t.Errorf("%s is made twice", file.Name)
+			t.Errorf("%s is generated twice", file.Name)
 		}
 		texts[file.Name] = string(file.Text)
 	}
@@ -67,7 +67,7 @@ func TestEveryLinkLeadsToAFileOfTheSite(t *testing.T) {
 		}
 		for _, found := range linked.FindAllStringSubmatch(text, -1) {
 			if _, ours := texts[found[1]]; !ours && found[1] != "" && found[1] != "data:," {
-				t.Errorf("%s leads to %q, which is no file of the site", name, found[1])
+				t.Errorf("%s leads to %q, which is not a file of the site", name, found[1])
 			}
 		}
 	}
@@ -80,7 +80,7 @@ func TestAHandoutLinksToThePageOfAnotherHandoutAndToNoOtherDocument(t *testing.T
 		t.Error("the handout of produce does not lead to that of isr")
 	}
 	if page := texts["failover-handout.html"]; !strings.Contains(page, "The five scenes show") {
-		t.Error("the words of a link that leads nowhere are gone")
+		t.Error("the text of a removed link is missing")
 	}
 }
 
@@ -94,7 +94,7 @@ func TestSiteLoadsNothingExternal(t *testing.T) {
 	}
 }
 
-// maxBytes is what the whole site may have, compressed.
+// maxBytes limits the compressed size of the whole site.
 const maxBytes = 3 << 20
 
 func TestIntegrationTheSiteIsSmall(t *testing.T) {
@@ -125,9 +125,9 @@ func TestMistakesAreShownEscapedWithTheirTraceInThePlayground(t *testing.T) {
 	texts := files(t)
 	for _, track := range tracks.All() {
 		page := texts[track.ID+"-mistakes.html"]
-		for _, words := range track.Catalogue {
-			if !strings.Contains(page, `id="`+words.ID+`"`) {
-				t.Errorf("%s: the page of mistakes has no %s", track.ID, words.ID)
+		for _, metadata := range track.Catalogue {
+			if !strings.Contains(page, `id="`+metadata.ID+`"`) {
+				t.Errorf("%s: the page of mistakes has no %s", track.ID, metadata.ID)
 			}
 		}
 		if strings.Contains(page, "<b>") || !strings.Contains(page, "right &lt;b&gt;") {

@@ -17,7 +17,7 @@ func read(t interface{ Fatalf(string, ...any) }, text string) *List {
 	return list
 }
 
-// download returns a submission as each platform names it.
+// download returns one submission per platform, named as that platform would name it.
 func download(id, first, last string) map[string]Submission {
 	name := first + " " + last
 	return map[string]Submission{
@@ -58,8 +58,8 @@ func TestANameMustAgreeWithTheRowOfAMoodleNumber(t *testing.T) {
 
 func TestTheExactNameOfAnotherStudentOutweighsALongerOne(t *testing.T) {
 	list := read(t, "id,name\n12,Maria Garcia Lopez\n13,Maria Garcia\n")
-	for platform, one := range download("12", "Maria", "Garcia") {
-		if match := list.Matcher(nil).Match(one); len(match.Students) > 0 {
+	for platform, submission := range download("12", "Maria", "Garcia") {
+		if match := list.Matcher(nil).Match(submission); len(match.Students) > 0 {
 			t.Errorf("%s: %+v; want no match", platform, match)
 		}
 	}
@@ -75,7 +75,7 @@ func TestCanvasIDsDecideInCanvasLists(t *testing.T) {
 }
 
 // The class has few distinct words, so that most students share one with another.
-func TestWorkGoesToItsAuthorOrToNobody(t *testing.T) {
+func TestSubmissionMatchesItsAuthorOrNobody(t *testing.T) {
 	var pool [][2]string
 	for _, first := range []string{"Maria", "Mariana", "Li", "José", "Ann"} {
 		for _, last := range []string{"Garcia", "Lopez", "Lin", "Müller"} {
@@ -100,12 +100,12 @@ func TestWorkGoesToItsAuthorOrToNobody(t *testing.T) {
 		if author == idOwner {
 			want = []int{author}
 		}
-		for platform, one := range download(fmt.Sprint(100+idOwner), class[author][0], class[author][1]) {
-			if match := list.Matcher([]Submission{one}).Match(one); !slices.Equal(match.Students, want) {
-				t.Fatalf("%s: %+v goes to %+v; want %v", platform, one, match, want)
+		for platform, submission := range download(fmt.Sprint(100+idOwner), class[author][0], class[author][1]) {
+			if match := list.Matcher([]Submission{submission}).Match(submission); !slices.Equal(match.Students, want) {
+				t.Fatalf("%s: %+v goes to %+v; want %v", platform, submission, match, want)
 			}
-			if possible := list.Possible(one); !slices.Contains(possible, author) || !slices.Contains(possible, idOwner) {
-				t.Fatalf("%s: %+v may be of %v; want %d and %d among them", platform, one, possible, author, idOwner)
+			if possible := list.Possible(submission); !slices.Contains(possible, author) || !slices.Contains(possible, idOwner) {
+				t.Fatalf("%s: %+v may be of %v; want %d and %d among them", platform, submission, possible, author, idOwner)
 			}
 		}
 	})
@@ -119,8 +119,8 @@ func FuzzList(f *testing.F) {
 		if problem != nil {
 			return
 		}
-		one := Submission{ID: "5", Program: program}
-		for _, at := range append(list.Matcher(nil).Match(one).Students, list.Possible(one)...) {
+		submission := Submission{ID: "5", Program: program}
+		for _, at := range append(list.Matcher(nil).Match(submission).Students, list.Possible(submission)...) {
 			if at >= len(list.Students) {
 				t.Fatalf("student %d of %d", at, len(list.Students))
 			}

@@ -28,7 +28,7 @@ func testResult(id string, verdict grader.Verdict) grader.Result {
 	return grader.Result{Schema: grader.Schema, ID: id, Program: id + ".py", Verdict: verdict, Score: 4250, MaxScore: 10000, Mistakes: []grader.Claim{}, Cases: []grader.CaseResult{}}
 }
 
-// journalOf writes a journal of two lines and gives its path and its text.
+// journalOf writes a journal of two lines and returns its path and text.
 func journalOf(t *testing.T) (path, text string) {
 	t.Helper()
 	path = filepath.Join(t.TempDir(), journalFile)
@@ -48,14 +48,14 @@ func TestAJournalReturnsWhatWasRecorded(t *testing.T) {
 	j := openTestJournal(t, path)
 	key, result, err := j.At(j.ByID["ada"])
 	if err != nil || key != (Key{Content: "1"}) || result.Score != 4250 || result.Verdict != grader.Accepted {
-		t.Errorf("it gives %+v, %+v, %v", key, result, err)
+		t.Errorf("At = %+v, %+v, %v", key, result, err)
 	}
 	if !j.IsCurrent("ada", Key{Content: "1"}) || j.IsCurrent("ada", Key{Content: "2"}) || j.IsCurrent("grace", Key{Content: "1"}) {
-		t.Error("a result is current for its own id and key, and for no other")
+		t.Error("IsCurrent must be true only for the recorded id and key")
 	}
 }
 
-// A process that is killed can leave any beginning of its last line.
+// A killed process can leave any prefix of its last line.
 func TestATornLastLineIsDroppedAndTheRestKept(t *testing.T) {
 	path, text := journalOf(t)
 	first := strings.Index(text, "\n") + 1
@@ -79,7 +79,7 @@ func TestATornLastLineIsDroppedAndTheRestKept(t *testing.T) {
 	}
 }
 
-func TestATailOfZerosAsAPowerCutLeavesIsDropped(t *testing.T) {
+func TestTrailingZerosFromAPowerFailureAreDropped(t *testing.T) {
 	path, text := journalOf(t)
 	if err := os.WriteFile(path, []byte(text+strings.Repeat("\x00", 4096)), 0o600); err != nil {
 		t.Fatal(err)
@@ -94,8 +94,8 @@ func TestAnEditedLineIsIgnoredAndReported(t *testing.T) {
 		why   string
 		spoil func(first, second string) string
 		line  int
-		id    string // as the line tells it
-		lost  string // whose result counts no more
+		id    string // the id in the edited line
+		lost  string // the id whose result is discarded
 	}{
 		{"a score was edited", func(first, second string) string {
 			return strings.Replace(first, `"score":42.5`, `"score":100`, 1) + second
@@ -103,19 +103,19 @@ func TestAnEditedLineIsIgnoredAndReported(t *testing.T) {
 		{"the last line was edited", func(first, second string) string {
 			return first + strings.Replace(second, `"score":42.5`, `"score":100`, 1)
 		}, 2, "alan", "alan"},
-		{"it was made somebody else's", func(first, second string) string {
+		{"the id was changed", func(first, second string) string {
 			return first + strings.Replace(second, `"id":"alan"`, `"id":"ada"`, 1)
 		}, 2, "ada", "ada"},
-		{"it was made for another key", func(first, second string) string {
+		{"the key was changed", func(first, second string) string {
 			return strings.Replace(first, `"content":"1"`, `"content":"7"`, 1) + second
 		}, 1, "ada", "ada"},
-		{"the seal is gone", func(first, second string) string {
+		{"the checksum is missing", func(first, second string) string {
 			return first[:strings.LastIndex(first, `,"seal"`)] + "}\n" + second
 		}, 1, "ada", "ada"},
-		{"another line's seal", func(first, second string) string {
+		{"another line's checksum", func(first, second string) string {
 			return first[:strings.LastIndex(first, `,"seal"`)] + second[strings.LastIndex(second, `,"seal"`):] + second
 		}, 1, "ada", "ada"},
-		{"no record any more", func(first, second string) string { return "{\"id\":\n" + first + second }, 1, "", ""},
+		{"invalid JSON", func(first, second string) string { return "{\"id\":\n" + first + second }, 1, "", ""},
 	} {
 		path, text := journalOf(t)
 		first, second, _ := strings.Cut(text, "\n")
@@ -124,15 +124,15 @@ func TestAnEditedLineIsIgnoredAndReported(t *testing.T) {
 		}
 		j := openTestJournal(t, path)
 		if len(j.Invalid) != 1 || j.Invalid[0].Line != test.line || j.Invalid[0].ID != test.id {
-			t.Errorf("%s: doubted is %+v; want line %d, about %q", test.why, j.Invalid, test.line, test.id)
+			t.Errorf("%s: Invalid is %+v; want line %d, about %q", test.why, j.Invalid, test.line, test.id)
 		}
 		for _, id := range []string{"ada", "alan"} {
-			if _, believed := j.ByID[id]; believed != (id != test.lost) && test.why != "it was made somebody else's" {
-				t.Errorf("%s: the result of %s is believed: %t", test.why, id, believed)
+			if _, accepted := j.ByID[id]; accepted != (id != test.lost) && test.why != "the id was changed" {
+				t.Errorf("%s: the result of %s is accepted: %t", test.why, id, accepted)
 			}
 		}
-		if _, believed := j.ByID[test.lost]; believed {
-			t.Errorf("%s: the result of %s is believed", test.why, test.lost)
+		if _, accepted := j.ByID[test.lost]; accepted {
+			t.Errorf("%s: the result of %s is accepted", test.why, test.lost)
 		}
 		if err := j.Close(); err != nil {
 			t.Fatal(err)
@@ -150,7 +150,7 @@ func TestAnInvalidLineIsNotReportedAfterRegrading(t *testing.T) {
 		t.Fatal(err)
 	}
 	if again := openTestJournal(t, path); len(again.Invalid) != 0 || !again.IsCurrent("ada", Key{Content: "1"}) {
-		t.Errorf("doubted is %v, and ada is current: %t; want none, and yes", again.Invalid, again.IsCurrent("ada", Key{Content: "1"}))
+		t.Errorf("Invalid = %v, ada is current: %t; want none and true", again.Invalid, again.IsCurrent("ada", Key{Content: "1"}))
 	}
 }
 
@@ -165,7 +165,6 @@ func TestATornEndIsTruncatedBeforeAnythingIsAdded(t *testing.T) {
 	}
 }
 
-// A result counts only once the disk has it.
 func TestAResultCountsOnlyWhenItsLineIsOnTheDisk(t *testing.T) {
 	path, text := journalOf(t)
 	j := openTestJournal(t, path)
@@ -173,12 +172,12 @@ func TestAResultCountsOnlyWhenItsLineIsOnTheDisk(t *testing.T) {
 	j.sync = func() error {
 		synced++
 		if now, err := os.ReadFile(path); err != nil || len(now) <= len(text) {
-			t.Errorf("the line is not written before it is made last: %d bytes, %v", len(now), err)
+			t.Errorf("the line was not written before the sync: %d bytes, %v", len(now), err)
 		}
 		return full
 	}
 	if err := j.Add("emmy", Key{Content: "3"}, testResult("emmy", grader.Accepted)); !errors.Is(err, full) || synced != 1 {
-		t.Errorf("adding gives %v after %d syncs; want the disk's error after one", err, synced)
+		t.Errorf("Add returned %v after %d syncs; want the disk's error after one", err, synced)
 	}
 	if j.IsCurrent("emmy", Key{Content: "3"}) {
 		t.Error("the result counts although it may be lost")
@@ -189,10 +188,10 @@ func TestTwoRunsCannotShareAJournal(t *testing.T) {
 	path, _ := journalOf(t)
 	openTestJournal(t, path)
 	if _, err := Open(path); !errors.Is(err, ErrBusy) {
-		t.Errorf("the second run gets %v; want to be told that the journal is in use", err)
+		t.Errorf("the second Open returned %v; want ErrBusy", err)
 	}
 	if _, err := OpenReadOnly(path); !errors.Is(err, ErrBusy) {
-		t.Errorf("merge gets %v; want to be told that the journal is in use", err)
+		t.Errorf("OpenReadOnly returned %v; want ErrBusy", err)
 	}
 }
 
@@ -232,14 +231,14 @@ func FuzzNoLineIsAcceptedWithoutAChecksum(f *testing.F) {
 			t.Fatal(err)
 		}
 		if len(j.ByID) > 0 && !bytes.Contains(text, []byte(`"seal":"`)) {
-			t.Fatal("a record without a seal is believed")
+			t.Fatal("a record without a checksum was accepted")
 		}
 		_ = j.Close()
 	})
 }
 
-// A journal that nobody meddles with asks the disk itself: a file that is closed says
-// so, and so does a folder of a kind that cannot be made to last.
+// The default sync functions reach the operating system: they fail for a closed file and for a
+// folder that cannot be synced.
 func TestAJournalSyncsItsFile(t *testing.T) {
 	path, _ := journalOf(t)
 	j, err := Open(path)
@@ -250,20 +249,20 @@ func TestAJournalSyncsItsFile(t *testing.T) {
 		t.Fatal(err)
 	}
 	if err := j.sync(); !errors.Is(err, os.ErrClosed) {
-		t.Errorf("making a closed journal last gives %v", err)
+		t.Errorf("sync of a closed journal returned %v, want ErrClosed", err)
 	}
 	if err := syncFolder(t.TempDir()); err != nil {
 		t.Error(err)
 	}
 	if err := syncFolder("/proc"); err == nil && runtime.GOOS == "linux" {
-		t.Error("a folder of the kernel's was made to last")
+		t.Error("syncFolder of /proc succeeded, want an error")
 	}
 }
 
-// Without its name in the folder a new journal is lost in a power cut, whatever is in it.
+// Unless its folder is synced, a new journal can be lost in a power failure.
 func TestOpenFailsIfTheFolderCannotBeSynced(t *testing.T) {
 	if runtime.GOOS != "linux" {
-		t.Skip("needs a folder that cannot be made to last, which Linux has in /proc")
+		t.Skip("needs a folder that cannot be synced, which Linux has in /proc")
 	}
 	path, _ := journalOf(t)
 	file, err := os.OpenFile(path, os.O_RDWR, 0)
@@ -273,6 +272,6 @@ func TestOpenFailsIfTheFolderCannotBeSynced(t *testing.T) {
 	defer file.Close()
 	j := newJournal("/proc/"+journalFile, file)
 	if err := j.prepare(); err == nil {
-		t.Error("a journal was opened although its folder was not made to last")
+		t.Error("a journal was opened although its folder was not synced")
 	}
 }

@@ -14,8 +14,8 @@ import (
 	"isrgrade/runner"
 )
 
-// A program can write its input, or choose a figure by it: hints of hidden cases
-// repeat neither.
+// A program can leak its input through its output or exit code, so hints about hidden cases quote
+// neither.
 func TestHintsOfHiddenCasesQuoteNothingThatTheProgramChooses(t *testing.T) {
 	const secret = "918273645"
 	for _, test := range []struct {
@@ -51,7 +51,7 @@ func TestOtherReplyGetsNoMissingFieldHint(t *testing.T) {
 	}
 }
 
-// What a program prints elsewhere says that its output does come out.
+// Output in another case proves that the program flushes its buffer.
 func TestNoBufferIsBlamedForALineThatIsMissingInSomeCasesOnly(t *testing.T) {
 	silent := trial.Run{Case: trial.Case{Expected: []string{"a", "b", "c"}}, Verdict: trial.WrongAnswer}
 	silent.First = &trial.Difference{Field: trial.FieldMissing, Expected: "a"}
@@ -70,13 +70,13 @@ func TestNoBufferIsBlamedForALineThatIsMissingInSomeCasesOnly(t *testing.T) {
 	} {
 		for _, d := range detectors("") {
 			if d.id == row.name && d.disprovedBy(row.runs) == row.want {
-				t.Errorf("%s: %s may be told: %v, want %v", row.reason, row.name, !row.want, row.want)
+				t.Errorf("%s: %s is allowed: %v, want %v", row.reason, row.name, !row.want, row.want)
 			}
 		}
 	}
 }
 
-// Node's own frames are more than the lines that are kept.
+// Node's internal stack frames outnumber the lines that are kept.
 func TestStderrTailKeepsNodesError(t *testing.T) {
 	stderr := "leader.js:2\nconsole.log(missing)\n            ^\n\nReferenceError: missing is not defined\n    at Object.<anonymous> (leader.js:2:13)\n" +
 		strings.Repeat("    at Module._load (node:internal/modules/cjs/loader:1091:12)\n", 7) +

@@ -12,13 +12,13 @@ func TestByFault(t *testing.T) {
 	for _, test := range []struct {
 		name           string
 		edit           Edit
-		fault, varying string // of the edit, and of the variable that was seen on the trace of "a"
+		fault, varying string // the expected fault of the edit, and of the variable observed on the trace of "a"
 	}{
 		{"the same fault", Edit{Passes: []string{"a", "b"}, Corrects: true}, "a", "a"},
 		{"two faults", Edit{Passes: []string{"b"}}, "b", "a"},
 		{"half a fix", Edit{}, "", "a"},
 		{"a harmless variable", Edit{Passes: []string{"a"}}, "a", dropped},
-		{"a variable that another fault spoils", Edit{Passes: []string{"b"}, Corrects: true}, "b", ""},
+		{"a variable that another fault corrupts", Edit{Passes: []string{"b"}, Corrects: true}, "b", ""},
 	} {
 		found := Findings{Edits: []Edit{test.edit}, Divergence: &grader.Divergence{Fault: "a"}, Writers: []grader.Location{{Line: 7}}}
 		want := []grader.Location{{Fault: test.fault}, {Line: 7, Fault: test.varying}}

@@ -11,8 +11,9 @@ import (
 	"isrgrade/internal/tier"
 )
 
-// guardCheck runs each statement under the guard, in a scratch folder next to the folder `out`.
-// It prints those that are not refused or allowed as their argument's first character says.
+// guardCheck runs each statement under the guard, in a scratch folder next to the folder `out`. A
+// statement's prefix says whether it should be allowed (+) or refused (-). The script prints those
+// that are handled otherwise.
 const guardCheck = `
 import os, sys
 from locate_guard import Guard, Refused

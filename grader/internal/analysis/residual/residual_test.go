@@ -14,8 +14,8 @@ func TestReorderedRepliesDifferInTheirOrder(t *testing.T) {
 	track := isr.Track()
 	found, _ := track.BuiltIn()
 	run := trial.Run{Case: trial.NewCase(found[0]), Comparison: trial.Comparison{Replies: []string{wanted[1], wanted[0]}}}
-	if one, found := FirstDivergence(&run, wanted); !found || !slices.Equal(one.Fields, []string{orderOfReplies}) {
-		t.Errorf("%v are to blame, want the order", one.Fields)
+	if divergence, found := FirstDivergence(&run, wanted); !found || !slices.Equal(divergence.Fields, []string{orderOfReplies}) {
+		t.Errorf("the fields are %v, want the order of replies", divergence.Fields)
 	}
 }
 
@@ -29,7 +29,7 @@ func TestDifferingFields(t *testing.T) {
 		{"another word", "t=1 FETCH 6 FENCED_LEADER_EPOCH", "t=1 FETCH 6 UNKNOWN_LEADER_EPOCH", kindOfReply},
 	} {
 		if fields := strings.Join(differingFields(row.wanted, row.got), " "); fields != row.fields {
-			t.Errorf("%s: %q are to blame, want %q", row.reason, fields, row.fields)
+			t.Errorf("%s: the fields are %q, want %q", row.reason, fields, row.fields)
 		}
 	}
 }
@@ -51,11 +51,11 @@ func TestDirectionMustHoldForEveryWrongLine(t *testing.T) {
 	for _, row := range []struct{ first, second, direction string }{
 		{"t=1 ISR=5 HW=4 LEO=4", "t=2 ISR=5 HW=4 LEO=4", "too high"},
 		{"t=1 ISR=5 HW=4 LEO=4", "t=2 ISR=5 HW=1 LEO=4", ""},
-		{"t=1 ISR=6 HW=2 LEO=4", wanted[1], ""}, // a broker's id is no amount
+		{"t=1 ISR=6 HW=2 LEO=4", wanted[1], ""}, // a broker id is not a quantity
 	} {
 		run := trial.Run{Case: trial.NewCase(found[0]), Comparison: trial.Comparison{Replies: []string{row.first, row.second}}}
-		one, _ := FirstDivergence(&run, wanted)
-		if got := Describe([]Divergence{one}, nil); got.Direction != row.direction {
+		divergence, _ := FirstDivergence(&run, wanted)
+		if got := Describe([]Divergence{divergence}, nil); got.Direction != row.direction {
 			t.Errorf("%s, %s: %+v", row.first, row.second, got)
 		}
 	}

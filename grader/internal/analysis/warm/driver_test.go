@@ -21,12 +21,12 @@ func TestMain(m *testing.M) {
 }
 
 func openRunner(t *testing.T, level runner.Level) runner.Runner {
-	on, err := runner.Open(t.Context(), runner.Options{Level: level})
+	r, err := runner.Open(t.Context(), runner.Options{Level: level})
 	if err != nil {
 		t.Skip(err)
 	}
-	t.Cleanup(func() { on.Close() })
-	return on
+	t.Cleanup(func() { r.Close() })
+	return r
 }
 
 func writeFile(t *testing.T, folder, name, text string) string {
@@ -39,7 +39,7 @@ func writeFile(t *testing.T, folder, name, text string) string {
 
 // compareWithFresh runs a program warm on two inputs. A fresh process is the oracle for each.
 func compareWithFresh(t *testing.T, level runner.Level, launch driver.Launch, spec runner.Spec, want int) {
-	on := openRunner(t, level)
+	r := openRunner(t, level)
 	session := NewSession(t.Context(), Hosts{First: openRunner(t, level)}, launch, spec, runner.Limits{})
 	defer session.Close()
 	for i, input := range []string{"one\n", "two é\n"} {
@@ -50,14 +50,14 @@ func compareWithFresh(t *testing.T, level runner.Level, launch driver.Launch, sp
 		if err != nil {
 			return
 		}
-		fresh, err := on.Run(t.Context(), spec, []byte(input), runner.Limits{})
+		fresh, err := r.Run(t.Context(), spec, []byte(input), runner.Limits{})
 		if err != nil || behaviorOf(warm) != behaviorOf(fresh) {
 			t.Errorf("run %d: warm %d, %q, %q; fresh %d, %q, %q, %v", i, warm.ExitCode, warm.Stdout, warm.Stderr, fresh.ExitCode, fresh.Stdout, fresh.Stderr, err)
 		}
 	}
 }
 
-// findPython returns a function that gives the command for a file in a folder.
+// findPython returns a function that builds the spec for running a Python file in a folder.
 func findPython(t *testing.T) func(folder, file string) runner.Spec {
 	found, err := exec.Command("python3", "-c", "import sys; print(sys.executable); print(sys.prefix); print(sys.base_prefix)").Output()
 	if err != nil {

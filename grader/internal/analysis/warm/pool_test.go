@@ -13,17 +13,17 @@ import (
 	"isrgrade/runner"
 )
 
-// closable is a host that counts how often it is closed.
-type closable struct {
-	*fake
+// closeCounter is a host that counts how often it is closed.
+type closeCounter struct {
+	*fakeHost
 	closed int
 }
 
-func (c *closable) Close() error { c.closed++; return nil }
+func (c *closeCounter) Close() error { c.closed++; return nil }
 
 func TestPoolAddsServersForWaitingRunsUpToItsMaximum(t *testing.T) {
-	second := &closable{fake: newFake()}
-	hosts := Hosts{First: newFake(), Max: 2, Open: func() (runner.Runner, error) { return second, nil }}
+	second := &closeCounter{fakeHost: newFakeHost()}
+	hosts := Hosts{First: newFakeHost(), Max: 2, Open: func() (runner.Runner, error) { return second, nil }}
 	session := NewSession(t.Context(), hosts, pythonLaunch(pythonSpec("/python", "/main.py")), pythonSpec("/python", "/main.py"), runner.Limits{})
 	p := session.servers
 	one, err := p.acquire()
@@ -46,10 +46,10 @@ func TestPoolAddsServersForWaitingRunsUpToItsMaximum(t *testing.T) {
 	}
 }
 
-// broken is a host whose driver fails, before or after its greeting.
-type broken struct{ *fake }
+// brokenHost is a host whose driver fails, before or after its greeting.
+type brokenHost struct{ *fakeHost }
 
-func (b broken) Run(_ context.Context, spec runner.Spec, _ []byte, _ runner.Limits) (runner.Outcome, error) {
+func (b brokenHost) Run(_ context.Context, spec runner.Spec, _ []byte, _ runner.Limits) (runner.Outcome, error) {
 	fmt.Fprint(spec.Stdin, b.greeting)
 	return runner.Outcome{ExitCode: 1, Stderr: []byte("NameError: oops")}, nil
 }
@@ -57,7 +57,7 @@ func (b broken) Run(_ context.Context, spec runner.Spec, _ []byte, _ runner.Limi
 func TestFailedDriverIsLoggedWithItsStandardError(t *testing.T) {
 	for _, greeting := range []string{"", "ready\n"} {
 		var log strings.Builder
-		hosts := Hosts{First: broken{&fake{greeting: greeting}}}
+		hosts := Hosts{First: brokenHost{&fakeHost{greeting: greeting}}}
 		session := NewSession(debuglog.NewContext(t.Context(), &log), hosts, pythonLaunch(pythonSpec("/python", "/main.py")), pythonSpec("/python", "/main.py"), runner.Limits{})
 		if _, err := session.servers.run(nil); err == nil || !strings.Contains(log.String(), "NameError: oops") {
 			t.Errorf("after %q: the error is %v, and the log %q", greeting, err, log.String())

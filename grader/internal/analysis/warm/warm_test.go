@@ -33,8 +33,9 @@ func record(o runner.Outcome) []byte {
 		o.PeakRSS, len(o.Stdout), len(o.Stderr), o.Stdout, o.Stderr)
 }
 
-// fake is a program that copies its input, unless a map has another answer for it.
-type fake struct {
+// fakeHost simulates a program that copies its input, unless warm or fresh has another answer for
+// it.
+type fakeHost struct {
 	runner.Runner
 	greeting  string
 	warm      map[string][]byte // "exit" ends the driver
@@ -42,13 +43,13 @@ type fake struct {
 	freshRuns []string
 }
 
-func newFake() *fake {
-	return &fake{greeting: "ready\n", warm: map[string][]byte{}, fresh: map[string]runner.Outcome{}}
+func newFakeHost() *fakeHost {
+	return &fakeHost{greeting: "ready\n", warm: map[string][]byte{}, fresh: map[string]runner.Outcome{}}
 }
 
-func (f *fake) Confinement() runner.Confinement { return runner.Confinement{} }
+func (f *fakeHost) Confinement() runner.Confinement { return runner.Confinement{} }
 
-func (f *fake) Run(_ context.Context, spec runner.Spec, input []byte, _ runner.Limits) (runner.Outcome, error) {
+func (f *fakeHost) Run(_ context.Context, spec runner.Spec, input []byte, _ runner.Limits) (runner.Outcome, error) {
 	if spec.Stdin != nil {
 		f.serve(spec.Stdin)
 		return runner.Outcome{}, nil
@@ -60,7 +61,7 @@ func (f *fake) Run(_ context.Context, spec runner.Spec, input []byte, _ runner.L
 	return runner.Outcome{Stdout: input}, nil
 }
 
-func (f *fake) serve(socket *os.File) {
+func (f *fakeHost) serve(socket *os.File) {
 	fmt.Fprint(socket, f.greeting)
 	for {
 		var size int
@@ -79,14 +80,14 @@ func (f *fake) serve(socket *os.File) {
 	}
 }
 
-// play runs each letter as an input, and returns the closed session.
-func (f *fake) play(t *testing.T, inputs string) *Session {
+// runInputs runs each letter as an input, and returns the closed session.
+func (f *fakeHost) runInputs(t *testing.T, inputs string) *Session {
 	spec := pythonSpec("/python", "/main.py")
 	session := NewSession(t.Context(), Hosts{First: f}, pythonLaunch(spec), spec, runner.Limits{})
 	defer session.Close()
-	on := session.Wrap([]runner.Runner{f})[0]
+	r := session.Wrap([]runner.Runner{f})[0]
 	for _, input := range bytes.Split([]byte(inputs), nil) {
-		if _, err := on.Run(t.Context(), spec, input, runner.Limits{}); err != nil {
+		if _, err := r.Run(t.Context(), spec, input, runner.Limits{}); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -96,22 +97,22 @@ func (f *fake) play(t *testing.T, inputs string) *Session {
 func TestWhichRunsAreFresh(t *testing.T) {
 	for _, test := range []struct {
 		name, inputs string
-		change       func(f *fake)
+		change       func(f *fakeHost)
 		want         string
 	}{
-		{"the first", "abcd", func(*fake) {}, "a"},
-		{"a repeated input", "abcbd", func(*fake) {}, "ab"},
-		{"near the CPU limit", "abcd", func(f *fake) { f.warm["b"] = record(runner.Outcome{CPU: 4 * time.Second}) }, "ab"},
-		{"near the memory limit", "abcd", func(f *fake) { f.warm["b"] = record(runner.Outcome{PeakRSS: 500 << 20}) }, "ab"},
-		{"after the driver exits", "abcd", func(f *fake) { f.warm["c"] = []byte("exit") }, "acd"},
-		{"after a malformed answer", "abcd", func(f *fake) { f.warm["c"] = []byte("0 0\n") }, "acd"},
-		{"after a difference", "abcbd", func(f *fake) { f.fresh["b"] = runner.Outcome{} }, "abd"},
-		{"without a driver", "abcd", func(f *fake) { f.greeting = "Traceback\n" }, "abcd"},
+		{"the first", "abcd", func(*fakeHost) {}, "a"},
+		{"a repeated input", "abcbd", func(*fakeHost) {}, "ab"},
+		{"near the CPU limit", "abcd", func(f *fakeHost) { f.warm["b"] = record(runner.Outcome{CPU: 4 * time.Second}) }, "ab"},
+		{"near the memory limit", "abcd", func(f *fakeHost) { f.warm["b"] = record(runner.Outcome{PeakRSS: 500 << 20}) }, "ab"},
+		{"after the driver exits", "abcd", func(f *fakeHost) { f.warm["c"] = []byte("exit") }, "acd"},
+		{"after a malformed answer", "abcd", func(f *fakeHost) { f.warm["c"] = []byte("0 0\n") }, "acd"},
+		{"after a difference", "abcbd", func(f *fakeHost) { f.fresh["b"] = runner.Outcome{} }, "abd"},
+		{"without a driver", "abcd", func(f *fakeHost) { f.greeting = "Traceback\n" }, "abcd"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			f := newFake()
+			f := newFakeHost()
 			test.change(f)
-			f.play(t, test.inputs)
+			f.runInputs(t, test.inputs)
 			if got := strings.Join(f.freshRuns, ""); got != test.want {
 				t.Errorf("fresh runs: got %s, want %s", got, test.want)
 			}
@@ -136,9 +137,9 @@ func TestConfirmFindsEachKindOfDifference(t *testing.T) {
 		{"a limit", runner.Outcome{}, runner.Outcome{Ending: runner.MemoryLimit}, false},
 		{"a slow start", runner.Outcome{}, runner.Outcome{CPU: 4 * time.Second}, false},
 	} {
-		f := newFake()
+		f := newFakeHost()
 		f.warm["b"], f.fresh["b"] = record(test.warm), test.fresh
-		if got := f.play(t, "abc").Confirm(t.Context(), f, [][]byte{[]byte("a"), right}, runner.Limits{}); got != test.want {
+		if got := f.runInputs(t, "abc").Confirm(t.Context(), f, [][]byte{[]byte("a"), right}, runner.Limits{}); got != test.want {
 			t.Errorf("%s: confirmed is %v, want %v", test.name, got, test.want)
 		}
 		if want := []string{"a", "b"}; !slices.Equal(f.freshRuns, want) {
@@ -148,7 +149,7 @@ func TestConfirmFindsEachKindOfDifference(t *testing.T) {
 }
 
 func TestSecretInputNeverReachesTheServer(t *testing.T) {
-	f, spec := newFake(), pythonSpec("/python", "/main.py")
+	f, spec := newFakeHost(), pythonSpec("/python", "/main.py")
 	session := NewSession(t.Context(), Hosts{First: f}, pythonLaunch(spec), spec, runner.Limits{})
 	defer session.Close()
 	spec.Secret = true
@@ -171,7 +172,7 @@ func TestOtherCommandsHaveNoSession(t *testing.T) {
 		{driver.Launch{}, file},                            // an explicit command
 		{driver.Launch{Interpreter: "/java", Flags: []string{"-jar"}, Main: "leader.jar"}, runner.Spec{Argv: []string{"/java", "-jar", "leader.jar"}}},
 	} {
-		if NewSession(t.Context(), Hosts{First: newFake()}, test.launch, test.spec, runner.Limits{}) != nil {
+		if NewSession(t.Context(), Hosts{First: newFakeHost()}, test.launch, test.spec, runner.Limits{}) != nil {
 			t.Errorf("%v has a session", test.spec.Argv)
 		}
 	}

@@ -23,26 +23,26 @@ import (
 // narrowLimits keep the tests of bombs quick.
 func narrowLimits() Limits { return Limits{Packed: 1 << 20, Unpacked: 4 << 20, Items: 100} }
 
-// packed is one item of an archive under test.
-type packed struct {
+// testItem is one item of a test archive.
+type testItem struct {
 	name string
 	mode fs.FileMode
 	link string
 	text string
 }
 
-func zipOf(t testing.TB, items ...packed) []byte {
+func zipOf(t testing.TB, items ...testItem) []byte {
 	t.Helper()
 	var out bytes.Buffer
 	w := zip.NewWriter(&out)
-	for _, one := range items {
-		header := &zip.FileHeader{Name: one.name, Method: zip.Deflate}
-		header.SetMode(one.mode)
+	for _, item := range items {
+		header := &zip.FileHeader{Name: item.name, Method: zip.Deflate}
+		header.SetMode(item.mode)
 		entry, err := w.CreateHeader(header)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if _, err := io.WriteString(entry, one.text+one.link); err != nil {
+		if _, err := io.WriteString(entry, item.text+item.link); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -53,13 +53,13 @@ func zipOf(t testing.TB, items ...packed) []byte {
 }
 
 // tarOf packs items; kind, when not 0, overrides what the mode says.
-func tarOf(t testing.TB, kind byte, items ...packed) []byte {
+func tarOf(t testing.TB, kind byte, items ...testItem) []byte {
 	t.Helper()
 	var out bytes.Buffer
 	w := tar.NewWriter(&out)
-	for _, one := range items {
-		header := &tar.Header{Name: one.name, Mode: int64(one.mode.Perm()), Size: int64(len(one.text)), Linkname: one.link, Typeflag: tar.TypeReg}
-		if one.mode.IsDir() {
+	for _, item := range items {
+		header := &tar.Header{Name: item.name, Mode: int64(item.mode.Perm()), Size: int64(len(item.text)), Linkname: item.link, Typeflag: tar.TypeReg}
+		if item.mode.IsDir() {
 			header.Typeflag = tar.TypeDir
 		}
 		if kind != 0 {
@@ -68,7 +68,7 @@ func tarOf(t testing.TB, kind byte, items ...packed) []byte {
 		if err := w.WriteHeader(header); err != nil {
 			t.Fatal(err)
 		}
-		if _, err := io.WriteString(w, one.text); err != nil {
+		if _, err := io.WriteString(w, item.text); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -95,38 +95,39 @@ func gzipped(t testing.TB, content []byte) []byte {
 // another one, and fails the test if anything appears outside of it.
 func unpackBytes(t testing.TB, name string, content []byte) (string, error) {
 	t.Helper()
-	around := t.TempDir()
-	file, target := filepath.Join(around, name), filepath.Join(around, "target")
+	parent := t.TempDir()
+	file, target := filepath.Join(parent, name), filepath.Join(parent, "target")
 	if err := errors.Join(os.WriteFile(file, content, 0o644), os.Mkdir(target, 0o755)); err != nil {
 		t.Fatal(err)
 	}
 	err := NewUnpacker(narrowLimits()).Unpack(file, target)
-	outside, readErr := os.ReadDir(around)
+	outside, readErr := os.ReadDir(parent)
 	if readErr != nil || len(outside) != 2 {
 		t.Errorf("around the target are %v (%v); want the archive and the target alone", outside, readErr)
 	}
 	return target, err
 }
 
-// zipList is a zip of empty files: its list, and the end that says how many they are.
-func zipList(count, told int) []byte {
+// zipDirectory returns a zip with count empty files in its central directory and the declared count
+// in its end record.
+func zipDirectory(count, declared int) []byte {
 	header := make([]byte, 46, 47)
 	copy(header, "PK\x01\x02")
 	header[28] = 1 // length of the name
 	list := bytes.Repeat(append(header, 'a'), count)
 	end := make([]byte, 22)
 	copy(end, "PK\x05\x06")
-	binary.LittleEndian.PutUint16(end[8:], uint16(told))
-	binary.LittleEndian.PutUint16(end[10:], uint16(told))
+	binary.LittleEndian.PutUint16(end[8:], uint16(declared))
+	binary.LittleEndian.PutUint16(end[10:], uint16(declared))
 	binary.LittleEndian.PutUint32(end[12:], uint32(len(list)))
 	return append(list, end...)
 }
 
-// The number of files in a zip is told modulo 65,536, and may be a lie.
+// A zip declares its number of files modulo 65,536, and the number may be false.
 func TestIntegrationAZipWithAMillionFilesIsRefusedBeforeItsListIsInMemory(t *testing.T) {
 	tier.Integration(t)
-	for _, told := range []int{1_300_000, 5} {
-		content := zipList(1_300_000, told)
+	for _, declared := range []int{1_300_000, 5} {
+		content := zipDirectory(1_300_000, declared)
 		folder := t.TempDir()
 		file := filepath.Join(folder, "a.zip")
 		if err := os.WriteFile(file, content, 0o644); err != nil {
@@ -147,7 +148,7 @@ func TestIntegrationAZipWithAMillionFilesIsRefusedBeforeItsListIsInMemory(t *tes
 }
 
 func TestAnArchiveIsUnpackedWithItsFoldersAndPermissions(t *testing.T) {
-	items := []packed{
+	items := []testItem{
 		{name: "project/", mode: fs.ModeDir | 0o755},
 		{name: "project/run.sh", mode: 0o755, text: "#!/bin/sh\n"},
 		{name: "project/deep/er/leader.py", mode: 0o644, text: "print()\n"},
@@ -161,14 +162,14 @@ func TestAnArchiveIsUnpackedWithItsFoldersAndPermissions(t *testing.T) {
 			t.Errorf("%s: %v", name, err)
 			continue
 		}
-		for _, one := range items[1:] {
-			text, err := os.ReadFile(filepath.Join(target, one.name))
-			if err != nil || string(text) != one.text {
-				t.Errorf("%s: %s holds %q (%v); want %q", name, one.name, text, err, one.text)
+		for _, item := range items[1:] {
+			text, err := os.ReadFile(filepath.Join(target, item.name))
+			if err != nil || string(text) != item.text {
+				t.Errorf("%s: %s holds %q (%v); want %q", name, item.name, text, err, item.text)
 			}
-			info, err := os.Stat(filepath.Join(target, one.name))
-			if err != nil || info.Mode().Perm()&0o100 != one.mode&0o100 {
-				t.Errorf("%s: %s has the mode %v (%v); want that of %v", name, one.name, info.Mode(), err, one.mode)
+			info, err := os.Stat(filepath.Join(target, item.name))
+			if err != nil || info.Mode().Perm()&0o100 != item.mode&0o100 {
+				t.Errorf("%s: %s has the mode %v (%v); want that of %v", name, item.name, info.Mode(), err, item.mode)
 			}
 		}
 	}
@@ -176,8 +177,8 @@ func TestAnArchiveIsUnpackedWithItsFoldersAndPermissions(t *testing.T) {
 
 func TestNamesFromOtherSystemsAreUnderstood(t *testing.T) {
 	target, err := unpackBytes(t, "a.zip", zipOf(t,
-		packed{name: `project\leader.py`, mode: 0o644, text: "x"}, packed{name: "__MACOSX/._leader.py", mode: 0o644, text: "junk"},
-		packed{name: "project/.DS_Store", mode: 0o644, text: "junk"}))
+		testItem{name: `project\leader.py`, mode: 0o644, text: "x"}, testItem{name: "__MACOSX/._leader.py", mode: 0o644, text: "junk"},
+		testItem{name: "project/.DS_Store", mode: 0o644, text: "junk"}))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -189,23 +190,23 @@ func TestNamesFromOtherSystemsAreUnderstood(t *testing.T) {
 		return err
 	})
 	if err != nil || !slices.Equal(found, []string{"/project/leader.py"}) {
-		t.Errorf("unpacked are %q (%v); want the program alone", found, err)
+		t.Errorf("unpacked %q (%v); want the program alone", found, err)
 	}
 }
 
 func TestAHostileArchiveIsRefusedAndNothingLeavesItsFolder(t *testing.T) {
-	many := make([]packed, narrowLimits().Items+1)
+	many := make([]testItem, narrowLimits().Items+1)
 	for i := range many {
-		many[i] = packed{name: fmt.Sprintf("f%d", i), mode: 0o644}
+		many[i] = testItem{name: fmt.Sprintf("f%d", i), mode: 0o644}
 	}
-	wide := make([]packed, narrowLimits().Items/maxDepth+1) // few files, too many folders around them
+	wide := make([]testItem, narrowLimits().Items/maxDepth+1) // few files, too many folders around them
 	for i := range wide {
-		wide[i] = packed{name: fmt.Sprintf("w%d/", i) + strings.Repeat("d/", maxDepth-1) + "a", mode: 0o644}
+		wide[i] = testItem{name: fmt.Sprintf("w%d/", i) + strings.Repeat("d/", maxDepth-1) + "a", mode: 0o644}
 	}
-	deep := packed{name: strings.Repeat("d/", maxDepth+1) + "a", mode: 0o644}
-	ordinary := packed{name: "a", mode: 0o644, text: "x"}
+	deep := testItem{name: strings.Repeat("d/", maxDepth+1) + "a", mode: 0o644}
+	ordinary := testItem{name: "a", mode: 0o644, text: "x"}
 	bomb := strings.Repeat("0", int(narrowLimits().Unpacked)+1)
-	damaged := zipOf(t, packed{name: "a", mode: 0o644, text: strings.Repeat("hello ", 100)})
+	damaged := zipOf(t, testItem{name: "a", mode: 0o644, text: strings.Repeat("hello ", 100)})
 	damaged[40] ^= 0xff
 	locked := zipOf(t, ordinary)
 	markEncrypted(locked)
@@ -213,34 +214,34 @@ func TestAHostileArchiveIsRefusedAndNothingLeavesItsFolder(t *testing.T) {
 		why, name string
 		content   []byte
 	}{
-		{"out of the folder", "a.zip", zipOf(t, packed{name: "../evil", mode: 0o644, text: "x"})},
-		{"out of the folder, from inside", "a.zip", zipOf(t, packed{name: "a/../../evil", mode: 0o644, text: "x"})},
-		{"out of the folder, as Windows writes it", "a.zip", zipOf(t, packed{name: `..\evil`, mode: 0o644, text: "x"})},
-		{"an absolute name", "a.zip", zipOf(t, packed{name: "/etc/evil", mode: 0o644, text: "x"})},
-		{"a drive", "a.zip", zipOf(t, packed{name: "C:/evil", mode: 0o644, text: "x"})},
-		{"a link", "a.zip", zipOf(t, packed{name: "a", mode: fs.ModeSymlink | 0o777, link: "/etc/passwd"})},
-		{"a device", "a.zip", zipOf(t, packed{name: "a", mode: fs.ModeDevice | 0o644})},
-		{"a pipe", "a.zip", zipOf(t, packed{name: "a", mode: fs.ModeNamedPipe | 0o644})},
+		{"out of the folder", "a.zip", zipOf(t, testItem{name: "../evil", mode: 0o644, text: "x"})},
+		{"out of the folder, from inside", "a.zip", zipOf(t, testItem{name: "a/../../evil", mode: 0o644, text: "x"})},
+		{"out of the folder, as Windows writes it", "a.zip", zipOf(t, testItem{name: `..\evil`, mode: 0o644, text: "x"})},
+		{"an absolute name", "a.zip", zipOf(t, testItem{name: "/etc/evil", mode: 0o644, text: "x"})},
+		{"a drive", "a.zip", zipOf(t, testItem{name: "C:/evil", mode: 0o644, text: "x"})},
+		{"a link", "a.zip", zipOf(t, testItem{name: "a", mode: fs.ModeSymlink | 0o777, link: "/etc/passwd"})},
+		{"a device", "a.zip", zipOf(t, testItem{name: "a", mode: fs.ModeDevice | 0o644})},
+		{"a pipe", "a.zip", zipOf(t, testItem{name: "a", mode: fs.ModeNamedPipe | 0o644})},
 		{"too many files", "a.zip", zipOf(t, many...)},
 		{"too many folders around its files", "a.zip", zipOf(t, wide...)},
 		{"too many folders around its files", "a.tar", tarOf(t, 0, wide...)},
 		{"folders too deep in one another", "a.zip", zipOf(t, deep)},
 		{"folders too deep in one another", "a.tar", tarOf(t, 0, deep)},
-		{"a bomb", "a.zip", zipOf(t, packed{name: "a", mode: 0o644, text: bomb})},
+		{"a bomb", "a.zip", zipOf(t, testItem{name: "a", mode: 0o644, text: bomb})},
 		{"damaged content", "a.zip", damaged},
 		{"encrypted", "a.zip", locked},
 		{"no archive", "a.zip", []byte("hello")},
 		{"two files of one name", "a.zip", zipOf(t, ordinary, ordinary)},
-		{"a file in the place of a folder", "a.zip", zipOf(t, ordinary, packed{name: "a/b", mode: 0o644})},
-		{"a folder in the place of a file", "a.zip", zipOf(t, packed{name: "a/b", mode: 0o644}, ordinary)},
-		{"a name that no disk takes", "a.zip", zipOf(t, packed{name: strings.Repeat("n", 300), mode: 0o644})},
-		{"out of the folder", "a.tar", tarOf(t, 0, packed{name: "../evil", mode: 0o644, text: "x"})},
-		{"an absolute name", "a.tar", tarOf(t, 0, packed{name: "/etc/evil", mode: 0o644, text: "x"})},
-		{"a symbolic link", "a.tar", tarOf(t, tar.TypeSymlink, packed{name: "a", link: "/etc/passwd"})},
-		{"a hard link", "a.tar", tarOf(t, tar.TypeLink, packed{name: "a", link: "/etc/passwd"})},
-		{"a device", "a.tar", tarOf(t, tar.TypeChar, packed{name: "a"})},
-		{"a pipe", "a.tar", tarOf(t, tar.TypeFifo, packed{name: "a"})},
-		{"a bomb", "a.tar.gz", gzipped(t, tarOf(t, 0, packed{name: "a", mode: 0o644, text: bomb}))},
+		{"a file in the place of a folder", "a.zip", zipOf(t, ordinary, testItem{name: "a/b", mode: 0o644})},
+		{"a folder in the place of a file", "a.zip", zipOf(t, testItem{name: "a/b", mode: 0o644}, ordinary)},
+		{"a name that no disk takes", "a.zip", zipOf(t, testItem{name: strings.Repeat("n", 300), mode: 0o644})},
+		{"out of the folder", "a.tar", tarOf(t, 0, testItem{name: "../evil", mode: 0o644, text: "x"})},
+		{"an absolute name", "a.tar", tarOf(t, 0, testItem{name: "/etc/evil", mode: 0o644, text: "x"})},
+		{"a symbolic link", "a.tar", tarOf(t, tar.TypeSymlink, testItem{name: "a", link: "/etc/passwd"})},
+		{"a hard link", "a.tar", tarOf(t, tar.TypeLink, testItem{name: "a", link: "/etc/passwd"})},
+		{"a device", "a.tar", tarOf(t, tar.TypeChar, testItem{name: "a"})},
+		{"a pipe", "a.tar", tarOf(t, tar.TypeFifo, testItem{name: "a"})},
+		{"a bomb", "a.tar.gz", gzipped(t, tarOf(t, 0, testItem{name: "a", mode: 0o644, text: bomb}))},
 		{"cut off", "a.tar.gz", gzipped(t, tarOf(t, 0, ordinary))[:60]},
 		{"no gzip", "a.tgz", []byte("hello")},
 	} {
@@ -259,7 +260,7 @@ func TestAHostileArchiveIsRefusedAndNothingLeavesItsFolder(t *testing.T) {
 
 func TestFoldersDownToTheLimitAreUnpackedAndCountedOnce(t *testing.T) {
 	inside := strings.Repeat("d/", maxDepth)
-	items := []packed{{name: inside + "a", mode: 0o644}, {name: inside + "b", mode: 0o644}, {name: inside, mode: fs.ModeDir | 0o755}}
+	items := []testItem{{name: inside + "a", mode: 0o644}, {name: inside + "b", mode: 0o644}, {name: inside, mode: fs.ModeDir | 0o755}}
 	target, err := unpackBytes(t, "a.zip", zipOf(t, items...))
 	if err != nil {
 		t.Fatal(err)
@@ -269,15 +270,15 @@ func TestFoldersDownToTheLimitAreUnpackedAndCountedOnce(t *testing.T) {
 	}
 }
 
-// A refused archive must not have filled the disk before.
+// The archive must be refused before it can fill the disk.
 func TestADeepArchiveMakesNoFolder(t *testing.T) {
-	target, err := unpackBytes(t, "a.tar.gz", gzipped(t, tarOf(t, 0, packed{name: strings.Repeat("d/", 25_000) + "a", mode: 0o644})))
+	target, err := unpackBytes(t, "a.tar.gz", gzipped(t, tarOf(t, 0, testItem{name: strings.Repeat("d/", 25_000) + "a", mode: 0o644})))
 	var refused *RefusedError
 	if !errors.As(err, &refused) {
 		t.Errorf("the error is %v; want a refusal", err)
 	}
 	if left, err := os.ReadDir(target); err != nil || len(left) > 0 {
-		t.Errorf("%v were made (%v); want nothing", left, err)
+		t.Errorf("%v were created (%v); want nothing", left, err)
 	}
 }
 
@@ -309,16 +310,16 @@ func TestInternalErrorsAreNotRefusals(t *testing.T) {
 		&fs.PathError{Op: "open", Path: "a", Err: fs.ErrPermission},
 	} {
 		var refused *RefusedError
-		if sorted := (&Unpacker{}).writeError("a", err); errors.As(sorted, &refused) {
-			t.Errorf("%v is blamed on the archive: %v", err, sorted)
+		if classified := (&Unpacker{}).writeError("a", err); errors.As(classified, &refused) {
+			t.Errorf("%v is blamed on the archive: %v", err, classified)
 		}
 	}
 }
 
 func FuzzAnArchiveNeverLeavesItsFolder(f *testing.F) {
-	f.Add("a.zip", zipOf(f, packed{name: "a/b.py", mode: 0o644, text: "x"}))
-	f.Add("a.tar", tarOf(f, 0, packed{name: "../b", mode: 0o644, text: "x"}))
-	f.Add("a.tgz", gzipped(f, tarOf(f, 0, packed{name: "a", mode: 0o755, text: "x"})))
+	f.Add("a.zip", zipOf(f, testItem{name: "a/b.py", mode: 0o644, text: "x"}))
+	f.Add("a.tar", tarOf(f, 0, testItem{name: "../b", mode: 0o644, text: "x"}))
+	f.Add("a.tgz", gzipped(f, tarOf(f, 0, testItem{name: "a", mode: 0o755, text: "x"})))
 	f.Add("a.7z", sevenZipOf("a.c", "x"))
 	f.Fuzz(func(t *testing.T, name string, content []byte) {
 		if filepath.Base(name) != name || strings.ContainsAny(name, "\x00/") || len(name) > 100 || name == "target" {
@@ -330,7 +331,7 @@ func FuzzAnArchiveNeverLeavesItsFolder(f *testing.F) {
 		_, err := unpackBytes(t, name, content)
 		var refused *RefusedError
 		if err != nil && !errors.As(err, &refused) {
-			t.Errorf("an archive made an error of our own: %v", err)
+			t.Errorf("got %v, want nil or a refusal", err)
 		}
 	})
 }

@@ -51,7 +51,7 @@ func xzOf(t *testing.T, content []byte) []byte {
 }
 
 func TestFormatsAndCodePagesAreRead(t *testing.T) {
-	file := func(name string) packed { return packed{name: name, mode: 0o644, text: "x"} }
+	file := func(name string) testItem { return testItem{name: name, mode: 0o644, text: "x"} }
 	for _, test := range []struct {
 		name    string
 		content []byte
@@ -96,7 +96,7 @@ func TestARefusalNamesItsCause(t *testing.T) {
 
 func TestLimitsHoldForAllArchivesTogether(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "a.zip")
-	if err := os.WriteFile(file, zipOf(t, packed{name: "a", mode: 0o644, text: "123456"}), 0o644); err != nil {
+	if err := os.WriteFile(file, zipOf(t, testItem{name: "a", mode: 0o644, text: "123456"}), 0o644); err != nil {
 		t.Fatal(err)
 	}
 	u := NewUnpacker(Limits{Packed: 1 << 20, Unpacked: 10, Items: 10})
@@ -119,7 +119,7 @@ func TestADamaged7zHeaderIsAlwaysARefusal(t *testing.T) {
 func TestAValidXZFileIsNeverCalledDamaged(t *testing.T) {
 	// The block header, as the xz format's specification describes it, follows 12 bytes of stream header.
 	withBlockHeader := func(header string) []byte {
-		content := xzOf(t, tarOf(t, 0, packed{name: "a.c", text: "x"}))
+		content := xzOf(t, tarOf(t, 0, testItem{name: "a.c", text: "x"}))
 		copy(content[12:], binary.LittleEndian.AppendUint32([]byte(header), crc32.ChecksumIEEE([]byte(header))))
 		return content
 	}
@@ -136,13 +136,13 @@ func TestAValidXZFileIsNeverCalledDamaged(t *testing.T) {
 func TestSkippedAndBadItemsDoNotRefuseATar(t *testing.T) {
 	file, target := filepath.Join(t.TempDir(), "a.tar.gz"), t.TempDir()
 	large := strings.Repeat("0", 2*int(narrowLimits().Unpacked))
-	content := tarOf(t, 0, packed{name: "venv", text: large}, packed{name: "../up"}, packed{name: "1:2 notes"}, packed{name: "a.c", text: "x"})
+	content := tarOf(t, 0, testItem{name: "venv", text: large}, testItem{name: "../up"}, testItem{name: "1:2 notes"}, testItem{name: "a.c", text: "x"})
 	if err := os.WriteFile(file, gzipped(t, content), 0o644); err != nil {
 		t.Fatal(err)
 	}
 	u, bad := NewUnpacker(narrowLimits()), ""
 	u.OnBadItem = func(name string, _ *RefusedError) { bad += name }
-	err := u.UnpackExcept(file, target, func(one Item) bool { return one.Name == "venv" })
+	err := u.UnpackExcept(file, target, func(item Item) bool { return item.Name == "venv" })
 	if entries, _ := os.ReadDir(target); err != nil || len(entries) != 2 || bad != "../up" {
 		t.Errorf("unpacked %v and left out %q (%v); want two files and ../up", entries, bad, err)
 	}

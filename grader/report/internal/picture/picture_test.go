@@ -71,7 +71,7 @@ func TestPictureGivesEqualTimesOneTick(t *testing.T) {
 		t.Errorf("two commands at t=100 have the tick %+v", second)
 	}
 	if p.Columns[2].From != p.Columns[1].To {
-		t.Error("two commands at t=100 do not stand side by side")
+		t.Error("two commands at t=100 are not adjacent")
 	}
 }
 
@@ -93,7 +93,7 @@ func TestPictureMarksTheFirstDivergence(t *testing.T) {
 		t.Fatalf("the divergence is %+v", p.Divergence)
 	}
 	if expected, actual := p.Divergence.Expected.Parts, p.Divergence.Actual.Parts; expected[1].Text != "HW=4" || actual[1].Text != "HW=2" || len(actual) != 6 {
-		t.Errorf("marked are %+v and %+v", expected, actual)
+		t.Errorf("the marked parts are %+v and %+v", expected, actual)
 	}
 	if len(p.Divergence.Offsets) != 1 || p.Divergence.Offsets[0].Text != "says: HW 2" {
 		t.Errorf("the offsets that the program claims are %+v", p.Divergence.Offsets)
@@ -102,11 +102,11 @@ func TestPictureMarksTheFirstDivergence(t *testing.T) {
 		t.Errorf("the members that the program claims are %+v", p.Divergence.Members)
 	}
 	if p.Divergence.Badge != "WRITES=NOT_ENOUGH_REPLICAS" {
-		t.Errorf("of writes it says %q", p.Divergence.Badge)
+		t.Errorf("the badge is %q", p.Divergence.Badge)
 	}
 }
 
-// The words once stood on the line of an LEO, which struck them through.
+// Badges must not overlap each other or leave their lane.
 func TestPictureBadgesDoNotOverlap(t *testing.T) {
 	for _, actual := range []string{
 		"t=550 LEO=4 HW=2 ISR=5,6 WRITES=OK", "t=550 LEO=9 HW=9 ISR=5,6 WRITES=OK",
@@ -141,7 +141,7 @@ func TestPictureLeavesOutTheStartOfALongTrace(t *testing.T) {
 	}
 }
 
-func TestPictureSaysTheLessonsNumbers(t *testing.T) {
+func TestPictureStateMatchesTheLesson(t *testing.T) {
 	p := Draw(Scene{Trace: parsed(t, lessonTrace)})
 	want := []string{
 		"HW 4. ISR 5,6.",
@@ -162,7 +162,7 @@ func TestPicturePathRunsRightThenUp(t *testing.T) {
 	}
 }
 
-func TestPictureKeepsItsOrder(t *testing.T) {
+func TestPictureLayoutInvariants(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		trace := drawTrace(t)
 		p := Draw(Scene{Trace: trace, Line: rapid.IntRange(0, 3).Draw(t, "line"), Expected: "HW=1", Actual: rapid.SampledFrom([]string{"", "LEO=9 HW=9223372036854775807", "ISR="}).Draw(t, "actual")})
@@ -174,7 +174,7 @@ func TestPictureKeepsItsOrder(t *testing.T) {
 				after := steps[k].After.Brokers[i]
 				leo, hw := lane.LEO[k+1].Y, lane.HW[k+1].Y
 				if (after.LEO >= after.HW) != (leo <= hw) {
-					t.Fatalf("LEO %d and HW %d stand at %d and %d", after.LEO, after.HW, leo, hw)
+					t.Fatalf("LEO %d and HW %d are drawn at %d and %d", after.LEO, after.HW, leo, hw)
 				}
 			}
 		}
@@ -187,11 +187,11 @@ func checkColumns(t *rapid.T, p Picture) {
 			t.Fatalf("column %d runs from %d over %d to %d", i, col.From, col.X, col.To)
 		}
 		if col.PanelX < 0 || col.PanelX+panelWidth > p.Width {
-			t.Fatalf("the words of column %d begin at %d of %d", i, col.PanelX, p.Width)
+			t.Fatalf("the panel of column %d begins at %d of %d", i, col.PanelX, p.Width)
 		}
 	}
 	if p.StateY(p.PanelLines-1) > p.Height {
-		t.Fatalf("the words end below %d", p.Height)
+		t.Fatalf("the panel ends below %d", p.Height)
 	}
 }
 
@@ -205,12 +205,12 @@ func checkLane(t *rapid.T, p Picture, l lane) {
 	}
 	for i, one := range l.InISR {
 		if one.Width() < 0 || i > 0 && one.From < l.InISR[i-1].To {
-			t.Fatalf("the stretches in the ISR overlap: %v", l.InISR)
+			t.Fatalf("the ISR spans overlap: %v", l.InISR)
 		}
 	}
 }
 
-// drawTrace makes a valid trace of at most 30 commands.
+// drawTrace generates a valid trace of at most 30 commands.
 func drawTrace(t *rapid.T) *cases.Trace {
 	followers := rapid.IntRange(0, 3).Draw(t, "followers")
 	config := reference.Config{LagMax: rapid.Int64Range(0, 9).Draw(t, "lag"), MinISR: 1, Replicas: []int64{5, 6, 7, 8}[:followers+1]}

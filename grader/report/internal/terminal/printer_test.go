@@ -27,17 +27,17 @@ func TestLinesFitIntoEightyColumns(t *testing.T) {
 	})
 }
 
-func TestExpectedStandsAboveActualWithTheDifferingFieldMarked(t *testing.T) {
+func TestFieldComparisonMarksDifferingFields(t *testing.T) {
 	for _, test := range []struct{ reason, expected, actual, want string }{
 		{
-			"fields stay below each other",
+			"fields are aligned",
 			"t=550 LEO=4 HW=4 ISR=5,6 WRITES=OK", "t=550 LEO=4 HW=2 ISR=5,6,7 WRITES=OK",
 			"    expected  t=550 LEO=4 HW=4 ISR=5,6   WRITES=OK\n" +
 				"    actual    t=550 LEO=4 HW=2 ISR=5,6,7 WRITES=OK\n" +
 				"                          ^^^^ ^^^^^^^^^\n",
 		},
 		{
-			"a tab and a carriage return are seen",
+			"a tab and a carriage return are visible",
 			"t=1 LEO=0 HW=0 ISR=5 WRITES=OK", "t=1 LEO=0 HW=0 ISR=5 WRITES=OK\t\r",
 			"    expected  t=1 LEO=0 HW=0 ISR=5 WRITES=OK\n" +
 				"    actual    t=1 LEO=0 HW=0 ISR=5 WRITES=OK␉␍\n" +
@@ -75,7 +75,7 @@ func TestExpectedStandsAboveActualWithTheDifferingFieldMarked(t *testing.T) {
 	}
 }
 
-func TestABarIsFullOnlyForAllAndEmptyOnlyForNothing(t *testing.T) {
+func TestBarIsFullOrEmptyOnlyAtTheExtremes(t *testing.T) {
 	for _, test := range []struct {
 		part grader.Points
 		want string

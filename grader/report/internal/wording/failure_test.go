@@ -6,7 +6,7 @@ import (
 	"isrgrade/grader"
 )
 
-// What a page tells people to type must be about their track, and say it once.
+// The command that a page suggests must select the result's track, exactly once.
 func TestReplayCommandNamesTheTrackOnce(t *testing.T) {
 	for _, row := range []struct{ track, command, replayed, words, replay string }{
 		{"isr", "isrgrade check leader.py", "--case 1-log/a", "", "isrgrade check --case 1-log/a leader.py"},
@@ -15,7 +15,7 @@ func TestReplayCommandNamesTheTrackOnce(t *testing.T) {
 	} {
 		result := grader.Result{Track: row.track, Command: row.command, Program: "leader.py"}
 		if got := TrackFlag(result); got != row.words {
-			t.Errorf("%s, %q: the words are %q, want %q", row.track, row.command, got, row.words)
+			t.Errorf("%s, %q: TrackFlag = %q, want %q", row.track, row.command, got, row.words)
 		}
 		if got := ReplayCommand(result, &grader.Evidence{Replayed: row.replayed}); got != row.replay {
 			t.Errorf("%s, %q: the replay is %q, want %q", row.track, row.command, got, row.replay)

@@ -20,7 +20,7 @@ func TestMarkLinesMarksEveryWordThatDiffers(t *testing.T) {
 		{"every field that differs", answer, "t=7 LEO=4 HW=4 ISR=5 WRITES=NO",
 			line(wrong("t=6"), right(" LEO=4 HW=4 "), wrong("ISR=5,6"), right(" "), wrong("WRITES=OK")),
 			line(wrong("t=7"), right(" LEO=4 HW=4 "), wrong("ISR=5"), right(" "), wrong("WRITES=NO"))},
-		{"other fields: from where they part", answer, "t=6 Leo=4",
+		{"different fields are marked from the first difference", answer, "t=6 Leo=4",
 			line(right("t=6 L"), wrong("EO=4 HW=4 ISR=5,6 WRITES=OK")), line(right("t=6 L"), wrong("eo=4"))},
 		{"a missing line", answer, "", line(wrong(answer)), MarkedLine{Absent: "no line"}},
 		{"an extra line", "", "debug", MarkedLine{Absent: "no further line"}, line(wrong("debug"))},

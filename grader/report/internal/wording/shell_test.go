@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// A shell itself says what it makes of the word.
+// A real shell is the oracle.
 func TestShellTakesTheWordAsItIs(t *testing.T) {
 	for _, word := range []string{
 		"leader.py", "", "two words", "it's", `"`, "a;touch b", "$(touch b)", "`touch b`", "a\\nb", "*", "~", "#x", "&", "|", ">", "!", "ünïcode", "a\nb",
@@ -17,7 +17,7 @@ func TestShellTakesTheWordAsItIs(t *testing.T) {
 	}
 }
 
-// A shell that somebody types into expands more than one that runs a script.
+// An interactive shell expands more than one that runs a script.
 func TestShellWordIsQuotedForInteractiveShells(t *testing.T) {
 	for _, word := range []string{"wow!.py", "~ada", "a{b,c}", "a^b", "a[b]", "a?"} {
 		if got := ShellWord(word); got != "'"+word+"'" {
