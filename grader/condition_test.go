@@ -54,7 +54,7 @@ func TestTheNarrowestTrueConditionIsFound(t *testing.T) {
 		"hw-rises":            func(_ *isr.Config, s *isr.State) bool { return s.HW > 0 },
 		"writes-refused":      func(c *isr.Config, s *isr.State) bool { return s.ISRSize() < c.MinISR },
 	} {
-		if found := conditionOf(t, programOf(wrongWhen(isr.Lesson(), test)), 100); found == nil || found.ID != id || found.Besides {
+		if found := conditionOf(t, programOf(wrongWhen(isr.CorrectRules(), test)), 100); found == nil || found.ID != id || found.Besides {
 			t.Errorf("found %+v, want %s", found, id)
 		}
 	}
@@ -73,7 +73,7 @@ func TestConditionIgnoresFailuresOfNamedMistakes(t *testing.T) {
 
 func TestNoConditionIsClaimedWithoutTheRunsToConfirmIt(t *testing.T) {
 	for _, budget := range []int{1, 20, 31} {
-		if found := conditionOf(t, programOf(wrongWhen(isr.Lesson(), largeID)), budget); found != nil {
+		if found := conditionOf(t, programOf(wrongWhen(isr.CorrectRules(), largeID)), budget); found != nil {
 			t.Errorf("with %d runs, found %+v", budget, found)
 		}
 	}
@@ -81,7 +81,7 @@ func TestNoConditionIsClaimedWithoutTheRunsToConfirmIt(t *testing.T) {
 
 func TestAProgramThatFailsAtRandomOrAlwaysHasNoCondition(t *testing.T) {
 	for _, period := range []uint32{1, 2, 5, 11, 23, 47} {
-		program := programOf(isr.Lesson())
+		program := programOf(isr.CorrectRules())
 		program.edit = func(call int, output string) runner.Outcome {
 			if crc32.ChecksumIEEE([]byte{byte(call), byte(call >> 8)})%period == 0 {
 				output = strings.ReplaceAll(output, "HW=", "HW=1")
@@ -119,7 +119,7 @@ func TestConditionHoldsOnOtherTraces(t *testing.T) {
 }
 
 func TestACrashAndAnUnscoredFailureGetTheirCondition(t *testing.T) {
-	crashes := programOf(isr.Lesson())
+	crashes := programOf(isr.CorrectRules())
 	crashes.edit = func(_ int, output string) runner.Outcome {
 		if strings.Contains(output, "NOT_ENOUGH_REPLICAS") {
 			return runner.Outcome{Ending: runner.Signaled, Signal: "SIGSEGV"}
@@ -129,7 +129,7 @@ func TestACrashAndAnUnscoredFailureGetTheirCondition(t *testing.T) {
 	if found := gradeProgram(t, builtInSuite(t), crashes).FailsWhen; found == nil || found.ID != "writes-refused" {
 		t.Errorf("for the crash, found %+v", found)
 	}
-	allLarge := isr.Lesson()
+	allLarge := isr.CorrectRules()
 	leaves := allLarge.Leaves
 	allLarge.Leaves = func(c *isr.Config, s *isr.State, i int, t int64) bool {
 		return slices.Min(c.Replicas) <= 127 && leaves(c, s, i, t)

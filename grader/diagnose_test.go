@@ -78,7 +78,7 @@ func TestDebugPrintsDoNotHideAMistake(t *testing.T) {
 }
 
 func TestARightProgramWithDebugPrintsMakesNoMistake(t *testing.T) {
-	program := programOf(reference.Lesson())
+	program := programOf(reference.CorrectRules())
 	program.edit = func(_ int, output string) runner.Outcome { return printed("ready\n" + output) }
 	result := gradeProgram(t, builtInSuite(t), program)
 	if result.Verdict != WrongAnswer || len(result.Mistakes) > 0 {

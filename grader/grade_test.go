@@ -16,7 +16,7 @@ import (
 )
 
 func TestARightProgramGetsAHundredPoints(t *testing.T) {
-	result := gradeProgram(t, builtInSuite(t), programOf(reference.Lesson()))
+	result := gradeProgram(t, builtInSuite(t), programOf(reference.CorrectRules()))
 	if result.Verdict != Accepted || result.Score != totalPoints || result.MaxScore != totalPoints {
 		t.Errorf("%s, %s of %s points; want accepted, 100 of 100", result.Verdict, result.Score, result.MaxScore)
 	}
@@ -26,7 +26,7 @@ func TestARightProgramGetsAHundredPoints(t *testing.T) {
 }
 
 func TestPointsOfCasesStagesAndTotalAgree(t *testing.T) {
-	rules := reference.Lesson()
+	rules := reference.CorrectRules()
 	rules.Joins = func(*reference.Config, *reference.State, int, int64) bool { return false }
 	result := gradeProgram(t, builtInSuite(t), programOf(rules))
 	var byCases, byStages, maxScore Points
@@ -43,7 +43,7 @@ func TestPointsOfCasesStagesAndTotalAgree(t *testing.T) {
 }
 
 func TestStageWeightsAreThoseOfTheCases(t *testing.T) {
-	result := gradeProgram(t, builtInSuite(t), programOf(reference.Lesson()))
+	result := gradeProgram(t, builtInSuite(t), programOf(reference.CorrectRules()))
 	for i, stage := range theExercise().Stages {
 		if got := result.Stages[i]; got.ID != stage.ID || got.MaxScore != Points(stage.Weight)*point {
 			t.Errorf("stage %d is %s with %s points, want %s with %d", i, got.ID, got.MaxScore, stage.ID, stage.Weight)
@@ -53,7 +53,7 @@ func TestStageWeightsAreThoseOfTheCases(t *testing.T) {
 
 // endingWith returns a program that prints the correct output and then ends with the given outcome.
 func endingWith(how runner.Outcome) *rulesRunner {
-	program := programOf(reference.Lesson())
+	program := programOf(reference.CorrectRules())
 	program.edit = func(_ int, output string) runner.Outcome {
 		outcome := how
 		outcome.Stdout = []byte(output)
@@ -93,7 +93,7 @@ func (brokenRunner) Run(context.Context, runner.Spec, []byte, runner.Limits) (ru
 }
 
 func TestOurOwnFaultIsNeverTheStudents(t *testing.T) {
-	result := gradeProgram(t, builtInSuite(t), brokenRunner{programOf(reference.Lesson())})
+	result := gradeProgram(t, builtInSuite(t), brokenRunner{programOf(reference.CorrectRules())})
 	if result.Verdict != JudgeError || !strings.Contains(result.Error, "no more processes") {
 		t.Errorf("verdict %s, error %q; want judge_error with the cause", result.Verdict, result.Error)
 	}
@@ -104,7 +104,7 @@ func TestOurOwnFaultIsNeverTheStudents(t *testing.T) {
 
 func TestFailFastStopsAtTheFirstFailureAndSaysSo(t *testing.T) {
 	suite := builtInSuite(t)
-	rules := reference.Lesson()
+	rules := reference.CorrectRules()
 	rules.Grow = func(_, n int64) int64 { return n }
 	options := Options{Limits: runner.DefaultLimits(), FailFast: true}
 	result, err := suite.Grade(context.Background(), []runner.Runner{programOf(rules)}, Program{}, options, nil)
@@ -124,7 +124,7 @@ func TestFailFastStopsAtTheFirstFailureAndSaysSo(t *testing.T) {
 
 func TestNarrowedSuiteKeepsThePointsOfItsCases(t *testing.T) {
 	suite := builtInSuite(t).Only(func(c cases.Case) bool { return c.Stage == "3-shrink" })
-	result := gradeProgram(t, suite, programOf(reference.Lesson()))
+	result := gradeProgram(t, suite, programOf(reference.CorrectRules()))
 	if len(result.Stages) != 1 || result.MaxScore.String() != "15" || result.Score.String() != "15" {
 		t.Errorf("%d stages, %s of %s points; want one stage, 15 of 15", len(result.Stages), result.Score, result.MaxScore)
 	}
@@ -140,7 +140,7 @@ func TestHiddenCasesCountWhetherTheyWereRunOrNot(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	silent := programOf(reference.Lesson())
+	silent := programOf(reference.CorrectRules())
 	silent.edit = func(int, string) runner.Outcome { return printed("") }
 	options := Options{Limits: runner.DefaultLimits(), FailFast: true}
 	result, err := suite.Grade(t.Context(), []runner.Runner{silent}, Program{Name: "test"}, options, nil)
@@ -155,14 +155,14 @@ func TestHiddenCasesCountWhetherTheyWereRunOrNot(t *testing.T) {
 func TestCanceledGradingReturnsTheContextError(t *testing.T) {
 	ctx, cancel := context.WithCancel(context.Background())
 	cancel()
-	_, err := builtInSuite(t).Grade(ctx, []runner.Runner{programOf(reference.Lesson())}, Program{}, Options{}, nil)
+	_, err := builtInSuite(t).Grade(ctx, []runner.Runner{programOf(reference.CorrectRules())}, Program{}, Options{}, nil)
 	if !errors.Is(err, context.Canceled) {
 		t.Errorf("error is %v, want the context's", err)
 	}
 }
 
 func TestAProgramThatAnswersDifferentlyIsFlakyAndNothingIsCertain(t *testing.T) {
-	program := programOf(reference.Lesson())
+	program := programOf(reference.CorrectRules())
 	program.edit = func(call int, output string) runner.Outcome {
 		return printed(strings.ReplaceAll(output, "HW=", fmt.Sprintf("HW=%d", call)))
 	}
@@ -194,12 +194,12 @@ func (c *coinRunner) Run(ctx context.Context, spec runner.Spec, input []byte, li
 // The program is correct in half of its runs, and wrong in only a few fields in the rest.
 func TestRandomOutputIsFlaky(t *testing.T) {
 	suite := builtInSuite(t)
-	wrong := reference.Lesson()
+	wrong := reference.CorrectRules()
 	mistake, _ := mistakes.ByID("never-shrinks")
 	mistake.Apply(&wrong)
 	seeds := uint64(10)
 	for seed := range seeds {
-		program := &coinRunner{programOf(reference.Lesson()), programOf(wrong), rand.New(rand.NewPCG(seed, 0))}
+		program := &coinRunner{programOf(reference.CorrectRules()), programOf(wrong), rand.New(rand.NewPCG(seed, 0))}
 		if result := gradeProgram(t, suite, program); result.Flaky == nil {
 			t.Errorf("seed %d: not reported as flaky; mistakes: %+v", seed, result.Mistakes)
 		}

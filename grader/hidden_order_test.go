@@ -57,7 +57,7 @@ func TestGradeRunsHiddenCasesAfterAllVisibleOnesAndTellsTheRunner(t *testing.T) 
 		secret[string(c.Trace.Input())] = true
 	}
 	w := &runLog{}
-	runners := []runner.Runner{loggingRunner{programOf(reference.Lesson()), w}, loggingRunner{programOf(reference.Lesson()), w}}
+	runners := []runner.Runner{loggingRunner{programOf(reference.CorrectRules()), w}, loggingRunner{programOf(reference.CorrectRules()), w}}
 	result, err := suite.Grade(t.Context(), runners, Program{Name: "test"}, Options{Limits: runner.DefaultLimits()}, nil)
 	if err != nil || result.Verdict != Accepted || len(result.Cases) != len(found) {
 		t.Fatalf("verdict %v of %d cases (%v)", result.Verdict, len(result.Cases), err)
@@ -87,7 +87,7 @@ func TestExperimentsOnHiddenCasesAreSecret(t *testing.T) {
 		t.Fatal(err)
 	}
 	w := &runLog{}
-	program := programOf(reference.Lesson())
+	program := programOf(reference.CorrectRules())
 	program.edit = func(_ int, output string) runner.Outcome { return printed(output + "one line too many\n") }
 	_, err = suite.Grade(t.Context(), []runner.Runner{loggingRunner{program, w}}, Program{Name: "test"}, Options{Limits: runner.DefaultLimits()}, nil)
 	if err != nil {

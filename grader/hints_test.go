@@ -105,7 +105,7 @@ func TestCommonIOErrorsGetHints(t *testing.T) {
 		}, ""},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			program := programOf(reference.Lesson())
+			program := programOf(reference.CorrectRules())
 			program.edit = func(_ int, output string) runner.Outcome { return test.edit(output) }
 			hints := hintsFor(t, program)
 			if test.hint == "" && hints != "" || !strings.Contains(hints, test.hint) {
@@ -126,7 +126,7 @@ func hintsFor(t *testing.T, program runner.Runner) string {
 }
 
 func TestDebugPrintGetsNoMissingFieldHint(t *testing.T) {
-	program := programOf(reference.Lesson())
+	program := programOf(reference.CorrectRules())
 	program.edit = func(_ int, output string) runner.Outcome {
 		printed := "after the append LEO=4\n" + output
 		return runner.Outcome{Ending: runner.Exited, Stdout: []byte(printed), StdoutBytes: int64(len(printed))}
@@ -139,7 +139,7 @@ func TestDebugPrintGetsNoMissingFieldHint(t *testing.T) {
 
 // A prompt leaves the last line unterminated, which must not be mistaken for an unflushed buffer.
 func TestPromptGetsNoBufferOrDebugPrintHint(t *testing.T) {
-	program := programOf(reference.Lesson())
+	program := programOf(reference.CorrectRules())
 	program.edit = func(_ int, output string) runner.Outcome {
 		return runner.Outcome{Ending: runner.Exited, ExitCode: 1, Stdout: []byte("command: command: command: command: " + output + "command: "), StdoutBytes: 99}
 	}

@@ -35,7 +35,7 @@ func TestEachOutputErrorHasOneHint(t *testing.T) {
 		{`\n`, "\n\n", hints.DebugPrint, "an empty line"},
 	} {
 		options := Options{Limits: runner.DefaultLimits(), ScoreOnly: true}
-		program := replacing(reference.Lesson(), test.pattern, test.with)
+		program := replacing(reference.CorrectRules(), test.pattern, test.with)
 		result, err := builtInSuite(t).Grade(t.Context(), []runner.Runner{program}, Program{}, options, nil)
 		if fault := result.IOError; err != nil || fault == nil || fault.ID != test.id || fault.Title == "" ||
 			!strings.Contains(fault.Hint, test.text) || !slices.Equal(result.Hints, []string{fault.Hint}) {

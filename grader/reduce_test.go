@@ -13,7 +13,7 @@ import (
 // oneAtATime returns rules that remove at most one follower per check, a fault that is not in the
 // catalogue.
 func oneAtATime() reference.Rules {
-	rules := reference.Lesson()
+	rules := reference.CorrectRules()
 	inLesson := rules.Leaves
 	rules.Leaves = func(c *reference.Config, s *reference.State, replica int, t int64) bool {
 		for i := range replica {

@@ -70,7 +70,7 @@ func (r *rulesRunner) Close() error { return nil }
 // replyLines returns the lines that a program with these rules prints.
 func replyLines(rules *reference.Rules, trace *cases.Trace) []string {
 	config := reference.ReadConfig(&trace.Config)
-	replies := rules.Run(&config, reference.AllTyped(trace.Commands()))
+	replies := rules.Run(&config, reference.AllFromGeneric(trace.Commands()))
 	lines := make([]string, len(replies))
 	for i := range replies {
 		lines[i] = replies[i].String()

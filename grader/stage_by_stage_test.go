@@ -33,7 +33,7 @@ func gradeWith(t *testing.T, options Options, runners ...runner.Runner) Result {
 // unfinishedProgram behaves like a starter: it counts the leader's records, but its high watermark
 // stays at 0.
 func unfinishedProgram() *rulesRunner {
-	program := programOf(reference.Lesson())
+	program := programOf(reference.CorrectRules())
 	highWatermark := regexp.MustCompile(`HW=\d+ ISR=\S+`)
 	program.edit = func(_ int, output string) runner.Outcome {
 		return printed(highWatermark.ReplaceAllString(output, "HW=0 ISR=5,6,7"))
@@ -141,7 +141,7 @@ func TestGradingStopsAfterTwoTimeouts(t *testing.T) {
 	var both sync.WaitGroup
 	both.Add(2)
 	var cpu []time.Duration
-	program := endlessRunner{programOf(reference.Lesson()), &both, &cpu, new(sync.Mutex)}
+	program := endlessRunner{programOf(reference.CorrectRules()), &both, &cpu, new(sync.Mutex)}
 	result := gradeWith(t, interactiveOptions, program, program)
 	if !slices.Equal(cpu, []time.Duration{5 * time.Second, 5 * time.Second}) {
 		t.Errorf("it was run with %v of CPU time; want twice, with 5s each", cpu)

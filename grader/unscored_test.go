@@ -14,10 +14,10 @@ import (
 )
 
 func TestAWrongProgramThatPassesEveryCaseGetsACounterexampleAndItsPoints(t *testing.T) {
-	joinsLate, substrings := isr.Lesson(), isr.Lesson()
+	joinsLate, substrings := isr.CorrectRules(), isr.CorrectRules()
 	joinsLate.CaughtUp = func(s *isr.State, i int, t, offset int64) int64 {
 		s.Replicas[i].Noted = s.Replicas[i].LastFetchLeaderLEO
-		return isr.Lesson().CaughtUp(s, i, t, offset)
+		return isr.CorrectRules().CaughtUp(s, i, t, offset)
 	}
 	joinsLate.Joins = func(_ *isr.Config, s *isr.State, i int, _ int64) bool {
 		return s.Replicas[i].LEO >= max(s.HW, s.Replicas[i].Noted)
@@ -26,7 +26,7 @@ func TestAWrongProgramThatPassesEveryCaseGetsACounterexampleAndItsPoints(t *test
 	substrings.Leaves = func(c *isr.Config, s *isr.State, i int, t int64) bool {
 		return !strings.Contains(strconv.FormatInt(c.Replicas[0], 10), strconv.FormatInt(c.Replicas[i], 10)) && leaves(c, s, i, t)
 	}
-	smallIDs := isr.Lesson()
+	smallIDs := isr.CorrectRules()
 	smallIDs.Leaves = func(c *isr.Config, s *isr.State, i int, t int64) bool {
 		return slices.Min(c.Replicas) <= 127 && leaves(c, s, i, t)
 	}
@@ -48,7 +48,7 @@ func TestCorrectProgramHasNoCounterexampleAndFewExtraRuns(t *testing.T) {
 			t.Errorf("%+v %s", result.Counterexample, result.Error)
 		}
 	})
-	program := programOf(isr.Lesson())
+	program := programOf(isr.CorrectRules())
 	gradeProgram(t, builtInSuite(t), program)
 	if cases := builtInSuite(t).Len(); *program.calls > cases+cases/5 {
 		t.Errorf("%d runs for %d cases", *program.calls, cases)
@@ -62,7 +62,7 @@ func editing(rules isr.Rules, from, to string) *rulesRunner {
 }
 
 func TestTheTraceOfADebugPrintIsReduced(t *testing.T) {
-	result := gradeProgram(t, builtInSuite(t), editing(isr.Lesson(), "WRITES=OK\n", "WRITES=OK\ndebug\n"))
+	result := gradeProgram(t, builtInSuite(t), editing(isr.CorrectRules(), "WRITES=OK\n", "WRITES=OK\ndebug\n"))
 	if c := result.Counterexample; c == nil || c.Commands != 1 {
 		t.Errorf("%+v, want one command", c)
 	}

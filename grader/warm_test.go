@@ -35,8 +35,8 @@ func (f *fakeServer) Run(ctx context.Context, spec runner.Spec, _ []byte, limits
 }
 
 func TestFreshProcessesOverrideWarmRuns(t *testing.T) {
-	right, wrong := programOf(reference.Lesson()), programOf(mistakes.Apply(mistakes.All()[0]))
-	silent := programOf(reference.Lesson())
+	right, wrong := programOf(reference.CorrectRules()), programOf(mistakes.Apply(mistakes.All()[0]))
+	silent := programOf(reference.CorrectRules())
 	silent.edit = func(int, string) runner.Outcome { return runner.Outcome{} }
 	program := Program{Launch: driver.Launch{Interpreter: "/python", Main: "/main.py", Warm: driver.PythonWarm}, Spec: runner.Spec{Argv: []string{"/python", "/main.py"}, Env: []string{"PYTHONHASHSEED=0"}}}
 	for _, test := range []struct {
@@ -71,7 +71,7 @@ func TestSuiteWithHiddenCasesIsNotRunWarm(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	right := programOf(reference.Lesson())
+	right := programOf(reference.CorrectRules())
 	server := &fakeServer{Runner: right}
 	program := Program{Launch: driver.Launch{Interpreter: "/python", Main: "/main.py", Warm: driver.PythonWarm}, Spec: runner.Spec{Argv: []string{"/python", "/main.py"}, Env: []string{"PYTHONHASHSEED=0"}}}
 	if result, err := suite.Grade(t.Context(), []runner.Runner{right}, program, Options{Warm: server}, nil); err != nil || result.Verdict != Accepted || server.runs > 0 {

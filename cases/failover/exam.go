@@ -28,7 +28,7 @@ const roundsPerTrace = 100
 
 // exam returns the exam models in the form that package gen takes.
 func exam() []gen.ExamModel {
-	uniform := func(s step) reference.Command { return rules.Uniform(s.command) }
+	uniform := func(s step) reference.Command { return rules.ToGeneric(s.command) }
 	var models []gen.ExamModel
 	for _, m := range examModels() {
 		generate := func(ctx context.Context) (gen.OwnTour[step], error) {
@@ -51,7 +51,7 @@ type node struct {
 }
 
 func (m *boundedModel) explore(ctx context.Context) (*stategraph.Graph[node, string], error) {
-	right := rules.Right()
+	right := rules.CorrectRules()
 	successors := func(from node) []node {
 		moves := m.moves(&from.state, from.produced)
 		next := make([]node, len(moves))
@@ -125,7 +125,7 @@ func (m *boundedModel) tour(ctx context.Context) (*tour, error) {
 
 func newTour(m *boundedModel, g *stategraph.Graph[node, string]) *tour {
 	n := len(g.Nodes)
-	t := &tour{graph: g, model: m, rules: rules.Right(), distance: make([]int, n), predecessors: make([][]int32, n)}
+	t := &tour{graph: g, model: m, rules: rules.CorrectRules(), distance: make([]int, n), predecessors: make([][]int32, n)}
 	t.coverage = g.NewCoverage(stategraph.Once)
 	for state, edges := range g.Edges {
 		for _, to := range edges {

@@ -108,7 +108,7 @@ const numFaultKinds = 14
 
 // repliesDiffer runs the commands on both states and reports whether any reply differs.
 func repliesDiffer(c *rules.Config, right, wrong rules.State, commands iter.Seq[rules.Command]) bool {
-	r := rules.Right()
+	r := rules.CorrectRules()
 	right, wrong = right.Clone(), wrong.Clone()
 	var a, b reference.Reply
 	for command := range commands {
@@ -127,7 +127,7 @@ func repliesDiffer(c *rules.Config, right, wrong rules.State, commands iter.Seq[
 func randomWalk(random *rand.Rand, c *rules.Config, from rules.State) iter.Seq[rules.Command] {
 	return func(yield func(rules.Command) bool) {
 		m := boundedModel{config: *c, maxRecords: 1 << 10, epochLimit: 1 << 10}
-		state, r := from.Clone(), rules.Right()
+		state, r := from.Clone(), rules.CorrectRules()
 		var reply reference.Reply
 		for record := 10_000; record < 10_014; record++ {
 			moves := m.moves(&state, record)
@@ -198,7 +198,7 @@ func occurrences(t *tour) map[edge][]occurrence {
 // exposes it. It also returns the states after the first occurrence.
 func (t *tour) exposes(f fault, where []occurrence) (found bool, right, wrong rules.State, isFault bool) {
 	for i, o := range where {
-		state, r := rules.Begin(&t.model.config), rules.Right()
+		state, r := rules.Begin(&t.model.config), rules.CorrectRules()
 		var reply reference.Reply
 		for _, s := range t.Traces[o.trace][:o.at+1] {
 			r.Step(&t.model.config, &state, s.command, &reply)

@@ -56,8 +56,8 @@ func searchModels() []gen.SearchModel {
 // appendNext implements [gen.SearchModel.Commands]. It appends the commands that may come next.
 func (m *boundedModel) appendNext(validator reference.Validator, list []reference.Command) []reference.Command {
 	state, produced := rules.StateOf(validator)
-	m.eachMove(state, produced, func(command rules.Command) { list = append(list, rules.Uniform(command)) })
-	return append(list, rules.Uniform(rules.Command{Kind: rules.Status}))
+	m.eachMove(state, produced, func(command rules.Command) { list = append(list, rules.ToGeneric(command)) })
+	return append(list, rules.ToGeneric(rules.Command{Kind: rules.Status}))
 }
 
 // moves returns the commands that the model allows in a state, given the number of records produced so

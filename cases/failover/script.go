@@ -42,7 +42,7 @@ const (
 // generateTrace implements [gen.Exercise.Write]. It generates one random trace and returns its
 // description. The index selects the first scene, so that every scene occurs in some trace.
 func generateTrace(draft *gen.Draft, options gen.Options, index int) string {
-	s := &script{Draft: draft, rand: draft.Chance, stage: stageELR, rules: rules.Right()}
+	s := &script{Draft: draft, rand: draft.Chance, stage: stageELR, rules: rules.CorrectRules()}
 	if options.Stage != "" {
 		s.stage = slices.IndexFunc(stages(), func(stage cases.Stage) bool { return strings.EqualFold(stage.ID, options.Stage) })
 	}
@@ -55,7 +55,7 @@ func generateTrace(draft *gen.Draft, options gen.Options, index int) string {
 	for tries := 0; !s.Full() && tries < options.Commands; tries++ {
 		gen.Pick(s.rand, scenes).play(s)
 	}
-	s.Finish()
+	s.ReleaseLastSlot()
 	s.status()
 	return first.description
 }
@@ -86,7 +86,7 @@ func (s *script) newConfig(first scene, followers int) rules.Config {
 // trace's stage allows it. It reports whether the command was added.
 func (s *script) add(command rules.Command) bool {
 	command.Time = s.now
-	if !s.allowed(&command) || !s.Add(rules.Uniform(command)) {
+	if !s.allowed(&command) || !s.Add(rules.ToGeneric(command)) {
 		return false
 	}
 	s.reply.Reset()

@@ -39,3 +39,6 @@ func (d *Draft) Teaches(verb int) bool { return d.Allows(verb) }
 
 // Deprecated: Use IsEarlyStage.
 func (d *Draft) Narrow() bool { return d.IsEarlyStage() }
+
+// Deprecated: Use ReleaseLastSlot.
+func (d *Draft) Finish() { d.ReleaseLastSlot() }

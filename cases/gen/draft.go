@@ -67,8 +67,8 @@ func (d *Draft) Full() bool {
 // Count returns the number of commands so far.
 func (d *Draft) Count() int { return len(d.commands) }
 
-// Finish releases the place that is reserved for the last command.
-func (d *Draft) Finish() { d.finishing = true }
+// ReleaseLastSlot releases the place that is reserved for the last command.
+func (d *Draft) ReleaseLastSlot() { d.finishing = true }
 
 // Add appends a command and reports whether it did. It rejects the command if the trace is full, if
 // the command is invalid or belongs to a later stage, or if a program that must pass at this stage

@@ -143,10 +143,10 @@ type event struct {
 // ever returns a test for the traces in which some event passes the given test.
 func ever(test func(event) bool) func(*cases.Trace) bool {
 	return func(trace *cases.Trace) bool {
-		rules, config := reference.Lesson(), reference.ReadConfig(&trace.Config)
+		rules, config := reference.CorrectRules(), reference.ReadConfig(&trace.Config)
 		state := rules.Begin(&config)
 		var reply reference.Reply
-		return slices.ContainsFunc(reference.AllTyped(trace.Commands()), func(command reference.Command) bool {
+		return slices.ContainsFunc(reference.AllFromGeneric(trace.Commands()), func(command reference.Command) bool {
 			before := state.Clone()
 			rules.Step(&config, &state, command, &reply)
 			return test(event{command, &config, &before, &state})

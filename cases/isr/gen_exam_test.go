@@ -42,7 +42,7 @@ func stateKey(s *reference.State, now int64) string {
 // bruteForceModel enumerates the states and transitions of the bounded model by running the
 // lesson's rules directly. A transition is encoded as "state wait command".
 func bruteForceModel(followers int) (states, transitions map[string]bool) {
-	lesson := reference.Lesson()
+	lesson := reference.CorrectRules()
 	config := reference.Config{LagMax: 2, MinISR: 1, Replicas: replicaIDs(followers)}
 	type timedState struct {
 		state reference.State
@@ -130,7 +130,7 @@ func TestIntegrationExamTakesEveryTransitionOfTheBoundedModels(t *testing.T) {
 // removeTaken deletes the transitions that the commands take. Steps outside the bounded model are
 // not in the set and are ignored.
 func removeTaken(config reference.Config, commands []reference.Command, transitions map[string]bool) {
-	right := reference.Lesson()
+	right := reference.CorrectRules()
 	state, now := right.Begin(&config), int64(0)
 	for _, command := range commands {
 		delete(transitions, fmt.Sprint(stateKey(&state, now), " ", command.Time-now, commandKey(command, state.LeaderLEO())))
@@ -159,7 +159,7 @@ func TestIntegrationTheExamIsValidAndExposesEveryMistakeThatSmallNumbersCanShow(
 // record behind and exactly LAG_MAX late, while the other follower is two records behind,
 // determines the HW and has just been caught up.
 func TestExamExposesAFaultInARareState(t *testing.T) {
-	rare := reference.Lesson()
+	rare := reference.CorrectRules()
 	joins := rare.Joins
 	triggered := 0
 	rare.Joins = func(c *reference.Config, s *reference.State, follower int, now int64) bool {
@@ -185,7 +185,7 @@ func TestExamExposesAFaultInARareState(t *testing.T) {
 }
 
 func rightReplies(trace *cases.Trace) []reference.Reply {
-	rules := reference.Lesson()
+	rules := reference.CorrectRules()
 	return rules.Run(typed(trace))
 }
 

@@ -54,7 +54,7 @@ func relativeTo(command reference.Command, leo int64) reference.Command {
 // step runs the command with the correct rules, and corrupts the state if this is the faulty
 // transition.
 func (f *fault) step(c *reference.Config, s *reference.State, command reference.Command, reply *reference.Reply) bool {
-	rules := reference.Lesson()
+	rules := reference.CorrectRules()
 	triggered := relativeTo(command, s.LeaderLEO()) == f.command && vectorOf(s, command.Time) == f.before
 	replied := rules.Step(c, s, command, reply)
 	if triggered {
@@ -90,7 +90,7 @@ func (f *fault) corrupt(s *reference.State, now int64) {
 
 // showsIn reports whether the fault changes any reply to the commands.
 func (f *fault) showsIn(c *reference.Config, commands []reference.Command) bool {
-	rules := reference.Lesson()
+	rules := reference.CorrectRules()
 	right, wrong := rules.Begin(c), rules.Begin(c)
 	var want, got reference.Reply
 	for _, command := range commands {
@@ -108,7 +108,7 @@ func sameReply(a, b *reference.Reply) bool {
 
 // randomFault returns a random fault on one of the transitions that the commands take.
 func randomFault(random *rand.Rand, c *reference.Config, commands []reference.Command) *fault {
-	rules := reference.Lesson()
+	rules := reference.CorrectRules()
 	state := rules.Begin(c)
 	faultAt := 10 + random.IntN(min(2_000, len(commands)-10))
 	var reply reference.Reply
@@ -130,7 +130,7 @@ func randomFault(random *rand.Rand, c *reference.Config, commands []reference.Co
 // isDetectable reports whether any path in the bounded model exposes the fault after it is
 // triggered.
 func (f *fault) isDetectable(followers int) bool {
-	rules := reference.Lesson()
+	rules := reference.CorrectRules()
 	c := &reference.Config{LagMax: examLagMax, MinISR: 1, Replicas: replicaIDs(followers)}
 	right, now := stateOf(c, f.before), int64(1000)
 	wrong := right.Clone()
@@ -146,7 +146,7 @@ func (f *fault) isDetectable(followers int) bool {
 
 // stateOf returns the state for m at time 1000, with the leader's LEO at 1000.
 func stateOf(c *reference.Config, m stateVector) reference.State {
-	rules := reference.Lesson()
+	rules := reference.CorrectRules()
 	s := rules.Begin(c)
 	s.Replicas[0].LEO, s.HW = 1000, 1000-m[0]
 	for i := range s.Replicas[1:] {
@@ -163,7 +163,7 @@ func distinguishable(c *reference.Config, right, wrong reference.State, now int6
 		right, wrong reference.State
 		now          int64
 	}
-	rules := reference.Lesson()
+	rules := reference.CorrectRules()
 	seen := map[[2]stateVector]bool{}
 	todo := []pair{{right, wrong, now}}
 	for ; len(todo) > 0; todo = todo[1:] {

@@ -77,7 +77,7 @@ func lastLEO(c *typedCandidate) int64 {
 
 // anyStep reports whether match is true for some command and the state before it.
 func anyStep(c *typedCandidate, match func(before *reference.State, command reference.Command) bool) bool {
-	lesson := reference.Lesson()
+	lesson := reference.CorrectRules()
 	state := lesson.Begin(&c.config)
 	var reply reference.Reply
 	for _, command := range c.commands {

@@ -60,7 +60,7 @@ func tailReplies(trace *cases.Trace, tail int) []reference.Reply {
 
 func TestShortcutIsNilForATraceOutsideTheExam(t *testing.T) {
 	exercise := Exercise()
-	trace := cases.NewTrace(exercise.Model, reference.Header(reference.Config{LagMax: 500, MinISR: 1, Replicas: []int64{5, 6}}), reference.AllUniform([]reference.Command{
+	trace := cases.NewTrace(exercise.Model, reference.Header(reference.Config{LagMax: 500, MinISR: 1, Replicas: []int64{5, 6}}), reference.AllToGeneric([]reference.Command{
 		{Kind: reference.Append, Records: 1}, {Kind: reference.Status},
 	}))
 	if short := gen.Shortcut(&exercise, trace, 1); short != nil {

@@ -51,7 +51,7 @@ func TestEvalShortestTracesAreNoLongerThanTheCatalogueSays(t *testing.T) {
 		if limit, ok := knownLengths[mistake.ID]; ok && length > limit {
 			t.Errorf("%s: the shortest trace has %d commands, want at most %d:\n%s", mistake.ID, length, limit, found.Trace)
 		}
-		if index := firstDifference(reference.Lesson(), mistakes.Apply(mistake), found); index != length-1 {
+		if index := firstDifference(reference.CorrectRules(), mistakes.Apply(mistake), found); index != length-1 {
 			t.Errorf("%s: the outputs differ at command %d of %d, want the last:\n%s", mistake.ID, index+1, length, found.Trace)
 		}
 	}
@@ -99,7 +99,7 @@ func TestSearchAgreesWithTryingEveryTrace(t *testing.T) {
 // tryAll returns the length of the shortest extension of commands that distinguishes the program
 // from the lesson, or maxCommands+1 if there is none within maxCommands.
 func tryAll(w *gen.SearchModel, program reference.Rules, commands []reference.Command, now int64, maxCommands int) int {
-	lesson, config := reference.Lesson(), reference.ReadConfig(&w.Config)
+	lesson, config := reference.CorrectRules(), reference.ReadConfig(&w.Config)
 	if len(commands) > 0 && !sameReplies(lesson.Run(&config, commands), program.Run(&config, commands)) {
 		return len(commands)
 	}
@@ -107,7 +107,7 @@ func tryAll(w *gen.SearchModel, program reference.Rules, commands []reference.Co
 	if len(commands) == maxCommands {
 		return best
 	}
-	for _, next := range reference.AllTyped(w.Commands(validatorAfter(w, commands), nil)) {
+	for _, next := range reference.AllFromGeneric(w.Commands(validatorAfter(w, commands), nil)) {
 		next.Time += now
 		longer := append(slices.Clone(commands), next)
 		best = min(best, tryAll(w, program, longer, next.Time, maxCommands))
@@ -118,7 +118,7 @@ func tryAll(w *gen.SearchModel, program reference.Rules, commands []reference.Co
 func validatorAfter(w *gen.SearchModel, commands []reference.Command) frame.Validator {
 	validator := reference.NewValidator()
 	validator.Begin(&w.Config)
-	for _, command := range reference.AllUniform(commands) {
+	for _, command := range reference.AllToGeneric(commands) {
 		validator.Take(&command)
 	}
 	return validator
@@ -216,7 +216,7 @@ func TestLongerWaitsThanTheOldestAgeMakeNoDifference(t *testing.T) {
 func drawWaits(t *rapid.T, w *gen.SearchModel) (long, cut []reference.Command) {
 	var longNow, cutNow int64
 	for range rapid.IntRange(1, 20).Draw(t, "length") {
-		command := rapid.SampledFrom(reference.AllTyped(w.Commands(validatorAfter(w, long), nil))).Draw(t, "command")
+		command := rapid.SampledFrom(reference.AllFromGeneric(w.Commands(validatorAfter(w, long), nil))).Draw(t, "command")
 		wait := rapid.Int64Range(0, 3*w.Oldest).Draw(t, "wait")
 		longNow += wait
 		cutNow += min(wait, w.Oldest)

@@ -105,14 +105,14 @@ func newSearchModel(followers int, lagMax int64, minISR int, unit, maxLEO int64)
 // appendCommands lists every command that is valid when the leader's LEO is leo.
 func appendCommands(all []reference.Command, wait int64, followers int, unit, leo, maxLEO int64) []reference.Command {
 	for n := unit; leo+n <= maxLEO; n += unit {
-		all = append(all, rules.Uniform(rules.Command{Kind: rules.Append, Time: wait, Records: n}))
+		all = append(all, rules.ToGeneric(rules.Command{Kind: rules.Append, Time: wait, Records: n}))
 	}
 	for follower := rules.Leader + 1; follower <= followers; follower++ {
 		for offset := int64(0); offset <= leo; offset += unit {
-			all = append(all, rules.Uniform(rules.Command{Kind: rules.Fetch, Time: wait, Follower: follower, Offset: offset}))
+			all = append(all, rules.ToGeneric(rules.Command{Kind: rules.Fetch, Time: wait, Follower: follower, Offset: offset}))
 		}
 	}
-	return append(all, rules.Uniform(rules.Command{Kind: rules.Status, Time: wait}))
+	return append(all, rules.ToGeneric(rules.Command{Kind: rules.Status, Time: wait}))
 }
 
 // replicaIDs returns the broker ids that the handout uses: 5 for the leader, and 6, 7 and so on for
@@ -162,15 +162,15 @@ const moveAppendOne, moveAppendTwo = 0, 1
 // behind the leader's LEO.
 func movesFor(followers int) []reference.Command {
 	moves := []reference.Command{
-		moveAppendOne: rules.Uniform(rules.Command{Kind: rules.Append, Records: 1}),
-		moveAppendTwo: rules.Uniform(rules.Command{Kind: rules.Append, Records: 2}),
+		moveAppendOne: rules.ToGeneric(rules.Command{Kind: rules.Append, Records: 1}),
+		moveAppendTwo: rules.ToGeneric(rules.Command{Kind: rules.Append, Records: 2}),
 	}
 	for follower := 1; follower <= followers; follower++ {
 		for behind := int64(0); behind < numDistances; behind++ {
-			moves = append(moves, rules.Uniform(rules.Command{Kind: rules.Fetch, Follower: follower, Offset: behind}))
+			moves = append(moves, rules.ToGeneric(rules.Command{Kind: rules.Fetch, Follower: follower, Offset: behind}))
 		}
 	}
-	return append(moves, rules.Uniform(rules.Command{Kind: rules.Status}))
+	return append(moves, rules.ToGeneric(rules.Command{Kind: rules.Status}))
 }
 
 // rotatedIDs rotates the ids by the trace's number, so that the leader's id varies.

@@ -188,7 +188,7 @@ func TestParseReadsEveryPart(t *testing.T) {
 		{Kind: reference.Fetch, Time: 100, Follower: 2, Offset: 2},
 		{Kind: reference.Status, Time: 130},
 	}
-	if !slices.Equal(reference.AllTyped(trace.Commands()), wantCommands) {
+	if !slices.Equal(reference.AllFromGeneric(trace.Commands()), wantCommands) {
 		t.Errorf("the commands are %+v, want %+v", trace.Commands(), wantCommands)
 	}
 	status := trace.Steps[2]

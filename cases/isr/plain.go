@@ -11,7 +11,7 @@ import (
 // and offsets are each ordinary more often than not, so that a failure can be attributed to one of
 // them.
 func writePlain(draft *gen.Draft, options gen.Options, _ int) string {
-	s := &script{Draft: draft, random: draft.Chance, rules: reference.Lesson()}
+	s := &script{Draft: draft, random: draft.Chance, rules: reference.CorrectRules()}
 	followers := gen.Pick(s.random, []int{0, 1, 1, 1, 1, 1, 2, 2, 2, 2, 2, 2, 3, 3, 3, 4})
 	s.config = reference.Config{LagMax: gen.Pick(s.random, []int64{10, 100, 500, 1000}), MinISR: s.Between(1, followers+1), Replicas: s.plainIDs(followers + 1)}
 	s.sizes = gen.Pick(s.random, [][]int64{{1, 1, 2}, {1, 2, 3}, {1, 4, 9, 95}})
@@ -36,7 +36,7 @@ func writePlain(draft *gen.Draft, options gen.Options, _ int) string {
 			gen.Pick(s.random, generatedScenes()).play(s)
 		}
 	}
-	s.Finish()
+	s.ReleaseLastSlot()
 	s.status()
 	return ""
 }

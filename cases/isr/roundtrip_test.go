@@ -101,11 +101,11 @@ func anyTrace(t *rapid.T) *cases.Trace {
 		MinISR:   rapid.IntRange(1, len(replicas)).Draw(t, "minISR"),
 		Replicas: replicas,
 	}
-	trace := cases.NewTrace(track.Model, reference.Header(config), reference.AllUniform(anyCommands(t, len(replicas))))
+	trace := cases.NewTrace(track.Model, reference.Header(config), reference.AllToGeneric(anyCommands(t, len(replicas))))
 	trace.Intro = comments.Draw(t, "intro")
 	for i := range trace.Steps {
 		trace.Steps[i].Comments = comments.Draw(t, "comments")
-		if reference.Typed(&trace.Steps[i].Command).Kind == reference.Status {
+		if reference.FromGeneric(&trace.Steps[i].Command).Kind == reference.Status {
 			trace.Steps[i].Replies = reply.Draw(t, "reply")
 		}
 	}

@@ -24,7 +24,7 @@ type script struct {
 func write(draft *gen.Draft, options gen.Options, index int) string {
 	all := generatedScenes()
 	firstScene := all[index%len(all)]
-	s := &script{Draft: draft, random: draft.Chance, rules: reference.Lesson()}
+	s := &script{Draft: draft, random: draft.Chance, rules: reference.CorrectRules()}
 	s.config = s.newConfig(options.Followers)
 	size := gen.Pick(s.random, sizeSets())
 	s.sizes = size.sizes(s.config.LagMax)
@@ -34,7 +34,7 @@ func write(draft *gen.Draft, options gen.Options, index int) string {
 	for tries := 0; !s.Full() && tries < options.Commands; tries++ {
 		gen.Pick(s.random, all).play(s)
 	}
-	s.Finish()
+	s.ReleaseLastSlot()
 	s.status()
 	return firstScene.description + size.description
 }
@@ -55,7 +55,7 @@ func (s *script) fetch(follower int, offset int64) {
 func (s *script) status() { s.add(reference.Command{Kind: reference.Status, Time: s.now}) }
 
 func (s *script) add(command reference.Command) {
-	if s.Add(reference.Uniform(command)) {
+	if s.Add(reference.ToGeneric(command)) {
 		s.rules.Step(&s.config, &s.state, command, &s.reply)
 	}
 }

@@ -139,7 +139,7 @@ func stagesAfter(current string) []string {
 }
 
 func (g gap) rules() reference.Rules {
-	rules := reference.Lesson()
+	rules := reference.CorrectRules()
 	if g.edit != nil {
 		g.edit(&rules)
 	}
@@ -183,7 +183,7 @@ func TestStage1NeedsOnlyALogAndAReply(t *testing.T) {
 			t.Errorf("%s: a leader alone commits what it appends, which is stage 6", tc.Name)
 		}
 		for _, step := range tc.Trace.Steps {
-			if reference.Typed(&step.Command).Kind == reference.Fetch {
+			if reference.FromGeneric(&step.Command).Kind == reference.Fetch {
 				t.Errorf("%s: stage 1 has no FETCH", tc.Name)
 			}
 			if step.Command.Time > reference.ReadConfig(&tc.Trace.Config).LagMax {

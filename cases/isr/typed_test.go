@@ -8,5 +8,5 @@ import (
 // typed converts a trace to the track's own types.
 func typed(trace *cases.Trace) (*reference.Config, []reference.Command) {
 	config := reference.ReadConfig(&trace.Config)
-	return &config, reference.AllTyped(trace.Commands())
+	return &config, reference.AllFromGeneric(trace.Commands())
 }

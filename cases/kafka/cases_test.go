@@ -90,7 +90,7 @@ func TestAHalfFinishedProgramPassesTheStagesThatItHas(t *testing.T) {
 	machine := kafka.Machine()
 	for stage, programs := range unfinished {
 		for lacks, edit := range programs {
-			rules := kafka.Right()
+			rules := kafka.CorrectRules()
 			edit(&rules)
 			for _, c := range tracktest.BuiltIn(t, &theTrack) {
 				if theTrack.StageIndex(c.Stage) < theTrack.StageIndex(stage) && tracktest.Exposes(reference.NewSimulator(&machine, rules), c.Trace) {

@@ -55,7 +55,7 @@ func exam() []gen.ExamModel {
 			}
 			return t.OwnTour, nil
 		}
-		models = append(models, gen.CustomModel(m.name, *m.config().Uniform(), generate, rules.Uniform))
+		models = append(models, gen.CustomModel(m.name, *m.config().ToGeneric(), generate, rules.ToGeneric))
 	}
 	return models
 }

@@ -29,11 +29,11 @@ func TestASecondCountFindsTheSameStatesAndTransitions(t *testing.T) {
 }
 
 func (m *examModel) countAgain() (states, transitions int) {
-	machine, right, c := rules.Machine(), rules.Right(), m.config()
+	machine, right, c := rules.Machine(), rules.CorrectRules(), m.config()
 	var reply reference.Reply
 	do := func(current timedState, command rules.Command) timedState {
 		next := timedState{machine.Clone(&current.state), current.now + command.Time}
-		uniform := rules.Uniform(command)
+		uniform := rules.ToGeneric(command)
 		uniform.Time = next.now
 		machine.Step(c, &next.state, &right, &uniform, &reply)
 		return next

@@ -72,11 +72,11 @@ func (m *examModel) isDetectable(random *rand.Rand, correct timedState, faulty r
 
 // repliesDiffer runs the commands on both states and reports whether any reply differs.
 func repliesDiffer(c *rules.Config, correct, faulty rules.State, commands iter.Seq[rules.Command]) bool {
-	machine, r := rules.Machine(), rules.Right()
+	machine, r := rules.Machine(), rules.CorrectRules()
 	correct, faulty = correct.Clone(), faulty.Clone()
 	var want, got reference.Reply
 	for command := range commands {
-		uniform := rules.Uniform(command)
+		uniform := rules.ToGeneric(command)
 		want.Reset()
 		got.Reset()
 		machine.Step(c, &correct, &r, &uniform, &want)

@@ -33,7 +33,7 @@ func (t *timedState) step(c *rules.Config, move rules.Command) (command rules.Co
 	t.now += move.Time
 	command = move
 	command.Time = t.now
-	correct := rules.Right()
+	correct := rules.CorrectRules()
 	correct.Step(c, &t.state, command, &reply)
 	return command, reply
 }
@@ -46,7 +46,7 @@ func (m *examModel) explore(ctx context.Context) (*graph, error) {
 
 // startState returns the state after the first command.
 func (m *examModel) startState() timedState {
-	correct := rules.Right()
+	correct := rules.CorrectRules()
 	start := timedState{state: correct.Begin(m.config())}
 	start.step(m.config(), m.firstCommand())
 	return start

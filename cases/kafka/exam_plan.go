@@ -42,7 +42,7 @@ type faultyState struct {
 // planWalks returns from one to maxWalksPerState walks that together expose as many faults in the
 // given state as the search can find.
 func (m *examModel) planWalks(start timedState) []walk {
-	p := planner{model: m, config: m.config(), rules: rules.Right(), start: start}
+	p := planner{model: m, config: m.config(), rules: rules.CorrectRules(), start: start}
 	unexposed := p.keepDetectable(p.injectFaults())
 	minGain := countFaults(unexposed) * minGainPerMille / 1000
 

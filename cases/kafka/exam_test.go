@@ -97,8 +97,8 @@ func TestEvalTheExamIsValidAndExposesEveryMistake(t *testing.T) {
 	tours := slices.SortedFunc(slices.Values(examTours(t)), smallestFirst) // the small models expose most mistakes
 	tracktest.Exam(t, model, func(yield func(*cases.Trace) bool) {
 		for _, tour := range tours {
-			for _, commands := range tour.Commands(rules.Uniform) {
-				if !yield(cases.NewTrace(model, *tour.config.Uniform(), commands)) {
+			for _, commands := range tour.Commands(rules.ToGeneric) {
+				if !yield(cases.NewTrace(model, *tour.config.ToGeneric(), commands)) {
 					return
 				}
 			}

@@ -50,7 +50,7 @@ func searchModels() []gen.SearchModel {
 		{followers: 1, minISR: 2, log: 2, hw: 1, maxLEO: 2, maxChanges: 1, answers: okOnly, delays: coarse},
 	} {
 		config := rules.Config{LagMax: modelLagMax, MinISR: m.minISR, Brokers: modelBrokers(m.followers), Log: m.log, HW: m.hw}
-		models = append(models, gen.SearchModel{Config: *config.Uniform(), Oldest: pastLagMax, Commands: m.appendNext})
+		models = append(models, gen.SearchModel{Config: *config.ToGeneric(), Oldest: pastLagMax, Commands: m.appendNext})
 	}
 	return models
 }
@@ -69,7 +69,7 @@ func (m *searchModel) appendNext(validator reference.Validator, list []reference
 	for _, delay := range delays {
 		for _, command := range commands {
 			command.Time = delay
-			list = append(list, rules.Uniform(command))
+			list = append(list, rules.ToGeneric(command))
 		}
 	}
 	return list

@@ -39,14 +39,14 @@ const (
 // generateTrace implements [gen.Exercise.Write]. It generates one random trace and returns its
 // description. The index selects the first scene, so that every scene occurs in some trace.
 func generateTrace(draft *gen.Draft, options gen.Options, index int) string {
-	s := &script{Draft: draft, rand: draft.Chance, rules: rules.Right(), stage: stageEpochs}
+	s := &script{Draft: draft, rand: draft.Chance, rules: rules.CorrectRules(), stage: stageEpochs}
 	if i := slices.IndexFunc(stages(), func(stage cases.Stage) bool { return stage.ID == options.Stage }); i >= 0 {
 		s.stage = i
 	}
 	scenes := slices.DeleteFunc(allScenes(), func(sc scene) bool { return sc.minStage > s.stage })
 	first := scenes[index%len(scenes)]
 	s.config = s.newConfig(options.Followers)
-	s.Begin(*s.config.Uniform(), s.Between((options.Commands+1)/2, options.Commands))
+	s.Begin(*s.config.ToGeneric(), s.Between((options.Commands+1)/2, options.Commands))
 	s.state = s.rules.Begin(&s.config)
 	s.now = s.config.LagMax + 1 + int64(s.Below(1000))
 	s.firstLeader()
@@ -54,7 +54,7 @@ func generateTrace(draft *gen.Draft, options gen.Options, index int) string {
 	for tries := 0; !s.Full() && tries < options.Commands; tries++ {
 		gen.Pick(s.rand, scenes).play(s)
 	}
-	s.Finish()
+	s.ReleaseLastSlot()
 	s.status()
 	return first.description
 }
@@ -122,7 +122,7 @@ func (s *script) add(command rules.Command) {
 	if command.Kind != rules.Fetch {
 		command.Last = rules.Unknown
 	}
-	if s.Add(rules.Uniform(command)) {
+	if s.Add(rules.ToGeneric(command)) {
 		s.rules.Step(&s.config, &s.state, command, &s.reply)
 	}
 }

@@ -81,7 +81,7 @@ func (m *smallModel) relativeMoves() []reference.Command {
 	}
 	all := make([]reference.Command, len(moves))
 	for i, move := range moves {
-		all[i] = move.Uniform()
+		all[i] = move.ToGeneric()
 	}
 	return all
 }
@@ -89,7 +89,7 @@ func (m *smallModel) relativeMoves() []reference.Command {
 // allows reports whether a move stays within the model's limits on waiting requests and
 // on the distance behind the leader's LEO.
 func (m *smallModel) allows(s *produce.State, move *reference.Command) bool {
-	switch command := produce.Typed(move); command.Kind {
+	switch command := produce.FromGeneric(move); command.Kind {
 	case produce.Append:
 		return s.LeaderLEO()+command.Records-lowestOffset(s) <= m.maxLogLength
 	case produce.Produce:

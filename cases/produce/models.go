@@ -83,7 +83,7 @@ func (m *smallModel) appendCommands(validator *produce.Validator, all []referenc
 	for _, delay := range m.delays {
 		for _, command := range m.moves(validator) {
 			command.Time = delay
-			all = append(all, command.Uniform())
+			all = append(all, command.ToGeneric())
 		}
 	}
 	return all

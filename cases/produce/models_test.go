@@ -60,7 +60,7 @@ func visit(m *smallModel, report visitFunc) (states, transitions int) {
 		now   int64
 		next  int64
 	}
-	config, rules := m.config(), produce.Right()
+	config, rules := m.config(), produce.CorrectRules()
 	uniform := m.header()
 	seen := map[string]bool{}
 	queue := []node{{rules.Begin(&config), 0, 1}}
@@ -154,11 +154,11 @@ func TestIntegrationTheExamTakesEveryTransitionOfAllSevenModels(t *testing.T) {
 }
 
 func replay(m *smallModel, commands []reference.Command, taken map[string]bool) {
-	config, rules := m.config(), produce.Right()
+	config, rules := m.config(), produce.CorrectRules()
 	state, now := rules.Begin(&config), int64(0)
 	var reply reference.Reply
 	for i := range commands {
-		move := produce.Typed(&commands[i])
+		move := produce.FromGeneric(&commands[i])
 		taken[transition(&state, now, move.Time-now, move)] = true
 		reply.Reset()
 		rules.Step(&config, &state, move, &reply)

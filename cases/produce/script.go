@@ -35,7 +35,7 @@ type script struct {
 func write(draft *gen.Draft, options gen.Options, index int) string {
 	all := generatedScenes()
 	firstScene := all[index%len(all)]
-	s := &script{Draft: draft, random: draft.Chance, rules: produce.Right(), timeoutsAllowed: stageHasTimeouts(options.Stage)}
+	s := &script{Draft: draft, random: draft.Chance, rules: produce.CorrectRules(), timeoutsAllowed: stageHasTimeouts(options.Stage)}
 	s.config = s.newConfig(options.Followers)
 	s.shortDelay = max(1, s.config.LagMax/10)
 	s.sizes = gen.Pick(s.random, [][]int64{{1, 1, 2}, {1, 2, 3}, {1, 1, 2}, {1, 2, 5, 40}, {1, 2, 1 << 31, 1<<32 + 1}})
@@ -47,7 +47,7 @@ func write(draft *gen.Draft, options gen.Options, index int) string {
 	for tries := 0; !s.Full() && tries < limit; tries++ {
 		gen.Pick(s.random, all).play(s)
 	}
-	s.Finish()
+	s.ReleaseLastSlot()
 	s.status()
 	return firstScene.description
 }
@@ -99,7 +99,7 @@ func (s *script) wait(ms int64) { s.now += max(0, ms) }
 
 func (s *script) add(command produce.Command) {
 	command.Time = s.now
-	if !s.Add(command.Uniform()) {
+	if !s.Add(command.ToGeneric()) {
 		return
 	}
 	s.reply.Reset()

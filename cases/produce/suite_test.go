@@ -15,7 +15,7 @@ var exercise = track.Track()
 
 // exposes reports whether the case distinguishes a program with these edits from a correct one.
 func exposes(tc cases.Case, edits ...func(*produce.Rules)) bool {
-	machine, rules := produce.Machine(), produce.Right()
+	machine, rules := produce.Machine(), produce.CorrectRules()
 	for _, edit := range edits {
 		edit(&rules)
 	}

@@ -69,8 +69,8 @@ func firstField(expected, actual string) string {
 }
 
 func reasoningOf(trace *cases.Trace) []string {
-	rules := reference.Lesson()
-	config, commands := reference.ReadConfig(&trace.Config), reference.AllTyped(trace.Commands())
+	rules := reference.CorrectRules()
+	config, commands := reference.ReadConfig(&trace.Config), reference.AllFromGeneric(trace.Commands())
 	state := rules.Begin(&config)
 	var lines []string
 	for _, command := range commands {

@@ -11,3 +11,9 @@ func CheckLaws(c *Config, before *State, after *State, command Command) error {
 
 // Deprecated: Use NewValidator.
 func NewLedger() reference.Validator { return NewValidator() }
+
+// Deprecated: Use ToGeneric.
+func Uniform(command Command) reference.Command { return ToGeneric(command) }
+
+// Deprecated: Use CorrectRules.
+func Right() Rules { return CorrectRules() }

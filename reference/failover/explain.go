@@ -12,7 +12,7 @@ import (
 // the values that the rules compare. The state s is the one before the command, and is not modified.
 // The lines have no trailing newline, and fit in 78 columns unless the numbers are long.
 func Explain(c *Config, s *State, command Command) []string {
-	rules, after := Right(), s.preview()
+	rules, after := CorrectRules(), s.preview()
 	var reply reference.Reply
 	rules.Step(c, &after, command, &reply)
 	x := explainer{config: c, before: s, after: &after, command: command}

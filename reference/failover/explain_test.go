@@ -51,7 +51,7 @@ func explained(t *testing.T, trace string) string {
 	t.Helper()
 	config, commands, _ := read(t, trace)
 	machine, grammar := failover.Machine(), failover.Grammar()
-	simulator := reference.NewSimulator(&machine, failover.Right())
+	simulator := reference.NewSimulator(&machine, failover.CorrectRules())
 	simulator.Begin(config)
 	text := grammar.AppendHeader(nil, config)
 	for i := range commands {
@@ -70,7 +70,7 @@ func explained(t *testing.T, trace string) string {
 func TestExplainDoesNotModifyTheState(t *testing.T) {
 	config, commands, _ := read(t, restartThenLeaderCrash)
 	machine := failover.Machine()
-	simulator := reference.NewSimulator(&machine, failover.Right())
+	simulator := reference.NewSimulator(&machine, failover.CorrectRules())
 	simulator.Begin(config)
 	for i := range commands {
 		before, _ := simulator.Row(nil)

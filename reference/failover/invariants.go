@@ -122,7 +122,7 @@ func followersCatchUp(c *Config, _, after *State) bool {
 // (HW), if it keeps fetching. The follower gets one fetch for each epoch that it may have to truncate,
 // one to copy the records, one to tell the leader its new offset, and two to learn the HW.
 func catchesUp(c *Config, from *State, broker int) bool {
-	rules, state := Right(), from.Clone()
+	rules, state := CorrectRules(), from.Clone()
 	var reply reference.Reply
 	for range countEpochs(state.Brokers[broker].Log) + 4 {
 		rules.Step(c, &state, Command{Kind: Fetch, Broker: broker}, &reply)

@@ -144,7 +144,7 @@ func TestEachInvariantIsBrokenBySomeWrongRule(t *testing.T) {
 			t.Errorf("no wrong rule for: %s", invariant.text)
 			continue
 		}
-		rules, right := Right(), Right()
+		rules, right := CorrectRules(), CorrectRules()
 		broken[i].rule(&rules)
 		if !breaks(&rules, invariant, broken[i]) {
 			t.Errorf("the wrong rule does not break: %s", invariant.text)
@@ -184,7 +184,7 @@ func TestALossIsExcusedByALostRecordOrAnUncleanElection(t *testing.T) {
 		{"an operator does not wait for it", []Command{crashCmd(0), {Kind: ElectUnclean}}, true, true},
 		{"a quick restart that loses nothing", []Command{restartCmd(1), crashCmd(0), startCmd(0)}, false, false},
 	} {
-		rules, state := Right(), Begin(&twoBrokers)
+		rules, state := CorrectRules(), Begin(&twoBrokers)
 		for _, command := range slices.Concat(aloneWithM1, test.commands) {
 			rules.Step(&twoBrokers, &state, command, &reference.Reply{})
 		}

@@ -76,7 +76,7 @@ func (m *boundedModel) key(t *testing.T, p *node) string {
 
 // explore counts the model breadth-first.
 func (m *boundedModel) explore(t *testing.T) (states, transitions int) {
-	rules, first := Right(), node{Begin(&m.config), 0}
+	rules, first := CorrectRules(), node{Begin(&m.config), 0}
 	seen := map[string]bool{m.key(t, &first): true}
 	for queue := []node{first}; len(queue) > 0; queue = queue[1:] {
 		from := queue[0]
@@ -122,7 +122,7 @@ func TestTheModelsHaveTheHandoutsStatesAndTransitions(t *testing.T) {
 
 func TestARowPreservesBehavior(t *testing.T) {
 	m := boundedModel{Config{MinISR: 2, Replicas: []int64{5, 6}, ELR: true}, 1, 3}
-	rules, first := Right(), node{Begin(&m.config), 0}
+	rules, first := CorrectRules(), node{Begin(&m.config), 0}
 	seen := map[string]bool{m.key(t, &first): true}
 	for queue := []node{first}; len(queue) > 0; queue = queue[1:] {
 		from := queue[0]

@@ -108,8 +108,8 @@ type EpochEnd struct {
 	End   int
 }
 
-// Right returns the correct rules.
-func Right() Rules {
+// CorrectRules returns the correct rules.
+func CorrectRules() Rules {
 	return Rules{
 		AcceptsWrites:   hasMinISR,
 		MovesHW:         hasMinISR,

@@ -10,7 +10,7 @@ import (
 func Machine() reference.Machine[Config, State, Rules] {
 	return reference.Machine[Config, State, Rules]{
 		Read:  ReadConfig,
-		Right: Right,
+		Right: CorrectRules,
 		Begin: func(c *Config, _ *Rules) State { return Begin(c) },
 		Step: func(c *Config, s *State, rules *Rules, command *reference.Command, reply *reference.Reply) {
 			rules.Step(c, s, fromUniform(command), reply)
@@ -45,7 +45,7 @@ var kinds = [...]Kind{
 	verbStart: Start, verbRestart: Restart, verbElect: ElectPreferred, verbStatus: Status,
 }
 
-// fromUniform is the inverse of [Uniform].
+// fromUniform is the inverse of [ToGeneric].
 func fromUniform(command *reference.Command) Command {
 	c := Command{Kind: kinds[command.Verb], Time: command.Time}
 	switch c.Kind {
@@ -69,8 +69,8 @@ func Header(c Config) reference.Config {
 	return reference.Config{Numbers: []int64{int64(c.MinISR), reference.Bit(c.ELR)}, Brokers: c.Replicas, Names: c.Names}
 }
 
-// Uniform converts a Command to the form of command that all tracks share.
-func Uniform(command Command) reference.Command {
+// ToGeneric converts a Command to the form of command that all tracks share.
+func ToGeneric(command Command) reference.Command {
 	uniform := reference.Command{Time: command.Time}
 	switch command.Kind {
 	case Produce:

@@ -10,7 +10,7 @@ import (
 // NewValidator returns an input validator, which checks that each command of a trace is allowed at that
 // point. The validator simulates the correct rules, because a command's validity depends on which
 // brokers are up, which one is the leader and how long the logs are.
-func NewValidator() reference.Validator { return &validator{rules: Right()} }
+func NewValidator() reference.Validator { return &validator{rules: CorrectRules()} }
 
 type validator struct {
 	rules    Rules

@@ -86,7 +86,7 @@ func TestWithoutELRTheLastReplicaStandingLosesTheRecord(t *testing.T) {
 
 func correctOutput(config *reference.Config, commands []reference.Command) []string {
 	machine, grammar := failover.Machine(), failover.Grammar()
-	simulator := reference.NewSimulator(&machine, failover.Right())
+	simulator := reference.NewSimulator(&machine, failover.CorrectRules())
 	var lines []string
 	reference.Play(simulator, config, commands, func(_ int, reply *reference.Reply) bool {
 		lines = append(lines, grammar.Lines(config, reply)...)

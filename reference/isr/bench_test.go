@@ -12,7 +12,7 @@ import (
 func BenchmarkStep(b *testing.B) {
 	config := isr.Config{LagMax: 500, MinISR: 2, Replicas: []int64{5, 6, 7}}
 	commands := underSteadyLoad(rand.New(rand.NewPCG(7, 1)), 10_000)
-	rules := isr.Lesson()
+	rules := isr.CorrectRules()
 	state := rules.Begin(&config)
 	var reply isr.Reply
 	next := 0

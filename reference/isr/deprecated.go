@@ -11,3 +11,18 @@ func CheckLaws(c *Config, before *State, after *State, command Command) error {
 
 // Deprecated: Use NewValidator.
 func NewLedger() reference.Validator { return NewValidator() }
+
+// Deprecated: Use ToGeneric.
+func Uniform(command Command) reference.Command { return ToGeneric(command) }
+
+// Deprecated: Use FromGeneric.
+func Typed(command *reference.Command) (typed Command) { return FromGeneric(command) }
+
+// Deprecated: Use AllToGeneric.
+func AllUniform(commands []Command) []reference.Command { return AllToGeneric(commands) }
+
+// Deprecated: Use AllFromGeneric.
+func AllTyped(commands []reference.Command) []Command { return AllFromGeneric(commands) }
+
+// Deprecated: Use CorrectRules.
+func Lesson() Rules { return CorrectRules() }

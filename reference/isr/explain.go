@@ -11,7 +11,7 @@ import (
 // long.
 func Explain(c *Config, s *State, command Command) []string {
 	var lines []string
-	rules, state := Lesson(), s.Clone()
+	rules, state := CorrectRules(), s.Clone()
 	for _, action := range rules.stepsOf(command.Kind) {
 		before := state.Clone()
 		rules.perform([]Action{action}, c, &state, &command)

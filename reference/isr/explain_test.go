@@ -37,7 +37,7 @@ func TestExplainReasonsAsTheWorkedTraceDoes(t *testing.T) {
 		},
 	}
 	config, commands := workedTrace()
-	rules := isr.Lesson()
+	rules := isr.CorrectRules()
 	state := rules.Begin(&config)
 	for i, command := range commands {
 		tracktest.EqualLines(t, command.Text(&config), isr.Explain(&config, &state, command), want[i])
@@ -144,7 +144,7 @@ func TestExplainSaysWhatTheWorkedTraceDoesNotShow(t *testing.T) {
 
 func TestExplainDoesNotModifyTheState(t *testing.T) {
 	config, commands := workedTrace()
-	rules := isr.Lesson()
+	rules := isr.CorrectRules()
 	state := rules.Begin(&config)
 	before := state.Clone()
 	for _, command := range commands {

@@ -126,7 +126,7 @@ func TestEachInvariantIsBrokenBySomeWrongRule(t *testing.T) {
 			t.Errorf("no wrong rule for: %s", invariant.text)
 			continue
 		}
-		rules, right := Lesson(), Lesson()
+		rules, right := CorrectRules(), CorrectRules()
 		broken[i].rule(&rules)
 		if !breaks(&rules, invariant, &config, broken[i].commands) {
 			t.Errorf("the wrong rule does not break: %s", invariant.text)

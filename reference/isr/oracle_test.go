@@ -173,7 +173,7 @@ func nearby(draw draw, leo, leoAtPreviousFetch int64) int64 {
 // disagreement runs the lesson's rules and the oracle. It describes the first divergence or broken
 // invariant, or returns "" if there is none.
 func disagreement(c *isr.Config, commands []isr.Command) string {
-	rules := isr.Lesson()
+	rules := isr.CorrectRules()
 	state := rules.Begin(c)
 	var reply isr.Reply
 	for i, want := range oracle(c, commands) {

@@ -1,6 +1,6 @@
 package isr
 
-// Rules holds one function for each rule of the exercise. [Lesson] returns the correct rules, and a
+// Rules holds one function for each rule of the exercise. [CorrectRules] returns the correct rules, and a
 // mistake replaces one field.
 //
 // Each function sees the state as the preceding steps left it. Only Start, Remember and
@@ -95,9 +95,9 @@ const (
 	RestoreHW          // sets the HW back to its value at SaveHW
 )
 
-// Lesson returns the correct rules, as the course lesson on replication states them. Comments below
+// CorrectRules returns the correct rules, as the course lesson on replication states them. Comments below
 // cite that lesson and the exercise by the titles of their sections.
-func Lesson() Rules {
+func CorrectRules() Rules {
 	return Rules{
 		Start:         startAllInSync,
 		Represent:     representAsInt64,

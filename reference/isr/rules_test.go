@@ -46,7 +46,7 @@ func TestCaughtUpRule(t *testing.T) {
 			isr.Replica{LastFetchTime: 7, LastFetchLeaderLEO: 1<<40 - 1}, 9, 1<<40 - 1, 7,
 		},
 	} {
-		rules, state := isr.Lesson(), oneFollower(test.leo, test.follower)
+		rules, state := isr.CorrectRules(), oneFollower(test.leo, test.follower)
 		if got := rules.CaughtUp(&state, 1, test.at, test.offset); got != test.credited {
 			t.Errorf("%s: lastCaughtUpTime = %d, want %d", test.reason, got, test.credited)
 		}
@@ -64,7 +64,7 @@ func TestEveryFetchIsRecorded(t *testing.T) {
 		{"neither", 3},
 		{"its offset went back: it lost its tail", 0},
 	} {
-		rules := isr.Lesson()
+		rules := isr.CorrectRules()
 		config := isr.Config{LagMax: 500, MinISR: 1, Replicas: []int64{5, 6}}
 		state := oneFollower(8, isr.Replica{LEO: 4, InISR: true, LastFetchTime: 300, LastFetchLeaderLEO: 4})
 		rules.Step(&config, &state, fetch(600, 1, test.offset), &isr.Reply{})
@@ -78,7 +78,7 @@ func TestEveryFetchIsRecorded(t *testing.T) {
 // "it also remembers the follower's LEO, which is the fetch offset in the
 // follower's latest request (a follower asking for offset 7 has records 0 to 6)"
 func TestFollowerLEOIsTheFetchOffset(t *testing.T) {
-	rules, state := isr.Lesson(), oneFollower(9, isr.Replica{LEO: 8})
+	rules, state := isr.CorrectRules(), oneFollower(9, isr.Replica{LEO: 8})
 	for _, offset := range []int64{0, 7, 9} {
 		if got := rules.FollowerLEO(&state, 1, offset); got != offset {
 			t.Errorf("a follower asking for offset %d: LEO = %d", offset, got)
@@ -105,7 +105,7 @@ func TestShrinkRule(t *testing.T) {
 		{"the largest limit is never passed", 1, math.MaxInt64, math.MaxInt64, 0, false},
 		{"the leader is never removed", isr.Leader, 500, 550, 0, false},
 	} {
-		rules := isr.Lesson()
+		rules := isr.CorrectRules()
 		config := isr.Config{LagMax: test.lagMax, MinISR: 1, Replicas: []int64{5, 6}}
 		state := oneFollower(4, isr.Replica{InISR: true, LastCaughtUpTime: test.caughtUp})
 		if got := rules.Leaves(&config, &state, test.replica, test.at); got != test.leaves {
@@ -128,7 +128,7 @@ func TestJoinRule(t *testing.T) {
 		{"below the leader's LEO is no obstacle", 4, 2, 0, true},
 		{"being late keeps nobody out", 4, 4, -1_000_000, true},
 	} {
-		rules := isr.Lesson()
+		rules := isr.CorrectRules()
 		config := isr.Config{LagMax: 500, MinISR: 1, Replicas: []int64{5, 6}}
 		state := oneFollower(6, isr.Replica{LEO: test.leo, LastCaughtUpTime: test.caughtUp})
 		state.HW = test.hw
@@ -141,7 +141,7 @@ func TestJoinRule(t *testing.T) {
 // From the exercise: "joining changes no timestamp", "Nobody joins without a fetch of its
 // own".
 func TestJoiningAffectsOnlyTheFetcher(t *testing.T) {
-	rules := isr.Lesson()
+	rules := isr.CorrectRules()
 	config := isr.Config{LagMax: 500, MinISR: 1, Replicas: []int64{5, 6, 7}}
 	out := isr.Replica{LEO: 4, LastCaughtUpTime: 20, LastFetchTime: 20, LastFetchLeaderLEO: 4}
 	state := isr.State{HW: 4, Replicas: []isr.Replica{{LEO: 8, InISR: true}, out, out}}
@@ -170,7 +170,7 @@ func TestHighWatermarkRule(t *testing.T) {
 		{"the leader alone", []int64{9, 4, 2}, []bool{true, false, false}, 9},
 		{"a follower that never fetched holds it at 0", []int64{4, 4, 0}, []bool{true, true, true}, 0},
 	} {
-		rules := isr.Lesson()
+		rules := isr.CorrectRules()
 		state := isr.State{Replicas: make([]isr.Replica, len(test.leos))}
 		for i := range test.leos {
 			state.Replicas[i] = isr.Replica{LEO: test.leos[i], InISR: test.inISR[i]}
@@ -183,7 +183,7 @@ func TestHighWatermarkRule(t *testing.T) {
 
 // "it only ever increases"
 func TestTheHWNeverMovesBackwards(t *testing.T) {
-	rules := isr.Lesson()
+	rules := isr.CorrectRules()
 	for _, test := range []struct{ hw, candidate, want int64 }{
 		{2, 4, 4}, // up
 		{4, 4, 4}, // unchanged
@@ -198,7 +198,7 @@ func TestTheHWNeverMovesBackwards(t *testing.T) {
 // "min.insync.replicas is the smallest ISR size for which the leader accepts such
 // writes at all"
 func TestMinISRRule(t *testing.T) {
-	rules := isr.Lesson()
+	rules := isr.CorrectRules()
 	for _, test := range []struct {
 		minISR, size int
 		accepted     bool
@@ -217,7 +217,7 @@ func TestMinISRRule(t *testing.T) {
 // From the exercise: "At the start every replica is in the ISR; the leader's LEO, the HW,
 // and for each follower [every number] are 0."
 func TestAtTheStartEveryReplicaIsInSyncAtZero(t *testing.T) {
-	rules := isr.Lesson()
+	rules := isr.CorrectRules()
 	state := rules.Begin(&isr.Config{Replicas: []int64{5, 6, 7}})
 	inSync := isr.Replica{InISR: true}
 	if state.HW != 0 || !slices.Equal(state.Replicas, []isr.Replica{inSync, inSync, inSync}) {
@@ -226,7 +226,7 @@ func TestAtTheStartEveryReplicaIsInSyncAtZero(t *testing.T) {
 }
 
 func TestEachCommandTakesItsStepsInTheOrderOfTheExercise(t *testing.T) {
-	steps := isr.Lesson().Steps
+	steps := isr.CorrectRules().Steps
 	for _, test := range []struct {
 		command   string
 		got, want []isr.Action
@@ -279,7 +279,7 @@ func TestReplies(t *testing.T) {
 			"t=9223372036854775807 LEO=9223372036854775807 HW=0 ISR=9223372036854775807,6 WRITES=OK",
 		},
 	} {
-		rules := isr.Lesson()
+		rules := isr.CorrectRules()
 		replies := rules.Run(&test.config, test.commands)
 		if len(replies) != 1 || replies[0].String() != test.want {
 			t.Errorf("%s: got %v, want %s", test.reason, replies, test.want)

@@ -9,7 +9,7 @@ import "isrgrade/reference"
 func Machine() reference.Machine[Config, State, Rules] {
 	return reference.Machine[Config, State, Rules]{
 		Read:    ReadConfig,
-		Right:   Lesson,
+		Right:   CorrectRules,
 		Begin:   func(c *Config, rules *Rules) State { return rules.Begin(c) },
 		Restart: func(c *Config, s *State, rules *Rules) { rules.restart(c, s) },
 		Step:    step,
@@ -18,9 +18,11 @@ func Machine() reference.Machine[Config, State, Rules] {
 		Row:     appendRow,
 		SetRow:  setRow,
 		View:    view,
-		Explain: func(c *Config, s *State, command *reference.Command) []string { return Explain(c, s, Typed(command)) },
+		Explain: func(c *Config, s *State, command *reference.Command) []string {
+			return Explain(c, s, FromGeneric(command))
+		},
 		Laws: func(c *Config, before, after *State, command *reference.Command) error {
-			return CheckInvariants(c, before, after, Typed(command))
+			return CheckInvariants(c, before, after, FromGeneric(command))
 		},
 	}
 }
@@ -34,8 +36,8 @@ func ReadConfig(config *reference.Config) Config {
 	}
 }
 
-// Typed converts a generic command to the form that the rules use.
-func Typed(command *reference.Command) (typed Command) {
+// FromGeneric converts a generic command to the form that the rules use.
+func FromGeneric(command *reference.Command) (typed Command) {
 	typed.read(command)
 	return typed
 }
@@ -59,8 +61,8 @@ func Header(c Config) reference.Config {
 	return reference.Config{Numbers: []int64{c.LagMax, int64(c.MinISR)}, Brokers: c.Replicas}
 }
 
-// Uniform converts a command to the generic form. It is the inverse of Typed.
-func Uniform(command Command) reference.Command {
+// ToGeneric converts a command to the generic form. It is the inverse of Typed.
+func ToGeneric(command Command) reference.Command {
 	switch command.Kind {
 	case Append:
 		return reference.Command{Verb: verbAppend, Time: command.Time, Args: [reference.MaxArgs]int64{argRecords: command.Records}}
@@ -73,20 +75,20 @@ func Uniform(command Command) reference.Command {
 	}
 }
 
-// AllTyped applies Typed to each command.
-func AllTyped(commands []reference.Command) []Command {
+// AllFromGeneric applies Typed to each command.
+func AllFromGeneric(commands []reference.Command) []Command {
 	all := make([]Command, len(commands))
 	for i := range commands {
-		all[i] = Typed(&commands[i])
+		all[i] = FromGeneric(&commands[i])
 	}
 	return all
 }
 
-// AllUniform is the inverse of AllTyped.
-func AllUniform(commands []Command) []reference.Command {
+// AllToGeneric is the inverse of AllFromGeneric.
+func AllToGeneric(commands []Command) []reference.Command {
 	all := make([]reference.Command, len(commands))
 	for i := range commands {
-		all[i] = Uniform(commands[i])
+		all[i] = ToGeneric(commands[i])
 	}
 	return all
 }

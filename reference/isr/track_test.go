@@ -28,7 +28,7 @@ func TestTheModelPrintsWhatTheRulesPrint(t *testing.T) {
 			t.Fatalf("the validator refuses the header: %v", problem)
 		}
 		var reply reference.Reply
-		for i, command := range isr.AllUniform(commands) {
+		for i, command := range isr.AllToGeneric(commands) {
 			if line := string(model.Grammar.AppendCommand(nil, header, &command)); line != commands[i].Text(&config) {
 				t.Fatalf("the command is written %q, want %q", line, commands[i].Text(&config))
 			}

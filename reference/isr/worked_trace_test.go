@@ -41,7 +41,7 @@ func TestTheWorkedTraceGivesTheRepliesOfTheExercise(t *testing.T) {
 		"t=601 LEO=4 HW=4 ISR=5,6,7 WRITES=OK",
 	}
 	config, commands := workedTrace()
-	rules := isr.Lesson()
+	rules := isr.CorrectRules()
 	got := rules.Run(&config, commands)
 	if len(got) != len(want) {
 		t.Fatalf("%d replies, want %d", len(got), len(want))
@@ -71,7 +71,7 @@ func TestCommandsAreWrittenAsInATrace(t *testing.T) {
 // The lesson's comments beside the worked trace say what each number has become.
 func TestTheWorkedTraceLeavesTheStateThatTheLessonGives(t *testing.T) {
 	config, commands := workedTrace()
-	rules := isr.Lesson()
+	rules := isr.CorrectRules()
 	state := rules.Begin(&config)
 	for _, command := range commands {
 		rules.Step(&config, &state, command, &isr.Reply{})

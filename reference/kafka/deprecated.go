@@ -11,3 +11,12 @@ func CheckLaws(c *Config, before *State, after *State, command Command) error {
 
 // Deprecated: Use NewValidator.
 func NewLedger() reference.Validator { return NewValidator() }
+
+// Deprecated: Use ToGeneric.
+func Uniform(c Command) reference.Command { return ToGeneric(c) }
+
+// Deprecated: Use ToGeneric.
+func (c *Config) Uniform() *reference.Config { return c.ToGeneric() }
+
+// Deprecated: Use CorrectRules.
+func Right() Rules { return CorrectRules() }

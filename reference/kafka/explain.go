@@ -14,7 +14,7 @@ import (
 // the values that the rules compare. The state s is the one before the command, and is not modified.
 // The lines have no trailing newline, and fit in 78 columns unless the numbers are long.
 func Explain(c *Config, s *State, command Command) []string {
-	rules, state := Right(), s.Clone()
+	rules, state := CorrectRules(), s.Clone()
 	var reply Reply
 	e := rules.newExecution(c, &state, command, &reply)
 	var lines []string

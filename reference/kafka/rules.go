@@ -140,8 +140,8 @@ const (
 	Print                              // print the reply to STATUS
 )
 
-// Right returns the rules of Apache Kafka 4.4.0.
-func Right() Rules {
+// CorrectRules returns the rules of Apache Kafka 4.4.0.
+func CorrectRules() Rules {
 	return Rules{
 		UnknownLEO:    Unknown,
 		Applies:       isSameOrNewerVersion,

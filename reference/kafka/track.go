@@ -11,7 +11,7 @@ import (
 func Machine() reference.Machine[Config, State, Rules] {
 	return reference.Machine[Config, State, Rules]{
 		Read:   readConfig,
-		Right:  Right,
+		Right:  CorrectRules,
 		Begin:  func(c *Config, rules *Rules) State { return rules.Begin(c) },
 		Step:   step,
 		Clone:  (*State).Clone,
@@ -40,7 +40,7 @@ func readConfig(config *reference.Config) Config {
 	return c
 }
 
-// fromUniform is the inverse of [Uniform].
+// fromUniform is the inverse of [ToGeneric].
 func fromUniform(command *reference.Command) Command {
 	args := &command.Args
 	c := Command{Time: command.Time, Last: Unknown}
@@ -71,8 +71,8 @@ func fromUniform(command *reference.Command) Command {
 
 func unpackSet(packed int64) Set { return SetOf(reference.UnpackBrokers(nil, packed)...) }
 
-// Uniform converts a Command to the form of command that all tracks share.
-func Uniform(c Command) reference.Command {
+// ToGeneric converts a Command to the form of command that all tracks share.
+func ToGeneric(c Command) reference.Command {
 	command := reference.Command{Time: c.Time}
 	args := &command.Args
 	switch c.Kind {
@@ -106,8 +106,8 @@ func Uniform(c Command) reference.Command {
 
 func (s Set) pack() int64 { return reference.PackBrokers(slices.Collect(s.Each())...) }
 
-// Uniform converts c to the form of header that all tracks share.
-func (c *Config) Uniform() *reference.Config {
+// ToGeneric converts c to the form of header that all tracks share.
+func (c *Config) ToGeneric() *reference.Config {
 	config := &reference.Config{Numbers: []int64{
 		numberLagMax: c.LagMax, numberMinISR: c.MinISR, numberLog: c.Log, numberHW: c.HW,
 	}}

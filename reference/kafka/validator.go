@@ -10,7 +10,7 @@ import (
 // NewValidator returns an input validator, which checks that each command of a trace is allowed at that
 // point. The validator simulates the correct rules, because a command's validity depends on the
 // partition's current version and on whether a request to the controller is unanswered.
-func NewValidator() reference.Validator { return &validator{rules: Right()} }
+func NewValidator() reference.Validator { return &validator{rules: CorrectRules()} }
 
 type validator struct {
 	config Config

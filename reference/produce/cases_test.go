@@ -41,7 +41,7 @@ func TestTheHandWrittenCasesAgreeWithTheOracle(t *testing.T) {
 
 // From the exercise: "every trace of the lesson is a trace of this track that prints the same".
 func TestEveryTraceOfTheLessonPrintsTheSame(t *testing.T) {
-	rules := produce.Right()
+	rules := produce.CorrectRules()
 	for file, trace := range traceFiles(t, "isr", 71) {
 		for i, got := range play(&rules, &trace.config, trace.commands) {
 			if !slices.Equal(got, trace.replies[i]) {

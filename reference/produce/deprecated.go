@@ -20,3 +20,12 @@ const Unnoted = Unset
 
 // Deprecated: Use ResignOutcome.
 type Farewell = ResignOutcome
+
+// Deprecated: Use ToGeneric.
+func (command Command) Uniform() reference.Command { return command.ToGeneric() }
+
+// Deprecated: Use FromGeneric.
+func Typed(command *reference.Command) Command { return FromGeneric(command) }
+
+// Deprecated: Use CorrectRules.
+func Right() Rules { return CorrectRules() }

@@ -13,7 +13,7 @@ import (
 // has to wait. s is the state before the command; it is not modified. Lines have no newline and fit
 // in 78 columns unless their numbers are long.
 func Explain(c *Config, s *State, command Command) []string {
-	rules, state := Right(), s.Clone()
+	rules, state := CorrectRules(), s.Clone()
 	var reply reference.Reply
 	e := execution{config: c, state: &state, command: command, reply: &reply}
 	x := explainer{execution: &e, isrLines: explainISR(c, s, command)}

@@ -10,11 +10,11 @@ import (
 )
 
 // CheckInvariants returns an error if a command that changed the state from before to after
-// violated an invariant. Under the correct rules, which [Right] returns, that never happens in a
+// violated an invariant. Under the correct rules, which [CorrectRules] returns, that never happens in a
 // valid trace.
 func CheckInvariants(c *Config, before, after *State, command Command) error {
 	// Execute the command on a copy of the state to obtain its reply.
-	rules, scratch := Right(), before.Clone()
+	rules, scratch := CorrectRules(), before.Clone()
 	var reply reference.Reply
 	rules.Step(c, &scratch, command, &reply)
 	tr := transition{c, before, after, command, &reply}

@@ -43,7 +43,7 @@ func brokenInvariants() []brokenInvariant {
 // Each wrong set of rules breaks its invariant on its trace; the right rules break none.
 func TestWrongRulesBreakTheirInvariant(t *testing.T) {
 	for _, row := range brokenInvariants() {
-		wrong, right := Right(), Right()
+		wrong, right := CorrectRules(), CorrectRules()
 		row.wrong(&wrong)
 		if !breaks(&wrong, row.invariant, row.command) {
 			t.Errorf("the wrong rules do not break: %s", row.invariant)
@@ -74,7 +74,7 @@ func breaks(rules *Rules, text string, commands []Command) bool {
 
 // The explanation of a command must include the numbers that decide its outcome.
 func TestExplainGivesTheNumbersThatDecide(t *testing.T) {
-	config, rules := Config{LagMax: 500, MinISR: 2, Replicas: []int64{5, 6}}, Right()
+	config, rules := Config{LagMax: 500, MinISR: 2, Replicas: []int64{5, 6}}, CorrectRules()
 	for _, row := range []struct {
 		reason    string
 		past      []Command

@@ -329,7 +329,7 @@ func (w *writer) nearby(leo, before int64) int64 {
 // disagreement runs a random trace on the correct rules and the oracle. It describes the first
 // divergence or broken invariant, or returns "" if there is none.
 func disagreement(draw draw, length int) string {
-	w, rules := newWriter(draw), produce.Right()
+	w, rules := newWriter(draw), produce.CorrectRules()
 	trace := testTrace{config: *w.oracle.config}
 	state, config := rules.Begin(&trace.config), uniform(&trace.config)
 	var validator produce.Validator
@@ -338,7 +338,7 @@ func disagreement(draw draw, length int) string {
 	for range length {
 		command := w.next()
 		trace.commands = append(trace.commands, command)
-		generic := command.Uniform()
+		generic := command.ToGeneric()
 		if problem := validator.Check(&generic); problem != nil {
 			return fmt.Sprintf("%s\nnot valid: %s; %s", trace, problem.What, problem.Want)
 		}

@@ -133,10 +133,10 @@ const (
 	Print                            // prints the STATUS line
 )
 
-// Right returns the correct rules.
-func Right() Rules {
+// CorrectRules returns the correct rules.
+func CorrectRules() Rules {
 	return Rules{
-		Lesson:            isr.Lesson(),
+		Lesson:            isr.CorrectRules(),
 		TurnsAway:         onceResigned,
 		Closes:            always,
 		Refuses:           acksAllBelowMinISR,

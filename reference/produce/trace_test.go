@@ -115,13 +115,13 @@ func play(rules *produce.Rules, c *produce.Config, commands []produce.Command) [
 
 // text formats a command as a line of a trace.
 func text(c *produce.Config, command produce.Command) string {
-	generic := command.Uniform()
+	generic := command.ToGeneric()
 	return string(grammar.AppendCommand(nil, uniform(c), &generic))
 }
 
 func checkReplies(t *testing.T, reason, trace string) {
 	t.Helper()
-	want, rules := parse(t, trace), produce.Right()
+	want, rules := parse(t, trace), produce.CorrectRules()
 	for i, got := range play(&rules, &want.config, want.commands) {
 		if !slices.Equal(got, want.replies[i]) {
 			t.Errorf("%s: %s\ngot\n  %s\nwant\n  %s", reason, text(&want.config, want.commands[i]),

@@ -9,10 +9,10 @@ import (
 func Machine() reference.Machine[Config, State, Rules] {
 	return reference.Machine[Config, State, Rules]{
 		Read:  isr.ReadConfig,
-		Right: Right,
+		Right: CorrectRules,
 		Begin: func(c *Config, rules *Rules) State { return rules.Begin(c) },
 		Step: func(c *Config, s *State, rules *Rules, command *reference.Command, reply *reference.Reply) {
-			rules.Step(c, s, Typed(command), reply)
+			rules.Step(c, s, FromGeneric(command), reply)
 		},
 		Clone:  (*State).Clone,
 		Fields: fields,
@@ -20,16 +20,16 @@ func Machine() reference.Machine[Config, State, Rules] {
 		SetRow: setRow,
 		View:   view,
 		Explain: func(c *Config, s *State, command *reference.Command) []string {
-			return Explain(c, s, Typed(command))
+			return Explain(c, s, FromGeneric(command))
 		},
 		Laws: func(c *Config, before, after *State, command *reference.Command) error {
-			return CheckInvariants(c, before, after, Typed(command))
+			return CheckInvariants(c, before, after, FromGeneric(command))
 		},
 	}
 }
 
-// Typed converts a generic command to the form that the rules use.
-func Typed(command *reference.Command) Command {
+// FromGeneric converts a generic command to the form that the rules use.
+func FromGeneric(command *reference.Command) Command {
 	t, args := command.Time, &command.Args
 	switch command.Verb {
 	case verbAppend:
@@ -53,9 +53,9 @@ func Typed(command *reference.Command) Command {
 	}
 }
 
-// Uniform converts the command to the generic form that all tracks share. It is the inverse of
+// ToGeneric converts the command to the generic form that all tracks share. It is the inverse of
 // Typed.
-func (command Command) Uniform() reference.Command {
+func (command Command) ToGeneric() reference.Command {
 	generic := reference.Command{Time: command.Time}
 	switch command.Kind {
 	case Append:

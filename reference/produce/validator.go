@@ -37,7 +37,7 @@ func (v *Validator) Begin(config *reference.Config) *reference.Problem {
 	if problem := isr.NewValidator().Begin(config); problem != nil {
 		return problem
 	}
-	v.config, v.rules = isr.ReadConfig(config), Right()
+	v.config, v.rules = isr.ReadConfig(config), CorrectRules()
 	v.state = v.rules.Begin(&v.config)
 	v.used, v.nextID, v.minID = reference.NumberSet{}, 1, 0
 	return nil
@@ -45,7 +45,7 @@ func (v *Validator) Begin(config *reference.Config) *reference.Problem {
 
 // Check returns why the command cannot come next, or nil if it can.
 func (v *Validator) Check(command *reference.Command) *reference.Problem {
-	switch typed := Typed(command); typed.Kind {
+	switch typed := FromGeneric(command); typed.Kind {
 	case Append:
 		if v.state.Resigned {
 			return &reference.Problem{What: "APPEND comes after RESIGN", Want: "remove it, because this broker is no longer the leader"}
@@ -131,7 +131,7 @@ func (v *Validator) checkRequest(command Command, timeoutLabel string) *referenc
 
 // Take applies a command that Check accepted.
 func (v *Validator) Take(command *reference.Command) {
-	typed := Typed(command)
+	typed := FromGeneric(command)
 	if typed.Kind == Produce || typed.Kind == Consume {
 		v.used.Add(typed.ID)
 		v.nextID = max(v.nextID, typed.ID+1)

@@ -89,5 +89,5 @@ func TestTheCatalogueMatchesTheHandout(t *testing.T) {
 }
 
 func TestEachEntryReplacesTheOneRuleThatItNames(t *testing.T) {
-	tracktest.Catalogue(t, failover.Right, mistakes.All())
+	tracktest.Catalogue(t, failover.CorrectRules, mistakes.All())
 }

@@ -197,7 +197,7 @@ func truncationDecoys() []Mistake {
 
 // epochEndVariants returns rules that find the right epoch, but a wrong end offset.
 func epochEndVariants() []mutation {
-	right := failover.Right().EndOf
+	right := failover.CorrectRules().EndOf
 	var variants []mutation
 	for _, end := range []func(s *failover.State, leader *failover.Broker, end int) int{
 		func(_ *failover.State, _ *failover.Broker, end int) int { return max(0, end-1) },
@@ -243,7 +243,7 @@ func divergenceVariants() []mutation {
 
 // truncationVariants returns wrong rules for the offset to which a follower truncates its log.
 func truncationVariants() []mutation {
-	right := failover.Right().TruncatesTo
+	right := failover.CorrectRules().TruncatesTo
 	var variants []mutation
 	for _, truncateTo := range []func(b *failover.Broker, leaderEnd, correct int) int{
 		func(_ *failover.Broker, _, correct int) int { return max(0, correct-1) },
@@ -275,7 +275,7 @@ func stepVariants() []mutation {
 			failover.RaiseHW, failover.TellHW, failover.JoinISR, failover.LeaveISR, failover.LoseTail, failover.DropRequests,
 			failover.JudgeLoss, failover.ElectIfVacant, failover.ForfeitEligibility,
 		} {
-			right := failover.Right().Steps
+			right := failover.CorrectRules().Steps
 			if !slices.Contains(*stepsOf(&right), action) {
 				continue
 			}

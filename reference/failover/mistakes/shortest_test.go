@@ -45,7 +45,7 @@ type pairSearch struct {
 }
 
 func newPairSearch(m boundedModel, mistake mistakes.Mistake) *pairSearch {
-	ps := &pairSearch{model: m, machine: failover.Machine(), right: failover.Right(), wrong: failover.Right()}
+	ps := &pairSearch{model: m, machine: failover.Machine(), right: failover.CorrectRules(), wrong: failover.CorrectRules()}
 	ps.config = ps.machine.Read(&reference.Config{Numbers: []int64{m.minISR, m.elr}, Brokers: m.brokers})
 	mistake.Apply(&ps.wrong)
 	return ps

@@ -38,7 +38,7 @@ func TestCorrectRewritesPrintTheSame(t *testing.T) {
 		{"lastFetchLeaderLEO starts very high: the first fetch could credit time 0 only", startingAt(1 << 62)},
 		{"lastFetchLeaderLEO starts below 0: every offset still exceeds it", startingAt(-1)},
 	} {
-		lesson, rewritten := isr.Lesson(), isr.Lesson()
+		lesson, rewritten := isr.CorrectRules(), isr.CorrectRules()
 		test.rewrite(&rewritten)
 		if trace := distinguishingTrace(random, &lesson, &rewritten); trace != nil {
 			t.Errorf("%s: differs from the reference on\n%s", test.form, trace.text())
@@ -127,7 +127,7 @@ func TestEquivalentFormsOfAMistakePrintTheSame(t *testing.T) {
 		}},
 	} {
 		catalogued := rulesWith(t, test.id)
-		rewritten := isr.Lesson()
+		rewritten := isr.CorrectRules()
 		test.rewrite(&rewritten)
 		if trace := distinguishingTrace(random, &catalogued, &rewritten); trace != nil {
 			t.Errorf("%s, which %s: outputs differ on\n%s", test.id, test.form, trace.text())
@@ -140,7 +140,7 @@ func TestEquivalentFormsOfAMistakePrintTheSame(t *testing.T) {
 func TestRaisingBeforeTheShrinkShowsOnlyAtTheNextStatus(t *testing.T) {
 	random := rand.New(rand.NewPCG(seed, 5))
 	never := rulesWith(t, "hw-not-on-shrink")
-	before := isr.Lesson()
+	before := isr.CorrectRules()
 	before.Steps.Status = []isr.Action{isr.RaiseHW, isr.ShrinkISR, isr.Print}
 	for range manyTraces {
 		sample := withoutStatusAfterStatus(randomTrace(random, 40))

@@ -121,7 +121,7 @@ func ByID(id string) (Mistake, bool) {
 // order of changes to the same rule, so Apply always uses catalogue order, except that mistakes
 // that wrap a rule (Mistake.Bends) come last.
 func Apply(chosen ...Mistake) isr.Rules {
-	rules := isr.Lesson()
+	rules := isr.CorrectRules()
 	byApplyOrder := func(a, b Mistake) int { return a.applyOrder - b.applyOrder }
 	for _, mistake := range slices.SortedStableFunc(slices.Values(chosen), byApplyOrder) {
 		mistake.Apply(&rules)

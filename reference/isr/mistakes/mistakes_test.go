@@ -130,7 +130,7 @@ func TestEachEntryReplacesTheOneRuleThatItNames(t *testing.T) {
 			},
 		})
 	}
-	tracktest.Catalogue(t, isr.Lesson, catalogue)
+	tracktest.Catalogue(t, isr.CorrectRules, catalogue)
 }
 
 // withoutExtraSteps removes the steps that the lesson does not have. They only record data for the
@@ -191,14 +191,14 @@ func rulesWith(t *testing.T, ids ...string) isr.Rules {
 }
 
 func TestApplyAppliesEachGivenMistake(t *testing.T) {
-	lesson, mutant := isr.Lesson(), rulesWith(t, "hw-decreases", "shrink-at-limit", "rejoin-in-check")
+	lesson, mutant := isr.CorrectRules(), rulesWith(t, "hw-decreases", "shrink-at-limit", "rejoin-in-check")
 	if got, want := tracktest.Replaced(&lesson, &mutant), []string{"Leaves", "Advance", "Steps"}; !slices.Equal(got, want) {
 		t.Errorf("replaced %v, want %v", got, want)
 	}
 }
 
 func TestRulesWithoutAMistakeAreTheLesson(t *testing.T) {
-	lesson, mutant := isr.Lesson(), rulesWith(t)
+	lesson, mutant := isr.CorrectRules(), rulesWith(t)
 	if names := tracktest.Replaced(&lesson, &mutant); names != nil {
 		t.Errorf("replaced %v", names)
 	}

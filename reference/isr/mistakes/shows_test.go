@@ -40,7 +40,7 @@ func TestEachExampleMatchesItsEntry(t *testing.T) {
 			if !ok {
 				t.Fatalf("no entry is called %q", s.id)
 			}
-			rules, mutant := isr.Lesson(), mistakes.Apply(mistake)
+			rules, mutant := isr.CorrectRules(), mistakes.Apply(mistake)
 			tracktest.EqualLines(t, "the reference", replies(&rules, s), s.right)
 			tracktest.EqualLines(t, "the mistake", replies(&mutant, s), s.wrong)
 			checkShowsText(t, mistake.Shows, s)

@@ -102,7 +102,7 @@ func leavingVariants() []mutation {
 // outcomeVariants returns wrong rules for the effect of the controller's answer. Each changes the effect
 // of one answer, or gives all errors the same effect.
 func outcomeVariants() []mutation {
-	right := kafka.Right().OutcomeOf
+	right := kafka.CorrectRules().OutcomeOf
 	var variants []mutation
 	for _, outcome := range []kafka.Outcome{kafka.Commit, kafka.Undo, kafka.Stay, kafka.Retry} {
 		for answer := kafka.OK; answer <= kafka.UnknownServerError; answer++ {
@@ -192,7 +192,7 @@ func brokerEpochCheckVariants() []mutation {
 // resetVariants returns wrong rules for what the leader still remembers of each follower when a new
 // leader epoch begins.
 func resetVariants() []mutation {
-	right := kafka.Right().Reset
+	right := kafka.CorrectRules().Reset
 	var variants []mutation
 	for _, adjust := range []func(s *kafka.State, f *kafka.Follower, before kafka.Follower, member bool, t int64){
 		func(_ *kafka.State, f *kafka.Follower, before kafka.Follower, member bool, _ int64) {

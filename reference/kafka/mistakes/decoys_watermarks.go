@@ -14,7 +14,7 @@ import (
 // one.
 func refusalVariants() []mutation {
 	var variants []mutation
-	right := kafka.Right().Refuses
+	right := kafka.CorrectRules().Refuses
 	for _, alsoRefuses := range []func(c *kafka.Config, s *kafka.State, all bool) bool{
 		func(_ *kafka.Config, s *kafka.State, all bool) bool { return all && s.Pending.Kind != kafka.NoChange },
 		func(_ *kafka.Config, s *kafka.State, all bool) bool { return all && s.Pending.Kind == kafka.Shrink },
@@ -139,7 +139,7 @@ func filterFollowers(brokers kafka.Set, keep func(i int) bool) kafka.Set {
 
 // maximalISRVariants returns wrong rules for which brokers limit the high watermark.
 func maximalISRVariants() []mutation {
-	right := kafka.Right().MaximalISR
+	right := kafka.CorrectRules().MaximalISR
 	var variants []mutation
 	for _, maximal := range []func(s *kafka.State) kafka.Set{
 		func(s *kafka.State) kafka.Set { return s.Replicas },
@@ -231,7 +231,7 @@ func divergenceVariants() []mutation {
 
 // epochEndVariants returns rules that find the right epoch, but a wrong end offset.
 func epochEndVariants() []mutation {
-	right := kafka.Right().EpochEnd
+	right := kafka.CorrectRules().EpochEnd
 	var variants []mutation
 	for _, end := range []func(s *kafka.State, found kafka.EpochStart) kafka.EpochStart{
 		func(s *kafka.State, found kafka.EpochStart) kafka.EpochStart {
@@ -294,7 +294,7 @@ func stepVariants() []mutation {
 		func(s *kafka.Steps) *[]kafka.Action { return &s.Status },
 	}
 	var variants []mutation
-	right := kafka.Right().Steps
+	right := kafka.CorrectRules().Steps
 	for _, stepsOf := range lists {
 		for _, removed := range []kafka.Action{kafka.RaiseHW, kafka.RaiseHWIfMoved, kafka.AnswerAppends} {
 			if !slices.Contains(*stepsOf(&right), removed) {

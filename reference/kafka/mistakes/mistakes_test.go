@@ -79,5 +79,5 @@ func TestEveryEntryNamesKafkasOwnCode(t *testing.T) {
 }
 
 func TestEachEntryReplacesTheOneRuleThatItNames(t *testing.T) {
-	tracktest.Catalogue(t, kafka.Right, mistakes.All())
+	tracktest.Catalogue(t, kafka.CorrectRules, mistakes.All())
 }

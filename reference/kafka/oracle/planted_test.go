@@ -63,7 +63,7 @@ func TestFixturesNoticeAStepThatIsLeftOut(t *testing.T) {
 	all := allStored(t)
 	lists := reflect.TypeFor[kafka.Steps]()
 	for i := range lists.NumField() {
-		right := reflect.ValueOf(kafka.Right().Steps).Field(i).Interface().([]kafka.Action)
+		right := reflect.ValueOf(kafka.CorrectRules().Steps).Field(i).Interface().([]kafka.Action)
 		for k := range right {
 			simulator := mutantSimulator(func(r *kafka.Rules) {
 				reflect.ValueOf(&r.Steps).Elem().Field(i).Set(reflect.ValueOf(slices.Delete(slices.Clone(right), k, k+1)))

@@ -15,7 +15,7 @@ func correctSimulator() reference.Simulator { return model.NewPlayer() }
 
 // mutantSimulator returns a simulator with changed rules.
 func mutantSimulator(change func(*kafka.Rules)) reference.Simulator {
-	machine, rules := kafka.Machine(), kafka.Right()
+	machine, rules := kafka.Machine(), kafka.CorrectRules()
 	change(&rules)
 	return reference.NewSimulator(&machine, rules)
 }

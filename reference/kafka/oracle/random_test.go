@@ -9,7 +9,7 @@ import (
 // Random returns the trace with the given index for a seed. The generator runs a correct leader
 // alongside, so that it can choose the rules' boundary values.
 func Random(seed, index uint64) Trace {
-	w := &writer{Rand: rand.New(rand.NewPCG(seed, index)), rules: kafka.Right()}
+	w := &writer{Rand: rand.New(rand.NewPCG(seed, index)), rules: kafka.CorrectRules()}
 	w.config()
 	w.state = w.rules.Begin(&w.Config)
 	w.now = w.Config.LagMax + 1 + int64(w.IntN(3))

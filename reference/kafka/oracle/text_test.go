@@ -13,7 +13,7 @@ type Trace struct {
 
 // Text returns the trace as a program reads it.
 func (t *Trace) Text() string {
-	grammar, config := kafka.Grammar(), t.Config.Uniform()
+	grammar, config := kafka.Grammar(), t.Config.ToGeneric()
 	text := grammar.AppendHeader(nil, config)
 	for _, command := range t.Uniform() {
 		text = append(grammar.AppendCommand(text, config, &command), '\n')
@@ -25,7 +25,7 @@ func (t *Trace) Text() string {
 func (t *Trace) Uniform() []reference.Command {
 	commands := make([]reference.Command, len(t.Commands))
 	for i, command := range t.Commands {
-		commands[i] = kafka.Uniform(command)
+		commands[i] = kafka.ToGeneric(command)
 	}
 	return commands
 }

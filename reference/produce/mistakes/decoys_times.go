@@ -46,7 +46,7 @@ func extraWaitConditions() []mutator {
 // ready, in either order, and one that answers all of them in reverse. field selects the rule to
 // replace: ProducersTurn or ConsumersTurn.
 func wrongAnswerOrders(field func(*produce.Rules) *orderRule) []mutator {
-	correct := produce.Right().ProducersTurn
+	correct := produce.CorrectRules().ProducersTurn
 	var rules []orderRule
 	for _, limit := range []int{1, 2, 3} {
 		first := func(order []int, ready []bool) []int {
@@ -246,7 +246,7 @@ func wrongStepOrders() []mutator {
 		func(s *produce.Steps) *[]produce.Action { return &s.Consume },
 	}
 	var variants []mutator
-	correct := produce.Right().Steps
+	correct := produce.CorrectRules().Steps
 	for _, list := range lists {
 		for _, action := range []produce.Action{produce.RaiseHW, produce.WakeConsumers, produce.WakeProducers} {
 			if slices.Contains(*list(&correct), action) {

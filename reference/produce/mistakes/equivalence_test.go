@@ -10,7 +10,7 @@ import (
 )
 
 func simulatorWith(edit func(*produce.Rules)) reference.Simulator {
-	machine, rules := produce.Machine(), produce.Right()
+	machine, rules := produce.Machine(), produce.CorrectRules()
 	if edit != nil {
 		edit(&rules)
 	}

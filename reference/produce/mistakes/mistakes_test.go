@@ -75,5 +75,5 @@ func TestMistakesThatMatchKafkaSaySo(t *testing.T) {
 }
 
 func TestEachEntryReplacesTheOneRuleThatItNames(t *testing.T) {
-	tracktest.Catalogue(t, produce.Right, mistakes.All())
+	tracktest.Catalogue(t, produce.CorrectRules, mistakes.All())
 }

@@ -41,7 +41,7 @@ func randomTrace(random *rand.Rand) *trace {
 	s.validator.Begin(&s.trace.config)
 	for range 8 + random.IntN(21) {
 		s.now += []int64{0, 0, 0, 1, 1, 2, 3, 6}[random.IntN(8)]
-		generic := s.command().Uniform()
+		generic := s.command().ToGeneric()
 		if s.validator.Check(&generic) == nil {
 			s.validator.Take(&generic)
 			s.trace.commands = append(s.trace.commands, generic)

@@ -14,7 +14,7 @@ import (
 // remarks returns what is left to say after the faults, a line each.
 func (b builder) remarks() []Finding {
 	var all []Finding
-	if lines := wording.NonEmpty(b.laterStagesNote(), b.unshownNote(), b.noPointsNote(), b.SearchNote, wording.EndedByClockText(b.Result), b.examNote()); len(lines) > 0 {
+	if lines := wording.NonEmpty(b.laterStagesNote(), b.unshownNote(), b.noPointsNote(), b.SearchNote, wording.WallClockLimitText(b.Result), b.examNote()); len(lines) > 0 {
 		all = append(all, Finding{Text: lines})
 	}
 	if len(b.Leniencies) == 0 || len(b.Risks) > 0 && !b.detailed { // the risks name those that matter

@@ -231,5 +231,5 @@ func drawTrace(t *rapid.T) *cases.Trace {
 		}
 		commands = append(commands, command)
 	}
-	return cases.NewTrace(lesson.Track().Model, reference.Header(config), reference.AllUniform(commands))
+	return cases.NewTrace(lesson.Track().Model, reference.Header(config), reference.AllToGeneric(commands))
 }

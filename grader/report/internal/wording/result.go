@@ -69,8 +69,8 @@ func NotRunText(result grader.Result) string {
 	return Plural(result.NotRun, "case was", "cases were") + " not run because " + result.NotRunBecause
 }
 
-// EndedByClockText says that the diagnosis ran out of time, or returns "".
-func EndedByClockText(result grader.Result) string {
+// WallClockLimitText says that the diagnosis ran out of time, or returns "".
+func WallClockLimitText(result grader.Result) string {
 	if !result.EndedByClock {
 		return ""
 	}
@@ -100,7 +100,7 @@ func Note(result grader.Result) string {
 	if result.Flaky != nil {
 		notes = append(notes, "the answers differ from run to run: "+result.Flaky.Case)
 	}
-	notes = append(notes, NonEmpty(NotRunText(result), EndedByClockText(result))...)
+	notes = append(notes, NonEmpty(NotRunText(result), WallClockLimitText(result))...)
 	if len(result.LeftOut) > 0 {
 		notes = append(notes, "other attempts or older versions were left out: "+strings.Join(result.LeftOut, ", "))
 	}

@@ -12,7 +12,7 @@ import (
 // editedRules returns the lesson with the edits whose descriptions are given.
 func editedRules(t *testing.T, sentences ...string) isr.Rules {
 	t.Helper()
-	rules, found := isr.Lesson(), 0
+	rules, found := isr.CorrectRules(), 0
 	for _, group := range Groups() {
 		for variant, apply := range group.Variants {
 			if slices.Contains(sentences, group.Describe(variant).Does) {
@@ -79,7 +79,7 @@ func TestEveryEditRunsAndHasADescription(t *testing.T) {
 			if !slices.Contains(rules, d.Rule) || d.Does == "" || !strings.HasSuffix(d.Should, ".") || d.Prior < 1 || strings.Contains(d.Does+d.Should, "%!") {
 				t.Errorf("%s, variant %d: %+v", group.Field, variant, d)
 			}
-			edited := isr.Lesson()
+			edited := isr.CorrectRules()
 			apply(&edited)
 			behindByOneAppend(edited)
 		}

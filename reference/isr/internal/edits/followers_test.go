@@ -20,7 +20,7 @@ func fetchAt(t int64, broker int, offset int64) isr.Command {
 func checkReplies(t *testing.T, n int, commands []isr.Command, want map[string]string) {
 	t.Helper()
 	for does, lines := range want {
-		rules := isr.Lesson()
+		rules := isr.CorrectRules()
 		if does != "" {
 			rules = editedRules(t, does)
 		}
