@@ -63,8 +63,8 @@ func NeedsAttention(class Index, sheet SheetGaps) Attention {
 		{"overrides above the maximum; add reviewed: true to each that is meant", aboveMaximum(class.Summaries)},
 		{"overrides of students without a submission", personEntries(class.Notices.UnusedOverrides)},
 		{"late work without an override; lateness itself costs no points", combinedEntry(lateWork(class.Summaries))},
-		{"submissions that are not in the roster", personEntries(class.unsettled(roster.Unknown, false))},
-		{"students without a submission", personEntries(class.unsettled(roster.Missing, true))},
+		{"submissions that are not in the roster", personEntries(class.unsettled(roster.Unknown, reviewOnly))},
+		{"students without a submission", personEntries(class.unsettled(roster.Missing, reviewOrPoints))},
 		{"students with several submissions; remove those that do not count", multipleSubmissionEntries(roster.Several)},
 		{"submissions without a current result", personEntries(sheet.Ungraded)},
 		{"cells left unchanged", textEntries(sheet.Unfilled)},
@@ -76,6 +76,7 @@ func NeedsAttention(class Index, sheet SheetGaps) Attention {
 }
 
 // gradeConcerns returns the concerns that the instructor can settle with an override of "points" or "reviewed".
+// A summary's Cause is the reason why it scored zero.
 func gradeConcerns(class Index, roster grader.RosterGaps) Attention {
 	unsettled := slices.DeleteFunc(slices.Clone(class.Summaries), func(s Summary) bool { return s.PointsSet || s.Reviewed })
 	return Attention{
@@ -97,6 +98,9 @@ func gradeConcerns(class Index, roster grader.RosterGaps) Attention {
 		{"programs that pass every case and fail a further trace", entriesWhere(unsettled, func(s Summary) (string, bool) { return "", s.FailsUnscored })},
 	}
 }
+
+// The values of the argument byPoints of [Index.unsettled].
+const reviewOnly, reviewOrPoints = false, true
 
 // unsettled returns the people whom no override has marked as reviewed or, if byPoints is set, given points.
 func (class Index) unsettled(people []grader.Person, byPoints bool) []grader.Person {
@@ -124,6 +128,7 @@ func entriesWhere(class []Summary, applies func(Summary) (why string, ok bool)) 
 	return entries
 }
 
+// doubtEntries lists the open questions about which of the files of a submission should be graded.
 func doubtEntries(class []Summary) []AttentionEntry {
 	var entries []AttentionEntry
 	for _, submission := range class {
@@ -136,8 +141,8 @@ func doubtEntries(class []Summary) []AttentionEntry {
 	return entries
 }
 
-// outdatedEntries lists the outdated overrides. An outdated review is listed only if it would settle one
-// of the concerns, since it changes nothing else.
+// outdatedEntries lists the overrides that are older than the submission or its score, which the grader records
+// as doubts. One that only says "reviewed" is listed only if it would settle one of the concerns.
 func outdatedEntries(class []Summary, concerns Attention) []AttentionEntry {
 	listed := map[string]bool{}
 	for _, concern := range concerns {
@@ -193,6 +198,8 @@ func (s Summary) label(why string) string {
 	return grader.Person{ID: s.ID, Name: s.Name, Note: why}.Label()
 }
 
+// newEntry returns an entry whose suggested override chooses the given program or, if that is "", marks the
+// submission as reviewed.
 func newEntry(submission Summary, why, program string) AttentionEntry {
 	decision := "reviewed: true"
 	if program != "" {

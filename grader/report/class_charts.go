@@ -16,14 +16,14 @@ type binView struct {
 	X, Y, Height, Middle int
 }
 
-// distributionView is the stacked bar of a stage, with a segment for each score level.
+// distributionView is the stacked bar of a stage, with a segment for each score level; see levelNames.
 type distributionView struct {
 	ID, Title string
 	Parts     []barSegment
 }
 
 type barSegment struct {
-	Level, Name string
+	Level, Name string // the CSS class of the score level, and its name
 	Count       int
 	X, Width    int // out of barWidth
 }
@@ -68,7 +68,7 @@ func distributionViews(all []stageDistribution, students int) []distributionView
 			x := before * barWidth / students
 			before += count
 			views[i].Parts = append(views[i].Parts, barSegment{
-				Level: "h" + strconv.Itoa(level), Name: levelNames[level], Count: count, X: x, Width: before*barWidth/students - x,
+				Level: "h" + strconv.Itoa(level), Name: levelNames[level], Count: count, X: x, Width: before*barWidth/students - x, // style.css colors h0 to h3
 			})
 		}
 	}

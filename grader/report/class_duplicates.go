@@ -7,23 +7,23 @@ import (
 
 // duplicateGroup is a group of submissions that are the same program.
 type duplicateGroup struct {
-	Members   []int
-	SameBytes bool // whether even their comments and whitespace are identical
+	Members   []int // indexes into the class
+	SameBytes bool  // whether even their comments and whitespace are identical
 }
 
 // findDuplicates returns the groups of duplicate submissions. The groups of byte-identical submissions
 // come first, followed by the groups that differ only in comments and whitespace. A submission can be in
 // one group of each kind.
 func findDuplicates(class []Summary) []duplicateGroup {
-	bytes := duplicatesBy(class, func(s Summary) string { return s.SHA256 })
+	identical := duplicatesBy(class, func(s Summary) string { return s.SHA256 })
 	var all []duplicateGroup
-	for _, members := range bytes {
-		all = append(all, duplicateGroup{members, true})
+	for _, members := range identical {
+		all = append(all, duplicateGroup{Members: members, SameBytes: true})
 	}
 	for _, members := range duplicatesBy(class, func(s Summary) string { return s.SourceSHA256 }) {
 		first := class[members[0]].SHA256
 		if slices.ContainsFunc(members, func(i int) bool { return class[i].SHA256 != first }) {
-			all = append(all, duplicateGroup{members, false})
+			all = append(all, duplicateGroup{Members: members})
 		}
 	}
 	return all

@@ -19,7 +19,7 @@ const (
 
 // outliers returns the submissions that use the most of a resource. The argument use returns the amount
 // that one submission used. A submission is compared with the others in its language, and must exceed both
-// Tukey's outer fence (see [fence]) and twice the median. The fence alone would flag tiny differences when
+// Tukey's outer fence (see [outerFence]) and twice the median. The fence alone would flag tiny differences when
 // all submissions use about the same amount.
 func outliers(class []Summary, use func(Summary) int64) []outlier {
 	var found []outlier
@@ -48,7 +48,7 @@ func outliers(class []Summary, use func(Summary) int64) []outlier {
 func byLanguage(class []Summary) map[string][]int {
 	members := map[string][]int{}
 	for i, submission := range class {
-		if submission.PeakRSSKB > 0 {
+		if submission.PeakRSSKB > 0 { // it used memory, so it ran
 			members[submission.Language] = append(members[submission.Language], i)
 		}
 	}

@@ -27,14 +27,14 @@ func WriteIndex(w io.Writer, index Index) error {
 type indexView struct {
 	html.Frame
 	Exercise         string // the track's id; "" for an empty class
-	Count, Hidden    int
-	Confinement      string // the confinement levels that were used
+	Count, Hidden    int    // the numbers of submissions and of hidden cases
+	Confinement      string // the sandbox levels that were used
 	Median, MaxScore grader.Points
 	Verdicts         []countView
 	Bins             []binView
 	Stages           []distributionView
 	Mistakes         []countView
-	Clusters         []countView
+	Clusters         []countView // groups with the same unexplained output
 	Copies           []duplicatesView
 	Date             string
 	AnyLate          bool // whether the platform marks any submission as late
@@ -51,6 +51,7 @@ type indexView struct {
 // person identifies a submission and links to its page.
 type person struct{ Name, ID, Href string }
 
+// concernView is one thing that the instructor should check, with the students that it affects.
 type concernView struct {
 	Title   string
 	Entries []entryView
@@ -61,6 +62,7 @@ type entryView struct {
 	Href string
 }
 
+// overrideView is a score that the instructor has changed by hand.
 type overrideView struct {
 	person
 	Measured, Final grader.Points
@@ -71,12 +73,12 @@ type overrideView struct {
 type countView struct {
 	ID, Title       string
 	Count           int
-	Members, Likely []person
-	Percent         int // Count as a percentage of the largest count
+	Members, Likely []person // for a mistake: where it is certain, and where only likely
+	Percent         int      // Count as a percentage of the largest count
 }
 
 type duplicatesView struct {
-	What    string
+	What    string // how alike they are, in words
 	Members []person
 }
 
@@ -130,7 +132,7 @@ func newIndexView(frame html.Frame, index Index) indexView {
 		Bins:    binViews(scoreBins(class)), Stages: distributionViews(stageDistributions(class), len(class)),
 		CPU: outlierViews(class, people, minExtraCPUMS, func(s Summary) int64 { return s.CPUMS },
 			func(ms int64) string { return strconv.FormatInt(ms, 10) + " ms" }),
-		Memory: outlierViews(class, people, 0, func(s Summary) int64 { return s.PeakRSSKB },
+		Memory: outlierViews(class, people, minExtraKiB, func(s Summary) int64 { return s.PeakRSSKB },
 			func(kib int64) string { return html.Megabytes(kib) + " MiB" }),
 	}
 	if len(class) > 0 { // a class has one track
@@ -234,6 +236,8 @@ func pick(people []person, chosen []int) []person {
 // outlier. The margin is needed because even a fast program's total varies by tens of milliseconds
 // between runs.
 const minExtraCPUMS = 250
+
+const minExtraKiB = 0 // memory needs no such margin
 
 func outlierViews(class []Summary, people []person, minExtra int64, use func(Summary) int64, unit func(int64) string) []outlierView {
 	var views []outlierView

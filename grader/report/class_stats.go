@@ -22,8 +22,8 @@ func (g group) total() int { return len(g.Members) + len(g.Likely) }
 
 type groupsByKey map[string]*group
 
-// add counts a submission under key. If the key is new, add creates its group with the given id and
-// title.
+// add counts a submission under key, among the Members if certain is true and otherwise as Likely. A new key
+// gets a group with the given id and title.
 func (g groupsByKey) add(key, id, title string, submission int, certain bool) {
 	if g[key] == nil {
 		g[key] = &group{ID: id, Title: title}
@@ -65,7 +65,7 @@ func unexplainedClusters(class []Summary) []group {
 	groups := groupsByKey{}
 	for i, submission := range class {
 		if submission.Verdict != grader.Accepted && submission.Fingerprint != "" && !isExplained(submission) {
-			groups.add(submission.Fingerprint, submission.Fingerprint, wording.VerdictText(submission.Verdict), i, true)
+			groups.add(submission.Fingerprint, submission.Fingerprint, wording.VerdictText(submission.Verdict), i, true) // a hash of its output
 		}
 	}
 	maps.DeleteFunc(groups, func(_ string, g *group) bool { return len(g.Members) < 2 })
@@ -92,10 +92,10 @@ type stageDistribution struct {
 // The score levels divide submissions by their share of a stage's points. The last constant is their
 // number.
 const (
-	noPoints   = iota // no points
-	underHalf         // under half of the points
-	halfOrMore        // half or more, not all
-	allPoints         // all
+	noPoints = iota
+	underHalf
+	halfOrMore
+	allPoints
 	numLevels
 )
 

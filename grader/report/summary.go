@@ -16,26 +16,26 @@ type Summary struct {
 	Score, MaxScore             grader.Points
 	Stages                      []StageScore
 	Mistakes                    []ClaimedMistake
-	Behavior                    []grader.Behavior
-	Fingerprint                 string
-	SHA256, SourceSHA256        string // hashes of the submission, and of its code without comments and whitespace
+	Behavior                    []grader.Behavior // faults that are described but have no name
+	Fingerprint                 string            // hash of the program's output
+	SHA256, SourceSHA256        string            // hashes of the submission, and of its code without comments and whitespace
 	// FailsUnscored reports whether the program passes every case, but fails on a further trace that the
 	// grader tried and that does not count toward the score.
 	FailsUnscored         bool
-	Dialect, OtherDialect string
+	Dialect, OtherDialect string // the format that was graded, and another that the program seems to use
 	Late                  string // how late the submission was, as the platform reports it
 	CPUMS                 int64  // total CPU time of the cases, in milliseconds
 	PeakRSSKB             int64  // highest peak memory of any case, in KiB
 	HiddenCases           int
-	Confinement           string
+	Confinement           string // the sandbox level
 	Note                  string // remarks for the gradebook
 	Cause                 string // why the program scored zero; "" if it did not
 	GradedFile            string
-	Doubts                []grader.Doubt
+	Doubts                []grader.Doubt // questions for the instructor, such as which file counts
 	GradedScore           *grader.Points // the score before the instructor's override; nil without one
-	Override              string
-	PointsSet             bool
-	Reviewed, Starter     bool // see [grader.Result]
+	Override              string         // the instructor's note on the override
+	PointsSet             bool           // whether the override sets the score directly
+	Reviewed, Starter     bool           // whether the instructor has checked it, and whether it prints the starter's output
 }
 
 // StageScore is a submission's score in one stage.

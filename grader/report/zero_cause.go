@@ -19,7 +19,7 @@ func causeOfZero(result grader.Result) string {
 	switch {
 	case result.Verdict == grader.JudgeError:
 		return wording.Clip(result.Error, maxCause)
-	case result.Score == 0 && wording.GradedScore(result) > 0 && !result.PointsSet:
+	case result.Score == 0 && wording.GradedScore(result) > 0 && !result.PointsSet: // GradedScore precedes any override
 		return "a deduction takes all of its " + wording.GradedScore(result).String() + " points"
 	case wording.GradedScore(result) > 0 || result.Verdict == grader.Accepted:
 		return ""

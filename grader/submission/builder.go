@@ -29,10 +29,10 @@ type builder struct {
 	runners []runner.Runner
 	name    string
 
-	latest   *toolchain.Compiled
-	latestOf *toolchain.Program // the program of the latest build
-	// notAnswering holds the programs that were tried and do not answer. They are closed.
-	notAnswering []toolchain.Prepared
+	latest        *toolchain.Compiled
+	latestProgram *toolchain.Program // the program of the latest build
+	// silentPrograms holds the programs that were tried and printed no reply. Their builds have been removed.
+	silentPrograms []toolchain.Prepared
 }
 
 // choose chooses the candidate to grade.
@@ -55,10 +55,10 @@ func (b *builder) close() {
 
 // compile returns the build of a candidate, which is valid until another candidate is compiled.
 func (b *builder) compile(ctx context.Context, c intake.Candidate) *toolchain.Compiled {
-	if b.latest == nil || b.latestOf != c.Submission.Program {
+	if b.latest == nil || b.latestProgram != c.Submission.Program {
 		b.close()
 		compiled := toolchain.Compile(ctx, b.runners[0], c.Submission, b.Toolchain)
-		b.latest, b.latestOf = &compiled, c.Submission.Program
+		b.latest, b.latestProgram = &compiled, c.Submission.Program
 	}
 	return b.latest
 }
@@ -69,12 +69,12 @@ func (b *builder) build(ctx context.Context, c intake.Candidate) builtProgram {
 	return builtProgram{p, err, grader.Program{Name: b.name, SHA256: p.SHA256, Language: p.Language, Spec: p.Spec, Launch: p.Launch, Folder: p.Folder}}
 }
 
-// Products implements [intake.Tester].
+// Products returns the names of the executables or main classes that the candidate's build makes.
 func (b *builder) Products(ctx context.Context, c intake.Candidate) []string {
 	return b.compile(ctx, c).Products()
 }
 
-// Try implements [intake.Tester].
+// Try builds and runs a candidate, and scores it if score is true. A failed build is not an error.
 func (b *builder) Try(ctx context.Context, c intake.Candidate, score bool) (intake.Trial, error) {
 	built := b.build(ctx, c)
 	trial, err := intake.Trial{BuildFailed: true, Problem: buildProblem(built.err)}, built.err
@@ -92,8 +92,8 @@ func (b *builder) Try(ctx context.Context, c intake.Candidate, score bool) (inta
 	case usage == nil && !errors.As(err, new(*toolchain.CompileError)):
 		return trial, err
 	}
-	if !trial.Answers && trial.Unsupported == "" && c.Product == "" { // if no product answers, the default is tried too
-		b.notAnswering = append(b.notAnswering, built.Prepared)
+	if !trial.Answers && trial.Unsupported == "" && c.Product == "" { // record a build once, for its default product
+		b.silentPrograms = append(b.silentPrograms, built.Prepared)
 	}
 	return trial, nil
 }
@@ -112,13 +112,13 @@ func (b *builder) run(ctx context.Context, program grader.Program, score bool) (
 			answers, likeStarter, err = suite.Screen(ctx, b.runners, program, b.Options)
 		}
 	}
-	trial := intake.Trial{Answers: answers}
+	trial := intake.Trial{Answers: answers} // it prints replies, right or wrong
 	var measured grader.Result
 	switch {
 	case err != nil:
 	case !answers:
 		options := b.Options
-		options.HopelessAfter = 1
+		options.HopelessAfter = 1 // stop if the first case times out
 		measured, err = usualSuite.SmokeTest().Measure(ctx, b.runners, program, options)
 		trial.Problem = runProblem(measured, program.Folder)
 	case score || likeStarter:

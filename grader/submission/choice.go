@@ -15,10 +15,12 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// describeChoice records which program was graded, and which others there are.
+// describeChoice records which of the programs in a submission was graded, and which others there are. Two terms
+// recur in this file: a program "answers" if it prints replies, right or wrong, and a "product" is one of
+// several executables or main classes that a single build makes.
 func (g Grader) describeChoice(result *grader.Result, staged intake.Staged, choice intake.Choice, prepared toolchain.Prepared) {
-	if !g.Local {
-		result.GradedFile, result.GradedUpload, result.Doubts = choice.Name, choice.Upload+1, choice.Doubts
+	if !g.Local { // the submission was handed in, so an instructor will read the result
+		result.GradedFile, result.GradedUpload, result.Doubts = choice.Name, choice.Upload+1, choice.Doubts // uploads count from 1
 	}
 	result.Notes = append(result.Notes, staged.Notes...)
 	switch {
@@ -43,26 +45,27 @@ func (g Grader) describeChoice(result *grader.Result, staged intake.Staged, choi
 	}
 }
 
-// reviewChoice adds the doubts that depend on the final score. It runs other programs, on hidden cases
-// too, so it comes last: nothing that the student sees can then depend on these runs.
+// reviewChoice adds doubts, which ask the instructor whether another program should have been graded. It runs
+// those programs, on hidden cases too, so it comes last: nothing that the student sees can then depend on these
+// runs.
 func (b *builder) reviewChoice(ctx context.Context, result grader.Result, staged intake.Staged, choice intake.Choice) (grader.Result, error) {
 	if b.Local || result.Verdict == grader.JudgeError {
 		return result, nil
 	}
-	var alternatives []intake.Candidate // that may score differently on all cases
+	var alternatives []intake.Candidate
 	if result.HiddenCases > 0 {
-		alternatives = choice.Tied
+		alternatives = choice.Tied // they tie on the visible cases, but may differ on the hidden ones
 	}
 	if result.Score < result.MaxScore {
 		alternatives = slices.Concat(alternatives, choice.Untried)
-		for _, other := range b.notAnswering { // a better program may have failed because of the machine
+		for _, other := range b.silentPrograms { // a fault of the machine may have silenced a better program
 			if fault := other.CheckMachine(ctx, b.runners[0], b.Toolchain, b.Options.Limits); fault != nil {
-				return b.judgeErrorOr(grader.Program{Name: b.name}, fault)
+				return b.machineFaultResult(grader.Program{Name: b.name}, fault)
 			}
 		}
 	}
 	for _, alternative := range alternatives {
-		best, err := intake.Staged{Candidates: []intake.Candidate{alternative}}.Choose(ctx, b) // of its products
+		best, err := intake.Staged{Candidates: []intake.Candidate{alternative}}.Choose(ctx, b) // picks its best product
 		built := b.build(ctx, best.Candidate)
 		if err != nil || built.err != nil {
 			continue

@@ -12,8 +12,8 @@ import (
 	"isrgrade/runner"
 )
 
-// maxGradings is enough to outlast one fault of the machine, which may begin in the first grading or its
-// repetition and end in the second. Only a program that behaves randomly differs again.
+// maxGradings is enough to outlast one temporary fault of the grading machine, which can spoil two gradings in a
+// row. Only a program that behaves randomly needs more.
 const maxGradings = 3
 
 const regradedNote = "The program was graded again, because a first result could not be repeated. Either the machine had a fault, or the program behaves randomly."
@@ -21,8 +21,8 @@ const regradedNote = "The program was graded again, because a first result could
 // GradeConfirmed is like [Grader.GradeStaged], for a grade that is stored. It returns a failure only if
 // the program fails the same cases when it is built and run a second time.
 //
-// A fault of the machine cannot cause both failures, unless it lasts from one to the other. It then also
-// spoils every case in between, and a program that passes no case is checked against a sample program.
+// A fault of the machine can cause both failures only by lasting from one to the other. It then makes every case
+// in between fail too. GradeStaged detects that: if no case passes, it tests the machine with a sample program.
 func (g Grader) GradeConfirmed(ctx context.Context, runners []runner.Runner, staged intake.Staged, name string, progress func()) (grader.Result, error) {
 	g.Toolchain = g.toolchainOptions(ctx, staged.Candidates[0].Submission)
 	for n := 1; ; n++ {
@@ -52,17 +52,19 @@ func (g Grader) GradeConfirmed(ctx context.Context, runners []runner.Runner, sta
 // program print the right output, or exactly that of a known mistake.
 func needsRepeating(result grader.Result, staged intake.Staged) bool {
 	if result.Verdict == grader.Accepted {
-		return result.Counterexample != nil
+		return result.Counterexample != nil // it failed an extra, unscored trace
 	}
 	endedBadly := slices.ContainsFunc(result.Cases, func(c grader.CaseResult) bool {
 		return c.Verdict != grader.Accepted && c.Verdict != grader.WrongAnswer
 	})
-	return !isExplained(result) || endedBadly || len(staged.Candidates) > 1 || result.Chosen != ""
+	hasSeveralPrograms := len(staged.Candidates) > 1 || result.Chosen != ""
+	return !isExplained(result) || endedBadly || hasSeveralPrograms
 }
 
 // repeat builds and scores the submission again, without a diagnosis.
 func (g Grader) repeat(ctx context.Context, runners []runner.Runner, staged intake.Staged, name string, first grader.Result) (grader.Result, error) {
-	// A broken tool may have kept a better program in another language from being chosen.
+	// A broken compiler may have kept a better program in another language from being chosen, so test the tools
+	// of each language once. Skip the Minor files, which are probably tests or modules.
 	checked := map[string]bool{}
 	for _, candidate := range staged.Candidates {
 		program := candidate.Submission.Program
@@ -71,10 +73,10 @@ func (g Grader) repeat(ctx context.Context, runners []runner.Runner, staged inta
 		}
 		checked[path.Ext(program.Name)] = true
 		if fault := program.CheckMachine(ctx, runners[0], g.Toolchain, g.Options.Limits); fault != nil {
-			return g.judgeErrorOr(grader.Program{Name: name}, fault)
+			return g.machineFaultResult(grader.Program{Name: name}, fault)
 		}
 	}
-	g.Locate, g.Elsewhere, g.Options.ScoreOnly = false, nil, true
+	g.Locate, g.Elsewhere, g.Options.ScoreOnly = false, nil, true // do not look for faulty lines or try other tracks
 	g.Options.Limits = shorterLimits(g.Options.Limits, first)
 	return g.GradeStaged(ctx, runners, staged, name, nil)
 }

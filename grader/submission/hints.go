@@ -20,7 +20,8 @@ func (g Grader) addBuildHint(result *grader.Result) {
 	}
 }
 
-// startHint returns a hint if standard error shows why a program could not start, or "".
+// startHint returns a hint if standard error shows why a program could not start, or "". The argument local
+// is true if the program is the user's own and was not handed in.
 func startHint(stderr string, local bool) string {
 	has := func(text string) bool { return strings.Contains(stderr, text) }
 	switch {

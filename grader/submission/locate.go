@@ -34,7 +34,7 @@ func (g Grader) locate(ctx context.Context, runners []runner.Runner, prepared to
 		g.BeforeLocating(*result)
 	}
 	if g.Options.Tell != nil {
-		g.Options.Tell("looking for the line")
+		g.Options.Tell("looking for the line") // report progress
 	}
 	defer debuglog.Phase(ctx, "locate")()
 	budget, cancel := context.WithTimeout(ctx, cmp.Or(g.LocateTime, locate.Budget))
@@ -84,9 +84,9 @@ func failedHiddenCase(result grader.Result) bool {
 	return slices.ContainsFunc(result.Cases, func(c grader.CaseResult) bool { return c.Hidden && c.Verdict != grader.Accepted })
 }
 
-// faultExamples returns the keys of the faults whose lines are sought, and the trace of each. For an
-// unfinished program that is only the next step. There are none if a hidden case failed, since a trace or
-// a key might derive from it.
+// faultExamples returns the key that identifies each diagnosed fault, and a trace that shows it. For an
+// unfinished program it returns only those of the stage to write next (result.Step). It returns nothing if a
+// hidden case failed, since a trace or a key might reveal that case.
 func (g Grader) faultExamples(result grader.Result) (faults []string, traces []trial.Case) {
 	if failedHiddenCase(result) {
 		return nil, nil
@@ -104,9 +104,9 @@ func (g Grader) faultExamples(result grader.Result) (faults []string, traces []t
 	return faults, traces
 }
 
-// bestLocations returns the locations with the strongest evidence, each line once. A line that did not run
-// is only a guess at a fix, so it is dropped if an edit is known to work, unless that edit is for another
-// fault.
+// bestLocations returns the locations with the strongest evidence, each line once. A NotRun location, an
+// assignment that the program skipped, is only a guess. It is dropped if an edit of the source is known to fix
+// all stages (it has no Scope) or the same fault.
 func bestLocations(locations []grader.Location, showFix bool) []grader.Location {
 	fixed := func(fault string) bool {
 		return slices.ContainsFunc(locations, func(location grader.Location) bool {

@@ -20,10 +20,10 @@ const maxCrashedCases = 5
 // crashLocations returns at most one location. It first builds the program with extra run-time checks, such
 // as for overflow, and returns the line at which a check fails. Otherwise, if a visible case crashed, it
 // returns the line that the stack trace names. If none crashed, it looks for the line of an endless loop.
-// In an unfinished program it looks only at the stage of the next step.
+// In an unfinished program it looks only at the stage to write next, which is result.Step.
 func (g Grader) crashLocations(ctx context.Context, r runner.Runner, prepared toolchain.Prepared, result grader.Result) []grader.Location {
 	defer debuglog.Phase(ctx, "locate crash or loop")()
-	rerun, fault := g.rerun(r, prepared), ""
+	rerun, fault := g.newRerun(r, prepared), ""
 	if step := result.Step; step != nil {
 		result.Counterexample = step.Counterexample
 		result.Cases = slices.DeleteFunc(slices.Clone(result.Cases), func(caseResult grader.CaseResult) bool { return !caseResult.Hidden && caseResult.Stage != step.Stage })
@@ -35,7 +35,7 @@ func (g Grader) crashLocations(ctx context.Context, r runner.Runner, prepared to
 		}
 	}
 	find := g.loopLocation
-	if result.CrashedVisibly() {
+	if result.CrashedVisibly() { // in a case that is not hidden
 		find = g.crashLocation
 	}
 	location, found := find(ctx, rerun, result)
@@ -49,30 +49,30 @@ func (g Grader) crashLocations(ctx context.Context, r runner.Runner, prepared to
 	return []grader.Location{location}
 }
 
-// warningLocations returns the lines of the compiler's warnings that suggest a fault. Nothing ties a warning
-// to a fault, so there are none for the step of an unfinished program, and those of unused code are a last
-// resort for a failure of which nothing else is known.
+// warningLocations returns the lines of the compiler's warnings that suggest a fault. It returns none for an
+// unfinished program, since a warning cannot be tied to the stage to write next. It includes warnings about
+// unused code only if nothing else is known about the failure.
 func (g Grader) warningLocations(ctx context.Context, r runner.Runner, prepared toolchain.Prepared, result grader.Result) []grader.Location {
 	if result.Step != nil {
 		return nil
 	}
 	defer debuglog.Phase(ctx, "locate warnings")()
-	known := len(result.Locations)+len(result.NotBegun)+len(result.Behavior) > 0 || slices.ContainsFunc(result.Mistakes, grader.Claim.IsShown)
-	return g.rerun(r, prepared).Warnings(ctx, !known)
+	causeKnown := len(result.Locations)+len(result.NotBegun)+len(result.Behavior) > 0 || slices.ContainsFunc(result.Mistakes, grader.Claim.IsShown)
+	return g.newRerun(r, prepared).Warnings(ctx, !causeKnown)
 }
 
-func (g Grader) rerun(r runner.Runner, prepared toolchain.Prepared) locate.Rerun {
+func (g Grader) newRerun(r runner.Runner, prepared toolchain.Prepared) locate.Rerun {
 	return locate.Rerun{Runner: r, Program: prepared, Limits: g.Options.Limits, BuildRoot: g.Toolchain.BuildRoot}
 }
 
-// smallestFailingInput returns the input of the counterexample, and its fault. If there is no suitable
-// one, or it may derive from a hidden case, it returns the input of the first visible case with a wrong
+// smallestFailingInput returns the input of the counterexample, and the key of its fault. If there is no
+// suitable one, or it may derive from a hidden case, it returns the input of the first visible case with a wrong
 // answer or a crash. It returns nil if there is no such case either.
 func (g Grader) smallestFailingInput(result grader.Result) (input []byte, fault string) {
-	ended := func(verdict grader.Verdict) bool {
+	isWrongOrCrashed := func(verdict grader.Verdict) bool {
 		return verdict == grader.WrongAnswer || verdict == grader.RunTimeError
 	}
-	if example := result.Counterexample; example != nil && ended(example.Verdict) && !failedHiddenCase(result) {
+	if example := result.Counterexample; example != nil && isWrongOrCrashed(example.Verdict) && !failedHiddenCase(result) {
 		if caseResult, err := g.Suite.CounterexampleCase(example); err == nil {
 			for _, other := range result.Examples() {
 				if other.Trace == example.Trace {
@@ -83,7 +83,7 @@ func (g Grader) smallestFailingInput(result grader.Result) (input []byte, fault 
 		}
 	}
 	for _, caseResult := range result.Cases {
-		if !caseResult.Hidden && ended(caseResult.Verdict) && caseResult.Evidence != nil {
+		if !caseResult.Hidden && isWrongOrCrashed(caseResult.Verdict) && caseResult.Evidence != nil {
 			return g.inputOf(caseResult), ""
 		}
 	}
@@ -122,7 +122,7 @@ func (g Grader) crashLocation(ctx context.Context, rerun locate.Rerun, result gr
 // CPU. It skips cases in which the program slept or was blocked, because rerunning one would only wait for
 // the time limit again.
 func (g Grader) loopLocation(ctx context.Context, rerun locate.Rerun, result grader.Result) (grader.Location, bool) {
-	minCPU := rerun.Limits.CPU / 5
+	minCPU := rerun.Limits.CPU / 5 // a program that used less was mostly waiting
 	for _, caseResult := range result.Cases {
 		if caseResult.Hidden || caseResult.Verdict != grader.TimeLimitExceeded || time.Duration(caseResult.CPUMS)*time.Millisecond < minCPU {
 			continue

@@ -26,9 +26,9 @@ func (g Grader) locatePython(ctx context.Context, r runner.Runner, prepared tool
 	}
 }
 
-// locateByTextEdits searches a program in another language for a small change that makes the cases pass.
-// Each edit needs a build, so it does not search a program that is unfinished or whose output is
-// explained.
+// locateByTextEdits searches a program in another language for an edit: a small change of its source that makes
+// the cases pass. Each edit needs a build, so it skips a program whose output is already explained, and an
+// unfinished one (result.Step, the stage to write next, is set).
 func (g Grader) locateByTextEdits(ctx context.Context, runners []runner.Runner, prepared toolchain.Prepared, result *grader.Result) {
 	if isExplained(*result) || result.Step != nil {
 		return
@@ -45,20 +45,20 @@ func (g Grader) locateByTextEdits(ctx context.Context, runners []runner.Runner, 
 		search.Field = examples[0].Field
 	}
 	if result.FailsWhen != nil {
-		search.Words = result.FailsWhen.Words
+		search.Words = result.FailsWhen.Words // keywords of the lines that may cause failures under that condition
 	}
 	found := search.Search(ctx, runners)
 	edits, _ := found.ByFault()
-	// Beside a fix, a warning about another place would only distract.
+	// Once a fix is known, a compiler warning would only distract, unless it is on the line after the fix.
 	result.Locations = slices.DeleteFunc(result.Locations, func(location grader.Location) bool {
-		near := func(edit grader.Location) bool { return edit.File == location.File && edit.Line+1 == location.Line }
-		return location.Evidence == grader.EvidenceWarning && len(edits) > 0 && !slices.ContainsFunc(edits, near)
+		isOnLineBefore := func(edit grader.Location) bool { return edit.File == location.File && edit.Line+1 == location.Line }
+		return location.Evidence == grader.EvidenceWarning && len(edits) > 0 && !slices.ContainsFunc(edits, isOnLineBefore)
 	})
 	result.Locations, result.SearchNote = append(result.Locations, edits...), found.Note
 }
 
-// isExplained reports whether named mistakes, or the edits of the rules in result.Behavior, reproduce
-// all of the program's output.
+// isExplained reports whether the diagnosis reproduces all of the program's output, with named mistakes or with
+// faults that it describes without a name (result.Behavior).
 func isExplained(result grader.Result) bool {
 	return len(result.Behavior) > 0 || len(result.Mistakes) > 0 && result.Mistakes[0].Exact()
 }
@@ -81,6 +81,7 @@ func (g Grader) editGoal(ctx context.Context, result grader.Result) (locate.Goal
 		return locate.Goal{}, false // the grade is valid without a location
 	}
 	stages := stagesInProgress(result, g.Suite.Len() < suite.Len())
+	// Move the cases of those stages to the front.
 	inProgress := slices.DeleteFunc(slices.Clone(visible), func(c trial.Case) bool { return !slices.Contains(stages, c.Stage) })
 	visible = append(inProgress, slices.DeleteFunc(visible, func(c trial.Case) bool { return slices.Contains(stages, c.Stage) })...)
 	faults, examples := g.faultExamples(result)
@@ -90,10 +91,10 @@ func (g Grader) editGoal(ctx context.Context, result grader.Result) (locate.Goal
 	}, true
 }
 
-// stagesInProgress returns the ids of the stages that the student is working on. It takes the result's
-// stages in order, and stops after the result's Step, or before the first stage that the student has not
-// begun and that follows a failed stage. It returns nil if the list would cover the whole track, which it
-// cannot if the user ran only part of the suite.
+// stagesInProgress returns the ids of the stages that the student is working on. They run from the first stage
+// through that of result.Step or, if earlier, up to a stage that is not begun and follows a failed one. If that
+// includes every stage of the track, it returns nil. The argument partOfSuite says that the result covers only a
+// selection of the cases.
 func stagesInProgress(result grader.Result, partOfSuite bool) []string {
 	var stages []string
 	for _, stage := range result.Stages {

@@ -43,7 +43,7 @@ type OtherTrack struct {
 // result.
 func (g Grader) explainMismatch(ctx context.Context, runners []runner.Runner, program grader.Program, path string, result *grader.Result) error {
 	if hasIOError(*result, hints.DoesNotExit) || hasIOError(*result, hints.DebugPrint) && result.PassedNothing() {
-		return nil // it answers these commands, and further runs would fail for the same reason
+		return nil // it was written for this track, and further runs would fail for the same reason
 	}
 	if passedNoCase(*result) {
 		if err := g.tryOtherDialectOrLesson(ctx, runners, program, sourceOf(path), result); err != nil {
@@ -53,9 +53,9 @@ func (g Grader) explainMismatch(ctx context.Context, runners []runner.Runner, pr
 	g.explainSilence(ctx, runners[0], program, result)
 	switch {
 	case result.Verdict == grader.Accepted:
-	case !result.PassedNothing() && g.Elsewhere != nil:
+	case !result.PassedNothing() && g.Elsewhere != nil: // Elsewhere loads the other tracks
 		return g.noteOtherTrack(ctx, runners, program, sourceOf(path), result)
-	case !result.PassedNothing() || len(result.Notes) > 0:
+	case !result.PassedNothing() || len(result.Notes) > 0: // there is no mismatch, or a note already explains it
 	case emptyFileHint(path) != "" && !printsAnything(*result):
 		result.Hints = nil
 		result.LeadWith(grader.IOError{ID: "empty-file", Title: "the file has no code", Hint: emptyFileHint(path)})
@@ -65,11 +65,12 @@ func (g Grader) explainMismatch(ctx context.Context, runners []runner.Runner, pr
 	return nil
 }
 
-// retryOptions returns the options for trying a program on something else. One that has timed out will
-// probably do so again, so it gets little time if a user is waiting.
+// retryOptions returns the options for trying a program in another dialect, track or lesson. One that has timed
+// out will probably do so again, so it gets little time if a user is waiting.
 func (g Grader) retryOptions(result grader.Result) grader.Options {
 	options := g.Options
-	if result.Verdict == grader.TimeLimitExceeded && options.MostTimeouts > 0 && options.Limits.Patience > 0 {
+	userIsWaiting := options.MostTimeouts > 0 && options.Limits.Patience > 0 // these settings cut slow runs short
+	if result.Verdict == grader.TimeLimitExceeded && userIsWaiting {
 		options.Limits.CPU, options.Limits.Patience = min(options.Limits.CPU, time.Second), 2*time.Second
 	}
 	return options
@@ -93,9 +94,9 @@ func (g Grader) tryOtherDialect(ctx context.Context, runners []runner.Runner, pr
 	if err != nil || other.Suite == nil {
 		return err
 	}
-	answers, err := other.Suite.Answers(ctx, runners, program, g.retryOptions(*result))
+	answers, err := other.Suite.Answers(ctx, runners, program, g.retryOptions(*result)) // whether it prints replies
 	name := other.Suite.Model().DialectName()
-	if err != nil || !answers && !source.namesFieldsOf(other.Suite.Model(), g.Suite.Model()) {
+	if err != nil || !answers && !source.usesFieldNamesOf(other.Suite.Model(), g.Suite.Model()) {
 		return err
 	}
 	if !other.Switch {
@@ -131,7 +132,7 @@ func (g Grader) tryOtherTracks(ctx context.Context, runners []runner.Runner, pro
 // commands are a superset of this track's commands. The output cannot reveal that, so it looks for the
 // extra commands in the program's source.
 func (g Grader) noteOtherTrack(ctx context.Context, runners []runner.Runner, program grader.Program, source sourceFile, result *grader.Result) error {
-	if g.OtherCommands == nil || !slices.ContainsFunc(g.OtherCommands(), source.has) { // avoid loading the other tracks' cases
+	if g.OtherCommands == nil || !slices.ContainsFunc(g.OtherCommands(), source.mentions) { // avoid loading the other tracks' cases
 		return nil
 	}
 	others, err := g.Elsewhere()
@@ -156,10 +157,10 @@ func (g Grader) noteOtherTrack(ctx context.Context, runners []runner.Runner, pro
 // otherLessonNote returns a note that explains why a program from the course "Build Kafka" passes no case,
 // for example because it was written for another lesson. It returns "" if it finds no reason.
 func (g Grader) otherLessonNote(ctx context.Context, r runner.Runner, program grader.Program, source sourceFile, result grader.Result) string {
-	if course, _, _ := toolchain.ReadCourse(source.courseFolder); source.courseFolder != "" && course.IsOther() {
+	if course, _, _ := toolchain.ReadCourse(source.courseFolder); source.courseFolder != "" && course.IsOther() { // another course
 		return course.OtherNote()
 	}
-	if source.has(dialect.OlderEditionWord) {
+	if source.mentions(dialect.OlderEditionWord) { // a word that only an older edition of the lesson uses
 		return "The program reads " + dialect.OlderEditionWord + ". " + dialect.OlderEdition
 	}
 	if result.Dialect != dialect.Course || result.OtherDialect != "" {
@@ -172,15 +173,15 @@ func (g Grader) otherLessonNote(ctx context.Context, r runner.Runner, program gr
 	}
 	grammar := &g.Suite.Model().Grammar
 	replyingCommand := grammar.Verbs[slices.IndexFunc(grammar.Verbs, func(v reference.Verb) bool { return v.Speaks })].Name
-	if source.name != "" && !source.has(replyingCommand) && !source.has(g.Suite.Model().Word(reference.LabelISR)) && len(bytes.TrimSpace(source.text)) > 0 {
+	if source.name != "" && !source.mentions(replyingCommand) && !source.mentions(g.Suite.Model().Word(reference.LabelISR)) && len(bytes.TrimSpace(source.text)) > 0 {
 		return fmt.Sprintf("The program seems to be for another lesson: it has no command %s. %s", replyingCommand, scopeNote)
 	}
 	return ""
 }
 
-// lessonPassed runs the program on the first test of each other lesson in a course folder. It returns the
-// name of the first lesson whose test passes, or "". It reads these tests only if the folder is the user's
-// own.
+// lessonPassed runs the program on the first test of each other lesson in a course folder. It returns the name
+// of the first lesson whose test passes, or "". It reads these tests only if the folder is the user's own
+// (g.Local).
 func (g Grader) lessonPassed(ctx context.Context, r runner.Runner, program grader.Program, folder string) string {
 	if folder == "" || !g.Local {
 		return ""

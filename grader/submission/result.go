@@ -17,12 +17,12 @@ import (
 func (g Grader) buildFailureResult(ctx context.Context, r runner.Runner, built builtProgram) (grader.Result, error) {
 	var compile *toolchain.CompileError
 	var usage *toolchain.UsageError
-	if !errors.As(built.err, &compile) && (!errors.As(built.err, &usage) || usage.Machine) {
-		return g.judgeErrorOr(built.program, built.err)
+	if !errors.As(built.err, &compile) && (!errors.As(built.err, &usage) || usage.Machine) { // not the student's fault
+		return g.machineFaultResult(built.program, built.err)
 	}
 	// Before blaming the student, check that the compiler or interpreter works on this machine.
 	if fault := built.CheckMachine(ctx, r, g.Toolchain, g.Options.Limits); fault != nil {
-		return g.judgeErrorOr(built.program, fault)
+		return g.machineFaultResult(built.program, fault)
 	}
 	switch {
 	case compile != nil:
@@ -32,12 +32,12 @@ func (g Grader) buildFailureResult(ctx context.Context, r runner.Runner, built b
 	case g.MissingIsZero:
 		return g.WithoutProgram(built.program.Name, usage), nil
 	}
-	return g.judgeErrorOr(built.program, built.err)
+	return g.machineFaultResult(built.program, built.err)
 }
 
-// judgeErrorOr returns a result with the verdict judge_error if err is a problem of the grading machine,
+// machineFaultResult returns a result with the verdict judge_error if err is a fault of the machine,
 // such as a missing compiler. It returns any other err as an error.
-func (g Grader) judgeErrorOr(program grader.Program, err error) (grader.Result, error) {
+func (g Grader) machineFaultResult(program grader.Program, err error) (grader.Result, error) {
 	if machine := (*toolchain.MachineError)(nil); errors.As(err, &machine) {
 		return g.withVersionAndSeed(g.Suite.JudgeErrorResult(program, machine)), nil
 	}
@@ -91,8 +91,8 @@ func (g Grader) describeBuild(result *grader.Result, prepared toolchain.Prepared
 	*result = g.withVersionAndSeed(withoutFolder(*result, prepared.Folder))
 }
 
-// courseRisks returns what the course "Build Kafka" may reject in a program that is in one of its folders.
-// The course has no lesson for the other tracks.
+// courseRisks returns the risks of a program that is in a folder of the course "Build Kafka". A risk is a reason
+// why the course may reject the program although it passes here. Only one track has a lesson in the course.
 func courseRisks(result grader.Result, prepared toolchain.Prepared) []grader.Risk {
 	if !prepared.InCourse || result.Track != dialect.CourseTrack {
 		return nil
@@ -104,11 +104,10 @@ func courseRisks(result grader.Result, prepared toolchain.Prepared) []grader.Ris
 	if result.Dialect != dialect.Course {
 		all = append(all, grader.Risk{ID: "dialect", Text: fmt.Sprintf("It was checked in the dialect %s, not in the course's.", result.Dialect)})
 	}
-	return append(all, result.RunRisks...)
+	return append(all, result.RunRisks...) // those that showed when the program ran
 }
 
-// lineEndNote returns the warning about \r\n for a program that is not in a course folder, and so has no
-// risks.
+// lineEndNote returns a warning if the program ends its lines with \r\n, unless result.Risks already has one.
 func lineEndNote(result grader.Result) []string {
 	if at := slices.IndexFunc(result.RunRisks, func(r grader.Risk) bool { return r.ID == "crlf" }); at >= 0 && result.Risks == nil {
 		return []string{result.RunRisks[at].Text}

@@ -40,9 +40,9 @@ func hasIOError(result grader.Result, id string) bool {
 // pipeSize is how many bytes a pipe holds on every system.
 const pipeSize = 4096
 
-// readsInput runs the program on the shortest visible case that has a reply, and reports whether it read any
-// of its input. The input is in a pipe, because the offset of a file does not move if the program opens
-// /dev/stdin or seeks back. Nothing is known if the program behaves differently on a pipe.
+// readsInput runs the program on the shortest visible case that has a reply, and reports whether it read any of
+// its input. The input is in a pipe, because the offset of a file does not move if the program opens /dev/stdin
+// or seeks back. The result known is false if the run fails, or if the program now prints something.
 func (g Grader) readsInput(ctx context.Context, r runner.Runner, program grader.Program) (read, known bool) {
 	visible, _ := g.Suite.VisibleCases() // after an error the list is empty
 	at := slices.IndexFunc(visible, func(c trial.Case) bool { return len(c.Expected) > 0 && len(c.Input) < pipeSize })

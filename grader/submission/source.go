@@ -47,14 +47,14 @@ func sourceOf(path string) sourceFile {
 	return source
 }
 
-func (s sourceFile) has(word string) bool { return bytes.Contains(s.text, []byte(word)) }
+func (s sourceFile) mentions(word string) bool { return bytes.Contains(s.text, []byte(word)) }
 
 // hasCommandsOf reports whether the source mentions every command of the first model, and the first model
 // has a command that the second lacks. Each model describes one track.
 func (s sourceFile) hasCommandsOf(model, other *reference.Model) bool {
 	hasExtra := false
 	for _, verb := range model.Grammar.Verbs {
-		if !s.has(verb.Name) {
+		if !s.mentions(verb.Name) {
 			return false
 		}
 		hasExtra = hasExtra || !slices.ContainsFunc(other.Grammar.Verbs, func(v reference.Verb) bool { return v.Name == verb.Name })
@@ -62,14 +62,14 @@ func (s sourceFile) hasCommandsOf(model, other *reference.Model) bool {
 	return hasExtra
 }
 
-// namesFieldsOf reports whether the source spells the output fields as the first model does and not as the
+// usesFieldNamesOf reports whether the source spells the output fields as the first model does and not as the
 // second does. The two models use different dialects (input and output formats), so this identifies the
 // dialect of a program that prints nothing.
-func (s sourceFile) namesFieldsOf(model, other *reference.Model) bool {
+func (s sourceFile) usesFieldNamesOf(model, other *reference.Model) bool {
 	usesFirst, usesSecond := false, false
 	for _, field := range model.Grammar.Replies[0].Fields {
 		if word, otherWord := model.Word(field.Label), other.Word(field.Label); !strings.EqualFold(word, otherWord) {
-			usesFirst, usesSecond = usesFirst || s.has(word+"="), usesSecond || s.has(otherWord+"=")
+			usesFirst, usesSecond = usesFirst || s.mentions(word+"="), usesSecond || s.mentions(otherWord+"=")
 		}
 	}
 	return usesFirst && !usesSecond

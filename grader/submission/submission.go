@@ -52,7 +52,7 @@ type Grader struct {
 	BeforeLocating func(grader.Result)
 	// MissingIsZero makes a submission with nothing to run a compile_error instead of an error.
 	MissingIsZero bool
-	// Local is set if the submission is the user's own and runs in place.
+	// Local is set if the submission is the user's own and runs in place, and not if it was handed in.
 	Local     bool
 	Options   grader.Options
 	Toolchain toolchain.Options
@@ -102,7 +102,7 @@ func (g Grader) GradeStaged(ctx context.Context, runners []runner.Runner, staged
 
 	choice, err := b.choose(ctx, staged)
 	if err != nil {
-		return g.judgeErrorOr(grader.Program{Name: name}, err)
+		return g.machineFaultResult(grader.Program{Name: name}, err)
 	}
 	built := b.build(ctx, choice.Candidate)
 	if built.err != nil {
@@ -112,12 +112,12 @@ func (g Grader) GradeStaged(ctx context.Context, runners []runner.Runner, staged
 		}
 		return b.reviewChoice(ctx, result, staged, choice)
 	}
-	scored := g.Options.Scored
+	scored := g.Options.Scored // a callback that receives the score early, before the slow analyses
 	g.Options.Scored = unlessNothingPassed(scored)
 	result, err := g.Suite.Grade(ctx, runners, built.program, g.Options, progress) // run, score, diagnose
 	if err == nil && passedNoCase(result) {
-		if fault := built.CheckMachine(ctx, runners[0], g.Toolchain, g.Options.Limits); fault != nil {
-			return g.judgeErrorOr(built.program, fault)
+		if fault := built.CheckMachine(ctx, runners[0], g.Toolchain, g.Options.Limits); fault != nil { // runs a sample program
+			return g.machineFaultResult(built.program, fault)
 		}
 	}
 	if err == nil {

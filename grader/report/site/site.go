@@ -130,6 +130,7 @@ func summaries(tracks []Track) []trackSummary {
 	return all
 }
 
+// page adds the file name, made from a template. The track may be "". If fill is not nil, it completes the data.
 func (w *writer) page(name, templateName, title, track string, fill func(*pageData)) {
 	data := pageData{Title: title, Track: track, Links: w.links(name, track), Tracks: summaries(w.tracks)}
 	if fill != nil {
@@ -204,6 +205,8 @@ type topic struct {
 	Entries []entry
 }
 
+// entry is a mistake. Its texts say what the program does, why that is tempting, what is right (LessonSays), and
+// when the mistake shows.
 type entry struct {
 	ID, Title, Does, Tempting, LessonSays, Shows, Hint string
 	Shortest                                           *exampleView

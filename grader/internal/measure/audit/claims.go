@@ -15,12 +15,12 @@ import (
 const (
 	claimTrace     = "trace"     // the program fails on the counterexample
 	claimMinimal   = "minimal"   // it passes the counterexample without any one of its commands
-	claimShown     = "shown"     // a mistake's own trace shows that mistake
+	claimShown     = "shown"     // the program makes a mistake on the trace that is given for that mistake
 	claimFault     = "fault"     // a patch alone fixes the trace of the fault that it is said to belong to
 	claimCondition = "condition" // the program fails only under the reported condition
-	claimAccount   = "account"   // the described wrong behavior predicts the program's output
+	claimAccount   = "account"   // the faults that are described without a name predict the program's output
 	claimName      = "name"      // the mistakes that are called certain predict the program's output
-	claimLine      = "line"      // a reported line is labelled as faulty; another line does not count as false
+	claimLine      = "line"      // a reported line is one of the known faulty lines; other lines are not judged
 	claimFix       = "fix"       // the fix makes the cases pass
 )
 
@@ -29,8 +29,8 @@ const (
 func auditClaims(binary string, programs []program) error {
 	exercise, _ := tracks.Find(tracks.Default)
 	faulty := where(programs, func(p program) bool { return !p.isCorrect() })
-	// Check one program at a time: the search for the faulty line has a time limit.
-	all, err := checkAll(binary, faulty, 1, func(r report, tempDir string) (*claimAudit, error) {
+	const workers = 1 // the search for the faulty line has a time limit, so it must not compete for the CPU
+	all, err := checkAll(binary, faulty, workers, func(r report, tempDir string) (*claimAudit, error) {
 		a := &claimAudit{report: r, exercise: &exercise, tempDir: tempDir}
 		return a, a.run()
 	})
@@ -90,7 +90,7 @@ func (a *claimAudit) run() (err error) {
 	}
 	for _, claim := range a.result.Mistakes {
 		if claim.Shown != nil && *claim.Shown {
-			a.record(claimShown, a.shows(claim))
+			a.record(claimShown, a.makesMistake(claim))
 		}
 	}
 	if err := a.checkFaults(); err != nil {
@@ -131,7 +131,7 @@ func (a *claimAudit) checkCounterexample(example *grader.Counterexample) error {
 		return err
 	}
 	a.record(claimTrace, !a.process.passes(trace))
-	if example.Minimal != grader.OneMinimal {
+	if example.Minimal != grader.OneMinimal { // the report does not claim that every command is needed
 		return nil
 	}
 	minimal := true
@@ -166,7 +166,8 @@ func (a *claimAudit) checkFaults() error {
 	return nil
 }
 
-// checkFixes applies each patch, or the joint ones together, and runs the cases that it should fix.
+// checkFixes applies each patch, and runs the cases that it should fix: all, or those of the stages in its
+// Scope. Patches that are marked Joint work only together, and are applied together.
 func (a *claimAudit) checkFixes(locations []grader.Location) error {
 	builtIn, err := a.exercise.BuiltIn()
 	if err != nil {

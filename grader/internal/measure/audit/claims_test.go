@@ -64,7 +64,7 @@ func TestIntegrationFalseClaimsAreRefuted(t *testing.T) {
 		{"hw-is-leader-leo", "t=0 APPEND 1\n" + falls, false},
 	} {
 		claim := grader.Claim{ID: test.id, Counterexample: &grader.Counterexample{Trace: header + test.trace}}
-		if a.shows(claim) != test.want {
+		if a.makesMistake(claim) != test.want {
 			t.Errorf("%+v: got the opposite", test)
 		}
 	}

@@ -29,7 +29,8 @@ func auditLocations(binary string, programs []program) error {
 	return err
 }
 
-// A locationJudgement is a report and what is known about the variable that it calls wrong.
+// A locationJudgement is a report and what is known about the variable that it calls wrong, which
+// is its result's Divergence.
 type locationJudgement struct {
 	report
 	// variableIsWrong is set if the variable really holds a wrong value.
@@ -48,7 +49,7 @@ func judgeLocations(r report, tempDir string) (j locationJudgement, err error) {
 	if example := r.result.Counterexample; example != nil {
 		traces = append(traces, example.Trace)
 	}
-	if residual := r.result.Remaining; residual != nil && residual.Counterexample != nil {
+	if residual := r.result.Remaining; residual != nil && residual.Counterexample != nil { // failures that no named mistake explains
 		traces = append(traces, residual.Counterexample.Trace)
 	}
 	j.variableIsWrong, j.replayed, err = replay(r.program, tempDir, *r.result.Divergence, traces...)

@@ -10,8 +10,8 @@
 // heldout, or on the set tuning if -set says so. It exits with 1 if a correct program fails or gets a
 // location, or if a faulty one passes.
 //
-// The programs are model-written and model-labelled, not students' work. They were written without reading
-// the code that they measure. Tune that code only on the set "tuning".
+// A set is a folder in programs/. The programs are model-written and model-labelled, not students' work. They
+// were written without reading the code that they measure. Tune that code only on the set "tuning".
 package main
 
 import (

@@ -13,7 +13,9 @@ import (
 )
 
 // This file tests the claims that predict a program's output. It compares the program with the reference
-// solution after applying mutations to it: the rule changes that the report names or describes.
+// solution after applying mutations to it: the rule changes that the report names or describes. A mutation's
+// Entry indexes the exercise's Catalogue of mistakes, followed by its Nameless rule changes: equivalent
+// rewrites, and decoys (wrong rules without a name).
 
 // The random traces come from seeds that the grader does not use.
 const (
@@ -21,9 +23,9 @@ const (
 	shortCommands, longCommands                   = 30, 300
 )
 
-// shows reports whether the program's first wrong reply on the claim's trace is also the first wrong reply
+// makesMistake reports whether the program's first wrong reply on the claim's trace is also the first wrong reply
 // of the reference with this mistake alone.
-func (a *claimAudit) shows(claim grader.Claim) bool {
+func (a *claimAudit) makesMistake(claim grader.Claim) bool {
 	if claim.Counterexample == nil {
 		return false
 	}
@@ -87,11 +89,12 @@ func (a *claimAudit) failsOnlyUnderCondition() bool {
 		got, ok := a.process.output(trace)
 		return !ok || !slices.Equal(got, wordsOf(trace.RepliesOf(simulator)))
 	}
-	// The grader tests conditions on plain traces only. Random ones are an independent check, but lack the
-	// largest numbers.
+	// The grader tests conditions only on the traces that gen.PlainTraces makes. Random ones are an independent
+	// check, but lack the largest numbers.
 	traces := slices.Concat(faults.Random(a.exercise, conditionSeed, count, shortCommands), gen.PlainTraces(a.exercise, plainSeed, count))
 	if a.result.FailsWhen.Besides {
-		// Another finding of the report describes the numbers that a float64 rounds.
+		// The program has a second fault, which the report describes separately: it rounds large numbers to a
+		// float64.
 		tooLongForFloat := regexp.MustCompile(`\d{16}`)
 		traces = where(traces, func(trace *cases.Trace) bool { return !tooLongForFloat.Match(trace.Output()) })
 	}
@@ -116,7 +119,7 @@ func (a *claimAudit) edits(description string) []reference.Mutation {
 	var found []reference.Mutation
 	for i, metadata := range a.exercise.Nameless {
 		entry := len(a.exercise.Catalogue) + i
-		for variant := range a.exercise.Ways[entry] {
+		for variant := range a.exercise.Ways[entry] { // Ways holds each entry's number of variants
 			if metadata.Describe != nil && metadata.Describe(variant).Does == description {
 				found = append(found, reference.Mutation{Entry: entry, Variant: variant})
 			}

@@ -13,8 +13,8 @@ import (
 	"isrgrade/cases"
 )
 
-// runLimit ends a program with an endless loop.
-const runLimit = 10 * time.Second
+// runTimeout ends a program with an endless loop.
+const runTimeout = 10 * time.Second
 
 // A process is a built program that is ready to run. The audit builds, runs and compares programs without
 // using the grader's code, so that a bug in the grader cannot affect both a claim and its check.
@@ -50,7 +50,7 @@ func build(root, file, source string) (process, error) {
 
 // output returns the words that the program prints, and reports whether it exited with 0.
 func (p process) output(trace *cases.Trace) ([]string, bool) {
-	ctx, cancel := context.WithTimeout(context.Background(), runLimit)
+	ctx, cancel := context.WithTimeout(context.Background(), runTimeout)
 	defer cancel()
 	cmd := exec.CommandContext(ctx, p.argv[0], p.argv[1:]...)
 	cmd.Dir, cmd.Stdin = p.dir, bytes.NewReader(trace.Input())

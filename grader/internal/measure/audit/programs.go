@@ -51,8 +51,8 @@ type program struct {
 	original sources // the files before the fault was planted
 
 	faultyFile  string
-	faultyLines []int // counted from 1; empty for a correct program
-	class       string
+	faultyLines []int    // counted from 1; empty for a correct program
+	class       string   // one of the classes of faults above
 	variables   []string // the variables that the fault can make wrong, as baseName returns them
 }
 

@@ -46,7 +46,7 @@ func replay(p program, tempDir string, d grader.Divergence, traces ...string) (d
 	return false, decided, nil
 }
 
-// prefixes returns the inputs that end with command, without the traces' expected output.
+// prefixes returns the inputs that end with command, without the expected output, whose lines start with ">".
 func prefixes(command string, traces []string) []string {
 	var inputs []string
 	for _, trace := range traces {
@@ -67,7 +67,7 @@ func prefixes(command string, traces []string) []string {
 // valueAfter returns a variable's value when the program in dir has read input and ended.
 // It is empty if there is no such variable or the program does not end.
 func valueAfter(dir, variable, input string) (string, error) {
-	ctx, cancel := context.WithTimeout(context.Background(), runLimit)
+	ctx, cancel := context.WithTimeout(context.Background(), runTimeout)
 	defer cancel()
 	cmd := exec.CommandContext(ctx, "python3", "-B", "-c", printVariable, variable)
 	cmd.Dir, cmd.Stdin, cmd.Stderr = dir, strings.NewReader(input), os.Stderr

@@ -64,15 +64,16 @@ func main() {
 	}
 }
 
-// measurePart grades the programs for one row of the table, which part names. In the row
-// "mistakes", each program has one to five mistakes from the catalogue. In the rows "tuning" and "heldout",
-// each has one fault (a wrong rule that is not in the catalogue), plus up to three mistakes.
+// measurePart grades the programs for one row of the table, which part names. In the row "mistakes", each
+// program has one to five mistakes from the catalogue. In the rows "tuning" and "heldout", each has one fault (a
+// wrong rule that is not in the catalogue), plus up to three mistakes. The diagnosis was tuned on the faults of
+// "tuning" only.
 func (ev *evaluator) measurePart(part string, random *rand.Rand, repeat int) (*tally, error) {
 	var all []faults.Fault
 	minMistakes, maxMistakes := 0, 3
 	switch part {
 	case "mistakes":
-		all, minMistakes, maxMistakes, repeat = []faults.Fault{faults.None(ev.exercise)}, 1, 5, 50*repeat
+		all, minMistakes, maxMistakes, repeat = []faults.Fault{faults.None(ev.exercise)}, 1, 5, 50*repeat // 50 programs for each number of mistakes
 	case "tuning", "heldout":
 		for _, fault := range faults.Of(ev.exercise) {
 			if fault.HeldOut == (part == "heldout") {

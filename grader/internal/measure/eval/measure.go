@@ -116,7 +116,7 @@ func (ev *evaluator) measure(ctx context.Context, row *tally, fault faults.Fault
 		metadata := ev.exercise.Metadata(mistake.Entry)
 		unnamed := func(id string) bool { return !isNamed(result, id) }
 		row.visible++
-		if isNamed(result, metadata.ID) || len(metadata.Parts) > 0 && !slices.ContainsFunc(metadata.Parts, unnamed) {
+		if isNamed(result, metadata.ID) || len(metadata.Parts) > 0 && !slices.ContainsFunc(metadata.Parts, unnamed) { // a compound mistake may be named by its parts
 			row.visibleNamed++
 		} else {
 			ev.logf(fault, mistakes, "%s is not named", metadata.ID)
@@ -128,7 +128,7 @@ func (ev *evaluator) measure(ctx context.Context, row *tally, fault faults.Fault
 // countNames adds the mistakes that the result names to the counts for precision and for false certain
 // names.
 func (ev *evaluator) countNames(row *tally, fault faults.Fault, mistakes []reference.Mutation, result grader.Result) {
-	planted := slices.Clone(fault.Includes)
+	planted := slices.Clone(fault.Includes) // the named mistakes that the fault contains
 	for _, mistake := range ev.visibleMistakes(fault, mistakes, ev.unseen) {
 		metadata := ev.exercise.Metadata(mistake.Entry)
 		planted = append(append(planted, metadata.ID), metadata.Parts...)
@@ -173,7 +173,7 @@ func (ev *evaluator) isExact(program reference.Simulator, result grader.Result) 
 	for _, claim := range result.Mistakes {
 		named = append(named, reference.Mutation{Entry: ev.exercise.Find(claim.ID), Variant: claim.Way})
 	}
-	for i, metadata := range ev.exercise.Nameless {
+	for i, metadata := range ev.exercise.Nameless { // these entries follow those of the catalogue
 		if isDecoy := metadata.Unlisted; !isDecoy {
 			omitted = append(omitted, reference.Mutation{Entry: len(ev.exercise.Catalogue) + i})
 		}

@@ -23,11 +23,11 @@ func (b builder) withCondition(all []Finding) []Finding {
 		at, all = len(all), append(all, Finding{Fault: grader.FaultUnexplained})
 	}
 	finding := &all[at]
-	finding.Title, finding.Short = "Your program goes wrong only when "+c.Text, "it goes wrong only when "+c.Text
-	if c.Besides {
-		finding.Title, finding.Short = "Apart from that, your program goes wrong only when "+c.Text, "what goes wrong when "+c.Text
+	finding.Title, finding.ShortTitle = "Your program goes wrong only when "+c.Text, "it goes wrong only when "+c.Text
+	if c.Besides { // the program has other faults too
+		finding.Title, finding.ShortTitle = "Apart from that, your program goes wrong only when "+c.Text, "what goes wrong when "+c.Text
 	}
 	counts := fmt.Sprintf("It failed %d of %d such traces, and none of %d others.", c.Failed, c.Of, c.Others)
-	finding.Text = slices.Concat([]string{counts}, c.Slips, finding.Text)
+	finding.Text = slices.Concat([]string{counts}, c.Slips, finding.Text) // Slips are the usual causes
 	return all
 }

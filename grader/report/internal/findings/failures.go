@@ -12,10 +12,11 @@ import (
 )
 
 // This file builds the findings that come before any wrong rule: a failed build, a failure of the grader,
-// flaky output, an I/O error and a crash.
+// flaky output, an I/O error (a fault in how the program reads, prints or exits) and a crash. The builder embeds
+// the grader.Result. Its Step is set if the program is unfinished, and names the stage to write next.
 
 func buildFailure(build grader.Build) Finding {
-	finding := Finding{Alarm: true, Title: "It does not compile, so no case could be run", Short: "it does not compile", Text: wording.NonEmpty(build.Reason, build.Note)}
+	finding := Finding{Alarm: true, Title: "It does not compile, so no case could be run", ShortTitle: "it does not compile", Text: wording.NonEmpty(build.Reason, build.Note)}
 	finding.Outputs = []Output{{build.Command, wording.Lines(build.Output)}}
 	for _, frame := range slices.Concat(sourceline.PythonStack(build.Output), sourceline.Mentions(build.Output)) {
 		if frame.Line > 0 && !path.IsAbs(frame.File) { // an absolute path is that of a library
@@ -45,19 +46,19 @@ func (b builder) flaky() []Finding {
 		return append(lines[:maxLines:maxLines], "… "+wording.Plural(len(lines)-maxLines, "line", "lines")+" more")
 	}
 	return []Finding{{
-		Alarm: true, Title: "It does not answer the same input the same way", Short: "its answers differ from run to run",
+		Alarm: true, Title: "It does not answer the same input the same way", ShortTitle: "its answers differ from run to run",
 		Text:    []string{"Case " + b.Flaky.Case + " was run twice. Look for uninitialised memory, the order of a hash table, threads, the clock or random numbers."},
 		Outputs: []Output{{"first answer", clipped(b.Flaky.First)}, {"second answer", clipped(b.Flaky.Second)}},
 	}}
 }
 
-// hasIOError reports whether the result has an I/O error other than the message of a crash.
+// hasIOError reports whether the result has an I/O error that does more than quote the message of a crash.
 func (b builder) hasIOError() bool {
 	return b.IOError != nil && (b.QuotedError == nil || b.QuotedError.Hint != b.IOError.Hint || b.abnormalCase() == nil)
 }
 
-// describesCase reports whether the I/O error was seen in a case.
-func (b builder) describesCase(c grader.CaseResult) bool {
+// ioErrorIsIn reports whether the I/O error was seen in a case.
+func (b builder) ioErrorIsIn(c grader.CaseResult) bool {
 	return b.hasIOError() && strings.HasPrefix(b.IOError.Hint, c.Name+": ")
 }
 
@@ -65,12 +66,13 @@ func (b builder) ioError() []Finding {
 	if !b.hasIOError() {
 		return nil
 	}
-	finding := Finding{Title: capitalized(b.IOError.Title), Short: b.IOError.Title, Text: []string{b.IOError.Hint}}
-	seenIn := b.failedCase(b.describesCase)
+	finding := Finding{Title: capitalized(b.IOError.Title), ShortTitle: b.IOError.Title, Text: []string{b.IOError.Hint}}
+	seenIn := b.failedCase(b.ioErrorIsIn)
 	switch {
 	case seenIn != nil && seenIn.Verdict != grader.WrongAnswer:
 		finding.Fault, finding.Case = grader.FaultCrash, seenIn
-	case len(b.Mistakes)+len(b.Behavior) == 0 && b.Step == nil && (b.Remaining == nil || b.sameFailure(seenIn)):
+	// Show the case only if no wrong rule was diagnosed, and no different failure remains unexplained.
+	case len(b.Mistakes)+len(b.Behavior) == 0 && b.Step == nil && (b.Remaining == nil || b.failsInSameField(seenIn)):
 		finding.Case = seenIn
 	}
 	if finding.Case != nil {
@@ -79,8 +81,9 @@ func (b builder) ioError() []Finding {
 	return []Finding{finding}
 }
 
-// sameFailure reports whether the unexplained trace goes wrong in the same field as a case, which may be nil.
-func (b builder) sameFailure(c *grader.CaseResult) bool {
+// failsInSameField reports whether the result's counterexample has the same wrong output field as c, which may be
+// nil.
+func (b builder) failsInSameField(c *grader.CaseResult) bool {
 	return c != nil && b.Counterexample != nil && b.Counterexample.Field == c.Field
 }
 
@@ -96,7 +99,7 @@ func (b builder) abnormalCase() *grader.CaseResult {
 
 func (b builder) crash() []Finding {
 	c := b.abnormalCase()
-	if c == nil || b.describesCase(*c) || b.Step != nil {
+	if c == nil || b.ioErrorIsIn(*c) || b.Step != nil {
 		return nil
 	}
 	title := "the program reaches a limit: " + wording.VerdictText(c.Verdict)
@@ -106,7 +109,7 @@ func (b builder) crash() []Finding {
 	case grader.TimeLimitExceeded:
 		title = "the program does not end in time"
 	}
-	return []Finding{{Fault: grader.FaultCrash, Title: capitalized(title), Short: title, Case: c}}
+	return []Finding{{Fault: grader.FaultCrash, Title: capitalized(title), ShortTitle: title, Case: c}}
 }
 
 // otherHints returns a finding with the hints that no other finding has.

@@ -12,8 +12,8 @@ import (
 
 // Finding is one fault. A format prints the fields from Name to Suspected in this order.
 type Finding struct {
-	Fault string // the fault's key, as in [grader.Location.Fault]; "" if it has none
-	Short string // names the fault in the summary; "" if the finding is only a remark
+	Fault      string // identifies the fault, as [grader.Location.Fault] does; "" if there is no such key
+	ShortTitle string // names the fault in the summary; "" if the finding is only a remark
 
 	Alarm bool // a failure of the build or the grader, or flaky output; a format should highlight it
 
@@ -53,18 +53,19 @@ func Of(result grader.Result, detailed bool) []Finding {
 	if result.Build != nil {
 		return append([]Finding{buildFailure(*result.Build)}, b.otherHints(nil)...)
 	}
-	leading := slices.Concat(b.judgeError(), b.flaky(), b.ioError(), b.step(), b.crash())
+	leading := slices.Concat(b.judgeError(), b.flaky(), b.ioError(), b.nextStage(), b.crash())
 	named := slices.Concat(b.mistakes(), b.behaviors())
-	// A behavior causes the failures that no mistake explains. It comes first if those are the majority.
+	// A behavior, a fault that is described but has no name, causes the failed cases that no mistake explains.
+	// It comes first if the first mistake explains less than half of them.
 	if len(b.Mistakes) > 0 && 2*b.Mistakes[0].Explains < b.Mistakes[0].Of {
 		named = slices.Concat(b.behaviors(), b.mistakes())
 	}
-	slices.SortStableFunc(named, func(x, y Finding) int { return b.rank(x) - b.rank(y) })
+	slices.SortStableFunc(named, func(x, y Finding) int { return b.sortKey(x) - b.sortKey(y) })
 	unnamed := b.unexplained(leading, named)
 	all := b.withCondition(slices.Concat(leading, named, unnamed))
 	b.limitTraces(all)
-	// Lines and hints that belong to no finding are more useful than an unexplained fault, unless the
-	// condition under which it occurs is known.
+	// Lines and hints that belong to no finding are more useful than an unexplained fault, unless the condition
+	// under which that fault occurs (FailsWhen) is known.
 	others := slices.Concat(b.attachLines(all), b.otherHints(all))
 	at := len(leading) + len(named)
 	if b.FailsWhen != nil {
@@ -79,8 +80,8 @@ type builder struct {
 	detailed bool
 }
 
-// rank sorts a fault with a confirmed line before the others.
-func (b builder) rank(finding Finding) int {
+// sortKey is 0 for a fault with a line at which an edit fixes it, so that it comes first, and otherwise 1.
+func (b builder) sortKey(finding Finding) int {
 	if slices.ContainsFunc(b.Locations, func(l grader.Location) bool { return l.Fault == finding.Fault && wording.IsConfirmed(l) }) {
 		return 0
 	}
@@ -90,14 +91,14 @@ func (b builder) rank(finding Finding) int {
 // limitTraces removes the traces beyond the first few, to keep the report short.
 func (b builder) limitTraces(all []Finding) {
 	limit, shown := maxTraces, 0
-	if b.Step != nil {
+	if b.Step != nil { // the program is unfinished, so the student should see only the next stage
 		limit = 1
 	}
 	for i := range all {
 		if all[i].Trace == nil && all[i].Case == nil {
 			continue
 		}
-		// A fault without a name is described by nothing but its trace.
+		// An unexplained fault and the next stage keep their traces, since little else describes them.
 		shown++
 		if shown > limit && !b.detailed && all[i].Fault != grader.FaultUnexplained && all[i].Fault != grader.FaultStep {
 			all[i].Trace, all[i].Case = nil, nil

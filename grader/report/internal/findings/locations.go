@@ -8,8 +8,9 @@ import (
 	"isrgrade/grader/report/internal/wording"
 )
 
-// attachLines adds to each finding the source lines and the wrong variable that belong to it. Each of these has
-// the key of its fault, as in [grader.Location.Fault]. It returns a finding for the rest, if there are any.
+// attachLines adds to each finding the suspected source lines that belong to it, and the first variable that
+// holds a wrong value (b.Divergence) if that does. Lines and variable name their fault by a key, the string in
+// their field Fault. It returns one more finding for those that belong to none, if there are any.
 func (b builder) attachLines(all []Finding) []Finding {
 	var taken []string
 	for i := range all {
@@ -19,9 +20,10 @@ func (b builder) attachLines(all []Finding) []Finding {
 	}
 	var unattached Finding
 	isLeftOver := func(fault string) bool {
-		return !slices.Contains(taken, fault) && (b.Step == nil || fault != grader.FaultCrash)
+		return !slices.Contains(taken, fault) && (b.Step == nil || fault != grader.FaultCrash) // an unfinished program may crash in later stages
 	}
-	// A variable is described by a command of its fault's trace, which this finding does not show.
+	// The text about a variable refers to a command of its fault's trace. This finding has no trace, so it gets
+	// only a variable that belongs to no fault.
 	withVariable := b.Divergence != nil && b.Divergence.Fault == ""
 	b.addLines(&unattached, isLeftOver, withVariable)
 	if unattached.Place == "" && len(unattached.Suspected) == 0 {
@@ -33,7 +35,7 @@ func (b builder) attachLines(all []Finding) []Finding {
 // keysOf returns the keys by which lines refer to a finding.
 func (b builder) keysOf(finding Finding, all []Finding) []string {
 	keys := wording.NonEmpty(finding.Fault)
-	for _, example := range b.Examples() { // a finding may have taken over the trace of another key
+	for _, example := range b.Examples() { // a finding may show the trace of a fault that has no finding of its own
 		hasKey := func(other Finding) bool { return other.Fault == example.Fault }
 		if finding.Trace != nil && finding.Trace.Trace == example.Trace && !slices.ContainsFunc(all, hasKey) {
 			keys = append(keys, example.Fault)
@@ -49,7 +51,7 @@ func (b builder) keysOf(finding Finding, all []Finding) []string {
 // addLines adds the locations whose fault belongs to a finding and, if withVariable is set, the variable.
 func (b builder) addLines(finding *Finding, belongs func(fault string) bool, withVariable bool) {
 	withVariable = withVariable && b.Divergence != nil && belongs(b.Divergence.Fault)
-	var state, rest []wording.LocationNote
+	var state, rest []wording.LocationNote // state is about the variable and the lines that set it
 	if withVariable {
 		state = []wording.LocationNote{{Text: wording.DivergenceText(*b.Divergence)}}
 	}
@@ -57,7 +59,7 @@ func (b builder) addLines(finding *Finding, belongs func(fault string) bool, wit
 		if !belongs(location.Fault) || location.Evidence == grader.EvidenceState && !withVariable {
 			continue
 		}
-		if finding.Place == "" && !location.NotRun {
+		if finding.Place == "" && !location.NotRun { // a line that was skipped is only a guess
 			finding.Place = location.File + ":" + strconv.Itoa(location.Line)
 		}
 		switch notes := wording.LocationNotes(b.Result, location); {

@@ -11,13 +11,15 @@ import (
 	"isrgrade/internal/dialect"
 )
 
-// remarks returns what is left to say after the faults, a line each.
+// remarks returns the notes that follow the faults in a report, and the leniencies: deviations from the exact
+// output format that were accepted.
 func (b builder) remarks() []Finding {
 	var all []Finding
 	if lines := wording.NonEmpty(b.laterStagesNote(), b.unshownNote(), b.noPointsNote(), b.SearchNote, wording.WallClockLimitText(b.Result), b.examNote()); len(lines) > 0 {
 		all = append(all, Finding{Text: lines})
 	}
-	if len(b.Leniencies) == 0 || len(b.Risks) > 0 && !b.detailed { // the risks name those that matter
+	// b.Risks, the reasons why the course may reject the program, already covers the leniencies that matter.
+	if len(b.Leniencies) == 0 || len(b.Risks) > 0 && !b.detailed {
 		return all
 	}
 	if b.Dialect == dialect.Course {
@@ -26,11 +28,11 @@ func (b builder) remarks() []Finding {
 	return append(all, Finding{Title: "Accepted, but not exact (--strict would not accept it)", Items: b.Leniencies})
 }
 
-// laterStagesNote lists the stages that are not begun. For an unfinished program, which has a Step, it lists
-// those after the stage to work on, and the later stages that crash.
+// laterStagesNote lists the stages that the student has not begun. If the program is unfinished, b.Step is the
+// stage to write next. The note then leaves that stage out, and adds the later stages that crash.
 func (b builder) laterStagesNote() string {
 	if b.Step == nil {
-		alreadyReported := len(b.NotBegun) == 1 && len(b.Mistakes) > 0 || wording.BehaviorIsStage(b.Result)
+		alreadyReported := len(b.NotBegun) == 1 && len(b.Mistakes) > 0 || wording.BehaviorIsUnwrittenStage(b.Result)
 		if len(b.NotBegun) == 0 || alreadyReported {
 			return ""
 		}
@@ -64,16 +66,16 @@ func summarizeStages(stages []string) string {
 
 // unshownNote counts the diagnosed mistakes that the report leaves out, because no trace shows them alone.
 func (b builder) unshownNote() string {
-	_, count := b.describedClaims()
-	if count == 0 || b.Step != nil {
+	_, leftOut := b.splitClaims()
+	if leftOut == 0 || b.Step != nil {
 		return ""
 	}
 	pronoun := "them"
-	if count == 1 {
+	if leftOut == 1 {
 		pronoun = "it"
 	}
 	return "Not described, because no trace shows " + pronoun + " alone: " +
-		wording.Plural(count, "known mistake that fits", "known mistakes that fit") + " the output."
+		wording.Plural(leftOut, "known mistake that fits", "known mistakes that fit") + " the output."
 }
 
 func (b builder) noPointsNote() string {

@@ -10,22 +10,23 @@ import (
 	"isrgrade/grader/report/internal/wording"
 )
 
-// This file builds the findings on wrong rules: the stage that an unfinished program should add next, the
-// named mistakes, the behaviors (faults that are described but have no name), and the unexplained failures.
+// This file builds the findings on wrong rules from the grader.Result that the builder embeds: the stage that an
+// unfinished program should add next (Step), the named mistakes (each is a grader.Claim), the faults that are
+// described but have no name (Behavior), and the failures that remain unexplained (Remaining).
 
 const copyAdvice = "If you did write it, check that it runs at all, and whether it changes a copy instead of your state."
 
-// step returns the one step that an unfinished program should take next.
-func (b builder) step() []Finding {
+// nextStage returns the one step that an unfinished program should take next.
+func (b builder) nextStage() []Finding {
 	if b.Step == nil {
 		return nil
 	}
 	name := wording.JoinWith(", ", b.Step.Stage, b.Step.Title)
-	finding := Finding{Fault: grader.FaultStep, Title: "Next: stage " + name, Short: name, Text: wording.NonEmpty(b.Step.Rule)}
-	claims, _ := b.describedClaims()
+	finding := Finding{Fault: grader.FaultStep, Title: "Next: stage " + name, ShortTitle: name, Text: wording.NonEmpty(b.Step.Rule)}
+	claims, _ := b.splitClaims()
 	for _, claim := range claims {
 		if claimTrace, step := claim.Counterexample, b.Step.Counterexample; claimTrace != nil && step != nil && claimTrace.Trace == step.Trace {
-			finding.Short = b.Step.Stage + "; fix " + claim.ID + " (" + claim.Title + ")"
+			finding.ShortTitle = b.Step.Stage + "; fix " + claim.ID + " (" + claim.Title + ")"
 		}
 	}
 	if slices.Contains(b.NotBegun, b.Step.Stage) {
@@ -37,10 +38,11 @@ func (b builder) step() []Finding {
 	return []Finding{finding}
 }
 
-// describedClaims returns the mistakes that the report describes, and counts those that it leaves out because
-// no trace shows them alone. A missing rule is in neither group if its whole stage is reported as not begun.
-func (b builder) describedClaims() (claims []grader.Claim, unshown int) {
-	for _, claim := range b.detailedClaims() {
+// splitClaims returns the mistakes that the report describes, and the number of those that it leaves out
+// because no trace shows them alone. A mistake that is a missing rule (its NotBegun is set) is in neither group
+// if its whole stage is reported as not begun.
+func (b builder) splitClaims() (claims []grader.Claim, unshown int) {
+	for _, claim := range b.claimsOfBegunStages() {
 		coveredByStep := claim.NotBegun != "" && b.Step != nil
 		coveredByStage := claim.StandsFor(b.NotBegun) && !claim.Exact() && len(b.Behavior) == 0
 		switch {
@@ -55,9 +57,10 @@ func (b builder) describedClaims() (claims []grader.Claim, unshown int) {
 	return claims, unshown
 }
 
-// detailedClaims returns the mistakes before those that only mean that a stage is not begun. It always includes
-// the first, because the student may have written code for its stage without noticing that it has no effect.
-func (b builder) detailedClaims() []grader.Claim {
+// claimsOfBegunStages returns the list of mistakes, cut off at the first that only means that a stage is not begun.
+// It always keeps one, because the student may have written code for that stage without noticing that it has no
+// effect.
+func (b builder) claimsOfBegunStages() []grader.Claim {
 	if i := slices.IndexFunc(b.Mistakes, func(c grader.Claim) bool { return c.StandsFor(b.NotBegun) }); i >= 0 {
 		return b.Mistakes[:max(i, 1)]
 	}
@@ -65,10 +68,10 @@ func (b builder) detailedClaims() []grader.Claim {
 }
 
 func (b builder) mistakes() []Finding {
-	claims, unshown := b.describedClaims()
+	claims, unshown := b.splitClaims()
 	var all []Finding
 	for _, claim := range claims {
-		finding := Finding{Fault: claim.ID, Name: claim.ID, Title: claim.Title, Short: claim.ID + " (" + claim.Title + ")", Certainty: wording.Certainty(claim)}
+		finding := Finding{Fault: claim.ID, Name: claim.ID, Title: claim.Title, ShortTitle: claim.ID + " (" + claim.Title + ")", Certainty: wording.Certainty(claim)}
 		finding.Text, finding.Trace = wording.NonEmpty(claim.Does), b.trace(claim.ID, "shows it")
 		if b.detailed && claim.LessonSays != "" {
 			finding.Text = append(finding.Text, "What is right: "+claim.LessonSays)
@@ -81,9 +84,10 @@ func (b builder) mistakes() []Finding {
 	if len(all) == 0 || b.Step != nil { // the confidence of the diagnosis does not help with the next step
 		return all
 	}
-	first := &all[max(0, slices.IndexFunc(all, func(finding Finding) bool { return b.rank(finding) == 0 }))]
+	// The statement of confidence goes with the finding that is printed first: sortKey is 0 if an edit fixes it.
+	first := &all[max(0, slices.IndexFunc(all, func(finding Finding) bool { return b.sortKey(finding) == 0 }))]
 	first.Text = append(first.Text, b.confidence(len(claims)-1+unshown))
-	if unshown == 0 && (b.rank(*first) > 0 || b.detailed) { // a confirmed line outweighs other possible causes
+	if unshown == 0 && (b.sortKey(*first) > 0 || b.detailed) { // a confirmed line outweighs other possible causes
 		for _, ids := range b.PrintsTheSame {
 			first.Text = append(first.Text, "It could also be "+strings.Join(ids, " and ")+", which prints the same.")
 		}
@@ -107,7 +111,7 @@ func (b builder) confidence(others int) string {
 	if len(b.NotBegun) > 1 {
 		text += " if it also lacks the stages that are not begun"
 	}
-	if slices.ContainsFunc(b.Mistakes, func(claim grader.Claim) bool { return claim.Rivalled }) {
+	if slices.ContainsFunc(b.Mistakes, func(claim grader.Claim) bool { return claim.Rivalled }) { // other mistakes print the same
 		return capitalized(text) + "."
 	}
 	return "Certain: " + text + "."
@@ -129,7 +133,7 @@ func (b builder) behaviors() []Finding {
 	var all []Finding
 	lead := wording.BehaviorTitle(b.Result)
 	for i, behavior := range b.Behavior {
-		finding := Finding{Fault: grader.BehaviorKey(i), Title: lead + " " + behavior.Does, Short: "it behaves as if " + behavior.Does, Text: []string{behavior.Should}}
+		finding := Finding{Fault: grader.BehaviorKey(i), Title: lead + " " + behavior.Does, ShortTitle: "it behaves as if " + behavior.Does, Text: []string{behavior.Should}}
 		effect := "shows it"
 		if behavior.Counterexample == nil && len(b.Mistakes) > 0 {
 			effect = "goes wrong"
@@ -143,6 +147,8 @@ func (b builder) behaviors() []Finding {
 	return all
 }
 
+// otherCauses appends a behavior's hint to text, and returns as items the other faults that would print the
+// same.
 func otherCauses(text []string, behavior grader.Behavior) (_, items []string) {
 	if behavior.Hint != "" {
 		text = append(text, "Hint: "+behavior.Hint)
@@ -151,18 +157,19 @@ func otherCauses(text []string, behavior grader.Behavior) (_, items []string) {
 		items = append(items, cause.Does)
 	}
 	if len(items) > 0 {
-		text = append(text, wording.OtherCauses)
+		text = append(text, wording.OtherCausesIntro)
 	}
 	return text, items
 }
 
-// unexplained returns a finding for the failures that the given findings leave, if there are any.
+// unexplained returns a finding for the failures that the other findings do not explain, if there are any. The
+// argument named holds the mistakes and behaviors, and leading the findings that precede them.
 func (b builder) unexplained(leading, named []Finding) []Finding {
 	finding := Finding{Fault: grader.FaultUnexplained, Trace: b.trace(grader.FaultUnexplained, "goes wrong")}
 	hasExample := func(f Finding) bool { return f.Trace != nil || f.Case != nil }
 	switch {
 	case b.Verdict == grader.Accepted && b.Counterexample != nil:
-		finding.Title, finding.Short, finding.Text = "The program fails an unscored trace", "it fails an unscored trace", []string{wording.UnscoredText}
+		finding.Title, finding.ShortTitle, finding.Text = "The program fails an unscored trace", "it fails an unscored trace", []string{wording.UnscoredText}
 		finding.Trace = &Trace{wording.TraceTitle(*b.Counterexample, "goes wrong"), *b.Counterexample}
 		return []Finding{finding}
 	case b.Verdict == grader.Accepted || b.Step != nil || b.Flaky != nil:
@@ -173,15 +180,15 @@ func (b builder) unexplained(leading, named []Finding) []Finding {
 		return nil
 	case len(named) > 0 || b.Remaining == nil && (len(b.Hints) > 0 || b.NotRun > 0) || b.Error != "":
 		finding.Title = "An example of what fails"
-	case b.FailsWhen == nil:
+	case b.FailsWhen == nil: // otherwise the condition under which it fails becomes the title
 		finding.Title = "No known mistake explains it"
 		finding.Text = []string{"Run the trace below, and compare each step with what your program does."}
 	}
-	return b.withResidual(finding, len(named) > 0)
+	return b.withUnexplainedDetails(finding, len(named) > 0)
 }
 
-// withResidual adds what is known of the unexplained failures. It returns nil if nothing is known.
-func (b builder) withResidual(finding Finding, hasNamed bool) []Finding {
+// withUnexplainedDetails adds what is known of the unexplained failures. It returns nil if nothing is known.
+func (b builder) withUnexplainedDetails(finding Finding, hasNamed bool) []Finding {
 	residual := cmp.Or(b.Remaining, &grader.Residual{})
 	if finding.Trace == nil && !hasNamed && b.Counterexample != nil {
 		finding.Trace = &Trace{wording.TraceTitle(*b.Counterexample, "goes wrong"), *b.Counterexample}
@@ -197,13 +204,13 @@ func (b builder) withResidual(finding Finding, hasNamed bool) []Finding {
 	}
 	switch {
 	case finding.Trace != nil && finding.Trace.Field != "" && !strings.Contains(finding.Trace.Field, " "): // a phrase such as "missing line" is no field
-		finding.Short = "the wrong " + finding.Trace.Field + " on the trace above"
+		finding.ShortTitle = "the wrong " + finding.Trace.Field + " on the trace above"
 	case finding.Trace != nil:
-		finding.Short = "the wrong reply on the trace above"
+		finding.ShortTitle = "the wrong reply on the trace above"
 	case finding.Case != nil:
-		finding.Short = "the case " + wording.CaseName(*finding.Case)
+		finding.ShortTitle = "the case " + wording.CaseName(*finding.Case)
 	case len(finding.Items) > 0:
-		finding.Short, finding.Text = finding.Items[0], nil
+		finding.ShortTitle, finding.Text = finding.Items[0], nil
 	default:
 		return nil
 	}

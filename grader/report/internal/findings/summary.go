@@ -11,10 +11,10 @@ import (
 
 // Summary tells a student what to do next.
 type Summary struct {
-	Next  string // what to fix first, or that nothing is left to fix
-	Place string // the line to look at, as a sentence; "" if there is none
-	Risks []string
-	Done  bool // every case passed, and there is no risk in submitting the program
+	Next  string   // what to fix first, or that nothing is left to fix
+	Place string   // the line to look at, as a sentence; "" if there is none
+	Risks []string // reasons why the course "Build Kafka" may reject the program
+	Done  bool     // every case passed, and there is no risk in submitting the program
 }
 
 // Summarize returns the summary of a result and its findings. The argument praise is added for a program
@@ -24,14 +24,14 @@ func Summarize(result grader.Result, all []Finding, praise string) Summary {
 	for _, risk := range result.Risks {
 		s.Risks = append(s.Risks, "Risk: "+risk.Text)
 	}
-	first := slices.IndexFunc(all, func(finding Finding) bool { return finding.Short != "" })
+	first := slices.IndexFunc(all, func(finding Finding) bool { return finding.ShortTitle != "" }) // the first fault; a mere remark has no ShortTitle
 	switch {
 	case result.Verdict == grader.JudgeError:
 		s.Next = "The grader failed, so this is no grade: " + result.Error
 	case first >= 0:
-		s.Next, s.Place = "Fix first: "+all[first].Short, placeOf(all[first], all)
-		if all[first].Fault == grader.FaultStep {
-			s.Next = completeStages(result) + "Next: " + all[first].Short
+		s.Next, s.Place = "Fix first: "+all[first].ShortTitle, placeOf(all[first], all)
+		if all[first].Fault == grader.FaultStep { // the program is unfinished
+			s.Next = completeStages(result) + "Next: " + all[first].ShortTitle
 		}
 	case result.Verdict != grader.Accepted:
 		s.Next = "Fix first: the failed cases of " + cmp.Or(result.NextStage, "this check")
@@ -57,8 +57,8 @@ func completeStages(result grader.Result) string {
 // placeOf returns a sentence with the source line of a finding. If the finding has none and is the only fault,
 // it uses a line that belongs to no fault.
 func placeOf(finding Finding, all []Finding) string {
-	faults := slices.DeleteFunc(slices.Clone(all), func(f Finding) bool { return f.Short == "" })
-	if at := slices.IndexFunc(all, func(f Finding) bool { return f.Short == "" && f.Place != "" }); finding.Place == "" && len(faults) == 1 && at >= 0 {
+	faults := slices.DeleteFunc(slices.Clone(all), func(f Finding) bool { return f.ShortTitle == "" })
+	if at := slices.IndexFunc(all, func(f Finding) bool { return f.ShortTitle == "" && f.Place != "" }); finding.Place == "" && len(faults) == 1 && at >= 0 {
 		finding = all[at]
 	}
 	switch {

@@ -64,7 +64,8 @@ func chooseScene(result grader.Result) (string, picture.Scene, string) {
 	return "", picture.Scene{}, ""
 }
 
-// WritePicture draws a trace as an HTML fragment. See picture.Scene for the arguments.
+// WritePicture draws a trace as an HTML fragment. The other arguments are the number of the first wrong output
+// line, or 0, and its expected and actual text.
 func WritePicture(w io.Writer, trace *cases.Trace, line int, expected, actual string) error {
 	shown := picture.Draw(picture.Scene{Trace: trace, Line: line, Expected: expected, Actual: actual})
 	if err := templates().ExecuteTemplate(w, "picture", shown); err != nil {

@@ -23,8 +23,8 @@ type studentPage struct {
 	VerdictText string
 	Passed      bool
 	Facts       []fact
-	Hidden      string
-	NotRun      string
+	Hidden      string // a sentence on the hidden cases, or ""
+	NotRun      string // a sentence on the skipped cases, or ""
 	StageBars   []stageBar
 	Summary     findings.Summary
 	Findings    []findingView
@@ -44,6 +44,7 @@ type stageBar struct {
 	CasesText string
 }
 
+// findingView is one fault, with the small trace or else the failed case that shows it.
 type findingView struct {
 	findings.Finding
 	Example *counterexampleView
@@ -71,7 +72,7 @@ type failureView struct {
 	HasLines         bool
 	Input            []traceLine
 	DiffLines        []diffLine
-	Replay, Paste    string
+	Replay, Paste    string // shell commands that check this case again, and that feed its input to the program
 }
 
 type diffLine struct{ Kind, Text string }
@@ -93,8 +94,9 @@ func newStudentPage(frame Frame, raw grader.Result, tracks Tracks) studentPage {
 		VerdictText: wording.VerdictText(result.Verdict), Passed: result.Verdict == grader.Accepted,
 		Facts: facts(result), Hidden: wording.HiddenText(result), NotRun: wording.NotRunText(result), Picture: newPictureView(raw, tracks),
 	}
-	all := findings.Of(result, true)
-	page.Summary, page.Failures = findings.Summarize(result, all, ""), otherFailures(result, all)
+	const detailed, noPraise = true, ""
+	all := findings.Of(result, detailed)
+	page.Summary, page.Failures = findings.Summarize(result, all, noPraise), otherFailures(result, all)
 	for _, finding := range all {
 		page.Findings = append(page.Findings, newFindingView(result, finding))
 	}
@@ -104,7 +106,7 @@ func newStudentPage(frame Frame, raw grader.Result, tracks Tracks) studentPage {
 	if track, found := tracks(result.Track); found {
 		page.Exercise = track.Title
 	}
-	if result.Build != nil {
+	if result.Build != nil { // the build failed
 		return page // no case was run, so the table would show only zeros
 	}
 	for _, c := range result.Cases {
@@ -164,7 +166,7 @@ func newFindingView(result grader.Result, finding findings.Finding) findingView 
 func newCounterexampleView(result grader.Result, found *grader.Counterexample) *counterexampleView {
 	view := &counterexampleView{Counterexample: *found}
 	view.Paste = wording.PasteCommand(result, wording.InputOf(*found))
-	if isSafeURL(result.Site) && !wording.InDialect(result) { // the playground reads only the handout's format
+	if isSafeURL(result.Site) && !wording.UsesOtherDialect(result) { // the playground reads only the handout's format
 		var ids []string
 		for _, claim := range wording.ShownMistakes(result) {
 			ids = append(ids, claim.ID)
@@ -223,7 +225,7 @@ func newFailureView(result grader.Result, c grader.CaseResult) failureView {
 		Input:    traceLines(c.Evidence.Trace, c.Command), Paste: wording.PasteCommand(result, c.Evidence.Trace),
 	}
 	view.Expected, view.Actual = wording.MarkLines(c.Expected, c.Actual)
-	if c.Evidence.Replayed != "" {
+	if c.Evidence.Replayed != "" { // the arguments of "check" that select this case
 		view.Replay = wording.ReplayCommand(result, c.Evidence)
 	}
 	for _, text := range c.Evidence.Diff {

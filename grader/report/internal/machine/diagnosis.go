@@ -51,7 +51,7 @@ func behaviorText(b grader.Behavior) string {
 func behaviorLines(b grader.Behavior) string {
 	lines := []string{b.Should}
 	if len(b.Causes) > 0 {
-		lines = append(lines, wording.OtherCauses)
+		lines = append(lines, wording.OtherCausesIntro)
 	}
 	for _, cause := range b.Causes {
 		lines = append(lines, "- "+cause.Does)
@@ -81,7 +81,7 @@ func failureLines(result grader.Result, c grader.CaseResult) []string {
 			"expected: "+lineOr(c.Expected, "(no further line)"),
 			"actual:   "+lineOr(c.Actual, "(no line)"))
 	}
-	if c.Evidence != nil && c.Evidence.Replayed != "" {
+	if c.Evidence != nil && c.Evidence.Replayed != "" { // the flags that select this case
 		lines = append(lines, "replay:   "+wording.ReplayCommand(result, c.Evidence))
 	}
 	return lines

@@ -34,7 +34,7 @@ func locationFindings(result grader.Result) []finding {
 	}
 	for i, location := range result.Locations {
 		message := wording.LocationText(result, location) + "."
-		if location.Evidence == grader.EvidenceState {
+		if location.Evidence == grader.EvidenceState { // the line sets that variable
 			message, reported = strings.TrimSpace(variable+" "+message), true
 		}
 		if location.Fix != "" && location.Change != grader.ChangeRemove {
@@ -60,7 +60,7 @@ func (f finding) level() string {
 
 // title returns the heading for a finding on a source line.
 func (f finding) title() string {
-	if f.rule == locationRulePrefix+grader.EvidenceEdit {
+	if f.rule == locationRulePrefix+grader.EvidenceEdit { // a change of the line fixes the program
 		return wording.ConfirmedTitle
 	}
 	return wording.SuspectedTitle

@@ -47,7 +47,7 @@ func WriteGitHub(w io.Writer, result grader.Result, token string) error {
 	points := "Points " + result.Score.String() + "/" + result.MaxScore.String()
 	out.text(annotation{"notice", "Autograding complete", points}.command() + "\n")
 	out.text(annotation{"notice", "Autograding report", string(total)}.command() + "\n")
-	return out.wrapped("write the GitHub log")
+	return out.wrapError("write the GitHub log")
 }
 
 // classroomTotal is the JSON in the notice "Autograding report", from which GitHub Classroom reads the
@@ -86,24 +86,24 @@ func errorCommands(result grader.Result) []string {
 // invisible characters with visible symbols. They also insert a space into "##[". That is only a
 // precaution, since GitHub's runner does not look for "##[" in a line that is a "::" command.
 func escapeData(text string) string {
-	return strings.NewReplacer("%", "%25", "\n", "%0A").Replace(breakCommand(wording.VisibleLines(text)))
+	return strings.NewReplacer("%", "%25", "\n", "%0A").Replace(disarmCommand(wording.VisibleLines(text)))
 }
 
 func escapeProperty(text string) string {
-	return strings.NewReplacer("%", "%25", ":", "%3A", ",", "%2C").Replace(breakCommand(wording.Clip(wording.Visible(text), maxAnnotationTitle)))
+	return strings.NewReplacer("%", "%25", ":", "%3A", ",", "%2C").Replace(disarmCommand(wording.Clip(wording.Visible(text), maxAnnotationTitle)))
 }
 
 // plainLine returns text as a line that GitHub's runner cannot mistake for a command. Indenting is not
 // enough, because the runner skips spaces before "::".
 func plainLine(text string) string {
-	text = breakCommand(wording.Clip(wording.Visible(text), maxAnnotationText))
+	text = disarmCommand(wording.Clip(wording.Visible(text), maxAnnotationText))
 	if strings.HasPrefix(strings.TrimLeft(text, " "), "::") {
 		return "| " + text
 	}
 	return text
 }
 
-func breakCommand(text string) string { return strings.ReplaceAll(text, "##[", "## [") }
+func disarmCommand(text string) string { return strings.ReplaceAll(text, "##[", "## [") }
 
 func logLines(result grader.Result) []string {
 	lines := []string{fmt.Sprintf("%s: %s, %s of %s points", wording.DisplayName(result), wording.VerdictText(result.Verdict), result.Score, result.MaxScore)}

@@ -40,7 +40,7 @@ func WriteGitHubOutputs(w io.Writer, result grader.Result) error {
 		out.text("max-points=" + result.MaxScore.String() + "\n")
 	}
 	out.text("result=" + base64.StdEncoding.EncodeToString(text) + "\n")
-	return out.wrapped("write the outputs for GitHub")
+	return out.wrapError("write the outputs for GitHub")
 }
 
 func newClassroomResult(result grader.Result) classroomResult {

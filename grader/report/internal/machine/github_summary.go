@@ -33,7 +33,7 @@ func WriteGitHubSummary(w io.Writer, result grader.Result) error {
 	out := &errWriter{w: w}
 	out.err = summaryTemplate().Execute(&text, newSummary(wording.MapStrings(result, summaryLine)))
 	out.text(withoutBlankLines(text.String()))
-	return out.wrapped("write the GitHub summary")
+	return out.wrapError("write the GitHub summary")
 }
 
 func summaryLine(text string) string { return wording.Clip(wording.VisibleLines(text), maxSummaryLine) }
@@ -43,9 +43,9 @@ type gitHubSummary struct {
 	Name, Verdict string
 	Result        grader.Result
 	Notes         []string
-	Claims        []gitHubClaim
-	Behavior      []string
-	Build         string
+	Claims        []gitHubClaim // the named mistakes
+	Behavior      []string      // the faults that are described but have no name
+	Build         string        // the output of a failed build
 	Failures      []gitHubFailure
 	MoreFailures  int
 }

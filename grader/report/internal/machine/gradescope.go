@@ -21,7 +21,7 @@ import (
 // visible too, that text reveals at most a hint about the hidden cases. Students never see what
 // Gradescope's script run_autograder prints.
 func WriteGradescope(w io.Writer, result grader.Result, options GradescopeOptions) error {
-	top := grader.Conceal(result, options.Show)
+	top := grader.Conceal(result, options.Show) // the result for the text above the tests
 	if options.Hidden != gradescopeVisible && options.Show != grader.ShowNone {
 		top = grader.Conceal(result, grader.ShowHint)
 	}
@@ -49,7 +49,7 @@ func WriteGradescopeFault(w io.Writer, fault string) error {
 
 // GradescopeOptions control what students see of hidden cases, and when.
 type GradescopeOptions struct {
-	Show grader.Show
+	Show grader.Show // how much of a hidden case is revealed; see [grader.Conceal]
 	// Hidden is Gradescope's visibility setting for hidden cases: hidden,
 	// after_due_date, after_published or visible.
 	Hidden string

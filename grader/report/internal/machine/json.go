@@ -44,7 +44,7 @@ func WriteClassJSON(w io.Writer, roster *grader.RosterGaps, results iter.Seq2[gr
 		out.json(wording.MapStrings(*roster, wording.VisibleBytes), "  ")
 	}
 	out.text("\n}\n")
-	return out.wrapped("write the class")
+	return out.wrapError("write the class")
 }
 
 func forJSON(result grader.Result) grader.Result {

@@ -17,7 +17,7 @@ func WriteJUnit(w io.Writer, result grader.Result) error {
 	out := &errWriter{w: w}
 	out.text(xml.Header)
 	out.xml(xmlSuites{Name: "isrgrade " + result.Program, Suites: stageSuites(result)}, "")
-	return out.wrapped("write JUnit XML")
+	return out.wrapError("write JUnit XML")
 }
 
 // WriteClassJUnit streams a class as JUnit XML, with one test suite per submission. If the iterator yields
@@ -35,7 +35,7 @@ func WriteClassJUnit(w io.Writer, results iter.Seq2[grader.Result, error]) error
 		}
 	}
 	out.text("</testsuites>\n")
-	return out.wrapped("write JUnit XML")
+	return out.wrapError("write JUnit XML")
 }
 
 type xmlSuites struct {

@@ -14,10 +14,10 @@ func WriteLines(w io.Writer, result grader.Result) error {
 	out := &errWriter{w: w}
 	if result.Error != "" {
 		out.text("isrgrade: the grader failed: " + wording.Visible(result.Error) + "\n")
-		return out.wrapped("write the lines")
+		return out.wrapError("write the lines")
 	}
 	for _, f := range findings(result) {
 		out.printf("%s:%d: %s\n", cmp.Or(wording.Visible(f.file), "program"), f.line, wording.Clip(wording.Visible(f.message), maxAnnotationText))
 	}
-	return out.wrapped("write the lines")
+	return out.wrapError("write the lines")
 }

@@ -16,11 +16,11 @@ type position struct {
 	line int // 1-based
 }
 
-// locationPosition returns the file and line of a location. The file's path is built from the path that the
-// user gave for the program.
+// locationPosition returns the file and line of a location, a source line suspected of a fault. The file's path
+// is built from the path that the user gave for the program.
 func locationPosition(result grader.Result, location grader.Location) position {
 	switch {
-	case len(result.Sources) > 0:
+	case len(result.Sources) > 0: // the program is a folder
 		return position{path.Join(result.Program, location.File), location.Line}
 	case location.File == filepath.Base(result.Program):
 		return position{result.Program, location.Line}
@@ -29,8 +29,9 @@ func locationPosition(result grader.Result, location grader.Location) position {
 	}
 }
 
-// likeliestPosition returns the source line most likely to cause a wrong answer. If several mistakes were
-// diagnosed, it falls back to [mainPosition], since it is unknown which mistake a location belongs to.
+// likeliestPosition returns the source line most likely to cause a wrong answer: one at which an edit fixes the
+// program, or one that gives a variable a wrong value. If several mistakes were diagnosed, it falls back to
+// [mainPosition], since it is unknown which mistake a location belongs to.
 func likeliestPosition(result grader.Result) position {
 	at := slices.IndexFunc(result.Locations, func(location grader.Location) bool {
 		return location.Evidence == grader.EvidenceEdit || location.Evidence == grader.EvidenceState

@@ -42,7 +42,7 @@ func withoutAbsoluteFolder(result grader.Result) grader.Result {
 		return result
 	}
 	result = withoutFolder(result)
-	if len(result.Sources) > 0 {
+	if len(result.Sources) > 0 { // the program is a folder
 		result.Program = "." // the folder is the project
 	}
 	return result
@@ -52,7 +52,7 @@ func withoutAbsoluteFolder(result grader.Result) grader.Result {
 // leaves out the line number and the message, because those can change while the fault remains.
 func fingerprintsOf(f finding) sarifFingerprints {
 	sum := sha256.Sum256([]byte(f.rule + "\x00" + f.discriminator + "\x00" + f.file))
-	return sarifFingerprints{fmt.Sprintf("%x:1", sum[:8])}
+	return sarifFingerprints{fmt.Sprintf("%x:1", sum[:8])} // GitHub's form: a hash and the number of its occurrence
 }
 
 type sarifLog struct {

@@ -28,7 +28,7 @@ func WriteTAP(w io.Writer, result grader.Result, version int) error {
 	for i, text := range extra {
 		out.printf("not ok %d - %s\n", len(result.Cases)+1+i, tapText(text))
 	}
-	return out.wrapped("write TAP")
+	return out.wrapError("write TAP")
 }
 
 // tapExtraFailures returns the failures that belong to no single case, such as a failed build. Each is

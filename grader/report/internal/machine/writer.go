@@ -40,7 +40,7 @@ func (out *errWriter) xml(v any, prefix string) {
 	out.text(string(text) + "\n")
 }
 
-func (out *errWriter) wrapped(doing string) error {
+func (out *errWriter) wrapError(doing string) error {
 	if out.err == nil {
 		return nil
 	}
@@ -52,5 +52,5 @@ func writeDocument(w io.Writer, name string, v any) error {
 	out := &errWriter{w: w}
 	out.json(v, "")
 	out.text("\n")
-	return out.wrapped("write " + name)
+	return out.wrapError("write " + name)
 }

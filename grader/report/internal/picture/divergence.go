@@ -70,7 +70,7 @@ func newWrongLine(scene Scene, steps []step) wrongLine {
 	expected, _ := scene.Trace.Model.ReadReply(scene.Expected)
 	reported, right := trial.FieldValues(actual), trial.FieldValues(expected)
 	for _, name := range trial.FieldNames(expected) {
-		if value, found := reported[name]; found && name != "t" && value != right[name] {
+		if value, found := reported[name]; found && name != "t" && value != right[name] { // t is the time
 			line.fields = append(line.fields, wrongField{name, right[name], value})
 		}
 	}
@@ -94,8 +94,9 @@ func laneOf(scene Scene, steps []step) int {
 	return 0
 }
 
-// brokerOfLine finds the broker among the line's values, in which a keyword takes no element, a list takes its
-// length and then its members, and any other field takes one element.
+// brokerOfLine returns the index of the broker that an output line names, or else of the leader. line.Values
+// holds the values of all fields in a row: none for a keyword, the length and then the members for a list, and
+// one for any other field.
 func brokerOfLine(scene Scene, line *reference.Line, after reference.View) int {
 	values := line.Values
 	for _, field := range scene.Trace.Model.Grammar.Replies[line.Shape].Fields {
@@ -137,7 +138,7 @@ const (
 	maxBadgeBytes = 24
 )
 
-func (p *Picture) placeDivergence(scene Scene, line wrongLine, heights ranks) {
+func (p *Picture) placeDivergence(scene Scene, line wrongLine, scale offsetScale) {
 	at := p.wrongColumn()
 	if at < 0 {
 		return
@@ -150,13 +151,13 @@ func (p *Picture) placeDivergence(scene Scene, line wrongLine, heights ranks) {
 		switch {
 		case isOffset && inLanes:
 			lane := &p.Lanes[line.lane]
-			p.Divergence.Offsets = append(p.Divergence.Offsets, p.newWrongOffset(field.name, offset, lane.y(heights, offset)))
+			p.Divergence.Offsets = append(p.Divergence.Offsets, p.newWrongOffset(field.name, offset, lane.y(scale, offset)))
 		case field.name == reference.LabelISR:
 			p.placeMembers(scene.Trace.Config.Brokers, field)
 		case p.Divergence.Badge == "":
 			p.Divergence.Badge = field.name + "=" + wording.Visible(wording.Clip(field.actual, maxBadgeBytes))
 			if line.dialect != nil {
-				p.Divergence.Badge = line.dialect.Prose(p.Divergence.Badge)
+				p.Divergence.Badge = line.dialect.Prose(p.Divergence.Badge) // uses the dialect's name for the field
 			}
 		}
 	}
@@ -177,12 +178,12 @@ func (p *Picture) newWrongOffset(name string, offset int64, y int) wrongOffset {
 func (p *Picture) spreadBadges(top int) {
 	badges := p.Divergence.Offsets
 	slices.SortStableFunc(badges, func(a, b wrongOffset) int { return a.Y - b.Y })
-	free := top
+	firstFreeY := top
 	for i := range badges {
 		badge := &badges[i].Badge
 		badge.Y = min(badge.Y, top+laneHeight-(len(badges)-i)*(badgeHeight+badgeGap))
-		badge.Y = max(badge.Y, free)
-		free = badge.Y + badgeHeight + badgeGap
+		badge.Y = max(badge.Y, firstFreeY)
+		firstFreeY = badge.Y + badgeHeight + badgeGap
 		p.Width = max(p.Width, badge.X+badge.Width+digitWidth)
 	}
 }

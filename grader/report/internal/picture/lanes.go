@@ -10,17 +10,17 @@ import (
 // placeLanes adds one lane, a horizontal band of the picture, for each broker. The argument steps holds
 // the commands that are drawn. The argument views holds the state before the first of these commands and
 // after each one.
-func (p *Picture) placeLanes(brokers []int64, views []reference.View, steps []step, heights ranks) {
+func (p *Picture) placeLanes(brokers []int64, views []reference.View, steps []step, scale offsetScale) {
 	for i, id := range brokers {
 		top := topMargin + i*(laneHeight+laneGap)
 		l := lane{Label: "broker " + strconv.FormatInt(id, 10), Top: top, Bottom: top + laneHeight}
-		l.draw(i, p, views, heights)
-		l.addMarks(i, p, views, steps, heights)
+		l.draw(i, p, views, scale)
+		l.addMarks(i, p, views, steps, scale)
 		p.Lanes = append(p.Lanes, l)
 	}
 }
 
-func (l *lane) draw(broker int, p *Picture, views []reference.View, heights ranks) {
+func (l *lane) draw(broker int, p *Picture, views []reference.View, scale offsetScale) {
 	spansWhere := func(is func(*reference.BrokerView) bool) []span {
 		return p.spans(views, func(view *reference.View) bool { return is(&view.Brokers[broker]) })
 	}
@@ -30,13 +30,13 @@ func (l *lane) draw(broker int, p *Picture, views []reference.View, heights rank
 	switch {
 	case len(leads) == 0:
 		l.Role = "follower"
-	case leads[0] == span{leftMargin, p.Right}:
+	case leads[0] == span{leftMargin, p.Right}: // it leads from start to end
 		l.Role = "leader"
 	default:
 		l.Leads = leads
 	}
-	l.LEO = l.plot(p, views, heights, func(view *reference.View) int64 { return view.Brokers[broker].LEO })
-	l.HW = l.plot(p, views, heights, func(view *reference.View) int64 { return view.Brokers[broker].HW })
+	l.LEO = l.plot(p, views, scale, func(view *reference.View) int64 { return view.Brokers[broker].LEO })
+	l.HW = l.plot(p, views, scale, func(view *reference.View) int64 { return view.Brokers[broker].HW })
 }
 
 // stateX returns the horizontal position at which state i begins. State 0 is the state before the first drawn
@@ -51,7 +51,7 @@ func (p *Picture) stateX(i int) int {
 // spans returns the intervals in which a condition holds.
 func (p *Picture) spans(views []reference.View, holds func(*reference.View) bool) []span {
 	var all []span
-	since := -1
+	since := -1 // the x at which the current interval began; -1 outside one
 	for i := range views {
 		switch now := holds(&views[i]); {
 		case now && since < 0:
@@ -68,11 +68,11 @@ func (p *Picture) spans(views []reference.View, holds func(*reference.View) bool
 }
 
 // plot plots an offset over time, skipping states in which it is missing.
-func (l *lane) plot(p *Picture, views []reference.View, heights ranks, offset func(*reference.View) int64) stepLine {
+func (l *lane) plot(p *Picture, views []reference.View, scale offsetScale, offset func(*reference.View) int64) stepLine {
 	var line stepLine
 	for i := range views {
 		if now := offset(&views[i]); now != reference.Missing {
-			line = append(line, corner{p.stateX(i), l.y(heights, now)})
+			line = append(line, corner{p.stateX(i), l.y(scale, now)})
 		}
 	}
 	if len(line) == 0 {
@@ -81,22 +81,22 @@ func (l *lane) plot(p *Picture, views []reference.View, heights ranks, offset fu
 	return append(line, corner{p.Right, line[len(line)-1].Y})
 }
 
-func (l *lane) y(heights ranks, offset int64) int {
-	return l.Bottom - lanePadding - heights.scaled(offset, laneHeight-2*lanePadding-digitWidth)
+func (l *lane) y(scale offsetScale, offset int64) int {
+	return l.Bottom - lanePadding - scale.scaled(offset, laneHeight-2*lanePadding-digitWidth) // leaves space for a label on top
 }
 
 // addMarks adds a point, labeled with the broker's log end offset (LEO), for each command that names the
 // broker or changes its LEO.
-func (l *lane) addMarks(broker int, p *Picture, views []reference.View, steps []step, heights ranks) {
+func (l *lane) addMarks(broker int, p *Picture, views []reference.View, steps []step, scale offsetScale) {
 	for i := range steps {
-		if text := markText(&steps[i], broker, &views[i]); text != "" {
-			l.Marks = append(l.Marks, mark{p.Columns[i].X, l.y(heights, steps[i].After.Brokers[broker].LEO), text})
+		if text := pointLabel(&steps[i], broker, &views[i]); text != "" {
+			l.Marks = append(l.Marks, mark{p.Columns[i].X, l.y(scale, steps[i].After.Brokers[broker].LEO), text})
 		}
 	}
 }
 
-// markText returns the label of a command's point in a broker's lane, or "" for no point.
-func markText(s *step, broker int, before *reference.View) string {
+// pointLabel returns the label of a command's point in a broker's lane, or "" for no point.
+func pointLabel(s *step, broker int, before *reference.View) string {
 	leo := s.After.Brokers[broker].LEO
 	if leo == reference.Missing || s.Broker != broker && leo == before.Brokers[broker].LEO {
 		return ""
@@ -104,11 +104,11 @@ func markText(s *step, broker int, before *reference.View) string {
 	return strconv.FormatInt(leo, 10)
 }
 
-// ranks holds the distinct offsets of a picture in ascending order. An offset is drawn at a height that
+// offsetScale holds the distinct offsets of a picture in ascending order. An offset is drawn at a height that
 // depends on its index here (its rank), not on its value.
-type ranks []int64
+type offsetScale []int64
 
-func newRanks(views []reference.View, printed []int64) ranks {
+func newOffsetScale(views []reference.View, printed []int64) offsetScale {
 	offsets := slices.Clone(printed)
 	for _, view := range views {
 		for i := range view.Brokers {
@@ -124,7 +124,7 @@ func newRanks(views []reference.View, printed []int64) ranks {
 }
 
 // scaled returns the rank of offset, scaled to the range 0 to height.
-func (r ranks) scaled(offset int64, height int) int {
+func (r offsetScale) scaled(offset int64, height int) int {
 	rank, _ := slices.BinarySearch(r, offset)
 	return rank * height / max(1, len(r)-1)
 }

@@ -11,21 +11,21 @@ import (
 
 // Dimensions in pixels, and the limit on columns.
 const (
-	leftMargin     = 104
-	topMargin      = 44
-	laneHeight     = 76
-	lanePadding    = 14
-	laneGap        = 10
-	columnWidth    = 46  // minimum width of a command's column
-	columnsWidth   = 660 // total width that the columns share if there are few
-	maxColumnWidth = 110
-	gapPerBit      = 3 // space between columns for each doubling of the time between their commands
-	digitWidth     = 8
-	rightMargin    = 132
-	statusHeight   = 40
-	lineHeight     = 20
-	panelWidth     = 600
-	maxColumns     = 80
+	leftMargin        = 104
+	topMargin         = 44
+	laneHeight        = 76
+	lanePadding       = 14
+	laneGap           = 10
+	minColumnWidth    = 46
+	sharedColumnSpace = 660 // total width that the columns share if there are few
+	maxColumnWidth    = 110
+	gapPerBit         = 3 // space between columns for each doubling of the time between their commands
+	digitWidth        = 8
+	rightMargin       = 132
+	statusHeight      = 40
+	lineHeight        = 20
+	panelWidth        = 600
+	maxColumns        = 80
 )
 
 // Scene is a trace with the first difference between expected and actual output.
@@ -45,10 +45,10 @@ func Draw(scene Scene) Picture {
 	p.placeColumns(brokers, start, steps, scene.Line)
 	views := viewsOf(start, steps, p.Skipped)
 	wrong := newWrongLine(scene, steps)
-	heights := newRanks(views, wrong.offsets())
-	p.placeLanes(brokers, views, steps[p.Skipped:], heights)
+	scale := newOffsetScale(views, wrong.offsets())
+	p.placeLanes(brokers, views, steps[p.Skipped:], scale)
 	p.StatusY = topMargin + len(brokers)*(laneHeight+laneGap) + statusHeight/2
-	p.placeDivergence(scene, wrong, heights)
+	p.placeDivergence(scene, wrong, scale)
 	p.placeText(brokers, views[len(views)-1])
 	return p
 }
@@ -62,16 +62,16 @@ func viewsOf(start reference.View, steps []step, skipped int) []reference.View {
 	return views[skipped:]
 }
 
-// placeColumns adds one column per command. The argument line is the number of the first wrong output
+// placeColumns adds one column per command. The argument firstWrongLine is the number of the first wrong output
 // line, or 0 if none is wrong.
-func (p *Picture) placeColumns(brokers []int64, start reference.View, steps []step, line int) {
-	x, lines := leftMargin, 0
-	minWidth := max(columnWidth, min(maxColumnWidth, columnsWidth/(len(steps)-p.Skipped)))
+func (p *Picture) placeColumns(brokers []int64, start reference.View, steps []step, firstWrongLine int) {
+	x, linesPrinted := leftMargin, 0
+	minWidth := max(minColumnWidth, min(maxColumnWidth, sharedColumnSpace/(len(steps)-p.Skipped)))
 	before := &start
 	for i := range steps {
 		current := &steps[i]
-		lines += len(current.Reply.Lines)
-		widest := widestMark(current, before)
+		linesPrinted += len(current.Reply.Lines)
+		widest := widestPointLabel(current, before)
 		before = &current.After
 		if i < p.Skipped {
 			continue
@@ -82,7 +82,7 @@ func (p *Picture) placeColumns(brokers []int64, start reference.View, steps []st
 		width := max(minWidth, digitWidth*widest+digitWidth)
 		col := column{From: x, To: x + width, X: x + width/2, Command: current.Text, State: current.describe(brokers)}
 		if len(current.Reply.Lines) > 0 {
-			col.Status = replyStatus(lines-len(current.Reply.Lines)+1, lines, line)
+			col.Status = replyStatus(linesPrinted-len(current.Reply.Lines)+1, linesPrinted, firstWrongLine)
 		}
 		p.Columns = append(p.Columns, col)
 		p.addTime(col, current.Time, i > p.Skipped && current.Time == steps[i-1].Time)
@@ -92,10 +92,11 @@ func (p *Picture) placeColumns(brokers []int64, start reference.View, steps []st
 	p.Width = max(p.Right+rightMargin, leftMargin+panelWidth)
 }
 
-func widestMark(s *step, before *reference.View) int {
+// widestPointLabel returns the number of digits in the longest LEO that labels a point in the column of a command.
+func widestPointLabel(s *step, before *reference.View) int {
 	widest := 0
 	for i := range s.After.Brokers {
-		widest = max(widest, len(markText(s, i, before)))
+		widest = max(widest, len(pointLabel(s, i, before)))
 	}
 	return widest
 }
@@ -106,18 +107,19 @@ func gapWidth(ms int64) int { return gapPerBit * bits.Len64(uint64(ms)) }
 
 // replyStatus says whether a reply is right, is wrong, or comes after the wrong reply, as one of the
 // status constants. The arguments first and last are the numbers of the reply's first and last output
-// line. The argument line is the number of the first output line that is wrong, or 0 if none is.
-func replyStatus(first, last, line int) string {
+// line. The argument firstWrongLine is the number of the first output line that is wrong, or 0 if none is.
+func replyStatus(first, last, firstWrongLine int) string {
 	switch {
-	case line == 0 || last < line:
+	case firstWrongLine == 0 || last < firstWrongLine:
 		return statusEqual
-	case first <= line:
+	case first <= firstWrongLine:
 		return statusDiffers
 	default:
 		return statusLater
 	}
 }
 
+// addTime labels a column with its time. If that is the same as in the previous column, the two share a label.
 func (p *Picture) addTime(col column, ms int64, same bool) {
 	if same {
 		last := &p.Times[len(p.Times)-1]
@@ -132,9 +134,9 @@ func (p *Picture) addTime(col column, ms int64, same bool) {
 // state panel.
 func (p *Picture) placeText(brokers []int64, last reference.View) {
 	y := p.StatusY + statusHeight/2 + lineHeight
-	if p.Divergence != nil {
+	if p.Divergence != nil { // an output line is wrong
 		p.LinesY = y
-		y += 3 * lineHeight
+		y += 3 * lineHeight // the expected line, the actual line and a blank one
 	}
 	y = p.placeLogs(brokers, last, y)
 	p.PanelY = y

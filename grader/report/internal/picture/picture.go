@@ -21,9 +21,9 @@ type Picture struct {
 	StatusY       int // y coordinate of the row that marks each reply as right or wrong
 	LinesY        int // baseline of the expected output line; 0 if no line differs
 	Logs          []logRow
-	PanelY        int // first baseline of the panel that describes the state in words
-	PanelLines    int // lines of the longest state description
-	Divergence    *divergence
+	PanelY        int         // first baseline of the panel that describes the state in words
+	PanelLines    int         // lines of the longest state description
+	Divergence    *divergence // the first wrong output line; nil if there is none
 }
 
 // tick is a time on the axis with the columns that it spans.

@@ -15,16 +15,16 @@ const stateWidth = 78
 
 // describe returns the state after the command as wrapped lines of text. They describe the partition,
 // each broker, and the pending requests.
-func (m *step) describe(brokers []int64) []string {
-	lines := []string{joinFacts(m.After.Facts, m.Time)}
-	if isr := membersOf(m.After, brokers); isr != "" {
+func (s *step) describe(brokers []int64) []string {
+	lines := []string{joinFacts(s.After.Facts, s.Time)}
+	if isr := membersOf(s.After, brokers); isr != "" {
 		lines[0] = strings.TrimSpace(lines[0] + " " + reference.LabelISR + " " + isr + ".")
 	}
-	for i := range m.After.Brokers {
-		broker := &m.After.Brokers[i]
-		lines = append(lines, fmt.Sprintf("broker %d: %s. %s", brokers[i], brokerStatus(broker), joinFacts(broker.Facts, m.Time)))
+	for i := range s.After.Brokers {
+		broker := &s.After.Brokers[i]
+		lines = append(lines, fmt.Sprintf("broker %d: %s. %s", brokers[i], brokerStatus(broker), joinFacts(broker.Facts, s.Time)))
 	}
-	for _, waiting := range m.After.Waiting {
+	for _, waiting := range s.After.Waiting {
 		lines = append(lines, "waiting: "+waiting)
 	}
 	var wrapped []string
@@ -43,7 +43,7 @@ func brokerStatus(broker *reference.BrokerView) string {
 	if broker.Down {
 		words = append(words, "down")
 	}
-	if broker.Also != "" {
+	if broker.Also != "" { // a further status, such as "fenced"
 		words = append(words, broker.Also)
 	}
 	if broker.LEO != reference.Missing {

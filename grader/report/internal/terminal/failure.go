@@ -12,7 +12,7 @@ import (
 func (p *printer) counterexample(c grader.Counterexample) {
 	// In a format other than that of the handout, users will paste the trace, so the explanations are
 	// written after the trace instead of between its commands.
-	separate := wording.InDialect(p.result)
+	separate := wording.UsesOtherDialect(p.result)
 	for _, line := range counterexampleLines(c, !separate) {
 		p.line("    %s", wording.Visible(line))
 	}
@@ -78,7 +78,7 @@ func (p *printer) failure(c grader.CaseResult) {
 	if len(e.Trace) <= maxInputLines || p.options.Verbose {
 		p.paste(e.Trace)
 	}
-	if e.Replayed != "" && p.result.Command != "" {
+	if e.Replayed != "" && p.result.Command != "" { // Replayed holds the flags that select this case
 		p.line("  %s", faint.Sprint("Replay: "+wording.Visible(wording.ReplayCommand(p.result, e))))
 	}
 }
@@ -106,7 +106,7 @@ func (p *printer) input(lines []string) {
 func (p *printer) reasoning(lines []string) { p.block("why", lines) }
 
 func (p *printer) stderr(lines []string) {
-	p.block("last lines on standard error", wording.MapStrings(lines, withSpaces))
+	p.block("last lines on standard error", wording.MapStrings(lines, expandTabs))
 }
 
 // block writes indented lines under a heading, or nothing if there are none.
@@ -119,8 +119,8 @@ func (p *printer) block(heading string, lines []string) {
 	}
 }
 
-// withSpaces returns a line of a tool's output with spaces for its tabs, with which Java indents.
-func withSpaces(line string) string {
+// expandTabs makes a line safe to print, and expands its tabs, which Java's stack traces use, to spaces.
+func expandTabs(line string) string {
 	return strings.ReplaceAll(wording.Visible(line), wording.Visible("\t"), "    ")
 }
 

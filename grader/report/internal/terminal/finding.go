@@ -8,7 +8,7 @@ import (
 	"isrgrade/grader/report/internal/wording"
 )
 
-// body writes the notes and the findings, and the failed cases that the options ask for.
+// body writes the notes, the findings (one for each fault), and the failed cases that the options ask for.
 func (p *printer) body() {
 	for _, note := range p.result.Notes {
 		p.paragraph(wording.Visible(note))
@@ -18,15 +18,15 @@ func (p *printer) body() {
 	}
 	shown, wantHidden := 0, p.options.FirstHidden
 	for _, c := range p.result.Cases {
-		written := slices.ContainsFunc(p.findings, func(f findings.Finding) bool {
+		inFinding := slices.ContainsFunc(p.findings, func(f findings.Finding) bool {
 			return f.Case != nil && f.Case.Name == c.Name && f.Case.Stage == c.Stage
 		})
 		wanted := c.Evidence != nil && c.Verdict != grader.Accepted && !isLongTrace(p.result, c) && (p.options.Verbose || wantHidden && c.Hidden)
-		if wanted && !written {
+		if wanted && !inFinding {
 			p.title("%s: %s", wording.CaseName(c), red.Sprint(wording.VerdictText(c.Verdict)))
 			p.failure(c)
 		}
-		if wanted || written {
+		if wanted || inFinding {
 			shown, wantHidden = shown+1, wantHidden && !c.Hidden
 		}
 	}
@@ -37,7 +37,7 @@ func (p *printer) body() {
 }
 
 func (p *printer) finding(finding findings.Finding) {
-	if finding.Title == "" {
+	if finding.Title == "" { // only source lines or remarks
 		p.locations(finding)
 		for _, text := range finding.Text {
 			p.paragraph(text)
@@ -47,7 +47,7 @@ func (p *printer) finding(finding findings.Finding) {
 	p.title("%s", wording.JoinWith(": ", finding.Name, finding.Title))
 	if len(finding.Confirmed) > 0 {
 		p.indented(wording.ConfirmedTitle)
-		p.notes(finding.Confirmed, "  ")
+		p.locationNotes(finding.Confirmed, "  ") // source lines at which a change fixes the fault
 	}
 	for _, text := range finding.Text {
 		p.indented(wording.Visible(text))
@@ -58,7 +58,7 @@ func (p *printer) finding(finding findings.Finding) {
 	for _, output := range finding.Outputs {
 		p.line("  %s", wording.Visible(output.Title))
 		for _, line := range output.Lines {
-			p.line("    %s", withSpaces(line))
+			p.line("    %s", expandTabs(line))
 		}
 	}
 	if finding.Trace != nil {
@@ -70,7 +70,7 @@ func (p *printer) finding(finding findings.Finding) {
 	}
 	if len(finding.Suspected) > 0 {
 		p.subtitle(wording.SuspectedTitle)
-		p.notes(finding.Suspected, "  ")
+		p.locationNotes(finding.Suspected, "  ")
 	}
 }
 
@@ -78,11 +78,11 @@ func (p *printer) finding(finding findings.Finding) {
 func (p *printer) locations(finding findings.Finding) {
 	if len(finding.Confirmed) > 0 {
 		p.title(wording.ConfirmedTitle)
-		p.notes(finding.Confirmed, "")
+		p.locationNotes(finding.Confirmed, "")
 	}
 	if len(finding.Suspected) > 0 {
 		p.title(wording.SuspectedTitle)
-		p.notes(finding.Suspected, "")
+		p.locationNotes(finding.Suspected, "")
 	}
 }
 
@@ -93,11 +93,11 @@ func (p *printer) allLocations() {
 	}
 	p.locations(all)
 	if p.result.SearchNote != "" {
-		p.paragraph(p.result.SearchNote)
+		p.paragraph(p.result.SearchNote) // why the search for the lines was cut short
 	}
 }
 
-func (p *printer) notes(notes []wording.LocationNote, indent string) {
+func (p *printer) locationNotes(notes []wording.LocationNote, indent string) {
 	for _, note := range notes {
 		_, _ = p.WriteString(wording.WrapTo(p.width, indent+"  ", indent+"  ", note.Text))
 		for _, line := range note.Excerpt {

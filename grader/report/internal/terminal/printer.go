@@ -26,7 +26,7 @@ type TextOptions struct {
 	Since string
 	// Praise is a sentence about a program that passed everything; "" for none.
 	Praise string
-	// SpareLine leaves the last line of the summary to the caller.
+	// SpareLine makes the summary one line shorter, so that the caller can add a line.
 	SpareLine bool
 }
 
@@ -98,7 +98,7 @@ func (p *printer) subtitle(s string) {
 	p.line("\n%s", strings.TrimRight(wording.WrapTo(p.width, "  ", "  ", s), "\n"))
 }
 
-// fullConfinement is the usual level of confinement. The report mentions this level only with --verbose.
+// fullConfinement is the usual level of the sandbox. The report mentions this level only with --verbose.
 const fullConfinement = "full"
 
 // header writes what is known as soon as the cases have run.
@@ -108,7 +108,7 @@ func (p *printer) header() {
 	if result.Language != "" {
 		about = result.Language + ", " + about
 	}
-	if wording.InDialect(result) {
+	if wording.UsesOtherDialect(result) {
 		about += ", dialect " + wording.Visible(result.Dialect)
 	}
 	if result.Seed != 0 {
@@ -118,7 +118,7 @@ func (p *printer) header() {
 	if line := wording.ConfinementText(result); line != "" && (result.Confinement != fullConfinement || p.options.Verbose) {
 		p.line("%s", faint.Sprint(line))
 	}
-	if result.Build == nil {
+	if result.Build == nil { // the program compiled
 		p.stages(result)
 	}
 }

@@ -36,7 +36,7 @@ func (p *printer) columnWidths(rows []grader.StageResult) (idWidth, barWidth int
 		idWidth = max(idWidth, len(stage.ID))
 		longest = max(longest, len(passedText(stage)))
 	}
-	left := p.width - len(fmt.Sprintf(stageRow, idWidth, "", "[] ", "", "", "")) - longest
+	left := p.width - len(fmt.Sprintf(stageRow, idWidth, "", "[] ", "", "", "")) - longest // the space that remains for the bar
 	if left < minBarWidth {
 		return idWidth, 0
 	}

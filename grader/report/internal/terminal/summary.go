@@ -13,6 +13,8 @@ import (
 // maxSummaryLines limits the lines of a summary below its heading, so that they fit any terminal.
 const maxSummaryLines = 7
 
+// summary writes the score, what to do next, the line to look at, and the risks: reasons why the course "Build
+// Kafka" may reject the program. If the risks do not fit, they are first listed in full.
 func (p *printer) summary() {
 	s := findings.Summarize(p.result, p.findings, p.options.Praise)
 	head := slices.Concat(p.score(), wording.NonEmpty(s.Next, s.Place))
@@ -38,7 +40,7 @@ func (p *printer) summary() {
 	}
 }
 
-// score returns the score and its change, on one line if they fit.
+// score returns the score and its change since the previous check, on one line if they fit.
 func (p *printer) score() []string {
 	if p.result.Verdict == grader.JudgeError {
 		return nil

@@ -6,22 +6,23 @@ import (
 	"isrgrade/grader"
 )
 
-// OtherCauses introduces a list of other faults that would produce the same output as a
+// OtherCausesIntro introduces a list of other faults that would produce the same output as a
 // [grader.Behavior]. A behavior is a fault that the diagnosis can describe, but that has no name in the
 // catalogue of mistakes.
-const OtherCauses = "Its output cannot tell this from other faults. It would be the same if"
+const OtherCausesIntro = "Its output cannot tell this from other faults. It would be the same if"
 
 // BehaviorTitle returns the heading above a result's behaviors. It is the start of a sentence, which the
 // Does field of each behavior completes.
 func BehaviorTitle(result grader.Result) string {
-	if len(result.Mistakes) > 0 || len(result.NotBegun) > 0 && !BehaviorIsStage(result) {
+	if len(result.Mistakes) > 0 || len(result.NotBegun) > 0 && !BehaviorIsUnwrittenStage(result) {
 		return "Apart from its other faults, your program behaves exactly as if"
 	}
 	return "Your program behaves exactly as if"
 }
 
-// BehaviorIsStage reports whether the result's only behavior amounts to a stage that is not begun.
-func BehaviorIsStage(result grader.Result) bool {
+// BehaviorIsUnwrittenStage reports whether the result has one behavior, and it has the same effect as leaving a whole
+// stage unwritten.
+func BehaviorIsUnwrittenStage(result grader.Result) bool {
 	return len(result.Behavior) == 1 && result.Behavior[0].NotBegun != ""
 }
 
@@ -39,9 +40,9 @@ func BehaviorRules(all []grader.Behavior) []string {
 // value that one rule stores wrongly may affect the output only through a rule of a later stage.
 func KnownNextStage(result grader.Result) string {
 	if result.Step != nil {
-		return result.Step.Stage
+		return result.Step.Stage // the program is unfinished, and this stage comes next
 	}
-	unnamed := len(result.Behavior) > 0 || result.Remaining != nil
+	unnamed := len(result.Behavior) > 0 || result.Remaining != nil // Remaining describes unexplained failures
 	if unnamed && !slices.Contains(result.NotBegun, result.NextStage) {
 		return ""
 	}

@@ -36,7 +36,8 @@ func TraceTitle(c grader.Counterexample, effect string) string {
 	return fmt.Sprintf("%s trace that %s (%s, %s)", size, effect, Plural(c.Commands, "command", "commands"), MinimalText(c.Minimal))
 }
 
-// ShownMistakes returns the mistakes that the program shows by themselves. No format describes the others.
+// ShownMistakes returns the diagnosed mistakes for which a trace was found on which the program makes that
+// mistake alone. Reports describe only these.
 func ShownMistakes(result grader.Result) []grader.Claim {
 	return slices.DeleteFunc(slices.Clone(result.Mistakes), func(claim grader.Claim) bool { return !claim.IsShown() })
 }
@@ -47,10 +48,12 @@ func ShownMistakes(result grader.Result) []grader.Claim {
 func CounterexampleEffect(result grader.Result) string {
 	c, mistakes := result.Counterexample, result.Mistakes
 	switch {
+	// The program is unfinished, or the trace may show a mistake that the report leaves out.
 	case result.Step != nil, c.Mistake == "" && len(ShownMistakes(result)) < len(mistakes):
 		return "goes wrong"
 	case c.Mistake != "" && (len(mistakes) == 0 || c.Mistake != mistakes[0].ID):
 		return "shows " + c.Mistake
+	// The only fault is one without a name (a Behavior), or the trace belongs to the named mistakes.
 	case len(result.Behavior) == 1 && len(mistakes) == 0,
 		len(result.Behavior) == 0 && len(mistakes) > 0 && (mistakes[0].Exact() || c.Minimal == grader.Shortest):
 		return "shows it"

@@ -27,7 +27,7 @@ func ReplayCommand(result grader.Result, evidence *grader.Evidence) string {
 	if !found {
 		rest = DialectFlag(result) + programWord(result.Program)
 	}
-	rest = strings.TrimPrefix(rest, TrackFlag(result)) // evidence.Replayed already has the --track flag
+	rest = strings.TrimPrefix(rest, TrackFlag(result)) // evidence.Replayed, the flags that select the case, includes it
 	return check + evidence.Replayed + " " + rest
 }
 

@@ -44,7 +44,7 @@ func LocationNotes(result grader.Result, location grader.Location) []LocationNot
 func DivergenceText(d grader.Divergence) string {
 	short := func(text string) string { return Clip(Visible(text), MaxExcerpt) }
 	command := "`" + short(d.Command) + "`"
-	if d.Repeats == 1 {
+	if d.Repeats == 1 { // the number of earlier commands with the same text
 		command = "the second " + command
 	} else if d.Repeats > 1 {
 		command = fmt.Sprintf("%s number %d", command, d.Repeats+1)
@@ -62,13 +62,13 @@ func LocationText(result grader.Result, location grader.Location) string {
 		return "A compiler warning on " + line + " may point to the fault (" + Clip(Visible(location.Message), MaxExcerpt) + ")"
 	case location.Evidence == grader.EvidenceCrash && location.Message != "":
 		return "On a failing trace, a debug build stops on " + line + " (" + Clip(Visible(location.Message), MaxExcerpt) + ")"
-	case location.Evidence == grader.EvidenceCrash && result.CrashedVisibly():
+	case location.Evidence == grader.EvidenceCrash && result.CrashedVisibly(): // in a case that is not hidden
 		return "The program crashed on " + line
 	case location.Evidence == grader.EvidenceCrash:
 		return "The program does not leave the loop on " + line + ", or in a call there"
-	case location.NotRun:
+	case location.NotRun: // the line assigns the variable that is wrong, but was skipped
 		return "It can be changed on " + line + ", which did not run for this command"
-	default:
+	default: // the line gave the variable its wrong value
 		return "It is set on " + line
 	}
 }
@@ -92,7 +92,7 @@ func editText(result grader.Result, location grader.Location) string {
 	}[location.Change], "A small change on %s")
 	text := fmt.Sprintf(change, lineText(result, location))
 	for _, other := range result.Locations {
-		if location.Joint && other.Joint && (other.File != location.File || other.Line != location.Line) {
+		if location.Joint && other.Joint && (other.File != location.File || other.Line != location.Line) { // both edits are needed
 			text += ", together with the change on " + lineText(result, other) + ","
 		}
 	}
@@ -103,7 +103,7 @@ func editText(result grader.Result, location grader.Location) string {
 	switch {
 	case result.Verdict == grader.Accepted:
 		return text + " makes the unscored traces pass too"
-	case location.Scope != nil:
+	case location.Scope != nil: // the edit fixes only some stages
 		passing += " of " + Visible(strings.Join(location.Scope.Stages, ", "))
 	}
 	return text + " makes " + passing + " pass"

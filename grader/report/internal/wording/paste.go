@@ -7,9 +7,9 @@ import (
 	"isrgrade/reference"
 )
 
-// InDialect reports whether a result was graded in a dialect (a format of input and output) other than
+// UsesOtherDialect reports whether a result was graded in a dialect (a format of input and output) other than
 // the one that the handout describes.
-func InDialect(result grader.Result) bool {
+func UsesOtherDialect(result grader.Result) bool {
 	return result.Dialect != "" && result.Dialect != reference.Handout
 }
 
@@ -17,9 +17,9 @@ func InDialect(result grader.Result) bool {
 // dialect.
 func DialectFlag(result grader.Result) string {
 	switch {
-	case !InDialect(result):
+	case !UsesOtherDialect(result):
 		return ""
-	case result.DialectFlag != "":
+	case result.DialectFlag != "": // as the user typed it
 		return "--dialect " + ShellWord(result.DialectFlag) + " "
 	case result.DialectFile != "":
 		return "--dialect " + ShellWord(result.Dialect+".yaml") + " "
@@ -32,7 +32,7 @@ func DialectFlag(result grader.Result) string {
 // not known how to run the program, the command saves the input to a file instead. PasteCommand returns ""
 // if the result was graded in the handout's dialect; only reports in other dialects offer this command.
 func PasteCommand(result grader.Result, input []string) string {
-	if !InDialect(result) || len(input) == 0 {
+	if !UsesOtherDialect(result) || len(input) == 0 {
 		return ""
 	}
 	if usesPowerShell() {

@@ -53,7 +53,7 @@ func HiddenText(result grader.Result) string {
 	return Plural(result.HiddenCases, "hidden case is graded and counted", "hidden cases are graded and counted")
 }
 
-// ConfinementText states the confinement level, or returns "" if the program was not run.
+// ConfinementText states the level of the sandbox, or returns "" if the program was not run.
 func ConfinementText(result grader.Result) string {
 	if result.Confinement == "" {
 		return ""
