@@ -12,9 +12,9 @@ type Config struct {
 	// Lives holds the epoch of each broker, if the header attaches one to each id. For example,
 	// "5@50 6@60" gives the broker epochs 50 and 60.
 	Lives []int64
-	Names *NameTable
-	// Absent names the header lines that are left out when the trace is written, provided that they
-	// have their default value.
+	Names *NameTable // the words that the commands use as names, such as those of records
+	// Absent names the optional header lines that are omitted when the trace is written, provided
+	// that they have their default value.
 	Absent []string
 }
 

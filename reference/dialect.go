@@ -69,13 +69,14 @@ func (m *Model) ReadReply(line string) (handout string, ok bool) {
 	return m.Dialect.ReadReply(line)
 }
 
-// Allowing returns a copy of the model that treats the mistakes with these ids as correct
-// behaviour, so that they are never reported. In the copy, those mistakes are removed from
-// Model.Catalogue and appended in the same order to Model.Nameless, the list of rule changes that
-// are never reported.
+// Allowing returns a copy of the model that treats the mistakes with these ids as correct behaviour.
+// In the copy, they move from Model.Catalogue to the end of Model.Nameless, the list of rule changes
+// that are never reported. They are marked there as equivalent rewrites (the field Spelling), which
+// are other correct ways to write a rule.
 func (m *Model) Allowing(ids []string) *Model {
 	allowing := *m
 	allowing.Catalogue, allowing.Nameless, allowing.Ways, allowing.Altered = nil, nil, nil, nil
+	// Ways and Altered hold counts of variants. They have one element for each entry, named or not.
 	var kept, allowed []int
 	for entry := range m.Ways {
 		if entry < len(m.Catalogue) && slices.Contains(ids, m.Catalogue[entry].ID) {
@@ -88,7 +89,7 @@ func (m *Model) Allowing(ids []string) *Model {
 	for _, entry := range original {
 		metadata := *m.Metadata(entry)
 		if slices.Contains(allowed, entry) {
-			metadata = Metadata{ID: metadata.ID, Replaces: metadata.Replaces, Bends: metadata.Bends, Nameless: true, Spelling: true} // an equivalent rewrite
+			metadata = Metadata{ID: metadata.ID, Replaces: metadata.Replaces, Bends: metadata.Bends, Nameless: true, Spelling: true}
 		}
 		if metadata.Nameless {
 			allowing.Nameless = append(allowing.Nameless, metadata)
@@ -105,6 +106,7 @@ func (m *Model) Allowing(ids []string) *Model {
 		}
 		return mutations
 	}
+	// NewPlayer creates a simulator with mutations, and Remake replaces those of an existing one.
 	allowing.NewPlayer = func(mutations ...Mutation) Simulator { return m.NewPlayer(renumbered(mutations)...) }
 	allowing.Remake = func(sim Simulator, mutations ...Mutation) { m.Remake(sim, renumbered(mutations)...) }
 	return &allowing

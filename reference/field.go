@@ -1,9 +1,9 @@
 package reference
 
 // Field describes one number in a row. A row is a track's state flattened into a []int64, so that
-// searches can store and compare states without knowing their type. An exhaustive search enumerates
-// the rows of a bounded model: a small version of the track, in which each field has only a few
-// values.
+// code that searches for test traces can store and compare states without knowing their type. An
+// exhaustive search enumerates the rows of a bounded model: a small version of the track, in which
+// each field has only a few values.
 type Field struct {
 	Name   string // the name used in replies or in the exercise: "LEO", "lastCaughtUpTime"
 	Broker int    // the broker that the field belongs to: an index in Config.Brokers, or OfPartition

@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// Fitted is a line of output, parsed according to the Shape that it matches.
+// Fitted is a line of output, parsed according to the [Shape] (kind of reply line) that it matches.
 type Fitted struct {
 	Shape  int // index in Grammar.Replies
 	Values []FittedValue
@@ -17,7 +17,7 @@ type Fitted struct {
 type FittedValue struct {
 	Name string // the field's label, such as "HW", or the name of its Kind if it has no label
 	Text string
-	Arg  *Arg // nil for the time
+	Arg  *Arg // the description of the field in the grammar; nil for the time
 }
 
 // Fit finds the Shape that line matches, regardless of its values. ok is false if there
@@ -37,8 +37,8 @@ func (g *Grammar) Fit(line string) (fitted Fitted, ok bool) {
 	return Fitted{}, false
 }
 
-// fitWords parses words according to fields and appends the results to values. A field that has a
-// Joint is in the same word as the field before it, as in 6@60.
+// fitWords parses words according to fields and appends the results to values. A field whose Joint
+// is set is attached by that separator, in the same word, to the field before it, as in 6@60.
 func fitWords(values []FittedValue, fields []Arg, words []string) ([]FittedValue, bool) {
 	for len(fields) > 0 {
 		joined := 1
@@ -105,7 +105,7 @@ var kindNames = map[Kind]string{
 
 // fits reports whether text is a well-formed value of the field.
 func (a *Arg) fits(text string) bool {
-	if a.Empty != "" && text == a.Empty {
+	if a.Empty != "" && text == a.Empty { // how an empty list or a missing value is printed
 		return true
 	}
 	switch a.Kind {

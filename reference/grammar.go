@@ -37,7 +37,8 @@ type Verb struct {
 	Name string
 	Args []Arg // Command.Args[i] is the value of Args[i]
 	// Speaks is set if the reply to this command can be the first place at which the output of two
-	// programs differs. Searches compare output only after such commands.
+	// programs differs. A search for a trace that tells two programs apart compares their output
+	// only after such commands.
 	Speaks bool
 	// MostLines is the maximum number of lines in its reply, or 0 for no limit.
 	MostLines int

@@ -20,8 +20,8 @@ type Machine[C, S, R any] struct {
 	// Clone returns a deep copy of s.
 	Clone func(s *S) S
 
-	// Fields describes the numbers in a row, which is a state flattened into a []int64 for searches
-	// to store and compare. A row may omit unused fields at its end.
+	// Fields describes the numbers in a row, which is a state flattened into a []int64 so that the
+	// searches for test traces can store and compare it. A row may omit unused fields at its end.
 	Fields func(c *C) []Field
 	// Row appends the state's numbers to row. It returns false if the state needs more numbers than
 	// Fields describes, for example because too many requests are waiting. Searches skip such

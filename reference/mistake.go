@@ -8,7 +8,7 @@ type Metadata struct {
 	Title  string // a short sentence about the program; before changing it, see cases/gen/titles.go
 	Topic  string // the part of the exercise that it belongs to
 	Stage  string // id of the stage of cases at which the broken rule is taught
-	Lesson bool   // whether the course lesson behind the exercise mentions this mistake
+	Lesson bool   // whether the course lesson on which the exercise is based mentions this mistake
 	Seen   string // where the mistake has occurred, printed after "seen in"; may be empty
 	Often  int    // an estimate of how common the mistake is, relative to the other entries
 
@@ -17,7 +17,7 @@ type Metadata struct {
 	// that the description of the main form, Does, applies.
 	OtherWays  []string
 	Tempting   string // why the mistake looks right to a student
-	LessonSays string // what the lesson says instead
+	LessonSays string // the correct rule, as the lesson or another source states it
 	Shows      string // how the mistake shows in a trace
 	Hint       string // a hint that does not reveal the solution
 
@@ -40,11 +40,12 @@ type Metadata struct {
 	// Spelling marks a nameless entry as an equivalent rewrite: a correct way to write a rule that
 	// changes the output only in combination with a mistake. Only tests use its ID.
 	Spelling bool
-	// Describe, if not nil, returns a description of the decoy's variant with the given number.
+	// Describe is set for a decoy that reports may describe. It describes one variant.
 	Describe func(variant int) Edit `json:"-"`
 }
 
-// Edit describes a small change to a track's rules.
+// Edit describes a small change to a track's rules, such as a wrong operator. A report uses it to say
+// what a program does when no named mistake matches.
 type Edit struct {
 	Rule   string // the id of the rule that it changes
 	Does   string // a clause that completes the sentence "The program behaves exactly as if ..."
@@ -67,8 +68,9 @@ type Mistake[R any] struct {
 	// Variants are other forms of the same mistake whose output differs from Apply's on
 	// some traces. Only the diagnosis needs them.
 	Variants []func(rules *R)
-	// Altered holds versions of the mistake with different constants. They serve as decoys: a
-	// program that matches one of them must not be reported as making this mistake.
+	// Altered holds versions of the mistake with different constants. They serve as decoys (see
+	// Metadata.Unlisted): a program that matches one of them must not be reported as making this
+	// mistake.
 	Altered []func(rules *R)
 }
 

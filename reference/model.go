@@ -12,7 +12,8 @@ type Model struct {
 	// Dialect is the text format of traces and replies. If it is nil, the format is the one that
 	// Grammar describes.
 	Dialect Dialect
-	// Catalogue describes the named mistakes. Mutation.Entry is an index into it.
+	// Catalogue describes the named mistakes. An entry is an element of Catalogue or of Nameless,
+	// and a [Mutation] identifies one variant of one entry.
 	Catalogue []Metadata
 	// NewLedger returns an input validator. Call its Begin method before any other.
 	NewLedger func() Validator
@@ -31,7 +32,7 @@ type Model struct {
 	// Altered holds, for each entry, the number of versions with different constants (see
 	// Mistake.Altered). It is indexed by Mutation.Entry.
 	Altered []int
-	// Fields describes the numbers that Simulator.Row returns for a trace with the given header.
+	// Fields describes the numbers into which Simulator.Row flattens a state, for the given header.
 	Fields func(config *Config) []Field
 	// CheckLaws runs the commands with the correct rules and returns the first violation
 	// of an invariant.
@@ -52,7 +53,7 @@ func NewModel[C, S, R any](
 ) *Model {
 	model := &Model{Grammar: grammar, NewLedger: newValidator, modifiedRules: modifiedRules}
 	for _, mistake := range catalogue {
-		if mistake.Nameless {
+		if mistake.Nameless { // mistake.Words is its Metadata
 			model.Nameless = append(model.Nameless, mistake.Words)
 		} else {
 			model.Catalogue = append(model.Catalogue, mistake.Words)
@@ -61,7 +62,7 @@ func NewModel[C, S, R any](
 		model.Altered = append(model.Altered, len(mistake.Altered))
 	}
 	model.NewPlayer = func(mutations ...Mutation) Simulator {
-		p := &simulator[C, S, R]{machine: &machine, rules: machine.Right()}
+		p := &simulator[C, S, R]{machine: &machine, rules: machine.Right()} // the correct rules
 		applyAll(&p.rules, catalogue, mutations)
 		return p
 	}
@@ -95,6 +96,7 @@ func applyAll[R any](rules *R, catalogue []Mistake[R], mutations []Mutation) {
 	}
 }
 
+// apply applies a variant. They are numbered in this order: Apply, Variants, Altered.
 func (m *Mistake[R]) apply(variant int, rules *R) {
 	switch {
 	case variant == 0:

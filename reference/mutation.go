@@ -43,9 +43,10 @@ func (m *Model) parseMutation(name string) (Mutation, error) {
 	if !hasVariant {
 		return Mutation{Entry: entry}, nil
 	}
+	numVariants := m.Ways[entry]
 	variant, err := strconv.Atoi(suffix)
-	if err != nil || variant < 0 || variant >= m.Ways[entry] {
-		return Mutation{}, UnknownVariantError{id, suffix, m.Ways[entry]}
+	if err != nil || variant < 0 || variant >= numVariants {
+		return Mutation{}, UnknownVariantError{id, suffix, numVariants}
 	}
 	return Mutation{Entry: entry, Variant: variant}, nil
 }

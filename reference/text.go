@@ -2,7 +2,8 @@ package reference
 
 import "strconv"
 
-// AppendHeader appends the header's lines, each with its line end.
+// AppendHeader appends the header's lines, each with its line end. A list of brokers may be followed
+// by an Arg with a Joint, a separator that attaches an epoch to each id, as in "5@50 6@60".
 func (g *Grammar) AppendHeader(text []byte, c *Config) []byte {
 	nextNumber := 0
 	for i := range g.Header {
@@ -37,7 +38,7 @@ func appendHeaderBrokers(text []byte, c *Config, joint string) []byte {
 	for i, id := range c.Brokers {
 		text = strconv.AppendInt(append(text, ' '), id, 10)
 		if joint != "" {
-			text = strconv.AppendInt(append(text, joint...), c.Lives[i], 10)
+			text = strconv.AppendInt(append(text, joint...), c.Lives[i], 10) // the broker's epoch
 		}
 	}
 	return text
@@ -111,7 +112,7 @@ func appendValue(text []byte, c *Config, field *Arg, values []int64) ([]byte, []
 	case field.Kind == Custom:
 		return field.Form.Append(text, c, list), rest
 	case len(list) == 0:
-		return append(text, field.Empty...), rest
+		return append(text, field.Empty...), rest // such as "-" or "none"
 	}
 	for i, value := range list {
 		if i > 0 {
@@ -149,7 +150,8 @@ func appendScalar(text []byte, c *Config, arg *Arg, value int64) []byte {
 	}
 }
 
-// appendPacked appends the ids of a list from [PackBrokers], separated by commas.
+// appendPacked appends the ids of a list from [PackBrokers], separated by commas. Each group of
+// bitsPerBroker bits holds an index in c.Brokers, plus one. MaxPacked masks the lowest group.
 func appendPacked(text []byte, c *Config, packed int64) []byte {
 	for rest := uint64(packed); rest != 0; rest >>= bitsPerBroker {
 		text = strconv.AppendInt(text, c.Brokers[rest&MaxPacked-1], 10)

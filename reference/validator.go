@@ -15,8 +15,9 @@ type Validator interface {
 	Check(command *Command) *Problem
 	// Take applies a command that Check accepted.
 	Take(command *Command)
-	// Fields, Row and SetRow describe, save and restore the validator's state as a list of numbers.
-	// They work like the functions of the same names in [Machine].
+	// Fields, Row and SetRow describe, save and restore the validator's state as a list of numbers,
+	// for the searches that generate traces. They work like the functions of the same names in
+	// [Machine].
 	Fields() []Field
 	Row(row []int64) ([]int64, bool)
 	SetRow(row []int64)

@@ -26,3 +26,12 @@ func AllTyped(commands []reference.Command) []Command { return AllFromGeneric(co
 
 // Deprecated: Use CorrectRules.
 func Lesson() Rules { return CorrectRules() }
+
+// Deprecated: Use MarkCaughtUpIfAtLogEnd.
+const RenewLevel = MarkCaughtUpIfAtLogEnd
+
+// Deprecated: Use MarkLeaderCaughtUp.
+const RenewLeader = MarkLeaderCaughtUp
+
+// Deprecated: Use RaiseHWUnlessIgnored.
+const RaiseHWUnlessNoted = RaiseHWUnlessIgnored

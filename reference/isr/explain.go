@@ -20,7 +20,8 @@ func Explain(c *Config, s *State, command Command) []string {
 	return lines
 }
 
-// transition is one action of a command, with the states before and after it.
+// transition is one action, which is one step of a command such as raising the HW, with the states
+// before and after it.
 type transition struct {
 	config        *Config
 	before, after *State
@@ -31,7 +32,7 @@ func explainAction(action Action, tr transition) []string {
 	switch action {
 	case GrowLog:
 		return tr.explainLEO()
-	case CreditCaughtUp:
+	case CreditCaughtUp: // updates the follower's lastCaughtUpTime
 		return tr.explainCaughtUp()
 	case JoinFetcher:
 		return tr.explainJoin()

@@ -15,7 +15,8 @@ type FetchReason struct {
 	CaughtUp       int64 // the follower's lastCaughtUpTime after this fetch
 }
 
-// Lines returns the explanation of the fetch. It ends with the follower's new LEO.
+// Lines returns the explanation of the fetch. It ends with the follower's new LEO. [reference.Fold]
+// joins a reason and its effect, on two lines if one is too long.
 func (r FetchReason) Lines() []string {
 	switch {
 	case r.Offset >= r.LEO:

@@ -26,7 +26,8 @@ const (
 const numberForm = "from 0 to 2^63-1, digits alone, no leading zero"
 
 // Grammar returns the syntax of traces and replies, as specified in the sections "The input" and
-// "The output" of the exercise.
+// "The output" of the exercise. In an Arg, Least is the minimum value, Want describes a valid value
+// in error messages, and Placeholder names the value in the files that define other text formats.
 func Grammar() reference.Grammar {
 	return reference.Grammar{
 		Header: []reference.HeaderLine{

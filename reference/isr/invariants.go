@@ -2,9 +2,8 @@ package isr
 
 import "fmt"
 
-// CheckInvariants returns an error if a command that changed the state from before to after
-// violated an invariant of the exercise. Under the correct rules, which [CorrectRules] returns, that
-// never happens in a valid trace.
+// CheckInvariants returns an error if a command that changed the state from before to after violated
+// an invariant of the exercise. Under the correct rules that never happens in a valid trace.
 func CheckInvariants(c *Config, before, after *State, command Command) error {
 	for _, inv := range invariants {
 		if !inv.holds(c, before, after, command) {

@@ -49,17 +49,17 @@ type Replica struct {
 	LastFetchLeaderLEO int64 // the leader's LEO at this replica's latest fetch
 	InISR              bool
 	Fetched            bool  // whether it has ever fetched; the correct rules do not read this
-	Credited           bool  // whether it was ever caught up; set by NoteCredit, for mistakes only
-	Noted              int64 // scratch space for decoys (unnamed wrong rules); Machine.Row omits it
+	Credited           bool  // whether it was ever caught up; only a mistake sets and reads this
+	Noted              int64 // scratch space in which some wrong rules keep extra state
 }
 
 // State is all that the leader knows between two commands.
 type State struct {
 	HW       int64 // the high watermark
 	Replicas []Replica
-	Appended []Batch // past APPENDs, recorded by NoteAppend; empty under the correct rules
+	Appended []Batch // past APPENDs; only some wrong rules record them
 	Noted    int64   // scratch space, like Replica.Noted
-	savedHW  int64   // set by SaveHW; it has no meaning between commands
+	savedHW  int64   // the HW between the steps SaveHW and RestoreHW of one command
 }
 
 // Batch is what one APPEND added to the log.

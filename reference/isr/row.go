@@ -2,9 +2,9 @@ package isr
 
 import "isrgrade/reference"
 
-// This file converts a State to and from a row: a flat []int64 that searches can store and compare
-// without knowing the track. A row holds the HW, then the fields of each replica, leader first, and
-// then the entries of State.Appended.
+// This file converts a State to and from a row: a flat []int64 that the searches for test traces can
+// store and compare without knowing the track. A row holds the HW, then the fields of each replica,
+// leader first, and then the entries of State.Appended.
 
 // The number of values that each field takes in the bounded model, the small version of this track
 // that searches explore exhaustively. An offset is 0, 1 or 2 records behind the leader's LEO. The
@@ -22,7 +22,8 @@ const maxBatches = 8
 const RowLEO = 1
 
 // fields describes the numbers in a row. The leader's own timestamps are included because some
-// mistakes read them. Field.Base is the number of values that a field takes in the bounded model.
+// mistakes read them. In a Field, Base is the number of values in the bounded model, Capped means
+// that a search clamps a value outside that range, and Shown means that STATUS prints the field.
 func fields(c *Config) []reference.Field {
 	all := []reference.Field{
 		{Name: "HW", Broker: reference.OfPartition, Kind: reference.FieldOffset, Base: offsetValues, Shown: true},

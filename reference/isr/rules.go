@@ -1,7 +1,7 @@
 package isr
 
-// Rules holds one function for each rule of the exercise. [CorrectRules] returns the correct rules, and a
-// mistake replaces one field.
+// Rules holds one function for each rule of the exercise. [CorrectRules] returns the correct rules,
+// and a mistake replaces one field.
 //
 // Each function sees the state as the preceding steps left it. Only Start, Remember and
 // Admit modify it.
@@ -46,8 +46,8 @@ type Rules struct {
 	// Intercept returns the command to execute in place of the given one. Only the step
 	// InterceptCommand calls it, and the correct rules do not use that step.
 	Intercept func(s *State, command Command) Command
-	// Edited holds the state that package internal/edits shares among its changes to these rules.
-	// It is nil if that package has not needed any.
+	// Edited is private to package internal/edits, which generates small changes to these rules and
+	// keeps their shared state here. It is nil until one of them needs it.
 	Edited any
 }
 
@@ -63,7 +63,7 @@ type Action uint8
 // calls.
 const (
 	GrowLog        Action = iota + 1 // calls Grow, then Represent on the result
-	CreditCaughtUp                   // calls CaughtUp
+	CreditCaughtUp                   // calls CaughtUp to update the follower's lastCaughtUpTime
 	RecordFetch                      // calls FollowerLEO, then Remember
 	JoinFetcher                      // calls Joins and Admit for the follower that fetched
 	JoinEligible                     // calls Joins and Admit for every follower
@@ -74,29 +74,29 @@ const (
 	// The correct rules use none of the following steps. They exist for the entries of the
 	// catalogue of mistakes.
 
-	NoteAppend         // records the APPEND in State.Appended
-	NoteTime           // stores the command's time in State.Noted
-	NoteISRSize        // stores the size of the ISR in State.Noted
-	NoteCredit         // sets Replica.Credited if this fetch shows the follower to be caught up
-	AdmitNewcomer      // adds a follower to the ISR at its first fetch
-	ExpelFetcher       // calls Expels for the follower that fetched
-	GrowIfAllowed      // like GrowLog, but only if writes are accepted
-	JoinByOffset       // like JoinFetcher, but uses the fetch offset as the follower's LEO
-	ShrinkOrJoin       // calls Leaves for ISR members, and Joins and Admit for the other followers
-	RaiseHWUnlessNoted // like RaiseHW, but only if the fetching follower's Replica.Noted is 0
-	RaiseHWIfAlone     // like RaiseHW, but only if the ISR has one member
-	CommitIfAlone      // sets the HW to the leader's LEO if the ISR has one member
-	RaiseHWIfMember    // like RaiseHW, but only if the fetching follower is in the ISR
-	ShrinkAndRaiseHW   // performs ShrinkISR, and then RaiseHW if a member left
-	RenewLevel         // marks every ISR member that has the leader's LEO as caught up now
-	RenewLeader        // marks the leader as caught up now, and puts it into the ISR
-	InterceptCommand   // calls Intercept
-	SaveHW             // remembers the HW for a later RestoreHW of the same command
-	RestoreHW          // sets the HW back to its value at SaveHW
+	NoteAppend             // records the APPEND in State.Appended
+	NoteTime               // stores the command's time in the scratch field State.Noted
+	NoteISRSize            // stores the size of the ISR in State.Noted
+	NoteCredit             // sets Replica.Credited if this fetch shows the follower to be caught up
+	AdmitNewcomer          // adds a follower to the ISR at its first fetch
+	ExpelFetcher           // calls Expels for the follower that fetched
+	GrowIfAllowed          // like GrowLog, but only if writes are accepted
+	JoinByOffset           // like JoinFetcher, but uses the fetch offset as the follower's LEO
+	ShrinkOrJoin           // calls Leaves for ISR members, and Joins and Admit for the other followers
+	RaiseHWUnlessIgnored   // like RaiseHW, unless the follower's Replica.Noted marks the fetch as ignored
+	RaiseHWIfAlone         // like RaiseHW, but only if the ISR has one member
+	CommitIfAlone          // sets the HW to the leader's LEO if the ISR has one member
+	RaiseHWIfMember        // like RaiseHW, but only if the fetching follower is in the ISR
+	ShrinkAndRaiseHW       // performs ShrinkISR, and then RaiseHW if a member left
+	MarkCaughtUpIfAtLogEnd // marks every ISR member that has the leader's LEO as caught up now
+	MarkLeaderCaughtUp     // marks the leader as caught up now, and puts it into the ISR
+	InterceptCommand       // calls Intercept
+	SaveHW                 // remembers the HW for a later RestoreHW of the same command
+	RestoreHW              // sets the HW back to its value at SaveHW
 )
 
-// CorrectRules returns the correct rules, as the course lesson on replication states them. Comments below
-// cite that lesson and the exercise by the titles of their sections.
+// CorrectRules returns the correct rules, as the course lesson on replication states them. Comments
+// below cite that lesson and the exercise by the titles of their sections.
 func CorrectRules() Rules {
 	return Rules{
 		Start:         startAllInSync,

@@ -6,7 +6,8 @@ import (
 )
 
 // This file executes commands. A command is a list of steps (see [Steps]), and each step calls some
-// of the functions in [Rules]. The constants of type [Action] say which.
+// of the functions in [Rules]. The constants of type [Action] say which. Rules.Represent converts an
+// offset to the simulated program's integer type, and does nothing under the correct rules.
 
 // Begin returns the state before the first command.
 func (r *Rules) Begin(c *Config) (s State) {
@@ -76,7 +77,8 @@ func (r *Rules) growLog(s *State, records int64) {
 	leader.LEO = r.Represent(r.Grow(leader.LEO, records))
 }
 
-// performExtra executes the steps that the correct rules do not use.
+// performExtra executes the steps that only wrong rules use. The Note steps record something that
+// such a rule reads later. State.Noted and Replica.Noted are scratch fields for that purpose.
 func (r *Rules) performExtra(action Action, c *Config, s *State, command *Command) {
 	fetcher := &s.Replicas[command.Follower]
 	switch action {
@@ -96,7 +98,7 @@ func (r *Rules) performExtra(action Action, c *Config, s *State, command *Comman
 		s.Noted = command.Time
 	case NoteISRSize:
 		s.Noted = int64(s.ISRSize())
-	case NoteCredit:
+	case NoteCredit: // records whether the follower has ever been caught up
 		fetcher.Credited = fetcher.Credited || r.provesCaughtUp(s, command)
 	case AdmitNewcomer:
 		fetcher.InISR = fetcher.InISR || !fetcher.Fetched
@@ -109,9 +111,9 @@ func (r *Rules) performExtra(action Action, c *Config, s *State, command *Comman
 		fetcher.LEO = savedLEO
 	case ShrinkOrJoin:
 		r.shrinkOrJoin(c, s, command.Time)
-	case RenewLevel:
-		renewMembersAtLogEnd(s, command.Time)
-	case RenewLeader:
+	case MarkCaughtUpIfAtLogEnd:
+		markCaughtUpIfAtLogEnd(s, command.Time)
+	case MarkLeaderCaughtUp:
 		s.Replicas[Leader].LastCaughtUpTime, s.Replicas[Leader].InISR = command.Time, true
 	case GrowIfAllowed:
 		if r.AcceptsWrites(c, s.ISRSize()) {
@@ -125,8 +127,9 @@ func (r *Rules) performExtra(action Action, c *Config, s *State, command *Comman
 func (r *Rules) performConditionalRaise(action Action, c *Config, s *State, command *Command) {
 	fetcher := &s.Replicas[command.Follower]
 	switch action {
-	case RaiseHWUnlessNoted:
-		r.raiseHWIf(fetcher.Noted == 0, c, s, command)
+	case RaiseHWUnlessIgnored:
+		ignored := fetcher.Noted != 0
+		r.raiseHWIf(!ignored, c, s, command)
 	case RaiseHWIfAlone:
 		r.raiseHWIf(s.ISRSize() == 1, c, s, command)
 	case RaiseHWIfMember:
@@ -148,7 +151,7 @@ func (r *Rules) raiseHWIf(condition bool, c *Config, s *State, command *Command)
 	}
 }
 
-func renewMembersAtLogEnd(s *State, t int64) {
+func markCaughtUpIfAtLogEnd(s *State, t int64) {
 	for i := range s.Replicas {
 		if member := &s.Replicas[i]; member.InISR && member.LEO == s.LeaderLEO() {
 			member.LastCaughtUpTime = t
@@ -176,7 +179,7 @@ func (r *Rules) recordFetch(s *State, command *Command) {
 	follower, offset := command.Follower, r.Represent(command.Offset)
 	s.Replicas[follower].LEO = r.Represent(r.FollowerLEO(s, follower, offset))
 	s.Replicas[follower].Fetched = true
-	r.Remember(s, follower, command.Time, offset)
+	r.Remember(s, follower, command.Time, offset) // stores lastFetchLeaderLEO and lastFetchTime
 }
 
 func (r *Rules) join(c *Config, s *State, follower int, t int64) {
@@ -211,7 +214,7 @@ func (r *Rules) print(c *Config, s *State, t int64, reply *Reply) {
 			reply.ISR = append(reply.ISR, c.Replicas[i])
 		}
 	}
-	reply.WritesAccepted = r.AcceptsWrites(c, r.JudgedISR(s))
+	reply.WritesAccepted = r.AcceptsWrites(c, r.JudgedISR(s)) // JudgedISR is normally the ISR's size
 }
 
 // Run executes the commands from the start and returns one reply per STATUS.

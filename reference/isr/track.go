@@ -3,9 +3,11 @@ package isr
 import "isrgrade/reference"
 
 // This file adapts the package to reference.Machine. It converts between the generic commands and
-// replies that all tracks share, also called uniform, and the typed ones that the rules use.
+// replies that all tracks share, and the typed ones that the rules use.
 
-// Machine returns the leader as a reference.Machine.
+// Machine returns the leader as a reference.Machine. Its field Right returns the correct rules, and
+// Laws checks the invariants. Fields, Row and SetRow describe, save and restore a state as a
+// []int64.
 func Machine() reference.Machine[Config, State, Rules] {
 	return reference.Machine[Config, State, Rules]{
 		Read:    ReadConfig,
@@ -61,7 +63,7 @@ func Header(c Config) reference.Config {
 	return reference.Config{Numbers: []int64{c.LagMax, int64(c.MinISR)}, Brokers: c.Replicas}
 }
 
-// ToGeneric converts a command to the generic form. It is the inverse of Typed.
+// ToGeneric converts a command to the generic form. It is the inverse of FromGeneric.
 func ToGeneric(command Command) reference.Command {
 	switch command.Kind {
 	case Append:
@@ -75,7 +77,7 @@ func ToGeneric(command Command) reference.Command {
 	}
 }
 
-// AllFromGeneric applies Typed to each command.
+// AllFromGeneric applies FromGeneric to each command.
 func AllFromGeneric(commands []reference.Command) []Command {
 	all := make([]Command, len(commands))
 	for i := range commands {
@@ -108,7 +110,8 @@ func step(c *Config, s *State, rules *Rules, command *reference.Command, reply *
 // the index of each member, and 1 if writes are refused.
 func (r *Rules) printGeneric(c *Config, s *State, t int64, reply *reference.Reply) {
 	const statusShape = 0 // the only element of Grammar().Replies
-	refused := !r.AcceptsWrites(c, r.JudgedISR(s))
+	isrSize := r.JudgedISR(s)
+	refused := !r.AcceptsWrites(c, isrSize)
 	line := reply.Print(statusShape, t)
 	values := append(line.Values, s.LeaderLEO(), r.ReportedHW(s.HW), int64(s.ISRSize()))
 	for i := range s.Replicas {

@@ -7,7 +7,8 @@ import (
 	"isrgrade/reference"
 )
 
-// NewValidator returns an input validator, which only needs to track the leader's LEO.
+// NewValidator returns an input validator, which only needs to track the leader's LEO. In the
+// problems that it returns, What describes the error and Want what would be valid.
 func NewValidator() reference.Validator { return &validator{} }
 
 // LEOOf returns the leader's LEO, in records, from a validator created by NewValidator.
@@ -67,12 +68,14 @@ func (v *validator) checkFetch(command *reference.Command) *reference.Problem {
 	return nil
 }
 
+// Take applies a command that Check accepted.
 func (v *validator) Take(command *reference.Command) {
 	if command.Verb == verbAppend {
 		v.leo += command.Args[argRecords]
 	}
 }
 
+// Fields, Row and SetRow describe, save and restore the validator's state as a list of numbers.
 func (v *validator) Fields() []reference.Field {
 	return []reference.Field{{Name: "LEO", Broker: Leader, Kind: reference.FieldOffset}}
 }

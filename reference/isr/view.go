@@ -37,6 +37,6 @@ func numberFact(name string, value int64) reference.Fact {
 
 func timeFact(name string, ms int64) reference.Fact {
 	fact := numberFact(name, ms)
-	fact.Past = true
+	fact.Past = true // a display also shows how long ago it was
 	return fact
 }

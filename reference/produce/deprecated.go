@@ -29,3 +29,9 @@ func Typed(command *reference.Command) Command { return FromGeneric(command) }
 
 // Deprecated: Use CorrectRules.
 func Right() Rules { return CorrectRules() }
+
+// Deprecated: Use RejectIfNotLeader.
+const TurnAway = RejectIfNotLeader
+
+// Deprecated: Use AnswerOrQueueConsumer.
+const Serve = AnswerOrQueueConsumer

@@ -3,7 +3,9 @@ package produce
 import "slices"
 
 // This file handles timeouts. There is no clock: a deadline is noticed at the first command whose
-// time has reached it, and the waiting request is answered before that command runs.
+// time has reached it, and the waiting request is answered before that command runs. Every decision
+// is left to a function of [Rules], so that a mistake can replace it: Due reports whether a deadline
+// has passed, and ExpiryTime returns the time to print, normally the deadline.
 
 // expireNewProducer times out the producer that has just begun to wait, if its deadline has already
 // passed, as it has with a timeout of 0.
@@ -64,7 +66,8 @@ func (r *Rules) nextConsumer(s *State, t int64) int {
 	return next
 }
 
-// expireProducer answers waiting producer i with a timeout error.
+// expireProducer answers waiting producer i with a timeout error. p.Base is the offset of its first
+// record. Only mistakes change the state in AfterTimeout, or let the producer keep waiting.
 func (r *Rules) expireProducer(e *execution, i int) {
 	p := e.state.Producers[i]
 	e.answerProducer(r.ExpiryTime(p.Deadline, e.command.Time), p.ID,
@@ -80,9 +83,10 @@ func (r *Rules) expireProducer(e *execution, i int) {
 // expireConsumer answers waiting consumer i with the records that are available.
 func (r *Rules) expireConsumer(e *execution, i int) {
 	consumer := e.state.Consumers[i]
-	records, answered := r.AtEndOfWait(r.Served(r.Readable(e.state), &consumer))
+	available := r.Served(r.Readable(e.state), &consumer) // the number of records below the HW
+	records, answered := r.AtEndOfWait(available)
 	if answered {
-		e.answerConsumer(r.ExpiryTime(consumer.Deadline, e.command.Time), &consumer, None, records)
+		e.answerConsumer(r.ExpiryTime(consumer.Deadline, e.command.Time), &consumer, None, records) // None is the error code
 	}
 	e.state.Consumers = slices.Delete(e.state.Consumers, i, i+1)
 }

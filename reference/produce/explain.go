@@ -28,7 +28,7 @@ func Explain(c *Config, s *State, command Command) []string {
 	return x.lines
 }
 
-// explainer collects the lines that explain a command, one action at a time.
+// explainer collects the lines that explain a command, one action (step of the command) at a time.
 type explainer struct {
 	*execution
 	before       State    // the state before the current action
@@ -61,7 +61,7 @@ func (x *explainer) explain(action Action) {
 	switch action {
 	case Expire, ExpireArrived:
 		x.explainTimeouts()
-	case TurnAway, EndIfResigned, PrintResigned:
+	case RejectIfNotLeader, EndIfResigned, PrintResigned:
 		if x.before.Resigned {
 			x.add("this broker is no longer the leader")
 		}
@@ -75,7 +75,7 @@ func (x *explainer) explain(action Action) {
 		x.lines = append(x.lines, x.isrLines[len(x.isrLines)-1])
 	case Settle:
 		x.explainProduce()
-	case Serve:
+	case AnswerOrQueueConsumer:
 		x.explainConsume()
 	case WakeConsumers:
 		x.explainWaitingConsumers()
@@ -110,7 +110,7 @@ func (x *explainer) explainRefusal() {
 }
 
 func (x *explainer) explainProduce() {
-	p := &x.newProducer
+	p := &x.newProducer // p.Base is the offset of its first record, and p.Need the HW that it waits for
 	switch {
 	case x.command.Acks == AcksNone:
 		x.add("acks 0: no answer")

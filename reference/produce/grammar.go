@@ -53,7 +53,9 @@ const (
 )
 
 // Grammar returns the syntax of traces and replies. It extends the grammar of the isr track with
-// client requests and their answers. Any command can cause a waiting request to be answered.
+// client requests and their answers. Any command can cause a waiting request to be answered. In an
+// Arg, Least is the minimum value, Want describes a valid value in error messages, and Empty is how
+// an empty list is printed.
 func Grammar() reference.Grammar {
 	base := isr.Grammar()
 	verbs := append(base.Verbs, produceVerb(), consumeVerb(),

@@ -9,9 +9,8 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// CheckInvariants returns an error if a command that changed the state from before to after
-// violated an invariant. Under the correct rules, which [CorrectRules] returns, that never happens in a
-// valid trace.
+// CheckInvariants returns an error if a command that changed the state from before to after violated
+// an invariant. Under the correct rules that never happens in a valid trace.
 func CheckInvariants(c *Config, before, after *State, command Command) error {
 	// Execute the command on a copy of the state to obtain its reply.
 	rules, scratch := CorrectRules(), before.Clone()
@@ -89,6 +88,7 @@ type invariant struct {
 	holds func(tr transition) bool
 }
 
+// A producer waits until the HW reaches its Need, and a consumer until it can read Min records.
 var invariants = []invariant{
 	{"an answer goes to a request that waited or has just come", func(tr transition) bool {
 		return !slices.ContainsFunc(tr.answeredIDs(), func(id int64) bool {

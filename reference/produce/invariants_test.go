@@ -26,7 +26,7 @@ var (
 
 func brokenInvariants() []brokenInvariant {
 	return []brokenInvariant{
-		{"an answered request stops waiting", func(r *Rules) { r.StaysAfterTimeout = always }, []Command{produceAll(0, 1, 10), status}},
+		{"an answered request stops waiting", func(r *Rules) { r.StaysAfterTimeout = closeConnection }, []Command{produceAll(0, 1, 10), status}},
 		{"no request stops waiting without an answer", func(r *Rules) {
 			r.AtResign = func(bool) ResignOutcome { return ResignOutcome{Silent: true} }
 		}, []Command{produceAll(0, 1, 900), {Kind: Resign, Time: 5}}},

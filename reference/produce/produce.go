@@ -80,7 +80,7 @@ type Consumer struct {
 	Deadline int64 // ms
 	Arrival  int64 // as in Producer
 
-	Readable int64 // the result of Rules.Readable at its arrival, or Unnoted; set only by a mistake
+	Readable int64 // the offset up to which it could read at its arrival, or Unset; set only by a mistake
 }
 
 // Unset is the value of Consumer.Readable until a rule sets it.

@@ -2,9 +2,10 @@ package produce
 
 import "isrgrade/reference"
 
-// This file converts a State to and from a row: a flat []int64 that searches can store and compare
-// without knowing the track. A row holds the partition's fields, then each follower's, then
-// maxWaiting slots for waiting producers and as many for waiting consumers, in order of arrival.
+// This file converts a State to and from a row: a flat []int64 that the searches for test traces can
+// store and compare without knowing the track. A row holds the partition's fields, then each
+// follower's, then maxWaiting slots for waiting producers and as many for waiting consumers, in
+// order of arrival.
 
 // The number of values that each field takes in the bounded model, the small version of this track
 // that searches explore exhaustively. Offsets and record counts are 0 to 2. LAG_MAX is 1, so the
@@ -22,8 +23,9 @@ const RowLEO = 2
 // consumers.
 const maxWaiting = 2
 
-// fields describes the numbers in a row. Field.Base is the number of values that a field takes in
-// the bounded model, which is 1 for the fields that only mistakes set.
+// fields describes the numbers in a row. In a Field, Base is the number of values in the bounded
+// model, which is 1 for the fields that only mistakes set. Capped means that a search clamps a value
+// outside that range, and Shown that STATUS prints the field. FieldSmall is a plain small integer.
 func fields(c *Config) []reference.Field {
 	all := []reference.Field{
 		{Name: "HW", Broker: reference.OfPartition, Kind: reference.FieldOffset, Base: offsetValues, Shown: true},
@@ -86,7 +88,8 @@ func appendRow(_ *Config, s *State, row []int64) ([]int64, bool) {
 		f := &s.Replicas[i]
 		row = append(row, f.LEO, f.LastFetchLeaderLEO, f.LastCaughtUpTime, f.LastFetchTime, reference.Bit(f.InISR))
 	}
-	// An empty slot has Missing as its id and deadline, and the leader's LEO as its offsets.
+	// The slots follow producerFields and consumerFields. An empty slot has Missing as its id and
+	// deadline, the leader's LEO as its offsets, and 0 elsewhere.
 	leo := s.LeaderLEO()
 	for i := range maxWaiting {
 		if i >= len(s.Producers) {

@@ -8,8 +8,8 @@ import "isrgrade/reference/isr"
 // its comment says so. A mistake that needs extra state, such as the ISR when a request arrived, may
 // keep it in the request that is passed to the function.
 type Rules struct {
-	// Lesson holds the rules of the isr track, for followers, the ISR and the HW. Lesson.Steps is
-	// not used.
+	// Lesson holds the rules for followers, the ISR and the HW. They are those of the isr track,
+	// which follows a course lesson. Lesson.Steps is not used.
 	Lesson isr.Rules
 
 	// TurnsAway reports whether this broker rejects requests because it no longer leads.
@@ -35,7 +35,7 @@ type Rules struct {
 	// does not have to wait because the HW passes its records as soon as they are appended.
 	ErrorAtOnce func(c *Config, s *State) Error
 
-	// Looks reports whether to check the waiting requests, given whether the HW rose.
+	// Looks reports whether to check the waiting requests now, given whether the HW has just risen.
 	Looks func(rose bool) bool
 	// Reached reports whether a producer can stop waiting. It is first called when the producer
 	// arrives.
@@ -89,7 +89,7 @@ type Rules struct {
 // Timer is the deadline of a waiting request.
 type Timer struct {
 	Deadline int64 // ms
-	Arrival  int64
+	Arrival  int64 // its position in the order in which requests began to wait
 }
 
 // ResignOutcome is what happens to a waiting request when its leader resigns.
@@ -112,25 +112,25 @@ type Action uint8
 // The steps that commands are made of. A step that ends the command skips the rest of the
 // command's list, but not Steps.After.
 const (
-	Expire         Action = iota + 1 // answers the requests whose deadline has passed
-	GrowLog                          // calls Lesson.Grow and, for a PRODUCE, Base, Need and Deadline
-	CreditCaughtUp                   // calls Lesson.CaughtUp
-	RecordFetch                      // calls Lesson.FollowerLEO and Lesson.Remember
-	JoinFetcher                      // calls Lesson.Joins and Lesson.Admit
-	ShrinkISR                        // calls Lesson.Leaves for every member of the ISR
-	RaiseHW                          // calls Lesson.HighWatermark and Lesson.Advance
-	TurnAway                         // if TurnsAway returns true, rejects the request and ends the command
-	RefuseBelowMin                   // if Refuses returns true, rejects the request and ends the command
-	Settle                           // answers the PRODUCE that has just arrived, or lets it wait
-	ExpireArrived                    // times out the PRODUCE that has just arrived, if its deadline has passed
-	Serve                            // answers the CONSUME that has just arrived, or lets it wait
-	WakeConsumers                    // answers the waiting consumers for which Enough returns true
-	WakeProducers                    // answers the waiting producers for which Reached returns true
-	EndIfResigned                    // ends the command if the leader has resigned
-	StepDown                         // sets State.Resigned
-	DismissAll                       // applies AtResign to the waiting consumers, then to the producers
-	PrintResigned                    // if the leader has resigned, prints the STATUS line and ends the command
-	Print                            // prints the STATUS line
+	Expire                Action = iota + 1 // answers the requests whose deadline has passed
+	GrowLog                                 // calls Lesson.Grow and, for a PRODUCE, Base, Need and Deadline
+	CreditCaughtUp                          // calls Lesson.CaughtUp
+	RecordFetch                             // calls Lesson.FollowerLEO and Lesson.Remember
+	JoinFetcher                             // calls Lesson.Joins and Lesson.Admit
+	ShrinkISR                               // calls Lesson.Leaves for every member of the ISR
+	RaiseHW                                 // calls Lesson.HighWatermark and Lesson.Advance
+	RejectIfNotLeader                       // if TurnsAway returns true, rejects the request and ends the command
+	RefuseBelowMin                          // if Refuses returns true, rejects the request and ends the command
+	Settle                                  // answers the PRODUCE that has just arrived, or lets it wait
+	ExpireArrived                           // times out the PRODUCE that has just arrived, if its deadline has passed
+	AnswerOrQueueConsumer                   // answers the CONSUME that has just arrived, or lets it wait
+	WakeConsumers                           // answers the waiting consumers for which Enough returns true
+	WakeProducers                           // answers the waiting producers for which Reached returns true
+	EndIfResigned                           // ends the command if the leader has resigned
+	StepDown                                // sets State.Resigned
+	DismissAll                              // applies AtResign to the waiting consumers, then to the producers
+	PrintResigned                           // if the leader has resigned, prints the STATUS line and ends the command
+	Print                                   // prints the STATUS line
 )
 
 // CorrectRules returns the correct rules.
@@ -138,7 +138,7 @@ func CorrectRules() Rules {
 	return Rules{
 		Lesson:            isr.CorrectRules(),
 		TurnsAway:         onceResigned,
-		Closes:            always,
+		Closes:            closeConnection,
 		Refuses:           acksAllBelowMinISR,
 		AfterRefusal:      nothingWritten,
 		Base:              firstRecord,
@@ -161,7 +161,7 @@ func CorrectRules() Rules {
 		ExpiryTime:        atDeadline,
 		TimeoutError:      timedOut,
 		AfterTimeout:      recordsStay,
-		StaysAfterTimeout: never,
+		StaysAfterTimeout: stopWaiting,
 		Readable:          upToHW,
 		Enough:            atLeastMin,
 		Served:            allReadable,
@@ -181,9 +181,9 @@ func correctSteps() Steps {
 		},
 		Status: []Action{PrintResigned, ShrinkISR, RaiseHW, WakeConsumers, WakeProducers, Print},
 		Produce: []Action{
-			TurnAway, RefuseBelowMin, GrowLog, RaiseHW, Settle, ExpireArrived, WakeConsumers, WakeProducers,
+			RejectIfNotLeader, RefuseBelowMin, GrowLog, RaiseHW, Settle, ExpireArrived, WakeConsumers, WakeProducers,
 		},
-		Consume: []Action{TurnAway, Serve},
+		Consume: []Action{RejectIfNotLeader, AnswerOrQueueConsumer},
 		Resign:  []Action{StepDown, DismissAll},
 	}
 }

@@ -2,9 +2,11 @@ package produce
 
 import "math"
 
-// This file holds the correct rules. The comment on each rule cites its source: "page" is the
-// course's interactive page on acks and min.insync.replicas, "lesson" is the course's lesson on
-// replication, and names such as DelayedProduce are classes in Apache Kafka's source code.
+// This file holds the correct rules, which [CorrectRules] assigns to the fields of [Rules]. The
+// comment on each rule cites its source: "page" is the course's interactive page on acks and
+// min.insync.replicas, "lesson" is the course's lesson on replication, and names such as
+// DelayedProduce are classes in Apache Kafka's source code. "Case A" and so on are lettered in those
+// classes' comments.
 
 // NoOffset is the OFFSET of an answer whose records are not in the log.
 const NoOffset = -1
@@ -18,7 +20,7 @@ func onceResigned(s *State) bool { return s.Resigned }
 
 // An acks 0 request has no answer to carry the error, so its connection is closed
 // (KafkaApis.handleProduceRequest).
-func always() bool { return true }
+func closeConnection() bool { return true }
 
 // min.insync.replicas is "the smallest ISR size for which the leader accepts such writes at all"
 // (lesson; Partition.appendRecordsToLeader). It applies only to acks=all requests, and is compared
@@ -108,7 +110,7 @@ func timedOut(*Config, *State, *Producer) Error { return RequestTimedOut }
 
 // A request that has timed out stops waiting, because Kafka completes each request exactly once
 // (DelayedOperation.onComplete).
-func never() bool { return false }
+func stopWaiting() bool { return false }
 
 // "Consumers only see records below the HW" (lesson; FetchIsolation.HIGH_WATERMARK).
 func upToHW(s *State) int64 { return s.HW }

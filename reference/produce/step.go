@@ -56,13 +56,13 @@ func (r *Rules) perform(action Action, e *execution) bool {
 		r.expireAll(e)
 	case ExpireArrived:
 		r.expireNewProducer(e)
-	case TurnAway:
+	case RejectIfNotLeader:
 		return r.rejectIfNotLeader(e)
 	case RefuseBelowMin:
 		return r.rejectIfBelowMinISR(e)
 	case Settle:
 		r.answerOrQueueProducer(e)
-	case Serve:
+	case AnswerOrQueueConsumer:
 		r.answerOrQueueConsumer(e)
 	case WakeConsumers:
 		r.wakeConsumers(e)
@@ -85,7 +85,8 @@ func (r *Rules) perform(action Action, e *execution) bool {
 	return false
 }
 
-// performISRStep executes the steps that this track shares with the isr track.
+// performISRStep executes the steps that this track shares with the isr track, whose rules are in
+// r.Lesson.
 func (r *Rules) performISRStep(action Action, e *execution) {
 	s, command := e.state, e.command
 	switch action {
@@ -98,7 +99,7 @@ func (r *Rules) performISRStep(action Action, e *execution) {
 		f := &s.Replicas[command.Follower]
 		f.LEO = r.Lesson.FollowerLEO(&s.State, command.Follower, command.Offset)
 		f.Fetched = true
-		r.Lesson.Remember(&s.State, command.Follower, command.Time, command.Offset)
+		r.Lesson.Remember(&s.State, command.Follower, command.Time, command.Offset) // stores the time and the leader's LEO
 	case JoinFetcher:
 		f := &s.Replicas[command.Follower]
 		if !f.InISR && r.Lesson.Joins(e.config, &s.State, command.Follower, command.Time) {
@@ -126,9 +127,9 @@ func (r *Rules) growLog(e *execution) {
 	}
 	e.newProducer = Producer{
 		ID:       e.command.ID,
-		Base:     r.Base(leo, n),
+		Base:     r.Base(leo, n), // the offset of its first record
 		Records:  n,
-		Need:     r.Need(leo, n),
+		Need:     r.Need(leo, n), // the HW that it waits for
 		Deadline: r.Deadline(e.command.Time, e.command.Timeout),
 		Arrival:  s.Arrivals,
 	}
@@ -138,7 +139,7 @@ func (r *Rules) growLog(e *execution) {
 func (r *Rules) printResigned(e *execution) bool {
 	s := e.state
 	if s.Resigned {
-		e.reply.Print(lineStatus, e.command.Time).With(s.LeaderLEO(), s.HW).WithList().With(writesNotLeader)
+		e.reply.Print(lineStatus, e.command.Time).With(s.LeaderLEO(), s.HW).WithList().With(writesNotLeader) // an empty ISR
 	}
 	return s.Resigned
 }

@@ -5,7 +5,9 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// Machine returns the leader as a reference.Machine.
+// Machine returns the leader as a reference.Machine. Its field Right returns the correct rules, and
+// Laws checks the invariants. Fields, Row and SetRow describe, save and restore a state as a
+// []int64.
 func Machine() reference.Machine[Config, State, Rules] {
 	return reference.Machine[Config, State, Rules]{
 		Read:  isr.ReadConfig,
@@ -53,8 +55,7 @@ func FromGeneric(command *reference.Command) Command {
 	}
 }
 
-// ToGeneric converts the command to the generic form that all tracks share. It is the inverse of
-// Typed.
+// ToGeneric is the inverse of FromGeneric. The generic form is the one that all tracks share.
 func (command Command) ToGeneric() reference.Command {
 	generic := reference.Command{Time: command.Time}
 	switch command.Kind {

@@ -43,7 +43,8 @@ func (v *Validator) Begin(config *reference.Config) *reference.Problem {
 	return nil
 }
 
-// Check returns why the command cannot come next, or nil if it can.
+// Check returns why the command cannot come next, or nil if it can. In a Problem, What describes the
+// error and Want what would be valid.
 func (v *Validator) Check(command *reference.Command) *reference.Problem {
 	switch typed := FromGeneric(command); typed.Kind {
 	case Append:

@@ -27,7 +27,7 @@ func view(c *Config, s *State) reference.View {
 func describeWaiting(s *State) []string {
 	lines := make([]string, len(s.Producers)+len(s.Consumers))
 	for i := range s.Producers {
-		p := &s.Producers[i]
+		p := &s.Producers[i] // p.Need is the HW that it waits for
 		lines[s.arrivalRank(p.Arrival)] = fmt.Sprintf("PRODUCE %d: until HW %d, or t=%d", p.ID, p.Need, p.Deadline)
 	}
 	for i := range s.Consumers {

@@ -3,15 +3,19 @@ package produce
 import "slices"
 
 // This file answers client requests, or lets them wait in State.Producers and State.Consumers until
-// the high watermark (HW) has risen far enough. Kafka calls these lists the purgatory. Every
-// decision is left to a function of [Rules], so that a mistake can replace it. Timeouts are in
-// expire.go.
+// the high watermark (HW) has risen far enough. Kafka calls these lists the purgatory. Timeouts are
+// in expire.go.
+//
+// Every decision is left to a function of [Rules], so that a mistake can replace it. Readable
+// returns the offset up to which consumers may read, Served how many records one gets, and Enough
+// whether it can stop waiting. Reached says the same of a producer. Looks says whether to check the
+// waiting requests at all, and ConsumersTurn and ProducersTurn choose which to answer, in order.
 
 // rejectIfNotLeader rejects the request if this broker no longer leads, and reports whether it
 // did.
 func (r *Rules) rejectIfNotLeader(e *execution) bool {
 	command := e.command
-	if !r.TurnsAway(e.state) {
+	if !r.TurnsAway(e.state) { // still the leader
 		return false
 	}
 	switch {
@@ -19,7 +23,7 @@ func (r *Rules) rejectIfNotLeader(e *execution) bool {
 		e.answerConsumer(command.Time, &Consumer{ID: command.ID, Offset: command.Offset}, NotLeaderOrFollower, 0)
 	case command.Acks != AcksNone:
 		e.answerProducer(command.Time, command.ID, NotLeaderOrFollower, NoOffset)
-	case r.Closes():
+	case r.Closes(): // acks 0 has no answer, so the connection is closed instead
 		e.reply.Print(lineClosed, command.Time).With(command.ID)
 	}
 	return true
@@ -30,12 +34,13 @@ func (r *Rules) rejectIfBelowMinISR(e *execution) bool {
 	if !r.Refuses(e.config, e.state, e.command.Acks) {
 		return false
 	}
-	r.AfterRefusal(e.state, e.command.Records)
+	r.AfterRefusal(e.state, e.command.Records) // does nothing under the correct rules
 	e.answerProducer(e.command.Time, e.command.ID, NotEnoughReplicas, NoOffset)
 	return true
 }
 
-// answerOrQueueProducer answers a request whose records were just appended, or lets it wait.
+// answerOrQueueProducer answers a request whose records were just appended, or lets it wait. A
+// producer's Base is the offset of its first record, and None is the error code for success.
 func (r *Rules) answerOrQueueProducer(e *execution) {
 	p, acks := &e.newProducer, e.command.Acks
 	switch {
@@ -129,7 +134,8 @@ func deleteIndices[T any](list []T, indices []int) []T {
 
 // dismissConsumers ends the wait of all consumers at RESIGN, as Rules.AtResign directs.
 func (r *Rules) dismissConsumers(e *execution) {
-	s, outcome := e.state, r.AtResign(true)
+	const toConsumer = true
+	s, outcome := e.state, r.AtResign(toConsumer)
 	if outcome.Waits {
 		return
 	}
@@ -147,7 +153,8 @@ func (r *Rules) dismissConsumers(e *execution) {
 
 // dismissProducers is like dismissConsumers, for producers.
 func (r *Rules) dismissProducers(e *execution) {
-	s, outcome := e.state, r.AtResign(false)
+	const toConsumer = false
+	s, outcome := e.state, r.AtResign(toConsumer)
 	if outcome.Waits {
 		return
 	}

@@ -3,8 +3,9 @@ package mistakes
 import "isrgrade/reference/isr"
 
 // alteredVariants returns versions of a mistake in which a constant of its rule is changed too, as
-// in a program that makes the mistake and is also off by one. They serve as decoys: a program that
-// matches one of them is not reported as making the mistake.
+// in a program that makes the mistake and is also off by one. They prevent false diagnoses: a
+// program that matches one of them is not reported as making the mistake. A mutator is a function
+// that changes the rules in place.
 func alteredVariants(m Mistake) []mutator {
 	return variantPer(constantChanges[m.Replaces], func(r *isr.Rules, change mutator) {
 		m.Apply(r)
@@ -15,7 +16,7 @@ func alteredVariants(m Mistake) []mutator {
 // constantChanges maps a field of isr.Rules to changes that double, halve or shift a number that the
 // rule compares or returns. Each change wraps the current rule.
 var constantChanges = map[string][]mutator{
-	"Leaves": {
+	"Leaves": { // whether a follower is removed from the ISR
 		changeLagMax(func(lag int64) int64 { return 2 * lag }),
 		changeLagMax(func(lag int64) int64 { return lag / 2 }),
 		changeLagMax(func(lag int64) int64 { return lag + 1 }),

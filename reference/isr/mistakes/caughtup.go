@@ -8,7 +8,8 @@ import "isrgrade/reference/isr"
 //	if offset >= the leader's LEO:        the follower is caught up now
 //	else if offset >= lastFetchLeaderLEO: it was caught up at its previous fetch
 //
-// An entry sets Bends if it wraps the current rule. [Mistake] explains the other fields.
+// In an entry (see [Mistake]), Lesson means that the course lesson mentions the mistake, Seen
+// estimates how common it is, and Bends means that Apply wraps the rule named by Replaces.
 func caughtUp() []Mistake {
 	return []Mistake{
 		noSecondBranch(),
@@ -191,7 +192,7 @@ func previousLEOOnlyWhenCaughtUp() Mistake {
 			"t=500 (12). At t=700 a right program prints ISR=5,6, because 700 - 300 = 400; this one " +
 			"prints ISR=5.",
 		Hint:     "Follow a fetch that satisfies neither branch. What will the next fetch be compared with?",
-		Replaces: "Remember",
+		Replaces: "Remember", // the rule that stores lastFetchLeaderLEO and lastFetchTime
 		Apply: func(r *isr.Rules) {
 			r.Remember = func(s *isr.State, follower int, t, offset int64) {
 				f := &s.Replicas[follower]

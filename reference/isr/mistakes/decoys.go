@@ -30,7 +30,7 @@ func editDecoys() []catalogueEntry {
 	return entries
 }
 
-// decoys returns the decoys that have no description, in up to two entries per rule.
+// decoys returns the decoys that have no description, in up to two entries per field of isr.Rules.
 func decoys() []catalogueEntry {
 	return []catalogueEntry{
 		replacingDecoy("CaughtUp", wrongCaughtUpRules()),
@@ -53,7 +53,8 @@ func decoys() []catalogueEntry {
 	}
 }
 
-// replacingDecoy returns a decoy whose variants replace the named field of the rules.
+// replacingDecoy returns a decoy whose variants replace the named field of the rules. Nameless means
+// that the entry is never reported, and Unlisted that it is a decoy.
 func replacingDecoy(field string, variants []mutator) catalogueEntry {
 	return catalogueEntry{
 		Words: reference.Metadata{Topic: string(topicOf[field]), Replaces: field, Nameless: true, Unlisted: true},
@@ -65,7 +66,7 @@ func replacingDecoy(field string, variants []mutator) catalogueEntry {
 // combined with a mistake that replaces that rule.
 func wrappingDecoy(field string, variants []mutator) catalogueEntry {
 	entry := replacingDecoy(field, variants)
-	entry.Bends = true
+	entry.Bends = true // it wraps the rule
 	return entry
 }
 
@@ -91,7 +92,8 @@ func variantPer[T any](options []T, apply func(r *isr.Rules, option T)) []mutato
 // threshold computes an offset that the offset of follower f can be compared with.
 type threshold func(s *isr.State, f *isr.Replica) int64
 
-// thresholds returns thresholds that the correct rules do not use.
+// thresholds returns thresholds that the correct rules do not use: the LEOs of other followers,
+// fractions of the log, and offsets near the correct ones. The constants are arbitrary.
 func thresholds() []threshold {
 	return []threshold{
 		func(s *isr.State, f *isr.Replica) int64 { return minOtherLEO(s, f, allFollowers) },

@@ -7,7 +7,8 @@ import (
 )
 
 // This file lists the conditions that a decoy (a wrong rule without a name; see decoys.go) can add
-// to a rule. Each condition is also used in negated form.
+// to a rule. They sample what a student might test, so their constants are arbitrary. Each condition
+// is also used in negated form.
 
 // condition is a predicate on replica i at time t. It has the signature of Rules.Leaves and
 // Rules.Joins.
@@ -94,9 +95,9 @@ func timeConditions() []condition {
 		func(c *isr.Config, _ *isr.State, _ int, t int64) bool { return t > c.LagMax },
 	}
 	for _, since := range []timestamp{lastCaughtUpTime, lastFetchTime} {
-		for _, scale := range []struct{ times, over int64 }{{1, 2}, {1, 1}, {2, 1}} {
+		for _, scale := range []struct{ numerator, denominator int64 }{{1, 2}, {1, 1}, {2, 1}} {
 			all = append(all, func(c *isr.Config, s *isr.State, i int, t int64) bool {
-				return t-since(&s.Replicas[i]) <= c.LagMax/scale.over*scale.times
+				return t-since(&s.Replicas[i]) <= c.LagMax/scale.denominator*scale.numerator
 			})
 		}
 	}

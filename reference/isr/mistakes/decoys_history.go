@@ -9,7 +9,8 @@ import (
 
 // This file holds the decoys (wrong rules without a name; see decoys.go) that depend on earlier
 // commands, or that ignore some fetches. They keep their history in the scratch fields State.Noted
-// and Replica.Noted. A "check" is the step of STATUS that removes late followers.
+// and Replica.Noted, to which each decoy gives its own meaning. A "check" is the step of STATUS that
+// removes late followers.
 
 // delayedRemovals returns decoys that remove a follower only after it was late in several checks in
 // a row, or that skip a check that comes too soon after the previous one.
@@ -27,10 +28,11 @@ func delayedRemovals() []mutator {
 		func(c *isr.Config) int64 { return c.LagMax },
 	} {
 		variants = append(variants, wrapLeaves(func(leaves condition, c *isr.Config, s *isr.State, i int, t int64) bool {
-			if t != s.Noted && t-s.Noted < period(c) {
+			lastCheckTime := &s.Noted
+			if t != *lastCheckTime && t-*lastCheckTime < period(c) {
 				return false
 			}
-			s.Noted = t
+			*lastCheckTime = t
 			return leaves(c, s, i, t)
 		}))
 	}
@@ -38,7 +40,8 @@ func delayedRemovals() []mutator {
 }
 
 // staleCheckTimes returns decoys that run the check with the time of an earlier command: the last
-// APPEND or FETCH, the last STATUS, or the last command of any kind.
+// APPEND or FETCH, the last STATUS, or the last command of any kind. The step NoteTime stores that
+// time in State.Noted.
 func staleCheckTimes() []mutator {
 	noteTime := func(steps []isr.Action) []isr.Action { return steplist.Append(steps, isr.NoteTime) }
 	atUpdates := func(r *isr.Rules) { r.Steps.Append, r.Steps.Fetch = noteTime(r.Steps.Append), noteTime(r.Steps.Fetch) }
@@ -54,7 +57,8 @@ func staleCheckTimes() []mutator {
 	})
 }
 
-// removeIfSilent removes followers that have not fetched since the previous check.
+// removeIfSilent removes followers that have not fetched since the previous check. Replica.Noted
+// says whether they have.
 func removeIfSilent(r *isr.Rules) {
 	const fetched, silent = 1, 0
 	remember := r.Remember
@@ -84,7 +88,7 @@ func joinsAfterSeveralFetches() []mutator {
 }
 
 // joinsAfterCooldown returns decoys that keep a removed follower out of the ISR for LAG_MAX, or for
-// half as long.
+// half as long. Replica.Noted holds the time of its removal.
 func joinsAfterCooldown() []mutator {
 	noteRemovalTime := wrapLeaves(func(leaves condition, c *isr.Config, s *isr.State, i int, t int64) bool {
 		late := leaves(c, s, i, t)
@@ -105,34 +109,35 @@ func joinsAfterCooldown() []mutator {
 // heldInARow reports whether a condition has held the given number of times in a row,
 // counting in f.Noted. If reset is set, the count restarts after each success.
 func heldInARow(f *isr.Replica, holds bool, times int64, reset bool) bool {
+	count := &f.Noted
 	if !holds {
-		f.Noted = 0
+		*count = 0
 		return false
 	}
-	f.Noted++
-	enough := f.Noted >= times
+	*count++
+	enough := *count >= times
 	if enough && reset {
-		f.Noted = 0
+		*count = 0
 	}
 	return enough
 }
 
 // ignoredFetches returns decoys that discard some fetches as stale or invalid.
 func ignoredFetches() []mutator {
-	variants := []mutator{staleFetchesIgnored, func(r *isr.Rules) {
+	variants := []mutator{staleFetchesIgnored, func(r *isr.Rules) { // an ignored fetch does not raise the HW either
 		staleFetchesIgnored(r)
-		r.Steps.Fetch = steplist.Replace(r.Steps.Fetch, isr.RaiseHW, isr.RaiseHWUnlessNoted)
+		r.Steps.Fetch = steplist.Replace(r.Steps.Fetch, isr.RaiseHW, isr.RaiseHWUnlessIgnored)
 	}}
-	filters := []func(s *isr.State, f *isr.Replica, offset int64) bool{
-		func(_ *isr.State, f *isr.Replica, offset int64) bool { return f.Fetched && offset == f.LEO },
-		func(_ *isr.State, f *isr.Replica, offset int64) bool { return f.Fetched && offset <= f.LEO },
-		func(_ *isr.State, f *isr.Replica, offset int64) bool { return offset <= f.LEO },
-		func(_ *isr.State, f *isr.Replica, offset int64) bool { return offset == f.LEO },
-		func(_ *isr.State, f *isr.Replica, offset int64) bool { return f.InISR && offset == f.LEO },
-		func(s *isr.State, _ *isr.Replica, offset int64) bool { return offset < s.HW },
-		func(_ *isr.State, f *isr.Replica, _ int64) bool { return !f.InISR },
+	ignoreIf := []func(s *isr.State, f *isr.Replica, offset int64) bool{
+		func(_ *isr.State, f *isr.Replica, offset int64) bool { return f.Fetched && offset == f.LEO }, // repeats the last fetch
+		func(_ *isr.State, f *isr.Replica, offset int64) bool { return f.Fetched && offset <= f.LEO }, // no progress since then
+		func(_ *isr.State, f *isr.Replica, offset int64) bool { return offset <= f.LEO },              // no progress, or a first fetch from 0
+		func(_ *isr.State, f *isr.Replica, offset int64) bool { return offset == f.LEO },              // a repeat, or a first fetch from 0
+		func(_ *isr.State, f *isr.Replica, offset int64) bool { return f.InISR && offset == f.LEO },   // the same, for ISR members only
+		func(s *isr.State, _ *isr.Replica, offset int64) bool { return offset < s.HW },                // below the HW
+		func(_ *isr.State, f *isr.Replica, _ int64) bool { return !f.InISR },                          // from outside the ISR
 	}
-	return append(variants, variantPer(filters, ignoreFetches)...)
+	return append(variants, variantPer(ignoreIf, ignoreFetches)...)
 }
 
 // staleFetchesIgnored ignores a fetch whose offset is below the follower's LEO, except that it
@@ -144,9 +149,9 @@ func staleFetchesIgnored(r *isr.Rules) {
 	r.FollowerLEO = followerLEO
 }
 
-// ignoreFetches makes the rules skip every fetch for which ignored returns true. It calls ignored
-// in CaughtUp, the first step of a fetch, and stores the result in Replica.Noted for the later
-// steps.
+// ignoreFetches makes the rules skip every fetch for which ignored returns true. It calls ignored in
+// CaughtUp, the first step of a fetch, and stores the result in Replica.Noted for the later steps.
+// Of these, Remember stores lastFetchLeaderLEO and lastFetchTime.
 func ignoreFetches(r *isr.Rules, ignored func(s *isr.State, f *isr.Replica, offset int64) bool) {
 	caughtUp, followerLEO, remember, joins := r.CaughtUp, r.FollowerLEO, r.Remember, r.Joins
 	const accepted, skipped = 0, 1
@@ -177,7 +182,7 @@ func ignoreFetches(r *isr.Rules, ignored func(s *isr.State, f *isr.Replica, offs
 
 // hwAtBatchEnd rounds the high watermark down to the end of an APPEND.
 func hwAtBatchEnd(r *isr.Rules) {
-	r.Steps.Append = steplist.InsertAfter(r.Steps.Append, isr.GrowLog, isr.NoteAppend)
+	r.Steps.Append = steplist.InsertAfter(r.Steps.Append, isr.GrowLog, isr.NoteAppend) // fills s.Appended
 	wrapWatermark(func(_ *isr.Config, s *isr.State, hw int64) int64 {
 		for _, batch := range slices.Backward(s.Appended) {
 			if batch.End <= hw {
@@ -188,7 +193,7 @@ func hwAtBatchEnd(r *isr.Rules) {
 	})(r)
 }
 
-// hwOneUpdateLate delays the high watermark by one update.
+// hwOneUpdateLate delays the high watermark by one update. State.Noted holds the pending value.
 func hwOneUpdateLate(r *isr.Rules) {
 	highWatermark := r.HighWatermark
 	r.HighWatermark = func(c *isr.Config, s *isr.State, t int64) int64 {
@@ -200,7 +205,8 @@ func hwOneUpdateLate(r *isr.Rules) {
 
 // staleISRSizes returns decoys that compute the WRITES field from an outdated size of the ISR: its
 // size at the last APPEND, its size before this check, or the smallest size that it had after any
-// check.
+// check. Rules.JudgedISR returns the size that is used, and the step NoteISRSize stores the current
+// size in State.Noted.
 func staleISRSizes() []mutator {
 	useNotedSize := func(r *isr.Rules) {
 		r.JudgedISR = func(s *isr.State) int {
@@ -221,8 +227,9 @@ func staleISRSizes() []mutator {
 		},
 		func(r *isr.Rules) {
 			r.JudgedISR = func(s *isr.State) int {
-				s.Noted = max(s.Noted, int64(len(s.Replicas)-s.ISRSize()))
-				return len(s.Replicas) - int(s.Noted)
+				maxOutsideISR := &s.Noted
+				*maxOutsideISR = max(*maxOutsideISR, int64(len(s.Replicas)-s.ISRSize()))
+				return len(s.Replicas) - int(*maxOutsideISR)
 			}
 		},
 	}

@@ -7,8 +7,10 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// This file holds the decoys (wrong rules without a name; see decoys.go) for leaving and joining
-// the ISR. A "check" is the step of STATUS that removes late followers.
+// This file holds the decoys (wrong rules without a name; see decoys.go) for leaving and joining the
+// ISR. A "check" is the step of STATUS that removes late followers. The decoys' constants are
+// arbitrary. Some keep extra state in the scratch fields State.Noted and Replica.Noted, or add the
+// step NoteAppend, which records each APPEND in State.Appended.
 
 // wrongLagLimits returns decoys that vary the timestamp from which a follower's lag is measured, and
 // the limit that the lag is compared with.
@@ -45,11 +47,11 @@ func wrongLagLimits() []mutator {
 	return variants
 }
 
-// renewIfAtLogEnd makes the check set lastCaughtUpTime to the current time for every follower that
-// has the leader's LEO. It does so only after deciding whether the follower leaves. In the other
-// order, this decoy would imitate the mistake equal-leo-exempt, and the diagnosis could no longer
-// name that mistake.
-func renewIfAtLogEnd(leaves condition, c *isr.Config, s *isr.State, i int, t int64) bool {
+// markCaughtUpIfAtLogEnd makes the check set lastCaughtUpTime to the current time for every follower
+// that has the leader's LEO. It does so only after deciding whether the follower leaves. In the
+// other order, this decoy would imitate the mistake equal-leo-exempt, and the diagnosis could no
+// longer name that mistake.
+func markCaughtUpIfAtLogEnd(leaves condition, c *isr.Config, s *isr.State, i int, t int64) bool {
 	late := leaves(c, s, i, t)
 	if i != isr.Leader && recordsBehind(s, i) == 0 {
 		s.Replicas[i].LastCaughtUpTime = t
@@ -83,9 +85,10 @@ func mixedLagMeasures() []mutator {
 // wrongLagClocks returns decoys that vary when a follower's lag starts to count, or when the limit
 // expires.
 func wrongLagClocks() []mutator {
+	const usePreviousFetch = true
 	return []mutator{
-		func(r *isr.Rules) { r.Leaves = lateSinceFirstMissedAppend(r, false) },
-		func(r *isr.Rules) { r.Leaves = lateSinceFirstMissedAppend(r, true) },
+		func(r *isr.Rules) { r.Leaves = lateSinceFirstMissedAppend(r, !usePreviousFetch) },
+		func(r *isr.Rules) { r.Leaves = lateSinceFirstMissedAppend(r, usePreviousFetch) },
 		lagByStopwatch,
 		func(r *isr.Rules) { r.Leaves = lateBySharedClock(maxCaughtUpTime) },
 		func(r *isr.Rules) { r.Leaves = lateBySharedClock(minCaughtUpTime) },
@@ -96,7 +99,7 @@ func wrongLagClocks() []mutator {
 			}
 		},
 		func(r *isr.Rules) { // lag counts from the last APPEND at the earliest
-			r.Steps.Append = steplist.InsertAfter(r.Steps.Append, isr.GrowLog, isr.NoteTime)
+			r.Steps.Append = steplist.InsertAfter(r.Steps.Append, isr.GrowLog, isr.NoteTime) // stores the time in s.Noted
 			r.Leaves = func(c *isr.Config, s *isr.State, i int, t int64) bool {
 				f := &s.Replicas[i]
 				return i != isr.Leader && f.LEO < s.LeaderLEO() && t-max(s.Noted, f.LastCaughtUpTime) > c.LagMax
@@ -190,7 +193,7 @@ func conditionalRemovals() []mutator {
 			return leaves(c, s, i, t) && holds(c, s, i, t)
 		}))
 	}
-	return append(variants, wrapLeaves(unlessPrecededByLate), wrapLeaves(allIfAnyIsLate), wrapLeaves(onlyIfAnotherStays), wrapLeaves(renewIfAtLogEnd))
+	return append(variants, wrapLeaves(unlessPrecededByLate), wrapLeaves(allIfAnyIsLate), wrapLeaves(onlyIfAnotherStays), wrapLeaves(markCaughtUpIfAtLogEnd))
 }
 
 // extraRemovals returns decoys that also remove a follower that is not late but meets some other

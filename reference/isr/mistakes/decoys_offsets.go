@@ -7,30 +7,30 @@ import (
 )
 
 // This file holds the decoys (wrong rules without a name; see decoys.go) for the high watermark
-// (HW), for offsets, and for accepting writes.
+// (HW), for offsets, and for accepting writes. Their constants are arbitrary.
 
 // wrongHWStatistics returns decoys that compute the HW as the second smallest, the median or the
 // mean of the LEOs instead of their minimum, over various groups of replicas.
 func wrongHWStatistics() []mutator {
 	groups := []func(i int, r *isr.Replica) bool{
-		func(_ int, r *isr.Replica) bool { return r.InISR },
-		func(int, *isr.Replica) bool { return true },
-		func(i int, _ *isr.Replica) bool { return i != isr.Leader },
-		func(i int, r *isr.Replica) bool { return i != isr.Leader && r.InISR },
-		func(i int, r *isr.Replica) bool { return r.InISR && r.LEO > 0 },
-		func(i int, r *isr.Replica) bool { return r.LEO > 0 },
+		func(_ int, r *isr.Replica) bool { return r.InISR },                    // the ISR
+		func(int, *isr.Replica) bool { return true },                           // all replicas
+		func(i int, _ *isr.Replica) bool { return i != isr.Leader },            // all followers
+		func(i int, r *isr.Replica) bool { return i != isr.Leader && r.InISR }, // the followers in the ISR
+		func(i int, r *isr.Replica) bool { return r.InISR && r.LEO > 0 },       // ISR members that have records
+		func(i int, r *isr.Replica) bool { return r.LEO > 0 },                  // replicas that have records
 	}
 	statistics := []func(leos []int64) int64{ // leos is sorted
-		func(leos []int64) int64 { return leos[min(1, len(leos)-1)] },
-		func(leos []int64) int64 { return leos[len(leos)/2] },
-		func(leos []int64) int64 { return leos[(len(leos)-1)/2] },
+		func(leos []int64) int64 { return leos[min(1, len(leos)-1)] }, // second smallest
+		func(leos []int64) int64 { return leos[len(leos)/2] },         // upper median
+		func(leos []int64) int64 { return leos[(len(leos)-1)/2] },     // lower median
 		func(leos []int64) (mean int64) { // each term is rounded down
 			for _, leo := range leos {
 				mean += leo / int64(len(leos))
 			}
 			return mean
 		},
-		func(leos []int64) int64 {
+		func(leos []int64) int64 { // mean
 			sum := int64(0)
 			for _, leo := range leos {
 				sum += leo
@@ -81,14 +81,15 @@ func conditionalHWs() []mutator {
 		variants = append(variants, wrapWatermark(func(_ *isr.Config, s *isr.State, hw int64) int64 { return min(hw, bound(s)) }))
 		variants = append(variants, wrapWatermark(func(_ *isr.Config, s *isr.State, hw int64) int64 { return max(hw, bound(s)) }))
 	}
+	const unusedTime = 0 // these conditions test only the log and the ISR
 	for _, holds := range withNegations(partitionConditions()) {
 		variants = append(variants, wrapWatermark(func(c *isr.Config, s *isr.State, hw int64) int64 {
-			if holds(c, s, isr.Leader, 0) {
+			if holds(c, s, isr.Leader, unusedTime) {
 				return hw
 			}
 			return s.HW
 		}), wrapWatermark(func(c *isr.Config, s *isr.State, hw int64) int64 {
-			if holds(c, s, isr.Leader, 0) {
+			if holds(c, s, isr.Leader, unusedTime) {
 				return hw
 			}
 			return s.LeaderLEO()

@@ -6,10 +6,11 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// highWatermark returns the mistakes about the high watermark (HW). After every command, the
-// correct rules raise it to the smallest log end offset (LEO) among the in-sync replicas (ISR).
-// This file holds those that compute another value; see also highwatermark_*.go. [Mistake] explains
-// the fields.
+// highWatermark returns the mistakes about the high watermark (HW). After every command, the correct
+// rules raise it to the smallest log end offset (LEO) among the in-sync replicas (ISR). This file
+// holds those that compute another value; see also highwatermark_*.go. In an entry (see [Mistake]),
+// Lesson means that the course lesson mentions the mistake, Seen estimates how common it is, and
+// Replaces names the field of isr.Rules that Apply sets.
 func highWatermark() []Mistake {
 	return []Mistake{
 		hwOverAllReplicas(),
@@ -22,7 +23,7 @@ func highWatermark() []Mistake {
 		hwNotOnFetch(),
 		hwOnlyAtStatus(),
 		hwOffByOne(),
-		hwSkipsUnseen(),
+		hwSkipsNeverFetched(),
 		hwFrozenBelowMinISR(),
 		hwWaitsForJoiners(),
 		hwOnlyAtFetch(),
@@ -61,7 +62,7 @@ func hwDecreases() Mistake {
 		Shows: "Broker 6 has all 4 records at t=10, then loses its tail and asks for offset 2 at t=20. At " +
 			"t=30 a right program prints HW=4; this one prints HW=2.",
 		Hint:     "A consumer has read record 3. What would you tell it when the HW goes back to 2?",
-		Replaces: "Advance",
+		Replaces: "Advance", // the rule that combines the old HW with the new minimum
 		Apply: func(r *isr.Rules) {
 			r.Advance = func(_, candidate int64) int64 {
 				return candidate

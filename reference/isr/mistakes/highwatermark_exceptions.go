@@ -3,8 +3,8 @@ package mistakes
 import "isrgrade/reference/isr"
 
 // This file holds the mistakes that add a special case to the high watermark (HW) or print a
-// different value.
-// An entry sets Bends if it wraps the current rule. [Mistake] explains the other fields.
+// different value. In an entry (see [Mistake]), Seen estimates how common the mistake is, and Bends
+// means that Apply wraps the rule named by Replaces.
 
 func hwOffByOne() Mistake {
 	return Mistake{
@@ -32,7 +32,7 @@ func hwOffByOne() Mistake {
 	}
 }
 
-func hwSkipsUnseen() Mistake {
+func hwSkipsNeverFetched() Mistake {
 	return Mistake{
 		ID: "hw-skips-unseen", Title: "followers that never fetched do not hold the high watermark",
 		Topic: HighWatermarkRule, Stage: "2-fetch", Seen: Seen{Implementations: 4, Notes: 2},

@@ -6,7 +6,8 @@ import (
 )
 
 // This file holds the mistakes about when the high watermark (HW) is raised. The correct rules raise
-// it in every command. [Mistake] explains the fields of an entry.
+// it in every command. In an entry (see [Mistake]), Seen estimates how common the mistake is, Parts
+// lists mistakes that together equal it, and Replaces names the field of isr.Rules that Apply sets.
 
 func hwNotOnShrink() Mistake {
 	return Mistake{

@@ -69,9 +69,10 @@ func (m Mistake) AllVariants() []Mistake {
 	return all
 }
 
-// Seen estimates how common a mistake is. The sources of the counts are not recorded, so the counts
-// are not evidence and no output shows them. The diagnosis uses the field Implementations to rank
-// hypotheses that match a program's output equally well. The field Notes is unused.
+// Seen estimates how common a mistake is. It holds two counts of sightings, in implementations and
+// in notes. Their sources are not recorded, so they are not evidence and no output shows them. The
+// diagnosis uses the field Implementations to rank hypotheses that match a program's output equally
+// well. The field Notes is unused.
 type Seen struct{ Implementations, Notes int }
 
 // String formats both counts for debugging. It returns "" if both are zero.

@@ -8,7 +8,8 @@ import (
 )
 
 // Model returns the model of the isr track, which combines the leader's state machine with this
-// catalogue.
+// catalogue. In the generic form of an entry, Words holds the metadata, Often the prior, OtherWays
+// the descriptions of the variants, and Altered versions of the mistake with other constants.
 func Model() *reference.Model {
 	all := All()
 	var catalogue []catalogueEntry
@@ -22,6 +23,8 @@ func Model() *reference.Model {
 			Apply: m.Apply, Variants: m.Variants, Altered: alteredVariants(m),
 		})
 	}
+	// These entries are never reported. Rewrites are other correct ways to write a rule. Decoys are
+	// wrong rules that keep a merely similar mistake from being named.
 	catalogue = slices.Concat(catalogue, unwrittenStages(), rewrites(), editDecoys(), decoys())
 	return reference.NewModel(isr.Grammar(), isr.NewValidator, isr.Machine(), catalogue, stepsField)
 }
@@ -42,8 +45,8 @@ func prior(m Mistake, all []Mistake) int {
 	return slices.Min(priors)
 }
 
-// unwrittenStages returns entries that model programs whose first stages are not written yet. They
-// are never reported as mistakes.
+// unwrittenStages returns entries that model programs whose first stages are not written yet. Each
+// has the id of its stage, and is marked Nameless so that it is never reported as a mistake.
 func unwrittenStages() []catalogueEntry {
 	unwritten := func(stage, field string, apply mutator) catalogueEntry {
 		return catalogueEntry{Words: reference.Metadata{ID: stage, Stage: stage, Replaces: field, Nameless: true}, Apply: apply}

@@ -3,8 +3,9 @@ package mistakes
 import "isrgrade/reference/isr"
 
 // logAndOffsets returns the mistakes about log end offsets (LEO). Under the correct rules, APPEND n
-// adds n to the leader's LEO, and a follower's LEO is the offset of its latest fetch.
-// An entry sets Bends if it wraps the current rule. [Mistake] explains the other fields.
+// adds n to the leader's LEO, and a follower's LEO is the offset of its latest fetch. In an entry
+// (see [Mistake]), Seen estimates how common the mistake is, and Bends means that Apply wraps the
+// rule named by Replaces.
 func logAndOffsets() []Mistake {
 	return []Mistake{
 		appendSetsLEO(),
@@ -112,7 +113,7 @@ func followerLEONeverBack() Mistake {
 		Replaces: "FollowerLEO", Bends: true,
 		Apply: keepLargestOffset,
 		Variants: []func(*isr.Rules){
-			func(r *isr.Rules) {
+			func(r *isr.Rules) { // the caught-up rule sees the largest offset too
 				original := r.CaughtUp
 				r.CaughtUp = func(s *isr.State, follower int, t, offset int64) int64 {
 					return original(s, follower, t, max(offset, s.Replicas[follower].LEO))
@@ -163,7 +164,7 @@ func offsetsIn32Bits() Mistake {
 		Shows: "APPEND 3000000000 at t=0. At t=10 a right program prints LEO=3000000000; this one prints " +
 			"LEO=-1294967296.",
 		Hint:     "How wide is the type that holds your offsets, in the parser too?",
-		Replaces: "Represent",
+		Replaces: "Represent", // the rule that converts an offset to the program's integer type
 		Apply: func(r *isr.Rules) {
 			r.Represent = func(offset int64) int64 {
 				return int64(int32(offset))

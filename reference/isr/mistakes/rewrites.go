@@ -11,7 +11,9 @@ import (
 
 // rewrites returns the equivalent rewrites: other correct ways to write the rules. Each relies on an
 // invariant of a correct program, so it changes the output only if a mistake breaks that invariant.
-// The diagnosis combines them with mistakes, and never reports them. Metadata.Spelling marks them.
+// The diagnosis combines them with mistakes, and never reports them. In an entry's metadata (the
+// field Words), Spelling marks a rewrite, and Bends one that wraps the rule in field instead of
+// replacing it.
 func rewrites() []catalogueEntry {
 	const wrapping, replacing = true, false
 	rewrite := func(id, field string, wraps bool, apply mutator) catalogueEntry {

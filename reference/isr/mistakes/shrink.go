@@ -7,8 +7,9 @@ import (
 
 // shrink returns the mistakes about removing followers from the in-sync replicas (ISR). Under the
 // correct rules, STATUS runs "the check", which removes every follower that is late: one that was
-// last caught up more than LAG_MAX ms ago. Some of the entries are in shrink_lag.go.
-// An entry sets Bends if it wraps the current rule. [Mistake] explains the other fields.
+// last caught up more than LAG_MAX ms ago. Some of the entries are in shrink_lag.go. In an entry
+// (see [Mistake]), Lesson means that the course lesson mentions the mistake, Seen estimates how
+// common it is, and Bends means that Apply wraps the rule named by Replaces.
 func shrink() []Mistake {
 	return []Mistake{
 		shrinkAtLimit(),
@@ -271,7 +272,7 @@ func leaderRemovedHWFrozen(r *isr.Rules) {
 // and puts it back into the ISR.
 func leaderFetchesByAppend(r *isr.Rules) {
 	leaderRemovedHWFrozen(r)
-	r.Steps.Append = steplist.InsertAfter(r.Steps.Append, isr.GrowLog, isr.RenewLeader)
+	r.Steps.Append = steplist.InsertAfter(r.Steps.Append, isr.GrowLog, isr.MarkLeaderCaughtUp)
 }
 
 // leaderCheckedToo applies the rule for removing followers to the leader as well. That rule exempts
@@ -310,7 +311,7 @@ func keepsMinISR() Mistake {
 			}
 		},
 		Variants: []func(*isr.Rules){
-			func(r *isr.Rules) {
+			func(r *isr.Rules) { // removes either all late followers or none
 				leaves := r.Leaves
 				r.Leaves = func(c *isr.Config, s *isr.State, replica int, t int64) bool {
 					staying := 0

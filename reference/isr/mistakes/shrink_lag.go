@@ -6,8 +6,9 @@ import (
 )
 
 // This file holds the mistakes that measure a follower's lag differently, or that remove late
-// followers at another command than STATUS. "The check" is the step that removes them.
-// An entry sets Bends if it wraps the current rule. [Mistake] explains the other fields.
+// followers at another command than STATUS. "The check" is the step that removes them. In an entry
+// (see [Mistake]), Seen estimates how common the mistake is, and Bends means that Apply wraps the
+// rule named by Replaces.
 
 func checkAtFetchOnly() Mistake {
 	return Mistake{
@@ -31,7 +32,7 @@ func checkAtFetchOnly() Mistake {
 				r.Steps.Status = steplist.Without(r.Steps.Status, isr.ShrinkISR)
 				r.Steps.Fetch = steplist.Prepend(r.Steps.Fetch, isr.ShrinkISR, isr.RaiseHW)
 			},
-			func(r *isr.Rules) {
+			func(r *isr.Rules) { // checks only the follower that fetched
 				r.Steps.Status = steplist.Without(r.Steps.Status, isr.ShrinkISR)
 				r.Steps.Fetch = steplist.Append(r.Steps.Fetch, isr.ExpelFetcher, isr.RaiseHW)
 				r.Expels = func(c *isr.Config, s *isr.State, follower int, t int64) bool {
@@ -133,7 +134,7 @@ func lagByRecordAge() Mistake {
 		Hint:     "Nothing is appended for an hour and a follower dies. When does your program find out?",
 		Replaces: "Leaves",
 		Apply: func(r *isr.Rules) {
-			r.Steps.Append = steplist.Append(r.Steps.Append, isr.NoteAppend)
+			r.Steps.Append = steplist.Append(r.Steps.Append, isr.NoteAppend) // records the APPEND in s.Appended
 			r.Leaves = func(c *isr.Config, s *isr.State, replica int, t int64) bool {
 				for _, batch := range s.Appended {
 					if batch.End > s.Replicas[replica].LEO {
@@ -160,7 +161,7 @@ func neverCaughtUpExempt() Mistake {
 		Hint:     "A follower fetches for an hour and never catches up. From which time do you measure its lag?",
 		Replaces: "Leaves", Bends: true,
 		Apply: func(r *isr.Rules) {
-			r.Steps.Fetch = steplist.Prepend(r.Steps.Fetch, isr.NoteCredit)
+			r.Steps.Fetch = steplist.Prepend(r.Steps.Fetch, isr.NoteCredit) // sets Credited once the follower is caught up
 			leaves := r.Leaves
 			r.Leaves = func(c *isr.Config, s *isr.State, replica int, t int64) bool {
 				return s.Replicas[replica].Credited && leaves(c, s, replica, t)

@@ -7,7 +7,8 @@ import (
 
 // startAndMinISR returns the mistakes about the initial state, in which every replica should be in
 // the set of in-sync replicas (ISR), and about accepting writes, which needs at least MIN_ISR of
-// them. [Mistake] explains the fields of an entry.
+// them. In an entry (see [Mistake]), Seen estimates how common the mistake is, and Replaces names
+// the field of isr.Rules that Apply sets.
 func startAndMinISR() []Mistake {
 	return []Mistake{
 		isrStartsWithLeader(),
@@ -122,7 +123,7 @@ func memberAtFirstFetch() Mistake {
 		Replaces: "Start",
 		Apply: func(r *isr.Rules) {
 			r.Start = startWithLeaderOnly(r.Start)
-			r.Steps.Fetch = steplist.Prepend(r.Steps.Fetch, isr.AdmitNewcomer)
+			r.Steps.Fetch = steplist.Prepend(r.Steps.Fetch, isr.AdmitNewcomer) // adds a follower at its first fetch
 		},
 	}
 }

@@ -5,22 +5,24 @@ import (
 	"isrgrade/reference/produce"
 )
 
-// afterAppend returns the mistakes about a request whose records are appended, but whose ISR
-// shrinks below MIN_ISR while it waits. It should get NOT_ENOUGH_REPLICAS_AFTER_APPEND once the
-// high watermark (HW) passes its records.
+// afterAppend returns the mistakes about a request whose records are appended, but whose ISR shrinks
+// below MIN_ISR while it waits. It should get NOT_ENOUGH_REPLICAS_AFTER_APPEND once the high
+// watermark (HW) passes its records, that is, reaches Producer.Need. In an entry, Words holds the
+// texts, Seen says where the mistake has occurred, and Replaces names the field of produce.Rules
+// that Apply sets.
 func afterAppend() []Mistake {
 	return []Mistake{
-		afterAppendUnknown(),
+		afterAppendUnchecked(),
 		afterAppendAtOnce(),
 		afterAppendWaits(),
-		afterAppendBeforeName(),
+		afterAppendWrongError(),
 		afterAppendNoOffset(),
 		afterAppendUndone(),
 		hwFrozenBelowMinISR(),
 	}
 }
 
-func afterAppendUnknown() Mistake {
+func afterAppendUnchecked() Mistake {
 	return Mistake{
 		Words: metadata{
 			ID: "after-append-unknown", Title: "the ISR is not counted again when the HW passes the records",
@@ -55,7 +57,7 @@ func afterAppendAtOnce() Mistake {
 			Shows: "LAG_MAX 500, MIN_ISR 3, REPLICAS 5 6 7. PRODUCE 1 acks all at t=0; broker 7 leaves at t=501 and broker 6 " +
 				"has nothing yet. A right program lets it wait; this one prints ERROR=NOT_ENOUGH_REPLICAS_AFTER_APPEND.",
 			Hint:     "Two questions: has the high watermark passed, and is the ISR large enough. Which one comes first?",
-			Replaces: "Reached",
+			Replaces: "Reached", // whether a producer can stop waiting
 		},
 		Apply: apply, Variants: []func(*produce.Rules){ifHWRose},
 	}
@@ -84,7 +86,7 @@ func afterAppendWaits() Mistake {
 	}
 }
 
-func afterAppendBeforeName() Mistake {
+func afterAppendWrongError() Mistake {
 	return Mistake{
 		Words: metadata{
 			ID: "after-append-before-name", Title: "the error after the append is NOT_ENOUGH_REPLICAS",
@@ -177,7 +179,7 @@ func hwFrozenBelowMinISR() Mistake {
 			Shows: "LAG_MAX 500, MIN_ISR 2. APPEND 1 at t=0, no fetch. STATUS at t=501: a right program prints LEO=1 HW=1; " +
 				"this one prints LEO=1 HW=0.",
 			Hint:     "Find the sentences of the lesson that define the HW. Do they mention min.insync.replicas?",
-			Replaces: "Lesson",
+			Replaces: "Lesson", // the rules of the isr track
 		},
 		Apply: func(r *produce.Rules) {
 			original := r.Lesson.HighWatermark

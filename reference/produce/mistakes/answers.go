@@ -3,7 +3,8 @@ package mistakes
 import "isrgrade/reference/produce"
 
 // answers returns the mistakes about which PRODUCE requests are answered at once, and which offset
-// the answer reports.
+// the answer reports. In an entry, Words holds the texts, Seen says where the mistake has occurred,
+// and Replaces names the field of produce.Rules that Apply sets.
 func answers() []Mistake {
 	return []Mistake{
 		acksZeroAnswered(),
@@ -27,7 +28,7 @@ func acksZeroAnswered() Mistake {
 			Shows: "PRODUCE 1 acks 0 at t=0. A right program prints nothing; this one prints " +
 				"t=0 PRODUCE=1 ERROR=NONE OFFSET=0.",
 			Hint:     "A producer has said that it wants no answer. Who would read one?",
-			Replaces: "Answered",
+			Replaces: "Answered", // whether a request with these acks ever gets an answer
 		},
 		Apply: func(r *produce.Rules) { r.Answered = func(produce.Acks) bool { return true } },
 	}
@@ -64,7 +65,7 @@ func offsetIsLast() Mistake {
 			Shows: "PRODUCE 1 acks 1 records 3 into an empty log at t=0. A right program prints " +
 				"t=0 PRODUCE=1 ERROR=NONE OFFSET=0; this one prints OFFSET=2.",
 			Hint:     "Send a request with several records into an empty log. Which offset did its first record get?",
-			Replaces: "Base",
+			Replaces: "Base", // the offset to report for n records appended at leo
 		},
 		Apply: func(r *produce.Rules) { r.Base = func(leo, n int64) int64 { return leo + n - 1 } },
 	}

@@ -5,8 +5,10 @@ import (
 	"isrgrade/reference/produce"
 )
 
-// atStatus returns the mistakes that show when STATUS removes a late follower from the ISR. The
-// high watermark (HW) may then jump, and the requests that waited for it should be answered.
+// atStatus returns the mistakes that show when STATUS removes a late follower from the ISR. The high
+// watermark (HW) may then jump, and the requests that waited for it should be answered. A producer
+// waits for the HW in its field Need. In an entry, Words holds the texts, Seen says where the
+// mistake has occurred, and Replaces names the field of produce.Rules that Apply sets.
 func atStatus() []Mistake {
 	return []Mistake{
 		answersNotAtStatus(),
@@ -88,7 +90,7 @@ func acksAllEveryReplica() Mistake {
 			Shows: "LAG_MAX 500. PRODUCE 1 acks all at t=0, broker 6 is dead. STATUS at t=501 drops it: a right " +
 				"program prints t=501 PRODUCE=1 ERROR=NONE OFFSET=0; this one waits forever.",
 			Hint:     "A broker fails permanently. How long do your producers wait?",
-			Replaces: "Reached",
+			Replaces: "Reached", // whether a producer can stop waiting
 		},
 		Apply: apply, Variants: []func(*produce.Rules){ifHWRose},
 	}
@@ -96,7 +98,7 @@ func acksAllEveryReplica() Mistake {
 
 func acksAllISRAtArrival() Mistake {
 	apply, ifHWRose := answeredWhen(func(_ *produce.Config, s *produce.State, p *produce.Producer) bool {
-		if p.Members == nil {
+		if p.Members == nil { // the first call is at its arrival
 			p.Members = isrFlags(s)
 		}
 		return countReplicas(s, func(i int) bool { return p.Members[i] && s.Replicas[i].LEO < p.Need }) == 0

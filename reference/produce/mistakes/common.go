@@ -7,8 +7,9 @@ import (
 	"isrgrade/reference/produce"
 )
 
-// moveBeforeOrDrop moves action to directly before the step mark. Unlike steplist.MoveBefore, it
-// drops action if mark is not in the list, which happens when another mistake has removed mark.
+// moveBeforeOrDrop edits the steps of a command. It moves action to directly before the step mark.
+// Unlike steplist.MoveBefore, it drops action if mark is not in the list, which happens when another
+// mistake has removed mark.
 func moveBeforeOrDrop(steps []produce.Action, action, mark produce.Action) []produce.Action {
 	if !slices.Contains(steps, action) {
 		return steps
@@ -26,8 +27,8 @@ func editEachCommand(steps *produce.Steps, edit func([]produce.Action) []produce
 }
 
 // checkOnlyIfHWRose changes the rules to check waiting requests only after the HW has risen, as
-// Kafka does. This does not affect the output of a correct program, but it does affect the output
-// of some mistakes.
+// Kafka does. Rules.Looks decides whether to check them. This does not affect the output of a
+// correct program, but it does affect the output of some mistakes.
 func checkOnlyIfHWRose(r *produce.Rules) { r.Looks = func(rose bool) bool { return rose } }
 
 // compose returns one function that applies all the given changes to the rules, in order.
@@ -50,7 +51,7 @@ func countReplicas(s *produce.State, match func(replica int) bool) int {
 	return n
 }
 
-// replicasWithRecords counts the replicas that have a producer's records.
+// replicasWithRecords counts the replicas that have a producer's records, which end at p.Need.
 func replicasWithRecords(s *produce.State, p *produce.Producer) int {
 	return countReplicas(s, func(i int) bool { return s.Replicas[i].LEO >= p.Need })
 }

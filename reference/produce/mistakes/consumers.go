@@ -6,7 +6,9 @@ import (
 )
 
 // consumers returns the mistakes about CONSUME. A consumer should wait until at least min records
-// are below the high watermark (HW), or until its wait ends.
+// are below the high watermark (HW), or until its wait ends. In an entry, Words holds the texts,
+// Seen says where the mistake has occurred, and Replaces names the field of produce.Rules that Apply
+// sets.
 func consumers() []Mistake {
 	return []Mistake{
 		consumeToLEO(),
@@ -37,7 +39,7 @@ func consumeToLEO() Mistake {
 			Shows: "APPEND 3 at t=0, no fetch, CONSUME 1 offset 0 min 1 wait 100 at t=10. A right program lets it wait; " +
 				"this one prints t=10 CONSUME=1 ERROR=NONE OFFSET=0 RECORDS=3.",
 			Hint:     "A consumer reads a record, and then the leader dies. Is the record still there?",
-			Replaces: "Readable",
+			Replaces: "Readable", // the offset up to which consumers read
 		},
 		Apply: func(r *produce.Rules) { r.Readable = (*produce.State).LeaderLEO },
 		Variants: []func(*produce.Rules){
@@ -68,7 +70,7 @@ func consumeMinIgnored() Mistake {
 			Shows: "CONSUME 1 offset 0 min 1 wait 100 at t=0, with an empty log. A right program lets it wait; this one prints " +
 				"t=0 CONSUME=1 ERROR=NONE OFFSET=0 RECORDS=0.",
 			Hint:     "What will a consumer do right after each empty answer?",
-			Replaces: "Enough",
+			Replaces: "Enough", // whether a consumer can stop waiting
 		},
 		Apply: func(r *produce.Rules) {
 			r.Enough = func(*produce.State, int64, *produce.Consumer) bool { return true }
@@ -166,11 +168,11 @@ func consumeFrozen() Mistake {
 			Shows: "CONSUME 1 offset 0 min 1 wait 100 at t=0, then APPEND 1, and broker 6 fetches it at t=10. A right program " +
 				"prints RECORDS=1; this one prints t=10 CONSUME=1 ERROR=NONE OFFSET=0 RECORDS=0.",
 			Hint:     "What has the consumer been waiting for?",
-			Replaces: "Served",
+			Replaces: "Served", // the number of records that a consumer gets
 		},
 		Apply: func(r *produce.Rules) {
 			r.Served = func(readable int64, consumer *produce.Consumer) int64 {
-				if consumer.Readable == produce.Unset {
+				if consumer.Readable == produce.Unset { // the first call is at its arrival
 					consumer.Readable = readable
 				}
 				return available(consumer.Readable, consumer)
@@ -190,7 +192,7 @@ func consumeLateEmpty() Mistake {
 			Shows: "One record below the HW. CONSUME 1 offset 0 min 2 wait 100 at t=20, STATUS at t=200. A right program prints " +
 				"t=120 CONSUME=1 ERROR=NONE OFFSET=0 RECORDS=1; this one prints RECORDS=0.",
 			Hint:     "There are fewer records than the consumer asked for. Can it still use them?",
-			Replaces: "AtEndOfWait",
+			Replaces: "AtEndOfWait", // at the deadline: the number of records, and whether to answer
 		},
 		Apply: func(r *produce.Rules) { r.AtEndOfWait = func(int64) (int64, bool) { return 0, true } },
 	}
@@ -243,7 +245,7 @@ func consumeInLine() Mistake {
 			Shows: "CONSUME 1 min 2 and CONSUME 2 min 1, both offset 0, at t=0. APPEND 1, and broker 6 fetches it at t=10. A right " +
 				"program prints t=10 CONSUME=2 ERROR=NONE OFFSET=0 RECORDS=1; this one prints nothing.",
 			Hint:     "The first consumer needs ten records and the second needs one. One is available. Which can be answered?",
-			Replaces: "ConsumersTurn",
+			Replaces: "ConsumersTurn", // which waiting consumers to answer, in order
 		},
 		Apply: apply, Variants: []func(*produce.Rules){compose(apply, checkOnlyIfHWRose)},
 	}

@@ -20,7 +20,8 @@ import (
 // mutator changes a set of rules in place.
 type mutator = func(*produce.Rules)
 
-// replacingDecoy returns a decoy whose variants replace the named field of the rules.
+// replacingDecoy returns a decoy whose variants replace the named field of the rules. In its
+// metadata (Words), Nameless means that it is never reported, and Unlisted that it is a decoy.
 func replacingDecoy(field string, variants []mutator) Mistake {
 	return Mistake{Words: metadata{Replaces: field, Nameless: true, Unlisted: true}, Apply: variants[0], Variants: variants[1:]}
 }
@@ -29,13 +30,13 @@ func replacingDecoy(field string, variants []mutator) Mistake {
 // combined with a mistake that replaces that rule.
 func wrappingDecoy(field string, variants []mutator) Mistake {
 	entry := replacingDecoy(field, variants)
-	entry.Bends = true
+	entry.Bends = true // it wraps the rule
 	return entry
 }
 
 func decoys() []Mistake {
 	return slices.Concat([]Mistake{
-		wrappingDecoy("Lesson", isrMistakes()),
+		wrappingDecoy("Lesson", isrMistakes()), // Lesson holds the rules of the isr track
 		replacingDecoy("Base", wrongBaseOffsets()),
 		replacingDecoy("Need", wrongRequiredOffsets()),
 		replacingDecoy("Refuses", reference.Except(wrongRefusals(), 0, 1, 7)),
@@ -52,7 +53,8 @@ func decoys() []Mistake {
 }
 
 // isrMistakes returns the isr track's mistakes for use as decoys in this track. It omits the ones
-// listed below, and those that change isr.Rules.Steps, which this track does not use.
+// listed below, and those that change isr.Rules.Steps, which this track does not use. It adds one
+// that doubles LAG_MAX.
 func isrMistakes() []mutator {
 	omitted := []string{
 		"never-shrinks", "lag-in-time-and-records/2", "lag-by-record-age", "never-caught-up-exempt",
@@ -64,7 +66,7 @@ func isrMistakes() []mutator {
 			continue
 		}
 		for _, variant := range m.AllVariants() {
-			if !slices.Contains(omitted, reference.NameOf(variant.ID, variant.Way)) {
+			if !slices.Contains(omitted, reference.NameOf(variant.ID, variant.Way)) { // Way is the variant's number
 				variants = append(variants, func(r *produce.Rules) { variant.Apply(&r.Lesson) })
 			}
 		}
@@ -181,10 +183,10 @@ func errorBelow(bound sizeBound, err produce.Error) func(*produce.Config, *produ
 }
 
 // wrongQuorums returns decoys that vary which replicas must have a producer's records before it is
-// answered, and how many of them.
+// answered, and how many of them. The records end at the offset p.Need.
 func wrongQuorums() []mutator {
 	var variants []mutator
-	for _, votes := range []func(s *produce.State, i int) bool{
+	for _, isVoter := range []func(s *produce.State, i int) bool{
 		func(s *produce.State, i int) bool { return s.Replicas[i].InISR },
 		func(*produce.State, int) bool { return true },
 		func(s *produce.State, i int) bool { return i != produce.Leader && s.Replicas[i].InISR },
@@ -203,14 +205,15 @@ func wrongQuorums() []mutator {
 		} {
 			variants = append(variants, func(r *produce.Rules) {
 				r.Reached = func(c *produce.Config, s *produce.State, p *produce.Producer) bool {
-					total := countReplicas(s, func(i int) bool { return votes(s, i) })
-					have := countReplicas(s, func(i int) bool { return votes(s, i) && s.Replicas[i].LEO >= p.Need })
+					total := countReplicas(s, func(i int) bool { return isVoter(s, i) })
+					have := countReplicas(s, func(i int) bool { return isVoter(s, i) && s.Replicas[i].LEO >= p.Need })
 					return enough(c, have, total)
 				}
 			})
 		}
 	}
-	return append(variants, waitForOneReplica(1), waitForOneReplica(-1))
+	const firstFollower, lastReplica = 1, -1
+	return append(variants, waitForOneReplica(firstFollower), waitForOneReplica(lastReplica))
 }
 
 // waitForOneReplica returns a decoy that answers a producer as soon as one particular replica has

@@ -8,9 +8,10 @@ import (
 	"isrgrade/reference/produce"
 )
 
-// This file holds the decoys (wrong rules without a name; see decoys.go) for when and in which
-// order requests are answered, for timeouts, and for consumers. The calls to reference.Except drop,
-// by index, the variants that print the same as a correct program or a catalogued mistake.
+// This file holds the decoys (wrong rules without a name; see decoys.go) for when and in which order
+// requests are answered, for timeouts, and for consumers. The calls to reference.Except drop, by
+// index, the variants that print the same as a correct program or a catalogued mistake. The
+// constants in the wrong rules are arbitrary.
 
 // extraWaitConditions returns decoys that combine Rules.Reached, which decides whether a producer
 // can stop waiting, with another condition, using either && or ||.
@@ -25,7 +26,7 @@ func extraWaitConditions() []mutator {
 		func(c *produce.Config, s *produce.State, _ *produce.Producer) bool { return s.ISRSize() >= c.MinISR },
 		func(c *produce.Config, s *produce.State, _ *produce.Producer) bool { return s.ISRSize() < c.MinISR },
 		func(_ *produce.Config, s *produce.State, _ *produce.Producer) bool { return s.HW == s.LeaderLEO() },
-		func(_ *produce.Config, s *produce.State, p *produce.Producer) bool { return s.HW > p.Base },
+		func(_ *produce.Config, s *produce.State, p *produce.Producer) bool { return s.HW > p.Base }, // past its first record
 	} {
 		for _, useAnd := range []bool{true, false} {
 			variants = append(variants, func(r *produce.Rules) {
@@ -67,6 +68,8 @@ func wrongAnswerOrders(field func(*produce.Rules) *orderRule) []mutator {
 }
 
 // timeDecoys returns the decoys for deadlines, and for the error and the offset in an answer.
+// Rules.Due reports whether a deadline has passed, and Rules.Earlier which of two requests expires
+// first.
 func timeDecoys() []Mistake {
 	var deadlines, dueTests, expiryTimes []mutator
 	for _, adjust := range []func(timeout int64) int64{
@@ -159,7 +162,9 @@ func wrongTimeoutErrors() []mutator {
 	return variants
 }
 
-// consumerDecoys returns the decoys for what consumers read and when, and those for RESIGN.
+// consumerDecoys returns the decoys for RESIGN and for consumers: up to which offset they read
+// (Readable), when they stop waiting (Enough), how many records they get (Served), and how many at
+// their deadline, and whether they are answered then (AtEndOfWait).
 func consumerDecoys() []Mistake {
 	var readLimits, enough, served []mutator
 	for _, limit := range []func(s *produce.State) int64{

@@ -6,7 +6,9 @@ import (
 )
 
 // minISR returns the mistakes about refusing a PRODUCE. A request with acks all should be refused,
-// and not appended, while the ISR has fewer than MIN_ISR members.
+// and not appended, while the ISR has fewer than MIN_ISR members. In an entry, Words holds the
+// texts, Seen says where the mistake has occurred, and Replaces names the field of produce.Rules
+// that Apply sets.
 func minISR() []Mistake {
 	return []Mistake{
 		minISRUnchecked(),
@@ -36,7 +38,7 @@ func minISRUnchecked() Mistake {
 		},
 		Apply: apply,
 		Variants: []func(*produce.Rules){
-			compose(apply, func(r *produce.Rules) { r.ErrorAtOnce = r.ErrorAtHW }),
+			compose(apply, func(r *produce.Rules) { r.ErrorAtOnce = r.ErrorAtHW }), // checks the ISR after the append instead
 		},
 	}
 }
@@ -83,7 +85,7 @@ func minISRStrict() Mistake {
 			return produce.None
 		}
 	}
-	strictInStatus := func(r *produce.Rules) {
+	strictInStatus := func(r *produce.Rules) { // Lesson holds the rules of the isr track
 		r.Lesson.AcceptsWrites = func(c *produce.Config, isrSize int) bool { return isrSize > c.MinISR }
 	}
 	return Mistake{

@@ -11,8 +11,9 @@ import (
 // indices of the waiting requests to answer now, given which of them are ready.
 type orderRule = func(order []int, ready []bool) []int
 
-// answerOrder returns the mistakes about when waiting requests are checked, and in which
-// order.
+// answerOrder returns the mistakes about when waiting requests are checked, and in which order. The
+// steps WakeProducers and WakeConsumers do the checking. In an entry, Words holds the texts, and
+// Replaces names the field of produce.Rules that Apply sets.
 func answerOrder() []Mistake {
 	return []Mistake{oneAnswerPerCommand(), newestFirst(), answersAtStatusOnly()}
 }

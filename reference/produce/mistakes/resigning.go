@@ -6,7 +6,9 @@ import (
 )
 
 // resigning returns the mistakes about RESIGN, after which the broker is no longer the leader. It
-// should answer all waiting and all later requests with NOT_LEADER_OR_FOLLOWER.
+// should answer all waiting and all later requests with NOT_LEADER_OR_FOLLOWER. In an entry, Words
+// holds the texts, Seen says where the mistake has occurred, and Replaces names the field of
+// produce.Rules that Apply sets.
 func resigning() []Mistake {
 	return []Mistake{
 		resignForgets(),
@@ -120,7 +122,7 @@ func resignAccepts() Mistake {
 			Shows: "RESIGN at t=0, PRODUCE 1 acks 1 at t=10. A right program prints t=10 PRODUCE=1 " +
 				"ERROR=NOT_LEADER_OR_FOLLOWER OFFSET=-1; this one prints ERROR=NONE OFFSET=0.",
 			Hint:     "Two brokers append to the same partition. What happens to the log?",
-			Replaces: "TurnsAway",
+			Replaces: "TurnsAway", // whether requests are rejected because the broker no longer leads
 		},
 		Apply: apply,
 		Variants: []func(*produce.Rules){
@@ -140,7 +142,7 @@ func resignClosesNothing() Mistake {
 			Shows: "RESIGN at t=0, PRODUCE 1 acks 0 at t=10. A right program prints t=10 CLOSED=1; this one prints nothing " +
 				"at t=10.",
 			Hint:     "This producer reads no answers. How else can a broker signal an error?",
-			Replaces: "Closes",
+			Replaces: "Closes", // whether a rejected acks 0 request has its connection closed
 		},
 		Apply: func(r *produce.Rules) { r.Closes = func() bool { return false } },
 	}

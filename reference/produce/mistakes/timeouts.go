@@ -6,7 +6,9 @@ import (
 )
 
 // timeouts returns the mistakes about deadlines. A waiting request should be answered at its
-// deadline, before any command with that or a later time runs.
+// deadline, before any command with that or a later time runs. The step Expire does that. In an
+// entry, Words holds the texts, Seen says where the mistake has occurred, and Replaces names the
+// field of produce.Rules that Apply sets.
 func timeouts() []Mistake {
 	return []Mistake{
 		noTimeout(),
@@ -24,8 +26,9 @@ func timeouts() []Mistake {
 	}
 }
 
-// zeroExpiresAtOnce makes a request with a timeout of 0 expire immediately, whatever the other
-// rules for deadlines say. Most programs have such a special case.
+// zeroExpiresAtOnce makes a request with a timeout of 0 expire immediately, whatever the other rules
+// for deadlines say. Most programs have such a special case. Rules.Due reports whether a deadline
+// has passed, and Rules.ExpiryTime returns the time printed in the answer.
 func zeroExpiresAtOnce(r *produce.Rules) {
 	deadline, due := r.Deadline, r.Due
 	r.Deadline = func(arrival, timeout int64) int64 {
@@ -158,7 +161,7 @@ func timeoutByArrival() Mistake {
 			Shows: "PRODUCE 1 timeout 100 and PRODUCE 2 timeout 50, both acks all, at t=0. STATUS at t=200. A right program " +
 				"prints t=50 PRODUCE=2 first; this one begins with t=100 PRODUCE=1 ERROR=REQUEST_TIMED_OUT OFFSET=0.",
 			Hint:     "Look at the times at the beginning of your lines. Do they ever go back?",
-			Replaces: "Earlier",
+			Replaces: "Earlier", // which of two requests expires first
 		},
 		Apply: func(r *produce.Rules) {
 			r.Earlier = func(a, b produce.Timer) bool { return a.Arrival < b.Arrival }

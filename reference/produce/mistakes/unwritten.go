@@ -5,8 +5,9 @@ import (
 	"isrgrade/reference/produce"
 )
 
-// unwrittenStages returns entries that model programs in which a stage is not written yet, such as
-// the starter programs. These entries are never reported as mistakes. A program that began as a
+// unwrittenStages returns entries that model programs in which a stage of the exercise is not
+// written yet, such as the starter programs. Each entry's metadata (Words) has the id of its stage,
+// and is marked Nameless so that it is never reported as a mistake. A program that began as a
 // solution of the isr track lacks the same stages in a different way, which some of the named
 // mistakes describe.
 func unwrittenStages() []Mistake {
@@ -20,19 +21,19 @@ func unwrittenStages() []Mistake {
 		unwritten("3-shrink", func(r *produce.Rules) { removeStep(&r.Steps, produce.ShrinkISR) }),
 		unwritten("4-min-isr", func(r *produce.Rules) {
 			removeStep(&r.Steps, produce.RefuseBelowMin)
-			r.Lesson.AcceptsWrites = func(*produce.Config, int) bool { return true }
+			r.Lesson.AcceptsWrites = func(*produce.Config, int) bool { return true } // Lesson holds the isr track's rules
 		}),
 		unwritten("7-consume",
 			func(r *produce.Rules) { r.Steps.Consume = nil },
 			// If the student has already implemented RESIGN, the program handles CONSUME only by
 			// rejecting it after a RESIGN.
-			func(r *produce.Rules) { r.Steps.Consume = []produce.Action{produce.TurnAway} },
+			func(r *produce.Rules) { r.Steps.Consume = []produce.Action{produce.RejectIfNotLeader} },
 		),
 		unwritten("8-resign", func(r *produce.Rules) { r.Steps.Resign = nil }),
 	}
 }
 
-// removeStep removes an action from every command.
+// removeStep removes an action, which is one step of a command, from every command.
 func removeStep(steps *produce.Steps, action produce.Action) {
 	without := func(list []produce.Action) []produce.Action { return steplist.Without(list, action) }
 	steps.Before, steps.After = without(steps.Before), without(steps.After)

@@ -7,7 +7,9 @@ import (
 )
 
 // waiting returns the mistakes about acks all. Such a request should wait until the high watermark
-// (HW) reaches Producer.Need, the offset after its last record.
+// (HW) reaches Producer.Need, the offset after its last record. In an entry, Words holds the texts,
+// Seen says where the mistake has occurred, and Replaces names the field of produce.Rules that Apply
+// sets.
 func waiting() []Mistake {
 	return slices.Concat(whichReplicas(), requiredOffset(), answerOrder())
 }

@@ -9,10 +9,11 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// This file generates the edits that get one assignment wrong, such as storing the HW instead of the
-// fetch offset in the follower's LEO. correctAssignments lists the assignments of the correct rules.
-// For each of them it generates the versions with another value, another target or another operator.
-// The operands are defined in variables.go, and program.go runs the edited rules.
+// This file generates the edits (small changes to the correct rules) that get one assignment wrong,
+// such as storing the HW instead of the fetch offset in the follower's LEO. For each of
+// correctAssignments it generates the versions with another value, another target or another
+// operator. The operands are defined in variables.go: a term is a variable plus a constant.
+// program.go interprets the edited rules.
 
 // assignOp is how an assignment combines the target's old value with the new value.
 type assignOp uint8
@@ -43,7 +44,7 @@ type assignment struct {
 	target variable
 	op     assignOp
 	value  term
-	when   placement // changed only by moveEdit
+	when   placement // where in a FETCH it runs; changed only by moveEdit
 }
 
 // perform evaluates the value in env. It stores the result in the leader's state or in follower,
@@ -69,7 +70,9 @@ func (a assignment) pastTense() string {
 type assignmentSite int
 
 const (
-	// The outcomes of the caught-up rule, which updates a fetching follower's lastCaughtUpTime.
+	// The outcomes of the caught-up rule, which updates a fetching follower's lastCaughtUpTime. Its
+	// first branch applies if the follower is caught up now, and its second if it was caught up at
+	// its previous fetch.
 	storeInFirstBranch assignmentSite = iota
 	storeInSecondBranch
 	storeInNeitherBranch
@@ -132,7 +135,7 @@ func (e assignmentEdit) describe() reference.Edit {
 	d.Should = fmt.Sprintf("It should %s.", correct.infinitive())
 	if e.wrong.op == opSkip {
 		d.Does = fmt.Sprintf("%s it did not change %s", site.where, correct.target)
-		d.MayBeCopy = e.site == storeFollowerLEO
+		d.MayBeCopy = e.site == storeFollowerLEO // the program may have updated a copy of the follower
 		return d
 	}
 	d.Does = fmt.Sprintf("%s it %s", site.where, e.wrong.pastTense())
@@ -225,7 +228,7 @@ func swapEdit() edit {
 		Should: "It should store them the other way round.",
 		Prior:  priorPlausible,
 	}
-	return explicitEdit{"Remember", description, func(r *isr.Rules) {
+	return explicitEdit{rulesField: "Remember", description: description, change: func(r *isr.Rules) {
 		assignmentEdit{storeLastFetchLEO, assignment{target: lastFetchLeaderLEO, op: opSet, value: termOf(now)}}.apply(r)
 		assignmentEdit{storeLastFetchTime, assignment{target: lastFetchTime, op: opSet, value: termOf(leaderLEO)}}.apply(r)
 	}}

@@ -8,11 +8,12 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// This file generates the edits that get one comparison wrong, such as ">" for ">=" in the test that
-// lets a follower rejoin the ISR. The correct rules make five comparisons, which correctComparisons
-// lists. For each of them it generates the versions with another operator (relational operator
-// replacement, in the terms of mutation testing), with a bound that is off by one, or with another
-// operand. The operands are defined in variables.go, and program.go runs the edited rules.
+// This file generates the edits (small changes to the correct rules) that get one comparison wrong,
+// such as ">" for ">=" in the test that lets a follower rejoin the ISR. The correct rules make five
+// comparisons, which correctComparisons lists. For each of them it generates the versions with
+// another operator (relational operator replacement, in the terms of mutation testing), with a bound
+// that is off by one, or with another operand. The operands are defined in variables.go, and
+// program.go interprets the edited rules.
 
 // operator is a relational operator. The operators never and always ignore their operands.
 type operator uint8
@@ -32,16 +33,16 @@ func (o operator) String() string {
 	return [...]string{never: "", less: "<", equal: "==", lessOrEqual: "<=", greater: ">", notEqual: "!=", greaterOrEqual: ">=", always: ""}[o]
 }
 
-// comparison represents the expression "left - minus operator right", such as "now -
-// lastCaughtUpTime > LAG_MAX". If nothing is subtracted, minus is the variable zero.
+// comparison represents the expression "left - subtrahend operator right", such as "now -
+// lastCaughtUpTime > LAG_MAX". If nothing is subtracted, subtrahend is the variable zero.
 type comparison struct {
-	left, minus variable
-	operator    operator
-	right       term
+	left, subtrahend variable
+	operator         operator
+	right            term
 }
 
 func (c comparison) holds(env *scope) bool {
-	left, right := env.lookup(c.left)-env.lookup(c.minus), env.eval(c.right)
+	left, right := env.lookup(c.left)-env.lookup(c.subtrahend), env.eval(c.right)
 	switch c.operator {
 	case less:
 		return left < right
@@ -60,15 +61,15 @@ func (c comparison) holds(env *scope) bool {
 }
 
 func (c comparison) String() string {
-	if c.minus != zero {
-		return fmt.Sprintf("%s - %s %s %s", c.left, c.minus, c.operator, c.right)
+	if c.subtrahend != zero {
+		return fmt.Sprintf("%s - %s %s %s", c.left, c.subtrahend, c.operator, c.right)
 	}
 	return fmt.Sprintf("%s %s %s", c.left, c.operator, c.right)
 }
 
 // isTrivial reports whether c compares a variable with itself or subtracts one from itself.
 func (c comparison) isTrivial() bool {
-	return c.right == termOf(c.left) || c.minus != zero && c.minus == c.left
+	return c.right == termOf(c.left) || c.subtrahend != zero && c.subtrahend == c.left
 }
 
 // isUnnatural reports whether c involves a constant, or compares a time with something that is not
@@ -94,7 +95,7 @@ var correctComparisons = [numComparisonSites]comparison{
 	firstBranchTest:  {left: fetchOffset, operator: greaterOrEqual, right: termOf(leaderLEO)},
 	secondBranchTest: {left: fetchOffset, operator: greaterOrEqual, right: termOf(lastFetchLeaderLEO)},
 	joinTest:         {left: followerLEO, operator: greaterOrEqual, right: termOf(highWatermark)},
-	shrinkTest:       {left: now, minus: lastCaughtUpTime, operator: greater, right: termOf(lagMax)},
+	shrinkTest:       {left: now, subtrahend: lastCaughtUpTime, operator: greater, right: termOf(lagMax)},
 	writesTest:       {left: isrSize, operator: greaterOrEqual, right: termOf(minISR)},
 }
 
@@ -125,6 +126,8 @@ func (e comparisonEdit) apply(r *isr.Rules) {
 	p.install(r, e.field())
 }
 
+// describe returns the text for a report. Prior says how likely the edit is, and Effect marks a text
+// that describes the program's behaviour rather than its code.
 func (e comparisonEdit) describe() reference.Edit {
 	site, correct := comparisonSites[e.site], correctComparisons[e.site]
 	d := reference.Edit{
@@ -189,7 +192,7 @@ func mutateComparison(site comparisonSite) []comparison {
 	case shrinkTest:
 		for _, v := range operands {
 			mutate(func(c *comparison) { c.left = v })
-			mutate(func(c *comparison) { c.minus = v })
+			mutate(func(c *comparison) { c.subtrahend = v })
 		}
 	default:
 		for _, v := range operands {
@@ -205,12 +208,12 @@ func mutateComparison(site comparisonSite) []comparison {
 // value in the course's example, or one of Kafka's defaults.
 func extraShrinkComparisons() []comparison {
 	wrong := []comparison{
-		{left: lastCaughtUpTime, minus: now, operator: greater, right: termOf(lagMax)},
-		{left: now, minus: lastCaughtUpTime, operator: greater, right: termOf(minISR)},
-		{left: now, minus: lastFetchTime, operator: greaterOrEqual, right: termOf(lagMax)},
+		{left: lastCaughtUpTime, subtrahend: now, operator: greater, right: termOf(lagMax)},
+		{left: now, subtrahend: lastCaughtUpTime, operator: greater, right: termOf(minISR)},
+		{left: now, subtrahend: lastFetchTime, operator: greaterOrEqual, right: termOf(lagMax)},
 	}
 	for _, millis := range []int64{0, 2, 5, 10, 100, 500, 1000, 4000, 10_000, 30_000} {
-		wrong = append(wrong, comparison{left: now, minus: lastCaughtUpTime, operator: greater, right: constant(millis)})
+		wrong = append(wrong, comparison{left: now, subtrahend: lastCaughtUpTime, operator: greater, right: constant(millis)})
 	}
 	return wrong
 }

@@ -75,7 +75,8 @@ type Group struct {
 func Groups() []Group {
 	replacing := slices.Concat(comparisonEdits(), assignmentEdits(), moveEdits(), []edit{swapEdit()}, watermarkEdits())
 	wrapping := slices.Concat(sideEffectEdits(), startEdits(), inputEdits(), stepEdits(), sharingEdits(), removalEdits(), partialLoopEdits())
-	return append(groupByField(replacing, false), groupByField(wrapping, true)...)
+	const wraps = true
+	return append(groupByField(replacing, !wraps), groupByField(wrapping, wraps)...)
 }
 
 // groupByField returns one group per field, in the order in which the fields first appear.

@@ -7,9 +7,10 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// This file generates the edits in which a loop visits only some of the followers, as after a wrong
-// loop bound or a misplaced return. The rules have two such loops: one finds the smallest LEO for the
-// high watermark (HW), and one removes late followers from the ISR at STATUS.
+// This file generates the edits (small changes to the correct rules) in which a loop visits only
+// some of the followers, as after a wrong loop bound or a misplaced return. The rules have two such
+// loops: one finds the smallest LEO for the high watermark (HW), and one removes late followers from
+// the ISR at STATUS.
 
 // partialLoop is a loop that visits only part of a list of followers.
 type partialLoop struct {
@@ -49,7 +50,8 @@ func partialLoopEdits() []edit {
 	return edits
 }
 
-// edit returns an edit that applies change, and also records the order of joins if l depends on it.
+// edit returns an edit that applies change to the named field of isr.Rules, and also records the
+// order of joins if l depends on it.
 func (l partialLoop) edit(field string, description reference.Edit, change func(*isr.Rules)) edit {
 	return explicitEdit{field, description, func(r *isr.Rules) {
 		if l.list == isrInJoinOrder {

@@ -8,10 +8,11 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// This file generates the edits that put correct assignments in the wrong place. Every FETCH should
-// first apply the caught-up rule, an if statement with two branches (see program.go), and then store
-// the follower's LEO, lastFetchLeaderLEO and lastFetchTime. These edits move one or more of the three
-// assignments before or into the if statement, put them under another condition, or remove them.
+// This file generates the edits (small changes to the correct rules) that put correct assignments in
+// the wrong place. Every FETCH should first apply the caught-up rule, an if statement with two
+// branches that updates lastCaughtUpTime (see program.go), and then store the follower's LEO,
+// lastFetchLeaderLEO and lastFetchTime. These edits move one or more of the three assignments before
+// or into the if statement, put them under another condition, or remove them.
 
 // placement says when, during a FETCH, an assignment is performed.
 type placement uint8
@@ -88,13 +89,15 @@ func (p placement) prior() int {
 	return priorPossible
 }
 
-// moveEdit gives the assignments at some sites another placement, or removes them.
+// moveEdit gives some of the three assignments, identified by sites, another placement, or removes
+// them.
 type moveEdit struct {
 	sites  []assignmentSite
 	when   placement
 	remove bool
 }
 
+// field names the field of isr.Rules that makes the last of the assignments.
 func (e moveEdit) field() string { return assignmentSites[e.sites[len(e.sites)-1]].field }
 
 func (e moveEdit) apply(r *isr.Rules) {

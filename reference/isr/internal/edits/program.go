@@ -6,9 +6,10 @@ import (
 )
 
 // program is an interpreter for the rules of the isr track. It holds their comparisons and
-// assignments as data, starting from the correct ones. An edit overwrites one of them, and then
-// installs the method that interprets it in place of the original function in isr.Rules. All edits
-// of one isr.Rules value share one program, so that two edits can change the same rule.
+// assignments as data, starting from the correct ones. An edit, which models a small slip by a
+// student, overwrites one of them, and then installs the method that interprets it in place of the
+// original function in isr.Rules. All edits of one isr.Rules value share one program, so that two
+// edits can change the same rule.
 //
 // A FETCH is interpreted as follows. The if statement is known as the caught-up rule.
 //
@@ -19,7 +20,8 @@ type program struct {
 	comparisons [numComparisonSites]comparison
 	assignments [numAssignmentSites]assignment
 
-	// These are set if the program confuses the time of such a command with its last argument.
+	// These are set if the simulated program swaps the time of an APPEND or FETCH with its last
+	// argument.
 	swapsAppend, swapsFetch bool
 
 	// The remaining fields describe the command that is being executed.
@@ -39,7 +41,7 @@ const (
 
 // programOf returns the program that belongs to r, and creates it if there is none yet.
 func programOf(r *isr.Rules) *program {
-	p, found := r.Edited.(*program)
+	p, found := r.Edited.(*program) // this field is reserved for the program
 	if !found {
 		p = &program{comparisons: correctComparisons, assignments: correctAssignments}
 		r.Edited = p

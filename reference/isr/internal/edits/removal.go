@@ -8,14 +8,16 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// This file generates the edits that model bugs in the loop with which STATUS removes late followers
-// from the ISR. A follower is late if it was last caught up more than LAG_MAX ago.
+// This file generates the edits (small changes to the correct rules) that model bugs in the loop
+// with which STATUS removes late followers from the ISR. A follower is late if it was last caught up
+// more than LAG_MAX ago.
 
 const shouldCheckAll = "It should check every follower at each STATUS."
 
 func removalEdits() []edit {
 	removalEdit := func(does, should string, change func(*isr.Rules)) edit {
-		return explicitEdit{"Leaves", reference.Edit{Rule: ruleShrink, Does: does, Should: should, Prior: priorPlausible}, change}
+		description := reference.Edit{Rule: ruleShrink, Does: does, Should: should, Prior: priorPlausible}
+		return explicitEdit{rulesField: "Leaves", description: description, change: change}
 	}
 	const skipsNext = "it skipped the follower after each one that it removes, as when a list is changed inside a loop over it"
 	return []edit{

@@ -7,8 +7,11 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// sharingEdits returns the edits that model a program whose followers share what each should have
-// for itself, as with a static field or one object stored under every id.
+// sharingEdits returns the edits (small changes to the correct rules) that model a program whose
+// followers share state that each should have for itself, as with a static field or one object
+// stored under every id. The first argument of each names the field of isr.Rules that it wraps:
+// Remember stores a fetch's values in the follower, and Leaves decides whether a follower is removed
+// from the ISR.
 func sharingEdits() []edit {
 	wholeRecord := reference.Edit{Rule: ruleFetch, Does: "all followers shared one record", Should: "Each follower should have its own LEO and times.", Prior: priorPlausible}
 	return []edit{
@@ -60,5 +63,6 @@ func shareMembership(r *isr.Rules) {
 			return holds
 		}
 	}
-	r.Leaves, r.Joins = forAllFollowers(r.Leaves, false), forAllFollowers(r.Joins, true)
+	const inISR = true
+	r.Leaves, r.Joins = forAllFollowers(r.Leaves, !inISR), forAllFollowers(r.Joins, inISR)
 }

@@ -7,13 +7,15 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// sideEffectEdit models a program that also changes a follower's LEO or timestamps when it adds the
-// follower to the ISR or removes it. The correct rules change only the ISR.
+// sideEffectEdit is a small change to the correct rules. It models a program that also changes a
+// follower's LEO or timestamps when it adds the follower to the ISR or removes it. The correct rules
+// change only the ISR.
 type sideEffectEdit struct {
 	onJoin      bool // whether the assignments happen when a follower joins, or when it leaves
 	assignments []assignment
 }
 
+// field names the field of isr.Rules that the edit wraps.
 func (e sideEffectEdit) field() string {
 	if e.onJoin {
 		return "Joins"
@@ -45,7 +47,7 @@ func (e sideEffectEdit) describe() reference.Edit {
 		rule, event = ruleJoin, "rejoins"
 	}
 	effect := e.assignments[0].pastTense()
-	if len(e.assignments) > 1 {
+	if len(e.assignments) > 1 { // only resetAll in sideEffectEdits has several
 		effect = "set all of its numbers to 0"
 	}
 	return reference.Edit{

@@ -7,8 +7,8 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// startEdits returns the edits that change the initial state. In the correct one, every number is 0
-// and every replica is in the ISR.
+// startEdits returns the edits (small changes to the correct rules) that change the initial state.
+// In the correct one, every number is 0 and every replica is in the ISR.
 func startEdits() []edit {
 	edits := []edit{initialValueEdit(lastCaughtUpTime, termOf(lagMax))}
 	for _, target := range []variable{leaderLEO, highWatermark, followerLEO, lastCaughtUpTime, lastFetchTime} {
@@ -54,7 +54,7 @@ func initialISREdit(members string, keep func(c *isr.Config, replica int) bool) 
 
 // afterStart returns an edit that calls change on the state that Rules.Start has initialized.
 func afterStart(description reference.Edit, change func(*isr.Config, *isr.State)) edit {
-	return explicitEdit{"Start", description, func(r *isr.Rules) {
+	return explicitEdit{rulesField: "Start", description: description, change: func(r *isr.Rules) {
 		start := r.Start
 		r.Start = func(c *isr.Config, s *isr.State) {
 			start(c, s)

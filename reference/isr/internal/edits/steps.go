@@ -8,14 +8,16 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// This file generates the edits that add, remove or move a step of a command. isr.Steps lists the
-// steps of each command, and isr.Lesson shows the correct lists.
+// This file generates the edits (small changes to the correct rules) that add, remove or move a step
+// of a command. The correct steps of APPEND are GrowLog and RaiseHW. Those of FETCH are
+// CreditCaughtUp (update lastCaughtUpTime), RecordFetch, JoinFetcher and RaiseHW, and those of
+// STATUS are ShrinkISR, RaiseHW and Print.
 
 // stepEdit returns an edit that changes the lists of steps. The first three arguments become the
 // fields of the same names in its description.
 func stepEdit(rule, does, should string, change func(s *isr.Steps)) explicitEdit {
 	description := reference.Edit{Rule: rule, Does: does, Should: should, Prior: priorPlausible}
-	return explicitEdit{"Steps", description, func(r *isr.Rules) { change(&r.Steps) }}
+	return explicitEdit{rulesField: "Steps", description: description, change: func(r *isr.Rules) { change(&r.Steps) }}
 }
 
 func stepEdits() []edit {
@@ -44,14 +46,15 @@ func stepEdits() []edit {
 			s.Append = steplist.Replace(s.Append, isr.GrowLog, isr.GrowIfAllowed)
 		}),
 		stepEdit(ruleCaughtUp, "an APPEND made each member that has the leader's LEO caught up", "Only a follower's own FETCH should do that.", func(s *isr.Steps) {
-			s.Append = steplist.Prepend(s.Append, isr.RenewLevel)
+			s.Append = steplist.Prepend(s.Append, isr.MarkCaughtUpIfAtLogEnd)
 		}),
 	)
 }
 
 // lostFetchEdits returns the edits that model a program whose FETCH updates only a copy of the
 // follower's state. In the second one, the program uses the copy to decide whether the follower
-// joins the ISR before it loses the update.
+// joins the ISR before it loses the update. In their descriptions, MayBeCopy makes a report suggest
+// that cause, and Effect marks a text that describes behaviour rather than code.
 func lostFetchEdits() []edit {
 	const should = "It should update the follower's LEO and its times."
 	storesNothing := stepEdit(ruleFetch, "a FETCH stored nothing about the follower", should, func(s *isr.Steps) {
@@ -97,7 +100,7 @@ func misplacedShrinkEdits() []edit {
 func inputEdits() []edit {
 	inputEdit := func(rule, does string, enable func(*program)) edit {
 		description := reference.Edit{Rule: rule, Does: does, Should: "It should read the time first.", Prior: priorCommon}
-		return explicitEdit{"Steps", description, func(r *isr.Rules) {
+		return explicitEdit{rulesField: "Steps", description: description, change: func(r *isr.Rules) {
 			p := programOf(r)
 			enable(p)
 			p.interceptCommands(r)

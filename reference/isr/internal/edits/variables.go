@@ -6,8 +6,7 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// This file defines the operands of the comparisons and assignments in the rules, and evaluates
-// them. Package isr explains the terms LEO, HW and ISR.
+// This file defines and evaluates the operands of the rules' comparisons and assignments.
 
 // variable is a number that the rules can refer to.
 type variable uint8
@@ -29,7 +28,7 @@ const (
 	replicaCount
 )
 
-// String returns the variable's name in the description of an edit.
+// String returns the variable's name in the text that describes a changed rule to a student.
 func (v variable) String() string {
 	return [...]string{
 		zero:               "0",

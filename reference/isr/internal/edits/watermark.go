@@ -7,10 +7,10 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// This file generates the edits that compute the high watermark (HW) wrongly. The correct rules
-// raise it to the smallest log end offset (LEO) among the members of the ISR. The edits change the
-// set of replicas, the value that is taken from each, the choice among those values, or how the
-// result is combined with the old HW.
+// This file generates the edits (small changes to the correct rules) that compute the high watermark
+// (HW) wrongly. The correct rules raise it to the smallest log end offset (LEO) among the members of
+// the ISR. The edits change the set of replicas, the value that is taken from each, the choice among
+// those values, or how the result is combined with the old HW.
 
 const shouldRaiseHW = "It should raise the HW to the smallest LEO among the members of the ISR, the leader included."
 
@@ -75,7 +75,7 @@ func (a aggregate) String() string {
 type watermarkEdit struct {
 	pick     aggregate
 	replicas replicaSet
-	value    term // taken from each follower; the leader always contributes its LEO as the variable
+	value    term // the variable to read from each follower (the leader gives its LEO), and a constant to add to the result
 }
 
 func (watermarkEdit) field() string { return "HighWatermark" }
@@ -113,7 +113,8 @@ func (e watermarkEdit) describe() reference.Edit {
 }
 
 // advanceEdit returns an edit that combines the old HW and the newly computed value with op, instead
-// of taking the larger of the two.
+// of taking the larger of the two. Effect marks a description of behaviour rather than code, and
+// MayBeCopy a behaviour that can also come from updating a copy of the state.
 func advanceEdit(op assignOp, does string) edit {
 	neverChanges := op == opSkip
 	description := reference.Edit{
