@@ -1,23 +1,23 @@
-// Starts the Go code that is compiled to WebAssembly and answers questions of a
-// page. It travels as text in program.js, because a page that was opened from a file
-// may load scripts but may not fetch.
+// Starts the rules, which are Go compiled to WebAssembly, and passes the page's requests to them.
+// The module is stored as text in program.js, because a page opened from a file may load scripts but may not fetch.
 "use strict";
 
 const engine = (() => {
+  const EBADF = 8, ENOSYS = 52; // WASI error numbers
   let started;
 
-  async function program() {
+  async function moduleBytes() {
     const packed = Uint8Array.from(atob(playgroundProgram), (c) => c.charCodeAt(0));
     const plain = new Blob([packed]).stream().pipeThrough(new DecompressionStream("gzip"));
     return new Response(plain).arrayBuffer();
   }
 
-  // system is what the Go runtime asks of its host. It has no files, no arguments
-  // and no environment; what it would write is an error of ours, for the console.
-  function system(memory) {
+  // wasi returns the WASI system calls that the Go runtime needs. There are no files, arguments
+  // or environment. Go writes only when it panics, so its output goes to the console.
+  function wasi(memory) {
     const view = () => new DataView(memory().buffer);
     const none = () => 0;
-    const noSuchFile = () => 8;
+    const noSuchFile = () => EBADF;
     return {
       args_sizes_get: (count, size) => (view().setUint32(count, 0, true), view().setUint32(size, 0, true), 0),
       args_get: none,
@@ -48,16 +48,16 @@ const engine = (() => {
 
   async function start() {
     let exports;
-    const host = system(() => exports.memory);
-    const module = await WebAssembly.compile(await program());
+    const host = wasi(() => exports.memory);
+    const module = await WebAssembly.compile(await moduleBytes());
     const imports = {};
-    for (const { name } of WebAssembly.Module.imports(module)) imports[name] = host[name] || (() => 52);
+    for (const { name } of WebAssembly.Module.imports(module)) imports[name] = host[name] || (() => ENOSYS);
     exports = (await WebAssembly.instantiate(module, { wasi_snapshot_preview1: imports })).exports;
     exports._initialize();
     return exports;
   }
 
-  // ask sends one question as an object and gives the answer as an object.
+  // ask sends a JSON request to package play and returns its response.
   async function ask(question) {
     const exports = await (started ??= start());
     const text = new TextEncoder().encode(JSON.stringify(question));

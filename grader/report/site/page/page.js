@@ -3,23 +3,23 @@
 
 // element makes an element with attributes and children; texts are never HTML.
 function element(name, attributes = {}, ...children) {
-  const made = document.createElement(name);
+  const node = document.createElement(name);
   for (const [key, value] of Object.entries(attributes)) {
-    if (key.startsWith("on")) made.addEventListener(key.slice(2), value);
-    else if (key.startsWith("aria-")) made.setAttribute(key, String(value));
-    else if (value === true) made.setAttribute(key, "");
-    else if (value !== false && value !== null && value !== undefined) made.setAttribute(key, value);
+    if (key.startsWith("on")) node.addEventListener(key.slice(2), value);
+    else if (key.startsWith("aria-")) node.setAttribute(key, String(value));
+    else if (value === true) node.setAttribute(key, "");
+    else if (value !== false && value !== null && value !== undefined) node.setAttribute(key, value);
   }
-  made.append(...children.filter((child) => child !== null && child !== undefined));
-  return made;
+  node.append(...children.filter((child) => child !== null && child !== undefined));
+  return node;
 }
 
 const byID = (id) => document.getElementById(id);
 
-// longestLog is up to how many records are drawn one by one.
-const longestLog = 16;
+// A longer log is drawn as a bar, not record by record.
+const maxDrawnRecords = 16;
 
-// drawState draws one moment: what holds for the partition, then a lane a broker.
+// drawState draws the state after one command: the partition's values, then a lane for each broker.
 function drawState(view, label) {
   const lanes = view.lanes.map(drawLane);
   return element("div", { class: "moment", role: "group", "aria-label": label },
@@ -33,7 +33,7 @@ function drawFacts(facts) {
       element("dt", {}, fact.name), element("dd", {}, fact.value, changeSign(fact)))));
 }
 
-// changeSign says without colour that a number moved.
+// changeSign marks a changed value for readers who cannot see its colour.
 function changeSign(fact) {
   if (!fact.changed) return null;
   return element("span", { class: "sign", title: "changed by this command" }, " ◂",
@@ -48,13 +48,13 @@ function drawLane(lane) {
     drawFacts(lane.facts));
 }
 
-// drawLog draws records as boxes: held ones filled, those below the HW with a bar
-// under them, and where runs of an epoch begin its number.
+// drawLog draws records as boxes. Those that the broker holds are filled, those below the HW are underlined,
+// and the first of each epoch shows its number. log.most is the length of the longest log of any broker.
 function drawLog(log) {
-  if (log.most > longestLog && !log.records) return drawLongLog(log); // one scale for all lanes
+  if (log.most > maxDrawnRecords && !log.records) return drawLongLog(log); // one scale for all lanes
   const boxes = [];
   const records = log.records || Array.from({ length: log.most }, () => null);
-  for (let at = 0; at < Math.max(records.length, Math.min(log.most, longestLog)); at++) {
+  for (let at = 0; at < Math.max(records.length, Math.min(log.most, maxDrawnRecords)); at++) {
     const record = records[at];
     const held = at < log.end, safe = at < log.committed;
     const classes = ["record", held ? "held" : "free", safe && held ? "safe" : "", record ? "epoch" + (record.epoch % 6) : ""];
@@ -63,10 +63,10 @@ function drawLog(log) {
       record ? element("span", { class: "name" }, record.name) : null,
       record && record.first ? element("span", { class: "epoch" }, "e" + record.epoch) : null));
   }
-  return element("div", { class: "log", role: "img", "aria-label": logWords(log) }, ...boxes);
+  return element("div", { class: "log", role: "img", "aria-label": logLabel(log) }, ...boxes);
 }
 
-function logWords(log) {
+function logLabel(log) {
   const names = log.records ? ": " + log.records.map((r) => `${r.name} of epoch ${r.epoch}`).join(", ") : "";
   return `log end offset ${log.end}, high watermark ${log.committed}${names}`;
 }
@@ -78,7 +78,7 @@ function drawLongLog(log) {
   held.style.width = part(log.end);
   safe.style.width = part(Math.min(log.committed, log.end));
   bar.append(held, safe);
-  return element("div", { class: "log long", role: "img", "aria-label": logWords(log) }, bar);
+  return element("div", { class: "log long", role: "img", "aria-label": logLabel(log) }, bar);
 }
 
 function drawWaiting(waiting) {

@@ -1,4 +1,4 @@
-// The playground: a trace, one moment of it, and what can be done next.
+// The playground: a trace, the state after one of its commands, and buttons for the next command.
 "use strict";
 
 const play = { track: null, session: null, at: 0, modes: {}, ticking: null };
@@ -16,18 +16,18 @@ function readAddress() {
 
 function writeAddress() {
   const parts = new URLSearchParams({ track: play.track.id });
-  const made = madeMistakes();
-  if (made.length) parts.set("mistakes", made.join(","));
+  const selected = selectedMistakes();
+  if (selected.length) parts.set("mistakes", selected.join(","));
   parts.set("step", play.at);
   parts.set("trace", byID("trace").value);
   history.replaceState(null, "", "#" + parts);
 }
 
-const madeMistakes = () => [...document.querySelectorAll("#mistakes input:checked")].map((box) => box.value);
+const selectedMistakes = () => [...document.querySelectorAll("#mistakes input:checked")].map((box) => box.value);
 
-// replay asks for the whole trace anew; stepping afterwards only draws.
+// replay simulates the whole trace. Stepping through it afterwards only draws.
 async function replay(at) {
-  const session = await engine.ask({ op: "play", track: play.track.id, trace: byID("trace").value, mistakes: madeMistakes() });
+  const session = await engine.ask({ op: "play", track: play.track.id, trace: byID("trace").value, mistakes: selectedMistakes() });
   play.session = session;
   const last = session.steps.length;
   play.at = Math.max(0, Math.min(last, at === undefined || at === null ? last : at));
@@ -73,31 +73,31 @@ function drawNotes(notes) {
   byID("notes").replaceChildren(...notes.map((line) => element("p", {}, line)));
 }
 
-// drawLines lists the commands with what both programs print behind each.
+// drawLines lists the commands, each with the replies of both programs.
 function drawLines() {
-  const { steps, parts } = play.session;
+  const { steps, parts: firstDifference } = play.session; // an index in steps, or -1
   byID("lines").replaceChildren(...steps.map((step, i) => {
-    const item = element("li", { id: "line" + (i + 1), class: i === parts ? "parts" : null },
+    const item = element("li", { id: "line" + (i + 1), class: i === firstDifference ? "parts" : null },
       element("button", { type: "button", class: "command", onclick: () => go(i + 1) }, step.command));
-    item.append(...replyLines(step, i === parts));
+    item.append(...replyLines(step, i === firstDifference));
     return item;
   }));
-  const told = byID("parts");
-  told.hidden = !play.session.otherStart;
-  told.textContent = parts < 0 ? "Both programs print the same output for this trace." :
-    `The outputs first differ at command ${parts + 1}: ${steps[parts].command}`;
+  const summary = byID("parts");
+  summary.hidden = !play.session.otherStart;
+  summary.textContent = firstDifference < 0 ? "Both programs print the same output for this trace." :
+    `The outputs first differ at command ${firstDifference + 1}: ${steps[firstDifference].command}`;
 }
 
-function replyLines(step, parts) {
+function replyLines(step, isFirstDifference) {
   if (!step.other || same(step.replies, step.other.replies)) return step.replies.map((line) => element("code", { class: "reply" }, "> " + line));
-  const sign = parts ? "✗ " : "";
+  const sign = isFirstDifference ? "✗ " : "";
   return [
-    ...said("right", "right: ", step.replies),
-    ...said("wrong", sign + "with the mistake: ", step.other.replies),
+    ...labelledReplies("right", "right: ", step.replies),
+    ...labelledReplies("wrong", sign + "with the mistake: ", step.other.replies),
   ];
 }
 
-const said = (kind, who, lines) => (lines.length ? lines : ["(nothing)"]).map((line) =>
+const labelledReplies = (kind, who, lines) => (lines.length ? lines : ["(nothing)"]).map((line) =>
   element("code", { class: "reply " + kind }, element("b", {}, who), line));
 
 const same = (a, b) => a.length === b.length && a.every((line, i) => line === b[i]);
@@ -118,14 +118,13 @@ function go(at) {
 
 // --- buttons ---------------------------------------------------------------
 
-// A button writes one more command behind the commands up to the shown one. What
-// follows them in the text goes: the past decides what is possible next.
+// press adds a command after the current step. It drops the later commands, which may no longer be valid.
 async function press(line) {
   byID("trace").value = textUpTo(play.at) + line + "\n";
   await replay();
 }
 
-// textUpTo gives the trace with its first commands only.
+// textUpTo returns the trace up to the given step.
 function textUpTo(at) {
   const lines = byID("trace").value.split("\n");
   const keep = at === 0 ? headerLength(lines) : play.session.steps[at - 1].line;
@@ -141,16 +140,15 @@ const timeShown = () => (play.at === 0 ? 0 : play.session.steps[play.at - 1].tim
 const pause = () => Math.max(0, Math.round(Number(byID("wait").value) || 0));
 const askButtons = (time) => engine.ask({ op: "buttons", track: play.track.id, trace: textUpTo(play.at), time });
 
-// drawButtons asks what can come next, once the reader rests at a step; a later
-// question makes an earlier one void.
+// drawButtons shows the commands that can come next. It is debounced: a later call cancels an earlier one.
 async function drawButtons() {
-  const mine = (play.asked = (play.asked || 0) + 1);
+  const request = (play.asked = (play.asked || 0) + 1);
   await new Promise((rest) => setTimeout(rest, 30));
-  if (mine !== play.asked) return;
+  if (request !== play.asked) return;
   writeAddress(); // browsers allow few changes a second
   const now = timeShown() + pause();
   const groups = await askButtons(now);
-  if (mine !== play.asked) return;
+  if (request !== play.asked) return;
   const focused = document.activeElement.dataset.button;
   const usable = groups.filter((group) => group.buttons.length || play.modes[group.name]);
   byID("buttons").replaceChildren(...usable.map((group) => drawGroup(group, now)));
@@ -168,7 +166,7 @@ function drawGroup(group, now) {
     element("span", { class: "group-name" }, group.name), ...buttons, ...modeButtons(group));
 }
 
-// A broker that does something by itself can be slowed down or stopped.
+// modeButtons slow down or stop a broker that has an automatic command (group.runs), such as a follower's fetch.
 function modeButtons(group) {
   if (!group.runs && !play.modes[group.name]) return [];
   const mode = play.modes[group.name] || "live";
@@ -179,27 +177,27 @@ function modeButtons(group) {
     }, label));
 }
 
-// tick lets time pass once: who is live does what it does by itself, who is slow
-// every third time, and at the end the state is asked for.
+// tick advances the running cluster by one step. Each live broker sends its automatic command, and each slow
+// one does so on every third tick. Then comes the command that prints the state (group.looks).
 async function tick() {
   const { session } = play;
   if (session.problems.length || play.busy) return;
   play.busy = true;
   play.ticks = (play.ticks || 0) + 1;
   go(session.steps.length);
-  const names = (await askButtons(timeShown())).filter((group) => group.runs && awake(group.name)).map((group) => group.name);
+  const names = (await askButtons(timeShown())).filter((group) => group.runs && actsInThisTick(group.name)).map((group) => group.name);
   let time = timeShown() + Math.max(1, pause());
   for (const name of names) await pressIf((group) => group.name === name && group.runs, time);
   await pressIf((group) => group.looks, time);
   play.busy = false;
 }
 
-function awake(name) {
+function actsInThisTick(name) {
   const mode = play.modes[name] || "live";
   return mode === "live" || (mode === "slow" && play.ticks % 3 === 0);
 }
 
-// pressIf presses the first button of its kind that is possible at a time.
+// pressIf adds the first command that the function line returns for any group of buttons.
 async function pressIf(line, time) {
   const found = (await askButtons(time)).map(line).find(Boolean);
   if (found) await press(`t=${time} ${found}`);
@@ -227,18 +225,18 @@ function showScene(scene) {
   return replay(scene.step);
 }
 
-function fillMistakes(made) {
+function fillMistakes(selected) {
   const topics = new Map();
-  for (const one of play.track.mistakes) topics.set(one.topic, [...(topics.get(one.topic) || []), one]);
+  for (const mistake of play.track.mistakes) topics.set(mistake.topic, [...(topics.get(mistake.topic) || []), mistake]);
   byID("mistakes").replaceChildren(...[...topics].map(([topic, list]) =>
-    element("fieldset", {}, element("legend", {}, topic), ...list.map((one) =>
-      element("label", {}, element("input", { type: "checkbox", value: one.id, checked: made.includes(one.id), onchange: () => changeMistakes() }),
-        element("span", {}, element("code", {}, one.id), " " + one.title))))));
+    element("fieldset", {}, element("legend", {}, topic), ...list.map((mistake) =>
+      element("label", {}, element("input", { type: "checkbox", value: mistake.id, checked: selected.includes(mistake.id), onchange: () => changeMistakes() }),
+        element("span", {}, element("code", {}, mistake.id), " " + mistake.title))))));
 }
 
 function changeMistakes() {
-  const made = madeMistakes();
-  byID("made").textContent = made.length ? `(${made.length} selected)` : "";
+  const selected = selectedMistakes();
+  byID("made").textContent = selected.length ? `(${selected.length} selected)` : "";
   return replay(play.at);
 }
 
@@ -248,8 +246,8 @@ async function chooseTrack(id, given) {
   document.querySelectorAll("[data-link]").forEach((link) => { link.href = `${id}-${link.dataset.link}.html`; });
   fillScenes();
   fillMistakes(given.mistakes || []);
-  const made = madeMistakes();
-  byID("made").textContent = made.length ? `(${made.length} selected)` : "";
+  const selected = selectedMistakes();
+  byID("made").textContent = selected.length ? `(${selected.length} selected)` : "";
   byID("story").replaceChildren();
   if (given.trace !== null && given.trace !== undefined) {
     byID("trace").value = given.trace;
@@ -259,7 +257,7 @@ async function chooseTrack(id, given) {
   await showScene(play.track.scenes[0]);
 }
 
-function keys(event) {
+function onKey(event) {
   if (event.target.matches("textarea, input[type=number], input[type=text], select") || event.ctrlKey || event.metaKey || event.altKey) return;
   const steps = { ArrowLeft: play.at - 1, ArrowRight: play.at + 1, Home: 0, End: play.session.steps.length };
   if (!(event.key in steps) || event.target.matches("input[type=range]")) return;
@@ -286,7 +284,7 @@ function listen() {
     clearTimeout(typing);
     typing = setTimeout(() => replay(), 200);
   });
-  document.addEventListener("keydown", keys);
+  document.addEventListener("keydown", onKey);
   addEventListener("hashchange", () => open(readAddress()));
 }
 

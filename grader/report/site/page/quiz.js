@@ -1,10 +1,10 @@
-// The quiz: ten questions, each the end of a trace whose last answer the reader
-// types. Which question comes next depends on what the answers leave open.
+// The quiz: ten questions, each a trace whose last reply the reader types. The next question
+// depends on which mistakes the answers so far have not ruled out.
 "use strict";
 
 const quiz = { track: null, seed: 1, answers: [], question: null };
 
-// Every seed has the traces of one generated suite; behind the last they begin anew.
+// Each seed selects one of the generated suites, wrapping around after the last.
 const tracesOf = (track, seed) => quizTraces[track][(seed - 1) % quizTraces[track].length];
 
 const askQuiz = (op) => engine.ask({
@@ -49,9 +49,9 @@ function verdict(judged) {
   const parts = [element("p", {}, element("strong", {}, judged.right ? "✓ Right." : "✗ Not quite."),
     judged.right ? "" : " The right answer:")];
   if (!judged.right) parts.push(element("pre", {}, judged.expected.join("\n")));
-  for (const one of judged.mistakes) {
+  for (const mistake of judged.mistakes) {
     parts.push(element("p", {}, "Your answer matches this mistake: ",
-      element("a", { href: `${quiz.track}-mistakes.html#${one.id}` }, one.id), ", " + one.title + "."));
+      element("a", { href: `${quiz.track}-mistakes.html#${mistake.id}` }, mistake.id), ", " + mistake.title + "."));
   }
   parts.push(element("details", { open: !judged.right }, element("summary", {}, "Why"),
     element("ul", { class: "plain", id: "because" }, ...judged.because.map((line) => element("li", {}, line)))));
@@ -65,8 +65,8 @@ function showEnd(summary) {
     summary.named.length ? element("p", {}, "Your answers match ",
       summary.named.length === 1 ? "this mistake:" : "one of these mistakes, which the questions could not tell apart:") :
       element("p", {}, summary.right === summary.of ? "Your answers show no known mistake." : "No single known mistake explains all of your answers."),
-    element("ul", { id: "named" }, ...summary.named.map((one) => element("li", { "data-id": one.id },
-      element("a", { href: `${quiz.track}-mistakes.html#${one.id}` }, one.id), ", " + one.title))),
+    element("ul", { id: "named" }, ...summary.named.map((mistake) => element("li", { "data-id": mistake.id },
+      element("a", { href: `${quiz.track}-mistakes.html#${mistake.id}` }, mistake.id), ", " + mistake.title))),
     ...rules("Rules that you know", summary.sit), ...rules("Rules to review", summary.open),
     ...rules("Not asked this time", summary.unasked),
     element("button", { type: "button", class: "primary", onclick: () => begin(quiz.seed + 1) }, "Try ten more questions"));

@@ -1,8 +1,7 @@
 "use strict";
 // Sorts and searches the table of submissions. The rows in the page are the data.
-// The first lie in the table; the others lie in noscript elements, whose content a
-// browser with script takes for text: it costs nothing until it is wanted. Without
-// script the browser shows them as they stand.
+// The first rows are in the table. The others are in noscript elements, which a browser with
+// JavaScript keeps as text until they are needed, and one without JavaScript shows as they are.
 document.addEventListener("DOMContentLoaded", () => {
   const chunk = 200;
   const table = document.getElementById("submissions");
@@ -14,17 +13,17 @@ document.addEventListener("DOMContentLoaded", () => {
   const collator = new Intl.Collator("en", { numeric: true });
   const total = Number(table.dataset.rows);
 
-  const folded = [...document.querySelectorAll("noscript.rows")];
-  const rows = [...body.rows]; // those that were read, in the order of the page
-  let order = null; // of all rows, once they were sorted
+  const unparsed = [...document.querySelectorAll("noscript.rows")];
+  const rows = [...body.rows]; // the parsed rows, in the order of the page
+  let order = null; // the indices of all rows in sorted order; null before the first sort
   let view = null; // the rows to show, by number; null for all in the order of the page
   let drawn = rows.length; // how many of them are in the table
-  let words = null; // what is searched, made at the first search
+  let searchTexts = null; // the text of each row, computed at the first search
 
-  function read(wanted) {
-    while (rows.length < wanted && folded.length > 0) {
+  function parseRows(wanted) {
+    while (rows.length < wanted && unparsed.length > 0) {
       const part = document.createElement("template");
-      part.innerHTML = folded.shift().textContent;
+      part.innerHTML = unparsed.shift().textContent;
       rows.push(...part.content.querySelectorAll("tr"));
     }
   }
@@ -32,7 +31,7 @@ document.addEventListener("DOMContentLoaded", () => {
   function drawMore(wanted) {
     const size = view === null ? total : view.length;
     const end = Math.min(drawn + wanted, size);
-    read(view === null ? end : total);
+    parseRows(view === null ? end : total);
     const next = view === null ? rows.slice(drawn, end) : view.slice(drawn, end).map((index) => rows[index]);
     body.append(...next);
     drawn = end;
@@ -44,9 +43,9 @@ document.addEventListener("DOMContentLoaded", () => {
     const wanted = search.value.toLowerCase().split(/\s+/).filter(Boolean);
     view = order;
     if (wanted.length > 0) {
-      read(total);
-      words ??= rows.map((row) => [...row.cells].map((cell) => cell.textContent + " " + cell.title).join(" ").toLowerCase());
-      view = (order ?? rows.map((_, index) => index)).filter((index) => wanted.every((word) => words[index].includes(word)));
+      parseRows(total);
+      searchTexts ??= rows.map((row) => [...row.cells].map((cell) => cell.textContent + " " + cell.title).join(" ").toLowerCase());
+      view = (order ?? rows.map((_, index) => index)).filter((index) => wanted.every((word) => searchTexts[index].includes(word)));
     }
     body.replaceChildren();
     drawn = 0;
@@ -54,7 +53,7 @@ document.addEventListener("DOMContentLoaded", () => {
   }
 
   function sortBy(heading) {
-    read(total);
+    parseRows(total);
     const column = headings.indexOf(heading);
     const isNumber = "number" in heading.dataset;
     const [first, second] = isNumber ? ["descending", "ascending"] : ["ascending", "descending"];
@@ -81,10 +80,10 @@ document.addEventListener("DOMContentLoaded", () => {
   new IntersectionObserver((entries) => entries.some((entry) => entry.isIntersecting) && drawMore(chunk), { rootMargin: "800px" }).observe(more);
   drawMore(0);
 
-  // Reads ahead while nothing else is to do, so that the first sort is quick.
-  function readAhead() {
-    read(rows.length + chunk);
-    if (folded.length > 0) requestIdleCallback(readAhead);
+  // Parse rows while the browser is idle, so that the first sort is quick.
+  function parseAhead() {
+    parseRows(rows.length + chunk);
+    if (unparsed.length > 0) requestIdleCallback(parseAhead);
   }
-  requestIdleCallback(readAhead);
+  requestIdleCallback(parseAhead);
 });
