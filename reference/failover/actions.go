@@ -14,10 +14,10 @@ type Steps struct {
 	Vacate  []Action // for when the leader is gone and no other is elected
 }
 
-// An Action is one step of a command. In the comments below, "the broker" is the one that the command
-// names, and the names in parentheses are the fields of [Rules] that the action uses. HW is the high
-// watermark, LEO the log end offset, and ELR the eligible leader replicas. Some actions are used only
-// by mistakes.
+// An Action is one step of a command. In the comments below, "the broker" is the one that the command names,
+// and the names in parentheses are the fields of [Rules] that the action uses. The ELR (eligible leader
+// replicas) holds brokers that have left the ISR but are still safe to elect. Some actions are used only by
+// mistakes.
 type Action uint8
 
 // The actions on logs.
@@ -45,21 +45,21 @@ const (
 	LeaveISR                                        // remove the broker from the ISR (LeavesISR)
 	LeaveByRestart                                  // remove it from ISR and ELR (LeavesOnRestart, Unclean)
 	ForfeitEligibility                              // remove it from the ELR if it crashed (Unclean)
-	EnterISR                                        // add the broker to the ISR unconditionally
+	ForceJoinISR                                    // add the broker to the ISR unconditionally
 )
 
 // The actions of elections.
 const (
-	ReplaceLeader   Action = iota + EnterISR + 1 // hold an election if the broker was the leader
-	ElectIfVacant                                // hold an election if there is no leader
-	TakeBack                                     // elect the broker if it is the first of REPLICAS
-	TakeBackAsItIs                               // like TakeBack, but leave the ISR unchanged
-	TakeOffice                                   // begin the new leader's epoch (NextEpoch, LeaderHW)
-	ResetISR                                     // make the leader the only member of the ISR
-	FillISR                                      // make the ISR consist of all live brokers
-	ForgetFollowers                              // mark every follower's LEO as unknown
-	DropRequests                                 // discard the waiting requests without answering
-	JudgeLoss                                    // update the list of lost records (LostTo)
+	ReplaceLeader       Action = iota + ForceJoinISR + 1 // hold an election if the broker was the leader
+	ElectIfVacant                                        // hold an election if there is no leader
+	ReinstatePreferred                                   // elect the broker if it is the preferred leader (first of REPLICAS)
+	ReinstateKeepingISR                                  // like ReinstatePreferred, but leave the ISR unchanged
+	BeginEpoch                                           // begin the new leader's epoch (NextEpoch, LeaderHW)
+	ResetISR                                             // make the leader the only member of the ISR
+	FillISR                                              // make the ISR consist of all live brokers
+	ForgetFollowers                                      // mark every follower's LEO as unknown
+	DropRequests                                         // discard the waiting requests without answering
+	UpdateLost                                           // update the list of lost records (LostTo)
 )
 
 // Choice is one way to find a leader.
@@ -74,7 +74,7 @@ const (
 	AnyAlive                          // the first broker of REPLICAS that is up
 )
 
-func rightSteps() Steps {
+func correctSteps() Steps {
 	return Steps{
 		Produce: []Action{AppendRecord, RaiseHW},
 		Fetch:   []Action{CompareLogs, TellHW, CountFetch, JoinISR, RaiseHW, CopyRecords},
@@ -83,7 +83,7 @@ func rightSteps() Steps {
 		Up:      []Action{ComeUp, ReadHW, ForfeitEligibility, ElectIfVacant},
 		Restart: []Action{LoseTail, ReadHW, LeaveByRestart, RaiseHW},
 		Elect:   []Choice{FromISR, FromELR, LastLeader},
-		Lead:    []Action{TakeOffice, ForgetFollowers, DropRequests, JudgeLoss, RaiseHW},
+		Lead:    []Action{BeginEpoch, ForgetFollowers, DropRequests, UpdateLost, RaiseHW},
 		Vacate:  []Action{DropRequests},
 	}
 }

@@ -17,3 +17,21 @@ func Uniform(command Command) reference.Command { return ToGeneric(command) }
 
 // Deprecated: Use CorrectRules.
 func Right() Rules { return CorrectRules() }
+
+// Deprecated: Use ReinstatePreferred.
+const TakeBack = ReinstatePreferred
+
+// Deprecated: Use ReinstateKeepingISR.
+const TakeBackAsItIs = ReinstateKeepingISR
+
+// Deprecated: Use UpdateLost.
+const JudgeLoss = UpdateLost
+
+// Deprecated: Use BeginEpoch.
+const TakeOffice = BeginEpoch
+
+// Deprecated: Use ForceJoinISR.
+const EnterISR = ForceJoinISR
+
+// Deprecated: Use Append.
+func (b *Broker) Take(entry Entry) { b.Append(entry) }

@@ -54,7 +54,7 @@ func (x *explainer) explain() {
 }
 
 func (x *explainer) explainProduce() {
-	record, size := x.name(x.command.Record), x.before.ISRSize()
+	record, size := x.recordName(x.command.Record), x.before.ISRSize()
 	switch {
 	case !x.before.HasLeader():
 		x.addLine("there is no leader: %s is refused", record)
@@ -129,7 +129,7 @@ func (x *explainer) explainRecords() {
 		x.addLine("there is nothing new; the reply says HW %d", leader.HW)
 		return
 	}
-	x.addLine("it gets %s; the reply says HW %d", x.log(leader.Log[from:]), leader.HW)
+	x.addLine("it gets %s; the reply says HW %d", x.formatLog(leader.Log[from:]), leader.HW)
 }
 
 func (x *explainer) explainJoin() {
@@ -137,15 +137,15 @@ func (x *explainer) explainJoin() {
 	if b.InISR {
 		return
 	}
-	id, offset, hw, start := x.id(x.command.Broker), b.LEO(), x.before.Brokers[x.before.Leader].HW, x.before.Start
+	id, offset, hw, epochStart := x.id(x.command.Broker), b.LEO(), x.before.Brokers[x.before.Leader].HW, x.before.Start
 	switch {
 	case offset < hw:
 		x.addLine("%d is not in the ISR and %d < HW(%d): it stays out", id, offset, hw)
-	case offset < start:
-		x.addLine("%d is not in the ISR and %d < %d, where epoch %d began: it stays out", id, offset, start, x.before.Epoch)
+	case offset < epochStart:
+		x.addLine("%d is not in the ISR and %d < %d, where epoch %d began: it stays out", id, offset, epochStart, x.before.Epoch)
 	default:
 		x.addLine("%d is not in the ISR; %d >= HW(%d), %d >= %d, where epoch %d began: it joins",
-			id, offset, hw, offset, start, x.before.Epoch)
+			id, offset, hw, offset, epochStart, x.before.Epoch)
 		x.explainMembers()
 	}
 }
@@ -165,12 +165,12 @@ func (x *explainer) id(broker int) int64 { return x.config.Replicas[broker] }
 
 func (x *explainer) leaderID() int64 { return x.id(x.before.Leader) }
 
-func (x *explainer) name(record Record) string { return x.config.Names.Word(int64(record)) }
+func (x *explainer) recordName(record Record) string { return x.config.Names.Word(int64(record)) }
 
-func (x *explainer) names(records []Record) string { return recordNames(x.config, records) }
+func (x *explainer) recordNames(records []Record) string { return recordNames(x.config, records) }
 
-// log formats a log, or part of one, as STATUS does.
-func (x *explainer) log(log Log) string {
+// formatLog formats a log, or part of one, as STATUS does.
+func (x *explainer) formatLog(log Log) string {
 	var pairs []int64
 	for _, entry := range log {
 		pairs = append(pairs, int64(entry.Epoch), int64(entry.Record))
@@ -188,7 +188,7 @@ func (x *explainer) members(s *State, belongs func(*Broker) bool) string {
 		}
 	}
 	if ids == nil {
-		return none
+		return none // "-"
 	}
 	return strings.Join(ids, ",")
 }

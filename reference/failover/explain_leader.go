@@ -2,8 +2,9 @@ package failover
 
 import "fmt"
 
-// This file continues explain.go. It explains crashes, starts and elections, and their effects on the
-// ISR and the high watermark.
+// This file continues explain.go. It explains crashes, starts and elections, and their effects on the HW, the
+// ISR and the eligible leader replicas (ELR), which have left the ISR but are still safe to elect. x.before
+// and x.after are the states around the command, and x.broker returns the broker that the command names.
 
 func (x *explainer) explainDown() {
 	before, id := x.broker(x.before), x.id(x.command.Broker)
@@ -31,7 +32,7 @@ func (x *explainer) explainDown() {
 // explainLostTail explains which records a crash removed from the log.
 func (x *explainer) explainLostTail() {
 	before, after := x.broker(x.before), x.broker(x.after)
-	lost := before.Log[before.LEO()-x.command.Lost:]
+	lost := before.Log[before.LEO()-x.command.Lost:] // Lost is a number of records
 	if len(lost) == 0 {
 		return
 	}
@@ -46,13 +47,13 @@ func (x *explainer) recordsOf(log Log) string {
 	for _, entry := range log {
 		records = append(records, entry.Record)
 	}
-	return x.names(records)
+	return x.recordNames(records)
 }
 
 func (x *explainer) explainUp() {
 	b, id := x.broker(x.before), x.id(x.command.Broker)
 	x.addLine("%d is up again, LEO %d and HW %d, read from its disk", id, b.LEO(), b.HW)
-	if x.config.ELR && b.Eligible && !b.Clean {
+	if x.config.ELR && b.Eligible && !b.Clean { // Clean: it had shut down cleanly
 		x.addLine("it did not shut down cleanly: it leaves the ELR")
 	}
 	if !x.before.HasLeader() {
@@ -130,8 +131,8 @@ func (x *explainer) wasLiveMember(leader int) bool {
 	return x.before.Brokers[leader].InISR && !wentDown
 }
 
-// wasEligible reports whether the new leader was among the eligible leader replicas (ELR) when it was
-// elected. A broker that starts after a crash leaves the ELR before the election, so it does not count.
+// wasEligible reports whether the new leader was in the ELR when it was elected. A broker that starts after a
+// crash leaves the ELR before the election, so it does not count.
 func (x *explainer) wasEligible(leader int) bool {
 	b := &x.before.Brokers[leader]
 	return b.Eligible && (b.Clean || leader != x.command.Broker)
@@ -150,8 +151,8 @@ func (x *explainer) explainNoLeader() {
 		return
 	}
 	x.addLine("%s: no leader, EPOCH = %d", reason, x.after.Epoch)
-	if x.after.Last != Nobody {
-		x.addLine("LAST = %d, the leader that emptied the ISR", x.id(x.after.Last))
+	if lastLeader := x.after.Last; lastLeader != Nobody {
+		x.addLine("LAST = %d, the leader that emptied the ISR", x.id(lastLeader))
 	}
 	x.explainWaiting()
 }
@@ -162,7 +163,7 @@ func (x *explainer) explainNewLeader() {
 	x.addLine("EPOCH = %d, it begins at %d, the leader's LEO", x.after.Epoch, x.after.Start)
 	x.explainWaiting()
 	if lost := newlyLost(x.before.Lost, x.after.Lost); len(lost) > 0 {
-		x.addLine("%s was acknowledged and %d does not have it: lost", x.names(lost), x.id(x.after.Leader))
+		x.addLine("%s was acknowledged and %d does not have it: lost", x.recordNames(lost), x.id(x.after.Leader))
 	}
 	if x.after.ISRSize() > 1 {
 		x.addLine("HW = %d, its own; no follower's LEO is known yet", leader.HW)
@@ -201,7 +202,7 @@ func (x *explainer) explainWaiting() {
 		}
 	}
 	if len(dropped) > 0 {
-		x.addLine("the request for %s was sent to the old leader: never answered", x.names(dropped))
+		x.addLine("the request for %s was sent to the old leader: never answered", x.recordNames(dropped))
 	}
 }
 
@@ -229,8 +230,7 @@ func (x *explainer) isrSizeAfterChange() int {
 	return x.before.ISRSize() + 1
 }
 
-// explainHW explains the leader's high watermark (HW) if it has moved, or if requests are still waiting
-// for it to move.
+// explainHW explains the leader's HW if it has moved, or if requests are still waiting for it to move.
 func (x *explainer) explainHW() {
 	if !x.before.HasLeader() || x.after.Leader != x.before.Leader {
 		return
@@ -250,19 +250,18 @@ func (x *explainer) explainHW() {
 
 func (x *explainer) explainAnswers() {
 	if acknowledged := x.after.Acknowledged[len(x.before.Acknowledged):]; len(acknowledged) > 0 {
-		x.addLine("it has passed %s: answered", x.names(acknowledged))
+		x.addLine("it has passed %s: answered", x.recordNames(acknowledged))
 	}
 }
 
-// knownLEOs lists the log end offsets (LEOs) of the ISR members as the leader knows them. The leader's
-// own LEO comes first.
+// knownLEOs lists the LEOs of the ISR members as the leader knows them, its own first.
 func (x *explainer) knownLEOs() string {
 	text := fmt.Sprint(x.after.Brokers[x.after.Leader].LEO())
 	for i := range x.after.Brokers {
 		b := &x.after.Brokers[i]
 		switch {
 		case i == x.after.Leader || !b.InISR:
-		case b.Known == Unknown:
+		case b.Known == Unknown: // Known is its LEO as the leader knows it
 			text += fmt.Sprintf(",unknown for %d", x.id(i))
 		default:
 			text += fmt.Sprintf(",%d", b.Known)

@@ -29,7 +29,7 @@ const Unknown = -1
 type Config struct {
 	MinISR   int     // min.insync.replicas, from 1 to len(Replicas)
 	Replicas []int64 // broker ids, distinct; the first is the preferred leader
-	ELR      bool    // whether Kafka's eligible leader replicas (ELR, KIP-966) are enabled
+	ELR      bool    // whether a broker that left the ISR can stay an eligible leader replica (ELR, KIP-966)
 	Names    *reference.NameTable
 }
 
@@ -84,8 +84,8 @@ type Broker struct {
 	Mixed bool
 }
 
-// Take appends a record to the broker's log.
-func (b *Broker) Take(entry Entry) {
+// Append appends a record to the broker's log.
+func (b *Broker) Append(entry Entry) {
 	if end := b.LEO(); end > 0 && entry.Epoch < b.Log[end-1].Epoch {
 		b.Mixed = true
 	}
@@ -113,12 +113,12 @@ type Request struct {
 
 // State is the whole partition between two commands.
 type State struct {
-	Brokers []Broker // in the order of Config.Replicas
-	Leader  int      // index in Brokers, or Nobody
-	Epoch   int      // the leader epoch
-	Last    int      // the broker that was the leader when the ISR became empty, or Nobody
-	Start   int      // the offset in the leader's log at which the current epoch began
-	Waiting []Request
+	Brokers []Broker  // in the order of Config.Replicas
+	Leader  int       // index in Brokers, or Nobody
+	Epoch   int       // the leader epoch
+	Last    int       // the broker that was the leader when the ISR became empty, or Nobody
+	Start   int       // the offset in the leader's log at which the current epoch began
+	Waiting []Request // the requests that are not yet answered
 	// NoneBelow is a lower bound on the offsets in Waiting. It saves a scan of that list when no
 	// request can be answered.
 	NoneBelow int

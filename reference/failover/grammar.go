@@ -33,7 +33,7 @@ const (
 // list of words.
 const electPreferred, electUnclean = 0, 1
 
-// The kinds of output line, as indices in Grammar().Replies.
+// The shapes (the kinds of output line), as indices in Grammar().Replies.
 const (
 	shapeAnswer = iota
 	shapePartition
@@ -45,6 +45,8 @@ func Grammar() reference.Grammar {
 	return reference.Grammar{Header: header(), Verbs: verbs(), Replies: replies()}
 }
 
+// header returns the lines that begin a trace. Least is an argument's minimum, and Want the advice for an
+// invalid value. ELR enables Kafka's eligible leader replicas.
 func header() []reference.HeaderLine {
 	return []reference.HeaderLine{
 		{Name: "MIN_ISR", Example: "MIN_ISR 2", Args: []reference.Arg{
@@ -59,8 +61,7 @@ func header() []reference.HeaderLine {
 	}
 }
 
-// verbs returns the commands. Speaks marks those that can print a reply, and Want is the advice for an
-// invalid argument.
+// verbs returns the commands. Speaks marks those that can print a reply.
 func verbs() []reference.Verb {
 	broker := reference.Arg{Kind: reference.Broker, Want: "name a broker of REPLICAS"}
 	lost := reference.Arg{Label: "lost", Kind: reference.Count, Want: wantLost}
@@ -108,7 +109,7 @@ func replies() []reference.Shape {
 			{Label: "BROKER", Kind: reference.Broker},
 			{Label: "STATE", Kind: reference.Choice, Words: []string{"DOWN", "UP"}},
 			{Label: "HW", Kind: reference.Offset},
-			{Label: "LOG", Kind: reference.Custom, Form: &reference.Form{Append: appendLog, Fits: isLog}},
+			{Label: "LOG", Kind: reference.Custom, Form: &reference.Form{Append: appendLog, Fits: isLog}}, // how to write and recognize a log
 		}},
 	}
 }

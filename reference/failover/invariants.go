@@ -29,9 +29,11 @@ type invariant struct {
 // support this one.
 const PromiseOfAcks = "no acknowledged record is lost without a lost above 0 or an ELECT unclean"
 
+// In the invariants, the ELR (eligible leader replicas) holds brokers that have left the ISR but are still
+// safe to elect, and Last is the broker that led when the ISR became empty.
 var invariants = []invariant{
 	{PromiseOfAcks, func(_ *Config, _, after *State) bool {
-		return after.LossExcused || len(after.Lost) == 0
+		return after.LossExcused || len(after.Lost) == 0 // LossExcused: one of the two has happened
 	}},
 	{"the leader is up and in the ISR", func(_ *Config, _, after *State) bool {
 		return !after.HasLeader() || after.Brokers[after.Leader].IsLiveMember()
@@ -124,7 +126,8 @@ func followersCatchUp(c *Config, _, after *State) bool {
 func catchesUp(c *Config, from *State, broker int) bool {
 	rules, state := CorrectRules(), from.Clone()
 	var reply reference.Reply
-	for range countEpochs(state.Brokers[broker].Log) + 4 {
+	const fetchesAfterTruncation = 4
+	for range countEpochs(state.Brokers[broker].Log) + fetchesAfterTruncation {
 		rules.Step(c, &state, Command{Kind: Fetch, Broker: broker}, &reply)
 	}
 	b, leader := &state.Brokers[broker], &state.Brokers[state.Leader]

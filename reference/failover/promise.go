@@ -7,9 +7,9 @@ import (
 	"isrgrade/reference"
 )
 
-// BrokenPromise checks a program's output against the invariant [PromiseOfAcks]. If the program printed
-// a lost record although no command in the trace can cause a loss, BrokenPromise returns an explanation
-// for the student. Otherwise it returns nil.
+// BrokenPromise checks a program's output against the invariant [PromiseOfAcks]: an acknowledged record is
+// lost only if a crash loses records or an election is unclean. If the program printed a lost record although
+// the trace has neither, BrokenPromise returns an explanation for the student. Otherwise it returns nil.
 func BrokenPromise(commands []reference.Command, printed []string) []string {
 	if !slices.ContainsFunc(printed, reportsLoss) || slices.ContainsFunc(commands, excusesLoss) {
 		return nil
@@ -24,7 +24,7 @@ func BrokenPromise(commands []reference.Command, printed []string) []string {
 }
 
 func excusesLoss(command reference.Command) bool {
-	c := fromUniform(&command)
+	c := fromGeneric(&command)
 	return c.Lost > 0 || c.Kind == ElectUnclean
 }
 

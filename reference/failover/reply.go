@@ -7,6 +7,9 @@ import (
 	"isrgrade/reference"
 )
 
+// A printed line is a list of numbers: Print begins a line of the given kind, and With appends the values of
+// its fields, in the order of grammar.go. A list is its length followed by its elements.
+
 // Error is the error code in the answer to a PRODUCE.
 type Error int64
 
@@ -31,8 +34,8 @@ func (e *execution) printStatus() {
 	s := e.state
 	line := e.reply.Print(shapePartition, e.command.Time).With(indexOrMissing(s.Leader), int64(s.Epoch))
 	printBrokers(line, s, s.ISRSize(), inISR)
-	printBrokers(line, s, s.ELRSize(), inELR)
-	line.With(indexOrMissing(s.Last), int64(len(s.Lost)))
+	printBrokers(line, s, s.ELRSize(), inELR)             // the eligible leader replicas
+	line.With(indexOrMissing(s.Last), int64(len(s.Lost))) // Last led when the ISR became empty
 	for _, record := range s.Lost {
 		line.With(int64(record))
 	}
@@ -45,7 +48,7 @@ func (e *execution) printBroker(i int) {
 	b := &e.state.Brokers[i]
 	line := e.reply.Print(shapeBroker, e.command.Time)
 	line.With(int64(i), reference.Bit(b.Up), int64(b.HW))
-	line.With(int64(2 * len(b.Log))) // a list begins with its length, and each entry is two numbers
+	line.With(int64(2 * len(b.Log))) // each entry is two numbers
 	for _, entry := range b.Log {
 		line.With(int64(entry.Epoch), int64(entry.Record))
 	}

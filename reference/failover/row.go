@@ -11,8 +11,8 @@ import "isrgrade/reference"
 // are stored plus 1.
 
 const (
-	maxRecords = 3 // the most records in a log, in a list and in total; a larger state cannot be encoded
-	maxEpochs  = 30
+	maxRecords = 3  // the most records in a log, in a list and in total; a larger state cannot be encoded
+	maxEpochs  = 30 // the highest epoch that can be encoded
 )
 
 // The number of different values that each kind of field can take in a bounded model, which is the
@@ -22,8 +22,8 @@ const (
 	epochValues   = 8
 	offsetValues  = maxRecords + 1
 	recordValues  = maxRecords + 1
-	entryValues   = 1 + epochValues*maxRecords
-	requestValues = 1 + offsetValues*maxRecords
+	entryValues   = 1 + epochValues*maxRecords  // absent, or an epoch and a record
+	requestValues = 1 + offsetValues*maxRecords // absent, or an offset and a record
 )
 
 // Whether STATUS prints a field.
@@ -31,6 +31,7 @@ const shown, hidden = true, false
 
 type fieldList []reference.Field
 
+// add describes one number, which belongs to a broker or to the partition and has that many possible values.
 func (l *fieldList) add(name string, broker, values int, isShown bool) {
 	*l = append(*l, reference.Field{Name: name, Broker: broker, Kind: reference.FieldSmall, Base: values, Shown: isShown})
 }
@@ -102,18 +103,18 @@ func (w *rowWriter) records(records []Record) {
 }
 
 // row appends the encoding of a state to numbers. It reports false if the state has too many records or
-// epochs to be encoded. Broker.Clean is stored only where it affects behaviour: for a broker that is
+// epochs to be encoded. Broker.Clean (it shut down cleanly) is stored only where it affects behaviour: for a broker that is
 // down, when the header says "ELR on".
 func row(c *Config, s *State, numbers []int64) ([]int64, bool) {
 	w := rowWriter{row: numbers, fits: true}
-	w.add(s.Leader+1, s.Epoch, s.Last+1, s.Start)
+	w.add(s.Leader+1, s.Epoch, s.Last+1, s.Start) // Last is the last leader, Start the epoch start
 	w.list(len(s.Waiting), func(i int) int { return w.pair(s.Waiting[i].Offset, s.Waiting[i].Record) })
 	w.records(s.Acknowledged)
 	w.records(s.Lost)
 	for i := range s.Brokers {
 		b := &s.Brokers[i]
 		w.list(len(b.Log), func(k int) int { return w.pair(int(b.Log[k].Epoch), b.Log[k].Record) })
-		w.add(b.HW, b.Known+1)
+		w.add(b.HW, b.Known+1) // Known is its LEO as the leader knows it
 		w.flag(b.Up)
 		w.flag(b.InISR)
 		w.flag(b.Eligible)
@@ -152,7 +153,7 @@ func (r *rowReader) records(records []Record) []Record {
 func setRow(_ *Config, s *State, numbers []int64) {
 	r := rowReader{numbers}
 	s.Leader, s.Epoch, s.Last, s.Start = r.number()-1, r.number(), r.number()-1, r.number()
-	s.Waiting, s.NoneBelow = s.Waiting[:0], 0
+	s.Waiting, s.NoneBelow = s.Waiting[:0], 0 // NoneBelow is a cached lower bound on the waiting offsets
 	r.list(func(code int) {
 		s.Waiting = append(s.Waiting, Request{code / maxRecords, Record(code % maxRecords)})
 	})
@@ -164,8 +165,8 @@ func setRow(_ *Config, s *State, numbers []int64) {
 }
 
 func (r *rowReader) broker(b *Broker) {
-	b.Log, b.Mixed = b.Log[:0], false
-	r.list(func(code int) { b.Take(Entry{int32(code / maxRecords), Record(code % maxRecords)}) })
+	b.Log, b.Mixed = b.Log[:0], false // Mixed: the epochs in Log are out of order
+	r.list(func(code int) { b.Append(Entry{int32(code / maxRecords), Record(code % maxRecords)}) })
 	b.HW, b.Known = r.number(), r.number()-1
 	b.Up, b.InISR, b.Eligible, b.Clean = r.flag(), r.flag(), r.flag(), r.flag()
 }

@@ -55,7 +55,7 @@ type Rules struct {
 	NextEpoch func(epoch int, change Change) int
 	// LeaderHW returns a new leader's HW.
 	LeaderHW func(b *Broker) int
-	// LostTo returns all lost records after a broker becomes leader.
+	// LostTo returns the new State.Lost after an election: the acknowledged records that a new leader lacked.
 	LostTo func(s *State, leader *Broker) []Record
 	// PreferredMayLead reports whether ELECT preferred may elect the broker.
 	PreferredMayLead func(b *Broker) bool
@@ -140,6 +140,6 @@ func CorrectRules() Rules {
 		TruncatesTo: truncationOffset,
 		HWAfterCut:  hwAfterTruncation,
 
-		Steps: rightSteps(),
+		Steps: correctSteps(),
 	}
 }

@@ -5,9 +5,9 @@ import (
 	"sort"
 )
 
-// This file implements the correct rules, which Right assigns to the fields of Rules. The names in
-// parentheses are the Kafka methods and issues that each rule models. HW is the high watermark, LEO the
-// log end offset, and ELR the eligible leader replicas.
+// This file implements the correct rules, which CorrectRules assigns to the fields of Rules. The names in
+// parentheses are the Kafka methods and issues that each rule models. The ELR (eligible leader replicas) holds
+// brokers that have left the ISR but are still safe to elect.
 
 // hasMinISR implements Rules.AcceptsWrites and Rules.MovesHW. The leader accepts writes and moves the HW
 // only while the ISR has at least MIN_ISR members (Partition.maybeIncrementLeaderHW, KAFKA-15583).
@@ -47,7 +47,7 @@ func reachedHWAndEpochStart(s *State, offset int) bool {
 // empty. While the ISR is smaller, the ELR keeps its brokers and gains those that leave the ISR
 // (maybePopulateTargetElr).
 func staysEligible(c *Config, m Membership) bool {
-	if m.After >= c.MinISR {
+	if m.After >= c.MinISR { // After is the new size of the ISR
 		return false
 	}
 	return (m.WasMember || m.WasEligible) && !m.IsMember && !m.Unclean
@@ -69,8 +69,8 @@ func firstLiveMember(_ *Config, s *State) int { return s.First((*Broker).IsLiveM
 // broker must be up and in the ISR (electPreferredLeader).
 func preferredMayLead(b *Broker) bool { return b.IsLiveMember() }
 
-// lastLeaderIfAlive implements Rules.LastToLead. The last known leader can be elected only while it is
-// up (canElectLastKnownLeader, KAFKA-19522).
+// lastLeaderIfAlive implements Rules.LastToLead. The last known leader, s.Last, can be elected only while
+// it is up (canElectLastKnownLeader, KAFKA-19522).
 func lastLeaderIfAlive(s *State) int {
 	if s.Last == Nobody || !s.Brokers[s.Last].Up {
 		return Nobody
@@ -138,7 +138,7 @@ func (b *Broker) EndOf(epoch int32) EpochEnd {
 
 // firstAfter returns the offset of the first record of a later epoch, or the LEO.
 func (b *Broker) firstAfter(epoch int32) int {
-	if !b.Mixed {
+	if !b.Mixed { // the epochs in the log are in order
 		return sort.Search(b.LEO(), func(offset int) bool { return b.Log[offset].Epoch > epoch })
 	}
 	if offset := slices.IndexFunc(b.Log, func(e Entry) bool { return e.Epoch > epoch }); offset >= 0 {

@@ -16,6 +16,7 @@ type execution struct {
 
 // Step applies one command to s and appends its output to reply.
 func (r *Rules) Step(c *Config, s *State, command Command, reply *reference.Reply) {
+	// Once a crash has lost records or an election was unclean, the invariants allow the loss of records.
 	s.LossExcused = s.LossExcused || command.Lost > 0 || command.Kind == ElectUnclean
 	e := execution{rules: r, config: c, state: s, command: command, reply: reply}
 	e.run()
@@ -72,6 +73,7 @@ func (e *execution) electPreferred() {
 	}
 }
 
+// electUnclean elects the first broker that is up, even if it is outside the ISR.
 func (e *execution) electUnclean() {
 	s := e.state
 	elected := s.First((*Broker).IsUp)
@@ -80,7 +82,7 @@ func (e *execution) electUnclean() {
 	}
 	e.changeISR(func(i int, b *Broker) bool { return e.rules.ISRAfterUnclean(b, i == elected) })
 	for i := range s.Brokers {
-		s.Brokers[i].Eligible = false
+		s.Brokers[i].Eligible = false // no broker outside the ISR is safe to elect any more
 	}
 	e.setLeader(elected)
 }
@@ -108,7 +110,7 @@ func (e *execution) act(action Action) {
 	switch {
 	case action <= LoseTail:
 		e.actOnLogs(action)
-	case action <= EnterISR:
+	case action <= ForceJoinISR:
 		e.actOnMembers(action)
 	default:
 		e.actOnLeader(action)

@@ -1,7 +1,8 @@
 package failover
 
-// This file implements the actions that concern the leadership.
-// actions.go describes each action.
+// This file implements the actions that elect a leader and begin its epoch. A leader comes from the ISR or, if
+// that is empty, from the eligible leader replicas (ELR), which have left the ISR but are still safe to elect.
+// The preferred leader is the first broker of the REPLICAS header line.
 
 func (e *execution) actOnLeader(action Action) {
 	switch action {
@@ -13,15 +14,15 @@ func (e *execution) actOnLeader(action Action) {
 		if !e.state.HasLeader() {
 			e.elect()
 		}
-	case TakeBack:
+	case ReinstatePreferred: // used only by mistakes, as is the next
 		if e.preferredIsNotLeader() {
 			e.install(preferredLeader)
 		}
-	case TakeBackAsItIs:
+	case ReinstateKeepingISR:
 		if e.preferredIsNotLeader() {
 			e.setLeader(preferredLeader)
 		}
-	case TakeOffice:
+	case BeginEpoch:
 		e.beginEpoch()
 	case ResetISR:
 		e.changeISR(func(i int, _ *Broker) bool { return i == e.state.Leader })
@@ -31,13 +32,12 @@ func (e *execution) actOnLeader(action Action) {
 		e.forgetFollowers()
 	case DropRequests:
 		e.state.Waiting = e.state.Waiting[:0]
-	case JudgeLoss:
-		e.state.Lost = e.rules.LostTo(e.state, e.leader())
+	case UpdateLost:
+		e.state.Lost = e.rules.LostTo(e.state, e.leader()) // adds the acknowledged records that the leader lacks
 	}
 }
 
-// preferredIsNotLeader reports whether the command names the preferred leader (the first broker of
-// REPLICAS) while that broker is not the leader.
+// preferredIsNotLeader reports whether the command names the preferred leader, and that broker does not lead.
 func (e *execution) preferredIsNotLeader() bool {
 	return e.command.Broker == preferredLeader && e.state.Leader != preferredLeader
 }
@@ -70,7 +70,7 @@ func (e *execution) choose(choice Choice) int {
 	case choice == FromELR && s.ISRSize() == 0:
 		return s.First(func(b *Broker) bool { return b.Up && b.Eligible })
 	case choice == LastLeader && s.ISRSize() == 0 && s.ELRSize() == 0:
-		return e.rules.LastToLead(s)
+		return e.rules.LastToLead(s) // the broker that led when the ISR became empty, if it is up
 	case choice == LastLeaderFirst && s.ISRSize() == 0:
 		return e.rules.LastToLead(s)
 	case choice == AnyAlive:
@@ -93,20 +93,20 @@ func (e *execution) install(candidate int) {
 
 func (e *execution) setLeader(broker int) {
 	e.state.Leader = broker
-	e.perform(e.rules.Steps.Lead)
+	e.perform(e.rules.Steps.Lead) // the actions of a new leader
 }
 
 func (e *execution) beginEpoch() {
 	s, leader := e.state, e.leader()
 	s.Epoch = e.rules.NextEpoch(s.Epoch, NewLeader)
-	s.Last = Nobody
-	s.Start = leader.LEO()
+	s.Last = Nobody        // the last known leader is kept only while there is no leader
+	s.Start = leader.LEO() // the offset at which the epoch begins
 	leader.HW = e.rules.LeaderHW(leader)
 }
 
 func (e *execution) forgetFollowers() {
 	for i := range e.state.Brokers {
-		e.state.Brokers[i].Known = Unknown
+		e.state.Brokers[i].Known = Unknown // its LEO as the leader knows it
 	}
 }
 
@@ -121,5 +121,5 @@ func (e *execution) dropLeader() {
 	}
 	s.Leader, s.Start = Nobody, 0
 	s.Epoch = e.rules.NextEpoch(s.Epoch, NoLeader)
-	e.perform(e.rules.Steps.Vacate)
+	e.perform(e.rules.Steps.Vacate) // the actions for when no broker leads
 }

@@ -2,8 +2,9 @@ package failover
 
 import "slices"
 
-// This file implements the actions that change logs and high watermarks.
-// actions.go describes each action.
+// This file implements the actions that change logs and high watermarks. e.broker() is the broker that the
+// command names, and Broker.Known is a follower's LEO as the leader knows it. State.Waiting holds the PRODUCE
+// requests that wait for the HW; none has an offset below State.NoneBelow.
 
 func (e *execution) actOnLogs(action Action) {
 	switch action {
@@ -22,7 +23,7 @@ func (e *execution) actOnLogs(action Action) {
 	case Truncate:
 		b := e.broker()
 		e.truncate(b, e.rules.TruncatesTo(b, e.leaderEnd()))
-	case AskAgain:
+	case AskAgain: // continue the fetch after a truncation
 		e.offset = e.broker().LEO()
 	case TruncateToHW:
 		if e.command.Broker != e.state.Leader {
@@ -30,7 +31,7 @@ func (e *execution) actOnLogs(action Action) {
 		}
 	case TruncateFollowers:
 		e.truncateFollowers()
-	case LoseTail:
+	case LoseTail: // a crash removes the last command.Lost records
 		b := e.broker()
 		e.truncate(b, max(0, b.LEO()-e.command.Lost)) // in a mutant, the log may be shorter than Lost
 	}
@@ -40,11 +41,10 @@ func (e *execution) appendRecord() {
 	leader := e.leader()
 	e.state.Waiting = append(e.state.Waiting, Request{leader.LEO(), e.command.Record})
 	e.state.NoneBelow = min(e.state.NoneBelow, leader.LEO())
-	leader.Take(Entry{int32(e.state.Epoch), e.command.Record})
+	leader.Append(Entry{int32(e.state.Epoch), e.command.Record})
 }
 
-// raiseHW raises the leader's high watermark (HW) to the result of smallestLEO. It then answers the
-// waiting requests whose records are below the new HW.
+// raiseHW raises the leader's HW to smallestLEO, and answers the waiting requests that are below it.
 func (e *execution) raiseHW() {
 	if !e.state.HasLeader() || !e.rules.MovesHW(e.config, e.state.ISRSize()) {
 		return
@@ -64,7 +64,7 @@ func (e *execution) smallestLEO() (leo int, known bool) {
 	leo = e.leader().LEO()
 	for i := range e.state.Brokers {
 		b := &e.state.Brokers[i]
-		if i == e.state.Leader || !e.rules.Counts(b) {
+		if i == e.state.Leader || !e.rules.Counts(b) { // Counts: the HW waits for b
 			continue
 		}
 		if b.Known == Unknown {
@@ -127,7 +127,7 @@ func (e *execution) copyRecords() {
 	b, leader := e.broker(), e.leader()
 	for offset := e.offset; offset < leader.LEO(); offset++ {
 		record := leader.Log[offset]
-		b.Take(Entry{e.rules.CopiedEpoch(record, e.state.Epoch), record.Record})
+		b.Append(Entry{e.rules.CopiedEpoch(record, e.state.Epoch), record.Record})
 	}
 	b.HW = e.rules.FollowerHW(b.HW, e.replyHW, b.LEO())
 }

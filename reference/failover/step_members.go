@@ -1,7 +1,8 @@
 package failover
 
-// This file implements the actions that start and stop brokers and change the ISR.
-// actions.go describes each action.
+// This file implements the actions that start and stop brokers and change the ISR. e.broker() is the broker
+// that the command names. Broker.Eligible marks the eligible leader replicas (ELR), which have left the ISR
+// but are still safe to elect. A shutdown is clean if it loses no records, which only STOP guarantees.
 
 func (e *execution) actOnMembers(action Action) {
 	switch action {
@@ -10,7 +11,7 @@ func (e *execution) actOnMembers(action Action) {
 		b.Up, b.Clean = false, e.command.Kind == Stop
 	case ComeUp:
 		e.broker().Up = true
-	case ReadHW:
+	case ReadHW: // from disk
 		b := e.broker()
 		b.HW = e.rules.HWOnStart(b.HW)
 	case JoinISR:
@@ -19,7 +20,8 @@ func (e *execution) actOnMembers(action Action) {
 		}
 	case LeaveISR:
 		if e.broker().InISR && e.rules.LeavesISR(e.config, e.state) {
-			e.leaveISR(false)
+			const unclean = false // a crash is noticed only when the broker starts again
+			e.leaveISR(unclean)
 		}
 	case LeaveByRestart:
 		e.leaveByRestart()
@@ -27,7 +29,7 @@ func (e *execution) actOnMembers(action Action) {
 		if b := e.broker(); e.rules.Unclean(b.Clean) {
 			b.Eligible = false
 		}
-	case EnterISR:
+	case ForceJoinISR: // used only by mistakes
 		if !e.broker().InISR {
 			e.joinISR()
 		}
@@ -36,7 +38,8 @@ func (e *execution) actOnMembers(action Action) {
 
 // leaveByRestart handles a RESTART, which is never a clean shutdown.
 func (e *execution) leaveByRestart() {
-	b, unclean := e.broker(), e.rules.Unclean(false)
+	const clean = false
+	b, unclean := e.broker(), e.rules.Unclean(clean)
 	if b.InISR && e.rules.LeavesOnRestart(e.config) {
 		e.leaveISR(unclean)
 		return
@@ -46,25 +49,30 @@ func (e *execution) leaveByRestart() {
 	}
 }
 
-func (e *execution) joinISR() { e.setMembership(true, false) }
+func (e *execution) joinISR() {
+	const member, unclean = true, false
+	e.setMembership(member, unclean)
+}
 
-func (e *execution) leaveISR(unclean bool) { e.setMembership(false, unclean) }
+func (e *execution) leaveISR(unclean bool) {
+	const member = false
+	e.setMembership(member, unclean)
+}
 
-// setMembership adds the broker that the command names to the ISR if member is true, and removes that
-// broker otherwise. It then updates the eligible leader replicas (ELR). The argument unclean says
-// whether the broker is restarting after an unclean shutdown.
+// setMembership adds the broker to the ISR if member is true, and removes it otherwise. It then updates the
+// ELR. The argument unclean says whether the broker is restarting after an unclean shutdown.
 func (e *execution) setMembership(member, unclean bool) {
 	broker := e.command.Broker
-	before := e.state.ISRSize()
-	after := before + 1
+	sizeBefore := e.state.ISRSize()
+	sizeAfter := sizeBefore + 1
 	if !member {
-		after = before - 1
+		sizeAfter = sizeBefore - 1
 	}
 	for i := range e.state.Brokers {
 		b := &e.state.Brokers[i]
 		m := Membership{
 			WasMember: b.InISR, IsMember: b.InISR, WasEligible: b.Eligible,
-			Before: before, After: after,
+			Before: sizeBefore, After: sizeAfter,
 		}
 		if i == broker {
 			m.IsMember, m.Unclean = member, unclean

@@ -13,18 +13,18 @@ func Machine() reference.Machine[Config, State, Rules] {
 		Right: CorrectRules,
 		Begin: func(c *Config, _ *Rules) State { return Begin(c) },
 		Step: func(c *Config, s *State, rules *Rules, command *reference.Command, reply *reference.Reply) {
-			rules.Step(c, s, fromUniform(command), reply)
+			rules.Step(c, s, fromGeneric(command), reply)
 		},
 		Clone:  (*State).Clone,
-		Fields: fields,
+		Fields: fields, // Fields, Row and SetRow encode a state as numbers, for searches
 		Row:    row,
 		SetRow: setRow,
 		View:   view,
 		Explain: func(c *Config, s *State, command *reference.Command) []string {
-			return Explain(c, s, fromUniform(command))
+			return Explain(c, s, fromGeneric(command))
 		},
 		Laws: func(c *Config, before, after *State, command *reference.Command) error {
-			return CheckInvariants(c, before, after, fromUniform(command))
+			return CheckInvariants(c, before, after, fromGeneric(command))
 		},
 	}
 }
@@ -34,7 +34,7 @@ func ReadConfig(config *reference.Config) Config {
 	return Config{
 		MinISR:   int(config.Numbers[numberMinISR]),
 		Replicas: config.Brokers,
-		ELR:      config.Numbers[numberELR] == 1,
+		ELR:      config.Numbers[numberELR] == 1, // whether eligible leader replicas are "on"
 		Names:    config.Names,
 	}
 }
@@ -45,8 +45,8 @@ var kinds = [...]Kind{
 	verbStart: Start, verbRestart: Restart, verbElect: ElectPreferred, verbStatus: Status,
 }
 
-// fromUniform is the inverse of [ToGeneric].
-func fromUniform(command *reference.Command) Command {
+// fromGeneric is the inverse of [ToGeneric].
+func fromGeneric(command *reference.Command) Command {
 	c := Command{Kind: kinds[command.Verb], Time: command.Time}
 	switch c.Kind {
 	case Produce:
@@ -71,17 +71,17 @@ func Header(c Config) reference.Config {
 
 // ToGeneric converts a Command to the form of command that all tracks share.
 func ToGeneric(command Command) reference.Command {
-	uniform := reference.Command{Time: command.Time}
+	generic := reference.Command{Time: command.Time}
 	switch command.Kind {
 	case Produce:
-		uniform.Verb, uniform.Args[argRecord] = verbProduce, int64(command.Record)
+		generic.Verb, generic.Args[argRecord] = verbProduce, int64(command.Record)
 	case ElectPreferred:
-		uniform.Verb, uniform.Args[argElection] = verbElect, electPreferred
+		generic.Verb, generic.Args[argElection] = verbElect, electPreferred
 	case ElectUnclean:
-		uniform.Verb, uniform.Args[argElection] = verbElect, electUnclean
+		generic.Verb, generic.Args[argElection] = verbElect, electUnclean
 	default:
-		uniform.Verb = slices.Index(kinds[:], command.Kind)
-		uniform.Args[argBroker], uniform.Args[argLost] = int64(command.Broker), int64(command.Lost)
+		generic.Verb = slices.Index(kinds[:], command.Kind)
+		generic.Args[argBroker], generic.Args[argLost] = int64(command.Broker), int64(command.Lost)
 	}
-	return uniform
+	return generic
 }

@@ -7,6 +7,8 @@ import (
 	"isrgrade/reference"
 )
 
+// The validator reports a Problem with What is wrong and, as Want, advice on what to write instead.
+
 // NewValidator returns an input validator, which checks that each command of a trace is allowed at that
 // point. The validator simulates the correct rules, because a command's validity depends on which
 // brokers are up, which one is the leader and how long the logs are.
@@ -113,14 +115,16 @@ func (v *validator) checkLost(command *reference.Command) *reference.Problem {
 	}
 }
 
+// Take simulates a command that Check has accepted.
 func (v *validator) Take(command *reference.Command) {
 	if command.Verb == verbProduce {
 		v.produced.Add(command.Args[argRecord])
 	}
 	v.reply.Reset()
-	v.rules.Step(&v.config, &v.state, fromUniform(command), &v.reply)
+	v.rules.Step(&v.config, &v.state, fromGeneric(command), &v.reply)
 }
 
+// Fields describes the numbers that Row appends. Base is how many values a number can take.
 func (v *validator) Fields() []reference.Field {
 	return append(fields(&v.config), reference.Field{
 		Name: "produced", Broker: reference.OfPartition, Kind: reference.FieldSmall, Base: 1 << maxRecords,
@@ -132,7 +136,7 @@ func (v *validator) Fields() []reference.Field {
 // if the state is too large to be encoded.
 func (v *validator) Row(numbers []int64) ([]int64, bool) {
 	numbers, fits := row(&v.config, &v.state, numbers)
-	produced := int64(v.produced[0])
+	produced := int64(v.produced[0]) // the first 64-bit word of the set
 	return append(numbers, produced), fits && produced>>maxRecords == 0 && len(v.produced) <= 1
 }
 

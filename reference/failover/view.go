@@ -8,12 +8,12 @@ import (
 	"isrgrade/reference"
 )
 
-// view returns a description of the state for display. It has an entry for each broker, which shows the
-// broker's log and marks the records that are acknowledged or lost.
+// view returns the state for display: named values (facts) of the partition, and an entry for each broker,
+// which shows its log and marks the records that are acknowledged or lost.
 func view(c *Config, s *State) reference.View {
 	v := reference.View{Facts: []reference.Fact{
 		{Name: "EPOCH", Value: fmt.Sprint(s.Epoch)},
-		{Name: "LAST", Value: idOrNone(c, s.Last)},
+		{Name: "LAST", Value: idOrNone(c, s.Last)}, // the broker that led when the ISR became empty
 		{Name: "LOST", Value: recordNamesOrNone(c, s.Lost)},
 	}}
 	for i := range s.Brokers {
@@ -32,7 +32,7 @@ func brokerView(c *Config, s *State, i int) reference.BrokerView {
 		LEO: int64(b.LEO()), HW: int64(b.HW), Log: []reference.Entry{},
 	}
 	if b.Eligible {
-		v.Also = "eligible"
+		v.Also = "eligible" // an extra status: outside the ISR, but safe to elect
 	}
 	for _, entry := range b.Log {
 		v.Log = append(v.Log, reference.Entry{

@@ -22,7 +22,7 @@ func Explain(c *Config, s *State, command Command) []string {
 		before := state.Clone()
 		proceed := e.perform(action)
 		if explain := explanations[action]; explain != nil {
-			lines = append(lines, explain(explainer{c, &before, &state, command, e})...)
+			lines = append(lines, explain(explainer{config: c, before: &before, after: &state, command: command, execution: e})...)
 		}
 		if !proceed {
 			break
@@ -32,7 +32,8 @@ func Explain(c *Config, s *State, command Command) []string {
 }
 
 // An explainer holds what is needed to explain one action of a command: the states just before and just
-// after the action.
+// after the action. In a State, Pending is a change of the ISR that waits for the controller, and Start is
+// the offset at which the leader epoch began.
 type explainer struct {
 	config        *Config
 	before, after *State
@@ -102,7 +103,7 @@ func (x explainer) explainBroker() []string {
 }
 
 func (x explainer) explainRefused() []string {
-	if len(x.execution.reply.Appended) == 0 {
+	if len(x.execution.reply.Appended) == 0 { // at this point only a refusal can be in the reply
 		return nil
 	}
 	return linef("%s: acks all is refused, nothing is written", x.belowMinISRText())
@@ -125,7 +126,7 @@ func (x explainer) explainFetchError() []string {
 		}
 		return linef("broker %d is not a replica", x.id(fetch.Broker))
 	case Diverging:
-		found := endOfEpoch(s, fetch.Last)
+		found := endOfEpoch(s, fetch.Last) // Last is the epoch of the follower's last record
 		return linef("its last record has epoch %d; the leader finds epoch %d, ending at %d", fetch.Last, found.Epoch, found.Offset)
 	case OutOfRange:
 		return linef("%d > LEO %d", fetch.Offset, s.LEO)
@@ -201,7 +202,7 @@ func (x explainer) explainLag(follower int) string {
 
 func (x explainer) explainAnswer() []string {
 	pending := x.before.Pending.Text(x.config)
-	if !x.before.Request.Current {
+	if !x.before.Request.Current { // the requested change is no longer pending
 		return linef("LEADER came between request and answer: the answer is ignored")
 	}
 	switch outcomeOf(x.command.Answer) {
@@ -231,7 +232,7 @@ func (x explainer) explainHW() []string {
 	case x.after.HW > x.before.HW:
 		return linef("HW = %s      (it was %d)", minimum, x.before.HW)
 	case smallest < s.LEO && len(notes) > 0:
-		return reference.Fold(fmt.Sprintf("HW stays %d: %s", s.HW, minimum), strings.Join(notes, ", "))
+		return reference.Fold(fmt.Sprintf("HW stays %d: %s", s.HW, minimum), strings.Join(notes, ", ")) // on one line, or two if needed
 	default:
 		return nil
 	}
@@ -241,7 +242,7 @@ func (x explainer) explainHW() []string {
 // HW without being in the ISR, it also returns a phrase that says why that follower counts.
 func (x explainer) limitingLEOs() (leos []int64, notes []string) {
 	s, rules := x.after, x.execution.rules
-	maximal := maximalISR(s)
+	maximal := maximalISR(s) // the ISR and any follower whose joining is pending
 	leos = append(leos, s.LEO)
 	for follower := range s.Replicas.followers() {
 		switch leo := s.Followers[follower].LEO; {

@@ -31,8 +31,8 @@ const (
 	argBrokerEpoch = 1
 	argHealth      = 2 // BROKER
 	argOffset      = 2 // FETCH
-	argKnownEpoch  = 3
-	argLast        = 4
+	argKnownEpoch  = 3 // the leader epoch that the follower knows
+	argLastEpoch   = 4 // the epoch of the follower's last record
 
 	argRecords = 0 // APPEND
 	argAcks    = 1
@@ -50,7 +50,7 @@ const (
 
 // The kinds of output line, as indices in Grammar().Replies.
 const (
-	lineAsked = iota
+	lineAlterPartition = iota
 	lineAppended
 	lineAppendRefused
 	lineFetched
@@ -64,6 +64,8 @@ func Grammar() reference.Grammar {
 	return reference.Grammar{Header: header(), Verbs: verbs(), Replies: replies()}
 }
 
+// header returns the lines that begin a trace. Least is an argument's minimum, Want the advice for an invalid
+// value, and Joint the character that attaches it to the previous argument, as in 5@50.
 func header() []reference.HeaderLine {
 	return []reference.HeaderLine{
 		{Name: "LAG_MAX", Example: "LAG_MAX 500", Args: []reference.Arg{{Kind: reference.Millis}}},
@@ -84,8 +86,7 @@ const (
 	wantFollower = "name a follower: an id from BROKERS other than the first"
 )
 
-// verbs returns the commands. Speaks marks those that can print a reply, and Want is the advice for an
-// invalid argument.
+// verbs returns the commands. Speaks marks those that can print a reply.
 func verbs() []reference.Verb {
 	broker := []reference.Arg{{Kind: reference.Broker, Want: wantFollower}, {Kind: reference.Epoch, Joint: "@"}}
 	return []reference.Verb{
@@ -112,7 +113,7 @@ func verbs() []reference.Verb {
 
 var acksNames = []string{"1", "all"}
 
-const acksAll = 1 // the index of "all" in acksNames
+const acksAllIndex = 1 // the index of "all" in acksNames
 
 func replies() []reference.Shape {
 	keyword := func(label string) reference.Arg { return reference.Arg{Label: label, Kind: reference.Keyword} }
@@ -121,7 +122,7 @@ func replies() []reference.Shape {
 	hw := reference.Arg{Label: "HW", Kind: reference.Offset}
 	broker := reference.Arg{Kind: reference.Broker}
 	return []reference.Shape{
-		lineAsked: {Name: "ALTER_PARTITION", Fields: []reference.Arg{keyword("ALTER_PARTITION"), version, isr}},
+		lineAlterPartition: {Name: "ALTER_PARTITION", Fields: []reference.Arg{keyword("ALTER_PARTITION"), version, isr}},
 		lineAppended: {Name: "APPEND", Fields: []reference.Arg{
 			keyword("APPEND"), {Kind: reference.Offset}, {Kind: reference.Offset, Joint: "-"}, keyword(writesOK),
 		}},
@@ -135,7 +136,7 @@ func replies() []reference.Shape {
 		}},
 		lineStatus: {Name: "STATUS", Fields: []reference.Arg{
 			{Label: "LEO", Kind: reference.Offset}, hw, isr,
-			{Label: "PENDING", Kind: reference.Custom, Form: &reference.Form{Append: appendPending, Fits: isPendingText}},
+			{Label: "PENDING", Kind: reference.Custom, Form: &reference.Form{Append: appendPending, Fits: isPendingText}}, // how to write and recognize it
 			version, {Label: "WRITES", Kind: reference.Choice, Words: []string{writesOK, writesNotEnough}},
 		}},
 	}

@@ -30,6 +30,9 @@ type invariant struct {
 	holds func(t *transition) bool
 }
 
+// In the invariants, Pending is a change of the ISR that waits for the controller, and Request the message
+// that asks for it. A request is Open until it is answered, and Current unless LEADER has cancelled the
+// change. Version counts the controller's changes to the partition.
 var invariants = []invariant{
 	{"the HW never moves backwards", func(t *transition) bool { return t.after.HW >= t.before.HW }},
 	{"the HW is never above the leader's LEO", func(t *transition) bool { return t.after.HW <= t.after.LEO }},
@@ -67,7 +70,7 @@ var invariants = []invariant{
 	}},
 	{"only appends with acks all that the HW has not passed are waiting", func(t *transition) bool {
 		for _, produced := range t.after.Waiting {
-			if !produced.All || produced.Last < t.after.HW {
+			if !produced.All || produced.Last < t.after.HW { // Last is the offset of its last record
 				return false
 			}
 		}
@@ -83,7 +86,7 @@ func epochsAscend(t *transition) bool {
 			return false
 		}
 	}
-	return len(epochs) > 0 && epochs[len(epochs)-1] == EpochStart{t.after.Epoch, t.after.Start}
+	return len(epochs) > 0 && epochs[len(epochs)-1] == EpochStart{t.after.Epoch, t.after.Start} // the last entry is the current epoch
 }
 
 func pendingMatchesISR(t *transition) bool {

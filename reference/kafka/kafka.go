@@ -102,9 +102,9 @@ type State struct {
 	Start    int64 // the offset at which the current leader epoch began
 	Version  int64 // partition epoch, or Unknown before the first LEADER
 	Replicas Set
-	ISR      Set // the ISR as the controller last committed it, without the pending change
-	Pending  Change
-	Request  Request
+	ISR      Set          // the ISR as the controller last committed it, without the pending change
+	Pending  Change       // the change of the ISR that waits for the controller
+	Request  Request      // the latest request to the controller
 	Epochs   []EpochStart // where each leader epoch began; both epochs and offsets ascend
 	Waiting  []Produced   // the appends that are not yet answered, oldest first
 	// Followers and Metadata are indexed like Config.Brokers. The leader's own

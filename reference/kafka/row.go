@@ -3,7 +3,8 @@ package kafka
 import "isrgrade/reference"
 
 // This file converts a State to and from a row: a flat list of integers that the exhaustive searches
-// use to store and compare states.
+// use to store and compare states. fields names the numbers in the order in which row writes them. A
+// field's Base is the number of values that it can take.
 
 // A search explores a bounded model, in which each field takes only a few values. These constants are
 // the numbers of values.
@@ -15,11 +16,15 @@ const (
 	enumValues   = 3 // of ChangeKind and of Health
 )
 
-// A row holds at most this many elements of State.Epochs and State.Waiting.
+// A row holds at most this many elements of State.Epochs (where each leader epoch began) and State.Waiting
+// (the unanswered appends).
 const (
 	epochSlots   = 3
 	waitingSlots = 2
 )
+
+// The flag that begins each slot. An unused slot is filled with fixed placeholders.
+const slotUnused, slotUsed = 0, 1
 
 // fields describes each number in a row. The partition's own values come first, then the slots for
 // State.Epochs and State.Waiting, then the values of each broker.
@@ -84,25 +89,25 @@ func enumField(name string) reference.Field {
 }
 
 // row appends the encoding of a state to the given slice. It reports false if the state has more epochs
-// or waiting appends than a row has slots. Each slot begins with a flag that says whether it is used.
+// or waiting appends than a row has slots.
 func row(c *Config, s *State, row []int64) ([]int64, bool) {
 	if len(s.Epochs) > epochSlots || len(s.Waiting) > waitingSlots {
 		return row, false
 	}
-	row = append(row, s.LEO, s.HW, s.Start, s.Epoch, s.Version, int64(s.Pending.Kind),
-		reference.Bit(s.Request.Open), reference.Bit(s.Request.Current), s.Request.Version)
+	row = append(row, s.LEO, s.HW, s.Start, s.Epoch, s.Version, int64(s.Pending.Kind), // Start is where the leader epoch began
+		reference.Bit(s.Request.Open), reference.Bit(s.Request.Current), s.Request.Version) // Open: unanswered; Current: not cancelled
 	for i := range epochSlots {
 		if i < len(s.Epochs) {
-			row = append(row, 1, s.Epochs[i].Epoch, s.Epochs[i].Offset)
+			row = append(row, slotUsed, s.Epochs[i].Epoch, s.Epochs[i].Offset)
 		} else {
-			row = append(row, 0, s.Epoch, s.LEO)
+			row = append(row, slotUnused, s.Epoch, s.LEO)
 		}
 	}
 	for i := range waitingSlots {
 		if i < len(s.Waiting) {
-			row = append(row, 1, s.Waiting[i].First, s.Waiting[i].Last, reference.Bit(s.Waiting[i].All))
+			row = append(row, slotUsed, s.Waiting[i].First, s.Waiting[i].Last, reference.Bit(s.Waiting[i].All))
 		} else {
-			row = append(row, 0, s.LEO, s.LEO, 0)
+			row = append(row, slotUnused, s.LEO, s.LEO, reference.Bit(false))
 		}
 	}
 	for broker := range c.Brokers {

@@ -28,7 +28,7 @@ type Rules struct {
 	TakeMetadata func(s *State, broker int, metadata Broker)
 
 	// Refuses reports whether an APPEND is refused.
-	Refuses func(r *Rules, c *Config, s *State, all bool) bool
+	Refuses func(r *Rules, c *Config, s *State, acksAll bool) bool
 	// Answered reports whether an append that has been written to the log can now be acknowledged.
 	Answered func(s *State, p Produced) bool
 
@@ -40,14 +40,14 @@ type Rules struct {
 	// Stranger is the error for a FETCH from a broker that is not a replica.
 	Stranger FetchError
 	// Diverges reports whether a follower's log diverges from the leader's log. The follower fetches
-	// from offset, and its last record has the leader epoch given as last.
-	Diverges func(r *Rules, s *State, last, offset int64) bool
+	// from offset, and its last record has the leader epoch lastEpoch.
+	Diverges func(r *Rules, s *State, lastEpoch, offset int64) bool
 	// EpochEnd looks up the epoch of a follower's last record in the leader's log. It returns the epoch
 	// that it finds, and the offset at which that epoch ends.
-	EpochEnd func(s *State, last int64) EpochStart
+	EpochEnd func(s *State, lastEpoch int64) EpochStart
 	// Names returns the epoch and end offset to print in a DIVERGING reply, given the result of
 	// EpochEnd and the epoch of the follower's last record.
-	Names func(found EpochStart, last int64) EpochStart
+	Names func(found EpochStart, lastEpoch int64) EpochStart
 	// OldLife reports whether a FETCH is refused because its broker epoch shows that it was sent before
 	// the follower restarted.
 	OldLife func(s *State, broker int, epoch int64) bool
@@ -108,7 +108,8 @@ type Rules struct {
 	Steps Steps
 }
 
-// Steps lists the actions of each kind of command, in the order in which they are performed.
+// Steps lists the actions of each command, in order. Lead is for LEADER, Register for BROKER, and Respond
+// for ANSWER.
 type Steps struct {
 	Lead, Register, Append, Fetch, Check, Respond, Status []Action
 }

@@ -1,7 +1,8 @@
 package kafka
 
 // This file implements the correct rules for the FETCH command. The comments cite the Kafka source file
-// and method that each rule models. LEO is the log end offset.
+// and method that each rule models. A broker epoch increases when a broker restarts, and a leader epoch at
+// each election.
 
 // requestedOffset implements Rules.Believes. The leader takes the offset as it was sent.
 func requestedOffset(_ *State, offset int64) int64 { return offset }
@@ -21,18 +22,18 @@ func leaderEpochError(s *State, epoch int64) FetchError {
 
 // logsDiverge implements Rules.Diverges. The logs diverge if the leader does not know the follower's
 // last epoch, or if that epoch ended before the fetch offset (Partition.scala, readRecords).
-func logsDiverge(r *Rules, s *State, last, offset int64) bool {
-	found := r.EpochEnd(s, last)
-	return found.Epoch < last || found.Offset < offset
+func logsDiverge(r *Rules, s *State, lastEpoch, offset int64) bool {
+	found := r.EpochEnd(s, lastEpoch)
+	return found.Epoch < lastEpoch || found.Offset < offset
 }
 
 // endOfEpoch implements Rules.EpochEnd. It returns the greatest epoch that the leader knows and that is
 // not above the given one. It also returns where that epoch ends: at the start of the next epoch, or
 // else at the leader's LEO (LeaderEpochFileCache.java, endOffsetFor).
-func endOfEpoch(s *State, last int64) EpochStart {
-	found := last
-	for _, entry := range s.Epochs {
-		if entry.Epoch > last {
+func endOfEpoch(s *State, lastEpoch int64) EpochStart {
+	found := lastEpoch
+	for _, entry := range s.Epochs { // each epoch with its first offset
+		if entry.Epoch > lastEpoch {
 			return EpochStart{found, entry.Offset}
 		}
 		found = entry.Epoch

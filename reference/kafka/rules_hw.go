@@ -1,7 +1,8 @@
 package kafka
 
 // This file implements the correct rules for min.insync.replicas and the high watermark (HW). The
-// comments cite the Kafka source file and method that each rule models.
+// comments cite the Kafka source file and method that each rule models. State.Pending is a change of the ISR
+// that waits for the controller.
 
 // effectiveMinISR implements Rules.MinISR. The effective min.insync.replicas is at most the number of
 // replicas (Partition.scala, effectiveMinIsr).

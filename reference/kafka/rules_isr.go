@@ -13,7 +13,7 @@ func nothingPending(s *State) bool { return s.Pending.Kind == NoChange }
 // may have committed those (Partition.scala, isFollowerInSync).
 func reachedHWAndEpochStart(_ *Config, s *State, follower int, _ int64) bool {
 	leo := s.Followers[follower].LEO
-	return leo >= s.HW && leo >= s.Start
+	return leo >= s.HW && leo >= s.Start // Start is where the leader epoch began
 }
 
 // isEligible implements Rules.Eligible. To join, a follower must be alive and must have fetched with the
@@ -44,8 +44,8 @@ func hasCancelledRequest(s *State) bool { return s.Request.Open && !s.Request.Cu
 // prepareIsrExpand and prepareIsrShrink).
 func setPending(s *State, change Change) { s.Pending = change }
 
-// isAnswerVoid implements Rules.Void. An answer to a cancelled change is ignored (Partition.scala,
-// submitAlterPartition).
+// isAnswerVoid implements Rules.Void. An answer is ignored if its request is no longer Current,
+// that is, if LEADER has cancelled the change (Partition.scala, submitAlterPartition).
 func isAnswerVoid(s *State, _ Answer) bool { return !s.Request.Current }
 
 // outcomeOf implements Rules.OutcomeOf. The kind of error decides whether the change is undone,

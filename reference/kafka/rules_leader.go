@@ -1,7 +1,8 @@
 package kafka
 
 // This file implements the correct rules for the commands LEADER, BROKER and APPEND. The comments cite
-// the Kafka source file and method that each rule models. LEO is the log end offset.
+// the Kafka source file and method that each rule models. The version, Kafka's partition epoch, counts the
+// controller's changes to the partition.
 
 // isSameOrNewerVersion implements Rules.Applies. A LEADER command with an older version is ignored, but
 // one with an equal version is applied (Partition.scala, makeLeader: partitionEpoch).
@@ -19,18 +20,17 @@ func alwaysCancels(*State, int64) bool { return true }
 // begins (Partition.scala, makeLeader: isNewLeaderEpoch).
 func isNewerEpoch(s *State, epoch int64) bool { return epoch > s.Epoch }
 
-// resetFollower implements Rules.Reset. At a new leader epoch, ISR members count as caught up now, and
-// other followers count as never caught up. A leader that is re-elected keeps the followers' LEOs and
-// broker epochs (Replica.java, resetReplicaState). The value given to lastFetchLeaderLEO does not matter
-// here: it only decides whether the next fetch raises lastCaughtUpTime to lastFetchTime, and
-// lastFetchTime is not the later of the two.
+// resetFollower implements Rules.Reset. At a new leader epoch, ISR members count as caught up now, and other
+// followers as never caught up (time 0). A leader that is re-elected keeps the followers' LEOs and broker
+// epochs (Replica.java, resetReplicaState). LastFetchLeaderLEO could have any value: it only lets the next
+// fetch raise LastCaughtUpTime to LastFetchTime, and here the two are equal.
 func resetFollower(r *Rules, s *State, follower int, t int64) {
 	f := &s.Followers[follower]
 	caughtUp := int64(0)
 	if s.ISR.Has(follower) {
 		caughtUp = t
 	}
-	if s.Version == Unknown {
+	if s.Version == Unknown { // the first LEADER command
 		*f = Follower{LEO: r.UnknownLEO, LastCaughtUpTime: caughtUp, BrokerEpoch: Unknown}
 		return
 	}
@@ -55,8 +55,8 @@ func storeMetadata(s *State, broker int, metadata Broker) { s.Metadata[broker] =
 // refusesAppend implements Rules.Refuses. While the ISR is smaller than min.insync.replicas, an append
 // with acks=all is refused, but one with acks=1 is still written (Partition.scala,
 // appendRecordsToLeader: NotEnoughReplicasException).
-func refusesAppend(r *Rules, c *Config, s *State, all bool) bool {
-	return all && r.InSync(s) < r.MinISR(c, s)
+func refusesAppend(r *Rules, c *Config, s *State, acksAll bool) bool {
+	return acksAll && r.InSync(s) < r.MinISR(c, s)
 }
 
 // canAcknowledge implements Rules.Answered. An append with acks=1 is answered at once. One with acks=all

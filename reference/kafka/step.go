@@ -3,10 +3,10 @@ package kafka
 // Begin returns the state before the first command, when only the log and the brokers'
 // metadata are known.
 func (r *Rules) Begin(c *Config) State {
-	s := State{LEO: c.Log, HW: c.HW, Version: Unknown, Followers: make([]Follower, len(c.Brokers))}
+	s := State{LEO: c.Log, HW: c.HW, Version: Unknown, Followers: make([]Follower, len(c.Brokers))} // c.Log is the initial length of the log
 	s.Metadata = append(s.Metadata, c.Brokers...)
 	if c.Log > 0 {
-		s.Epochs = []EpochStart{{0, 0}}
+		s.Epochs = []EpochStart{{Epoch: 0, Offset: 0}}
 	}
 	return s
 }
@@ -46,7 +46,7 @@ func (r *Rules) stepsOf(kind Kind) []Action {
 	switch kind {
 	case Lead:
 		return r.Steps.Lead
-	case Register:
+	case Register: // the BROKER command
 		return r.Steps.Register
 	case Append:
 		return r.Steps.Append
@@ -54,7 +54,7 @@ func (r *Rules) stepsOf(kind Kind) []Action {
 		return r.Steps.Fetch
 	case Check:
 		return r.Steps.Check
-	case Respond:
+	case Respond: // the ANSWER command, the controller's response
 		return r.Steps.Respond
 	default:
 		return r.Steps.Status
@@ -89,7 +89,7 @@ func (e *execution) perform(action Action) bool { return actions[action](e) }
 
 func (e *execution) raiseHW() bool {
 	s := e.state
-	if !e.rules.HWStands(e.rules, e.config, s) {
+	if !e.rules.HWStands(e.rules, e.config, s) { // HWStands: the HW is frozen
 		s.HW = max(s.HW, e.rules.hwLimit(e.config, s, e.command.Time))
 	}
 	return true
@@ -98,7 +98,7 @@ func (e *execution) raiseHW() bool {
 func (e *execution) answerAppends() bool {
 	waiting := e.state.Waiting[:0]
 	for _, produced := range e.state.Waiting {
-		if e.rules.Answered(e.state, produced) {
+		if e.rules.Answered(e.state, produced) { // whether the append can be acknowledged now
 			e.reply.Appended = append(e.reply.Appended, Appended{Produced: produced})
 		} else {
 			waiting = append(waiting, produced)
@@ -109,10 +109,11 @@ func (e *execution) answerAppends() bool {
 }
 
 func (e *execution) print() bool {
+	const acksAll = true
 	s := e.state
 	e.reply.Status = append(e.reply.Status, Line{
 		LEO: s.LEO, HW: s.HW, ISR: s.ISR, Pending: s.Pending, Version: s.Version,
-		WritesOK: !e.rules.Refuses(e.rules, e.config, s, true),
+		WritesOK: !e.rules.Refuses(e.rules, e.config, s, acksAll),
 	})
 	return true
 }

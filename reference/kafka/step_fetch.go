@@ -1,13 +1,14 @@
 package kafka
 
 // This file implements the actions of the commands FETCH, CHECK and ANSWER. Each action returns false
-// to skip the remaining actions of its command.
+// to skip the remaining actions of its command. The leader only proposes changes of the ISR: FETCH a join,
+// and CHECK a removal. The change is pending until ANSWER brings the controller's decision.
 
 // checkFetch validates a FETCH, applying the checks in the same order as Kafka. If it refuses the
 // fetch, it replies with the error and ends the command, so that no state changes.
 func (e *execution) checkFetch() bool {
 	e.fetchErr = e.fetchError()
-	if e.fetchErr == Served || e.fetchErr == Diverging && e.rules.CountsDiverging {
+	if e.fetchErr == Served || e.fetchErr == Diverging && e.rules.CountsDiverging { // CountsDiverging is set only by a mistake
 		return true
 	}
 	e.answerFetch()
@@ -16,18 +17,19 @@ func (e *execution) checkFetch() bool {
 
 func (e *execution) fetchError() FetchError {
 	s, command := e.state, e.command
+	lastEpoch := command.Last // of the follower's last record
 	if wrong := e.rules.WrongEpoch(s, command.Epoch); wrong != Served {
 		return wrong
 	}
-	offset := e.rules.Believes(s, command.Offset)
+	offset := e.rules.Believes(s, command.Offset) // the offset to act on; only mistakes change it
 	switch {
 	case !s.Replicas.Has(command.Broker):
-		return e.rules.Stranger
-	case command.Last != Unknown && e.rules.Diverges(e.rules, s, command.Last, offset):
+		return e.rules.Stranger // the error for a broker that is not a replica
+	case lastEpoch != Unknown && e.rules.Diverges(e.rules, s, lastEpoch, offset):
 		return Diverging
 	case offset > s.LEO:
 		return OutOfRange
-	case e.rules.OldLife(s, command.Broker, command.BrokerEpoch):
+	case e.rules.OldLife(s, command.Broker, command.BrokerEpoch): // sent before the follower restarted
 		return NotLeaderOrFollower
 	default:
 		return Served
@@ -40,6 +42,7 @@ func (e *execution) answerFetch() bool {
 	case Served:
 		answer.HW = e.rules.ReportedHW(e.hwBefore, e.state.HW)
 	case Diverging:
+		// Names returns the epoch and end offset that the reply prints.
 		answer.Found = e.rules.Names(e.rules.EpochEnd(e.state, e.command.Last), e.command.Last)
 	}
 	e.reply.Fetched = append(e.reply.Fetched, answer)
@@ -62,6 +65,8 @@ func (e *execution) recordFetch() bool {
 	return true
 }
 
+// proposeJoin proposes to add the follower if the ISR may expand now, the follower's metadata makes it
+// eligible, and it has reached the required offset.
 func (e *execution) proposeJoin() bool {
 	s, follower := e.state, e.command.Broker
 	if !e.rules.Expands(s) || s.ISR.Has(follower) || !e.rules.Eligible(s, follower) ||
@@ -81,7 +86,7 @@ func (e *execution) raiseHWIfMoved() bool {
 
 func (e *execution) proposeShrink() bool {
 	s, late := e.state, Set(0)
-	if !e.rules.Shrinks(s) {
+	if !e.rules.Shrinks(s) { // whether a removal may be proposed now
 		return true
 	}
 	for follower := range s.ISR.followers() {
@@ -104,7 +109,7 @@ func (e *execution) propose(change Change, isr Set) {
 		return
 	}
 	e.rules.Propose(e.state, change)
-	e.sendRequest(Request{Open: true, Current: true, ISR: isr, Version: e.state.Version})
+	e.sendRequest(Request{Open: true, Current: true, ISR: isr, Version: e.state.Version}) // unanswered, not cancelled
 }
 
 func (e *execution) sendRequest(request Request) {
@@ -119,9 +124,9 @@ func (e *execution) takeAnswer() bool {
 	if !request.Open {
 		return false // a mutant may never have sent the request that this ANSWER responds to
 	}
-	void := e.rules.Void(s, e.command.Answer)
+	tooLate := e.rules.Void(s, e.command.Answer)
 	s.Request = Request{}
-	if void {
+	if tooLate {
 		return false
 	}
 	outcome := e.rules.OutcomeOf(e.command.Answer)

@@ -1,7 +1,8 @@
 package kafka
 
 // This file implements the actions of the commands LEADER, BROKER and APPEND. Each action returns false
-// to skip the remaining actions of its command.
+// to skip the remaining actions of its command. LEADER brings the controller's list of replicas, ISR and
+// leader epoch, and BROKER a broker's new metadata.
 
 func (e *execution) takeReplicas() bool {
 	s := e.state
@@ -16,6 +17,7 @@ func (e *execution) takeReplicas() bool {
 	return true
 }
 
+// cancelChange drops the change of the ISR that waits for the controller, whose answer will then be ignored.
 func (e *execution) cancelChange() bool {
 	if e.rules.Cancels(e.state, e.command.Epoch) {
 		e.state.Pending = Change{}
@@ -32,7 +34,7 @@ func (e *execution) beginEpoch() bool {
 		}
 	}
 	if epoch > s.Epoch {
-		s.Epochs, s.Start = e.rules.EpochsAfter(s, epoch), s.LEO
+		s.Epochs, s.Start = e.rules.EpochsAfter(s, epoch), s.LEO // Start is the offset at which the epoch begins
 	}
 	return true
 }
@@ -50,13 +52,14 @@ func (e *execution) takeBroker() bool {
 }
 
 func (e *execution) refuseAppend() bool {
-	if !e.rules.Refuses(e.rules, e.config, e.state, e.command.All) {
+	if !e.rules.Refuses(e.rules, e.config, e.state, e.command.All) { // All means acks=all
 		return true
 	}
 	e.reply.Appended = append(e.reply.Appended, Appended{Refused: true})
 	return false
 }
 
+// writeLog appends the records, and lets the append wait for its acknowledgement.
 func (e *execution) writeLog() bool {
 	s := e.state
 	s.Waiting = append(s.Waiting, Produced{First: s.LEO, Last: s.LEO + e.command.Records - 1, All: e.command.All})

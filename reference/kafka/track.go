@@ -15,20 +15,20 @@ func Machine() reference.Machine[Config, State, Rules] {
 		Begin:  func(c *Config, rules *Rules) State { return rules.Begin(c) },
 		Step:   step,
 		Clone:  (*State).Clone,
-		Fields: fields,
+		Fields: fields, // Fields, Row and SetRow encode a state as numbers, for searches
 		Row:    row,
 		SetRow: setRow,
 		View:   view,
 		Explain: func(c *Config, s *State, command *reference.Command) []string {
-			return Explain(c, s, fromUniform(command))
+			return Explain(c, s, fromGeneric(command))
 		},
 		Laws: func(c *Config, before, after *State, command *reference.Command) error {
-			return CheckInvariants(c, before, after, fromUniform(command))
+			return CheckInvariants(c, before, after, fromGeneric(command))
 		},
 	}
 }
 
-// readConfig is the inverse of [Config.Uniform]. config.Lives holds the broker epochs.
+// readConfig is the inverse of [Config.ToGeneric]. config.Lives holds the broker epochs.
 func readConfig(config *reference.Config) Config {
 	c := Config{
 		LagMax: config.Numbers[numberLagMax], MinISR: config.Numbers[numberMinISR],
@@ -40,10 +40,10 @@ func readConfig(config *reference.Config) Config {
 	return c
 }
 
-// fromUniform is the inverse of [ToGeneric].
-func fromUniform(command *reference.Command) Command {
+// fromGeneric is the inverse of [ToGeneric].
+func fromGeneric(command *reference.Command) Command {
 	args := &command.Args
-	c := Command{Time: command.Time, Last: Unknown}
+	c := Command{Time: command.Time, Last: Unknown} // Last is the epoch of a fetching follower's last record
 	switch command.Verb {
 	case verbLeader:
 		c.Kind, c.Epoch, c.Version = Lead, args[argEpoch], args[argVersion]
@@ -52,11 +52,11 @@ func fromUniform(command *reference.Command) Command {
 		c.Kind, c.Broker, c.BrokerEpoch = Register, int(args[argBroker]), args[argBrokerEpoch]
 		c.Health = Health(args[argHealth])
 	case verbAppend:
-		c.Kind, c.Records, c.All = Append, args[argRecords], args[argAcks] == acksAll
+		c.Kind, c.Records, c.All = Append, args[argRecords], args[argAcks] == acksAllIndex
 	case verbFetch:
 		c.Kind, c.Broker, c.BrokerEpoch = Fetch, int(args[argBroker]), args[argBrokerEpoch]
 		c.Offset, c.Epoch = args[argOffset], args[argKnownEpoch]
-		if last := args[argLast]; last != reference.Missing {
+		if last := args[argLastEpoch]; last != reference.Missing {
 			c.Last = last
 		}
 	case verbCheck:
@@ -89,9 +89,9 @@ func ToGeneric(c Command) reference.Command {
 	case Fetch:
 		command.Verb = verbFetch
 		args[argBroker], args[argBrokerEpoch] = int64(c.Broker), c.BrokerEpoch
-		args[argOffset], args[argKnownEpoch], args[argLast] = c.Offset, c.Epoch, c.Last
+		args[argOffset], args[argKnownEpoch], args[argLastEpoch] = c.Offset, c.Epoch, c.Last
 		if c.Last == Unknown {
-			args[argLast] = reference.Missing
+			args[argLastEpoch] = reference.Missing
 		}
 	case Check:
 		command.Verb = verbCheck
@@ -117,12 +117,13 @@ func (c *Config) ToGeneric() *reference.Config {
 	return config
 }
 
-// step executes a command, and converts its output to the lines of Grammar().Replies.
+// step executes a command, and converts its output to the lines of Grammar().Replies. Print begins a line of
+// the given kind, and With appends the values of its fields.
 func step(c *Config, s *State, rules *Rules, command *reference.Command, reply *reference.Reply) {
 	var output Reply
-	rules.Step(c, s, fromUniform(command), &output)
-	for _, request := range output.Asked {
-		reply.Print(lineAsked, output.Time).With(request.Version).WithList(request.ISR.sortedByID(c)...)
+	rules.Step(c, s, fromGeneric(command), &output)
+	for _, request := range output.Asked { // the requests sent to the controller
+		reply.Print(lineAlterPartition, output.Time).With(request.Version).WithList(request.ISR.sortedByID(c)...)
 	}
 	for _, appended := range output.Appended {
 		printAppended(reply, output.Time, appended)

@@ -7,6 +7,8 @@ import (
 	"isrgrade/reference"
 )
 
+// The validator reports a Problem with What is wrong and, as Want, advice on what to write instead.
+
 // NewValidator returns an input validator, which checks that each command of a trace is allowed at that
 // point. The validator simulates the correct rules, because a command's validity depends on the
 // partition's current version and on whether a request to the controller is unanswered.
@@ -37,9 +39,9 @@ func (v *validator) Begin(config *reference.Config) *reference.Problem {
 	return nil
 }
 
-func (v *validator) Check(uniform *reference.Command) *reference.Problem {
-	command := fromUniform(uniform)
-	if v.state.Version == Unknown {
+func (v *validator) Check(generic *reference.Command) *reference.Problem {
+	command := fromGeneric(generic)
+	if v.state.Version == Unknown { // no LEADER command yet
 		if problem := v.checkFirst(command); problem != nil {
 			return problem
 		}
@@ -47,13 +49,13 @@ func (v *validator) Check(uniform *reference.Command) *reference.Problem {
 	switch command.Kind {
 	case Lead:
 		return v.checkLeader(command)
-	case Register:
+	case Register: // BROKER
 		return v.checkBroker(command)
 	case Append:
 		return v.checkAppend(command)
 	case Fetch:
 		return v.checkFetch(command)
-	case Respond:
+	case Respond: // ANSWER
 		return v.checkAnswer()
 	default:
 		return nil
@@ -159,9 +161,10 @@ func (v *validator) checkAnswer() *reference.Problem {
 
 // Take simulates a command that Check has accepted.
 func (v *validator) Take(command *reference.Command) {
-	v.rules.Step(&v.config, &v.state, fromUniform(command), &v.reply)
+	v.rules.Step(&v.config, &v.state, fromGeneric(command), &v.reply)
 }
 
+// Fields, Row and SetRow encode the state as a list of numbers, for searches (see row.go).
 func (v *validator) Fields() []reference.Field { return fields(&v.config) }
 
 func (v *validator) Row(values []int64) ([]int64, bool) { return row(&v.config, &v.state, values) }

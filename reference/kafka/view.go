@@ -8,7 +8,8 @@ import (
 	"isrgrade/reference"
 )
 
-// view returns the leader's state for display.
+// view returns the leader's state for display, as named values (facts). Pending is a change of the ISR that
+// waits for the controller, and Request the message that asks for it.
 func view(c *Config, s *State) reference.View {
 	v := reference.View{Facts: []reference.Fact{
 		numberFact("HW", s.HW), numberFact("leader epoch", s.Epoch), numberFact("began at", s.Start), numberFact("version", s.Version),
@@ -28,7 +29,7 @@ func (request Request) state() string {
 	switch {
 	case !request.Open:
 		return "none"
-	case request.Current:
+	case request.Current: // LEADER has not cancelled its change
 		return "unanswered"
 	default:
 		return "unanswered, and void"
@@ -45,7 +46,7 @@ func epochsText(epochs []EpochStart) string {
 
 func brokerView(s *State, broker int) reference.BrokerView {
 	v := reference.BrokerView{
-		Leads: broker == Leader && s.Replicas.Has(Leader), InISR: s.ISR.Has(broker), Also: brokerStatus(s, broker),
+		Leads: broker == Leader && s.Replicas.Has(Leader), InISR: s.ISR.Has(broker), Also: brokerStatus(s, broker), // Also is an extra status
 		LEO: s.LEO, HW: s.HW, Facts: []reference.Fact{numberFact("broker epoch", s.Metadata[broker].Epoch)},
 	}
 	if broker == Leader {
@@ -94,5 +95,5 @@ func timeFact(name string, ms int64) reference.Fact {
 	if ms == 0 {
 		return reference.Fact{Name: name, Value: "never"}
 	}
-	return reference.Fact{Name: name, Value: strconv.FormatInt(ms, 10), Past: true}
+	return reference.Fact{Name: name, Value: strconv.FormatInt(ms, 10), Past: true} // a past time, shown with its age
 }

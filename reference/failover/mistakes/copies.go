@@ -5,6 +5,10 @@ import (
 	"isrgrade/reference/internal/steplist"
 )
 
+// Words holds a mistake's texts for the student, and Apply changes the rule that Replaces names. In Shows, an
+// example of the mistake, 5, 6 and 7 are brokers, and m1 and m2 are records. r.Steps lists the actions of each
+// command or event.
+
 // copies returns the mistakes about replicating records and moving the high watermark.
 func copies() []Mistake {
 	return []Mistake{
@@ -71,7 +75,7 @@ func hwOverAllReplicas() Mistake {
 			Replaces: "Counts",
 		},
 		Apply: func(r *rules) {
-			r.Counts = func(*failover.Broker) bool { return true }
+			r.Counts = func(*failover.Broker) bool { return true } // whether the HW waits for the broker
 		},
 	}
 }
@@ -133,8 +137,8 @@ func followerHWNeverBack() Mistake {
 			Replaces: "FollowerHW",
 		},
 		Apply: func(r *rules) {
-			right := r.FollowerHW
-			r.FollowerHW = func(hw, replyHW, leo int) int { return max(hw, right(hw, replyHW, leo)) }
+			correct := r.FollowerHW
+			r.FollowerHW = func(hw, replyHW, leo int) int { return max(hw, correct(hw, replyHW, leo)) }
 		},
 	}
 }

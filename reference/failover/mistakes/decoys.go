@@ -18,8 +18,8 @@ import (
 // A mutation changes the correct rules into wrong ones.
 type mutation = func(*rules)
 
-// decoy returns a catalogue entry whose variants are wrong versions of one rule. The first argument
-// names that rule's field in [failover.Rules].
+// decoy returns a catalogue entry whose variants are wrong versions of one rule. replaces names that rule's
+// field in [failover.Rules]. Nameless and Unlisted together mark the entry as a decoy.
 func decoy(replaces string, variants ...mutation) Mistake {
 	return Mistake{Words: metadata{Replaces: replaces, Nameless: true, Unlisted: true}, Apply: variants[0], Variants: variants[1:]}
 }
@@ -37,7 +37,7 @@ func decoys() []Mistake {
 		decoy("HWOnStart", func(r *rules) { r.HWOnStart = func(hw int) int { return max(0, hw-1) } }),
 		decoy("LeavesISR", leavingVariants()...),
 		decoy("LeavesOnRestart", func(r *rules) { r.LeavesOnRestart = func(*failover.Config) bool { return true } },
-			func(r *rules) { r.LeavesOnRestart = func(c *failover.Config) bool { return !c.ELR } }),
+			func(r *rules) { r.LeavesOnRestart = func(c *failover.Config) bool { return !c.ELR } }), // ELR: eligible leader replicas are enabled
 		decoy("Joins", reference.Except(joinVariants(), 0, 7, 8)...),
 	}, electionDecoys(), truncationDecoys(), []Mistake{
 		decoy("Steps", reference.Except(stepVariants(), 1, 3, 8, 9, 10, 13, 15, 19, 21, 23, 27)...),
@@ -68,7 +68,8 @@ func minSizeVariants(field func(*rules) *sizeRule) []mutation {
 	return variants
 }
 
-// hwMemberVariants returns wrong rules for which followers limit the high watermark (HW).
+// hwMemberVariants returns wrong rules for which followers limit the HW. b.Known is a follower's LEO as the
+// leader knows it, and b.Eligible marks a broker outside the ISR that is still safe to elect.
 func hwMemberVariants() []mutation {
 	var variants []mutation
 	for _, counts := range []func(b *failover.Broker) bool{
@@ -85,8 +86,7 @@ func hwMemberVariants() []mutation {
 	return variants
 }
 
-// knownLEOVariants returns wrong rules for the log end offset (LEO) that the leader records for a
-// fetch.
+// knownLEOVariants returns wrong rules for the follower's LEO that the leader records at a fetch.
 func knownLEOVariants() []mutation {
 	var variants []mutation
 	for _, known := range []func(offset, leaderLEO int) int{
@@ -133,7 +133,7 @@ func leavingVariants() []mutation {
 }
 
 // joinVariants returns variants of the rule for joining the ISR. They differ in the offset that a
-// follower must reach, and in whether it must also reach the start of the leader's epoch.
+// follower must reach, and in whether it must also reach s.Start, where the leader's epoch began.
 func joinVariants() []mutation {
 	var variants []mutation
 	for i, required := range []func(s *failover.State) int{

@@ -8,9 +8,10 @@ import (
 	"isrgrade/reference/internal/steplist"
 )
 
-// This file defines the decoys for elections, the eligible leader replicas (ELR), truncation and the
-// order of steps. A decoy is a wrong rule that is never reported; decoys.go explains its purpose,
-// and why reference.Except removes some variants by index.
+// This file defines the decoys for elections, truncation, the order of actions and the eligible leader
+// replicas (ELR), which have left the ISR but are still safe to elect. A decoy is a wrong rule that is never
+// reported; it keeps a similar mistake from being named wrongly. decoy takes the name of a rule and its wrong
+// variants. reference.Except drops, by index, those that behave like the correct rule or like a mistake.
 
 func electionDecoys() []Mistake {
 	return []Mistake{
@@ -29,13 +30,14 @@ func electionDecoys() []Mistake {
 			r.ISRAfterUnclean = func(b *failover.Broker, _ bool) bool { return b.Up }
 		}),
 		decoy("StaysEligible", eligibilityVariants()...),
-		decoy("Unclean", func(r *rules) { r.Unclean = func(bool) bool { return true } },
+		decoy("Unclean", func(r *rules) { r.Unclean = func(bool) bool { return true } }, // whether a shutdown counts as unclean
 			func(r *rules) { r.Unclean = func(clean bool) bool { return clean } }),
 	}
 }
 
 // electionVariants returns wrong rules for electing a leader. They choose among the live ISR members by
-// position in REPLICAS, by high watermark, by log length or by id.
+// position in REPLICAS, by HW, by log length or by id. better reports whether broker a beats the earlier
+// broker b.
 func electionVariants() []mutation {
 	var variants []mutation
 	for _, better := range []func(s *failover.State, a, b int) bool{
@@ -110,9 +112,9 @@ func lossVariants() []mutation {
 	return append(variants, func(r *rules) {
 		r.LostTo = func(s *failover.State, _ *failover.Broker) []failover.Record { return s.Lost }
 	}, func(r *rules) {
-		right := r.LostTo
+		correctRule := r.LostTo
 		r.LostTo = func(s *failover.State, leader *failover.Broker) []failover.Record {
-			return inOrderOfLoss(s.Lost, right(s, leader))
+			return inOrderOfLoss(s.Lost, correctRule(s, leader))
 		}
 	})
 }
@@ -155,6 +157,7 @@ func lostWhere(s *failover.State, isLost func(brokers []failover.Broker, has fun
 }
 
 // eligibilityVariants returns wrong rules for whether a broker is in the ELR after a change of the ISR.
+// m.Before and m.After are the sizes of the ISR.
 func eligibilityVariants() []mutation {
 	var variants []mutation
 	left := func(m failover.Membership) bool { return m.WasMember && !m.IsMember }
@@ -197,17 +200,17 @@ func truncationDecoys() []Mistake {
 
 // epochEndVariants returns rules that find the right epoch, but a wrong end offset.
 func epochEndVariants() []mutation {
-	right := failover.CorrectRules().EndOf
+	correctRule := failover.CorrectRules().EndOf // where an epoch ends in the leader's log
 	var variants []mutation
 	for _, end := range []func(s *failover.State, leader *failover.Broker, end int) int{
 		func(_ *failover.State, _ *failover.Broker, end int) int { return max(0, end-1) },
 		func(_ *failover.State, leader *failover.Broker, end int) int { return min(end+1, leader.LEO()) },
 		func(_ *failover.State, leader *failover.Broker, end int) int { return min(end, leader.HW) },
-		func(s *failover.State, _ *failover.Broker, end int) int { return min(end, s.Start) },
+		func(s *failover.State, _ *failover.Broker, end int) int { return min(end, s.Start) }, // the start of the leader's epoch
 	} {
 		variants = append(variants, func(r *rules) {
 			r.EndOf = func(s *failover.State, leader *failover.Broker, epoch int32) failover.EpochEnd {
-				found := right(s, leader, epoch)
+				found := correctRule(s, leader, epoch)
 				return failover.EpochEnd{Epoch: found.Epoch, End: end(s, leader, found.End)}
 			}
 		})
@@ -243,7 +246,7 @@ func divergenceVariants() []mutation {
 
 // truncationVariants returns wrong rules for the offset to which a follower truncates its log.
 func truncationVariants() []mutation {
-	right := failover.CorrectRules().TruncatesTo
+	correctRule := failover.CorrectRules().TruncatesTo
 	var variants []mutation
 	for _, truncateTo := range []func(b *failover.Broker, leaderEnd, correct int) int{
 		func(_ *failover.Broker, _, correct int) int { return max(0, correct-1) },
@@ -256,7 +259,7 @@ func truncationVariants() []mutation {
 	} {
 		variants = append(variants, func(r *rules) {
 			r.TruncatesTo = func(b *failover.Broker, leaderEnd failover.EpochEnd) int {
-				return truncateTo(b, leaderEnd.End, right(b, leaderEnd))
+				return truncateTo(b, leaderEnd.End, correctRule(b, leaderEnd))
 			}
 		})
 	}
@@ -273,10 +276,10 @@ func stepVariants() []mutation {
 	} {
 		for _, action := range []failover.Action{
 			failover.RaiseHW, failover.TellHW, failover.JoinISR, failover.LeaveISR, failover.LoseTail, failover.DropRequests,
-			failover.JudgeLoss, failover.ElectIfVacant, failover.ForfeitEligibility,
+			failover.UpdateLost, failover.ElectIfVacant, failover.ForfeitEligibility,
 		} {
-			right := failover.CorrectRules().Steps
-			if !slices.Contains(*stepsOf(&right), action) {
+			correctRule := failover.CorrectRules().Steps
+			if !slices.Contains(*stepsOf(&correctRule), action) {
 				continue
 			}
 			variants = append(variants,

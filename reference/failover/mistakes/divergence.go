@@ -2,6 +2,11 @@ package mistakes
 
 import "isrgrade/reference/failover"
 
+// Words holds a mistake's texts for the student, and Apply changes the rule that Replaces names. In Shows, an
+// example of the mistake, 5, 6 and 7 are brokers, and m1 and m2 are records. LOG=0:m1 is a log with m1 in
+// epoch 0, and LOG=- an empty one. In the rules, followerEnd is the epoch of the follower's last record with
+// its LEO, and leaderEnd is where that epoch, or the latest one before it, ends in the leader's log.
+
 // divergence returns the mistakes about detecting and handling diverging logs.
 func divergence() []Mistake {
 	return []Mistake{

@@ -5,6 +5,10 @@ import (
 	"isrgrade/reference/internal/steplist"
 )
 
+// Words holds a mistake's texts for the student, and Apply changes the rule that Replaces names. In Shows, an
+// example of the mistake, 5, 6 and 7 are brokers, and m1 and m2 are records. REPLICAS lists the brokers in
+// order of preference. r.Steps.Elect lists the ways to find a leader, and r.Steps.Up the actions of START.
+
 // candidates returns the mistakes about which broker is elected.
 func candidates() []Mistake {
 	return []Mistake{
@@ -151,10 +155,10 @@ func firstTakesBack() Mistake {
 			Replaces: "Steps",
 		},
 		Apply: func(r *rules) {
-			r.Steps.Up = steplist.InsertAfter(r.Steps.Up, failover.ElectIfVacant, failover.TakeBack)
+			r.Steps.Up = steplist.InsertAfter(r.Steps.Up, failover.ElectIfVacant, failover.ReinstatePreferred)
 		},
 		Variants: []func(*rules){func(r *rules) {
-			r.Steps.Up = steplist.InsertAfter(r.Steps.Up, failover.ElectIfVacant, failover.TakeBackAsItIs)
+			r.Steps.Up = steplist.InsertAfter(r.Steps.Up, failover.ElectIfVacant, failover.ReinstateKeepingISR)
 		}},
 	}
 }

@@ -5,6 +5,11 @@ import (
 	"isrgrade/reference/internal/steplist"
 )
 
+// Words holds a mistake's texts for the student, and Apply changes the rule that Replaces names. In Shows, an
+// example of the mistake, 5, 6 and 7 are brokers, and m1 and m2 are records. "-" means none. A Membership is
+// one broker's part in a change of the ISR, whose size goes from Before to After. r.Steps.Elect lists the ways
+// to find a leader.
+
 // eligible returns the mistakes about which brokers are in the ELR. The ELR (eligible leader replicas)
 // holds the brokers that have left the ISR but are still safe to elect.
 func eligible() []Mistake {
@@ -50,12 +55,12 @@ func elrAtAnyShrink() Mistake {
 			Replaces: "StaysEligible",
 		},
 		Apply: func(r *rules) {
-			right := r.StaysEligible
+			correct := r.StaysEligible
 			r.StaysEligible = func(c *failover.Config, m failover.Membership) bool {
 				if m.After < m.Before {
 					return (m.WasMember || m.WasEligible) && !m.IsMember && !m.Unclean
 				}
-				return right(c, m)
+				return correct(c, m)
 			}
 		},
 	}
@@ -76,7 +81,7 @@ func elrSurvivesCrash() Mistake {
 			Replaces: "Unclean",
 		},
 		Apply: func(r *rules) {
-			r.Unclean = func(bool) bool { return false }
+			r.Unclean = func(bool) bool { return false } // whether a shutdown counts as unclean
 		},
 	}
 }
@@ -97,9 +102,9 @@ func elrNotCleared() Mistake {
 			Replaces: "StaysEligible",
 		},
 		Apply: func(r *rules) {
-			right := r.StaysEligible
+			correct := r.StaysEligible
 			r.StaysEligible = func(c *failover.Config, m failover.Membership) bool {
-				return right(c, m) || m.After >= c.MinISR && m.WasEligible && !m.IsMember
+				return correct(c, m) || m.After >= c.MinISR && m.WasEligible && !m.IsMember
 			}
 		},
 	}
@@ -183,7 +188,7 @@ func lastLeaderThoughDead() Mistake {
 			Replaces: "LastToLead",
 		},
 		Apply: func(r *rules) {
-			r.LastToLead = func(s *failover.State) int { return s.Last }
+			r.LastToLead = func(s *failover.State) int { return s.Last } // the broker that led when the ISR became empty
 		},
 	}
 }

@@ -2,6 +2,9 @@ package mistakes
 
 import "isrgrade/reference/failover"
 
+// Words holds a mistake's texts for the student, and Apply changes the rule that Replaces names. In Shows, an
+// example of the mistake, 5, 6 and 7 are brokers, and m1 and m2 are records.
+
 // epochs returns the mistakes about when the leader epoch increases.
 func epochs() []Mistake {
 	return []Mistake{epochNotBumped(), epochOnlyWithLeader(), epochOnISRChange()}

@@ -2,6 +2,10 @@ package mistakes
 
 import "isrgrade/reference/failover"
 
+// Words holds a mistake's texts for the student, and Apply changes the rule that Replaces names. In Shows, an
+// example of the mistake, 5, 6 and 7 are brokers, and m1 and m2 are records. LOST lists the acknowledged
+// records that a new leader lacked; the rule LostTo computes it at an election.
+
 // loss returns the mistakes about which records are reported as lost.
 func loss() []Mistake { return []Mistake{lostCountsUnacknowledged(), lostForgiven()} }
 
@@ -20,9 +24,9 @@ func lostCountsUnacknowledged() Mistake {
 			Replaces: "LostTo",
 		},
 		Apply: func(r *rules) {
-			right := r.LostTo
+			correct := r.LostTo
 			r.LostTo = func(s *failover.State, leader *failover.Broker) []failover.Record {
-				return addMissing(right(s, leader), s, leader)
+				return addMissing(correct(s, leader), s, leader)
 			}
 		},
 	}
@@ -70,11 +74,11 @@ func lostForgiven() Mistake {
 			Replaces: "LostTo",
 		},
 		Apply: func(r *rules) {
-			right := r.LostTo
+			correct := r.LostTo
 			r.LostTo = func(s *failover.State, leader *failover.Broker) []failover.Record {
 				forgotten := *s
 				forgotten.Lost = nil
-				return right(&forgotten, leader)
+				return correct(&forgotten, leader)
 			}
 		},
 	}

@@ -5,6 +5,11 @@ import (
 	"isrgrade/reference/internal/steplist"
 )
 
+// Words holds a mistake's texts for the student, and Apply changes the rule that Replaces names. In Shows, an
+// example of the mistake, 5, 6 and 7 are brokers, and m1 and m2 are records. The ELR (eligible leader
+// replicas) is an optional list of brokers that left the ISR but are safe to elect. r.Steps lists the actions
+// of each command: Down for CRASH and STOP, and Up for START.
+
 // members returns the mistakes about brokers that go down and come back.
 func members() []Mistake {
 	return []Mistake{
@@ -91,11 +96,11 @@ func rejoinOnStart() Mistake {
 			Replaces: "Steps",
 		},
 		Apply: func(r *rules) {
-			r.Steps.Up = steplist.InsertAfter(r.Steps.Up, failover.ReadHW, failover.EnterISR)
+			r.Steps.Up = steplist.InsertAfter(r.Steps.Up, failover.ReadHW, failover.ForceJoinISR)
 		},
 		Variants: []func(*rules){
 			func(r *rules) {
-				r.Steps.Up = steplist.InsertAfter(r.Steps.Up, failover.ElectIfVacant, failover.EnterISR)
+				r.Steps.Up = steplist.InsertAfter(r.Steps.Up, failover.ElectIfVacant, failover.ForceJoinISR)
 			},
 		},
 	}

@@ -2,7 +2,10 @@ package mistakes
 
 import "isrgrade/reference/failover"
 
-// minISR returns the mistakes of stage 7-min-isr.
+// Words holds a mistake's texts for the student, and Apply changes the rule that Replaces names. In Shows, an
+// example of the mistake, 5, 6 and 7 are brokers, and m1 and m2 are records.
+
+// minISR returns the mistakes that show when MIN_ISR, Kafka's min.insync.replicas, is above 1.
 func minISR() []Mistake {
 	return []Mistake{hwBelowMinISR(), minISRUnchecked(), rejoinAtHWOnly()}
 }

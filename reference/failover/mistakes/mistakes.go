@@ -47,10 +47,11 @@ func All() []Mistake {
 	)
 }
 
-// Model returns the track's model, which bundles its grammar, its input validator, its rules and this
-// catalogue.
+// Model returns the track's model: its grammar, input validator, rules and catalogue. Besides the mistakes,
+// the diagnosis gets rules that imitate an unfinished program, and decoys (wrong rules that it never reports).
 func Model() *reference.Model {
-	model := reference.NewModel(failover.Grammar(), failover.NewValidator, failover.Machine(), slices.Concat(All(), unwrittenStages(), decoys()), "Steps")
-	model.Broken = failover.BrokenPromise
+	const stepsField = "Steps" // mistakes modify this field in part, so several of them can be combined
+	model := reference.NewModel(failover.Grammar(), failover.NewValidator, failover.Machine(), slices.Concat(All(), unwrittenStages(), decoys()), stepsField)
+	model.Broken = failover.BrokenPromise // explains output that violates the main invariant
 	return model
 }

@@ -5,6 +5,10 @@ import (
 	"isrgrade/reference/internal/steplist"
 )
 
+// Words holds a mistake's texts for the student, and Apply changes the rule that Replaces names. In Shows, an
+// example of the mistake, 5, 6 and 7 are brokers, and m1 and m2 are records. r.Steps.Lead lists the actions
+// for when a broker becomes leader, and Vacate those for when none does.
+
 // newLeaders returns the mistakes about the state with which a new leader begins.
 func newLeaders() []Mistake {
 	return []Mistake{
@@ -28,7 +32,7 @@ func isrResetOnElection() Mistake {
 			Replaces: "Steps",
 		},
 		Apply: func(r *rules) {
-			r.Steps.Lead = steplist.InsertAfter(r.Steps.Lead, failover.TakeOffice, failover.ResetISR)
+			r.Steps.Lead = steplist.InsertAfter(r.Steps.Lead, failover.BeginEpoch, failover.ResetISR)
 		},
 	}
 }
@@ -48,7 +52,7 @@ func isrAllLiveOnElection() Mistake {
 			Replaces: "Steps",
 		},
 		Apply: func(r *rules) {
-			r.Steps.Lead = steplist.InsertAfter(r.Steps.Lead, failover.TakeOffice, failover.FillISR)
+			r.Steps.Lead = steplist.InsertAfter(r.Steps.Lead, failover.BeginEpoch, failover.FillISR)
 		},
 	}
 }

@@ -5,6 +5,11 @@ import (
 	"isrgrade/reference/internal/steplist"
 )
 
+// Words holds a mistake's texts for the student, and Apply changes the rule that Replaces names. In Shows, an
+// example of the mistake, 5, 6 and 7 are brokers, and m1 and m2 are records. LOG=0:m1 is a log with m1 in
+// epoch 0, and LOG=- an empty one. r.Steps lists the actions of each command or event: Up for START, Lead for
+// a new leader, and Diverge for a fetch whose log differs from the leader's.
+
 // truncationToHW returns the mistakes in which a follower truncates its log to its high watermark, or
 // does not truncate at all.
 func truncationToHW() []Mistake {
@@ -46,7 +51,7 @@ func addTruncationAtStart(r *rules) {
 
 func addTruncationAtElection(r *rules) {
 	r.Steps.Fetch = steplist.Without(r.Steps.Fetch, failover.CompareLogs)
-	r.Steps.Lead = steplist.InsertAfter(r.Steps.Lead, failover.TakeOffice, failover.TruncateFollowers)
+	r.Steps.Lead = steplist.InsertAfter(r.Steps.Lead, failover.BeginEpoch, failover.TruncateFollowers)
 }
 
 func truncateToHWOnStart() Mistake {
@@ -116,7 +121,7 @@ func truncateToLeaderLEO() Mistake {
 			Replaces: "EndOf",
 		},
 		Apply: func(r *rules) {
-			r.EndOf = func(_ *failover.State, leader *failover.Broker, epoch int32) failover.EpochEnd {
+			r.EndOf = func(_ *failover.State, leader *failover.Broker, epoch int32) failover.EpochEnd { // where the epoch ends in the leader's log
 				return failover.EpochEnd{Epoch: epoch, End: leader.LEO()}
 			}
 		},
@@ -182,7 +187,7 @@ func truncateWholeEpoch() Mistake {
 			Replaces: "TruncatesTo",
 		},
 		Apply: truncatesTo(func(b *failover.Broker, _ failover.EpochEnd) int {
-			return b.EndOf(b.Log[b.LEO()-1].Epoch - 1).End
+			return b.EndOf(b.Log[b.LEO()-1].Epoch - 1).End // the end of the epoch before its last
 		}),
 	}
 }

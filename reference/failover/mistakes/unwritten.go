@@ -6,8 +6,9 @@ import (
 )
 
 // unwrittenStages returns mutations that imitate a program in which the student has not yet written one
-// stage of the exercise, as in the starter programs. Each mutation removes the rules that its stage
-// introduces.
+// stage of the exercise, as in the starter programs. Each removes the rules that its stage introduces.
+// They are Nameless: never reported as mistakes. r.Steps lists the actions of each command or event:
+// Down for CRASH and STOP, Up for START, and Lead for a new leader.
 func unwrittenStages() []Mistake {
 	unwritten := func(stage string, apply func(*failover.Rules)) Mistake {
 		return Mistake{Words: metadata{ID: stage, Stage: stage, Replaces: "Steps", Nameless: true}, Apply: apply}
@@ -24,13 +25,13 @@ func unwrittenStages() []Mistake {
 		}),
 		unwritten("5-loss", func(r *failover.Rules) {
 			r.Steps.Restart = nil
-			r.Steps.Lead = steplist.Without(r.Steps.Lead, failover.JudgeLoss)
+			r.Steps.Lead = steplist.Without(r.Steps.Lead, failover.UpdateLost)
 		}),
 		unwritten("6-operator", func(r *failover.Rules) {
 			r.PreferredMayLead = func(*failover.Broker) bool { return false }
 			r.UncleanMayLead = func(*failover.State) bool { return false }
 		}),
-		unwritten("8-elr", func(r *failover.Rules) { // the program behaves as if the header said "ELR off"
+		unwritten("8-elr", func(r *failover.Rules) { // ignores eligible leader replicas, as under "ELR off"
 			r.LeavesISR = func(_ *failover.Config, s *failover.State) bool { return s.ISRSize() > 1 }
 			r.LeavesOnRestart = func(*failover.Config) bool { return false }
 			r.StaysEligible = func(*failover.Config, failover.Membership) bool { return false }

@@ -2,6 +2,12 @@ package mistakes
 
 import "isrgrade/reference/kafka"
 
+// Words holds a mistake's texts for the student, where LessonSays tells what Kafka does instead. Apply changes
+// the rule that Replaces names. Shows abbreviates a trace: "LEADER 5,6" lists the replicas, of which 5 leads;
+// "+250" waits 250 ms; "FETCH 6 0" is a fetch by broker 6 from offset 0; "6@-1" gives a broker epoch one below
+// the current one. A broker epoch rises at each restart. The rule Eligible says whether the metadata lets a
+// follower join the ISR, and OldLife whether a fetch is refused as sent before a restart.
+
 // brokers returns the mistakes about broker metadata.
 func brokers() []Mistake {
 	return []Mistake{
@@ -109,9 +115,9 @@ func newIncarnationRefused() Mistake {
 			Replaces: "OldLife",
 		},
 		Apply: func(r *kafka.Rules) {
-			right := r.OldLife
+			correct := r.OldLife
 			r.OldLife = func(s *kafka.State, broker int, epoch int64) bool {
-				return right(s, broker, epoch) || epoch > s.Metadata[broker].Epoch
+				return correct(s, broker, epoch) || epoch > s.Metadata[broker].Epoch
 			}
 		},
 		Variants: []func(*kafka.Rules){func(r *kafka.Rules) {
@@ -148,9 +154,9 @@ func fencedLeavesAtOnce() Mistake {
 // function returns true for the broker's new health.
 func leavesWhen(leaves func(kafka.Health) bool) func(*kafka.Rules) {
 	return func(r *kafka.Rules) {
-		right := r.TakeMetadata
+		correct := r.TakeMetadata
 		r.TakeMetadata = func(s *kafka.State, broker int, update kafka.Broker) {
-			right(s, broker, update)
+			correct(s, broker, update)
 			if leaves(update.Health) {
 				s.ISR = s.ISR.Without(kafka.SetOf(broker))
 			}
@@ -175,9 +181,9 @@ func fencedFetchRefused() Mistake {
 			Replaces: "OldLife",
 		},
 		Apply: func(r *kafka.Rules) {
-			right := r.OldLife
+			correct := r.OldLife
 			r.OldLife = func(s *kafka.State, broker int, epoch int64) bool {
-				return s.Metadata[broker].Health == kafka.Fenced || right(s, broker, epoch)
+				return s.Metadata[broker].Health == kafka.Fenced || correct(s, broker, epoch)
 			}
 		},
 		Variants: []func(*kafka.Rules){func(r *kafka.Rules) {
@@ -202,8 +208,8 @@ func waitForEverybody() Mistake {
 			Replaces: "WaitsFor",
 		},
 		Apply: func(r *kafka.Rules) {
-			r.WaitsFor = func(rules *kafka.Rules, c *kafka.Config, s *kafka.State, follower int, t int64) bool {
-				return rules.IsCaughtUp(c, s, follower, t)
+			r.WaitsFor = func(rules *kafka.Rules, c *kafka.Config, s *kafka.State, follower int, now int64) bool {
+				return rules.IsCaughtUp(c, s, follower, now)
 			}
 		},
 	}

@@ -16,8 +16,8 @@ import (
 // A mutation changes the correct rules into wrong ones.
 type mutation = func(*kafka.Rules)
 
-// decoy returns a catalogue entry whose variants are wrong versions of one rule. replaces names that
-// rule's field in [kafka.Rules].
+// decoy returns a catalogue entry whose variants are wrong versions of one rule. replaces names that rule's
+// field in [kafka.Rules]. Nameless and Unlisted together mark the entry as a decoy.
 func decoy(replaces string, variants ...mutation) Mistake {
 	return Mistake{Words: metadata{Replaces: replaces, Nameless: true, Unlisted: true}, Apply: variants[0], Variants: variants[1:]}
 }
@@ -35,14 +35,14 @@ func decoys() []Mistake {
 		wrappingDecoy("CaughtUpTime", caughtUpTimeGuards()...),
 		decoy("FetchTime", reference.Except(fetchTimeVariants(), 3)...),
 		decoy("LEOAfter", followerLEOVariants()...),
-		decoy("Believes", reference.Except(fetchOffsetVariants(), 2)...),
+		decoy("Believes", reference.Except(fetchOffsetVariants(), 2)...), // the offset that a fetch is taken to have
 		decoy("IsCaughtUp", reference.Except(isCaughtUpVariants(), 5, 11, 14, 15, 17)...),
-		decoy("Reached", reference.Except(joinOffsetVariants(), 0, 1, 2, 11, 12, 19, 21, 23, 24, 29, 30, 31)...),
+		decoy("Reached", reference.Except(joinOffsetVariants(), 0, 1, 2, 11, 12, 19, 21, 23, 24, 29, 30, 31)...), // enough records to join
 		decoy("Eligible", reference.Except(eligibilityVariants(), 2, 16, 17, 18, 19)...),
 		decoy("Leaving", leavingVariants()...),
 		decoy("OutcomeOf", reference.Except(outcomeVariants(), 17, 20, 22)...),
 		decoy("TakeMetadata", reference.Except(metadataUpdateVariants(), 3, 5)...),
-		decoy("OldLife", reference.Except(brokerEpochCheckVariants(), 0, 4)...),
+		decoy("OldLife", reference.Except(brokerEpochCheckVariants(), 0, 4)...), // a fetch from before a restart
 		decoy("Reset", reference.Except(resetVariants(), 3)...),
 		decoy("Refuses", refusalVariants()...),
 		decoy("Answered", acknowledgementVariants()...),
@@ -53,7 +53,7 @@ func decoys() []Mistake {
 		decoy("WrongEpoch", reference.Except(epochErrorVariants(), 2, 5, 10)...),
 		decoy("Diverges", divergenceVariants()...),
 		decoy("EpochEnd", epochEndVariants()...),
-		decoy("Stranger", nonReplicaErrorVariants()...),
+		decoy("Stranger", nonReplicaErrorVariants()...), // the error for a non-replica
 		decoy("ReportedHW", reportedHWVariants()...),
 		decoy("VersionAfter", func(r *kafka.Rules) { r.VersionAfter = func(version int64) int64 { return version + 2 } }),
 		decoy(stepsField, reference.Except(stepVariants(), 0, 2, 10, 12, 13, 18, 22, 23, 24, 25, 26, 28, 31)...),
@@ -69,7 +69,7 @@ const (
 	atHW
 	atOwnLEO
 	atLeaderLEO
-	atEpochStart
+	atEpochStart // the offset at which the leader epoch began
 	atHalfLeaderLEO
 )
 
@@ -102,11 +102,11 @@ func caughtUpTimeVariants() []mutation {
 				continue // this combination is the correct rule
 			}
 			variants = append(variants, func(r *kafka.Rules) {
-				r.CaughtUpTime = func(s *kafka.State, i int, t, offset int64) int64 {
+				r.CaughtUpTime = func(s *kafka.State, i int, now, offset int64) int64 {
 					f := &s.Followers[i]
 					switch {
 					case offset >= s.LEO || creditNow && offset >= required(s, f):
-						return max(f.LastCaughtUpTime, t)
+						return max(f.LastCaughtUpTime, now)
 					case offset >= required(s, f):
 						return max(f.LastCaughtUpTime, f.LastFetchTime)
 					default:
@@ -128,16 +128,16 @@ func caughtUpTimeGuards() []mutation {
 		func(s *kafka.State, i int, _ int64) bool { return s.Followers[i].LEO != kafka.Unknown },
 		func(s *kafka.State, i int, offset int64) bool { return offset > s.Followers[i].LEO },
 		func(s *kafka.State, _ int, offset int64) bool { return offset >= s.HW },
-		func(s *kafka.State, _ int, _ int64) bool { return s.Pending.Kind == kafka.NoChange },
+		func(s *kafka.State, _ int, _ int64) bool { return s.Pending.Kind == kafka.NoChange }, // no ISR change awaits the controller
 		func(s *kafka.State, i int, _ int64) bool { return s.Metadata[i].Health == kafka.Alive },
 	} {
 		variants = append(variants, func(r *kafka.Rules) {
 			credit := r.CaughtUpTime
-			r.CaughtUpTime = func(s *kafka.State, i int, t, offset int64) int64 {
+			r.CaughtUpTime = func(s *kafka.State, i int, now, offset int64) int64 {
 				if !holds(s, i, offset) {
 					return s.Followers[i].LastCaughtUpTime
 				}
-				return credit(s, i, t, offset)
+				return credit(s, i, now, offset)
 			}
 		})
 	}
@@ -155,9 +155,9 @@ func fetchTimeVariants() []mutation {
 		func(*kafka.State, int, int64) bool { return false },
 	} {
 		variants = append(variants, func(r *kafka.Rules) {
-			r.FetchTime = func(s *kafka.State, i int, t, offset int64) int64 {
+			r.FetchTime = func(s *kafka.State, i int, now, offset int64) int64 {
 				if counts(s, i, offset) {
-					return t
+					return now
 				}
 				return s.Followers[i].LastFetchTime
 			}
@@ -208,33 +208,33 @@ func isCaughtUpVariants() []mutation {
 		func(lagMax int64) int64 { return lagMax + lagMax/2 }, func(lagMax int64) int64 { return 2 * lagMax },
 		func(lagMax int64) int64 { return lagMax + 1 },
 	}
-	add := func(rule func(c *kafka.Config, s *kafka.State, f *kafka.Follower, t int64) bool) {
+	add := func(rule func(c *kafka.Config, s *kafka.State, f *kafka.Follower, now int64) bool) {
 		variants = append(variants, func(r *kafka.Rules) {
-			r.IsCaughtUp = func(c *kafka.Config, s *kafka.State, i int, t int64) bool { return rule(c, s, &s.Followers[i], t) }
+			r.IsCaughtUp = func(c *kafka.Config, s *kafka.State, i int, now int64) bool { return rule(c, s, &s.Followers[i], now) }
 		})
 	}
 	for _, limit := range limits {
 		for kind, required := range thresholds() {
 			if kind == atPreviousLeaderLEO || kind == atOwnLEO || kind == atLeaderLEO {
-				continue // the follower's own LEO is always reached, and the leader's is used below
+				continue // these three unshifted thresholds get no variant; the leader's LEO is used below
 			}
-			add(func(c *kafka.Config, s *kafka.State, f *kafka.Follower, t int64) bool {
-				return f.LEO >= required(s, f) || t-f.LastCaughtUpTime <= limit(c.LagMax)
+			add(func(c *kafka.Config, s *kafka.State, f *kafka.Follower, now int64) bool {
+				return f.LEO >= required(s, f) || now-f.LastCaughtUpTime <= limit(c.LagMax)
 			})
 		}
-		add(func(c *kafka.Config, _ *kafka.State, f *kafka.Follower, t int64) bool {
-			return t-f.LastCaughtUpTime <= limit(c.LagMax)
+		add(func(c *kafka.Config, _ *kafka.State, f *kafka.Follower, now int64) bool {
+			return now-f.LastCaughtUpTime <= limit(c.LagMax)
 		})
-		add(func(c *kafka.Config, s *kafka.State, f *kafka.Follower, t int64) bool {
-			return f.LEO == s.LEO && t-f.LastCaughtUpTime <= limit(c.LagMax)
+		add(func(c *kafka.Config, s *kafka.State, f *kafka.Follower, now int64) bool {
+			return f.LEO == s.LEO && now-f.LastCaughtUpTime <= limit(c.LagMax)
 		})
-		add(func(c *kafka.Config, s *kafka.State, f *kafka.Follower, t int64) bool {
-			return f.LEO == s.LEO || t-f.LastFetchTime <= limit(c.LagMax)
+		add(func(c *kafka.Config, s *kafka.State, f *kafka.Follower, now int64) bool {
+			return f.LEO == s.LEO || now-f.LastFetchTime <= limit(c.LagMax)
 		})
 	}
 	for _, limit := range limits[1:] { // limits[0] would give the correct rule
-		add(func(c *kafka.Config, s *kafka.State, f *kafka.Follower, t int64) bool {
-			return f.LEO == s.LEO || t-f.LastCaughtUpTime <= limit(c.LagMax)
+		add(func(c *kafka.Config, s *kafka.State, f *kafka.Follower, now int64) bool {
+			return f.LEO == s.LEO || now-f.LastCaughtUpTime <= limit(c.LagMax)
 		})
 	}
 	add(func(_ *kafka.Config, s *kafka.State, f *kafka.Follower, _ int64) bool { return f.LEO == s.LEO })

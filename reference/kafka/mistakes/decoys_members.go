@@ -2,11 +2,14 @@ package mistakes
 
 import "isrgrade/reference/kafka"
 
-// This file defines the decoys for joining and leaving the ISR, for broker metadata and for the
-// controller's answers. A decoy is a wrong rule that is never reported; decoys.go explains its purpose.
+// This file defines the decoys for joining and leaving the ISR, for broker metadata and for the controller's
+// answers. A decoy is a wrong rule that is never reported; it keeps a similar mistake from being named
+// wrongly. A mutation is a function that changes the rules. A broker epoch rises each time that a broker
+// restarts.
 
-// joinOffsetVariants returns variants of the rule for joining the ISR. They differ in the offset that a
-// follower must reach, and in whether it must also reach the start of the leader epoch.
+// joinOffsetVariants returns variants of Reached, the rule for whether a follower has enough records to join
+// the ISR. They differ in the required offset, and in whether it must also reach s.Start, where the leader
+// epoch began.
 func joinOffsetVariants() []mutation {
 	var variants []mutation
 	for kind, required := range thresholds() {
@@ -102,14 +105,14 @@ func leavingVariants() []mutation {
 // outcomeVariants returns wrong rules for the effect of the controller's answer. Each changes the effect
 // of one answer, or gives all errors the same effect.
 func outcomeVariants() []mutation {
-	right := kafka.CorrectRules().OutcomeOf
+	correct := kafka.CorrectRules().OutcomeOf
 	var variants []mutation
 	for _, outcome := range []kafka.Outcome{kafka.Commit, kafka.Undo, kafka.Stay, kafka.Retry} {
 		for answer := kafka.OK; answer <= kafka.UnknownServerError; answer++ {
-			if outcome == right(answer) {
+			if outcome == correct(answer) {
 				continue
 			}
-			variants = append(variants, func(r *kafka.Rules) { r.OutcomeOf = withOutcome(right, outcome, answer) })
+			variants = append(variants, func(r *kafka.Rules) { r.OutcomeOf = withOutcome(correct, outcome, answer) })
 		}
 		variants = append(variants, func(r *kafka.Rules) {
 			r.OutcomeOf = func(given kafka.Answer) kafka.Outcome {
@@ -159,8 +162,8 @@ func metadataUpdateVariants() []mutation {
 	return variants
 }
 
-// brokerEpochCheckVariants returns wrong rules for which fetches are refused because of the follower's
-// health or broker epoch.
+// brokerEpochCheckVariants returns wrong variants of OldLife, the rule that refuses a fetch from before the
+// follower's restart. They go by its health or broker epoch.
 func brokerEpochCheckVariants() []mutation {
 	var variants []mutation
 	for _, refused := range []func(broker kafka.Broker, epoch int64) bool{
@@ -192,9 +195,9 @@ func brokerEpochCheckVariants() []mutation {
 // resetVariants returns wrong rules for what the leader still remembers of each follower when a new
 // leader epoch begins.
 func resetVariants() []mutation {
-	right := kafka.CorrectRules().Reset
+	correct := kafka.CorrectRules().Reset
 	var variants []mutation
-	for _, adjust := range []func(s *kafka.State, f *kafka.Follower, before kafka.Follower, member bool, t int64){
+	for _, adjust := range []func(s *kafka.State, f *kafka.Follower, before kafka.Follower, member bool, now int64){
 		func(_ *kafka.State, f *kafka.Follower, before kafka.Follower, member bool, _ int64) {
 			if !member {
 				f.LastCaughtUpTime, f.LastFetchTime, f.LastFetchLeaderLEO = before.LastCaughtUpTime, before.LastFetchTime, before.LastFetchLeaderLEO
@@ -205,7 +208,7 @@ func resetVariants() []mutation {
 				f.LastCaughtUpTime, f.LastFetchTime, f.LastFetchLeaderLEO = before.LastCaughtUpTime, before.LastFetchTime, before.LastFetchLeaderLEO
 			}
 		},
-		func(_ *kafka.State, f *kafka.Follower, _ kafka.Follower, _ bool, t int64) { f.LastFetchTime = t },
+		func(_ *kafka.State, f *kafka.Follower, _ kafka.Follower, _ bool, now int64) { f.LastFetchTime = now },
 		func(_ *kafka.State, f *kafka.Follower, _ kafka.Follower, _ bool, _ int64) { f.LastFetchTime = 0 },
 		func(s *kafka.State, f *kafka.Follower, _ kafka.Follower, member bool, _ int64) {
 			if member {
@@ -222,10 +225,10 @@ func resetVariants() []mutation {
 		},
 	} {
 		variants = append(variants, func(r *kafka.Rules) {
-			r.Reset = func(r *kafka.Rules, s *kafka.State, i int, t int64) {
+			r.Reset = func(r *kafka.Rules, s *kafka.State, i int, now int64) {
 				before := s.Followers[i]
-				right(r, s, i, t)
-				adjust(s, &s.Followers[i], before, s.ISR.Has(i), t)
+				correct(r, s, i, now)
+				adjust(s, &s.Followers[i], before, s.ISR.Has(i), now)
 			}
 		})
 	}

@@ -7,41 +7,49 @@ import (
 	"isrgrade/reference/kafka"
 )
 
-// This file defines the decoys for appends, the high watermark, leader epochs and the order of steps. A
-// decoy is a wrong rule that is never reported; decoys.go explains its purpose.
+// This file defines the decoys for appends, the HW, leader epochs and the order of actions. A decoy is a wrong
+// rule that is never reported; it keeps a similar mistake from being named wrongly. A mutation is a function
+// that changes the rules. State.Pending is a change of the ISR that waits for the controller.
 
 // refusalVariants returns wrong rules for when an APPEND is refused. Most add a reason to the correct
 // one.
 func refusalVariants() []mutation {
 	var variants []mutation
-	right := kafka.CorrectRules().Refuses
-	for _, alsoRefuses := range []func(c *kafka.Config, s *kafka.State, all bool) bool{
-		func(_ *kafka.Config, s *kafka.State, all bool) bool { return all && s.Pending.Kind != kafka.NoChange },
-		func(_ *kafka.Config, s *kafka.State, all bool) bool { return all && s.Pending.Kind == kafka.Shrink },
-		func(_ *kafka.Config, s *kafka.State, all bool) bool { return all && s.HW < s.LEO },
-		func(_ *kafka.Config, s *kafka.State, all bool) bool { return all && s.ISR.Size() < s.Replicas.Size() },
-		func(_ *kafka.Config, s *kafka.State, all bool) bool {
-			return all && 2*s.ISR.Size() <= s.Replicas.Size()
+	correct := kafka.CorrectRules().Refuses
+	for _, alsoRefuses := range []func(c *kafka.Config, s *kafka.State, acksAll bool) bool{
+		func(_ *kafka.Config, s *kafka.State, acksAll bool) bool {
+			return acksAll && s.Pending.Kind != kafka.NoChange
 		},
-		func(_ *kafka.Config, s *kafka.State, all bool) bool { return all && s.ISR.Size() < 2 },
-		func(c *kafka.Config, s *kafka.State, all bool) bool { return all && s.ISR.Size() <= c.MinISR },
+		func(_ *kafka.Config, s *kafka.State, acksAll bool) bool {
+			return acksAll && s.Pending.Kind == kafka.Shrink
+		},
+		func(_ *kafka.Config, s *kafka.State, acksAll bool) bool { return acksAll && s.HW < s.LEO },
+		func(_ *kafka.Config, s *kafka.State, acksAll bool) bool {
+			return acksAll && s.ISR.Size() < s.Replicas.Size()
+		},
+		func(_ *kafka.Config, s *kafka.State, acksAll bool) bool {
+			return acksAll && 2*s.ISR.Size() <= s.Replicas.Size()
+		},
+		func(_ *kafka.Config, s *kafka.State, acksAll bool) bool { return acksAll && s.ISR.Size() < 2 },
+		func(c *kafka.Config, s *kafka.State, acksAll bool) bool { return acksAll && s.ISR.Size() <= c.MinISR },
 	} {
 		variants = append(variants, func(r *kafka.Rules) {
-			r.Refuses = func(r *kafka.Rules, c *kafka.Config, s *kafka.State, all bool) bool {
-				return right(r, c, s, all) || alsoRefuses(c, s, all)
+			r.Refuses = func(r *kafka.Rules, c *kafka.Config, s *kafka.State, acksAll bool) bool {
+				return correct(r, c, s, acksAll) || alsoRefuses(c, s, acksAll)
 			}
 		})
 	}
 	return append(variants, func(r *kafka.Rules) {
 		r.Refuses = func(*kafka.Rules, *kafka.Config, *kafka.State, bool) bool { return false }
 	}, func(r *kafka.Rules) {
-		r.Refuses = func(r *kafka.Rules, c *kafka.Config, s *kafka.State, all bool) bool {
-			return all && r.InSync(s) < r.MinISR(c, s)-1
+		r.Refuses = func(r *kafka.Rules, c *kafka.Config, s *kafka.State, acksAll bool) bool {
+			return acksAll && r.InSync(s) < r.MinISR(c, s)-1
 		}
 	})
 }
 
-// acknowledgementVariants returns wrong rules for when an append is acknowledged.
+// acknowledgementVariants returns wrong rules for when an append p is acknowledged. p.First and p.Last are its
+// offsets, and p.All means acks=all.
 func acknowledgementVariants() []mutation {
 	var variants []mutation
 	for _, answered := range []func(s *kafka.State, p kafka.Produced) bool{
@@ -139,16 +147,16 @@ func filterFollowers(brokers kafka.Set, keep func(i int) bool) kafka.Set {
 
 // maximalISRVariants returns wrong rules for which brokers limit the high watermark.
 func maximalISRVariants() []mutation {
-	right := kafka.CorrectRules().MaximalISR
+	correct := kafka.CorrectRules().MaximalISR
 	var variants []mutation
 	for _, maximal := range []func(s *kafka.State) kafka.Set{
 		func(s *kafka.State) kafka.Set { return s.Replicas },
 		func(s *kafka.State) kafka.Set { return kafka.SetOf(kafka.Leader) },
-		func(s *kafka.State) kafka.Set { return aliveOnly(s, right(s)) },
+		func(s *kafka.State) kafka.Set { return aliveOnly(s, correct(s)) },
 		func(s *kafka.State) kafka.Set { return aliveOnly(s, s.Replicas) },
-		func(s *kafka.State) kafka.Set { return fetchedOnly(s, right(s)) },
+		func(s *kafka.State) kafka.Set { return fetchedOnly(s, correct(s)) },
 		func(s *kafka.State) kafka.Set { return fetchedOnly(s, s.Replicas) },
-		func(s *kafka.State) kafka.Set { return right(s).Without(s.Pending.Brokers) },
+		func(s *kafka.State) kafka.Set { return correct(s).Without(s.Pending.Brokers) },
 	} {
 		variants = append(variants, func(r *kafka.Rules) { r.MaximalISR = maximal })
 	}
@@ -159,7 +167,7 @@ func maximalISRVariants() []mutation {
 // outside the ISR.
 func waitsForVariants() []mutation {
 	var variants []mutation
-	for _, waits := range []func(r *kafka.Rules, c *kafka.Config, s *kafka.State, i int, t int64) bool{
+	for _, waits := range []func(r *kafka.Rules, c *kafka.Config, s *kafka.State, i int, now int64) bool{
 		func(r *kafka.Rules, _ *kafka.Config, s *kafka.State, i int, _ int64) bool { return r.Eligible(s, i) },
 		func(*kafka.Rules, *kafka.Config, *kafka.State, int, int64) bool { return true },
 		func(r *kafka.Rules, _ *kafka.Config, s *kafka.State, i int, _ int64) bool {
@@ -168,14 +176,14 @@ func waitsForVariants() []mutation {
 		func(r *kafka.Rules, _ *kafka.Config, s *kafka.State, i int, _ int64) bool {
 			return r.Eligible(s, i) && s.Followers[i].LEO >= s.LEO
 		},
-		func(r *kafka.Rules, c *kafka.Config, s *kafka.State, i int, t int64) bool {
-			return r.Eligible(s, i) && t-s.Followers[i].LastCaughtUpTime <= c.LagMax
+		func(r *kafka.Rules, c *kafka.Config, s *kafka.State, i int, now int64) bool {
+			return r.Eligible(s, i) && now-s.Followers[i].LastCaughtUpTime <= c.LagMax
 		},
-		func(r *kafka.Rules, c *kafka.Config, s *kafka.State, i int, t int64) bool {
-			return r.Eligible(s, i) && t-s.Followers[i].LastFetchTime <= c.LagMax
+		func(r *kafka.Rules, c *kafka.Config, s *kafka.State, i int, now int64) bool {
+			return r.Eligible(s, i) && now-s.Followers[i].LastFetchTime <= c.LagMax
 		},
-		func(r *kafka.Rules, c *kafka.Config, s *kafka.State, i int, t int64) bool {
-			return r.IsCaughtUp(c, s, i, t) && s.Metadata[i].Health == kafka.Alive
+		func(r *kafka.Rules, c *kafka.Config, s *kafka.State, i int, now int64) bool {
+			return r.IsCaughtUp(c, s, i, now) && s.Metadata[i].Health == kafka.Alive
 		},
 	} {
 		variants = append(variants, func(r *kafka.Rules) { r.WaitsFor = waits })
@@ -199,30 +207,30 @@ func epochErrorVariants() []mutation {
 	return variants
 }
 
-// divergenceVariants returns wrong rules for whether a follower's log diverges. The argument last is
-// the epoch of its last record, and found is what the leader's log has for that epoch.
+// divergenceVariants returns wrong rules for whether a follower's log diverges. lastEpoch is the epoch
+// of its last record. found is the leader's latest epoch not above that one, and the offset at which it ends.
 func divergenceVariants() []mutation {
 	var variants []mutation
-	for _, diverges := range []func(s *kafka.State, found kafka.EpochStart, last, offset int64) bool{
-		func(_ *kafka.State, found kafka.EpochStart, last, _ int64) bool { return found.Epoch < last },
+	for _, diverges := range []func(s *kafka.State, found kafka.EpochStart, lastEpoch, offset int64) bool{
+		func(_ *kafka.State, found kafka.EpochStart, lastEpoch, _ int64) bool { return found.Epoch < lastEpoch },
 		func(_ *kafka.State, found kafka.EpochStart, _, offset int64) bool { return found.Offset < offset },
-		func(_ *kafka.State, found kafka.EpochStart, last, offset int64) bool {
-			return found.Epoch < last && found.Offset < offset
+		func(_ *kafka.State, found kafka.EpochStart, lastEpoch, offset int64) bool {
+			return found.Epoch < lastEpoch && found.Offset < offset
 		},
-		func(_ *kafka.State, found kafka.EpochStart, last, offset int64) bool {
-			return found.Epoch < last || found.Offset <= offset && last < found.Epoch
+		func(_ *kafka.State, found kafka.EpochStart, lastEpoch, offset int64) bool {
+			return found.Epoch < lastEpoch || found.Offset <= offset && lastEpoch < found.Epoch
 		},
-		func(s *kafka.State, _ kafka.EpochStart, last, _ int64) bool { return last < s.Epoch },
-		func(_ *kafka.State, found kafka.EpochStart, last, offset int64) bool {
-			return found.Epoch < last || found.Offset+1 < offset
+		func(s *kafka.State, _ kafka.EpochStart, lastEpoch, _ int64) bool { return lastEpoch < s.Epoch },
+		func(_ *kafka.State, found kafka.EpochStart, lastEpoch, offset int64) bool {
+			return found.Epoch < lastEpoch || found.Offset+1 < offset
 		},
-		func(_ *kafka.State, found kafka.EpochStart, last, offset int64) bool {
-			return found.Epoch < last || found.Offset != offset
+		func(_ *kafka.State, found kafka.EpochStart, lastEpoch, offset int64) bool {
+			return found.Epoch < lastEpoch || found.Offset != offset
 		},
 	} {
 		variants = append(variants, func(r *kafka.Rules) {
-			r.Diverges = func(r *kafka.Rules, s *kafka.State, last, offset int64) bool {
-				return diverges(s, r.EpochEnd(s, last), last, offset)
+			r.Diverges = func(r *kafka.Rules, s *kafka.State, lastEpoch, offset int64) bool {
+				return diverges(s, r.EpochEnd(s, lastEpoch), lastEpoch, offset)
 			}
 		})
 	}
@@ -231,7 +239,7 @@ func divergenceVariants() []mutation {
 
 // epochEndVariants returns rules that find the right epoch, but a wrong end offset.
 func epochEndVariants() []mutation {
-	right := kafka.CorrectRules().EpochEnd
+	correct := kafka.CorrectRules().EpochEnd
 	var variants []mutation
 	for _, end := range []func(s *kafka.State, found kafka.EpochStart) kafka.EpochStart{
 		func(s *kafka.State, found kafka.EpochStart) kafka.EpochStart {
@@ -252,14 +260,14 @@ func epochEndVariants() []mutation {
 		func(s *kafka.State, found kafka.EpochStart) kafka.EpochStart {
 			for _, known := range s.Epochs {
 				if known.Epoch == found.Epoch {
-					return known
+					return known // the start of the epoch instead of its end
 				}
 			}
 			return found
 		},
 	} {
 		variants = append(variants, func(r *kafka.Rules) {
-			r.EpochEnd = func(s *kafka.State, last int64) kafka.EpochStart { return end(s, right(s, last)) }
+			r.EpochEnd = func(s *kafka.State, lastEpoch int64) kafka.EpochStart { return end(s, correct(s, lastEpoch)) }
 		})
 	}
 	return variants
@@ -268,7 +276,7 @@ func epochEndVariants() []mutation {
 func nonReplicaErrorVariants() []mutation {
 	var variants []mutation
 	for _, err := range []kafka.FetchError{kafka.Served, kafka.FencedEpoch, kafka.OutOfRange} {
-		variants = append(variants, func(r *kafka.Rules) { r.Stranger = err })
+		variants = append(variants, func(r *kafka.Rules) { r.Stranger = err }) // the error for a fetch by a non-replica
 	}
 	return variants
 }
@@ -294,10 +302,10 @@ func stepVariants() []mutation {
 		func(s *kafka.Steps) *[]kafka.Action { return &s.Status },
 	}
 	var variants []mutation
-	right := kafka.CorrectRules().Steps
+	correct := kafka.CorrectRules().Steps
 	for _, stepsOf := range lists {
 		for _, removed := range []kafka.Action{kafka.RaiseHW, kafka.RaiseHWIfMoved, kafka.AnswerAppends} {
-			if !slices.Contains(*stepsOf(&right), removed) {
+			if !slices.Contains(*stepsOf(&correct), removed) {
 				continue
 			}
 			variants = append(variants, func(r *kafka.Rules) {

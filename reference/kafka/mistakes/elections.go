@@ -5,6 +5,12 @@ import (
 	"isrgrade/reference/kafka"
 )
 
+// Words holds a mistake's texts for the student, where LessonSays tells what Kafka does instead. Apply changes
+// the rule that Replaces names. Shows abbreviates a trace: "LEADER 5,6" lists the replicas, of which 5 leads;
+// "+250" waits 250 ms; "FETCH 6 0" is a fetch by broker 6 from offset 0; "epoch+1" and "version+1" are
+// relative to the current values. The version counts the controller's changes to the partition. A change of
+// the ISR is pending from the leader's request (ALTER_PARTITION) until the controller's ANSWER.
+
 // elections returns the mistakes in handling the LEADER command.
 func elections() []Mistake {
 	return []Mistake{
@@ -28,7 +34,7 @@ func joinIgnoresEpochStart() Mistake {
 			Replaces: "Reached",
 		},
 		Apply: func(r *kafka.Rules) {
-			r.Reached = func(_ *kafka.Config, s *kafka.State, follower int, _ int64) bool {
+			r.Reached = func(_ *kafka.Config, s *kafka.State, follower int, _ int64) bool { // enough records to join
 				return s.Followers[follower].LEO >= s.HW
 			}
 		},
@@ -129,9 +135,9 @@ func reelectionForgetsLEOs() Mistake {
 			Replaces: "Reset",
 		},
 		Apply: func(r *kafka.Rules) {
-			right := r.Reset
-			r.Reset = func(rules *kafka.Rules, s *kafka.State, follower int, t int64) {
-				right(rules, s, follower, t)
+			correct := r.Reset
+			r.Reset = func(rules *kafka.Rules, s *kafka.State, follower int, now int64) {
+				correct(rules, s, follower, now)
 				f := &s.Followers[follower]
 				*f = kafka.Follower{LEO: rules.UnknownLEO, LastCaughtUpTime: f.LastCaughtUpTime, BrokerEpoch: kafka.Unknown}
 			}
@@ -155,7 +161,7 @@ func reelectionNoReset() Mistake {
 			Replaces: "Resets",
 		},
 		Apply: func(r *kafka.Rules) {
-			r.Resets = func(s *kafka.State, _ int64) bool { return s.Version == kafka.Unknown }
+			r.Resets = func(s *kafka.State, _ int64) bool { return s.Version == kafka.Unknown } // only at the first LEADER
 		},
 	}
 }
@@ -220,6 +226,7 @@ func lateAnswerCounts() Mistake {
 			Hint:     "Which proposal does this answer belong to, and is that proposal still pending?",
 			Replaces: "Void",
 		},
+		// Void reports whether an answer is ignored. A request is Current unless LEADER has cancelled its change.
 		Apply: func(r *kafka.Rules) { r.Void = func(*kafka.State, kafka.Answer) bool { return false } },
 		Variants: []func(*kafka.Rules){func(r *kafka.Rules) {
 			r.Void = func(s *kafka.State, answer kafka.Answer) bool { return !s.Request.Current && answer != kafka.OK }

@@ -2,6 +2,12 @@ package mistakes
 
 import "isrgrade/reference/kafka"
 
+// Words holds a mistake's texts for the student, where LessonSays tells what Kafka does instead. Apply changes
+// the rule that Replaces names. Shows abbreviates a trace: "LEADER 5,6" lists the replicas, of which 5 leads;
+// "+250" waits 250 ms; "FETCH 6 0" is a fetch by broker 6 from offset 0. "epoch-1" (the leader epoch that the
+// follower knows), "last-1" (the epoch of its last record), "version+1" and "7@+1" (its broker epoch) are
+// relative to the leader's current values.
+
 // leaderEpochs returns the mistakes in checking a fetch's leader epoch and sender.
 func leaderEpochs() []Mistake {
 	return []Mistake{
@@ -95,7 +101,7 @@ func strangerServedAsUnknownReplica() Mistake {
 			Hint:     "Which of the two is out of date, the broker that fetches or this leader's list of replicas?",
 			Replaces: "Stranger",
 		},
-		Apply: func(r *kafka.Rules) { r.Stranger = kafka.NotLeaderOrFollower },
+		Apply: func(r *kafka.Rules) { r.Stranger = kafka.NotLeaderOrFollower }, // the error for a broker that is not a replica
 	}
 }
 
@@ -162,14 +168,14 @@ func divergingEndIsLEO() Mistake {
 			Replaces: "EpochEnd",
 		},
 		Apply: func(r *kafka.Rules) {
-			r.EpochEnd = func(s *kafka.State, last int64) kafka.EpochStart {
-				return kafka.EpochStart{Epoch: last, Offset: s.LEO}
+			r.EpochEnd = func(s *kafka.State, lastEpoch int64) kafka.EpochStart {
+				return kafka.EpochStart{Epoch: lastEpoch, Offset: s.LEO} // here Offset is where the epoch ends
 			}
 		},
 		Variants: []func(*kafka.Rules){func(r *kafka.Rules) {
-			right := r.EpochEnd
-			r.EpochEnd = func(s *kafka.State, last int64) kafka.EpochStart {
-				return kafka.EpochStart{Epoch: right(s, last).Epoch, Offset: s.LEO}
+			correct := r.EpochEnd
+			r.EpochEnd = func(s *kafka.State, lastEpoch int64) kafka.EpochStart {
+				return kafka.EpochStart{Epoch: correct(s, lastEpoch).Epoch, Offset: s.LEO}
 			}
 		}},
 	}
@@ -191,8 +197,9 @@ func divergingEchoesEpoch() Mistake {
 			Replaces: "Names",
 		},
 		Apply: func(r *kafka.Rules) {
-			r.Names = func(found kafka.EpochStart, last int64) kafka.EpochStart {
-				return kafka.EpochStart{Epoch: last, Offset: found.Offset}
+			// Names returns the epoch and end offset that a DIVERGING reply prints.
+			r.Names = func(found kafka.EpochStart, lastEpoch int64) kafka.EpochStart {
+				return kafka.EpochStart{Epoch: lastEpoch, Offset: found.Offset}
 			}
 		},
 	}

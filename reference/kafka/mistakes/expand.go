@@ -5,6 +5,12 @@ import (
 	"isrgrade/reference/kafka"
 )
 
+// Words holds a mistake's texts for the student, where LessonSays tells what Kafka does instead. Apply changes
+// the rule that Replaces names. Shows abbreviates a trace: "LEADER 5,6" lists the replicas, of which 5 leads;
+// "+250" waits 250 ms; "FETCH 6 0" is a fetch by broker 6 from offset 0. A change of the ISR is pending from
+// the leader's request (ALTER_PARTITION) until the controller's ANSWER. An outsider is a follower outside the
+// ISR. The rule Reached says whether it has enough records to join.
+
 // expand returns the mistakes about when a follower joins the ISR.
 func expand() []Mistake {
 	return []Mistake{
@@ -49,9 +55,9 @@ func joinNeedsTime() Mistake {
 			Replaces: "Reached",
 		},
 		Apply: func(r *kafka.Rules) {
-			right := r.Reached
-			r.Reached = func(c *kafka.Config, s *kafka.State, follower int, t int64) bool {
-				return right(c, s, follower, t) && t-s.Followers[follower].LastCaughtUpTime <= c.LagMax
+			correct := r.Reached
+			r.Reached = func(c *kafka.Config, s *kafka.State, follower int, now int64) bool {
+				return correct(c, s, follower, now) && now-s.Followers[follower].LastCaughtUpTime <= c.LagMax
 			}
 		},
 	}
@@ -92,7 +98,7 @@ func joinWhilePending() Mistake {
 			Hint:     "The same follower fetches twice before the controller answers. What would a second request add?",
 			Replaces: "Expands",
 		},
-		Apply: func(r *kafka.Rules) { r.Expands = func(*kafka.State) bool { return true } },
+		Apply: func(r *kafka.Rules) { r.Expands = func(*kafka.State) bool { return true } }, // whether a join may be proposed now
 	}
 }
 
@@ -111,10 +117,10 @@ func resetOutsidersToo() Mistake {
 			Replaces: "Reset",
 		},
 		Apply: func(r *kafka.Rules) {
-			right := r.Reset
-			r.Reset = func(rules *kafka.Rules, s *kafka.State, follower int, t int64) {
-				right(rules, s, follower, t)
-				s.Followers[follower].LastCaughtUpTime = t
+			correct := r.Reset
+			r.Reset = func(rules *kafka.Rules, s *kafka.State, follower int, now int64) {
+				correct(rules, s, follower, now)
+				s.Followers[follower].LastCaughtUpTime = now
 			}
 		},
 	}
@@ -144,7 +150,7 @@ func hwOfCommittedISR() Mistake {
 				"the ISR?",
 			Replaces: "MaximalISR",
 		},
-		Apply: func(r *kafka.Rules) { r.MaximalISR = func(s *kafka.State) kafka.Set { return s.ISR } },
+		Apply: func(r *kafka.Rules) { r.MaximalISR = func(s *kafka.State) kafka.Set { return s.ISR } }, // the replicas that limit the HW
 	}
 }
 
@@ -184,7 +190,7 @@ func acksAllByLEOs() Mistake {
 			Replaces: "Answered",
 		},
 		Apply: func(r *kafka.Rules) {
-			r.Answered = func(s *kafka.State, p kafka.Produced) bool { return !p.All || allMembersHave(s, p.Last) }
+			r.Answered = func(s *kafka.State, p kafka.Produced) bool { return !p.All || allMembersHave(s, p.Last) } // All means acks=all
 		},
 	}
 }

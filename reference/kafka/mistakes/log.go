@@ -5,7 +5,12 @@ import (
 	"isrgrade/reference/kafka"
 )
 
-// log returns the mistakes of stage 1-log. The file also has those of the next two stages.
+// Words holds a mistake's texts for the student, where LessonSays tells what Kafka does instead. Apply changes
+// the rule that Replaces names. Shows abbreviates a trace: "LEADER 5,6" lists the replicas, of which 5 leads;
+// "+250" waits 250 ms; "FETCH 6 0" is a fetch by broker 6 from offset 0. In the rules, p is an append: p.All
+// means acks=all, and p.Last is its last offset.
+
+// log returns the mistakes of stage 1-log. fetch and acks return those of the next two stages.
 func log() []Mistake {
 	return []Mistake{hwNotAtAppend()}
 }
@@ -51,7 +56,7 @@ func beyondEndIsEnd() Mistake {
 			Replaces: "Believes",
 		},
 		Apply: func(r *kafka.Rules) {
-			r.Believes = func(s *kafka.State, offset int64) int64 { return min(offset, s.LEO) }
+			r.Believes = func(s *kafka.State, offset int64) int64 { return min(offset, s.LEO) } // the offset that the leader acts on
 		},
 	}
 }

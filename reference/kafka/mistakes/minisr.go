@@ -2,6 +2,11 @@ package mistakes
 
 import "isrgrade/reference/kafka"
 
+// Words holds a mistake's texts for the student, where LessonSays tells what Kafka does instead. Apply changes
+// the rule that Replaces names. Shows abbreviates a trace: "LEADER 5,6" lists the replicas, of which 5 leads;
+// "+250" waits 250 ms; "FETCH 6 0" is a fetch by broker 6 from offset 0. A change of the ISR is pending from
+// the leader's request (ALTER_PARTITION) until the controller's ANSWER.
+
 // minISR returns the mistakes about min.insync.replicas.
 func minISR() []Mistake {
 	return []Mistake{
@@ -26,7 +31,7 @@ func hwBelowMinISR() Mistake {
 			Replaces: "HWStands",
 		},
 		Apply: func(r *kafka.Rules) {
-			r.HWStands = func(*kafka.Rules, *kafka.Config, *kafka.State) bool { return false }
+			r.HWStands = func(*kafka.Rules, *kafka.Config, *kafka.State) bool { return false } // whether the HW is frozen
 		},
 	}
 }
@@ -69,7 +74,7 @@ func minISROfMaximal() Mistake {
 			Replaces: "InSync",
 		},
 		Apply: func(r *kafka.Rules) {
-			r.InSync = func(s *kafka.State) int64 {
+			r.InSync = func(s *kafka.State) int64 { // the number that min ISR is compared with
 				if s.Pending.Kind == kafka.Expand {
 					return (s.ISR | s.Pending.Brokers).Size()
 				}

@@ -6,9 +6,6 @@
 //   - differs on some trace from the correct rules and from every other entry;
 //   - has all its texts, a stable id and a trace with Kafka's replies that exposes it.
 //
-// The text Shows abbreviates a trace: +N waits N ms, FETCH 6 0 is a fetch by broker 6 from offset 0,
-// and 6@-1, epoch+1 or version-1 are relative to the current values.
-//
 // To add a mistake, write a function that returns it in the file for its stage of the exercise, and add
 // that function to the list in the same file. The tests then report anything that is missing.
 package mistakes
@@ -42,8 +39,8 @@ const (
 // field that mistakes modify in part; they replace any other field as a whole.
 const stepsField = "Steps"
 
-// Model returns the track's model, which bundles its grammar, its input validator, its rules and this
-// catalogue.
+// Model returns the track's model: its grammar, input validator, rules and catalogue. Besides the mistakes,
+// the diagnosis gets rules that imitate an unfinished program, and decoys (wrong rules that it never reports).
 func Model() *reference.Model {
 	return reference.NewModel(kafka.Grammar(), kafka.NewValidator, kafka.Machine(), slices.Concat(All(), unwrittenStages(), decoys()), stepsField)
 }

@@ -6,6 +6,12 @@ import (
 	"isrgrade/reference/kafka"
 )
 
+// Words holds a mistake's texts for the student, where LessonSays tells what Kafka does instead. Apply changes
+// the rule that Replaces names. Shows abbreviates a trace: "LEADER 5,6" lists the replicas, of which 5 leads;
+// "+250" waits 250 ms; "FETCH 6 0" is a fetch by broker 6 from offset 0. A change of the ISR is pending from
+// the leader's request (ALTER_PARTITION) until the controller's ANSWER. The answer's outcome is to Commit or
+// Undo the change, to Retry the request, or to let the change Stay pending.
+
 // refusals returns the mistakes in handling the controller's errors.
 func refusals() []Mistake {
 	return []Mistake{
@@ -117,13 +123,12 @@ func hwAtRefusal() Mistake {
 	}
 }
 
-// withOutcome returns a rule that maps each of the given answers to outcome. For any other answer, the
-// rule calls the function passed as the first argument.
-func withOutcome(right func(kafka.Answer) kafka.Outcome, outcome kafka.Outcome, answers ...kafka.Answer) func(kafka.Answer) kafka.Outcome {
+// withOutcome returns a rule that maps each of the given answers to outcome, and leaves the others to correct.
+func withOutcome(correct func(kafka.Answer) kafka.Outcome, outcome kafka.Outcome, answers ...kafka.Answer) func(kafka.Answer) kafka.Outcome {
 	return func(answer kafka.Answer) kafka.Outcome {
 		if slices.Contains(answers, answer) {
 			return outcome
 		}
-		return right(answer)
+		return correct(answer)
 	}
 }

@@ -2,6 +2,12 @@ package mistakes
 
 import "isrgrade/reference/kafka"
 
+// Words holds a mistake's texts for the student, where LessonSays tells what Kafka does instead. Apply changes
+// the rule that Replaces names. Shows abbreviates a trace: "LEADER 5,6" lists the replicas, of which 5 leads;
+// "+250" waits 250 ms; "FETCH 6 0" is a fetch by broker 6 from offset 0. CHECK proposes to remove late
+// followers from the ISR. The caught-up rule has two branches: a follower is caught up now if it asks for the
+// leader's LEO, and was caught up at its previous fetch if it has reached the leader's LEO of that time.
+
 // shrink returns the mistakes about when a follower is caught up, and when CHECK removes it.
 func shrink() []Mistake {
 	return []Mistake{
@@ -27,8 +33,8 @@ func silenceIsEnough() Mistake {
 			Replaces: "IsCaughtUp",
 		},
 		Apply: func(r *kafka.Rules) {
-			r.IsCaughtUp = func(c *kafka.Config, s *kafka.State, follower int, t int64) bool {
-				return t-s.Followers[follower].LastCaughtUpTime <= c.LagMax
+			r.IsCaughtUp = func(c *kafka.Config, s *kafka.State, follower int, now int64) bool {
+				return now-s.Followers[follower].LastCaughtUpTime <= c.LagMax
 			}
 		},
 	}
@@ -54,9 +60,9 @@ func noSecondBranch() Mistake {
 			Replaces: "CaughtUpTime",
 		},
 		Apply: func(r *kafka.Rules) {
-			r.CaughtUpTime = func(s *kafka.State, follower int, t, offset int64) int64 {
+			r.CaughtUpTime = func(s *kafka.State, follower int, now, offset int64) int64 {
 				if offset >= s.LEO {
-					return max(s.Followers[follower].LastCaughtUpTime, t)
+					return max(s.Followers[follower].LastCaughtUpTime, now)
 				}
 				return s.Followers[follower].LastCaughtUpTime
 			}
@@ -80,10 +86,10 @@ func secondBranchNow() Mistake {
 			Replaces: "CaughtUpTime",
 		},
 		Apply: func(r *kafka.Rules) {
-			r.CaughtUpTime = func(s *kafka.State, follower int, t, offset int64) int64 {
+			r.CaughtUpTime = func(s *kafka.State, follower int, now, offset int64) int64 {
 				f := &s.Followers[follower]
 				if offset >= s.LEO || offset >= f.LastFetchLeaderLEO {
-					return max(f.LastCaughtUpTime, t)
+					return max(f.LastCaughtUpTime, now)
 				}
 				return f.LastCaughtUpTime
 			}
@@ -109,10 +115,10 @@ func fetchTimeOnlyWhenCaughtUp() Mistake {
 			Replaces: "FetchTime",
 		},
 		Apply: func(r *kafka.Rules) {
-			r.FetchTime = func(s *kafka.State, follower int, t, offset int64) int64 {
+			r.FetchTime = func(s *kafka.State, follower int, now, offset int64) int64 {
 				f := &s.Followers[follower]
 				if offset >= s.LEO || offset >= f.LastFetchLeaderLEO {
-					return t
+					return now
 				}
 				return f.LastFetchTime
 			}
@@ -190,36 +196,36 @@ func checkWhilePending() Mistake {
 			Hint:     "What does the leader know about the ISR between its request and the answer?",
 			Replaces: "Shrinks",
 		},
-		Apply: func(r *kafka.Rules) { r.Shrinks = func(*kafka.State) bool { return true } },
+		Apply: func(r *kafka.Rules) { r.Shrinks = func(*kafka.State) bool { return true } }, // whether a removal may be proposed now
 	}
 }
 
-func lagStrictlyBelowMax(c *kafka.Config, s *kafka.State, follower int, t int64) bool {
+func lagStrictlyBelowMax(c *kafka.Config, s *kafka.State, follower int, now int64) bool {
 	f := &s.Followers[follower]
-	return f.LEO == s.LEO || t-f.LastCaughtUpTime < c.LagMax
+	return f.LEO == s.LEO || now-f.LastCaughtUpTime < c.LagMax
 }
 
-func lagSinceLastFetch(c *kafka.Config, s *kafka.State, follower int, t int64) bool {
+func lagSinceLastFetch(c *kafka.Config, s *kafka.State, follower int, now int64) bool {
 	f := &s.Followers[follower]
-	return f.LEO == s.LEO || t-f.LastFetchTime <= c.LagMax
+	return f.LEO == s.LEO || now-f.LastFetchTime <= c.LagMax
 }
 
 // fetchedRecently is a wrong rule for whether a follower is caught up. It ignores offsets, and measures
 // only the time since the follower's last fetch. For an ISR member that has not fetched in this leader
 // epoch, it measures the time since the epoch began.
-func fetchedRecently(c *kafka.Config, s *kafka.State, follower int, t int64) bool {
+func fetchedRecently(c *kafka.Config, s *kafka.State, follower int, now int64) bool {
 	f := &s.Followers[follower]
-	return t-max(f.LastFetchTime, f.LastCaughtUpTime) <= c.LagMax
+	return now-max(f.LastFetchTime, f.LastCaughtUpTime) <= c.LagMax
 }
 
 // inCheckOnly returns a mutation in which only the CHECK command uses the given wrong rule for whether
 // a follower is caught up. The computation of the high watermark still uses the correct rule.
 func inCheckOnly(isCaughtUp func(*kafka.Config, *kafka.State, int, int64) bool) func(*kafka.Rules) {
 	return func(r *kafka.Rules) {
-		right := r.IsCaughtUp
+		correct := r.IsCaughtUp
 		r.IsCaughtUp = isCaughtUp
-		r.WaitsFor = func(rules *kafka.Rules, c *kafka.Config, s *kafka.State, follower int, t int64) bool {
-			return right(c, s, follower, t) && rules.Eligible(s, follower)
+		r.WaitsFor = func(rules *kafka.Rules, c *kafka.Config, s *kafka.State, follower int, now int64) bool {
+			return correct(c, s, follower, now) && rules.Eligible(s, follower)
 		}
 	}
 }

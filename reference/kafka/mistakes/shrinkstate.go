@@ -2,6 +2,11 @@ package mistakes
 
 import "isrgrade/reference/kafka"
 
+// Words holds a mistake's texts for the student, where LessonSays tells what Kafka does instead. Apply changes
+// the rule that Replaces names. Shows abbreviates a trace: "LEADER 5,6" lists the replicas, of which 5 leads;
+// "+250" waits 250 ms; "FETCH 6 0" is a fetch by broker 6 from offset 0. A change of the ISR is pending from
+// the leader's request (ALTER_PARTITION) until the controller's ANSWER.
+
 // shrinkState returns the mistakes of stage 4-shrink that concern the leader's stored state, such as
 // the initial values for each follower and the ISR change that is waiting for the controller.
 func shrinkState() []Mistake {
@@ -45,9 +50,9 @@ func resetMembersNever() Mistake {
 			Replaces: "Reset",
 		},
 		Apply: func(r *kafka.Rules) {
-			right := r.Reset
-			r.Reset = func(rules *kafka.Rules, s *kafka.State, follower int, t int64) {
-				right(rules, s, follower, t)
+			correct := r.Reset
+			r.Reset = func(rules *kafka.Rules, s *kafka.State, follower int, now int64) {
+				correct(rules, s, follower, now)
 				s.Followers[follower].LastCaughtUpTime = 0
 			}
 		},
@@ -98,7 +103,7 @@ func hwOfProposedISR() Mistake {
 			Replaces: "MaximalISR",
 		},
 		Apply: func(r *kafka.Rules) {
-			r.MaximalISR = func(s *kafka.State) kafka.Set {
+			r.MaximalISR = func(s *kafka.State) kafka.Set { // the replicas that limit the HW
 				if s.Pending.Kind == kafka.Expand {
 					return s.ISR | s.Pending.Brokers
 				}
@@ -122,7 +127,7 @@ func hwNotAtAnswer() Mistake {
 			Hint:     "A slow follower held the HW down and is out now. Which command is the first that can raise it?",
 			Replaces: "RaisesAfter",
 		},
-		Apply: func(r *kafka.Rules) { r.RaisesAfter = func(kafka.Outcome) bool { return false } },
+		Apply: func(r *kafka.Rules) { r.RaisesAfter = func(kafka.Outcome) bool { return false } }, // whether an answer recomputes the HW
 	}
 }
 

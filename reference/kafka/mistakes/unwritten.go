@@ -5,9 +5,9 @@ import (
 	"isrgrade/reference/kafka"
 )
 
-// unwrittenStages returns mutations that imitate a program in which the student has not yet written one
-// stage of the exercise, as in the starter programs. Stage 7 needs no such mutation, because a program
-// that lacks that stage behaves like a program with some mistakes from the catalogue.
+// unwrittenStages returns mutations that imitate a program in which the student has not yet written one stage
+// of the exercise, as in the starter programs. They are Nameless: never reported as mistakes. Stage 7 needs
+// none, because a program that lacks it behaves like one with some mistakes from the catalogue.
 func unwrittenStages() []Mistake {
 	unwritten := func(stage string, apply func(*kafka.Rules)) Mistake {
 		return Mistake{Words: metadata{ID: stage, Stage: stage, Replaces: stepsField, Nameless: true}, Apply: apply}
@@ -15,16 +15,16 @@ func unwrittenStages() []Mistake {
 	return []Mistake{
 		unwritten("2-fetch", leaderAlone),
 		unwritten("3-acks", func(r *kafka.Rules) {
-			r.Answered = func(_ *kafka.State, p kafka.Produced) bool { return !p.All }
+			r.Answered = func(_ *kafka.State, p kafka.Produced) bool { return !p.All } // acks=all is never answered
 		}),
 		unwritten("4-shrink", func(r *kafka.Rules) { r.Steps.Check = nil }),
 		unwritten("5-expand", func(r *kafka.Rules) { r.Steps.Fetch = steplist.Without(r.Steps.Fetch, kafka.ProposeJoin) }),
 		unwritten("6-min-isr", func(r *kafka.Rules) {
 			r.Refuses = func(*kafka.Rules, *kafka.Config, *kafka.State, bool) bool { return false }
-			r.HWStands = func(*kafka.Rules, *kafka.Config, *kafka.State) bool { return false }
+			r.HWStands = func(*kafka.Rules, *kafka.Config, *kafka.State) bool { return false } // the HW is never frozen
 		}),
 		unwritten("8-epochs", func(r *kafka.Rules) {
-			r.Applies = func(*kafka.State, int64) bool { return true }
+			r.Applies = func(*kafka.State, int64) bool { return true } // no LEADER is ignored as outdated
 			r.WrongEpoch = func(*kafka.State, int64) kafka.FetchError { return kafka.Served }
 			r.Diverges = func(*kafka.Rules, *kafka.State, int64, int64) bool { return false }
 		}),
@@ -36,6 +36,6 @@ func unwrittenStages() []Mistake {
 func leaderAlone(r *kafka.Rules) {
 	r.Steps.Fetch = nil
 	r.Steps.Lead = steplist.Without(r.Steps.Lead, kafka.RaiseHW)
-	r.MaximalISR = func(*kafka.State) kafka.Set { return kafka.SetOf(kafka.Leader) }
+	r.MaximalISR = func(*kafka.State) kafka.Set { return kafka.SetOf(kafka.Leader) } // only the leader limits the HW
 	r.WaitsFor = func(*kafka.Rules, *kafka.Config, *kafka.State, int, int64) bool { return false }
 }

@@ -8,8 +8,8 @@ import (
 
 // heldOutFailoverFaults returns the failover track's held-out faults. Do not tune the diagnosis on them.
 //
-// Each fault replaces one field of [failover.Rules], which documents the rule and its arguments. The ISR is
-// the set of in-sync replicas, a replica's LEO is its log end offset, and the HW is the high watermark.
+// A fault is a wrong rule that is not in the catalogue of mistakes. Each replaces one field of
+// [failover.Rules]. State.Start is the offset at which the leader's epoch began.
 func heldOutFailoverFaults() []failoverFault {
 	return slices.Concat(heldOutFailoverLeaderFaults(), heldOutFailoverReplicationFaults())
 }
@@ -55,7 +55,7 @@ func heldOutFailoverLeaderFaults() []failoverFault {
 		}},
 		{name: "only the last of the lost records is reported", rule: "LostTo", apply: func(r *failover.Rules) {
 			correct := r.LostTo
-			r.LostTo = func(s *failover.State, leader *failover.Broker) []failover.Record {
+			r.LostTo = func(s *failover.State, leader *failover.Broker) []failover.Record { // all lost records, once leader is elected
 				lost := correct(s, leader)
 				return slices.Clone(lost[max(0, len(lost)-1):])
 			}
@@ -77,20 +77,24 @@ func heldOutFailoverReplicationFaults() []failoverFault {
 	return []failoverFault{
 		{name: "truncation removes at most two records", rule: "TruncatesTo", apply: func(r *failover.Rules) {
 			correct := r.TruncatesTo
-			r.TruncatesTo = func(b *failover.Broker, answer failover.EpochEnd) int { return max(correct(b, answer), b.LEO()-2) }
+			r.TruncatesTo = func(b *failover.Broker, leaderEnd failover.EpochEnd) int {
+				return max(correct(b, leaderEnd), b.LEO()-2)
+			}
 		}},
 		{name: "truncation in epoch 0 goes down to the HW", rule: "TruncatesTo", apply: func(r *failover.Rules) {
 			correct := r.TruncatesTo
-			r.TruncatesTo = func(b *failover.Broker, answer failover.EpochEnd) int {
-				if answer.Epoch == 0 {
-					return min(b.HW, correct(b, answer))
+			r.TruncatesTo = func(b *failover.Broker, leaderEnd failover.EpochEnd) int {
+				if leaderEnd.Epoch == 0 {
+					return min(b.HW, correct(b, leaderEnd))
 				}
-				return correct(b, answer)
+				return correct(b, leaderEnd)
 			}
 		}},
 		{name: "a follower with at most one record never diverges", rule: "Diverges", apply: func(r *failover.Rules) {
 			correct := r.Diverges
-			r.Diverges = func(request, answer failover.EpochEnd) bool { return correct(request, answer) && request.End > 1 }
+			r.Diverges = func(followerEnd, leaderEnd failover.EpochEnd) bool {
+				return correct(followerEnd, leaderEnd) && followerEnd.End > 1
+			}
 		}},
 		{name: "a follower's HW does not rise by one, unless that reaches its LEO", rule: "FollowerHW", apply: func(r *failover.Rules) {
 			r.FollowerHW = func(hw, leaderHW, leo int) int {
@@ -109,7 +113,7 @@ func heldOutFailoverReplicationFaults() []failoverFault {
 			}
 		}},
 		{name: "the HW ignores ISR members whose log is empty", rule: "Counts", apply: func(r *failover.Rules) {
-			r.Counts = func(b *failover.Broker) bool { return b.InISR && b.LEO() > 0 }
+			r.Counts = func(b *failover.Broker) bool { return b.InISR && b.LEO() > 0 } // whether the HW waits for b
 		}},
 	}
 }

@@ -10,8 +10,8 @@ type failoverFault = definition[failover.Rules]
 
 // tuningFailoverFaults returns the failover track's faults that may be used to tune the diagnosis.
 //
-// Each fault replaces one field of [failover.Rules], which documents the rule and its arguments. The ISR is
-// the set of in-sync replicas, a replica's LEO is its log end offset, and the HW is the high watermark.
+// A fault is a wrong rule that is not in the catalogue of mistakes. Each replaces one field of
+// [failover.Rules]. State.Start is the offset at which the leader's epoch began.
 func tuningFailoverFaults() []failoverFault {
 	return slices.Concat(failoverWriteFaults(), failoverMembershipFaults(), failoverElectionFaults(), failoverTruncationFaults())
 }
@@ -24,7 +24,7 @@ func failoverWriteFaults() []failoverFault {
 		acceptsWritesIf("writes need more than MIN_ISR members", func(c *failover.Config, isrSize int) bool { return isrSize > c.MinISR }),
 		acceptsWritesIf("writes need a majority of the replicas in the ISR", func(c *failover.Config, isrSize int) bool { return 2*isrSize > len(c.Replicas) }),
 		{name: "the HW waits for every live broker", rule: "Counts", apply: func(r *failover.Rules) {
-			r.Counts = func(b *failover.Broker) bool { return b.Up }
+			r.Counts = func(b *failover.Broker) bool { return b.Up } // whether the HW waits for b
 		}},
 		{name: "the leader takes a follower's LEO to be its fetch offset plus one", rule: "KnownAfterFetch", apply: func(r *failover.Rules) {
 			r.KnownAfterFetch = func(offset, leaderLEO int) int { return min(offset+1, leaderLEO) }
@@ -57,11 +57,11 @@ func failoverMembershipFaults() []failoverFault {
 		}},
 		{name: "only the broker that last left the ISR stays eligible to lead", rule: "StaysEligible", apply: func(r *failover.Rules) {
 			r.StaysEligible = func(c *failover.Config, m failover.Membership) bool {
-				return m.After < c.MinISR && m.WasMember && !m.IsMember && !m.Unclean
+				return m.After < c.MinISR && m.WasMember && !m.IsMember && !m.Unclean // After is the new size of the ISR
 			}
 		}},
 		{name: "a clean STOP is treated like a CRASH", rule: "Unclean", apply: func(r *failover.Rules) {
-			r.Unclean = func(bool) bool { return true }
+			r.Unclean = func(bool) bool { return true } // whether a shutdown counts as unclean
 		}},
 		{name: "a fetch raises the HW before the follower joins", rule: "Steps", apply: func(r *failover.Rules) {
 			r.Steps.Fetch = []failover.Action{
@@ -98,8 +98,8 @@ func failoverElectionFaults() []failoverFault {
 			r.LeaderHW = func(*failover.Broker) int { return 0 }
 		}},
 		{name: "a record is lost only if no live broker has it", rule: "LostTo", apply: func(r *failover.Rules) {
-			r.LostTo = func(s *failover.State, _ *failover.Broker) []failover.Record {
-				lost := s.Lost[:0:0]
+			r.LostTo = func(s *failover.State, _ *failover.Broker) []failover.Record { // all lost records after an election
+				lost := s.Lost[:0:0] // empty, and appending does not change s.Lost
 				for _, record := range s.Acknowledged {
 					onLiveBroker := s.First(func(b *failover.Broker) bool { return b.Up && b.Log.Records().Has(record) }) != failover.Nobody
 					if slices.Contains(s.Lost, record) || !onLiveBroker {
@@ -131,8 +131,8 @@ func failoverTruncationFaults() []failoverFault {
 	truncatesTo := func(name string, newLEO func(b *failover.Broker, correct int) int) failoverFault {
 		return failoverFault{name: name, rule: "TruncatesTo", apply: func(r *failover.Rules) {
 			correct := r.TruncatesTo
-			r.TruncatesTo = func(b *failover.Broker, answer failover.EpochEnd) int {
-				return newLEO(b, correct(b, answer))
+			r.TruncatesTo = func(b *failover.Broker, leaderEnd failover.EpochEnd) int {
+				return newLEO(b, correct(b, leaderEnd))
 			}
 		}}
 	}
@@ -141,8 +141,8 @@ func failoverTruncationFaults() []failoverFault {
 		truncatesTo("truncation stops at the HW", func(b *failover.Broker, correct int) int { return max(b.HW, correct) }),
 		truncatesTo("truncation removes only half of the diverging records", func(b *failover.Broker, correct int) int { return correct + (b.LEO()-correct)/2 }),
 		{name: "a difference of one epoch does not count as divergence", rule: "Diverges", apply: func(r *failover.Rules) {
-			r.Diverges = func(request, answer failover.EpochEnd) bool {
-				return answer.Epoch+1 < request.Epoch || answer.End < request.End
+			r.Diverges = func(followerEnd, leaderEnd failover.EpochEnd) bool {
+				return leaderEnd.Epoch+1 < followerEnd.Epoch || leaderEnd.End < followerEnd.End
 			}
 		}},
 		{name: "truncation resets the HW to 0", rule: "HWAfterCut", apply: func(r *failover.Rules) {

@@ -34,7 +34,7 @@ func None(exercise *gen.Exercise) Fault { return Fault{Name: "no fault", model: 
 
 // Simulator returns a simulated program that has the fault and also the given mistakes of the catalogue.
 func (f Fault) Simulator(mistakes ...reference.Mutation) reference.Simulator {
-	return f.model.NewPlayer(mistakes...)
+	return f.model.NewPlayer(mistakes...) // a player is a simulator
 }
 
 // Draw returns count random mistakes of the catalogue, in catalogue order. One program can have them all
@@ -47,8 +47,8 @@ func (f Fault) Draw(random *rand.Rand, exercise *gen.Exercise, count int) []refe
 		if exercise.Catalogue[entry].Replaces == f.rule || slices.ContainsFunc(mistakes, conflicts) {
 			continue
 		}
-		variants := exercise.Ways[entry]
-		mistakes = append(mistakes, reference.Mutation{Entry: entry, Variant: random.IntN(variants)})
+		variantCount := exercise.Ways[entry]
+		mistakes = append(mistakes, reference.Mutation{Entry: entry, Variant: random.IntN(variantCount)})
 	}
 	slices.SortFunc(mistakes, func(a, b reference.Mutation) int { return a.Entry - b.Entry })
 	return mistakes

@@ -6,10 +6,9 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// This file has a constructor of faults for each rule of the isr track; [isr.Rules] documents the rules. The
-// ISR is the set of in-sync replicas, a replica's LEO is its log end offset, and the HW is the high watermark.
-// In the functions that the constructors take, f is a follower, i is its index in s.Replicas, and offset is
-// where it fetches from.
+// This file has a constructor of faults for each rule of the isr track. A fault is a wrong rule that is not in
+// the catalogue of mistakes. In the functions that the constructors take, f is a follower, i is its index in
+// s.Replicas, and offset is where it fetches from.
 
 type isrFault = definition[isr.Rules]
 
@@ -66,7 +65,7 @@ func joinsIf(name string, condition func(c *config, s *state, f *isr.Replica, no
 	}}
 }
 
-// hwIs returns a fault in how the candidate for the new HW is computed.
+// hwIs returns a fault in how the candidate is computed: the offset to which the HW may rise.
 func hwIs(name string, compute func(c *config, s *state) int64) isrFault {
 	return isrFault{name: name, rule: "HighWatermark", apply: func(r *isr.Rules) {
 		r.HighWatermark = func(c *config, s *state, _ int64) int64 { return compute(c, s) }
@@ -85,7 +84,7 @@ func followerLEOIs(name string, leo func(s *state, f *isr.Replica, offset int64)
 	}}
 }
 
-// recordsFetchBy returns a fault in what the leader records of a fetch for the follower's next one.
+// recordsFetchBy returns a fault in how a fetch sets LastFetchTime and LastFetchLeaderLEO.
 func recordsFetchBy(name string, record func(s *state, f *isr.Replica, now, offset int64)) isrFault {
 	return isrFault{name: name, rule: "Remember", apply: func(r *isr.Rules) {
 		r.Remember = func(s *state, i int, now, offset int64) { record(s, &s.Replicas[i], now, offset) }
@@ -97,7 +96,7 @@ func acceptsWritesIf(name string, condition func(c *config, isrSize int) bool) i
 	return isrFault{name: name, rule: "AcceptsWrites", apply: func(r *isr.Rules) { r.AcceptsWrites = condition }}
 }
 
-// withSteps returns a fault in the steps that the commands take.
+// withSteps returns a fault in the lists of actions that the commands perform.
 func withSteps(name string, edit func(*isr.Steps)) isrFault {
 	return isrFault{name: name, rule: "Steps", apply: func(r *isr.Rules) { edit(&r.Steps) }}
 }

@@ -6,12 +6,13 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// heldOutISRFaults returns the isr track's held-out faults. Do not tune the diagnosis on them. It has no
-// decoy (an unnamed wrong rule) to match any of them, except for "FETCH shrinks the ISR twice".
+// heldOutISRFaults returns the isr track's held-out faults. Do not tune the diagnosis on them. None of the
+// diagnosis's decoys (unnamed wrong rules) imitates them, except for "FETCH shrinks the ISR twice".
 //
-// The constructors, such as [joinsIf], are in isr_constructors.go. Each replaces one rule. The ISR is the
-// set of in-sync replicas, a replica's LEO is its log end offset, and the HW is the high watermark. A
-// follower's lag is the time since it was last caught up; it is late if that exceeds the limit LagMax.
+// A fault is a wrong rule that is not in the catalogue of mistakes. A constructor such as [joinsIf] (see
+// isr_constructors.go) takes a description and the wrong rule, and including names a mistake that is part of
+// the fault. A follower's lag is the time since it was last caught up; it is late if that exceeds the limit
+// LagMax. Replica 0 is the leader.
 func heldOutISRFaults() []isrFault {
 	return slices.Concat(heldOutLeaveAndJoinFaults(), heldOutCaughtUpTimeFaults(), heldOutOtherFaults())
 }

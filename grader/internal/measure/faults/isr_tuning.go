@@ -8,9 +8,10 @@ import (
 
 // tuningISRFaults returns the isr track's faults that may be used to tune the diagnosis.
 //
-// The constructors, such as [joinsIf], are in isr_constructors.go. Each replaces one rule. The ISR is the
-// set of in-sync replicas, a replica's LEO is its log end offset, and the HW is the high watermark. A
-// follower's lag is the time since it was last caught up; it is late if that exceeds the limit LagMax.
+// A fault is a wrong rule that is not in the catalogue of mistakes. A constructor such as [joinsIf] (see
+// isr_constructors.go) takes a description and the wrong rule, and including names a mistake that is part of
+// the fault. A follower's lag is the time since it was last caught up; it is late if that exceeds the limit
+// LagMax. Replica 0 is the leader.
 func tuningISRFaults() []isrFault {
 	return slices.Concat(
 		caughtUpFaults(), caughtUpTimeFaults(), leaveFaults(), joinFaults(), watermarkFaults(), advanceFaults(), otherFaults(),
@@ -182,7 +183,7 @@ func joinFaults() []isrFault {
 			return f.LEO >= s.HW && s.HW == s.LeaderLEO()
 		}),
 		{name: "joining forgets the previous fetch", rule: "Admit", apply: func(r *isr.Rules) {
-			r.Admit = func(f *isr.Replica, _ int64) { f.InISR, f.LastFetchLeaderLEO, f.LastFetchTime = true, 0, 0 }
+			r.Admit = func(f *isr.Replica, _ int64) { f.InISR, f.LastFetchLeaderLEO, f.LastFetchTime = true, 0, 0 } // Admit puts f into the ISR
 		}},
 		{name: "joining resets the caught-up time", rule: "Admit", apply: func(r *isr.Rules) {
 			r.Admit = func(f *isr.Replica, _ int64) { f.InISR, f.LastCaughtUpTime = true, 0 }
@@ -301,7 +302,7 @@ func otherFaults() []isrFault {
 			return isrSize >= c.MinISR && (isrSize > 1 || len(c.Replicas) == 1)
 		}),
 		{name: "large appends lose a record", rule: "Grow", apply: func(r *isr.Rules) {
-			r.Grow = func(leo, n int64) int64 {
+			r.Grow = func(leo, n int64) int64 { // the leader's LEO after it appends n records
 				if n > 3 {
 					return leo + n - 1
 				}
@@ -309,7 +310,7 @@ func otherFaults() []isrFault {
 			}
 		}},
 		{name: "only the first follower begins in the ISR", rule: "Start", apply: func(r *isr.Rules) {
-			correct := r.Start
+			correct := r.Start // Start sets up the initial state
 			r.Start = func(c *config, s *state) {
 				correct(c, s)
 				for i := 2; i < len(s.Replicas); i++ {

@@ -9,9 +9,10 @@ import (
 // This file continues the list of [tuningISRFaults]. Its faults were written without looking at the
 // diagnosis's decoys (its unnamed wrong rules).
 //
-// The constructors, such as [joinsIf], are in isr_constructors.go. Each replaces one rule. The ISR is the
-// set of in-sync replicas, a replica's LEO is its log end offset, and the HW is the high watermark. A
-// follower's lag is the time since it was last caught up; it is late if that exceeds the limit LagMax.
+// A fault is a wrong rule that is not in the catalogue of mistakes. A constructor such as [joinsIf] (see
+// isr_constructors.go) takes a description and the wrong rule, and including names a mistake that is part of
+// the fault. A follower's lag is the time since it was last caught up; it is late if that exceeds the limit
+// LagMax. Replica 0 is the leader.
 
 func moreMembershipFaults() []isrFault {
 	return []isrFault{
@@ -94,7 +95,7 @@ func moreOtherFaults() []isrFault {
 			return isrSize >= c.MinISR && 2*isrSize >= len(c.Replicas)
 		}),
 		{name: "an append of one record adds two", rule: "Grow", apply: func(r *isr.Rules) {
-			r.Grow = func(leo, n int64) int64 {
+			r.Grow = func(leo, n int64) int64 { // the leader's LEO after it appends n records
 				if n == 1 {
 					return leo + 2
 				}
@@ -102,7 +103,7 @@ func moreOtherFaults() []isrFault {
 			}
 		}},
 		{name: "the last follower begins outside the ISR", rule: "Start", apply: func(r *isr.Rules) {
-			correct := r.Start
+			correct := r.Start // Start sets up the initial state
 			r.Start = func(c *config, s *state) {
 				correct(c, s)
 				if last := len(s.Replicas) - 1; last > 0 {

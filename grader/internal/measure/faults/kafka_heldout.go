@@ -8,8 +8,9 @@ import (
 
 // heldOutKafkaFaults returns the kafka track's held-out faults. Do not tune the diagnosis on them.
 //
-// Each fault replaces one field of [kafka.Rules], which documents the rule and its arguments. The ISR is the
-// set of in-sync replicas, a replica's LEO is its log end offset, and the HW is the high watermark.
+// A fault is a wrong rule that is not in the catalogue of mistakes. Each replaces one field of [kafka.Rules].
+// State.Pending is a change of the ISR that waits for the controller. Produced is an append, with its First
+// and Last offsets and whether it has acks=All.
 func heldOutKafkaFaults() []kafkaFault {
 	return slices.Concat(heldOutKafkaMembershipFaults(), heldOutKafkaOtherFaults())
 }
@@ -38,7 +39,7 @@ func heldOutKafkaMembershipFaults() []kafkaFault {
 			}
 		}},
 		{name: "a follower needs the whole log to join a leader that is alone in the ISR", rule: "Reached", apply: func(r *kafka.Rules) {
-			correct := r.Reached
+			correct := r.Reached // whether follower i has enough records to join the ISR
 			r.Reached = func(c *kafka.Config, s *kafka.State, i int, now int64) bool {
 				return correct(c, s, i, now) && (s.ISR.Size() > 1 || s.Followers[i].LEO >= s.LEO)
 			}
@@ -65,7 +66,7 @@ func heldOutKafkaMembershipFaults() []kafkaFault {
 func heldOutKafkaOtherFaults() []kafkaFault {
 	return []kafkaFault{
 		{name: "the HW waits for all replicas while it is more than three records behind", rule: "MaximalISR", apply: func(r *kafka.Rules) {
-			correct := r.MaximalISR
+			correct := r.MaximalISR // the replicas whose LEOs limit the HW
 			r.MaximalISR = func(s *kafka.State) kafka.Set {
 				if s.LEO-s.HW > 3 {
 					return s.Replicas
@@ -84,7 +85,7 @@ func heldOutKafkaOtherFaults() []kafkaFault {
 			}
 		}},
 		{name: "the HW does not move while a shrink is pending", rule: "HWStands", apply: func(r *kafka.Rules) {
-			correct := r.HWStands
+			correct := r.HWStands // whether the HW is frozen
 			r.HWStands = func(r *kafka.Rules, c *kafka.Config, s *kafka.State) bool {
 				return correct(r, c, s) || s.Pending.Kind == kafka.Shrink
 			}
@@ -99,6 +100,7 @@ func heldOutKafkaOtherFaults() []kafkaFault {
 			}
 		}},
 		{name: "a DIVERGING reply names an epoch at most one below the follower's", rule: "Names", apply: func(r *kafka.Rules) {
+			// Names returns the epoch and end offset that the reply prints.
 			r.Names = func(found kafka.EpochStart, lastEpoch int64) kafka.EpochStart {
 				return kafka.EpochStart{Epoch: max(found.Epoch, lastEpoch-1), Offset: found.Offset}
 			}

@@ -10,8 +10,9 @@ type kafkaFault = definition[kafka.Rules]
 
 // tuningKafkaFaults returns the kafka track's faults that may be used to tune the diagnosis.
 //
-// Each fault replaces one field of [kafka.Rules], which documents the rule and its arguments. The ISR is the
-// set of in-sync replicas, a replica's LEO is its log end offset, and the HW is the high watermark.
+// A fault is a wrong rule that is not in the catalogue of mistakes. Each replaces one field of [kafka.Rules].
+// State.Start is the offset at which the leader epoch began. State.Pending is a change of the ISR that waits
+// for the controller. Produced is an append, with its First and Last offsets and whether it has acks=All.
 func tuningKafkaFaults() []kafkaFault {
 	return slices.Concat(kafkaLagFaults(), kafkaISRFaults(), kafkaWatermarkFaults(), kafkaEpochFaults())
 }
@@ -61,6 +62,7 @@ func kafkaLagFaults() []kafkaFault {
 func kafkaISRFaults() []kafkaFault {
 	joinsIf := func(name string, condition func(s *kafka.State, leo int64) bool) kafkaFault {
 		return kafkaFault{name: name, rule: "Reached", apply: func(r *kafka.Rules) {
+			// Reached reports whether follower i has enough records to join the ISR.
 			r.Reached = func(_ *kafka.Config, s *kafka.State, i int, _ int64) bool { return condition(s, s.Followers[i].LEO) }
 		}}
 	}
@@ -77,7 +79,7 @@ func kafkaISRFaults() []kafkaFault {
 			}
 		}},
 		{name: "a change is retried after INVALID_REQUEST", rule: "OutcomeOf", apply: func(r *kafka.Rules) {
-			correct := r.OutcomeOf
+			correct := r.OutcomeOf // what the controller's answer does to the pending change
 			r.OutcomeOf = func(answer kafka.Answer) kafka.Outcome {
 				if answer == kafka.InvalidRequest {
 					return kafka.Retry
@@ -97,7 +99,7 @@ func kafkaISRFaults() []kafkaFault {
 		{name: "a new epoch does not reset the followers outside the ISR", rule: "Reset", apply: func(r *kafka.Rules) {
 			correct := r.Reset
 			r.Reset = func(r *kafka.Rules, s *kafka.State, i int, now int64) {
-				if s.ISR.Has(i) || s.Version == kafka.Unknown {
+				if s.ISR.Has(i) || s.Version == kafka.Unknown { // Unknown before the first LEADER command
 					correct(r, s, i, now)
 				}
 			}
@@ -106,7 +108,7 @@ func kafkaISRFaults() []kafkaFault {
 			r.Steps.Status = []kafka.Action{kafka.ProposeShrink, kafka.Print}
 		}},
 		{name: "BROKER raises the HW", rule: "Steps", apply: func(r *kafka.Rules) {
-			r.Steps.Register = []kafka.Action{kafka.TakeBroker, kafka.RaiseHW, kafka.AnswerAppends}
+			r.Steps.Register = []kafka.Action{kafka.TakeBroker, kafka.RaiseHW, kafka.AnswerAppends} // the actions of BROKER
 		}},
 	}
 }
@@ -120,15 +122,15 @@ func kafkaWatermarkFaults() []kafkaFault {
 			r.WaitsFor = func(r *kafka.Rules, _ *kafka.Config, s *kafka.State, i int, _ int64) bool { return r.Eligible(s, i) }
 		}},
 		{name: "the leader does not count towards min ISR", rule: "InSync", apply: func(r *kafka.Rules) {
-			r.InSync = func(s *kafka.State) int64 { return s.ISR.Size() - 1 }
+			r.InSync = func(s *kafka.State) int64 { return s.ISR.Size() - 1 } // the number that min ISR is compared with
 		}},
 		{name: "min ISR is capped at the number of followers", rule: "MinISR", apply: func(r *kafka.Rules) {
 			r.MinISR = func(c *kafka.Config, s *kafka.State) int64 { return min(c.MinISR, max(1, s.Replicas.Size()-1)) }
 		}},
 		{name: "acks all is refused while a change is pending", rule: "Refuses", apply: func(r *kafka.Rules) {
 			correct := r.Refuses
-			r.Refuses = func(r *kafka.Rules, c *kafka.Config, s *kafka.State, all bool) bool {
-				return correct(r, c, s, all) || all && s.Pending.Kind != kafka.NoChange
+			r.Refuses = func(r *kafka.Rules, c *kafka.Config, s *kafka.State, acksAll bool) bool {
+				return correct(r, c, s, acksAll) || acksAll && s.Pending.Kind != kafka.NoChange
 			}
 		}},
 		{name: "acks 1 waits for the HW", rule: "Answered", apply: func(r *kafka.Rules) {
@@ -163,7 +165,7 @@ func kafkaEpochFaults() []kafkaFault {
 		{name: "an earlier epoch ends one offset too soon", rule: "EpochEnd", apply: func(r *kafka.Rules) {
 			correct := r.EpochEnd
 			r.EpochEnd = func(s *kafka.State, lastEpoch int64) kafka.EpochStart {
-				end := correct(s, lastEpoch)
+				end := correct(s, lastEpoch) // despite its type, Offset is where the epoch ends
 				if end.Offset < s.LEO {
 					end.Offset = max(0, end.Offset-1)
 				}

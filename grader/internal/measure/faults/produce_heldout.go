@@ -9,8 +9,9 @@ import (
 
 // heldOutProduceFaults returns the produce track's held-out faults. Do not tune the diagnosis on them.
 //
-// Each fault replaces one field of [produce.Rules], which documents the rule and its arguments. The ISR is the
-// set of in-sync replicas, a replica's LEO is its log end offset, and the HW is the high watermark.
+// A fault is a wrong rule that is not in the catalogue of mistakes. Each replaces one field of
+// [produce.Rules]. Producer.Need is the HW that a request waits for, and Producer.Base the offset of its first
+// record. Consumer.Min is the number of records that a consumer waits for.
 func heldOutProduceFaults() []produceFault {
 	return slices.Concat(heldOutProducerFaults(), heldOutConsumerFaults(), heldOutProduceReplicationFaults())
 }
@@ -26,6 +27,7 @@ func heldOutProducerFaults() []produceFault {
 			}
 		}},
 		{name: "a request does not wait for the slowest member", rule: "Reached", apply: func(r *produce.Rules) {
+			// Reached reports whether the producer can stop waiting.
 			r.Reached = func(_ *produce.Config, s *produce.State, p *produce.Producer) bool {
 				leos := sortedLEOs(&s.State, func(i int) bool { return s.Replicas[i].InISR })
 				return len(leos) == 0 || leos[min(1, len(leos)-1)] >= p.Need
@@ -42,6 +44,7 @@ func heldOutProducerFaults() []produceFault {
 			}
 		}},
 		{name: "only every second waiting producer is answered", rule: "ProducersTurn", apply: func(r *produce.Rules) {
+			// ProducersTurn appends to order the indices of the waiting producers to answer now.
 			r.ProducersTurn = func(order []int, ready []bool) []int {
 				for i := 0; i < len(ready); i += 2 {
 					if ready[i] {
@@ -82,7 +85,7 @@ func heldOutConsumerFaults() []produceFault {
 			}
 		}},
 		{name: "a consumer at the end of the log waits for a record even if min is 0", rule: "Enough", apply: func(r *produce.Rules) {
-			r.Enough = func(s *produce.State, readable int64, c *produce.Consumer) bool {
+			r.Enough = func(s *produce.State, readable int64, c *produce.Consumer) bool { // whether c can stop waiting
 				return readable-c.Offset >= c.Min && (readable < s.LeaderLEO() || readable-c.Offset > 0)
 			}
 		}},
@@ -90,7 +93,7 @@ func heldOutConsumerFaults() []produceFault {
 			r.Served = func(readable int64, c *produce.Consumer) int64 { return min(readable-c.Offset, 3) }
 		}},
 		{name: "a consumer whose wait ends gets one record too few", rule: "AtEndOfWait", apply: func(r *produce.Rules) {
-			r.AtEndOfWait = func(records int64) (int64, bool) { return max(0, records-1), true }
+			r.AtEndOfWait = func(records int64) (served int64, answered bool) { return max(0, records-1), true }
 		}},
 	}
 }
@@ -105,7 +108,7 @@ func heldOutProduceReplicationFaults() []produceFault {
 			}
 		}},
 		{name: "the HW rises by at most four", rule: "Lesson", apply: func(r *produce.Rules) {
-			r.Lesson.Advance = func(hw, to int64) int64 { return max(hw, min(to, hw+4)) }
+			r.Lesson.Advance = func(hw, candidate int64) int64 { return max(hw, min(candidate, hw+4)) }
 		}},
 		{name: "FETCH is still served after RESIGN", rule: "Steps", apply: func(r *produce.Rules) {
 			r.Steps.Fetch = slices.DeleteFunc(slices.Clone(r.Steps.Fetch), func(a produce.Action) bool { return a == produce.EndIfResigned })

@@ -11,8 +11,9 @@ type produceFault = definition[produce.Rules]
 
 // tuningProduceFaults returns the produce track's faults that may be used to tune the diagnosis.
 //
-// Each fault replaces one field of [produce.Rules], which documents the rule and its arguments. The ISR is the
-// set of in-sync replicas, a replica's LEO is its log end offset, and the HW is the high watermark.
+// A fault is a wrong rule that is not in the catalogue of mistakes. Each replaces one field of
+// [produce.Rules]. Producer.Need is the HW that a request waits for. Consumer.Min is the number of records
+// that a consumer waits for.
 func tuningProduceFaults() []produceFault {
 	return slices.Concat(producerFaults(), deadlineFaults(), consumerFaults(), produceReplicationFaults())
 }
@@ -20,7 +21,7 @@ func tuningProduceFaults() []produceFault {
 func producerFaults() []produceFault {
 	return []produceFault{
 		{name: "offsets begin at 1", rule: "Base", apply: func(r *produce.Rules) {
-			r.Base = func(leo, _ int64) int64 { return leo + 1 }
+			r.Base = func(leo, _ int64) int64 { return leo + 1 } // the offset reported for an append
 		}},
 		{name: "acks all needs a majority of the replicas in sync", rule: "Refuses", apply: func(r *produce.Rules) {
 			r.Refuses = func(c *produce.Config, s *produce.State, acks produce.Acks) bool {
@@ -33,6 +34,7 @@ func producerFaults() []produceFault {
 			}
 		}},
 		{name: "a request waits for only half of the ISR", rule: "Reached", apply: func(r *produce.Rules) {
+			// Reached reports whether the producer can stop waiting.
 			r.Reached = func(_ *produce.Config, s *produce.State, p *produce.Producer) bool {
 				return 2*membersWithRecords(s, p) >= s.ISRSize()
 			}
@@ -43,7 +45,7 @@ func producerFaults() []produceFault {
 			}
 		}},
 		{name: "at most two producers are answered per command", rule: "ProducersTurn", apply: func(r *produce.Rules) {
-			correct := r.ProducersTurn
+			correct := r.ProducersTurn // appends to order the indices of the producers to answer now
 			r.ProducersTurn = func(order []int, ready []bool) []int {
 				order = correct(order, ready)
 				return order[:min(2, len(order))]
@@ -57,7 +59,7 @@ func producerFaults() []produceFault {
 			}
 		}},
 		{name: "an ISR of exactly MIN_ISR is too small after the append", rule: "ErrorAtHW", apply: func(r *produce.Rules) {
-			r.ErrorAtHW = func(c *produce.Config, s *produce.State) produce.Error {
+			r.ErrorAtHW = func(c *produce.Config, s *produce.State) produce.Error { // the result once the HW has passed the request
 				if s.ISRSize() <= c.MinISR {
 					return produce.NotEnoughReplicasAfterAppend
 				}
@@ -149,7 +151,7 @@ func consumerFaults() []produceFault {
 			}
 		}},
 		{name: "an empty answer is not sent", rule: "AtEndOfWait", apply: func(r *produce.Rules) {
-			r.AtEndOfWait = func(records int64) (int64, bool) { return records, records > 0 }
+			r.AtEndOfWait = func(records int64) (served int64, answered bool) { return records, records > 0 }
 		}},
 		{name: "waiting consumers get no error at RESIGN", rule: "AtResign", apply: func(r *produce.Rules) {
 			r.AtResign = func(toConsumer bool) produce.ResignOutcome {
@@ -162,7 +164,8 @@ func consumerFaults() []produceFault {
 	}
 }
 
-// produceReplicationFaults are faults in the isr track's rules and in the order of steps.
+// produceReplicationFaults are faults in the isr track's rules, which the field Lesson holds, and in the
+// actions that a command performs.
 func produceReplicationFaults() []produceFault {
 	inISRRules := func(name string, edit func(*isr.Rules)) produceFault {
 		return produceFault{name: name, rule: "Lesson", apply: func(r *produce.Rules) { edit(&r.Lesson) }}

@@ -15,7 +15,7 @@ func Random(exercise *gen.Exercise, seed uint64, count, commands int) []*cases.T
 	return traces
 }
 
-// Unseen returns thousands of traces that no diagnosis uses.
+// Unseen returns thousands of random traces for evaluation. The diagnosis never uses their seeds.
 func Unseen(exercise *gen.Exercise) []*cases.Trace {
 	const shortSeed, shortTraces, shortCommands = 20_119, 2_000, 20
 	const longSeed, longTraces, longCommands = 20_120, 100, 320

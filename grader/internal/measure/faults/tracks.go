@@ -15,12 +15,13 @@ import (
 	producemistakes "isrgrade/reference/produce/mistakes"
 )
 
-// A definition is the source of a [Fault]. Rules is the track's struct of rules, with one field per rule.
+// A definition describes a [Fault], a wrong rule that is not in the catalogue of mistakes. Rules is the
+// track's struct of rules, with one field per rule.
 type definition[Rules any] struct {
-	name     string       // see Fault.Name
+	name     string       // what the rule does wrong
 	rule     string       // the name of the field that apply changes
 	apply    func(*Rules) // plants the fault in the correct rules
-	includes []string     // see Fault.Includes
+	includes []string     // the ids of the catalogue's mistakes that are part of the fault
 }
 
 func (d definition[Rules]) including(mistakeIDs ...string) definition[Rules] {
@@ -28,7 +29,8 @@ func (d definition[Rules]) including(mistakeIDs ...string) definition[Rules] {
 	return d
 }
 
-// Of returns the faults of a track: first the tuning faults, then the held-out ones.
+// Of returns the faults of a track: first those on which the diagnosis may be tuned, then those that are held
+// out to measure it.
 func Of(exercise *gen.Exercise) []Fault {
 	switch exercise.ID {
 	case "produce":
@@ -46,7 +48,7 @@ func Of(exercise *gen.Exercise) []Fault {
 func isrCatalogue() []reference.Mistake[isr.Rules] {
 	var catalogue []reference.Mistake[isr.Rules]
 	for _, m := range isrmistakes.All() {
-		metadata := reference.Metadata{ID: m.ID, Replaces: m.Replaces, Bends: m.Bends}
+		metadata := reference.Metadata{ID: m.ID, Replaces: m.Replaces, Bends: m.Bends} // Bends: it wraps the rule
 		catalogue = append(catalogue, reference.Mistake[isr.Rules]{Words: metadata, Apply: m.Apply, Variants: m.Variants})
 	}
 	return catalogue
@@ -61,7 +63,7 @@ func newFaults[Config, State, Rules any](
 	var all []Fault
 	for i, d := range slices.Concat(tuning, heldOut) {
 		faulty := machine
-		faulty.Right = func() Rules {
+		faulty.Right = func() Rules { // Right returns the rules to start from
 			rules := machine.Right()
 			d.apply(&rules)
 			return rules
