@@ -58,7 +58,7 @@ func (c *console) manCommand() *cli.Command {
 		Usage:       "print the manual page",
 		Description: "Example: isrgrade man > ~/.local/share/man/man1/isrgrade.1",
 		Action: func(ctx *cli.Context) error {
-			page, err := ctx.App.ToManWithSection(1)
+			page, err := ctx.App.ToManWithSection(1) // section 1 is for user commands
 			if err != nil {
 				return fmt.Errorf("write the manual page: %w", err)
 			}

@@ -112,14 +112,14 @@ func (c *console) gradeOnPlatform(ctx *cli.Context, deadline time.Duration, resu
 		Grader: submission.Grader{
 			Suite: settings.Suite, Options: settings.Options, Seed: settings.Seed, Version: version,
 			Toolchain:    tools,
-			OtherDialect: config.OtherDialect(settings.Track, settings.Suite),
+			OtherDialect: config.OtherDialect(settings.Track, settings.Suite), // to recognize a program that uses the other format
 		},
 		Level: settings.Confine, Folder: ctx.Args().First(), Results: results, SeedInArguments: ctx.IsSet("hidden-seed"),
 	}
 	if cfg.HasHidden() {
 		job.Secrets = slices.DeleteFunc([]string{ctx.String("config"), cfg.Suites.Hidden.Dir}, func(name string) bool { return name == "" })
 	}
-	defer c.cleanup.hold()()
+	defer c.cleanup.delayExit()() // Ctrl-C waits for this function to return
 	result, err := job.Grade(deadlineCtx)
 	return result, settings.Show, err
 }

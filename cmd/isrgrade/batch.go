@@ -52,7 +52,7 @@ func (c *console) batch(ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	defer c.cleanup.hold()()
+	defer c.cleanup.delayExit()() // Ctrl-C waits for this function to return
 	instructorFiles := []string{ctx.String("output"), ctx.String("config"), cfg.Roster, memory.RosterFile(), cfg.Suites.Cases, cfg.Suites.Hidden.Dir, cfg.DialectFile()}
 	submissions, remove, err := findSubmissions(ctx, folder, instructorFiles)
 	defer remove()
@@ -99,7 +99,7 @@ func (c *console) batchPlan(ctx *cli.Context, cfg config.Config, memory *class.M
 	if err != nil {
 		return class.Plan{}, err
 	}
-	grading.Locate, grading.Toolchain.AllowRead = ctx.Bool("locate"), allowedPaths(ctx)
+	grading.Locate, grading.Toolchain.AllowRead = ctx.Bool("locate"), allowedPaths(ctx) // Locate: search for the faulty line
 	if grading.LocateTime, err = config.LocateTime(); err != nil {
 		return class.Plan{}, err
 	}
@@ -111,7 +111,7 @@ func (c *console) batchPlan(ctx *cli.Context, cfg config.Config, memory *class.M
 	if err != nil {
 		return class.Plan{}, err
 	}
-	memory.NoteSuite(grading.Suite)
+	memory.NoteSuite(grading.Suite) // adds a note if the hidden cases of the last run are missing
 	display.Submissions(c.stderr, folder, found)
 	for _, note := range slices.Concat(memory.Notes, store.Notes, settings.Notes) {
 		fmt.Fprintf(c.stderr, "note: %s\n", report.Visible(note))
@@ -122,10 +122,10 @@ func (c *console) batchPlan(ctx *cli.Context, cfg config.Config, memory *class.M
 	return class.Plan{
 		Site: site, Title: cmp.Or(cfg.Title, filepath.Base(config.Absolute(folder))), Date: time.Now().Format(time.DateOnly),
 		Folder: config.Absolute(found.Folder), Entries: found.Entries,
-		Students: students.roster, Roster: students.gaps, Overrides: students.overrides,
+		Students: students.roster, Roster: students.unmatched, Overrides: students.overrides,
 		Track: cfg.Track, Tracks: config.FindTrack, Cases: store.Sets, Grading: grading, Warnings: settings.Warnings,
 		Shard: shard, Only: ctx.StringSlice("only"), Regrade: ctx.Bool("regrade"), Jobs: settings.Jobs,
-		Open: newClassOpener(settings.Confine, c.stderr), ToolsMemory: cacheFile("tools.json"),
+		Open: newClassOpener(settings.Confine, c.stderr), ToolsMemory: cacheFile("tools.json"), // caches the compilers' versions
 		Out: ctx.String("output"), Show: settings.Show, Feedback: class.Platform(strings.ToLower(ctx.String("feedback"))),
 		Settings: stored, SettingsKept: !hasGradingFlags(ctx),
 	}, nil
@@ -158,7 +158,7 @@ func findSubmissions(ctx *cli.Context, folder string, except []string) (found cl
 		return class.FindInArchive(folder)
 	}
 	if found, err = class.Find(folder, except); err == nil {
-		err = found.CheckPlace(folder, ctx.String("output"))
+		err = found.CheckPlace(folder, ctx.String("output")) // the reports must not end up among the submissions
 	}
 	return found, found.Remove, err
 }
@@ -168,7 +168,7 @@ func checkNotEmpty(folder string, found class.Class) error {
 	case len(found.Entries) > 0:
 		return nil
 	case len(found.Typed) > 0: // the students typed text into the platform instead of uploading files
-		example := class.TellTyped(found.Typed[:1], nil, nil).Missing[0].Label()
+		example := class.TellTyped(found.Typed[:1], nil, nil).Missing[0].Label() // how reports name the first of them
 		return usage.Errorf("no student in %s handed in a file that can be graded (%s); let the assignment take file uploads", folder, report.Visible(example))
 	default:
 		return usage.Errorf("there is no submission in %s; put each there as a file, a folder or an archive", folder)

@@ -23,8 +23,8 @@ import (
 // storedSettings is the JSON form in which an output folder stores how it was graded.
 type storedSettings struct {
 	Track     string   `json:"track"`
-	Config    string   `json:"config"` // in the format of grading.yaml
-	Locate    bool     `json:"locate,omitempty"`
+	Config    string   `json:"config"`           // in the format of grading.yaml
+	Locate    bool     `json:"locate,omitempty"` // whether to search for the faulty line
 	AllowRead []string `json:"allow_read,omitempty"`
 }
 
@@ -63,7 +63,7 @@ func batchConfig(ctx *cli.Context, memory *class.Memory) (config.Config, error) 
 
 // setFlags gives their stored values to the flags that have no key in grading.yaml, unless they are set.
 func (s storedSettings) setFlags(ctx *cli.Context, site string) (err error) {
-	// The path may be that of another machine, which graded a shard.
+	// Drop the paths that do not exist here: another machine may have graded a shard and stored them.
 	existing := slices.DeleteFunc(s.AllowRead, func(path string) bool { _, err := os.Stat(path); return err != nil })
 	for flag, values := range map[string][]string{"locate": {fmt.Sprint(s.Locate)}, "allow-read": existing, "site": {site}} {
 		if ctx.IsSet(flag) {
@@ -76,7 +76,7 @@ func (s storedSettings) setFlags(ctx *cli.Context, site string) (err error) {
 	return err
 }
 
-// settingsToStore returns the value of [class.Plan.Settings].
+// settingsToStore returns the storedSettings of this run, as JSON.
 func settingsToStore(ctx *cli.Context, cfg config.Config) ([]byte, error) {
 	text, err := cfg.Stored()
 	if err != nil {
@@ -97,7 +97,7 @@ func allowedPaths(ctx *cli.Context) []string {
 // studentRecords is what the instructor says about the students of a class.
 type studentRecords struct {
 	roster    *class.Roster      // nil without a roster
-	gaps      *grader.RosterGaps // the students and submissions that have no match
+	unmatched *grader.RosterGaps // students without a submission, and submissions without a student
 	overrides class.Overrides    // the instructor's manual changes to grades
 }
 
@@ -113,17 +113,17 @@ func matchStudents(ctx *cli.Context, cfg config.Config, memory *class.Memory, fo
 			return s, err
 		}
 		if s.roster != nil {
-			s.gaps = s.roster.Join(found.Entries)
+			s.unmatched = s.roster.Join(found.Entries) // also gives the submissions their students' names
 		} else {
-			s.gaps = memory.RestoreNames(found.Entries)
+			s.unmatched = memory.RestoreNames(found.Entries) // uses the names that the last run stored
 		}
 	}
-	s.gaps = class.TellTyped(found.Typed, s.roster, s.gaps) // adds those who typed text instead of uploading files
+	s.unmatched = class.TellTyped(found.Typed, s.roster, s.unmatched) // adds those who typed text instead of uploading files
 	if ctx.String("config") == "" {
 		s.overrides, err = memory.KeepOverrides(found.Entries)
 		return s, err
 	}
-	s.overrides, err = memory.ResolveOverrides(cfg.Overrides, found.Entries, s.roster, s.gaps)
-	memory.NoteChanges(s.overrides, found.Entries)
+	s.overrides, err = memory.ResolveOverrides(cfg.Overrides, found.Entries, s.roster, s.unmatched)
+	memory.NoteChanges(s.overrides, found.Entries) // adds a note for each override that differs from the last run
 	return s, err
 }

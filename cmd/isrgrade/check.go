@@ -50,11 +50,11 @@ func (c *console) check(ctx *cli.Context) error {
 	return c.checkOnce(ctx, settings, nil)
 }
 
-// grade builds and grades the program. It calls scored as [grader.Options.Scored] describes, and gives up
-// the search for the faulty line when changed is closed.
+// grade builds and grades the program. It calls scored once the points are known, before the diagnosis.
+// It gives up the search for the faulty line when changed is closed.
 func (c *console) grade(ctx context.Context, settings checkSettings, changed <-chan struct{}, scored func(grader.Result)) (grader.Result, error) {
-	defer c.cleanup.hold()()
-	// The copy gets only what lives for this one run: its runners and its callbacks.
+	defer c.cleanup.delayExit()() // Ctrl-C waits for this function to return
+	// Copy the grader, because the runners and callbacks that are set below last for this run only.
 	g := settings.grader
 	g.EndSearch = changed
 	runners, err := c.openRunners(ctx, settings.jobs, settings.open)
@@ -62,7 +62,7 @@ func (c *console) grade(ctx context.Context, settings checkSettings, changed <-c
 		return grader.Result{}, err
 	}
 	defer c.closeRunners(runners)
-	if settings.warm {
+	if settings.warm { // a warm runner saves time by running many cases in one interpreter process
 		warm, err := c.openRunners(ctx, 1, newOpener(settings.confine))
 		if err != nil {
 			return grader.Result{}, err
@@ -75,7 +75,7 @@ func (c *console) grade(ctx context.Context, settings checkSettings, changed <-c
 	}
 	progress := display.NewProgressLine(c.stderr, g.Suite.Len())
 	defer progress.Finish()
-	g.Options.Tell = progress.Set
+	g.Options.Tell = progress.Set                  // called with each phase of grading
 	g.Toolchain.Progress = func(activity string) { // prints a whole line, which also appears in redirected output
 		progress.Finish()
 		fmt.Fprintln(c.stderr, activity)

@@ -15,7 +15,7 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// classGrading is what "check --config" takes from the configuration of a class.
+// classGrading holds the settings that "check --config" takes from a class's grading.yaml.
 type classGrading struct {
 	cases   caseSelection
 	grader  submission.Grader
@@ -38,7 +38,7 @@ func readClassGrading(ctx *cli.Context, program toolchain.Submission) (classGrad
 			return classGrading{}, usage.Errorf("read the submission: %w", err)
 		}
 		path := config.Absolute(program.Path)
-		entries = []class.Entry{{Files: []class.File{{Path: path, As: filepath.Base(path)}}}}
+		entries = []class.Entry{{Files: []class.File{{Path: path, As: filepath.Base(path)}}}} // As is the submitted name
 	}
 	settings, grader, err := classGrader(ctx, cfg, entries)
 	if err != nil {

@@ -68,11 +68,12 @@ func writeHTML(w io.Writer, result grader.Result) error {
 }
 
 func writeGradescope(w io.Writer, result grader.Result) error {
+	// Hidden is Gradescope's visibility setting for hidden cases.
 	return report.WriteGradescope(w, result, report.GradescopeOptions{Show: grader.ShowFull, Hidden: "hidden"})
 }
 
 func writeLines(w io.Writer, result grader.Result) error {
-	result.Sources = toolchain.Sources(result.Program, result.Language, result.Sources)
+	result.Sources = toolchain.Sources(result.Program, result.Language, result.Sources) // a folder's source files, the likeliest main file first
 	return report.WriteLines(w, result)
 }
 

@@ -28,7 +28,7 @@ import (
 func (c *console) checkOnce(ctx *cli.Context, settings checkSettings, changed <-chan struct{}) error {
 	incremental := settings.format.forTerminal && settings.output == ""
 	text := settings.text
-	var written []grader.StageResult
+	var written []grader.StageResult // the table of stages that was printed last
 	var writeErr error
 	writeStages := func(result grader.Result) {
 		if incremental && (written == nil || !slices.Equal(written, result.Stages)) {
@@ -64,22 +64,22 @@ func (c *console) writeReport(settings checkSettings, result grader.Result, text
 	if err := settings.format.write(&content, result, text); err != nil {
 		return fmt.Errorf("write the report: %w", err)
 	}
-	defer c.cleanup.hold()()
+	defer c.cleanup.delayExit()() // Ctrl-C waits for this function to return
 	if err := osfile.WriteFile(settings.output, content.Bytes(), 0o644); err != nil {
 		return usage.CannotWrite("--output "+settings.output, err)
 	}
 	return nil
 }
 
-// completeResult adds to a result what only the command line tells.
+// completeResult fills in the fields of a result that come from the command line.
 func (c *console) completeResult(ctx *cli.Context, settings checkSettings, result *grader.Result) {
 	result.Command, result.Site = c.replayCommand(ctx, settings), settings.site
 	result.Seed, result.DialectFlag = settings.cases.seed, ctx.String("dialect")
 	result.Exam = examResult(settings.cases.exam, result.Stages)
-	if result.Chosen != "" && result.Verdict == grader.Accepted {
+	if result.Chosen != "" && result.Verdict == grader.Accepted { // Chosen says which of several programs was graded
 		result.Notes = append(result.Notes, "There are several programs: "+result.Chosen+".")
 	}
-	if result.Dialect == settings.cases.suite.Model().DialectName() {
+	if result.Dialect == settings.cases.suite.Model().DialectName() { // the notes are void if the program was graded in another format
 		result.Notes = append(result.Notes, settings.cases.notes...)
 	}
 }
@@ -116,7 +116,8 @@ func (c *console) replayCommand(ctx *cli.Context, settings checkSettings) string
 // sinceLastCheck records a result in the history, and describes how it differs from the last one. The
 // argument complete is false if the check was interrupted.
 func sinceLastCheck(ctx *cli.Context, settings checkSettings, result grader.Result, complete bool) string {
-	past := history.FileOf(settings.program, result.Track+strings.TrimPrefix(result.Dialect, reference.Handout), ctx.String("cases"))
+	trackKey := result.Track + strings.TrimPrefix(result.Dialect, reference.Handout) // the default format adds nothing
+	past := history.FileOf(settings.program, trackKey, ctx.String("cases"))
 	before := past.Load()
 	var notRun []string
 	// The history counts skipped cases as failed. That would be wrong after an interrupt or with
@@ -136,7 +137,8 @@ func sinceLastCheck(ctx *cli.Context, settings checkSettings, result grader.Resu
 	return since
 }
 
-// examResult returns the size of the exam together with its outcome, or nil if it was not run.
+// examResult returns a copy of size, the exam's counts of traces, states and transitions, with Passed
+// filled in. It returns nil if the exam was not run.
 func examResult(size *grader.ExamResult, stages []grader.StageResult) *grader.ExamResult {
 	for _, stage := range stages {
 		if stage.ID == config.ExamPart && size != nil {

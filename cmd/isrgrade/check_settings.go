@@ -15,7 +15,7 @@ import (
 // changes it afterwards.
 type checkSettings struct {
 	program toolchain.Submission
-	course  string // the course folder of the program; "" for none, and with --config
+	course  string // the program's folder of the course "Build Kafka"; "" if it has none, or with --config
 	asBatch bool   // whether --config is given, so that the score must equal that of the batch command
 	cases   caseSelection
 	grader  submission.Grader
@@ -44,8 +44,8 @@ func (c *console) newCheckSettings(ctx *cli.Context, program toolchain.Submissio
 			return s, err
 		}
 		s.cases, s.grader = class.cases, class.grader
-		s.grader.MissingIsZero = true
-		s.grader.Options.EvidenceForAll = true
+		s.grader.MissingIsZero = true          // a submission with nothing to run scores 0
+		s.grader.Options.EvidenceForAll = true // keep the details of every failed case
 		s.open, s.jobs = newClassOpener(class.confine, c.stderr), class.jobs
 	} else {
 		if s.course, err = courseOf(ctx, program); err != nil {
@@ -60,8 +60,9 @@ func (c *console) newCheckSettings(ctx *cli.Context, program toolchain.Submissio
 	}
 
 	s.grader.Suite, s.grader.Whole = s.cases.suite, s.cases.whole
-	s.grader.Locate, s.grader.LocateTime, s.grader.ShowFix = true, flags.locateTime, ctx.Bool("show-fix")
-	if selectsCases(ctx) { // failing a few selected cases is no sign of a wrong --track
+	s.grader.Locate, s.grader.LocateTime, s.grader.ShowFix = true, flags.locateTime, ctx.Bool("show-fix") // Locate: search for the faulty line
+	// Do not try the other tracks: failing a few selected cases is no sign of a wrong --track.
+	if selectsCases(ctx) {
 		s.grader.OtherCommands, s.grader.Elsewhere = nil, nil
 	}
 	s.jobs = max(1, min(s.jobs, s.cases.suite.Len()))
@@ -69,14 +70,16 @@ func (c *console) newCheckSettings(ctx *cli.Context, program toolchain.Submissio
 		s.grader.Options.FailFast, s.jobs = true, 1
 	}
 	s.text = report.TextOptions{
-		Verbose: ctx.Bool("verbose"), Columns: c.columns(), SpareLine: ctx.Bool("watch"),
-		FirstHidden: s.asBatch, Praise: s.cases.praise,
+		Verbose: ctx.Bool("verbose"), Columns: c.columns(), Praise: s.cases.praise,
+		SpareLine:   ctx.Bool("watch"), // --watch prints the summary's last line itself
+		FirstHidden: s.asBatch,         // show the first hidden case that fails
 	}
 	s.site, err = siteOf(ctx)
 	return s, err
 }
 
-// localGrader returns the Grader for users who check their own program.
+// localGrader returns the Grader for users who check their own program ("local"). Its three functions let
+// it recognize a program that was written for another dialect (format of input and output) or track.
 func localGrader(ctx *cli.Context, s checkSettings) submission.Grader {
 	return submission.Grader{
 		Version: version, Local: true, Options: localOptions(ctx, s.format),
@@ -98,8 +101,8 @@ func localOptions(ctx *cli.Context, format reportFormat) grader.Options {
 	options := grader.Options{Limits: limits, Strict: ctx.Bool("strict"), EvidenceForAll: ctx.Bool("verbose")}
 	if !ctx.Bool("all") && !format.runsAll {
 		options.MostTimeouts = maxTimeouts
-		options.Limits.Patience = runner.PatienceFor(limits.CPU)
-		options.StageByStage = !selectsCases(ctx) // cases that are asked for by name are always run
+		options.Limits.Patience = runner.PatienceFor(limits.CPU) // give up early on a program that blocks
+		options.StageByStage = !selectsCases(ctx)                // may skip later stages, unless the user named what to run
 	}
 	return options
 }

@@ -28,8 +28,8 @@ type caseSelection struct {
 	praise  string             // what to say if all cases pass; "" unless all built-in cases are run
 }
 
-// selectCases returns the cases that the flags select for a program in the given course folder, which
-// may be "".
+// selectCases returns the cases that the flags select. The argument course is the program's folder of the
+// course "Build Kafka", or "" if it has none.
 func selectCases(ctx *cli.Context, course string) (caseSelection, error) {
 	track, err := trackIn(ctx, config.DialectOfFolder(course))
 	if err != nil {
@@ -63,7 +63,7 @@ func selectCasesOf(ctx *cli.Context, track *gen.Exercise, course string, seed ui
 	}
 	builtIn := !ctx.IsSet("cases")
 	if builtIn && config.DialectOfFolder(course) == dialect.Course && track.DialectName() == dialect.Course {
-		tests := grader.Part{ID: courseTestsID, Title: courseTestsTitle, Public: true} // worth no points
+		tests := grader.Part{ID: courseTestsID, Title: courseTestsTitle, Public: true} // Public: always run and compared strictly; worth no points
 		tests.Cases, s.notes = dialect.CourseTests(&track.Track, course)
 		parts = append(parts, tests)
 	}
@@ -80,7 +80,8 @@ func selectCasesOf(ctx *cli.Context, track *gen.Exercise, course string, seed ui
 	return s, err
 }
 
-// narrowSuite returns the cases that --case and --stage select from whole, which was built from parts.
+// narrowSuite returns the cases that --case and --stage select from whole. The argument parts holds
+// the groups of cases that whole was built from.
 func narrowSuite(ctx *cli.Context, whole *grader.Suite, track *cases.Track, parts []grader.Part) (*grader.Suite, error) {
 	suite, err := config.Filter(whole, track, parts, ctx.StringSlice("case"), ctx.StringSlice("stage"))
 	if err == nil && selectsCases(ctx) && suite.Len() == 0 {

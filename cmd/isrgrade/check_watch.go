@@ -34,7 +34,7 @@ func (c *console) watch(ctx *cli.Context, settings checkSettings) error {
 		if checkErr != nil && !errors.Is(checkErr, errNotPassed) {
 			fmt.Fprintf(c.stderr, "isrgrade: %s\n", errorMessage(ctx.Context, checkErr))
 		}
-		// This ends the summary, which must stay the last thing on the screen.
+		// This line is printed as the last line of the report's summary, so that the summary stays in view.
 		fmt.Fprintf(c.stderr, "  waiting until %s is saved (Ctrl-C to stop)\n", program.Name(settings.program))
 		if <-changed; ctx.Err() != nil {
 			return checkErr

@@ -45,7 +45,7 @@ func applyFlags(ctx *cli.Context, cfg *config.Config) {
 	override("show", &cfg.Show)
 	override("confine", &cfg.Confine)
 	override("dialect", &cfg.Dialect)
-	if !dialect.IsName(cfg.Dialect) {
+	if !dialect.IsName(cfg.Dialect) { // it is the path of a file that describes a format
 		cfg.Dialect = config.Absolute(cfg.Dialect)
 	}
 	if ctx.IsSet("cases") { // absolute, so that the printed configuration works from any folder
@@ -79,6 +79,7 @@ func applyFlags(ctx *cli.Context, cfg *config.Config) {
 // classGrader returns the settings and the Grader for other people's submissions. The commands "batch"
 // and "check --config" both call it, so that they give the same score.
 func classGrader(ctx *cli.Context, cfg config.Config, entries []class.Entry) (config.Settings, submission.Grader, error) {
+	// If most submissions are folders of the course "Build Kafka", default to its dialect (its format).
 	if track, _ := config.FindTrack(cfg.Track); cfg.Dialect == "" && track.Dialects != nil && class.MostlyCourse(entries) {
 		cfg.Dialect = dialect.Course
 	}
@@ -89,6 +90,7 @@ func classGrader(ctx *cli.Context, cfg config.Config, entries []class.Entry) (co
 	tools, err := sharedToolchain(ctx)
 	return settings, submission.Grader{
 		Suite: settings.Suite, Options: settings.Options, Seed: settings.Seed, Version: version, Toolchain: tools,
+		// These recognize a program that was written for another track or dialect.
 		Elsewhere:     sync.OnceValues(func() ([]submission.OtherTrack, error) { return config.OtherTracks(cfg.Track) }),
 		OtherCommands: sync.OnceValue(func() []string { return config.OtherCommands(cfg.Track) }),
 		OtherDialect:  config.OtherDialect(cfg.Track, settings.Suite),

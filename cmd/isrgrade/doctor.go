@@ -27,9 +27,9 @@ func (c *console) doctorCommand() *cli.Command {
 }
 
 func (c *console) doctor(ctx *cli.Context) error {
-	defer c.cleanup.hold()()
+	defer c.cleanup.delayExit()() // Ctrl-C waits for this function to return
 	tools := toolchain.NewTools(os.Getenv("PATH"))
-	languages, err := tools.Survey(ctx.Context, toolchain.OpenVersionCache(""))
+	languages, err := tools.Survey(ctx.Context, toolchain.OpenVersionCache("")) // "": no cache file, so every tool is asked
 	if err != nil {
 		return fmt.Errorf("look for languages: %w", err)
 	}

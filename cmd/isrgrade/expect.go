@@ -34,7 +34,7 @@ func (c *console) expect(ctx *cli.Context) error {
 	}
 	// Look up the mistakes in the track's full catalogue, ignoring --dialect. A dialect (a variant of the
 	// exercise with its own format) may accept some mistakes as correct, and its catalogue omits those.
-	handout, _ := tracks.Find(track.ID)
+	handout, _ := tracks.Find(track.ID) // the track in its default format, that of the handout
 	mutations, err := handout.ParseMutations(ctx.StringSlice("mistake")...)
 	if err != nil {
 		return err

@@ -67,8 +67,9 @@ func (c *console) explain(ctx *cli.Context) error {
 	return flush(out)
 }
 
-// explainName explains the stage, mistake or case of that name. Reports print names without their track,
-// so a name that only one other track has is looked up there, unless the user chose a track or a dialect.
+// explainName explains the stage, mistake or case of that name. Reports print names without their track.
+// So if exactly one other track has the name, that track is used, unless the user chose a track or a
+// dialect (a format of input and output).
 func explainName(ctx *cli.Context, out io.Writer, track *gen.Exercise, name string) error {
 	if write := findExplanation(ctx, track, name); write != nil {
 		return write(out)
@@ -107,12 +108,13 @@ func findExplanation(ctx *cli.Context, track *gen.Exercise, name string) func(io
 			return nil
 		}
 	}
+	// Inside a folder of the course "Build Kafka", the course's own tests form an extra stage.
 	if folder := toolchain.CourseAround("."); name == courseTestsID && folder != "" && track.DialectName() == dialect.Course {
 		found, _ = dialect.CourseTests(&track.Track, folder)
 		stage := cases.Stage{ID: courseTestsID, Title: courseTestsTitle, Rule: "These tests give no points here, and need no rule beyond those of the other stages."}
 		return func(out io.Writer) error { display.Stage(out, stage, found); return nil }
 	}
-	handout, _ := tracks.Find(track.ID) // its catalogue also has the mistakes that a dialect allows
+	handout, _ := tracks.Find(track.ID) // the full catalogue; a dialect omits the mistakes that it accepts as correct
 	if _, err := handout.ParseMutations(name); err == nil {
 		return func(out io.Writer) error { return showMistake(ctx.Context, out, track, name) }
 	}

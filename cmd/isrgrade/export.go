@@ -44,7 +44,7 @@ func (c *console) exportSiteCommand() *cli.Command {
 			if err != nil {
 				return err
 			}
-			defer c.cleanup.hold()()
+			defer c.cleanup.delayExit()() // Ctrl-C waits for this function to return
 			files, err := export.Site(ctx.Context, c.stderr)
 			if err != nil {
 				return err
@@ -74,7 +74,7 @@ func (c *console) exportTestsCommand() *cli.Command {
 			if err != nil {
 				return err
 			}
-			defer c.cleanup.hold()()
+			defer c.cleanup.delayExit()()
 			if err := export.Write(destination, export.PairFiles(found)); err != nil {
 				return err
 			}

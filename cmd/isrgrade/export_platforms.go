@@ -79,7 +79,7 @@ func (c *console) exportGitHub(ctx *cli.Context) error {
 	if ctx.NArg() != 1 || !export.IsRepository(dir) {
 		return c.writeWithREADME(ctx, "isrgrade-github", files)
 	}
-	defer c.cleanup.hold()()
+	defer c.cleanup.delayExit()() // Ctrl-C waits for this function to return
 	names, err := export.WriteIntoRepository(dir, files)
 	if err != nil {
 		return err
@@ -131,7 +131,7 @@ func (c *console) writeWithREADME(ctx *cli.Context, defaultDestination string, f
 	if err != nil {
 		return err
 	}
-	defer c.cleanup.hold()()
+	defer c.cleanup.delayExit()()
 	if err := export.Write(destination, files); err != nil {
 		return err
 	}

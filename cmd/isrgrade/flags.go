@@ -95,10 +95,9 @@ func localTrackOf(ctx *cli.Context) (gen.Exercise, error) {
 	return trackIn(ctx, config.DialectOfFolder("."))
 }
 
-// trackIn is like trackOf, but uses the dialect in the argument fallback if --dialect is not given and the
-// track supports dialects.
-func trackIn(ctx *cli.Context, fallback string) (gen.Exercise, error) {
-	return config.OpenTrack(ctx.String("track"), ctx.String("dialect"), fallback)
+// trackIn is like trackOf, but without --dialect it uses defaultDialect, if the track supports dialects.
+func trackIn(ctx *cli.Context, defaultDialect string) (gen.Exercise, error) {
+	return config.OpenTrack(ctx.String("track"), ctx.String("dialect"), defaultDialect)
 }
 
 // trackArgs returns the flag that selects a track on a command line, or nil for the default track.

@@ -87,7 +87,7 @@ func suggestFlag(known []cli.Flag, name string) string {
 			}
 		}
 	}
-	if suggestion := cli.SuggestFlag(known, name, true); suggestion != "" {
+	if suggestion := cli.SuggestFlag(known, name, true /* hideHelp */); suggestion != "" {
 		return "; did you mean " + suggestion + "?"
 	}
 	return ""

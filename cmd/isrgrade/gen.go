@@ -65,15 +65,16 @@ func (c *console) gen(ctx *cli.Context) error {
 	if err != nil {
 		return fmt.Errorf("generate the cases: %w", err)
 	}
-	defer c.cleanup.hold()()
-	if err := export.WriteSuite(ctx.Context, ctx.String("output"), export.SuiteFiles(result.Cases, ctx.Bool("pairs") || track.Dialect != nil)); err != nil {
+	defer c.cleanup.delayExit()()                        // Ctrl-C waits for this function to return
+	asPairs := ctx.Bool("pairs") || track.Dialect != nil // N.in and N.out instead of trace files
+	if err := export.WriteSuite(ctx.Context, ctx.String("output"), export.SuiteFiles(result.Cases, asPairs)); err != nil {
 		return err
 	}
 	display.Generated(c.stderr, ctx.String("output"), options.Seed, result)
 	if !ctx.IsSet("seed") {
 		fmt.Fprintf(c.stderr, "to get these cases again, add --seed %d to the same command\n", options.Seed)
 	}
-	if !result.Complete() {
+	if !result.Complete() { // some mistake is not exposed, or not told apart from another
 		return errNotPassed
 	}
 	return nil
@@ -101,7 +102,7 @@ func genOptions(ctx *cli.Context, track *cases.Track) (gen.Options, error) {
 			if err != nil {
 				return options, err
 			}
-			options.Mistakes = append(options.Mistakes, mutations[0].Entry)
+			options.Mistakes = append(options.Mistakes, mutations[0].Entry) // the mistake's index in the catalogue
 		}
 	}
 	return options, nil

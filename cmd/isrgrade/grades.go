@@ -75,12 +75,12 @@ func (c *console) gradesFill(ctx *cli.Context) error {
 	}
 	filling, err := sheet.FillWith(book.Results, gradebook.Options{
 		Column: ctx.String("column"), Scale: ctx.Bool("scale"), Keep: ctx.Bool("keep"), ZeroMissing: ctx.Bool("zero-missing"),
-		Ungraded: book.Ungraded, NoProgram: append(book.HandedInNoProgram(), book.Gone...),
+		Ungraded: book.Ungraded, NoProgram: append(book.HandedInNoProgram(), book.Gone...), // Gone: graded earlier, but since removed
 	})
 	if err != nil {
 		return usage.Wrap(err)
 	}
-	if len(filling.Unknown) > 0 && len(filling.Names) == 0 {
+	if len(filling.Unknown) > 0 && len(filling.Names) == 0 { // some submissions have no row, and none has one
 		return usage.Errorf("%s: no row matches any submission, such as %s; give the sheet of this assignment",
 			ctx.String("sheet"), report.Visible(filling.Unknown[0]))
 	}
@@ -109,7 +109,7 @@ func (c *console) writeFilled(name string, text []byte) error {
 	if _, err := os.Lstat(name); !errors.Is(err, fs.ErrNotExist) {
 		return usage.Errorf("%s already exists; give another name for the filled sheet", name)
 	}
-	defer c.cleanup.hold()()
+	defer c.cleanup.delayExit()() // Ctrl-C waits for this function to return
 	if err := osfile.WriteFile(name, text, 0o644); err != nil {
 		return usage.CannotWrite(name, err)
 	}

@@ -18,7 +18,7 @@ func printHelp(w io.Writer, template string, data any) {
 // wrapHelp wraps a text that the template has already indented by offset columns. Each line
 // is a paragraph, except that examples and indented lines are kept as they are.
 func wrapHelp(text string, offset int) string {
-	if names, description, isFlag := strings.Cut(text, "\t"); isFlag {
+	if names, description, isFlag := strings.Cut(text, "\t"); isFlag { // a tab separates a flag from its description
 		names, _, _ = strings.Cut(names, " [ ") // the cli package writes a repeatable flag twice
 		return names + "\n" + strings.TrimSuffix(report.Wrapped(description, "         "), "\n")
 	}

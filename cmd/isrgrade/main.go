@@ -15,7 +15,7 @@ import (
 )
 
 func main() {
-	runner.RunSupervisorIfAsked()
+	runner.RunSupervisorIfAsked() // the sandbox starts this executable again, to supervise a program
 	tuneGC()
 	enableEscapeSequences()
 	cli.HelpPrinter = printHelp

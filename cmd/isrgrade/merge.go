@@ -41,7 +41,7 @@ func (c *console) merge(ctx *cli.Context) error {
 			return usage.Errorf("--show: %w", err)
 		}
 	}
-	defer c.cleanup.hold()()
+	defer c.cleanup.delayExit()() // Ctrl-C waits for this function to return
 	result, err := class.Merge(ctx.Args().Slice(), ctx.String("output"), show, config.FindTrack)
 	if err != nil {
 		return classError(err)

@@ -46,6 +46,7 @@ func showMistakes(ctx *cli.Context, out io.Writer) error {
 
 func showMistake(ctx context.Context, out io.Writer, track *gen.Exercise, id string) error {
 	mutations, err := track.ParseMutations(id)
+	// A dialect (a variant of the exercise) may omit a mistake that the handout's catalogue has.
 	if handout, _ := tracks.Find(track.ID); err != nil && handout.Find(id) >= 0 {
 		_, err = fmt.Fprint(out, report.Wrapped(fmt.Sprintf("%s is not a mistake in the dialect %s: that version of the exercise allows it.", id, track.DialectName()), ""))
 		return err

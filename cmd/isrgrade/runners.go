@@ -17,7 +17,7 @@ type runnerOpener func(context.Context) (runner.Runner, error)
 
 // newOpener returns a runnerOpener for a level of confinement.
 func newOpener(level runner.Level) runnerOpener {
-	gate := new(runner.Gate)
+	gate := new(runner.Gate) // lets a runner repeat a timed-out run while the others wait
 	return func(ctx context.Context) (runner.Runner, error) {
 		return runner.Open(ctx, runner.Options{Level: level, Gate: gate})
 	}

@@ -76,9 +76,9 @@ func (c *console) starter(ctx *cli.Context) error {
 // both in the current directory and in the file's folder.
 func checkStarterCommand(ctx *cli.Context, track cases.Track, file string) string {
 	words := append([]string{"isrgrade", "check"}, trackArgs(track.ID)...)
-	local := config.DialectOfFolder(".")
-	dialect := cmp.Or(ctx.String("dialect"), local)
-	if track.Dialects != nil && (dialect != local || dialect != config.DialectOfFolder(filepath.Dir(file))) {
+	defaultHere := config.DialectOfFolder(".")
+	dialect := cmp.Or(ctx.String("dialect"), defaultHere)
+	if track.Dialects != nil && (dialect != defaultHere || dialect != config.DialectOfFolder(filepath.Dir(file))) {
 		words = append(words, "--dialect", report.ShellWord(dialect))
 	}
 	return strings.Join(append(words, report.ShellWord(file)), " ")

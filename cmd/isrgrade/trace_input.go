@@ -51,8 +51,8 @@ func (c *console) readsTerminal() bool {
 	return ok && term.IsTerminal(int(file.Fd()))
 }
 
-// traceFile returns the file that name stands for, or name if there is none. Reports name the course's
-// tests without ".in", and relative to the course folder.
+// traceFile returns the file that name stands for, or name if there is none. Reports name the tests
+// of the course "Build Kafka" without ".in", and relative to the course folder.
 func traceFile(name string) string {
 	if filepath.Dir(name) == "." { // a bare name may be that of a stage or a case
 		return name

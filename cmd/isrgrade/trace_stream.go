@@ -21,7 +21,7 @@ import (
 // traceStream reads the commands of a trace one by one, so that the trace may have any length.
 type traceStream struct {
 	*cases.Reader
-	track  gen.Exercise // in the trace's dialect
+	track  gen.Exercise // in the trace's dialect (its format)
 	header *reference.Config
 
 	// Some dialects let a trace omit a header line, and programs may assume different defaults for it.
@@ -38,8 +38,8 @@ const sniffLength = 64 << 10
 // [traceStream.Next]. Without --dialect, the dialect is recognized from the text. Errors mention name.
 func (c *console) streamTrace(ctx *cli.Context, name string, text io.Reader, consume func(*traceStream) error) error {
 	buffered := bufio.NewReaderSize(wintext.Reader(text), sniffLength)
-	start, _ := buffered.Peek(sniffLength) // any read error recurs when the trace is parsed
-	if bytes.HasPrefix(start, []byte(dialect.OlderEditionWord)) {
+	start, _ := buffered.Peek(sniffLength)                        // any read error recurs when the trace is parsed
+	if bytes.HasPrefix(start, []byte(dialect.OlderEditionWord)) { // an unsupported edition of the course "Build Kafka"
 		return usage.Errorf("%s:1: the trace begins with %s. %s", name, dialect.OlderEditionWord, dialect.OlderEdition)
 	}
 	track, err := trackIn(ctx, config.RecognizeDialect(ctx.String("track"), start))
@@ -52,7 +52,7 @@ func (c *console) streamTrace(ctx *cli.Context, name string, text io.Reader, con
 		return usage.CannotRead("trace", err)
 	}
 	if err == nil && stream.dependsOnDefault {
-		line, _ := track.Dialect.DefaultHeader(stream.header.Absent[0])
+		line, _ := track.Dialect.DefaultHeader(stream.header.Absent[0]) // the first header line that the trace omits
 		fmt.Fprintf(c.stderr, "note: the replies depend on a header line that is absent; `%s` is assumed, Kafka's default\n", track.Dialect.Prose(line))
 	}
 	return err
@@ -63,7 +63,7 @@ func (s *traceStream) read(consume func(*traceStream) error) (err error) {
 	if s.header, err = s.Header(); err != nil {
 		return err
 	}
-	if others := s.track.Open.OtherDefaults(s.track.Model, s.header); len(others) > 0 {
+	if others := s.track.Open.OtherDefaults(s.track.Model, s.header); len(others) > 0 { // the header with the other permitted defaults
 		for _, header := range append([]reference.Config{*s.header}, others...) {
 			simulator := s.track.NewPlayer()
 			simulator.Begin(&header)

@@ -39,7 +39,7 @@ func CourseTests(track *cases.Track, folder string) (found []cases.Case, notes [
 	for _, input := range lessonInputs(folder) {
 		file := filepath.Join(folder, input)
 		loaded, err := track.Load(file)
-		if err == nil && !track.Open.DependsOnDefault(loaded[0].Trace) {
+		if err == nil && !track.Open.DependsOnDefault(loaded[0].Trace) { // Load also compares the replies with the reference
 			loaded[0].Name = strings.TrimSuffix(input, ".in")
 			found = append(found, loaded[0])
 			continue

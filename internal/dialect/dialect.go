@@ -24,7 +24,7 @@ type Dialect struct {
 	Defaults map[string]int64
 
 	name           string
-	file           string
+	file           string // the text of the dialect's file; "" if it is built in
 	ignoreLineEnds bool
 	defaultLines   map[string]string // the default header lines in the handout's format, by name
 	words          map[string]string // maps the handout's keywords to those of the dialect
@@ -44,8 +44,8 @@ func (d *Dialect) Name() string { return d.name }
 // File returns the text of the dialect's file, or "" for a built-in dialect.
 func (d *Dialect) File() string { return d.file }
 
-// WriteHeader translates header lines into the dialect and puts them in the dialect's order. It omits a
-// line that is named in absent if that line has its default value.
+// WriteHeader translates header lines into the dialect and puts them in the dialect's order. The argument
+// absent names the lines that the trace left out; they are omitted if they have their default value.
 func (d *Dialect) WriteHeader(lines, absent []string) []string {
 	var written []string
 	for i := range d.Header {
@@ -124,8 +124,7 @@ func (d *Dialect) TrimOutput(output []byte) []byte {
 	return append(trimmed, '\n')
 }
 
-// Word returns the dialect's word for a command, a header line or a field, given the handout's word for
-// it.
+// Word translates the handout's word for a command, a header line or a field into the dialect.
 func (d *Dialect) Word(handout string) string {
 	if word, known := d.words[handout]; known {
 		return word

@@ -14,7 +14,8 @@ import (
 	"isrgrade/reference"
 )
 
-// file holds the decoded contents of a dialect file. docs/course.md explains the keys.
+// file holds the decoded contents of a dialect file, which describes a format of traces and replies other
+// than that of the exercise's handout. docs/course.md explains the keys.
 type file struct {
 	Track          string            `yaml:"track"`
 	Name           string            `yaml:"name"`
@@ -26,7 +27,7 @@ type file struct {
 	Separators     map[string]string `yaml:"separators"`
 	Omit           []string          `yaml:"omit"`
 	IgnoreLineEnds bool              `yaml:"ignore_line_ends"`
-	Open           struct {
+	Open           struct {          // the "open points": what the dialect leaves unspecified
 		MinDefaults map[string]int64 `yaml:"min_defaults"`
 		Ascending   bool             `yaml:"ascending"`
 		MaxNumber   int64            `yaml:"max_number"`
@@ -49,7 +50,7 @@ func Parse(track cases.Track, name string, text []byte) (cases.Track, error) {
 	if err := source.Decode(f); err != nil {
 		return track, err
 	}
-	if err := source.CheckNumbers(nil, nil); err != nil {
+	if err := source.CheckNumbers(nil, nil); err != nil { // all numbers must be plain integers
 		return track, err
 	}
 	if f.Track != track.ID {
@@ -76,14 +77,14 @@ func Parse(track cases.Track, name string, text []byte) (cases.Track, error) {
 }
 
 // errorAt returns an error about the key at path. The message gives the line number of the key or,
-// if the key is missing, that of its section. It then says what is wrong (the format what, with
-// args) and how to correct it (want).
-func (f *file) errorAt(path, want, what string, args ...any) error {
+// if the key is missing, that of its section. The format and args say what is wrong, and advice says how
+// to correct it.
+func (f *file) errorAt(path, advice, format string, args ...any) error {
 	line := f.source.Line(path)
 	if section, _, _ := strings.Cut(path, "."); line == 0 {
 		line = max(1, f.source.Line(section))
 	}
-	return fmt.Errorf("%s:%d: %s: %s; %s", f.source.Name, line, path, fmt.Sprintf(what, args...), want)
+	return fmt.Errorf("%s:%d: %s: %s; %s", f.source.Name, line, path, fmt.Sprintf(format, args...), advice)
 }
 
 // checkKeys rejects unknown keys in a section.
@@ -118,11 +119,11 @@ func (f *file) readTemplates(d *Dialect, grammar *reference.Grammar) (err error)
 	return f.checkDistinct(d, grammar)
 }
 
-// A list separator is one or two punctuation characters. A word is printable ASCII without spaces at
-// its ends.
+// A list separator is one or two punctuation characters. A word in a reply, such as OK, is printable ASCII
+// without spaces at its ends.
 var (
 	separatorPattern = regexp.MustCompile(`^[ ,;:|/]{1,2}$`)
-	choicePattern    = regexp.MustCompile(`^[!-~]([ -~]*[!-~])?$`)
+	replyWordPattern = regexp.MustCompile(`^[!-~]([ -~]*[!-~])?$`)
 )
 
 // checkValues validates the "words" and "separators" sections of the file.
@@ -150,7 +151,7 @@ func (f *file) checkValues(handout []Template) error {
 		if !given {
 			word = handout
 		}
-		if !choicePattern.MatchString(word) || slices.Contains(taken, word) {
+		if !replyWordPattern.MatchString(word) || slices.Contains(taken, word) {
 			return f.errorAt("words."+handout, "give each a word of its own, in printable ASCII", "the word is %q", word)
 		}
 		taken = append(taken, word)
@@ -177,7 +178,7 @@ func (f *file) parseSection(section string, texts map[string]string, handout []T
 		}
 		parsed, problem := newTemplate(template.Name, text, f.dialectValues(template.Values))
 		if problem != nil {
-			return nil, f.errorAt(path, problem.want, "%s", problem.what)
+			return nil, f.errorAt(path, problem.advice, "%s", problem.message)
 		}
 		lines = append(lines, Line{Template: parsed, handout: template})
 	}

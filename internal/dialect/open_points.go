@@ -22,7 +22,8 @@ func headerNumbers(grammar *reference.Grammar) []string {
 	return names
 }
 
-// readDefaults checks the "defaults" key of the file, and stores in d the header line for each default.
+// readDefaults checks the "defaults" key of a dialect file, which gives the values of the header lines that
+// a trace may omit. It stores in d the header line for each default.
 func (f *file) readDefaults(d *Dialect, track *cases.Track) error {
 	if err := checkKeys(f, "defaults", f.Defaults, headerNumbers(&track.Grammar)); err != nil {
 		return err
@@ -60,9 +61,11 @@ func (f *file) openPoints(d *Dialect, track *cases.Track) (*cases.OpenPoints, er
 	if err := checkKeys(f, "open.min_defaults", f.Open.MinDefaults, optional); err != nil {
 		return nil, err
 	}
+	// For these values the default is unspecified: a program may assume any from the minimum up.
 	for name, minimum := range f.Open.MinDefaults {
 		open.MinDefaults[slices.Index(headerNumbers(&track.Grammar), name)] = minimum
 	}
+	// "omit" names the values whose header lines some cases leave out, to test the defaults.
 	for _, name := range f.Omit {
 		if _, unspecified := f.Open.MinDefaults[name]; unspecified || !slices.Contains(optional, name) {
 			return nil, f.errorAt("omit", "name only values that are in defaults and not in open.min_defaults", "%q has no fixed default", name)

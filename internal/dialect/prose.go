@@ -32,13 +32,13 @@ func (d *Dialect) compileQuotePattern() {
 		for i, value := range reply.handout.Values[1:] { // the first value is the time
 			label := reply.handout.label(i + 1)
 			fields = append(fields, label+"=(?:"+value.regexpSource()+")")
-			if value.Words == nil { // the labels of numbers, such as HW, are also Kafka terms and stay as they are
+			if value.Words == nil { // a number: its bare label, such as HW, is also a Kafka term and is not translated
 				continue
 			}
 			names = append(names, label)
 			for word := range value.Words {
-				if strings.Contains(word, "_") { // skip plain words, such as OK; match only before a space
-					names = append(names, word+" ")
+				if strings.Contains(word, "_") { // NOT_ENOUGH_REPLICAS is surely a quotation, but OK may be plain English
+					names = append(names, word+" ") // matches only before a space
 				}
 			}
 		}
@@ -58,7 +58,7 @@ func (d *Dialect) translateQuote(quote string) string {
 	label, text, isField := strings.Cut(quote, "=")
 	if !isField {
 		name := strings.TrimSuffix(quote, " ")
-		return d.translateName(name) + quote[len(name):]
+		return d.translateName(name) + quote[len(name):] // keeps any trailing space
 	}
 	for _, reply := range d.Replies {
 		for i, value := range reply.handout.Values {

@@ -33,7 +33,7 @@ type Value struct {
 var placeholder = regexp.MustCompile(`\{([^{}]*)\}`)
 
 // templateError describes what is wrong with a template and how to correct it.
-type templateError struct{ what, want string }
+type templateError struct{ message, advice string }
 
 // newTemplate parses the text of a template. The text must mention each of the values exactly once.
 func newTemplate(name, text string, values []Value) (Template, *templateError) {
@@ -149,10 +149,10 @@ func handoutTemplate(name, start string, args []reference.Arg, labelSuffix, sepa
 		}
 		text += "{" + arg.Placeholder + "}"
 		value := Value{Name: arg.Placeholder}
-		if arg.Kind == reference.Brokers {
+		if arg.Kind == reference.Brokers { // a list of broker ids
 			value.Separator = separator
 		}
-		if arg.Kind == reference.Choice {
+		if arg.Kind == reference.Choice { // one of a fixed set of words
 			value.Words = map[string]string{}
 			for _, word := range arg.Words {
 				value.Words[word] = word

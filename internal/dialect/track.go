@@ -71,8 +71,8 @@ func (d *Dialect) apply(track cases.Track, open *cases.OpenPoints, allowed []str
 	for i := range model.Catalogue {
 		d.translateMetadata(&model.Catalogue[i])
 	}
-	// The allowed mistakes are now the model's last entries. Each is a choice that a correct program
-	// may make.
+	// Allowing moved those mistakes to the end of Nameless, the mutations that are never reported. Record
+	// each in open, the dialect's unspecified behaviour, as a choice that a correct program may make.
 	numEntries := len(model.Catalogue) + len(model.Nameless)
 	for entry := numEntries - len(allowed); entry < numEntries; entry++ {
 		open.Choices = append(open.Choices, reference.Mutation{Entry: entry})
@@ -81,6 +81,7 @@ func (d *Dialect) apply(track cases.Track, open *cases.OpenPoints, allowed []str
 	for i := range track.Stages {
 		stage := &track.Stages[i]
 		stage.Title, stage.Rule = d.Prose(stage.Title), d.Prose(stage.Rule)
+		// LeftOut lists the mistakes that a program makes before it implements the stage.
 		stage.LeftOut = slices.DeleteFunc(slices.Clone(stage.LeftOut), func(id string) bool { return slices.Contains(allowed, id) })
 	}
 	return track
@@ -109,7 +110,7 @@ func Recognize(track cases.Track, start []byte) string {
 	for line := range strings.Lines(string(start)) {
 		line = strings.TrimSpace(line)
 		for _, command := range Of(course.Model).Commands {
-			handoutPrefix, coursePrefix := command.handout.Literals[0], command.Literals[0]
+			handoutPrefix, coursePrefix := command.handout.Literals[0], command.Literals[0] // the text before the first value
 			switch {
 			case strings.HasPrefix(line, handoutPrefix):
 				return reference.Handout

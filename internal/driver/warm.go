@@ -25,9 +25,9 @@ var javaDriver string
 // grader/internal/analysis/warm describes the server's protocol.
 type WarmStart func(Launch, runner.Spec) ServerCommand
 
-// A ServerCommand returns the specification of the server process to run on host. The argument folders
-// is a list separated by colons. The server checks that each run of the program leaves these folders
-// unchanged.
+// A ServerCommand returns the specification of the server process that the runner host is to run. The
+// argument folders is a list separated by colons. The server checks that each run of the program leaves
+// these folders unchanged.
 type ServerCommand func(ctx context.Context, host runner.Runner, folders string) (runner.Spec, error)
 
 // PythonWarm is the [WarmStart] for Python scripts. Its server forks a child process for each run.
@@ -54,7 +54,7 @@ func JavaWarm(l Launch, spec runner.Spec) ServerCommand {
 		launch, server := l, spec
 		classPathAt := len(l.Flags) - 1
 		launch.Flags = slices.Insert(slices.Clone(l.Flags), classPathAt, classes, "isrgrade.Driver", folders)
-		server.Argv, server.Read = launch.Argv(), append(slices.Clip(spec.Read), classes)
+		server.Argv, server.Read = launch.Argv(), append(slices.Clip(spec.Read), classes) // Read: the paths that the sandbox may read
 		return server, err
 	}
 }

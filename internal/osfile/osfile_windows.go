@@ -56,7 +56,7 @@ func TryLock(file *os.File, mode LockMode) error {
 	}
 	// Windows does not let other processes read a locked range. To keep the lock advisory, lock one
 	// byte far past the end of the file.
-	err := windows.LockFileEx(windows.Handle(file.Fd()), flags, 0, 1, 0, &windows.Overlapped{OffsetHigh: math.MaxInt32})
+	err := windows.LockFileEx(windows.Handle(file.Fd()), flags, 0, 1 /* length */, 0, &windows.Overlapped{OffsetHigh: math.MaxInt32})
 	if errors.Is(err, windows.ERROR_LOCK_VIOLATION) {
 		return ErrLocked
 	}

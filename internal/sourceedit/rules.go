@@ -1,9 +1,11 @@
 package sourceedit
 
-// This file lists the mutation operators that all languages share. Each undoes a common slip, such as <
-// for <=. [Rule.Find] describes the text that the patterns see, and [expand] the words in capitals.
+// This file lists the edits that are tried on a wrong program in every language, to find its faulty line.
+// Each undoes a common slip, such as < for <=. The patterns see a string as ### and the angle brackets of
+// type arguments as @. OPERAND is a name or number with any fields, calls and indexes, ARGUMENT is one
+// argument of a call, and BALANCED is text with balanced parentheses.
 
-// The values of [Rule.Rank].
+// The values of [Rule.Rank]: how likely it is that an edit fixes a program.
 const (
 	rankTypical = iota // a slip that the syntax of the language invites
 	rankLikely
@@ -87,7 +89,7 @@ func operatorRules() []Rule {
 		operator(rankPossible, "!==?", "=="),
 		operator(rankLikely, "&&", "||"),
 		operator(rankLikely, `\|\|`, "&&"),
-		// Change + to -, except on lines with strings, and the other arithmetic operators.
+		// Change + to -, except on lines with strings. Then change -, += and the like.
 		{Rank: rankPossible, Find: `(\n[^\n#]*[\w)\]] *)\+( *[\w(][^\n#]*\n)`, With: []string{"$1-$2"}},
 		operator(rankPossible, "-", "+"),
 		operator(rankPossible, `[-+]=`, "="),

@@ -1,6 +1,8 @@
-// Package sourceedit lists small edits of source text in languages whose syntax resembles C's. It has no
-// parser: an edit is a pattern and its replacement, outside comments and strings, and the compiler rejects
-// the edits that make no sense.
+// Package sourceedit lists small edits of source text in languages whose syntax resembles C's. The grader
+// tries them on a wrong program: an edit that makes every case pass reveals the faulty line.
+//
+// There is no parser. An edit is a pattern and its replacement, outside comments and strings, and the
+// compiler rejects the edits that make no sense.
 package sourceedit
 
 import (
@@ -16,20 +18,20 @@ type Rule struct {
 	Find string
 	// With lists the replacements of the match, as templates for [regexp.Regexp.Expand].
 	With []string
-	// Rank orders the rules, from 0 for a language's own slips to 3 for unlikely edits.
+	// Rank says how likely the edit is to help, from 0 for an error typical of the language to 3 for unlikely.
 	Rank int
 	// Removes is set if the edit removes a statement.
 	Removes bool
-	// Shadows is set if the second group starts with a name that is being declared. The edit is then
-	// made only if an enclosing block has that name too.
+	// Shadows is set if the edit fixes a declaration that shadows a variable. Group 2 of Find must start
+	// with the declared name. The edit is made only if an enclosing block has that name too.
 	Shadows bool
-	// Widens is set if the edit matters only for numbers of more than 31 bits.
+	// Widens is set if the edit only avoids an overflow, and so matters only for numbers above 31 bits.
 	Widens bool
 }
 
 // Syntax describes a language.
 type Syntax struct {
-	// Literals is a regular expression for the strings that are not in double quotes.
+	// Literals is a regular expression for the string and character literals that are not in double quotes.
 	Literals string
 	// Rules lists the language's own edits. Those that all languages share are added to them.
 	Rules []Rule
@@ -103,8 +105,8 @@ func overlappingMatches(pattern *regexp.Regexp, code string) [][]int {
 // group returns the text of a match's nth group.
 func group(code string, match []int, n int) string { return code[match[2*n]:match[2*n+1]] }
 
-// inScope reports whether the first name in declared occurs in the code before it, outside the blocks that
-// have ended.
+// inScope reports whether the first name in declared is already in scope, that is, whether it occurs in
+// before, the preceding code, outside the blocks that have ended.
 func inScope(before, declared string) bool {
 	closedBlock := regexp.MustCompile(`(?:\([^(){}]*\)[^(){};\n]*)?\{[^{}]*\}`)
 	for closedBlock.MatchString(before) {

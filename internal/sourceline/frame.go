@@ -43,13 +43,13 @@ type Line struct {
 // FirstProgramLine returns the line of the first frame that points into the program's own files, which are
 // those in folder. It reports false if no frame does.
 func FirstProgramLine(folder string, frames ...Frame) (Line, bool) {
-	java := sync.OnceValue(func() []string { return javaFiles(folder) })
+	javaSources := sync.OnceValue(func() []string { return javaFiles(folder) })
 	for _, frame := range frames[:min(len(frames), maxFrames)] {
 		name := RelativeName(folder, frame.File)
 		if path.Ext(name) == ".java" {
 			// A Java frame names a file by its package. The package's directory may be at any depth,
 			// and javac does not even require the file to be in that directory, so take the best match.
-			name = ClosestFile(java(), name)
+			name = ClosestFile(javaSources(), name)
 		}
 		if lines := ReadLines(folder, name); frame.Line >= 1 && frame.Line <= len(lines) {
 			return Line{name, frame.Line, strings.TrimRight(lines[frame.Line-1], "\r\n")}, true

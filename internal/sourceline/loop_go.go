@@ -16,7 +16,7 @@ const goSamples = 12
 // GoLoop is the [LoopFinder] for Go. It samples the stack of the main goroutine several times, and
 // returns the for statements that were running in every sample, the innermost first.
 func GoLoop(p Program) []Frame {
-	const quitSoon = `(sleep 0.06; kill -QUIT $$) & exec "$@"`
+	const quitSoon = `(sleep 0.06; kill -QUIT $$) & exec "$@"` // runs the program, and sends it SIGQUIT after 60 ms
 	spec := p.Spec
 	spec.Argv = slices.Concat([]string{"/bin/sh", "-c", quitSoon, "sh"}, spec.Argv)
 	spec.Env = append(slices.Clone(spec.Env), "GOMAXPROCS=1") // the dump omits stacks running on other threads

@@ -18,7 +18,7 @@ var NativeSupport string
 // NativeStack parses the output of [NativeSupport], which is either a stack trace or the lines of a
 // loop. It sorts the lines of a loop by line number.
 func NativeStack(stderr string) []Frame {
-	at := strings.LastIndex(stderr, "\nisrgrade: ")
+	at := strings.LastIndex(stderr, "\nisrgrade: ") // the heading that NativeSupport prints
 	if at < 0 {
 		return nil
 	}

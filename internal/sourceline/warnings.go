@@ -41,7 +41,7 @@ func (w Warnings) Find(output string) []Warning {
 		return !slices.Contains(codes, warning.Code) || w.Harmless != "" && harmless.MatchString(warning.Message)
 	})
 	slices.SortStableFunc(kept, func(a, b Warning) int { return cmp.Compare(slices.Index(codes, a.Code), slices.Index(codes, b.Code)) })
-	return kept[:min(len(kept), maxFrames)]
+	return kept[:min(len(kept), maxFrames)] // limits the work that hostile output can cause
 }
 
 // CWarnings parses the plain text output of gcc and clang. It does not use JSON, because the two

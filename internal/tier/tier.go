@@ -16,20 +16,20 @@ const variable = "ISRGRADE_TIER"
 // TestIntegration.
 func Integration(t *testing.T) {
 	t.Helper()
-	only(t, "integration", "TestIntegration")
+	skipUnlessTier(t, "integration", "TestIntegration")
 }
 
 // Eval skips a test unless `make eval` is running. The test's name must begin with TestEval.
 func Eval(t *testing.T) {
 	t.Helper()
-	only(t, "eval", "TestEval")
+	skipUnlessTier(t, "eval", "TestEval")
 }
 
 // Large reports whether `make eval` is running. If so, a test that normally checks a sample of its
 // inputs should check all of them.
 func Large() bool { return os.Getenv(variable) == "eval" }
 
-func only(t *testing.T, tier, prefix string) {
+func skipUnlessTier(t *testing.T, tier, prefix string) {
 	t.Helper()
 	if !strings.HasPrefix(t.Name(), prefix) {
 		t.Fatalf("`make %s` would never run this test; begin its name with %s", tier, prefix)

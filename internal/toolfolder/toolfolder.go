@@ -43,30 +43,30 @@ func (t Tree) IsGenerated(name string) bool {
 	}, base) {
 		return true
 	}
-	if t.Exists(path.Join(name, venvSign)) {
+	if t.Exists(path.Join(name, venvMarker)) { // a Python virtual environment, unless it also holds a program
 		return !slices.ContainsFunc(t.List(name), func(inner string) bool { return inner[0] != '.' && !t.inVenv(name, inner) })
 	}
 	if t.isVenvPart(name) {
 		return true
 	}
-	signs := []string{"conda-meta/history", "CACHEDIR.TAG"}
+	markers := []string{"conda-meta/history", "CACHEDIR.TAG"} // files that mark a generated folder
 	switch base {
 	case "target":
-		signs = append(signs, "../Cargo.toml", "../pom.xml")
+		markers = append(markers, "../Cargo.toml", "../pom.xml")
 	case "build":
-		signs = append(signs, "../build.gradle", "../build.gradle.kts")
+		markers = append(markers, "../build.gradle", "../build.gradle.kts")
 	}
-	return slices.ContainsFunc(signs, func(sign string) bool { return t.Exists(path.Join(name, sign)) })
+	return slices.ContainsFunc(markers, func(marker string) bool { return t.Exists(path.Join(name, marker)) })
 }
 
-// venvSign is the file that marks a virtual environment of Python. "python -m venv ." makes one in the
-// program's own folder, which must then be told apart from it.
-const venvSign = "pyvenv.cfg"
+// venvMarker is the file that marks a virtual environment of Python. "python -m venv ." makes one in the
+// program's own folder. The environment's files must then be told apart from the program's.
+const venvMarker = "pyvenv.cfg"
 
 // inVenv reports whether an entry of a virtual environment's folder belongs wholly to the environment.
 func (t Tree) inVenv(folder, entry string) bool {
 	if entry != "lib" && entry != "include" {
-		return slices.Contains([]string{venvSign, "CACHEDIR.TAG", "bin", "lib64", "share", "etc", "man", "Scripts", "Lib", "Include"}, entry)
+		return slices.Contains([]string{venvMarker, "CACHEDIR.TAG", "bin", "lib64", "share", "etc", "man", "Scripts", "Lib", "Include"}, entry)
 	}
 	return !slices.ContainsFunc(t.List(path.Join(folder, entry)), func(inner string) bool { return inner[0] != '.' && !isPythonFolder(inner) })
 }
@@ -76,9 +76,9 @@ func (t Tree) inVenv(folder, entry string) bool {
 func (t Tree) isVenvPart(name string) bool {
 	parent, base := path.Dir(name), path.Base(name)
 	if shared := path.Base(parent); (shared == "lib" || shared == "include") && isPythonFolder(base) {
-		return t.Exists(path.Join(parent, "..", venvSign))
+		return t.Exists(path.Join(parent, "..", venvMarker))
 	}
-	return base != venvSign && t.inVenv(parent, base) && t.Exists(path.Join(parent, venvSign))
+	return base != venvMarker && t.inVenv(parent, base) && t.Exists(path.Join(parent, venvMarker))
 }
 
 func isPythonFolder(base string) bool {

@@ -10,7 +10,8 @@ import (
 // Marshal returns v as YAML that is safe to print on a terminal, and that reads back to the same values.
 func Marshal(v any) ([]byte, error) {
 	return yaml.MarshalWithOptions(v, yaml.CustomMarshaler(func(text string) ([]byte, error) {
-		// The library leaves control characters raw, and some text unquoted that it cannot read back.
+		// The library does not escape control characters, and omits some quotes that it needs to read the
+		// text back. So use its form only if the text is printable and survives a round trip.
 		plain, err := yaml.Marshal(text)
 		var read map[string]string
 		if err == nil && printable(text) == text && yaml.Unmarshal(append([]byte("key: "), plain...), &read) == nil && read["key"] == text {

@@ -151,14 +151,14 @@ func (f *pathFinder) Visit(node ast.Node) ast.Visitor {
 	return f
 }
 
-// Wrong returns an error about the value at a path of keys, such as "open.allow". The message gives the
-// value's location, then what is wrong (the format what, with args), then how to correct it (want).
-func (f File) Wrong(path, want, what string, args ...any) error {
+// ErrorAt returns an error about the value at a path of keys, such as "open.allow". The message gives the
+// value's location. The format and args say what is wrong, and advice says how to correct it.
+func (f File) ErrorAt(path, advice, format string, args ...any) error {
 	line := f.Line(path)
 	if err := f.checkNoBreakSpace(line, f.textOfLine(line)); err != nil {
 		return err
 	}
-	return fmt.Errorf("%s: %s; %s", f.Where(path), fmt.Sprintf(what, args...), want)
+	return fmt.Errorf("%s: %s; %s", f.Where(path), fmt.Sprintf(format, args...), advice)
 }
 
 // Where returns the location of a value for an error message, as "FILE:LINE: path". If the file has no
@@ -210,7 +210,7 @@ func (f File) CheckNumbers(decimal, verbatim []string) error {
 			text, _, _ = strings.Cut(text, ".")
 		}
 		if number, err := strconv.ParseUint(text, 10, 64); err != nil || strconv.FormatUint(number, 10) != text {
-			return f.Wrong(path, "write a whole number, digits alone, no leading zero", "it is %s", text)
+			return f.ErrorAt(path, "write a whole number, digits alone, no leading zero", "it is %s", text)
 		}
 	}
 	return nil

@@ -102,7 +102,7 @@ func (j Job) grade(ctx context.Context, level runner.Level) (grader.Result, erro
 
 	name := filepath.Base(path)
 	result, err := j.Grader.Grade(ctx, []runner.Runner{sandbox}, toolchain.Submission{Path: path}, name, nil)
-	if problem, ok := errors.AsType[*toolchain.UsageError](err); ok && !problem.Machine {
+	if problem, ok := errors.AsType[*toolchain.UsageError](err); ok && !problem.Machine { // the submission is at fault, not this machine
 		return j.Grader.WithoutProgram(name, problem), nil
 	}
 	if err != nil && errors.Is(ctx.Err(), context.DeadlineExceeded) {
@@ -118,7 +118,7 @@ func atDeadline(result grader.Result) (grader.Result, error) {
 		// A build that is too slow is stopped by its own time limit. Reaching the deadline first is
 		// therefore not the student's fault, and gives an error instead of a grade.
 		return result, errors.New("the deadline passed before the program was built; give a longer --deadline")
-	case result.NotRun == 0:
+	case result.NotRun == 0: // all cases ran, so only the diagnosis was cut short
 		result.EndedByClock = true
 		return result, nil
 	case result.Verdict == grader.Accepted:

@@ -48,6 +48,7 @@ func FindPlatform(name, visibility string, log io.Writer) (Platform, error) {
 		submitted, err := classroom50Submission(os.Getenv, time.Now())
 		write := func(w io.Writer, result grader.Result, show grader.Show) error {
 			if result.Verdict != grader.JudgeError { // the job's log is where a student reads what failed
+				// The random token stops injected workflow commands.
 				if err := report.WriteGitHub(log, grader.Conceal(result, show), rand.Text()); err != nil {
 					return err
 				}

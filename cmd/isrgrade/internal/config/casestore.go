@@ -38,7 +38,8 @@ func (s *CaseStore) loadOrCreate(track *cases.Track, origin string, create func(
 	return found, err
 }
 
-// generate returns the cases generated from a seed, using the saved copy if there is one.
+// generate returns the cases generated from a seed, using the saved copy if there is one. The argument
+// part is RandomPart or HiddenPart.
 func (s *CaseStore) generate(ctx context.Context, exercise *gen.Exercise, part string, seed uint64, count int) ([]cases.Case, error) {
 	return s.loadOrCreate(&exercise.Track, fmt.Sprintf("%s seed %d count %d", part, seed, count), func() ([]cases.Case, error) {
 		suite, err := gen.Suite(ctx, exercise, gen.Options{Seed: seed, Count: count})
@@ -74,7 +75,7 @@ func (s *CaseStore) load(track *cases.Track, dir string) ([]cases.Case, error) {
 func storageKey(track *cases.Track, origin string) string {
 	file := ""
 	if track.Dialect != nil {
-		file = string(track.Dialect.File())
+		file = string(track.Dialect.File()) // the text of the file that describes the format
 	}
 	return fmt.Sprintf("%s, track %s, dialect %q %q", origin, track.ID, track.DialectName(), file)
 }

@@ -80,7 +80,7 @@ type Limits struct {
 	Memory    string `yaml:"memory"`
 	Stdout    string `yaml:"stdout"`
 	Stderr    string `yaml:"stderr"`
-	Scratch   string `yaml:"scratch"`
+	Scratch   string `yaml:"scratch"` // the size of the files that a program may write
 	Processes int    `yaml:"processes"`
 }
 
@@ -106,7 +106,8 @@ const (
 func Default(track *cases.Track) Config {
 	limits := runner.DefaultLimits()
 	cfg := Config{
-		Track:   track.ID,
+		Track: track.ID,
+		// OwnStage stands for the cases outside any stage.
 		Weights: map[string]weight{cases.OwnStage: "100", RandomPart: weightOf(randomWeight), HiddenPart: weightOf(hiddenWeight)},
 		Show:    string(DefaultShow),
 		Limits: Limits{

@@ -16,7 +16,8 @@ func Exam(ctx context.Context, track *gen.Exercise) (grader.Part, *grader.ExamRe
 	if len(track.Exam) == 0 {
 		return grader.Part{}, nil, usage.Errorf("the track %s has no exam", track.ID)
 	}
-	// track.Open lists what the dialect leaves unspecified.
+	// track.Open lists what the dialect (a variant of the exercise) leaves unspecified. The exam cannot avoid
+	// behavior on which correct programs may differ, nor keep to restrictions on times and broker order.
 	if open := track.Open; open != nil && (len(open.Choices) > 0 || open.StartAtZero || open.Ascending) {
 		return grader.Part{}, nil, usage.Errorf("the exam tests behavior that the dialect %s leaves open; use --random 50 instead", track.DialectName())
 	}
@@ -25,11 +26,12 @@ func Exam(ctx context.Context, track *gen.Exercise) (grader.Part, *grader.ExamRe
 		return grader.Part{}, nil, fmt.Errorf("make the exam: %w", err)
 	}
 	size := &grader.ExamResult{Traces: len(exam.Cases)}
-	for _, model := range exam.Worlds {
+	for _, model := range exam.Worlds { // statistics of each bounded model
 		size.States += model.States
-		size.Transitions += model.Covered
+		size.Transitions += model.Covered // those that the traces take
 	}
 	return grader.Part{
+		// Long keeps these cases out of the diagnosis.
 		ID: ExamPart, Title: "every small situation", Weight: examWeight, Cases: withPrefix(ExamPart, exam.Cases), Long: true,
 	}, size, nil
 }

@@ -68,7 +68,7 @@ func (c *Config) parse(file yamlfile.File) error {
 	}
 	c.Suites.Cases = c.resolve(c.Suites.Cases)
 	c.Suites.Hidden.Dir = c.resolve(c.Suites.Hidden.Dir)
-	if !dialect.IsName(c.Dialect) {
+	if !dialect.IsName(c.Dialect) { // it is the path of a file that describes a format
 		c.Dialect = c.resolve(c.Dialect)
 	}
 	return c.readClassKeys()
@@ -86,7 +86,7 @@ func (c *Config) resolve(path string) string {
 // args describe the problem, and advice says what to write instead. The error includes the line number if
 // the value came from the file.
 func (c *Config) errorAt(path, advice, format string, args ...any) error {
-	return usage.Wrap(c.file.Wrong(path, advice, format, args...))
+	return usage.Wrap(c.file.ErrorAt(path, advice, format, args...))
 }
 
 // Where describes the setting at path, a dotted key such as "limits.cpu", for a message. If the setting
@@ -101,8 +101,8 @@ func Absolute(path string) string {
 	return path
 }
 
-// Stored returns the text in which an output folder stores the configuration. It omits the keys that
-// the folder stores separately, and jobs, which depends on the machine.
+// Stored returns the configuration as "batch" stores it in its output folder. It omits title, roster and
+// overrides, which the folder stores separately, and jobs, which depends on the machine.
 func (c Config) Stored() (string, error) {
 	var text bytes.Buffer
 	c = c.WithoutClass()

@@ -114,7 +114,7 @@ func parsePoints(field yamlfile.Value) (*grader.Points, error) {
 
 // parseText returns the text of a field. A note may be empty, but not a list or a table.
 func parseText(field yamlfile.Value) (string, error) {
-	if strings.TrimSpace(field.Text) == "" && (field.Key == "program" || field.Kind > yamlfile.Scalar) {
+	if strings.TrimSpace(field.Text) == "" && (field.Key == "program" || field.Kind == yamlfile.Table || field.Kind == yamlfile.List) {
 		return "", fmt.Errorf("has no text after %s; give text, in double quotes", field.Key)
 	}
 	return field.Text, nil

@@ -36,7 +36,7 @@ type Settings struct {
 	Track    string
 	Suite    *grader.Suite
 	Parts    []grader.Part // the groups of cases that Suite was built from
-	Notes    []string      // remarks on ineffective settings and possibly unfair cases, and Warnings
+	Notes    []string      // for the user: settings without effect, cases that a right program may fail, and Warnings
 	Warnings []string      // likely mistakes in the user's cases; see [Warnings]
 	Options  grader.Options
 	Show     grader.Show
@@ -119,7 +119,7 @@ func (c *Config) weights() (map[string]int64, error) {
 	if err != nil {
 		return nil, err
 	}
-	known := []string{cases.OwnStage, RandomPart, HiddenPart}
+	known := []string{cases.OwnStage, RandomPart, HiddenPart} // OwnStage: cases outside any stage
 	for _, stage := range exercise.Stages {
 		known = append(known, stage.ID)
 	}

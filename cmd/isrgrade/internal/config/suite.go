@@ -68,7 +68,7 @@ func LoadCases(track *cases.Track, dir string) ([]cases.Case, error) {
 	found, err := track.Load(dir)
 	syntaxErr, malformed := errors.AsType[*cases.SyntaxError](err)
 	if malformed && track.DialectName() != dialect.Course && RecognizeDialect(track.ID, readRegularFile(syntaxErr.File)) == dialect.Course {
-		// If both readings fail, report the error in a dialect that the user chose, and otherwise the course's.
+		// If that fails too, keep the first error if the user chose a dialect. Otherwise report the new one.
 		if converted, courseErr := loadCourseCases(track, dir); courseErr == nil || track.Dialect == nil {
 			found, err = converted, courseErr
 		}
@@ -87,11 +87,11 @@ func readRegularFile(name string) []byte {
 
 // loadCourseCases reads cases in the course's dialect and converts them to the dialect that track uses.
 func loadCourseCases(track *cases.Track, dir string) ([]cases.Case, error) {
-	handout, _ := FindTrack(track.ID)
+	handout, _ := FindTrack(track.ID) // the track in its default dialect
 	course, _ := InOtherDialect(track.ID, handout.Model)
 	found, err := course.Load(dir)
 	for i := range found {
-		found[i].Trace.Model, found[i].Trace.Config.Absent = track.Model, nil
+		found[i].Trace.Model, found[i].Trace.Config.Absent = track.Model, nil // Absent: the header lines that the file omitted
 		found[i].Trace = found[i].Trace.WithReplies()
 	}
 	return found, err
@@ -132,7 +132,7 @@ func (h *Hidden) part(ctx context.Context, exercise *gen.Exercise, store *CaseSt
 	seeded, err := store.generate(ctx, exercise, HiddenPart, *h.Seed, h.Count)
 	taken := CaseNames([]grader.Part{part})
 	for _, c := range seeded {
-		for taken[c.Name] { // the folder may hold cases that gen wrote with the same seed
+		for taken[c.Name] { // the folder may hold cases that "isrgrade gen" wrote with the same seed
 			c.Name += "-generated"
 		}
 		part.Cases = append(part.Cases, c)

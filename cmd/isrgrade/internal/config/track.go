@@ -38,8 +38,8 @@ func FindTrack(id string) (cases.Track, bool) {
 // DialectOfFolder returns the name of the default dialect for a folder. That is dialect.Course in or
 // below a folder of the course "Build Kafka", and reference.Handout anywhere else.
 func DialectOfFolder(folder string) string {
-	around := toolchain.CourseAround(folder)
-	if course, _, _ := toolchain.ReadCourse(around); folder != "" && around != "" && !course.IsOther() {
+	courseFolder := toolchain.CourseAround(folder)
+	if course, _, _ := toolchain.ReadCourse(courseFolder); folder != "" && courseFolder != "" && !course.IsOther() {
 		return dialect.Course
 	}
 	return reference.Handout
@@ -59,7 +59,7 @@ func RecognizeDialect(trackID string, start []byte) string {
 // result is false if the track supports no dialects.
 func InOtherDialect(trackID string, model *reference.Model) (other gen.Exercise, found bool) {
 	other, _ = tracks.Find(trackID)
-	if model.Dialect != nil {
+	if model.Dialect != nil { // nil means the handout's dialect
 		return other, true
 	}
 	var err error

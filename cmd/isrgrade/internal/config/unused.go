@@ -41,7 +41,7 @@ func (c *Config) emptyKeys(table yamlfile.Value, prefix string) []string {
 	var notes []string
 	for _, entry := range table.Entries() {
 		switch {
-		case entry.Key == "overrides" || entry.Key == "<<": // checked when they are read; YAML's merge key
+		case entry.Key == "overrides" || entry.Key == "<<": // overrides are checked elsewhere, and << is YAML's merge key
 		case entry.Kind == yamlfile.Table:
 			notes = append(notes, c.emptyKeys(entry, prefix+entry.Key+".")...)
 		case entry.Text == "":

@@ -41,7 +41,8 @@ func firstNames(names []string) string {
 	return strings.Join(names[:min(len(names), maxNamed)], ", ")
 }
 
-// misspeltStages returns a warning for each folder of a part whose name is nearly that of a stage.
+// misspeltStages returns a warning for each folder of a part (a group of cases) whose name is nearly
+// that of a stage.
 func misspeltStages(track *cases.Track, part grader.Part) []string {
 	prefix, effect := "", "Its cases count as \"own\", with that weight, until you rename it."
 	if part.Hidden {
@@ -79,7 +80,7 @@ func similarStage(track *cases.Track, folder string) string {
 			}
 			allowed += sameNumberTypos
 		}
-		if slack := allowed - smetrics.WagnerFischer(word, stageWord, 1, 1, 1); slack > bestSlack {
+		if slack := allowed - smetrics.WagnerFischer(word, stageWord, 1, 1, 1); slack > bestSlack { // each kind of typo costs 1
 			best, bestSlack = stage.ID, slack
 		}
 	}

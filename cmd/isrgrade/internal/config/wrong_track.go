@@ -47,8 +47,8 @@ func OtherCommands(checkedID string) []string {
 	return slices.DeleteFunc(all, func(name string) bool { return slices.Contains(ofChecked, name) })
 }
 
-// OtherDialect returns a function that builds, once, the built-in suite of the track that [InOtherDialect]
-// returns for suite.
+// OtherDialect returns a function that builds the track's built-in suite in the built-in dialect that
+// suite does not use. The function does the work only once.
 func OtherDialect(trackID string, suite *grader.Suite) func() (submission.OtherDialect, error) {
 	return sync.OnceValues(func() (other submission.OtherDialect, err error) {
 		if track, found := InOtherDialect(trackID, suite.Model()); found {

@@ -16,7 +16,7 @@ import (
 
 // Submissions writes how many submissions were found in the folder of a class, and what was skipped.
 func Submissions(w io.Writer, folder string, found class.Class) {
-	for _, output := range found.Outputs {
+	for _, output := range found.Outputs { // output folders of "isrgrade batch"
 		fmt.Fprintf(w, "skipped %s: it is the output of an earlier run\n", report.Visible(output))
 	}
 	if found.Folder != folder {
@@ -57,7 +57,7 @@ func BatchSummary(w io.Writer, outDir string, result class.Report) {
 	writeKept(w, result)
 	summary := result.Summary
 	fmt.Fprint(w, report.Plural(summary.Count, "submission", "submissions"))
-	if result.Left > 0 {
+	if result.Left > 0 { // not graded because of --only
 		fmt.Fprintf(w, " (%d others have no current result and were left out)", result.Left)
 	}
 	fmt.Fprintln(w)
@@ -79,7 +79,7 @@ func BatchSummary(w io.Writer, outDir string, result class.Report) {
 	if len(summary.Attention) > 0 {
 		fmt.Fprintln(w)
 	}
-	if result.Uncleaned != nil {
+	if result.Uncleaned != nil { // errors from cleaning up, which affect no result
 		fmt.Fprintf(w, "not cleaned up: %s\n", report.Visible(result.Uncleaned.Error()))
 	}
 	fmt.Fprintf(w, "reports: %s, %s, %s, %s\n", filepath.Join(outDir, class.IndexFile), filepath.Join(outDir, class.CSVFile),
@@ -93,7 +93,7 @@ func writeKept(w io.Writer, result class.Report) {
 		return
 	}
 	fmt.Fprintf(w, "kept %s of another build of isrgrade; --regrade grades again and lists old and new scores\n", report.Plural(kept.Count, "result", "results"))
-	if len(kept.Differs) > 0 {
+	if len(kept.Differs) > 0 { // the settings that have changed
 		fmt.Fprintf(w, "  these have changed since, but the kept results do not reflect it: %s\n", strings.Join(kept.Differs, ", "))
 	}
 }
@@ -135,7 +135,7 @@ func writeChanges(w io.Writer, changes []class.Change) {
 	}
 	fmt.Fprintln(w, heading+", old -> new score")
 	for _, change := range changes {
-		if !change.Moved() {
+		if !change.Moved() { // same score and verdict
 			unchanged++
 			continue
 		}
@@ -174,7 +174,7 @@ func writeAttention(w io.Writer, attention report.Attention) {
 		fmt.Fprintf(w, "%s: %d\n", concern.Title, len(concern.Entries))
 		for _, entry := range concern.Entries {
 			fmt.Fprintf(w, "  %s\n", entry.Text)
-			if entry.Override != "" {
+			if entry.Override != "" { // what to write in grading.yaml to correct the grade
 				fmt.Fprintf(w, "    %s\n", entry.Override)
 			}
 		}

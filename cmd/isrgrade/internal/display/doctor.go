@@ -16,7 +16,7 @@ func Confinement(out io.Writer, survey runner.Report) {
 	fmt.Fprintf(out, "\n%s\n", bold("Confinement"))
 	for _, level := range survey.Levels {
 		mark := ""
-		if level.Level == survey.Taken {
+		if level.Level == survey.Taken { // the level that "auto" selects
 			mark = "  <- used"
 		}
 		fmt.Fprintf(out, "  %-11s %s%s\n", level.Level, yesNo(level.Available), mark)

@@ -41,6 +41,7 @@ func (e *Explainer) Step(step *cases.Step) {
 		correct[i] = e.model.InDialect(correct[i])
 		fmt.Fprintln(e.out, "  > "+correct[i])
 	}
+	// A trace file may state replies of its own. Point out those that are not correct.
 	for i, inFile := range step.Replies {
 		inFile = strings.TrimRight(inFile, " ") // trailing spaces are invisible
 		if i >= len(correct) || inFile != correct[i] {
@@ -63,7 +64,8 @@ func Stage(out io.Writer, stage cases.Stage, stageCases []cases.Case) {
 	if len(stageCases) == 0 {
 		return
 	}
-	example := stageCases[max(0, slices.IndexFunc(stageCases, func(c cases.Case) bool { return c.Name == stage.ID+"/"+stage.Example }))]
+	index := slices.IndexFunc(stageCases, func(c cases.Case) bool { return c.Name == stage.ID+"/"+stage.Example })
+	example := stageCases[max(0, index)]
 	fmt.Fprintf(out, "\nAn example, the case %s (> marks what to print)\n", report.Visible(example.Name))
 	Trace(out, example.Trace)
 }

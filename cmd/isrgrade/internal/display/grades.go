@@ -45,7 +45,7 @@ func GradeChanges(out io.Writer, filling gradebook.Filling, book class.Gradebook
 // gradeAttention returns what the instructor should check before releasing grades. It combines the problems
 // found while grading the class with those found while filling the grade sheet.
 func gradeAttention(filling gradebook.Filling, book class.Gradebook) report.Attention {
-	index := report.Index{Roster: &grader.RosterGaps{}, OtherCases: book.OtherCases, Notices: book.Notices}
+	index := report.Index{Roster: &grader.RosterGaps{}, OtherCases: book.OtherCases, Notices: book.Notices} // the class as reports see it
 	if book.Roster != nil {
 		*index.Roster = *book.Roster
 	}
@@ -62,8 +62,8 @@ func gradeAttention(filling gradebook.Filling, book class.Gradebook) report.Atte
 		result.Late = cmp.Or(result.Late, filling.Late[result.ID])
 		index.Summaries = append(index.Summaries, report.Summarize(result))
 	}
-	sheet := report.SheetGaps{Unknown: filling.Unknown, Missing: filling.Missing, Matches: filling.Notes}
-	for _, row := range filling.Unsure {
+	sheet := report.SheetGaps{Unknown: filling.Unknown, Missing: filling.Missing, Matches: filling.Notes} // Unknown: no row; Missing: no submission
+	for _, row := range filling.Unsure {                                                                  // rows that were left unfilled
 		sheet.Unfilled = append(sheet.Unfilled, row.Student+": "+row.Why)
 	}
 	for _, student := range book.Ungraded {

@@ -37,7 +37,7 @@ func (p *BatchProgress) printRemoved(labels []string) {
 	fmt.Fprintf(p.out, "no longer in the folder, and so not in the reports: %s\n", report.Visible(strings.Join(labels, ", ")))
 }
 
-// printDamagedLines warns of stored results that could not be trusted.
+// printDamagedLines warns of damaged lines in the file that stores the results of earlier runs.
 func (p *BatchProgress) printDamagedLines(lines []class.DoubtedLine) {
 	for _, line := range lines {
 		fmt.Fprintln(p.out, report.Visible(line.String()))
@@ -63,7 +63,7 @@ func (p *BatchProgress) advance(result grader.Result) {
 		p.clear()
 		fmt.Fprintf(p.out, "the grader failed on %s: %s\n", report.Visible(result.ID), report.Visible(result.Error))
 	}
-	if result.Chosen != "" {
+	if result.Chosen != "" { // says which of several programs was graded
 		p.clear()
 		fmt.Fprintf(p.out, "note: %s: %s\n", report.Visible(result.ID), report.Visible(result.Chosen))
 	}
@@ -71,6 +71,7 @@ func (p *BatchProgress) advance(result grader.Result) {
 		_ = p.bar.Add(1) // failing to draw the bar is harmless
 		return
 	}
+	// Print a line each time another 1/maxProgressLines of the class is graded.
 	linesDue := func(done int) int { return done * maxProgressLines / p.toGrade }
 	if linesDue(p.done) > linesDue(p.done-1) {
 		fmt.Fprintf(p.out, "graded %d of %d\n", p.done, p.toGrade)

@@ -71,8 +71,8 @@ func ConfigFiles(ctx context.Context, cfg config.Config, notes io.Writer) ([]Fil
 	return append(slices.Concat(caseFiles, hiddenFiles, dialectFiles), plainFile(exportedConfig, text.Bytes())), nil
 }
 
-// traceFiles returns the files in the folder dir, if it is not "", as those of the folder exportDir.
-// dir may also be a single case file.
+// traceFiles reads the cases in dir, a folder or a single file, and names them as files of exportDir.
+// It returns nil if dir is "".
 func traceFiles(dir, exportDir string) ([]File, error) {
 	if dir == "" {
 		return nil, nil

@@ -56,6 +56,7 @@ func Site(ctx context.Context, notes io.Writer) ([]File, error) {
 	return files, nil
 }
 
+// playgroundProgram returns the WebAssembly that runs traces in the browser.
 func playgroundProgram(ctx context.Context, notes io.Writer) ([]byte, error) {
 	if _, err := exec.LookPath("go"); err == nil && !playground.Prebuilt {
 		fmt.Fprintln(notes, "building the playground with Go; the first time takes about a minute")

@@ -82,7 +82,7 @@ func (f File) SwapScore(result grader.Result) (last grader.Points, known bool) {
 		return 0, false
 	}
 	path, scores := string(f)+".scores", map[string]grader.Points{}
-	var stages string // the key of the score
+	var stages string // identifies the stages, since only scores for the same stages are comparable
 	for _, stage := range result.Stages {
 		stages += fmt.Sprintf("%s %d %s;", stage.ID, stage.Cases, stage.MaxScore)
 	}
@@ -90,8 +90,8 @@ func (f File) SwapScore(result grader.Result) (last grader.Points, known bool) {
 		clear(scores)
 	}
 	last, known = scores[stages]
-	if text, err := json.Marshal(map[string]grader.Points{stages: result.Score}); err == nil && result.Build == nil {
-		_ = osfile.WriteFile(path, text, 0o600) // as for Save
+	if text, err := json.Marshal(map[string]grader.Points{stages: result.Score}); err == nil && result.Build == nil { // Build is set if compiling failed
+		_ = osfile.WriteFile(path, text, 0o600) // at worst, the next check shows no comparison
 	}
 	return last, known
 }
@@ -101,9 +101,9 @@ func isOptional(name string) bool {
 	return strings.HasPrefix(name, config.ExamPart+"/") || strings.HasPrefix(name, config.RandomPart+"/")
 }
 
-// Skipped returns the cases that result did not run and that count as failed. A skipped case that
-// passed earlier counts only if some case that did run has regressed. Otherwise the earlier check merely
-// ran more cases.
+// Skipped returns the cases that result did not run and that are to be recorded as failed. It leaves out
+// those that passed earlier, since that check may merely have run more cases. But if a case that did run
+// has regressed, it returns them all.
 func Skipped(before map[string]bool, result grader.Result) []string {
 	regressed := func(c grader.CaseResult) bool { return before[c.Name] && c.Verdict != grader.Accepted }
 	if slices.ContainsFunc(result.Cases, regressed) {
@@ -120,7 +120,7 @@ const maxNamed = 3
 // as they do in the score. If the program does not compile, all cases that passed earlier are reported as
 // lost, but the history still records them as passed.
 func Changes(before map[string]bool, result grader.Result, notRun []string) string {
-	if result.Build != nil {
+	if result.Build != nil { // compiling failed
 		return describeBuildFailure(before)
 	}
 	gained := 0

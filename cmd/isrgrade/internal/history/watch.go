@@ -117,10 +117,10 @@ type fileVersion struct{ size, modified int64 }
 func (w *watchedFiles) versions() map[string]fileVersion {
 	found := map[string]fileVersion{}
 	for file := range w.files {
-		w.addVersions(found, filepath.Dir(file), false)
+		w.addVersions(found, filepath.Dir(file), false /* recursive */)
 	}
 	for _, folder := range w.folders {
-		w.addVersions(found, folder, true)
+		w.addVersions(found, folder, true /* recursive */)
 	}
 	return found
 }
@@ -137,7 +137,7 @@ func (w *watchedFiles) addVersions(found map[string]fileVersion, folder string, 
 			}
 		case recursive && !toolfolder.IsOptional(entry.Name()) && !toolfolder.OnDisk(folder).IsGenerated(entry.Name()):
 			// The folders that tools create, such as node_modules, are too large to poll.
-			w.addVersions(found, name, true)
+			w.addVersions(found, name, recursive)
 		}
 	}
 }

@@ -14,7 +14,7 @@ import (
 )
 
 // A course folder is the folder that a student gets from an online course such as "Build Kafka". It has a
-// manifest, the program, and the tests of each lesson.
+// manifest, the program, and the tests of each lesson. Course.IsOther reports a course other than that one.
 
 // CurrentCourse returns the course folder that contains the current directory. If there is none, the
 // error names the course folders directly below it.
@@ -55,8 +55,9 @@ func parseLesson(name string) (number, suffix string, ok bool) {
 	return match[1], match[2], true
 }
 
-// ResolveLesson returns the course folder if arg is not a file but names the lesson on replication, as in
-// "./run_tests.sh 10". It returns an error for another lesson, and any other arg unchanged.
+// ResolveLesson lets "isrgrade check 10" work like the course's "./run_tests.sh 10". If arg is not a file
+// but names the lesson on replication, it returns the course folder. For another lesson it returns an
+// error. Any other arg is returned unchanged.
 func ResolveLesson(arg string) (string, error) {
 	number, suffix, isLesson := parseLesson(arg)
 	if _, err := os.Lstat(arg); !isLesson || err == nil {

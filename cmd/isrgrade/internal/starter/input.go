@@ -21,9 +21,8 @@ func unsupported(format string, args ...any) error {
 	return &unsupportedError{fmt.Sprintf(format, args...)}
 }
 
-// inputSyntax describes how a starter parses a dialect: the
-// starter splits each line into words, identifies the kind of line by keywords, and takes the values from
-// fixed positions.
+// inputSyntax describes how a starter (a skeleton program for students) parses a dialect. It splits each
+// line into words, identifies the kind of line by keywords, and takes the values from fixed positions.
 type inputSyntax struct {
 	Delimiters            []string // characters that separate words as a space does
 	Header                []*lineKind
@@ -37,8 +36,8 @@ type lineKind struct {
 	Start    int            // position of the first value
 	List     bool           // whether the value is a list, whose length varies
 	Tail     int            // number of words after the list
-	Optional bool
-	Default  int64
+	Optional bool           // whether a trace may omit this header line
+	Default  int64          // its value if it is omitted
 
 	name        string
 	words       []string // the line's words, with valueMarker in place of each value
@@ -76,7 +75,7 @@ func delimiters(kinds []dialect.Line) ([]string, error) {
 	var all string
 	for _, kind := range kinds {
 		for i, value := range kind.Values {
-			before, after := kind.Literals[i], kind.Literals[i+1]
+			before, after := kind.Literals[i], kind.Literals[i+1] // the fixed text around the value
 			adjacent := before[max(0, len(before)-1):] + after[:min(1, len(after))]
 			if strings.ContainsFunc(adjacent, func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }) {
 				return nil, unsupported("a letter or digit touches {%s} in %s; put a space or punctuation between them", value.Name, kind.Name)
@@ -98,7 +97,7 @@ func newLineKind(t *dialect.Template, delimiters []string) *lineKind {
 	l := &lineKind{name: t.Name, words: strings.Fields(text), At: map[string]int{}}
 	for i, word := range l.words {
 		if word == valueMarker {
-			l.At[t.Values[len(l.At)].Name] = i
+			l.At[t.Values[len(l.At)].Name] = i // len(l.At) counts the values so far
 		}
 	}
 	l.Start, l.List = l.At[t.Values[0].Name], t.Values[0].Separator != ""
@@ -140,7 +139,7 @@ func (l *lineKind) distinguish(others []*lineKind) error {
 		switch i := l.firstDifference(other); {
 		case i >= 0:
 			l.keywords = append(l.keywords, i)
-		case len(other.words) > len(l.words), len(other.words) < len(l.words) && !other.List:
+		case len(other.words) > len(l.words), len(other.words) < len(l.words) && !other.List: // never as many words as l
 			l.checkLength = true
 		default:
 			return unsupported("no keyword distinguishes %s from %s; begin each with a word of its own", l.name, other.name)

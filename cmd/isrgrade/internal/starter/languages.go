@@ -8,7 +8,7 @@ import (
 // language describes the syntax of a programming language, as far as is needed to generate the code with
 // which a starter reads commands and prints replies.
 type language struct {
-	passages []passage // the passages of the starter to replace, each as {template, first text, last text}
+	passages []passage // the parts of the starter's source to replace, each as {name of the template, first text, last text}
 
 	escape     func(string) string // escapes text for use inside a string literal
 	lengthTest string              // Sprintf format of the test for the number of words
@@ -22,7 +22,7 @@ type language struct {
 	// that text, as in "%", "%%".
 	formatEscapes []string
 	lineEnd       string           // ends a format string; empty if the print function adds a newline
-	fields        map[string]field // by the name of the value in the dialect
+	fields        map[string]field // keyed by the name of a value of the reply, such as "hw"
 }
 
 // field describes how to print one value of the reply. The verb is the value's placeholder in the format
@@ -67,7 +67,7 @@ func escapeC(text string) string {
 	return text
 }
 
-// writesPassage returns the passage of a starter that holds the two words for refused and accepted writes.
+// writesPassage returns the passage of a starter that holds the words printed for refused and accepted writes.
 func writesPassage() passage { return passage{"writes", "NOT_ENOUGH_REPLICAS", `"OK"`} }
 
 func python() language {

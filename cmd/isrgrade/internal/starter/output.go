@@ -18,17 +18,18 @@ type outputSyntax struct {
 	Accepted, Refused   string // the words that say whether writes are accepted
 }
 
-// newOutputSyntax translates a dialect's template of the reply, in which literals and values alternate.
+// newOutputSyntax translates the template of the reply in a dialect (a format of input and output). In
+// the template, fixed texts (Literals) and values alternate.
 func (lang language) newOutputSyntax(reply *dialect.Template) outputSyntax {
 	index := func(name string) int {
 		return slices.IndexFunc(reply.Values, func(v dialect.Value) bool { return v.Name == name })
 	}
-	isr, words := index("isr"), reply.Values[index("writes")].Words
+	isrAt, words := index("isr"), reply.Values[index("writes")].Words // words maps the handout's words to the dialect's
 	return outputSyntax{
 		Reply:     lang.printArguments(reply.Literals, reply.Values, lang.lineEnd),
-		BeforeISR: lang.printArguments(reply.Literals[:isr+1], reply.Values[:isr], ""),
-		AfterISR:  lang.printArguments(reply.Literals[isr+1:], reply.Values[isr+1:], lang.lineEnd),
-		Separator: reply.Values[isr].Separator,
+		BeforeISR: lang.printArguments(reply.Literals[:isrAt+1], reply.Values[:isrAt], ""),
+		AfterISR:  lang.printArguments(reply.Literals[isrAt+1:], reply.Values[isrAt+1:], lang.lineEnd),
+		Separator: reply.Values[isrAt].Separator,
 		Accepted:  words["OK"],
 		Refused:   words["NOT_ENOUGH_REPLICAS"],
 	}

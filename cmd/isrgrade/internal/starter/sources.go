@@ -14,7 +14,7 @@ import (
 	"isrgrade/internal/dialect"
 )
 
-// Source locates the starter of one language in a track's folder.
+// Source locates the starter (the skeleton program for students) of one language in a track's folder.
 type Source struct {
 	Names []string // names of the language; the first is shown in lists
 	file  string   // glob pattern that matches the starter's file

@@ -44,7 +44,7 @@ func adapt(name, text string, d *dialect.Dialect) (newName, newText string, err 
 	}
 	// Rename before inserting the generated code, so that the renaming cannot alter the dialect's
 	// keywords.
-	if d.File() == "" && d.Name() == dialect.Course {
+	if d.File() == "" && d.Name() == dialect.Course { // the built-in dialect of the course "Build Kafka"
 		name, text = asEntryPoint(name, text)
 	}
 	text = strings.Replace(text, "one line per STATUS", "one line per "+in.Status.title(), 1)
