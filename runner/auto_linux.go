@@ -21,7 +21,7 @@ func (r *autoRunner) Run(ctx context.Context, spec Spec, input []byte, limits Li
 	if r.chosen != nil {
 		return r.chosen.Run(ctx, spec, input, limits)
 	}
-	strongest := &confinedRunner{options: r.options, confinement: confinementAt(Levels()[0], "")}
+	strongest := &confinedRunner{options: r.options, confinement: confinementAt(LevelFull, "")}
 	o, err := strongest.Run(ctx, spec, input, limits)
 	if err == nil {
 		r.chosen = strongest

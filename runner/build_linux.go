@@ -7,6 +7,9 @@ import (
 	"isrgrade/runner/internal/diskusage"
 )
 
+// This file limits what a compiler writes to disk. It runs in the supervisor, the process that watches a
+// confined program.
+
 // maxBuildEntries limits the number of files and folders that a build may create. For comparison, a
 // compiler's cache of its standard library has a few thousand files.
 const maxBuildEntries = 1 << 18
@@ -40,39 +43,39 @@ func (b buildFolders) contains(path string) bool {
 	return false
 }
 
-// exceed reports whether the folders have grown by more than the limits allow.
-func (b buildFolders) exceed(now diskusage.Usage, limits Limits) bool {
+// grewTooMuch reports whether the folders have grown by more than the limits allow.
+func (b buildFolders) grewTooMuch(now diskusage.Usage, limits Limits) bool {
 	return now.Bytes-b.before.Bytes > limits.Scratch || now.Entries-b.before.Entries > maxBuildEntries
 }
 
-func (s *supervisor) measureBuildBefore() (err error) {
+func (s *supervisor) recordBuildUsage() (err error) {
 	if len(s.buildFolders.paths) > 0 {
-		s.buildFolders.before, err = s.monitor.usage(math.MaxInt, s.buildFolders.paths...)
+		s.buildFolders.before, err = s.monitor.diskUsage(math.MaxInt, s.buildFolders.paths...)
 	}
 	return err
 }
 
-// checkBuild returns ScratchLimit if the build has written too much, and otherwise Exited. The argument
-// is the size of the deleted files that are still open.
+// checkBuild returns ScratchLimit if the build has written more than Limits.Scratch allows. The argument is
+// the size of the deleted files that are still open.
 func (s *supervisor) checkBuild(unlinked int64) (Ending, error) {
 	if len(s.buildFolders.paths) == 0 {
-		return Exited, nil
+		return withinLimits, nil
 	}
-	now, err := s.monitor.usage(s.buildFolders.before.Entries+maxBuildEntries, s.buildFolders.paths...)
+	now, err := s.monitor.diskUsage(s.buildFolders.before.Entries+maxBuildEntries, s.buildFolders.paths...)
 	now.Bytes += unlinked
-	if err == nil && s.buildFolders.exceed(now, s.config.Limits) {
+	if err == nil && s.buildFolders.grewTooMuch(now, s.config.Limits) {
 		return ScratchLimit, nil
 	}
-	return Exited, err
+	return withinLimits, err
 }
 
 // checkBuildAtEnd checks the size of the build folders once more after the run, because files written
 // since the last periodic check would otherwise stay on disk uncounted.
 func (s *supervisor) checkBuildAtEnd(r *runReport) error {
-	if r.Stopped != Exited {
+	if r.Stopped != withinLimits {
 		return nil
 	}
-	ending, err := s.checkBuild(0)
+	ending, err := s.checkBuild(0) // no process is left to hold a deleted file open
 	r.Stopped = ending
 	return err
 }

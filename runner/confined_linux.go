@@ -49,7 +49,7 @@ func (r *confinedRunner) Run(ctx context.Context, spec Spec, input []byte, limit
 	if err != nil {
 		return Outcome{}, err
 	}
-	if r.sandbox.spent {
+	if r.sandbox.mustClose {
 		if err := r.Close(); err != nil {
 			return Outcome{}, err
 		}
@@ -92,7 +92,8 @@ func (s *sandbox) canRun(spec Spec, limits Limits) bool {
 	return err == nil && slices.EqualFunc(s.pathInfos, now, os.SameFile)
 }
 
-// withoutTimes clears the time limits, which are sent with each run.
+// withoutTimes clears the limits that only decide when a run is stopped for its time: the two timeouts, the
+// shorter timeout of a first attempt (Patience), and the expected number of lines.
 func (l Limits) withoutTimes() Limits {
 	l.CPU, l.Wall, l.Patience, l.Lines = 0, 0, 0, 0
 	return l
@@ -105,6 +106,7 @@ func resolvePaths(spec Spec) Spec {
 	return spec
 }
 
+// withTargets returns the paths and the targets of those that are symbolic links, sorted.
 func withTargets(paths []string) []string {
 	var all []string
 	for _, path := range paths {

@@ -8,11 +8,12 @@ import (
 	"isrgrade/runner/internal/processtree"
 )
 
-// delayTracker sums the time that a program waited for a CPU.
+// delayTracker sums the time that a program waited for a CPU. The supervisor, the process that watches the
+// program, needs it to tell a busy machine from a blocked program.
 type delayTracker struct {
-	before map[int]time.Duration // the total delay of each thread at the last measurement
-	sum    time.Duration
-	next   time.Time // when to measure next
+	lastDelays      map[int]time.Duration // the total delay of each thread at the last measurement
+	sum             time.Duration
+	nextMeasurement time.Time
 }
 
 // Scheduling delays, the times spent waiting for a CPU, are first measured after a second, since most
@@ -27,23 +28,23 @@ const (
 func (w *delayTracker) add(now map[int]time.Duration) {
 	var longest time.Duration
 	for thread, delay := range now {
-		longest = max(longest, delay-w.before[thread])
+		longest = max(longest, delay-w.lastDelays[thread])
 	}
-	w.before, w.sum = now, w.sum+longest
+	w.lastDelays, w.sum = now, w.sum+longest
 }
 
 // pollDelays measures the scheduling delays of the given processes, if it is time to.
 func (s *supervisor) pollDelays(p *program, pids []int) error {
 	now := time.Now()
-	if now.Before(p.started.Add(firstDelaysAfter)) || now.Before(p.delays.next) {
+	if now.Before(p.started.Add(firstDelaysAfter)) || now.Before(p.delays.nextMeasurement) {
 		return nil
 	}
-	p.delays.next = now.Add(nextDelaysAfter)
+	p.delays.nextMeasurement = now.Add(nextDelaysAfter)
 	return s.addDelays(p, pids)
 }
 
 func (s *supervisor) addDelays(p *program, pids []int) error {
-	return s.monitor.do(func() error {
+	return s.monitor.runUnrestricted(func() error {
 		p.delays.add(processtree.Delays(pids))
 		return nil
 	})
@@ -52,18 +53,18 @@ func (s *supervisor) addDelays(p *program, pids []int) error {
 // stopAtWallLimit marks the run as timed out, and records how long it waited for a CPU.
 func (s *supervisor) stopAtWallLimit(p *program) error {
 	p.report.Stopped = WallLimit
-	alive, err := s.monitor.processes()
+	usage, err := s.monitor.processUsage()
 	if err != nil {
 		return err
 	}
-	err = s.addDelays(p, alive.PIDs)
+	err = s.addDelays(p, usage.PIDs)
 	p.report.Waited = p.delays.sum
 	return err
 }
 
-// lingers reports whether the program has printed its lines and does not exit. The time that it waited for
-// a CPU does not count, so that a busy machine does not fail it.
-func (p *program) lingers(limits Limits, size int64) bool {
+// hangsAfterOutput reports whether the program has printed the expected number of lines (Limits.Lines) but
+// does not exit. The time that it waited for a CPU does not count, so that a busy machine does not fail it.
+func (p *program) hangsAfterOutput(limits Limits, stdoutSize int64) bool {
 	read := func(output []byte, offset int64) (int, error) { return unix.Pread(p.stdout, output, offset) }
-	return p.lingering.tooLong(limits, time.Since(p.started)-p.delays.sum, size, read)
+	return p.lingering.hasLingeredTooLong(limits, time.Since(p.started)-p.delays.sum, stdoutSize, read)
 }

@@ -23,6 +23,9 @@ const (
 	ScratchLimit               // Limits.Scratch was used up
 )
 
+// withinLimits is the result of a check that finds no limit exceeded. The program may still be running.
+const withinLimits = Exited
+
 var endingNames = [...]string{
 	Exited: "exited", Signaled: "signaled", WallLimit: "wall limit", CPULimit: "CPU limit",
 	MemoryLimit: "memory limit", OutputLimit: "output limit", ProcessLimit: "process limit",
@@ -39,7 +42,7 @@ func (e Ending) String() string {
 
 // runReport holds the measurements of one run.
 type runReport struct {
-	Stopped Ending     // the limit for which the run was stopped; Exited when it was not
+	Stopped Ending     // the limit for which the run was stopped, or withinLimits
 	Status  waitStatus // the exit status of the program's main process
 	Wall    time.Duration
 	CPU     time.Duration
@@ -57,12 +60,14 @@ func (o outputSizes) longest() int64 { return max(o.stdout, o.stderr) }
 // periodic check.
 func classifyEnding(r runReport, written outputSizes, limits Limits) Ending {
 	switch {
-	case r.Stopped != Exited:
+	case r.Stopped != withinLimits:
 		return r.Stopped
 	case written.longest() > limits.Stdout:
 		return OutputLimit
 	case r.PeakRSS > limits.Memory:
 		return MemoryLimit
+	// The kernel's CPU accounting may differ from r.CPU, so SIGXCPU counts too. After little CPU time, that
+	// signal cannot have come from the limit.
 	case r.CPU > limits.CPU, killedBy(r.Status, sigXCPU) && r.CPU > limits.CPU/2:
 		return CPULimit
 	case r.Wall > limits.Wall:
@@ -88,6 +93,7 @@ func newOutcome(r runReport, out outputs, limits Limits) (Outcome, error) {
 	o := Outcome{
 		Ending: classifyEnding(r, written, limits), Wall: r.Wall, CPU: r.CPU, Waited: r.Waited, PeakRSS: r.PeakRSS,
 		StdoutBytes: written.stdout, StderrBytes: written.stderr,
+		// A run is stopped before its time is up only if it hung after printing its expected lines.
 		Lingered: limits.Lines > 0 && r.Stopped == WallLimit && r.Wall < limits.Wall,
 	}
 	switch o.Ending {

@@ -10,8 +10,8 @@ import (
 
 const systemPath = "/usr/local/bin:/usr/bin:/bin"
 
-// environment returns a program's whole environment; nothing is inherited from the grader.
-// Spec.Env overrides variables of the same name.
+// environment returns a program's whole environment; nothing is inherited from the grader. The argument
+// scratch is the program's temporary folder. Spec.Env overrides variables of the same name.
 func environment(spec Spec, scratch string) []string {
 	env := []string{
 		"PATH=" + searchPath(filepath.Dir(spec.Argv[0])),

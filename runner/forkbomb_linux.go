@@ -50,9 +50,9 @@ func parseTasks(line []byte) (int, error) {
 // pauseIfForking pauses the program if the number of tasks on the machine has grown by more than
 // maxNewTasks.
 func (s *supervisor) pauseIfForking(p *program) error {
-	tasks, err := s.tasks.count()
-	p.growing = false
-	if err != nil || tasks-p.tasksBefore <= maxNewTasks || p.reaped {
+	tasks, err := s.taskCounter.count()
+	p.justResumed = false
+	if err != nil || tasks-p.tasksBefore <= maxNewTasks || p.reaped { // reaped: its main process has exited
 		return err
 	}
 	p.paused = true
@@ -62,11 +62,11 @@ func (s *supervisor) pauseIfForking(p *program) error {
 
 // resume continues a paused program that was found to be within its limits.
 func (s *supervisor) resume(p *program) error {
-	tasks, err := s.tasks.count()
+	tasks, err := s.taskCounter.count()
 	if err != nil {
 		return err
 	}
-	p.paused, p.growing, p.tasksBefore = false, true, tasks
+	p.paused, p.justResumed, p.tasksBefore = false, true, tasks
 	s.signalAll(p, unix.SIGCONT)
 	return nil
 }
@@ -79,11 +79,11 @@ const maxNice = 19 // the lowest priority
 // lowerPriority lowers the priority of a program with many processes, so that the kernel schedules the
 // supervisor ahead of them.
 func (s *supervisor) lowerPriority(p *program, processes int) error {
-	if processes <= fewProcesses || p.slowed || p.reaped {
+	if processes <= fewProcesses || p.priorityLowered || p.reaped {
 		return nil
 	}
-	p.slowed = true
-	return s.monitor.do(func() error {
+	p.priorityLowered = true
+	return s.monitor.runUnrestricted(func() error {
 		_ = unix.Setpriority(unix.PRIO_PGRP, p.pid, maxNice) // fails with ESRCH if the group no longer exists
 		return nil
 	})

@@ -66,9 +66,9 @@ func TestTheFileLimitIsGivenInTheUnitOfTheShell(t *testing.T) {
 func TestGroupWatchFailsIfPsKeepsFailing(t *testing.T) {
 	for _, ps := range []string{"/bin/false", "/bin/true", "/no/ps"} {
 		w := newGroupWatch(1)
-		w.ps = ps
+		w.psPath = ps
 		for call := 1; call <= maxPSFailures; call++ {
-			w.sampled = time.Time{}
+			w.lastSample = time.Time{}
 			if _, err := w.overLimit(t.Context(), DefaultLimits()); (err != nil) != (call == maxPSFailures) {
 				t.Errorf("%s, call %d: %v", ps, call, err)
 			}

@@ -24,36 +24,36 @@ const maxPSFailures = 5
 // ignore. Calling ps needs neither cgo nor private system calls, and also works on Linux, where it can
 // be tested.
 type groupWatch struct {
-	ps       string
-	leader   int
-	failures int
-	sampled  time.Time
-	cpu      map[string]time.Duration // by process ID, including processes that have ended
-	peakRSS  int64
+	psPath     string
+	leader     int // the pid of the group's leader
+	failures   int // calls of ps in a row that listed no process
+	lastSample time.Time
+	cpu        map[string]time.Duration // by process ID, including processes that have ended
+	peakRSS    int64
 }
 
 func newGroupWatch(leader int) *groupWatch {
-	return &groupWatch{ps: "/bin/ps", leader: leader, sampled: time.Now(), cpu: map[string]time.Duration{}}
+	return &groupWatch{psPath: "/bin/ps", leader: leader, lastSample: time.Now(), cpu: map[string]time.Duration{}}
 }
 
-// overLimit returns the limit that the group has exceeded, or Exited. It returns an error if ps keeps
+// overLimit returns the limit that the group has exceeded, or withinLimits. It returns an error if ps keeps
 // failing, because the limits are then not in force.
 func (w *groupWatch) overLimit(ctx context.Context, limits Limits) (Ending, error) {
-	if time.Since(w.sampled) < sampleInterval {
-		return Exited, nil
+	if time.Since(w.lastSample) < sampleInterval {
+		return withinLimits, nil
 	}
 	// -g selects a process group on macOS and a session on Linux. The program leads both.
-	ps := exec.CommandContext(ctx, w.ps, "-g", strconv.Itoa(w.leader), "-o", "pid=", "-o", "rss=", "-o", "time=")
+	ps := exec.CommandContext(ctx, w.psPath, "-g", strconv.Itoa(w.leader), "-o", "pid=", "-o", "rss=", "-o", "time=")
 	ps.Env = []string{"LC_ALL=C"}
 	table, err := ps.Output()
-	w.sampled = time.Now()
+	w.lastSample = time.Now()
 	processes := w.add(string(table))
 	if w.failures++; processes > 0 {
 		w.failures = 0
 	}
 	switch {
 	case w.failures >= maxPSFailures:
-		return Exited, fmt.Errorf("the limits cannot be enforced, because ps keeps failing: %v", cmp.Or(err, errors.New("it lists no process")))
+		return withinLimits, fmt.Errorf("the limits cannot be enforced, because ps keeps failing: %v", cmp.Or(err, errors.New("it lists no process")))
 	case processes > limits.Processes:
 		return ProcessLimit, nil
 	case w.peakRSS > limits.Memory:
@@ -61,7 +61,7 @@ func (w *groupWatch) overLimit(ctx context.Context, limits Limits) (Ending, erro
 	case w.totalCPU() > limits.CPU:
 		return CPULimit, nil
 	}
-	return Exited, nil
+	return withinLimits, nil
 }
 
 // add records the output of ps and returns the number of processes in it.

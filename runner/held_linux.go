@@ -17,16 +17,20 @@ import (
 func (s *supervisor) heldResources(pids []int) (processtree.Held, error) {
 	folders := s.foldersOnDisk()
 	var held processtree.Held
-	err := s.monitor.do(func() error {
+	err := s.monitor.runUnrestricted(func() error {
 		held = processtree.HeldBy(pids, devicesOf(folders))
-		if len(s.buildFolders.paths) > 0 || len(folders) > 0 && !s.snapshot.IsUnchanged() {
-			held.Unlinked += int64(held.MappedOnly(pids, folders)) * s.config.Limits.fileSize()
+		// Reading the memory maps is slow, so it is skipped if the program cannot have created a file on
+		// disk.
+		if len(s.buildFolders.paths) > 0 || len(folders) > 0 && !s.scratchSnapshot.IsUnchanged() {
+			held.UnlinkedBytes += int64(held.CountMappedOnly(pids, folders)) * s.config.Limits.fileSize()
 		}
 		return nil
 	})
 	return held, err
 }
 
+// foldersOnDisk returns the folders on disk that the program may write to. Its temporary working folder
+// (Scratch) is one of them, except at LevelFull, the strongest confinement, where that is a tmpfs.
 func (s *supervisor) foldersOnDisk() []string {
 	if s.config.Level == LevelFull {
 		return s.buildFolders.paths
@@ -47,9 +51,9 @@ func devicesOf(folders []string) map[uint64]bool {
 	return devices
 }
 
-// memoryFiles returns the bytes in the program's tmpfs folders, which no process's resident
+// tmpfsBytes returns the bytes in the program's tmpfs folders, which no process's resident
 // size includes.
-func (s *supervisor) memoryFiles() (int64, error) {
+func (s *supervisor) tmpfsBytes() (int64, error) {
 	if s.config.Level != LevelFull {
 		return 0, nil
 	}

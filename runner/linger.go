@@ -5,8 +5,9 @@ import (
 	"time"
 )
 
-// lingerFor returns how long a program may go on after it has printed Limits.Lines lines. It grows with the
-// CPU limit, so that a user who allows a program more time is also more patient here.
+// lingerFor returns how long a program may go on after it has printed the expected number of lines,
+// Limits.Lines. It grows with the CPU limit, so that a user who allows a program more time is also more
+// patient here.
 func lingerFor(cpu time.Duration) time.Duration { return max(2*cpu/5, time.Second) }
 
 // lingerDetector detects a program that has printed all its lines, but does not exit.
@@ -16,9 +17,9 @@ type lingerDetector struct {
 	counted bool          // the lines of that output were counted
 }
 
-// tooLong reports whether the run should be stopped. The argument now is the time since its start, size
+// hasLingeredTooLong reports whether the run should be stopped. The argument now is the time since its start, size
 // is the size of its standard output, and read reads that output like [io.ReaderAt].
-func (l *lingerDetector) tooLong(limits Limits, now time.Duration, size int64, read func([]byte, int64) (int, error)) bool {
+func (l *lingerDetector) hasLingeredTooLong(limits Limits, now time.Duration, size int64, read func([]byte, int64) (int, error)) bool {
 	if size != l.size {
 		*l = lingerDetector{size: size, since: now}
 	}

@@ -38,15 +38,15 @@ func (m *monitor) work(ended <-chan error) error {
 	}
 }
 
-// do runs a task on the monitor's thread and waits for it.
-func (m *monitor) do(task func() error) error {
+// runUnrestricted runs a task on the monitor's thread and waits for it.
+func (m *monitor) runUnrestricted(task func() error) error {
 	done := make(chan error)
 	m.tasks <- func() { done <- task() }
 	return <-done
 }
 
-func (m *monitor) processes() (figures processtree.Usage, err error) {
-	err = m.do(func() error {
+func (m *monitor) processUsage() (figures processtree.Usage, err error) {
+	err = m.runUnrestricted(func() error {
 		figures, err = m.measure(os.Getpid())
 		return err
 	})
@@ -54,16 +54,16 @@ func (m *monitor) processes() (figures processtree.Usage, err error) {
 }
 
 func (m *monitor) killAll() error {
-	return m.do(func() error {
+	return m.runUnrestricted(func() error {
 		_, err := processtree.KillAll(os.Getpid())
 		return err
 	})
 }
 
-// usage returns the total disk usage of folders. It stops measuring a folder once it has seen more
+// diskUsage returns the total disk usage of folders. It stops measuring a folder once it has seen more
 // than maxEntries entries there.
-func (m *monitor) usage(maxEntries int, folders ...string) (sum diskusage.Usage, err error) {
-	err = m.do(func() error {
+func (m *monitor) diskUsage(maxEntries int, folders ...string) (sum diskusage.Usage, err error) {
+	err = m.runUnrestricted(func() error {
 		for _, folder := range folders {
 			used, err := diskusage.Measure(folder, maxEntries)
 			if err != nil {

@@ -19,8 +19,8 @@ func openLevel(ctx context.Context, options Options) (Runner, error) {
 	return &autoRunner{options: options, openCtx: context.WithoutCancel(ctx)}, nil
 }
 
-// openStrongest returns a Runner for the strongest level that works. The errors from the stronger
-// levels that failed become Confinement.Why.
+// openStrongest returns a Runner for the strongest level of confinement that works. The errors from the
+// stronger levels become Confinement.Why, the reason why no higher level is used.
 func openStrongest(ctx context.Context, options Options) (Runner, error) {
 	why := ""
 	for _, level := range Levels() {
@@ -64,6 +64,7 @@ func tryLevel(ctx context.Context, options Options, level Level) error {
 		return &LandlockError{Have: abi, Want: restrict.MinimumABI}
 	}
 	r := &confinedRunner{options: options, confinement: Confinement{Level: level}}
+	// An unusual exit code shows that the shell really ran.
 	o, err := r.Run(ctx, Spec{Argv: []string{"/bin/sh", "-c", "exit 7"}}, nil, Limits{})
 	err = errors.Join(err, r.Close())
 	if err == nil && (o.Ending != Exited || o.ExitCode != 7) {

@@ -21,8 +21,9 @@ func openPIDCounter() pidCounter {
 	return pidCounter{file}
 }
 
-// reset writes the argument pid to ns_last_pid. The caller passes the pid of the main process of the
-// program that has just ended, so that the pids of that program's children are assigned again.
+// reset writes the argument pid to ns_last_pid, on the unrestricted thread of m. The caller passes the pid
+// of the main process of the program that has just ended, so that the pids of that program's children are
+// assigned again.
 func (n pidCounter) reset(pid int, m *monitor) error {
 	if n.file == nil {
 		return nil
@@ -36,7 +37,7 @@ func (n pidCounter) reset(pid int, m *monitor) error {
 	if newest == pid {
 		return nil
 	}
-	return m.do(func() error {
+	return m.runUnrestricted(func() error {
 		if _, err := n.file.WriteAt([]byte(strconv.Itoa(pid)), 0); err != nil {
 			return fmt.Errorf("set the number of the newest process: %w", err)
 		}

@@ -57,7 +57,7 @@ func (p *plainRunner) Run(ctx context.Context, spec Spec, input []byte, limits L
 }
 
 // waitForEnd waits until a program exits or exceeds a limit. It checks the time and the output itself, and
-// calls check for the other limits. Both return Exited if no limit is exceeded.
+// calls check for the other limits. Both return withinLimits if no limit is exceeded.
 func waitForEnd(ctx context.Context, exited <-chan error, out outputs, limits Limits, check func() (Ending, error)) (Ending, error) {
 	started, lingering := time.Now(), lingerDetector{}
 	wall := time.NewTimer(limits.Wall)
@@ -67,7 +67,7 @@ func waitForEnd(ctx context.Context, exited <-chan error, out outputs, limits Li
 	for {
 		select {
 		case <-exited:
-			return Exited, nil
+			return withinLimits, nil
 		case <-ctx.Done():
 			return WallLimit, fmt.Errorf("run abandoned: %w", context.Cause(ctx))
 		case <-wall.C:
@@ -77,10 +77,11 @@ func waitForEnd(ctx context.Context, exited <-chan error, out outputs, limits Li
 			if err != nil || written.longest() > limits.Stdout {
 				return OutputLimit, err
 			}
-			if lingering.tooLong(limits, time.Since(started), written.stdout, out.stdout.ReadAt) {
+			// The program has printed its expected lines, but does not exit.
+			if lingering.hasLingeredTooLong(limits, time.Since(started), written.stdout, out.stdout.ReadAt) {
 				return WallLimit, nil
 			}
-			if stopped, err := check(); stopped != Exited || err != nil {
+			if stopped, err := check(); stopped != withinLimits || err != nil {
 				return stopped, err
 			}
 		}

@@ -12,7 +12,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// supervise starts the program, waits for its end, and kills what is left of
+// supervise starts the program in the temporary folder scratch, waits for its end, and kills what is left of
 // its process group.
 func (p *plainRunner) supervise(ctx context.Context, spec Spec, scratch string, files stdio, limits Limits) (runReport, error) {
 	argv, limited := spec.Argv, p.confinement.Level == LevelLimits
@@ -33,12 +33,12 @@ func (p *plainRunner) supervise(ctx context.Context, spec Spec, scratch string, 
 	group := newGroupWatch(cmd.Process.Pid)
 	stopped, err := waitForEnd(ctx, exited, files.outputs, limits, func() (Ending, error) {
 		if !limited {
-			return Exited, nil
+			return withinLimits, nil
 		}
 		return group.overLimit(ctx, limits)
 	})
 	killGroup(cmd.Process.Pid)
-	if stopped != Exited || err != nil {
+	if stopped != withinLimits || err != nil {
 		<-exited
 	}
 	r := runReport{Stopped: stopped, Wall: time.Since(started)}

@@ -14,7 +14,8 @@ import (
 	"isrgrade/runner/internal/jobobject"
 )
 
-// supervise runs the program in a Job Object, and afterwards kills any of its processes that remain.
+// supervise runs the program in a Job Object, by default in the temporary folder scratch, and afterwards
+// kills any of its processes that remain.
 func (p *plainRunner) supervise(ctx context.Context, spec Spec, scratch string, files stdio, limits Limits) (runReport, error) {
 	limited := p.confinement.Level == LevelLimits
 	maxProcesses := 0
@@ -51,7 +52,7 @@ func watchJob(ctx context.Context, j jobobject.Job, cmd *exec.Cmd, out outputs, 
 	go func() { exited <- cmd.Wait() }()
 	r.Stopped, err = waitForEnd(ctx, exited, out, limits, func() (Ending, error) {
 		if !limited {
-			return Exited, nil
+			return withinLimits, nil
 		}
 		return jobOverLimit(j, &r, limits)
 	})
@@ -59,7 +60,7 @@ func watchJob(ctx context.Context, j jobobject.Job, cmd *exec.Cmd, out outputs, 
 	if killErr := j.Kill(); killErr != nil {
 		return r, errors.Join(err, fmt.Errorf("end the program's processes: %w", killErr))
 	}
-	if r.Stopped != Exited || err != nil {
+	if r.Stopped != withinLimits || err != nil {
 		<-exited
 	}
 	used, usageErr := j.Accounting()
@@ -67,11 +68,11 @@ func watchJob(ctx context.Context, j jobobject.Job, cmd *exec.Cmd, out outputs, 
 	return r, errors.Join(err, usageErr)
 }
 
-// jobOverLimit returns the limit that the job has exceeded, or Exited. It records the peak of memory in r.
+// jobOverLimit returns the limit that the job has exceeded, or withinLimits. It records the peak of memory in r.
 func jobOverLimit(j jobobject.Job, r *runReport, limits Limits) (Ending, error) {
 	used, err := j.Accounting()
 	if err != nil {
-		return Exited, err
+		return withinLimits, err
 	}
 	if int(used.ActiveProcesses) > limits.Processes {
 		return ProcessLimit, nil
@@ -84,5 +85,5 @@ func jobOverLimit(j jobobject.Job, r *runReport, limits Limits) (Ending, error) 
 	case used.CPU() > limits.CPU:
 		return CPULimit, nil
 	}
-	return Exited, err
+	return withinLimits, err
 }

@@ -41,9 +41,9 @@ type sandboxConfig struct {
 	// Base is an existing folder on which the sandbox's root directory is mounted while it is being
 	// built. It is used only at LevelFull.
 	Base string
-	// Cleared is the parent folder of Scratch. The supervisor creates it at startup and removes it on
+	// ScratchParent is the parent folder of Scratch. The supervisor creates it at startup and removes it on
 	// exit. At LevelFull the field is empty, because Scratch is then not on disk.
-	Cleared string
+	ScratchParent string `json:"Cleared"`
 }
 
 // reply is a supervisor's answer. At most one of Fault and StartErrno is set.
@@ -51,15 +51,15 @@ type reply struct {
 	Report     runReport
 	Fault      string        // the error message if the sandbox itself failed
 	StartErrno syscall.Errno // the reason if the command could not be started
-	// Verdict marks a preliminary reply: the program has exceeded a limit and is being killed.
-	// If the supervisor dies before the final reply, this Report is used.
-	Verdict bool
+	// Preliminary is set if the program has exceeded a limit and is still being killed. If the supervisor
+	// dies before the final reply, this Report is used.
+	Preliminary bool `json:"Verdict"`
 	// Group is the ID of the program's process group. It is set only in a preliminary reply, and only
 	// at levels below LevelFull.
 	Group int
-	// Spent is set if the program changed its temporary folders. The supervisor must then not be
+	// ScratchChanged is set if the program changed its temporary folders. The supervisor must then not be
 	// reused, because the next run would see the changes.
-	Spent bool
+	ScratchChanged bool `json:"Spent"`
 }
 
 const replySize = 16 * kibibyte
@@ -95,7 +95,7 @@ var errSupervisorGone = errors.New("the sandbox supervisor has ended")
 // not the kernel, enforces them.
 type timeLimits struct {
 	CPU, Wall time.Duration
-	Lines     int
+	Lines     int // the expected lines of output, after which a program must exit soon
 }
 
 const timeLimitsSize = 3 * 8 // bytes, encoded

@@ -70,12 +70,14 @@ func (r *retryRunner) Run(ctx context.Context, spec Spec, input []byte, limits L
 	runWith := func(limits Limits) func() (Outcome, error) {
 		return func() (Outcome, error) { return runLogged(ctx, r.Runner, spec, input, limits) }
 	}
+	// The first attempt has a shorter wall-clock limit if Limits.Patience is set.
 	first, err := r.gate.runShared(runWith(limits.firstAttempt()))
 	if isTransient(err) {
 		return r.classify(spec)(r.retryStart(ctx, runWith(limits)))
 	}
 	conclusive := func() bool { return first.timedOutIdle() && !first.wasDelayed() && r.gate.knownToBlock(spec) }
-	// A timeout stands if the program is known to block, or if it computed for the full wall-clock limit.
+	// A timeout stands if the program hung after printing its output (Lingered), if it is known to block, or
+	// if it computed for the full wall-clock limit.
 	if err != nil || first.Ending != WallLimit || first.Lingered || conclusive() || !first.timedOutIdle() && limits.Patience == 0 {
 		return first, err
 	}

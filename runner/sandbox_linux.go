@@ -26,18 +26,20 @@ const (
 	sandboxScratch = "/isrgrade-scratch"
 )
 
-// sandbox is the grader's handle on one supervisor, the child process that confines and runs programs.
+// sandbox is the grader's handle on one supervisor, the child process that confines and runs programs. At
+// LevelFull, the strongest confinement, it has its own mount namespace and writes nothing to disk but a
+// compiler's output.
 type sandbox struct {
-	requested Spec // the caller's Spec, before links were resolved
-	config    sandboxConfig
-	folder    string        // the parent of the scratch folder on disk; empty at LevelFull
-	pathInfos []os.FileInfo // the files behind the Spec's paths when the sandbox started
-	process   *supervisorProcess
-	conn      *net.UnixConn
-	spent     bool // the supervisor must not run anything more
-	// group is the ID of the program's process group if the supervisor failed before it
+	requested     Spec // the caller's Spec, before links were resolved
+	config        sandboxConfig
+	scratchParent string        // the parent of the scratch folder on disk; empty at LevelFull
+	pathInfos     []os.FileInfo // the files behind the Spec's paths when the sandbox started
+	process       *supervisorProcess
+	conn          *net.UnixConn
+	mustClose     bool // the supervisor must not run anything more
+	// groupToKill is the ID of the program's process group if the supervisor failed before it
 	// confirmed that the program was gone. The close method then kills that group. Otherwise it is 0.
-	group        int
+	groupToKill  int
 	unresponsive bool // the supervisor did not answer in time
 }
 
@@ -57,9 +59,9 @@ func startSandbox(ctx context.Context, options Options, level Level, spec Spec, 
 // temporaryFolders returns the folders on which a program gets an empty tmpfs at LevelFull. It omits a
 // folder, such as /tmp, if spec asks for access to the real folder of that name.
 func temporaryFolders(spec Spec) []string {
-	shown := append(slices.Clone(spec.Read), spec.Write...)
+	requested := append(slices.Clone(spec.Read), spec.Write...)
 	folders := []string{sandboxScratch, "/tmp", "/dev/shm"}
-	return slices.DeleteFunc(folders, func(folder string) bool { return slices.Contains(shown, folder) })
+	return slices.DeleteFunc(folders, func(folder string) bool { return slices.Contains(requested, folder) })
 }
 
 // tempDir returns the temporary folder with links resolved.
@@ -78,9 +80,9 @@ func (s *sandbox) chooseScratchPath(options Options) {
 	if s.config.Level == LevelFull {
 		return
 	}
-	s.folder = filepath.Join(tempDir(options), "isrgrade-run-"+rand.Text())
-	s.config.Cleared = s.folder
-	s.config.Scratch = filepath.Join(s.folder, "scratch")
+	s.scratchParent = filepath.Join(tempDir(options), "isrgrade-run-"+rand.Text())
+	s.config.ScratchParent = s.scratchParent
+	s.config.Scratch = filepath.Join(s.scratchParent, "scratch")
 	s.config.Writable = []string{s.config.Scratch}
 }
 
@@ -125,17 +127,17 @@ func socketPair() (*net.UnixConn, *os.File, error) {
 }
 
 func (s *sandbox) run(ctx context.Context, files stdio) (runReport, error) {
-	var rights []int
+	var descriptors []int
 	for _, f := range files.files() {
-		rights = append(rights, int(f.Fd()))
+		descriptors = append(descriptors, int(f.Fd()))
 	}
 	times := timeLimits{CPU: s.config.Limits.CPU, Wall: s.config.Limits.Wall, Lines: s.config.Limits.Lines}
-	if _, _, err := s.conn.WriteMsgUnix(times.encode(), unix.UnixRights(rights...), nil); err != nil {
+	if _, _, err := s.conn.WriteMsgUnix(times.encode(), unix.UnixRights(descriptors...), nil); err != nil {
 		return runReport{}, fmt.Errorf("ask the supervisor for a run: %w", err)
 	}
 	answer, err := s.receive(ctx, s.config.Limits.Wall+gracePeriod)
-	if err == nil && answer.Verdict {
-		answer, err = s.afterVerdict(ctx, answer)
+	if err == nil && answer.Preliminary {
+		answer, err = s.awaitFinalReply(ctx, answer)
 	}
 	if err != nil {
 		return runReport{}, err
@@ -143,20 +145,20 @@ func (s *sandbox) run(ctx context.Context, files stdio) (runReport, error) {
 	if answer.StartErrno != 0 {
 		return runReport{}, startFailed(s.config.Spec.Argv[0], answer.StartErrno)
 	}
-	s.spent = s.spent || answer.Spent
+	s.mustClose = s.mustClose || answer.ScratchChanged
 	return answer.Report, nil
 }
 
-// afterVerdict waits for the supervisor's final reply. The argument verdict is the preliminary reply,
-// which said that the program has exceeded a limit. If the supervisor dies or times out, afterVerdict
+// awaitFinalReply waits for the supervisor's final reply. The argument verdict is the preliminary reply,
+// which said that the program has exceeded a limit. If the supervisor dies or times out, awaitFinalReply
 // returns the preliminary reply instead.
-func (s *sandbox) afterVerdict(ctx context.Context, verdict reply) (reply, error) {
+func (s *sandbox) awaitFinalReply(ctx context.Context, preliminary reply) (reply, error) {
 	answer, err := s.receive(ctx, gracePeriod)
 	if err == nil || ctx.Err() != nil {
 		return answer, err
 	}
-	s.spent, s.group = true, verdict.Group
-	return verdict, nil
+	s.mustClose, s.groupToKill = true, preliminary.Group
+	return preliminary, nil
 }
 
 // receive waits for a reply from the supervisor. It gives up when ctx is canceled or the given time has
@@ -185,7 +187,7 @@ func (s *sandbox) receive(ctx context.Context, timeout time.Duration) (reply, er
 // exitTimeout returns how long the supervisor may take to exit. Below LevelFull it must remove the
 // program's files, possibly tens of thousands on a busy machine.
 func (s *sandbox) exitTimeout() time.Duration {
-	if s.folder != "" {
+	if s.scratchParent != "" {
 		return time.Minute
 	}
 	return gracePeriod
@@ -204,11 +206,11 @@ func (s *sandbox) close() error {
 	} else if s.process != nil {
 		err = s.process.wait(s.exitTimeout())
 	}
-	if s.group != 0 {
-		_ = unix.Kill(-s.group, unix.SIGKILL) // fails with ESRCH if no process was left
+	if s.groupToKill != 0 {
+		_ = unix.Kill(-s.groupToKill, unix.SIGKILL) // fails with ESRCH if no process was left
 	}
-	if s.folder == "" {
+	if s.scratchParent == "" {
 		return err
 	}
-	return errors.Join(err, removal.All(s.folder))
+	return errors.Join(err, removal.All(s.scratchParent))
 }

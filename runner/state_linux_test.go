@@ -96,7 +96,7 @@ func TestAMachineShortOfSomethingIsNoFaultOfTheProgram(t *testing.T) {
 // If a supervisor dies during a run, the verdict that it already sent is used.
 // If it sent none, the run fails.
 func TestASupervisorThatDiesLeavesItsVerdict(t *testing.T) {
-	verdict := reply{Verdict: true, Report: runReport{Stopped: ProcessLimit}}
+	verdict := reply{Preliminary: true, Report: runReport{Stopped: ProcessLimit}}
 	for _, sent := range []*reply{&verdict, nil} {
 		ours, theirs, err := socketPair()
 		if err != nil {
@@ -116,7 +116,7 @@ func TestASupervisorThatDiesLeavesItsVerdict(t *testing.T) {
 		}()
 		c := &sandbox{conn: ours, config: sandboxConfig{Limits: DefaultLimits()}}
 		r, err := c.run(t.Context(), files)
-		got := fmt.Sprint(r.Stopped, c.spent, err)
+		got := fmt.Sprint(r.Stopped, c.mustClose, err)
 		want := fmt.Sprint(ProcessLimit, true, nil)
 		if sent == nil {
 			want = fmt.Sprint(Exited, false, errSupervisorGone)

@@ -17,16 +17,16 @@ import (
 // and watches each until it ends. It runs on the thread that has dropped its privileges, so that the
 // programs inherit the restrictions.
 type supervisor struct {
-	config       sandboxConfig
-	monitor      *monitor
-	argv         []string
-	env          []string
-	snapshot     diskusage.Snapshot
-	buildFolders buildFolders
-	pids         pidCounter
-	tasks        taskCounter
-	// groupKey is the secret value without which setpgid fails; see restrict.Rules.GroupKey.
-	groupKey uint64
+	config          sandboxConfig
+	monitor         *monitor
+	argv            []string
+	env             []string
+	scratchSnapshot diskusage.Snapshot // detects changes to the temporary folders
+	buildFolders    buildFolders
+	pidCounter      pidCounter
+	taskCounter     taskCounter
+	// setpgidKey is the secret value without which setpgid fails; see restrict.Rules.SetpgidKey.
+	setpgidKey uint64
 }
 
 func newSupervisor(config sandboxConfig, m *monitor, pids pidCounter) (*supervisor, error) {
@@ -36,13 +36,13 @@ func newSupervisor(config sandboxConfig, m *monitor, pids pidCounter) (*supervis
 	}
 	s := &supervisor{
 		config: config, monitor: m, argv: config.Spec.Argv, env: environment(config.Spec, config.Scratch),
-		snapshot: snapshot, buildFolders: newBuildFolders(config), pids: pids,
+		scratchSnapshot: snapshot, buildFolders: newBuildFolders(config), pidCounter: pids,
 	}
-	if s.tasks, err = newTaskCounter(); err != nil {
+	if s.taskCounter, err = newTaskCounter(); err != nil {
 		return nil, err
 	}
 	if config.Level == LevelRestricted {
-		s.groupKey, err = restrict.NewGroupKey()
+		s.setpgidKey, err = restrict.NewSetpgidKey()
 	}
 	return s, err
 }
@@ -70,7 +70,8 @@ func (s *supervisor) serve() error {
 	}
 }
 
-// handleRequest runs the program with the given stdin, stdout and stderr, and returns the reply to the grader.
+// handleRequest runs the program with the descriptors in files (stdin, stdout and stderr), and returns the
+// reply to the grader.
 func (s *supervisor) handleRequest(files []int) (reply, error) {
 	defer closeFiles(files)
 	r, err := s.run(files)
@@ -85,11 +86,11 @@ func (s *supervisor) handleRequest(files []int) (reply, error) {
 	if err := s.checkBuildAtEnd(&r); err != nil {
 		return reply{}, err
 	}
-	if s.snapshot.IsUnchanged() {
+	if s.scratchSnapshot.IsUnchanged() {
 		return reply{Report: r}, nil
 	}
 	err = s.checkScratchAtEnd(&r)
-	return reply{Report: r, Spent: true}, err
+	return reply{Report: r, ScratchChanged: true}, err
 }
 
 func closeFiles(files []int) {
@@ -106,16 +107,16 @@ func (s *supervisor) run(files []int) (runReport, error) {
 	}
 	defer unix.Close(p.pidfd)
 	watchErr := s.watch(p)
-	if watchErr == nil && p.report.Stopped != Exited {
-		watchErr = s.sendVerdict(p)
+	if watchErr == nil && p.report.Stopped != withinLimits {
+		watchErr = s.sendPreliminaryReply(p)
 	}
-	if err := s.sweep(p); err != nil {
+	if err := s.killAndReap(p); err != nil {
 		return runReport{}, errors.Join(watchErr, err)
 	}
 	if watchErr != nil {
 		return runReport{}, watchErr
 	}
-	if err := s.pids.reset(p.pid, s.monitor); err != nil {
+	if err := s.pidCounter.reset(p.pid, s.monitor); err != nil {
 		return runReport{}, err
 	}
 	p.report.Wall = time.Since(p.started)
@@ -124,12 +125,12 @@ func (s *supervisor) run(files []int) (runReport, error) {
 	return p.report, err
 }
 
-// sendVerdict tells the grader, in a preliminary reply, which limit the program has exceeded. The
+// sendPreliminaryReply tells the grader, in a preliminary reply, which limit the program has exceeded. The
 // reply is sent before the program is killed, because a fork bomb may crash the supervisor before it
 // can send the final reply.
-func (s *supervisor) sendVerdict(p *program) error {
+func (s *supervisor) sendPreliminaryReply(p *program) error {
 	p.report.Wall = time.Since(p.started)
-	r := reply{Report: p.report, Verdict: true}
+	r := reply{Report: p.report, Preliminary: true}
 	if s.config.Level != LevelFull {
 		r.Group = p.pid
 	}
@@ -144,14 +145,14 @@ type program struct {
 	cpuBefore      time.Duration // the CPU time used by earlier runs
 	reaped         bool          // the main process has exited and was waited for
 	delays         delayTracker
-	lingering      lingerDetector
+	lingering      lingerDetector // detects a program that has printed its output but does not exit
 	// tasksBefore is the number of processes and threads on the machine when the program was started or
 	// last resumed.
-	tasksBefore int
-	paused      bool // the program is paused with SIGSTOP, so that its processes can be counted
-	growing     bool // it was paused at the last poll, because new processes or threads had appeared
-	slowed      bool // its scheduling priority was lowered
-	report      runReport
+	tasksBefore     int
+	paused          bool // the program is paused with SIGSTOP, so that its processes can be counted
+	justResumed     bool // it was paused at the last poll, because new processes or threads had appeared
+	priorityLowered bool // its scheduling priority was lowered
+	report          runReport
 }
 
 func (s *supervisor) start(files []int) (*program, error) {
@@ -159,10 +160,10 @@ func (s *supervisor) start(files []int) (*program, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := s.measureBuildBefore(); err != nil {
+	if err := s.recordBuildUsage(); err != nil {
 		return nil, err
 	}
-	tasks, err := s.tasks.count()
+	tasks, err := s.taskCounter.count()
 	if err != nil {
 		return nil, err
 	}
@@ -177,17 +178,17 @@ func (s *supervisor) start(files []int) (*program, error) {
 	}
 	p.pid = pid
 	if p.pidfd < 0 {
-		return nil, errors.Join(errors.New("the kernel has no pidfd; Linux 5.4 or newer is needed"), s.sweep(p))
+		return nil, errors.Join(errors.New("the kernel has no pidfd; Linux 5.4 or newer is needed"), s.killAndReap(p))
 	}
 	return p, nil
 }
 
 // attributes returns process attributes that put the program in a new process group. It also gets a
-// new session, except at LevelRestricted, where setsid is denied; see restrict.Rules.GroupKey.
+// new session, except at LevelRestricted, where setsid is denied; see restrict.Rules.SetpgidKey.
 func (s *supervisor) attributes(pidfd *int) *syscall.SysProcAttr {
 	attributes := &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL, PidFD: pidfd}
 	if s.config.Level == LevelRestricted {
-		attributes.Setpgid, attributes.Pgid = true, int(s.groupKey)
+		attributes.Setpgid, attributes.Pgid = true, int(s.setpgidKey)
 	} else {
 		attributes.Setsid = true
 	}

@@ -34,17 +34,20 @@ func RunSupervisorIfAsked() {
 	syscall.Exit(0)
 }
 
-// supervisorMain sets up the sandbox and serves requests until the grader exits or closes the socket.
+// supervisorMain sets up the sandbox and serves requests until the grader exits or closes the socket. One
+// thread drops its privileges and starts the programs. The calling thread keeps them and acts as the
+// monitor, which measures and kills processes for the other. Only LevelFull, the strongest confinement, uses
+// namespaces.
 func supervisorMain() error {
 	config, err := readConfig(supervisorConfig)
 	if err != nil {
 		return err
 	}
-	if config.Cleared != "" {
+	if config.ScratchParent != "" {
 		if err := makeScratch(config); err != nil {
 			return err
 		}
-		defer func() { _ = removal.All(config.Cleared) }()
+		defer func() { _ = removal.All(config.ScratchParent) }()
 	}
 	pids := pidCounter{}
 	if config.Level == LevelFull {
@@ -64,11 +67,11 @@ func supervisorMain() error {
 // makeScratch creates the programs' temporary working folder and its parent. It fails if the parent
 // already exists, since that folder may belong to another process.
 func makeScratch(config sandboxConfig) error {
-	if err := os.Mkdir(config.Cleared, 0o700); err != nil {
+	if err := os.Mkdir(config.ScratchParent, 0o700); err != nil {
 		return fmt.Errorf("make a scratch folder: %w", err)
 	}
 	if err := os.Mkdir(config.Scratch, 0o700); err != nil {
-		return errors.Join(fmt.Errorf("make a scratch folder: %w", err), removal.All(config.Cleared))
+		return errors.Join(fmt.Errorf("make a scratch folder: %w", err), removal.All(config.ScratchParent))
 	}
 	return nil
 }
@@ -85,7 +88,7 @@ func setUpProcess(config sandboxConfig) error {
 	}
 	syscall.Umask(0o022)
 	if config.Level == LevelFull {
-		if err := buildView(config); err != nil {
+		if err := buildRoot(config); err != nil {
 			return err
 		}
 	} else if err := unix.Prctl(unix.PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0); err != nil {
@@ -121,7 +124,8 @@ func setCloseOnExec() error {
 // not apply to root.
 func countsProcesses(level Level) bool { return level == LevelFull && os.Getuid() != 0 }
 
-func buildView(config sandboxConfig) error {
+// buildRoot gives the sandbox its own host name and root directory.
+func buildRoot(config sandboxConfig) error {
 	if err := unix.Sethostname([]byte("isrgrade")); err != nil {
 		return fmt.Errorf("set the host name: %w", err)
 	}
@@ -221,9 +225,9 @@ func serve(config sandboxConfig, m *monitor, pids pidCounter) error {
 func (s *supervisor) threadRules() restrict.Rules {
 	config := s.config
 	rules := restrict.Rules{
-		GroupKey: s.groupKey,
-		Landlock: config.Landlock,
-		Metadata: config.Level == LevelFull || len(config.Spec.Write) > 0,
+		SetpgidKey:           s.setpgidKey,
+		Landlock:             config.Landlock,
+		AllowMetadataChanges: config.Level == LevelFull || len(config.Spec.Write) > 0,
 	}
 	rules.Write = append(append(deviceFiles(), config.Spec.Write...), config.Writable...)
 	if config.Level == LevelFull {

@@ -105,7 +105,7 @@ func (p *supervisorProcess) killPrograms() error {
 			_ = unix.Kill(-pid, unix.SIGKILL) // fails with ESRCH if pid leads no group
 			_ = unix.Kill(pid, unix.SIGKILL)  // fails with ESRCH if the process is gone
 		}
-		time.Sleep(sweepPause)
+		time.Sleep(killPause)
 	}
 	return errors.New("programs of a supervisor that did not answer are still there")
 }

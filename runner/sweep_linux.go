@@ -9,21 +9,21 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// sweepPause is the time that killed processes get to die.
-const sweepPause = time.Millisecond
+// killPause is the time that killed processes get to die.
+const killPause = time.Millisecond
 
-// sweep kills and reaps every process of the program. The supervisor, the process that runs this code,
+// killAndReap kills and reaps every process of the program. The supervisor, the process that runs this code,
 // adopts all orphaned descendants. So once it has no children, no process of the program is left.
-func (s *supervisor) sweep(p *program) error {
+func (s *supervisor) killAndReap(p *program) error {
 	err := s.reapEnded(p)
 	for err == nil {
 		if err = s.killAll(p); err != nil {
 			return err
 		}
 		if s.config.Level == LevelFull {
-			err = s.reap(p, 0)
+			err = s.reap(p, 0) // blocking is safe: the whole PID namespace was killed
 		} else {
-			time.Sleep(sweepPause)
+			time.Sleep(killPause)
 			err = s.reap(p, unix.WNOHANG)
 		}
 	}

@@ -18,8 +18,8 @@ const (
 	firstPollAfter = 4 * time.Millisecond
 	// nextPollAfter is the usual pause between polls. It bounds what a program can consume unnoticed.
 	nextPollAfter = 10 * time.Millisecond
-	// growingPollAfter is the shorter pause that applies while the program is starting many processes.
-	growingPollAfter = 2 * time.Millisecond
+	// forkingPollAfter is the shorter pause that applies while the program is starting many processes.
+	forkingPollAfter = 2 * time.Millisecond
 	// pollPauseFactor is the minimum pause after a poll, as a multiple of the poll's CPU time. When
 	// there are many processes to read, it keeps polling from taking the CPU away from the program.
 	pollPauseFactor = 20
@@ -29,7 +29,8 @@ const (
 // temporary working directory. Even an empty file takes up space on disk.
 const maxScratchEntries = 16384
 
-// watch returns when the program has ended or must be ended.
+// watch returns when the program has ended or has exceeded a limit. The supervisor, the parent process of
+// the program, polls its resource use meanwhile.
 func (s *supervisor) watch(p *program) error {
 	deadline := p.started.Add(s.config.Limits.Wall)
 	poll := p.started.Add(firstPollAfter)
@@ -50,7 +51,7 @@ func (s *supervisor) watch(p *program) error {
 			return err
 		}
 		p.report.Stopped, err = s.poll(p)
-		if p.report.Stopped != Exited || p.reaped || err != nil {
+		if p.report.Stopped != withinLimits || p.reaped || err != nil {
 			return err
 		}
 		after, err := cpuTime(syscall.RUSAGE_SELF)
@@ -58,8 +59,8 @@ func (s *supervisor) watch(p *program) error {
 			return err
 		}
 		poll = time.Now().Add(max(nextPollAfter, pollPauseFactor*(after-before)))
-		if p.growing {
-			poll = time.Now().Add(growingPollAfter)
+		if p.justResumed { // it was paused because it forked quickly
+			poll = time.Now().Add(forkingPollAfter)
 		}
 	}
 }
@@ -94,58 +95,57 @@ func (s *supervisor) await(p *program, until time.Time) (ended bool, err error) 
 // paused during the comparison.
 func (s *supervisor) poll(p *program) (Ending, error) {
 	if err := s.pauseIfForking(p); err != nil {
-		return Exited, err
+		return withinLimits, err
 	}
 	ending, err := s.checkLimits(p)
-	if ending == Exited && err == nil && p.paused {
+	if ending == withinLimits && err == nil && p.paused {
 		err = s.resume(p)
 	}
 	return ending, err
 }
 
-// checkLimits returns the first limit that the program has exceeded, or Exited if there is none.
+// checkLimits returns the first limit that the program has exceeded, or withinLimits if there is none.
 func (s *supervisor) checkLimits(p *program) (Ending, error) {
 	if err := s.reap(p, unix.WNOHANG); err != nil && !errors.Is(err, unix.ECHILD) {
-		return Exited, err
+		return withinLimits, err
 	}
 	written, err := writtenSizes(p)
 	if err != nil {
-		return Exited, err
+		return withinLimits, err
 	}
-	alive, err := s.measureProcesses(p)
+	usage, err := s.measureProcesses(p)
 	if err != nil {
-		return Exited, err
+		return withinLimits, err
 	}
 	limits := s.config.Limits
 	switch {
 	case written.longest() > limits.Stdout:
 		return OutputLimit, nil
-	case alive.Tasks > limits.Processes: // checked before memory, which many processes inflate
+	case usage.Tasks > limits.Processes: // checked before memory, which many processes inflate
 		return ProcessLimit, nil
 	}
-	if err := s.lowerPriority(p, len(alive.PIDs)); err != nil {
-		return Exited, err
+	if err := s.lowerPriority(p, len(usage.PIDs)); err != nil {
+		return withinLimits, err
 	}
-	held, err := s.heldResources(alive.PIDs)
+	held, err := s.heldResources(usage.PIDs)
 	if err != nil {
-		return Exited, err
+		return withinLimits, err
 	}
-	p.report.PeakRSS = max(p.report.PeakRSS, alive.RSS+held.Buffers)
+	p.report.PeakRSS = max(p.report.PeakRSS, usage.RSS+held.BufferBytes)
 	switch {
-	// held.Hidden means that a process hides its descriptors. Its memory then cannot be measured, so it
-	// is treated as being over the limit.
-	case p.report.PeakRSS > limits.Memory, held.Hidden:
+	// A process that hides its descriptors cannot be measured, so it is treated as being over the limit.
+	case p.report.PeakRSS > limits.Memory, held.Unmeasurable:
 		return MemoryLimit, nil
 	case p.report.CPU > limits.CPU:
 		return CPULimit, nil
-	case !p.reaped && p.lingers(limits, written.stdout):
+	case !p.reaped && p.hangsAfterOutput(limits, written.stdout):
 		p.report.Waited = p.delays.sum
 		return WallLimit, nil
 	}
-	if ending, err := s.checkScratch(held.Unlinked); ending != Exited || err != nil {
+	if ending, err := s.checkScratch(held.UnlinkedBytes); ending != withinLimits || err != nil {
 		return ending, err
 	}
-	return s.checkBuild(held.Unlinked)
+	return s.checkBuild(held.UnlinkedBytes)
 }
 
 // measureProcesses measures the program's running processes, and updates its CPU time and scheduling delays.
@@ -154,50 +154,51 @@ func (s *supervisor) measureProcesses(p *program) (processtree.Usage, error) {
 	if err != nil {
 		return processtree.Usage{}, err
 	}
-	alive, err := s.monitor.processes()
+	usage, err := s.monitor.processUsage()
 	if err != nil {
 		return processtree.Usage{}, err
 	}
-	p.report.CPU = alive.CPU + reapedCPU - p.cpuBefore
-	files, err := s.memoryFiles()
+	p.report.CPU = usage.CPU + reapedCPU - p.cpuBefore
+	tmpfsBytes, err := s.tmpfsBytes()
 	if err != nil {
 		return processtree.Usage{}, err
 	}
-	alive.RSS += files
-	return alive, s.pollDelays(p, alive.PIDs)
+	usage.RSS += tmpfsBytes
+	return usage, s.pollDelays(p, usage.PIDs)
 }
 
-// checkScratch returns ScratchLimit if the scratch space is used up. Below LevelFull it walks
-// the folder, which is usually empty, and adds the bytes of unlinked open files.
+// checkScratch returns ScratchLimit if the scratch space is used up. At LevelFull, the strongest
+// confinement, that space is a tmpfs. Otherwise it walks the folder, which is usually empty, and adds the
+// bytes of unlinked open files.
 func (s *supervisor) checkScratch(unlinked int64) (Ending, error) {
 	if s.config.Level != LevelFull {
-		used, err := s.monitor.usage(maxScratchEntries, s.config.Scratch)
+		used, err := s.monitor.diskUsage(maxScratchEntries, s.config.Scratch)
 		used.Bytes += unlinked
 		if err == nil && (used.Bytes > s.config.Limits.Scratch || used.Entries > maxScratchEntries) {
 			return ScratchLimit, nil
 		}
-		return Exited, err
+		return withinLimits, err
 	}
 	for _, folder := range s.config.Writable {
 		_, full, err := diskusage.FileSystem(folder)
 		if err != nil {
-			return Exited, err
+			return withinLimits, err
 		}
 		if full {
 			return ScratchLimit, nil
 		}
 	}
-	return Exited, nil
+	return withinLimits, nil
 }
 
 // checkScratchAtEnd checks the scratch space once more after the run. This counts what was written
 // after the last poll, so that the outcome does not depend on timing.
 func (s *supervisor) checkScratchAtEnd(r *runReport) error {
-	if r.Stopped != Exited {
+	if r.Stopped != withinLimits {
 		return nil
 	}
 	var err error
-	r.Stopped, err = s.checkScratch(0)
+	r.Stopped, err = s.checkScratch(0) // no process is left to hold a deleted file open
 	return err
 }
 

@@ -59,22 +59,22 @@ func withLinks(spec runner.Spec, folder string, paths []string) runner.Spec {
 	return withLinksTo(spec, folder, targets)
 }
 
-// withScriptFiles lets a copied script find the files that it starts or loads by a path relative to the
-// working directory.
+// withScriptFiles lets a script, copied into the build folder w, find the files that it starts or loads by a
+// path relative to the working directory.
 func (p *preparer) withScriptFiles(ctx context.Context, spec runner.Spec, script string, w workspace.Dir) (runner.Spec, error) {
-	if w.CheckInside([]string{script}) != nil {
+	if w.CheckPathsStayInside([]string{script}) != nil {
 		return spec, nil
 	}
 	var err error
-	if lang.OfSource(script).References.Shell {
-		spec, err = p.withToolsOf(ctx, spec, script)
+	if lang.OfSource(script).References.IsShellScript {
+		spec, err = p.withInterpretersOf(ctx, spec, script)
 	}
-	return withLinks(spec, w.Folder, refs.FromWorkDir(script, w.Src)), err
+	return withLinks(spec, w.ProgramDir, refs.LoadedFromWorkDir(script, w.Src)), err
 }
 
-// withToolsOf adds the interpreters that a shell script mentions to the script's PATH, and makes them
+// withInterpretersOf adds the interpreters that a shell script mentions to the script's PATH, and makes them
 // readable.
-func (p *preparer) withToolsOf(ctx context.Context, spec runner.Spec, script string) (runner.Spec, error) {
+func (p *preparer) withInterpretersOf(ctx context.Context, spec runner.Spec, script string) (runner.Spec, error) {
 	tools := map[string]machine.Tool{}
 	for _, name := range lang.InterpretersIn(fileinfo.TextOf(script)) {
 		found, err := p.tools.findNamed(ctx, name)

@@ -26,12 +26,13 @@ import (
 type buildState struct {
 	preparer preparer
 	dir      workspace.Dir
-	recipe   recipe.Recipe           // of what was actually built, such as with which standard
-	tools    map[string]machine.Tool // by role
+	recipe   recipe.Recipe           // the language, sources and flags of the actual build
+	tools    map[string]machine.Tool // keyed by role, the placeholder of a tool in commands, such as "cc" for {cc}
 }
 
-// build compiles the program of r in w, if its language has a build command. It adds risks and statistics
-// to prepared. Errors name the subject.
+// build compiles the program that r describes in the build folder w, if its language has a build command. It
+// adds to prepared the build's statistics, and its risks: reasons why the course "Build Kafka" may reject
+// the program. Errors name the subject, the submission's path.
 func (p *preparer) build(ctx context.Context, w workspace.Dir, r recipe.Recipe, subject string, prepared *Prepared) (*buildState, error) {
 	tools, err := p.tools.finder.Resolve(ctx, subject, r.Language.Name, r.Language.Needs)
 	if err != nil {
@@ -39,7 +40,7 @@ func (p *preparer) build(ctx context.Context, w workspace.Dir, r recipe.Recipe, 
 	}
 	if r.Language.FailsIfRestricted && p.runner.Confinement().Level == runner.LevelRestricted {
 		return nil, &failure.UsageError{Subject: subject, What: r.Language.Name + " programs cannot run at the confinement level restricted",
-			Remedy: "use a machine that offers the level full or, for a program that you trust, --confine limits", Machine: true}
+			Remedy: "use a machine that offers the level full or, for a program that you trust, --confine limits", Machine: true} // not the submission's fault
 	}
 	if err := p.addOptionalTools(ctx, tools, r.OptionalTools); err != nil {
 		return nil, err
@@ -55,9 +56,9 @@ func (p *preparer) build(ctx context.Context, w workspace.Dir, r recipe.Recipe, 
 			return nil, err
 		}
 	}
-	if r.InCourse && r.Language.CourseNotes != nil {
-		for _, text := range r.Language.CourseNotes(w, filepath.Join(r.Origin, r.Sources[0])) {
-			prepared.Risks = append(prepared.Risks, Risk{"script-rejects", text})
+	if r.IsCourseEntryPoint && r.Language.CourseProblems != nil {
+		for _, text := range r.Language.CourseProblems(w, filepath.Join(r.OriginalDir, r.Sources[0])) {
+			prepared.Risks = append(prepared.Risks, Risk{ID: "script-rejects", Text: text})
 		}
 	}
 	return &buildState{preparer: *p, dir: w, recipe: r, tools: tools}, nil
@@ -67,11 +68,12 @@ func (p *preparer) build(ctx context.Context, w workspace.Dir, r recipe.Recipe, 
 // it may come from the user's project.
 func (p *preparer) withCompilerVersion(ctx context.Context, err error, l lang.Language, tools map[string]machine.Tool) error {
 	var failed *CompileError
-	at := slices.IndexFunc(l.Needs, func(n machine.Need) bool { return n.Role == l.Compiler() })
+	at := slices.IndexFunc(l.Needs, func(n machine.Need) bool { return n.Role == l.CompilerRole() })
 	if !errors.As(err, &failed) || at < 0 {
 		return err
 	}
-	compiler := tools[l.Compiler()]
+	compiler := tools[l.CompilerRole()]
+	// The finder caches only Tool values, so the version is stored as a Tool's ProbeOutput.
 	answer, _ := p.tools.finder.Cached("version "+compiler.Path, func() (machine.Tool, error) {
 		spec := runner.Spec{Argv: append([]string{compiler.Path}, l.Needs[at].Version...), Read: compiler.Read, Env: compiler.Env}
 		outcome, err := p.runner.Run(ctx, spec, nil, BuildLimits())
@@ -122,9 +124,9 @@ func (p *preparer) runBuild(ctx context.Context, w workspace.Dir, r recipe.Recip
 		values["{main}"] = "./" + r.Sources[0]
 	}
 	words := expand(r.Language.Build, values, withDotSlash(r.Sources))
-	spec := commandInFolder(w.Folder, append(words, r.HiddenFlags...))
+	spec := commandInFolder(w.ProgramDir, append(words, r.HiddenFlags...))
 	spec.Env = slices.Concat(env, []string{"PATH=" + machine.SearchPath(tools)}, replacePlaceholders(r.Language.BuildEnv, values))
-	spec.Read = fileinfo.MinimalPaths(slices.Concat(reads, r.Reads, r.BuildReads, p.options.AllowRead, []string{w.Root}))
+	spec.Read = fileinfo.MinimalPaths(slices.Concat(reads, r.ReadPaths, r.BuildReadPaths, p.options.AllowRead, []string{w.Root}))
 	spec.Write = []string{w.Src, w.Out, w.Cache}
 	outcome, err := p.runner.Run(ctx, spec, nil, limits)
 	if err != nil {
@@ -140,16 +142,16 @@ func (p *preparer) runBuild(ctx context.Context, w workspace.Dir, r recipe.Recip
 	return Build{Steps: 1, Wall: outcome.Wall, CPU: outcome.CPU, PeakRSS: outcome.PeakRSS, Output: outcome.Stderr}, nil
 }
 
-// placeholders returns the values of the placeholders in a language's commands.
+// placeholders returns the values of the placeholders in the commands of a language; see [lang.Language].
 func placeholders(w workspace.Dir, r recipe.Recipe, tools map[string]machine.Tool) map[string]string {
 	values := map[string]string{
-		"{folder}":  w.Folder,
+		"{folder}":  w.ProgramDir,
 		"{out}":     w.Out,
 		"{program}": filepath.Join(w.Out, "program"+fileinfo.ExeSuffix),
 		"{cache}":   w.Cache,
 	}
 	if len(r.Sources) > 0 {
-		values["{main}"] = filepath.Join(w.Folder, r.Sources[0])
+		values["{main}"] = filepath.Join(w.ProgramDir, r.Sources[0])
 	}
 	for role, t := range tools {
 		values["{"+role+"}"] = t.Path

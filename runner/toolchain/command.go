@@ -48,10 +48,10 @@ func (p *preparer) prepareCommand(ctx context.Context, words []string) (Prepared
 		return Prepared{}, err
 	}
 	workDir, _ := os.Getwd() // if this fails, no relative path can be resolved anyway
-	if osfile.Within(script, workDir) && lang.OfSource(script).References.Shell {
-		referenced := refs.Referenced(script, workDir, workDir).Paths[1:]
+	if osfile.Within(script, workDir) && lang.OfSource(script).References.IsShellScript {
+		referenced := refs.Referenced(script, workDir, workDir).WithoutMain()
 		spec.Read, linked = append(spec.Read, referenced...), append(linked, referenced...)
-		if spec, err = p.withToolsOf(ctx, spec, script); err != nil {
+		if spec, err = p.withInterpretersOf(ctx, spec, script); err != nil {
 			return Prepared{}, err
 		}
 	}
@@ -125,7 +125,7 @@ func (p *preparer) withShebangInterpreter(ctx context.Context, spec runner.Spec,
 		return runner.Spec{}, err
 	}
 	if found.Path == "" {
-		_, known := lang.InterpretedBy(filepath.Base(line[0])) // if a known interpreter is missing, blame the machine
+		_, known := lang.InterpretedBy(filepath.Base(line[0])) // a known interpreter that is missing is the machine's fault
 		return runner.Spec{}, &failure.UsageError{Subject: subject, What: "its first line asks for " + line[0] + ", which is not installed",
 			Remedy: "install it, or name an interpreter on PATH, as in #!/usr/bin/env python3", Machine: known}
 	}
@@ -142,11 +142,13 @@ func (p *preparer) withShebangInterpreter(ctx context.Context, spec runner.Spec,
 // its own file becomes readable, because its folder may hold the user's private files.
 func (p *preparer) findInterpreter(ctx context.Context, wanted string) (machine.Tool, error) {
 	name := path.Base(wanted)
+	// A known tool has a probe, a command that asks it where it is installed.
 	if lang.NeedNamed(name).Probe.Parse != nil {
 		if found, err := p.tools.findNamed(ctx, name); err != nil || found.Path != "" {
 			return found, err
 		}
 	}
+	// The first tool that a language needs is its interpreter.
 	if l, ok := lang.InterpretedBy(name); ok {
 		if found, err := p.tools.finder.Find(ctx, l.Needs[0], nil); err != nil || found.Path != "" {
 			return found, err

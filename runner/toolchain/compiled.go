@@ -20,7 +20,7 @@ import (
 // products, which are executables or Java classes with a main method.
 type Compiled struct {
 	err        error
-	shared     Prepared // the fields that are the same for all products
+	common     Prepared // the fields that are the same for all products
 	submission Submission
 	build      *buildState // nil for a command, and after an error
 	products   products
@@ -47,7 +47,7 @@ func (c Compiled) Products() []string {
 // only product or the one with a usual name, such as main. The errors are those of the function [Prepare],
 // and include the error of the build. All results share one build folder, so closing one closes all.
 func (c Compiled) Prepare(ctx context.Context, product string) (Prepared, error) {
-	prepared, err := c.shared, c.err
+	prepared, err := c.common, c.err
 	if err == nil && c.build != nil {
 		prepared, err = c.prepareProduct(ctx, product)
 		err = failure.WithSubject(c.submission.Path, err)
@@ -72,8 +72,10 @@ func (c Compiled) prepareOrClose(ctx context.Context, product string) (Prepared,
 	return prepared, err
 }
 
+// prepareProduct returns how to run a product. If the caller chose it among several, the result names it in
+// Main and the others in Unused.
 func (c Compiled) prepareProduct(ctx context.Context, product string) (Prepared, error) {
-	prepared := c.shared
+	prepared := c.common
 	switch names := c.products.names; {
 	case slices.Contains(c.Products(), product):
 		prepared.Main, prepared.Unused = filepath.Base(product), slices.Clone(prepared.Unused)
@@ -88,32 +90,32 @@ func (c Compiled) prepareProduct(ctx context.Context, product string) (Prepared,
 		product = names[0]
 	}
 	p, w, r, args := &c.build.preparer, c.build.dir, c.build.recipe, c.submission.Args
-	spec, err := c.build.launch(ctx, product, c.submission.Path)
+	spec, err := c.build.runSpec(ctx, product, c.submission.Path)
 	if err != nil {
 		return prepared, err
 	}
-	prepared.ByHand = manualCommands(w, r, spec, args).forThisSystem(p.tools)
+	prepared.ByHand = manualCommands(w, r, spec, args).forThisSystem(p.tools) // the commands for use without isrgrade
 	command := spec.Argv
 	spec, argumentFiles := withArguments(spec, args)
 	if len(r.Sources) > 0 {
-		if spec, err = p.withScriptFiles(ctx, spec, filepath.Join(w.Folder, r.Sources[0]), w); err != nil {
+		if spec, err = p.withScriptFiles(ctx, spec, filepath.Join(w.ProgramDir, r.Sources[0]), w); err != nil {
 			return prepared, err
 		}
 	}
 	workDir, _ := os.Getwd() // if this fails, no relative path can be resolved anyway
 	spec = withLinks(spec, workDir, argumentFiles)
 	spec.Read = fileinfo.MinimalPaths(spec.Read)
-	prepared.Spec, prepared.Folder, prepared.Root, prepared.build = spec, w.Folder, w.Src, c.build
-	prepared.Launch = launchOf(r.Language, command, spec.Argv, len(args))
+	prepared.Spec, prepared.Folder, prepared.Root, prepared.build = spec, w.ProgramDir, w.Src, c.build
+	prepared.Launch = splitArgv(r.Language, command, spec.Argv, len(args))
 	return prepared, nil
 }
 
 // findProducts lists what the build made. If the user named a class or executable, it lists only that.
 func (b *buildState) findProducts() (products, error) {
-	if b.recipe.Language.Products == nil {
+	if b.recipe.Language.FindProducts == nil {
 		return products{}, nil
 	}
-	names, err := b.recipe.Language.Products(b.dir)
+	names, err := b.recipe.Language.FindProducts(b.dir)
 	if len(names) == 0 {
 		return products{}, err
 	}
@@ -124,16 +126,17 @@ func (b *buildState) findProducts() (products, error) {
 		names[i] = strings.TrimPrefix(name, b.dir.Root+string(filepath.Separator))
 	}
 	isNamed := func(name string) bool {
-		return strings.EqualFold(lang.SimpleName(strings.TrimSuffix(filepath.Base(name), fileinfo.ExeSuffix)), b.recipe.Product)
+		return strings.EqualFold(lang.SimpleName(strings.TrimSuffix(filepath.Base(name), fileinfo.ExeSuffix)), b.recipe.RequestedProduct)
 	}
-	if at := slices.IndexFunc(names, isNamed); at >= 0 && b.recipe.Product != "" {
+	if at := slices.IndexFunc(names, isNamed); at >= 0 && b.recipe.RequestedProduct != "" {
 		return products{names: names[at : at+1]}, nil
 	}
 	return products{names: names, noDefault: err}, nil
 }
 
-// launch returns the language's command that runs a product of the build. Errors name the subject.
-func (b *buildState) launch(ctx context.Context, product, subject string) (runner.Spec, error) {
+// runSpec returns the language's command that runs a product of the build. Errors name the subject, the
+// submission's path.
+func (b *buildState) runSpec(ctx context.Context, product, subject string) (runner.Spec, error) {
 	p, w, l := &b.preparer, b.dir, b.recipe.Language
 	values := placeholders(w, b.recipe, b.tools)
 	if fileinfo.IsPath(product) { // an executable, not a class
@@ -143,14 +146,15 @@ func (b *buildState) launch(ctx context.Context, product, subject string) (runne
 	spec := runner.Spec{
 		Argv: expand(l.Run, values, nil),
 		Env:  replacePlaceholders(l.RunEnv, values),
-		Read: slices.Concat([]string{w.Src, w.Out}, b.recipe.Reads, p.options.AllowRead),
+		Read: slices.Concat([]string{w.Src, w.Out}, b.recipe.ReadPaths, p.options.AllowRead),
 	}
-	if err := w.CheckInside(spec.Argv); err != nil {
+	if err := w.CheckPathsStayInside(spec.Argv); err != nil {
 		return runner.Spec{}, err
 	}
 	inBuildFolder := osfile.Within(spec.Argv[0], w.Root)
 	for _, role := range slices.Sorted(maps.Keys(b.tools)) {
-		// A compiled program may load its compiler's libraries, such as libstdc++.
+		// Expose the tools that the command names by their role, as in {java}. A compiled program may also
+		// load the libraries of its C or C++ compiler, such as libstdc++.
 		if strings.Contains(l.Run, "{"+role+"}") || inBuildFolder && (role == "cc" || role == "cxx") {
 			spec = p.withTool(spec, b.tools[role])
 		}
@@ -171,14 +175,14 @@ func noExecError() error {
 	}
 }
 
-// launchOf splits argv into its parts: an optional wrapper, then the language's command, then numArgs
+// splitArgv splits argv into its parts: an optional wrapper, then the language's command, then numArgs
 // arguments of the program.
-func launchOf(l lang.Language, command, argv []string, numArgs int) driver.Launch {
+func splitArgv(l lang.Language, command, argv []string, numArgs int) driver.Launch {
 	last, end := len(command)-1, len(argv)-numArgs
-	if last == 0 {
+	if last == 0 { // an executable, which has no interpreter
 		return driver.Launch{}
 	}
-	launch := driver.Launch{Interpreter: command[0], Flags: command[1:last], Main: command[last], Args: argv[end:], Warm: l.Warm}
+	launch := driver.Launch{Interpreter: command[0], Flags: command[1:last], Main: command[last], Args: argv[end:], Warm: l.WarmStart}
 	if end > len(command) {
 		launch.Wrapper = argv[:end-len(command)]
 	}

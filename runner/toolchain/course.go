@@ -119,6 +119,7 @@ func checkEntrypoint(folder, name string) error {
 	return nil
 }
 
+// badManifest returns the error for an invalid manifest. Inside is its path relative to the submission.
 func badManifest(folder, what, remedy string) error {
 	return &UsageError{Subject: filepath.Join(folder, CourseManifest), Inside: CourseManifest, What: what, Remedy: remedy}
 }

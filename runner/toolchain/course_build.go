@@ -54,8 +54,9 @@ func onlySubfolder(folder string) (string, bool) {
 	return filepath.Join(folder, inner[0]), true
 }
 
-// copyCourse copies a course folder into the build folder w, and returns its recipe and digest. It
-// copies more than the entry point (the main file), because that file may load others.
+// copyCourse copies a course folder into the build folder w, and returns its recipe (how to build it) and
+// its SHA-256 digest. It copies more than the entry point (the main file), because that file may load
+// others.
 func copyCourse(w workspace.Dir, folder string) (recipe.Recipe, string, error) {
 	course, _, err := ReadCourse(folder)
 	if err != nil {
@@ -69,11 +70,11 @@ func copyCourse(w workspace.Dir, folder string) (recipe.Recipe, string, error) {
 	if err != nil {
 		return recipe.Recipe{}, "", err
 	}
-	r.Origin = folder
-	if usedBy := r.Language.Module.UsedBy; usedBy != nil && usedBy(w.Src, course.Entrypoint) {
+	r.OriginalDir = folder
+	if usedBy := r.Language.Module.UsedBy; usedBy != nil && usedBy(w.Src, course.Entrypoint) { // as with go.mod
 		r.Language = r.Language.InModule()
 	}
-	return r, workspace.HashFolder(items), failure.WithSubject(folder, checkEntry(w, r))
+	return r, workspace.HashFolder(items), failure.WithSubject(folder, checkCopiedEntryPoint(w, r))
 }
 
 // CourseAround returns the nearest course folder that holds path, or "". The result is relative
@@ -115,8 +116,8 @@ func courseMaterial(folder string, course Course) []string {
 	})
 }
 
-// checkEntry checks the copy of an entry point and converts its encoding.
-func checkEntry(w workspace.Dir, r recipe.Recipe) error {
+// checkCopiedEntryPoint checks the copy of an entry point and converts its encoding.
+func checkCopiedEntryPoint(w workspace.Dir, r recipe.Recipe) error {
 	head, err := fileinfo.HeadOf(filepath.Join(w.Src, r.Sources[0]))
 	if err != nil {
 		return &failure.UsageError{What: "its entry point is in a folder that is not copied, such as .git", Remedy: "put it beside " + CourseManifest}
@@ -127,15 +128,15 @@ func checkEntry(w workspace.Dir, r recipe.Recipe) error {
 	return r.ConvertEncoding(w)
 }
 
-// recognizeEntry returns the recipe for file if a course manifest in the same folder names it as the
+// recognizeEntryPoint returns the recipe for file if a course manifest in the same folder names it as the
 // entry point. It reports false otherwise, or if the manifest is invalid.
-func recognizeEntry(w workspace.Dir, file string) (r recipe.Recipe, ok bool, err error) {
+func recognizeEntryPoint(w workspace.Dir, file string) (r recipe.Recipe, ok bool, err error) {
 	course, found, err := ReadCourse(filepath.Dir(file))
 	if !found || err != nil || course.Entrypoint != filepath.Base(file) {
 		return recipe.Recipe{}, false, nil
 	}
 	if r, err = course.buildRecipe(); err == nil {
-		return r, true, checkEntry(w, r)
+		return r, true, checkCopiedEntryPoint(w, r)
 	}
 	// The file may be recognizable without the manifest.
 	head, _ := fileinfo.HeadOf(filepath.Join(w.Src, course.Entrypoint))

@@ -42,13 +42,13 @@ var courseCommands = map[string]struct{ build, run string }{
 func (c Course) buildRecipe() (recipe.Recipe, error) {
 	l, ok := lang.OfFile(c.Entrypoint)
 	if c.Language != "" {
-		l, ok = lang.Find(func(l lang.Language) bool { return l.Slug == c.Language })
+		l, ok = lang.Find(func(l lang.Language) bool { return l.CourseID == c.Language })
 	}
 	if !ok {
 		return recipe.Recipe{}, c.unsupported()
 	}
 	l.Build = cmp.Or(l.CourseBuild, l.Build)
-	return recipe.Recipe{Language: l, Sources: []string{c.Entrypoint}, InCourse: true}, nil
+	return recipe.Recipe{Language: l, Sources: []string{c.Entrypoint}, IsCourseEntryPoint: true}, nil
 }
 
 // unsupported returns the error for a language that isrgrade cannot build. The error suggests a

@@ -30,53 +30,54 @@ type courseCheck struct {
 	inCourse       bool
 	entryPointRisk string   // why the program is not the entry point, or ""
 	main           string   // the path of the main file; "" if it is not known
-	files          []string // the other files that it uses, relative to the main file
+	otherFiles     []string // the other files that it uses, relative to the main file
 	libraries      []string
 }
 
-// checkForCourse examines the program r, which is copied to w but not yet built. It looks for a course folder
-// above the submission only if that is the user's own.
-func (p *preparer) checkForCourse(w workspace.Dir, r recipe.Recipe, path string) courseCheck {
-	if !r.InCourse && !p.options.Local {
+// findCourseRisks examines the program that r describes, which is copied to the build folder w but not yet
+// built. It looks for a course folder above the submission only if the submission is the user's own
+// (Options.Local).
+func (p *preparer) findCourseRisks(w workspace.Dir, r recipe.Recipe, path string) courseCheck {
+	if !r.IsCourseEntryPoint && !p.options.Local {
 		return courseCheck{}
 	}
-	if r.InCourse && fileinfo.IsFolder(path) {
-		path = r.Origin
+	if r.IsCourseEntryPoint && fileinfo.IsFolder(path) {
+		path = r.OriginalDir
 	}
-	course, entry, found := courseAbove(path)
+	course, entry, found := enclosingCourse(path)
 	if !found {
 		return courseCheck{}
 	}
 	check := courseCheck{inCourse: true}
-	if !r.InCourse && !sameFile(path, entry) {
+	if !r.IsCourseEntryPoint && !sameFile(path, entry) {
 		check.entryPointRisk = course.entryPointWarning(filepath.Base(path))
 	}
 	if len(r.Sources) > 0 {
-		check.findDependencies(filepath.Join(w.Folder, r.Sources[0]), w.Src)
-	} else if main, err := filepath.Abs(path); err == nil { // it is built with a project
-		check.findDependencies(main, "")
+		check.findDependencies(filepath.Join(w.ProgramDir, r.Sources[0]), w.Src)
+	} else if main, err := filepath.Abs(path); err == nil { // a build tool such as Cargo chooses the sources
+		check.findDependencies(main, refs.Anywhere)
 	}
 	return check
 }
 
-// checkCommandForCourse examines a command that the user runs in a course folder.
-func (p *preparer) checkCommandForCourse(command []string) courseCheck {
-	course, entry, found := courseAbove(".")
+// findCommandCourseRisks examines a command that the user runs in a course folder of their own.
+func (p *preparer) findCommandCourseRisks(command []string) courseCheck {
+	course, entry, found := enclosingCourse(".")
 	if !found || !p.options.Local {
 		return courseCheck{}
 	}
 	check := courseCheck{inCourse: true}
 	if slices.ContainsFunc(command, func(word string) bool { return sameFile(word, entry) }) {
-		check.findDependencies(entry, "")
-	} else if _, err := course.buildRecipe(); err == nil { // in other languages, the user has to build it
+		check.findDependencies(entry, refs.Anywhere)
+	} else if _, err := course.buildRecipe(); err == nil { // only for a language that isrgrade can build
 		check.entryPointRisk = course.entryPointWarning("this command")
 	}
 	return check
 }
 
-// courseAbove returns the manifest of the folder of "Build Kafka" that holds path, and the absolute path of
+// enclosingCourse returns the manifest of the folder of "Build Kafka" that holds path, and the absolute path of
 // its entry point. The manifest is empty if it is invalid.
-func courseAbove(path string) (course Course, entry string, found bool) {
+func enclosingCourse(path string) (course Course, entry string, found bool) {
 	folder := CourseAround(path)
 	if folder == "" {
 		return Course{}, "", false
@@ -104,21 +105,23 @@ func sameFile(a, b string) bool {
 	return errFirst == nil && errSecond == nil && os.SameFile(first, second)
 }
 
-// findDependencies reads the files and libraries that the main file loads. If limit is not empty, only
-// files in that folder count.
-func (check *courseCheck) findDependencies(main, limit string) {
+// findDependencies records the libraries that the main file loads, and the files in the folder boundary that
+// it loads.
+func (check *courseCheck) findDependencies(main, boundary string) {
 	l := lang.OfSource(main)
 	code := l.WithoutComments(fileinfo.TextOf(main))
 	check.main = main
-	check.addFiles(refs.LoadedBy(main, code, limit))
+	check.addFiles(refs.LoadedBy(main, code, boundary))
+	// A name that matches one of the program's own files or folders is no library.
 	check.libraries = slices.DeleteFunc(l.Libraries(code), func(name string) bool {
-		return slices.ContainsFunc(check.files, func(file string) bool {
+		return slices.ContainsFunc(check.otherFiles, func(file string) bool {
 			return slices.Contains(strings.Split(strings.TrimSuffix(file, filepath.Ext(file)), "/"), name)
 		})
 	})
-	if root, found := l.ModuleAbove(filepath.Dir(main)); found && limit != "" {
+	// Nor is a package of the program's own Go module.
+	if root, found := l.ModuleAbove(filepath.Dir(main)); found && boundary != refs.Anywhere {
 		for _, name := range lang.ModulePackages(root, code) {
-			check.files = append(check.files, name)
+			check.otherFiles = append(check.otherFiles, name)
 			check.libraries = slices.DeleteFunc(check.libraries, func(library string) bool { return library == name })
 		}
 	}
@@ -126,24 +129,24 @@ func (check *courseCheck) findDependencies(main, limit string) {
 
 func (check *courseCheck) addFiles(paths []string) {
 	for _, path := range paths {
-		if name, err := filepath.Rel(filepath.Dir(check.main), path); err == nil && !slices.Contains(check.files, filepath.ToSlash(name)) {
-			check.files = append(check.files, filepath.ToSlash(name))
+		if name, err := filepath.Rel(filepath.Dir(check.main), path); err == nil && !slices.Contains(check.otherFiles, filepath.ToSlash(name)) {
+			check.otherFiles = append(check.otherFiles, filepath.ToSlash(name))
 		}
 	}
 }
 
-// confirmFiles asks the compiler whether a program that it has built needs other files. The text can mislead:
+// confirmOtherFiles asks the compiler whether a program that it has built needs other files. The text can mislead:
 // an #include may be disabled, and Java finds classes without any import. Most programs name no other file,
 // and are not compiled again.
-func (p *preparer) confirmFiles(ctx context.Context, check *courseCheck, r recipe.Recipe) {
+func (p *preparer) confirmOtherFiles(ctx context.Context, check *courseCheck, r recipe.Recipe) {
 	if check.main == "" || len(r.Sources) == 0 || strings.Contains(r.Language.Run, "{main}") {
 		return // an interpreter loads files only when the program runs
 	}
 	if r.Language.CompileTogether {
-		check.addFiles(refs.UsedSources(check.main, r.Language)[1:])
+		check.addFiles(refs.UsedSources(check.main, r.Language)[1:]) // without the main file
 	}
-	if len(check.files) > 0 && p.buildsAlone(ctx, check.main, r) {
-		check.files = nil
+	if len(check.otherFiles) > 0 && p.buildsAlone(ctx, check.main, r) {
+		check.otherFiles = nil
 	}
 }
 
@@ -176,8 +179,8 @@ func (check courseCheck) addTo(prepared *Prepared) {
 	if check.entryPointRisk != "" {
 		risks = append(risks, Risk{"entry-point", check.entryPointRisk})
 	}
-	if len(check.files) > 0 {
-		risks = append(risks, Risk{"second-file", "The hosted grader takes one file, but the program also uses " + firstAndCount(check.files) + "."})
+	if len(check.otherFiles) > 0 {
+		risks = append(risks, Risk{"second-file", "The hosted grader takes one file, but the program also uses " + firstAndCount(check.otherFiles) + "."})
 	}
 	if len(check.libraries) > 0 {
 		risks = append(risks, Risk{"library", "The hosted grader takes one file, and may not have " + firstAndCount(check.libraries) + "."})

@@ -16,30 +16,30 @@ import (
 )
 
 // diagnostics returns the techniques that the program's language offers for finding the line of a fault,
-// such as reading stack traces. For a project with its own build tool, such as Cargo, it returns only
-// the techniques that need no recompilation.
+// such as reading stack traces. A project with its own build tool, such as Cargo, has no ParseStack in its
+// build settings, and gets only the techniques that need no recompilation.
 func (p Prepared) diagnostics() lang.Diagnostics {
-	if p.build != nil && p.build.recipe.Language.Diagnostics.Stack != nil {
+	if p.build != nil && p.build.recipe.Language.Diagnostics.ParseStack != nil {
 		return p.build.recipe.Language.Diagnostics
 	}
 	d := lang.Named(p.Language).Diagnostics
-	return lang.Diagnostics{Stack: d.Stack, Loop: d.Loop, EditSearch: d.EditSearch}
+	return lang.Diagnostics{ParseStack: d.ParseStack, FindLoop: d.FindLoop, EditsInInterpreter: d.EditsInInterpreter}
 }
 
 // Stack returns the frames of the stack trace that the program wrote, the innermost first.
 func (p Prepared) Stack(stderr string) []sourceline.Frame {
-	if read := p.diagnostics().Stack; read != nil {
+	if read := p.diagnostics().ParseStack; read != nil {
 		return read(stderr)
 	}
 	return sourceline.AnyStack(stderr)
 }
 
 // LoopFinder returns the function that finds the program's endless loop, or nil.
-func (p Prepared) LoopFinder() sourceline.LoopFinder { return p.diagnostics().Loop }
+func (p Prepared) LoopFinder() sourceline.LoopFinder { return p.diagnostics().FindLoop }
 
 // HasEditSearch reports whether the program's language supports searching for a fix by trying small
 // edits to the source.
-func (p Prepared) HasEditSearch() bool { return p.diagnostics().EditSearch }
+func (p Prepared) HasEditSearch() bool { return p.diagnostics().EditsInInterpreter }
 
 // HasDebugBuild reports whether [Prepared.DebugBuild] is supported. It is supported on Linux, for C,
 // C++ and Rust programs that are not built by make or Cargo.
@@ -78,7 +78,7 @@ func (p Prepared) CheckedBuild(ctx context.Context, r runner.Runner, out string)
 		return runner.Spec{}, "", errors.ErrUnsupported
 	}
 	_, err = p.build.buildInto(ctx, r, out, d.CheckedBuild)
-	return p.specIn(out), d.CheckedError, err
+	return p.specIn(out), d.CheckedErrorPattern, err
 }
 
 // Warnings returns the compiler's warnings that suggest a fault, the strongest first. The

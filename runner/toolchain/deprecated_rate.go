@@ -31,7 +31,8 @@ const (
 	Passes
 )
 
-// maxRated is how many programs of a folder, or products of a build, are rated.
+// maxRated is how many programs of a folder, or products (executables or main classes) of a build, are
+// rated.
 const maxRated = 9
 
 // bestRated calls rate with the indexes up to count. It returns the first index with the highest rating,
@@ -81,11 +82,11 @@ func prepareBestProgram(ctx context.Context, r runner.Runner, submission Submiss
 	}
 	submission.Program = &programs[best]
 	prepared, err := prepareBestProduct(ctx, r, submission, options)
-	if prepared.Main != "" {
+	if prepared.Main != "" { // Main and Unused already say what was chosen and what was not
 		return prepared, err
 	}
 	for i, other := range programs {
-		if i != best && !other.Minor {
+		if i != best && !other.Minor { // a minor program is a test or a module
 			prepared.Main, prepared.Unused = programs[best].Name, append(prepared.Unused, other.Name)
 		}
 	}
@@ -106,6 +107,7 @@ func prepareBestProduct(ctx context.Context, r runner.Runner, submission Submiss
 	switch {
 	case err != nil:
 		compiled.err = err
+	// Take the best product or, if none was rated well, the default one, if there is any.
 	case len(products) > 0 && (best >= 0 || compiled.products.noDefault == nil):
 		return compiled.prepareOrClose(ctx, products[max(best, 0)])
 	}

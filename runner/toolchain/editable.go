@@ -16,11 +16,14 @@ import (
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
-// Editable returns the edits of the program's language, and the files to which they apply, relative to
-// Folder and with the main file first. It returns nil if the language has none, or if the program has a
-// build tool of its own, such as make.
+// This file supports the search for a faulty line. That search makes small edits to a copy of the program,
+// such as changing < to <=, rebuilds it, and sees whether it then passes.
+
+// Editable returns the syntax of the program's language, which has the patterns for such edits, and the
+// source files to edit, relative to p.Folder and with the main file first. The syntax is nil if the language
+// has no patterns, or if the program has a build tool of its own, such as make.
 func (p Prepared) Editable() (*sourceedit.Syntax, []string) {
-	syntax := p.diagnostics().Edits
+	syntax := p.diagnostics().EditSyntax
 	if syntax == nil {
 		return nil, nil
 	}
@@ -29,9 +32,9 @@ func (p Prepared) Editable() (*sourceedit.Syntax, []string) {
 		return slices.Contains(r.Language.Extensions, path.Ext(name)) || lang.IsHeader(name)
 	}
 	files := slices.DeleteFunc(slices.Clone(r.Sources), func(name string) bool { return !isSource(name) })
-	// A folder that cannot be read has nothing to edit.
+	// Add the headers and imported files. A folder that cannot be read has nothing to edit.
 	_ = fs.WalkDir(os.DirFS(p.Folder), ".", func(name string, _ fs.DirEntry, _ error) error {
-		if isSource(name) && !slices.Contains(files, name) && !slices.Contains(r.Unused, name) {
+		if isSource(name) && !slices.Contains(files, name) && !slices.Contains(r.UnusedSources, name) {
 			files = append(files, name)
 		}
 		return nil
@@ -45,7 +48,7 @@ type Copy struct {
 	buildState
 }
 
-// Copy copies a program that is [Prepared.Editable] into a new build folder.
+// Copy copies the program into a new build folder. The program must have sources to edit.
 func (p Prepared) Copy(ctx context.Context) (*Copy, error) {
 	old := p.build.dir
 	w, err := p.build.preparer.newBuildDir(ctx)
@@ -56,13 +59,13 @@ func (p Prepared) Copy(ctx context.Context) (*Copy, error) {
 		return nil, errors.Join(publicError(err), w.Temp.Remove())
 	}
 	if _, err := os.Stat(filepath.Join(old.Src, "node_modules")); err == nil {
-		// Without the link, a program that needs a package passes nothing, and no edit is found.
+		// If this fails, a copy that imports an npm package fails every case, so the search just finds no fix.
 		_ = os.Symlink(filepath.Join(old.Src, "node_modules"), filepath.Join(w.Src, "node_modules"))
 	}
 	relocate := func(words []string) []string {
 		return replacePlaceholders(words, map[string]string{old.Root: w.Root})
 	}
-	w.Folder = relocate([]string{old.Folder})[0]
+	w.ProgramDir = relocate([]string{old.ProgramDir})[0]
 	c := &Copy{Spec: p.Spec, buildState: *p.build}
 	c.dir, c.Spec.Argv, c.Spec.Env = w, relocate(p.Spec.Argv), relocate(p.Spec.Env)
 	c.Spec.Read = append(relocate(p.Spec.Read), old.Src)
@@ -72,7 +75,7 @@ func (p Prepared) Copy(ctx context.Context) (*Copy, error) {
 // Build replaces the text of some files and compiles the program in the sandbox. If quick is set, it
 // does not optimize. The error is a *CompileError if the compiler rejects the program.
 func (c *Copy) Build(ctx context.Context, r runner.Runner, files map[string]string, quick bool) error {
-	folder, err := os.OpenRoot(c.dir.Folder)
+	folder, err := os.OpenRoot(c.dir.ProgramDir)
 	if err != nil {
 		return err
 	}
@@ -87,14 +90,14 @@ func (c *Copy) Build(ctx context.Context, r runner.Runner, files map[string]stri
 		return nil
 	}
 	if quick {
-		b.recipe.Language.Build = strings.NewReplacer(b.recipe.Language.Diagnostics.UnoptimizedFlags...).Replace(b.recipe.Language.Build)
+		b.recipe.Language.Build = strings.NewReplacer(b.recipe.Language.Diagnostics.QuickBuildReplacements...).Replace(b.recipe.Language.Build)
 	}
 	_, err = b.preparer.compile(ctx, b.dir, b.recipe, b.tools)
 	return publicError(err)
 }
 
-// Optimizes reports whether a quick build differs from the usual one.
-func (c *Copy) Optimizes() bool { return c.recipe.Language.Diagnostics.UnoptimizedFlags != nil }
+// Optimizes reports whether the usual build optimizes, so that a quick build would be faster.
+func (c *Copy) Optimizes() bool { return c.recipe.Language.Diagnostics.QuickBuildReplacements != nil }
 
 // Close removes the copy.
 func (c *Copy) Close() error { return c.dir.Temp.Remove() }

@@ -34,8 +34,8 @@ func publicError(err error) error {
 	return err
 }
 
-// MachineError reports that this machine cannot build or run any program of some kind. The verdict
-// is judge_error.
+// MachineError reports that this machine cannot build or run any program of some kind. The submission
+// then gets the verdict judge_error, which means that it could not be graded.
 type MachineError = failure.MachineError
 
 // CompileError reports that the compiler, or an interpreter's syntax check, rejected the program or
@@ -73,7 +73,7 @@ func (e *CompileError) Note() string {
 	output := strings.ToLower(string(e.Output))
 	for _, words := range networkPhrases {
 		if strings.Contains(output, words) {
-			return strings.TrimSpace(offlineNote + " " + lang.Named(e.Language).Vendoring)
+			return strings.TrimSpace(offlineNote + " " + lang.Named(e.Language).VendoringAdvice)
 		}
 	}
 	return ""

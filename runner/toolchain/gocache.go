@@ -69,8 +69,8 @@ func mentionedPackages(src string, packages []string) []string {
 	return slices.DeleteFunc(packages, func(name string) bool { return !found[name] })
 }
 
-// source returns a program that imports the layer's packages.
-func (l goLayer) source() string {
+// importingProgram returns a program that imports the layer's packages.
+func (l goLayer) importingProgram() string {
 	return "package main\n\nimport _ \"" + strings.Join(l.packages, "\"\nimport _ \"") + "\"\n\nfunc main() {}\n"
 }
 
@@ -85,11 +85,12 @@ func (p *preparer) seedGoCache(ctx context.Context, compiler machine.Tool, w wor
 	}
 	var caches []string
 	layers := goLayersOf(w.Src)
-	if l.Build == l.Diagnostics.WarningBuild {
+	if l.Build == l.Diagnostics.WarningBuild { // this build runs go vet
 		layers = append(layers, goLayer{packages: layers[0].packages, command: l.Build})
 	}
 	for _, layer := range layers {
-		key := sha256.Sum256([]byte(compiler.ProbeOutput + strings.Join(lang.GoBuildEnv(), " ") + layer.source() + layer.command))
+		// ProbeOutput has the compiler's version and location.
+		key := sha256.Sum256([]byte(compiler.ProbeOutput + strings.Join(lang.GoBuildEnv(), " ") + layer.importingProgram() + layer.command))
 		shared := filepath.Join(root, "go-"+hex.EncodeToString(key[:8]))
 		// Each later layer is compiled on top of the first layer only, so that its content does not
 		// depend on which other layers this program needs.
@@ -146,7 +147,7 @@ func libraryLimits() runner.Limits {
 
 // compileLayer compiles a layer into w's cache, reusing the caches in base.
 func (p *preparer) compileLayer(ctx context.Context, compiler machine.Tool, layer goLayer, base []string, w workspace.Dir) error {
-	if err := os.WriteFile(filepath.Join(w.Src, "main.go"), []byte(layer.source()), 0o644); err != nil {
+	if err := os.WriteFile(filepath.Join(w.Src, "main.go"), []byte(layer.importingProgram()), 0o644); err != nil {
 		return fmt.Errorf("writing the source for the Go cache: %w", err)
 	}
 	if err := linkGoCaches(base, w.Cache); err != nil {

@@ -19,14 +19,15 @@ type ShellCommands struct {
 	Run   []string // empty when the commands are not known
 }
 
-// manualCommands returns the commands that a user would type to build and run the original files of r, rather
-// than their copies in the build folder.
+// manualCommands returns the commands that a user would type to build and run the original files of a
+// program, rather than their copies in the build folder w. It fills in the placeholders of the language's
+// ManualBuild and ManualRun; see [lang.Language].
 func manualCommands(w workspace.Dir, r recipe.Recipe, spec runner.Spec, args []string) ShellCommands {
 	l := r.Language
 	if l.ManualRun == "" || len(r.Sources) == 0 {
 		return ShellCommands{}
 	}
-	folder := filepath.Join(r.Origin, strings.TrimPrefix(w.Folder, w.Src))
+	folder := filepath.Join(r.OriginalDir, strings.TrimPrefix(w.ProgramDir, w.Src))
 	var sources []string
 	for _, source := range r.Sources {
 		original := filepath.Join(folder, source)
@@ -41,10 +42,10 @@ func manualCommands(w workspace.Dir, r recipe.Recipe, spec runner.Spec, args []s
 		"{folder}":  asArgument(folder),
 		"{stem}":    strings.TrimSuffix(sources[0], filepath.Ext(sources[0])),
 		"{program}": asCommand(strings.TrimSuffix(sources[0], filepath.Ext(sources[0]))),
-		"{product}": spec.Argv[len(spec.Argv)-1],
+		"{product}": spec.Argv[len(spec.Argv)-1], // the Java class to run
 	}
 	commands := ShellCommands{Build: expand(l.ManualBuild, values, sources), Run: expand(l.ManualRun, values, sources)}
-	if l.ManualRun == "{./main}" {
+	if l.ManualRun == "{./main}" { // an executable, or a script in an unknown language
 		commands.Run = withInterpreter(commands.Run[0])
 	}
 	commands.Run = slices.Concat(commands.Run, args)

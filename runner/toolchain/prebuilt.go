@@ -13,13 +13,15 @@ import (
 	"isrgrade/runner/toolchain/internal/lang"
 )
 
-// Fallbacks lists what else could be run in a folder if none of its programs, as [Programs] returned
-// them, answers. These are its other executable files and, if it holds the output of an earlier build,
-// a Prebuilt version of each program that could use that output.
+// Fallbacks lists what else could be run in a folder if none of its programs, as [Programs] returned them,
+// prints replies to a trace. These are its other executable files and, if it holds the output of an earlier
+// build, a version of each program that may use that output (Prebuilt). All are marked Minor, that is,
+// unlikely to be the solution.
 func Fallbacks(folder string, programs []Program) []Program {
 	if !fileinfo.IsFolder(folder) {
 		return nil
 	}
+	// The course "Build Kafka" always compiles its main file, so nothing else may stand in for it.
 	if _, isCourse := CourseFolder(folder); isCourse && len(programs) == 1 && isCompiled(programs[0].Name) {
 		return nil
 	}
@@ -56,21 +58,21 @@ func isBinary(file string) bool {
 	}
 	head, _ := fileinfo.HeadOf(file)
 	kind := fileinfo.KindOf(head)
-	return (kind == fileinfo.NativeFile || kind == fileinfo.ForeignFile) && slices.Contains(head, 0)
+	return (kind == fileinfo.NativeFile || kind == fileinfo.ForeignFile) && slices.Contains(head, 0) // text may begin with "MZ" too
 }
 
 // buildOutput returns the files that an earlier build left in a folder with a Makefile or compiled
 // sources. Shared libraries do not count, because the packages of interpreted languages need them.
 func buildOutput(folder string) (files []string) {
 	hasSources := false
-	for _, file := range fileinfo.FilesBelow(folder, true, func(name string) bool { return !fileinfo.IsLibrary(name) }) {
+	for _, file := range fileinfo.FilesBelow(folder, fileinfo.Recursive, func(name string) bool { return !fileinfo.IsLibrary(name) }) {
 		name := filepath.ToSlash(strings.TrimPrefix(file, folder))
 		switch extension := path.Ext(name); {
-		case strings.Contains(name, "/vendor/"):
+		case strings.Contains(name, "/vendor/"): // skip third-party code
 		case isCompiled(name) || strings.HasSuffix(strings.ToLower(name), "makefile"):
 			hasSources = hasSources || fileinfo.HasContent(file)
 		case slices.Contains([]string{".o", ".obj", ".a", ".class", ".gch", ".pch"}, extension), isBinary(file),
-			extension == ".d" && fileinfo.IsFile(strings.TrimSuffix(file, ".d")+".o"): // names the headers of another machine
+			extension == ".d" && fileinfo.IsFile(strings.TrimSuffix(file, ".d")+".o"): // a dependency file, with paths of the student's machine
 			files = append(files, file)
 		}
 	}

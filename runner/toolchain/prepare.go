@@ -40,9 +40,9 @@ func Prepare(ctx context.Context, r runner.Runner, submission Submission, option
 	return Compile(ctx, r, submission, options).prepareOrClose(ctx, "")
 }
 
-// Compile is the first half of [Prepare], for a caller that chooses among the products of a build. It
-// copies and compiles a submission. Any error is returned by [Compiled.Prepare]. The caller must close
-// the result.
+// Compile is the first half of [Prepare], for a caller that chooses among the products (executables or main
+// classes) of a build. It copies and compiles a submission. Any error is returned by [Compiled.Prepare]. The
+// caller must close the result.
 func Compile(ctx context.Context, r runner.Runner, submission Submission, options Options) Compiled {
 	p := preparer{runner: r, tools: options.Tools, options: options}
 	defer debuglog.Phase(ctx, "prepare")()
@@ -50,7 +50,7 @@ func Compile(ctx context.Context, r runner.Runner, submission Submission, option
 		submission = program
 	}
 	switch {
-	case p.tools == nil && options.Local:
+	case p.tools == nil && options.Local: // the submission is the user's own
 		p.tools = ToolsFor(ctx, submission)
 	case p.tools == nil:
 		p.tools = NewTools(os.Getenv("PATH"))
@@ -64,8 +64,8 @@ func Compile(ctx context.Context, r runner.Runner, submission Submission, option
 		return Compiled{err: &failure.UsageError{Subject: submission.Path, What: "there is a program and a command", Remedy: "give one of them"}}
 	case len(submission.Command) > 0:
 		prepared, err := p.prepareCommand(ctx, submission.Command)
-		p.checkCommandForCourse(submission.Command).addTo(&prepared)
-		return Compiled{shared: prepared, err: err}
+		p.findCommandCourseRisks(submission.Command).addTo(&prepared)
+		return Compiled{common: prepared, err: err}
 	case submission.Path == "":
 		return Compiled{err: &failure.UsageError{Subject: "check", What: "there is nothing to check", Remedy: "name a program, a source file or a folder"}}
 	}
@@ -87,14 +87,14 @@ func (p *preparer) compilePath(ctx context.Context, submission Submission) Compi
 		return p.compileFile(ctx, submission, absolute)
 	}
 	copyTo := func(w *workspace.Dir) (recipe.Recipe, string, error) {
-		r, sum, err := recipe.CopyFolder(w, submission.Path)
+		r, digest, err := recipe.CopyFolder(w, submission.Path)
 		if err == nil {
 			r, err = r.ConvertAndRename(*w)
 		}
-		return r, sum, err
+		return r, digest, err
 	}
 	switch course, isCourse := CourseFolder(submission.Path); {
-	case submission.Program != nil && !submission.Program.Default:
+	case submission.Program != nil && !submission.Program.Default: // the caller chose another program of the folder
 		copyTo = func(w *workspace.Dir) (recipe.Recipe, string, error) {
 			return submission.Program.copyTo(w, submission.Path)
 		}
@@ -114,11 +114,11 @@ func (p *preparer) compilePath(ctx context.Context, submission Submission) Compi
 func (p *preparer) compileFile(ctx context.Context, submission Submission, file string) Compiled {
 	var l lang.Language
 	compiled := p.copyAndBuild(ctx, submission, func(w *workspace.Dir) (recipe.Recipe, string, error) {
-		r, sum, err := copyFile(w, submission.Path, file)
+		r, digest, err := copyFile(w, submission.Path, file)
 		if l = r.Language; err != nil || !p.options.Local {
-			return r, sum, err
+			return r, digest, err
 		}
-		return recipe.WithReferences(w, r, sum, file)
+		return recipe.WithReferences(w, r, digest, file)
 	})
 	if p.options.Local && errors.As(compiled.err, new(*CompileError)) {
 		if copyTo, ok := recipe.WithSiblings(file, l); ok {
@@ -134,23 +134,24 @@ func (p *preparer) copyAndBuild(ctx context.Context, submission Submission, copy
 	if err != nil {
 		return Compiled{err: err}
 	}
-	r, sum, err := copyTo(&w)
-	if program := submission.Program; err == nil && program != nil && !program.Prebuilt {
+	r, digest, err := copyTo(&w)
+	if program := submission.Program; err == nil && program != nil && !program.Prebuilt { // it must not use binaries that were handed in
 		err = removeBuildOutput(w.Src)
 	}
 	c := Compiled{submission: submission}
 	if err == nil {
-		check := p.checkForCourse(w, r, submission.Path)
+		// Find the reasons why the course "Build Kafka" might reject the program.
+		check := p.findCourseRisks(w, r, submission.Path)
 		if err = p.buildCopy(ctx, w, r, &c); err == nil {
-			p.confirmFiles(ctx, &check, r)
+			p.confirmOtherFiles(ctx, &check, r)
 		}
-		check.addTo(&c.shared)
-		c.shared.SHA256 = sum
+		check.addTo(&c.common)
+		c.common.SHA256 = digest
 	}
 	// A failure to clean up does not change the result.
 	if err != nil {
 		_ = w.Temp.Remove()
-		return Compiled{shared: c.shared, err: failure.WithSubject(submission.Path, err)}
+		return Compiled{common: c.common, err: failure.WithSubject(submission.Path, err)}
 	}
 	_ = removal.All(w.Cache)
 	return c
@@ -158,13 +159,13 @@ func (p *preparer) copyAndBuild(ctx context.Context, submission Submission, copy
 
 // buildCopy adapts the copied program in w to its compiler, builds it, and records the outcome in c.
 func (p *preparer) buildCopy(ctx context.Context, w workspace.Dir, r recipe.Recipe, c *Compiled) (err error) {
-	if r.TypeScript != nil { // prefer TypeScript sources; the JavaScript from tsc may be stale
-		if _, err := p.tools.finder.Resolve(ctx, "", "", r.TypeScript.Language.Needs); err == nil {
-			r.Language, r.Sources = r.TypeScript.Language, r.TypeScript.Sources
+	if r.TypeScriptRecipe != nil { // prefer TypeScript sources; the JavaScript from tsc may be stale
+		if _, err := p.tools.finder.Resolve(ctx, "", "", r.TypeScriptRecipe.Language.Needs); err == nil {
+			r.Language, r.Sources = r.TypeScriptRecipe.Language, r.TypeScriptRecipe.Sources
 		}
 	}
 	if adapt := r.Language.Adapt; adapt != nil {
-		if r.Language, err = adapt(r.Language, &w, r.Sources[0], r.Origin); err != nil {
+		if r.Language, err = adapt(r.Language, &w, r.Sources[0], r.OriginalDir); err != nil {
 			return err
 		}
 	}
@@ -175,28 +176,29 @@ func (p *preparer) buildCopy(ctx context.Context, w workspace.Dir, r recipe.Reci
 	if err := r.ResetTimes(w); err != nil {
 		return err
 	}
-	c.shared = Prepared{Language: r.Language.Name, Notes: notes, languages: append([]string{r.Language.Name}, r.MakeLanguages...)}
-	if len(r.Unused) > 0 {
-		c.shared.Main, c.shared.Unused = r.Sources[0], r.Unused
+	c.common = Prepared{Language: r.Language.Name, Notes: notes, languages: append([]string{r.Language.Name}, r.MakeLanguages...)}
+	if len(r.UnusedSources) > 0 {
+		c.common.Main, c.common.Unused = r.Sources[0], r.UnusedSources
 	}
-	if c.build, err = p.build(ctx, w, r, c.submission.Path, &c.shared); err != nil {
+	if c.build, err = p.build(ctx, w, r, c.submission.Path, &c.common); err != nil {
 		return err
 	}
 	c.products, err = c.build.findProducts()
 	return err
 }
 
-// copyFile copies a single file, and returns its recipe and digest. Errors name the subject.
+// copyFile copies a single file, and returns its recipe (how to build it) and digest. Errors name the
+// subject, the path as the user gave it.
 func copyFile(w *workspace.Dir, subject, absolute string) (recipe.Recipe, string, error) {
 	item, err := workspace.CopyFile(absolute, w.Src)
 	if err != nil {
 		return recipe.Recipe{}, "", err
 	}
-	r, isEntry, err := recognizeEntry(*w, absolute)
+	r, isEntry, err := recognizeEntryPoint(*w, absolute)
 	if !isEntry {
 		r, err = recipe.RecognizeFile(*w, subject, item.Path)
 	}
-	r.Origin = filepath.Dir(subject)
+	r.OriginalDir = filepath.Dir(subject)
 	return r, hex.EncodeToString(item.Sum[:]), failure.WithSubject(subject, err)
 }
 

@@ -30,9 +30,9 @@ type Program struct {
 	// folder. All other programs are built without these files.
 	Prebuilt bool
 
-	// dir is the program's folder if the program is a project with a manifest or Makefile, or a folder
+	// projectDir is the program's folder if the program is a project with a manifest or Makefile, or a folder
 	// of the course "Build Kafka". It is empty if the program is just a main file.
-	dir string
+	projectDir string
 }
 
 // Bounds of the search for programs.
@@ -65,6 +65,7 @@ func Programs(folder string) []Program {
 	}
 	for i, program := range s.programs {
 		s.programs[i].Prebuilt = isBinary(filepath.Join(folder, program.Name))
+		// A JavaScript file with a TypeScript source of the same name is generated.
 		s.programs[i].Minor = program.Minor || strings.HasSuffix(program.Name, ".js") && slices.Contains(s.sources, strings.TrimSuffix(program.Name, ".js")+".ts")
 	}
 	slices.SortStableFunc(s.programs, func(a, b Program) int { return cmp.Compare(a.rank(), b.rank()) })
@@ -74,8 +75,8 @@ func Programs(folder string) []Program {
 // HasMainName reports whether p is a project, or has a usual name for a main file, such as main.py.
 func (p Program) HasMainName() bool {
 	l, isSource := lang.OfFile(p.Name)
-	_, obvious := lang.MainName([]string{p.Name}, l.MainStems, fileinfo.Stem)
-	return obvious || p.dir != "" || !isSource
+	_, hasUsualName := lang.PickMain([]string{p.Name}, l.MainStems, fileinfo.Stem)
+	return hasUsualName || p.projectDir != "" || !isSource
 }
 
 // rank orders the programs of a folder; a lower rank is more likely the solution.
@@ -140,17 +141,17 @@ func (s *programSearch) isLibrary(name string) bool {
 func (s *programSearch) visitFolder(name string) error {
 	folder := filepath.Join(s.root, name)
 	if course, found, _ := ReadCourse(folder); found {
-		s.programs = append(s.programs, Program{Name: path.Join(name, cmp.Or(course.Entrypoint, CourseManifest)), dir: name})
+		s.programs = append(s.programs, Program{Name: path.Join(name, cmp.Or(course.Entrypoint, CourseManifest)), projectDir: name})
 		return fs.SkipDir
 	}
 	if len(s.programs) >= maxSources {
 		return nil
 	}
-	for _, find := range []recipe.Recognizer{recipe.Project, recipe.Makefile} {
+	for _, find := range []recipe.Recognizer{recipe.RecognizeProject, recipe.RecognizeMakefile} {
 		// An error in the project's manifest is ignored, because its source files may still run on their
 		// own.
 		if r, ok, _ := find(folder); ok {
-			s.programs = append(s.programs, Program{Name: path.Join(name, r.MainFile(folder)), Minor: isTestOrOutput(name + "/"), dir: name})
+			s.programs = append(s.programs, Program{Name: path.Join(name, r.MainFile(folder)), Minor: isTestOrOutput(name + "/"), projectDir: name})
 			break
 		}
 	}
@@ -167,7 +168,7 @@ func (s *programSearch) addSources() {
 	for _, name := range s.sources {
 		if s.textLeft > 0 && !isTestOrOutput(name) { // imports in tests do not make a file a module
 			file := filepath.Join(s.root, name)
-			s.texts[name] = lang.WithIncluded(file, fileinfo.TextOf(file))
+			s.texts[name] = lang.WithIncludedFiles(file, fileinfo.TextOf(file))
 			s.textLeft -= len(s.texts[name])
 		}
 	}
@@ -182,7 +183,7 @@ func (s *programSearch) addSources() {
 		if !fileinfo.HasContent(filepath.Join(s.root, name)) {
 			s.emptySources = append(s.emptySources, Program{Name: name})
 		} else if l.HasMain(text) && !lang.IsTest(text) {
-			mains = append(mains, Program{Name: name, Minor: !read || l.IsModule(name, s.texts)})
+			mains = append(mains, Program{Name: name, Minor: !read || l.IsImportedModule(name, s.texts)})
 		}
 	}
 	s.markMinor(mains)
@@ -197,14 +198,14 @@ func (s *programSearch) addSources() {
 // the project is already listed as that program. The other is a shell script in a submission that also
 // has a program in another language.
 func (s *programSearch) markMinor(mains []Program) {
-	others := len(s.programs) > 0 || slices.ContainsFunc(mains, func(p Program) bool { return !p.Minor && !isShell(p.Name) })
+	hasOtherProgram := len(s.programs) > 0 || slices.ContainsFunc(mains, func(p Program) bool { return !p.Minor && !isShell(p.Name) })
 	for i, program := range mains {
-		mains[i].Minor = program.Minor || others && isShell(program.Name)
+		mains[i].Minor = program.Minor || hasOtherProgram && isShell(program.Name)
 	}
 	for _, project := range s.programs {
 		var inside []int
 		for i, program := range mains {
-			if l, _ := lang.OfFile(program.Name); !program.Minor && l.IsNative() && (project.dir == "." || strings.HasPrefix(program.Name, project.dir+"/")) {
+			if l, _ := lang.OfFile(program.Name); !program.Minor && l.IsNative() && (project.projectDir == "." || strings.HasPrefix(program.Name, project.projectDir+"/")) {
 				inside = append(inside, i)
 			}
 		}
@@ -216,26 +217,27 @@ func (s *programSearch) markMinor(mains []Program) {
 
 func isShell(name string) bool {
 	l, _ := lang.OfFile(name)
-	return l.References.Shell
+	return l.References.IsShellScript
 }
 
-// addDefault adds the program that recipe.Recognize finds to the list, and marks it as the default. It
-// adds nothing if that program's build would compile several files with a main function together.
+// addDefault adds the program that recipe.Recognize finds by file names to the list, and marks it as the
+// default. It adds nothing if that program's build would compile several files with a main function
+// together.
 func (s *programSearch) addDefault() {
 	if _, found := CourseFolder(s.root); found && len(s.programs) == 1 {
 		s.programs[0].Default = true
 		return
 	}
-	w := workspace.Dir{Src: s.root, Folder: s.root}
+	w := workspace.Dir{Src: s.root, ProgramDir: s.root}
 	r, err := recipe.Recognize(&w, "")
 	if err != nil {
 		return
 	}
-	mains := slices.DeleteFunc(slices.Clone(r.Sources), func(name string) bool { return !r.Language.HasMain(fileinfo.TextOf(filepath.Join(w.Folder, name))) })
+	mains := slices.DeleteFunc(slices.Clone(r.Sources), func(name string) bool { return !r.Language.HasMain(fileinfo.TextOf(filepath.Join(w.ProgramDir, name))) })
 	if len(mains) > 1 && r.Language.CompileTogether {
 		return
 	}
-	name, _ := filepath.Rel(s.root, filepath.Join(w.Folder, r.MainFile(w.Folder)))
+	name, _ := filepath.Rel(s.root, filepath.Join(w.ProgramDir, r.MainFile(w.ProgramDir)))
 	program := Program{Name: filepath.ToSlash(name), Default: true}
 	s.programs = append(slices.DeleteFunc(s.programs, func(other Program) bool { return other.Name == program.Name }), program)
 }
@@ -243,22 +245,22 @@ func (s *programSearch) addDefault() {
 // copyTo copies folder into the build folder w. It returns the recipe for building this program, and
 // the digest of the copied files.
 func (p Program) copyTo(w *workspace.Dir, folder string) (recipe.Recipe, string, error) {
-	if _, found, _ := ReadCourse(filepath.Join(folder, p.dir)); found && p.dir != "" {
-		return copyCourse(*w, filepath.Join(folder, p.dir))
+	if _, found, _ := ReadCourse(filepath.Join(folder, p.projectDir)); found && p.projectDir != "" {
+		return copyCourse(*w, filepath.Join(folder, p.projectDir))
 	}
 	items, err := workspace.CopyFolder(folder, w.Src)
 	if err != nil {
 		return recipe.Recipe{}, "", err
 	}
 	var r recipe.Recipe
-	if p.dir != "" {
-		w.Folder = filepath.Join(w.Src, p.dir)
+	if p.projectDir != "" {
+		w.ProgramDir = filepath.Join(w.Src, p.projectDir)
 		r, err = recipe.Recognize(w, folder)
 	} else {
-		w.Folder = filepath.Join(w.Src, path.Dir(p.Name))
+		w.ProgramDir = filepath.Join(w.Src, path.Dir(p.Name))
 		r = recipe.FromMain(filepath.Join(w.Src, p.Name), w.Src)
 	}
-	if r.Origin = folder; err == nil {
+	if r.OriginalDir = folder; err == nil {
 		r, err = r.ConvertAndRename(*w)
 	}
 	return r, workspace.HashFolder(items), err

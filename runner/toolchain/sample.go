@@ -53,7 +53,7 @@ func checkMachine(ctx context.Context, r runner.Runner, languages []string, opti
 	// Give the sample at least the default time limits. Otherwise a submission could overload the
 	// machine until the sample times out, and its own failure would be blamed on the machine.
 	defaults := runner.DefaultLimits()
-	limits.CPU, limits.Wall, limits.Patience = max(limits.CPU, defaults.CPU), max(limits.Wall, defaults.Wall), 0
+	limits.CPU, limits.Wall, limits.Patience = max(limits.CPU, defaults.CPU), max(limits.Wall, defaults.Wall), 0 // no shortened first attempt
 	for _, name := range languages {
 		var err error
 		switch {
@@ -79,7 +79,7 @@ func checkShell(ctx context.Context, r runner.Runner, limits runner.Limits) erro
 	if runtime.GOOS == "windows" {
 		return nil
 	}
-	const name, cannotExecute = "the shell", 126 // the loader exits with 127
+	const name, cannotExecute = "the shell", 126 // exit codes from 126 up mean that it could not start
 	o, err := r.Run(ctx, runner.Spec{Argv: []string{"/bin/sh", "-c", ":"}}, nil, limits)
 	switch {
 	case errors.As(err, new(*runner.StartError)):

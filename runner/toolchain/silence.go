@@ -21,11 +21,12 @@ func SilenceCauses(folder, languageName string) []string {
 	for _, name := range names[:min(len(names), maxFiles)] {
 		all = append(all, sourceline.ReadLines(folder, name)...)
 	}
+	// Drop the lines that are comments.
 	code := regexp.MustCompile(`(?m)^\s*(?:#|//).*`).ReplaceAllString(strings.Join(all, ""), "")
 	has := func(pattern string) bool { return pattern != "" && regexp.MustCompile(pattern).MatchString(code) }
 	var causes []string
 	for _, cause := range language.SilenceCauses {
-		if has(cause.Has) && !has(cause.Lacks) {
+		if has(cause.IfMatches) && !has(cause.UnlessMatches) {
 			causes = append(causes, cause.Text)
 		}
 	}

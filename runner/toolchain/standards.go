@@ -16,11 +16,13 @@ import (
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
+const noExtraFlags = ""
+
 // compileInAnyStandard builds r with each standard (version of the language, such as C++20) in turn,
 // until one accepts the program. It returns the recipe with that standard filled in.
 func (p *preparer) compileInAnyStandard(ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]machine.Tool, prepared *Prepared) (recipe.Recipe, error) {
 	s := r.Language.Standards
-	if r.InCourse && len(s.CourseNewer) > 0 {
+	if r.IsCourseEntryPoint && len(s.CourseNewer) > 0 {
 		return p.compileForCourse(ctx, w, r, tools, prepared)
 	}
 	if len(s.Defaults) == 0 {
@@ -28,8 +30,8 @@ func (p *preparer) compileInAnyStandard(ctx context.Context, w workspace.Dir, r 
 	}
 	var firstErr, err error // the first error of a standard that the compiler knows is the most useful
 	for _, standard := range s.Defaults {
-		if prepared.Build, err = p.compile(ctx, w, r.WithStandard(standard, ""), tools); !isRejection(err) {
-			return r.WithStandard(standard, ""), err
+		if prepared.Build, err = p.compile(ctx, w, r.WithStandard(standard, noExtraFlags), tools); !isRejection(err) {
+			return r.WithStandard(standard, noExtraFlags), err
 		}
 		debuglog.Fallback(ctx, "the standard "+standard, err)
 		if firstErr == nil && p.hasStandard(ctx, r.Language, tools, standard) {
@@ -41,21 +43,22 @@ func (p *preparer) compileInAnyStandard(ctx context.Context, w workspace.Dir, r 
 
 // compileForCourse builds a program from a folder of the course "Build Kafka". The course compiles
 // with two different standards: an older one in its local script run_tests.sh, and a newer one in its
-// online grader. The program is accepted if it builds with either, and gets a risk if it fails with
-// the other. If both fail, the errors of the newer standard are returned, because the online grader
-// decides the grade.
+// online grader. The program is accepted if it builds with either, and the student is warned (see
+// [Risk]) if it fails with the other. If both fail, the errors of the newer standard are returned, because
+// the online grader decides the grade.
 func (p *preparer) compileForCourse(ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]machine.Tool, prepared *Prepared) (recipe.Recipe, error) {
-	s := r.Language.Standards
+	s := r.Language.Standards // CourseScript is the older standard; CourseNewer lists choices for the newer
 	var err error
 	prepared.Build, err = p.compile(ctx, w, r.WithStandard(s.CourseScript, s.CompatWarnings), tools)
-	if err != nil && !isRejection(err) || err == nil && !s.MayBreak(prepared.Build.Output, filepath.Join(w.Folder, r.Sources[0])) {
-		return r.WithStandard(s.CourseScript, ""), err
+	// Stop if the compiler hit a limit, or if the program built and the newer standard cannot break it.
+	if err != nil && !isRejection(err) || err == nil && !s.MayFailWithNewer(prepared.Build.Output, filepath.Join(w.ProgramDir, r.Sources[0])) {
+		return r.WithStandard(s.CourseScript, noExtraFlags), err
 	}
 	at := slices.IndexFunc(s.CourseNewer, func(standard string) bool { return p.hasStandard(ctx, r.Language, tools, standard) })
 	if at < 0 {
-		return r.WithStandard(s.CourseScript, ""), err
+		return r.WithStandard(s.CourseScript, noExtraFlags), err
 	}
-	newer := r.WithStandard(s.CourseNewer[at], "")
+	newer := r.WithStandard(s.CourseNewer[at], noExtraFlags)
 	if err != nil {
 		debuglog.Fallback(ctx, "the build of run_tests.sh", err)
 		if prepared.Build, err = p.compile(ctx, w, newer, tools); err == nil {
@@ -64,10 +67,10 @@ func (p *preparer) compileForCourse(ctx context.Context, w workspace.Dir, r reci
 		return newer, err
 	}
 	w.Out = w.Cache // write elsewhere, so as not to overwrite the program that was built
-	if _, err := p.compile(ctx, w, r.WithStandard(s.CourseNewer[at], s.CheckOnly), tools); isRejection(err) {
-		prepared.Risks = append(prepared.Risks, Risk{"hosted-standard", "It does not build as " + s.HostedName + ", which the hosted grader uses."})
+	if _, err := p.compile(ctx, w, r.WithStandard(s.CourseNewer[at], s.CheckOnlyFlag), tools); isRejection(err) {
+		prepared.Risks = append(prepared.Risks, Risk{"hosted-standard", "It does not build as " + s.HostedStandardName + ", which the hosted grader uses."})
 	}
-	return r.WithStandard(s.CourseScript, ""), ctx.Err()
+	return r.WithStandard(s.CourseScript, noExtraFlags), ctx.Err()
 }
 
 // isRejection reports whether a compiler refused a program, as opposed to hitting a limit.
@@ -81,9 +84,10 @@ func (p *preparer) hasStandard(ctx context.Context, l lang.Language, tools map[s
 	if l.Standards.SupportCheck == "" {
 		return true
 	}
-	compiler := tools[l.Compiler()]
+	compiler := tools[l.CompilerRole()]
+	// The finder caches only Tool values, so the compiler stands for yes and the zero Tool for no.
 	found, _ := p.tools.finder.Cached("standard "+compiler.Path+" "+standard, func() (machine.Tool, error) {
-		if _, _, err := machine.Query(ctx, "/", compiler.Path, strings.Fields(standard+" "+l.Standards.SupportCheck), compiler.Env...); err != nil {
+		if _, _, err := machine.RunUnconfined(ctx, "/", compiler.Path, strings.Fields(standard+" "+l.Standards.SupportCheck), compiler.Env...); err != nil {
 			return machine.Tool{}, ctx.Err()
 		}
 		return compiler, nil

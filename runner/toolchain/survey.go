@@ -28,26 +28,27 @@ type FoundTool struct {
 }
 
 // Survey looks for the tools of every language, and for make. It runs each tool to learn its version,
-// unless the version is already in the given [VersionCache] cache.
-func (t *Tools) Survey(ctx context.Context, memory *VersionCache) ([]Finding, error) {
+// unless the version is already in cache.
+func (t *Tools) Survey(ctx context.Context, cache *VersionCache) ([]Finding, error) {
 	rows := append(lang.All(), lang.Language{Name: recipe.MakefileName, Needs: []machine.Need{lang.MakeNeed()}})
 	findings := make([]Finding, len(rows))
 	group, ctx := errgroup.WithContext(ctx)
 	for i, l := range rows { // in parallel, because each search mostly waits for a tool to run
 		group.Go(func() (err error) {
-			findings[i], err = t.survey(ctx, memory, l)
+			findings[i], err = t.survey(ctx, cache, l)
 			return err
 		})
 	}
 	return findings, group.Wait()
 }
 
-func (t *Tools) survey(ctx context.Context, memory *VersionCache, l lang.Language) (Finding, error) {
+// survey looks for the tools that a language needs. A tool's role is its name in commands, such as "cc".
+func (t *Tools) survey(ctx context.Context, cache *VersionCache, l lang.Language) (Finding, error) {
 	finding := Finding{Language: l.Name, Found: true}
 	resolved := map[string]machine.Tool{}
 	for _, n := range l.Needs {
 		candidates := t.finder.Candidates(n, resolved)
-		if known, found := memory.get(n, candidates); found {
+		if known, found := cache.get(n, candidates); found {
 			resolved[n.Role] = machine.Tool{Path: known.Path}
 			finding.Tools = append(finding.Tools, known)
 			continue
@@ -58,12 +59,12 @@ func (t *Tools) survey(ctx context.Context, memory *VersionCache, l lang.Languag
 		}
 		if found.Path == "" {
 			finding.Found = false
-			finding.Missing = cmp.Or(found.Failure, n.Missing(l.Name)) + "; " + n.Remedy()
+			finding.Missing = cmp.Or(found.ProbeFailure, n.MissingMessage(l.Name)) + "; " + n.Remedy()
 			continue
 		}
 		resolved[n.Role] = found
 		described := FoundTool{Name: n.Role, Path: found.Path, Version: machine.VersionOf(ctx, found.Path, n.Version)}
-		memory.put(n, candidates, described)
+		cache.put(n, candidates, described)
 		finding.Tools = append(finding.Tools, described)
 	}
 	return finding, nil

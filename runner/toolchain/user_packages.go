@@ -31,15 +31,15 @@ func (p *preparer) withDownloadedPackages(ctx context.Context, w workspace.Dir, 
 	}
 	if _, ok := tools["cargo"]; ok {
 		reads, err := machine.LinkCargoCache(w.Cache)
-		r.BuildReads = reads
+		r.BuildReadPaths = reads
 		return r, err
 	}
 	compiler, ok := tools["go"]
-	module, found := fileinfo.FindUpward(w.Folder, "go.sum")
+	module, found := fileinfo.FindUpward(w.ProgramDir, "go.sum")
 	if !ok || !found || !osfile.Within(module, w.Src) {
 		return r, nil
 	}
-	output, _, err := machine.Query(ctx, "/", compiler.Path, []string{"env", "GOMODCACHE"})
+	output, _, err := machine.RunUnconfined(ctx, "/", compiler.Path, []string{"env", "GOMODCACHE"})
 	downloads := filepath.Join(strings.TrimSpace(string(output)), "cache", "download")
 	if err != nil || !filepath.IsAbs(downloads) || !fileinfo.IsFolder(downloads) {
 		// Continue without the downloaded modules. If the program needs one, its build fails with a
@@ -52,7 +52,7 @@ func (p *preparer) withDownloadedPackages(ctx context.Context, w workspace.Dir, 
 	proxy := url.URL{Scheme: "file", Path: "/" + strings.TrimPrefix(filepath.ToSlash(downloads), "/")}
 	r.Language.BuildEnv = append(slices.DeleteFunc(slices.Clone(r.Language.BuildEnv), func(setting string) bool { return setting == "GOPROXY=off" }),
 		"GOPROXY="+proxy.String()+",off")
-	r.BuildReads = []string{downloads}
+	r.BuildReadPaths = []string{downloads}
 	return r, nil
 }
 
@@ -60,6 +60,7 @@ func (p *preparer) withDownloadedPackages(ctx context.Context, w workspace.Dir, 
 // the user's own (Options.Local), Python may also read the packages installed with pip install --user.
 func (p *preparer) withTool(spec runner.Spec, t machine.Tool) runner.Spec {
 	spec.Read, spec.Env = append(spec.Read, t.Read...), slices.Concat(t.Env, spec.Env)
+	// Python reports user-site and user-base when it is asked where it is installed.
 	properties := t.Properties()
 	if site := properties["user-site"]; p.options.Local && filepath.IsAbs(site) && fileinfo.IsFolder(site) {
 		spec.Read = append(spec.Read, site)

@@ -26,11 +26,11 @@ type VersionCache struct {
 // OpenVersionCache reads the cache in file, or returns an empty one if it cannot. If file is "", the
 // cache is never saved.
 func OpenVersionCache(file string) *VersionCache {
-	memory := &VersionCache{file: file, tools: map[string]FoundTool{}}
-	if text, err := os.ReadFile(file); err == nil && json.Unmarshal(text, &memory.tools) != nil {
-		memory.tools = map[string]FoundTool{} // discard a corrupt cache
+	cache := &VersionCache{file: file, tools: map[string]FoundTool{}}
+	if text, err := os.ReadFile(file); err == nil && json.Unmarshal(text, &cache.tools) != nil {
+		cache.tools = map[string]FoundTool{} // discard a corrupt cache
 	}
-	return memory
+	return cache
 }
 
 // Save writes the cache if it has changed.
@@ -80,8 +80,8 @@ func (m *VersionCache) put(n machine.Need, candidates []string, found FoundTool)
 	m.tools[key], m.changed = found, true
 }
 
-// toolKey returns the cache key of the executable candidate, and its path with links resolved. The key
-// is "" if the candidate must not be cached.
+// toolKey returns the cache key of the executable candidate, and its path with links resolved. The key is ""
+// if the candidate may be a wrapper: a script, or a link to a program of another name.
 func toolKey(n machine.Need, candidate string) (key, resolved string) {
 	resolved, err := filepath.EvalSymlinks(candidate)
 	if err != nil || !strings.Contains(filepath.Base(resolved), filepath.Base(candidate)) || isScript(resolved) {

@@ -13,14 +13,14 @@ import (
 // Held describes the resources that processes hold through file descriptors, and that appear neither
 // in their resident memory nor in any folder. A file, pipe or socket that is open twice counts once.
 type Held struct {
-	// Unlinked is the size in bytes of the files that are deleted but still open, on the devices
+	// UnlinkedBytes is the size in bytes of the files that are deleted but still open, on the devices
 	// passed to HeldBy.
-	Unlinked int64
-	// Buffers is the total capacity of the pipes and sockets in bytes.
-	Buffers int64
-	// Hidden is set if permission to list the descriptors of a running process is denied, so that its
+	UnlinkedBytes int64
+	// BufferBytes is the total capacity of the pipes and sockets in bytes.
+	BufferBytes int64
+	// Unmeasurable is set if permission to list the descriptors of a running process is denied, so that its
 	// resources cannot be measured.
-	Hidden bool
+	Unmeasurable bool
 
 	seen map[inode]bool
 }
@@ -48,7 +48,7 @@ func (h *Held) add(pid int, devices map[uint64]bool) {
 	folder := "/proc/" + strconv.Itoa(pid) + "/fd/"
 	open, err := os.ReadDir(folder)
 	if errors.Is(err, os.ErrPermission) && hasMemory(pid) {
-		h.Hidden = true
+		h.Unmeasurable = true
 	}
 	for _, entry := range open {
 		var stat unix.Stat_t
@@ -62,11 +62,11 @@ func (h *Held) add(pid int, devices map[uint64]bool) {
 		h.seen[file] = true
 		switch {
 		case stat.Mode&unix.S_IFMT == unix.S_IFIFO:
-			h.Buffers += pipeBytes
+			h.BufferBytes += pipeBytes
 		case stat.Mode&unix.S_IFMT == unix.S_IFSOCK:
-			h.Buffers += socketBytes
+			h.BufferBytes += socketBytes
 		case stat.Nlink == 0 && devices[uint64(stat.Dev)]:
-			h.Unlinked += stat.Blocks * unix.S_BLKSIZE
+			h.UnlinkedBytes += stat.Blocks * unix.S_BLKSIZE
 		}
 	}
 }
@@ -78,9 +78,9 @@ func hasMemory(pid int) bool {
 	return err == nil && alive && p.size > 0
 }
 
-// MappedOnly returns the number of files that were deleted from the folders and that the processes
+// CountMappedOnly returns the number of files that were deleted from the folders and that the processes
 // have mapped into memory but do not have open. The size of such a file cannot be determined.
-func (h *Held) MappedOnly(pids []int, folders []string) int {
+func (h *Held) CountMappedOnly(pids []int, folders []string) int {
 	mapped := make(map[uint64]bool)
 	for _, pid := range pids {
 		text, err := os.ReadFile("/proc/" + strconv.Itoa(pid) + "/maps")

@@ -18,7 +18,7 @@ func TestHeldByCountsDeletedFilesOnce(t *testing.T) {
 		t.Fatal(err)
 	}
 	device := uint64(stat.Dev)
-	before := HeldBy(self, map[uint64]bool{device: true}).Unlinked
+	before := HeldBy(self, map[uint64]bool{device: true}).UnlinkedBytes
 	const size = 1 << 20
 	for _, name := range []string{"named", "unlinked"} {
 		f, err := os.Create(filepath.Join(folder, name))
@@ -38,16 +38,16 @@ func TestHeldByCountsDeletedFilesOnce(t *testing.T) {
 	if err := os.Remove(filepath.Join(folder, "unlinked")); err != nil {
 		t.Fatal(err)
 	}
-	if got := HeldBy(self, map[uint64]bool{device: true}).Unlinked - before; got < size || got >= 2*size {
+	if got := HeldBy(self, map[uint64]bool{device: true}).UnlinkedBytes - before; got < size || got >= 2*size {
 		t.Errorf("counted %d bytes, want the %d of the one file without a name", got, size)
 	}
-	if got := HeldBy(self, map[uint64]bool{device + 1: true}).Unlinked; got != 0 {
+	if got := HeldBy(self, map[uint64]bool{device + 1: true}).UnlinkedBytes; got != 0 {
 		t.Errorf("counted %d bytes on a device that has none of them", got)
 	}
 }
 
 func TestHeldByCountsWhatPipesAndSocketsCanHold(t *testing.T) {
-	before := HeldBy(self, nil).Buffers
+	before := HeldBy(self, nil).BufferBytes
 	r, w, err := os.Pipe()
 	if err != nil {
 		t.Fatal(err)
@@ -61,7 +61,7 @@ func TestHeldByCountsWhatPipesAndSocketsCanHold(t *testing.T) {
 	defer unix.Close(pair[0])
 	defer unix.Close(pair[1])
 	// The ends of a pipe share one buffer; each socket of a pair has its own.
-	if got, want := HeldBy(self, nil).Buffers-before, int64(pipeBytes+2*socketBytes); got != want {
+	if got, want := HeldBy(self, nil).BufferBytes-before, int64(pipeBytes+2*socketBytes); got != want {
 		t.Errorf("a pipe and a pair of sockets count %d bytes, want %d", got, want)
 	}
 }
@@ -92,7 +92,7 @@ func TestMappedOnlyFindsWhatNothingElseShows(t *testing.T) {
 	}
 	count := func(folders ...string) int {
 		held := HeldBy(self, nil)
-		return held.MappedOnly(self, folders)
+		return held.CountMappedOnly(self, folders)
 	}
 	mapFile("named", false, true)
 	mapFile("open", true, false)
@@ -127,17 +127,17 @@ func TestHeldByReportsHiddenDescriptors(t *testing.T) {
 	}
 	defer hiding.Wait()
 	defer hiding.Process.Kill()
-	if !HeldBy([]int{hiding.Process.Pid}, nil).Hidden {
+	if !HeldBy([]int{hiding.Process.Pid}, nil).Unmeasurable {
 		t.Error("Hidden is false for a process whose executable is unreadable")
 	}
 }
 
 func TestParseTablesReadsKiB(t *testing.T) {
 	status := "VmLib:\t    1684 kB\nVmPTE:\t      44 kB\nVmSwap:\t       0 kB\n"
-	if got := parseTables([]byte(status)); got != 44<<10 {
+	if got := parsePageTableSize([]byte(status)); got != 44<<10 {
 		t.Errorf("got %d bytes, want 44 KiB", got)
 	}
-	if got := parseTables([]byte("State:\tZ (zombie)\n")); got != 0 {
+	if got := parsePageTableSize([]byte("State:\tZ (zombie)\n")); got != 0 {
 		t.Errorf("a zombie has %d bytes of page tables", got)
 	}
 }

@@ -180,7 +180,7 @@ func parseStat(pid int, line []byte) (process, error) {
 		numbers[i] = n
 	}
 	var ticks int64
-	for _, n := range numbers[fieldUser : fieldUser+4] {
+	for _, n := range numbers[fieldUser : fieldUser+4] { // all four times
 		ticks += n
 	}
 	return process{

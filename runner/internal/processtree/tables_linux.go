@@ -13,12 +13,12 @@ func pageTableSize(pid int) int64 {
 	if err != nil {
 		return 0 // it has ended
 	}
-	return parseTables(status)
+	return parsePageTableSize(status)
 }
 
-// parseTables reads VmPTE of /proc/PID/status, which is in KiB. A process that is
+// parsePageTableSize reads VmPTE of /proc/PID/status, which is in KiB. A process that is
 // ending has none.
-func parseTables(status []byte) int64 {
+func parsePageTableSize(status []byte) int64 {
 	_, rest, _ := bytes.Cut(status, []byte("\nVmPTE:"))
 	fields := bytes.Fields(rest)
 	if len(fields) == 0 {

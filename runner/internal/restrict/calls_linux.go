@@ -111,6 +111,8 @@ func conditionalDenials(info *arch.Info, self threadIdentity, rules Rules) []con
 	return conditions
 }
 
+// denials lists the calls that are refused for some arguments. The argument self is the thread that starts
+// the programs. lowWordIs(n, value) matches if the low 32 bits of argument n equal value.
 func denials(self threadIdentity, rules Rules) []denial {
 	process, thread := uint32(self.process), uint32(self.thread)
 	all := []denial{
@@ -144,8 +146,9 @@ func denials(self threadIdentity, rules Rules) []denial {
 		// Deny becoming non-dumpable, which would hide the process's descriptors in /proc.
 		{"prctl", lowWordIs(0, unix.PR_SET_DUMPABLE)},
 	}
-	if rules.GroupKey != 0 {
-		all = append(all, denial{"setpgid", seccomp.ArgumentConditions{{Argument: 1, Operation: seccomp.NotEqual, Value: rules.GroupKey}}})
+	// Keep programs in their process group: setpgid works only with a secret value.
+	if rules.SetpgidKey != 0 {
+		all = append(all, denial{"setpgid", seccomp.ArgumentConditions{{Argument: 1, Operation: seccomp.NotEqual, Value: rules.SetpgidKey}}})
 	}
 	return all
 }

@@ -74,8 +74,10 @@ func pathRules(rules Rules) ([]landlock.Rule, error) {
 	return allowed, nil
 }
 
+// movableDirs allows reading and writing folders, and moving files between them.
 func movableDirs(paths ...string) landlock.FSRule { return landlock.RWDirs(paths...).WithRefer() }
 
+// pathRule returns the rule dir(path) for a folder, and file(path) for anything else.
 func pathRule(path string, dir, file func(...string) landlock.FSRule) (landlock.Rule, error) {
 	info, err := os.Stat(path)
 	switch {

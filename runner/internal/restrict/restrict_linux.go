@@ -23,14 +23,14 @@ type Rules struct {
 	// Read and Write list absolute paths of files and folders. Those in Read may be read and executed;
 	// those in Write may also be written. A path that does not exist is ignored.
 	Read, Write []string
-	// Metadata allows chmod and the setting of times, which Landlock does not restrict by path.
-	Metadata bool
-	// GroupKey, if not 0, prevents processes from leaving their process group, so that one signal
+	// AllowMetadataChanges allows chmod and the setting of times, which Landlock does not restrict by path.
+	AllowMetadataChanges bool
+	// SetpgidKey, if not 0, prevents processes from leaving their process group, so that one signal
 	// reaches all of them. It acts as a password: setpgid is allowed only with this value as the group
 	// ID, and the confined programs do not know the value. The seccomp filter compares all 64 bits of
 	// the argument, but setpgid itself uses only the lower 32. The key's lower 32 bits are 0, so a
 	// caller that knows the key creates a new process group.
-	GroupKey uint64
+	SetpgidKey uint64
 	// Landlock enables Landlock. Without it, Read and Write are ignored.
 	Landlock bool
 }
@@ -58,8 +58,8 @@ func Thread(rules Rules) error {
 	return verify()
 }
 
-// NewGroupKey returns a random value for Rules.GroupKey, which a program cannot guess within one run.
-func NewGroupKey() (uint64, error) {
+// NewSetpgidKey returns a random value for Rules.SetpgidKey, which a program cannot guess within one run.
+func NewSetpgidKey() (uint64, error) {
 	var random [4]byte
 	if _, err := rand.Read(random[:]); err != nil {
 		return 0, fmt.Errorf("make a key for process groups: %w", err)

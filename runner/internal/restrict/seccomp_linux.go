@@ -55,10 +55,10 @@ func systemCallPolicies(info *arch.Info, self threadIdentity, rules Rules) []sec
 // listPolicy returns the filter that decides by the system call alone.
 func listPolicy(info *arch.Info, rules Rules) seccomp.Policy {
 	refused := slices.Concat(deniedCalls...)
-	if !rules.Metadata {
+	if !rules.AllowMetadataChanges {
 		refused = append(refused, metadataCalls...)
 	}
-	if rules.GroupKey != 0 {
+	if rules.SetpgidKey != 0 { // programs must stay in their process group
 		refused = append(refused, "setsid")
 	}
 	refused, absent, unsupported := knownCalls(info, refused), knownCalls(info, absentCalls), knownCalls(info, unsupportedCalls)

@@ -71,7 +71,7 @@ func TestFilterJudgesEachCallAsListed(t *testing.T) {
 	if err != nil {
 		t.Skipf("no list of system calls for this architecture: %v", err)
 	}
-	m := newFilterMachine(t, info, Rules{GroupKey: groupKey})
+	m := newFilterMachine(t, info, Rules{SetpgidKey: groupKey})
 	want := map[string]int{}
 	for name := range info.SyscallNames {
 		want[name] = allowed
@@ -102,7 +102,7 @@ func TestFilterJudgesArguments(t *testing.T) {
 	if err != nil {
 		t.Skipf("no list of system calls for this architecture: %v", err)
 	}
-	m := newFilterMachine(t, info, Rules{GroupKey: groupKey})
+	m := newFilterMachine(t, info, Rules{SetpgidKey: groupKey})
 	const process, thread, upperHalf = 1000, 1005, 1 << 32
 	tests := []struct {
 		reason    string
@@ -158,7 +158,7 @@ func TestFilterRefusesOtherABIs(t *testing.T) {
 	if err != nil {
 		t.Skipf("no list of system calls for this architecture: %v", err)
 	}
-	m := newFilterMachine(t, info, Rules{Metadata: true})
+	m := newFilterMachine(t, info, Rules{AllowMetadataChanges: true})
 	read := info.SyscallNames["read"]
 	for _, other := range []*arch.Info{arch.I386, arch.ARM} {
 		if got := m.evaluate(t, uint32(other.ID), read); got != refused {

@@ -14,10 +14,10 @@ import (
 // visiblePath describes one path that will be visible in the sandbox's new root directory. It is
 // either a symbolic link or a mount that is not attached yet.
 type visiblePath struct {
-	path   string
-	tree   int // descriptor of the mount, -1 for a link
-	folder bool
-	link   string
+	path       string
+	mountFD    int // descriptor of the mount, -1 for a link
+	isFolder   bool
+	linkTarget string
 }
 
 // The attributes of mounts.
@@ -27,8 +27,8 @@ const (
 	device   = unix.MOUNT_ATTR_RDONLY | unix.MOUNT_ATTR_NOSUID | unix.MOUNT_ATTR_NOEXEC
 )
 
-// collect opens every path of the plan. This must happen before the new root is mounted, since that
-// mount may hide some of them. In the result, a folder comes before the paths inside it.
+// collect opens every path that the plan makes visible. This must happen before the new root is mounted,
+// since that mount may hide some of them. In the result, a folder comes before the paths inside it.
 func collect(plan Plan) ([]visiblePath, error) {
 	var all []visiblePath
 	take := func(paths []string, attributes uint64) error {
@@ -44,7 +44,7 @@ func collect(plan Plan) ([]visiblePath, error) {
 	err := errors.Join(
 		take(existing(plan.System), readOnly),
 		take(existing(devices), device),
-		take(uncovered(plan), readOnly),
+		take(outermostReadPaths(plan), readOnly),
 		take(distinct(plan.Write), writable),
 	)
 	slices.SortStableFunc(all, func(a, b visiblePath) int { return len(a.path) - len(b.path) })
@@ -59,7 +59,7 @@ func openPath(path string, attributes uint64) (visiblePath, error) {
 		return visiblePath{}, fmt.Errorf("show a path to the program: %w", err)
 	}
 	if link, err := os.Readlink(path); err == nil && attributes == readOnly && filepath.Dir(path) == "/" {
-		return visiblePath{path: path, tree: -1, link: link}, nil
+		return visiblePath{path: path, mountFD: -1, linkTarget: link}, nil
 	}
 	if info.Mode()&os.ModeSymlink != 0 {
 		if info, err = os.Stat(path); err != nil {
@@ -70,7 +70,7 @@ func openPath(path string, attributes uint64) (visiblePath, error) {
 	if err != nil {
 		return visiblePath{}, fmt.Errorf("open the mount tree of %s: %w", path, err)
 	}
-	p := visiblePath{path: path, tree: tree, folder: info.IsDir()}
+	p := visiblePath{path: path, mountFD: tree, isFolder: info.IsDir()}
 	if err := setAttributes(tree, "", unix.AT_EMPTY_PATH|unix.AT_RECURSIVE, attributes); err != nil {
 		_ = unix.Close(tree)
 		return visiblePath{}, fmt.Errorf("%s: %w", path, err)
@@ -80,8 +80,8 @@ func openPath(path string, attributes uint64) (visiblePath, error) {
 
 func closeAll(all []visiblePath) {
 	for _, p := range all {
-		if p.tree >= 0 {
-			_ = unix.Close(p.tree)
+		if p.mountFD >= 0 {
+			_ = unix.Close(p.mountFD)
 		}
 	}
 }
@@ -93,9 +93,9 @@ func existing(paths []string) []string {
 	})
 }
 
-// uncovered returns the paths of plan.Read that are not inside a system path or another path of
+// outermostReadPaths returns the paths of plan.Read that are not inside a system path or another path of
 // plan.Read.
-func uncovered(plan Plan) []string {
+func outermostReadPaths(plan Plan) []string {
 	covers := slices.Concat(existing(plan.System), plan.Read)
 	return slices.DeleteFunc(distinct(plan.Read), func(path string) bool {
 		return slices.ContainsFunc(covers, func(c string) bool { return c != path && within(path, c) })

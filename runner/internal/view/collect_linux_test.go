@@ -26,7 +26,7 @@ func TestWithinComparesWholePathElements(t *testing.T) {
 func TestUncoveredOmitsPathsUnderAMountedParent(t *testing.T) {
 	plan := Plan{System: []string{"/usr", "/no/such/folder"}, Read: []string{"/usr/bin/env", "/home/u/x/y", "/home/u/x", "/home/u/x", "/no/such/folder/z"}}
 	want := []string{"/home/u/x", "/no/such/folder/z"}
-	if got := uncovered(plan); !slices.Equal(got, want) {
+	if got := outermostReadPaths(plan); !slices.Equal(got, want) {
 		t.Errorf("got %v, want %v", got, want)
 	}
 }

@@ -13,7 +13,7 @@ import (
 // newRoot is the sandbox's new root directory while it is being built.
 type newRoot struct {
 	root      string
-	temporary []string // see Plan.Temporary
+	temporary []string // the writable folders, such as /tmp, that get an empty tmpfs
 	shields   []string // the folders that the shield method has mounted
 }
 
@@ -80,13 +80,13 @@ func (r *newRoot) attach(p visiblePath) error {
 	if err := r.mkdirAll(filepath.Dir(p.path)); err != nil {
 		return err
 	}
-	if p.tree < 0 {
-		return os.Symlink(p.link, r.hostPath(p.path))
+	if p.mountFD < 0 { // a symbolic link
+		return os.Symlink(p.linkTarget, r.hostPath(p.path))
 	}
 	if err := r.makeMountPoint(p); err != nil {
 		return err
 	}
-	err := unix.MoveMount(p.tree, "", unix.AT_FDCWD, r.hostPath(p.path), unix.MOVE_MOUNT_F_EMPTY_PATH)
+	err := unix.MoveMount(p.mountFD, "", unix.AT_FDCWD, r.hostPath(p.path), unix.MOVE_MOUNT_F_EMPTY_PATH)
 	if err != nil {
 		return fmt.Errorf("attach the mount: %w", err)
 	}
@@ -94,7 +94,7 @@ func (r *newRoot) attach(p visiblePath) error {
 }
 
 func (r *newRoot) makeMountPoint(p visiblePath) error {
-	if p.folder {
+	if p.isFolder {
 		return r.mkdirAll(p.path)
 	}
 	f, err := os.OpenFile(r.hostPath(p.path), os.O_CREATE|os.O_RDONLY, 0o644)

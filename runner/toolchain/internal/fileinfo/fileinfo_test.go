@@ -45,7 +45,7 @@ func TestHomesAndTemporaryFilesAreNeverReadableAsAWhole(t *testing.T) {
 		"/": true, "/home": true, "/home/bob": true, "/srv/people": true, "/srv/people/alice": true, "/tmp": true,
 		"/srv/people/alice/.pyenv/versions/3.11.7": false, "/home/bob/tools": false, "/opt/node": false,
 	} {
-		if got := IsTooBroad(folder); got != want {
+		if got := IsTooBroadToExpose(folder); got != want {
 			t.Errorf("IsTooBroad(%q) = %v, want %v", folder, got, want)
 		}
 	}

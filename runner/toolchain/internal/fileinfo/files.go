@@ -55,6 +55,9 @@ func TextOf(file string) string {
 	return string(text)
 }
 
+// IsTruncated reports whether text, a result of [TextOf], may be only the start of its file.
+func IsTruncated(text string) bool { return len(text) >= MaxSourceText }
+
 // FindUpward returns the nearest folder, from dir upwards, that contains name.
 func FindUpward(dir, name string) (string, bool) {
 	for {
@@ -91,14 +94,17 @@ func Stem(name string) string {
 	return strings.TrimSuffix(base, path.Ext(base))
 }
 
+// Recursive is the argument with which [FilesBelow] also searches subfolders.
+const Recursive = true
+
 // FilesBelow lists the files in folder whose names the given function accepts. If recursive is
 // true, it also searches the subfolders, unless folder is a home directory or similarly broad (see
-// [IsTooBroad]). It stops after visiting MaxEntries files and folders.
+// [IsTooBroadToExpose]). It stops after visiting MaxEntries files and folders.
 func FilesBelow(folder string, recursive bool, wanted func(name string) bool) []string {
 	var files []string
-	recursive, visited := recursive && !IsTooBroad(folder), 0
+	recursive, visited := recursive && !IsTooBroadToExpose(folder), 0
 	_ = filepath.WalkDir(folder+string(filepath.Separator), func(file string, entry fs.DirEntry, err error) error {
-		if visited++; err != nil || visited == 1 {
+		if visited++; err != nil || visited == 1 { // the first visit is folder itself
 			return nil
 		}
 		hidden := isHiddenFromBuilds(entry.Name())
@@ -133,9 +139,9 @@ func RelativeToWorkDir(path string) string {
 	return path
 }
 
-// WithoutCopies removes a name such as "leader (1).py" if "leader.py" is also in names. The name does
+// WithoutNumberedCopies removes a name such as "leader (1).py" if "leader.py" is also in names. The name does
 // not show which file is newer, so the original is kept.
-func WithoutCopies(names []string) []string {
+func WithoutNumberedCopies(names []string) []string {
 	return slices.DeleteFunc(slices.Clone(names), func(name string) bool {
 		groups := numberedCopy.FindStringSubmatch(name)
 		return groups != nil && slices.Contains(names, strings.TrimSpace(groups[1])+groups[2])

@@ -65,26 +65,26 @@ func linkChain(path string) []string {
 	}
 }
 
-// folderOrFile returns folder, or only file if the folder would expose too much (see [IsTooBroad]).
+// folderOrFile returns folder, or only file if the folder would expose too much (see [IsTooBroadToExpose]).
 func folderOrFile(folder, file string) string {
-	if IsTooBroad(folder) {
+	if IsTooBroadToExpose(folder) {
 		return file
 	}
 	return folder
 }
 
 // SafeToExpose returns the given folders, without those that do not exist or that would expose too much to a
-// confined program (see [IsTooBroad]).
+// confined program (see [IsTooBroadToExpose]).
 func SafeToExpose(folders []string) []string {
 	return slices.DeleteFunc(slices.Clone(folders), func(folder string) bool {
 		_, err := os.Stat(folder)
-		return err != nil || IsTooBroad(folder)
+		return err != nil || IsTooBroadToExpose(folder)
 	})
 }
 
-// IsTooBroad reports whether letting a program read folder would expose a home directory, all temporary
+// IsTooBroadToExpose reports whether letting a program read folder would expose a home directory, all temporary
 // files (which include other submissions) or the whole system.
-func IsTooBroad(folder string) bool {
+func IsTooBroadToExpose(folder string) bool {
 	if parent := filepath.Dir(folder); parent == "/home" || parent == "/Users" {
 		return true
 	}

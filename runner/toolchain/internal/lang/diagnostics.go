@@ -5,6 +5,9 @@ import (
 	"isrgrade/internal/sourceline"
 )
 
+// This file has the commands and parsers that help to find a faulty line in each compiled language. The
+// fields and the placeholders in braces are explained at [Diagnostics] and [Language].
+
 // compileSupport holds the arguments with which a C compiler compiles support.c, the helper file that
 // is linked into a debug build.
 const compileSupport = " -x c -O1 -fPIC -c -o {out}/support.o {out}/support.c"
@@ -13,10 +16,10 @@ const compileSupport = " -x c -O1 -fPIC -c -o {out}/support.o {out}/support.c"
 // compiler's placeholder, and compile is the build command without optimization flags.
 func cDiagnostics(compiler, compile string, edits *sourceedit.Syntax) Diagnostics {
 	return Diagnostics{
-		Edits:            edits,
-		UnoptimizedFlags: []string{" -O2 ", " -O0 -w "},
-		Stack:            sourceline.NativeStack,
-		Loop:             sourceline.NativeLoop,
+		EditSyntax:             edits,
+		QuickBuildReplacements: []string{" -O2 ", " -O0 -w "}, // old flags, new flags
+		ParseStack:             sourceline.NativeStack,
+		FindLoop:               sourceline.NativeLoop,
 		// On an error the sanitizers execute a trap instruction, so they need neither a runtime
 		// library nor shadow memory.
 		DebugBuild: []string{compiler + compileSupport,
@@ -43,16 +46,16 @@ func cDiagnostics(compiler, compile string, edits *sourceedit.Syntax) Diagnostic
 func rustDiagnostics() Diagnostics {
 	const rustc = "{rustc} {standard} --crate-name program -C linker={cc} -o {program} {main}"
 	return Diagnostics{
-		Edits:            rustEdits(),
-		UnoptimizedFlags: []string{" -O ", " -C debug-assertions=off -C strip=debuginfo -A warnings "},
-		Stack:            sourceline.RustStack,
-		Loop:             sourceline.NativeLoop,
+		EditSyntax:             rustEdits(),
+		QuickBuildReplacements: []string{" -O ", " -C debug-assertions=off -C strip=debuginfo -A warnings "},
+		ParseStack:             sourceline.RustStack,
+		FindLoop:               sourceline.NativeLoop,
 		DebugBuild: []string{"{cc}" + compileSupport,
 			rustc + " -g -C debug-assertions=off -C passes=sancov-module -C llvm-args=-sanitizer-coverage-level=3" +
 				" -C llvm-args=-sanitizer-coverage-trace-pc -C llvm-args=-sanitizer-coverage-prune-blocks=0 -C link-arg={out}/support.o"},
-		CheckedBuild: rustc + " -C overflow-checks=on",
-		CheckedError: `attempt to [a-z ]{1,30} with overflow`,
-		WarningBuild: rustc + " --emit=metadata --error-format=json",
+		CheckedBuild:        rustc + " -C overflow-checks=on",
+		CheckedErrorPattern: `attempt to [a-z ]{1,30} with overflow`,
+		WarningBuild:        rustc + " --emit=metadata --error-format=json",
 		Warnings: sourceline.Warnings{
 			Read: sourceline.RustcWarnings,
 			Codes: "unused_must_use path_statements unused_comparisons unconditional_recursion unreachable_code unreachable_patterns" +
@@ -66,20 +69,20 @@ func rustDiagnostics() Diagnostics {
 // imported package, such as printf, because they take seconds.
 func goDiagnostics() Diagnostics {
 	return Diagnostics{
-		Edits:            goEdits(),
-		UnoptimizedFlags: []string{" build ", " build -gcflags=-N -ldflags=-s "},
-		Stack:            sourceline.GoStack,
-		Loop:             sourceline.GoLoop,
-		WarningBuild:     "{go} vet -trimpath -json -assign -bools -unreachable -unusedresult -stringintconv -nilfunc -shift {sources}",
-		Warnings:         sourceline.Warnings{Read: sourceline.VetWarnings, Codes: "assign bools unreachable unusedresult stringintconv nilfunc shift"},
+		EditSyntax:             goEdits(),
+		QuickBuildReplacements: []string{" build ", " build -gcflags=-N -ldflags=-s "},
+		ParseStack:             sourceline.GoStack,
+		FindLoop:               sourceline.GoLoop,
+		WarningBuild:           "{go} vet -trimpath -json -assign -bools -unreachable -unusedresult -stringintconv -nilfunc -shift {sources}",
+		Warnings:               sourceline.Warnings{Read: sourceline.VetWarnings, Codes: "assign bools unreachable unusedresult stringintconv nilfunc shift"},
 	}
 }
 
 func javaDiagnostics() Diagnostics {
 	return Diagnostics{
-		Edits:        javaEdits(),
-		Stack:        sourceline.JavaStack,
-		Loop:         sourceline.JavaLoop,
+		EditSyntax:   javaEdits(),
+		ParseStack:   sourceline.JavaStack,
+		FindLoop:     sourceline.JavaLoop,
 		WarningBuild: javac + " -J-Duser.language=en -Xprefer:source -Xlint -d {out} {sources}",
 		Warnings:     sourceline.Warnings{Read: sourceline.JavacWarnings, Codes: "empty fallthrough divzero lossy-conversions finally overrides"},
 	}

@@ -2,18 +2,23 @@ package lang
 
 import "isrgrade/internal/sourceedit"
 
-// This file lists the small edits that fix each language's common mistakes. The search for the faulty line
-// tries them one by one. [sourceedit.Rule] explains the patterns.
+// This file lists the small edits that fix each language's common slips. The search for the faulty line tries
+// them one by one, those with a lower Rank first. A rule replaces a match of Find with each template in With.
+// In Find, # stands for the text of a string, @ for an angle bracket of type arguments, OPERAND for a name with
+// any fields, calls and indexes, ARGUMENT for one argument, and BALANCED for text with balanced parentheses.
+// Shadows limits a rule to names that an enclosing block declares too. Widens marks a fix for 32-bit overflow.
+// Literals matches the strings that are not in double quotes.
 
 // charLiteral matches a character literal, but not a lifetime of Rust.
 const charLiteral = `'(?:\\[^\n][^'\n]*|[^'\\\n])'`
 
-// shadowing turns a declaration in a block into an assignment. The argument matches what precedes the name.
+// shadowing returns the rule that turns a declaration in a block into an assignment. The argument matches
+// what precedes the name.
 func shadowing(declaration string) sourceedit.Rule {
 	return sourceedit.Rule{Find: `(\n[ \t]+|[{;:] +)` + declaration + ` +(\w+ *=[^=])`, With: []string{"$1$2"}, Shadows: true}
 }
 
-// missingBreak adds a break to the last statement before a case.
+// missingBreak returns the rule that adds a break to the last statement before a case.
 func missingBreak() sourceedit.Rule {
 	const statement = `(?:=[^\n;]*|\)|\+\+);`
 	return sourceedit.Rule{Find: `((?:` + statement + `)(?:\s*\})*)(\s*\n\s*(?:case\b[^\n]*|default *):)`, With: []string{"$1 break;$2"}}
@@ -24,22 +29,24 @@ func javaScriptEdits() *sourceedit.Syntax {
 		Literals: `'(?:\\.|[^'\\\n])*'|(?s:` + "`(?:\\\\.|[^`\\\\])*`" + `)|\B/[^\s/*](?:\\.|[^/\\\n])*/`,
 		Rules: []sourceedit.Rule{
 			shadowing(`(?:let|const|var)`), missingBreak(),
-			{Find: `(\bfor *\((?:\w+ +)?\w+ +)in\b`, With: []string{"${1}of"}},
-			{Find: `\b(OPERAND) +in +(OPERAND)`, With: []string{"$2.includes($1)", "$2.has($1)"}},
-			{Find: `(\b(?:min|max|push)\()([A-Za-z_\[])`, With: []string{"$1...$2"}},
-			{Find: `(\b(?:min|max)\(ARGUMENT, *)([A-Za-z_\[])`, With: []string{"$1...$2"}},
+			{Find: `(\bfor *\((?:\w+ +)?\w+ +)in\b`, With: []string{"${1}of"}},                    // for-in to for-of
+			{Find: `\b(OPERAND) +in +(OPERAND)`, With: []string{"$2.includes($1)", "$2.has($1)"}}, // "in" to a test for membership
+			{Find: `(\b(?:min|max|push)\()([A-Za-z_\[])`, With: []string{"$1...$2"}},              // spread the first argument
+			{Find: `(\b(?:min|max)\(ARGUMENT, *)([A-Za-z_\[])`, With: []string{"$1...$2"}},        // spread the second argument
 			{Find: `\.sort\(\)`, With: []string{".sort((a, b) => a - b)"}},
 			{Find: `\.map\(parseInt\)`, With: []string{".map(Number)"}},
 			{Find: `(\.(?:length|size))\b`, With: []string{".size", ".length"}, Rank: 2},
-			{Find: `(\.splice\(ARGUMENT)\)`, With: []string{"$1, 1)"}},
-			{Find: `(\.indexOf\(BALANCED\))( *[)&|?])`, With: []string{"$1 >= 0$2"}},
-			{Find: `(\n[ \t]*)([\w.]+)(\.(?:filter|concat|map)\()`, With: []string{"$1$2 = $2$3"}},
-			{Find: ` *(?:\| *0|>>>? *0)\b|~~`, With: []string{""}},
+			{Find: `(\.splice\(ARGUMENT)\)`, With: []string{"$1, 1)"}},                             // splice one element
+			{Find: `(\.indexOf\(BALANCED\))( *[)&|?])`, With: []string{"$1 >= 0$2"}},               // compare an index that is used as a condition
+			{Find: `(\n[ \t]*)([\w.]+)(\.(?:filter|concat|map)\()`, With: []string{"$1$2 = $2$3"}}, // assign a discarded result
+			{Find: ` *(?:\| *0|>>>? *0)\b|~~`, With: []string{""}},                                 // drop a cast to 32 bits
 			{Find: `\|\|`, With: []string{"??"}, Rank: 1},
-			{Find: `([=!]=)=`, With: []string{"$1"}, Rank: 2},
+			{Find: `([=!]=)=`, With: []string{"$1"}, Rank: 2}, // === to ==
+			// Convert strings to numbers.
 			{Find: `([=(,:] *)(\w+\[\w+\])( *[;,)\n])`, With: []string{"${1}Number($2)$3"}, Rank: 1},
 			{Find: `(\.(?:slice|split|keys)\(BALANCED\))`, With: []string{"$1.map(Number)"}, Rank: 1},
 			{Find: `([^=!<>]= *|[(,] *)([A-Za-z_][\w.]*)( *[;,)\n])`, With: []string{"${1}Number($2)$3"}, Rank: 3},
+			// Copy an object instead of sharing it.
 			{Find: `([^=!<>]= *|\.set\(\w+, *)([A-Za-z_][\w.]*)( *[;)\n])`, With: []string{"${1}structuredClone($2)$3"}, Rank: 2},
 		},
 	}
@@ -51,12 +58,15 @@ func javaEdits() *sourceedit.Syntax {
 		// The fields of the main class are usually static on purpose, so those of a deeper class come first.
 		{Find: `(\n(?: {5,}|\t\t+)(?:\w+ +)?)static +([^\n(=;]+[=;])`, With: []string{"$1$2"}},
 		{Find: `\bstatic +([^\n(=;]+[=;])`, With: []string{"$1"}, Rank: 2},
+		// Compare objects with equals.
 		{Find: `\b([A-Za-z]OPERAND|[a-z](?:\.OPERAND|\[\w+\])?) *== *([A-Za-z]\w*(?:\.OPERAND)?|#+)`, With: []string{"java.util.Objects.equals($1, $2)"}},
 		{Find: `\b([A-Za-z]OPERAND|[a-z](?:\.OPERAND|\[\w+\])?) *!= *([A-Za-z]\w*(?:\.OPERAND)?|#+)`, With: []string{"!java.util.Objects.equals($1, $2)"}},
-		{Find: `\.remove\((OPERAND)\)`, With: []string{".remove(Integer.valueOf($1))"}},
-		{Find: `(\n[ \t]*)(\w+)( *= *\w+;)`, With: []string{"${1}this.$2$3"}, Rank: 3},
+		{Find: `\.remove\((OPERAND)\)`, With: []string{".remove(Integer.valueOf($1))"}}, // remove by value, not by index
+		{Find: `(\n[ \t]*)(\w+)( *= *\w+;)`, With: []string{"${1}this.$2$3"}, Rank: 3},  // x = x to this.x = x
+		// Copy a list.
 		{Find: `(\bfor *\([^:;\n]+: *|= *)([a-z][\w.]*(?:\(\))?)(\) *\{|;)`, With: []string{"${1}new java.util.ArrayList<>($2)$3"}, Rank: 3},
-		{Find: `\bHash(Set|Map)@@`, With: []string{"Tree$1<>"}, Rank: 2},
+		{Find: `\bHash(Set|Map)@@`, With: []string{"Tree$1<>"}, Rank: 2}, // iterate in sorted order
+		// Use wider types.
 		{Find: `\b(?:short|byte|float)\b`, With: []string{"long"}},
 		{Find: `\(int\) *`, With: []string{""}, Widens: true},
 		{Find: `\bInteger\.(?:parseInt|(MAX_VALUE))`, With: []string{"Long.parseLong", "Long.$1"}, Widens: true},
@@ -67,12 +77,14 @@ func javaEdits() *sourceedit.Syntax {
 
 func goEdits() *sourceedit.Syntax {
 	return &sourceedit.Syntax{Literals: charLiteral + "|`[^`]*`", Rules: []sourceedit.Rule{
-		{Find: `(\n[ \t]+)(\w+(?:, *\w+)*) *:=`, With: []string{"$1$2 ="}, Shadows: true},
-		{Find: `(\nfunc \(\w+ +)(\w+\))`, With: []string{"$1*$2"}},
+		{Find: `(\n[ \t]+)(\w+(?:, *\w+)*) *:=`, With: []string{"$1$2 ="}, Shadows: true}, // := to =
+		{Find: `(\nfunc \(\w+ +)(\w+\))`, With: []string{"$1*$2"}},                        // use a pointer receiver
+		// Refer to an element instead of copying it.
 		{Find: `(\n[ \t]+\w+ *:= *)([\w.]+\[[^\]:\n]+\]\s*\n)`, With: []string{"$1&$2"}},
 		{Find: `\bfor +_, *(\w+) *:= *range +(OPERAND) *\{`, Rank: 1, With: []string{"for index := range $2 { $1 := &$2[index];"}},
 		{Find: `\bfor +([a-z]\w*), *(\w+) *:= *range +(OPERAND) *\{`, Rank: 1, With: []string{"for $1 := range $3 { $2 := &$3[$1];"}},
-		{Find: `\bfor +(\w+ *:= *range\b)`, With: []string{"for _, $1"}, Rank: 1},
+		{Find: `\bfor +(\w+ *:= *range\b)`, With: []string{"for _, $1"}, Rank: 1}, // range over values, not indexes
+		// Use wider types.
 		{Find: `\b(?:u?int(?:8|16|32)|uint(?:64)?|float32)\b`, With: []string{"int64", "int"}, Rank: 1},
 		{Find: `(\bParseInt\(ARGUMENT, *10, *)(?:8|16|32)`, With: []string{"${1}64"}},
 	}}
@@ -82,7 +94,8 @@ func goEdits() *sourceedit.Syntax {
 func cEdits(extra ...sourceedit.Rule) *sourceedit.Syntax {
 	return &sourceedit.Syntax{Literals: charLiteral, Rules: append(extra, []sourceedit.Rule{
 		shadowing(`(?:(?:unsigned|long|int|bool|auto|ll|\w+_t) *)+`), missingBreak(),
-		{Find: `(\n[ \t]+)static +`, With: []string{"$1"}},
+		{Find: `(\n[ \t]+)static +`, With: []string{"$1"}}, // drop static from a local variable
+		// Use wider, signed types.
 		{Find: `\b(?:unsigned +)?(?:short|float|u?int(?:8|16)_t)\b`, With: []string{"long long"}},
 		{Find: `\b(?:unsigned(?: +(?:long|int))*|size_t|uint\d+_t|char)( +\w+ *[=;,)])`, With: []string{"long long$1"}, Rank: 2},
 		{Find: `\b(a|s)toi\(`, With: []string{"${1}toll("}, Widens: true},
@@ -92,7 +105,9 @@ func cEdits(extra ...sourceedit.Rule) *sourceedit.Syntax {
 
 func cxxEdits() *sourceedit.Syntax {
 	return cEdits(
+		// Declare a reference instead of a copy.
 		sourceedit.Rule{Find: `((?:\n[ \t]+|\bfor *\( *)(?:auto|[A-Z]\w*)) +((?:\w+|\[[\w, ]+\]) *(?::|= *OPERAND;))`, With: []string{"$1& $2"}},
+		// Pass by reference.
 		sourceedit.Rule{Find: `([(,] *(?:[A-Z]\w*|[\w:]+@[^\n()]*@)) +(\w+ *[,)])`, With: []string{"$1& $2"}},
 		sourceedit.Rule{Find: `([(,] *(?:long long|long|int|ll|int64_t)) +(\w+ *[,)])`, With: []string{"$1& $2"}, Rank: 3},
 	)
@@ -100,13 +115,16 @@ func cxxEdits() *sourceedit.Syntax {
 
 func rustEdits() *sourceedit.Syntax {
 	return &sourceedit.Syntax{Literals: charLiteral, Rules: []sourceedit.Rule{
-		{Find: `(\n[ \t]+)let +(?:mut +)?(\w+)(?:: *\w+)?( *=[^=])`, With: []string{"$1$2$3"}, Shadows: true},
+		{Find: `(\n[ \t]+)let +(?:mut +)?(\w+)(?:: *\w+)?( *=[^=])`, With: []string{"$1$2$3"}, Shadows: true}, // assign instead of declaring again
+		// Change an element, not a copy of it.
 		{Find: `\blet +mut +(\w+ *= *)([\w.]+\[[^\]\n]+\])(?:\.clone\(\))?;`, With: []string{"let $1&mut $2;"}},
 		{Find: `\blet +mut +(\w+ *= *)\*?([\w.]+)(?:\.get(?:_mut)?\((BALANCED)\)(?:\.\w+\(\))+|\[(&\w+)\](?:\.clone\(\))?);`, With: []string{"let $1$2.get_mut($3$4).unwrap();"}},
 		{Find: `\bfor +mut +(\w+ +in +[\w.]+?)(?:\.(?:clone|iter|cloned|copied)\(\))+`, With: []string{"for $1.iter_mut()"}},
-		{Find: `\.(?:take_while|skip_while)\(`, With: []string{".filter("}},
+		{Find: `\.(?:take_while|skip_while)\(`, With: []string{".filter("}}, // do not stop at the first mismatch
+		// Exclude or include the end of a range.
 		{Find: `\.\.=`, With: []string{".."}, Rank: 1},
 		{Find: `(\w)\.\.(\w)`, With: []string{"$1..=$2"}, Rank: 2},
+		// Use wider types.
 		{Find: `\b[iu](?:8|16)\b|\bf32\b`, With: []string{"i64", "u64"}},
 		{Find: `\b([iu])32\b`, With: []string{"${1}64"}, Widens: true},
 	}}

@@ -9,7 +9,7 @@ import (
 // editedTexts returns every edited form of a source, with its white space normalized.
 func editedTexts(language, source string) (texts []string) {
 	lines := strings.Split(source, "\n")
-	for _, edit := range Named(language).Diagnostics.Edits.Edits(source) {
+	for _, edit := range Named(language).Diagnostics.EditSyntax.Edits(source) {
 		texts = append(texts, strings.Join(strings.Fields(strings.Join(slices.Concat(lines[:edit.Start], edit.Lines, lines[edit.End:]), "\n")), " "))
 	}
 	return texts

@@ -10,7 +10,7 @@ import (
 )
 
 // GoBuildEnv returns an environment that keeps the go command from using the network or the user's own
-// settings.
+// settings. The build replaces {cache} and {out} with its folders.
 func GoBuildEnv() []string {
 	return []string{
 		"CGO_ENABLED=0", "GOCACHE={cache}", "GOPATH={out}/gopath", "GOENV=off", "GOWORK=off",
@@ -34,7 +34,7 @@ func goFileName(name string, _ []byte) string {
 }
 
 func goModuleFiles(root string) []string {
-	return fileinfo.FilesBelow(root, true, func(name string) bool {
+	return fileinfo.FilesBelow(root, fileinfo.Recursive, func(name string) bool {
 		return strings.HasSuffix(name, ".go") || name == "go.mod" || name == "go.sum" || name == "modules.txt"
 	})
 }

@@ -23,8 +23,8 @@ func javaToUTF8(source []byte) []byte {
 		return source
 	}
 	text := make([]byte, 0, 2*len(source))
-	for _, letter := range source {
-		text = utf8.AppendRune(text, rune(letter))
+	for _, latin1 := range source {
+		text = utf8.AppendRune(text, rune(latin1))
 	}
 	return text
 }
@@ -50,7 +50,7 @@ func javaFileName(name string, source []byte) string {
 	plain := javaCommentOrLiteral().ReplaceAllString(string(source), " ")
 	for _, match := range javaPublicType().FindAllStringSubmatchIndex(plain, -1) {
 		before := plain[:match[0]]
-		if strings.Count(before, "{") == strings.Count(before, "}") {
+		if strings.Count(before, "{") == strings.Count(before, "}") { // at the top level
 			return plain[match[2]:match[3]] + ".java"
 		}
 	}
@@ -80,10 +80,10 @@ func SimpleName(class string) string {
 	return class[strings.LastIndexAny(class, ".$")+1:]
 }
 
-// javaCourseNotes returns the reasons why run_tests.sh, the test script of the course "Build Kafka",
+// javaCourseProblems returns the reasons why run_tests.sh, the test script of the course "Build Kafka",
 // would reject a program that isrgrade has built. The script runs "javac FILE", and then runs the
 // class that has the file's name.
-func javaCourseNotes(w workspace.Dir, original string) []string {
+func javaCourseProblems(w workspace.Dir, original string) []string {
 	var notes []string
 	if strings.HasPrefix(fileinfo.TextOf(original), "\ufeff") {
 		notes = append(notes, "javac rejects its byte order mark. Save it as UTF-8 without BOM.")

@@ -69,12 +69,12 @@ func hasMain(content []byte) bool {
 	}
 	r.skip(2) // minor version
 	major := r.u2()
-	texts := r.constants()
+	texts := r.readConstants()
 	r.skip(6)          // access, this, super
 	r.skip(2 * r.u2()) // interfaces
-	r.members(nil)     // fields
+	r.readMembers(nil) // fields
 	found := false
-	r.members(func(access int, name, descriptor int) {
+	r.readMembers(func(access int, name, descriptor int) {
 		found = found || texts[name] == "main" && isStartable(access, texts[descriptor], major)
 	})
 	return found && !r.failed
@@ -117,8 +117,8 @@ func (r *classReader) u4() int { return int(binary.BigEndian.Uint32(r.take(4))) 
 
 func (r *classReader) text() string { return string(r.take(r.u2())) }
 
-// constants reads the constant pool and returns its text constants by index.
-func (r *classReader) constants() map[int]string {
+// readConstants reads the constant pool and returns its text constants by index.
+func (r *classReader) readConstants() map[int]string {
 	texts := map[int]string{}
 	count := r.u2()
 	for i := 1; i < count && !r.failed; i++ {
@@ -137,8 +137,8 @@ func (r *classReader) constants() map[int]string {
 	return texts
 }
 
-// members reads the fields or the methods, and calls visit, if not nil, for each.
-func (r *classReader) members(visit func(access, name, descriptor int)) {
+// readMembers reads the fields or the methods, and calls visit, if not nil, for each.
+func (r *classReader) readMembers(visit func(access, name, descriptor int)) {
 	for n := r.u2(); n > 0 && !r.failed; n-- {
 		access, name, descriptor := r.u2(), r.u2(), r.u2()
 		for attributes := r.u2(); attributes > 0 && !r.failed; attributes-- {

@@ -21,7 +21,7 @@ import (
 //	{folder}   the folder of the sources
 //	{out}      the folder for the build's output
 //	{program}  the path that the build must give its executable, in {out}
-//	{product}  the executable or class to run, as returned by the Products function
+//	{product}  the executable or class to run, as returned by FindProducts
 //	{cache}    a cache folder that is private to the build
 //	{standard} the compiler flags that select a version of the language; see Standards
 type Language struct {
@@ -53,48 +53,48 @@ type Language struct {
 	ManualBuild, ManualRun string
 	Standards              Standards // the versions of the language to try
 	FailsIfRestricted      bool      // set if the runtime cannot run at runner.LevelRestricted
-	Vendoring              string    // advice on including libraries, shown if a build needs the network
+	VendoringAdvice        string    // advice on including libraries, shown if a build needs the network
 	// ConvertEncoding converts a source to the encoding that the compiler expects.
 	ConvertEncoding func(source []byte) []byte
-	// FileName returns the name that a source must have to compile. It applies to a single file
+	// RequiredFileName returns the name that a source must have to compile. It applies to a single file
 	// and, if RenameAll is set, to every source of a folder.
-	FileName  func(name string, source []byte) string
-	RenameAll bool
+	RequiredFileName func(name string, source []byte) string
+	RenameAll        bool
 	// Adapt is called before the build. It may change the copied sources in w, and returns the
-	// Language to use. The argument main is the main file, relative to w.Folder, and origin is the
+	// Language to use. The argument main is the main file, relative to w.ProgramDir, and origin is the
 	// folder that was copied.
 	Adapt func(l Language, w *workspace.Dir, main, origin string) (Language, error)
-	// Products is called after the build, and returns the executables or classes that could be run as
+	// FindProducts is called after the build, and returns the executables or classes that could be run as
 	// {product}. A candidate with a usual name, such as main, comes first. If there are several and
-	// none has such a name, Products returns them all together with an error.
-	Products func(w workspace.Dir) ([]string, error)
+	// none has such a name, it returns them all together with an error.
+	FindProducts func(w workspace.Dir) ([]string, error)
 
 	// Finding the program in a folder.
 
 	CompileTogether     bool     // all sources are passed to the build, not only the main file
 	SourcesInSubfolders bool     // sources may be in subfolders
 	MainStems           []string // names of a main file without extension, besides CommonMainStems
-	UniqueMain          string   // a regular expression for the main function, if only one file may have one
-	// RepeatableMain is like UniqueMain, but for a language in which several files may have a main function.
-	RepeatableMain string
+	UniqueMainPattern   string   // a regular expression for the main function, if only one file may have one
+	// RepeatableMainPattern is like UniqueMainPattern, if several files may have a main function.
+	RepeatableMainPattern string
 	// Secondary is set if the language's files, such as shell scripts, often only accompany a program in
 	// another language. The function [Secondary] lists these languages.
-	Secondary  bool
-	Commands   []string   // the names by which a shell script starts the interpreter
-	References References // how a source refers to other files
-	Module     Module     // how a file such as go.mod changes the build
+	Secondary        bool
+	InterpreterNames []string   // the names by which a shell script starts the interpreter
+	References       References // how a source refers to other files
+	Module           Module     // how a file such as go.mod changes the build
 
 	// Support for the folders of the course "Build Kafka".
 
-	Slug        string // the language's name in the course's manifest
+	CourseID    string // the language's name in the course's manifest
 	CourseBuild string // replaces Build in a course folder
-	// CourseNotes is called after the build. It returns the reasons why the course's own test script
+	// CourseProblems is called after the build. It returns the reasons why the course's own test script
 	// would reject the program. The argument original is the path of the student's main file.
-	CourseNotes func(w workspace.Dir, original string) []string
+	CourseProblems func(w workspace.Dir, original string) []string
 
 	// Grading.
 
-	Warm          driver.WarmStart // runs a program many times in one process of its runtime
+	WarmStart     driver.WarmStart // runs a program many times in one process of its runtime
 	Diagnostics   Diagnostics      // ways to find the line at which a program is wrong
 	SilenceCauses []SilenceCause   // the usual reasons why a program prints nothing
 }
@@ -120,17 +120,17 @@ type Standards struct {
 	// CourseNewer lists the standards for a program in a course folder that does not build with CourseScript.
 	// The first one that the compiler supports is used.
 	CourseNewer []string
-	// HostedName is the display name of CourseNewer[0], if the course's online grader is known to use
+	// HostedStandardName is the display name of CourseNewer[0], if the course's online grader is known to use
 	// that standard.
-	HostedName string
+	HostedStandardName string
 	// CompatWarnings holds flags that make a build with CourseScript warn about code that a newer
 	// standard rejects.
 	CompatWarnings string
 	// NewKeywords is a regular expression for names that a newer standard reserves. Sources are searched
 	// for them because not every compiler warns about them.
 	NewKeywords string
-	// CheckOnly is the flag that makes the compiler check a program without generating code.
-	CheckOnly string
+	// CheckOnlyFlag is the flag that makes the compiler check a program without generating code.
+	CheckOnlyFlag string
 	// SupportCheck holds arguments that test whether the compiler supports a standard: given the standard's
 	// flags and then these arguments, the compiler succeeds only if it does.
 	SupportCheck string
@@ -140,22 +140,23 @@ type Standards struct {
 // program is wrong. Its commands use the placeholders of [Language]. They run in the sandbox, with an
 // empty folder as {out}.
 type Diagnostics struct {
-	// Stack reads the runtime's stack traces. If it is nil, every known format is tried.
-	Stack sourceline.StackFormat
-	// Loop finds an endless loop.
-	Loop sourceline.LoopFinder
-	// EditSearch enables the search for a fix inside the interpreter, which only Python has.
-	EditSearch bool
-	// Edits enables the search for a fix by patterns in the text. UnoptimizedFlags holds pairs of a part
-	// of Build and its replacement, which make the builds of that search faster.
-	Edits            *sourceedit.Syntax
-	UnoptimizedFlags []string
+	// ParseStack reads the runtime's stack traces. If it is nil, every known format is tried.
+	ParseStack sourceline.StackFormat
+	// FindLoop finds an endless loop.
+	FindLoop sourceline.LoopFinder
+	// EditsInInterpreter enables the search for a small edit that fixes the program, run inside the
+	// interpreter. Only Python has it.
+	EditsInInterpreter bool
+	// EditSyntax enables the same search by patterns in the source text. QuickBuildReplacements holds pairs
+	// of a part of Build and its replacement, which make the builds of that search faster.
+	EditSyntax             *sourceedit.Syntax
+	QuickBuildReplacements []string
 	// DebugBuild lists the commands that compile {program} with line tables and link in
 	// {out}/support.c, a file that holds the C code in [sourceline.NativeSupport].
 	DebugBuild []string
 	// CheckedBuild compiles a {program} that stops with a stack trace at an error that the
-	// usual build ignores. CheckedError is a regular expression for that error's message.
-	CheckedBuild, CheckedError string
+	// usual build ignores. CheckedErrorPattern is a regular expression for that error's message.
+	CheckedBuild, CheckedErrorPattern string
 	// WarningBuild is the command that prints the compiler's warnings. The Warnings field selects those that
 	// suggest a fault.
 	WarningBuild string

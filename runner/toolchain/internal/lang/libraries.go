@@ -9,7 +9,8 @@ import (
 
 // This file tells the standard library of a language from the libraries that a user installs.
 
-// pythonStandardModules lists the public modules of Python 3.14, which the course's hosted grader runs.
+// pythonStandardModules lists the public modules of Python 3.14, which the online grader of the course
+// "Build Kafka" runs.
 const pythonStandardModules = `abc annotationlib antigravity argparse array ast asyncio atexit base64 bdb binascii bisect builtins bz2
 	cProfile calendar cmath cmd code codecs codeop collections colorsys compileall compression concurrent configparser
 	contextlib contextvars copy copyreg csv ctypes curses dataclasses datetime dbm decimal difflib dis doctest email encodings
@@ -33,11 +34,11 @@ const nodeStandardModules = `assert async_hooks buffer child_process cluster con
 // [Language.WithoutComments].
 func (l Language) Libraries(code string) []string {
 	var names []string
-	switch l.Slug {
+	switch l.CourseID {
 	case "python":
 		names = withoutWords(pythonModules(code), pythonStandardModules)
 	case "javascript", "typescript":
-		code = regexp.MustCompile(`\b(?:import|export)\s+type\b[^'"=]*['"][^'"]*['"]`).ReplaceAllString(code, "")
+		code = regexp.MustCompile(`\b(?:import|export)\s+type\b[^'"=]*['"][^'"]*['"]`).ReplaceAllString(code, "") // drop imports of types
 		const statement = `(?m)(?:(?:^|[^.\w'"])(?:require|import)\s*\(|(?:^|;)\s*(?:import|(?:import|export)\b[\w\s{},*$]*\bfrom))`
 		names = withoutWords(firstGroups(statement+`\s*['"]((?:@[\w.-]+/)?\w[\w.-]*)['"/]`, code), nodeStandardModules)
 	case "go": // only the paths of other people's modules begin with a host name
@@ -73,7 +74,7 @@ const optionalPythonImport = `\b(?:try|if [\w.]*TYPE_CHECKING):(?:\s*(?:import|f
 // WithoutComments returns a source without its comments. In Python it also drops docstrings and optional
 // imports.
 func (l Language) WithoutComments(source string) string {
-	if l.References.Shell { // in a shell script, # often starts no comment, as in $#
+	if l.References.IsShellScript { // in a shell script, # often starts no comment, as in $#
 		return source
 	}
 	var patterns []string
@@ -83,7 +84,7 @@ func (l Language) WithoutComments(source string) string {
 	for _, marker := range l.Comments.Line {
 		patterns = append(patterns, regexp.QuoteMeta(marker)+`.*`)
 	}
-	if l.Slug == "python" {
+	if l.CourseID == "python" {
 		patterns = append(patterns, `(?s:""".*?"""|'''.*?''')`, optionalPythonImport)
 	}
 	// Strings are matched too, and kept, because they may hold what looks like a comment.

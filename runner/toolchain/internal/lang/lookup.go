@@ -61,7 +61,7 @@ func OfSource(file string) Language {
 // "python3.11".
 func InterpretedBy(interpreter string) (Language, bool) {
 	for _, l := range interpretedLanguages() {
-		if l.Needs[0].HasName(interpreter) {
+		if l.Needs[0].HasName(interpreter) { // the first tool is the interpreter
 			return l, true
 		}
 	}
@@ -69,8 +69,8 @@ func InterpretedBy(interpreter string) (Language, bool) {
 }
 
 // OfProgram returns the language of a program whose file begins with head. For a script with a known
-// interpreter, that is the interpreter's language. Otherwise it is a Language that executes the file
-// directly.
+// interpreter, that is the interpreter's language. Otherwise it is a Language that executes the file,
+// {main}, directly.
 func OfProgram(head []byte) Language {
 	if fileinfo.KindOf(head) == fileinfo.ScriptFile {
 		if l, ok := InterpretedBy(path.Base(fileinfo.Shebang(head)[0])); ok {
@@ -80,9 +80,9 @@ func OfProgram(head []byte) Language {
 	return Language{Name: "executable", Run: "{main}", ManualRun: "{./main}"}
 }
 
-// NeedNamed returns the description of the tool with that name. For an unknown tool, the description has
-// no Probe (the command that asks a tool where it is installed), so the tool is never run outside the
-// sandbox.
+// NeedNamed returns the description of the tool with that name, but not of one that is only bundled with it,
+// as esbuild is with tsx. For an unknown tool, the description has no Probe (the command that asks a tool
+// where it is installed), so the tool is never run outside the sandbox.
 func NeedNamed(name string) machine.Need {
 	for _, l := range All() {
 		for _, n := range l.Needs {
@@ -99,7 +99,7 @@ func InterpretersIn(script string) []string {
 	words := WordPattern().FindAllString(script, -1)
 	var names []string
 	for _, l := range All() {
-		names = append(names, l.Commands...)
+		names = append(names, l.InterpreterNames...)
 	}
 	return slices.DeleteFunc(names, func(name string) bool { return !slices.Contains(words, name) })
 }
@@ -122,8 +122,8 @@ func (l Language) MatchesFile(name string) bool {
 // IsNative reports whether the language compiles to an executable.
 func (l Language) IsNative() bool { return l.Run == "{program}" }
 
-// Compiler returns the role (the placeholder name, such as "cc") of the tool that builds the language.
-func (l Language) Compiler() string {
+// CompilerRole returns the role (the placeholder name, such as "cc") of the tool that builds the language.
+func (l Language) CompilerRole() string {
 	first, _, _ := strings.Cut(l.Build, " ")
 	return strings.Trim(first, "{}")
 }

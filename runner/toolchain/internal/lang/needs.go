@@ -2,7 +2,9 @@ package lang
 
 import "isrgrade/runner/toolchain/internal/machine"
 
-// This file describes the tools that the languages need; see [machine.Need].
+// This file describes the tools that the languages need. Role is a tool's placeholder in commands, Candidates
+// are its names on PATH, Install completes the advice "install ...", and Probe is a command that makes the tool
+// print where it is installed.
 
 // simpleNeed describes a tool that prints its version with --version.
 func simpleNeed(role, install string, candidates ...string) machine.Need {

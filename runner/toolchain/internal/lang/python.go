@@ -13,9 +13,9 @@ import (
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
-// packageRoot returns the folder that contains the top-level package of a Python file. It also reports
+// pythonPackageRoot returns the folder that contains the top-level package of a Python file. It also reports
 // whether the file imports from that package, and so must be run with python -m.
-func packageRoot(file, text string) (string, bool) {
+func pythonPackageRoot(file, text string) (string, bool) {
 	if !strings.HasSuffix(file, ".py") {
 		return "", false
 	}
@@ -37,15 +37,16 @@ func importsOwnPackage(text, dir, name string) bool {
 	})
 }
 
-// asPythonModule changes l to run the main file with python -m, if that file is part of a package.
+// asPythonModule changes l to run the main file, source, with python -m if that file is part of a package.
+// The build folder w holds a copy of the folder origin.
 func asPythonModule(l Language, w *workspace.Dir, source, origin string) (Language, error) {
-	main := filepath.Join(w.Folder, source)
+	main := filepath.Join(w.ProgramDir, source)
 	text := fileinfo.TextOf(main)
-	root, needed := packageRoot(main, text)
+	root, needed := pythonPackageRoot(main, text)
 	if !osfile.Within(root, w.Src) { // the copied folder is itself the package, but has lost its name
 		origin, _ := filepath.Abs(origin) // on error, the package gets a default name below
 		name := filepath.Base(origin)
-		if !importsOwnPackage(text, w.Folder, name) {
+		if !importsOwnPackage(text, w.ProgramDir, name) {
 			return l, nil
 		}
 		if !isModuleName(name) {
@@ -54,7 +55,7 @@ func asPythonModule(l Language, w *workspace.Dir, source, origin string) (Langua
 		if err := w.MoveInto(name); err != nil {
 			return Language{}, err
 		}
-		root, needed, main = w.Src, true, filepath.Join(w.Folder, source)
+		root, needed, main = w.Src, true, filepath.Join(w.ProgramDir, source)
 	}
 	relative, _ := filepath.Rel(root, strings.TrimSuffix(main, ".py"))
 	parts := strings.Split(filepath.ToSlash(relative), "/")
@@ -79,11 +80,12 @@ var pythonImport = sync.OnceValue(func() *regexp.Regexp {
 	return regexp.MustCompile(`(?m)(?:^|[;:])[ \t]*(?:from[ \t]+([\p{L}\p{N}_.]+)[ \t]+)?import[ \t]+(\([^)]*\)|(?:\\\r?\n|[^\n#;])+)`)
 })
 
-// pythonImports implements References.Imports. It tries every prefix of each dotted name as a module and as
-// a package.
+// pythonImports calls add with the files that a Python source may import. It tries every prefix of each
+// dotted name as a module and as a package.
 func pythonImports(file, text string, add func(dir string, names ...string)) {
 	for _, match := range pythonImport().FindAllStringSubmatch(text, -1) {
 		from := strings.TrimLeft(match[1], ".")
+		// Each leading dot after the first goes up one folder.
 		start := filepath.Join(filepath.Dir(file), strings.Repeat("../", max(0, len(match[1])-len(from)-1)))
 		if from != match[1] {
 			add(start, "__init__.py")

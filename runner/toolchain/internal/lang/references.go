@@ -15,28 +15,28 @@ import (
 // References describes how a source file refers to other files, so that those files can be copied with
 // it. If no field is set, the string literals of the source are tried as file names.
 type References struct {
-	Extensions []string // extensions of files that are only included, such as headers
-	Shell      bool     // a source is a shell script, whose words are tried as file names
+	Extensions    []string // extensions of files that are only included, such as headers
+	IsShellScript bool     // a source is a shell script, whose words are tried as file names
 	// LoadCandidates returns the files that name may refer to, where name is the string in a statement
 	// such as require("name"). If it is nil, the string is treated as a dotted module name.
 	LoadCandidates func(name string) []string
 	// Imports calls add with the files that a source may import, relative to dir.
 	Imports func(file, text string, add func(dir string, names ...string))
-	// Root returns a further folder in which the main file's imports are resolved, if there is one.
-	Root        func(file, text string) (string, bool)
-	NodeModules bool     // a name without a leading dot is a package in node_modules
-	ConfigFiles []string // configuration files, in the main file's folder or above, to copy too
-	FromWorkDir bool     // a program may load files by a path relative to the working directory
-	IncludePath string   // the variable that lists the folders of headers
+	// ImportRoot returns a further folder in which the main file's imports are resolved, if there is one.
+	ImportRoot       func(file, text string) (string, bool)
+	UsesNodeModules  bool     // a name without a leading dot is a package in node_modules
+	ConfigFiles      []string // configuration files, in the main file's folder or above, to copy too
+	LoadsFromWorkDir bool     // a program may load files by a path relative to the working directory
+	IncludeVariable  string   // the variable that lists the folders of headers
 
 	// The remaining fields are used when a single file does not compile on its own.
 
-	// Declaration is a regular expression for top-level declarations. Its groups, concatenated, give
+	// DeclarationPattern is a regular expression for top-level declarations. Its groups, concatenated, give
 	// the declared name. If Language.CompileTogether is set, it is used to find the other sources that a
 	// file depends on.
-	Declaration string
-	WholeFolder bool   // the sources of one folder are a unit, and subfolders are not part of it
-	Project     string // a manifest such as Cargo.toml; a file in its src folder is built with the project
+	DeclarationPattern string
+	FolderIsPackage    bool   // the sources of one folder are a unit, and subfolders are not part of it
+	ProjectManifest    string // a manifest such as Cargo.toml; a file in its src folder is built with the project
 }
 
 // Module describes a manifest that lets a file import other folders, as go.mod does.
@@ -64,15 +64,15 @@ func (l Language) InModule() Language {
 
 func cReferences() References {
 	return References{
-		Extensions:     []string{".h", ".hpp", ".hh", ".hxx", ".inc"},
-		LoadCandidates: func(name string) []string { return []string{"include/" + name, "../include/" + name} },
-		IncludePath:    "CPATH",
-		Declaration:    declarationOfC,
+		Extensions:         []string{".h", ".hpp", ".hh", ".hxx", ".inc"},
+		LoadCandidates:     func(name string) []string { return []string{"include/" + name, "../include/" + name} },
+		IncludeVariable:    "CPATH",
+		DeclarationPattern: declarationOfC,
 	}
 }
 
-func nodeReferences(loaded func(name string) []string) References {
-	return References{LoadCandidates: loaded, NodeModules: true, ConfigFiles: []string{"package.json", "tsconfig.json"}}
+func nodeReferences(loadCandidates func(name string) []string) References {
+	return References{LoadCandidates: loadCandidates, UsesNodeModules: true, ConfigFiles: []string{"package.json", "tsconfig.json"}}
 }
 
 func javaScriptFiles(name string) []string {
@@ -106,7 +106,7 @@ const (
 // WithIncludeFolders returns a copy of l whose compiler also looks for headers in the usual include
 // folders and in those that the user's environment lists, as in CPATH.
 func (l Language) WithIncludeFolders() Language {
-	if name := l.References.IncludePath; name != "" {
+	if name := l.References.IncludeVariable; name != "" {
 		l.BuildEnv = append(slices.Clip(l.BuildEnv), machine.PathVariable(name, append([]string{".", "include", "../include"}, machine.AbsolutePaths(os.Getenv(name))...)))
 	}
 	return l

@@ -16,10 +16,10 @@ import (
 // likeliest first.
 var CommonMainStems = [...]string{"main", "leader", "app", "program", "solution", "submission"}
 
-// MainName picks the main file from a list of names by its stem, the name without folder and extension.
+// PickMain picks the main file from a list of names by its stem, the name without folder and extension.
 // It tries the extra stems and then those in CommonMainStems, and returns the first
 // name that matches. It reports false if no name matches, or if two names have the matching stem.
-func MainName(names, extra []string, stemOf func(string) string) (string, bool) {
+func PickMain(names, extra []string, stemOf func(string) string) (string, bool) {
 	for _, wanted := range append(slices.Clone(extra), CommonMainStems[:]...) {
 		var matching []string
 		for _, name := range names {
@@ -37,7 +37,7 @@ func MainName(names, extra []string, stemOf func(string) string) (string, bool) 
 // MoveMainFirst moves the name of the main program to the front, and reports whether it could
 // identify one.
 func MoveMainFirst(names []string, stemOf func(string) string) bool {
-	name, ok := MainName(names, nil, stemOf)
+	name, ok := PickMain(names, nil, stemOf)
 	if ok {
 		at := slices.Index(names, name)
 		names[0], names[at] = name, names[0]
@@ -48,13 +48,13 @@ func MoveMainFirst(names []string, stemOf func(string) string) bool {
 // HasMain reports whether the source text has a main function. It is always true for a language that
 // needs none.
 func (l Language) HasMain(text string) bool {
-	main := cmp.Or(l.UniqueMain, l.RepeatableMain)
+	main := cmp.Or(l.UniqueMainPattern, l.RepeatableMainPattern)
 	return main == "" || MatchesMain(regexp.MustCompile(main), text)
 }
 
-// WithIncluded returns the text of a source, followed by that of the first few files that it includes
+// WithIncludedFiles returns the text of a source, followed by that of the first few files that it includes
 // from its own folder or below. In C and C++, the main function may be in one of those.
-func WithIncluded(file, text string) string {
+func WithIncludedFiles(file, text string) string {
 	const maxIncluded = 8
 	for _, match := range localInclude.FindAllStringSubmatch(text, maxIncluded) {
 		if filepath.IsLocal(match[1]) && len(text) < fileinfo.MaxSourceText {
@@ -96,11 +96,12 @@ var testFramework = sync.OnceValue(func() *regexp.Regexp {
 // IsTest reports whether a source uses a test framework, which is not available to builds.
 func IsTest(text string) bool { return testFramework().MatchString(text) }
 
-// IsModule reports whether the named source is probably a module of a larger program, although it could
-// be run on its own. The map texts holds the contents of all sources by name.
-func (l Language) IsModule(name string, texts map[string]string) bool {
+// IsImportedModule reports whether the named source is probably a module of a larger program, although it
+// could be run on its own. It is false in a language with main functions. The map texts holds the contents
+// of all sources by name.
+func (l Language) IsImportedModule(name string, texts map[string]string) bool {
 	base := path.Base(name)
-	if l.UniqueMain != "" || l.RepeatableMain != "" || base == "__main__.py" {
+	if l.UniqueMainPattern != "" || l.RepeatableMainPattern != "" || base == "__main__.py" {
 		return false
 	}
 	return base == "__init__.py" || base == "setup.py" || strings.Contains(base, ".config.") ||

@@ -5,23 +5,24 @@ import "isrgrade/runner/toolchain/internal/machine"
 // Secondary returns the languages whose files often accompany a program in another language, as
 // scripts or type declarations. Their files are taken as the program only if the folder has no other
 // program. If such a file has a shebang, the shebang decides how it is run, whatever its extension.
+// [Language] explains the fields, and the placeholders in braces, such as {main} for the main file.
 func Secondary() []Language {
 	rows := []Language{
 		TypeScript(),
 		csharpLanguage(),
 		phpLanguage(),
 		{
-			Name:       "Perl",
-			Extensions: []string{".pl"},
-			Comments:   hashComments(),
-			Needs:      []machine.Need{simpleNeed("perl", "Perl", "perl")},
-			Build:      "{perl} -c {main}",
-			Run:        "{perl} {main}",
-			ManualRun:  "perl {main}",
-			Sample:     "print scalar <STDIN>;",
-			Slug:       "perl",
-			Commands:   []string{"perl"},
-			References: References{Extensions: []string{".pm"}, Imports: moduleImports, FromWorkDir: true},
+			Name:             "Perl",
+			Extensions:       []string{".pl"},
+			Comments:         hashComments(),
+			Needs:            []machine.Need{simpleNeed("perl", "Perl", "perl")},
+			Build:            "{perl} -c {main}",
+			Run:              "{perl} {main}",
+			ManualRun:        "perl {main}",
+			Sample:           "print scalar <STDIN>;",
+			CourseID:         "perl",
+			InterpreterNames: []string{"perl"},
+			References:       References{Extensions: []string{".pm"}, Imports: moduleImports, LoadsFromWorkDir: true},
 		},
 		{
 			Name:       "Lua",
@@ -30,12 +31,12 @@ func Secondary() []Language {
 			Needs:      []machine.Need{{Role: "lua", Candidates: []string{"lua", "lua5.4", "lua5.3"}, Install: "Lua", Version: []string{"-v"}}},
 			Run:        "{lua} {main}",
 			// Lua looks for modules in the working directory, which is not the program's folder.
-			RunEnv:     []string{"LUA_PATH={folder}/?.lua;;"},
-			ManualRun:  "lua {main}",
-			Sample:     "print(io.read())",
-			Slug:       "lua",
-			Commands:   []string{"lua"},
-			References: References{FromWorkDir: true},
+			RunEnv:           []string{"LUA_PATH={folder}/?.lua;;"},
+			ManualRun:        "lua {main}",
+			Sample:           "print(io.read())",
+			CourseID:         "lua",
+			InterpreterNames: []string{"lua"},
+			References:       References{LoadsFromWorkDir: true},
 		},
 		{
 			Name:       "Bash",
@@ -48,8 +49,8 @@ func Secondary() []Language {
 			Run:        "{bash} {main}",
 			ManualRun:  "bash {main}",
 			Sample:     "read -r line\necho \"$line\"",
-			Slug:       "bash",
-			References: References{Shell: true},
+			CourseID:   "bash",
+			References: References{IsShellScript: true},
 		},
 	}
 	for i := range rows {
@@ -70,29 +71,29 @@ func csharpLanguage() Language {
 		RunEnv:            MonoEnv(),
 		CompileTogether:   true,
 		FailsIfRestricted: true,
-		UniqueMain:        `\bstatic\s.*\bMain\s*\(`,
+		UniqueMainPattern: `\bstatic\s.*\bMain\s*\(`,
 		ManualBuild:       "mcs -out:{stem}.exe {sources}",
 		ManualRun:         "mono {stem}.exe",
 		Sample:            "class Program { static void Main() { System.Console.WriteLine(System.Console.ReadLine()); } }",
-		Slug:              "csharp",
-		References:        References{Declaration: declarationOfJavaLike},
+		CourseID:          "csharp",
+		References:        References{DeclarationPattern: declarationOfJavaLike},
 	}
 }
 
 func phpLanguage() Language {
 	return Language{
-		Name:       "PHP",
-		Extensions: []string{".php"},
-		Comments:   Comments{Line: []string{"//", "#"}, BlockStart: "/*", BlockEnd: "*/"},
-		Needs:      []machine.Need{phpNeed()},
-		Build:      "{php}" + phpFlags + "-l {main}",
-		Run:        "{php}" + phpFlags + "{main}",
-		MainStems:  []string{"index"},
-		ManualRun:  "php {main}",
-		Sample:     "<?php echo fgets(STDIN);",
-		Slug:       "php",
-		Commands:   []string{"php"},
-		References: References{FromWorkDir: true},
+		Name:             "PHP",
+		Extensions:       []string{".php"},
+		Comments:         Comments{Line: []string{"//", "#"}, BlockStart: "/*", BlockEnd: "*/"},
+		Needs:            []machine.Need{phpNeed()},
+		Build:            "{php}" + phpFlags + "-l {main}",
+		Run:              "{php}" + phpFlags + "{main}",
+		MainStems:        []string{"index"},
+		ManualRun:        "php {main}",
+		Sample:           "<?php echo fgets(STDIN);",
+		CourseID:         "php",
+		InterpreterNames: []string{"php"},
+		References:       References{LoadsFromWorkDir: true},
 	}
 }
 

@@ -18,7 +18,7 @@ import (
 
 // TypeScript returns the table entry for TypeScript. A program is compiled once, without type
 // checking, by the esbuild that comes with the tool tsx. tsx itself cannot run in the sandbox, because
-// it talks to Node.js over a socket.
+// it talks to Node.js over a socket. [Language] explains the placeholders in braces.
 func TypeScript() Language {
 	return Language{
 		Name:       "TypeScript",
@@ -32,7 +32,7 @@ func TypeScript() Language {
 		MainStems:  []string{"index"},
 		ManualRun:  "tsx {main}",
 		Sample:     "const out: NodeJS.WriteStream = process.stdout;\nprocess.stdin.pipe(out);",
-		Slug:       "typescript",
+		CourseID:   "typescript",
 		References: nodeReferences(typeScriptFiles),
 		Adapt:      adaptTypeScript,
 	}
@@ -46,7 +46,7 @@ const (
 )
 
 func adaptTypeScript(l Language, w *workspace.Dir, main, _ string) (Language, error) {
-	return withModuleType(l, w.Folder), defineImportMeta(*w, filepath.Join(w.Folder, main))
+	return withModuleType(l, w.ProgramDir), defineImportMeta(*w, filepath.Join(w.ProgramDir, main))
 }
 
 // withModuleType changes l to build an ES module if the program's package.json asks for one.
@@ -66,9 +66,9 @@ func withModuleType(l Language, folder string) Language {
 // main one.
 func defineImportMeta(w workspace.Dir, main string) error {
 	use := regexp.MustCompile(`\bimport\.meta\b`)
-	for _, file := range fileinfo.FilesBelow(w.Src, true, func(name string) bool { return strings.HasSuffix(name, ".ts") }) {
+	for _, file := range fileinfo.FilesBelow(w.Src, fileinfo.Recursive, func(name string) bool { return strings.HasSuffix(name, ".ts") }) {
 		text := fileinfo.TextOf(file)
-		if info, err := os.Lstat(file); err != nil || !info.Mode().IsRegular() || !use.MatchString(text) || len(text) == fileinfo.MaxSourceText {
+		if info, err := os.Lstat(file); err != nil || !info.Mode().IsRegular() || !use.MatchString(text) || fileinfo.IsTruncated(text) {
 			continue
 		}
 		address := url.URL{Scheme: "file", Path: "/" + strings.TrimPrefix(filepath.ToSlash(file), "/")}
@@ -87,6 +87,7 @@ const esbuildProbe = `const from = require("module").createRequire;
 const own = process.execArgv.find(word => word.endsWith("preflight.cjs"));
 console.log(from(from(own).resolve("esbuild")).resolve("@esbuild/" + process.platform + "-" + process.arch + (process.platform == "win32" ? "/esbuild.exe" : "/bin/esbuild")))`
 
+// esbuildNeed describes how to find esbuild: by asking the tsx with which it is bundled.
 func esbuildNeed() machine.Need {
 	return machine.Need{
 		Role: "esbuild", Candidates: []string{"tsx"}, Bundled: true, Install: "tsx (npm install -g tsx)", Version: []string{"--version"},

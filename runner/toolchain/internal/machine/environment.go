@@ -66,15 +66,15 @@ func probeEnvironment(user []string) []string {
 		name, _, _ := strings.Cut(variable, "=")
 		return strings.HasPrefix(name, "LD_") || strings.HasSuffix(name, "_OPTIONS") || slices.Contains(libraryVariables(), name)
 	})
-	start, _ := libraryEnvironment(nil)
-	return slices.Concat(env, start, []string{
+	libraryEnv, _ := libraryEnvironment(nil)
+	return slices.Concat(env, libraryEnv, []string{
 		PathVariable("PATH", AbsolutePaths(os.Getenv("PATH"))),
 		"GOTOOLCHAIN=local", "GOFLAGS=", "RUSTUP_AUTO_INSTALL=0", "MISE_NOT_FOUND_AUTO_INSTALL=0", // never download
 	})
 }
 
-// WithEnvironment returns t with the environment variables and library folders that it needs. It runs
-// no program.
+// WithEnvironment returns t with the environment variables that it needs in Env, and its library folders in
+// Read, the paths that a confined program may read. It runs no program.
 func (t Tool) WithEnvironment() Tool {
 	env, folders := libraryEnvironment(t.Properties())
 	for _, variable := range os.Environ() { // keep those that point into the installation, such as PYTHONHOME
@@ -126,7 +126,7 @@ func (t Tool) loadedLibraries(ctx context.Context) []string {
 	if runtime.GOOS != "linux" || fileinfo.KindOf(head) != fileinfo.NativeFile || strings.HasPrefix(resolved, "/usr/bin/") && len(t.Env) == 0 || !fileinfo.IsDynamic(resolved) {
 		return nil
 	}
-	listing, _, _ := Query(ctx, "/", t.Path, []string{"--version"}, append(slices.Clone(t.Env), "LD_TRACE_LOADED_OBJECTS=1")...)
+	listing, _, _ := RunUnconfined(ctx, "/", t.Path, []string{"--version"}, append(slices.Clone(t.Env), "LD_TRACE_LOADED_OBJECTS=1")...)
 	var files []string
 	for _, match := range regexp.MustCompile(`(?m)(/.*) \(0x[0-9a-f]+\)$`).FindAllStringSubmatch(string(listing), -1) {
 		file := filepath.Clean(match[1])
@@ -141,7 +141,7 @@ func (t Tool) loadedLibraries(ctx context.Context) []string {
 // OCAML for ocaml.
 func runtimePrefixes(command string) []string {
 	name := strings.ToUpper(withoutVersion(fileinfo.Stem(filepath.ToSlash(command))))
-	if len(name) < 3 {
+	if len(name) < 3 { // a short name, such as R, would match too many variables
 		name += "_"
 	}
 	return []string{name, "CLASSPATH", "JAVA_HOME", "ERL_", "CAML_", "GEM_", "GHC_", "DOTNET_", "R_HOME", "R_LIBS"}

@@ -28,10 +28,10 @@ const probeTimeout = 20 * time.Second
 // ask where it is installed. A Finder is safe for concurrent use.
 type Finder struct {
 	path []string
-	// dir is the working directory in which tools are probed. Version managers such as pyenv choose a
+	// probeDir is the working directory in which tools are probed. Version managers such as pyenv choose a
 	// tool's version by that directory.
-	dir     string
-	project string // the user's own folder, if tools may be found in it
+	probeDir   string
+	projectDir string // the user's own folder, if tools may be found in it
 
 	mu      sync.Mutex
 	lookups map[string]*lookup
@@ -41,7 +41,7 @@ type Finder struct {
 func NewFinder(path string) *Finder {
 	// Tools are probed in "/", so that no file of a submission (.python-version, rust-toolchain.toml)
 	// can affect which version is found.
-	return &Finder{path: AbsolutePaths(path), dir: "/", lookups: map[string]*lookup{}}
+	return &Finder{path: AbsolutePaths(path), probeDir: "/", lookups: map[string]*lookup{}}
 }
 
 // Tool is a compiler or interpreter that was found.
@@ -52,8 +52,8 @@ type Tool struct {
 	// ProbeOutput is what the tool printed when it was probed. It differs between versions of the
 	// tool.
 	ProbeOutput string
-	// Failure is set only if Path is empty. It says why the probe of the best candidate failed.
-	Failure string
+	// ProbeFailure is set only if Path is empty. It says why the probe of the best candidate failed.
+	ProbeFailure string
 }
 
 // Properties returns the lines of the form name=value in the probe's output.
@@ -67,9 +67,9 @@ func (t Tool) Properties() map[string]string {
 	return properties
 }
 
-// Resolve finds the tools that a language needs, and returns them keyed by Need.Role. The argument name
-// is the language's name, for error messages. If a tool is missing, the error is a *UsageError with the
-// given subject. If a tool is broken, the error is a *MachineError.
+// Resolve finds the tools that the named language needs, and returns them keyed by role, their placeholder
+// in commands. If a tool is missing, the error is a *UsageError about subject, the submission. If a tool is
+// broken, the error is a *MachineError.
 func (f *Finder) Resolve(ctx context.Context, subject, name string, needs []Need) (map[string]Tool, error) {
 	resolved := map[string]Tool{}
 	for _, n := range needs {
@@ -77,11 +77,11 @@ func (f *Finder) Resolve(ctx context.Context, subject, name string, needs []Need
 		if err != nil {
 			return nil, err
 		}
-		if found.Failure != "" {
-			return nil, &failure.MachineError{What: name + " does not start on this machine: " + found.Failure, Remedy: "repair it, or " + n.Remedy()}
+		if found.ProbeFailure != "" {
+			return nil, &failure.MachineError{What: name + " does not start on this machine: " + found.ProbeFailure, Remedy: "repair it, or " + n.Remedy()}
 		}
 		if found.Path == "" {
-			return nil, &failure.UsageError{Subject: subject, What: n.Missing(name), Remedy: n.Remedy(), Machine: true}
+			return nil, &failure.UsageError{Subject: subject, What: n.MissingMessage(name), Remedy: n.Remedy(), Machine: true} // not the submission's fault
 		}
 		resolved[n.Role] = found
 	}
@@ -91,7 +91,7 @@ func (f *Finder) Resolve(ctx context.Context, subject, name string, needs []Need
 // lookup is the result of one search. Concurrent callers wait for it.
 type lookup struct {
 	mu    sync.Mutex
-	known bool
+	found bool
 	tool  Tool
 }
 
@@ -106,21 +106,22 @@ func (f *Finder) Cached(key string, find func() (Tool, error)) (Tool, error) {
 	f.mu.Unlock()
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.known {
+	if l.found {
 		return l.tool, nil
 	}
 	found, err := find()
 	if err == nil && (found.Path != "" || found.ProbeOutput != "") {
-		l.tool, l.known = found, true
+		l.tool, l.found = found, true
 	}
 	return found, err
 }
 
-// Find returns the tool that satisfies n. If there is none, the result's Path is empty.
+// Find returns the tool that satisfies n. If there is none, the result's Path is empty. The map resolved
+// holds the tools already found, by role, since n may be looked for beside one of them.
 func (f *Finder) Find(ctx context.Context, n Need, resolved map[string]Tool) (Tool, error) {
 	return f.Cached("role "+n.Role, func() (Tool, error) {
-		if n.FindInProject != nil && f.project != "" {
-			if path := n.FindInProject(f.project); path != "" {
+		if n.FindInProject != nil && f.projectDir != "" {
+			if path := n.FindInProject(f.projectDir); path != "" {
 				return toolAt(ctx, n, path), nil
 			}
 		}
@@ -158,9 +159,9 @@ func toolAt(ctx context.Context, n Need, path string) Tool {
 func (f *Finder) firstWorking(ctx context.Context, n Need, candidates []string) (Tool, error) {
 	var notFound Tool
 	for _, candidate := range candidates {
-		found, err := f.probe(ctx, f.dir, n.Probe, candidate)
-		if err != nil && f.dir != "/" { // the folder may ask for a version that is not installed
-			debuglog.Fallback(ctx, candidate+" in "+f.dir, err)
+		found, err := f.probe(ctx, f.probeDir, n.Probe, candidate)
+		if err != nil && f.probeDir != "/" { // the folder may ask for a version that is not installed
+			debuglog.Fallback(ctx, candidate+" in "+f.probeDir, err)
 			found, err = f.probe(ctx, "/", n.Probe, candidate)
 		}
 		if ctx.Err() != nil {
@@ -169,7 +170,7 @@ func (f *Finder) firstWorking(ctx context.Context, n Need, candidates []string) 
 		if err != nil {
 			debuglog.Fallback(ctx, candidate, err)
 			if !isShim(candidate) { // a version manager's wrapper may exist without its tool
-				notFound.Failure = cmp.Or(notFound.Failure, err.Error())
+				notFound.ProbeFailure = cmp.Or(notFound.ProbeFailure, err.Error())
 			}
 			continue
 		}
@@ -209,11 +210,11 @@ func findExecutables(folders []string, name string) []string {
 
 // probe runs the probe on one candidate, in the folder dir.
 func (f *Finder) probe(ctx context.Context, dir string, p Probe, candidate string) (Tool, error) {
-	if p.Parse == nil {
+	if p.Parse == nil { // the tool has no probe
 		candidate = f.resolveShim(ctx, candidate)
 		return Tool{Path: candidate, Read: fileinfo.InstallationPaths(candidate)}, nil
 	}
-	stdout, stderr, err := Query(ctx, dir, candidate, p.Args)
+	stdout, stderr, err := RunUnconfined(ctx, dir, candidate, p.Args)
 	if err != nil {
 		return Tool{}, err
 	}
@@ -232,9 +233,9 @@ func (f *Finder) probe(ctx context.Context, dir string, p Probe, candidate strin
 	return Tool{Path: path, Read: read, ProbeOutput: string(stdout)}, nil
 }
 
-// Query runs one of this machine's tools outside the sandbox and returns its output. The tool runs in
+// RunUnconfined runs one of this machine's tools outside the sandbox and returns its output. The tool runs in
 // the folder dir, with env added to its environment.
-func Query(ctx context.Context, dir, path string, args []string, env ...string) (stdout, stderr []byte, err error) {
+func RunUnconfined(ctx context.Context, dir, path string, args []string, env ...string) (stdout, stderr []byte, err error) {
 	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
 	defer cancel()
 	command := exec.CommandContext(ctx, path, args...)
@@ -274,7 +275,7 @@ func SystemTool(path string) Tool {
 
 // VersionOf returns the first line that a tool prints when run with args, or "".
 func VersionOf(ctx context.Context, path string, args []string) string {
-	stdout, stderr, err := Query(ctx, "/", path, args)
+	stdout, stderr, err := RunUnconfined(ctx, "/", path, args)
 	if err != nil {
 		return ""
 	}

@@ -41,8 +41,8 @@ func (n Need) HasName(name string) bool {
 
 func withoutVersion(name string) string { return strings.TrimRight(name, "0123456789.") }
 
-// Missing returns the message for a tool that was not found.
-func (n Need) Missing(language string) string {
+// MissingMessage returns the message for a tool that was not found.
+func (n Need) MissingMessage(language string) string {
 	return fmt.Sprintf("no %s found, which %s needs", strings.Join(n.Candidates, " or "), language)
 }
 

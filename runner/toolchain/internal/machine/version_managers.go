@@ -15,26 +15,26 @@ import (
 // them there when it asks where they are installed. Version managers such as pyenv, asdf, mise and
 // rustup then pick the version that the folder asks for, since they choose by the working directory.
 func (f *Finder) UseProject(ctx context.Context, folder string) {
-	f.project = folder
+	f.projectDir = folder
 	if file := unsafeVersionFile(folder); file != "" {
 		debuglog.Fallback(ctx, "the tools of the folder", file+" does more than name versions")
 		return
 	}
-	f.dir = folder
+	f.probeDir = folder
 }
 
 // unsafeVersionFile returns a file such as .python-version, in folder or above, that names a tool by its
 // path rather than by a version, or that may make mise run a script. It returns "" if there is none. Such
 // a file must not be obeyed, because the tool or script would be run outside the sandbox.
 func unsafeVersionFile(folder string) string {
-	path := regexp.MustCompile(`(?m)^[^#\n]*(?:\.\.|\bpath\b|\{\{)|^\s*(?:[^#\n]*[\s:"'])?[/\\~]`)
+	namesPath := regexp.MustCompile(`(?m)^[^#\n]*(?:\.\.|\bpath\b|\{\{)|^\s*(?:[^#\n]*[\s:"'])?[/\\~]`)
 	// The search stops below the home folder, because the settings there are the user's own and apply in
 	// any case. If the home folder is unknown, the search goes up to the root.
 	home, _ := os.UserHomeDir()
 	for ; folder != home && filepath.Dir(folder) != folder; folder = filepath.Dir(folder) {
 		for _, name := range fileinfo.NamesIn(folder) {
-			selects := name[0] == '.' && strings.HasSuffix(name, "-version") || name == ".tool-versions" || strings.HasPrefix(name, "rust-toolchain")
-			if file := filepath.Join(folder, name); selects && path.MatchString(fileinfo.TextOf(file)) {
+			isVersionFile := name[0] == '.' && strings.HasSuffix(name, "-version") || name == ".tool-versions" || strings.HasPrefix(name, "rust-toolchain")
+			if file := filepath.Join(folder, name); isVersionFile && namesPath.MatchString(fileinfo.TextOf(file)) {
 				return file
 			}
 		}
@@ -75,7 +75,7 @@ func onlyNamesVersions(text string) bool {
 			return false
 		}
 	}
-	return len(text) < fileinfo.MaxSourceText // the rest of a longer file was not read
+	return !fileinfo.IsTruncated(text)
 }
 
 // isShim reports whether path is a shim, the wrapper that a version manager puts on PATH in place of a
@@ -94,7 +94,7 @@ func (f *Finder) resolveShim(ctx context.Context, path string) string {
 	root := filepath.Dir(filepath.Dir(path))
 	manager := strings.TrimPrefix(filepath.Base(root), ".")
 	for _, candidate := range findExecutables(append([]string{filepath.Join(root, "bin")}, f.path...), manager) {
-		answer, _, err := Query(ctx, f.dir, candidate, []string{"which", filepath.Base(path)})
+		answer, _, err := RunUnconfined(ctx, f.probeDir, candidate, []string{"which", filepath.Base(path)})
 		if resolved := strings.TrimSpace(string(answer)); err == nil && filepath.IsAbs(resolved) && fileinfo.IsFile(resolved) {
 			return resolved
 		}

@@ -28,8 +28,8 @@ func TestOnlyAMiseFileOfPlainVersionsIsObeyed(t *testing.T) {
 				t.Fatal(err)
 			}
 			finder := NewFinder("")
-			if finder.UseProject(t.Context(), filepath.Join(folder, "lab")); (finder.dir != "/") != obeyed {
-				t.Errorf("%s with %.60q: tools are probed in %s", name, text, finder.dir)
+			if finder.UseProject(t.Context(), filepath.Join(folder, "lab")); (finder.probeDir != "/") != obeyed {
+				t.Errorf("%s with %.60q: tools are probed in %s", name, text, finder.probeDir)
 			}
 		}
 	}
@@ -37,7 +37,7 @@ func TestOnlyAMiseFileOfPlainVersionsIsObeyed(t *testing.T) {
 
 func TestFailedProbeIsNotCached(t *testing.T) {
 	finder, probes := NewFinder(""), 0
-	for _, answer := range []Tool{{Failure: "it timed out"}, {Path: "/bin/cc"}, {Path: "/bin/other"}} {
+	for _, answer := range []Tool{{ProbeFailure: "it timed out"}, {Path: "/bin/cc"}, {Path: "/bin/other"}} {
 		_, _ = finder.Cached("cc", func() (Tool, error) { probes++; return answer, nil })
 	}
 	if probes != 2 {

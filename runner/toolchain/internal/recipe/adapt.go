@@ -19,6 +19,9 @@ import (
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
+// This file adapts the copy of a submission, in the build folder w, to its compiler. A Recipe holds the
+// language and the sources of the program.
+
 // ConvertAndRename converts the copied sources to the encoding and the names that the compiler requires.
 // A file keeps its name if the required one is taken.
 func (r Recipe) ConvertAndRename(w workspace.Dir) (Recipe, error) {
@@ -28,15 +31,15 @@ func (r Recipe) ConvertAndRename(w workspace.Dir) (Recipe, error) {
 	const maxFileName = 255
 	r.Sources = slices.Clone(r.Sources)
 	for i, source := range r.Sources {
-		old := filepath.Join(w.Folder, source)
-		name := path.Join(path.Dir(source), r.Language.FileName(path.Base(source), []byte(fileinfo.TextOf(old))))
+		old := filepath.Join(w.ProgramDir, source)
+		name := path.Join(path.Dir(source), r.Language.RequiredFileName(path.Base(source), []byte(fileinfo.TextOf(old))))
 		if slices.Contains(r.Sources, name) || len(path.Base(name)) > maxFileName {
 			continue
 		}
-		if _, err := os.Lstat(filepath.Join(w.Folder, name)); err == nil && !strings.EqualFold(name, source) {
+		if _, err := os.Lstat(filepath.Join(w.ProgramDir, name)); err == nil && !strings.EqualFold(name, source) {
 			continue
 		}
-		if err := os.Rename(old, filepath.Join(w.Folder, name)); err != nil {
+		if err := os.Rename(old, filepath.Join(w.ProgramDir, name)); err != nil {
 			return Recipe{}, fmt.Errorf("renaming the copy: %w", err)
 		}
 		r.Sources[i] = name
@@ -82,10 +85,10 @@ func (r Recipe) WithoutSanitizers(w workspace.Dir, level runner.Level) (Recipe, 
 	}
 	var notes []string
 	for _, name := range makefileNames() {
-		file := filepath.Join(w.Folder, name)
+		file := filepath.Join(w.ProgramDir, name)
 		text := fileinfo.TextOf(file)
 		changed, dropped := dropSanitizers(text)
-		if dropped == "" || len(text) == fileinfo.MaxSourceText {
+		if dropped == "" || fileinfo.IsTruncated(text) {
 			continue
 		}
 		if err := os.WriteFile(file, []byte(changed), 0o644); err != nil {
@@ -129,7 +132,7 @@ func (r Recipe) ConvertEncoding(w workspace.Dir) error {
 	}
 	defer copied.Close()
 	for _, source := range r.Sources {
-		name := strings.TrimPrefix(filepath.Join(w.Folder, source), w.Src+string(filepath.Separator))
+		name := strings.TrimPrefix(filepath.Join(w.ProgramDir, source), w.Src+string(filepath.Separator))
 		text, err := copied.ReadFile(name)
 		if err != nil {
 			return fmt.Errorf("reading the copy: %w", err)
@@ -145,7 +148,7 @@ func (r Recipe) ConvertEncoding(w workspace.Dir) error {
 
 // renameForCompiler renames the copy of a source if its language requires another name.
 func renameForCompiler(w workspace.Dir, r Recipe) (Recipe, error) {
-	if r.Language.FileName == nil {
+	if r.Language.RequiredFileName == nil {
 		return r, nil
 	}
 	old := filepath.Join(w.Src, r.Sources[0])
@@ -153,7 +156,7 @@ func renameForCompiler(w workspace.Dir, r Recipe) (Recipe, error) {
 	if err != nil {
 		return Recipe{}, fmt.Errorf("reading the copy: %w", err)
 	}
-	name := r.Language.FileName(r.Sources[0], content)
+	name := r.Language.RequiredFileName(r.Sources[0], content)
 	if err := os.Rename(old, filepath.Join(w.Src, name)); err != nil {
 		return Recipe{}, fmt.Errorf("renaming the copy: %w", err)
 	}

@@ -12,8 +12,8 @@ import (
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
-// CopyFunc copies a program into the build folder w. It returns the recipe for building the program,
-// and the SHA-256 digest of the copied files.
+// CopyFunc copies a program into the build folder w. It returns the Recipe, which says how to build and run
+// the program, and the SHA-256 digest of the copied files.
 type CopyFunc func(w *workspace.Dir) (Recipe, string, error)
 
 // CopyFolder copies a folder into the build folder, and returns its recipe and digest. The
@@ -28,25 +28,25 @@ func CopyFolder(w *workspace.Dir, path string) (Recipe, string, error) {
 		return Recipe{}, "", err
 	}
 	r, err := Recognize(w, path)
-	r.Origin = path
+	r.OriginalDir = path
 	return r, workspace.HashFolder(items), err
 }
 
 // WithReferences extends the copy of a single source file with the files that it imports or otherwise
 // refers to, and returns the new recipe and digest. If there are no such files, it returns r and the
 // digest sum unchanged. Use it only for trusted files: a hostile one could name another student's.
-func WithReferences(w *workspace.Dir, r Recipe, sum, file string) (Recipe, string, error) {
-	found := refs.Referenced(file, "")
+func WithReferences(w *workspace.Dir, r Recipe, digest, file string) (Recipe, string, error) {
+	found := refs.Referenced(file, refs.Anywhere)
 	if found.NodeModules != "" {
 		r.NodeModules = found.NodeModules
-		r.Reads = append(r.Reads, found.NodeModules)
+		r.ReadPaths = append(r.ReadPaths, found.NodeModules)
 	}
-	if len(found.Paths) == 1 {
-		return r, sum, nil
+	if len(found.Paths) == 1 { // only the file itself
+		return r, digest, nil
 	}
 	for _, name := range r.Language.References.ConfigFiles {
 		if folder, ok := fileinfo.FindUpward(filepath.Dir(file), name); ok {
-			found.Record(name, filepath.Join(folder, name))
+			found.AddUnlessHidden(name, filepath.Join(folder, name))
 		}
 	}
 	return r.recopy(w, found.Paths, []string{file})
@@ -56,12 +56,12 @@ func WithReferences(w *workspace.Dir, r Recipe, sum, file string) (Recipe, strin
 // copies the file together with its project, or with the nearby sources that it uses. It reports false
 // if there is no such project or source.
 func WithSiblings(file string, l lang.Language) (CopyFunc, bool) {
-	dir, manifest := filepath.Dir(file), l.References.Project
-	if root, ok := fileinfo.FindUpward(dir, manifest); ok && manifest != "" && !fileinfo.IsTooBroad(root) && osfile.Within(file, filepath.Join(root, "src")) {
+	dir, manifest := filepath.Dir(file), l.References.ProjectManifest
+	if root, ok := fileinfo.FindUpward(dir, manifest); ok && manifest != "" && !fileinfo.IsTooBroadToExpose(root) && osfile.Within(file, filepath.Join(root, "src")) {
 		return func(w *workspace.Dir) (Recipe, string, error) {
-			r, sum, err := CopyFolder(w, root)
-			r.Product = fileinfo.Stem(filepath.ToSlash(file))
-			return r, sum, err
+			r, digest, err := CopyFolder(w, root)
+			r.RequestedProduct = fileinfo.Stem(filepath.ToSlash(file))
+			return r, digest, err
 		}, true
 	}
 	if !l.CompileTogether {
@@ -70,7 +70,7 @@ func WithSiblings(file string, l lang.Language) (CopyFunc, bool) {
 	sources := refs.UsedSources(file, l)
 	var paths []string
 	for _, source := range sources {
-		paths = append(paths, refs.Referenced(source, "").Paths...)
+		paths = append(paths, refs.Referenced(source, refs.Anywhere).Paths...)
 	}
 	if root, ok := l.ModuleAbove(dir); ok {
 		l = l.InModule()
@@ -102,7 +102,7 @@ func (r Recipe) recopy(w *workspace.Dir, paths, sources []string) (Recipe, strin
 		return Recipe{}, "", err
 	}
 	inner, _ := filepath.Rel(root, filepath.Dir(sources[0]))
-	w.Folder, r.Origin = filepath.Join(w.Src, inner), fileinfo.RelativeToWorkDir(root)
+	w.ProgramDir, r.OriginalDir = filepath.Join(w.Src, inner), fileinfo.RelativeToWorkDir(root)
 	r, err = r.withSources(sources).ConvertAndRename(*w)
 	return r, workspace.HashFolder(items), err
 }

@@ -14,8 +14,8 @@ import (
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
-// RecognizeFile recognizes the only file of a build folder by its extension, its shebang or its
-// first bytes.
+// RecognizeFile returns how to build and run the only file of the build folder w, going by its extension,
+// its shebang or its first bytes. Errors name the subject, the path as the user gave it.
 func RecognizeFile(w workspace.Dir, subject, name string) (Recipe, error) {
 	file := filepath.Join(w.Src, name)
 	head, err := fileinfo.HeadOf(file)
@@ -25,6 +25,7 @@ func RecognizeFile(w workspace.Dir, subject, name string) (Recipe, error) {
 	if fileinfo.IsUTF16(head) { // a compiler would report each zero byte as an error
 		return Recipe{}, &failure.UsageError{Subject: subject, What: "it is text in UTF-16", Remedy: "save it as UTF-8"}
 	}
+	// In a secondary language, such as Bash or Perl, a shebang takes precedence over the extension.
 	if l, ok := lang.OfFile(name); ok && !(l.Secondary && fileinfo.IsProgram(head)) {
 		r := Recipe{Language: l, Sources: []string{name}}
 		if err := r.ConvertEncoding(w); err != nil {
@@ -64,6 +65,7 @@ func checkExecutable(file, subject string) error {
 // FromMain returns the recipe of a main file, with the sources below root that it uses.
 func FromMain(file, root string) Recipe {
 	l, known := lang.OfFile(file)
+	// A shebang takes precedence here too.
 	if head, _ := fileinfo.HeadOf(file); (l.Secondary || !known) && fileinfo.IsProgram(head) {
 		l = lang.OfProgram(head)
 	}
@@ -85,6 +87,6 @@ func (r Recipe) withSources(files []string) Recipe {
 		name, _ := filepath.Rel(filepath.Dir(files[0]), file)
 		r.Sources = append(r.Sources, filepath.ToSlash(name))
 	}
-	r.Product, r.Language = fileinfo.Stem(r.Sources[0]), r.Language.WithIncludeFolders()
+	r.RequestedProduct, r.Language = fileinfo.Stem(r.Sources[0]), r.Language.WithIncludeFolders()
 	return r
 }

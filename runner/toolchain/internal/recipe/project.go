@@ -19,9 +19,12 @@ import (
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
-// Project recognizes a folder by its manifest, such as go.mod or Cargo.toml. It is tried before
-// [Makefile], because a Makefile often only wraps the project's own build.
-func Project(folder string) (Recipe, bool, error) {
+// This file recognizes projects, folders that have a manifest or a Makefile, and returns the Recipe that builds
+// each. A product is an executable that a build made. [lang.Language] explains the placeholders in braces.
+
+// RecognizeProject recognizes a folder by its manifest, such as go.mod or Cargo.toml. It is tried before
+// [RecognizeMakefile], because a Makefile often only wraps the project's own build.
+func RecognizeProject(folder string) (Recipe, bool, error) {
 	manifests := []struct {
 		names  []string
 		recipe func(folder string) (Recipe, error)
@@ -95,7 +98,7 @@ func cargoPackage(string) (Recipe, error) {
 			"RUSTC={rustc}", "CARGO_HOME={cache}", "CARGO_TARGET_DIR={out}/target", "CARGO_TERM_COLOR=never",
 		},
 		Run: "{product}",
-		Products: func(w workspace.Dir) ([]string, error) {
+		FindProducts: func(w workspace.Dir) ([]string, error) {
 			return cargoProducts(filepath.Join(w.Out, "target", "release"))
 		},
 	}}, nil
@@ -136,7 +139,7 @@ func nodePackage(folder string) (Recipe, error) {
 		}
 		source := typeScriptSource(folder, filepath.ToSlash(filepath.Clean(main)))
 		if l.MatchesFile(main) && fileinfo.IsFile(filepath.Join(folder, main)) {
-			return Recipe{Language: l, Sources: []string{filepath.ToSlash(main)}, TypeScript: source}, nil
+			return Recipe{Language: l, Sources: []string{filepath.ToSlash(main)}, TypeScriptRecipe: source}, nil
 		}
 		if source != nil {
 			return *source, nil
@@ -191,9 +194,9 @@ func startScriptFile(script string) string {
 	return words[1]
 }
 
-// Makefile recognizes a folder whose Makefile builds an executable. It ignores the Makefile if all
+// RecognizeMakefile recognizes a folder whose Makefile builds an executable. It ignores the Makefile if all
 // sources are in languages that do not compile to an executable, such as Python or Java.
-func Makefile(folder string) (Recipe, bool, error) {
+func RecognizeMakefile(folder string) (Recipe, bool, error) {
 	if !slices.ContainsFunc(makefileNames(), func(name string) bool { return fileinfo.HasContent(filepath.Join(folder, name)) }) {
 		return Recipe{}, false, nil
 	}
@@ -202,12 +205,12 @@ func Makefile(folder string) (Recipe, bool, error) {
 		return Recipe{}, false, nil
 	}
 	l := lang.Language{
-		Name:     MakefileName,
-		Needs:    []machine.Need{lang.MakeNeed()},
-		Build:    "{make}",
-		BuildEnv: lang.GoBuildEnv(),
-		Run:      "{product}",
-		Products: func(w workspace.Dir) ([]string, error) { return makeProducts(w.Folder) },
+		Name:         MakefileName,
+		Needs:        []machine.Need{lang.MakeNeed()},
+		Build:        "{make}",
+		BuildEnv:     lang.GoBuildEnv(),
+		Run:          "{product}",
+		FindProducts: func(w workspace.Dir) ([]string, error) { return makeProducts(w.ProgramDir) },
 	}
 	r := Recipe{Language: l}
 	for _, n := range native {
@@ -245,7 +248,7 @@ func makeProducts(folder string) ([]string, error) {
 		return nil, err
 	}
 	products := slices.DeleteFunc(slices.Collect(maps.Keys(executables)), func(name string) bool {
-		return executables[name].Unix() <= sourceTime // as ResetTimes left it
+		return executables[name].Unix() <= sourceTime // unchanged since ResetTimes backdated the copy
 	})
 	if len(products) == 0 {
 		products = slices.Collect(maps.Keys(executables))
@@ -273,7 +276,8 @@ func isListingError(err error) bool {
 	return err != nil && !errors.Is(err, fs.ErrNotExist) && !errors.Is(err, fs.ErrPermission)
 }
 
-// productPaths returns the paths of the executables that a build made, as Language.Products does.
+// productPaths returns the paths of the executables that a build made, the likeliest first. If it
+// cannot tell which one is the program, it also returns an error.
 func productPaths(folder string, products []string) ([]string, error) {
 	if len(products) == 0 {
 		return nil, &failure.UsageError{What: "the build made no executable", Remedy: "let it build the program (make: by its default target)"}

@@ -18,40 +18,41 @@ import (
 // Recipe describes how to build and run one submission: its language, its source files and what else
 // the build needs.
 type Recipe struct {
-	Language      lang.Language
-	Sources       []string       // relative to workspace.Dir.Folder, with slashes; the main file first
-	OptionalTools []machine.Need // tools that the build may use if they are installed
-	Unused        []string       // sources that are not part of the program, such as other versions
-	Origin        string         // the folder that workspace.Dir.Src is a copy of
-	Product       string         // the class or executable that the user named, if any
-	NodeModules   string         // a node_modules folder outside the copy
-	Reads         []string       // paths outside the copy that the build and the program may read
-	BuildReads    []string       // paths outside the copy that only the build may read
-	TypeScript    *Recipe        // the same program from its TypeScript sources, if it has them
-	MakeLanguages []string       // the languages that its Makefile compiles
-	InCourse      bool           // set if the program is the main file of a "Build Kafka" course folder
-	Standard      string         // the flags for the language version with which it was built
-	HiddenFlags   []string       // extra compiler flags that error messages do not show
+	Language           lang.Language
+	Sources            []string       // relative to workspace.Dir.ProgramDir, with slashes; the main file first
+	OptionalTools      []machine.Need // tools that the build may use if they are installed
+	UnusedSources      []string       // sources that are not part of the program, such as other versions
+	OriginalDir        string         // the folder that workspace.Dir.Src is a copy of
+	RequestedProduct   string         // the class or executable that the user named, if any
+	NodeModules        string         // a node_modules folder outside the copy
+	ReadPaths          []string       // paths outside the copy that the build and the program may read
+	BuildReadPaths     []string       // paths outside the copy that only the build may read
+	TypeScriptRecipe   *Recipe        // the same program from its TypeScript sources, if it has them
+	MakeLanguages      []string       // the languages that its Makefile compiles
+	IsCourseEntryPoint bool           // set if the program is the main file of a "Build Kafka" course folder
+	Standard           string         // the flags for the language version with which it was built
+	HiddenFlags        []string       // extra compiler flags that error messages do not show
 }
 
 // A Recognizer returns the recipe for a folder of one kind, such as a Go module. It reports false if
 // the folder is not of that kind.
 type Recognizer func(folder string) (Recipe, bool, error)
 
-// Recognize returns the recipe for w.Folder. It looks for, in order: a project with a manifest, a
-// Makefile, sources of one language, and an executable. If it finds none, it repeats the search in the
-// subfolder src or the only subfolder, and updates w.Folder to where the program is found. The
-// languages of [lang.Secondary], such as Bash, are tried only if all that fails.
+// Recognize returns the recipe for the folder w.ProgramDir. It looks for, in order: a project with a
+// manifest, a Makefile, sources of one language, and an executable. If it finds none, it repeats the search
+// in the subfolder src or the only subfolder, and updates w.ProgramDir to where the program is found.
+// Executables in subfolders, and then the languages of [lang.Secondary], such as Bash, are tried only if all
+// that fails. Errors name the subject, the submission's path.
 func Recognize(w *workspace.Dir, subject string) (Recipe, error) {
 	for _, finders := range [][]Recognizer{
-		{Project, Makefile, sourceFolder(lang.Primary()), topLevelExecutable},
-		{executableFolder},
-		{sourceFolder(lang.Secondary())},
+		{RecognizeProject, RecognizeMakefile, sourcesRecognizer(lang.Primary()), recognizeTopLevelExecutable},
+		{recognizeExecutable},
+		{sourcesRecognizer(lang.Secondary())},
 	} {
-		for folder, more := w.Folder, true; more; folder, more = innerFolder(folder) {
+		for folder, more := w.ProgramDir, true; more; folder, more = innerFolder(folder) {
 			for _, find := range finders {
 				if r, ok, err := find(folder); ok || err != nil {
-					w.Folder = folder
+					w.ProgramDir = folder
 					return r, failure.WithSubject(subject, err)
 				}
 			}
@@ -73,13 +74,13 @@ func noProgramError(folder, subject string) error {
 	}
 }
 
-// sourceFolder recognizes a folder with sources in one language, or in several if only one of them
+// sourcesRecognizer recognizes a folder with sources in one language, or in several if only one of them
 // has a file with a usual main name.
-func sourceFolder(languages []lang.Language) Recognizer {
-	return func(folder string) (Recipe, bool, error) { return sourcesIn(folder, languages) }
+func sourcesRecognizer(languages []lang.Language) Recognizer {
+	return func(folder string) (Recipe, bool, error) { return recognizeSources(folder, languages) }
 }
 
-func sourcesIn(folder string, languages []lang.Language) (Recipe, bool, error) {
+func recognizeSources(folder string, languages []lang.Language) (Recipe, bool, error) {
 	var found, withMain []Recipe
 	for _, l := range languages {
 		sources := sourcesOf(l, folder)
@@ -88,7 +89,7 @@ func sourcesIn(folder string, languages []lang.Language) (Recipe, bool, error) {
 		}
 		r := Recipe{Language: l, Sources: sources}
 		found = append(found, r)
-		if _, ok := lang.MainName(sources, l.MainStems, fileinfo.Stem); ok {
+		if _, ok := lang.PickMain(sources, l.MainStems, fileinfo.Stem); ok {
 			withMain = append(withMain, r)
 		}
 	}
@@ -111,7 +112,7 @@ func (r Recipe) keepMainFile() (Recipe, error) {
 	if r.Language.CompileTogether || len(r.Sources) == 1 {
 		return r, nil
 	}
-	main, ok := lang.MainName(r.Sources, r.Language.MainStems, fileinfo.Stem)
+	main, ok := lang.PickMain(r.Sources, r.Language.MainStems, fileinfo.Stem)
 	if !ok {
 		return Recipe{}, ambiguityError(r.Sources, "several files that could be the main file")
 	}
@@ -183,17 +184,17 @@ func withoutTests(folder string, sources []string) []string {
 	return kept
 }
 
-// topLevelExecutable is like executableFolder, but ignores a folder whose executables are all in subfolders,
+// recognizeTopLevelExecutable is like recognizeExecutable, but ignores a folder whose executables are all in subfolders,
 // where they may lie beside the sources.
-func topLevelExecutable(folder string) (Recipe, bool, error) {
+func recognizeTopLevelExecutable(folder string) (Recipe, bool, error) {
 	if !slices.ContainsFunc(fileinfo.NamesIn(folder), func(name string) bool { return fileinfo.IsProgramFile(filepath.Join(folder, name)) }) {
 		return Recipe{}, false, nil
 	}
-	return executableFolder(folder)
+	return recognizeExecutable(folder)
 }
 
-// executableFolder recognizes a folder whose only program needs no build.
-func executableFolder(folder string) (Recipe, bool, error) {
+// recognizeExecutable recognizes a folder whose only program needs no build.
+func recognizeExecutable(folder string) (Recipe, bool, error) {
 	found, err := fileinfo.ExecutablesBelow(folder)
 	if err != nil || len(found) == 0 {
 		return Recipe{}, false, err
@@ -213,8 +214,8 @@ func executableFolder(folder string) (Recipe, bool, error) {
 // MainFile returns the file name by which the program in folder is shown to the user. That is the
 // source with the main function or, failing that, the project's manifest.
 func (r Recipe) MainFile(folder string) string {
-	if r.TypeScript != nil {
-		r = *r.TypeScript
+	if r.TypeScriptRecipe != nil {
+		r = *r.TypeScriptRecipe
 	}
 	isMain := func(name string) bool {
 		file := filepath.Join(folder, name)

@@ -73,7 +73,7 @@ func TestRecognizeTakesTheStudentsOwnFiles(t *testing.T) {
 	}
 	for _, test := range tests {
 		w := workspace.Dir{Src: t.TempDir()}
-		w.Folder = w.Src
+		w.ProgramDir = w.Src
 		for name, text := range test.files {
 			path := filepath.Join(w.Src, name)
 			if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o755), os.WriteFile(path, []byte(text+"\n"), 0o755)); err != nil {

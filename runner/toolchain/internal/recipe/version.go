@@ -11,7 +11,7 @@ import (
 )
 
 // keepOneVersion reduces r.Sources to the files of one program, with the main file first, and lists the
-// remaining files in r.Unused. This is needed because students often hand in several versions of a
+// remaining files in r.UnusedSources. This is needed because students often hand in several versions of a
 // program together.
 func (r Recipe) keepOneVersion(folder string) (Recipe, error) {
 	all := r.Sources
@@ -19,12 +19,12 @@ func (r Recipe) keepOneVersion(folder string) (Recipe, error) {
 	for _, name := range all {
 		// A read error is ignored here, because the build later fails if it needs an unreadable file.
 		text, _ := os.ReadFile(filepath.Join(folder, name))
-		texts[name] = lang.WithIncluded(filepath.Join(folder, name), string(text))
+		texts[name] = lang.WithIncludedFiles(filepath.Join(folder, name), string(text))
 	}
-	r.Sources = fileinfo.WithoutCopies(all)
-	if !r.Language.CompileTogether {
+	r.Sources = fileinfo.WithoutNumberedCopies(all)
+	if !r.Language.CompileTogether { // only the main file is passed to the tool
 		kept, err := r.keepMainFile()
-		kept.Unused = unusedSources(all, kept.Sources, texts)
+		kept.UnusedSources = unusedSources(all, kept.Sources, texts)
 		return kept, err
 	}
 	sources, err := r.sourcesWithOneMain(texts)
@@ -32,17 +32,17 @@ func (r Recipe) keepOneVersion(folder string) (Recipe, error) {
 		return Recipe{}, err
 	}
 	r.Sources = sources
-	r.Unused = slices.DeleteFunc(slices.Clone(all), func(name string) bool { return slices.Contains(sources, name) })
+	r.UnusedSources = slices.DeleteFunc(slices.Clone(all), func(name string) bool { return slices.Contains(sources, name) })
 	return r, nil
 }
 
 // sourcesWithOneMain returns r.Sources with at most one file that has a main function, because two such files
 // cannot be linked together. If any source was dropped, the file with the main function comes first.
 func (r Recipe) sourcesWithOneMain(texts map[string]string) ([]string, error) {
-	if r.Language.UniqueMain == "" {
+	if r.Language.UniqueMainPattern == "" {
 		return r.Sources, nil
 	}
-	mainPattern := regexp.MustCompile(r.Language.UniqueMain)
+	mainPattern := regexp.MustCompile(r.Language.UniqueMainPattern)
 	var mains, parts []string
 	for _, name := range r.Sources {
 		if lang.MatchesMain(mainPattern, texts[name]) {
@@ -51,13 +51,13 @@ func (r Recipe) sourcesWithOneMain(texts map[string]string) ([]string, error) {
 			parts = append(parts, name)
 		}
 	}
-	if len(mains) < 2 && len(r.Sources) == len(texts) {
+	if len(mains) < 2 && len(r.Sources) == len(texts) { // nothing was dropped
 		return r.Sources, nil
 	}
 	if len(mains) < 2 {
 		return append(mains, parts...), nil
 	}
-	main, ok := lang.MainName(mains, r.Language.MainStems, fileinfo.Stem)
+	main, ok := lang.PickMain(mains, r.Language.MainStems, fileinfo.Stem)
 	if !ok {
 		return nil, ambiguityError(mains, "several files with a main function")
 	}

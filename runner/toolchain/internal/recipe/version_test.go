@@ -45,13 +45,13 @@ func TestOneVersionIsKeptAndTheOthersAreListed(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		r, err := Recognize(&workspace.Dir{Src: folder, Folder: folder}, "it")
+		r, err := Recognize(&workspace.Dir{Src: folder, ProgramDir: folder}, "it")
 		var usage *failure.UsageError
 		if test.sources == nil && (!errors.As(err, &usage) || !strings.Contains(usage.What, "main function")) {
 			t.Errorf("%s: the error is %v; want a *UsageError about the main function", test.why, err)
 		}
-		if !slices.Equal(r.Sources, test.sources) || !slices.Equal(r.Unused, test.extra) {
-			t.Errorf("%s: got sources %q and unused %q (%v); want %q and %q", test.why, r.Sources, r.Unused, err, test.sources, test.extra)
+		if !slices.Equal(r.Sources, test.sources) || !slices.Equal(r.UnusedSources, test.extra) {
+			t.Errorf("%s: got sources %q and unused %q (%v); want %q and %q", test.why, r.Sources, r.UnusedSources, err, test.sources, test.extra)
 		}
 	}
 }

@@ -13,10 +13,10 @@ import (
 // UsedSources returns file and the nearby sources that declare the names it uses, directly or
 // indirectly. It is a breadth-first search from each identifier to a source that declares it.
 func UsedSources(file string, l lang.Language) []string {
-	if l.References.Declaration == "" {
+	if l.References.DeclarationPattern == "" {
 		return []string{file}
 	}
-	declaration := regexp.MustCompile(l.References.Declaration)
+	declaration := regexp.MustCompile(l.References.DeclarationPattern)
 	declaredIn := func(source string) (names []string) {
 		for _, match := range declaration.FindAllStringSubmatch(lang.CComment.ReplaceAllString(fileinfo.TextOf(source), ""), -1) {
 			names = append(names, strings.Join(match[1:], ""))
@@ -35,12 +35,13 @@ func UsedSources(file string, l lang.Language) []string {
 	for i := 0; i < len(sources); i++ {
 		for _, name := range identifier.FindAllString(lang.CComment.ReplaceAllString(fileinfo.TextOf(sources[i]), ""), -1) {
 			if found := declares[name]; len(found) > 0 && !slices.Contains(declaredInFile, name) && !slices.ContainsFunc(found, isUsed) {
+				// Prefer the source that is named after the identifier.
 				at := slices.IndexFunc(found, func(source string) bool { return fileinfo.Stem(filepath.ToSlash(source)) == name })
 				sources = append(sources, found[max(at, 0)])
 			}
 		}
 	}
-	if l.References.WholeFolder && len(sources) > 1 { // take the whole package, for its init functions
+	if l.References.FolderIsPackage && len(sources) > 1 { // take the whole package, for its init functions
 		return append([]string{file}, sourcesAround(file, l)...)
 	}
 	return sources
@@ -53,12 +54,12 @@ func sourcesAround(file string, l lang.Language) []string {
 	if match := regexp.MustCompile(`(?m)^\s*package\s+([\w.]+)`).FindStringSubmatch(fileinfo.TextOf(file)); match != nil && l.SourcesInSubfolders {
 		root = strings.TrimSuffix(root, filepath.FromSlash("/"+strings.ReplaceAll(match[1], ".", "/")))
 	}
-	included := Referenced(file, "").Paths
-	all := fileinfo.FilesBelow(root, !l.References.WholeFolder, func(name string) bool { return l.MatchesFile(name) && !strings.HasSuffix(name, "_test.go") })
+	included := Referenced(file, Anywhere).Paths
+	all := fileinfo.FilesBelow(root, !l.References.FolderIsPackage, func(name string) bool { return l.MatchesFile(name) && !strings.HasSuffix(name, "_test.go") })
 	depth := func(source string) int { return strings.Count(source, string(filepath.Separator)) }
 	slices.SortStableFunc(all, func(a, b string) int { return depth(a) - depth(b) })
-	return slices.DeleteFunc(fileinfo.WithoutCopies(all[:min(len(all), maxReferenced)]), func(source string) bool {
+	return slices.DeleteFunc(fileinfo.WithoutNumberedCopies(all[:min(len(all), maxReferenced)]), func(source string) bool {
 		text := fileinfo.TextOf(source)
-		return slices.Contains(included, source) || text == "" || lang.IsTest(text) || l.UniqueMain != "" && l.HasMain(lang.WithIncluded(source, text))
+		return slices.Contains(included, source) || text == "" || lang.IsTest(text) || l.UniqueMainPattern != "" && l.HasMain(lang.WithIncludedFiles(source, text))
 	})
 }

@@ -37,36 +37,41 @@ var patterns = sync.OnceValue(func() referencePatterns {
 // Search finds the files that a program refers to, directly or indirectly. It only tries paths
 // that the sources name, so the size of the folder does not matter.
 type Search struct {
-	limit       string   // if set, the folder that the search stays in
+	boundary    string   // if set, the folder that the search stays in
 	folders     []string // folders to resolve names in, besides the folder of the referring file
 	Paths       []string // absolute: the main file, then the files and folders found
 	NodeModules string   // the node_modules folder from which a package is loaded
-	lookups     int
+	lookups     int      // the number of paths tried
 }
 
-// Referenced finds the files that the file main, an absolute path, refers to. If limit is not empty, only
-// files inside that folder are found. Names are also resolved in the given
-// folders.
-func Referenced(main, limit string, folders ...string) *Search {
-	s := newSearch(main, limit, folders)
+// Anywhere is the boundary of a search that may leave every folder.
+const Anywhere = ""
+
+// WithoutMain returns the files and folders that were found, without the main file.
+func (s *Search) WithoutMain() []string { return s.Paths[1:] }
+
+// Referenced finds the files in the folder boundary that the file main, an absolute path, refers to. Names
+// are also resolved in the given folders.
+func Referenced(main, boundary string, folders ...string) *Search {
+	s := newSearch(main, boundary, folders)
 	s.scanAll()
 	return s
 }
 
 // LoadedBy returns the sources that the file main loads directly, according to code, which is its text
 // without comments. Data files are left out, unless they are loaded as modules.
-func LoadedBy(main, code, limit string) []string {
-	s := newSearch(main, limit, nil)
+func LoadedBy(main, code, boundary string) []string {
+	s := newSearch(main, boundary, nil)
 	s.scan(main, code)
-	return slices.DeleteFunc(s.Paths[1:], func(file string) bool {
-		isModule := filepath.Ext(file) == ".json" && lang.OfSource(main).References.NodeModules
+	return slices.DeleteFunc(s.WithoutMain(), func(file string) bool {
+		isModule := filepath.Ext(file) == ".json" && lang.OfSource(main).References.UsesNodeModules
 		return lang.OfSource(file).Name == "" && !isModule
 	})
 }
 
-func newSearch(main, limit string, folders []string) *Search {
-	s := &Search{limit: limit, folders: append([]string{filepath.Dir(main)}, folders...), Paths: []string{main}}
-	if rootOf := lang.OfSource(main).References.Root; rootOf != nil {
+func newSearch(main, boundary string, folders []string) *Search {
+	s := &Search{boundary: boundary, folders: append([]string{filepath.Dir(main)}, folders...), Paths: []string{main}}
+	if rootOf := lang.OfSource(main).References.ImportRoot; rootOf != nil {
 		if root, ok := rootOf(main, fileinfo.TextOf(main)); ok {
 			s.folders = append(s.folders, root)
 		}
@@ -77,7 +82,7 @@ func newSearch(main, limit string, folders []string) *Search {
 // NamedInArguments returns the files and folders below dir that the arguments of a command name, and the
 // files that those refer to in turn. The paths in known are treated as if the command had named them.
 func NamedInArguments(dir string, known, arguments []string) []string {
-	s := &Search{limit: dir, Paths: known}
+	s := &Search{boundary: dir, Paths: known}
 	for _, argument := range arguments {
 		for _, part := range lang.WordPattern().FindAllString(argument, -1) { // as in -cp a:b, -m leader and --config=x
 			if filepath.IsLocal(part) {
@@ -90,15 +95,15 @@ func NamedInArguments(dir string, known, arguments []string) []string {
 	return s.Paths
 }
 
-// FromWorkDir returns the files that a script starts or loads by a path relative to the working
-// directory. The argument limit is the folder to which the search is restricted.
-func FromWorkDir(script, limit string) []string {
+// LoadedFromWorkDir returns the files that a script starts or loads by a path relative to the working
+// directory. The argument boundary is the folder to which the search is restricted.
+func LoadedFromWorkDir(script, boundary string) []string {
 	switch rules := lang.OfSource(script).References; {
-	case rules.Shell:
-		return Referenced(script, limit).Paths[1:]
-	case rules.FromWorkDir && patterns().loadingFromWorkDir.MatchString(fileinfo.TextOf(script)):
+	case rules.IsShellScript:
+		return Referenced(script, boundary).WithoutMain()
+	case rules.LoadsFromWorkDir && patterns().loadingFromWorkDir.MatchString(fileinfo.TextOf(script)):
 		isData := func(file string) bool { return lang.OfSource(file).Name == "" }
-		return slices.DeleteFunc(Referenced(script, limit).Paths[1:], isData)
+		return slices.DeleteFunc(Referenced(script, boundary).WithoutMain(), isData)
 	}
 	return nil
 }
@@ -118,14 +123,14 @@ func (s *Search) scan(file, text string) {
 		return
 	}
 	dir := filepath.Dir(file)
-	if l.References.Shell {
+	if l.References.IsShellScript {
 		s.scanCommands(dir, text)
 		return
 	}
 	for line := range strings.Lines(text) {
 		for _, literal := range patterns().literal.FindAllStringSubmatch(line, -1) {
 			if name := literal[1]; patterns().loading.MatchString(line) {
-				s.load(dir, name, l)
+				s.addLoaded(dir, name, l)
 			} else if filepath.Ext(name) != "" {
 				s.add(dir, name)
 			}
@@ -136,16 +141,16 @@ func (s *Search) scan(file, text string) {
 	}
 }
 
-// load adds the files that name may refer to, where name is a string literal on a line that loads
+// addLoaded adds the files that name may refer to, where name is a string literal on a line that loads
 // code. The string may name a file, a module or a folder of modules.
-func (s *Search) load(dir, name string, l lang.Language) {
+func (s *Search) addLoaded(dir, name string, l lang.Language) {
 	if folder := filepath.Join(dir, name); fileinfo.IsFolder(folder) && !slices.Contains(s.folders, folder) {
 		s.folders = append(s.folders, folder)
 	}
 	s.add(dir, name)
 	switch {
-	case l.References.NodeModules && !strings.HasPrefix(name, "."):
-		if folder, ok := fileinfo.FindUpward(dir, filepath.Join("node_modules", strings.Split(name, "/")[0])); ok && s.limit == "" {
+	case l.References.UsesNodeModules && !strings.HasPrefix(name, "."):
+		if folder, ok := fileinfo.FindUpward(dir, filepath.Join("node_modules", strings.Split(name, "/")[0])); ok && s.boundary == Anywhere {
 			s.NodeModules = filepath.Join(folder, "node_modules")
 		}
 	case l.References.LoadCandidates != nil:
@@ -184,8 +189,8 @@ func (s *Search) addOperand(dir, word string) {
 	module := strings.ReplaceAll(word, ".", "/")
 	s.add(dir, module+".py", word+".js")
 	for _, name := range []string{word, strings.Split(module, "/")[0]} {
-		if folder := filepath.Join(dir, name); fileinfo.IsFolder(folder) && !osfile.Within(dir, folder) && !fileinfo.IsTooBroad(folder) {
-			s.Record(name, folder)
+		if folder := filepath.Join(dir, name); fileinfo.IsFolder(folder) && !osfile.Within(dir, folder) && !fileinfo.IsTooBroadToExpose(folder) {
+			s.AddUnlessHidden(name, folder)
 		}
 	}
 	if fileinfo.IsFile(filepath.Join(dir, word+".class")) {
@@ -201,19 +206,19 @@ func (s *Search) add(dir string, names ...string) {
 				return
 			}
 			if file := filepath.Join(folder, name); fileinfo.IsFile(file) {
-				s.Record(name, file)
+				s.AddUnlessHidden(name, file)
 			}
 		}
 	}
 }
 
-// Record adds path to s.Paths, unless an element of name begins with a dot. Such hidden files are
+// AddUnlessHidden adds path to s.Paths, unless an element of name begins with a dot. Such hidden files are
 // skipped because users keep credentials in them.
-func (s *Search) Record(name, path string) {
+func (s *Search) AddUnlessHidden(name, path string) {
 	hidden := slices.ContainsFunc(strings.Split(filepath.ToSlash(name), "/"), func(part string) bool {
 		return strings.HasPrefix(part, ".") && part != "." && part != ".."
 	})
-	if !hidden && (s.limit == "" || osfile.Within(path, s.limit)) && len(s.Paths) < maxReferenced && !slices.Contains(s.Paths, path) {
+	if !hidden && (s.boundary == Anywhere || osfile.Within(path, s.boundary)) && len(s.Paths) < maxReferenced && !slices.Contains(s.Paths, path) {
 		s.Paths = append(s.Paths, path)
 	}
 }

@@ -38,7 +38,7 @@ type copier struct {
 	from, to *os.Root
 	limits   copyLimits
 	omit     []string // paths that are not copied
-	entries  int
+	entries  int      // entries and bytes count what was copied so far
 	bytes    int64
 	items    []Item
 }
@@ -229,6 +229,7 @@ func (c *copier) tooBigError() error {
 
 func (c *copier) pathOf(name string) string { return filepath.Join(c.subject, name) }
 
+// refuse returns the error for the entry name. Inside is its path relative to the submission.
 func (c *copier) refuse(name, what, remedy string) error {
 	inside := name
 	if name == "." {

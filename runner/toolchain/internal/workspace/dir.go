@@ -17,12 +17,12 @@ import (
 
 // Dir is the folder in which one submission is built.
 type Dir struct {
-	Temp   *tempfolder.Folder
-	Root   string // Temp's path
-	Src    string // the copy of the submission
-	Out    string // the build's output
-	Cache  string // the build's private cache; removed after the build
-	Folder string // the program's own folder: Src or a folder in it
+	Temp       *tempfolder.Folder
+	Root       string // Temp's path
+	Src        string // the copy of the submission
+	Out        string // the build's output
+	Cache      string // the build's private cache; removed after the build
+	ProgramDir string // the program's own folder: Src or a folder in it
 }
 
 // CacheFolder returns root or, if that is empty, isrgrade's folder in the user's cache. It returns
@@ -34,9 +34,9 @@ func CacheFolder(root string) string {
 	return root
 }
 
-// ExecutableTempFolder creates a temporary folder from which programs can be executed, in parent. If
-// parent is "", it uses the system's temporary folder or, if that is mounted noexec, isrgrade's cache
-// folder.
+// ExecutableTempFolder creates a temporary folder in parent, with kind in its name, from which programs can
+// be executed. If parent is "", it uses the system's temporary folder or, if that is mounted noexec,
+// isrgrade's cache folder.
 func ExecutableTempFolder(parent, kind, cacheRoot string) (*tempfolder.Folder, error) {
 	temp, err := tempfolder.Make(parent, kind)
 	if err != nil || parent != "" || fileinfo.CanExecuteIn(temp.Path) {
@@ -69,7 +69,7 @@ func New(parent, cacheRoot string) (Dir, error) {
 		Out:   filepath.Join(root, "out"),
 		Cache: filepath.Join(root, "cache"),
 	}
-	w.Folder = w.Src
+	w.ProgramDir = w.Src
 	for _, folder := range []string{w.Src, w.Out, w.Cache} {
 		if err := os.Mkdir(folder, 0o755); err != nil {
 			return Dir{}, errors.Join(fmt.Errorf("making a build folder: %w", err), temp.Remove())
@@ -81,7 +81,7 @@ func New(parent, cacheRoot string) (Dir, error) {
 // CheckIntact returns a *UsageError if the build, which is untrusted, has removed or replaced one of
 // the folders of w. A link in place of such a folder could expose another submission.
 func (w Dir) CheckIntact() error {
-	for _, folder := range []string{w.Src, w.Out, w.Folder} {
+	for _, folder := range []string{w.Src, w.Out, w.ProgramDir} {
 		if err := CheckNoLink(folder); err != nil {
 			return err
 		}
@@ -99,9 +99,9 @@ func CheckNoLink(folder string) error {
 		Remedy: "let the build change only files in the folder that is handed in"}
 }
 
-// CheckInside returns a *UsageError if an argument names a path in the build folder that is
+// CheckPathsStayInside returns a *UsageError if an argument names a path in the build folder that is
 // missing or is a link to the outside.
-func (w Dir) CheckInside(argv []string) error {
+func (w Dir) CheckPathsStayInside(argv []string) error {
 	for _, word := range argv {
 		if !filepath.IsAbs(word) || !osfile.Within(word, w.Root) {
 			continue
@@ -120,6 +120,6 @@ func (w *Dir) MoveInto(name string) error {
 	if err := errors.Join(os.Rename(w.Src, temporary), os.Mkdir(w.Src, 0o755), os.Rename(temporary, inner)); err != nil {
 		return fmt.Errorf("moving the copy: %w", err)
 	}
-	w.Folder = inner + strings.TrimPrefix(w.Folder, w.Src)
+	w.ProgramDir = inner + strings.TrimPrefix(w.ProgramDir, w.Src)
 	return nil
 }
