@@ -89,7 +89,7 @@ type Prepared struct {
 	Unused []string
 	// Notes explain how the build differs from the one that the submission asks for.
 	Notes []string
-	// IsCourseEntryPoint reports that the program is in a folder of the course "Build Kafka". Risks then lists what the
+	// InCourse reports that the program is in a folder of the course "Build Kafka". Risks then lists what the
 	// course may reject in its files and its build. Both are also set with a *CompileError.
 	InCourse bool
 	Risks    []Risk
