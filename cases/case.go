@@ -110,6 +110,7 @@ func (t *Track) loadCase(files fs.FS, root, name string) (Case, error) {
 	return Case{Name: name, Stage: t.stageOf(name), Trace: trace}, nil
 }
 
+// stageOf returns the stage that a case's top folder names. Other cases are the user's own.
 func (t *Track) stageOf(name string) string {
 	folder, _, _ := strings.Cut(name, "/")
 	if t.StageIndex(folder) >= 0 {
@@ -141,7 +142,8 @@ func checkReplies(file string, trace *Trace) error {
 	return problems.orNil()
 }
 
-// compareReplies returns the first difference between the replies of a step and the expected ones.
+// compareReplies returns the first difference between the replies (output lines) that the file gives
+// for a command and the expected ones.
 func compareReplies(file string, step *Step, expected []string) Problems {
 	for i := range max(len(step.Replies), len(expected)) {
 		line := step.Line + 1 + i

@@ -27,7 +27,8 @@ func (r *Reader) readCommand(line []byte) {
 	r.now = time
 	r.command = reference.Command{Time: time}
 	if r.readVerb(&r.command, line, words[1:]) && r.validate(&r.command) {
-		r.advance(true)
+		r.finishStep()
+		r.pending = true
 		*r.next = Step{Comments: r.takeComments(), Command: r.command, Line: r.line}
 	}
 }
@@ -41,6 +42,7 @@ func (r *Reader) split(line []byte) [][]byte {
 	return r.words
 }
 
+// failCommand records that the line is not a command. Later lines are then checked for syntax only.
 func (r *Reader) failCommand(line []byte) {
 	r.syntaxOnly = true
 	if len(r.model.Grammar.Verbs) > maxExamples {
@@ -109,7 +111,7 @@ func (r *Reader) readArgs(command *reference.Command, verb *reference.Verb, line
 // word, like the "@" in 5@50. Otherwise it returns "".
 func separatorAfter(args []reference.Arg) string {
 	if len(args) > 1 {
-		return args[1].Joint
+		return args[1].Joint // the separator before args[1]
 	}
 	return ""
 }
@@ -136,16 +138,16 @@ func takeWord(arg *reference.Arg, separator string, words [][]byte) (word []byte
 	return first, words, found
 }
 
-// validate reports whether the command may come next in the trace. If so, it passes the command to
-// the input validator, which needs it to check later commands.
+// validate reports whether the command may come next in the trace.
 func (r *Reader) validate(command *reference.Command) bool {
 	if r.syntaxOnly {
 		return true
 	}
 	if problem := r.validator.Check(command); problem != nil {
-		r.fail(problem.Want, "%s", problem.What)
+		advice := problem.Want
+		r.fail(advice, "%s", problem.What)
 		return false
 	}
-	r.validator.Take(command)
+	r.validator.Take(command) // remember it, to check later commands
 	return true
 }

@@ -22,19 +22,20 @@ type headerLine struct {
 // order, and a line may be missing if the dialect has a default for it.
 func (r *Reader) readDialectHeader() {
 	found := r.collectHeader()
-	last, comments := r.line, r.takeComments()
+	lastLine, comments := r.line, r.takeComments()
 	for _, want := range r.model.Grammar.Header {
 		line, given := found[want.Name]
 		if !given {
-			line.number = last
+			line.number = lastLine
 			line.text, given = r.model.Dialect.DefaultHeader(want.Name)
 			r.config.Absent = append(r.config.Absent, want.Name)
 		}
 		if !given {
 			// If reading stopped early, the header line may be in the unread part of the file, so
 			// it is not reported as missing.
-			if r.line = max(1, last); !r.stopped {
-				r.fail(`write it before the first command, as in "`+want.Example+`"`, "the header line %s is missing", r.model.Word(want.Name))
+			if r.line = max(1, lastLine); !r.stopped {
+				nameInDialect := r.model.Word(want.Name)
+				r.fail(`write it before the first command, as in "`+want.Example+`"`, "the header line %s is missing", nameInDialect)
 			}
 			r.headersRead, r.stopped = len(r.model.Grammar.Header), true
 			return
@@ -42,10 +43,11 @@ func (r *Reader) readDialectHeader() {
 		r.line = line.number
 		r.readHeader([]byte(line.text))
 	}
-	r.line, r.comments = last, comments
+	r.line, r.comments = lastLine, comments
 }
 
-// collectHeader reads up to the first line that is neither a comment nor a header line.
+// collectHeader returns the header lines by name. It reads up to the first line that is neither a
+// comment nor a new header line.
 func (r *Reader) collectHeader() map[string]headerLine {
 	found := map[string]headerLine{}
 	var seen []string

@@ -9,9 +9,9 @@ import (
 // to fix it.
 type SyntaxError struct {
 	File string
-	Line int // from 1
-	What string
-	Want string
+	Line int    // from 1
+	What string // what is wrong
+	Want string // how to fix it
 }
 
 func (e *SyntaxError) Error() string {

@@ -47,7 +47,7 @@ func withOutputFile(trace *Trace, files fs.FS, root, name string) (*Trace, error
 		}
 		given := Step{Replies: outputLines(string(wintext.Bytes(text)))}
 		for i, line := range given.Replies {
-			given.Replies[i] = trace.Model.InDialect(line)
+			given.Replies[i] = trace.Model.InDialect(line) // convert to the output format in use, such as a course's
 		}
 		if wrong := compareReplies(path.Join(root, stem+extension), &given, slices.Concat(trace.Expected()...)); wrong != nil {
 			return nil, wrong

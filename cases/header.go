@@ -18,9 +18,9 @@ func (r *Reader) readHeader(line []byte) {
 	}
 	r.headersRead++
 	r.intro = append(r.intro, r.takeComments()...)
-	problems := len(r.problems)
+	problemsBefore := len(r.problems)
 	r.readHeaderArgs(want, rest)
-	r.syntaxOnly = r.syntaxOnly || len(r.problems) > problems
+	r.syntaxOnly = r.syntaxOnly || len(r.problems) > problemsBefore
 	if r.headersRead == len(r.model.Grammar.Header) && !r.syntaxOnly {
 		r.beginValidator()
 	}
@@ -34,6 +34,7 @@ func (r *Reader) headerAdvice() string {
 	return "start with " + joinWords(names, "and") + ", in this order"
 }
 
+// beginValidator passes the complete header to the input validator, which checks the commands against it.
 func (r *Reader) beginValidator() {
 	if slices.ContainsFunc(r.model.Grammar.Verbs, hasNames) {
 		r.config.Names = &reference.NameTable{}
@@ -43,6 +44,7 @@ func (r *Reader) beginValidator() {
 	}
 }
 
+// hasNames reports whether a command has an argument that is a name, such as the record m1.
 func hasNames(verb reference.Verb) bool {
 	return slices.ContainsFunc(verb.Args, func(arg reference.Arg) bool { return arg.Kind == reference.Name })
 }
@@ -56,7 +58,8 @@ func (r *Reader) readHeaderArgs(want *reference.HeaderLine, rest []byte) {
 	words := bytes.Split(rest, []byte(" "))
 	for i := range want.Args {
 		arg := &want.Args[i]
-		word, laterWords, ok := takeWord(arg, "", words)
+		const noSeparator = ""
+		word, laterWords, ok := takeWord(arg, noSeparator, words)
 		if !ok {
 			r.failHeader(want, arg, rest)
 			return
@@ -84,14 +87,15 @@ func (r *Reader) readBrokers(want *reference.HeaderLine, rest []byte) {
 	advice := adviceFor(&want.Args[0], want.Example)
 	for _, word := range bytes.Split(rest, []byte(" ")) {
 		if len(want.Args) > 1 {
-			first, epoch, joined := bytes.Cut(word, []byte(want.Args[1].Joint))
-			n, ok := parseNumber(epoch)
-			if !joined || !ok || n < want.Args[1].Least {
+			separator, minEpoch := want.Args[1].Joint, want.Args[1].Least
+			idText, epochText, joined := bytes.Cut(word, []byte(separator))
+			epoch, ok := parseNumber(epochText)
+			if !joined || !ok || epoch < minEpoch {
 				r.fail(advice, "%q is not a broker id with its number", word)
 				return
 			}
-			word = first
-			r.config.Lives = append(r.config.Lives, n)
+			word = idText
+			r.config.Lives = append(r.config.Lives, epoch) // Lives holds the broker epochs
 		}
 		id, ok := parseNumber(word)
 		if !ok {

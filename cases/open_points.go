@@ -57,7 +57,7 @@ func (o *OpenPoints) Fair(trace *Trace) bool {
 		return true
 	}
 	return o.Adapt(trace) == trace && !slices.ContainsFunc(o.Choices, func(choice reference.Mutation) bool {
-		return !sameReplies(trace.Expected(), trace.RepliesOf(trace.Model.NewPlayer(choice)))
+		return !sameReplies(trace.Expected(), trace.RepliesOf(trace.Model.NewPlayer(choice))) // a simulator with that rule
 	})
 }
 
@@ -102,7 +102,7 @@ func (o *OpenPoints) OmitDefaults(suite []Case) {
 		return
 	}
 	for i := range suite {
-		if i%3 != 2 {
+		if keepsLines := i%3 == 2; !keepsLines {
 			suite[i].Trace.Config.Absent = o.Omit
 		}
 	}
@@ -110,6 +110,7 @@ func (o *OpenPoints) OmitDefaults(suite []Case) {
 
 func sameReplies(a, b [][]string) bool { return slices.EqualFunc(a, b, slices.Equal) }
 
+// tooLarge reports whether a number in the trace or in its final state exceeds o.MaxNumber.
 func (o *OpenPoints) tooLarge(trace *Trace) bool {
 	if o.MaxNumber == 0 {
 		return false
@@ -120,7 +121,7 @@ func (o *OpenPoints) tooLarge(trace *Trace) bool {
 		numbers = append(append(numbers, commands[i].Time), commands[i].Args[:]...)
 		return true
 	})
-	numbers, _ = simulator.Row(numbers) // add the final state, which holds sums such as the log's length
+	numbers, _ = simulator.Row(numbers) // append the numbers of the final state, such as the log's length
 	return slices.Max(numbers) > o.MaxNumber
 }
 
@@ -134,7 +135,7 @@ func withSortedBrokers(trace *Trace) *Trace {
 	return sorted
 }
 
-// startedAtZero prepends a command at t=0 that has no arguments and only prints.
+// startedAtZero prepends a command at t=0 that prints (Speaks) and has no arguments, such as STATUS.
 func startedAtZero(trace *Trace) *Trace {
 	verb := slices.IndexFunc(trace.Model.Grammar.Verbs, func(v reference.Verb) bool { return v.Speaks && len(v.Args) == 0 })
 	started := *trace
@@ -166,6 +167,7 @@ func (t *Track) fairCases(all []Case) ([]Case, error) {
 	return fair, nil
 }
 
+// translateComments rewrites the trace's comments in the dialect's words.
 func (t *Trace) translateComments() {
 	translated := func(comments []string) []string {
 		comments = slices.Clone(comments)

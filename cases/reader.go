@@ -14,18 +14,19 @@ import (
 	"isrgrade/reference"
 )
 
-// Reader reads a trace file one command at a time, in bounded memory. After the first
-// problem it returns no more commands, but reads on to report up to ten problems.
+// Reader reads a trace file one [Step] at a time, in bounded memory. A step is a command with its
+// comments and its replies, the lines of expected output that begin with ">". After the first
+// problem the reader returns no more steps, but reads on to report up to ten problems.
 type Reader struct {
 	model       *reference.Model
 	validator   reference.Validator
 	file        string
 	in          *bufio.Reader
-	line        int
+	line        int    // the number of the current line, from 1
 	lookahead   []byte // a line that was read ahead
 	config      reference.Config
-	headersRead int // how many header lines were read
-	intro       []string
+	headersRead int      // how many header lines were read
+	intro       []string // the comments before and within the header
 	comments    []string // the comments read since the last header line or command
 	stepSize    int      // bytes read since the last command
 	now         int64    // ms, the time of the latest command
@@ -41,7 +42,7 @@ type Reader struct {
 	// unknown, so later commands are checked for syntax only.
 	syntaxOnly bool
 	problems   Problems
-	ioErr      error // an I/O error
+	ioErr      error
 }
 
 // NewReader returns a reader for a trace of the track that model describes. The file name is used
@@ -57,7 +58,7 @@ func NewReader(model *reference.Model, file string, in io.Reader) *Reader {
 // reader adds them to the Names table of the returned config. The error is either of type
 // [Problems] or an I/O error.
 func (r *Reader) Header() (*reference.Config, error) {
-	if r.model.Dialect != nil {
+	if r.model.Dialect != nil { // the trace may be in another format, such as a course's
 		r.readDialectHeader()
 	}
 	for r.headersRead < len(r.model.Grammar.Header) {
@@ -90,7 +91,7 @@ func (r *Reader) Next() bool {
 	for {
 		line, more := r.nextLine()
 		if !more {
-			return r.advance(false)
+			return r.finishStep()
 		}
 		if r.readLine(line); len(r.problems) > 0 {
 			r.pending = false
@@ -114,12 +115,12 @@ func (r *Reader) Err() error {
 	return r.problems.orNil()
 }
 
-// advance moves the pending command, whose replies have all been read, to r.step, and reports
-// whether there is a valid step to return. more is true if another command follows.
-func (r *Reader) advance(more bool) bool {
+// finishStep moves the pending command, whose replies have all been read, to r.step, and reports
+// whether there is a valid step to return.
+func (r *Reader) finishStep() bool {
 	r.ready = r.pending && len(r.problems) == 0
 	r.step, r.next = r.next, r.step
-	r.pending, r.stepSize = more, 0
+	r.pending, r.stepSize = false, 0
 	return r.ready
 }
 
@@ -127,7 +128,7 @@ func (r *Reader) advance(more bool) bool {
 // how to correct it.
 func (r *Reader) fail(advice, format string, args ...any) {
 	if r.model.Dialect != nil {
-		advice = r.model.Dialect.Prose(advice)
+		advice = r.model.Dialect.Prose(advice) // use the dialect's words
 	}
 	r.problems = append(r.problems, &SyntaxError{File: r.file, Line: r.line, What: fmt.Sprintf(format, args...), Want: advice})
 }

@@ -12,18 +12,19 @@ func (r *Reader) readReply(line []byte) {
 	if len(r.problems) > 0 {
 		return // the preceding line may not have been a command
 	}
+	// r.next holds the preceding command if r.pending is set. A verb Speaks if it can print a reply.
 	if !r.pending || len(r.comments) > 0 || !r.model.Grammar.Verbs[r.next.Command.Verb].Speaks {
 		verbs := r.replyingVerbs()
 		r.fail("put it directly under a "+verbs, "the reply does not follow a %s", verbs)
 		return
 	}
 	verb := r.model.Grammar.Verbs[r.next.Command.Verb]
-	if verb.MostLines > 0 && len(r.next.Replies) >= verb.MostLines {
-		if verb.MostLines == 1 {
+	if maxLines := verb.MostLines; maxLines > 0 && len(r.next.Replies) >= maxLines {
+		if maxLines == 1 {
 			r.fail("keep one", "this %s has a second reply", verb.Name)
 			return
 		}
-		r.fail(fmt.Sprintf("keep %d", verb.MostLines), "this %s has too many replies", verb.Name)
+		r.fail(fmt.Sprintf("keep %d", maxLines), "this %s has too many replies", verb.Name)
 		return
 	}
 	reply, found := bytes.CutPrefix(line, []byte("> "))
@@ -31,7 +32,7 @@ func (r *Reader) readReply(line []byte) {
 		r.fail(`write "> `+r.model.Grammar.Replies[0].Example+`"`, "the reply is empty or has no space after >")
 		return
 	}
-	r.next.Replies = append(r.next.Replies, r.model.InDialect(string(reply)))
+	r.next.Replies = append(r.next.Replies, r.model.InDialect(string(reply))) // in the output format in use
 }
 
 // replyingVerbs names the commands that may have a reply.

@@ -72,7 +72,8 @@ func (t *Trace) Commands() []reference.Command {
 	return commands
 }
 
-// Header returns the header's lines, without line ends.
+// Header returns the header's lines, without line ends. Like all text of a trace, they are in the
+// model's dialect, if it has one. A dialect is another format for the exercise, such as a course's.
 func (t *Trace) Header() []string {
 	text := string(t.Model.Grammar.AppendHeader(nil, &t.Config))
 	lines := strings.Split(strings.TrimSuffix(text, "\n"), "\n")
@@ -135,7 +136,7 @@ func (t *Trace) Title() string {
 	return strings.TrimSpace(t.Intro[0])
 }
 
-// Expected returns the correct output lines of each command.
+// Expected returns the correct output lines of each command. NewPlayer() simulates a correct program.
 func (t *Trace) Expected() [][]string { return t.RepliesOf(t.Model.NewPlayer()) }
 
 // RepliesOf returns the lines that a simulated program prints for each command.

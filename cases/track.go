@@ -20,8 +20,8 @@ type Track struct {
 	Praise string // shown when a program passes every case
 	*reference.Model
 	Stages []Stage
-	// Starter holds the ids of the mutations, named or nameless, with which the reference prints what
-	// the track's starter prints. It is nil if the track has no starter.
+	// Starter describes the unfinished program that students begin with: it lists the ids of the
+	// mistakes and unimplemented stages with which the reference prints the same. It may be nil.
 	Starter []string
 	Files   fs.FS // the hand-written cases, in one folder for each stage
 	// Probes are extra traces for diagnosing a failed program; nil for none.
@@ -44,11 +44,11 @@ type Track struct {
 // Stage is one step in which a student builds the program.
 type Stage struct {
 	ID string
-	// Title is hashed into the key of stored results. If it changes, the cases of older output
-	// folders appear to differ.
+	// Title summarizes the stage. It is part of the hash that identifies a suite in stored results,
+	// so changing it makes older results look as if they came from other cases.
 	Title string
 	// Rule says in a few sentences what a program must do to pass the stage, given that it passes the
-	// earlier ones. A track in a dialect has it in that dialect. It is not part of any key.
+	// earlier ones. It uses the words of the track's dialect, if any. Unlike Title, it may change freely.
 	Rule string
 	// Example is the name, without the stage, of the case that best shows the rule.
 	Example string

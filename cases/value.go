@@ -66,7 +66,7 @@ func (r *Reader) parseScalar(arg *reference.Arg, word []byte) (int64, bool) {
 		return r.parseName(word)
 	default:
 		n, ok := parseNumber(word)
-		return n, ok && n >= arg.Least
+		return n, ok && n >= arg.Least // its minimum
 	}
 }
 
@@ -77,13 +77,13 @@ func (r *Reader) parseName(word []byte) (int64, bool) {
 			return 0, false
 		}
 	}
-	if len(word) == 0 || r.config.Names == nil {
+	if len(word) == 0 || r.config.Names == nil { // there is no table if the header was invalid
 		return 0, len(word) > 0
 	}
 	return r.config.Names.Add(string(word)), true
 }
 
-// parseBroker reads the id of a broker that the header lists.
+// parseBroker reads a broker's id, and returns its index in the header's list of brokers.
 func (r *Reader) parseBroker(verb *reference.Verb, arg *reference.Arg, word []byte) (int64, bool) {
 	id, ok := parseNumber(word)
 	if !ok {
@@ -108,7 +108,7 @@ func (r *Reader) brokerLineName() string {
 	return "the header"
 }
 
-// parseBrokers reads a list of ids, "5,6,7".
+// parseBrokers reads a list of ids such as "5,6,7", and returns their indices packed into one number.
 func (r *Reader) parseBrokers(verb *reference.Verb, arg *reference.Arg, word []byte) (int64, bool) {
 	var indices []int
 	for _, id := range bytes.Split(word, []byte(",")) {
@@ -128,7 +128,7 @@ func (r *Reader) parseBrokers(verb *reference.Verb, arg *reference.Arg, word []b
 // adviceFor returns the part of an error message that tells the user how to correct an invalid
 // argument.
 func adviceFor(arg *reference.Arg, example string) string {
-	if arg.Want != "" {
+	if arg.Want != "" { // the argument has advice of its own
 		return arg.Want
 	}
 	asInExample := `, as in "` + example + `"`

@@ -6,7 +6,7 @@ import (
 	"isrgrade/cases/gen"
 	"isrgrade/cases/internal/stategraph"
 	"isrgrade/reference"
-	rules "isrgrade/reference/failover"
+	"isrgrade/reference/failover" // the track's rules
 )
 
 // The exam is a transition tour: its traces take every transition of a few bounded models, versions
@@ -28,7 +28,7 @@ const roundsPerTrace = 100
 
 // exam returns the exam models in the form that package gen takes.
 func exam() []gen.ExamModel {
-	uniform := func(s step) reference.Command { return rules.ToGeneric(s.command) }
+	toGeneric := func(s step) reference.Command { return failover.ToGeneric(s.command) }
 	var models []gen.ExamModel
 	for _, m := range examModels() {
 		generate := func(ctx context.Context) (gen.OwnTour[step], error) {
@@ -38,7 +38,7 @@ func exam() []gen.ExamModel {
 			}
 			return t.OwnTour, nil
 		}
-		models = append(models, gen.CustomModel(m.name, rules.Header(m.config), generate, uniform))
+		models = append(models, gen.CustomModel(m.name, failover.Header(m.config), generate, toGeneric))
 	}
 	return models
 }
@@ -46,27 +46,31 @@ func exam() []gen.ExamModel {
 // node is a vertex of the state graph. It holds a state of the partition and the number of records
 // that were produced to reach that state.
 type node struct {
-	state    rules.State
+	state    failover.State
 	produced int
 }
 
+// explore builds the model's state graph. A state has one edge for each command that m.moves allows in it.
 func (m *boundedModel) explore(ctx context.Context) (*stategraph.Graph[node, string], error) {
-	right := rules.CorrectRules()
+	correct := failover.CorrectRules()
 	successors := func(from node) []node {
 		moves := m.moves(&from.state, from.produced)
 		next := make([]node, len(moves))
 		for i, command := range moves {
 			next[i] = node{from.state.Clone(), from.produced}
-			if command.Kind == rules.Produce {
+			if command.Kind == failover.Produce {
 				next[i].produced++
 			}
-			right.Step(&m.config, &next[i].state, command, &reference.Reply{})
+			correct.Step(&m.config, &next[i].state, command, &reference.Reply{})
 		}
 		return next
 	}
+	key := func(n node) (key string, inBounds bool) {
+		return failover.Key(&m.config, &n.state) + string(rune(n.produced)), true
+	}
 	return stategraph.Explore(ctx, stategraph.Model[node, string]{
-		Start:      node{state: rules.Begin(&m.config)},
-		Key:        func(n node) (string, bool) { return rules.Key(&m.config, &n.state) + string(rune(n.produced)), true },
+		Start:      node{state: failover.Begin(&m.config)},
+		Key:        key,
 		Successors: successors,
 		MaxStates:  stategraph.NoLimit,
 	})
@@ -75,7 +79,7 @@ func (m *boundedModel) explore(ctx context.Context) (*stategraph.Graph[node, str
 // step is one command of an exam trace. If the command is a transition of the state graph, the step
 // also records which one.
 type step struct {
-	command rules.Command
+	command failover.Command
 	from    int32 // the index of the state in the graph, or noEdge
 	edge    int   // the index among that state's edges, or noEdge
 }
@@ -85,7 +89,7 @@ const noEdge = -1
 
 // tour writes traces that take every transition of a bounded model.
 type tour struct {
-	gen.OwnTour[step] // the result
+	gen.OwnTour[step] // the result: the traces and their statistics
 
 	graph        *stategraph.Graph[node, string]
 	model        *boundedModel
@@ -93,11 +97,11 @@ type tour struct {
 	distance     []int     // for each state, the distance to the nearest untaken transition
 	predecessors [][]int32 // for each state, the states that have a transition to it
 
-	position int32       // the index of the current state in the graph
-	current  rules.State // the same state, with the actual epochs and record names of the trace
-	produced int         // the number of records produced in this trace
-	round    int         // the number of rounds begun in this trace
-	rules    rules.Rules
+	position int32          // the index of the current state in the graph
+	current  failover.State // the same state, with the actual epochs and record names of the trace
+	produced int            // the number of records produced in this trace
+	round    int            // the number of rounds begun in this trace
+	rules    failover.Rules
 	reply    reference.Reply
 }
 
@@ -125,7 +129,7 @@ func (m *boundedModel) tour(ctx context.Context) (*tour, error) {
 
 func newTour(m *boundedModel, g *stategraph.Graph[node, string]) *tour {
 	n := len(g.Nodes)
-	t := &tour{graph: g, model: m, rules: rules.CorrectRules(), distance: make([]int, n), predecessors: make([][]int32, n)}
+	t := &tour{graph: g, model: m, rules: failover.CorrectRules(), distance: make([]int, n), predecessors: make([][]int32, n)}
 	t.coverage = g.NewCoverage(stategraph.Once)
 	for state, edges := range g.Edges {
 		for _, to := range edges {
@@ -143,7 +147,7 @@ func newTour(m *boundedModel, g *stategraph.Graph[node, string]) *tour {
 func (t *tour) beginRound() {
 	if len(t.Traces) == 0 || t.round == roundsPerTrace {
 		t.Traces = append(t.Traces, nil)
-		t.current, t.produced, t.round = rules.Begin(&t.model.config), 0, 0
+		t.current, t.produced, t.round = failover.Begin(&t.model.config), 0, 0
 	}
 	t.position = 0 // the start state
 	t.round++
@@ -163,7 +167,7 @@ func (t *tour) walk() {
 		t.take(edge)
 		if isNew {
 			tookNew = true
-			t.send(rules.Command{Kind: rules.Status})
+			t.send(failover.Command{Kind: failover.Status})
 		}
 	}
 }
@@ -213,19 +217,19 @@ func (t *tour) updateDistances(state int32) {
 func (t *tour) take(edge int) {
 	from := &t.graph.Nodes[t.position]
 	t.emit(step{t.model.moves(&from.state, from.produced)[edge], t.position, edge})
-	if t.coverage.Take(t.position, edge) == 0 && !t.coverage.HasUncovered(t.position) {
+	if timesBefore := t.coverage.Take(t.position, edge); timesBefore == 0 && !t.coverage.HasUncovered(t.position) {
 		t.updateDistances(t.position)
 	}
 	t.position = t.graph.Edges[t.position][edge]
 }
 
 // send emits a command that is not a transition of the graph.
-func (t *tour) send(command rules.Command) { t.emit(step{command, noEdge, noEdge}) }
+func (t *tour) send(command failover.Command) { t.emit(step{command, noEdge, noEdge}) }
 
 // emit sets a command's time and record name, applies it and appends it to the trace.
 func (t *tour) emit(s step) {
-	if s.command.Kind == rules.Produce {
-		s.command.Record = rules.Record(t.produced)
+	if s.command.Kind == failover.Produce {
+		s.command.Record = failover.Record(t.produced)
 		t.produced++
 	}
 	s.command.Time = int64(len(t.Traces[len(t.Traces)-1]))

@@ -12,7 +12,7 @@ import (
 	"isrgrade/cases/tracktest"
 	"isrgrade/internal/tier"
 	"isrgrade/reference"
-	rules "isrgrade/reference/failover"
+	"isrgrade/reference/failover"
 )
 
 // The expected numbers of states and transitions are those of the handout's four models.
@@ -60,7 +60,7 @@ type fault struct {
 }
 
 // inject returns a copy of the state with the fault, and reports whether the copy differs.
-func (f fault) inject(right *rules.State) (rules.State, bool) {
+func (f fault) inject(right *failover.State) (failover.State, bool) {
 	s := right.Clone()
 	b := &s.Brokers[f.n%len(s.Brokers)]
 	value := f.n / 8 % 4
@@ -96,7 +96,7 @@ func (f fault) inject(right *rules.State) (rules.State, bool) {
 	case 12:
 		s.Leader = value - 1
 		if s.Leader >= len(s.Brokers) {
-			s.Leader = rules.Nobody
+			s.Leader = failover.Nobody
 		}
 	case 13:
 		s.Last = s.Leader
@@ -107,8 +107,8 @@ func (f fault) inject(right *rules.State) (rules.State, bool) {
 const numFaultKinds = 14
 
 // repliesDiffer runs the commands on both states and reports whether any reply differs.
-func repliesDiffer(c *rules.Config, right, wrong rules.State, commands iter.Seq[rules.Command]) bool {
-	r := rules.CorrectRules()
+func repliesDiffer(c *failover.Config, right, wrong failover.State, commands iter.Seq[failover.Command]) bool {
+	r := failover.CorrectRules()
 	right, wrong = right.Clone(), wrong.Clone()
 	var a, b reference.Reply
 	for command := range commands {
@@ -124,16 +124,16 @@ func repliesDiffer(c *rules.Config, right, wrong rules.State, commands iter.Seq[
 }
 
 // randomWalk yields a random valid walk from a state, with a STATUS after each command.
-func randomWalk(random *rand.Rand, c *rules.Config, from rules.State) iter.Seq[rules.Command] {
-	return func(yield func(rules.Command) bool) {
+func randomWalk(random *rand.Rand, c *failover.Config, from failover.State) iter.Seq[failover.Command] {
+	return func(yield func(failover.Command) bool) {
 		m := boundedModel{config: *c, maxRecords: 1 << 10, epochLimit: 1 << 10}
-		state, r := from.Clone(), rules.CorrectRules()
+		state, r := from.Clone(), failover.CorrectRules()
 		var reply reference.Reply
 		for record := 10_000; record < 10_014; record++ {
 			moves := m.moves(&state, record)
 			command := moves[random.IntN(len(moves))]
 			r.Step(c, &state, command, &reply)
-			if !yield(command) || !yield(rules.Command{Kind: rules.Status}) {
+			if !yield(command) || !yield(failover.Command{Kind: failover.Status}) {
 				return
 			}
 		}
@@ -196,9 +196,9 @@ func occurrences(t *tour) map[edge][]occurrence {
 
 // exposes injects the fault after each occurrence in turn, and reports whether the rest of that trace
 // exposes it. It also returns the states after the first occurrence.
-func (t *tour) exposes(f fault, where []occurrence) (found bool, right, wrong rules.State, isFault bool) {
+func (t *tour) exposes(f fault, where []occurrence) (found bool, right, wrong failover.State, isFault bool) {
 	for i, o := range where {
-		state, r := rules.Begin(&t.model.config), rules.CorrectRules()
+		state, r := failover.Begin(&t.model.config), failover.CorrectRules()
 		var reply reference.Reply
 		for _, s := range t.Traces[o.trace][:o.at+1] {
 			r.Step(&t.model.config, &state, s.command, &reply)
@@ -212,7 +212,7 @@ func (t *tour) exposes(f fault, where []occurrence) (found bool, right, wrong ru
 			right, wrong = state, faulty
 		}
 		rest := t.Traces[o.trace][o.at+1:]
-		if repliesDiffer(&t.model.config, state, faulty, func(yield func(rules.Command) bool) {
+		if repliesDiffer(&t.model.config, state, faulty, func(yield func(failover.Command) bool) {
 			for _, s := range rest {
 				if !yield(s.command) {
 					return

@@ -22,14 +22,17 @@ var probes embed.FS
 func Track() cases.Track {
 	return cases.Track{
 		ID: "failover", Title: "a partition whose brokers die",
-		Praise:  "Your partition loses no acknowledged record that could be kept.",
+		Praise: "Your partition loses no acknowledged record that could be kept.",
+		// The starter program lacks these stages or rules.
 		Starter: []string{"1-copies", "2-members", "3-election", "5-loss", "6-operator", "8-elr"},
 		Model:   mistakes.Model(), Stages: stages(), Files: files, Probes: probes,
 		Scenes: playgroundExamples(), Buttons: buttons(),
 	}
 }
 
-// stages returns the stages in their order; the weights sum to 100.
+// stages returns the stages in their order; the weights sum to 100. Example names a case, and Verbs the
+// new commands. LeftOut lists the mistakes that a program makes until it implements the stage.
+// Shortcuts means that it may make any subset of them, rather than all or none.
 func stages() []cases.Stage {
 	return []cases.Stage{
 		{

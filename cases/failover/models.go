@@ -3,7 +3,7 @@ package failover
 import (
 	"isrgrade/cases/gen"
 	"isrgrade/reference"
-	rules "isrgrade/reference/failover"
+	"isrgrade/reference/failover" // the track's rules
 )
 
 // Exercise returns the track with its trace generator and bounded models.
@@ -11,6 +11,7 @@ func Exercise() gen.Exercise {
 	return gen.Exercise{
 		Track: Track(), Write: generateTrace, MostFollowers: maxFollowers,
 		Search: searchModels(),
+		// The limits of the search for shortest traces, as told to the user.
 		Bounds: "two or three brokers, MIN_ISR 1 or 2, ELR on or off, one or two PRODUCE, lost 0 or 1, " +
 			"and no death, start or election from epoch 3 (with ELR 4) on",
 		Exam: exam(),
@@ -22,19 +23,20 @@ func Exercise() gen.Exercise {
 // Within these limits it allows every valid command.
 type boundedModel struct {
 	name       string
-	config     rules.Config
+	config     failover.Config
 	maxRecords int // the maximum number of PRODUCE commands
 	epochLimit int // from this leader epoch on, the model allows no CRASH, STOP, START or ELECT
 }
 
 // examModels returns the models that the exam covers, smaller ones first. The handout describes them.
+// ELR turns on eligible leader replicas: former ISR members that may still be elected.
 func examModels() []boundedModel {
 	pair := []int64{5, 6}
 	return []boundedModel{
-		{name: "pair", config: rules.Config{MinISR: 1, Replicas: pair}, maxRecords: 2, epochLimit: 3},
-		{name: "pair-2", config: rules.Config{MinISR: 2, Replicas: pair}, maxRecords: 2, epochLimit: 3},
-		{name: "pair-elr", config: rules.Config{MinISR: 2, Replicas: pair, ELR: true}, maxRecords: 1, epochLimit: 4},
-		{name: "three", config: rules.Config{MinISR: 1, Replicas: []int64{7, 6, 5}}, maxRecords: 1, epochLimit: 3},
+		{name: "pair", config: failover.Config{MinISR: 1, Replicas: pair}, maxRecords: 2, epochLimit: 3},
+		{name: "pair-2", config: failover.Config{MinISR: 2, Replicas: pair}, maxRecords: 2, epochLimit: 3},
+		{name: "pair-elr", config: failover.Config{MinISR: 2, Replicas: pair, ELR: true}, maxRecords: 1, epochLimit: 4},
+		{name: "three", config: failover.Config{MinISR: 1, Replicas: []int64{7, 6, 5}}, maxRecords: 1, epochLimit: 3},
 	}
 }
 
@@ -43,70 +45,70 @@ func examModels() []boundedModel {
 func searchModels() []gen.SearchModel {
 	three := []int64{5, 6, 7}
 	larger := []boundedModel{
-		{name: "three-2", config: rules.Config{MinISR: 1, Replicas: three}, maxRecords: 2, epochLimit: 3},
-		{name: "three-elr", config: rules.Config{MinISR: 2, Replicas: three, ELR: true}, maxRecords: 1, epochLimit: 3},
+		{name: "three-2", config: failover.Config{MinISR: 1, Replicas: three}, maxRecords: 2, epochLimit: 3},
+		{name: "three-elr", config: failover.Config{MinISR: 2, Replicas: three, ELR: true}, maxRecords: 1, epochLimit: 3},
 	}
 	var models []gen.SearchModel
 	for _, m := range append(examModels(), larger...) {
-		models = append(models, gen.SearchModel{Config: rules.Header(m.config), Commands: m.appendNext})
+		models = append(models, gen.SearchModel{Config: failover.Header(m.config), Commands: m.appendNext})
 	}
 	return models
 }
 
 // appendNext implements [gen.SearchModel.Commands]. It appends the commands that may come next.
 func (m *boundedModel) appendNext(validator reference.Validator, list []reference.Command) []reference.Command {
-	state, produced := rules.StateOf(validator)
-	m.eachMove(state, produced, func(command rules.Command) { list = append(list, rules.ToGeneric(command)) })
-	return append(list, rules.ToGeneric(rules.Command{Kind: rules.Status}))
+	state, produced := failover.StateOf(validator)
+	m.eachMove(state, produced, func(command failover.Command) { list = append(list, failover.ToGeneric(command)) })
+	return append(list, failover.ToGeneric(failover.Command{Kind: failover.Status}))
 }
 
 // moves returns the commands that the model allows in a state, given the number of records produced so
 // far. It omits STATUS, which changes nothing.
-func (m *boundedModel) moves(state *rules.State, produced int) []rules.Command {
-	var moves []rules.Command
-	m.eachMove(state, produced, func(command rules.Command) { moves = append(moves, command) })
+func (m *boundedModel) moves(state *failover.State, produced int) []failover.Command {
+	var moves []failover.Command
+	m.eachMove(state, produced, func(command failover.Command) { moves = append(moves, command) })
 	return moves
 }
 
 // eachMove is like moves, but calls add for each command instead of building a list.
-func (m *boundedModel) eachMove(state *rules.State, produced int, add func(rules.Command)) {
+func (m *boundedModel) eachMove(state *failover.State, produced int, add func(failover.Command)) {
 	if produced < m.maxRecords {
-		add(rules.Command{Kind: rules.Produce, Record: rules.Record(produced)})
+		add(failover.Command{Kind: failover.Produce, Record: failover.Record(produced)})
 	}
 	for broker := range state.Brokers {
 		m.eachBrokerMove(state, broker, add)
 	}
 	if state.Epoch < m.epochLimit {
-		add(rules.Command{Kind: rules.ElectPreferred})
-		add(rules.Command{Kind: rules.ElectUnclean})
+		add(failover.Command{Kind: failover.ElectPreferred})
+		add(failover.Command{Kind: failover.ElectUnclean})
 	}
 }
 
 // eachBrokerMove calls add for each command that names the broker. It omits FETCH when there is no
-// leader, because that does nothing. It omits STOP when eligible leader replicas (ELR) are off, because
-// STOP then equals a CRASH that loses no record.
-func (m *boundedModel) eachBrokerMove(state *rules.State, broker int, add func(rules.Command)) {
+// leader, because that does nothing. It omits STOP when ELR is off, because STOP then
+// equals a CRASH that loses no record.
+func (m *boundedModel) eachBrokerMove(state *failover.State, broker int, add func(failover.Command)) {
 	b := &state.Brokers[broker]
 	maxLost := min(1, b.LEO())
 	if b.Up && broker != state.Leader {
 		if state.HasLeader() {
-			add(rules.Command{Kind: rules.Fetch, Broker: broker})
+			add(failover.Command{Kind: failover.Fetch, Broker: broker})
 		}
 		for lost := range maxLost + 1 {
-			add(rules.Command{Kind: rules.Restart, Broker: broker, Lost: lost})
+			add(failover.Command{Kind: failover.Restart, Broker: broker, Lost: lost})
 		}
 	}
 	if state.Epoch >= m.epochLimit {
 		return
 	}
 	if !b.Up {
-		add(rules.Command{Kind: rules.Start, Broker: broker})
+		add(failover.Command{Kind: failover.Start, Broker: broker})
 		return
 	}
 	for lost := range maxLost + 1 {
-		add(rules.Command{Kind: rules.Crash, Broker: broker, Lost: lost})
+		add(failover.Command{Kind: failover.Crash, Broker: broker, Lost: lost})
 	}
 	if m.config.ELR {
-		add(rules.Command{Kind: rules.Stop, Broker: broker})
+		add(failover.Command{Kind: failover.Stop, Broker: broker})
 	}
 }

@@ -16,6 +16,8 @@ func playgroundExamples() []string {
 }
 
 // buttons returns the playground's buttons. The words in braces are filled in from the current state.
+// Looks marks the command that prints the state, and ByItself the one that a follower sends
+// automatically as time passes.
 func buttons() []cases.Button {
 	return []cases.Button{
 		{Label: "produce a record", Line: "PRODUCE m{unused}"},

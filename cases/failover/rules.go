@@ -1,6 +1,6 @@
 package failover
 
-// The rule of each stage, for students who have no handout.
+// The rule of each stage, for students who have no handout. ELR stands for eligible leader replicas.
 const (
 	ruleCopies = "The first of REPLICAS leads in epoch 0, every broker is up and in the ISR, and every log is empty. PRODUCE " +
 		"appends its record to the leader's log and raises the leader's HW to the smallest LEO in the ISR, as far as the " +

@@ -3,18 +3,19 @@ package failover
 import (
 	"slices"
 
-	rules "isrgrade/reference/failover"
+	"isrgrade/reference/failover" // the track's rules
 )
 
 // A scene is a randomized pattern of commands that exercises one rule. script.go builds a random
-// trace by playing several scenes in a row.
+// trace by playing several scenes in a row. The script's methods Below, Between and OneIn make
+// random choices.
 type scene struct {
-	description string // appears in the opening comment of a generated trace
-	minStage    int    // the index of the first stage whose traces may use the scene
-	minBrokers  int
-	needsELR    bool // the scene needs eligible leader replicas (ELR) and a MIN_ISR above 1
-	minISR1     bool // the scene needs a MIN_ISR of 1
-	play        func(*script)
+	description  string // appears in the opening comment of a generated trace
+	minStage     int    // the index of the first stage whose traces may use the scene
+	minBrokers   int
+	needsELR     bool // the scene needs eligible leader replicas (ELR) and a MIN_ISR above 1
+	needsMinISR1 bool // the scene needs a MIN_ISR of 1
+	play         func(*script)
 }
 
 func allScenes() []scene {
@@ -24,13 +25,13 @@ func allScenes() []scene {
 		{description: "the leader dies and comes back to a log that went on", minStage: stageTruncation, minBrokers: 2, play: oldLeaderReturns},
 		{description: "the leader dies with some copies made", minStage: stageElection, minBrokers: 2, play: leaderDies},
 		{description: "one after the other dies, and some come back", minStage: stageElection, minBrokers: 2, play: cascadingFailure},
-		{description: "a follower is told a lower HW by a new leader", minStage: stageElection, minBrokers: 3, minISR1: true, play: lowerHW},
-		{description: "a leader writes alone between two others", minStage: stageTruncation, minBrokers: 3, minISR1: true, play: divergentEpochs},
-		{description: "a log that needs two cuts", minStage: stageTruncation, minBrokers: 4, minISR1: true, play: truncateTwice},
-		{description: "a quick restart in front of the leader's death", minStage: stageLoss, minBrokers: 2, minISR1: true, play: restartBeforeDeath},
-		{description: "a power cut takes records from brokers", minStage: stageLoss, minBrokers: 2, minISR1: true, play: powerCut},
-		{description: "a lost record comes back with a later leader", minStage: stageLoss, minBrokers: 3, minISR1: true, play: lostRecordReturns},
-		{description: "the operator elects", minStage: stageOperator, minBrokers: 2, minISR1: true, play: operatorElects},
+		{description: "a follower is told a lower HW by a new leader", minStage: stageElection, minBrokers: 3, needsMinISR1: true, play: lowerHW},
+		{description: "a leader writes alone between two others", minStage: stageTruncation, minBrokers: 3, needsMinISR1: true, play: divergentEpochs},
+		{description: "a log that needs two cuts", minStage: stageTruncation, minBrokers: 4, needsMinISR1: true, play: truncateTwice},
+		{description: "a quick restart in front of the leader's death", minStage: stageLoss, minBrokers: 2, needsMinISR1: true, play: restartBeforeDeath},
+		{description: "a power cut takes records from brokers", minStage: stageLoss, minBrokers: 2, needsMinISR1: true, play: powerCut},
+		{description: "a lost record comes back with a later leader", minStage: stageLoss, minBrokers: 3, needsMinISR1: true, play: lostRecordReturns},
+		{description: "the operator elects", minStage: stageOperator, minBrokers: 2, needsMinISR1: true, play: operatorElects},
 		{description: "the ISR falls below MIN_ISR and recovers", minStage: stageMinISR, minBrokers: 2, play: belowMinISR},
 		{description: "a broker that lost its log joins a new leader", minStage: stageMinISR, minBrokers: 2, play: belowTheEpochStart},
 		{description: "members leave and return around MIN_ISR, with ELR", minStage: stageELR, minBrokers: 2, needsELR: true, play: leaveAndReturn},
@@ -39,7 +40,7 @@ func allScenes() []scene {
 	}
 }
 
-// scenesFor returns the scenes that the stage and the number of followers allow.
+// scenesFor returns the scenes that the stage and the number of followers allow. 0 means any number.
 func (s *script) scenesFor(followers int) []scene {
 	return slices.DeleteFunc(allScenes(), func(sc scene) bool {
 		return sc.minStage > s.stage || followers > 0 && sc.minBrokers > followers+1
@@ -100,7 +101,7 @@ func leaderDies(s *script) {
 	if s.OneIn(2) {
 		s.produce()
 	}
-	s.killLeader(0)
+	s.killLeader(noLoss)
 	s.status()
 	s.produce()
 	for _, broker := range s.followers() {
@@ -122,11 +123,11 @@ func oldLeaderReturns(s *script) {
 			s.fetch(broker)
 		}
 	}
-	oldLeader := s.killLeader(0)
+	oldLeader := s.killLeader(noLoss)
 	for range s.Below(3) {
 		s.produce()
 	}
-	if oldLeader != rules.Nobody {
+	if oldLeader != failover.Nobody {
 		s.start(oldLeader)
 		s.maybeStatus()
 		for range s.Between(1, 3) {
@@ -144,7 +145,7 @@ func cascadingFailure(s *script) {
 		for _, broker := range s.followers() {
 			s.maybeFetch(broker)
 		}
-		s.killLeader(0)
+		s.killLeader(noLoss)
 		s.status()
 		if dead := s.deadBrokers(); len(dead) > 0 && s.OneIn(2) {
 			s.start(dead[0])
@@ -164,8 +165,8 @@ func cascadingFailure(s *script) {
 func lowerHW(s *script) {
 	s.restoreISR()
 	s.replicate()
-	oldLeader := s.killLeader(0)
-	if oldLeader == rules.Nobody {
+	oldLeader := s.killLeader(noLoss)
+	if oldLeader == failover.Nobody {
 		return
 	}
 	if s.OneIn(2) {
@@ -182,7 +183,7 @@ func lowerHW(s *script) {
 // that never saw each other's epoch.
 func divergentEpochs(s *script) {
 	s.restoreISR()
-	members := s.brokers((*rules.Broker).IsLiveMember)
+	members := s.brokers((*failover.Broker).IsLiveMember)
 	if !s.state.HasLeader() || len(members) < 3 {
 		return
 	}
@@ -193,12 +194,12 @@ func divergentEpochs(s *script) {
 		s.produce()
 		s.fetch(last)
 	}
-	s.killLeader(0)
+	s.killLeader(noLoss)
 	s.produce()
 	interimLeader := s.state.Leader
 	for range s.config.Replicas {
 		if s.state.Leader != last {
-			s.killLeader(0)
+			s.killLeader(noLoss)
 		}
 	}
 	if s.OneIn(3) {
@@ -236,12 +237,12 @@ func truncateTwice(s *script) {
 	}
 	s.produce()
 	s.fetch(second)
-	s.killLeader(0) // the first follower becomes the leader
+	s.killLeader(noLoss) // the first follower becomes the leader
 	s.produce()
 	s.fetch(third)
-	s.crash(first, 0) // the second follower becomes the leader
+	s.crash(first, noLoss) // the second follower becomes the leader
 	s.produce()
-	s.crash(second, 0) // the third follower becomes the leader
+	s.crash(second, noLoss) // the third follower becomes the leader
 	s.start(second)
 	for range 3 {
 		s.fetch(second)

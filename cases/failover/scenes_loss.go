@@ -2,11 +2,12 @@ package failover
 
 import (
 	"isrgrade/cases/gen"
-	rules "isrgrade/reference/failover"
+	"isrgrade/reference/failover" // the track's rules
 )
 
 // This file holds the scenes (patterns of commands for random traces; see scenes.go) for the stages
-// from 5-loss on.
+// from 5-loss on. s.Below(n), s.Between(a, b) and s.OneIn(n) make random choices. The last argument of
+// restart, crash and killLeader is the number of records that the broker loses.
 
 // restartBeforeDeath generates the first scenario of the Kafka proposal KIP-101, with random
 // variations: a follower restarts just before the leader dies.
@@ -21,10 +22,10 @@ func restartBeforeDeath(s *script) {
 		s.restart(broker, lost)
 	}
 	s.maybeStatus()
-	oldLeader := s.killLeader(0)
+	oldLeader := s.killLeader(noLoss)
 	s.produce()
 	s.status()
-	if oldLeader != rules.Nobody {
+	if oldLeader != failover.Nobody {
 		s.start(oldLeader)
 		s.maybeStatus()
 		s.catchUp(oldLeader)
@@ -45,7 +46,7 @@ func powerCut(s *script) {
 	oldLeader := s.killLeader(s.Below(2))
 	s.status()
 	s.produce()
-	if oldLeader != rules.Nobody {
+	if oldLeader != failover.Nobody {
 		s.start(oldLeader)
 		s.status()
 		s.catchUp(oldLeader)
@@ -59,44 +60,44 @@ func lostRecordReturns(s *script) {
 	s.restoreISR()
 	s.replicate()
 	next := s.nextLeader()
-	if next == rules.Nobody {
+	if next == failover.Nobody {
 		return
 	}
 	s.restart(next, s.state.Brokers[next].LEO())
-	s.killLeader(0)
+	s.killLeader(noLoss)
 	s.maybeStatus()
-	s.killLeader(0)
+	s.killLeader(noLoss)
 	s.status()
 }
 
-// nextLeader returns the member that is elected if the leader dies, or rules.Nobody.
+// nextLeader returns the member that is elected if the leader dies, or failover.Nobody.
 func (s *script) nextLeader() int {
 	for i := range s.state.Brokers {
 		if i != s.state.Leader && s.state.Brokers[i].IsLiveMember() {
 			return i
 		}
 	}
-	return rules.Nobody
+	return failover.Nobody
 }
 
 // operatorElects sends ELECT preferred before and after the first broker has caught up. It then takes
 // the whole ISR down and sends ELECT unclean.
 func operatorElects(s *script) {
 	s.replicate()
-	oldLeader := s.killLeader(0)
-	if oldLeader != rules.Nobody {
+	oldLeader := s.killLeader(noLoss)
+	if oldLeader != failover.Nobody {
 		s.start(oldLeader)
 	}
 	s.electPreferred()
 	s.status()
-	if oldLeader != rules.Nobody && s.OneIn(2) {
+	if oldLeader != failover.Nobody && s.OneIn(2) {
 		s.catchUp(oldLeader)
 		s.electPreferred()
 		s.status()
 	}
 	s.produce()
-	outside := s.brokers(func(b *rules.Broker) bool { return b.Up && !b.InISR })
-	for _, broker := range s.brokers((*rules.Broker).IsLiveMember) {
+	outside := s.brokers(func(b *failover.Broker) bool { return b.Up && !b.InISR })
+	for _, broker := range s.brokers((*failover.Broker).IsLiveMember) {
 		s.takeDown(broker)
 	}
 	s.maybeStatus()
@@ -138,7 +139,7 @@ func belowTheEpochStart(s *script) {
 		s.fetch(broker)
 	}
 	oldLeader := s.killLeader(1 + s.Below(2))
-	if oldLeader == rules.Nobody {
+	if oldLeader == failover.Nobody {
 		return
 	}
 	s.start(oldLeader)
@@ -151,7 +152,7 @@ func belowTheEpochStart(s *script) {
 // leaveAndReturn stops and starts brokers at random while the ISR's size is near MIN_ISR.
 func leaveAndReturn(s *script) {
 	for range s.Between(3, 6) {
-		switch up := s.brokers((*rules.Broker).IsUp); {
+		switch up := s.brokers((*failover.Broker).IsUp); {
 		case len(up) > 0 && s.OneIn(2):
 			s.takeDown(up[0])
 		case len(s.deadBrokers()) > 0:
@@ -177,7 +178,7 @@ func leaveAndReturn(s *script) {
 func bothListsEmpty(s *script) {
 	last := 0
 	for range s.config.Replicas {
-		if leader := s.killLeader(0); leader != rules.Nobody {
+		if leader := s.killLeader(noLoss); leader != failover.Nobody {
 			last = leader
 		}
 	}
@@ -188,7 +189,7 @@ func bothListsEmpty(s *script) {
 	if !s.state.Brokers[last].Up {
 		s.start(last)
 		s.maybeStatus()
-		s.crash(last, 0)
+		s.crash(last, noLoss)
 	}
 	for _, broker := range s.deadBrokers() {
 		if broker != last {

@@ -7,7 +7,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
 	"isrgrade/reference"
-	rules "isrgrade/reference/failover"
+	"isrgrade/reference/failover" // the track's rules
 )
 
 const maxFollowers = 4
@@ -16,15 +16,15 @@ const maxFollowers = 4
 // It simulates the correct partition as it goes, so that a scene can choose commands that suit the
 // current state.
 type script struct {
-	*gen.Draft
-	rand     gen.Rand
-	stage    int // index of the stage that the trace is for
-	config   rules.Config
-	rules    rules.Rules
-	state    rules.State
-	reply    reference.Reply
-	now      int64 // the time of the next command; it is printed, but no rule uses it
-	produced int   // the number of records so far
+	*gen.Draft          // the trace so far; its methods Below, Between and OneIn make random choices
+	rand       gen.Rand // the draft's source of random choices
+	stage      int      // index of the stage that the trace is for
+	config     failover.Config
+	rules      failover.Rules
+	state      failover.State
+	reply      reference.Reply
+	now        int64 // the time of the next command; it is printed, but no rule uses it
+	produced   int   // the number of records so far
 }
 
 // The indices of the stages. A trace uses only the features of its own stage and the earlier ones.
@@ -36,45 +36,46 @@ const (
 	stageLoss
 	stageOperator
 	stageMinISR
-	stageELR
+	stageELR // eligible leader replicas
 )
 
 // generateTrace implements [gen.Exercise.Write]. It generates one random trace and returns its
 // description. The index selects the first scene, so that every scene occurs in some trace.
 func generateTrace(draft *gen.Draft, options gen.Options, index int) string {
-	s := &script{Draft: draft, rand: draft.Chance, stage: stageELR, rules: rules.CorrectRules()}
+	s := &script{Draft: draft, rand: draft.Chance, stage: stageELR, rules: failover.CorrectRules()}
 	if options.Stage != "" {
 		s.stage = slices.IndexFunc(stages(), func(stage cases.Stage) bool { return strings.EqualFold(stage.ID, options.Stage) })
 	}
 	scenes := s.scenesFor(options.Followers)
 	first := scenes[index%len(scenes)]
 	s.config = s.newConfig(first, options.Followers)
-	s.Begin(rules.Header(s.config), s.Between((options.Commands+1)/2, options.Commands))
-	s.state = rules.Begin(&s.config)
+	length := s.Between((options.Commands+1)/2, options.Commands)
+	s.Begin(failover.Header(s.config), length)
+	s.state = failover.Begin(&s.config)
 	first.play(s)
 	for tries := 0; !s.Full() && tries < options.Commands; tries++ {
 		gen.Pick(s.rand, scenes).play(s)
 	}
-	s.ReleaseLastSlot()
+	s.ReleaseLastSlot() // the draft has kept room for a final STATUS
 	s.status()
 	return first.description
 }
 
 // newConfig draws a header in which the first scene is possible. If followers is 0, their number is
 // random too.
-func (s *script) newConfig(first scene, followers int) rules.Config {
+func (s *script) newConfig(first scene, followers int) failover.Config {
 	brokers := followers + 1
 	if followers == 0 {
 		brokers = max(first.minBrokers, s.Between(2, 4))
 	}
-	config := rules.Config{MinISR: 1, ELR: s.stage >= stageELR && (first.needsELR || s.OneIn(3))}
+	config := failover.Config{MinISR: 1, ELR: s.stage >= stageELR && (first.needsELR || s.OneIn(3))}
 	if s.stage >= stageMinISR && (first.needsELR || s.OneIn(2)) {
 		config.MinISR = s.Between(min(2, brokers), brokers)
 	}
-	if first.minISR1 {
+	if first.needsMinISR1 {
 		config.MinISR = 1
 	}
-	ids := []int64{3, 5, 6, 7, 9}
+	ids := []int64{3, 5, 6, 7, 9} // arbitrary broker ids
 	if s.OneIn(2) {
 		gen.Shuffle(s.rand, ids)
 	}
@@ -84,14 +85,14 @@ func (s *script) newConfig(first scene, followers int) rules.Config {
 
 // add appends a command to the trace and simulates it, provided that the command is valid and the
 // trace's stage allows it. It reports whether the command was added.
-func (s *script) add(command rules.Command) bool {
+func (s *script) add(command failover.Command) bool {
 	command.Time = s.now
-	if !s.allowed(&command) || !s.Add(rules.ToGeneric(command)) {
+	if !s.allowed(&command) || !s.Add(failover.ToGeneric(command)) {
 		return false
 	}
 	s.reply.Reset()
 	s.rules.Step(&s.config, &s.state, command, &s.reply)
-	s.now += int64(s.Between(1, 4)) * 5
+	s.now += int64(s.Between(1, 4)) * 5 // 5 to 20 ms
 	return true
 }
 
@@ -99,8 +100,8 @@ func (s *script) add(command rules.Command) bool {
 // from the election stage on, and records may be lost only from the loss stage on. As an exception,
 // a follower may lose records in the truncation stage, because it cannot become the leader without
 // fetching them again.
-func (s *script) allowed(command *rules.Command) bool {
-	dies := command.Kind == rules.Crash || command.Kind == rules.Stop
+func (s *script) allowed(command *failover.Command) bool {
+	dies := command.Kind == failover.Crash || command.Kind == failover.Stop
 	leads := command.Broker == s.state.Leader
 	if dies && leads && s.stage < stageElection {
 		return false
@@ -109,12 +110,12 @@ func (s *script) allowed(command *rules.Command) bool {
 }
 
 func (s *script) produce() {
-	if s.add(rules.Command{Kind: rules.Produce, Record: rules.Record(s.produced)}) {
+	if s.add(failover.Command{Kind: failover.Produce, Record: failover.Record(s.produced)}) {
 		s.produced++
 	}
 }
 
-func (s *script) fetch(broker int) { s.add(rules.Command{Kind: rules.Fetch, Broker: broker}) }
+func (s *script) fetch(broker int) { s.add(failover.Command{Kind: failover.Fetch, Broker: broker}) }
 
 // catchUp fetches often enough for the broker to learn the leader's log and HW.
 func (s *script) catchUp(broker int) {
@@ -128,44 +129,48 @@ func (s *script) catchUp(broker int) {
 func (s *script) replicate() {
 	s.produce()
 	for range 2 {
-		for _, broker := range s.brokers((*rules.Broker).IsLiveMember) {
+		for _, broker := range s.brokers((*failover.Broker).IsLiveMember) {
 			s.fetch(broker)
 		}
 	}
 }
 
+// noLoss is the number of records lost by a broker that keeps its whole log.
+const noLoss = 0
+
+// crash crashes the broker, which loses up to the given number of records from the end of its log.
 func (s *script) crash(broker, lost int) {
 	lost = min(lost, s.state.Brokers[broker].LEO())
 	if s.stage < stageTruncation {
 		lost = 0
 	}
-	s.add(rules.Command{Kind: rules.Crash, Broker: broker, Lost: lost})
+	s.add(failover.Command{Kind: failover.Crash, Broker: broker, Lost: lost})
 }
 
 // takeDown takes the broker down at random by a clean stop, a crash, or a crash that loses a record.
 func (s *script) takeDown(broker int) {
 	switch s.Below(4) {
 	case 0:
-		s.add(rules.Command{Kind: rules.Stop, Broker: broker})
+		s.add(failover.Command{Kind: failover.Stop, Broker: broker})
 	case 1:
 		s.crash(broker, 1)
 	default:
-		s.crash(broker, 0)
+		s.crash(broker, noLoss)
 	}
 }
 
-func (s *script) start(broker int) { s.add(rules.Command{Kind: rules.Start, Broker: broker}) }
+func (s *script) start(broker int) { s.add(failover.Command{Kind: failover.Start, Broker: broker}) }
 
 func (s *script) restart(broker, lost int) {
 	lost = min(lost, s.state.Brokers[broker].LEO())
-	s.add(rules.Command{Kind: rules.Restart, Broker: broker, Lost: lost})
+	s.add(failover.Command{Kind: failover.Restart, Broker: broker, Lost: lost})
 }
 
-func (s *script) electPreferred() { s.add(rules.Command{Kind: rules.ElectPreferred}) }
+func (s *script) electPreferred() { s.add(failover.Command{Kind: failover.ElectPreferred}) }
 
-func (s *script) electUnclean() { s.add(rules.Command{Kind: rules.ElectUnclean}) }
+func (s *script) electUnclean() { s.add(failover.Command{Kind: failover.ElectUnclean}) }
 
-func (s *script) status() { s.add(rules.Command{Kind: rules.Status}) }
+func (s *script) status() { s.add(failover.Command{Kind: failover.Status}) }
 
 func (s *script) maybeStatus() {
 	if s.OneIn(2) {
@@ -174,7 +179,7 @@ func (s *script) maybeStatus() {
 }
 
 // brokers returns the indices of the matching brokers in random order.
-func (s *script) brokers(match func(*rules.Broker) bool) []int {
+func (s *script) brokers(match func(*failover.Broker) bool) []int {
 	var indices []int
 	for i := range s.state.Brokers {
 		if match(&s.state.Brokers[i]) {
@@ -187,16 +192,18 @@ func (s *script) brokers(match func(*rules.Broker) bool) []int {
 
 // followers returns the live brokers other than the leader, in random order.
 func (s *script) followers() []int {
-	return slices.DeleteFunc(s.brokers((*rules.Broker).IsUp), func(i int) bool { return i == s.state.Leader })
+	return slices.DeleteFunc(s.brokers((*failover.Broker).IsUp), func(i int) bool { return i == s.state.Leader })
 }
 
-func (s *script) deadBrokers() []int { return s.brokers(func(b *rules.Broker) bool { return !b.Up }) }
+func (s *script) deadBrokers() []int {
+	return s.brokers(func(b *failover.Broker) bool { return !b.Up })
+}
 
 // killLeader crashes the leader, which loses the given number of records. It returns that broker, or
-// rules.Nobody if there is no leader.
+// failover.Nobody if there is no leader.
 func (s *script) killLeader(lost int) int {
 	leader := s.state.Leader
-	if leader != rules.Nobody {
+	if leader != failover.Nobody {
 		s.crash(leader, lost)
 	}
 	return leader

@@ -13,7 +13,7 @@ type candidate struct {
 	description string // what happens in the trace, for its opening comment
 	config      reference.Config
 	commands    []reference.Command
-	outputs     fingerprints // what each simulated program prints; set by candidatePool.grow
+	outputs     fingerprints // a hash of the output of the reference and of each mutant; set by grow
 	selected    bool         // whether the trace is in the suite
 }
 
@@ -44,9 +44,9 @@ func newGenerator(exercise *Exercise, options Options) generator {
 func (g generator) generate(number int) candidate {
 	model, unspecified := g.exercise.Model, g.exercise.Open
 	for attempt := 0; ; attempt++ {
-		stream := uint64(attempt)<<32 + uint64(number) // a separate random sequence for each pair
+		stream := uint64(attempt)<<32 + uint64(number) // selects a random sequence of its own
 		draft := &Draft{Chance: NewRand(g.options.Seed, stream), model: model, limits: g.limits}
-		description := g.exercise.Write(draft, g.options, number+attempt)
+		description := g.exercise.Write(draft, g.options, number+attempt) // fills the draft with commands
 		if unspecified == nil {
 			return candidate{description: description, config: draft.Config, commands: draft.commands}
 		}

@@ -8,16 +8,16 @@ import (
 
 // Condition is a property of a trace, such as "a broker id is above 127". If a program fails only
 // on traces that have the property, the grader reports that. Among several such conditions it
-// reports the narrowest.
+// reports the narrowest, the one that holds for the fewest traces.
 type Condition struct {
 	ID    string
 	Text  string // completes "Your program goes wrong only when"
 	Holds func(*cases.Trace) bool
 	Slips []Slip   // the usual causes of such failures
-	Words []string // lower-case parts of the source lines that are likely to contain such a cause
+	Words []string // lower-case words to search for in a student's source, to find the lines with such a cause
 }
 
-// Slip is a usual cause of failing under a condition.
+// Slip is a programming error that often causes failures under a condition.
 type Slip struct {
 	Text      string   // a sentence
 	Languages []string // the languages in which it can happen; nil for all
@@ -37,8 +37,8 @@ func (c *Condition) SlipsIn(language string) []string {
 // PlainCommands is the maximum number of commands in a plain trace.
 const PlainCommands = 24
 
-// PlainTraces returns count plain traces, on which conditions are tested. They come from
-// Exercise.WritePlain, which must not be nil.
+// PlainTraces returns count plain traces: short ones with mostly ordinary numbers, on which conditions
+// are tested. They come from the generator Exercise.WritePlain, which must not be nil.
 func PlainTraces(exercise *Exercise, seed uint64, count int) []*cases.Trace {
 	plain := *exercise
 	plain.Write = exercise.WritePlain

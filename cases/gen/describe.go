@@ -10,9 +10,10 @@ import (
 // lineWidth is the column at which the comments of a generated trace are wrapped.
 const lineWidth = 100
 
-// describe returns the opening comment of trace number of total, which says how to reproduce the
-// trace, what happens in it and which mistakes it exposes. exposedBefore marks the mistakes that
-// earlier traces expose, and describe marks those of this trace in it too.
+// describe returns the opening comment of the trace c, which has the given number in a suite of total
+// traces. The comment says how to reproduce the trace, what happens in it and which mistakes it exposes
+// (makes print wrong output). exposedBefore[i] tells whether an earlier trace exposes
+// options.Mistakes[i]; describe updates it.
 func describe(track *cases.Track, options Options, c *candidate, number, total int, exposedBefore []bool) []string {
 	var newlyExposed, exposedAgain []string
 	for i, entry := range options.Mistakes {
@@ -22,7 +23,7 @@ func describe(track *cases.Track, options Options, c *candidate, number, total i
 		if mistake := &track.Catalogue[entry]; exposedBefore[i] {
 			exposedAgain = append(exposedAgain, mistake.ID)
 		} else {
-			newlyExposed = append(newlyExposed, fmt.Sprintf("%s (%s)", mistake.ID, quotedTitle(track.ID, mistake)))
+			newlyExposed = append(newlyExposed, fmt.Sprintf("%s (%s)", mistake.ID, citedTitle(track.ID, mistake)))
 		}
 		exposedBefore[i] = true
 	}

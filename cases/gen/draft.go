@@ -9,13 +9,13 @@ import (
 // Draft is a trace under construction. A track's generator proposes commands, and the draft accepts
 // only those that are valid and that suit the stage for which the trace is generated.
 type Draft struct {
-	Chance    // the trace's source of random choices, a [Rand]
-	Config    reference.Config
-	Limit     int // the maximum number of commands
-	model     *reference.Model
-	limits    stageLimits
-	finishing bool // Finish has been called
-	commands  []reference.Command
+	Chance           // the trace's source of random choices, a [Rand]
+	Config           reference.Config
+	Limit            int // the maximum number of commands
+	model            *reference.Model
+	limits           stageLimits
+	lastSlotReleased bool // ReleaseLastSlot has been called
+	commands         []reference.Command
 
 	validator reference.Validator
 	correct   reference.Simulator
@@ -31,14 +31,14 @@ type Draft struct {
 func (d *Draft) Begin(config reference.Config, limit int) {
 	d.Config, d.Limit = config, limit
 	d.commands = make([]reference.Command, 0, limit)
-	d.validator = d.model.NewLedger()
+	d.validator = d.model.NewLedger() // an input validator
 	// The error is ignored because the tracks' generators produce only valid headers.
 	_ = d.validator.Begin(&d.Config)
 	mutations := slices.Concat(d.limits.laterRules, d.limits.alternativeRules)
 	if len(mutations) == 0 {
 		return
 	}
-	d.correct = d.model.NewPlayer()
+	d.correct = d.model.NewPlayer() // a simulator without mistakes
 	d.correct.Begin(&d.Config)
 	for _, mutation := range mutations {
 		simulator := d.model.NewPlayer(mutation)
@@ -55,10 +55,10 @@ func (d *Draft) IsEarlyStage() bool { return len(d.limits.laterRules) > 0 }
 // Grammar.Verbs.
 func (d *Draft) Allows(verb int) bool { return !slices.Contains(d.limits.laterVerbs, verb) }
 
-// Full reports whether the trace can take no further command. Until Finish is called, one place
-// is kept free for the final command.
+// Full reports whether the trace can take no further command. Until ReleaseLastSlot is called,
+// one slot is kept free for the final command.
 func (d *Draft) Full() bool {
-	if d.finishing {
+	if d.lastSlotReleased {
 		return len(d.commands) >= d.Limit
 	}
 	return len(d.commands) >= d.Limit-1
@@ -67,8 +67,8 @@ func (d *Draft) Full() bool {
 // Count returns the number of commands so far.
 func (d *Draft) Count() int { return len(d.commands) }
 
-// ReleaseLastSlot releases the place that is reserved for the last command.
-func (d *Draft) ReleaseLastSlot() { d.finishing = true }
+// ReleaseLastSlot releases the slot that is reserved for the last command.
+func (d *Draft) ReleaseLastSlot() { d.lastSlotReleased = true }
 
 // Add appends a command and reports whether it did. It rejects the command if the trace is full, if
 // the command is invalid or belongs to a later stage, or if a program that must pass at this stage
@@ -90,7 +90,7 @@ func (d *Draft) Add(command reference.Command) bool {
 
 // failsToleratedProgram reports whether a program in d.tolerated would reply wrongly to the command.
 func (d *Draft) failsToleratedProgram(command *reference.Command) bool {
-	if len(d.tolerated) == 0 || !d.model.Grammar.Verbs[command.Verb].Speaks {
+	if len(d.tolerated) == 0 || !d.model.Grammar.Verbs[command.Verb].Speaks { // Speaks: the command can print
 		return false
 	}
 	want := peekReply(d.correct, command)

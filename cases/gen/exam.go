@@ -20,7 +20,7 @@ import (
 // whose replies would reveal the wrong value. ExamModel.PerMille sets the share of these faults
 // that must be revealed. Each track documents what its models do not cover.
 type Exam struct {
-	Cases  []cases.Case // the traces, without replies, all in the stage cases.OwnStage
+	Cases  []cases.Case // the traces, without replies, in none of the track's stages
 	Worlds []TourStats  // one for each bounded model
 }
 
@@ -47,7 +47,7 @@ func NewExam(ctx context.Context, exercise *Exercise) (Exam, error) {
 	var exam Exam
 	for i := range exercise.Exam {
 		model, generate := &exercise.Exam[i], runTour
-		if model.Tour != nil {
+		if model.Tour != nil { // the model has its own algorithm
 			generate = runCustomTour
 		}
 		stats, traces, err := generate(ctx, exercise.Model, model)
@@ -94,7 +94,8 @@ func runTour(ctx context.Context, track *reference.Model, model *ExamModel) (Tou
 			return TourStats{}, nil, err
 		}
 		stats.Commands += len(steps)
-		traces = append(traces, cases.NewTrace(track, model.Configs(len(traces)), graph.commands(steps)))
+		header := model.Configs(len(traces))
+		traces = append(traces, cases.NewTrace(track, header, graph.commands(steps)))
 	}
 	stats.Covered = stats.Transitions - t.edges.Untaken()
 	return stats, traces, nil

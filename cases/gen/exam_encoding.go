@@ -7,7 +7,7 @@ import (
 )
 
 // This file converts between the rows of a [boundedModel], which hold one number for each field of
-// the validator and the simulator, and its stored states, which hold one byte for each field,
+// the input validator and the simulator, and its stored states, which hold one byte for each field,
 // called the field's code. Codes are relative, so that states that behave alike are stored once:
 //   - a past time is stored as its age, and a deadline as the time that is left;
 //   - an offset is stored as its distance behind the anchor, a field that the track chooses, such
@@ -38,7 +38,7 @@ const (
 // outOfBounds.
 func (m *boundedModel) save(now int64) stateID {
 	var validatorFits, simulatorFits bool
-	m.rows[validatorPart], validatorFits = m.validator.Row(m.rows[validatorPart][:0])
+	m.rows[validatorPart], validatorFits = m.validator.Row(m.rows[validatorPart][:0]) // a row has a limited size
 	m.rows[simulatorPart], simulatorFits = m.simulator.Row(m.rows[simulatorPart][:0])
 	if !validatorFits || !simulatorFits || len(m.rows[validatorPart])+len(m.rows[simulatorPart]) != m.stateSize {
 		return outOfBounds
@@ -86,10 +86,10 @@ func (m *boundedModel) isRelativeOffset(f *reference.Field) bool {
 // numCodes returns how many different codes a field has.
 func (m *boundedModel) numCodes(f *reference.Field) int64 {
 	switch {
-	case f.Base > 0:
+	case f.Base > 0: // the field declares its number of values
 		return int64(f.Base)
 	case f.Kind == reference.FieldAge || f.Kind == reference.FieldDeadline:
-		return m.Waits[len(m.Waits)-1] + 1 // from 0 to the longest wait
+		return m.Waits[len(m.Waits)-1] + 1 // from 0 to the longest delay before a command
 	default:
 		return defaultNumCodes
 	}
@@ -114,7 +114,7 @@ func (m *boundedModel) encodeField(f *reference.Field, value, now int64) (code u
 	case m.isRelativeOffset(f):
 		value = m.anchor() - value
 	}
-	if f.Capped {
+	if f.Capped { // all larger values are equivalent
 		value = min(value, maxCode)
 	}
 	return uint8(value), 0 <= value && value <= maxCode

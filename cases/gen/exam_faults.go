@@ -16,7 +16,7 @@ type fault struct {
 // by taking its transition. The fault is then pending until a reply reveals the wrong state, which
 // exposes the fault, or until no reply can do so any more.
 type faultCoverage struct {
-	// observable has a row for each node of the examGraph and a column for each corruption. A bit is
+	// observable has a row for each node (state) of the examGraph and a column for each corruption. A bit is
 	// set if some later reply can reveal that corruption of that node's state.
 	observable bitMatrix
 	// exposed and pending have a row for each transition and a column for each corruption.

@@ -38,7 +38,7 @@ const (
 	none = stategraph.None
 )
 
-// newExamGraph explores a model. It fails if there are more than bounds.MostStates states.
+// newExamGraph explores a model. It fails if the model exceeds MostStates, its maximum number of states.
 func newExamGraph(ctx context.Context, track *reference.Model, bounds *ExamModel) (*examGraph, error) {
 	m, err := newBoundedModel(track, bounds)
 	if err != nil {

@@ -7,8 +7,9 @@ import "slices"
 // separating sequences: inputs to which two states give different replies.
 //
 // Each of its states is a pair of a correct state and a wrong one, and each of its inputs is a step
-// of the [examGraph], which is applied to both. It starts with every pair in which one field is
-// corrupted, and adds the pairs that steps lead to, which may differ in several fields.
+// of the [examGraph], which is applied to both. A step is a wait followed by a move (a command). The
+// automaton starts with every pair in which one field is corrupted, and adds the pairs that steps lead
+// to, which may differ in several fields.
 type pairAutomaton struct {
 	graph       *examGraph
 	fields      []corruptibleField
@@ -19,7 +20,7 @@ type pairAutomaton struct {
 	// corruption c. It is none if the corrupted code would be out of range.
 	singleFieldPairs []pairID
 	multiFieldPairs  map[statePair]pairID
-	// next[pair*graph.numSteps()+step] is the pair after the step, or lost or separated.
+	// next[pair*graph.numSteps()+step] is the pair after the step, or masked or separated.
 	next []pairID
 	// distance holds the length of each pair's shortest separating sequence, or inseparable.
 	distance []uint8
@@ -32,7 +33,7 @@ type pairID = int32
 
 // The outcomes of a step that does not lead to another pair.
 const (
-	lost      pairID = -1 // the two states become equal, or one of them exceeds the model's bounds
+	masked    pairID = -1 // the two states become equal, or one of them exceeds the model's bounds
 	separated pairID = -2 // the two states reply differently
 )
 
@@ -72,8 +73,8 @@ func (a *pairAutomaton) listCorruptions() {
 	g := a.graph
 	for i := range g.startRows[simulatorPart] {
 		field := corruptibleField{
-			position:        len(g.startRows[validatorPart]) + i,
-			numCodes:        g.fields[simulatorPart][i].Base,
+			position:        len(g.startRows[validatorPart]) + i, // the input validator's fields come first
+			numCodes:        g.fields[simulatorPart][i].Base,     // the field's number of values
 			firstCorruption: len(a.corruptions),
 		}
 		if field.numCodes <= 1 {
@@ -132,19 +133,19 @@ func (a *pairAutomaton) expand(pair statePair) {
 	}
 }
 
-// applyMove makes a move in both states. It returns the resulting pair, or lost or separated.
+// applyMove makes a move in both states. It returns the resulting pair, or masked or separated.
 func (a *pairAutomaton) applyMove(pair statePair, move int) pairID {
 	if pair.wrong == outOfBounds {
-		return lost
+		return masked
 	}
 	correct, wrong := a.graph.applyMove(pair.correct, move), a.graph.applyMove(pair.wrong, move)
 	switch {
 	case correct.next == outOfBounds || wrong.next == outOfBounds:
-		return lost
+		return masked
 	case correct.output != wrong.output:
 		return separated
 	case correct.next == wrong.next:
-		return lost
+		return masked
 	default:
 		return a.intern(statePair{correct.next, wrong.next})
 	}
@@ -207,5 +208,5 @@ func (a *pairAutomaton) computeDistances() {
 }
 
 // isSeparable reports whether id is a pair that has a separating sequence. It is false for none,
-// lost and separated.
+// masked and separated.
 func (a *pairAutomaton) isSeparable(id pairID) bool { return id >= 0 && a.distance[id] != inseparable }

@@ -76,12 +76,12 @@ type ExamModel struct {
 	Waits   []int64 // the possible waits before a move, in ms, ascending from 0
 	// Anchor selects the field of the state from which offsets are measured, such as the end of the
 	// leader's log. With relative offsets, the same states recur as the log grows. The value is an
-	// index into the numbers that Simulator.Row returns, or NoAnchor.
+	// index into the state's list of fields (see Simulator.Row), or NoAnchor.
 	Anchor int
 	// Opening and Leap are the indices of two moves that append to the log. Each trace repeats
 	// Moves[Opening] until the log has Length records, so that the offsets in all other moves are
-	// valid. Moves[Leap], with which a [Shortcut] begins, appends that many records at once. Length
-	// is unused if Anchor is NoAnchor.
+	// valid. Moves[Leap] appends that many records at once; [Shortcut] uses it to begin a shortened
+	// exam trace. Length is unused if Anchor is NoAnchor.
 	Opening, Leap int
 	Length        int64
 	// PerMille is the share of faults, in thousandths, that the exam must expose. A fault is a

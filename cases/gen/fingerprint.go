@@ -58,7 +58,7 @@ type fingerprint uint64
 func (f fingerprint) withLines(lines []reference.Line) fingerprint {
 	for i := range lines {
 		line := &lines[i]
-		f = f.with(uint64(line.Time)).with(uint64(line.Shape)<<32 | uint64(len(line.Values)))
+		f = f.with(uint64(line.Time)).with(uint64(line.Shape)<<32 | uint64(len(line.Values))) // Shape is the kind of line
 		for _, value := range line.Values {
 			f = f.with(uint64(value))
 		}

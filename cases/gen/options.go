@@ -71,10 +71,10 @@ func (o Options) checkMistakes(track *cases.Track) error {
 // summary describes in one line how to generate the same suite again.
 func (o Options) summary(track *cases.Track) string {
 	parts := []string{fmt.Sprintf("isrgrade %s seed %d", Version, o.Seed)}
-	if !track.Usual {
+	if !track.Usual { // not the default track
 		parts = append(parts, "track "+track.ID)
 	}
-	if track.Dialect != nil {
+	if track.Dialect != nil { // another trace format, such as a course's
 		parts = append(parts, "dialect "+track.DialectName())
 	}
 	if o.Stage != "" {

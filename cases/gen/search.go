@@ -16,6 +16,7 @@ import (
 // turn.
 type search struct {
 	model          *SearchModel
+	maxAge         int64 // ms; stored times that are at least this old are equivalent
 	verbs          []reference.Verb
 	codec          stateCodec
 	validator      reference.Validator
@@ -51,7 +52,7 @@ const noParent = -1
 
 func newSearch(track *reference.Model, model *SearchModel, a, b []reference.Mutation) *search {
 	s := &search{
-		model: model, verbs: track.Grammar.Verbs, seen: map[string]struct{}{},
+		model: model, maxAge: model.Oldest, verbs: track.Grammar.Verbs, seen: map[string]struct{}{},
 		validator: track.NewLedger(), a: track.NewPlayer(a...), b: track.NewPlayer(b...),
 	}
 	if s.validator.Begin(&model.Config) != nil {
@@ -60,8 +61,8 @@ func newSearch(track *reference.Model, model *SearchModel, a, b []reference.Muta
 	s.a.Begin(&model.Config)
 	s.b.Begin(&model.Config)
 	fields := track.Fields(&model.Config)
-	s.codec = newStateCodec(model.Oldest, s.validator.Fields(), fields, fields)
-	s.visit(searchNode{parent: noParent}, 0)
+	s.codec = newStateCodec(s.maxAge, s.validator.Fields(), fields, fields)
+	s.visit(searchNode{parent: noParent}, 0) // the start state, at time 0
 	return s
 }
 
@@ -87,7 +88,7 @@ func (s *search) visit(node searchNode, now int64) {
 }
 
 // load decodes the state of node i into s.loaded and lists its commands in s.commands. The clock
-// of a loaded state is at s.model.Oldest.
+// of a loaded state is at s.maxAge.
 func (s *search) load(i int) {
 	s.codec.decode([]byte(s.nodes[i].state), s.loaded[:])
 	s.validator.SetRow(s.loaded[rowOfValidator])
@@ -106,7 +107,7 @@ func (s *search) load(i int) {
 // step applies the command to the loaded state, and reports whether it is valid there. The
 // command's Time is its delay.
 func (s *search) step(command reference.Command) bool {
-	command.Time += s.model.Oldest
+	command.Time += s.maxAge
 	s.validator.SetRow(s.loaded[rowOfValidator])
 	if s.validator.Check(&command) != nil {
 		return false
@@ -128,7 +129,7 @@ func (s *search) findDifference(ctx context.Context) ([]reference.Command, error
 		}
 		s.load(i)
 		for _, command := range s.commands {
-			if !s.verbs[command.Verb].Speaks || !s.step(command) || s.replyA.Equal(&s.replyB) {
+			if canPrint := s.verbs[command.Verb].Speaks; !canPrint || !s.step(command) || s.replyA.Equal(&s.replyB) {
 				continue
 			}
 			if trace := s.trace(i, command); s.differsOnReplay(trace) {
@@ -164,7 +165,7 @@ func (s *search) expandFrontier(ctx context.Context) error {
 		s.load(s.frontier)
 		for _, command := range s.commands {
 			if s.step(command) {
-				s.visit(searchNode{parent: int32(s.frontier), command: command}, s.model.Oldest+command.Time)
+				s.visit(searchNode{parent: int32(s.frontier), command: command}, s.maxAge+command.Time)
 			}
 		}
 	}

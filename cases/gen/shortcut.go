@@ -13,7 +13,7 @@ import (
 // exam's state graph that brings the correct program to an equivalent state. The remaining commands
 // are kept, with their times and offsets shifted to match. If a program's failure depends only on
 // that state, the program fails on both traces. Shortcut returns nil if the trace is not from the
-// exam, or if its model has a custom tour and thus no such graph.
+// exam, or if its model generates its traces itself (ExamModel.Tour) and thus has no such graph.
 func Shortcut(exercise *Exercise, trace *cases.Trace, from int) *cases.Trace {
 	if from < 1 || from >= len(trace.Steps) {
 		return nil
@@ -99,8 +99,8 @@ func (m *boundedModel) replay(config *reference.Config, commands []reference.Com
 }
 
 // shortestCommandsTo returns the commands of a shortest path to a node, or nil if there is no path.
-// The path always begins with the move ExamModel.Leap, which appends enough records for the offsets
-// in later commands to exist.
+// The path always begins with the command that g.Leap selects, which appends enough records for the
+// offsets in later commands to exist.
 func (g *examGraph) shortestCommandsTo(target int32) []reference.Command {
 	firstStep := g.Leap
 	steps, found := g.ShortestPath(g.Edges[startNode][firstStep], func(node int32) bool { return node == target })

@@ -21,8 +21,9 @@ type Found struct {
 // Exists reports whether a trace was found.
 func (f *Found) Exists() bool { return f.Trace != nil }
 
-// Shortest finds a shortest trace, within the exercise's bounds, on which a program with
-// these mistakes prints wrong output. It fails only if the context ends.
+// Shortest finds a shortest trace on which a program with these mistakes prints wrong output. It
+// searches the models in exercise.Search, which are versions of the exercise with small numbers. It
+// fails only if the context ends.
 func Shortest(ctx context.Context, exercise *Exercise, mutations ...reference.Mutation) (Found, error) {
 	return ShortestBetween(ctx, exercise, nil, mutations)
 }
@@ -53,7 +54,8 @@ func ShortestWithin(ctx context.Context, exercise *Exercise, a, b []reference.Mu
 	}
 	var found Found
 	if commands != nil {
-		found.Trace = cases.NewTrace(exercise.Model, winner.model.Config, commands).WithRepliesOf(exercise.NewPlayer(a...))
+		simulator := exercise.NewPlayer(a...)
+		found.Trace = cases.NewTrace(exercise.Model, winner.model.Config, commands).WithRepliesOf(simulator)
 	}
 	for _, s := range searches {
 		found.States += len(s.nodes)

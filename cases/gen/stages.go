@@ -15,10 +15,10 @@ func LaterRules(track *cases.Track, stage string) []int {
 	if index < 0 {
 		return nil
 	}
-	exceptions := track.Stages[index].Spares
+	exceptions := track.Stages[index].Spares // mistakes that this stage's cases may expose nevertheless
 	var entries []int
 	for _, later := range track.Stages[index+1:] {
-		for _, id := range later.LeftOut {
+		for _, id := range later.LeftOut { // the mistakes of a program that lacks that stage
 			if entry := track.Find(id); entry >= 0 && !slices.Contains(exceptions, id) {
 				entries = append(entries, entry)
 			}

@@ -8,7 +8,7 @@ import (
 	"isrgrade/reference"
 )
 
-// maxPoolSize is the number of candidates at which Suite stops looking for a complete suite.
+// maxPoolSize is the number of candidates (random traces) at which Suite stops looking for a better suite.
 const maxPoolSize = 12 * batchSize
 
 // maxUselessPoolSize is the number of candidates at which Suite gives up if none exposes a mistake.
@@ -31,6 +31,7 @@ func Suite(ctx context.Context, exercise *Exercise, options Options) (Result, er
 		mistakes[i] = exercise.Catalogue[entry]
 	}
 	result := Result{Aim: mistakes, Candidates: len(pool.candidates), Cases: newCases(exercise, options, selected.traces)}
+	// Report the mistakes that no trace exposes, and the pairs of mistakes that none tells apart.
 	result.Survivors, result.Unseparated = selected.partition.gaps(mistakes)
 	return result, nil
 }
@@ -73,6 +74,6 @@ func newCases(exercise *Exercise, options Options, selected []*candidate) []case
 		trace.Intro = describe(&exercise.Track, options, c, i+1, len(selected), exposedBefore)
 		suite[i] = cases.Case{Name: caseName(options, i+1), Stage: cmp.Or(options.Stage, cases.OwnStage), Trace: trace}
 	}
-	exercise.Open.OmitDefaults(suite)
+	exercise.Open.OmitDefaults(suite) // if the trace format allows it, some cases omit header lines
 	return suite
 }

@@ -14,8 +14,8 @@ import (
 //go:embed titles.txt
 var originalTitles string
 
-// quotedTitle returns the title of a mistake for the comment of a generated trace.
-func quotedTitle(track string, mistake *reference.Metadata) string {
+// citedTitle returns the title of a mistake as the comment of a generated trace cites it.
+func citedTitle(track string, mistake *reference.Metadata) string {
 	for line := range strings.Lines(originalTitles) {
 		if title, found := strings.CutPrefix(line, track+"/"+mistake.ID+" "); found {
 			return strings.TrimSpace(title)

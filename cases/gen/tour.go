@@ -30,11 +30,11 @@ type tour struct {
 	steps     []int
 	logLength int64
 	pending   []faultGroup
-	target    pairID // the pair that the tour has set out to separate, or none
+	target    pairID // the pair whose faults the tour has set out to expose, or none
 	idleSteps int    // the number of steps since a fault was last exposed
 
 	stronglyConnected bool    // whether every node has a path back to the start
-	distanceToWork    []int32 // for each node; see stepTowardsWork
+	distanceToWork    []int32 // for each node, a lower bound on the steps to anything uncovered
 	outcomeScores     []int32 // the score of each entry of pairs.next
 	stepScores        []int32 // the score of each step from the current node
 
@@ -53,7 +53,7 @@ func newTour(g *examGraph) *tour {
 	return &tour{
 		graph:             g,
 		pairs:             pairs,
-		faults:            newFaultCoverage(pairs, g.PerMille),
+		faults:            newFaultCoverage(pairs, g.PerMille), // the required share, in thousandths
 		edges:             g.NewCoverage(stategraph.Once),
 		stronglyConnected: !slices.Contains(g.reachesStart, false),
 		distanceToWork:    make([]int32, len(g.Nodes)),
@@ -110,18 +110,19 @@ const numRandomSteps = 8
 // differently. It then appends records until the log is long enough for every command of the model,
 // since commands refer to offsets some distance behind the end of the log.
 func (t *tour) takeOpeningSteps() error {
-	g, random := t.graph, NewRand(0, uint64(t.numTraces))
+	g, random := t.graph, NewRand(0, uint64(t.numTraces)) // a fixed seed, with one stream for each trace
 	for range numRandomSteps {
 		if step := t.randomStep(random); step != noStep {
 			t.take(step)
 		}
 	}
-	for t.logLength < g.Length {
-		if t.successor(g.Opening) == none || g.growth(t.node, g.Opening) <= 0 {
+	appendStep, minLength := g.Opening, g.Length
+	for t.logLength < minLength {
+		if t.successor(appendStep) == none || g.growth(t.node, appendStep) <= 0 {
 			return fmt.Errorf("the exam's world %s: move %d, its Opening, does not grow the log at %d of its Length %d; choose a move that always does",
-				g.Name, g.Opening, t.logLength, g.Length)
+				g.Name, appendStep, t.logLength, minLength)
 		}
-		t.take(g.Opening)
+		t.take(appendStep)
 	}
 	return nil
 }

@@ -7,8 +7,9 @@ import (
 )
 
 // This file chooses the next step of a [tour], the walk through a state graph that generates the
-// exam. The tour has two kinds of work: to take every step from every node, and to expose simulated
-// faults. A pending fault is one that has made a program's state wrong, but not yet its output.
+// exam. A step is a wait followed by a command. The tour has two kinds of work: to take every step from
+// every node, and to expose simulated faults. A fault is pending once it has made a program's state
+// wrong, and exposed once the correct and the wrong state print different replies (are separated).
 
 // noStep means that no suitable step exists.
 const noStep = -1
@@ -37,7 +38,7 @@ func (t *tour) chooseStep() int {
 	switch {
 	case t.target != none:
 		return t.bestStep(t.approachesTarget)
-	case t.stronglyConnected:
+	case t.stronglyConnected: // every node is reachable from every other
 		return t.stepTowardsWork()
 	default:
 		return t.stepTowardsUntaken() // stepTowardsWork would wander forever if no work is reachable

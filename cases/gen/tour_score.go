@@ -1,8 +1,10 @@
 package gen
 
-// This file holds the heuristic by which a [tour] rates its next step. A step earns points for
-// being new, and for each simulated fault that it exposes or leaves close to being exposed. A
-// fault's distance is the length of the shortest sequence of steps that exposes it.
+// This file holds the heuristic by which a [tour], the walk that generates the exam, rates its next
+// step (a wait and a command). A step earns points for being new, and for each simulated fault that it
+// exposes or leaves close to being exposed. A fault is pending while it has made a program's state
+// wrong, but not yet its output. It is tracked as a pair of the correct and the wrong state, and its
+// distance is the length of the shortest sequence of steps that exposes it.
 
 // The scores were tuned to make the tours short.
 const (
@@ -19,13 +21,14 @@ func scorePair(pairs *pairAutomaton, pair pairID) int32 {
 	return scoreByDistance[min(int(pairs.distance[pair]), len(scoreByDistance)-1)]
 }
 
-// scoreOutcomes returns the score that one pending fault earns for each entry of pairs.next.
+// scoreOutcomes returns the score that one pending fault earns for each pair and step, indexed
+// like pairs.next.
 func scoreOutcomes(pairs *pairAutomaton) []int32 {
 	scores := make([]int32, len(pairs.next))
 	for i, next := range pairs.next {
-		if next == separated {
+		if next == separated { // the two states reply differently
 			scores[i] = exposedScore
-		} else if next != lost {
+		} else if next != masked { // the two states still differ
 			scores[i] = scorePair(pairs, next)
 		}
 	}

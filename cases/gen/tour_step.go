@@ -1,17 +1,18 @@
 package gen
 
-// take appends a step to the current trace and simulates its effect on the faults. A fault is
-// pending if it has made a program's state wrong, but not yet its output; see [tour]. The step is
-// first applied to the faults that are already pending, and then triggers faults of its own.
+// take appends a step (a wait and a command) to the current exam trace, and simulates its effect on
+// the faults, which are possible bugs; see [tour]. A fault is pending if it has made a program's state
+// wrong, but not yet its output. It is tracked as a pair of the correct and the wrong state. The step
+// is first applied to the faults that are already pending, and then triggers faults of its own.
 func (t *tour) take(step int) {
 	to := t.successor(step)
 	t.steps = append(t.steps, step)
 	t.logLength += t.graph.growth(t.node, step)
 	t.idleSteps++
 	t.edges.Take(t.node, step)
-	if t.target != none {
+	if t.target != none { // the tour is following one pair in order to expose its faults
 		t.target = t.pairs.successors(t.target)[step]
-		if t.target == separated || t.target == lost {
+		if t.target == separated || t.target == masked { // exposed, or no longer exposable
 			t.target = none
 		}
 	}
@@ -20,7 +21,7 @@ func (t *tour) take(step int) {
 		t.faults.trigger(f)
 		t.addPending(t.pairs.corrupted(to, int(f.corruption)), []fault{f})
 	}
-	for _, group := range t.pending {
+	for _, group := range t.pending { // clear the index for the next call
 		t.groupIndex[group.pair] = none
 	}
 	t.node = to

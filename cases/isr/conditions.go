@@ -7,12 +7,12 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
-	reference "isrgrade/reference/isr"
+	"isrgrade/reference/isr" // the track's rules
 )
 
 // conditions returns the properties of a trace on which a program's failures may depend, each with
-// the programming errors that usually cause such failures. Of two conditions that are equally
-// narrow, the earlier one is reported.
+// the programming errors that usually cause such failures. The grader reports the matching condition
+// that holds for the fewest traces, and the earlier one in case of a tie.
 func conditions() []gen.Condition {
 	return slices.Concat(numberConditions(), idConditions(), followerConditions(), eventConditions())
 }
@@ -30,8 +30,8 @@ func cause(text string, languages ...string) gen.Slip {
 func numberConditions() []gen.Condition {
 	var all []gen.Condition
 	for _, width := range []struct {
-		bits   int
-		words  []string
+		bits   int      // the value bits of a float64, an int32 or an int16
+		words  []string // to look for in the student's source
 		causes []gen.Slip
 	}{
 		{53, []string{"double", "float", "f64", "number"}, []gen.Slip{cause("A floating-point number loses the last digits of larger integers."), cause("In JavaScript, use BigInt.", "JavaScript")}},
@@ -55,7 +55,7 @@ func numberConditions() []gen.Condition {
 		condition("offsets-differ-in-digits", "offsets differ in their number of digits", ever(digitsDiffer), []string{"sort", "min"},
 			cause(`Numbers that are compared as text put "10" before "9".`),
 			cause("In JavaScript, sort() without a function compares as text, and split() gives strings.", "JavaScript")),
-		condition("fetch-at-zero", "a follower fetches at offset 0", ever(func(e event) bool { return e.Kind == reference.Fetch && e.Offset == 0 }), []string{"offset"},
+		condition("fetch-at-zero", "a follower fetches at offset 0", ever(func(e event) bool { return e.Kind == isr.Fetch && e.Offset == 0 }), []string{"offset"},
 			cause("Check whether 0 also stands for a missing value."), cause("In a condition, 0 counts as false.", "Python", "JavaScript", "C", "C++", "PHP", "Perl")),
 	)
 }
@@ -101,7 +101,7 @@ func followerConditions() []gen.Condition {
 			cause("Check whether the loop for the minimum overwrites its result, so that the last member decides.")),
 		condition("slowest-is-last", "the slowest member of the ISR is the last replica listed", ever(slowestIsLast), loopWords,
 			cause("Check whether a loop over the replicas ends one too early.")),
-		condition("later-follower-fetches", "a follower other than the first fetches", ever(func(e event) bool { return e.Kind == reference.Fetch && e.Follower > 1 }), []string{"static", "break", "return"}, sharedState...),
+		condition("later-follower-fetches", "a follower other than the first fetches", ever(func(e event) bool { return e.Kind == isr.Fetch && e.Follower > isr.Leader+1 }), []string{"static", "break", "return"}, sharedState...),
 		condition("three-followers", "there are three or more followers", func(t *cases.Trace) bool { return len(t.Config.Brokers) > 3 }, loopWords,
 			cause("Check whether an array, a loop or the reading of the header assumes three replicas.")),
 		condition("two-followers", "there are two or more followers", func(t *cases.Trace) bool { return len(t.Config.Brokers) > 2 }, []string{"static", "break", "min"}, sharedState...),
@@ -118,8 +118,8 @@ func eventConditions() []gen.Condition {
 	return []gen.Condition{
 		condition("follower-rejoins", "a follower rejoins the ISR", ever(func(e event) bool { return e.after.ISRSize() > e.before.ISRSize() }), isrWords,
 			cause("Check the test for joining, and what else changes when a follower is added.")),
-		condition("hw-jumps-at-check", "the HW rises at a check, because a follower leaves", ever(func(e event) bool { return e.Kind == reference.Status && e.after.HW > e.before.HW }), hwWords, hwNotStored...),
-		condition("offset-goes-back", "a follower fetches at a lower offset than before", ever(func(e event) bool { return e.Kind == reference.Fetch && e.Offset < e.before.Replicas[e.Follower].LEO }), []string{"max", "offset"},
+		condition("hw-jumps-at-check", "the HW rises at a check, because a follower leaves", ever(func(e event) bool { return e.Kind == isr.Status && e.after.HW > e.before.HW }), hwWords, hwNotStored...),
+		condition("offset-goes-back", "a follower fetches at a lower offset than before", ever(func(e event) bool { return e.Kind == isr.Fetch && e.Offset < e.before.Replicas[e.Follower].LEO }), []string{"max", "offset"},
 			cause("A follower's LEO goes back with its offset, but the HW does not.")),
 		condition("writes-refused", "the ISR is too small for writes", ever(func(e event) bool { return e.after.ISRSize() < e.config.MinISR }), []string{"min_isr", "minisr"},
 			cause("Check how the minimum size is read and compared, and what else depends on it.")),
@@ -128,25 +128,25 @@ func eventConditions() []gen.Condition {
 		condition("follower-leaves", "a follower leaves the ISR", ever(func(e event) bool { return e.after.ISRSize() < e.before.ISRSize() }), isrWords,
 			cause("Check whether the removal changes a copy, and what still counts the removed follower.")),
 		condition("hw-rises", "the HW rises", ever(func(e event) bool { return e.after.HW > e.before.HW }), hwWords, hwNotStored...),
-		condition("member-fetches", "a member of the ISR fetches", ever(func(e event) bool { return e.Kind == reference.Fetch && e.before.Replicas[e.Follower].InISR }), isrWords,
+		condition("member-fetches", "a member of the ISR fetches", ever(func(e event) bool { return e.Kind == isr.Fetch && e.before.Replicas[e.Follower].InISR }), isrWords,
 			cause("Check whether a fetch changes a copy of the follower, or adds a member to the ISR again.")),
 	}
 }
 
 // An event is a command with the correct states around it.
 type event struct {
-	reference.Command
-	config        *reference.Config
-	before, after *reference.State
+	isr.Command
+	config        *isr.Config
+	before, after *isr.State
 }
 
 // ever returns a test for the traces in which some event passes the given test.
 func ever(test func(event) bool) func(*cases.Trace) bool {
 	return func(trace *cases.Trace) bool {
-		rules, config := reference.CorrectRules(), reference.ReadConfig(&trace.Config)
+		rules, config := isr.CorrectRules(), isr.ReadConfig(&trace.Config)
 		state := rules.Begin(&config)
-		var reply reference.Reply
-		return slices.ContainsFunc(reference.AllFromGeneric(trace.Commands()), func(command reference.Command) bool {
+		var reply isr.Reply
+		return slices.ContainsFunc(isr.AllFromGeneric(trace.Commands()), func(command isr.Command) bool {
 			before := state.Clone()
 			rules.Step(&config, &state, command, &reply)
 			return test(event{command, &config, &before, &state})
@@ -158,10 +158,10 @@ func ever(test func(event) bool) func(*cases.Trace) bool {
 func digitsDiffer(e event) bool {
 	digits := func(n int64) int { return len(strconv.FormatInt(n, 10)) }
 	leaderDigits := digits(e.after.LeaderLEO())
-	return digits(e.before.HW) < leaderDigits || slices.ContainsFunc(e.after.Replicas, func(r reference.Replica) bool { return digits(r.LEO) < leaderDigits })
+	return digits(e.before.HW) < leaderDigits || slices.ContainsFunc(e.after.Replicas, func(r isr.Replica) bool { return digits(r.LEO) < leaderDigits })
 }
 
-func isMember(r reference.Replica) bool { return r.InISR }
+func isMember(r isr.Replica) bool { return r.InISR }
 
 // outsiderBeforeMember reports whether a replica outside the ISR is listed before a member. That is
 // so unless the members fill the first places.
@@ -170,7 +170,7 @@ func outsiderBeforeMember(e event) bool {
 }
 
 // memberLEOs returns the LEOs of the members of the ISR, the leader's first.
-func memberLEOs(s *reference.State) (leos []int64) {
+func memberLEOs(s *isr.State) (leos []int64) {
 	for _, r := range s.Replicas {
 		if r.InISR {
 			leos = append(leos, r.LEO)

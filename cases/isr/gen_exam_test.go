@@ -11,8 +11,8 @@ import (
 	"isrgrade/cases/gen"
 	"isrgrade/cases/tracktest"
 	"isrgrade/internal/tier"
-	frame "isrgrade/reference"
-	reference "isrgrade/reference/isr"
+	"isrgrade/reference"
+	"isrgrade/reference/isr"
 	"isrgrade/reference/isr/mistakes"
 )
 
@@ -30,7 +30,7 @@ func newExam(t testing.TB) gen.Exam {
 
 // stateKey encodes a state as text, with times relative to now and offsets relative to the leader's
 // LEO.
-func stateKey(s *reference.State, now int64) string {
+func stateKey(s *isr.State, now int64) string {
 	leo := s.LeaderLEO()
 	text := fmt.Sprint(leo - s.HW)
 	for _, r := range s.Replicas[1:] {
@@ -42,10 +42,10 @@ func stateKey(s *reference.State, now int64) string {
 // bruteForceModel enumerates the states and transitions of the bounded model by running the
 // lesson's rules directly. A transition is encoded as "state wait command".
 func bruteForceModel(followers int) (states, transitions map[string]bool) {
-	lesson := reference.CorrectRules()
-	config := reference.Config{LagMax: 2, MinISR: 1, Replicas: replicaIDs(followers)}
+	lesson := isr.CorrectRules()
+	config := isr.Config{LagMax: 2, MinISR: 1, Replicas: replicaIDs(followers)}
 	type timedState struct {
-		state reference.State
+		state isr.State
 		now   int64
 	}
 	begin := lesson.Begin(&config)
@@ -61,7 +61,7 @@ func bruteForceModel(followers int) (states, transitions map[string]bool) {
 			to, now := from.state.Clone(), from.now+command.Time
 			name := fmt.Sprint(stateKey(&from.state, from.now), " ", command.Time, commandKey(command, to.LeaderLEO()))
 			command.Time = now
-			lesson.Step(&config, &to, command, &reference.Reply{})
+			lesson.Step(&config, &to, command, &isr.Reply{})
 			if exceedsBounds(&to) {
 				continue
 			}
@@ -76,8 +76,8 @@ func bruteForceModel(followers int) (states, transitions map[string]bool) {
 }
 
 // commandKey encodes a command, with its offset relative to the leader's LEO.
-func commandKey(command reference.Command, leo int64) string {
-	if command.Kind != reference.Fetch {
+func commandKey(command isr.Command, leo int64) string {
+	if command.Kind != isr.Fetch {
 		return fmt.Sprint(command.Kind, command.Records)
 	}
 	return fmt.Sprint(command.Kind, command.Follower, leo-command.Offset)
@@ -85,23 +85,23 @@ func commandKey(command reference.Command, leo int64) string {
 
 // smallCommands returns the commands of the bounded model: waits of 0 to 3 ms, appends of 1 or 2
 // records, and fetches at most 2 behind the leader's LEO.
-func smallCommands(followers int, leo int64) []reference.Command {
-	var all []reference.Command
+func smallCommands(followers int, leo int64) []isr.Command {
+	var all []isr.Command
 	for wait := range int64(4) {
-		all = append(all, reference.Command{Kind: reference.Status, Time: wait},
-			reference.Command{Kind: reference.Append, Time: wait, Records: 1},
-			reference.Command{Kind: reference.Append, Time: wait, Records: 2})
+		all = append(all, isr.Command{Kind: isr.Status, Time: wait},
+			isr.Command{Kind: isr.Append, Time: wait, Records: 1},
+			isr.Command{Kind: isr.Append, Time: wait, Records: 2})
 		for follower := 1; follower <= followers; follower++ {
 			for behind := range int64(3) {
-				all = append(all, reference.Command{Kind: reference.Fetch, Time: wait, Follower: follower, Offset: leo - behind})
+				all = append(all, isr.Command{Kind: isr.Fetch, Time: wait, Follower: follower, Offset: leo - behind})
 			}
 		}
 	}
 	return all
 }
 
-func exceedsBounds(s *reference.State) bool {
-	return s.LeaderLEO()-s.HW > 2 || slices.ContainsFunc(s.Replicas, func(r reference.Replica) bool { return s.LeaderLEO()-r.LEO > 2 })
+func exceedsBounds(s *isr.State) bool {
+	return s.LeaderLEO()-s.HW > 2 || slices.ContainsFunc(s.Replicas, func(r isr.Replica) bool { return s.LeaderLEO()-r.LEO > 2 })
 }
 
 func TestIntegrationExamTakesEveryTransitionOfTheBoundedModels(t *testing.T) {
@@ -129,13 +129,13 @@ func TestIntegrationExamTakesEveryTransitionOfTheBoundedModels(t *testing.T) {
 
 // removeTaken deletes the transitions that the commands take. Steps outside the bounded model are
 // not in the set and are ignored.
-func removeTaken(config reference.Config, commands []reference.Command, transitions map[string]bool) {
-	right := reference.CorrectRules()
+func removeTaken(config isr.Config, commands []isr.Command, transitions map[string]bool) {
+	right := isr.CorrectRules()
 	state, now := right.Begin(&config), int64(0)
 	for _, command := range commands {
 		delete(transitions, fmt.Sprint(stateKey(&state, now), " ", command.Time-now, commandKey(command, state.LeaderLEO())))
 		now = command.Time
-		right.Step(&config, &state, command, &reference.Reply{})
+		right.Step(&config, &state, command, &isr.Reply{})
 	}
 }
 
@@ -148,7 +148,7 @@ func TestIntegrationTheExamIsValidAndExposesEveryMistakeThatSmallNumbersCanShow(
 	model, exam := mistakes.Model(), newExam(t).Cases
 	tracktest.Exam(t, model, tracktest.TracesOf(exam), needLargeNumbers...)
 	for _, id := range needLargeNumbers {
-		program := model.NewPlayer(frame.Mutation{Entry: model.Find(id)})
+		program := model.NewPlayer(reference.Mutation{Entry: model.Find(id)})
 		if slices.ContainsFunc(exam, func(tc cases.Case) bool { return tracktest.Exposes(program, tc.Trace) }) {
 			t.Errorf("the exam exposes %s, which is listed as needing large numbers", id)
 		}
@@ -159,10 +159,10 @@ func TestIntegrationTheExamIsValidAndExposesEveryMistakeThatSmallNumbersCanShow(
 // record behind and exactly LAG_MAX late, while the other follower is two records behind,
 // determines the HW and has just been caught up.
 func TestExamExposesAFaultInARareState(t *testing.T) {
-	rare := reference.CorrectRules()
+	rare := isr.CorrectRules()
 	joins := rare.Joins
 	triggered := 0
-	rare.Joins = func(c *reference.Config, s *reference.State, follower int, now int64) bool {
+	rare.Joins = func(c *isr.Config, s *isr.State, follower int, now int64) bool {
 		f, other := &s.Replicas[follower], &s.Replicas[len(s.Replicas)-follower]
 		if len(s.Replicas) == 3 && f.LEO == s.LeaderLEO()-1 && now-f.LastCaughtUpTime == c.LagMax &&
 			other.InISR && other.LEO == s.HW && s.HW == f.LEO-1 && other.LastCaughtUpTime == now {
@@ -171,8 +171,8 @@ func TestExamExposesAFaultInARareState(t *testing.T) {
 		}
 		return joins(c, s, follower, now)
 	}
-	machine := reference.Machine()
-	program := frame.NewSimulator(&machine, rare)
+	machine := isr.Machine()
+	program := reference.NewSimulator(&machine, rare)
 	exposed := func(tc cases.Case) bool { return tracktest.Exposes(program, tc.Trace) }
 	if !slices.ContainsFunc(newExam(t).Cases, exposed) {
 		t.Errorf("the exam does not expose the fault, which was triggered %d times", triggered)
@@ -184,8 +184,8 @@ func TestExamExposesAFaultInARareState(t *testing.T) {
 	}
 }
 
-func rightReplies(trace *cases.Trace) []reference.Reply {
-	rules := reference.CorrectRules()
+func rightReplies(trace *cases.Trace) []isr.Reply {
+	rules := isr.CorrectRules()
 	return rules.Run(typed(trace))
 }
 

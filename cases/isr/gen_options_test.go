@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"isrgrade/cases/gen"
-	frame "isrgrade/reference"
+	"isrgrade/reference"
 	"isrgrade/reference/isr/mistakes"
 )
 
@@ -26,7 +26,7 @@ func byID(t testing.TB, ids ...string) []int {
 	return found
 }
 
-func ids(found []frame.Metadata) []string {
+func ids(found []reference.Metadata) []string {
 	var names []string
 	for _, mistake := range found {
 		names = append(names, mistake.ID)
@@ -117,7 +117,7 @@ func TestACancelledContextEndsEverySearch(t *testing.T) {
 	cancel()
 	exercise := Exercise()
 	_, suiteErr := gen.Suite(ctx, &exercise, gen.Options{Seed: 1})
-	_, shortestErr := gen.Shortest(ctx, &exercise, frame.Mutation{})
+	_, shortestErr := gen.Shortest(ctx, &exercise, reference.Mutation{})
 	_, examErr := gen.NewExam(ctx, &exercise)
 	for _, err := range []error{suiteErr, shortestErr, examErr} {
 		if !errors.Is(err, context.Canceled) {

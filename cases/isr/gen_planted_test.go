@@ -7,14 +7,14 @@ import (
 
 	"isrgrade/cases/gen"
 	"isrgrade/internal/tier"
-	reference "isrgrade/reference/isr"
+	"isrgrade/reference/isr"
 )
 
 // stateVector is a state of the bounded model as distances behind the leader's LEO and ages: first
 // the HW, then five fields per follower.
 type stateVector [11]int64
 
-func vectorOf(s *reference.State, now int64) stateVector {
+func vectorOf(s *isr.State, now int64) stateVector {
 	leo := s.LeaderLEO()
 	m := stateVector{leo - s.HW}
 	for i, r := range s.Replicas[1:] {
@@ -30,8 +30,8 @@ func vectorOf(s *reference.State, now int64) stateVector {
 // fault adds delta to one field of the state after one transition of the correct program.
 type fault struct {
 	before  stateVector
-	command reference.Command // its Time is 0 and its Offset a distance
-	field   int               // index in stateVector
+	command isr.Command // its Time is 0 and its Offset a distance
+	field   int         // index in stateVector
 	delta   int64
 }
 
@@ -43,9 +43,9 @@ func maxValue(field int) int64 {
 	return [...]int64{2, 2, 3, 3, 1}[(field-1)%5]
 }
 
-func relativeTo(command reference.Command, leo int64) reference.Command {
+func relativeTo(command isr.Command, leo int64) isr.Command {
 	command.Time = 0
-	if command.Kind == reference.Fetch {
+	if command.Kind == isr.Fetch {
 		command.Offset = leo - command.Offset
 	}
 	return command
@@ -53,8 +53,8 @@ func relativeTo(command reference.Command, leo int64) reference.Command {
 
 // step runs the command with the correct rules, and corrupts the state if this is the faulty
 // transition.
-func (f *fault) step(c *reference.Config, s *reference.State, command reference.Command, reply *reference.Reply) bool {
-	rules := reference.CorrectRules()
+func (f *fault) step(c *isr.Config, s *isr.State, command isr.Command, reply *isr.Reply) bool {
+	rules := isr.CorrectRules()
 	triggered := relativeTo(command, s.LeaderLEO()) == f.command && vectorOf(s, command.Time) == f.before
 	replied := rules.Step(c, s, command, reply)
 	if triggered {
@@ -64,7 +64,7 @@ func (f *fault) step(c *reference.Config, s *reference.State, command reference.
 }
 
 // corrupt changes the field, unless the new value is out of range.
-func (f *fault) corrupt(s *reference.State, now int64) {
+func (f *fault) corrupt(s *isr.State, now int64) {
 	value := vectorOf(s, now)[f.field] + f.delta
 	if value < 0 || value > maxValue(f.field) {
 		return
@@ -89,10 +89,10 @@ func (f *fault) corrupt(s *reference.State, now int64) {
 }
 
 // showsIn reports whether the fault changes any reply to the commands.
-func (f *fault) showsIn(c *reference.Config, commands []reference.Command) bool {
-	rules := reference.CorrectRules()
+func (f *fault) showsIn(c *isr.Config, commands []isr.Command) bool {
+	rules := isr.CorrectRules()
 	right, wrong := rules.Begin(c), rules.Begin(c)
-	var want, got reference.Reply
+	var want, got isr.Reply
 	for _, command := range commands {
 		replied := rules.Step(c, &right, command, &want)
 		if f.step(c, &wrong, command, &got); replied && !sameReply(&want, &got) {
@@ -102,16 +102,16 @@ func (f *fault) showsIn(c *reference.Config, commands []reference.Command) bool 
 	return false
 }
 
-func sameReply(a, b *reference.Reply) bool {
+func sameReply(a, b *isr.Reply) bool {
 	return a.LEO == b.LEO && a.HW == b.HW && a.WritesAccepted == b.WritesAccepted && slices.Equal(a.ISR, b.ISR)
 }
 
 // randomFault returns a random fault on one of the transitions that the commands take.
-func randomFault(random *rand.Rand, c *reference.Config, commands []reference.Command) *fault {
-	rules := reference.CorrectRules()
+func randomFault(random *rand.Rand, c *isr.Config, commands []isr.Command) *fault {
+	rules := isr.CorrectRules()
 	state := rules.Begin(c)
 	faultAt := 10 + random.IntN(min(2_000, len(commands)-10))
-	var reply reference.Reply
+	var reply isr.Reply
 	for _, command := range commands[:faultAt] {
 		rules.Step(c, &state, command, &reply)
 	}
@@ -130,40 +130,40 @@ func randomFault(random *rand.Rand, c *reference.Config, commands []reference.Co
 // isDetectable reports whether any path in the bounded model exposes the fault after it is
 // triggered.
 func (f *fault) isDetectable(followers int) bool {
-	rules := reference.CorrectRules()
-	c := &reference.Config{LagMax: examLagMax, MinISR: 1, Replicas: replicaIDs(followers)}
+	rules := isr.CorrectRules()
+	c := &isr.Config{LagMax: examLagMax, MinISR: 1, Replicas: replicaIDs(followers)}
 	right, now := stateOf(c, f.before), int64(1000)
 	wrong := right.Clone()
 	command := f.command
-	if command.Time = now; command.Kind == reference.Fetch {
+	if command.Time = now; command.Kind == isr.Fetch {
 		command.Offset = right.LeaderLEO() - command.Offset
 	}
-	var reply reference.Reply
+	var reply isr.Reply
 	rules.Step(c, &right, command, &reply)
 	f.step(c, &wrong, command, &reply)
 	return distinguishable(c, right, wrong, now)
 }
 
 // stateOf returns the state for m at time 1000, with the leader's LEO at 1000.
-func stateOf(c *reference.Config, m stateVector) reference.State {
-	rules := reference.CorrectRules()
+func stateOf(c *isr.Config, m stateVector) isr.State {
+	rules := isr.CorrectRules()
 	s := rules.Begin(c)
 	s.Replicas[0].LEO, s.HW = 1000, 1000-m[0]
 	for i := range s.Replicas[1:] {
 		n := m[1+5*i:]
-		s.Replicas[1+i] = reference.Replica{LEO: 1000 - n[0], LastFetchLeaderLEO: 1000 - n[1], LastCaughtUpTime: 1000 - n[2], LastFetchTime: 1000 - n[3], InISR: n[4] == 1}
+		s.Replicas[1+i] = isr.Replica{LEO: 1000 - n[0], LastFetchLeaderLEO: 1000 - n[1], LastCaughtUpTime: 1000 - n[2], LastFetchTime: 1000 - n[3], InISR: n[4] == 1}
 	}
 	return s
 }
 
 // distinguishable reports whether some sequence of commands gets different replies from the two
 // states. It searches pairs of states breadth-first.
-func distinguishable(c *reference.Config, right, wrong reference.State, now int64) bool {
+func distinguishable(c *isr.Config, right, wrong isr.State, now int64) bool {
 	type pair struct {
-		right, wrong reference.State
+		right, wrong isr.State
 		now          int64
 	}
-	rules := reference.CorrectRules()
+	rules := isr.CorrectRules()
 	seen := map[[2]stateVector]bool{}
 	todo := []pair{{right, wrong, now}}
 	for ; len(todo) > 0; todo = todo[1:] {
@@ -171,7 +171,7 @@ func distinguishable(c *reference.Config, right, wrong reference.State, now int6
 		for _, command := range smallCommands(len(c.Replicas)-1, at.right.LeaderLEO()) {
 			next := pair{at.right.Clone(), at.wrong.Clone(), at.now + command.Time}
 			command.Time = next.now
-			var want, got reference.Reply
+			var want, got isr.Reply
 			replied := rules.Step(c, &next.right, command, &want)
 			if rules.Step(c, &next.wrong, command, &got); replied && !sameReply(&want, &got) {
 				return true
@@ -213,8 +213,8 @@ func TestEvalExamExposesPlantedSingleTransitionFaults(t *testing.T) {
 
 // typedTrace is a trace converted to the track's own types.
 type typedTrace struct {
-	config   *reference.Config
-	commands []reference.Command
+	config   *isr.Config
+	commands []isr.Command
 }
 
 // typedExam returns the exam's traces for one model, converted once for all faults.

@@ -6,7 +6,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
-	reference "isrgrade/reference/isr"
+	"isrgrade/reference/isr"
 )
 
 // Each shape must occur in at least one in fifty candidates, as the exercise specifies.
@@ -28,9 +28,9 @@ func TestCandidatesHaveEveryPromisedShape(t *testing.T) {
 		{"STATUS at exactly LAG_MAX", statusAtAge(func(lagMax int64) int64 { return lagMax })},
 		{"STATUS just past LAG_MAX", statusAtAge(func(lagMax int64) int64 { return lagMax + 1 })},
 		{"STATUS at one and a half LAG_MAX", statusAtAge(func(lagMax int64) int64 { return lagMax + lagMax/2 })},
-		{"a rejoin at the HW", outsiderFetches(func(s *reference.State, o int64) bool { return o == s.HW && o < s.LeaderLEO() })},
-		{"a rejoin above the HW", outsiderFetches(func(s *reference.State, o int64) bool { return o > s.HW })},
-		{"a fetch below the HW that does not rejoin", outsiderFetches(func(s *reference.State, o int64) bool { return o == s.HW-1 })},
+		{"a rejoin at the HW", outsiderFetches(func(s *isr.State, o int64) bool { return o == s.HW && o < s.LeaderLEO() })},
+		{"a rejoin above the HW", outsiderFetches(func(s *isr.State, o int64) bool { return o > s.HW })},
+		{"a fetch below the HW that does not rejoin", outsiderFetches(func(s *isr.State, o int64) bool { return o == s.HW-1 })},
 		{"APPEND with the leader alone in the ISR", appendsAlone},
 		{"a follower credited by the second branch", creditedBySecondBranch},
 	}
@@ -53,8 +53,8 @@ func TestCandidatesHaveEveryPromisedShape(t *testing.T) {
 // typedCandidate is a candidate trace converted to the track's own types.
 type typedCandidate struct {
 	trace    *cases.Trace
-	config   reference.Config
-	commands []reference.Command
+	config   isr.Config
+	commands []isr.Command
 }
 
 func newTypedCandidate(t interface{ Fatal(...any) }, options gen.Options, index int) typedCandidate {
@@ -76,10 +76,10 @@ func lastLEO(c *typedCandidate) int64 {
 }
 
 // anyStep reports whether match is true for some command and the state before it.
-func anyStep(c *typedCandidate, match func(before *reference.State, command reference.Command) bool) bool {
-	lesson := reference.CorrectRules()
+func anyStep(c *typedCandidate, match func(before *isr.State, command isr.Command) bool) bool {
+	lesson := isr.CorrectRules()
 	state := lesson.Begin(&c.config)
-	var reply reference.Reply
+	var reply isr.Reply
 	for _, command := range c.commands {
 		if match(&state, command) {
 			return true
@@ -90,8 +90,8 @@ func anyStep(c *typedCandidate, match func(before *reference.State, command refe
 }
 
 func goesBack(c *typedCandidate) bool {
-	return anyStep(c, func(s *reference.State, command reference.Command) bool {
-		return command.Kind == reference.Fetch && command.Offset < s.Replicas[command.Follower].LEO
+	return anyStep(c, func(s *isr.State, command isr.Command) bool {
+		return command.Kind == isr.Fetch && command.Offset < s.Replicas[command.Follower].LEO
 	})
 }
 
@@ -106,31 +106,31 @@ func equalTimes(c *typedCandidate) bool {
 
 func statusAtAge(age func(lagMax int64) int64) func(*typedCandidate) bool {
 	return func(c *typedCandidate) bool {
-		return anyStep(c, func(s *reference.State, command reference.Command) bool {
-			return command.Kind == reference.Status && slices.ContainsFunc(s.Replicas[1:], func(f reference.Replica) bool {
+		return anyStep(c, func(s *isr.State, command isr.Command) bool {
+			return command.Kind == isr.Status && slices.ContainsFunc(s.Replicas[1:], func(f isr.Replica) bool {
 				return f.InISR && command.Time-f.LastCaughtUpTime == age(c.config.LagMax)
 			})
 		})
 	}
 }
 
-func outsiderFetches(match func(s *reference.State, offset int64) bool) func(*typedCandidate) bool {
+func outsiderFetches(match func(s *isr.State, offset int64) bool) func(*typedCandidate) bool {
 	return func(c *typedCandidate) bool {
-		return anyStep(c, func(s *reference.State, command reference.Command) bool {
-			return command.Kind == reference.Fetch && !s.Replicas[command.Follower].InISR && match(s, command.Offset)
+		return anyStep(c, func(s *isr.State, command isr.Command) bool {
+			return command.Kind == isr.Fetch && !s.Replicas[command.Follower].InISR && match(s, command.Offset)
 		})
 	}
 }
 
 func appendsAlone(c *typedCandidate) bool {
-	return len(c.config.Replicas) > 1 && anyStep(c, func(s *reference.State, command reference.Command) bool {
-		return command.Kind == reference.Append && s.ISRSize() == 1
+	return len(c.config.Replicas) > 1 && anyStep(c, func(s *isr.State, command isr.Command) bool {
+		return command.Kind == isr.Append && s.ISRSize() == 1
 	})
 }
 
 func creditedBySecondBranch(c *typedCandidate) bool {
-	return anyStep(c, func(s *reference.State, command reference.Command) bool {
-		if command.Kind != reference.Fetch {
+	return anyStep(c, func(s *isr.State, command isr.Command) bool {
+		if command.Kind != isr.Fetch {
 			return false
 		}
 		f := s.Replicas[command.Follower]

@@ -6,7 +6,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
 	"isrgrade/internal/tier"
-	reference "isrgrade/reference/isr"
+	"isrgrade/reference/isr"
 )
 
 // After a shortcut, the replies have the same ISR size and the same distance between HW and LEO as
@@ -47,11 +47,11 @@ func checkSameTail(t *testing.T, long, short *cases.Trace, tail int) {
 }
 
 // tailReplies returns the replies to the last tail commands.
-func tailReplies(trace *cases.Trace, tail int) []reference.Reply {
+func tailReplies(trace *cases.Trace, tail int) []isr.Reply {
 	_, commands := typed(trace)
 	before := 0
 	for _, command := range commands[:len(commands)-tail] {
-		if command.Kind == reference.Status {
+		if command.Kind == isr.Status {
 			before++
 		}
 	}
@@ -60,8 +60,8 @@ func tailReplies(trace *cases.Trace, tail int) []reference.Reply {
 
 func TestShortcutIsNilForATraceOutsideTheExam(t *testing.T) {
 	exercise := Exercise()
-	trace := cases.NewTrace(exercise.Model, reference.Header(reference.Config{LagMax: 500, MinISR: 1, Replicas: []int64{5, 6}}), reference.AllToGeneric([]reference.Command{
-		{Kind: reference.Append, Records: 1}, {Kind: reference.Status},
+	trace := cases.NewTrace(exercise.Model, isr.Header(isr.Config{LagMax: 500, MinISR: 1, Replicas: []int64{5, 6}}), isr.AllToGeneric([]isr.Command{
+		{Kind: isr.Append, Records: 1}, {Kind: isr.Status},
 	}))
 	if short := gen.Shortcut(&exercise, trace, 1); short != nil {
 		t.Errorf("got\n%s", short)

@@ -8,25 +8,25 @@ import (
 
 	"isrgrade/cases/gen"
 	"isrgrade/internal/tier"
-	frame "isrgrade/reference"
-	reference "isrgrade/reference/isr"
+	"isrgrade/reference"
+	"isrgrade/reference/isr"
 	"isrgrade/reference/isr/mistakes"
 )
 
 // exerciseWith returns the exercise with search models of the given bounds. Any changes replace its
 // catalogue.
-func exerciseWith(b bounds, changes ...frame.Mistake[reference.Rules]) *gen.Exercise {
+func exerciseWith(b bounds, changes ...reference.Mistake[isr.Rules]) *gen.Exercise {
 	exercise := Exercise()
 	exercise.Search, exercise.Bounds = b.models(), b.String()
 	if len(changes) > 0 {
-		exercise.Model = frame.NewModel(reference.Grammar(), reference.NewValidator, reference.Machine(), changes)
+		exercise.Model = reference.NewModel(isr.Grammar(), isr.NewValidator, isr.Machine(), changes)
 	}
 	return &exercise
 }
 
 func shortest(t testing.TB, entry int) gen.Found {
 	t.Helper()
-	found, err := gen.Shortest(t.Context(), exerciseWith(defaultBounds()), frame.Mutation{Entry: entry})
+	found, err := gen.Shortest(t.Context(), exerciseWith(defaultBounds()), reference.Mutation{Entry: entry})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -51,7 +51,7 @@ func TestEvalShortestTracesAreNoLongerThanTheCatalogueSays(t *testing.T) {
 		if limit, ok := knownLengths[mistake.ID]; ok && length > limit {
 			t.Errorf("%s: the shortest trace has %d commands, want at most %d:\n%s", mistake.ID, length, limit, found.Trace)
 		}
-		if index := firstDifference(reference.CorrectRules(), mistakes.Apply(mistake), found); index != length-1 {
+		if index := firstDifference(isr.CorrectRules(), mistakes.Apply(mistake), found); index != length-1 {
 			t.Errorf("%s: the outputs differ at command %d of %d, want the last:\n%s", mistake.ID, index+1, length, found.Trace)
 		}
 	}
@@ -59,7 +59,7 @@ func TestEvalShortestTracesAreNoLongerThanTheCatalogueSays(t *testing.T) {
 
 // firstDifference returns the index of the first command at which a and b print different replies,
 // or -1.
-func firstDifference(a, b reference.Rules, found gen.Found) int {
+func firstDifference(a, b isr.Rules, found gen.Found) int {
 	config, commands := typed(found.Trace)
 	for i := range commands {
 		if !sameReplies(a.Run(config, commands[:i+1]), b.Run(config, commands[:i+1])) {
@@ -69,16 +69,16 @@ func firstDifference(a, b reference.Rules, found gen.Found) int {
 	return -1
 }
 
-func sameReplies(a, b []reference.Reply) bool {
-	return slices.EqualFunc(a, b, func(x, y reference.Reply) bool { return x.String() == y.String() })
+func sameReplies(a, b []isr.Reply) bool {
+	return slices.EqualFunc(a, b, func(x, y isr.Reply) bool { return x.String() == y.String() })
 }
 
 // The brute-force search tries every trace of at most three commands, without deduplicating states.
 func TestSearchAgreesWithTryingEveryTrace(t *testing.T) {
 	const maxCommands = 3
-	bounds := bounds{Followers: []int{1}, LagMax: []int64{1}, LEO: 2}
+	bounds := bounds{Followers: []int{1}, LagMax: []int64{1}, MaxLEO: 2}
 	for entry, mistake := range mistakes.All() {
-		found, err := gen.Shortest(t.Context(), exerciseWith(bounds), frame.Mutation{Entry: entry})
+		found, err := gen.Shortest(t.Context(), exerciseWith(bounds), reference.Mutation{Entry: entry})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -98,8 +98,8 @@ func TestSearchAgreesWithTryingEveryTrace(t *testing.T) {
 
 // tryAll returns the length of the shortest extension of commands that distinguishes the program
 // from the lesson, or maxCommands+1 if there is none within maxCommands.
-func tryAll(w *gen.SearchModel, program reference.Rules, commands []reference.Command, now int64, maxCommands int) int {
-	lesson, config := reference.CorrectRules(), reference.ReadConfig(&w.Config)
+func tryAll(w *gen.SearchModel, program isr.Rules, commands []isr.Command, now int64, maxCommands int) int {
+	lesson, config := isr.CorrectRules(), isr.ReadConfig(&w.Config)
 	if len(commands) > 0 && !sameReplies(lesson.Run(&config, commands), program.Run(&config, commands)) {
 		return len(commands)
 	}
@@ -107,7 +107,7 @@ func tryAll(w *gen.SearchModel, program reference.Rules, commands []reference.Co
 	if len(commands) == maxCommands {
 		return best
 	}
-	for _, next := range reference.AllFromGeneric(w.Commands(validatorAfter(w, commands), nil)) {
+	for _, next := range isr.AllFromGeneric(w.Commands(validatorAfter(w, commands), nil)) {
 		next.Time += now
 		longer := append(slices.Clone(commands), next)
 		best = min(best, tryAll(w, program, longer, next.Time, maxCommands))
@@ -115,10 +115,10 @@ func tryAll(w *gen.SearchModel, program reference.Rules, commands []reference.Co
 	return best
 }
 
-func validatorAfter(w *gen.SearchModel, commands []reference.Command) frame.Validator {
-	validator := reference.NewValidator()
+func validatorAfter(w *gen.SearchModel, commands []isr.Command) reference.Validator {
+	validator := isr.NewValidator()
 	validator.Begin(&w.Config)
-	for _, command := range reference.AllToGeneric(commands) {
+	for _, command := range isr.AllToGeneric(commands) {
 		validator.Take(&command)
 	}
 	return validator
@@ -129,8 +129,8 @@ func TestEvalNoTraceExposesTheSixEquivalentRewrites(t *testing.T) {
 	tier.Eval(t)
 	bounds := defaultBounds()
 	for name, change := range equivalentRewrites {
-		exercise := exerciseWith(bounds, frame.Mistake[reference.Rules]{Words: frame.Metadata{ID: name}, Apply: change})
-		found, err := gen.Shortest(t.Context(), exercise, frame.Mutation{})
+		exercise := exerciseWith(bounds, reference.Mistake[isr.Rules]{Words: reference.Metadata{ID: name}, Apply: change})
+		found, err := gen.Shortest(t.Context(), exercise, reference.Mutation{})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -143,9 +143,9 @@ func TestEvalNoTraceExposesTheSixEquivalentRewrites(t *testing.T) {
 	}
 }
 
-var equivalentRewrites = map[string]func(*reference.Rules){
-	"leaving out max in the caught-up rule": func(r *reference.Rules) {
-		r.CaughtUp = func(s *reference.State, follower int, t, offset int64) int64 {
+var equivalentRewrites = map[string]func(*isr.Rules){
+	"leaving out max in the caught-up rule": func(r *isr.Rules) {
+		r.CaughtUp = func(s *isr.State, follower int, t, offset int64) int64 {
 			f := &s.Replicas[follower]
 			switch {
 			case offset >= s.LeaderLEO():
@@ -156,34 +156,34 @@ var equivalentRewrites = map[string]func(*reference.Rules){
 			return f.LastCaughtUpTime
 		}
 	},
-	"raising the HW before the join within a FETCH": func(r *reference.Rules) {
-		r.Steps.Fetch = []reference.Action{reference.CreditCaughtUp, reference.RecordFetch, reference.RaiseHW, reference.JoinFetcher}
+	"raising the HW before the join within a FETCH": func(r *isr.Rules) {
+		r.Steps.Fetch = []isr.Action{isr.CreditCaughtUp, isr.RecordFetch, isr.RaiseHW, isr.JoinFetcher}
 	},
-	"keeping the larger lastFetchLeaderLEO": func(r *reference.Rules) {
-		r.Remember = func(s *reference.State, follower int, t, _ int64) {
+	"keeping the larger lastFetchLeaderLEO": func(r *isr.Rules) {
+		r.Remember = func(s *isr.State, follower int, t, _ int64) {
 			f := &s.Replicas[follower]
 			f.LastFetchLeaderLEO, f.LastFetchTime = max(s.LeaderLEO(), f.LastFetchLeaderLEO), t
 		}
 	},
-	"not remembering a fetch whose first branch applied": func(r *reference.Rules) {
+	"not remembering a fetch whose first branch applied": func(r *isr.Rules) {
 		everyFetch := r.Remember
-		r.Remember = func(s *reference.State, follower int, t, offset int64) {
+		r.Remember = func(s *isr.State, follower int, t, offset int64) {
 			if offset < s.LeaderLEO() {
 				everyFetch(s, follower, t, offset)
 			}
 		}
 	},
-	"another first value of lastFetchLeaderLEO": func(r *reference.Rules) {
+	"another first value of lastFetchLeaderLEO": func(r *isr.Rules) {
 		begin := r.Start
-		r.Start = func(c *reference.Config, s *reference.State) {
+		r.Start = func(c *isr.Config, s *isr.State) {
 			begin(c, s)
 			for i := range s.Replicas {
 				s.Replicas[i].LastFetchLeaderLEO = -1
 			}
 		}
 	},
-	"o == L for o >= L": func(r *reference.Rules) {
-		r.CaughtUp = func(s *reference.State, follower int, t, offset int64) int64 {
+	"o == L for o >= L": func(r *isr.Rules) {
+		r.CaughtUp = func(s *isr.State, follower int, t, offset int64) int64 {
 			f := &s.Replicas[follower]
 			switch {
 			case offset == s.LeaderLEO():
@@ -203,9 +203,9 @@ func TestLongerWaitsThanTheOldestAgeMakeNoDifference(t *testing.T) {
 		w := newSearchModel(rapid.IntRange(0, 3).Draw(t, "followers"), rapid.Int64Range(0, 6).Draw(t, "LAG_MAX"), 1, 1, 6)
 		rules := mistakes.Apply(rapid.SampledFrom(mistakes.All()).Draw(t, "mistake"))
 		long, cut := drawWaits(t, &w)
-		config := reference.ReadConfig(&w.Config)
+		config := isr.ReadConfig(&w.Config)
 		got, want := rules.Run(&config, cut), rules.Run(&config, long)
-		if !slices.EqualFunc(got, want, func(a, b reference.Reply) bool { return sameReply(&a, &b) }) {
+		if !slices.EqualFunc(got, want, func(a, b isr.Reply) bool { return sameReply(&a, &b) }) {
 			t.Fatalf("with the waits cut to %d: %v\nas they are: %v", w.Oldest, got, want)
 		}
 	})
@@ -213,10 +213,10 @@ func TestLongerWaitsThanTheOldestAgeMakeNoDifference(t *testing.T) {
 
 // drawWaits returns the same commands twice: with any waits, and with waits of at
 // most the oldest age.
-func drawWaits(t *rapid.T, w *gen.SearchModel) (long, cut []reference.Command) {
+func drawWaits(t *rapid.T, w *gen.SearchModel) (long, cut []isr.Command) {
 	var longNow, cutNow int64
 	for range rapid.IntRange(1, 20).Draw(t, "length") {
-		command := rapid.SampledFrom(reference.AllFromGeneric(w.Commands(validatorAfter(w, long), nil))).Draw(t, "command")
+		command := rapid.SampledFrom(isr.AllFromGeneric(w.Commands(validatorAfter(w, long), nil))).Draw(t, "command")
 		wait := rapid.Int64Range(0, 3*w.Oldest).Draw(t, "wait")
 		longNow += wait
 		cutNow += min(wait, w.Oldest)
@@ -244,7 +244,7 @@ func TestEveryPairIsSeparatedWithinTheBounds(t *testing.T) {
 			if first.ID == "lag-in-whole-seconds" && second.ID == "never-shrinks" {
 				within = bounds{Followers: []int{1}, LagMax: []int64{2000}} // no full second passes within the default bounds
 			}
-			found, err := gen.ShortestBetween(t.Context(), exerciseWith(within), []frame.Mutation{{Entry: a}}, []frame.Mutation{{Entry: b}})
+			found, err := gen.ShortestBetween(t.Context(), exerciseWith(within), []reference.Mutation{{Entry: a}}, []reference.Mutation{{Entry: b}})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -257,7 +257,7 @@ func TestEveryPairIsSeparatedWithinTheBounds(t *testing.T) {
 
 func TestASearchEndsAtItsLimitOfStates(t *testing.T) {
 	exercise := exerciseWith(defaultBounds())
-	mutations := []frame.Mutation{{Entry: exercise.Find("no-second-branch")}}
+	mutations := []reference.Mutation{{Entry: exercise.Find("no-second-branch")}}
 	for states, want := range map[int]bool{1: false, 1_000_000: true} {
 		found, err := gen.ShortestWithin(t.Context(), exercise, nil, mutations, states)
 		if err != nil || found.Exists() != want {

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"isrgrade/cases"
-	reference "isrgrade/reference/isr"
+	"isrgrade/reference/isr"
 )
 
 func readHandout(t *testing.T) string {
@@ -84,9 +84,9 @@ t=710 STATUS
 	if err != nil {
 		t.Fatal(err)
 	}
-	rules, config := reference.CorrectRules(), reference.ReadConfig(&trace.Config)
+	rules, config := isr.CorrectRules(), isr.ReadConfig(&trace.Config)
 	var got []int64
-	for _, reply := range rules.Run(&config, reference.AllFromGeneric(trace.Commands())) {
+	for _, reply := range rules.Run(&config, isr.AllFromGeneric(trace.Commands())) {
 		got = append(got, reply.HW)
 	}
 	if want := "[3 8 8 10 11]"; fmt.Sprint(got) != want {

@@ -30,15 +30,19 @@ func Track() cases.Track {
 	dialectFiles, _ := fs.Sub(dialects, "dialects") // Sub fails only for an invalid path
 	fairFiles, _ := fs.Sub(dialects, "dialects/fair")
 	return cases.Track{
-		ID: "isr", Usual: true, Title: "the leader of one Kafka partition",
+		ID: "isr", Title: "the leader of one Kafka partition",
+		Usual:  true, // the default track
 		Praise: "Your leader keeps the ISR and the high watermark right.",
 		Model:  mistakes.Model(), Stages: stages(), Files: files, Probes: probes,
+		// The starter program lacks these stages or rules.
 		Starter: []string{"2-fetch", "never-shrinks", "min-isr-ignored"},
-		Scenes:  exampleCases(), Buttons: buttons(), Dialects: dialectFiles, FairFiles: fairFiles,
+		Scenes:  playgroundExamples(), Buttons: buttons(), Dialects: dialectFiles, FairFiles: fairFiles,
 	}
 }
 
-// stages returns the stages in their order; the weights sum to 100.
+// stages returns the stages in their order; the weights sum to 100. Example names a case, and Verbs the
+// new commands. LeftOut lists the mistakes that a program makes until it implements the stage.
+// Shortcuts means that it may make any subset of them, rather than all or none.
 func stages() []cases.Stage {
 	return []cases.Stage{
 		{

@@ -6,17 +6,20 @@ import (
 
 	"isrgrade/cases/gen"
 	"isrgrade/reference"
-	rules "isrgrade/reference/isr"
+	"isrgrade/reference/isr" // the track's rules
 )
 
 // Exercise returns the track with its trace generator and bounded models.
 func Exercise() gen.Exercise {
 	bounds := defaultBounds()
 	return gen.Exercise{
-		Track: Track(), Write: write, MostFollowers: maxFollowers,
-		Conditions: conditions(), WritePlain: writePlain,
+		Track: Track(), Write: generateTrace, MostFollowers: maxFollowers,
+		Conditions: conditions(), WritePlain: generatePlainTrace,
 		Search: bounds.models(), Bounds: bounds.String(),
-		Exam: []gen.ExamModel{newExamModel(1, 1000), newExamModel(2, 980)},
+		Exam: []gen.ExamModel{
+			newExamModel(1, 1000), // one follower; all faults must be exposed
+			newExamModel(2, 980),  // two followers; 98% of them
+		},
 	}
 }
 
@@ -31,10 +34,10 @@ func Exercise() gen.Exercise {
 type bounds struct {
 	Followers []int   // the numbers of followers to try, in order of preference
 	LagMax    []int64 // the values of LAG_MAX to try, in ms, in order of preference
-	LEO       int64   // the maximum log end offset (LEO) of the leader
-	// Large lists the follower counts that are searched again with every APPEND and
+	MaxLEO    int64   // the maximum log end offset (LEO) of the leader
+	// OverflowFollowers lists the follower counts that are searched again with every APPEND and
 	// offset multiplied by 2^31, to expose 32-bit overflow.
-	Large []int
+	OverflowFollowers []int
 }
 
 // largeUnit is the smallest LEO that does not fit a signed 32-bit integer.
@@ -42,15 +45,15 @@ const largeUnit = 1 << 31
 
 // defaultBounds returns bounds within which every mistake in the catalogue can be exposed.
 func defaultBounds() bounds {
-	return bounds{Followers: []int{0, 1, 2}, LagMax: []int64{2}, LEO: 3, Large: []int{0, 1}}
+	return bounds{Followers: []int{0, 1, 2}, LagMax: []int64{2}, MaxLEO: 3, OverflowFollowers: []int{0, 1}}
 }
 
 // String describes the bounds to the user, in a phrase that can end a sentence.
 func (b bounds) String() string {
 	text := fmt.Sprintf("%s followers, every MIN_ISR, LAG_MAX %s, any times, a leader's LEO of at most %d",
-		joinWithOr(b.Followers), joinWithOr(b.LagMax), b.LEO)
-	if len(b.Large) > 0 {
-		text += fmt.Sprintf("; with %s followers also all offsets times 2^31", joinWithOr(b.Large))
+		joinWithOr(b.Followers), joinWithOr(b.LagMax), b.MaxLEO)
+	if len(b.OverflowFollowers) > 0 {
+		text += fmt.Sprintf("; with %s followers also all offsets times 2^31", joinWithOr(b.OverflowFollowers))
 	}
 	return text
 }
@@ -69,8 +72,8 @@ func joinWithOr[T any](values []T) string {
 
 // models returns the models within the bounds, preferred ones first.
 func (b bounds) models() []gen.SearchModel {
-	models := b.modelsFor(b.Followers, 1)
-	return append(models, b.modelsFor(b.Large, largeUnit)...)
+	models := b.modelsFor(b.Followers, 1) // in units of one record
+	return append(models, b.modelsFor(b.OverflowFollowers, largeUnit)...)
 }
 
 func (b bounds) modelsFor(followers []int, unit int64) []gen.SearchModel {
@@ -78,22 +81,22 @@ func (b bounds) modelsFor(followers []int, unit int64) []gen.SearchModel {
 	for _, count := range followers {
 		for _, lagMax := range b.LagMax {
 			for minISR := 1; minISR <= count+1; minISR++ {
-				models = append(models, newSearchModel(count, lagMax, minISR, unit, unit*b.LEO))
+				models = append(models, newSearchModel(count, lagMax, minISR, unit, unit*b.MaxLEO))
 			}
 		}
 	}
 	return models
 }
 
-// newSearchModel returns a model whose sizes and offsets are multiples of unit. All ages above
-// 1.5 * LAG_MAX are equivalent.
+// newSearchModel returns a model whose sizes and offsets are multiples of unit.
 func newSearchModel(followers int, lagMax int64, minISR int, unit, maxLEO int64) gen.SearchModel {
-	maxAge := lagMax + lagMax/2 + 1
+	maxAge := lagMax + lagMax/2 + 1 // just above 1.5 * LAG_MAX
 	return gen.SearchModel{
-		Config: rules.Header(rules.Config{LagMax: lagMax, MinISR: minISR, Replicas: replicaIDs(followers)}),
-		Oldest: maxAge, Quick: followers <= 1 && unit == 1,
+		Config: isr.Header(isr.Config{LagMax: lagMax, MinISR: minISR, Replicas: replicaIDs(followers)}),
+		Oldest: maxAge,                      // stored times of this age or more are equivalent
+		Quick:  followers <= 1 && unit == 1, // small enough to search during a diagnosis
 		Commands: func(validator reference.Validator, all []reference.Command) []reference.Command {
-			leo := rules.LEOOf(validator)
+			leo := isr.LEOOf(validator)
 			for wait := int64(0); wait <= maxAge; wait++ {
 				all = appendCommands(all, wait, followers, unit, leo, maxLEO)
 			}
@@ -105,14 +108,14 @@ func newSearchModel(followers int, lagMax int64, minISR int, unit, maxLEO int64)
 // appendCommands lists every command that is valid when the leader's LEO is leo.
 func appendCommands(all []reference.Command, wait int64, followers int, unit, leo, maxLEO int64) []reference.Command {
 	for n := unit; leo+n <= maxLEO; n += unit {
-		all = append(all, rules.ToGeneric(rules.Command{Kind: rules.Append, Time: wait, Records: n}))
+		all = append(all, isr.ToGeneric(isr.Command{Kind: isr.Append, Time: wait, Records: n}))
 	}
-	for follower := rules.Leader + 1; follower <= followers; follower++ {
+	for follower := isr.Leader + 1; follower <= followers; follower++ {
 		for offset := int64(0); offset <= leo; offset += unit {
-			all = append(all, rules.ToGeneric(rules.Command{Kind: rules.Fetch, Time: wait, Follower: follower, Offset: offset}))
+			all = append(all, isr.ToGeneric(isr.Command{Kind: isr.Fetch, Time: wait, Follower: follower, Offset: offset}))
 		}
 	}
-	return append(all, rules.ToGeneric(rules.Command{Kind: rules.Status, Time: wait}))
+	return append(all, isr.ToGeneric(isr.Command{Kind: isr.Status, Time: wait}))
 }
 
 // replicaIDs returns the broker ids that the handout uses: 5 for the leader, and 6, 7 and so on for
@@ -134,7 +137,8 @@ const (
 )
 
 // newExamModel returns a model of the exam. Time advances in steps of half LAG_MAX, and no
-// offset is more than 2 behind the leader's LEO. For faultsPerMille, see gen.ExamModel.PerMille.
+// offset is more than 2 behind the leader's LEO. faultsPerMille is the share of faults (wrong values
+// in a program's state), in thousandths, that the exam must expose.
 //
 // The exam does not cover:
 //   - offsets beyond 32 bits, lags of thousands of records, finer times, three or more
@@ -143,13 +147,15 @@ const (
 //   - every transition while the leader's LEO is 0 or 1, which the rules treat like any
 //     other LEO. Each trace opens with a random sample of those.
 func newExamModel(followers, faultsPerMille int) gen.ExamModel {
-	config := func(number int) reference.Config {
-		return rules.Header(rules.Config{LagMax: examLagMax, MinISR: 1 + number%(followers+1), Replicas: rotatedIDs(followers, number)})
+	config := func(traceNumber int) reference.Config {
+		return isr.Header(isr.Config{LagMax: examLagMax, MinISR: 1 + traceNumber%(followers+1), Replicas: rotatedIDs(followers, traceNumber)})
 	}
 	return gen.ExamModel{
 		Name: fmt.Sprintf("%d-followers", followers), Config: config(0), Configs: config,
 		Intro: fmt.Sprintf("the world with %d followers", followers),
-		Moves: movesFor(followers), Waits: []int64{0, 1, 2, 3}, Anchor: rules.RowLEO,
+		Moves: movesFor(followers), Waits: []int64{0, 1, 2, 3},
+		Anchor: isr.RowLEO, // offsets are relative to the leader's LEO
+		// A trace first grows the log to Length records, one by one (Opening) or at once (Leap).
 		Opening: moveAppendOne, Leap: moveAppendTwo, Length: numDistances - 1,
 		PerMille: faultsPerMille, MostStates: 10_000,
 	}
@@ -162,15 +168,15 @@ const moveAppendOne, moveAppendTwo = 0, 1
 // behind the leader's LEO.
 func movesFor(followers int) []reference.Command {
 	moves := []reference.Command{
-		moveAppendOne: rules.ToGeneric(rules.Command{Kind: rules.Append, Records: 1}),
-		moveAppendTwo: rules.ToGeneric(rules.Command{Kind: rules.Append, Records: 2}),
+		moveAppendOne: isr.ToGeneric(isr.Command{Kind: isr.Append, Records: 1}),
+		moveAppendTwo: isr.ToGeneric(isr.Command{Kind: isr.Append, Records: 2}),
 	}
 	for follower := 1; follower <= followers; follower++ {
 		for behind := int64(0); behind < numDistances; behind++ {
-			moves = append(moves, rules.ToGeneric(rules.Command{Kind: rules.Fetch, Follower: follower, Offset: behind}))
+			moves = append(moves, isr.ToGeneric(isr.Command{Kind: isr.Fetch, Follower: follower, Offset: behind}))
 		}
 	}
-	return append(moves, rules.ToGeneric(rules.Command{Kind: rules.Status}))
+	return append(moves, isr.ToGeneric(isr.Command{Kind: isr.Status}))
 }
 
 // rotatedIDs rotates the ids by the trace's number, so that the leader's id varies.

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"isrgrade/cases"
-	reference "isrgrade/reference/isr"
+	"isrgrade/reference/isr"
 )
 
 // head is a valid three-line header, so the first command after it is on line 4.
@@ -183,12 +183,12 @@ func TestParseReadsEveryPart(t *testing.T) {
 	if c := trace.Config; !slices.Equal(c.Numbers, []int64{500, 2}) || !slices.Equal(c.Brokers, []int64{5, 6, 7}) {
 		t.Errorf("the header is read as %+v", c)
 	}
-	wantCommands := []reference.Command{
-		{Kind: reference.Append, Time: 0, Records: 4},
-		{Kind: reference.Fetch, Time: 100, Follower: 2, Offset: 2},
-		{Kind: reference.Status, Time: 130},
+	wantCommands := []isr.Command{
+		{Kind: isr.Append, Time: 0, Records: 4},
+		{Kind: isr.Fetch, Time: 100, Follower: 2, Offset: 2},
+		{Kind: isr.Status, Time: 130},
 	}
-	if !slices.Equal(reference.AllFromGeneric(trace.Commands()), wantCommands) {
+	if !slices.Equal(isr.AllFromGeneric(trace.Commands()), wantCommands) {
 		t.Errorf("the commands are %+v, want %+v", trace.Commands(), wantCommands)
 	}
 	status := trace.Steps[2]

@@ -4,17 +4,17 @@ import (
 	"slices"
 
 	"isrgrade/cases/gen"
-	reference "isrgrade/reference/isr"
+	"isrgrade/reference/isr" // the track's rules
 )
 
-// writePlain generates a short trace for testing the conditions in conditions.go. Its ids, times
+// generatePlainTrace generates a short trace for testing the conditions in conditions.go. Its ids, times
 // and offsets are each ordinary more often than not, so that a failure can be attributed to one of
-// them.
-func writePlain(draft *gen.Draft, options gen.Options, _ int) string {
-	s := &script{Draft: draft, random: draft.Chance, rules: reference.CorrectRules()}
+// them. A value is repeated in a list to make it more likely.
+func generatePlainTrace(draft *gen.Draft, options gen.Options, _ int) string {
+	s := &script{Draft: draft, random: draft.Chance, rules: isr.CorrectRules()}
 	followers := gen.Pick(s.random, []int{0, 1, 1, 1, 1, 1, 2, 2, 2, 2, 2, 2, 3, 3, 3, 4})
-	s.config = reference.Config{LagMax: gen.Pick(s.random, []int64{10, 100, 500, 1000}), MinISR: s.Between(1, followers+1), Replicas: s.plainIDs(followers + 1)}
-	s.sizes = gen.Pick(s.random, [][]int64{{1, 1, 2}, {1, 2, 3}, {1, 4, 9, 95}})
+	s.config = isr.Config{LagMax: gen.Pick(s.random, []int64{10, 100, 500, 1000}), MinISR: s.Between(1, followers+1), Replicas: s.plainIDs(followers + 1)}
+	s.sizes = gen.Pick(s.random, [][]int64{{1, 1, 2}, {1, 2, 3}, {1, 4, 9, 95}}) // records per APPEND
 	large := gen.Pick(s.random, []int64{1 << 15, 1 << 16, 1 << 31, 1 << 32, 1 << 53, 1 << 54}) + 1
 	switch s.Below(10) { // sometimes, one kind of number overflows a common integer or float type
 	case 0:
@@ -24,21 +24,24 @@ func writePlain(draft *gen.Draft, options gen.Options, _ int) string {
 	case 2, 3:
 		s.sizes = []int64{1, 3, large, large}
 	}
-	s.Begin(reference.Header(s.config), s.Between(4, options.Commands))
+	length := s.Between(4, options.Commands)
+	s.Begin(isr.Header(s.config), length)
 	s.state = s.rules.Begin(&s.config)
-	if s.OneIn(4) { // avoid scenes, in which a follower nearly always leaves and the HW rises
+	// Most traces consist of scenes, the patterns of commands in scenes.go. In a scene a follower nearly
+	// always leaves and the HW rises, so some traces have only a few random commands instead.
+	if s.OneIn(4) {
 		for range s.Between(1, 6) {
 			s.wait(int64(s.Below(3)))
 			s.randomCommand()
 		}
 	} else {
 		for tries := 0; !s.Full() && tries < options.Commands; tries++ {
-			gen.Pick(s.random, generatedScenes()).play(s)
+			gen.Pick(s.random, allScenes()).play(s)
 		}
 	}
-	s.ReleaseLastSlot()
+	s.ReleaseLastSlot() // the draft has kept room for a final STATUS
 	s.status()
-	return ""
+	return "" // no description
 }
 
 // plainIDs returns 1, 2, 3 and so on, or distinct ids of up to one, two or four digits.

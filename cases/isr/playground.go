@@ -2,8 +2,8 @@ package isr
 
 import "isrgrade/cases"
 
-// exampleCases names the cases that the playground offers as examples.
-func exampleCases() []string {
+// playgroundExamples names the cases that the playground offers as examples.
+func playgroundExamples() []string {
 	return []string{
 		"6-high-watermark/lessons-worked-trace",
 		"3-shrink/exactly-lag-max",
@@ -11,8 +11,9 @@ func exampleCases() []string {
 	}
 }
 
-// buttons returns the playground's buttons. When a follower fetches automatically, it continues
-// where its previous fetch ended, which is where the leader's log ended at that time.
+// buttons returns the playground's buttons. The words in braces are filled in from the current state.
+// Looks marks the command that prints the state, and ByItself the one that a follower sends
+// automatically as time passes. That fetch starts where the leader's log ended at the previous one.
 func buttons() []cases.Button {
 	return []cases.Button{
 		{Label: "append 1", Line: "APPEND 1"},

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"isrgrade/cases/gen"
-	reference "isrgrade/reference/isr"
+	"isrgrade/reference/isr" // the track's rules
 )
 
 // sizeSet is a set of APPEND sizes for a random trace, with a phrase that is added to the trace's
@@ -17,7 +17,7 @@ type sizeSet struct {
 
 func sizeSets() []sizeSet {
 	return []sizeSet{
-		{"", func(int64) []int64 { return []int64{1, 1, 1, 2, 3} }},
+		{"", func(int64) []int64 { return []int64{1, 1, 1, 2, 3} }}, // ordinary sizes get no phrase
 		{"", func(int64) []int64 { return []int64{1, 2, 4, 7, 40} }},
 		{", with records in the thousands", func(lagMax int64) []int64 {
 			return []int64{1, 1000, 2500, max(1, lagMax), lagMax + 1, lagMax/2 + 1}
@@ -28,7 +28,7 @@ func sizeSets() []sizeSet {
 	}
 }
 
-const maxFollowers = 6
+const maxFollowers, minBrokerID = 6, 0
 
 // The values from which a header is drawn. Repetition makes a value more likely.
 var (
@@ -38,14 +38,14 @@ var (
 
 // newConfig returns a random trace header. If followers is 0, the number of followers is random
 // too, and is usually between one and three.
-func (s *script) newConfig(followers int) reference.Config {
+func (s *script) newConfig(followers int) isr.Config {
 	if followers == 0 {
 		followers = gen.Pick(s.random, []int{0, 1, 1, 2, 2, 2, 2, 3, 3, 4, 5, maxFollowers})
 	}
-	return reference.Config{
+	return isr.Config{
 		LagMax:   gen.Pick(s.random, lagMaxChoices),
 		MinISR:   s.newMinISR(followers),
-		Replicas: s.distinctIDs(followers+1, 0, gen.Pick(s.random, maxIDChoices)),
+		Replicas: s.distinctIDs(followers+1, minBrokerID, gen.Pick(s.random, maxIDChoices)),
 	}
 }
 

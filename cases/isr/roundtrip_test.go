@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"isrgrade/cases"
-	reference "isrgrade/reference/isr"
+	"isrgrade/reference/isr"
 
 	"pgregory.net/rapid"
 )
@@ -96,16 +96,16 @@ func TestPrintThenParseGivesTheSameTrace(t *testing.T) {
 
 func anyTrace(t *rapid.T) *cases.Trace {
 	replicas := rapid.SliceOfNDistinct(rapid.Int64Min(0), 1, 7, rapid.ID[int64]).Draw(t, "replicas")
-	config := reference.Config{
+	config := isr.Config{
 		LagMax:   rapid.Int64Min(0).Draw(t, "lagMax"),
 		MinISR:   rapid.IntRange(1, len(replicas)).Draw(t, "minISR"),
 		Replicas: replicas,
 	}
-	trace := cases.NewTrace(track.Model, reference.Header(config), reference.AllToGeneric(anyCommands(t, len(replicas))))
+	trace := cases.NewTrace(track.Model, isr.Header(config), isr.AllToGeneric(anyCommands(t, len(replicas))))
 	trace.Intro = comments.Draw(t, "intro")
 	for i := range trace.Steps {
 		trace.Steps[i].Comments = comments.Draw(t, "comments")
-		if reference.FromGeneric(&trace.Steps[i].Command).Kind == reference.Status {
+		if isr.FromGeneric(&trace.Steps[i].Command).Kind == isr.Status {
 			trace.Steps[i].Replies = reply.Draw(t, "reply")
 		}
 	}
@@ -126,9 +126,9 @@ var comments = rapid.OneOf(
 	rapid.SliceOfN(rapid.StringMatching(`[ -~äß元✓]{0,20}`), 1, 3),
 )
 
-func anyCommands(t *rapid.T, replicas int) []reference.Command {
+func anyCommands(t *rapid.T, replicas int) []isr.Command {
 	var now, leo int64
-	commands := make([]reference.Command, rapid.IntRange(0, 12).Draw(t, "length"))
+	commands := make([]isr.Command, rapid.IntRange(0, 12).Draw(t, "length"))
 	for i := range commands {
 		now = rapid.Int64Range(now, math.MaxInt64).Draw(t, "time")
 		commands[i] = anyCommand(t, replicas, leo)
@@ -138,24 +138,24 @@ func anyCommands(t *rapid.T, replicas int) []reference.Command {
 	return commands
 }
 
-func anyCommand(t *rapid.T, replicas int, leo int64) reference.Command {
-	kinds := []reference.Kind{reference.Status}
+func anyCommand(t *rapid.T, replicas int, leo int64) isr.Command {
+	kinds := []isr.Kind{isr.Status}
 	if leo < math.MaxInt64 {
-		kinds = append(kinds, reference.Append)
+		kinds = append(kinds, isr.Append)
 	}
 	if replicas > 1 {
-		kinds = append(kinds, reference.Fetch)
+		kinds = append(kinds, isr.Fetch)
 	}
 	switch kind := rapid.SampledFrom(kinds).Draw(t, "kind"); kind {
-	case reference.Append:
-		return reference.Command{Kind: kind, Records: rapid.Int64Range(1, math.MaxInt64-leo).Draw(t, "records")}
-	case reference.Fetch:
-		return reference.Command{
+	case isr.Append:
+		return isr.Command{Kind: kind, Records: rapid.Int64Range(1, math.MaxInt64-leo).Draw(t, "records")}
+	case isr.Fetch:
+		return isr.Command{
 			Kind:     kind,
 			Follower: rapid.IntRange(1, replicas-1).Draw(t, "follower"),
 			Offset:   rapid.Int64Range(0, leo).Draw(t, "offset"),
 		}
 	default:
-		return reference.Command{Kind: kind}
+		return isr.Command{Kind: kind}
 	}
 }

@@ -4,7 +4,8 @@ import "isrgrade/cases/gen"
 
 // This file holds the building blocks of scenes, the patterns of commands from which random traces
 // are built. They pick numbers at the boundaries of the rules, because that is where wrong programs
-// differ from correct ones.
+// differ from correct ones. The script's methods Below and OneIn make random choices, and a value is
+// repeated in a list to make it more likely.
 
 // fetchNear makes a follower fetch, usually from the given offset. Sometimes the follower instead
 // fetches from one record earlier, fetches from the end of the log, or does not fetch.
@@ -22,22 +23,22 @@ func (s *script) fetchNear(follower int, offset int64) {
 
 // statusAtLagLimit sends STATUS when a follower's lag is exactly LAG_MAX, and 1 ms later.
 func (s *script) statusAtLagLimit() {
-	for _, follower := range s.someFollower() {
-		s.wait(s.untilAge(follower, s.lagMax()))
+	for _, follower := range s.atMostOneFollower() {
+		s.wait(s.timeUntilLag(follower, s.lagMax()))
 		s.status()
 		s.wait(1)
 		s.status()
 	}
 }
 
-// someFollower returns a slice of at most one random follower.
-func (s *script) someFollower() []int {
+// atMostOneFollower returns a slice of at most one random follower.
+func (s *script) atMostOneFollower() []int {
 	all := s.followers()
 	return all[:min(1, len(all))]
 }
 
-// mostlyKeepUp makes each of the followers fetch from the end of the log, three times out of four.
-func (s *script) mostlyKeepUp(followers []int) {
+// fetchUsuallyFromEnd makes each of the followers fetch from the end of the log, three times out of four.
+func (s *script) fetchUsuallyFromEnd(followers []int) {
 	for _, follower := range followers {
 		if !s.OneIn(4) {
 			s.fetch(follower, s.leo())
@@ -46,7 +47,7 @@ func (s *script) mostlyKeepUp(followers []int) {
 }
 
 func (s *script) randomCommand() {
-	all := s.someFollower()
+	all := s.atMostOneFollower()
 	switch choice := s.Below(10); {
 	case choice < 2:
 		s.append()
@@ -66,10 +67,10 @@ func (s *script) boundaryOffset(follower int) int64 {
 
 // boundaryWait returns a wait that usually takes some follower's lag to a boundary.
 func (s *script) boundaryWait() int64 {
-	for _, follower := range s.someFollower() {
+	for _, follower := range s.atMostOneFollower() {
 		if !s.OneIn(3) {
-			age := gen.Pick(s.random, []int64{s.lagMax(), s.lagMax() + s.lagMax()/2})
-			return s.untilAge(follower, age+int64(s.Below(2)))
+			age := gen.Pick(s.random, []int64{s.lagMax(), s.lagMax() + s.lagMax()/2}) // some wrong programs use 1.5 * LAG_MAX
+			return s.timeUntilLag(follower, age+int64(s.Below(2)))
 		}
 	}
 	return gen.Pick(s.random, []int64{0, 1, s.lagMax() / 2, s.lagMax(), s.lagMax() + 1})
@@ -82,9 +83,9 @@ func (s *script) dropFromISR(dropped, others []int) {
 	if s.OneIn(3) {
 		s.append()
 	}
-	s.mostlyKeepUp(others)
+	s.fetchUsuallyFromEnd(others)
 	for _, follower := range dropped {
-		s.wait(s.untilAge(follower, s.lagMax()+1))
+		s.wait(s.timeUntilLag(follower, s.lagMax()+1))
 	}
 	s.status()
 }

@@ -3,13 +3,13 @@ package isr
 import "isrgrade/cases/gen"
 
 // scene is a pattern of commands from which random traces are built. Its description appears in the
-// opening comment of a generated trace.
+// opening comment of a generated trace. The script's methods Below, Between and OneIn make random choices.
 type scene struct {
 	description string
 	play        func(*script)
 }
 
-func generatedScenes() []scene {
+func allScenes() []scene {
 	return []scene{
 		{"constant load, followers one append behind", constantLoad},
 		{"a follower stalls, to just at and just past LAG_MAX", stall},
@@ -44,7 +44,7 @@ func constantLoad(s *script) {
 }
 
 // stall makes one follower stop fetching while the others keep up. It sends STATUS whenever that
-// follower's lag reaches a value at which a rule could change its decision.
+// follower's lag reaches LAG_MAX or 1.5 * LAG_MAX, the limit that some wrong programs use, and 1 ms later.
 func stall(s *script) {
 	if s.OneIn(2) {
 		s.append()
@@ -58,8 +58,8 @@ func stall(s *script) {
 		return
 	}
 	for _, age := range []int64{s.lagMax(), s.lagMax() + 1, s.lagMax() + s.lagMax()/2, s.lagMax() + s.lagMax()/2 + 1} {
-		s.wait(s.untilAge(all[0], age))
-		s.mostlyKeepUp(all[1:])
+		s.wait(s.timeUntilLag(all[0], age))
+		s.fetchUsuallyFromEnd(all[1:])
 		s.status()
 	}
 }
@@ -70,11 +70,11 @@ func leaveAndReturn(s *script) {
 	all := s.followers()
 	dropped := all[:min(len(all), 1+s.Below(len(all)+1))]
 	s.append()
-	s.mostlyKeepUp(all)
+	s.fetchUsuallyFromEnd(all)
 	s.dropFromISR(dropped, all[len(dropped):])
 	if s.OneIn(2) {
 		s.append()
-		s.mostlyKeepUp(all[len(dropped):])
+		s.fetchUsuallyFromEnd(all[len(dropped):])
 	}
 	for _, follower := range dropped {
 		s.fetch(follower, s.hw()+int64(s.Between(-1, 1)))
@@ -128,7 +128,7 @@ func returnUnderLoad(s *script) {
 	}
 	s.fetch(late, before)
 	s.maybeStatus()
-	s.wait(s.untilAge(late, s.lagMax()))
+	s.wait(s.timeUntilLag(late, s.lagMax()))
 	s.status()
 }
 

@@ -7,14 +7,14 @@ import (
 
 	"isrgrade/cases/tracktest"
 
-	reference "isrgrade/reference/isr"
+	"isrgrade/reference/isr"
 	"isrgrade/reference/isr/mistakes"
 )
 
 // A gap is a way in which a program can lack the rules of one stage.
 type gap struct {
 	names string
-	edit  func(*reference.Rules)
+	edit  func(*isr.Rules)
 }
 
 // gapsOf returns the ways in which the rules of stage may be missing while a student works on stage
@@ -39,7 +39,7 @@ func gapsOf(t *testing.T, stage, current string) []gap {
 	}
 }
 
-func ignoreFetch(rules *reference.Rules) {
+func ignoreFetch(rules *isr.Rules) {
 	rules.Steps.Fetch = nil
 	rules.Advance = func(int64, int64) int64 { return 0 }
 }
@@ -85,7 +85,7 @@ func gapFromMistakes(t *testing.T, ids ...string) gap {
 		}
 		chosen[i] = mistake
 	}
-	return gap{mistakes.IDs(chosen), func(rules *reference.Rules) {
+	return gap{mistakes.IDs(chosen), func(rules *isr.Rules) {
 		for _, mistake := range chosen {
 			mistake.Apply(rules)
 		}
@@ -120,7 +120,7 @@ func gapCombinations(t *testing.T, stages []string, current string) []gap {
 }
 
 func combine(a, b gap) gap {
-	return gap{strings.TrimPrefix(a.names+", "+b.names, ", "), func(rules *reference.Rules) {
+	return gap{strings.TrimPrefix(a.names+", "+b.names, ", "), func(rules *isr.Rules) {
 		if a.edit != nil {
 			a.edit(rules)
 		}
@@ -138,8 +138,8 @@ func stagesAfter(current string) []string {
 	return ids
 }
 
-func (g gap) rules() reference.Rules {
-	rules := reference.CorrectRules()
+func (g gap) rules() isr.Rules {
+	rules := isr.CorrectRules()
 	if g.edit != nil {
 		g.edit(&rules)
 	}
@@ -183,10 +183,10 @@ func TestStage1NeedsOnlyALogAndAReply(t *testing.T) {
 			t.Errorf("%s: a leader alone commits what it appends, which is stage 6", tc.Name)
 		}
 		for _, step := range tc.Trace.Steps {
-			if reference.FromGeneric(&step.Command).Kind == reference.Fetch {
+			if isr.FromGeneric(&step.Command).Kind == isr.Fetch {
 				t.Errorf("%s: stage 1 has no FETCH", tc.Name)
 			}
-			if step.Command.Time > reference.ReadConfig(&tc.Trace.Config).LagMax {
+			if step.Command.Time > isr.ReadConfig(&tc.Trace.Config).LagMax {
 				t.Errorf("%s: t=%d is beyond LAG_MAX, so the followers would leave", tc.Name, step.Command.Time)
 			}
 		}

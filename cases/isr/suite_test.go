@@ -6,17 +6,17 @@ import (
 	"isrgrade/cases"
 	"isrgrade/cases/isr"
 	"isrgrade/cases/tracktest"
-	frame "isrgrade/reference"
-	reference "isrgrade/reference/isr"
+	"isrgrade/reference"
+	isrrules "isrgrade/reference/isr"
 )
 
 // track is the track under test.
 var track = isr.Track()
 
 // exposes reports whether the case distinguishes a program with these rules from a correct one.
-func exposes(tc cases.Case, rules reference.Rules) bool {
-	machine := reference.Machine()
-	return tracktest.Exposes(frame.NewSimulator(&machine, rules), tc.Trace)
+func exposes(tc cases.Case, rules isrrules.Rules) bool {
+	machine := isrrules.Machine()
+	return tracktest.Exposes(reference.NewSimulator(&machine, rules), tc.Trace)
 }
 
 func TestEveryInputObeysTheExercise(t *testing.T) {

@@ -2,11 +2,11 @@ package isr
 
 import (
 	"isrgrade/cases"
-	reference "isrgrade/reference/isr"
+	"isrgrade/reference/isr"
 )
 
 // typed converts a trace to the track's own types.
-func typed(trace *cases.Trace) (*reference.Config, []reference.Command) {
-	config := reference.ReadConfig(&trace.Config)
-	return &config, reference.AllFromGeneric(trace.Commands())
+func typed(trace *cases.Trace) (*isr.Config, []isr.Command) {
+	config := isr.ReadConfig(&trace.Config)
+	return &config, isr.AllFromGeneric(trace.Commands())
 }

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"isrgrade/cases/gen"
-	rules "isrgrade/reference/kafka"
+	"isrgrade/reference/kafka" // the track's rules
 )
 
 // The exam tests a program on every transition of a few finite state machines, the exam models.
@@ -22,18 +22,18 @@ type examModel struct {
 	followers int
 	minISR    int64
 	maxBehind int64          // how many records the high watermark or a follower may be behind the leader's LEO
-	answers   []rules.Answer // the controller's possible answers
+	answers   []kafka.Answer // the controller's possible answers
 	delays    []int64        // the possible times between two commands, in ms, ascending from 0
 	emptyLog  bool           // omit APPEND, so that the log stays empty
 	restarts  bool           // include BROKER commands, and fetches with wrong broker epochs
-	elections bool           // vary the epoch and version of LEADER, and the "epoch" and "last" of FETCH
+	elections bool           // vary the epoch and version of LEADER, and a FETCH's leader epoch and last record's epoch
 }
 
 func examModels() []examModel {
-	eachOutcome := []rules.Answer{rules.OK, rules.IneligibleReplica, rules.InvalidUpdateVersion, rules.UnknownServerError}
-	okOrRefusal := []rules.Answer{rules.OK, rules.IneligibleReplica}
-	okOrRetry := []rules.Answer{rules.OK, rules.UnknownServerError}
-	fine, coarse := []int64{0, modelLagMax, pastLagMax}, []int64{0, pastLagMax}
+	eachOutcome := []kafka.Answer{kafka.OK, kafka.IneligibleReplica, kafka.InvalidUpdateVersion, kafka.UnknownServerError}
+	okOrRefusal := []kafka.Answer{kafka.OK, kafka.IneligibleReplica}
+	okOrRetry := []kafka.Answer{kafka.OK, kafka.UnknownServerError}
+	fine, coarse := []int64{0, modelLagMax, pastLagMax}, []int64{0, pastLagMax} // delays
 	return []examModel{
 		{name: "one-follower", followers: 1, minISR: 1, maxBehind: 2, answers: eachOutcome, delays: fine},
 		{name: "min-isr", followers: 1, minISR: 3, maxBehind: 2, answers: okOrRefusal, delays: coarse},
@@ -48,26 +48,26 @@ func examModels() []examModel {
 func exam() []gen.ExamModel {
 	var models []gen.ExamModel
 	for _, m := range examModels() {
-		generate := func(ctx context.Context) (gen.OwnTour[rules.Command], error) {
+		generate := func(ctx context.Context) (gen.OwnTour[kafka.Command], error) {
 			t, err := m.tour(ctx)
 			if err != nil {
-				return gen.OwnTour[rules.Command]{}, err
+				return gen.OwnTour[kafka.Command]{}, err
 			}
 			return t.OwnTour, nil
 		}
-		models = append(models, gen.CustomModel(m.name, *m.config().ToGeneric(), generate, rules.ToGeneric))
+		models = append(models, gen.CustomModel(m.name, *m.config().ToGeneric(), generate, kafka.ToGeneric))
 	}
 	return models
 }
 
 // config returns the header of the model's traces. The log starts with maxBehind records, so that
 // no offset that a follower can fetch is negative.
-func (m *examModel) config() *rules.Config {
-	return &rules.Config{LagMax: modelLagMax, MinISR: m.minISR, Brokers: modelBrokers(m.followers), Log: m.maxBehind, HW: m.maxBehind}
+func (m *examModel) config() *kafka.Config {
+	return &kafka.Config{LagMax: modelLagMax, MinISR: m.minISR, Brokers: modelBrokers(m.followers), Log: m.maxBehind, HW: m.maxBehind}
 }
 
 // firstCommand returns the LEADER command that begins every trace. It puts all brokers in the ISR.
-func (m *examModel) firstCommand() rules.Command {
+func (m *examModel) firstCommand() kafka.Command {
 	command := leaderCommand(firstEpoch, firstVersion, allBrokers(m.followers), allBrokers(m.followers))
 	command.Time = pastLagMax
 	return command
@@ -76,17 +76,17 @@ func (m *examModel) firstCommand() rules.Command {
 // resetCommands returns commands that lead from the state s back to the start state. One LEADER
 // command removes the followers, so that the leader forgets what it knew about them. A second one
 // adds them back in the next epoch, with no records written in between.
-func (m *examModel) resetCommands(s *rules.State) []rules.Command {
-	var commands []rules.Command
+func (m *examModel) resetCommands(s *kafka.State) []kafka.Command {
+	var commands []kafka.Command
 	for follower := 1; follower <= m.followers; follower++ {
-		if metadata := s.Metadata[follower]; metadata.Health != rules.Alive {
-			commands = append(commands, brokerCommand(follower, metadata.Epoch, rules.Alive))
+		if metadata := s.Metadata[follower]; metadata.Health != kafka.Alive {
+			commands = append(commands, brokerCommand(follower, metadata.Epoch, kafka.Alive))
 		}
 	}
-	if s.Request.Open {
-		commands = append(commands, rules.Command{Kind: rules.Respond, Answer: rules.OK})
+	if s.Request.Open { // the controller has yet to answer
+		commands = append(commands, kafka.Command{Kind: kafka.Respond, Answer: kafka.OK})
 	}
-	version := s.Version + 2 // the ANSWER above may use s.Version+1
+	version := s.Version + 2 // the controller's answer above may raise the version to s.Version+1
 	return append(commands,
 		leaderCommand(s.Epoch+1, version, leaderOnly, leaderOnly),
 		leaderCommand(s.Epoch+2, version+1, allBrokers(m.followers), allBrokers(m.followers)))
@@ -98,27 +98,27 @@ const statusMove = 0
 // moves lists the commands that the exam tries in a state. The Time of each is the delay since the
 // previous command. STATUS is listed once for each of m.delays, and all other commands have no delay.
 // exam_walks.txt refers to moves by index, so it must be generated again if their order changes.
-func (m *examModel) moves(s *rules.State) []rules.Command {
-	var moves []rules.Command
+func (m *examModel) moves(s *kafka.State) []kafka.Command {
+	var moves []kafka.Command
 	for _, delay := range m.delays {
-		moves = append(moves, rules.Command{Kind: rules.Status, Time: delay})
+		moves = append(moves, kafka.Command{Kind: kafka.Status, Time: delay})
 	}
-	moves = append(moves, rules.Command{Kind: rules.Check})
+	moves = append(moves, kafka.Command{Kind: kafka.Check})
 	if !m.emptyLog {
-		moves = append(moves, appendCommands(1)...)
+		moves = append(moves, appendCommands(1)...) // of one record
 	}
 	for follower := 1; follower <= m.followers; follower++ {
 		moves = append(moves, m.fetchMoves(s, follower)...)
 		if m.restarts {
 			epoch := s.Metadata[follower].Epoch
 			moves = append(moves, brokerCommands(follower, epoch)...)
-			moves = append(moves, brokerCommand(follower, epoch+1, rules.Alive))
+			moves = append(moves, brokerCommand(follower, epoch+1, kafka.Alive))
 		}
 	}
 	moves = append(moves, m.leaderMoves(s)...)
 	if s.Request.Open {
 		for _, answer := range m.answers {
-			moves = append(moves, rules.Command{Kind: rules.Respond, Answer: answer})
+			moves = append(moves, kafka.Command{Kind: kafka.Respond, Answer: answer})
 		}
 	}
 	return moves
@@ -126,8 +126,8 @@ func (m *examModel) moves(s *rules.State) []rules.Command {
 
 // fetchMoves returns a follower's FETCH commands for every offset in the model, and for one beyond
 // the log. Depending on the model, it adds fetches with wrong broker epochs or leader epochs.
-func (m *examModel) fetchMoves(s *rules.State, follower int) []rules.Command {
-	var moves []rules.Command
+func (m *examModel) fetchMoves(s *kafka.State, follower int) []kafka.Command {
+	var moves []kafka.Command
 	lowest := s.LEO - m.maxBehind
 	for offset := s.LEO + 1; offset >= lowest; offset-- {
 		fetch := fetchCommand(s, follower, offset)
@@ -136,7 +136,7 @@ func (m *examModel) fetchMoves(s *rules.State, follower int) []rules.Command {
 			moves = append(moves, withWrongBrokerEpochs(fetch)...)
 		}
 		if m.elections {
-			moves = append(moves, withLastEpochs(fetch, s.Epoch-1)...)
+			moves = append(moves, withLastEpochs(fetch, s.Epoch-1)...) // the follower's last record is of this epoch or the one before
 		}
 	}
 	if m.elections {
@@ -147,9 +147,9 @@ func (m *examModel) fetchMoves(s *rules.State, follower int) []rules.Command {
 
 // leaderMoves returns a LEADER command with the next version for each possible ISR. If m.elections
 // is set, it adds commands with a new epoch, with versions that are not new, and without followers.
-func (m *examModel) leaderMoves(s *rules.State) []rules.Command {
+func (m *examModel) leaderMoves(s *kafka.State) []kafka.Command {
 	replicas := allBrokers(m.followers)
-	var moves []rules.Command
+	var moves []kafka.Command
 	for _, isr := range possibleISRs(m.followers) {
 		moves = append(moves, leaderCommand(s.Epoch, s.Version+1, replicas, isr))
 		if m.elections {

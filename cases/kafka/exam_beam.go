@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	rules "isrgrade/reference/kafka"
+	"isrgrade/reference/kafka" // the track's rules
 )
 
 // This file finds one walk, a short sequence of moves (commands), that exposes many faulty states. A
@@ -31,12 +31,12 @@ type candidate struct {
 	masked  int           // the number of faults that were overwritten before they caused one
 }
 
-// potential estimates how good a candidate's extensions will be. It selects the beam.
+// potential estimates how good a candidate's extensions will be. The beam keeps those with the most.
 func (c *candidate) potential() int {
 	return pointsPerExposed*c.exposed + pointsPerLatent*countFaults(c.latent)
 }
 
-// score rates a candidate as a finished walk. It selects the result.
+// score rates a candidate as a finished walk. The search returns the one with the highest.
 func (c *candidate) score() int { return pointsPerExposed*c.exposed - penaltyPerMove*len(c.walk) }
 
 // candidateKey identifies the candidates that the search treats as duplicates.
@@ -111,7 +111,7 @@ func (p *planner) extend(parent *candidate, move int) *candidate {
 	command, want := child.correct.step(p.config, p.model.moves(&parent.correct.state)[move])
 	correctKey := behaviorKey(&child.correct.state, command.Time)
 	indexOf := map[string]int{} // from a faulty state's key to its index in child.latent
-	var got rules.Reply
+	var got kafka.Reply
 	for _, faulty := range parent.latent {
 		faulty.state = faulty.state.Clone()
 		p.rules.Step(p.config, &faulty.state, command, &got)

@@ -7,7 +7,7 @@ import (
 
 	"isrgrade/internal/tier"
 	"isrgrade/reference"
-	rules "isrgrade/reference/kafka"
+	"isrgrade/reference/kafka"
 )
 
 // The exam's states are counted by examModel.stateKey. This test counts them independently, with a plain
@@ -29,11 +29,11 @@ func TestASecondCountFindsTheSameStatesAndTransitions(t *testing.T) {
 }
 
 func (m *examModel) countAgain() (states, transitions int) {
-	machine, right, c := rules.Machine(), rules.CorrectRules(), m.config()
+	machine, right, c := kafka.Machine(), kafka.CorrectRules(), m.config()
 	var reply reference.Reply
-	do := func(current timedState, command rules.Command) timedState {
+	do := func(current timedState, command kafka.Command) timedState {
 		next := timedState{machine.Clone(&current.state), current.now + command.Time}
-		uniform := rules.ToGeneric(command)
+		uniform := kafka.ToGeneric(command)
 		uniform.Time = next.now
 		machine.Step(c, &next.state, &right, &uniform, &reply)
 		return next
@@ -59,7 +59,7 @@ func (m *examModel) countAgain() (states, transitions int) {
 
 // describe returns the fields by which states differ as text, or "" for a state outside the model.
 func (m *examModel) describe(current *timedState) string {
-	machine, c := rules.Machine(), m.config()
+	machine, c := kafka.Machine(), m.config()
 	state := current.state
 	state.Epochs = state.Epochs[max(0, len(state.Epochs)-3):] // a row holds no more, and no command asks for older ones
 	row, fits := machine.Row(c, &state, nil)

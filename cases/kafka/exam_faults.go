@@ -1,6 +1,6 @@
 package kafka
 
-import rules "isrgrade/reference/kafka"
+import "isrgrade/reference/kafka" // the track's rules
 
 // This file is the exam's fault model. A student's program can print the right reply to a command and
 // still store a wrong value. A fault imitates that by corrupting one field of the correct leader's
@@ -14,11 +14,11 @@ type fault struct {
 }
 
 // A corruption changes one field of s, using the follower and the delta of f.
-type corruption func(s *rules.State, f fault)
+type corruption func(s *kafka.State, f fault)
 
 // inject returns a copy of s that has the fault. The copy may equal s, for example if the fault
 // removes an element from a list that is empty.
-func (f fault) inject(s *rules.State) rules.State {
+func (f fault) inject(s *kafka.State) kafka.State {
 	faulty := s.Clone()
 	f.corrupt(&faulty, f)
 	return faulty
@@ -41,83 +41,83 @@ var faultDeltas = []int64{-2, -1, 1, 2}
 
 var corruptions = []corruption{
 	// What the leader remembers of a follower.
-	corruptFollower(func(f *rules.Follower, delta int64) { f.LEO += delta }),
-	corruptFollower(func(f *rules.Follower, _ int64) { f.LEO = rules.Unknown }),
-	corruptFollower(func(f *rules.Follower, delta int64) { f.LastCaughtUpTime += delta }),
-	corruptFollower(func(f *rules.Follower, delta int64) { f.LastFetchTime += delta }),
-	corruptFollower(func(f *rules.Follower, delta int64) { f.LastFetchLeaderLEO += delta }),
-	corruptFollower(func(f *rules.Follower, delta int64) { f.BrokerEpoch += delta }),
+	corruptFollower(func(f *kafka.Follower, delta int64) { f.LEO += delta }),
+	corruptFollower(func(f *kafka.Follower, _ int64) { f.LEO = kafka.Unknown }),
+	corruptFollower(func(f *kafka.Follower, delta int64) { f.LastCaughtUpTime += delta }),
+	corruptFollower(func(f *kafka.Follower, delta int64) { f.LastFetchTime += delta }),
+	corruptFollower(func(f *kafka.Follower, delta int64) { f.LastFetchLeaderLEO += delta }),
+	corruptFollower(func(f *kafka.Follower, delta int64) { f.BrokerEpoch += delta }),
 
 	// The partition. The operator ^= adds the follower to a set, or removes it.
-	func(s *rules.State, f fault) { s.HW += f.delta },
-	func(s *rules.State, f fault) { s.Start += f.delta },
-	func(s *rules.State, f fault) { s.Epoch += f.delta },
-	func(s *rules.State, f fault) { s.Version += f.delta },
-	func(s *rules.State, f fault) { s.ISR ^= rules.SetOf(f.follower) },
-	func(s *rules.State, f fault) { s.Replicas ^= rules.SetOf(f.follower) },
+	func(s *kafka.State, f fault) { s.HW += f.delta },
+	func(s *kafka.State, f fault) { s.Start += f.delta }, // the offset at which the leader epoch began
+	func(s *kafka.State, f fault) { s.Epoch += f.delta },
+	func(s *kafka.State, f fault) { s.Version += f.delta },
+	func(s *kafka.State, f fault) { s.ISR ^= kafka.SetOf(f.follower) },
+	func(s *kafka.State, f fault) { s.Replicas ^= kafka.SetOf(f.follower) },
 
 	// The proposed change of the ISR, and its request to the controller.
-	func(s *rules.State, _ fault) { s.Pending = rules.Change{} },
-	setPending(rules.Expand),
-	setPending(rules.Shrink),
-	func(s *rules.State, _ fault) { s.Request.Open = false },
-	func(s *rules.State, _ fault) { s.Request.Current = !s.Request.Current },
-	func(s *rules.State, f fault) { s.Request.ISR ^= rules.SetOf(f.follower) },
-	func(s *rules.State, f fault) { s.Request.Version += f.delta },
+	func(s *kafka.State, _ fault) { s.Pending = kafka.Change{} },
+	setPending(kafka.Expand),
+	setPending(kafka.Shrink),
+	func(s *kafka.State, _ fault) { s.Request.Open = false },                 // forget that it is unanswered
+	func(s *kafka.State, _ fault) { s.Request.Current = !s.Request.Current }, // whether LEADER has cancelled it
+	func(s *kafka.State, f fault) { s.Request.ISR ^= kafka.SetOf(f.follower) },
+	func(s *kafka.State, f fault) { s.Request.Version += f.delta },
 
 	// The appends that wait for an acknowledgement.
-	func(s *rules.State, _ fault) { s.Waiting = dropLast(s.Waiting) },
+	func(s *kafka.State, _ fault) { s.Waiting = dropLast(s.Waiting) },
 	shiftWaitingOffsets,
 
 	// The list of leader epochs.
-	func(s *rules.State, _ fault) { s.Epochs = dropLast(s.Epochs) },
+	func(s *kafka.State, _ fault) { s.Epochs = dropLast(s.Epochs) },
 	shiftLastEpochStart,
 	dropPreviousEpoch,
 
 	// The follower's entry in the cluster metadata.
 	rotateHealth,
-	func(s *rules.State, f fault) { s.Metadata[f.follower].Epoch += f.delta },
+	func(s *kafka.State, f fault) { s.Metadata[f.follower].Epoch += f.delta },
 }
 
 // corruptFollower returns a corruption that applies change to the fault's follower. It does nothing
 // if that broker is not a replica, because the leader then stores nothing about it.
-func corruptFollower(change func(f *rules.Follower, delta int64)) corruption {
-	return func(s *rules.State, f fault) {
+func corruptFollower(change func(f *kafka.Follower, delta int64)) corruption {
+	return func(s *kafka.State, f fault) {
 		if s.Replicas.Has(f.follower) {
 			change(&s.Followers[f.follower], f.delta)
 		}
 	}
 }
 
-func setPending(kind rules.ChangeKind) corruption {
-	return func(s *rules.State, f fault) {
-		s.Pending = rules.Change{Kind: kind, Brokers: rules.SetOf(f.follower)}
+func setPending(kind kafka.ChangeKind) corruption {
+	return func(s *kafka.State, f fault) {
+		s.Pending = kafka.Change{Kind: kind, Brokers: kafka.SetOf(f.follower)}
 	}
 }
 
-func shiftWaitingOffsets(s *rules.State, f fault) {
+func shiftWaitingOffsets(s *kafka.State, f fault) {
 	for i := range s.Waiting {
-		s.Waiting[i].Last += f.delta
+		s.Waiting[i].Last += f.delta // the offset of the append's last record
 	}
 }
 
-func shiftLastEpochStart(s *rules.State, f fault) {
+func shiftLastEpochStart(s *kafka.State, f fault) {
 	if n := len(s.Epochs); n > 0 {
 		s.Epochs[n-1].Offset += f.delta
 	}
 }
 
-func dropPreviousEpoch(s *rules.State, _ fault) {
+func dropPreviousEpoch(s *kafka.State, _ fault) {
 	if n := len(s.Epochs); n > 1 {
 		s.Epochs = append(s.Epochs[:n-2], s.Epochs[n-1])
 	}
 }
 
-// rotateHealth replaces the follower's health with one of the other two values.
-func rotateHealth(s *rules.State, f fault) {
-	const healthValues = int64(rules.ShuttingDown) + 1
+// rotateHealth replaces the follower's health (alive, fenced or shutting down) with another one.
+func rotateHealth(s *kafka.State, f fault) {
+	const healthValues = int64(kafka.ShuttingDown) + 1
 	metadata := &s.Metadata[f.follower]
-	metadata.Health = rules.Health((int64(metadata.Health) + f.delta + healthValues) % healthValues)
+	metadata.Health = kafka.Health((int64(metadata.Health) + f.delta + healthValues) % healthValues)
 }
 
 func dropLast[T any](list []T) []T { return list[:max(0, len(list)-1)] }

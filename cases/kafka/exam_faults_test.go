@@ -10,7 +10,7 @@ import (
 	"isrgrade/cases/internal/stategraph"
 	"isrgrade/internal/tier"
 	"isrgrade/reference"
-	rules "isrgrade/reference/kafka"
+	"isrgrade/reference/kafka"
 )
 
 // The test injects a random fault after a random transition, and checks whether the rest of the trace
@@ -61,7 +61,7 @@ func randomFault(random *rand.Rand, followers int) fault {
 }
 
 // isDetectable reports whether one of 600 random walks distinguishes the two states.
-func (m *examModel) isDetectable(random *rand.Rand, correct timedState, faulty rules.State) bool {
+func (m *examModel) isDetectable(random *rand.Rand, correct timedState, faulty kafka.State) bool {
 	for range 600 {
 		if repliesDiffer(m.config(), correct.state, faulty, m.randomCommands(random, correct)) {
 			return true
@@ -71,12 +71,12 @@ func (m *examModel) isDetectable(random *rand.Rand, correct timedState, faulty r
 }
 
 // repliesDiffer runs the commands on both states and reports whether any reply differs.
-func repliesDiffer(c *rules.Config, correct, faulty rules.State, commands iter.Seq[rules.Command]) bool {
-	machine, r := rules.Machine(), rules.CorrectRules()
+func repliesDiffer(c *kafka.Config, correct, faulty kafka.State, commands iter.Seq[kafka.Command]) bool {
+	machine, r := kafka.Machine(), kafka.CorrectRules()
 	correct, faulty = correct.Clone(), faulty.Clone()
 	var want, got reference.Reply
 	for command := range commands {
-		uniform := rules.ToGeneric(command)
+		uniform := kafka.ToGeneric(command)
 		want.Reset()
 		got.Reset()
 		machine.Step(c, &correct, &r, &uniform, &want)
@@ -89,13 +89,13 @@ func repliesDiffer(c *rules.Config, correct, faulty rules.State, commands iter.S
 }
 
 // randomCommands yields a random walk through the model, with a STATUS after each command.
-func (m *examModel) randomCommands(random *rand.Rand, from timedState) iter.Seq[rules.Command] {
-	return func(yield func(rules.Command) bool) {
+func (m *examModel) randomCommands(random *rand.Rand, from timedState) iter.Seq[kafka.Command] {
+	return func(yield func(kafka.Command) bool) {
 		current := from.clone()
 		for range 14 {
 			moves := m.moves(&current.state)
 			command, _ := current.step(m.config(), moves[random.IntN(len(moves))])
-			if !yield(command) || !yield(rules.Command{Kind: rules.Status, Time: current.now}) {
+			if !yield(command) || !yield(kafka.Command{Kind: kafka.Status, Time: current.now}) {
 				return
 			}
 		}
@@ -134,7 +134,7 @@ func (t *tour) occurrences() map[transition][]occurrence {
 // exposes injects the fault after each occurrence in turn, and reports whether the rest of that trace
 // exposes it. It also returns the states after the first occurrence. isFault is false if the fault
 // changes nothing.
-func (t *tour) exposes(f fault, occurrences []occurrence) (found bool, correct timedState, faulty rules.State, isFault bool) {
+func (t *tour) exposes(f fault, occurrences []occurrence) (found bool, correct timedState, faulty kafka.State, isFault bool) {
 	for i, o := range occurrences {
 		trace, current := t.Traces[o.trace], t.model.startState()
 		for _, command := range trace[1 : o.command+1] {

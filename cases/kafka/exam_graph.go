@@ -7,7 +7,7 @@ import (
 
 	"isrgrade/cases/internal/stategraph"
 	"isrgrade/reference"
-	rules "isrgrade/reference/kafka"
+	"isrgrade/reference/kafka" // the track's rules
 )
 
 // This file builds the state graph of an [examModel] by breadth-first search. Times, epochs and the
@@ -21,7 +21,7 @@ type graph = stategraph.Graph[timedState, string]
 
 // timedState is the leader's state together with the current time.
 type timedState struct {
-	state rules.State
+	state kafka.State
 	now   int64 // in ms
 }
 
@@ -29,11 +29,11 @@ func (t *timedState) clone() timedState { return timedState{t.state.Clone(), t.n
 
 // step executes a move, whose Time is the delay since the previous command. It returns the command
 // with its absolute time, and the correct reply.
-func (t *timedState) step(c *rules.Config, move rules.Command) (command rules.Command, reply rules.Reply) {
+func (t *timedState) step(c *kafka.Config, move kafka.Command) (command kafka.Command, reply kafka.Reply) {
 	t.now += move.Time
 	command = move
 	command.Time = t.now
-	correct := rules.CorrectRules()
+	correct := kafka.CorrectRules()
 	correct.Step(c, &t.state, command, &reply)
 	return command, reply
 }
@@ -46,7 +46,7 @@ func (m *examModel) explore(ctx context.Context) (*graph, error) {
 
 // startState returns the state after the first command.
 func (m *examModel) startState() timedState {
-	correct := rules.CorrectRules()
+	correct := kafka.CorrectRules()
 	start := timedState{state: correct.Begin(m.config())}
 	start.step(m.config(), m.firstCommand())
 	return start
@@ -63,8 +63,9 @@ func (m *examModel) successors(from timedState) []timedState {
 }
 
 // stateKey returns the key of a state, and reports whether the state is within the model's bounds.
-// States with equal keys have corresponding moves in the same order. The key omits the partition's
-// version, because no rule compares that version with the version of an open request.
+// It is not if the HW or a follower is more than m.maxBehind records behind the LEO. States with equal
+// keys have corresponding moves in the same order. The key omits the partition's version, because no
+// rule compares it with the version in an unanswered request to the controller.
 func (m *examModel) stateKey(t timedState) (key string, inBounds bool) {
 	const separator = math.MinInt64
 	s := &t.state
@@ -76,10 +77,10 @@ func (m *examModel) stateKey(t timedState) (key string, inBounds bool) {
 		int64(s.Pending.Kind), int64(s.Pending.Brokers), reference.Bit(s.Request.Open), reference.Bit(s.Request.Current),
 	}
 	for _, waiting := range s.Waiting {
-		numbers = append(numbers, s.LEO-waiting.Last)
+		numbers = append(numbers, s.LEO-waiting.Last) // the last offset of an unanswered append
 	}
 	for follower := 1; follower <= m.followers; follower++ {
-		if leo := s.Followers[follower].LEO; s.Replicas.Has(follower) && leo != rules.Unknown && s.LEO-leo > m.maxBehind {
+		if leo := s.Followers[follower].LEO; s.Replicas.Has(follower) && leo != kafka.Unknown && s.LEO-leo > m.maxBehind {
 			return "", false
 		}
 		numbers = append(numbers, separator)
@@ -91,17 +92,18 @@ func (m *examModel) stateKey(t timedState) (key string, inBounds bool) {
 // recordsInEpoch returns the number of records appended in the current leader epoch. The number is
 // capped, because it stops mattering once the epoch began before every offset that the model can
 // fetch.
-func (m *examModel) recordsInEpoch(s *rules.State) int64 {
+func (m *examModel) recordsInEpoch(s *kafka.State) int64 {
+	epochStart := s.Start
 	if m.elections {
-		return min(s.LEO-s.Start, m.maxBehind+1)
+		return min(s.LEO-epochStart, m.maxBehind+1)
 	}
-	return min(s.LEO-s.Start, m.maxBehind)
+	return min(s.LEO-epochStart, m.maxBehind)
 }
 
 // epochGap returns the difference between the current leader epoch and the previous epoch in the
 // log, or 0 if there is none. The result is capped at 2, because the models' fetches never name an
 // epoch that is more than one behind the current epoch.
-func epochGap(s *rules.State) int64 {
+func epochGap(s *kafka.State) int64 {
 	if len(s.Epochs) < 2 {
 		return 0
 	}
@@ -110,14 +112,14 @@ func epochGap(s *rules.State) int64 {
 }
 
 // followerKey returns a follower's part of the key.
-func (m *examModel) followerKey(s *rules.State, follower int, now int64) []int64 {
+func (m *examModel) followerKey(s *kafka.State, follower int, now int64) []int64 {
 	f, metadata := s.Followers[follower], s.Metadata[follower]
 	if !s.Replicas.Has(follower) {
 		return []int64{int64(metadata.Health)}
 	}
 	age := func(time int64) int64 { return min(now-time, pastLagMax) }
 	numbers := []int64{int64(metadata.Health), age(f.LastCaughtUpTime)}
-	if f.LEO == rules.Unknown { // the follower has never fetched, so the other fields do not matter
+	if f.LEO == kafka.Unknown { // the follower has never fetched, so the other fields do not matter
 		return numbers
 	}
 	brokerEpoch := max(-1, f.BrokerEpoch-metadata.Epoch) // all outdated broker epochs are equivalent

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"isrgrade/reference"
-	rules "isrgrade/reference/kafka"
+	"isrgrade/reference/kafka" // the track's rules
 )
 
 // This file chooses the walks for one state of the exam. A walk is a short sequence of commands that
@@ -27,14 +27,14 @@ const (
 // planner holds what the searches for one state's walks have in common.
 type planner struct {
 	model  *examModel
-	config *rules.Config
-	rules  rules.Rules
+	config *kafka.Config
+	rules  kafka.Rules
 	start  timedState // the correct state, in which every walk begins
 }
 
 // faultyState is a corrupted copy of the correct state.
 type faultyState struct {
-	state   rules.State
+	state   kafka.State
 	faults  int  // how many of the injected faults lead to this state
 	witness walk // a walk, not necessarily short, that exposes this state
 }
@@ -42,7 +42,7 @@ type faultyState struct {
 // planWalks returns from one to maxWalksPerState walks that together expose as many faults in the
 // given state as the search can find.
 func (m *examModel) planWalks(start timedState) []walk {
-	p := planner{model: m, config: m.config(), rules: rules.CorrectRules(), start: start}
+	p := planner{model: m, config: m.config(), rules: kafka.CorrectRules(), start: start}
 	unexposed := p.keepDetectable(p.injectFaults())
 	minGain := countFaults(unexposed) * minGainPerMille / 1000
 
@@ -52,7 +52,7 @@ func (m *examModel) planWalks(start timedState) []walk {
 		unexposed = slices.DeleteFunc(unexposed, func(s faultyState) bool { return p.simulate(latest, s).exposed > 0 })
 		best := p.beamSearch(unexposed, laterBeamWidth)
 		if best.exposed == 0 {
-			best = p.bestWitness(unexposed)
+			best = p.bestWitness(unexposed) // fall back on the walks that random testing found
 		}
 		if best.exposed <= minGain {
 			break
@@ -92,29 +92,32 @@ func countFaults(states []faultyState) int {
 }
 
 // sameOutput reports whether two replies to one command print the same lines.
-func sameOutput(a, b *rules.Reply) bool {
-	sameRequest := func(x, y rules.Request) bool { return x.ISR == y.ISR && x.Version == y.Version }
-	sameAppend := func(x, y rules.Appended) bool {
+func sameOutput(a, b *kafka.Reply) bool {
+	sameRequest := func(x, y kafka.Request) bool { return x.ISR == y.ISR && x.Version == y.Version }
+	sameAppend := func(x, y kafka.Appended) bool {
 		return x.First == y.First && x.Last == y.Last && x.Refused == y.Refused
 	}
+	// Asked holds the requests to the controller; the other fields hold the replies to each command.
 	return slices.EqualFunc(a.Asked, b.Asked, sameRequest) && slices.EqualFunc(a.Appended, b.Appended, sameAppend) &&
 		slices.Equal(a.Fetched, b.Fetched) && slices.Equal(a.Status, b.Status)
 }
 
 // behaviorKey encodes the fields of a state that can affect future replies. No walk can tell apart
 // two states with the same key.
-func behaviorKey(s *rules.State, now int64) string {
-	numbers := append(make([]int64, 0, 64),
-		s.LEO, s.HW, s.Epoch, s.Start, s.Version, int64(s.Replicas), int64(s.ISR), int64(s.Pending.Kind), int64(s.Pending.Brokers),
+func behaviorKey(s *kafka.State, now int64) string {
+	const typicalSize = 64
+	epochStart := s.Start
+	numbers := append(make([]int64, 0, typicalSize),
+		s.LEO, s.HW, s.Epoch, epochStart, s.Version, int64(s.Replicas), int64(s.ISR), int64(s.Pending.Kind), int64(s.Pending.Brokers),
 		reference.Bit(s.Request.Open), int64(len(s.Epochs)), int64(len(s.Waiting)))
-	if s.Request.Open {
+	if s.Request.Open { // a request to the controller is unanswered
 		numbers = append(numbers, reference.Bit(s.Request.Current), int64(s.Request.ISR), s.Request.Version)
 	}
 	for _, epoch := range s.Epochs {
 		numbers = append(numbers, epoch.Epoch, epoch.Offset)
 	}
 	for _, waiting := range s.Waiting {
-		numbers = append(numbers, waiting.First, waiting.Last)
+		numbers = append(numbers, waiting.First, waiting.Last) // the offsets of an unanswered append
 	}
 	for follower := 1; follower < len(s.Followers); follower++ {
 		numbers = append(numbers, s.Metadata[follower].Epoch, int64(s.Metadata[follower].Health))
@@ -128,7 +131,7 @@ func behaviorKey(s *rules.State, now int64) string {
 // appendFollowerBehavior appends the fields of a follower that can affect future replies. All times
 // more than LAG_MAX ago are equivalent. The follower's last fetch matters only if it is later than
 // its lastCaughtUpTime.
-func appendFollowerBehavior(numbers []int64, f *rules.Follower, now int64) []int64 {
+func appendFollowerBehavior(numbers []int64, f *kafka.Follower, now int64) []int64 {
 	caughtUpTime, fetchTime := max(f.LastCaughtUpTime, now-pastLagMax), max(f.LastFetchTime, now-pastLagMax)
 	fetchMatters := fetchTime > caughtUpTime
 	numbers = append(numbers, f.LEO, f.BrokerEpoch, caughtUpTime, reference.Bit(fetchMatters))

@@ -10,7 +10,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/cases/tracktest"
 	"isrgrade/internal/tier"
-	rules "isrgrade/reference/kafka"
+	"isrgrade/reference/kafka"
 	"isrgrade/reference/kafka/mistakes"
 )
 
@@ -71,7 +71,7 @@ func TestTheExamTakesEveryTransition(t *testing.T) {
 const maxRecords = 10_000
 
 // replay adds each transition of the model that a trace takes to taken, and returns the last LEO.
-func (m *examModel) replay(trace []rules.Command, taken map[string]bool) int64 {
+func (m *examModel) replay(trace []kafka.Command, taken map[string]bool) int64 {
 	current := m.startState()
 	for _, command := range trace[1:] {
 		command.Time -= current.now
@@ -97,7 +97,7 @@ func TestEvalTheExamIsValidAndExposesEveryMistake(t *testing.T) {
 	tours := slices.SortedFunc(slices.Values(examTours(t)), smallestFirst) // the small models expose most mistakes
 	tracktest.Exam(t, model, func(yield func(*cases.Trace) bool) {
 		for _, tour := range tours {
-			for _, commands := range tour.Commands(rules.ToGeneric) {
+			for _, commands := range tour.Commands(kafka.ToGeneric) {
 				if !yield(cases.NewTrace(model, *tour.config.ToGeneric(), commands)) {
 					return
 				}

@@ -5,7 +5,7 @@ import (
 
 	"isrgrade/cases/gen"
 	"isrgrade/cases/internal/stategraph"
-	rules "isrgrade/reference/kafka"
+	"isrgrade/reference/kafka" // the track's rules
 )
 
 // This file generates the exam's traces as a transition tour with state verification. The tour makes
@@ -24,10 +24,10 @@ const startNode = 0
 
 // tour holds the traces of one model while they are generated.
 type tour struct {
-	gen.OwnTour[rules.Command] // the result
+	gen.OwnTour[kafka.Command] // the result: the traces and their statistics
 
 	model    *examModel
-	config   *rules.Config
+	config   *kafka.Config
 	graph    *graph
 	walks    [][]walk // the walks of each state of the graph
 	coverage *stategraph.Coverage
@@ -46,8 +46,8 @@ func (m *examModel) tour(ctx context.Context) (*tour, error) {
 	if err != nil {
 		return nil, err
 	}
-	t := &tour{model: m, config: m.config(), graph: g, walks: walks, rand: gen.NewRand(0, 0)}
-	t.coverage = g.NewCoverage(func(to int32) int { return len(walks[to]) })
+	t := &tour{model: m, config: m.config(), graph: g, walks: walks, rand: gen.NewRand(0, 0)} // a fixed seed
+	t.coverage = g.NewCoverage(func(to int32) int { return len(walks[to]) })                  // how often to test each move
 	for !t.coverage.Done() {
 		if err := ctx.Err(); err != nil {
 			return nil, err
@@ -70,7 +70,7 @@ func (m *examModel) tour(ctx context.Context) (*tour, error) {
 }
 
 func (t *tour) beginTrace() {
-	t.Traces = append(t.Traces, []rules.Command{t.model.firstCommand()})
+	t.Traces = append(t.Traces, []kafka.Command{t.model.firstCommand()})
 	t.node, t.current = startNode, t.model.startState()
 }
 
@@ -83,7 +83,7 @@ func (t *tour) reset() {
 }
 
 // emit executes a command on t.current and appends it to the trace.
-func (t *tour) emit(move rules.Command) {
+func (t *tour) emit(move kafka.Command) {
 	command, _ := t.current.step(t.config, move)
 	last := len(t.Traces) - 1
 	t.Traces[last] = append(t.Traces[last], command)

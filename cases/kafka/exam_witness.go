@@ -4,13 +4,13 @@ import (
 	"math/rand/v2"
 	"slices"
 
-	rules "isrgrade/reference/kafka"
+	"isrgrade/reference/kafka" // the track's rules
 )
 
-// This file finds witnesses by random testing. The witness of a faulty state is a walk, a sequence of
-// moves (commands), to which that state and the correct one print different replies. A faulty state
-// for which no witness is found is taken to be undetectable, and exam_plan.go ignores it. Witnesses
-// are also the fallback when the beam search finds no walk.
+// This file finds witnesses by random testing. A faulty state is a corrupted copy of the leader's correct
+// state. Its witness is a walk, a sequence of moves (commands), to which the two states print different
+// replies. A faulty state for which no witness is found is taken to be undetectable, and the exam ignores
+// it. Witnesses are also the fallback when the search in exam_beam.go finds no walk.
 
 const (
 	randomWalks      = 60
@@ -19,13 +19,13 @@ const (
 
 // An exchange is a command and the correct reply to it.
 type exchange struct {
-	command rules.Command
-	reply   rules.Reply
+	command kafka.Command
+	reply   kafka.Reply
 }
 
 // keepDetectable sets the witness of each faulty state, and removes the states that have none.
 func (p *planner) keepDetectable(faulty []faultyState) []faultyState {
-	random := rand.New(rand.NewPCG(1, 1))
+	random := rand.New(rand.NewPCG(1, 1)) // a fixed seed
 	for range randomWalks {
 		w, exchanges := p.randomWalk(random)
 		for i := range faulty {
@@ -57,8 +57,8 @@ func (p *planner) randomWalk(random *rand.Rand) (w walk, exchanges []exchange) {
 
 // firstWrongReply runs the exchanges' commands on a faulty state, which it modifies. It returns the
 // index of the first exchange that gets a different reply.
-func (p *planner) firstWrongReply(faulty rules.State, exchanges []exchange) (index int, found bool) {
-	var got rules.Reply
+func (p *planner) firstWrongReply(faulty kafka.State, exchanges []exchange) (index int, found bool) {
+	var got kafka.Reply
 	for i := range exchanges {
 		p.rules.Step(p.config, &faulty, exchanges[i].command, &got)
 		if !sameOutput(&exchanges[i].reply, &got) {
@@ -68,8 +68,8 @@ func (p *planner) firstWrongReply(faulty rules.State, exchanges []exchange) (ind
 	return 0, false
 }
 
-// bestWitness shrinks the witness of each faulty state, and returns the one with the best score on
-// all the states.
+// bestWitness shrinks the witness of each faulty state, and returns the one with the best score,
+// which rewards exposing many of the states in few moves.
 func (p *planner) bestWitness(faulty []faultyState) *candidate {
 	best := &candidate{}
 	for _, s := range faulty {

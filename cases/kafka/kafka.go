@@ -22,13 +22,16 @@ var probes embed.FS
 func Track() cases.Track {
 	return cases.Track{
 		ID: "kafka", Title: "the leader of one partition as Apache Kafka 4.4.0 has it",
-		Praise:  "It answers as Kafka's own classes do.",
+		Praise: "It answers as Kafka's own classes do.",
+		// The starter program lacks these stages or rules.
 		Starter: []string{"2-fetch", "3-acks", "4-shrink", "5-expand", "6-min-isr", "8-epochs"},
 		Model:   mistakes.Model(), Stages: stages(), Files: files, Probes: probes, Scenes: playgroundExamples(), Buttons: buttons(),
 	}
 }
 
-// stages returns the stages in their order; the weights sum to 100.
+// stages returns the stages in their order; the weights sum to 100. Example names a case, and Verbs the
+// new commands. LeftOut lists the mistakes that a program makes until it implements the stage.
+// Shortcuts means that it may make any subset of them, rather than all or none.
 func stages() []cases.Stage {
 	return []cases.Stage{
 		{

@@ -3,7 +3,7 @@ package kafka
 import (
 	"isrgrade/cases/gen"
 	"isrgrade/reference"
-	rules "isrgrade/reference/kafka"
+	"isrgrade/reference/kafka" // the track's rules
 )
 
 // Exercise returns the track with its trace generator and bounded models.
@@ -15,42 +15,50 @@ func Exercise() gen.Exercise {
 }
 
 // searchBounds describes the limits of the search for shortest traces to the user, in a phrase that
-// can end a sentence.
+// can end a sentence. Its "worlds" are the models of searchModels.
 const searchBounds = "LAG_MAX 1, one or two followers, a LEO of at most 3, in five kinds of worlds: one LEADER and the answer OK, " +
 	"with any MIN_ISR; all answers and broker epochs; several LEADERs and leader epochs; two followers; a log with records at the start"
 
 // searchModel is a bounded model: a version of the exercise that is small enough for the search for
 // shortest traces to visit all its states.
 type searchModel struct {
-	followers  int
-	minISR     int64
-	log, hw    int64          // the initial length of the log and the initial high watermark
-	maxLEO     int64          // the maximum length of the log
-	maxChanges int64          // how many times the partition's version may increase
-	answers    []rules.Answer // the controller's possible answers
-	delays     []int64        // the possible times between two commands, in ms, ascending
-	restarts   bool           // include BROKER commands, and fetches with wrong broker epochs
-	elections  bool           // include further LEADER commands, and vary the "epoch" and "last" of FETCH
+	followers             int
+	minISR                int64
+	initialLEO, initialHW int64          // the initial length of the log and the initial high watermark
+	maxLEO                int64          // the maximum length of the log
+	maxChanges            int64          // how many times the partition's version may increase
+	answers               []kafka.Answer // the controller's possible answers
+	delays                []int64        // the possible times between two commands, in ms, ascending
+	restarts              bool           // include BROKER commands, and fetches with wrong broker epochs
+	elections             bool           // include further LEADER commands, and vary a FETCH's leader epoch and last record's epoch
 }
 
 func searchModels() []gen.SearchModel {
-	okOnly := []rules.Answer{rules.OK}
-	okOrRetry := []rules.Answer{rules.OK, rules.UnknownServerError}
-	eachOutcome := []rules.Answer{rules.OK, rules.IneligibleReplica, rules.InvalidUpdateVersion, rules.UnknownServerError}
-	fine, coarse := []int64{0, modelLagMax, pastLagMax}, []int64{0, pastLagMax}
+	okOnly := []kafka.Answer{kafka.OK}
+	okOrRetry := []kafka.Answer{kafka.OK, kafka.UnknownServerError}
+	eachOutcome := []kafka.Answer{kafka.OK, kafka.IneligibleReplica, kafka.InvalidUpdateVersion, kafka.UnknownServerError}
+	fine, coarse := []int64{0, modelLagMax, pastLagMax}, []int64{0, pastLagMax} // delays
 	var models []gen.SearchModel
 	for _, m := range []searchModel{
+		// One LEADER and the answer OK, with each MIN_ISR.
 		{followers: 1, minISR: 1, maxLEO: 3, maxChanges: 1, answers: okOnly, delays: fine},
 		{followers: 1, minISR: 2, maxLEO: 2, maxChanges: 2, answers: okOnly, delays: coarse},
 		{followers: 1, minISR: 3, maxLEO: 1, maxChanges: 1, answers: okOnly, delays: coarse},
+		// All answers and broker epochs.
 		{followers: 1, minISR: 1, maxLEO: 2, maxChanges: 1, answers: eachOutcome, delays: coarse, restarts: true},
+		// Two followers.
 		{followers: 2, minISR: 1, maxLEO: 1, maxChanges: 1, answers: okOnly, delays: coarse},
+		// Several LEADERs and leader epochs.
 		{followers: 1, minISR: 1, maxLEO: 0, maxChanges: 2, answers: okOrRetry, delays: coarse, elections: true},
-		{followers: 1, minISR: 1, log: 2, hw: 1, maxLEO: 2, maxChanges: 1, answers: okOnly, delays: coarse, elections: true},
-		{followers: 1, minISR: 2, log: 2, hw: 1, maxLEO: 2, maxChanges: 1, answers: okOnly, delays: coarse},
+		// A log with records at the start.
+		{followers: 1, minISR: 1, initialLEO: 2, initialHW: 1, maxLEO: 2, maxChanges: 1, answers: okOnly, delays: coarse, elections: true},
+		{followers: 1, minISR: 2, initialLEO: 2, initialHW: 1, maxLEO: 2, maxChanges: 1, answers: okOnly, delays: coarse},
 	} {
-		config := rules.Config{LagMax: modelLagMax, MinISR: m.minISR, Brokers: modelBrokers(m.followers), Log: m.log, HW: m.hw}
-		models = append(models, gen.SearchModel{Config: *config.ToGeneric(), Oldest: pastLagMax, Commands: m.appendNext})
+		config := kafka.Config{LagMax: modelLagMax, MinISR: m.minISR, Brokers: modelBrokers(m.followers), Log: m.initialLEO, HW: m.initialHW}
+		models = append(models, gen.SearchModel{
+			Config: *config.ToGeneric(), Commands: m.appendNext,
+			Oldest: pastLagMax, // stored times of this age or more are equivalent
+		})
 	}
 	return models
 }
@@ -58,10 +66,10 @@ func searchModels() []gen.SearchModel {
 // appendNext implements [gen.SearchModel.Commands]. It appends the commands that may come next, those
 // with shorter delays first.
 func (m *searchModel) appendNext(validator reference.Validator, list []reference.Command) []reference.Command {
-	s := rules.StateOf(validator)
-	var commands []rules.Command
+	s := kafka.StateOf(validator)
+	var commands []kafka.Command
 	delays := m.delays
-	if s.Version == rules.Unknown { // a trace must begin with LEADER, later than LAG_MAX
+	if s.Version == kafka.Unknown { // a trace must begin with LEADER, later than LAG_MAX
 		commands, delays = m.leaderCommands(firstEpoch, firstVersion), []int64{pastLagMax}
 	} else {
 		commands = m.commands(s)
@@ -69,15 +77,15 @@ func (m *searchModel) appendNext(validator reference.Validator, list []reference
 	for _, delay := range delays {
 		for _, command := range commands {
 			command.Time = delay
-			list = append(list, rules.ToGeneric(command))
+			list = append(list, kafka.ToGeneric(command))
 		}
 	}
 	return list
 }
 
 // commands returns the commands that the model allows after the first one, without their times.
-func (m *searchModel) commands(s *rules.State) []rules.Command {
-	commands := []rules.Command{{Kind: rules.Status}, {Kind: rules.Check}}
+func (m *searchModel) commands(s *kafka.State) []kafka.Command {
+	commands := []kafka.Command{{Kind: kafka.Status}, {Kind: kafka.Check}}
 	for records := int64(1); s.LEO+records <= m.maxLEO; records++ {
 		commands = append(commands, appendCommands(records)...)
 	}
@@ -88,8 +96,8 @@ func (m *searchModel) commands(s *rules.State) []rules.Command {
 		}
 	}
 	for _, answer := range m.answers {
-		if s.Version < firstVersion+m.maxChanges || answer != rules.OK {
-			commands = append(commands, rules.Command{Kind: rules.Respond, Answer: answer})
+		if s.Version < firstVersion+m.maxChanges || answer != kafka.OK {
+			commands = append(commands, kafka.Command{Kind: kafka.Respond, Answer: answer})
 		}
 	}
 	if m.elections {
@@ -100,8 +108,8 @@ func (m *searchModel) commands(s *rules.State) []rules.Command {
 
 // fetches returns a follower's FETCH commands for every offset, and for one beyond the log. Depending
 // on the model, each is followed by variants that change one of its epoch arguments.
-func (m *searchModel) fetches(s *rules.State, follower int) []rules.Command {
-	var commands []rules.Command
+func (m *searchModel) fetches(s *kafka.State, follower int) []kafka.Command {
+	var commands []kafka.Command
 	for offset := int64(0); offset <= s.LEO+1; offset++ {
 		fetch := fetchCommand(s, follower, offset)
 		commands = append(commands, fetch)
@@ -110,16 +118,17 @@ func (m *searchModel) fetches(s *rules.State, follower int) []rules.Command {
 		}
 		if m.elections {
 			commands = append(commands, withWrongLeaderEpochs(fetch)...)
-			commands = append(commands, withLastEpochs(fetch, 0)...)
+			const minLastEpoch = 0 // the lowest epoch that the follower's last record can have
+			commands = append(commands, withLastEpochs(fetch, minLastEpoch)...)
 		}
 	}
 	return commands
 }
 
 // metadataUpdates returns the BROKER commands for a follower, which may restart once.
-func (m *searchModel) metadataUpdates(s *rules.State, follower int) []rules.Command {
+func (m *searchModel) metadataUpdates(s *kafka.State, follower int) []kafka.Command {
 	maxEpoch := modelBrokers(m.followers)[follower].Epoch + 1
-	var commands []rules.Command
+	var commands []kafka.Command
 	for epoch := s.Metadata[follower].Epoch; epoch <= maxEpoch; epoch++ {
 		commands = append(commands, brokerCommands(follower, epoch)...)
 	}
@@ -128,8 +137,8 @@ func (m *searchModel) metadataUpdates(s *rules.State, follower int) []rules.Comm
 
 // reelections returns the LEADER commands with the previous, the current and the next version. The
 // leader epoch may increase once.
-func (m *searchModel) reelections(s *rules.State) []rules.Command {
-	var commands []rules.Command
+func (m *searchModel) reelections(s *kafka.State) []kafka.Command {
+	var commands []kafka.Command
 	for version := s.Version - 1; version <= min(s.Version+1, firstVersion+m.maxChanges); version++ {
 		for epoch := s.Epoch; epoch <= firstEpoch+1; epoch++ {
 			commands = append(commands, m.leaderCommands(epoch, version)...)
@@ -140,8 +149,8 @@ func (m *searchModel) reelections(s *rules.State) []rules.Command {
 
 // leaderCommands returns a LEADER command without followers, and one with all followers for each
 // possible ISR.
-func (m *searchModel) leaderCommands(epoch, version int64) []rules.Command {
-	commands := []rules.Command{leaderCommand(epoch, version, leaderOnly, leaderOnly)}
+func (m *searchModel) leaderCommands(epoch, version int64) []kafka.Command {
+	commands := []kafka.Command{leaderCommand(epoch, version, leaderOnly, leaderOnly)}
 	for _, isr := range possibleISRs(m.followers) {
 		commands = append(commands, leaderCommand(epoch, version, allBrokers(m.followers), isr))
 	}

@@ -16,8 +16,8 @@ func playgroundExamples() []string {
 }
 
 // buttons returns the playground's buttons. The words in braces are filled in from the current state.
-// When a follower fetches automatically (ByItself), it continues where its previous fetch ended, which
-// is where the leader's log ended at that time.
+// Looks marks the command that prints the state, and ByItself the one that a follower sends
+// automatically as time passes. That fetch starts where the leader's log ended at the previous one.
 func buttons() []cases.Button {
 	return []cases.Button{
 		{Label: "append, acks all", Line: "APPEND 1 acks all"},

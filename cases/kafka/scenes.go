@@ -2,12 +2,13 @@ package kafka
 
 import (
 	"isrgrade/cases/gen"
-	rules "isrgrade/reference/kafka"
+	"isrgrade/reference/kafka" // the track's rules
 )
 
 // A scene is a randomized pattern of commands that exercises one rule. script.go builds a random
-// trace by playing several scenes in a row. In this file, LEO is the log end offset, HW the high
-// watermark, and an outsider is a follower that is not in the ISR.
+// trace by playing several scenes in a row. The script's methods Below, Between and OneIn make random
+// choices. An outsider is a follower that is not in the ISR. CHECK makes the leader look for lagging
+// members, and an answer is the controller's response to a proposed change of the ISR.
 type scene struct {
 	description string // appears in the opening comment of a generated trace
 	minStage    int    // the index of the first stage whose traces may use the scene
@@ -59,7 +60,7 @@ func fetchAtBoundaries(s *script) {
 // boundaryOffset returns an offset at or next to the boundary of some rule.
 func (s *script) boundaryOffset(follower int) int64 {
 	f := s.state.Followers[follower]
-	boundary := gen.Pick(s.rand, []int64{0, f.LEO, f.LastFetchLeaderLEO, f.LastFetchLeaderLEO, s.state.HW, s.state.HW, s.state.Start, s.state.LEO, s.state.LEO})
+	boundary := gen.Pick(s.rand, []int64{0, f.LEO, f.LastFetchLeaderLEO, f.LastFetchLeaderLEO, s.state.HW, s.state.HW, s.epochStart(), s.state.LEO, s.state.LEO})
 	return max(0, boundary+gen.Pick(s.rand, []int64{0, 0, 0, 0, -1, 1}))
 }
 
@@ -156,7 +157,8 @@ func lostTail(s *script) {
 	if members := s.members(); len(members) > 0 {
 		follower := members[0]
 		s.fetch(follower, s.state.LEO)
-		s.wait(int64(s.Below(int(min(s.config.LagMax, 300)) + 1)))
+		maxWait := min(s.config.LagMax, 300) // ms
+		s.wait(int64(s.Below(int(maxWait) + 1)))
 		s.fetch(follower, s.state.LEO-int64(s.Between(1, 2)))
 		if s.OneIn(2) {
 			before := s.state.LEO
@@ -209,14 +211,14 @@ func (s *script) provokeShrink() {
 func joinISR(s *script) {
 	if len(s.outsiders()) == 0 {
 		s.provokeShrink()
-		s.answer(rules.OK)
+		s.answer(kafka.OK)
 	}
 	for _, follower := range s.outsiders() {
 		if s.OneIn(2) {
 			s.append()
 		}
 		s.fetch(follower, s.state.HW+int64(s.Between(-1, 1)))
-		s.fetch(follower, gen.Pick(s.rand, []int64{s.state.HW, max(s.state.HW, s.state.Start), s.state.Start, s.state.LEO}))
+		s.fetch(follower, gen.Pick(s.rand, []int64{s.state.HW, max(s.state.HW, s.epochStart()), s.epochStart(), s.state.LEO}))
 		if s.OneIn(3) {
 			s.wait(s.config.LagMax + 1)
 		}

@@ -2,11 +2,12 @@ package kafka
 
 import (
 	"isrgrade/cases/gen"
-	rules "isrgrade/reference/kafka"
+	"isrgrade/reference/kafka" // the track's rules
 )
 
 // This file holds the scenes (patterns of commands for random traces) that involve controller
-// errors, broker epochs or leader epochs. An outsider is a follower that is not in the ISR.
+// errors, broker epochs or leader epochs. An outsider is a follower that is not in the ISR. The script's
+// methods Below, Between and OneIn make random choices; repeating a value in a list makes it more likely.
 
 // belowMinISR shrinks the ISR below min ISR, appends with both acks settings, and lets a
 // follower join.
@@ -19,14 +20,14 @@ func belowMinISR(s *script) {
 	}
 	s.provokeShrink()
 	s.maybeStatus()
-	s.answer(rules.OK)
+	s.answer(kafka.OK)
 	s.appendWith(acksAll)
 	s.appendWith(acksOne)
 	s.status()
 	if outsiders := s.outsiders(); len(outsiders) > 0 {
 		s.fetch(outsiders[0], s.state.LEO)
 		s.status()
-		s.appendWith(s.OneIn(2))
+		s.appendWith(s.OneIn(2)) // acksAll or acksOne
 	}
 	s.maybeAnswer()
 }
@@ -36,7 +37,7 @@ func belowMinISR(s *script) {
 func controllerErrors(s *script) {
 	if len(s.outsiders()) > 0 && s.OneIn(2) {
 		follower := s.outsiders()[0]
-		s.fetch(follower, max(s.state.HW, s.state.Start))
+		s.fetch(follower, max(s.state.HW, s.epochStart()))
 		if s.OneIn(2) {
 			s.wait(s.config.LagMax + 1)
 		}
@@ -66,15 +67,15 @@ func restartBroker(s *script) {
 		return
 	}
 	oldEpoch := s.state.Metadata[follower].Epoch
-	health := gen.Pick(s.rand, []rules.Health{rules.Alive, rules.Alive, rules.Fenced, rules.ShuttingDown})
+	health := gen.Pick(s.rand, []kafka.Health{kafka.Alive, kafka.Alive, kafka.Fenced, kafka.ShuttingDown})
 	if !s.OneIn(3) {
-		s.register(follower, oldEpoch+int64(s.Below(2)), health)
+		s.sendBroker(follower, oldEpoch+int64(s.Below(2)), health)
 		s.maybeStatus()
 	}
 	for range s.Between(1, 3) {
 		brokerEpoch := s.state.Metadata[follower].Epoch + gen.Pick(s.rand, []int64{0, 0, -1, 1})
 		offset := gen.Pick(s.rand, []int64{s.state.HW, s.state.LEO, s.state.LEO, s.boundaryOffset(follower)})
-		s.fetchAs(follower, brokerEpoch, offset, s.state.Epoch, rules.Unknown)
+		s.fetchAs(follower, brokerEpoch, offset, s.state.Epoch, noLastEpoch)
 		s.maybeStatus()
 	}
 	s.maybeAnswer()
@@ -90,11 +91,11 @@ func ineligibleOutsider(s *script) {
 		return
 	}
 	oldEpoch := s.state.Metadata[follower].Epoch
-	s.register(follower, oldEpoch+int64(s.Below(2)), gen.Pick(s.rand, []rules.Health{rules.Alive, rules.Fenced, rules.ShuttingDown}))
+	s.sendBroker(follower, oldEpoch+int64(s.Below(2)), gen.Pick(s.rand, []kafka.Health{kafka.Alive, kafka.Fenced, kafka.ShuttingDown}))
 	s.appendWith(acksAll)
 	s.maybeStatus()
 	s.fetch(follower, s.state.HW)
-	s.register(follower, s.state.Metadata[follower].Epoch, rules.Alive)
+	s.sendBroker(follower, s.state.Metadata[follower].Epoch, kafka.Alive)
 	s.appendWith(acksAll)
 	s.status()
 }
@@ -102,13 +103,13 @@ func ineligibleOutsider(s *script) {
 // leaderWhilePending sends a LEADER command while the leader is waiting for the controller to
 // answer a request.
 func leaderWhilePending(s *script) {
-	if s.state.Pending.Kind == rules.NoChange {
+	if s.state.Pending.Kind == kafka.NoChange {
 		s.provokeISRChange()
 	}
 	version := s.state.Version + gen.Pick(s.rand, []int64{1, 1, 1, 0, 2, -1})
 	epoch := s.state.Epoch + gen.Pick(s.rand, []int64{0, 0, 1})
-	isr := gen.Pick(s.rand, []rules.Set{s.state.ISR, s.randomSubset(s.state.Replicas)})
-	s.lead(epoch, version, s.state.Replicas, isr)
+	isr := gen.Pick(s.rand, []kafka.Set{s.state.ISR, s.randomSubset(s.state.Replicas)})
+	s.sendLeader(epoch, version, s.state.Replicas, isr)
 	s.status()
 	if s.OneIn(2) {
 		s.provokeISRChange()
@@ -128,7 +129,7 @@ func (s *script) provokeISRChange() {
 	s.provokeShrink()
 }
 
-// elected re-elects the leader, usually in a new epoch, and sends CHECK when a follower's lag
+// reelect re-elects the leader, usually in a new epoch, and sends CHECK when a follower's lag
 // reaches LAG_MAX.
 func reelect(s *script) {
 	for _, follower := range s.followers() {
@@ -139,15 +140,15 @@ func reelect(s *script) {
 	if s.OneIn(2) {
 		s.wait(s.config.LagMax + int64(s.Below(int(s.config.LagMax)+2)))
 	}
-	isr := gen.Pick(s.rand, []rules.Set{s.state.ISR, s.state.Replicas, s.randomSubset(s.state.Replicas)})
-	s.lead(s.state.Epoch+gen.Pick(s.rand, []int64{0, 1, 1, 2}), s.state.Version+int64(s.Below(2)), s.state.Replicas, isr)
+	isr := gen.Pick(s.rand, []kafka.Set{s.state.ISR, s.state.Replicas, s.randomSubset(s.state.Replicas)})
+	s.sendLeader(s.state.Epoch+gen.Pick(s.rand, []int64{0, 1, 1, 2}), s.state.Version+int64(s.Below(2)), s.state.Replicas, isr)
 	s.maybeStatus()
 	if s.OneIn(3) {
 		s.appendWith(acksAll)
 	}
 	s.check()
 	for _, follower := range s.outsiders() {
-		s.fetch(follower, gen.Pick(s.rand, []int64{s.state.HW, s.state.Start, s.state.Start - 1, s.state.LEO}))
+		s.fetch(follower, gen.Pick(s.rand, []int64{s.state.HW, s.epochStart(), s.epochStart() - 1, s.state.LEO}))
 	}
 	s.checkAtLagLimit()
 }
@@ -156,7 +157,7 @@ func reelect(s *script) {
 func reassignReplicas(s *script) {
 	all := allBrokers(len(s.config.Brokers) - 1)
 	replicas := s.randomSubset(all)
-	s.lead(s.state.Epoch+int64(s.Below(2)), s.state.Version+1, replicas, s.randomSubset(replicas))
+	s.sendLeader(s.state.Epoch+int64(s.Below(2)), s.state.Version+1, replicas, s.randomSubset(replicas))
 	s.status()
 	s.appendWith(acksAll)
 	for range 2 {
@@ -175,7 +176,7 @@ func fetchWithWrongEpochs(s *script) {
 			return
 		}
 		epoch := s.state.Epoch + gen.Pick(s.rand, []int64{-1, 1, 0})
-		s.fetchAs(follower, s.state.Metadata[follower].Epoch, s.boundaryOffset(follower), epoch, rules.Unknown)
+		s.fetchAs(follower, s.state.Metadata[follower].Epoch, s.boundaryOffset(follower), epoch, noLastEpoch)
 	}
 	s.status()
 }
@@ -187,15 +188,16 @@ func divergeLogs(s *script) {
 		if s.OneIn(2) {
 			s.appendWith(acksOne)
 		}
-		s.lead(s.state.Epoch+int64(s.Between(1, 2)), s.state.Version+1, s.state.Replicas, s.state.ISR)
+		s.sendLeader(s.state.Epoch+int64(s.Between(1, 2)), s.state.Version+1, s.state.Replicas, s.state.ISR)
 	}
 	if s.OneIn(2) {
 		s.append()
 	}
 	for _, follower := range s.followers() {
 		for range s.Between(1, 3) {
-			offset := gen.Pick(s.rand, []int64{s.state.Start, s.state.LEO, s.state.HW, s.boundaryOffset(follower), s.state.LEO + 1})
-			s.fetchAs(follower, s.state.Metadata[follower].Epoch, offset, s.state.Epoch, s.state.Epoch-int64(s.Below(4)))
+			offset := gen.Pick(s.rand, []int64{s.epochStart(), s.state.LEO, s.state.HW, s.boundaryOffset(follower), s.state.LEO + 1})
+			lastEpoch := s.state.Epoch - int64(s.Below(4))
+			s.fetchAs(follower, s.state.Metadata[follower].Epoch, offset, s.state.Epoch, lastEpoch)
 		}
 		s.maybeStatus()
 	}

@@ -5,7 +5,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
-	rules "isrgrade/reference/kafka"
+	"isrgrade/reference/kafka" // the track's rules
 )
 
 const maxFollowers = 6
@@ -14,14 +14,14 @@ const maxFollowers = 6
 // It simulates the correct leader as it goes, so that a scene can choose numbers relative to the
 // current state.
 type script struct {
-	*gen.Draft
-	rand   gen.Rand
-	stage  int // index of the stage that the trace is for
-	config rules.Config
-	rules  rules.Rules
-	state  rules.State
-	reply  rules.Reply
-	now    int64 // ms
+	*gen.Draft          // the trace so far; its methods Below, Between and OneIn make random choices
+	rand       gen.Rand // the draft's source of random choices
+	stage      int      // index of the stage that the trace is for
+	config     kafka.Config
+	rules      kafka.Rules
+	state      kafka.State
+	reply      kafka.Reply
+	now        int64 // ms
 }
 
 // The indices of the stages. A trace uses only the features of its own stage and the earlier ones.
@@ -39,61 +39,62 @@ const (
 // generateTrace implements [gen.Exercise.Write]. It generates one random trace and returns its
 // description. The index selects the first scene, so that every scene occurs in some trace.
 func generateTrace(draft *gen.Draft, options gen.Options, index int) string {
-	s := &script{Draft: draft, rand: draft.Chance, rules: rules.CorrectRules(), stage: stageEpochs}
+	s := &script{Draft: draft, rand: draft.Chance, rules: kafka.CorrectRules(), stage: stageEpochs}
 	if i := slices.IndexFunc(stages(), func(stage cases.Stage) bool { return stage.ID == options.Stage }); i >= 0 {
 		s.stage = i
 	}
 	scenes := slices.DeleteFunc(allScenes(), func(sc scene) bool { return sc.minStage > s.stage })
 	first := scenes[index%len(scenes)]
 	s.config = s.newConfig(options.Followers)
-	s.Begin(*s.config.ToGeneric(), s.Between((options.Commands+1)/2, options.Commands))
+	length := s.Between((options.Commands+1)/2, options.Commands)
+	s.Begin(*s.config.ToGeneric(), length)
 	s.state = s.rules.Begin(&s.config)
-	s.now = s.config.LagMax + 1 + int64(s.Below(1000))
-	s.firstLeader()
+	s.now = s.config.LagMax + 1 + int64(s.Below(1000)) // a trace must begin later than LAG_MAX
+	s.sendFirstLeader()
 	first.play(s)
 	for tries := 0; !s.Full() && tries < options.Commands; tries++ {
 		gen.Pick(s.rand, scenes).play(s)
 	}
-	s.ReleaseLastSlot()
+	s.ReleaseLastSlot() // the draft has kept room for a final STATUS
 	s.status()
 	return first.description
 }
 
 // newConfig draws a header. If followers is 0, their number is random too. Here and in the scenes, a
 // value is repeated in a list to make it more likely.
-func (s *script) newConfig(followers int) rules.Config {
+func (s *script) newConfig(followers int) kafka.Config {
 	if followers == 0 {
 		followers = gen.Pick(s.rand, []int{0, 1, 1, 2, 2, 2, 3, 4})
 	}
 	if s.stage < stageFetch {
 		followers = 0
 	}
-	c := rules.Config{LagMax: gen.Pick(s.rand, []int64{500, 500, 500, 1000, 30000, 100, 10, 2, 1, 0}), MinISR: 1}
+	c := kafka.Config{LagMax: gen.Pick(s.rand, []int64{500, 500, 500, 1000, 30000, 100, 10, 2, 1, 0}), MinISR: 1}
 	for range followers + 1 {
-		c.Brokers = append(c.Brokers, rules.Broker{ID: s.newID(c.Brokers), Epoch: int64(s.Between(1, 99))})
+		c.Brokers = append(c.Brokers, kafka.Broker{ID: s.newID(c.Brokers), Epoch: int64(s.Between(1, 99))})
 	}
 	if s.stage >= stageMinISR && s.OneIn(3) {
 		c.MinISR = int64(s.Between(1, followers+2))
 	}
 	if s.stage >= stageEpochs && s.OneIn(2) {
-		c.Log = int64(s.Between(1, 6))
+		c.Log = int64(s.Between(1, 6)) // records in the log at the start
 		c.HW = int64(s.Between(0, int(c.Log)))
 	}
 	return c
 }
 
 // newID draws a broker id that is not taken.
-func (s *script) newID(taken []rules.Broker) int64 {
+func (s *script) newID(taken []kafka.Broker) int64 {
 	for {
 		id := int64(s.Between(0, gen.Pick(s.rand, []int{9, 9, 9, 120}))) // usually one digit
-		if !slices.ContainsFunc(taken, func(b rules.Broker) bool { return b.ID == id }) {
+		if !slices.ContainsFunc(taken, func(b kafka.Broker) bool { return b.ID == id }) {
 			return id
 		}
 	}
 }
 
-// firstLeader sends the LEADER command that begins the trace.
-func (s *script) firstLeader() {
+// sendFirstLeader sends the LEADER command that begins the trace.
+func (s *script) sendFirstLeader() {
 	all := allBrokers(len(s.config.Brokers) - 1)
 	isr := all
 	if s.stage >= stageExpand {
@@ -102,11 +103,12 @@ func (s *script) firstLeader() {
 	if s.stage >= stageEpochs && s.OneIn(6) {
 		all = s.randomSubset(all) | isr
 	}
-	s.lead(int64(s.Between(1, 4)), int64(s.Between(0, 9)), all, isr)
+	epoch, version := int64(s.Between(1, 4)), int64(s.Between(0, 9))
+	s.sendLeader(epoch, version, all, isr)
 }
 
 // randomSubset draws a subset of the brokers that includes the leader.
-func (s *script) randomSubset(brokers rules.Set) rules.Set {
+func (s *script) randomSubset(brokers kafka.Set) kafka.Set {
 	subset := leaderOnly
 	for broker := range brokers.Each() {
 		if s.OneIn(2) {
@@ -117,21 +119,24 @@ func (s *script) randomSubset(brokers rules.Set) rules.Set {
 }
 
 // add appends a command at the current time and simulates it, unless the draft rejects it.
-func (s *script) add(command rules.Command) {
+func (s *script) add(command kafka.Command) {
 	command.Time = s.now
-	if command.Kind != rules.Fetch {
-		command.Last = rules.Unknown
+	if command.Kind != kafka.Fetch {
+		command.Last = noLastEpoch
 	}
-	if s.Add(rules.ToGeneric(command)) {
+	if s.Add(kafka.ToGeneric(command)) {
 		s.rules.Step(&s.config, &s.state, command, &s.reply)
 	}
 }
 
+// epochStart returns the offset at which the current leader epoch began.
+func (s *script) epochStart() int64 { return s.state.Start }
+
 func (s *script) wait(ms int64) { s.now += max(0, ms) }
 
-func (s *script) status() { s.add(rules.Command{Kind: rules.Status}) }
+func (s *script) status() { s.add(kafka.Command{Kind: kafka.Status}) }
 
-func (s *script) check() { s.add(rules.Command{Kind: rules.Check}) }
+func (s *script) check() { s.add(kafka.Command{Kind: kafka.Check}) }
 
 func (s *script) maybeStatus() {
 	if s.OneIn(2) {
@@ -148,49 +153,52 @@ func (s *script) append() {
 const acksAll, acksOne = true, false
 
 func (s *script) appendWith(all bool) {
-	s.add(rules.Command{Kind: rules.Append, Records: gen.Pick(s.rand, []int64{1, 1, 1, 2, 3}), All: all && s.stage >= stageAcks})
+	s.add(kafka.Command{Kind: kafka.Append, Records: gen.Pick(s.rand, []int64{1, 1, 1, 2, 3}), All: all && s.stage >= stageAcks})
 }
+
+// noLastEpoch omits the argument of a FETCH that gives the epoch of the follower's last record.
+const noLastEpoch = kafka.Unknown
 
 // fetch fetches with the broker epoch from the metadata and the current leader epoch.
 func (s *script) fetch(follower int, offset int64) {
-	s.fetchAs(follower, s.state.Metadata[follower].Epoch, offset, s.state.Epoch, rules.Unknown)
+	s.fetchAs(follower, s.state.Metadata[follower].Epoch, offset, s.state.Epoch, noLastEpoch)
 }
 
 // fetchAs fetches with explicit arguments. Followers outside the ISR do not fetch until
 // the stage that teaches joining.
-func (s *script) fetchAs(follower int, brokerEpoch, offset, epoch, last int64) {
+func (s *script) fetchAs(follower int, brokerEpoch, offset, epoch, lastEpoch int64) {
 	if s.stage < stageExpand && !s.state.ISR.Has(follower) {
 		return
 	}
-	s.add(rules.Command{
-		Kind: rules.Fetch, Broker: follower, BrokerEpoch: max(0, brokerEpoch), Offset: max(0, offset), Epoch: max(0, epoch),
-		Last: max(rules.Unknown, min(last, epoch)),
+	s.add(kafka.Command{
+		Kind: kafka.Fetch, Broker: follower, BrokerEpoch: max(0, brokerEpoch), Offset: max(0, offset), Epoch: max(0, epoch),
+		Last: max(noLastEpoch, min(lastEpoch, epoch)),
 	})
 }
 
-func (s *script) answer(answer rules.Answer) {
-	s.add(rules.Command{Kind: rules.Respond, Answer: answer})
+func (s *script) answer(answer kafka.Answer) {
+	s.add(kafka.Command{Kind: kafka.Respond, Answer: answer})
 }
 
 // randomAnswer sends a random response from the controller. In the stages before refusals are
 // introduced, the response is always OK.
 func (s *script) randomAnswer() {
 	if s.stage < stageRefusals || s.OneIn(2) {
-		s.answer(rules.OK)
+		s.answer(kafka.OK)
 		return
 	}
-	s.answer(gen.Pick(s.rand, []rules.Answer{
-		rules.IneligibleReplica, rules.IneligibleReplica, rules.OperationNotAttempted, rules.InvalidUpdateVersion,
-		rules.FencedLeaderEpoch, rules.UnknownTopicOrPartition, rules.UnknownTopicID, rules.InvalidRequest,
-		rules.NewLeaderElected, rules.UnknownServerError, rules.UnknownServerError,
+	s.answer(gen.Pick(s.rand, []kafka.Answer{
+		kafka.IneligibleReplica, kafka.IneligibleReplica, kafka.OperationNotAttempted, kafka.InvalidUpdateVersion,
+		kafka.FencedLeaderEpoch, kafka.UnknownTopicOrPartition, kafka.UnknownTopicID, kafka.InvalidRequest,
+		kafka.NewLeaderElected, kafka.UnknownServerError, kafka.UnknownServerError,
 	}))
 }
 
-func (s *script) register(follower int, brokerEpoch int64, health rules.Health) {
+func (s *script) sendBroker(follower int, brokerEpoch int64, health kafka.Health) {
 	s.add(brokerCommand(follower, brokerEpoch, health))
 }
 
-func (s *script) lead(epoch, version int64, replicas, isr rules.Set) {
+func (s *script) sendLeader(epoch, version int64, replicas, isr kafka.Set) {
 	s.add(leaderCommand(epoch, max(0, version), replicas, isr))
 }
 
@@ -202,7 +210,7 @@ func (s *script) members() []int { return s.shuffled(s.state.ISR) }
 
 func (s *script) outsiders() []int { return s.shuffled(s.state.Replicas.Without(s.state.ISR)) }
 
-func (s *script) shuffled(brokers rules.Set) []int {
+func (s *script) shuffled(brokers kafka.Set) []int {
 	all := slices.Collect(brokers.Without(leaderOnly).Each())
 	gen.Shuffle(s.rand, all)
 	return all

@@ -38,12 +38,12 @@ type About struct {
 	ID       string    `json:"id"`
 	Title    string    `json:"title"`
 	Mistakes []Listed  `json:"mistakes"`
-	Scenes   []Opening `json:"scenes"`
+	Scenes   []Opening `json:"scenes"` // the example traces
 }
 
 // Listed is an entry in the page's list of mistakes.
 type Listed struct {
-	Named
+	Named        // the mistake's id and title
 	Topic string `json:"topic"`
 }
 
@@ -52,7 +52,8 @@ type Opening struct {
 	Title string   `json:"title"`
 	Words []string `json:"words"` // the lines of the description
 	Trace string   `json:"trace"`
-	// Step is the number of commands to play at first. It is 1 if no button may begin a trace.
+	// Step is the number of commands that the page plays when it loads the example. It is 0, or 1 if
+	// none of the playground's buttons is valid before the first command.
 	Step int `json:"step"`
 }
 
@@ -89,7 +90,7 @@ func (d *Desk) answer(req *request) (any, error) {
 	}
 	switch req.Op {
 	case "track":
-		return about(track)
+		return describeTrack(track)
 	case "play":
 		return Play(track, req.Trace, req.Mistakes), nil
 	case "buttons":
@@ -133,10 +134,10 @@ func (d *Desk) quiz(track *cases.Track, req *request) (*Quiz, error) {
 	return d.quizzes[key], nil
 }
 
-// reply serves a "quiz" or a "judge" request.
+// reply serves a "quiz" request, for the next question, or a "judge" request, for the verdict on an answer.
 func (q *Quiz) reply(req *request) (any, error) {
 	if req.Op == "quiz" {
-		response := quizResponse{Of: min(Questions, len(q.items))}
+		response := quizResponse{Of: min(Questions, len(q.items))} // the usual number, unless there are too few
 		if next, more := q.Next(req.Answers); more {
 			response.Question = &next
 		} else {
@@ -152,7 +153,7 @@ func (q *Quiz) reply(req *request) (any, error) {
 	return judged, nil
 }
 
-func about(track *cases.Track) (About, error) {
+func describeTrack(track *cases.Track) (About, error) {
 	a := About{ID: track.ID, Title: track.Title, Mistakes: []Listed{}, Scenes: []Opening{}}
 	for _, mistake := range track.Catalogue {
 		a.Mistakes = append(a.Mistakes, Listed{Named{mistake.ID, mistake.Title}, mistake.Topic})
@@ -161,19 +162,19 @@ func about(track *cases.Track) (About, error) {
 	if err != nil {
 		return About{}, err
 	}
-	for _, name := range track.Scenes {
+	for _, name := range track.Scenes { // the names of the example cases
 		for _, c := range builtIn {
 			if c.Name == name {
-				a.Scenes = append(a.Scenes, opening(track, c.Trace))
+				a.Scenes = append(a.Scenes, newExample(track, c.Trace))
 			}
 		}
 	}
 	return a, nil
 }
 
-// opening converts a hand-written case to an example for the page. It removes the expected replies,
+// newExample converts a hand-written case to an example for the page. It removes the expected replies,
 // because the playground computes them when it plays the trace.
-func opening(track *cases.Track, trace *cases.Trace) Opening {
+func newExample(track *cases.Track, trace *cases.Trace) Opening {
 	stripped := *trace
 	stripped.Intro, stripped.Trailing = nil, nil
 	stripped.Steps = slices.Clone(trace.Steps)

@@ -52,8 +52,8 @@ type buttonBuilder struct {
 	text   string
 	time   string // the prefix of the new command, such as "t=130 "
 	config *reference.Config
-	view   reference.View
-	unused string // the number to substitute for the placeholder {unused}
+	view   reference.View // the state after the trace, with its named values (facts)
+	unused string         // the number to substitute for the placeholder {unused}
 }
 
 func newButtonBuilder(track *cases.Track, text string, t int64) (*buttonBuilder, bool) {
@@ -65,7 +65,7 @@ func newButtonBuilder(track *cases.Track, text string, t int64) (*buttonBuilder,
 		return nil, false
 	}
 	simulator := track.NewPlayer()
-	reference.Play(simulator, &trace.Config, trace.Commands(), func(int, *reference.Reply) bool { return true })
+	reference.Play(simulator, &trace.Config, trace.Commands(), func(int, *reference.Reply) bool { return true }) // run all commands
 	return &buttonBuilder{
 		track: track, text: text, time: "t=" + strconv.FormatInt(t, 10) + " ",
 		config: &trace.Config, view: simulator.View(),
@@ -85,7 +85,7 @@ func (b *buttonBuilder) group(name string, broker int) Group {
 		if !slices.ContainsFunc(group.Buttons, func(p Press) bool { return p.Line == line }) {
 			group.Buttons = append(group.Buttons, Press{button.Label, line})
 		}
-		if button.ByItself {
+		if button.ByItself { // sent automatically
 			group.Runs = line
 		}
 		if button.Looks {
@@ -99,7 +99,7 @@ func (b *buttonBuilder) group(name string, broker int) Group {
 const maxTries = 200
 
 // validLine fills in the placeholders in a button's command (see cases.Button), and reports whether
-// the resulting command may come next in the trace.
+// the resulting command may come next in the trace. For {unused} it tries 1, 2, 3 and so on.
 func (b *buttonBuilder) validLine(line string, broker int) (string, bool) {
 	for n := 1; n <= maxTries; n++ {
 		b.unused = strconv.Itoa(n)

@@ -41,7 +41,8 @@ type Summary struct {
 const maxNamed = 3
 
 // Judge returns the verdict on the last of the answers. It returns false if there are no answers or
-// if the last one refers to a question that is not in this quiz.
+// if the last one refers to a question that is not in this quiz. To name mistakes, it compares the
+// answers with those of candidates: simulated programs that are correct or have one mistake each.
 func (q *Quiz) Judge(answers []Answered) (Judged, bool) {
 	if len(answers) == 0 {
 		return Judged{}, false
@@ -79,6 +80,7 @@ func (item *quizItem) reasoning(model *reference.Model) []string {
 	return lines
 }
 
+// nameMistakes names the mistake of each candidate, which is an index into the catalogue or correctProgram.
 func (q *Quiz) nameMistakes(candidates []int) []Named {
 	all := []Named{}
 	for _, candidate := range candidates {

@@ -33,7 +33,8 @@ type Lane struct {
 	Facts  []Fact  `json:"facts"`
 }
 
-// Badge is a label for a broker's status. Kind is "lead", "in", "out" or "also".
+// Badge is a label for a broker's status. Kind selects its style: "lead" for the leader, "in" for a
+// member of the ISR, "out" for a non-member or a broker that is down, and "also" for any other status.
 type Badge struct {
 	Kind string `json:"kind"`
 	Text string `json:"text"`
@@ -98,7 +99,7 @@ func badges(now *reference.BrokerView) []Badge {
 	if now.Down {
 		all = append(all, Badge{"out", "down"})
 	}
-	if now.Also != "" {
+	if now.Also != "" { // a further status, such as "fenced"
 		all = append(all, Badge{"also", now.Also})
 	}
 	return all

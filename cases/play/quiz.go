@@ -29,7 +29,7 @@ type Question struct {
 	ID      string   `json:"id"`
 	Trace   []string `json:"trace"`   // header and commands
 	Lines   int      `json:"lines"`   // the number of lines in the correct answer, at least 1
-	Example string   `json:"example"` // the forms of all the track's replies, one per line
+	Example string   `json:"example"` // a template for each kind of reply line
 }
 
 // Quiz asks the user to predict what a correct program prints. For each possible question it holds
@@ -45,7 +45,7 @@ type Quiz struct {
 type quizItem struct {
 	trace          *cases.Trace
 	step           int  // the index of the command whose reply is asked for
-	hasLargeNumber bool // whether the question has a large number
+	hasLargeNumber bool // whether the question has a number of five or more digits
 	correctAnswer  string
 	// mistakeAnswers[i] is the answer of a program that has mistake i of the catalogue.
 	mistakeAnswers []string
@@ -97,7 +97,7 @@ func normalizeAnswer(lines []string) string {
 		if len(words) > 0 && strings.HasPrefix(words[0], "T=") {
 			words = words[1:]
 		}
-		if text := strings.Join(words, " "); text != "" && text != "-" {
+		if text := strings.Join(words, " "); text != "" && text != "-" { // "-" stands for no output
 			kept = append(kept, text)
 		}
 	}
@@ -175,7 +175,7 @@ func (item *quizItem) cost(candidates []int) int {
 	for _, candidate := range candidates {
 		groups[item.answerOf(candidate)]++
 	}
-	cost := item.step
+	cost := item.step // the number of commands before the one that is asked about
 	for _, size := range groups {
 		cost += commandsPerPair * size * size
 	}
@@ -223,7 +223,8 @@ func replyForms(grammar *reference.Grammar) string {
 	for _, shape := range grammar.Replies {
 		form := "t=…"
 		for _, field := range shape.Fields {
-			form += cmp.Or(field.Joint, " ") + field.Label
+			separator := cmp.Or(field.Joint, " ")
+			form += separator + field.Label
 			if field.Kind != reference.Keyword && field.Label != "" {
 				form += "="
 			}

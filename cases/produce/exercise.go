@@ -3,17 +3,18 @@ package produce
 import (
 	"isrgrade/cases/gen"
 	"isrgrade/reference"
-	"isrgrade/reference/isr"
-	"isrgrade/reference/produce"
+	"isrgrade/reference/isr"     // the two tracks have the same header
+	"isrgrade/reference/produce" // the track's rules
 )
 
 // Exercise returns the track with its trace generator and bounded models.
 func Exercise() gen.Exercise {
 	exercise := gen.Exercise{
-		Track: Track(), Write: write, MostFollowers: maxFollowers,
+		Track: Track(), Write: generateTrace, MostFollowers: maxFollowers,
+		// The limits of the bounded models (models.go), as told to the user.
 		Bounds: "the seven small worlds of the exercise: one or two followers, LAG_MAX 1, a log of at most 2 records",
 	}
-	for _, model := range smallModels() {
+	for _, model := range boundedModels() {
 		exercise.Search = append(exercise.Search, model.searchModel())
 		exercise.Exam = append(exercise.Exam, model.examModel())
 	}
@@ -25,9 +26,9 @@ func Exercise() gen.Exercise {
 // and the longest timeout that can expire is 2.
 const maxAge = 3
 
-func (m *smallModel) header() reference.Config { return isr.Header(m.config()) }
+func (m *boundedModel) header() reference.Config { return isr.Header(m.config()) }
 
-func (m smallModel) searchModel() gen.SearchModel {
+func (m boundedModel) searchModel() gen.SearchModel {
 	return gen.SearchModel{
 		Config: m.header(), Oldest: maxAge,
 		Commands: func(validator reference.Validator, commands []reference.Command) []reference.Command {
@@ -42,7 +43,7 @@ func (m smallModel) searchModel() gen.SearchModel {
 // examModel returns the model in the form that the exam needs, with offsets measured back from the end
 // of the leader's log (its LEO). The rules only compare offsets with each other, so the same states
 // recur as the log grows.
-func (m smallModel) examModel() gen.ExamModel {
+func (m boundedModel) examModel() gen.ExamModel {
 	moves := m.relativeMoves()
 	return gen.ExamModel{
 		Name: m.name, Config: m.header(), Configs: func(int) reference.Config { return m.header() },
@@ -51,7 +52,9 @@ func (m smallModel) examModel() gen.ExamModel {
 			v, ok := validator.(*produce.Validator)
 			return ok && m.allows(v.State(), move)
 		},
-		Anchor: produce.RowLEO, Opening: moveAppend, Leap: moveAppend, Length: m.maxLogLength,
+		Anchor: produce.RowLEO, // offsets are relative to the leader's LEO
+		// A trace first grows the log to Length records, with the move Opening or, if shortened, Leap.
+		Opening: moveAppend, Leap: moveAppend, Length: m.maxLogLength,
 		PerMille: m.faultsPerMille(), MostStates: 20_000,
 	}
 }
@@ -61,15 +64,15 @@ const moveAppend = 0
 
 // relativeMoves lists the moves, the commands that the exam tries in every state. Their offsets are
 // distances behind the leader's LEO.
-func (m *smallModel) relativeMoves() []reference.Command {
+func (m *boundedModel) relativeMoves() []reference.Command {
 	moves := []produce.Command{moveAppend: {Kind: produce.Append, Records: 1}, {Kind: produce.Status}}
 	for follower := produce.Leader + 1; follower < m.replicas; follower++ {
 		for behind := range m.maxLogLength + 1 {
 			moves = append(moves, produce.Command{Kind: produce.Fetch, Follower: follower, Offset: behind})
 		}
 	}
-	for _, n := range m.records {
-		moves = append(moves, m.produces(n)...)
+	for _, n := range m.records { // the sizes of a PRODUCE
+		moves = append(moves, m.produceCommands(n)...)
 	}
 	for _, args := range m.consumes {
 		for behind := range m.maxLogLength + 1 {
@@ -88,7 +91,7 @@ func (m *smallModel) relativeMoves() []reference.Command {
 
 // allows reports whether a move stays within the model's limits on waiting requests and
 // on the distance behind the leader's LEO.
-func (m *smallModel) allows(s *produce.State, move *reference.Command) bool {
+func (m *boundedModel) allows(s *produce.State, move *reference.Command) bool {
 	switch command := produce.FromGeneric(move); command.Kind {
 	case produce.Append:
 		return s.LeaderLEO()+command.Records-lowestOffset(s) <= m.maxLogLength
@@ -111,7 +114,7 @@ func lowestOffset(s *produce.State) int64 {
 		lowest = min(lowest, s.Replicas[i].LEO)
 	}
 	for i := range s.Producers {
-		lowest = min(lowest, s.Producers[i].Base)
+		lowest = min(lowest, s.Producers[i].Base) // the offset of a waiting request's first record
 	}
 	for i := range s.Consumers {
 		lowest = min(lowest, s.Consumers[i].Offset)
@@ -123,7 +126,7 @@ func lowestOffset(s *produce.State) int64 {
 // wrong value in one field of a program's state after one transition. The share is 0 for the
 // largest model and for the model that cannot return to its start state; there the exam only takes
 // every transition.
-func (m *smallModel) faultsPerMille() int {
+func (m *boundedModel) faultsPerMille() int {
 	if m.maxConsumers > 1 || m.resigns {
 		return 0
 	}

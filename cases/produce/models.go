@@ -2,15 +2,15 @@ package produce
 
 import (
 	"isrgrade/reference"
-	"isrgrade/reference/produce"
+	"isrgrade/reference/produce" // the track's rules
 )
 
 // longTimeout is a timeout, in ms, that never expires in a bounded model.
 const longTimeout = 1_000_000
 
-// smallModel is one of the exercise's bounded models, which are small enough for all their states to be
+// boundedModel is one of the exercise's bounded models, which are small enough for all their states to be
 // enumerated. LAG_MAX is 1, and the log holds only a few records.
-type smallModel struct {
+type boundedModel struct {
 	name          string
 	replicas      int
 	minISR        int
@@ -25,22 +25,23 @@ type smallModel struct {
 	resigns       bool           // whether the leader may resign
 }
 
-// consumeArgs holds the arguments of a CONSUME.
+// consumeArgs holds the arguments of a CONSUME: the minimum number of records and the longest wait in ms.
 type consumeArgs struct{ min, wait int64 }
 
 var allDelays = []int64{0, 1, 2}
 
-// smallModels returns the seven models in the order of the handout.
-func smallModels() []smallModel {
+// boundedModels returns the seven models in the order of the handout.
+func boundedModels() []boundedModel {
 	zeroAndOne := []produce.Acks{produce.AcksNone, produce.AcksOne}
 	onlyOne := []produce.Acks{produce.AcksOne}
-	return []smallModel{
+	return []boundedModel{
 		{
 			name: "answer", replicas: 2, minISR: 1, maxLogLength: 2, delays: allDelays,
 			records: []int64{1, 2}, immediateAcks: zeroAndOne, timeouts: []int64{0, 1, 2, longTimeout}, maxProducers: 2,
 		},
 		{
-			name: "least", replicas: 2, minISR: 2, maxLogLength: 2, delays: allDelays,
+			name:     "least", // tests MIN_ISR
+			replicas: 2, minISR: 2, maxLogLength: 2, delays: allDelays,
 			records: []int64{1, 2}, immediateAcks: zeroAndOne, timeouts: []int64{1, longTimeout}, maxProducers: 2,
 		},
 		{
@@ -56,7 +57,8 @@ func smallModels() []smallModel {
 			consumes: []consumeArgs{{0, 1}, {1, 0}, {1, 1}, {1, longTimeout}, {2, 1}, {2, longTimeout}}, maxConsumers: 1,
 		},
 		{
-			name: "both", replicas: 2, minISR: 1, maxLogLength: 2, delays: []int64{0, 2}, records: []int64{1, 2}, timeouts: []int64{longTimeout}, maxProducers: 2,
+			name:     "both", // producers and consumers
+			replicas: 2, minISR: 1, maxLogLength: 2, delays: []int64{0, 2}, records: []int64{1, 2}, timeouts: []int64{longTimeout}, maxProducers: 2,
 			consumes: []consumeArgs{{1, longTimeout}, {2, longTimeout}}, maxConsumers: 2,
 		},
 		{
@@ -69,7 +71,7 @@ func smallModels() []smallModel {
 // In every model, LAG_MAX is 1 ms and the broker ids count up from that of the leader.
 const lagMax, leaderID = 1, 5
 
-func (m *smallModel) config() produce.Config {
+func (m *boundedModel) config() produce.Config {
 	config := produce.Config{LagMax: lagMax, MinISR: m.minISR}
 	for i := range m.replicas {
 		config.Replicas = append(config.Replicas, int64(leaderID+i))
@@ -79,7 +81,7 @@ func (m *smallModel) config() produce.Config {
 
 // appendCommands appends the possible next commands. Their Time is the wait since the previous
 // one.
-func (m *smallModel) appendCommands(validator *produce.Validator, all []reference.Command) []reference.Command {
+func (m *boundedModel) appendCommands(validator *produce.Validator, all []reference.Command) []reference.Command {
 	for _, delay := range m.delays {
 		for _, command := range m.moves(validator) {
 			command.Time = delay
@@ -90,7 +92,7 @@ func (m *smallModel) appendCommands(validator *produce.Validator, all []referenc
 }
 
 // moves lists the commands that may follow in the validator's state, without their times.
-func (m *smallModel) moves(validator *produce.Validator) []produce.Command {
+func (m *boundedModel) moves(validator *produce.Validator) []produce.Command {
 	state := validator.State()
 	moves := []produce.Command{{Kind: produce.Status}}
 	for follower := produce.Leader + 1; follower < m.replicas && !state.Resigned; follower++ {
@@ -106,14 +108,14 @@ func (m *smallModel) moves(validator *produce.Validator) []produce.Command {
 }
 
 // requests lists the PRODUCE and CONSUME commands that stay within the model's limits.
-func (m *smallModel) requests(validator *produce.Validator) []produce.Command {
+func (m *boundedModel) requests(validator *produce.Validator) []produce.Command {
 	state := validator.State()
 	var moves []produce.Command
 	for _, n := range m.records {
 		if state.LeaderLEO()+n > m.maxLogLength {
 			continue
 		}
-		for _, move := range m.produces(n) {
+		for _, move := range m.produceCommands(n) {
 			if move.Acks != produce.AcksAll || len(state.Producers) < m.maxProducers {
 				moves = append(moves, move)
 			}
@@ -123,7 +125,7 @@ func (m *smallModel) requests(validator *produce.Validator) []produce.Command {
 		if args.wait > 0 && len(state.Consumers) >= m.maxConsumers {
 			continue
 		}
-		moves = append(moves, args.command(0))
+		moves = append(moves, args.command(0)) // from offset 0
 		if state.HW > 0 {
 			moves = append(moves, args.command(state.HW))
 		}
@@ -134,8 +136,8 @@ func (m *smallModel) requests(validator *produce.Validator) []produce.Command {
 	return moves
 }
 
-// produces lists the model's PRODUCE commands that write n records.
-func (m *smallModel) produces(n int64) []produce.Command {
+// produceCommands lists the model's PRODUCE commands that write n records.
+func (m *boundedModel) produceCommands(n int64) []produce.Command {
 	var moves []produce.Command
 	for _, acks := range m.immediateAcks {
 		moves = append(moves, produce.Command{Kind: produce.Produce, Acks: acks, Records: n, Timeout: longTimeout})

@@ -54,7 +54,7 @@ func rank(s *produce.State, arrival int64) (n int) {
 type visitFunc func(state *produce.State, now, delay int64, move produce.Command)
 
 // visit explores the model breadth-first and calls report for every transition.
-func visit(m *smallModel, report visitFunc) (states, transitions int) {
+func visit(m *boundedModel, report visitFunc) (states, transitions int) {
 	type node struct {
 		state produce.State
 		now   int64
@@ -99,7 +99,7 @@ func TestTheModelsAreAsLargeAsTheExerciseSays(t *testing.T) {
 		"answer": {362, 5004}, "least": {241, 3225}, "three": {289, 4302}, "three-of-three": {416, 6240},
 		"consume": {601, 12858}, "both": {1192, 11700}, "resign": {119, 1572},
 	}
-	for _, m := range smallModels() {
+	for _, m := range boundedModels() {
 		states, transitions := visit(&m, func(*produce.State, int64, int64, produce.Command) {})
 		if got := [2]int{states, transitions}; got != want[m.name] {
 			t.Errorf("%s: %d states and %d transitions, want %v", m.name, states, transitions, want[m.name])
@@ -123,7 +123,7 @@ func TestIntegrationTheExamTakesEveryTransitionOfAllSevenModels(t *testing.T) {
 	tier.Integration(t)
 	exercise := Exercise()
 	var all []cases.Case
-	for i, m := range smallModels() {
+	for i, m := range boundedModels() {
 		single := exercise
 		single.Exam = exercise.Exam[i : i+1]
 		exam, err := gen.NewExam(context.Background(), &single)
@@ -153,7 +153,7 @@ func TestIntegrationTheExamTakesEveryTransitionOfAllSevenModels(t *testing.T) {
 	tracktest.Exam(t, exercise.Model, tracktest.TracesOf(all))
 }
 
-func replay(m *smallModel, commands []reference.Command, taken map[string]bool) {
+func replay(m *boundedModel, commands []reference.Command, taken map[string]bool) {
 	config, rules := m.config(), produce.CorrectRules()
 	state, now := rules.Begin(&config), int64(0)
 	var reply reference.Reply

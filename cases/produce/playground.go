@@ -2,8 +2,8 @@ package produce
 
 import "isrgrade/cases"
 
-// exampleCases names the cases that the playground offers as examples.
-func exampleCases() []string {
+// playgroundExamples names the cases that the playground offers as examples.
+func playgroundExamples() []string {
 	return []string{
 		"2-wait/until-the-follower-has-it",
 		"2-wait/min-isr-is-no-number-of-copies",
@@ -15,8 +15,9 @@ func exampleCases() []string {
 	}
 }
 
-// buttons returns the playground's buttons. When a follower fetches automatically, it continues
-// where its previous fetch ended, which is where the leader's log ended at that time.
+// buttons returns the playground's buttons. The words in braces are filled in from the current state.
+// Looks marks the command that prints the state, and ByItself the one that a follower sends
+// automatically as time passes. That fetch starts where the leader's log ended at the previous one.
 func buttons() []cases.Button {
 	return []cases.Button{
 		{Label: "produce, acks all", Line: "PRODUCE {unused} acks all records 1 timeout 1000"},

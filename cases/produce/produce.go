@@ -22,14 +22,16 @@ var probes embed.FS
 func Track() cases.Track {
 	return cases.Track{
 		ID: "produce", Title: "the leader answers producers and consumers",
-		Praise:  "It answers each producer and each consumer with the right words at the right moment.",
+		Praise: "It answers each producer and each consumer with the right words at the right moment.",
+		// The starter program lacks these stages or rules.
 		Starter: []string{"2-wait", "3-shrink", "4-min-isr", "no-timeout", "7-consume", "8-resign"},
 		Model:   mistakes.Model(), Stages: stages(), Files: files, Probes: probes,
-		Scenes: exampleCases(), Buttons: buttons(),
+		Scenes: playgroundExamples(), Buttons: buttons(),
 	}
 }
 
-// stages returns the stages in their order; the weights sum to 100.
+// stages returns the stages in their order; the weights sum to 100. Example names a case, and Verbs the
+// new commands. LeftOut lists the mistakes that a program makes until it implements the stage.
 func stages() []cases.Stage {
 	return []cases.Stage{
 		{

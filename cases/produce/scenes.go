@@ -2,17 +2,17 @@ package produce
 
 import (
 	"isrgrade/cases/gen"
-	"isrgrade/reference/produce"
+	"isrgrade/reference/produce" // the track's rules
 )
 
 // scene is a pattern of commands from which random traces are built. Its description appears in the
-// opening comment of a generated trace.
+// opening comment of a generated trace. The script's methods Below, Between and OneIn make random choices.
 type scene struct {
 	description string
 	play        func(*script)
 }
 
-func generatedScenes() []scene {
+func allScenes() []scene {
 	return []scene{
 		{"requests of every kind, then followers fetch, one after the other", requestsAndFetches},
 		{"followers fetch record by record", recordByRecord},
@@ -29,14 +29,15 @@ func generatedScenes() []scene {
 	}
 }
 
+// pause lets a little time pass, or none.
 func (s *script) pause() { s.wait(gen.Pick(s.random, []int64{0, 0, 1, s.shortDelay, s.shortDelay})) }
 
 func (s *script) randomAcks() produce.Acks {
 	return gen.Pick(s.random, []produce.Acks{produce.AcksNone, produce.AcksOne, produce.AcksAll, produce.AcksAll, produce.AcksAll})
 }
 
-// keepUp lets followers fetch from the end of the log.
-func (s *script) keepUp(followers []int) {
+// fetchFromEnd lets followers fetch from the end of the log.
+func (s *script) fetchFromEnd(followers []int) {
 	for _, follower := range followers {
 		s.pause()
 		s.fetch(follower, s.leo())
@@ -45,11 +46,11 @@ func (s *script) keepUp(followers []int) {
 
 // dropAllBut lets every follower that is not in the given list lag too far behind, and then
 // triggers the check that removes such followers from the ISR.
-func (s *script) dropAllBut(others []int) {
-	s.keepUp(others)
+func (s *script) dropAllBut(kept []int) {
+	s.fetchFromEnd(kept)
 	s.wait(s.config.LagMax - 1)
-	s.keepUp(others)
-	s.wait(2)
+	s.fetchFromEnd(kept)
+	s.wait(2) // to just past LAG_MAX
 	s.status()
 }
 
@@ -65,7 +66,7 @@ func requestsAndFetches(s *script) {
 		s.sendProduce(s.randomAcks(), noTimeout)
 		s.pause()
 	}
-	s.keepUp(s.followers())
+	s.fetchFromEnd(s.followers())
 	if s.OneIn(3) {
 		s.status()
 	}
@@ -131,14 +132,14 @@ func leavesWhileWaiting(s *script) {
 		s.fetch(follower, s.leo())
 	}
 	s.sendProduce(produce.AcksAll, noTimeout)
-	s.wait(2)
+	s.wait(2) // to just past LAG_MAX
 	s.status()
 	if s.OneIn(3) {
 		s.fetch(all[len(all)-1], s.state.HW)
 	}
 	s.sendProduce(s.randomAcks(), noTimeout)
-	s.keepUp(all[:len(all)-1])
-	s.keepUp(all)
+	s.fetchFromEnd(all[:len(all)-1])
+	s.fetchFromEnd(all)
 }
 
 func deadlines(s *script) {
@@ -150,7 +151,7 @@ func deadlines(s *script) {
 	s.wait(s.shortDelay * int64(s.Between(1, 3)))
 	s.randomCommand()
 	s.wait(s.shortDelay * 3)
-	s.keepUp(s.followers())
+	s.fetchFromEnd(s.followers())
 	s.status()
 }
 
@@ -163,18 +164,22 @@ func aroundADeadline(s *script) {
 	if s.OneIn(3) {
 		s.append()
 	}
-	s.keepUp(s.followers())
+	s.fetchFromEnd(s.followers())
 	s.status()
 }
+
+// minOneRecord makes a consumer wait until it can get at least one record.
+const minOneRecord = 1
 
 func variedConsumers(s *script) {
 	if s.OneIn(2) {
 		s.append()
-		s.keepUp(s.followers())
+		s.fetchFromEnd(s.followers())
 	}
 	for range s.Between(2, 4) {
 		timeout := gen.Pick(s.random, []int64{0, s.shortDelay, 2 * s.shortDelay, noTimeout, noTimeout})
-		s.sendConsume(s.state.HW-int64(s.Below(3)), int64(s.Below(4)), timeout)
+		offset, minRecords := s.state.HW-int64(s.Below(3)), int64(s.Below(4))
+		s.sendConsume(offset, minRecords, timeout)
 		s.pause()
 	}
 	s.append()
@@ -182,7 +187,7 @@ func variedConsumers(s *script) {
 		s.fetch(follower, s.state.HW+1)
 	}
 	s.wait(s.shortDelay * int64(s.Below(3)))
-	s.keepUp(s.followers())
+	s.fetchFromEnd(s.followers())
 }
 
 func consumersAndProducers(s *script) {
@@ -190,19 +195,19 @@ func consumersAndProducers(s *script) {
 	s.sendProduce(produce.AcksAll, noTimeout)
 	s.sendConsume(s.state.HW, int64(s.Between(1, 2)), noTimeout)
 	if s.OneIn(2) {
-		s.sendConsume(s.state.HW, 1, noTimeout)
+		s.sendConsume(s.state.HW, minOneRecord, noTimeout)
 		s.sendProduce(produce.AcksAll, noTimeout)
 	}
-	s.keepUp(s.followers())
+	s.fetchFromEnd(s.followers())
 }
 
 func consumersAtHWJump(s *script) {
 	s.catchUpAll()
 	s.append()
 	s.sendConsume(s.state.HW, int64(s.Between(1, 3)), noTimeout)
-	s.sendConsume(s.state.HW, 1, noTimeout)
+	s.sendConsume(s.state.HW, minOneRecord, noTimeout)
 	s.dropAllBut(nil)
-	s.sendConsume(s.state.HW, 1, noTimeout)
+	s.sendConsume(s.state.HW, minOneRecord, noTimeout)
 	s.sendProduce(s.randomAcks(), noTimeout)
 }
 
@@ -215,7 +220,7 @@ func resign(s *script) {
 	timeout := s.shortDelay * int64(s.Between(1, 4))
 	s.catchUpAll()
 	s.sendProduce(produce.AcksAll, timeout)
-	s.sendConsume(s.state.HW, 1, gen.Pick(s.random, []int64{timeout, noTimeout}))
+	s.sendConsume(s.state.HW, minOneRecord, gen.Pick(s.random, []int64{timeout, noTimeout}))
 	s.sendProduce(produce.AcksAll, noTimeout)
 	s.pause()
 	if !s.isHalfFull() {
@@ -224,12 +229,12 @@ func resign(s *script) {
 	s.add(produce.Command{Kind: produce.Resign})
 	s.pause()
 	for range 3 {
-		s.sendProduce(produce.Acks(s.Below(3)), timeout)
+		s.sendProduce(produce.Acks(s.Below(3)), timeout) // acks 0, 1 or all
 	}
 	s.sendConsume(s.state.HW, int64(s.Below(2)), timeout)
 	s.wait(2 * timeout)
 	s.status()
-	s.keepUp(s.followers())
+	s.fetchFromEnd(s.followers())
 	s.status()
 }
 

@@ -3,8 +3,8 @@ package produce
 import (
 	"isrgrade/cases/gen"
 	"isrgrade/reference"
-	"isrgrade/reference/isr"
-	"isrgrade/reference/produce"
+	"isrgrade/reference/isr"     // the two tracks have the same header
+	"isrgrade/reference/produce" // the track's rules
 )
 
 // Limits of a generated trace.
@@ -17,7 +17,7 @@ const (
 // It simulates the correct leader as it goes, so that a scene can choose numbers relative to the
 // current state.
 type script struct {
-	*gen.Draft
+	*gen.Draft               // the trace so far; its methods Below, Between and OneIn make random choices
 	random          gen.Rand // the draft's source of random choices
 	config          produce.Config
 	rules           produce.Rules
@@ -30,10 +30,10 @@ type script struct {
 	timeoutsAllowed bool // whether PRODUCE requests may time out at the trace's stage
 }
 
-// write generates one random trace and returns its description. The index selects the first scene,
+// generateTrace generates one random trace and returns its description. The index selects the first scene,
 // so that every scene occurs in some trace.
-func write(draft *gen.Draft, options gen.Options, index int) string {
-	all := generatedScenes()
+func generateTrace(draft *gen.Draft, options gen.Options, index int) string {
+	all := allScenes()
 	firstScene := all[index%len(all)]
 	s := &script{Draft: draft, random: draft.Chance, rules: produce.CorrectRules(), timeoutsAllowed: stageHasTimeouts(options.Stage)}
 	s.config = s.newConfig(options.Followers)
@@ -41,13 +41,14 @@ func write(draft *gen.Draft, options gen.Options, index int) string {
 	s.sizes = gen.Pick(s.random, [][]int64{{1, 1, 2}, {1, 2, 3}, {1, 1, 2}, {1, 2, 5, 40}, {1, 2, 1 << 31, 1<<32 + 1}})
 	s.nextID = s.newIDSequence()
 	limit := min(options.Commands, maxCommands)
-	s.Begin(isr.Header(s.config), s.Between((limit+1)/2, limit))
+	length := s.Between((limit+1)/2, limit)
+	s.Begin(isr.Header(s.config), length)
 	s.state = s.rules.Begin(&s.config)
 	firstScene.play(s)
 	for tries := 0; !s.Full() && tries < limit; tries++ {
 		gen.Pick(s.random, all).play(s)
 	}
-	s.ReleaseLastSlot()
+	s.ReleaseLastSlot() // the draft has kept room for a final STATUS
 	s.status()
 	return firstScene.description
 }
@@ -70,9 +71,9 @@ func (s *script) newConfig(followers int) produce.Config {
 	if s.OneIn(3) {
 		config.MinISR = min(2, followers+1)
 	}
-	first := s.Between(0, 90)
+	firstID := s.Between(0, 90)
 	for i := range followers + 1 {
-		config.Replicas = append(config.Replicas, int64(first+i))
+		config.Replicas = append(config.Replicas, int64(firstID+i))
 	}
 	gen.Shuffle(s.random, config.Replicas)
 	return config
