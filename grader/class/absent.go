@@ -9,28 +9,29 @@ import (
 )
 
 // This file handles students without a submission: those who never had one ("absent"), and those whose
-// submission has left the class's folder ("gone"). An [Override] may still name them.
+// submission has left the class's folder ("gone"). An [Override], the instructor's manual correction of a
+// grade, may still name them. A manifest is the stored description of a run.
 
 // isAbsent reports whether the entry is a placeholder for a student who has no submission, but gets points
 // from an override.
 func (e Entry) isAbsent() bool { return e.Program == "" && len(e.Files) == 0 }
 
-// missingEntries returns an entry without files for each student in gaps.Missing. The receiver and gaps may
-// be nil.
+// missingEntries returns an entry without files for each student in gaps.Missing, which lists those on the
+// roster who handed in nothing. The receiver and gaps may be nil.
 func (r *Roster) missingEntries(gaps *grader.RosterGaps) []Entry {
 	if gaps == nil {
 		return nil
 	}
-	rows := map[string]int{}
+	rosterIndex := map[string]int{} // indices in the roster, by student id
 	if r != nil {
 		for at := range r.list.Students {
-			rows[r.person(at).ID] = at
+			rosterIndex[r.person(at).ID] = at
 		}
 	}
 	var entries []Entry
 	for _, person := range gaps.Missing {
 		entry := Entry{ID: person.ID, Name: person.Name}
-		if at, found := rows[person.ID]; found {
+		if at, found := rosterIndex[person.ID]; found {
 			entry.Email, entry.Keys = r.list.Students[at].Email, r.list.Students[at].Keys
 		}
 		entries = append(entries, entry)
@@ -41,8 +42,8 @@ func (r *Roster) missingEntries(gaps *grader.RosterGaps) []Entry {
 // entriesWithAbsent returns the plan's entries, and one for each student without a submission whose points an
 // override sets.
 func (p Plan) entriesWithAbsent() []Entry {
-	entries := slices.Clip(p.Entries)
-	for _, entry := range p.Students.missingEntries(p.Roster) {
+	entries, roster, gaps := slices.Clip(p.Entries), p.Students, p.Roster
+	for _, entry := range roster.missingEntries(gaps) {
 		if p.Overrides[entry.ID].Points != nil && indexOfID(entries, entry.ID) < 0 {
 			entries = append(entries, entry)
 		}
@@ -85,7 +86,7 @@ func (m manifest) unusedOverrides() (unused []grader.Person, reviewed []string) 
 		case gone >= 0:
 			person.Name, person.Note = cmp.Or(person.Name, m.Gone[gone].Name), override.String()+", but the submission has left the folder"
 			unused = append(unused, person)
-		case override == Override{Reviewed: true, Note: override.Note}:
+		case override == Override{Reviewed: true, Note: override.Note}: // it does nothing but mark the student as reviewed
 			reviewed = append(reviewed, id)
 		default:
 			person.Note = override.String() + ", but nothing was handed in"

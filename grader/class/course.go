@@ -12,7 +12,7 @@ import (
 func MostlyCourse(entries []Entry) bool {
 	course, others := 0, 0
 	for _, entry := range entries {
-		if entry.isCourse() {
+		if entry.isCourseFolder() {
 			course++
 		} else {
 			others++
@@ -25,11 +25,11 @@ func MostlyCourse(entries []Entry) bool {
 	return 2*course > len(entries)
 }
 
-// isCourse reports whether the submission contains the manifest file that marks a course folder. It
+// isCourseFolder reports whether the submission contains the manifest file that marks a course folder. It
 // returns false if the submission cannot be unpacked.
-func (e Entry) isCourse() bool {
+func (e Entry) isCourseFolder() bool {
 	var found bool
-	_, _ = e.withStaged(func(staged intake.Staged) error {
+	_, _ = e.withUnpackedCopy(func(staged intake.Staged) error {
 		found = slices.ContainsFunc(staged.Parts, func(part intake.Part) bool {
 			_, found := toolchain.CourseFolder(part.Path)
 			return found

@@ -17,17 +17,17 @@ type Entry struct {
 	Aliases []string // the platform's other names for the student
 	Keys    []string // ids, logins and addresses by which the roster knows the student
 	Members []Member // the group's members, if the platform names them; none for a single student
-	Program string   // the submission's path in the class's folder, which the gradebook shows
+	Program string   // the submission's file or folder name in the class's folder, which the gradebook shows
 	Files   []File   // what was handed in, in all attempts; at least one
 	LeftOut []string // the names of uploads that were replaced by a later upload of the same file
 	Late    string   // the platform's note on lateness; "" if on time or unknown
 	// Choice names the program that the instructor wants graded; "" lets isrgrade choose.
 	Choice string
 
-	note string // why there is nothing to grade; "" if the student only typed text
+	whyNoProgram string // why there is nothing to grade; "" if the student only typed text
 
-	// storedFileName is the saved result of singleFileName. It is used when shards are merged, because the
-	// submitted files are not available then and Files is nil.
+	// storedFileName is the saved result of singleFileName. It is used by [Merge], which has no access
+	// to the submitted files, so that Files is nil.
 	storedFileName string
 }
 
@@ -71,12 +71,12 @@ func (e Entry) memberIDs() []string {
 	return ids
 }
 
-// labelResult copies the submission's identity into a result.
-func (e Entry) labelResult(result grader.Result) grader.Result {
+// withIdentity copies the submission's identity into a result.
+func (e Entry) withIdentity(result grader.Result) grader.Result {
 	result.ID, result.Name, result.Members, result.Program = e.ID, e.Name, e.memberIDs(), e.Program
 	result.Email, result.Keys = e.Email, e.Keys
 	result.Late, result.LeftOut = e.Late, e.LeftOut
-	e.labelUpload(&result)
+	e.recordGradedUpload(&result)
 	return result
 }
 

@@ -26,18 +26,18 @@ const (
 )
 
 // FeedbackError reports that no feedback can be written for a platform.
-type FeedbackError struct{ What, Want string }
+type FeedbackError struct{ What, Want string } // the problem and its remedy
 
 func (e *FeedbackError) Error() string { return "--feedback: " + e.What + "; " + e.Want }
 
 func checkFeedback(plan Plan) error {
-	named := func(entry Entry) bool { return plan.Feedback.fileName(entry) != "" }
+	hasFileName := func(entry Entry) bool { return plan.Feedback.fileName(entry) != "" }
 	switch {
 	case plan.Feedback == "":
 		return nil
 	case plan.Feedback != Moodle && plan.Feedback != Canvas:
 		return &FeedbackError{fmt.Sprintf("the platform is %q", plan.Feedback), "give moodle or canvas"}
-	case !slices.ContainsFunc(plan.Entries, named):
+	case !slices.ContainsFunc(plan.Entries, hasFileName):
 		return &FeedbackError{
 			fmt.Sprintf("no name in %s has the ids that the upload to %s needs", plan.Folder, plan.Feedback),
 			"grade the platform's download with its names unchanged",
@@ -56,14 +56,14 @@ var moodleParticipant = regexp.MustCompile(`^.+?_(\d+)_assignsubmission_`)
 // (see mod/assign/feedback/file/importziplib.php in Moodle). Canvas reads the first two numbers as the
 // ids of the user and of an attachment (see infer_comment_context_from_filename in Canvas).
 func (p Platform) fileName(entry Entry) string {
-	if strings.Contains(entry.ID, "/") { // the student is in several sections, and the platform takes one page
+	if strings.Contains(entry.ID, "/") { // as in "tue/501": the student has several submissions, but the platform takes one page
 		return ""
 	}
-	return p.nameFor(entry.ID, path.Base(entry.Program))
+	return p.fileNameFor(entry.ID, path.Base(entry.Program)) // Program is the submission's path in the download
 }
 
-// nameFor is like fileName, given the submission's id and its file or folder name in the download.
-func (p Platform) nameFor(id, item string) string {
+// fileNameFor is like fileName, given the submission's id and its file or folder name in the download.
+func (p Platform) fileNameFor(id, item string) string {
 	if p == Moodle {
 		// A file whose name could belong to several students has that whole name as its id. It belongs
 		// to no participant, so it gets no feedback file.
@@ -73,6 +73,7 @@ func (p Platform) nameFor(id, item string) string {
 		}
 		return "participant_" + match[1] + "_assignsubmission_file_feedback.html"
 	}
+	// In a Canvas download, the numeric user id is followed by the id of the attachment.
 	if id == "" || strings.Trim(id, "0123456789") != "" {
 		return ""
 	}
@@ -83,8 +84,8 @@ func (p Platform) nameFor(id, item string) string {
 	return "student_" + id + "_" + match[1] + "_feedback.html"
 }
 
-// writeFeedback writes FeedbackFile from the pages, if the plan asks for it. It returns the ids
-// of the submissions that it omits for lack of a file name or a grade.
+// writeFeedback writes FeedbackFile, if the plan asks for it. The pages map has the file name of each page,
+// by submission id. It returns the ids of the submissions that it omits for lack of a file name or a grade.
 func (s *session) writeFeedback(pages map[string]string) (omitted []string, err error) {
 	if s.plan.Feedback == "" {
 		return nil, nil

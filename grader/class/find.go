@@ -30,7 +30,7 @@ type Class struct {
 	remove func()
 }
 
-// Remove deletes the temporary copies of sections that were still zipped.
+// Remove deletes the temporary copies that Find made of zipped downloads.
 func (c Class) Remove() {
 	if c.remove != nil {
 		c.remove()
@@ -40,7 +40,7 @@ func (c Class) Remove() {
 // Find lists the submissions in a folder. It skips hidden files, system files, the output
 // folders of runs, and the paths in except (such as a roster or a configuration). If the folder
 // holds only one subfolder with a platform's export, Find lists that. Several exports, as folders
-// or zip files, are the sections of one class. Call [Class.Remove] when the files are no longer needed.
+// or zip files, are the sections (teaching groups) of one class. Call [Class.Remove] when the files are no longer needed.
 func Find(folder string, except []string) (Class, error) {
 	if isOutputFolder(folder) || hasStateAndReports(folder) {
 		return Class{}, fmt.Errorf("%s is the output folder of a run; give the folder with the submissions, or move them out if they are in it", folder)
@@ -59,10 +59,11 @@ func Find(folder string, except []string) (Class, error) {
 		return slices.Contains(excluded, realParentPath(path))
 	})
 	class := Class{
-		Layout: found.Layout, Folder: found.Folder, Entries: entriesOf(found.Submissions), Typed: entriesOf(found.Ungraded),
+		Layout: found.Layout, Folder: found.Folder, Entries: entriesOf(found.Submissions), Typed: entriesOf(found.WithoutProgram),
 		Notes: found.Notes, OneFolder: found.OneFolder, remove: found.Remove,
 	}
-	// The search for sections looks into submissions too. An output folder inside one was not skipped.
+	// intake.Find also calls the function above for folders inside submissions. Those are still graded, so
+	// do not report them as skipped.
 	class.Outputs = slices.DeleteFunc(outputs, func(path string) bool {
 		return slices.ContainsFunc(class.Entries, func(entry Entry) bool { return osfile.Within(path, entry.Files[0].Path) })
 	})

@@ -19,23 +19,25 @@ func (s *session) results() resultSeq {
 	}
 }
 
-// resultOf returns the latest result of a submission as the reports show it: with the student's names and
-// file names, and with the instructor's override applied.
+// resultOf reads the latest result of a submission from the journal (the file of stored results). It adds
+// the student's names and file names, and applies the instructor's manual correction of the grade, if any.
 func (s *session) resultOf(entry Entry) (grader.Result, error) {
-	_, result, err := s.journal.At(s.journal.ByID[entry.ID])
-	result = entry.labelResult(entry.withFileName(result))
-	entry.nameAttemptsInDoubts(&result)
+	_, result, err := s.journal.Read(s.journal.ByID[entry.ID])
+	result = entry.withIdentity(entry.withFileName(result))
+	entry.nameAttemptsInDoubts(&result) // a doubt is a warning for the instructor
 	entry.warnOfReplacedUploads(&result)
 	return s.withOverride(entry, result), err
 }
 
-// finish adds to the run's manifest what is known only after grading, stores it, and writes the reports.
+// finish completes m, the description of the run, with what is known only after grading: which scores changed
+// with the settings, which results the instructor's corrections refer to (their bases), and which submissions
+// have no result. It stores m and writes the reports.
 func (s *session) finish(m manifest) (_ Report, err error) {
-	m.Rescored, err = s.rescored()
-	if err = errors.Join(err, s.completeBases()); err != nil {
+	m.Rescored, err = s.rescoredStudents()
+	if err = errors.Join(err, s.completeOverrideBases()); err != nil {
 		return Report{}, err
 	}
-	m.Bases, m.EarlierScores, m.Ungraded = s.bases, s.earlierScores, slices.DeleteFunc(ids(s.entries), s.hasResult)
+	m.Bases, m.EarlierScores, m.Ungraded = s.overrideBases, s.earlierScores, slices.DeleteFunc(ids(s.entries), s.hasResult)
 	if err := m.write(s.plan.Out); err != nil {
 		return Report{}, err
 	}
@@ -71,10 +73,11 @@ func (s *session) updateReports(m manifest) (Report, error) {
 	if err != nil {
 		return Report{}, err
 	}
+	// Kept and OtherCases describe results of another build of isrgrade, which are not regraded.
 	return Report{
 		Summary: summary, Roster: s.plan.Roster, Changes: s.changes,
 		Graded: s.graded, Left: len(s.entries) - summary.Count,
-		Kept: Kept{s.keptCount, partNames(s.keptDiffers)}, OtherCases: s.idsOnNewCases(),
+		Kept: Kept{s.keptCount, partNames(s.keptSettingsDiff)}, OtherCases: s.idsOnNewCases(),
 		NoFeedback: noFeedback, Uncleaned: errors.Join(s.cleanupErrors...),
 	}, nil
 }

@@ -18,9 +18,9 @@ import (
 // Gradebook holds the results that a finished run wrote to its output folder.
 type Gradebook struct {
 	Results    []grader.Result
-	Roster     *grader.RosterGaps
-	OtherCases []string // see [Report.OtherCases]
-	// Ungraded are the submissions that have no result because of Plan.Only or Plan.Shard. Only
+	Roster     *grader.RosterGaps // where the roster and the submissions disagree; nil without a roster
+	OtherCases []string           // set if the results mix two sets of cases; see [Report.OtherCases]
+	// Ungraded are the submissions that have no result because the run graded only a part of the class. Only
 	// the fields that identify the student are set.
 	Ungraded []grader.Result
 	// Gone are the submissions that an earlier run graded and that are no longer in the class's folder.
@@ -29,7 +29,7 @@ type Gradebook struct {
 }
 
 // HandedInNoProgram returns the students who handed in no program, such as those who only typed
-// text. They are the missing students who have a note.
+// text. Roster.Missing lists them with a note, and those who handed in nothing at all without one.
 func (b Gradebook) HandedInNoProgram() []grader.Person {
 	if b.Roster == nil {
 		return nil
@@ -44,7 +44,7 @@ func ReadGradebook(path string) (Gradebook, error) {
 		path = filepath.Join(path, JSONFile)
 	}
 	out := filepath.Dir(path)
-	run, manifestErr := readManifest(out) // fails if the results file was copied elsewhere
+	run, manifestErr := readManifest(out) // the run's description; missing if the results file was copied elsewhere
 	file, err := os.Open(path)
 	if err == nil {
 		defer file.Close()
@@ -66,7 +66,7 @@ func ReadGradebook(path string) (Gradebook, error) {
 	}
 	for _, entry := range run.Entries {
 		if !graded[entry.ID] {
-			book.Ungraded = append(book.Ungraded, entry.entry().labelResult(grader.Result{}))
+			book.Ungraded = append(book.Ungraded, entry.entry().withIdentity(grader.Result{}))
 		}
 	}
 	for _, entry := range run.Gone {

@@ -14,7 +14,7 @@ import (
 
 // job is one program to grade, with all submissions that are identical to it.
 type job struct {
-	key     journal.Key // the digests of everything that the result depends on
+	key     journal.Key // digests of everything that the result depends on; Content is that of the files
 	entries []Entry
 	// At most one of these errors is set: refused if the submission is unsafe to read, or readErr if
 	// reading it failed.
@@ -26,15 +26,15 @@ type job struct {
 // jobs that can reuse a stored result because the same program was already graded under another id or
 // with other case weights.
 func (s *session) planJobs(ctx context.Context) (toGrade, reused []job, err error) {
-	at := map[[sha256.Size]byte]int{} // indices in toGrade, by Key.RunDigest
+	jobIndex := map[[sha256.Size]byte]int{} // indices in toGrade, by the digest of the key without the case weights
 	for _, entry := range s.entries {
 		if ctx.Err() != nil {
 			return nil, nil, ctx.Err()
 		}
 		j := s.newJob(entry)
 		content := j.key.Content
-		kept, err := s.keepOldResult(&j)
-		if err = errors.Join(err, s.trackOverride(entry, content), s.trackSettings(entry, j.key)); err != nil {
+		kept, err := s.keepOldResult(&j) // upgrading isrgrade must not change a grade
+		if err = errors.Join(err, s.recordOverrideBasis(entry, content), s.recordEarlierScore(entry, j.key)); err != nil {
 			return nil, nil, err
 		}
 		s.keys[entry.ID] = j.key
@@ -42,18 +42,18 @@ func (s *session) planJobs(ctx context.Context) (toGrade, reused []job, err erro
 			continue
 		}
 		sum := j.key.RunDigest()
-		if _, graded := s.journal.ByKey[sum]; graded && !s.plan.Regrade {
+		if _, graded := s.journal.ByRunDigest[sum]; graded && !s.plan.Regrade {
 			reused = append(reused, j)
 			continue
 		}
-		if i, found := at[sum]; found && j.readErr == nil {
+		if i, found := jobIndex[sum]; found && j.readErr == nil {
 			toGrade[i].entries = append(toGrade[i].entries, entry)
 			continue
 		}
-		at[sum] = len(toGrade)
+		jobIndex[sum] = len(toGrade)
 		toGrade = append(toGrade, j)
 	}
-	return toGrade, reused, s.checkKept()
+	return toGrade, reused, s.checkKeptStages()
 }
 
 // newJob returns the job for one submission. If the submission cannot be read, the key has a placeholder
@@ -62,7 +62,7 @@ func (s *session) newJob(entry Entry) job {
 	j := job{key: s.key, entries: []Entry{entry}}
 	content, err := entry.digest()
 	switch {
-	case entry.isAbsent():
+	case entry.isAbsent(): // a student without a submission, whose points the instructor sets
 		j.key.Content, j.refused = content, &archive.RefusedError{What: "nothing was handed in", Remedy: "tell your instructor if that is wrong"}
 	case err == nil:
 		j.key.Content = content
@@ -81,15 +81,16 @@ func (s *session) needsGrading(id string, key journal.Key) bool {
 	return s.isSelected(id) && (s.plan.Regrade || !s.journal.IsCurrent(id, key))
 }
 
-// isSelected reports whether Plan.Only includes a submission.
+// isSelected reports whether the user asked to grade a submission. An empty Plan.Only selects all.
 func (s *session) isSelected(id string) bool {
 	return len(s.plan.Only) == 0 || slices.Contains(s.plan.Only, id)
 }
 
-// hasResult reports whether a submission of this run has an up-to-date result, even a judge error.
+// hasResult reports whether a submission of this run has an up-to-date result in the journal (the file of
+// stored results), even a judge error.
 func (s *session) hasResult(id string) bool {
 	at, found := s.journal.ByID[id]
-	return found && at.Digest == s.keys[id].Digest()
+	return found && at.KeyDigest == s.keys[id].Digest()
 }
 
 // isGraded is like hasResult, but a judge error (a failure of the grader itself) does not count.

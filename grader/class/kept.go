@@ -10,6 +10,9 @@ import (
 // is therefore kept until its submission changes or Plan.Regrade is set. It is kept even if the cases
 // or limits differ from this run's, because there is no way to know whether the user or the new release
 // changed them.
+//
+// The journal stores each result with a key, which has digests of the submitted files (Content), the cases
+// (Suite), their weights, the options and the build of isrgrade (Grader). s.key is this run's key.
 
 // Kept describes the results that another build of isrgrade produced and that this run did not regrade.
 type Kept struct {
@@ -33,17 +36,17 @@ func (e *OtherStagesError) Error() string {
 func (s *session) keepOldResult(j *job) (bool, error) {
 	id := j.entries[0].ID
 	at, found := s.journal.ByID[id]
-	if !found || at.Fault || at.Grader == s.key.Grader || s.plan.Regrade && s.isSelected(id) {
+	if !found || at.IsJudgeError || at.GraderDigest == s.key.Grader || s.plan.Regrade && s.isSelected(id) {
 		return false, nil
 	}
-	key, result, err := s.journal.At(at)
+	key, result, err := s.journal.Read(at)
 	if err != nil || key.Content != j.key.Content && !j.entries[0].matchesOldDigest(key.Content, result) {
 		return false, err
 	}
 	// Releases never change case weights, so a difference in the weights alone comes from the user.
 	if key.Suite == s.key.Suite && key.Weights != s.key.Weights && s.isSelected(id) {
 		key.Weights = s.key.Weights
-		s.reweighted = append(s.reweighted, job{key: key, entries: j.entries})
+		s.reweighted = append(s.reweighted, job{key: key, entries: j.entries}) // to be rescored without running
 	} else if !s.plan.Grading.Suite.HasStages(result.Stages) {
 		s.otherStagesID = id
 	}
@@ -51,15 +54,15 @@ func (s *session) keepOldResult(j *job) (bool, error) {
 	s.keptCount++
 	for _, part := range s.diffKeys(j.key, s.key) {
 		if isSetting(part) {
-			s.keptDiffers = appendNew(s.keptDiffers, part)
+			s.keptSettingsDiff = appendNew(s.keptSettingsDiff, part)
 		}
 	}
 	return true, nil
 }
 
-// checkKept returns an error if the gradebook would mix new results with kept results that have
+// checkKeptStages returns an error if the gradebook would mix new results with kept results that have
 // different stages.
-func (s *session) checkKept() error {
+func (s *session) checkKeptStages() error {
 	if s.otherStagesID != "" && s.keptCount < len(s.entries) {
 		return &OtherStagesError{s.plan.Out, s.otherStagesID}
 	}
@@ -76,7 +79,7 @@ func (s *session) diffKeys(a, b journal.Key) []journal.Part {
 // current keys. That release computed one digest for the cases and weights together. If that digest matches
 // this run's cases and weights, it is replaced with this run's two separate digests.
 func (s *session) upgradeKey(key journal.Key) journal.Key {
-	if key.OfFirstRelease() && key.Suite == s.firstSuite {
+	if key.IsFromFirstRelease() && key.Suite == s.firstReleaseSuite {
 		key.Suite, key.Weights = s.key.Suite, s.key.Weights
 	}
 	return key

@@ -39,8 +39,9 @@ func partNames(parts []journal.Part) []string {
 }
 
 // settingsKey returns the key that all submissions of a run share. Its Content field, which differs for each
-// submission, is empty.
-func settingsKey(ctx context.Context, grading submission.Grader, level, toolsMemory string) (journal.Key, error) {
+// submission, is empty. The level is that of the confinement, and versionCache is the path of the file that
+// caches the versions of compilers.
+func settingsKey(ctx context.Context, grading submission.Grader, level, versionCache string) (journal.Key, error) {
 	options, err := optionsDigest(grading.Options, level, grading.Locate, grading.Toolchain.AllowRead...)
 	if err != nil {
 		return journal.Key{}, err
@@ -49,7 +50,7 @@ func settingsKey(ctx context.Context, grading submission.Grader, level, toolsMem
 	if err != nil {
 		return journal.Key{}, err
 	}
-	tools, err := toolsDigest(ctx, grading.Toolchain.Tools, toolchain.OpenVersionCache(toolsMemory))
+	tools, err := toolsDigest(ctx, grading.Toolchain.Tools, toolchain.OpenVersionCache(versionCache))
 	if err != nil {
 		return journal.Key{}, err
 	}
@@ -58,7 +59,8 @@ func settingsKey(ctx context.Context, grading submission.Grader, level, toolsMem
 	return journal.Key{Suite: suite, Weights: grading.Suite.WeightsDigest(), Options: options, Grader: self, Tools: tools}, nil
 }
 
-// optionsDigest hashes all options, so that a new field is included automatically.
+// optionsDigest hashes all options, so that a new field is included automatically. The locate argument is
+// set if faulty lines are searched for, and allowRead lists further paths that programs may read.
 func optionsDigest(options grader.Options, level string, locate bool, allowRead ...string) (string, error) {
 	text, err := json.Marshal(struct {
 		Options   grader.Options
@@ -92,12 +94,12 @@ func executableDigest() (string, error) {
 // toolsDigest hashes the versions of the installed compilers and interpreters. It covers all languages,
 // because a submission's language is known only after unpacking. This rarely causes needless regrading,
 // since the versions seldom change.
-func toolsDigest(ctx context.Context, tools *toolchain.Tools, memory *toolchain.VersionCache) (string, error) {
-	findings, err := tools.Survey(ctx, memory)
+func toolsDigest(ctx context.Context, tools *toolchain.Tools, cache *toolchain.VersionCache) (string, error) {
+	findings, err := tools.Survey(ctx, cache)
 	if err != nil {
 		return "", fmt.Errorf("look for compilers and interpreters: %w", err)
 	}
-	_ = memory.Save() // this is only a cache; if saving fails, the next run is a little slower
+	_ = cache.Save() // this is only a cache; if saving fails, the next run is a little slower
 	var text strings.Builder
 	for _, finding := range findings {
 		for _, tool := range finding.Tools {

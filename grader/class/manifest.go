@@ -25,43 +25,41 @@ const (
 const manifestSchema = "isrgrade-run/1"
 
 // manifest describes a run. It has enough information to write the reports from the journal (the file
-// of stored results), and to check that several shards together make up one class.
+// of stored results), and to check that several shards (separately graded parts) make up one class.
 type manifest struct {
 	Schema  string             `json:"schema"`
 	Title   string             `json:"title"`
-	Site    string             `json:"site,omitempty"`
+	Site    string             `json:"site,omitempty"`   // the web site that the pages link to
 	Date    string             `json:"date,omitempty"`   // the date of the run
 	Folder  string             `json:"folder,omitempty"` // the absolute path of the class's folder
 	Shard   Shard              `json:"shard"`
-	Show    grader.Show        `json:"show"`
-	Key     journal.Key        `json:"key"`     // the settings of the run; Content is empty
-	Entries []storedEntry      `json:"entries"` // all submissions of the class, sorted by id
-	Roster  *grader.RosterGaps `json:"roster,omitempty"`
-	// FirstSuite is the value that the first release (commit 3f9fb77) would have computed for
-	// Key.Suite.
+	Show    grader.Show        `json:"show"`             // how much the reports reveal of hidden cases
+	Key     journal.Key        `json:"key"`              // digests of the run's settings; Content is empty
+	Entries []storedEntry      `json:"entries"`          // all submissions of the class, sorted by id
+	Roster  *grader.RosterGaps `json:"roster,omitempty"` // where the roster and the submissions disagree
+	// FirstSuite is the digest of the cases (Key.Suite) as the first release, commit 3f9fb77, computed it.
 	FirstSuite string `json:"first_suite,omitempty"`
-	// PageShow overrides Show, which says how much of the hidden cases is revealed, for the pages of
-	// individual submissions. It is indexed by submission id.
+	// PageShow replaces Show for the pages of individual submissions. It is indexed by submission id.
 	PageShow  map[string]grader.Show `json:"page_show,omitempty"`
-	Overrides Overrides              `json:"overrides,omitempty"`
+	Overrides Overrides              `json:"overrides,omitempty"` // the instructor's manual corrections of grades
 	// MergedOverrides records the instructor's overrides that the shards had at the last merge into this
 	// folder. The next merge uses it to tell which overrides have changed since.
 	MergedOverrides Overrides `json:"merged_overrides,omitempty"`
-	// Bases records what each override referred to, except for the overrides of other shards.
+	// Bases records the files and the score that the instructor saw when writing each override of this shard.
 	Bases map[string]overrideBasis `json:"override_bases,omitempty"`
 	// Gone lists the submissions that an earlier run graded and that are no longer in the class's folder.
 	Gone        []storedEntry `json:"gone,omitempty"`
 	HiddenCases int           `json:"hidden_cases,omitempty"`
 
-	Settings      []byte                  `json:"settings,omitempty"`       // see [Plan.Settings]
-	Warnings      []string                `json:"warnings,omitempty"`       // see [Plan.Warnings]
-	EarlierScores map[string]earlierScore `json:"earlier_scores,omitempty"` // by submission id
-	Rescored      []grader.Person         `json:"rescored,omitempty"`       // see [report.Notices]
+	Settings      []byte                  `json:"settings,omitempty"`       // the caller's encoding of the grading options
+	Warnings      []string                `json:"warnings,omitempty"`       // problems with the cases
+	EarlierScores map[string]earlierScore `json:"earlier_scores,omitempty"` // scores before the settings changed, by id
+	Rescored      []grader.Person         `json:"rescored,omitempty"`       // students whose score that change affected
 	// Ungraded lists the submissions that have no current result because of [Plan.Only].
 	Ungraded []string `json:"ungraded,omitempty"`
 }
 
-// storedEntry is the stored form of an Entry.
+// storedEntry is the stored form of an [Entry], one submission, which documents the fields.
 type storedEntry struct {
 	ID         string   `json:"id"`
 	Name       string   `json:"name,omitempty"`

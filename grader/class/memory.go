@@ -14,7 +14,8 @@ import (
 )
 
 // Memory holds the settings that an output folder stores from its last run, so that the user need not
-// give them again: how to grade, the title, the roster and the instructor's overrides.
+// give them again: how to grade, the title, the roster and the instructor's overrides (manual
+// corrections of grades).
 type Memory struct {
 	Notes []string // messages for the user about reused settings and changed overrides
 
@@ -117,12 +118,13 @@ func (m *Memory) RestoreNames(entries []Entry) *grader.RosterGaps {
 	for _, stored := range m.previous.Entries {
 		if entry := byID[stored.ID]; entry != nil {
 			entry.Aliases = append(entry.Aliases, entry.Name)
-			entry.Name, entry.Keys, entry.Members = stored.Name, stored.Keys, stored.Members
-			if entry.Program == stored.Program {
+			entry.Name, entry.Keys, entry.Members = stored.Name, stored.Keys, stored.Members // Keys are the roster's ids
+			if entry.Program == stored.Program {                                             // the same upload as in the last run
 				entry.Late = cmp.Or(entry.Late, stored.Late)
 			}
 		}
 	}
+	// Unknown lists submissions that are not in the roster, and Missing students without a submission.
 	gaps.Unknown = slices.DeleteFunc(slices.Clone(gaps.Unknown), func(person grader.Person) bool { return byID[person.ID] == nil })
 	gaps.Missing = slices.DeleteFunc(slices.Clone(gaps.Missing), func(person grader.Person) bool {
 		if entry := byID[person.ID]; entry != nil {
@@ -134,13 +136,13 @@ func (m *Memory) RestoreNames(entries []Entry) *grader.RosterGaps {
 	return &gaps
 }
 
-// Settings returns the [Plan.Settings] of the last run. Folders of releases up to 1.2.0 have none.
+// Settings returns the encoded grading options of the last run. Folders of releases up to 1.2.0 have none.
 func (m *Memory) Settings() []byte { return m.previous.Settings }
 
-// Show returns the last run's [Plan.Show] for the whole class, or "".
+// Show returns how much the last run's reports revealed of hidden cases, or "".
 func (m *Memory) Show() grader.Show { return m.previous.Show }
 
-// Site returns the [Plan.Site] of the last run.
+// Site returns the web site that the last run's pages linked to.
 func (m *Memory) Site() string { return m.previous.Site }
 
 // NoteSuite adds a note if the last run had hidden cases and suite has none. That usually means that

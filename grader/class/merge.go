@@ -18,7 +18,7 @@ import (
 )
 
 // MergeError reports why shards, the separately graded parts of a class, cannot be merged.
-type MergeError struct{ What, Want string }
+type MergeError struct{ What, Want string } // the problem and its remedy
 
 func (e *MergeError) Error() string { return e.What + "; " + e.Want }
 
@@ -44,6 +44,8 @@ func Merge(folders []string, out string, show grader.Show, tracks report.Tracks)
 	if err := checkShards(shards); err != nil {
 		return Report{}, err
 	}
+	// The shards' manifests differ in the date, in the pages that have their own show setting (PageShow), and
+	// in the submissions that have left the class's folder (Gone).
 	merged := shards[0].manifest
 	merged.Shard, merged.PageShow, merged.Gone = Shard{}, map[string]grader.Show{}, nil
 	for _, shard := range shards {
@@ -54,6 +56,8 @@ func Merge(folders []string, out string, show grader.Show, tracks report.Tracks)
 	if show != "" {
 		merged.Show, merged.PageShow = show, nil
 	}
+	// Overrides are the instructor's manual corrections of grades. Remember those of the shards for the next
+	// merge, and combine them with those that out already has.
 	merged.MergedOverrides = merged.Overrides
 	var err error
 	if merged.Overrides, err = mergeOverrides(Recall(out).previous, merged.Overrides); err != nil {
@@ -65,8 +69,8 @@ func Merge(folders []string, out string, show grader.Show, tracks report.Tracks)
 // shardFolder is the opened output folder of one shard.
 type shardFolder struct {
 	path     string
-	manifest manifest
-	journal  *journal.Journal
+	manifest manifest         // describes its last run
+	journal  *journal.Journal // its stored results
 }
 
 // openShard opens the output folder of a shard. The argument may also name a report file in that
@@ -182,7 +186,7 @@ func mergeInto(out string, merged manifest, shards []shardFolder, tracks report.
 	if err := markUnfinished(out); err != nil {
 		return Report{}, err
 	}
-	s.key, s.firstSuite = merged.Key, merged.FirstSuite
+	s.key, s.firstReleaseSuite = merged.Key, merged.FirstSuite
 	merged.Gone = mergeGone(entries, merged.Gone, s.gone)
 	if err := errors.Join(s.copyResults(shards), copyCases(first.path, out), statefile.Copy(rosterPath(first.path), rosterPath(out))); err != nil {
 		return Report{}, err
@@ -206,11 +210,12 @@ func (s *session) copyResults(shards []shardFolder) error {
 
 // copyResult copies the result and the source code of a submission from its shard.
 func (s *session) copyResult(entry Entry, shard shardFolder) error {
-	key, result, err := shard.journal.At(shard.journal.ByID[entry.ID])
+	key, result, err := shard.journal.Read(shard.journal.ByID[entry.ID])
 	if err != nil {
 		return err
 	}
-	// A result whose settings differ from those of the shard's last run is out of date, so refuse it.
+	// The key has digests of the files (Content) and of the settings. A result whose settings differ from
+	// those of the shard's last run is out of date, so refuse it.
 	// Results that a different build of isrgrade produced are exempt: a run does not regrade them, so that
 	// upgrading isrgrade changes no grade (see kept.go).
 	if changed := partNames(key.WithoutContent().Diff(s.key)); len(changed) > 0 && key.Grader == s.key.Grader {
@@ -218,23 +223,24 @@ func (s *session) copyResult(entry Entry, shard shardFolder) error {
 			"%s in %s was graded with another %s", entry.ID, shard.path, strings.Join(changed, ", "))
 	}
 	s.keys[entry.ID] = key
-	if err := errors.Join(s.trackMerged(entry, key, shard.manifest), copySource(shard.path, s.plan.Out, key.Content)); err != nil {
+	if err := errors.Join(s.recordMergedHistory(entry, key, shard.manifest), copySource(shard.path, s.plan.Out, key.Content)); err != nil {
 		return err
 	}
-	if before, found := s.journal.ByID[entry.ID]; found && before.Digest == key.Digest() && !before.Fault {
+	if before, found := s.journal.ByID[entry.ID]; found && before.KeyDigest == key.Digest() && !before.IsJudgeError {
 		return nil
 	}
 	return s.record(entry, key, result)
 }
 
-// trackMerged records the basis of a submission's override and its earlier score. Both the shard and the
-// merged folder may know of a change that the other does not, since either may be new.
-func (s *session) trackMerged(entry Entry, key journal.Key, shard manifest) error {
+// recordMergedHistory records what the reports need to warn of changes to a submission: the files and score that its
+// override referred to (the basis), and its score before the settings changed. It consults both the shard and
+// the merged folder, because either may be newly created and so have no history.
+func (s *session) recordMergedHistory(entry Entry, key journal.Key, shard manifest) error {
 	_, known := s.journal.ByID[entry.ID]
-	err := errors.Join(s.trackOverride(entry, key.Content), s.trackSettings(entry, key))
+	err := errors.Join(s.recordOverrideBasis(entry, key.Content), s.recordEarlierScore(entry, key))
 	basis, found := shard.Bases[entry.ID]
 	if found && shard.Overrides[entry.ID].equal(s.plan.Overrides[entry.ID]) && (!known || basis.Changed) {
-		s.bases[entry.ID] = basis
+		s.overrideBases[entry.ID] = basis
 	}
 	if earlier, found := shard.EarlierScores[entry.ID]; found {
 		s.earlierScores[entry.ID] = earlier

@@ -16,7 +16,8 @@ const (
 	maxExampleIDs  = 3
 )
 
-// UnknownIDError reports that a name in Plan.Only matches no submission, or several.
+// UnknownIDError reports that a name in Plan.Only, the list of submissions to grade, matches no
+// submission or several.
 type UnknownIDError struct {
 	ID    string
 	Near  []string // submissions that may be meant, with their ids
@@ -30,7 +31,7 @@ func (e *UnknownIDError) Error() string {
 	return fmt.Sprintf("no submission has the id %q; there are %q and so on", e.ID, e.Known[:min(maxExampleIDs, len(e.Known))])
 }
 
-// resolveIDs converts the names in Plan.Only to submission ids. Each name must be an id, or a student or
+// resolveIDs converts the names that the user gave with --only to ids. Each name must be an id, or a student or
 // file name that matches exactly one submission. For any other name, resolveIDs returns an *UnknownIDError.
 func resolveIDs(only []string, entries []Entry) ([]string, error) {
 	if len(only) == 0 {
@@ -53,7 +54,8 @@ func resolveIDs(only []string, entries []Entry) ([]string, error) {
 	return nil, failure
 }
 
-// maxNameParts is the most commas, plus one, in a name. A group's name lists its members.
+// maxNameParts limits the comma-separated parts of one name. It is high because a group's name lists its
+// members.
 const maxNameParts = 12
 
 // idOf returns the id of the only submission that has text as its id or as one of its names.
@@ -77,7 +79,8 @@ func idOf(text string, entries []Entry) (string, error) {
 	return "", &UnknownIDError{text, entryLabels(append(exact, near...)), ids(entries)}
 }
 
-// names returns all the names by which a user may refer to the submission.
+// names returns all the names by which a user may refer to the submission, including its file name (Program)
+// and the roster's ids (Keys).
 func (e Entry) names() []string {
 	names := slices.Concat([]string{e.ID, e.Name, e.Email, e.Program, e.person().Label()}, e.Aliases, e.Keys)
 	for _, member := range e.Members {

@@ -21,21 +21,21 @@ func (e *OtherSettingsError) Error() string {
 		"repeat the command with the flags of the last run or, if they are the same, omit --only", e.Out, e.Count, strings.Join(e.Changed, ", "))
 }
 
-// checkOnly prevents a run that grades only some submissions (Plan.Only) from dropping the rest from the
+// checkUnselectedResults prevents a run that grades only some submissions (Plan.Only) from dropping the rest from the
 // gradebook. The reports omit results that were graded with different settings, and such a run would not
-// regrade them. checkOnly therefore returns an error if an unselected submission has such a result. Results
+// regrade them. checkUnselectedResults therefore returns an error if an unselected submission has such a result. Results
 // from a different build of isrgrade are exempt, because they stay in the reports (see kept.go).
-func (s *session) checkOnly() error {
+func (s *session) checkUnselectedResults() error {
 	refusal := &OtherSettingsError{Out: s.plan.Out}
 	for _, entry := range s.entries {
-		at, graded := s.journal.ByID[entry.ID]
-		if !graded || at.Grader != s.key.Grader || at.Settings == s.key.Digest() || s.isSelected(entry.ID) {
+		at, graded := s.journal.ByID[entry.ID] // summarizes the stored result; s.key has this run's digests
+		if !graded || at.GraderDigest != s.key.Grader || at.SettingsDigest == s.key.Digest() || s.isSelected(entry.ID) {
 			continue
 		}
 		if refusal.Count++; refusal.Count > 1 { // the message names the differences of the first result only
 			continue
 		}
-		key, _, err := s.journal.At(at)
+		key, _, err := s.journal.Read(at)
 		if err != nil {
 			return err
 		}

@@ -23,7 +23,7 @@ func (e *OutputError) Error() string {
 
 func (e *OutputError) Unwrap() error { return e.Err }
 
-// openOutput creates an output folder if necessary and opens its journal. Errors are
+// openOutput creates an output folder if necessary and opens its journal of results. Errors are
 // *OutputError, *BusyError, or internal.
 func openOutput(out string) (*journal.Journal, error) {
 	if err := os.MkdirAll(out, 0o755); err != nil {
@@ -39,8 +39,9 @@ func openOutput(out string) (*journal.Journal, error) {
 	return j, asBusyError(err, out)
 }
 
-// checkOutput reads the manifest of the last run into s.previous, and checks that the output folder does not
-// belong to another shard, track or class, whose reports this run would overwrite.
+// checkOutput reads the description of the last run into s.previous, and checks that the output folder does not
+// belong to another shard (part of a class), track or class, whose reports this run would overwrite. It also
+// finds the submissions that are gone: graded earlier, but no longer in the class's folder.
 func (s *session) checkOutput() (err error) {
 	out := s.plan.Out
 	if s.previous, err = readManifest(out); err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -71,7 +72,7 @@ func (s *session) checkOutput() (err error) {
 // ShardError reports that an output folder belongs to another shard.
 type ShardError struct {
 	Out        string
-	Has, Wants Shard
+	Has, Wants Shard // the shards of the stored results and of this run
 }
 
 func (e *ShardError) Error() string {
@@ -107,7 +108,7 @@ func (e *OtherClassError) Error() string {
 func (m manifest) checkClass(out, folder string, graded *journal.Journal, entries []Entry) (gone []storedEntry, err error) {
 	inClass := map[string]bool{}
 	for _, entry := range entries {
-		inClass[entry.ID] = !entry.isAbsent()
+		inClass[entry.ID] = !entry.isAbsent() // an absent student has points from the instructor, but no files
 	}
 	count, anyPresent := 0, false
 	for _, stored := range m.Entries {

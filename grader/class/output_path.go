@@ -27,13 +27,13 @@ func (c Class) CheckPlace(folder, out string) error {
 	if path == realPath(folder) || path == realPath(c.Folder) {
 		return &PlaceError{out, "is the folder of the submissions"}
 	}
-	for _, outputNames := range []string{PageFolder, stateFolder} {
-		if osfile.Within(realPath(folder), filepath.Join(path, outputNames)) {
+	for _, subfolder := range []string{PageFolder, stateFolder} {
+		if osfile.Within(realPath(folder), filepath.Join(path, subfolder)) {
 			return &PlaceError{out, "would have its own files among the submissions in " + folder}
 		}
 	}
 	if submission, found := c.submissionAround(path); found {
-		return &PlaceError{out, "is inside a submission, " + report.Visible(submission)}
+		return &PlaceError{out, "is inside a submission, " + report.Visible(submission)} // escapes control characters
 	}
 	if filepath.Dir(path) == realPath(c.Folder) && holdsOtherFiles(path) {
 		return &PlaceError{out, "is a submission"}

@@ -6,7 +6,8 @@ import (
 	"isrgrade/grader"
 )
 
-// An override replaces or adjusts a score, so it could hide a later resubmission or a change of the score.
+// An override is the instructor's manual correction of a grade. It sets or deducts points, chooses the program
+// to grade, or marks a result as reviewed. It could hide a later resubmission or a change of the score.
 // Each override is therefore stored with its basis, and the reports warn the instructor (with a
 // [grader.Doubt]) when the submission or the score no longer matches the basis.
 
@@ -16,11 +17,12 @@ type overrideBasis struct {
 	Changed bool   `json:"changed,omitempty"` // the submission has another digest now
 	// Score is the score that the program earned, as [scoreText] writes it, or "" until there is a result.
 	Score string `json:"measured,omitempty"`
-	// Absent is set if the student had no submission. The id may then be that of the roster.
+	// Absent is set if the student had no submission. The override may then be stored under the roster's
+	// id for the student.
 	Absent bool `json:"absent,omitempty"`
 }
 
-// scoreText returns the score of a stored result as text. A judge error has none.
+// scoreText returns the score of a stored result as text. A judge error (a failure of the grader) has none.
 func scoreText(result grader.Result) string {
 	if result.Verdict == grader.JudgeError {
 		return string(grader.JudgeError)
@@ -29,7 +31,7 @@ func scoreText(result grader.Result) string {
 }
 
 // overrideID returns the id under which the run stored the override of a submission's author. It
-// differs from entry.ID if the author had no submission then.
+// is one of the roster's ids (entry.Keys) instead of entry.ID if the author had no submission then.
 func (m manifest) overrideID(entry Entry) string {
 	at := slices.IndexFunc(entry.Keys, func(key string) bool { return m.Bases[key].Absent })
 	if _, found := m.Overrides[entry.ID]; found || at < 0 {
@@ -49,13 +51,13 @@ func (s *session) initAbsentBases() {
 		if !found || !override.equal(s.previous.Overrides[id]) {
 			basis = overrideBasis{Absent: true}
 		}
-		s.bases[id] = basis
+		s.overrideBases[id] = basis
 	}
 }
 
-// trackOverride records the basis of a submission's override, given the digest of its content. A new or
+// recordOverrideBasis records the basis of a submission's override, where content is the digest of its files. A new or
 // edited override refers to the stored result, which is the last one that the instructor can have seen.
-func (s *session) trackOverride(entry Entry, content string) error {
+func (s *session) recordOverrideBasis(entry Entry, content string) error {
 	override, oldID := s.plan.Overrides[entry.ID], s.previous.overrideID(entry)
 	if override == (Override{}) {
 		return nil
@@ -66,13 +68,14 @@ func (s *session) trackOverride(entry Entry, content string) error {
 	}
 	old := s.previous.Overrides[oldID]
 	basis, found := s.previous.Bases[oldID]
-	// A mere deduction or note does not judge the stored result: it often arrives together with late work.
+	// Setting points or marking as reviewed shows that the instructor has seen the stored result. A deduction
+	// or a note does not, since it is often entered when late work arrives, before that is graded.
 	judgesResult := override.Points != nil || override.Reviewed
 	switch {
 	case found && override.equal(old): // keep the basis
 	case last == nil || override.Program != old.Program || entry.isAbsent() || !judgesResult: // refer to the current files
 		basis, last = overrideBasis{Content: content, Absent: entry.isAbsent()}, nil
-	default:
+	default: // refer to the files of the stored result
 		basis = overrideBasis{Content: last.key.Content}
 	}
 	if last != nil && basis.Content == last.key.Content {
@@ -84,22 +87,22 @@ func (s *session) trackOverride(entry Entry, content string) error {
 		}
 	}
 	basis.Changed = basis.Content != content
-	s.bases[entry.ID] = basis
+	s.overrideBases[entry.ID] = basis
 	return nil
 }
 
-// completeBases sets the Score of the bases whose submission has now been graded for the first time.
-func (s *session) completeBases() error {
-	for id, basis := range s.bases {
+// completeOverrideBases sets the Score of the bases whose submission has now been graded for the first time.
+func (s *session) completeOverrideBases() error {
+	for id, basis := range s.overrideBases {
 		if basis.Score != "" || basis.Changed || !s.hasResult(id) {
 			continue
 		}
-		_, result, err := s.journal.At(s.journal.ByID[id])
+		_, result, err := s.journal.Read(s.journal.ByID[id])
 		if err != nil {
 			return err
 		}
 		basis.Score = scoreText(result)
-		s.bases[id] = basis
+		s.overrideBases[id] = basis
 	}
 	return nil
 }
@@ -107,12 +110,12 @@ func (s *session) completeBases() error {
 // withOverride applies a submission's override to its stored result. It adds a doubt if the override is
 // older than the submission or its score.
 func (s *session) withOverride(entry Entry, result grader.Result) grader.Result {
-	override, basis, score := s.plan.Overrides[entry.ID], s.bases[entry.ID], scoreText(result)
-	if entry.isAbsent() { // see manifest.unusedOverrides
+	override, basis, score := s.plan.Overrides[entry.ID], s.overrideBases[entry.ID], scoreText(result)
+	if entry.isAbsent() { // no submission, so there is nothing to compare with the basis
 		result.Reviewed = override.Reviewed
 		return override.apply(result)
 	}
-	text := override.String()                         // for a doubt
+	text := override.String()                         // the text of the warning, if one is needed
 	if override.Program != "" && entry.Choice == "" { // the chosen program has disappeared
 		text, override.Program = "the submission no longer has "+override.Program, ""
 	} else if override.Points != nil && result.Verdict != grader.JudgeError {
@@ -125,7 +128,7 @@ func (s *session) withOverride(entry Entry, result grader.Result) grader.Result 
 	switch {
 	case basis.Changed && (choosesProgram || setsPoints), rescored && setsPoints && result.Verdict != grader.JudgeError:
 		result.Doubts = append(result.Doubts, grader.Doubt{Kind: grader.DoubtOverride, Text: text})
-	case basis.Changed && result.Late != "" && result.GradedScore != nil:
+	case basis.Changed && result.Late != "" && result.GradedScore != nil: // an override adjusts late work
 		result.Doubts = append(result.Doubts, grader.Doubt{Kind: grader.DoubtOverride, Text: text + ", before late work was handed in"})
 	case override.Reviewed && !result.Reviewed:
 		result.Doubts = append(result.Doubts, grader.Doubt{Kind: grader.DoubtReview, Text: "reviewed before the submission or its score changed"})

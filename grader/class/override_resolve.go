@@ -15,7 +15,8 @@ func ResolveOverrides(named []NamedOverride, entries []Entry) (Overrides, error)
 }
 
 // ResolveOverrides is like the function [ResolveOverrides], but an override may also name a student who
-// has no submission: one in gaps.Missing, or one whom an earlier run graded. The roster and gaps may be nil.
+// has no submission: one on the roster (gaps.Missing), or one whom the last run graded, which m describes.
+// The roster and gaps may be nil.
 func (m *Memory) ResolveOverrides(named []NamedOverride, entries []Entry, roster *Roster, gaps *grader.RosterGaps) (Overrides, error) {
 	absent := slices.Concat(roster.missingEntries(gaps), m.previous.allEntries())
 	all, first := Overrides{}, map[string]NamedOverride{}
@@ -39,7 +40,7 @@ func (m *Memory) ResolveOverrides(named []NamedOverride, entries []Entry, roster
 }
 
 // absentID returns the id of the only student in absent who has this name and no submission. Otherwise
-// it returns the error unknown. A student may occur in absent twice, and the first occurrence counts.
+// it returns the error notFound. A student may occur in absent twice, and the first occurrence counts.
 func absentID(name string, absent, entries []Entry, notFound error) (string, error) {
 	query := sortedWords(name)
 	if slices.ContainsFunc(entries, func(e Entry) bool { return e.hasName(query) }) {
@@ -47,7 +48,7 @@ func absentID(name string, absent, entries []Entry, notFound error) (string, err
 	}
 	var found []Entry
 	for _, entry := range absent {
-		isSame := func(other Entry) bool { return other.ID == entry.ID || slices.Contains(entry.Keys, other.ID) }
+		isSame := func(other Entry) bool { return other.ID == entry.ID || slices.Contains(entry.Keys, other.ID) } // Keys: the roster's ids
 		if (entry.ID == name || entry.hasName(query)) && !slices.ContainsFunc(found, isSame) {
 			found = append(found, entry)
 		}
@@ -75,7 +76,7 @@ func (m *Memory) KeepOverrides(entries []Entry) (Overrides, error) {
 			all = Overrides{}
 		}
 		all[id] = m.previous.Overrides[old]
-		_ = m.setChoice(all[id], id, entries) // a program that is missing now is listed, not refused
+		_ = m.setChoice(all[id], id, entries) // if the chosen program has disappeared, the reports warn of it
 	}
 	if len(all) > 0 {
 		m.note("keeping the overrides of the last run (%d); give --config to change or remove them", len(all))

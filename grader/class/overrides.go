@@ -60,16 +60,17 @@ func (o Override) apply(result grader.Result) grader.Result {
 	if o == (Override{}) || result.Verdict == grader.JudgeError && o.Points == nil {
 		return result
 	}
-	measured := result.Score
-	result.GradedScore, result.Override = &measured, cmp.Or(o.Note, o.String())
+	earned := result.Score
+	// GradedScore keeps what the program earned, and Score becomes the final score.
+	result.GradedScore, result.Override = &earned, cmp.Or(o.Note, o.String())
 	if o.Program != "" {
-		result.Doubts = nil // the instructor has settled which program to grade
+		result.Doubts = nil // these warnings concern the choice of program, which the instructor has settled
 	}
 	switch {
 	case o.Points != nil:
 		result.Score, result.PointsSet = *o.Points, true
 	case o.Deduct != nil:
-		result.Score = max(0, measured-*o.Deduct)
+		result.Score = max(0, earned-*o.Deduct)
 	}
 	return result
 }
@@ -83,9 +84,9 @@ func overriddenIDs(sets ...Overrides) []string {
 	return slices.SortedFunc(maps.Keys(all), intake.IDOrder())
 }
 
-// mergeOverrides returns the overrides that an output folder has after shards are merged into it. An
-// override that the instructor changed in that folder since the last merge is preserved, unless it was
-// also changed in the shards.
+// mergeOverrides returns the overrides that an output folder has after shards (separately graded parts of the
+// class) are merged into it. It is a three-way merge: before.Overrides are the folder's, before.MergedOverrides
+// are those that the shards had at the last merge, and a change in the shards wins.
 func mergeOverrides(before manifest, shards Overrides) (Overrides, error) {
 	all := Overrides{}
 	for _, id := range overriddenIDs(before.Overrides, shards) {

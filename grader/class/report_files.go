@@ -52,7 +52,7 @@ func (s *session) writeReports(m manifest) (report.Index, error) {
 		}
 	}
 	index := report.Index{Title: m.Title, Date: m.Date, Roster: m.Roster, OtherCases: s.idsOnNewCases(), Notices: m.notices()}
-	err = broadcast(concealed,
+	err = broadcast(concealed, // passes each result to all of these writers
 		toFile(JSONFile, func(w io.Writer, results resultSeq) error { return report.WriteClassJSON(w, m.Roster, results) }),
 		toFile(JUnitFile, report.WriteClassJUnit),
 		toFile(CSVFile, func(w io.Writer, results resultSeq) error { return report.WriteCSV(w, stages, results) }),
@@ -132,8 +132,9 @@ func (s *session) writePage(w io.Writer, m manifest, result grader.Result) error
 		}
 		result = grader.Conceal(full, show)
 	}
-	result.Site = s.plan.Site
+	result.Site = s.plan.Site // the web site that the page links to
 	stored := m.Entries[slices.IndexFunc(m.Entries, func(r storedEntry) bool { return r.ID == entry.ID })]
+	// Source code is stored under the digest of the files (Content), without the student's name for a single file.
 	source := namedSource(storedSource(s.plan.Out, s.keys[entry.ID].Content), stored.SingleFile)
 	return report.WriteHTMLWithSource(w, result, s.plan.Tracks, source)
 }

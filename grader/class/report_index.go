@@ -23,7 +23,7 @@ const reportIndexFile = "reports.json"
 
 // reportsVersion is hashed with the inputs of the reports, so that changing it forces the reports to be
 // rewritten. An ordinary run notices a new release by the digest of its own executable. [Merge] cannot,
-// because its inputs include only the digest of the executable that graded the shards.
+// because it knows only the digest of the executable that graded the parts of the class.
 const reportsVersion = "3"
 
 // reportInputsDigest hashes the inputs of the reports: the manifest, which describes the run, and the current
@@ -38,8 +38,10 @@ func (s *session) reportInputsDigest(m manifest) (string, error) {
 	hash.Write([]byte(reportsVersion))
 	hash.Write(text)
 	for _, entry := range s.entries {
+		// A stored result is identified by the digest of its inputs and by its offset in the file of results.
+		// The last value says whether it is up to date.
 		at := s.journal.ByID[entry.ID]
-		fmt.Fprintf(hash, "%q %x %d %t\n", entry.ID, at.Digest, at.Offset, at.Digest == s.keys[entry.ID].Digest())
+		fmt.Fprintf(hash, "%q %x %d %t\n", entry.ID, at.KeyDigest, at.Offset, at.KeyDigest == s.keys[entry.ID].Digest())
 	}
 	return hex.EncodeToString(hash.Sum(nil)), nil
 }
@@ -73,14 +75,14 @@ func upToDateSummary(out, inputs string) (Summary, bool) {
 // after all reports are written.
 func writeReportIndex(out, inputs string, summary Summary) error {
 	files := map[string]int64{}
-	pages, err := filepath.Glob(filepath.Join(out, PageFolder, "*.html"))
+	paths, err := filepath.Glob(filepath.Join(out, PageFolder, "*.html"))
 	if err != nil {
 		return fmt.Errorf("list the pages: %w", err)
 	}
 	for _, name := range []string{JSONFile, CSVFile, JUnitFile, IndexFile} {
-		pages = append(pages, filepath.Join(out, name))
+		paths = append(paths, filepath.Join(out, name))
 	}
-	for _, path := range pages {
+	for _, path := range paths {
 		info, err := os.Stat(path)
 		if err != nil {
 			return fmt.Errorf("check a report: %w", err)

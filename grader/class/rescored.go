@@ -11,6 +11,7 @@ import (
 
 // A forgotten flag changes the settings, and with them the scores. The instructor must learn of that
 // before releasing grades, so the earlier scores are stored until a later run confirms the settings.
+// The journal stores each result with a key: digests of the submitted files (Content) and of the settings.
 
 // earlierScore is the score of an unchanged submission before the settings changed.
 type earlierScore struct {
@@ -32,25 +33,28 @@ func (s *session) lastResult(entry Entry, content string) (*storedResult, error)
 	if !found {
 		return nil, nil
 	}
-	key, result, err := s.journal.At(at)
+	key, result, err := s.journal.Read(at)
 	if err != nil {
 		return nil, err
 	}
-	same := key.Content == content || at.Grader != s.key.Grader && entry.matchesOldDigest(key.Content, result)
+	// Another build of isrgrade may have hashed the same files differently.
+	same := key.Content == content || at.GraderDigest != s.key.Grader && entry.matchesOldDigest(key.Content, result)
 	return &storedResult{key, result, same}, nil
 }
 
-// trackSettings records the score of a submission that is about to get a result with the given key, if
+// recordEarlierScore records the score of a submission that is about to get a result with the given key, if
 // its settings differ from those of the stored result.
-func (s *session) trackSettings(entry Entry, key journal.Key) error {
+func (s *session) recordEarlierScore(entry Entry, key journal.Key) error {
 	earlier, pending := s.previous.EarlierScores[entry.ID]
 	pending = pending && earlier.Content == key.Content
 	// A finished run has listed the change. If the user now states the same settings for the whole class
 	// again, that confirms them and the earlier score is dropped. Otherwise it is carried over.
-	if pending && (s.resumes || s.plan.SettingsKept || len(s.plan.Only) > 0) {
+	if pending && (s.lastRunInterrupted || s.plan.SettingsKept || len(s.plan.Only) > 0) {
 		s.earlierScores[entry.ID] = earlier
 	}
-	if at := s.journal.ByID[entry.ID]; at.Fault || at.Settings == key.WithoutContent().Digest() || pending && s.resumes {
+	// There is nothing new to record if the grader had failed, the settings are the same, or an interrupted
+	// run has recorded the score already.
+	if at := s.journal.ByID[entry.ID]; at.IsJudgeError || at.SettingsDigest == key.WithoutContent().Digest() || pending && s.lastRunInterrupted {
 		return nil
 	}
 	last, err := s.lastResult(entry, key.Content)
@@ -68,15 +72,15 @@ func isSetting(part journal.Part) bool {
 	return part == journal.Suite || part == journal.Options || part == journal.Weights
 }
 
-// rescored returns the submissions whose score differs from the one that they had with other settings.
-func (s *session) rescored() ([]grader.Person, error) {
+// rescoredStudents returns the submissions whose score differs from the one that they had with other settings.
+func (s *session) rescoredStudents() ([]grader.Person, error) {
 	var people []grader.Person
 	for _, entry := range s.entries {
 		earlier, found := s.earlierScores[entry.ID]
 		if !found || !s.isGraded(entry.ID) {
 			continue
 		}
-		_, result, err := s.journal.At(s.journal.ByID[entry.ID])
+		_, result, err := s.journal.Read(s.journal.ByID[entry.ID])
 		if err != nil {
 			return nil, err
 		}

@@ -26,7 +26,7 @@ type RosterError struct {
 	File string
 	Line int // from 1
 	What string
-	Want string
+	Want string // the remedy
 }
 
 func (e *RosterError) Error() string {
@@ -47,8 +47,8 @@ func ReadRoster(file string) (*Roster, error) {
 func parseRoster(file string, content []byte) (*Roster, error) {
 	var list *classlist.List
 	var problem *classlist.Problem
-	switch format := classlist.Workbook(content); format {
-	case "":
+	switch format := classlist.WorkbookFormat(content); format {
+	case "": // not a workbook
 		text, err := rosterText(file, content)
 		if err != nil {
 			return nil, err
@@ -60,7 +60,7 @@ func parseRoster(file string, content []byte) (*Roster, error) {
 		return nil, &RosterError{file, 1, "this is " + format, `save it as "CSV UTF-8" or .xlsx`}
 	}
 	if problem != nil {
-		return nil, &RosterError{file, problem.Line, problem.What, problem.Want}
+		return nil, &RosterError{file, problem.Line, problem.What, problem.Remedy}
 	}
 	return &Roster{list, &storedRoster{absPath(file), content}}, nil
 }
@@ -95,18 +95,18 @@ func (r *Roster) Join(entries []Entry) *grader.RosterGaps {
 	var class []classlist.Submission
 	for _, entry := range entries {
 		for _, author := range entry.authors() {
-			class = append(class, entry.listSubmission(author))
+			class = append(class, entry.rosterQuery(author))
 		}
 	}
 	matcher := r.list.Matcher(class)
 	gaps := &grader.RosterGaps{}
 	submissionIDs := make([][]string, len(r.list.Students)) // the ids of a student's submissions
 	for i := range entries {
-		known, unknown, why := r.applyTo(matcher, &entries[i])
+		known, unknown, why := r.fillNames(matcher, &entries[i])
 		for _, at := range known {
 			submissionIDs[at] = append(submissionIDs[at], entries[i].ID)
 		}
-		if slices.ContainsFunc(known, func(at int) bool { return r.list.Students[at].Draft }) {
+		if slices.ContainsFunc(known, func(at int) bool { return r.list.Students[at].Draft }) { // uploaded, but never submitted
 			gaps.Drafts = append(gaps.Drafts, entries[i].person())
 		}
 		if len(unknown) > 0 {
@@ -125,29 +125,30 @@ func (r *Roster) Join(entries []Entry) *grader.RosterGaps {
 	return gaps
 }
 
-func (e Entry) listSubmission(author Member) classlist.Submission {
-	return classlist.Submission{ID: author.ID, Name: author.Name, Email: author.Email, Program: e.Program, Member: len(e.Members) > 0}
+// rosterQuery returns what is needed to look up one author of the submission in the roster.
+func (e Entry) rosterQuery(author Member) classlist.Submission {
+	return classlist.Submission{ID: author.ID, Name: author.Name, Email: author.Email, DownloadName: e.Program, IsGroupMember: len(e.Members) > 0}
 }
 
-// applyTo fills in a submission's names from the roster and, for a Moodle group, its members. It returns
+// fillNames fills in a submission's names from the roster and, for a Moodle group, its members. It returns
 // the roster indices of the authors that it found, the authors that it did not find, and the reason
 // they were not found, if known.
-func (r *Roster) applyTo(matcher classlist.Matcher, entry *Entry) (known []int, unknown []Member, why string) {
+func (r *Roster) fillNames(matcher classlist.Matcher, entry *Entry) (known []int, unknown []Member, why string) {
 	var people []Member
 	group := false
 	for _, author := range entry.authors() {
-		match := matcher.Match(entry.listSubmission(author))
+		match := matcher.Match(entry.rosterQuery(author))
 		if len(match.Students) == 0 {
 			people, unknown, why = append(people, author), append(unknown, author), match.Note
 			continue
 		}
-		group = group || match.Group
+		group = group || match.ByGroupName
 		entry.Aliases = append(entry.Aliases, author.Name)
 		known = appendNew(known, match.Students...)
 		for _, at := range match.Students {
 			student, person := r.list.Students[at], r.person(at)
 			entry.Late = cmp.Or(entry.Late, lateText(student.Late))
-			entry.Keys = appendNew(entry.Keys, student.Keys...)
+			entry.Keys = appendNew(entry.Keys, student.Keys...) // ids, logins and email addresses
 			people = append(people, Member{person.ID, cmp.Or(person.Name, author.Name), student.Email})
 		}
 	}

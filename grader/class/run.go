@@ -25,15 +25,15 @@ type Plan struct {
 	// Show says how much the reports reveal of hidden cases. If [Plan.Only] is set, it applies only to
 	// the pages of the selected submissions.
 	Show    grader.Show
-	Shard   Shard
+	Shard   Shard    // the part of the class that this machine grades
 	Only    []string // the submissions to grade, by id or unique name; empty means all
 	Regrade bool     // also grade submissions whose stored result is up to date
 	Jobs    int      // the number of submissions to grade concurrently
 	// Students is the roster, which is stored in the output folder; nil for none.
 	Students *Roster
-	// Overrides come from ResolveOverrides or Memory.KeepOverrides.
+	// Overrides are the instructor's manual corrections of grades; see [ResolveOverrides].
 	Overrides Overrides
-	// Settings is the caller's encoding of Grading. It is stored, and [VersionCache.Settings] returns it.
+	// Settings is the caller's encoding of Grading. It is stored, and [Memory.Settings] returns it.
 	// SettingsKept is set if this run reuses the stored settings, because the user gave none.
 	Settings     []byte
 	SettingsKept bool
@@ -73,7 +73,7 @@ type Change struct {
 	Before, After grader.Points
 	OldVerdict    grader.Verdict
 	NewVerdict    grader.Verdict
-	// Why names the inputs that changed, in the words of [Key.Changed]. It is empty if nothing changed and
+	// Why names the inputs that changed, such as "program" or "cases". It is empty if nothing changed and
 	// [Plan.Regrade] forced the new grading.
 	Why         []string
 	OnlyWeights bool // the stored result was rescored, and no program ran
@@ -89,7 +89,7 @@ type Report struct {
 	Changes []Change           // sorted by id
 	Graded  int                // the number of submissions that this run graded
 	Left    int                // the number of submissions left ungraded because of Plan.Only
-	Kept    Kept
+	Kept    Kept               // results of another build of isrgrade, which were not regraded
 	// OtherCases warns that the gradebook mixes two sets of cases, because results that a different build
 	// of isrgrade produced on different cases were kept. It then lists the ids of the submissions that were
 	// graded on this run's cases. Otherwise it is nil.

@@ -14,30 +14,30 @@ import (
 // key, the digests of the submission and of the settings that it was graded with. The result is up to date
 // while that key equals the one that this run computes.
 type session struct {
-	plan     Plan
-	entries  []Entry          // the submissions of this run's shard
-	journal  *journal.Journal // the stored results
-	previous manifest         // describes the last run in the output folder
-	resumes  bool             // the last run was interrupted
-	key      journal.Key      // identifies this run's settings; Content is empty
+	plan               Plan
+	entries            []Entry          // the submissions of this run's shard, the part of the class that it grades
+	journal            *journal.Journal // the stored results
+	previous           manifest         // describes the last run in the output folder
+	lastRunInterrupted bool             // the last run was interrupted
+	key                journal.Key      // identifies this run's settings; Content is empty
 	// firstRunner is opened early to learn the level of confinement. The first worker takes it over.
 	firstRunner runner.Runner
 
 	// These maps are indexed by submission id.
 	keys          map[string]journal.Key   // the key that an up-to-date result has
-	bases         map[string]overrideBasis // see override_basis.go
-	earlierScores map[string]earlierScore  // see rescored.go
+	overrideBases map[string]overrideBasis // the files and score that the instructor's manual correction referred to
+	earlierScores map[string]earlierScore  // the score before the settings changed
 
-	gone          []storedEntry // see manifest.Gone
-	changes       []Change
-	graded        int // see Report.Graded
+	gone          []storedEntry // submissions that were graded earlier and have left the class's folder
+	changes       []Change      // submissions that were graded again
+	graded        int           // the number of submissions that this run graded
 	cleanupErrors []error
 
-	firstSuite    string         // see manifest.FirstSuite
-	keptCount     int            // the number of results kept from another build; see kept.go
-	keptDiffers   []journal.Part // how their settings differ from this run's
-	reweighted    []job          // kept results that get this run's weights
-	otherStagesID string         // the id of a kept result whose stages are not this run's
+	firstReleaseSuite string         // the digest of this run's cases as the first release of isrgrade computed it
+	keptCount         int            // the number of results of another build of isrgrade, which are not regraded
+	keptSettingsDiff  []journal.Part // how their settings differ from this run's
+	reweighted        []job          // kept results that get this run's weights
+	otherStagesID     string         // the id of a kept result whose stages are not this run's
 }
 
 // newSession opens the output folder for a run of the given submissions.
@@ -47,8 +47,8 @@ func newSession(plan Plan, entries []Entry) (*session, error) {
 		return nil, err
 	}
 	s := &session{
-		plan: plan, entries: entries, journal: opened, resumes: isUnfinished(plan.Out),
-		keys: map[string]journal.Key{}, bases: map[string]overrideBasis{}, earlierScores: map[string]earlierScore{},
+		plan: plan, entries: entries, journal: opened, lastRunInterrupted: isUnfinished(plan.Out),
+		keys: map[string]journal.Key{}, overrideBases: map[string]overrideBasis{}, earlierScores: map[string]earlierScore{},
 	}
 	if err := s.checkOutput(); err != nil {
 		s.close()
@@ -60,7 +60,7 @@ func newSession(plan Plan, entries []Entry) (*session, error) {
 
 // openSession returns a session that is ready to grade the plan's shard.
 func openSession(ctx context.Context, plan Plan) (*session, error) {
-	plan.Entries = plan.entriesWithAbsent()
+	plan.Entries = plan.entriesWithAbsent() // adds students who have points from the instructor, but no files
 	entries := slices.DeleteFunc(slices.Clone(plan.Entries), func(e Entry) bool { return !plan.Shard.Has(e.ID) })
 	var err error
 	if plan.Only, err = resolveIDs(plan.Only, plan.Entries); err != nil {
@@ -79,8 +79,8 @@ func openSession(ctx context.Context, plan Plan) (*session, error) {
 
 // begin opens the first runner, and computes and checks the key of this run's settings.
 func (s *session) begin(ctx context.Context) error {
-	if doubted := doubtedLines(s.journal); len(doubted) > 0 && s.plan.Watch.Doubted != nil {
-		s.plan.Watch.Doubted(doubted)
+	if damaged := doubtedLines(s.journal); len(damaged) > 0 && s.plan.Watch.Doubted != nil {
+		s.plan.Watch.Doubted(damaged)
 	}
 	var err error
 	if s.firstRunner, err = s.plan.Open(ctx); err != nil {
@@ -89,8 +89,8 @@ func (s *session) begin(ctx context.Context) error {
 	if s.key, err = settingsKey(ctx, s.plan.Grading, s.firstRunner.Confinement().Level.String(), s.plan.ToolsMemory); err != nil {
 		return err
 	}
-	s.firstSuite = s.plan.Grading.Suite.FirstReleaseDigest()
-	return s.checkOnly()
+	s.firstReleaseSuite = s.plan.Grading.Suite.FirstReleaseDigest()
+	return s.checkUnselectedResults()
 }
 
 // store writes the state of the run to the output folder. It must be called after all checks that can
@@ -99,7 +99,7 @@ func (s *session) store() error {
 	if err := markUnfinished(s.plan.Out); err != nil {
 		return err
 	}
-	if err := s.journal.AddChecksums(); err != nil {
+	if err := s.journal.AddChecksums(); err != nil { // the first release wrote none
 		return err
 	}
 	if err := storeCases(s.plan.Out, s.plan.Cases); err != nil {
@@ -111,14 +111,15 @@ func (s *session) store() error {
 	return s.manifest().write(s.plan.Out)
 }
 
+// manifest returns the description of the run, for storing in the output folder.
 func (s *session) manifest() manifest {
 	show, pageShow := s.showSettings()
 	return manifest{
 		Schema: manifestSchema, Title: s.plan.Title, Site: s.plan.Site, Date: s.plan.Date, Folder: s.plan.Folder,
 		Shard: s.plan.Shard, Entries: toStored(s.plan.Entries), Roster: s.plan.Roster, Gone: s.gone,
-		Key: s.key, FirstSuite: s.firstSuite, Settings: s.plan.Settings, EarlierScores: s.earlierScores,
+		Key: s.key, FirstSuite: s.firstReleaseSuite, Settings: s.plan.Settings, EarlierScores: s.earlierScores,
 		Show: show, PageShow: pageShow, HiddenCases: hiddenCases(s.plan.Grading.Suite), Warnings: s.plan.Warnings,
-		Overrides: s.plan.Overrides, MergedOverrides: s.previous.MergedOverrides, Bases: s.bases,
+		Overrides: s.plan.Overrides, MergedOverrides: s.previous.MergedOverrides, Bases: s.overrideBases,
 	}
 }
 
@@ -149,7 +150,7 @@ func (s *session) grade(ctx context.Context) error {
 		s.plan.Watch.Begin(len(s.entries)-len(skipped), toGrade)
 	}
 	for _, j := range reused {
-		if err := s.reuse(j, s.journal.ByKey[j.key.RunDigest()]); err != nil {
+		if err := s.reuse(j, s.journal.ByRunDigest[j.key.RunDigest()]); err != nil {
 			return err
 		}
 	}
@@ -186,7 +187,7 @@ func (s *session) recordJob(j job, result grader.Result) error {
 		}
 		s.graded++
 		if s.plan.Watch.Graded != nil {
-			s.plan.Watch.Graded(entry.labelResult(result))
+			s.plan.Watch.Graded(entry.withIdentity(result))
 		}
 	}
 	return nil
@@ -195,7 +196,7 @@ func (s *session) recordJob(j job, result grader.Result) error {
 // reuse records a stored result as the result of the job, without running the program. It recomputes
 // the score if the case weights have changed.
 func (s *session) reuse(j job, stored journal.Position) error {
-	key, result, err := s.journal.At(stored)
+	key, result, err := s.journal.Read(stored)
 	if err != nil {
 		return err
 	}
@@ -209,9 +210,9 @@ func (s *session) reuse(j job, stored journal.Position) error {
 
 // record adds a result to the journal. If it replaces an earlier one, record notes the change.
 func (s *session) record(entry Entry, key journal.Key, result grader.Result) error {
-	result = entry.labelResult(result)
+	result = entry.withIdentity(result)
 	if before, found := s.journal.ByID[entry.ID]; found {
-		oldKey, old, err := s.journal.At(before)
+		oldKey, old, err := s.journal.Read(before)
 		if err != nil {
 			return err
 		}

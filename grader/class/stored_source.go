@@ -64,7 +64,7 @@ func (e Entry) source(content string) (source report.Source, ok bool) {
 	if now, err := e.digest(); err != nil || now != content || e.isAbsent() {
 		return source, false
 	}
-	err, _ := e.withStaged(func(staged intake.Staged) error {
+	err, _ := e.withUnpackedCopy(func(staged intake.Staged) error {
 		for _, part := range staged.Parts {
 			sources.Read(&source, part)
 		}

@@ -22,8 +22,8 @@ type Summary struct {
 	// of the submissions that seem to use a different format.
 	Dialect      string
 	OtherDialect []string
-	OtherCases   []string // see [Report.OtherCases]
-	Attention    report.Attention
+	OtherCases   []string         // set if the results mix two sets of cases; see [Report.OtherCases]
+	Attention    report.Attention // what the instructor should check before releasing grades
 }
 
 // MistakeCount counts the submissions in which the diagnosis named a mistake, separately for its two levels
@@ -72,6 +72,8 @@ func meanAndMedian(scores []grader.Points) (mean, median grader.Points) {
 func countMistakes(all []report.Summary) []MistakeCount {
 	byID := map[string]*MistakeCount{} // by the id of a mistake, or the description of a behavior
 	for _, student := range all {
+		// A behavior describes a fault that is not in the catalogue, in the words of b.Does. It reproduces every
+		// run, so it counts as certain.
 		for _, b := range student.Behavior {
 			if byID[b.Does] == nil {
 				byID[b.Does] = &MistakeCount{ID: b.Rule, Title: "behaves as if " + b.Does}

@@ -15,8 +15,8 @@ type arrayVariables struct {
 
 const slurmIndex = "SLURM_ARRAY_TASK_ID"
 
-// ShardFromEnvironment returns the shard of a Slurm array task or of a pod in a Kubernetes
-// Indexed Job, and the variable that selected it. Elsewhere it returns the whole class and "".
+// ShardFromEnvironment returns the shard (the part of the class to grade) of a Slurm array task or of a pod
+// in a Kubernetes Indexed Job, and the variable that selected it. Elsewhere it returns the whole class and "".
 func ShardFromEnvironment(lookUp func(string) (string, bool)) (Shard, string, error) {
 	for _, variables := range []arrayVariables{
 		{slurmIndex, "SLURM_ARRAY_TASK_COUNT", "SLURM_ARRAY_TASK_MIN", "SLURM_ARRAY_TASK_STEP"},
@@ -33,7 +33,7 @@ func ShardFromEnvironment(lookUp func(string) (string, bool)) (Shard, string, er
 
 // ShardOfTask is like [ShardFromEnvironment] for a task whose output folder is out. When a single task
 // is resubmitted, Slurm presents it as an array of one task, which would mean the whole class. Such a
-// task instead continues the shard that is recorded in out.
+// task instead continues the shard that is recorded in out, and the string result is then out.
 func ShardOfTask(lookUp func(string) (string, bool), out string) (Shard, string, error) {
 	shard, variable, err := ShardFromEnvironment(lookUp)
 	if err != nil || variable != slurmIndex || !shard.isWhole() {

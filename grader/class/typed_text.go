@@ -11,8 +11,8 @@ import (
 const TextAlone = "handed in text, no file"
 
 // TellTyped adds the students who typed text on the platform's page, instead of handing in a file, to
-// gaps.Missing. It uses their names from the roster if there is one. If there are no such students, it
-// returns gaps unchanged, even if gaps is nil.
+// gaps.Missing, the list of students without a submission. It uses their names from the roster if there is one.
+// If there are no such students, it returns gaps unchanged, even if gaps is nil.
 func TellTyped(typed []Entry, students *Roster, gaps *grader.RosterGaps) *grader.RosterGaps {
 	if len(typed) > 0 && gaps == nil {
 		gaps = &grader.RosterGaps{}
@@ -20,7 +20,7 @@ func TellTyped(typed []Entry, students *Roster, gaps *grader.RosterGaps) *grader
 	for _, entry := range typed {
 		for _, person := range students.authorsOf(entry) {
 			at := slices.Index(gaps.Missing, person)
-			person.Note = cmp.Or(entry.note, TextAlone)
+			person.Note = cmp.Or(entry.whyNoProgram, TextAlone)
 			if at < 0 {
 				gaps.Missing = append(gaps.Missing, person)
 			} else {
@@ -36,7 +36,7 @@ func TellTyped(typed []Entry, students *Roster, gaps *grader.RosterGaps) *grader
 func (r *Roster) authorsOf(entry Entry) []grader.Person {
 	var people []grader.Person
 	if r != nil {
-		known, _, _ := r.applyTo(r.list.Matcher(nil), &entry)
+		known, _, _ := r.fillNames(r.list.Matcher(nil), &entry) // the indices of the authors in the roster
 		for _, at := range known {
 			people = append(people, r.person(at))
 		}

@@ -95,7 +95,7 @@ func TestNewWeightsApplyToResultsOfAnotherBuildWithoutARun(t *testing.T) {
 	s := newClassroom(t, map[string]string{"ada.sh": scriptWith("never-shrinks")})
 	s.run()
 	j := openTestJournal(t, journalPath(s.plan.Out))
-	key, result, err := j.At(j.ByID["ada"])
+	key, result, err := j.Read(j.ByID["ada"])
 	key.Grader = "another build"
 	if err := errors.Join(err, j.Add("ada", key, result), j.Close()); err != nil {
 		t.Fatal(err)
@@ -171,7 +171,7 @@ func TestFeedbackNamesCarryThePlatformsIDs(t *testing.T) {
 		{Canvas, "103", "project_group_2_LATE_103_9002_leader.c", "student_103_9002_feedback.html"},
 		{Canvas, "ada", "ada.c", ""},
 	} {
-		if got := test.platform.nameFor(test.id, test.item); got != test.want {
+		if got := test.platform.fileNameFor(test.id, test.item); got != test.want {
 			t.Errorf("%s: %q; want %q", test.item, got, test.want)
 		}
 	}

@@ -14,12 +14,13 @@ import (
 )
 
 // This file connects [Entry], which describes one submission, to package intake, which unpacks a submission
-// and finds the programs in it.
+// and finds the programs in it. An upload is one file, folder or archive, and an attempt is the set of uploads
+// handed in at one time. An upload has two names: As is the student's, and Item is the one in the download.
 
 func entriesOf(submissions []intake.Submission) []Entry {
 	var entries []Entry
 	for _, submission := range submissions {
-		entry := Entry{ID: submission.ID, Name: submission.Name, Email: submission.Email, Program: submission.Program, LeftOut: submission.Replaced, note: submission.Note}
+		entry := Entry{ID: submission.ID, Name: submission.Name, Email: submission.Email, Program: submission.DownloadName, LeftOut: submission.Replaced, whyNoProgram: submission.Note}
 		for _, member := range submission.Members {
 			entry.Members = append(entry.Members, Member(member))
 		}
@@ -57,7 +58,7 @@ func (e Entry) choice() string {
 
 func (e Entry) digest() (string, error) { return intake.Digest(e.uploads(), e.choice()) }
 
-// matchesOldDigest reports whether the argument content is the digest that an earlier release would have
+// matchesOldDigest reports whether content is the digest that an earlier release would have
 // computed for the submission's files. If so, the submission has not changed since that release graded it.
 func (e Entry) matchesOldDigest(content string, stored grader.Result) bool {
 	if unnamed, err := intake.DigestWithoutFolderNames(e.uploads(), e.choice()); err == nil && unnamed == content {
@@ -67,16 +68,16 @@ func (e Entry) matchesOldDigest(content string, stored grader.Result) bool {
 	if refused, ok := errors.AsType[*archive.RefusedError](err); ok {
 		old, err = intake.RefusalDigest(refused), nil
 	}
-	return err == nil && old == content && e.choice() == "" && stored.GradedFile == ""
+	return err == nil && old == content && e.choice() == "" && stored.GradedFile == "" // only releases up to 1.1.0 left it empty
 }
 
 // errChanged reports that a submission's files changed between being hashed and being graded.
 var errChanged = errors.New("the submission changed while it was graded; run the same command again")
 
-// withStaged passes a temporary, unpacked copy of the submission to the function use, and then removes the
+// withUnpackedCopy passes a temporary, unpacked copy of the submission to the function use, and then removes the
 // copy. A failure to remove the copy is returned separately, in the second result, because it affects no
 // grade.
-func (e Entry) withStaged(use func(intake.Staged) error) (err, cleanupErr error) {
+func (e Entry) withUnpackedCopy(use func(intake.Staged) error) (err, cleanupErr error) {
 	scratch, err := toolchain.NewTempFolder("", "submission")
 	if err != nil {
 		return fmt.Errorf("make a folder for the submission: %w", err), nil
@@ -93,7 +94,7 @@ func (e Entry) CheckChoice() error {
 	if e.choice() == "" {
 		return nil
 	}
-	err, _ := e.withStaged(func(intake.Staged) error { return nil })
+	err, _ := e.withUnpackedCopy(func(intake.Staged) error { return nil })
 	missing, ok := errors.AsType[*intake.NoSuchProgramError](err)
 	if !ok {
 		return nil // any other error is reported when the submission is graded
@@ -112,19 +113,20 @@ func (e Entry) singleFileName() string {
 	if e.Files == nil {
 		return e.storedFileName
 	}
-	return intake.SingleFile(e.uploads())
+	return intake.SingleFileName(e.uploads())
 }
 
-// labelUpload records in a result which of several uploads was graded. The submission counts as late
+// recordGradedUpload records in a result which of several uploads was graded. The submission counts as late
 // only if that upload was late, or another that may be part of the same program.
-func (e Entry) labelUpload(result *grader.Result) {
+func (e Entry) recordGradedUpload(result *grader.Result) {
 	if len(e.Files) < 2 {
 		return
 	}
 	graded := e.Files[len(e.Files)-1]
-	if at := result.GradedUpload - 1; at >= 0 && at < len(e.Files) {
+	if at := result.GradedUpload - 1; at >= 0 && at < len(e.Files) { // GradedUpload counts from 1
 		graded = e.Files[at]
 		result.Program = graded.Item
+		// result.Chosen is a sentence that names the programs among which the graded one was chosen.
 		isLatePart := func(file File) bool {
 			return file.Late && file.Attempt == graded.Attempt && !intake.IsDocument(file.As) && !strings.Contains(result.Chosen, file.As)
 		}
@@ -163,7 +165,7 @@ func (e Entry) warnOfReplacedUploads(result *grader.Result) {
 	replaced := slices.DeleteFunc(slices.Clone(e.LeftOut), intake.IsDocument)
 	if len(replaced) > 0 && (result.Score == 0 || result.Starter) && result.Verdict != grader.JudgeError {
 		lack := "gets no points"
-		if result.Starter {
+		if result.Starter { // it prints what the unchanged starter prints
 			lack = "shows no work"
 		}
 		text := "the latest upload " + lack + ", and replaced " + strings.Join(replaced, ", ") + "; to grade that, remove the later file from the folder"

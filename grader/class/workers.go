@@ -112,7 +112,7 @@ func (w *worker) attempt(ctx context.Context, j job) grader.Result {
 	case errors.As(err, &usage): // omit the error's path, which names a temporary copy
 		return grading.Faulty(name, fmt.Errorf("%s; %s", usage.What, usage.Remedy))
 	default:
-		return grading.Faulty(name, err)
+		return grading.Faulty(name, err) // a judge error
 	}
 }
 
@@ -128,10 +128,11 @@ func (w *worker) tryToGrade(ctx context.Context, j job) (grader.Result, error) {
 		return grader.Result{}, err
 	}
 	grading := w.plan.Grading
-	grading.MissingIsZero = true
+	grading.MissingIsZero = true // a submission without a program gets no points, instead of a judge error
 	var result grader.Result
-	err, cleanupErr := entry.withStaged(func(staged intake.Staged) (err error) {
-		result, err = grading.GradeConfirmed(ctx, []runner.Runner{w.runner}, staged, "the submission", nil)
+	err, cleanupErr := entry.withUnpackedCopy(func(staged intake.Staged) (err error) {
+		// staged is an unpacked copy. GradeConfirmed repeats a failing run, to rule out a fault of the machine.
+		result, err = grading.GradeConfirmed(ctx, []runner.Runner{w.runner}, staged, "the submission", nil /* progress */)
 		result.SourceSHA256 = sources.Digest(staged.PartOf(result.GradedFile).Path)
 		return err
 	})
@@ -139,7 +140,7 @@ func (w *worker) tryToGrade(ctx context.Context, j job) (grader.Result, error) {
 	if err != nil {
 		return grader.Result{}, err
 	}
-	if content, err := entry.digest(); err != nil || content != j.key.Content {
+	if content, err := entry.digest(); err != nil || content != j.key.Content { // the digest taken before grading
 		return grader.Result{}, errors.Join(errChanged, err)
 	}
 	return result, nil

@@ -13,8 +13,8 @@ import (
 )
 
 var (
-	// assignment matches the header of an assignment's column in Canvas, such as "Homework 1 (4711)".
-	assignment = regexp.MustCompile(`^(.+) \(\d+\)$`)
+	// canvasHeader matches the header of an assignment's column in Canvas, such as "Homework 1 (4711)".
+	canvasHeader = regexp.MustCompile(`^(.+) \(\d+\)$`)
 	// headerMaximum matches the maximum points that Blackboard and Brightspace put into a column's
 	// header.
 	headerMaximum = regexp.MustCompile(`(?:\[Total Pts: (?:up to )?|<Numeric MaxPoints:)(\d+(?:[.,]\d+)?)`)
@@ -23,7 +23,7 @@ var (
 // takesPoints reports whether a column is meant for points.
 func (s *Sheet) takesPoints(at int) bool {
 	header := s.list.Header.Text(at)
-	return assignment.MatchString(header) || headerMaximum.MatchString(header) || classlist.Title(header) == "grade" || at == s.list.Worksheet.Grade
+	return canvasHeader.MatchString(header) || headerMaximum.MatchString(header) || classlist.NormalizeTitle(header) == "grade" || at == s.list.Worksheet.GradeColumn
 }
 
 // findColumn returns the index of the column to fill: the one with the given name or, if name is "", the only
@@ -33,7 +33,7 @@ func (s *Sheet) findColumn(name string) (int, error) {
 	headers, line := s.list.Header.Texts(), s.list.Header.Line
 	var matching, candidates []string
 	for at, header := range headers {
-		if s.list.IsKey(at) {
+		if s.list.IsIDColumn(at) {
 			continue
 		}
 		candidates = append(candidates, header)
@@ -63,12 +63,14 @@ func (s *Sheet) findColumn(name string) (int, error) {
 // bestMatches returns the headers that fit a name best: exactly, in another letter case, or without the number
 // that Canvas appends.
 func bestMatches(headers []string, name string) []string {
-	withoutNumber := func(header string) string { return assignment.ReplaceAllString(header, "$1") }
+	withoutNumber := func(header string) string { return canvasHeader.ReplaceAllString(header, "$1") }
 	for _, differs := range []func(string) bool{
 		func(header string) bool { return header != name },
-		func(header string) bool { return classlist.Title(header) != classlist.Title(name) },
+		func(header string) bool { return classlist.NormalizeTitle(header) != classlist.NormalizeTitle(name) },
 		func(header string) bool { return withoutNumber(header) != name },
-		func(header string) bool { return classlist.Title(withoutNumber(header)) != classlist.Title(name) },
+		func(header string) bool {
+			return classlist.NormalizeTitle(withoutNumber(header)) != classlist.NormalizeTitle(name)
+		},
 	} {
 		if fit := slices.DeleteFunc(slices.Clone(headers), differs); len(fit) > 0 {
 			return fit
@@ -80,9 +82,10 @@ func bestMatches(headers []string, name string) []string {
 // checkLanguage refuses a Moodle worksheet whose columns are recognized neither by title nor by
 // position, since its maximum, names and groups could not be checked.
 func (s *Sheet) checkLanguage(results []grader.Result) error {
-	word := s.list.Participant()
+	word := s.list.ParticipantPrefix() // "Participant" in the id "Participant 501", or its translation
+	// result.Program is the name in the download, which shows the platform.
 	fromMoodle := slices.ContainsFunc(results, func(result grader.Result) bool { return strings.Contains(result.Program, "_assignsubmission_") })
-	if !fromMoodle || word == "" || strings.EqualFold(word, "Participant") || s.list.Worksheet.Grade >= 0 {
+	if !fromMoodle || word == "" || strings.EqualFold(word, "Participant") || s.list.Worksheet.GradeColumn >= 0 {
 		return nil
 	}
 	return &Error{s.file, s.list.Header.Line, fmt.Sprintf("the worksheet is in a language that isrgrade does not read (%q)", word),
@@ -91,8 +94,8 @@ func (s *Sheet) checkLanguage(results []grader.Result) error {
 
 // maximum is a column's maximum points and its decimal separator.
 type maximum struct {
-	points grader.Points // 0 if the sheet has none
-	comma  bool          // the decimal separator is a comma
+	points       grader.Points // 0 if the sheet has none
+	decimalComma bool          // the decimal separator is a comma
 }
 
 // findMaximum finds the maximum points of the column with the given index. Depending on the platform, they
@@ -104,14 +107,14 @@ func (s *Sheet) findMaximum(at int) (maximum, error) {
 		points, _ := parsePoints(found[1])
 		return maximum{points, s.hasCommas(at)}, nil
 	}
-	maximumColumn := s.list.Worksheet.Maximum
+	maximumColumn := s.list.Worksheet.MaximumColumn
 	var err error
 	for _, row := range s.list.Rows {
 		text := row.Text(at)
 		if maximumColumn >= 0 {
 			text = row.Text(maximumColumn)
 		}
-		if text == "" || maximumColumn < 0 && s.list.HasKey(row) {
+		if text == "" || maximumColumn < 0 && s.list.HasID(row) {
 			continue
 		}
 		if points, ok := parsePoints(text); ok {
@@ -121,7 +124,7 @@ func (s *Sheet) findMaximum(at int) (maximum, error) {
 			err = &Error{s.file, row.Line, fmt.Sprintf("the maximum points are not a number: %q", text), "name a column that takes points; a scale or a total does not"}
 		}
 	}
-	return maximum{comma: s.hasCommas(at)}, err
+	return maximum{decimalComma: s.hasCommas(at)}, err
 }
 
 // hasCommas reports whether any points in a column are written with a decimal comma. Looking at the

@@ -14,7 +14,7 @@ import (
 
 // parsePoints parses a number with a decimal point or comma.
 func parsePoints(text string) (grader.Points, bool) {
-	value, ok := classlist.Number(text)
+	value, ok := classlist.ParseNumber(text)
 	return grader.Points(value*100 + 0.5), ok // Points counts hundredths
 }
 
@@ -23,12 +23,12 @@ func parsePoints(text string) (grader.Points, bool) {
 type filler struct {
 	Options
 	sheet        *Sheet
-	column       int // the index of the column to fill
-	limit        maximum
+	column       int                     // the index of the column to fill
+	sheetMax     maximum                 // the column's maximum points and decimal separator
 	results      map[int][]grader.Result // the submissions of each student
 	noZeroReason map[int]string          // for each student, why a zero for a missing submission might be wrong
 	noZeroForAll string                  // if set, why such a zero might be wrong for every student
-	filling      Filling
+	filling      Filling                 // the result so far
 }
 
 // assign finds the students of each submission: one, or the members of a group.
@@ -44,13 +44,13 @@ func (f *filler) assign(results []grader.Result) {
 			f.exemptFromZero(result, person, match, "the unmatched submission")
 		}
 	}
-	for _, result := range f.Ungraded {
+	for _, result := range f.Ungraded { // submissions that have no result yet
 		for person, match := range matches(matcher, result) {
 			f.exemptFromZero(result, person, match, "the ungraded submission")
 		}
 	}
-	for _, result := range f.NoProgram {
-		for _, at := range f.sheet.list.Possible(classlist.Submission{ID: result.ID, Name: result.Name}) {
+	for _, result := range f.NoProgram { // students who handed in something else, such as text
+		for _, at := range f.sheet.list.PossibleAuthors(classlist.Submission{ID: result.ID, Name: result.Name}) {
 			f.noZeroReason[at] = "may be " + result.Label()
 		}
 	}
@@ -62,7 +62,7 @@ func matches(matcher classlist.Matcher, result grader.Result) iter.Seq2[classlis
 	return func(yield func(classlist.Submission, classlist.Match) bool) {
 		// Prefer the sheet's Group column to the result's list of members. That list came from the
 		// roster at grading time, so the sheet is more recent.
-		if match := matcher.Match(wholeSubmission(result)); match.Group {
+		if match := matcher.Match(wholeSubmission(result)); match.ByGroupName {
 			yield(wholeSubmission(result), match)
 			return
 		}
@@ -84,10 +84,10 @@ func (f *filler) exemptFromZero(result grader.Result, person classlist.Submissio
 	rows := match.Students
 	if len(rows) == 0 {
 		person.Name = result.Name
-		rows = f.sheet.list.Possible(person)
+		rows = f.sheet.list.PossibleAuthors(person)
 	}
 	switch {
-	case match.Partial:
+	case match.MayHaveOtherAuthors:
 		f.noZeroForAll = "may be in a group with " + label
 	case len(rows) == 0 && result.Name == "":
 		f.noZeroForAll = what + " " + label + " may belong to any student"
@@ -99,7 +99,7 @@ func (f *filler) exemptFromZero(result grader.Result, person classlist.Submissio
 
 // wholeSubmission describes a submission as a unit, without regard to the members of its group.
 func wholeSubmission(result grader.Result) classlist.Submission {
-	return classlist.Submission{ID: result.ID, Name: result.Name, Email: result.Email, Keys: result.Keys, Program: result.Program}
+	return classlist.Submission{ID: result.ID, Name: result.Name, Email: result.Email, RosterKeys: result.Keys, DownloadName: result.Program}
 }
 
 // authors returns the author of a submission, or each member of its group.
@@ -109,7 +109,7 @@ func authors(result grader.Result) []classlist.Submission {
 	}
 	var members []classlist.Submission
 	for _, id := range result.Members {
-		members = append(members, classlist.Submission{ID: id, Program: result.Program, Member: true})
+		members = append(members, classlist.Submission{ID: id, DownloadName: result.Program, IsGroupMember: true})
 	}
 	return members
 }
@@ -126,14 +126,14 @@ func (f *filler) assignTo(result grader.Result, id string, match classlist.Match
 	for _, at := range match.Students {
 		f.results[at] = append(f.results[at], result)
 		student := f.sheet.list.Students[at]
-		f.filling.Names[result.ID] = ""
+		f.filling.Names[result.ID] = "" // records that the submission has a row; a group gets no name
 		if len(match.Students) == 1 && len(result.Members) == 0 {
 			f.filling.Names[result.ID] = student.Name
 		}
-		if student.Late != "" && f.sheet.list.Participant() != "" {
+		if student.Late != "" && f.sheet.list.ParticipantPrefix() != "" { // the sheet is Moodle's
 			f.filling.Late[result.ID] = student.Late
 		}
-		if student.Draft {
+		if student.Draft { // uploaded, but never submitted
 			f.filling.Drafts = append(f.filling.Drafts, grader.Person{ID: result.ID, Name: result.Name})
 		}
 	}
@@ -153,7 +153,7 @@ func (f *filler) fill() (Filling, error) {
 			f.filling.Same++
 		case f.column >= len(row.Cells):
 			return Filling{}, &Error{f.sheet.file, row.Line, "the row has no cell for the points", "use the file as the platform exported it"}
-		case f.Keep && f.hasGrade(row):
+		case f.Options.Keep && f.hasGrade(row): // the user asked not to overwrite grades
 			change.Old = row.Text(f.column)
 			f.filling.Kept = append(f.filling.Kept, change)
 		default:
@@ -170,8 +170,8 @@ func (f *filler) fill() (Filling, error) {
 // changeFor returns the new value of a student's cell. If the cell must be left alone, the returned New
 // field is "" and the reason is recorded in f.filling.
 func (f *filler) changeFor(at int, student classlist.Student) (Change, error) {
-	change := Change{Line: student.Row.Line, Student: student.Label, Name: student.Name}
-	person := grader.Person{ID: student.Label, Name: student.Name}
+	change := Change{Line: student.Row.Line, Student: student.DisplayID, Name: student.Name}
+	person := grader.Person{ID: student.DisplayID, Name: student.Name}
 	results := f.results[at]
 	if len(results) == 0 {
 		if f.ZeroMissing {
@@ -205,19 +205,19 @@ func (f *filler) changeFor(at int, student classlist.Student) (Change, error) {
 
 // score returns the final score of a result, scaled to the sheet's maximum if Options.Scale is set.
 func (f *filler) score(result grader.Result) (grader.Points, error) {
-	switch limit := result.MaxScore; {
-	case f.limit.points == 0 || f.limit.points == limit:
+	switch resultMax := result.MaxScore; {
+	case f.sheetMax.points == 0 || f.sheetMax.points == resultMax:
 		return result.Score, nil
-	case f.Scale && limit > 0:
-		return (result.Score*f.limit.points*2 + limit) / (limit * 2), nil // rounded to the nearest hundredth
+	case f.Options.Scale && resultMax > 0:
+		return (result.Score*f.sheetMax.points*2 + resultMax) / (resultMax * 2), nil // rounded to the nearest hundredth
 	default:
-		return 0, &Error{f.sheet.file, 0, fmt.Sprintf("the sheet gives at most %s points and the results at most %s", f.limit.points, limit),
+		return 0, &Error{f.sheet.file, 0, fmt.Sprintf("the sheet gives at most %s points and the results at most %s", f.sheetMax.points, resultMax),
 			"set the assignment's maximum to match, or convert with --scale"}
 	}
 }
 
 func (f *filler) formatPoints(score grader.Points) string {
-	if f.limit.comma {
+	if f.sheetMax.decimalComma {
 		return strings.Replace(score.String(), ".", ",", 1)
 	}
 	return score.String()
@@ -233,7 +233,7 @@ func (f *filler) whyNotFilled(student classlist.Student, results []grader.Result
 			ids = append(ids, result.ID)
 		}
 		return "several submissions: " + strings.Join(ids, ", ")
-	case results[0].Verdict == grader.JudgeError && results[0].GradedScore == nil:
+	case results[0].Verdict == grader.JudgeError && results[0].GradedScore == nil: // and the instructor set no points
 		return "the grader failed, not the program: grade it again"
 	case !isBlank(before) && before != "Needs Grading" && !f.hasGrade(student.Row):
 		return fmt.Sprintf("the sheet says %q", before)
@@ -244,15 +244,15 @@ func (f *filler) whyNotFilled(student classlist.Student, results []grader.Result
 // whySkipped returns why Moodle's import would silently ignore a score, or "". See
 // process_import_grades in mod/assign/feedback/offline/locallib.php.
 func (f *filler) whySkipped(student classlist.Student, score grader.Points) string {
-	switch sheet := f.sheet.list.Worksheet; {
-	case f.column != sheet.Grade:
+	switch worksheet := f.sheet.list.Worksheet; { // a column index is -1 if the column is absent
+	case f.column != worksheet.GradeColumn:
 		return ""
-	case sheet.Scale >= 0:
+	case worksheet.ScaleColumn >= 0:
 		return fmt.Sprintf("Moodle would skip %s, because the assignment is graded on a scale", score)
 	case student.Locked:
 		return fmt.Sprintf("Moodle would skip %s, because the grade is locked or overridden in its gradebook", score)
-	case sheet.Maximum >= 0 && f.limit.points > 0 && score > f.limit.points:
-		return fmt.Sprintf("Moodle would skip %s, because the maximum is %s", score, f.limit.points)
+	case worksheet.MaximumColumn >= 0 && f.sheetMax.points > 0 && score > f.sheetMax.points:
+		return fmt.Sprintf("Moodle would skip %s, because the maximum is %s", score, f.sheetMax.points)
 	}
 	return ""
 }

@@ -30,8 +30,8 @@ type Sheet struct {
 // Error describes a problem with a sheet or with the options, and how to correct it.
 type Error struct {
 	File       string
-	Line       int // from 1; 0 for the sheet as a whole
-	What, Want string
+	Line       int    // from 1; 0 for the sheet as a whole
+	What, Want string // the problem and its remedy
 }
 
 func (e *Error) Error() string {
@@ -46,7 +46,7 @@ func (e *Error) Error() string {
 // commas, semicolons or tabs. The file argument is used only in errors, which are of type *Error.
 func Read(file string, text []byte) (*Sheet, error) {
 	const useCSV = "use the CSV file as the platform exported it, or save it as CSV UTF-8"
-	if format := classlist.Workbook(text); format != "" {
+	if format := classlist.WorkbookFormat(text); format != "" {
 		return nil, &Error{file, 0, "this is " + format, useCSV}
 	}
 	if at := inputfile.IndexNonText(text); at >= 0 {
@@ -55,7 +55,7 @@ func Read(file string, text []byte) (*Sheet, error) {
 	}
 	list, problem := classlist.FromCSV(text)
 	if problem != nil {
-		return nil, &Error{file, problem.Line, problem.What, problem.Want}
+		return nil, &Error{file, problem.Line, problem.What, problem.Remedy}
 	}
 	return &Sheet{file, text, list}, nil
 }
@@ -80,7 +80,7 @@ type Unsure struct{ Student, Why string }
 // Filling is the result of filling a sheet.
 type Filling struct {
 	Text    []byte // the sheet, filled
-	Column  string
+	Column  string // the header of the filled column
 	Changes []Change
 	Same    int      // the number of rows that already had the right points
 	Unknown []string // submissions without a row
@@ -94,8 +94,9 @@ type Filling struct {
 	// HasStatus reports whether the sheet has a status column that marks unsubmitted drafts, as
 	// Moodle's worksheet does.
 	HasStatus bool
-	Drafts    []grader.Person
-	// Late maps the id of each submission that Moodle's worksheet marks as late to its words for that.
+	Drafts    []grader.Person // submissions that were uploaded, but never submitted
+	// Late maps the id of each submission that Moodle's worksheet marks as late to the text, such as
+	// "2 hours late".
 	Late map[string]string
 }
 
@@ -127,11 +128,11 @@ func (s *Sheet) FillWith(results []grader.Result, options Options) (Filling, err
 	if err != nil {
 		return Filling{}, err
 	}
-	limit, err := s.findMaximum(at)
+	sheetMax, err := s.findMaximum(at)
 	if err != nil {
 		return Filling{}, err
 	}
-	f := filler{Options: options, sheet: s, column: at, limit: limit, results: map[int][]grader.Result{}, noZeroReason: map[int]string{}}
+	f := filler{Options: options, sheet: s, column: at, sheetMax: sheetMax, results: map[int][]grader.Result{}, noZeroReason: map[int]string{}}
 	f.filling = Filling{Column: s.list.Header.Text(at), Names: map[string]string{}, Late: map[string]string{}, HasStatus: s.list.Worksheet.HasStatus()}
 	f.assign(results)
 	return f.fill()

@@ -48,7 +48,7 @@ func readBlackboard(folder string, items []dirItem) (layoutResult, error) {
 
 // firstLine returns the first line of a regular file; "" if it cannot be read.
 func firstLine(path string) string {
-	text, _ := readStart(path)
+	text, _ := readFileStart(path)
 	line, _, _ := strings.Cut(string(text), "\n")
 	return line
 }

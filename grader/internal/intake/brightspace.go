@@ -10,7 +10,7 @@ func readBrightspace(folder string, items []dirItem) (layoutResult, error) {
 	names := map[string]bool{}
 	for _, item := range items {
 		if parsed, ok := lms.Brightspace(item.name); ok {
-			firsts[parsed.ID], seconds[parsed.Folder], names[parsed.Name] = true, true, true
+			firsts[parsed.ID], seconds[parsed.AssignmentID], names[parsed.Name] = true, true, true
 		}
 	}
 	// Each name starts with two numbers, the ids of the student and of the assignment, in either order.
@@ -19,7 +19,7 @@ func readBrightspace(folder string, items []dirItem) (layoutResult, error) {
 	return groupByStudent("Brightspace", folder, items, func(item dirItem) (lms.Item, nameMatch) {
 		parsed, ok := lms.Brightspace(item.name)
 		if swapped {
-			parsed.ID = parsed.Folder
+			parsed.ID = parsed.AssignmentID
 		}
 		return parsed, matchIf(ok)
 	}), nil

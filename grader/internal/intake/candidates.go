@@ -10,7 +10,8 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// The tiers of candidates. Those of a tier are tried only if no program of an earlier tier answers.
+// A candidate is a program that was found in a submission. Candidates are grouped into tiers by how plausible
+// they are. A tier is tried only if no program of an earlier tier prints replies of its own.
 const (
 	tierMain     = iota
 	tierMinor    // probably a test, a module or a helper script
@@ -18,14 +19,14 @@ const (
 	tierPrebuilt // a binary, or a program that may use one
 )
 
-// candidates returns the programs of an attempt, the most likely solution first. The order depends only
-// on names and contents, and not on the times or the order of files and uploads.
+// candidates returns the programs of an attempt (the files handed in at one time), the most likely solution
+// first. The order depends only on names and contents, and not on the times or the order of files and uploads.
 func (a attempt) candidates() []Candidate {
 	var candidates []Candidate
 	for _, part := range a.parts {
-		candidates = append(candidates, part.candidates(false)...)
+		candidates = append(candidates, part.candidates(false /* renamed */)...)
 		if part.renamedPath != "" {
-			candidates = append(candidates, part.candidates(true)...)
+			candidates = append(candidates, part.candidates(true /* renamed */)...)
 		}
 	}
 	if nonEmpty := slices.DeleteFunc(slices.Clone(candidates), Candidate.isEmpty); len(nonEmpty) > 0 {
@@ -35,8 +36,9 @@ func (a attempt) candidates() []Candidate {
 	return candidates
 }
 
-// candidates returns the programs of the part or, if renamed is true, those of its copy without .txt
-// extensions. A renamed program keeps the .txt in its name only if it has replaced another file.
+// candidates returns the programs of the part (a file, folder or unpacked archive) or, if renamed is true, those
+// of its copy without .txt extensions. A renamed program is reported as leader.py.txt only if the student also
+// handed in leader.py.
 func (p Part) candidates(renamed bool) []Candidate {
 	original := p.Path
 	if renamed {
@@ -44,15 +46,16 @@ func (p Part) candidates(renamed bool) []Candidate {
 	}
 	programs := toolchain.Programs(p.Path)
 	var candidates []Candidate
-	for _, program := range append(programs, toolchain.Fallbacks(p.Path, programs)...) {
+	for _, program := range append(programs, toolchain.Fallbacks(p.Path, programs)...) { // fallbacks are binaries
 		candidate := Candidate{Part: p, Upload: p.upload, Submission: toolchain.Submission{Path: p.Path, Program: &program}, renamed: renamed}
 		name := program.Name
-		if withoutTxt(name) != name { // it is a candidate after renaming
+		if withoutTxt(name) != name { // it will be found in the renamed copy
 			continue
 		}
 		if renamed && exists(filepath.Join(original, name)) && exists(filepath.Join(original, name+".txt")) {
 			name += ".txt"
 		}
+		// If the file was uploaded on its own, find the index of that upload.
 		for _, uploaded := range []string{name + ".TXT", name + ".txt", name} {
 			if at, found := p.looseUploads[uploaded]; found {
 				candidate.Upload = at
@@ -69,7 +72,7 @@ func (p Part) candidates(renamed bool) []Candidate {
 func (a attempt) shownParts() []Part {
 	parts := slices.Clone(a.parts)
 	for i, part := range parts {
-		if part.renamedPath != "" && len(part.candidates(false)) == 0 {
+		if part.renamedPath != "" && len(part.candidates(false /* renamed */)) == 0 {
 			parts[i].Path = part.renamedPath
 		}
 	}
@@ -90,6 +93,7 @@ func isEmptyFile(file string) bool {
 	return err == nil && info.Mode().IsRegular() && info.Size() == 0
 }
 
+// isMinor reports whether the candidate is probably a test, a module or a helper script.
 func (c Candidate) isMinor() bool { return c.Submission.Program != nil && c.Submission.Program.Minor }
 
 // IsPrebuilt reports whether the candidate is a binary, or may use one that was handed in.
@@ -111,7 +115,7 @@ func (c Candidate) tier() int {
 
 // rank orders the candidates of one tier; a lower rank means that it is more likely to be the solution.
 // The order decides a tie, which candidates are tried when there are too many, and which one has its
-// errors shown if none answers.
+// errors shown if none prints replies.
 func (c Candidate) rank() int {
 	switch {
 	case c.isMinor():

@@ -41,7 +41,7 @@ type canvasUpload struct {
 	number   int64
 }
 
-func uploadOf(item lms.Item) canvasUpload { return canvasUpload{item.Name, item.ID, item.Upload} }
+func uploadOf(item lms.Item) canvasUpload { return canvasUpload{item.Name, item.ID, item.UploadID} }
 
 func newCanvasNames(items []dirItem) canvasNames {
 	n := canvasNames{uploads: map[canvasUpload]int{}, owners: map[string]map[string]bool{}}
@@ -62,10 +62,10 @@ func newCanvasNames(items []dirItem) canvasNames {
 			n.owners[only.ID] = map[string]bool{}
 		}
 		n.owners[only.ID][only.Name] = true
-		if only.Upload > 0 && (n.minUpload == 0 || only.Upload < n.minUpload) {
-			n.minUpload = only.Upload
+		if only.UploadID > 0 && (n.minUpload == 0 || only.UploadID < n.minUpload) {
+			n.minUpload = only.UploadID
 		}
-		n.maxUpload = max(n.maxUpload, only.Upload)
+		n.maxUpload = max(n.maxUpload, only.UploadID)
 	}
 	return n
 }
@@ -85,19 +85,20 @@ func (n canvasNames) parse(item dirItem) (lms.Item, nameMatch) {
 	switch {
 	case len(parses) == 0:
 		return lms.Item{}, noMatch
+	// Accept the only interpretation, or the only one left if the first was dropped for its repeated upload number.
 	case count == 1, len(parses) == 1 && n.uploads[uploadOf(lms.Canvas(item.name)[0])] > 1:
 		return parses[0], uniqueMatch
 	}
-	// The uploads of one assignment have numbers close to one another.
+	// The uploads of one assignment have numbers close to one another: within a factor of two.
 	parses = slices.DeleteFunc(parses, func(parsed lms.Item) bool {
-		return !parsed.NoFile && (parsed.Upload < n.minUpload/2 || parsed.Upload/2 > n.maxUpload)
+		return !parsed.NoFile && (parsed.UploadID < n.minUpload/2 || parsed.UploadID/2 > n.maxUpload)
 	})
 	if len(parses) != 1 {
 		return lms.Item{}, ambiguousMatch
 	}
 	// A Canvas site has more files than users, so a real upload number is larger than the user id. If
 	// it is not, the remaining interpretation is too doubtful to accept.
-	if id, err := strconv.ParseInt(parses[0].ID, 10, 64); err == nil && parses[0].Upload > id {
+	if id, err := strconv.ParseInt(parses[0].ID, 10, 64); err == nil && parses[0].UploadID > id {
 		return parses[0], uniqueMatch
 	}
 	return lms.Item{}, ambiguousMatch

@@ -9,17 +9,18 @@ import (
 	"isrgrade/grader"
 )
 
-// This file holds the rule for which program is graded. The candidates are tried tier by tier (see
-// candidates.go), and the one with the best trial wins. If a candidate's build makes several products, such
-// as the executables of a Makefile, the same rule picks the product that stands for it.
+// This file holds the rule for which program is graded. The candidates, the programs found in a submission,
+// are grouped into tiers: main programs, then minor ones (tests and helper scripts), files named like
+// leader.py.txt, and prebuilt binaries. They are tried tier by tier, and the one with the best trial wins. If
+// a build makes several products (executables or main classes), the same rule picks one of those.
 
 const (
 	maxTried    = 16 // programs of one tier that are built and run
 	maxProducts = 9  // products of one build that are run
-	maxDoubts   = 10
+	maxDoubts   = 10 // warnings for the instructor
 )
 
-// Trial is the outcome of building and running a candidate, one of the programs found in a submission.
+// Trial is the outcome of building and running a candidate.
 type Trial struct {
 	Answers     bool          // the program prints replies, whether right or wrong
 	IsStarter   bool          // its replies are those of the starter
@@ -55,7 +56,7 @@ type Choice struct {
 	Candidate
 	Others []string // the names of the other programs
 	Doubts []grader.Doubt
-	// Problems says of each other program that does not answer why it was not graded.
+	// Problems has a sentence for each other program that prints no replies, which says why it was not graded.
 	Problems []string
 	// Tied lists the other programs with the same score on the visible cases. Untried lists the programs
 	// with names like leader.py.txt that were not tried, because another one answers.
@@ -76,12 +77,12 @@ func (s Staged) Choose(ctx context.Context, tester Tester) (Choice, error) {
 		trial, err := tryProducts(ctx, tester, s.Candidates[0])
 		return s.choice(0, []Trial{trial}), err
 	}
-	trials, err := s.tryAll(ctx, tester, true)
+	trials, err := s.tryAll(ctx, tester, true /* score */)
 	if err != nil {
 		return Choice{}, err
 	}
 	best := bestTrial(trials)
-	// If no source shows any work, prefer one that this machine cannot run. It may be the real solution, so
+	// If no program built from source shows work, prefer one that this machine cannot run. It may be the real solution, so
 	// grading anything else would be unfair.
 	unsupported := slices.IndexFunc(trials, func(t Trial) bool { return t.Unsupported != "" })
 	noWork := !trials[best].showsWork() || s.Candidates[best].IsPrebuilt()
@@ -118,7 +119,7 @@ func tryProducts(ctx context.Context, tester Tester, c Candidate) (Trial, error)
 	var scores []grader.Points
 	for _, product := range firstN(products, maxProducts) {
 		c.Product = product
-		trial, err := tester.Try(ctx, c, true)
+		trial, err := tester.Try(ctx, c, true /* score */)
 		if err != nil {
 			return Trial{}, err
 		}
@@ -216,17 +217,17 @@ func whyNotGraded(name string, trial Trial) string {
 // EarlierAttempts returns notes for the instructor on the student's earlier attempts that contain a
 // program besides the starter. The caller adds them to a result that shows no work or has no points.
 func (s Staged) EarlierAttempts(ctx context.Context, tester Tester) (doubts []grader.Doubt, err error) {
-	if s.earlier == nil {
+	if s.earlierAttempts == nil {
 		return nil, nil
 	}
-	for attempt := range s.earlier {
-		trials, err := attempt.tryAll(ctx, tester, false)
+	for attempt := range s.earlierAttempts {
+		trials, err := attempt.tryAll(ctx, tester, false /* score */)
 		if err != nil {
 			return nil, err
 		}
 		for i, candidate := range attempt.Candidates {
 			if trials[i].showsWork() || !trials[i].IsStarter && !candidate.isMinor() {
-				doubts = append(doubts, grader.Doubt{Kind: grader.DoubtAttempt, Upload: candidate.Upload + 1, Text: "an earlier attempt has another program"})
+				doubts = append(doubts, grader.Doubt{Kind: grader.DoubtAttempt, Upload: candidate.Upload + 1, Text: "an earlier attempt has another program"}) // Doubt.Upload counts from 1
 				break
 			}
 		}

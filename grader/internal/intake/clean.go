@@ -26,7 +26,7 @@ func (u *unpacker) cleanCopy(part Part) (archives, txtSources []string, err erro
 	defer root.Close()
 	err = filepath.WalkDir(part.Path, func(file string, entry fs.DirEntry, err error) error {
 		name := filepath.ToSlash(strings.TrimPrefix(file, part.Path+string(filepath.Separator)))
-		isStudents := !slices.ContainsFunc(strings.Split(name, "/"), func(element string) bool {
+		writtenByStudent := !slices.ContainsFunc(strings.Split(name, "/"), func(element string) bool {
 			return strings.HasPrefix(element, ".") || element == "node_modules" || element == "vendor"
 		})
 		switch {
@@ -37,7 +37,7 @@ func (u *unpacker) cleanCopy(part Part) (archives, txtSources []string, err erro
 				u.leaveOut(part, name, &archive.RefusedError{Subject: name, What: fmt.Sprintf("%q is a link to a file that is not in this folder", name), Remedy: "put the file itself there"})
 				return os.Remove(file)
 			}
-		case !isStudents:
+		case !writtenByStudent:
 		case archive.Extension(name) != "":
 			archives = append(archives, name)
 		case withoutTxt(name) != name:

@@ -61,7 +61,7 @@ func readClassroom50(folder string, items []dirItem) (layoutResult, error) {
 // classroom50Users returns the first column of scores.csv; nil if the file is not
 // Classroom 50's.
 func classroom50Users(file string) []string {
-	text, err := readStart(file)
+	text, err := readFileStart(file)
 	if err != nil {
 		return nil
 	}

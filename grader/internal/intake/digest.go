@@ -16,15 +16,20 @@ import (
 	"isrgrade/grader/internal/intake/archive"
 )
 
-// Digest returns the hex SHA-256 of everything that [Stage] depends on: each file's name, execute
+// A stored result is reused while the digest of the submission's uploads (files, folders or archives) stays
+// the same. An upload has two names: As is the student's, and Item is the one in the platform's download.
+
+// Digest returns the hex SHA-256 of everything that affects what is graded: each file's name, execute
 // permission and content, and the instructor's choice of program. If there is only one upload, only the
 // extension of its name counts, because students often name the file after themselves. For an unsafe or
 // oversized upload, Digest returns an *archive.RefusedError.
-func Digest(uploads []Upload, choice string) (string, error) { return digest(uploads, choice, true) }
+func Digest(uploads []Upload, choice string) (string, error) {
+	return digest(uploads, choice, true /* folderNames */)
+}
 
 // DigestWithoutFolderNames returns the digest that release 1.2.0 computed.
 func DigestWithoutFolderNames(uploads []Upload, choice string) (string, error) {
-	return digest(uploads, choice, false)
+	return digest(uploads, choice, false /* folderNames */)
 }
 
 func digest(uploads []Upload, choice string, folderNames bool) (string, error) {
@@ -51,6 +56,7 @@ func digest(uploads []Upload, choice string, folderNames bool) (string, error) {
 // folder except .git.
 func OldDigest(uploads []Upload, leftOut []string) (string, error) {
 	uploads = slices.DeleteFunc(slices.Clone(uploads), func(upload Upload) bool {
+		// An upload to which the platform may add a version number (Numbered) was listed by the student's name.
 		return slices.Contains(leftOut, upload.Item) || upload.Numbered && slices.Contains(leftOut, upload.As)
 	})
 	slices.SortFunc(uploads, func(a, b Upload) int { return strings.Compare(a.Item, b.Item) })
@@ -97,13 +103,13 @@ func walkWithoutGit(root string, visit visitor) error {
 
 // WithNeutralFileName gives the upload a neutral name if it is the only one. Identical submissions share one
 // result, which therefore must not depend on a student's name for the file, nor quote it. The neutral name
-// does not occur in the file, so wherever a result has it, it is the name of the file.
+// is chosen not to occur in the file's text, so that a report can safely replace it with the student's name.
 func WithNeutralFileName(uploads []Upload) []Upload {
-	if SingleFile(uploads) == "" {
+	if SingleFileName(uploads) == "" {
 		return withNeutralName(uploads)
 	}
 	only := withNeutralName(uploads)[0]
-	text, _ := readStart(only.Path) // Stage reports an unreadable file
+	text, _ := readFileStart(only.Path) // Stage reports an unreadable file
 	extension := filepath.Ext(only.As)
 	const maxNumber = 100
 	for number := 2; extension != "" && number < maxNumber && bytes.Contains(text, []byte(only.As)); number++ {
@@ -136,7 +142,7 @@ func importsItself(folder string) bool {
 		if filepath.Ext(file) != ".py" {
 			return nil
 		}
-		text, _ := readStart(filepath.Join(folder, file))
+		text, _ := readFileStart(filepath.Join(folder, file))
 		if found = bytes.Contains(text, []byte("from "+name)) || bytes.Contains(text, []byte("import "+name)); found {
 			return fs.SkipAll
 		}
@@ -159,15 +165,15 @@ func neutralName(name, extension string) string {
 	if packed := archive.Extension(name); packed != "" {
 		return "archive" + packed
 	}
-	if filepath.Base(extension) == extension {
+	if filepath.Base(extension) == extension { // it is not empty, and has no path separator
 		return "program" + extension
 	}
 	return "program"
 }
 
-// SingleFile returns the student's name for an upload that is alone and neither an archive nor a
+// SingleFileName returns the student's name for an upload that is alone and neither an archive nor a
 // folder, or "".
-func SingleFile(uploads []Upload) string {
+func SingleFileName(uploads []Upload) string {
 	if len(uploads) != 1 {
 		return ""
 	}

@@ -41,12 +41,12 @@ func (f *fileFilter) skips(item archive.Item) bool {
 			return true
 		}
 	}
-	return item.Link && isOptional(item.Name) || f.tree.IsGenerated(item.Name)
+	return item.Link && inOptionalFolder(item.Name) || f.tree.IsGenerated(item.Name)
 }
 
-// isOptional reports whether a path is or is inside an optional folder. No program needs the
+// inOptionalFolder reports whether a path is or is inside an optional folder. No program needs the
 // links that tools put there, such as those in node_modules/.bin.
-func isOptional(name string) bool {
+func inOptionalFolder(name string) bool {
 	return slices.ContainsFunc(strings.Split(name, "/"), toolfolder.IsOptional)
 }
 
@@ -69,6 +69,7 @@ func treeOf(items []archive.Item) toolfolder.Tree {
 	return toolfolder.Tree{Exists: func(name string) bool { return exists[name] }, List: func(folder string) []string { return entries[folder] }}
 }
 
+// archiveFilter returns the filter for an archive with the given items.
 func archiveFilter(items []archive.Item) *fileFilter {
 	f := &fileFilter{tree: treeOf(items)}
 	count, bytes := 0, int64(0)
@@ -81,6 +82,7 @@ func archiveFilter(items []archive.Item) *fileFilter {
 	return f
 }
 
+// folderFilter returns the filter for the folder root.
 func folderFilter(root string) *fileFilter {
 	f := &fileFilter{tree: toolfolder.OnDisk(root)}
 	count, bytes := 0, int64(0)
@@ -110,7 +112,7 @@ func (f *fileFilter) walk(root string, visit func(name string, entry fs.DirEntry
 		switch {
 		case name != "." && entry.IsDir() && f.skipsFolder(name):
 			return fs.SkipDir
-		case entry.Type()&fs.ModeSymlink != 0 && (isOptional(name) || f.tree.IsGenerated(name)):
+		case entry.Type()&fs.ModeSymlink != 0 && (inOptionalFolder(name) || f.tree.IsGenerated(name)):
 			return nil
 		}
 		return visit(name, entry)

@@ -10,16 +10,16 @@ import (
 
 // Class describes the submissions that [Find] found in a folder.
 type Class struct {
-	Layout      string       // the platform that exported the folder, or PlainLayout if none was recognized
-	Folder      string       // the folder with the submissions: the given one or its only subfolder
-	Submissions []Submission // sorted by ID
-	Ungraded    []Submission // students with nothing to grade, such as those who typed text
-	Notes       []string
+	Layout         string       // the platform that exported the folder, or PlainLayout if none was recognized
+	Folder         string       // the folder with the submissions: the given one or its only subfolder
+	Submissions    []Submission // sorted by ID
+	WithoutProgram []Submission // students with nothing to grade, such as those who typed text
+	Notes          []string
 	// OneFolder reports whether the only submission is a plain folder.
 	OneFolder bool
-	Sections  []string // the items of Folder that are each a download
+	Sections  []string // if the class was downloaded in several sections, their names in Folder
 
-	removals []func() error // of the temporary folders
+	removals []func() error // each deletes a temporary folder
 }
 
 // SkipFunc reports whether a file or folder in a class's folder is to be ignored.
@@ -52,11 +52,12 @@ func Find(folder string, skip SkipFunc) (Class, error) {
 	return inner, nil
 }
 
-// readClass reads the items as one download or as sections.
+// readClass reads the items as one download, or as the downloads of several sections. Up to maxStrays items
+// beside those downloads may be ordinary submissions.
 func readClass(folder string, items []dirItem, skip SkipFunc) (Class, error) {
 	class, err := readLayout(folder, items)
 	maxStrays := len(items) / 2
-	if class.Layout == canvasLayout { // a section may have a name such as CS_101_2026_tue
+	if class.Layout == canvasLayout { // sections named like CS_101_2026_tue are easily mistaken for Canvas files
 		maxStrays = 0
 	} else if class.Layout != PlainLayout {
 		return class, err
@@ -72,7 +73,7 @@ func readLayout(folder string, items []dirItem) (Class, error) {
 	for _, layout := range layouts() {
 		result, err := layout.read(folder, items)
 		if err != nil || result.recognized {
-			return Class{Layout: layout.name, Folder: folder, Submissions: sortWithUniqueIDs(result.submissions), Ungraded: sortWithUniqueIDs(result.ungraded), Notes: result.notes}, err
+			return Class{Layout: layout.name, Folder: folder, Submissions: sortWithUniqueIDs(result.submissions), WithoutProgram: sortWithUniqueIDs(result.withoutProgram), Notes: result.notes}, err
 		}
 	}
 	return Class{Layout: PlainLayout, Folder: folder, Submissions: sortWithUniqueIDs(plainSubmissions(folder, items))}, nil
@@ -100,9 +101,9 @@ func listFolder(folder string, skip SkipFunc) ([]dirItem, error) {
 // isSystemFile reports whether an item is not a submission but something that an operating system or a
 // platform put into the class's folder.
 func isSystemFile(entry os.DirEntry) bool {
-	litter := []string{"thumbs.db", "desktop.ini", "readme", "readme.md", "readme.txt"}
+	systemNames := []string{"thumbs.db", "desktop.ini", "readme", "readme.md", "readme.txt"}
 	if entry.IsDir() {
-		litter = []string{"__macosx", "lost+found", "__pycache__", "$recycle.bin", "system volume information"}
+		systemNames = []string{"__macosx", "lost+found", "__pycache__", "$recycle.bin", "system volume information"}
 	}
-	return slices.Contains(litter, strings.ToLower(entry.Name()))
+	return slices.Contains(systemNames, strings.ToLower(entry.Name()))
 }

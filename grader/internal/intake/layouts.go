@@ -20,10 +20,10 @@ type layout struct {
 // layoutResult holds the submissions that a layout's read function found. It is the zero value if the
 // folder does not have that layout.
 type layoutResult struct {
-	submissions []Submission
-	ungraded    []Submission // students with nothing to grade, such as those who only typed text on the platform's page
-	recognized  bool
-	notes       []string // warnings about single items
+	submissions    []Submission
+	withoutProgram []Submission // students with nothing to grade, such as those who only typed text on the platform's page
+	recognized     bool
+	notes          []string // warnings about single items
 }
 
 // PlainLayout is the layout of a folder that no known platform exported.
@@ -68,11 +68,11 @@ func matchIf(ok bool) nameMatch {
 
 func readMoodle(folder string, items []dirItem) (layoutResult, error) {
 	return groupByStudent("Moodle", folder, items, func(item dirItem) (lms.Item, nameMatch) {
-		parsed, twice, ok := lms.Moodle(item.name)
-		if twice {
+		parsed, ambiguous, ok := lms.Moodle(item.name)
+		if ambiguous {
 			return parsed, ambiguousMatch
 		}
-		return parsed, matchIf(ok && item.isDir == (parsed.File == ""))
+		return parsed, matchIf(ok && item.isDir == (parsed.FileName == "")) // only the name of a folder has no file name in it
 	}), nil
 }
 
@@ -116,16 +116,16 @@ func groupByStudent(platform, folder string, items []dirItem, parse func(dirItem
 }
 
 // addStudent combines all of a student's uploads into one submission. A student without files, who has
-// only typed text or the platform's receipts, is added to r.ungraded instead.
+// only typed text or the platform's receipts, is added to r.withoutProgram instead.
 func (r *layoutResult) addStudent(folder string, items []parsedItem) {
 	files := slices.DeleteFunc(slices.Clone(items), func(item parsedItem) bool { return item.NoFile })
 	if len(files) == 0 {
-		r.ungraded = append(r.ungraded, joinUploads(folder, items))
+		r.withoutProgram = append(r.withoutProgram, joinUploads(folder, items))
 		return
 	}
-	attempts := map[string][]parsedItem{}
+	attempts := map[string][]parsedItem{} // the files that were handed in together, by the time in their names
 	for _, item := range files {
-		attempts[item.Attempt] = append(attempts[item.Attempt], item)
+		attempts[item.TimeText] = append(attempts[item.TimeText], item)
 	}
 	if len(attempts) == 1 || !slices.ContainsFunc(files, func(item parsedItem) bool { return item.Time.IsZero() }) {
 		r.submissions = append(r.submissions, joinUploads(folder, files))
@@ -176,22 +176,24 @@ func strayNotes(platform string, names []string) []string {
 
 // joinUploads makes one submission of a student's items, in the order in which they were uploaded.
 func joinUploads(folder string, items []parsedItem) Submission {
-	slices.SortStableFunc(items, func(a, b parsedItem) int { return cmp.Or(a.Time.Compare(b.Time), cmp.Compare(a.Upload, b.Upload)) })
+	slices.SortStableFunc(items, func(a, b parsedItem) int { return cmp.Or(a.Time.Compare(b.Time), cmp.Compare(a.UploadID, b.UploadID)) })
 	var uploads []Upload
 	attempt := 0
 	for i, item := range items {
 		if i > 0 && !item.Time.Equal(items[i-1].Time) {
 			attempt++
 		}
+		// As is the student's name for the file. Numbered is set for Canvas, the only platform with upload ids,
+		// because it adds a version number to a file that is uploaded again.
 		uploads = append(uploads, Upload{
-			Path: filepath.Join(folder, item.fullName), As: cmp.Or(item.File, item.fullName), Item: item.fullName,
-			Attempt: attempt, Late: item.Late, Numbered: item.Upload > 0,
+			Path: filepath.Join(folder, item.fullName), As: cmp.Or(item.FileName, item.fullName), Item: item.fullName,
+			Attempt: attempt, Late: item.Late, Numbered: item.UploadID > 0,
 		})
 	}
 	last := items[len(items)-1]
 	s := Submission{ID: last.ID, Name: last.Name}
 	s.Uploads, s.Replaced = withoutReplaced(uploads)
-	s.Program = s.Uploads[slices.IndexFunc(s.Uploads, func(upload Upload) bool { return upload.Attempt == attempt })].Item
+	s.DownloadName = s.Uploads[slices.IndexFunc(s.Uploads, func(upload Upload) bool { return upload.Attempt == attempt })].Item
 	return s
 }
 

@@ -66,7 +66,7 @@ func TestSakaiGradesOnlyAFolderKnownToBeTheStudents(t *testing.T) {
 	for _, submission := range found.Submissions {
 		graded = append(graded, filepath.Base(submission.Uploads[0].Path))
 	}
-	for _, submission := range found.Ungraded {
+	for _, submission := range found.WithoutProgram {
 		if submission.Note != "" {
 			listed = append(listed, submission.ID)
 		}

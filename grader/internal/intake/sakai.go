@@ -58,7 +58,7 @@ func readSakai(folder string, items []dirItem) (layoutResult, error) {
 	for _, item := range items {
 		path := filepath.Join(folder, item.name)
 		if parsed, ok := lms.Sakai(item.name); item.isDir && (ok || hasSakaiFolder(path)) {
-			result.addSakaiStudent(path, Submission{ID: cmp.Or(parsed.ID, item.name), Name: parsed.Name, Program: item.name})
+			result.addSakaiStudent(path, Submission{ID: cmp.Or(parsed.ID, item.name), Name: parsed.Name, DownloadName: item.name})
 		} else {
 			others = append(others, item)
 		}
@@ -86,7 +86,8 @@ func (r *layoutResult) addSakaiStudent(folder string, student Submission) {
 	for _, e := range inside {
 		switch name := e.Name(); {
 		case !e.IsDir():
-			r.recognized, typed = r.recognized || name == "timestamp.txt", typed || strings.HasSuffix(name, "_submissionText.html")
+			r.recognized = r.recognized || name == "timestamp.txt"           // proves that the download is Sakai's
+			typed = typed || strings.HasSuffix(name, "_submissionText.html") // text typed on the page, instead of a file
 		case matchesFolderName(sakaiSubmission, name):
 			r.recognized, submitted = true, append(submitted, name)
 		case matchesFolderName(sakaiFeedback, name):
@@ -100,15 +101,15 @@ func (r *layoutResult) addSakaiStudent(folder string, student Submission) {
 	}
 	switch {
 	case len(submitted) == 1 && !isEmptyFolder(filepath.Join(folder, submitted[0])):
-		student.Uploads = []Upload{{Path: filepath.Join(folder, submitted[0]), As: student.Program, Item: student.Program}}
+		student.Uploads = []Upload{{Path: filepath.Join(folder, submitted[0]), As: student.DownloadName, Item: student.DownloadName}} // named after the student's folder
 		r.submissions = append(r.submissions, student)
 	case len(submitted) > 1 || len(submitted) == 0 && len(unknown) > 0:
 		student.Note = `not graded, because the student's folder cannot be told from the teacher's; rename it to "Submission attachment(s)"`
-		r.ungraded = append(r.ungraded, student)
+		r.withoutProgram = append(r.withoutProgram, student)
 	case typed:
-		r.ungraded = append(r.ungraded, student)
+		r.withoutProgram = append(r.withoutProgram, student)
 	default:
-		r.notes = append(r.notes, student.Program+" handed in no file")
+		r.notes = append(r.notes, student.DownloadName+" handed in no file")
 	}
 }
 
@@ -140,27 +141,27 @@ func (r *layoutResult) addSakaiFiles(folder string, files []parsedItem) {
 	var unknown, typed bool
 	for _, item := range files {
 		// Sakai puts no underscore between the name of the feedback folder and that of the file.
-		isFeedback := func(name string) bool { return strings.HasPrefix(foldToLetters(item.File), name) }
-		switch label, name, _ := strings.Cut(item.File, "_"); {
+		isFeedback := func(name string) bool { return strings.HasPrefix(foldToLetters(item.FileName), name) }
+		switch label, name, _ := strings.Cut(item.FileName, "_"); {
 		case name != "" && matchesFolderName(sakaiSubmission, label):
-			item.File = name
+			item.FileName = name
 			r.recognized, submitted = true, append(submitted, item)
-		case strings.TrimPrefix(item.File, "_") == "submissionText.html":
+		case strings.TrimPrefix(item.FileName, "_") == "submissionText.html":
 			r.recognized, typed = true, true
-		case item.File == "feedbackText.html" || slices.ContainsFunc(strings.Split(foldToLetters(sakaiFeedback), "|"), isFeedback):
+		case item.FileName == "feedbackText.html" || slices.ContainsFunc(strings.Split(foldToLetters(sakaiFeedback), "|"), isFeedback):
 			r.recognized = true
-		case item.File != "comments.txt" && item.File != "timestamp.txt":
+		case item.FileName != "comments.txt" && item.FileName != "timestamp.txt":
 			unknown = true
 		}
 	}
-	switch student := (Submission{ID: files[0].ID, Name: files[0].Name, Program: files[0].fullName}); {
+	switch student := (Submission{ID: files[0].ID, Name: files[0].Name, DownloadName: files[0].fullName}); {
 	case len(submitted) > 0:
 		r.submissions = append(r.submissions, joinUploads(folder, submitted))
 	case unknown:
 		student.Note = "not graded, because the student's files cannot be told from the teacher's; download them in English"
-		r.ungraded = append(r.ungraded, student)
+		r.withoutProgram = append(r.withoutProgram, student)
 	case typed:
-		r.ungraded = append(r.ungraded, student)
+		r.withoutProgram = append(r.withoutProgram, student)
 	default:
 		r.notes = append(r.notes, cmp.Or(student.Name, student.ID)+" handed in no file")
 	}

@@ -19,7 +19,7 @@ import (
 // section is an item of a class's folder that holds a platform's download.
 type section struct {
 	dirItem
-	download Class  // has no layout if the item holds no download, or while that is packed
+	download Class  // its Layout names the platform; "" if there is no download, or it is still packed
 	zip      string // the path of a packed download
 	err      error  // why the download cannot be read
 }
@@ -60,12 +60,13 @@ func readSections(folder string, items []dirItem, maxStrays int, skip SkipFunc) 
 			class.addSection(item.name, item.download)
 		}
 	}
+	// Give up if the strays outnumber the sections, or are as many as the sections' students.
 	if ids := class.separateSharedIDs(); len(class.Sections) < len(strays) || ids <= len(strays) || class.areLikelyStudents(ids) {
 		class.Remove()
 		return Class{}, nil
 	}
 	all := layoutResult{submissions: class.Submissions, notes: class.Notes}.withStrays(class.Layout, folder, strays)
-	class.Submissions, class.Ungraded, class.Notes = sortWithUniqueIDs(all.submissions), sortWithUniqueIDs(class.Ungraded), all.notes
+	class.Submissions, class.WithoutProgram, class.Notes = sortWithUniqueIDs(all.submissions), sortWithUniqueIDs(class.WithoutProgram), all.notes
 	return class, nil
 }
 
@@ -96,10 +97,10 @@ func findDownload(file string, item dirItem, skip SkipFunc) section {
 	return found
 }
 
-// holdsStudentClones reports whether a folder merely holds a student's repositories. Those of GitHub
-// Classroom begin with the assignment's name, which is not part of the id.
+// holdsStudentClones reports whether what looks like a GitHub Classroom download is only one student's Git
+// repositories. In a real download, their names are the assignment's name followed by the id, not the id alone.
 func holdsStudentClones(class Class) bool {
-	return class.Layout == classroomLayout && !slices.ContainsFunc(class.Submissions, func(student Submission) bool { return student.ID != student.Program })
+	return class.Layout == classroomLayout && !slices.ContainsFunc(class.Submissions, func(student Submission) bool { return student.ID != student.DownloadName })
 }
 
 // isPackedDownload reports whether a file is a zip archive in which most names, at the top or below the
@@ -116,7 +117,7 @@ func isPackedDownload(file string) bool {
 		for _, item := range items {
 			switch names := strings.Split(item.Name, "/"); {
 			case len(names) <= depth || names[0] == "__MACOSX" || strings.HasPrefix(names[depth], "."):
-			case lms.IsDownloaded(names[depth]) || gradescopeFolder.MatchString(names[depth]):
+			case lms.IsDownloadName(names[depth]) || gradescopeFolder.MatchString(names[depth]):
 				known[names[depth]] = true
 			case !IsDocument(names[depth]):
 				other[names[depth]] = true
@@ -152,13 +153,13 @@ func (c *Class) addSection(name string, download Class) {
 		c.Notes = append(c.Notes, name+": "+note)
 	}
 	for _, student := range download.Submissions {
-		student.Program = name + "/" + student.Program
+		student.DownloadName = name + "/" + student.DownloadName
 		for i := range student.Uploads {
 			student.Uploads[i].Item = name + "/" + student.Uploads[i].Item
 		}
 		c.Submissions = append(c.Submissions, student)
 	}
-	c.Ungraded = append(c.Ungraded, download.Ungraded...)
+	c.WithoutProgram = append(c.WithoutProgram, download.WithoutProgram...)
 }
 
 // areLikelyStudents reports whether the sections, which have the given number of distinct ids, are more
@@ -182,12 +183,12 @@ func (c *Class) separateSharedIDs() int {
 	})
 	for i, student := range c.Submissions {
 		if len(byID[student.ID]) > 1 {
-			c.Submissions[i].ID = path.Dir(student.Program) + "/" + student.ID
+			c.Submissions[i].ID = path.Dir(student.DownloadName) + "/" + student.ID
 			c.Notes = append(c.Notes, fmt.Sprintf("%s has different files in several sections; those in %s are graded as %s",
-				cmp.Or(student.Name, student.ID), path.Dir(student.Program), c.Submissions[i].ID))
+				cmp.Or(student.Name, student.ID), path.Dir(student.DownloadName), c.Submissions[i].ID))
 		}
 	}
-	c.Ungraded = slices.DeleteFunc(c.Ungraded, func(student Submission) bool {
+	c.WithoutProgram = slices.DeleteFunc(c.WithoutProgram, func(student Submission) bool {
 		seen := byID[student.ID] != nil
 		byID[student.ID] = append(byID[student.ID], student)
 		return seen
@@ -199,5 +200,5 @@ func (c *Class) separateSharedIDs() int {
 func (s Submission) sameAs(other Submission) bool {
 	digest, err := Digest(s.Uploads, "")
 	otherDigest, otherErr := Digest(other.Uploads, "")
-	return errors.Join(err, otherErr) == nil && digest == otherDigest && path.Base(s.Program) == path.Base(other.Program)
+	return errors.Join(err, otherErr) == nil && digest == otherDigest && path.Base(s.DownloadName) == path.Base(other.DownloadName)
 }

@@ -90,7 +90,7 @@ func TestAZippedSectionIsNamedAndRemoved(t *testing.T) {
 		t.Fatal(err)
 	}
 	found.Remove()
-	if got := found.Submissions[0].Program; got != "tue.zip/Ann Ash_5_assignsubmission_file" {
+	if got := found.Submissions[0].DownloadName; got != "tue.zip/Ann Ash_5_assignsubmission_file" {
 		t.Errorf("the program is %q", got)
 	}
 	if _, err := os.Stat(found.Submissions[0].Uploads[0].Path); err == nil {
@@ -129,7 +129,7 @@ func TestOtherSakaiLayoutsYieldOnlyStudentFiles(t *testing.T) {
 				got = append(got, submission.ID+": "+upload.As)
 			}
 		}
-		for _, submission := range found.Ungraded {
+		for _, submission := range found.WithoutProgram {
 			got = append(got, submission.ID+" is listed")
 		}
 		if err != nil || !slices.Equal(got, test.want) {

@@ -20,7 +20,7 @@ type Candidate struct {
 	Name string
 	// Part is the folder, file or unpacked archive in which the program was found.
 	Part       Part
-	Submission toolchain.Submission
+	Submission toolchain.Submission // what to build
 	// Product selects one of several executables or classes that the program's build makes; see
 	// [Tester.Products]. It is "" for the build's default.
 	Product string
@@ -40,13 +40,13 @@ type Staged struct {
 	// found, it holds one placeholder. Building the placeholder fails with an error that tells the student
 	// what is missing.
 	Candidates []Candidate
-	Notes      []string
+	Notes      []string // for the student, on files that were left out
 
 	// doubts holds notes for the instructor about files that may hold a program but cannot be opened or
 	// run.
 	doubts []grader.Doubt
-	// earlier, if not nil, yields the earlier attempts that also hold a program, the latest first.
-	earlier iter.Seq[Staged]
+	// earlierAttempts, if not nil, yields the earlier attempts that also hold a program, the latest first.
+	earlierAttempts iter.Seq[Staged]
 }
 
 // NoSuchProgramError reports that the instructor chose a program to grade that is not in the submission.
@@ -111,7 +111,7 @@ func Stage(uploads []Upload, choice, scratch string) (Staged, error) {
 		}
 		if choice == "" {
 			staged.doubts = slices.Concat(laterAttempts.doubts(), laterAttempts.sourcesWithoutProgram(), copied.doubts())
-			staged.earlier = u.earlierPrograms(uploads, numbers[i+1:])
+			staged.earlierAttempts = u.earlierPrograms(uploads, numbers[i+1:])
 		}
 		return staged, nil
 	}
@@ -175,7 +175,8 @@ func namesOf(candidates []Candidate) []string {
 
 // matchingChoice returns the candidates that match the instructor's choice. If the choice is the whole
 // name of a candidate, only the candidates of that name are returned. Otherwise a candidate matches if the
-// choice is the end of its path, a folder in its path, or the name of its upload.
+// choice is the end of its path, a folder in its path, or a name of its upload: the student's (As) or the
+// one in the platform's download (Item).
 func matchingChoice(all []Candidate, uploads []Upload, choice string) []Candidate {
 	choice = path.Clean(filepath.ToSlash(choice))
 	if named := slices.DeleteFunc(slices.Clone(all), func(c Candidate) bool { return c.Name != choice }); len(named) > 0 {

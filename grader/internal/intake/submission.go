@@ -14,12 +14,12 @@ import (
 
 // Submission is all that one student or group handed in.
 type Submission struct {
-	ID      string   // unique in its class
-	Name    string   // "" if the platform's download does not give it
-	Email   string   // "" if the platform's download does not give it
-	Members []Member // the group's members, if the platform names them
-	Program string   // the Item name of the first upload of the latest attempt
-	Uploads []Upload // the earliest first
+	ID           string   // unique in its class
+	Name         string   // "" if the platform's download does not give it
+	Email        string   // "" if the platform's download does not give it
+	Members      []Member // the group's members, if the platform names them
+	DownloadName string   // the name in the class's folder of the first upload of the latest attempt
+	Uploads      []Upload // the earliest first
 	// Replaced lists the names of uploads that were replaced by a later upload of the same file.
 	Replaced []string
 	// Note explains why there are no uploads. It is "" if the student only typed text on the platform's
@@ -35,18 +35,18 @@ type Upload struct {
 	Path    string `json:"-"`
 	As      string `json:"-"`                 // the name that the student gave it
 	Item    string `json:"item"`              // its name in the class's folder
-	Attempt int    `json:"attempt,omitempty"` // a later attempt has a higher number
+	Attempt int    `json:"attempt,omitempty"` // numbers the sets of uploads handed in together, from the earliest
 	Late    bool   `json:"late,omitempty"`
 	// Numbered reports whether the platform may have added a version number to the file name in
-	// [Upload.As], as in leader-1.py.
+	// [UploadID.As], as in leader-1.py.
 	Numbered bool `json:"-"`
 }
 
 // maxSmallFile limits the bytes read of a file that is only inspected.
 const maxSmallFile = 4 << 20
 
-// readStart reads the start of a regular file. It refuses links and pipes.
-func readStart(path string) ([]byte, error) {
+// readFileStart reads the start of a regular file. It refuses links and pipes.
+func readFileStart(path string) ([]byte, error) {
 	file, _, err := archive.OpenRegular(path, path)
 	if err != nil {
 		return nil, err
@@ -89,7 +89,7 @@ func (i dirItem) stem() string {
 
 // newSubmission returns the submission whose only upload is the item of that name in folder.
 func newSubmission(folder, id, name string) Submission {
-	return Submission{ID: id, Program: name, Uploads: []Upload{{Path: filepath.Join(folder, name), As: name, Item: name}}}
+	return Submission{ID: id, DownloadName: name, Uploads: []Upload{{Path: filepath.Join(folder, name), As: name, Item: name}}}
 }
 
 // sortWithUniqueIDs sorts the submissions by id, and makes duplicate ids unique by appending a number. It
@@ -100,7 +100,7 @@ func sortWithUniqueIDs(submissions []Submission) []Submission {
 	}
 	order := IDOrder()
 	slices.SortStableFunc(submissions, func(a, b Submission) int {
-		return cmp.Or(order(a.ID, b.ID), order(a.Program, b.Program))
+		return cmp.Or(order(a.ID, b.ID), order(a.DownloadName, b.DownloadName))
 	})
 	count := map[string]int{}
 	for _, submission := range submissions {

@@ -41,7 +41,7 @@ type refusal struct {
 // attempt is an unpacked copy of the files that a student handed in at one time.
 type attempt struct {
 	parts    []Part
-	unopened []refusal
+	unopened []refusal // whole uploads and archives
 	leftOut  []refusal // single files of an archive or a folder
 	notes    []string
 }
@@ -49,10 +49,10 @@ type attempt struct {
 // unpacker copies the attempts of one submission. Its limits hold for all of them together.
 type unpacker struct {
 	scratch           string
-	lister, extractor *archive.Unpacker
+	lister, extractor *archive.Unpacker // separate, so that listing does not count against the limits of extracting
 	numOpened         int
-	budget
-	attempt // the one being copied
+	budget            // counts the files and bytes copied
+	attempt           // the one being copied
 }
 
 func newUnpacker(scratch string) *unpacker {
@@ -63,7 +63,7 @@ func newUnpacker(scratch string) *unpacker {
 }
 
 // copyAttempt copies the uploads of one attempt. The loose files become one [Part], and each folder or
-// archive another.
+// archive another. An upload's As field is the name that the student gave it.
 func (u *unpacker) copyAttempt(uploads []Upload, number int) (attempt, error) {
 	u.attempt = attempt{}
 	var files, others []int // indexes of uploads; the others are folders and archives
@@ -85,6 +85,7 @@ func (u *unpacker) copyAttempt(uploads []Upload, number int) (attempt, error) {
 	slices.SortStableFunc(others, func(a, b int) int { return strings.Compare(uploads[a].As, uploads[b].As) })
 	for _, i := range others {
 		part := Part{upload: i}
+		// Reports need a label if the attempt has several uploads, or to tell an archive from other attempts.
 		if len(files)+len(others) > 1 || len(uploads) > 1 && archive.Extension(uploads[i].As) != "" {
 			part.Label = uploads[i].As
 		}
@@ -138,7 +139,7 @@ func (u *unpacker) copyLooseFiles(uploads []Upload, indexes []int) error {
 	if entries, _ := os.ReadDir(folder); len(entries) == 0 {
 		return nil
 	}
-	return u.addPart(part, true, 0)
+	return u.addPart(part, true /* unwrap */, 0 /* depth */)
 }
 
 // safeName reduces a name to a single path element.
@@ -151,7 +152,7 @@ func safeName(name string) string {
 
 func (u *unpacker) copyFolderOrArchive(source, folder string, part Part) error {
 	if info, err := os.Lstat(source); err != nil || !info.IsDir() {
-		return u.openArchive(source, part, 1)
+		return u.openArchive(source, part, 1 /* depth */)
 	}
 	var err error
 	if part.Path, err = u.newFolder(folder); err != nil {
@@ -168,7 +169,7 @@ func (u *unpacker) copyFolderOrArchive(source, folder string, part Part) error {
 		return err
 	}
 	u.noteDropped(filter, part)
-	return u.addPart(part, false, 0)
+	return u.addPart(part, false /* unwrap */, 0 /* depth */)
 }
 
 func (u *unpacker) copyItem(source, target, name string, entry fs.DirEntry) error {
@@ -230,7 +231,7 @@ func (u *unpacker) openArchive(file string, part Part, depth int) error {
 		return err
 	}
 	u.noteDropped(filter, part)
-	return u.addPart(part, true, depth)
+	return u.addPart(part, true /* unwrap */, depth)
 }
 
 func (u *unpacker) noteDropped(filter *fileFilter, part Part) {
@@ -241,7 +242,7 @@ func (u *unpacker) noteDropped(filter *fileFilter, part Part) {
 
 // addPart records a copied [Part], and unpacks the archives in it. If unwrap is true and the Part's folder
 // holds only one file, the Part is changed to refer to that file. A file given directly can be recognized
-// as a script even if it has no extension.
+// as a script even if it has no extension. The depth is the number of archives around the Part's files.
 func (u *unpacker) addPart(part Part, unwrap bool, depth int) error {
 	root := part.Path
 	archives, txtSources, err := u.cleanCopy(part)

@@ -14,6 +14,9 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
+// This file warns the instructor (with a [grader.Doubt]) of files that were not graded but may be programs. An
+// attempt is the files handed in at one time, and its parts are its folders and unpacked archives.
+
 // maxListed is how many files or attempts of one kind are listed for the instructor.
 const maxListed = 3
 
@@ -62,7 +65,7 @@ func (p Part) filesWhere(match func(file string) bool) []string {
 			return fs.SkipAll
 		}
 		relative, _ := filepath.Rel(p.Path, file)
-		if entry.IsDir() && relative != "." && (isOptional(entry.Name()) || entry.Name()[0] == '.' || slices.Contains([]string{"vendor", "gradle"}, entry.Name())) {
+		if entry.IsDir() && relative != "." && (inOptionalFolder(entry.Name()) || entry.Name()[0] == '.' || slices.Contains([]string{"vendor", "gradle"}, entry.Name())) {
 			return fs.SkipDir
 		}
 		if relative == "." {
@@ -90,7 +93,7 @@ func isUnnamedSource(file string) bool {
 	if filepath.Ext(strings.TrimSuffix(name, ".txt")) != "" || strings.HasSuffix(name, "file") || name == "cmakelists.txt" {
 		return false
 	}
-	text, err := readStart(file)
+	text, err := readFileStart(file)
 	return err == nil && bytes.IndexByte(text, 0) < 0 && !bytes.HasPrefix(text, []byte("#!")) && looksLikeCode(text)
 }
 

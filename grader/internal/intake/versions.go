@@ -11,6 +11,9 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
+// In this file, upload.As is the name of an uploaded file without the platform's prefix. upload.Numbered is set
+// if the platform is one that adds version numbers, whether or not this name has one.
+
 // versionNumber matches the number in names like leader-1.py and leader (1).py. Canvas adds such a
 // number when a file is uploaded again, and browsers add one when a file is downloaded again.
 var versionNumber = regexp.MustCompile(`(?:-\d+| ?\(\d+\))+((?:\.tar)?\.[^.]*)?$`)
@@ -55,16 +58,16 @@ func isArchiveWithoutSources(upload Upload) bool {
 // number, are all versions of one file. That requires two things: the name without a number was uploaded
 // or is imported by another source file, and no other source file mentions one of the numbered names.
 func areVersionsOfOneFile(uploads []Upload, original string) bool {
-	named := false
+	originalUploaded := false
 	for _, upload := range uploads {
 		if upload.As != original && withoutVersion(upload.As) == original && isMentioned(uploads, upload.As) {
 			return false
 		}
-		named = named || upload.As == original
+		originalUploaded = originalUploaded || upload.As == original
 	}
 	module := regexp.QuoteMeta(strings.ToValidUTF8(strings.TrimSuffix(original, filepath.Ext(original)), "\ufffd"))
 	imports := regexp.MustCompile(`\b(?:import|from|include|require\w*|mod)\b[^\n]*\b` + module + `(?:[^-\w]|$)`)
-	return named || inOtherSources(uploads, original, imports.Match)
+	return originalUploaded || inOtherSources(uploads, original, imports.Match)
 }
 
 // originalName returns an upload's name without the version number that Canvas added, because the
@@ -91,7 +94,7 @@ func inOtherSources(uploads []Upload, original string, match func([]byte) bool) 
 		if withoutVersion(other.As) == original || IsDocument(other.As) {
 			return false
 		}
-		text, err := readStart(other.Path)
+		text, err := readFileStart(other.Path)
 		return err == nil && bytes.IndexByte(text, 0) < 0 && match(text)
 	})
 }

@@ -17,35 +17,35 @@ type List struct {
 	Header    table.Row
 	Rows      []table.Row // all rows below the header
 	Students  []Student   // the rows that have an id
-	Worksheet Worksheet
+	Worksheet Worksheet   // the indices of the columns that only Moodle's grading worksheet has
 	columns   columns
-	// In Moodle's grading worksheet, ids look like "Participant 501". The participant field holds that
+	// In Moodle's grading worksheet, ids look like "Participant 501". participantPrefix holds that
 	// word, in the worksheet's language, and participants indexes the rows by the number. Both are
 	// empty for other tables.
-	participant  string
-	participants keyColumn
+	participantPrefix string
+	participants      keyColumn
 }
 
 // Student is a row that has an id.
 type Student struct {
 	Row              table.Row
-	Label            string   // the first of the student's ids, as the table writes it
+	DisplayID        string   // the first of the student's ids, as the table writes it
 	Keys             []string // ids, logins and email addresses
 	Name, Email      string
-	Identifier, Late string // the cells of the columns of these names
+	Identifier, Late string // the cells in the columns titled "Identifier" and "Late"
 	// The remaining fields come from Moodle's grading worksheet.
 	Status   string
 	Draft    bool // files were uploaded and never submitted
 	HandedIn bool // there is a draft or a submission
 	Locked   bool // the grade cannot be changed
 
-	name personName // Name, parsed
+	parsedName personName // Name, parsed
 }
 
 // Problem describes a mistake in a table and how to correct it.
 type Problem struct {
-	Line       int // from 1
-	What, Want string
+	Line         int // from 1
+	What, Remedy string
 }
 
 // FromCSV reads a list from UTF-8 text, with the separator that yields the most recognized
@@ -102,7 +102,7 @@ func FromRows(rows []table.Row) (*List, *Problem) {
 // add indexes a row. It skips a repeated header and rows without an id, such as Canvas's
 // "Points Possible".
 func (l *List) add(row table.Row) *Problem {
-	if !l.HasKey(row) || slices.Equal(row.Texts(), l.Header.Texts()) {
+	if !l.HasID(row) || slices.Equal(row.Texts(), l.Header.Texts()) {
 		return nil
 	}
 	if extra := row.Texts()[min(len(row.Cells), len(l.Header.Cells)):]; strings.Join(extra, "") != "" {
@@ -110,11 +110,11 @@ func (l *List) add(row table.Row) *Problem {
 	}
 	c := l.columns
 	student := Student{Row: row, Identifier: row.Text(c.identifier), Late: row.Text(c.late)}
-	student.Name = cmp.Or(row.Text(c.name), strings.TrimSpace(row.Text(c.first)+" "+row.Text(c.last)))
-	student.name = parseName(student.Name)
+	student.Name = cmp.Or(row.Text(c.name), strings.TrimSpace(row.Text(c.firstName)+" "+row.Text(c.lastName)))
+	student.parsedName = parseName(student.Name)
 	l.Worksheet.fillStudent(&student)
-	for _, column := range c.keys {
-		text := row.Text(column.at)
+	for _, column := range c.keys { // the columns of ids, logins and email addresses
+		text := row.Text(column.index)
 		key := normalizeKey(text)
 		if key == "" {
 			continue
@@ -126,7 +126,7 @@ func (l *List) add(row table.Row) *Problem {
 			return &Problem{row.Line, fmt.Sprintf("%q also appears on line %d", text, l.Students[before].Row.Line), "each student needs exactly one row"}
 		}
 		column.rows[key] = len(l.Students)
-		student.Label = cmp.Or(student.Label, text)
+		student.DisplayID = cmp.Or(student.DisplayID, text)
 		if !slices.Contains(student.Keys, table.ID(text)) {
 			student.Keys = append(student.Keys, table.ID(text))
 		}
@@ -144,7 +144,7 @@ func (l *List) findParticipants() {
 	for _, column := range l.columns.keys {
 		word, rows := "", map[string]int{}
 		for i, student := range l.Students {
-			text := student.Row.Text(column.at)
+			text := student.Row.Text(column.index)
 			prefix := participantWord(text)
 			if prefix == "" || i > 0 && prefix != word {
 				break
@@ -153,32 +153,32 @@ func (l *List) findParticipants() {
 		}
 		if column.kind == idKey && len(rows) == len(l.Students) && word != "" {
 			column.rows = rows
-			l.participant, l.participants = strings.TrimSpace(word), column
+			l.participantPrefix, l.participants = strings.TrimSpace(word), column
 			return
 		}
 	}
 }
 
-// Participant returns the word that precedes the numbers in ids such as "Participant 501", if the list
+// ParticipantPrefix returns the word that precedes the numbers in ids such as "Participant 501", if the list
 // looks like Moodle's grading worksheet. Otherwise it returns "".
-func (l *List) Participant() string { return l.participant }
+func (l *List) ParticipantPrefix() string { return l.participantPrefix }
 
-// IsKey reports whether a column identifies students.
-func (l *List) IsKey(at int) bool {
-	return slices.ContainsFunc(l.columns.keys, func(key keyColumn) bool { return key.at == at })
+// IsIDColumn reports whether a column identifies students.
+func (l *List) IsIDColumn(at int) bool {
+	return slices.ContainsFunc(l.columns.keys, func(key keyColumn) bool { return key.index == at })
 }
 
-// HasKey reports whether a row has an id.
-func (l *List) HasKey(row table.Row) bool {
-	return slices.ContainsFunc(l.columns.keys, func(key keyColumn) bool { return normalizeKey(row.Text(key.at)) != "" })
+// HasID reports whether a row has an id.
+func (l *List) HasID(row table.Row) bool {
+	return slices.ContainsFunc(l.columns.keys, func(key keyColumn) bool { return normalizeKey(row.Text(key.index)) != "" })
 }
 
 // normalizeKey returns an id, login or email address in the form in which keys are compared.
 func normalizeKey(key string) string { return strings.ToLower(table.ID(key)) }
 
-// Workbook describes the format of content if it is a binary spreadsheet or a zip archive. For anything
+// WorkbookFormat describes the format of content if it is a binary spreadsheet or a zip archive. For anything
 // else, such as CSV, it returns "".
-func Workbook(content []byte) string {
+func WorkbookFormat(content []byte) string {
 	switch {
 	case bytes.HasPrefix(content, []byte("\xd0\xcf\x11\xe0")):
 		return "an old or encrypted Excel workbook (.xls)"
@@ -193,5 +193,5 @@ func Workbook(content []byte) string {
 	}
 }
 
-// XLSX is the description that [Workbook] returns for an .xlsx file.
+// XLSX is the description that [WorkbookFormat] returns for an .xlsx file.
 const XLSX = "an Excel workbook (.xlsx)"

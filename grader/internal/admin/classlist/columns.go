@@ -37,7 +37,7 @@ func keyTitles() [][]string {
 // keyColumn is a column that identifies students. Each such column is a separate namespace: one
 // student's id in the school's information system (SIS) may equal another student's Canvas id.
 type keyColumn struct {
-	at    int // the index of the column
+	index int // the index of the column
 	title string
 	kind  keyKind
 	rows  map[string]int // maps an id, normalized by normalizeKey, to its index in List.Students
@@ -45,14 +45,14 @@ type keyColumn struct {
 
 // columns holds the indices of the known columns; -1 where there is none.
 type columns struct {
-	keys              []keyColumn
-	name, first, last int
-	identifier, late  int
-	groups            []int // the Group column or, if its title is unknown, all candidates for it
+	keys                      []keyColumn
+	name, firstName, lastName int
+	identifier, late          int
+	groups                    []int // the Group column or, if its title is unknown, all candidates for it
 }
 
-// Title normalizes the title of a column for comparison.
-func Title(text string) string {
+// NormalizeTitle normalizes the title of a column for comparison.
+func NormalizeTitle(text string) string {
 	text = strings.ReplaceAll(strings.ToLower(norm.NFC.String(text)), "_", " ")
 	return strings.Join(strings.Fields(text), " ")
 }
@@ -60,7 +60,7 @@ func Title(text string) string {
 func findColumns(header table.Row) columns {
 	var titles []string
 	for _, text := range header.Texts() {
-		titles = append(titles, Title(text))
+		titles = append(titles, NormalizeTitle(text))
 	}
 	find := func(known ...string) int {
 		return slices.IndexFunc(titles, func(title string) bool { return slices.Contains(known, title) })
@@ -68,8 +68,8 @@ func findColumns(header table.Row) columns {
 	c := columns{
 		name: find("name", "full name", "fullname", "student", "student name",
 			"vollständiger name", "nom complet", "nombre completo", "nome completo", "volledige naam"),
-		first:      find("first name", "firstname", "given name"),
-		last:       find("last name", "lastname", "surname", "family name"),
+		firstName:  find("first name", "firstname", "given name"),
+		lastName:   find("last name", "lastname", "surname", "family name"),
 		identifier: find("identifier"),
 		late:       find("late", "lateness", "lateness (h:m:s)"),
 	}
@@ -94,7 +94,7 @@ func (c columns) countKnown() int {
 		return 0
 	}
 	known := len(c.keys)
-	for _, at := range []int{c.name, c.first, c.last, c.late} {
+	for _, at := range []int{c.name, c.firstName, c.lastName, c.late} {
 		if at >= 0 {
 			known++
 		}

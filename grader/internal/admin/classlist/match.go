@@ -13,34 +13,34 @@ import (
 // Submission is what is known about the author of a submission.
 type Submission struct {
 	ID, Name, Email string
-	Keys            []string // ids that a roster added
-	// Program is the submission's file or folder name in the platform's download. Its pattern shows
+	RosterKeys      []string // further ids and logins, which a roster supplied
+	// DownloadName is the submission's file or folder name in the platform's download. Its pattern shows
 	// which platform issued the id, and it may contain the name of the student or group.
-	Program string
-	Member  bool // whether ID identifies one member of a group
+	DownloadName  string
+	IsGroupMember bool // whether ID identifies one member of a group
 }
 
-// withoutSection returns the submission as its platform names it. In a class with sections, Program
-// begins with the section, and so does an id that occurs in several of them.
+// withoutSection returns the submission as its platform names it. If the class was downloaded in several
+// sections, DownloadName begins with the section, as in "tue/", and so does an id that occurs in several.
 func (s Submission) withoutSection() Submission {
-	section, name := path.Split(s.Program)
-	s.ID, s.Program = strings.TrimPrefix(s.ID, section), name
+	section, name := path.Split(s.DownloadName)
+	s.ID, s.DownloadName = strings.TrimPrefix(s.ID, section), name
 	return s
 }
 
 // Match identifies the students to whom a submission belongs.
 type Match struct {
-	Students []int  // indices in List.Students; none if unknown
-	Group    bool   // the students were found by the name of their group
-	Partial  bool   // the submission may be from a group whose other members are unknown
-	Note     string // why no student matched, or what the instructor should check
+	Students            []int  // indices in List.Students; none if unknown
+	ByGroupName         bool   // the students were found by the name of their group
+	MayHaveOtherAuthors bool   // the submission may be from a group whose other members are unknown
+	Note                string // why no student matched, or what the instructor should check
 }
 
 // Matcher finds the students to whom the submissions of one class belong. It matches by id, with a rule
 // for each learning platform, and uses the name to reject an id that matches by coincidence.
 type Matcher struct {
-	list  *List
-	votes map[int]int // for each column index, the number of submissions whose id occurs in it
+	list     *List
+	idCounts map[int]int // for each column index, the number of submissions whose id occurs in it
 }
 
 // Matcher returns a [Matcher] for the submissions of a class. It needs all of them in order to learn
@@ -50,7 +50,7 @@ func (l *List) Matcher(class []Submission) Matcher {
 	for _, submission := range class {
 		for _, column := range l.columns.keys {
 			if slices.ContainsFunc(submission.withoutSection().keys(), func(key string) bool { _, found := column.rows[key]; return found }) {
-				m.votes[column.at]++
+				m.idCounts[column.index]++
 			}
 		}
 	}
@@ -60,7 +60,7 @@ func (l *List) Matcher(class []Submission) Matcher {
 // keys returns the submission's distinct ids and addresses, normalized.
 func (s Submission) keys() []string {
 	var keys []string
-	for _, key := range append([]string{s.ID, s.Email}, s.Keys...) {
+	for _, key := range append([]string{s.ID, s.Email}, s.RosterKeys...) {
 		if key = normalizeKey(key); key != "" && !slices.Contains(keys, key) {
 			keys = append(keys, key)
 		}
@@ -72,19 +72,19 @@ func (s Submission) keys() []string {
 // id point to different students.
 func (m Matcher) Match(s Submission) Match {
 	c, s := m.list.columns, s.withoutSection()
-	if item, ambiguous, ok := lms.Moodle(s.Program); ok && !ambiguous {
+	if item, ambiguous, ok := lms.Moodle(s.DownloadName); ok && !ambiguous {
 		return m.moodle(s, item)
 	}
-	if item, ok := lms.Brightspace(s.Program); ok {
+	if item, ok := lms.Brightspace(s.DownloadName); ok {
 		return m.brightspace(s, item.Name)
 	}
-	if item, ok := lms.Blackboard(s.Program); ok && strings.HasSuffix(item.ID, "_"+s.ID) {
-		return m.checkOwner(m.lookupIn(c.keysTitled("username"), s), s.Name)
+	if item, ok := lms.Blackboard(s.DownloadName); ok && strings.HasSuffix(item.ID, "_"+s.ID) { // item.ID is ASSIGNMENT_USER
+		return m.rejectIfNameFitsOther(m.lookupIn(c.keysTitled("username"), s), s.Name)
 	}
-	if items := lms.Canvas(s.Program); len(items) > 0 && !s.Member {
+	if items := lms.Canvas(s.DownloadName); len(items) > 0 && !s.IsGroupMember {
 		return m.canvas(s, items)
 	}
-	return m.checkOwner(m.lookupAnywhere(s), s.Name)
+	return m.rejectIfNameFitsOther(m.lookupAnywhere(s), s.Name)
 }
 
 // lookupIn looks up the submission's id in the given columns, which hold the ids of the platform
@@ -101,7 +101,7 @@ func (m Matcher) lookupIn(idColumns []keyColumn, s Submission) Match {
 // the name must agree as well, unless a non-numeric id, such as a login, also matches.
 func (m Matcher) lookupAnywhere(s Submission) Match {
 	match := m.lookup(m.list.columns.keys, s.keys())
-	if len(match.Students) == 0 || len(s.Keys) == 0 || len(words(s.Name)) < 2 {
+	if len(match.Students) == 0 || len(s.RosterKeys) == 0 || len(words(s.Name)) < 2 { // no roster ids, or no full name
 		return match
 	}
 	sharesText := slices.ContainsFunc(m.list.Students[match.Students[0]].Keys, func(key string) bool {
@@ -110,7 +110,7 @@ func (m Matcher) lookupAnywhere(s Submission) Match {
 	if sharesText {
 		return match
 	}
-	return m.checkName(match, s.Name)
+	return m.rejectIfNameDiffers(match, s.Name)
 }
 
 // lookup finds the row that matches the most keys in the given columns. A tie goes to the row matched
@@ -118,8 +118,10 @@ func (m Matcher) lookupAnywhere(s Submission) Match {
 // email addresses.
 func (m Matcher) lookup(columns []keyColumn, keys []string) Match {
 	type candidate struct {
-		row, keys, votes int
-		kind             keyKind
+		row   int
+		keys  int // how many of the keys match the row
+		votes int // the highest Matcher.idCounts among the matching columns
+		kind  keyKind
 	}
 	var all []candidate
 	for _, key := range keys {
@@ -137,7 +139,7 @@ func (m Matcher) lookup(columns []keyColumn, keys []string) Match {
 				all[at].keys++
 			}
 			counted[row] = true
-			all[at].votes, all[at].kind = max(all[at].votes, m.votes[column.at]), min(all[at].kind, column.kind)
+			all[at].votes, all[at].kind = max(all[at].votes, m.idCounts[column.index]), min(all[at].kind, column.kind)
 		}
 	}
 	order := func(a, b candidate) int { return cmp.Or(b.keys-a.keys, b.votes-a.votes, cmp.Compare(a.kind, b.kind)) }
@@ -151,46 +153,46 @@ func (m Matcher) lookup(columns []keyColumn, keys []string) Match {
 	return Match{Students: []int{all[0].row}}
 }
 
-// checkName rejects a match by id if the name differs from the name in the matched row. It is used for
+// rejectIfNameDiffers rejects a match by id if the name differs from the name in the matched row. It is used for
 // numeric ids that may be of another kind than those in the list, and so may match by coincidence.
-func (m Matcher) checkName(match Match, name string) Match {
+func (m Matcher) rejectIfNameDiffers(match Match, name string) Match {
 	if len(match.Students) == 0 {
 		return match
 	}
-	if student := m.list.Students[match.Students[0]]; parseName(name).compare(student.name) == nameDiffers {
+	if student := m.list.Students[match.Students[0]]; parseName(name).compare(student.parsedName) == nameDiffers {
 		return Match{Note: fmt.Sprintf("its id is that of %s in line %d, but its name is %s", student.Name, student.Row.Line, name)}
 	}
-	return m.checkOwner(match, name)
+	return m.rejectIfNameFitsOther(match, name)
 }
 
-// checkOwner rejects a match by id if the name fits another student better.
-func (m Matcher) checkOwner(match Match, name string) Match {
+// rejectIfNameFitsOther rejects a match by id if the name fits another student better.
+func (m Matcher) rejectIfNameFitsOther(match Match, name string) Match {
 	if len(match.Students) == 0 {
 		return match
 	}
 	parsed, student := parseName(name), m.list.Students[match.Students[0]]
-	ownSimilarity := parsed.compare(student.name)
+	ownSimilarity := parsed.compare(student.parsedName)
 	if ownSimilarity == nameEqual || len(parsed) == 0 {
 		return match
 	}
 	for _, other := range m.list.Students {
-		if parsed.compare(other.name) > max(ownSimilarity, nameUndecided) {
+		if parsed.compare(other.parsedName) > max(ownSimilarity, nameUndecided) {
 			return Match{Note: fmt.Sprintf("its id is that of %s in line %d, but its name is that of %s in line %d",
-				cmp.Or(student.Name, student.Label), student.Row.Line, other.Name, other.Row.Line)}
+				cmp.Or(student.Name, student.DisplayID), student.Row.Line, other.Name, other.Row.Line)}
 		}
 	}
 	return match
 }
 
-// Possible returns the indices of all students to whom an unmatched submission may belong: those who
+// PossibleAuthors returns the indices of all students to whom an unmatched submission may belong: those who
 // share an id (in any column), a group, or a similar name with it.
-func (l *List) Possible(s Submission) []int {
+func (l *List) PossibleAuthors(s Submission) []int {
 	s = s.withoutSection()
 	keys, names := s.keys(), []string{s.Name}
-	if item, _, ok := lms.Moodle(s.Program); ok {
+	if item, _, ok := lms.Moodle(s.DownloadName); ok {
 		keys, names = append(keys, item.ID), append(names, item.Name)
 	}
-	for _, item := range lms.Canvas(s.Program) {
+	for _, item := range lms.Canvas(s.DownloadName) {
 		keys, names = append(keys, item.ID), append(names, item.Name)
 	}
 	var found []int
@@ -204,17 +206,17 @@ func (l *List) Possible(s Submission) []int {
 	for _, text := range append(names, s.ID) { // a plain file is often named after its author
 		parsed := parseName(text)
 		for at, student := range l.Students {
-			if parsed.mayBe(student.name) {
+			if parsed.mayBe(student.parsedName) {
 				found = append(found, at)
 			}
 		}
-		found = append(found, l.members(text)...)
+		found = append(found, l.groupMembers(text)...)
 	}
 	return found
 }
 
-// members returns the students of a group, from the last column that has its name.
-func (l *List) members(group string) []int {
+// groupMembers returns the students of a group, from the last of the possible Group columns that has its name.
+func (l *List) groupMembers(group string) []int {
 	for _, at := range slices.Backward(l.columns.groups) {
 		if found := l.studentsWhere(func(student Student) bool { return sameGroup(group, student.Row.Text(at)) }); found != nil {
 			return found
@@ -238,21 +240,22 @@ func (l *List) studentsWhere(fits func(Student) bool) []int {
 // groups independently, so only the name shows which of the two a number refers to.
 func (m Matcher) moodle(s Submission, item lms.Item) Match {
 	var idColumns []keyColumn
-	if m.list.participant != "" {
-		idColumns = []keyColumn{m.list.participants}
+	if m.list.participantPrefix != "" {
+		idColumns = []keyColumn{m.list.participants} // the list is Moodle's worksheet, with ids like "Participant 501"
 	}
 	person := m.lookupIn(idColumns, s)
-	anonymous := sameName(item.Name, "Participant") || sameName(item.Name, m.list.participant)
-	if s.Member || anonymous || len(person.Students) == 1 && sameName(item.Name, m.list.Students[person.Students[0]].Name) {
+	anonymous := sameName(item.Name, "Participant") || sameName(item.Name, m.list.participantPrefix)
+	if s.IsGroupMember || anonymous || len(person.Students) == 1 && sameName(item.Name, m.list.Students[person.Students[0]].Name) {
 		return person
 	}
-	if members := m.list.members(item.Name); len(members) > 0 {
-		return Match{Students: members, Group: true}
+	if members := m.list.groupMembers(item.Name); len(members) > 0 {
+		return Match{Students: members, ByGroupName: true}
 	}
+	// A worksheet with groups but without names cannot confirm that the number is a participant's.
 	if len(person.Students) == 1 && idColumns != nil && m.list.columns.groups != nil && m.list.Students[person.Students[0]].Name == "" {
 		return Match{Note: "no row has the group " + item.Name}
 	}
-	match := m.checkName(person, item.Name)
+	match := m.rejectIfNameDiffers(person, item.Name)
 	if match.Note != "" && m.list.columns.groups == nil {
 		match.Note += "; for a group assignment, use the grading worksheet with its Group column"
 	}
@@ -262,7 +265,7 @@ func (m Matcher) moodle(s Submission, item lms.Item) Match {
 // brightspace matches a submission from Brightspace. It falls back on the full name, because the number
 // in a download is internal to Brightspace and does not appear in the exported grade sheet.
 func (m Matcher) brightspace(s Submission, name string) Match {
-	match := m.checkName(m.lookupAnywhere(s), name)
+	match := m.rejectIfNameDiffers(m.lookupAnywhere(s), name)
 	if len(match.Students) > 0 {
 		return match
 	}
@@ -287,7 +290,7 @@ func (m Matcher) canvas(s Submission, items []lms.Item) Match {
 		return m.checkCanvasName(m.lookupIn(idColumns, s), items[at].Name)
 	}
 	if len(items) == 1 || idColumns == nil { // the name only resembles Canvas's, or the list is not Canvas's
-		return m.checkOwner(m.lookupAnywhere(s), s.Name)
+		return m.rejectIfNameFitsOther(m.lookupAnywhere(s), s.Name)
 	}
 	var found []Match
 	for _, item := range items {
@@ -307,15 +310,15 @@ func (m Matcher) canvas(s Submission, items []lms.Item) Match {
 // a group name, in which Canvas keeps separators and digits.
 func (m Matcher) checkCanvasName(match Match, name string) Match {
 	c := m.list.columns
-	fromCanvas := c.hasCanvasIDs() || Title(m.list.Header.Text(c.name)) == "student"
+	fromCanvas := c.hasCanvasIDs() || NormalizeTitle(m.list.Header.Text(c.name)) == "student"
 	if !fromCanvas && !strings.ContainsAny(name, "_ 0123456789") {
-		return m.checkName(match, name)
+		return m.rejectIfNameDiffers(match, name)
 	}
-	if match = m.checkOwner(match, name); len(match.Students) == 0 {
+	if match = m.rejectIfNameFitsOther(match, name); len(match.Students) == 0 {
 		return match
 	}
-	if student := m.list.Students[match.Students[0]]; parseName(name).compare(student.name) == nameDiffers {
-		match.Partial = true
+	if student := m.list.Students[match.Students[0]]; parseName(name).compare(student.parsedName) == nameDiffers {
+		match.MayHaveOtherAuthors = true
 		match.Note = fmt.Sprintf("goes to %s alone; if it is a group, check the other group members, whom Canvas's download does not name", student.Name)
 	}
 	return match

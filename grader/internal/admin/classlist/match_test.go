@@ -21,10 +21,10 @@ func read(t interface{ Fatalf(string, ...any) }, text string) *List {
 func download(id, first, last string) map[string]Submission {
 	name := first + " " + last
 	return map[string]Submission{
-		"Moodle":     {ID: id, Name: name, Program: name + "_" + id + "_assignsubmission_file"},
-		"Canvas":     {ID: id, Program: strings.ToLower(last+first) + "_" + id + "_900_leader.c"},
-		"Sakai":      {ID: id, Name: last + ", " + first, Program: last + ", " + first + "(" + id + ")"},
-		"Gradescope": {ID: id, Name: name, Program: "submission_7", Member: true},
+		"Moodle":     {ID: id, Name: name, DownloadName: name + "_" + id + "_assignsubmission_file"},
+		"Canvas":     {ID: id, DownloadName: strings.ToLower(last+first) + "_" + id + "_900_leader.c"},
+		"Sakai":      {ID: id, Name: last + ", " + first, DownloadName: last + ", " + first + "(" + id + ")"},
+		"Gradescope": {ID: id, Name: name, DownloadName: "submission_7", IsGroupMember: true},
 	}
 }
 
@@ -49,7 +49,7 @@ func TestANameMustAgreeWithTheRowOfAMoodleNumber(t *testing.T) {
 		{"Anna Иванова", "Anna Петрова", false},
 	} {
 		list := read(t, fmt.Sprintf("id,name\n12,%q\n", test.row))
-		match := list.Matcher(nil).Match(Submission{ID: "12", Program: test.folder + "_12_assignsubmission_file"})
+		match := list.Matcher(nil).Match(Submission{ID: "12", DownloadName: test.folder + "_12_assignsubmission_file"})
 		if got := len(match.Students) == 1; got != test.want || !got && match.Note == "" {
 			t.Errorf("%q and %q: %+v; want a match: %t, or a reason", test.folder, test.row, match, test.want)
 		}
@@ -104,7 +104,7 @@ func TestSubmissionMatchesItsAuthorOrNobody(t *testing.T) {
 			if match := list.Matcher([]Submission{submission}).Match(submission); !slices.Equal(match.Students, want) {
 				t.Fatalf("%s: %+v goes to %+v; want %v", platform, submission, match, want)
 			}
-			if possible := list.Possible(submission); !slices.Contains(possible, author) || !slices.Contains(possible, idOwner) {
+			if possible := list.PossibleAuthors(submission); !slices.Contains(possible, author) || !slices.Contains(possible, idOwner) {
 				t.Fatalf("%s: %+v may be of %v; want %d and %d among them", platform, submission, possible, author, idOwner)
 			}
 		}
@@ -119,8 +119,8 @@ func FuzzList(f *testing.F) {
 		if problem != nil {
 			return
 		}
-		submission := Submission{ID: "5", Program: program}
-		for _, at := range append(list.Matcher(nil).Match(submission).Students, list.Possible(submission)...) {
+		submission := Submission{ID: "5", DownloadName: program}
+		for _, at := range append(list.Matcher(nil).Match(submission).Students, list.PossibleAuthors(submission)...) {
 			if at >= len(list.Students) {
 				t.Fatalf("student %d of %d", at, len(list.Students))
 			}

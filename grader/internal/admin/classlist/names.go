@@ -76,6 +76,7 @@ func (n personName) compare(listed personName) similarity {
 // in Canvas's "lovelaceada".
 func compareWords(given, listed []string) similarity {
 	givenText, listedText := strings.Join(given, ""), strings.Join(listed, "")
+	// listedUsed is how many listed words, joined in some order, spell the given name; givenUsed is the reverse.
 	listedUsed, givenUsed := countConcatenated(givenText, listed), countConcatenated(listedText, given)
 	oneWord := len(given) == 1
 	switch {
@@ -85,13 +86,13 @@ func compareWords(given, listed []string) similarity {
 	case oneWord && listedUsed >= 2,
 		len(given) >= 2 && containsAll(listed, given),
 		len(listed) >= 2 && containsAll(given, listed):
-		return nameExtends
+		return nameExtends // "lovelaceada" or "Ada Lovelace", and "Ada King Lovelace"
 	case oneWord && len(listed) == 2 && strings.Contains(givenText, listed[0]) &&
 		strings.Contains(strings.Replace(givenText, listed[0], " ", 1), listed[1]):
 		return nameUndecided // a middle name, or another person whose name contains this one
 	case len(listed) == 1 && slices.Contains(given, listedText),
 		len(listed) == 1 && oneWord && (strings.HasPrefix(givenText, listedText) || strings.HasSuffix(givenText, listedText)):
-		return nameUndecided
+		return nameUndecided // the list has only "Ada", and the given name is "Ada Lovelace" or "lovelaceada"
 	}
 	return nameDiffers
 }
@@ -120,16 +121,17 @@ func containsAll(whole, part []string) bool {
 	return !slices.ContainsFunc(part, func(word string) bool { return !slices.Contains(whole, word) })
 }
 
-// mayBe reports whether a name could be a short or informal form of one in a list.
+// mayBe reports whether a name could be a short or informal form of one in a list. It is enough that
+// their first variants, those without accents, share a word.
 func (n personName) mayBe(listed personName) bool {
 	return len(n) > 0 && len(listed) > 0 && (n.compare(listed) != nameDiffers || slices.ContainsFunc(n[0], func(word string) bool {
-		return len(word) >= minWord && slices.Contains(listed[0], word)
+		return len(word) >= minSharedWord && slices.Contains(listed[0], word)
 	}))
 }
 
-// minWord is the minimum length in bytes of a shared word. Two names may share a shorter word by
+// minSharedWord is the minimum length in bytes of a shared word. Two names may share a shorter word by
 // coincidence.
-const minWord = 3
+const minSharedWord = 3
 
 // sameName reports whether two names have the same words, in any order.
 func sameName(a, b string) bool { return parseName(a).compare(parseName(b)) == nameEqual }

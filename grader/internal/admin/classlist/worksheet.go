@@ -19,15 +19,15 @@ import (
 // state, and "grade can be changed". Only participant, status, grade, maximum or scale, and "grade can be
 // changed" are always present.
 type Worksheet struct {
-	Grade, Maximum, Scale int
-	status, editable      int
-	// foreignStatus is the status column of a worksheet in an unknown language. Only lateness can be read
+	GradeColumn, MaximumColumn, ScaleColumn int
+	statusColumn, editableColumn            int
+	// foreignStatusColumn is the status column of a worksheet in an unknown language. Only lateness can be read
 	// from it.
-	foreignStatus int
+	foreignStatusColumn int
 }
 
-// HasStatus reports whether the list marks drafts.
-func (w Worksheet) HasStatus() bool { return w.status >= 0 }
+// HasStatus reports whether there is a status column, which marks uploads that were never submitted.
+func (w Worksheet) HasStatus() bool { return w.statusColumn >= 0 }
 
 // participantWord returns the word before the number in "Participant 501"; "" for other text.
 func participantWord(text string) string {
@@ -41,7 +41,7 @@ func participantWord(text string) string {
 // findWorksheetHeader returns the index of the row above the first one that starts with an id like
 // "Participant 501", or 0 if there is none.
 func findWorksheetHeader(rows []table.Row) int {
-	word := ""
+	word := "" // from the last row, which is a student's
 	for _, row := range rows {
 		if row.Text(0) != "" {
 			word = participantWord(row.Text(0))
@@ -53,24 +53,24 @@ func findWorksheetHeader(rows []table.Row) int {
 // findWorksheet finds the columns by title or, if the title is unknown, by position.
 func (l *List) findWorksheet() {
 	find := func(known ...string) int {
-		return slices.IndexFunc(l.Header.Texts(), func(text string) bool { return slices.Contains(known, Title(text)) })
+		return slices.IndexFunc(l.Header.Texts(), func(text string) bool { return slices.Contains(known, NormalizeTitle(text)) })
 	}
 	w := Worksheet{
-		Grade:   find("grade"),
-		Maximum: find("maximum grade", "bestwertung", "note maximale", "calificación máxima", "voto massimo", "nota máxima", "maximumcijfer"),
-		Scale:   -1, status: -1, foreignStatus: -1, editable: find("grade can be changed"),
+		GradeColumn:   find("grade"),
+		MaximumColumn: find("maximum grade", "bestwertung", "note maximale", "calificación máxima", "voto massimo", "nota máxima", "maximumcijfer"),
+		ScaleColumn:   -1, statusColumn: -1, foreignStatusColumn: -1, editableColumn: find("grade can be changed"),
 	}
-	if w.Grade < 0 && w.Maximum >= 0 && w.Maximum != find("maximum grade") { // "Note" is a grade only in French
-		w.Grade = find("bewertung", "note", "calificación", "valutazione", "nota", "cijfer")
+	if w.GradeColumn < 0 && w.MaximumColumn >= 0 && w.MaximumColumn != find("maximum grade") { // not in English, where "Note" is no grade
+		w.GradeColumn = find("bewertung", "note", "calificación", "valutazione", "nota", "cijfer")
 	}
 	if rows := l.participantRows(); len(rows) > 0 {
-		if w.Grade >= 0 && w.Maximum < 0 {
-			w.Scale = find("scale")
+		if w.GradeColumn >= 0 && w.MaximumColumn < 0 {
+			w.ScaleColumn = find("scale")
 		}
 		l.findByPosition(&w, rows)
 	}
-	if at := find("status"); at >= 0 && w.status < 0 && find("identifier") >= 0 {
-		w.status = at
+	if at := find("status"); at >= 0 && w.statusColumn < 0 && find("identifier") >= 0 {
+		w.statusColumn = at
 	}
 	l.Worksheet = w
 }
@@ -92,32 +92,32 @@ func (l *List) participantRows() []table.Row {
 // scale, which can be recognized by its cells, and locates the other columns relative to that one.
 func (l *List) findByPosition(w *Worksheet, rows []table.Row) {
 	// The column of the maximum has the same number in every row. Search from the right, because the
-	// group and grade columns, which come before it, may look like that too.
-	for at := len(l.Header.Cells) - 1; at >= 2 && w.Maximum < 0 && w.Scale < 0; at-- {
+	// group and grade columns, which come before it, may look like that too. It is the third column at the earliest.
+	for at := len(l.Header.Cells) - 1; at >= 2 && w.MaximumColumn < 0 && w.ScaleColumn < 0; at-- {
 		switch {
-		case w.Grade >= 0 && at != w.Grade+1: // it must follow the grade
+		case w.GradeColumn >= 0 && at != w.GradeColumn+1: // it must follow the grade
 		case isMaximum(rows, at):
-			w.Maximum = at
+			w.MaximumColumn = at
 		case isScale(rows, at):
-			w.Scale = at
+			w.ScaleColumn = at
 		}
 	}
-	limit := max(w.Maximum, w.Scale)
-	if limit < 0 {
+	limitColumn := max(w.MaximumColumn, w.ScaleColumn) // a worksheet has one of the two
+	if limitColumn < 0 {
 		return
 	}
-	translated := w.Grade < 0 || Title(l.Header.Text(w.Grade)) != "grade"
-	if w.Grade < 0 {
-		w.Grade = limit - 1
+	translated := w.GradeColumn < 0 || NormalizeTitle(l.Header.Text(w.GradeColumn)) != "grade"
+	if w.GradeColumn < 0 {
+		w.GradeColumn = limitColumn - 1
 	}
-	for at := limit + 1; at <= limit+2 && w.editable < 0; at++ { // the workflow state may come first
-		if anyCell(rows, at, isNo) {
-			w.editable = at
+	for at := limitColumn + 1; at <= limitColumn+2 && w.editableColumn < 0; at++ { // the workflow state may come first
+		if anyCell(rows, at, isNo) { // "grade can be changed"
+			w.editableColumn = at
 		}
 	}
-	for at := 1; at < w.Grade && w.status < 0; at++ {
+	for at := 1; at < w.GradeColumn && w.statusColumn < 0; at++ {
 		if at != l.columns.name && !slices.Contains(l.columns.groups, at) && anyCell(rows, at, isHandedIn) {
-			w.status = at
+			w.statusColumn = at
 		}
 	}
 	if translated {
@@ -129,20 +129,20 @@ func (l *List) findByPosition(w *Worksheet, rows []table.Row) {
 // findForeignStatus finds the status column in an unknown language: every cell starts with words, and
 // some cell mentions lateness.
 func (w *Worksheet) findForeignStatus(rows []table.Row) {
-	for at := 1; at < w.Grade && w.foreignStatus < 0 && !anyCell(rows, w.status, isSubmitted); at++ {
+	for at := 1; at < w.GradeColumn && w.foreignStatusColumn < 0 && !anyCell(rows, w.statusColumn, isSubmitted); at++ {
 		isOther := func(text string) bool {
 			state, _, _ := strings.Cut(text, statusSeparator)
 			return state == "" || strings.ContainsAny(state, "0123456789")
 		}
 		if !anyCell(rows, at, isOther) && anyCell(rows, at, func(text string) bool { return lateness(text) != "" }) {
-			w.foreignStatus = at
+			w.foreignStatusColumn = at
 		}
 	}
 }
 
 // findByPosition adds the columns of a worksheet whose titles are not known.
 func (c *columns) findByPosition(w Worksheet, rows []table.Row) {
-	if !slices.ContainsFunc(c.keys, func(key keyColumn) bool { return key.at == 0 }) {
+	if !slices.ContainsFunc(c.keys, func(key keyColumn) bool { return key.index == 0 }) {
 		c.keys = slices.Insert(c.keys, 0, keyColumn{0, "identifier", idKey, map[string]int{}})
 	}
 	distinct := map[string]bool{}
@@ -151,11 +151,11 @@ func (c *columns) findByPosition(w Worksheet, rows []table.Row) {
 	}
 	// The second column normally holds the names. With blind marking it holds the status instead, which
 	// can be recognized by having few distinct values.
-	if c.name < 0 && w.Grade > 1 && w.status != 1 && 2*len(distinct) > len(rows) && !strings.Contains(rows[0].Text(1), "@") {
+	if c.name < 0 && w.GradeColumn > 1 && w.statusColumn != 1 && 2*len(distinct) > len(rows) && !strings.Contains(rows[0].Text(1), "@") {
 		c.name = 1
 	}
-	if c.groups == nil {
-		for at := max(w.status, c.name, 0) + 1; at < w.Grade; at++ {
+	if c.groups == nil { // any column between the status and the grade may hold the group
+		for at := max(w.statusColumn, c.name, 0) + 1; at < w.GradeColumn; at++ {
 			c.groups = append(c.groups, at)
 		}
 	}
@@ -168,9 +168,9 @@ func anyCell(rows []table.Row, at int, fits func(string) bool) bool {
 // isMaximum reports whether a column has the same number in every row, and the column before it could
 // hold grades.
 func isMaximum(rows []table.Row, at int) bool {
-	_, isNumber := Number(rows[0].Text(at))
+	_, isNumber := ParseNumber(rows[0].Text(at))
 	return isNumber && isConstant(rows, at) && !anyCell(rows, at-1, func(grade string) bool {
-		_, isNumber := Number(grade)
+		_, isNumber := ParseNumber(grade)
 		return !isNumber && grade != "" && grade != "-"
 	})
 }
@@ -188,8 +188,8 @@ func isConstant(rows []table.Row, at int) bool {
 	return !anyCell(rows, at, func(text string) bool { return text != rows[0].Text(at) })
 }
 
-// Number parses points with a decimal point or comma.
-func Number(text string) (float64, bool) {
+// ParseNumber parses points with a decimal point or comma.
+func ParseNumber(text string) (float64, bool) {
 	value, err := strconv.ParseFloat(strings.Replace(text, ",", ".", 1), 64)
 	if err != nil || !(value >= 0 && value <= 1e9) { // also rejects NaN
 		return 0, false
@@ -199,13 +199,13 @@ func Number(text string) (float64, bool) {
 
 // fillStudent fills in the fields of a student that come from the worksheet's columns.
 func (w Worksheet) fillStudent(student *Student) {
-	student.Status = student.Row.Text(w.status)
+	student.Status = student.Row.Text(w.statusColumn)
 	student.Draft, student.HandedIn = isDraft(student.Status), isHandedIn(student.Status)
-	student.Locked = isNo(student.Row.Text(w.editable))
+	student.Locked = isNo(student.Row.Text(w.editableColumn))
 	if student.HandedIn {
 		student.Late = cmp.Or(student.Late, lateness(student.Status))
 	}
-	student.Late = cmp.Or(student.Late, lateness(student.Row.Text(w.foreignStatus)))
+	student.Late = cmp.Or(student.Late, lateness(student.Row.Text(w.foreignStatusColumn)))
 }
 
 // statusSeparator joins the parts of a status in every language.
@@ -230,11 +230,12 @@ func lateness(status string) string {
 	return strings.TrimSpace(parts[1])
 }
 
+// isNo reports whether text is the word "no" in one of Moodle's languages.
 func isNo(text string) bool {
 	return slices.Contains([]string{
 		"no", "nein", "non", "não", "nee", "nej", "nei", "ei", "nie", "ne", "nem", "nu", "ez", "hayır", "không", "tidak",
 		"нет", "ні", "не", "όχι", "いいえ", "否", "아니오", "아니요", "لا", "לא",
-	}, Title(text))
+	}, NormalizeTitle(text))
 }
 
 func isDraft(status string) bool {
@@ -251,6 +252,6 @@ func isSubmitted(status string) bool {
 // startsWith reports whether a status starts with one of the phrases. Moodle appends whether the
 // submission is late or graded.
 func startsWith(status string, phrases ...string) bool {
-	status = Title(status) + " "
+	status = NormalizeTitle(status) + " "
 	return slices.ContainsFunc(phrases, func(phrase string) bool { return strings.HasPrefix(status, phrase+" ") })
 }

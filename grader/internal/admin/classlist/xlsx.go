@@ -40,8 +40,8 @@ type richText struct {
 func (r richText) String() string { return r.Text + strings.Join(r.Runs, "") }
 
 type xlsxCell struct {
-	Ref    string   `xml:"r,attr"`
-	Type   string   `xml:"t,attr"`
+	Ref    string   `xml:"r,attr"` // such as "AB12"
+	Type   string   `xml:"t,attr"` // "s": Value is an index in the shared strings; "n" or "": a number
 	Value  string   `xml:"v"`
 	Inline richText `xml:"is"`
 }
@@ -85,6 +85,7 @@ func xlsxRows(content []byte) ([]table.Row, error) {
 	return rows, nil
 }
 
+// firstSheet returns the path of the first visible sheet in the archive.
 func firstSheet(book fs.FS) (string, error) {
 	var workbook struct {
 		Sheets []struct {

@@ -23,24 +23,25 @@ import (
 // Journal records graded submissions in an append-only file, one JSON line each. A later line
 // for a submission replaces an earlier one. Only one process writes to it at a time.
 type Journal struct {
-	path  string
-	file  *os.File
-	size  int64                          // the offset of the end of the last complete line
-	ByID  map[string]Position            // the latest record of each submission
-	ByKey map[[sha256.Size]byte]Position // records by Key.RunDigest, excluding judge errors
+	path        string
+	file        *os.File
+	size        int64                          // the offset of the end of the last complete line
+	ByID        map[string]Position            // the latest record of each submission
+	ByRunDigest map[[sha256.Size]byte]Position // records that identical submissions can reuse; no judge errors
 	// Invalid lists the edited or damaged lines, except those whose submission has a valid later line.
 	Invalid []InvalidLine
 	sync    func() error // flushes the file to disk
 }
 
-// Position locates a record in the file, and summarizes its key.
+// Position locates a record in the file, and summarizes its key, the digests of all that the result
+// depends on.
 type Position struct {
-	Offset   int64
-	length   int
-	Digest   [sha256.Size]byte // Key.Digest
-	Settings [sha256.Size]byte // Key.WithoutContent().Digest
-	Grader   string            // Key.Grader
-	Fault    bool              // the verdict is judge_error
+	Offset         int64
+	length         int
+	KeyDigest      [sha256.Size]byte // Key.Digest
+	SettingsDigest [sha256.Size]byte // Key.WithoutContent().Digest
+	GraderDigest   string            // Key.Grader, the digest of the isrgrade executable
+	IsJudgeError   bool              // the grader itself failed
 	// noChecksum is set if the line was written by the first release (commit 3f9fb77), which had no
 	// checksums.
 	noChecksum bool
@@ -94,7 +95,7 @@ func OpenReadOnly(path string) (*Journal, error) {
 }
 
 func newJournal(path string, file *os.File) *Journal {
-	return &Journal{path: path, file: file, sync: file.Sync, ByID: map[string]Position{}, ByKey: map[[sha256.Size]byte]Position{}}
+	return &Journal{path: path, file: file, sync: file.Sync, ByID: map[string]Position{}, ByRunDigest: map[[sha256.Size]byte]Position{}}
 }
 
 func (j *Journal) lock(mode osfile.LockMode) error {
@@ -154,6 +155,7 @@ func (j *Journal) load() error {
 		}
 		summary, err := parseRecord(line)
 		anyChecksum = anyChecksum || err == nil
+		// Lines without a checksum are valid only at the start of the file, where the first release wrote them.
 		if errors.Is(err, statefile.ErrChecksum) && !anyChecksum && isFirstReleaseRecord(line) {
 			err = nil
 		}
@@ -164,7 +166,7 @@ func (j *Journal) load() error {
 			j.reject(torn...)
 			j.index(summary, Position{Offset: offset, length: len(line), noChecksum: !anyChecksum})
 			torn, j.size = nil, end
-		case errors.Is(err, statefile.ErrChecksum):
+		case errors.Is(err, statefile.ErrChecksum): // complete, but edited
 			j.reject(append(torn, invalid)...)
 			torn, j.size = nil, end
 		default:
@@ -185,9 +187,9 @@ func (j *Journal) reject(lines ...InvalidLine) {
 
 // recordSummary holds the fields of a record that the journal needs for its indexes.
 type recordSummary struct {
-	id    string
-	key   Key
-	fault bool
+	id           string
+	key          Key
+	isJudgeError bool
 }
 
 var errNoRecord = errors.New("it has no id or no verdict")
@@ -217,11 +219,11 @@ func parseRecord(line []byte) (recordSummary, error) {
 
 // index adds a valid record to the indexes.
 func (j *Journal) index(summary recordSummary, at Position) {
-	at.Digest, at.Settings = summary.key.Digest(), summary.key.WithoutContent().Digest()
-	at.Grader, at.Fault = summary.key.Grader, summary.fault
+	at.KeyDigest, at.SettingsDigest = summary.key.Digest(), summary.key.WithoutContent().Digest()
+	at.GraderDigest, at.IsJudgeError = summary.key.Grader, summary.isJudgeError
 	j.ByID[summary.id] = at
-	if !at.Fault {
-		j.ByKey[summary.key.RunDigest()] = at
+	if !at.IsJudgeError {
+		j.ByRunDigest[summary.key.RunDigest()] = at
 	}
 	j.Invalid = slices.DeleteFunc(j.Invalid, func(line InvalidLine) bool { return line.ID == summary.id })
 }
@@ -254,8 +256,8 @@ func (j *Journal) append(summary recordSummary, line []byte) error {
 	return nil
 }
 
-// At reads the record at a position.
-func (j *Journal) At(where Position) (Key, grader.Result, error) {
+// Read reads the record at a position.
+func (j *Journal) Read(where Position) (Key, grader.Result, error) {
 	line := make([]byte, where.length)
 	if _, err := j.file.ReadAt(line, where.Offset); err != nil {
 		return Key{}, grader.Result{}, fmt.Errorf("read the journal: %w", err)
@@ -271,7 +273,7 @@ func (j *Journal) At(where Position) (Key, grader.Result, error) {
 // IsCurrent reports whether a submission has a result with this key that is not a judge error.
 func (j *Journal) IsCurrent(id string, key Key) bool {
 	at, found := j.ByID[id]
-	return found && !at.Fault && at.Digest == key.Digest()
+	return found && !at.IsJudgeError && at.KeyDigest == key.Digest()
 }
 
 // Close closes the file and releases its lock.
@@ -293,6 +295,6 @@ func (j *Journal) Track() (string, error) {
 	if last.length == 0 {
 		return "", nil
 	}
-	_, result, err := j.At(last)
+	_, result, err := j.Read(last)
 	return result.Track, err
 }

@@ -46,7 +46,7 @@ func journalOf(t *testing.T) (path, text string) {
 func TestAJournalReturnsWhatWasRecorded(t *testing.T) {
 	path, _ := journalOf(t)
 	j := openTestJournal(t, path)
-	key, result, err := j.At(j.ByID["ada"])
+	key, result, err := j.Read(j.ByID["ada"])
 	if err != nil || key != (Key{Content: "1"}) || result.Score != 4250 || result.Verdict != grader.Accepted {
 		t.Errorf("At = %+v, %+v, %v", key, result, err)
 	}
@@ -201,7 +201,7 @@ func TestAJudgeErrorIsRecordedButNeverCurrent(t *testing.T) {
 	if err := j.Add("ada", Key{}, testResult("ada", grader.JudgeError)); err != nil {
 		t.Fatal(err)
 	}
-	if _, reusable := j.ByKey[(Key{}).RunDigest()]; reusable || j.IsCurrent("ada", Key{}) {
+	if _, reusable := j.ByRunDigest[(Key{}).RunDigest()]; reusable || j.IsCurrent("ada", Key{}) {
 		t.Error("a judge_error would be used again")
 	}
 }

@@ -28,19 +28,19 @@ func isFirstReleaseRecord(line []byte) bool {
 		} `json:"result"`
 		Checksum *string `json:"seal"`
 	}
-	return json.Unmarshal(line, &fields) == nil && fields.Key.OfFirstRelease() && fields.Result.Track == nil && fields.Checksum == nil
+	return json.Unmarshal(line, &fields) == nil && fields.Key.IsFromFirstRelease() && fields.Result.Track == nil && fields.Checksum == nil
 }
 
-// OfFirstRelease reports whether the key was made by the first release. Such a key has an empty Weights
+// IsFromFirstRelease reports whether the key was made by the first release. Such a key has an empty Weights
 // field, because its Suite digest covers the weights.
-func (k Key) OfFirstRelease() bool { return k.Grader != "" && k.Weights == "" }
+func (k Key) IsFromFirstRelease() bool { return k.Grader != "" && k.Weights == "" }
 
 // withDefaults fills in the fields that results of earlier releases lack.
 func withDefaults(key Key, result grader.Result) grader.Result {
-	if key.OfFirstRelease() {
+	if key.IsFromFirstRelease() {
 		result.Track = cmp.Or(result.Track, firstTrack)
 	}
-	if key.Grader != "" {
+	if key.Grader != "" { // every release has stored the digest of its executable
 		result.Dialect = cmp.Or(result.Dialect, firstDialect)
 	}
 	return result
@@ -53,7 +53,7 @@ func (j *Journal) AddChecksums() error {
 		if !j.ByID[id].noChecksum {
 			continue
 		}
-		key, result, err := j.At(j.ByID[id])
+		key, result, err := j.Read(j.ByID[id])
 		if err != nil {
 			return err
 		}

@@ -14,14 +14,14 @@ import (
 
 // Item is the information in the name of a downloaded file or folder.
 type Item struct {
-	ID, Name string    // the id and name of the student or group
-	File     string    // the name that the student gave the file; "" for a folder
-	Upload   int64     // Canvas's attachment id; 0 elsewhere
-	Folder   string    // Brightspace's id of the assignment
-	Attempt  string    // the time of the attempt as written; "" if the name has none
-	Time     time.Time // Attempt, parsed; zero if its format is unknown
-	Late     bool
-	NoFile   bool // text typed on the platform's page, a link or a receipt
+	ID, Name     string    // the id and name of the student or group
+	FileName     string    // the name that the student gave the file; "" for a folder
+	UploadID     int64     // Canvas's attachment id; 0 elsewhere
+	AssignmentID string    // Brightspace's id of the assignment
+	TimeText     string    // the time of the attempt as written; "" if the name has none
+	Time         time.Time // TimeText, parsed; zero if its format is unknown
+	Late         bool
+	NoFile       bool // text typed on the platform's page, a link or a receipt
 }
 
 // lazy returns a function that compiles a pattern on first use. This keeps startup fast, which matters
@@ -31,9 +31,9 @@ func lazy(pattern string) func() *regexp.Regexp {
 }
 
 var (
-	moodleName    = lazy(`^(.+)_(\d+)_assignsubmission_(file|onlinetext)(?:_(.*))?$`)
-	moodleDefault = lazy(`^([^_]+)()_assignsubmission_(file|onlinetext)(?:_(.*))?$`)
-	moodleTwice   = lazy(`_assignsubmission_(?:file|onlinetext)_(?:.*_)?\d+_assignsubmission_(?:file|onlinetext)_.`)
+	moodleName         = lazy(`^(.+)_(\d+)_assignsubmission_(file|onlinetext)(?:_(.*))?$`)
+	moodleDefaultGroup = lazy(`^([^_]+)()_assignsubmission_(file|onlinetext)(?:_(.*))?$`)
+	moodleAmbiguous    = lazy(`_assignsubmission_(?:file|onlinetext)_(?:.*_)?\d+_assignsubmission_(?:file|onlinetext)_.`)
 )
 
 // Moodle parses a name like "Ada Lovelace_501_assignsubmission_file", optionally followed by a file
@@ -44,14 +44,14 @@ var (
 func Moodle(name string) (item Item, ambiguous, ok bool) {
 	m := moodleName().FindStringSubmatch(name)
 	if m == nil {
-		m = moodleDefault().FindStringSubmatch(name)
+		m = moodleDefaultGroup().FindStringSubmatch(name)
 	}
 	if m == nil {
 		return Item{}, false, false
 	}
 	author, number, plugin, file := m[1], m[2], m[3], m[4]
-	item = Item{ID: cmp.Or(number, author), Name: strings.TrimSpace(author), File: file, NoFile: plugin == "onlinetext"}
-	return item, item.File != "" && moodleTwice().MatchString(name), true
+	item = Item{ID: cmp.Or(number, author), Name: strings.TrimSpace(author), FileName: file, NoFile: plugin == "onlinetext"}
+	return item, item.FileName != "" && moodleAmbiguous().MatchString(name), true
 }
 
 const canvasUpload = `(?:(\d+)_(.+)|text\.html|link\.html)$`
@@ -79,12 +79,12 @@ func Canvas(name string) []Item {
 	// Each further interpretation moves the id into the name, and takes the next numbers as id and upload.
 	for {
 		last := all[len(all)-1]
-		rest := canvasRest().FindStringSubmatch(last.File)
+		rest := canvasRest().FindStringSubmatch(last.FileName)
 		if rest == nil {
 			return all
 		}
-		all = append(all, canvasItem(last.Name+"_"+last.ID, upload, rest[1], rest[2], false))
-		upload = rest[1]
+		id, upload, file = upload, rest[1], rest[2]
+		all = append(all, canvasItem(last.Name+"_"+last.ID, id, upload, file, false /* late */))
 	}
 }
 
@@ -100,7 +100,7 @@ func CanvasAnonymous(name string) (Item, bool) {
 
 func canvasItem(name, id, upload, file string, late bool) Item {
 	number, _ := strconv.ParseInt(upload, 10, 64) // 0 for none
-	return Item{ID: id, Name: strings.TrimSpace(name), File: file, Upload: number, Late: late, NoFile: file == ""}
+	return Item{ID: id, Name: strings.TrimSpace(name), FileName: file, UploadID: number, Late: late, NoFile: file == ""}
 }
 
 var blackboardName = lazy(`^(.+?_.+?)_(?i:attempt|poging|versuch|tentative|tentativa|tentativo|intento)_(\d{4}(?:-\d\d){5})(?:\.txt|_(.+))$`)
@@ -114,8 +114,9 @@ func Blackboard(name string) (Item, bool) {
 	if m == nil {
 		return Item{}, false
 	}
-	at, _ := time.Parse("2006-01-02-15-04-05", m[2]) // zero if it is invalid
-	return Item{ID: m[1], Attempt: m[2], Time: at, File: m[3], NoFile: m[3] == ""}, true
+	id, when, file := m[1], m[2], m[3]
+	at, _ := time.Parse("2006-01-02-15-04-05", when) // zero if it is invalid
+	return Item{ID: id, TimeText: when, Time: at, FileName: file, NoFile: file == ""}, true
 }
 
 var (
@@ -130,7 +131,7 @@ func Brightspace(name string) (Item, bool) {
 	if m == nil {
 		return Item{}, false
 	}
-	return Item{ID: m[1], Folder: m[2], Name: m[3], Attempt: m[4], Time: parseBrightspaceTime(m[4]), File: m[5]}, true
+	return Item{ID: m[1], AssignmentID: m[2], Name: m[3], TimeText: m[4], Time: parseBrightspaceTime(m[4]), FileName: m[5]}, true
 }
 
 // parseBrightspaceTime reads a time from which the colon was removed. It returns the
@@ -176,19 +177,19 @@ func Sakai(name string) (Item, bool) {
 }
 
 // SakaiFile parses "Lovelace, Ada(ada)_Submission attachment(s)_leader.c", a file of the download
-// without folders. File is all that follows the student.
+// without folders. FileName is all that follows the student.
 func SakaiFile(name string) (Item, bool) {
 	m := sakaiFile().FindStringSubmatch(name)
 	if m == nil {
 		return Item{}, false
 	}
 	item, ok := Sakai(m[1])
-	item.File = m[2]
+	item.FileName = m[2]
 	return item, ok
 }
 
-// IsDownloaded reports whether a name may be that of an upload in some platform's download.
-func IsDownloaded(name string) bool {
-	return slices.ContainsFunc([]func() *regexp.Regexp{moodleName, moodleDefault, canvasName, canvasAnonymous, blackboardName, brightspaceName, sakaiName, sakaiFile},
+// IsDownloadName reports whether a name may be that of an upload in some platform's download.
+func IsDownloadName(name string) bool {
+	return slices.ContainsFunc([]func() *regexp.Regexp{moodleName, moodleDefaultGroup, canvasName, canvasAnonymous, blackboardName, brightspaceName, sakaiName, sakaiFile},
 		func(pattern func() *regexp.Regexp) bool { return pattern().MatchString(name) })
 }

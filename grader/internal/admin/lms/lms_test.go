@@ -13,9 +13,9 @@ func TestTheTrueOwnerIsAmongTheInterpretationsOfACanvasName(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		want := Item{
 			Name: rapid.StringMatching(`[a-c]{1,3}(_[a-c])?(_[1-9])?`).Draw(t, "name"), ID: fmt.Sprint(rapid.IntRange(1, 999).Draw(t, "id")),
-			Upload: rapid.Int64Range(1, 99999).Draw(t, "upload"), File: rapid.StringMatching(`([1-9]_){0,2}a\.c`).Draw(t, "file"),
+			UploadID: rapid.Int64Range(1, 99999).Draw(t, "upload"), FileName: rapid.StringMatching(`([1-9]_){0,2}a\.c`).Draw(t, "file"),
 		}
-		name := fmt.Sprintf("%s_%s_%d_%s", want.Name, want.ID, want.Upload, want.File)
+		name := fmt.Sprintf("%s_%s_%d_%s", want.Name, want.ID, want.UploadID, want.FileName)
 		if got := Canvas(name); !slices.Contains(got, want) {
 			t.Fatalf("%s is read as %+v", name, got)
 		}

@@ -19,8 +19,8 @@ const (
 	MaxBytes = 128 << 10
 )
 
-// Read adds the text of one part of a submission to source. If the part is a file, Read adds that file;
-// if it is a folder, Read adds the source files in it. It does not follow links.
+// Read adds to source the text of one part of a submission: a file, or the source files in a folder or an
+// unpacked archive. Their names start with part.Label, such as "code.zip". Read does not follow links.
 func Read(source *report.Source, part intake.Part) {
 	root, left := part.Path, MaxBytes
 	for _, file := range source.Files {

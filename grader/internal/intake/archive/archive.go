@@ -157,7 +157,7 @@ func (u *Unpacker) UnpackExcept(file, target string, skip func(Item) bool) error
 	if f.unpack == nil {
 		return Refuse(subject, useZip, "%s archives are not supported", f.name)
 	}
-	if target == "" {
+	if target == "" { // List skips every item, and so needs no folder
 		return f.unpack(u, in, size)
 	}
 	if u.root, err = os.OpenRoot(target); err != nil {

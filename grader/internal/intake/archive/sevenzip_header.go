@@ -42,7 +42,7 @@ const signatureSize, crcAt, offsetAt, lengthAt = 32, 8, 12, 20
 const maxCoders, maxPropertyBytes = 8, 64 // per block and per coder
 
 // maxDictionaries bounds the total memory that the decoders of an archive may need for their
-// dictionaries. It is a multiple of the default limit on the unpacked size.
+// dictionaries. Its unit is the default limit on the unpacked size.
 const maxDictionaries = 16
 
 var errHeader = errors.New("invalid 7z header")
@@ -56,7 +56,7 @@ func (u *Unpacker) check7z(file io.ReaderAt, size int64) error {
 		crc32.ChecksumIEEE(start[offsetAt:]) != binary.LittleEndian.Uint32(start[crcAt:]) {
 		return u.damaged(errHeader)
 	}
-	maxHeader := uint64(u.limits.maxListed()) * maxZipEntry
+	maxHeader := uint64(u.limits.maxListed()) * maxZipEntry // as many bytes per item as a zip may use
 	offset, length := binary.LittleEndian.Uint64(start[offsetAt:]), binary.LittleEndian.Uint64(start[lengthAt:])
 	if offset > uint64(size) || length > maxHeader {
 		return u.damaged(errHeader)
@@ -97,7 +97,7 @@ type coder struct {
 func (c coder) decode(packed io.Reader, size uint64) (data []byte, err error) {
 	switch c.method {
 	case methodCopy:
-	case methodLZMA:
+	case methodLZMA: // the reader expects the header of an .lzma file: the properties, then the size
 		packed, err = lzma.NewReader(io.MultiReader(bytes.NewReader(binary.LittleEndian.AppendUint64(bytes.Clone(c.properties), size)), packed))
 	case methodLZMA2:
 		packed, err = lzma.Reader2Config{DictCap: int(c.memory)}.NewReader2(packed)
@@ -172,6 +172,7 @@ func (s *headerScanner) boundedNumber(limit int, err error) int {
 	return int(n)
 }
 
+// count reads a number of items.
 func (s *headerScanner) count() int { return s.boundedNumber(s.u.limits.maxListed(), s.u.tooMany()) }
 
 func (s *headerScanner) skipNumbers(n int) {
@@ -195,6 +196,7 @@ func (s *headerScanner) skipChecksums(n int) {
 	s.take(crc32.Size * defined)
 }
 
+// streams reads the grammar's StreamsInfo: the packed data, the blocks, and the files in them.
 func (s *headerScanner) streams() {
 	if s.accept(idPackInfo) {
 		s.position = s.number()
@@ -266,9 +268,9 @@ func (s *headerScanner) folder() (outputs int) {
 // addCoder checks a coder's method and the dictionary size that its properties encode.
 func (s *headerScanner) addCoder(c coder) {
 	switch p := c.properties; {
-	case (c.method == methodLZMA || c.method == methodPPMd) && len(p) == 5:
+	case (c.method == methodLZMA || c.method == methodPPMd) && len(p) == 5: // a byte of parameters, then the size
 		c.memory = uint64(binary.LittleEndian.Uint32(p[1:]))
-	case c.method == methodLZMA2 && len(p) == 1 && p[0] <= 40:
+	case c.method == methodLZMA2 && len(p) == 1 && p[0] <= 40: // the byte encodes 4, 6, 8, 12, 16 ... KiB
 		c.memory = uint64(2|p[0]&1) << (p[0]/2 + 11)
 	case c.method == methodAES:
 		s.fail(Refuse(subject, "pack it again without a password", "it is encrypted"))
@@ -290,7 +292,7 @@ func (s *headerScanner) subStreams(folders int) {
 		files = 0
 		for range folders {
 			n := s.count()
-			files, sizes = files+n, sizes+max(n-1, 0)
+			files, sizes = files+n, sizes+max(n-1, 0) // the size of a block's last file is implied
 		}
 	}
 	if files > s.u.limits.maxListed() {
