@@ -8,8 +8,8 @@ import (
 )
 
 // Behavior is one way in which a program departs from the correct rules and for which the catalogue has no
-// name. If all of a result's Behaviors and named mistakes are applied to the reference, it prints exactly
-// what the program printed in every run.
+// name. It describes an edit: a small change to one of the reference's rules. With all of a result's Behaviors
+// and named mistakes applied, the reference prints exactly what the program printed in every run.
 type Behavior struct {
 	// Rule is one of start, append, fetch, caught-up, follower-leo, last-fetch, join, shrink,
 	// high-watermark and writes.
@@ -20,7 +20,7 @@ type Behavior struct {
 	Causes []Cause `json:"causes,omitempty"`
 	// Hint suggests a reason that lies in the language rather than in the rules.
 	Hint string `json:"hint,omitempty"`
-	// NotBegun is set if a program that has not begun this stage prints the same. Result.NotBegun lists it too.
+	// NotBegun is the id of a stage whose absence gives the same output, or "". Result.NotBegun lists it too.
 	NotBegun string `json:"not_begun,omitempty"`
 	// Counterexample is a trace that shows this fault and, if there is such a trace, no other. It may be nil.
 	Counterexample *Counterexample `json:"counterexample,omitempty"`
@@ -57,7 +57,8 @@ func (s *Suite) newBehavior(edits []reference.Edit, notBegun string) Behavior {
 	best := edits[0]
 	behavior := Behavior{Rule: best.Rule, Does: s.translate(best.Does), Should: s.translate(best.Should), NotBegun: notBegun}
 	for _, other := range edits[1:] {
-		// An implausible edit would distract from a likelier cause, so list it only if there is none.
+		// An implausible edit would distract from a likely cause, so list it only if there is none yet.
+		// The best edit is no likely cause itself if it only describes an Effect, or is implausible too.
 		lacksCause := len(behavior.Causes) == 0 && (best.Effect || best.Prior == lowestPrior)
 		if len(behavior.Causes) < maxCauses && (other.Prior > lowestPrior || lacksCause) {
 			behavior.Causes = append(behavior.Causes, Cause{other.Rule, s.translate(other.Does)})

@@ -22,7 +22,7 @@ func (s *Suite) addClaims(result *Result, verdict diagnosis.Verdict, runs []tria
 	}
 	for _, mutation := range summary.Mistakes {
 		claim := s.newClaim(mutation, verdict.Certain, runs)
-		if summary.Rivalled.Has(mutation.Entry) {
+		if summary.Rivalled.Has(mutation.Entry) { // other mistakes give the same output
 			claim.Certain, claim.Rivalled = false, true
 		}
 		result.Mistakes = append(result.Mistakes, claim)
@@ -40,8 +40,8 @@ func (s *Suite) addClaims(result *Result, verdict diagnosis.Verdict, runs []tria
 const minExplainedPercent = 60
 
 // withoutWeakMistakes demotes the "likely" mistakes of a verdict to a mere resemblance if they reproduce too
-// few cases. It keeps them if adding a decoy (an unnamed wrong rule) reproduces every run, in which case
-// verdict.Likeness is empty.
+// few cases. It keeps them if adding a decoy (an unnamed wrong rule) reproduces every run. In that case
+// verdict.Likeness, the hypothesis that the program only resembles, is empty.
 func (s *Suite) withoutWeakMistakes(verdict diagnosis.Verdict, runs []trial.Run) diagnosis.Verdict {
 	if e := s.explainedBy(verdict.Named, runs); len(verdict.Likeness) == 0 || 100*e.Cases >= minExplainedPercent*e.Of {
 		return verdict
@@ -57,11 +57,13 @@ func (s *Suite) notBegunIndex(claim *Claim, notBegun []string) int {
 	return s.exercise.StageIndex(claim.NotBegun)
 }
 
+// newClaim describes a mistake, and counts the failed cases that trigger it (Explains) out of all (Of).
 func (s *Suite) newClaim(mutation diagnosis.Mutation, certain bool, runs []trial.Run) Claim {
 	metadata, entry := s.exercise.Metadata(mutation.Entry), s.engine().Entries[mutation.Entry]
+	variant, missingStage := mutation.Way, entry.Unwritten
 	claim := Claim{
-		ID: metadata.ID, Title: metadata.Title, Certain: certain, Of: countFailures(runs), NotBegun: entry.Unwritten, Way: mutation.Way,
-		Does: metadata.DescribeVariant(mutation.Way), LessonSays: metadata.LessonSays, Hint: metadata.Hint,
+		ID: metadata.ID, Title: metadata.Title, Certain: certain, Of: countFailures(runs), NotBegun: missingStage, Way: variant,
+		Does: metadata.DescribeVariant(variant), LessonSays: metadata.LessonSays, Hint: metadata.Hint,
 	}
 	for i := range runs {
 		if runs[i].Failed() && s.engine().Shows(diagnosis.Hypothesis{mutation}, runs[i].Trace) {
@@ -76,7 +78,7 @@ func (s *Suite) newClaim(mutation diagnosis.Mutation, certain bool, runs []trial
 func (s *Suite) explainedBy(hypothesis diagnosis.Hypothesis, runs []trial.Run) *Explained {
 	e := &Explained{Of: len(runs)}
 	for i := range runs {
-		if len(runs[i].Replies) == len(runs[i].Canonical) && slices.Equal(s.engine().Lines(hypothesis, runs[i].Trace), runs[i].Replies) {
+		if len(runs[i].Replies) == len(runs[i].NormalizedLines) && slices.Equal(s.engine().Lines(hypothesis, runs[i].Trace), runs[i].Replies) {
 			e.Cases++
 		}
 	}

@@ -20,12 +20,12 @@ func (s *Suite) findCondition(ctx context.Context, e *experimenter, named diagno
 	}
 	runs = slices.Concat(runs, e.visibleRuns())
 	// A hint already describes the rounding of large numbers, which would hide the condition of another fault.
-	kept := hints.WithoutRounded(runs)
+	kept := hints.WithoutRoundedRuns(runs)
 	roundsNumbers := len(kept) < len(runs)
 	search := residual.Search{
-		Exercise: s.exercise, Experimenter: e, Runs: e.runsLeft,
-		Failure: func(run *trial.Run) *cases.Trace { return s.failingPrefix(named, run) },
-		Allowed: func(trace *cases.Trace) bool {
+		Exercise: s.exercise, Experimenter: e, RunsLeft: e.runsLeft,
+		FailingPrefix: func(run *trial.Run) *cases.Trace { return s.failingPrefix(named, run) },
+		Allowed: func(trace *cases.Trace) bool { // a fair trace needs nothing that the exercise leaves unspecified
 			return s.exercise.Open.Fair(trace) && !(roundsNumbers && hints.HasLargeNumber(slices.Concat(trace.Expected()...)))
 		},
 	}
@@ -33,9 +33,11 @@ func (s *Suite) findCondition(ctx context.Context, e *experimenter, named diagno
 	if found == nil {
 		return nil, err
 	}
+	hasOtherFaults := len(named) > 0 || roundsNumbers || e.options.skipDebugPrints
+	usualCauses, sourceKeywords := found.SlipsIn(e.program.Language), found.Words
 	return &Condition{
-		ID: found.ID, Text: s.translate(found.Text), Failed: found.Failed, Of: found.Of, Others: found.Others,
-		Besides: len(named) > 0 || roundsNumbers || e.options.skipDebugPrints, Slips: found.SlipsIn(e.program.Language), Words: found.Words,
+		ID: found.ID, Text: s.translate(found.Text), Failed: found.Failed, Of: found.Trials, Others: found.Controls,
+		Besides: hasOtherFaults, Slips: usualCauses, Words: sourceKeywords,
 	}, nil
 }
 
@@ -44,7 +46,7 @@ func (s *Suite) findCondition(ctx context.Context, e *experimenter, named diagno
 func (s *Suite) failingPrefix(named diagnosis.Hypothesis, run *trial.Run) *cases.Trace {
 	explained := !run.Failed()
 	if len(named) > 0 {
-		explained = !run.Noisy() && slices.Equal(run.Replies, s.engine().Lines(named, run.Trace))
+		explained = !run.HasNonRuleFault() && slices.Equal(run.Replies, s.engine().Lines(named, run.Trace))
 	}
 	if explained {
 		return nil

@@ -13,7 +13,7 @@ import (
 
 // addTraces gives each fault of the result a counterexample: a small trace on which the program shows it.
 // edits[i] is the change to the rules behind result.Behavior[i]. If withResidual is set, addTraces also
-// describes the residual, that is, the failures that the diagnosed faults do not explain.
+// sets result.Remaining to the residual, that is, the failures that the diagnosed faults do not explain.
 func (f traceFinder) addTraces(ctx context.Context, result *Result, edits diagnosis.Hypothesis, runs []trial.Run, withResidual bool) error {
 	if err := f.addClaimTraces(ctx, result.Mistakes); err != nil {
 		return err
@@ -21,10 +21,10 @@ func (f traceFinder) addTraces(ctx context.Context, result *Result, edits diagno
 	if err := f.addBehaviorTraces(ctx, result.Behavior, edits); err != nil {
 		return err
 	}
-	if err := f.addStep(ctx, result, runs, edits); err != nil {
+	if err := f.addNextStep(ctx, result, runs, edits); err != nil {
 		return err
 	}
-	// The report does not describe a mistake that is not shown, so such a mistake explains nothing.
+	// The report omits a mistake for which no trace was found, so such a mistake explains nothing.
 	named := f.named
 	for _, claim := range result.Mistakes {
 		if !claim.IsShown() {
@@ -39,7 +39,7 @@ func (f traceFinder) addTraces(ctx context.Context, result *Result, edits diagno
 	if len(result.Examples()) == 0 {
 		result.Counterexample, err = f.reduceSmallest(ctx, f.experimenter, runs)
 	}
-	// In an unfinished program, the residual is the step's fault or belongs to a later stage.
+	// An unfinished program has a Step, the stage to write next. Its residual is due to that stage or a later one.
 	if err == nil && result.Remaining != nil && result.Step == nil {
 		err = f.isolateResidual(ctx, f.experimenter, result, named, runs)
 	}
@@ -68,7 +68,7 @@ func (s *Suite) reduceSmallest(ctx context.Context, experimenter *experimenter, 
 func smallestFailure(runs []trial.Run) *trial.Run {
 	stage := firstFailedStage(runs)
 	return shortestRun(runs, func(r trial.Run) bool {
-		failsOnlyStrictly := r.Public && slices.Equal(r.Canonical, r.Expected)
+		failsOnlyStrictly := r.Public && slices.Equal(r.NormalizedLines, r.Expected) // a course's tests compare exactly
 		return r.Stage == stage && isReducible(r) && !failsOnlyStrictly
 	})
 }
@@ -80,24 +80,24 @@ func newCounterexample(run *trial.Run, minimal string) *Counterexample {
 		Reasoning: reasoningBetween(run.Trace, 0, len(run.Trace.Steps)-1),
 		Stderr:    hints.StderrTail(run.Outcome.Stderr, maxStderrLines),
 	}
-	if run.First != nil {
-		c.Line, c.Field, c.Command = run.First.Line+1, run.Trace.Model.Word(run.First.Field), commandText(run, run.First.Line)
+	if run.FirstDiff != nil {
+		c.Line, c.Field, c.Command = run.FirstDiff.Line+1, run.Trace.Model.Word(run.FirstDiff.Field), commandText(run, run.FirstDiff.Line)
 	}
 	return c
 }
 
-// reduce shrinks the trace of a failed run. The last two arguments are used as [reduce.Reducer.Allowed] and
-// [reduce.Reducer.Wanted], and may be nil.
+// reduce shrinks the trace of a failed run. It tries only the traces that allowed accepts, and keeps only the
+// failures that wanted accepts. A nil function accepts everything.
 func (s *Suite) reduce(ctx context.Context, experimenter *experimenter, failing *trial.Run, allowed func(*cases.Trace) bool, wanted func(*trial.Run) bool) (*Counterexample, error) {
-	smallest, minimal, err := s.shrink(ctx, experimenter, failing, allowed, wanted)
+	smallest, minimal, err := s.reduceRun(ctx, experimenter, failing, allowed, wanted)
 	if err != nil {
 		return nil, err
 	}
 	return newCounterexample(&smallest, minimal), nil
 }
 
-// shrink is like reduce, but returns the run and the value for Counterexample.Minimal.
-func (s *Suite) shrink(ctx context.Context, experimenter *experimenter, failing *trial.Run, allowed func(*cases.Trace) bool, wanted func(*trial.Run) bool) (trial.Run, string, error) {
+// reduceRun is like reduce, but returns the run and the value for Counterexample.Minimal.
+func (s *Suite) reduceRun(ctx context.Context, experimenter *experimenter, failing *trial.Run, allowed func(*cases.Trace) bool, wanted func(*trial.Run) bool) (trial.Run, string, error) {
 	reducer := reduce.Reducer{Exercise: s.exercise, Experimenter: experimenter, Allowed: allowed, Wanted: wanted}
 	smallest, minimal, err := reducer.Reduce(ctx, *failing)
 	if minimal {

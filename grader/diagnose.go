@@ -23,7 +23,7 @@ func (s *Suite) investigate(ctx context.Context, runners []runner.Runner, progra
 	}
 	runs, options.skipDebugPrints = clean, hasDebugPrints
 	options.announce("looking for the mistake")
-	probeRuns, err := s.probe(ctx, runners, program, options, runs)
+	probeRuns, err := s.runProbes(ctx, runners, program, options, runs)
 	if err != nil {
 		return err
 	}
@@ -45,23 +45,24 @@ func (s *Suite) investigate(ctx context.Context, runners []runner.Runner, progra
 		return err
 	}
 	s.addClaims(result, verdict, runs)
-	exact := verdict.Certain || len(result.Behavior) > 0
+	exact := verdict.Certain || len(result.Behavior) > 0 // the diagnosis reproduces every run
 	if exact {
 		result.setHints(hints.ForExplained(runs))
 		result.Hints = append(result.Hints, s.otherDefaultHint(verdict.Named, runs)...)
 	}
 	options.announce("looking for the smallest trace")
-	return s.newTraceFinder(experimenter, verdict.Named, exact, probeRuns).addTraces(ctx, result, edits, hints.WithoutRounded(runs), canName)
+	return s.newTraceFinder(experimenter, verdict.Named, exact, probeRuns).addTraces(ctx, result, edits, hints.WithoutRoundedRuns(runs), canName)
 }
 
 // diagnose looks for mistakes that the diagnosis can call "certain", and failing that for ones that it can
 // call "likely". It then looks for an account: small edits to the rules that reproduce the output exactly. If
 // it finds one, the account replaces the "likely" mistakes. diagnose sets result.Flaky and result.Behavior.
 // It also returns the edit behind each Behavior. If canName is false, it only checks whether the program is flaky.
+// A certain verdict becomes an account too if that describes the fault better; see [diagnosis.Session.Restate].
 func (s *Suite) diagnose(ctx context.Context, experimenter *experimenter, probeRuns, runs []trial.Run, canName bool, result *Result) (verdict diagnosis.Verdict, edits diagnosis.Hypothesis, err error) {
-	session, done := s.newSession(experimenter, probeRuns), false
+	session, explained := s.newSession(experimenter, probeRuns), false
 	if canName {
-		if verdict, done, err = session.Explain(ctx); err != nil || verdict.Certain {
+		if verdict, explained, err = session.Explain(ctx); err != nil || verdict.Certain {
 			verdict, edits = s.applyAccount(session.Restate(verdict), verdict, result)
 			return verdict, edits, err
 		}
@@ -69,7 +70,7 @@ func (s *Suite) diagnose(ctx context.Context, experimenter *experimenter, probeR
 	if result.Flaky, err = findFlaky(ctx, experimenter, runs); err != nil || result.Flaky != nil || !canName {
 		return verdict, nil, err
 	}
-	if !done {
+	if !explained {
 		if verdict, err = session.Approximate(ctx); err != nil || verdict.Certain {
 			verdict, edits = s.applyAccount(session.Restate(verdict), verdict, result)
 			return verdict, edits, err

@@ -64,9 +64,9 @@ func absentLineHint(ctx context.Context, experimenter *experimenter, runs []tria
 		return "", nil
 	}
 	complete := *failed[0].Trace
-	complete.Config.Absent = nil
+	complete.Config.Absent = nil // write all header lines
 	rerun, err := experimenter.Try(ctx, failed[0].Hidden, &complete)
-	if err != nil || rerun[0].Failed() || slices.Equal(failed[0].Canonical, failed[0].Expected) {
+	if err != nil || rerun[0].Failed() || slices.Equal(failed[0].NormalizedLines, failed[0].Expected) {
 		return "", err
 	}
 	return "the program fails only where a header line is absent. It then does not act as with `" + strings.Join(omittedLines(&failed[0]), "` and `") +
@@ -93,8 +93,8 @@ func omittedLines(r *trial.Run) []string {
 }
 
 // UnfairCases returns the names of the cases whose expected output depends on something that the dialect
-// leaves unspecified, so that a correct program could fail them. It ignores public cases, which are a
-// course's own tests.
+// leaves unspecified (exercise.Open), so that a correct program could fail them. It ignores public cases, which
+// are a course's own tests.
 func (s *Suite) UnfairCases() []string {
 	var names []string
 	for _, c := range s.cases {

@@ -69,7 +69,7 @@ func fingerprint(runs []trial.Run) string {
 	hash := sha256.New()
 	printed := false
 	for i := range runs {
-		for _, line := range runs[i].Canonical {
+		for _, line := range runs[i].NormalizedLines {
 			fmt.Fprintln(hash, line)
 			printed = true
 		}

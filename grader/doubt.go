@@ -14,7 +14,7 @@ type Doubt struct {
 
 // The kinds of Doubt.
 const (
-	DoubtChoice  = "choice"          // several programs answer the exercise, with different scores
+	DoubtChoice  = "choice"          // several of the student's programs print replies, and score differently
 	DoubtUnused  = "unused"          // a file might have been a program, and was not used
 	DoubtAttempt = "earlier-attempt" // the graded program scores 0, and an earlier attempt has another program
 	// DoubtOverride means that the submission or its score has changed since an override set its points

@@ -21,30 +21,31 @@ func (s *Suite) evidenceOf(r *trial.Run) *Evidence {
 	if !s.exercise.Usual { // not the default track
 		e.Replayed = "--track " + s.exercise.ID + " " + e.Replayed
 	}
-	if r.First == nil {
+	if r.FirstDiff == nil {
 		return e
 	}
-	command := r.CommandOf(r.First.Line)
+	command := r.CommandOf(r.FirstDiff.Line)
 	e.Reasoning = append(reasoning(r.Trace, command), brokenInvariant(r)...)
 	if r.Long {
 		return e // the trace is too long to read, so the report shows the counterexample instead
 	}
-	if r.Verdict != trial.WrongAnswer || len(r.Lines) == 1 { // a later command may have ended the run, or written its only line
+	// Show the whole input if a later command may have ended the run, or may have added to its only line.
+	if r.Verdict != trial.WrongAnswer || len(r.Lines) == 1 {
 		command = len(r.Trace.Steps) - 1
 	}
 	e.Trace = inputUpTo(r.Trace, command)
-	e.Expected = linesUpTo(r.Expected, r.First.Line)
-	e.Actual = linesUpTo(r.Lines, r.First.Line)
+	e.Expected = linesUpTo(r.Expected, r.FirstDiff.Line)
+	e.Actual = linesUpTo(r.Lines, r.FirstDiff.Line)
 	e.Diff = lineDiff(r.Expected, r.Lines)
 	return e
 }
 
 // brokenInvariant describes the track's invariant that the output violates, if any.
 func brokenInvariant(r *trial.Run) []string {
-	if r.Trace.Model.Broken == nil {
-		return nil
+	if checkInvariants := r.Trace.Model.Broken; checkInvariants != nil {
+		return checkInvariants(r.Trace.Commands(), r.Lines)
 	}
-	return r.Trace.Model.Broken(r.Trace.Commands(), r.Lines)
+	return nil
 }
 
 func inputUpTo(trace *cases.Trace, command int) []string {
@@ -109,7 +110,7 @@ func lineDiff(expected, actual []string) []string {
 	differ := diffmatchpatch.New()
 	a, b, table := differ.DiffLinesToRunes(joinShortened(expected), joinShortened(actual))
 	var lines []string
-	for _, part := range differ.DiffCharsToLines(differ.DiffMainRunes(a, b, false), table) {
+	for _, part := range differ.DiffCharsToLines(differ.DiffMainRunes(a, b, false /* checklines */), table) {
 		for line := range strings.Lines(part.Text) {
 			lines = append(lines, marks[part.Type]+strings.TrimSuffix(line, "\n"))
 		}
@@ -135,10 +136,10 @@ func newCaseResult(r *trial.Run) CaseResult {
 		c.Score = Points(r.Max)
 		return c
 	}
-	if r.First != nil {
-		c.Line = r.First.Line + 1
-		c.Expected, c.Actual, c.Field = r.First.Expected, trial.Shortened(r.First.Actual), r.First.Field
-		c.Command = commandText(r, r.First.Line)
+	if r.FirstDiff != nil {
+		c.Line = r.FirstDiff.Line + 1
+		c.Expected, c.Actual, c.Field = r.FirstDiff.Expected, trial.Shortened(r.FirstDiff.Actual), r.FirstDiff.Field
+		c.Command = commandText(r, r.FirstDiff.Line)
 	}
 	return c
 }
@@ -158,8 +159,8 @@ func firstOfEachKind(runs []trial.Run) []int {
 	var kinds []string
 	var first []int
 	for i := range runs {
-		if runs[i].Failed() && !slices.Contains(kinds, runs[i].Kind()) {
-			kinds = append(kinds, runs[i].Kind())
+		if runs[i].Failed() && !slices.Contains(kinds, runs[i].FailureKind()) {
+			kinds = append(kinds, runs[i].FailureKind())
 			first = append(first, i)
 		}
 	}

@@ -86,7 +86,7 @@ func (e *experimenter) Spent() bool {
 
 // newExperimentCase wraps a trace as an unscored case.
 func newExperimentCase(trace *cases.Trace, hidden bool) trial.Case {
-	return newSuiteCase(cases.Case{Name: "counterexample", Trace: trace}, Part{Hidden: hidden}, 0)
+	return newSuiteCase(cases.Case{Name: "counterexample", Trace: trace}, Part{Hidden: hidden}, Points(0))
 }
 
 // Try runs the program on the traces, using all runners concurrently. It returns an error only if ctx ends
@@ -105,7 +105,7 @@ func (e *experimenter) runCached(ctx context.Context, trace *cases.Trace) (trial
 	if run := e.runsByInput[string(trace.Input())]; run != nil {
 		return *run, nil
 	}
-	runs, err := e.Try(ctx, false, trace)
+	runs, err := e.Try(ctx, trial.Visible, trace)
 	if err != nil {
 		return trial.Run{}, err
 	}
@@ -115,14 +115,14 @@ func (e *experimenter) runCached(ctx context.Context, trace *cases.Trace) (trial
 func (e *experimenter) tryCases(ctx context.Context, all []trial.Case) ([]trial.Run, error) {
 	e.runsLeft -= len(all)
 	options := e.options
-	options.FailFast, options.MostTimeouts, options.HopelessAfter = false, 0, 0
+	options.FailFast, options.MostTimeouts, options.HopelessAfter = false, 0, 0 // never stop early
 	runs, err := runAll(ctx, e.runners[:min(len(e.runners), len(all))], e.program, all, options, nil)
 	if err != nil {
 		return nil, err
 	}
 	for i := range runs {
-		if runs[i].Fault != nil {
-			return nil, fmt.Errorf("look for a counterexample: %w", runs[i].Fault)
+		if runs[i].JudgeErr != nil {
+			return nil, fmt.Errorf("look for a counterexample: %w", runs[i].JudgeErr)
 		}
 		if runs[i].Verdict == trial.TimeLimitExceeded {
 			e.timeouts++

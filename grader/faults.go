@@ -5,8 +5,9 @@ import (
 	"strconv"
 )
 
-// A program may have several faults: named mistakes, behaviors, an unwritten stage, a crash. Each has a string
-// key, by which an [Example], a [Location] or a [Divergence] refers to it. The key of a named mistake is its id.
+// A program may have several faults: named mistakes (each a [Claim]), wrong rules without a name (each a
+// [Behavior]), an unwritten stage, a crash. Each has a string key, by which an [Example], a [Location] or a
+// [Divergence] refers to it. The key of a named mistake is its id.
 
 // The keys of the faults that have no name.
 const (
@@ -22,7 +23,7 @@ func BehaviorKey(i int) string { return "behavior-" + strconv.Itoa(i+1) }
 type Step struct {
 	Stage string `json:"stage"` // the earliest stage that fails
 	Title string `json:"title"`
-	Rule  string `json:"rule"` // the stage's rule, in the words of the dialect
+	Rule  string `json:"rule"` // the stage's rule, with the names of the trace format in use
 	// Counterexample is a trace of that stage on which the program fails, or nil.
 	Counterexample *Counterexample `json:"counterexample,omitempty"`
 }
@@ -38,7 +39,8 @@ type IOError struct {
 type Condition struct {
 	ID   string `json:"id"`
 	Text string `json:"text"` // completes "Your program goes wrong only when"
-	// The program failed Failed of Of fresh traces that meet the condition, and none of Others that do not.
+	// Of counts the new traces that meet the condition and were run, and Failed those that the program failed.
+	// Others counts the traces that do not meet it and were run. The program passed all of these.
 	Failed int `json:"failed"`
 	Of     int `json:"of"`
 	Others int `json:"others"`
@@ -50,7 +52,7 @@ type Condition struct {
 	Words []string `json:"-"`
 }
 
-// Risk is a reason for which a course may reject a program, whatever its points here.
+// Risk is a reason for which the tests of an online course may reject a program, whatever its points here.
 type Risk struct {
 	ID   string `json:"id"`
 	Text string `json:"text"` // one short sentence

@@ -35,8 +35,8 @@ func (s *Suite) grade(ctx context.Context, runners []runner.Runner, program Prog
 		options.announce("trying further traces")
 		err = s.tryUnscored(ctx, newExperimenter(runners, program, options), runs, &result)
 	case result.Verdict != Accepted && result.Verdict != JudgeError && !options.ScoreOnly:
-		if options.Scored != nil {
-			options.Scored(result)
+		if reportScore := options.Scored; reportScore != nil {
+			reportScore(result)
 		}
 		err = s.investigate(ctx, runners, program, options, runs, &result)
 	}
@@ -64,7 +64,8 @@ func (s *Suite) score(program Program, runs []trial.Run, stopped string, options
 	result.NextStage = firstFailedStage(runs)
 	result.Fingerprint, result.Starter = fingerprint(runs), s.isStarter(runs)
 	result.setHints(hints.For(runs, program.Folder))
-	result.Leniencies, result.RunRisks = leniencies(runs), s.runRisks(runs)
+	result.Leniencies = leniencies(runs)
+	result.RunRisks = s.runRisks(runs) // what the online course's own tests may reject
 	result.PrintsCRLF = slices.ContainsFunc(runs, func(r trial.Run) bool { return r.CRLF && !r.Hidden })
 	s.keepEvidence(&result, runs, options.EvidenceForAll)
 	return result
@@ -101,7 +102,7 @@ func (s *Suite) JudgeErrorResult(program Program, fault error) Result {
 func (s *Suite) runsWithVerdict(verdict Verdict, fault error) []trial.Run {
 	runs := make([]trial.Run, len(s.cases))
 	for i, c := range s.cases {
-		runs[i] = trial.Run{Case: c, Verdict: trial.Verdict(verdict), Fault: fault}
+		runs[i] = trial.Run{Case: c, Verdict: trial.Verdict(verdict), JudgeErr: fault}
 	}
 	return runs
 }
@@ -161,11 +162,11 @@ func (r *Result) addCase(c CaseResult) {
 func leniencies(runs []trial.Run) []string {
 	var texts []string
 	seen := map[trial.Leniency]bool{}
-	for _, hidden := range []bool{false, true} {
+	for _, hidden := range []bool{false, true} { // visible cases first
 		for i := range runs {
 			for _, leniency := range runs[i].Leniencies {
 				if runs[i].Hidden == hidden && !runs[i].EndedBadly() && !seen[leniency] {
-					texts, seen[leniency] = append(texts, runs[i].Describe(leniency)), true
+					texts, seen[leniency] = append(texts, runs[i].DescribeLeniency(leniency)), true
 				}
 			}
 		}

@@ -6,11 +6,12 @@ import (
 	"isrgrade/grader/internal/analysis/hints"
 )
 
-// setHints replaces the hints, and the fields that refer to them.
+// setHints replaces the result's hints about input and output, and the two fields that single one of them out:
+// the error to fix first, and the hint that quotes the program's error message.
 func (r *Result) setHints(found hints.Found) {
-	r.Hints, r.IOError, r.QuotedError = found.Hints, (*IOError)(found.First), nil
-	if found.Error != "" {
-		r.QuotedError = &QuotedError{Message: found.Error, Hint: found.ErrorHint}
+	r.Hints, r.IOError, r.QuotedError = found.Hints, (*IOError)(found.FixFirst), nil
+	if found.ErrorMessage != "" {
+		r.QuotedError = &QuotedError{Message: found.ErrorMessage, Hint: found.ErrorHint}
 	}
 }
 

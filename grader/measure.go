@@ -33,8 +33,8 @@ func (s *Suite) Passes(ctx context.Context, runners []runner.Runner, program Pro
 // PassedNothing reports whether the program ran but passed no case and matched no known mistake. Such
 // a program may have been written for another track.
 func (r *Result) PassedNothing() bool {
-	answered := r.Verdict == WrongAnswer || r.Verdict == RunTimeError
-	return answered && len(r.Mistakes)+len(r.Behavior) == 0 &&
+	ran := r.Verdict == WrongAnswer || r.Verdict == RunTimeError
+	return ran && len(r.Mistakes)+len(r.Behavior) == 0 &&
 		!slices.ContainsFunc(r.Cases, func(c CaseResult) bool { return c.Verdict == Accepted })
 }
 
@@ -46,7 +46,7 @@ func (s *Suite) Visible() *Suite {
 }
 
 // Score returns a program's points without diagnosing it. If options.HopelessAfter is set, it gives up on a
-// program whose first cases all time out.
+// program that times out in that many of its first cases.
 func (s *Suite) Score(ctx context.Context, runners []runner.Runner, program Program, options Options) (Points, error) {
 	result, err := s.Measure(ctx, runners, program, options)
 	return result.Score, err

@@ -12,21 +12,23 @@ import (
 
 // Students write a program stage by stage. If a program is unfinished, a list of all that is missing would not
 // help, so the result gets a [Step]: the earliest failing stage, with a trace that needs no later rule.
-// An unwritten stage or rule is simulated like a mistake, by a mutation of the reference that leaves it out.
+// An unwritten stage or rule is simulated like a mistake, by a mutation of the reference that leaves it out;
+// the field Unwritten of that mutation's entry is the id of the stage.
 
-// addStep sets result.Step if the program is unfinished. The mistakes must already have their traces.
-func (f traceFinder) addStep(ctx context.Context, result *Result, runs []trial.Run, edits diagnosis.Hypothesis) (err error) {
+// addNextStep sets result.Step if the program is unfinished. The mistakes must already have their traces.
+// edits[i] is the change to the rules behind result.Behavior[i].
+func (f traceFinder) addNextStep(ctx context.Context, result *Result, runs []trial.Run, edits diagnosis.Hypothesis) (err error) {
 	runs = filter(runs, func(r trial.Run) bool { return f.exercise.StageIndex(r.Stage) >= 0 })
 	firstFailed := f.exercise.StageIndex(firstFailedStage(runs))
 	if firstFailed < 0 || !f.isUnfinished(result, firstFailed, runs) {
 		return nil
 	}
-	if len(result.NotBegun) == 1 && mostlyUnshown(result.Mistakes) {
+	if len(result.NotBegun) == 1 && mostLackTrace(result.Mistakes) {
 		result.NotBegun = nil // like the mistakes, it probably matches the output by coincidence
 	}
 	stage := f.exercise.Stages[firstFailed]
 	result.Step = &Step{Stage: stage.ID, Title: stage.Title, Rule: f.translate(stage.Rule)}
-	run, err := f.stepFailure(ctx, result, stage.ID, runs)
+	run, err := f.setStepTrace(ctx, result, stage.ID, runs)
 	if run == nil || err != nil {
 		return err
 	}
@@ -45,8 +47,8 @@ func (f traceFinder) addStep(ctx context.Context, result *Result, runs []trial.R
 	return nil
 }
 
-// unfinishedPercent is the share of its cases, from the first failing stage on, above which a program without
-// a diagnosis counts as unfinished. It is below 100 because a few cases of a stage pass without its rule.
+// A program without a diagnosis counts as unfinished if, from its first failing stage on, it fails more than
+// unfinishedPercent of the cases. That is below 100 because a few cases of a stage pass without its rule.
 const unfinishedPercent = 90
 
 // isUnfinished reports whether a program lacks whole stages or is far from right, rather than being complete
@@ -56,9 +58,9 @@ func (f traceFinder) isUnfinished(result *Result, firstFailed int, runs []trial.
 	last := len(f.exercise.Stages) - 1
 	switch {
 	case len(result.NotBegun) > 1,
-		firstFailed >= last-1 && notBegun(last),
+		firstFailed >= last-1 && notBegun(last), // only the last two stages fail, and the last is missing
 		notBegun(firstFailed) && !f.implementsLaterStage(firstFailed, runs),
-		mostlyUnshown(result.Mistakes):
+		mostLackTrace(result.Mistakes):
 		return true
 	}
 	hasShownMistake := slices.ContainsFunc(result.Mistakes, func(c Claim) bool { return c.IsShown() && c.NotBegun == "" })
@@ -70,11 +72,11 @@ func (f traceFinder) isUnfinished(result *Result, firstFailed int, runs []trial.
 	return (firstFailed > 0 || hasWrongReply(runs)) && 100*countFailures(later) > unfinishedPercent*len(later)
 }
 
-// mostlyUnshown reports whether most of the named mistakes have no trace of their own. They then match the
+// mostLackTrace reports whether most of the named mistakes have no trace of their own. They then match the
 // program's output only by coincidence.
-func mostlyUnshown(claims []Claim) bool {
-	unshown := len(slices.DeleteFunc(slices.Clone(claims), Claim.IsShown))
-	return unshown > 1 && 2*unshown > len(claims)
+func mostLackTrace(claims []Claim) bool {
+	withoutTrace := len(slices.DeleteFunc(slices.Clone(claims), Claim.IsShown))
+	return withoutTrace > 1 && 2*withoutTrace > len(claims)
 }
 
 // implementsLaterStage reports whether the diagnosed program would print something else without one of the
@@ -83,7 +85,8 @@ func (f traceFinder) implementsLaterStage(current int, runs []trial.Run) bool {
 	engine := f.engine()
 	for i, entry := range engine.Entries {
 		stage := f.exercise.StageIndex(entry.Unwritten)
-		if stage <= current || f.exercise.Stages[stage].Shortcuts && !entry.Blank() || !engine.Allows(f.named, i) {
+		// In a stage with Shortcuts, a single missing rule does not mean that the stage is unwritten.
+		if stage <= current || f.exercise.Stages[stage].Shortcuts && !entry.IsUnwrittenStage() || !engine.Allows(f.named, i) {
 			continue
 		}
 		with, without := engine.Program(f.named), engine.Program(f.named.With(diagnosis.Mutation{Entry: i}))
@@ -94,9 +97,9 @@ func (f traceFinder) implementsLaterStage(current int, runs []trial.Run) bool {
 	return false
 }
 
-// stepFailure sets the trace of result.Step, and returns the program's run on it, or nil. It prefers the
-// trace of an exact mistake in that stage, and otherwise reduces one of the stage's visible cases.
-func (f traceFinder) stepFailure(ctx context.Context, result *Result, stage string, runs []trial.Run) (*trial.Run, error) {
+// setStepTrace sets the trace of result.Step, and returns the program's run on it, or nil. It prefers the
+// trace of a mistake in that stage if the diagnosis is exact, and otherwise reduces one of the stage's visible cases.
+func (f traceFinder) setStepTrace(ctx context.Context, result *Result, stage string, runs []trial.Run) (*trial.Run, error) {
 	for _, claim := range result.Mistakes {
 		inStage := claim.NotBegun == stage || f.engine().Entries[f.mutationOf(claim).Entry].Stage == stage
 		if !f.exact || claim.Counterexample == nil || !inStage {
@@ -115,13 +118,13 @@ func (f traceFinder) stepFailure(ctx context.Context, result *Result, stage stri
 	if failing == nil {
 		return nil, nil
 	}
-	// The rules are about followers, so keep the leader and one follower. Drop the follower only if it brings
-	// needless commands, and the stage has no command of its own to show.
+	// The rules are about followers, so first keep two brokers: the leader and one follower. Allow fewer only if
+	// the result still has needless commands, and the stage introduces no command (Verbs) that it should show.
 	inStage, minBrokers := f.withinStage(stage, failing.Trace), min(2, len(failing.Trace.Config.Brokers))
 	keepsFollower := func(t *cases.Trace) bool { return len(t.Config.Brokers) >= minBrokers && inStage(t) }
-	run, minimal, err := f.shrink(ctx, f.experimenter, failing, keepsFollower, nil)
+	run, minimal, err := f.reduceRun(ctx, f.experimenter, failing, keepsFollower, nil)
 	if err == nil && minimal != OneMinimal && len(f.exercise.Stages[f.exercise.StageIndex(stage)].Verbs) == 0 {
-		run, minimal, err = f.shrink(ctx, f.experimenter, &run, inStage, nil)
+		run, minimal, err = f.reduceRun(ctx, f.experimenter, &run, inStage, nil)
 	}
 	if err != nil {
 		return nil, err
@@ -134,7 +137,7 @@ func (f traceFinder) stepFailure(ctx context.Context, result *Result, stage stri
 func (s *Suite) laterRules(stage string) []int {
 	entries, current := gen.LaterRules(&s.exercise.Track, stage), s.exercise.StageIndex(stage)
 	for i, entry := range s.engine().Entries {
-		if current >= 0 && entry.Blank() && s.exercise.StageIndex(entry.Unwritten) > current {
+		if current >= 0 && entry.IsUnwrittenStage() && s.exercise.StageIndex(entry.Unwritten) > current {
 			entries = append(entries, i)
 		}
 	}
@@ -165,8 +168,8 @@ func (s *Suite) needsAny(rules []int, trace *cases.Trace) bool {
 	return slices.ContainsFunc(rules, func(missing int) bool { return s.engine().Shows(diagnosis.Hypothesis{{Entry: missing}}, trace) })
 }
 
-// seemsImplemented reports whether the program passes most of the cases that need those rules of the stage
-// that, according to the diagnosis, it lacks.
+// seemsImplemented reports whether the program passes most of the cases that need the rules that the
+// diagnosis finds missing in the stage.
 func (s *Suite) seemsImplemented(stage string, named diagnosis.Hypothesis, runs []trial.Run) bool {
 	missing := filter(named, func(m diagnosis.Mutation) bool { return s.engine().Entries[m.Entry].Unwritten == stage })
 	affected := filter(runs, func(r trial.Run) bool { return s.engine().Shows(missing, r.Trace) })

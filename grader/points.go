@@ -29,7 +29,7 @@ func (p *Points) UnmarshalJSON(text []byte) error {
 	if len(part) > 2 {
 		return fmt.Errorf("points %s: want at most two decimals", text)
 	}
-	n, err := strconv.ParseUint(whole+(part + "00")[:2], 10, 62)
+	n, err := strconv.ParseUint(whole+(part + "00")[:2], 10, 62) // 62 bits fit an int64
 	if err != nil {
 		return fmt.Errorf("points %s: want a decimal number, 0 or more", text)
 	}

@@ -32,18 +32,18 @@ func loadProbes(track *cases.Track) ([]trial.Case, error) {
 		if err != nil {
 			return nil, err
 		}
-		if trace = track.Open.Adapt(trace); trace != nil {
-			probes = append(probes, newSuiteCase(cases.Case{Name: name, Trace: trace}, Part{}, 0))
+		if trace = track.Open.Adapt(trace); trace != nil { // avoid what the exercise leaves unspecified
+			probes = append(probes, newSuiteCase(cases.Case{Name: name, Trace: trace}, Part{}, Points(0)))
 		}
 	}
 	return probes, nil
 }
 
-// probe returns the runs for the diagnosis to start from: the given runs that [Suite.shortRuns] keeps,
+// runProbes returns the runs for the diagnosis to start from: the usable ones of the given runs,
 // followed by new runs of the program on the probes. It skips the probes if options.FailFast is set, or if
 // the program gave no wrong reply to diagnose.
-func (s *Suite) probe(ctx context.Context, runners []runner.Runner, program Program, options Options, runs []trial.Run) ([]trial.Run, error) {
-	runs = s.shortRuns(runs)
+func (s *Suite) runProbes(ctx context.Context, runners []runner.Runner, program Program, options Options, runs []trial.Run) ([]trial.Run, error) {
+	runs = s.usableRuns(runs)
 	if options.FailFast || !hasWrongReply(runs) {
 		return runs, nil
 	}

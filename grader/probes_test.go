@@ -86,11 +86,11 @@ func TestAProgramThatFailedIsRunOnTheProbesToo(t *testing.T) {
 		{silent, false, 0, "no replies"},
 	} {
 		options.FailFast = row.failFast
-		probed, err := suite.probe(t.Context(), runners, Program{}, options, row.runs)
+		probed, err := suite.runProbes(t.Context(), runners, Program{}, options, row.runs)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if further := len(probed) - len(suite.shortRuns(row.runs)); further != row.probes || len(suite.probes) == 0 {
+		if further := len(probed) - len(suite.usableRuns(row.runs)); further != row.probes || len(suite.probes) == 0 {
 			t.Errorf("%s: %d probes were run of %d", row.why, further, len(suite.probes))
 		}
 	}

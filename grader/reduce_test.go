@@ -65,7 +65,7 @@ func failsIn(t *testing.T, program runner.Runner, trace *cases.Trace, field stri
 	if err != nil {
 		t.Fatal(err)
 	}
-	return run.First != nil && run.First.Field == field
+	return run.FirstDiff != nil && run.FirstDiff.Field == field
 }
 
 func TestEveryReductionStepGivesAValidTrace(t *testing.T) {

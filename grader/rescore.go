@@ -47,9 +47,10 @@ func (s *Suite) recomputeCosts(claims []Claim, failed []*trial.Case) ([]Claim, e
 		if entry < 0 {
 			return nil, fmt.Errorf("rescore a result: unknown mistake %s", claims[i].ID)
 		}
+		mistake := diagnosis.Hypothesis{{Entry: entry, Way: claims[i].Way}} // Way is the variant
 		claims[i].Costs = 0
 		for _, c := range failed {
-			if engine.Shows(diagnosis.Hypothesis{{Entry: entry, Way: claims[i].Way}}, c.Trace) {
+			if engine.Shows(mistake, c.Trace) { // the mistake changes the output
 				claims[i].Costs += Points(c.Max)
 			}
 		}

@@ -13,8 +13,8 @@ import (
 	"isrgrade/grader/internal/trial"
 )
 
-// Residual describes the failures that no named mistake explains. It is derived
-// from the first output line of each case that those mistakes do not reproduce.
+// Residual describes the failures that no named mistake explains; a result holds it in the field Remaining. It
+// is derived from the first output line of each case that those mistakes do not reproduce.
 type Residual struct {
 	Cases int `json:"cases"` // the number of cases that have such a line
 	// Field is the output field that is wrong most often, and Times is the number of cases in which it is
@@ -27,7 +27,7 @@ type Residual struct {
 	Always string `json:"always,omitempty"`
 	// Deprecated: After is set only in results of earlier releases. See [Result.FailsWhen].
 	After string `json:"after,omitempty"`
-	// From is set only in results of releases up to 1.1.0, and is no longer shown.
+	// From is obsolete: it is set only in results of releases up to 1.1.0, and is no longer shown.
 	From string `json:"from,omitempty"`
 	// Example names a case whose first wrong line no named mistake explains, or is "".
 	Example string `json:"example,omitempty"`
@@ -85,11 +85,11 @@ func (s *Suite) setResidualExample(result *Result, named diagnosis.Hypothesis, r
 		return
 	}
 	run := shortestRun(runs, func(r trial.Run) bool {
-		if r.Hidden || r.Verdict != trial.WrongAnswer || r.First == nil {
+		if r.Hidden || r.Verdict != trial.WrongAnswer || r.FirstDiff == nil {
 			return false
 		}
 		first, found := s.divergence(named, &r)
-		return found && first.Line == r.First.Line && slices.Contains(first.Fields, result.Remaining.Field)
+		return found && first.Line == r.FirstDiff.Line && slices.Contains(first.Fields, result.Remaining.Field)
 	})
 	if run == nil {
 		return
@@ -146,7 +146,7 @@ func (s *Suite) alignResidual(ctx context.Context, experimenter *experimenter, r
 func (s *Suite) residualTrace(ctx context.Context, experimenter *experimenter, named diagnosis.Hypothesis, runs []trial.Run) (*Counterexample, error) {
 	triggersNone := func(trace *cases.Trace) bool { return !s.engine().Shows(named, trace) }
 	isResidual := func(r trial.Run) bool {
-		return r.Verdict == trial.WrongAnswer && r.First != nil && !r.Long && !r.Hidden && triggersNone(r.Trace)
+		return r.Verdict == trial.WrongAnswer && r.FirstDiff != nil && !r.Long && !r.Hidden && triggersNone(r.Trace)
 	}
 	failing := shortestRun(runs, isResidual)
 	if failing == nil {
@@ -154,7 +154,7 @@ func (s *Suite) residualTrace(ctx context.Context, experimenter *experimenter, n
 		if err != nil {
 			return nil, err
 		}
-		failing = shortestRun(hints.WithoutRounded(randomRuns), isResidual)
+		failing = shortestRun(hints.WithoutRoundedRuns(randomRuns), isResidual)
 	}
 	if failing == nil {
 		return nil, nil
@@ -165,7 +165,7 @@ func (s *Suite) residualTrace(ctx context.Context, experimenter *experimenter, n
 // runRandom runs the program on up to maxResidualTraces random traces that are allowed.
 func (s *Suite) runRandom(ctx context.Context, experimenter *experimenter, allowed func(*cases.Trace) bool) ([]trial.Run, error) {
 	var traces []*cases.Trace
-	for _, trace := range s.engine().Random(0) {
+	for _, trace := range s.engine().Random(0) { // the first batch of random traces
 		if len(traces) < maxResidualTraces && allowed(trace) {
 			traces = append(traces, trace)
 		}
@@ -173,5 +173,5 @@ func (s *Suite) runRandom(ctx context.Context, experimenter *experimenter, allow
 	if len(traces) == 0 || experimenter.Spent() {
 		return nil, nil
 	}
-	return experimenter.Try(ctx, false, traces...)
+	return experimenter.Try(ctx, trial.Visible, traces...)
 }

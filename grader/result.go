@@ -41,8 +41,7 @@ type Result struct {
 	LeftOut []string `json:"left_out,omitempty"`
 	// Late is the learning platform's note on a late submission. It does not affect the points.
 	Late string `json:"late,omitempty"`
-	// Chosen explains which file was graded if there were several candidates. It is also the first
-	// hint.
+	// Chosen explains which file was graded if there were several candidates. It is also the first hint.
 	Chosen string `json:"chosen,omitempty"`
 	// GradedFile is the main file or project that was graded, by the student's name for it, as
 	// in "code.zip/src/leader.c". Results of releases up to 1.1.0 do not have it.
@@ -80,14 +79,15 @@ type Result struct {
 	Step *Step `json:"next_step,omitempty"`
 	// IOError is the first of the Hints that describes a fault of input or output, if any.
 	IOError *IOError `json:"io_error,omitempty"`
-	// Risks lists what the course may reject. It is set only for a program in a course folder.
+	// Risks lists reasons for which the online course's own tests may reject the program. It is set only
+	// for a program in a course folder.
 	Risks    []Risk  `json:"risks,omitempty"`
 	Mistakes []Claim `json:"mistakes"`
 	// Behavior describes what the program does beyond the named mistakes, if that is known exactly.
 	Behavior []Behavior `json:"behavior,omitempty"`
 	// Locations are at most three source lines to look at, best first.
 	Locations  []Location  `json:"locations,omitempty"`
-	Divergence *Divergence `json:"divergence,omitempty"`
+	Divergence *Divergence `json:"divergence,omitempty"` // the program's first wrong variable
 	// SearchNote explains why the search for locations was partly skipped or ended early.
 	SearchNote string `json:"search_note,omitempty"`
 	// NotBegun lists the stages that appear to be entirely unimplemented.
@@ -133,7 +133,7 @@ type Result struct {
 	Fingerprint string `json:"fingerprint,omitempty"`
 	// HiddenCases counts the cases that are graded but not shown.
 	HiddenCases int `json:"hidden_cases"`
-	// NotRun counts the cases that were skipped, and NotRunBecause is the reason.
+	// NotRun counts the skipped cases, NotRunBecause is the reason, and NotRunNames names the visible ones.
 	NotRun        int      `json:"not_run,omitempty"`
 	NotRunBecause string   `json:"not_run_because,omitempty"`
 	NotRunNames   []string `json:"-"`
@@ -189,8 +189,8 @@ type Claim struct {
 	// NotBegun is set if the mistake is a missing rule. It is the stage that introduces the rule.
 	NotBegun string `json:"not_begun,omitempty"`
 
-	Does       string `json:"does,omitempty"`
-	LessonSays string `json:"lesson_says,omitempty"`
+	Does       string `json:"does,omitempty"`        // what a program with the mistake does
+	LessonSays string `json:"lesson_says,omitempty"` // what the lesson says instead
 	Hint       string `json:"hint,omitempty"`
 }
 
@@ -206,7 +206,7 @@ func (c *Claim) StandsFor(notBegun []string) bool {
 // Explained counts the cases whose whole output the named mistakes reproduce.
 type Explained struct {
 	Cases int `json:"cases"`
-	Of    int `json:"of"`
+	Of    int `json:"of"` // the number of all cases that were run
 }
 
 // CaseResult is one case's outcome. Line, Command, Expected and Actual describe

@@ -16,8 +16,9 @@ import (
 // courseReply matches a reply in the course's dialect. Its groups are the ISR and the trailing blanks.
 var courseReply = regexp.MustCompile(`^t=\d+ isr=([\d,]+) hw=\S+ leo=\S+ writable=\w+([ \t]*)\r?$`)
 
-// runRisks returns what the online course "Build Kafka", whose own tests compare exactly, may reject in a
-// program's output. It ignores hidden cases, and applies only to the course's dialect (its line format).
+// runRisks returns the risks in a program's output: the reasons for which the online course "Build Kafka" may
+// reject it. The course's own tests, the public cases, compare exactly. runRisks ignores hidden cases, and
+// applies only to the course's dialect (its line format).
 func (s *Suite) runRisks(runs []trial.Run) []Risk {
 	if s.exercise.DialectName() != dialect.Course {
 		return nil
@@ -34,7 +35,7 @@ func (s *Suite) runRisks(runs []trial.Run) []Risk {
 	if slices.ContainsFunc(runs, func(r trial.Run) bool { return slices.ContainsFunc(r.Lines, endsWithBlanks) }) {
 		risks = append(risks, Risk{"trailing-blanks", "Lines end with blanks, and the course compares exactly."})
 	}
-	switch failed := filter(runs, func(r trial.Run) bool { return r.Public && r.Failed() && r.Fault == nil }); {
+	switch failed := filter(runs, func(r trial.Run) bool { return r.Public && r.Failed() && r.JudgeErr == nil }); {
 	case len(failed) == 1:
 		risks = append(risks, Risk{"course-test", "It fails the course's test " + failed[0].Name + "."})
 	case len(failed) > 1:
@@ -100,7 +101,8 @@ func shorter(kept, line string) string {
 	return kept
 }
 
-// unscoredRisk returns the risk of a program that fails the unscored trace of example.
+// unscoredRisk returns the risk of a program that passes every case but fails example, which comes from one of
+// the extra traces that are worth no points.
 func (s *Suite) unscoredRisk(example *Counterexample) Risk {
 	risk := Risk{"unscored-trace", "It fails an unscored trace, so it may fail the course's hidden tests."}
 	if c, err := s.CounterexampleCase(example); err == nil {

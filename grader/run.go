@@ -78,7 +78,9 @@ func (o Options) announce(phase string) {
 // runCase runs one case. It returns an error only if ctx ends; judge errors are recorded in the run.
 func runCase(ctx context.Context, r runner.Runner, program Program, c trial.Case, options Options) (trial.Run, error) {
 	run := trial.Run{Case: c, Limits: options.Limits}
-	if options.MostTimeouts > 0 && options.Limits.Patience > 0 { // a user is waiting, and no grade is at stake
+	// These options mean that a user is waiting and no grade is at stake. The runner may then stop a program
+	// that has printed all expected lines but does not exit.
+	if options.MostTimeouts > 0 && options.Limits.Patience > 0 {
 		run.Limits.Lines = len(c.Expected)
 	}
 	spec := program.Spec
@@ -95,7 +97,7 @@ func runCase(ctx context.Context, r runner.Runner, program Program, c trial.Case
 		if c.Hidden {
 			err = withoutProgramText(err)
 		}
-		run.Verdict, run.Fault = trial.JudgeError, fmt.Errorf("run case %s: %w", c.Name, err)
+		run.Verdict, run.JudgeErr = trial.JudgeError, fmt.Errorf("run case %s: %w", c.Name, err)
 		return run, nil
 	}
 	run.CRLF = bytes.Contains(outcome.Stdout, []byte("\r\n"))
@@ -104,7 +106,7 @@ func runCase(ctx context.Context, r runner.Runner, program Program, c trial.Case
 	}
 	run.Outcome = outcome
 	run.Outcome.Stdout = nil
-	run.Judge(outcome.Stdout, options.Strict || c.Public)
+	run.Judge(outcome.Stdout, options.Strict || c.Public) // a course's own tests are always strict
 	if options.skipDebugPrints {
 		return run.WithoutDebugPrints(), nil
 	}
@@ -140,7 +142,7 @@ type wave struct {
 	program Program
 	cases   []trial.Case
 	tally   *tally
-	runs    []*trial.Run // the run of each case in all; nil if it was not run
+	runs    []*trial.Run // the run of each case; nil if it was not run
 }
 
 // run runs either the hidden or the visible cases.

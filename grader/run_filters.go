@@ -19,7 +19,7 @@ func timedOut(r trial.Run) bool { return r.Verdict == trial.TimeLimitExceeded }
 
 // isReducible reports whether a run has a wrong line and hit no limit, so that it is cheap to repeat.
 func isReducible(r trial.Run) bool {
-	return r.First != nil && (r.Verdict == trial.WrongAnswer || r.Verdict == trial.RunTimeError)
+	return r.FirstDiff != nil && (r.Verdict == trial.WrongAnswer || r.Verdict == trial.RunTimeError)
 }
 
 func countFailures(runs []trial.Run) int { return len(filter(runs, isFailure)) }
@@ -51,8 +51,8 @@ func shortestRun(runs []trial.Run, matches func(trial.Run) bool) *trial.Run {
 // firstJudgeError returns the first failure of the grader itself among the runs, or nil.
 func firstJudgeError(runs []trial.Run) error {
 	for i := range runs {
-		if runs[i].Fault != nil {
-			return runs[i].Fault
+		if runs[i].JudgeErr != nil {
+			return runs[i].JudgeErr
 		}
 	}
 	return nil

@@ -36,7 +36,7 @@ func (s *Suite) runSuite(ctx context.Context, runners []runner.Runner, program P
 			return runs, options.stopReason(err), err
 		}
 		clean, _ := trial.WithoutDebugPrints(runs) // debug prints say nothing about how far the program is
-		if failed := failedStages(clean); stopped == "" && len(failed) >= maxFailedStages && !s.explains(clean) {
+		if failed := failedStages(clean); stopped == "" && len(failed) >= maxFailedStages && !s.knownMistakesExplain(clean) {
 			stopped = fmt.Sprintf("%s and %s failed in every case; --all runs everything", failed[0], failed[1])
 		}
 	}
@@ -61,17 +61,17 @@ func failedStages(runs []trial.Run) []string {
 	return slices.DeleteFunc(stages, func(stage string) bool { return slices.Contains(passed, stage) })
 }
 
-// explains reports whether some set of known mistakes reproduces every line of the runs. It reports false if
+// knownMistakesExplain reports whether some set of known mistakes reproduces every line of the runs. It reports false if
 // the best match assumes that a whole stage is unimplemented, since that only shows that the program does
 // very little.
-func (s *Suite) explains(runs []trial.Run) bool {
+func (s *Suite) knownMistakesExplain(runs []trial.Run) bool {
 	search := diagnosis.Search{Track: s.engine().Track, Reach: diagnosis.Quick}
 	for i := range runs {
-		if runs[i].Noisy() {
+		if runs[i].HasNonRuleFault() {
 			return false
 		}
 		search.Runs = append(search.Runs, diagnosis.Run{Trace: runs[i].Trace, Printed: runs[i].Replies})
 	}
 	best := search.Best()[0]
-	return best.Exact() && search.Track.Begun(best.Set)
+	return best.Exact() && search.Track.AllStagesBegun(best.Set)
 }

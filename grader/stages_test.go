@@ -94,7 +94,7 @@ func (h partialProgram) diagnosisErrors(suite *Suite, result Result) []string {
 // mistakes as an equivalent hypothesis.
 func (h partialProgram) hasMistake(suite *Suite, id string, result Result) bool {
 	engine := suite.engine()
-	actual := append(engine.IDs(suite.engine().InParts(h.hypothesis())), engine.IDs(h.hypothesis())...)
+	actual := append(engine.IDs(suite.engine().SplitCompounds(h.hypothesis())), engine.IDs(h.hypothesis())...)
 	return slices.Contains(actual, id) || slices.ContainsFunc(result.PrintsTheSame, func(ids []string) bool {
 		return !slices.ContainsFunc(ids, func(other string) bool { return !slices.Contains(actual, other) })
 	})
@@ -159,7 +159,7 @@ func (s *Suite) shows(hypothesis, part diagnosis.Hypothesis) bool {
 func blankUpTo(suite *Suite, hypothesis diagnosis.Hypothesis, stage string) bool {
 	return slices.ContainsFunc(hypothesis, func(m diagnosis.Mutation) bool {
 		entry := suite.engine().Entries[m.Entry]
-		return entry.Blank() && suite.exercise.StageIndex(entry.Stage) <= suite.exercise.StageIndex(stage)
+		return entry.IsUnwrittenStage() && suite.exercise.StageIndex(entry.Stage) <= suite.exercise.StageIndex(stage)
 	})
 }
 

@@ -9,9 +9,9 @@ import (
 	"isrgrade/runner"
 )
 
-// Screen is like [Suite.Answers], and also reports whether the program may be the starter: the unfinished
-// program that students are given. It runs only two cases, of which the starter fails at least one.
-// [Suite.Measure] gives the final answer.
+// Screen reports whether the program prints replies, right or wrong, and whether it may be the starter: the
+// unfinished program that students are given. It runs only two cases, of which the starter fails at least one.
+// [Suite.Measure] runs all cases, and so can tell for sure.
 func (s *Suite) Screen(ctx context.Context, runners []runner.Runner, program Program, options Options) (answers, likeStarter bool, err error) {
 	screening, starter := s.SmokeTest().cases, s.newStarter()
 	fails := func(c trial.Case) bool {
@@ -29,7 +29,8 @@ func (s *Suite) Screen(ctx context.Context, runners []runner.Runner, program Pro
 	return slices.ContainsFunc(runs, s.printsReply), s.isStarter(runs), err
 }
 
-// newStarter returns a simulation of the track's starter, or of a right program if there is none.
+// newStarter returns a simulation of the track's starter, or of a right program if there is none. The starter
+// is the reference with the mutations that exercise.Starter lists, which may be named mistakes or nameless ones.
 func (s *Suite) newStarter() reference.Simulator {
 	var mutations []reference.Mutation
 	for entry := range len(s.exercise.Catalogue) + len(s.exercise.Nameless) {
@@ -53,7 +54,7 @@ func (s *Suite) isStarter(runs []trial.Run) bool {
 		lines := slices.Concat(runs[i].Trace.RepliesOf(starter)...)
 		wrong = wrong || !slices.Equal(lines, runs[i].Expected)
 		if !slices.EqualFunc(lines, runs[i].Replies, func(line, printed string) bool {
-			reply, _ := s.exercise.ReadReply(line)
+			reply, _ := s.exercise.ReadReply(line) // translates it into the format of Replies
 			return reply == printed
 		}) {
 			return false

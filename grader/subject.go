@@ -32,7 +32,7 @@ func (p subject) Run(ctx context.Context, traces []*cases.Trace) ([]diagnosis.Ru
 	for _, trace := range traces {
 		cached, known := p.suite.caseCache.Load(trace)
 		if !known {
-			cached, _ = p.suite.caseCache.LoadOrStore(trace, newExperimentCase(trace, false))
+			cached, _ = p.suite.caseCache.LoadOrStore(trace, newExperimentCase(trace, trial.Visible))
 		}
 		all = append(all, cached.(trial.Case))
 	}
@@ -40,6 +40,8 @@ func (p subject) Run(ctx context.Context, traces []*cases.Trace) ([]diagnosis.Ru
 	return p.evidence(runs), err
 }
 
+// evidence converts runs for the diagnosis. Cut marks output that may be incomplete, and Noisy a run with a
+// problem that no wrong rule explains.
 func (p subject) evidence(runs []trial.Run) []diagnosis.Run {
 	if p.roundsNumbers {
 		runs = hints.WithSmallNumbers(runs)
@@ -47,7 +49,7 @@ func (p subject) evidence(runs []trial.Run) []diagnosis.Run {
 	evidence := make([]diagnosis.Run, len(runs))
 	for i := range runs {
 		r := &runs[i]
-		evidence[i] = diagnosis.Run{Trace: r.Trace, Printed: r.Replies, Cut: r.EndedBadly(), Noisy: p.roundsNumbers || r.Noisy()}
+		evidence[i] = diagnosis.Run{Trace: r.Trace, Printed: r.Replies, Cut: r.EndedBadly(), Noisy: p.roundsNumbers || r.HasNonRuleFault()}
 	}
 	return evidence
 }

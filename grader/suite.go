@@ -17,9 +17,9 @@ type Suite struct {
 
 	stages   []stage
 	cases    []trial.Case
-	probes   []trial.Case
-	unscored func() ([]trial.Case, error)
-	isSubset bool // set if the suite was returned by [Suite.Only]
+	probes   []trial.Case                 // extra traces that help to diagnose a failing program
+	unscored func() ([]trial.Case, error) // extra traces for a program that passes every case
+	isSubset bool                         // set if the suite was returned by [Suite.Only]
 
 	// The other fields are caches for the diagnosis. They are shared with the suites that [Suite.Only]
 	// returns.
@@ -61,7 +61,7 @@ func NewSuite(exercise *gen.Exercise, parts []Part) (*Suite, error) {
 	}
 	suite := &Suite{exercise: exercise, probes: probes, caseCache: new(sync.Map)}
 	suite.engine = sync.OnceValue(func() *diagnosis.Engine { return diagnosis.NewEngine(exercise) })
-	suite.unscored = sync.OnceValues(func() ([]trial.Case, error) { return unscoredCases(exercise, listsAscending(exercise)) })
+	suite.unscored = sync.OnceValues(func() ([]trial.Case, error) { return unscoredCases(exercise, listsIDsAscending(exercise)) })
 	seen := map[string]bool{}
 	for i, points := range apportion(totalPoints, weights) {
 		suite.stages = append(suite.stages, stage{parts[i].ID, parts[i].Title, points})
@@ -84,18 +84,18 @@ func newSuiteCase(c cases.Case, part Part, maxScore Points) trial.Case {
 	return graded
 }
 
-// shortRuns returns the runs that the diagnosis can use. It drops long cases, and traces that rely on
+// usableRuns returns the runs that the diagnosis can use. It drops long cases, and traces that rely on
 // something that the dialect (the input and output format) leaves unspecified. For example, if a trace
 // omits a header line, each program assumes its own default. That default could change the output of a
 // program with a mistake in a way that the diagnosis cannot predict.
-func (s *Suite) shortRuns(runs []trial.Run) []trial.Run {
-	open := s.exercise.Open
+func (s *Suite) usableRuns(runs []trial.Run) []trial.Run {
+	unspecified := s.exercise.Open
 	return slices.DeleteFunc(slices.Clone(runs), func(r trial.Run) bool {
-		return r.Long || open.Adapt(r.Trace) != r.Trace || len(open.OtherDefaults(r.Trace.Model, &r.Trace.Config)) > 0
+		return r.Long || unspecified.Adapt(r.Trace) != r.Trace || len(unspecified.OtherDefaults(r.Trace.Model, &r.Trace.Config)) > 0
 	})
 }
 
-// StageParts groups cases into one part per stage of the track, plus one for cases.OwnStage.
+// StageParts groups cases into one part per stage of the track, plus one for the user's own cases.
 func StageParts(track *cases.Track, found []cases.Case) []Part {
 	byStage := map[string][]cases.Case{}
 	for _, c := range found {

@@ -61,6 +61,6 @@ func (t *tally) shouldStop() bool {
 }
 
 func (t *tally) shouldStopLocked() bool {
-	hopeless := t.options.HopelessAfter > 0 && t.timeouts >= t.options.HopelessAfter && t.timeouts == t.finished
-	return hopeless || t.options.FailFast && t.failed > 0 || t.options.MostTimeouts > 0 && t.timeouts >= t.options.MostTimeouts
+	onlyTimeouts := t.options.HopelessAfter > 0 && t.timeouts >= t.options.HopelessAfter && t.timeouts == t.finished
+	return onlyTimeouts || t.options.FailFast && t.failed > 0 || t.options.MostTimeouts > 0 && t.timeouts >= t.options.MostTimeouts
 }

@@ -16,21 +16,22 @@ import (
 const maxCandidateTraces = 3
 
 // A traceFinder looks, for each diagnosed fault of a program, for a small trace that shows that fault alone.
-// A fault is a mutation of the reference: a named mistake, or the edit behind a [Behavior]. The finder picks
-// candidate traces by simulating the mutations, confirms them by running the program, and reduces them. It
-// uses nothing that derives from a hidden case, so students may see its traces.
+// A fault is a mutation of the reference: a named mistake (a [Claim]), or an edit, the unnamed change to a rule
+// that a [Behavior] describes. The finder picks candidate traces by simulating the mutations, confirms them by
+// running the program, and reduces them. It uses nothing that derives from a hidden case, so students may see
+// its traces. They are also fair: they depend on nothing that the exercise leaves unspecified.
 type traceFinder struct {
 	*Suite
 	experimenter *experimenter
 	named        diagnosis.Hypothesis // the diagnosed mutations
 	exact        bool                 // named reproduces every run
 	wrongRuns    []trial.Run          // the wrong answers so far
-	probeRuns    []trial.Run          // the runs on the short cases and the probes
+	probeRuns    []trial.Run          // the runs with which the diagnosis began
 }
 
 func (s *Suite) newTraceFinder(experimenter *experimenter, named diagnosis.Hypothesis, exact bool, probeRuns []trial.Run) traceFinder {
 	runs := probeRuns
-	if !s.hasHiddenCases() { // the diagnosis derives experiments from the cases
+	if !s.hasHiddenCases() { // otherwise an experiment might derive from a hidden case
 		runs = slices.Concat(runs, experimenter.visibleRuns())
 	}
 	wrongRuns := filter(runs, func(r trial.Run) bool { return !r.Hidden && r.Verdict == trial.WrongAnswer })
@@ -44,7 +45,7 @@ func (s *Suite) hasHiddenCases() bool {
 // isolate returns the condition for a trace to trigger one of the diagnosed mutations and none of the others.
 // Without it, two mistakes that cancel each other could pass for one that the program does not make.
 func (f traceFinder) isolate(mutation diagnosis.Mutation) diagnosis.Isolation {
-	others := slices.DeleteFunc(f.engine().InParts(f.engine().Faults(f.named)), func(m diagnosis.Mutation) bool { return m == mutation })
+	others := slices.DeleteFunc(f.engine().SplitCompounds(f.engine().Faults(f.named)), func(m diagnosis.Mutation) bool { return m == mutation })
 	return f.engine().Isolate(diagnosis.Hypothesis{mutation}, f.named, others)
 }
 
@@ -52,7 +53,7 @@ func (f traceFinder) mutationOf(claim Claim) diagnosis.Mutation {
 	return diagnosis.Mutation{Entry: f.engine().Find(claim.ID), Way: claim.Way}
 }
 
-// addClaimTraces sets Shown and Counterexample of each claim, and moves the shown claims to the front.
+// addClaimTraces looks for a trace for each claim, and moves the claims that get one to the front.
 func (f traceFinder) addClaimTraces(ctx context.Context, claims []Claim) error {
 	var shown, others []Claim
 	for _, claim := range claims {
@@ -88,9 +89,10 @@ func (f traceFinder) confirmCause(ctx context.Context, mutation diagnosis.Mutati
 		return nil, err
 	}
 	alone := diagnosis.Hypothesis{mutation}
-	right, wrong := withoutTimes(f.engine().Lines(nil, c.Trace)), withoutTimes(f.engine().Lines(alone, c.Trace))
+	var correct diagnosis.Hypothesis // no mutations
+	right, wrong := withoutTimes(f.engine().Lines(correct, c.Trace)), withoutTimes(f.engine().Lines(alone, c.Trace))
 	controls := slices.DeleteFunc(reduce.Variations(c.Trace), func(trace *cases.Trace) bool {
-		return f.engine().Shows(alone, trace) || withoutTimes(f.engine().Lines(nil, trace)) != right || !f.exercise.Open.Fair(trace)
+		return f.engine().Shows(alone, trace) || withoutTimes(f.engine().Lines(correct, trace)) != right || !f.exercise.Open.Fair(trace)
 	})
 	if len(controls) == 0 || f.experimenter.Spent() {
 		return example, nil
@@ -144,7 +146,7 @@ func (f traceFinder) find(ctx context.Context, isolation diagnosis.Isolation, ex
 		if !allowed(candidate) {
 			continue
 		}
-		small := reduce.While(f.exercise, candidate, allowed)
+		small := reduce.ShrinkWhile(f.exercise, candidate, allowed)
 		if candidate == example.Trace && len(small.Steps) == len(candidate.Steps) {
 			small = candidate // `isrgrade mistakes` shows the same trace
 		}
@@ -185,7 +187,7 @@ func (f traceFinder) candidates(isolation diagnosis.Isolation, example *cases.Tr
 		var confirmed, failed []*cases.Trace
 		for _, run := range f.wrongRuns {
 			failed = append(failed, run.Trace)
-			if prefix := isolation.Beginning(run.Trace); prefix != nil {
+			if prefix := isolation.PrefixShowingFault(run.Trace); prefix != nil {
 				if lines := isolation.Lines(prefix); slices.Equal(lines, run.Replies[:min(len(lines), len(run.Replies))]) {
 					confirmed = append(confirmed, prefix)
 				}

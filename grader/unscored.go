@@ -32,12 +32,13 @@ var unusualIDs = [...][12]int64{
 var smallIDs = [...]int64{1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12}
 
 // unscoredCases returns the stored long traces, followed by enough random ones to reach unscoredTraces. It
-// omits stored traces that depend on something that the exercise's dialect leaves unspecified. If reorder is true,
-// every other trace has a leader that is not the lowest id; the comparison accepts the ISR in any order.
+// omits stored traces that depend on something that the dialect (the trace format) leaves unspecified, which
+// exercise.Open describes. If reorder is true, every second trace has a leader that is not the lowest id.
 func unscoredCases(exercise *gen.Exercise, reorder bool) ([]trial.Case, error) {
 	traces, err := stored.Long.Traces(&exercise.Track)
 	traces = slices.DeleteFunc(traces, func(trace *cases.Trace) bool { return !exercise.Open.Fair(trace) })
-	for i := len(traces); i < unscoredTraces && exercise.Write != nil && err == nil; i++ {
+	hasGenerator := exercise.Write != nil
+	for i := len(traces); i < unscoredTraces && hasGenerator && err == nil; i++ {
 		options := gen.Options{Seed: unscoredSeed, Commands: unscoredCommands, Followers: exercise.MostFollowers - i%max(1, exercise.MostFollowers)}
 		var trace *cases.Trace
 		if trace, err = gen.Candidate(exercise, options, i); err == nil {
@@ -46,13 +47,13 @@ func unscoredCases(exercise *gen.Exercise, reorder bool) ([]trial.Case, error) {
 	}
 	var all []trial.Case
 	for i, trace := range traces {
-		if set := i % (1 + len(unusualIDs)); set > 0 {
+		if set := i % (1 + len(unusualIDs)); set > 0 { // 0 keeps the original ids
 			trace.Config.Brokers = withIDs(trace.Config.Brokers, unusualIDs[set-1][:])
 		}
 		if reorder && i%2 == 1 {
 			trace.Config.Brokers = withOtherLeader(trace.Config.Brokers, i/2)
 		}
-		all = append(all, newExperimentCase(trace, false))
+		all = append(all, newExperimentCase(trace, trial.Visible))
 	}
 	return all, err
 }
@@ -67,9 +68,9 @@ func withIDs(brokers, ids []int64) []int64 {
 	return replaced
 }
 
-// listsAscending reports whether the dialect's cases list the replicas in ascending order. The leader then has
+// listsIDsAscending reports whether the dialect's cases list the replicas in ascending order. The leader then has
 // the lowest id in all of them, which a program must not rely on.
-func listsAscending(exercise *gen.Exercise) bool {
+func listsIDsAscending(exercise *gen.Exercise) bool {
 	return exercise.Open != nil && exercise.Open.Ascending
 }
 
@@ -92,32 +93,32 @@ func (s *Suite) tryUnscored(ctx context.Context, experimenter *experimenter, sco
 	if err != nil {
 		return err
 	}
-	if listsAscending(s.exercise) { // a strict comparison would allow only one of the two orders
+	if listsIDsAscending(s.exercise) { // a strict comparison would allow only one of the two orders
 		experimenter.options.Strict = false
 	}
 	runs, err := experimenter.tryCases(ctx, all)
 	if err != nil {
 		return err
 	}
-	result.RunRisks = s.runRisks(slices.Concat(scored, runs))
+	result.RunRisks = s.runRisks(slices.Concat(scored, runs)) // what the online course's tests may reject
 	runs = filter(runs, isReducible)
 	if len(runs) == 0 {
 		return nil
 	}
-	earliest := slices.MinFunc(runs, func(a, b trial.Run) int { return a.CommandOf(a.First.Line) - b.CommandOf(b.First.Line) })
+	earliest := slices.MinFunc(runs, func(a, b trial.Run) int { return a.CommandOf(a.FirstDiff.Line) - b.CommandOf(b.FirstDiff.Line) })
 	result.Counterexample, err = s.reduceUnscored(ctx, experimenter, earliest)
 	if result.Counterexample != nil && s.exercise.DialectName() == dialect.Course {
 		result.RunRisks = append(result.RunRisks, s.unscoredRisk(result.Counterexample))
 	}
 	if err == nil {
-		result.FailsWhen, err = s.inAnyOrder().findCondition(ctx, experimenter, nil, nil)
+		result.FailsWhen, err = s.inAnyOrder().findCondition(ctx, experimenter, nil /* named */, nil /* runs */)
 	}
 	return err
 }
 
 // inAnyOrder returns a suite whose traces may list the replicas in any order, as the unscored traces do.
 func (s *Suite) inAnyOrder() *Suite {
-	if !listsAscending(s.exercise) {
+	if !listsIDsAscending(s.exercise) {
 		return s
 	}
 	anyOrder, exercise, open := *s, *s.exercise, *s.exercise.Open
@@ -127,12 +128,12 @@ func (s *Suite) inAnyOrder() *Suite {
 
 // reduceUnscored reduces a failed unscored trace. Its ids stay out of order only if the failure needs that.
 func (s *Suite) reduceUnscored(ctx context.Context, experimenter *experimenter, failing trial.Run) (*Counterexample, error) {
-	if !listsAscending(s.exercise) || slices.IsSorted(failing.Trace.Config.Brokers) {
+	if !listsIDsAscending(s.exercise) || slices.IsSorted(failing.Trace.Config.Brokers) {
 		return s.reduce(ctx, experimenter, &failing, nil, nil)
 	}
 	withSmallIDs := *failing.Trace
 	withSmallIDs.Config.Brokers = withIDs(failing.Trace.Config.Brokers, smallIDs[:])
-	runs, err := experimenter.Try(ctx, false, s.exercise.Open.Adapt(failing.Trace), &withSmallIDs)
+	runs, err := experimenter.Try(ctx, trial.Visible, s.exercise.Open.Adapt(failing.Trace), &withSmallIDs)
 	if err != nil {
 		return nil, err
 	}

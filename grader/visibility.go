@@ -54,7 +54,7 @@ func withoutProgramText(err error) error {
 	if errors.As(err, &reason) {
 		return fmt.Errorf("%s: %w", kept, reason)
 	}
-	const maxErrno = 133
+	const maxErrno = 133                           // the highest on Linux
 	for reason = 1; reason <= maxErrno; reason++ { // the sandbox's supervisor reports its errors as text
 		if strings.HasSuffix(text, ": "+reason.Error()) {
 			return fmt.Errorf("%s: %w", kept, reason)
@@ -65,11 +65,11 @@ func withoutProgramText(err error) error {
 
 // Conceal returns a copy of the result without the details of hidden cases that the level show withholds.
 // Points, verdicts, counts and visible cases are unchanged. ShowHint and ShowNone also remove the
-// fingerprint.
+// fingerprint, a hash of all output.
 //
 // The named mistakes and the hints are derived from all cases, but never name a hidden case. ShowNone removes
-// them if any hidden case failed, since they might be based on that case. The traces of the step, the mistakes
-// and the behaviors never derive from a hidden case.
+// them if any hidden case failed, since they might be based on that case. The traces in result.Step, result.Mistakes
+// and result.Behavior never derive from a hidden case.
 func Conceal(result Result, show Show) Result {
 	if show == ShowFull || result.HiddenCases == 0 {
 		return result
@@ -91,24 +91,25 @@ func Conceal(result Result, show Show) Result {
 	if !failed {
 		return result
 	}
+	// A counterexample may derive from a hidden case, unless it is the example of a named mistake.
 	if c := result.Counterexample; c != nil && (c.Minimal != Shortest && c.Mistake == "" || show == ShowNone) {
-		result.Counterexample = nil // it may derive from a hidden case
+		result.Counterexample = nil
 		if result.Remaining != nil && result.Remaining.Counterexample == nil {
 			residual := *result.Remaining
 			residual.From = "" // From was derived from the removed counterexample
 			result.Remaining = &residual
 		}
 	}
-	if show == ShowNone {
+	if show == ShowNone { // remove the whole diagnosis
 		result.Step = nil
 		concealFaultKeys(&result)
 		result.Mistakes, result.Hints, result.QuotedError, result.IOError = []Claim{}, nil, nil, nil
 		result.NotBegun, result.PrintsTheSame, result.Likeness = nil, nil, nil
 		result.Explained, result.Remaining, result.Behavior, result.FailsWhen = nil, nil, nil, nil
-		if result.Chosen != "" {
+		if result.Chosen != "" { // this hint only says which file was graded
 			result.Hints = []string{result.Chosen}
 		}
-		result.EndedByClock = false // a program could leak data through its running time
+		result.EndedByClock = false // whether the diagnosis ran out of time could leak data
 	}
 	return result
 }

@@ -11,10 +11,11 @@ import (
 // cases, these are the extra traces that are worth no points: those that help to diagnose a failing program
 // (the probes), and the long ones that are run on a passing program. A correct program passes them all.
 func (s *Suite) VisibleCases() ([]trial.Case, error) {
-	unscored, err := unscoredCases(s.exercise, false) // callers may compare strictly
+	unscored, err := unscoredCases(s.exercise, false /* reorder */) // reordered ids would fail a strict comparison
 	if err != nil {
 		return nil, err
 	}
+	// A probe is fair if it depends on nothing that the exercise leaves unspecified.
 	probes := filter(s.probes, func(c trial.Case) bool { return s.exercise.Open.Fair(c.Trace) })
 	all := slices.Concat(s.cases, probes, unscored)
 	slices.SortStableFunc(all, func(a, b trial.Case) int { return cmp.Compare(len(a.Input), len(b.Input)) })
@@ -27,5 +28,5 @@ func (s *Suite) CounterexampleCase(example *Counterexample) (trial.Case, error) 
 	if err != nil {
 		return trial.Case{}, err
 	}
-	return newExperimentCase(trace, false), nil
+	return newExperimentCase(trace, trial.Visible), nil
 }

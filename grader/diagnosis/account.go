@@ -13,13 +13,12 @@ import (
 // is a hypothesis that reproduces every run with the help of one or two edits. An edit is a small change to
 // the correct rules that has no name, but has a description that a report can print.
 type Account struct {
-	// Set holds the edits, and any mistakes and equivalent rewrites that go with them.
+	// Set is the whole hypothesis: the edits, and any mistakes and equivalent rewrites that go with them.
 	Set Hypothesis
-	// Changes has one element for each edit in Set that changes the output even on its own. The element
-	// lists that edit and the edits that could replace it with the same output. The first in the list
-	// describes the effect best; the others are ordered by how plausible they are.
+	// Changes[i] holds the descriptions of Edits[i] and of the edits that could replace it with the same
+	// output. The first describes the effect best; the others are ordered by how plausible they are.
 	Changes [][]reference.Edit
-	// Edits holds the edit that each element of Changes describes.
+	// Edits holds those edits in Set that change the output even on their own.
 	Edits Hypothesis
 	// NotBegun is set by [Session.Restate] to the stage whose absence has the same output.
 	NotBegun string
@@ -36,7 +35,7 @@ const (
 )
 
 // Account searches for an account, after Explain and Approximate have found no mistakes that the diagnosis
-// can call "certain". It returns nil if there is none, or if any run is Noisy.
+// can call "certain". It returns nil if there is none, or if any run is noisy, for example because of a crash.
 func (s *Session) Account(ctx context.Context) (*Account, error) {
 	if !slices.ContainsFunc(s.engine.Entries, func(e Entry) bool { return e.Edit }) {
 		return nil, nil
@@ -60,12 +59,15 @@ func (s *Session) Account(ctx context.Context) (*Account, error) {
 	return nil, nil
 }
 
-// accountMutations returns all edits. If withMistakes is set, it also returns the mistakes and the
-// equivalent rewrites.
+// Values for the argument of accountMutations.
+const editsOnly, editsAndMistakes = false, true
+
+// accountMutations returns every variant (Entry.Ways counts them) of every edit. If withMistakes is set, it
+// also returns the mistakes and the equivalent rewrites.
 func (t *Track) accountMutations(withMistakes bool) []Mutation {
 	var all []Mutation
 	for entry, e := range t.Entries {
-		if e.Edit || withMistakes && !e.isDecoy() && !e.Blank() {
+		if e.Edit || withMistakes && !e.isDecoy() && !e.IsUnwrittenStage() {
 			for variant := range e.Ways {
 				all = append(all, Mutation{entry, variant})
 			}
@@ -100,15 +102,14 @@ func (s *Search) accounts(found Hypothesis) []Hypothesis {
 	if len(found) > 1 {
 		bases = append(bases, found.subsetsWithout(1)...)
 	}
-	correct := s.Score(nil)
-	sieve := s.sieveAround(&correct)
+	sieve := s.newSieve()
 	var exact []Hypothesis
 	for _, base := range bases {
-		exact = append(exact, sieve.completions(base, s.accountMutations(false))...)
+		exact = append(exact, sieve.completions(base, s.accountMutations(editsOnly))...)
 	}
 	// Also try adding two mutations, even if adding one was enough for some starting point. A hypothesis of
 	// just two mutations may be simpler than one that has an edit and several mistakes.
-	for _, base := range bases[:min(2, len(bases))] {
+	for _, base := range bases[:min(2, len(bases))] { // the empty hypothesis, and the mistakes found
 		if !slices.ContainsFunc(exact, func(h Hypothesis) bool { return len(s.Faults(h)) < len(s.Faults(base))+2 }) {
 			for _, first := range s.bestExtensions(base) {
 				exact = append(exact, sieve.completions(first, s.accountMutations(s.editCount(first) > 0))...)
@@ -118,7 +119,7 @@ func (s *Search) accounts(found Hypothesis) []Hypothesis {
 	return s.simplest(exact)
 }
 
-// completions returns the extensions of base by one mutation that reproduce every run.
+// completions returns the hypotheses that add one mutation of the pool to base and reproduce every run.
 func (s sieve) completions(base Hypothesis, pool []Mutation) []Hypothesis {
 	var exact []Hypothesis
 	for _, mutation := range pool {
@@ -137,11 +138,11 @@ func (s *Search) bestExtensions(base Hypothesis) []Hypothesis {
 		hypothesis Hypothesis
 		loss       int
 	}
-	short, _ := s.byLength()
+	short, _ := s.runsByLength()
 	runs := slices.DeleteFunc(slices.Clone(s.scatteredRuns()), func(i int) bool { return !slices.Contains(short, i) })
 	var all []ranked
 	seen := map[outputHash]bool{}
-	for _, mutation := range s.accountMutations(true) {
+	for _, mutation := range s.accountMutations(editsAndMistakes) {
 		h, ok := s.tryWith(base, mutation)
 		if !ok {
 			continue
@@ -193,7 +194,7 @@ func (s *Session) confirmAccounts(ctx context.Context, hypotheses []Hypothesis) 
 		return nil, err
 	}
 	all := slices.Concat(hypotheses, s.search.replacements(hypotheses[0], hypotheses))
-	for _, traces := range [][]*cases.Trace{s.engine.Random(0), rare} {
+	for _, traces := range [][]*cases.Trace{s.engine.Random(firstBatch), rare} {
 		if all, err = s.distinguish(ctx, all, traces); err != nil {
 			return nil, err
 		}
@@ -208,7 +209,7 @@ func (s *Session) confirmAccounts(ctx context.Context, hypotheses []Hypothesis) 
 // exposingTraces returns random traces on which each mutation of a hypothesis changes the output.
 func (s *Session) exposingTraces(h Hypothesis) []*cases.Trace {
 	var chosen []*cases.Trace
-	traces := s.nextRandom()
+	traces := s.nextRandomBatch()
 	for i := range h {
 		with, without, count := s.engine.Program(h), s.engine.Program(h.Without(i)), 0
 		for _, trace := range traces {
@@ -223,8 +224,7 @@ func (s *Session) exposingTraces(h Hypothesis) []*cases.Trace {
 // replacements returns the hypotheses, other than the known ones, that replace one edit with a decoy
 // and reproduce every run.
 func (s *Search) replacements(h Hypothesis, known []Hypothesis) []Hypothesis {
-	correct := s.Score(nil)
-	sieve := s.sieveAround(&correct)
+	sieve := s.newSieve()
 	var decoys []Mutation
 	for entry, e := range s.Entries {
 		for variant := 0; e.isDecoy() && variant < e.Ways; variant++ {

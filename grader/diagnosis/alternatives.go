@@ -3,7 +3,8 @@ package diagnosis
 import "slices"
 
 // Several hypotheses may be exact, that is, reproduce every run so far. This file lists the ones that are
-// similar to a given exact hypothesis, so that experiments can choose among them.
+// similar to a given exact hypothesis, so that experiments can choose among them. The field Set of a scored
+// hypothesis is the hypothesis itself, and a [sieve] is a fast test of whether a hypothesis is exact.
 
 // allExact returns an exact hypothesis together with the similar ones that are exact too. The most likely
 // comes first.
@@ -15,16 +16,16 @@ func (s *Search) allExact(exact ScoredHypothesis) []ScoredHypothesis {
 		scored := s.Score(withoutDecoy)
 		all = append(all, s.exactPairExtensions(&scored)...)
 	}
-	for _, rest := range subsets {
+	for _, rest := range subsets { // drop one or two mutations and add one
 		all = append(all, s.exactExtensions(rest, nonDecoys, decoys)...)
 	}
-	for _, next := range s.successorsOfEach(exact.subsetsWithout(2), nonDecoys) {
+	for _, next := range s.successorsOfEach(exact.subsetsWithout(2), nonDecoys) { // drop two and add two
 		if !next.isSubsetOf(exact.Set) && !next.Exact() {
 			all = append(all, s.exactExtensions(next.Set, nonDecoys)...)
 		}
 	}
 	all = append(all, s.withRewrite(exact.Set)...)
-	if !s.Begun(exact.Set) && s.Written(exact.Set) > 1 {
+	if !s.AllStagesBegun(exact.Set) && s.CountWrittenFaults(exact.Set) > 1 {
 		all = append(all, s.withMissingRules(s.sieveAround(&exact), nil, 0)...)
 	}
 	if all = s.minimize(all); s.compareLikelihood(all[0], exact) < 0 {
@@ -45,14 +46,14 @@ func (s *Search) withRewrite(h Hypothesis) []ScoredHypothesis {
 			return entry != mutation.Entry && !s.Entries[entry].Nameless && s.Entries[entry].Topic == s.Entries[mutation.Entry].Topic
 		}
 		for rewritten := range s.extensions(rest.Set, rewrite) {
-			all = append(all, sieve.filter(s.extensions(rewritten, other))...)
+			all = append(all, sieve.keepExact(s.extensions(rewritten, other))...)
 		}
 	}
 	return all
 }
 
 // commonFirst prefers common mistakes to those that have never been seen in a student's program (their
-// [Entry.Often] is zero). It moves a hypothesis to the front if it has fewer never-seen mistakes than the
+// prior, [Entry.Often], is zero). It moves a hypothesis to the front if it has fewer never-seen mistakes than the
 // current first one and needs just one more equivalent rewrite.
 func (t *Track) commonFirst(all []ScoredHypothesis) []ScoredHypothesis {
 	unseenMistakes := func(scored ScoredHypothesis) int {
@@ -61,7 +62,7 @@ func (t *Track) commonFirst(all []ScoredHypothesis) []ScoredHypothesis {
 	first := all[0]
 	at := slices.IndexFunc(all, func(scored ScoredHypothesis) bool {
 		return scored.rewrites == first.rewrites+1 && scored.complexity() == first.complexity()+1 &&
-			t.Begun(scored.Set) && unseenMistakes(scored) < unseenMistakes(first)
+			t.AllStagesBegun(scored.Set) && unseenMistakes(scored) < unseenMistakes(first)
 	})
 	if at > 0 {
 		all[0], all[at] = all[at], first
@@ -76,9 +77,9 @@ const maxMissing = 3
 // hypothesis includes the given missing rules, and may include further ones from s.Entries[from:].
 // A program whose first stages seem to be unimplemented prints so little that such hypotheses may fit it too.
 func (s *Search) withMissingRules(sieve sieve, missing Hypothesis, from int) []ScoredHypothesis {
-	all := sieve.filter(s.extensionsFrom(missing, nonDecoys))
+	all := sieve.keepExact(s.extensionsFrom(missing, nonDecoys))
 	for entry := from; entry < len(s.Entries) && len(missing) < maxMissing; entry++ {
-		if s.Entries[entry].Unwritten != "" && s.Allows(missing, entry) {
+		if s.Entries[entry].isMissingRule() && s.Allows(missing, entry) {
 			all = append(all, s.withMissingRules(sieve, missing.With(Mutation{Entry: entry}), entry+1)...)
 		}
 	}
@@ -91,13 +92,13 @@ func (s *Search) exactExtensions(h Hypothesis, pools ...pool) []ScoredHypothesis
 	scored := s.Score(h)
 	sieve := s.sieveAround(&scored)
 	for _, from := range pools {
-		all = append(all, sieve.filter(s.extensionsFrom(h, from))...)
+		all = append(all, sieve.keepExact(s.extensionsFrom(h, from))...)
 	}
 	return all
 }
 
-// filter returns the exact ones among the hypotheses.
-func (s sieve) filter(hypotheses candidates) []ScoredHypothesis {
+// keepExact returns the exact ones among the hypotheses.
+func (s sieve) keepExact(hypotheses candidates) []ScoredHypothesis {
 	var exact []ScoredHypothesis
 	for h := range hypotheses {
 		if s.isExact(h) {
@@ -125,9 +126,8 @@ func (s *Search) minimize(found []ScoredHypothesis) []ScoredHypothesis {
 // run, keeping only those for which include reports true. A missing rule may also be replaced with two
 // mistakes that together make the rule almost never apply.
 func (s *Search) ExactAlternatives(h Hypothesis, include func(Hypothesis) bool) []Hypothesis {
-	correct := s.Score(nil)
-	sieve := s.sieveAround(&correct)
-	sieve.long = nil
+	sieve := s.newSieve()
+	sieve.long = nil // skip the long runs
 	var alternatives []Hypothesis
 	collect := func(others candidates) {
 		for other := range others {
@@ -140,7 +140,7 @@ func (s *Search) ExactAlternatives(h Hypothesis, include func(Hypothesis) bool) 
 	collect(s.extensions(h, anyEntry))
 	for i, mutation := range h {
 		collect(s.extensions(h.Without(i), anyEntry))
-		if s.Entries[mutation.Entry].Unwritten != "" {
+		if s.Entries[mutation.Entry].isMissingRule() {
 			collect(s.pairReplacements(h, i))
 		}
 	}

@@ -4,7 +4,8 @@ import (
 	"isrgrade/cases"
 )
 
-// Answers holds hashes of the output of some hypotheses on some traces.
+// Answers is a table of what each hypothesis would print for each trace, as hashes. It serves to choose the
+// trace for the next experiment.
 type Answers struct {
 	traces []*cases.Trace
 	hashes map[string][]outputHash // indexed by Hypothesis.Key, then by the index of the trace

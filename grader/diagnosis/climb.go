@@ -4,6 +4,7 @@ import "slices"
 
 // This file is the main loop of the search: hill climbing, which adds one mutation at a time, and variable
 // neighbourhood search, which tries larger and larger moves (see moves.go) to leave a local minimum.
+// The field Set of a scored hypothesis is the hypothesis itself, and Search.Reach is the search's [Effort].
 
 // Best searches for the hypothesis that best reproduces the runs, and returns it as the only element. If
 // that hypothesis is exact (it reproduces every run), Best returns all the exact hypotheses that it finds,
@@ -27,7 +28,7 @@ func (s *Search) Best() []ScoredHypothesis {
 func (s *Search) improve(best ScoredHypothesis, moves ...move) ScoredHypothesis {
 	for i := 0; i < len(moves) && !best.Exact(); i++ {
 		if other := s.bestFrom(best, moves[i](&best)); compareLoss(&other, &best) < 0 {
-			best, i = other, -1
+			best, i = other, -1 // restart the loop
 		}
 	}
 	return best
@@ -52,7 +53,7 @@ func (s *Search) climb(current ScoredHypothesis) ScoredHypothesis {
 	for !current.Exact() {
 		next := current
 		for _, h := range s.successors(&current, nonDecoys) {
-			if !s.isWorseBy(h, &next, 0) {
+			if !s.isWorseBy(h, &next, 0 /* allowance */) {
 				next = slices.MinFunc([]ScoredHypothesis{next, s.Score(h)}, s.compareLikelihood)
 			}
 		}

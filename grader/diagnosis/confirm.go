@@ -13,7 +13,7 @@ import (
 // with experiments, and reports the confirmed mistakes as "likely".
 func (s *Session) Approximate(ctx context.Context) (Verdict, error) {
 	// Most programs that get here need a decoy, so try that first. The thorough search then finds mistakes
-	// that mask each other.
+	// that mask each other, and these may need a decoy too. Reach is the effort of the search.
 	for _, s.search.Reach = range []Effort{WithDecoy, Thorough, WithDecoy} {
 		if verdict, found, err := s.Explain(ctx); found || err != nil {
 			return verdict, err
@@ -34,14 +34,14 @@ func (s *Session) Approximate(ctx context.Context) (Verdict, error) {
 		}
 	}
 	named := slices.DeleteFunc(s.engine.nameable(s.best), func(m Mutation) bool { return !s.confirms(m) })
-	return Verdict{Named: s.engine.withRewrites(s.best, named), Likeness: s.best}, nil
+	return Verdict{Named: s.engine.withRewrites(s.best, named), Likeness: s.best}, nil // s.best only resembles the program
 }
 
 // testCandidates runs the program on traces chosen to test the candidates, which are mutations in the best
 // hypothesis.
 func (s *Session) testCandidates(ctx context.Context, candidates []Mutation) error {
 	var chosen []*cases.Trace
-	traces := s.nextRandom()
+	traces := s.nextRandomBatch()
 	for i, mutation := range s.best {
 		if slices.Contains(candidates, mutation) {
 			chosen = append(chosen, s.engine.Experiments(s.best, i, traces, tuning.experiments)...)
@@ -55,7 +55,7 @@ func (s *Session) testCandidates(ctx context.Context, candidates []Mutation) err
 // contradict it.
 func (s *Session) confirms(candidate Mutation) bool {
 	i := slices.Index(s.best, candidate)
-	if s.engine.Shown(s.best, i, s.search.Runs[s.initialRuns:]).For < tuning.minSupport {
+	if s.engine.WeighAgainstOmitting(s.best, i, s.search.Runs[s.initialRuns:]).For < tuning.minSupport {
 		return false
 	}
 	evidence := s.engine.Weigh(s.best, i, s.search.Runs)
@@ -69,11 +69,13 @@ func (s *Session) runsAgainstDecoy() int {
 	if !s.engine.HasDecoy(s.best) {
 		return 0
 	}
-	decoy := s.best.Beyond(s.engine.WithoutDecoys(s.best))
-	return s.engine.Shown(s.best, slices.Index(s.best, decoy), s.search.Runs).Against
+	decoy := s.best.FirstNotIn(s.engine.WithoutDecoys(s.best))
+	return s.engine.WeighAgainstOmitting(s.best, slices.Index(s.best, decoy), s.search.Runs).Against
 }
 
-// isConvincing reports whether the evidence, as returned by Weigh, justifies naming a candidate.
+// isConvincing reports whether the evidence justifies naming a candidate. evidence[0] compares the candidate
+// with omitting it, and the other elements compare it with similar mistakes. Each counts the runs that speak
+// For the candidate, Against it, or for Neither side.
 func isConvincing(evidence []Evidence) bool {
 	versusOmitting := evidence[0]
 	fitsAsWell := func(e Evidence) bool { return e.Against > e.For || e.For == 0 && e.Neither > 0 }

@@ -42,3 +42,23 @@ func (s *Search) Hold(h Hypothesis) ScoredHypothesis { return s.Score(h) }
 func (s *Search) Neighbours(h Hypothesis, worthwhile func(Hypothesis) bool) []Hypothesis {
 	return s.ExactAlternatives(h, worthwhile)
 }
+
+// Deprecated: Use CountWrittenFaults.
+func (t *Track) Written(h Hypothesis) int { return t.CountWrittenFaults(h) }
+
+// Deprecated: Use AllStagesBegun.
+func (t *Track) Begun(h Hypothesis) bool { return t.AllStagesBegun(h) }
+
+// Deprecated: Use IsUnwrittenStage.
+func (e *Entry) Blank() bool { return e.IsUnwrittenStage() }
+
+// Deprecated: Use WeighAgainstOmitting.
+func (t *Track) Shown(h Hypothesis, i int, runs []Run) Evidence {
+	return t.WeighAgainstOmitting(h, i, runs)
+}
+
+// Deprecated: Use FirstNotIn.
+func (h Hypothesis) Beyond(other Hypothesis) Mutation { return h.FirstNotIn(other) }
+
+// Deprecated: Use SplitCompounds.
+func (t *Track) InParts(h Hypothesis) Hypothesis { return t.SplitCompounds(h) }

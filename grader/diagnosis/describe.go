@@ -7,15 +7,19 @@ import (
 	"isrgrade/reference"
 )
 
-// describe builds an Account from hypotheses that no experiment could tell apart.
+// An edit is a small change to the correct rules that has a description but no name. An [Account] tells the
+// student what a program does in terms of such edits. This file chooses their descriptions.
+
+// describe builds an Account from hypotheses that no experiment could tell apart. The account holds the best of
+// them (Set), its edits that change the output (Edits), and the possible descriptions of each edit (Changes).
 func (s *Session) describe(hypotheses []Hypothesis) *Account {
 	best := slices.MinFunc(hypotheses, func(a, b Hypothesis) int {
-		return cmp.Or(s.doubtfulNames(a, hypotheses)-s.doubtfulNames(b, hypotheses), s.engine.editCount(a)-s.engine.editCount(b),
+		return cmp.Or(s.countDoubtfulMistakes(a, hypotheses)-s.countDoubtfulMistakes(b, hypotheses), s.engine.editCount(a)-s.engine.editCount(b),
 			len(a)-len(b), s.engine.editPrior(b)-s.engine.editPrior(a))
 	})
 	account := &Account{Set: best}
 	for i, mutation := range best {
-		if s.engine.Entries[mutation.Entry].Edit && !s.sameOutput(Hypothesis{mutation}, nil) {
+		if s.engine.Entries[mutation.Entry].Edit && !s.sameOutput(Hypothesis{mutation}, correctProgram()) {
 			account.Changes = append(account.Changes, s.equivalents(best, i, hypotheses))
 			account.Edits = append(account.Edits, mutation)
 		}
@@ -23,30 +27,31 @@ func (s *Session) describe(hypotheses []Hypothesis) *Account {
 	return account
 }
 
-// Restate returns an account in place of a certain verdict whose only fault is one blank stage. Such a
-// program has most likely lost that stage's effect to a slip, so an edit that describes the effect says more
-// than "not begun". Restate returns nil if there is no such edit. It runs no experiments.
+// Restate returns an account in place of a certain verdict whose only fault is one unimplemented stage. If all
+// other stages work, the student has probably written this one too, and a small bug disables it. An edit such
+// as "it never removed a follower" then helps more than "not begun". Restate returns nil if no edit describes
+// the program in this way. It runs no experiments.
 func (s *Session) Restate(verdict Verdict) *Account {
 	faults := s.engine.Faults(verdict.Named)
-	if !verdict.Certain || len(faults) != 1 || !s.engine.Entries[faults[0].Entry].Blank() {
+	if !verdict.Certain || len(faults) != 1 || !s.engine.Entries[faults[0].Entry].IsUnwrittenStage() {
 		return nil
 	}
-	correct := s.search.Score(nil)
-	hypotheses := s.search.sieveAround(&correct).completions(nil, s.engine.accountMutations(false))
-	if !slices.ContainsFunc(hypotheses, func(h Hypothesis) bool { return s.engine.edit(h[0]).Effect }) {
+	// Find the single edits that reproduce every run. One must describe what the program does, not its code.
+	hypotheses := s.search.newSieve().completions(correctProgram(), s.engine.accountMutations(editsOnly))
+	describesEffect := func(h Hypothesis) bool { return s.engine.edit(h[0]).Effect }
+	if !slices.ContainsFunc(hypotheses, describesEffect) {
 		return nil
 	}
 	account := s.describe(hypotheses)
-	account.NotBegun = s.engine.Entries[faults[0].Entry].Unwritten
+	account.NotBegun = s.engine.Entries[faults[0].Entry].Unwritten // the id of the stage
 	return account
 }
 
 func (e *Engine) edit(mutation Mutation) reference.Edit {
-	return e.exercise.Metadata(mutation.Entry).Describe(mutation.Way)
+	return e.exercise.Metadata(mutation.Entry).Describe(mutation.Way) // Way is the variant
 }
 
-// editPrior returns how plausible the edits of a hypothesis are, as the sum of their priors. An edit is a
-// small change to the correct rules that has a description but no name.
+// editPrior returns how plausible the edits of a hypothesis are, as the sum of their priors.
 func (e *Engine) editPrior(h Hypothesis) int {
 	sum := 0
 	for _, mutation := range h {
@@ -57,9 +62,9 @@ func (e *Engine) editPrior(h Hypothesis) int {
 	return sum
 }
 
-// doubtfulNames counts the mistakes of a hypothesis that some other hypothesis lacks. An edit with the
+// countDoubtfulMistakes counts the mistakes of a hypothesis that some other hypothesis lacks. An edit with the
 // same output as a mistake counts as that mistake.
-func (s *Session) doubtfulNames(h Hypothesis, all []Hypothesis) int {
+func (s *Session) countDoubtfulMistakes(h Hypothesis, all []Hypothesis) int {
 	doubtful := 0
 	for _, name := range s.engine.Named(h) {
 		matches := func(m Mutation) bool { return m.Entry == name.Entry || s.sameOutput(Hypothesis{m}, Hypothesis{name}) }
@@ -76,7 +81,8 @@ func (s *Session) sameOutput(a, b Hypothesis) bool {
 	return !slices.ContainsFunc(s.search.Runs, func(run Run) bool { return Differ(first, second, run.Trace) })
 }
 
-// equivalents describes edit i of a hypothesis and the edits that can replace it.
+// equivalents returns the descriptions of edit i of a hypothesis and of the edits that can replace it. Those
+// that describe an effect come first, then the more plausible ones, then those with a shorter text (Does).
 func (s *Session) equivalents(h Hypothesis, i int, all []Hypothesis) []reference.Edit {
 	rest := h.Without(i)
 	var edits []reference.Edit
@@ -86,9 +92,9 @@ func (s *Session) equivalents(h Hypothesis, i int, all []Hypothesis) []reference
 		}
 		// If the budget of runs ran out, the experiments may have left hypotheses whose output differs from
 		// that of h. Compare them on random traces, and keep only the edits that give the same output.
-		mutation := other.Beyond(rest)
-		answers := s.engine.Answers(&s.engine.outputs, []Hypothesis{h, other}, s.engine.Random(0))
-		if s.engine.Entries[mutation.Entry].Edit && answers.Refuting(h, []Hypothesis{other}) == nil {
+		mutation := other.FirstNotIn(rest)
+		outputs := s.engine.simulate([]Hypothesis{h, other}, s.engine.Random(firstBatch))
+		if s.engine.Entries[mutation.Entry].Edit && outputs.Refuting(h, []Hypothesis{other}) == nil {
 			edits = append(edits, s.engine.edit(mutation))
 		}
 	}

@@ -15,7 +15,8 @@ type effectsKey struct {
 	hypothesis *fitCache  // the hypothesis; set only in a thorough search
 }
 
-// effects records how well one run is reproduced after each possible mutation is added to a hypothesis.
+// effects records the fit of one run, that is, how well it is reproduced, after each possible mutation is added
+// to a hypothesis.
 type effects struct {
 	run  int
 	fits []fit // one for each mutation, indexed by mutationIndex
@@ -27,7 +28,7 @@ func (s *Search) effectsOn(base *ScoredHypothesis, runs []int) []*effects {
 	all := make([]*effects, len(runs))
 	for k, run := range runs {
 		key := effectsKey{run: run}
-		if s.Reach == Thorough {
+		if s.Reach == Thorough { // Reach is the effort of the search
 			key.hypothesis = s.fitCacheOf(base.Set)
 		} else if !base.Explains(run) {
 			key.output = hashOutput(s.sharedProgram(base.Set), s.Runs[run].Trace)
@@ -43,7 +44,7 @@ func (s *Search) effectsOn(base *ScoredHypothesis, runs []int) []*effects {
 // estimate returns the estimated loss of h, which adds mutations to base. The loss is summed over the runs
 // whose cached effects are given. It also reports whether h fits any of those runs better than base does.
 func (s *Search) estimate(base *ScoredHypothesis, h Hypothesis, cached []*effects) (loss int32, helps bool) {
-	added, addsOneMutation := s.mutationIndex(h.Beyond(base.Set)), len(h) == len(base.Set)+1 && base.isSubsetOf(h)
+	added, addsOneMutation := s.mutationIndex(h.FirstNotIn(base.Set)), len(h) == len(base.Set)+1 && base.isSubsetOf(h)
 	for _, onRun := range cached {
 		result := &fit{divergence: notScored}
 		if addsOneMutation {
@@ -69,6 +70,7 @@ func (e *effects) fitWith(mutation int) *fit {
 }
 
 // mutationIndex returns the index of a mutation in a list that holds every variant of every [Entry], in order.
+// Ways is an entry's number of variants, and Way is the mutation's variant.
 func (s *Search) mutationIndex(mutation Mutation) int {
 	for variants := 0; len(s.firstIndex) < len(s.Entries); variants += s.Entries[len(s.firstIndex)-1].Ways {
 		s.firstIndex = append(s.firstIndex, variants)

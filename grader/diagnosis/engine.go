@@ -14,7 +14,7 @@ type Engine struct {
 	*Track
 	exercise *gen.Exercise
 
-	long, rare func() ([]*cases.Trace, error) // load the traces of stored.Long and stored.Rare
+	long, rare func() ([]*cases.Trace, error) // load the stored traces that tell similar mistakes apart
 	outputs    Cache                          // caches the output of hypotheses on the stored and random traces
 	examples   sync.Map                       // caches the results of Engine.Example
 
@@ -33,12 +33,18 @@ func NewEngine(exercise *gen.Exercise) *Engine {
 	}
 }
 
+// simulate returns the outputs of the hypotheses on the traces, using the engine's cache.
+func (e *Engine) simulate(hypotheses []Hypothesis, traces []*cases.Trace) *Answers {
+	return e.Answers(&e.outputs, hypotheses, traces)
+}
+
 // The random traces that experiments are chosen from.
 const (
 	randomSeed     = 20_117
 	randomTraces   = 3_000
 	randomCommands = 20
 	randomBatch    = 400 // traces considered at a time
+	firstBatch     = 0
 )
 
 // Random returns batch number n of short random traces. They are generated on demand, since
@@ -49,7 +55,7 @@ func (e *Engine) Random(n int) []*cases.Trace {
 	from := n * randomBatch % randomTraces
 	to := min(from+randomBatch, randomTraces)
 	for len(e.random) < to {
-		if e.exercise.Write == nil {
+		if e.exercise.Write == nil { // the exercise has no generator of traces
 			return nil
 		}
 		trace, err := gen.Candidate(e.exercise, gen.Options{Seed: randomSeed, Commands: randomCommands}, len(e.random))

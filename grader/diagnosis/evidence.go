@@ -24,8 +24,8 @@ func (t *Track) Weigh(h Hypothesis, i int, runs []Run) []Evidence {
 	return t.weigh(h, i, runs, append([]Hypothesis{h.Without(i)}, t.alternativesTo(h, i)...))
 }
 
-// Shown returns the first element of what [Track.Weigh] returns, without computing the others.
-func (t *Track) Shown(h Hypothesis, i int, runs []Run) Evidence {
+// WeighAgainstOmitting returns the evidence for mutation i of h, compared only with omitting that mutation.
+func (t *Track) WeighAgainstOmitting(h Hypothesis, i int, runs []Run) Evidence {
 	return t.weigh(h, i, runs, []Hypothesis{h.Without(i)})[0]
 }
 
@@ -65,7 +65,7 @@ func (p *prediction) compare(alternative Program, unreliable string, evidence *E
 	at, other := divergence(alternative, p.run.Trace, p.lines)
 	switch {
 	case at == noDivergence || at > p.matched || at == len(p.run.Printed) && p.run.Cut:
-		// The run does not reach a line on which the two differ.
+		// The two never differ, or the run went wrong or was cut short before they do.
 	case at < p.matched:
 		evidence.For++
 	default:
@@ -79,7 +79,7 @@ func (p *prediction) compare(alternative Program, unreliable string, evidence *E
 
 // addLine adds one printed line to the evidence. Only the values in which the predictions of the
 // hypothesis and of the alternative differ are considered. If some of those values support the candidate
-// and others contradict it, addLine ignores the unreliable field (see [unreliableField]).
+// and others contradict it, addLine ignores the unreliable field, the one that the program nearly always gets wrong.
 func (e *Evidence) addLine(byHypothesis, byAlternative, printed, unreliable string) {
 	supports, contradicts := votes(byHypothesis, byAlternative, printed, "")
 	if supports && contradicts {

@@ -26,7 +26,8 @@ func ShortestTrace(ctx context.Context, exercise *gen.Exercise, mutation referen
 }
 
 // Example is a small trace that exposes a mistake. It is fair to every program: its expected output does
-// not depend on anything that the dialect (the input and output format) leaves unspecified.
+// not depend on anything that the dialect (the input and output format) leaves unspecified, which
+// exercise.Open describes.
 type Example struct {
 	*cases.Trace      // nil if none is known
 	Shortest     bool // no shorter trace shows the mistake
@@ -43,7 +44,7 @@ func (e *Engine) Example(ctx context.Context, mutation Mutation) (Example, error
 	if err != nil {
 		return Example{}, err
 	}
-	example := Example{shortest, true}
+	example := Example{Trace: shortest, Shortest: true}
 	if shortest != nil && !e.exercise.Open.Fair(shortest) {
 		if example.Trace, err = e.fairExample(mutation, shortest); err != nil {
 			return Example{}, err
@@ -80,8 +81,8 @@ func (e *Engine) fairExample(mutation Mutation, shortest *cases.Trace) (*cases.T
 	var best *cases.Trace
 	for _, c := range slices.DeleteFunc(all, func(c cases.Case) bool { return !shows(c.Trace) }) {
 		trace := cases.NewTrace(c.Trace.Model, c.Trace.Config, c.Trace.Commands())
-		trace.Config.Absent = nil
-		if trace = reduce.Commands(trace, shows); best == nil || len(trace.Steps) < len(best.Steps) {
+		trace.Config.Absent = nil // write all header lines
+		if trace = reduce.DropCommands(trace, shows); best == nil || len(trace.Steps) < len(best.Steps) {
 			best = trace.WithReplies()
 		}
 	}

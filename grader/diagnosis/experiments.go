@@ -60,9 +60,9 @@ func (t *Track) alternativesTo(h Hypothesis, i int) []Hypothesis {
 		if other.Topic != t.Entries[tested.Entry].Topic || other.isDecoy() || !t.Allows(rest, entry) {
 			continue
 		}
-		variants := other.Ways
+		variants, withOtherConstants := other.Ways, other.Altered
 		if entry == tested.Entry {
-			variants += other.Altered
+			variants += withOtherConstants
 		}
 		for variant := range variants {
 			if mutation := (Mutation{entry, variant}); mutation != tested {
@@ -104,14 +104,15 @@ type experiment struct {
 	interfering int
 }
 
-func (p *simulators) experiment(trace *cases.Trace, evenIfHidden bool) experiment {
+// experiment simulates a trace. If the candidate does not show on it, it goes on only if scoreFully is set.
+func (p *simulators) experiment(trace *cases.Trace, scoreFully bool) experiment {
 	x := experiment{trace: trace}
 	lines := linesOf(p.full, trace)
 	last := 0
 	at, _ := divergence(p.withoutCandidate, trace, lines)
 	if x.shows = at != noDivergence; x.shows {
 		last = at
-	} else if !evenIfHidden {
+	} else if !scoreFully {
 		return x
 	}
 	for k, alternative := range p.alternatives {

@@ -18,7 +18,7 @@ const nonDecoys, decoys pool = false, true
 // canAdd reports whether a hypothesis can take one more mutation from a pool.
 func (s *Search) canAdd(h Hypothesis, from pool) bool {
 	if from == decoys {
-		return s.Reach == WithDecoy && !s.HasDecoy(h)
+		return s.Reach == WithDecoy && !s.HasDecoy(h) // Reach is the effort of the search
 	}
 	return len(s.WithoutDecoys(h)) < MaxMistakes
 }
@@ -42,7 +42,7 @@ func (t *Track) extensions(h Hypothesis, wanted func(entry int) bool) candidates
 			}
 			at, _ := slices.BinarySearchFunc(h, Mutation{Entry: entry}, Mutation.compare)
 			longer = slices.Insert(append(longer[:0], h...), at, Mutation{Entry: entry})
-			for longer[at].Way = range t.Entries[entry].Ways {
+			for longer[at].Way = range t.Entries[entry].Ways { // each variant
 				if !yield(longer) {
 					return
 				}
@@ -58,7 +58,7 @@ func (t *Track) pairExtensions(h Hypothesis, wanted func(*Entry) bool) candidate
 	}
 	return func(yield func(Hypothesis) bool) {
 		for withFirst := range t.extensions(h, eligible) {
-			first := withFirst.Beyond(h).Entry
+			first := withFirst.FirstNotIn(h).Entry
 			for withBoth := range t.extensions(withFirst, func(entry int) bool { return entry > first && eligible(entry) }) {
 				if !yield(withBoth) {
 					return

@@ -10,8 +10,8 @@ import (
 )
 
 // Entry is one kind of mutation, that is, one way to change the reference's rules. It is a mistake from the
-// catalogue, a stage that is not implemented at all (a blank stage), a decoy or an equivalent rewrite. The
-// fields Unlisted and Spelling define the last two.
+// catalogue, an unwritten stage (one that is not implemented at all), a decoy or an equivalent rewrite. Several
+// fields keep older names, because they are released.
 type Entry struct {
 	ID    string
 	Topic string
@@ -22,13 +22,13 @@ type Entry struct {
 	// Altered is the number of extra variants that differ from the mistake only in a constant. They are
 	// never reported. Experiments must rule them out before the mistake itself is named.
 	Altered int
-	// Unwritten is the stage that a program with this mutation has not begun, or "" if there is none.
+	// Unwritten is set if the entry leaves out a rule or a whole stage. It is the id of that stage.
 	Unwritten string
-	// Nameless marks an entry that is never named: a blank stage, a decoy or an equivalent rewrite.
+	// Nameless marks an entry that is never named: an unwritten stage, a decoy or an equivalent rewrite.
 	Nameless bool
 	// Unlisted marks a decoy: a wrong rule that no student is known to write.
 	Unlisted bool
-	// Edit marks a decoy that has a description.
+	// Edit marks a decoy that has a description, which a report can print.
 	Edit bool
 	// Spelling marks an equivalent rewrite: a correct rule that changes the output only in combination
 	// with a mistake.
@@ -40,11 +40,12 @@ type Entry struct {
 	Parts []string
 }
 
-func (e *Entry) isDecoy() bool   { return e.Unlisted }
-func (e *Entry) isRewrite() bool { return e.Spelling }
+func (e *Entry) isDecoy() bool       { return e.Unlisted }
+func (e *Entry) isRewrite() bool     { return e.Spelling }
+func (e *Entry) isMissingRule() bool { return e.Unwritten != "" }
 
-// Blank reports whether the entry represents an entirely unimplemented stage.
-func (e *Entry) Blank() bool { return e.Nameless && !e.isDecoy() && !e.isRewrite() }
+// IsUnwrittenStage reports whether the entry represents an entirely unimplemented stage.
+func (e *Entry) IsUnwrittenStage() bool { return e.Nameless && !e.isDecoy() && !e.isRewrite() }
 
 // Mutation is one change to the rules. Entry is an index into [Track.Entries], and Way is the number of
 // the entry's variant.
@@ -54,6 +55,8 @@ func (m Mutation) compare(other Mutation) int { return cmp.Or(m.Entry-other.Entr
 
 // Hypothesis is a list of mutations, sorted by entry. The empty Hypothesis is a correct program.
 type Hypothesis []Mutation
+
+func correctProgram() Hypothesis { return nil }
 
 // Track is the diagnosis's view of an exercise.
 type Track struct {
@@ -96,8 +99,8 @@ func (h Hypothesis) Has(entry int) bool {
 	return slices.ContainsFunc(h, func(m Mutation) bool { return m.Entry == entry })
 }
 
-// Beyond returns the first mutation of h that is not in other. There must be such a mutation.
-func (h Hypothesis) Beyond(other Hypothesis) Mutation {
+// FirstNotIn returns the first mutation of h that is not in other. There must be such a mutation.
+func (h Hypothesis) FirstNotIn(other Hypothesis) Mutation {
 	return h[slices.IndexFunc(h, func(m Mutation) bool { return !slices.Contains(other, m) })]
 }
 
@@ -120,8 +123,8 @@ func (h Hypothesis) Key() string {
 	return key.String()
 }
 
-// An identity identifies a hypothesis as [Hypothesis.Key] does, but without allocating. It is large enough for
-// every hypothesis that a search visits.
+// An identity identifies a hypothesis as [Hypothesis.Key] does, but without allocating. Besides MaxMistakes
+// mistakes, it has room for a decoy and for the one mutation that is being tried.
 type identity [MaxMistakes + 2]struct{ entry, variant uint16 }
 
 func (h Hypothesis) identity() identity {
@@ -161,16 +164,16 @@ func (t *Track) Prior(h Hypothesis) int {
 	return prior
 }
 
-// otherVariants counts the mistakes in h that are not in their first variant. A hypothesis with fewer is
-// preferred, because the later variants often include a second mistake, and the program may make only that
-// second one.
-func (t *Track) otherVariants(h Hypothesis) int {
+// countLaterVariants counts the mistakes in h that are not in their first variant. A hypothesis with fewer is
+// preferred. A later variant of mistake A often behaves like A and another mistake B together, so it may fit
+// a program that makes only B.
+func (t *Track) countLaterVariants(h Hypothesis) int {
 	return len(slices.DeleteFunc(t.Named(h), func(m Mutation) bool { return m.Way == 0 }))
 }
 
-// Begun reports whether h has no blank stage.
-func (t *Track) Begun(h Hypothesis) bool {
-	return !slices.ContainsFunc(h, func(m Mutation) bool { return t.Entries[m.Entry].Blank() })
+// AllStagesBegun reports whether h has no unwritten stage.
+func (t *Track) AllStagesBegun(h Hypothesis) bool {
+	return !slices.ContainsFunc(h, func(m Mutation) bool { return t.Entries[m.Entry].IsUnwrittenStage() })
 }
 
 // Named returns the mutations of h that are named mistakes.
@@ -178,14 +181,14 @@ func (t *Track) Named(h Hypothesis) Hypothesis {
 	return slices.DeleteFunc(slices.Clone(h), func(m Mutation) bool { return t.Entries[m.Entry].Nameless })
 }
 
-// Written counts the faults of h that lie in code that the student has written, as opposed to stages that
+// CountWrittenFaults counts the faults of h that lie in code that the student has written, as opposed to stages that
 // are not begun. A hypothesis with fewer is preferred. A missing rule is counted only if another mistake in
 // the same stage shows that the student has begun that stage.
-func (t *Track) Written(h Hypothesis) int {
+func (t *Track) CountWrittenFaults(h Hypothesis) int {
 	written := 0
 	for _, mutation := range t.Faults(h) {
-		stage := t.Entries[mutation.Entry].Unwritten
-		writtenIn := func(m Mutation) bool { return t.Entries[m.Entry].Unwritten == "" && t.Entries[m.Entry].Stage == stage }
+		stage := t.Entries[mutation.Entry].Unwritten // the stage of a missing rule, or ""
+		writtenIn := func(m Mutation) bool { return !t.Entries[m.Entry].isMissingRule() && t.Entries[m.Entry].Stage == stage }
 		if stage == "" || slices.ContainsFunc(h, writtenIn) {
 			written++
 		}
@@ -213,10 +216,10 @@ func (t *Track) Lines(h Hypothesis, trace *cases.Trace) []string {
 	return lines
 }
 
-// blankStageRank returns 1 if h has a blank stage, and 0 otherwise. It serves to rank such hypotheses as less
+// unwrittenStageRank returns 1 if h has an unwritten stage, and 0 otherwise. It serves to rank such hypotheses as less
 // likely.
-func (t *Track) blankStageRank(h Hypothesis) int {
-	if t.Begun(h) {
+func (t *Track) unwrittenStageRank(h Hypothesis) int {
+	if t.AllStagesBegun(h) {
 		return 0
 	}
 	return 1

@@ -9,7 +9,7 @@ import (
 	"isrgrade/reference"
 )
 
-// An Isolation is a predicate on traces. It selects those that show one fault of a program that may have
+// An Isolation is a test of traces. It selects those that show one fault of a program that may have
 // several, so that each fault gets an example of its own. It only simulates, and is not safe for
 // concurrent use.
 type Isolation struct {
@@ -72,15 +72,15 @@ func (t Isolation) Holds(trace *cases.Trace) bool {
 // maxPrefix limits the commands of a prefix that is worth shrinking.
 const maxPrefix = 50
 
-// Beginning returns the trace up to the first reply that shows the fault, with all header lines. It returns
+// PrefixShowingFault returns the trace up to the first reply that shows the fault, with all header lines. It returns
 // nil if there is no such reply early in the trace.
-func (t Isolation) Beginning(trace *cases.Trace) *cases.Trace {
+func (t Isolation) PrefixShowingFault(trace *cases.Trace) *cases.Trace {
 	at, _ := t.scan(trace)
 	if at < 0 || at >= maxPrefix {
 		return nil
 	}
 	prefix := cases.NewTrace(trace.Model, trace.Config, trace.Commands()[:at+1])
-	prefix.Config.Absent = nil
+	prefix.Config.Absent = nil // omit no header line
 	return prefix
 }
 
@@ -88,7 +88,7 @@ func (t Isolation) Beginning(trace *cases.Trace) *cases.Trace {
 const maxShrunk = 20
 
 // Search yields traces that pass the test. It takes them from variations of the example, which may be nil,
-// from the known traces and from random ones: from all of these if thorough is set, or else from one batch.
+// from the known traces and from random ones. It uses only one batch of random traces unless thorough is set.
 func (t Isolation) Search(example *cases.Trace, known []*cases.Trace, thorough bool) iter.Seq[*cases.Trace] {
 	showsLast := func(trace *cases.Trace) bool {
 		at, _ := t.scan(trace)
@@ -103,9 +103,9 @@ func (t Isolation) Search(example *cases.Trace, known []*cases.Trace, thorough b
 				traces = t.engine.Random(batch)
 			}
 			for _, trace := range traces {
-				prefix := t.Beginning(trace)
+				prefix := t.PrefixShowingFault(trace)
 				if prefix != nil && !t.Holds(prefix) && shrunk < maxShrunk { // another fault comes first
-					prefix, shrunk = reduce.While(t.engine.exercise, prefix, showsLast), shrunk+1
+					prefix, shrunk = reduce.ShrinkWhile(t.engine.exercise, prefix, showsLast), shrunk+1
 				}
 				if prefix != nil && t.Holds(prefix) && !yield(prefix) {
 					return

@@ -23,7 +23,7 @@ func computeFit(program Program, run *Run) fit {
 	program.Begin(run.Trace)
 	for at := 0; ; at++ {
 		line, ended := program.Next(), at == len(run.Printed)
-		if ended && (line == nil || run.Cut) {
+		if ended && (line == nil || run.Cut) { // a run that was cut short may lack lines
 			return fit{divergence: noDivergence}
 		}
 		wrong := tuning.maxWrongWords
@@ -31,7 +31,7 @@ func computeFit(program Program, run *Run) fit {
 			wrong = run.wrongWords(at, line)
 		}
 		if wrong > 0 {
-			rest := tuning.restLoss * (len(run.Printed) + 1 - at) / (len(run.Printed) + 1)
+			rest := tuning.restLoss * (len(run.Printed) + 1 - at) / (len(run.Printed) + 1) // higher for an earlier line
 			return fit{int32(at), int32(tuning.runLoss + wrong*tuning.wordLoss + rest)}
 		}
 	}
@@ -93,9 +93,9 @@ func (s *Search) sharedProgram(h Hypothesis) Program {
 	return s.shared
 }
 
-// byLength returns the indices of the short runs and those of the long runs. A run is long if its trace has
+// runsByLength returns the indices of the short runs and those of the long runs. A run is long if its trace has
 // at least tuning.longRun commands.
-func (s *Search) byLength() (short, long []int) {
+func (s *Search) runsByLength() (short, long []int) {
 	for i := range s.Runs {
 		if len(s.Runs[i].Trace.Steps) < tuning.longRun {
 			short = append(short, i)
@@ -113,10 +113,16 @@ type sieve struct {
 	short, long []int // run indices, in the order in which they are tried
 }
 
+// newSieve returns a sieve that first tries the runs that differ most from a correct program's.
+func (s *Search) newSieve() sieve {
+	correct := s.Score(nil)
+	return s.sieveAround(&correct)
+}
+
 // sieveAround returns a sieve for hypotheses that are similar to base. The sieve tries first the runs that
 // base fits worst.
 func (s *Search) sieveAround(base *ScoredHypothesis) sieve {
-	short, long := s.byLength()
+	short, long := s.runsByLength()
 	for _, order := range [][]int{short, long} {
 		slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(base.fits[b].loss, base.fits[a].loss) })
 	}

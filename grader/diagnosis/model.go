@@ -9,7 +9,7 @@ import (
 
 // NewTrack returns the diagnosis's view of a track. Its list of possible mutations, [Track.Entries], holds
 // the mistakes of the catalogue, followed by the mutations that have no name, such as decoys (wrong rules
-// that are never reported).
+// that are never reported). [Entry] explains the fields that are copied here.
 func NewTrack(track *cases.Track) *Track {
 	d := &Track{Program: func(h Hypothesis) Program { return newSimulatedProgram(track.Model, h) }}
 	d.Reuse = func(program Program, h Hypothesis) { program.(*simulatedProgram).reset(track.Model, h) }
@@ -30,7 +30,8 @@ func NewTrack(track *cases.Track) *Track {
 	return d
 }
 
-// unwrittenStage returns the stage that a program with this mistake has not begun, or "".
+// unwrittenStage returns the stage that a program with this mistake has not begun, or "". A stage's LeftOut lists
+// the mistakes of such a program, and a nameless entry with the stage's id stands for its complete absence.
 func unwrittenStage(track *cases.Track, metadata *reference.Metadata) string {
 	for _, stage := range track.Stages {
 		if slices.Contains(stage.LeftOut, metadata.ID) || metadata.Nameless && stage.ID == metadata.ID {
@@ -57,7 +58,7 @@ func newSimulatedProgram(model *reference.Model, h Hypothesis) Program {
 
 func (p *simulatedProgram) reset(model *reference.Model, h Hypothesis) {
 	p.mutations = appendMutations(p.mutations[:0], h)
-	model.Remake(p.simulator, p.mutations...)
+	model.Remake(p.simulator, p.mutations...) // replaces the simulator's mutations
 }
 
 func (p *simulatedProgram) Begin(trace *cases.Trace) {

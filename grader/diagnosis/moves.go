@@ -3,18 +3,22 @@ package diagnosis
 import "slices"
 
 // A move is a strategy for escaping from a local minimum. Given the hypothesis at which hill climbing is
-// stuck, it returns other hypotheses from which to climb again.
+// stuck, it returns other hypotheses from which to climb again. The field Set of a scored hypothesis is the
+// hypothesis itself.
 type move func(stuck *ScoredHypothesis) []ScoredHypothesis
 
-// moves returns the moves that the search's effort allows, cheapest first.
+// Values for the first argument of exchangeMove.
+const dropNone, dropOne = 0, 1
+
+// moves returns the moves that the search's effort (Reach) allows, cheapest first.
 func (s *Search) moves() []move {
-	cheap := []move{s.exchangeMove(0, nonDecoys), s.exchangeMove(1, nonDecoys)}
+	cheap := []move{s.exchangeMove(dropNone, nonDecoys), s.exchangeMove(dropOne, nonDecoys)}
 	switch s.Reach {
 	case Quick:
 		return append(cheap, s.anyPairMove)
 	case WithDecoy:
 		return []move{
-			s.exchangeMove(0, decoys), s.exchangeMove(1, nonDecoys), s.exchangeMove(1, decoys),
+			s.exchangeMove(dropNone, decoys), s.exchangeMove(dropOne, nonDecoys), s.exchangeMove(dropOne, decoys),
 			s.replaceTopicMove, s.wideMove, s.replaceDecoyMove, s.decoyAndMistakeMove,
 		}
 	default:
@@ -33,7 +37,7 @@ func (s *Search) exchangeMove(dropped int, from pool) move {
 // wideMove ranks the mistakes that could be added, as hill climbing does, but on many
 // more runs. If another fault spoils most runs, a mistake may be visible in only a few of them.
 func (s *Search) wideMove(stuck *ScoredHypothesis) []ScoredHypothesis {
-	short, _ := s.byLength()
+	short, _ := s.runsByLength()
 	runs := s.sampleRuns(slices.DeleteFunc(short, stuck.Explains), tuning.wideRuns)
 	return s.withinMargin(stuck, s.successiveHalving(stuck, s.firstRound(stuck, s.extensionsFrom(stuck.Set, nonDecoys), runs)))
 }
@@ -96,12 +100,12 @@ func (s *Search) successorsOfEach(hypotheses []Hypothesis, from pool) []ScoredHy
 // every run. A thorough search finds them even if neither helps alone.
 func (s *Search) exactPairExtensions(stuck *ScoredHypothesis) []ScoredHypothesis {
 	if s.Reach == Thorough {
-		return s.sieveAround(stuck).filter(s.pairExtensions(stuck.Set, func(*Entry) bool { return true }))
+		return s.sieveAround(stuck).keepExact(s.pairExtensions(stuck.Set, func(*Entry) bool { return true }))
 	}
 	var all []ScoredHypothesis
 	sieve := s.sieveAround(stuck)
 	for _, first := range s.firstRound(stuck, s.extensionsFrom(stuck.Set, nonDecoys), s.firstRoundRuns(stuck)) {
-		all = append(all, sieve.filter(s.extensionsFrom(first.Hypothesis, nonDecoys))...)
+		all = append(all, sieve.keepExact(s.extensionsFrom(first.Hypothesis, nonDecoys))...)
 	}
 	return all
 }
@@ -109,7 +113,7 @@ func (s *Search) exactPairExtensions(stuck *ScoredHypothesis) []ScoredHypothesis
 // anyPairMove ignores the current hypothesis and looks for an exact one that consists of just
 // two mistakes, so that programs with two mistakes are not missed.
 func (s *Search) anyPairMove(*ScoredHypothesis) []ScoredHypothesis {
-	correct := s.Score(nil)
+	correct := s.Score(correctProgram())
 	return s.exactPairExtensions(&correct)
 }
 
@@ -121,7 +125,7 @@ func (s *Search) tabuMove(stuck *ScoredHypothesis) []ScoredHypothesis {
 	for i, mutation := range stuck.Set {
 		other := *s // the copy shares the cached losses, but ranks the candidates anew
 		other.banned, other.successorCache, other.shared, other.sharedFor = Hypothesis{mutation}, map[successorKey][]Hypothesis{}, nil, nil
-		results = append(results, other.improve(other.climb(other.Score(stuck.Without(i))), other.exchangeMove(1, nonDecoys)))
+		results = append(results, other.improve(other.climb(other.Score(stuck.Without(i))), other.exchangeMove(dropOne, nonDecoys)))
 	}
 	return results
 }

@@ -32,7 +32,7 @@ type ScoredHypothesis struct {
 	loss      int   // summed over all runs
 	hasDecoy  bool  // the hypothesis includes a decoy (an unnamed wrong rule)
 	rewrites  int   // number of equivalent rewrites
-	fits      []fit // the fit of each run
+	fits      []fit // how well each run is reproduced
 }
 
 // Explains reports whether the hypothesis reproduces run i completely.
@@ -47,14 +47,15 @@ func penalty() int { return tuning.wordLoss / 2 }
 // compareLoss compares two hypotheses and returns a negative number if a is preferred. An exact
 // hypothesis is preferred to an inexact one. Otherwise the lower sum of loss and complexity penalty wins.
 func compareLoss(a, b *ScoredHypothesis) int {
-	return cmp.Or(min(a.loss, 1)-min(b.loss, 1), a.loss-b.loss+penalty()*(a.complexity()-b.complexity()))
+	exactFirst := min(a.loss, 1) - min(b.loss, 1) // only an exact hypothesis has a loss of 0
+	return cmp.Or(exactFirst, a.loss-b.loss+penalty()*(a.complexity()-b.complexity()))
 }
 
 // compareLikelihood compares two hypotheses as [compareLoss] does, and breaks ties in favor of the more
 // plausible one.
 func (t *Track) compareLikelihood(a, b ScoredHypothesis) int {
-	return cmp.Or(compareLoss(&a, &b), t.Written(a.Set)-t.Written(b.Set), t.blankStageRank(a.Set)-t.blankStageRank(b.Set),
-		t.Prior(b.Set)-t.Prior(a.Set), t.otherVariants(a.Set)-t.otherVariants(b.Set), slices.CompareFunc(a.Set, b.Set, Mutation.compare))
+	return cmp.Or(compareLoss(&a, &b), t.CountWrittenFaults(a.Set)-t.CountWrittenFaults(b.Set), t.unwrittenStageRank(a.Set)-t.unwrittenStageRank(b.Set),
+		t.Prior(b.Set)-t.Prior(a.Set), t.countLaterVariants(a.Set)-t.countLaterVariants(b.Set), slices.CompareFunc(a.Set, b.Set, Mutation.compare))
 }
 
 // complexity counts two units for a mistake, one for an equivalent rewrite and five for a decoy. A decoy
@@ -62,7 +63,7 @@ func (t *Track) compareLikelihood(a, b ScoredHypothesis) int {
 // preferred to such a decoy, but the decoy is preferred to three mistakes.
 func (h *ScoredHypothesis) complexity() int {
 	if h.hasDecoy {
-		return 2*len(h.Set) - h.rewrites + 3
+		return 2*(len(h.Set)-1) - h.rewrites + decoyComplexity
 	}
 	return 2*len(h.Set) - h.rewrites
 }
@@ -90,7 +91,7 @@ type Search struct {
 	Reach Effort // how extensive the search is
 
 	lastWithoutDecoy, lastWithDecoy Hypothesis // the latest results without a decoy, and with one
-	banned                          Hypothesis // see tabuMove
+	banned                          Hypothesis // mutations that may not be added; see tabuMove
 
 	fitCaches          map[identity]*fitCache
 	effects            map[effectsKey]*effects
@@ -118,7 +119,7 @@ func (s *Search) Score(h Hypothesis) ScoredHypothesis {
 
 // ExplainsAll reports whether the hypothesis reproduces every run.
 func (s *Search) ExplainsAll(h Hypothesis) bool {
-	short, long := s.byLength()
+	short, long := s.runsByLength()
 	cache := s.fitCacheOf(h)
 	return allReproduced(append(short, long...), func(run int) fit { return s.fitOf(cache, run) })
 }
@@ -128,7 +129,8 @@ func (s *Search) ExplainsAll(h Hypothesis) bool {
 // is too far behind.
 func (s *Search) isWorseBy(h Hypothesis, base *ScoredHypothesis, allowance int) bool {
 	cache := s.fitCacheOf(h)
-	deficit, maxGain := -allowance-maxComplexity*penalty(), base.loss
+	// deficit is how far h is behind so far, and maxGain how much it could still make up in the other runs.
+	deficit, maxGain := -allowance-decoyComplexity*penalty(), base.loss
 	for _, explained := range []bool{false, true} {
 		for _, i := range s.scatteredRuns() {
 			if base.Explains(i) != explained {
@@ -144,14 +146,14 @@ func (s *Search) isWorseBy(h Hypothesis, base *ScoredHypothesis, allowance int) 
 	return false
 }
 
-// maxComplexity is the complexity of a decoy, the most complex mutation.
-const maxComplexity = 5
+// decoyComplexity is the complexity of a decoy, the most complex mutation.
+const decoyComplexity = 5
 
 // scatteredRuns returns the indices of the runs, shuffled so that the first few are spread evenly over all the
 // short runs. The long runs come last.
 func (s *Search) scatteredRuns() []int {
 	if len(s.scattered) != len(s.Runs) {
-		short, long := s.byLength()
+		short, long := s.runsByLength()
 		// This is the bit-reversal permutation, which orders 0 to 7 as 0, 4, 2, 6, 1, 5, 3, 7.
 		slices.SortFunc(short, func(a, b int) int { return cmp.Compare(bits.Reverse(uint(a)), bits.Reverse(uint(b))) })
 		s.scattered = append(short, long...)
@@ -162,7 +164,7 @@ func (s *Search) scatteredRuns() []int {
 // Smallest drops mutations from a hypothesis, one at a time, for as long as that gives a better hypothesis.
 func (s *Search) Smallest(scored ScoredHypothesis) ScoredHypothesis {
 	for _, rest := range scored.subsetsWithout(1) {
-		if s.isWorseBy(rest, &scored, 0) {
+		if s.isWorseBy(rest, &scored, 0 /* allowance */) {
 			continue
 		}
 		if without := s.Score(rest); compareLoss(&without, &scored) < 0 {

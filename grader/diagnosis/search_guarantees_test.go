@@ -190,7 +190,7 @@ func TestSearchFindsAMistakeInAnyOneOfThirtyRuns(t *testing.T) {
 // A stage that contains a mistake has been begun.
 func TestMissingRuleCountsAsWrittenIfItsStageHasAMistake(t *testing.T) {
 	track := &Track{Entries: []Entry{{Stage: "1", Unwritten: "1"}, {Stage: "1"}, {Stage: "2"}}}
-	if same, other := track.Written(firstEntries(2)), track.Written(Hypothesis{{Entry: 0}, {Entry: 2}}); same != 2 || other != 1 {
+	if same, other := track.CountWrittenFaults(firstEntries(2)), track.CountWrittenFaults(Hypothesis{{Entry: 0}, {Entry: 2}}); same != 2 || other != 1 {
 		t.Errorf("%d members are written with a mistake of its stage, %d with one of another; want 2 and 1", same, other)
 	}
 }

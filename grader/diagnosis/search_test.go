@@ -259,7 +259,7 @@ func TestHypothesisOperations(t *testing.T) {
 	if (Hypothesis{{Entry: 1, Way: 11}}).Key() == (Hypothesis{{Entry: 11, Way: 1}}).Key() {
 		t.Error("two hypotheses have the same key")
 	}
-	if !track.Begun(single(skipsLarge)) || track.Begun(single(noSum)) || !track.Begun(single(neverLevel)) {
+	if !track.AllStagesBegun(single(skipsLarge)) || track.AllStagesBegun(single(noSum)) || !track.AllStagesBegun(single(neverLevel)) {
 		t.Error("Begun must be false exactly for a nameless entry that omits a stage")
 	}
 	if len(track.Named(Hypothesis{{Entry: noSum}, {Entry: neverLevel}})) != 1 {

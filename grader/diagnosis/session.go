@@ -38,10 +38,11 @@ func (e *Engine) NewSession(subject Subject, runs []Run) *Session {
 func (s *Session) Explain(ctx context.Context) (verdict Verdict, found bool, err error) {
 	for {
 		best := s.search.Best()
-		if s.best = best[0].Set; !best[0].Exact() || s.engine.HasDecoy(s.best) && s.subject.Spent() {
+		s.best = best[0].Set // the hypothesis without its score
+		if !best[0].Exact() || s.engine.HasDecoy(s.best) && s.subject.Spent() {
 			return Verdict{}, false, nil
 		}
-		if len(s.best) == 0 {
+		if len(s.best) == 0 { // the program behaves like a correct one
 			return Verdict{}, true, nil
 		}
 		hypotheses, err := s.verify(ctx, s.decoysLast(best))
@@ -52,8 +53,9 @@ func (s *Session) Explain(ctx context.Context) (verdict Verdict, found bool, err
 		case s.engine.HasDecoy(hypotheses[0]):
 			return s.engine.verdictWithDecoy(hypotheses), true, nil
 		default:
-			noisy := slices.ContainsFunc(s.search.Runs, func(run Run) bool { return run.Noisy })
-			return Verdict{Named: hypotheses[0], Certain: !noisy, Same: s.engine.withOtherNames(hypotheses)}, true, nil
+			noisy := slices.ContainsFunc(s.search.Runs, func(run Run) bool { return run.Noisy }) // a crash, for example
+			sameOutput := s.engine.withOtherMistakes(hypotheses)
+			return Verdict{Named: hypotheses[0], Certain: !noisy, Same: sameOutput}, true, nil
 		}
 	}
 }
@@ -91,8 +93,8 @@ func (s *Session) survivors(ctx context.Context, hypotheses []Hypothesis, traces
 	return slices.DeleteFunc(slices.Clone(hypotheses), func(h Hypothesis) bool { return !latest.ExplainsAll(h) }), nil
 }
 
-// nextRandom returns the next unused batch of random traces.
-func (s *Session) nextRandom() []*cases.Trace {
+// nextRandomBatch returns the next unused batch of random traces.
+func (s *Session) nextRandomBatch() []*cases.Trace {
 	s.batches++
 	return s.engine.Random(s.batches - 1)
 }

@@ -46,7 +46,7 @@ func (s *Search) successiveHalving(base *ScoredHypothesis, all []candidate) []Hy
 	if len(best) > 0 {
 		return best
 	}
-	short, _ := s.byLength()
+	short, _ := s.runsByLength()
 	for _, round := range tuning.rounds {
 		if len(all) > round.kept {
 			all = s.playRound(base, all, s.sampleRuns(short, round.runs), round.kept)
@@ -58,7 +58,7 @@ func (s *Search) successiveHalving(base *ScoredHypothesis, all []candidate) []Hy
 	return best
 }
 
-// playRound scores the candidates on more runs, and keeps the best.
+// playRound scores the candidates on more runs, and keeps the best ones and those that tie with the first.
 func (s *Search) playRound(base *ScoredHypothesis, all []candidate, runs []int, kept int) []candidate {
 	effects := s.effectsOn(base, runs)
 	for k := range all {
@@ -72,7 +72,8 @@ func (s *Search) playRound(base *ScoredHypothesis, all []candidate, runs []int, 
 	return all[:kept]
 }
 
-// firstRound keeps the hypotheses that fit one of the runs better than base does.
+// firstRound keeps the hypotheses that fit one of the runs better than base does. Like playRound, it estimates
+// the fit from the cached effects of each mutation; see effects.go.
 func (s *Search) firstRound(base *ScoredHypothesis, hypotheses candidates, runs []int) []candidate {
 	var all []candidate
 	effects := s.effectsOn(base, runs)
@@ -87,13 +88,13 @@ func (s *Search) firstRound(base *ScoredHypothesis, hypotheses candidates, runs 
 // firstRoundRuns picks the runs for the first round from those that base does not reproduce. If only long
 // runs are left, it picks the one in which the program departs from base earliest.
 func (s *Search) firstRoundRuns(base *ScoredHypothesis) []int {
-	short, long := s.byLength()
+	short, long := s.runsByLength()
 	short, long = slices.DeleteFunc(short, base.Explains), slices.DeleteFunc(long, base.Explains)
 	if len(short) == 0 && len(long) > 0 {
 		return []int{slices.MinFunc(long, func(a, b int) int { return int(base.fits[a].divergence - base.fits[b].divergence) })}
 	}
 	count := tuning.firstRuns
-	if s.Reach == Thorough {
+	if s.Reach == Thorough { // Reach is the effort of the search
 		count = tuning.thoroughRuns
 	}
 	runs, commands := s.sampleRuns(short, count), 0

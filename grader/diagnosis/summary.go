@@ -15,9 +15,9 @@ type Summary struct {
 
 // Summarize separates the mistakes of a verdict from the stages that are not begun.
 func (e *Engine) Summarize(v Verdict) Summary {
-	// InParts splits compound mistakes into simpler ones. Call Faults again afterwards, because one of the
-	// simpler ones may be correct in this dialect (the input and output format).
-	named := e.Faults(e.InParts(e.Faults(v.Named)))
+	// Faults drops the equivalent rewrites, which are correct rules. Call it again after splitting the compound
+	// mistakes, because one of their parts may be correct in this dialect (the input and output format).
+	named := e.Faults(e.SplitCompounds(e.Faults(v.Named)))
 	s := Summary{NotBegun: e.notBegun(named)}
 	for _, mutation := range named {
 		if e.worthNaming(named, mutation, v.Certain, s.NotBegun) {
@@ -28,7 +28,7 @@ func (e *Engine) Summarize(v Verdict) Summary {
 		if h = e.Faults(h); len(s.Mistakes) == 0 || !e.asPlausible(v.Named, h) {
 			continue
 		}
-		parts := e.Named(e.InParts(h))
+		parts := e.Named(e.SplitCompounds(h))
 		s.Same = append(s.Same, e.IDs(parts))
 		if v.Certain && len(h) <= len(v.Named) {
 			s.Rivalled = append(s.Rivalled, s.Mistakes.Except(parts)...)
@@ -47,7 +47,7 @@ func (e *Engine) worthNaming(named Hypothesis, mutation Mutation, certain bool, 
 	switch {
 	case entry.Nameless || !e.isBegunUpTo(named, e.exercise.Stages[0].ID):
 		return false
-	case entry.Unwritten != "":
+	case entry.isMissingRule(): // Unwritten is the id of the rule's stage
 		return !certain || e.isBegunUpTo(named, entry.Unwritten)
 	default:
 		return certain || len(notBegun) <= 1 || !slices.Contains(notBegun, entry.Stage)
@@ -55,15 +55,15 @@ func (e *Engine) worthNaming(named Hypothesis, mutation Mutation, certain bool, 
 }
 
 // asPlausible reports whether the other hypothesis is about as plausible as the one that the verdict
-// names. That is so if it has no more mistakes in written code (see [Track.Written]). If the named
+// names. That is so if it has no more mistakes in code that the student has written. If the named
 // hypothesis has any such mistake, it is also enough that the other has no more mutations in total.
 func (t *Track) asPlausible(named, other Hypothesis) bool {
-	return t.Written(other) <= t.Written(named) || t.Written(named) > 0 && len(other) <= len(named)
+	return t.CountWrittenFaults(other) <= t.CountWrittenFaults(named) || t.CountWrittenFaults(named) > 0 && len(other) <= len(named)
 }
 
-// InParts replaces a compound mistake with the simpler mistakes that it consists of (see [Entry.Parts]),
+// SplitCompounds replaces a compound mistake with the simpler mistakes that it consists of (see [Entry.Parts]),
 // since the student fixes each of them in a different place. A mistake that is alone in h stays whole.
-func (t *Track) InParts(h Hypothesis) Hypothesis {
+func (t *Track) SplitCompounds(h Hypothesis) Hypothesis {
 	for i, mutation := range h {
 		parts := t.Entries[mutation.Entry].Parts
 		if len(parts) == 0 || len(h) == 1 {
@@ -90,12 +90,12 @@ func (t *Track) Find(id string) int {
 func (e *Engine) isBegunUpTo(named Hypothesis, stage string) bool {
 	return !slices.ContainsFunc(named, func(m Mutation) bool {
 		entry := e.Entries[m.Entry]
-		return entry.Blank() && e.exercise.StageIndex(entry.Stage) <= e.exercise.StageIndex(stage)
+		return entry.IsUnwrittenStage() && e.exercise.StageIndex(entry.Stage) <= e.exercise.StageIndex(stage)
 	})
 }
 
 // notBegun returns the ids of the stages whose rule the program lacks. A stage that is marked Shortcuts is
-// an exception, because leaving out one or two of its rules is an ordinary mistake. It counts as not begun
+// an exception: leaving out one or two of its rules is an ordinary mistake. It counts as not begun
 // only if its missing rules and the other missing stages number at least three together, or if it or an
 // earlier stage is entirely unimplemented.
 func (e *Engine) notBegun(named Hypothesis) []string {

@@ -17,10 +17,10 @@ type Verdict struct {
 	Likeness Hypothesis
 }
 
-// withOtherNames returns the hypotheses in hypotheses[1:] that contain no decoy (an unnamed wrong rule) and
+// withOtherMistakes returns the hypotheses in hypotheses[1:] that contain no decoy (an unnamed wrong rule) and
 // whose mistakes differ from those of hypotheses[0]. If several hypotheses have the same mistakes, it returns
 // only the first of them.
-func (t *Track) withOtherNames(hypotheses []Hypothesis) []Hypothesis {
+func (t *Track) withOtherMistakes(hypotheses []Hypothesis) []Hypothesis {
 	var others []Hypothesis
 	for _, h := range hypotheses[1:] {
 		known := func(other Hypothesis) bool { return t.Faults(other).SameEntries(t.Faults(h)) }

@@ -29,7 +29,7 @@ func (s *Session) verify(ctx context.Context, hypotheses []Hypothesis) ([]Hypoth
 		return nil, err
 	}
 	if len(hypotheses) > 1 {
-		if hypotheses, err = s.distinguish(ctx, hypotheses, s.nextRandom()); err != nil || len(hypotheses) == 0 {
+		if hypotheses, err = s.distinguish(ctx, hypotheses, s.nextRandomBatch()); err != nil || len(hypotheses) == 0 {
 			return nil, err
 		}
 	}
@@ -39,7 +39,7 @@ func (s *Session) verify(ctx context.Context, hypotheses []Hypothesis) ([]Hypoth
 // distinguish runs the program on the trace that splits the hypotheses best, until one is left,
 // no trace splits them, or the budget ends.
 func (s *Session) distinguish(ctx context.Context, hypotheses []Hypothesis, traces []*cases.Trace) ([]Hypothesis, error) {
-	answers := s.engine.Answers(&s.engine.outputs, hypotheses, traces)
+	answers := s.engine.simulate(hypotheses, traces)
 	for n := 0; len(hypotheses) > 1 && n < tuning.experiments && !s.subject.Spent(); n++ {
 		trace := answers.Divisive(hypotheses)
 		if trace == nil {
@@ -65,7 +65,7 @@ func (s *Session) refuteAlternatives(ctx context.Context, hypotheses []Hypothesi
 	if err != nil {
 		return nil, err
 	}
-	answers := s.engine.Answers(&s.engine.outputs, slices.Concat(hypotheses, others), traces)
+	answers := s.engine.simulate(slices.Concat(hypotheses, others), traces)
 	others = slices.DeleteFunc(others, func(other Hypothesis) bool {
 		return answers.Refuting(hypotheses[0], []Hypothesis{other}) == nil || !s.search.ExplainsAll(other)
 	})
@@ -90,7 +90,7 @@ func (s *Session) refuteAlternatives(ctx context.Context, hypotheses []Hypothesi
 // than the verdict for h.
 func (s *Search) Alternatives(h Hypothesis) []Hypothesis {
 	return s.ExactAlternatives(h, func(other Hypothesis) bool {
-		added := s.Entries[other.Beyond(h).Entry]
+		added := s.Entries[other.FirstNotIn(h).Entry]
 		// A rewrite or a decoy changes the names only if it takes the place of another mutation.
 		switch {
 		case added.isRewrite():
@@ -99,8 +99,8 @@ func (s *Search) Alternatives(h Hypothesis) []Hypothesis {
 			return true
 		case s.HasDecoy(h) || len(other) > len(h):
 			return false
-		default:
-			return added.Topic == "" || s.Entries[h.Beyond(other).Entry].Topic == added.Topic
+		default: // a decoy must belong to the topic of the mutation that it replaces, or to none
+			return added.Topic == "" || s.Entries[h.FirstNotIn(other).Entry].Topic == added.Topic
 		}
 	})
 }

@@ -60,7 +60,7 @@ func TestVerifyKeepsOnlyHypothesesThatPredictTheProgram(t *testing.T) {
 
 func TestNextRandomReturnsNewTraces(t *testing.T) {
 	session := sessionWithoutRuns(engineOf(t, "isr"), nil)
-	first, second := session.nextRandom(), session.nextRandom()
+	first, second := session.nextRandomBatch(), session.nextRandomBatch()
 	for _, trace := range second {
 		if slices.Contains(first, trace) {
 			t.Fatal("the second window has a trace of the first")

@@ -36,25 +36,25 @@ type Difference struct {
 
 // Values of Difference.Field for differences that are not in a field.
 const (
-	FieldFormat  = "format"
-	FieldReply   = "another reply"
-	FieldMissing = "missing line"
-	fieldExtra   = "extra line"
-	fieldLineEnd = "line end"
+	FieldFormat     = "format"
+	FieldOtherReply = "another reply"
+	FieldMissing    = "missing line"
+	fieldExtra      = "extra line"
+	fieldLineEnd    = "line end"
 )
 
 // Comparison is the result of comparing a program's output with the expected output.
 type Comparison struct {
-	First      *Difference // nil when every line is right
+	FirstDiff  *Difference // nil when every line is right
 	Leniencies []Leniency
 	// orderExamples holds, for each leniency about the order of a list, the index of the first line that needed it.
-	orderExamples map[Leniency]int
-	Lines         []string // the output lines as printed, without \n
-	Canonical     []string // Lines, normalized to remove every leniency
-	// Replies holds the lines of Canonical that are valid replies. They are translated into the default
-	// format, and a broker that occurs twice in a list is kept only once.
-	Replies   []string
-	Repeating string // the name of the first field that lists a broker twice, or ""
+	orderExamples   map[Leniency]int
+	Lines           []string // the output lines as printed, without \n
+	NormalizedLines []string // Lines, normalized to remove every leniency
+	// Replies holds the NormalizedLines that are valid replies. They are translated from the dialect (the
+	// format in use) into the handout's format, and a broker that occurs twice in a list is kept only once.
+	Replies            []string
+	FieldWithDuplicate string // the name of the first field that lists a broker twice, or ""
 }
 
 // replyFormat is the format of a trace's replies.
@@ -75,37 +75,37 @@ func Compare(trace *cases.Trace, expected []string, output []byte, strict bool) 
 func (f replyFormat) compare(expected []string, output []byte, strict bool) Comparison {
 	var result Comparison
 	result.Lines = splitLines(output, maxLines(len(expected)), maxLineBytes(expected))
-	result.Canonical = make([]string, len(result.Lines))
+	result.NormalizedLines = make([]string, len(result.Lines))
 	for i, line := range result.Lines {
 		if i < len(expected) && line == expected[i] { // the usual case, and cheap
-			result.Canonical[i] = line
+			result.NormalizedLines[i] = line
 			reply, _ := f.model.ReadReply(line)
 			result.Replies = append(result.Replies, reply)
 			continue
 		}
-		canonical, fitted, used := f.canonicalLine(line)
-		result.Canonical[i] = canonical
+		normalized, parsed, used := f.normalizeLine(line)
+		result.NormalizedLines[i] = normalized
 		result.addLeniencies(used...)
 		result.addOrderExamples(i, used)
-		if fitted != nil {
-			result.Canonical[i] = f.model.InDialect(canonical)
-			reply, repeating := withoutDuplicates(canonical, fitted)
+		if parsed != nil {
+			result.NormalizedLines[i] = f.model.InDialect(normalized)
+			reply, duplicateField := withoutDuplicates(normalized, parsed)
 			result.Replies = append(result.Replies, reply)
-			result.Repeating = cmp.Or(result.Repeating, f.model.Word(repeating))
+			result.FieldWithDuplicate = cmp.Or(result.FieldWithDuplicate, f.model.Word(duplicateField)) // the field's name in the dialect
 		}
 	}
 	if len(output) > 0 && !bytes.HasSuffix(output, []byte("\n")) {
 		result.addLeniencies(NoLastNewline)
 	}
 	if strict {
-		result.First = f.firstDifference(expected, result.Lines, result.Lines)
-		if result.First == nil && slices.Contains(result.Leniencies, NoLastNewline) {
+		result.FirstDiff = f.firstDifference(expected, result.Lines, result.Lines)
+		if result.FirstDiff == nil && slices.Contains(result.Leniencies, NoLastNewline) {
 			last := len(expected) - 1
-			result.First = &Difference{last, expected[last], result.Lines[last], fieldLineEnd}
+			result.FirstDiff = &Difference{last, expected[last], result.Lines[last], fieldLineEnd}
 		}
 		return result
 	}
-	result.First = f.firstDifference(expected, result.Canonical, result.Lines)
+	result.FirstDiff = f.firstDifference(expected, result.NormalizedLines, result.Lines)
 	return result
 }
 
@@ -131,14 +131,14 @@ func (c *Comparison) addOrderExamples(line int, used []Leniency) {
 	}
 }
 
-// Describe returns the text of one of the run's leniencies. For a list that is out of order it
+// DescribeLeniency returns the text of one of the run's leniencies. For a list that is out of order it
 // shows the line, unless the case is hidden.
-func (r *Run) Describe(leniency Leniency) string {
+func (r *Run) DescribeLeniency(leniency Leniency) string {
 	line, known := r.orderExamples[leniency]
 	if !known || r.Hidden {
 		return string(leniency)
 	}
-	return fmt.Sprintf("%s: `%s` should be `%s`", leniency, Shortened(strings.TrimSpace(r.Lines[line])), Shortened(r.Canonical[line]))
+	return fmt.Sprintf("%s: `%s` should be `%s`", leniency, Shortened(strings.TrimSpace(r.Lines[line])), Shortened(r.NormalizedLines[line]))
 }
 
 // maxLines limits the lines that are compared, so that a flood of output cannot exhaust memory or
@@ -187,15 +187,15 @@ func (f replyFormat) firstDifference(expected, compared, printed []string) *Diff
 	return nil
 }
 
-// wrongField returns the name of the first field that differs, or FieldReply or FieldFormat.
+// wrongField returns the name of the first field that differs, or FieldOtherReply or FieldFormat.
 func (f replyFormat) wrongField(expected, actual string) string {
 	_, got, isReply := f.parse(actual)
 	_, want, _ := f.parse(expected)
 	switch {
 	case !isReply:
 		return FieldFormat
-	case got.Shape != want.Shape:
-		return FieldReply
+	case got.Shape != want.Shape: // another kind of reply
+		return FieldOtherReply
 	}
 	for i := range want.Values {
 		if want.Values[i].Text != got.Values[i].Text {
@@ -207,30 +207,30 @@ func (f replyFormat) wrongField(expected, actual string) string {
 
 // parse translates a line of output from the track's dialect into the default format, which is that of the
 // exercise's handout, and parses it as a reply.
-func (f replyFormat) parse(line string) (handout string, fitted reference.Fitted, isReply bool) {
+func (f replyFormat) parse(line string) (handout string, parsed reference.Fitted, isReply bool) {
 	if handout, isReply = f.model.ReadReply(line); isReply {
-		fitted, isReply = f.model.Grammar.Fit(handout)
+		parsed, isReply = f.model.Grammar.Fit(handout)
 	}
-	return handout, fitted, isReply
+	return handout, parsed, isReply
 }
 
-// canonicalLine normalizes a line and returns the leniencies that it needed. A reply is also
-// translated into the handout's format and parsed; for any other line fitted is nil.
-func (f replyFormat) canonicalLine(line string) (canonical string, fitted *reference.Fitted, used []Leniency) {
-	canonical, found := strings.CutSuffix(line, "\r")
+// normalizeLine normalizes a line and returns the leniencies that it needed. A reply is also
+// translated into the handout's format and parsed; for any other line parsed is nil.
+func (f replyFormat) normalizeLine(line string) (normalized string, parsed *reference.Fitted, used []Leniency) {
+	normalized, found := strings.CutSuffix(line, "\r")
 	if found {
 		used = append(used, crlfLineEnds)
 	}
-	if trimmed := strings.TrimRight(canonical, " \t"); trimmed != canonical {
-		canonical = trimmed
+	if trimmed := strings.TrimRight(normalized, " \t"); trimmed != normalized {
+		normalized = trimmed
 		used = append(used, trailingBlanks)
 	}
-	handout, reply, isReply := f.parse(canonical)
+	handout, reply, isReply := f.parse(normalized)
 	if !isReply {
-		return canonical, nil, used
+		return normalized, nil, used
 	}
-	canonical, unordered := f.sortLists(handout, reply.Values)
-	return canonical, &reply, append(used, unordered...)
+	normalized, unordered := f.sortLists(handout, reply.Values)
+	return normalized, &reply, append(used, unordered...)
 }
 
 // sortLists sorts the broker lists of a reply into the required order. It returns the rewritten line, and

@@ -60,8 +60,8 @@ func TestCompareAcceptsTheLenienciesOfTheExerciseAndNothingElse(t *testing.T) {
 		t.Run(test.reason, func(t *testing.T) {
 			got := lessonFormat().compare(expectedLines, []byte(test.output), false)
 			line, field := -1, ""
-			if got.First != nil {
-				line, field = got.First.Line, got.First.Field
+			if got.FirstDiff != nil {
+				line, field = got.FirstDiff.Line, got.FirstDiff.Field
 			}
 			if line != test.line || field != test.field {
 				t.Errorf("first difference: line %d, %q; want line %d, %q", line, field, test.line, test.field)
@@ -90,8 +90,8 @@ func TestAscendingListIsAcceptedOnAnyLine(t *testing.T) {
 	} {
 		t.Run(test.reason, func(t *testing.T) {
 			got := form.compare([]string{asked}, []byte(test.printed), false)
-			if !slices.Equal(got.Canonical, test.canonical) || !slices.Equal(got.Leniencies, test.noted) {
-				t.Errorf("read as %q, noted %q; want %q, %q", got.Canonical, got.Leniencies, test.canonical, test.noted)
+			if !slices.Equal(got.NormalizedLines, test.canonical) || !slices.Equal(got.Leniencies, test.noted) {
+				t.Errorf("read as %q, noted %q; want %q, %q", got.NormalizedLines, got.Leniencies, test.canonical, test.noted)
 			}
 		})
 	}
@@ -110,8 +110,8 @@ func TestStrictAcceptsNoLeniency(t *testing.T) {
 	} {
 		t.Run(test.reason, func(t *testing.T) {
 			got := lessonFormat().compare(expectedLines, []byte(test.output), true)
-			if (got.First == nil) != test.right {
-				t.Errorf("first Difference is %+v", got.First)
+			if (got.FirstDiff == nil) != test.right {
+				t.Errorf("first Difference is %+v", got.FirstDiff)
 			}
 		})
 	}
@@ -122,7 +122,7 @@ func TestAFloodOfNewlinesDoesNotFillTheMemory(t *testing.T) {
 	if limit := maxLines(len(expectedLines)); len(got.Lines) > limit {
 		t.Errorf("%d lines kept, want at most %d", len(got.Lines), limit)
 	}
-	if got.First == nil {
+	if got.FirstDiff == nil {
 		t.Error("a flood of newlines was accepted")
 	}
 }
@@ -132,8 +132,8 @@ func TestAnEndlessLineDoesNotFillTheMemory(t *testing.T) {
 	if last := got.Lines[len(got.Lines)-1]; len(last) > maxLineBytes(expectedLines) {
 		t.Errorf("%d bytes of a line kept, want at most %d", len(last), maxLineBytes(expectedLines))
 	}
-	if got.First == nil || got.First.Field != fieldExtra {
-		t.Errorf("first difference %+v, want an extra line", got.First)
+	if got.FirstDiff == nil || got.FirstDiff.Field != fieldExtra {
+		t.Errorf("first difference %+v, want an extra line", got.FirstDiff)
 	}
 }
 
@@ -142,8 +142,8 @@ func FuzzCompareNeverPanicsAndIsRightOnlyForRightLines(f *testing.F) {
 	f.Add("t= LEO= HW= ISR= WRITES=\n\r\n \x00")
 	f.Fuzz(func(t *testing.T, output string) {
 		got := lessonFormat().compare(expectedLines, []byte(output), false)
-		if (got.First == nil) != slices.Equal(got.Canonical, expectedLines) {
-			t.Errorf("first difference %+v for lines %q", got.First, got.Canonical)
+		if (got.FirstDiff == nil) != slices.Equal(got.NormalizedLines, expectedLines) {
+			t.Errorf("first difference %+v for lines %q", got.FirstDiff, got.NormalizedLines)
 		}
 	})
 }

@@ -18,9 +18,9 @@ const maxDebugOutput = 4 << 20
 
 // Debug describes the debug prints that were removed from a run.
 type Debug struct {
-	Lines int    // how many lines were removed
-	First string // the first of them that is not blank, if any
-	// Proven is set if the other lines are as many as the expected ones. The removed lines then cannot be
+	Lines     int    // how many lines were removed
+	FirstLine string // the first of them that is not blank, if any
+	// Proven is set if at least as many replies remain as were expected. The removed lines then cannot be
 	// replies in a wrong format.
 	Proven bool
 }
@@ -41,7 +41,7 @@ func (r *Run) Judge(output []byte, strict bool) {
 
 func (r *Run) judge(output []byte, strict bool) {
 	r.Comparison, r.Verdict = Compare(r.Trace, r.Expected, output, strict), VerdictOf(r.Outcome)
-	if r.Verdict == Accepted && r.First != nil {
+	if r.Verdict == Accepted && r.FirstDiff != nil {
 		r.Verdict = WrongAnswer
 	}
 }
@@ -68,9 +68,9 @@ func (r *Run) WithoutDebugPrints() Run {
 }
 
 // SplitDebugPrints returns the output without the lines that may be debug prints. Malformed replies stay.
-// If there are too few replies, so do the lines that have most of a reply's labels.
+// If there are too few replies, the lines that have most of a reply's labels stay too.
 func (c *Case) SplitDebugPrints(output []byte) (rest []byte, debug Debug) {
-	if len(output) > maxDebugOutput || bytes.Count(output, []byte("\n")) > 10*maxLines(len(c.Expected)) {
+	if len(output) > maxDebugOutput || bytes.Count(output, []byte("\n")) > 10*maxLines(len(c.Expected)) { // a flood
 		return output, debug
 	}
 	lines := slices.Collect(strings.Lines(string(output)))
@@ -86,8 +86,8 @@ func (c *Case) SplitDebugPrints(output []byte) (rest []byte, debug Debug) {
 			rest = append(rest, line...)
 			continue
 		}
-		if debug.Lines++; debug.First == "" {
-			debug.First = Shortened(strings.TrimSpace(line))
+		if debug.Lines++; debug.FirstLine == "" {
+			debug.FirstLine = Shortened(strings.TrimSpace(line))
 		}
 	}
 	debug.Proven = !tooFew && replies > 0
@@ -112,7 +112,7 @@ func (c *Case) MeantAsReply(line string) bool {
 // replyLikeness returns the largest share of a reply's field labels that the line has, ignoring case.
 func (c *Case) replyLikeness(line string) (share float64) {
 	model, words := c.Trace.Model, wordPattern.FindAllString(strings.ToLower(line[:min(len(line), maxQuotedBytes)]), -1)
-	for _, shape := range model.Grammar.Replies {
+	for _, shape := range model.Grammar.Replies { // each kind of reply
 		labeled := slices.DeleteFunc(slices.Clone(shape.Fields), func(field reference.Arg) bool { return field.Label == "" })
 		found := 0
 		for _, field := range labeled {

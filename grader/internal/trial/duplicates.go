@@ -10,10 +10,10 @@ import (
 // withoutDuplicates removes duplicate brokers from the lists in a reply. It also returns the name of the
 // first field that had a duplicate. A program prints duplicates if it appends a broker to a list without
 // checking whether it is already there. Such a reply is wrong, but it still tells the diagnosis which
-// brokers are in the list.
-func withoutDuplicates(reply string, fitted *reference.Fitted) (deduplicated, firstField string) {
+// brokers are in the list. The argument parsed holds the reply's fields.
+func withoutDuplicates(reply string, parsed *reference.Fitted) (deduplicated, firstField string) {
 	deduplicated = reply
-	for _, value := range fitted.Values {
+	for _, value := range parsed.Values {
 		if value.Arg == nil || value.Arg.Kind != reference.Brokers {
 			continue
 		}

@@ -59,7 +59,7 @@ type Run struct {
 	Verdict    Verdict
 	Outcome    runner.Outcome // its Stdout is dropped after the comparison
 	Limits     runner.Limits
-	Fault      error   // set when Verdict is JudgeError
+	JudgeErr   error   // set when Verdict is JudgeError
 	StartError error   // set when the program could not be started
 	Denied     *Denial // set when the run seems to have failed because of the sandbox
 	CRLF       bool    // some line ended with \r\n
@@ -69,9 +69,12 @@ type Run struct {
 
 // Denial is something that the sandbox did not let a program do.
 type Denial struct {
-	Path  string // the file that it could not use, if known
-	Local bool   // the program is the user's own, so the user can change the sandbox
+	Path       string // the file that it could not use, if known
+	OwnProgram bool   // the program is the user's own, so the user can change the sandbox
 }
+
+// Visible is the value of a parameter named hidden for traces that do not derive from a hidden case.
+const Visible = false
 
 // Experimenter runs a program on further traces, within a budget.
 type Experimenter interface {
@@ -87,18 +90,18 @@ func (r *Run) Failed() bool { return r.Verdict != Accepted }
 // EndedBadly reports whether the program crashed or hit a limit.
 func (r *Run) EndedBadly() bool { return r.Verdict != Accepted && r.Verdict != WrongAnswer }
 
-// Noisy reports whether the run has a problem that a wrong rule cannot explain: an abnormal end, a line
+// HasNonRuleFault reports whether the run has a problem that a wrong rule cannot explain: an abnormal end, a line
 // that is not a reply, or a broker that is listed twice.
-func (r *Run) Noisy() bool {
-	return r.EndedBadly() || len(r.Replies) < len(r.Canonical) || r.Repeating != ""
+func (r *Run) HasNonRuleFault() bool {
+	return r.EndedBadly() || len(r.Replies) < len(r.NormalizedLines) || r.FieldWithDuplicate != ""
 }
 
-// Kind returns a key that is equal for runs that fail in the same way.
-func (r *Run) Kind() string {
-	if r.First == nil {
+// FailureKind returns a key that is equal for runs that fail in the same way.
+func (r *Run) FailureKind() string {
+	if r.FirstDiff == nil {
 		return string(r.Verdict)
 	}
-	return fmt.Sprintf("%s, %s", r.Verdict, r.First.Field)
+	return fmt.Sprintf("%s, %s", r.Verdict, r.FirstDiff.Field)
 }
 
 // Reason describes an abnormal end of the run, with the measured value and the limit. It returns ""
@@ -106,13 +109,13 @@ func (r *Run) Kind() string {
 func (r *Run) Reason() string {
 	o, l := r.Outcome, r.Limits
 	switch {
-	case r.Fault != nil:
-		return r.Fault.Error()
+	case r.JudgeErr != nil:
+		return r.JudgeErr.Error()
 	case r.StartError != nil:
 		return "could not be started: " + r.StartError.Error()
-	case o.Lingered:
+	case o.Lingered: // it was stopped early, after it had printed all expected lines
 		return fmt.Sprintf("had answered, but was still running after %s; --all waits for the full time limit", seconds(o.Wall))
-	case o.Ending == runner.WallLimit && l.Patience > 0 && o.Wall < l.Wall:
+	case o.Ending == runner.WallLimit && l.Patience > 0 && o.Wall < l.Wall: // Patience is a shorter wall-clock limit
 		return fmt.Sprintf("waited for %s, as it did in another case for %s, having used %s of CPU", seconds(o.Wall), seconds(l.Wall), seconds(o.CPU))
 	case o.Ending == runner.WallLimit:
 		return fmt.Sprintf("still running after %s (limit %s), having used %s of CPU", seconds(o.Wall), seconds(l.Wall), seconds(o.CPU))

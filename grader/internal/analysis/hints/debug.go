@@ -8,7 +8,8 @@ import (
 )
 
 // addDebugPrints adds the hint about debug prints, if the program has some. It returns the runs without
-// them, so that the other hints describe the program's other lines.
+// them, so that the other hints describe the program's other lines. A debug print is a line on standard output
+// that is not meant as a reply. It is proven if the run has enough replies without it.
 func (f *Found) addDebugPrints(runs []trial.Run) []trial.Run {
 	runs, found := trial.WithoutDebugPrints(runs)
 	if !found {
@@ -19,8 +20,8 @@ func (f *Found) addDebugPrints(runs []trial.Run) []trial.Run {
 	if at >= 0 {
 		debug := runs[at].Debug
 		line := "an empty line"
-		if debug.First != "" {
-			line = "`" + debug.First + "`"
+		if debug.FirstLine != "" {
+			line = "`" + debug.FirstLine + "`"
 		}
 		text = fmt.Sprintf("%s: the program prints %s on standard output, which is not a reply", runs[at].Label(), line)
 	}
@@ -30,6 +31,6 @@ func (f *Found) addDebugPrints(runs []trial.Run) []trial.Run {
 	} else {
 		text += "Its other lines are right"
 	}
-	f.Hints, f.First = append(f.Hints, text), &Fault{DebugPrint, "a debug print on standard output", text}
+	f.Hints, f.FixFirst = append(f.Hints, text), &Fault{DebugPrint, "a debug print on standard output", text}
 	return runs
 }

@@ -33,12 +33,12 @@ func DenialIn(outcome runner.Outcome, spec runner.Spec, level runner.Level, loca
 	if local {
 		for _, line := range regexp.MustCompile(`(?m)^.*(?:`+deniedPattern+`|`+notFoundPattern+`).*$`).FindAllString(stderr, -1) {
 			if path := hiddenPath(line, spec); path != "" {
-				return &trial.Denial{Path: path, Local: true}
+				return &trial.Denial{Path: path, OwnProgram: true}
 			}
 		}
 	}
 	if regexp.MustCompile(deniedPattern).MatchString(stderr) {
-		return &trial.Denial{Local: local}
+		return &trial.Denial{OwnProgram: local}
 	}
 	return nil
 }
@@ -47,6 +47,7 @@ func DenialIn(outcome runner.Outcome, spec runner.Spec, level runner.Level, loca
 // the program, or "" if there is none.
 func hiddenPath(line string, spec runner.Spec) string {
 	visible := slices.Concat(spec.Read, []string{"/usr", "/bin", "/sbin", "/lib", "/lib64", "/nix", "/dev", "/proc", "/sys"})
+	// Match absolute paths in single quotes, in double quotes, or without quotes.
 	for _, match := range regexp.MustCompile(`'(/[^']+)'|"(/[^"]+)"|(?:^|[\s=(])(/[^\s:'",()]+)`).FindAllStringSubmatch(line, -1) {
 		path := filepath.Clean(strings.Join(match[1:], ""))
 		related := func(folder string) bool { return osfile.Within(path, folder) || osfile.Within(folder, path) }
@@ -59,6 +60,7 @@ func hiddenPath(line string, spec runner.Spec) string {
 
 func isDenied(r *trial.Run) bool { return r.Denied != nil }
 
+// deniedBySandbox returns the hint about a denial, and whether it applies.
 func deniedBySandbox(r *trial.Run) (string, bool) {
 	const rules = "the sandbox denied something: a program may not open sockets (Python's multiprocessing does), write outside its working folder, or read other files"
 	switch {
@@ -66,7 +68,7 @@ func deniedBySandbox(r *trial.Run) (string, bool) {
 		return "", false
 	case r.Denied.Path != "" && !r.Hidden:
 		return fmt.Sprintf("the sandbox does not let the program use %q; to let it read there, add --allow-read with that path", r.Denied.Path), true
-	case r.Denied.Local:
+	case r.Denied.OwnProgram:
 		return rules + ". --allow-read PATH lets it read a file or folder, and --confine limits lifts these rules for a program that you trust", true
 	}
 	return rules + " unless the grader names them with --allow-read", true

@@ -35,7 +35,7 @@ type detector struct {
 	// disproved is optional. If it reports true for any run, the hint is not given.
 	disproved func(r *trial.Run) bool
 	// deferrable is set for an error that may lie in the code of a single rule. Such an error becomes
-	// Found.First only if it occurs in the earliest failing stage.
+	// Found.FixFirst only if it occurs in the earliest failing stage.
 	deferrable  bool
 	quotesError bool // the hint repeats the program's error message
 }
@@ -85,10 +85,10 @@ type Fault struct{ ID, Title, Hint string }
 // Found holds the hints for a program.
 type Found struct {
 	Hints []string
-	// First is the most important error that should be fixed before any rule, or nil.
-	First *Fault
-	// Error is the program's own error message, if a hint quotes it, and ErrorHint is that hint.
-	Error, ErrorHint string
+	// FixFirst is the most important error that should be fixed before any rule, or nil.
+	FixFirst *Fault
+	// ErrorMessage is the program's own error message, if a hint quotes it, and ErrorHint is that hint.
+	ErrorMessage, ErrorHint string
 }
 
 // For returns the hints that apply to the runs. Each hint appears once, labeled with the first case that
@@ -128,11 +128,11 @@ func (f *Found) add(d detector, runs []trial.Run) {
 		}
 		hint := r.Label() + ": " + text
 		f.Hints = append(f.Hints, hint)
-		if f.First == nil && (!d.deferrable || r.Stage == runs[firstFailed].Stage) {
-			f.First = &Fault{d.id, d.title, hint}
+		if f.FixFirst == nil && (!d.deferrable || r.Stage == runs[firstFailed].Stage) {
+			f.FixFirst = &Fault{d.id, d.title, hint}
 		}
 		if d.quotesError && !r.Hidden {
-			f.Error, f.ErrorHint = errorOf(r), hint
+			f.ErrorMessage, f.ErrorHint = errorOf(r), hint
 		}
 		return
 	}

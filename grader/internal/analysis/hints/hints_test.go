@@ -23,13 +23,13 @@ func TestHintsOfHiddenCasesQuoteNothingThatTheProgramChooses(t *testing.T) {
 		run     trial.Run
 		quotes  string // in a visible case
 	}{
-		{"standard error", trial.Run{Verdict: trial.RunTimeError, Outcome: runner.Outcome{Ending: runner.Exited, ExitCode: 1, Stderr: []byte("APPEND " + secret)}, Comparison: trial.Comparison{First: &trial.Difference{}}}, secret},
-		{"an exception", trial.Run{Verdict: trial.RunTimeError, Outcome: runner.Outcome{Ending: runner.Exited, ExitCode: 1, Stderr: []byte("KeyError: " + secret)}, Comparison: trial.Comparison{First: &trial.Difference{}}}, secret},
+		{"standard error", trial.Run{Verdict: trial.RunTimeError, Outcome: runner.Outcome{Ending: runner.Exited, ExitCode: 1, Stderr: []byte("APPEND " + secret)}, Comparison: trial.Comparison{FirstDiff: &trial.Difference{}}}, secret},
+		{"an exception", trial.Run{Verdict: trial.RunTimeError, Outcome: runner.Outcome{Ending: runner.Exited, ExitCode: 1, Stderr: []byte("KeyError: " + secret)}, Comparison: trial.Comparison{FirstDiff: &trial.Difference{}}}, secret},
 		{"the exit code", trial.Run{Verdict: trial.RunTimeError, Outcome: runner.Outcome{Ending: runner.Exited, ExitCode: 173}}, "173"},
 		{"a prompt", trial.Run{Verdict: trial.WrongAnswer, Comparison: trial.Comparison{Lines: []string{strings.Repeat(secret+": ", 3)}}, Outcome: runner.Outcome{StdoutBytes: 9}}, secret},
-		{"a missing field", trial.Run{Verdict: trial.WrongAnswer, Comparison: trial.Comparison{First: &trial.Difference{Expected: "t=1 HW=2", Actual: "t=1"}}, Outcome: runner.Outcome{StdoutBytes: 9}}, "HW="},
-		{"a line that is no reply", trial.Run{Verdict: trial.WrongAnswer, Outcome: runner.Outcome{StdoutBytes: 9}, Comparison: trial.Comparison{Canonical: []string{secret}}}, secret},
-		{"a debug print", trial.Run{Verdict: trial.WrongAnswer, Outcome: runner.Outcome{StdoutBytes: 9}, Debug: trial.Debug{Lines: 1, First: secret, Proven: true}}, secret},
+		{"a missing field", trial.Run{Verdict: trial.WrongAnswer, Comparison: trial.Comparison{FirstDiff: &trial.Difference{Expected: "t=1 HW=2", Actual: "t=1"}}, Outcome: runner.Outcome{StdoutBytes: 9}}, "HW="},
+		{"a line that is no reply", trial.Run{Verdict: trial.WrongAnswer, Outcome: runner.Outcome{StdoutBytes: 9}, Comparison: trial.Comparison{NormalizedLines: []string{secret}}}, secret},
+		{"a debug print", trial.Run{Verdict: trial.WrongAnswer, Outcome: runner.Outcome{StdoutBytes: 9}, Debug: trial.Debug{Lines: 1, FirstLine: secret, Proven: true}}, secret},
 	} {
 		test.run.Trace = cases.NewTrace(isr.Track().Model, reference.Header(reference.Config{Replicas: []int64{5}, MinISR: 1}), nil)
 		if visible := strings.Join(For([]trial.Run{test.run}, "").Hints, " "); !strings.Contains(visible, test.quotes) {
@@ -54,9 +54,9 @@ func TestOtherReplyGetsNoMissingFieldHint(t *testing.T) {
 // Output in another case proves that the program flushes its buffer.
 func TestNoBufferIsBlamedForALineThatIsMissingInSomeCasesOnly(t *testing.T) {
 	silent := trial.Run{Case: trial.Case{Expected: []string{"a", "b", "c"}}, Verdict: trial.WrongAnswer}
-	silent.First = &trial.Difference{Field: trial.FieldMissing, Expected: "a"}
+	silent.FirstDiff = &trial.Difference{Field: trial.FieldMissing, Expected: "a"}
 	prints := trial.Run{Case: trial.Case{Expected: []string{"a", "b"}}, Verdict: trial.Accepted}
-	prints.Canonical, prints.Outcome.StdoutBytes = []string{"a", "b"}, 4
+	prints.NormalizedLines, prints.Outcome.StdoutBytes = []string{"a", "b"}, 4
 	for _, row := range []struct {
 		reason string
 		runs   []trial.Run

@@ -14,7 +14,7 @@ import (
 // The checks in this file recognize errors in how a program reads its input. Each returns a hint for the
 // student and whether it applies; see [check].
 
-const maxPrompt = 60
+const maxPrompt = 60 // bytes
 
 // minPrompts is how often a text must repeat at the start of the output to count as a prompt. A trace
 // begins with three header lines that have no reply, so a program that prompts for each line prints at
@@ -25,7 +25,7 @@ const minPrompts = 3
 // It recognizes text that repeats at the start of the output, a single prompt before a crash, and text
 // in front of a correct reply.
 func promptOf(r *trial.Run) string {
-	if len(r.Lines) == 0 || len(r.Replies) > 0 && len(r.Replies) >= len(r.Expected) { // a prompt spoils a reply
+	if len(r.Lines) == 0 || len(r.Replies) > 0 && len(r.Replies) >= len(r.Expected) { // a prompt would have made a reply malformed
 		return ""
 	}
 	first := strings.TrimRight(r.Lines[0], "\r")
@@ -38,7 +38,7 @@ func promptOf(r *trial.Run) string {
 			return prompt
 		}
 	}
-	for i, line := range r.Canonical[:min(len(r.Canonical), len(r.Expected))] {
+	for i, line := range r.NormalizedLines[:min(len(r.NormalizedLines), len(r.Expected))] {
 		if before, found := strings.CutSuffix(line, r.Expected[i]); found && before != "" {
 			return before[:min(len(before), maxPrompt)]
 		}
@@ -99,17 +99,18 @@ func neverEnds(r *trial.Run) (string, bool) {
 
 // doesNotExit detects a program that was stopped after it had printed all its replies.
 func doesNotExit(r *trial.Run) (string, bool) {
-	if r.Verdict != trial.TimeLimitExceeded || len(r.Expected) == 0 || len(r.Canonical) != len(r.Expected) {
+	if r.Verdict != trial.TimeLimitExceeded || len(r.Expected) == 0 || len(r.NormalizedLines) != len(r.Expected) {
 		return "", false
 	}
 	text := "the program answers, but does not exit"
-	if r.First == nil {
+	if r.FirstDiff == nil {
 		text = "every line is right, but the program does not exit"
 	}
 	switch {
 	case r.Hidden: // a program could leak the input through its CPU time
 		return text, true
 	case r.Outcome.Ending == runner.CPULimit || r.Outcome.CPU > (r.Outcome.Wall-r.Outcome.Waited)/2:
+		// It computed for more than half of the time that it did not spend waiting for a CPU.
 		return text + ". It keeps computing: does its loop end at the end of the input?", true
 	}
 	return text + ". It waits: a timer, a thread or a loop that waits for more input must end when the input does", true
@@ -118,7 +119,7 @@ func doesNotExit(r *trial.Run) (string, bool) {
 // lastCommandTwice detects a loop that tests for the end of the input before it reads.
 func lastCommandTwice(r *trial.Run) (string, bool) {
 	n := len(r.Expected)
-	twice := r.Verdict == trial.WrongAnswer && endsWithOneReply(r) && len(r.Canonical) == n+1 && len(r.Replies) == n+1 && r.Canonical[n] == r.Canonical[n-1]
+	twice := r.Verdict == trial.WrongAnswer && endsWithOneReply(r) && len(r.NormalizedLines) == n+1 && len(r.Replies) == n+1 && r.NormalizedLines[n] == r.NormalizedLines[n-1]
 	return "the last command runs twice. A loop on eof() or feof() does that, because they are true only after a read has failed; make the read itself the loop's condition", twice
 }
 
@@ -128,4 +129,5 @@ func endsWithOneReply(r *trial.Run) bool {
 	return n > 0 && r.CommandOf(n-1) == len(r.Trace.Steps)-1 && (n == 1 || r.CommandOf(n-2) != r.CommandOf(n-1))
 }
 
+// answersLastOnce reports whether a passed run shows that the program does not repeat its last command.
 func answersLastOnce(r *trial.Run) bool { return !r.Failed() && endsWithOneReply(r) }

@@ -9,6 +9,8 @@ import (
 	"isrgrade/grader/internal/trial"
 )
 
+// The checks in this file explain malformed replies. Each returns a hint and whether it applies; see [check].
+
 // A flaw is a line of output that is not a well-formed reply.
 type flaw struct {
 	line string
@@ -19,14 +21,14 @@ type flaw struct {
 
 // flawIn returns the first line of a wrong answer that is not a well-formed reply.
 func flawIn(r *trial.Run) (flaw, bool) {
-	if r.Verdict != trial.WrongAnswer || len(r.Replies) == len(r.Canonical) || promptOf(r) != "" {
+	if r.Verdict != trial.WrongAnswer || len(r.Replies) == len(r.NormalizedLines) || promptOf(r) != "" {
 		return flaw{}, false
 	}
-	at := slices.IndexFunc(r.Canonical, func(line string) bool { return !r.IsReply(line) })
+	at := slices.IndexFunc(r.NormalizedLines, func(line string) bool { return !r.IsReply(line) })
 	if at < 0 {
 		return flaw{}, false
 	}
-	line := trial.Shortened(r.Canonical[at])
+	line := trial.Shortened(r.NormalizedLines[at])
 	got := splitFields(line)
 	// Put each field into a right reply in turn. That tests the field alone, in any dialect.
 	for _, right := range slices.Concat(r.Expected[min(at, len(r.Expected)):], r.Expected) {
@@ -57,7 +59,7 @@ func splitFields(line string) []string {
 	return parts
 }
 
-// describe describes the flaw in the program's own text. A program could leak a hidden case through that text.
+// describe describes the flaw by quoting the output, except in a hidden case, whose input the quote could leak.
 func (f flaw) describe(r *trial.Run) string {
 	switch {
 	case r.Hidden:
@@ -129,10 +131,10 @@ func malformedLine(r *trial.Run) (string, bool) {
 // missingField detects a line that has some of the expected fields but not all. It ignores a complete
 // reply of another kind.
 func missingField(r *trial.Run) (string, bool) {
-	if r.First == nil || r.First.Expected == "" || r.First.Actual == "" || r.First.Field == trial.FieldReply {
+	if r.FirstDiff == nil || r.FirstDiff.Expected == "" || r.FirstDiff.Actual == "" || r.FirstDiff.Field == trial.FieldOtherReply {
 		return "", false
 	}
-	wanted, got := trial.FieldNames(r.First.Expected), trial.FieldNames(r.First.Actual)
+	wanted, got := trial.FieldNames(r.FirstDiff.Expected), trial.FieldNames(r.FirstDiff.Actual)
 	missing := slices.DeleteFunc(slices.Clone(wanted), func(name string) bool { return slices.Contains(got, name) })
 	hasOtherFields := slices.ContainsFunc(got, func(name string) bool { return !slices.Contains(wanted, name) })
 	if len(missing) == 0 || len(missing) == len(wanted) || hasOtherFields {

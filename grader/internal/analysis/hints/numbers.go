@@ -13,10 +13,10 @@ const maxExactFloat = 1 << 53
 // roundedNumbers detects a first wrong line in which large numbers were rounded to float64 and all
 // other numbers are correct.
 func roundedNumbers(r *trial.Run) (string, bool) {
-	if r.Verdict != trial.WrongAnswer || r.First == nil {
+	if r.Verdict != trial.WrongAnswer || r.FirstDiff == nil {
 		return "", false
 	}
-	wanted, got := printedNumber.FindAllString(r.First.Expected, -1), printedNumber.FindAllString(r.First.Actual, -1)
+	wanted, got := printedNumber.FindAllString(r.FirstDiff.Expected, -1), printedNumber.FindAllString(r.FirstDiff.Actual, -1)
 	rounded := false
 	for i := range min(len(wanted), len(got)) {
 		if wanted[i] != got[i] && !isRounded(wanted[i], got[i]) || wanted[i] == got[i] && losesDigits(got[i]) {
@@ -32,7 +32,8 @@ func roundedNumbers(r *trial.Run) (string, bool) {
 // prints such a number correctly must be using integers.
 func losesDigits(number string) bool {
 	exact, err := strconv.ParseInt(number, 10, 64)
-	return err == nil && !isRounded(number, number) && exact > maxExactFloat
+	survivesRounding := isRounded(number, number)
+	return err == nil && !survivesRounding && exact > maxExactFloat
 }
 
 // isRounded reports whether the printed number (got) is the result of rounding the expected number (wanted)
@@ -72,9 +73,9 @@ func isLarge(number string) bool {
 	return err != nil || exact > maxExactFloat
 }
 
-// WithoutRounded returns only the runs with small numbers if the program rounds large numbers and
+// WithoutRoundedRuns returns only the runs with small numbers if the program rounds large numbers and
 // also fails one of those runs. Otherwise it returns all runs.
-func WithoutRounded(runs []trial.Run) []trial.Run {
+func WithoutRoundedRuns(runs []trial.Run) []trial.Run {
 	if !RoundsNumbers(runs) {
 		return runs
 	}

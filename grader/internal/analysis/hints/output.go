@@ -16,11 +16,12 @@ import (
 
 func printsSomething(r *trial.Run) bool { return r.Outcome.StdoutBytes > 0 }
 
-func printsSeveralLines(r *trial.Run) bool { return len(r.Canonical) > 1 }
+func printsSeveralLines(r *trial.Run) bool { return len(r.NormalizedLines) > 1 }
 
 func printsAllLines(r *trial.Run) bool { return !r.Failed() && len(r.Expected) > 0 }
 
-// printTrigger returns the name of the only command that prints, or "reply" if there are several.
+// printTrigger returns the name of the only command that prints, or "reply" if there are several. Model.Word
+// translates a name into the trace format in use.
 func printTrigger(r *trial.Run) string {
 	if verb, unique := onlyPrintingVerb(r); unique {
 		return r.Trace.Model.Word(verb.Name)
@@ -36,6 +37,7 @@ func requiredOutput(r *trial.Run) string {
 	return "the lines that the commands ask for"
 }
 
+// onlyPrintingVerb returns the kind of command that prints (Speaks), and whether it is the only such kind.
 func onlyPrintingVerb(r *trial.Run) (only reference.Verb, unique bool) {
 	printing := 0
 	for _, verb := range r.Trace.Model.Grammar.Verbs {
@@ -81,6 +83,8 @@ func endsInsideLine(r *trial.Run) (string, bool) {
 	return "the output ends in the middle of a line: the rest was still in a buffer when the program ended; flush it after each " + printTrigger(r), inside
 }
 
+// rightButNotExact detects output that fails only a strict comparison, which accepts no leniency such as
+// trailing blanks. A course's own tests (public cases) are always compared strictly.
 func rightButNotExact(r *trial.Run) (string, bool) {
 	why := "--strict accepts no leniency: "
 	if r.Public {
@@ -88,10 +92,10 @@ func rightButNotExact(r *trial.Run) (string, bool) {
 	}
 	var texts []string
 	for _, leniency := range r.Leniencies {
-		texts = append(texts, r.Describe(leniency))
+		texts = append(texts, r.DescribeLeniency(leniency))
 	}
 	return "every value is right, but " + why + strings.Join(texts, "; "),
-		r.Verdict == trial.WrongAnswer && slices.Equal(r.Canonical, r.Expected)
+		r.Verdict == trial.WrongAnswer && slices.Equal(r.NormalizedLines, r.Expected)
 }
 
 func crashed(r *trial.Run) (string, bool) {
@@ -115,11 +119,11 @@ func printsTooMuch(r *trial.Run) (string, bool) {
 }
 
 func rightValuesWrongFormat(r *trial.Run) (string, bool) {
-	if r.First == nil || r.First.Expected == "" || r.First.Field != trial.FieldFormat {
+	if r.FirstDiff == nil || r.FirstDiff.Expected == "" || r.FirstDiff.Field != trial.FieldFormat {
 		return "", false
 	}
 	grammar := &r.Trace.Model.Grammar
-	if !slices.Equal(contentOf(grammar, r.First.Actual), contentOf(grammar, r.First.Expected)) {
+	if !slices.Equal(contentOf(grammar, r.FirstDiff.Actual), contentOf(grammar, r.FirstDiff.Expected)) {
 		return "", false
 	}
 	text := "on this line the values are right, the format is not: "
@@ -158,8 +162,8 @@ func withoutLastWord(keyword string) string {
 }
 
 func lacksLastLine(r *trial.Run) (string, bool) {
-	short := r.Verdict == trial.WrongAnswer && len(r.Canonical) > 0 && len(r.Canonical) == len(r.Expected)-1
-	if !short || !slices.Equal(r.Canonical, r.Expected[:len(r.Canonical)]) {
+	short := r.Verdict == trial.WrongAnswer && len(r.NormalizedLines) > 0 && len(r.NormalizedLines) == len(r.Expected)-1
+	if !short || !slices.Equal(r.NormalizedLines, r.Expected[:len(r.NormalizedLines)]) {
 		return "", false
 	}
 	return "all lines are right but the last one is missing: is the last command of the input executed, and is output flushed at the end?", true
@@ -174,9 +178,9 @@ func noLineEnds(r *trial.Run) (string, bool) {
 }
 
 func stopsAfterFirstReply(r *trial.Run) (string, bool) {
-	few := r.Verdict == trial.WrongAnswer && len(r.Canonical) == 1 && len(r.Expected) > 2
+	few := r.Verdict == trial.WrongAnswer && len(r.NormalizedLines) == 1 && len(r.Expected) > 2
 	return "only one line was printed; the program must go on to the end of the input and print " + requiredOutput(r),
-		few && timeOf(r.Canonical[0]) != timeOf(r.Expected[len(r.Expected)-1]) // a reply to the last command proves that all input was read
+		few && timeOf(r.NormalizedLines[0]) != timeOf(r.Expected[len(r.Expected)-1]) // a reply to the last command proves that all input was read
 }
 
 // timeOf returns the first word of a reply, which holds its time.
@@ -186,6 +190,6 @@ func timeOf(reply string) string {
 }
 
 func repeatsBroker(r *trial.Run) (string, bool) {
-	return r.Repeating + " names the same broker twice: check whether it is in the list before you add it",
-		r.Verdict == trial.WrongAnswer && r.Repeating != ""
+	return r.FieldWithDuplicate + " names the same broker twice: check whether it is in the list before you add it",
+		r.Verdict == trial.WrongAnswer && r.FieldWithDuplicate != ""
 }

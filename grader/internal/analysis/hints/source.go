@@ -15,11 +15,11 @@ import (
 )
 
 // A source is the folder that holds a program's source files. Its methods detect the errors that can be
-// recognized only by reading those files.
+// recognized only by reading those files. A detecting method returns a hint and whether it applies.
 type source struct{ folder string }
 
 func (s source) rightButWrongExit(r *trial.Run) (string, bool) {
-	if r.Verdict != trial.RunTimeError || r.Outcome.Ending != runner.Exited || r.First != nil || r.StartError != nil {
+	if r.Verdict != trial.RunTimeError || r.Outcome.Ending != runner.Exited || r.FirstDiff != nil || r.StartError != nil {
 		return "", false
 	}
 	text := fmt.Sprintf("every line is right, but the program ends with exit code %d; it must end with 0", r.Outcome.ExitCode)
@@ -81,6 +81,7 @@ func usesCommandLine(lines []string) bool {
 	}
 	last := lines[len(lines)-1]
 	return commandLine.MatchString(last) || slices.ContainsFunc(identifier.FindAllString(last, maxNames), func(name string) bool {
+		// Match the name as the target of an assignment, as a parameter, in an import, or as a loop variable.
 		assignment := regexp.MustCompile(`\b` + name + `\s*(?:(?:,[\w\s,]+)?(?::[^=]*)?=[^=]|\[\]\s*\))|(?:\[\]|\.\.\.|\bimport)\s*` + name + `\b|\b(?:def|func|fn|function|for)\b.*\b` + name + `\b`)
 		for _, line := range slices.Backward(lines[:len(lines)-1]) {
 			if assignment.MatchString(line) {

@@ -36,6 +36,7 @@ func StderrTail(stderr []byte, count int) []string {
 // package grader exports it.
 const LastWords = "the program's last words on standard error were: "
 
+// quotedError returns the hint that quotes a crashed program's error message, and whether it applies.
 func quotedError(r *trial.Run) (string, bool) {
 	message := errorOf(r)
 	if r.Verdict != trial.RunTimeError || message == "" {

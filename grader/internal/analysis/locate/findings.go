@@ -11,16 +11,17 @@ import (
 type Findings struct {
 	Edits []Edit
 	// Divergence is a wrong variable, or nil. Its Fault is that of the trace on which it was observed.
-	Divergence *grader.Divergence
-	Writers    []grader.Location // the lines that set the variable, or could have
-	Note       string            // why the search is incomplete, for the report
+	Divergence  *grader.Divergence
+	Assignments []grader.Location // the lines that set the variable, or could have
+	Note        string            // why the search is incomplete, for the report
 }
 
-// Edit is a fix, or one of the two edits of a fix, with the effects that it has when it is the only edit.
+// Edit is a small change of the source that fixes the program, alone or together with a second Edit. Its other
+// fields describe what it achieves alone.
 type Edit struct {
 	grader.Location
-	Passes   []string // the keys of the faults whose traces pass, in the order of [grader.Result.Examples]
-	Corrects bool     // the variable of Findings.Divergence is right
+	FixedFaults      []string // the keys of the faults whose traces it makes pass, in the order of [grader.Result.Examples]
+	CorrectsVariable bool     // it makes the variable of Findings.Divergence right
 }
 
 // ByFault returns the lines and the wrong variable, each with the key of the fault that it belongs to. A program
@@ -30,8 +31,8 @@ type Edit struct {
 func (f Findings) ByFault() ([]grader.Location, *grader.Divergence) {
 	var locations []grader.Location
 	for _, edit := range f.Edits {
-		if len(edit.Passes) > 0 {
-			edit.Fault = edit.Passes[0]
+		if len(edit.FixedFaults) > 0 {
+			edit.Fault = edit.FixedFaults[0]
 		}
 		locations = append(locations, edit.Location)
 	}
@@ -39,15 +40,15 @@ func (f Findings) ByFault() ([]grader.Location, *grader.Divergence) {
 		return locations, nil
 	}
 	variable := *f.Divergence
-	corrects := func(edit Edit) bool { return edit.Corrects }
-	sameFault := slices.DeleteFunc(slices.Clone(f.Edits), func(edit Edit) bool { return !slices.Contains(edit.Passes, variable.Fault) })
+	corrects := func(edit Edit) bool { return edit.CorrectsVariable }
+	sameFault := slices.DeleteFunc(slices.Clone(f.Edits), func(edit Edit) bool { return !slices.Contains(edit.FixedFaults, variable.Fault) })
 	switch {
 	case len(sameFault) > 0 && !slices.ContainsFunc(sameFault, corrects):
 		return locations, nil // the trace passes although the variable stays wrong
 	case len(sameFault) == 0 && slices.ContainsFunc(f.Edits, corrects):
 		variable.Fault = "" // the trace fails although the variable is right
 	}
-	for _, line := range f.Writers {
+	for _, line := range f.Assignments {
 		line.Fault = variable.Fault
 		locations = append(locations, line)
 	}

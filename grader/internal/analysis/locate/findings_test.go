@@ -14,13 +14,13 @@ func TestByFault(t *testing.T) {
 		edit           Edit
 		fault, varying string // the expected fault of the edit, and of the variable observed on the trace of "a"
 	}{
-		{"the same fault", Edit{Passes: []string{"a", "b"}, Corrects: true}, "a", "a"},
-		{"two faults", Edit{Passes: []string{"b"}}, "b", "a"},
+		{"the same fault", Edit{FixedFaults: []string{"a", "b"}, CorrectsVariable: true}, "a", "a"},
+		{"two faults", Edit{FixedFaults: []string{"b"}}, "b", "a"},
 		{"half a fix", Edit{}, "", "a"},
-		{"a harmless variable", Edit{Passes: []string{"a"}}, "a", dropped},
-		{"a variable that another fault corrupts", Edit{Passes: []string{"b"}, Corrects: true}, "b", ""},
+		{"a harmless variable", Edit{FixedFaults: []string{"a"}}, "a", dropped},
+		{"a variable that another fault corrupts", Edit{FixedFaults: []string{"b"}, CorrectsVariable: true}, "b", ""},
 	} {
-		found := Findings{Edits: []Edit{test.edit}, Divergence: &grader.Divergence{Fault: "a"}, Writers: []grader.Location{{Line: 7}}}
+		found := Findings{Edits: []Edit{test.edit}, Divergence: &grader.Divergence{Fault: "a"}, Assignments: []grader.Location{{Line: 7}}}
 		want := []grader.Location{{Fault: test.fault}, {Line: 7, Fault: test.varying}}
 		if test.varying == dropped {
 			want = want[:1]

@@ -7,10 +7,10 @@ import (
 	"isrgrade/runner"
 )
 
-// Goal describes what a program must pass for an edit to count as a fix.
+// Goal describes what a program must pass for a small edit of its source to count as a fix.
 type Goal struct {
 	Limits runner.Limits
-	Strict bool
+	Strict bool // require the exact output format
 	// Cases lists the cases that a fix must pass. The program can read them, so none may be hidden. The
 	// search starts from the first case that fails.
 	Cases []trial.Case
@@ -19,7 +19,8 @@ type Goal struct {
 	Stages []string
 	// StagesOnly stops the search at such a fix, instead of seeking a second edit for the other stages.
 	StagesOnly bool
-	// Faults[i] is the key of the fault that Cases[i] shows; see [grader.Example]. Later cases have none.
+	// The first cases each show one fault of the program. Faults[i] is the key of that fault for Cases[i], such
+	// as the id of a mistake; see [grader.Example].
 	Faults []string
 }
 
@@ -35,5 +36,5 @@ func (g Goal) required() (required []bool) {
 func (g Goal) isRight(index int, output []byte) bool {
 	c := g.Cases[index]
 	output, _ = c.SplitDebugPrints(output) // debug prints have their own hint, and would hide every fix
-	return trial.Compare(c.Trace, c.Expected, output, g.Strict || c.Public).First == nil
+	return trial.Compare(c.Trace, c.Expected, output, g.Strict || c.Public).FirstDiff == nil
 }

@@ -16,7 +16,7 @@ import (
 
 const (
 	maxPythonText  = 500 // bytes of a line or a value
-	maxPythonLines = 3
+	maxPythonLines = 3   // source lines that are reported
 )
 
 // pythonAnswer is what the driver, the Python script that searches for the fault, prints at its end: the edits
@@ -25,13 +25,13 @@ type pythonAnswer struct {
 	Stopped string // a code for stopNote
 	Fixes   []pythonLine
 	Joint   bool // the fixes pass only together
-	Partial bool // the fixes pass only the cases of Python.Stages
+	Partial bool // the fixes pass only the cases of some stages, Python.Stages
 	Trace   int  // index of the case that State is about
 	State   *struct {
 		Command                    int // index in the trace
 		Variable, Actual, Expected string
 		Lines                      []pythonLine // the lines that assign the variable
-		NotRun                     bool         `json:"not_run"`
+		NotRun                     bool         `json:"not_run"` // those lines were not executed for the command
 	}
 }
 
@@ -40,7 +40,7 @@ type pythonLine struct {
 	Line int
 	// The other fields are set only for a fix.
 	Text     string // the text of the line after the edit
-	Change   string
+	Change   string // the kind of edit, such as grader.ChangeRemove
 	Patch    *grader.Patch
 	Passes   []int // the indices of the cases that pass with this edit alone
 	Corrects bool  // with this edit alone, the variable of State is right
@@ -85,10 +85,10 @@ func (p Python) readAnswer(text []byte) (Findings, error) {
 		if answer.Partial && p.Stages != nil {
 			location.Scope = &grader.FixScope{Stages: p.Stages}
 		}
-		edit := Edit{Location: p.locationOf(fix, location), Corrects: fix.Corrects}
-		for i, key := range p.Faults {
+		edit := Edit{Location: p.locationOf(fix, location), CorrectsVariable: fix.Corrects}
+		for i, key := range p.Faults { // case i shows the fault with this key
 			if slices.Contains(fix.Passes, i) {
-				edit.Passes = append(edit.Passes, key)
+				edit.FixedFaults = append(edit.FixedFaults, key)
 			}
 		}
 		found.Edits = append(found.Edits, edit)
@@ -108,11 +108,11 @@ func (p Python) readAnswer(text []byte) (Findings, error) {
 		}
 		texts = append(texts, state.Variable, state.Actual, state.Expected)
 		for _, line := range state.Lines[:min(len(state.Lines), maxPythonLines)] {
-			found.Writers = append(found.Writers, p.locationOf(line, grader.Location{Evidence: grader.EvidenceState, NotRun: state.NotRun}))
+			found.Assignments = append(found.Assignments, p.locationOf(line, grader.Location{Evidence: grader.EvidenceState, NotRun: state.NotRun}))
 		}
 	}
 	if slices.ContainsFunc(found.Edits, func(e Edit) bool { return e.File == "" }) ||
-		slices.ContainsFunc(found.Writers, func(l grader.Location) bool { return l.File == "" }) || slices.ContainsFunc(texts, isUnprintable) {
+		slices.ContainsFunc(found.Assignments, func(l grader.Location) bool { return l.File == "" }) || slices.ContainsFunc(texts, isUnprintable) {
 		return Findings{}, errors.New("the driver's answer names no line of the program, or has text that cannot be shown")
 	}
 	return found, nil

@@ -22,7 +22,7 @@ const (
 type pythonRequest struct {
 	Folder string        `json:"folder"`
 	Argv   []string      `json:"argv"`
-	Runs   int           `json:"runs"`
+	Runs   int           `json:"runs"` // see maxPythonRuns
 	Traces []pythonTrace `json:"traces"`
 	// Examples counts the traces at the start that each show one fault.
 	Examples int `json:"examples"`
@@ -93,9 +93,10 @@ func referenceState(fields []reference.Field, simulator reference.Simulator) map
 	state := map[string][]int64{}
 	for i, field := range fields[:min(len(fields), len(row))] {
 		switch {
-		case field.Broker == reference.OfPartition, field.Broker == 0 && field.Name == reference.LabelLEO:
+		case field.Broker == reference.OfPartition, field.Broker == 0 && field.Name == reference.LabelLEO: // 0 is the leader
 			state[field.Name] = []int64{row[i]}
-		case field.Broker > 0 && field.Base > 1: // only mistakes use the other fields
+		case field.Broker > 0 && field.Base > 1:
+			// Base is the number of values that a field takes. A field with just one is used only by mistakes.
 			state["follower "+field.Name] = append(state["follower "+field.Name], row[i])
 		}
 	}

@@ -18,8 +18,9 @@ const maxPythonOutput = 5 << 20
 // replyIndex takes the place of a case's index in a message that is the driver's reply to a question.
 const replyIndex = -1
 
-// pythonSource is the [editSource] that the driver serves over its socket; see locate_fixes.py. The
-// program runs inside the driver, so the replies are untrusted.
+// pythonSource is the [editSource] of a Python program. It asks the driver, over a socket, to list and run small
+// edits of the source code, in the search for a fix (see locate_fixes.py). The edits come in numbered rounds, the
+// likeliest first. The program runs inside the driver, so the replies are untrusted.
 type pythonSource struct {
 	Goal
 	in   *bufio.Reader
@@ -33,10 +34,10 @@ type pythonQuestion struct {
 	Round  int    `json:"round"`
 	Edits  []int  `json:"edits"`
 	Traces []int  `json:"traces"`
-	All    bool   `json:"all"`
-	// With finish, Edits holds those of all fixes, and Joint and Partial are as in pythonAnswer.
-	Joint   bool `json:"joint"`
-	Partial bool `json:"partial"`
+	All    bool   `json:"all"` // list all failing traces, not only the first
+	// With finish, Edits holds those of all fixes, and these two fields are set.
+	Joint   bool `json:"joint"`   // the edits fix the program only together
+	Partial bool `json:"partial"` // the fixes leave traces of later stages failing
 }
 
 type pythonReply struct {

@@ -75,7 +75,7 @@ func (r Rerun) Loop(ctx context.Context) (location grader.Location, found bool) 
 	if find == nil {
 		return grader.Location{}, false
 	}
-	r.Limits.CPU, r.Limits.Wall, r.Limits.Patience = loopCPULimit, 0, 0
+	r.Limits.CPU, r.Limits.Wall, r.Limits.Patience = loopCPULimit, 0, 0 // 0 selects the defaults
 	r.inScratch(ctx, "search for the loop", func(scratch string) (err error) {
 		program := sourceline.Program{Folder: r.Program.Folder, Scratch: scratch, Spec: r.Program.Spec, Launch: r.Program.Launch}
 		program.Spec.Read = append(slices.Clone(program.Spec.Read), scratch)

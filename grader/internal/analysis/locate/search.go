@@ -17,9 +17,12 @@ import (
 // edits come in numbered rounds, the likeliest first. An [editSource] lists and runs them.
 
 const (
-	maxPartialFixes = 40 // per step, the edits that may be kept although they leave traces failing
-	maxPairSearches = 2  // the first edits for which a second one is sought
+	maxPartialFixes = 40 // how many edits that leave traces failing are kept in the search for one edit
+	maxPairSearches = 2  // for how many first edits a second one is sought
 )
+
+// Values for the last argument of editSource.failures.
+const firstFailure, allFailures = false, true
 
 // An edit replaces the lines of a file from Start up to End, which count from 0.
 type edit struct {
@@ -27,7 +30,7 @@ type edit struct {
 	File       string
 	Line       int // the line to report, from 1
 	Start, End int
-	Change     string // as in grader.Location
+	Change     string // the kind of edit, such as grader.ChangeRemove
 }
 
 func (e edit) sameLine(other edit) bool { return e.File == other.File && e.Line == other.Line }
@@ -63,13 +66,13 @@ type search struct {
 	source      editSource
 	roundGroups [][]int // the numbers of the rounds; pairs of edits are tried after each group
 	workers     int
-	maxFixes    int    // how many lines with a fix of their own are sought
+	maxFixes    int    // the search stops once it has fixes on this many different lines
 	maxCost     int    // the budget of each step; see editSource.cost
 	required    []bool // for each trace, whether a fix must pass it
 	failing     []int  // the traces that fail without an edit
 	// omitted holds the traces that are run only to confirm a fix.
 	omitted map[int]bool
-	// requiredOnly seeks no second edit for the traces that are not required.
+	// requiredOnly ends the search as soon as one edit makes the required traces pass.
 	requiredOnly bool
 
 	candidates []candidate // the best first; they remain after an error
@@ -230,7 +233,7 @@ func (s *search) try(ctx context.Context, worker int, st *step, next edit) (cand
 	st.Lock()
 	mustPass, acceptPartial := slices.Clone(st.mustPass), st.partialFixes < maxPartialFixes
 	st.Unlock()
-	failing, err := s.source.failures(ctx, worker, edits, mustPass, false)
+	failing, err := s.source.failures(ctx, worker, edits, mustPass, firstFailure)
 	if err != nil || len(failing) > 0 {
 		st.promote(failing)
 		return candidate{}, err
@@ -262,15 +265,15 @@ func (st *step) promote(failing []int) {
 	}
 }
 
-// helpsAlone reports whether an edit fixes a required trace and breaks none. If not, and its pair leaves
-// traces failing, it may only offset another fault.
+// helpsAlone reports whether an edit on its own fixes a required trace and breaks none. If it does not, and the
+// pair that it belongs to leaves traces failing, the edit may only hide another fault.
 func (s *search) helpsAlone(ctx context.Context, worker int, e edit) (bool, error) {
 	passed := s.traces(func(trace int) bool { return s.required[trace] && !slices.Contains(s.failing, trace) })
-	if broken, err := s.source.failures(ctx, worker, []edit{e}, passed, false); err != nil || len(broken) > 0 {
+	if broken, err := s.source.failures(ctx, worker, []edit{e}, passed, firstFailure); err != nil || len(broken) > 0 {
 		return false, err
 	}
 	failed := s.traces(func(trace int) bool { return s.required[trace] && slices.Contains(s.failing, trace) })
-	failing, err := s.source.failures(ctx, worker, []edit{e}, failed, true)
+	failing, err := s.source.failures(ctx, worker, []edit{e}, failed, allFailures)
 	return err == nil && len(failing) < len(failed), err
 }
 
@@ -284,7 +287,7 @@ func (s *search) confirmedFixes(ctx context.Context) (fixes []candidate, err err
 			break
 		}
 		if slices.ContainsFunc(fixes, func(fix candidate) bool {
-			// An edit within a statement that is not needed only disables it.
+			// If removing a statement is a fix, another edit of that statement only disables it.
 			return fix.edits[0].sameLine(c.edits[0]) || fix.edits[0].Change == grader.ChangeRemove && fix.edits[0].overlaps(c.edits[0])
 		}) {
 			continue

@@ -16,14 +16,15 @@ import (
 )
 
 const (
-	maxBuilds  = 400 // the budget of each step of the search
+	maxBuilds  = 400 // the budget for finding one edit
 	sampleSize = 10  // the approximate number of required traces on which edits are tried at first
 	// editsShare is the share of the time in which edits are tried. The rest is for confirming them.
 	editsShare = 0.8
 )
 
-// Text searches for a fix of a program in any language but Python. It finds edits by regular expressions in the
-// source text, and builds each edited copy with the toolchain. The search itself is in search.go.
+// Text searches for a fix of a program in any language but Python. A fix is one or two small edits of the source
+// text with which the program passes the required traces: the cases of the stages that the student has written.
+// Text finds edits by regular expressions, and builds each edited copy. The search itself is in search.go.
 type Text struct {
 	Program toolchain.Prepared
 	Goal
@@ -87,7 +88,7 @@ func (t *textSource) search(ctx context.Context) ([]Edit, error) {
 		if len(fixes) > 0 {
 			return t.describe(ctx, s, t.asRemoval(ctx, s, fixes[0])), nil
 		}
-		for _, trace := range t.refuting {
+		for _, trace := range t.refutingTraces {
 			delete(s.omitted, trace)
 		}
 		if err = cmp.Or(err, searchErr); err != nil || len(s.omitted) == omitted {
@@ -96,8 +97,8 @@ func (t *textSource) search(ctx context.Context) ([]Edit, error) {
 	}
 }
 
-// outsideSample returns the traces that are not in the sample. The sample has the example of each fault, and
-// evenly spaced traces of the others.
+// outsideSample returns the traces that are not in the sample. The sample has the first len(t.Faults) traces,
+// which each show one fault of the program, and evenly spaced ones of the others.
 func (t *textSource) outsideSample(required []bool) map[int]bool {
 	numRequired := len(slices.DeleteFunc(slices.Clone(required), func(isRequired bool) bool { return !isRequired }))
 	omitted := map[int]bool{}
@@ -123,7 +124,7 @@ func (t *textSource) asRemoval(ctx context.Context, s *search, fix candidate) ca
 		edits := slices.Replace(slices.Clone(fix.edits), i, i+1, removal.edit)
 		// The traces that the fix repairs are the likeliest to fail.
 		passing := slices.DeleteFunc(slices.Concat(s.failing, s.allTraces()), func(trace int) bool { return slices.Contains(fix.failing, trace) })
-		if failing, err := t.failures(ctx, 0, edits, passing, false); err != nil || len(failing) > 0 {
+		if failing, err := t.failures(ctx, 0 /* worker */, edits, passing, firstFailure); err != nil || len(failing) > 0 {
 			continue
 		}
 		if passes, _ := s.confirm(ctx, candidate{edits: edits, failing: fix.failing}); passes {
@@ -154,11 +155,11 @@ func (t *textSource) describe(ctx context.Context, s *search, fix candidate) (ed
 		}
 		failing, err := fix.failing, error(nil)
 		if found.Joint {
-			failing, err = t.failures(ctx, 0, []edit{e}, examples, true)
+			failing, err = t.failures(ctx, 0 /* worker */, []edit{e}, examples, allFailures)
 		}
 		for _, trace := range examples {
 			if err == nil && !slices.Contains(failing, trace) {
-				found.Passes = append(found.Passes, t.Faults[trace])
+				found.FixedFaults = append(found.FixedFaults, t.Faults[trace])
 			}
 		}
 		edits = append(edits, found)

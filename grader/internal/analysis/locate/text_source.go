@@ -23,16 +23,20 @@ const (
 	maxRunTime    = time.Second // CPU time of one run
 )
 
-// textSource is the [editSource] of a [Text] search. It lists the edits, builds edited copies of the program and
-// runs them, and caches the results. A quick build is one without optimization.
+// The kinds of build. A quick build has no optimization; a normal one is as for a grade.
+const quickBuild, normalBuild = true, false
+
+// textSource is the [editSource] of a [Text] search, which looks for a small edit of the source code that fixes
+// a program. It lists the edits, builds edited copies of the program, runs them on traces (given by index), and
+// caches the results. The edits are tried in numbered rounds, the likeliest first.
 type textSource struct {
 	Text
-	files    map[string][]string // the lines of each file
-	edits    []textEdit          // by id, the likeliest first
-	workers  []*textWorker
-	builds   atomic.Int64
-	slowest  time.Duration // the longest run of the unedited program
-	refuting []int         // the traces on which a confirmation failed
+	files          map[string][]string // the lines of each file
+	edits          []textEdit          // by id, the likeliest first
+	workers        []*textWorker
+	builds         atomic.Int64
+	slowest        time.Duration // the longest run of the unedited program
+	refutingTraces []int         // the traces on which a confirmation failed
 
 	lock   sync.Mutex
 	passed map[textRun]bool
@@ -40,7 +44,7 @@ type textSource struct {
 
 // A textRun identifies a run of one build.
 type textRun struct {
-	edits [2]edit
+	edits [2]edit // a fix has at most two
 	quick bool
 	trace int
 }
@@ -66,7 +70,8 @@ type textEdit struct {
 	widens bool     // it makes an integer type wider, which helps only with large numbers
 }
 
-// Each rank of a sourceedit.Rule is split into two ranks of edits: those near a related word, and the others.
+// Each rank of a sourceedit.Rule is split into two ranks of edits: those near a word that is related to the
+// wrong output (see relatedWords), and the others.
 const ranksPerRule = 2
 
 // rankOf returns the rank of an edit of the named file. Edits of a suspected line go into the first round.
@@ -191,10 +196,10 @@ func (w *textWorker) build(ctx context.Context, t *textSource, edits []edit, qui
 func (t *textSource) failures(ctx context.Context, worker int, edits []edit, traces []int, all bool) (failing []int, _ error) {
 	w := t.workers[worker]
 	for _, trace := range traces {
-		run := t.runOf(edits, true, trace)
+		run := t.runOf(edits, quickBuild, trace)
 		passed, known := t.cached(run)
 		if !known {
-			err := w.build(ctx, t, edits, true)
+			err := w.build(ctx, t, edits, quickBuild)
 			var outcome runner.Outcome
 			if err == nil {
 				outcome, err = w.Run(ctx, w.Spec, t.Cases[trace].Input, t.Limits)
@@ -224,20 +229,20 @@ func (t *textSource) record(run textRun, ran bool, outcome runner.Outcome) bool 
 }
 
 func (t *textSource) confirm(ctx context.Context, edits []edit, traces []int) (bool, error) {
-	if err := t.workers[0].build(ctx, t, edits, false); err != nil {
+	if err := t.workers[0].build(ctx, t, edits, normalBuild); err != nil {
 		return false, ctx.Err()
 	}
 	longestFirst := slices.Clone(traces) // a long trace is the likeliest to refute a fix
 	slices.Reverse(longestFirst)
 	failing, _, err := t.runOnAllWorkers(ctx, t.workers[0].Spec, edits, longestFirst)
-	t.refuting = append(t.refuting, failing...)
+	t.refutingTraces = append(t.refutingTraces, failing...)
 	return err == nil && len(failing) == 0, err
 }
 
 // originalFailures returns the traces that the program fails. It also lowers the time limit to what the program
 // needs, because many edits make a loop endless.
 func (t *textSource) originalFailures(ctx context.Context, traces []int) ([]int, error) {
-	t.Limits.CPU, t.Limits.Wall, t.Limits.Patience = maxRunTime, 0, 0
+	t.Limits.CPU, t.Limits.Wall, t.Limits.Patience = maxRunTime, 0, 0 // 0 selects the defaults
 	failing, slowest, err := t.runOnAllWorkers(ctx, t.Program.Spec, nil, traces)
 	t.slowest = max(t.slowest, slowest)
 	const margin, slowdown = 200 * time.Millisecond, 4
@@ -257,7 +262,7 @@ func (t *textSource) runOnAllWorkers(ctx context.Context, spec runner.Spec, edit
 			lock.Unlock()
 			return false
 		}
-		run := t.runOf(edits, false, traces[0])
+		run := t.runOf(edits, normalBuild, traces[0])
 		traces = traces[1:]
 		lock.Unlock()
 		var outcome runner.Outcome
@@ -265,7 +270,7 @@ func (t *textSource) runOnAllWorkers(ctx context.Context, spec runner.Spec, edit
 		passed, known := t.cached(run)
 		if !known {
 			if outcome, err = t.workers[worker].Run(ctx, spec, t.Cases[run.trace].Input, limits); err == nil {
-				passed = t.record(run, true, outcome)
+				passed = t.record(run, true /* ran */, outcome)
 			}
 		}
 		lock.Lock()

@@ -24,7 +24,7 @@ func repairTrace(model *reference.Model, config reference.Config, commands []ref
 	kept := make([]reference.Command, 0, len(commands))
 	for _, command := range commands {
 		if repairCommand(validator, model.Grammar.Verbs[command.Verb].Args, &command) {
-			validator.Take(&command)
+			validator.Take(&command) // later commands are checked as following this one
 			kept = append(kept, command)
 		}
 	}
@@ -82,12 +82,12 @@ func lowerUntilValid(number *int64, floor int64, allowed func() bool) bool {
 	return allowed()
 }
 
-// Commands drops commands from a trace, one at a time, for as long as the function wanted accepts the
+// DropCommands drops commands from a trace, one at a time, for as long as the function wanted accepts the
 // result.
-func Commands(trace *cases.Trace, wanted func(*cases.Trace) bool) *cases.Trace {
+func DropCommands(trace *cases.Trace, wanted func(*cases.Trace) bool) *cases.Trace {
 	for i := len(trace.Steps) - 1; i >= 0; i-- {
 		if smaller := WithoutCommands(trace, i, i+1); wanted(smaller) {
-			trace, i = smaller, len(smaller.Steps)
+			trace, i = smaller, len(smaller.Steps) // start again from the end
 		}
 	}
 	return trace
@@ -106,7 +106,7 @@ func WithoutCommands(trace *cases.Trace, from, to int) *cases.Trace {
 func WithoutBroker(trace *cases.Trace, broker int) *cases.Trace {
 	config := trace.Config
 	config.Brokers = slices.Delete(slices.Clone(config.Brokers), broker, broker+1)
-	if len(config.Lives) > 0 { // one element per broker, in the tracks that have it
+	if len(config.Lives) > 0 { // the epoch of each broker, in the tracks that have them
 		config.Lives = slices.Delete(slices.Clone(config.Lives), broker, broker+1)
 	}
 	var commands []reference.Command
@@ -123,14 +123,14 @@ func WithoutBroker(trace *cases.Trace, broker int) *cases.Trace {
 func dropBroker(args []reference.Arg, command *reference.Command, broker int) bool {
 	for i := range args {
 		switch args[i].Kind {
-		case reference.Broker:
+		case reference.Broker: // the index of one broker
 			if command.Args[i] == int64(broker) {
 				return false
 			}
 			if command.Args[i] > int64(broker) {
 				command.Args[i]--
 			}
-		case reference.Brokers:
+		case reference.Brokers: // a list of indices, packed into a number; 0 is the empty list
 			if command.Args[i] = packedWithout(command.Args[i], broker); command.Args[i] == 0 {
 				return false
 			}

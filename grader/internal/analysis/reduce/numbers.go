@@ -38,6 +38,24 @@ func Numbers(trace *cases.Trace) []Number {
 	return numbers
 }
 
+// Variations returns the valid traces in which one number of the given trace, which may be nil, is slightly
+// different.
+func Variations(trace *cases.Trace) []*cases.Trace {
+	if trace == nil {
+		return nil
+	}
+	smallChanges := []int64{+1, -1, +2}
+	var all []*cases.Trace
+	for _, n := range Numbers(trace) {
+		for _, change := range smallChanges {
+			if value := n.Get(trace) + change; value >= n.Min {
+				all = append(all, n.With(trace, value))
+			}
+		}
+	}
+	return slices.DeleteFunc(all, func(variation *cases.Trace) bool { return variation == nil })
+}
+
 // minDuration is the smallest duration in a reduced trace, unless the failure needs a smaller one. A limit
 // of 0 makes the reasoning hard to read: "0 - 0 = 0 <= 0".
 const minDuration = 2
@@ -54,7 +72,7 @@ func canLower(kind reference.Kind) bool {
 	return kind == reference.Millis || kind == reference.Count || kind == reference.Offset
 }
 
-// headerNumbers returns the declaration of each element of Config.Numbers.
+// headerNumbers returns the declaration of each element of Config.Numbers: the header's values other than ids.
 func headerNumbers(grammar *reference.Grammar) []*reference.Arg {
 	var args []*reference.Arg
 	for i := range grammar.Header {

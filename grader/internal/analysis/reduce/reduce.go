@@ -34,7 +34,7 @@ func (r Reducer) Reduce(ctx context.Context, failing trial.Run) (smallest trial.
 		return r.best, false, err
 	}
 	for {
-		progress, err := r.round(ctx)
+		progress, err := r.runRound(ctx)
 		if err != nil || r.Experimenter.Spent() {
 			return r.best, false, err
 		}
@@ -74,15 +74,16 @@ func (r *Reducer) isMinimal(ctx context.Context) (bool, error) {
 // not another one takes its place.
 func sameFailure(a, b *trial.Run) bool {
 	hasStrayLine := func(r *trial.Run) bool {
-		return r.First != nil && r.First.Actual != "" && len(r.Canonical) > len(r.Replies) && len(r.Replies) >= len(r.Expected)
+		return r.FirstDiff != nil && r.FirstDiff.Actual != "" && len(r.NormalizedLines) > len(r.Replies) && len(r.Replies) >= len(r.Expected)
 	}
-	sameReplyMissing := a.First != nil && b.First != nil && a.Verdict == b.Verdict &&
-		a.First.Field == trial.FieldMissing && b.First.Field == trial.FieldReply && a.First.Expected == b.First.Expected
-	return a.Kind() == b.Kind() || sameReplyMissing || a.Verdict == b.Verdict && hasStrayLine(a) && hasStrayLine(b)
+	sameReplyMissing := a.FirstDiff != nil && b.FirstDiff != nil && a.Verdict == b.Verdict &&
+		a.FirstDiff.Field == trial.FieldMissing && b.FirstDiff.Field == trial.FieldOtherReply && a.FirstDiff.Expected == b.FirstDiff.Expected
+	return a.FailureKind() == b.FailureKind() || sameReplyMissing || a.Verdict == b.Verdict && hasStrayLine(a) && hasStrayLine(b)
 }
 
 // try runs a smaller trace, and keeps it if the program fails in the wanted way. It does not run the
-// program if the trace is unchanged, already tried, or not allowed.
+// program if the trace is unchanged, already tried, not allowed, or not fair, which means that it depends on
+// something that the exercise leaves unspecified.
 func (r *Reducer) try(ctx context.Context, smaller *cases.Trace) (bool, error) {
 	if smaller == nil || r.Experimenter.Spent() || r.cannotFail(smaller) {
 		return false, nil
@@ -104,19 +105,19 @@ func (r *Reducer) try(ctx context.Context, smaller *cases.Trace) (bool, error) {
 }
 
 // cannotFail reports whether the smaller trace is not worth running. That is so if the failure being
-// reduced is a wrong output line and the trace does not end with a command that prints.
+// reduced is a wrong output line and the trace does not end with a command that prints (Speaks).
 func (r *Reducer) cannotFail(smaller *cases.Trace) bool {
-	wrongLine := r.best.Verdict == trial.WrongAnswer && r.best.First != nil && r.best.First.Expected != ""
+	wrongLine := r.best.Verdict == trial.WrongAnswer && r.best.FirstDiff != nil && r.best.FirstDiff.Expected != ""
 	last := len(smaller.Steps) - 1
 	return wrongLine && (last < 0 || !smaller.Model.Grammar.Verbs[smaller.Steps[last].Command.Verb].Speaks)
 }
 
 // cutAfterDifference drops what comes after the command whose reply differs.
 func (r *Reducer) cutAfterDifference(ctx context.Context) error {
-	if r.best.First == nil {
+	if r.best.FirstDiff == nil {
 		return nil
 	}
-	_, err := r.try(ctx, WithoutCommands(r.best.Trace, r.best.CommandOf(r.best.First.Line)+1, len(r.best.Trace.Steps)))
+	_, err := r.try(ctx, WithoutCommands(r.best.Trace, r.best.CommandOf(r.best.FirstDiff.Line)+1, len(r.best.Trace.Steps)))
 	return err
 }
 
@@ -141,8 +142,8 @@ func (r *Reducer) takeShortcut(ctx context.Context) error {
 	return nil
 }
 
-// round tries every kind of reduction, coarsest first, and reports whether any succeeded.
-func (r *Reducer) round(ctx context.Context) (bool, error) {
+// runRound tries every kind of reduction, coarsest first, and reports whether any succeeded.
+func (r *Reducer) runRound(ctx context.Context) (bool, error) {
 	progress := false
 	for _, pass := range []func(context.Context) (bool, error){
 		r.dropCommands, r.dropReplicas, r.scaleTimes, r.lowerNumbers, r.stretchTimes,

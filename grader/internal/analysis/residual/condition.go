@@ -27,22 +27,25 @@ const (
 
 	// A condition gets minTrials to maxTrials trials, of which minFailures must fail.
 	minTrials, maxTrials, minFailures = 8, 32, 4
-	// At least minControls controls must pass, and so many that minExpected of them would fail if the
-	// condition made no difference.
+	// At least minControls controls must pass. There must also be enough of them that minExpected would fail
+	// if the condition made no difference.
 	minControls, minExpected = 24, 6
 	// The first controls, at most maxNearby, are failing traces with up to maxChanges small changes. Each
 	// failing trace yields at most nearbyPerFailure of them.
 	maxNearby, nearbyPerFailure, maxChanges = 32, 3, 6
 )
 
+// Values for the parameter holds: select the traces that meet a condition, or those that do not.
+const meetingIt, notMeetingIt = true, false
+
 // Search finds the narrowest condition that every failing trace meets, and confirms it by experiment.
 type Search struct {
 	Exercise     *gen.Exercise
 	Experimenter trial.Experimenter
-	Runs         int // how many runs are left in the budget
-	// Failure returns the shortest prefix of a run's trace that is known to fail, or nil if the run passed.
-	Failure func(*trial.Run) *cases.Trace
-	Allowed func(*cases.Trace) bool // reports whether a trace may be run
+	RunsLeft     int // how many runs are left in the budget
+	// FailingPrefix returns the shortest prefix of a run's trace that is known to fail, or nil if the run passed.
+	FailingPrefix func(*trial.Run) *cases.Trace
+	Allowed       func(*cases.Trace) bool // reports whether a trace may be run
 
 	pool       []*cases.Trace
 	candidates []*gen.Condition // those that every failure so far meets, the narrowest first
@@ -53,13 +56,13 @@ type Search struct {
 // Confirmed is a condition with its evidence.
 type Confirmed struct {
 	*gen.Condition
-	Failed, Of int // the program failed in Failed out of Of trials
-	Others     int // the number of controls, all of which it passed
+	Failed, Trials int // the number of trials that failed, and of all trials
+	Controls       int // the number of controls, all of which it passed
 }
 
 // Find returns a confirmed condition, or nil. Earlier runs only rule conditions out.
 func (s Search) Find(ctx context.Context, earlier []trial.Run) (*Confirmed, error) {
-	s.Runs, s.failed = min(s.Runs, maxRuns), map[string]bool{}
+	s.RunsLeft, s.failed = min(s.RunsLeft, maxRuns), map[string]bool{}
 	for i := range s.Exercise.Conditions {
 		s.candidates = append(s.candidates, &s.Exercise.Conditions[i])
 	}
@@ -67,7 +70,7 @@ func (s Search) Find(ctx context.Context, earlier []trial.Run) (*Confirmed, erro
 	for i := range earlier {
 		anyFailed = s.record(&earlier[i]) || anyFailed
 	}
-	if !anyFailed || len(s.candidates) == 0 || s.Runs < minTrials+minControls {
+	if !anyFailed || len(s.candidates) == 0 || s.RunsLeft < minTrials+minControls {
 		return nil, nil
 	}
 	s.pool = gen.PlainTraces(s.Exercise, poolSeed, poolSize)
@@ -84,12 +87,12 @@ func (s Search) Find(ctx context.Context, earlier []trial.Run) (*Confirmed, erro
 
 // record reports whether a run failed, and if so rules out the conditions that its trace does not meet.
 func (s *Search) record(run *trial.Run) bool {
-	trace := s.Failure(run)
+	trace := s.FailingPrefix(run)
 	if trace == nil {
 		return false
 	}
 	s.candidates = slices.DeleteFunc(s.candidates, func(c *gen.Condition) bool { return !c.Holds(trace) })
-	if !run.Hidden && len(trace.Steps) <= 2*gen.PlainCommands {
+	if !run.Hidden && len(trace.Steps) <= 2*gen.PlainCommands { // at most twice as long as a trace of the pool
 		s.failing = append(s.failing, trace)
 	}
 	return true
@@ -99,7 +102,7 @@ func (s *Search) record(run *trial.Run) bool {
 func (s *Search) rank() {
 	met := map[*gen.Condition]int{}
 	for _, c := range s.candidates {
-		met[c] = len(filterByCondition(s.pool, c, true))
+		met[c] = len(filterByCondition(s.pool, c, meetingIt))
 	}
 	s.candidates = slices.DeleteFunc(s.candidates, func(c *gen.Condition) bool { return 100*met[c] > maxPercent*len(s.pool) })
 	slices.SortStableFunc(s.candidates, func(a, b *gen.Condition) int { return met[a] - met[b] })
@@ -112,7 +115,7 @@ func filterByCondition(traces []*cases.Trace, c *gen.Condition, holds bool) []*c
 
 // confirm returns the evidence for a condition, or nil if it is refuted or the evidence is too weak.
 func (s *Search) confirm(ctx context.Context, c *gen.Condition) (*Confirmed, error) {
-	meeting := s.poolBySimilarity(c, true)
+	meeting := s.poolBySimilarity(c, meetingIt)
 	broad := 100*len(meeting) > broadPercent*len(s.pool)
 	trials, failed, err := s.try(ctx, c, meeting, func(tried, failed int) bool {
 		return tried >= maxTrials || tried >= minTrials && (broad || failed >= minFailures)
@@ -121,23 +124,23 @@ func (s *Search) confirm(ctx context.Context, c *gen.Condition) (*Confirmed, err
 		return nil, err
 	}
 	nearby := s.nearbyControls(c)
-	nearby = nearby[:min(len(nearby), s.Runs/2)]
+	nearby = nearby[:min(len(nearby), s.RunsLeft/2)]
 	needed := max(minControls, len(nearby)+minExpected*trials/failed)
-	controls, _, err := s.try(ctx, c, append(nearby, s.poolBySimilarity(c, false)...), func(tried, _ int) bool { return tried >= needed })
+	controls, _, err := s.try(ctx, c, append(nearby, s.poolBySimilarity(c, notMeetingIt)...), func(tried, _ int) bool { return tried >= needed })
 	if err != nil || controls < needed || !slices.Contains(s.candidates, c) {
 		return nil, err
 	}
-	return &Confirmed{Condition: c, Failed: failed, Of: trials, Others: controls}, nil
+	return &Confirmed{Condition: c, Failed: failed, Trials: trials, Controls: controls}, nil
 }
 
 // try runs the program on traces until there are enough, the condition is refuted, or the budget ends. A
 // trace that the search has already run counts without another run.
 func (s *Search) try(ctx context.Context, c *gen.Condition, traces []*cases.Trace, enough func(tried, failed int) bool) (tried, failed int, err error) {
 	seen := map[string]bool{}
-	for len(traces) > 0 && !enough(tried, failed) && slices.Contains(s.candidates, c) && s.Runs > 0 && !s.Experimenter.Spent() {
+	for len(traces) > 0 && !enough(tried, failed) && slices.Contains(s.candidates, c) && s.RunsLeft > 0 && !s.Experimenter.Spent() {
 		var batch []*cases.Trace
 		var inputs []string
-		for ; len(traces) > 0 && len(inputs) < min(batchSize, s.Runs); traces = traces[1:] {
+		for ; len(traces) > 0 && len(inputs) < min(batchSize, s.RunsLeft); traces = traces[1:] {
 			if input := string(traces[0].Input()); !seen[input] && s.Allowed(traces[0]) {
 				if _, known := s.failed[input]; !known {
 					batch = append(batch, traces[0])
@@ -145,11 +148,11 @@ func (s *Search) try(ctx context.Context, c *gen.Condition, traces []*cases.Trac
 				inputs, seen[input] = append(inputs, input), true
 			}
 		}
-		runs, err := s.Experimenter.Try(ctx, false, batch...)
+		runs, err := s.Experimenter.Try(ctx, trial.Visible, batch...)
 		if err != nil {
 			return 0, 0, err
 		}
-		s.Runs -= len(batch)
+		s.RunsLeft -= len(batch)
 		for i := range runs {
 			s.failed[string(runs[i].Input)] = s.record(&runs[i])
 		}
@@ -167,7 +170,7 @@ func (s *Search) try(ctx context.Context, c *gen.Condition, traces []*cases.Trac
 func (s *Search) poolBySimilarity(c *gen.Condition, holds bool) []*cases.Trace {
 	traces, met := filterByCondition(s.pool, c, holds), map[*cases.Trace]int{}
 	for _, other := range s.candidates {
-		for _, trace := range filterByCondition(traces, other, true) {
+		for _, trace := range filterByCondition(traces, other, meetingIt) {
 			met[trace]++
 		}
 	}
@@ -186,7 +189,7 @@ func (s *Search) nearbyControls(c *gen.Condition) []*cases.Trace {
 		for range maxChanges {
 			variations := s.variations(trace)
 			gen.Shuffle(random, variations)
-			if near = filterByCondition(variations, c, false); len(near) > 0 || len(variations) == 0 {
+			if near = filterByCondition(variations, c, notMeetingIt); len(near) > 0 || len(variations) == 0 {
 				break
 			}
 			trace = variations[0]
@@ -206,7 +209,7 @@ func (s *Search) variations(trace *cases.Trace) []*cases.Trace {
 	for i := 1; i < len(trace.Config.Brokers); i++ {
 		all = append(all, reduce.WithoutBroker(trace, i))
 	}
-	for _, other := range s.pool[:poolSize/10] {
+	for _, other := range s.pool[:poolSize/10] { // borrow the broker ids of some other traces
 		if config := trace.Config; len(other.Config.Brokers) == len(config.Brokers) {
 			config.Brokers = other.Config.Brokers
 			all = append(all, cases.NewTrace(trace.Model, config, trace.Commands()))

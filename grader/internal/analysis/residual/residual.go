@@ -22,7 +22,7 @@ type Description struct {
 type Divergence struct {
 	Line   int      // the index of the line in the output
 	Fields []string // the names of the fields that differ
-	// lines holds that line, and the later wrong lines that answer the same commands as predicted.
+	// lines holds that line and the later ones, for as long as printed and predicted lines correspond.
 	lines   []wrongLine
 	grammar *reference.Grammar
 }
@@ -92,14 +92,15 @@ func FirstDivergence(run *trial.Run, predicted []string) (Divergence, bool) {
 // the value None. If there is any other line, the lines can no longer be matched with commands, and the
 // boolean result is false.
 func handoutLines(r *trial.Run) (lines []string, aligned bool) {
-	if len(r.Replies) >= len(r.Canonical) {
+	if len(r.Replies) >= len(r.NormalizedLines) { // every line is a well-formed reply
 		return r.Replies, true
 	}
 	model := r.Trace.Model
-	for i, line := range r.Canonical {
+	for i, line := range r.NormalizedLines {
 		if i >= len(r.Expected) || !slices.Equal(trial.FieldNames(line), trial.FieldNames(r.Expected[i])) {
 			return nil, false
 		}
+		// Translate the expected reply, and put the printed values into it. Word gives a field's printed name.
 		expected, _ := model.ReadReply(r.Expected[i])
 		got, want, words := trial.FieldValues(line), trial.FieldValues(r.Expected[i]), strings.Fields(expected)
 		for k, word := range words {

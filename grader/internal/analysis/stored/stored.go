@@ -33,8 +33,8 @@ const (
 // File returns the path of a track's pool, relative to this package.
 func (p Pool) File(track *cases.Track) string { return fmt.Sprintf("traces/%s-%s.traces", track.ID, p) }
 
-// Traces returns the traces of a track's pool, adapted to the track's dialect (its input and output
-// format). It returns nil if the track has no such pool.
+// Traces returns the traces of a track's pool, adapted so that they depend on nothing that the track's input
+// and output format leaves unspecified (track.Open). It returns nil if the track has no such pool.
 func (p Pool) Traces(track *cases.Track) ([]*cases.Trace, error) {
 	text, err := read(p.File(track))
 	if len(text) == 0 {

@@ -13,7 +13,8 @@ import (
 )
 
 // Hosts supplies the runners in which servers run. A server is a long-lived Python interpreter or JVM that
-// runs the program on one input after another. Each server needs a runner of its own, its host.
+// runs the program on one input after another; these are the warm runs. Each server needs a runner of its
+// own, its host.
 type Hosts struct {
 	// First is the host of the first server. The caller closes it.
 	First runner.Runner

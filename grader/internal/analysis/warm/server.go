@@ -43,7 +43,7 @@ func startServer(ctx context.Context, host runner.Runner, spec runner.Spec, limi
 	ctx, cancel := context.WithCancel(ctx)
 	s := &server{socket: ours, answers: bufio.NewReader(ours), cancel: cancel, exited: make(chan struct{})}
 	spec.Stdin = theirs
-	limits.CPU, limits.Wall, limits.Patience = maxLifetime, maxLifetime, 0
+	limits.CPU, limits.Wall, limits.Patience = maxLifetime, maxLifetime, 0 // no shorter first attempt
 	go func() {
 		defer close(s.exited)
 		defer theirs.Close()

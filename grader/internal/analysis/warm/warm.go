@@ -33,14 +33,14 @@ type Session struct {
 	seen  map[string]bool // inputs that were run
 	// pending maps an input to the behavior of its warm run, until a fresh process has repeated that run.
 	pending map[string]behavior
-	differs bool
+	differs bool // a fresh process behaved differently from a warm run
 }
 
 // NewSession returns a session whose servers will run in hosts, or nil if the program cannot be
 // run warm. The caller closes the session.
 func NewSession(ctx context.Context, hosts Hosts, launch driver.Launch, spec runner.Spec, limits runner.Limits) *Session {
 	var command driver.ServerCommand
-	if launch.Warm != nil && runtime.GOOS != "windows" && !spec.Secret {
+	if launch.Warm != nil && runtime.GOOS != "windows" && !spec.Secret { // Secret marks the run of a hidden case
 		command = launch.Warm(launch, spec)
 	}
 	if command == nil {

@@ -48,7 +48,7 @@ func randomHypotheses(exercise *gen.Exercise, count int) []diagnosis.Hypothesis 
 	random := rand.New(rand.NewPCG(1, 19))
 	hypotheses := make([]diagnosis.Hypothesis, count)
 	for i := range hypotheses {
-		for _, mutation := range faults.None(exercise).Draw(random, exercise, 1+i%4) {
+		for _, mutation := range faults.None(exercise).Draw(random, exercise, 1+i%4) { // catalogue mistakes only
 			hypotheses[i] = append(hypotheses[i], diagnosis.Mutation{Entry: mutation.Entry, Way: mutation.Variant})
 		}
 	}
@@ -128,7 +128,7 @@ func writeRarePool(_ context.Context, exercise *gen.Exercise) error {
 		}
 		// Shorten the trace, but not below shortCommands commands, so that it may split other pairs too.
 		if at := slices.IndexFunc(traces, p.splitBy); at >= 0 {
-			kept = append(kept, reduce.Commands(traces[at], func(t *cases.Trace) bool { return t != nil && len(t.Steps) >= shortCommands && p.splitBy(t) }))
+			kept = append(kept, reduce.DropCommands(traces[at], func(t *cases.Trace) bool { return t != nil && len(t.Steps) >= shortCommands && p.splitBy(t) }))
 		}
 	}
 	return writePool(exercise, stored.Rare, kept)

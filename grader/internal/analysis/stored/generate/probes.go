@@ -72,7 +72,7 @@ func newPartitioner(track *diagnosis.Track) *partitioner {
 	p := &partitioner{track: track, hypotheses: append(singleMutations(track), nil), hashes: map[*cases.Trace][]uint64{}}
 	for _, h := range singleMutations(track) {
 		for other := range h[0].Entry {
-			if h[0].Way == 0 && track.Compatible(h[0].Entry, other) {
+			if variant := h[0].Way; variant == 0 && track.Compatible(h[0].Entry, other) {
 				p.hypotheses = append(p.hypotheses, h.With(diagnosis.Mutation{Entry: other}))
 			}
 		}
