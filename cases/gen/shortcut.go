@@ -36,8 +36,8 @@ func Shortcut(exercise *Exercise, trace *cases.Trace, from int) *cases.Trace {
 }
 
 // matchesHeader reports whether a trace with this header can be one of the model's. It compares the
-// number of brokers and the header's first number, such as LAG_MAX. The broker ids and the later
-// numbers, such as MIN_ISR, may vary between the model's traces; see ExamModel.Configs.
+// number of brokers and the header's first number, such as a time limit. The broker ids and the later
+// numbers may vary between the model's traces; see ExamModel.Configs.
 func (m *ExamModel) matchesHeader(config *reference.Config) bool {
 	if len(config.Brokers) != len(m.Config.Brokers) {
 		return false

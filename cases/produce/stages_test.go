@@ -28,7 +28,7 @@ func gaps(t *testing.T) map[string][]gap {
 			{"answers are given in FETCH alone", func(r *produce.Rules) {
 				r.Steps.Status = []produce.Action{produce.ShrinkISR, produce.RaiseHW, produce.Print}
 				r.Steps.Append = []produce.Action{produce.GrowLog, produce.RaiseHW}
-				r.Steps.Produce = []produce.Action{produce.RefuseBelowMin, produce.GrowLog, produce.Settle, produce.ExpireArrived, produce.RaiseHW}
+				r.Steps.Produce = []produce.Action{produce.RefuseBelowMin, produce.GrowLog, produce.AnswerOrQueueProducer, produce.ExpireNewProducer, produce.RaiseHW}
 			}},
 		},
 		"4-min-isr":      {gapFromMistake(t, "min-isr-unchecked")},

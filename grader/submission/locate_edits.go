@@ -33,7 +33,7 @@ func (g Grader) locateByTextEdits(ctx context.Context, runners []runner.Runner, 
 	if isExplained(*result) || result.Step != nil {
 		return
 	}
-	if syntax, _ := prepared.Editable(); syntax == nil {
+	if syntax, _ := prepared.EditableSources(); syntax == nil {
 		return
 	}
 	goal, ok := g.editGoal(ctx, *result)

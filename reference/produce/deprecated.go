@@ -35,3 +35,9 @@ const TurnAway = RejectIfNotLeader
 
 // Deprecated: Use AnswerOrQueueConsumer.
 const Serve = AnswerOrQueueConsumer
+
+// Deprecated: Use AnswerOrQueueProducer.
+const Settle = AnswerOrQueueProducer
+
+// Deprecated: Use ExpireNewProducer.
+const ExpireArrived = ExpireNewProducer

@@ -59,7 +59,7 @@ func explainISR(c *Config, s *State, command Command) []string {
 
 func (x *explainer) explain(action Action) {
 	switch action {
-	case Expire, ExpireArrived:
+	case Expire, ExpireNewProducer:
 		x.explainTimeouts()
 	case RejectIfNotLeader, EndIfResigned, PrintResigned:
 		if x.before.Resigned {
@@ -73,7 +73,7 @@ func (x *explainer) explain(action Action) {
 		x.lines = append(x.lines, x.isrLines[:len(x.isrLines)-1]...)
 	case Print:
 		x.lines = append(x.lines, x.isrLines[len(x.isrLines)-1])
-	case Settle:
+	case AnswerOrQueueProducer:
 		x.explainProduce()
 	case AnswerOrQueueConsumer:
 		x.explainConsume()

@@ -121,8 +121,8 @@ const (
 	RaiseHW                                 // calls Lesson.HighWatermark and Lesson.Advance
 	RejectIfNotLeader                       // if TurnsAway returns true, rejects the request and ends the command
 	RefuseBelowMin                          // if Refuses returns true, rejects the request and ends the command
-	Settle                                  // answers the PRODUCE that has just arrived, or lets it wait
-	ExpireArrived                           // times out the PRODUCE that has just arrived, if its deadline has passed
+	AnswerOrQueueProducer                   // answers the PRODUCE that has just arrived, or lets it wait
+	ExpireNewProducer                       // times out the PRODUCE that has just arrived, if its deadline has passed
 	AnswerOrQueueConsumer                   // answers the CONSUME that has just arrived, or lets it wait
 	WakeConsumers                           // answers the waiting consumers for which Enough returns true
 	WakeProducers                           // answers the waiting producers for which Reached returns true
@@ -181,7 +181,7 @@ func correctSteps() Steps {
 		},
 		Status: []Action{PrintResigned, ShrinkISR, RaiseHW, WakeConsumers, WakeProducers, Print},
 		Produce: []Action{
-			RejectIfNotLeader, RefuseBelowMin, GrowLog, RaiseHW, Settle, ExpireArrived, WakeConsumers, WakeProducers,
+			RejectIfNotLeader, RefuseBelowMin, GrowLog, RaiseHW, AnswerOrQueueProducer, ExpireNewProducer, WakeConsumers, WakeProducers,
 		},
 		Consume: []Action{RejectIfNotLeader, AnswerOrQueueConsumer},
 		Resign:  []Action{StepDown, DismissAll},

@@ -54,13 +54,13 @@ func (r *Rules) perform(action Action, e *execution) bool {
 	switch action {
 	case Expire:
 		r.expireAll(e)
-	case ExpireArrived:
+	case ExpireNewProducer:
 		r.expireNewProducer(e)
 	case RejectIfNotLeader:
 		return r.rejectIfNotLeader(e)
 	case RefuseBelowMin:
 		return r.rejectIfBelowMinISR(e)
-	case Settle:
+	case AnswerOrQueueProducer:
 		r.answerOrQueueProducer(e)
 	case AnswerOrQueueConsumer:
 		r.answerOrQueueConsumer(e)

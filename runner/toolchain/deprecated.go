@@ -1,5 +1,7 @@
 package toolchain
 
+import "isrgrade/internal/sourceedit"
+
 // This file keeps the names of earlier releases compiling.
 
 // Deprecated: Use VersionCache.
@@ -7,3 +9,6 @@ type Memory = VersionCache
 
 // Deprecated: Use OpenVersionCache.
 func OpenMemory(file string) *VersionCache { return OpenVersionCache(file) }
+
+// Deprecated: Use EditableSources.
+func (p Prepared) Editable() (*sourceedit.Syntax, []string) { return p.EditableSources() }

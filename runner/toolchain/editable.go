@@ -19,10 +19,10 @@ import (
 // This file supports the search for a faulty line. That search makes small edits to a copy of the program,
 // such as changing < to <=, rebuilds it, and sees whether it then passes.
 
-// Editable returns the syntax of the program's language, which has the patterns for such edits, and the
+// EditableSources returns the syntax of the program's language, which has the patterns for such edits, and the
 // source files to edit, relative to p.Folder and with the main file first. The syntax is nil if the language
 // has no patterns, or if the program has a build tool of its own, such as make.
-func (p Prepared) Editable() (*sourceedit.Syntax, []string) {
+func (p Prepared) EditableSources() (*sourceedit.Syntax, []string) {
 	syntax := p.diagnostics().EditSyntax
 	if syntax == nil {
 		return nil, nil

@@ -145,7 +145,7 @@ func timeoutAbsolute() Mistake {
 		Apply: apply,
 		Variants: []func(*produce.Rules){
 			compose(apply, zeroExpiresAtOnce),
-			compose(apply, func(r *produce.Rules) { r.Steps.Produce = steplist.Without(r.Steps.Produce, produce.ExpireArrived) }),
+			compose(apply, func(r *produce.Rules) { r.Steps.Produce = steplist.Without(r.Steps.Produce, produce.ExpireNewProducer) }),
 		},
 	}
 }
@@ -188,7 +188,7 @@ func timeoutAtStatusOnly() Mistake {
 		},
 		Apply: func(r *produce.Rules) {
 			atStatusOnly(r)
-			r.Steps.Produce = steplist.Without(r.Steps.Produce, produce.ExpireArrived)
+			r.Steps.Produce = steplist.Without(r.Steps.Produce, produce.ExpireNewProducer)
 		},
 		Variants: []func(*produce.Rules){atStatusOnly},
 	}

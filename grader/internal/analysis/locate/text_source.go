@@ -101,7 +101,7 @@ type textWorker struct {
 
 // listEdits reads the program and orders its edits. It reports false if the program is too large.
 func (t *textSource) listEdits() bool {
-	syntax, names := t.Program.Editable()
+	syntax, names := t.Program.EditableSources()
 	t.files = map[string][]string{}
 	size, related := 0, relatedWords(t.Field, t.Words...)
 	for _, name := range names {
