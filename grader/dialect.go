@@ -15,8 +15,8 @@ import (
 // output lines).
 func (s *Suite) Model() *reference.Model { return s.exercise.Model }
 
-// Answers reports whether a program prints replies in the suite's dialect, correct or not. It runs the
-// program twice.
+// Answers reports whether a program prints replies in the suite's dialect, correct or not. It runs only
+// the two cases of [Suite.SmokeTest].
 func (s *Suite) Answers(ctx context.Context, runners []runner.Runner, program Program, options Options) (bool, error) {
 	options.FailFast = false
 	runs, err := runAll(ctx, runners, program, s.SmokeTest().cases, options, nil)
@@ -66,7 +66,8 @@ func absentLineHint(ctx context.Context, experimenter *experimenter, runs []tria
 	complete := *failed[0].Trace
 	complete.Config.Absent = nil // write all header lines
 	rerun, err := experimenter.Try(ctx, failed[0].Hidden, &complete)
-	if err != nil || rerun[0].Failed() || slices.Equal(failed[0].NormalizedLines, failed[0].Expected) {
+	outputWasRight := slices.Equal(failed[0].NormalizedLines, failed[0].Expected) // so it failed for another reason, such as a crash
+	if err != nil || rerun[0].Failed() || outputWasRight {
 		return "", err
 	}
 	return "the program fails only where a header line is absent. It then does not act as with `" + strings.Join(omittedLines(&failed[0]), "` and `") +

@@ -17,6 +17,7 @@ const maxStderrLines = 10
 
 // evidenceOf collects what a person needs to understand a failed run.
 func (s *Suite) evidenceOf(r *trial.Run) *Evidence {
+	// Replayed holds the arguments with which check runs just this case.
 	e := &Evidence{Stderr: hints.StderrTail(r.Outcome.Stderr, maxStderrLines), Replayed: "--case " + r.Name}
 	if !s.exercise.Usual { // not the default track
 		e.Replayed = "--track " + s.exercise.ID + " " + e.Replayed
@@ -29,7 +30,8 @@ func (s *Suite) evidenceOf(r *trial.Run) *Evidence {
 	if r.Long {
 		return e // the trace is too long to read, so the report shows the counterexample instead
 	}
-	// Show the whole input if a later command may have ended the run, or may have added to its only line.
+	// Show the whole input if a later command may have ended the run, or if the output is a single line,
+	// which may hold all replies without newlines between them.
 	if r.Verdict != trial.WrongAnswer || len(r.Lines) == 1 {
 		command = len(r.Trace.Steps) - 1
 	}

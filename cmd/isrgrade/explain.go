@@ -114,8 +114,8 @@ func findExplanation(ctx *cli.Context, track *gen.Exercise, name string) func(io
 		stage := cases.Stage{ID: courseTestsID, Title: courseTestsTitle, Rule: "These tests give no points here, and need no rule beyond those of the other stages."}
 		return func(out io.Writer) error { display.Stage(out, stage, found); return nil }
 	}
-	handout, _ := tracks.Find(track.ID) // the full catalogue; a dialect omits the mistakes that it accepts as correct
-	if _, err := handout.ParseMutations(name); err == nil {
+	fullTrack, _ := tracks.Find(track.ID) // the full catalogue; a dialect omits the mistakes that it accepts as correct
+	if _, err := fullTrack.ParseMutations(name); err == nil {
 		return func(out io.Writer) error { return showMistake(ctx.Context, out, track, name) }
 	}
 	return nil

@@ -76,7 +76,7 @@ func (c *console) matrix(ctx *cli.Context) error {
 // about the cases.
 func matrixNotes(track *gen.Exercise, found []cases.Case) []string {
 	var notes, allowed []string
-	if track.Open != nil { // what the dialect (a variant of the exercise) leaves unspecified
+	if track.Open != nil { // what the dialect (the input and output format) leaves unspecified
 		for _, choice := range track.Open.Choices { // mistakes that the dialect accepts as correct
 			allowed = append(allowed, track.Metadata(choice.Entry).ID)
 		}

@@ -32,7 +32,7 @@ func (r *Roster) missingEntries(gaps *grader.RosterGaps) []Entry {
 	for _, person := range gaps.Missing {
 		entry := Entry{ID: person.ID, Name: person.Name}
 		if at, found := rosterIndex[person.ID]; found {
-			entry.Email, entry.Keys = r.list.Students[at].Email, r.list.Students[at].Keys
+			entry.Email, entry.Keys = r.list.Students[at].Email, r.list.Students[at].Keys // Keys are the student's other ids
 		}
 		entries = append(entries, entry)
 	}
@@ -42,7 +42,8 @@ func (r *Roster) missingEntries(gaps *grader.RosterGaps) []Entry {
 // entriesWithAbsent returns the plan's entries, and one for each student without a submission whose points an
 // override sets.
 func (p Plan) entriesWithAbsent() []Entry {
-	entries, roster, gaps := slices.Clip(p.Entries), p.Students, p.Roster
+	entries, roster := slices.Clip(p.Entries), p.Students
+	gaps := p.Roster // the mismatches between the roster and the submissions
 	for _, entry := range roster.missingEntries(gaps) {
 		if p.Overrides[entry.ID].Points != nil && indexOfID(entries, entry.ID) < 0 {
 			entries = append(entries, entry)
@@ -74,8 +75,8 @@ func mergeGone(entries []Entry, lists ...[]storedEntry) []storedEntry {
 }
 
 // unusedOverrides returns the students who have an override but no submission, and separately the ids of
-// those whom the instructor has marked as reviewed. Points for a student who never had a submission are
-// as intended, and not returned.
+// those whom the instructor has marked as reviewed. An override that sets the points of a student who never
+// had a submission is in use: it has added an entry for that student.
 func (m manifest) unusedOverrides() (unused []grader.Person, reviewed []string) {
 	for _, id := range overriddenIDs(m.Overrides) {
 		override, person := m.Overrides[id], grader.Person{ID: id, Name: m.nameOfMissing(id)}

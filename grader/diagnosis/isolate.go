@@ -9,15 +9,15 @@ import (
 	"isrgrade/reference"
 )
 
-// An Isolation is a test of traces. It selects those that show one fault of a program that may have
+// An Isolation is a predicate on traces. It selects those that show one fault of a program that may have
 // several, so that each fault gets an example of its own. It only simulates, and is not safe for
 // concurrent use.
 type Isolation struct {
 	engine     *Engine
 	fault      Hypothesis
 	simulators [4]reference.Simulator // a correct program, the fault, the whole program, and its other faults
-	// overlap allows the other faults to change the output too, provided that their output alone differs
-	// from that of the whole program.
+	// overlap accepts a reply that the other faults change too, as long as they alone do not produce it. It also
+	// accepts wrong replies before that one.
 	overlap bool
 }
 
@@ -34,6 +34,7 @@ func (e *Engine) Isolate(fault, whole, others Hypothesis) Isolation {
 // Contribution returns the test for traces on which the whole hypothesis prints a wrong output, and would
 // print another without the given mutation.
 func (e *Engine) Contribution(mutation Mutation, whole Hypothesis) Isolation {
+	// The reply to look for is that of the whole program, so it takes the place of the fault.
 	test := e.Isolate(whole, whole, whole.Without(slices.Index(whole, mutation)))
 	test.overlap = true
 	return test
@@ -43,7 +44,7 @@ func (e *Engine) Contribution(mutation Mutation, whole Hypothesis) Isolation {
 func (t Isolation) Lines(trace *cases.Trace) []string { return t.engine.Lines(t.fault, trace) }
 
 // scan returns the index of the first command whose reply shows the fault, or -1. It also reports whether
-// no earlier reply is wrong.
+// no earlier reply is wrong, or, with overlap, just whether there is such a command.
 func (t Isolation) scan(trace *cases.Trace) (at int, first bool) {
 	var replies [len(t.simulators)]reference.Reply
 	for _, simulator := range t.simulators {

@@ -9,7 +9,7 @@ import (
 
 // NewTrack returns the diagnosis's view of a track. Its list of possible mutations, [Track.Entries], holds
 // the mistakes of the catalogue, followed by the mutations that have no name, such as decoys (wrong rules
-// that are never reported). [Entry] explains the fields that are copied here.
+// that are never reported).
 func NewTrack(track *cases.Track) *Track {
 	d := &Track{Program: func(h Hypothesis) Program { return newSimulatedProgram(track.Model, h) }}
 	d.Reuse = func(program Program, h Hypothesis) { program.(*simulatedProgram).reset(track.Model, h) }
@@ -18,9 +18,15 @@ func NewTrack(track *cases.Track) *Track {
 	for i := range entries {
 		metadata := track.Metadata(i)
 		d.Entries = append(d.Entries, Entry{
-			ID: metadata.ID, Topic: metadata.Topic, Stage: metadata.Stage, Ways: track.Ways[i], Altered: track.Altered[i],
-			Unwritten: unwrittenStage(track, metadata), Nameless: metadata.Nameless, Unlisted: metadata.Unlisted, Spelling: metadata.Spelling,
-			Edit: metadata.Describe != nil, Often: metadata.Often, Parts: metadata.Parts,
+			ID: metadata.ID, Topic: metadata.Topic, Stage: metadata.Stage, Nameless: metadata.Nameless,
+			Unwritten: unwrittenStage(track, metadata),
+			Ways:      track.Ways[i],            // number of variants
+			Altered:   track.Altered[i],         // number of further variants with other constants
+			Unlisted:  metadata.Unlisted,        // is a decoy
+			Edit:      metadata.Describe != nil, // is a decoy with a description
+			Spelling:  metadata.Spelling,        // is another correct way to write a rule
+			Often:     metadata.Often,           // prior
+			Parts:     metadata.Parts,           // the mistakes that it consists of
 		})
 		for k := range entries {
 			compatible[i] = append(compatible[i], track.Compatible(i, k))
@@ -31,7 +37,7 @@ func NewTrack(track *cases.Track) *Track {
 }
 
 // unwrittenStage returns the stage that a program with this mistake has not begun, or "". A stage's LeftOut lists
-// the mistakes of such a program, and a nameless entry with the stage's id stands for its complete absence.
+// the mistakes of such a program, and a nameless entry with the stage's id omits all of the stage's rules.
 func unwrittenStage(track *cases.Track, metadata *reference.Metadata) string {
 	for _, stage := range track.Stages {
 		if slices.Contains(stage.LeftOut, metadata.ID) || metadata.Nameless && stage.ID == metadata.ID {

@@ -40,7 +40,7 @@ func (g Grader) locateByTextEdits(ctx context.Context, runners []runner.Runner, 
 	if !ok {
 		return
 	}
-	search := locate.Text{Program: prepared, Goal: goal, Suspects: result.Locations}
+	search := locate.TextSearch{Program: prepared, Goal: goal, Suspects: result.Locations}
 	if examples := result.Examples(); len(goal.Faults) > 0 {
 		search.Field = examples[0].Field
 	}

@@ -22,7 +22,7 @@ const noExtraFlags = ""
 // until one accepts the program. It returns the recipe with that standard filled in.
 func (p *preparer) compileInAnyStandard(ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]machine.Tool, prepared *Prepared) (recipe.Recipe, error) {
 	s := r.Language.Standards
-	if r.IsCourseEntryPoint && len(s.CourseNewer) > 0 {
+	if r.IsCourseEntryPoint && len(s.HostedFlags) > 0 {
 		return p.compileForCourse(ctx, w, r, tools, prepared)
 	}
 	if len(s.Defaults) == 0 {
@@ -47,30 +47,30 @@ func (p *preparer) compileInAnyStandard(ctx context.Context, w workspace.Dir, r 
 // [Risk]) if it fails with the other. If both fail, the errors of the newer standard are returned, because
 // the online grader decides the grade.
 func (p *preparer) compileForCourse(ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]machine.Tool, prepared *Prepared) (recipe.Recipe, error) {
-	s := r.Language.Standards // CourseScript is the older standard; CourseNewer lists choices for the newer
+	s := r.Language.Standards // ScriptFlags is the older standard; HostedFlags lists choices for the newer
 	var err error
-	prepared.Build, err = p.compile(ctx, w, r.WithStandard(s.CourseScript, s.CompatWarnings), tools)
+	prepared.Build, err = p.compile(ctx, w, r.WithStandard(s.ScriptFlags, s.CompatWarnings), tools)
 	// Stop if the compiler hit a limit, or if the program built and the newer standard cannot break it.
 	if err != nil && !isRejection(err) || err == nil && !s.MayFailWithNewer(prepared.Build.Output, filepath.Join(w.ProgramDir, r.Sources[0])) {
-		return r.WithStandard(s.CourseScript, noExtraFlags), err
+		return r.WithStandard(s.ScriptFlags, noExtraFlags), err
 	}
-	at := slices.IndexFunc(s.CourseNewer, func(standard string) bool { return p.hasStandard(ctx, r.Language, tools, standard) })
+	at := slices.IndexFunc(s.HostedFlags, func(standard string) bool { return p.hasStandard(ctx, r.Language, tools, standard) })
 	if at < 0 {
-		return r.WithStandard(s.CourseScript, noExtraFlags), err
+		return r.WithStandard(s.ScriptFlags, noExtraFlags), err
 	}
-	newer := r.WithStandard(s.CourseNewer[at], noExtraFlags)
+	newer := r.WithStandard(s.HostedFlags[at], noExtraFlags)
 	if err != nil {
 		debuglog.Fallback(ctx, "the build of run_tests.sh", err)
 		if prepared.Build, err = p.compile(ctx, w, newer, tools); err == nil {
-			prepared.Risks = append(prepared.Risks, Risk{"script-standard", s.CourseScriptNote})
+			prepared.Risks = append(prepared.Risks, Risk{"script-standard", s.ScriptNote})
 		}
 		return newer, err
 	}
 	w.Out = w.Cache // write elsewhere, so as not to overwrite the program that was built
-	if _, err := p.compile(ctx, w, r.WithStandard(s.CourseNewer[at], s.CheckOnlyFlag), tools); isRejection(err) {
+	if _, err := p.compile(ctx, w, r.WithStandard(s.HostedFlags[at], s.CheckOnlyFlag), tools); isRejection(err) {
 		prepared.Risks = append(prepared.Risks, Risk{"hosted-standard", "It does not build as " + s.HostedStandardName + ", which the hosted grader uses."})
 	}
-	return r.WithStandard(s.CourseScript, noExtraFlags), ctx.Err()
+	return r.WithStandard(s.ScriptFlags, noExtraFlags), ctx.Err()
 }
 
 // isRejection reports whether a compiler refused a program, as opposed to hitting a limit.
@@ -81,13 +81,13 @@ func isRejection(err error) bool {
 
 // hasStandard reports whether the language's compiler knows a standard.
 func (p *preparer) hasStandard(ctx context.Context, l lang.Language, tools map[string]machine.Tool, standard string) bool {
-	if l.Standards.SupportCheck == "" {
+	if l.Standards.StandardProbeArgs == "" {
 		return true
 	}
 	compiler := tools[l.CompilerRole()]
 	// The finder caches only Tool values, so the compiler stands for yes and the zero Tool for no.
 	found, _ := p.tools.finder.Cached("standard "+compiler.Path+" "+standard, func() (machine.Tool, error) {
-		if _, _, err := machine.RunUnconfined(ctx, "/", compiler.Path, strings.Fields(standard+" "+l.Standards.SupportCheck), compiler.Env...); err != nil {
+		if _, _, err := machine.RunUnconfined(ctx, "/", compiler.Path, strings.Fields(standard+" "+l.Standards.StandardProbeArgs), compiler.Env...); err != nil {
 			return machine.Tool{}, ctx.Err()
 		}
 		return compiler, nil

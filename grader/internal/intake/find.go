@@ -56,7 +56,7 @@ func Find(folder string, skip SkipFunc) (Class, error) {
 // beside those downloads may be ordinary submissions.
 func readClass(folder string, items []dirItem, skip SkipFunc) (Class, error) {
 	class, err := readLayout(folder, items)
-	maxStrays := len(items) / 2
+	maxStrays := len(items) / 2       // with more, the folder is likelier to be a plain class
 	if class.Layout == canvasLayout { // sections named like CS_101_2026_tue are easily mistaken for Canvas files
 		maxStrays = 0
 	} else if class.Layout != PlainLayout {

@@ -15,14 +15,14 @@ type Trace struct {
 func (t *Trace) Text() string {
 	grammar, config := kafka.Grammar(), t.Config.ToGeneric()
 	text := grammar.AppendHeader(nil, config)
-	for _, command := range t.Uniform() {
+	for _, command := range t.ToGeneric() {
 		text = append(grammar.AppendCommand(text, config, &command), '\n')
 	}
 	return string(text)
 }
 
-// Uniform returns the commands in their track-independent form.
-func (t *Trace) Uniform() []reference.Command {
+// ToGeneric returns the commands in their track-independent form.
+func (t *Trace) ToGeneric() []reference.Command {
 	commands := make([]reference.Command, len(t.Commands))
 	for i, command := range t.Commands {
 		commands[i] = kafka.ToGeneric(command)

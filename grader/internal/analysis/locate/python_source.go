@@ -76,13 +76,13 @@ func (p *pythonSource) search(ctx context.Context) error {
 	return err
 }
 
-func (p *pythonSource) round(_ context.Context, number int, base []edit, target int) ([]edit, error) {
-	reply, err := p.ask(pythonQuestion{Ask: "round", Round: number}, base, []int{target})
+func (p *pythonSource) round(_ context.Context, number int, base []edit, failingTrace int) ([]edit, error) {
+	reply, err := p.ask(pythonQuestion{Ask: "round", Round: number}, base, []int{failingTrace})
 	return reply.Edits, err
 }
 
-func (p *pythonSource) failures(_ context.Context, _ int, edits []edit, traces []int, all bool) ([]int, error) {
-	reply, err := p.ask(pythonQuestion{Ask: "failures", All: all}, edits, traces)
+func (p *pythonSource) failures(_ context.Context, _ int, edits []edit, traces []int, findAll bool) ([]int, error) {
+	reply, err := p.ask(pythonQuestion{Ask: "failures", All: findAll}, edits, traces)
 	return reply.Failing, err
 }
 

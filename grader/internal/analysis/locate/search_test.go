@@ -30,10 +30,10 @@ func nameOf(edits []edit) string {
 func (f fakeSource) round(context.Context, int, []edit, int) ([]edit, error) { return f.edits, nil }
 func (f fakeSource) cost() int                                               { return 0 }
 
-func (f fakeSource) failures(_ context.Context, _ int, edits []edit, traces []int, all bool) (failing []int, _ error) {
+func (f fakeSource) failures(_ context.Context, _ int, edits []edit, traces []int, findAll bool) (failing []int, _ error) {
 	listed, ok := f.failing[nameOf(edits)]
 	for _, trace := range traces {
-		if (!ok || slices.Contains(listed, trace)) && (all || failing == nil) {
+		if (!ok || slices.Contains(listed, trace)) && (findAll || failing == nil) {
 			failing = append(failing, trace)
 		}
 	}

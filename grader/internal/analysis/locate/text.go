@@ -22,10 +22,10 @@ const (
 	editsShare = 0.8
 )
 
-// Text searches for a fix of a program in any language but Python. A fix is one or two small edits of the source
+// TextSearch searches for a fix of a program in any language but Python. A fix is one or two small edits of the source
 // text with which the program passes the required traces: the cases of the stages that the student has written.
 // Text finds edits by regular expressions, and builds each edited copy. The search itself is in search.go.
-type Text struct {
+type TextSearch struct {
 	Program toolchain.Prepared
 	Goal
 	// Suspects lists the lines that other evidence points to. They are edited first.
@@ -36,12 +36,12 @@ type Text struct {
 }
 
 // Search returns what it finds before the deadline of ctx, using all runners at once.
-func (t Text) Search(ctx context.Context, runners []runner.Runner) Findings {
+func (t TextSearch) Search(ctx context.Context, runners []runner.Runner) Findings {
 	defer debuglog.Phase(ctx, "search for an edit")()
 	if runners[0].Confinement().Level < runner.LevelRestricted { // an edit can enable code that its author switched off
 		return Findings{Note: "Small edits were not tried: the sandbox here cannot keep an edited program from your files and the network."}
 	}
-	source := &textSource{Text: t, passed: map[textRun]bool{}}
+	source := &textSource{TextSearch: t, passed: map[textRun]bool{}}
 	if !source.listEdits() {
 		return Findings{Note: tooLargeNote}
 	}

@@ -26,17 +26,17 @@ const (
 // The kinds of build. A quick build has no optimization; a normal one is as for a grade.
 const quickBuild, normalBuild = true, false
 
-// textSource is the [editSource] of a [Text] search, which looks for a small edit of the source code that fixes
+// textSource supplies the edits for a [TextSearch], which looks for a small edit of the source code that fixes
 // a program. It lists the edits, builds edited copies of the program, runs them on traces (given by index), and
 // caches the results. The edits are tried in numbered rounds, the likeliest first.
 type textSource struct {
-	Text
+	TextSearch
 	files          map[string][]string // the lines of each file
 	edits          []textEdit          // by id, the likeliest first
 	workers        []*textWorker
 	builds         atomic.Int64
 	slowest        time.Duration // the longest run of the unedited program
-	refutingTraces []int         // the traces on which a confirmation failed
+	refutingTraces []int         // the traces that have refuted a fix; see confirm
 
 	lock   sync.Mutex
 	passed map[textRun]bool
@@ -75,12 +75,13 @@ type textEdit struct {
 const ranksPerRule = 2
 
 // rankOf returns the rank of an edit of the named file. Edits of a suspected line go into the first round.
+// e.Line counts from 1; e.Start and e.End are indices into the lines.
 func (t *textSource) rankOf(file string, e sourceedit.Edit, related *regexp.Regexp) int {
 	lines := t.files[file]
 	isSuspect := func(l grader.Location) bool { return l.File == file && l.Line >= e.Line && l.Line <= e.End+1 }
 	switch {
 	case slices.ContainsFunc(t.Suspects, isSuspect):
-		return e.Rule.Rank - ranksPerRule
+		return e.Rule.Rank - ranksPerRule // at most 1, since a rule's rank is at most 3
 	case slices.ContainsFunc(lines[max(0, e.Start-1):min(e.End+1, len(lines))], related.MatchString):
 		return ranksPerRule * e.Rule.Rank
 	}
@@ -143,8 +144,8 @@ func relatedWords(field string, words ...string) *regexp.Regexp {
 // tenDigits matches a number that may not fit into 32 bits.
 var tenDigits = regexp.MustCompile(`\d{10}`)
 
-func (t *textSource) round(_ context.Context, number int, _ []edit, target int) (edits []edit, _ error) {
-	hasLargeNumber := tenDigits.MatchString(string(t.Cases[target].Input) + strings.Join(t.Cases[target].Expected, "\n"))
+func (t *textSource) round(_ context.Context, number int, _ []edit, failingTrace int) (edits []edit, _ error) {
+	hasLargeNumber := tenDigits.MatchString(string(t.Cases[failingTrace].Input) + strings.Join(t.Cases[failingTrace].Expected, "\n"))
 	for _, e := range t.edits {
 		if e.round() == number && (hasLargeNumber || !e.widens) {
 			edits = append(edits, e.edit)
@@ -193,7 +194,7 @@ func (w *textWorker) build(ctx context.Context, t *textSource, edits []edit, qui
 	return w.buildErr
 }
 
-func (t *textSource) failures(ctx context.Context, worker int, edits []edit, traces []int, all bool) (failing []int, _ error) {
+func (t *textSource) failures(ctx context.Context, worker int, edits []edit, traces []int, findAll bool) (failing []int, _ error) {
 	w := t.workers[worker]
 	for _, trace := range traces {
 		run := t.runOf(edits, quickBuild, trace)
@@ -211,7 +212,7 @@ func (t *textSource) failures(ctx context.Context, worker int, edits []edit, tra
 		}
 		if !passed {
 			failing = append(failing, trace)
-			if !all {
+			if !findAll {
 				break
 			}
 		}
@@ -228,6 +229,7 @@ func (t *textSource) record(run textRun, ran bool, outcome runner.Outcome) bool 
 	return passed
 }
 
+// confirm reports whether the edited program passes all the traces when it is built as for a grade.
 func (t *textSource) confirm(ctx context.Context, edits []edit, traces []int) (bool, error) {
 	if err := t.workers[0].build(ctx, t, edits, normalBuild); err != nil {
 		return false, ctx.Err()

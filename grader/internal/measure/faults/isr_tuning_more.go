@@ -10,8 +10,8 @@ import (
 // diagnosis's decoys (its unnamed wrong rules).
 //
 // A fault is a wrong rule that is not in the catalogue of mistakes. A constructor such as [joinsIf] (see
-// isr_constructors.go) takes a description and the wrong rule, and including names a mistake that is part of
-// the fault. A follower's lag is the time since it was last caught up; it is late if that exceeds the limit
+// isr_constructors.go) takes a description and the wrong rule, and the method [isrFault.including] names a
+// mistake that is part of the fault. A follower's lag is the time since it was last caught up; it is late if that exceeds the limit
 // LagMax. Replica 0 is the leader.
 
 func moreMembershipFaults() []isrFault {
@@ -56,7 +56,7 @@ func moreMembershipFaults() []isrFault {
 	}
 }
 
-func moreOtherFaults() []isrFault {
+func moreWatermarkAndStepFaults() []isrFault {
 	return []isrFault{
 		hwIs("a lone follower does not count", func(_ *config, s *state) int64 {
 			if s.ISRSize() == 2 {

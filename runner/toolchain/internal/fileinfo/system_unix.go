@@ -21,7 +21,8 @@ func IsExecutable(info os.FileInfo) bool {
 	return info.Mode().IsRegular() && info.Mode().Perm()&0o111 != 0
 }
 
-// CanExecuteIn reports whether programs in a writable folder can be executed.
+// CanExecuteIn reports whether programs in a writable folder can be executed. If it cannot write a file to
+// try, it returns true, so that the caller reports the real error instead.
 func CanExecuteIn(folder string) bool {
 	probe := filepath.Join(folder, ".executable")
 	defer os.Remove(probe)

@@ -109,21 +109,21 @@ func cComments() Comments { return Comments{Line: []string{"//"}, BlockStart: "/
 
 func hashComments() Comments { return Comments{Line: []string{"#"}} }
 
-// Standards describes the versions of a language, such as C++17 and C++20. Defaults, CourseScript and
-// CourseNewer hold compiler flags that replace the placeholder {standard}.
+// Standards describes the versions of a language, such as C++17 and C++20. Defaults, ScriptFlags and
+// HostedFlags hold compiler flags that replace the placeholder {standard}.
 type Standards struct {
 	// Defaults lists the standards to try, in order, for a program that is not in a course folder.
 	Defaults []string
-	// CourseScript is the standard that the course's test script, run_tests.sh, uses. CourseScriptNote is
+	// ScriptFlags is the standard that the course's test script, run_tests.sh, uses. ScriptNote is
 	// shown to the student if the program builds only with another standard.
-	CourseScript, CourseScriptNote string
-	// CourseNewer lists the standards for a program in a course folder that does not build with CourseScript.
+	ScriptFlags, ScriptNote string
+	// HostedFlags lists the standards for a program in a course folder that does not build with ScriptFlags.
 	// The first one that the compiler supports is used.
-	CourseNewer []string
-	// HostedStandardName is the display name of CourseNewer[0], if the course's online grader is known to use
+	HostedFlags []string
+	// HostedStandardName is the display name of HostedFlags[0], if the course's online grader is known to use
 	// that standard.
 	HostedStandardName string
-	// CompatWarnings holds flags that make a build with CourseScript warn about code that a newer
+	// CompatWarnings holds flags that make a build with ScriptFlags warn about code that a newer
 	// standard rejects.
 	CompatWarnings string
 	// NewKeywords is a regular expression for names that a newer standard reserves. Sources are searched
@@ -131,9 +131,9 @@ type Standards struct {
 	NewKeywords string
 	// CheckOnlyFlag is the flag that makes the compiler check a program without generating code.
 	CheckOnlyFlag string
-	// SupportCheck holds arguments that test whether the compiler supports a standard: given the standard's
+	// StandardProbeArgs holds arguments that test whether the compiler supports a standard: given the standard's
 	// flags and then these arguments, the compiler succeeds only if it does.
-	SupportCheck string
+	StandardProbeArgs string
 }
 
 // Diagnostics describes the optional techniques that a language offers for finding the line at which a

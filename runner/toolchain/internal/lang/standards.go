@@ -7,14 +7,14 @@ import (
 )
 
 // This file lists the compiler flags that select a version of each language; see [Standards]. Defaults are
-// tried in order. The course "Build Kafka" compiles with CourseScript in its local script run_tests.sh, and
-// with CourseNewer in its hosted grader.
+// tried in order. The course "Build Kafka" compiles with ScriptFlags in its local script run_tests.sh (none for C
+// and Rust), and with the first supported HostedFlags in its hosted grader.
 
 // cStandards returns the flags for C, which differ only in whether the math library is linked.
 func cStandards() Standards {
 	return Standards{
-		Defaults: []string{"-lm"}, CourseNewer: []string{"-lm"},
-		CourseScriptNote: "run_tests.sh cannot build it without -lm. Avoid the functions of math.h.",
+		Defaults: []string{"-lm"}, HostedFlags: []string{"-lm"},
+		ScriptNote: "run_tests.sh cannot build it without -lm. Avoid the functions of math.h.",
 	}
 }
 
@@ -22,10 +22,10 @@ func cStandards() Standards {
 // more compilers know those names.
 func cxxStandards() Standards {
 	return Standards{
-		Defaults:     []string{"-std=gnu++20", "-std=gnu++2b", "-std=gnu++17"},
-		CourseScript: "-std=c++17", CourseNewer: []string{"-std=gnu++2b", "-std=gnu++2a"}, HostedStandardName: "C++23",
-		CourseScriptNote: "run_tests.sh cannot build it as C++17; the hosted grader uses C++23.",
-		CompatWarnings:   "-Wc++2a-compat", CheckOnlyFlag: "-fsyntax-only", SupportCheck: "-fsyntax-only -x c++ -",
+		Defaults:    []string{"-std=gnu++20", "-std=gnu++2b", "-std=gnu++17"},
+		ScriptFlags: "-std=c++17", HostedFlags: []string{"-std=gnu++2b", "-std=gnu++2a"}, HostedStandardName: "C++23",
+		ScriptNote:     "run_tests.sh cannot build it as C++17; the hosted grader uses C++23.",
+		CompatWarnings: "-Wc++2a-compat", CheckOnlyFlag: "-fsyntax-only", StandardProbeArgs: "-fsyntax-only -x c++ -",
 		NewKeywords: `(?:^|[^.>\w])(?:concept|requires|co_\w+|consteval|constinit|char8_t|u8"|` + // keywords, then names in std
 			`span|ranges|views|numbers|expected|identity|format|print|println|lerp|midpoint|barrier|latch)\b`,
 	}
@@ -34,10 +34,10 @@ func cxxStandards() Standards {
 func rustStandards() Standards {
 	return Standards{
 		Defaults:    []string{"--edition 2021", "--edition 2024", "--edition 2015"},
-		CourseNewer: []string{"--edition 2024", "--edition 2021", "--edition 2018"}, HostedStandardName: "Rust edition 2024",
-		CourseScriptNote: "run_tests.sh cannot build it as Rust 2015; the hosted grader uses 2024.",
-		CompatWarnings:   "-Aunused -Wrust-2018-compatibility -Wrust-2021-compatibility -Wrust-2024-compatibility",
-		CheckOnlyFlag:    "--emit=metadata", SupportCheck: "--print sysroot",
+		HostedFlags: []string{"--edition 2024", "--edition 2021", "--edition 2018"}, HostedStandardName: "Rust edition 2024",
+		ScriptNote:     "run_tests.sh cannot build it as Rust 2015; the hosted grader uses 2024.",
+		CompatWarnings: "-Aunused -Wrust-2018-compatibility -Wrust-2021-compatibility -Wrust-2024-compatibility",
+		CheckOnlyFlag:  "--emit=metadata", StandardProbeArgs: "--print sysroot",
 	}
 }
 

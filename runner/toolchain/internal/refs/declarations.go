@@ -47,15 +47,17 @@ func UsedSources(file string, l lang.Language) []string {
 	return sources
 }
 
-// sourcesAround lists the nearby sources that may be compiled together with file. It excludes tests,
-// and sources with a main function that would clash with the one in file.
+// sourcesAround lists the nearby sources that may be compiled together with file. It searches from the root of
+// file's package tree, and keeps the maxReferenced shallowest. It excludes tests, files that file already includes,
+// duplicates such as "x (1).c", and sources with a main function that would clash with the one in file.
 func sourcesAround(file string, l lang.Language) []string {
 	root := filepath.Dir(file)
 	if match := regexp.MustCompile(`(?m)^\s*package\s+([\w.]+)`).FindStringSubmatch(fileinfo.TextOf(file)); match != nil && l.SourcesInSubfolders {
 		root = strings.TrimSuffix(root, filepath.FromSlash("/"+strings.ReplaceAll(match[1], ".", "/")))
 	}
 	included := Referenced(file, Anywhere).Paths
-	all := fileinfo.FilesBelow(root, !l.References.FolderIsPackage, func(name string) bool { return l.MatchesFile(name) && !strings.HasSuffix(name, "_test.go") })
+	recursive := !l.References.FolderIsPackage
+	all := fileinfo.FilesBelow(root, recursive, func(name string) bool { return l.MatchesFile(name) && !strings.HasSuffix(name, "_test.go") })
 	depth := func(source string) int { return strings.Count(source, string(filepath.Separator)) }
 	slices.SortStableFunc(all, func(a, b string) int { return depth(a) - depth(b) })
 	return slices.DeleteFunc(fileinfo.WithoutNumberedCopies(all[:min(len(all), maxReferenced)]), func(source string) bool {
