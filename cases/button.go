@@ -13,6 +13,6 @@ type Button struct {
 	Line string
 	// ByItself means that a broker sends this command automatically as time passes.
 	ByItself bool
-	// Looks means that the command prints the partition's state, as STATUS does.
+	// Looks means that the command prints the partition's state.
 	Looks bool
 }

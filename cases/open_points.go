@@ -135,7 +135,7 @@ func withSortedBrokers(trace *Trace) *Trace {
 	return sorted
 }
 
-// startedAtZero prepends a command at t=0 that prints (Speaks) and has no arguments, such as STATUS.
+// startedAtZero prepends a command at t=0 that prints (Speaks) and has no arguments.
 func startedAtZero(trace *Trace) *Trace {
 	verb := slices.IndexFunc(trace.Model.Grammar.Verbs, func(v reference.Verb) bool { return v.Speaks && len(v.Args) == 0 })
 	started := *trace

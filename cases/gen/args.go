@@ -18,7 +18,7 @@ func argsOfKind(verbs []reference.Verb, command *reference.Command, kind referen
 	}
 }
 
-// numberRequests sets the request ids in the commands, such as the id of a PRODUCE, to 1, 2, 3 and so on.
+// numberRequests sets the request ids in the commands to 1, 2, 3 and so on.
 func numberRequests(verbs []reference.Verb, commands []reference.Command) {
 	next := int64(1)
 	for i := range commands {

@@ -15,7 +15,7 @@ import (
 func tuningISRFaults() []isrFault {
 	return slices.Concat(
 		caughtUpFaults(), caughtUpTimeFaults(), leaveFaults(), joinFaults(), watermarkFaults(), advanceFaults(), otherFaults(),
-		moreMembershipFaults(), moreWatermarkAndStepFaults(),
+		moreMembershipFaults(), moreOffsetAndWriteFaults(),
 	)
 }
 

@@ -56,7 +56,7 @@ func moreMembershipFaults() []isrFault {
 	}
 }
 
-func moreWatermarkAndStepFaults() []isrFault {
+func moreOffsetAndWriteFaults() []isrFault {
 	return []isrFault{
 		hwIs("a lone follower does not count", func(_ *config, s *state) int64 {
 			if s.ISRSize() == 2 {
