@@ -78,8 +78,8 @@ func (o Options) announce(phase string) {
 // runCase runs one case. It returns an error only if ctx ends; judge errors are recorded in the run.
 func runCase(ctx context.Context, r runner.Runner, program Program, c trial.Case, options Options) (trial.Run, error) {
 	run := trial.Run{Case: c, Limits: options.Limits}
-	// These options mean that a user is waiting and no grade is at stake. The runner may then stop a program
-	// that has printed all expected lines but does not exit.
+	// Only an interactive check sets both of these shortcuts for slow programs. No grade is at stake there, so
+	// the runner may also stop a program that has printed all expected lines but does not exit.
 	if options.MostTimeouts > 0 && options.Limits.Patience > 0 {
 		run.Limits.Lines = len(c.Expected)
 	}
@@ -106,7 +106,7 @@ func runCase(ctx context.Context, r runner.Runner, program Program, c trial.Case
 	}
 	run.Outcome = outcome
 	run.Outcome.Stdout = nil
-	run.Judge(outcome.Stdout, options.Strict || c.Public) // a course's own tests are always strict
+	run.Judge(outcome.Stdout, options.Strict || c.Public) // Public marks a course's own test, which is always strict
 	if options.skipDebugPrints {
 		return run.WithoutDebugPrints(), nil
 	}

@@ -4,7 +4,8 @@ package gen
 // step (a wait and a command). A step earns points for being new, and for each simulated fault that it
 // exposes or leaves close to being exposed. A fault is pending while it has made a program's state
 // wrong, but not yet its output. It is tracked as a pair of the correct and the wrong state, and its
-// distance is the length of the shortest sequence of steps that exposes it.
+// distance is the length of the shortest sequence of steps that exposes it. A transition triggers a fault
+// by making one field of the state wrong; that change is the fault's corruption.
 
 // The scores were tuned to make the tours short.
 const (
@@ -13,7 +14,7 @@ const (
 )
 
 // scoreByDistance is the score of a pending fault, by its distance. Greater distances score like
-// the last one.
+// the last one. The distance 0, named inseparable, means that no steps expose the fault.
 var scoreByDistance = [...]int32{inseparable: 0, 80, 50, 30, 15, 10, 5, 3, 2}
 
 // scorePair returns the score of one pending fault that has led to this pair of states.
@@ -28,7 +29,7 @@ func scoreOutcomes(pairs *pairAutomaton) []int32 {
 	for i, next := range pairs.next {
 		if next == separated { // the two states reply differently
 			scores[i] = exposedScore
-		} else if next != masked { // the two states still differ
+		} else if next != masked { // masked would mean that the two states have become equal
 			scores[i] = scorePair(pairs, next)
 		}
 	}

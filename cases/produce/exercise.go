@@ -46,14 +46,15 @@ func (m boundedModel) searchModel() gen.SearchModel {
 func (m boundedModel) examModel() gen.ExamModel {
 	moves := m.relativeMoves()
 	return gen.ExamModel{
-		Name: m.name, Config: m.header(), Configs: func(int) reference.Config { return m.header() },
-		Intro: "the world " + m.name, Moves: moves, Waits: m.delays,
+		Name: m.name, Config: m.header(),
+		Configs: func(int) reference.Config { return m.header() }, // every trace has the same header
+		Intro:   "the world " + m.name, Moves: moves, Waits: m.delays,
 		Allowed: func(validator reference.Validator, move *reference.Command) bool {
 			v, ok := validator.(*produce.Validator)
 			return ok && m.allows(v.State(), move)
 		},
 		Anchor: produce.RowLEO, // offsets are relative to the leader's LEO
-		// A trace first grows the log to Length records, with the move Opening or, if shortened, Leap.
+		// Every trace begins by appending until the log has Length records.
 		Opening: moveAppend, Leap: moveAppend, Length: m.maxLogLength,
 		PerMille: m.faultsPerMille(), MostStates: 20_000,
 	}

@@ -83,7 +83,9 @@ func (m manifest) unusedOverrides() (unused []grader.Person, reviewed []string) 
 		at := slices.IndexFunc(m.Entries, func(r storedEntry) bool { return r.ID == id })
 		gone := slices.IndexFunc(m.Gone, func(r storedEntry) bool { return r.ID == id || slices.Contains(r.Keys, id) })
 		switch {
-		case at >= 0 && (gone < 0 || override.Reviewed || !m.Entries[at].entry().isAbsent()): // the override is in use
+		case at >= 0 && (gone < 0 || override.Reviewed || !m.Entries[at].entry().isAbsent()):
+			// The override applies to an entry. If the submission has left the folder, that is worth
+			// reporting only until the instructor marks it as reviewed.
 		case gone >= 0:
 			person.Name, person.Note = cmp.Or(person.Name, m.Gone[gone].Name), override.String()+", but the submission has left the folder"
 			unused = append(unused, person)

@@ -24,17 +24,17 @@ func (s *session) results() resultSeq {
 func (s *session) resultOf(entry Entry) (grader.Result, error) {
 	_, result, err := s.journal.Read(s.journal.ByID[entry.ID])
 	result = entry.withIdentity(entry.withFileName(result))
-	entry.nameAttemptsInDoubts(&result) // a doubt is a warning for the instructor
+	entry.addUploadNamesToDoubts(&result) // a doubt is a warning for the instructor
 	entry.warnOfReplacedUploads(&result)
 	return s.withOverride(entry, result), err
 }
 
 // finish completes m, the description of the run, with what is known only after grading: which scores changed
-// with the settings, which results the instructor's corrections refer to (their bases), and which submissions
+// with the settings, which score each override (an instructor's correction) was written for, and which submissions
 // have no result. It stores m and writes the reports.
 func (s *session) finish(m manifest) (_ Report, err error) {
 	m.Rescored, err = s.rescoredStudents()
-	if err = errors.Join(err, s.completeOverrideBases()); err != nil {
+	if err = errors.Join(err, s.recordScoresOfOverridden()); err != nil {
 		return Report{}, err
 	}
 	m.Bases, m.EarlierScores, m.Ungraded = s.overrideBases, s.earlierScores, slices.DeleteFunc(ids(s.entries), s.hasResult)
@@ -73,7 +73,8 @@ func (s *session) updateReports(m manifest) (Report, error) {
 	if err != nil {
 		return Report{}, err
 	}
-	// Kept and OtherCases describe results of another build of isrgrade, which are not regraded.
+	// Results of another build of isrgrade are kept, not regraded. If that build had other cases, OtherCases
+	// lists the submissions that were graded on this build's.
 	return Report{
 		Summary: summary, Roster: s.plan.Roster, Changes: s.changes,
 		Graded: s.graded, Left: len(s.entries) - summary.Count,

@@ -91,8 +91,8 @@ func (s *session) recordOverrideBasis(entry Entry, content string) error {
 	return nil
 }
 
-// completeOverrideBases sets the Score of the bases whose submission has now been graded for the first time.
-func (s *session) completeOverrideBases() error {
+// recordScoresOfOverridden sets the Score of the bases whose submission has now been graded for the first time.
+func (s *session) recordScoresOfOverridden() error {
 	for id, basis := range s.overrideBases {
 		if basis.Score != "" || basis.Changed || !s.hasResult(id) {
 			continue

@@ -142,10 +142,10 @@ func (e Entry) recordGradedUpload(result *grader.Result) {
 	}
 }
 
-// nameAttemptsInDoubts puts the file names of the student's uploads into the doubts (warnings for the
+// addUploadNamesToDoubts puts the file names of the student's uploads into the doubts (warnings for the
 // instructor) about earlier attempts. A stored result has only the numbers of the uploads, because
 // identical submissions share it.
-func (e Entry) nameAttemptsInDoubts(result *grader.Result) {
+func (e Entry) addUploadNamesToDoubts(result *grader.Result) {
 	for i, doubt := range result.Doubts {
 		isOwn := func(file File) bool { return file.Item == doubt.Program }
 		switch {

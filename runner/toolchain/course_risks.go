@@ -84,7 +84,7 @@ func enclosingCourse(path string) (course Course, entry string, found bool) {
 	}
 	course, _, _ = ReadCourse(folder)
 	entry, _ = filepath.Abs(filepath.Join(folder, course.Entrypoint)) // cannot fail: CourseAround did the same
-	return course, entry, !course.IsOther()
+	return course, entry, !course.IsOther()                           // IsOther: a course other than "Build Kafka"
 }
 
 // entryPointWarning returns a sentence saying that the course grades a file other than the one that was
@@ -105,13 +105,13 @@ func sameFile(a, b string) bool {
 	return errFirst == nil && errSecond == nil && os.SameFile(first, second)
 }
 
-// findDependencies records the libraries that the main file loads, and the files in the folder boundary that
-// it loads.
-func (check *courseCheck) findDependencies(main, boundary string) {
+// findDependencies records the libraries and the other files that the main file loads. It looks for files only
+// below searchRoot, unless that is refs.Anywhere.
+func (check *courseCheck) findDependencies(main, searchRoot string) {
 	l := lang.OfSource(main)
 	code := l.WithoutComments(fileinfo.TextOf(main))
 	check.main = main
-	check.addFiles(refs.LoadedBy(main, code, boundary))
+	check.addFiles(refs.LoadedBy(main, code, searchRoot))
 	// A name that matches one of the program's own files or folders is no library.
 	check.libraries = slices.DeleteFunc(l.Libraries(code), func(name string) bool {
 		return slices.ContainsFunc(check.otherFiles, func(file string) bool {
@@ -119,7 +119,7 @@ func (check *courseCheck) findDependencies(main, boundary string) {
 		})
 	})
 	// Nor is a package of the program's own Go module.
-	if root, found := l.ModuleAbove(filepath.Dir(main)); found && boundary != refs.Anywhere {
+	if root, found := l.ModuleAbove(filepath.Dir(main)); found && searchRoot != refs.Anywhere {
 		for _, name := range lang.ModulePackages(root, code) {
 			check.otherFiles = append(check.otherFiles, name)
 			check.libraries = slices.DeleteFunc(check.libraries, func(library string) bool { return library == name })

@@ -80,8 +80,9 @@ func OfProgram(head []byte) Language {
 	return Language{Name: "executable", Run: "{main}", ManualRun: "{./main}"}
 }
 
-// NeedNamed returns the description of the tool with that name, but not of one that is only bundled with it,
-// as esbuild is with tsx. For an unknown tool, the description has no Probe (the command that asks a tool
+// NeedNamed returns the description of the tool with that name. It skips the descriptions of bundled tools,
+// such as esbuild, which list their host's name (tsx) only to be found through it.
+// For an unknown tool, the description has no Probe (the command that asks a tool
 // where it is installed), so the tool is never run outside the sandbox.
 func NeedNamed(name string) machine.Need {
 	for _, l := range All() {
