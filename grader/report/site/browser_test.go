@@ -268,7 +268,7 @@ func urlRestoresState(t *testing.T, b browsertest.Tab, dir string) {
 	waitFor(t, b, `location.hash.includes("step=2")`)
 	shared := browsertest.Value[string](t, b, `location.href`)
 	visit(t, b, shared)
-	got := browsertest.Value[string](t, b, `[play.at, madeMistakes().join(), byID("trace").value].join("|")`)
+	got := browsertest.Value[string](t, b, `[play.at, selectedMistakes().join(), byID("trace").value].join("|")`)
 	if want := "2|shrink-at-limit|" + exactlyLagMax; got != want {
 		t.Errorf("the shared URL restores %q, want %q", got, want)
 	}
