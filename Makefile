@@ -60,7 +60,7 @@ integration: race ## test all languages, hostile programs, the browser, the docs
 	else echo 'Skipped: the comparison with Kafka itself needs a JDK 17 and Maven.'; fi
 
 .PHONY: integration-kotlin
-KOTLIN_TESTS := ^TestIntegration(AcceptedSubmissions|CompileErrorIs|CommandsByHand|NamesOfFiles)/kt$$|^TestIntegrationSourceFileOfEveryLanguage//kt$$
+KOTLIN_TESTS := ^TestIntegration(AcceptedSubmissions|CompileErrorIs|ManualCommands|NamesOfFiles)/kt$$|^TestIntegrationSourceFileOfEveryLanguage//kt$$
 integration-kotlin: ## only the integration tests of Kotlin programs
 	ISRGRADE_TIER=integration $(GOTEST) -- -run '$(KOTLIN_TESTS)' ./cmd/isrgrade ./runner/toolchain
 
