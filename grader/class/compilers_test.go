@@ -44,7 +44,7 @@ func compileC(t *testing.T, source string, flags ...string) string {
 	t.Helper()
 	for _, tool := range []string{"cc", "make", "python3"} {
 		if _, err := exec.LookPath(tool); err != nil {
-			t.Skip(err)
+			t.Skipf("the class needs %s: %v", tool, err)
 		}
 	}
 	out := filepath.Join(t.TempDir(), "out")

@@ -14,7 +14,7 @@ import (
 // LagMax. Replica 0 is the leader.
 func tuningISRFaults() []isrFault {
 	return slices.Concat(
-		caughtUpFaults(), caughtUpTimeFaults(), leaveFaults(), joinFaults(), watermarkFaults(), advanceFaults(), otherFaults(),
+		caughtUpFaults(), caughtUpTimeFaults(), leaveFaults(), joinFaults(), watermarkFaults(), advanceFaults(), fetchStateFaults(), writeAndStepFaults(),
 		moreMembershipFaults(), moreOffsetAndWriteFaults(),
 	)
 }
@@ -266,7 +266,7 @@ func advanceFaults() []isrFault {
 	}
 }
 
-func otherFaults() []isrFault {
+func fetchStateFaults() []isrFault {
 	return []isrFault{
 		followerLEOIs("never below the HW", func(s *state, _ *isr.Replica, offset int64) int64 { return max(offset, s.HW) }),
 		followerLEOIs("never at the end", func(s *state, _ *isr.Replica, offset int64) int64 { return max(0, min(offset, s.LeaderLEO()-1)) }),
@@ -295,6 +295,11 @@ func otherFaults() []isrFault {
 				f.LastFetchLeaderLEO, f.LastFetchTime = s.LeaderLEO(), now
 			}
 		}),
+	}
+}
+
+func writeAndStepFaults() []isrFault {
+	return []isrFault{
 		acceptsWritesIf("one member fewer than MIN_ISR is enough", func(c *config, isrSize int) bool { return isrSize >= c.MinISR-1 }),
 		acceptsWritesIf("a majority of the replicas is enough", func(c *config, isrSize int) bool { return 2*isrSize > len(c.Replicas) }),
 		acceptsWritesIf("two are always enough", func(c *config, isrSize int) bool { return isrSize >= min(c.MinISR, 2) }),

@@ -119,24 +119,28 @@ func nativeLanguages() []Language {
 			SilenceCauses:     []SilenceCause{freopenCause()},
 			References:        cReferences(),
 		},
-		{
-			// rustc uses a C compiler as its linker.
-			Name:                  "Rust",
-			Extensions:            []string{".rs"},
-			Comments:              cComments(),
-			Needs:                 []machine.Need{RustcNeed(), CCNeed()},
-			Build:                 "{rustc} {standard} --crate-name program -O -C linker={cc} -o {program} {main}",
-			Standards:             rustStandards(),
-			Diagnostics:           rustDiagnostics(),
-			RepeatableMainPattern: `\bfn\s+main\s*\(`,
-			Run:                   "{program}",
-			ManualBuild:           "rustc {standard} -O -o {stem} {main}",
-			ManualRun:             "{program}",
-			Sample:                "fn main() { std::io::copy(&mut std::io::stdin(), &mut std::io::stdout()).unwrap(); }",
-			CourseID:              "rust",
-			References:            References{Imports: moduleImports, ProjectManifest: "Cargo.toml"},
-			VendoringAdvice:       "Run cargo vendor, save the settings that it prints as .cargo/config.toml, and hand in both.",
-		},
+		rustLanguage(),
+	}
+}
+
+func rustLanguage() Language {
+	return Language{
+		// rustc uses a C compiler as its linker.
+		Name:                  "Rust",
+		Extensions:            []string{".rs"},
+		Comments:              cComments(),
+		Needs:                 []machine.Need{RustcNeed(), CCNeed()},
+		Build:                 "{rustc} {standard} --crate-name program -O -C linker={cc} -o {program} {main}",
+		Standards:             rustStandards(),
+		Diagnostics:           rustDiagnostics(),
+		RepeatableMainPattern: `\bfn\s+main\s*\(`,
+		Run:                   "{program}",
+		ManualBuild:           "rustc {standard} -O -o {stem} {main}",
+		ManualRun:             "{program}",
+		Sample:                "fn main() { std::io::copy(&mut std::io::stdin(), &mut std::io::stdout()).unwrap(); }",
+		CourseID:              "rust",
+		References:            References{Imports: moduleImports, ProjectManifest: "Cargo.toml"},
+		VendoringAdvice:       "Run cargo vendor, save the settings that it prints as .cargo/config.toml, and hand in both.",
 	}
 }
 
