@@ -39,7 +39,7 @@ func (s *session) reportInputsDigest(m manifest) (string, error) {
 	hash.Write(text)
 	for _, entry := range s.entries {
 		// A stored result is identified by the digest of its inputs and by its offset in the file of results.
-		// The last value says whether it is up to date.
+		// Comparing that digest with the current one shows whether the result is outdated.
 		at := s.journal.ByID[entry.ID]
 		fmt.Fprintf(hash, "%q %x %d %t\n", entry.ID, at.KeyDigest, at.Offset, at.KeyDigest == s.keys[entry.ID].Digest())
 	}
