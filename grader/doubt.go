@@ -17,8 +17,8 @@ const (
 	DoubtChoice  = "choice"          // several of the student's programs print replies, and score differently
 	DoubtUnused  = "unused"          // a file might have been a program, and was not used
 	DoubtAttempt = "earlier-attempt" // the graded program scores 0, and an earlier attempt has another program
-	// DoubtOverride means that the submission or its score has changed since an override set its points
-	// or program, and DoubtReview that either has changed since an override marked it as reviewed.
+	// DoubtOverride means that the facts have changed since an override was written. DoubtReview means the same
+	// of an override that only says "reviewed".
 	DoubtOverride = "outdated-override"
 	DoubtReview   = "outdated-review"
 )

@@ -104,7 +104,7 @@ func (c *console) gradeOnPlatform(ctx *cli.Context, deadline time.Duration, resu
 	if err != nil {
 		return grader.Result{}, "", err
 	}
-	tools, err := sharedToolchain(ctx)
+	tools, err := sharedToolchain(cfg.AllowRead)
 	if err != nil {
 		return grader.Result{}, "", err
 	}
@@ -126,8 +126,7 @@ func (c *console) gradeOnPlatform(ctx *cli.Context, deadline time.Duration, resu
 
 // sharedToolchain returns the build options for grading other people's submissions. All submissions share
 // the compilers and interpreters that are found on the grader's PATH.
-func sharedToolchain(ctx *cli.Context) (toolchain.Options, error) {
-	allowed := ctx.StringSlice("allow-read")
+func sharedToolchain(allowed []string) (toolchain.Options, error) {
 	for _, path := range allowed { // report a bad path once, instead of failing every submission
 		if _, err := os.Stat(path); err != nil {
 			return toolchain.Options{}, usage.Errorf("--allow-read: %w; name a file or folder that exists", err)

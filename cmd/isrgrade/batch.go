@@ -46,7 +46,7 @@ func (c *console) batch(ctx *cli.Context) error {
 		return err
 	}
 	if ctx.Bool("print-config") {
-		return cfg.Print(c.stdout)
+		return printConfig(ctx, cfg, memory, c.stdout)
 	}
 	folder, err := submissionsFolder(ctx)
 	if err != nil {
@@ -99,15 +99,19 @@ func (c *console) batchPlan(ctx *cli.Context, cfg config.Config, memory *class.M
 	if err != nil {
 		return class.Plan{}, err
 	}
-	grading.Locate, grading.Toolchain.AllowRead = ctx.Bool("locate"), allowedPaths(ctx) // Locate: search for the faulty line
+	grading.Locate = cfg.Locate
 	if grading.LocateTime, err = config.LocateTime(); err != nil {
 		return class.Plan{}, err
 	}
-	site, err := siteOf(ctx)
+	site, err := siteOf(cfg.Site)
 	if err != nil {
 		return class.Plan{}, err
 	}
-	stored, err := settingsToStore(ctx, cfg)
+	stored, err := settingsToStore(cfg)
+	if err != nil {
+		return class.Plan{}, err
+	}
+	stated, err := statedSettings(ctx, cfg, memory)
 	if err != nil {
 		return class.Plan{}, err
 	}
@@ -127,7 +131,7 @@ func (c *console) batchPlan(ctx *cli.Context, cfg config.Config, memory *class.M
 		Shard: shard, Only: ctx.StringSlice("only"), Regrade: ctx.Bool("regrade"), Jobs: settings.Jobs,
 		Open: newClassOpener(settings.Confine, c.stderr), ToolsMemory: cacheFile("tools.json"), // caches the compilers' versions
 		Out: ctx.String("output"), Show: settings.Show, Feedback: class.Platform(strings.ToLower(ctx.String("feedback"))),
-		Settings: stored, SettingsKept: !hasGradingFlags(ctx),
+		Settings: stored, SettingsKept: !hasGradingFlags(ctx), Stated: stated,
 	}, nil
 }
 

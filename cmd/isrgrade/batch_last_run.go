@@ -5,9 +5,12 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
+	"maps"
 	"os"
 	"slices"
+	"strings"
 
 	"github.com/urfave/cli/v2"
 
@@ -15,6 +18,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader"
 	"isrgrade/grader/class"
+	"isrgrade/grader/report"
 )
 
 // An output folder stores the settings, the roster and the overrides of its last run, which class.Memory
@@ -22,17 +26,56 @@ import (
 
 // storedSettings is the JSON form in which an output folder stores how it was graded.
 type storedSettings struct {
-	Track     string   `json:"track"`
-	Config    string   `json:"config"`           // in the format of grading.yaml
-	Locate    bool     `json:"locate,omitempty"` // whether to search for the faulty line
+	Track  string `json:"track"`
+	Config string `json:"config"` // in the format of grading.yaml
+	// Release 1.3.0 stored these outside Config.
+	Locate    bool     `json:"locate,omitempty"`
 	AllowRead []string `json:"allow_read,omitempty"`
 }
 
-// hasGradingFlags reports whether the command line says how to grade. It then replaces the settings of
-// the last run. Any other flag, such as --show or --confine, changes just its own setting.
+// A settingFlag is a flag of the batch command that names settings of grading.yaml.
+type settingFlag struct {
+	name  string
+	paths []string
+	// replacesAll is set if the flag says how to grade, and so replaces the settings of the last run. Any other
+	// flag changes just its own setting.
+	replacesAll bool
+}
+
+func settingFlags() []settingFlag {
+	return []settingFlag{
+		{"track", []string{"track"}, true},
+		{"dialect", []string{"dialect"}, true},
+		{"cases", []string{"suites.cases"}, true},
+		{"random", []string{"suites.random.count"}, true},
+		{"seed", []string{"suites.random.seed"}, true},
+		{"hidden", []string{"suites.hidden.dir"}, true},
+		{"hidden-seed", []string{"suites.hidden.seed"}, true},
+		{"strict", []string{"strict"}, true},
+		{"timeout", []string{"limits.cpu", "limits.wall"}, true},
+		{"show", []string{"show"}, false},
+		{"locate", []string{"locate"}, false},
+		{"site", []string{"site"}, false},
+		{"allow-read", []string{"allow-read"}, false},
+	}
+}
+
+// hasGradingFlags reports whether the command line replaces the settings of the last run.
 func hasGradingFlags(ctx *cli.Context) bool {
 	return ctx.String("config") != "" ||
-		slices.ContainsFunc([]string{"track", "dialect", "cases", "hidden", "hidden-seed", "random", "seed", "strict", "timeout"}, ctx.IsSet)
+		slices.ContainsFunc(settingFlags(), func(flag settingFlag) bool { return flag.replacesAll && ctx.IsSet(flag.name) })
+}
+
+// lastConfig returns the configuration of the last run in the output folder out.
+func lastConfig(out string, memory *class.Memory) (config.Config, error) {
+	var stored storedSettings
+	if err := json.Unmarshal(memory.Settings(), &stored); err != nil {
+		return config.Config{}, usage.Errorf("the settings stored in %s are damaged (%v); give --config or the flags of the first run", out, err)
+	}
+	cfg, err := config.LoadStored("the settings stored in "+out, stored.Track, stored.Config)
+	cfg.Show, cfg.Site = cmp.Or(string(memory.Show()), cfg.Show), memory.Site()
+	cfg.Locate, cfg.AllowRead = cfg.Locate || stored.Locate, append(cfg.AllowRead, stored.AllowRead...)
+	return cfg, err
 }
 
 // batchConfig returns the configuration that the command line gives, or else that of the last run.
@@ -41,57 +84,97 @@ func batchConfig(ctx *cli.Context, memory *class.Memory) (config.Config, error) 
 		return readConfig(ctx)
 	}
 	out := ctx.String("output")
-	var stored storedSettings
-	if err := json.Unmarshal(memory.Settings(), &stored); err != nil {
-		return config.Config{}, usage.Errorf("the settings stored in %s are damaged (%v); give --config or the flags of the first run", out, err)
-	}
-	cfg, err := config.LoadStored("the settings stored in "+out, stored.Track, stored.Config)
+	cfg, err := lastConfig(out, memory)
 	if err != nil {
 		return cfg, err
 	}
 	if _, err := os.Stat(cfg.DialectFile()); cfg.DialectFile() != "" && errors.Is(err, fs.ErrNotExist) {
 		return cfg, usage.Errorf("%s was graded in the dialect %s, which is gone; restore that file, or give all settings again", out, cfg.DialectFile())
 	}
-	cfg.Show = cmp.Or(string(memory.Show()), cfg.Show)
-	if defaults, _ := config.Load("", ""); !cfg.SameGrading(defaults) || stored.Locate {
-		memory.Notes = append(memory.Notes, fmt.Sprintf("keeping the settings of the last run; isrgrade batch --print-config -o %s shows them", out))
-	}
+	// Drop the paths that do not exist here: another machine may have graded a shard and stored them.
+	cfg.AllowRead = slices.DeleteFunc(cfg.AllowRead, func(path string) bool { _, err := os.Stat(path); return err != nil })
 	applyFlags(ctx, &cfg)
-	_, err = cfg.Validate()
-	return cfg, errors.Join(err, stored.setFlags(ctx, memory.Site()))
+	if _, err := cfg.Validate(); err != nil {
+		return cfg, err
+	}
+	kept, err := keptSettings(ctx, cfg)
+	if len(kept) > 0 {
+		memory.Notes = append(memory.Notes, fmt.Sprintf("keeping the settings of the last run (%s); isrgrade batch --print-config -o %s shows them", strings.Join(kept, ", "), report.ShellWord(out)))
+	}
+	return cfg, err
 }
 
-// setFlags gives their stored values to the flags that have no key in grading.yaml, unless they are set.
-func (s storedSettings) setFlags(ctx *cli.Context, site string) (err error) {
-	// Drop the paths that do not exist here: another machine may have graded a shard and stored them.
-	existing := slices.DeleteFunc(s.AllowRead, func(path string) bool { _, err := os.Stat(path); return err != nil })
-	for flag, values := range map[string][]string{"locate": {fmt.Sprint(s.Locate)}, "allow-read": existing, "site": {site}} {
-		if ctx.IsSet(flag) {
-			continue
-		}
-		for _, value := range values {
-			err = errors.Join(err, ctx.Set(flag, value))
+// keptSettings describes the settings that are neither defaults nor given by flags.
+func keptSettings(ctx *cli.Context, cfg config.Config) ([]string, error) {
+	defaults, _ := config.Load("", "") // it cannot fail without a file
+	defaultValues, _ := defaults.Values()
+	if cfg.Track != defaults.Track { // its weights are no news
+		ofTrack, _ := config.Load("", cfg.Track)
+		defaultValues, _ = ofTrack.Values()
+		delete(defaultValues, "track")
+	}
+	values, err := cfg.Values()
+	var kept []string
+	for _, path := range slices.Sorted(maps.Keys(values)) {
+		switch {
+		case values[path] == defaultValues[path] || slices.Contains(namedByFlags(ctx), path):
+		case path == "allow-read": // it weakens the sandbox
+			kept = append(kept, path+" "+values[path])
+		default: // the value may be a secret seed
+			kept = append(kept, path)
 		}
 	}
-	return err
+	return kept, err
+}
+
+func namedByFlags(ctx *cli.Context) []string {
+	var paths []string
+	for _, flag := range settingFlags() {
+		if ctx.IsSet(flag.name) {
+			paths = append(paths, flag.paths...)
+		}
+	}
+	return paths
+}
+
+// printConfig prints the configuration, with all that the output folder would add to it in a run.
+func printConfig(ctx *cli.Context, cfg config.Config, memory *class.Memory, w io.Writer) error {
+	if !ctx.IsSet("title") {
+		cfg.Title = cmp.Or(cfg.Title, memory.Title())
+	}
+	if !ctx.IsSet("roster") {
+		cfg.Roster = cmp.Or(cfg.Roster, memory.RosterFile())
+	}
+	if ctx.String("config") == "" {
+		cfg.Overrides = memory.Overrides()
+	}
+	return cfg.Print(w)
 }
 
 // settingsToStore returns the storedSettings of this run, as JSON.
-func settingsToStore(ctx *cli.Context, cfg config.Config) ([]byte, error) {
+func settingsToStore(cfg config.Config) ([]byte, error) {
 	text, err := cfg.Stored()
 	if err != nil {
 		return nil, err
 	}
-	return json.Marshal(storedSettings{Track: cfg.Track, Config: text, Locate: ctx.Bool("locate"), AllowRead: allowedPaths(ctx)})
+	return json.Marshal(storedSettings{Track: cfg.Track, Config: text})
 }
 
-// allowedPaths returns the values of --allow-read as absolute paths, so that they hold in any folder.
-func allowedPaths(ctx *cli.Context) []string {
-	var paths []string
-	for _, path := range ctx.StringSlice("allow-read") {
-		paths = append(paths, config.Absolute(path))
+// statedSettings returns the settings of this run and of the last, and which of them this run names.
+func statedSettings(ctx *cli.Context, cfg config.Config, memory *class.Memory) (class.Stated, error) {
+	stated := class.Stated{Named: namedByFlags(ctx), File: config.Recheck(memory.ConfigFile())}
+	if ctx.String("config") != "" {
+		stated.Named, stated.File = append(stated.Named, cfg.Named()...), cfg.File()
 	}
-	return paths
+	if ctx.IsSet("only") { // --show then applies to single pages
+		cfg.Show = cmp.Or(string(memory.Show()), cfg.Show)
+	}
+	if last, err := lastConfig(ctx.String("output"), memory); err == nil {
+		stated.LastValues, _ = last.Values() // without them, nothing counts as dropped
+	}
+	var err error
+	stated.Values, err = cfg.Values()
+	return stated, err
 }
 
 // studentRecords is what the instructor says about the students of a class.

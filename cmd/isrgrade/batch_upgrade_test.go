@@ -23,7 +23,7 @@ import (
 //
 // and the same with --shard 1/2 -o shard-1 and --shard 2/2 -o shard-2. Both programs print
 // fixed replies. Ann's also knows that release's hidden cases of seed 8, so it loses
-// points on any others. For b450593, graded also has the title and the override of remembered.txtar.
+// points on any others. From b450593 on, graded also has the title and the override of remembered.txtar.
 func TestIntegrationFoldersOfEarlierReleasesKeepTheirScores(t *testing.T) {
 	tier.Integration(t)
 	tools := t.TempDir() // without compilers, whose versions batch would ask for
@@ -36,7 +36,7 @@ func TestIntegrationFoldersOfEarlierReleasesKeepTheirScores(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	for _, release := range []string{"3f9fb77", "eb5b630", "643317a", "b450593"} {
+	for _, release := range []string{"3f9fb77", "eb5b630", "643317a", "b450593", "2af547dd"} {
 		t.Run(release, func(t *testing.T) {
 			archive, err := txtar.ParseFile(filepath.Join("testdata", "upgrade", release+".txtar"))
 			if err != nil {

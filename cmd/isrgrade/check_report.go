@@ -93,6 +93,9 @@ func (c *console) replayCommand(ctx *cli.Context, settings checkSettings) string
 			words = append(words, "--"+name, report.ShellWord(value))
 		}
 	}
+	for _, path := range ctx.StringSlice("allow-read") {
+		words = append(words, "--allow-read", report.ShellWord(path))
+	}
 	if count := ctx.Int("random"); count > 0 {
 		words = append(words, "--random", strconv.Itoa(count), "--seed", strconv.FormatUint(settings.cases.seed, 10))
 	}

@@ -74,7 +74,7 @@ func (c *console) newCheckSettings(ctx *cli.Context, program toolchain.Submissio
 		SpareLine:   ctx.Bool("watch"), // --watch prints the summary's last line itself
 		FirstHidden: s.asBatch,         // show the first hidden case that fails
 	}
-	s.site, err = siteOf(ctx)
+	s.site, err = siteOf(ctx.String("site"))
 	return s, err
 }
 

@@ -43,6 +43,7 @@ func applyFlags(ctx *cli.Context, cfg *config.Config) {
 		cfg.Roster = config.Absolute(cfg.Roster)
 	}
 	override("show", &cfg.Show)
+	override("site", &cfg.Site)
 	override("confine", &cfg.Confine)
 	override("dialect", &cfg.Dialect)
 	if !dialect.IsName(cfg.Dialect) { // it is the path of a file that describes a format
@@ -67,6 +68,17 @@ func applyFlags(ctx *cli.Context, cfg *config.Config) {
 	if ctx.IsSet("strict") {
 		cfg.Strict = ctx.Bool("strict")
 	}
+	if ctx.IsSet("locate") {
+		cfg.Locate = ctx.Bool("locate")
+	}
+	if ctx.IsSet("allow-read") {
+		cfg.AllowRead = nil
+		for _, path := range ctx.StringSlice("allow-read") {
+			if path != "" { // "" forgets the paths of the last run
+				cfg.AllowRead = append(cfg.AllowRead, config.Absolute(path))
+			}
+		}
+	}
 	if ctx.IsSet("jobs") {
 		cfg.Jobs = ctx.Int("jobs")
 	}
@@ -87,7 +99,7 @@ func classGrader(ctx *cli.Context, cfg config.Config, entries []class.Entry) (co
 	if err != nil {
 		return settings, submission.Grader{}, err
 	}
-	tools, err := sharedToolchain(ctx)
+	tools, err := sharedToolchain(cfg.AllowRead)
 	return settings, submission.Grader{
 		Suite: settings.Suite, Options: settings.Options, Seed: settings.Seed, Version: version, Toolchain: tools,
 		// These recognize a program that was written for another track or dialect.

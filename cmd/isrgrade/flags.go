@@ -73,8 +73,7 @@ func siteFlag() cli.Flag {
 }
 
 // siteOf validates the URL given with --site and returns it without a trailing slash.
-func siteOf(ctx *cli.Context) (string, error) {
-	given := ctx.String("site")
+func siteOf(given string) (string, error) {
 	address, err := url.Parse(given)
 	if err != nil || given != "" && !slices.Contains([]string{"http", "https", "file"}, address.Scheme) {
 		return "", usage.Errorf("--site is %q; give the whole address of the folder with its index.html, as in https://example.edu/replication", given)

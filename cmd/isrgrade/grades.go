@@ -87,6 +87,9 @@ func (c *console) gradesFill(ctx *cli.Context) error {
 	if err := c.print(func(out io.Writer) { display.GradeChanges(out, filling, book) }); err != nil {
 		return err
 	}
+	if err := book.RecordSheet(display.SheetStatuses(filling)); err != nil {
+		fmt.Fprintf(c.stderr, "note: %s; so no override can settle what only the sheet says\n", report.Visible(err.Error()))
+	}
 	if !ctx.Bool("write") {
 		fmt.Fprintln(c.stderr, "Nothing is written yet; --write writes the filled sheet to a new file.")
 		return nil

@@ -1,7 +1,6 @@
 package class
 
 import (
-	"cmp"
 	"slices"
 
 	"isrgrade/grader"
@@ -74,39 +73,67 @@ func mergeGone(entries []Entry, lists ...[]storedEntry) []storedEntry {
 	return gone
 }
 
-// unusedOverrides returns the students who have an override but no submission, and separately the ids of
-// those whom the instructor has marked as reviewed. An override that sets the points of a student who never
-// had a submission is in use: it has added an entry for that student.
-func (m manifest) unusedOverrides() (unused []grader.Person, reviewed []string) {
+// unusedOverrides returns the students whose override changes a grade, but who have no result to apply it to.
+func (m manifest) unusedOverrides() []grader.Person {
+	var unused []grader.Person
 	for _, id := range overriddenIDs(m.Overrides) {
-		override, person := m.Overrides[id], grader.Person{ID: id, Name: m.nameOfMissing(id)}
-		at := slices.IndexFunc(m.Entries, func(r storedEntry) bool { return r.ID == id })
-		gone := slices.IndexFunc(m.Gone, func(r storedEntry) bool { return r.ID == id || slices.Contains(r.Keys, id) })
-		switch {
-		case at >= 0 && (gone < 0 || override.Reviewed || !m.Entries[at].entry().isAbsent()):
-			// The override applies to an entry. If the submission has left the folder, that is worth
-			// reporting only until the instructor marks it as reviewed.
-		case gone >= 0:
-			person.Name, person.Note = cmp.Or(person.Name, m.Gone[gone].Name), override.String()+", but the submission has left the folder"
-			unused = append(unused, person)
-		case override == Override{Reviewed: true, Note: override.Note}: // it does nothing but mark the student as reviewed
-			reviewed = append(reviewed, id)
-		default:
-			person.Note = override.String() + ", but nothing was handed in"
-			unused = append(unused, person)
+		override := m.Overrides[id]
+		if changesGrade := override.Points != nil || override.Deduct != nil || override.Program != ""; changesGrade && m.entryIndex(id) < 0 {
+			unused = append(unused, grader.Person{ID: id, Name: m.nameOfAbsent(id), Note: override.describe() + ", but there is no submission"})
 		}
 	}
-	return unused, reviewed
+	return unused
 }
 
-func (m manifest) nameOfMissing(id string) string {
-	if m.Roster == nil {
-		return ""
+func (m manifest) entryIndex(id string) int {
+	return slices.IndexFunc(m.Entries, func(r storedEntry) bool { return r.ID == id })
+}
+
+// nameOfAbsent returns the name of a student without a submission, or "".
+func (m manifest) nameOfAbsent(id string) string {
+	var people []grader.Person
+	if m.Roster != nil {
+		people = slices.Clone(m.Roster.Missing)
 	}
-	for _, person := range m.Roster.Missing {
-		if person.ID == id {
-			return person.Name
-		}
+	for _, entry := range m.Gone {
+		people = append(people, entry.person())
+	}
+	if at := slices.IndexFunc(people, func(p grader.Person) bool { return p.ID == id }); at >= 0 {
+		return people[at].Name
 	}
 	return ""
+}
+
+// A student has the platform's id with a submission, and the roster's id without one.
+
+// overrideID returns the id under which the run stored the override of a submission's author. It
+// is one of the roster's ids (entry.Keys) instead of entry.ID if the author had no submission then.
+func (m manifest) overrideID(entry Entry) string {
+	if _, found := m.Overrides[entry.ID]; found {
+		return entry.ID
+	}
+	for _, key := range entry.Keys {
+		_, overridden := m.Overrides[key]
+		if at := m.entryIndex(key); overridden && (at < 0 || m.Entries[at].entry().isAbsent()) {
+			return key
+		}
+	}
+	return entry.ID
+}
+
+// formerID returns the id that a student of a later run, which has the given entries, had in the run that m describes.
+func (m manifest) formerID(id string, entries []Entry) string {
+	if at := indexOfID(entries, id); at >= 0 && !entries[at].isAbsent() {
+		return m.overrideID(entries[at])
+	}
+	if _, found := m.Overrides[id]; found || m.entryIndex(id) >= 0 {
+		return id
+	}
+	for _, entry := range m.allEntries() {
+		_, overridden := m.Overrides[entry.ID]
+		if slices.Contains(entry.Keys, id) && indexOfID(entries, entry.ID) < 0 && (overridden || m.entryIndex(entry.ID) >= 0) {
+			return entry.ID
+		}
+	}
+	return id
 }

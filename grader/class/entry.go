@@ -24,6 +24,7 @@ type Entry struct {
 	// Choice names the program that the instructor wants graded; "" lets isrgrade choose.
 	Choice string
 
+	sharedID     string // the student's id, if ID also has a section's name because the student is in several
 	whyNoProgram string // why there is nothing to grade; "" if the student only typed text
 
 	// storedFileName is the saved result of singleFileName. It is used by [Merge], which has no access

@@ -19,29 +19,55 @@ func (s *session) results() resultSeq {
 	}
 }
 
-// resultOf reads the latest result of a submission from the journal (the file of stored results). It adds
-// the student's names and file names, and applies the instructor's manual correction of the grade, if any.
-func (s *session) resultOf(entry Entry) (grader.Result, error) {
+// measuredResult reads the latest result of a submission from the journal, and adds the student's names and
+// file names.
+func (s *session) measuredResult(entry Entry) (grader.Result, error) {
 	_, result, err := s.journal.Read(s.journal.ByID[entry.ID])
 	result = entry.withIdentity(entry.withFileName(result))
 	entry.addUploadNamesToDoubts(&result) // a doubt is a warning for the instructor
 	entry.warnOfReplacedUploads(&result)
+	return result, err
+}
+
+// resultOf is like measuredResult, and applies the submission's override.
+func (s *session) resultOf(entry Entry) (grader.Result, error) {
+	result, err := s.measuredResult(entry)
 	return s.withOverride(entry, result), err
 }
 
 // finish completes m, the description of the run, with what is known only after grading: which scores changed
-// with the settings, which score each override (an instructor's correction) was written for, and which submissions
-// have no result. It stores m and writes the reports.
+// with the settings, and which submissions have no result. It stores m and writes the reports.
 func (s *session) finish(m manifest) (_ Report, err error) {
-	m.Rescored, err = s.rescoredStudents()
-	if err = errors.Join(err, s.recordScoresOfOverridden()); err != nil {
+	if m.Rescored, err = s.rescoredStudents(); err != nil {
 		return Report{}, err
 	}
-	m.Bases, m.EarlierScores, m.Ungraded = s.overrideBases, s.earlierScores, slices.DeleteFunc(ids(s.entries), s.hasResult)
+	m.EarlierScores, m.Ungraded = s.earlierScores, slices.DeleteFunc(ids(s.entries), s.hasResult)
 	if err := m.write(s.plan.Out); err != nil {
 		return Report{}, err
 	}
 	return s.updateReports(m)
+}
+
+// rewriteReports writes the reports and the facts that they show. The argument inputs is the digest of what they
+// are made from.
+func (s *session) rewriteReports(m manifest, inputs string) (Summary, error) {
+	facts, err := s.nextFacts(m)
+	if err != nil {
+		return Summary{}, err
+	}
+	s.decisions = m.decisions(facts)
+	if err := removeFeedback(s.plan.Out); err != nil {
+		return Summary{}, err
+	}
+	index, err := s.writeReports(m)
+	if err != nil {
+		return Summary{}, err
+	}
+	if err := facts.write(s.plan.Out); err != nil {
+		return Summary{}, err
+	}
+	summary := summarize(index)
+	return summary, writeReportIndex(s.plan.Out, inputs, summary)
 }
 
 // updateReports writes the reports, unless they are up to date.
@@ -54,15 +80,7 @@ func (s *session) updateReports(m manifest) (Report, error) {
 	}
 	summary, upToDate := upToDateSummary(s.plan.Out, inputs)
 	if !upToDate {
-		if err := removeFeedback(s.plan.Out); err != nil {
-			return Report{}, err
-		}
-		index, err := s.writeReports(m)
-		if err != nil {
-			return Report{}, err
-		}
-		summary = summarize(index)
-		if err := writeReportIndex(s.plan.Out, inputs, summary); err != nil {
+		if summary, err = s.rewriteReports(m, inputs); err != nil {
 			return Report{}, err
 		}
 	}

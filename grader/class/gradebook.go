@@ -2,16 +2,19 @@ package class
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
 
 	"isrgrade/grader"
+	"isrgrade/grader/internal/admin/journal"
 	"isrgrade/grader/report"
 )
 
@@ -26,6 +29,38 @@ type Gradebook struct {
 	// Gone are the submissions that an earlier run graded and that are no longer in the class's folder.
 	Gone    []grader.Person
 	Notices report.Notices
+
+	out   string // the output folder; "" if the results file was copied elsewhere
+	index report.Index
+}
+
+// Index returns the class for [report.NeedsAttention].
+func (b Gradebook) Index() report.Index {
+	index := report.Index{Roster: cmp.Or(b.index.Roster, b.Roster), OtherCases: b.OtherCases, Notices: b.Notices}
+	for _, result := range b.Results {
+		index.Summaries = append(index.Summaries, report.Summarize(result))
+	}
+	return index
+}
+
+// Folder returns the output folder, or "" if the results file was copied elsewhere.
+func (b Gradebook) Folder() string { return b.out }
+
+// RecordSheet stores in the output folder what a grade sheet says about the submissions, by id. The instructor
+// sees that, so it is among the facts of the overrides that are written next.
+func (b Gradebook) RecordSheet(statuses map[string]report.Status) error {
+	if b.out == "" || len(statuses) == 0 {
+		return nil
+	}
+	facts, err := readFactsFile(b.out)
+	if err != nil {
+		return err
+	}
+	if facts.Sheet == nil {
+		facts.Sheet = map[string]report.Status{}
+	}
+	maps.Copy(facts.Sheet, statuses)
+	return facts.write(b.out)
 }
 
 // HandedInNoProgram returns the students who handed in no program, such as those who only typed
@@ -72,9 +107,29 @@ func ReadGradebook(path string) (Gradebook, error) {
 	for _, entry := range run.Gone {
 		book.Gone = append(book.Gone, grader.Person{ID: entry.ID, Name: entry.Name, Note: "graded earlier, but no longer in the folder of submissions"})
 	}
-	book.Notices = run.notices()
-	book.OtherCases = storedReportIndex(out).Summary.OtherCases
-	return book, nil
+	if manifestErr != nil {
+		return book, nil
+	}
+	book.out, book.OtherCases = out, storedReportIndex(out).Summary.OtherCases
+	book.index = run.index(book.OtherCases)
+	book.Notices = book.index.Notices
+	book.Notices.Decisions, err = storedDecisions(out, run)
+	return book, err
+}
+
+// storedDecisions returns the overrides of a folder's last run, which m describes.
+func storedDecisions(out string, m manifest) (map[string]report.Decision, error) {
+	facts, err := readFactsFile(out)
+	if err != nil || facts.Shown != nil || len(m.Overrides) == 0 {
+		return m.decisions(facts), err
+	}
+	results, err := journal.OpenReadOnly(journalPath(out))
+	if err != nil {
+		return nil, asBusyError(err, out)
+	}
+	defer results.Close()
+	facts, err = readFacts(out, m, results)
+	return m.decisions(facts), err
 }
 
 func readResultsFile(file io.Reader) (Gradebook, error) {

@@ -2,17 +2,16 @@ package class
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"flag"
 	"fmt"
-	"maps"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 
+	"github.com/goccy/go-yaml"
 	"pgregory.net/rapid"
 
 	"isrgrade/grader"
@@ -33,102 +32,23 @@ func checkSeeded(t *testing.T, checks int, property func(*rapid.T)) {
 	rapid.Check(t, property)
 }
 
-var (
-	termStudents = []string{"ada", "ben"} // few, so that actions often affect the same student
-	termPrograms = []string{scriptWith(), scriptWith("never-shrinks"), scriptWith("shrink-at-limit"), script(crashDirective), script(spyDirective)}
-	termSuites   = []func() *grader.Suite{ordinarySuite, heavierSuite, hiddenSuite}
-)
-
-// reportedWork is a submission and its measured score, as a finished run reported them.
-type reportedWork struct {
-	program string
-	score   grader.Points
-}
-
-// historyModel is a model of an instructor's output folder over a term. It stores only what a person would
-// know, and takes its scores from fresh runs of one submission.
-type historyModel struct {
-	t      *testing.T
-	class  *classroom
-	roster *Roster
-	fresh  map[string]grader.Points // by program and suite
-
-	files     map[string]string // by student
-	suite     int               // in the instructor's grading.yaml
-	overrides Overrides         // likewise
-	// In force are the settings of the last run that was given grading.yaml.
-	suiteInForce     int
-	overridesInForce Overrides
-	last             map[string]reportedWork   // what the last finished run reported
-	decidedOn        map[string][]reportedWork // what the runs just before and after a student's override reported
-}
-
-func newHistoryModel(t *testing.T, fresh map[string]grader.Points) *historyModel {
-	roster, err := parseRoster("class.csv", []byte("id,name\nada,Ada A\nben,Ben B\nzoe,Zoe Z\n"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	m := &historyModel{t: t, roster: roster, fresh: fresh, files: map[string]string{"zoe": scriptWith()}, overrides: Overrides{}, decidedOn: map[string][]reportedWork{}}
-	m.class = newClassroom(t, map[string]string{"zoe.sh": scriptWith()}) // never removed, so that the class is still recognized
-	m.class.plan.Grading.Options.ExperimentRuns = 1
-	return m
-}
-
-func (m *historyModel) freshScore(program string) grader.Points {
-	key := fmt.Sprint(m.suiteInForce, program)
-	if _, known := m.fresh[key]; !known {
-		alone := newClassroomWith(m.t, &isrExercise().Track, termSuites[m.suiteInForce](), map[string]string{"x.sh": program})
-		alone.run()
-		m.fresh[key] = alone.results()["x"].Score
-	}
-	return m.fresh[key]
-}
-
-// plan does what the batch command does, with or without --config.
-func (m *historyModel) plan(r *rapid.T, out string, config bool) Plan {
-	found, err := Find(m.class.dir, nil)
-	if err != nil {
-		r.Fatal(err)
-	}
-	plan, memory, suite := m.class.plan, Recall(out), m.suite
-	plan.Out, plan.Entries, plan.Folder, plan.Students, plan.SettingsKept = out, found.Entries, found.Folder, m.roster, !config
-	plan.Roster = m.roster.Join(plan.Entries)
-	if config {
-		var named []NamedOverride
-		for _, id := range overriddenIDs(m.overrides) {
-			named = append(named, NamedOverride{Override: m.overrides[id], Name: id})
-		}
-		plan.Overrides, err = memory.ResolveOverrides(named, plan.Entries, m.roster, plan.Roster)
-	} else if plan.Overrides, err = memory.KeepOverrides(plan.Entries); err == nil {
-		err = json.Unmarshal(memory.Settings(), &suite)
-	}
-	if err != nil {
-		r.Fatal(err)
-	}
-	plan.Grading.Suite, plan.Settings = termSuites[suite](), fmt.Append(nil, suite)
-	return plan
-}
-
-// useConfig puts grading.yaml in force, and reports whether that changes the suite.
-func (m *historyModel) useConfig() (changed bool) {
-	maps.DeleteFunc(m.decidedOn, func(id string, _ []reportedWork) bool { return m.overrides[id] != m.overridesInForce[id] })
-	changed = m.suiteInForce != m.suite
-	m.suiteInForce, m.overridesInForce = m.suite, maps.Clone(m.overrides)
-	return changed
-}
+// This file has the instructor's and the students' actions in a term. history_model_test.go has what must hold
+// after them.
 
 func (m *historyModel) run(r *rapid.T) {
-	config := m.last == nil || rapid.Bool().Draw(r, "--config")
+	config := m.last == nil || rapid.IntRange(0, 3).Draw(r, "--config") > 0
+	if config {
+		m.useConfig()
+	}
 	plan := m.plan(r, m.class.plan.Out, config)
-	plan.Regrade = rapid.IntRange(0, 5).Draw(r, "--regrade") == 5
-	changed := config && m.useConfig()
-	if rapid.IntRange(0, 2).Draw(r, "interrupt") == 2 {
+	plan.Regrade = rapid.IntRange(0, 7).Draw(r, "--regrade") == 7
+	if rapid.IntRange(0, 3).Draw(r, "interrupt") == 3 {
 		ctx, cancel := context.WithCancel(r.Context())
 		defer cancel()
 		plan.Watch.Graded = func(grader.Result) { cancel() }
 		done, err := Run(ctx, plan)
 		if err == nil {
-			m.check(r, done, changed)
+			m.check(r, done)
 			return
 		}
 		if _, readErr := ReadGradebook(plan.Out); !errors.As(err, new(*InterruptedError)) || readErr == nil {
@@ -136,20 +56,27 @@ func (m *historyModel) run(r *rapid.T) {
 		}
 		plan = m.plan(r, plan.Out, config && rapid.Bool().Draw(r, "--config again"))
 	}
+	m.finishRun(r, plan)
+}
+
+func (m *historyModel) finishRun(r *rapid.T, plan Plan) report.Attention {
 	done, err := Run(r.Context(), plan)
 	if err != nil {
 		r.Fatal(err)
 	}
-	m.check(r, done, changed)
+	m.check(r, done)
+	return done.Summary.Attention
+}
+
+func (m *historyModel) runWithConfig(r *rapid.T) report.Attention {
+	m.useConfig()
+	return m.finishRun(r, m.plan(r, m.class.plan.Out, true))
 }
 
 // only grades one student. The others have a right score, or are listed.
 func (m *historyModel) only(r *rapid.T) {
-	if m.last == nil {
-		r.Skip("there is no output folder yet")
-	}
 	plan := m.plan(r, m.class.plan.Out, false)
-	plan.Only = []string{"zoe"}
+	plan.Only = []string{"9"}
 	done, err := Run(r.Context(), plan)
 	if errors.As(err, new(*OtherSettingsError)) {
 		return // a student has come back, whose result is of older settings
@@ -157,16 +84,13 @@ func (m *historyModel) only(r *rapid.T) {
 	if err != nil {
 		r.Fatal(err)
 	}
-	results := m.class.results()
-	for id, program := range m.files {
-		if result, graded := results[id]; graded && result.Score != m.finalScore(id, m.freshScore(program)) || !graded && !isListed(done.Summary.Attention, "", id) {
-			r.Fatalf("after --only, %s has %s points (graded: %t), and the list is %v", id, result.Score, graded, done.Summary.Attention)
-		}
-	}
+	m.check(r, done)
 }
 
 func (m *historyModel) shardAndMerge(r *rapid.T) {
-	changed := m.useConfig()
+	m.runWithConfig(r) // so that the merged folder and the shards agree on the chosen programs
+	m.change(r)
+	m.useConfig()
 	parent := filepath.Dir(m.class.plan.Out)
 	if rapid.Bool().Draw(r, "new shard folders") {
 		parent = m.t.TempDir()
@@ -184,21 +108,164 @@ func (m *historyModel) shardAndMerge(r *rapid.T) {
 	if err != nil {
 		r.Fatal(err)
 	}
-	// A merge keeps the overrides that were changed in the merged folder.
-	if merged := Recall(m.class.plan.Out).previous.Overrides; fmt.Sprint(merged) != fmt.Sprint(m.overridesInForce) {
-		m.overridesInForce, m.decidedOn = merged, map[string][]reportedWork{}
-	}
-	m.check(r, done, changed)
+	m.check(r, done)
 }
 
-func (m *historyModel) finalScore(id string, measured grader.Points) grader.Points {
-	switch override := m.overridesInForce[id]; {
-	case override.Points != nil:
-		return *override.Points
-	case override.Deduct != nil:
-		return max(0, measured-*override.Deduct)
+// fill does what "grades fill" does with the current worksheet.
+func (m *historyModel) fill(r *rapid.T) report.Attention {
+	book, err := ReadGradebook(m.class.plan.Out)
+	if err != nil {
+		r.Fatal(err)
 	}
-	return measured
+	statuses := map[string]report.Status{}
+	for _, result := range book.Results {
+		statuses[result.ID] = m.statuses[result.ID]
+	}
+	list := report.NeedsAttention(book.Index(), report.SheetGaps{Statuses: statuses})
+	if err := book.RecordSheet(statuses); err != nil {
+		r.Fatal(err)
+	}
+	m.checkSheet(r, list, statuses)
+	return list
+}
+
+// paste pastes every offered line. That must change no score, and leave only what no override can settle.
+func (m *historyModel) paste(r *rapid.T) {
+	list, fromSheet := m.runWithConfig(r), rapid.Bool().Draw(r, "from grades fill")
+	if fromSheet {
+		list = m.fill(r)
+	}
+	before, pasted := m.class.results(), map[string]bool{}
+	for _, concern := range list {
+		for _, entry := range concern.Entries {
+			if entry.Override != "" {
+				m.pasteLine(r, entry, pasted)
+			}
+		}
+	}
+	if list = m.runWithConfig(r); fromSheet {
+		list = m.fill(r)
+	}
+	for id, result := range m.class.results() {
+		if result.Score != before[id].Score {
+			r.Fatalf("pasting changed the score of %s from %s to %s", id, before[id].Score, result.Score)
+		}
+	}
+	for _, concern := range list {
+		if !strings.Contains(concern.Title, "settings") && !strings.Contains(concern.Title, "the grader failed") {
+			r.Fatalf("after pasting, the list still has %v", concern)
+		}
+	}
+}
+
+func (m *historyModel) pasteLine(r *rapid.T, entry report.AttentionEntry, pasted map[string]bool) {
+	var lines map[string]struct {
+		Points, Deduct *float64
+		Program, Note  string
+		Reviewed       bool
+		Revision       int
+	}
+	if err := yaml.UnmarshalWithOptions([]byte(entry.Override), &lines, yaml.Strict()); err != nil || len(lines) != 1 || pasted[entry.ID] {
+		r.Fatalf("the line %s cannot be pasted: %v", entry.Override, err)
+	}
+	points := func(value *float64) *grader.Points {
+		if value == nil {
+			return nil
+		}
+		return new(grader.Points(*value*100 + 0.5))
+	}
+	for key, line := range lines {
+		present, override := m.file.overrides[entry.ID], Override{points(line.Points), points(line.Deduct), line.Program, line.Note, line.Reviewed, line.Revision, key}
+		if line.Note != present.Note || present.Key != "" && present.Key != memberKey && present.Key != key {
+			r.Fatalf("the line %s does not keep %+v", entry.Override, present)
+		}
+		m.file.overrides[entry.ID], pasted[entry.ID] = override, true
+	}
+}
+
+func (m *historyModel) submit(r *rapid.T, id string) {
+	programs := []string{rapid.SampledFrom(termPrograms).Draw(r, "program")}
+	if programs[0] != script(faultDirective) && rapid.IntRange(0, 2).Draw(r, "another program") == 2 {
+		programs = append(programs, scriptWith("never-shrinks"))
+	}
+	m.withdraw(id)
+	m.files[id] = programs
+	for i, program := range programs {
+		m.class.write(filepath.Join(termFolders[id], termFiles[i]), program)
+	}
+}
+
+func (m *historyModel) withdraw(id string) {
+	delete(m.files, id)
+	_ = os.RemoveAll(filepath.Join(m.class.dir, termFolders[id]))
+}
+
+func (m *historyModel) writeOverride(r *rapid.T, id string) {
+	value := new(grader.Points(rapid.SampledFrom([]int64{0, 1000, 4025, 10000, 99999999}).Draw(r, "points")))
+	override := rapid.SampledFrom([]Override{
+		{Deduct: value}, {Reviewed: true}, {Points: value}, {Points: value, Reviewed: true}, {Note: "seen"}, {Program: termFiles[1]},
+	}).Draw(r, "override")
+	override.Key = id
+	if rapid.Bool().Draw(r, "by address") {
+		override.Key = termAddresses[id]
+	}
+	m.file.overrides[id] = override
+}
+
+// change changes one fact of a student, or a setting.
+func (m *historyModel) change(r *rapid.T) {
+	id := rapid.SampledFrom(termStudents).Draw(r, "student")
+	switch rapid.SampledFrom([]string{"status", "submit", "settings", "status", "submit", "withdraw"}).Draw(r, "change") {
+	case "status":
+		m.statuses[id] = rapid.SampledFrom(termStatuses).Draw(r, "status")
+	case "submit":
+		m.submit(r, id)
+	case "settings":
+		m.file.suite, m.file.namesHidden = rapid.IntRange(0, len(termSuites)-1).Draw(r, "suite"), rapid.IntRange(0, 3).Draw(r, "names hidden") == 3
+	case "withdraw":
+		if id != groupID { // without a submission there is no group for an override to name
+			m.withdraw(id)
+		}
+	}
+}
+
+// week is one step of a term: the instructor edits overrides, facts change, and the class is graded.
+func (m *historyModel) week(r *rapid.T) {
+	for _, id := range termStudents {
+		switch rapid.IntRange(0, 7).Draw(r, "edit") {
+		case 5, 6:
+			m.writeOverride(r, id)
+		case 7:
+			delete(m.file.overrides, id)
+		}
+	}
+	for range rapid.IntRange(1, 2).Draw(r, "changes") {
+		m.change(r)
+	}
+	actions := []func(*rapid.T){m.run, m.paste, m.run, m.only, m.run, m.shardAndMerge}
+	actions[rapid.IntRange(0, len(actions)-1).Draw(r, "action")](r)
+	if rapid.Bool().Draw(r, "grades fill") {
+		m.fill(r)
+	}
+}
+
+func checkHistory(t *testing.T, terms int) {
+	const weeks = 8
+	fresh := map[string]string{}
+	checkSeeded(t, terms, func(r *rapid.T) {
+		m := newHistoryModel(t, fresh)
+		m.rosterHasStatus = rapid.Bool().Draw(r, "the worksheet is the roster")
+		m.file.suite = rapid.SampledFrom([]int{hiddenIndex, 0}).Draw(r, "suite")
+		for _, id := range termStudents {
+			m.submit(r, id)
+			m.statuses[id] = rapid.SampledFrom(termStatuses).Draw(r, "status")
+		}
+		m.writeOverride(r, rapid.SampledFrom(termStudents).Draw(r, "student"))
+		m.run(r)
+		for range weeks {
+			m.week(r)
+		}
+	})
 }
 
 func isListed(list report.Attention, title, id string) bool {
@@ -207,85 +274,7 @@ func isListed(list report.Attention, title, id string) bool {
 	})
 }
 
-func (m *historyModel) check(r *rapid.T, done Report, suiteChanged bool) {
-	results, list, now := m.class.results(), done.Summary.Attention, map[string]reportedWork{}
-	for _, id := range termStudents {
-		program, submitted := m.files[id]
-		override, overridden := m.overridesInForce[id]
-		if now[id] = (reportedWork{}); submitted {
-			now[id] = reportedWork{program, m.freshScore(program)}
-		}
-		if _, found := m.decidedOn[id]; overridden && !found {
-			m.decidedOn[id] = []reportedWork{m.last[id], now[id]}
-		}
-		result, hasRow := results[id]
-		if !submitted && hasRow != (override.Points != nil) && isListed(list, "", id) {
-			continue // the merged folder and its shards differ in this override
-		}
-		if want := m.finalScore(id, now[id].score); hasRow != (submitted || override.Points != nil) || hasRow && result.Score != want {
-			r.Fatalf("%s has %s points (row: %t); want %s, as in a fresh run", id, result.Score, hasRow, want)
-		}
-		outdated := overridden && submitted && !slices.Contains(m.decidedOn[id], now[id])
-		titles := map[string]string{"the score was set for other work": "overrides that are older"} // other entries may end with the next run
-		for why, must := range map[string]bool{
-			"the score was set for other work": outdated && override.Points != nil,
-			"the score is above the maximum":   result.Score > result.MaxScore && !override.Reviewed,
-			"nobody has reviewed this zero":    submitted && now[id].score == 0 && override.Points == nil && (!override.Reviewed || outdated),
-			"the override has no submission":   !submitted && override.Deduct != nil,
-			"the settings changed the score":   suiteChanged && submitted && m.last[id].program == program && m.last[id].score != now[id].score,
-		} {
-			if must && !isListed(list, titles[why], id) {
-				r.Fatalf("%s is not listed, though %s: %v", id, why, list)
-			}
-		}
-		if submitted && !overridden && isListed(list, "override", id) {
-			r.Fatalf("%s is listed for an override, and has none: %v", id, list)
-		}
-	}
-	m.last = now
-}
-
-func (m *historyModel) actions() map[string]func(*rapid.T) {
-	student := rapid.SampledFrom(termStudents)
-	points := rapid.Map(rapid.OneOf(rapid.Int64Range(0, 10000), rapid.Int64Range(0, 99999999)), func(n int64) *grader.Points { return new(grader.Points(n)) })
-	return map[string]func(*rapid.T){
-		"submit": func(r *rapid.T) {
-			id := student.Draw(r, "student")
-			m.files[id] = rapid.SampledFrom(termPrograms).Draw(r, "program")
-			m.class.write(id+".sh", m.files[id])
-		},
-		"withdraw": func(r *rapid.T) {
-			id := student.Draw(r, "student")
-			delete(m.files, id)
-			_ = os.Remove(filepath.Join(m.class.dir, id+".sh"))
-		},
-		"change the settings": func(r *rapid.T) { m.suite = rapid.IntRange(0, len(termSuites)-1).Draw(r, "suite") },
-		"add an override": func(r *rapid.T) {
-			value := points.Draw(r, "points")
-			m.overrides[student.Draw(r, "student")] = rapid.SampledFrom([]Override{
-				{Points: value}, {Deduct: value}, {Reviewed: true}, {Points: value, Reviewed: true}, {Note: "seen"},
-			}).Draw(r, "override")
-		},
-		"remove an override": func(r *rapid.T) { delete(m.overrides, student.Draw(r, "student")) },
-		"run":                m.run,
-		"run again":          m.run,
-		"run with --only":    m.only,
-		"shard and merge":    m.shardAndMerge,
-	}
-}
-
-func checkHistory(t *testing.T, terms int) {
-	fresh := map[string]grader.Points{}
-	checkSeeded(t, terms, func(r *rapid.T) {
-		actions := newHistoryModel(t, fresh).actions()
-		for _, first := range []string{"submit", "submit", "add an override", "add an override", "run"} {
-			actions[first](r)
-		}
-		r.Repeat(actions)
-	})
-}
-
-func TestAfterAnyHistoryAScoreIsThatOfAFreshRunOrIsListed(t *testing.T) { checkHistory(t, 8) }
+func TestAfterAnyHistoryAScoreIsThatOfAFreshRunOrIsListed(t *testing.T) { checkHistory(t, 10) }
 
 func TestEvalAfterAnyHistoryAScoreIsThatOfAFreshRunOrIsListed(t *testing.T) {
 	tier.Eval(t)

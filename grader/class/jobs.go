@@ -34,7 +34,7 @@ func (s *session) planJobs(ctx context.Context) (toGrade, reused []job, err erro
 		j := s.newJob(entry)
 		content := j.key.Content
 		kept, err := s.keepOldResult(&j) // upgrading isrgrade must not change a grade
-		if err = errors.Join(err, s.recordOverrideBasis(entry, content), s.recordEarlierScore(entry, j.key)); err != nil {
+		if err = errors.Join(err, s.renameFiles(entry, content, j.key.Content), s.recordEarlierScore(entry, j.key)); err != nil {
 			return nil, nil, err
 		}
 		s.keys[entry.ID] = j.key

@@ -5,12 +5,10 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"slices"
 
 	"isrgrade/grader"
 	"isrgrade/grader/internal/admin/journal"
 	"isrgrade/grader/internal/admin/statefile"
-	"isrgrade/grader/report"
 	"isrgrade/internal/osfile"
 )
 
@@ -45,13 +43,17 @@ type manifest struct {
 	// MergedOverrides records the instructor's overrides that the shards had at the last merge into this
 	// folder. The next merge uses it to tell which overrides have changed since.
 	MergedOverrides Overrides `json:"merged_overrides,omitempty"`
-	// Bases records the files and the score that the instructor saw when writing each override of this shard.
+	// Bases is only read, by upgradeFacts.
 	Bases map[string]overrideBasis `json:"override_bases,omitempty"`
 	// Gone lists the submissions that an earlier run graded and that are no longer in the class's folder.
 	Gone        []storedEntry `json:"gone,omitempty"`
 	HiddenCases int           `json:"hidden_cases,omitempty"`
 
-	Settings      []byte                  `json:"settings,omitempty"`       // the caller's encoding of the grading options
+	Settings      []byte                  `json:"settings,omitempty"` // the caller's encoding of the grading options
+	Values        map[string]string       `json:"values,omitempty"`   // as in [Stated]
+	Named         []string                `json:"named,omitempty"`    // likewise
+	Dropped       map[string]string       `json:"dropped,omitempty"`  // see [droppedSettings]
+	Config        ConfigFile              `json:"config,omitzero"`
 	Warnings      []string                `json:"warnings,omitempty"`       // problems with the cases
 	EarlierScores map[string]earlierScore `json:"earlier_scores,omitempty"` // scores before the settings changed, by id
 	Rescored      []grader.Person         `json:"rescored,omitempty"`       // students whose score that change affected
@@ -62,6 +64,7 @@ type manifest struct {
 // storedEntry is the stored form of an [Entry], one submission, which documents the fields.
 type storedEntry struct {
 	ID         string   `json:"id"`
+	SharedID   string   `json:"shared_id,omitempty"`
 	Name       string   `json:"name,omitempty"`
 	Members    []Member `json:"members,omitempty"`
 	Program    string   `json:"program"`
@@ -77,7 +80,7 @@ type storedEntry struct {
 // entry returns the Entry without the paths of its files.
 func (r storedEntry) entry() Entry {
 	return Entry{
-		ID: r.ID, Name: r.Name, Members: r.Members, Program: r.Program, Email: r.Email, Keys: r.Keys,
+		ID: r.ID, sharedID: r.SharedID, Name: r.Name, Members: r.Members, Program: r.Program, Email: r.Email, Keys: r.Keys,
 		Late: r.Late, LeftOut: r.LeftOut, Choice: r.Choice, storedFileName: r.SingleFile, Files: r.Uploads,
 	}
 }
@@ -96,7 +99,7 @@ func toStored(entries []Entry) []storedEntry {
 	rows := make([]storedEntry, len(entries))
 	for i, e := range entries {
 		rows[i] = storedEntry{
-			ID: e.ID, Name: e.Name, Members: e.Members, Program: e.Program, Email: e.Email, Keys: e.Keys,
+			ID: e.ID, SharedID: e.sharedID, Name: e.Name, Members: e.Members, Program: e.Program, Email: e.Email, Keys: e.Keys,
 			Late: e.Late, LeftOut: e.LeftOut, Choice: e.Choice, SingleFile: e.singleFileName(),
 		}
 		if len(e.Files) > 1 {
@@ -135,18 +138,6 @@ func readManifest(out string) (manifest, error) {
 		return manifest{}, fmt.Errorf("read %s: the schema is %q; want %q", manifestPath(out), m.Schema, manifestSchema)
 	}
 	return m, nil
-}
-
-// notices returns what the instructor should know about the run as a whole.
-func (m manifest) notices() report.Notices {
-	notices := report.Notices{Warnings: m.Warnings, Rescored: m.Rescored}
-	notices.UnusedOverrides, notices.Reviewed = m.unusedOverrides()
-	for _, entry := range m.Entries {
-		if slices.Contains(m.Ungraded, entry.ID) {
-			notices.Ungraded = append(notices.Ungraded, entry.person())
-		}
-	}
-	return notices
 }
 
 // unfinishedFile is a marker file in the state subfolder of the output folder. It exists from the

@@ -139,6 +139,9 @@ func (m *Memory) RestoreNames(entries []Entry) *grader.RosterGaps {
 // Settings returns the encoded grading options of the last run. Folders of releases up to 1.2.0 have none.
 func (m *Memory) Settings() []byte { return m.previous.Settings }
 
+// ConfigFile returns the last configuration file that a run was given.
+func (m *Memory) ConfigFile() ConfigFile { return m.previous.Config }
+
 // Show returns how much the last run's reports revealed of hidden cases, or "".
 func (m *Memory) Show() grader.Show { return m.previous.Show }
 

@@ -47,7 +47,7 @@ func Merge(folders []string, out string, show grader.Show, tracks report.Tracks)
 	// The shards' manifests differ in the date, in the pages that have their own show setting (PageShow), and
 	// in the submissions that have left the class's folder (Gone).
 	merged := shards[0].manifest
-	merged.Shard, merged.PageShow, merged.Gone = Shard{}, map[string]grader.Show{}, nil
+	merged.Shard, merged.PageShow, merged.Gone, merged.Bases = Shard{}, map[string]grader.Show{}, nil, nil
 	for _, shard := range shards {
 		merged.Date = max(merged.Date, shard.manifest.Date)
 		maps.Copy(merged.PageShow, shard.manifest.PageShow)
@@ -188,10 +188,36 @@ func mergeInto(out string, merged manifest, shards []shardFolder, tracks report.
 	}
 	s.key, s.firstReleaseSuite = merged.Key, merged.FirstSuite
 	merged.Gone = mergeGone(entries, merged.Gone, s.gone)
+	if s.previous.Values != nil { // the shards' folders may be new, and know nothing of earlier settings
+		merged.Dropped = droppedSettings(s.previous, Stated{Values: merged.Values, Named: merged.Named})
+	}
+	if s.shardDecisions, err = decisionsOfShards(shards); err != nil {
+		return Report{}, err
+	}
 	if err := errors.Join(s.copyResults(shards), copyCases(first.path, out), statefile.Copy(rosterPath(first.path), rosterPath(out))); err != nil {
 		return Report{}, err
 	}
+	if err := s.facts.write(out); err != nil {
+		return Report{}, err
+	}
 	return s.finish(merged)
+}
+
+// decisionsOfShards returns each override's decision in the shard that the student belongs to.
+func decisionsOfShards(shards []shardFolder) (map[string]decision, error) {
+	all := map[string]decision{}
+	for _, shard := range shards {
+		facts, err := readFacts(shard.path, shard.manifest, shard.journal)
+		if err != nil {
+			return nil, err
+		}
+		for id, decided := range facts.Decisions {
+			if shard.manifest.Shard.Has(id) {
+				all[id] = decided
+			}
+		}
+	}
+	return all, nil
 }
 
 func (s *session) copyResults(shards []shardFolder) error {
@@ -232,16 +258,10 @@ func (s *session) copyResult(entry Entry, shard shardFolder) error {
 	return s.record(entry, key, result)
 }
 
-// recordMergedHistory records what the reports need to warn of changes to a submission: the files and score that its
-// override referred to (the basis), and its score before the settings changed. It consults both the shard and
-// the merged folder, because either may be newly created and so have no history.
+// recordMergedHistory records what the reports need to warn of changes to a submission. It consults both the
+// shard and the merged folder, because either may be newly created and so have no history.
 func (s *session) recordMergedHistory(entry Entry, key journal.Key, shard manifest) error {
-	_, known := s.journal.ByID[entry.ID]
-	err := errors.Join(s.recordOverrideBasis(entry, key.Content), s.recordEarlierScore(entry, key))
-	basis, found := shard.Bases[entry.ID]
-	if found && shard.Overrides[entry.ID].equal(s.plan.Overrides[entry.ID]) && (!known || basis.Changed) {
-		s.overrideBases[entry.ID] = basis
-	}
+	err := errors.Join(s.renameFiles(entry, key.Content, key.Content), s.recordEarlierScore(entry, key))
 	if earlier, found := shard.EarlierScores[entry.ID]; found {
 		s.earlierScores[entry.ID] = earlier
 	}

@@ -1,6 +1,7 @@
 package class
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -34,6 +35,7 @@ func (m *Memory) ResolveOverrides(named []NamedOverride, entries []Entry, roster
 		if err := m.setChoice(override.Override, id, entries); err != nil {
 			return nil, fmt.Errorf("%s: the override of %q: %w", override.Where, override.Name, err)
 		}
+		override.Key = override.Name
 		all[id], first[id] = override.Override, override
 	}
 	return all, nil
@@ -118,4 +120,14 @@ func (m *Memory) NoteChanges(current Overrides, entries []Entry) {
 			m.note("override of %s: %s", who, override)
 		}
 	}
+}
+
+// Overrides returns the overrides of the last run, as the instructor wrote them.
+func (m *Memory) Overrides() []NamedOverride {
+	var named []NamedOverride
+	for _, id := range overriddenIDs(m.previous.Overrides) {
+		override := m.previous.Overrides[id]
+		named = append(named, NamedOverride{Override: override, Name: cmp.Or(override.Key, id)})
+	}
+	return named
 }

@@ -5,10 +5,12 @@ import (
 	"maps"
 	"reflect"
 	"slices"
+	"strconv"
 	"strings"
 
 	"isrgrade/grader"
 	"isrgrade/grader/internal/intake"
+	"isrgrade/grader/report"
 )
 
 // Override is the instructor's manual correction to the grade of one submission. It is applied when the
@@ -18,8 +20,12 @@ type Override struct {
 	Deduct  *grader.Points `json:"deduct,omitempty"`  // points subtracted from the earned score
 	Program string         `json:"program,omitempty"` // the program to grade; see [Entry.Choice]
 	Note    string         `json:"note,omitempty"`
-	// Reviewed takes the submission off the list of things to check, until it or its score changes.
+	// Reviewed and Revision change no grade. Like any edit, a change of them makes the override a decision
+	// about the facts of the last run.
 	Reviewed bool `json:"reviewed,omitempty"`
+	Revision int  `json:"revision,omitempty"`
+	// Key is the name under which the instructor wrote it, or "" if that is unknown. [ResolveOverrides] sets it.
+	Key string `json:"key,omitempty"`
 }
 
 // NamedOverride is an override as the instructor wrote it.
@@ -33,30 +39,73 @@ type NamedOverride struct {
 type Overrides map[string]Override
 
 // String describes what the override does.
-func (o Override) String() string {
+func (o Override) String() string { return o.effects(" deducted") }
+
+// describe is like String, for a sentence on the instructor's list.
+func (o Override) describe() string { return o.effects(" points deducted") }
+
+func (o Override) effects(deducted string) string {
 	var parts []string
-	if o.Program != "" {
-		parts = append(parts, "graded "+o.Program)
-	}
 	if o.Points != nil {
 		parts = append(parts, "score set to "+o.Points.String())
 	}
 	if o.Deduct != nil {
-		parts = append(parts, o.Deduct.String()+" deducted")
+		parts = append(parts, o.Deduct.String()+deducted)
 	}
-	if o.Reviewed {
-		parts = append(parts, "reviewed")
+	if o.Program != "" {
+		parts = slices.Insert(parts, 0, "graded "+o.Program)
+	}
+	if o.Reviewed && len(parts) == 0 {
+		return "reviewed"
 	}
 	return cmp.Or(strings.Join(parts, ", "), "a note")
 }
 
-// equal compares the values of Points and Deduct, where == would compare the pointers.
-func (o Override) equal(other Override) bool { return reflect.DeepEqual(o, other) }
+// Line returns the override as a line of grading.yaml, under the given key.
+func (o Override) Line(key string) string {
+	var fields []string
+	if o.Points != nil {
+		fields = append(fields, "points: "+o.Points.String())
+	}
+	if o.Deduct != nil {
+		fields = append(fields, "deduct: "+o.Deduct.String())
+	}
+	if o.Program != "" {
+		fields = append(fields, "program: "+report.YAMLString(o.Program))
+	}
+	if o.Note != "" {
+		fields = append(fields, "note: "+report.YAMLString(o.Note))
+	}
+	if o.Reviewed {
+		fields = append(fields, "reviewed: true")
+	}
+	if o.Revision != 0 {
+		fields = append(fields, "revision: "+strconv.Itoa(o.Revision))
+	}
+	return report.YAMLString(key) + ": {" + strings.Join(fields, ", ") + "}"
+}
+
+// rewritten returns an override that has the same effect but counts as edited.
+func (o Override) rewritten() Override {
+	if o.Reviewed {
+		o.Revision = max(o.Revision, 1) + 1
+	}
+	o.Reviewed = true
+	return o
+}
+
+// equal compares the values of Points and Deduct, where == would compare the pointers. It ignores Key.
+func (o Override) equal(other Override) bool {
+	o.Key = other.Key
+	return reflect.DeepEqual(o, other)
+}
+
+func equalPoints(a, b *grader.Points) bool { return reflect.DeepEqual(a, b) }
 
 // apply returns the result with the override's points and note. If the grader itself failed (a judge
 // error), there is no score to deduct from, so only an override that sets Points has an effect.
 func (o Override) apply(result grader.Result) grader.Result {
-	o.Reviewed = false // a review is not shown to the student
+	o.Reviewed, o.Revision, o.Key = false, 0, "" // the student sees none of these
 	if o == (Override{}) || result.Verdict == grader.JudgeError && o.Points == nil {
 		return result
 	}
@@ -71,6 +120,31 @@ func (o Override) apply(result grader.Result) grader.Result {
 		result.Score, result.PointsSet = *o.Points, true
 	case o.Deduct != nil:
 		result.Score = max(0, earned-*o.Deduct)
+	}
+	return result
+}
+
+// overrideOf returns the override of a submission, without a program that the submission no longer has.
+func (s *session) overrideOf(entry Entry) Override {
+	override := s.plan.Overrides[entry.ID]
+	if entry.Choice == "" && !entry.isAbsent() {
+		override.Program = ""
+	}
+	return override
+}
+
+// withOverride applies a submission's override to its measured result. It adds a doubt if the override was
+// written for other facts.
+func (s *session) withOverride(entry Entry, result grader.Result) grader.Result {
+	override, outdated := s.overrideOf(entry), s.decisions[entry.ID].Outdated()
+	result = override.apply(result)
+	result.Reviewed = override.Reviewed && outdated == ""
+	switch {
+	case outdated == "":
+	case override.Reviewed && result.GradedScore == nil:
+		result.Doubts = append(result.Doubts, grader.Doubt{Kind: grader.DoubtReview, Text: outdated})
+	default:
+		result.Doubts = append(result.Doubts, grader.Doubt{Kind: grader.DoubtOverride, Text: outdated})
 	}
 	return result
 }
@@ -93,6 +167,9 @@ func mergeOverrides(before manifest, shards Overrides) (Overrides, error) {
 		override := before.Overrides[id]
 		if !shards[id].equal(before.MergedOverrides[id]) {
 			override = shards[id]
+		}
+		if override.equal(shards[id]) && shards[id].Key != before.MergedOverrides[id].Key {
+			override.Key = shards[id].Key
 		}
 		if override.Program != shards[id].Program {
 			return nil, mergeError("run the shards again with the same --config", "the output folder and the shards differ in the program that an override chooses for %q", id)

@@ -8,7 +8,6 @@ import (
 	"os"
 	"path"
 	"path/filepath"
-	"slices"
 
 	"isrgrade/grader"
 	"isrgrade/grader/report"
@@ -51,7 +50,8 @@ func (s *session) writeReports(m manifest) (report.Index, error) {
 			return replaceFile(filepath.Join(out, name), func(w io.Writer) error { return write(w, results) })
 		}
 	}
-	index := report.Index{Title: m.Title, Date: m.Date, Roster: m.Roster, OtherCases: s.idsOnNewCases(), Notices: m.notices()}
+	index := m.index(s.idsOnNewCases())
+	index.Notices.Decisions = s.decisions
 	err = broadcast(concealed, // passes each result to all of these writers
 		toFile(JSONFile, func(w io.Writer, results resultSeq) error { return report.WriteClassJSON(w, m.Roster, results) }),
 		toFile(JUnitFile, report.WriteClassJUnit),
@@ -133,7 +133,7 @@ func (s *session) writePage(w io.Writer, m manifest, result grader.Result) error
 		result = grader.Conceal(full, show)
 	}
 	result.Site = s.plan.Site // the web site that the page links to
-	stored := m.Entries[slices.IndexFunc(m.Entries, func(r storedEntry) bool { return r.ID == entry.ID })]
+	stored := m.Entries[m.entryIndex(entry.ID)]
 	// Source code is stored under the digest of the files (Content), without the student's name for a single file.
 	source := namedSource(storedSource(s.plan.Out, s.keys[entry.ID].Content), stored.SingleFile)
 	return report.WriteHTMLWithSource(w, result, s.plan.Tracks, source)

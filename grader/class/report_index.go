@@ -24,12 +24,12 @@ const reportIndexFile = "reports.json"
 // reportsVersion is hashed with the inputs of the reports, so that changing it forces the reports to be
 // rewritten. An ordinary run notices a new release by the digest of its own executable. [Merge] cannot,
 // because it knows only the digest of the executable that graded the parts of the class.
-const reportsVersion = "3"
+const reportsVersion = "4"
 
 // reportInputsDigest hashes the inputs of the reports: the manifest, which describes the run, and the current
 // results.
 func (s *session) reportInputsDigest(m manifest) (string, error) {
-	m.Date, m.Settings = "", nil // neither is a reason to rewrite the reports
+	m.Date, m.Settings, m.Named = "", nil, nil // none of them is a reason to rewrite the reports
 	text, err := json.Marshal(m)
 	if err != nil {
 		return "", fmt.Errorf("hash the run's manifest: %w", err)

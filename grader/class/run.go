@@ -37,6 +37,7 @@ type Plan struct {
 	// SettingsKept is set if this run reuses the stored settings, because the user gave none.
 	Settings     []byte
 	SettingsKept bool
+	Stated       Stated // the settings one by one
 	// Warnings are problems with the cases, for the list of things that the instructor should check.
 	Warnings []string
 	// Cases are saved in the output folder, so that later runs can read them with [StoredCases].

@@ -7,6 +7,7 @@ import (
 
 	"isrgrade/grader"
 	"isrgrade/grader/internal/admin/journal"
+	"isrgrade/grader/report"
 	"isrgrade/runner"
 )
 
@@ -24,10 +25,12 @@ type session struct {
 	firstRunner runner.Runner
 
 	// These maps are indexed by submission id.
-	keys          map[string]journal.Key   // the key that an up-to-date result has
-	overrideBases map[string]overrideBasis // the files and score that the instructor's manual correction referred to
-	earlierScores map[string]earlierScore  // the score before the settings changed
+	keys           map[string]journal.Key     // the key that an up-to-date result has
+	earlierScores  map[string]earlierScore    // the score before the settings changed
+	decisions      map[string]report.Decision // the overrides, once all results are known
+	shardDecisions map[string]decision        // those that the shards stored; nil unless this is a merge
 
+	facts         factStore     // what the last run showed
 	gone          []storedEntry // submissions that were graded earlier and have left the class's folder
 	changes       []Change      // submissions that were graded again
 	graded        int           // the number of submissions that this run graded
@@ -48,13 +51,16 @@ func newSession(plan Plan, entries []Entry) (*session, error) {
 	}
 	s := &session{
 		plan: plan, entries: entries, journal: opened, lastRunInterrupted: isUnfinished(plan.Out),
-		keys: map[string]journal.Key{}, overrideBases: map[string]overrideBasis{}, earlierScores: map[string]earlierScore{},
+		keys: map[string]journal.Key{}, earlierScores: map[string]earlierScore{},
 	}
 	if err := s.checkOutput(); err != nil {
 		s.close()
 		return nil, err
 	}
-	s.initAbsentBases()
+	if s.facts, err = readFacts(plan.Out, s.previous, s.journal); err != nil {
+		s.close()
+		return nil, err
+	}
 	return s, nil
 }
 
@@ -108,18 +114,26 @@ func (s *session) store() error {
 	if err := storeRoster(s.plan.Out, s.plan.Students); err != nil {
 		return err
 	}
+	if err := s.facts.write(s.plan.Out); err != nil { // they may have been computed from the manifest that is now replaced
+		return err
+	}
 	return s.manifest().write(s.plan.Out)
 }
 
 // manifest returns the description of the run, for storing in the output folder.
 func (s *session) manifest() manifest {
 	show, pageShow := s.showSettings()
+	named := s.plan.Stated.Named
+	if s.plan.SettingsKept { // a merge must see that an earlier run named them
+		named = appendNew(slices.Clone(s.previous.Named), named...)
+	}
 	return manifest{
 		Schema: manifestSchema, Title: s.plan.Title, Site: s.plan.Site, Date: s.plan.Date, Folder: s.plan.Folder,
 		Shard: s.plan.Shard, Entries: toStored(s.plan.Entries), Roster: s.plan.Roster, Gone: s.gone,
 		Key: s.key, FirstSuite: s.firstReleaseSuite, Settings: s.plan.Settings, EarlierScores: s.earlierScores,
 		Show: show, PageShow: pageShow, HiddenCases: hiddenCases(s.plan.Grading.Suite), Warnings: s.plan.Warnings,
-		Overrides: s.plan.Overrides, MergedOverrides: s.previous.MergedOverrides, Bases: s.overrideBases,
+		Overrides: s.plan.Overrides, MergedOverrides: s.previous.MergedOverrides,
+		Values: s.plan.Stated.Values, Named: named, Dropped: droppedSettings(s.previous, s.plan.Stated), Config: s.plan.Stated.File,
 	}
 }
 

@@ -24,6 +24,7 @@ type Summary struct {
 	OtherDialect []string
 	OtherCases   []string         // set if the results mix two sets of cases; see [Report.OtherCases]
 	Attention    report.Attention // what the instructor should check before releasing grades
+	ConfigFile   string           // as in [report.Notices]
 }
 
 // MistakeCount counts the submissions in which the diagnosis named a mistake, separately for its two levels
@@ -38,7 +39,7 @@ func summarize(class report.Index) Summary {
 	all := class.Summaries
 	summary := Summary{
 		Count: len(all), Verdicts: map[grader.Verdict]int{},
-		OtherCases: class.OtherCases, Attention: report.NeedsAttention(class, report.SheetGaps{}),
+		OtherCases: class.OtherCases, ConfigFile: class.Notices.ConfigFile, Attention: report.NeedsAttention(class, report.SheetGaps{}),
 	}
 	var scores []grader.Points
 	for _, student := range all {

@@ -20,7 +20,7 @@ import (
 func entriesOf(submissions []intake.Submission) []Entry {
 	var entries []Entry
 	for _, submission := range submissions {
-		entry := Entry{ID: submission.ID, Name: submission.Name, Email: submission.Email, Program: submission.DownloadName, LeftOut: submission.Replaced, whyNoProgram: submission.Note}
+		entry := Entry{ID: submission.ID, Name: submission.Name, Email: submission.Email, Program: submission.DownloadName, LeftOut: submission.Replaced, whyNoProgram: submission.Note, sharedID: submission.SharedID}
 		for _, member := range submission.Members {
 			entry.Members = append(entry.Members, Member(member))
 		}

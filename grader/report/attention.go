@@ -1,9 +1,9 @@
 package report
 
 import (
-	"fmt"
+	"cmp"
+	"maps"
 	"slices"
-	"strings"
 
 	"isrgrade/grader"
 	"isrgrade/grader/report/internal/wording"
@@ -24,16 +24,10 @@ type Concern struct {
 type AttentionEntry struct {
 	ID   string // id of the submission; "" if there is none
 	Text string // the student and the reason
-	// Override is a line that the instructor can add under "overrides:" in grading.yaml to decide this
-	// student's grade. It is "" if no override can resolve the entry.
+	// Override is a line for "overrides:" in grading.yaml that settles the student's entries and changes no
+	// score. Only the first entry of a student that an override can settle has it.
 	Override string
 }
-
-// OverrideAdvice explains how to use an AttentionEntry.Override.
-const OverrideAdvice = `To decide an entry, edit its line, add it under "overrides:" in a new or existing grading.yaml, and run batch again with --config.`
-
-// DecisionAdvice is OverrideAdvice, plus how to set a score. None of the suggested lines sets one.
-const DecisionAdvice = OverrideAdvice + ` To set a score, write {points: N}.`
 
 // SheetGaps holds the problems found while filling in a grade sheet from Canvas or Moodle.
 type SheetGaps struct {
@@ -42,210 +36,128 @@ type SheetGaps struct {
 	// submission with a student that the instructor should check.
 	Unfilled, Unknown, Missing, Matches []string
 	Ungraded                            []grader.Person // submissions without a current result
+	// Statuses holds what the sheet says about each submission, by id. It is not nil if a sheet is being filled.
+	Statuses map[string]Status
 }
 
 // NeedsAttention returns what the instructor should check in a class. The argument sheet is the zero
 // value unless a grade sheet is being filled.
 func NeedsAttention(class Index, sheet SheetGaps) Attention {
-	var roster grader.RosterGaps
-	if class.Roster != nil {
-		roster = *class.Roster
-	}
 	if sheet.Ungraded == nil {
 		sheet.Ungraded = class.Notices.Ungraded
 	}
-	grades := gradeConcerns(class, roster)
-	all := slices.Concat(Attention{
+	decisions := class.decisions(sheet)
+	class = class.withStatuses(sheet.Statuses)
+	if sheet.Statuses != nil { // the sheet itself says who handed in nothing
+		class.Roster.Missing = withoutBareMissing(class)
+	}
+	sections := slices.Concat([]section{
+		{"settings to check", textEntries(class.Notices.Settings)},
 		{"the settings changed, and with them scores; to confirm, run batch again with these settings", combinedEntry(class.Notices.Rescored)},
 		{"problems with the cases", textEntries(class.Notices.Warnings)},
-	}, grades, Attention{
-		{"overrides that are older than the submission or its score; remove each, or edit its note to keep it", outdatedEntries(class.Summaries, grades)},
-		{"overrides above the maximum; add reviewed: true to each that is meant", aboveMaximum(class.Summaries)},
-		{"overrides of students without a submission", personEntries(class.Notices.UnusedOverrides)},
-		{"late work without an override; lateness itself costs no points", combinedEntry(lateWork(class.Summaries))},
-		{"submissions that are not in the roster", personEntries(class.unsettled(roster.Unknown, reviewOnly))},
-		{"students without a submission", personEntries(class.unsettled(roster.Missing, reviewOrPoints))},
-		{"students with several submissions; remove those that do not count", multipleSubmissionEntries(roster.Several)},
-		{"submissions without a current result", personEntries(sheet.Ungraded)},
+	}, overrideSections(class, decisions), studentSections(class), []section{
+		{"students with several submissions; remove those that do not count", severalSubmissionsEntries(class.Roster.Several, class.Notices.InSeveralSections)},
+		{"submissions without a current result", personEntries("", sheet.Ungraded)},
 		{"cells left unchanged", textEntries(sheet.Unfilled)},
 		{"submissions that are not in the sheet", textEntries(sheet.Unknown)},
 		{"students of the sheet without a submission", textEntries(sheet.Missing)},
 		{"matches to check", textEntries(sheet.Matches)},
 	})
-	return wording.MapStrings(slices.DeleteFunc(all, func(concern Concern) bool { return len(concern.Entries) == 0 }), wording.Visible)
+	return wording.MapStrings(unsettled(sections, decisions), wording.Visible)
 }
 
-// gradeConcerns returns the concerns that the instructor can settle with an override of "points" or "reviewed".
-// A summary's Cause is the reason why it scored zero.
-func gradeConcerns(class Index, roster grader.RosterGaps) Attention {
-	unsettled := slices.DeleteFunc(slices.Clone(class.Summaries), func(s Summary) bool { return s.PointsSet || s.Reviewed })
-	return Attention{
-		{"not graded, because the grader failed", entriesWhere(unsettled, func(s Summary) (string, bool) { return s.Cause, s.Verdict == grader.JudgeError })},
-		{"zeros", entriesWhere(unsettled, func(s Summary) (string, bool) {
-			return s.Cause, !s.Starter && (s.Verdict == grader.CompileFailed || s.Cause != "" && s.Verdict != grader.JudgeError)
-		})},
-		{"programs that show no work", entriesWhere(unsettled, func(s Summary) (string, bool) {
-			return "it prints what the starter prints, and has " + s.Score.String() + " points", s.Starter
-		})},
-		{"doubts about which file counts", doubtEntries(unsettled)},
-		{"drafts, which were never submitted in Moodle", entriesWhere(unsettled, func(s Summary) (string, bool) {
-			return "", slices.ContainsFunc(roster.Drafts, func(p grader.Person) bool { return p.ID == s.ID })
-		})},
-		{"programs that seem to use another dialect (see --dialect)", entriesWhere(unsettled, func(s Summary) (string, bool) { return s.OtherDialect, s.OtherDialect != "" })},
-		{"graded on other cases than the kept results (--regrade uses the same cases for all)", entriesWhere(unsettled, func(s Summary) (string, bool) {
-			return "", slices.Contains(class.OtherCases, s.ID)
-		})},
-		{"programs that pass every case and fail a further trace", entriesWhere(unsettled, func(s Summary) (string, bool) { return "", s.FailsUnscored })},
-	}
+// withoutBareMissing returns the students without a submission who have a note or a result.
+func withoutBareMissing(class Index) []grader.Person {
+	return slices.DeleteFunc(slices.Clone(class.Roster.Missing), func(p grader.Person) bool {
+		return p.Note == "" && !slices.ContainsFunc(class.Summaries, func(s Summary) bool { return s.ID == p.ID })
+	})
 }
 
-// The values of the argument byPoints of [Index.unsettled].
-const reviewOnly, reviewOrPoints = false, true
-
-// unsettled returns the people whom no override has marked as reviewed or, if byPoints is set, given points.
-func (class Index) unsettled(people []grader.Person, byPoints bool) []grader.Person {
-	settled := slices.Clone(class.Notices.Reviewed)
-	for _, submission := range class.Summaries {
-		if submission.Reviewed || byPoints && submission.PointsSet {
-			settled = append(settled, submission.ID)
-		}
-	}
-	return slices.DeleteFunc(slices.Clone(people), func(person grader.Person) bool { return slices.Contains(settled, person.ID) })
-}
-
-// HasOverrides reports whether any entry has a line for grading.yaml.
-func (a Attention) HasOverrides() bool {
-	return slices.ContainsFunc(a, func(concern Concern) bool { return concern.Entries[0].Override != "" })
-}
-
-func entriesWhere(class []Summary, applies func(Summary) (why string, ok bool)) []AttentionEntry {
-	var entries []AttentionEntry
-	for _, submission := range class {
-		if why, ok := applies(submission); ok {
-			entries = append(entries, newEntry(submission, why, ""))
-		}
-	}
-	return entries
-}
-
-// doubtEntries lists the open questions about which of the files of a submission should be graded.
-func doubtEntries(class []Summary) []AttentionEntry {
-	var entries []AttentionEntry
-	for _, submission := range class {
-		for _, doubt := range submission.Doubts {
-			if doubt.Kind != grader.DoubtOverride && doubt.Kind != grader.DoubtReview {
-				entries = append(entries, newEntry(submission, doubt.Text, doubt.Program))
+// unsettled returns the entries that no override settles, and offers each student's line once.
+func unsettled(sections []section, decisions map[string]Decision) Attention {
+	var list Attention
+	offered := map[string]bool{}
+	for _, section := range sections {
+		concern := Concern{Title: section.title}
+		for _, entry := range section.entries {
+			decision, decided := decisions[entry.id]
+			line := ""
+			switch {
+			case decided && decision.settles(entry.key):
+				continue
+			case entry.key == "" || offered[entry.id]:
+			case decided:
+				line, offered[entry.id] = decision.Line, true
+			default:
+				line, offered[entry.id] = wording.YAMLString(entry.id)+": {reviewed: true}", true
 			}
+			concern.Entries = append(concern.Entries, AttentionEntry{entry.id, entry.text, line})
+		}
+		if len(concern.Entries) > 0 {
+			list = append(list, concern)
 		}
 	}
-	return entries
+	return list
 }
 
-// outdatedEntries lists the overrides that are older than the submission or its score, which the grader records
-// as doubts. One that only says "reviewed" is listed only if it would settle one of the concerns.
-func outdatedEntries(class []Summary, concerns Attention) []AttentionEntry {
-	listed := map[string]bool{}
-	for _, concern := range concerns {
-		for _, entry := range concern.Entries {
-			listed[entry.ID] = true
+// overrideSections lists the overrides that must be written again.
+func overrideSections(class Index, decisions map[string]Decision) []section {
+	const key = "override" // it is among no decision's facts
+	var outdated, oneMember []entry
+	for _, person := range class.people(decisions) {
+		decision := decisions[person.ID]
+		if person.Note = cmp.Or(decision.Outdated(), person.Note); person.Note != "" {
+			outdated = append(outdated, entry{person.ID, key, person.Label()})
+		}
+		if person.Note = decision.OneMember; person.Note != "" {
+			oneMember = append(oneMember, entry{person.ID, key, person.Label()})
 		}
 	}
-	var entries []AttentionEntry
-	for _, submission := range class {
-		for _, doubt := range submission.Doubts {
-			if doubt.Kind == grader.DoubtOverride || doubt.Kind == grader.DoubtReview && listed[submission.ID] {
-				entries = append(entries, AttentionEntry{ID: submission.ID, Text: submission.label(doubt.Text)})
-			}
-		}
+	return []section{
+		{"overrides that are older than the submission, its score or its status; they still apply", outdated},
+		{"overrides that name one member and change the whole group", oneMember},
 	}
-	return entries
 }
 
-func aboveMaximum(class []Summary) []AttentionEntry {
-	var entries []AttentionEntry
-	for _, s := range class {
-		if s.Score > s.MaxScore && !s.Reviewed {
-			entries = append(entries, AttentionEntry{ID: s.ID, Text: s.label(fmt.Sprintf("%s of %s points", s.Score, s.MaxScore))})
-		}
-	}
-	return entries
-}
-
-// combinedEntry returns a single entry for all the people, or none. It is for concerns that may affect most
-// of a class.
-func combinedEntry(people []grader.Person) []AttentionEntry {
-	var labels []string
-	for _, person := range people {
-		labels = append(labels, person.Label())
-	}
-	if len(labels) > 1 {
-		labels[0] = fmt.Sprintf("%d submissions: %s", len(labels), labels[0])
-	}
-	return textEntries(wording.NonEmpty(strings.Join(labels, "; ")))
-}
-
-func lateWork(class []Summary) []grader.Person {
+// people returns those who have a result or a decision. Without a decision from the caller, Note is what
+// the result says about an outdated override.
+func (class Index) people(decisions map[string]Decision) []grader.Person {
 	var people []grader.Person
-	for _, submission := range class {
-		if submission.Late != "" && submission.GradedScore == nil && !submission.Reviewed {
-			people = append(people, grader.Person{ID: submission.ID, Name: submission.Name, Note: submission.Late})
+	hasResult := map[string]bool{}
+	for _, s := range class.Summaries {
+		person := grader.Person{ID: s.ID, Name: s.Name}
+		_, known := class.Notices.Decisions[s.ID]
+		if at := slices.IndexFunc(s.Doubts, isAboutOverride); at >= 0 && !known {
+			person.Note = s.Doubts[at].Text
+		}
+		people, hasResult[s.ID] = append(people, person), true
+	}
+	for _, id := range slices.Sorted(maps.Keys(decisions)) {
+		if !hasResult[id] {
+			people = append(people, grader.Person{ID: id, Name: decisions[id].Name})
 		}
 	}
 	return people
 }
 
-func (s Summary) label(why string) string {
-	return grader.Person{ID: s.ID, Name: s.Name, Note: why}.Label()
+// HasOverrides reports whether any entry has a line for grading.yaml.
+func (a Attention) HasOverrides() bool {
+	return slices.ContainsFunc(a, func(concern Concern) bool {
+		return slices.ContainsFunc(concern.Entries, func(entry AttentionEntry) bool { return entry.Override != "" })
+	})
 }
 
-// newEntry returns an entry whose suggested override chooses the given program or, if that is "", marks the
-// submission as reviewed.
-func newEntry(submission Summary, why, program string) AttentionEntry {
-	decision := "reviewed: true"
-	if program != "" {
-		decision = "program: " + yamlString(program)
+// Advice explains how to use the offered lines. The argument configFile is [Notices.ConfigFile], and out is the
+// output folder as a word of a command.
+func Advice(configFile, out string) string {
+	const effect = "\nThe line settles all entries of that student, and changes no score. To change one, add points: N or deduct: N."
+	if configFile == "" {
+		return "To decide an entry, first run: isrgrade batch --print-config -o " + out + " > grading.yaml\n" +
+			`Add "overrides:" to that file, and the entry's line below it. Then run batch again with --config grading.yaml.` + effect
 	}
-	return AttentionEntry{ID: submission.ID, Text: submission.label(why), Override: yamlString(submission.ID) + ": {" + decision + "}"}
+	return `To decide an entry, put its line under "overrides:" in ` + wording.Visible(configFile) + ", in place of any line that the student has.\n" +
+		"Then run batch again with --config." + effect
 }
 
-// yamlString returns text as a double-quoted YAML scalar, with invisible characters escaped.
-func yamlString(text string) string {
-	var quoted strings.Builder
-	for _, r := range wording.VisibleBytes(text) {
-		switch {
-		case r == '"' || r == '\\':
-			quoted.WriteString(`\` + string(r))
-		case wording.IsVisible(r):
-			quoted.WriteRune(r)
-		case r > 0xffff:
-			fmt.Fprintf(&quoted, `\U%08x`, r)
-		default:
-			fmt.Fprintf(&quoted, `\u%04x`, r)
-		}
-	}
-	return `"` + quoted.String() + `"`
-}
-
-func personEntries(people []grader.Person) []AttentionEntry {
-	var entries []AttentionEntry
-	for _, person := range people {
-		entries = append(entries, AttentionEntry{Text: person.Label()})
-	}
-	return entries
-}
-
-func multipleSubmissionEntries(people []grader.PersonSubmissions) []AttentionEntry {
-	var entries []AttentionEntry
-	for _, student := range people {
-		entries = append(entries, AttentionEntry{Text: student.Label() + ": " + strings.Join(student.Submissions, ", ")})
-	}
-	return entries
-}
-
-func textEntries(texts []string) []AttentionEntry {
-	var entries []AttentionEntry
-	for _, text := range texts {
-		entries = append(entries, AttentionEntry{Text: text})
-	}
-	return entries
-}
+// YAMLString returns text as a quoted YAML scalar that is safe to print.
+func YAMLString(text string) string { return wording.YAMLString(text) }

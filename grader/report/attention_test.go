@@ -34,7 +34,7 @@ func TestEachZeroIsListedWithItsCause(t *testing.T) {
 	}
 }
 
-func TestSettingPointsSettlesAnEntryButADeductionDoesNot(t *testing.T) {
+func TestWithResultsAlonePointsSettleAnEntryButADeductionDoesNot(t *testing.T) {
 	result := grader.Result{ID: "7", Verdict: grader.WrongAnswer, GradedScore: new(grader.Points), Doubts: []grader.Doubt{{Text: "which?"}}}
 	if got := attentionOf(result); len(got) != 2 {
 		t.Errorf("after a deduction the list is %+v; want the zero and the doubt", got)
@@ -45,11 +45,13 @@ func TestSettingPointsSettlesAnEntryButADeductionDoesNot(t *testing.T) {
 	}
 }
 
-func TestAnOverrideLineReadsBackAndIsSafeToPrint(t *testing.T) {
+func TestAnOverrideLineAndTheOtherProgramReadBackAndAreSafeToPrint(t *testing.T) {
 	text := rapid.StringOfN(rapid.OneOf(rapid.Rune(), rapid.RuneFrom([]rune("\"'\\\n\x1b\u202e\u2028\u0085 #:{}[],&*!<u0"))), 1, 12, -1)
 	rapid.Check(t, func(t *rapid.T) {
 		id, program := text.Draw(t, "id"), text.Draw(t, "program")
-		line := attentionOf(grader.Result{ID: id, Score: 1, Doubts: []grader.Doubt{{Program: program}}})[0].Entries[0].Override
+		entry := attentionOf(grader.Result{ID: id, Score: 1, MaxScore: 1, Doubts: []grader.Doubt{{Program: program}}})[0].Entries[0]
+		_, field, _ := strings.Cut(strings.TrimSuffix(entry.Text, " to the override"), "instead, add ")
+		line := strings.TrimSuffix(entry.Override, "}") + ", " + field + "}"
 		var got struct{ Overrides map[string]map[string]string }
 		if err := yaml.Unmarshal([]byte("overrides:\n  "+line+"\n"), &got); err != nil || len(got.Overrides) != 1 || got.Overrides[id]["program"] != program || line != wording.Visible(line) {
 			t.Fatalf("%q reads as %q (%v)", line, got.Overrides, err)

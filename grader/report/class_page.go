@@ -43,7 +43,7 @@ type indexView struct {
 	LaterRows        [][]rowView // the other rows, in chunks
 	MinSampleSize    int
 	Attention        []concernView
-	Advice           string // DecisionAdvice, or "" if no entry in Attention suggests an override
+	Advice           string // how to use the offered lines, or "" if no entry in Attention suggests an override
 	Overrides        []overrideView
 	AnyFile          bool // whether any result names its graded file
 }
@@ -141,7 +141,7 @@ func newIndexView(frame html.Frame, index Index) indexView {
 	attention := NeedsAttention(index, SheetGaps{})
 	view.Attention, view.Overrides = concernViews(attention, people), overrideViews(class, people)
 	if attention.HasOverrides() {
-		view.Advice = DecisionAdvice
+		view.Advice = Advice(index.Notices.ConfigFile, "OUTPUT_FOLDER")
 	}
 	view.AnyFile = slices.ContainsFunc(class, func(s Summary) bool { return s.GradedFile != "" })
 	view.Median, view.MaxScore, view.Hidden = totals(class)

@@ -97,6 +97,11 @@ type Notices struct {
 	UnusedOverrides []grader.Person // students with an override and no submission to apply it to
 	Reviewed        []string        // ids of the students without a submission whom the instructor has checked
 	Ungraded        []grader.Person // submissions without a current result
+
+	Settings          []string                   // settings that were dropped, or are not in force
+	ConfigFile        string                     // the name of the last configuration file; "" if none is known
+	InSeveralSections []grader.PersonSubmissions // students with different files in several sections
+	Decisions         map[string]Decision        // the overrides, by id
 }
 
 // Median returns the middle value, or the mean of the middle two rounded up, or 0 for no

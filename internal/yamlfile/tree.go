@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"github.com/goccy/go-yaml/ast"
+	"github.com/goccy/go-yaml/token"
 )
 
 // Kind says whether a YAML value is empty, a scalar, a table (a mapping) or a list.
@@ -20,10 +21,11 @@ const (
 // A Value is a YAML value as it is written in the file. Unlike a decoded value, it keeps the exact text
 // of a key or scalar that looks like a number: 007 stays "007".
 type Value struct {
-	Key  string
-	Line int // the line number of the key
-	Kind Kind
-	Text string // the value's text, if Kind is Scalar
+	Key    string
+	Line   int // the line number of the key
+	Kind   Kind
+	Text   string // the value's text, if Kind is Scalar
+	IsNull bool   // an Empty value is written out, as null or ~
 
 	node    ast.Node
 	anchors map[string]ast.Node
@@ -85,8 +87,10 @@ func valueOf(node ast.Node, anchors map[string]ast.Node) Value {
 			node = n.Value
 		case *ast.LiteralNode:
 			node = n.Value
-		case nil, *ast.NullNode:
+		case nil:
 			return Value{}
+		case *ast.NullNode:
+			return Value{IsNull: n.GetToken().Type == token.NullType}
 		case ast.MapNode:
 			return Value{Kind: Table, node: node, anchors: anchors}
 		case *ast.SequenceNode:

@@ -183,7 +183,7 @@ func (c *Class) separateSharedIDs() int {
 	})
 	for i, student := range c.Submissions {
 		if len(byID[student.ID]) > 1 {
-			c.Submissions[i].ID = path.Dir(student.DownloadName) + "/" + student.ID
+			c.Submissions[i].ID, c.Submissions[i].SharedID = path.Dir(student.DownloadName)+"/"+student.ID, student.ID
 			c.Notes = append(c.Notes, fmt.Sprintf("%s has different files in several sections; those in %s are graded as %s",
 				cmp.Or(student.Name, student.ID), path.Dir(student.DownloadName), c.Submissions[i].ID))
 		}

@@ -15,6 +15,7 @@ import (
 // Submission is all that one student or group handed in.
 type Submission struct {
 	ID           string   // unique in its class
+	SharedID     string   // the student's id, if ID also has a section's name because the student is in several
 	Name         string   // "" if the platform's download does not give it
 	Email        string   // "" if the platform's download does not give it
 	Members      []Member // the group's members, if the platform names them

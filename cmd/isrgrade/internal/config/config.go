@@ -27,15 +27,18 @@ type Config struct {
 	Dialect string `yaml:"dialect,omitempty"`
 	// Weights maps the id of each part of the suite (a stage, or the random or hidden cases) to its
 	// relative weight in the score.
-	Weights map[string]weight `yaml:"weights"`
-	Suites  Suites            `yaml:"suites"`
-	Show    string            `yaml:"show"` // what students see of hidden cases
-	Strict  bool              `yaml:"strict"`
-	Limits  Limits            `yaml:"limits"` // resource limits of one run
-	Confine string            `yaml:"confine"`
-	Jobs    int               `yaml:"jobs"` // submissions graded at once; 0 means one per processor
+	Weights   map[string]weight `yaml:"weights"`
+	Suites    Suites            `yaml:"suites"`
+	Show      string            `yaml:"show"` // what students see of hidden cases
+	Strict    bool              `yaml:"strict"`
+	Limits    Limits            `yaml:"limits"` // resource limits of one run
+	Confine   string            `yaml:"confine"`
+	Jobs      int               `yaml:"jobs"`                 // submissions graded at once; 0 means one per processor
+	AllowRead []string          `yaml:"allow-read,omitempty"` // further paths that programs may read
 
-	// The following fields describe the class. Only the batch command uses them.
+	// Only the batch command uses the following fields.
+	Locate    bool      `yaml:"locate,omitempty"` // whether to search for the faulty line
+	Site      string    `yaml:"site,omitempty"`   // the web site that the pages link to
 	Title     string    `yaml:"title,omitempty"`
 	Roster    string    `yaml:"roster,omitempty"`
 	Overrides Overrides `yaml:"overrides,omitempty"`

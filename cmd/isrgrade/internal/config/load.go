@@ -1,7 +1,6 @@
 package config
 
 import (
-	"bytes"
 	"cmp"
 	"path/filepath"
 
@@ -68,6 +67,9 @@ func (c *Config) parse(file yamlfile.File) error {
 	}
 	c.Suites.Cases = c.resolve(c.Suites.Cases)
 	c.Suites.Hidden.Dir = c.resolve(c.Suites.Hidden.Dir)
+	for i, path := range c.AllowRead {
+		c.AllowRead[i] = c.resolve(path)
+	}
 	if !dialect.IsName(c.Dialect) { // it is the path of a file that describes a format
 		c.Dialect = c.resolve(c.Dialect)
 	}
@@ -99,34 +101,4 @@ func Absolute(path string) string {
 		return full
 	}
 	return path
-}
-
-// Stored returns the configuration as "batch" stores it in its output folder. It omits title, roster and
-// overrides, which the folder stores separately, and jobs, which depends on the machine.
-func (c Config) Stored() (string, error) {
-	var text bytes.Buffer
-	c = c.WithoutClass()
-	c.Jobs = 0
-	err := c.Print(&text)
-	return text.String(), err
-}
-
-// LoadStored reads the text that [Config.Stored] returned for a track. Errors mention the given name.
-func LoadStored(name, track, text string) (Config, error) {
-	cfg, err := Load("", track)
-	if err != nil {
-		return cfg, err
-	}
-	file, err := yamlfile.New(name, []byte(text), "give --config")
-	if err != nil {
-		return cfg, usage.Wrap(err)
-	}
-	return cfg, cfg.parse(file)
-}
-
-// SameGrading reports whether two configurations would be stored alike.
-func (c Config) SameGrading(other Config) bool {
-	text, err := c.Stored()
-	otherText, otherErr := other.Stored()
-	return err == nil && otherErr == nil && text == otherText
 }

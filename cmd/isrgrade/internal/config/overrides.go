@@ -24,26 +24,12 @@ func (*Overrides) UnmarshalYAML(func(any) error) error { return nil }
 func (o Overrides) MarshalYAML() ([]byte, error) {
 	var text []byte
 	for _, override := range o {
-		var fields []string
-		if override.Points != nil {
-			fields = append(fields, "points: "+override.Points.String())
-		}
-		if override.Deduct != nil {
-			fields = append(fields, "deduct: "+override.Deduct.String())
-		}
-		if override.Program != "" {
-			fields = append(fields, "program: "+strconv.Quote(override.Program))
-		}
-		if override.Reviewed {
-			fields = append(fields, "reviewed: true")
-		}
-		if override.Note != "" {
-			fields = append(fields, "note: "+strconv.Quote(override.Note))
-		}
-		text = fmt.Appendf(text, "%q: {%s}\n", override.Name, strings.Join(fields, ", "))
+		text = append(text, override.Line(override.Name)+"\n"...)
 	}
 	return text, nil
 }
+
+const maxRevision = 1_000_000
 
 const overrideExample = "{points: 85, note: agreed in office hours}"
 
@@ -83,11 +69,15 @@ func readOverride(entry yamlfile.Value) (override class.Override, line int, err 
 			if !slices.Contains([]string{"true", "yes"}, strings.ToLower(field.Text)) {
 				err = fmt.Errorf("has reviewed %q; write reviewed: true, or remove it", field.Text)
 			}
+		case "revision":
+			if override.Revision, err = strconv.Atoi(field.Text); err != nil || override.Revision < 1 || override.Revision > maxRevision {
+				err = fmt.Errorf("has revision %q; give a whole number from 1 to %d", field.Text, maxRevision)
+			}
 		case "note":
 			override.Note, err = parseText(field)
 			override.Note = oneLine(override.Note)
 		default:
-			err = fmt.Errorf("has the unknown key %q; there are points, deduct, program, reviewed and note. Write decimals with a point, and put a note that has a comma in double quotes", field.Key)
+			err = fmt.Errorf("has the unknown key %q; there are points, deduct, program, reviewed, revision and note. Write decimals with a point, and put a note that has a comma in double quotes", field.Key)
 		}
 		if err != nil {
 			return override, field.Line, err

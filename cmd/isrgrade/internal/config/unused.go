@@ -13,7 +13,7 @@ import (
 // A setting at its default value gets no note, so that this output causes no notes either.
 func (c *Config) ineffectiveSettings(settings Settings, defaults Config) []string {
 	root := c.file.Root()
-	notes := c.emptyKeys(root, "")
+	notes := c.emptyKeys()
 	note := func(path, why string) {
 		notes = append(notes, c.file.Where(path)+" has no effect: "+why)
 	}
@@ -35,18 +35,13 @@ func (c *Config) ineffectiveSettings(settings Settings, defaults Config) []strin
 	return notes
 }
 
-// emptyKeys returns a note for each key that has no value in the given YAML table or in the tables
-// nested in it.
-func (c *Config) emptyKeys(table yamlfile.Value, prefix string) []string {
+// emptyKeys returns a note for each key that has no value. The word null says that this is meant.
+func (c *Config) emptyKeys() []string {
 	var notes []string
-	for _, entry := range table.Entries() {
-		switch {
-		case entry.Key == "overrides" || entry.Key == "<<": // overrides are checked elsewhere, and << is YAML's merge key
-		case entry.Kind == yamlfile.Table:
-			notes = append(notes, c.emptyKeys(entry, prefix+entry.Key+".")...)
-		case entry.Text == "":
-			notes = append(notes, fmt.Sprintf("%s:%d: %s has no value and is ignored", c.file.Name, entry.Line, prefix+entry.Key))
+	walk(c.file.Root(), "", func(path string, value yamlfile.Value) {
+		if value.Text == "" && !value.IsNull && value.Kind != yamlfile.Table && value.Kind != yamlfile.List {
+			notes = append(notes, fmt.Sprintf("%s:%d: %s has no value and is ignored", c.file.Name, value.Line, path))
 		}
-	}
+	})
 	return notes
 }

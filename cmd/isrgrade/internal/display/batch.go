@@ -75,7 +75,7 @@ func BatchSummary(w io.Writer, outDir string, result class.Report) {
 		fmt.Fprintf(w, "dialect: %s\n", report.Visible(summary.Dialect))
 	}
 	writeMistakes(w, summary.Mistakes)
-	writeAttention(w, summary.Attention)
+	writeAttention(w, summary.Attention, report.Advice(summary.ConfigFile, report.ShellWord(outDir)))
 	if len(summary.Attention) > 0 {
 		fmt.Fprintln(w)
 	}
@@ -165,7 +165,7 @@ func changeNotes(change class.Change) string {
 }
 
 // writeAttention lists what the instructor should look at before releasing grades.
-func writeAttention(w io.Writer, attention report.Attention) {
+func writeAttention(w io.Writer, attention report.Attention, advice string) {
 	if len(attention) == 0 {
 		return
 	}
@@ -180,6 +180,6 @@ func writeAttention(w io.Writer, attention report.Attention) {
 		}
 	}
 	if attention.HasOverrides() {
-		fmt.Fprintln(w, report.DecisionAdvice)
+		fmt.Fprintln(w, advice)
 	}
 }

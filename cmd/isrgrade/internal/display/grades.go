@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"isrgrade/grader"
@@ -39,31 +40,31 @@ func GradeChanges(out io.Writer, filling gradebook.Filling, book class.Gradebook
 			fmt.Fprintf(out, "  %s: %s, not %s\n", cellLabel(change), report.Visible(change.Old), change.New)
 		}
 	}
-	writeAttention(out, gradeAttention(filling, book))
+	writeAttention(out, gradeAttention(filling, book), report.Advice(book.Notices.ConfigFile, report.ShellWord(cmp.Or(book.Folder(), "OUTPUT_FOLDER"))))
+}
+
+// SheetStatuses returns what a grade sheet says about each submission that has a row. Only Moodle's says anything.
+func SheetStatuses(filling gradebook.Filling) map[string]report.Status {
+	statuses := map[string]report.Status{}
+	if !filling.HasStatus && len(filling.Late) == 0 {
+		return statuses
+	}
+	for id := range filling.Names {
+		isDraft := slices.ContainsFunc(filling.Drafts, func(p grader.Person) bool { return p.ID == id })
+		statuses[id] = report.Status{Late: filling.Late[id], Draft: isDraft}
+	}
+	return statuses
 }
 
 // gradeAttention returns what the instructor should check before releasing grades. It combines the problems
 // found while grading the class with those found while filling the grade sheet.
 func gradeAttention(filling gradebook.Filling, book class.Gradebook) report.Attention {
-	index := report.Index{Roster: &grader.RosterGaps{}, OtherCases: book.OtherCases, Notices: book.Notices} // the class as reports see it
-	if book.Roster != nil {
-		*index.Roster = *book.Roster
+	index := book.Index()
+	for i, s := range index.Summaries {
+		index.Summaries[i].Name = cmp.Or(filling.Names[s.ID], s.Name) // Canvas's file names omit the spaces in a name
 	}
-	// If the grade sheet says which submissions are only drafts, believe the sheet, because it is newer
-	// than the roster.
-	if filling.HasStatus {
-		index.Roster.Drafts = filling.Drafts
-	}
-	// Students without a submission are reported from the grade sheet below. Here, report only the
-	// students whose submission contains no program.
-	index.Roster.Missing = book.HandedInNoProgram()
-	for _, result := range book.Results {
-		result.Name = cmp.Or(filling.Names[result.ID], result.Name) // Canvas's file names omit the spaces in a name
-		result.Late = cmp.Or(result.Late, filling.Late[result.ID])
-		index.Summaries = append(index.Summaries, report.Summarize(result))
-	}
-	sheet := report.SheetGaps{Unknown: filling.Unknown, Missing: filling.Missing, Matches: filling.Notes} // Unknown: no row; Missing: no submission
-	for _, row := range filling.Unsure {                                                                  // rows that were left unfilled
+	sheet := report.SheetGaps{Unknown: filling.Unknown, Missing: filling.Missing, Matches: filling.Notes, Statuses: SheetStatuses(filling)}
+	for _, row := range filling.Unsure { // rows that were left unfilled
 		sheet.Unfilled = append(sheet.Unfilled, row.Student+": "+row.Why)
 	}
 	for _, student := range book.Ungraded {

@@ -44,6 +44,7 @@ func ConfigFiles(ctx context.Context, cfg config.Config, notes io.Writer) ([]Fil
 		fmt.Fprintln(notes, "note: the overrides are left out of the export; only batch applies them.")
 	}
 	cfg = cfg.WithoutClass()
+	cfg.AllowRead, cfg.Locate, cfg.Site = nil, false, "" // paths of this machine, and settings of batch
 	caseFiles, err := traceFiles(cfg.Suites.Cases, exportedCases)
 	if err != nil {
 		return nil, err

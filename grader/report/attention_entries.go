@@ -1,0 +1,184 @@
+package report
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"isrgrade/grader"
+	"isrgrade/grader/report/internal/wording"
+)
+
+// An entry is a line of the list before overrides are considered. Its key identifies it among the entries of its
+// student, and is "" if no override can settle it. Output folders store keys, so they must not change.
+type entry struct{ id, key, text string }
+
+// A section is the entries under one title.
+type section struct {
+	title   string
+	entries []entry
+}
+
+const (
+	keyLate   = "late"
+	keyDraft  = "draft"
+	keyDetail = ": " // separates the kind of an entry from what distinguishes it
+)
+
+// EntryKeys identifies, for each student's id, the entries that an override can settle.
+func EntryKeys(class Index) map[string][]string {
+	keys := map[string][]string{}
+	for _, section := range studentSections(class) {
+		for _, entry := range section.entries {
+			if entry.key != "" && entry.key != keyLate { // Facts has a field for lateness
+				keys[entry.id] = append(keys[entry.id], entry.key)
+			}
+		}
+	}
+	return keys
+}
+
+func (class Index) roster() grader.RosterGaps {
+	if class.Roster == nil {
+		return grader.RosterGaps{}
+	}
+	return *class.Roster
+}
+
+func hasID(people []grader.Person, id string) bool {
+	return slices.ContainsFunc(people, func(p grader.Person) bool { return p.ID == id })
+}
+
+// studentSections returns the entries about single students.
+func studentSections(class Index) []section {
+	roster := class.roster()
+	// A student without a submission has a result if an override sets points.
+	handedIn := slices.DeleteFunc(slices.Clone(class.Summaries), func(s Summary) bool { return s.Program == "" && hasID(roster.Missing, s.ID) })
+	where := func(key string, applies func(Summary) (why string, ok bool)) []entry {
+		var entries []entry
+		for _, s := range handedIn {
+			if why, ok := applies(s); ok {
+				entries = append(entries, entry{s.ID, key, s.label(why)})
+			}
+		}
+		return entries
+	}
+	return []section{
+		{"not graded until you run batch again or set points, because the grader failed", judgeErrorEntries(handedIn)},
+		{"zeros", zeroEntries(handedIn)},
+		{"programs that show no work", where("no work", func(s Summary) (string, bool) {
+			return "it prints what the starter prints, and has " + s.Score.String() + " points", s.Starter
+		})},
+		{"doubts about which file counts", doubtEntries(handedIn)},
+		{"drafts, which were never submitted in Moodle", where(keyDraft, func(s Summary) (string, bool) { return "", hasID(roster.Drafts, s.ID) })},
+		{"programs that seem to use another dialect (see --dialect)", where("another dialect", func(s Summary) (string, bool) { return s.OtherDialect, s.OtherDialect != "" })},
+		{"graded on other cases than the kept results (--regrade uses the same cases for all)", where("other cases", func(s Summary) (string, bool) {
+			return "", slices.Contains(class.OtherCases, s.ID)
+		})},
+		{"programs that pass every case and fail a further trace", where("fails a further trace", func(s Summary) (string, bool) { return "", s.FailsUnscored })},
+		{"overrides above the maximum", aboveMaximumEntries(class.Summaries)},
+		{"overrides of students without a submission", personEntries("no effect"+keyDetail+"no submission", class.Notices.UnusedOverrides)},
+		{"late work; lateness itself costs no points", where(keyLate, func(s Summary) (string, bool) { return s.Late, s.Late != "" })},
+		{"submissions that are not in the roster", personEntries("not in the roster", roster.Unknown)},
+		{"students without a submission", personEntries("no submission", roster.Missing)},
+	}
+}
+
+func judgeErrorEntries(class []Summary) []entry {
+	var entries []entry
+	for _, s := range class {
+		if s.Verdict == grader.JudgeError && !s.PointsSet {
+			entries = append(entries, entry{s.ID, "", s.label(s.Cause)})
+		}
+	}
+	return entries
+}
+
+func zeroEntries(class []Summary) []entry {
+	var entries []entry
+	for _, s := range class {
+		switch {
+		case s.Verdict == grader.JudgeError || s.Starter || s.Cause == "" && s.Verdict != grader.CompileFailed:
+		case s.GradedScore != nil && *s.GradedScore > 0:
+			entries = append(entries, entry{s.ID, "zero" + keyDetail + "by deduction", s.label(s.Cause)})
+		default:
+			entries = append(entries, entry{s.ID, "zero", s.label(s.Cause)})
+		}
+	}
+	return entries
+}
+
+func isAboutOverride(doubt grader.Doubt) bool {
+	return doubt.Kind == grader.DoubtOverride || doubt.Kind == grader.DoubtReview
+}
+
+// doubtEntries lists the open questions about which of the files of a submission should be graded.
+func doubtEntries(class []Summary) []entry {
+	var entries []entry
+	for _, s := range class {
+		for _, doubt := range slices.DeleteFunc(slices.Clone(s.Doubts), isAboutOverride) {
+			text := doubt.Text
+			if doubt.Program != "" {
+				text += "; to grade that one instead, add program: " + wording.YAMLString(doubt.Program) + " to the override"
+			}
+			entries = append(entries, entry{s.ID, "doubt" + keyDetail + doubt.Text, s.label(text)})
+		}
+	}
+	return entries
+}
+
+func aboveMaximumEntries(class []Summary) []entry {
+	var entries []entry
+	for _, s := range class {
+		if s.Score > s.MaxScore {
+			text := fmt.Sprintf("%s of %s points", s.Score, s.MaxScore)
+			entries = append(entries, entry{s.ID, "above the maximum" + keyDetail + text, s.label(text)})
+		}
+	}
+	return entries
+}
+
+func (s Summary) label(why string) string {
+	return grader.Person{ID: s.ID, Name: s.Name, Note: why}.Label()
+}
+
+func personEntries(key string, people []grader.Person) []entry {
+	var entries []entry
+	for _, person := range people {
+		entries = append(entries, entry{person.ID, key, person.Label()})
+	}
+	return entries
+}
+
+// combinedEntry returns a single entry for all the people, or none. It is for concerns that may affect most
+// of a class.
+func combinedEntry(people []grader.Person) []entry {
+	var labels []string
+	for _, person := range people {
+		labels = append(labels, person.Label())
+	}
+	if len(labels) > 1 {
+		labels[0] = fmt.Sprintf("%d submissions: %s", len(labels), labels[0])
+	}
+	return textEntries(wording.NonEmpty(strings.Join(labels, "; ")))
+}
+
+// severalSubmissionsEntries lists each set of submissions once, though both the roster and the download may show it.
+func severalSubmissionsEntries(people []grader.PersonSubmissions, inSections []grader.PersonSubmissions) []entry {
+	var entries []entry
+	for i, student := range slices.Concat(people, inSections) {
+		isSame := func(other grader.PersonSubmissions) bool { return slices.Equal(other.Submissions, student.Submissions) }
+		if i < len(people) || !slices.ContainsFunc(people, isSame) {
+			entries = append(entries, entry{text: student.Label() + ": " + strings.Join(student.Submissions, ", ")})
+		}
+	}
+	return entries
+}
+
+func textEntries(texts []string) []entry {
+	var entries []entry
+	for _, text := range texts {
+		entries = append(entries, entry{text: text})
+	}
+	return entries
+}

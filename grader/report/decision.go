@@ -1,0 +1,173 @@
+package report
+
+import (
+	"slices"
+	"strings"
+
+	"isrgrade/grader"
+)
+
+// Status is what a learning platform says about a submission.
+type Status struct {
+	Late  string `json:"late,omitempty"` // the platform's note; "" if the work is on time
+	Draft bool   `json:"draft,omitempty"`
+}
+
+// Facts are what the instructor can see of one student after a run.
+type Facts struct {
+	Files string `json:"files,omitempty"` // a digest; "" without a submission
+	Score string `json:"score,omitempty"` // the measured score, or "judge_error"; "" without a submission
+	Status
+	InSheet *Status  `json:"in_sheet,omitempty"` // the status in the last grade sheet that was filled
+	Entries []string `json:"entries,omitempty"`  // the student's entries on the list; see [EntryKeys]
+}
+
+// A Decision is an override, as far as [NeedsAttention] needs to know it. It settles the entries among the
+// facts that it was written for, and no others.
+type Decision struct {
+	Name      string // the student's name; needed only if there is no result
+	Seen, Now Facts  // the facts that it was written for, and those of this run
+	Does      string // its effect, such as "10 points deducted"
+	Line      string // the line for grading.yaml that writes it again; "" if unknown
+	// OneMember is set if the override's key names one member of a group. It says so, with the members' names.
+	OneMember string
+}
+
+// Outdated describes how the facts differ from those that the override was written for. It returns "" if
+// they do not.
+func (d Decision) Outdated() string {
+	changes := slices.Concat(workChanges(d.Seen, d.Now), statusChanges(d.Seen.Status, d.Now.Status))
+	if len(changes) == 0 {
+		changes = removedEntries(d.Seen, d.Now)
+	}
+	if len(changes) == 0 {
+		return ""
+	}
+	return d.Does + "; " + strings.Join(changes, "; ")
+}
+
+func workChanges(seen, now Facts) []string {
+	var changes []string
+	switch {
+	case seen.Files == now.Files:
+	case now.Files == "":
+		return []string{"the submission has left the folder"}
+	case seen.Files == "":
+		changes = append(changes, "the submission is newly graded")
+	default:
+		changes = append(changes, "the files have changed")
+	}
+	switch {
+	case seen.Score == now.Score:
+	case now.Score == string(grader.JudgeError):
+		changes = append(changes, "the grader now fails on it")
+	case seen.Score == "" || seen.Score == string(grader.JudgeError):
+		changes = append(changes, "the program now earns "+now.Score)
+	default:
+		changes = append(changes, "the program now earns "+now.Score+" instead of "+seen.Score)
+	}
+	return changes
+}
+
+func statusChanges(seen, now Status) []string {
+	var changes []string
+	switch {
+	case seen.Late == now.Late:
+	case now.Late == "":
+		changes = append(changes, "the work is no longer late")
+	case now.Late == "late": // some platforms say no more
+		changes = append(changes, "the work is now marked as late")
+	default:
+		changes = append(changes, "the work is now marked as late ("+now.Late+")")
+	}
+	switch {
+	case seen.Draft == now.Draft:
+	case now.Draft:
+		changes = append(changes, "the work is now marked as a draft")
+	default:
+		changes = append(changes, "the work is no longer a draft")
+	}
+	return changes
+}
+
+// removedEntries names the entries that have left the list. A key with a detail is no news: such an entry comes
+// and goes with the override itself, or with the files.
+func removedEntries(seen, now Facts) []string {
+	var changes []string
+	for _, key := range seen.Entries {
+		if key != keyDraft && !strings.Contains(key, keyDetail) && !slices.Contains(now.Entries, key) {
+			changes = append(changes, `the entry "`+key+`" no longer applies`)
+		}
+	}
+	return changes
+}
+
+// settles reports whether the override settles the student's entry with the given key.
+func (d Decision) settles(key string) bool {
+	switch {
+	case d.Seen.Files != d.Now.Files || d.Seen.Score != d.Now.Score:
+		return false
+	case key == keyLate:
+		return d.Seen.Late == d.Now.Late
+	}
+	return slices.Contains(d.Seen.Entries, key)
+}
+
+// inSheet returns the decision as it stands against a grade sheet, which is newer than the run.
+func (d Decision) inSheet(status Status) Decision {
+	d.Now.Status = status
+	if d.Seen.InSheet != nil {
+		d.Seen.Status = *d.Seen.InSheet
+	}
+	if d.Seen.InSheet != nil && d.Seen.Draft {
+		d.Seen.Entries = append(slices.Clip(d.Seen.Entries), keyDraft)
+	}
+	return d
+}
+
+// decisions returns the overrides of a class by id. If the caller has only results, which do not say what an
+// override was written for, it is taken to be about these results.
+func (class Index) decisions(sheet SheetGaps) map[string]Decision {
+	all, keys := map[string]Decision{}, EntryKeys(class)
+	for _, id := range class.Notices.Reviewed {
+		all[id] = Decision{Seen: Facts{Entries: keys[id]}, Now: Facts{Entries: keys[id]}}
+	}
+	for _, s := range class.Summaries {
+		facts := Facts{Status: Status{Late: s.Late, Draft: slices.Contains(keys[s.ID], keyDraft)}}
+		if s.PointsSet || s.Reviewed {
+			facts.Entries = keys[s.ID]
+		}
+		if s.Reviewed || s.GradedScore != nil {
+			all[s.ID] = Decision{Seen: facts, Now: facts, Does: "it has an override"}
+		}
+	}
+	for id, decision := range class.Notices.Decisions {
+		all[id] = decision
+	}
+	for id, status := range sheet.Statuses {
+		if decision, found := all[id]; found {
+			all[id] = decision.inSheet(status)
+		}
+	}
+	return all
+}
+
+// withStatuses returns the class with the lateness and the drafts that a grade sheet has.
+func (class Index) withStatuses(statuses map[string]Status) Index {
+	roster := class.roster()
+	roster.Drafts = slices.DeleteFunc(slices.Clone(roster.Drafts), func(p grader.Person) bool {
+		_, inSheet := statuses[p.ID]
+		return inSheet
+	})
+	class.Roster, class.Summaries = &roster, slices.Clone(class.Summaries)
+	for i, s := range class.Summaries {
+		status, inSheet := statuses[s.ID]
+		if inSheet {
+			class.Summaries[i].Late = status.Late
+		}
+		if status.Draft {
+			roster.Drafts = append(roster.Drafts, grader.Person{ID: s.ID})
+		}
+	}
+	return class
+}
