@@ -30,6 +30,8 @@ func TestIntegrationBrowser(t *testing.T) {
 		"submissions cannot inject scripts":         submissionsCannotInjectScripts,
 		"compile and judge errors name their cause": alarmsNameTheCause,
 		"pages fit a phone, a tablet and a laptop":  pagesFit,
+		"each student has one line":                 studentsHaveOneLine,
+		"the search finds an id":                    searchFindsAnID,
 		"a narrow table has labels":                 narrowTableHasLabels,
 	} {
 		t.Run(name, func(t *testing.T) { check(t, browsertest.NewTab(t, started)) })
@@ -88,6 +90,8 @@ func pictureIsKeyboardAccessible(t *testing.T, b browsertest.Tab) {
 // firstRows reads one column of the visible rows.
 const firstRows = `[...document.querySelectorAll("#submissions tbody tr")].filter((r) => r.offsetParent).map((r) => r.cells[COLUMN].textContent)`
 
+const pointsColumn = 2
+
 func column(t *testing.T, b browsertest.Tab, number int) []string {
 	return browsertest.Value[[]string](t, b, strings.Replace(firstRows, "COLUMN", strconv.Itoa(number), 1))
 }
@@ -95,14 +99,14 @@ func column(t *testing.T, b browsertest.Tab, number int) []string {
 func tableSortsByClickAndByKey(t *testing.T, b browsertest.Tab) {
 	class := syntheticClass(60)
 	b.Open(t, indexPage(t, class))
-	const points = `#submissions th:nth-child(5)`
+	const points = `#submissions th.points`
 	b.Do(t, chromedp.Click(chromedp.CSS(points+" button")))
-	checkSorted(t, column(t, b, 4), -1)
+	checkSorted(t, column(t, b, pointsColumn), -1)
 	if got := browsertest.Value[string](t, b, `document.querySelector("`+points+`").getAttribute("aria-sort")`); got != "descending" {
 		t.Errorf("aria-sort is %q after the first click", got)
 	}
 	b.Do(t, chromedp.KeyEvent(kb.Enter))
-	checkSorted(t, column(t, b, 4), 1)
+	checkSorted(t, column(t, b, pointsColumn), 1)
 	if got := browsertest.Value[string](t, b, `document.querySelector("`+points+`").getAttribute("aria-sort")`); got != "ascending" {
 		t.Errorf("aria-sort is %q after the key", got)
 	}
@@ -145,6 +149,23 @@ func searchNarrowsTheTable(t *testing.T, b browsertest.Tab) {
 	b.CheckQuiet(t)
 }
 
+func searchFindsAnID(t *testing.T, b browsertest.Tab) {
+	class := syntheticClass(300) // enough that the last rows are loaded lazily
+	class[7].Name, class[250].Name, class[260].Name = "Li Wei", "Li Wei", "Zoë Zimmermann"
+	address := indexPage(t, class)
+	for query, want := range map[string]string{
+		"s00261": "Zoë Zimmermann", "S00251": "Li Wei (s00251)", "wei s00008": "Li Wei (s00008)",
+	} {
+		b.Open(t, "about:blank") // a reload would keep the text of the search
+		b.Open(t, address)
+		b.Do(t, chromedp.SendKeys(chromedp.CSS("#search"), query))
+		if got := column(t, b, 0); len(got) != 1 || got[0] != want {
+			t.Errorf("%q finds %q, want %q", query, got, want)
+		}
+	}
+	b.CheckQuiet(t)
+}
+
 func linksLeadToTheStudents(t *testing.T, b browsertest.Tab) {
 	class := syntheticClass(3)
 	class[0].ID, class[1].ID = "a#b?c d%41", "javascript:alert(1)"
@@ -168,9 +189,9 @@ func rowsLoadOnScroll(t *testing.T, b browsertest.Tab) {
 	if got := len(column(t, b, 0)); got == 0 || got > 1000 {
 		t.Errorf("%d rows are laid out at once", got)
 	}
-	sorting := browsertest.Value[float64](t, b, `(() => { const start = performance.now(); document.querySelector("#submissions th:nth-child(5) button").click(); document.body.offsetHeight; return performance.now() - start; })()`)
+	sorting := browsertest.Value[float64](t, b, `(() => { const start = performance.now(); document.querySelector("#submissions th.points button").click(); document.body.offsetHeight; return performance.now() - start; })()`)
 	t.Logf("sorted in %.0f ms", sorting)
-	checkSorted(t, append(column(t, b, 4), "0"), -1)
+	checkSorted(t, append(column(t, b, pointsColumn), "0"), -1)
 	before := len(column(t, b, 0))
 	browsertest.Value[bool](t, b, `document.querySelector("#more").scrollIntoView(), true`)
 	if _, err := chromedp.Run(b, chromedp.Poll[bool](`[...document.querySelectorAll("#submissions tbody tr")].filter((row) => row.offsetParent).length > `+strconv.Itoa(before))); err != nil {

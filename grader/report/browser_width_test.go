@@ -100,13 +100,29 @@ const brokenWords = `(() => {
 	return broken.slice(0, 5).join();
 })()`
 
+// brokenIDs lists the ids of mistakes that wrap onto a second line.
+const brokenIDs = `[...document.querySelectorAll("td.mistakes span, .mistake > summary code")].filter((e) => {
+	const text = document.createRange();
+	text.selectNodeContents(e);
+	return text.getClientRects().length > 1;
+}).map((e) => e.textContent).join()`
+
+// crowded lists the neighboring mistakes, and the neighboring points of stages, that have no gap between them.
+const crowded = `[...document.querySelectorAll("td.mistakes span + span, td[data-label] + td[data-label]")].filter((e) => {
+	const before = e.previousElementSibling.getBoundingClientRect(), box = e.getBoundingClientRect();
+	return box.left - before.right < 4 && box.top - before.bottom < 2;
+}).slice(0, 5).map((e) => e.textContent).join()`
+
 // withStagesOf returns a class with the stages of a track, hidden cases, and long but realistic
-// names and paths.
+// names. One student has every mistake of the track.
 func withStagesOf(track cases.Track) []report.Summary {
 	class := wideClass()[:20]
 	class[6].Name, class[7].Name = "Venkatanarasimha Subramanian", "Maximiliane Schwarzenberger-Oppenheimer"
+	class[8].Mistakes = nil
+	for _, mistake := range track.Catalogue {
+		class[8].Mistakes = append(class[8].Mistakes, report.ClaimedMistake{ID: mistake.ID, Title: mistake.Title})
+	}
 	for i := range class {
-		class[i].GradedFile, class[i].Late = "replication/src/leader.py", "3 days 2 hours late"
 		first := class[i].Stages[0]
 		class[i].Stages = nil
 		for _, stage := range append(slices.Clone(track.Stages), cases.Stage{ID: "hidden"}) {
@@ -127,7 +143,10 @@ func pagesFit(t *testing.T, b browsertest.Tab) {
 	for _, track := range tracks.All() {
 		pages["class-"+track.ID] = indexPage(t, withStagesOf(track))
 	}
-	checks := map[string]string{"too wide for their place": tooWide, "broken figures": brokenFigures, "overlapping": overlapping, "broken words": brokenWords}
+	checks := map[string]string{
+		"too wide for their place": tooWide, "broken figures": brokenFigures, "overlapping": overlapping, "broken words": brokenWords,
+		"broken ids": brokenIDs, "crowded": crowded,
+	}
 	for _, width := range []int64{390, 768, 1024, 1200, 1920} {
 		for name, address := range pages {
 			openAtWidth(t, b, address, width)
@@ -137,6 +156,31 @@ func pagesFit(t *testing.T, b browsertest.Tab) {
 				}
 			}
 			b.Capture(t, fmt.Sprintf("%s-%d", name, width))
+		}
+	}
+	b.CheckQuiet(t)
+}
+
+// tallRows lists the students whose row is higher than one line of text with its padding.
+const tallRows = `[...document.querySelectorAll("#submissions tbody tr")]
+	.filter((row) => row.offsetHeight >= 2 * parseFloat(getComputedStyle(row).lineHeight)).slice(0, 5).map((row) => row.textContent).join("\n")`
+
+// A row has one line even with the longest verdict, the most stages and the longest id of a mistake.
+func studentsHaveOneLine(t *testing.T, b browsertest.Tab) {
+	for _, track := range tracks.All() {
+		model := withStagesOf(track)[0]
+		model.Name, model.Verdict, model.Late, model.GradedFile = "Katherine Lindqvist", grader.MemoryLimitExceeded, "2 days", "src/leader.py"
+		var class []report.Summary
+		for i, mistake := range track.Catalogue {
+			model.ID, model.Mistakes = fmt.Sprint(i), []report.ClaimedMistake{{ID: mistake.ID, Title: mistake.Title}}
+			class = append(class, model)
+		}
+		openAtWidth(t, b, indexPage(t, class), 1200)
+		if got := len(column(t, b, 0)); got != len(class) {
+			t.Fatalf("%s: %d rows for %d students", track.ID, got, len(class))
+		}
+		if got := browsertest.Value[string](t, b, tallRows); got != "" {
+			t.Errorf("%s: these rows have several lines:\n%s", track.ID, got)
 		}
 	}
 	b.CheckQuiet(t)
@@ -156,7 +200,7 @@ func openAtWidth(t *testing.T, b browsertest.Tab, address string, width int64) {
 func narrowTableHasLabels(t *testing.T, b browsertest.Tab) {
 	openAtWidth(t, b, indexPage(t, wideClass()), 390)
 	const labels = `[...document.querySelector("#submissions tbody tr").cells].map((c) => getComputedStyle(c, "::before").content).filter((l) => l !== "none").join()`
-	want := `"1-log ","2-fetch ","3-shrink ","4-caught-up ","5-rejoin ","6-high-watermark ","7-min-isr ","CPU, ms: ","Memory, MiB: ","Late: "`
+	want := `"1-log ","2-fetch ","3-shrink ","4-caught-up ","5-rejoin ","6-high-watermark ","7-min-isr "`
 	if got := browsertest.Value[string](t, b, labels); got != want {
 		t.Errorf("the labels are %s", got)
 	}
@@ -164,7 +208,7 @@ func narrowTableHasLabels(t *testing.T, b browsertest.Tab) {
 	if got := browsertest.Value[float64](t, b, share); got < 0.95 {
 		t.Errorf("the mistakes have %.0f percent of the width", 100*got)
 	}
-	b.Do(t, chromedp.Click(chromedp.CSS("#submissions th:nth-child(5) button")))
-	checkSorted(t, column(t, b, 4), -1)
+	b.Do(t, chromedp.Click(chromedp.CSS("#submissions th.points button")))
+	checkSorted(t, column(t, b, pointsColumn), -1)
 	b.CheckQuiet(t)
 }

@@ -37,7 +37,6 @@ type indexView struct {
 	Clusters         []countView // groups with the same unexplained output
 	Copies           []duplicatesView
 	Date             string
-	AnyLate          bool // whether the platform marks any submission as late
 	CPU, Memory      []outlierView
 	FirstRows        []rowView   // the rows that are rendered on load
 	LaterRows        [][]rowView // the other rows, in chunks
@@ -45,11 +44,13 @@ type indexView struct {
 	Attention        []concernView
 	Advice           string // DecisionAdvice, or "" if no entry in Attention suggests an override
 	Overrides        []overrideView
-	AnyFile          bool // whether any result names its graded file
 }
 
 // person identifies a submission and links to its page.
-type person struct{ Name, ID, Href string }
+type person struct {
+	Name, ID, Href string
+	ShowID         bool // whether the name alone is ambiguous in the class
+}
 
 // concernView is one thing that the instructor should check, with the students that it affects.
 type concernView struct {
@@ -89,18 +90,12 @@ type outlierView struct {
 
 type rowView struct {
 	person
-	Language, Verdict string
-	Passed            bool
-	Score             grader.Points
-	Cells             []stageCell
-	Mistakes          string
-	Note              string
-	CPUMS             int64
-	Memory            string
-	ShowLate          bool
-	Late              string
-	ShowFile          bool
-	GradedFile        string
+	Verdict  string
+	Passed   bool
+	Score    grader.Points
+	Cells    []stageCell
+	Mistakes []string
+	Note     string
 }
 
 type stageCell struct {
@@ -115,21 +110,14 @@ const chunkRows = 200
 
 func newIndexView(frame html.Frame, index Index) indexView {
 	class := wording.MapStrings(index.Summaries, wording.Visible)
-	people := make([]person, len(class))
-	for i, submission := range class {
-		people[i] = person{Name: cmp.Or(submission.Name, submission.ID, submission.Program), ID: submission.ID}
-		if index.Page != nil {
-			people[i].Href = href(index.Page(index.Summaries[i]))
-		}
-	}
+	people := peopleOf(class, index)
 	view := indexView{
 		Frame: frame, Count: len(class), MinSampleSize: minSampleSize,
 		Verdicts: countViews(byVerdict(class), people),
 		Mistakes: countViews(byMistake(class), people),
 		Clusters: countViews(unexplainedClusters(class), people),
 		Copies:   duplicatesViews(findDuplicates(class), people), Date: wording.Visible(index.Date),
-		AnyLate: slices.ContainsFunc(class, func(s Summary) bool { return s.Late != "" }),
-		Bins:    binViews(scoreBins(class)), Stages: distributionViews(stageDistributions(class), len(class)),
+		Bins: binViews(scoreBins(class)), Stages: distributionViews(stageDistributions(class), len(class)),
 		CPU: outlierViews(class, people, minExtraCPUMS, func(s Summary) int64 { return s.CPUMS },
 			func(ms int64) string { return strconv.FormatInt(ms, 10) + " ms" }),
 		Memory: outlierViews(class, people, minExtraKiB, func(s Summary) int64 { return s.PeakRSSKB },
@@ -143,10 +131,9 @@ func newIndexView(frame html.Frame, index Index) indexView {
 	if attention.HasOverrides() {
 		view.Advice = DecisionAdvice
 	}
-	view.AnyFile = slices.ContainsFunc(class, func(s Summary) bool { return s.GradedFile != "" })
 	view.Median, view.MaxScore, view.Hidden = totals(class)
 	view.Confinement = strings.Join(confinements(class), ", ")
-	rows := rowViews(class, people, view)
+	rows := rowViews(class, people, view.Stages)
 	first := min(len(rows), chunkRows)
 	view.FirstRows, view.LaterRows = rows[:first], slices.Collect(slices.Chunk(rows[first:], chunkRows))
 	return view
@@ -176,6 +163,26 @@ func overrideViews(class []Summary, people []person) []overrideView {
 	}
 	return views
 }
+
+// peopleOf returns a person for each element of class, which is index.Summaries with visible strings.
+func peopleOf(class []Summary, index Index) []person {
+	people := make([]person, len(class))
+	uses := map[string]int{}
+	for i, submission := range class {
+		people[i] = person{Name: cmp.Or(submission.Name, submission.ID, submission.Program), ID: submission.ID}
+		uses[foldName(people[i].Name)]++
+		if index.Page != nil {
+			people[i].Href = href(index.Page(index.Summaries[i]))
+		}
+	}
+	for i, p := range people {
+		people[i].ShowID = uses[foldName(p.Name)] > 1 && p.ID != "" && p.ID != p.Name
+	}
+	return people
+}
+
+// foldName removes differences in case and spacing, by which a reader cannot tell two students apart.
+func foldName(name string) string { return strings.ToLower(strings.Join(strings.Fields(name), " ")) }
 
 // href escapes a path as a relative URL.
 func href(path string) string {
@@ -250,15 +257,13 @@ func outlierViews(class []Summary, people []person, minExtra int64, use func(Sum
 	return views
 }
 
-func rowViews(class []Summary, people []person, view indexView) []rowView {
+func rowViews(class []Summary, people []person, stages []distributionView) []rowView {
 	rows := make([]rowView, len(class))
 	for i, submission := range class {
 		rows[i] = rowView{
-			person: people[i], Language: submission.Language, Verdict: wording.VerdictText(submission.Verdict), Passed: submission.Verdict == grader.Accepted,
-			Score: submission.Score, Cells: stageCells(submission, view.Stages),
-			Mistakes: strings.TrimSpace(mistakeIDs(submission.Mistakes) + " " + strings.Join(wording.BehaviorRules(submission.Behavior), " ")), Note: submission.Note,
-			CPUMS: submission.CPUMS, Memory: html.Megabytes(submission.PeakRSSKB), ShowLate: view.AnyLate, Late: submission.Late,
-			ShowFile: view.AnyFile, GradedFile: submission.GradedFile,
+			person: people[i], Verdict: wording.VerdictText(submission.Verdict), Passed: submission.Verdict == grader.Accepted,
+			Score: submission.Score, Cells: stageCells(submission, stages), Note: submission.Note,
+			Mistakes: append(mistakeIDs(submission.Mistakes), wording.BehaviorRules(submission.Behavior)...),
 		}
 	}
 	return rows
@@ -277,10 +282,10 @@ func stageCells(submission Summary, stages []distributionView) []stageCell {
 	return cells
 }
 
-func mistakeIDs(mistakes []ClaimedMistake) string {
+func mistakeIDs(mistakes []ClaimedMistake) []string {
 	var ids []string
 	for _, mistake := range mistakes {
 		ids = append(ids, wording.MistakeID(mistake.ID, mistake.Certain))
 	}
-	return strings.Join(ids, " ")
+	return ids
 }

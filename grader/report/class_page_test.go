@@ -48,3 +48,14 @@ func TestAFewMillisecondsMakeNoOutlier(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyStudentsOfTheSameNameShowTheirID(t *testing.T) {
+	page := indexText(t, Index{Summaries: []Summary{
+		{ID: "1", Name: "Li Wei"}, {ID: "2", Name: "li  wei"}, {ID: "3", Name: "Ada"}, {ID: "bo"}, {ID: "5", Name: "bo"},
+	}})
+	for id, want := range map[string]bool{"1": true, "2": true, "3": false, "bo": false, "5": true} {
+		if got := strings.Contains(page, "(<bdi>"+id+"</bdi>)"); got != want {
+			t.Errorf("the id %s is shown: %t", id, got)
+		}
+	}
+}

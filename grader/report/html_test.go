@@ -109,6 +109,31 @@ func TestStudentPageDrawsTheFirstFailureWithoutACounterexample(t *testing.T) {
 	}
 }
 
+func TestStudentPageHasWhatTheClassTableLeavesOut(t *testing.T) {
+	result := accepted()
+	result.Language, result.GradedFile, result.Late = "Go", "src/leader.go", "2 days"
+	result.Cases = []grader.CaseResult{
+		{Name: "first", Verdict: grader.Accepted, CPUMS: 30, PeakRSSKB: 2048},
+		{Name: "second", Verdict: grader.Accepted, CPUMS: 12, PeakRSSKB: 1024},
+		{Name: "third", Verdict: grader.Accepted, CPUMS: 700, PeakRSSKB: 9216, Hidden: true},
+	}
+	all := [2]string{"742 ms", "9.0 MiB"}
+	public := [2]string{"42 ms, without the hidden cases", "2.0 MiB, without the hidden cases"}
+	for show, used := range map[grader.Show][2]string{grader.ShowFull: all, grader.ShowActual: all, grader.ShowHint: public, grader.ShowNone: public} {
+		text := htmlOf(t, grader.Conceal(result, show))
+		for name, value := range map[string]string{
+			"Language": "Go", "Graded file": "src/leader.go", "Late": "2 days", "Total CPU time": used[0], "Peak memory": used[1],
+		} {
+			if !strings.Contains(text, "<dt>"+name+"</dt><dd><code>"+value+"</code>") {
+				t.Errorf("show %v: the page does not give %q as %q", show, name, value)
+			}
+		}
+	}
+	if strings.Contains(htmlOf(t, compileError()), "Total CPU time") {
+		t.Error("a program that did not run has a CPU time")
+	}
+}
+
 func TestIndexOfAnEmptyClass(t *testing.T) {
 	if text := indexOf(t); !strings.Contains(text, "</html>") {
 		t.Error("the page is cut off")

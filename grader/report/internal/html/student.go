@@ -115,8 +115,13 @@ func newStudentPage(frame Frame, raw grader.Result, tracks Tracks) studentPage {
 	return page
 }
 
+// isWithheld reports whether a case is hidden and its measurements have been concealed.
+func isWithheld(c grader.CaseResult) bool {
+	return c.Hidden && c.WallMS == 0 && c.CPUMS == 0 && c.PeakRSSKB == 0
+}
+
 func measurements(c grader.CaseResult) [3]string {
-	if c.Hidden && c.WallMS == 0 && c.CPUMS == 0 && c.PeakRSSKB == 0 {
+	if isWithheld(c) {
 		return [3]string{"–", "–", "–"}
 	}
 	return [3]string{strconv.FormatInt(c.WallMS, 10), strconv.FormatInt(c.CPUMS, 10), Megabytes(c.PeakRSSKB)}
@@ -145,12 +150,30 @@ func Megabytes(kib int64) string {
 }
 
 func facts(result grader.Result) []fact {
-	all := []fact{{"Program", result.Program}, {"Graded file", result.GradedFile}, {"Language", result.Language}, {"Submission", result.ID}, {"SHA-256", result.SHA256}}
+	all := []fact{{"Program", result.Program}, {"Graded file", result.GradedFile}, {"Language", result.Language}, {"Submission", result.ID}, {"Late", result.Late}}
+	all = append(all, usageFacts(result.Cases)...)
+	all = append(all, fact{"SHA-256", result.SHA256})
 	if result.Seed != 0 {
 		all = append(all, fact{"Seed", strconv.FormatUint(result.Seed, 10)})
 	}
 	all = append(all, fact{"Confinement", result.Confinement}, fact{"Grader", result.Grader}, fact{"Check again", result.Command})
 	return slices.DeleteFunc(all, func(f fact) bool { return f.Value == "" })
+}
+
+// usageFacts returns the total CPU time and the peak memory of the cases, or nothing if none was measured.
+func usageFacts(all []grader.CaseResult) []fact {
+	used := wording.UsageOf(all)
+	if used == (wording.Usage{}) {
+		return nil
+	}
+	scope := ""
+	if slices.ContainsFunc(all, isWithheld) {
+		scope = ", without the hidden cases"
+	}
+	return []fact{
+		{"Total CPU time", strconv.FormatInt(used.CPUMS, 10) + " ms" + scope},
+		{"Peak memory", Megabytes(used.PeakRSSKB) + " MiB" + scope},
+	}
 }
 
 func newFindingView(result grader.Result, finding findings.Finding) findingView {

@@ -44,6 +44,7 @@ document.addEventListener("DOMContentLoaded", () => {
     view = order;
     if (wanted.length > 0) {
       parseRows(total);
+      // The titles hold the student's id and the remarks on the verdict.
       searchTexts ??= rows.map((row) => [...row.cells].map((cell) => cell.textContent + " " + cell.title).join(" ").toLowerCase());
       view = (order ?? rows.map((_, index) => index)).filter((index) => wanted.every((word) => searchTexts[index].includes(word)));
     }
