@@ -32,6 +32,7 @@ func TestIntegrationBrowser(t *testing.T) {
 		"pages fit a phone, a tablet and a laptop":  pagesFit,
 		"each student has one line":                 studentsHaveOneLine,
 		"the search finds an id":                    searchFindsAnID,
+		"the picture opens at the wrong reply":      pictureOpensAtTheWrongReply,
 		"a narrow table has labels":                 narrowTableHasLabels,
 	} {
 		t.Run(name, func(t *testing.T) { check(t, browsertest.NewTab(t, started)) })

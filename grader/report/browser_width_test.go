@@ -2,6 +2,7 @@ package report_test
 
 import (
 	"fmt"
+	"io"
 	"slices"
 	"strings"
 	"testing"
@@ -10,6 +11,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"isrgrade/cases"
+	lesson "isrgrade/cases/isr"
 	"isrgrade/cases/tracks"
 	"isrgrade/grader"
 	"isrgrade/grader/report"
@@ -210,5 +212,72 @@ func narrowTableHasLabels(t *testing.T, b browsertest.Tab) {
 	}
 	b.Do(t, chromedp.Click(chromedp.CSS("#submissions th.points button")))
 	checkSorted(t, column(t, b, pointsColumn), -1)
+	b.CheckQuiet(t)
+}
+
+// outOfView lists what a reader needs of a picture and cannot see without scrolling sideways: the mark of the
+// wrong reply, the labels of the wrong values, the names of the lanes, and the two differing lines.
+const outOfView = `(() => {
+	const frame = document.querySelector(".timeline"), view = frame.getBoundingClientRect();
+	const names = frame.querySelector(".names").getBoundingClientRect();
+	const outside = (elements, left) => [...elements].filter((e) => {
+		const box = e.getBoundingClientRect();
+		return box.left < left || box.right > view.right;
+	});
+	return [
+		...outside([frame.querySelector("circle.differs"), ...frame.querySelectorAll(".wrong")], names.right),
+		...outside([...frame.querySelectorAll(".names text"), ...frame.nextElementSibling.querySelectorAll("dd")], view.left),
+	].map((e) => e.outerHTML).join("\n");
+})()`
+
+// foldedPicture returns a page with a picture in a closed details element, as in the site's list of mistakes.
+func foldedPicture(t *testing.T) string {
+	track := lesson.Track()
+	trace, err := track.Parse("test", []byte(workedTrace))
+	if err != nil {
+		t.Fatal(err)
+	}
+	style, err := report.Style()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return page(t, func(w io.Writer) error {
+		fmt.Fprintf(w, `<!DOCTYPE html><meta charset="utf-8"><style>%s</style><details><summary>The picture</summary>`, style)
+		return report.WritePicture(w, trace, 2, outputOf(t, trace)[1], outputOf(t, trace, "hw-over-all-replicas")[1])
+	})
+}
+
+func pictureOpensAtTheWrongReply(t *testing.T, b browsertest.Tab) {
+	const header = "LAG_MAX 500\nMIN_ISR 1\nREPLICAS 5 6\n"
+	appends := strings.Repeat("t=500 APPEND 1\n", 30)
+	pages := map[string]string{
+		"offset": studentPage(t, resultWithMistake(t, "hw-over-all-replicas", workedTrace)),
+		"short":  studentPage(t, resultWithMistake(t, "shrink-at-limit", header+"t=500 STATUS\n")),
+		"long":   studentPage(t, resultWithMistake(t, "shrink-at-limit", header+appends+"t=500 STATUS\n")),
+		"middle": studentPage(t, resultWithMistake(t, "shrink-at-limit", header+appends+"t=500 STATUS\n"+appends)),
+		"folded": foldedPicture(t),
+	}
+	const settled = `(async () => {
+		const rest = () => Promise.all(document.getAnimations().map((a) => a.finished));
+		await rest();
+		document.querySelector("details:has(.timeline)")?.setAttribute("open", "");
+		await new Promise(requestAnimationFrame);
+		await rest();
+		return true;
+	})()`
+	const scrollBack = `(document.querySelector(".timeline").scrollLeft = 0, document.querySelector(".timeline").scrollLeft)`
+	for _, width := range []int64{400, 1200} {
+		for name, address := range pages {
+			openAtWidth(t, b, address, width)
+			browsertest.Value[bool](t, b, settled)
+			if got := browsertest.Value[string](t, b, outOfView); got != "" {
+				t.Errorf("%s at %d px: these are out of view:\n%s", name, width, got)
+			}
+			b.Capture(t, fmt.Sprintf("picture-%s-%d", name, width))
+			if got := browsertest.Value[float64](t, b, scrollBack); got != 0 {
+				t.Errorf("%s at %d px: scrolling to the start ends at %v", name, width, got)
+			}
+		}
+	}
 	b.CheckQuiet(t)
 }

@@ -48,7 +48,7 @@ var formats = map[string]struct {
 	"github outputs": {report.WriteGitHubOutputs, checkOutputs},
 	"github summary": {report.WriteGitHubSummary, checkMarkup("h2 h3 p code pre table thead tbody tr th td strong ul li details summary", "align")},
 	"html": {writeHTML, checkMarkup(
-		"html head meta title style body header main section article div h1 h2 h3 p span strong em mark code pre ol ul li dl dt dd table thead tbody tr th td details summary bdi svg g rect path circle text tspan",
+		"html head meta title style body header main section article div h1 h2 h3 p span strong em mark code pre ol ul li dl dt dd table thead tbody tr th td details summary bdi svg g rect path circle text",
 		"lang charset http-equiv content name class aria-hidden aria-label role scope tabindex open width height viewbox preserveaspectratio x y dx dy cx cy r rx d transform text-anchor xml:space")},
 	"index": {writeHostileIndex, checkMarkup(
 		"html head meta title style script body header main section div h1 h2 h3 p span strong code table colgroup col thead tbody tr th td details summary bdi svg g rect path text a label input noscript",

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode/utf8"
 
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/report/internal/wording"
@@ -20,6 +21,7 @@ type divergence struct {
 	Members          []wrongMember
 	Badge            string // label for the first wrong field that is neither an offset nor the ISR
 	BadgeX           int
+	Right            int // x coordinate up to which a picture that does not fit is scrolled at first
 }
 
 // wrongOffset is a wrong offset that the program printed. Its label is drawn on a badge, an opaque box
@@ -44,6 +46,10 @@ const (
 	badgePadding = 8
 	badgeGap     = 2
 	textDescent  = 6 // the distance from the baseline to the bottom of a box
+
+	memberBadgeWidth = 84
+	// maxLabelsInView keeps a long label from pushing the wrong reply itself off a phone's screen.
+	maxLabelsInView = 200
 )
 
 // wrongMember is a replica whose ISR membership the program printed wrongly.
@@ -164,6 +170,18 @@ func (p *Picture) placeDivergence(scene Scene, line wrongLine, scale offsetScale
 	if inLanes {
 		p.spreadBadges(p.Lanes[line.lane].Top)
 	}
+	end := p.Divergence.labelsEnd() + digitWidth
+	p.Width = max(p.Width, end)
+	p.Divergence.Right = min(end, p.Divergence.X+maxLabelsInView)
+}
+
+// labelsEnd returns the right edge of the widest label of a wrong value.
+func (d *divergence) labelsEnd() int {
+	width := max(memberBadgeWidth, badgePadding+digitWidth*utf8.RuneCountInString(d.Badge))
+	for _, offset := range d.Offsets {
+		width = max(width, offset.Badge.Width)
+	}
+	return d.BadgeX + width
 }
 
 func (p *Picture) newWrongOffset(name string, offset int64, y int) wrongOffset {
@@ -173,8 +191,7 @@ func (p *Picture) newWrongOffset(name string, offset int64, y int) wrongOffset {
 	}}
 }
 
-// spreadBadges stacks a lane's badges without overlap, higher offsets on top, and widens the
-// picture to fit them.
+// spreadBadges stacks a lane's badges without overlap, higher offsets on top.
 func (p *Picture) spreadBadges(top int) {
 	badges := p.Divergence.Offsets
 	slices.SortStableFunc(badges, func(a, b wrongOffset) int { return a.Y - b.Y })
@@ -184,7 +201,6 @@ func (p *Picture) spreadBadges(top int) {
 		badge.Y = min(badge.Y, top+laneHeight-(len(badges)-i)*(badgeHeight+badgeGap))
 		badge.Y = max(badge.Y, firstFreeY)
 		firstFreeY = badge.Y + badgeHeight + badgeGap
-		p.Width = max(p.Width, badge.X+badge.Width+digitWidth)
 	}
 }
 

@@ -130,14 +130,9 @@ func (p *Picture) addTime(col column, ms int64, same bool) {
 	p.Times = append(p.Times, tick{From: col.From, To: col.To, X: col.X, Text: strconv.FormatInt(ms, 10)})
 }
 
-// placeText positions what is below the lanes: the differing lines, the final logs and the
-// state panel.
+// placeText positions what is below the lanes: the final logs and the state panel.
 func (p *Picture) placeText(brokers []int64, last reference.View) {
 	y := p.StatusY + statusHeight/2 + lineHeight
-	if p.Divergence != nil { // an output line is wrong
-		p.LinesY = y
-		y += 3 * lineHeight // the expected line, the actual line and a blank one
-	}
 	y = p.placeLogs(brokers, last, y)
 	p.PanelY = y
 	for i := range p.Columns {

@@ -19,7 +19,6 @@ type Picture struct {
 	Lanes         []lane
 	Columns       []column
 	StatusY       int // y coordinate of the row that marks each reply as right or wrong
-	LinesY        int // baseline of the expected output line; 0 if no line differs
 	Logs          []logRow
 	PanelY        int         // first baseline of the panel that describes the state in words
 	PanelLines    int         // lines of the longest state description

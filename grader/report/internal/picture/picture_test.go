@@ -125,7 +125,7 @@ func TestPictureBadgesDoNotOverlap(t *testing.T) {
 }
 
 func TestPictureWithoutADifferenceHasNoDivergence(t *testing.T) {
-	if p := Draw(Scene{Trace: parsed(t, lessonTrace)}); p.Divergence != nil || p.LinesY != 0 {
+	if p := Draw(Scene{Trace: parsed(t, lessonTrace)}); p.Divergence != nil {
 		t.Errorf("the divergence is %+v", p.Divergence)
 	}
 }
