@@ -1,8 +1,10 @@
 package play
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 
@@ -23,14 +25,14 @@ func NewDesk(tracks []cases.Track) *Desk {
 
 // request is a message from the page. Op determines which other fields are used.
 type request struct {
-	Op       string     `json:"op"` // "track", "play", "buttons", "quiz", "judge"
-	Track    string     `json:"track"`
-	Trace    string     `json:"trace"`
-	Mistakes []string   `json:"mistakes"`
-	Time     int64      `json:"time"` // ms
-	Seed     uint64     `json:"seed"`
-	Traces   []string   `json:"traces"` // the traces from which a quiz takes its questions
-	Answers  []Answered `json:"answers"`
+	Op       string      `json:"op"` // "track", "play", "buttons", "quiz", "judge"
+	Track    string      `json:"track"`
+	Trace    string      `json:"trace"`
+	Mistakes []string    `json:"mistakes"`
+	Time     json.Number `json:"time"` // ms; the page sends a string, because its numbers are not exact beyond 2^53
+	Seed     uint64      `json:"seed"`
+	Traces   []string    `json:"traces"` // the traces from which a quiz takes its questions
+	Answers  []Answered  `json:"answers"`
 }
 
 // About describes a track to the page.
@@ -94,7 +96,11 @@ func (d *Desk) answer(req *request) (any, error) {
 	case "play":
 		return Play(track, req.Trace, req.Mistakes), nil
 	case "buttons":
-		return Buttons(track, req.Trace, req.Time), nil
+		time, err := cmp.Or(req.Time, "0").Int64()
+		if err != nil {
+			return nil, fmt.Errorf("the time %s is not a whole number of at most %d", req.Time, int64(math.MaxInt64))
+		}
+		return Buttons(track, req.Trace, time), nil
 	case "quiz", "judge":
 		quiz, err := d.quiz(track, req)
 		if err != nil {

@@ -14,6 +14,8 @@ func TestEveryRequestGetsAJSONResponse(t *testing.T) {
 		{"a track", `{"op":"track","track":"isr"}`, `"id":"isr"`},
 		{"a trace", `{"op":"play","track":"isr","trace":"LAG_MAX 1\nMIN_ISR 1\nREPLICAS 5\nt=0 STATUS\n"}`, `t=0 LEO=0 HW=0 ISR=5 WRITES=OK`},
 		{"buttons", `{"op":"buttons","track":"isr","trace":"LAG_MAX 1\nMIN_ISR 1\nREPLICAS 5\n","time":3}`, `"APPEND 1"`},
+		{"a time in a string", `{"op":"buttons","track":"isr","trace":"LAG_MAX 1\nMIN_ISR 1\nREPLICAS 5\n","time":"3"}`, `"APPEND 1"`},
+		{"a time of 20 digits", `{"op":"buttons","track":"isr","time":"99999999999999999999"}`, `"problem":"the time 99999999999999999999 is not`},
 		{"a quiz without traces is over", `{"op":"quiz","track":"isr","seed":1,"traces":[]}`, `"question":null`},
 		{"no such track", `{"op":"track","track":"x"}`, `unknown track`},
 		{"an unknown operation", `{"op":"x","track":"isr"}`, `unknown operation`},

@@ -42,6 +42,8 @@ func TestIntegrationSite(t *testing.T) {
 		"the URL restores the trace, the step and the mistakes": urlRestoresState,
 		"the cluster runs by itself":                            clusterRuns,
 		"the quiz praises answers or names their mistake":       quizWorks,
+		"times are exact, or refused with a reason":             timesAreExactOrRefused,
+		"a damaged address opens the defaults":                  damagedAddressOpensDefaults,
 		"pages fit a phone":                                     fitsAPhone,
 		"pages are light and dark":                              isLightAndDark,
 		"the site works from a web server":                      worksFromAServer,
@@ -285,6 +287,45 @@ func clusterRuns(t *testing.T, b browsertest.Tab, dir string) {
 	}
 	if !slices.Equal(lines, want) {
 		t.Errorf("the cluster did %q, want %q: broker 6 runs, broker 7 is stopped", lines, want)
+	}
+	b.CheckQuiet(t)
+}
+
+func timesAreExactOrRefused(t *testing.T, b browsertest.Tab, dir string) {
+	const header = "LAG_MAX 500\nMIN_ISR 1\nREPLICAS 5 6\n"
+	for _, row := range []struct{ last, wait, wantButton, wantText string }{
+		{"0", "99999999999999999999", "", "the time 99999999999999999999 is not"},
+		{"0", "1e30", "", "No command can follow"},
+		{"9007199254740993", "2", "t=9007199254740995 ", ""},
+		{"0", "9007199254740993", "t=9007199254740993 ", ""},
+		{"5", "1.6", "t=7 ", ""},
+		{"5", "-3", "t=5 ", ""},
+		{"5", "", "t=5 ", ""},
+		{"99999999999999999999", "1", "t=1 ", ""}, // the line is invalid, so the buttons follow the header
+	} {
+		visit(t, b, play.Address(address(dir, "play.html", ""), "isr", header+"t="+row.last+" STATUS\n"))
+		got := browsertest.Value[[]string](t, b, `(byID("wait").value = `+quoted(row.wait)+`,
+			drawButtons().then(() => [byID("buttons").querySelector("button")?.title ?? "", byID("buttons").textContent]))`)
+		if !strings.HasPrefix(got[0], row.wantButton) || !strings.Contains(got[1], row.wantText) {
+			t.Errorf("%q ms after t=%s: the first button is %q, and the page says %q", row.wait, row.last, got[0], got[1])
+		}
+		if browsertest.Value[bool](t, b, `tick().then(() => Boolean(play.busy))`) {
+			t.Errorf("%q ms after t=%s: the cluster is stuck", row.wait, row.last)
+		}
+	}
+	b.CheckQuiet(t)
+}
+
+func damagedAddressOpensDefaults(t *testing.T, b browsertest.Tab, dir string) {
+	for _, number := range []string{"x", "-1", "1.5", "99999999999999999999"} {
+		visit(t, b, address(dir, "play.html", "track=none&step="+number+"&trace="+url.QueryEscape(exactlyLagMax)))
+		if got := browsertest.Value[string](t, b, `byID("where").textContent`); got != "3 of 3: t=500 STATUS" {
+			t.Errorf("step %s: the playground shows %q", number, got)
+		}
+		visit(t, b, address(dir, "quiz.html", "track=none&seed="+number))
+		if got := browsertest.Value[string](t, b, `byID("progress").textContent`); !strings.HasPrefix(got, "Question 1 ") {
+			t.Errorf("seed %s: the quiz shows %q", number, got)
+		}
 	}
 	b.CheckQuiet(t)
 }

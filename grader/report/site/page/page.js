@@ -16,6 +16,18 @@ function element(name, attributes = {}, ...children) {
 
 const byID = (id) => document.getElementById(id);
 
+// trackIn returns the track that the parameters of an address name, or the site's default if it has no such track.
+function trackIn(given) {
+  const id = given.get("track");
+  return [...byID("track").options].some((option) => option.value === id) ? id : document.body.dataset.track;
+}
+
+// countIn returns a parameter of an address if it is a whole number that JavaScript holds exactly, or else null.
+function countIn(given, name) {
+  const text = given.get(name) || "";
+  return /^\d{1,15}$/.test(text) ? Number(text) : null;
+}
+
 // A longer log is drawn as a bar, not record by record.
 const maxDrawnRecords = 16;
 

@@ -7,9 +7,9 @@ const play = { track: null, session: null, at: 0, modes: {}, ticking: null };
 function readAddress() {
   const given = new URLSearchParams(location.hash.slice(1));
   return {
-    track: given.get("track") || document.body.dataset.track,
+    track: trackIn(given),
     mistakes: (given.get("mistakes") || "").split(",").filter(Boolean),
-    at: given.has("step") ? Number(given.get("step")) : null,
+    at: countIn(given, "step"),
     trace: given.get("trace"),
   };
 }
@@ -136,9 +136,20 @@ function headerLength(lines) {
   return first < 0 ? lines.filter((line) => line.trim() !== "").length : first;
 }
 
-const timeShown = () => (play.at === 0 ? 0 : play.session.steps[play.at - 1].time);
-const pause = () => Math.max(0, Math.round(Number(byID("wait").value) || 0));
-const askButtons = (time) => engine.ask({ op: "buttons", track: play.track.id, trace: textUpTo(play.at), time });
+// Times are BigInts, read from the command's text, because a Number is not exact beyond 2^53.
+const timeShown = () => (play.at === 0 ? 0n : BigInt(play.session.steps[play.at - 1].command.match(/\d+/)[0]));
+
+function pause() {
+  const text = byID("wait").value;
+  return BigInt(/^\d+$/.test(text) ? text : Math.max(0, Math.round(Number(text))));
+}
+
+// askButtons returns the groups of buttons for a time. If the engine refuses the time, there are none, and
+// problem says why.
+async function askButtons(time) {
+  const answer = await engine.ask({ op: "buttons", track: play.track.id, trace: textUpTo(play.at), time: String(time) });
+  return answer.problem ? { groups: [], problem: answer.problem } : { groups: answer };
+}
 
 // drawButtons shows the commands that can come next. It is debounced: a later call cancels an earlier one.
 async function drawButtons() {
@@ -147,12 +158,13 @@ async function drawButtons() {
   if (request !== play.asked) return;
   writeAddress(); // browsers allow few changes a second
   const now = timeShown() + pause();
-  const groups = await askButtons(now);
+  const { groups, problem } = await askButtons(now);
   if (request !== play.asked) return;
   const focused = document.activeElement.dataset.button;
   const usable = groups.filter((group) => group.buttons.length || play.modes[group.name]);
   byID("buttons").replaceChildren(...usable.map((group) => drawGroup(group, now)));
-  if (!usable.length) byID("buttons").append(element("p", {}, "No button applies here. Step forward, or edit the trace."));
+  if (problem) byID("buttons").append(element("p", { class: "bad", role: "alert" }, `No command can follow: ${problem}.`));
+  else if (!usable.length) byID("buttons").append(element("p", {}, "No button applies here. Step forward, or edit the trace."));
   const again = focused && [...document.querySelectorAll("#buttons button")].find((button) => button.dataset.button === focused);
   if (again) again.focus();
 }
@@ -185,8 +197,8 @@ async function tick() {
   play.busy = true;
   play.ticks = (play.ticks || 0) + 1;
   go(session.steps.length);
-  const names = (await askButtons(timeShown())).filter((group) => group.runs && actsInThisTick(group.name)).map((group) => group.name);
-  let time = timeShown() + Math.max(1, pause());
+  const names = (await askButtons(timeShown())).groups.filter((group) => group.runs && actsInThisTick(group.name)).map((group) => group.name);
+  const time = timeShown() + (pause() || 1n);
   for (const name of names) await pressIf((group) => group.name === name && group.runs, time);
   await pressIf((group) => group.looks, time);
   play.busy = false;
@@ -199,7 +211,7 @@ function actsInThisTick(name) {
 
 // pressIf adds the first command that the function line returns for any group of buttons.
 async function pressIf(line, time) {
-  const found = (await askButtons(time)).map(line).find(Boolean);
+  const found = (await askButtons(time)).groups.map(line).find(Boolean);
   if (found) await press(`t=${time} ${found}`);
 }
 

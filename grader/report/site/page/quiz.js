@@ -88,11 +88,11 @@ function begin(seed) {
 }
 
 const given = new URLSearchParams(location.hash.slice(1));
-quiz.track = given.get("track") || document.body.dataset.track;
+quiz.track = trackIn(given);
 byID("track").value = quiz.track;
 byID("track").addEventListener("change", (event) => {
   quiz.track = event.target.value;
   begin(1);
 });
 byID("form").addEventListener("submit", submit);
-begin(Number(given.get("seed")) || 1).then(() => document.body.classList.add("ready"));
+begin(countIn(given, "seed") || 1).then(() => document.body.classList.add("ready"));
