@@ -44,6 +44,7 @@ func TestIntegrationSite(t *testing.T) {
 		"the quiz praises answers or names their mistake":       quizWorks,
 		"times are exact, or refused with a reason":             timesAreExactOrRefused,
 		"a damaged address opens the defaults":                  damagedAddressOpensDefaults,
+		"the output scrolls to the current step":                outputFollowsTheStep,
 		"pages fit a phone":                                     fitsAPhone,
 		"pages are light and dark":                              isLightAndDark,
 		"the site works from a web server":                      worksFromAServer,
@@ -325,6 +326,29 @@ func damagedAddressOpensDefaults(t *testing.T, b browsertest.Tab, dir string) {
 		visit(t, b, address(dir, "quiz.html", "track=none&seed="+number))
 		if got := browsertest.Value[string](t, b, `byID("progress").textContent`); !strings.HasPrefix(got, "Question 1 ") {
 			t.Errorf("seed %s: the quiz shows %q", number, got)
+		}
+	}
+	b.CheckQuiet(t)
+}
+
+// stepsOutOfView goes to some steps and lists those that the list of the output does not show. Before the first
+// command, the list should show that command.
+const stepsOutOfView = `[play.at, 30, 1, 45, 0, 60].filter((at, i) => {
+	if (i > 0) go(at);
+	const list = byID("lines").getBoundingClientRect(), line = byID("line" + Math.max(1, at)).getBoundingClientRect();
+	return line.top < list.top - 1 || line.bottom > list.bottom + 1;
+})`
+
+func outputFollowsTheStep(t *testing.T, b browsertest.Tab, dir string) {
+	trace := "LAG_MAX 500\nMIN_ISR 1\nREPLICAS 5 6\n" + strings.Repeat("t=500 STATUS\n", 60)
+	for _, width := range []int64{400, 1200} {
+		b.Do(t, chromedp.EmulateViewport(width, 844))
+		visit(t, b, play.Address(address(dir, "play.html", ""), "isr", trace, "shrink-at-limit"))
+		if got := browsertest.Value[[]int](t, b, stepsOutOfView); len(got) > 0 {
+			t.Errorf("at %d px the steps %v are out of view", width, got)
+		}
+		if got := browsertest.Value[float64](t, b, `scrollY`); got != 0 {
+			t.Errorf("at %d px the page itself has scrolled by %v", width, got)
 		}
 	}
 	b.CheckQuiet(t)

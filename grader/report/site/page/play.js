@@ -102,13 +102,17 @@ const labelledReplies = (kind, who, lines) => (lines.length ? lines : ["(nothing
 
 const same = (a, b) => a.length === b.length && a.every((line, i) => line === b[i]);
 
+// markLines marks the current command and scrolls the list to it. scrollIntoView would also move the page.
 function markLines() {
-  for (const item of byID("lines").children) item.removeAttribute("aria-current");
-  const current = byID("line" + play.at);
-  if (!current) return;
+  const list = byID("lines"), current = byID("line" + play.at);
+  for (const item of list.children) item.removeAttribute("aria-current");
+  if (!current) {
+    list.scrollTop = 0;
+    return;
+  }
   current.setAttribute("aria-current", "step");
-  const list = byID("lines");
-  list.scrollTop = current.offsetTop - list.offsetTop - list.clientHeight / 2;
+  // The list is positioned, so offsetTop counts from its top.
+  list.scrollTop = current.offsetTop - Math.max(0, list.clientHeight - current.offsetHeight) / 2;
 }
 
 function go(at) {
