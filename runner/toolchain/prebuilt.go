@@ -2,7 +2,6 @@ package toolchain
 
 import (
 	"fmt"
-	"maps"
 	"os"
 	"path"
 	"path/filepath"
@@ -13,22 +12,18 @@ import (
 	"isrgrade/runner/toolchain/internal/lang"
 )
 
-// Fallbacks lists what else could be run in a folder if none of its programs, as [Programs] returned them,
-// prints replies to a trace. These are its other executable files and, if it holds the output of an earlier
+// Fallbacks lists what else could be run in a folder, besides the programs that [Programs] returned. These are
+// its backups, such as leader.c.bak, its other executable files and, if it holds the output of an earlier
 // build, a version of each program that may use that output (Prebuilt). All are marked Minor, that is,
 // unlikely to be the solution.
 func Fallbacks(folder string, programs []Program) []Program {
 	if !fileinfo.IsFolder(folder) {
 		return nil
 	}
-	// The course "Build Kafka" always compiles its main file, so nothing else may stand in for it.
-	if _, isCourse := CourseFolder(folder); isCourse && len(programs) == 1 && isCompiled(programs[0].Name) {
-		return nil
-	}
-	var found []Program
-	executables, _ := fileinfo.ExecutablesBelow(folder) // Prepare reports a folder that it cannot read
-	for _, name := range slices.Sorted(maps.Keys(executables)) {
-		_, isSource := lang.OfFile(name)
+	s := searchFolder(folder)
+	found := s.backups
+	for _, name := range s.executables() {
+		_, isSource := lang.OfFile(withoutBackupSuffix(name))
 		if !isSource && !slices.ContainsFunc(programs, func(p Program) bool { return p.Name == name }) {
 			found = append(found, Program{Name: name, Minor: true, Prebuilt: isBinary(filepath.Join(folder, name))})
 		}
@@ -37,7 +32,7 @@ func Fallbacks(folder string, programs []Program) []Program {
 		return found
 	}
 	for _, program := range slices.Concat(programs, found) {
-		if !program.Prebuilt && !isCompiled(program.Name) {
+		if !program.Prebuilt && !isCompiled(withoutBackupSuffix(program.Name)) {
 			program.Prebuilt, program.Minor = true, true
 			found = append(found, program)
 		}

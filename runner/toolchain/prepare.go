@@ -96,7 +96,7 @@ func (p *preparer) compilePath(ctx context.Context, submission Submission) Compi
 	switch course, isCourse := CourseFolder(submission.Path); {
 	case submission.Program != nil && !submission.Program.Default: // the caller chose another program of the folder
 		copyTo = func(w *workspace.Dir) (recipe.Recipe, string, error) {
-			return submission.Program.copyTo(w, submission.Path)
+			return submission.Program.copyTo(w, submission.Path, nil)
 		}
 	case isCourse:
 		if entry, ok := entryBesideManifest(course); ok && p.options.Local { // treat the folder as its main file
@@ -105,7 +105,11 @@ func (p *preparer) compilePath(ctx context.Context, submission Submission) Compi
 		}
 		copyTo = func(w *workspace.Dir) (recipe.Recipe, string, error) { return copyCourse(*w, course) }
 	}
-	return p.copyAndBuild(ctx, submission, copyTo)
+	compiled := p.copyAndBuild(ctx, submission, copyTo)
+	if submission.Program == nil || p.options.Local { // the author of the sources needs their errors
+		return compiled
+	}
+	return p.buildWithFewerSources(ctx, submission, compiled)
 }
 
 // compileFile compiles a submission that is a single file. If the file is the user's own (Options.Local),
@@ -151,7 +155,8 @@ func (p *preparer) copyAndBuild(ctx context.Context, submission Submission, copy
 	// A failure to clean up does not change the result.
 	if err != nil {
 		_ = w.Temp.Remove()
-		return Compiled{common: c.common, err: failure.WithSubject(submission.Path, err)}
+		divisible := len(r.Sources) > 1 && !r.IsCourseEntryPoint
+		return Compiled{common: c.common, err: failure.WithSubject(submission.Path, err), divisible: divisible}
 	}
 	_ = removal.All(w.Cache)
 	return c

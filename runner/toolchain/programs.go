@@ -6,6 +6,7 @@ import (
 	"maps"
 	"path"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -38,6 +39,7 @@ type Program struct {
 // Bounds of the search for programs.
 const (
 	maxSources      = 300     // files considered
+	maxBackups      = 16      // files such as leader.c.bak
 	maxSearchedText = 4 << 20 // total bytes read from those files
 )
 
@@ -50,13 +52,10 @@ func Programs(folder string) []Program {
 		}
 		return nil
 	}
-	s := programSearch{root: folder, texts: map[string]string{}, textLeft: maxSearchedText}
-	// Errors are ignored here, because Prepare later reports any file that it cannot read.
-	_ = filepath.WalkDir(folder+string(filepath.Separator), s.visit)
+	s := searchFolder(folder)
 	s.addSources()
 	if len(s.programs) == 0 {
-		executables, _ := fileinfo.ExecutablesBelow(folder)
-		for _, name := range slices.Sorted(maps.Keys(executables)) {
+		for _, name := range s.executables() {
 			s.programs = append(s.programs, Program{Name: name})
 		}
 	}
@@ -97,10 +96,28 @@ type programSearch struct {
 	root         string
 	programs     []Program
 	emptySources []Program         // the empty sources, which count only if there is nothing else
+	backups      []Program         // files such as leader.c.bak that have an entry point
+	skipped      []string          // the folders of libraries and courses, whose files are no programs of their own
 	sources      []string          // relative to root
 	texts        map[string]string // the content of each source
 	textLeft     int               // how many more bytes may be read
 	visited      int               // files and folders
+}
+
+// searchFolder finds the projects, sources and backups in a folder.
+func searchFolder(folder string) *programSearch {
+	s := &programSearch{root: folder, texts: map[string]string{}, textLeft: maxSearchedText}
+	// Errors are ignored here, because Prepare later reports any file that it cannot read.
+	_ = filepath.WalkDir(folder+string(filepath.Separator), s.visit)
+	return s
+}
+
+// executables returns the sorted names of the executable files outside the skipped folders.
+func (s *programSearch) executables() []string {
+	found, _ := fileinfo.ExecutablesBelow(s.root) // Prepare reports a folder that it cannot read
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(found)), func(name string) bool {
+		return slices.ContainsFunc(s.skipped, func(folder string) bool { return folder == "." || strings.HasPrefix(name, folder+"/") })
+	})
 }
 
 func (s *programSearch) visit(file string, entry fs.DirEntry, err error) error {
@@ -113,16 +130,27 @@ func (s *programSearch) visit(file string, entry fs.DirEntry, err error) error {
 	case err != nil:
 		return nil
 	case entry.IsDir() && name != "." && s.isLibrary(name):
+		s.skipped = append(s.skipped, name)
 		return fs.SkipDir
 	case entry.IsDir():
 		return s.visitFolder(name)
 	}
-	_, known := lang.OfFile(name)
-	if known && entry.Type().IsRegular() && entry.Name()[0] != '.' && !strings.HasSuffix(name, ".d.ts") && len(s.sources) < maxSources {
+	original := withoutBackupSuffix(name)
+	l, known := lang.OfFile(original)
+	switch {
+	case !known || !entry.Type().IsRegular() || entry.Name()[0] == '.' || strings.HasSuffix(original, ".d.ts"):
+	case original == name && len(s.sources) < maxSources:
 		s.sources = append(s.sources, name)
+	case original != name && len(s.backups) < maxBackups && fileinfo.HasContent(file) && l.HasMain(fileinfo.TextOf(file)):
+		s.backups = append(s.backups, Program{Name: name, Minor: true})
 	}
 	return nil
 }
+
+// backupSuffix matches what editors and people append to the name of a copy, as in leader.c.bak.
+var backupSuffix = regexp.MustCompile(`(?i)(?:~|\.(?:bak|backup|old|orig|save)\d*)$`)
+
+func withoutBackupSuffix(name string) string { return backupSuffix.ReplaceAllString(name, "") }
 
 // isLibrary reports whether a folder holds generated or third-party code.
 func (s *programSearch) isLibrary(name string) bool {
@@ -142,6 +170,7 @@ func (s *programSearch) visitFolder(name string) error {
 	folder := filepath.Join(s.root, name)
 	if course, found, _ := ReadCourse(folder); found {
 		s.programs = append(s.programs, Program{Name: path.Join(name, cmp.Or(course.Entrypoint, CourseManifest)), projectDir: name})
+		s.skipped = append(s.skipped, name)
 		return fs.SkipDir
 	}
 	if len(s.programs) >= maxSources {
@@ -240,28 +269,4 @@ func (s *programSearch) addDefault() {
 	name, _ := filepath.Rel(s.root, filepath.Join(w.ProgramDir, r.MainFile(w.ProgramDir)))
 	program := Program{Name: filepath.ToSlash(name), Default: true}
 	s.programs = append(slices.DeleteFunc(s.programs, func(other Program) bool { return other.Name == program.Name }), program)
-}
-
-// copyTo copies folder into the build folder w. It returns the recipe for building this program, and
-// the digest of the copied files.
-func (p Program) copyTo(w *workspace.Dir, folder string) (recipe.Recipe, string, error) {
-	if _, found, _ := ReadCourse(filepath.Join(folder, p.projectDir)); found && p.projectDir != "" {
-		return copyCourse(*w, filepath.Join(folder, p.projectDir))
-	}
-	items, err := workspace.CopyFolder(folder, w.Src)
-	if err != nil {
-		return recipe.Recipe{}, "", err
-	}
-	var r recipe.Recipe
-	if p.projectDir != "" {
-		w.ProgramDir = filepath.Join(w.Src, p.projectDir)
-		r, err = recipe.Recognize(w, folder)
-	} else {
-		w.ProgramDir = filepath.Join(w.Src, path.Dir(p.Name))
-		r = recipe.FromMain(filepath.Join(w.Src, p.Name), w.Src)
-	}
-	if r.OriginalDir = folder; err == nil {
-		r, err = r.ConvertAndRename(*w)
-	}
-	return r, workspace.HashFolder(items), err
 }

@@ -23,7 +23,7 @@ import (
 // language and the sources of the program.
 
 // ConvertAndRename converts the copied sources to the encoding and the names that the compiler requires.
-// A file keeps its name if the required one is taken.
+// A file keeps its name if another source of the program has the required one.
 func (r Recipe) ConvertAndRename(w workspace.Dir) (Recipe, error) {
 	if err := r.ConvertEncoding(w); err != nil || !r.Language.RenameAll {
 		return r, err
@@ -33,10 +33,8 @@ func (r Recipe) ConvertAndRename(w workspace.Dir) (Recipe, error) {
 	for i, source := range r.Sources {
 		old := filepath.Join(w.ProgramDir, source)
 		name := path.Join(path.Dir(source), r.Language.RequiredFileName(path.Base(source), []byte(fileinfo.TextOf(old))))
-		if slices.Contains(r.Sources, name) || len(path.Base(name)) > maxFileName {
-			continue
-		}
-		if _, err := os.Lstat(filepath.Join(w.ProgramDir, name)); err == nil && !strings.EqualFold(name, source) {
+		taken := slices.ContainsFunc(r.Sources, func(other string) bool { return other != source && strings.EqualFold(other, name) })
+		if name == source || taken || len(path.Base(name)) > maxFileName || fileinfo.IsFolder(filepath.Join(w.ProgramDir, name)) {
 			continue
 		}
 		if err := os.Rename(old, filepath.Join(w.ProgramDir, name)); err != nil {
