@@ -89,11 +89,7 @@ func TestClutterCostsTheOwnerNothingAndChangesNoOtherRow(t *testing.T) {
 				for id, result := range after {
 					old, isOther := before[id]
 					owner := id == "101" || id == "submission_101"
-					// A file named like leader.sh.txt is only offered if another program answers.
-					offered := slices.ContainsFunc(result.Doubts, func(d grader.Doubt) bool {
-						return strings.HasSuffix(d.Text, "leader.sh has 100") && strings.Contains(d.Text, "on all cases")
-					})
-					if owner && result.Score != result.MaxScore && !offered || !owner && (!isOther || old.Score != result.Score || old.SHA256 != result.SHA256) || len(after) != 3 {
+					if owner && result.Score != result.MaxScore || !owner && (!isOther || old.Score != result.Score || old.SHA256 != result.SHA256) || len(after) != 3 {
 						t.Fatalf("seed %d: %s, one of %d, has %s points for %q among %q", seed, id, len(after), result.Score, result.GradedFile, slices.Sorted(maps.Keys(files)))
 					}
 				}

@@ -224,3 +224,34 @@ func TestEvalPackagingChangesNoScore(t *testing.T) {
 	tier.Eval(t)
 	checkPackaging(t, 500, toyClass, drawToyProject)
 }
+
+// drawPlace draws a name for a program, of the kinds that suggest a test, a backup or build output.
+func drawPlace(r *rapid.T) string {
+	folder := rapid.SampledFrom([]string{"", "test/", "tests/unit/", "old/", "build/", "dist/", "out/", "src/"}).Draw(r, "folder")
+	names := []string{"main.sh", "test2.sh", "leader_old.sh", "leader (1).sh", "leader.sh.bak", "leader.sh~", "leader.sh.txt", "solve"}
+	return folder + rapid.SampledFrom(names).Draw(r, "name")
+}
+
+func checkRightProgram(t *testing.T, seeds int) {
+	forSeeds(t, seeds, func(r *rapid.T) cluttered {
+		files := project{}
+		others := rapid.SampledFrom([]string{scriptWith("never-shrinks"), script(crashDirective), script(starterDirective)})
+		files["leader.sh"] = others.Draw(r, "program")
+		for range rapid.IntRange(0, 3).Draw(r, "others") {
+			files[drawPlace(r)] = others.Draw(r, "other")
+		}
+		files[drawPlace(r)] = scriptWith()
+		return cluttered{files: files, as: drawPackaging(r, files)}
+	}, func(t *testing.T, e cluttered) {
+		if got := gradeAs(toyClass(t), e.files, e.as); got.Verdict != grader.Accepted || got.Score != got.MaxScore {
+			t.Errorf("as %+v, %s gets %s (%s) among %q", e.as, got.GradedFile, got.Score, got.Verdict, e.files)
+		}
+	})
+}
+
+func TestARightProgramAnywhereGetsFullPoints(t *testing.T) { checkRightProgram(t, 30) }
+
+func TestEvalARightProgramAnywhereGetsFullPoints(t *testing.T) {
+	tier.Eval(t)
+	checkRightProgram(t, 500)
+}

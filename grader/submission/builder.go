@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"path"
+	"slices"
 
 	"isrgrade/grader"
 	"isrgrade/grader/internal/intake"
@@ -31,8 +32,28 @@ type builder struct {
 
 	latest        *toolchain.Compiled
 	latestProgram *toolchain.Program // the program of the latest build
-	// silentPrograms holds the programs that were tried and printed no reply. Their builds have been removed.
+	// silentPrograms holds, for each language, a program that printed no reply. Its build has been removed.
 	silentPrograms []toolchain.Prepared
+}
+
+// gradeFirstIfRight returns the result of the first of several candidates, if that is fully right. Such a
+// program then runs the cases once, and not a second time to be compared with the others.
+func (b *builder) gradeFirstIfRight(ctx context.Context, staged intake.Staged) (grader.Result, bool) {
+	first := staged.Candidates[0]
+	hasRival := len(staged.Candidates) > 1 && !staged.Candidates[1].IsPrebuilt()
+	runsAllCases := b.Whole == nil || b.Whole.Len() == b.Suite.Len()
+	if !hasRival || !runsAllCases {
+		return grader.Result{}, false
+	}
+	built := b.build(ctx, first)
+	if built.err != nil || len(b.Products(ctx, first)) > 0 {
+		return grader.Result{}, false
+	}
+	options := b.Options
+	options.ScoreOnly = true
+	options.FailFast = len(b.runners) == 1 // it would leave further runners idle
+	result, err := b.Suite.Grade(ctx, b.runners, built.program, options, nil /* progress */)
+	return result, err == nil && result.Verdict == grader.Accepted
 }
 
 // choose chooses the candidate to grade.
@@ -92,7 +113,8 @@ func (b *builder) Try(ctx context.Context, c intake.Candidate, score bool) (inta
 	case usage == nil && !errors.As(err, new(*toolchain.CompileError)):
 		return trial, err
 	}
-	if !trial.Answers && trial.Unsupported == "" && c.Product == "" { // record a build once, for its default product
+	recorded := slices.ContainsFunc(b.silentPrograms, func(p toolchain.Prepared) bool { return p.Language == built.Language })
+	if !trial.Answers && trial.Unsupported == "" && !recorded {
 		b.silentPrograms = append(b.silentPrograms, built.Prepared)
 	}
 	return trial, nil
@@ -125,6 +147,7 @@ func (b *builder) run(ctx context.Context, program grader.Program, score bool) (
 		measured, err = suite.Measure(ctx, b.runners, program, b.Options)
 		if trial.IsStarter = measured.Starter; score {
 			trial.Score = measured.Score
+			trial.Right = measured.Verdict == grader.Accepted
 		}
 	}
 	return trial, err

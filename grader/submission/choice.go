@@ -52,19 +52,17 @@ func (b *builder) reviewChoice(ctx context.Context, result grader.Result, staged
 	if b.Local || result.Verdict == grader.JudgeError {
 		return result, nil
 	}
-	var alternatives []intake.Candidate
-	if result.HiddenCases > 0 {
-		alternatives = choice.Tied // they tie on the visible cases, but may differ on the hidden ones
-	}
 	if result.Score < result.MaxScore {
-		alternatives = slices.Concat(alternatives, choice.Untried)
 		for _, other := range b.silentPrograms { // a fault of the machine may have silenced a better program
 			if fault := other.CheckMachine(ctx, b.runners[0], b.Toolchain, b.Options.Limits); fault != nil {
 				return b.machineFaultResult(grader.Program{Name: b.name}, fault)
 			}
 		}
 	}
-	for _, alternative := range alternatives {
+	if result.HiddenCases == 0 || result.Score == result.MaxScore {
+		choice.Rivals = nil
+	}
+	for _, alternative := range choice.Rivals {
 		best, err := intake.Staged{Candidates: []intake.Candidate{alternative}}.Choose(ctx, b) // picks its best product
 		built := b.build(ctx, best.Candidate)
 		if err != nil || built.err != nil {
@@ -74,8 +72,7 @@ func (b *builder) reviewChoice(ctx context.Context, result grader.Result, staged
 		if err != nil {
 			return result, fmt.Errorf("score %s: %w", alternative.Name, err)
 		}
-		tied := slices.ContainsFunc(choice.Tied, func(c intake.Candidate) bool { return c.Name == alternative.Name })
-		if !measured.Starter && (measured.Score > result.Score || tied && measured.Score < result.Score) {
+		if !measured.Starter && measured.Score > result.Score {
 			text := fmt.Sprintf("graded %s, with %s points on all cases; %s has %s", choice.Name, result.Score, alternative.Name, measured.Score)
 			result.Doubts = append(result.Doubts, grader.Doubt{Kind: grader.DoubtChoice, Program: alternative.Name, Text: text})
 		}

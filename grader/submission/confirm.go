@@ -64,11 +64,11 @@ func needsRepeating(result grader.Result, staged intake.Staged) bool {
 // repeat builds and scores the submission again, without a diagnosis.
 func (g Grader) repeat(ctx context.Context, runners []runner.Runner, staged intake.Staged, name string, first grader.Result) (grader.Result, error) {
 	// A broken compiler may have kept a better program in another language from being chosen, so test the tools
-	// of each language once. Skip the Minor files, which are probably tests or modules.
+	// of each language once.
 	checked := map[string]bool{}
 	for _, candidate := range staged.Candidates {
 		program := candidate.Submission.Program
-		if len(staged.Candidates) == 1 || program == nil || program.Minor || checked[path.Ext(program.Name)] {
+		if len(staged.Candidates) == 1 || program == nil || checked[path.Ext(program.Name)] {
 			continue
 		}
 		checked[path.Ext(program.Name)] = true

@@ -100,7 +100,12 @@ func (g Grader) GradeStaged(ctx context.Context, runners []runner.Runner, staged
 	b := builder{Grader: g, runners: runners, name: name}
 	defer b.close()
 
-	choice, err := b.choose(ctx, staged)
+	choice := staged.First()
+	result, firstIsRight := b.gradeFirstIfRight(ctx, staged)
+	var err error
+	if !firstIsRight {
+		choice, err = b.choose(ctx, staged)
+	}
 	if err != nil {
 		return g.machineFaultResult(grader.Program{Name: name}, err)
 	}
@@ -114,7 +119,9 @@ func (g Grader) GradeStaged(ctx context.Context, runners []runner.Runner, staged
 	}
 	scored := g.Options.Scored // a callback that receives the score early, before the slow analyses
 	g.Options.Scored = unlessNothingPassed(scored)
-	result, err := g.Suite.Grade(ctx, runners, built.program, g.Options, progress) // run, score, diagnose
+	if !firstIsRight {
+		result, err = g.Suite.Grade(ctx, runners, built.program, g.Options, progress) // run, score, diagnose
+	}
 	if err == nil && passedNoCase(result) {
 		if fault := built.CheckMachine(ctx, runners[0], g.Toolchain, g.Options.Limits); fault != nil { // runs a sample program
 			return g.machineFaultResult(built.program, fault)

@@ -116,6 +116,19 @@ func TestCorrectProgramGetsFullPointsAndMetadata(t *testing.T) {
 	}
 }
 
+func TestARightProgramRunsTheCasesOnceAndNothingElseRuns(t *testing.T) {
+	g, _ := newGrader(t)
+	folder := writeTempFile(t, "leader.sh", "#!/bin/sh\n")
+	if err := os.WriteFile(filepath.Join(folder, "test.sh"), []byte("#!/bin/sh\n"), 0o755); err != nil {
+		t.Fatal(err)
+	}
+	r := &fakeRunner{run: runCorrectly}
+	result, err := g.Grade(t.Context(), []runner.Runner{r}, toolchain.Submission{Path: folder}, "ada", nil)
+	if err != nil || result.GradedFile != "leader.sh" || result.Verdict != grader.Accepted || r.runs != g.Suite.Len() {
+		t.Errorf("%s is %s after %d runs (%v); want %d runs", result.GradedFile, result.Verdict, r.runs, err, g.Suite.Len())
+	}
+}
+
 // rejecting fails the builds of files whose name has the suffix. Everything else copies its input.
 func rejecting(suffix, message string) *fakeRunner {
 	return &fakeRunner{run: func(spec runner.Spec, input []byte) (runner.Outcome, error) {

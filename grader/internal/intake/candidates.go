@@ -1,22 +1,12 @@
 package intake
 
 import (
-	"cmp"
 	"os"
 	"path"
 	"path/filepath"
 	"slices"
 
 	"isrgrade/runner/toolchain"
-)
-
-// A candidate is a program that was found in a submission. Candidates are grouped into tiers by how plausible
-// they are. A tier is tried only if no program of an earlier tier prints replies of its own.
-const (
-	tierMain     = iota
-	tierMinor    // probably a test, a module or a helper script
-	tierRenamed  // found after files such as leader.py.txt were renamed
-	tierPrebuilt // a binary, or a program that may use one
 )
 
 // candidates returns the programs of an attempt (the files handed in at one time), the most likely solution
@@ -32,7 +22,7 @@ func (a attempt) candidates() []Candidate {
 	if nonEmpty := slices.DeleteFunc(slices.Clone(candidates), Candidate.isEmpty); len(nonEmpty) > 0 {
 		candidates = nonEmpty
 	}
-	slices.SortStableFunc(candidates, func(a, b Candidate) int { return cmp.Or(a.tier()-b.tier(), a.rank()-b.rank()) })
+	slices.SortStableFunc(candidates, func(a, b Candidate) int { return slices.Compare(a.rank(), b.rank()) })
 	return candidates
 }
 
@@ -46,14 +36,18 @@ func (p Part) candidates(renamed bool) []Candidate {
 	}
 	programs := toolchain.Programs(p.Path)
 	var candidates []Candidate
-	for _, program := range append(programs, toolchain.Fallbacks(p.Path, programs)...) { // fallbacks are binaries
+	for _, program := range append(programs, toolchain.Fallbacks(p.Path, programs)...) {
 		candidate := Candidate{Part: p, Upload: p.upload, Submission: toolchain.Submission{Path: p.Path, Program: &program}, renamed: renamed}
 		name := program.Name
 		if withoutTxt(name) != name { // it will be found in the renamed copy
 			continue
 		}
-		if renamed && exists(filepath.Join(original, name)) && exists(filepath.Join(original, name+".txt")) {
+		switch {
+		case !renamed || !exists(filepath.Join(original, name)):
+		case exists(filepath.Join(original, name+".txt")):
 			name += ".txt"
+		default: // it is listed already, and differs only if it uses a renamed file
+			program.Minor = true
 		}
 		// If the file was uploaded on its own, find the index of that upload.
 		for _, uploaded := range []string{name + ".TXT", name + ".txt", name} {
@@ -101,27 +95,15 @@ func (c Candidate) IsPrebuilt() bool {
 	return c.Submission.Program != nil && c.Submission.Program.Prebuilt
 }
 
-func (c Candidate) tier() int {
-	switch {
-	case c.IsPrebuilt():
-		return tierPrebuilt
-	case c.renamed:
-		return tierRenamed
-	case c.isMinor():
-		return tierMinor
+// rank orders the candidates; a lower rank is more likely the solution. The order decides a tie, which
+// candidates are tried if there are too many, and whose errors are shown if none prints replies.
+func (c Candidate) rank() []int {
+	unlikely := []bool{c.IsPrebuilt(), c.isMinor(), c.renamed, !c.Submission.Program.HasMainName()}
+	rank := make([]int, len(unlikely))
+	for i, applies := range unlikely {
+		if applies {
+			rank[i] = 1
+		}
 	}
-	return tierMain
-}
-
-// rank orders the candidates of one tier; a lower rank means that it is more likely to be the solution.
-// The order decides a tie, which candidates are tried when there are too many, and which one has its
-// errors shown if none prints replies.
-func (c Candidate) rank() int {
-	switch {
-	case c.isMinor():
-		return 2
-	case c.Submission.Program.HasMainName():
-		return 0
-	}
-	return 1
+	return rank
 }

@@ -10,12 +10,11 @@ import (
 )
 
 // This file holds the rule for which program is graded. The candidates, the programs found in a submission,
-// are grouped into tiers: main programs, then minor ones (tests and helper scripts), files named like
-// leader.py.txt, and prebuilt binaries. They are tried tier by tier, and the one with the best trial wins. If
-// a build makes several products (executables or main classes), the same rule picks one of those.
+// are tried until one is fully right, and the one with the best trial wins. If a build makes several products
+// (executables or main classes), the best of those counts.
 
 const (
-	maxTried    = 16 // programs of one tier that are built and run
+	maxTried    = 16 // programs that are built from source, and likewise binaries
 	maxProducts = 9  // products of one build that are run
 	maxDoubts   = 10 // warnings for the instructor
 )
@@ -25,6 +24,7 @@ type Trial struct {
 	Answers     bool          // the program prints replies, whether right or wrong
 	IsStarter   bool          // its replies are those of the starter
 	Score       grader.Points // the score on the visible cases, if scoring was requested
+	Right       bool          // it passes every visible case, if scoring was requested
 	BuildFailed bool          // the program could not be built
 	// Problem says why the program does not answer, as in "it does not build: ...". It may be "".
 	Problem string
@@ -58,9 +58,8 @@ type Choice struct {
 	Doubts []grader.Doubt
 	// Problems has a sentence for each other program that prints no replies, which says why it was not graded.
 	Problems []string
-	// Tied lists the other programs with the same score on the visible cases. Untried lists the programs
-	// with names like leader.py.txt that were not tried, because another one answers.
-	Tied, Untried []Candidate
+	// Rivals lists the other programs that may be as good on the visible cases, and so better on hidden ones.
+	Rivals []Candidate
 	// FirstBuildFailed reports whether the first candidate, which looked most likely to be the solution,
 	// failed to build.
 	FirstBuildFailed bool
@@ -69,9 +68,15 @@ type Choice struct {
 	ProductScores []grader.Points
 }
 
-// Choose picks the program with the highest score on the visible cases, from the first tier in which a
-// program answers. It picks the starter only if no other program answers. In a tie, and if no program
-// answers, it picks the first, most likely one.
+// First returns what [Staged.Choose] returns if the first candidate is fully right.
+func (s Staged) First() Choice {
+	trials := make([]Trial, len(s.Candidates))
+	trials[0] = Trial{Answers: true, Right: true}
+	return s.choice(0, trials)
+}
+
+// Choose picks the program with the highest score on the visible cases. It picks the starter only if no
+// other program answers. In a tie, and if no program answers, it picks the first, most likely one.
 func (s Staged) Choose(ctx context.Context, tester Tester) (Choice, error) {
 	if len(s.Candidates) == 1 {
 		trial, err := tryProducts(ctx, tester, s.Candidates[0])
@@ -86,10 +91,8 @@ func (s Staged) Choose(ctx context.Context, tester Tester) (Choice, error) {
 	// grading anything else would be unfair.
 	unsupported := slices.IndexFunc(trials, func(t Trial) bool { return t.Unsupported != "" })
 	noWork := !trials[best].showsWork() || s.Candidates[best].IsPrebuilt()
-	if unsupported >= 0 && noWork {
-		if c := s.Candidates[unsupported]; !c.isMinor() && c.tier() == s.Candidates[0].tier() {
-			best = unsupported
-		}
+	if unsupported >= 0 && noWork && !s.Candidates[unsupported].isMinor() {
+		best = unsupported
 	}
 	return s.choice(best, trials), nil
 }
@@ -139,79 +142,100 @@ func tryProducts(ctx context.Context, tester Tester, c Candidate) (Trial, error)
 	return best, nil
 }
 
-// tryAll tries the candidates tier by tier, until one shows work. It returns a Trial for each candidate,
-// with a score if score is true and the candidate has a competitor.
+// tryAll returns a Trial for each candidate. It tries the binaries only if no source shows work.
 func (s Staged) tryAll(ctx context.Context, tester Tester, score bool) ([]Trial, error) {
-	trials := make([]Trial, len(s.Candidates))
-	start := 0 // of the current tier
-	for i, candidate := range s.Candidates {
-		if candidate.tier() != s.Candidates[start].tier() {
-			if slices.ContainsFunc(trials, Trial.showsWork) {
-				break
-			}
-			start = i
+	sources := slices.DeleteFunc(slices.Clone(s.Candidates), Candidate.IsPrebuilt)
+	binaries := s.Candidates[len(sources):]
+	trials, err := tryEach(ctx, tester, sources, score)
+	if err != nil || slices.ContainsFunc(trials, Trial.showsWork) {
+		return append(trials, make([]Trial, len(binaries))...), err
+	}
+	more, err := tryEach(ctx, tester, binaries, score)
+	return append(trials, more...), err
+}
+
+// tryEach tries the candidates until one is fully right or, if score is false, until one shows work. Scoring
+// runs every case, so it begins only when a second candidate shows work.
+func tryEach(ctx context.Context, tester Tester, candidates []Candidate, score bool) ([]Trial, error) {
+	trials := make([]Trial, len(candidates))
+	var working []int // the indexes of the candidates that show work
+	for i, candidate := range firstN(candidates, maxTried) {
+		var err error
+		trials[i], err = try(ctx, tester, candidate, len(working) > 0)
+		if trials[i].showsWork() {
+			working = append(working, i)
 		}
-		if i-start >= maxTried {
-			continue
-		}
-		alone := i == 0 && (len(s.Candidates) == 1 || s.Candidates[1].tier() != candidate.tier())
-		trial, err := tryProducts(ctx, tester, candidate)
-		if err == nil && !trial.Answers {
-			trial, err = tester.Try(ctx, candidate, score && !alone)
+		if err == nil && len(working) == 2 && working[1] == i {
+			trials[working[0]], err = try(ctx, tester, candidates[working[0]], true /* score */)
 		}
 		if err != nil {
 			return nil, err
 		}
-		trials[i], trials[i].tried = trial, true
+		if !score && len(working) > 0 || slices.ContainsFunc(trials, func(t Trial) bool { return t.Right }) {
+			break
+		}
 	}
 	return trials, nil
 }
 
+// try returns the trial of a candidate, or of its best product.
+func try(ctx context.Context, tester Tester, c Candidate, score bool) (Trial, error) {
+	trial, err := tryProducts(ctx, tester, c)
+	if err == nil && !trial.Answers {
+		trial, err = tester.Try(ctx, c, score)
+	}
+	trial.tried = true
+	return trial, err
+}
+
 // choice describes the choice of one candidate, and what became of the others.
 func (s Staged) choice(best int, trials []Trial) Choice {
-	choice := Choice{Candidate: s.Candidates[best], FirstBuildFailed: trials[0].BuildFailed && trials[0].Unsupported == ""}
-	choice.Product, choice.ProductScores = trials[best].product, trials[best].productScores
+	winner := trials[best]
+	choice := Choice{Candidate: s.Candidates[best], ProductScores: winner.productScores}
+	choice.Product = winner.product
+	choice.FirstBuildFailed = trials[0].BuildFailed && trials[0].Unsupported == ""
 	if choice.IsPrebuilt() {
 		choice.Doubts = []grader.Doubt{{Kind: grader.DoubtUnused, Text: "graded " + choice.Name + ", which was not built from source: no source answers"}}
 	}
 	for i, other := range s.Candidates {
-		trial := trials[i]
-		switch {
-		case other.Name == choice.Name || slices.Contains(choice.Others, other.Name) || trial.IsStarter:
-			continue
-		case other.tier() == tierRenamed && choice.tier() < tierRenamed && !trial.tried && !other.isMinor():
-			choice.Untried = append(choice.Untried, other)
-			continue
-		case !trial.Answers && (other.isMinor() || other.IsPrebuilt()):
-			continue
+		unneeded := other.IsPrebuilt() && !trials[i].Answers
+		if other.Name != choice.Name && !slices.Contains(choice.Others, other.Name) && !trials[i].IsStarter && !unneeded {
+			choice.addOther(other, trials[i], winner)
 		}
-		choice.Others = append(choice.Others, other.Name)
-		doubt := grader.Doubt{Kind: grader.DoubtUnused, Program: other.Name, Text: whyNotGraded(other.Name, trial)}
-		switch {
-		case !trial.Answers:
-			choice.Problems = append(choice.Problems, doubt.Text)
-		case trial.Score == trials[best].Score:
-			choice.Tied = append(choice.Tied, other)
-			continue
-		default:
-			doubt.Kind = grader.DoubtChoice
-			doubt.Text = fmt.Sprintf("graded %s, with %s points on the visible cases; %s has %s", choice.Name, trials[best].Score, other.Name, trial.Score)
-		}
-		choice.Doubts = append(choice.Doubts, doubt)
 	}
 	choice.Doubts = firstN(slices.Concat(choice.Doubts, s.doubts), maxDoubts)
-	choice.Problems, choice.Untried = firstN(choice.Problems, maxListed), firstN(choice.Untried, maxTried)
+	choice.Problems = firstN(choice.Problems, maxListed)
+	choice.Rivals = firstN(choice.Rivals, maxTried)
 	return choice
 }
 
-func whyNotGraded(name string, trial Trial) string {
+// addOther records why a candidate was not chosen. A test or a module is expected to print nothing, or the
+// same as the program, and is then not mentioned.
+func (c *Choice) addOther(other Candidate, trial, winner Trial) {
+	doubt := grader.Doubt{Kind: grader.DoubtUnused, Program: other.Name}
 	switch {
+	case !trial.tried && winner.Right, trial.Answers && trial.Score == winner.Score:
+		c.Rivals = append(c.Rivals, other)
+	case trial.Answers:
+		doubt.Kind = grader.DoubtChoice
+		doubt.Text = fmt.Sprintf("graded %s, with %s points on the visible cases; %s has %s", c.Name, winner.Score, other.Name, trial.Score)
 	case !trial.tried:
-		return fmt.Sprintf("%s was not tried: the limit is %d programs", name, maxTried)
+		doubt.Text = fmt.Sprintf("%s was not tried: the limit is %d programs", other.Name, maxTried)
 	case trial.Unsupported != "":
-		return name + " could not be tried: " + trial.Unsupported
+		doubt.Text = other.Name + " could not be tried: " + trial.Unsupported
+	case !other.isMinor():
+		doubt.Text = other.Name + " was not graded: " + cmp.Or(trial.Problem, "it prints no reply")
 	}
-	return name + " was not graded: " + cmp.Or(trial.Problem, "it prints no reply")
+	if doubt.Text != "" || !other.isMinor() {
+		c.Others = append(c.Others, other.Name)
+	}
+	if doubt.Text == "" {
+		return
+	}
+	c.Doubts = append(c.Doubts, doubt)
+	if !trial.Answers {
+		c.Problems = append(c.Problems, doubt.Text)
+	}
 }
 
 // EarlierAttempts returns notes for the instructor on the student's earlier attempts that contain a

@@ -5,8 +5,7 @@
 //     attempt it is part of, and whether the student or the teacher put it there.
 //  2. Stage copies the latest attempt that contains a program, opens its archives, leaves out what
 //     editors and build tools generated, and lists every program.
-//  3. Staged.Choose has the caller run those programs, and picks the best. It tries them in tiers, which
-//     candidates.go defines, and picks the starter last.
+//  3. Staged.Choose has the caller run those programs, and picks the best.
 //
 // Any uncertainty about the choice is returned as a grader.Doubt, a note for the instructor, who can
 // overrule the choice. The package starts no processes and stores no results.

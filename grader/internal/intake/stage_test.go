@@ -56,12 +56,18 @@ func stageFiles(t *testing.T, contents files, choice string) (Staged, error) {
 }
 
 // commentTester is a Tester that reads a program's score from its first comment.
-type commentTester struct{ runs int }
+type commentTester struct {
+	tried  map[string]bool // by name
+	scored int
+}
 
 func (*commentTester) Products(context.Context, Candidate) []string { return nil }
 
-func (tester *commentTester) Try(_ context.Context, c Candidate, _ bool) (Trial, error) {
-	tester.runs++
+func (tester *commentTester) Try(_ context.Context, c Candidate, score bool) (Trial, error) {
+	if tester.tried == nil {
+		tester.tried = map[string]bool{}
+	}
+	tester.tried[c.Name] = true
 	file := c.Submission.Path
 	if info, err := os.Stat(file); err == nil && info.IsDir() {
 		file = filepath.Join(file, c.Submission.Program.Name)
@@ -70,6 +76,13 @@ func (tester *commentTester) Try(_ context.Context, c Candidate, _ bool) (Trial,
 	var trial Trial
 	read, _ := fmt.Sscanf(string(text), "# scores %d", &trial.Score)
 	trial.Answers = read == 1
+	if !score {
+		return Trial{Answers: trial.Answers}, err
+	}
+	trial.Right = trial.Score == 100
+	if trial.Answers {
+		tester.scored++
+	}
 	return trial, err
 }
 
@@ -96,6 +109,9 @@ func TestChosenProgramAndDoubts(t *testing.T) {
 		"the main one of two equals":      {files: files{"jo_8_99_main.py": scores(70), "jo_8_100_b.py": scores(70)}, graded: "main.py"},
 		"a second upload replaces":        {files: files{"jo_8_90_a.py": scores(100), "jo_8_91_a-1.py": scores(70)}, graded: "program.py"},
 		"numbered files are two":          {files{"jo_8_90_t-1.py": scores(100), "jo_8_91_t-2.py": "#"}, "", "t-1.py", []string{"unused t-2.py"}},
+		"a better test":                   {files{"jo/main.py": scores(70), "jo/test/a.py": scores(80)}, "", "test/a.py", []string{"choice main.py"}},
+		"a better backup":                 {files{"jo/a.py": scores(70), "jo/a.py.bak": scores(80)}, "", "a.py.bak", []string{"choice a.py"}},
+		"nothing after a right program":   {files{"jo/main.py": scores(70), "jo/x.py": scores(100), "jo/y.py": scores(80)}, "", "x.py", []string{"choice main.py"}},
 		"a module is no candidate":        {files: files{"jo/a.py": scores(70) + "import b", "jo/b.py": "", "jo/tests/c.py": ""}, graded: "a.py"},
 		"named like a test":               {files{"jo/test.py": scores(100), "jo/plot.py": "#"}, "", "test.py", []string{"unused plot.py"}},
 		"a later report":                  {files: files{first + "a.py": "", second + "report.pdf": ""}, graded: "a.py"},
@@ -194,9 +210,46 @@ func TestCandidatesBeyondTheLimitAreListedButNotRun(t *testing.T) {
 	}
 	var tester commentTester
 	choice, _ := staged.Choose(t.Context(), &tester)
-	runs := tester.runs
+	runs := len(tester.tried)
 	if runs != 16 || choice.Name != "leader.py" || len(choice.Doubts) == 0 || !strings.Contains(choice.Doubts[0].Text, "not tried") {
 		t.Errorf("graded %s after %d runs, with doubts %+v", choice.Name, runs, choice.Doubts)
+	}
+}
+
+func TestTheOnlyProgramThatAnswersIsNotScored(t *testing.T) {
+	staged, err := stageFiles(t, files{"jo/a.py": scores(70) + "import b", "jo/b.py": "#", "jo/test.py": "#"}, "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	var tester commentTester
+	if choice, _ := staged.Choose(t.Context(), &tester); choice.Name != "a.py" || len(tester.tried) != 3 || tester.scored > 0 {
+		t.Errorf("graded %s, after trying %v and scoring %d", choice.Name, tester.tried, tester.scored)
+	}
+}
+
+func TestDependenciesDoNotCountAgainstTheLimit(t *testing.T) {
+	many := files{"jo/leader.py": scores(50), "jo/work/test.py.txt": scores(100), "jo/tools/pyvenv.cfg": ""}
+	for i := range 20 {
+		for _, name := range []string{"node_modules/p/%d.js", "vendor/%d.py", "vendor/%d.py.bak", "vendor/bin/%d", "tools/bin/%d.py"} {
+			many["jo/"+fmt.Sprintf(name, i)] = "#!/bin/sh\n"
+		}
+	}
+	staged, err := stageFiles(t, many, "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if choice, err := staged.Choose(t.Context(), new(commentTester)); err != nil || choice.Name != "work/test.py" {
+		t.Errorf("graded %s (%v); want work/test.py", choice.Name, err)
+	}
+}
+
+func TestACourseFolderHasOnlyItsEntryPoint(t *testing.T) {
+	staged, err := stageFiles(t, files{
+		"jo/.shipthatcode.json": `{"language": "python", "entrypoint": "main.py"}`,
+		"jo/main.py":            scores(50), "jo/main.py.bak": scores(100), "jo/old/a.py": scores(100), "jo/solve": "#!/bin/sh\n",
+	}, "")
+	if names := namesOf(staged.Candidates); err != nil || !slices.Equal(names, []string{"main.py"}) {
+		t.Errorf("the programs are %q (%v); want main.py", names, err)
 	}
 }
 
