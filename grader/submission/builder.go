@@ -40,9 +40,8 @@ type builder struct {
 // program then runs the cases once, and not a second time to be compared with the others.
 func (b *builder) gradeFirstIfRight(ctx context.Context, staged intake.Staged) (grader.Result, bool) {
 	first := staged.Candidates[0]
-	hasRival := len(staged.Candidates) > 1 && !staged.Candidates[1].IsPrebuilt()
 	runsAllCases := b.Whole == nil || b.Whole.Len() == b.Suite.Len()
-	if !hasRival || !runsAllCases {
+	if !staged.HasOnlyMinorRivals() || !runsAllCases {
 		return grader.Result{}, false
 	}
 	built := b.build(ctx, first)

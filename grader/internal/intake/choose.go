@@ -10,7 +10,7 @@ import (
 )
 
 // This file holds the rule for which program is graded. The candidates, the programs found in a submission,
-// are tried until one is fully right, and the one with the best trial wins. If a build makes several products
+// are tried, and the one with the best trial wins. If a build makes several products
 // (executables or main classes), the best of those counts.
 
 const (
@@ -66,6 +66,13 @@ type Choice struct {
 	// ProductScores holds the scores on the visible cases of the chosen build's products, if it makes
 	// several. It omits the starter and the products that do not answer.
 	ProductScores []grader.Points
+}
+
+// HasOnlyMinorRivals reports whether there are other programs with sources, none of which [Staged.Choose] tries
+// once the first is known to be fully right.
+func (s Staged) HasOnlyMinorRivals() bool {
+	rivals := slices.DeleteFunc(slices.Clone(s.Candidates[1:]), Candidate.IsPrebuilt)
+	return len(rivals) > 0 && !slices.ContainsFunc(rivals, func(c Candidate) bool { return !c.isMinor() })
 }
 
 // First returns what [Staged.Choose] returns if the first candidate is fully right.
@@ -154,12 +161,15 @@ func (s Staged) tryAll(ctx context.Context, tester Tester, score bool) ([]Trial,
 	return append(trials, more...), err
 }
 
-// tryEach tries the candidates until one is fully right or, if score is false, until one shows work. Scoring
-// runs every case, so it begins only when a second candidate shows work.
+// tryEach tries the candidates, but no test, module or backup once one is fully right. If score is false, it stops
+// when one shows work. Scoring runs every case, so it begins only when a second candidate shows work.
 func tryEach(ctx context.Context, tester Tester, candidates []Candidate, score bool) ([]Trial, error) {
 	trials := make([]Trial, len(candidates))
 	var working []int // the indexes of the candidates that show work
 	for i, candidate := range firstN(candidates, maxTried) {
+		if candidate.isMinor() && slices.ContainsFunc(trials, func(t Trial) bool { return t.Right }) {
+			continue
+		}
 		var err error
 		trials[i], err = try(ctx, tester, candidate, len(working) > 0)
 		if trials[i].showsWork() {
@@ -171,7 +181,7 @@ func tryEach(ctx context.Context, tester Tester, candidates []Candidate, score b
 		if err != nil {
 			return nil, err
 		}
-		if !score && len(working) > 0 || slices.ContainsFunc(trials, func(t Trial) bool { return t.Right }) {
+		if !score && len(working) > 0 {
 			break
 		}
 	}

@@ -111,7 +111,7 @@ func TestChosenProgramAndDoubts(t *testing.T) {
 		"numbered files are two":          {files{"jo_8_90_t-1.py": scores(100), "jo_8_91_t-2.py": "#"}, "", "t-1.py", []string{"unused t-2.py"}},
 		"a better test":                   {files{"jo/main.py": scores(70), "jo/test/a.py": scores(80)}, "", "test/a.py", []string{"choice main.py"}},
 		"a better backup":                 {files{"jo/a.py": scores(70), "jo/a.py.bak": scores(80)}, "", "a.py.bak", []string{"choice a.py"}},
-		"nothing after a right program":   {files{"jo/main.py": scores(70), "jo/x.py": scores(100), "jo/y.py": scores(80)}, "", "x.py", []string{"choice main.py"}},
+		"no test after a right program":   {files{"jo/main.py": scores(70), "jo/x.py": scores(100), "jo/y.py": scores(80), "jo/test.py": scores(60)}, "", "x.py", []string{"choice main.py", "choice y.py"}},
 		"a module is no candidate":        {files: files{"jo/a.py": scores(70) + "import b", "jo/b.py": "", "jo/tests/c.py": ""}, graded: "a.py"},
 		"named like a test":               {files{"jo/test.py": scores(100), "jo/plot.py": "#"}, "", "test.py", []string{"unused plot.py"}},
 		"a later report":                  {files: files{first + "a.py": "", second + "report.pdf": ""}, graded: "a.py"},
