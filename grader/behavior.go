@@ -39,17 +39,17 @@ const (
 
 const copyHint = "If you did write that code, check that it runs at all, and whether it changes a copy, such as a loop variable or a struct that was assigned by value."
 
-// applyAccount sets result.Behavior from an account: a few small edits of the rules that, together with the
-// named mistakes, reproduce the program's output. It returns the account's verdict and the edit behind each
-// Behavior. If there is no account, it returns the given verdict.
-func (s *Suite) applyAccount(account *diagnosis.Account, verdict diagnosis.Verdict, result *Result) (diagnosis.Verdict, diagnosis.Hypothesis) {
+// withAccount returns the naming of an account: a few small edits of the rules that, together with the named mistakes,
+// reproduce the program's output. If there is no account, it returns that of the verdict.
+func (s *Suite) withAccount(verdict diagnosis.Verdict, account *diagnosis.Account) naming {
 	if account == nil || len(account.Changes) == 0 {
-		return verdict, nil
+		return naming{verdict: verdict}
 	}
+	named := naming{verdict: diagnosis.Verdict{Named: account.Set}, edits: account.Edits}
 	for _, edits := range account.Changes {
-		result.Behavior = append(result.Behavior, s.newBehavior(edits, account.NotBegun))
+		named.behavior = append(named.behavior, s.newBehavior(edits, account.NotBegun))
 	}
-	return diagnosis.Verdict{Named: account.Set}, account.Edits
+	return named
 }
 
 // newBehavior describes a list of edits that all produce the same output, the likeliest first.

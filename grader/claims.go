@@ -11,27 +11,27 @@ import (
 // addClaims records in the result the mistakes that the diagnosis named, one [Claim] each. Mistakes in code
 // that the student has written come first, ordered by the points they cost. They are followed, in stage
 // order, by the mistakes that only mean that a stage is not begun.
-func (s *Suite) addClaims(result *Result, verdict diagnosis.Verdict, runs []trial.Run) {
+func (s *Suite) addClaims(d *Diagnosis, verdict diagnosis.Verdict, runs []trial.Run) {
 	summary := s.engine().Summarize(verdict)
-	result.NotBegun, result.PrintsTheSame, result.Likeness = summary.NotBegun, summary.Same, summary.Likeness
+	d.NotBegun, d.PrintsTheSame, d.Likeness = summary.NotBegun, summary.Same, summary.Likeness
 	if !verdict.Certain {
-		result.NotBegun = slices.DeleteFunc(result.NotBegun, func(stage string) bool { return s.seemsImplemented(stage, verdict.Named, runs) })
+		d.NotBegun = slices.DeleteFunc(d.NotBegun, func(stage string) bool { return s.seemsImplemented(stage, verdict.Named, runs) })
 	}
-	if len(result.Behavior) == 1 && result.Behavior[0].NotBegun != "" {
-		result.NotBegun = []string{result.Behavior[0].NotBegun}
+	if len(d.Behavior) == 1 && d.Behavior[0].NotBegun != "" {
+		d.NotBegun = []string{d.Behavior[0].NotBegun}
 	}
 	for _, mutation := range summary.Mistakes {
 		claim := s.newClaim(mutation, verdict.Certain, runs)
 		if summary.Rivalled.Has(mutation.Entry) { // other mistakes give the same output
 			claim.Certain, claim.Rivalled = false, true
 		}
-		result.Mistakes = append(result.Mistakes, claim)
+		d.Mistakes = append(d.Mistakes, claim)
 	}
-	slices.SortStableFunc(result.Mistakes, func(a, b Claim) int {
-		return cmp.Or(cmp.Compare(s.notBegunIndex(&a, result.NotBegun), s.notBegunIndex(&b, result.NotBegun)), cmp.Compare(b.Costs, a.Costs))
+	slices.SortStableFunc(d.Mistakes, func(a, b Claim) int {
+		return cmp.Or(cmp.Compare(s.notBegunIndex(&a, d.NotBegun), s.notBegunIndex(&b, d.NotBegun)), cmp.Compare(b.Costs, a.Costs))
 	})
-	if len(verdict.Named) > 0 && !verdict.Certain && len(result.Behavior) == 0 {
-		result.Explained = s.explainedBy(verdict.Named, runs)
+	if len(verdict.Named) > 0 && !verdict.Certain && len(d.Behavior) == 0 {
+		d.Explained = s.explainedBy(verdict.Named, runs)
 	}
 }
 

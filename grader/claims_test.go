@@ -28,9 +28,9 @@ func TestAbsentMistakesAreNotNamed(t *testing.T) {
 		for _, id := range row.found {
 			hypothesis = hypothesis.With(diagnosis.Mutation{Entry: engine.Find(id)})
 		}
-		var result Result
+		var result Diagnosis
 		suite.addClaims(&result, diagnosis.Verdict{Named: hypothesis, Certain: true}, nil)
-		named := ids(result)
+		named := ids(result.AddTo(Result{}))
 		slices.Sort(named)
 		slices.Sort(row.named)
 		if !slices.Equal(named, row.named) || !slices.Equal(result.NotBegun, row.notBegun) {
@@ -44,7 +44,7 @@ func TestLikenessListsNoMissingStage(t *testing.T) {
 	suite := builtInSuite(t)
 	engine := suite.engine()
 	like := diagnosis.Hypothesis{{Entry: engine.Find("2-fetch")}, {Entry: engine.Find("shrink-at-limit")}}
-	var result Result
+	var result Diagnosis
 	suite.addClaims(&result, diagnosis.Verdict{Likeness: like}, nil)
 	if want := []string{"shrink-at-limit"}; !slices.Equal(result.Likeness, want) {
 		t.Errorf("Likeness = %v, want %v", result.Likeness, want)
@@ -65,7 +65,7 @@ func TestCostliestMistakeComesFirst(t *testing.T) {
 		if other := engine.Find(pair[1]); engine.Allows(hypothesis, other) {
 			hypothesis = hypothesis.With(diagnosis.Mutation{Entry: other})
 		}
-		var result Result
+		var result Diagnosis
 		suite.addClaims(&result, diagnosis.Verdict{Named: hypothesis, Certain: true}, failed)
 		reported := result.Mistakes
 		if len(reported) < 2 {
@@ -100,10 +100,10 @@ func TestMistakeWithEquallySmallAlternativeIsNotCertain(t *testing.T) {
 		{hypothesisOf("caught-up-at-hw", "follower-leo-never-back"), "any-fetch-counts", "a mistake common to both hypotheses stays certain"},
 		{hypothesisOf("caught-up-at-hw", "rejoin-resets-clock", "follower-leo-never-back"), "", "a larger hypothesis is not an alternative"},
 	} {
-		var result Result
+		var result Diagnosis
 		suite.addClaims(&result, diagnosis.Verdict{Named: named, Certain: true, Same: []diagnosis.Hypothesis{row.same}}, nil)
 		if len(result.Mistakes) != len(named) {
-			t.Fatalf("named %v", ids(result))
+			t.Fatalf("named %v", ids(result.AddTo(Result{})))
 		}
 		for _, claim := range result.Mistakes {
 			if want := claim.ID == row.ambiguous; claim.Rivalled != want || claim.Certain == want {

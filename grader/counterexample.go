@@ -12,44 +12,50 @@ import (
 )
 
 // addTraces gives each fault of the result a counterexample: a small trace on which the program shows it.
-// edits[i] is the change to the rules behind result.Behavior[i]. If withResidual is set, addTraces also
-// sets result.Remaining to the residual, that is, the failures that the diagnosed faults do not explain.
-func (f traceFinder) addTraces(ctx context.Context, result *Result, edits diagnosis.Hypothesis, runs []trial.Run, withResidual bool) error {
-	if err := f.addClaimTraces(ctx, result.Mistakes); err != nil {
+// edits[i] is the change to the rules behind d.Behavior[i]. If withResidual is set, addTraces also
+// sets d.Remaining to the residual, that is, the failures that the diagnosed faults do not explain.
+func (f traceFinder) addTraces(ctx context.Context, d *Diagnosis, edits diagnosis.Hypothesis, runs []trial.Run, withResidual bool) error {
+	if err := f.addClaimTraces(ctx, d.Mistakes); err != nil {
 		return err
 	}
-	if err := f.addBehaviorTraces(ctx, result.Behavior, edits); err != nil {
+	if err := f.addBehaviorTraces(ctx, d.Behavior, edits); err != nil {
 		return err
 	}
-	if err := f.addNextStep(ctx, result, runs, edits); err != nil {
+	if err := f.addNextStep(ctx, d, runs, edits); err != nil {
 		return err
 	}
 	// The report omits a mistake for which no trace was found, so such a mistake explains nothing.
 	named := f.named
-	for _, claim := range result.Mistakes {
+	for _, claim := range d.Mistakes {
 		if !claim.IsShown() {
 			named = named.Except(diagnosis.Hypothesis{f.mutationOf(claim)})
 		}
 	}
 	if withResidual && !f.exact {
-		result.Remaining = f.describeResidual(named, runs)
-		f.setResidualExample(result, named, runs)
+		d.Remaining = f.describeResidual(named, runs)
+		f.setResidualExample(d, named, runs)
 	}
-	var err error
-	if len(result.Examples()) == 0 {
-		result.Counterexample, err = f.reduceSmallest(ctx, f.experimenter, runs)
+	if len(d.examples()) == 0 {
+		var err error
+		if d.Counterexample, err = f.reduceSmallest(ctx, f.experimenter, runs); err != nil {
+			return err
+		}
 	}
 	// An unfinished program has a Step, the stage to write next. Its residual is due to that stage or a later one.
-	if err == nil && result.Remaining != nil && result.Step == nil {
-		err = f.isolateResidual(ctx, f.experimenter, result, named, runs)
+	if d.Remaining != nil && d.Step == nil {
+		if err := f.isolateResidual(ctx, f.experimenter, d, named, runs); err != nil {
+			return err
+		}
 	}
 	// The result's own counterexample repeats that of the first fault, unless it is the only trace of a crash.
-	if examples := result.Examples(); len(examples) > 0 && examples[len(examples)-1].Fault != FaultCrash {
-		result.Counterexample = examples[0].Counterexample
+	if examples := d.examples(); len(examples) > 0 && examples[len(examples)-1].Fault != FaultCrash {
+		d.Counterexample = examples[0].Counterexample
 	}
-	if err == nil && !f.exact && result.Step == nil {
-		result.FailsWhen, err = f.findCondition(ctx, f.experimenter, named, slices.Concat(runs, f.probeRuns))
+	if f.exact || d.Step != nil {
+		return nil
 	}
+	var err error
+	d.FailsWhen, err = f.findCondition(ctx, f.experimenter, named, slices.Concat(runs, f.probeRuns))
 	return err
 }
 

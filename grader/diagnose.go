@@ -2,83 +2,176 @@ package grader
 
 import (
 	"context"
+	"errors"
+	"fmt"
 	"slices"
 
 	"isrgrade/grader/diagnosis"
 	"isrgrade/grader/internal/analysis/hints"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/internal/debuglog"
-	"isrgrade/runner"
 )
 
-// investigate finds out why a program failed, running it on further traces as needed. In order, it runs the
-// probes (stored traces that tell mistakes apart), names the mistakes, and finds a small trace for each.
-func (s *Suite) investigate(ctx context.Context, runners []runner.Runner, program Program, options Options, runs []trial.Run, result *Result) error {
-	defer debuglog.Phase(ctx, "diagnose")()
-	clean, hasDebugPrints := trial.WithoutDebugPrints(runs)
-	if countFailures(clean) == 0 { // the debug prints are the only fault
-		var err error
-		result.Counterexample, err = s.reduceSmallest(ctx, newExperimenter(runners, program, options), runs)
-		return err
-	}
-	runs, options.skipDebugPrints = clean, hasDebugPrints
-	options.announce("looking for the mistake")
-	probeRuns, err := s.runProbes(ctx, runners, program, options, runs)
-	if err != nil {
-		return err
-	}
-	options.Limits = experimentLimits(runs, options.Limits)
-	experimenter := newExperimenter(runners, program, options)
-	defer func() { result.EndedByClock = experimenter.expired }()
-	headerHint, err := absentLineHint(ctx, experimenter, runs)
-	if err != nil {
-		return err
-	}
-	if headerHint != "" {
-		result.LeadWith(IOError{ID: "absent-header-line", Title: "the value of an absent header line", Hint: headerHint})
-	}
-	// Name no mistakes with --fail-fast, because too few cases have run to serve as evidence. Also name none
-	// after a timeout, because the student must fix the timeout first.
-	canName := !options.FailFast && hasWrongReply(probeRuns) && !slices.ContainsFunc(probeRuns, timedOut) && headerHint == ""
-	verdict, edits, err := s.diagnose(ctx, experimenter, probeRuns, runs, canName, result)
-	if err != nil || result.Flaky != nil {
-		return err
-	}
-	s.addClaims(result, verdict, runs)
-	exact := verdict.Certain || len(result.Behavior) > 0 // the diagnosis reproduces every run
-	if exact {
-		result.setHints(hints.ForExplained(runs))
-		result.Hints = append(result.Hints, s.otherDefaultHint(verdict.Named, runs)...)
-	}
-	options.announce("looking for the smallest trace")
-	return s.newTraceFinder(experimenter, verdict.Named, exact, probeRuns).addTraces(ctx, result, edits, hints.WithoutRoundedRuns(runs), canName)
+// Diagnosis is what further runs revealed about a program. Its exported fields are those of [Result].
+type Diagnosis struct {
+	Mistakes       []Claim
+	Behavior       []Behavior
+	NotBegun       []string
+	PrintsTheSame  [][]string
+	Likeness       []string
+	Explained      *Explained
+	FailsWhen      *Condition
+	Remaining      *Residual
+	Step           *Step
+	Counterexample *Counterexample
+	Flaky          *Flaky
+	EndedByClock   bool
+	Error          string // the score is still valid
+
+	hints            *hints.Found // if not nil, it replaces the hints of the score
+	absentHeader     *IOError
+	hasIOError       bool      // the result will have one
+	runRisks         []Risk    // if not nil, it replaces those of the score
+	residualEvidence *Evidence // for the case Remaining.Example
 }
 
-// diagnose looks for mistakes that the diagnosis can call "certain", and failing that for ones that it can
-// call "likely". It then looks for an account: small edits to the rules that reproduce the output exactly. If
-// it finds one, the account replaces the "likely" mistakes. diagnose sets result.Flaky and result.Behavior.
-// It also returns the edit behind each Behavior. If canName is false, it only checks whether the program is flaky.
-// A certain verdict becomes an account too if that describes the fault better; see [diagnosis.Session.Restate].
-func (s *Suite) diagnose(ctx context.Context, experimenter *experimenter, probeRuns, runs []trial.Run, canName bool, result *Result) (verdict diagnosis.Verdict, edits diagnosis.Hypothesis, err error) {
-	session, explained := s.newSession(experimenter, probeRuns), false
-	if canName {
-		if verdict, explained, err = session.Explain(ctx); err != nil || verdict.Certain {
-			verdict, edits = s.applyAccount(session.Restate(verdict), verdict, result)
-			return verdict, edits, err
+// AddTo returns a result of [Grading.Score] with the diagnosis.
+func (d Diagnosis) AddTo(r Result) Result {
+	r.Mistakes, r.Behavior, r.NotBegun = append([]Claim{}, d.Mistakes...), d.Behavior, d.NotBegun
+	r.PrintsTheSame, r.Likeness, r.Explained, r.FailsWhen = d.PrintsTheSame, d.Likeness, d.Explained, d.FailsWhen
+	r.Remaining, r.Step, r.Counterexample, r.Flaky, r.EndedByClock = d.Remaining, d.Step, d.Counterexample, d.Flaky, d.EndedByClock
+	if d.Error != "" {
+		r.Error = d.Error
+	}
+	if d.hints != nil {
+		r.setHints(*d.hints)
+	}
+	if d.absentHeader != nil {
+		r.LeadWith(*d.absentHeader)
+	}
+	if d.runRisks != nil {
+		r.RunRisks = d.runRisks
+	}
+	r.Cases = slices.Clone(r.Cases)
+	for i, c := range r.Cases {
+		if d.Remaining != nil && c.Name == d.Remaining.Example && c.Evidence == nil {
+			r.Cases[i].Evidence = d.residualEvidence
 		}
 	}
-	if result.Flaky, err = findFlaky(ctx, experimenter, runs); err != nil || result.Flaky != nil || !canName {
-		return verdict, nil, err
+	return r
+}
+
+func (d *Diagnosis) examples() []Example { return d.AddTo(Result{}).Examples() }
+
+// Diagnose runs the program on further traces. It finds out why the program failed or, if it passed, whether it is
+// wrong all the same. The argument scored is the result of [Grading.Score]. The error is [ErrUnconfirmed], or that of ctx.
+func (g *Grading) Diagnose(ctx context.Context, runs Runs, scored Result) (Diagnosis, error) {
+	d := Diagnosis{hasIOError: scored.IOError != nil}
+	e := newExperimenter(g.warm.Wrap(g.runners), g.program, g.options)
+	var err error
+	switch {
+	case scored.Verdict == Accepted && g.suite.coversAllRules():
+		defer debuglog.Phase(ctx, "run the unscored traces")()
+		g.options.announce("trying further traces")
+		err = g.suite.tryUnscored(ctx, e, runs.all, &d)
+	case scored.Verdict != Accepted && scored.Verdict != JudgeError && !g.options.ScoreOnly:
+		defer debuglog.Phase(ctx, "diagnose")()
+		err = g.suite.investigate(ctx, e, runs.all, &d)
+		d.EndedByClock = e.expired
+	}
+	g.Close()
+	if d.Remaining != nil {
+		d.Remaining.Field = g.suite.exercise.Word(d.Remaining.Field) // as the dialect names it
+	}
+	if err != nil {
+		return d.failed(ctx, g.program, err)
+	}
+	return d.failed(ctx, g.program, g.confirmExamples(ctx, e, d.examples(), g.options.IsGrade && scored.Verdict == Accepted))
+}
+
+// failed returns the diagnosis so far after an error, which may be nil.
+func (d Diagnosis) failed(ctx context.Context, program Program, err error) (Diagnosis, error) {
+	switch {
+	case err == nil, errors.Is(err, ErrUnconfirmed):
+		return d, err
+	case ctx.Err() != nil:
+		return d, fmt.Errorf("find out what is wrong with %s: %w", program.Name, err)
+	}
+	d.Error = err.Error()
+	return d, nil
+}
+
+// investigate finds out why a program failed. In order, it runs the probes (stored traces that tell mistakes apart),
+// names the mistakes, and finds a small trace for each.
+func (s *Suite) investigate(ctx context.Context, e *experimenter, runs []trial.Run, d *Diagnosis) (err error) {
+	clean, hasDebugPrints := trial.WithoutDebugPrints(runs)
+	if countFailures(clean) == 0 { // the debug prints are the only fault
+		d.Counterexample, err = s.reduceSmallest(ctx, e, runs)
+		return err
+	}
+	runs, e.options.skipDebugPrints = clean, hasDebugPrints
+	e.options.announce("looking for the mistake")
+	probeRuns, err := s.runProbes(ctx, e.runners, e.program, e.options, runs)
+	if err != nil {
+		return err
+	}
+	e.options.Limits = experimentLimits(runs, e.options.Limits)
+	if d.absentHeader, err = findAbsentHeader(ctx, e, runs); err != nil {
+		return err
+	}
+	d.hasIOError = d.hasIOError || d.absentHeader != nil
+	// Name no mistakes with --fail-fast, because too few cases have run to serve as evidence. Also name none
+	// after a timeout, because the student must fix the timeout first.
+	canName := !e.options.FailFast && hasWrongReply(probeRuns) && !slices.ContainsFunc(probeRuns, timedOut) && d.absentHeader == nil
+	named, err := s.nameMistakes(ctx, e, probeRuns, runs, canName)
+	d.Flaky, d.Behavior = named.flaky, named.behavior
+	if err != nil || d.Flaky != nil {
+		return err
+	}
+	s.addClaims(d, named.verdict, runs)
+	exact := named.verdict.Certain || len(d.Behavior) > 0 // the diagnosis reproduces every run
+	if exact {
+		found := hints.ForExplained(runs)
+		found.Hints = append(found.Hints, s.otherDefaultHint(named.verdict.Named, runs)...)
+		d.hints, d.hasIOError = &found, found.FixFirst != nil
+	}
+	e.options.announce("looking for the smallest trace")
+	return s.newTraceFinder(e, named.verdict.Named, exact, probeRuns).addTraces(ctx, d, named.edits, hints.WithoutRoundedRuns(runs), canName)
+}
+
+// naming is the outcome of the search for a program's mistakes.
+type naming struct {
+	verdict  diagnosis.Verdict
+	behavior []Behavior
+	edits    diagnosis.Hypothesis // the edit behind each Behavior
+	flaky    *Flaky
+}
+
+// nameMistakes looks for mistakes that the diagnosis can call "certain", and failing that for ones that it can
+// call "likely". It then looks for an account: small edits to the rules that reproduce the output exactly. If
+// it finds one, the account replaces the "likely" mistakes. If canName is false, it only checks whether the program
+// is flaky. A certain verdict becomes an account too if that describes the fault better; see [diagnosis.Session.Restate].
+func (s *Suite) nameMistakes(ctx context.Context, e *experimenter, probeRuns, runs []trial.Run, canName bool) (naming, error) {
+	if !canName {
+		flaky, err := findFlaky(ctx, e, runs)
+		return naming{flaky: flaky}, err
+	}
+	session := s.newSession(e, probeRuns)
+	verdict, explained, err := session.Explain(ctx)
+	if err != nil || verdict.Certain {
+		return s.withAccount(verdict, session.Restate(verdict)), err
+	}
+	if flaky, err := findFlaky(ctx, e, runs); err != nil || flaky != nil {
+		return naming{flaky: flaky}, err
 	}
 	if !explained {
 		if verdict, err = session.Approximate(ctx); err != nil || verdict.Certain {
-			verdict, edits = s.applyAccount(session.Restate(verdict), verdict, result)
-			return verdict, edits, err
+			return s.withAccount(verdict, session.Restate(verdict)), err
 		}
 	}
 	account, err := session.Account(ctx)
-	if verdict, edits = s.applyAccount(account, verdict, result); len(edits) > 0 {
-		return verdict, edits, err
+	if named := s.withAccount(verdict, account); len(named.edits) > 0 {
+		return named, err
 	}
-	return s.withoutWeakMistakes(verdict, runs), nil, err
+	return naming{verdict: s.withoutWeakMistakes(verdict, runs)}, err
 }

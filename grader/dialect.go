@@ -37,17 +37,6 @@ func (s *Suite) hasAllFields(line string) bool {
 	})
 }
 
-// translateFields translates the field names in a result into the dialect. Counterexamples already use the
-// dialect's names.
-func (s *Suite) translateFields(result *Result) {
-	for i, c := range result.Cases {
-		result.Cases[i].Field = s.exercise.Word(c.Field)
-	}
-	if r := result.Remaining; r != nil {
-		r.Field = s.exercise.Word(r.Field)
-	}
-}
-
 // translate translates the commands and fields that a sentence quotes into the dialect.
 func (s *Suite) translate(text string) string {
 	if s.exercise.Dialect == nil {
@@ -56,22 +45,23 @@ func (s *Suite) translate(text string) string {
 	return s.exercise.Dialect.Prose(text)
 }
 
-// absentLineHint returns a hint if the program fails only cases that omit a header line, and passes the first
-// of those cases once the line is added. Otherwise it returns "".
-func absentLineHint(ctx context.Context, experimenter *experimenter, runs []trial.Run) (string, error) {
+// findAbsentHeader returns a fault if the program fails only cases that omit a header line, and passes the first
+// of those cases once the line is added. Otherwise it returns nil.
+func findAbsentHeader(ctx context.Context, experimenter *experimenter, runs []trial.Run) (*IOError, error) {
 	failed := filter(runs, isFailure)
 	if len(failed) == 0 || slices.ContainsFunc(failed, func(r trial.Run) bool { return len(omittedLines(&r)) == 0 }) {
-		return "", nil
+		return nil, nil
 	}
 	complete := *failed[0].Trace
 	complete.Config.Absent = nil // write all header lines
 	rerun, err := experimenter.Try(ctx, failed[0].Hidden, &complete)
 	outputWasRight := slices.Equal(failed[0].NormalizedLines, failed[0].Expected) // so it failed for another reason, such as a crash
 	if err != nil || rerun[0].Failed() || outputWasRight {
-		return "", err
+		return nil, err
 	}
-	return "the program fails only where a header line is absent. It then does not act as with `" + strings.Join(omittedLines(&failed[0]), "` and `") +
-		"`: either the value starts as another one, or the code for another line changes it", nil
+	hint := "the program fails only where a header line is absent. It then does not act as with `" + strings.Join(omittedLines(&failed[0]), "` and `") +
+		"`: either the value starts as another one, or the code for another line changes it"
+	return &IOError{ID: "absent-header-line", Title: "the value of an absent header line", Hint: hint}, nil
 }
 
 // otherDefaultHint returns a hint if a visible case omits a header line, and the diagnosed mistakes do not

@@ -114,9 +114,7 @@ func (e *experimenter) runCached(ctx context.Context, trace *cases.Trace) (trial
 
 func (e *experimenter) tryCases(ctx context.Context, all []trial.Case) ([]trial.Run, error) {
 	e.runsLeft -= len(all)
-	options := e.options
-	options.FailFast, options.MostTimeouts, options.HopelessAfter = false, 0, 0 // never stop early
-	runs, err := runAll(ctx, e.runners[:min(len(e.runners), len(all))], e.program, all, options, nil)
+	runs, err := runAll(ctx, e.runners[:min(len(e.runners), len(all))], e.program, all, e.options.withoutEarlyStop(), nil)
 	if err != nil {
 		return nil, err
 	}

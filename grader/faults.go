@@ -3,6 +3,8 @@ package grader
 import (
 	"slices"
 	"strconv"
+
+	"isrgrade/runner/toolchain"
 )
 
 // A program may have several faults: named mistakes (each a [Claim]), wrong rules without a name (each a
@@ -53,10 +55,7 @@ type Condition struct {
 }
 
 // Risk is a reason for which the tests of an online course may reject a program, whatever its points here.
-type Risk struct {
-	ID   string `json:"id"`
-	Text string `json:"text"` // one short sentence
-}
+type Risk = toolchain.Risk
 
 // IsShown reports whether a trace was found on which the program makes this mistake alone. Results of
 // releases up to 1.2.0 do not say, and count as shown.

@@ -1,53 +1,12 @@
 package grader
 
 import (
-	"context"
 	"fmt"
 	"slices"
 
 	"isrgrade/grader/internal/analysis/hints"
 	"isrgrade/grader/internal/trial"
-	"isrgrade/internal/debuglog"
-	"isrgrade/runner"
 )
-
-// Grade runs a program on all cases of the suite, using the runners concurrently. It returns an error
-// only if ctx ends; the result then holds the cases that were run, without a diagnosis. Failures of
-// the grader itself appear in the result as judge_error.
-func (s *Suite) Grade(ctx context.Context, runners []runner.Runner, program Program, options Options, progress func()) (Result, error) {
-	result, err := s.gradeWarm(ctx, runners, program, options, progress)
-	s.translateFields(&result)
-	return result, err
-}
-
-func (s *Suite) grade(ctx context.Context, runners []runner.Runner, program Program, options Options, progress func()) (Result, error) {
-	end := debuglog.Phase(ctx, "run the cases")
-	runs, stopped, err := s.runSuite(ctx, runners, program, options, progress)
-	end()
-	result := s.score(program, runs, stopped, options)
-	result.Confinement = runners[0].Confinement().Level.String()
-	if err != nil {
-		return result, fmt.Errorf("grade %s: %w", program.Name, err)
-	}
-	switch {
-	case result.Verdict == Accepted && s.coversAllRules():
-		defer debuglog.Phase(ctx, "run the unscored traces")()
-		options.announce("trying further traces")
-		err = s.tryUnscored(ctx, newExperimenter(runners, program, options), runs, &result)
-	case result.Verdict != Accepted && result.Verdict != JudgeError && !options.ScoreOnly:
-		if reportScore := options.Scored; reportScore != nil {
-			reportScore(result)
-		}
-		err = s.investigate(ctx, runners, program, options, runs, &result)
-	}
-	if err != nil && ctx.Err() != nil {
-		return result, fmt.Errorf("find out what is wrong with %s: %w", program.Name, err)
-	}
-	if err != nil {
-		result.Error = err.Error() // the score is still valid
-	}
-	return result, nil
-}
 
 // score returns the result of the runs, without a diagnosis. If some cases were not run, the argument
 // stopped gives the reason.
@@ -68,6 +27,9 @@ func (s *Suite) score(program Program, runs []trial.Run, stopped string, options
 	result.RunRisks = s.runRisks(runs) // what the online course's own tests may reject
 	result.PrintsCRLF = slices.ContainsFunc(runs, func(r trial.Run) bool { return r.CRLF && !r.Hidden })
 	s.keepEvidence(&result, runs, options.EvidenceForAll)
+	for i, c := range result.Cases {
+		result.Cases[i].Field = s.exercise.Word(c.Field) // as the dialect names it
+	}
 	return result
 }
 

@@ -15,33 +15,33 @@ import (
 // An unwritten stage or rule is simulated like a mistake, by a mutation of the reference that leaves it out;
 // the field Unwritten of that mutation's entry is the id of the stage.
 
-// addNextStep sets result.Step if the program is unfinished. The mistakes must already have their traces.
-// edits[i] is the change to the rules behind result.Behavior[i].
-func (f traceFinder) addNextStep(ctx context.Context, result *Result, runs []trial.Run, edits diagnosis.Hypothesis) (err error) {
+// addNextStep sets d.Step if the program is unfinished. The mistakes must already have their traces.
+// edits[i] is the change to the rules behind d.Behavior[i].
+func (f traceFinder) addNextStep(ctx context.Context, d *Diagnosis, runs []trial.Run, edits diagnosis.Hypothesis) (err error) {
 	runs = filter(runs, func(r trial.Run) bool { return f.exercise.StageIndex(r.Stage) >= 0 })
 	firstFailed := f.exercise.StageIndex(firstFailedStage(runs))
-	if firstFailed < 0 || !f.isUnfinished(result, firstFailed, runs) {
+	if firstFailed < 0 || !f.isUnfinished(d, firstFailed, runs) {
 		return nil
 	}
-	if len(result.NotBegun) == 1 && mostLackTrace(result.Mistakes) {
-		result.NotBegun = nil // like the mistakes, it probably matches the output by coincidence
+	if len(d.NotBegun) == 1 && mostLackTrace(d.Mistakes) {
+		d.NotBegun = nil // like the mistakes, it probably matches the output by coincidence
 	}
 	stage := f.exercise.Stages[firstFailed]
-	result.Step = &Step{Stage: stage.ID, Title: stage.Title, Rule: f.translate(stage.Rule)}
-	run, err := f.setStepTrace(ctx, result, stage.ID, runs)
+	d.Step = &Step{Stage: stage.ID, Title: stage.Title, Rule: f.translate(stage.Rule)}
+	run, err := f.setStepTrace(ctx, d, stage.ID, runs)
 	if run == nil || err != nil {
 		return err
 	}
 	// A fault that the step's trace shows must not have a second trace.
-	trace := result.Step.Counterexample
-	for i := range result.Mistakes {
-		if isolation := f.isolate(f.mutationOf(result.Mistakes[i])); isolation.Holds(run.Trace) && matchesPrediction(isolation, run) {
-			result.Mistakes[i].setTrace(trace)
+	trace := d.Step.Counterexample
+	for i := range d.Mistakes {
+		if isolation := f.isolate(f.mutationOf(d.Mistakes[i])); isolation.Holds(run.Trace) && matchesPrediction(isolation, run) {
+			d.Mistakes[i].setTrace(trace)
 		}
 	}
 	for i, edit := range edits {
 		if isolation := f.isolate(edit); isolation.Holds(run.Trace) && matchesPrediction(isolation, run) {
-			result.Behavior[i].Counterexample = trace
+			d.Behavior[i].Counterexample = trace
 		}
 	}
 	return nil
@@ -53,18 +53,18 @@ const unfinishedPercent = 90
 
 // isUnfinished reports whether a program lacks whole stages or is far from right, rather than being complete
 // with a small fault. firstFailed is the index of the earliest stage that fails.
-func (f traceFinder) isUnfinished(result *Result, firstFailed int, runs []trial.Run) bool {
-	notBegun := func(stage int) bool { return slices.Contains(result.NotBegun, f.exercise.Stages[stage].ID) }
+func (f traceFinder) isUnfinished(d *Diagnosis, firstFailed int, runs []trial.Run) bool {
+	notBegun := func(stage int) bool { return slices.Contains(d.NotBegun, f.exercise.Stages[stage].ID) }
 	last := len(f.exercise.Stages) - 1
 	switch {
-	case len(result.NotBegun) > 1,
+	case len(d.NotBegun) > 1,
 		firstFailed >= last-1 && notBegun(last), // only the last two stages fail, and the last is missing
 		notBegun(firstFailed) && !f.implementsLaterStage(firstFailed, runs),
-		mostLackTrace(result.Mistakes):
+		mostLackTrace(d.Mistakes):
 		return true
 	}
-	hasShownMistake := slices.ContainsFunc(result.Mistakes, func(c Claim) bool { return c.IsShown() && c.NotBegun == "" })
-	hasOtherCause := f.exact || hasShownMistake || result.IOError != nil || slices.ContainsFunc(runs, timedOut)
+	hasShownMistake := slices.ContainsFunc(d.Mistakes, func(c Claim) bool { return c.IsShown() && c.NotBegun == "" })
+	hasOtherCause := f.exact || hasShownMistake || d.hasIOError || slices.ContainsFunc(runs, timedOut)
 	if hasOtherCause || f.isSubset || f.experimenter.options.FailFast {
 		return false
 	}
@@ -97,16 +97,16 @@ func (f traceFinder) implementsLaterStage(current int, runs []trial.Run) bool {
 	return false
 }
 
-// setStepTrace sets the trace of result.Step, and returns the program's run on it, or nil. It prefers the
+// setStepTrace sets the trace of d.Step, and returns the program's run on it, or nil. It prefers the
 // trace of a mistake in that stage if the diagnosis is exact, and otherwise reduces one of the stage's visible cases.
-func (f traceFinder) setStepTrace(ctx context.Context, result *Result, stage string, runs []trial.Run) (*trial.Run, error) {
-	for _, claim := range result.Mistakes {
+func (f traceFinder) setStepTrace(ctx context.Context, d *Diagnosis, stage string, runs []trial.Run) (*trial.Run, error) {
+	for _, claim := range d.Mistakes {
 		inStage := claim.NotBegun == stage || f.engine().Entries[f.mutationOf(claim).Entry].Stage == stage
 		if !f.exact || claim.Counterexample == nil || !inStage {
 			continue
 		}
 		if c, err := f.CounterexampleCase(claim.Counterexample); err == nil && f.needsNoLaterStage(stage, c.Trace) {
-			result.Step.Counterexample = claim.Counterexample
+			d.Step.Counterexample = claim.Counterexample
 			return nil, nil
 		}
 	}
@@ -123,13 +123,15 @@ func (f traceFinder) setStepTrace(ctx context.Context, result *Result, stage str
 	inStage, minBrokers := f.withinStage(stage, failing.Trace), min(2, len(failing.Trace.Config.Brokers))
 	keepsFollower := func(t *cases.Trace) bool { return len(t.Config.Brokers) >= minBrokers && inStage(t) }
 	run, minimal, err := f.reduceRun(ctx, f.experimenter, failing, keepsFollower, nil)
-	if err == nil && minimal != OneMinimal && len(f.exercise.Stages[f.exercise.StageIndex(stage)].Verbs) == 0 {
-		run, minimal, err = f.reduceRun(ctx, f.experimenter, &run, inStage, nil)
-	}
 	if err != nil {
 		return nil, err
 	}
-	result.Step.Counterexample = newCounterexample(&run, minimal)
+	if minimal != OneMinimal && len(f.exercise.Stages[f.exercise.StageIndex(stage)].Verbs) == 0 {
+		if run, minimal, err = f.reduceRun(ctx, f.experimenter, &run, inStage, nil); err != nil {
+			return nil, err
+		}
+	}
+	d.Step.Counterexample = newCounterexample(&run, minimal)
 	return &run, nil
 }
 

@@ -77,11 +77,11 @@ func (s *Suite) divergence(named diagnosis.Hypothesis, run *trial.Run) (residual
 	return residual.FirstDivergence(run, s.engine().Lines(named, run.Trace))
 }
 
-// setResidualExample sets result.Remaining.Example and attaches evidence to that case. It picks the smallest
+// setResidualExample sets d.Remaining.Example and attaches evidence to that case. It picks the smallest
 // visible case whose first wrong line is explained by no named mistake and is wrong in the field
-// result.Remaining.Field.
-func (s *Suite) setResidualExample(result *Result, named diagnosis.Hypothesis, runs []trial.Run) {
-	if result.Remaining == nil {
+// d.Remaining.Field.
+func (s *Suite) setResidualExample(d *Diagnosis, named diagnosis.Hypothesis, runs []trial.Run) {
+	if d.Remaining == nil {
 		return
 	}
 	run := shortestRun(runs, func(r trial.Run) bool {
@@ -89,31 +89,28 @@ func (s *Suite) setResidualExample(result *Result, named diagnosis.Hypothesis, r
 			return false
 		}
 		first, found := s.divergence(named, &r)
-		return found && first.Line == r.FirstDiff.Line && slices.Contains(first.Fields, result.Remaining.Field)
+		return found && first.Line == r.FirstDiff.Line && slices.Contains(first.Fields, d.Remaining.Field)
 	})
 	if run == nil {
 		return
 	}
-	result.Remaining.Example = run.Name
-	example := &result.Cases[slices.IndexFunc(result.Cases, func(c CaseResult) bool { return c.Name == run.Name })]
-	if example.Evidence == nil {
-		example.Evidence = s.evidenceOf(run)
-	}
+	d.Remaining.Example = run.Name
+	d.residualEvidence = s.evidenceOf(run)
 }
 
 // maxResidualTraces limits the random traces that are run to isolate the residual.
 const maxResidualTraces = 24
 
 // isolateResidual looks for the smallest trace on which the program fails although none of the named
-// mistakes is triggered. It then updates result.Remaining so that the description matches that trace.
-func (s *Suite) isolateResidual(ctx context.Context, experimenter *experimenter, result *Result, named diagnosis.Hypothesis, runs []trial.Run) error {
-	trace := result.Counterexample
+// mistakes is triggered. It then updates d.Remaining so that the description matches that trace.
+func (s *Suite) isolateResidual(ctx context.Context, experimenter *experimenter, d *Diagnosis, named diagnosis.Hypothesis, runs []trial.Run) error {
+	trace := d.Counterexample
 	if len(named) > 0 {
 		found, err := s.residualTrace(ctx, experimenter, named, runs)
 		if err != nil {
 			return err
 		}
-		result.Remaining.Counterexample, trace = found, found
+		d.Remaining.Counterexample, trace = found, found
 	}
 	if trace == nil || trace.Verdict != WrongAnswer {
 		return nil
@@ -122,22 +119,22 @@ func (s *Suite) isolateResidual(ctx context.Context, experimenter *experimenter,
 	if err != nil {
 		return fmt.Errorf("read a counterexample: %w", err)
 	}
-	return s.alignResidual(ctx, experimenter, result, named, parsed, runs)
+	return s.alignResidual(ctx, experimenter, d, named, parsed, runs)
 }
 
-// alignResidual rewrites result.Remaining if it describes a field that is not wrong on trace.
-func (s *Suite) alignResidual(ctx context.Context, experimenter *experimenter, result *Result, named diagnosis.Hypothesis, trace *cases.Trace, runs []trial.Run) error {
+// alignResidual rewrites d.Remaining if it describes a field that is not wrong on trace.
+func (s *Suite) alignResidual(ctx context.Context, experimenter *experimenter, d *Diagnosis, named diagnosis.Hypothesis, trace *cases.Trace, runs []trial.Run) error {
 	run, err := experimenter.runCached(ctx, trace)
 	if err != nil {
 		return err
 	}
 	first, found := s.divergence(named, &run)
-	if !found || slices.Contains(first.Fields, result.Remaining.Field) {
+	if !found || slices.Contains(first.Fields, d.Remaining.Field) {
 		return nil
 	}
 	described := cmp.Or(s.describeResidual(named, runs, first.Fields...), s.describeResidual(named, []trial.Run{run}))
-	described.Counterexample, result.Remaining = result.Remaining.Counterexample, described
-	s.setResidualExample(result, named, runs)
+	described.Counterexample, d.Remaining = d.Remaining.Counterexample, described
+	s.setResidualExample(d, named, runs)
 	return nil
 }
 

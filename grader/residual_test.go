@@ -40,7 +40,7 @@ func analyzeResidual(t *testing.T, rules reference.Rules, ids ...string) Result 
 		t.Fatal(err)
 	}
 	experimenter := newExperimenter(runners, Program{}, options)
-	result := Result{Remaining: suite.describeResidual(named, runs)}
+	result := Diagnosis{Remaining: suite.describeResidual(named, runs)}
 	if result.Remaining == nil {
 		t.Fatal("no residual")
 	}
@@ -50,7 +50,7 @@ func analyzeResidual(t *testing.T, rules reference.Rules, ids ...string) Result 
 	if err := suite.isolateResidual(t.Context(), experimenter, &result, named, runs); err != nil {
 		t.Fatal(err)
 	}
-	return result
+	return result.AddTo(Result{})
 }
 
 func TestResidualTraceTriggersNoNamedMistake(t *testing.T) {

@@ -26,20 +26,20 @@ func (s *Suite) runRisks(runs []trial.Run) []Risk {
 	runs = filter(runs, isVisible)
 	var risks []Risk
 	if line := unorderedLine(runs); line != "" {
-		risks = append(risks, Risk{"isr-order", "The ISR is not sorted by id: `" + trial.Shortened(line) + "`"})
+		risks = append(risks, Risk{ID: "isr-order", Text: "The ISR is not sorted by id: `" + trial.Shortened(line) + "`"})
 	}
 	// On Windows the language's runtime adds the \r, and it will not do so on the course's server.
 	if runtime.GOOS != "windows" && slices.ContainsFunc(runs, func(r trial.Run) bool { return r.CRLF }) {
-		risks = append(risks, Risk{"crlf", `Lines end with \r\n (CRLF), and the course compares exactly. Use \n.`})
+		risks = append(risks, Risk{ID: "crlf", Text: `Lines end with \r\n (CRLF), and the course compares exactly. Use \n.`})
 	}
 	if slices.ContainsFunc(runs, func(r trial.Run) bool { return slices.ContainsFunc(r.Lines, endsWithBlanks) }) {
-		risks = append(risks, Risk{"trailing-blanks", "Lines end with blanks, and the course compares exactly."})
+		risks = append(risks, Risk{ID: "trailing-blanks", Text: "Lines end with blanks, and the course compares exactly."})
 	}
 	switch failed := filter(runs, func(r trial.Run) bool { return r.Public && r.Failed() && r.JudgeErr == nil }); {
 	case len(failed) == 1:
-		risks = append(risks, Risk{"course-test", "It fails the course's test " + failed[0].Name + "."})
+		risks = append(risks, Risk{ID: "course-test", Text: "It fails the course's test " + failed[0].Name + "."})
 	case len(failed) > 1:
-		risks = append(risks, Risk{"course-test", fmt.Sprintf("It fails the course's test %s and %d more.", failed[0].Name, len(failed)-1)})
+		risks = append(risks, Risk{ID: "course-test", Text: fmt.Sprintf("It fails the course's test %s and %d more.", failed[0].Name, len(failed)-1)})
 	}
 	return risks
 }
@@ -104,7 +104,7 @@ func shorter(kept, line string) string {
 // unscoredRisk returns the risk of a program that passes every case but fails example, which comes from one of
 // the extra traces that are worth no points.
 func (s *Suite) unscoredRisk(example *Counterexample) Risk {
-	risk := Risk{"unscored-trace", "It fails an unscored trace, so it may fail the course's hidden tests."}
+	risk := Risk{ID: "unscored-trace", Text: "It fails an unscored trace, so it may fail the course's hidden tests."}
 	if c, err := s.CounterexampleCase(example); err == nil {
 		if ids, header := c.Trace.Config.Brokers, c.Trace.Header(); ids[0] != slices.Min(ids) {
 			risk.Text = "It fails a trace whose leader is not the lowest id: `" + header[len(header)-1] + "`"

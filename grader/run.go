@@ -40,8 +40,10 @@ type Options struct {
 	StageByStage bool
 	// Tell, if not nil, reports progress: it is called with a short description of each phase.
 	Tell func(phase string) `json:"-"`
-	// Scored, if not nil, receives the result of a failing program as soon as the cases have run, before
-	// the diagnosis. It may be called again, with other points if the program had to be graded again.
+	// Warn, if not nil, receives a sentence that explains why grading takes long.
+	Warn func(text string) `json:"-"`
+	// Scored, if not nil, receives the result as soon as the points are known, before the diagnosis. [Suite.Grade]
+	// calls it only for a failing program.
 	Scored func(Result) `json:"-"`
 	// HopelessAfter stops grading if this many cases have run and all timed out; 0 means no limit.
 	HopelessAfter int
@@ -57,16 +59,29 @@ type Options struct {
 	ScoreOnly bool `json:"-"`
 	// Local marks the program as the user's own, so hints may name files on this machine.
 	Local bool `json:"-"`
-	// Warm, if not nil, is an additional runner for warm runs, in which one Python interpreter or JVM is
-	// kept running for all cases. Warm runs are faster, but a program could forge their outcomes, so use
-	// them only for feedback and never for a grade.
-	Warm runner.Runner `json:"-"`
-	// OpenWarm, if not nil, opens further runners for warm runs. Grade uses at most as many warm runners as
-	// it was given ordinary ones, and closes those that it opened.
+	// Warm and OpenWarm enable warm runs, in which one Python interpreter or JVM is kept running for many cases. Each
+	// such process needs a runner of its own, without a [runner.Gate] in common with the ordinary ones. Warm is the
+	// first, and OpenWarm opens more, which grading closes. Either may be nil.
+	Warm     runner.Runner                 `json:"-"`
 	OpenWarm func() (runner.Runner, error) `json:"-"`
+	// IsGrade says that the result is stored or handed out, so that [Grading.Diagnose] rules out a fault of the machine
+	// before it finds fault with a program that passes every case.
+	IsGrade bool `json:"-"`
 
+	slowExit *slowExit
 	// skipDebugPrints removes the debug prints from each run. Only the diagnosis sets it.
 	skipDebugPrints bool
+}
+
+// WithoutWarmRuns returns the options with a fresh process for each run.
+func (o Options) WithoutWarmRuns() Options {
+	o.Warm, o.OpenWarm = nil, nil
+	return o
+}
+
+func (o Options) withoutEarlyStop() Options {
+	o.FailFast, o.MostTimeouts, o.HopelessAfter = false, 0, 0
+	return o
 }
 
 func (o Options) announce(phase string) {
@@ -78,14 +93,9 @@ func (o Options) announce(phase string) {
 // runCase runs one case. It returns an error only if ctx ends; judge errors are recorded in the run.
 func runCase(ctx context.Context, r runner.Runner, program Program, c trial.Case, options Options) (trial.Run, error) {
 	run := trial.Run{Case: c, Limits: options.Limits}
-	// Only an interactive check sets both of these shortcuts for slow programs. No grade is at stake there, so
-	// the runner may also stop a program that has printed all expected lines but does not exit.
-	if options.MostTimeouts > 0 && options.Limits.Patience > 0 {
-		run.Limits.Lines = len(c.Expected)
-	}
 	spec := program.Spec
 	spec.Secret = c.Hidden
-	outcome, err := r.Run(ctx, spec, c.Input, run.Limits)
+	outcome, err := runProgram(ctx, r, spec, c, options)
 	if ctx.Err() != nil {
 		return run, ctx.Err()
 	}
@@ -111,6 +121,14 @@ func runCase(ctx context.Context, r runner.Runner, program Program, c trial.Case
 		return run.WithoutDebugPrints(), nil
 	}
 	return run, nil
+}
+
+func runProgram(ctx context.Context, r runner.Runner, spec runner.Spec, c trial.Case, options Options) (runner.Outcome, error) {
+	// Only an interactive check sets both of these shortcuts for slow programs.
+	if options.MostTimeouts > 0 && options.Limits.Patience > 0 {
+		return options.slowExit.run(ctx, r, spec, c.Input, len(c.Expected), options)
+	}
+	return r.Run(ctx, spec, c.Input, options.Limits)
 }
 
 // runAll runs the cases on all runners at once and returns the runs in case order. It returns fewer

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 
-	"isrgrade/grader/diagnosis"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/runner"
 )
@@ -65,13 +64,9 @@ func failedStages(runs []trial.Run) []string {
 // the best match assumes that a whole stage is unimplemented, since that only shows that the program does
 // very little.
 func (s *Suite) knownMistakesExplain(runs []trial.Run) bool {
-	search := diagnosis.Search{Track: s.engine().Track, Reach: diagnosis.Quick}
-	for i := range runs {
-		if runs[i].HasNonRuleFault() {
-			return false
-		}
-		search.Runs = append(search.Runs, diagnosis.Run{Trace: runs[i].Trace, Printed: runs[i].Replies})
+	if slices.ContainsFunc(runs, func(r trial.Run) bool { return r.HasNonRuleFault() }) {
+		return false
 	}
-	best := search.Best()[0]
-	return best.Exact() && search.Track.AllStagesBegun(best.Set)
+	best := s.closestMistakes(runs)
+	return best.Exact() && s.engine().AllStagesBegun(best.Set)
 }

@@ -1,6 +1,7 @@
 package grader
 
 import (
+	"cmp"
 	"sync"
 
 	"isrgrade/grader/internal/trial"
@@ -17,6 +18,7 @@ type tally struct {
 }
 
 func newTally(options Options) *tally {
+	options.slowExit = cmp.Or(options.slowExit, new(slowExit))
 	t := &tally{options: options}
 	t.ended.L = &t.mutex
 	return t

@@ -70,7 +70,8 @@ func (f traceFinder) addClaimTraces(ctx context.Context, claims []Claim) error {
 				return err
 			}
 		}
-		if claim.setTrace(trace); trace != nil {
+		claim.setTrace(trace)
+		if trace != nil {
 			shown = append(shown, claim)
 		} else {
 			others = append(others, claim)
@@ -116,7 +117,8 @@ func withoutTimes(replies []string) (text string) {
 
 func (c *Claim) setTrace(trace *Counterexample) {
 	shown := trace != nil
-	if c.Shown, c.Counterexample = &shown, trace; shown {
+	c.Shown, c.Counterexample = &shown, trace
+	if shown {
 		trace.Mistake = c.ID
 	}
 }

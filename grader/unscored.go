@@ -88,7 +88,7 @@ func withOtherLeader(ids []int64, n int) []int64 {
 
 // tryUnscored runs a program that has passed the cases (the argument scored) on the unscored traces. If it
 // fails one, result gets a reduced counterexample.
-func (s *Suite) tryUnscored(ctx context.Context, experimenter *experimenter, scored []trial.Run, result *Result) error {
+func (s *Suite) tryUnscored(ctx context.Context, experimenter *experimenter, scored []trial.Run, d *Diagnosis) error {
 	all, err := s.unscored()
 	if err != nil {
 		return err
@@ -100,19 +100,19 @@ func (s *Suite) tryUnscored(ctx context.Context, experimenter *experimenter, sco
 	if err != nil {
 		return err
 	}
-	result.RunRisks = s.runRisks(slices.Concat(scored, runs)) // what the online course's tests may reject
+	d.runRisks = s.runRisks(slices.Concat(scored, runs)) // what the online course's tests may reject
 	runs = filter(runs, isReducible)
 	if len(runs) == 0 {
 		return nil
 	}
 	earliest := slices.MinFunc(runs, func(a, b trial.Run) int { return a.CommandOf(a.FirstDiff.Line) - b.CommandOf(b.FirstDiff.Line) })
-	result.Counterexample, err = s.reduceUnscored(ctx, experimenter, earliest)
-	if result.Counterexample != nil && s.exercise.DialectName() == dialect.Course {
-		result.RunRisks = append(result.RunRisks, s.unscoredRisk(result.Counterexample))
+	if d.Counterexample, err = s.reduceUnscored(ctx, experimenter, earliest); err != nil {
+		return err
 	}
-	if err == nil {
-		result.FailsWhen, err = s.inAnyOrder().findCondition(ctx, experimenter, nil /* named */, nil /* runs */)
+	if s.exercise.DialectName() == dialect.Course {
+		d.runRisks = append(d.runRisks, s.unscoredRisk(d.Counterexample))
 	}
+	d.FailsWhen, err = s.inAnyOrder().findCondition(ctx, experimenter, nil /* named */, nil /* runs */)
 	return err
 }
 

@@ -4,8 +4,10 @@ package grader
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
+	"strings"
 	"testing"
 
 	"isrgrade/internal/driver"
@@ -62,19 +64,46 @@ func TestFreshProcessesOverrideWarmRuns(t *testing.T) {
 	}
 }
 
-func TestSuiteWithHiddenCasesIsNotRunWarm(t *testing.T) {
+// warmGrade runs the steps of a grade, with one program in warm runs and another in fresh ones.
+func warmGrade(t *testing.T, suite *Suite, warm, fresh *rulesRunner) (Result, int, error) {
+	program := Program{Launch: driver.Launch{Interpreter: "/python", Main: "/main.py", Warm: driver.PythonWarm}, Spec: runner.Spec{Argv: []string{"/python", "/main.py"}, Env: []string{"PYTHONHASHSEED=0"}}}
+	log := &runLog{}
+	g := suite.Begin(t.Context(), []runner.Runner{loggingRunner{fresh, log}}, program, Options{Limits: runner.DefaultLimits(), Warm: &fakeServer{Runner: warm}})
+	defer g.Close()
+	runs, err := g.Run(t.Context(), nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	runs, err = g.Confirm(t.Context(), runs, func(context.Context) (Program, error) { return program, nil })
+	return g.Score(runs), len(log.started), err
+}
+
+func TestNoPointIsLostOnAWarmRunAloneUnlessKnownMistakesPrintTheSame(t *testing.T) {
 	found, err := theExercise().BuiltIn()
 	if err != nil {
 		t.Fatal(err)
 	}
-	suite, err := NewSuite(theExercise(), []Part{{ID: "a", Weight: 1, Cases: found[:20]}, {ID: "b", Weight: 1, Hidden: true, Cases: found[20:21]}})
+	suite, err := NewSuite(theExercise(), []Part{{ID: "a", Weight: 1, Cases: found[:30]}, {ID: "b", Weight: 1, Hidden: true, Cases: found[30:]}})
 	if err != nil {
 		t.Fatal(err)
 	}
-	right := programOf(reference.CorrectRules())
-	server := &fakeServer{Runner: right}
-	program := Program{Launch: driver.Launch{Interpreter: "/python", Main: "/main.py", Warm: driver.PythonWarm}, Spec: runner.Spec{Argv: []string{"/python", "/main.py"}, Env: []string{"PYTHONHASHSEED=0"}}}
-	if result, err := suite.Grade(t.Context(), []runner.Runner{right}, program, Options{Warm: server}, nil); err != nil || result.Verdict != Accepted || server.runs > 0 {
-		t.Errorf("verdict %v, %v, after %d warm runs", result.Verdict, err, server.runs)
+	right, wrong := programOf(reference.CorrectRules()), programOf(rulesWith(t, "shrink-at-limit"))
+	// The first run is fresh, and three passes are repeated.
+	for name, program := range map[string]*rulesRunner{"right": right, "wrong": wrong} {
+		if result, fresh, err := warmGrade(t, suite, program, program); err != nil || fresh != 4 || (result.Verdict == Accepted) != (program == right) {
+			t.Errorf("%s: %s after %d fresh runs, %v", name, result.Verdict, fresh, err)
+		}
+	}
+	for spoiled := range suite.Len() - 1 {
+		warm, runs := programOf(reference.CorrectRules()), 0
+		warm.edit = func(_ int, output string) runner.Outcome {
+			if runs++; runs == spoiled+1 {
+				output = strings.Replace(output, "LEO=", "LEO=77", 1)
+			}
+			return runner.Outcome{Stdout: []byte(output)}
+		}
+		if result, _, err := warmGrade(t, suite, warm, right); result.Verdict != Accepted && !errors.Is(err, ErrUnconfirmed) {
+			t.Errorf("warm run %d alone costs points: %s, %v", spoiled, result.Score, err)
+		}
 	}
 }

@@ -95,7 +95,7 @@ func (s *sandbox) canRun(spec Spec, limits Limits) bool {
 // withoutTimes clears the limits that only decide when a run is stopped for its time: the two timeouts, the
 // shorter timeout of a first attempt (Patience), and the expected number of lines.
 func (l Limits) withoutTimes() Limits {
-	l.CPU, l.Wall, l.Patience, l.Lines = 0, 0, 0, 0
+	l.CPU, l.Wall, l.Patience, l.Lines, l.Linger = 0, 0, 0, 0, 0
 	return l
 }
 

@@ -27,6 +27,8 @@ type Limits struct {
 	// printed them, and then neither prints nor exits for a few seconds, is stopped as if it had reached
 	// Wall. It might still have exited in time, so do not set Lines for a grade.
 	Lines int `json:"-"`
+	// Linger, if not 0, is how long such a program may go on.
+	Linger time.Duration `json:"-"`
 	// Memory limits the resident memory of all the program's processes together, in bytes.
 	Memory int64
 	// Stdout is the number of bytes that the program may write to standard output. The same limit
@@ -90,6 +92,7 @@ func (l Limits) withDefaults() Limits {
 		Wall:      cmp.Or(l.Wall, WallFor(cpu)),
 		Patience:  l.Patience,
 		Lines:     l.Lines,
+		Linger:    l.Linger,
 		Memory:    cmp.Or(l.Memory, d.Memory),
 		Stdout:    cmp.Or(l.Stdout, d.Stdout),
 		Stderr:    cmp.Or(l.Stderr, d.Stderr),

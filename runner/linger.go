@@ -2,6 +2,7 @@ package runner
 
 import (
 	"bytes"
+	"cmp"
 	"time"
 )
 
@@ -23,7 +24,7 @@ func (l *lingerDetector) hasLingeredTooLong(limits Limits, now time.Duration, si
 	if size != l.size {
 		*l = lingerDetector{size: size, since: now}
 	}
-	if limits.Lines == 0 || l.counted || now-l.since < lingerFor(limits.CPU) {
+	if limits.Lines == 0 || l.counted || now-l.since < cmp.Or(limits.Linger, lingerFor(limits.CPU)) {
 		return false
 	}
 	l.counted = true

@@ -96,21 +96,24 @@ var errSupervisorGone = errors.New("the sandbox supervisor has ended")
 type timeLimits struct {
 	CPU, Wall time.Duration
 	Lines     int // the expected lines of output, after which a program must exit soon
+	Linger    time.Duration
 }
 
-const timeLimitsSize = 3 * 8 // bytes, encoded
+const timeLimitsSize = 4 * 8 // bytes, encoded
 
 func (l timeLimits) encode() []byte {
 	data := binary.NativeEndian.AppendUint64(nil, uint64(l.CPU))
 	data = binary.NativeEndian.AppendUint64(data, uint64(l.Wall))
-	return binary.NativeEndian.AppendUint64(data, uint64(l.Lines))
+	data = binary.NativeEndian.AppendUint64(data, uint64(l.Lines))
+	return binary.NativeEndian.AppendUint64(data, uint64(l.Linger))
 }
 
 func decodeTimeLimits(data [timeLimitsSize]byte) timeLimits {
 	return timeLimits{
-		CPU:   time.Duration(binary.NativeEndian.Uint64(data[:8])),
-		Wall:  time.Duration(binary.NativeEndian.Uint64(data[8:16])),
-		Lines: int(binary.NativeEndian.Uint64(data[16:])),
+		CPU:    time.Duration(binary.NativeEndian.Uint64(data[:8])),
+		Wall:   time.Duration(binary.NativeEndian.Uint64(data[8:16])),
+		Lines:  int(binary.NativeEndian.Uint64(data[16:24])),
+		Linger: time.Duration(binary.NativeEndian.Uint64(data[24:])),
 	}
 }
 

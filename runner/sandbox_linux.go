@@ -131,7 +131,7 @@ func (s *sandbox) run(ctx context.Context, files stdio) (runReport, error) {
 	for _, f := range files.files() {
 		descriptors = append(descriptors, int(f.Fd()))
 	}
-	times := timeLimits{CPU: s.config.Limits.CPU, Wall: s.config.Limits.Wall, Lines: s.config.Limits.Lines}
+	times := timeLimits{CPU: s.config.Limits.CPU, Wall: s.config.Limits.Wall, Lines: s.config.Limits.Lines, Linger: s.config.Limits.Linger}
 	if _, _, err := s.conn.WriteMsgUnix(times.encode(), unix.UnixRights(descriptors...), nil); err != nil {
 		return runReport{}, fmt.Errorf("ask the supervisor for a run: %w", err)
 	}

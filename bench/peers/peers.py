@@ -8,9 +8,11 @@ program: a bare loop that compiles once and runs every hand-written case (the fl
 Every one of them must accept the program. What is measured is the CPU time of each
 command with all that it starts; printed are the medians of its ratios to the floor,
 so that neither the machine nor what else runs on it matters much. Then both binaries
-check wrong Python programs.
+check wrong Python programs. Last, they and check50 grade a class in each language, with
+hidden cases, in which half of the programs are wrong.
 """
 
+import json
 import os
 import pathlib
 import shutil
@@ -37,12 +39,14 @@ def read_cases(repository):
 
 def cpu_of(command, folder, exit_code=0, **options):
     """Runs a command and gives the CPU seconds of it and all that it waited for."""
-    process = subprocess.Popen(command, cwd=folder, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, **options)
-    said = process.stdout.read()
-    _, status, usage = os.wait4(process.pid, 0)
-    process.returncode = os.waitstatus_to_exitcode(status)
-    if process.returncode != exit_code:
-        sys.exit(f"{command} ended with {process.returncode}:\n{said}")
+    with tempfile.TemporaryFile("w+") as errors:
+        process = subprocess.Popen(command, cwd=folder, stdout=subprocess.PIPE, stderr=errors, text=True, **options)
+        said = process.stdout.read()
+        _, status, usage = os.wait4(process.pid, 0)
+        process.returncode = os.waitstatus_to_exitcode(status)
+        errors.seek(0)
+        if process.returncode != exit_code:
+            sys.exit(f"{command} ended with {process.returncode}:\n{said}{errors.read()}")
     return usage.ru_utime + usage.ru_stime, said
 
 
@@ -101,8 +105,8 @@ def measure(isrgrade, release, repository, rounds):
                 (folder / f"inputs/{number:02}.in").write_text(given)
             checks, package = check50_package(language, folder, cases), problem_package(language, folder, program, cases)
             commands = {
-                "isrgrade": [isrgrade, "check", "--jobs", "1", source],
-                "release": [release, "check", "--jobs", "1", source],
+                "isrgrade": [isrgrade, "check", "--jobs", "1", "--format", "json", source],
+                "release": [release, "check", "--jobs", "1", "--format", "json", source],
                 "check50": ["check50", "--dev", "-o", "json", "--", str(checks)],
             }
             if language == "C":  # it runs Python by PyPy alone
@@ -129,23 +133,86 @@ def measure_wrong(isrgrade: str, release: str, repository: pathlib.Path, rounds:
     for program in sorted(repository.glob("submissions/isr/wrong_answer/*.py")):
         ours, theirs = [], []
         for _ in range(rounds):
-            used, said = cpu_of([isrgrade, "check", "--jobs", "1", program], repository, exit_code=1)
-            if "Where it is wrong" not in said:
+            used, said = cpu_of([isrgrade, "check", "--jobs", "1", "--format", "json", program], repository, exit_code=1)
+            if not json.loads(said).get("locations"):
                 sys.exit(f"{program.name} was not located:\n{said}")
             ours.append(used)
-            theirs.append(cpu_of([release, "check", "--jobs", "1", program], repository, exit_code=1)[0])
+            theirs.append(cpu_of([release, "check", "--jobs", "1", "--format", "json", program], repository, exit_code=1)[0])
         print_share(program.name, ours, theirs)
+
+
+HIDDEN_SEED = "20260131"
+CLASS_SIZE = 6
+# Each edit turns a right program into one with a mistake of the catalogue, or with a slip that has no name.
+EDITS: dict[str, list[tuple[str, str]]] = {
+    "C": [("> lag_max", ">= lag_max"), ("size >= min_isr", "size > min_isr"), ("> lag_max", "> lag_max + 1")],
+    "Python": [("> self.lag_max", ">= self.lag_max"), (">= self.min_isr", "> self.min_isr"), ("> self.lag_max", "> self.lag_max + 1")],
+    "Java": [("> partition.lagMax", ">= partition.lagMax"), (">= minIsr", "> minIsr"), ("> partition.lagMax", "> partition.lagMax + 1")],
+}
+
+
+def write_class(language: str, folder: pathlib.Path, repository: pathlib.Path) -> None:
+    """Writes submissions that all differ, so that none shares a result. Every second one is wrong."""
+    source = PROGRAMS[language]
+    right = (repository / "submissions/isr/accepted" / source).read_text()
+    for number in range(CLASS_SIZE):
+        text = right
+        if number % 2 == 1:
+            old, new = EDITS[language][number // 2]
+            if old not in right:
+                sys.exit(f"{source} no longer has {old!r}")
+            text = right.replace(old, new, 1)
+        student = folder / f"student{number}"
+        student.mkdir(parents=True)
+        (student / source).write_text(f"{text}\n{'#' if language == 'Python' else '//'} {number}\n")
+
+
+def batch_cpu(binary: str, folder: pathlib.Path) -> float:
+    out = pathlib.Path(tempfile.mkdtemp(dir=folder))
+    used, _ = cpu_of([binary, "batch", "--hidden-seed", HIDDEN_SEED, "class", "-o", out], folder, exit_code=1)
+    verdicts = [result["verdict"] for result in json.loads((out / "results.json").read_text())["results"]]
+    if verdicts != ["accepted", "wrong_answer"] * (CLASS_SIZE // 2):
+        sys.exit(f"{binary} gave the verdicts {verdicts}")
+    return float(used)
+
+
+def check50_cpu(checks: pathlib.Path, folder: pathlib.Path) -> float:
+    total = 0.0
+    for number in range(CLASS_SIZE):
+        used, said = cpu_of(["check50", "--dev", "-o", "json", "--", str(checks)], folder / f"class/student{number}", exit_code=number % 2)
+        if all(check["passed"] for check in json.loads(said)["results"]) != (number % 2 == 0):
+            sys.exit(f"check50 misjudged student{number}:\n{said}")
+        total += used
+    return total
+
+
+def measure_class(isrgrade: str, release: str, repository: pathlib.Path, rounds: int) -> None:
+    print(f"a class of {CLASS_SIZE} with hidden cases; CPU seconds for each submission, median of {rounds} rounds")
+    for language in PROGRAMS:
+        with tempfile.TemporaryDirectory() as name:
+            folder = pathlib.Path(name)
+            write_class(language, folder / "class", repository)
+            cpu_of([isrgrade, "gen", "--seed", HIDDEN_SEED, "--pairs", "-o", "hidden"], folder)
+            hidden = [(file.stem, file.read_text(), file.with_suffix(".out").read_text()) for file in sorted(folder.glob("hidden/*.in"))]
+            checks = check50_package(language, folder, read_cases(repository) + hidden)
+            used: dict[str, list[float]] = {"isrgrade": [], "release": [], "check50": []}
+            for _ in range(rounds):
+                used["isrgrade"].append(batch_cpu(isrgrade, folder))
+                used["release"].append(batch_cpu(release, folder))
+                used["check50"].append(check50_cpu(checks, folder))
+        for grader, seconds in used.items():
+            print(f"  {language:8} {grader:14} {statistics.median(seconds) / CLASS_SIZE:6.2f} s")
+        print_share(f"class in {language}", used["isrgrade"], used["release"])
 
 
 def must_accept(name, said, count):
     """A peer that did not run the cases would be cheap."""
-    passed = f"{count} cases)" in said and "Every case passed." in said
-    accepted = {
-        "isrgrade": passed,
-        "release": passed,
-        "check50": said.count('"passed": true') == count + 1,
-        "problemtools": " AC " in said and "0 errors" in said,
-    }[name]
+    if name == "problemtools":
+        accepted = " AC " in said and "0 errors" in said
+    elif name == "check50":
+        accepted = [check["passed"] for check in json.loads(said)["results"]] == [True] * (count + 1)
+    else:
+        accepted = [case["verdict"] for case in json.loads(said)["cases"]] == ["accepted"] * count
     if not accepted:
         sys.exit(f"{name} did not accept the right program:\n{said}")
 
@@ -154,3 +221,4 @@ if __name__ == "__main__":
     arguments = os.path.abspath(sys.argv[1]), os.path.abspath(sys.argv[2]), pathlib.Path(sys.argv[3]).resolve(), int(sys.argv[4])
     measure(*arguments)
     measure_wrong(*arguments)
+    measure_class(*arguments)

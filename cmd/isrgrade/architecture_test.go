@@ -60,7 +60,7 @@ var mayImport = map[string][]string{
 	"grader/internal/measure/eval":             {"*"},
 	"grader/internal/measure/audit":            {"cases*", "grader", "grader/internal/measure/faults", "reference"},
 	"grader/internal/analysis/stored/generate": {"*"},
-	"grader":                                   {"cases", "cases/gen", "grader/diagnosis", "grader/internal/*", "internal/dialect", "internal/driver", "reference", "runner"},
+	"grader":                                   {"cases", "cases/gen", "grader/diagnosis", "grader/internal/*", "internal/dialect", "internal/driver", "reference", "runner", "runner/toolchain"},
 	"grader/submission":                        {"cases", "grader", "grader/internal/intake/archive", "grader/internal/analysis/hints", "grader/internal/intake", "grader/internal/analysis/locate", "grader/internal/trial", "internal/dialect", "reference", "runner", "runner/toolchain"},
 	"grader/table":                             {},
 	"grader/internal/admin/lms":                {},
@@ -116,7 +116,7 @@ var mayImport = map[string][]string{
 }
 
 func TestPackagesImportOnlyWhatTheyMay(t *testing.T) {
-	out, err := exec.Command("go", "list", "-f", `{{.ImportPath}}:{{join .Imports " "}}`, "isrgrade/...").CombinedOutput()
+	out, err := exec.Command("go", "list", "-f", `{{.ImportPath}}:{{join .Imports " "}}`, "isrgrade/...").Output() // its warnings are no packages
 	if err != nil {
 		t.Fatalf("go list: %v\n%s", err, out)
 	}

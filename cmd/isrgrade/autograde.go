@@ -32,7 +32,7 @@ func (c *console) autogradeCommand() *cli.Command {
 			"             --results results.json submission",
 		Flags: append(suiteFlags(),
 			&cli.StringFlag{Name: "platform", Value: "gradescope", Usage: "the `PLATFORM`: gradescope or classroom50"},
-			configFlag(), deadlineFlag(), allowReadFlag(),
+			configFlag(), deadlineFlag(), allowReadFlag(), freshFlag(),
 			&cli.StringFlag{Name: "results", Usage: "write the results to `FILE`"},
 			visibilityFlag(),
 		),
@@ -115,6 +115,9 @@ func (c *console) gradeOnPlatform(ctx *cli.Context, deadline time.Duration, resu
 			OtherDialect: config.OtherDialect(settings.Track, settings.Suite), // to recognize a program that uses the other format
 		},
 		Level: settings.Confine, Folder: ctx.Args().First(), Results: results, SeedInArguments: ctx.IsSet("hidden-seed"),
+	}
+	if !ctx.Bool("fresh") {
+		job.Grader.Options.OpenWarm = warmOpener(deadlineCtx, settings.Confine)
 	}
 	if cfg.HasHidden() {
 		job.Secrets = slices.DeleteFunc([]string{ctx.String("config"), cfg.Suites.Hidden.Dir}, func(name string) bool { return name == "" })

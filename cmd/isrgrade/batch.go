@@ -100,6 +100,9 @@ func (c *console) batchPlan(ctx *cli.Context, cfg config.Config, memory *class.M
 		return class.Plan{}, err
 	}
 	grading.Locate = cfg.Locate
+	if !ctx.Bool("fresh") {
+		grading.Options.OpenWarm = warmOpener(ctx.Context, settings.Confine)
+	}
 	if grading.LocateTime, err = config.LocateTime(); err != nil {
 		return class.Plan{}, err
 	}

@@ -32,11 +32,14 @@ func batchFlags() []cli.Flag {
 		strictFlag(),
 		timeoutFlag(),
 		confineFlag(),
+		freshFlag(),
 	}
 }
 
 // suiteFlags returns those flags of the batch command that control what is graded and shown.
 func suiteFlags() []cli.Flag {
-	names := []string{"track", "dialect", "cases", "random", "seed", "hidden", "hidden-seed", "show", "strict", "timeout"}
-	return slices.DeleteFunc(batchFlags(), func(flag cli.Flag) bool { return !slices.Contains(names, flag.Names()[0]) })
+	return slices.DeleteFunc(batchFlags(), func(flag cli.Flag) bool {
+		name := flag.Names()[0]
+		return name != "show" && !slices.ContainsFunc(settingFlags(), func(setting settingFlag) bool { return setting.name == name && setting.replacesAll })
+	})
 }

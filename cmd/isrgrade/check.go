@@ -9,7 +9,6 @@ import (
 	"isrgrade/cmd/isrgrade/internal/display"
 	"isrgrade/cmd/isrgrade/internal/program"
 	"isrgrade/grader"
-	"isrgrade/runner"
 )
 
 func (c *console) checkCommand() *cli.Command {
@@ -62,16 +61,8 @@ func (c *console) grade(ctx context.Context, settings checkSettings, changed <-c
 		return grader.Result{}, err
 	}
 	defer c.closeRunners(runners)
-	if settings.warm { // a warm runner saves time by running many cases in one interpreter process
-		warm, err := c.openRunners(ctx, 1, newOpener(settings.confine))
-		if err != nil {
-			return grader.Result{}, err
-		}
-		defer c.closeRunners(warm)
-		g.Options.Warm = warm[0]
-		g.Options.OpenWarm = func() (runner.Runner, error) {
-			return runner.Open(ctx, runner.Options{Level: warm[0].Confinement().Level})
-		}
+	if settings.warm {
+		g.Options.OpenWarm = warmOpener(ctx, runners[0].Confinement().Level)
 	}
 	progress := display.NewProgressLine(c.stderr, g.Suite.Len())
 	defer progress.Finish()
@@ -80,6 +71,7 @@ func (c *console) grade(ctx context.Context, settings checkSettings, changed <-c
 		progress.Finish()
 		fmt.Fprintln(c.stderr, activity)
 	}
+	g.Options.Warn = g.Toolchain.Progress
 	g.Options.Scored = func(result grader.Result) {
 		progress.Finish()
 		scored(result)

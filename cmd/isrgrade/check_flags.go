@@ -27,7 +27,7 @@ func checkFlags() []cli.Flag {
 		&cli.BoolFlag{Name: "all", Aliases: []string{"keep-going"}, DisableDefaultText: true,
 			Usage: fmt.Sprintf("run every case; normally the check stops after two stages fail completely or %d cases reach the time limit", maxTimeouts)},
 		timeoutFlag(),
-		toggle("fresh", "start Python or Java anew for every case (slower)"),
+		freshFlag(),
 		toggle("watch", "check again each time the program is saved"),
 		strictFlag(),
 		toggle("show-fix", "show the small change that makes every case pass, if one is found"),

@@ -5,7 +5,6 @@ import (
 	"bytes"
 	"cmp"
 	"fmt"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -28,12 +27,12 @@ import (
 func (c *console) checkOnce(ctx *cli.Context, settings checkSettings, changed <-chan struct{}) error {
 	incremental := settings.format.forTerminal && settings.output == ""
 	text := settings.text
-	var written []grader.StageResult // the table of stages that was printed last
+	var announced bool
 	var writeErr error
 	writeStages := func(result grader.Result) {
-		if incremental && (written == nil || !slices.Equal(written, result.Stages)) {
-			result.Seed, written = settings.cases.seed, result.Stages
-			writeErr = cmp.Or(writeErr, report.WriteStages(c.stdout, result, text))
+		if incremental {
+			result.Seed, announced = settings.cases.seed, true
+			writeErr = report.WriteStages(c.stdout, result, text)
 		}
 	}
 	result, gradeErr := c.grade(ctx.Context, settings, changed, writeStages)
@@ -47,7 +46,9 @@ func (c *console) checkOnce(ctx *cli.Context, settings checkSettings, changed <-
 	if !incremental {
 		return cmp.Or(c.writeReport(settings, result, text), gradeErr, verdictError(result))
 	}
-	writeStages(result)
+	if !announced { // it does not compile, for example
+		writeStages(result)
+	}
 	return cmp.Or(writeErr, report.WriteFindings(c.stdout, result, text), gradeErr, verdictError(result))
 }
 

@@ -20,10 +20,9 @@ type checkSettings struct {
 	cases   caseSelection
 	grader  submission.Grader
 
-	open    runnerOpener
-	jobs    int          // the number of runners to open
-	warm    bool         // whether several cases may run in one interpreter process
-	confine runner.Level // the confinement of that process
+	open runnerOpener
+	jobs int  // the number of runners to open
+	warm bool // whether several cases may run in one interpreter process
 
 	format reportFormat
 	text   report.TextOptions
@@ -56,9 +55,9 @@ func (c *console) newCheckSettings(ctx *cli.Context, program toolchain.Submissio
 		}
 		s.grader = localGrader(ctx, s)
 		s.open, s.jobs = newOpener(flags.confine), ctx.Int("jobs")
-		s.warm, s.confine = !ctx.Bool("fresh") && !flags.format.runsAll, flags.confine
 	}
 
+	s.warm = !ctx.Bool("fresh") && (s.asBatch || !flags.format.runsAll) // a local check confirms too little for a grade
 	s.grader.Suite, s.grader.Whole = s.cases.suite, s.cases.whole
 	s.grader.Locate, s.grader.LocateTime, s.grader.ShowFix = true, flags.locateTime, ctx.Bool("show-fix") // Locate: search for the faulty line
 	// Do not try the other tracks: failing a few selected cases is no sign of a wrong --track.

@@ -35,6 +35,10 @@ func configFlag() cli.Flag {
 	return &cli.StringFlag{Name: "config", Usage: "read the settings from the YAML `FILE`; flags override it"}
 }
 
+func freshFlag() cli.Flag {
+	return toggle("fresh", "start Python or Java anew for every case (slower)")
+}
+
 func strictFlag() cli.Flag {
 	return toggle("strict", "require exact output, including line endings, spaces and the order of the ISR")
 }

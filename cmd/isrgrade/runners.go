@@ -78,3 +78,9 @@ func (c *console) closeRunners(runners []runner.Runner) {
 		}
 	}
 }
+
+// warmOpener returns a value for grader.Options.OpenWarm. Its runners share no gate with the ordinary ones, because
+// a warm process runs for as long as the grading does.
+func warmOpener(ctx context.Context, level runner.Level) func() (runner.Runner, error) {
+	return func() (runner.Runner, error) { return runner.Open(ctx, runner.Options{Level: level}) }
+}

@@ -1,6 +1,7 @@
 package class
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -69,7 +70,10 @@ func (s *session) currentFacts(m manifest) (map[string]report.Facts, error) {
 		all[entry.ID] = report.Facts{}
 		if !entry.isAbsent() {
 			isDraft := m.Roster != nil && slices.ContainsFunc(m.Roster.Drafts, func(p grader.Person) bool { return p.ID == entry.ID })
-			all[entry.ID] = report.Facts{Files: s.keys[entry.ID].Content, Score: scoreText(measured), Status: report.Status{Late: measured.Late, Draft: isDraft}}
+			all[entry.ID] = report.Facts{
+				Files: s.keys[entry.ID].Content, Score: scoreText(measured), Members: memberNames(entry),
+				Status: report.Status{Late: measured.Late, Draft: isDraft},
+			}
 		}
 	}
 	for id := range m.Overrides {
@@ -83,6 +87,11 @@ func (s *session) currentFacts(m manifest) (map[string]report.Facts, error) {
 		all[id] = facts
 	}
 	return all, nil
+}
+
+// memberNames returns the names of a group's members, in an order that does not depend on the roster's.
+func memberNames(entry Entry) string {
+	return joinNames(slices.SortedFunc(slices.Values(entry.Members), func(a, b Member) int { return cmp.Compare(a.Name, b.Name) }))
 }
 
 // scoreText returns the score of a stored result as text. A judge error has none.
@@ -124,14 +133,17 @@ func (s *session) decide(id string, override Override, now report.Facts) decisio
 	lastID := s.previous.formerID(id, s.plan.Entries)
 	old, found := s.facts.Decisions[lastID]
 	if found && old.Override.equal(override) {
+		old.Facts = old.Facts.Learn(now.Status)
 		return old
 	}
 	if len(s.facts.Shown) == 0 { // there is no last run
 		return s.firstDecision(id, override, now)
 	}
 	seen := s.facts.Shown[lastID]
+	isNewDeduction := override.Deduct != nil && !equalPoints(override.Deduct, old.Override.Deduct)
+	keepsChoice := override.Program != "" && override.Program == old.Override.Program // it was made among other files
 	switch {
-	case override.Deduct != nil && !equalPoints(override.Deduct, old.Override.Deduct) && seen.Files != now.Files && now.Files != "":
+	case isNewDeduction && !keepsChoice && seen.Files != now.Files && now.Files != "":
 		// The deduction is for work that was about to be graded, whose entries nobody has seen.
 		seen, seen.Entries = now, nil
 	case override.Program != old.Override.Program && seen.Files == now.Files:
@@ -142,7 +154,7 @@ func (s *session) decide(id string, override Override, now report.Facts) decisio
 	if status, found := s.facts.Sheet[lastID]; found {
 		seen.InSheet = &status
 	}
-	return decision{override, seen}
+	return decision{override, seen.Learn(now.Status)}
 }
 
 // firstDecision is decide for a new output folder. The instructor can have seen its facts only in another folder:

@@ -55,6 +55,7 @@ type termDecision struct {
 	override Override
 	facts    visibleFacts
 	inSheet  report.Status
+	sawSheet bool
 }
 
 // historyModel is a model of an instructor's output folder over a term. It stores only what a person would
@@ -182,7 +183,16 @@ func (m *historyModel) decide(id string, now visibleFacts) {
 	if !found {
 		delete(m.decided, id)
 	}
-	if !found || override.equal(old) {
+	if !found {
+		return
+	}
+	defer func() { // the run may learn what the instructor saw in the sheet
+		if decision := m.decided[id]; decision.sawSheet && decision.inSheet == now.status {
+			decision.facts.status = now.status
+			m.decided[id] = decision
+		}
+	}()
+	if override.equal(old) {
 		return
 	}
 	facts := m.last[id]
@@ -197,7 +207,7 @@ func (m *historyModel) decide(id string, now visibleFacts) {
 	if !filled {
 		inSheet = facts.status
 	}
-	m.decided[id] = termDecision{override, facts, inSheet}
+	m.decided[id] = termDecision{override, facts, inSheet, filled}
 }
 
 func (m *historyModel) finalScore(id, measured string) grader.Points {

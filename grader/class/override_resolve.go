@@ -26,6 +26,9 @@ func (m *Memory) ResolveOverrides(named []NamedOverride, entries []Entry, roster
 		if err != nil {
 			id, err = absentID(override.Name, absent, entries, err)
 		}
+		if last, found := m.idOfKey(override.Name); err != nil && found { // the file or the student is gone, but the line was right
+			id, err = last, nil
+		}
 		if err != nil {
 			return nil, fmt.Errorf("%s: overrides: %w", override.Where, err)
 		}
@@ -39,6 +42,16 @@ func (m *Memory) ResolveOverrides(named []NamedOverride, entries []Entry, roster
 		all[id], first[id] = override.Override, override
 	}
 	return all, nil
+}
+
+// idOfKey returns the id that a key of an override meant in the last run.
+func (m *Memory) idOfKey(key string) (string, bool) {
+	for _, id := range overriddenIDs(m.previous.Overrides) {
+		if cmp.Or(m.previous.Overrides[id].Key, id) == key {
+			return id, true
+		}
+	}
+	return "", false
 }
 
 // absentID returns the id of the only student in absent who has this name and no submission. Otherwise

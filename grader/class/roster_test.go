@@ -3,6 +3,7 @@ package class
 import (
 	"encoding/csv"
 	"errors"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -210,7 +211,7 @@ func TestLatenessComesFromThePlatformAndChangesNoPoints(t *testing.T) {
 	if at := slices.Index(rows[0], "late"); at < 0 || rows[1][at] != PlatformSaysLate || rows[2][at] != "" {
 		t.Errorf("the gradebook does not say who is late:\n%s", s.file(CSVFile))
 	}
-	if !strings.Contains(s.file(IndexFile), ">Late</th>") || !strings.Contains(s.file(IndexFile), `data-label="Late">late</td>`) {
+	if !regexp.MustCompile(`Late work[^<]*: 1</h3>\s*<div class="attention"><p><bdi>[^<]*: late<`).MatchString(s.file(IndexFile)) {
 		t.Error("the page of the class does not say who is late")
 	}
 }

@@ -230,6 +230,9 @@ func (s *session) record(entry Entry, key journal.Key, result grader.Result) err
 		if err != nil {
 			return err
 		}
+		if old.Program == "" { // it only held the points of a student without a submission
+			return s.journal.Add(entry.ID, key, result)
+		}
 		changed := s.diffKeys(key, oldKey)
 		s.changes = append(s.changes, Change{
 			ID: entry.ID, Name: entry.Name, Before: old.Score, After: result.Score,

@@ -63,9 +63,12 @@ type worker struct {
 func (w *worker) work(ctx context.Context, queue <-chan job, results chan<- finishedJob) {
 	defer w.closeRunner()
 	for j := range queue {
-		result, err := w.grade(ctx, j)
-		if err != nil { // ctx was canceled
+		result := w.grade(ctx, j)
+		if ctx.Err() != nil {
 			return
+		}
+		if result.Verdict == grader.JudgeError { // the runner may be broken
+			w.closeRunner()
 		}
 		results <- finishedJob{j, result}
 	}
@@ -85,20 +88,8 @@ func (w *worker) noteCleanup(what string, err error) {
 	}
 }
 
-// grade grades one job. It always returns a result, and returns an error only if ctx is canceled. A
-// judge error (a failure of the grader itself) may mean that the runner is broken, so grade then
-// retries once with a new runner.
-func (w *worker) grade(ctx context.Context, j job) (grader.Result, error) {
-	result := w.attempt(ctx, j)
-	if result.Verdict == grader.JudgeError && ctx.Err() == nil && j.readErr == nil {
-		w.closeRunner()
-		result = w.attempt(ctx, j)
-	}
-	return result, ctx.Err()
-}
-
-// attempt grades a job once, and turns any error into a result.
-func (w *worker) attempt(ctx context.Context, j job) grader.Result {
+// grade grades one job, and turns any error into a result.
+func (w *worker) grade(ctx context.Context, j job) grader.Result {
 	grading := w.plan.Grading
 	result, err := w.tryToGrade(ctx, j)
 	name := j.entries[0].Program
@@ -129,9 +120,13 @@ func (w *worker) tryToGrade(ctx context.Context, j job) (grader.Result, error) {
 	}
 	grading := w.plan.Grading
 	grading.MissingIsZero = true // a submission without a program gets no points, instead of a judge error
+	grading.NewRunner = func(ctx context.Context) (runner.Runner, error) {
+		w.closeRunner()
+		err := w.openRunner(ctx)
+		return w.runner, err
+	}
 	var result grader.Result
 	err, cleanupErr := entry.withUnpackedCopy(func(staged intake.Staged) (err error) {
-		// staged is an unpacked copy. GradeConfirmed repeats a failing run, to rule out a fault of the machine.
 		result, err = grading.GradeConfirmed(ctx, []runner.Runner{w.runner}, staged, "the submission", nil /* progress */)
 		result.SourceSHA256 = sources.Digest(staged.PartOf(result.GradedFile).Path)
 		return err

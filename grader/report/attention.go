@@ -156,7 +156,7 @@ func Advice(configFile, out string) string {
 			`Add "overrides:" to that file, and the entry's line below it. Then run batch again with --config grading.yaml.` + effect
 	}
 	return `To decide an entry, put its line under "overrides:" in ` + wording.Visible(configFile) + ", in place of any line that the student has.\n" +
-		"Then run batch again with --config." + effect
+		"Then repeat your batch command, with --config." + effect
 }
 
 // YAMLString returns text as a quoted YAML scalar that is safe to print.

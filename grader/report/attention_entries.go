@@ -80,8 +80,18 @@ func studentSections(class Index) []section {
 		{"overrides of students without a submission", personEntries("no effect"+keyDetail+"no submission", class.Notices.UnusedOverrides)},
 		{"late work; lateness itself costs no points", where(keyLate, func(s Summary) (string, bool) { return s.Late, s.Late != "" })},
 		{"submissions that are not in the roster", personEntries("not in the roster", roster.Unknown)},
-		{"students without a submission", personEntries("no submission", roster.Missing)},
+		{"students without a submission", missingEntries(roster.Missing)},
 	}
+}
+
+func missingEntries(people []grader.Person) []entry {
+	entries := personEntries("no submission", people)
+	for i, person := range people {
+		if person.Note != "" { // something was handed in, such as text
+			entries[i].key += keyDetail + person.Note
+		}
+	}
+	return entries
 }
 
 func judgeErrorEntries(class []Summary) []entry {
@@ -118,7 +128,7 @@ func doubtEntries(class []Summary) []entry {
 	for _, s := range class {
 		for _, doubt := range slices.DeleteFunc(slices.Clone(s.Doubts), isAboutOverride) {
 			text := doubt.Text
-			if doubt.Program != "" {
+			if doubt.Program != "" && doubt.Kind != grader.DoubtUnused { // an unused program would get no points
 				text += "; to grade that one instead, add program: " + wording.YAMLString(doubt.Program) + " to the override"
 			}
 			entries = append(entries, entry{s.ID, "doubt" + keyDetail + doubt.Text, s.label(text)})

@@ -15,8 +15,9 @@ type Status struct {
 
 // Facts are what the instructor can see of one student after a run.
 type Facts struct {
-	Files string `json:"files,omitempty"` // a digest; "" without a submission
-	Score string `json:"score,omitempty"` // the measured score, or "judge_error"; "" without a submission
+	Files   string `json:"files,omitempty"`   // a digest; "" without a submission
+	Score   string `json:"score,omitempty"`   // the measured score, or "judge_error"; "" without a submission
+	Members string `json:"members,omitempty"` // the names of a group's members, if known
 	Status
 	InSheet *Status  `json:"in_sheet,omitempty"` // the status in the last grade sheet that was filled
 	Entries []string `json:"entries,omitempty"`  // the student's entries on the list; see [EntryKeys]
@@ -56,6 +57,9 @@ func workChanges(seen, now Facts) []string {
 		changes = append(changes, "the submission is newly graded")
 	default:
 		changes = append(changes, "the files have changed")
+	}
+	if seen.Members != now.Members && seen.Members != "" && now.Members != "" {
+		changes = append(changes, "the members are now "+now.Members+" instead of "+seen.Members)
 	}
 	switch {
 	case seen.Score == now.Score:
@@ -113,14 +117,23 @@ func (d Decision) settles(key string) bool {
 	return slices.Contains(d.Seen.Entries, key)
 }
 
+// Learn returns the facts with the given status, if the instructor saw that in a grade sheet.
+func (f Facts) Learn(status Status) Facts {
+	if f.InSheet == nil || *f.InSheet != status {
+		return f
+	}
+	f.Status = status
+	if status.Draft && !slices.Contains(f.Entries, keyDraft) {
+		f.Entries = append(slices.Clip(f.Entries), keyDraft)
+	}
+	return f
+}
+
 // inSheet returns the decision as it stands against a grade sheet, which is newer than the run.
 func (d Decision) inSheet(status Status) Decision {
 	d.Now.Status = status
 	if d.Seen.InSheet != nil {
-		d.Seen.Status = *d.Seen.InSheet
-	}
-	if d.Seen.InSheet != nil && d.Seen.Draft {
-		d.Seen.Entries = append(slices.Clip(d.Seen.Entries), keyDraft)
+		d.Seen = d.Seen.Learn(*d.Seen.InSheet)
 	}
 	return d
 }

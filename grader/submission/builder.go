@@ -36,25 +36,6 @@ type builder struct {
 	silentPrograms []toolchain.Prepared
 }
 
-// gradeFirstIfRight returns the result of the first of several candidates, if that is fully right. Such a
-// program then runs the cases once, and not a second time to be compared with the others.
-func (b *builder) gradeFirstIfRight(ctx context.Context, staged intake.Staged) (grader.Result, bool) {
-	first := staged.Candidates[0]
-	runsAllCases := b.Whole == nil || b.Whole.Len() == b.Suite.Len()
-	if !staged.HasOnlyMinorRivals() || !runsAllCases {
-		return grader.Result{}, false
-	}
-	built := b.build(ctx, first)
-	if built.err != nil || len(b.Products(ctx, first)) > 0 {
-		return grader.Result{}, false
-	}
-	options := b.Options
-	options.ScoreOnly = true
-	options.FailFast = len(b.runners) == 1 // it would leave further runners idle
-	result, err := b.Suite.Grade(ctx, b.runners, built.program, options, nil /* progress */)
-	return result, err == nil && result.Verdict == grader.Accepted
-}
-
 // choose chooses the candidate to grade.
 func (b *builder) choose(ctx context.Context, staged intake.Staged) (intake.Choice, error) {
 	choice, err := staged.Choose(ctx, b)
@@ -71,6 +52,7 @@ func (b *builder) close() {
 	if b.latest != nil {
 		_ = b.latest.Close() // if this fails, a later build removes the leftover files
 	}
+	b.latest = nil
 }
 
 // compile returns the build of a candidate, which is valid until another candidate is compiled.
@@ -99,7 +81,7 @@ func (b *builder) Try(ctx context.Context, c intake.Candidate, score bool) (inta
 	built := b.build(ctx, c)
 	trial, err := intake.Trial{BuildFailed: true, Problem: buildProblem(built.err)}, built.err
 	if err == nil {
-		trial, err = b.run(ctx, built.program, score)
+		trial, err = b.screen(ctx, built.program, score)
 	}
 	debuglog.Log(ctx, "try a program", "name", path.Join(c.Name, c.Product), "answers", trial.Answers, "score", trial.Score, "error", err)
 	var usage *toolchain.UsageError
@@ -119,35 +101,34 @@ func (b *builder) Try(ctx context.Context, c intake.Candidate, score bool) (inta
 	return trial, nil
 }
 
-// run finds out whether a program prints replies in the suite's dialect (its input and output format) or in
+// screen finds out whether a program prints replies in the suite's dialect (its input and output format) or in
 // the alternative one, and whether it is the starter. If score is true, it also computes the program's
 // points on the visible cases.
-func (b *builder) run(ctx context.Context, program grader.Program, score bool) (intake.Trial, error) {
-	usualSuite := cmp.Or(b.Whole, b.Suite).Visible()
-	suite := usualSuite
+func (b *builder) screen(ctx context.Context, program grader.Program, score bool) (intake.Trial, error) {
+	suite := cmp.Or(b.Whole, b.Suite).Visible()
 	answers, likeStarter, err := suite.Screen(ctx, b.runners, program, b.Options)
-	if err == nil && !answers && b.OtherDialect != nil {
-		var other OtherDialect
-		if other, err = b.OtherDialect(); err == nil && other.Suite != nil {
-			suite, score = cmp.Or(other.Whole, other.Suite).Visible(), score && other.Switch
-			answers, likeStarter, err = suite.Screen(ctx, b.runners, program, b.Options)
-		}
+	if err != nil {
+		return intake.Trial{}, err
 	}
-	trial := intake.Trial{Answers: answers} // it prints replies, right or wrong
-	var measured grader.Result
-	switch {
-	case err != nil:
-	case !answers:
-		options := b.Options
-		options.HopelessAfter = 1 // stop if the first case times out
-		measured, err = usualSuite.SmokeTest().Measure(ctx, b.runners, program, options)
-		trial.Problem = runProblem(measured, program.Folder)
-	case score || likeStarter:
-		measured, err = suite.Measure(ctx, b.runners, program, b.Options)
-		if trial.IsStarter = measured.Starter; score {
-			trial.Score = measured.Score
-			trial.Right = measured.Verdict == grader.Accepted
+	if !answers {
+		other, err := b.otherDialectOf(ctx, b.runners, program, b.Options, sourceFile{})
+		if err != nil {
+			return intake.Trial{}, err
 		}
+		if other.Suite == nil {
+			options := b.Options
+			options.HopelessAfter = 1 // stop if the first case times out
+			measured, err := suite.SmokeTest().Measure(ctx, b.runners, program, options)
+			return intake.Trial{Problem: runProblem(measured, program.Folder)}, err
+		}
+		suite, score, likeStarter = cmp.Or(other.Whole, other.Suite).Visible(), score && other.Switch, other.likeStarter
 	}
-	return trial, err
+	if !score && !likeStarter {
+		return intake.Trial{Answers: true}, nil
+	}
+	measured, err := suite.Measure(ctx, b.runners, program, b.Options)
+	if !score {
+		return intake.Trial{Answers: true, IsStarter: measured.Starter}, err
+	}
+	return intake.Trial{Answers: true, IsStarter: measured.Starter, Score: measured.Score, Right: measured.Verdict == grader.Accepted}, err
 }

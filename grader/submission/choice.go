@@ -5,9 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"path"
 	"regexp"
-	"slices"
 	"strings"
 
 	"isrgrade/grader"
@@ -15,47 +13,17 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// describeChoice records which of the programs in a submission was graded, and which others there are. Two terms
-// recur in this file: a program "answers" if it prints replies, right or wrong, and a "product" is one of
-// several executables or main classes that a single build makes.
-func (g Grader) describeChoice(result *grader.Result, staged intake.Staged, choice intake.Choice, prepared toolchain.Prepared) {
-	if !g.Local { // the submission was handed in, so an instructor will read the result
-		result.GradedFile, result.GradedUpload, result.Doubts = choice.Name, choice.Upload+1, choice.Doubts // uploads count from 1
-	}
-	result.Notes = append(result.Notes, staged.Notes...)
-	switch {
-	case choice.IsPrebuilt() && len(staged.Candidates) > 1:
-		result.Notes = slices.Concat(result.Notes, []string{"No source answers, so " + choice.Name + " was graded with the binaries that were handed in."}, choice.Problems)
-	case result.Starter && len(choice.Problems) > 0:
-		result.Notes = slices.Concat(result.Notes, []string{"The graded program, " + choice.Name + ", prints what the starter prints."}, choice.Problems)
-	}
-	graded, others := choice.Name, choice.Others
-	if len(choice.ProductScores) > 0 {
-		graded, others = prepared.Main, slices.Concat(prepared.Unused, others)
-	}
-	if len(others) == 0 {
-		return
-	}
-	const maxNamed = 8
-	result.Sources = []string{path.Clean(choice.Name)}
-	result.Chosen = fmt.Sprintf("graded %s; also there: %s", graded, strings.Join(others[:min(len(others), maxNamed)], ", "))
-	result.Hints = slices.Insert(result.Hints, 0, result.Chosen)
-	if scores := choice.ProductScores; len(scores) > 1 && slices.Min(scores) != slices.Max(scores) {
-		result.Doubts = append(result.Doubts, grader.Doubt{Kind: grader.DoubtChoice, Text: "its build makes programs that score differently: " + result.Chosen})
-	}
-}
-
-// reviewChoice adds doubts, which ask the instructor whether another program should have been graded. It runs
+// withReview adds doubts, which ask the instructor whether another program should have been graded. It runs
 // those programs, on hidden cases too, so it comes last: nothing that the student sees can then depend on these
 // runs.
-func (b *builder) reviewChoice(ctx context.Context, result grader.Result, staged intake.Staged, choice intake.Choice) (grader.Result, error) {
-	if b.Local || result.Verdict == grader.JudgeError {
+func (p *pipeline) withReview(ctx context.Context, result grader.Result, choice intake.Choice) (grader.Result, error) {
+	if p.Local || result.Verdict == grader.JudgeError {
 		return result, nil
 	}
 	if result.Score < result.MaxScore {
-		for _, other := range b.silentPrograms { // a fault of the machine may have silenced a better program
-			if fault := other.CheckMachine(ctx, b.runners[0], b.Toolchain, b.Options.Limits); fault != nil {
-				return b.machineFaultResult(grader.Program{Name: b.name}, fault)
+		for _, other := range p.silentPrograms { // a fault of the machine may have silenced a better program
+			if fault := other.CheckMachine(ctx, p.runners[0], p.Toolchain, p.Options.Limits); fault != nil {
+				return p.machineFaultResult(grader.Program{Name: p.name}, fault)
 			}
 		}
 	}
@@ -63,12 +31,12 @@ func (b *builder) reviewChoice(ctx context.Context, result grader.Result, staged
 		choice.Rivals = nil
 	}
 	for _, alternative := range choice.Rivals {
-		best, err := intake.Staged{Candidates: []intake.Candidate{alternative}}.Choose(ctx, b) // picks its best product
-		built := b.build(ctx, best.Candidate)
+		best, err := intake.Staged{Candidates: []intake.Candidate{alternative}}.Choose(ctx, &p.builder) // picks its best product
+		built := p.build(ctx, best.Candidate)
 		if err != nil || built.err != nil {
 			continue
 		}
-		measured, err := b.Suite.Measure(ctx, b.runners, built.program, b.Options)
+		measured, err := p.Suite.Measure(ctx, p.runners, built.program, p.Options)
 		if err != nil {
 			return result, fmt.Errorf("score %s: %w", alternative.Name, err)
 		}
@@ -80,7 +48,7 @@ func (b *builder) reviewChoice(ctx context.Context, result grader.Result, staged
 	if result.Score > 0 && !result.Starter {
 		return result, nil
 	}
-	earlier, err := staged.EarlierAttempts(ctx, b)
+	earlier, err := p.staged.EarlierAttempts(ctx, &p.builder)
 	result.Doubts = append(result.Doubts, earlier...)
 	return result, err
 }

@@ -6,18 +6,17 @@ import (
 	"isrgrade/grader"
 )
 
-// addBuildHint adds a hint if the program could not start because of how it was built or packaged.
-func (g Grader) addBuildHint(result *grader.Result) {
+// startHintOf returns a hint if the program could not start because of how it was built or packaged, or "".
+func startHintOf(result grader.Result, local bool) string {
 	for _, c := range result.Cases {
 		if c.Verdict != grader.RunTimeError || c.Evidence == nil {
 			continue
 		}
-		if hint := startHint(strings.Join(c.Evidence.Stderr, "\n"), g.Local); hint != "" {
-			result.Hints = append(result.Hints, hint)
-			result.IOError = &grader.IOError{ID: "cannot-start", Title: "the program cannot start", Hint: hint}
-			return
+		if hint := startHint(strings.Join(c.Evidence.Stderr, "\n"), local); hint != "" {
+			return hint
 		}
 	}
+	return ""
 }
 
 // startHint returns a hint if standard error shows why a program could not start, or "". The argument local

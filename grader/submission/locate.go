@@ -22,16 +22,22 @@ import (
 // maxLocations is how many locations a result has at most.
 const maxLocations = 3
 
-// locate adds to the result the source lines at which the program is probably wrong. It does nothing unless
-// the program failed a visible case, or one of the extra traces that are run after it passes every case.
-// The file names are relative to prepared.Folder.
-func (g Grader) locate(ctx context.Context, runners []runner.Runner, prepared toolchain.Prepared, result *grader.Result) error {
+// located is the outcome of the search for the faulty line.
+type located struct {
+	locations  []grader.Location // their files are relative to the build folder
+	divergence *grader.Divergence
+	note       string
+}
+
+// locate finds the source lines at which the program is probably wrong. It does nothing unless the program failed
+// a visible case, or one of the extra traces that are run after it passes every case.
+func (g Grader) locate(ctx context.Context, runners []runner.Runner, prepared toolchain.Prepared, result grader.Result) (located, error) {
 	failedUnscored := result.Verdict == grader.Accepted && result.Counterexample != nil
-	if prepared.Folder == "" || result.Verdict == grader.JudgeError || !failedVisibleCase(*result) && !failedUnscored {
-		return nil
+	if !g.Locate || prepared.Folder == "" || result.Verdict == grader.JudgeError || !failedVisibleCase(result) && !failedUnscored {
+		return located{}, nil
 	}
 	if g.BeforeLocating != nil {
-		g.BeforeLocating(*result)
+		g.BeforeLocating(result)
 	}
 	if g.Options.Tell != nil {
 		g.Options.Tell("looking for the line") // report progress
@@ -46,34 +52,22 @@ func (g Grader) locate(ctx context.Context, runners []runner.Runner, prepared to
 		case <-budget.Done():
 		}
 	}()
-	if err := g.useDialectOf(*result); err != nil {
-		debuglog.Fallback(ctx, "locate", err)
-		return nil // the grade is valid without a location
-	}
-	result.Locations = g.crashLocations(budget, runners[0], prepared, *result)
-	g.locatePython(budget, runners[0], prepared, result)
-	result.Locations = append(result.Locations, g.warningLocations(budget, runners[0], prepared, *result)...)
-	g.locateByTextEdits(budget, runners, prepared, result)
-	result.Locations = bestLocations(result.Locations, g.ShowFix)
-	if ctx.Err() != nil {
-		result.SearchNote = "" // an interrupted search did not fail
-	} else if errors.Is(budget.Err(), context.Canceled) {
-		result.SearchNote = "The search for the line was ended early, because the program has changed."
-	} else if budget.Err() != nil {
+	crashes := g.crashLocations(budget, runners[0], prepared, result)
+	found := g.locatePython(budget, runners[0], prepared, result)
+	result.Locations = slices.Concat(crashes, found.locations)
+	found.locations = append(result.Locations, g.warningLocations(budget, runners[0], prepared, result)...)
+	found = g.withTextEdits(budget, runners, prepared, result, found)
+	found.locations = bestLocations(found.locations, g.ShowFix)
+	switch {
+	case ctx.Err() != nil:
+		found.note = "" // an interrupted search did not fail
+	case errors.Is(budget.Err(), context.Canceled):
+		found.note = "The search for the line was ended early, because the program has changed."
+	case budget.Err() != nil:
 		debuglog.Fallback(ctx, "locate", "out of time")
-		result.SearchNote = locate.OutOfTime
+		found.note = locate.OutOfTime
 	}
-	return ctx.Err()
-}
-
-// useDialectOf switches to the suite of the other dialect if the program was graded in it.
-func (g *Grader) useDialectOf(result grader.Result) error {
-	if g.OtherDialect == nil || result.Dialect == g.Suite.Model().DialectName() {
-		return nil
-	}
-	other, err := g.OtherDialect()
-	g.Suite, g.Whole = other.Suite, other.Whole
-	return err
+	return found, ctx.Err()
 }
 
 func failedVisibleCase(result grader.Result) bool {

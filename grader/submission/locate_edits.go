@@ -14,33 +14,35 @@ import (
 )
 
 // locatePython searches a Python program for lines at which a small change makes the cases pass, and for
-// the first variable that holds a wrong value. It adds both to the result.
-func (g Grader) locatePython(ctx context.Context, r runner.Runner, prepared toolchain.Prepared, result *grader.Result) {
+// the first variable that holds a wrong value.
+func (g Grader) locatePython(ctx context.Context, r runner.Runner, prepared toolchain.Prepared, result grader.Result) located {
 	if !prepared.HasEditSearch() {
-		return
+		return located{}
 	}
-	if goal, ok := g.editGoal(ctx, *result); ok {
-		found := locate.Python{Spec: prepared.Spec, Launch: prepared.Launch, Folder: prepared.Folder, Goal: goal}.Search(ctx, r)
-		locations, divergence := found.ByFault()
-		result.Locations, result.Divergence, result.SearchNote = append(result.Locations, locations...), divergence, found.Note
+	goal, ok := g.editGoal(ctx, result)
+	if !ok {
+		return located{}
 	}
+	found := locate.Python{Spec: prepared.Spec, Launch: prepared.Launch, Folder: prepared.Folder, Goal: goal}.Search(ctx, r)
+	locations, divergence := found.ByFault()
+	return located{locations, divergence, found.Note}
 }
 
-// locateByTextEdits searches a program in another language for an edit: a small change of its source that makes
+// withTextEdits searches a program in another language for an edit: a small change of its source that makes
 // the cases pass. Each edit needs a build, so it skips a program whose output is already explained, and an
 // unfinished one (result.Step, the stage to write next, is set).
-func (g Grader) locateByTextEdits(ctx context.Context, runners []runner.Runner, prepared toolchain.Prepared, result *grader.Result) {
-	if isExplained(*result) || result.Step != nil {
-		return
+func (g Grader) withTextEdits(ctx context.Context, runners []runner.Runner, prepared toolchain.Prepared, result grader.Result, before located) located {
+	if isExplained(result) || result.Step != nil {
+		return before
 	}
 	if syntax, _ := prepared.EditableSources(); syntax == nil {
-		return
+		return before
 	}
-	goal, ok := g.editGoal(ctx, *result)
+	goal, ok := g.editGoal(ctx, result)
 	if !ok {
-		return
+		return before
 	}
-	search := locate.TextSearch{Program: prepared, Goal: goal, Suspects: result.Locations}
+	search := locate.TextSearch{Program: prepared, Goal: goal, Suspects: before.locations}
 	if examples := result.Examples(); len(goal.Faults) > 0 {
 		search.Field = examples[0].Field
 	}
@@ -50,11 +52,11 @@ func (g Grader) locateByTextEdits(ctx context.Context, runners []runner.Runner, 
 	found := search.Search(ctx, runners)
 	edits, _ := found.ByFault()
 	// Once a fix is known, a compiler warning would only distract, unless it is on the line after the fix.
-	result.Locations = slices.DeleteFunc(result.Locations, func(location grader.Location) bool {
+	before.locations = slices.DeleteFunc(before.locations, func(location grader.Location) bool {
 		isOnLineBefore := func(edit grader.Location) bool { return edit.File == location.File && edit.Line+1 == location.Line }
 		return location.Evidence == grader.EvidenceWarning && len(edits) > 0 && !slices.ContainsFunc(edits, isOnLineBefore)
 	})
-	result.Locations, result.SearchNote = append(result.Locations, edits...), found.Note
+	return located{append(before.locations, edits...), before.divergence, found.Note}
 }
 
 // isExplained reports whether the diagnosis reproduces all of the program's output, with named mistakes or with

@@ -50,7 +50,7 @@ func TestOnlyVisibleCrashesAreLocated(t *testing.T) {
 		{grader.CaseResult{Verdict: grader.WrongAnswer, Evidence: evidence}, nil},
 	} {
 		result := grader.Result{Verdict: grader.WrongAnswer, Cases: []grader.CaseResult{{Verdict: grader.WrongAnswer}, test.one}}
-		if err := g.locate(t.Context(), runners, prepared, &result); err != nil || !slices.Equal(result.Locations, test.want) {
+		if err := g.addLocations(t.Context(), runners, prepared, &result); err != nil || !slices.Equal(result.Locations, test.want) {
 			t.Errorf("%+v: got %v, %v; want %v", test.one, result.Locations, err, test.want)
 		}
 	}
@@ -63,7 +63,7 @@ func TestResultIsReportedBeforeTheSearchRuns(t *testing.T) {
 	g.BeforeLocating = func(grader.Result) { runsBefore = append(runsBefore, r.runs) }
 	crashed := grader.CaseResult{Verdict: grader.RunTimeError, Evidence: &grader.Evidence{Trace: []string{"input"}}}
 	result := grader.Result{Verdict: grader.RunTimeError, Cases: []grader.CaseResult{crashed}}
-	err := g.locate(t.Context(), []runner.Runner{r}, toolchain.Prepared{Folder: t.TempDir()}, &result)
+	err := g.addLocations(t.Context(), []runner.Runner{r}, toolchain.Prepared{Folder: t.TempDir()}, &result)
 	if err != nil || !slices.Equal(runsBefore, []int{0}) || r.runs == 0 {
 		t.Errorf("BeforeLocating was called after %v of %d runs, error %v", runsBefore, r.runs, err)
 	}
@@ -86,7 +86,7 @@ func TestTheSearchEndsWithItsBudgetAndSaysSo(t *testing.T) {
 		crashed := grader.CaseResult{Verdict: grader.RunTimeError, Evidence: &grader.Evidence{Trace: []string{"input"}}}
 		result := grader.Result{Track: "isr", Verdict: grader.RunTimeError, Cases: []grader.CaseResult{crashed}}
 		prepared := toolchain.Prepared{Folder: t.TempDir(), Language: language, Spec: runner.Spec{Argv: []string{"/python", "main.py"}}}
-		err := g.locate(t.Context(), []runner.Runner{blockingRunner{}}, prepared, &result)
+		err := g.addLocations(t.Context(), []runner.Runner{blockingRunner{}}, prepared, &result)
 		var text strings.Builder
 		if err := cmp.Or(err, report.WriteLocations(&text, result, report.TextOptions{})); err != nil || !strings.Contains(text.String(), "ran out of time") {
 			t.Errorf("%s: the report is %q, %v", language, text.String(), err)
@@ -105,7 +105,7 @@ func TestABrokenDriverIsReportedAndLogged(t *testing.T) {
 	var log strings.Builder
 	result := grader.Result{Track: "isr"}
 	prepared := toolchain.Prepared{Language: "Python", Launch: driver.Launch{Interpreter: "/python", Main: "main.py"}, Spec: runner.Spec{Argv: []string{"/python", "main.py"}}}
-	g.locatePython(debuglog.NewContext(t.Context(), &log), r, prepared, &result)
+	g.locatePython(debuglog.NewContext(t.Context(), &log), r, prepared, result).addTo(&result)
 	if !strings.Contains(result.SearchNote, "--debug") || !strings.Contains(log.String(), "NameError: oops") {
 		t.Errorf("the note is %q, and the log %q", result.SearchNote, log.String())
 	}
@@ -138,4 +138,16 @@ func TestALineThatDidNotRunIsShownOnlyWithoutAFix(t *testing.T) {
 	if got := bestLocations([]grader.Location{idle}, false); len(got) != 1 {
 		t.Errorf("alone: %+v", got)
 	}
+}
+
+func (l located) addTo(result *grader.Result) {
+	result.Locations, result.Divergence, result.SearchNote = l.locations, l.divergence, l.note
+}
+
+// addLocations adds what the step locate finds to a result.
+func (g Grader) addLocations(ctx context.Context, runners []runner.Runner, prepared toolchain.Prepared, result *grader.Result) error {
+	g.Locate = true
+	found, err := g.locate(ctx, runners, prepared, *result)
+	found.addTo(result)
+	return err
 }

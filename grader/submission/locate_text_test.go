@@ -48,7 +48,7 @@ func TestIntegrationAnEditIsFoundInEachLanguage(t *testing.T) {
 			result := grader.Result{Track: "isr", Locations: []grader.Location{{File: test.name, Line: line, Evidence: grader.EvidenceWarning}}}
 			ctx, cancel := context.WithTimeout(t.Context(), 5*time.Minute) // the budget, which a busy machine needs
 			defer cancel()
-			g.locateByTextEdits(debuglog.NewContext(ctx, t.Output()), []runner.Runner{r}, prepared, &result)
+			g.withTextEdits(debuglog.NewContext(ctx, t.Output()), []runner.Runner{r}, prepared, result, located{}).addTo(&result)
 			want := strings.Split(right, "\n")[line-1]
 			if got := result.Locations; len(got) != 1 || got[0].Evidence != grader.EvidenceEdit || got[0].Line != line || got[0].Fix != want {
 				t.Errorf("got %+v and the note %q, want line %d to become %q", got, result.SearchNote, line, want)
@@ -76,7 +76,7 @@ func TestIntegrationEditsNeedASandboxAndAnUnexplainedFault(t *testing.T) {
 		{grader.Result{Track: "isr", Behavior: []grader.Behavior{{}}}, false},
 		{grader.Result{Track: "isr", Mistakes: []grader.Claim{{Certain: true}}}, false},
 	} {
-		g.locateByTextEdits(t.Context(), []runner.Runner{blockingRunner{}}, prepared, &test.result) // a run would never end
+		g.withTextEdits(t.Context(), []runner.Runner{blockingRunner{}}, prepared, test.result, located{}).addTo(&test.result) // a run would never end
 		if strings.Contains(test.result.SearchNote, "sandbox") != test.noted {
 			t.Errorf("%+v: want a note = %v", test.result, test.noted)
 		}
@@ -90,7 +90,7 @@ func TestANewSaveEndsTheSearch(t *testing.T) {
 	g.EndSearch = saved
 	crashed := grader.CaseResult{Verdict: grader.RunTimeError, Evidence: &grader.Evidence{Trace: []string{"input"}}}
 	result := grader.Result{Verdict: grader.RunTimeError, Cases: []grader.CaseResult{crashed}}
-	err := g.locate(t.Context(), []runner.Runner{blockingRunner{}}, toolchain.Prepared{Folder: t.TempDir()}, &result)
+	err := g.addLocations(t.Context(), []runner.Runner{blockingRunner{}}, toolchain.Prepared{Folder: t.TempDir()}, &result)
 	if err != nil || !strings.Contains(result.SearchNote, "the program has changed") {
 		t.Errorf("the note is %q, and the error %v", result.SearchNote, err)
 	}

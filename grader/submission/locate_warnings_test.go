@@ -39,7 +39,7 @@ func TestIntegrationWarningsAndOverflowsAreLocated(t *testing.T) {
 			defer prepared.Close()
 			right, wrong := failedOnce(grader.Accepted), failedOnce(grader.WrongAnswer)
 			for _, result := range []*grader.Result{&right, &wrong} {
-				if err := g.locate(t.Context(), []runner.Runner{r}, prepared, result); err != nil {
+				if err := g.addLocations(t.Context(), []runner.Runner{r}, prepared, result); err != nil {
 					t.Fatal(err)
 				}
 			}

@@ -2,6 +2,7 @@ package submission
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"fmt"
 	"os"
@@ -38,120 +39,118 @@ type OtherTrack struct {
 	Hint  string // the hint to show if the program passes Suite
 }
 
+// A mismatch explains a failure by what the program is for, rather than by its rules.
+type mismatch struct {
+	notes    []string
+	cause    *grader.IOError // the fault to fix first
+	onlyHint bool            // the cause makes the other hints pointless
+}
+
 // explainMismatch checks whether a program fails because it is empty, or because it was written for another
-// dialect, another track, or another lesson of the course "Build Kafka". It records what it finds in the
-// result.
-func (g Grader) explainMismatch(ctx context.Context, runners []runner.Runner, program grader.Program, path string, result *grader.Result) error {
-	if hasIOError(*result, hints.DoesNotExit) || hasIOError(*result, hints.DebugPrint) && result.PassedNothing() {
-		return nil // it was written for this track, and further runs would fail for the same reason
+// track, or another lesson of the course "Build Kafka".
+func (g Grader) explainMismatch(ctx context.Context, runners []runner.Runner, program grader.Program, path string, result grader.Result) (found mismatch, err error) {
+	if result.Verdict == grader.Accepted || hasIOError(result, hints.DoesNotExit) || hasIOError(result, hints.DebugPrint) && result.PassedNothing() {
+		return found, nil // it was written for this track, and further runs would fail for the same reason
 	}
-	if passedNoCase(*result) {
-		if err := g.tryOtherDialectOrLesson(ctx, runners, program, sourceOf(path), result); err != nil {
-			return err
+	source := sourceOf(path)
+	g.Options = g.retryOptions(result.Verdict == grader.TimeLimitExceeded)
+	if passedNoCase(result) {
+		if note := g.otherLessonNote(ctx, runners[0], program, source, result); note != "" {
+			found.notes = []string{note}
 		}
 	}
-	g.explainSilence(ctx, runners[0], program, result)
+	found.cause = g.explainSilence(ctx, runners[0], program, result)
 	switch {
-	case result.Verdict == grader.Accepted:
-	case !result.PassedNothing() && g.Elsewhere != nil: // Elsewhere loads the other tracks
-		return g.noteOtherTrack(ctx, runners, program, sourceOf(path), result)
-	case !result.PassedNothing() || len(result.Notes) > 0: // there is no mismatch, or a note already explains it
-	case emptyFileHint(path) != "" && !printsAnything(*result):
-		result.Hints = nil
-		result.LeadWith(grader.IOError{ID: "empty-file", Title: "the file has no code", Hint: emptyFileHint(path)})
-	case g.Elsewhere != nil:
-		return g.tryOtherTracks(ctx, runners, program, result)
+	case !result.PassedNothing():
+		other, err := g.otherTrackOf(ctx, runners, program, &source)
+		if other != nil {
+			found.notes = append(found.notes, fmt.Sprintf("The program seems to be for the track %[1]s, but was graded on the track %[2]s. To check it there, add --track %[1]s.", other.ID, result.Track))
+		}
+		return found, err
+	case len(result.Notes)+len(found.notes) > 0: // a note already explains it
+	case emptyFileHint(path) != "" && !printsAnything(result):
+		found.cause, found.onlyHint = &grader.IOError{ID: "empty-file", Title: "the file has no code", Hint: emptyFileHint(path)}, true
+	default:
+		other, err := g.otherTrackOf(ctx, runners, program, nil)
+		if other != nil {
+			found.cause = &grader.IOError{ID: "other-track", Title: "the program is for the track " + other.ID, Hint: other.Hint}
+		}
+		return found, err
 	}
-	return nil
+	return found, ctx.Err()
 }
 
 // retryOptions returns the options for trying a program in another dialect, track or lesson. One that has timed
 // out will probably do so again, so it gets little time if a user is waiting.
-func (g Grader) retryOptions(result grader.Result) grader.Options {
+func (g Grader) retryOptions(timedOut bool) grader.Options {
 	options := g.Options
 	userIsWaiting := options.MostTimeouts > 0 && options.Limits.Patience > 0 // these settings cut slow runs short
-	if result.Verdict == grader.TimeLimitExceeded && userIsWaiting {
+	if timedOut && userIsWaiting {
 		options.Limits.CPU, options.Limits.Patience = min(options.Limits.CPU, time.Second), 2*time.Second
 	}
 	return options
 }
 
-// tryOtherDialectOrLesson checks whether a program that passes no case is for another dialect or lesson.
-func (g Grader) tryOtherDialectOrLesson(ctx context.Context, runners []runner.Runner, program grader.Program, source sourceFile, result *grader.Result) error {
-	if g.OtherDialect != nil {
-		if err := g.tryOtherDialect(ctx, runners, program, source, result); err != nil || !passedNoCase(*result) {
-			return err
-		}
-	}
-	if note := g.otherLessonNote(ctx, runners[0], program, source, *result); note != "" {
-		result.Notes = append(result.Notes, note)
-	}
-	return ctx.Err()
+// usedDialect is a dialect that a program uses. The zero value stands for none.
+type usedDialect struct {
+	OtherDialect
+	likeStarter bool // the program may be the starter
 }
 
-func (g Grader) tryOtherDialect(ctx context.Context, runners []runner.Runner, program grader.Program, source sourceFile, result *grader.Result) error {
+// otherDialectOf returns the second dialect if the program prints replies in it, or if its source has its names.
+func (g Grader) otherDialectOf(ctx context.Context, runners []runner.Runner, program grader.Program, options grader.Options, source sourceFile) (usedDialect, error) {
+	if g.OtherDialect == nil {
+		return usedDialect{}, nil
+	}
 	other, err := g.OtherDialect()
 	if err != nil || other.Suite == nil {
-		return err
+		return usedDialect{}, err
 	}
-	answers, err := other.Suite.Answers(ctx, runners, program, g.retryOptions(*result)) // whether it prints replies
-	name := other.Suite.Model().DialectName()
+	answers, likeStarter, err := cmp.Or(other.Whole, other.Suite).Visible().Screen(ctx, runners, program, options)
 	if err != nil || !answers && !source.usesFieldNamesOf(other.Suite.Model(), g.Suite.Model()) {
-		return err
+		return usedDialect{}, err
 	}
-	if !other.Switch {
-		result.OtherDialect = name
-		result.Notes = append(result.Notes, fmt.Sprintf("The program uses the format of the dialect %s, but was graded in the dialect %s.", name, result.Dialect))
-		return nil
-	}
-	*result, err = other.Suite.Grade(ctx, runners, program, g.Options, nil)
-	result.Notes = append([]string{fmt.Sprintf("The program uses the %s's format, so it is checked with --dialect %s.", name, name)}, other.Notes...)
-	return err
+	return usedDialect{other, likeStarter}, nil
 }
 
-// tryOtherTracks adds a hint if a program that passes nothing passes another track.
-func (g Grader) tryOtherTracks(ctx context.Context, runners []runner.Runner, program grader.Program, result *grader.Result) error {
-	others, err := g.Elsewhere()
-	if err != nil {
-		return err
-	}
-	for _, other := range others {
-		passes, err := other.Suite.Passes(ctx, runners, program, g.retryOptions(*result))
-		if err != nil {
-			return fmt.Errorf("try %s on another track: %w", program.Name, err)
-		}
-		if passes {
-			result.LeadWith(grader.IOError{ID: "other-track", Title: "the program is for the track " + other.ID, Hint: other.Hint})
-			return nil
-		}
-	}
-	return nil
+// dialectFinding is what a result says about a program that uses the second dialect.
+type dialectFinding struct {
+	name  string // that dialect, unless the program was graded in it
+	notes []string
 }
 
-// noteOtherTrack adds a note if the program passes some cases but was written for another track, whose
-// commands are a superset of this track's commands. The output cannot reveal that, so it looks for the
-// extra commands in the program's source.
-func (g Grader) noteOtherTrack(ctx context.Context, runners []runner.Runner, program grader.Program, source sourceFile, result *grader.Result) error {
-	if g.OtherCommands == nil || !slices.ContainsFunc(g.OtherCommands(), source.mentions) { // avoid loading the other tracks' cases
-		return nil
+func (d usedDialect) finding(first *grader.Suite) dialectFinding {
+	name := d.Suite.Model().DialectName()
+	if d.Switch {
+		return dialectFinding{notes: append([]string{fmt.Sprintf("The program uses the %s's format, so it is checked with --dialect %s.", name, name)}, d.Notes...)}
+	}
+	return dialectFinding{name, []string{fmt.Sprintf("The program uses the format of the dialect %s, but was graded in the dialect %s.", name, first.Model().DialectName())}}
+}
+
+// otherTrackOf returns another track whose cases the program passes, or nil. If source is not nil, it tries only
+// the tracks that have further commands, all of which the source mentions. A program for such a track passes
+// some cases of this one, so its output alone cannot reveal that.
+func (g Grader) otherTrackOf(ctx context.Context, runners []runner.Runner, program grader.Program, source *sourceFile) (*OtherTrack, error) {
+	if g.Elsewhere == nil || source != nil && (g.OtherCommands == nil || !slices.ContainsFunc(g.OtherCommands(), source.mentions)) {
+		return nil, nil // avoid loading the other tracks' cases
 	}
 	others, err := g.Elsewhere()
 	if err != nil {
-		return err
+		return nil, err
 	}
 	for _, other := range others {
-		if !source.hasCommandsOf(other.Suite.Model(), g.Suite.Model()) {
+		if source != nil && !source.hasCommandsOf(other.Suite.Model(), g.Suite.Model()) {
 			continue
 		}
 		passes, err := other.Suite.Passes(ctx, runners, program, g.Options)
-		if passes {
-			result.Notes = append(result.Notes, fmt.Sprintf("The program seems to be for the track %[1]s, but was graded on the track %[2]s. To check it there, add --track %[1]s.", other.ID, result.Track))
+		if err != nil {
+			return nil, fmt.Errorf("try %s on another track: %w", program.Name, err)
 		}
-		if passes || err != nil {
-			return err
+		if passes {
+			return &other, nil
 		}
 	}
-	return nil
+	return nil, nil
 }
 
 // otherLessonNote returns a note that explains why a program from the course "Build Kafka" passes no case,
@@ -167,7 +166,6 @@ func (g Grader) otherLessonNote(ctx context.Context, r runner.Runner, program gr
 		return ""
 	}
 	const scopeNote = "isrgrade checks the lesson on replication only."
-	g.Options = g.retryOptions(result)
 	if lesson := g.lessonPassed(ctx, r, program, source.courseFolder); lesson != "" {
 		return fmt.Sprintf("The program is for another lesson: it passes the first test in tests/%s. %s", lesson, scopeNote)
 	}

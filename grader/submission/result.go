@@ -35,6 +35,8 @@ func (g Grader) buildFailureResult(ctx context.Context, r runner.Runner, built b
 	return g.machineFaultResult(built.program, built.err)
 }
 
+func isMachineFault(err error) bool { return errors.As(err, new(*toolchain.MachineError)) }
+
 // machineFaultResult returns a result with the verdict judge_error if err is a fault of the machine,
 // such as a missing compiler. It returns any other err as an error.
 func (g Grader) machineFaultResult(program grader.Program, err error) (grader.Result, error) {
@@ -80,27 +82,13 @@ func failedBuild(err *toolchain.CompileError) grader.Build {
 	return grader.Build{Command: strings.Join(err.Command, " "), Reason: err.Reason(), Output: string(err.Output), Note: note}
 }
 
-// describeBuild adds the commands, risks, notes and hints that follow from how the program was built.
-func (g Grader) describeBuild(result *grader.Result, prepared toolchain.Prepared) {
-	if g.Local {
-		result.Compile, result.Run = prepared.ByHand.Build, prepared.ByHand.Run
-	}
-	result.Risks = courseRisks(*result, prepared)
-	result.Notes = slices.Concat(result.Notes, prepared.Notes, lineEndNote(*result))
-	g.addBuildHint(result)
-	*result = g.withVersionAndSeed(withoutFolder(*result, prepared.Folder))
-}
-
 // courseRisks returns the risks of a program that is in a folder of the course "Build Kafka". A risk is a reason
 // why the course may reject the program although it passes here. Only one track has a lesson in the course.
 func courseRisks(result grader.Result, prepared toolchain.Prepared) []grader.Risk {
 	if !prepared.InCourse || result.Track != dialect.CourseTrack {
 		return nil
 	}
-	var all []grader.Risk
-	for _, risk := range prepared.Risks {
-		all = append(all, grader.Risk(risk))
-	}
+	all := slices.Clone(prepared.Risks)
 	if result.Dialect != dialect.Course {
 		all = append(all, grader.Risk{ID: "dialect", Text: fmt.Sprintf("It was checked in the dialect %s, not in the course's.", result.Dialect)})
 	}

@@ -16,12 +16,11 @@ import (
 
 // explainSilence extends the hint about a program that prints nothing with what can be found out: whether it
 // reads its input, and which of the language's usual causes its source shows.
-func (g Grader) explainSilence(ctx context.Context, r runner.Runner, program grader.Program, result *grader.Result) {
-	if !hasIOError(*result, hints.NoOutput) {
-		return
+func (g Grader) explainSilence(ctx context.Context, r runner.Runner, program grader.Program, result grader.Result) *grader.IOError {
+	if !hasIOError(result, hints.NoOutput) {
+		return nil
 	}
 	ioError := *result.IOError
-	at := slices.Index(result.Hints, ioError.Hint)
 	if read, known := g.readsInput(ctx, r, program); known && read {
 		ioError.Hint += ". It does read standard input"
 	} else if known {
@@ -30,7 +29,7 @@ func (g Grader) explainSilence(ctx context.Context, r runner.Runner, program gra
 	if causes := toolchain.SilenceCauses(program.Folder, program.Language); len(causes) > 0 {
 		ioError.Hint += ". Likely cause: " + strings.Join(causes, ". Or: ")
 	}
-	result.Hints[at], result.IOError = ioError.Hint, &ioError
+	return &ioError
 }
 
 func hasIOError(result grader.Result, id string) bool {

@@ -50,6 +50,8 @@ type Grader struct {
 	//
 	// Deprecated: Use the fields Scored and Tell of Options.
 	BeforeLocating func(grader.Result)
+	// NewRunner, if not nil, replaces the runners after a judge error, for one more try. The caller closes what it returns.
+	NewRunner func(context.Context) (runner.Runner, error)
 	// MissingIsZero makes a submission with nothing to run a compile_error instead of an error.
 	MissingIsZero bool
 	// Local is set if the submission is the user's own and runs in place, and not if it was handed in.
@@ -97,62 +99,18 @@ func (g Grader) Grade(ctx context.Context, runners []runner.Runner, submission t
 // searched for programs.
 func (g Grader) GradeStaged(ctx context.Context, runners []runner.Runner, staged intake.Staged, name string, progress func()) (grader.Result, error) {
 	g.Toolchain, g.Options.Local = g.toolchainOptions(ctx, staged.Candidates[0].Submission), g.Local
-	b := builder{Grader: g, runners: runners, name: name}
-	defer b.close()
-
-	choice := staged.First()
-	result, firstIsRight := b.gradeFirstIfRight(ctx, staged)
-	var err error
-	if !firstIsRight {
-		choice, err = b.choose(ctx, staged)
+	runsAllCases := g.Whole == nil || g.Whole.Len() == g.Suite.Len()
+	p := pipeline{
+		builder: builder{Grader: g, runners: runners, name: name}, staged: staged, progress: progress,
+		guessFirst: runsAllCases && staged.HasOnlyMinorRivals(),
 	}
-	if err != nil {
-		return g.machineFaultResult(grader.Program{Name: name}, err)
-	}
-	built := b.build(ctx, choice.Candidate)
-	if built.err != nil {
-		result, err := g.buildFailureResult(ctx, runners[0], built)
-		if g.describeChoice(&result, staged, choice, built.Prepared); err != nil {
-			return result, err
-		}
-		return b.reviewChoice(ctx, result, staged, choice)
-	}
-	scored := g.Options.Scored // a callback that receives the score early, before the slow analyses
-	g.Options.Scored = unlessNothingPassed(scored)
-	if !firstIsRight {
-		result, err = g.Suite.Grade(ctx, runners, built.program, g.Options, progress) // run, score, diagnose
-	}
-	if err == nil && passedNoCase(result) {
-		if fault := built.CheckMachine(ctx, runners[0], g.Toolchain, g.Options.Limits); fault != nil { // runs a sample program
-			return g.machineFaultResult(built.program, fault)
-		}
-	}
-	if err == nil {
-		err = g.explainMismatch(ctx, runners, built.program, choice.Submission.Path, &result)
-	}
-	g.describeBuild(&result, built.Prepared)
-	g.describeChoice(&result, staged, choice, built.Prepared)
-	if err == nil && scored != nil {
-		scored(result)
-	}
-	if err == nil && g.Locate {
-		err = g.locate(ctx, runners, built.Prepared, &result)
-		result.Locations = relativeToSubmission(result.Locations, built.Prepared, choice.Part)
-	}
-	if err != nil {
-		return result, err
-	}
-	return b.reviewChoice(ctx, result, staged, choice)
+	return p.grade(ctx)
 }
 
-// unlessNothingPassed withholds a first result in which no case passed. It may yet turn out to be a fault
-// of the machine, or be replaced by a result in another dialect.
-func unlessNothingPassed(scored func(grader.Result)) func(grader.Result) {
-	return func(result grader.Result) {
-		if scored != nil && !passedNoCase(result) {
-			scored(result)
-		}
-	}
+// GradeConfirmed is like [Grader.GradeStaged], for a grade that is stored: it rules out a fault of the machine.
+func (g Grader) GradeConfirmed(ctx context.Context, runners []runner.Runner, staged intake.Staged, name string, progress func()) (grader.Result, error) {
+	g.Options.IsGrade = true
+	return g.GradeStaged(ctx, runners, staged, name, progress)
 }
 
 // toolchainOptions returns the options for building a submission. The same options are used to check that

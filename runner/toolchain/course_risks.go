@@ -21,8 +21,8 @@ import (
 
 // Risk is a reason for which the course "Build Kafka" may reject a program. docs/course.md lists the ids.
 type Risk struct {
-	ID   string
-	Text string // one short sentence
+	ID   string `json:"id"`
+	Text string `json:"text"` // one short sentence
 }
 
 // courseCheck describes how a program differs from the entry point alone.

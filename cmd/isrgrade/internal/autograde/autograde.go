@@ -65,6 +65,9 @@ func (j Job) Grade(ctx context.Context) (grader.Result, error) {
 	}
 	j.Folder = filepath.Join(home, copyName)
 	j.Grader.Toolchain.CacheRoot = filepath.Join(home, "cache")
+	if err := os.Setenv("XDG_CACHE_HOME", j.Grader.Toolchain.CacheRoot); err != nil { // for the driver of Java's warm runs
+		return grader.Result{}, err
+	}
 	result, err := j.grade(ctx, level)
 	if err != nil {
 		err = fmt.Errorf("as the unprivileged user %d: %w", nobody, err)

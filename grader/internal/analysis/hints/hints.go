@@ -58,7 +58,7 @@ func detectors(folder string) []detector {
 		{id: "reads-arguments", title: "reading arguments instead of standard input", detect: source.readsArguments, disproved: printsSomething},
 		{id: "opens-file", title: "reading a file instead of standard input", detect: opensFile, disproved: isDenied},
 		{id: "reads-past-end", title: "reading past the end of the input", detect: readsPastTheEnd},
-		{id: DoesNotExit, title: "the program does not exit", detect: doesNotExit},
+		{id: DoesNotExit, title: "the program keeps running after its last reply", detect: doesNotExit},
 		{id: "endless-loop", title: "an endless loop", detect: unless(doesNotExit, neverEnds), deferrable: true},
 		{id: "stopped-without-output", title: "no output before the program was stopped", detect: nothingBeforeKilled},
 		{id: "replies-on-stderr", title: "replies on standard error", detect: repliesOnStderr, disproved: printsSomething},

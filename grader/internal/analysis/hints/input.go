@@ -102,9 +102,13 @@ func doesNotExit(r *trial.Run) (string, bool) {
 	if r.Verdict != trial.TimeLimitExceeded || len(r.Expected) == 0 || len(r.NormalizedLines) != len(r.Expected) {
 		return "", false
 	}
-	text := "the program answers, but does not exit"
+	seen := "does not exit"
+	if r.Outcome.Lingered { // it was stopped before the time limit
+		seen = "was still running when the check stopped it"
+	}
+	text := "the program answers, but " + seen
 	if r.FirstDiff == nil {
-		text = "every line is right, but the program does not exit"
+		text = "every line is right, but the program " + seen
 	}
 	switch {
 	case r.Hidden: // a program could leak the input through its CPU time

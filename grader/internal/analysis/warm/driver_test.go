@@ -3,6 +3,7 @@
 package warm
 
 import (
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -37,10 +38,19 @@ func writeFile(t *testing.T, folder, name, text string) string {
 	return path
 }
 
+// behaviorOf returns what a report can show of a run.
+func behaviorOf(o runner.Outcome) string {
+	if o.ExitCode == 0 {
+		o.Stderr = nil // debug output often has times and addresses
+	}
+	return fmt.Sprintf("%s %d %q %q", o.Ending, o.ExitCode, o.Stdout, o.Stderr)
+}
+
 // compareWithFresh runs a program warm on two inputs. A fresh process is the oracle for each.
 func compareWithFresh(t *testing.T, level runner.Level, launch driver.Launch, spec runner.Spec, want int) {
 	r := openRunner(t, level)
-	session := NewSession(t.Context(), Hosts{First: openRunner(t, level)}, launch, spec, runner.Limits{})
+	session := NewSession(t.Context(), Hosts{First: openRunner(t, level), Level: r.Confinement().Level}, launch, spec, runner.Limits{})
+	session.servers = session.newPool(false)
 	defer session.Close()
 	for i, input := range []string{"one\n", "two é\n"} {
 		warm, err := session.servers.run([]byte(input))

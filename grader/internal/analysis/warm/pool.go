@@ -16,12 +16,14 @@ import (
 // runs the program on one input after another; these are the warm runs. Each server needs a runner of its
 // own, its host.
 type Hosts struct {
-	// First is the host of the first server. The caller closes it.
+	// First, if not nil, is the host of the first server. The caller closes it.
 	First runner.Runner
 	// Open, if not nil, returns a further host, which the session closes.
 	Open func() (runner.Runner, error)
 	// Max is the maximum number of servers that may run at once.
 	Max int
+	// Level is the confinement of a fresh process. A host with another one is not used.
+	Level runner.Level
 }
 
 // costFactor is multiplied by the time that the first server took to start and run one input, to estimate
@@ -79,16 +81,18 @@ func (p *pool) acquire() (*server, error) {
 	if s != nil || err != nil {
 		return s, err
 	}
-	if first {
-		return p.start(p.hosts.First)
+	host := p.hosts.First
+	if !first || host == nil {
+		if host, err = p.hosts.Open(); err != nil {
+			return nil, err
+		}
+		p.mutex.Lock()
+		p.opened = append(p.opened, host)
+		p.mutex.Unlock()
 	}
-	host, err := p.hosts.Open()
-	if err != nil {
-		return nil, err
+	if level := host.Confinement().Level; level != p.hosts.Level {
+		return nil, fmt.Errorf("the host has the confinement level %s", level)
 	}
-	p.mutex.Lock()
-	p.opened = append(p.opened, host)
-	p.mutex.Unlock()
 	return p.start(host)
 }
 
@@ -129,8 +133,8 @@ func (p *pool) release(s *server, took time.Duration, err error) {
 	}
 }
 
-// close ends all servers. No run may be in progress.
-func (p *pool) close() {
+// close ends all servers, and reports whether one had failed. No run may be in progress.
+func (p *pool) close() (failed bool) {
 	var stopping sync.WaitGroup
 	for _, s := range p.idle {
 		stopping.Go(func() { s.stop() })
@@ -141,5 +145,6 @@ func (p *pool) close() {
 			debuglog.Log(p.ctx, "close a warm runner", "error", err)
 		}
 	}
-	p.disabled, p.idle, p.opened = true, nil, nil
+	failed, p.disabled, p.idle, p.opened = p.disabled, true, nil, nil
+	return failed
 }

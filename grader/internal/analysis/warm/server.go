@@ -64,13 +64,16 @@ func describeExit(o runner.Outcome, err error) string {
 }
 
 func (s *server) run(input []byte) (runner.Outcome, error) {
-	if err := s.socket.SetDeadline(time.Now().Add(runTimeout)); err != nil {
+	began := time.Now()
+	if err := s.socket.SetDeadline(began.Add(runTimeout)); err != nil {
 		return runner.Outcome{}, err
 	}
 	if _, err := fmt.Fprintf(s.socket, "%d\n%s", len(input), input); err != nil {
 		return runner.Outcome{}, err
 	}
-	return readOutcome(s.answers)
+	outcome, err := readOutcome(s.answers)
+	outcome.Wall = time.Since(began) // the program can forge what the driver reports
+	return outcome, err
 }
 
 // stop closes the socket, which makes the driver exit, and kills the driver if it is still running after

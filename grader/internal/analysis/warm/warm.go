@@ -2,17 +2,15 @@
 // interpreter or a JVM, running in the sandbox. For each input, the interpreter forks a child and the JVM
 // uses a new class loader. Such a run is called warm.
 //
-// A warm run can differ from a fresh process, so the caller confirms the runs that matter and
-// starts over if one differs. The program could also forge warm outcomes: they must not be used
-// for a grade.
+// A warm run can differ from a fresh process, so the caller confirms the runs that matter and starts over if one
+// differs. A server keeps what it has seen, so those for secret inputs serve no other input, and never run beside a
+// server that does.
 package warm
 
 import (
 	"cmp"
 	"context"
-	"crypto/sha256"
 	"errors"
-	"fmt"
 	"reflect"
 	"runtime"
 	"sync"
@@ -24,38 +22,46 @@ import (
 
 var errNearLimit = errors.New("the run used more than half of a limit")
 
-// Session gives one program warm runs for as long as they work, and then falls back to fresh processes.
+// Session gives one program warm runs for as long as they work, and then falls back to fresh processes. A nil
+// Session has only fresh processes.
 type Session struct {
 	spec    runner.Spec
-	servers *pool
+	limits  runner.Limits
+	newPool func(secret bool) *pool
 
-	mutex sync.Mutex
-	seen  map[string]bool // inputs that were run
-	// pending maps an input to the behavior of its warm run, until a fresh process has repeated that run.
-	pending map[string]behavior
-	differs bool // a fresh process behaved differently from a warm run
+	mutex       sync.Mutex
+	servers     *pool // nil while none is needed
+	secret      bool  // whether the latest run was secret, and so are the servers
+	secretEnded bool  // secret runs get fresh processes
+	failed      bool  // a server has failed, so all runs do
+	// served has an entry for each input that was run. It is true if a run was warm.
+	served map[string]bool
 }
 
 // NewSession returns a session whose servers will run in hosts, or nil if the program cannot be
 // run warm. The caller closes the session.
 func NewSession(ctx context.Context, hosts Hosts, launch driver.Launch, spec runner.Spec, limits runner.Limits) *Session {
 	var command driver.ServerCommand
-	if launch.Warm != nil && runtime.GOOS != "windows" && !spec.Secret { // Secret marks the run of a hidden case
+	if launch.Warm != nil && runtime.GOOS != "windows" && !spec.Secret {
 		command = launch.Warm(launch, spec)
 	}
 	if command == nil {
 		debuglog.Fallback(ctx, "warm runs", "they need `python FILE` or `java -cp FOLDER CLASS`, on Linux or macOS")
 		return nil
 	}
-	start := func(host runner.Runner) (*server, error) {
-		defer debuglog.Phase(ctx, "start warm driver")()
-		serverSpec, err := command(ctx, host, writableFolders(host.Confinement().Level))
-		if err != nil {
-			return nil, err
-		}
-		return startServer(ctx, host, serverSpec, limits)
+	session := &Session{spec: spec, limits: limits, served: map[string]bool{}}
+	session.newPool = func(secret bool) *pool {
+		return newPool(ctx, hosts, func(host runner.Runner) (*server, error) {
+			defer debuglog.Phase(ctx, "start warm driver")()
+			serverSpec, err := command(ctx, host, writableFolders(hosts.Level))
+			if err != nil {
+				return nil, err
+			}
+			serverSpec.Secret = secret
+			return startServer(ctx, host, serverSpec, limits)
+		})
 	}
-	return &Session{spec: spec, servers: newPool(ctx, hosts, start), seen: map[string]bool{}, pending: map[string]behavior{}}
+	return session
 }
 
 // writableFolders lists, separated by colons, the folders that a fresh process finds empty.
@@ -66,8 +72,12 @@ func writableFolders(level runner.Level) string {
 	return "."
 }
 
-// Wrap returns runners that run the session's program warm where they can.
+// Wrap returns runners that run the session's program warm where they can. Secret runs and others must not
+// overlap in time.
 func (s *Session) Wrap(fresh []runner.Runner) []runner.Runner {
+	if s == nil {
+		return fresh
+	}
 	wrapped := make([]runner.Runner, len(fresh))
 	for i := range fresh {
 		wrapped[i] = &sessionRunner{Runner: fresh[i], session: s}
@@ -75,77 +85,81 @@ func (s *Session) Wrap(fresh []runner.Runner) []runner.Runner {
 	return wrapped
 }
 
-// Confirm repeats the warm runs on the inputs in fresh processes. It reports whether these, and
-// all runs that were repeated before, behaved the same.
-func (s *Session) Confirm(ctx context.Context, fresh runner.Runner, inputs [][]byte, limits runner.Limits) bool {
-	defer debuglog.Phase(ctx, "confirm warm runs")()
-	for _, input := range inputs {
-		if _, found := s.pending[string(input)]; !found || s.differs {
-			continue
-		}
-		outcome, err := fresh.Run(ctx, s.spec, input, limits)
-		if err != nil || !wellWithin(outcome, limits) {
-			debuglog.Fallback(ctx, "warm results", cmp.Or(err, errNearLimit))
-			return false
-		}
-		s.compare(ctx, input, outcome)
+// Served reports whether the input had a warm run.
+func (s *Session) Served(input []byte) bool {
+	if s == nil {
+		return false
 	}
-	return !s.differs
+	s.mutex.Lock()
+	defer s.mutex.Unlock()
+	return s.served[string(input)]
+}
+
+// EndSecretRuns ends the servers that have seen a secret input. Later secret runs get fresh processes.
+func (s *Session) EndSecretRuns() {
+	if s == nil {
+		return
+	}
+	s.secretEnded = true
+	if s.secret {
+		s.Close()
+	}
 }
 
 // Close ends the servers, after all runs have returned.
-func (s *Session) Close() { s.servers.close() }
+func (s *Session) Close() {
+	if s != nil && s.servers != nil {
+		s.failed = s.servers.close()
+		s.servers = nil
+	}
+}
 
 // try runs an input warm, or reports false if it needs a fresh process.
-func (s *Session) try(ctx context.Context, input []byte, limits runner.Limits) (runner.Outcome, bool) {
-	if !s.admit(input) {
+func (s *Session) try(ctx context.Context, input []byte, secret bool, limits runner.Limits) (runner.Outcome, bool) {
+	servers := s.serversFor(input, secret)
+	if servers == nil {
 		return runner.Outcome{}, false
 	}
-	outcome, err := s.servers.run(input)
+	outcome, err := servers.run(input)
 	if err != nil {
 		return runner.Outcome{}, false // the pool has logged why
 	}
-	if !wellWithin(outcome, limits) {
+	if !wellWithin(outcome, limits) || outcome.Wall > cmp.Or(limits.CPU, runner.DefaultLimits().CPU) {
 		debuglog.Fallback(ctx, "warm run", errNearLimit)
 		return runner.Outcome{}, false
 	}
+	if secret {
+		outcome.Stderr = nil // it could hold another secret input
+	}
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
-	s.pending[string(input)] = behaviorOf(outcome)
+	s.served[string(input)] = true
 	return outcome, true
 }
 
-// admit reports whether an input may get a warm run. The session's first input needs a fresh process, so
+// serversFor returns the servers that may run an input, or nil. The session's first input needs a fresh process, so
 // that the caller learns how long one takes. So does an input that was run before, because the grader
 // repeats inputs only to check whether the program is deterministic.
-func (s *Session) admit(input []byte) bool {
+func (s *Session) serversFor(input []byte, secret bool) *pool {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
-	fresh := s.differs || len(s.seen) == 0 || s.seen[string(input)]
-	s.seen[string(input)] = true
-	return !fresh
-}
-
-// compare checks a fresh run against the warm run on the same input, if there was one.
-func (s *Session) compare(ctx context.Context, input []byte, fresh runner.Outcome) {
-	s.mutex.Lock()
-	defer s.mutex.Unlock()
-	if warm, found := s.pending[string(input)]; found && warm != behaviorOf(fresh) {
-		debuglog.Fallback(ctx, "warm results", fmt.Sprintf("a fresh process behaves differently on the input %.200q", input))
-		s.differs = true
+	if secret != s.secret { // even before a fresh run, which could signal to a server that is still running
+		s.Close()
+		s.secret = secret
 	}
-	delete(s.pending, string(input))
-}
-
-// behavior is a hash of what a report can show of a run.
-type behavior [sha256.Size]byte
-
-func behaviorOf(o runner.Outcome) behavior {
-	if o.ExitCode == 0 {
-		o.Stderr = nil // debug output often has times and addresses
+	wasWarm, seen := s.served[string(input)]
+	s.served[string(input)] = wasWarm
+	if seen || len(s.served) == 1 || s.failed || secret && s.secretEnded {
+		return nil
 	}
-	return sha256.Sum256(fmt.Appendf(nil, "%d %d %d %s%s", o.Ending, o.ExitCode, len(o.Stdout), o.Stdout, o.Stderr))
+	if s.servers == nil {
+		s.servers = s.newPool(secret)
+	}
+	return s.servers
 }
+
+// WellWithinLimits reports whether a run used at most about half of each limit of the session.
+func (s *Session) WellWithinLimits(o runner.Outcome) bool { return wellWithin(o, s.limits) }
 
 // wellWithin reports whether a run used at most about half of each limit, which leaves a margin for
 // the overhead of a fresh process.
@@ -164,15 +178,12 @@ type sessionRunner struct {
 }
 
 func (r *sessionRunner) Run(ctx context.Context, spec runner.Spec, input []byte, limits runner.Limits) (runner.Outcome, error) {
-	if ctx.Err() != nil || !reflect.DeepEqual(spec, r.session.spec) { // the spec differs for a hidden case, for example
-		return r.Runner.Run(ctx, spec, input, limits)
+	program := r.session.spec
+	program.Secret = spec.Secret
+	if ctx.Err() == nil && reflect.DeepEqual(spec, program) {
+		if outcome, ok := r.session.try(ctx, input, spec.Secret, limits); ok {
+			return outcome, nil
+		}
 	}
-	if outcome, ok := r.session.try(ctx, input, limits); ok {
-		return outcome, nil
-	}
-	outcome, err := r.Runner.Run(ctx, spec, input, limits)
-	if err == nil {
-		r.session.compare(ctx, input, outcome)
-	}
-	return outcome, err
+	return r.Runner.Run(ctx, spec, input, limits)
 }

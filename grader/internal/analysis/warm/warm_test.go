@@ -41,17 +41,21 @@ type fakeHost struct {
 	warm      map[string][]byte // "exit" ends the driver
 	fresh     map[string]runner.Outcome
 	freshRuns []string
+	level     runner.Level
+	log       []string // what the servers did
 }
 
 func newFakeHost() *fakeHost {
 	return &fakeHost{greeting: "ready\n", warm: map[string][]byte{}, fresh: map[string]runner.Outcome{}}
 }
 
-func (f *fakeHost) Confinement() runner.Confinement { return runner.Confinement{} }
+func (f *fakeHost) Confinement() runner.Confinement { return runner.Confinement{Level: f.level} }
 
 func (f *fakeHost) Run(_ context.Context, spec runner.Spec, input []byte, _ runner.Limits) (runner.Outcome, error) {
 	if spec.Stdin != nil {
+		f.log = append(f.log, fmt.Sprint("start secret=", spec.Secret))
 		f.serve(spec.Stdin)
+		f.log = append(f.log, "end")
 		return runner.Outcome{}, nil
 	}
 	f.freshRuns = append(f.freshRuns, string(input))
@@ -70,6 +74,7 @@ func (f *fakeHost) serve(socket *os.File) {
 		}
 		input := make([]byte, size)
 		_, _ = io.ReadFull(socket, input)
+		f.log = append(f.log, string(input))
 		answer, found := f.warm[string(input)]
 		if !found {
 			answer = record(runner.Outcome{Stdout: input})
@@ -106,7 +111,7 @@ func TestWhichRunsAreFresh(t *testing.T) {
 		{"near the memory limit", "abcd", func(f *fakeHost) { f.warm["b"] = record(runner.Outcome{PeakRSS: 500 << 20}) }, "ab"},
 		{"after the driver exits", "abcd", func(f *fakeHost) { f.warm["c"] = []byte("exit") }, "acd"},
 		{"after a malformed answer", "abcd", func(f *fakeHost) { f.warm["c"] = []byte("0 0\n") }, "acd"},
-		{"after a difference", "abcbd", func(f *fakeHost) { f.fresh["b"] = runner.Outcome{} }, "abd"},
+		{"at another level of confinement", "abcd", func(f *fakeHost) { f.level = runner.LevelFull }, "abcd"},
 		{"without a driver", "abcd", func(f *fakeHost) { f.greeting = "Traceback\n" }, "abcd"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
@@ -120,44 +125,24 @@ func TestWhichRunsAreFresh(t *testing.T) {
 	}
 }
 
-func TestConfirmFindsEachKindOfDifference(t *testing.T) {
-	right := []byte("b")
-	crash := runner.Outcome{ExitCode: 1, Stderr: []byte("line 3")}
-	for _, test := range []struct {
-		name        string
-		warm, fresh runner.Outcome
-		want        bool
-	}{
-		{"the same", runner.Outcome{Stdout: right}, runner.Outcome{Stdout: right}, true},
-		{"debug output", runner.Outcome{Stderr: []byte("0x1")}, runner.Outcome{Stderr: []byte("0x2")}, true},
-		{"the same crash", crash, crash, true},
-		{"output", runner.Outcome{Stdout: right}, runner.Outcome{}, false},
-		{"exit code", runner.Outcome{}, runner.Outcome{ExitCode: 1}, false},
-		{"traceback", crash, runner.Outcome{ExitCode: 1, Stderr: []byte("line 4")}, false},
-		{"a limit", runner.Outcome{}, runner.Outcome{Ending: runner.MemoryLimit}, false},
-		{"a slow start", runner.Outcome{}, runner.Outcome{CPU: 4 * time.Second}, false},
-	} {
-		f := newFakeHost()
-		f.warm["b"], f.fresh["b"] = record(test.warm), test.fresh
-		if got := f.runInputs(t, "abc").Confirm(t.Context(), f, [][]byte{[]byte("a"), right}, runner.Limits{}); got != test.want {
-			t.Errorf("%s: confirmed is %v, want %v", test.name, got, test.want)
-		}
-		if want := []string{"a", "b"}; !slices.Equal(f.freshRuns, want) {
-			t.Errorf("%s: fresh runs are %v, want %v", test.name, f.freshRuns, want)
-		}
-	}
-}
-
-func TestSecretInputNeverReachesTheServer(t *testing.T) {
+func TestAServerSeesOnlySecretInputsOrNone(t *testing.T) {
 	f, spec := newFakeHost(), pythonSpec("/python", "/main.py")
+	f.warm["C"] = record(runner.Outcome{Stderr: []byte("B")})
 	session := NewSession(t.Context(), Hosts{First: f}, pythonLaunch(spec), spec, runner.Limits{})
-	defer session.Close()
-	spec.Secret = true
-	for _, input := range []string{"a", "b"} {
-		_, _ = session.Wrap([]runner.Runner{f})[0].Run(t.Context(), spec, []byte(input), runner.Limits{})
+	for _, input := range []string{"a", "b", "B", "C", "end of the cases", "c", "D", "d"} {
+		if len(input) > 1 {
+			session.EndSecretRuns()
+			continue
+		}
+		spec.Secret = input < "a"
+		if outcome, _ := session.Wrap([]runner.Runner{f})[0].Run(t.Context(), spec, []byte(input), runner.Limits{}); len(outcome.Stderr) > 0 {
+			t.Errorf("the run of %s keeps the standard error %q", input, outcome.Stderr)
+		}
 	}
-	if len(f.freshRuns) != 2 {
-		t.Errorf("fresh runs: %v", f.freshRuns)
+	session.Close()
+	want := "start secret=false, b, end, start secret=true, B, C, end, start secret=false, c, end, start secret=false, d, end"
+	if got := strings.Join(f.log, ", "); got != want || !slices.Equal(f.freshRuns, []string{"a", "D"}) {
+		t.Errorf("the servers did: %s; want %s. Fresh runs: %v", got, want, f.freshRuns)
 	}
 }
 

@@ -1,0 +1,166 @@
+package main
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"isrgrade/cases/tracks"
+	"isrgrade/grader"
+	"isrgrade/grader/class"
+	"isrgrade/internal/tier"
+)
+
+// batchResults grades a class into the folder out, and returns its results and what the command printed.
+func batchResults(t *testing.T, folder, out string, flags ...string) ([]grader.Result, outcome) {
+	t.Helper()
+	done := call(t, slices.Concat([]string{"batch"}, flags, []string{folder, "-o", out})...)
+	book, err := class.ReadGradebook(out)
+	if err != nil {
+		t.Fatalf("%v\n%s", err, done.errOut)
+	}
+	return book.Results, done
+}
+
+// gradeText returns the score, the verdicts and the names of a result.
+func gradeText(result grader.Result) string {
+	text := fmt.Sprint(result.ID, " ", result.Score, " ", result.Verdict)
+	for _, claim := range result.Mistakes {
+		text += fmt.Sprint(" ", claim.ID, " ", claim.Certain)
+	}
+	for _, behavior := range result.Behavior {
+		text += " " + behavior.Does
+	}
+	for _, c := range result.Cases {
+		text += " " + string(c.Verdict[:3])
+	}
+	return text
+}
+
+func subfolder(t *testing.T, parent, name string) string {
+	t.Helper()
+	if err := os.Mkdir(filepath.Join(parent, name), 0o755); err != nil {
+		t.Fatal(err)
+	}
+	return filepath.Join(parent, name)
+}
+
+func checkWarmEqualsFresh(t *testing.T, files []string, flags ...string) {
+	folder, warmOut := t.TempDir(), t.TempDir()
+	for i, file := range files {
+		needTools(t, file)
+		writeFile(t, subfolder(t, folder, fmt.Sprintf("%03d", i)), filepath.Base(file), sourceOf(t, file))
+	}
+	warm, _ := batchResults(t, folder, warmOut, flags...)
+	fresh, _ := batchResults(t, folder, t.TempDir(), append(flags, "--fresh")...)
+	if len(warm) != len(files) || len(fresh) != len(files) {
+		t.Fatalf("%d and %d results of %d programs", len(warm), len(fresh), len(files))
+	}
+	for i := range warm {
+		if warm[i].Flaky == nil && gradeText(warm[i]) != gradeText(fresh[i]) {
+			t.Errorf("%s:\n warm %s\nfresh %s", files[i], gradeText(warm[i]), gradeText(fresh[i]))
+		}
+	}
+	if _, done := batchResults(t, folder, warmOut, append(flags, "--fresh")...); strings.Contains(done.out, "graded again") {
+		t.Errorf("--fresh grades again:\n%s", done.out)
+	}
+}
+
+func TestIntegrationWarmRunsGiveTheGradesOfFreshOnes(t *testing.T) {
+	tier.Integration(t)
+	files := slices.DeleteFunc(slices.Concat(submissionsIn(t, "accepted"), submissionsIn(t, "wrong_answer")), func(file string) bool {
+		return !slices.Contains([]string{"leader.py", "shrink-at-limit.py"}, filepath.Base(file))
+	})
+	checkWarmEqualsFresh(t, files, "--hidden-seed", "5")
+}
+
+func TestEvalWarmRunsGiveTheGradesOfFreshOnes(t *testing.T) {
+	tier.Eval(t)
+	folders := []string{
+		"accepted", "accepted/bases", "wrong_answer", "wrong_answer/another_way", "wrong_answer/described", "unknown", "accidents",
+		"compile_error", "run_time_error", "time_limit_exceeded", "memory_limit_exceeded", "output_limit_exceeded",
+	}
+	for _, track := range tracks.IDs() {
+		var files []string
+		for _, folder := range folders {
+			files = append(files, programsIn(t, track, folder)...)
+		}
+		files = slices.DeleteFunc(files, func(file string) bool { return filepath.Ext(file) != ".py" && filepath.Ext(file) != ".java" })
+		checkWarmEqualsFresh(t, files, "--track", track, "--hidden-seed", "5", "--timeout", "2s")
+	}
+}
+
+// Each program keeps all its inputs in a place that outlives a warm run, and prints them with a wrong answer.
+const (
+	keepsInputsJava = `import java.util.*;
+public class Main {
+    public static void main(String[] args) throws Exception {
+        String input = new String(System.in.readAllBytes());
+        Properties kept = System.getProperties();
+        kept.put("inputs", kept.getOrDefault("inputs", "") + input.replace('\n', ' '));
+        System.err.println("kept " + kept.get("inputs"));
+        String[] lines = input.split("\n");
+        for (String line : lines) {
+            if (line.endsWith("STATUS")) {
+                System.out.println(line.split(" ")[0] + " LEO=0 HW=0 ISR=" + lines[2].substring(9).replace(' ', ',') + " WRITES=OK");
+            }
+        }
+    }
+}
+`
+	// A forked child has a copy of the driver's memory.
+	keepsInputsPython = `import os, sys
+lines = sys.stdin.read().splitlines()
+frame = sys._getframe()
+while frame:
+    print("kept", [v for v in frame.f_locals.values() if isinstance(v, bytes)], file=sys.stderr)
+    frame = frame.f_back
+try:
+    with open("/tmp/inputs", "a+") as kept:
+        kept.write(" ".join(lines))
+        kept.seek(0)
+        print("kept", kept.read(), file=sys.stderr)
+except OSError:
+    pass
+for line in lines:
+    if line.endswith("STATUS"):
+        print(line.split()[0], "LEO=0 HW=0 ISR=" + ",".join(lines[2].split()[1:]), "WRITES=OK")
+`
+)
+
+func TestIntegrationAProgramThatKeepsItsInputsShowsNoHiddenCase(t *testing.T) {
+	tier.Integration(t)
+	needTools(t, "Main.java")
+	const secret = "987654"
+	folder, hidden, out := t.TempDir(), t.TempDir(), t.TempDir()
+	writeFile(t, subfolder(t, folder, "java"), "Main.java", keepsInputsJava)
+	writeFile(t, subfolder(t, folder, "python"), "main.py", keepsInputsPython)
+	for i := range 3 {
+		writeFile(t, hidden, fmt.Sprint(i, ".trace"), fmt.Sprintf("LAG_MAX %s\nMIN_ISR 1\nREPLICAS 1 2\nt=0 APPEND %d\nt=1 STATUS\n", secret, i+1))
+	}
+	results, _ := batchResults(t, folder, out, "--hidden", hidden, "--show", "hint")
+	if !slices.ContainsFunc(results[0].Cases, func(c grader.CaseResult) bool {
+		return c.Evidence != nil && strings.Count(strings.Join(c.Evidence.Stderr, ""), "LAG_MAX") > 1
+	}) {
+		t.Error("the Java program kept no earlier input, so this test shows nothing")
+	}
+	for _, name := range []string{class.JSONFile, class.JUnitFile, class.IndexFile, "students/java.html", "students/python.html"} {
+		if text, err := os.ReadFile(filepath.Join(out, name)); err != nil || strings.Contains(string(text), secret) {
+			t.Errorf("%s shows a hidden case (%v)", name, err)
+		}
+	}
+}
+
+func TestIntegrationCheckWaitsForAProgramThatIsSlowToExit(t *testing.T) {
+	tier.Integration(t)
+	folder := t.TempDir()
+	program := writeFile(t, folder, "late.sh", "#!/bin/sh\necho t=0 LEO=0 HW=0 ISR=1,2 WRITES=OK\nsleep 3\n")
+	trace := writeFile(t, folder, "one.trace", "LAG_MAX 5\nMIN_ISR 1\nREPLICAS 1 2\nt=0 STATUS\n")
+	result, done := checkJSON(t, "--cases", trace, "--case", "one", program)
+	if result.Verdict != grader.Accepted || strings.Count(done.errOut, "is still running") != 1 {
+		t.Errorf("the verdict is %s, after\n%s", result.Verdict, done.errOut)
+	}
+}

@@ -1,0 +1,186 @@
+package grader
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"isrgrade/grader/diagnosis"
+	"isrgrade/grader/internal/trial"
+	"isrgrade/internal/debuglog"
+	"isrgrade/runner"
+)
+
+// A run can mislead for two reasons: it was warm, or the machine had a fault. Neither makes a program print exactly
+// what known mistakes print. So one rule covers both: any other failure counts only if it repeats in a fresh process,
+// after a sample of the passes has. A fault of the machine that lasts from a failure to its repetition fails that
+// sample too.
+
+// ErrUnconfirmed reports that a run did not repeat in a fresh process. The program must be graded again, without
+// warm runs.
+var ErrUnconfirmed = errors.New("a run did not repeat in a fresh process")
+
+// A Rebuild builds the program again, since a fault of the machine may have spoiled its first build.
+type Rebuild func(context.Context) (Program, error)
+
+// Confirm repeats the doubtful runs, and returns the runs with fresh ones in place of the warm ones that it
+// repeated. The argument rebuild is nil if no grade is at stake. Then only warm runs are doubted, and of their
+// failures only those that a report shows.
+func (g *Grading) Confirm(ctx context.Context, runs Runs, rebuild Rebuild) (Runs, error) {
+	if firstJudgeError(runs.all) != nil {
+		return runs, nil
+	}
+	defer debuglog.Phase(ctx, "confirm")()
+	program, failures := g.program, g.doubtfulFailures(runs.all, rebuild != nil)
+	if rebuild != nil && len(failures) > 0 {
+		var err error
+		if program, err = rebuild(ctx); err != nil {
+			return runs, err
+		}
+	}
+	confirmed := Runs{slices.Clone(runs.all), runs.stopped}
+	for _, indices := range [][]int{g.sampleOfPasses(runs.all, rebuild != nil && len(failures) > 0), failures} {
+		if err := g.repeat(ctx, program, confirmed.all, indices); err != nil {
+			return runs, err
+		}
+	}
+	return confirmed, nil
+}
+
+// doubtfulFailures returns the indices of the failures to repeat.
+func (g *Grading) doubtfulFailures(runs []trial.Run, isGrade bool) []int {
+	var failures []int
+	shown := firstOfEachKind(runs)
+	for i := range runs {
+		isShown := g.options.EvidenceForAll || slices.Contains(shown, i)
+		if runs[i].Failed() && (isGrade || isShown && g.warm.Served(runs[i].Input)) {
+			failures = append(failures, i)
+		}
+	}
+	if !slices.ContainsFunc(failures, func(i int) bool { return mayBeMistake(runs[i]) }) {
+		return failures
+	}
+	known := g.suite.closestMistakes(filter(g.suite.usableRuns(runs), func(r trial.Run) bool { return !r.Failed() || mayBeMistake(r) }))
+	return slices.DeleteFunc(failures, func(i int) bool {
+		return mayBeMistake(runs[i]) && slices.Equal(runs[i].Replies, g.suite.engine().Lines(known.Set, runs[i].Trace))
+	})
+}
+
+// mayBeMistake reports whether a run failed by its replies alone.
+func mayBeMistake(r trial.Run) bool {
+	return r.Verdict == trial.WrongAnswer && len(r.Replies) > 0 && !r.HasNonRuleFault()
+}
+
+// closestMistakes returns the known mistakes that best reproduce the runs, by a quick search.
+func (s *Suite) closestMistakes(runs []trial.Run) diagnosis.ScoredHypothesis {
+	search := diagnosis.Search{Track: s.engine().Track, Reach: diagnosis.Quick}
+	for _, run := range runs {
+		search.Runs = append(search.Runs, diagnosis.Run{Trace: run.Trace, Printed: run.Replies})
+	}
+	return search.Best()[0]
+}
+
+// sampleOfPasses returns the indices of the warm passes to repeat: the visible ones of median and greatest length,
+// and the longest hidden one. If required is set, it falls back on passes that were not warm.
+func (g *Grading) sampleOfPasses(runs []trial.Run, required bool) []int {
+	var visible, hidden, fresh []int
+	for i := range runs {
+		switch {
+		case runs[i].Failed():
+		case !g.warm.Served(runs[i].Input):
+			fresh = append(fresh, i)
+		case runs[i].Hidden:
+			hidden = append(hidden, i)
+		default:
+			visible = append(visible, i)
+		}
+	}
+	byLength := func(a, b int) int { return cmp.Compare(len(runs[a].Input), len(runs[b].Input)) }
+	if len(visible) == 0 && required {
+		visible = fresh
+	}
+	var sample []int
+	slices.SortStableFunc(visible, byLength)
+	if len(visible) > 0 {
+		sample = slices.Compact([]int{visible[len(visible)/2], visible[len(visible)-1]})
+	}
+	if len(hidden) > 0 {
+		sample = append(sample, slices.MaxFunc(hidden, byLength))
+	}
+	return sample
+}
+
+// repeat runs some of the cases again in fresh processes. It replaces their warm runs.
+func (g *Grading) repeat(ctx context.Context, program Program, runs []trial.Run, indices []int) error {
+	var again []trial.Case
+	for _, i := range indices {
+		again = append(again, runs[i].Case)
+	}
+	options := g.options.withoutEarlyStop()
+	options.Limits = limitsToRepeat(options.Limits, runs)
+	repeated, err := runAll(ctx, g.runners, program, again, options, nil)
+	if err != nil {
+		return err
+	}
+	for k, fresh := range repeated {
+		first := &runs[indices[k]]
+		wasWarm := g.warm.Served(first.Input)
+		if fresh.Verdict != first.Verdict || wasWarm && !g.repeatsWarmRun(fresh, first.Lines) {
+			debuglog.Fallback(ctx, "a result", fmt.Sprintf("%s does not repeat in a fresh process", first.Name))
+			return ErrUnconfirmed
+		}
+		if wasWarm {
+			fresh.Outcome.Stderr = bytes.ReplaceAll(fresh.Outcome.Stderr, []byte(program.Folder), []byte(g.program.Folder))
+			*first = fresh
+		}
+	}
+	return nil
+}
+
+// repeatsWarmRun reports whether a fresh run printed the lines of a warm one, and stayed so far within the limits
+// that other warm runs cannot have passed only because they were spared the start.
+func (g *Grading) repeatsWarmRun(fresh trial.Run, lines []string) bool {
+	return slices.Equal(fresh.Lines, lines) && g.warm.WellWithinLimits(fresh.Outcome)
+}
+
+// limitsToRepeat keeps an endless loop from using up its time twice. A case gets ten times the CPU time of
+// the slowest case that ended, and at least a second.
+func limitsToRepeat(limits runner.Limits, runs []trial.Run) runner.Limits {
+	if !slices.ContainsFunc(runs, timedOut) {
+		return limits
+	}
+	enough := time.Second
+	for _, run := range runs {
+		if !timedOut(run) {
+			enough = max(enough, 10*run.Outcome.CPU, run.Outcome.Wall)
+		}
+	}
+	limits.CPU, limits.Wall = min(limits.CPU, enough), min(limits.Wall, runner.WallFor(enough))
+	return limits
+}
+
+// confirmExamples repeats the traces of a diagnosis that were run warm. If all is set, it repeats the others too.
+func (g *Grading) confirmExamples(ctx context.Context, e *experimenter, examples []Example, all bool) error {
+	for _, example := range examples {
+		c, err := g.suite.CounterexampleCase(example.Counterexample)
+		if err != nil {
+			return err
+		}
+		if !all && !g.warm.Served(c.Input) {
+			continue
+		}
+		fresh, err := runAll(ctx, g.runners, g.program, []trial.Case{c}, e.options.withoutEarlyStop(), nil)
+		if err != nil {
+			return err
+		}
+		if Verdict(fresh[0].Verdict) != example.Verdict || !slices.Equal(linesUpTo(fresh[0].Lines, len(c.Expected)), example.Actual) {
+			debuglog.Fallback(ctx, "a result", "a trace of the diagnosis does not repeat in a fresh process")
+			return ErrUnconfirmed
+		}
+	}
+	return nil
+}

@@ -1,0 +1,121 @@
+package grader
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"isrgrade/grader/internal/analysis/warm"
+	"isrgrade/grader/internal/trial"
+	"isrgrade/internal/debuglog"
+	"isrgrade/runner"
+)
+
+// Grade runs a program on all cases of the suite, using the runners concurrently. It returns an error
+// only if ctx ends; the result then holds the cases that were run, without a diagnosis. Failures of
+// the grader itself appear in the result as judge_error.
+func (s *Suite) Grade(ctx context.Context, runners []runner.Runner, program Program, options Options, progress func()) (Result, error) {
+	g := s.Begin(ctx, runners, program, options)
+	result, err := g.allSteps(ctx, progress)
+	g.Close()
+	if errors.Is(err, ErrUnconfirmed) {
+		return s.Begin(ctx, runners, program, options.WithoutWarmRuns()).allSteps(ctx, nil)
+	}
+	return result, err
+}
+
+func (g *Grading) allSteps(ctx context.Context, progress func()) (Result, error) {
+	runs, err := g.Run(ctx, progress)
+	if err != nil {
+		return g.Score(runs), err
+	}
+	runs, err = g.Confirm(ctx, runs, nil)
+	scored := g.Score(runs)
+	if err != nil {
+		return scored, err
+	}
+	if g.options.Scored != nil && scored.Verdict != Accepted && scored.Verdict != JudgeError {
+		g.options.Scored(scored)
+	}
+	diagnosis, err := g.Diagnose(ctx, runs, scored)
+	return diagnosis.AddTo(scored), err
+}
+
+// A Grading is one built program that is being graded on one suite. Its methods are the steps, in this order:
+// [Grading.Run], [Grading.Confirm], [Grading.Score] and [Grading.Diagnose].
+type Grading struct {
+	suite   *Suite
+	runners []runner.Runner // they start a fresh process for each run
+	program Program
+	options Options
+	warm    *warm.Session // nil without warm runs
+}
+
+// Begin begins to grade a program. The caller closes the Grading.
+func (s *Suite) Begin(ctx context.Context, runners []runner.Runner, program Program, options Options) *Grading {
+	options.slowExit = new(slowExit)
+	g := &Grading{suite: s, runners: runners, program: program, options: options}
+	if options.Warm != nil || options.OpenWarm != nil {
+		hosts := warm.Hosts{First: options.Warm, Open: options.OpenWarm, Max: len(runners), Level: runners[0].Confinement().Level}
+		g.warm = warm.NewSession(ctx, hosts, program.Launch, program.Spec, options.Limits)
+	}
+	return g
+}
+
+// Close ends the processes of the warm runs.
+func (g *Grading) Close() { g.warm.Close() }
+
+// Runs holds the runs of a program on the cases.
+type Runs struct {
+	all     []trial.Run
+	stopped string // why some cases were not run
+}
+
+// Run runs the cases. It returns an error only if ctx ends, together with the runs so far.
+func (g *Grading) Run(ctx context.Context, progress func()) (Runs, error) {
+	return g.run(ctx, g.options, progress)
+}
+
+// RunWhileRight is like Run, but may stop at the first failure.
+func (g *Grading) RunWhileRight(ctx context.Context) (Runs, error) {
+	options := g.options
+	options.FailFast = options.FailFast || len(g.runners) == 1 // it would leave further runners idle
+	return g.run(ctx, options, nil)
+}
+
+func (g *Grading) run(ctx context.Context, options Options, progress func()) (Runs, error) {
+	defer debuglog.Phase(ctx, "run the cases")()
+	all, stopped, err := g.suite.runSuite(ctx, g.warm.Wrap(g.runners), g.program, options, progress)
+	g.warm.EndSecretRuns()
+	if err != nil {
+		err = fmt.Errorf("grade %s: %w", g.program.Name, err)
+	}
+	return Runs{all, stopped}, err
+}
+
+// AllPassed reports whether no case failed.
+func (r Runs) AllPassed() bool { return countFailures(r.all) == 0 }
+
+// NonePassed reports whether every case failed, and not because the grader did.
+func (r Runs) NonePassed() bool {
+	return countFailures(r.all) == len(r.all) && firstJudgeError(r.all) == nil
+}
+
+// HaveReplies reports whether the program printed a well-formed reply.
+func (r Runs) HaveReplies() bool {
+	return slices.ContainsFunc(r.all, func(run trial.Run) bool { return len(run.Replies) > 0 })
+}
+
+// TimedOut reports whether the first failure is a timeout.
+func (r Runs) TimedOut() bool {
+	at := slices.IndexFunc(r.all, isFailure)
+	return at >= 0 && timedOut(r.all[at])
+}
+
+// Score returns the result of the runs, without a diagnosis.
+func (g *Grading) Score(runs Runs) Result {
+	result := g.suite.score(g.program, runs.all, runs.stopped, g.options)
+	result.Confinement = g.runners[0].Confinement().Level.String()
+	return result
+}

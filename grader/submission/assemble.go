@@ -1,0 +1,89 @@
+package submission
+
+import (
+	"fmt"
+	"path"
+	"slices"
+	"strings"
+
+	"isrgrade/grader"
+	"isrgrade/grader/internal/intake"
+	"isrgrade/runner/toolchain"
+)
+
+// findings holds what the steps of the pipeline have returned. A step that has not run has the zero value.
+type findings struct {
+	choice    intake.Choice
+	prepared  toolchain.Prepared
+	dialect   dialectFinding
+	scored    grader.Result
+	diagnosis grader.Diagnosis
+	mismatch  mismatch
+	located   located
+}
+
+// assembleRuns returns the result as far as it follows from running the cases and the diagnosis.
+func (p *pipeline) assembleRuns(found findings) grader.Result {
+	r := found.diagnosis.AddTo(found.scored)
+	r.OtherDialect, r.Notes = found.dialect.name, found.dialect.notes
+	return r
+}
+
+// assemble returns the result. With the other functions in this file, it is the only code of this package that sets
+// the notes and the hints.
+func (p *pipeline) assemble(found findings) grader.Result {
+	r := p.assembleRuns(found)
+	r.Hints = slices.Clone(r.Hints)
+	if cause := found.mismatch.cause; cause != nil {
+		if found.mismatch.onlyHint {
+			r.Hints = nil
+		}
+		r.Hints = slices.DeleteFunc(r.Hints, func(hint string) bool { return hasIOError(r, cause.ID) && hint == r.IOError.Hint })
+		r.LeadWith(*cause)
+	}
+	if hint := startHintOf(r, p.Local); hint != "" {
+		r.Hints, r.IOError = append(r.Hints, hint), &grader.IOError{ID: "cannot-start", Title: "the program cannot start", Hint: hint}
+	}
+	if p.Local {
+		r.Compile, r.Run = found.prepared.ByHand.Build, found.prepared.ByHand.Run
+	}
+	r.Risks = courseRisks(r, found.prepared)
+	r.Notes = slices.Concat(r.Notes, found.mismatch.notes, found.prepared.Notes, lineEndNote(r))
+	r.Locations = relativeToSubmission(found.located.locations, found.prepared, found.choice.Part)
+	r.Divergence, r.SearchNote = found.located.divergence, found.located.note
+	return p.withChoice(p.withVersionAndSeed(withoutFolder(r, found.prepared.Folder)), found.choice, found.prepared)
+}
+
+// withChoice records which of the programs in a submission was graded, and which others there are.
+func (p *pipeline) withChoice(r grader.Result, choice intake.Choice, prepared toolchain.Prepared) grader.Result {
+	if !p.Local { // the submission was handed in, so an instructor will read the result
+		r.GradedFile, r.GradedUpload, r.Doubts = choice.Name, choice.Upload+1, slices.Clone(choice.Doubts) // uploads count from 1
+	}
+	r.Notes = slices.Concat(r.Notes, p.staged.Notes)
+	switch {
+	case choice.IsPrebuilt() && len(p.staged.Candidates) > 1:
+		r.Notes = slices.Concat(r.Notes, []string{"No source answers, so " + choice.Name + " was graded with the binaries that were handed in."}, choice.Problems)
+	case r.Starter && len(choice.Problems) > 0:
+		r.Notes = slices.Concat(r.Notes, []string{"The graded program, " + choice.Name + ", prints what the starter prints."}, choice.Problems)
+	}
+	graded, others := choice.Name, choice.Others
+	if len(choice.ProductScores) > 0 {
+		graded, others = prepared.Main, slices.Concat(prepared.Unused, others)
+	}
+	if len(others) == 0 {
+		return r
+	}
+	const maxNamed = 8
+	r.Sources = []string{path.Clean(choice.Name)}
+	r.Chosen = fmt.Sprintf("graded %s; also there: %s", graded, strings.Join(others[:min(len(others), maxNamed)], ", "))
+	r.Hints = slices.Concat([]string{r.Chosen}, r.Hints)
+	if scores := choice.ProductScores; len(scores) > 1 && slices.Min(scores) != slices.Max(scores) {
+		r.Doubts = append(r.Doubts, grader.Doubt{Kind: grader.DoubtChoice, Text: "its build makes programs that score differently: " + r.Chosen})
+	}
+	return r
+}
+
+func withNotes(r grader.Result, notes []string) grader.Result {
+	r.Notes = append(r.Notes, notes...)
+	return r
+}
