@@ -36,7 +36,8 @@ func (g *Grading) Confirm(ctx context.Context, runs Runs, rebuild Rebuild) (Runs
 	}
 	defer debuglog.Phase(ctx, "confirm")()
 	program, failures := g.program, g.doubtfulFailures(runs.all, rebuild != nil)
-	if rebuild != nil && len(failures) > 0 {
+	// A spoiled build does not print well-formed replies and exit normally.
+	if rebuild != nil && slices.ContainsFunc(failures, func(i int) bool { return !mayBeMistake(runs.all[i]) }) {
 		var err error
 		if program, err = rebuild(ctx); err != nil {
 			return runs, err
@@ -84,8 +85,8 @@ func (s *Suite) closestMistakes(runs []trial.Run) diagnosis.ScoredHypothesis {
 	return search.Best()[0]
 }
 
-// sampleOfPasses returns the indices of the warm passes to repeat: the visible ones of median and greatest length,
-// and the longest hidden one. If required is set, it falls back on passes that were not warm.
+// sampleOfPasses returns the indices of the warm passes to repeat: the visible one of median length, and the
+// longest, which is a hidden one if there is any. If required is set, it falls back on passes that were not warm.
 func (g *Grading) sampleOfPasses(runs []trial.Run, required bool) []int {
 	var visible, hidden, fresh []int
 	for i := range runs {
@@ -106,12 +107,15 @@ func (g *Grading) sampleOfPasses(runs []trial.Run, required bool) []int {
 	var sample []int
 	slices.SortStableFunc(visible, byLength)
 	if len(visible) > 0 {
-		sample = slices.Compact([]int{visible[len(visible)/2], visible[len(visible)-1]})
+		sample = []int{visible[len(visible)/2]}
+	}
+	if len(hidden) == 0 {
+		hidden = visible
 	}
 	if len(hidden) > 0 {
 		sample = append(sample, slices.MaxFunc(hidden, byLength))
 	}
-	return sample
+	return slices.Compact(sample)
 }
 
 // repeat runs some of the cases again in fresh processes. It replaces their warm runs.

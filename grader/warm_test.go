@@ -88,9 +88,9 @@ func TestNoPointIsLostOnAWarmRunAloneUnlessKnownMistakesPrintTheSame(t *testing.
 		t.Fatal(err)
 	}
 	right, wrong := programOf(reference.CorrectRules()), programOf(rulesWith(t, "shrink-at-limit"))
-	// The first run is fresh, and three passes are repeated.
+	// The first run is fresh, and two passes are repeated.
 	for name, program := range map[string]*rulesRunner{"right": right, "wrong": wrong} {
-		if result, fresh, err := warmGrade(t, suite, program, program); err != nil || fresh != 4 || (result.Verdict == Accepted) != (program == right) {
+		if result, fresh, err := warmGrade(t, suite, program, program); err != nil || fresh != 3 || (result.Verdict == Accepted) != (program == right) {
 			t.Errorf("%s: %s after %d fresh runs, %v", name, result.Verdict, fresh, err)
 		}
 	}
