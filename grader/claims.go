@@ -62,7 +62,7 @@ func (s *Suite) newClaim(mutation diagnosis.Mutation, certain bool, runs []trial
 	metadata, entry := s.exercise.Metadata(mutation.Entry), s.engine().Entries[mutation.Entry]
 	variant, missingStage := mutation.Way, entry.Unwritten
 	claim := Claim{
-		ID: metadata.ID, Title: metadata.Title, Certain: certain, Of: countFailures(runs), NotBegun: missingStage, Way: variant,
+		ID: metadata.ID, Title: metadata.Title, Certain: certain, Of: countFailures(runs), NotBegun: missingStage, Way: variant, Stage: cmp.Or(missingStage, entry.Stage),
 		Does: metadata.DescribeVariant(variant), LessonSays: metadata.LessonSays, Hint: metadata.Hint,
 	}
 	for i := range runs {

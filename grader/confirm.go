@@ -181,7 +181,8 @@ func (g *Grading) confirmExamples(ctx context.Context, e *experimenter, examples
 		if err != nil {
 			return err
 		}
-		if Verdict(fresh[0].Verdict) != example.Verdict || !slices.Equal(linesUpTo(fresh[0].Lines, len(c.Expected)), example.Actual) {
+		first := e.runsByInput[string(c.Input)]
+		if Verdict(fresh[0].Verdict) != example.Verdict || first != nil && !slices.Equal(fresh[0].Lines, first.Lines) {
 			debuglog.Fallback(ctx, "a result", "a trace of the diagnosis does not repeat in a fresh process")
 			return ErrUnconfirmed
 		}

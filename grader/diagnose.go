@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"isrgrade/grader/diagnosis"
 	"isrgrade/grader/internal/analysis/hints"
@@ -15,6 +16,7 @@ import (
 // Diagnosis is what further runs revealed about a program. Its exported fields are those of [Result].
 type Diagnosis struct {
 	Mistakes       []Claim
+	Rules          []Rule
 	Behavior       []Behavior
 	NotBegun       []string
 	PrintsTheSame  [][]string
@@ -30,6 +32,8 @@ type Diagnosis struct {
 
 	hints            *hints.Found // if not nil, it replaces the hints of the score
 	absentHeader     *IOError
+	onlyReads        bool // the program exits normally, and prints at most blank lines
+	breaksRules      bool
 	hasIOError       bool      // the result will have one
 	runRisks         []Risk    // if not nil, it replaces those of the score
 	residualEvidence *Evidence // for the case Remaining.Example
@@ -37,7 +41,7 @@ type Diagnosis struct {
 
 // AddTo returns a result of [Grading.Score] with the diagnosis.
 func (d Diagnosis) AddTo(r Result) Result {
-	r.Mistakes, r.Behavior, r.NotBegun = append([]Claim{}, d.Mistakes...), d.Behavior, d.NotBegun
+	r.Mistakes, r.Rules, r.Behavior, r.NotBegun = append([]Claim{}, d.Mistakes...), d.Rules, d.Behavior, d.NotBegun
 	r.PrintsTheSame, r.Likeness, r.Explained, r.FailsWhen = d.PrintsTheSame, d.Likeness, d.Explained, d.FailsWhen
 	r.Remaining, r.Step, r.Counterexample, r.Flaky, r.EndedByClock = d.Remaining, d.Step, d.Counterexample, d.Flaky, d.EndedByClock
 	if d.Error != "" {
@@ -123,7 +127,14 @@ func (s *Suite) investigate(ctx context.Context, e *experimenter, runs []trial.R
 	// Name no mistakes with --fail-fast, because too few cases have run to serve as evidence. Also name none
 	// after a timeout, because the student must fix the timeout first.
 	canName := !e.options.FailFast && hasWrongReply(probeRuns) && !slices.ContainsFunc(probeRuns, timedOut) && d.absentHeader == nil
+	canJudge := s.exercise.Judge != nil && !e.options.FailFast && !slices.ContainsFunc(probeRuns, timedOut) && d.absentHeader == nil
+	reserved := 0 // the runs for the rules
+	if canJudge {
+		reserved = min(len(s.RuleCases())+ruleReductions, e.runsLeft/4)
+	}
+	e.runsLeft -= reserved
 	named, err := s.nameMistakes(ctx, e, probeRuns, runs, canName)
+	e.runsLeft += reserved
 	d.Flaky, d.Behavior = named.flaky, named.behavior
 	if err != nil || d.Flaky != nil {
 		return err
@@ -135,8 +146,32 @@ func (s *Suite) investigate(ctx context.Context, e *experimenter, runs []trial.R
 		found.Hints = append(found.Hints, s.otherDefaultHint(named.verdict.Named, runs)...)
 		d.hints, d.hasIOError = &found, found.FixFirst != nil
 	}
+	finder := s.newTraceFinder(e, named.verdict.Named, exact, probeRuns)
+	var rules []Rule
+	if canJudge && !named.verdict.Certain && slices.ContainsFunc(runs, func(r trial.Run) bool { return len(r.Lines) > 0 }) {
+		e.options.announce("judging each rule")
+		if rules, err = s.judgeProgram(ctx, e); err != nil {
+			return err
+		}
+	}
+	d.onlyReads = !slices.ContainsFunc(runs, func(r trial.Run) bool {
+		return r.EndedBadly() || len(r.Outcome.Stderr) > 0 || strings.TrimSpace(strings.Join(r.Lines, "")) != ""
+	})
+	d.breaksRules = len(Result{Rules: rules}.BrokenRules()) > 0
 	e.options.announce("looking for the smallest trace")
-	return s.newTraceFinder(e, named.verdict.Named, exact, probeRuns).addTraces(ctx, d, named.edits, hints.WithoutRoundedRuns(runs), canName)
+	if err := finder.addTraces(ctx, d, named.edits, hints.WithoutRoundedRuns(runs), canName); err != nil {
+		return err
+	}
+	for _, claim := range filter(d.Mistakes, func(c Claim) bool { return d.breaksRules && c.IsShown() }) {
+		s.placeUnderRule(rules, claim.ID, finder.mutationOf(claim))
+	}
+	for i, edit := range named.edits {
+		if d.breaksRules {
+			s.placeUnderRule(rules, BehaviorKey(i), edit)
+		}
+	}
+	d.Rules = rules
+	return nil
 }
 
 // naming is the outcome of the search for a program's mistakes.

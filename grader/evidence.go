@@ -36,6 +36,7 @@ func (s *Suite) evidenceOf(r *trial.Run) *Evidence {
 		command = len(r.Trace.Steps) - 1
 	}
 	e.Trace = inputUpTo(r.Trace, command)
+	e.Rest = inputUpTo(r.Trace, len(r.Trace.Steps)-1)[len(e.Trace):]
 	e.Expected = linesUpTo(r.Expected, r.FirstDiff.Line)
 	e.Actual = linesUpTo(r.Lines, r.FirstDiff.Line)
 	e.Diff = lineDiff(r.Expected, r.Lines)

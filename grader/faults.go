@@ -1,6 +1,7 @@
 package grader
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 
@@ -61,6 +62,18 @@ type Risk = toolchain.Risk
 // releases up to 1.2.0 do not say, and count as shown.
 func (c Claim) IsShown() bool { return c.Shown == nil || *c.Shown }
 
+// MistakesByStage returns the mistakes in the order of their stages. Those that only mean that a stage is not begun
+// come last.
+func (r Result) MistakesByStage() []Claim {
+	written := slices.IndexFunc(r.Mistakes, func(c Claim) bool { return c.StandsFor(r.NotBegun) })
+	if written < 0 {
+		written = len(r.Mistakes)
+	}
+	sorted := slices.Clone(r.Mistakes)
+	slices.SortStableFunc(sorted[:written], func(a, b Claim) int { return cmp.Compare(a.Stage, b.Stage) }) // a stage's id begins with its number
+	return sorted
+}
+
 // Example is a trace that shows one fault.
 type Example struct {
 	Fault string // the fault's key
@@ -68,7 +81,7 @@ type Example struct {
 }
 
 // Examples returns the trace of each fault that has one, in the order in which a report lists them. No fault
-// and no trace occurs twice.
+// and no trace occurs twice. Of the broken rules, only the first counts.
 func (r Result) Examples() []Example {
 	var all []Example
 	add := func(key string, c *Counterexample) {
@@ -79,7 +92,10 @@ func (r Result) Examples() []Example {
 	if r.Step != nil {
 		add(FaultStep, r.Step.Counterexample)
 	}
-	for _, claim := range r.Mistakes {
+	if broken := r.BrokenRules(); len(broken) > 0 {
+		add(broken[0].Key(), broken[0].Counterexample)
+	}
+	for _, claim := range r.MistakesByStage() {
 		add(claim.ID, claim.Counterexample)
 	}
 	for i, behavior := range r.Behavior {

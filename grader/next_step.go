@@ -20,7 +20,7 @@ import (
 func (f traceFinder) addNextStep(ctx context.Context, d *Diagnosis, runs []trial.Run, edits diagnosis.Hypothesis) (err error) {
 	runs = filter(runs, func(r trial.Run) bool { return f.exercise.StageIndex(r.Stage) >= 0 })
 	firstFailed := f.exercise.StageIndex(firstFailedStage(runs))
-	if firstFailed < 0 || !f.isUnfinished(d, firstFailed, runs) {
+	if firstFailed < 0 || d.breaksRules || !f.isUnfinished(d, firstFailed, runs) {
 		return nil
 	}
 	if len(d.NotBegun) == 1 && mostLackTrace(d.Mistakes) {
@@ -60,7 +60,8 @@ func (f traceFinder) isUnfinished(d *Diagnosis, firstFailed int, runs []trial.Ru
 	case len(d.NotBegun) > 1,
 		firstFailed >= last-1 && notBegun(last), // only the last two stages fail, and the last is missing
 		notBegun(firstFailed) && !f.implementsLaterStage(firstFailed, runs),
-		mostLackTrace(d.Mistakes):
+		mostLackTrace(d.Mistakes),
+		firstFailed == 0 && d.onlyReads && !f.isSubset:
 		return true
 	}
 	hasShownMistake := slices.ContainsFunc(d.Mistakes, func(c Claim) bool { return c.IsShown() && c.NotBegun == "" })

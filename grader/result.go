@@ -83,6 +83,8 @@ type Result struct {
 	// for a program in a course folder.
 	Risks    []Risk  `json:"risks,omitempty"`
 	Mistakes []Claim `json:"mistakes"`
+	// Rules is set if the certain names do not explain everything, in a track whose rules can be judged one by one.
+	Rules []Rule `json:"rules,omitempty"`
 	// Behavior describes what the program does beyond the named mistakes, if that is known exactly.
 	Behavior []Behavior `json:"behavior,omitempty"`
 	// Locations are at most three source lines to look at, best first.
@@ -184,6 +186,9 @@ type Claim struct {
 	Of       int `json:"of"`
 	// Costs is the sum of the points of those cases.
 	Costs Points `json:"costs"`
+	// Stage is the stage whose rule it concerns, and Fields are those of a reply that are wrong on its shortest trace.
+	Stage  string   `json:"stage,omitempty"`
+	Fields []string `json:"fields,omitempty"`
 	// Way is the variant of the mistake, counting from 0.
 	Way int `json:"way,omitempty"`
 	// NotBegun is set if the mistake is a missing rule. It is the stage that introduces the rule.
@@ -237,6 +242,7 @@ type CaseResult struct {
 // Evidence is what a person needs to understand one failed run.
 type Evidence struct {
 	Trace     []string `json:"trace"`              // input lines up to the command that differs
+	Rest      []string `json:"rest,omitempty"`     // the input lines after that
 	Expected  []string `json:"expected"`           // output lines up to the one that differs
 	Actual    []string `json:"actual"`             // as printed; very long lines are truncated
 	Reasoning []string `json:"reasoning"`          // the reference's explanation of the command that differs

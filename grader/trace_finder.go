@@ -61,6 +61,7 @@ func (f traceFinder) addClaimTraces(ctx context.Context, claims []Claim) error {
 		if err != nil {
 			return err
 		}
+		claim.Fields = f.wrongFields(f.mutationOf(claim), example.Trace)
 		trace, err := f.find(ctx, f.isolate(f.mutationOf(claim)), example)
 		if err != nil {
 			return err
@@ -78,6 +79,20 @@ func (f traceFinder) addClaimTraces(ctx context.Context, claims []Claim) error {
 		}
 	}
 	copy(claims, append(shown, others...))
+	return nil
+}
+
+// wrongFields returns the fields of the first reply that a mutation changes, as the dialect names them.
+func (f traceFinder) wrongFields(mutation diagnosis.Mutation, trace *cases.Trace) []string {
+	if trace == nil {
+		return nil
+	}
+	right, wrong := f.engine().Lines(nil, trace), f.engine().Lines(diagnosis.Hypothesis{mutation}, trace)
+	for i := range min(len(right), len(wrong)) {
+		if right[i] != wrong[i] {
+			return trial.DifferingFields(f.exercise.InDialect(right[i]), f.exercise.InDialect(wrong[i]))
+		}
+	}
 	return nil
 }
 

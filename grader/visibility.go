@@ -101,7 +101,7 @@ func Conceal(result Result, show Show) Result {
 		}
 	}
 	if show == ShowNone { // remove the whole diagnosis
-		result.Step = nil
+		result.Step, result.Rules = nil, nil
 		concealFaultKeys(&result)
 		result.Mistakes, result.Hints, result.QuotedError, result.IOError = []Claim{}, nil, nil, nil
 		result.NotBegun, result.PrintsTheSame, result.Likeness = nil, nil, nil

@@ -14,7 +14,7 @@ func Exercise() gen.Exercise {
 	bounds := defaultBounds()
 	return gen.Exercise{
 		Track: Track(), Write: generateTrace, MostFollowers: maxFollowers,
-		Conditions: conditions(), WritePlain: generatePlainTrace,
+		Conditions: conditions(), WritePlain: generatePlainTrace, Judge: newJudge(),
 		Search: bounds.models(), Bounds: bounds.String(),
 		Exam: []gen.ExamModel{
 			newExamModel(1, 1000), // one follower; all faults must be exposed

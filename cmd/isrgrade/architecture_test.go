@@ -75,7 +75,7 @@ var mayImport = map[string][]string{
 	"grader/class":                             {"cases", "grader", "grader/internal/intake/archive", "grader/internal/admin/classlist", "grader/internal/intake", "grader/internal/admin/journal", "grader/internal/admin/sources", "grader/internal/admin/statefile", "grader/report", "grader/submission", "grader/table", "internal/osfile", "runner", "runner/toolchain"},
 	"grader/report":                            {"grader/report/internal/*", "cases", "cases/gen", "grader"},
 	"grader/report/internal/wording":           {"cases/gen", "grader", "reference"},
-	"grader/report/internal/findings":          {"grader", "grader/report/internal/wording", "internal/dialect", "internal/sourceline"},
+	"grader/report/internal/findings":          {"grader", "grader/internal/trial", "grader/report/internal/wording", "internal/dialect", "internal/sourceline"},
 	"grader/report/internal/terminal":          {"cases/gen", "grader", "grader/report/internal/findings", "grader/report/internal/wording"},
 	"grader/report/internal/picture":           {"cases", "grader/internal/trial", "grader/report/internal/wording", "reference"},
 	"grader/report/internal/html":              {"cases", "cases/play", "grader", "grader/report/internal/findings", "grader/report/internal/picture", "grader/report/internal/wording", "internal/dialect"},

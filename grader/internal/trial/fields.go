@@ -1,6 +1,9 @@
 package trial
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
 // FieldNames returns the names of a line's NAME=VALUE fields, in order. The line need not be a valid reply.
 func FieldNames(line string) []string {
@@ -22,4 +25,14 @@ func FieldValues(line string) map[string]string {
 		}
 	}
 	return values
+}
+
+// DifferingFields returns the names of the fields in which two lines differ. It returns nil if the lines do not have
+// the same fields.
+func DifferingFields(a, b string) []string {
+	names, inA, inB := FieldNames(a), FieldValues(a), FieldValues(b)
+	if !slices.Equal(names, FieldNames(b)) {
+		return nil
+	}
+	return slices.DeleteFunc(names, func(name string) bool { return inA[name] == inB[name] })
 }

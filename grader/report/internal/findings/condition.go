@@ -28,6 +28,6 @@ func (b builder) withCondition(all []Finding) []Finding {
 		finding.Title, finding.ShortTitle = "Apart from that, your program goes wrong only when "+c.Text, "what goes wrong when "+c.Text
 	}
 	counts := fmt.Sprintf("It failed %d of %d such traces, and none of %d others.", c.Failed, c.Of, c.Others)
-	finding.Text = slices.Concat([]string{counts}, c.Slips, finding.Text) // Slips are the usual causes
+	finding.Text = slices.Concat([]string{counts}, finding.Text)
 	return all
 }

@@ -17,7 +17,7 @@ type Finding struct {
 
 	Alarm bool // a failure of the build or the grader, or flaky output; a format should highlight it
 
-	Name      string // the id of a named mistake
+	Name      string // the id of a named mistake, or of a broken rule
 	Title     string
 	Certainty string                 // "certain" or "likely", for a named mistake
 	Confirmed []wording.LocationNote // source lines at which an edit was seen to fix the fault
@@ -28,7 +28,13 @@ type Finding struct {
 	Case      *grader.CaseResult     // shown if there is no Trace
 	Suspected []wording.LocationNote // source lines with weaker evidence
 
-	Place string // the likeliest source line, as in main.py:47
+	Place string // a confirmed source line, or that of a crash, as in main.py:47
+
+	otherFaults []string // the keys of the faults that stand under it
+	fields      []string // the fields of a reply that its title is about
+	// Under a broken rule, a mistake or a behavior is the sentence asCause, without its period, and then its advice.
+	asCause string
+	advice  []string
 }
 
 // Output is text that a program or a compiler printed.
@@ -54,24 +60,11 @@ func Of(result grader.Result, detailed bool) []Finding {
 		return append([]Finding{buildFailure(*result.Build)}, b.otherHints(nil)...)
 	}
 	leading := slices.Concat(b.judgeError(), b.flaky(), b.ioError(), b.nextStage(), b.crash())
-	named := slices.Concat(b.mistakes(), b.behaviors())
-	// A behavior, a fault that is described but has no name, causes the failed cases that no mistake explains.
-	// It comes first if the first mistake explains less than half of them.
-	if len(b.Mistakes) > 0 && 2*b.Mistakes[0].Explains < b.Mistakes[0].Of {
-		named = slices.Concat(b.behaviors(), b.mistakes())
-	}
-	slices.SortStableFunc(named, func(x, y Finding) int { return b.sortKey(x) - b.sortKey(y) })
-	unnamed := b.unexplained(leading, named)
-	all := b.withCondition(slices.Concat(leading, named, unnamed))
+	rules, named := b.brokenRules(slices.Concat(b.mistakes(), b.behaviors()))
+	all := verify(b.withCondition(slices.Concat(leading, rules, named, b.unexplained(leading, named))))
 	b.limitTraces(all)
-	// Lines and hints that belong to no finding are more useful than an unexplained fault, unless the condition
-	// under which that fault occurs (FailsWhen) is known.
 	others := slices.Concat(b.attachLines(all), b.otherHints(all))
-	at := len(leading) + len(named)
-	if b.FailsWhen != nil {
-		at = len(all)
-	}
-	return slices.Concat(slices.Insert(all, at, others...), b.remarks())
+	return slices.Concat(all, others, b.remarks())
 }
 
 // builder builds the findings of one result. Each method returns those of one kind.
@@ -80,27 +73,20 @@ type builder struct {
 	detailed bool
 }
 
-// sortKey is 0 for a fault with a line at which an edit fixes it, so that it comes first, and otherwise 1.
-func (b builder) sortKey(finding Finding) int {
-	if slices.ContainsFunc(b.Locations, func(l grader.Location) bool { return l.Fault == finding.Fault && wording.IsConfirmed(l) }) {
-		return 0
-	}
-	return 1
-}
-
 // limitTraces removes the traces beyond the first few, to keep the report short.
 func (b builder) limitTraces(all []Finding) {
 	limit, shown := maxTraces, 0
-	if b.Step != nil { // the program is unfinished, so the student should see only the next stage
+	if b.Step != nil || len(b.BrokenRules()) > 0 { // the student should see only the next stage, or the first rule
 		limit = 1
 	}
 	for i := range all {
 		if all[i].Trace == nil && all[i].Case == nil {
 			continue
 		}
-		// An unexplained fault and the next stage keep their traces, since little else describes them.
+		// An unexplained fault, the next stage and a rule keep their traces, since little else describes them.
 		shown++
-		if shown > limit && !b.detailed && all[i].Fault != grader.FaultUnexplained && all[i].Fault != grader.FaultStep {
+		isRule := slices.ContainsFunc(b.Rules, func(rule grader.Rule) bool { return rule.Key() == all[i].Fault })
+		if shown > limit && !b.detailed && !isRule && all[i].Fault != grader.FaultUnexplained && all[i].Fault != grader.FaultStep {
 			all[i].Trace, all[i].Case = nil, nil
 		}
 	}

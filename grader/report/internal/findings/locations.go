@@ -26,7 +26,7 @@ func (b builder) attachLines(all []Finding) []Finding {
 	// only a variable that belongs to no fault.
 	withVariable := b.Divergence != nil && b.Divergence.Fault == ""
 	b.addLines(&unattached, isLeftOver, withVariable)
-	if unattached.Place == "" && len(unattached.Suspected) == 0 {
+	if len(unattached.Confirmed)+len(unattached.Suspected) == 0 {
 		return nil
 	}
 	return []Finding{unattached}
@@ -34,7 +34,7 @@ func (b builder) attachLines(all []Finding) []Finding {
 
 // keysOf returns the keys by which lines refer to a finding.
 func (b builder) keysOf(finding Finding, all []Finding) []string {
-	keys := wording.NonEmpty(finding.Fault)
+	keys := append(wording.NonEmpty(finding.Fault), finding.otherFaults...)
 	for _, example := range b.Examples() { // a finding may show the trace of a fault that has no finding of its own
 		hasKey := func(other Finding) bool { return other.Fault == example.Fault }
 		if finding.Trace != nil && finding.Trace.Trace == example.Trace && !slices.ContainsFunc(all, hasKey) {
@@ -59,7 +59,7 @@ func (b builder) addLines(finding *Finding, belongs func(fault string) bool, wit
 		if !belongs(location.Fault) || location.Evidence == grader.EvidenceState && !withVariable {
 			continue
 		}
-		if finding.Place == "" && !location.NotRun { // a line that was skipped is only a guess
+		if finding.Place == "" && (wording.IsConfirmed(location) || location.Evidence == grader.EvidenceCrash) {
 			finding.Place = location.File + ":" + strconv.Itoa(location.Line)
 		}
 		switch notes := wording.LocationNotes(b.Result, location); {

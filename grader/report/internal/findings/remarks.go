@@ -15,7 +15,7 @@ import (
 // output format that were accepted.
 func (b builder) remarks() []Finding {
 	var all []Finding
-	if lines := wording.NonEmpty(b.laterStagesNote(), b.unshownNote(), b.noPointsNote(), b.SearchNote, wording.WallClockLimitText(b.Result), b.examNote()); len(lines) > 0 {
+	if lines := wording.NonEmpty(b.heldRulesNote(), b.laterStagesNote(), b.unshownNote(), b.noPointsNote(), b.SearchNote, wording.WallClockLimitText(b.Result), b.examNote()); len(lines) > 0 {
 		all = append(all, Finding{Text: lines})
 	}
 	// b.Risks, the reasons why the course may reject the program, already covers the leniencies that matter.
@@ -33,7 +33,7 @@ func (b builder) remarks() []Finding {
 func (b builder) laterStagesNote() string {
 	if b.Step == nil {
 		alreadyReported := len(b.NotBegun) == 1 && len(b.Mistakes) > 0 || wording.BehaviorIsUnwrittenStage(b.Result)
-		if len(b.NotBegun) == 0 || alreadyReported {
+		if len(b.NotBegun) == 0 || alreadyReported || len(b.BrokenRules()) > 0 {
 			return ""
 		}
 		return "Your code has no effect yet in: " + strings.Join(b.NotBegun, ", ") + "."
@@ -67,7 +67,7 @@ func summarizeStages(stages []string) string {
 // unshownNote counts the diagnosed mistakes that the report leaves out, because no trace shows them alone.
 func (b builder) unshownNote() string {
 	_, leftOut := b.splitClaims()
-	if leftOut == 0 || b.Step != nil {
+	if leftOut == 0 || b.Step != nil || b.Rules != nil {
 		return ""
 	}
 	pronoun := "them"

@@ -2,7 +2,6 @@ package findings
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -13,8 +12,6 @@ import (
 // This file builds the findings on wrong rules from the grader.Result that the builder embeds: the stage that an
 // unfinished program should add next (Step), the named mistakes (each is a grader.Claim), the faults that are
 // described but have no name (Behavior), and the failures that remain unexplained (Remaining).
-
-const copyAdvice = "If you did write it, check that it runs at all, and whether it changes a copy instead of your state."
 
 // nextStage returns the one step that an unfinished program should take next.
 func (b builder) nextStage() []Finding {
@@ -30,7 +27,7 @@ func (b builder) nextStage() []Finding {
 		}
 	}
 	if slices.Contains(b.NotBegun, b.Step.Stage) {
-		finding.Text = append(finding.Text, "Your code has no effect yet in this stage. "+copyAdvice)
+		finding.Text = append(finding.Text, "Your code has no effect yet in this stage.")
 	}
 	if finding.Trace = b.trace(grader.FaultStep, "goes wrong"); finding.Trace == nil {
 		finding.Case = b.failedCase(func(c grader.CaseResult) bool { return c.Stage == b.Step.Stage })
@@ -61,10 +58,11 @@ func (b builder) splitClaims() (claims []grader.Claim, unshown int) {
 // It always keeps one, because the student may have written code for that stage without noticing that it has no
 // effect.
 func (b builder) claimsOfBegunStages() []grader.Claim {
-	if i := slices.IndexFunc(b.Mistakes, func(c grader.Claim) bool { return c.StandsFor(b.NotBegun) }); i >= 0 {
-		return b.Mistakes[:max(i, 1)]
+	claims := b.MistakesByStage()
+	if i := slices.IndexFunc(claims, func(c grader.Claim) bool { return c.StandsFor(b.NotBegun) }); i >= 0 {
+		return claims[:max(i, 1)]
 	}
-	return b.Mistakes
+	return claims
 }
 
 func (b builder) mistakes() []Finding {
@@ -73,26 +71,36 @@ func (b builder) mistakes() []Finding {
 	for _, claim := range claims {
 		finding := Finding{Fault: claim.ID, Name: claim.ID, Title: claim.Title, ShortTitle: claim.ID + " (" + claim.Title + ")", Certainty: wording.Certainty(claim)}
 		finding.Text, finding.Trace = wording.NonEmpty(claim.Does), b.trace(claim.ID, "shows it")
+		finding.fields, finding.asCause = claim.Fields, "A likely cause is "+claim.ID+": "+claim.Title
 		if b.detailed && claim.LessonSays != "" {
 			finding.Text = append(finding.Text, "What is right: "+claim.LessonSays)
 		}
 		if claim.Hint != "" {
-			finding.Text = append(finding.Text, "Hint: "+claim.Hint)
+			finding.advice = []string{"Hint: " + claim.Hint}
+			finding.Text = append(finding.Text, finding.advice...)
 		}
 		all = append(all, finding)
 	}
 	if len(all) == 0 || b.Step != nil { // the confidence of the diagnosis does not help with the next step
 		return all
 	}
-	// The statement of confidence goes with the finding that is printed first: sortKey is 0 if an edit fixes it.
-	first := &all[max(0, slices.IndexFunc(all, func(finding Finding) bool { return b.sortKey(finding) == 0 }))]
+	// The statement of confidence goes with the first mistake that stands under no rule.
+	first := &all[max(0, slices.IndexFunc(all, func(finding Finding) bool { return !b.isUnderRule(finding.Fault) }))]
 	first.Text = append(first.Text, b.confidence(len(claims)-1+unshown))
-	if unshown == 0 && (b.sortKey(*first) > 0 || b.detailed) { // a confirmed line outweighs other possible causes
+	if unshown == 0 && (!b.hasConfirmedLine(first.Fault) || b.detailed) { // a confirmed line outweighs other possible causes
 		for _, ids := range b.PrintsTheSame {
 			first.Text = append(first.Text, "It could also be "+strings.Join(ids, " and ")+", which prints the same.")
 		}
 	}
 	return all
+}
+
+func (b builder) isUnderRule(fault string) bool {
+	return slices.ContainsFunc(b.Rules, func(rule grader.Rule) bool { return slices.Contains(rule.Faults, fault) })
+}
+
+func (b builder) hasConfirmedLine(fault string) bool {
+	return slices.ContainsFunc(b.Locations, func(l grader.Location) bool { return l.Fault == fault && wording.IsConfirmed(l) })
 }
 
 // confidence says how certain the diagnosis is, given the number of its other mistakes.
@@ -105,7 +113,7 @@ func (b builder) confidence(others int) string {
 	case len(b.Behavior) > 0:
 		return "Likely: together with the other findings, that explains all of your program's output."
 	case !b.Mistakes[0].Exact():
-		return "Likely: your program shows this mistake in our tests, but known mistakes do not explain all of its output." + explainedText(b.Explained)
+		return "Likely: your program shows this mistake in our tests, but known mistakes do not explain all of its output."
 	}
 	text := "your program prints exactly what a program with " + mistakes + " prints"
 	if len(b.NotBegun) > 1 {
@@ -117,49 +125,30 @@ func (b builder) confidence(others int) string {
 	return "Certain: " + text + "."
 }
 
-// explainedText describes how many cases the diagnosis explains, or returns "" if that is unknown.
-func explainedText(e *grader.Explained) string {
-	switch {
-	case e == nil:
-		return ""
-	case e.Cases == e.Of:
-		return " The difference appears only on further traces, or in how the program exits."
-	default:
-		return fmt.Sprintf(" They explain it in %d of %s.", e.Cases, wording.Plural(e.Of, "case", "cases"))
-	}
-}
-
 func (b builder) behaviors() []Finding {
 	var all []Finding
 	lead := wording.BehaviorTitle(b.Result)
 	for i, behavior := range b.Behavior {
-		finding := Finding{Fault: grader.BehaviorKey(i), Title: lead + " " + behavior.Does, ShortTitle: "it behaves as if " + behavior.Does, Text: []string{behavior.Should}}
+		finding := Finding{Fault: grader.BehaviorKey(i), Title: lead + " " + behavior.Does, ShortTitle: "it behaves as if " + behavior.Does}
 		effect := "shows it"
 		if behavior.Counterexample == nil && len(b.Mistakes) > 0 {
 			effect = "goes wrong"
 		}
-		finding.Trace, lead = b.trace(finding.Fault, effect), "It also behaves as if"
-		if !slices.ContainsFunc(b.Locations, wording.IsConfirmed) || b.detailed { // a confirmed line outweighs other possible causes
-			finding.Text, finding.Items = otherCauses(finding.Text, behavior)
+		finding.Trace, finding.asCause, finding.advice = b.trace(finding.Fault, effect), finding.Title, []string{behavior.Should}
+		if len(behavior.Causes) > 0 && (!slices.ContainsFunc(b.Locations, wording.IsConfirmed) || b.detailed) { // a confirmed line outweighs them
+			finding.advice = append(finding.advice, wording.OtherCausesIntro)
+			for _, cause := range behavior.Causes {
+				finding.Items = append(finding.Items, cause.Does)
+			}
 		}
+		finding.Text = finding.advice
 		all = append(all, finding)
+		if len(b.Behavior) > 1 {
+			all[i].asCause = "Together with its other faults, your program behaves exactly as if " + behavior.Does
+		}
+		lead = "It also behaves as if"
 	}
 	return all
-}
-
-// otherCauses appends a behavior's hint to text, and returns as items the other faults that would print the
-// same.
-func otherCauses(text []string, behavior grader.Behavior) (_, items []string) {
-	if behavior.Hint != "" {
-		text = append(text, "Hint: "+behavior.Hint)
-	}
-	for _, cause := range behavior.Causes {
-		items = append(items, cause.Does)
-	}
-	if len(items) > 0 {
-		text = append(text, wording.OtherCausesIntro)
-	}
-	return text, items
 }
 
 // unexplained returns a finding for the failures that the other findings do not explain, if there are any. The
@@ -172,17 +161,14 @@ func (b builder) unexplained(leading, named []Finding) []Finding {
 		finding.Title, finding.ShortTitle, finding.Text = "The program fails an unscored trace", "it fails an unscored trace", []string{wording.UnscoredText}
 		finding.Trace = &Trace{wording.TraceTitle(*b.Counterexample, "goes wrong"), *b.Counterexample}
 		return []Finding{finding}
-	case b.Verdict == grader.Accepted || b.Step != nil || b.Flaky != nil:
+	case b.Verdict == grader.Accepted || b.Step != nil || b.Flaky != nil || len(b.BrokenRules()) > 0:
 		return nil
 	case len(named) > 0 && b.Remaining != nil:
 		finding.Title = "What is not explained"
 	case slices.ContainsFunc(named, hasExample), len(named) == 0 && slices.ContainsFunc(leading, hasExample):
 		return nil
-	case len(named) > 0 || b.Remaining == nil && (len(b.Hints) > 0 || b.NotRun > 0) || b.Error != "":
+	default:
 		finding.Title = "An example of what fails"
-	case b.FailsWhen == nil: // otherwise the condition under which it fails becomes the title
-		finding.Title = "No known mistake explains it"
-		finding.Text = []string{"Run the trace below, and compare each step with what your program does."}
 	}
 	return b.withUnexplainedDetails(finding, len(named) > 0)
 }
@@ -196,17 +182,14 @@ func (b builder) withUnexplainedDetails(finding Finding, hasNamed bool) []Findin
 	if finding.Trace == nil {
 		finding.Case = b.failedCase(func(c grader.CaseResult) bool { return !hasNamed || b.Remaining == nil || c.Name == residual.Example })
 	}
-	if b.Remaining != nil {
+	if b.Remaining != nil && b.Rules == nil {
 		finding.Items = residual.Words()
-	}
-	if b.detailed && len(b.Likeness) > 0 { // a coincidental resemblance could lead a student to change code that is right
-		finding.Items = append(finding.Items, "It sometimes behaves like "+strings.Join(b.Likeness, " or ")+" from the catalogue of mistakes, but that may be a coincidence.")
 	}
 	switch {
 	case finding.Trace != nil && finding.Trace.Field != "" && !strings.Contains(finding.Trace.Field, " "): // a phrase such as "missing line" is no field
-		finding.ShortTitle = "the wrong " + finding.Trace.Field + " on the trace above"
+		finding.ShortTitle = "the wrong " + finding.Trace.Field + " on the report's trace"
 	case finding.Trace != nil:
-		finding.ShortTitle = "the wrong reply on the trace above"
+		finding.ShortTitle = "the wrong output on the report's trace"
 	case finding.Case != nil:
 		finding.ShortTitle = "the case " + wording.CaseName(*finding.Case)
 	case len(finding.Items) > 0:

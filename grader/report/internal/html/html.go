@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"html/template"
 	"io"
+	"strings"
 	"sync"
 
 	"isrgrade/cases"
@@ -27,7 +28,7 @@ var style string
 var script string
 
 var templates = sync.OnceValue(func() *template.Template {
-	return template.Must(template.ParseFS(pageFiles, "page/*.html"))
+	return template.Must(template.New("").Funcs(template.FuncMap{"splitCode": splitCode}).ParseFS(pageFiles, "page/*.html"))
 })
 
 // WriteHTMLWithSource writes the page of one result. The argument source, the submission's code, may be
@@ -87,4 +88,22 @@ func WritePage(w io.Writer, name string, page func(Frame) any) error {
 func hashSource(text string) string {
 	sum := sha256.Sum256([]byte(text))
 	return "'sha256-" + base64.StdEncoding.EncodeToString(sum[:]) + "'"
+}
+
+// span is a part of a sentence.
+type span struct {
+	Text   string
+	IsCode bool
+}
+
+// splitCode splits a sentence at the backticks that enclose code. If they do not pair up, it is one span.
+func splitCode(text string) []span {
+	if strings.Count(text, "`")%2 == 1 {
+		return []span{{Text: text}}
+	}
+	var spans []span
+	for i, part := range strings.Split(text, "`") {
+		spans = append(spans, span{part, i%2 == 1})
+	}
+	return spans
 }

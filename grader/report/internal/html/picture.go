@@ -7,22 +7,15 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/grader"
+	"isrgrade/grader/report/internal/findings"
 	"isrgrade/grader/report/internal/picture"
 	"isrgrade/grader/report/internal/wording"
 	"isrgrade/internal/dialect"
 )
 
-// pictureView is a picture with the name of the trace that it shows.
-type pictureView struct {
-	picture.Picture
-	TraceName string
-}
-
-// newPictureView draws the result's counterexample, a small trace on which the program fails. If there
-// is none, it draws the first failed case whose input was recorded. It returns nil if the trace cannot
-// be parsed.
-func newPictureView(result grader.Result, tracks Tracks) *pictureView {
-	name, scene, text := chooseScene(result)
+// newPicture draws the trace or the case of a finding. It returns nil if there is none, or if it cannot be parsed.
+func newPicture(result grader.Result, finding findings.Finding, tracks Tracks) *picture.Picture {
+	scene, text := sceneOf(finding)
 	track, found := tracks(result.Track)
 	if !found {
 		return nil
@@ -31,12 +24,12 @@ func newPictureView(result grader.Result, tracks Tracks) *pictureView {
 	if err != nil {
 		return nil
 	}
-	trace, err := track.Parse(name, []byte(text))
+	trace, err := track.Parse("picture", []byte(text))
 	if err != nil || len(trace.Steps) == 0 {
 		return nil
 	}
 	scene.Trace = trace
-	return &pictureView{Picture: picture.Draw(scene), TraceName: wording.VisibleLines(name)}
+	return new(picture.Draw(scene))
 }
 
 // trackInDialect returns the track in the dialect (format of input and output) that the result was
@@ -48,20 +41,16 @@ func trackInDialect(track cases.Track, result grader.Result) (cases.Track, error
 	return dialect.Open(track, result.Dialect)
 }
 
-// chooseScene chooses the trace to draw. It returns the trace's name, a Scene that holds the first wrong
-// output line, and the trace's text. The caller parses the text and sets Scene.Trace.
-func chooseScene(result grader.Result) (string, picture.Scene, string) {
-	if found := result.Counterexample; found != nil {
-		expected, actual := wording.LineAt(found.Expected, found.Line), wording.LineAt(found.Actual, found.Line)
-		return "the counterexample", picture.Scene{Line: found.Line, Expected: expected, Actual: actual}, found.Trace
+// sceneOf returns a Scene with the wrong output line that a finding shows, and the text of its trace. The caller
+// parses the text and sets Scene.Trace.
+func sceneOf(finding findings.Finding) (picture.Scene, string) {
+	switch trace, c := finding.Trace, finding.Case; {
+	case trace != nil:
+		return picture.Scene{Line: trace.Line, Expected: wording.LineAt(trace.Expected, trace.Line), Actual: wording.LineAt(trace.Actual, trace.Line)}, trace.Trace
+	case c != nil:
+		return picture.Scene{Line: c.Line, Expected: c.Expected, Actual: c.Actual}, strings.Join(c.Evidence.Trace, "\n")
 	}
-	for _, c := range wording.FailedCases(result) {
-		if c.Evidence != nil {
-			scene := picture.Scene{Line: c.Line, Expected: c.Expected, Actual: c.Actual}
-			return wording.CaseName(c), scene, strings.Join(c.Evidence.Trace, "\n")
-		}
-	}
-	return "", picture.Scene{}, ""
+	return picture.Scene{}, ""
 }
 
 // WritePicture draws a trace as an HTML fragment. The other arguments are the number of the first wrong output

@@ -10,6 +10,7 @@ import (
 	"isrgrade/cases/play"
 	"isrgrade/grader"
 	"isrgrade/grader/report/internal/findings"
+	"isrgrade/grader/report/internal/picture"
 	"isrgrade/grader/report/internal/wording"
 )
 
@@ -28,7 +29,6 @@ type studentPage struct {
 	StageBars   []stageBar
 	Summary     findings.Summary
 	Findings    []findingView
-	Picture     *pictureView
 	Failures    []failureView
 	Rows        []caseRow
 	Source      Source
@@ -49,6 +49,7 @@ type findingView struct {
 	findings.Finding
 	Example *counterexampleView
 	Failure *failureView
+	Picture *picture.Picture // of the trace or the case; only the first finding with one has it
 }
 
 type counterexampleView struct {
@@ -92,13 +93,19 @@ func newStudentPage(frame Frame, raw grader.Result, tracks Tracks) studentPage {
 	page := studentPage{
 		Frame: frame, Result: result,
 		VerdictText: wording.VerdictText(result.Verdict), Passed: result.Verdict == grader.Accepted,
-		Facts: facts(result), Hidden: wording.HiddenText(result), NotRun: wording.NotRunText(result), Picture: newPictureView(raw, tracks),
+		Facts: facts(result), Hidden: wording.HiddenText(result), NotRun: wording.NotRunText(result),
 	}
 	const detailed, noPraise = true, ""
 	all := findings.Of(result, detailed)
 	page.Summary, page.Failures = findings.Summarize(result, all, noPraise), otherFailures(result, all)
 	for _, finding := range all {
 		page.Findings = append(page.Findings, newFindingView(result, finding))
+	}
+	for i, finding := range findings.Of(raw, detailed) { // the picture escapes text by itself
+		if i < len(all) && (finding.Trace != nil || finding.Case != nil) {
+			page.Findings[i].Picture = newPicture(raw, finding, tracks)
+			break
+		}
 	}
 	for _, stage := range result.Stages {
 		page.StageBars = append(page.StageBars, stageBar{stage, Percent(wording.StageProgress(stage)), passedText(stage)})
@@ -233,9 +240,11 @@ func traceLines(texts []string, command string) []traceLine {
 func otherFailures(result grader.Result, all []findings.Finding) []failureView {
 	var views []failureView
 	for _, c := range wording.FailedCases(result) {
-		shows := func(f findings.Finding) bool { return f.Case != nil && f.Case.Evidence == c.Evidence }
+		shows := func(f findings.Finding) bool {
+			return f.Case != nil && f.Case.Name == c.Name && f.Case.Stage == c.Stage
+		}
 		if c.Evidence != nil && !slices.ContainsFunc(all, shows) {
-			views = append(views, newFailureView(result, c))
+			views = append(views, newFailureView(result, findings.WithWholeInput(c)))
 		}
 	}
 	return views

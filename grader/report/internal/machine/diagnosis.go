@@ -10,9 +10,9 @@ import (
 
 // A diagnosis is one diagnosed fault, in the form that all formats in this package use. The fault is
 // either a named mistake from the catalogue or a behavior: a deviation from the rules that has a
-// description but no name.
+// description but no name. A broken rule has the same form.
 type diagnosis struct {
-	kind    string // "mistake" or "behavior"
+	kind    string // "mistake", "behavior" or "rule"
 	rule    string // the rule id under which SARIF reports the fault
 	summary string // one line
 	details string // several lines
@@ -21,7 +21,7 @@ type diagnosis struct {
 	title, description string
 }
 
-// diagnoses returns the mistakes of a result, followed by its behaviors.
+// diagnoses returns the mistakes of a result, followed by its behaviors and its broken rules.
 func diagnoses(result grader.Result) []diagnosis {
 	var all []diagnosis
 	for _, claim := range wording.ShownMistakes(result) {
@@ -39,6 +39,13 @@ func diagnoses(result grader.Result) []diagnosis {
 			summary: summary, message: summary + ". " + b.Should, details: behaviorLines(b),
 		})
 	}
+	for _, rule := range result.BrokenRules() {
+		summary := fmt.Sprintf("breaks the rule that %s (%s)", rule.Text, rule.ID)
+		all = append(all, diagnosis{
+			kind: "rule", rule: "rule/" + rule.ID, title: "the rule " + rule.ID + " is broken", description: summary,
+			summary: summary, message: summary, details: rule.Observed,
+		})
+	}
 	return all
 }
 
@@ -46,8 +53,8 @@ func behaviorText(b grader.Behavior) string {
 	return fmt.Sprintf("behaves as if %s (%s)", b.Does, b.Rule)
 }
 
-// behaviorLines returns the details of a behavior: what the program should do, which other faults would
-// give the same output, and the hint.
+// behaviorLines returns the details of a behavior: what the program should do, and which other faults would
+// give the same output.
 func behaviorLines(b grader.Behavior) string {
 	lines := []string{b.Should}
 	if len(b.Causes) > 0 {
@@ -56,7 +63,7 @@ func behaviorLines(b grader.Behavior) string {
 	for _, cause := range b.Causes {
 		lines = append(lines, "- "+cause.Does)
 	}
-	return joinLines(append(lines, b.Hint)...)
+	return joinLines(lines...)
 }
 
 // failureText describes a failed case, followed by the diagnoses of the submission.

@@ -87,20 +87,13 @@ func (p *printer) failure(c grader.CaseResult) {
 const maxInputLines = 30
 
 func (p *printer) input(lines []string) {
-	const header = 3 // the lines before the first command
-	skipped := 0
-	if !p.options.Verbose && len(lines) > maxInputLines {
-		skipped = len(lines) - maxInputLines
-	}
 	p.line("  input")
-	for i, line := range lines {
-		if skipped > 0 && i == header {
-			p.line("    … %s left out; --verbose shows all", wording.Plural(skipped, "command", "commands"))
-		}
-		if i < header || i >= header+skipped {
-			p.line("    %s", line)
-		}
+	if p.options.Verbose || len(lines) <= maxInputLines {
+		p.block("", lines)
+		return
 	}
+	p.block("", lines[:maxInputLines])
+	p.line("    … %s left out; --verbose shows all", wording.Plural(len(lines)-maxInputLines, "command", "commands"))
 }
 
 func (p *printer) reasoning(lines []string) { p.block("why", lines) }
@@ -109,9 +102,9 @@ func (p *printer) stderr(lines []string) {
 	p.block("last lines on standard error", wording.MapStrings(lines, expandTabs))
 }
 
-// block writes indented lines under a heading, or nothing if there are none.
+// block writes indented lines under a heading, which may be "", or nothing if there are none.
 func (p *printer) block(heading string, lines []string) {
-	if len(lines) > 0 {
+	if len(lines) > 0 && heading != "" {
 		p.line("  %s", heading)
 	}
 	for _, line := range lines {

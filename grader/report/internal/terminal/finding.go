@@ -24,7 +24,7 @@ func (p *printer) body() {
 		wanted := c.Evidence != nil && c.Verdict != grader.Accepted && !isLongTrace(p.result, c) && (p.options.Verbose || wantHidden && c.Hidden)
 		if wanted && !inFinding {
 			p.title("%s: %s", wording.CaseName(c), red.Sprint(wording.VerdictText(c.Verdict)))
-			p.failure(c)
+			p.failure(findings.WithWholeInput(c))
 		}
 		if wanted || inFinding {
 			shown, wantHidden = shown+1, wantHidden && !c.Hidden

@@ -1,0 +1,256 @@
+package isr
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"isrgrade/cases"
+	"isrgrade/cases/gen"
+	"isrgrade/reference/isr" // the track's rules
+)
+
+func newJudge() *gen.Judge {
+	return &gen.Judge{Rules: judgedRules(), Traces: ruleTraces, Steps: judgeSteps}
+}
+
+func judgedRules() []gen.Rule {
+	rule := func(id, stage, field, text string) gen.Rule {
+		return gen.Rule{ID: id, Text: text, Field: field, Stage: stage}
+	}
+	return []gen.Rule{
+		rule("leo", "1-log", labelLEO, "APPEND adds to the LEO, and nothing else changes it"),
+		rule("start", "1-log", labelISR, "every replica begins in the ISR"),
+		rule("members", "1-log", labelISR, "the ISR has only replicas, each once"),
+		rule("leader-stays", "3-shrink", labelISR, "the leader is never removed"),
+		rule("stays-in-time", "3-shrink", labelISR, "a follower that was caught up less than LAG_MAX ago stays"),
+		rule("stays-at-limit", "3-shrink", labelISR, "a follower that was caught up exactly LAG_MAX ago stays"),
+		rule("second-branch", "4-caught-up", labelISR, "a follower that reaches the leader's LEO of its previous fetch was caught up then"),
+		rule("leaves-silent", "3-shrink", labelISR, "a late follower that does not fetch leaves"),
+		rule("leaves-behind", "3-shrink", labelISR, "a late follower leaves even if it fetches, unless it catches up"),
+		rule("joins-at-hw", "5-rejoin", labelISR, "a follower that fetches at or above the HW returns"),
+		rule("no-early-join", "5-rejoin", labelISR, "a follower returns only by a fetch at or above the HW"),
+		rule("hw-waits", "2-fetch", labelHW, "the HW does not pass the slowest member of the ISR"),
+		rule("hw-rises", "2-fetch", labelHW, "the HW reaches the slowest member of the ISR"),
+		rule("hw-never-falls", "6-high-watermark", labelHW, "the HW never decreases"),
+		rule("writable", "7-min-isr", labelWrites, "writes are accepted exactly when the ISR has MIN_ISR members or more"),
+	}
+}
+
+// A stepJudge judges the replies to one trace in turn.
+type stepJudge struct {
+	config isr.Config
+	// right is the state of a right program. The followers' offsets and clocks in it follow from the input alone.
+	right     isr.State
+	reachedAt []int64 // when each replica last fetched at the leader's LEO
+	command   isr.Command
+	// The program's reply to this step and to the one before, and a right program's to this one.
+	before, now, wanted reply
+	index               int  // of the reply
+	otherLog            bool // the program's LEO was wrong, so it has reason to judge the followers differently
+	steps               []gen.Step
+}
+
+// judgeSteps stops at the first command that no STATUS follows, and at the first reply that is missing.
+func judgeSteps(trace *cases.Trace, lines []string) []gen.Step {
+	config, rules, commands := isr.ReadConfig(&trace.Config), isr.CorrectRules(), isr.AllFromGeneric(trace.Commands())
+	printed, wanted := readReplies(trace.Model, lines), readReplies(trace.Model, slices.Concat(trace.Expected()...))
+	if len(printed) > len(wanted) { // they cannot be matched with the commands
+		return nil
+	}
+	j := stepJudge{config: config, right: rules.Begin(&config), reachedAt: make([]int64, len(config.Replicas))}
+	j.now = reply{numbers: map[string]int64{labelLEO: 0, labelHW: 0}, isr: config.Replicas, hasISR: true}
+	for ; len(commands) > 0 && j.index < len(printed); j.index++ {
+		j.command, j.before, j.now, j.wanted = commands[0], j.now, printed[j.index], wanted[j.index]
+		status := slices.IndexFunc(commands, func(c isr.Command) bool { return c.Kind == isr.Status })
+		time, hasTime := j.now.numbers[labelTime]
+		if status < 0 || status > 1 || commands[status].Time != j.command.Time || len(printed) < len(wanted) && (!hasTime || time != j.command.Time) {
+			break
+		}
+		for _, command := range commands[:status+1] {
+			rules.Step(&config, &j.right, command, new(isr.Reply))
+		}
+		commands = commands[status+1:]
+		if j.command.Kind == isr.Fetch && j.command.Offset >= j.right.LeaderLEO() {
+			j.reachedAt[j.command.Follower] = j.command.Time
+		}
+		j.judgeLEO()
+		j.judgeISR()
+		j.judgeHW()
+		j.judgeWrites()
+	}
+	return j.steps
+}
+
+// add records a step if it breaks its rule, or if it is a test of the rule: one that a wrong program could fail.
+func (j *stepJudge) add(step gen.Step, isTest, broken bool, format string, args ...any) {
+	if broken {
+		rule := judgedRules()[slices.IndexFunc(judgedRules(), func(rule gen.Rule) bool { return rule.ID == step.Rule })]
+		step.Stage = cmp.Or(step.Stage, rule.Stage)
+		step.Broken, step.Differs = fmt.Sprintf(format, args...), j.now.differs(j.wanted, rule.Field)
+	}
+	if broken || isTest {
+		step.Reply, step.Line = j.index, j.now.line
+		j.steps = append(j.steps, step)
+	}
+}
+
+// both returns a number of the last two replies, if it is clear in both.
+func (j *stepJudge) both(label string) (before, now int64, ok bool) {
+	before, okBefore := j.before.numbers[label]
+	now, okNow := j.now.numbers[label]
+	return before, now, okBefore && okNow
+}
+
+func (j *stepJudge) judgeLEO() {
+	before, now, ok := j.both(labelLEO)
+	j.otherLog = j.otherLog || ok && now != j.right.LeaderLEO()
+	switch {
+	case !ok:
+	case j.command.Kind == isr.Append:
+		j.add(gen.Step{Rule: "leo"}, before > 0, now != before+j.command.Records, "The LEO was %d, and APPEND added %d. Your program printed %d.", before, j.command.Records, now)
+	default:
+		j.add(gen.Step{Rule: "leo"}, false, now != before, "Your program's LEO went from %d to %d without an APPEND.", before, now)
+	}
+}
+
+// stranger returns an id that is no replica's, or that is repeated.
+func (j *stepJudge) stranger(r reply) (id int64, found bool) {
+	for i, id := range r.isr {
+		if !slices.Contains(j.config.Replicas, id) || slices.Contains(r.isr[:i], id) {
+			return id, true
+		}
+	}
+	return 0, false
+}
+
+func (j *stepJudge) judgeISR() {
+	if !j.now.hasISR {
+		return
+	}
+	stranger, found := j.stranger(j.now)
+	if slices.Contains(j.config.Replicas, stranger) {
+		j.add(gen.Step{Rule: "members"}, true, found, "Your program lists broker %d more than once.", stranger)
+	} else {
+		j.add(gen.Step{Rule: "members"}, true, found, "Your program lists %d, which is not among the replicas.", stranger)
+	}
+	isStart := j.index == 0 && j.command.Kind == isr.Status && j.command.Time == 0
+	for replica, id := range j.config.Replicas {
+		was, is := slices.Contains(j.before.isr, id), slices.Contains(j.now.isr, id)
+		switch {
+		case isStart:
+			j.add(gen.Step{Rule: "start"}, true, !is, "At the start, broker %d is not in your program's ISR.", id)
+		case !j.before.hasISR, replica == isr.Leader && !was:
+		case replica == isr.Leader:
+			j.add(gen.Step{Rule: "leader-stays"}, j.command.Time > j.config.LagMax, !is, "Your program removed broker %d, which is the leader.", id)
+		case j.otherLog:
+		case was:
+			j.judgeMember(replica, is)
+		default:
+			j.judgeOutsider(replica, is)
+		}
+	}
+}
+
+// ages returns how long ago a follower was caught up, by both branches of the rule and by the first alone.
+func (j *stepJudge) ages(follower int) (age, byFirstBranch int64) {
+	return j.command.Time - j.right.Replicas[follower].LastCaughtUpTime, j.command.Time - j.reachedAt[follower]
+}
+
+func (j *stepJudge) judgeMember(follower int, stays bool) {
+	id, limit, state := j.config.Replicas[follower], j.config.LagMax, j.right.Replicas[follower]
+	age, byFirstBranch := j.ages(follower)
+	const removed = "Your program removed broker %d, which was caught up %d ms before. LAG_MAX is %d."
+	const kept = "Your program kept broker %d, which was last caught up %d ms before. LAG_MAX is %d."
+	inTime := []string{"stays-in-time"}
+	switch {
+	case age > limit && j.command.Time-state.LastFetchTime > limit:
+		j.add(gen.Step{Rule: "leaves-silent"}, true, stays, kept, id, age, limit)
+	case age > limit:
+		j.add(gen.Step{Rule: "leaves-behind"}, true, stays, kept, id, age, limit)
+	case byFirstBranch < limit:
+		j.add(gen.Step{Rule: "stays-in-time"}, j.reachedAt[follower] > 0, !stays, removed, id, age, limit)
+	case byFirstBranch == limit && age == limit:
+		j.add(gen.Step{Rule: "stays-at-limit", Needs: inTime}, true, !stays, removed, id, age, limit)
+	case byFirstBranch > limit && age < limit:
+		j.add(gen.Step{Rule: "second-branch", Needs: append(inTime, "leaves-silent")}, true, false, "")
+		j.add(gen.Step{Rule: "second-branch", Needs: inTime}, false, !stays,
+			"Your program removed broker %d. It has reached the LEO that the leader had at its fetch at time %d, so it was caught up %d ms before. LAG_MAX is %d.",
+			id, state.LastCaughtUpTime, age, limit)
+	}
+}
+
+func (j *stepJudge) judgeOutsider(follower int, joins bool) {
+	id, limit, offset := j.config.Replicas[follower], j.config.LagMax, j.command.Offset
+	age, byFirstBranch := j.ages(follower)
+	hw, hasHW := j.before.numbers[labelHW]
+	// STATUS at once removes a follower that the program takes to be late, which would hide that it joined.
+	seenOnlyIf := []string{"stays-in-time"}
+	if byFirstBranch >= limit {
+		seenOnlyIf = append(seenOnlyIf, "second-branch")
+	}
+	switch {
+	case j.command.Kind != isr.Fetch || j.command.Follower != follower:
+		j.add(gen.Step{Rule: "no-early-join"}, false, joins, "Your program let broker %d return, although it did not fetch then.", id)
+	case !hasHW:
+	case offset < hw && joins:
+		j.add(gen.Step{Rule: "no-early-join"}, false, true, "Your program let broker %d return by a fetch at offset %d, while its HW was %d.", id, offset, hw)
+	case offset < hw:
+		j.add(gen.Step{Rule: "no-early-join", Needs: seenOnlyIf}, age < limit, false, "")
+	case age > limit:
+		j.add(gen.Step{Rule: "leaves-behind", Stage: "5-rejoin"}, false, joins,
+			"Broker %d returned, but was last caught up %d ms before. LAG_MAX is %d, and your program's STATUS kept it.", id, age, limit)
+	case age < limit:
+		j.add(gen.Step{Rule: "joins-at-hw", Needs: seenOnlyIf}, offset < j.right.LeaderLEO(), !joins,
+			"Broker %d fetched at offset %d while your program's HW was %d, and is not late, but your program does not have it in the ISR.", id, offset, hw)
+	}
+}
+
+func (j *stepJudge) judgeHW() {
+	before, now, ok := j.both(labelHW)
+	if !ok {
+		return
+	}
+	_, hasStranger := j.stranger(j.now)
+	slowest, lowest := j.config.Replicas[isr.Leader], j.right.LeaderLEO()
+	for replica, id := range j.config.Replicas {
+		if leo := j.right.Replicas[replica].LEO; slices.Contains(j.now.isr, id) && leo < lowest {
+			slowest, lowest = id, leo
+		}
+	}
+	j.add(gen.Step{Rule: "hw-never-falls"}, lowest < before, now < before, "Your program's HW fell from %d to %d.", before, now)
+	if now < before || j.otherLog || !j.now.hasISR || hasStranger || len(j.now.isr) == 0 {
+		return
+	}
+	stage := ""
+	if j.command.Kind != isr.Fetch && lowest > before || len(j.now.isr) < len(j.config.Replicas) {
+		stage = "6-high-watermark"
+	}
+	j.add(gen.Step{Rule: "hw-waits", Stage: stage}, lowest < j.right.LeaderLEO(), now > max(before, lowest),
+		"Your program raised the HW to %d, but broker %d in its ISR has the LEO %d.%s", now, slowest, lowest, j.originOfLEO(slowest))
+	j.add(gen.Step{Rule: "hw-rises", Stage: stage}, lowest > before, now < lowest,
+		"Your program's HW is %d, but every member of its ISR has a LEO of at least %d.", now, lowest)
+}
+
+func (j *stepJudge) originOfLEO(id int64) string {
+	if id == j.config.Replicas[isr.Leader] {
+		return ""
+	}
+	return " A follower's LEO is the offset of its latest fetch, or 0."
+}
+
+func (j *stepJudge) judgeWrites() {
+	if _, hasStranger := j.stranger(j.now); j.now.writable == nil || !j.now.hasISR || hasStranger {
+		return
+	}
+	size, does := len(j.now.isr), "refuses"
+	if *j.now.writable {
+		does = "accepts"
+	}
+	stage := ""
+	if size == len(j.config.Replicas) { // the first stage has no other ISR
+		stage = "1-log"
+	}
+	j.add(gen.Step{Rule: "writable", Stage: stage}, size < j.config.MinISR, *j.now.writable != (size >= j.config.MinISR),
+		"Your program %s writes while the size of its ISR is %d. MIN_ISR is %d.", does, size, j.config.MinISR)
+}
