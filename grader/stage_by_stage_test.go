@@ -153,7 +153,7 @@ func TestGradingStopsAfterTwoTimeouts(t *testing.T) {
 
 func TestPhasesAreAnnounced(t *testing.T) {
 	got := gradeUnfinishedByStage(t).messages
-	want := []string{"running 1-log", "running 2-fetch", "running 3-shrink", "looking for the mistake", "looking for the smallest trace"}
+	want := []string{"running 1-log", "running 2-fetch", "running 3-shrink", "looking for the mistake", "judging each rule", "looking for the smallest trace"}
 	if !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}

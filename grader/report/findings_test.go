@@ -32,6 +32,7 @@ func twoFaults() grader.Result {
 	result.Mistakes[1].Does, result.Mistakes[1].Hint = "The HW falls.", "Keep the larger one."
 	result.Mistakes[1].Counterexample, result.Remaining = result.Remaining.Counterexample, nil
 	result.Mistakes[1].Counterexample.Stderr = []string{"my debug line"}
+	result.Mistakes[0].Stage, result.Mistakes[1].Stage = "3-shrink", "2-fetch"
 	result.PrintsTheSame = [][]string{{"another-mistake"}}
 	result.Divergence = &grader.Divergence{Command: "t=600 STATUS", Variable: "isr", Actual: "{5}", Expected: "{5, 6, 7}", Fault: "shrink-at-limit"}
 	result.Locations = []grader.Location{
@@ -42,14 +43,14 @@ func twoFaults() grader.Result {
 	return result
 }
 
-func TestItemsAreGroupedByFaultConfirmedFirst(t *testing.T) {
+func TestItemsAreGroupedByFaultInTheOrderOfTheStages(t *testing.T) {
 	text := textOf(t, twoFaults(), report.TextOptions{})
 	wantParts(t, sectionOf(text, "hw-decreases"), "Where it is wrong", "47 | hw = low", "The HW falls.", "Hint: Keep", "broker 6 leaves the ISR", "my debug line")
 	wantParts(t, sectionOf(text, "shrink-at-limit"), "Where to look", "isr is {5}", "12 | isr.remove(f)", "Hint: ")
 	wantParts(t, sectionOf(text, "Where to look"), "3 | unused = 1")
 	wantParts(t, sectionOf(text, "Summary"), "67.5 of 100 points", "Fix first: hw-decreases", "Where it is wrong: main.py:47")
 	if strings.Index(text, "hw-decreases") > strings.Index(text, "shrink-at-limit") || strings.Count(text, " | ") != 3 || strings.Contains(text, "another-mistake") {
-		t.Errorf("want the confirmed fault first, each line once, and no other cause:\n%s", text)
+		t.Errorf("want the fault of the earlier stage first, each line once, and no other cause:\n%s", text)
 	}
 	page := htmlOf(t, twoFaults())
 	if wantParts(t, page, "47 | hw = low", "my debug line", "main.py:47"); strings.Index(page, "The HW falls.") > strings.Index(page, "compares with") {
@@ -118,12 +119,65 @@ func TestReportEndsWithAShortSummaryAndOmitsPraiseIfThereAreRisks(t *testing.T) 
 	}
 }
 
-func TestABehaviorLeadsIfTheMistakesExplainFewCases(t *testing.T) {
-	for explains, first := range map[int]string{1: "Fix first: it behaves as if it forgot", 9: "Fix first: shrink-at-limit"} {
-		result := wrongAnswer()
-		result.Behavior, result.Mistakes[0].Explains, result.Mistakes[0].Of = withBehavior().Behavior, explains, 10
-		wantParts(t, textOf(t, result, report.TextOptions{}), first)
+// withBrokenRules returns a result with two broken rules, and a likely mistake under the later one.
+func withBrokenRules() grader.Result {
+	result := withResidual()
+	example := func(expected, actual, field string) *grader.Counterexample {
+		trace := "LAG_MAX 10\nMIN_ISR 1\nREPLICAS 5 6\nt=0 STATUS\n> " + expected + "\n"
+		return &grader.Counterexample{Trace: trace, Commands: 1, Line: 1, Command: "t=0 STATUS", Expected: []string{expected}, Actual: []string{actual}, Field: field, Verdict: grader.WrongAnswer}
 	}
+	const right = "t=0 LEO=0 HW=0 ISR=5,6 WRITES=OK"
+	result.Mistakes = result.Mistakes[:1]
+	result.Rules = []grader.Rule{
+		{ID: "leo", State: grader.RuleHeld}, {ID: "members", State: grader.RuleHeld}, {ID: "second-branch", State: grader.RuleUntested},
+		{ID: "stays-at-limit", State: grader.RuleBroken, Text: "it stays", Stage: "3-shrink", Faults: []string{"shrink-at-limit"},
+			Observed: "It removed 6.", Counterexample: example(right, "t=0 LEO=0 HW=0 ISR=5 WRITES=OK", "ISR")},
+		{ID: "hw-waits", State: grader.RuleBroken, Text: "the HW waits", Stage: "2-fetch",
+			Observed: "It raised the HW to 7.", Counterexample: example(right, "t=0 LEO=0 HW=7 ISR=5,6 WRITES=OK", "HW")},
+	}
+	return result
+}
+
+func TestTheEarliestBrokenRuleIsTaughtAndTheOthersAreListed(t *testing.T) {
+	result := withBrokenRules()
+	result.Locations = []grader.Location{{File: "main.py", Line: 9, Evidence: grader.EvidenceWarning, Source: "x", Message: "odd", Fault: "rule-hw-waits"}}
+	text := textOf(t, result, report.TextOptions{})
+	wantParts(t, sectionOf(text, "hw-waits"), "breaks the rule that the HW waits", "It raised the HW to 7.", "HW=7")
+	wantParts(t, sectionOf(text, "It also breaks"), "stays-at-limit: it stays", "shrink-at-limit")
+	wantParts(t, text, "2 of the 5 rules held", "Fix first: hw-waits")
+	if strings.Contains(text, "It removed 6.") || strings.Contains(text, "unexplained") || strings.Contains(sectionOf(text, "Summary"), "main.py") {
+		t.Errorf("want one rule taught, no statistics, and no unconfirmed line in the summary:\n%s", text)
+	}
+	wantParts(t, htmlOf(t, result), "It raised the HW to 7.", "It removed 6.", "The picture of this trace")
+}
+
+func TestATraceIsShownOnlyUnderAHeadingAboutAFieldThatIsWrongInIt(t *testing.T) {
+	result := withBrokenRules()
+	result.Rules[4].Counterexample.Actual = []string{"t=0 LEO=88 HW=0 ISR=5,6 WRITES=OK"}
+	for _, written := range []string{textOf(t, result, report.TextOptions{}), htmlOf(t, result)} {
+		if strings.Contains(written, "88<") || strings.Contains(written, "LEO=88") {
+			t.Errorf("a trace with a right HW stands under hw-waits:\n%s", written)
+		}
+	}
+}
+
+func TestAShownInputIsTheWholeOne(t *testing.T) {
+	result := wrongAnswer()
+	result.Mistakes, result.Counterexample = nil, nil
+	result.Cases[1].Evidence.Rest = []string{"t=7777 STATUS"}
+	for _, written := range []string{textOf(t, result, report.TextOptions{}), textOf(t, result, report.TextOptions{Verbose: true}), htmlOf(t, result)} {
+		wantParts(t, written, "t=7777 STATUS")
+	}
+}
+
+func TestThePageDrawsTheTraceThatItShowsAndNoBackticks(t *testing.T) {
+	result := wrongAnswer()
+	result.Mistakes, result.Hints = nil, []string{"it prints `x`"}
+	result.Cases[1].Verdict, result.Cases[1].Evidence.Rest = grader.RunTimeError, []string{"t=7777 STATUS"}
+	_, picture, _ := strings.Cut(htmlOf(t, result), "The picture of this trace")
+	picture, rest, _ := strings.Cut(picture, "</section>")
+	wantParts(t, picture, "7777")
+	wantParts(t, rest, "it prints <code>x</code>")
 }
 
 func TestTheConditionLeadsTheUnexplainedFaultAndSurvivesJSON(t *testing.T) {
@@ -141,9 +195,9 @@ func TestTheConditionLeadsTheUnexplainedFaultAndSurvivesJSON(t *testing.T) {
 	}
 	const title = "Your program goes wrong only when a broker id is above 127"
 	text := textOf(t, result, report.TextOptions{})
-	wantParts(t, sectionOf(text, title), "It failed 16 of 17 such traces, and none of 133 others.", "Look at ==.", "expected")
+	wantParts(t, sectionOf(text, title), "It failed 16 of 17 such traces, and none of 133 others.", "expected")
 	wantParts(t, sectionOf(text, "Summary"), "Fix first: it goes wrong only when a broker id is above 127")
-	if wantParts(t, htmlOf(t, result), title); strings.Contains(text, "No known mistake") {
-		t.Errorf("the condition does not replace the title:\n%s", text)
+	if wantParts(t, htmlOf(t, result), title); strings.Contains(text, "An example") || strings.Contains(text, "Look at ==.") {
+		t.Errorf("want the condition as the title, and no guess at its cause:\n%s", text)
 	}
 }

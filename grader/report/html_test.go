@@ -100,7 +100,7 @@ func TestPagesNeedNoOtherFileAndNoNetwork(t *testing.T) {
 func TestStudentPageDrawsTheFirstFailureWithoutACounterexample(t *testing.T) {
 	result := wrongAnswer()
 	result.Counterexample = nil
-	if text := htmlOf(t, result); !strings.Contains(text, "The picture of 3-shrink/exactly-lag-max") || !strings.Contains(text, "says: out") {
+	if text := htmlOf(t, result); !strings.Contains(text, "The picture of this trace") || !strings.Contains(text, "says: out") {
 		t.Error("the first failing case is not drawn")
 	}
 	result.Cases[1].Evidence = nil

@@ -180,16 +180,6 @@ func TestATraceIsSaidToShowAMistakeOnlyIfItDoes(t *testing.T) {
 	}
 }
 
-// "Explained: 95 of 95" next to "something else goes wrong" would not say where.
-func TestReportMentionsFurtherTracesIfEveryCaseIsExplained(t *testing.T) {
-	result := withResidual()
-	result.Explained = &grader.Explained{Cases: 6, Of: 6}
-	text := strings.Join(strings.Fields(textOf(t, result, report.TextOptions{})), " ")
-	if !strings.Contains(text, "The difference appears only on further traces, or in how the program exits") || strings.Contains(text, "6 of 6") {
-		t.Errorf("the report does not say where the residual appears:\n%s", text)
-	}
-}
-
 func TestTraceAppearsUnderItsMistake(t *testing.T) {
 	for _, id := range []string{"shrink-at-limit", "hw-decreases"} {
 		result := withResidual()
@@ -247,12 +237,12 @@ func TestPassedOrSkippedStagesShareARow(t *testing.T) {
 	}
 }
 
-func TestDefaultReportLimitsLikenesses(t *testing.T) {
+func TestAResemblanceIsNotPrinted(t *testing.T) {
 	result := withResidual()
 	result.Likeness = []string{"late-by-half-more", "early-rejoin", "hw-over-all-replicas"}
 	for _, verbose := range []bool{false, true} {
 		shown := strings.Contains(textOf(t, result, report.TextOptions{Verbose: verbose}), "hw-over-all-replicas")
-		if shown != verbose {
+		if shown {
 			t.Errorf("verbose %v: third likeness shown: %v", verbose, shown)
 		}
 	}

@@ -67,7 +67,7 @@ func summarizeStages(stages []string) string {
 // unshownNote counts the diagnosed mistakes that the report leaves out, because no trace shows them alone.
 func (b builder) unshownNote() string {
 	_, leftOut := b.splitClaims()
-	if leftOut == 0 || b.Step != nil || b.Rules != nil {
+	if leftOut == 0 || b.Step != nil || len(b.Rules) > 0 {
 		return ""
 	}
 	pronoun := "them"

@@ -182,7 +182,7 @@ func (b builder) withUnexplainedDetails(finding Finding, hasNamed bool) []Findin
 	if finding.Trace == nil {
 		finding.Case = b.failedCase(func(c grader.CaseResult) bool { return !hasNamed || b.Remaining == nil || c.Name == residual.Example })
 	}
-	if b.Remaining != nil && b.Rules == nil {
+	if b.Remaining != nil && len(b.Rules) == 0 {
 		finding.Items = residual.Words()
 	}
 	switch {
