@@ -13,6 +13,7 @@ type FetchReason struct {
 	LEO            int64 // the leader's log end offset
 	Previous       int64 // the leader's LEO at the follower's previous fetch
 	CaughtUp       int64 // the follower's lastCaughtUpTime after this fetch
+	First          bool  // whether this is the follower's first fetch; Previous is then an initial value
 }
 
 // Lines returns the explanation of the fetch. It ends with the follower's new LEO. [reference.Fold]
@@ -23,10 +24,18 @@ func (r FetchReason) Lines() []string {
 		return reference.Fold(fmt.Sprintf("%d >= %d", r.Offset, r.LEO),
 			fmt.Sprintf("caught up, lastCaughtUp(%d)=%d.  LEO(%d)=%d", r.Broker, r.CaughtUp, r.Broker, r.Offset))
 	case r.Offset >= r.Previous:
-		return reference.Fold(fmt.Sprintf("%d < %d but %d >= %d (its previous fetch saw LEO %d)", r.Offset, r.LEO, r.Offset, r.Previous, r.Previous),
+		return reference.Fold(fmt.Sprintf("%d < %d but %d >= %d (%s)", r.Offset, r.LEO, r.Offset, r.Previous, r.origin()),
 			fmt.Sprintf("lastCaughtUp(%d)=%d.  LEO(%d)=%d", r.Broker, r.CaughtUp, r.Broker, r.Offset))
 	default:
-		return reference.Fold(fmt.Sprintf("%d < %d and %d < %d (its previous fetch saw LEO %d)", r.Offset, r.LEO, r.Offset, r.Previous, r.Previous),
+		return reference.Fold(fmt.Sprintf("%d < %d and %d < %d (%s)", r.Offset, r.LEO, r.Offset, r.Previous, r.origin()),
 			fmt.Sprintf("not caught up, lastCaughtUp(%d) stays %d.  LEO(%d)=%d", r.Broker, r.CaughtUp, r.Broker, r.Offset))
 	}
+}
+
+// origin says where the number in Previous comes from.
+func (r FetchReason) origin() string {
+	if r.First {
+		return fmt.Sprintf("no previous fetch; default %d", r.Previous)
+	}
+	return fmt.Sprintf("its previous fetch saw LEO %d", r.Previous)
 }

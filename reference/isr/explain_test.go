@@ -9,12 +9,13 @@ import (
 )
 
 // The reasoning is the lesson's, word for word where it gives one. It says
-// "everyone within 500ms" at t=130, which is spelled out here for each follower.
+// "everyone within 500ms" at t=130, which is spelled out here for each follower. At t=120 it
+// speaks of the previous fetch of broker 7, which has none.
 func TestExplainReasonsAsTheWorkedTraceDoes(t *testing.T) {
 	want := [][]string{
 		{"leader LEO = 4"},
 		{"4 >= 4: caught up, lastCaughtUp(6)=100.  LEO(6)=4"},
-		{"2 < 4 but 2 >= 0 (its previous fetch saw LEO 0): lastCaughtUp(7)=0.  LEO(7)=2", "HW = min(4,4,2) = 2      (it was 0)"},
+		{"2 < 4 but 2 >= 0 (no previous fetch; default 0): lastCaughtUp(7)=0.  LEO(7)=2", "HW = min(4,4,2) = 2      (it was 0)"},
 		{
 			"broker 6: 130 - 100 = 30 <= 500, it stays",
 			"broker 7: 130 - 0 = 130 <= 500, it stays",
@@ -56,21 +57,21 @@ type explainTest struct {
 func inSync() isr.State {
 	return isr.State{HW: 3, Replicas: []isr.Replica{
 		{LEO: 6, InISR: true},
-		{LEO: 4, InISR: true, LastCaughtUpTime: 120, LastFetchTime: 120, LastFetchLeaderLEO: 5},
+		{LEO: 4, InISR: true, LastCaughtUpTime: 120, LastFetchTime: 120, LastFetchLeaderLEO: 5, Fetched: true},
 	}}
 }
 
 func leaderAlone() isr.State {
 	return isr.State{HW: 4, Replicas: []isr.Replica{
 		{LEO: 4, InISR: true},
-		{LEO: 2, LastCaughtUpTime: 120, LastFetchTime: 120, LastFetchLeaderLEO: 2},
+		{LEO: 2, LastCaughtUpTime: 120, LastFetchTime: 120, LastFetchLeaderLEO: 2, Fetched: true},
 	}}
 }
 
 func beyond32Bits() isr.State {
 	return isr.State{Replicas: []isr.Replica{
 		{LEO: 5_000_000_000, InISR: true},
-		{InISR: true, LastFetchTime: 1_000_000_000, LastFetchLeaderLEO: 4_000_000_000},
+		{InISR: true, LastFetchTime: 1_000_000_000, LastFetchLeaderLEO: 4_000_000_000, Fetched: true},
 	}}
 }
 
@@ -82,6 +83,11 @@ func reasonsForFetches() []explainTest {
 				"3 < 6 and 3 < 5 (its previous fetch saw LEO 5):",
 				"    not caught up, lastCaughtUp(6) stays 120.  LEO(6)=3",
 			},
+		},
+		{
+			"a previous fetch that saw an empty log is not a first fetch",
+			isr.State{Replicas: []isr.Replica{{LEO: 4, InISR: true}, {InISR: true, Fetched: true}}}, fetch(700, 1, 0),
+			[]string{"0 < 4 but 0 >= 0 (its previous fetch saw LEO 0): lastCaughtUp(6)=0.  LEO(6)=0"},
 		},
 		{
 			"the HW would go back", inSync(), fetch(700, 1, 2),
