@@ -5,14 +5,14 @@ import "slices"
 // Metadata holds the texts and other metadata of one entry in a track's catalogue of mistakes.
 type Metadata struct {
 	ID     string // in kebab-case; an id never changes
-	Title  string // a short sentence about the program; before changing it, see cases/gen/titles.go
+	Title  string // a short sentence that begins "the program"; before changing it, see cases/gen/titles.go
 	Topic  string // the part of the exercise that it belongs to
 	Stage  string // id of the stage of cases at which the broken rule is taught
 	Lesson bool   // whether the course lesson on which the exercise is based mentions this mistake
 	Seen   string // where the mistake has occurred, printed after "seen in"; may be empty
 	Often  int    // an estimate of how common the mistake is, relative to the other entries
 
-	Does string // what the program does
+	Does string // what the program does; it begins "The program"
 	// OtherWays describes what the program does in each of Mistake.Variants. An empty string means
 	// that the description of the main form, Does, applies.
 	OtherWays  []string

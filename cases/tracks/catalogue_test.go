@@ -57,6 +57,21 @@ func TestEveryTitleIsShortWithoutAPeriod(t *testing.T) {
 	})
 }
 
+// A report prints a title or a description as what to fix. With any other subject, such as "a follower
+// must be above the high watermark to return", it can be read as the rule.
+func TestTheProgramIsTheSubjectOfEveryTitleAndDescription(t *testing.T) {
+	forEachEntry(t, func(t *testing.T, _ *cases.Track, mistake *reference.Metadata) {
+		if !strings.HasPrefix(mistake.Title, "the program ") {
+			t.Errorf(`%s: the title must begin with "the program ": %q`, mistake.ID, mistake.Title)
+		}
+		for variant := range len(mistake.OtherWays) + 1 {
+			if text := mistake.DescribeVariant(variant); !strings.HasPrefix(text, "The program ") {
+				t.Errorf(`%s: the description of variant %d must begin with "The program ": %q`, mistake.ID, variant, text)
+			}
+		}
+	})
+}
+
 func TestEveryEntryHasATopicRuleAndStage(t *testing.T) {
 	forEachEntry(t, func(t *testing.T, track *cases.Track, mistake *reference.Metadata) {
 		if mistake.Topic == "" || mistake.Replaces == "" || track.StageIndex(mistake.Stage) < 0 {

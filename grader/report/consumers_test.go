@@ -208,7 +208,7 @@ func TestLinesUseCompilerAndStackTraceLocations(t *testing.T) {
 	}{
 		{"the compiler's first line", compileError(), "leader.c:3: does not compile: leader.c:3:5: error:"},
 		{"the last line of the program in a trace", crashed, "work/leader.py:12: 3-shrink/exactly-lag-max: run time error"},
-		{"the first line where nothing is known", wrongAnswer(), "leader.go:1: certain: a follower exactly at the limit is removed (shrink-at-limit)"},
+		{"the first line where nothing is known", wrongAnswer(), "leader.go:1: certain: the program removes a follower at the limit (shrink-at-limit)"},
 	} {
 		text := render(t, func(w *strings.Builder) error { return report.WriteLines(w, test.result) })
 		if !strings.HasPrefix(text, test.want) {

@@ -139,7 +139,7 @@ func wrongAnswer() grader.Result {
 		Command:     "isrgrade check leader.go",
 		Fingerprint: strings.Repeat("c3", 32), HiddenCases: 1,
 		Mistakes: []grader.Claim{{
-			ID: "shrink-at-limit", Title: "a follower exactly at the limit is removed",
+			ID: "shrink-at-limit", Title: "the program removes a follower at the limit",
 			Certain: true, Explains: 2, Of: 2,
 			Does:       "The check compares with >=, so a follower that is exactly LAG_MAX late leaves.",
 			LessonSays: "A follower leaves when now - lastCaughtUpTime is strictly greater.",

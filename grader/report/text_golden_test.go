@@ -63,7 +63,7 @@ func withResidual() grader.Result {
 	result.Mistakes[0].Certain = false
 	smallest := *result.Counterexample
 	smallest.Mistake, result.Counterexample = result.Mistakes[0].ID, &smallest
-	result.Mistakes = append(result.Mistakes, grader.Claim{ID: "hw-decreases", Title: "the high watermark moves backwards", Explains: 1, Of: 2})
+	result.Mistakes = append(result.Mistakes, grader.Claim{ID: "hw-decreases", Title: "the program moves the HW backwards", Explains: 1, Of: 2})
 	result.Explained = &grader.Explained{Cases: 4, Of: 6}
 	result.Likeness = []string{"late-by-half-more"}
 	result.Remaining = &grader.Residual{

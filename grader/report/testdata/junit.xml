@@ -4,7 +4,7 @@
     <properties>
       <property name="score" value="67.5"></property>
       <property name="max_score" value="100"></property>
-      <property name="mistake" value="certain: a follower exactly at the limit is removed (shrink-at-limit), explains 2 of 2 failed cases"></property>
+      <property name="mistake" value="certain: the program removes a follower at the limit (shrink-at-limit), explains 2 of 2 failed cases"></property>
       <property name="hidden_cases" value="1 hidden case is graded and counted"></property>
       <property name="confinement" value="restricted"></property>
     </properties>
@@ -26,11 +26,11 @@
 expected: t=600 LEO=4 HW=4 ISR=5,6,7 WRITES=OK
 actual:   t=600 LEO=4 HW=4 ISR=5 WRITES=OK
 replay:   isrgrade check --case 3-shrink/exactly-lag-max leader.go
-mistake:  certain: a follower exactly at the limit is removed (shrink-at-limit), explains 2 of 2 failed cases]]></failure>
+mistake:  certain: the program removes a follower at the limit (shrink-at-limit), explains 2 of 2 failed cases]]></failure>
     </testcase>
     <testcase classname="leader.go.3-shrink" name="3-shrink/leader-stays" time="0.021"></testcase>
     <testcase classname="leader.go.3-shrink" name="a hidden case" time="0.020">
-      <failure type="wrong_answer" message="wrong answer"><![CDATA[mistake:  certain: a follower exactly at the limit is removed (shrink-at-limit), explains 2 of 2 failed cases]]></failure>
+      <failure type="wrong_answer" message="wrong answer"><![CDATA[mistake:  certain: the program removes a follower at the limit (shrink-at-limit), explains 2 of 2 failed cases]]></failure>
     </testcase>
   </testsuite>
   <testsuite name="6-high-watermark: the HW jumps, stays, never goes back" tests="2" failures="0" errors="0" skipped="0" time="0.042">

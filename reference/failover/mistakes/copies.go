@@ -20,10 +20,10 @@ func copies() []Mistake {
 func acksOnAppend() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "acks-on-append", Title: "PRODUCE is answered as soon as the leader has the record",
+			ID: "acks-on-append", Title: "the program answers PRODUCE once the leader has the record",
 			Topic: Copies, Stage: "1-copies", Seen: "acks=1, taken for acks=all",
-			Does: "PRODUCE is answered with NONE when the record is in the leader's log, without waiting for " +
-				"followers.",
+			Does: "The program answers PRODUCE with NONE when the record is in the leader's log, without waiting " +
+				"for followers.",
 			Tempting: "The record has its offset; what is there to wait for?",
 			LessonSays: `With acks=all the leader answers when "Every ISR member has it (the HW passed it)". A record on ` +
 				`only one broker is lost with that broker.`,
@@ -41,10 +41,10 @@ func acksOnAppend() Mistake {
 func sentIsReceived() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "sent-is-received", Title: "the leader assumes that a follower has what it just sent",
+			ID: "sent-is-received", Title: "the program treats sent records as received",
 			Topic: Copies, Stage: "1-copies",
-			Does: "After a fetch the leader records its own LEO as the follower's, so everything sent counts as " +
-				"received.",
+			Does: "The program records the leader's LEO as the follower's after a fetch, so it counts everything " +
+				"sent as received.",
 			Tempting: "The reply is on its way; why wait for the next fetch to believe it?",
 			LessonSays: `"The only way the leader learns how far a follower got is the offset in its next fetch." A reply ` +
 				`may be lost, or the follower may crash.`,
@@ -62,10 +62,10 @@ func sentIsReceived() Mistake {
 func hwOverAllReplicas() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "hw-over-all-replicas", Title: "the high watermark waits for brokers outside the ISR too",
+			ID: "hw-over-all-replicas", Title: "the program makes the HW wait for brokers outside the ISR",
 			Topic: Copies, Stage: "2-members", Lesson: true,
-			Does: "The high watermark is the smallest LEO of all replicas, including dead ones and those outside " +
-				"the ISR.",
+			Does: "The program takes the smallest LEO of all replicas as the high watermark, including dead ones " +
+				"and those outside the ISR.",
 			Tempting: "A record that every broker has is certainly safe.",
 			LessonSays: `HW: "the smallest LEO among the ISR". A broker is removed from the ISR precisely so that it no ` +
 				`longer holds the HW back.`,
@@ -83,10 +83,10 @@ func hwOverAllReplicas() Mistake {
 func followerHWEarly() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "follower-hw-early", Title: "a reply carries the high watermark after this fetch has counted",
+			ID: "follower-hw-early", Title: "the program replies to a fetch with the HW after the fetch",
 			Topic: Copies, Stage: "1-copies",
-			Does: "The reply to a fetch carries the high watermark that this very fetch has just raised, so the " +
-				"follower hears of it one fetch too early.",
+			Does: "The program replies to a fetch with the high watermark that this very fetch has just raised, so " +
+				"the follower hears of it one fetch too early.",
 			Tempting: "Handle the request first, then build the reply: that is how servers are written.",
 			LessonSays: `"The HW moves one fetch after a copy arrives, and the follower hears the new HW one fetch ` +
 				`later still": the leader reads first and counts afterwards.`,
@@ -104,9 +104,10 @@ func followerHWEarly() Mistake {
 func followerHWIsLEO() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "follower-hw-is-leo", Title: "a follower uses its LEO as its high watermark",
+			ID: "follower-hw-is-leo", Title: "the program uses a follower's LEO as its HW",
 			Topic: Copies, Stage: "1-copies", Seen: "KAFKA-14704, which shows the effect of a HW above uncommitted records",
-			Does:     "After copying records, a follower sets its high watermark to the end of its log.",
+			Does: "The program sets a follower's high watermark to the end of its log after the follower copies " +
+				"records.",
 			Tempting: "It has just caught up with the leader, and the leader's records are the committed ones.",
 			LessonSays: `A follower's HW is "min(the HW the leader sent, my LEO)". What it copied may well be lost ` +
 				`again; only the leader knows what is committed.`,
@@ -124,10 +125,10 @@ func followerHWIsLEO() Mistake {
 func followerHWNeverBack() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "follower-hw-never-back", Title: "a follower keeps its high watermark when it is told a lower one",
+			ID: "follower-hw-never-back", Title: "the program keeps a follower's HW when a lower one arrives",
 			Topic: Copies, Stage: "3-election",
-			Does: "A follower's high watermark only rises: it keeps the old value when a new leader sends a lower " +
-				"one.",
+			Does: "The program only ever raises a follower's high watermark: it keeps the old value when a new " +
+				"leader sends a lower one.",
 			Tempting: `"The HW never goes back" is the first rule that students learn.`,
 			LessonSays: "That holds for a leader. A follower adopts the HW that it is sent, and a new leader's HW may be " +
 				"lower than the old leader's.",

@@ -17,10 +17,10 @@ func divergence() []Mistake {
 func divergenceByOffsetOnly() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "divergence-by-offset-only", Title: "an epoch that the leader never had is not treated as a divergence",
+			ID: "divergence-by-offset-only", Title: "the program overlooks an epoch that the leader never had",
 			Topic: Truncation, Stage: "4-truncation",
-			Does: "A divergence is detected only if the follower's epoch ended earlier in the leader's log. An " +
-				"epoch that the leader never had goes unnoticed.",
+			Does: "The program detects a divergence only if the follower's epoch ended earlier in the leader's log. " +
+				"It overlooks an epoch that the leader never had.",
 			Tempting: "Usually the old leader just has extra records in an epoch that every broker knows.",
 			LessonSays: "The condition has two halves: the leader names an earlier epoch, or an earlier end. The first " +
 				"catches a former leader whose epoch never reached the current one.",
@@ -38,10 +38,10 @@ func divergenceByOffsetOnly() Mistake {
 func divergenceByEpochOnly() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "divergence-by-epoch-only", Title: "only an epoch that the leader never had is a divergence",
+			ID: "divergence-by-epoch-only", Title: "the program overlooks extra records in a known epoch",
 			Topic: Truncation, Stage: "4-truncation",
-			Does: "A divergence is detected only if the leader does not know the follower's epoch. Extra records in " +
-				"a known epoch are kept.",
+			Does: "The program detects a divergence only if the leader does not know the follower's epoch. It keeps " +
+				"extra records in a known epoch.",
 			Tempting: "Same epoch, same leader, same records: what could differ?",
 			LessonSays: "The condition has two halves: the leader names an earlier epoch, or an earlier end. The second " +
 				"catches an old leader whose last records were never fetched.",
@@ -59,10 +59,10 @@ func divergenceByEpochOnly() Mistake {
 func leaderEndOnly() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "leader-end-only", Title: "a follower cuts to the leader's end offset and ignores its own epochs",
+			ID: "leader-end-only", Title: "the program ignores the follower's own epochs when it cuts",
 			Topic: Truncation, Stage: "4-truncation", Seen: "KAFKA-6361 and KIP-279",
-			Does: "The follower truncates to the end that the leader named, even if its own records of that epoch " +
-				"end earlier or it has none.",
+			Does: "The program truncates the follower's log to the end that the leader named, even if the " +
+				"follower's own records of that epoch end earlier or it has none.",
 			Tempting: "The leader named an offset, and the follower just obeys.",
 			LessonSays: `It truncates to the smaller of the leader's end and "the end of that epoch as the follower ` +
 				`itself knows it". Beyond it lie records of another epoch.`,
@@ -78,10 +78,10 @@ func leaderEndOnly() Mistake {
 func divergenceCountsAsFetch() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "divergence-counts-as-fetch", Title: "the leader counts a fetch that diverges",
+			ID: "divergence-counts-as-fetch", Title: "the program counts a fetch that diverges",
 			Topic: Truncation, Stage: "4-truncation",
-			Does: "The leader trusts the offset of a diverging fetch: it records it, raises the high watermark and " +
-				"lets the broker join.",
+			Does: "The program trusts the offset of a diverging fetch: it records the offset, raises the high " +
+				"watermark and lets the broker join.",
 			Tempting: "Every fetch tells how far the follower is; that is the whole protocol.",
 			LessonSays: `With a divergence "the follower's state isn't updated either": its offset counts records that ` +
 				`the leader does not have.`,
@@ -103,9 +103,10 @@ func copiedLogs() []Mistake { return []Mistake{recordsRestamped(), hwAboveLog()}
 func recordsRestamped() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "records-restamped", Title: "a follower stamps what it copies with the current epoch",
+			ID: "records-restamped", Title: "the program stamps copied records with the current epoch",
 			Topic: Truncation, Stage: "4-truncation",
-			Does:     "Copied records get the current leader's epoch, even those that an earlier leader wrote.",
+			Does: "The program gives copied records the current leader's epoch, even those that an earlier leader " +
+				"wrote.",
 			Tempting: "They come from this leader, in this epoch.",
 			LessonSays: `Batches are copied "byte for byte", epoch included. Two brokers with the same record must have ` +
 				`it under the same epoch, or they cannot compare.`,
@@ -123,9 +124,10 @@ func recordsRestamped() Mistake {
 func hwAboveLog() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "hw-above-log", Title: "a log that is cut leaves the high watermark above its end",
+			ID: "hw-above-log", Title: "the program leaves the HW above the end of a log it cuts",
 			Topic: Truncation, Stage: "4-truncation", Seen: "KAFKA-9491, a similar bug at the start of the log",
-			Does:     "A log that gets shorter leaves the broker's high watermark where it was, above the end of the log.",
+			Does: "The program leaves a broker's high watermark where it was when the log gets shorter, above the " +
+				"end of the log.",
 			Tempting: "What is committed is committed; the HW does not go back.",
 			LessonSays: `When truncation drops the LEO below the HW, "the HW is lowered to the LEO". The HW must not ` +
 				`cover records that the broker does not have.`,

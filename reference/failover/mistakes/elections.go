@@ -20,10 +20,10 @@ func candidates() []Mistake {
 func anyLiveLeader() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "any-live-leader", Title: "the first live broker is elected, even outside the ISR",
+			ID: "any-live-leader", Title: "the program elects the first live broker, in the ISR or not",
 			Topic: Elections, Stage: "3-election",
-			Does: "The first live broker of REPLICAS leads, in the ISR or not, even while a live member of the ISR " +
-				"comes later in the list.",
+			Does: "The program elects the first live broker of REPLICAS, in the ISR or not, even while a live " +
+				"member of the ISR comes later in the list.",
 			Tempting: "The list has an order of preference, and the broker is up.",
 			LessonSays: `The next leader is "the next replica in the list that is alive and in the ISR". A broker outside ` +
 				`the ISR may lack acknowledged records.`,
@@ -41,9 +41,9 @@ func anyLiveLeader() Mistake {
 func uncleanByItself() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "unclean-by-itself", Title: "with no live member of the ISR any live broker leads",
+			ID: "unclean-by-itself", Title: "the program holds an unclean election without being asked",
 			Topic: Elections, Stage: "3-election", Seen: "Kafka's default before 0.11 (KIP-106)",
-			Does:     "When no member of the ISR is up, the first live broker takes over without an ELECT unclean.",
+			Does:     "The program elects the first live broker when no member of the ISR is up, without an ELECT unclean.",
 			Tempting: "A partition without a leader is useless.",
 			LessonSays: `"If no ISR replica is alive, the partition goes offline (Leader: none) and waits for one to ` +
 				`come back." Only ELECT unclean trades data for availability.`,
@@ -61,9 +61,9 @@ func uncleanByItself() Mistake {
 func longestLogInISR() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "longest-log-in-isr", Title: "among the live members the longest log leads",
+			ID: "longest-log-in-isr", Title: "the program elects the live member with the longest log",
 			Topic: Elections, Stage: "3-election",
-			Does:     "Among the live members of the ISR the one with the longest log is elected.",
+			Does:     "The program elects the broker with the longest log among the live members of the ISR.",
 			Tempting: "The longest log loses the least, and Raft also compares logs in an election.",
 			LessonSays: `"The next replica in the list that is alive and in the ISR." Every member has all committed ` +
 				`records; the rest were never acknowledged.`,
@@ -83,9 +83,9 @@ func longestLogInISR() Mistake {
 func longestLogOfAll() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "longest-log-of-all", Title: "the longest log of all live brokers leads",
+			ID: "longest-log-of-all", Title: "the program elects the live broker with the longest log",
 			Topic: Elections, Stage: "3-election",
-			Does:     "Of all live brokers, in the ISR or not, the one with the longest log is elected.",
+			Does:     "The program elects the broker with the longest log among all live brokers, in the ISR or not.",
 			Tempting: "The broker with the most records seems the most up to date.",
 			LessonSays: `The leader must be "alive and in the ISR". A long log may hold records that were never committed ` +
 				`and lack one that was.`,
@@ -122,9 +122,9 @@ func bestBroker(s *failover.State, isCandidate func(*failover.Broker) bool, bett
 func lowestIDLeader() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "lowest-id-leader", Title: "the lowest id leads",
+			ID: "lowest-id-leader", Title: "the program elects the live member with the lowest id",
 			Topic: Elections, Stage: "3-election",
-			Does:     "Of the live members of the ISR the one with the lowest id is elected.",
+			Does:     "The program elects the broker with the lowest id among the live members of the ISR.",
 			Tempting: "With REPLICAS 5 6 7 the two orders are the same, and most examples look like that.",
 			LessonSays: `"The next replica in the list": the order of REPLICAS is the order of preference, whatever ` +
 				`the ids are.`,
@@ -143,9 +143,10 @@ func lowestIDLeader() Mistake {
 func firstTakesBack() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "first-takes-back", Title: "the first replica leads again as soon as it is up",
+			ID: "first-takes-back", Title: "the program re-elects the first replica as soon as it is up",
 			Topic: Elections, Stage: "3-election",
-			Does:     "START of the first broker of REPLICAS makes it the leader again, even if there is a leader.",
+			Does: "The program makes the first broker of REPLICAS the leader again at its START, even if there is a " +
+				"leader.",
 			Tempting: `"The first broker in the replica list is the preferred leader." So it should lead.`,
 			LessonSays: "A live leader keeps its role. Only ELECT preferred replaces it, and only with a member of the " +
 				"ISR.",

@@ -22,9 +22,9 @@ func eligible() []Mistake {
 func elrNeverFilled() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "elr-never-filled", Title: "no broker ever enters the ELR",
+			ID: "elr-never-filled", Title: "the program never adds a broker to the ELR",
 			Topic: ELR, Stage: "8-elr", Seen: "Kafka before KIP-966",
-			Does:     "The ELR stays empty: a broker that leaves the ISR is never added to it.",
+			Does:     "The program keeps the ELR empty: it never adds a broker that leaves the ISR.",
 			Tempting: "In the ISR or out of it: a third state seems one too many.",
 			LessonSays: `The ELR has replicas that are "not currently in the ISR but are still known to be safe": below ` +
 				`MIN_ISR nothing is committed that they lack.`,
@@ -42,10 +42,10 @@ func elrNeverFilled() Mistake {
 func elrAtAnyShrink() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "elr-at-any-shrink", Title: "a broker that leaves the ISR always enters the ELR",
+			ID: "elr-at-any-shrink", Title: "the program adds to the ELR at every shrink of the ISR",
 			Topic: ELR, Stage: "8-elr",
-			Does: "Every broker that leaves the ISR enters the ELR, even while MIN_ISR members remain and writes " +
-				"continue.",
+			Does: "The program adds every broker that leaves the ISR to the ELR, even while MIN_ISR members remain " +
+				"and writes continue.",
 			Tempting: "It was in sync a moment ago.",
 			LessonSays: "That happens only below MIN_ISR (maybePopulateTargetElr). With enough members left the HW keeps " +
 				"moving, and the broker that left misses what is committed next.",
@@ -69,9 +69,10 @@ func elrAtAnyShrink() Mistake {
 func elrSurvivesCrash() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "elr-survives-crash", Title: "a crashed broker stays in the ELR when it starts",
+			ID: "elr-survives-crash", Title: "the program keeps a crashed broker in the ELR at its start",
 			Topic: ELR, Stage: "8-elr", Seen: "KIP-966, which describes the risk",
-			Does:     "A broker that comes up after a crash, or restarts unnoticed, stays in the ELR or gets into it.",
+			Does: "The program keeps a broker in the ELR, or adds it, when it comes up after a crash or restarts " +
+				"unnoticed.",
 			Tempting: "It is in the list of those that are safe; nothing has removed it.",
 			LessonSays: "An unclean shutdown removes a broker from the ISR and the ELR: it lost its page cache, and " +
 				"possibly committed records with it.",
@@ -89,10 +90,10 @@ func elrSurvivesCrash() Mistake {
 func elrNotCleared() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "elr-not-cleared", Title: "the ELR stays when the ISR has MIN_ISR members again",
+			ID: "elr-not-cleared", Title: "the program keeps the ELR when the ISR is back at MIN_ISR",
 			Topic: ELR, Stage: "8-elr",
-			Does: "The ELR is kept when enough members are back in the ISR; only the broker that joins is removed " +
-				"from it.",
+			Does: "The program keeps the ELR when enough members are back in the ISR, and removes only the broker " +
+				"that joins.",
 			Tempting: "The eligible brokers have not changed, so there seems to be no reason to remove them.",
 			LessonSays: "With MIN_ISR members the ELR is emptied: from then on the HW moves again without the brokers " +
 				"outside the ISR.",
@@ -113,9 +114,10 @@ func elrNotCleared() Mistake {
 func elrKeepsLeader() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "elr-keeps-leader", Title: "a leader from the ELR stays in the ELR",
+			ID: "elr-keeps-leader", Title: "the program keeps a leader from the ELR in the ELR",
 			Topic: ELR, Stage: "8-elr",
-			Does:       "A broker that is elected from the ELR gets into the ISR and stays in the ELR as well.",
+			Does: "The program puts a broker that is elected from the ELR into the ISR, and keeps it in the ELR as " +
+				"well.",
 			Tempting:   "The election code is separate from the code that updates the lists.",
 			LessonSays: "The ISR and the ELR are disjoint: the leader is in sync by definition, not merely safe to elect.",
 			Shows: "MIN_ISR 2, ELR on: CRASH 5, STOP 6, START 6. Broker 6 leads from the ELR: a right program prints ISR=6 " +
@@ -132,9 +134,9 @@ func elrKeepsLeader() Mistake {
 func restartStaysInISR() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "restart-stays-in-isr", Title: "with ELR on, a quick restart leaves the broker in the ISR",
+			ID: "restart-stays-in-isr", Title: "the program keeps a restarted broker in the ISR with ELR on",
 			Topic: ELR, Stage: "8-elr", Seen: "KIP-966, which describes the risk",
-			Does:     "RESTART leaves the broker in the ISR, with ELR on as with ELR off.",
+			Does:     "The program leaves a broker in the ISR at RESTART, with ELR on as with ELR off.",
 			Tempting: "That is right with ELR off, and the broker is back already.",
 			LessonSays: "With ELR an unclean shutdown removes a broker from both lists: it registers again, and may have " +
 				"lost committed records.",
@@ -156,9 +158,9 @@ func lastLeader() []Mistake {
 func lastLeaderNotElected() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "last-leader-not-elected", Title: "no leader is elected when ISR and ELR are both empty",
+			ID: "last-leader-not-elected", Title: "the program elects nobody when ISR and ELR are both empty",
 			Topic: ELR, Stage: "8-elr",
-			Does:     "With the ISR and the ELR empty, no leader is elected, not even the last known one.",
+			Does:     "The program elects no leader when the ISR and the ELR are empty, not even the last known one.",
 			Tempting: "No broker is known to be safe, so the partition waits.",
 			LessonSays: "Then it would wait forever. The last known leader is elected again (KAFKA-15584), because it is " +
 				"likely to have lost the least.",
@@ -176,9 +178,10 @@ func lastLeaderNotElected() Mistake {
 func lastLeaderThoughDead() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "last-leader-though-dead", Title: "the last leader is elected while it is down",
+			ID: "last-leader-though-dead", Title: "the program elects the last leader while it is down",
 			Topic: ELR, Stage: "8-elr", Seen: "KAFKA-19522",
-			Does:     "With ISR and ELR empty the last known leader is elected without asking whether it is up.",
+			Does: "The program elects the last known leader when ISR and ELR are empty, without asking whether it " +
+				"is up.",
 			Tempting: "It is the only one left on any list.",
 			LessonSays: "It must be alive (canElectLastKnownLeader): a dead leader cannot serve requests, and every " +
 				"producer would be sent to it.",
@@ -196,10 +199,10 @@ func lastLeaderThoughDead() Mistake {
 func lastLeaderBeforeELR() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "last-leader-before-elr", Title: "the last leader is preferred to members of the ELR",
+			ID: "last-leader-before-elr", Title: "the program prefers the last leader to members of the ELR",
 			Topic: ELR, Stage: "8-elr",
-			Does: "With an empty ISR the last known leader is elected as soon as it is up, even if the ELR is not " +
-				"empty.",
+			Does: "The program elects the last known leader as soon as it is up and the ISR is empty, even if the " +
+				"ELR is not empty.",
 			Tempting: "It led last, so it knows best.",
 			LessonSays: "It is elected only when the ELR is empty. Eligible brokers are known to have every committed " +
 				"record; the last leader may have crashed and lost some.",

@@ -13,9 +13,9 @@ func epochs() []Mistake {
 func epochNotBumped() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "epoch-not-bumped", Title: "the epoch never changes",
+			ID: "epoch-not-bumped", Title: "the program never changes the epoch",
 			Topic: Elections, Stage: "3-election",
-			Does:     "The leader epoch stays 0 when the leader changes.",
+			Does:     "The program leaves the leader epoch at 0 when the leader changes.",
 			Tempting: "Nothing uses the epoch until logs are truncated.",
 			LessonSays: `The controller picks the next leader "and bumps the leader epoch". Without it a record does not ` +
 				`show which leader wrote it.`,
@@ -32,9 +32,10 @@ func epochNotBumped() Mistake {
 func epochOnlyWithLeader() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "epoch-only-with-leader", Title: "losing the leader leaves the epoch alone",
+			ID: "epoch-only-with-leader", Title: "the program keeps the epoch when the leader is lost",
 			Topic: Elections, Stage: "3-election",
-			Does:     "The epoch goes up when a broker becomes leader, but not when the partition loses its leader.",
+			Does: "The program raises the epoch when a broker becomes leader, but not when the partition loses its " +
+				"leader.",
 			Tempting: "Nothing can be written in an epoch without a leader, so why count it?",
 			LessonSays: "Every change of leader counts, including to no leader (PartitionRegistration.merge), so that the " +
 				"old leader cannot be mistaken for the current one.",
@@ -56,9 +57,9 @@ func epochOnlyWithLeader() Mistake {
 func epochOnISRChange() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "epoch-on-isr-change", Title: "any change of the ISR raises the epoch",
+			ID: "epoch-on-isr-change", Title: "the program raises the epoch at any change of the ISR",
 			Topic: Elections, Stage: "3-election", Seen: "Kafka before 3.6 (KAFKA-15021)",
-			Does:     "The epoch goes up whenever the ISR changes, though the leader stays.",
+			Does:     "The program raises the epoch whenever the ISR changes, though the leader stays.",
 			Tempting: "Something about the partition has changed, and epochs count changes.",
 			LessonSays: `The leader epoch "goes up by one every time the partition's leader changes". The ISR has its own ` +
 				`counter, the partition epoch.`,

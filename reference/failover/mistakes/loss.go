@@ -12,9 +12,10 @@ func loss() []Mistake { return []Mistake{lostCountsUnacknowledged(), lostForgive
 func lostCountsUnacknowledged() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "lost-counts-unacknowledged", Title: "unacknowledged records are counted as lost",
+			ID: "lost-counts-unacknowledged", Title: "the program counts unacknowledged records as lost",
 			Topic: Loss, Stage: "5-loss",
-			Does:     "LOST names every record that a new leader lacks and some broker has, acknowledged or not.",
+			Does: "The program lists in LOST every record that a new leader lacks and some broker has, acknowledged " +
+				"or not.",
 			Tempting: "The record was there and is not any more.",
 			LessonSays: "A record is lost when it was acknowledged and a broker becomes leader without it. Without an " +
 				"answer the producer knows that it must retry.",
@@ -61,10 +62,10 @@ func addMissing(lost []failover.Record, s *failover.State, leader *failover.Brok
 func lostForgiven() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "lost-forgiven", Title: "a record is no longer lost when a later leader has it",
+			ID: "lost-forgiven", Title: "the program drops a record from LOST when it comes back",
 			Topic: Loss, Stage: "5-loss",
-			Does: "LOST is recomputed at each election: a record that comes back with a later leader leaves the " +
-				"list.",
+			Does: "The program recomputes LOST at each election, so it takes a record off the list when a later " +
+				"leader has it.",
 			Tempting: "It is there again, so it is not lost.",
 			LessonSays: "A lost record stays lost: consumers have missed it, and another record may have been read at its " +
 				"offset.",
@@ -90,10 +91,10 @@ func operator() []Mistake { return []Mistake{uncleanKeepsISR(), preferredIgnores
 func uncleanKeepsISR() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "unclean-keeps-isr", Title: "after ELECT unclean the old ISR still counts",
+			ID: "unclean-keeps-isr", Title: "the program keeps the old ISR after ELECT unclean",
 			Topic: Operator, Stage: "6-operator", Seen: "apache/kafka pull 10564, which fixed it",
-			Does: "ELECT unclean elects a leader but keeps the old ISR, whose members may not match the new " +
-				"leader's log.",
+			Does: "The program elects a leader at ELECT unclean but keeps the old ISR, whose members may not match " +
+				"the new leader's log.",
 			Tempting: "The command seems to concern only the leader, not the ISR.",
 			LessonSays: `An unclean election must "forcibly set the ISR to just the new leader": no other broker is known ` +
 				`to be in sync with its log.`,
@@ -114,9 +115,10 @@ func uncleanKeepsISR() Mistake {
 func preferredIgnoresISR() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "preferred-ignores-isr", Title: "ELECT preferred does not ask whether the broker is in the ISR",
+			ID: "preferred-ignores-isr", Title: "the program ignores the ISR at ELECT preferred",
 			Topic: Operator, Stage: "6-operator",
-			Does:     "ELECT preferred makes the first of REPLICAS the leader as soon as it is up, in the ISR or not.",
+			Does: "The program makes the first of REPLICAS the leader at ELECT preferred whenever that broker is " +
+				"up, in the ISR or not.",
 			Tempting: "The operator asked for it.",
 			LessonSays: "A preferred election is a clean one: the first of REPLICAS takes over if it is up and in the ISR, " +
 				"and nothing is lost by it.",

@@ -21,9 +21,9 @@ func members() []Mistake {
 func isrKeepsDead() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "isr-keeps-dead", Title: "a dead broker stays in the ISR",
+			ID: "isr-keeps-dead", Title: "the program keeps a dead broker in the ISR",
 			Topic: Members, Stage: "2-members", Seen: "KAFKA-948 and KAFKA-3096",
-			Does:     "A broker that dies stays in the ISR, so that the high watermark waits for it.",
+			Does:     "The program keeps a broker that dies in the ISR, so the high watermark waits for that broker.",
 			Tempting: "In the lesson only CHECK removes members, and this track has no CHECK.",
 			LessonSays: "The controller notices the death and removes the broker from every ISR that it is in, " +
 				"unless it is the last member.",
@@ -40,9 +40,10 @@ func isrKeepsDead() Mistake {
 func isrEmptied() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "isr-emptied", Title: "the last member leaves the ISR too",
+			ID: "isr-emptied", Title: "the program removes even the last member from the ISR",
 			Topic: Members, Stage: "3-election", Seen: "apache/fluss pull 769",
-			Does:     "With ELR off, the last member of the ISR leaves it when it dies, so the ISR becomes empty.",
+			Does: "The program removes the last member of the ISR when it dies, even with ELR off, and so empties " +
+				"the ISR.",
 			Tempting: "Dead brokers leave the ISR; why should there be an exception?",
 			LessonSays: `Without ELR Kafka "keeps the last replica": the ISR is the only record of which broker has every ` +
 				`committed record and may lead again.`,
@@ -60,9 +61,10 @@ func isrEmptied() Mistake {
 func hwNotOnShrink() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "hw-not-on-shrink", Title: "a member that dies does not move the high watermark",
+			ID: "hw-not-on-shrink", Title: "the program does not move the HW when a member dies",
 			Topic: Members, Stage: "2-members", Seen: "KAFKA-13091",
-			Does:     "A member leaves the ISR and the high watermark stays where it was, until the next fetch or PRODUCE.",
+			Does: "The program leaves the high watermark where it was when a member leaves the ISR, until the next " +
+				"fetch or PRODUCE.",
 			Tempting: "No follower has fetched anything, so why should the HW move?",
 			LessonSays: `"Removing a slow follower can therefore make it jump up: the slow one was holding it ` +
 				`back." The requests that waited for it are answered then.`,
@@ -84,9 +86,9 @@ func hwNotOnShrink() Mistake {
 func rejoinOnStart() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "rejoin-on-start", Title: "a broker that comes up is in the ISR at once",
+			ID: "rejoin-on-start", Title: "the program adds a broker to the ISR as soon as it is up",
 			Topic: Members, Stage: "2-members",
-			Does:     "START puts the broker back into the ISR, even if its log is behind.",
+			Does:     "The program puts a broker back into the ISR at START, even if its log is behind.",
 			Tempting: "It left because it died; now it is back.",
 			LessonSays: `"After a fetch, a follower that is not in the ISR joins it" when its LEO is at or above the HW. ` +
 				`Being up does not mean being in sync.`,
@@ -109,9 +111,9 @@ func rejoinOnStart() Mistake {
 func rejoinAtLeaderLEO() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "rejoin-at-leader-leo", Title: "only a fetch from the leader's LEO lets a broker join",
+			ID: "rejoin-at-leader-leo", Title: "the program readmits a broker only at the leader's LEO",
 			Topic: Members, Stage: "2-members", Seen: "KAFKA-4485",
-			Does:     "A broker outside the ISR must ask for the very end of the leader's log to join.",
+			Does:     "The program keeps a broker out of the ISR until it asks for the very end of the leader's log.",
 			Tempting: "In sync sounds like having everything.",
 			LessonSays: `It joins when it is "at or above the current HW". On a busy partition a follower may never reach ` +
 				`the end of the log.`,
@@ -129,9 +131,9 @@ func rejoinAtLeaderLEO() Mistake {
 func hwLostOnStart() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "hw-lost-on-start", Title: "a broker comes up with high watermark 0",
+			ID: "hw-lost-on-start", Title: "the program starts a broker with HW 0",
 			Topic: Members, Stage: "2-members",
-			Does:     "A broker that comes up begins with a high watermark of 0 instead of the one on its disk.",
+			Does:     "The program gives a broker that comes up a high watermark of 0 instead of the one on its disk.",
 			Tempting: "It is a new process, and a leader will tell it soon.",
 			LessonSays: `The HW "lives in memory, but it is written to a file", replication-offset-checkpoint, so ` +
 				`that a broker that restarts can use it.`,

@@ -15,9 +15,10 @@ func anyISRSize(*failover.Config, int) bool { return true }
 func hwBelowMinISR() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "hw-below-min-isr", Title: "the high watermark moves below MIN_ISR too",
+			ID: "hw-below-min-isr", Title: "the program moves the HW although the ISR is below MIN_ISR",
 			Topic: MinISR, Stage: "7-min-isr", Seen: "the lesson's rule, and Kafka before KAFKA-15583",
-			Does:     "The high watermark follows the smallest LEO even while the ISR has fewer than MIN_ISR members.",
+			Does: "The program raises the high watermark to the smallest LEO even while the ISR has fewer than " +
+				"MIN_ISR members.",
 			Tempting: "The lesson's leader does exactly that.",
 			LessonSays: `Today's Kafka: "it doesn't move while the ISR is below min.insync.replicas". What was accepted ` +
 				`with two copies is not acknowledged with one.`,
@@ -33,9 +34,9 @@ func hwBelowMinISR() Mistake {
 func minISRUnchecked() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "min-isr-unchecked", Title: "PRODUCE is accepted below MIN_ISR",
+			ID: "min-isr-unchecked", Title: "the program accepts PRODUCE below MIN_ISR",
 			Topic: MinISR, Stage: "7-min-isr",
-			Does:     "PRODUCE is appended to the log however small the ISR is.",
+			Does:     "The program appends a PRODUCE to the log however small the ISR is.",
 			Tempting: "There is a leader, so the record can be written.",
 			LessonSays: `min.insync.replicas is "the smallest ISR size for which the leader accepts such writes at all". ` +
 				`Below it the answer is NOT_ENOUGH_REPLICAS.`,
@@ -51,10 +52,10 @@ func minISRUnchecked() Mistake {
 func rejoinAtHWOnly() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "rejoin-at-hw-only", Title: "a broker may join below the start of the leader's epoch",
+			ID: "rejoin-at-hw-only", Title: "the program lets a broker join below the epoch's start",
 			Topic: MinISR, Stage: "7-min-isr", Seen: "the lesson's rule; the comment over maybeExpandIsr says why it is not enough",
-			Does: "A broker joins the ISR when it has reached the high watermark, even if the leader's epoch began " +
-				"at a later offset.",
+			Does: "The program lets a broker join the ISR when it has reached the high watermark, even if the " +
+				"leader's epoch began at a later offset.",
 			Tempting: "That is the lesson's rule, and there it is enough.",
 			LessonSays: `It must also be "at or past the offset where the current leader epoch began": between a new ` +
 				`leader's HW and LEO there may be committed records.`,

@@ -20,9 +20,10 @@ func newLeaders() []Mistake {
 func isrResetOnElection() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "isr-reset-on-election", Title: "a new leader starts with itself as the ISR",
+			ID: "isr-reset-on-election", Title: "the program starts a new leader alone in the ISR",
 			Topic: Elections, Stage: "3-election",
-			Does:     "A new leader is alone in the ISR, and the others must fetch to join again.",
+			Does: "The program leaves a new leader alone in the ISR, and keeps the others out until they join again " +
+				"by a fetch.",
 			Tempting: "It knows nothing about its followers, so it can only be sure of itself.",
 			LessonSays: "The controller keeps the ISR and removes only dead brokers. Its members have every committed " +
 				"record, whichever of them leads.",
@@ -40,9 +41,9 @@ func isrResetOnElection() Mistake {
 func isrAllLiveOnElection() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "isr-all-live-on-election", Title: "a new leader starts with all live brokers as the ISR",
+			ID: "isr-all-live-on-election", Title: "the program fills a new leader's ISR with all live brokers",
 			Topic: Elections, Stage: "3-election",
-			Does:     "A new leader puts every live broker in the ISR, including those that were outside it.",
+			Does:     "The program puts every live broker in a new leader's ISR, including those that were outside it.",
 			Tempting: "At the start every replica is in the ISR, and this is a new start.",
 			LessonSays: "The controller keeps the ISR and removes only dead brokers. A broker outside it joins only " +
 				"through its own fetch.",
@@ -60,9 +61,9 @@ func isrAllLiveOnElection() Mistake {
 func newLeaderHWIsLEO() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "new-leader-hw-is-leo", Title: "a new leader treats its whole log as committed",
+			ID: "new-leader-hw-is-leo", Title: "the program treats a new leader's whole log as committed",
 			Topic: Elections, Stage: "3-election",
-			Does:     "A new leader sets its high watermark to the end of its log.",
+			Does:     "The program sets a new leader's high watermark to the end of its log.",
 			Tempting: "Its log is the truth from now on.",
 			LessonSays: `"There may be committed records between a new leader's HW and LEO", and others that are not. ` +
 				`It keeps its own HW until the ISR has fetched.`,
@@ -80,9 +81,9 @@ func newLeaderHWIsLEO() Mistake {
 func followersRemembered() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "followers-remembered", Title: "a new leader uses the followers' LEOs from before the election",
+			ID: "followers-remembered", Title: "the program keeps the followers' LEOs across an election",
 			Topic: Elections, Stage: "3-election",
-			Does:     "What the old leader knew of the followers' LEOs is used by the next one.",
+			Does:     "The program lets a new leader use what the old one knew of the followers' LEOs.",
 			Tempting: "The followers are the same, and the numbers are right there.",
 			LessonSays: `When a broker becomes leader "it sets each follower's LEO to unknown". Its log differs from ` +
 				`the old one's, so old offsets prove nothing.`,
@@ -100,9 +101,10 @@ func followersRemembered() Mistake {
 func acksAfterElection() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "acks-after-election", Title: "requests of the old leader are answered by the next one",
+			ID: "acks-after-election", Title: "the program lets a new leader answer the old one's requests",
 			Topic: Elections, Stage: "3-election",
-			Does:     "Producers that waited for the old leader are answered when the new one's high watermark passes their offset.",
+			Does: "The program answers producers that waited for the old leader when the new one's high watermark " +
+				"passes their offset.",
 			Tempting: "The offset is committed now, so it seems right to tell the producer.",
 			LessonSays: "The requests were sent to a leader that is gone, along with its connections. A different record " +
 				"may now be at their offset.",

@@ -19,10 +19,10 @@ func truncationToHW() []Mistake {
 func truncateToHW() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "truncate-to-hw", Title: "followers cut their log to their high watermark",
+			ID: "truncate-to-hw", Title: "the program cuts a follower's log to its HW",
 			Topic: Truncation, Stage: "4-truncation", Seen: "Kafka before 0.11 (KIP-101, both scenarios; KAFKA-1211)",
-			Does: "A follower truncates its log to its own high watermark when it starts and when the leader " +
-				"changes, and no epochs are ever compared.",
+			Does: "The program truncates a follower's log to the follower's own high watermark when it starts and " +
+				"when the leader changes, and never compares epochs.",
 			Tempting: "Everything below the HW is committed and everything above it is doubtful, so it looks like a " +
 				"safe place to truncate.",
 			LessonSays: `Before 0.11 a follower "cut its log back to its own (stale) HW", and KIP-101 showed "two ways ` +
@@ -57,10 +57,10 @@ func addTruncationAtElection(r *rules) {
 func truncateToHWOnStart() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "truncate-to-hw-on-start", Title: "a broker that starts cuts its log to its high watermark",
+			ID: "truncate-to-hw-on-start", Title: "the program cuts a broker's log to its HW when it starts",
 			Topic: Truncation, Stage: "4-truncation", Seen: "KIP-101, its first scenario",
-			Does: "START and RESTART truncate the log to the broker's own high watermark; fetches compare epochs as " +
-				"they should.",
+			Does: "The program truncates a broker's log to the broker's own high watermark at START and RESTART. At " +
+				"a fetch it compares epochs as it should.",
 			Tempting: "After a crash the end of the log is suspect, so removing it seems safe.",
 			LessonSays: `A returning follower asks where its last epoch ended and "truncates only past that point". ` +
 				`Above its HW may lie records that were acknowledged.`,
@@ -75,10 +75,10 @@ func truncateToHWOnStart() Mistake {
 func noTruncation() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "no-truncation", Title: "a follower never cuts its log",
+			ID: "no-truncation", Title: "the program never cuts a follower's log",
 			Topic: Truncation, Stage: "4-truncation",
-			Does: "A follower never truncates its log: it copies what comes next and keeps what the leader does not " +
-				"have.",
+			Does: "The program never truncates a follower's log: it copies what comes next and keeps what the " +
+				"leader does not have.",
 			Tempting: "Logs are append-only; deleting records feels wrong.",
 			LessonSays: `It "truncates everything after that point. Those writes are gone": otherwise two brokers hold ` +
 				`different records at one offset.`,
@@ -108,10 +108,10 @@ func truncationOffsets() []Mistake {
 func truncateToLeaderLEO() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "truncate-to-leader-leo", Title: "a follower cuts its log to the leader's LEO",
+			ID: "truncate-to-leader-leo", Title: "the program cuts a follower's log to the leader's LEO",
 			Topic: Truncation, Stage: "4-truncation",
-			Does: "A follower whose log is longer than the leader's truncates it to the leader's LEO; epochs are " +
-				"not compared.",
+			Does: "The program truncates a follower's log to the leader's LEO if it is longer than the leader's, " +
+				"and does not compare epochs.",
 			Tempting: "The follower must not be ahead of the leader, and afterwards it is not.",
 			LessonSays: "The follower truncates to where its last epoch ended in the leader's log, not to where that log " +
 				"ends now. The leader may have written at the same offsets.",
@@ -137,10 +137,10 @@ func truncatesTo(offset func(b *failover.Broker, leaderEnd failover.EpochEnd) in
 func truncateToHWOnDivergence() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "truncate-to-hw-on-divergence", Title: "a divergence cuts the log to the follower's high watermark",
+			ID: "truncate-to-hw-on-divergence", Title: "the program cuts a diverging log to the follower's HW",
 			Topic: Truncation, Stage: "4-truncation", Seen: "the fallback of getOffsetTruncationState where no epoch is known",
-			Does: "When the logs diverge, the follower truncates to its own high watermark instead of the end that " +
-				"the leader named.",
+			Does: "The program truncates a diverging log to the follower's own high watermark, instead of to the " +
+				"end that the leader named.",
 			Tempting: "What lies below the HW is agreed upon, so it is a safe place to start again.",
 			LessonSays: "The answer names the end of the epoch, and the follower truncates to it. The HW is lower, and " +
 				"what lies between may be the only other copy of an acknowledged record.",
@@ -156,9 +156,9 @@ func truncateToHWOnDivergence() Mistake {
 func truncateEverything() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "truncate-everything", Title: "a divergence empties the log",
+			ID: "truncate-everything", Title: "the program empties a diverging log",
 			Topic: Truncation, Stage: "4-truncation",
-			Does:     "When the logs diverge, the follower throws its whole log away and copies from offset 0.",
+			Does:     "The program throws the follower's whole log away when the logs diverge, and copies from offset 0.",
 			Tempting: "A fresh copy is always right in the end.",
 			LessonSays: `It "truncates only past that point". Until the copy is complete the records have one replica ` +
 				`fewer.`,
@@ -174,10 +174,10 @@ func truncateEverything() Mistake {
 func truncateWholeEpoch() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "truncate-whole-epoch", Title: "a divergence removes the whole last epoch",
+			ID: "truncate-whole-epoch", Title: "the program removes the whole last epoch of a diverging log",
 			Topic: Truncation, Stage: "4-truncation",
-			Does: "When the logs diverge, all records of the follower's last epoch are removed, even those that the " +
-				"leader has.",
+			Does: "The program removes all records of the follower's last epoch when the logs diverge, even those " +
+				"that the leader has.",
 			Tempting: "The last epoch is the one in doubt, so removing it seems safe.",
 			LessonSays: `The question is "where its last epoch ended", not where it began: up to that end the leader has ` +
 				`the same records.`,
@@ -195,9 +195,10 @@ func truncateWholeEpoch() Mistake {
 func truncateOneRecord() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "truncate-one-record", Title: "a divergence removes one record",
+			ID: "truncate-one-record", Title: "the program removes only one record of a diverging log",
 			Topic: Truncation, Stage: "4-truncation",
-			Does:     "When the logs diverge, the follower removes its last record and asks again.",
+			Does: "The program removes only the follower's last record when the logs diverge, and lets the follower " +
+				"ask again.",
 			Tempting: "Going back one record at a time always finds the point where the logs agree.",
 			LessonSays: "A single fetch truncates straight to the end of the epoch that the leader named. That is what " +
 				"the epochs are for.",
@@ -213,10 +214,10 @@ func truncateOneRecord() Mistake {
 func truncateAndFetch() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "truncate-and-fetch", Title: "the fetch that found the divergence goes on and copies",
+			ID: "truncate-and-fetch", Title: "the program goes on copying in a fetch that diverges",
 			Topic: Truncation, Stage: "4-truncation",
-			Does: "A fetch that finds a divergence truncates the log, then copies records and is counted in the " +
-				"same command.",
+			Does: "The program truncates the log at a fetch that finds a divergence, then copies records and counts " +
+				"the fetch in the same command.",
 			Tempting: "The offset is right now, so why waste the fetch?",
 			LessonSays: "The reply has the divergence instead of records. The follower asks again from its new end, and " +
 				"only that fetch counts.",

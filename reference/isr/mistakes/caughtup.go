@@ -27,10 +27,11 @@ func caughtUp() []Mistake {
 
 func noSecondBranch() Mistake {
 	return Mistake{
-		ID: "no-second-branch", Title: "the second branch of the caught-up rule is missing",
+		ID: "no-second-branch", Title: "the program lacks the second branch of the caught-up rule",
 		Topic: CaughtUpRule, Stage: "4-caught-up", Lesson: true, Seen: Seen{Implementations: 10, Notes: 0},
-		Does: "A follower counts as caught up only when it asks for the very end of the leader's log. Several faults have that effect, " +
-			"such as: the second branch is missing; lastFetchLeaderLEO is overwritten before it is tested; lastFetchTime is never stored.",
+		Does: "The program counts a follower as caught up only when it asks for the very end of the leader's " +
+			"log. Several faults have that effect, such as: the second branch is missing; lastFetchLeaderLEO " +
+			"is overwritten before it is tested; lastFetchTime is never stored.",
 		Tempting: `"Caught up" sounds like "has everything right now", and in a quiet trace that is enough. The ` +
 			`second branch looks like a refinement that can wait.`,
 		LessonSays: `The second branch "is what keeps a follower in sync under constant load": who now asks for ` +
@@ -49,10 +50,10 @@ func noSecondBranch() Mistake {
 
 func secondBranchNow() Mistake {
 	return Mistake{
-		ID: "second-branch-now", Title: "the second branch credits the time of this fetch",
+		ID: "second-branch-now", Title: "the program credits this fetch's time in the second branch",
 		Topic: CaughtUpRule, Stage: "4-caught-up",
-		Does: "When a follower asks for everything the leader had at its previous fetch, the program " +
-			"credits it with the time of the present fetch. Storing lastFetchTime before the rule has the same effect.",
+		Does: "The program credits a follower with the time of the present fetch when it asks for everything " +
+			"the leader had at its previous fetch. Storing lastFetchTime before the rule has the same effect.",
 		Tempting: `The fetch is happening now, so "now" is the time at hand, and the two branches look ` +
 			`pleasantly alike.`,
 		LessonSays: `Such a follower "was caught up at that previous fetch". The proof is about the earlier ` +
@@ -73,10 +74,10 @@ func secondBranchNow() Mistake {
 
 func secondBranchStrict() Mistake {
 	return Mistake{
-		ID: "second-branch-strict", Title: "the second branch asks for more than the leader had before",
+		ID: "second-branch-strict", Title: "the program skips the second branch on an equal offset",
 		Topic: CaughtUpRule, Stage: "4-caught-up",
-		Does: "The second branch applies only when the follower asks for more than the leader had at its " +
-			"previous fetch; exactly as much is not enough.",
+		Does: "The program applies the second branch only when the follower asks for more than the leader had " +
+			"at its previous fetch, and not when it asks for exactly as much.",
 		Tempting: `"Ahead of last time" feels like real progress, and "the same as last time" feels like none.`,
 		LessonSays: `The follower must ask "for everything the leader had at its previous fetch": o >= ` +
 			`lastFetchLeaderLEO. Offset 10 means that it holds records 0 to 9, which is all there was.`,
@@ -96,10 +97,10 @@ func secondBranchStrict() Mistake {
 
 func secondBranchAgainstHW() Mistake {
 	return Mistake{
-		ID: "second-branch-against-hw", Title: "the second branch compares with the high watermark",
+		ID: "second-branch-against-hw", Title: "the program compares with the HW in the second branch",
 		Topic: CaughtUpRule, Stage: "4-caught-up",
-		Does: "The second branch compares the fetch offset with the high watermark instead of " +
-			"lastFetchLeaderLEO.",
+		Does: "The program compares the fetch offset with the high watermark in the second branch, instead of " +
+			"with lastFetchLeaderLEO.",
 		Tempting: "The high watermark is the best-known offset in the log, and the rule for joining does compare with it. It is " +
 			"easy to carry the same test over.",
 		LessonSays: `The second branch reads "else if o >= lastFetchLeaderLEO". The HW says what the ISR holds in ` +
@@ -117,10 +118,10 @@ func secondBranchAgainstHW() Mistake {
 
 func anyProgressCounts() Mistake {
 	return Mistake{
-		ID: "any-progress-counts", Title: "any progress counts as caught up",
+		ID: "any-progress-counts", Title: "the program counts any progress as caught up",
 		Topic: CaughtUpRule, Stage: "4-caught-up",
-		Does: "A follower that asks for more than it asked for last time counts as caught up, however far " +
-			"behind it is.",
+		Does: "The program counts a follower as caught up when it asks for more than it asked for last time, " +
+			"however far behind it is.",
 		Tempting: "It is moving, so it must be keeping up. A follower that works hard seems to deserve its " +
 			"place.",
 		LessonSays: `In sync means it "has caught up to the leader's log within the last ` +
@@ -160,7 +161,7 @@ func anyProgressCounts() Mistake {
 
 func anyFetchCounts() Mistake {
 	return Mistake{
-		ID: "any-fetch-counts", Title: "any fetch counts as caught up",
+		ID: "any-fetch-counts", Title: "the program counts any fetch as caught up",
 		Topic: CaughtUpRule, Stage: "3-shrink", Seen: Seen{Implementations: 23, Notes: 6},
 		Does: "The program measures lag from the follower's last fetch, whatever offset it asked for.",
 		Tempting: `A follower that still talks to the leader is alive, and "last seen" is how heartbeats work ` +
@@ -181,10 +182,10 @@ func anyFetchCounts() Mistake {
 
 func previousLEOOnlyWhenCaughtUp() Mistake {
 	return Mistake{
-		ID: "previous-leo-only-when-caught-up", Title: "the previous fetch is remembered only when it was caught up",
+		ID: "previous-leo-only-when-caught-up", Title: "the program remembers a fetch only if it was caught up",
 		Topic: CaughtUpRule, Stage: "4-caught-up",
-		Does: "lastFetchLeaderLEO and lastFetchTime are stored only when one of the two branches applied. After any other " +
-			"fetch, the program still remembers an older one.",
+		Does: "The program stores lastFetchLeaderLEO and lastFetchTime only when one of the two branches " +
+			"applied. After any other fetch, it still remembers an older one.",
 		Tempting: "The three assignments look as if they belong together, so all of them end up inside the if.",
 		LessonSays: `The line "follower LEO = o;  lastFetchLeaderLEO = L;  lastFetchTime = t" stands after both ` +
 			`branches: every fetch is remembered.`,
@@ -207,10 +208,10 @@ func previousLEOOnlyWhenCaughtUp() Mistake {
 
 func sharedFetchState() Mistake {
 	return Mistake{
-		ID: "shared-fetch-state", Title: "all followers share one memory of the previous fetch",
+		ID: "shared-fetch-state", Title: "the program remembers one previous fetch for all followers",
 		Topic: CaughtUpRule, Stage: "4-caught-up", Seen: Seen{Implementations: 1, Notes: 0},
-		Does: "There is one lastFetchLeaderLEO and one lastFetchTime for the whole partition, so each " +
-			"follower is judged by whoever fetched last.",
+		Does: "The program has one lastFetchLeaderLEO and one lastFetchTime for the whole partition, so it " +
+			"judges each follower by whoever fetched last.",
 		Tempting: "The rule reads as if there were one follower, and with one follower a single pair of " +
 			"variables is right.",
 		LessonSays: `"The leader tracks, per follower": lastCaughtUpTime, lastFetchTime and the leader's LEO at ` +
@@ -233,7 +234,7 @@ func sharedFetchState() Mistake {
 
 func clockStartsAtFirstFetch() Mistake {
 	return Mistake{
-		ID: "clock-starts-at-first-fetch", Title: "a follower's clock starts at its first fetch",
+		ID: "clock-starts-at-first-fetch", Title: "the program starts a follower's clock at its first fetch",
 		Topic: CaughtUpRule, Stage: "3-shrink",
 		Does: "The program creates a follower's state at its first fetch and stamps it with that time as " +
 			"lastCaughtUpTime.",
@@ -269,10 +270,10 @@ func firstFetchIsCaughtUp(r *isr.Rules) {
 
 func caughtUpAtHW() Mistake {
 	return Mistake{
-		ID: "caught-up-at-hw", Title: "reaching the high watermark counts as caught up",
+		ID: "caught-up-at-hw", Title: "the program counts reaching the HW as caught up",
 		Topic: CaughtUpRule, Stage: "4-caught-up",
-		Does: "A follower that asks for an offset at or above the high watermark counts as caught up at that " +
-			"moment.",
+		Does: "The program counts a follower as caught up at the moment when it asks for an offset at or above " +
+			"the high watermark.",
 		Tempting: "Reaching the HW is enough to join the ISR, so it seems enough to count as caught up too.",
 		LessonSays: `The first branch reads "o >= L": caught up means the end of the leader's log. The HW is what ` +
 			`the slowest member has, so the slowest always reaches it.`,

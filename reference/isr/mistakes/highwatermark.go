@@ -32,9 +32,10 @@ func highWatermark() []Mistake {
 
 func hwOverAllReplicas() Mistake {
 	return Mistake{
-		ID: "hw-over-all-replicas", Title: "the high watermark waits for all replicas",
+		ID: "hw-over-all-replicas", Title: "the program makes the HW wait for all replicas",
 		Topic: HighWatermarkRule, Stage: "6-high-watermark", Lesson: true, Seen: Seen{Implementations: 2, Notes: 1},
-		Does: "The high watermark is the smallest LEO of the whole replica list, in the ISR or not.",
+		Does: "The program takes the smallest LEO of the whole replica list, in the ISR or not, as the high " +
+			"watermark.",
 		Tempting: `"Everybody has it" is the plainest idea of safe, and as long as nobody has left it is the ` +
 			`same number.`,
 		LessonSays: `It is "the smallest LEO among the ISR members". "Removing a slow follower can therefore make ` +
@@ -53,9 +54,9 @@ func hwOverAllReplicas() Mistake {
 
 func hwDecreases() Mistake {
 	return Mistake{
-		ID: "hw-decreases", Title: "the high watermark moves backwards",
+		ID: "hw-decreases", Title: "the program moves the HW backwards",
 		Topic: HighWatermarkRule, Stage: "6-high-watermark", Lesson: true, Seen: Seen{Implementations: 11, Notes: 2},
-		Does:     "The high watermark is set to the current minimum, even when that is lower than before.",
+		Does:     "The program sets the high watermark to the current minimum, even when that is lower than before.",
 		Tempting: "Assigning the minimum takes one line, and it nearly always gives the right HW.",
 		LessonSays: `The HW "only ever increases", "it never moves backwards": consumers have already read up to ` +
 			`it.`,
@@ -73,9 +74,9 @@ func hwDecreases() Mistake {
 
 func hwIsLeaderLEO() Mistake {
 	return Mistake{
-		ID: "hw-is-leader-leo", Title: "the high watermark is the leader's LEO",
+		ID: "hw-is-leader-leo", Title: "the program uses the leader's LEO as the HW",
 		Topic: HighWatermarkRule, Stage: "2-fetch", Seen: Seen{Implementations: 4, Notes: 0},
-		Does:     "The high watermark is simply the leader's LEO.",
+		Does:     "The program sets the high watermark to the leader's LEO, whatever the followers have.",
 		Tempting: "The leader has the records, so they seem to be there.",
 		LessonSays: `The HW is "the offset below which every replica in the ISR has the data", the smallest LEO ` +
 			`among the ISR and not the largest.`,
@@ -93,10 +94,10 @@ func hwIsLeaderLEO() Mistake {
 
 func hwWithoutLeader() Mistake {
 	return Mistake{
-		ID: "hw-without-leader", Title: "the leader does not count for the high watermark",
+		ID: "hw-without-leader", Title: "the program leaves the leader out when it computes the HW",
 		Topic: HighWatermarkRule, Stage: "6-high-watermark", Seen: Seen{Implementations: 3, Notes: 0},
-		Does: "The minimum is taken over the followers only. When the leader is alone in the ISR, the high " +
-			"watermark stands still.",
+		Does: "The program takes the minimum over the followers only. When the leader is alone in the ISR, the " +
+			"program does not move the high watermark.",
 		Tempting: "Followers are never ahead of the leader, so leaving it out changes nothing, until no " +
 			"follower is left.",
 		LessonSays: `"The smallest LEO among the ISR members (the leader's LEO included)." With the leader alone, ` +
@@ -118,9 +119,9 @@ func hwWithoutLeader() Mistake {
 
 func hwOfMajority() Mistake {
 	return Mistake{
-		ID: "hw-of-majority", Title: "a majority is enough for the high watermark",
+		ID: "hw-of-majority", Title: "the program raises the HW as far as a majority has reached",
 		Topic: HighWatermarkRule, Stage: "2-fetch", Seen: Seen{Implementations: 2, Notes: 0},
-		Does:     "The high watermark is the offset that more than half of the replicas have reached.",
+		Does:     "The program sets the high watermark to the offset that more than half of the replicas have reached.",
 		Tempting: "Raft and other quorum protocols commit that way, and it is well known.",
 		LessonSays: `Kafka does not vote: "every replica in the ISR has the data". It tolerates slow ones by ` +
 			`shrinking the ISR, not by outvoting them.`,
@@ -140,7 +141,10 @@ func hwOfMajority() Mistake {
 				}
 			},
 		},
-		VariantDoes: []string{"The high watermark is the offset that more than half of the members of the ISR have reached."},
+		VariantDoes: []string{
+			"The program sets the high watermark to the offset that more than half of the members of the ISR " +
+				"have reached.",
+		},
 	}
 }
 

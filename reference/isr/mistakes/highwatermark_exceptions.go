@@ -8,7 +8,7 @@ import "isrgrade/reference/isr"
 
 func hwOffByOne() Mistake {
 	return Mistake{
-		ID: "hw-off-by-one", Title: "the last committed offset is printed as the high watermark",
+		ID: "hw-off-by-one", Title: "the program prints the last committed offset as the HW",
 		Topic: HighWatermarkRule, Stage: "2-fetch", Seen: Seen{Implementations: 5, Notes: 1},
 		Does: "The program prints the offset of the last committed record: one less than the high " +
 			"watermark.",
@@ -34,10 +34,10 @@ func hwOffByOne() Mistake {
 
 func hwSkipsNeverFetched() Mistake {
 	return Mistake{
-		ID: "hw-skips-unseen", Title: "followers that never fetched do not hold the high watermark",
+		ID: "hw-skips-unseen", Title: "the program lets the HW pass followers that never fetched",
 		Topic: HighWatermarkRule, Stage: "2-fetch", Seen: Seen{Implementations: 4, Notes: 2},
-		Does: "Followers that have not fetched yet are left out of the minimum, so the high watermark runs " +
-			"ahead of them.",
+		Does: "The program leaves followers that have not fetched yet out of the minimum, so its high watermark " +
+			"runs ahead of them.",
 		Tempting: "Nothing is known about them, or the map has no entry, and the loop goes over what it knows.",
 		LessonSays: `"Every replica in the ISR has the data." All replicas start in the ISR with LEO 0, and hold ` +
 			`the HW at 0 until they fetch or leave.`,
@@ -69,9 +69,9 @@ func hwSkipsNeverFetched() Mistake {
 
 func hwFrozenBelowMinISR() Mistake {
 	return Mistake{
-		ID: "hw-frozen-below-min-isr", Title: "the high watermark stands still below min.insync.replicas",
+		ID: "hw-frozen-below-min-isr", Title: "the program freezes the HW while the ISR is too small",
 		Topic: HighWatermarkRule, Stage: "7-min-isr", Seen: Seen{Implementations: 5, Notes: 0},
-		Does: "While the ISR is smaller than min.insync.replicas, the high watermark stands still.",
+		Does: "The program does not move the high watermark while the ISR is smaller than min.insync.replicas.",
 		Tempting: "You are right about Kafka: today's broker does hold it back then, so that nothing counts as " +
 			"committed on too few copies.",
 		LessonSays: `This exercise keeps the lesson's plain rule: the HW is "the smallest LEO among the ISR ` +
@@ -94,10 +94,10 @@ func hwFrozenBelowMinISR() Mistake {
 
 func hwWaitsForJoiners() Mistake {
 	return Mistake{
-		ID: "hw-waits-for-joiners", Title: "the high watermark waits for followers about to join",
+		ID: "hw-waits-for-joiners", Title: "the program makes the HW wait for followers about to join",
 		Topic: HighWatermarkRule, Stage: "6-high-watermark",
-		Does: "The high watermark also waits for followers outside the ISR that are about to join: those " +
-			"recently caught up or level with the leader.",
+		Does: "The program also holds the high watermark back for followers outside the ISR that are about to " +
+			"join: those recently caught up or level with the leader.",
 		Tempting: "You are right about Kafka: today's broker does this, so that such followers can reach the HW before it moves " +
 			"again.",
 		LessonSays: `This exercise keeps the lesson's plain rule: the HW is "the smallest LEO among the ISR ` +

@@ -11,10 +11,10 @@ import (
 
 func hwNotOnShrink() Mistake {
 	return Mistake{
-		ID: "hw-not-on-shrink", Title: "the high watermark is not raised when the ISR shrinks",
+		ID: "hw-not-on-shrink", Title: "the program does not raise the HW when the ISR shrinks",
 		Topic: HighWatermarkRule, Stage: "6-high-watermark", Seen: Seen{Implementations: 6, Notes: 0},
-		Does: "The high watermark is not recomputed after the ISR shrinks. Either only APPEND and FETCH raise it, or STATUS " +
-			"raises it before removing the late followers.",
+		Does: "The program does not recompute the high watermark after the ISR shrinks. Either it raises it " +
+			"only at APPEND and FETCH, or it raises it at STATUS before removing the late followers.",
 		Tempting: "Nobody's log moved, so why should the HW?",
 		LessonSays: `"Removing a slow follower can therefore make it jump up: the slow one was holding it back." ` +
 			`First the check, then the HW, then the line is printed.`,
@@ -36,10 +36,10 @@ func hwNotOnShrink() Mistake {
 
 func hwNotOnAppend() Mistake {
 	return Mistake{
-		ID: "hw-not-on-append", Title: "the high watermark is not raised by APPEND",
+		ID: "hw-not-on-append", Title: "the program does not raise the HW at APPEND",
 		Topic: HighWatermarkRule, Stage: "6-high-watermark", Seen: Seen{Implementations: 4, Notes: 0},
-		Does: "APPEND grows the log but does not raise the high watermark, not even when the leader is " +
-			"alone in the ISR.",
+		Does: "The program grows the log at APPEND but does not raise the high watermark, not even when the " +
+			"leader is alone in the ISR.",
 		Tempting: "No follower has the new records yet, so it seems that APPEND cannot move the HW.",
 		LessonSays: `The HW is the smallest LEO among the ISR "(the leader's LEO included)". Alone, the leader ` +
 			`raises it with every APPEND, and a follower must reach that to join.`,
@@ -55,10 +55,10 @@ func hwNotOnAppend() Mistake {
 
 func hwNotOnFetch() Mistake {
 	return Mistake{
-		ID: "hw-not-on-fetch", Title: "the high watermark is not raised by FETCH",
+		ID: "hw-not-on-fetch", Title: "the program does not raise the HW at FETCH",
 		Topic: HighWatermarkRule, Stage: "6-high-watermark",
-		Does: "A FETCH stores the follower's offset but the high watermark moves only with the next APPEND " +
-			"or STATUS.",
+		Does: "The program stores the follower's offset at FETCH, but moves the high watermark only at the next " +
+			"APPEND or STATUS.",
 		Tempting: "STATUS computes it before printing, so what is printed looks right.",
 		LessonSays: `A fetch is what moves a follower's LEO, so the HW moves with it, and then "never moves ` +
 			`backwards". Raised late, it can miss what was true in between.`,
@@ -74,9 +74,9 @@ func hwNotOnFetch() Mistake {
 
 func hwOnlyAtStatus() Mistake {
 	return Mistake{
-		ID: "hw-only-at-status", Title: "the high watermark is computed at STATUS only",
+		ID: "hw-only-at-status", Title: "the program computes the HW only at STATUS",
 		Topic: HighWatermarkRule, Stage: "6-high-watermark",
-		Does:     "The high watermark is computed at STATUS only, just before it is printed.",
+		Does:     "The program computes the high watermark only at STATUS, just before printing it.",
 		Tempting: "Nobody sees it in between, so computing it on demand looks like good economy.",
 		LessonSays: `The HW is never allowed back, and joining is judged by "the current HW". Both need it to be ` +
 			`right after every command.`,
@@ -93,10 +93,10 @@ func hwOnlyAtStatus() Mistake {
 
 func hwOnlyAtFetch() Mistake {
 	return Mistake{
-		ID: "hw-only-at-fetch", Title: "the high watermark is raised at FETCH only",
+		ID: "hw-only-at-fetch", Title: "the program raises the HW only at FETCH",
 		Topic: HighWatermarkRule, Stage: "6-high-watermark",
-		Does: "The high watermark is raised at the end of FETCH and nowhere else: neither a shrinking ISR nor " +
-			"an APPEND of a leader that is alone moves it.",
+		Does: "The program raises the high watermark at the end of FETCH and nowhere else: neither when the ISR " +
+			"shrinks, nor at an APPEND of a leader that is alone.",
 		Tempting: "Only a fetch tells the leader something new about a follower, so only a fetch seems to change " +
 			"the minimum.",
 		LessonSays: `The minimum is over a set, "the leader's LEO included": it also changes when the set shrinks, ` +

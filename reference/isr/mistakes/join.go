@@ -26,9 +26,9 @@ func join() []Mistake {
 
 func earlyRejoin() Mistake {
 	return Mistake{
-		ID: "early-rejoin", Title: "any fetch brings a follower back",
+		ID: "early-rejoin", Title: "the program lets a follower return on any fetch",
 		Topic: JoinRule, Stage: "5-rejoin", Lesson: true, Seen: Seen{Implementations: 14, Notes: 5},
-		Does:     "Any fetch brings a follower back into the ISR, wherever it is in the log.",
+		Does:     "The program brings a follower back into the ISR on any fetch, wherever the follower is in the log.",
 		Tempting: "It is back and asking for records: why keep it waiting outside?",
 		LessonSays: `It joins "as soon as its LEO is at or above the current HW", or "the HW would be vouching ` +
 			`for data it does not have".`,
@@ -47,9 +47,10 @@ func earlyRejoin() Mistake {
 
 func rejoinAtLeaderLEO() Mistake {
 	return Mistake{
-		ID: "rejoin-at-leader-leo", Title: "a follower must reach the leader's LEO to return",
+		ID: "rejoin-at-leader-leo", Title: "the program readmits a follower only at the leader's LEO",
 		Topic: JoinRule, Stage: "5-rejoin", Seen: Seen{Implementations: 12, Notes: 2},
-		Does: "A follower outside the ISR must reach the leader's LEO before it may return.",
+		Does: "The program keeps a follower out of the ISR until it reaches the leader's LEO, even when it has " +
+			"reached the high watermark.",
 		Tempting: "Back in sync sounds like back at the end of the log, and it is the safest test one can think " +
 			"of.",
 		LessonSays: `It joins "as soon as its LEO is at or above the current HW". Under load the end of the log ` +
@@ -69,9 +70,10 @@ func rejoinAtLeaderLEO() Mistake {
 
 func rejoinAboveHW() Mistake {
 	return Mistake{
-		ID: "rejoin-above-hw", Title: "a follower must be above the high watermark to return",
+		ID: "rejoin-above-hw", Title: "the program keeps out a follower that is exactly at the HW",
 		Topic: JoinRule, Stage: "5-rejoin",
-		Does:     "A follower whose LEO equals the high watermark is kept out; it must be above.",
+		Does: "The program keeps out a follower whose LEO equals the high watermark, and lets it return only " +
+			"when it is above.",
 		Tempting: "Below the HW is clearly out and above it is clearly in, so it is easy to type > for >=.",
 		LessonSays: `The rule says "at or above the current HW", and the worked trace shows it: 4 >= HW(4), it ` +
 			`rejoins.`,
@@ -89,9 +91,9 @@ func rejoinAboveHW() Mistake {
 
 func neverRejoins() Mistake {
 	return Mistake{
-		ID: "never-rejoins", Title: "nobody ever returns",
+		ID: "never-rejoins", Title: "the program never lets a follower return",
 		Topic: JoinRule, Stage: "5-rejoin", Seen: Seen{Implementations: 5, Notes: 0},
-		Does: "A follower that left the ISR never comes back.",
+		Does: "The program never brings back a follower that left the ISR.",
 		Tempting: "Shrinking is the exciting half. The way back is two lines further down in the lesson and is " +
 			"easily missed.",
 		LessonSays: `"After a fetch, a follower that is not in the ISR joins it as soon as its LEO is at or above ` +
@@ -110,10 +112,10 @@ func neverRejoins() Mistake {
 
 func rejoinInCheck() Mistake {
 	return Mistake{
-		ID: "rejoin-in-check", Title: "followers return in the check, not by a fetch",
+		ID: "rejoin-in-check", Title: "the program lets followers return at STATUS, not at FETCH",
 		Topic: JoinRule, Stage: "5-rejoin", Seen: Seen{Implementations: 9, Notes: 0},
-		Does: "Followers rejoin at STATUS instead of at FETCH. The check first admits all that have reached the high watermark, " +
-			"then removes the late ones.",
+		Does: "The program lets followers rejoin at STATUS instead of at FETCH. Its check first admits all that " +
+			"have reached the high watermark, then removes the late ones.",
 		Tempting: "Shrinking lives in the check, so expanding seems to belong beside it: one place for all " +
 			"changes of the ISR.",
 		LessonSays: `It joins "after a fetch", at once. From then on the HW waits for it, also before the next ` +
@@ -145,22 +147,23 @@ func rejoinInCheck() Mistake {
 			},
 		},
 		VariantDoes: []string{
-			"Fetches bring nobody back; the check in STATUS removes the late ones, and then lets everyone in " +
-				"who has reached the high watermark, late or not.",
-			"Fetches bring nobody back; the check in STATUS makes the ISR anew from the times alone: whoever " +
-				"was caught up within LAG_MAX is in it, wherever it stands against the high watermark.",
-			"Fetches bring nobody back; the check in STATUS removes a late member, or lets in a follower that " +
-				"was outside and has reached the high watermark. A late one is in and out by turns.",
+			"The program brings nobody back at a fetch. Its check in STATUS removes the late followers, and " +
+				"then admits all that have reached the high watermark, late or not.",
+			"The program brings nobody back at a fetch. Its check in STATUS makes the ISR anew from the times " +
+				"alone: it includes whoever was caught up within LAG_MAX, even below the high watermark.",
+			"The program brings nobody back at a fetch. Its check in STATUS removes a late member, or admits " +
+				"a follower that was outside and has reached the high watermark. So it removes and admits a late " +
+				"follower by turns.",
 		},
 	}
 }
 
 func rejoinOnlyIfRecent() Mistake {
 	return Mistake{
-		ID: "rejoin-only-if-recent", Title: "a late follower may not return",
+		ID: "rejoin-only-if-recent", Title: "the program keeps out a late follower that reached the HW",
 		Topic: JoinRule, Stage: "5-rejoin",
-		Does: "To return, a follower must be at the high watermark and also have been caught up within " +
-			"LAG_MAX.",
+		Does: "The program keeps out a follower that has reached the high watermark, unless that follower was " +
+			"also caught up within LAG_MAX.",
 		Tempting: "The next check would remove a late one anyway, so admitting it looks pointless.",
 		LessonSays: `The rule for joining asks one thing: "at or above the current HW". Being late does not keep ` +
 			`a follower out; only a check removes it, and it may have caught up by then.`,
@@ -179,9 +182,9 @@ func rejoinOnlyIfRecent() Mistake {
 
 func rejoinResetsClock() Mistake {
 	return Mistake{
-		ID: "rejoin-resets-clock", Title: "returning resets the follower's clock",
+		ID: "rejoin-resets-clock", Title: "the program resets a follower's clock when it returns",
 		Topic: JoinRule, Stage: "5-rejoin",
-		Does:     "Joining the ISR sets the follower's lastCaughtUpTime to now.",
+		Does:     "The program sets a follower's lastCaughtUpTime to now when the follower joins the ISR.",
 		Tempting: "A fresh start seems fair: it was just let in, why should the next check throw it out?",
 		LessonSays: "Only the caught-up rule moves lastCaughtUpTime. A follower may join at the HW while it is " +
 			"behind the leader, and is then as late as before.",
@@ -202,10 +205,10 @@ func rejoinResetsClock() Mistake {
 
 func rejoinByOldLEO() Mistake {
 	return Mistake{
-		ID: "rejoin-by-old-leo", Title: "the return is judged by the LEO before this fetch",
+		ID: "rejoin-by-old-leo", Title: "the program judges a return by the LEO before this fetch",
 		Topic: JoinRule, Stage: "5-rejoin",
-		Does: "Whether a follower returns is decided before this fetch is recorded, by the LEO of the fetch " +
-			"before. It comes back one fetch too late.",
+		Does: "The program decides whether a follower returns before it records this fetch, by the LEO of the " +
+			"fetch before. So it brings the follower back one fetch too late.",
 		Tempting: "It seems natural to check whether the follower may join at the top of the FETCH handler.",
 		LessonSays: `It joins "after a fetch", by "its LEO", which "is the fetch offset in the follower's latest ` +
 			`request".`,
@@ -221,9 +224,10 @@ func rejoinByOldLEO() Mistake {
 
 func rejoinReadmitsAll() Mistake {
 	return Mistake{
-		ID: "rejoin-readmits-all", Title: "one fetch brings every eligible follower back",
+		ID: "rejoin-readmits-all", Title: "the program readmits every eligible follower on one fetch",
 		Topic: JoinRule, Stage: "6-high-watermark",
-		Does: "One follower's fetch brings back every follower that is at or above the high watermark.",
+		Does: "The program brings back every follower that is at or above the high watermark when any one " +
+			"follower fetches.",
 		Tempting: "A loop over the replicas after each fetch is handy, and those others do satisfy the " +
 			"condition.",
 		LessonSays: `"After a fetch, a follower that is not in the ISR joins": the one that fetched. Nobody joins ` +

@@ -23,7 +23,7 @@ import (
 // public API.
 type Mistake struct {
 	ID    string // in kebab-case; an id never changes
-	Title string // a short sentence about the program; before changing it, see cases/gen/titles.go
+	Title string // a short sentence that begins "the program"; before changing it, see cases/gen/titles.go
 	Topic Topic
 	// Stage is the id of the stage of cases at which the broken rule is taught.
 	Stage string
@@ -31,7 +31,7 @@ type Mistake struct {
 	Lesson bool
 	Seen   Seen
 
-	Does       string // what the program does
+	Does       string // what the program does; it begins "The program"
 	Tempting   string // why the mistake looks right to a student
 	LessonSays string // what the lesson says instead
 	Shows      string // how the mistake shows in a trace

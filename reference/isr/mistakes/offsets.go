@@ -20,9 +20,9 @@ func logAndOffsets() []Mistake {
 
 func appendSetsLEO() Mistake {
 	return Mistake{
-		ID: "append-sets-leo", Title: "APPEND sets the LEO instead of adding to it",
+		ID: "append-sets-leo", Title: "the program sets the LEO at APPEND instead of adding to it",
 		Topic: LogAndOffsets, Stage: "1-log",
-		Does:     "APPEND n sets the leader's LEO to n instead of moving it by n.",
+		Does:     "The program sets the leader's LEO to n at APPEND n, instead of moving it by n.",
 		Tempting: "The first APPEND of a trace looks the same either way.",
 		LessonSays: `The LEO is "the offset the next record will get", and APPEND 4 adds four records to what is ` +
 			`there.`,
@@ -40,9 +40,9 @@ func appendSetsLEO() Mistake {
 
 func appendAddsOne() Mistake {
 	return Mistake{
-		ID: "append-adds-one", Title: "every APPEND adds one record",
+		ID: "append-adds-one", Title: "the program adds one record at every APPEND",
 		Topic: LogAndOffsets, Stage: "1-log",
-		Does:       "Every APPEND adds a single record, whatever its number says.",
+		Does:       "The program adds a single record at every APPEND, whatever its number says.",
 		Tempting:   "One command looks like one record, just as a list grows by one element at each push.",
 		LessonSays: `APPEND carries a count: in the worked trace "APPEND 4" makes the "leader LEO = 4".`,
 		Shows:      "APPEND 4 at t=0. At t=10 a right program prints LEO=4; this one prints LEO=1.",
@@ -58,7 +58,7 @@ func appendAddsOne() Mistake {
 
 func offsetIsLastHeld() Mistake {
 	return Mistake{
-		ID: "offset-is-last-held", Title: "the fetch offset is taken for the last record held",
+		ID: "offset-is-last-held", Title: "the program takes the fetch offset for the last record held",
 		Topic: LogAndOffsets, Stage: "2-fetch", Seen: Seen{Implementations: 5, Notes: 1},
 		Does:     "The program treats the fetch offset as the follower's last record, so it stores a LEO that is one too high.",
 		Tempting: "Offsets count from 0 and one gets used to adding one somewhere.",
@@ -79,9 +79,9 @@ func offsetIsLastHeld() Mistake {
 
 func offsetLessOne() Mistake {
 	return Mistake{
-		ID: "offset-less-one", Title: "the follower's LEO is one less than its fetch offset",
+		ID: "offset-less-one", Title: "the program stores a follower's LEO one too low",
 		Topic: LogAndOffsets, Stage: "2-fetch",
-		Does:     "The follower's LEO is stored as one less than its fetch offset.",
+		Does:     "The program stores the follower's LEO as one less than its fetch offset.",
 		Tempting: "Asking for 7 means that the last one held is 6, and 6 slips in as the LEO.",
 		LessonSays: `The LEO is "the offset the next record will get", not that of the last one held: "a follower ` +
 			`asking for offset 7 has records 0 to 6", and its LEO is 7.`,
@@ -100,9 +100,9 @@ func offsetLessOne() Mistake {
 
 func followerLEONeverBack() Mistake {
 	return Mistake{
-		ID: "follower-leo-never-back", Title: "a follower's LEO never goes back",
+		ID: "follower-leo-never-back", Title: "the program never lowers a follower's LEO",
 		Topic: LogAndOffsets, Stage: "6-high-watermark", Seen: Seen{Implementations: 5, Notes: 0},
-		Does:     "A follower's LEO is the largest offset that it ever asked for.",
+		Does:     "The program keeps the largest offset that a follower ever asked for as its LEO.",
 		Tempting: "Logs only grow, and the HW never goes back, so it seems that a follower's LEO cannot go back either.",
 		LessonSays: `It is "the fetch offset in the follower's latest request". A follower may have lost its ` +
 			`tail; only the HW "never moves backwards".`,
@@ -133,9 +133,9 @@ func keepLargestOffset(r *isr.Rules) {
 
 func sentIsReceived() Mistake {
 	return Mistake{
-		ID: "sent-is-received", Title: "what was sent is taken for received",
+		ID: "sent-is-received", Title: "the program treats sent records as received",
 		Topic: LogAndOffsets, Stage: "2-fetch", Seen: Seen{Implementations: 4, Notes: 1},
-		Does:     "After a fetch the program assumes that the follower has every record that the leader has.",
+		Does:     "The program assumes after a fetch that the follower has every record that the leader has.",
 		Tempting: "The leader has just answered with those records, so they must have arrived.",
 		LessonSays: `What a follower holds is known only from what it asks for next: its LEO "is the fetch offset ` +
 			`in the follower's latest request".`,
@@ -155,9 +155,9 @@ func sentIsReceived() Mistake {
 
 func offsetsIn32Bits() Mistake {
 	return Mistake{
-		ID: "offsets-in-32-bits", Title: "offsets are kept in 32 bits",
+		ID: "offsets-in-32-bits", Title: "the program keeps offsets in 32 bits",
 		Topic: LogAndOffsets, Stage: "1-log",
-		Does:     "Offsets are kept in 32 bits and wrap round beyond 2147483647.",
+		Does:     "The program keeps offsets in 32 bits, so they wrap round beyond 2147483647.",
 		Tempting: "int is the first type that comes to mind, and small traces never notice.",
 		LessonSays: "Every number of the exercise fits a signed 64-bit integer, and some traces go beyond 32 " +
 			"bits: real partitions do.",

@@ -34,9 +34,9 @@ func shrink() []Mistake {
 
 func shrinkAtLimit() Mistake {
 	return Mistake{
-		ID: "shrink-at-limit", Title: "a follower exactly at the limit is removed",
+		ID: "shrink-at-limit", Title: "the program removes a follower at the limit",
 		Topic: ShrinkRule, Stage: "3-shrink", Lesson: true, Seen: Seen{Implementations: 5, Notes: 1},
-		Does: "A follower whose last caught-up time is exactly replica.lag.time.max.ms ago is removed.",
+		Does: "The program removes a follower whose last caught-up time is exactly replica.lag.time.max.ms ago.",
 		Tempting: `"Max 500" often reads as "500 is already too much", and > and >= differ in this one ` +
 			`millisecond only.`,
 		LessonSays: `The check is "strictly greater": "a follower exactly replica.lag.time.max.ms behind is still ` +
@@ -55,10 +55,10 @@ func shrinkAtLimit() Mistake {
 
 func equalityToStay() Mistake {
 	return Mistake{
-		ID: "equality-to-stay", Title: "a follower must have the leader's LEO to stay",
+		ID: "equality-to-stay", Title: "the program removes any follower below the leader's LEO",
 		Topic: ShrinkRule, Stage: "3-shrink", Lesson: true,
-		Does: "At each check, a follower that lacks even one of the leader's records is removed, however " +
-			"recently it was caught up.",
+		Does: "The program removes, at each check, a follower that lacks even one of the leader's records, " +
+			"however recently it was caught up.",
 		Tempting: "In sync sounds like having the same log, and while nothing is appended that is true.",
 		LessonSays: `"Keeping up" is "not 'has the same data now', because a busy leader is always a little ` +
 			`ahead"; equality "kicks every follower out constantly".`,
@@ -80,18 +80,17 @@ func equalityToStay() Mistake {
 			},
 		},
 		VariantDoes: []string{
-			"Besides those that are late, each check removes every follower that lacks even one of the leader's " +
-				"records, however recently it was caught up.",
+			"The program removes not only the late followers at each check, but also every follower that " +
+				"lacks even one of the leader's records, however recently it was caught up.",
 		},
 	}
 }
 
 func lagInRecords() Mistake {
 	return Mistake{
-		ID: "lag-in-records", Title: "lag is counted in records",
+		ID: "lag-in-records", Title: "the program counts lag in records",
 		Topic: ShrinkRule, Stage: "3-shrink", Seen: Seen{Implementations: 20, Notes: 7},
-		Does: "The check compares how many records a follower is behind with LAG_MAX, a number of " +
-			"milliseconds.",
+		Does: "The program compares how many records a follower is behind with LAG_MAX, a number of milliseconds.",
 		Tempting: "Lag as a count of records is easy to see, older Kafka had such a setting, and many articles " +
 			"still explain it that way.",
 		LessonSays: `The rule is about time: "now - lastCaughtUpTime > replica.lag.time.max.ms". A burst of ` +
@@ -113,17 +112,17 @@ func lagInRecords() Mistake {
 			},
 		},
 		VariantDoes: []string{
-			"The check compares how many records a follower is behind with LAG_MAX, a number of milliseconds, " +
-				"and removes it already when the two are equal.",
+			"The program compares how many records a follower is behind with LAG_MAX, a number of " +
+				"milliseconds, and removes the follower even when the two are equal.",
 		},
 	}
 }
 
 func neverShrinks() Mistake {
 	return Mistake{
-		ID: "never-shrinks", Title: "nobody is ever removed",
+		ID: "never-shrinks", Title: "the program never removes a follower",
 		Topic: ShrinkRule, Stage: "3-shrink", Seen: Seen{Implementations: 5, Notes: 0},
-		Does: "STATUS prints, but the check never removes anybody from the ISR.",
+		Does: "The program prints at STATUS, but never removes anybody from the ISR.",
 		Tempting: "The periodic check has no command of its own, so it is easy to leave for later; the first " +
 			"traces look right without it.",
 		LessonSays: `"A periodic check removes a follower from the ISR when now - lastCaughtUpTime > ` +
@@ -142,9 +141,10 @@ func neverShrinks() Mistake {
 
 func equalLEOExempt() Mistake {
 	return Mistake{
-		ID: "equal-leo-exempt", Title: "a follower that has the leader's LEO is never removed",
+		ID: "equal-leo-exempt", Title: "the program never removes a follower at the leader's LEO",
 		Topic: ShrinkRule, Stage: "3-shrink", Seen: Seen{Implementations: 3, Notes: 0},
-		Does: "A follower that has everything the leader has is never removed, however long ago it fetched.",
+		Does: "The program never removes a follower that has everything the leader has, however long ago it " +
+			"fetched.",
 		Tempting: "You are right about Kafka: today's broker makes this exception, since such a follower misses " +
 			"nothing.",
 		LessonSays: `This exercise keeps the lesson's plain rule: a follower leaves "when now - lastCaughtUpTime ` +
@@ -164,9 +164,9 @@ func equalLEOExempt() Mistake {
 
 func neverFetchedExempt() Mistake {
 	return Mistake{
-		ID: "never-fetched-exempt", Title: "a follower that never fetched is never removed",
+		ID: "never-fetched-exempt", Title: "the program never removes a follower that has not fetched",
 		Topic: ShrinkRule, Stage: "3-shrink",
-		Does:     "A follower that has never fetched is never removed.",
+		Does:     "The program keeps a follower in the ISR until its first fetch, however late it is.",
 		Tempting: "Without a fetch there is nothing to measure, or no entry in the map, so the check skips it.",
 		LessonSays: `Every follower starts in the ISR with lastCaughtUpTime 0, and "now - lastCaughtUpTime" holds ` +
 			`for it as for any other.`,
@@ -185,10 +185,10 @@ func neverFetchedExempt() Mistake {
 
 func neverFetchedOut() Mistake {
 	return Mistake{
-		ID: "never-fetched-out", Title: "a follower that never fetched is removed at once",
+		ID: "never-fetched-out", Title: "the program removes a follower that has not fetched yet",
 		Topic: ShrinkRule, Stage: "3-shrink", Seen: Seen{Implementations: 11, Notes: 2},
-		Does: "The first check removes every follower that has not fetched yet, even when LAG_MAX has not " +
-			"passed.",
+		Does: "The program removes, at the first check, every follower that has not fetched yet, even when " +
+			"LAG_MAX has not passed.",
 		Tempting: `A follower that never fetched has no records, and "never caught up" sounds infinitely late.`,
 		LessonSays: `A follower leaves only when "now - lastCaughtUpTime" is greater than the limit, and ` +
 			`lastCaughtUpTime starts at 0: it has LAG_MAX to appear.`,
@@ -207,9 +207,9 @@ func neverFetchedOut() Mistake {
 
 func checkOnEveryCommand() Mistake {
 	return Mistake{
-		ID: "check-on-every-command", Title: "the check runs on every command",
+		ID: "check-on-every-command", Title: "the program checks for late followers on every command",
 		Topic: ShrinkRule, Stage: "3-shrink", Seen: Seen{Implementations: 7, Notes: 2},
-		Does:     "The check for late followers also runs before each APPEND and FETCH.",
+		Does:     "The program also checks for late followers before each APPEND and FETCH.",
 		Tempting: "Every command brings a new time, so an always fresh ISR looks like the careful choice.",
 		LessonSays: `The check is "a periodic check", and in this exercise STATUS runs it and nothing else does. ` +
 			`Between two checks a late follower keeps its place, and may still redeem itself.`,
@@ -233,10 +233,10 @@ func checkOnEveryCommand() Mistake {
 
 func leaderRemovable() Mistake {
 	return Mistake{
-		ID: "leader-removable", Title: "the leader can be removed",
+		ID: "leader-removable", Title: "the program can remove the leader from the ISR",
 		Topic: ShrinkRule, Stage: "3-shrink", Seen: Seen{Implementations: 6, Notes: 0},
-		Does: "The leader is checked like a follower. It never fetches from itself, so after LAG_MAX it " +
-			"leaves its own ISR.",
+		Does: "The program checks the leader like a follower. The leader never fetches from itself, so after " +
+			"LAG_MAX the program removes it from its own ISR.",
 		Tempting: "One loop over all replicas is the shortest code, and the leader is a replica.",
 		LessonSays: `"The leader is never removed." The ISR is "the leader plus every follower that is keeping ` +
 			`up".`,
@@ -247,10 +247,11 @@ func leaderRemovable() Mistake {
 		Apply:    leaderCheckedToo,
 		Variants: []func(*isr.Rules){leaderRemovedHWFrozen, leaderFetchesByAppend},
 		VariantDoes: []string{
-			"The leader is checked like a follower. It never fetches from itself, so after LAG_MAX it leaves its " +
-				"own ISR. Once nobody is left there, the high watermark stands still.",
-			"The leader is checked like a follower, and only an APPEND renews its time: LAG_MAX after the last " +
-				"one it leaves its own ISR, until the next.",
+			"The program checks the leader like a follower. The leader never fetches from itself, so after " +
+				"LAG_MAX the program removes it from its own ISR. Once nobody is left there, the high watermark " +
+				"stands still.",
+			"The program checks the leader like a follower, and renews the leader's time only at an APPEND. " +
+				"LAG_MAX after the last one, it removes the leader from its own ISR until the next.",
 		},
 	}
 }
@@ -294,9 +295,9 @@ func leaderCheckedToo(r *isr.Rules) {
 
 func keepsMinISR() Mistake {
 	return Mistake{
-		ID: "keeps-min-isr", Title: "the ISR is never shrunk below min.insync.replicas",
+		ID: "keeps-min-isr", Title: "the program never shrinks the ISR below min.insync.replicas",
 		Topic: ShrinkRule, Stage: "7-min-isr", Seen: Seen{Implementations: 1, Notes: 0},
-		Does:     "The check stops removing followers once the ISR is down to min.insync.replicas.",
+		Does:     "The program stops removing followers once the ISR is down to min.insync.replicas.",
 		Tempting: `"The smallest ISR size" sounds like a floor that the leader must defend.`,
 		LessonSays: `min.insync.replicas is "the smallest ISR size for which the leader accepts such writes". It ` +
 			`refuses writes to "a shrunken ISR"; it keeps nobody in.`,
@@ -329,10 +330,10 @@ func keepsMinISR() Mistake {
 
 func expelsBelowHW() Mistake {
 	return Mistake{
-		ID: "expels-below-hw", Title: "a member below the high watermark is removed",
+		ID: "expels-below-hw", Title: "the program removes a member that is below the HW",
 		Topic: ShrinkRule, Stage: "6-high-watermark", Seen: Seen{Implementations: 2, Notes: 0},
-		Does: "The check also removes a member whose LEO is below the high watermark, though it is not " +
-			"late.",
+		Does: "The program also removes a member whose LEO is below the high watermark, though that member is " +
+			"not late.",
 		Tempting: "The HW covers records that this member no longer has, so it seems wrong to keep it.",
 		LessonSays: `Only time removes: "now - lastCaughtUpTime > replica.lag.time.max.ms". Being at or above the ` +
 			`HW is the condition for joining, not for staying.`,
@@ -351,9 +352,9 @@ func expelsBelowHW() Mistake {
 
 func lateByHalfMore() Mistake {
 	return Mistake{
-		ID: "late-by-half-more", Title: "followers get half as much time again",
+		ID: "late-by-half-more", Title: "the program gives followers 1.5 times LAG_MAX",
 		Topic: ShrinkRule, Stage: "3-shrink",
-		Does: "A follower is removed only when it is more than one and a half times LAG_MAX behind.",
+		Does: "The program removes a follower only when it is more than one and a half times LAG_MAX behind.",
 		Tempting: "Kafka runs its check every half LAG_MAX, so a follower may really survive that long there. " +
 			"It is tempting to build the delay into the rule.",
 		LessonSays: `The limit is replica.lag.time.max.ms itself: "strictly greater" than it, and the follower ` +

@@ -12,10 +12,10 @@ import (
 
 func checkAtFetchOnly() Mistake {
 	return Mistake{
-		ID: "check-at-fetch-only", Title: "the check runs at FETCH and not at STATUS",
+		ID: "check-at-fetch-only", Title: "the program runs the check at FETCH and not at STATUS",
 		Topic: ShrinkRule, Stage: "3-shrink", Seen: Seen{Implementations: 5, Notes: 0},
-		Does: "Late followers are looked for at the end of each FETCH. STATUS only prints, so nobody is removed until some " +
-			"follower fetches.",
+		Does: "The program looks for late followers at the end of each FETCH. At STATUS it only prints, so it " +
+			"removes nobody until some follower fetches.",
 		Tempting: "A fetch is where the leader learns about its followers, so it seems the moment to judge them.",
 		LessonSays: `The check is "a periodic check", and here STATUS runs it: shrink, raise the HW, print. A ` +
 			`follower that fell silent makes no fetch to be judged by.`,
@@ -45,10 +45,11 @@ func checkAtFetchOnly() Mistake {
 
 func lagInWholeSeconds() Mistake {
 	return Mistake{
-		ID: "lag-in-whole-seconds", Title: "lag is counted in whole seconds",
+		ID: "lag-in-whole-seconds", Title: "the program counts lag in whole seconds",
 		Topic: ShrinkRule, Stage: "3-shrink",
-		Does: "Ages and the limit are cut to whole seconds before they are compared, or the limit is rounded up to one. " +
-			"Followers then stay too long. If the timestamps are rounded too, some leave too early.",
+		Does: "The program cuts ages and the limit to whole seconds before comparing them, or rounds the limit " +
+			"up to one. It then keeps followers too long. If it rounds the timestamps too, it removes some " +
+			"too early.",
 		Tempting: "Many clocks and durations give seconds, and a test that waits whole seconds never notices the lost milliseconds.",
 		LessonSays: `Times and replica.lag.time.max.ms are milliseconds, and a follower leaves when its age is ` +
 			`"strictly greater" than the limit, even by one of them.`,
@@ -81,10 +82,10 @@ const millisPerSecond = 1000
 
 func lagInTimeAndRecords() Mistake {
 	return Mistake{
-		ID: "lag-in-time-and-records", Title: "lag in records counts beside lag in time",
+		ID: "lag-in-time-and-records", Title: "the program counts lag in records as well as in time",
 		Topic: ShrinkRule, Stage: "3-shrink",
-		Does: "The check removes late followers, and also those more than LAG_MAX records behind. Some programs remove a " +
-			"follower only when both are true.",
+		Does: "The program removes late followers, and also those more than LAG_MAX records behind. Some " +
+			"programs remove a follower only when both are true.",
 		Tempting: "Old Kafka had two limits, one in messages and one in milliseconds, and two tests look safer " +
 			"than one.",
 		LessonSays: `There is one limit and it is a time: "now - lastCaughtUpTime > replica.lag.time.max.ms". How ` +
@@ -122,10 +123,10 @@ func recordsBehind(s *isr.State, replica int) int64 {
 
 func lagByRecordAge() Mistake {
 	return Mistake{
-		ID: "lag-by-record-age", Title: "lag is the age of the first record that a follower lacks",
+		ID: "lag-by-record-age", Title: "the program measures lag by the oldest missing record",
 		Topic: ShrinkRule, Stage: "3-shrink", Seen: Seen{Implementations: 1, Notes: 0},
-		Does: "The check asks how long ago the record at the follower's offset was appended. A follower that " +
-			"lacks nothing is never late.",
+		Does: "The program asks how long ago the record at the follower's offset was appended. It never treats " +
+			"a follower that lacks nothing as late.",
 		Tempting: "How long the follower has been missing something sounds like the very definition of lag.",
 		LessonSays: `The age is "now - lastCaughtUpTime": when the follower last proved that it was caught up, ` +
 			`not when the records that it lacks were written.`,
@@ -149,10 +150,10 @@ func lagByRecordAge() Mistake {
 
 func neverCaughtUpExempt() Mistake {
 	return Mistake{
-		ID: "never-caught-up-exempt", Title: "a follower that was never caught up is never removed",
+		ID: "never-caught-up-exempt", Title: "the program keeps a follower that was never caught up",
 		Topic: ShrinkRule, Stage: "3-shrink",
-		Does: "A follower gets its first lastCaughtUpTime when a fetch shows it caught up; until then it has none, and the " +
-			"check skips it.",
+		Does: "The program gives a follower no lastCaughtUpTime until a fetch shows it caught up, and skips it " +
+			"in the check until then.",
 		Tempting: "None or null is a natural way to store that it never happened, and the check cannot subtract from that.",
 		LessonSays: `lastCaughtUpTime is 0 at the start, not missing. "now - lastCaughtUpTime" then says how long ` +
 			`the follower has had to catch up.`,

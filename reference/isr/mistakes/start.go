@@ -21,9 +21,10 @@ func startAndMinISR() []Mistake {
 
 func isrStartsWithLeader() Mistake {
 	return Mistake{
-		ID: "isr-starts-with-leader", Title: "the ISR starts with the leader alone",
+		ID: "isr-starts-with-leader", Title: "the program starts with only the leader in the ISR",
 		Topic: StartAndMinISR, Stage: "1-log", Seen: Seen{Implementations: 3, Notes: 0},
-		Does:     "At the start only the leader is in the ISR; followers must join by a fetch.",
+		Does: "The program puts only the leader in the ISR at the start, and keeps each follower out until it " +
+			"joins by a fetch.",
 		Tempting: "Nobody has shown up yet, so an empty list looks honest.",
 		LessonSays: "The exercise starts with every replica in the ISR and every number at 0; the worked trace " +
 			"finds everyone in sync at its first STATUS.",
@@ -48,10 +49,10 @@ func startWithLeaderOnly(begin func(*isr.Config, *isr.State)) func(*isr.Config, 
 
 func minISRStrict() Mistake {
 	return Mistake{
-		ID: "min-isr-strict", Title: "an ISR of exactly min.insync.replicas is refused",
+		ID: "min-isr-strict", Title: "the program refuses writes at exactly min.insync.replicas",
 		Topic: StartAndMinISR, Stage: "7-min-isr",
-		Does: "An ISR of exactly min.insync.replicas is refused. Either the comparison asks for more, or " +
-			"the leader is not counted; both print the same.",
+		Does: "The program refuses writes when the ISR has exactly min.insync.replicas members. Either its " +
+			"comparison asks for more, or it does not count the leader; both print the same.",
 		Tempting: `"At least 2 replicas" is easily read as 2 besides the leader, and it is easy to type > for >=.`,
 		LessonSays: `min.insync.replicas is "the smallest ISR size for which the leader accepts such writes". ` +
 			`That size is itself accepted, and the leader is part of the ISR.`,
@@ -69,10 +70,10 @@ func minISRStrict() Mistake {
 
 func minISRIgnored() Mistake {
 	return Mistake{
-		ID: "min-isr-ignored", Title: "min.insync.replicas is ignored",
+		ID: "min-isr-ignored", Title: "the program ignores min.insync.replicas",
 		Topic: StartAndMinISR, Stage: "7-min-isr", Seen: Seen{Implementations: 4, Notes: 0},
-		Does: "Writes are always accepted. Either min.insync.replicas is not looked at, or it is compared " +
-			"with the whole replica list, which is never too short.",
+		Does: "The program always accepts writes. Either it does not look at min.insync.replicas, or it " +
+			"compares that with the whole replica list, which is never too short.",
 		Tempting: "The header line is read and set aside, and most traces never shrink that far.",
 		LessonSays: `"With min.insync.replicas=2 and a shrunken ISR of one, produce requests fail with ` +
 			`NOT_ENOUGH_REPLICAS." It is the ISR that counts.`,
@@ -90,9 +91,9 @@ func minISRIgnored() Mistake {
 
 func minISRIsEveryone() Mistake {
 	return Mistake{
-		ID: "min-isr-is-everyone", Title: "writes need the whole replica list in sync",
+		ID: "min-isr-is-everyone", Title: "the program refuses writes unless all replicas are in sync",
 		Topic: StartAndMinISR, Stage: "7-min-isr",
-		Does:     "Writes are accepted only while the whole replica list is in sync.",
+		Does:     "The program accepts writes only while the whole replica list is in sync.",
 		Tempting: `acks=all says "all", and that sounds like all replicas.`,
 		LessonSays: `acks=all waits for "every replica in the ISR", and writes are accepted from ` +
 			`min.insync.replicas members up. One slow follower must not stop them.`,
@@ -110,10 +111,10 @@ func minISRIsEveryone() Mistake {
 
 func memberAtFirstFetch() Mistake {
 	return Mistake{
-		ID: "member-at-first-fetch", Title: "a follower becomes a member with its first fetch",
+		ID: "member-at-first-fetch", Title: "the program adds a follower to the ISR at its first fetch",
 		Topic: StartAndMinISR, Stage: "1-log",
-		Does: "A follower is unknown until its first fetch, which creates it as a member of the ISR, wherever " +
-			"it is in the log.",
+		Does: "The program does not know a follower until its first fetch, and then makes it a member of the " +
+			"ISR, wherever it is in the log.",
 		Tempting: "Adding each broker to the map at its first fetch saves setting the map up.",
 		LessonSays: "The exercise starts with every replica in the ISR: REPLICAS names them all, so none is a " +
 			"newcomer when it first fetches.",

@@ -19,9 +19,9 @@ func brokers() []Mistake {
 func fencedMayJoin() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "fenced-may-join", Title: "a fenced broker may join",
+			ID: "fenced-may-join", Title: "the program lets a fenced broker join",
 			Topic: topicRefusals, Stage: "7-refusals",
-			Does:     "A follower is proposed for the ISR although its broker is FENCED.",
+			Does:     "The program proposes a follower for the ISR although its broker is FENCED.",
 			Tempting: "It fetches, so it is obviously alive.",
 			LessonSays: "Partition.isReplicaIsrEligible checks the metadata. The controller has lost contact with a " +
 				"fenced broker and would refuse it, and clients are not sent to it.",
@@ -41,9 +41,9 @@ func fencedMayJoin() Mistake {
 func shuttingDownMayJoin() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "shutting-down-may-join", Title: "a broker that shuts down may join",
+			ID: "shutting-down-may-join", Title: "the program lets a broker that is shutting down join",
 			Topic: topicRefusals, Stage: "7-refusals",
-			Does:     "A follower is proposed although its broker is SHUTTING_DOWN.",
+			Does:     "The program proposes a follower for the ISR although its broker is SHUTTING_DOWN.",
 			Tempting: "It is still there and still fetches.",
 			LessonSays: "Partition.isReplicaIsrEligible refuses it: the controller is removing that broker from every " +
 				"ISR.",
@@ -63,9 +63,9 @@ func shuttingDownMayJoin() Mistake {
 func brokerEpochNotCompared() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "broker-epoch-not-compared", Title: "joining does not compare broker epochs",
+			ID: "broker-epoch-not-compared", Title: "the program does not compare broker epochs for a join",
 			Topic: topicRefusals, Stage: "7-refusals",
-			Does:     "A follower that is alive joins, regardless of the broker epoch in its fetch.",
+			Does:     "The program lets a follower that is alive join, regardless of the broker epoch in its fetch.",
 			Tempting: "The id is the same, and the broker is alive.",
 			LessonSays: "Partition.isBrokerEpochIsrEligible requires the broker epoch of the fetch to equal the one in " +
 				"the metadata: after a restart the broker may have a different log.",
@@ -85,9 +85,9 @@ func brokerEpochNotCompared() Mistake {
 func oldIncarnationBelieved() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "old-incarnation-believed", Title: "a fetch with an old broker epoch is served",
+			ID: "old-incarnation-believed", Title: "the program serves a fetch with an old broker epoch",
 			Topic: topicRefusals, Stage: "7-refusals",
-			Does:     "A fetch is served whatever broker epoch it carries.",
+			Does:     "The program serves a fetch whatever broker epoch it carries.",
 			Tempting: "A fetch is a fetch; the broker epoch seems to matter for joining only.",
 			LessonSays: "Replica.updateFetchStateOrThrow refuses it with NOT_LEADER_OR_FOLLOWER: it was sent " +
 				"before the broker restarted, and says nothing about the log that it has now.",
@@ -103,9 +103,9 @@ func oldIncarnationBelieved() Mistake {
 func newIncarnationRefused() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "new-incarnation-refused", Title: "a fetch with a broker epoch newer than the known one is refused",
+			ID: "new-incarnation-refused", Title: "the program refuses a fetch with a newer broker epoch",
 			Topic: topicRefusals, Stage: "7-refusals",
-			Does:     "A fetch is served only if its broker epoch equals the one in the metadata.",
+			Does:     "The program serves a fetch only if its broker epoch equals the one in the metadata.",
 			Tempting: "Anything but equality looks suspicious.",
 			LessonSays: "The metadata can lag behind the follower. Replica.updateFetchStateOrThrow refuses only smaller " +
 				"broker epochs. A greater one is served, and the follower can join once the metadata catches up.",
@@ -131,9 +131,9 @@ func newIncarnationRefused() Mistake {
 func fencedLeavesAtOnce() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "fenced-leaves-at-once", Title: "a fenced broker leaves the ISR without LEADER saying so",
+			ID: "fenced-leaves-at-once", Title: "the program drops a fenced broker from the ISR at once",
 			Topic: topicRefusals, Stage: "7-refusals",
-			Does:     "When BROKER marks a member as FENCED, the program drops it from the ISR.",
+			Does:     "The program drops a member from the ISR as soon as BROKER marks it as FENCED.",
 			Tempting: "The broker is gone, and a dead member holds the HW back.",
 			LessonSays: "BROKER only updates the metadata. The controller removes a fenced broker from the ISR itself " +
 				"(ReplicationControlManager.handleBrokerFenced) and announces that with a LEADER.",
@@ -167,10 +167,10 @@ func leavesWhen(leaves func(kafka.Health) bool) func(*kafka.Rules) {
 func fencedFetchRefused() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "fenced-fetch-refused", Title: "a fenced broker's fetch is refused",
+			ID: "fenced-fetch-refused", Title: "the program refuses a fenced broker's fetch",
 			Topic: topicRefusals, Stage: "7-refusals",
-			Does: "Fetches from a FENCED broker are answered with NOT_LEADER_OR_FOLLOWER: either all of them, or " +
-				"those with an older broker epoch.",
+			Does: "The program answers fetches from a FENCED broker with NOT_LEADER_OR_FOLLOWER: either all of " +
+				"them, or those with an older broker epoch.",
 			Tempting: "Fenced sounds like shut out.",
 			LessonSays: "A fenced broker must fetch to recover. Replica.updateFetchStateOrThrow compares with " +
 				"getAliveBrokerEpoch, which has no epoch for a fenced broker, so even a fetch with an older " +
@@ -195,10 +195,10 @@ func fencedFetchRefused() Mistake {
 func waitForEverybody() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "wait-for-everybody", Title: "the HW waits for a caught-up outsider that may not join",
+			ID: "wait-for-everybody", Title: "the program holds the HW for an outsider that may not join",
 			Topic: topicRefusals, Stage: "7-refusals",
-			Does: "Every caught-up follower outside the ISR holds the HW back, even one that is fenced or fetched " +
-				"with another broker epoch.",
+			Does: "The program holds the HW back for every caught-up follower outside the ISR, even one that is " +
+				"fenced or fetched with another broker epoch.",
 			Tempting: "The caught-up test is easy to remember, and eligibility is checked elsewhere.",
 			LessonSays: "shouldWaitForReplicaToJoinIsr in Partition.maybeIncrementLeaderHW also checks " +
 				"isReplicaIsrEligible: waiting for a follower that cannot join would delay the HW for no reason.",

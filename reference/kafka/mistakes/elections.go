@@ -22,9 +22,10 @@ func elections() []Mistake {
 func joinIgnoresEpochStart() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "join-ignores-epoch-start", Title: "joining does not look at the epoch's first offset",
+			ID: "join-ignores-epoch-start", Title: "the program ignores the epoch's first offset for a join",
 			Topic: topicEpochs, Stage: "8-epochs",
-			Does:     "A follower joins once it reaches the HW, even if the leader epoch began at a later offset.",
+			Does: "The program lets a follower join once it reaches the HW, even if the leader epoch began at a " +
+				"later offset.",
 			Tempting: "In the lesson the HW is the only condition, and it is usually the greater of the two.",
 			LessonSays: "A new leader's HW may be behind what is committed. Partition.isFollowerInSync therefore also " +
 				"requires every record that existed when the epoch began (leaderEpochStartOffsetOpt).",
@@ -44,9 +45,9 @@ func joinIgnoresEpochStart() Mistake {
 func oldVersionApplied() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "old-version-applied", Title: "LEADER with an older version is applied",
+			ID: "old-version-applied", Title: "the program applies LEADER with an older version",
 			Topic: topicEpochs, Stage: "8-epochs",
-			Does:     "Every LEADER is applied, whatever its version.",
+			Does:     "The program applies every LEADER, whatever its version.",
 			Tempting: "Metadata seems to arrive in order.",
 			LessonSays: "Partition.makeLeader skips a partition epoch below its own: the answer to a request may " +
 				"have overtaken the metadata.",
@@ -63,9 +64,9 @@ func oldVersionApplied() Mistake {
 func sameVersionIgnored() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "same-version-ignored", Title: "LEADER with the same version is ignored",
+			ID: "same-version-ignored", Title: "the program ignores LEADER with the same version",
 			Topic: topicEpochs, Stage: "8-epochs",
-			Does:     "Only a greater version is applied.",
+			Does:     "The program applies LEADER only if its version is greater.",
 			Tempting: "The same version seems to say that nothing changed.",
 			LessonSays: "Partition.makeLeader skips only smaller versions. An equal one is applied, and cancels the " +
 				"pending change.",
@@ -84,9 +85,9 @@ func sameVersionIgnored() Mistake {
 func leaderKeepsPending() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "leader-keeps-pending", Title: "LEADER of the same leader epoch leaves a change pending",
+			ID: "leader-keeps-pending", Title: "the program keeps a change pending at a same-epoch LEADER",
 			Topic: topicEpochs, Stage: "8-epochs",
-			Does:     "A pending change survives LEADER unless a new leader epoch begins.",
+			Does:     "The program keeps a change pending at LEADER unless a new leader epoch begins.",
 			Tempting: "The leader is the same, so its request still seems valid.",
 			LessonSays: "LEADER says what is committed. Partition.updateAssignmentAndIsr sets " +
 				"CommittedPartitionState whatever the epoch, and the change is gone.",
@@ -105,9 +106,9 @@ func leaderKeepsPending() Mistake {
 func leaderAlwaysResets() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "leader-always-resets", Title: "LEADER of the same leader epoch resets the followers",
+			ID: "leader-always-resets", Title: "the program resets the followers at a same-epoch LEADER",
 			Topic: topicEpochs, Stage: "8-epochs",
-			Does:     "Every LEADER sets the members' lastCaughtUpTime to the current time.",
+			Does:     "The program sets the members' lastCaughtUpTime to the current time at every LEADER.",
 			Tempting: "It is the same command and the same function.",
 			LessonSays: "Partition.makeLeader resets only if isNewLeaderEpoch. A change of the ISR under the same leader " +
 				"does not give late followers more time.",
@@ -123,9 +124,9 @@ func leaderAlwaysResets() Mistake {
 func reelectionForgetsLEOs() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "reelection-forgets-leos", Title: "at a new epoch under the same leader the LEOs are forgotten",
+			ID: "reelection-forgets-leos", Title: "the program forgets the LEOs when the leader is re-elected",
 			Topic: topicEpochs, Stage: "8-epochs",
-			Does:     "Each new leader epoch makes all LEOs unknown, as the first one does.",
+			Does:     "The program makes all LEOs unknown at each new leader epoch, as it does at the first.",
 			Tempting: "A new epoch begins with a new state.",
 			LessonSays: "Replica.resetReplicaState with isNewLeader false keeps the LEO and broker epoch, because this " +
 				"broker received those fetches itself.",
@@ -148,9 +149,9 @@ func reelectionForgetsLEOs() Mistake {
 func reelectionNoReset() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "reelection-no-reset", Title: "at a new epoch under the same leader nothing is reset",
+			ID: "reelection-no-reset", Title: "the program resets nothing when the leader is re-elected",
 			Topic: topicEpochs, Stage: "8-epochs",
-			Does:     "Followers keep their times when a new leader epoch begins under the same leader.",
+			Does:     "The program keeps the followers' times when a new leader epoch begins under the same leader.",
 			Tempting: "The leader is the same and knows its followers.",
 			LessonSays: "Partition.makeLeader resets at every new leader epoch, since the controller may have changed the " +
 				"ISR: members count as caught up now, and other followers as never caught up.",
@@ -169,9 +170,9 @@ func reelectionNoReset() Mistake {
 func removedReplicaStays() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "removed-replica-stays", Title: "a replica that LEADER no longer lists goes on being counted",
+			ID: "removed-replica-stays", Title: "the program keeps a replica that LEADER no longer lists",
 			Topic: topicEpochs, Stage: "8-epochs",
-			Does:     "New replicas are added, but those that are no longer listed are kept.",
+			Does:     "The program adds new replicas, but keeps those that are no longer listed.",
 			Tempting: "Adding unknown replicas is the obvious step, and no command says to remove one.",
 			LessonSays: "Partition.updateAssignmentAndIsr removes them from remoteReplicasMap. A removed replica gets " +
 				"UNKNOWN_LEADER_EPOCH, does not hold the HW back, and does not count toward the cap on min ISR.",
@@ -189,9 +190,9 @@ func removedReplicaStays() Mistake {
 func hwNotAtLeader() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "hw-not-at-leader", Title: "LEADER does not recompute the HW",
+			ID: "hw-not-at-leader", Title: "the program does not recompute the HW at LEADER",
 			Topic: topicEpochs, Stage: "8-epochs",
-			Does:     "The HW waits for the next append, fetch or answer.",
+			Does:     "The program leaves the HW alone at LEADER, until the next append, fetch or answer.",
 			Tempting: "LEADER is about roles, and the HW about data.",
 			LessonSays: "LEADER may shrink the ISR, or make this broker the only member: Partition.makeLeader ends with " +
 				"maybeIncrementLeaderHW and answers the waiting appends.",
@@ -214,9 +215,9 @@ func answersAfterLeader() []Mistake {
 func lateAnswerCounts() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "late-answer-counts", Title: "an answer to a request from before LEADER is applied",
+			ID: "late-answer-counts", Title: "the program applies an answer that LEADER has made void",
 			Topic: topicEpochs, Stage: "8-epochs",
-			Does:     "ANSWER OK commits the proposed ISR, even if a LEADER came in between.",
+			Does:     "The program commits the proposed ISR at ANSWER OK, even if a LEADER came in between.",
 			Tempting: "The controller agreed, so it must be so.",
 			LessonSays: "Partition.submitAlterPartition compares the state with the one that it proposed, and " +
 				"ignores the answer if that is gone. LEADER has said what is committed.",
@@ -237,9 +238,9 @@ func lateAnswerCounts() Mistake {
 func askWhileUnanswered() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "ask-while-unanswered", Title: "a new request is sent although an old one is unanswered",
+			ID: "ask-while-unanswered", Title: "the program sends a new request while one is unanswered",
 			Topic: topicEpochs, Stage: "8-epochs",
-			Does:     "After LEADER has cancelled a change the next CHECK or fetch sends another request.",
+			Does:     "The program sends another request at the next CHECK or fetch after LEADER has cancelled a change.",
 			Tempting: "Nothing is pending, so a new request seems allowed.",
 			LessonSays: "DefaultAlterPartitionManager.submit allows one unanswered request per partition, and fails the " +
 				"next with OperationNotAttemptedException: the new change is undone at once and nothing is sent.",
@@ -255,9 +256,10 @@ func askWhileUnanswered() Mistake {
 func retryLateAnswer() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "retry-late-answer", Title: "a request from before LEADER is sent again after an error",
+			ID: "retry-late-answer", Title: "the program retries a request from before LEADER",
 			Topic: topicEpochs, Stage: "8-epochs",
-			Does:     "UNKNOWN_SERVER_ERROR sends the same request again, even if LEADER has cancelled the change.",
+			Does: "The program sends the same request again after UNKNOWN_SERVER_ERROR, even if LEADER has " +
+				"cancelled the change.",
 			Tempting: "The rule says that it is sent again at once.",
 			LessonSays: "Partition.submitAlterPartition first checks whether the change is still pending. Any answer to a " +
 				"cancelled change is ignored.",

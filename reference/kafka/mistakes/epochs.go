@@ -35,9 +35,9 @@ func epochErrors(older, newer kafka.FetchError) mutation {
 func oldEpochServed() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "old-epoch-served", Title: "a fetch with an older leader epoch is served",
+			ID: "old-epoch-served", Title: "the program serves a fetch with an older leader epoch",
 			Topic: topicEpochs, Stage: "8-epochs",
-			Does:     "A follower that knows an older leader epoch gets its records.",
+			Does:     "The program sends records to a follower that knows an older leader epoch.",
 			Tempting: "It asks the right broker, and the data is there.",
 			LessonSays: "Partition.checkCurrentLeaderEpoch answers FENCED_LEADER_EPOCH: the follower has not " +
 				"heard of the election, and must look for divergence first.",
@@ -53,9 +53,9 @@ func oldEpochServed() Mistake {
 func newEpochServed() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "new-epoch-served", Title: "a fetch with a newer leader epoch is served",
+			ID: "new-epoch-served", Title: "the program serves a fetch with a newer leader epoch",
 			Topic: topicEpochs, Stage: "8-epochs",
-			Does:     "A follower that knows a newer leader epoch than this leader is served.",
+			Does:     "The program serves a follower that knows a newer leader epoch than this leader.",
 			Tempting: "Only older epochs seem dangerous.",
 			LessonSays: "Partition.checkCurrentLeaderEpoch answers UNKNOWN_LEADER_EPOCH: another broker may already be " +
 				"the leader, and this leader has not heard of it.",
@@ -71,9 +71,10 @@ func newEpochServed() Mistake {
 func epochErrorsSwapped() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "epoch-errors-swapped", Title: "FENCED_LEADER_EPOCH and UNKNOWN_LEADER_EPOCH are swapped",
+			ID: "epoch-errors-swapped", Title: "the program swaps the two errors for a wrong leader epoch",
 			Topic: topicEpochs, Stage: "8-epochs",
-			Does:     "An older leader epoch gets UNKNOWN_LEADER_EPOCH, a newer one FENCED_LEADER_EPOCH.",
+			Does: "The program answers an older leader epoch with UNKNOWN_LEADER_EPOCH, and a newer one with " +
+				"FENCED_LEADER_EPOCH.",
 			Tempting: "The two names say little about which is which.",
 			LessonSays: "FENCED means that the follower is behind; UNKNOWN means that the leader is " +
 				"(Partition.checkCurrentLeaderEpoch). In the first case the follower needs new metadata; in the " +
@@ -90,9 +91,9 @@ func epochErrorsSwapped() Mistake {
 func strangerServedAsUnknownReplica() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "stranger-served-as-unknown-replica", Title: "a broker that is not a replica gets NOT_LEADER_OR_FOLLOWER",
+			ID: "stranger-served-as-unknown-replica", Title: "the program gives NOT_LEADER_OR_FOLLOWER to a non-replica",
 			Topic: topicEpochs, Stage: "8-epochs",
-			Does:     "A fetch from a broker that is not in the assignment is answered with NOT_LEADER_OR_FOLLOWER.",
+			Does:     "The program answers NOT_LEADER_OR_FOLLOWER to a fetch from a broker that is not in the assignment.",
 			Tempting: "It is not a follower, so the name fits.",
 			LessonSays: "The leader epoch was right, so this leader's assignment may be out of date: " +
 				"Partition.followerReplicaOrThrow answers UNKNOWN_LEADER_EPOCH, and the follower tries again.",
@@ -115,9 +116,9 @@ func diverging() []Mistake {
 func divergingNotSeen() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "diverging-not-seen", Title: "the epoch given as last is ignored",
+			ID: "diverging-not-seen", Title: "the program ignores the epoch given as last",
 			Topic: topicEpochs, Stage: "8-epochs",
-			Does:     "The leader epoch of the follower's last record is read but never used.",
+			Does:     "The program reads the leader epoch of the follower's last record but never uses it.",
 			Tempting: "It is optional, and without it everything works.",
 			LessonSays: "Partition.readRecords compares it with the list of epochs before anything else. Equal " +
 				"offsets do not mean equal records.",
@@ -135,9 +136,9 @@ func divergingNotSeen() Mistake {
 func divergingCounted() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "diverging-counted", Title: "a diverging fetch updates the follower's state",
+			ID: "diverging-counted", Title: "the program updates the follower at a diverging fetch",
 			Topic: topicEpochs, Stage: "8-epochs",
-			Does:     "The reply is DIVERGING, but the follower's offset is recorded anyway.",
+			Does:     "The program replies DIVERGING, but records the follower's offset anyway.",
 			Tempting: "The answer is right, and the rest of the code runs for every fetch.",
 			LessonSays: "Partition.fetchRecords updates the follower only if divergingEpoch is empty: its offset refers " +
 				"to a different log.",
@@ -154,9 +155,9 @@ func divergingCounted() Mistake {
 func divergingEndIsLEO() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "diverging-end-is-leo", Title: "the end of every epoch is the leader's LEO",
+			ID: "diverging-end-is-leo", Title: "the program ends every epoch at the leader's LEO",
 			Topic: topicEpochs, Stage: "8-epochs",
-			Does:     "Every epoch is treated as known and as ending at the end of the log.",
+			Does:     "The program treats every epoch as known and as ending at the end of the log.",
 			Tempting: "For the newest epoch that is right, and most followers ask for that one.",
 			LessonSays: "An older epoch ended where the next one began, and one that this leader does not know is " +
 				"not found at all (LeaderEpochFileCache.endOffsetFor).",
@@ -184,9 +185,9 @@ func divergingEndIsLEO() Mistake {
 func divergingEchoesEpoch() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "diverging-echoes-epoch", Title: "the answer names the epoch asked for, not the one found",
+			ID: "diverging-echoes-epoch", Title: "the program names the epoch asked for, not the one found",
 			Topic: topicEpochs, Stage: "8-epochs",
-			Does:     "DIVERGING repeats the follower's own epoch.",
+			Does:     "The program repeats the follower's own epoch in DIVERGING.",
 			Tempting: "The answer is about the question, so it seems natural to repeat it.",
 			LessonSays: "The follower needs to know where to truncate: LeaderEpochFileCache.endOffsetFor returns the " +
 				"leader's greatest epoch that is not above the requested one, and its end.",
@@ -208,9 +209,9 @@ func divergingEchoesEpoch() Mistake {
 func emptyEpochKept() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "empty-epoch-kept", Title: "an epoch without records stays in the list",
+			ID: "empty-epoch-kept", Title: "the program keeps an epoch without records in the list",
 			Topic: topicEpochs, Stage: "8-epochs",
-			Does:     "Each new leader epoch is added to the list, and none is ever taken out.",
+			Does:     "The program adds each new leader epoch to the list, and never takes one out.",
 			Tempting: "The list is a history, and history only grows.",
 			LessonSays: "LeaderEpochFileCache.assign removes entries that began at or after the new one's offset: an " +
 				"epoch that wrote nothing cannot appear in any follower's log.",

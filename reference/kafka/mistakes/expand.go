@@ -21,9 +21,9 @@ func expand() []Mistake {
 func joinNeedsLeaderLEO() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "join-needs-leader-leo", Title: "a follower joins only at the leader's LEO",
+			ID: "join-needs-leader-leo", Title: "the program readmits a follower only at the leader's LEO",
 			Topic: topicExpanding, Stage: "5-expand",
-			Does:     "A follower is proposed for the ISR only when it asks for the very end of the log.",
+			Does:     "The program proposes a follower for the ISR only when it asks for the very end of the log.",
 			Tempting: "In sync sounds like having everything.",
 			LessonSays: "The committed records are enough: Partition.isFollowerInSync compares with the HW. On a busy " +
 				"leader, followers may never reach the end of the log.",
@@ -43,9 +43,10 @@ func joinNeedsLeaderLEO() Mistake {
 func joinNeedsTime() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "join-needs-time", Title: "a follower joins only if it was caught up lately",
+			ID: "join-needs-time", Title: "the program keeps out a follower not caught up lately",
 			Topic: topicExpanding, Stage: "5-expand",
-			Does:     "To join, a follower must have the committed records and also have been caught up within LAG_MAX.",
+			Does: "The program keeps out a follower that has the committed records, unless that follower was also " +
+				"caught up within LAG_MAX.",
 			Tempting: "It seems pointless to add a follower that the next CHECK would drop.",
 			LessonSays: "Partition.isFollowerInSync compares only offsets. Time plays no part in whether a follower " +
 				"joins.",
@@ -66,9 +67,9 @@ func joinNeedsTime() Mistake {
 func joinIgnoresHW() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "join-ignores-hw", Title: "every fetch of an outsider joins",
+			ID: "join-ignores-hw", Title: "the program lets an outsider join at any offset",
 			Topic: topicExpanding, Stage: "5-expand",
-			Does:     "A follower is proposed for the ISR at its first fetch, whatever its offset.",
+			Does:     "The program proposes a follower for the ISR at its first fetch, whatever its offset.",
 			Tempting: "It is back and fetching, and the HW will wait for it from now on.",
 			LessonSays: "Partition.isFollowerInSync requires its LEO to be at or above the HW. Otherwise records would " +
 				"count as committed although a member lacks them.",
@@ -87,10 +88,10 @@ func joinIgnoresHW() Mistake {
 func joinWhilePending() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "join-while-pending", Title: "a second expansion is proposed although a change is pending",
+			ID: "join-while-pending", Title: "the program proposes a join although a change is pending",
 			Topic: topicExpanding, Stage: "5-expand",
-			Does: "Every fetch that meets the conditions for joining sends a request, even while another change is " +
-				"pending.",
+			Does: "The program sends a request at every fetch that meets the conditions for joining, even while " +
+				"another change is pending.",
 			Tempting:   "The follower is still outside the ISR and still meets the conditions.",
 			LessonSays: "Partition.needsExpandIsr requires !isInflight: one change at a time.",
 			Shows: "LEADER 5,6 isr 5; FETCH 6 0; FETCH 6 0: Kafka prints FETCH 6 OK HW=0 alone; this program " +
@@ -105,9 +106,9 @@ func joinWhilePending() Mistake {
 func resetOutsidersToo() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "reset-outsiders-too", Title: "at a new epoch outsiders are caught up as well",
+			ID: "reset-outsiders-too", Title: "the program counts outsiders as caught up at a new epoch",
 			Topic: topicExpanding, Stage: "5-expand",
-			Does:     "At a new leader epoch, every follower's lastCaughtUpTime is set to the current time.",
+			Does:     "The program sets every follower's lastCaughtUpTime to the current time at a new leader epoch.",
 			Tempting: "One loop over all followers is simpler, and a fresh start seems fair to all.",
 			LessonSays: "Replica.resetReplicaState sets it to 0, meaning never, for followers outside the ISR: the HW " +
 				"must not wait for a follower that the leader knows nothing about.",
@@ -136,10 +137,10 @@ func expandHW() []Mistake {
 func hwOfCommittedISR() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "hw-of-committed-isr", Title: "while an expansion is pending the HW does not count the newcomer",
+			ID: "hw-of-committed-isr", Title: "the program lets the HW pass a follower that is joining",
 			Topic: topicExpanding, Stage: "5-expand",
-			Does: "The HW is the smallest LEO of the committed ISR, and a joining follower counts only after the " +
-				"answer.",
+			Does: "The program takes the smallest LEO of the committed ISR as the HW, and counts a joining follower " +
+				"only after the answer.",
 			Tempting: "Nothing has changed until the controller has said so.",
 			LessonSays: "PendingExpandIsr.maximalIsr includes the joining follower. The controller may already have " +
 				"accepted it, and the HW must never be ahead of a member. Waiting for one more replica is always " +
@@ -157,9 +158,9 @@ func hwOfCommittedISR() Mistake {
 func noWaitForJoiner() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "no-wait-for-joiner", Title: "the HW does not wait for a caught-up outsider",
+			ID: "no-wait-for-joiner", Title: "the program lets the HW pass a caught-up outsider",
 			Topic: topicExpanding, Stage: "5-expand",
-			Does:     "Followers outside the ISR never hold the HW back.",
+			Does:     "The program never holds the HW back for a follower outside the ISR.",
 			Tempting: "The HW is about the ISR, and that is what the lesson says.",
 			LessonSays: "Partition.maybeIncrementLeaderHW waits for a follower that is caught up and may join " +
 				"(shouldWaitForReplicaToJoinIsr). Otherwise the HW of a lone leader would always stay ahead, and " +
@@ -178,9 +179,10 @@ func noWaitForJoiner() Mistake {
 func acksAllByLEOs() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "acks-all-by-leos", Title: "acks all is answered by the members' LEOs, whatever the HW",
+			ID: "acks-all-by-leos", Title: "the program answers acks all by members' LEOs, not the HW",
 			Topic: topicExpanding, Stage: "5-expand",
-			Does:     "An append is answered when every member of the ISR holds it, even if the HW has not passed it.",
+			Does: "The program answers an append when every member of the ISR holds it, even if the HW has not " +
+				"passed it.",
 			Tempting: "All members hold it: that is what acks all means in most books.",
 			LessonSays: "Partition.checkEnoughReplicasReachOffset looks only at the HW. When the HW waits, for a joining " +
 				"follower or for min ISR, the producer waits too.",
@@ -198,10 +200,10 @@ func acksAllByLEOs() Mistake {
 func hwBeforeJoin() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "hw-before-join", Title: "a fetch raises the HW before it looks at joining",
+			ID: "hw-before-join", Title: "the program raises the HW before it looks at joining",
 			Topic: topicExpanding, Stage: "5-expand",
-			Does: "A fetch updates the follower, raises the HW, and then asks whether the follower has " +
-				"reached it.",
+			Does: "The program updates the follower at a fetch, raises the HW, and only then asks whether the " +
+				"follower has reached it.",
 			Tempting: "With the newest HW the test seems safer.",
 			LessonSays: "Partition.updateFollowerFetchState calls maybeExpandIsr first and maybeIncrementLeaderHW after " +
 				"it. The joining follower counts at once, so the fetch that reaches the HW cannot also move the " +
@@ -221,10 +223,10 @@ func hwBeforeJoin() Mistake {
 func hwAtEveryFetch() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "hw-at-every-fetch", Title: "the HW is recomputed at a fetch that changes no LEO",
+			ID: "hw-at-every-fetch", Title: "the program raises the HW at a fetch that changes no LEO",
 			Topic: topicExpanding, Stage: "5-expand",
-			Does: "Every fetch that is served raises the HW, even when the follower asks for the same offset as " +
-				"before.",
+			Does: "The program recomputes the HW at every fetch that it serves, even when the follower asks for the " +
+				"same offset as before.",
 			Tempting: "It looks harmless: where no LEO changed, the smallest LEO did not change either.",
 			LessonSays: "Partition.updateFollowerFetchState raises the HW only if the follower's LEO changed. As time " +
 				"passes the HW may stop waiting for a follower, but it moves only at the next event that " +
@@ -245,9 +247,9 @@ func hwAtEveryFetch() Mistake {
 func hwAtCheck() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "hw-at-check", Title: "the HW is recomputed at CHECK",
+			ID: "hw-at-check", Title: "the program recomputes the HW at CHECK",
 			Topic: topicExpanding, Stage: "5-expand",
-			Does:     "CHECK proposes the shrink and raises the HW.",
+			Does:     "The program proposes the shrink at CHECK, and also raises the HW.",
 			Tempting: "In the lesson the check raises it, since followers leave there.",
 			LessonSays: "No follower has left yet: Partition.maybeShrinkIsr sends a request and does not touch the HW. " +
 				"The answer raises it.",

@@ -18,9 +18,10 @@ func log() []Mistake {
 func hwNotAtAppend() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "hw-not-at-append", Title: "the HW is not recomputed at APPEND",
+			ID: "hw-not-at-append", Title: "the program does not recompute the HW at APPEND",
 			Topic: topicLog, Stage: "1-log",
-			Does:     "The HW moves when followers fetch and when the ISR changes, but not when the leader writes.",
+			Does: "The program moves the HW when followers fetch and when the ISR changes, but not when the leader " +
+				"writes.",
 			Tempting: "With followers in the ISR an append alone commits nothing, so the call seems unnecessary.",
 			LessonSays: "When the leader is alone in the ISR, a record is committed as soon as it is written. " +
 				"Partition.appendRecordsToLeader calls maybeIncrementLeaderHW after every append.",
@@ -41,10 +42,10 @@ func fetch() []Mistake {
 func beyondEndIsEnd() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "beyond-end-is-end", Title: "an offset beyond the LEO counts as the LEO",
+			ID: "beyond-end-is-end", Title: "the program treats an offset beyond the LEO as the LEO",
 			Topic: topicFetches, Stage: "2-fetch",
-			Does: "A follower that asks for an offset that the leader does not have yet is served as if it " +
-				"had asked for the end of the log.",
+			Does: "The program serves a follower that asks for an offset that the leader does not have yet, as if " +
+				"it had asked for the end of the log.",
 			Tempting: "It has everything that the leader has, and more; capping the offset looks harmless.",
 			LessonSays: "Such a follower has records that this leader never wrote. UnifiedLog.read throws " +
 				"OffsetOutOfRangeException, the fetch is answered OFFSET_OUT_OF_RANGE, and the follower's state " +
@@ -64,7 +65,7 @@ func beyondEndIsEnd() Mistake {
 func replyNewHW() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "reply-new-hw", Title: "the fetch reply carries the HW after the fetch",
+			ID: "reply-new-hw", Title: "the program replies to a fetch with the HW after the fetch",
 			Topic: topicFetches, Stage: "2-fetch",
 			Does:     "The program updates the follower, raises the HW, and answers with the new HW.",
 			Tempting: "All the work is done before the answer is printed, so the newest number is at hand.",
@@ -86,9 +87,9 @@ func acks() []Mistake {
 func acksAllAtOnce() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "acks-all-at-once", Title: "acks all is answered at once",
+			ID: "acks-all-at-once", Title: "the program answers acks all at once",
 			Topic: topicAcksAll, Stage: "3-acks",
-			Does:     "Every APPEND is answered as soon as it is written, regardless of acks.",
+			Does:     "The program answers every APPEND as soon as it is written, regardless of acks.",
 			Tempting: "With acks 1 that is right, and the answer is easiest to print where the append is.",
 			LessonSays: "With acks all the request waits as a DelayedProduce until the HW is above its last " +
 				"record; any later command may be the one that answers it.",
@@ -104,9 +105,9 @@ func acksAllAtOnce() Mistake {
 func acksOffByOne() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "acks-off-by-one", Title: "acks all is answered when the HW reaches the last offset",
+			ID: "acks-off-by-one", Title: "the program answers acks all with the HW at the last offset",
 			Topic: topicAcksAll, Stage: "3-acks",
-			Does:     "An append of the offsets 0 to 1 is answered when the HW is 1.",
+			Does:     "The program answers an append of the offsets 0 to 1 as soon as the HW is 1.",
 			Tempting: "The last offset is the number you stored, and most rules here compare with >=.",
 			LessonSays: "The HW is the first offset that is not committed. DelayedProduce waits for " +
 				"requiredOffset, which is the last offset plus one (ReplicaManager.appendRecords).",

@@ -17,9 +17,9 @@ func minISR() []Mistake {
 func hwBelowMinISR() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "hw-below-min-isr", Title: "the HW moves below min ISR",
+			ID: "hw-below-min-isr", Title: "the program moves the HW although the ISR is below min ISR",
 			Topic: topicMinISR, Stage: "6-min-isr",
-			Does: "The HW advances however small the ISR is.",
+			Does: "The program advances the HW however small the ISR is.",
 			Tempting: "min.insync.replicas is known as a limit for writes, and in older versions of Kafka the " +
 				"HW did move.",
 			LessonSays: "Partition.maybeIncrementLeaderHW returns at once while isUnderMinIsr. A record on too few " +
@@ -39,9 +39,9 @@ func hwBelowMinISR() Mistake {
 func minISRNotCapped() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "min-isr-not-capped", Title: "MIN_ISR is not capped by the number of replicas",
+			ID: "min-isr-not-capped", Title: "the program does not cap MIN_ISR by the number of replicas",
 			Topic: topicMinISR, Stage: "6-min-isr",
-			Does:     "With MIN_ISR 3 and two replicas every write with acks all is refused.",
+			Does:     "The program refuses every write with acks all when MIN_ISR is 3 and there are two replicas.",
 			Tempting: "The setting says 3, so 3 it is.",
 			LessonSays: "Partition.effectiveMinIsr takes the smaller of the setting and the number of replicas: the ISR " +
 				"cannot have more members than there are replicas.",
@@ -60,9 +60,9 @@ func minISRNotCapped() Mistake {
 func minISROfMaximal() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "min-isr-of-maximal", Title: "min ISR counts a follower whose joining is pending",
+			ID: "min-isr-of-maximal", Title: "the program counts a pending joiner towards min ISR",
 			Topic: topicMinISR, Stage: "6-min-isr",
-			Does:     "Writes are accepted, and the HW moves, as soon as a follower is proposed for the ISR.",
+			Does:     "The program accepts writes, and moves the HW, as soon as it proposes a follower for the ISR.",
 			Tempting: "The HW already counts the joining follower, so it seems to count here too.",
 			LessonSays: "Partition.isUnderMinIsr counts partitionState.isr, the committed ISR. Both rules are cautious: " +
 				"until the controller agrees, a joining follower holds the HW back but does not count toward min " +
@@ -87,9 +87,9 @@ func minISROfMaximal() Mistake {
 func minISRForAcks1() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "min-isr-for-acks-1", Title: "acks 1 is refused below min ISR as well",
+			ID: "min-isr-for-acks-1", Title: "the program also refuses acks 1 below min ISR",
 			Topic: topicMinISR, Stage: "6-min-isr",
-			Does:     "Below min ISR no write is accepted.",
+			Does:     "The program accepts no write at all below min ISR.",
 			Tempting: "The partition seems closed to all writes.",
 			LessonSays: "Partition.appendRecordsToLeader refuses only if requiredAcks == -1. A producer that uses acks 1 " +
 				"asks for no copies, so its record is written.",

@@ -22,9 +22,9 @@ func refusals() []Mistake {
 func refusalKeepsPending() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "refusal-keeps-pending", Title: "INELIGIBLE_REPLICA leaves the change pending",
+			ID: "refusal-keeps-pending", Title: "the program keeps a change pending after INELIGIBLE_REPLICA",
 			Topic: topicRefusals, Stage: "7-refusals",
-			Does:     "After INELIGIBLE_REPLICA the program goes on as if the controller had not decided.",
+			Does:     "The program goes on after INELIGIBLE_REPLICA as if the controller had not decided.",
 			Tempting: "Errors look alike, and most of them do leave the change pending.",
 			LessonSays: "With INELIGIBLE_REPLICA the controller has decided, and nothing else will come: " +
 				"Partition.handleAlterPartitionError goes back to lastCommittedState, so that a later fetch can " +
@@ -45,9 +45,10 @@ func refusalKeepsPending() Mistake {
 func badVersionReverts() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "bad-version-reverts", Title: "INVALID_UPDATE_VERSION and FENCED_LEADER_EPOCH undo the change",
+			ID: "bad-version-reverts", Title: "the program undoes a change when told that it is behind",
 			Topic: topicRefusals, Stage: "7-refusals",
-			Does:     "After an error that says that the leader is behind, the program takes its change back.",
+			Does: "The program takes its change back after INVALID_UPDATE_VERSION or FENCED_LEADER_EPOCH, the " +
+				"errors that say that the leader is behind.",
 			Tempting: "The controller refused, so nothing seems to be pending any more.",
 			LessonSays: "The leader's view is out of date, and the change may even have been made. " +
 				"Partition.handleAlterPartitionError leaves it pending until the next LEADER settles it.",
@@ -70,9 +71,9 @@ func badVersionReverts() Mistake {
 func unknownErrorReverts() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "unknown-error-reverts", Title: "another error undoes the change instead of asking again",
+			ID: "unknown-error-reverts", Title: "the program undoes a change after UNKNOWN_SERVER_ERROR",
 			Topic: topicRefusals, Stage: "7-refusals",
-			Does:     "After UNKNOWN_SERVER_ERROR nothing is pending and nothing is sent.",
+			Does:     "The program leaves nothing pending after UNKNOWN_SERVER_ERROR, and does not send the request again.",
 			Tempting: "Rolling back seems the natural response to any error.",
 			LessonSays: "Such an error says nothing about the change, which may have been made. " +
 				"Partition.handleAlterPartitionError keeps it pending and sends the same request again.",
@@ -88,9 +89,9 @@ func unknownErrorReverts() Mistake {
 func unknownErrorWaits() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "unknown-error-waits", Title: "another error leaves the change pending without asking again",
+			ID: "unknown-error-waits", Title: "the program does not ask again after UNKNOWN_SERVER_ERROR",
 			Topic: topicRefusals, Stage: "7-refusals",
-			Does:     "After UNKNOWN_SERVER_ERROR the change stays pending, and nothing is sent.",
+			Does:     "The program keeps the change pending after UNKNOWN_SERVER_ERROR, but sends nothing.",
 			Tempting: "The other errors that leave a change pending do not retry.",
 			LessonSays: "After those errors a LEADER is on its way. After an unknown error none is, so " +
 				"Partition.handleAlterPartitionError sends the same request again at once.",
@@ -106,9 +107,9 @@ func unknownErrorWaits() Mistake {
 func hwAtRefusal() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "hw-at-refusal", Title: "the HW is recomputed when the controller refuses",
+			ID: "hw-at-refusal", Title: "the program recomputes the HW when the controller refuses",
 			Topic: topicRefusals, Stage: "7-refusals",
-			Does:     "After a refusal the change is undone and the HW raised, as after an OK.",
+			Does:     "The program undoes the change after a refusal and then raises the HW, as it does after an OK.",
 			Tempting: "The refused follower no longer counts, so the HW can move.",
 			LessonSays: "It could, but Partition.handleAlterPartitionError does not recompute it: only " +
 				"handleAlterPartitionUpdate calls maybeIncrementLeaderHW. The next append, fetch or LEADER will.",

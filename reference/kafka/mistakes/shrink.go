@@ -19,10 +19,10 @@ func shrink() []Mistake {
 func silenceIsEnough() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "silence-is-enough", Title: "CHECK drops a silent follower although it has everything",
+			ID: "silence-is-enough", Title: "the program drops a silent follower that has everything",
 			Topic: topicShrinking, Stage: "4-shrink",
-			Does: "CHECK looks at lastCaughtUpTime alone, so a follower that has been silent for longer than " +
-				"LAG_MAX is dropped.",
+			Does: "The program looks at lastCaughtUpTime alone in CHECK, so it drops a follower that has been " +
+				"silent for longer than LAG_MAX.",
 			Tempting: "That is the lesson's rule, and a follower that says nothing may well be dead.",
 			LessonSays: "ReplicaState.isCaughtUp first checks whether the follower's LEO equals the leader's. A follower " +
 				"that has every record stays, however long it is silent. Detecting dead brokers is the " +
@@ -43,11 +43,11 @@ func silenceIsEnough() Mistake {
 func noSecondBranch() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "no-second-branch", Title: "the second branch of the caught-up rule is missing",
+			ID: "no-second-branch", Title: "the program lacks the second branch of the caught-up rule",
 			Topic: topicShrinking, Stage: "4-shrink",
-			Does: "A follower counts as caught up only when it asks for the very end of the log. Either the second " +
-				"branch is missing, or lastFetchLeaderLEO is overwritten before it is tested, which has the same " +
-				"effect.",
+			Does: "The program counts a follower as caught up only when it asks for the very end of the log. Either " +
+				"the second branch is missing, or lastFetchLeaderLEO is overwritten before it is tested, which " +
+				"has the same effect.",
 			Tempting: "In a quiet trace the first branch is enough, and the second looks like a refinement that " +
 				"can wait.",
 			LessonSays: "A follower that now has everything the leader had at its previous fetch was caught up at that " +
@@ -73,10 +73,10 @@ func noSecondBranch() Mistake {
 func secondBranchNow() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "second-branch-now", Title: "the second branch credits the time of this fetch",
+			ID: "second-branch-now", Title: "the program credits this fetch's time in the second branch",
 			Topic: topicShrinking, Stage: "4-shrink",
-			Does: "When a follower reaches the LEO that the leader had at its previous fetch, lastCaughtUpTime is " +
-				"set to the time of the current fetch.",
+			Does: "The program sets lastCaughtUpTime to the time of the current fetch when a follower reaches the " +
+				"LEO that the leader had at its previous fetch.",
 			Tempting: "The current time is at hand, and the two branches look alike.",
 			LessonSays: "It was caught up at its previous fetch, not now: the second branch of " +
 				"Replica.updateFetchStateOrThrow uses lastFetchTimeMs.",
@@ -100,10 +100,9 @@ func secondBranchNow() Mistake {
 func fetchTimeOnlyWhenCaughtUp() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "fetch-time-only-when-caught-up", Title: "lastFetchTime is stored only when the fetch was caught up",
+			ID: "fetch-time-only-when-caught-up", Title: "the program stores lastFetchTime only for a caught-up fetch",
 			Topic: topicShrinking, Stage: "4-shrink",
-			Does: "After a fetch that satisfies neither branch the program still remembers the time of an " +
-				"older fetch.",
+			Does:     "The program still remembers the time of an older fetch after a fetch that satisfies neither branch.",
 			Tempting: "The assignments seem to belong to being caught up, so one of them ends up inside the if.",
 			LessonSays: "Every fetch is remembered: Replica.updateFetchStateOrThrow stores the time and the " +
 				"leader's LEO of each, together.",
@@ -129,9 +128,9 @@ func fetchTimeOnlyWhenCaughtUp() Mistake {
 func lagInclusive() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "lag-inclusive", Title: "exactly LAG_MAX counts as too late",
+			ID: "lag-inclusive", Title: "the program counts exactly LAG_MAX as too late",
 			Topic: topicShrinking, Stage: "4-shrink",
-			Does:       "A follower is out of sync already when its lastCaughtUpTime is exactly LAG_MAX ago.",
+			Does:       "The program treats a follower as out of sync when its lastCaughtUpTime is exactly LAG_MAX ago.",
 			Tempting:   "A limit of 500 ms sounds as if time is up at 500 ms.",
 			LessonSays: "ReplicaState.isCaughtUp says <= replicaMaxLagMs: exactly LAG_MAX is still in time.",
 			Shows: "LEADER 5,6,7 isr 5,6,7; +500 CHECK: Kafka prints nothing; this program prints " +
@@ -147,9 +146,10 @@ func lagInclusive() Mistake {
 func lagFromLastFetch() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "lag-from-last-fetch", Title: "lag is measured from the last fetch",
+			ID: "lag-from-last-fetch", Title: "the program measures lag from the last fetch",
 			Topic: topicShrinking, Stage: "4-shrink",
-			Does:     "A follower is out of sync when its last fetch was more than LAG_MAX ago, whatever its offset.",
+			Does: "The program treats a follower as out of sync when its last fetch was more than LAG_MAX ago, " +
+				"whatever its offset.",
 			Tempting: "A follower that still talks is alive, and last seen is how heartbeats work everywhere else.",
 			LessonSays: "ReplicaState.isCaughtUp measures from lastCaughtUpTimeMs. A follower can keep fetching and still " +
 				"fall behind. At the start of an epoch, a member counts as caught up even before it fetches.",
@@ -166,9 +166,9 @@ func lagFromLastFetch() Mistake {
 func shrinkOneAtATime() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "shrink-one-at-a-time", Title: "CHECK drops only one follower",
+			ID: "shrink-one-at-a-time", Title: "the program drops only one follower at CHECK",
 			Topic: topicShrinking, Stage: "4-shrink",
-			Does:     "When several members are late, only the one with the lowest id is proposed for removal.",
+			Does:     "The program proposes to remove only the member with the lowest id when several are late.",
 			Tempting: "Only one change can be pending, and an expansion also concerns a single follower.",
 			LessonSays: "One change can drop several members: Partition.maybeShrinkIsr puts all of getOutOfSyncReplicas " +
 				"into one request.",
@@ -184,10 +184,10 @@ func shrinkOneAtATime() Mistake {
 func checkWhilePending() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "check-while-pending", Title: "CHECK proposes although a change is pending",
+			ID: "check-while-pending", Title: "the program proposes at CHECK although a change is pending",
 			Topic: topicShrinking, Stage: "4-shrink",
-			Does: "Each CHECK sends a request while members are late, even when the controller has not yet decided " +
-				"the last one.",
+			Does: "The program sends a request at each CHECK while members are late, even when the controller has " +
+				"not yet decided the last one.",
 			Tempting: "The members are still late, and asking again seems to do no harm.",
 			LessonSays: "Partition.getOutOfSyncReplicas returns no replicas while isInflight: one change at a time, until " +
 				"the controller has answered.",

@@ -19,10 +19,10 @@ func shrinkState() []Mistake {
 func unknownLEOIsZero() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "unknown-leo-is-zero", Title: "an unknown LEO is 0",
+			ID: "unknown-leo-is-zero", Title: "the program treats an unknown LEO as 0",
 			Topic: topicShrinking, Stage: "4-shrink",
-			Does: "A follower that has never fetched gets LEO 0, which equals the leader's LEO while the log is " +
-				"empty.",
+			Does: "The program gives LEO 0 to a follower that has never fetched, which equals the leader's LEO " +
+				"while the log is empty.",
 			Tempting: "New variables start at 0, and a follower that has not fetched seems to have no records.",
 			LessonSays: "Replica.resetReplicaState sets UNKNOWN_OFFSET_METADATA, which is -1: smaller than every LEO, " +
 				"equal to none. A follower that never fetches is dropped even if the log is empty.",
@@ -38,9 +38,10 @@ func unknownLEOIsZero() Mistake {
 func resetMembersNever() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "reset-members-never", Title: "at a new epoch no follower is caught up",
+			ID: "reset-members-never", Title: "the program counts no follower as caught up at a new epoch",
 			Topic: topicShrinking, Stage: "4-shrink",
-			Does:     "At a new leader epoch, ISR members get a lastCaughtUpTime of 0, like the other followers.",
+			Does: "The program gives ISR members a lastCaughtUpTime of 0 at a new leader epoch, like the other " +
+				"followers.",
 			Tempting: "Times start at 0, and none of the followers has fetched from this leader yet.",
 			LessonSays: "Replica.resetReplicaState gives members the current time, so that a new leader does not drop " +
 				"them before they can fetch.",
@@ -62,7 +63,7 @@ func resetMembersNever() Mistake {
 func isrAtOnce() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "isr-at-once", Title: "the ISR changes when the change is proposed",
+			ID: "isr-at-once", Title: "the program changes the ISR when it proposes the change",
 			Topic: topicShrinking, Stage: "4-shrink",
 			Does:     "The program changes its ISR as soon as it sends the request.",
 			Tempting: "In the lesson the leader decides, and there is no controller.",
@@ -90,10 +91,10 @@ func isrAtOnce() Mistake {
 func hwOfProposedISR() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "hw-of-proposed-isr", Title: "while a shrink is pending the HW already leaves the follower out",
+			ID: "hw-of-proposed-isr", Title: "the program lets the HW pass a member that is still leaving",
 			Topic: topicShrinking, Stage: "4-shrink",
-			Does: "The HW is the smallest LEO of the ISR that was proposed, even when that is smaller than the " +
-				"committed one.",
+			Does: "The program takes the smallest LEO of the proposed ISR as the HW, even when that ISR is smaller " +
+				"than the committed one.",
 			Tempting: "For an expansion the proposed ISR counts, so it seems to count for a shrink as well.",
 			LessonSays: "PendingShrinkIsr.maximalIsr is the committed ISR: otherwise a refused shrink could leave the HW " +
 				"ahead of a member.",
@@ -116,9 +117,9 @@ func hwOfProposedISR() Mistake {
 func hwNotAtAnswer() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "hw-not-at-answer", Title: "the HW is not recomputed when the controller agrees",
+			ID: "hw-not-at-answer", Title: "the program does not recompute the HW at the answer OK",
 			Topic: topicShrinking, Stage: "4-shrink",
-			Does:     "The answer OK changes the ISR and leaves the HW for a later command.",
+			Does:     "The program changes the ISR at the answer OK, and leaves the HW for a later command.",
 			Tempting: "The answer is about the ISR, and the next fetch will raise the HW anyway.",
 			LessonSays: "Partition.handleAlterPartitionUpdate calls maybeIncrementLeaderHW: the slow follower no longer " +
 				"counts, and waiting appends are answered now.",
@@ -134,9 +135,9 @@ func hwNotAtAnswer() Mistake {
 func versionNotRaised() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "version-not-raised", Title: "the version is not raised when the controller agrees",
+			ID: "version-not-raised", Title: "the program does not raise the version at the answer OK",
 			Topic: topicShrinking, Stage: "4-shrink",
-			Does:     "The ISR changes when the controller agrees, but the version does not.",
+			Does:     "The program changes the ISR when the controller agrees, but not the version.",
 			Tempting: "The answer OK carries no number, so there seems to be nothing to update.",
 			LessonSays: "Each change that the controller writes raises the partition epoch by one, and " +
 				"Partition.handleAlterPartitionUpdate stores it. With the old one the next request is refused.",
@@ -153,9 +154,9 @@ func versionNotRaised() Mistake {
 func leoNeverBack() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "leo-never-back", Title: "a fetch from a smaller offset does not lower the follower's LEO",
+			ID: "leo-never-back", Title: "the program never lowers a follower's LEO at a fetch",
 			Topic: topicShrinking, Stage: "4-shrink",
-			Does:     "The follower's LEO is the greatest offset that it ever asked for.",
+			Does:     "The program keeps the greatest offset that a follower ever asked for as its LEO.",
 			Tempting: "Logs only grow, and a smaller offset looks like an old message that comes late.",
 			LessonSays: "A follower may lose the end of its log in a restart. Replica.updateFetchStateOrThrow takes the " +
 				"offset as it is, even when it is smaller than before.",

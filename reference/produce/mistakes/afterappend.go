@@ -25,10 +25,10 @@ func afterAppend() []Mistake {
 func afterAppendUnchecked() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "after-append-unknown", Title: "the ISR is not counted again when the HW passes the records",
+			ID: "after-append-unknown", Title: "the program does not count the ISR again before it answers",
 			Topic: afterAppendTopic, Stage: "5-after-append",
-			Does: "A request that has waited is answered NONE, however far the ISR has shrunk. Remembering the ISR size " +
-				"from its arrival has the same effect.",
+			Does: "The program answers NONE to a request that has waited, however far the ISR has shrunk. " +
+				"Remembering the ISR size from the request's arrival has the same effect.",
 			Tempting:   "The ISR was large enough when the request was accepted, so the question seems settled.",
 			LessonSays: `There is a second error "for when the ISR shrank below the bound while waiting" (kafka-source): the ISR is counted again.`,
 			Shows: "LAG_MAX 500, MIN_ISR 2. PRODUCE 1 acks all at t=0, no fetch. STATUS at t=501 leaves the leader " +
@@ -48,9 +48,10 @@ func afterAppendAtOnce() Mistake {
 	})
 	return Mistake{
 		Words: metadata{
-			ID: "after-append-at-once", Title: "waiting requests fail as soon as the ISR is too small",
+			ID: "after-append-at-once", Title: "the program fails waiting requests at once below MIN_ISR",
 			Topic: afterAppendTopic, Stage: "5-after-append",
-			Does:     "When the ISR shrinks below MIN_ISR every waiting request gets its error, before the high watermark has passed it.",
+			Does: "The program gives every waiting request its error as soon as the ISR shrinks below MIN_ISR, " +
+				"before the high watermark has passed the request.",
 			Tempting: "The request seems bound to fail, so why let the producer wait?",
 			LessonSays: "The ISR size is checked only when the HW passes the records. Until then, followers may rejoin or the " +
 				"request may time out.",
@@ -69,10 +70,11 @@ func afterAppendWaits() Mistake {
 	})
 	return Mistake{
 		Words: metadata{
-			ID: "after-append-waits", Title: "below MIN_ISR a request keeps waiting",
+			ID: "after-append-waits", Title: "the program keeps requests waiting below MIN_ISR",
 			Topic: afterAppendTopic, Stage: "5-after-append",
 			Seen: "today's Kafka, which behaves this way in effect (KAFKA-15583)",
-			Does: "While the ISR is below MIN_ISR, no request is answered: they wait until it grows again or they time out.",
+			Does: "The program answers no waiting request while the ISR is below MIN_ISR. It keeps them until the " +
+				"ISR grows again or they time out.",
 			Tempting: "You are right about Kafka: its high watermark does not advance below min.insync.replicas, so such " +
 				"requests usually time out.",
 			LessonSays: "This exercise keeps the lesson's plain rule: the HW advances, and once it passes the records the " +
@@ -89,10 +91,11 @@ func afterAppendWaits() Mistake {
 func afterAppendWrongError() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "after-append-before-name", Title: "the error after the append is NOT_ENOUGH_REPLICAS",
+			ID: "after-append-before-name", Title: "the program answers NOT_ENOUGH_REPLICAS after the append",
 			Topic: afterAppendTopic, Stage: "5-after-append",
-			Seen:     "dpkp/kafka-python issue 1580, about codes 19 and 20",
-			Does:     "A request that waited while the ISR shrank gets NOT_ENOUGH_REPLICAS, as if it had been refused.",
+			Seen: "dpkp/kafka-python issue 1580, about codes 19 and 20",
+			Does: "The program answers NOT_ENOUGH_REPLICAS to a request that waited while the ISR shrank, as if it " +
+				"had been refused.",
 			Tempting: "In both cases there are too few replicas, and the program already has an error for that.",
 			LessonSays: "There are two errors for two cases: refused before the append, and written but to too few replicas. " +
 				"A producer must know which.",
@@ -115,9 +118,9 @@ func afterAppendWrongError() Mistake {
 func afterAppendNoOffset() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "after-append-no-offset", Title: "an error after the append has OFFSET=-1",
+			ID: "after-append-no-offset", Title: "the program prints OFFSET=-1 with an error after the append",
 			Topic: afterAppendTopic, Stage: "5-after-append",
-			Does:       "The answer NOT_ENOUGH_REPLICAS_AFTER_APPEND comes with OFFSET=-1.",
+			Does:       "The program prints OFFSET=-1 in the answer NOT_ENOUGH_REPLICAS_AFTER_APPEND.",
 			Tempting:   "An error and an offset in one answer look like a contradiction.",
 			LessonSays: `"The record has already been written to the leader's log": -1 would say that it was not.`,
 			Shows: "LAG_MAX 500, MIN_ISR 2. PRODUCE 1 acks all at t=0, no fetch. STATUS at t=501: a right program prints " +
@@ -132,10 +135,11 @@ func afterAppendNoOffset() Mistake {
 func afterAppendUndone() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "after-append-undone", Title: "an error after the append removes the records",
+			ID: "after-append-undone", Title: "the program removes records on an error after the append",
 			Topic: afterAppendTopic, Stage: "5-after-append",
-			Seen:       "TableProApp/TablePro pull 3023, on what a replay then does",
-			Does:       "With the error NOT_ENOUGH_REPLICAS_AFTER_APPEND, the records are removed from the leader's log.",
+			Seen: "TableProApp/TablePro pull 3023, on what a replay then does",
+			Does: "The program removes the request's records from the leader's log when it answers " +
+				"NOT_ENOUGH_REPLICAS_AFTER_APPEND.",
 			Tempting:   "In a database an error rolls back.",
 			LessonSays: `"The record has already been written to the leader's log", and it stays: followers may have fetched it and consumers may have read it.`,
 			Shows: "LAG_MAX 500, MIN_ISR 2. PRODUCE 1 acks all at t=0, no fetch. At t=501 it fails; the STATUS line of a " +
@@ -169,10 +173,10 @@ func truncateToBase(s *produce.State, p *produce.Producer) {
 func hwFrozenBelowMinISR() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "hw-frozen-below-min-isr", Title: "the high watermark stands still below MIN_ISR",
+			ID: "hw-frozen-below-min-isr", Title: "the program freezes the HW while the ISR is below MIN_ISR",
 			Topic: afterAppendTopic, Stage: "5-after-append",
 			Seen:     "today's Kafka, where it is right (KAFKA-15583, apache/kafka pull 18880)",
-			Does:     "While the ISR is smaller than MIN_ISR, the high watermark does not advance.",
+			Does:     "The program does not advance the high watermark while the ISR is smaller than MIN_ISR.",
 			Tempting: "You are right about Kafka: today's broker does hold it back then, so that nothing counts as committed on too few copies.",
 			LessonSays: `This exercise keeps the lesson's plain rule: the HW is "the smallest LEO among the ISR members", whatever ` +
 				`min.insync.replicas says.`,

@@ -18,10 +18,10 @@ func answers() []Mistake {
 func acksZeroAnswered() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "acks-zero-answered", Title: "an acks 0 request gets an answer",
+			ID: "acks-zero-answered", Title: "the program answers an acks 0 request",
 			Topic: answersTopic, Stage: "1-answers",
 			Seen:     "grepplabs/kafka-proxy issue 54, which waited for that answer",
-			Does:     "Every PRODUCE whose records are appended is answered, even with acks 0.",
+			Does:     "The program answers every PRODUCE whose records it appends, even with acks 0.",
 			Tempting: "Requests normally get answers, and treating all values of acks alike is the shortest code.",
 			LessonSays: `The page says of acks 0: "Never; the producer doesn't wait." The producer expects no answer, so it ` +
 				`would take one for the answer to another request.`,
@@ -37,9 +37,10 @@ func acksZeroAnswered() Mistake {
 func acksOneWaits() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "acks-one-waits", Title: "acks 1 waits for the high watermark",
+			ID: "acks-one-waits", Title: "the program makes acks 1 wait for the HW",
 			Topic: answersTopic, Stage: "1-answers",
-			Does:     "A request with acks 1 is kept until the high watermark has passed its records, like one with acks all.",
+			Does: "The program keeps a request with acks 1 until the high watermark has passed its records, like " +
+				"one with acks all.",
 			Tempting: "An answer seems to promise that the records are safe, and they are safe only below the high watermark.",
 			LessonSays: `acks 1 is answered when "the leader wrote it to its own log" (page). What happens to the ` +
 				`records afterwards is not part of the promise.`,
@@ -57,9 +58,9 @@ func acksOneWaits() Mistake {
 func offsetIsLast() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "offset-is-last", Title: "the answer has the offset of the last record",
+			ID: "offset-is-last", Title: "the program answers with the offset of the last record",
 			Topic: answersTopic, Stage: "1-answers",
-			Does:       "OFFSET is the offset of the request's last record.",
+			Does:       "The program prints the offset of the request's last record as OFFSET.",
 			Tempting:   "The last record is the one that the request waited for, so its offset is readily available.",
 			LessonSays: "OFFSET is the base offset, that of the request's first record. The producer numbers its records from there.",
 			Shows: "PRODUCE 1 acks 1 records 3 into an empty log at t=0. A right program prints " +
@@ -74,9 +75,9 @@ func offsetIsLast() Mistake {
 func offsetIsEnd() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "offset-is-end", Title: "the answer has the log's end after the append",
+			ID: "offset-is-end", Title: "the program answers with the log's end after the append",
 			Topic: answersTopic, Stage: "1-answers",
-			Does:     "OFFSET is the leader's LEO as it is after the append.",
+			Does:     "The program prints the leader's LEO after the append as OFFSET.",
 			Tempting: "The append comes first and the answer after it, and by then the LEO has moved on.",
 			LessonSays: "OFFSET is the base offset: where the first record went, which is the LEO from before the " +
 				"append.",
@@ -92,10 +93,10 @@ func offsetIsEnd() Mistake {
 func offsetMinusOne() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "offset-minus-one", Title: "a successful answer has OFFSET=-1",
+			ID: "offset-minus-one", Title: "the program prints OFFSET=-1 in a successful answer",
 			Topic: answersTopic, Stage: "1-answers",
 			Seen:       "clients with acks 0, which report -1 (the producer's documentation)",
-			Does:       "OFFSET is -1 in an answer without an error.",
+			Does:       "The program prints OFFSET=-1 in an answer without an error.",
 			Tempting:   "Client libraries show -1 when they do not know a record's offset, so it looks like a harmless default.",
 			LessonSays: "-1 means that the records are not in the log. With ERROR=NONE they are, and the answer says where.",
 			Shows: "PRODUCE 1 acks 1 at t=0. A right program prints t=0 PRODUCE=1 ERROR=NONE OFFSET=0; this one " +

@@ -29,10 +29,11 @@ func answersNotAtStatus() Mistake {
 	notInStatus := func(r *produce.Rules) { r.Steps.Status = steplist.Without(r.Steps.Status, produce.WakeProducers) }
 	return Mistake{
 		Words: metadata{
-			ID: "answers-not-at-status", Title: "waiting requests are checked in FETCH only",
+			ID: "answers-not-at-status", Title: "the program checks waiting requests only in FETCH",
 			Topic: shrinkTopic, Stage: "3-shrink",
-			Seen:     "KAFKA-13091 (apache/kafka pull 11245), linkedin/kafka pull 477",
-			Does:     "When the high watermark jumps because a follower was removed, no request is answered until a later fetch.",
+			Seen: "KAFKA-13091 (apache/kafka pull 11245), linkedin/kafka pull 477",
+			Does: "The program answers no request until a later fetch when the high watermark jumps because a " +
+				"follower was removed.",
 			Tempting: "Fetches move the high watermark, so FETCH seems the only place to check. Kafka itself had this bug for years.",
 			LessonSays: `"Removing a slow follower can therefore make it jump up": the HW has risen, so the requests that ` +
 				`waited for it are answered.`,
@@ -54,9 +55,9 @@ func answersNotAtStatus() Mistake {
 func statusLineFirst() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "status-line-first", Title: "STATUS prints its line before the answers",
+			ID: "status-line-first", Title: "the program prints the STATUS line before the answers",
 			Topic: shrinkTopic, Stage: "3-shrink",
-			Does:       "STATUS prints its own line first and then the answers that its check has caused.",
+			Does:       "The program prints the STATUS line first, and then the answers that the check has caused.",
 			Tempting:   "STATUS asks for a line, so it is natural to print that first and handle the rest afterwards.",
 			LessonSays: "STATUS runs the check, raises the HW, answers the requests that waited for it, and prints its own line last.",
 			Shows: "LAG_MAX 500. PRODUCE 1 acks all at t=0, no fetch. STATUS at t=501: a right program prints " +
@@ -81,10 +82,11 @@ func acksAllEveryReplica() Mistake {
 	})
 	return Mistake{
 		Words: metadata{
-			ID: "acks-all-every-replica", Title: "acks all needs every broker of REPLICAS",
+			ID: "acks-all-every-replica", Title: "the program makes acks all wait for all of REPLICAS",
 			Topic: shrinkTopic, Stage: "3-shrink",
-			Seen:       "Snailclimb/JavaGuide issue 1832, the text of WaitForAll in sarama",
-			Does:       "A request with acks all is answered when each broker of REPLICAS has its records, in the ISR or not.",
+			Seen: "Snailclimb/JavaGuide issue 1832, the text of WaitForAll in sarama",
+			Does: "The program answers a request with acks all only when each broker of REPLICAS has its records, " +
+				"in the ISR or not.",
 			Tempting:   "All means all, and many explanations leave the ISR out.",
 			LessonSays: `acks all waits for "every replica in the ISR". A dead broker must not stop every producer: that is what the ISR is for.`,
 			Shows: "LAG_MAX 500. PRODUCE 1 acks all at t=0, broker 6 is dead. STATUS at t=501 drops it: a right " +
@@ -105,7 +107,7 @@ func acksAllISRAtArrival() Mistake {
 	})
 	return Mistake{
 		Words: metadata{
-			ID: "acks-all-isr-at-arrival", Title: "acks all waits for the ISR as it was when the request arrived",
+			ID: "acks-all-isr-at-arrival", Title: "the program makes acks all wait for the ISR at its arrival",
 			Topic: shrinkTopic, Stage: "3-shrink",
 			Seen:     `kafka-source, section 5: "They sound the same but aren't"`,
 			Does:     "The program records the ISR when the request arrives, and waits until all of those replicas have its records.",

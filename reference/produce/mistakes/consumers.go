@@ -31,9 +31,9 @@ func available(readable int64, consumer *produce.Consumer) int64 { return readab
 func consumeToLEO() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "consume-to-leo", Title: "consumers read up to the end of the log",
+			ID: "consume-to-leo", Title: "the program lets consumers read up to the end of the log",
 			Topic: consumeTopic, Stage: "7-consume",
-			Does:       "A consumer gets all records that the leader has.",
+			Does:       "The program gives a consumer all records that the leader has.",
 			Tempting:   "They are in the log, and a follower gets them too.",
 			LessonSays: `"Consumers only see records below the HW": what is above it may be lost with the leader.`,
 			Shows: "APPEND 3 at t=0, no fetch, CONSUME 1 offset 0 min 1 wait 100 at t=10. A right program lets it wait; " +
@@ -60,10 +60,10 @@ func consumeToLEO() Mistake {
 func consumeMinIgnored() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "consume-min-ignored", Title: "a consumer never waits",
+			ID: "consume-min-ignored", Title: "the program never makes a consumer wait",
 			Topic: consumeTopic, Stage: "7-consume",
 			Seen:     "streamnative/kop issue 699",
-			Does:     "A consumer is answered at once with the available records, even if there are none.",
+			Does:     "The program answers a consumer at once with the available records, even if there are none.",
 			Tempting: "An answer is always possible, and an empty one seems harmless.",
 			LessonSays: "A fetch with fewer than min records waits until there are enough or its wait ends. Otherwise idle " +
 				"consumers would poll constantly.",
@@ -81,9 +81,9 @@ func consumeMinIgnored() Mistake {
 func consumeMinOne() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "consume-min-one", Title: "any record is enough for a consumer",
+			ID: "consume-min-one", Title: "the program treats one record as enough for any consumer",
 			Topic: consumeTopic, Stage: "7-consume",
-			Does:       "A waiting consumer is answered as soon as there is one record for it, whatever min says.",
+			Does:       "The program answers a waiting consumer as soon as there is one record for it, whatever min says.",
 			Tempting:   "The default in Kafka is 1, and most examples never change it.",
 			LessonSays: "min is the number of records that the consumer waits for (fetch.min.bytes, here counted in records).",
 			Shows: "One record below the HW. CONSUME 1 offset 0 min 2 wait 100 at t=20: a right program lets it wait; this one " +
@@ -109,9 +109,9 @@ func consumeMinOne() Mistake {
 func consumeMinStrict() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "consume-min-strict", Title: "a consumer needs more than min records",
+			ID: "consume-min-strict", Title: "the program makes a consumer wait for more than min records",
 			Topic: consumeTopic, Stage: "7-consume",
-			Does:       "A consumer keeps waiting when exactly min records are available.",
+			Does:       "The program keeps a consumer waiting when exactly min records are available.",
 			Tempting:   "It is easy to type > for >=.",
 			LessonSays: "A fetch is complete when what can be read is at least the minimum (DelayedFetch, case G).",
 			Shows: "CONSUME 1 offset 0 min 1 wait 100 at t=0, then APPEND 1, and broker 6 fetches it at t=10. A right program " +
@@ -142,10 +142,10 @@ func consumeWaitsOnLEO() Mistake {
 	}
 	return Mistake{
 		Words: metadata{
-			ID: "consume-waits-on-leo", Title: "min is measured up to the end of the log",
+			ID: "consume-waits-on-leo", Title: "the program measures min up to the end of the log",
 			Topic: consumeTopic, Stage: "7-consume",
-			Does: "A consumer is answered as soon as the log is long enough. It gets only the records below the high " +
-				"watermark, which may be none.",
+			Does: "The program answers a consumer as soon as the log is long enough. It returns only the records " +
+				"below the high watermark, which may be none.",
 			Tempting:   "The rule is right for followers, who are consumers too and read to the end of the log.",
 			LessonSays: "Consumers see only records below the HW (FetchIsolation.HIGH_WATERMARK), so only those count toward min.",
 			Shows: "APPEND 3 at t=0, no fetch, CONSUME 1 offset 0 min 1 wait 100 at t=10. A right program lets it wait; this " +
@@ -160,9 +160,10 @@ func consumeWaitsOnLEO() Mistake {
 func consumeFrozen() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "consume-frozen", Title: "a consumer gets only what was readable when it arrived",
+			ID: "consume-frozen", Title: "the program counts a consumer's records when it arrives",
 			Topic: consumeTopic, Stage: "7-consume",
-			Does:       "The records are counted when the request arrives, and that number is printed when it is answered later.",
+			Does: "The program counts the records when the request arrives, and prints that number when it answers " +
+				"later.",
 			Tempting:   "The request is read once, so the answer is prepared once.",
 			LessonSays: "A consumer waits in order to get more, so the log is read again for the answer (DelayedFetch.onComplete).",
 			Shows: "CONSUME 1 offset 0 min 1 wait 100 at t=0, then APPEND 1, and broker 6 fetches it at t=10. A right program " +
@@ -184,9 +185,9 @@ func consumeFrozen() Mistake {
 func consumeLateEmpty() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "consume-late-empty", Title: "a consumer that times out gets no records",
+			ID: "consume-late-empty", Title: "the program gives no records to a consumer that times out",
 			Topic: consumeTopic, Stage: "7-consume",
-			Does:       "A consumer whose wait ends gets RECORDS=0, although some records are available.",
+			Does:       "The program answers RECORDS=0 to a consumer whose wait ends, although some records are available.",
 			Tempting:   "It did not get its minimum, and for producers a timeout is an error.",
 			LessonSays: `For a consumer, the end of the wait is not an error: it gets "whatever data is available".`,
 			Shows: "One record below the HW. CONSUME 1 offset 0 min 2 wait 100 at t=20, STATUS at t=200. A right program prints " +
@@ -201,9 +202,9 @@ func consumeLateEmpty() Mistake {
 func consumeLateSilent() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "consume-late-silent", Title: "a consumer that times out gets no answer",
+			ID: "consume-late-silent", Title: "the program does not answer a consumer that times out",
 			Topic: consumeTopic, Stage: "7-consume",
-			Does:       "A consumer whose wait ends is dropped without an answer.",
+			Does:       "The program drops a consumer whose wait ends without answering it.",
 			Tempting:   "There is nothing new to tell it.",
 			LessonSays: "forceComplete answers with the available records. A request without an answer leaves the consumer hanging.",
 			Shows: "CONSUME 1 offset 0 min 1 wait 100 at t=0, empty log, STATUS at t=200. A right program prints t=100 CONSUME=1 " +
@@ -219,9 +220,10 @@ func consumeNotAtStatus() Mistake {
 	apply := func(r *produce.Rules) { r.Steps.Status = steplist.Without(r.Steps.Status, produce.WakeConsumers) }
 	return Mistake{
 		Words: metadata{
-			ID: "consume-not-at-status", Title: "a jump of the high watermark in STATUS wakes no consumer",
+			ID: "consume-not-at-status", Title: "the program wakes no consumer when the HW jumps in STATUS",
 			Topic: consumeTopic, Stage: "7-consume",
-			Does:       "Waiting consumers are checked when a follower fetches, but not when STATUS makes the high watermark jump.",
+			Does: "The program checks waiting consumers when a follower fetches, but not when STATUS makes the high " +
+				"watermark jump.",
 			Tempting:   "STATUS already answers the producers, and the other list is forgotten.",
 			LessonSays: "Whenever the HW rises, both lists are checked (DelayedOperations.checkAndCompleteAll).",
 			Shows: "LAG_MAX 500. APPEND 1 at t=0, CONSUME 1 offset 0 min 1 wait 9000 at t=10, no fetch. STATUS at t=501: a right " +
@@ -237,9 +239,9 @@ func consumeInLine() Mistake {
 	apply := func(r *produce.Rules) { r.ConsumersTurn = untilNotReady }
 	return Mistake{
 		Words: metadata{
-			ID: "consume-in-line", Title: "a consumer that needs more records blocks later ones",
+			ID: "consume-in-line", Title: "the program lets a waiting consumer block later ones",
 			Topic: consumeTopic, Stage: "7-consume",
-			Does:       "Consumers are checked in order of arrival, and the loop stops at the first one that must keep waiting.",
+			Does:       "The program checks consumers in order of arrival, and stops at the first one that must keep waiting.",
 			Tempting:   "For producers this is right: what they wait for grows in order of arrival.",
 			LessonSays: "Every consumer is checked: one that needs few records does not wait for one that needs many.",
 			Shows: "CONSUME 1 min 2 and CONSUME 2 min 1, both offset 0, at t=0. APPEND 1, and broker 6 fetches it at t=10. A right " +
@@ -265,9 +267,9 @@ func untilNotReady(order []int, ready []bool) []int {
 func producersFirst() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "producers-first", Title: "producers are answered before consumers",
+			ID: "producers-first", Title: "the program answers producers before consumers",
 			Topic: consumeTopic, Stage: "7-consume",
-			Does:       "When one command answers both kinds, the producers come first.",
+			Does:       "The program puts the producers first when it answers both producers and consumers in one command.",
 			Tempting:   "Producers come earlier in this exercise, and so they come first in the program.",
 			LessonSays: "Kafka checks fetches first, then produce requests (DelayedOperations), and so does this exercise.",
 			Shows: "CONSUME 1 offset 0 min 1 wait 9000 and PRODUCE 2 acks all at t=0. Broker 6 fetches it at t=10: a right program " +

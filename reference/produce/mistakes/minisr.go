@@ -25,10 +25,10 @@ func minISRUnchecked() Mistake {
 	}
 	return Mistake{
 		Words: metadata{
-			ID: "min-isr-unchecked", Title: "acks all is accepted however small the ISR is",
+			ID: "min-isr-unchecked", Title: "the program accepts acks all however small the ISR is",
 			Topic: minISRTopic, Stage: "4-min-isr",
-			Does: "A request with acks all is appended although the ISR is below MIN_ISR. Either MIN_ISR is ignored, or " +
-				"it is compared with the list of replicas.",
+			Does: "The program appends a request with acks all although the ISR is below MIN_ISR. Either it ignores " +
+				"MIN_ISR, or it compares that with the list of replicas.",
 			Tempting:   "STATUS already says NOT_ENOUGH_REPLICAS, and the append works just as well without a check.",
 			LessonSays: `min.insync.replicas is "the smallest ISR size for which the leader accepts such writes at all".`,
 			Shows: "LAG_MAX 500, MIN_ISR 2. STATUS at t=501 leaves the leader alone. PRODUCE 1 acks all at t=510: " +
@@ -53,9 +53,9 @@ func minISRForEveryAcks() Mistake {
 	}
 	return Mistake{
 		Words: metadata{
-			ID: "min-isr-for-every-acks", Title: "acks 1 is refused below MIN_ISR as well",
+			ID: "min-isr-for-every-acks", Title: "the program also refuses acks 1 below MIN_ISR",
 			Topic: minISRTopic, Stage: "4-min-isr",
-			Does:     "While the ISR is below MIN_ISR, requests with acks 1 are refused like those with acks all.",
+			Does:     "The program refuses requests with acks 1, like those with acks all, while the ISR is below MIN_ISR.",
 			Tempting: "The line says WRITES=NOT_ENOUGH_REPLICAS, and a write is a write.",
 			LessonSays: `min.insync.replicas is about "such writes": those with acks=all. A producer that needs only the ` +
 				`leader's copy is not affected.`,
@@ -90,10 +90,10 @@ func minISRStrict() Mistake {
 	}
 	return Mistake{
 		Words: metadata{
-			ID: "min-isr-strict", Title: "an ISR of exactly MIN_ISR is refused",
+			ID: "min-isr-strict", Title: "the program refuses acks all at exactly MIN_ISR members",
 			Topic: minISRTopic, Stage: "4-min-isr",
 			Seen:       "the isr track, where it is common",
-			Does:       "A request with acks all is refused when the ISR has exactly MIN_ISR members.",
+			Does:       "The program refuses a request with acks all when the ISR has exactly MIN_ISR members.",
 			Tempting:   `"At least two replicas" is easily read as two besides the leader, and it is easy to type > for >=.`,
 			LessonSays: `It is "the smallest ISR size for which the leader accepts such writes": that size is itself accepted.`,
 			Shows: "MIN_ISR 2 and both replicas in sync. PRODUCE 1 acks all at t=0: a right program lets it wait; " +
@@ -111,9 +111,9 @@ func minISRStrict() Mistake {
 func refusedButAppended() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "refused-but-appended", Title: "a refused request is still appended",
+			ID: "refused-but-appended", Title: "the program appends a request that it refuses",
 			Topic: minISRTopic, Stage: "4-min-isr",
-			Does:       "The answer is NOT_ENOUGH_REPLICAS, but the records have been appended.",
+			Does:       "The program answers NOT_ENOUGH_REPLICAS, but appends the records all the same.",
 			Tempting:   "Appending comes first for every value of acks, and the answer is worked out afterwards.",
 			LessonSays: `The leader refuses "rather than silently running" on too few copies: such a request is rejected without writing.`,
 			Shows: "LAG_MAX 500, MIN_ISR 2. The leader is alone from t=501. PRODUCE 1 acks all is refused at t=510. " +
@@ -141,9 +141,9 @@ func isrCheckedAtProduce() Mistake {
 	}
 	return Mistake{
 		Words: metadata{
-			ID: "isr-checked-at-produce", Title: "PRODUCE runs the check of late followers",
+			ID: "isr-checked-at-produce", Title: "the program checks for late followers at PRODUCE",
 			Topic: minISRTopic, Stage: "4-min-isr",
-			Does:       "Before a request is accepted, followers that are late are dropped from the ISR.",
+			Does:       "The program drops late followers from the ISR before it accepts a request.",
 			Tempting:   "Counting an outdated ISR seems careless when the current time is known.",
 			LessonSays: "The check is periodic, and here it runs only at STATUS. PRODUCE uses the ISR as of the last check.",
 			Shows: "LAG_MAX 500, MIN_ISR 2, no fetch. PRODUCE 1 acks all at t=501, with no STATUS before it: a right " +

@@ -22,9 +22,10 @@ func oneAnswerPerCommand() Mistake {
 	apply := func(r *produce.Rules) { r.ProducersTurn = onlyFirst(r.ProducersTurn) }
 	return Mistake{
 		Words: metadata{
-			ID: "one-answer-a-command", Title: "one command answers one waiting request at most",
+			ID: "one-answer-a-command", Title: "the program answers only one waiting request per command",
 			Topic: waitTopic, Stage: "2-wait",
-			Does:       "When the high watermark passes several waiting requests in one command, only the first is answered.",
+			Does: "The program answers only the first of several waiting requests that the high watermark passes in " +
+				"one command.",
 			Tempting:   "One line per command seems natural, and simple traces pass with an if in place of a loop.",
 			LessonSays: "Each request that the HW has passed is answered, in order of arrival, however many there are.",
 			Shows: "PRODUCE 1 and PRODUCE 2, both acks all, at t=0. Broker 6 fetches both at t=10. A right program " +
@@ -51,9 +52,9 @@ func newestFirst() Mistake {
 	apply := func(r *produce.Rules) { r.ProducersTurn = reversed(r.ProducersTurn) }
 	return Mistake{
 		Words: metadata{
-			ID: "newest-first", Title: "the newest waiting request is answered first",
+			ID: "newest-first", Title: "the program answers the newest waiting request first",
 			Topic: waitTopic, Stage: "2-wait",
-			Does:       "When one command answers several waiting requests, the newest comes first.",
+			Does:       "The program puts the newest first when it answers several waiting requests in one command.",
 			Tempting:   "Popping from a list, or walking it backwards in order to delete, yields the last element first.",
 			LessonSays: "Waiting requests form a queue (DelayedOperation's watch list): each kind is answered in order of arrival.",
 			Shows: "PRODUCE 1 and PRODUCE 2, both acks all, at t=0. Broker 6 fetches both at t=10. A right program " +
@@ -86,9 +87,10 @@ func answersAtStatusOnly() Mistake {
 	}
 	return Mistake{
 		Words: metadata{
-			ID: "answers-at-status-only", Title: "waiting requests are checked in STATUS only",
+			ID: "answers-at-status-only", Title: "the program checks waiting requests only in STATUS",
 			Topic: waitTopic, Stage: "2-wait",
-			Does:       "Waiting requests are answered only at the next STATUS, even if the high watermark passed them earlier.",
+			Does: "The program answers waiting requests only at the next STATUS, even if the high watermark passed " +
+				"them earlier.",
 			Tempting:   "In the lesson only STATUS printed anything, so that is where the printing code is.",
 			LessonSays: `A follower's progress shows in "the offset in its next fetch". That fetch moves the HW and so triggers the answers.`,
 			Shows: "PRODUCE 1 acks all at t=0, broker 6 fetches it at t=10. A right program prints " +

@@ -41,10 +41,10 @@ func resignForgets() Mistake {
 	apply, producersOnly := atResign(produce.ResignOutcome{Silent: true})
 	return Mistake{
 		Words: metadata{
-			ID: "resign-forgets", Title: "waiting requests are dropped at RESIGN",
+			ID: "resign-forgets", Title: "the program drops waiting requests at RESIGN",
 			Topic: resignTopic, Stage: "8-resign",
 			Seen:       "KAFKA-5168 (apache/kafka pull 2965), which is about such leftovers",
-			Does:       "RESIGN discards the waiting requests without answering them.",
+			Does:       "The program discards the waiting requests at RESIGN without answering them.",
 			Tempting:   "The broker is no longer the leader, so the requests no longer seem to be its concern.",
 			LessonSays: "They are answered with NOT_LEADER_OR_FOLLOWER (DelayedProduce, case B), so that the clients look for the new leader.",
 			Shows: "PRODUCE 1 acks all at t=0, RESIGN at t=10. A right program prints t=10 PRODUCE=1 " +
@@ -60,10 +60,10 @@ func resignKeepsWaiting() Mistake {
 	apply, producersOnly := atResign(produce.ResignOutcome{Waits: true})
 	return Mistake{
 		Words: metadata{
-			ID: "resign-keeps-waiting", Title: "waiting requests keep waiting after RESIGN",
+			ID: "resign-keeps-waiting", Title: "the program keeps requests waiting after RESIGN",
 			Topic: resignTopic, Stage: "8-resign",
 			Seen:       "KAFKA-5168 (apache/kafka pull 2965), which is about such leftovers",
-			Does:       "Requests keep waiting after RESIGN and are answered when they time out.",
+			Does:       "The program keeps requests waiting after RESIGN, and answers them when they time out.",
 			Tempting:   "The timers still run, so every request gets an answer eventually.",
 			LessonSays: "Waiting requests get NOT_LEADER_OR_FOLLOWER at once (DelayedProduce, case B; DelayedFetch, case A).",
 			Shows: "PRODUCE 1 acks all timeout 100 at t=0, RESIGN at t=10, STATUS at t=200. A right program answers at t=10; this " +
@@ -79,9 +79,9 @@ func resignAcknowledges() Mistake {
 	apply, producersOnly := atResign(produce.ResignOutcome{Error: produce.None})
 	return Mistake{
 		Words: metadata{
-			ID: "resign-acknowledges", Title: "waiting requests get NONE at RESIGN",
+			ID: "resign-acknowledges", Title: "the program answers NONE to waiting requests at RESIGN",
 			Topic: resignTopic, Stage: "8-resign",
-			Does:       "RESIGN answers all waiting requests as if they had succeeded.",
+			Does:       "The program answers all waiting requests at RESIGN as if they had succeeded.",
 			Tempting:   "The list has to be emptied, and the code for a successful answer already exists.",
 			LessonSays: "The HW has not passed their records, so NONE would be a false promise. The error is NOT_LEADER_OR_FOLLOWER.",
 			Shows: "PRODUCE 1 acks all at t=0, RESIGN at t=10. A right program prints t=10 PRODUCE=1 " +
@@ -96,9 +96,9 @@ func resignAcknowledges() Mistake {
 func resignNoOffset() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "resign-no-offset", Title: "a waiting producer gets OFFSET=-1 at RESIGN",
+			ID: "resign-no-offset", Title: "the program gives a waiting producer OFFSET=-1 at RESIGN",
 			Topic: resignTopic, Stage: "8-resign",
-			Does:       "The answer NOT_LEADER_OR_FOLLOWER to a waiting producer has OFFSET=-1.",
+			Does:       "The program prints OFFSET=-1 in the answer NOT_LEADER_OR_FOLLOWER to a waiting producer.",
 			Tempting:   "Requests that arrive after RESIGN do get OFFSET=-1, and the line looks the same.",
 			LessonSays: "OFFSET is -1 only when the records are not in the log. Those of a waiting request are in this broker's log.",
 			Shows: "PRODUCE 1 acks all at t=0, RESIGN at t=10. A right program prints t=10 PRODUCE=1 " +
@@ -114,9 +114,9 @@ func resignAccepts() Mistake {
 	apply := func(r *produce.Rules) { r.TurnsAway = func(*produce.State) bool { return false } }
 	return Mistake{
 		Words: metadata{
-			ID: "resign-accepts", Title: "requests after RESIGN are still carried out",
+			ID: "resign-accepts", Title: "the program still serves requests after RESIGN",
 			Topic: resignTopic, Stage: "8-resign",
-			Does:       "After RESIGN producers and consumers are served as before.",
+			Does:       "The program serves producers and consumers after RESIGN as it did before.",
 			Tempting:   "RESIGN answers the waiting requests, and that seems to be all that it has to do.",
 			LessonSays: `"Clients only talk to the leader." This broker no longer leads: it appends nothing and answers NOT_LEADER_OR_FOLLOWER.`,
 			Shows: "RESIGN at t=0, PRODUCE 1 acks 1 at t=10. A right program prints t=10 PRODUCE=1 " +
@@ -134,9 +134,9 @@ func resignAccepts() Mistake {
 func resignClosesNothing() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "resign-closes-nothing", Title: "acks 0 after RESIGN goes unnoticed",
+			ID: "resign-closes-nothing", Title: "the program prints nothing for acks 0 after RESIGN",
 			Topic: resignTopic, Stage: "8-resign",
-			Does:       "A request with acks 0 after RESIGN is dropped, and nothing is printed.",
+			Does:       "The program drops a request with acks 0 after RESIGN, and prints nothing.",
 			Tempting:   "acks 0 never gets an answer; that was the very first rule.",
 			LessonSays: `Its connection is "closed only if there was an error": there is no other way to tell such a producer.`,
 			Shows: "RESIGN at t=0, PRODUCE 1 acks 0 at t=10. A right program prints t=10 CLOSED=1; this one prints nothing " +
@@ -160,10 +160,10 @@ func resignTimesOut() Mistake {
 	}
 	return Mistake{
 		Words: metadata{
-			ID: "resign-times-out", Title: "waiting requests time out at RESIGN",
+			ID: "resign-times-out", Title: "the program times out waiting requests at RESIGN",
 			Topic: resignTopic, Stage: "8-resign",
-			Does: "RESIGN answers waiting requests as if they had timed out: producers get REQUEST_TIMED_OUT, and " +
-				"consumers get the available records.",
+			Does: "The program answers waiting requests at RESIGN as if they had timed out: it gives producers " +
+				"REQUEST_TIMED_OUT, and consumers the available records.",
 			Tempting: "There is already code that ends a wait early, and this looks like one more use for it.",
 			LessonSays: "The error is NOT_LEADER_OR_FOLLOWER. After a timeout a producer may retry with this broker; after " +
 				"this error it must find the new leader.",

@@ -54,10 +54,11 @@ func noTimeout() Mistake {
 	apply := func(r *produce.Rules) { r.Due = func(int64, int64) bool { return false } }
 	return Mistake{
 		Words: metadata{
-			ID: "no-timeout", Title: "requests never time out",
+			ID: "no-timeout", Title: "the program never lets a request time out",
 			Topic: timeoutTopic, Stage: "6-timeout",
-			Seen:       "kafka_ex issue 352, which shows the real thing",
-			Does:       "Deadlines are ignored: a request waits until it can be answered, possibly forever.",
+			Seen: "kafka_ex issue 352, which shows the real thing",
+			Does: "The program ignores deadlines: it keeps a request waiting until it can be answered, possibly " +
+				"forever.",
 			Tempting:   "In the earlier stages every request was answered eventually, and the timeout could be ignored.",
 			LessonSays: `"When TimeoutMs passes, the response is REQUEST_TIMED_OUT": the producer waits no longer than it said.`,
 			Shows: "PRODUCE 1 acks all timeout 100 at t=0, no fetch, STATUS at t=200. A right program prints " +
@@ -73,9 +74,10 @@ func noTimeout() Mistake {
 func timeoutAtCommandTime() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "timeout-at-command-time", Title: "a late answer carries the time of the command",
+			ID: "timeout-at-command-time", Title: "the program gives a late answer the time of the command",
 			Topic: timeoutTopic, Stage: "6-timeout",
-			Does:       "The answer to a request that timed out has the time of the command at which the program noticed.",
+			Does: "The program answers a request that timed out with the time of the command at which it noticed " +
+				"the timeout.",
 			Tempting:   "Every other line carries the time of the command, and it is the only clock that the program sees.",
 			LessonSays: "Kafka's reaper runs in its own thread and answers at the deadline: t is the time of the answer.",
 			Shows: "PRODUCE 1 acks all timeout 100 at t=0, STATUS at t=200. A right program prints t=100 PRODUCE=1 " +
@@ -90,7 +92,7 @@ func timeoutAtCommandTime() Mistake {
 func timeoutAfterCommand() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "timeout-after-command", Title: "the command runs before the timers that were due",
+			ID: "timeout-after-command", Title: "the program runs a command before the timers that were due",
 			Topic: timeoutTopic, Stage: "6-timeout",
 			Does:       "The program executes a command first, and only then handles the deadlines that passed before it.",
 			Tempting:   "The command is the main work, and cleaning up seems able to wait until afterwards.",
@@ -111,10 +113,10 @@ func timeoutStrict() Mistake {
 	apply := func(r *produce.Rules) { r.Due = func(deadline, t int64) bool { return deadline < t } }
 	return Mistake{
 		Words: metadata{
-			ID: "timeout-strict", Title: "a request does not expire exactly at its deadline",
+			ID: "timeout-strict", Title: "the program keeps a request waiting exactly at its deadline",
 			Topic: timeoutTopic, Stage: "6-timeout",
 			Seen:     "Kafka's own MockTimer, which is strict here",
-			Does:     "A request keeps waiting when its deadline equals the time of the command.",
+			Does:     "The program keeps a request waiting when its deadline equals the time of the command.",
 			Tempting: "The last millisecond seems to belong to the timeout, and the lesson's check for late followers is strict too.",
 			LessonSays: "In Kafka's timing wheel, anything due before now plus one tick has expired: a deadline at t fires " +
 				"before the command at t.",
@@ -132,9 +134,10 @@ func timeoutAbsolute() Mistake {
 	apply := func(r *produce.Rules) { r.Deadline = func(_, timeout int64) int64 { return timeout } }
 	return Mistake{
 		Words: metadata{
-			ID: "timeout-absolute", Title: "the timeout is read as a point in time",
+			ID: "timeout-absolute", Title: "the program reads the timeout as a point in time",
 			Topic: timeoutTopic, Stage: "6-timeout",
-			Does:       "The number after timeout is compared directly with the time of the commands, as if it were a deadline.",
+			Does: "The program compares the number after timeout directly with the time of the commands, as if it " +
+				"were a deadline.",
 			Tempting:   "Both are in milliseconds, and for a request at t=0 there is no difference.",
 			LessonSays: "delayMs counts from the arrival: the deadline is arrival plus timeout.",
 			Shows: "PRODUCE 1 acks all timeout 100 at t=300, broker 6 fetches it at t=350. A right program prints " +
@@ -153,9 +156,9 @@ func timeoutAbsolute() Mistake {
 func timeoutByArrival() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "timeout-by-arrival", Title: "expired requests are answered in order of arrival",
+			ID: "timeout-by-arrival", Title: "the program answers expired requests in order of arrival",
 			Topic: timeoutTopic, Stage: "6-timeout",
-			Does:       "When several requests have timed out, they are answered in order of arrival.",
+			Does:       "The program answers in order of arrival when several requests have timed out.",
 			Tempting:   "The list of waiting requests is in that order, and one loop over it finds all that are due.",
 			LessonSays: "Timers fire in the order of their deadlines; the order of arrival decides between equal ones only.",
 			Shows: "PRODUCE 1 timeout 100 and PRODUCE 2 timeout 50, both acks all, at t=0. STATUS at t=200. A right program " +
@@ -176,9 +179,9 @@ func timeoutAtStatusOnly() Mistake {
 	}
 	return Mistake{
 		Words: metadata{
-			ID: "timeout-at-status-only", Title: "timers are checked in STATUS only",
+			ID: "timeout-at-status-only", Title: "the program checks timers only in STATUS",
 			Topic: timeoutTopic, Stage: "6-timeout",
-			Does:       "A request that timed out is answered only at the next STATUS.",
+			Does:       "The program answers a request that timed out only at the next STATUS.",
 			Tempting:   "STATUS runs the periodic check, and deadlines look like one more thing to check there.",
 			LessonSays: "Kafka's reaper runs in its own thread: every request that is due is answered before the next command.",
 			Shows: "PRODUCE 1 acks all timeout 100 at t=0, APPEND 1 at t=200. A right program prints t=100 PRODUCE=1 " +
@@ -197,10 +200,10 @@ func timeoutAtStatusOnly() Mistake {
 func timeoutUndoes() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "timeout-undoes", Title: "a timeout removes the records",
+			ID: "timeout-undoes", Title: "the program removes the records on a timeout",
 			Topic: timeoutTopic, Stage: "6-timeout",
 			Seen:     "TableProApp/TablePro pull 3023, on why a retry then doubles",
-			Does:     "When a request times out, its records are removed from the leader's log.",
+			Does:     "The program removes a request's records from the leader's log when the request times out.",
 			Tempting: "The producer was told that it failed, so the records should not be there.",
 			LessonSays: "The records stay in the leader's log, and followers keep fetching them. REQUEST_TIMED_OUT means that " +
 				"the outcome is not known yet.",
@@ -217,10 +220,10 @@ func timeoutUndoes() Mistake {
 func timeoutNoOffset() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "timeout-no-offset", Title: "REQUEST_TIMED_OUT has OFFSET=-1",
+			ID: "timeout-no-offset", Title: "the program prints OFFSET=-1 with REQUEST_TIMED_OUT",
 			Topic: timeoutTopic, Stage: "6-timeout",
 			Seen:       "kafka_ex issue 352, where the answer has its offset and request_timed_out",
-			Does:       "The answer REQUEST_TIMED_OUT comes with OFFSET=-1.",
+			Does:       "The program prints OFFSET=-1 in the answer REQUEST_TIMED_OUT.",
 			Tempting:   "The request failed, so there seems to be no offset to report.",
 			LessonSays: "The response, including its offset, was prepared at the append; only its error changes (DelayedProduce).",
 			Shows: "PRODUCE 1 acks all timeout 100 at t=0, STATUS at t=200. A right program prints t=100 PRODUCE=1 " +
@@ -235,9 +238,10 @@ func timeoutNoOffset() Mistake {
 func timeoutStillWaits() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "timeout-still-waits", Title: "a request that timed out is answered again",
+			ID: "timeout-still-waits", Title: "the program answers a request again after it timed out",
 			Topic: timeoutTopic, Stage: "6-timeout",
-			Does:       "After REQUEST_TIMED_OUT the request stays on the list, and is answered once more when the high watermark passes it.",
+			Does: "The program keeps a request on the list after REQUEST_TIMED_OUT, and answers it once more when " +
+				"the high watermark passes it.",
 			Tempting:   "Timers and waiting requests are two lists, and the request is removed from only one.",
 			LessonSays: "A delayed operation completes exactly once (DelayedOperation): an answered request stops waiting.",
 			Shows: "PRODUCE 1 acks all timeout 100 at t=0, broker 6 fetches it at t=200. A right program prints the answer of " +
@@ -252,9 +256,9 @@ func timeoutStillWaits() Mistake {
 func timeoutZeroIsForever() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "timeout-zero-is-forever", Title: "timeout 0 means no limit",
+			ID: "timeout-zero-is-forever", Title: "the program treats timeout 0 as no limit",
 			Topic: timeoutTopic, Stage: "6-timeout",
-			Does:       "A request with timeout 0 waits as long as it takes.",
+			Does:       "The program lets a request with timeout 0 wait as long as it takes.",
 			Tempting:   "In many interfaces 0 switches a limit off.",
 			LessonSays: "The request is tried once and then times out: a deadline equal to the current time has expired (TimingWheel).",
 			Shows: "PRODUCE 1 acks all timeout 0 at t=0 with a follower in the ISR. A right program prints t=0 PRODUCE=1 " +
@@ -277,9 +281,9 @@ func timeoutZeroIsForever() Mistake {
 func timeoutSaysNotEnough() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "timeout-says-not-enough", Title: "a request that times out gets NOT_ENOUGH_REPLICAS",
+			ID: "timeout-says-not-enough", Title: "the program answers NOT_ENOUGH_REPLICAS on a timeout",
 			Topic: timeoutTopic, Stage: "6-timeout",
-			Does:       "A request that times out gets the error NOT_ENOUGH_REPLICAS.",
+			Does:       "The program gives the error NOT_ENOUGH_REPLICAS to a request that times out.",
 			Tempting:   "Not enough replicas have fetched the records in time; the name seems to say just that.",
 			LessonSays: `"When TimeoutMs passes, the response is REQUEST_TIMED_OUT." NOT_ENOUGH_REPLICAS says that nothing was written.`,
 			Shows: "PRODUCE 1 acks all timeout 100 at t=0, STATUS at t=200. A right program prints t=100 PRODUCE=1 " +

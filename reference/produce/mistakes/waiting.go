@@ -36,9 +36,9 @@ func answeredWhen(reached func(c *produce.Config, s *produce.State, p *produce.P
 func acksAllAtOnce() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "acks-all-at-once", Title: "acks all is answered at the append",
+			ID: "acks-all-at-once", Title: "the program answers acks all at the append",
 			Topic: waitTopic, Stage: "2-wait",
-			Does:     "A request with acks all is answered as soon as the leader has its records.",
+			Does:     "The program answers a request with acks all as soon as the leader has its records.",
 			Tempting: "The append has worked, and the followers will fetch the records soon enough.",
 			LessonSays: `acks all is answered "once every replica in the ISR has the records". If the leader dies ` +
 				`before that, a record that was acknowledged is gone.`,
@@ -57,11 +57,11 @@ func acksAllMinISR() Mistake {
 	})
 	return Mistake{
 		Words: metadata{
-			ID: "acks-all-min-isr", Title: "acks all is answered when MIN_ISR replicas have the records",
+			ID: "acks-all-min-isr", Title: "the program makes acks all wait for MIN_ISR replicas",
 			Topic: waitTopic, Stage: "2-wait",
 			Seen: "IBM/sarama issue 793, librdkafka pull 2132, and Kafka's own documentation until " +
 				"apache/kafka pull 19973",
-			Does:     "A request with acks all is answered as soon as MIN_ISR replicas have its records.",
+			Does:     "The program answers a request with acks all as soon as MIN_ISR replicas have its records.",
 			Tempting: `"Minimum in-sync replicas" sounds like the number of copies that an answer needs, and much documentation has said so.`,
 			LessonSays: `acks all waits for "every replica in the ISR", not for a fixed number. min.insync.replicas only ` +
 				`decides whether such writes are accepted at all.`,
@@ -80,10 +80,10 @@ func acksAllMajority() Mistake {
 	})
 	return Mistake{
 		Words: metadata{
-			ID: "acks-all-majority", Title: "acks all is answered when a majority has the records",
+			ID: "acks-all-majority", Title: "the program makes acks all wait for a majority",
 			Topic: waitTopic, Stage: "2-wait",
 			Seen:     "Kafka's own documentation, whose sentence about a majority apache/kafka pull 19016 took out",
-			Does:     "A request with acks all is answered when more than half of the replicas have its records.",
+			Does:     "The program answers a request with acks all when more than half of the replicas have its records.",
 			Tempting: "Raft, Paxos and most databases commit by majority, and three brokers suggest two out of three.",
 			LessonSays: `acks all waits until "every replica in the ISR" has the records. Kafka elects any member of ` +
 				`the ISR, so that each of them must have what was acknowledged.`,
@@ -102,9 +102,9 @@ func acksAllAnyFollower() Mistake {
 	})
 	return Mistake{
 		Words: metadata{
-			ID: "acks-all-any-follower", Title: "acks all is answered when one follower has the records",
+			ID: "acks-all-any-follower", Title: "the program makes acks all wait for only one follower",
 			Topic: waitTopic, Stage: "2-wait",
-			Does:     "A request with acks all is answered as soon as one follower has its records.",
+			Does:     "The program answers a request with acks all as soon as one follower has its records.",
 			Tempting: "A fetch shows that the follower has the records, so it seems the moment to answer the waiting request.",
 			LessonSays: `"Every replica in the ISR has the records": the slowest member decides, and that is what ` +
 				`the high watermark says.`,
@@ -120,9 +120,9 @@ func acksAllAnyFollower() Mistake {
 func acksAllWholeLog() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "acks-all-whole-log", Title: "acks all waits for the whole log",
+			ID: "acks-all-whole-log", Title: "the program makes acks all wait for the whole log",
 			Topic: waitTopic, Stage: "2-wait",
-			Does:     "A waiting request is answered when the high watermark reaches the leader's current LEO.",
+			Does:     "The program answers a waiting request only when the high watermark reaches the leader's current LEO.",
 			Tempting: `"Everyone has everything" is easy to test, and as long as nothing more is appended it is the same.`,
 			LessonSays: "A request waits for its own records: until the HW is at its base offset plus its number of " +
 				"records, which was fixed at the append.",
@@ -145,9 +145,9 @@ func requiredOffset() []Mistake {
 func requiredIsLast() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "required-is-last", Title: "a high watermark at the last record is enough",
+			ID: "required-is-last", Title: "the program answers when the HW is at the last record",
 			Topic: waitTopic, Stage: "2-wait",
-			Does:       "A request is answered when the high watermark is at the offset of its last record.",
+			Does:       "The program answers a request as soon as the high watermark is at the offset of its last record.",
 			Tempting:   "The last record is the one to wait for, and its offset is reached.",
 			LessonSays: "The HW is a bound: the records below it are safe, the one at it is not. It must pass the last record.",
 			Shows: "PRODUCE 1 acks all records 1 into an empty log at t=0: the HW is 0, and so is the record's " +
@@ -162,9 +162,9 @@ func requiredIsLast() Mistake {
 func requiredIsFirst() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "required-is-first", Title: "a high watermark past the first record is enough",
+			ID: "required-is-first", Title: "the program answers when the HW passes the first record",
 			Topic: waitTopic, Stage: "2-wait",
-			Does:       "A request is answered when the high watermark has passed the first of its records.",
+			Does:       "The program answers a request as soon as the high watermark has passed the first of its records.",
 			Tempting:   "The answer contains the offset of the first record, so it is natural to compare with that.",
 			LessonSays: `acks all waits until "every replica in the ISR has the records": all records of the request.`,
 			Shows: "PRODUCE 1 acks all records 3 at t=0, broker 6 fetches from offset 1 at t=10. A right program " +
@@ -179,9 +179,10 @@ func requiredIsFirst() Mistake {
 func requiredStrict() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "required-strict", Title: "the high watermark must be past the end of the records",
+			ID: "required-strict", Title: "the program waits for a HW beyond the end of the records",
 			Topic: waitTopic, Stage: "2-wait",
-			Does:     "A request is answered only when the high watermark is larger than its base offset plus its number of records.",
+			Does: "The program answers a request only when the high watermark is larger than its base offset plus " +
+				"its number of records.",
 			Tempting: `"Once the HW has passed them" reads like a comparison with greater than.`,
 			LessonSays: "A HW equal to the base offset plus the number of records has passed the last record, because it is " +
 				"the offset of the next one.",

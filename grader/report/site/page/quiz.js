@@ -51,7 +51,7 @@ function verdict(judged) {
   if (!judged.right) parts.push(element("pre", {}, judged.expected.join("\n")));
   for (const mistake of judged.mistakes) {
     parts.push(element("p", {}, "Your answer matches this mistake: ",
-      element("a", { href: `${quiz.track}-mistakes.html#${mistake.id}` }, mistake.id), ", " + mistake.title + "."));
+      element("a", { href: `${quiz.track}-mistakes.html#${mistake.id}` }, mistake.id), ` (${mistake.title}).`));
   }
   parts.push(element("details", { open: !judged.right }, element("summary", {}, "Why"),
     element("ul", { class: "plain", id: "because" }, ...judged.because.map((line) => element("li", {}, line)))));
@@ -66,7 +66,7 @@ function showEnd(summary) {
       summary.named.length === 1 ? "this mistake:" : "one of these mistakes, which the questions could not tell apart:") :
       element("p", {}, summary.right === summary.of ? "Your answers show no known mistake." : "No single known mistake explains all of your answers."),
     element("ul", { id: "named" }, ...summary.named.map((mistake) => element("li", { "data-id": mistake.id },
-      element("a", { href: `${quiz.track}-mistakes.html#${mistake.id}` }, mistake.id), ", " + mistake.title))),
+      element("a", { href: `${quiz.track}-mistakes.html#${mistake.id}` }, mistake.id), ` (${mistake.title})`))),
     ...rules("Rules that you know", summary.sit), ...rules("Rules to review", summary.open),
     ...rules("Not asked this time", summary.unasked),
     element("button", { type: "button", class: "primary", onclick: () => begin(quiz.seed + 1) }, "Try ten more questions"));
