@@ -135,9 +135,7 @@ func checkReplies(file string, trace *Trace) error {
 	expected := trace.Expected()
 	var problems Problems
 	for i := range trace.Steps {
-		if given := trace.Steps[i].Replies; len(given) > 0 {
-			problems = append(problems, compareReplies(file, &trace.Steps[i], expected[i])...)
-		}
+		problems = append(problems, trace.Steps[i].CheckReplies(file, expected[i])...)
 	}
 	return problems.orNil()
 }

@@ -10,8 +10,8 @@ import (
 // readCommand reads "t=100 VERB ...".
 func (r *Reader) readCommand(line []byte) {
 	words := r.split(line)
-	timeText, found := bytes.CutPrefix(words[0], []byte("t="))
-	if !found || len(words) < 2 {
+	label, timeText, found := bytes.Cut(words[0], []byte("="))
+	if !found || !isKeyword(label, "t") || len(words) < 2 {
 		r.failCommand(line)
 		return
 	}
@@ -36,15 +36,22 @@ func (r *Reader) readCommand(line []byte) {
 // split splits a line at its spaces. The result is valid until the next call.
 func (r *Reader) split(line []byte) [][]byte {
 	r.words = r.words[:0]
-	for word := range bytes.SplitSeq(line, []byte(" ")) {
+	for word := range bytes.FieldsSeq(line) {
 		r.words = append(r.words, word)
 	}
 	return r.words
 }
 
+// isKeyword reports whether word is the keyword, in any letter case.
+func isKeyword(word []byte, keyword string) bool { return strings.EqualFold(string(word), keyword) }
+
 // failCommand records that the line is not a command. Later lines are then checked for syntax only.
 func (r *Reader) failCommand(line []byte) {
 	r.syntaxOnly = true
+	if r.isReply(line) {
+		r.fail(`a reply begins with ">", as in "> `+r.model.InDialect(r.model.Grammar.Replies[0].Example)+`"`, "%q is a reply, not a command", line)
+		return
+	}
 	if len(r.model.Grammar.Verbs) > maxExamples {
 		r.fail(r.exampleFor(line), "%q is not a command", line)
 		return
@@ -53,7 +60,7 @@ func (r *Reader) failCommand(line []byte) {
 	for _, verb := range r.model.Grammar.Verbs {
 		examples = append(examples, `"`+verb.Example+`"`)
 	}
-	r.fail("write "+joinWords(examples, "or")+", with single spaces", "%q is not a command", line)
+	r.fail("write "+joinWords(examples, "or"), "%q is not a command", line)
 }
 
 // maxExamples is the maximum number of example commands that an error shows.
@@ -64,8 +71,8 @@ const maxExamples = 3
 func (r *Reader) exampleFor(line []byte) string {
 	var names []string
 	for _, verb := range r.model.Grammar.Verbs {
-		if bytes.Contains(line, []byte(" "+verb.Name)) {
-			return `write "` + verb.Example + `", with single spaces`
+		if bytes.Contains(bytes.ToUpper(line), []byte(" "+verb.Name)) {
+			return `write "` + verb.Example + `"`
 		}
 		names = append(names, verb.Name)
 	}
@@ -74,7 +81,7 @@ func (r *Reader) exampleFor(line []byte) string {
 
 func (r *Reader) readVerb(command *reference.Command, line []byte, words [][]byte) bool {
 	for i := range r.model.Grammar.Verbs {
-		if verb := &r.model.Grammar.Verbs[i]; string(words[0]) == verb.Name {
+		if verb := &r.model.Grammar.Verbs[i]; isKeyword(words[0], verb.Name) {
 			command.Verb = i
 			return r.readArgs(command, verb, line, words[1:])
 		}
@@ -121,7 +128,7 @@ func separatorAfter(args []reference.Arg) string {
 // the argument ends there, and the rest of the word is left for the next argument.
 func takeWord(arg *reference.Arg, separator string, words [][]byte) (word []byte, rest [][]byte, ok bool) {
 	if arg.Label != "" {
-		if len(words) == 0 || string(words[0]) != arg.Label {
+		if len(words) == 0 || !isKeyword(words[0], arg.Label) {
 			return nil, nil, false
 		}
 		words = words[1:]

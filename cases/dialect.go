@@ -56,8 +56,9 @@ func (r *Reader) collectHeader() map[string]headerLine {
 		if !more {
 			break
 		}
-		trimmed := strings.Trim(string(line), blanks)
-		if trimmed == "" || trimmed[0] == '#' {
+		typed, comment := r.cutComment(line)
+		trimmed := string(typed)
+		if trimmed == "" {
 			r.readLine(line)
 			continue
 		}
@@ -65,12 +66,13 @@ func (r *Reader) collectHeader() map[string]headerLine {
 		if !isHeader {
 			text = trimmed
 		}
-		name, _, _ := strings.Cut(text, " ")
+		name, _, _ := strings.Cut(strings.ToUpper(text), " ")
 		if slices.Contains(seen, name) || !r.isHeaderName(name) {
 			r.lookahead = bytes.Clone(line)
 			break
 		}
 		seen, found[name] = append(seen, name), headerLine{text, r.line}
+		r.keepComment(typed, comment)
 		r.intro = append(r.intro, r.takeComments()...)
 	}
 	return found
@@ -90,4 +92,32 @@ func (r *Reader) inHandoutForm(line []byte) []byte {
 		return []byte(text)
 	}
 	return line
+}
+
+// commentInDialect returns the index of the "#" that begins a line's comment, or -1. A dialect may use
+// "#" in its own lines, so the comment begins after the first prefix that is a line of the dialect.
+func (r *Reader) commentInDialect(line []byte) int {
+	const maxMarks = 64 // bounds the time for a line that consists of "#"
+	first, marks := bytes.IndexByte(line, '#'), 0
+	for i := first; i < len(line) && marks < maxMarks; i++ {
+		if line[i] != '#' {
+			continue
+		}
+		if r.isDialectLine(line[:i]) {
+			return i
+		}
+		marks++
+	}
+	if r.isDialectLine(line) {
+		return -1
+	}
+	return first
+}
+
+func (r *Reader) isDialectLine(line []byte) bool {
+	text := string(withSpaces(line))
+	_, isHeader := r.model.Dialect.ReadHeader(text, nil)
+	_, isCommand := r.model.Dialect.ReadCommand(text)
+	_, isReply := r.model.Dialect.ReadReply(strings.TrimLeft(text, "> "))
+	return isHeader || isCommand || isReply
 }

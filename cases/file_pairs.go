@@ -57,11 +57,10 @@ func withOutputFile(trace *Trace, files fs.FS, root, name string) (*Trace, error
 	return trace, nil
 }
 
-// outputLines splits a file into lines, without a byte order mark, blanks at the end of a
-// line, or empty lines at the end.
+// outputLines splits a file into lines, without blanks at the end of a line or empty lines at the end.
 func outputLines(text string) []string {
 	var lines []string
-	for line := range strings.Lines(strings.TrimRight(strings.TrimPrefix(text, "\ufeff"), " \t\r\n")) {
+	for line := range strings.Lines(strings.TrimRight(text, " \t\r\n")) {
 		lines = append(lines, strings.TrimRight(line, " \t\r\n"))
 	}
 	return lines

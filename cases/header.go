@@ -11,7 +11,7 @@ import (
 func (r *Reader) readHeader(line []byte) {
 	want := &r.model.Grammar.Header[r.headersRead]
 	word, rest, _ := bytes.Cut(line, []byte(" "))
-	if string(word) != want.Name {
+	if !isKeyword(word, want.Name) {
 		r.fail(r.headerAdvice(), "found %q where the header line %s belongs", line, want.Name)
 		r.headersRead, r.stopped = len(r.model.Grammar.Header), true
 		return
@@ -19,7 +19,7 @@ func (r *Reader) readHeader(line []byte) {
 	r.headersRead++
 	r.intro = append(r.intro, r.takeComments()...)
 	problemsBefore := len(r.problems)
-	r.readHeaderArgs(want, rest)
+	r.readHeaderArgs(want, bytes.TrimSpace(rest))
 	r.syntaxOnly = r.syntaxOnly || len(r.problems) > problemsBefore
 	if r.headersRead == len(r.model.Grammar.Header) && !r.syntaxOnly {
 		r.beginValidator()
@@ -55,7 +55,7 @@ func (r *Reader) readHeaderArgs(want *reference.HeaderLine, rest []byte) {
 		r.readBrokers(want, rest)
 		return
 	}
-	words := bytes.Split(rest, []byte(" "))
+	words := bytes.Fields(rest)
 	for i := range want.Args {
 		arg := &want.Args[i]
 		const noSeparator = ""
@@ -85,7 +85,10 @@ func (r *Reader) failHeader(want *reference.HeaderLine, arg *reference.Arg, rest
 // number, as in 5@50, where 50 is the broker's epoch.
 func (r *Reader) readBrokers(want *reference.HeaderLine, rest []byte) {
 	advice := adviceFor(&want.Args[0], want.Example)
-	for _, word := range bytes.Split(rest, []byte(" ")) {
+	if len(rest) == 0 {
+		r.fail(advice, "%s lists no broker", want.Name)
+	}
+	for word := range bytes.FieldsSeq(rest) {
 		if len(want.Args) > 1 {
 			separator, minEpoch := want.Args[1].Joint, want.Args[1].Least
 			idText, epochText, joined := bytes.Cut(word, []byte(separator))

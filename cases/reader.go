@@ -6,8 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"unicode"
-	"unicode/utf8"
 
 	"isrgrade/internal/inputfile"
 	"isrgrade/internal/wintext"
@@ -107,6 +105,10 @@ func (r *Reader) Next() bool {
 // Step returns the step that Next read. It is valid until the next call of Next.
 func (r *Reader) Step() *Step { return r.step }
 
+// Comments returns the comments that belong to no command: after Header those before and within the
+// header, and after the last call of Next also those at the end of the trace.
+func (r *Reader) Comments() (intro, trailing []string) { return r.intro, r.comments }
+
 // Err returns the error, if any, after Header failed or Next returned false.
 func (r *Reader) Err() error {
 	if r.ioErr != nil {
@@ -164,7 +166,9 @@ func (r *Reader) nextLine() (line []byte, more bool) {
 	if len(line) == 0 {
 		return nil, false
 	}
-	if r.line++; r.line == 1 && !r.checkEncoding(&line) {
+	if r.line++; r.line == 1 && bytes.IndexByte(line[:min(2, len(line))], 0) >= 0 {
+		r.fail("save it as UTF-8", "the file is not text, or is UTF-16 without a byte order mark")
+		r.stopped = true
 		return nil, false
 	}
 	if !r.checkLength(line) {
@@ -175,19 +179,6 @@ func (r *Reader) nextLine() (line []byte, more bool) {
 		return bytes.TrimSuffix(line, []byte("\r")), true
 	}
 	return line, true
-}
-
-// checkEncoding strips a UTF-8 byte order mark from the first line. If it finds a UTF-16 mark instead, it
-// records one problem, stops the reader and returns false, so that the user does not get an error
-// for every line.
-func (r *Reader) checkEncoding(first *[]byte) bool {
-	if bytes.HasPrefix(*first, []byte("\xff\xfe")) || bytes.HasPrefix(*first, []byte("\xfe\xff")) {
-		r.fail("save it as UTF-8", "the file is text in UTF-16")
-		r.stopped = true
-		return false
-	}
-	*first = bytes.TrimPrefix(*first, []byte("\ufeff"))
-	return true
 }
 
 // readLongLine reads the rest of a line that does not fit the buffer. It stops early once the line is
@@ -219,70 +210,4 @@ func (r *Reader) checkLength(line []byte) bool {
 		return true
 	}
 	return false
-}
-
-// readLine reads a line. Blank lines, and blanks around a line, are ignored.
-func (r *Reader) readLine(line []byte) {
-	line = bytes.TrimLeft(line, blanks)
-	if len(line) > 0 && line[0] == '#' {
-		if comment := bytes.Map(normalizeSpace, line); r.checkComment(line, comment) {
-			r.comments = append(r.comments, string(comment[1:]))
-		}
-		return
-	}
-	line = bytes.TrimRight(line, blanks)
-	switch {
-	case len(line) == 0 || !r.checkCharacters(line):
-	case line[0] == '>':
-		r.readReply(line)
-	case r.headersRead < len(r.model.Grammar.Header):
-		r.readHeader(line)
-	default:
-		r.readCommand(r.inHandoutForm(line))
-	}
-}
-
-// blanks holds the white space characters that editors and web pages leave around a line.
-const blanks = " \t\u00a0"
-
-func normalizeSpace(c rune) rune {
-	if c == '\t' || unicode.Is(unicode.Zs, c) {
-		return ' '
-	}
-	return c
-}
-
-// checkCharacters reports whether the line is printable ASCII, and records a problem if not.
-func (r *Reader) checkCharacters(line []byte) bool {
-	for i, c := range line {
-		if c < ' ' || c > '~' {
-			character, _ := utf8.DecodeRune(line[i:])
-			r.failUnparsed("use printable ASCII and single spaces", "the line contains %q", character)
-			r.headersRead = min(r.headersRead+1, len(r.model.Grammar.Header)) // it may have been a header line
-			return false
-		}
-	}
-	return true
-}
-
-// checkComment reports whether a comment is acceptable, and records a problem if not. Any printable
-// Unicode text is allowed. Control characters are not, because comments are printed on terminals.
-func (r *Reader) checkComment(line, comment []byte) bool {
-	if !utf8.Valid(line) {
-		r.fail("save the file as UTF-8", "the comment is not valid UTF-8")
-		return false
-	}
-	for _, c := range string(comment) {
-		if !unicode.IsPrint(c) {
-			r.fail("use printable characters and ordinary spaces", "the comment contains %q", c)
-			return false
-		}
-	}
-	return true
-}
-
-func (r *Reader) takeComments() []string {
-	comments := r.comments
-	r.comments = nil
-	return comments
 }

@@ -115,7 +115,7 @@ var singleErrors = []struct {
 	{"nothing joined", testHeader + "t=0 CALL 5 at 0\n", 5, `write "t=0 CALL 5@50 at 1"`},
 	{"a word too many", testHeader + "t=0 CALL 5@1 at 0 last 2 3\n", 5, "is not a command"},
 	{"a list with a duplicate", testHeader + "t=0 SEAT all 5,6,5 some 5\n", 5, "broker 5 is listed twice"},
-	{"an empty list", testHeader + "t=0 SEAT all  some 5\n", 5, `"" is not a broker id`},
+	{"an empty list", testHeader + "t=0 SEAT all some 5\n", 5, `"some" is not a broker id`},
 	{"a name with a dash", testHeader + "t=0 NAME a-b for 0 times 1\n", 5, `NAME is given "a-b"; give a word of letters and digits`},
 	{"another choice", testHeader + "t=0 NAME a for 2 times 1\n", 5, `the for is "2"; give 0, 1 or ever`},
 	{"a number below the minimum", testHeader + "t=0 NAME a for 0 times 0\n", 5, `the times is "0"; give a number from 1`},

@@ -3,7 +3,10 @@ package cases
 import (
 	"bytes"
 	"fmt"
+	"slices"
 	"strings"
+
+	"isrgrade/reference"
 )
 
 // readReply reads a line of expected output, such as "> t=130 ...", and attaches it to the
@@ -27,12 +30,46 @@ func (r *Reader) readReply(line []byte) {
 		r.fail(fmt.Sprintf("keep %d", maxLines), "this %s has too many replies", verb.Name)
 		return
 	}
-	reply, found := bytes.CutPrefix(line, []byte("> "))
-	if !found || len(bytes.TrimSpace(reply)) == 0 {
-		r.fail(`write "> `+r.model.Grammar.Replies[0].Example+`"`, "the reply is empty or has no space after >")
+	reply := bytes.TrimSpace(line[1:])
+	if len(reply) == 0 {
+		r.fail(`write "> `+r.model.Grammar.Replies[0].Example+`"`, "the reply is empty")
 		return
 	}
 	r.next.Replies = append(r.next.Replies, r.model.InDialect(string(reply))) // in the output format in use
+}
+
+// isReply reports whether a line that is not a command begins like a reply.
+func (r *Reader) isReply(line []byte) bool {
+	if r.model.Dialect != nil {
+		if _, ok := r.model.Dialect.ReadReply(string(line)); ok {
+			return true
+		}
+	}
+	words := bytes.Fields(line)
+	if len(words) < 2 {
+		return false
+	}
+	label, _, hasValue := bytes.Cut(words[1], []byte("="))
+	if !hasValue && slices.ContainsFunc(r.model.Grammar.Verbs, func(verb reference.Verb) bool { return isKeyword(label, verb.Name) }) {
+		return false
+	}
+	return slices.ContainsFunc(r.model.Grammar.Replies, func(shape reference.Shape) bool {
+		return len(shape.Fields) > 0 && isKeyword(label, shape.Fields[0].Label)
+	})
+}
+
+// CheckReplies returns the first difference between the step's replies, if it has any, and the
+// expected ones. Replies that differ only in letter case or spacing are replaced by the expected text.
+func (s *Step) CheckReplies(file string, expected []string) Problems {
+	if len(s.Replies) == 0 {
+		return nil
+	}
+	for i := range min(len(s.Replies), len(expected)) {
+		if slices.EqualFunc(strings.Fields(s.Replies[i]), strings.Fields(expected[i]), strings.EqualFold) {
+			s.Replies[i] = expected[i]
+		}
+	}
+	return compareReplies(file, s, expected)
 }
 
 // replyingVerbs names the commands that may have a reply.

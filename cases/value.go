@@ -60,7 +60,7 @@ func errorSubject(verb *reference.Verb, arg *reference.Arg) string {
 func (r *Reader) parseScalar(arg *reference.Arg, word []byte) (int64, bool) {
 	switch arg.Kind {
 	case reference.Choice:
-		i := slices.Index(arg.Words, string(word))
+		i := slices.IndexFunc(arg.Words, func(choice string) bool { return isKeyword(word, choice) })
 		return int64(i), i >= 0
 	case reference.Name:
 		return r.parseName(word)

@@ -10,11 +10,11 @@ import (
 // lineWidth is the column at which the comments of a generated trace are wrapped.
 const lineWidth = 100
 
-// describe returns the opening comment of the trace c, which has the given number in a suite of total
-// traces. The comment says how to reproduce the trace, what happens in it and which mistakes it exposes
+// describe returns the opening comment of the trace c, which has the given place in its
+// suite. The comment says how to reproduce the trace, what happens in it and which mistakes it exposes
 // (makes print wrong output). exposedBefore[i] tells whether an earlier trace exposes
 // options.Mistakes[i]; describe updates it.
-func describe(track *cases.Track, options Options, c *candidate, number, total int, exposedBefore []bool) []string {
+func describe(track *cases.Track, options Options, c *candidate, place string, exposedBefore []bool) []string {
 	var newlyExposed, exposedAgain []string
 	for i, entry := range options.Mistakes {
 		if !c.outputs.exposes(i) {
@@ -27,8 +27,8 @@ func describe(track *cases.Track, options Options, c *candidate, number, total i
 		}
 		exposedBefore[i] = true
 	}
-	lines := []string{fmt.Sprintf(" %s, trace %d of %d: %s. Exposes %d of %d mistakes.",
-		options.summary(track), number, total, c.description, len(newlyExposed)+len(exposedAgain), len(options.Mistakes))}
+	lines := []string{fmt.Sprintf(" %s, %s: %s. Exposes %d of %d mistakes.",
+		options.summary(track), place, c.description, len(newlyExposed)+len(exposedAgain), len(options.Mistakes))}
 	lines = append(lines, wrapList("It is the first to expose ", newlyExposed)...)
 	return append(lines, wrapList("It exposes again ", exposedAgain)...)
 }

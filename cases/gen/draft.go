@@ -34,7 +34,7 @@ func (d *Draft) Begin(config reference.Config, limit int) {
 	d.validator = d.model.NewLedger() // an input validator
 	// The error is ignored because the tracks' generators produce only valid headers.
 	_ = d.validator.Begin(&d.Config)
-	mutations := slices.Concat(d.limits.laterRules, d.limits.alternativeRules)
+	mutations := d.limits.tolerated()
 	if len(mutations) == 0 {
 		return
 	}

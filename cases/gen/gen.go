@@ -5,7 +5,8 @@
 // the mistakes of the catalogue, and runs no student program.
 //
 // The three algorithms are:
-//   - [Suite]: greedy set cover over random traces; see candidate.go and selection.go.
+//   - [Suite]: greedy set cover over random traces; see candidate.go and selection.go. What they
+//     miss is found by search; see complete.go.
 //   - [Shortest]: breadth-first search of the product of two programs; see search.go.
 //   - [NewExam]: a transition tour with fault simulation; see exam*.go and tour*.go.
 //
@@ -37,7 +38,8 @@ const (
 // Options configures a suite.
 type Options struct {
 	Seed uint64
-	// Count is the number of traces. 0 means as few as needed, at most MaxTraces.
+	// Count is the number of traces. 0 means as few as needed: at most MaxTraces random traces, and
+	// one more for each mistake or pair that these miss.
 	Count int
 	// Stage is the id of the stage that the suite is for. No trace needs a rule of a later stage.
 	// The empty string allows all rules.
@@ -50,6 +52,8 @@ type Options struct {
 	Followers int
 	// Commands is the maximum number of commands per trace. 0 means MaxCommands.
 	Commands int
+	// RandomOnly omits the search for what the random traces miss.
+	RandomOnly bool
 }
 
 // OptionError describes an invalid option and how to fix it.
@@ -68,6 +72,9 @@ type Result struct {
 	Survivors []reference.Metadata
 	// Unseparated are the pairs of exposed mistakes that no case distinguishes.
 	Unseparated []Pair
+	// Inseparable are those of Unseparated that no trace of the stage distinguishes, within
+	// Exercise.Bounds.
+	Inseparable []Pair
 	// Candidates is the number of traces that were tried.
 	Candidates int
 }
@@ -76,5 +83,7 @@ type Result struct {
 type Pair [2]reference.Metadata
 
 // Complete reports whether the suite exposes every mistake in Aim and distinguishes every
-// pair.
-func (r *Result) Complete() bool { return len(r.Survivors) == 0 && len(r.Unseparated) == 0 }
+// pair that can be distinguished.
+func (r *Result) Complete() bool {
+	return len(r.Survivors) == 0 && len(r.Unseparated) == len(r.Inseparable)
+}

@@ -38,7 +38,10 @@ func checkRange(option string, got, limit int) error {
 	if 0 <= got && got <= limit {
 		return nil
 	}
-	return &OptionError{option, fmt.Sprint(got), fmt.Sprintf("give a number from 0 to %d", limit)}
+	if limit == 0 {
+		return &OptionError{option, fmt.Sprint(got), "omit it, since this track does not have the option"}
+	}
+	return &OptionError{option, fmt.Sprint(got), fmt.Sprintf("give a number from 1 to %d", limit)}
 }
 
 func (o Options) checkStage(track *cases.Track) error {

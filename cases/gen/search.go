@@ -12,34 +12,40 @@ import (
 // a, of b and of the input validator. Each of the three is saved and restored as a row, a slice
 // with one number for each field.
 //
+// For a stage, a node also holds the states of the correct program and of the programs that the stage
+// tolerates, and the search takes no command on which these differ.
+//
 // The caller advances the search level by level, by calling findDifference and expandFrontier in
 // turn.
 type search struct {
-	model          *SearchModel
-	maxAge         int64 // ms; stored times that are at least this old are equivalent
-	verbs          []reference.Verb
-	codec          stateCodec
-	validator      reference.Validator
-	a, b           reference.Simulator
-	replyA, replyB reference.Reply
+	model      *SearchModel
+	maxAge     int64 // ms; stored times that are at least this old are equivalent
+	verbs      []reference.Verb
+	codec      stateCodec
+	laterVerbs []int
+	validator  reference.Validator
+	programs   []reference.Simulator // a, b, and for a stage the correct and the tolerated programs
+	replies    []reference.Reply     // the last reply of each program
 
 	nodes    []searchNode // in order of discovery
 	frontier int          // the index of the first node that has not been expanded
 	seen     map[string]struct{}
 
-	loaded    [numSearchRows][]int64 // the state of the node that was loaded last
-	commands  []reference.Command    // the commands to try in that state
-	successor [numSearchRows][]int64 // a buffer for visit
-	key       []byte                 // a buffer for visit
+	loaded    [][]int64           // the state of the node that was loaded last
+	commands  []reference.Command // the commands to try in that state
+	successor [][]int64           // a buffer for visit
+	key       []byte              // a buffer for visit
 }
 
-// The rows of a search node.
+// The indices into search.programs.
 const (
-	rowOfValidator = iota
-	rowOfA
-	rowOfB
-	numSearchRows
+	programA = iota
+	programB
+	programCorrect
 )
+
+// rowOfValidator is the first row of a node. The rows of the programs follow it.
+const rowOfValidator = 0
 
 // searchNode is a state of the search, with the command by which the search first reached it.
 type searchNode struct {
@@ -50,18 +56,28 @@ type searchNode struct {
 
 const noParent = -1
 
-func newSearch(track *reference.Model, model *SearchModel, a, b []reference.Mutation) *search {
+func newSearch(track *reference.Model, model *SearchModel, a, b []reference.Mutation, limits stageLimits) *search {
 	s := &search{
-		model: model, maxAge: model.Oldest, verbs: track.Grammar.Verbs, seen: map[string]struct{}{},
-		validator: track.NewLedger(), a: track.NewPlayer(a...), b: track.NewPlayer(b...),
+		model: model, maxAge: model.Oldest, verbs: track.Grammar.Verbs, laterVerbs: limits.laterVerbs, seen: map[string]struct{}{},
+		validator: track.NewLedger(), programs: []reference.Simulator{track.NewPlayer(a...), track.NewPlayer(b...)},
 	}
 	if s.validator.Begin(&model.Config) != nil {
 		return s // an invalid model has no states
 	}
-	s.a.Begin(&model.Config)
-	s.b.Begin(&model.Config)
-	fields := track.Fields(&model.Config)
-	s.codec = newStateCodec(s.maxAge, s.validator.Fields(), fields, fields)
+	for i, mutation := range limits.tolerated() {
+		if i == 0 {
+			s.programs = append(s.programs, track.NewPlayer())
+		}
+		s.programs = append(s.programs, track.NewPlayer(mutation))
+	}
+	fields := [][]reference.Field{s.validator.Fields()}
+	for _, program := range s.programs {
+		program.Begin(&model.Config)
+		fields = append(fields, track.Fields(&model.Config))
+	}
+	s.codec = newStateCodec(s.maxAge, fields...)
+	s.replies = make([]reference.Reply, len(s.programs))
+	s.loaded, s.successor = make([][]int64, len(fields)), make([][]int64, len(fields))
 	s.visit(searchNode{parent: noParent}, 0) // the start state, at time 0
 	return s
 }
@@ -70,15 +86,17 @@ func newSearch(track *reference.Model, model *SearchModel, a, b []reference.Muta
 // skips a state that was seen before, or that is too large to be saved as rows, for example because
 // too many requests are waiting.
 func (s *search) visit(node searchNode, now int64) {
-	rows := &s.successor
-	var validatorFits, aFits, bFits bool
-	rows[rowOfValidator], validatorFits = s.validator.Row(rows[rowOfValidator][:0])
-	rows[rowOfA], aFits = s.a.Row(rows[rowOfA][:0])
-	rows[rowOfB], bFits = s.b.Row(rows[rowOfB][:0])
-	if !validatorFits || !aFits || !bFits {
+	rows := s.successor
+	var fits bool
+	if rows[rowOfValidator], fits = s.validator.Row(rows[rowOfValidator][:0]); !fits {
 		return
 	}
-	s.key = s.codec.encode(s.key[:0], rows[:], now)
+	for i, program := range s.programs {
+		if rows[1+i], fits = program.Row(rows[1+i][:0]); !fits {
+			return
+		}
+	}
+	s.key = s.codec.encode(s.key[:0], rows, now)
 	if _, seen := s.seen[string(s.key)]; seen {
 		return
 	}
@@ -90,13 +108,13 @@ func (s *search) visit(node searchNode, now int64) {
 // load decodes the state of node i into s.loaded and lists its commands in s.commands. The clock
 // of a loaded state is at s.maxAge.
 func (s *search) load(i int) {
-	s.codec.decode([]byte(s.nodes[i].state), s.loaded[:])
+	s.codec.decode([]byte(s.nodes[i].state), s.loaded)
 	s.validator.SetRow(s.loaded[rowOfValidator])
 	s.commands = s.model.Commands(s.validator, s.commands[:0])
 	if !s.codec.hasIDs {
 		return
 	}
-	unusedID := int64(len(distinctIDs(nil, s.codec.fields, s.loaded[:]))) // decoded ids count from 0
+	unusedID := int64(len(distinctIDs(nil, s.codec.fields, s.loaded))) // decoded ids count from 0
 	for c := range s.commands {
 		for id := range argsOfKind(s.verbs, &s.commands[c], reference.ID) {
 			*id = unusedID
@@ -109,16 +127,21 @@ func (s *search) load(i int) {
 func (s *search) step(command reference.Command) bool {
 	command.Time += s.maxAge
 	s.validator.SetRow(s.loaded[rowOfValidator])
-	if s.validator.Check(&command) != nil {
+	if s.validator.Check(&command) != nil || slices.Contains(s.laterVerbs, command.Verb) {
 		return false
 	}
 	s.validator.Take(&command)
-	s.a.SetRow(s.loaded[rowOfA])
-	s.b.SetRow(s.loaded[rowOfB])
-	s.a.Step(&command, &s.replyA)
-	s.b.Step(&command, &s.replyB)
+	for i, program := range s.programs {
+		program.SetRow(s.loaded[1+i])
+		program.Step(&command, &s.replies[i])
+		if i > programCorrect && !s.replies[i].Equal(&s.replies[programCorrect]) {
+			return false
+		}
+	}
 	return true
 }
+
+func (s *search) repliesDiffer() bool { return !s.replies[programA].Equal(&s.replies[programB]) }
 
 // findDifference tries each command that can print after each node of the frontier. It returns the
 // first trace on which the programs' replies differ, or nil.
@@ -129,7 +152,7 @@ func (s *search) findDifference(ctx context.Context) ([]reference.Command, error
 		}
 		s.load(i)
 		for _, command := range s.commands {
-			if canPrint := s.verbs[command.Verb].Speaks; !canPrint || !s.step(command) || s.replyA.Equal(&s.replyB) {
+			if canPrint := s.verbs[command.Verb].Speaks; !canPrint || !s.step(command) || !s.repliesDiffer() {
 				continue
 			}
 			if trace := s.trace(i, command); s.differsOnReplay(trace) {
@@ -144,12 +167,13 @@ func (s *search) findDifference(ctx context.Context) ([]reference.Command, error
 // The check is needed because the search uses relative times, while a wrong program may depend on
 // absolute times.
 func (s *search) differsOnReplay(commands []reference.Command) bool {
-	s.a.Begin(&s.model.Config)
-	s.b.Begin(&s.model.Config)
+	a, b := s.programs[programA], s.programs[programB]
+	a.Begin(&s.model.Config)
+	b.Begin(&s.model.Config)
 	for i := range commands {
-		s.a.Step(&commands[i], &s.replyA)
-		s.b.Step(&commands[i], &s.replyB)
-		if !s.replyA.Equal(&s.replyB) {
+		a.Step(&commands[i], &s.replies[programA])
+		b.Step(&commands[i], &s.replies[programB])
+		if s.repliesDiffer() {
 			return true
 		}
 	}

@@ -46,9 +46,9 @@ func ShortestBetween(ctx context.Context, exercise *Exercise, a, b []reference.M
 func ShortestWithin(ctx context.Context, exercise *Exercise, a, b []reference.Mutation, maxStates int) (Found, error) {
 	var searches []*search
 	for i := range exercise.Search {
-		searches = append(searches, newSearch(exercise.Model, &exercise.Search[i], a, b))
+		searches = append(searches, newSearch(exercise.Model, &exercise.Search[i], a, b, stageLimits{}))
 	}
-	winner, commands, err := runSearches(ctx, searches, maxStates)
+	winner, commands, err := runSearches(ctx, searches, maxStates, math.MaxInt)
 	if err != nil {
 		return Found{}, err
 	}
@@ -64,10 +64,10 @@ func ShortestWithin(ctx context.Context, exercise *Exercise, a, b []reference.Mu
 }
 
 // runSearches advances all searches in lockstep, by trace length, until one finds a difference, all
-// are exhausted, or maxStates is reached. It returns the successful search and its trace, if any.
-func runSearches(ctx context.Context, searches []*search, maxStates int) (*search, []reference.Command, error) {
+// are exhausted, or a limit is reached. It returns the successful search and its trace, if any.
+func runSearches(ctx context.Context, searches []*search, maxStates, maxCommands int) (*search, []reference.Command, error) {
 	visited := 0
-	for {
+	for length := 1; ; length++ {
 		visitedBefore := visited
 		for _, s := range searches {
 			if commands, err := s.findDifference(ctx); err != nil || commands != nil {
@@ -75,7 +75,7 @@ func runSearches(ctx context.Context, searches []*search, maxStates int) (*searc
 			}
 			visited += s.frontierSize()
 		}
-		if visited == visitedBefore || visited >= maxStates {
+		if visited == visitedBefore || visited >= maxStates || length >= maxCommands {
 			return nil, nil, nil
 		}
 		for _, s := range searches {

@@ -54,6 +54,11 @@ type stageLimits struct {
 	alternativeRules []reference.Mutation
 }
 
+// tolerated returns the mutations that a trace must not expose.
+func (l stageLimits) tolerated() []reference.Mutation {
+	return slices.Concat(l.laterRules, l.alternativeRules)
+}
+
 // limitsOfStage returns the limits of a stage, or of the whole track for "".
 func limitsOfStage(track *cases.Track, stage string) stageLimits {
 	var limits stageLimits

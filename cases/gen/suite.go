@@ -3,6 +3,7 @@ package gen
 import (
 	"cmp"
 	"context"
+	"fmt"
 
 	"isrgrade/cases"
 	"isrgrade/reference"
@@ -30,9 +31,19 @@ func Suite(ctx context.Context, exercise *Exercise, options Options) (Result, er
 	for i, entry := range options.Mistakes {
 		mistakes[i] = exercise.Catalogue[entry]
 	}
-	result := Result{Aim: mistakes, Candidates: len(pool.candidates), Cases: newCases(exercise, options, selected.traces)}
+	random := len(selected.traces)
+	inseparable, err := complete(ctx, pool, selected)
+	if err != nil {
+		return Result{}, err
+	}
+	result := Result{Aim: mistakes, Candidates: len(pool.candidates), Cases: newCases(exercise, options, selected.traces, random)}
 	// Report the mistakes that no trace exposes, and the pairs of mistakes that none tells apart.
 	result.Survivors, result.Unseparated = selected.partition.gaps(mistakes)
+	for _, pair := range result.Unseparated {
+		if inseparable[[2]string{pair[0].ID, pair[1].ID}] {
+			result.Inseparable = append(result.Inseparable, pair)
+		}
+	}
 	return result, nil
 }
 
@@ -65,13 +76,18 @@ func selectFrom(ctx context.Context, pool *candidatePool, options Options) (*sel
 	return s, nil
 }
 
-// newCases turns the selected candidates into cases, each with its comment and its replies.
-func newCases(exercise *Exercise, options Options, selected []*candidate) []cases.Case {
+// newCases turns the selected candidates into cases, each with its comment and its replies. The first
+// of them, as many as random says, are random traces.
+func newCases(exercise *Exercise, options Options, selected []*candidate, random int) []cases.Case {
 	suite := make([]cases.Case, len(selected))
 	exposedBefore := make([]bool, len(options.Mistakes))
 	for i, c := range selected {
 		trace := cases.NewTrace(exercise.Model, c.config, c.commands).WithReplies()
-		trace.Intro = describe(&exercise.Track, options, c, i+1, len(selected), exposedBefore)
+		place := fmt.Sprintf("trace %d of %d", i+1, random)
+		if i >= random { // not counted, because the random traces of a seed must keep their bytes
+			place = fmt.Sprintf("additional trace %d", i+1-random)
+		}
+		trace.Intro = describe(&exercise.Track, options, c, place, exposedBefore)
 		suite[i] = cases.Case{Name: caseName(options, i+1), Stage: cmp.Or(options.Stage, cases.OwnStage), Trace: trace}
 	}
 	exercise.Open.OmitDefaults(suite) // if the trace format allows it, some cases omit header lines

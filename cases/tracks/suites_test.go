@@ -1,6 +1,7 @@
 package tracks
 
 import (
+	"reflect"
 	"testing"
 
 	"pgregory.net/rapid"
@@ -8,6 +9,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
 	"isrgrade/internal/tier"
+	"isrgrade/reference"
 )
 
 // These tests check the generated suites of every track.
@@ -56,20 +58,67 @@ func TestEverySeedExposesEveryMistakeAndSeparatesEveryPair(t *testing.T) {
 
 func TestASuiteOfAStageIsCompleteAndNeedsNothingOfALaterOne(t *testing.T) {
 	forEachExercise(t, func(t *testing.T, exercise *gen.Exercise) {
-		stages := exercise.Stages
-		if !tier.Large() {
-			stages = stages[1:2] // the first stage has next to nothing
+		seeds := uint64(1)
+		if exercise.Usual {
+			seeds = 3
 		}
-		for _, stage := range stages {
-			for _, tc := range suiteOf(t, exercise, gen.Options{Seed: 1, Stage: stage.ID}).Cases {
-				if tc.Stage != stage.ID {
-					t.Errorf("%s is of stage %s, want %s", tc.Name, tc.Stage, stage.ID)
-				}
-				checkNoLaterCommand(t, &exercise.Track, tc)
-				checkNoLaterRule(t, &exercise.Track, tc)
+		if tier.Large() {
+			seeds = 20
+		}
+		for _, stage := range exercise.Stages {
+			for seed := range seeds {
+				checkSuiteOfStage(t, exercise, gen.Options{Seed: 7 + seed, Stage: stage.ID})
 			}
 		}
 	})
+}
+
+func TestIntegrationEveryStageHasCompleteSuitesForSeveralSeeds(t *testing.T) {
+	tier.Integration(t)
+	forEachExercise(t, func(t *testing.T, exercise *gen.Exercise) {
+		for _, stage := range exercise.Stages {
+			for seed := uint64(1); seed <= 3; seed++ {
+				checkSuiteOfStage(t, exercise, gen.Options{Seed: seed, Stage: stage.ID})
+			}
+		}
+	})
+}
+
+func checkSuiteOfStage(t *testing.T, exercise *gen.Exercise, options gen.Options) {
+	t.Helper()
+	for _, tc := range suiteOf(t, exercise, options).Cases {
+		if tc.Stage != options.Stage {
+			t.Errorf("%s is of stage %s, want %s", tc.Name, tc.Stage, options.Stage)
+		}
+		checkNoLaterCommand(t, &exercise.Track, tc)
+		checkNoLaterRule(t, &exercise.Track, tc)
+	}
+}
+
+func TestTheSearchAddsTracesThatVaryBySeedAndChangesNoRandomTrace(t *testing.T) {
+	exercise, _ := Find("isr")
+	mutant := exercise.NewPlayer(reference.Mutation{Entry: exercise.Find("early-rejoin")})
+	inputs := map[string]bool{}
+	for seed := uint64(5); seed <= 8; seed++ {
+		options := gen.Options{Seed: seed, Stage: "5-rejoin"}
+		whole := suiteOf(t, &exercise, options)
+		options.RandomOnly = true
+		random, err := gen.Suite(t.Context(), &exercise, options)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for i, tc := range whole.Cases {
+			if i < len(random.Cases) && tc.Trace.String() != random.Cases[i].Trace.String() {
+				t.Errorf("%s changed", tc.Name)
+			}
+			if i >= len(random.Cases) && !reflect.DeepEqual(tc.Trace.Expected(), tc.Trace.RepliesOf(mutant)) {
+				inputs[string(tc.Trace.Input())] = true
+			}
+		}
+	}
+	if len(inputs) < 2 {
+		t.Errorf("%d different additional traces expose early-rejoin, want several", len(inputs))
+	}
 }
 
 // suiteOf generates a suite and checks that it is complete and small, with valid traces and correct
@@ -84,7 +133,7 @@ func suiteOf(t *testing.T, exercise *gen.Exercise, options gen.Options) gen.Resu
 		t.Errorf("seed %d %s: no trace exposes %s", options.Seed, options.Stage, mistake.ID)
 	}
 	for _, pair := range result.Unseparated {
-		if !indistinguishableAt(options.Stage, pair) {
+		if !indistinguishableAt(options.Stage, pair) || !result.Complete() {
 			t.Errorf("seed %d %s: no trace separates %s and %s", options.Seed, options.Stage, pair[0].ID, pair[1].ID)
 		}
 	}

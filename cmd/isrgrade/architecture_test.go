@@ -31,7 +31,7 @@ var mayImport = map[string][]string{
 	"cases/gen":                                {"cases", "cases/internal/stategraph", "reference"},
 	"cases/internal/stategraph":                {},
 	"cases/tracktest":                          {"cases", "reference"},
-	"internal/dialect":                         {"cases", "reference", "internal/yamlfile"},
+	"internal/dialect":                         {"cases", "reference", "internal/wintext", "internal/yamlfile"},
 	"internal/debuglog":                        {},
 	"internal/inputfile":                       {},
 	"internal/osfile":                          {},

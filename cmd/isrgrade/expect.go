@@ -2,10 +2,15 @@ package main
 
 import (
 	"bufio"
+	"cmp"
+	"fmt"
+	"io"
 
 	"github.com/urfave/cli/v2"
 
+	"isrgrade/cases"
 	"isrgrade/cases/tracks"
+	"isrgrade/reference"
 )
 
 func (c *console) expectCommand() *cli.Command {
@@ -16,10 +21,12 @@ func (c *console) expectCommand() *cli.Command {
 		Description: "A trace is a program's input: a header and a list of commands. TRACE is a file or the " +
 			"name of a built-in case; without it, standard input is read. The handout's format and " +
 			"the course's are both recognized.\n\n" +
-			"With --mistake, the replies are those of a program that makes that mistake.\n\n" +
+			"With --mistake, the replies are those of a program that makes that mistake. A wrong reply in the " +
+			"trace gets a warning.\n\n" +
 			"Example: isrgrade expect --mistake no-second-branch trace.txt",
 		Flags: []cli.Flag{
 			&cli.StringSliceFlag{Name: "mistake", Usage: "make the mistake `ID` (repeatable; see isrgrade mistakes)"},
+			toggle("inline", "print the whole trace, with its comments and its replies as > lines: a case"),
 			trackFlag(), dialectFlag(),
 		},
 		BashComplete: c.completer(nil, map[string]func() []string{"mistake": c.trackWords(mistakeIDs), "track": tracks.IDs}),
@@ -40,9 +47,77 @@ func (c *console) expect(ctx *cli.Context) error {
 		return err
 	}
 	out := bufio.NewWriterSize(c.stdout, outputBufferSize)
-	err = c.readTrace(ctx, func(trace *traceStream) error { return trace.writeReplies(out, handout.NewPlayer(mutations...)) })
+	err = c.readTrace(ctx, func(trace *traceStream) error {
+		printer := replyPrinter{trace: trace, out: out, warnings: c.stderr, inline: ctx.Bool("inline")}
+		return printer.print(handout.NewPlayer(mutations...))
+	})
 	if err != nil {
 		return err
 	}
 	return flush(out)
+}
+
+// maxWrongReplies is the number of wrong replies in a trace that get a warning.
+const maxWrongReplies = 10
+
+// replyPrinter prints the replies to a trace, command by command.
+type replyPrinter struct {
+	trace    *traceStream
+	out      io.Writer
+	warnings io.Writer
+	inline   bool // whether to print the trace too
+}
+
+func (p *replyPrinter) print(simulator reference.Simulator) error {
+	correct := p.trace.track.NewPlayer()
+	correct.Begin(p.trace.header)
+	simulator.Begin(p.trace.header)
+	if p.inline {
+		intro, _ := p.trace.Comments()
+		fmt.Fprint(p.out, &cases.Trace{Model: p.trace.track.Model, Config: *p.trace.header, Intro: intro})
+	}
+	var reply reference.Reply
+	for wrong := 0; p.trace.Next(); {
+		step := p.trace.Step()
+		correct.Step(&step.Command, &reply)
+		if len(step.Replies) > 0 && wrong < maxWrongReplies {
+			for _, problem := range step.CheckReplies(p.trace.name, p.lines(&reply)) {
+				fmt.Fprintf(p.warnings, "warning: %s\n", problem)
+				wrong++
+			}
+		}
+		simulator.Step(&step.Command, &reply)
+		if err := p.printStep(step, p.lines(&reply)); err != nil {
+			return fmt.Errorf("write the replies: %w", err)
+		}
+	}
+	if _, trailing := p.trace.Comments(); p.inline {
+		return p.printLines("#", trailing)
+	}
+	return nil
+}
+
+func (p *replyPrinter) lines(reply *reference.Reply) []string {
+	lines := p.trace.track.Grammar.Lines(p.trace.header, reply)
+	for i, line := range lines {
+		lines[i] = p.trace.track.InDialect(line)
+	}
+	return lines
+}
+
+func (p *replyPrinter) printStep(step *cases.Step, replies []string) error {
+	if !p.inline {
+		return p.printLines("", replies)
+	}
+	command := p.trace.track.InDialect(string(p.trace.track.Grammar.AppendCommand(nil, p.trace.header, &step.Command)))
+	return cmp.Or(p.printLines("#", step.Comments), p.printLines("", []string{command}), p.printLines("> ", replies))
+}
+
+func (p *replyPrinter) printLines(prefix string, lines []string) error {
+	for _, line := range lines {
+		if _, err := io.WriteString(p.out, prefix+line+"\n"); err != nil {
+			return err
+		}
+	}
+	return nil
 }

@@ -2,7 +2,10 @@ package main
 
 import (
 	"flag"
+	"fmt"
+	"iter"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/urfave/cli/v2"
@@ -11,24 +14,28 @@ import (
 )
 
 // explainUsageErrors makes [console.usageError] handle the flag errors of the commands and their
-// subcommands.
+// subcommands, and makes them warn of octal numbers.
 func (c *console) explainUsageErrors(commands []*cli.Command) {
 	for _, command := range commands {
 		command.OnUsageError = c.usageError
+		command.Before = c.warnOfOctal
 		c.explainUsageErrors(command.Subcommands)
 	}
 }
 
 // usageError adds advice to an error of the flag parser.
 func (c *console) usageError(ctx *cli.Context, err error, _ bool) error {
-	command, args := ctx.Command, c.args[1:]
-	name := firstBadFlag(command.Flags, args[slices.Index(args, command.Name)+1:])
+	command := ctx.Command
+	name, value := c.firstBadFlag(command)
 	advice, programAdvice := "", ""
 	switch findFlag(command.Flags, name).(type) {
 	case *cli.DurationFlag:
 		advice = ": give a time with its unit, as in 5s or 500ms"
 	case *cli.IntFlag, *cli.Uint64Flag:
 		advice = ": give a whole number"
+		if hasLeadingZero(value) {
+			advice += " without a leading zero, which makes it an octal number"
+		}
 	case nil:
 		advice = suggestFlag(command.Flags, name)
 		if name != "" && command.Name == "check" {
@@ -42,27 +49,59 @@ func (c *console) usageError(ctx *cli.Context, err error, _ bool) error {
 	return usage.Errorf("%s%s; see `%s --help`%s", message, advice, command.HelpName, programAdvice)
 }
 
-// firstBadFlag returns the name of the first flag in args that is unknown or has an invalid
-// value, or "". The flag parser's errors are plain text, so the arguments are parsed again.
-func firstBadFlag(known []cli.Flag, args []string) string {
+// warnOfOctal warns of each number whose leading zero changes its value. The value stays as it is,
+// because a class's cases may depend on it.
+func (c *console) warnOfOctal(ctx *cli.Context) error {
+	for name, value := range c.typedFlags(ctx.Command) {
+		switch findFlag(ctx.Command.Flags, name).(type) {
+		case *cli.IntFlag, *cli.Uint64Flag:
+			number, _ := strconv.ParseUint(value, 8, 64)
+			if hasLeadingZero(value) && number > 7 && ctx.Command.Name != "autograde" { // students may see its log
+				fmt.Fprintf(c.stderr, "warning: --%s %s begins with 0, so it is read as an octal number: %d; write --%[1]s %[3]d for the same result\n", name, value, number)
+			}
+		}
+	}
+	return nil
+}
+
+func hasLeadingZero(number string) bool {
+	return len(number) > 1 && number[0] == '0' && strings.Trim(number, "0123456789") == ""
+}
+
+// typedFlags yields the name and the value of each flag of the command, as they were typed.
+func (c *console) typedFlags(command *cli.Command) iter.Seq2[string, string] {
+	return func(yield func(name, value string) bool) {
+		args := c.args[1:]
+		for args = args[slices.Index(args, command.Name)+1:]; len(args) > 0 && strings.HasPrefix(args[0], "-"); args = args[1:] {
+			name, value, hasValue := strings.Cut(strings.TrimLeft(args[0], "-"), "=")
+			if takesValue(command.Flags, args[0]) && len(args) > 1 {
+				args = args[1:]
+				value = args[0]
+			} else if !hasValue && !takesValue(command.Flags, args[0]) {
+				value = "true"
+			}
+			if name == "" || !yield(name, value) { // "--" ends the flags
+				return
+			}
+		}
+	}
+}
+
+// firstBadFlag returns the first flag of the command that is unknown or has an invalid value, or "".
+// The flag parser's errors are plain text, so the arguments are parsed again.
+func (c *console) firstBadFlag(command *cli.Command) (name, value string) {
 	set := flag.NewFlagSet("", flag.ContinueOnError)
-	for _, candidate := range known {
+	for _, candidate := range command.Flags {
 		_ = candidate.Apply(set) // the same call already succeeded in the first parse
 	}
-	for ; len(args) > 0 && strings.HasPrefix(args[0], "-"); args = args[1:] {
-		name, value, hasValue := strings.Cut(strings.TrimLeft(args[0], "-"), "=")
-		if takesValue(known, args[0]) {
-			if len(args) == 1 {
-				return name
-			}
-			args = args[1:]
-			value, hasValue = args[0], true
+	last := ""
+	for name, value := range c.typedFlags(command) {
+		if set.Set(name, value) != nil {
+			return name, value
 		}
-		if set.Lookup(name) == nil || hasValue && set.Set(name, value) != nil {
-			return name
-		}
+		last = name
 	}
-	return ""
+	return last, "" // it lacks its value
 }
 
 // findFlag returns the flag with this name or alias, or nil.

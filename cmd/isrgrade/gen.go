@@ -21,8 +21,8 @@ func (c *console) genCommand() *cli.Command {
 		Name:  "gen",
 		Usage: "generate new random test cases",
 		Description: "The cases are chosen so that each known mistake fails one of them, and no two mistakes " +
-			"give the same output on all of them. If that does not succeed, the cases are still " +
-			"written and the exit status is 1. The same seed and flags give the same files on every " +
+			"give the same output on all of them. If that fails although a trace of the stage could do it, the " +
+			"cases are still written and the exit status is 1. The same seed and flags give the same files on every " +
 			"machine.\n\n" +
 			"Example: isrgrade gen --seed 7 -o my-traces\n" +
 			"         isrgrade check --cases my-traces leader.py\n" +
@@ -31,7 +31,7 @@ func (c *console) genCommand() *cli.Command {
 			seedFlag(),
 			&cli.IntFlag{Name: "count", Usage: "`NUMBER` of traces", DefaultText: "as few as needed"},
 			&cli.StringFlag{Name: "stage", Usage: "use only the rules up to and including the stage `ID`"},
-			&cli.StringFlag{Name: "mistakes", Usage: "generate cases for the mistakes `ID,...` only"},
+			&cli.StringFlag{Name: "mistakes", Usage: "choose the cases for the mistakes `ID,...` only; they may expose others too"},
 			&cli.IntFlag{Name: "followers", Usage: "`NUMBER` of followers in every trace", DefaultText: "mixed"},
 			&cli.IntFlag{Name: "commands", Usage: "at most this `NUMBER` of commands per trace", DefaultText: strconv.Itoa(gen.MaxCommands)},
 			trackFlag(), dialectFlag(),

@@ -21,6 +21,7 @@ import (
 // traceStream reads the commands of a trace one by one, so that the trace may have any length.
 type traceStream struct {
 	*cases.Reader
+	name   string       // of the file, for messages
 	track  gen.Exercise // in the trace's dialect (its format)
 	header *reference.Config
 
@@ -46,7 +47,7 @@ func (c *console) streamTrace(ctx *cli.Context, name string, text io.Reader, con
 	if err != nil {
 		return err
 	}
-	stream := &traceStream{Reader: cases.NewReader(track.Model, name, buffered), track: track}
+	stream := &traceStream{Reader: cases.NewReader(track.Model, name, buffered), name: name, track: track}
 	err = stream.read(consume)
 	if is[*os.PathError](err) {
 		return usage.CannotRead("trace", err)
@@ -87,23 +88,4 @@ func (s *traceStream) Next() bool {
 		s.dependsOnDefault = s.dependsOnDefault || !replies[i].Equal(&replies[0])
 	}
 	return true
-}
-
-// writeReplies runs the remaining commands on simulator and writes its replies.
-func (s *traceStream) writeReplies(out *bufio.Writer, simulator reference.Simulator) error {
-	simulator.Begin(s.header)
-	var reply reference.Reply
-	for s.Next() {
-		simulator.Step(&s.Step().Command, &reply)
-		for i := range reply.Lines {
-			line := s.track.Grammar.AppendLine(out.AvailableBuffer(), s.header, &reply.Lines[i])
-			if s.track.Dialect != nil {
-				line = []byte(s.track.InDialect(string(line)))
-			}
-			if _, err := out.Write(append(line, '\n')); err != nil {
-				return fmt.Errorf("write the replies: %w", err)
-			}
-		}
-	}
-	return nil
 }

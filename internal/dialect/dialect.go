@@ -91,10 +91,24 @@ func toHandout(kinds []Line, line string, except []string) (string, bool) {
 	return "", false
 }
 
+// inputToHandout is like toHandout, but a line that matches no template exactly may differ from one in
+// letter case and spacing.
+func inputToHandout(kinds []Line, line string, except []string) (string, bool) {
+	if text, ok := toHandout(kinds, line, except); ok {
+		return text, true
+	}
+	for i := range kinds {
+		if text, ok := kinds[i].translateTyped(line, &kinds[i].handout); ok && !slices.Contains(except, kinds[i].Name) {
+			return text, true
+		}
+	}
+	return "", false
+}
+
 // ReadHeader translates a header line into the handout's format, and reports whether it recognized the
 // line. It does not consider the kinds of header line that are named in seen.
 func (d *Dialect) ReadHeader(line string, seen []string) (string, bool) {
-	return toHandout(d.Header, line, seen)
+	return inputToHandout(d.Header, line, seen)
 }
 
 // DefaultHeader returns the line that is assumed when the named header line is absent.
@@ -105,7 +119,9 @@ func (d *Dialect) DefaultHeader(name string) (string, bool) {
 
 // ReadCommand translates a command into the handout's format, and reports whether it recognized the
 // line.
-func (d *Dialect) ReadCommand(line string) (string, bool) { return toHandout(d.Commands, line, nil) }
+func (d *Dialect) ReadCommand(line string) (string, bool) {
+	return inputToHandout(d.Commands, line, nil)
+}
 
 // ReadReply translates a line of output into the handout's format, and reports whether it recognized
 // the line.

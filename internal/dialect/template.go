@@ -20,6 +20,7 @@ type Template struct {
 	Values   []Value
 
 	pattern *regexp.Regexp
+	typed   *regexp.Regexp // like pattern, but for any letter case and any number of spaces
 }
 
 // A Value is a placeholder in a template. It stands for a number, a list of numbers, or one word from a
@@ -62,6 +63,7 @@ func newTemplate(name, text string, values []Value) (Template, *templateError) {
 		}
 	}
 	t.pattern = regexp.MustCompile("^" + t.regexpSource() + "$")
+	t.typed = regexp.MustCompile("(?i)^" + regexp.MustCompile(" +").ReplaceAllString(t.regexpSource(), " +") + "$")
 	return t, nil
 }
 
@@ -105,7 +107,15 @@ func (v Value) regexpSource() string {
 // translate rewrites a line from the form of template t into the form of the target template. It
 // reports false if the line does not match t.
 func (t *Template) translate(line string, to *Template) (string, bool) {
-	match := t.pattern.FindStringSubmatch(line)
+	return t.translateMatch(t.pattern.FindStringSubmatch(line), to)
+}
+
+// translateTyped is like translate, for a line of input that a person may have typed.
+func (t *Template) translateTyped(line string, to *Template) (string, bool) {
+	return t.translateMatch(t.typed.FindStringSubmatch(line), to)
+}
+
+func (t *Template) translateMatch(match []string, to *Template) (string, bool) {
 	if match == nil {
 		return "", false
 	}
@@ -120,12 +130,19 @@ func (t *Template) translate(line string, to *Template) (string, bool) {
 // translate rewrites the text of a value with the separator or the words of the value to.
 func (v Value) translate(text string, to Value) string {
 	if v.Separator != "" {
-		return strings.ReplaceAll(text, v.Separator, to.Separator)
+		return strings.ReplaceAll(singleSpaced(text), singleSpaced(v.Separator), to.Separator)
 	}
 	for handout, word := range v.Words {
 		if word == text {
 			return to.Words[handout]
 		}
+	}
+	return text
+}
+
+func singleSpaced(text string) string {
+	for strings.Contains(text, "  ") {
+		text = strings.ReplaceAll(text, "  ", " ")
 	}
 	return text
 }

@@ -9,6 +9,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/internal/inputfile"
+	"isrgrade/internal/wintext"
 	"isrgrade/reference"
 )
 
@@ -107,10 +108,11 @@ func Recognize(track cases.Track, start []byte) string {
 	if err != nil {
 		return reference.Handout
 	}
-	for line := range strings.Lines(string(start)) {
-		line = strings.TrimSpace(line)
+	for line := range strings.Lines(strings.ToUpper(string(wintext.Bytes(start)))) {
+		line, _, _ = strings.Cut(line, "#")
+		line = strings.Join(strings.Fields(line), " ")
 		for _, command := range Of(course.Model).Commands {
-			handoutPrefix, coursePrefix := command.handout.Literals[0], command.Literals[0] // the text before the first value
+			handoutPrefix, coursePrefix := strings.ToUpper(command.handout.Literals[0]), strings.ToUpper(command.Literals[0]) // the text before the first value
 			switch {
 			case strings.HasPrefix(line, handoutPrefix):
 				return reference.Handout

@@ -42,7 +42,7 @@ func (s *CaseStore) loadOrCreate(track *cases.Track, origin string, create func(
 // part is RandomPart or HiddenPart.
 func (s *CaseStore) generate(ctx context.Context, exercise *gen.Exercise, part string, seed uint64, count int) ([]cases.Case, error) {
 	return s.loadOrCreate(&exercise.Track, fmt.Sprintf("%s seed %d count %d", part, seed, count), func() ([]cases.Case, error) {
-		suite, err := gen.Suite(ctx, exercise, gen.Options{Seed: seed, Count: count})
+		suite, err := gen.Suite(ctx, exercise, gen.Options{Seed: seed, Count: count, RandomOnly: true})
 		if err != nil {
 			return nil, usage.Errorf("generate the %s cases: %w", part, err)
 		}

@@ -3,6 +3,7 @@ package display
 import (
 	"fmt"
 	"io"
+	"slices"
 
 	"github.com/fatih/color"
 
@@ -37,7 +38,11 @@ func Generated(w io.Writer, dir string, seed uint64, result gen.Result) {
 		fmt.Fprintf(w, "  not exposed: %s\n", mistake.ID)
 	}
 	for _, pair := range result.Unseparated {
-		fmt.Fprintf(w, "  not told apart: %s and %s\n", pair[0].ID, pair[1].ID)
+		reason := ""
+		if slices.ContainsFunc(result.Inseparable, func(other gen.Pair) bool { return other[0].ID == pair[0].ID && other[1].ID == pair[1].ID }) {
+			reason = " (no trace of this stage can, within the bounds of the search)"
+		}
+		fmt.Fprintf(w, "  not told apart: %s and %s%s\n", pair[0].ID, pair[1].ID, reason)
 	}
 }
 

@@ -1,5 +1,5 @@
 // Package wintext decodes the files that Windows PowerShell writes when output is redirected with ">".
-// They are in UTF-16 with a byte order mark. On other systems the package leaves text unchanged.
+// They are in UTF-16 with a byte order mark.
 package wintext
 
 import (

@@ -1,0 +1,102 @@
+package cases
+
+import (
+	"bytes"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+)
+
+// readLine reads a line. Blank lines are ignored, and any run of blanks counts as one space.
+func (r *Reader) readLine(line []byte) {
+	line, comment := r.cutComment(line)
+	r.keepComment(line, comment)
+	switch {
+	case len(line) == 0 || !r.checkCharacters(line):
+	case line[0] == '>':
+		r.readReply(line)
+	case r.headersRead < len(r.model.Grammar.Header):
+		r.readHeader(line)
+	default:
+		r.readCommand(r.inHandoutForm(line))
+	}
+}
+
+// cutComment splits a line into its text, whose blanks become spaces, and the comment after "#". The
+// comment is nil if there is none.
+func (r *Reader) cutComment(line []byte) (text, comment []byte) {
+	start := bytes.IndexByte(line, '#')
+	if start >= 0 && r.model.Dialect != nil {
+		start = r.commentInDialect(line)
+	}
+	if start < 0 {
+		return withSpaces(line), nil
+	}
+	return withSpaces(line[:start]), line[start+1:]
+}
+
+func withSpaces(text []byte) []byte {
+	text = bytes.Trim(text, blanks)
+	if !bytes.ContainsAny(text, "\t\u00a0") { // the usual case needs no copy
+		return text
+	}
+	return bytes.Map(normalizeSpace, text)
+}
+
+// keepComment keeps the comment of a line, if it has one, for the next command. A comment after a reply
+// belongs to that reply's command.
+func (r *Reader) keepComment(text, comment []byte) {
+	if comment == nil || !r.checkComment(comment) {
+		return
+	}
+	comments := &r.comments
+	if r.pending && bytes.HasPrefix(text, []byte(">")) {
+		comments = &r.next.Comments
+	}
+	*comments = append(*comments, strings.Map(normalizeSpace, string(comment)))
+}
+
+// blanks holds the white space characters that editors and web pages leave around a line.
+const blanks = " \t\u00a0"
+
+func normalizeSpace(c rune) rune {
+	if c == '\t' || unicode.Is(unicode.Zs, c) {
+		return ' '
+	}
+	return c
+}
+
+// checkCharacters reports whether the line is printable ASCII, and records a problem if not.
+func (r *Reader) checkCharacters(line []byte) bool {
+	for i, c := range line {
+		if c < ' ' || c > '~' {
+			character, _ := utf8.DecodeRune(line[i:])
+			r.failUnparsed("use printable ASCII", "the line contains %q", character)
+			r.headersRead = min(r.headersRead+1, len(r.model.Grammar.Header)) // it may have been a header line
+			return false
+		}
+	}
+	return true
+}
+
+// checkComment reports whether a comment is acceptable, and records a problem if not. Any printable
+// Unicode text is allowed. Control characters are not, because comments are printed on terminals.
+func (r *Reader) checkComment(comment []byte) bool {
+	if !utf8.Valid(comment) {
+		r.fail("save the file as UTF-8", "the comment is not valid UTF-8")
+		return false
+	}
+	for _, c := range string(comment) {
+		if !unicode.IsPrint(normalizeSpace(c)) {
+			r.fail("use printable characters and ordinary spaces", "the comment contains %q", c)
+			return false
+		}
+	}
+	return true
+}
+
+func (r *Reader) takeComments() []string {
+	comments := r.comments
+	r.comments = nil
+	return comments
+}
