@@ -93,7 +93,7 @@ eval-audit: build ## check each claim in the reports of faulty programs by runni
 	go run ./grader/internal/measure/audit -isrgrade $(BIN) claims
 
 SEEDS ?= 1
-eval-release: ## generated classes against release b450593, for SEEDS seeds from SEED on
+eval-release: ## the JSON keys of earlier releases, and generated classes against b450593 for SEEDS seeds from SEED on
 	ISRGRADE_SEED=$(SEED) ISRGRADE_SEEDS=$(SEEDS) $(EVAL) -count=1 -run '^TestEvalRelease' ./cmd/isrgrade
 
 # In this order, since each pool is chosen for what the one before leaves.

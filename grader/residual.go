@@ -23,9 +23,11 @@ type Residual struct {
 	Times int    `json:"times"`
 	// Direction is "too high", "too low", "too many" or "too few", if every line with a wrong Field agrees.
 	Direction string `json:"direction,omitempty"`
-	// Deprecated: Always is set only in results of earlier releases. See [Result.FailsWhen].
+	// Always names another field, if the first wrong value of Field equals that field's in every case. Reports
+	// show neither Always nor After, because both often hold by chance.
 	Always string `json:"always,omitempty"`
-	// Deprecated: After is set only in results of earlier releases. See [Result.FailsWhen].
+	// After is the kind of command before the first wrong line, if it is the same in every case. It is "nothing"
+	// if that line answers the first command.
 	After string `json:"after,omitempty"`
 	// From is obsolete: it is set only in results of releases up to 1.1.0, and is no longer shown.
 	From string `json:"from,omitempty"`
@@ -69,7 +71,7 @@ func (s *Suite) describeResidual(named diagnosis.Hypothesis, runs []trial.Run, f
 	if d.Times == 0 {
 		return nil
 	}
-	return &Residual{Cases: d.Cases, Field: d.Field, Times: d.Times, Direction: d.Direction}
+	return &Residual{Cases: d.Cases, Field: d.Field, Times: d.Times, Direction: d.Direction, Always: d.Always, After: d.After}
 }
 
 // divergence returns the first line of a run that differs from what the named mistakes predict.

@@ -33,11 +33,7 @@ type releaseComparison struct {
 // Where the previous one gave another, docs/upgrading.md must name the cause.
 func TestEvalReleaseChangesOnlyTheScoresThatTheDocsName(t *testing.T) {
 	tier.Eval(t)
-	for _, tool := range []string{"cc", "make", "python3", "git", "tar"} {
-		if _, err := exec.LookPath(tool); err != nil {
-			t.Skipf("the comparison needs %s: %v", tool, err)
-		}
-	}
+	needsReleaseTools(t)
 	c := newReleaseComparison(t)
 	first := numberInVariable(t, "ISRGRADE_SEED")
 	for n := range numberInVariable(t, "ISRGRADE_SEEDS") {
@@ -46,6 +42,15 @@ func TestEvalReleaseChangesOnlyTheScoresThatTheDocsName(t *testing.T) {
 				random := rand.New(rand.NewPCG(first+n, uint64(i)))
 				c.compare(t, layout, c.students(random, int((first+n)%1000)+i*generatedClassSize))
 			})
+		}
+	}
+}
+
+func needsReleaseTools(t *testing.T) {
+	t.Helper()
+	for _, tool := range []string{"cc", "make", "python3", "git", "tar"} {
+		if _, err := exec.LookPath(tool); err != nil {
+			t.Skipf("the comparison needs %s: %v", tool, err)
 		}
 	}
 }
@@ -67,7 +72,7 @@ func newReleaseComparison(t *testing.T) *releaseComparison {
 	}
 	_, section, _ := strings.Cut(string(guide), previousHeading)
 	section, _, _ = strings.Cut(section, "\n## ")
-	c := &releaseComparison{previous: buildPreviousRelease(t), corrections: section, bare: map[*sampleProgram]string{}}
+	c := &releaseComparison{previous: buildRelease(t, previousCommit), corrections: section, bare: map[*sampleProgram]string{}}
 	for _, pair := range [][3]string{
 		{"c", "accepted/leader.c", "wrong_answer/shrink-at-limit.c"},
 		{"python", "accepted/leader.py", "wrong_answer/no-second-branch.py"},
@@ -96,10 +101,10 @@ func mustRunIn(t *testing.T, dir string, words ...string) {
 	}
 }
 
-func buildPreviousRelease(t *testing.T) string {
+func buildRelease(t *testing.T, commit string) string {
 	t.Helper()
 	dir := t.TempDir()
-	mustRunIn(t, root, "git", "archive", "-o", filepath.Join(dir, "release.tar"), previousCommit)
+	mustRunIn(t, root, "git", "archive", "-o", filepath.Join(dir, "release.tar"), commit)
 	mustRunIn(t, dir, "tar", "-xf", "release.tar")
 	mustRunIn(t, dir, "go", "build", "-trimpath", "-buildvcs=false", "-o", "isrgrade", "./cmd/isrgrade")
 	return filepath.Join(dir, "isrgrade")

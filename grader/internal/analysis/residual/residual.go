@@ -3,9 +3,11 @@ package residual
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
+	"isrgrade/cases"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/reference"
 )
@@ -16,6 +18,8 @@ type Description struct {
 	Field     string // the output field that is wrong most often
 	Times     int    // the number of runs in which Field is wrong
 	Direction string // "too high", "too low", "too many" or "too few", if all wrong lines agree
+	Always    string // another field that has the same value as Field in every first wrong line, if any
+	After     string // the command before the first wrong line, if all runs agree
 }
 
 // Divergence is the first line of a run's output that differs from what the diagnosed mistakes predict.
@@ -25,6 +29,8 @@ type Divergence struct {
 	// lines holds that line and the later ones, for as long as printed and predicted lines correspond.
 	lines   []wrongLine
 	grammar *reference.Grammar
+	printed map[string]string // the fields of the line at Line
+	after   string            // the command before the one that this line answers
 }
 
 // wrongLine holds the predicted and the printed fields of one line.
@@ -51,10 +57,34 @@ func Describe(all []Divergence, fields []string) Description {
 	}
 	all = slices.DeleteFunc(all, func(d Divergence) bool { return !d.isWrongIn(summary.Field) })
 	summary.Times = len(all)
+	summary.After = commonValue(all, func(d Divergence) string { return d.after })
+	summary.Always = alwaysEqual(all, summary.Field)
 	if len(lines) > 0 {
 		summary.Direction = commonValue(lines, func(l wrongLine) string { return l.direction(summary.Field, isQuantity(all[0].grammar, summary.Field)) })
 	}
 	return summary
+}
+
+// alwaysEqual returns another field that is printed with the same value as field in all divergences, or "".
+func alwaysEqual(all []Divergence, field string) string {
+	for _, name := range slices.Sorted(maps.Keys(all[0].printed)) {
+		differs := func(d Divergence) bool { return d.printed[name] != d.printed[field] }
+		if name != field && !slices.ContainsFunc(all, differs) {
+			return name
+		}
+	}
+	return ""
+}
+
+// noCommand is Description.After if the wrong line answers the first command.
+const noCommand = "nothing"
+
+// commandBefore returns the name of the command that precedes the one with the given index.
+func commandBefore(trace *cases.Trace, at int) string {
+	if at == 0 {
+		return noCommand
+	}
+	return trace.Model.Grammar.Verbs[trace.Steps[at-1].Command.Verb].Name
 }
 
 // isWrongIn reports whether the field differs. A reply to another command has a wrong time too.
@@ -77,6 +107,8 @@ func FirstDivergence(run *trial.Run, predicted []string) (Divergence, bool) {
 		differing = []string{orderOfReplies}
 	}
 	first := Divergence{Line: at, Fields: differing, grammar: &run.Trace.Model.Grammar}
+	first.printed = trial.FieldValues(printed[at])
+	first.after = commandBefore(run.Trace, run.CommandOf(at))
 	for i := at; i < min(len(predicted), len(printed)); i++ {
 		line := wrongLine{trial.FieldValues(predicted[i]), trial.FieldValues(printed[i])}
 		if i > at && (!slices.Equal(trial.FieldNames(predicted[i]), trial.FieldNames(printed[i])) || len(predicted) != len(printed)) {

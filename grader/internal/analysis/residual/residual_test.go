@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/cases"
 	"isrgrade/cases/isr"
 	"isrgrade/grader/internal/trial"
 )
@@ -57,6 +58,35 @@ func TestDirectionMustHoldForEveryWrongLine(t *testing.T) {
 		divergence, _ := FirstDivergence(&run, wanted)
 		if got := Describe([]Divergence{divergence}, nil); got.Direction != row.direction {
 			t.Errorf("%s, %s: %+v", row.first, row.second, got)
+		}
+	}
+}
+
+func TestAfterAndAlwaysMustHoldInEveryRun(t *testing.T) {
+	track := isr.Track()
+	divergence := func(commands, printed string) Divergence {
+		trace, err := track.Parse("trace", []byte("LAG_MAX 5\nMIN_ISR 1\nREPLICAS 5 6\n"+commands+"t=1 STATUS\n"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		run := trial.Run{Case: trial.NewCase(cases.Case{Trace: trace}), Comparison: trial.Comparison{Replies: []string{printed}}}
+		found, _ := FirstDivergence(&run, run.Expected)
+		return found
+	}
+	atLEO := divergence("t=0 APPEND 4\n", "t=1 LEO=4 HW=4 ISR=5,6 WRITES=OK")
+	belowLEO := divergence("t=0 APPEND 4\n", "t=1 LEO=4 HW=3 ISR=5,6 WRITES=OK")
+	atStart := divergence("", "t=1 LEO=0 HW=3 ISR=5,6 WRITES=OK")
+	for _, row := range []struct {
+		all           []Divergence
+		after, always string
+	}{
+		{[]Divergence{atLEO}, "APPEND", "LEO"},
+		{[]Divergence{atLEO, belowLEO}, "APPEND", ""},
+		{[]Divergence{atStart}, "nothing", ""},
+		{[]Divergence{atLEO, atStart}, "", ""},
+	} {
+		if got := Describe(row.all, nil); got.After != row.after || got.Always != row.always {
+			t.Errorf("got %+v, want after %q and always %q", got, row.after, row.always)
 		}
 	}
 }

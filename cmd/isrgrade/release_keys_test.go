@@ -1,0 +1,120 @@
+package main
+
+import (
+	"encoding/json"
+	"maps"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"isrgrade/cmd/isrgrade/internal/config"
+	"isrgrade/internal/tier"
+)
+
+// keyReleases are the releases whose JSON keys scripts may read.
+var keyReleases = []string{previousCommit, "2af547dd"}
+
+// A keySample is a program whose result has keys that other results omit.
+type keySample struct {
+	name, file, source string
+	flags              []string
+	// shows holds keys that an earlier release must write for the program. Without them it no longer serves its purpose.
+	shows []string
+}
+
+func keySamples(t *testing.T) []keySample {
+	t.Helper()
+	right := sourceOf(t, "submissions/isr/accepted/leader.c")
+	const appendCode, printedOffsets = "leo[0] += a;", "now, leo[0], hw,"
+	edited := func(from, to string) string {
+		if strings.Count(right, from) != 1 {
+			t.Fatalf("leader.c must have %q once", from)
+		}
+		return strings.Replace(right, from, to, 1)
+	}
+	firstStage := []string{"--stage", "1"}
+	return []keySample{
+		{"right", "leader.c", right, nil, []string{"cases[].verdict"}},
+		{"named mistake", "leader.c", sourceOf(t, "submissions/isr/wrong_answer/shrink-at-limit.c"), nil, []string{"mistakes[].counterexample.trace"}},
+		{"line of a mistake", "leader.py", sourceOf(t, "submissions/isr/wrong_answer/shrink-at-limit.py"), []string{"--show-fix"}, []string{"locations[].line"}},
+		{"wrong after one command", "leader.c", edited(appendCode, "leo[0] += a - a / 3;"), firstStage, []string{"remaining.after"}},
+		{"two equal fields", "leader.c", edited(printedOffsets, "now, leo[0] | 64, leo[0] | 64,"), firstStage, []string{"remaining.always"}},
+		{"lost offset", "leader.c", edited("leo[f] = offset;", ""), nil, []string{"behavior[].hint"}},
+		{"fault under a condition", "leader.c", edited(appendCode, "leo[0] += a + (count > 3 ? 17 : 0);"), nil, []string{"fails_when.slips"}},
+		{"starter", "leader.c", call(t, "starter", "c").out, nil, []string{"next_stage"}},
+		{"silent", "leader.c", "int main(void) { return 0; }\n", firstStage, []string{"io_error.id"}},
+		{"crash", "leader.py", "raise KeyError(7)\n", firstStage, []string{"cases[].evidence.stderr"}},
+		{"syntax error", "leader.c", "int main(\n", nil, []string{"build.output"}},
+	}
+}
+
+func TestEvalReleaseKeepsTheJSONKeysOfEarlierReleases(t *testing.T) {
+	tier.Eval(t)
+	needsReleaseTools(t)
+	earlier := map[string]string{}
+	for _, commit := range keyReleases {
+		earlier[commit] = buildRelease(t, commit)
+	}
+	for _, sample := range keySamples(t) {
+		t.Run(sample.name, func(t *testing.T) {
+			now := sample.keys(t, binary)
+			var released []string
+			for commit, isrgrade := range earlier {
+				before := sample.keys(t, isrgrade)
+				released = append(released, before...)
+				if lost := withoutKeys(before, now); len(lost) > 0 {
+					t.Errorf("release %s writes %q, and this one does not", commit, lost)
+				}
+			}
+			if unseen := withoutKeys(sample.shows, released); len(unseen) > 0 {
+				t.Errorf("no earlier release writes %q for this program", unseen)
+			}
+		})
+	}
+}
+
+// keys checks the program with the given binary, and returns the paths of the result's keys.
+func (s keySample) keys(t *testing.T, isrgrade string) []string {
+	t.Helper()
+	dir := t.TempDir()
+	writeFile(t, dir, s.file, s.source)
+	command := exec.CommandContext(t.Context(), isrgrade, slices.Concat([]string{"check", "--format", "json"}, s.flags, []string{s.file})...)
+	command.Dir = dir
+	command.Env = append(os.Environ(), "XDG_CACHE_HOME="+filepath.Join(dir, "cache")) // the releases must not share a history
+	// In C, the search for the line compiles every edit, and finds no further keys.
+	if filepath.Ext(s.file) == ".c" {
+		command.Env = append(command.Env, config.LocateTimeVariable+"=1ms")
+	}
+	out, status := command.Output()
+	var result any
+	if err := json.Unmarshal(out, &result); err != nil {
+		t.Fatalf("%s check: %v, and no JSON result: %v", isrgrade, status, err)
+	}
+	paths := map[string]bool{}
+	addKeyPaths(paths, "", result)
+	delete(paths, "search_note") // it depends on the speed of the machine
+	return slices.Sorted(maps.Keys(paths))
+}
+
+// addKeyPaths adds the path of each key in a JSON value, such as "cases[].evidence.trace".
+func addKeyPaths(paths map[string]bool, prefix string, value any) {
+	switch value := value.(type) {
+	case map[string]any:
+		for key, inner := range value {
+			path := strings.TrimPrefix(prefix+"."+key, ".")
+			paths[path] = true
+			addKeyPaths(paths, path, inner)
+		}
+	case []any:
+		for _, element := range value {
+			addKeyPaths(paths, prefix+"[]", element)
+		}
+	}
+}
+
+func withoutKeys(keys, others []string) []string {
+	return slices.DeleteFunc(slices.Clone(keys), func(key string) bool { return slices.Contains(others, key) })
+}
