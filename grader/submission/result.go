@@ -26,7 +26,7 @@ func (g Grader) buildFailureResult(ctx context.Context, r runner.Runner, built b
 	}
 	switch {
 	case compile != nil:
-		result := g.Suite.CompileErrorResult(built.program, failedBuild(compile))
+		result := g.Suite.CompileErrorResult(built.program, failedBuild(compile, built.InCourse))
 		result.Risks = courseRisks(result, built.Prepared)
 		return g.withVersionAndSeed(result), nil
 	case g.MissingIsZero:
@@ -74,8 +74,11 @@ func (g Grader) withVersionAndSeed(result grader.Result) grader.Result {
 	return result
 }
 
-func failedBuild(err *toolchain.CompileError) grader.Build {
+func failedBuild(err *toolchain.CompileError, inCourse bool) grader.Build {
 	note := err.Note()
+	if inCourse {
+		note = strings.TrimSpace(err.CourseNote() + " " + note)
+	}
 	if err.Version != "" {
 		note = strings.TrimSpace("The tool was " + err.Version + ". " + note)
 	}

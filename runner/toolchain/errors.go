@@ -2,6 +2,9 @@ package toolchain
 
 import (
 	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
 	"strings"
 
 	"isrgrade/runner"
@@ -77,6 +80,29 @@ func (e *CompileError) Note() string {
 		}
 	}
 	return ""
+}
+
+// CourseNote returns a hint if the hosted grader of the course "Build Kafka" has a newer version of the language
+// than the one that rejected the program, or "".
+func (e *CompileError) CourseNote() string {
+	hosted := lang.Named(e.Language).HostedVersion
+	local := versionNumbers(e.Version)
+	if e.Outcome.Ending != runner.Exited || len(local) == 0 || slices.Compare(local, versionNumbers(hosted)) >= 0 {
+		return ""
+	}
+	return fmt.Sprintf("The course has %s %s, which accepts some code that this version rejects.", e.Language, hosted)
+}
+
+// versionNumbers returns the parts of the first version in a text, such as 3, 11 and 2 for "Python 3.11.2".
+func versionNumbers(text string) []int {
+	var numbers []int
+	version := regexp.MustCompile(`\d+(\.\d+)*`).FindString(text)
+	for part := range strings.SplitSeq(version, ".") {
+		if number, err := strconv.Atoi(part); err == nil {
+			numbers = append(numbers, number)
+		}
+	}
+	return numbers
 }
 
 func (e *CompileError) Error() string {

@@ -1,8 +1,10 @@
 package toolchain_test
 
 import (
+	"strings"
 	"testing"
 
+	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
 )
 
@@ -34,6 +36,22 @@ func TestCompileErrorNotesTheMissingNetwork(t *testing.T) {
 		failure := toolchain.CompileError{Output: []byte(test.output)}
 		if got := failure.Note() != ""; got != test.want {
 			t.Errorf("%s: has a note about the network: %v, want %v", test.tool, got, test.want)
+		}
+	}
+}
+
+func TestCompileErrorNotesANewerVersionInTheCourse(t *testing.T) {
+	for _, test := range []struct{ language, version, want string }{
+		{"Python", "Python 3.9.2", "Python 3.14"},
+		{"Python", "Python 3.14.0", ""},
+		{"Python", "", ""},
+		{"Java", "javac 17.0.11", "Java 25"},
+		{"Java", "javac 25", ""},
+		{"C", "cc (Debian 12.2.0-14) 12.2.0", ""},
+	} {
+		failure := toolchain.CompileError{Language: test.language, Version: test.version, Outcome: runner.Outcome{Ending: runner.Exited}}
+		if got := failure.CourseNote(); (got == "") != (test.want == "") || !strings.Contains(got, test.want) {
+			t.Errorf("%q: the note is %q, want one with %q", test.version, got, test.want)
 		}
 	}
 }

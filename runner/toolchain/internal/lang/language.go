@@ -88,6 +88,9 @@ type Language struct {
 
 	CourseID    string // the language's name in the course's manifest
 	CourseBuild string // replaces Build in a course folder
+	// HostedVersion is the version of the language in the course's hosted grader, such as "3.14". It is "" if it is
+	// not known, or if Standards covers the difference.
+	HostedVersion string
 	// CourseProblems is called after the build. It returns the reasons why the course's own test script
 	// would reject the program. The argument original is the path of the student's main file.
 	CourseProblems func(w workspace.Dir, original string) []string

@@ -29,6 +29,11 @@ const nodeStandardModules = `assert async_hooks buffer child_process cluster con
 	domain events fs http http2 https inspector module net os path perf_hooks process punycode querystring readline repl stream
 	string_decoder sys timers tls trace_events tty url util v8 vm wasi worker_threads zlib`
 
+// systemHeaderFolders lists the folders of headers that come with the C library, Linux and GCC's C++ library.
+const systemHeaderFolders = `arpa bits gnu net netinet netpacket nfs protocols rpc scsi sys
+	asm linux misc mtd rdma sound video
+	backward debug decimal experimental ext parallel pstl sanitizer tr1 tr2`
+
 // Libraries returns the names of the libraries that code loads and that do not come with the language. It
 // may also return modules of the program itself. The code must be free of comments; see
 // [Language.WithoutComments].
@@ -45,11 +50,12 @@ func (l Language) Libraries(code string) []string {
 		imports := strings.Join(firstGroups(`(?m)^import\s*(\([^)]*\)|.*)`, code), "\n")
 		names = firstGroups(`"([\w-]+\.[^"]+)"`, imports)
 	case "rust":
+		code = regexp.MustCompile(rustLiteral).ReplaceAllString(code, `""`)
 		declared := firstGroups(`(?:\bmod\s|\bas\s|::|[{,])\s*(\w+)`, code)
 		used := firstGroups(`\b(?:use|extern\s+crate)\s+([a-z]\w*)\s*(?:::|;)`, code)
 		names = withoutWords(used, "std core alloc crate self super "+strings.Join(declared, " "))
 	case "c", "cpp": // a library keeps its headers in a folder of its own
-		names = withoutWords(firstGroups(`(?m)^\s*#\s*include\s*<(\w+)/`, code), "sys bits ext tr1 experimental arpa net netinet linux")
+		names = withoutWords(firstGroups(`(?m)^\s*#\s*include\s*<(\w+)/`, code), systemHeaderFolders)
 	}
 	slices.Sort(names)
 	return slices.Compact(names)
@@ -68,11 +74,17 @@ func pythonModules(code string) []string {
 // stringLiteral matches a string on one line.
 const stringLiteral = `"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'`
 
+// backquotedLiteral matches a template of JavaScript or a raw string of Go. Both may have several lines.
+const backquotedLiteral = "`(?s:\\\\.|[^`\\\\])*`"
+
+// rustLiteral matches a character, a raw string or a string of Rust. The strings may have several lines.
+const rustLiteral = `'\\?.'|(?s:r#+".*?"#+|"(?:\\.|[^"\\])*")`
+
 // optionalPythonImport matches imports that need not succeed: those in a try statement or for type checkers.
 const optionalPythonImport = `\b(?:try|if [\w.]*TYPE_CHECKING):(?:\s*(?:import|from) .*\n[ \t]+)*\s*(?:import|from) .*`
 
 // WithoutComments returns a source without its comments. In Python it also drops docstrings and optional
-// imports.
+// imports, and in JavaScript, TypeScript and Go the strings that may quote an import.
 func (l Language) WithoutComments(source string) string {
 	if l.References.IsShellScript { // in a shell script, # often starts no comment, as in $#
 		return source
@@ -87,9 +99,27 @@ func (l Language) WithoutComments(source string) string {
 	if l.CourseID == "python" {
 		patterns = append(patterns, `(?s:""".*?"""|'''.*?''')`, optionalPythonImport)
 	}
+	literal := stringLiteral
+	quotesImports := slices.Contains([]string{"javascript", "typescript", "go"}, l.CourseID)
+	if quotesImports {
+		literal += "|" + backquotedLiteral
+	}
 	// Strings are matched too, and kept, because they may hold what looks like a comment.
-	patterns = append(patterns, `(`+stringLiteral+`)`)
-	return regexp.MustCompile(strings.Join(patterns, "|")).ReplaceAllString(strings.TrimPrefix(source, "\ufeff"), "$1")
+	patterns = append(patterns, `(`+literal+`)`)
+	code := regexp.MustCompile(strings.Join(patterns, "|")).ReplaceAllString(strings.TrimPrefix(source, "\ufeff"), "$1")
+	if !quotesImports {
+		return code
+	}
+	return regexp.MustCompile(literal).ReplaceAllStringFunc(code, emptiedIfItQuotes)
+}
+
+// emptiedIfItQuotes returns an empty string literal in place of one that has quotation marks inside. An import in
+// a string has them, and the name of a module does not.
+func emptiedIfItQuotes(literal string) string {
+	if strings.ContainsAny(literal[1:len(literal)-1], `"'`) {
+		return `""`
+	}
+	return literal
 }
 
 // firstGroups returns the first group of each match of pattern.
