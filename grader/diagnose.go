@@ -116,7 +116,7 @@ func (s *Suite) investigate(ctx context.Context, e *experimenter, runs []trial.R
 		return err
 	}
 	e.options.Limits = experimentLimits(runs, e.options.Limits)
-	if d.absentHeader, err = findAbsentHeader(ctx, e, runs); err != nil {
+	if d.absentHeader, err = s.findAbsentHeader(ctx, e, runs); err != nil {
 		return err
 	}
 	d.hasIOError = d.hasIOError || d.absentHeader != nil

@@ -45,25 +45,6 @@ func (s *Suite) translate(text string) string {
 	return s.exercise.Dialect.Prose(text)
 }
 
-// findAbsentHeader returns a fault if the program fails only cases that omit a header line, and passes the first
-// of those cases once the line is added. Otherwise it returns nil.
-func findAbsentHeader(ctx context.Context, experimenter *experimenter, runs []trial.Run) (*IOError, error) {
-	failed := filter(runs, isFailure)
-	if len(failed) == 0 || slices.ContainsFunc(failed, func(r trial.Run) bool { return len(omittedLines(&r)) == 0 }) {
-		return nil, nil
-	}
-	complete := *failed[0].Trace
-	complete.Config.Absent = nil // write all header lines
-	rerun, err := experimenter.Try(ctx, failed[0].Hidden, &complete)
-	outputWasRight := slices.Equal(failed[0].NormalizedLines, failed[0].Expected) // so it failed for another reason, such as a crash
-	if err != nil || rerun[0].Failed() || outputWasRight {
-		return nil, err
-	}
-	hint := "the program fails only where a header line is absent. It then does not act as with `" + strings.Join(omittedLines(&failed[0]), "` and `") +
-		"`: either the value starts as another one, or the code for another line changes it"
-	return &IOError{ID: "absent-header-line", Title: "the value of an absent header line", Hint: hint}, nil
-}
-
 // otherDefaultHint returns a hint if a visible case omits a header line, and the diagnosed mistakes do not
 // explain its failure. The diagnosis leaves such cases out.
 func (s *Suite) otherDefaultHint(named diagnosis.Hypothesis, runs []trial.Run) []string {
