@@ -137,6 +137,8 @@ type Result struct {
 	NotRun        int      `json:"not_run,omitempty"`
 	NotRunBecause string   `json:"not_run_because,omitempty"`
 	NotRunNames   []string `json:"-"`
+	// IsSelection is set if the user chose only some of the cases. NotRun does not count the others.
+	IsSelection bool `json:"-"`
 	// EndedByClock is set if the diagnosis reached its time limit before it had used up its budget of runs.
 	// Grading the program again may then find more.
 	EndedByClock bool `json:"ended_by_clock,omitempty"`

@@ -9,9 +9,13 @@ import (
 	"strconv"
 	"strings"
 
+	"isrgrade/grader/internal/analysis/hints"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/internal/dialect"
 )
+
+// RiskCourseTest is the id of the risk that the program fails one of the course's own tests.
+const RiskCourseTest = "course-test"
 
 // courseReply matches a reply in the course's dialect. Its groups are the ISR and the trailing blanks.
 var courseReply = regexp.MustCompile(`^t=\d+ isr=([\d,]+) hw=\S+ leo=\S+ writable=\w+([ \t]*)\r?$`)
@@ -35,13 +39,21 @@ func (s *Suite) runRisks(runs []trial.Run) []Risk {
 	if slices.ContainsFunc(runs, func(r trial.Run) bool { return slices.ContainsFunc(r.Lines, endsWithBlanks) }) {
 		risks = append(risks, Risk{ID: "trailing-blanks", Text: "Lines end with blanks, and the course compares exactly."})
 	}
-	switch failed := filter(runs, func(r trial.Run) bool { return r.Public && r.Failed() && r.JudgeErr == nil }); {
+	if at := slices.IndexFunc(runs, func(r trial.Run) bool { return hints.OnlyExitCodeIsWrong(&r) }); at >= 0 {
+		risks = append(risks, Risk{ID: "exit-code", Text: fmt.Sprintf("It ends with status %d, which the hosted grader may reject.", runs[at].Outcome.ExitCode)})
+	}
+	switch failed := filter(runs, failsCourseTest); {
 	case len(failed) == 1:
-		risks = append(risks, Risk{ID: "course-test", Text: "It fails the course's test " + failed[0].Name + "."})
+		risks = append(risks, Risk{ID: RiskCourseTest, Text: "It fails the course's test " + failed[0].Name + "."})
 	case len(failed) > 1:
-		risks = append(risks, Risk{ID: "course-test", Text: fmt.Sprintf("It fails the course's test %s and %d more.", failed[0].Name, len(failed)-1)})
+		risks = append(risks, Risk{ID: RiskCourseTest, Text: fmt.Sprintf("It fails the course's test %s and %d more.", failed[0].Name, len(failed)-1)})
 	}
 	return risks
+}
+
+// failsCourseTest reports whether the course's script would reject a run. The script ignores exit codes.
+func failsCourseTest(r trial.Run) bool {
+	return r.Public && r.Failed() && r.JudgeErr == nil && !hints.OnlyExitCodeIsWrong(&r)
 }
 
 func endsWithBlanks(line string) bool {

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/internal/trial"
 	"isrgrade/runner"
 )
 
@@ -129,5 +130,19 @@ func TestRisksQuoteVisibleRunsOnly(t *testing.T) {
 	}
 	if runs[0].Hidden = true; suite.runRisks(runs) != nil {
 		t.Errorf("a hidden case has the risks %v", suite.runRisks(runs))
+	}
+}
+
+func TestAnExitCodeAloneFailsNoTestOfTheCourse(t *testing.T) {
+	suite := courseSuite(t)
+	runs := suite.runsWithVerdict(RunTimeError, nil)[:1]
+	runs[0].Public = true
+	runs[0].Outcome = runner.Outcome{Ending: runner.Exited, ExitCode: 3}
+	if risks := suite.runRisks(runs); riskIDs(risks) != "exit-code" || !strings.Contains(risks[0].Text, "status 3") {
+		t.Errorf("with the right output, the risks are %v", risks)
+	}
+	runs[0].FirstDiff = &trial.Difference{}
+	if risks := suite.runRisks(runs); riskIDs(risks) != "course-test" {
+		t.Errorf("with a wrong line, the risks are %v", risks)
 	}
 }

@@ -46,38 +46,52 @@ type mismatch struct {
 	onlyHint bool            // the cause makes the other hints pointless
 }
 
-// explainMismatch checks whether a program fails because it is empty, or because it was written for another
-// track, or another lesson of the course "Build Kafka".
-func (g Grader) explainMismatch(ctx context.Context, runners []runner.Runner, program grader.Program, path string, result grader.Result) (found mismatch, err error) {
+// notedCause returns a mismatch with a note that gives the evidence, and a cause whose hint says what to do.
+func notedCause(id, title, note, hint string) mismatch {
+	return mismatch{notes: []string{note}, cause: &grader.IOError{ID: id, Title: title, Hint: hint}}
+}
+
+// explainMismatch checks whether a program fails because it is empty or silent, or because it was written for another
+// dialect, another track, or another lesson of the course "Build Kafka".
+func (g Grader) explainMismatch(ctx context.Context, runners []runner.Runner, program grader.Program, path string, result grader.Result) (mismatch, error) {
 	if result.Verdict == grader.Accepted || hasIOError(result, hints.DoesNotExit) || hasIOError(result, hints.DebugPrint) && result.PassedNothing() {
-		return found, nil // it was written for this track, and further runs would fail for the same reason
+		return mismatch{}, nil // it was written for this track, and further runs would fail for the same reason
 	}
 	source := sourceOf(path)
 	g.Options = g.retryOptions(result.Verdict == grader.TimeLimitExceeded)
-	if passedNoCase(result) {
-		if note := g.otherLessonNote(ctx, runners[0], program, source, result); note != "" {
-			found.notes = []string{note}
-		}
+	if hint := source.emptyFileHint(); hint != "" && result.PassedNothing() && !printsAnything(result) {
+		return mismatch{cause: &grader.IOError{ID: "empty-file", Title: "the file has no code", Hint: hint}, onlyHint: true}, nil
+	}
+	found := g.otherLesson(ctx, runners[0], program, source, result)
+	if found.cause != nil {
+		return found, ctx.Err()
+	}
+	if result.OtherDialect != "" { // a note already gives the evidence
+		hint := fmt.Sprintf("Read and print the format of the dialect %s, or check the program with --dialect %s", result.Dialect, result.OtherDialect)
+		found.cause = &grader.IOError{ID: "other-dialect", Title: "the program uses the format of the dialect " + result.OtherDialect, Hint: hint}
+		return found, ctx.Err()
 	}
 	found.cause = g.explainSilence(ctx, runners[0], program, result)
 	switch {
 	case !result.PassedNothing():
 		other, err := g.otherTrackOf(ctx, runners, program, &source)
 		if other != nil {
+			found.cause = other.cause("It has all the commands of that track, and passes its first cases")
 			found.notes = append(found.notes, fmt.Sprintf("The program seems to be for the track %[1]s, but was graded on the track %[2]s. To check it there, add --track %[1]s.", other.ID, result.Track))
 		}
 		return found, err
-	case len(result.Notes)+len(found.notes) > 0: // a note already explains it
-	case emptyFileHint(path) != "" && !printsAnything(result):
-		found.cause, found.onlyHint = &grader.IOError{ID: "empty-file", Title: "the file has no code", Hint: emptyFileHint(path)}, true
-	default:
+	case len(result.Notes) == 0: // otherwise it was found to use this track's other dialect
 		other, err := g.otherTrackOf(ctx, runners, program, nil)
 		if other != nil {
-			found.cause = &grader.IOError{ID: "other-track", Title: "the program is for the track " + other.ID, Hint: other.Hint}
+			found.cause = other.cause(other.Hint)
 		}
 		return found, err
 	}
 	return found, ctx.Err()
+}
+
+func (t *OtherTrack) cause(hint string) *grader.IOError {
+	return &grader.IOError{ID: "other-track", Title: "the program is for the track " + t.ID, Hint: hint}
 }
 
 // retryOptions returns the options for trying a program in another dialect, track or lesson. One that has timed
@@ -153,28 +167,42 @@ func (g Grader) otherTrackOf(ctx context.Context, runners []runner.Runner, progr
 	return nil, nil
 }
 
-// otherLessonNote returns a note that explains why a program from the course "Build Kafka" passes no case,
-// for example because it was written for another lesson. It returns "" if it finds no reason.
-func (g Grader) otherLessonNote(ctx context.Context, r runner.Runner, program grader.Program, source sourceFile, result grader.Result) string {
-	if course, _, _ := toolchain.ReadCourse(source.courseFolder); source.courseFolder != "" && course.IsOther() { // another course
-		return course.OtherNote()
+// otherLesson finds out whether a program passes no case because it was written for another course, edition or
+// lesson than the one on replication in "Build Kafka". If not, it returns the zero value.
+func (g Grader) otherLesson(ctx context.Context, r runner.Runner, program grader.Program, source sourceFile, result grader.Result) mismatch {
+	const (
+		scopeNote = "isrgrade checks the lesson on replication only."
+		advice    = `Check your program for the lesson on replication of "Build Kafka" instead; isrgrade starter writes one to begin with`
+	)
+	if !passedNoCase(result) {
+		return mismatch{}
 	}
-	if source.mentions(dialect.OlderEditionWord) { // a word that only an older edition of the lesson uses
-		return "The program reads " + dialect.OlderEditionWord + ". " + dialect.OlderEdition
+	model := g.Suite.Model()
+	replyingCommand := model.Grammar.Verbs[slices.IndexFunc(model.Grammar.Verbs, func(v reference.Verb) bool { return v.Speaks })].Name
+	isForThisLesson := source.mentions(replyingCommand) || anySourceMentions(program, replyingCommand) || source.mentions(model.Word(reference.LabelISR))
+	if course, _, _ := toolchain.ReadCourse(source.courseFolder); source.courseFolder != "" && course.IsOther() {
+		if isForThisLesson {
+			return mismatch{notes: []string{course.OtherNote()}}
+		}
+		return notedCause("other-course", "the program is for another course", course.OtherNote(), advice)
+	}
+	// A program for this edition may have a constant with the older edition's word as its name.
+	if source.mentions(dialect.OlderEditionWord) && !source.mentions(model.Grammar.Header[0].Name) {
+		note := "The program reads " + dialect.OlderEditionWord + ". " + dialect.OlderEdition
+		return notedCause("other-edition", "the program is for an older edition of the course", note, advice)
 	}
 	if result.Dialect != dialect.Course || result.OtherDialect != "" {
-		return ""
+		return mismatch{}
 	}
-	const scopeNote = "isrgrade checks the lesson on replication only."
 	if lesson := g.lessonPassed(ctx, r, program, source.courseFolder); lesson != "" {
-		return fmt.Sprintf("The program is for another lesson: it passes the first test in tests/%s. %s", lesson, scopeNote)
+		note := fmt.Sprintf("The program is for another lesson: it passes the first test in tests/%s. %s", lesson, scopeNote)
+		return notedCause("other-lesson", "the program is for another lesson", note, advice)
 	}
-	grammar := &g.Suite.Model().Grammar
-	replyingCommand := grammar.Verbs[slices.IndexFunc(grammar.Verbs, func(v reference.Verb) bool { return v.Speaks })].Name
-	if source.name != "" && !source.mentions(replyingCommand) && !source.mentions(g.Suite.Model().Word(reference.LabelISR)) && len(bytes.TrimSpace(source.text)) > 0 {
-		return fmt.Sprintf("The program seems to be for another lesson: it has no command %s. %s", replyingCommand, scopeNote)
+	if source.name == "" || isForThisLesson {
+		return mismatch{}
 	}
-	return ""
+	note := fmt.Sprintf("The program seems to be for another lesson: it has no command %s. %s", replyingCommand, scopeNote)
+	return notedCause("other-lesson", "the program has no command "+replyingCommand+", so it seems to be for another lesson", note, advice)
 }
 
 // lessonPassed runs the program on the first test of each other lesson in a course folder. It returns the name

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/grader"
+	"isrgrade/internal/sourceline"
 	"isrgrade/reference"
 	"isrgrade/runner/toolchain"
 )
@@ -49,6 +51,18 @@ func sourceOf(path string) sourceFile {
 
 func (s sourceFile) mentions(word string) bool { return bytes.Contains(s.text, []byte(word)) }
 
+// anySourceMentions reports whether a word occurs in one of the source files in a program's folder.
+func anySourceMentions(program grader.Program, word string) bool {
+	const maxFiles = 20
+	if program.Folder == "" {
+		return false
+	}
+	names := toolchain.Sources(program.Folder, program.Language, nil)
+	return slices.ContainsFunc(names[:min(len(names), maxFiles)], func(name string) bool {
+		return strings.Contains(strings.Join(sourceline.ReadLines(program.Folder, name), ""), word)
+	})
+}
+
 // hasCommandsOf reports whether the source mentions every command of the first model, and the first model
 // has a command that the second lacks. Each model describes one track.
 func (s sourceFile) hasCommandsOf(model, other *reference.Model) bool {
@@ -75,28 +89,20 @@ func (s sourceFile) usesFieldNamesOf(model, other *reference.Model) bool {
 	return usesFirst && !usesSecond
 }
 
-// maxEmptyFileBytes is the size above which a file is assumed to contain code.
-const maxEmptyFileBytes = 1 << 16
-
 // emptyFileHint returns a hint if the file has only blank lines and comments, and "" otherwise. It treats all
 // lines that start with # or // as comments. That is safe for C, because a file with only preprocessor
 // directives fails to build and never gets here.
-func emptyFileHint(path string) string {
-	info, err := os.Stat(path)
-	if err != nil || !info.Mode().IsRegular() || info.Size() > maxEmptyFileBytes {
+func (s sourceFile) emptyFileHint() string {
+	if s.name == "" || len(s.text) == maxSourceBytes {
 		return ""
 	}
-	text, err := os.ReadFile(path)
-	if err != nil {
-		return ""
-	}
-	for line := range strings.Lines(string(text)) {
+	for line := range strings.Lines(string(s.text)) {
 		line = strings.TrimSpace(line)
 		if line != "" && !strings.HasPrefix(line, "#") && !strings.HasPrefix(line, "//") {
 			return ""
 		}
 	}
-	if len(bytes.TrimSpace(text)) == 0 {
+	if len(bytes.TrimSpace(s.text)) == 0 {
 		return "the file is empty"
 	}
 	return "the file is empty but for comments"

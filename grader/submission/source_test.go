@@ -16,11 +16,11 @@ func TestAFileWithoutCodeIsCalledEmpty(t *testing.T) {
 		"# my leader\n\n  # later ": "the file is empty but for comments",
 		"// my leader\nmain()\n":    "",
 	} {
-		if got := emptyFileHint(filepath.Join(writeTempFile(t, "leader", text), "leader")); got != want {
+		if got := sourceOf(filepath.Join(writeTempFile(t, "leader", text), "leader")).emptyFileHint(); got != want {
 			t.Errorf("emptyFileHint for %q = %q, want %q", text, got, want)
 		}
 	}
-	if got := emptyFileHint(t.TempDir()); got != "" {
+	if got := sourceOf(t.TempDir()).emptyFileHint(); got != "" {
 		t.Errorf("emptyFileHint for a folder = %q, want none", got)
 	}
 }

@@ -99,13 +99,14 @@ func (g Grader) Grade(ctx context.Context, runners []runner.Runner, submission t
 // searched for programs.
 func (g Grader) GradeStaged(ctx context.Context, runners []runner.Runner, staged intake.Staged, name string, progress func()) (grader.Result, error) {
 	g.Toolchain, g.Options.Local = g.toolchainOptions(ctx, staged.Candidates[0].Submission), g.Local
-	runsAllCases := g.Whole == nil || g.Whole.Len() == g.Suite.Len()
 	p := pipeline{
 		builder: builder{Grader: g, runners: runners, name: name}, staged: staged, progress: progress,
-		guessFirst: runsAllCases && staged.HasOnlyMinorRivals(),
+		guessFirst: g.runsAllCases() && staged.HasOnlyMinorRivals(),
 	}
 	return p.grade(ctx)
 }
+
+func (g Grader) runsAllCases() bool { return g.Whole == nil || g.Whole.Len() == g.Suite.Len() }
 
 // GradeConfirmed is like [Grader.GradeStaged], for a grade that is stored: it rules out a fault of the machine.
 func (g Grader) GradeConfirmed(ctx context.Context, runners []runner.Runner, staged intake.Staged, name string, progress func()) (grader.Result, error) {

@@ -54,8 +54,16 @@ func exceedsProcessOrFileLimit(r *trial.Run) (string, bool) {
 	return "the exercise needs no other process, file or network", exceeded
 }
 
+// waitsWithoutOutput detects a program that was stopped at the time limit without having used up its CPU time.
+// Most languages write to a pipe only when a buffer is full or the program exits, so it may have printed.
+func waitsWithoutOutput(r *trial.Run) (string, bool) {
+	waited := r.Verdict == trial.TimeLimitExceeded && r.Outcome.Ending != runner.CPULimit
+	return "the program does not exit at the end of the input. No output had arrived when it was stopped, but its output may still be in a buffer",
+		waited && r.Outcome.StdoutBytes == 0 && len(r.Expected) > 0
+}
+
 func nothingBeforeKilled(r *trial.Run) (string, bool) {
-	stopped := r.Verdict == trial.TimeLimitExceeded && r.Outcome.Ending != runner.CPULimit || r.Outcome.Signal == "SIGKILL" || r.Outcome.Signal == "SIGTERM"
+	stopped := r.Outcome.Signal == "SIGKILL" || r.Outcome.Signal == "SIGTERM"
 	return "no output had arrived when the program was stopped; it must print " + requiredOutput(r) + ", and exit at the end of the input",
 		stopped && r.Outcome.StdoutBytes == 0 && len(r.Expected) > 0
 }

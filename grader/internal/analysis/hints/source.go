@@ -18,8 +18,13 @@ import (
 // recognized only by reading those files. A detecting method returns a hint and whether it applies.
 type source struct{ folder string }
 
+// OnlyExitCodeIsWrong reports whether a program printed the right lines, and then exited with a code other than 0.
+func OnlyExitCodeIsWrong(r *trial.Run) bool {
+	return r.Verdict == trial.RunTimeError && r.Outcome.Ending == runner.Exited && r.FirstDiff == nil && r.StartError == nil
+}
+
 func (s source) rightButWrongExit(r *trial.Run) (string, bool) {
-	if r.Verdict != trial.RunTimeError || r.Outcome.Ending != runner.Exited || r.FirstDiff != nil || r.StartError != nil {
+	if !OnlyExitCodeIsWrong(r) {
 		return "", false
 	}
 	text := fmt.Sprintf("every line is right, but the program ends with exit code %d; it must end with 0", r.Outcome.ExitCode)

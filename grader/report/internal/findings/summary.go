@@ -22,6 +22,9 @@ type Summary struct {
 func Summarize(result grader.Result, all []Finding, praise string) Summary {
 	var s Summary
 	for _, risk := range result.Risks {
+		if risk.ID == grader.RiskCourseTest && result.Score < result.MaxScore {
+			continue // the program fails ordinary cases too, so this tells the student nothing new
+		}
 		s.Risks = append(s.Risks, "Risk: "+risk.Text)
 	}
 	first := slices.IndexFunc(all, func(finding Finding) bool { return finding.ShortTitle != "" }) // the first fault; a mere remark has no ShortTitle
@@ -35,9 +38,11 @@ func Summarize(result grader.Result, all []Finding, praise string) Summary {
 		}
 	case result.Verdict != grader.Accepted:
 		s.Next = "Fix first: the failed cases of " + cmp.Or(result.NextStage, "this check")
+	case len(result.Risks) > 0 && result.IsSelection:
+		s.Next = "Every case that was run passed, but the course may still reject the program."
 	case len(result.Risks) > 0:
 		s.Next = "Every case passed here, but the course may still reject the program."
-	case result.NotRun == 0 && len(result.Stages) > 1:
+	case result.NotRun == 0 && !result.IsSelection && len(result.Stages) > 1:
 		s.Next, s.Done = strings.TrimSpace("Every case passed. "+praise), true
 	default:
 		s.Next, s.Done = "Every case that was run passed.", true

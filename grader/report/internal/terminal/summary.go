@@ -22,8 +22,8 @@ func (p *printer) summary() {
 	risksFit := slices.EqualFunc(items[len(head):], s.Risks, func(lines []string, risk string) bool { return slices.Equal(lines, p.wrap(risk)) })
 	if !risksFit {
 		p.title("What the course may reject")
-		for _, risk := range p.result.Risks {
-			p.bullet(risk.Text)
+		for _, risk := range s.Risks {
+			p.bullet(strings.TrimPrefix(risk, "Risk: "))
 		}
 	}
 	p.title("Summary")
