@@ -50,7 +50,7 @@ func (s *Suite) translate(text string) string {
 func (s *Suite) otherDefaultHint(named diagnosis.Hypothesis, runs []trial.Run) []string {
 	for i := range runs {
 		if r := &runs[i]; r.Failed() && !r.Hidden && len(omittedLines(r)) > 0 && !slices.Equal(r.Replies, s.engine().Lines(named, r.Trace)) {
-			return []string{r.Name + ": the diagnosis does not cover this case, which omits a header line; check that your program assumes `" + strings.Join(omittedLines(r), "` and `") + "`"}
+			return []string{r.Name + ": the diagnosis does not cover this case, which omits a header line. The program must then act as with `" + strings.Join(omittedLines(r), "` and `") + "`"}
 		}
 	}
 	return nil

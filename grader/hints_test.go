@@ -77,7 +77,7 @@ func TestCommonIOErrorsGetHints(t *testing.T) {
 		}, "reads past the end of the input"},
 		{"an endless loop", func(string) runner.Outcome {
 			return runner.Outcome{Ending: runner.CPULimit}
-		}, "each loop that handles a command"},
+		}, "still computing when it reached the time limit"},
 		{"an endless loop after the last reply", func(output string) runner.Outcome {
 			outcome := printed(output)
 			outcome.Ending = runner.CPULimit

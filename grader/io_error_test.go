@@ -29,7 +29,7 @@ func TestEachOutputErrorHasOneHint(t *testing.T) {
 		{`HW=\d+`, "HW=-", "malformed-reply", "`HW=-` is malformed"},
 		{`ISR=(\S+)`, "ISR=[$1]", "format", "`ISR=["},
 		{`(?m)^t=.*`, "hello", "malformed-reply", "`hello` is not a reply"},
-		{`(.*\n)\z`, "$1$1", "last-command-twice", "eof"},
+		{`(.*\n)\z`, "$1$1", "last-command-twice", "printed twice"},
 		{`(?m)^t=`, ">>> checking\nt=", hints.DebugPrint, "`>>> checking`"},
 		{`(?m)^t=`, "t=1 HW=None LEO=3\nt=", hints.DebugPrint, "Its other lines are right"},
 		{`\n`, "\n\n", hints.DebugPrint, "an empty line"},

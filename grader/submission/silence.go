@@ -5,17 +5,14 @@ import (
 	"io"
 	"os"
 	"slices"
-	"strings"
 
 	"isrgrade/grader"
 	"isrgrade/grader/internal/analysis/hints"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/runner"
-	"isrgrade/runner/toolchain"
 )
 
-// explainSilence extends the hint about a program that prints nothing with what can be found out: whether it
-// reads its input, and which of the language's usual causes its source shows.
+// explainSilence extends the hint about a program that prints nothing with whether it reads its input.
 func (g Grader) explainSilence(ctx context.Context, r runner.Runner, program grader.Program, result grader.Result) *grader.IOError {
 	if !hasIOError(result, hints.NoOutput) {
 		return nil
@@ -25,9 +22,6 @@ func (g Grader) explainSilence(ctx context.Context, r runner.Runner, program gra
 		ioError.Hint += ". It does read standard input"
 	} else if known {
 		ioError.Hint += ". It ends without reading standard input"
-	}
-	if causes := toolchain.SilenceCauses(program.Folder, program.Language); len(causes) > 0 {
-		ioError.Hint += ". Likely cause: " + strings.Join(causes, ". Or: ")
 	}
 	return &ioError
 }

@@ -1,5 +1,7 @@
 // Package hints recognizes common I/O and format errors in failed runs, and explains them to the
 // student. Each error has a row in the table of [detectors], and a function of the type [check].
+//
+// A hint says what was observed and what the exercise requires. It does not guess at the code behind it.
 package hints
 
 import (
@@ -67,7 +69,7 @@ func detectors(folder string) []detector {
 		{id: "crash", title: "a crash", detect: quotedError, deferrable: true, quotesError: true},
 		{id: "unfinished-line", title: "output that ends inside a line", detect: endsInsideLine, deferrable: true},
 		{id: "no-line-ends", title: "the missing newline after each reply", detect: noLineEnds, disproved: printsSeveralLines},
-		{id: "last-command-twice", title: "the last command runs twice", detect: lastCommandTwice, disproved: answersLastOnce},
+		{id: "last-command-twice", title: "the last reply is printed twice", detect: lastCommandTwice, disproved: answersLastOnce},
 		{id: "not-a-value", title: "NaN, undefined or null in a reply", detect: notAValue, deferrable: true},
 		{id: "empty-entry", title: "an empty entry in a list", detect: emptyEntry, deferrable: true},
 		{id: "format", title: "the format of a reply", detect: unless(notAValue, unless(emptyEntry, rightValuesWrongFormat))},

@@ -94,7 +94,7 @@ func neverEnds(r *trial.Run) (string, bool) {
 	if r.Verdict != trial.TimeLimitExceeded || r.Outcome.Ending != runner.CPULimit {
 		return "", false
 	}
-	return "the program is in an endless loop. Look at each loop that handles a command, and check that the loop that reads stops at the end of the input", true
+	return "the program was still computing when it reached the time limit", true
 }
 
 // doesNotExit detects a program that was stopped after it had printed all its replies.
@@ -115,16 +115,16 @@ func doesNotExit(r *trial.Run) (string, bool) {
 		return text, true
 	case r.Outcome.Ending == runner.CPULimit || r.Outcome.CPU > (r.Outcome.Wall-r.Outcome.Waited)/2:
 		// It computed for more than half of the time that it did not spend waiting for a CPU.
-		return text + ". It keeps computing: does its loop end at the end of the input?", true
+		return text + ". It keeps computing after the end of the input", true
 	}
-	return text + ". It waits: a timer, a thread or a loop that waits for more input must end when the input does", true
+	return text + ". It waits, although the input has ended", true
 }
 
-// lastCommandTwice detects a loop that tests for the end of the input before it reads.
+// lastCommandTwice detects one extra line that repeats the reply to the last command.
 func lastCommandTwice(r *trial.Run) (string, bool) {
 	n := len(r.Expected)
 	twice := r.Verdict == trial.WrongAnswer && endsWithOneReply(r) && len(r.NormalizedLines) == n+1 && len(r.Replies) == n+1 && r.NormalizedLines[n] == r.NormalizedLines[n-1]
-	return "the last command runs twice. A loop on eof() or feof() does that, because they are true only after a read has failed; make the read itself the loop's condition", twice
+	return "the reply to the last command of the input is printed twice", twice
 }
 
 // endsWithOneReply reports whether the last command of the trace prints exactly one line.

@@ -83,17 +83,10 @@ func notAValue(r *trial.Run) (string, bool) {
 	if !found || value == "" || !r.MeantAsReply(f.line) || f.field != "" && !strings.Contains(f.field, value) {
 		return "", false
 	}
-	cause := "comes from a variable, key or element that was never set, or from a function that returns nothing"
-	switch strings.ToLower(value) {
-	case "nan":
-		cause = "comes from calculating with something that is not a number, such as a value that was never set or a word that was not parsed"
-	case "inf", "infinity":
-		cause = "is usually the minimum or maximum of nothing, or the value with which a search for one starts"
-	}
 	if r.Hidden {
 		return "a reply has NaN, undefined, null or the like in place of a value", true
 	}
-	return fmt.Sprintf("the reply `%s` has `%s` in place of a value. That %s", f.line, value, cause), true
+	return fmt.Sprintf("the reply `%s` has `%s` in place of a value", f.line, value), true
 }
 
 func emptyEntry(r *trial.Run) (string, bool) {
@@ -106,7 +99,7 @@ func emptyEntry(r *trial.Run) (string, bool) {
 	if r.Hidden {
 		what = "a list"
 	}
-	return what + " has an empty entry: either a comma is printed that is not between two ids, or the list holds an element without a value", true
+	return what + " has an empty entry", true
 }
 
 // showsCauseOfFlaw reports whether the run gets a more specific hint than that of [malformedLine].

@@ -20,15 +20,6 @@ func printsSeveralLines(r *trial.Run) bool { return len(r.NormalizedLines) > 1 }
 
 func printsAllLines(r *trial.Run) bool { return !r.Failed() && len(r.Expected) > 0 }
 
-// printTrigger returns the name of the only command that prints, or "reply" if there are several. Model.Word
-// translates a name into the trace format in use.
-func printTrigger(r *trial.Run) string {
-	if verb, unique := onlyPrintingVerb(r); unique {
-		return r.Trace.Model.Word(verb.Name)
-	}
-	return "reply"
-}
-
 // requiredOutput describes what a program must print.
 func requiredOutput(r *trial.Run) string {
 	if verb, unique := onlyPrintingVerb(r); unique && verb.MostLines == 1 {
@@ -88,7 +79,7 @@ func repliesOnStderr(r *trial.Run) (string, bool) {
 func endsInsideLine(r *trial.Run) (string, bool) {
 	_, flood := printsTooMuch(r)
 	inside := r.EndedBadly() && !flood && promptOf(r) == "" && slices.Contains(r.Leniencies, trial.NoLastNewline)
-	return "the output ends in the middle of a line: the rest was still in a buffer when the program ended; flush it after each " + printTrigger(r), inside
+	return "the output ends in the middle of a line", inside
 }
 
 // rightButNotExact detects output that fails only a strict comparison, which accepts no leniency such as
@@ -107,15 +98,15 @@ func rightButNotExact(r *trial.Run) (string, bool) {
 }
 
 func crashed(r *trial.Run) (string, bool) {
-	causes := map[string]string{
-		"SIGSEGV": "a bad pointer or index, or a stack that overflowed",
-		"SIGBUS":  "a bad pointer",
-		"SIGFPE":  "a division by zero",
-		"SIGABRT": "it aborted: a failed assertion, an uncaught exception or a corrupted heap",
-		"SIGILL":  "an illegal instruction: often undefined behaviour or a trap",
+	meanings := map[string]string{
+		"SIGSEGV": "an invalid memory access",
+		"SIGBUS":  "an invalid memory access",
+		"SIGFPE":  "an arithmetic error",
+		"SIGABRT": "it aborted",
+		"SIGILL":  "an illegal instruction",
 	}
-	cause, known := causes[r.Outcome.Signal]
-	return fmt.Sprintf("the program crashed with %s (%s)", r.Outcome.Signal, cause), known
+	meaning, known := meanings[r.Outcome.Signal]
+	return fmt.Sprintf("the program crashed with %s (%s)", r.Outcome.Signal, meaning), known
 }
 
 // floodBytes is more output than any short trace requires.
@@ -174,7 +165,7 @@ func lacksLastLine(r *trial.Run) (string, bool) {
 	if !short || !slices.Equal(r.NormalizedLines, r.Expected[:len(r.NormalizedLines)]) {
 		return "", false
 	}
-	return "all lines are right but the last one is missing: is the last command of the input executed, and is output flushed at the end?", true
+	return "all lines are right but the last one is missing", true
 }
 
 func noLineEnds(r *trial.Run) (string, bool) {
@@ -198,6 +189,6 @@ func timeOf(reply string) string {
 }
 
 func repeatsBroker(r *trial.Run) (string, bool) {
-	return r.FieldWithDuplicate + " names the same broker twice: check whether it is in the list before you add it",
+	return r.FieldWithDuplicate + " names the same broker twice",
 		r.Verdict == trial.WrongAnswer && r.FieldWithDuplicate != ""
 }

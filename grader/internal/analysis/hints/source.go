@@ -6,7 +6,6 @@ import (
 	"os"
 	"path"
 	"regexp"
-	"slices"
 	"strings"
 
 	"isrgrade/grader/internal/trial"
@@ -48,12 +47,11 @@ func (s source) hasVoidMain() bool {
 }
 
 var (
-	// commandLine matches the code with which various languages access command-line arguments.
-	commandLine = regexp.MustCompile(`\b(?:sys\.argv|process\.argv|os\.Args|env::args|flag\.Args?)\b|\bimport\b.*\bargv\b|\bmain\s*\(\s*(?:final\s+)?String\b`)
+	// commandLine matches the code with which various languages index their command-line arguments.
+	commandLine = regexp.MustCompile(`\b(?:sys\.argv|process\.argv|os\.Args)\[|\benv::args\b`)
 	// missingElement matches the errors of reading an argument that was not given.
-	missingElement = regexp.MustCompile(`IndexError|not enough values|out of range|out of bounds|argument must be of type|panicked at`)
+	missingElement = regexp.MustCompile(`IndexError|out of range|argument must be of type|panicked at`)
 	usageLine      = regexp.MustCompile(`(?i)\Ausage:`)
-	identifier     = regexp.MustCompile(`[A-Za-z_]\w*`)
 )
 
 // readsArguments detects a program that expects command-line arguments. Such a program prints a usage
@@ -62,37 +60,19 @@ var (
 func (s source) readsArguments(r *trial.Run) (string, bool) {
 	stderr := string(r.Outcome.Stderr)
 	return "the program reads the arguments of its command line; " + readStandardInput,
-		usageLine.MatchString(stderr) || missingElement.MatchString(stderr) && usesCommandLine(s.linesToCrash(stderr))
+		usageLine.MatchString(stderr) || missingElement.MatchString(stderr) && commandLine.MatchString(s.lineOfCrash(stderr))
 }
 
-// linesToCrash returns a source file up to the line of the crash. Without the source it returns
-// the line that a Python traceback quotes, if any.
-func (s source) linesToCrash(stderr string) []string {
+// lineOfCrash returns the source line at which the program crashed, or "". Without the source it returns
+// a line with arguments that a Python traceback quotes, if any.
+func (s source) lineOfCrash(stderr string) string {
 	if s.folder == "" {
-		quoted := regexp.MustCompile(`(?m)^    .*\bsys\.argv\[.*`).FindString(stderr)
-		return []string{quoted}
+		return regexp.MustCompile(`(?m)^    .*\bsys\.argv\[.*`).FindString(stderr)
 	}
 	crash, _ := sourceline.FirstProgramLine(s.folder, sourceline.AnyStack(stderr)...)
 	lines := sourceline.ReadLines(s.folder, crash.File)
-	return lines[:min(len(lines), crash.Number)]
-}
-
-// usesCommandLine reports whether the last of the source lines uses the command-line arguments, either
-// directly or through a variable that was last declared or assigned from them.
-func usesCommandLine(lines []string) bool {
-	const maxNames = 20
-	if len(lines) == 0 {
-		return false
+	if crash.Number < 1 || crash.Number > len(lines) {
+		return ""
 	}
-	last := lines[len(lines)-1]
-	return commandLine.MatchString(last) || slices.ContainsFunc(identifier.FindAllString(last, maxNames), func(name string) bool {
-		// Match the name as the target of an assignment, as a parameter, in an import, or as a loop variable.
-		assignment := regexp.MustCompile(`\b` + name + `\s*(?:(?:,[\w\s,]+)?(?::[^=]*)?=[^=]|\[\]\s*\))|(?:\[\]|\.\.\.|\bimport)\s*` + name + `\b|\b(?:def|func|fn|function|for)\b.*\b` + name + `\b`)
-		for _, line := range slices.Backward(lines[:len(lines)-1]) {
-			if assignment.MatchString(line) {
-				return commandLine.MatchString(line)
-			}
-		}
-		return false
-	})
+	return lines[crash.Number-1]
 }

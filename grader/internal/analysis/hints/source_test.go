@@ -44,12 +44,11 @@ func TestArgumentsAreBlamedOnlyIfTheFailingLineUsesThem(t *testing.T) {
 		name, text string
 		want       bool
 	}{
-		{"a.py", "import sys\nargs = sys.argv\nn = args[1]", true},
+		{"a.py", "import sys\n\nn = sys.argv[1]", true},
 		{"a.py", "args = sys.argv\ncmd, args = words[0], words[1:]\nn = args[1]", false},
 		{"a.py", "args = sys.argv\ndef run(args):\n  n = args[1]", false},
 		{"a.go", "\n\nf(os.Args[1])", true},
 		{"a.go", "debug := len(os.Args) > 1\nvar a []int\nf(a[1])", false},
-		{"A.java", "\nstatic void main(String[] a) {\nf(a[0]);", true},
 		{"A.java", "static void main(String[] a) {}\nvoid f(String[] a) {\ng(a[0]);", false},
 	} {
 		run := trial.Run{Outcome: runner.Outcome{Stderr: []byte(stderr[test.name])}}

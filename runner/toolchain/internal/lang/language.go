@@ -97,9 +97,8 @@ type Language struct {
 
 	// Grading.
 
-	WarmStart     driver.WarmStart // runs a program many times in one process of its runtime
-	Diagnostics   Diagnostics      // ways to find the line at which a program is wrong
-	SilenceCauses []SilenceCause   // the usual reasons why a program prints nothing
+	WarmStart   driver.WarmStart // runs a program many times in one process of its runtime
+	Diagnostics Diagnostics      // ways to find the line at which a program is wrong
 }
 
 // Comments is the comment syntax of a language. Each field is empty if the language has no such comment.

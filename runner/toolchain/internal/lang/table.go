@@ -43,7 +43,6 @@ func interpretedLanguages() []Language {
 			Adapt:            asPythonModule,
 			Diagnostics:      Diagnostics{ParseStack: sourceline.PythonStack, FindLoop: sourceline.PythonLoop, EditsInInterpreter: true},
 			WarmStart:        driver.PythonWarm,
-			SilenceCauses:    pythonSilenceCauses(),
 		},
 		{
 			// No syntax check: in some releases, node --check rejects valid modules.
@@ -56,7 +55,6 @@ func interpretedLanguages() []Language {
 			ManualRun:        "node {main}",
 			Sample:           "process.stdin.pipe(process.stdout);",
 			CourseID:         "javascript",
-			SilenceCauses:    nodeSilenceCauses(),
 			InterpreterNames: []string{"node"},
 			References:       nodeReferences(javaScriptFiles),
 			Diagnostics:      Diagnostics{ParseStack: sourceline.NodeStack, FindLoop: sourceline.NodeLoop, EditSyntax: javaScriptEdits()},
@@ -97,7 +95,6 @@ func nativeLanguages() []Language {
 			ManualRun:         "{program}",
 			Sample:            "#include <stdio.h>\nint main(void) { char s[80]; return !fgets(s, sizeof s, stdin) || fputs(s, stdout) < 0; }",
 			CourseID:          "c",
-			SilenceCauses:     cSilenceCauses(),
 			References:        cReferences(),
 		},
 		{
@@ -117,7 +114,6 @@ func nativeLanguages() []Language {
 			ManualRun:         "{program}",
 			Sample:            "#include <iostream>\nint main() { std::cout << std::cin.rdbuf(); }",
 			CourseID:          "cpp",
-			SilenceCauses:     []SilenceCause{freopenCause()},
 			References:        cReferences(),
 		},
 		rustLanguage(),
@@ -162,7 +158,6 @@ func goLanguage() Language {
 		ManualRun:         "go run {sources}",
 		Sample:            "package main\nimport \"fmt\"\nfunc main() { var s string; fmt.Scan(&s); fmt.Println(s) }",
 		CourseID:          "go",
-		SilenceCauses:     goSilenceCauses(),
 		References:        References{DeclarationPattern: declarationOfGo, FolderIsPackage: true},
 		Module:            Module{Manifest: "go.mod", BuildEnv: GoBuildEnv(), Files: goModuleFiles, UsedBy: importsOwnModule},
 		VendoringAdvice:   "Run go mod vendor, and hand in the folder vendor too.",
@@ -198,7 +193,6 @@ func jvmLanguages() []Language {
 			HostedVersion:         "25",
 			Diagnostics:           javaDiagnostics(),
 			WarmStart:             driver.JavaWarm,
-			SilenceCauses:         javaSilenceCauses(),
 			ManualBuild:           "javac -d {folder} {sources}",
 			ManualRun:             "java -cp {folder} {product}",
 			Sample:                "public class Main { public static void main(String[] a) { System.out.println(new java.util.Scanner(System.in).nextLine()); } }",
