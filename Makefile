@@ -93,7 +93,7 @@ eval-audit: build ## check each claim in the reports of faulty programs by runni
 	go run ./grader/internal/measure/audit -isrgrade $(BIN) claims
 
 SEEDS ?= 1
-eval-release: ## the JSON keys of earlier releases, and generated classes against b450593 for SEEDS seeds from SEED on
+eval-release: ## the JSON keys of earlier releases, and generated classes against 1.2.0 for SEEDS seeds from SEED on
 	ISRGRADE_SEED=$(SEED) ISRGRADE_SEEDS=$(SEEDS) $(EVAL) -count=1 -run '^TestEvalRelease' ./cmd/isrgrade
 
 # In this order, since each pool is chosen for what the one before leaves.
@@ -149,11 +149,12 @@ lint-python: ## ruff and mypy on the Python that isrgrade embeds
 	out/.lint/bin/mypy --strict --cache-dir out/.lint/cache $(PYTHON)
 
 # Only the Linux runner has code for each architecture. `make dist` builds all six.
-verify: lint ## lint, compile for the other systems, and compare the Go API with the release
+verify: lint ## lint, vet for the other systems, check the workflow, and compare the Go API with the releases
 	GOOS=linux GOARCH=arm64 go build ./runner/...
-	GOOS=darwin GOARCH=arm64 go build ./...
-	GOOS=windows GOARCH=amd64 go build ./...
+	GOOS=darwin GOARCH=arm64 go vet ./...
+	GOOS=windows GOARCH=amd64 go vet ./...
 	GOOS=wasip1 GOARCH=wasm go build -o /dev/null ./cmd/playground
+	go run github.com/rhysd/actionlint/cmd/actionlint@v1.7.12 .github/workflows/ci.yml
 	.ci/api-check
 	go mod tidy -diff
 	go mod verify

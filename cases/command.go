@@ -49,7 +49,7 @@ func isKeyword(word []byte, keyword string) bool { return strings.EqualFold(stri
 func (r *Reader) failCommand(line []byte) {
 	r.syntaxOnly = true
 	if r.isReply(line) {
-		r.fail(`a reply begins with ">", as in "> `+r.model.InDialect(r.model.Grammar.Replies[0].Example)+`"`, "%q is a reply, not a command", line)
+		r.fail(`a reply begins with ">", as in "> `+string(line)+`"`, "%q is a reply, not a command", line)
 		return
 	}
 	if len(r.model.Grammar.Verbs) > maxExamples {

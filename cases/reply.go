@@ -32,7 +32,7 @@ func (r *Reader) readReply(line []byte) {
 	}
 	reply := bytes.TrimSpace(line[1:])
 	if len(reply) == 0 {
-		r.fail(`write "> `+r.model.Grammar.Replies[0].Example+`"`, "the reply is empty")
+		r.fail("write it after the >, or delete the line", "the reply is empty")
 		return
 	}
 	r.next.Replies = append(r.next.Replies, r.model.InDialect(string(reply))) // in the output format in use

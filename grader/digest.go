@@ -36,8 +36,8 @@ func (s *Suite) WeightsDigest() string {
 	return hex.EncodeToString(hash.Sum(nil))
 }
 
-// FirstReleaseDigest returns a hash of the suite's cases and weights, computed as the first release (commit
-// 3f9fb77) did. That release stored the hash with each result, so callers can check whether an old result
+// FirstReleaseDigest returns a hash of the suite's cases and weights, computed as the first release
+// 1.0.0 did. That release stored the hash with each result, so callers can check whether an old result
 // was graded on this suite.
 func (s *Suite) FirstReleaseDigest() string {
 	hash := sha256.New()

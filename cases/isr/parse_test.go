@@ -30,7 +30,6 @@ var malformed = []struct {
 	{"REPLICAS twice", head + "REPLICAS 5 6 7\n", 4, "is not a command"},
 	{"header lines swapped", "LAG_MAX 500\nREPLICAS 5 6\nMIN_ISR 1\n", 2, "in this order"},
 	{"the header comes after a command", "t=0 STATUS\n" + head, 1, "the header line LAG_MAX belongs"},
-	{"a header in lower case", "lag_max 500\n", 1, "the header line LAG_MAX belongs"},
 
 	{"LAG_MAX without a number", "LAG_MAX\n", 1, `LAG_MAX is ""`},
 	{"LAG_MAX is negative", "LAG_MAX -1\n", 1, `LAG_MAX is "-1"; give milliseconds from 0`},
@@ -43,11 +42,10 @@ var malformed = []struct {
 	{"MIN_ISR 0", "LAG_MAX 500\nMIN_ISR 0\nREPLICAS 5\n", 2, `MIN_ISR is "0"; give a number from 1`},
 	{"MIN_ISR is too big for any number", "LAG_MAX 500\nMIN_ISR 99999999999999999999\n", 2, "MIN_ISR is"},
 	{"MIN_ISR above the number of replicas", "LAG_MAX 500\nMIN_ISR 3\nREPLICAS 5 6\n", 3, "MIN_ISR is 3 but REPLICAS lists only 2"},
-	{"no replicas", "LAG_MAX 500\nMIN_ISR 1\nREPLICAS\n", 3, `"" is not a broker id`},
+	{"no replicas", "LAG_MAX 500\nMIN_ISR 1\nREPLICAS\n", 3, "REPLICAS lists no broker"},
 	{"a broker id twice", "LAG_MAX 500\nMIN_ISR 1\nREPLICAS 5 6 5\n", 3, "broker 5 is listed twice"},
 	{"a negative broker id", "LAG_MAX 500\nMIN_ISR 1\nREPLICAS 5 -6\n", 3, `"-6" is not a broker id`},
 	{"broker ids separated by commas", "LAG_MAX 500\nMIN_ISR 1\nREPLICAS 5,6\n", 3, `"5,6" is not a broker id`},
-	{"a double space between broker ids", "LAG_MAX 500\nMIN_ISR 1\nREPLICAS 5  6\n", 3, "with single spaces"},
 
 	{"time goes back", head + "t=10 APPEND 1\nt=9 STATUS\n", 5, "t=9 comes after t=10; t must not decrease"},
 	{"time is negative", head + "t=-1 STATUS\n", 4, `the time is "-1"`},
@@ -55,7 +53,6 @@ var malformed = []struct {
 	{"time is 2^63", head + "t=9223372036854775808 STATUS\n", 4, "from 0 to 2^63-1"},
 	{"time is empty", head + "t= STATUS\n", 4, `the time is ""`},
 	{"time without t=", head + "0 STATUS\n", 4, "is not a command"},
-	{"T in capitals", head + "T=0 STATUS\n", 4, "is not a command"},
 	{"a time alone", head + "t=0\n", 4, "is not a command"},
 	{"a time and a blank", head + "t=0 \n", 4, "is not a command"},
 
@@ -74,17 +71,12 @@ var malformed = []struct {
 	{"FETCH with an offset missing", head + "t=0 FETCH 6 offset\n", 4, "is not a command"},
 	{"STATUS with an argument", head + "t=0 STATUS 6\n", 4, "is not a command"},
 	{"an unknown command", head + "t=0 PRODUCE 4\n", 4, `write "t=0 APPEND 4"`},
-	{"a command in lower case", head + "t=0 status\n", 4, "is not a command"},
 
-	{"a double space", head + "t=0  STATUS\n", 4, "with single spaces"},
-	{"a tab", head + "t=0\tSTATUS\n", 4, `the line contains '\t'`},
 	{"a carriage return in a line", "LAG_MAX\r 500\nMIN_ISR 1\n", 1, `the line contains '\r'`},
 	{"a carriage return at the end of the file", head + "t=0 STATUS\r", 4, `the line contains '\r'`},
-	{"a no-break space", head + "t=0\u00a0STATUS\n", 4, "the line contains '\\u00a0'"},
 	{"digits of another script", head + "t=٣ STATUS\n", 4, "the line contains '٣'"},
 	{"a byte order mark in the middle", head + "\ufefft=0 STATUS\n", 4, "the line contains '\\ufeff'"},
-	{"UTF-16", "\xff\xfeL\x00A\x00", 1, "the file is text in UTF-16; save it as UTF-8"},
-	{"big-endian UTF-16", "\xfe\xff\x00L\x00A\x00\n", 1, "the file is text in UTF-16; save it as UTF-8"},
+	{"UTF-16 without a byte order mark", "L\x00A\x00", 1, "UTF-16 without a byte order mark; save it as UTF-8"},
 	{"invalid UTF-8", head + "t=0 STATUS\xff\n", 4, "use printable ASCII"},
 	{"a NUL", head + "t=0 STATUS\x00\n", 4, `the line contains '\x00'`},
 
@@ -93,7 +85,6 @@ var malformed = []struct {
 	{"a comment with an 8-bit escape", "# \u009b31m\n" + head, 1, `the comment contains '\u009b'`},
 	{"a comment with a right-to-left override", "# \u202e\n" + head, 1, `the comment contains '\u202e'`},
 	{"a comment in Latin-1", "# caf\xe9\n" + head, 1, "the comment is not valid UTF-8"},
-	{"a comment after a command", head + "t=0 STATUS # now\n", 4, "is not a command"},
 
 	{"a reply before any command", "> t=0\n" + head, 1, "put it directly under a STATUS"},
 	{"a reply under APPEND", head + "t=0 APPEND 4\n> t=0 LEO=4\n", 5, "put it directly under a STATUS"},
@@ -101,7 +92,6 @@ var malformed = []struct {
 	{"a second reply", head + "t=0 STATUS\n> t=0\n> t=0\n", 6, "a second reply"},
 	{"an empty reply", head + "t=0 STATUS\n>\n", 5, "the reply is empty"},
 	{"a reply of blanks", head + "t=0 STATUS\n>   \n", 5, "the reply is empty"},
-	{"a reply without a space", head + "t=0 STATUS\n>t=0\n", 5, "no space after >"},
 }
 
 func TestParseRejects(t *testing.T) {

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"math"
 	"reflect"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -42,11 +43,17 @@ func FuzzParse(f *testing.F) {
 // replies.
 func checkAgreesWithGrammar(t *testing.T, text []byte, accepted bool) {
 	t.Helper()
-	if bytes.ContainsAny(text, "#>") {
+	if bytes.ContainsAny(text, "#>\x00") {
 		return
 	}
-	input := strings.TrimPrefix(string(text), "\ufeff")
-	input = strings.TrimSuffix(strings.ReplaceAll(input, "\r\n", "\n"), "\n") + "\n"
+	input := ""
+	for line := range strings.Lines(strings.ReplaceAll(strings.TrimPrefix(string(text), "\ufeff"), "\r\n", "\n")) {
+		if words := strings.FieldsFunc(line, func(c rune) bool { return strings.ContainsRune(" \t\u00a0\n", c) }); len(words) > 0 {
+			input += strings.Join(words, " ") + "\n"
+		}
+	}
+	input = regexp.MustCompile(`[a-z]+`).ReplaceAllStringFunc(input, strings.ToUpper)
+	input = strings.NewReplacer("T=", "t=", "OFFSET", "offset").Replace(input)
 	if why := grammarViolation(input); (why == "") != accepted {
 		t.Errorf("Parse accepts: %t; grammarViolation finds %q in\n%q", accepted, why, text)
 	}
@@ -117,8 +124,8 @@ func anyTrace(t *rapid.T) *cases.Trace {
 	return trace
 }
 
-// reply draws nil or the one line of a reply.
-var reply = rapid.OneOf(rapid.Just([]string(nil)), rapid.SliceOfN(rapid.StringMatching(`[!-~]([ -~]*[!-~])?`), 1, 1))
+// reply draws nil or the one line of a reply, without the "#" that begins a comment.
+var reply = rapid.OneOf(rapid.Just([]string(nil)), rapid.SliceOfN(rapid.StringMatching(`[$-~]([ $-~]*[$-~])?`), 1, 1))
 
 // comments draws nil or some comment lines, as Parse would return them.
 var comments = rapid.OneOf(

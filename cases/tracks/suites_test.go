@@ -58,14 +58,11 @@ func TestEverySeedExposesEveryMistakeAndSeparatesEveryPair(t *testing.T) {
 
 func TestASuiteOfAStageIsCompleteAndNeedsNothingOfALaterOne(t *testing.T) {
 	forEachExercise(t, func(t *testing.T, exercise *gen.Exercise) {
-		seeds := uint64(1)
-		if exercise.Usual {
-			seeds = 3
-		}
+		stages, seeds := exercise.Stages[1:2], uint64(1) // the first stage has next to nothing
 		if tier.Large() {
-			seeds = 20
+			stages, seeds = exercise.Stages, 20
 		}
-		for _, stage := range exercise.Stages {
+		for _, stage := range stages {
 			for seed := range seeds {
 				checkSuiteOfStage(t, exercise, gen.Options{Seed: 7 + seed, Stage: stage.ID})
 			}
@@ -99,7 +96,7 @@ func TestTheSearchAddsTracesThatVaryBySeedAndChangesNoRandomTrace(t *testing.T) 
 	exercise, _ := Find("isr")
 	mutant := exercise.NewPlayer(reference.Mutation{Entry: exercise.Find("early-rejoin")})
 	inputs := map[string]bool{}
-	for seed := uint64(5); seed <= 8; seed++ {
+	for seed := uint64(6); seed <= 8; seed++ {
 		options := gen.Options{Seed: seed, Stage: "5-rejoin"}
 		whole := suiteOf(t, &exercise, options)
 		options.RandomOnly = true

@@ -76,10 +76,10 @@ func TestAReplyWithoutItsMarkerIsCalledAReply(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, shape := range exercise.Grammar.Replies {
-			text := string(trace.Input()) + regexp.MustCompile(`^t=\d+`).ReplaceAllString(shape.Example, "t=9000000000") + "\n"
+		for line := range strings.Lines(string(trace.Output())) {
+			text := string(trace.Input()) + regexp.MustCompile(`^t=\d+`).ReplaceAllString(line, "t=9000000000")
 			if _, err := exercise.Parse("trace", []byte(text)); err == nil || !strings.Contains(err.Error(), `a reply begins with ">"`) {
-				t.Errorf("%s: the error is %v", shape.Example, err)
+				t.Errorf("%s: the error is %v", line, err)
 			}
 		}
 	})

@@ -23,7 +23,7 @@ import (
 //
 // and the same with --shard 1/2 -o shard-1 and --shard 2/2 -o shard-2. Both programs print
 // fixed replies. Ann's also knows that release's hidden cases of seed 8, so it loses
-// points on any others. From b450593 on, graded also has the title and the override of remembered.txtar.
+// points on any others. From release 1.2.0 on, graded also has the title and the override of remembered.txtar.
 func TestIntegrationFoldersOfEarlierReleasesKeepTheirScores(t *testing.T) {
 	tier.Integration(t)
 	tools := t.TempDir() // without compilers, whose versions batch would ask for

@@ -75,7 +75,7 @@ func (s *session) diffKeys(a, b journal.Key) []journal.Part {
 	return s.upgradeKey(a).Diff(s.upgradeKey(b))
 }
 
-// upgradeKey converts a key written by the first release (commit 3f9fb77) so that it can be compared with
+// upgradeKey converts a key written by the first release 1.0.0 so that it can be compared with
 // current keys. That release computed one digest for the cases and weights together. If that digest matches
 // this run's cases and weights, it is replaced with this run's two separate digests.
 func (s *session) upgradeKey(key journal.Key) journal.Key {

@@ -35,7 +35,7 @@ type manifest struct {
 	Key     journal.Key        `json:"key"`              // digests of the run's settings; Content is empty
 	Entries []storedEntry      `json:"entries"`          // all submissions of the class, sorted by id
 	Roster  *grader.RosterGaps `json:"roster,omitempty"` // where the roster and the submissions disagree
-	// FirstSuite is the digest of the cases (Key.Suite) as the first release, commit 3f9fb77, computed it.
+	// FirstSuite is the digest of the cases (Key.Suite) as the first release 1.0.0 computed it.
 	FirstSuite string `json:"first_suite,omitempty"`
 	// PageShow replaces Show for the pages of individual submissions. It is indexed by submission id.
 	PageShow  map[string]grader.Show `json:"page_show,omitempty"`

@@ -32,7 +32,7 @@ func openTestJournal(t *testing.T, path string) *journal.Journal {
 	return j
 }
 
-// Release 643317a stored the digest of the error's text as the content of a refused submission.
+// Release 1.1.0 stored the digest of the error's text as the content of a refused submission.
 func TestARefusedSubmissionKeepsItsStoredKeyWhateverTheWording(t *testing.T) {
 	for reason, stored := range map[archive.Reason]string{
 		archive.IsLink:       "a.py: a.py is a link; put the file itself there",
@@ -66,7 +66,7 @@ func TestOnlyFirstReleaseRecordsMayLackAChecksum(t *testing.T) {
 		text   string
 		counts bool
 	}{
-		"as 3f9fb77 wrote it":              {first, true},
+		"as the first 1.0.0 wrote it":              {first, true},
 		"a later one without its checksum": {later, false},
 		"and without its weights":          {strings.Replace(later, `"weights":"w",`, "", 1), false},
 		"after one with a checksum":        {otherWithChecksum + first, false},

@@ -53,7 +53,7 @@ func header() []reference.HeaderLine {
 			{Kind: reference.Count, Least: 1, Want: "give a number from 1 to the number of replicas, as in MIN_ISR 2"},
 		}},
 		{Name: "REPLICAS", Example: "REPLICAS 5 6 7", Args: []reference.Arg{
-			{Kind: reference.Brokers, Want: "list distinct broker ids, the initial leader first, separated by single spaces, as in REPLICAS 5 6 7"},
+			{Kind: reference.Brokers, Want: "list distinct broker ids, the initial leader first, as in REPLICAS 5 6 7"},
 		}},
 		{Name: "ELR", Example: "ELR off", Args: []reference.Arg{
 			{Kind: reference.Choice, Words: []string{"off", "on"}, Want: "write ELR on or ELR off"},

@@ -38,7 +38,7 @@ func Grammar() reference.Grammar {
 				{Placeholder: "min_isr", Kind: reference.Count, Least: 1, Want: "give a number from 1 to the number of replicas, as in MIN_ISR 2"},
 			}},
 			{Name: "REPLICAS", Example: "REPLICAS 5 6 7", Args: []reference.Arg{
-				{Placeholder: "replicas", Kind: reference.Brokers, Want: "list distinct broker ids, the leader first, with single spaces, as in REPLICAS 5 6 7"},
+				{Placeholder: "replicas", Kind: reference.Brokers, Want: "list distinct broker ids, the leader first, as in REPLICAS 5 6 7"},
 			}},
 		},
 		Verbs: []reference.Verb{

@@ -42,7 +42,7 @@ type Position struct {
 	SettingsDigest [sha256.Size]byte // Key.WithoutContent().Digest
 	GraderDigest   string            // Key.Grader, the digest of the isrgrade executable
 	IsJudgeError   bool              // the grader itself failed
-	// noChecksum is set if the line was written by the first release (commit 3f9fb77), which had no
+	// noChecksum is set if the line was written by the first release 1.0.0, which had no
 	// checksums.
 	noChecksum bool
 }

@@ -10,8 +10,8 @@ import (
 )
 
 // Early releases did not record the track or the dialect (the input and output format) in their
-// results. These are the only track of the first release (commit 3f9fb77), and the only dialect of that
-// release and of release eb5b630.
+// results. These are the only track of the first release 1.0.0, and the only dialect of both
+// releases 1.0.0.
 const (
 	firstTrack   = "isr"
 	firstDialect = "handout"
