@@ -48,10 +48,6 @@ func isKeyword(word []byte, keyword string) bool { return strings.EqualFold(stri
 // failCommand records that the line is not a command. Later lines are then checked for syntax only.
 func (r *Reader) failCommand(line []byte) {
 	r.syntaxOnly = true
-	if r.isReply(line) {
-		r.fail(`a reply begins with ">", as in "> `+string(line)+`"`, "%q is a reply, not a command", line)
-		return
-	}
 	if len(r.model.Grammar.Verbs) > maxExamples {
 		r.fail(r.exampleFor(line), "%q is not a command", line)
 		return

@@ -18,7 +18,10 @@ func (r *Reader) readLine(line []byte) {
 	case r.headersRead < len(r.model.Grammar.Header):
 		r.readHeader(line)
 	default:
-		r.readCommand(r.inHandoutForm(line))
+		problems := len(r.problems)
+		if r.readCommand(r.inHandoutForm(line)); len(r.problems) > problems {
+			r.explainUnmarkedReply(string(line))
+		}
 	}
 }
 

@@ -5,8 +5,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-
-	"isrgrade/reference"
 )
 
 // readReply reads a line of expected output, such as "> t=130 ...", and attaches it to the
@@ -38,24 +36,16 @@ func (r *Reader) readReply(line []byte) {
 	r.next.Replies = append(r.next.Replies, r.model.InDialect(string(reply))) // in the output format in use
 }
 
-// isReply reports whether a line that is not a command begins like a reply.
-func (r *Reader) isReply(line []byte) bool {
-	if r.model.Dialect != nil {
-		if _, ok := r.model.Dialect.ReadReply(string(line)); ok {
-			return true
-		}
+// explainUnmarkedReply replaces the last problem by its real cause, if the line is a reply without its ">".
+func (r *Reader) explainUnmarkedReply(line string) {
+	handout, translated := r.model.ReadReply(line)
+	if !translated {
+		handout = line
 	}
-	words := bytes.Fields(line)
-	if len(words) < 2 {
-		return false
+	if _, isReply := r.model.Grammar.Fit(handout); isReply {
+		last := r.problems[len(r.problems)-1]
+		last.What, last.Want = fmt.Sprintf("%q is a reply, not a command", line), `a reply begins with ">", as in "> `+line+`"`
 	}
-	label, _, hasValue := bytes.Cut(words[1], []byte("="))
-	if !hasValue && slices.ContainsFunc(r.model.Grammar.Verbs, func(verb reference.Verb) bool { return isKeyword(label, verb.Name) }) {
-		return false
-	}
-	return slices.ContainsFunc(r.model.Grammar.Replies, func(shape reference.Shape) bool {
-		return len(shape.Fields) > 0 && isKeyword(label, shape.Fields[0].Label)
-	})
 }
 
 // CheckReplies returns the first difference between the step's replies, if it has any, and the

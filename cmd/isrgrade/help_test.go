@@ -1,6 +1,9 @@
 package main
 
 import (
+	"os"
+	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -35,5 +38,37 @@ func TestHelpOfEveryCommandHasAnExample(t *testing.T) {
 				t.Errorf("status %d, no example in\n%s", done.status, done.out)
 			}
 		})
+	}
+}
+
+func TestHelpAndTheManualHaveTheSameFlags(t *testing.T) {
+	pages, err := filepath.Glob("../../docs/*.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	manual := ""
+	for _, page := range append(pages, "../../README.md", "../../deploy/README.md") {
+		text, err := os.ReadFile(page)
+		if err != nil {
+			t.Fatal(err)
+		}
+		manual += string(text)
+	}
+	app := newApp(&console{})
+	known := map[string]bool{"help": true, "version": true}
+	for commands := []*cli.Command{{Flags: app.Flags, Subcommands: app.Commands}}; len(commands) > 0; commands = commands[1:] {
+		commands = append(commands, commands[0].Subcommands...)
+		for _, flag := range commands[0].VisibleFlags() {
+			name := flag.Names()[0]
+			if !known[name] && !regexp.MustCompile(`--`+name+`[^a-z-]`).MatchString(manual) {
+				t.Errorf("no page mentions %s --%s", commands[0].Name, name)
+			}
+			known[name] = true
+		}
+	}
+	for _, match := range regexp.MustCompile("`--([a-z-]+)").FindAllStringSubmatch(manual, -1) {
+		if !known[match[1]] {
+			t.Errorf("the manual mentions --%s, which no command has", match[1])
+		}
 	}
 }
