@@ -1,13 +1,19 @@
 package grader
 
-import "slices"
+import (
+	"slices"
+
+	"isrgrade/cases"
+	"isrgrade/grader/diagnosis"
+	"isrgrade/grader/internal/trial"
+)
 
 // Location is a source line at which a program is probably wrong.
 type Location struct {
 	File     string `json:"file"` // relative to the submission; its base name if it is a single file
 	Line     int    `json:"line"`
 	Evidence string `json:"evidence"` // one of the Evidence constants
-	// Source is the text of the line, and Fix is its text after an edit that makes every case pass. Source
+	// Source is the text of the line, and Fix is its text after the edit. Source
 	// is not stored in JSON, so an HTML report takes the line from the source file that it displays.
 	Source string `json:"-"`
 	Fix    string `json:"fix,omitempty"`
@@ -25,9 +31,9 @@ type Location struct {
 	Change string `json:"change,omitempty"`
 	// Patch is the complete edit. Patch and Fix are set only if the user asked to see fixes.
 	Patch *Patch `json:"patch,omitempty"`
-	// Joint reports that the edit fixes the program only together with the other Joint edit in the result.
+	// Joint reports that the cases pass only together with the other Joint edit in the result.
 	Joint bool `json:"joint,omitempty"`
-	// Scope is set if the edit makes only some stages pass.
+	// Scope is set unless the edit makes every visible case pass.
 	Scope *FixScope `json:"scope,omitempty"`
 }
 
@@ -39,7 +45,8 @@ type Patch struct {
 	Insert []string `json:"insert"`
 }
 
-// FixScope lists the ids of the stages whose visible cases pass after an edit.
+// FixScope lists the ids of the stages whose visible cases pass after an edit. It lists none if the edit only
+// removes the fault [Location.Fault] and breaks no rule that held.
 type FixScope struct {
 	Stages []string `json:"stages"`
 }
@@ -54,7 +61,7 @@ const (
 
 // The kinds of evidence for a location, strongest first.
 const (
-	EvidenceEdit    = "edit"    // a small change of the line makes every case pass
+	EvidenceEdit    = "edit"    // a small change of the line was seen to help; see Location.Scope
 	EvidenceCrash   = "crash"   // the program crashed or looped there
 	EvidenceState   = "state"   // the line writes the first wrong variable
 	EvidenceWarning = "warning" // the compiler warns of the line
@@ -70,6 +77,25 @@ type Divergence struct {
 	Fault string `json:"fault,omitempty"`
 	// Repeats counts the earlier commands of the trace with the same text as Command.
 	Repeats int `json:"-"`
+}
+
+// KeptSteps counts, by the id of a rule, the replies that keep it in runs on [Suite.RuleCases].
+func (s *Suite) KeptSteps(runs []trial.Run) map[string]int {
+	kept := map[string]int{}
+	for id, steps := range s.stepsOfRules(runs) {
+		kept[id] = len(filter(steps, func(step judgedStep) bool { return step.Broken == "" }))
+	}
+	return kept
+}
+
+// Exposes reports whether a program with these mistakes, and no other, fails a trace.
+func (s *Suite) Exposes(trace *cases.Trace, mistakes []Claim) bool {
+	var hypothesis diagnosis.Hypothesis
+	for _, claim := range mistakes {
+		hypothesis = append(hypothesis, diagnosis.Mutation{Entry: s.engine().Find(claim.ID), Way: claim.Way})
+	}
+	right := slices.Clone(s.engine().Lines(nil, trace))
+	return !slices.Equal(right, s.engine().Lines(hypothesis, trace))
 }
 
 // CrashedVisibly reports whether the program ended with a run-time error on a visible case, or on one of

@@ -45,10 +45,10 @@ func twoFaults() grader.Result {
 func TestItemsAreGroupedByFaultConfirmedFirst(t *testing.T) {
 	text := textOf(t, twoFaults(), report.TextOptions{})
 	wantParts(t, sectionOf(text, "hw-decreases"), "Where it is wrong", "47 | hw = low", "The HW falls.", "Hint: Keep", "broker 6 leaves the ISR", "my debug line")
-	wantParts(t, sectionOf(text, "shrink-at-limit"), "Where to look", "isr is {5}", "12 | isr.remove(f)", "Hint: ")
+	wantParts(t, sectionOf(text, "shrink-at-limit"), "Where to look", "isr is {5}", "Hint: ")
 	wantParts(t, sectionOf(text, "Where to look"), "3 | unused = 1")
 	wantParts(t, sectionOf(text, "Summary"), "67.5 of 100 points", "Fix first: hw-decreases", "Where it is wrong: main.py:47")
-	if strings.Index(text, "hw-decreases") > strings.Index(text, "shrink-at-limit") || strings.Count(text, " | ") != 3 || strings.Contains(text, "another-mistake") {
+	if strings.Index(text, "hw-decreases") > strings.Index(text, "shrink-at-limit") || strings.Count(text, " | ") != 2 || strings.Contains(text, "another-mistake") {
 		t.Errorf("want the confirmed fault first, each line once, and no other cause:\n%s", text)
 	}
 	page := htmlOf(t, twoFaults())

@@ -1,6 +1,7 @@
 package report_test
 
 import (
+	"errors"
 	"strings"
 	"testing"
 
@@ -15,7 +16,8 @@ func withLocations() grader.Result {
 	result.Divergence = &grader.Divergence{Command: "t=1 FETCH 6 offset 0", Variable: "followers[6].last_fetch_time", Actual: "0", Expected: "1"}
 	result.Locations = []grader.Location{
 		{File: "leader.py", Line: 2, Evidence: grader.EvidenceEdit, Source: "\tif a < b:"},
-		{File: "log.py", Line: 44, Evidence: grader.EvidenceState, Source: "follower.last_fetch_time = now", NotRun: true},
+		{File: "log.py", Line: 44, Evidence: grader.EvidenceWarning, Source: "follower.last_fetch_time = now", Message: "unused"},
+		{File: "leader.py", Line: 3, Evidence: grader.EvidenceState, Source: "three"},
 	}
 	return result
 }
@@ -39,7 +41,7 @@ func TestTextShowsLocations(t *testing.T) {
 Where to look
   After `+"`t=1 FETCH 6 offset 0`"+`, followers[6].last_fetch_time is 0. It should be
   1.
-  It can be changed on line 44 of log.py, which did not run for this command:
+  A compiler warning on line 44 of log.py may point to the fault (unused):
     44 | follower.last_fetch_time = now
 `)
 	result.Locations[0].Fix, result.HiddenCases = "if a <= b:", 1
@@ -60,6 +62,29 @@ func TestAnEditIsNamedWithItsKindAndItsCases(t *testing.T) {
 		"Removing the statement on line 7, together with the change on line 2, makes")
 }
 
+func TestAnEditThatLeavesFaultsClaimsNoCase(t *testing.T) {
+	result := withLocations()
+	result.Rules = []grader.Rule{{ID: "leo", State: grader.RuleBroken}}
+	for fault, want := range map[string]string{
+		"rule-leo": "makes the rule leo hold", "early-rejoin": "makes the trace of early-rejoin pass", "": "removes one fault",
+	} {
+		result.Locations[0].Fault, result.Locations[0].Scope = fault, &grader.FixScope{}
+		wantParts(t, render(t, func(w *strings.Builder) error { return report.WriteLines(w, result) }),
+			"A small change on line 2 "+want+", and breaks no rule that held. Other cases still fail.")
+	}
+}
+
+func TestTheLineThatSetsAVariableIsOnlyInJSON(t *testing.T) {
+	result := withLocations()
+	shown := render(t, func(w *strings.Builder) error {
+		return errors.Join(report.WriteText(w, result, report.TextOptions{}), report.WriteLines(w, result))
+	})
+	if strings.Contains(shown, "3 | three") || strings.Contains(shown, "leader.py:3") {
+		t.Errorf("line 3 is shown:\n%s", shown)
+	}
+	wantParts(t, render(t, func(w *strings.Builder) error { return report.WriteJSON(w, result) }), `"state"`)
+}
+
 func TestCrashIsDistinguishedFromLoop(t *testing.T) {
 	for verdict, want := range map[grader.Verdict]string{
 		grader.RunTimeError: "The program crashed on line 2", grader.TimeLimitExceeded: "does not leave the loop on line 2, or in a call there",
@@ -73,11 +98,11 @@ func TestCrashIsDistinguishedFromLoop(t *testing.T) {
 func TestLinesAndAnnotationsPointToLocations(t *testing.T) {
 	result := withLocations()
 	lines := func(w *strings.Builder) error { return report.WriteLines(w, result) }
-	wantParts(t, render(t, lines), "hw/leader.py:2: A small change on line 2 makes every case pass.\nhw/log.py:44: After `t=1")
+	wantParts(t, render(t, lines), "hw/leader.py:2: A small change on line 2 makes every case pass.\nhw/log.py:44: A compiler warning")
 	result.Program, result.Sources = "a,b", []string{"leader.py", "log.py"}
 	wantParts(t, render(t, lines), "a,b/leader.py:2: A small change on line 2 of leader.py")
 	wantParts(t, render(t, func(w *strings.Builder) error { return report.WriteGitHub(w, result, "token") }),
-		"\n::error file=a%2Cb/log.py,line=44,title=Where to look::After `t=1")
+		"\n::warning file=a%2Cb/log.py,line=44,title=Where to look::A compiler", "title=Where to look::After `t=1")
 }
 
 func TestSARIFPointsToLocations(t *testing.T) {
@@ -107,5 +132,5 @@ func TestThePageOfAStoredResultQuotesItsLines(t *testing.T) {
 	source := report.Source{Files: []report.SourceFile{{Name: "leader.py", Text: "one\r\ntwo\r\n"}, {Name: "log.py", Text: "first\n"}}}
 	noTracks := func(string) (cases.Track, bool) { return cases.Track{}, false }
 	page := render(t, func(w *strings.Builder) error { return report.WriteHTMLWithSource(w, stored, noTracks, source) })
-	wantParts(t, page, "2 | two", "1 | first", "which did not run for this command")
+	wantParts(t, page, "2 | two", "1 | first", "may point to the fault")
 }

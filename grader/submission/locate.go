@@ -52,22 +52,46 @@ func (g Grader) locate(ctx context.Context, runners []runner.Runner, prepared to
 		case <-budget.Done():
 		}
 	}()
-	crashes := g.crashLocations(budget, runners[0], prepared, result)
-	found := g.locatePython(budget, runners[0], prepared, result)
-	result.Locations = slices.Concat(crashes, found.locations)
-	found.locations = append(result.Locations, g.warningLocations(budget, runners[0], prepared, result)...)
-	found = g.withTextEdits(budget, runners, prepared, result, found)
+	found, outOfTime := g.findLines(budget, runners, prepared, result)
 	found.locations = bestLocations(found.locations, g.ShowFix)
 	switch {
 	case ctx.Err() != nil:
 		found.note = "" // an interrupted search did not fail
 	case errors.Is(budget.Err(), context.Canceled):
 		found.note = "The search for the line was ended early, because the program has changed."
-	case budget.Err() != nil:
+	case outOfTime || budget.Err() != nil:
 		debuglog.Fallback(ctx, "locate", "out of time")
-		found.note = locate.OutOfTime
+		if !namesFault(result) && !slices.ContainsFunc(found.locations, isEdit) {
+			found.note = locate.OutOfTime(cmp.Or(g.LocateTime, locate.Budget))
+		}
 	}
 	return found, ctx.Err()
+}
+
+// findLines returns the lines of a crash, of the compiler's warnings and of edits.
+func (g Grader) findLines(ctx context.Context, runners []runner.Runner, prepared toolchain.Prepared, result grader.Result) (_ located, outOfTime bool) {
+	result.Locations = g.crashLocations(ctx, runners[0], prepared, result)
+	result.Locations = append(result.Locations, g.warningLocations(ctx, runners[0], prepared, result)...)
+	if g.LocateTime == 0 && namesFault(result) {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, locate.ShortBudget)
+		defer cancel()
+	}
+	found := g.editLocations(ctx, runners, prepared, result)
+	// Once every case passes, a compiler warning would only distract, unless it is on the line after the edit.
+	fixes := slices.DeleteFunc(slices.Clone(found.Locations), func(l grader.Location) bool { return !isEdit(l) || l.Scope != nil })
+	others := slices.DeleteFunc(result.Locations, func(location grader.Location) bool {
+		isOnLineBefore := func(edit grader.Location) bool { return edit.File == location.File && edit.Line+1 == location.Line }
+		return location.Evidence == grader.EvidenceWarning && len(fixes) > 0 && !slices.ContainsFunc(fixes, isOnLineBefore)
+	})
+	return located{append(others, found.Locations...), found.Divergence, found.Note}, found.OutOfTime
+}
+
+func isEdit(location grader.Location) bool { return location.Evidence == grader.EvidenceEdit }
+
+// namesFault reports whether the report names a mistake or a rule, so that the student has a lead without the line.
+func namesFault(result grader.Result) bool {
+	return len(result.BrokenRules())+len(result.Behavior) > 0 || slices.ContainsFunc(result.Mistakes, grader.Claim.IsShown)
 }
 
 func failedVisibleCase(result grader.Result) bool {
@@ -79,13 +103,14 @@ func failedHiddenCase(result grader.Result) bool {
 }
 
 // faultExamples returns the key that identifies each diagnosed fault, and a trace that shows it. For an
-// unfinished program it returns only those of the stage to write next (result.Step). It returns nothing if a
-// hidden case failed, since a trace or a key might reveal that case.
+// unfinished program it returns only those of the stage to write next (result.Step). If a hidden case failed, a
+// trace or a key might reveal that case. It then returns only a broken rule, whose trace is the same for every program.
 func (g Grader) faultExamples(result grader.Result) (faults []string, traces []trial.Case) {
-	if failedHiddenCase(result) {
-		return nil, nil
-	}
 	for _, example := range result.Examples() {
+		isRule := slices.ContainsFunc(result.Rules, func(rule grader.Rule) bool { return rule.Key() == example.Fault })
+		if failedHiddenCase(result) && !isRule {
+			break
+		}
 		trace, err := g.Suite.CounterexampleCase(example.Counterexample)
 		if err != nil || result.Step != nil && example.Fault != grader.FaultStep {
 			continue

@@ -50,15 +50,13 @@ func (g Grader) crashLocations(ctx context.Context, r runner.Runner, prepared to
 }
 
 // warningLocations returns the lines of the compiler's warnings that suggest a fault. It returns none for an
-// unfinished program, since a warning cannot be tied to the stage to write next. It includes warnings about
-// unused code only if nothing else is known about the failure.
+// unfinished program, since a warning cannot be tied to the stage to write next.
 func (g Grader) warningLocations(ctx context.Context, r runner.Runner, prepared toolchain.Prepared, result grader.Result) []grader.Location {
 	if result.Step != nil {
 		return nil
 	}
 	defer debuglog.Phase(ctx, "locate warnings")()
-	causeKnown := len(result.Locations)+len(result.NotBegun)+len(result.Behavior) > 0 || slices.ContainsFunc(result.Mistakes, grader.Claim.IsShown)
-	return g.newRerun(r, prepared).Warnings(ctx, !causeKnown)
+	return g.newRerun(r, prepared).Warnings(ctx)
 }
 
 func (g Grader) newRerun(r runner.Runner, prepared toolchain.Prepared) locate.Rerun {

@@ -60,6 +60,27 @@ func TestIntegrationCrashesAndLoopsAreLocated(t *testing.T) {
 	}
 }
 
+// Clang may be installed without its sanitizers' runtime.
+func TestIntegrationADebugBuildLinksWithClang(t *testing.T) {
+	tier.Integration(t)
+	clang, err := exec.LookPath("clang")
+	if err != nil || runtime.GOOS != "linux" {
+		t.Skip("needs clang on Linux")
+	}
+	needTools(t, "addr2line")
+	tools := writeTempFile(t, "gcc", "#!/bin/sh\nexec "+clang+" \"$@\"\n")
+	r, options := openRunner(t), toolchain.Options{Tools: toolchain.NewTools(tools + ":" + os.Getenv("PATH"))}
+	source := "#include <assert.h>\nint main(int n, char **v) {\n#ifdef __clang__\n  assert(n == 9);\n#endif\n}\n"
+	prepared, err := toolchain.Prepare(t.Context(), r, fileSubmission(t, "a.c", source), options)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer prepared.Close()
+	if got := (Grader{}).crashLocations(t.Context(), r, prepared, failedOnce(grader.RunTimeError)); len(got) != 1 || got[0].Line != 4 {
+		t.Errorf("got %+v, want line 4", got)
+	}
+}
+
 // The program is built directly, since Prepare would first compile the standard library.
 func TestIntegrationAGoLoopIsLocated(t *testing.T) {
 	tier.Integration(t)

@@ -4,68 +4,64 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 
 	"isrgrade/grader"
 	"isrgrade/grader/internal/analysis/locate"
-	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/internal/analysis/warm"
 	"isrgrade/internal/debuglog"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
 )
 
-// locatePython searches a Python program for lines at which a small change makes the cases pass, and for
-// the first variable that holds a wrong value.
-func (g Grader) locatePython(ctx context.Context, r runner.Runner, prepared toolchain.Prepared, result grader.Result) located {
-	if !prepared.HasEditSearch() {
-		return located{}
+// editLocations searches for the line at which a small change removes the first finding and, in Python, for the first
+// variable that holds a wrong value. It edits the lines of result.Locations first.
+func (g Grader) editLocations(ctx context.Context, runners []runner.Runner, prepared toolchain.Prepared, result grader.Result) locate.Findings {
+	if syntax, _ := prepared.EditableSources(); syntax == nil && !prepared.HasEditSearch() {
+		return locate.Findings{}
 	}
 	goal, ok := g.editGoal(ctx, result)
 	if !ok {
-		return located{}
+		return locate.Findings{}
 	}
-	found := locate.Python{Spec: prepared.Spec, Launch: prepared.Launch, Folder: prepared.Folder, Goal: goal}.Search(ctx, r)
-	locations, divergence := found.ByFault()
-	return located{locations, divergence, found.Note}
-}
-
-// withTextEdits searches a program in another language for an edit: a small change of its source that makes
-// the cases pass. Each edit needs a build, so it skips a program whose output is already explained, and an
-// unfinished one (result.Step, the stage to write next, is set).
-func (g Grader) withTextEdits(ctx context.Context, runners []runner.Runner, prepared toolchain.Prepared, result grader.Result, before located) located {
-	if isExplained(result) || result.Step != nil {
-		return before
+	if prepared.HasEditSearch() {
+		return locate.Python{Spec: prepared.Spec, Launch: prepared.Launch, Folder: prepared.Folder, Goal: goal}.Search(ctx, runners[0])
 	}
-	if syntax, _ := prepared.EditableSources(); syntax == nil {
-		return before
+	search := locate.TextSearch{Program: prepared, Goal: goal, Suspects: result.Locations}
+	search.Hosts = warm.Hosts{Open: g.Options.OpenWarm, Max: len(runners), Level: runners[0].Confinement().Level}
+	if len(goal.Faults) > 0 {
+		search.Field, search.Topic = result.Examples()[0].Field, topicOf(result)
 	}
-	goal, ok := g.editGoal(ctx, result)
-	if !ok {
-		return before
-	}
-	search := locate.TextSearch{Program: prepared, Goal: goal, Suspects: before.locations}
-	if examples := result.Examples(); len(goal.Faults) > 0 {
-		search.Field = examples[0].Field
-	}
-	if result.FailsWhen != nil {
+	if result.FailsWhen != nil && !failedHiddenCase(result) {
 		search.Words = result.FailsWhen.Words // keywords of the lines that may cause failures under that condition
 	}
-	found := search.Search(ctx, runners)
-	edits, _ := found.ByFault()
-	// Once a fix is known, a compiler warning would only distract, unless it is on the line after the fix.
-	before.locations = slices.DeleteFunc(before.locations, func(location grader.Location) bool {
-		isOnLineBefore := func(edit grader.Location) bool { return edit.File == location.File && edit.Line+1 == location.Line }
-		return location.Evidence == grader.EvidenceWarning && len(edits) > 0 && !slices.ContainsFunc(edits, isOnLineBefore)
-	})
-	return located{append(before.locations, edits...), before.divergence, found.Note}
+	return search.Search(ctx, runners)
 }
 
-// isExplained reports whether the diagnosis reproduces all of the program's output, with named mistakes or with
-// faults that it describes without a name (result.Behavior).
-func isExplained(result grader.Result) bool {
-	return len(result.Behavior) > 0 || len(result.Mistakes) > 0 && result.Mistakes[0].Exact()
+// topicOf returns the ids that say what the first finding is about.
+func topicOf(result grader.Result) string {
+	first := result.Examples()[0]
+	ids := []string{first.Fault}
+	if failedHiddenCase(result) {
+		return first.Fault
+	}
+	if broken := result.BrokenRules(); len(broken) > 0 && broken[0].Key() == first.Fault {
+		ids = append(ids, broken[0].Faults...)
+	}
+	for _, claim := range result.Mistakes {
+		if claim.Counterexample != nil && claim.Counterexample.Trace == first.Trace {
+			ids = append(ids, claim.ID)
+		}
+	}
+	for i, behavior := range result.Behavior {
+		if slices.Contains(ids, grader.BehaviorKey(i)) {
+			ids = append(ids, behavior.Rule)
+		}
+	}
+	return strings.Join(ids, " ")
 }
 
-// editGoal returns what an edited program must pass. It reports false if no small edit can be expected to
+// editGoal returns what an edited program must achieve. It reports false if no small edit can be expected to
 // help.
 func (g Grader) editGoal(ctx context.Context, result grader.Result) (locate.Goal, bool) {
 	atLimit := result.Verdict == grader.TimeLimitExceeded || result.Verdict == grader.MemoryLimitExceeded
@@ -82,15 +78,47 @@ func (g Grader) editGoal(ctx context.Context, result grader.Result) (locate.Goal
 		debuglog.Fallback(ctx, "search for an edit", err)
 		return locate.Goal{}, false // the grade is valid without a location
 	}
-	stages := stagesInProgress(result, g.Suite.Len() < suite.Len())
-	// Move the cases of those stages to the front.
-	inProgress := slices.DeleteFunc(slices.Clone(visible), func(c trial.Case) bool { return !slices.Contains(stages, c.Stage) })
-	visible = append(inProgress, slices.DeleteFunc(visible, func(c trial.Case) bool { return slices.Contains(stages, c.Stage) })...)
 	faults, examples := g.faultExamples(result)
-	return locate.Goal{
-		Limits: g.Options.Limits, Strict: g.Options.Strict,
-		Cases: append(examples, visible...), Faults: faults, Stages: stages, StagesOnly: result.Step != nil,
-	}, true
+	goal := locate.Goal{
+		Suite: suite, Limits: g.Options.Limits, Strict: g.Options.Strict,
+		Cases: append(examples, visible...), Faults: faults, Stages: stagesInProgress(result, g.Suite.Len() < suite.Len()),
+	}
+	for i, c := range goal.Cases {
+		passed := func(other grader.CaseResult) bool {
+			return !other.Hidden && other.Name == c.Name && other.Verdict == grader.Accepted
+		}
+		// A case of a stage that is not written passes only by luck.
+		if slices.ContainsFunc(result.Cases, passed) && (goal.Stages == nil || slices.Contains(goal.Stages, c.Stage)) {
+			goal.Passed = append(goal.Passed, i)
+		}
+	}
+	return withOtherFaults(goal, result), true
+}
+
+// withOtherFaults lets an edit count although the program's other faults remain, if the first finding can be tested apart
+// from them. That is so for a broken rule, and for one of several mistakes that together explain all of the output.
+func withOtherFaults(goal locate.Goal, result grader.Result) locate.Goal {
+	if len(goal.Faults) == 0 {
+		return goal
+	}
+	isExact := len(result.Behavior) > 0 || len(result.Mistakes) > 0 && result.Mistakes[0].Exact()
+	if isExact && len(result.Mistakes)+len(result.Behavior) == 1 && !failedHiddenCase(result) { // there is no other fault
+		return goal
+	}
+	if broken := result.BrokenRules(); len(broken) > 0 && broken[0].Key() == goal.Faults[0] {
+		goal.Rule = broken[0].ID
+		return goal
+	}
+	others := slices.DeleteFunc(slices.Clone(result.Mistakes), func(claim grader.Claim) bool { return claim.ID == goal.Faults[0] })
+	if !isExact || len(result.Behavior) > 0 || len(others) == len(result.Mistakes) {
+		return goal
+	}
+	for i, c := range goal.Cases {
+		if !goal.Suite.Exposes(c.Trace, others) {
+			goal.Unaffected = append(goal.Unaffected, i)
+		}
+	}
+	return goal
 }
 
 // stagesInProgress returns the ids of the stages that the student is working on. They run from the first stage

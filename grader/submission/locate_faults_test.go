@@ -142,7 +142,7 @@ func TestIntegrationASharedRecordIsBlamedOnTheLineThatSharesIt(t *testing.T) {
 	}
 }
 
-func TestIntegrationUnusedCodeIsShownOnlyIfNothingElseIsKnown(t *testing.T) {
+func TestIntegrationUnusedCodeIsNotShown(t *testing.T) {
 	tier.Integration(t)
 	needTools(t, "cc")
 	g, _ := newGrader(t)
@@ -157,7 +157,7 @@ func TestIntegrationUnusedCodeIsShownOnlyIfNothingElseIsKnown(t *testing.T) {
 		result grader.Result
 		want   []int
 	}{
-		{grader.Result{}, []int{4, 3}},
+		{grader.Result{}, []int{4}},
 		{grader.Result{Mistakes: []grader.Claim{{ID: "never-shrinks"}}}, []int{4}},
 		{grader.Result{Step: &grader.Step{}}, nil},
 	} {
@@ -194,5 +194,10 @@ func TestNoFaultIsNamedAfterAHiddenFailure(t *testing.T) {
 		if faults, traces := g.faultExamples(result); len(faults) != want || len(traces) != want {
 			t.Errorf("hidden = %v: got %v, want %d faults", hidden, faults, want)
 		}
+	}
+	result.Cases = []grader.CaseResult{{Hidden: true, Verdict: grader.WrongAnswer}}
+	result.Rules = []grader.Rule{{ID: "leo", State: grader.RuleBroken, Counterexample: &grader.Counterexample{Trace: "LAG_MAX 2\nMIN_ISR 1\nREPLICAS 1 2\nt=0 STATUS\n"}}}
+	if faults, _ := g.faultExamples(result); !slices.Equal(faults, []string{"rule-leo"}) {
+		t.Errorf("got %v, want only the rule, whose trace is not hidden", faults)
 	}
 }

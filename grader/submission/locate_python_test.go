@@ -72,7 +72,7 @@ func locateAtLevel(t *testing.T, level runner.Level, dialectName string, submiss
 	}
 	ctx, cancel := context.WithTimeout(debuglog.NewContext(t.Context(), t.Output()), ampleTime)
 	defer cancel()
-	g.locatePython(ctx, r, prepared, result).addTo(&result)
+	g.addEdits(ctx, r, prepared, &result)
 	return result
 }
 

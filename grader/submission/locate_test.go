@@ -94,6 +94,33 @@ func TestTheSearchEndsWithItsBudgetAndSaysSo(t *testing.T) {
 	}
 }
 
+// deadlineRunner records the deadline of its last run.
+type deadlineRunner struct {
+	blockingRunner
+	deadline time.Time
+}
+
+func (r *deadlineRunner) Run(ctx context.Context, _ runner.Spec, _ []byte, _ runner.Limits) (runner.Outcome, error) {
+	r.deadline, _ = ctx.Deadline()
+	return runner.Outcome{Ending: runner.Exited, Stdout: []byte(`{"stopped":"time"}`)}, nil
+}
+
+func TestANamedFaultShortensTheSearchAndDropsItsNote(t *testing.T) {
+	if runtime.GOOS == "windows" {
+		t.Skip("the driver does not run on Windows")
+	}
+	g, _ := newGrader(t)
+	prepared := toolchain.Prepared{Folder: t.TempDir(), Language: "Python", Launch: driver.Launch{Interpreter: "/python", Main: "main.py"}}
+	for _, g.LocateTime = range []time.Duration{0, time.Hour} {
+		result := grader.Result{Track: "isr", Cases: []grader.CaseResult{{Verdict: grader.WrongAnswer}}, Mistakes: []grader.Claim{{ID: "never-shrinks"}}}
+		r := &deadlineRunner{}
+		err := g.addLocations(t.Context(), []runner.Runner{r}, prepared, &result)
+		if isShort := time.Until(r.deadline) <= 5*time.Second; err != nil || result.SearchNote != "" || isShort != (g.LocateTime == 0) {
+			t.Errorf("%v: the deadline is %v, the note %q, and the error %v", g.LocateTime, r.deadline, result.SearchNote, err)
+		}
+	}
+}
+
 func TestABrokenDriverIsReportedAndLogged(t *testing.T) {
 	if runtime.GOOS == "windows" {
 		t.Skip("the driver does not run on Windows")
@@ -105,7 +132,7 @@ func TestABrokenDriverIsReportedAndLogged(t *testing.T) {
 	var log strings.Builder
 	result := grader.Result{Track: "isr"}
 	prepared := toolchain.Prepared{Language: "Python", Launch: driver.Launch{Interpreter: "/python", Main: "main.py"}, Spec: runner.Spec{Argv: []string{"/python", "main.py"}}}
-	g.locatePython(debuglog.NewContext(t.Context(), &log), r, prepared, result).addTo(&result)
+	g.addEdits(debuglog.NewContext(t.Context(), &log), r, prepared, &result)
 	if !strings.Contains(result.SearchNote, "--debug") || !strings.Contains(log.String(), "NameError: oops") {
 		t.Errorf("the note is %q, and the log %q", result.SearchNote, log.String())
 	}
@@ -142,6 +169,12 @@ func TestALineThatDidNotRunIsShownOnlyWithoutAFix(t *testing.T) {
 
 func (l located) addTo(result *grader.Result) {
 	result.Locations, result.Divergence, result.SearchNote = l.locations, l.divergence, l.note
+}
+
+// addEdits replaces the locations of a result with what the search for an edit finds.
+func (g Grader) addEdits(ctx context.Context, r runner.Runner, prepared toolchain.Prepared, result *grader.Result) {
+	found := g.editLocations(ctx, []runner.Runner{r}, prepared, *result)
+	located{found.Locations, found.Divergence, found.Note}.addTo(result)
 }
 
 // addLocations adds what the step locate finds to a result.

@@ -48,7 +48,7 @@ func TestIntegrationAnEditIsFoundInEachLanguage(t *testing.T) {
 			result := grader.Result{Track: "isr", Locations: []grader.Location{{File: test.name, Line: line, Evidence: grader.EvidenceWarning}}}
 			ctx, cancel := context.WithTimeout(t.Context(), 5*time.Minute) // the budget, which a busy machine needs
 			defer cancel()
-			g.withTextEdits(debuglog.NewContext(ctx, t.Output()), []runner.Runner{r}, prepared, result, located{}).addTo(&result)
+			g.addEdits(debuglog.NewContext(ctx, t.Output()), r, prepared, &result)
 			want := strings.Split(right, "\n")[line-1]
 			if got := result.Locations; len(got) != 1 || got[0].Evidence != grader.EvidenceEdit || got[0].Line != line || got[0].Fix != want {
 				t.Errorf("got %+v and the note %q, want line %d to become %q", got, result.SearchNote, line, want)
@@ -57,7 +57,7 @@ func TestIntegrationAnEditIsFoundInEachLanguage(t *testing.T) {
 	}
 }
 
-func TestIntegrationEditsNeedASandboxAndAnUnexplainedFault(t *testing.T) {
+func TestIntegrationEditsNeedASandboxAndAProgramThatEnds(t *testing.T) {
 	tier.Integration(t)
 	needTools(t, "cc")
 	g, _ := newGrader(t)
@@ -72,11 +72,11 @@ func TestIntegrationEditsNeedASandboxAndAnUnexplainedFault(t *testing.T) {
 	}{
 		{grader.Result{Track: "isr"}, true},
 		{grader.Result{Track: "isr", Verdict: grader.MemoryLimitExceeded}, false},
-		{grader.Result{Track: "isr", Step: &grader.Step{}}, false},
-		{grader.Result{Track: "isr", Behavior: []grader.Behavior{{}}}, false},
-		{grader.Result{Track: "isr", Mistakes: []grader.Claim{{Certain: true}}}, false},
+		{grader.Result{Track: "isr", Step: &grader.Step{}}, true},
+		{grader.Result{Track: "isr", Behavior: []grader.Behavior{{}}}, true},
+		{grader.Result{Track: "isr", Mistakes: []grader.Claim{{Certain: true}}}, true},
 	} {
-		g.withTextEdits(t.Context(), []runner.Runner{blockingRunner{}}, prepared, test.result, located{}).addTo(&test.result) // a run would never end
+		g.addEdits(t.Context(), blockingRunner{}, prepared, &test.result) // a run would never end
 		if strings.Contains(test.result.SearchNote, "sandbox") != test.noted {
 			t.Errorf("%+v: want a note = %v", test.result, test.noted)
 		}

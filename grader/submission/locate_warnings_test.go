@@ -19,7 +19,7 @@ func TestIntegrationWarningsAndOverflowsAreLocated(t *testing.T) {
 		{"a.c", "cc", "compiler warning", "int main(int argc, char **argv) {\n  int n = 0;\n  if (n = 1) n++; // HERE\n  return n && n > 3 || n < sizeof n;\n}\n"},
 		{"A.java", "javac", "compiler warning", "class A { public static void main(String[] a) {\n  java.util.List raw = null;\n  if (a.length > 0); // HERE\n}}\n"},
 		{"a.go", "go", "self-assignment", "package main\n\nfunc main() {\n\tn := 1\n\tn = n // HERE\n}\n"},
-		{"a.rs", "rustc", "unused variable", "use std::fmt;\nfn main() {\n  let unused = (1); // HERE\n}\n"},
+		{"a.rs", "rustc", "unused comparison", "use std::fmt;\nfn main() {\n  let unused = (1);\n  1 == 2; // HERE\n}\n"},
 		{"b.rs", "rustc", "subtract with overflow", "fn main() {\n  let n = std::env::args().count();\n  println!(\"{}\", n - 2); // HERE\n}\n"},
 	} {
 		t.Run(test.name, func(t *testing.T) {

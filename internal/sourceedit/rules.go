@@ -1,5 +1,7 @@
 package sourceedit
 
+import "slices"
+
 // This file lists the edits that are tried on a wrong program in every language, to find its faulty line.
 // Each undoes a common slip, such as < for <=. The patterns see a string as ### and the angle brackets of
 // type arguments as @. OPERAND is a name or number with any fields, calls and indexes, ARGUMENT is one
@@ -7,10 +9,10 @@ package sourceedit
 
 // The values of [Rule.Rank]: how likely it is that an edit fixes a program.
 const (
-	rankTypical = iota // a slip that the syntax of the language invites
-	rankLikely
-	rankPossible
-	rankUnlikely
+	RankTypical = iota // a slip that the syntax of the language invites
+	RankLikely
+	RankPossible
+	RankUnlikely
 )
 
 // sharedRules returns the edits of every language.
@@ -20,48 +22,64 @@ func sharedRules() []Rule {
 		statement = `(?:(?:\*|\+\+|--)?OPERAND(?: *(?:[-+|&]?=[^=\n][^\n{};]*[\w)\]#]|\+\+|--))?|break|continue|return)`
 		condition = `if\b[^\n{};]*`
 	)
-	return append(operatorRules(), []Rule{
+	return slices.Concat(missingConditions(), operatorRules(), []Rule{
 		// Exchange break, continue and return. Only a break under an if or else becomes continue, since
 		// most others end a case of a switch.
-		{Rank: rankLikely, Find: `(\b(?:if|else)\b[^\n{}]*(?:\{[^{}]*|\n[ \t]*)?)\bbreak\b`, With: []string{"${1}continue"}},
-		{Rank: rankLikely, Find: `\breturn(;|[ \t]*\r?\n)`, With: []string{"continue$1"}},
-		{Rank: rankPossible, Find: `\breturn(;|[ \t]*\r?\n)`, With: []string{"break$1"}},
-		{Rank: rankPossible, Find: `\bcontinue\b`, With: []string{"break"}},
-		{Rank: rankUnlikely, Find: `\b(?:continue|break)\b`, With: []string{"return"}},
+		{Rank: RankLikely, Find: `(\b(?:if|else)\b[^\n{}]*(?:\{[^{}]*|\n[ \t]*)?)\bbreak\b`, With: []string{"${1}continue"}},
+		{Rank: RankLikely, Find: `\breturn(;|[ \t]*\r?\n)`, With: []string{"continue$1"}},
+		{Rank: RankPossible, Find: `\breturn(;|[ \t]*\r?\n)`, With: []string{"break$1"}},
+		{Rank: RankPossible, Find: `\bcontinue\b`, With: []string{"break"}},
+		{Rank: RankUnlikely, Find: `\b(?:continue|break)\b`, With: []string{"return"}},
 		// Exchange min and max.
-		{Rank: rankLikely, Find: `(\b|_)min(\(|_element|@)`, With: []string{"${1}max$2"}},
-		{Rank: rankLikely, Find: `(\b|_)max(\(|_element|@)`, With: []string{"${1}min$2"}},
+		{Rank: RankLikely, Find: `(\b|_)min(\(|_element|@)`, With: []string{"${1}max$2"}},
+		{Rank: RankLikely, Find: `(\b|_)max(\(|_element|@)`, With: []string{"${1}min$2"}},
 		// Remove or add the else before an if.
-		{Rank: rankPossible, Find: `\belse +if\b`, With: []string{"if"}},
-		{Rank: rankPossible, Find: `(\}[ \t]*)if\b`, With: []string{"${1}else if"}},
-		{Rank: rankPossible, Find: `(\}\s*\n[ \t]*|\bif\b[^\n{]*;\s*\n[ \t]*)if\b`, With: []string{"${1}else if"}},
+		{Rank: RankPossible, Find: `\belse +if\b`, With: []string{"if"}},
+		{Rank: RankPossible, Find: `(\}[ \t]*)if\b`, With: []string{"${1}else if"}},
+		{Rank: RankPossible, Find: `(\}\s*\n[ \t]*|\bif\b[^\n{]*;\s*\n[ \t]*)if\b`, With: []string{"${1}else if"}},
 		// Change = to == in a condition, and == to = in a statement.
-		{Rank: rankTypical, Find: `(\b(?:if|while) *\((?:[^\n;{]*(?:&&|\|\|))? *OPERAND *)=([^=>])`, With: []string{"$1==$2"}},
-		{Rank: rankTypical, Find: `(\n[ \t]*OPERAND *)==([^=\n]*;)`, With: []string{"$1=$2"}},
+		{Rank: RankTypical, Find: `(\b(?:if|while) *\((?:[^\n;{]*(?:&&|\|\|))? *OPERAND *)=([^=>])`, With: []string{"$1==$2"}},
+		{Rank: RankTypical, Find: `(\n[ \t]*OPERAND *)==([^=\n]*;)`, With: []string{"$1=$2"}},
 		// Remove the semicolon in "if (x);".
-		{Rank: rankTypical, Find: `(\b(?:if|for) *\(BALANCED\)) *;`, With: []string{"$1"}},
+		{Rank: RankTypical, Find: `(\b(?:if|for) *\(BALANCED\)) *;`, With: []string{"$1"}},
 		// Remove a statement, or an if with its block.
-		{Rank: rankPossible, Removes: true, Find: `\n[ \t]*(?:` + condition + `\) *)?` + statement + `;?[ \t\r]*\n`, With: []string{"\n"}},
-		{Rank: rankPossible, Removes: true, Find: `\n[ \t]*` + condition + `\{[^{}]*\}[ \t\r]*\n`, With: []string{"\n"}},
+		{Rank: RankPossible, Removes: true, Find: `\n[ \t]*(?:` + condition + `\) *)?` + statement + `;?[ \t\r]*\n`, With: []string{"\n"}},
+		{Rank: RankPossible, Removes: true, Find: `\n[ \t]*` + condition + `\{[^{}]*\}[ \t\r]*\n`, With: []string{"\n"}},
 		// Swap two statements.
-		{Rank: rankUnlikely, Find: `(\n[ \t]*` + statement + `;?[ \t\r]*)(\n[ \t]*` + statement + `;?[ \t\r]*)\n`, With: []string{"$2$1\n"}},
+		{Rank: RankUnlikely, Find: `(\n[ \t]*` + statement + `;?[ \t\r]*)(\n[ \t]*` + statement + `;?[ \t\r]*)\n`, With: []string{"$2$1\n"}},
 		// Swap the first two arguments of a call, or the second and the third.
-		{Rank: rankUnlikely, Find: `([^;{}\n]*[=.(] *\w+\(|\n[ \t]*\w+\()(ARGUMENT), *(ARGUMENT)([,)])`, With: []string{"$1$3, $2$4"}},
-		{Rank: rankUnlikely, Find: `(\w\(ARGUMENT, *)(OPERAND), *(OPERAND)([,)])`, With: []string{"$1$3, $2$4"}},
+		{Rank: RankUnlikely, Find: `([^;{}\n]*[=.(] *\w+\(|\n[ \t]*\w+\()(ARGUMENT), *(ARGUMENT)([,)])`, With: []string{"$1$3, $2$4"}},
+		{Rank: RankUnlikely, Find: `(\w\(ARGUMENT, *)(OPERAND), *(OPERAND)([,)])`, With: []string{"$1$3, $2$4"}},
 		// Exchange true and false.
-		{Rank: rankPossible, Find: `\btrue\b`, With: []string{"false"}},
-		{Rank: rankPossible, Find: `\bfalse\b`, With: []string{"true"}},
+		{Rank: RankPossible, Find: `\btrue\b`, With: []string{"false"}},
+		{Rank: RankPossible, Find: `\bfalse\b`, With: []string{"true"}},
 		// Remove a "+ 1" or "- 1".
-		{Rank: rankLikely, Find: `([\w)\]]) *[-+] *1\b([^.])`, With: []string{"$1$2"}},
+		{Rank: RankLikely, Find: `([\w)\]]) *[-+] *1\b([^.])`, With: []string{"$1$2"}},
 		// Shift the start of a loop or a slice by one.
-		{Rank: rankPossible, Find: `(\bfor\b[^\n;]*(?:=|\bin) *|(?:slice|skip)\(|\[)[02](;|\.\.|\)|:)`, With: []string{"${1}1$2"}},
-		{Rank: rankPossible, Find: `(\bfor\b[^\n;]*(?:=|\bin) *|(?:slice|skip)\(|\[)1(;|\.\.|\)|:)`, With: []string{"${1}0$2", "${1}2$2"}},
+		{Rank: RankPossible, Find: `(\bfor\b[^\n;]*(?:=|\bin) *|(?:slice|skip)\(|\[)[02](;|\.\.|\)|:)`, With: []string{"${1}1$2"}},
+		{Rank: RankPossible, Find: `(\bfor\b[^\n;]*(?:=|\bin) *|(?:slice|skip)\(|\[)1(;|\.\.|\)|:)`, With: []string{"${1}0$2", "${1}2$2"}},
 		// Replace a small constant.
-		{Rank: rankUnlikely, Find: `([=:(,\[] *)(?:-?1|2)\b([^.])`, With: []string{"${1}0$2"}},
-		{Rank: rankUnlikely, Find: `([=:(,\[] *)[02]\b([^.])`, With: []string{"${1}1$2"}},
+		{Rank: RankUnlikely, Find: `([=:(,\[] *)(?:-?1|2)\b([^.])`, With: []string{"${1}0$2"}},
+		{Rank: RankUnlikely, Find: `([=:(,\[] *)[02]\b([^.])`, With: []string{"${1}1$2"}},
 		// Add or subtract one after a comparison or a +=.
-		{Rank: rankUnlikely, Find: `((?:[<>]=?|[=+]=) *OPERAND)( *[;){&|?\n])`, With: []string{"$1 + 1$2", "$1 - 1$2"}},
-	}...)
+		{Rank: RankUnlikely, Find: `((?:[<>]=?|[=+]=) *OPERAND)( *[;){&|?\n])`, With: []string{"$1 + 1$2", "$1 - 1$2"}},
+	})
+}
+
+// missingConditions returns the edits that add or correct a comparison with the high watermark.
+func missingConditions() []Rule {
+	const (
+		before = `([\n;{)][ \t]*)`
+		after  = `(?:;|([ \t\r]*\n))`
+		isr    = `[\w.>\[\]-]*(?i:isr|sync)\w*(?:\[[^\]\n]*\])?`
+		joins  = isr + `(?: *= *(?:true|1)|\.(?:add|insert|push|push_back)\(BALANCED\))`
+	)
+	return []Rule{
+		{Rank: RankUnlikely, Mends: "hw-decreases|hw-never-falls", Find: before + `(` + owner + watermark + `) *= *([A-Za-z][^;{}\r\n]*)` + after,
+			With: []string{"${1}if ($3 > $2) { $2 = $3; }$4"}},
+		{Rank: RankUnlikely, Mends: "early-rejoin|no-early-join", Find: before + `(` + joins + `)` + after, With: []string{"${1}if (<offset> >= <hw>) { $2; }$3"}},
+		{Rank: RankUnlikely, Mends: "rejoin-at-leader-leo|joins-at-hw", Find: `(?:>=|==) *OPERAND([^\n;]*\s*` + joins + `)`, With: []string{">= <hw>$1"}},
+	}
 }
 
 func operatorRules() []Rule {
@@ -76,30 +94,30 @@ func operatorRules() []Rule {
 	}
 	return []Rule{
 		// Replace a comparison or a logical operator.
-		operator(rankLikely, "<", "<="),
-		operator(rankLikely, "<=", "<"),
-		operator(rankLikely, ">", ">="),
-		operator(rankLikely, ">=", ">"),
-		operator(rankPossible, "<=?", ">", ">="),
-		operator(rankPossible, ">=?", "<", "<="),
-		operator(rankUnlikely, "[<>]=", "=="),
-		operator(rankUnlikely, "[<>]", "!="),
-		operator(rankPossible, "===?", "!=", ">="),
-		operator(rankUnlikely, "===?", "<="),
-		operator(rankPossible, "!==?", "=="),
-		operator(rankLikely, "&&", "||"),
-		operator(rankLikely, `\|\|`, "&&"),
+		operator(RankLikely, "<", "<="),
+		operator(RankLikely, "<=", "<"),
+		operator(RankLikely, ">", ">="),
+		operator(RankLikely, ">=", ">"),
+		operator(RankPossible, "<=?", ">", ">="),
+		operator(RankPossible, ">=?", "<", "<="),
+		operator(RankUnlikely, "[<>]=", "=="),
+		operator(RankUnlikely, "[<>]", "!="),
+		operator(RankPossible, "===?", "!=", ">="),
+		operator(RankUnlikely, "===?", "<="),
+		operator(RankPossible, "!==?", "=="),
+		operator(RankLikely, "&&", "||"),
+		operator(RankLikely, `\|\|`, "&&"),
 		// Change + to -, except on lines with strings. Then change -, += and the like.
-		{Rank: rankPossible, Find: `(\n[^\n#]*[\w)\]] *)\+( *[\w(][^\n#]*\n)`, With: []string{"$1-$2"}},
-		operator(rankPossible, "-", "+"),
-		operator(rankPossible, `[-+]=`, "="),
-		operator(rankPossible, `(?:-=|=\+)`, "+="),
-		{Rank: rankUnlikely, Find: `(\n[ \t]*OPERAND *)=( *[\w(])`, With: []string{"$1+=$2"}},
+		{Rank: RankPossible, Find: `(\n[^\n#]*[\w)\]] *)\+( *[\w(][^\n#]*\n)`, With: []string{"$1-$2"}},
+		operator(RankPossible, "-", "+"),
+		operator(RankPossible, `[-+]=`, "="),
+		operator(RankPossible, `(?:-=|=\+)`, "+="),
+		{Rank: RankUnlikely, Find: `(\n[ \t]*OPERAND *)=( *[\w(])`, With: []string{"$1+=$2"}},
 		// Remove or add a negation.
-		{Rank: rankPossible, Find: `([ (])!([\w(])`, With: []string{"$1$2"}},
-		{Rank: rankUnlikely, Find: `(\bif *\(? *|&& *)(OPERAND *[){&|])`, With: []string{"$1!$2"}},
+		{Rank: RankPossible, Find: `([ (])!([\w(])`, With: []string{"$1$2"}},
+		{Rank: RankUnlikely, Find: `(\bif *\(? *|&& *)(OPERAND *[){&|])`, With: []string{"$1!$2"}},
 		// Remove the right or the left operand of && or ||.
-		{Rank: rankPossible, Find: ` *(?:&&|\|\|)(?:[^()&|{};?\n]|\(BALANCED\))+?( *[)&|{;?])`, With: []string{"$1"}},
-		{Rank: rankPossible, Find: `(\bif *\(|\bif +)(?:[^()&|{};\n]|\(BALANCED\))+(?:&&|\|\|) *`, With: []string{"$1"}},
+		{Rank: RankPossible, Find: ` *(?:&&|\|\|)(?:[^()&|{};?\n]|\(BALANCED\))+?( *[)&|{;?])`, With: []string{"$1"}},
+		{Rank: RankPossible, Find: `(\bif *\(|\bif +)(?:[^()&|{};\n]|\(BALANCED\))+(?:&&|\|\|) *`, With: []string{"$1"}},
 	}
 }

@@ -1,11 +1,13 @@
 // Package sourceedit lists small edits of source text in languages whose syntax resembles C's. The grader
-// tries them on a wrong program: an edit that makes every case pass reveals the faulty line.
+// tries them on a wrong program: an edit that removes a fault reveals the faulty line.
 //
 // There is no parser. An edit is a pattern and its replacement, outside comments and strings, and the
 // compiler rejects the edits that make no sense.
 package sourceedit
 
 import (
+	"context"
+	"iter"
 	"regexp"
 	"slices"
 	"strings"
@@ -16,10 +18,12 @@ type Rule struct {
 	// Find is a regular expression. It sees comments as spaces, the text of a string as "#", and the angle
 	// brackets of type arguments as "@". It may use the abbreviations in [expand]. A line starts after \n.
 	Find string
-	// With lists the replacements of the match, as templates for [regexp.Regexp.Expand].
+	// With lists the replacements of the match, as templates for [regexp.Regexp.Expand]; see also [withNames].
 	With []string
 	// Rank says how likely the edit is to help, from 0 for an error typical of the language to 3 for unlikely.
 	Rank int
+	// Mends, if set, is a regular expression for the keys of the faults against which the edit is tried first.
+	Mends string
 	// Removes is set if the edit removes a statement.
 	Removes bool
 	// Shadows is set if the edit fixes a declaration that shadows a variable. Group 2 of Find must start
@@ -31,19 +35,33 @@ type Rule struct {
 
 // Syntax describes a language.
 type Syntax struct {
-	// Literals is a regular expression for the string and character literals that are not in double quotes.
+	// Literals is a regular expression for the literals other than plain strings in double quotes.
 	Literals string
 	// Rules lists the language's own edits. Those that all languages share are added to them.
 	Rules []Rule
 }
 
-// An Edit replaces the lines from Start up to End, which count from 0.
-type Edit struct {
-	Line       int // the line to report, from 1
-	Start, End int
-	Lines      []string // without \n
-	Rule       Rule
+// AllRules returns the language's own rules and the shared ones, the likeliest first.
+func (s Syntax) AllRules() []Rule {
+	rules := slices.Concat(s.Rules, sharedRules())
+	slices.SortStableFunc(rules, func(a, b Rule) int { return a.Rank - b.Rank })
+	return rules
 }
+
+// An Edit replaces the bytes of a source from From up to To with Text.
+type Edit struct {
+	From, To int
+	Text     string
+}
+
+// A File is a source to edit.
+type File struct {
+	// Both begin with an added \n, so that a pattern can match the first line like any other.
+	source, code string
+}
+
+// Parse prepares a source, which must end with \n.
+func (s Syntax) Parse(source string) File { return File{"\n" + source, s.mask("\n" + source)} }
 
 // expand replaces the abbreviations in a pattern: BALANCED is text with balanced parentheses, OPERAND is a
 // name or number with any fields, calls and indexes, and ARGUMENT is one argument of a call.
@@ -56,50 +74,47 @@ func expand(pattern string) string {
 	).Replace(pattern)
 }
 
-// Edits returns the distinct edits of a source, in the order of the rules.
-func (s Syntax) Edits(source string) []Edit {
-	source = "\n" + source + "\n" // so that a pattern can match the first and the last line like any other
-	code, lines := s.mask(source), strings.Split(source[1:], "\n")
-	var edits []Edit
-	seen := map[string]bool{source: true}
-	for _, rule := range slices.Concat(s.Rules, sharedRules()) {
+// Edits yields the edits of one rule as it finds them. It stops when ctx ends.
+func (f File) Edits(ctx context.Context, rule Rule) iter.Seq[Edit] {
+	return func(yield func(Edit) bool) {
 		pattern := regexp.MustCompile(expand(rule.Find))
-		for _, match := range overlappingMatches(pattern, code) {
-			start, end := match[0], match[1]
-			if rule.Shadows && !inScope(code[:start+1], group(code, match, 2)) {
+		for match := range overlappingMatches(ctx, pattern, f.code) {
+			if rule.Shadows && !inScope(f.code[:match[0]+1], group(f.code, match, 2)) {
 				continue
 			}
+			var templates []string
 			for _, template := range rule.With {
-				edited := source[:start] + string(pattern.ExpandString(nil, template, source, match)) + source[end:]
-				if !seen[edited] {
-					seen[edited] = true
-					edits = append(edits, difference(lines, strings.Split(edited[1:], "\n"), rule))
+				templates = append(templates, withNames(template, f.code, match[0])...)
+			}
+			for _, template := range templates {
+				edit := f.difference(match[0], match[1], string(pattern.ExpandString(nil, template, f.source, match)))
+				changes := edit.From < edit.To || edit.Text != ""
+				if changes && !yield(edit) {
+					return
 				}
 			}
 		}
 	}
-	return edits
 }
 
 // overlappingMatches is like [regexp.Regexp.FindAllStringSubmatchIndex], but resumes after the first token
 // of each match. It thus also finds matches inside an earlier one, such as a nested call.
-func overlappingMatches(pattern *regexp.Regexp, code string) [][]int {
-	token := regexp.MustCompile(`^(?s:[\w.]+(?:->[\w.]+)*|[-+<>=!&|]+|.)`)
-	var matches [][]int
-	for from := 0; from < len(code); {
-		match := pattern.FindStringSubmatchIndex(code[from:])
-		if match == nil {
-			break
-		}
-		for i := range match {
-			if match[i] >= 0 {
-				match[i] += from
+func overlappingMatches(ctx context.Context, pattern *regexp.Regexp, code string) iter.Seq[[]int] {
+	return func(yield func([]int) bool) {
+		token := regexp.MustCompile(`^(?s:[\w.]+(?:->[\w.]+)*|[-+<>=!&|]+|.)`)
+		for from := 0; from < len(code) && ctx.Err() == nil; {
+			match := pattern.FindStringSubmatchIndex(code[from:])
+			for i := range match {
+				if match[i] >= 0 {
+					match[i] += from
+				}
 			}
+			if match == nil || !yield(match) {
+				return
+			}
+			from = match[0] + len(token.FindString(code[match[0]:]))
 		}
-		matches = append(matches, match)
-		from = match[0] + len(token.FindString(code[match[0]:]))
 	}
-	return matches
 }
 
 // group returns the text of a match's nth group.
@@ -116,18 +131,15 @@ func inScope(before, declared string) bool {
 	return regexp.MustCompile(`(?:^|[^\w.])` + name + `\b`).MatchString(before)
 }
 
-// difference returns the edit that turns the old lines into the edited ones. It leaves out the lines that
-// they have in common at the start and at the end.
-func difference(old, edited []string, rule Rule) Edit {
-	start, end := 0, len(old)
-	for start < min(end, len(edited))-1 && old[start] == edited[start] {
-		start++
+// difference returns the edit that replaces a part of f.source, without the bytes that stay the same at either end.
+func (f File) difference(from, to int, text string) Edit {
+	for from < to && text != "" && f.source[from] == text[0] {
+		from, text = from+1, text[1:]
 	}
-	edited = edited[start:]
-	for end > start && len(edited) > 0 && old[end-1] == edited[len(edited)-1] {
-		end, edited = end-1, edited[:len(edited)-1]
+	for from < to && text != "" && f.source[to-1] == text[len(text)-1] {
+		to, text = to-1, text[:len(text)-1]
 	}
-	return Edit{Line: start + 1, Start: start, End: end, Lines: slices.Clone(edited), Rule: rule}
+	return Edit{max(0, from-1), max(0, to-1), text} // f.source has one more byte at its start
 }
 
 // mask hides what is not to be edited, as [Rule.Find] describes. Every byte keeps its position.
@@ -137,11 +149,12 @@ func (s Syntax) mask(source string) string {
 		directive    = `(?m:^[ \t]*(?:#[ \t]*(?:include|pragma|!?\[)|#!|(?:import|package|using|use) ).*)`
 		doubleQuoted = `(?s:""".*?"""|"(?:\\.|[^"\\])*")`
 	)
-	hidden := regexp.MustCompile(comment + "|" + directive + "|" + doubleQuoted + "|" + s.Literals)
+	hidden := regexp.MustCompile(comment + "|" + directive + "|" + s.Literals + "|" + doubleQuoted)
+	isString := regexp.MustCompile("^\\w*#*[\"'`]")
 	interpolation := regexp.MustCompile("\\$\\{[^{}`]*\\}")
 	code := hidden.ReplaceAllStringFunc(source, func(text string) string {
 		masked, fill := []byte(text), byte(' ')
-		if strings.ContainsAny(text[:1], "\"'`") {
+		if isString.MatchString(text) {
 			fill = '#'
 		}
 		for i := range masked {

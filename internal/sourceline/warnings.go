@@ -15,12 +15,6 @@ type Warning struct {
 	Message string
 }
 
-// IsUnusedCode reports whether the warning is only about a variable or function that nothing uses. Correct and
-// unfinished programs often have these too.
-func (w Warning) IsUnusedCode() bool {
-	return regexp.MustCompile(`^unused.(but-set|variable|private|function)|^dead_code`).MatchString(w.Code)
-}
-
 // Warnings describes how to read one compiler's warnings, and which of them suggest a bug in the
 // program.
 type Warnings struct {

@@ -61,7 +61,12 @@ func (p Prepared) DebugBuild(ctx context.Context, r runner.Runner, out string) (
 		}
 	}
 	for _, command := range p.diagnostics().DebugBuild {
-		if _, err := p.build.buildInto(ctx, r, out, command); err != nil {
+		_, err := p.build.buildInto(ctx, r, out, command)
+		if failed := (*CompileError)(nil); errors.As(err, &failed) && strings.Contains(string(failed.Output), "libclang_rt") {
+			// Clang links a runtime that is not needed and may not be installed. Gcc rejects this flag.
+			_, err = p.build.buildInto(ctx, r, out, command+" -fno-sanitize-link-runtime")
+		}
+		if err != nil {
 			return runner.Spec{}, err
 		}
 	}

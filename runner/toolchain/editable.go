@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/internal/driver"
 	"isrgrade/internal/sourceedit"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain/internal/lang"
@@ -44,7 +45,8 @@ func (p Prepared) EditableSources() (*sourceedit.Syntax, []string) {
 
 // A Copy is a copy of a program, whose sources can be replaced. It is for one goroutine at a time.
 type Copy struct {
-	Spec runner.Spec // how to run the latest build
+	Spec   runner.Spec // how to run the latest build
+	Launch driver.Launch
 	buildState
 }
 
@@ -66,9 +68,11 @@ func (p Prepared) Copy(ctx context.Context) (*Copy, error) {
 		return replacePlaceholders(words, map[string]string{old.Root: w.Root})
 	}
 	w.ProgramDir = relocate([]string{old.ProgramDir})[0]
-	c := &Copy{Spec: p.Spec, buildState: *p.build}
+	c := &Copy{Spec: p.Spec, Launch: p.Launch, buildState: *p.build}
 	c.dir, c.Spec.Argv, c.Spec.Env = w, relocate(p.Spec.Argv), relocate(p.Spec.Env)
 	c.Spec.Read = append(relocate(p.Spec.Read), old.Src)
+	c.Launch.Flags = relocate(p.Launch.Flags)
+	c.Launch.Main = relocate([]string{p.Launch.Main})[0]
 	return c, nil
 }
 

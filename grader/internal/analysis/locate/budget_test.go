@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"runtime"
+	"strings"
 	"testing"
 	"time"
 
@@ -24,6 +25,16 @@ func (r *requestReader) Run(_ context.Context, spec runner.Spec, _ []byte, limit
 	return runner.Outcome{Ending: runner.Exited}, json.NewDecoder(spec.Stdin).Decode(&r.request)
 }
 
+func TestTheNoteNamesTheTimeThatWasSetAndOffersMore(t *testing.T) {
+	for budget, want := range map[time.Duration][2]string{
+		Budget: {"after 20 s", "TIME=2m."}, 2 * time.Minute: {"after 120 s", "TIME=6m."}, time.Hour: {"after 3600 s", "something."},
+	} {
+		if got := OutOfTime(budget); !strings.Contains(got, want[0]) || !strings.HasSuffix(got, want[1]) {
+			t.Errorf("%v: got %q, want %q", budget, got, want)
+		}
+	}
+}
+
 func TestTheDriverMayRunUntilADeadlineBeyondTheDefault(t *testing.T) {
 	if runtime.GOOS == "windows" {
 		t.Skip("the driver does not run on Windows")
@@ -31,7 +42,7 @@ func TestTheDriverMayRunUntilADeadlineBeyondTheDefault(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), time.Hour)
 	defer cancel()
 	r := &requestReader{}
-	if _, err := (Python{}).runDriver(ctx, r); err != nil {
+	if _, _, err := (Python{}).runDriver(ctx, r); err != nil {
 		t.Fatal(err)
 	}
 	given := time.Duration(r.request.Seconds * float64(time.Second))

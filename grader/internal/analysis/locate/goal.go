@@ -3,38 +3,80 @@ package locate
 import (
 	"slices"
 
+	"isrgrade/grader"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/runner"
 )
 
-// Goal describes what a program must pass for a small edit of its source to count as a fix.
+// Goal describes what a small edit of a program must achieve for its line to be reported.
 type Goal struct {
+	Suite  *grader.Suite // it judges the rules
 	Limits runner.Limits
 	Strict bool // require the exact output format
-	// Cases lists the cases that a fix must pass. The program can read them, so none may be hidden. The
-	// search starts from the first case that fails.
-	Cases []trial.Case
-	// Stages, if not nil, lists stage ids. If no fix passes all cases, a fix that passes the cases of these
-	// stages is accepted.
-	Stages []string
-	// StagesOnly stops the search at such a fix, instead of seeking a second edit for the other stages.
-	StagesOnly bool
-	// The first cases each show one fault of the program. Faults[i] is the key of that fault for Cases[i], such
-	// as the id of a mistake; see [grader.Example].
+	// Cases lists the traces on which edits are tried. The program can read them, so none may be hidden. Each of the
+	// first shows the fault with the key Faults[i]; see [grader.Example]. The search aims at the very first.
+	Cases  []trial.Case
 	Faults []string
+	// Passed holds the indices of the cases that the program passes. An edit must break none of them.
+	Passed []int
+
+	// An edit counts if it makes every case pass. Each of the other fields, if set, gives a further way to count for an
+	// edit that breaks no rule that held.
+	Stages     []string // the cases of these stages pass
+	Rule       string   // the broken rule with this id holds
+	Unaffected []int    // these cases pass: those that the program's other faults do not affect
 }
 
-// required reports for each case whether a fix must pass it.
-func (g Goal) required() (required []bool) {
-	for _, c := range g.Cases {
-		required = append(required, g.Stages == nil || slices.Contains(g.Stages, c.Stage))
+// Findings is what a search observed by running a program and edited copies of it. The zero value means that nothing
+// was found. Files are relative to the program's folder.
+type Findings struct {
+	Locations  []grader.Location
+	Divergence *grader.Divergence // a wrong variable, or nil
+	Note       string             // why edits were not tried, for the report
+	OutOfTime  bool
+}
+
+// traces returns the cases and then the traces on which the rules are judged. The search refers to them by index.
+func (g Goal) traces() []trial.Case {
+	if g.Suite == nil {
+		return g.Cases
 	}
-	return required
+	return slices.Concat(g.Cases, g.Suite.RuleCases())
 }
 
-// isRight reports whether an output is right for the case with the given index.
-func (g Goal) isRight(index int, output []byte) bool {
-	c := g.Cases[index]
-	output, _ = c.SplitDebugPrints(output) // debug prints have their own hint, and would hide every fix
-	return trial.Compare(c.Trace, c.Expected, output, g.Strict || c.Public).FirstDiff == nil
+// casesOf returns the indices of the cases of some stages, or of all cases if stages is nil.
+func (g Goal) casesOf(stages []string) []int {
+	var indices []int
+	for i, c := range g.Cases {
+		if stages == nil || slices.Contains(stages, c.Stage) {
+			indices = append(indices, i)
+		}
+	}
+	return indices
+}
+
+// A run is what a program printed for the trace with an index.
+type run struct {
+	trace     int
+	output    []byte
+	endedWell bool
+}
+
+// passes reports whether a run on one of the cases is right.
+func (g Goal) passes(r run) bool {
+	c := g.Cases[r.trace]
+	output, _ := c.SplitDebugPrints(r.output) // debug prints have their own hint, and would hide every fix
+	return r.endedWell && trial.Compare(c.Trace, c.Expected, output, g.Strict || c.Public).FirstDiff == nil
+}
+
+// mends reports whether a run no longer shows the finding. On a rule's trace, other faults may still spoil the output.
+func (g Goal) mends(r run) bool {
+	if g.Rule == "" {
+		return g.passes(r)
+	}
+	judged := trial.Run{Case: g.Cases[r.trace]}
+	judged.Judge(r.output, false /* strict */)
+	runs := []trial.Run{judged}
+	isBroken := func(rule grader.Rule) bool { return rule.ID == g.Rule && rule.State == grader.RuleBroken }
+	return len(judged.Lines) >= len(judged.Expected) && !slices.ContainsFunc(g.Suite.JudgeRules(runs), isBroken)
 }

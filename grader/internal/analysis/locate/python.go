@@ -9,8 +9,8 @@ import (
 	"runtime"
 	"strings"
 	"sync"
-	"time"
 
+	"isrgrade/grader"
 	"isrgrade/internal/debuglog"
 	"isrgrade/internal/driver"
 	"isrgrade/runner"
@@ -22,9 +22,9 @@ var pythonFiles embed.FS
 const (
 	maxPythonRequest = 16 << 20
 	maxPythonAnswer  = 64 << 10
-	// answerTime is the part of the time budget that is reserved for the driver to finish its last run and
-	// print its answer.
-	answerTime = 3 * time.Second
+	// driverShare is the share of the time in which the driver may start runs. The rest is for its own start, its last
+	// run and its answer.
+	driverShare = 0.9
 )
 
 // Python is a search for the fault in a Python program. It uses the driver, a Python script that is
@@ -49,66 +49,69 @@ func (p Python) Search(ctx context.Context, r runner.Runner) Findings {
 		debuglog.Fallback(ctx, "Python search", "Windows cannot fork")
 		return Findings{Note: "Small edits were not tried: they need Linux or macOS."}
 	}
-	answer, err := p.runDriver(ctx, r)
+	edits, answer, err := p.runDriver(ctx, r)
 	var found Findings
 	if err == nil {
 		found, err = p.readAnswer(answer)
 	}
-	if err != nil {
+	if err != nil && ctx.Err() == nil {
 		debuglog.Fallback(ctx, "Python search", err)
 		return Findings{Note: failedNote}
 	}
+	found.Locations = append(edits, found.Locations...)
 	return found
 }
 
-// runDriver returns the driver's answer, and logs its standard error.
-func (p Python) runDriver(ctx context.Context, r runner.Runner) ([]byte, error) {
+// runDriver returns the lines of the edits that were found, and the driver's answer. It logs the driver's standard error.
+func (p Python) runDriver(ctx context.Context, r runner.Runner) ([]grader.Location, []byte, error) {
 	budget := timeLeft(ctx)
 	ctx, cancel := context.WithTimeout(ctx, budget)
 	defer cancel()
-	request, err := json.Marshal(p.request(r.Confinement().Level, budget-answerTime))
+	request, err := json.Marshal(p.request(r.Confinement().Level, driverShare*budget.Seconds()))
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	if len(request) > maxPythonRequest {
-		return nil, fmt.Errorf("the cases take %d bytes; the limit is %d", len(request), maxPythonRequest)
+		return nil, nil, fmt.Errorf("the cases take %d bytes; the limit is %d", len(request), maxPythonRequest)
 	}
 	spec, limits := p.Spec, p.Limits
 	spec.Argv = pythonDriver(p.Launch.Interpreter)
 	// Set the time limits beyond the deadline, so that the deadline ends the run first. If a limit ended
 	// it, the runner would run the whole search again.
 	limits.CPU, limits.Wall, limits.Patience, limits.Stdout = budget+Budget, budget+Budget, 0, maxPythonAnswer
-	outcome, err := p.runWithSocket(ctx, r, spec, request, limits)
+	edits, outcome, err := p.runWithSocket(ctx, r, spec, request, limits)
 	for line := range strings.Lines(string(outcome.Stderr)) {
 		debuglog.Log(ctx, "Python search", "stderr", strings.TrimSuffix(line, "\n"))
 	}
 	if err == nil && (outcome.Ending != runner.Exited || outcome.ExitCode != 0) {
 		err = fmt.Errorf("the driver failed: %s, exit code %d, signal %q", outcome.Ending, outcome.ExitCode, outcome.Signal)
 	}
-	return outcome.Stdout, err
+	return edits, outcome.Stdout, err
 }
 
 // runWithSocket runs the driver with a socket as its standard input. It sends the request over the socket, and
 // then searches for a fix, with the driver as the source of edits.
-func (p Python) runWithSocket(ctx context.Context, r runner.Runner, spec runner.Spec, request []byte, limits runner.Limits) (runner.Outcome, error) {
+func (p Python) runWithSocket(ctx context.Context, r runner.Runner, spec runner.Spec, request []byte, limits runner.Limits) (edits []grader.Location, outcome runner.Outcome, err error) {
 	ours, theirs, err := driver.SocketPair()
 	if err != nil {
-		return runner.Outcome{}, err
+		return nil, runner.Outcome{}, err
 	}
 	var searching sync.WaitGroup
-	defer searching.Wait()
-	defer ours.Close()
-	defer theirs.Close()
 	searching.Go(func() {
 		defer ours.Close() // so that the driver does not wait for a verdict
 		_, err := ours.Write(append(request, '\n'))
 		if err == nil {
-			err = (&pythonSource{Goal: p.Goal, in: bufio.NewReader(ours), out: ours}).search(ctx)
+			source := &pythonSource{folder: p.Folder, files: sources{}, in: bufio.NewReader(ours), out: ours}
+			edits, err = source.search(ctx, p.Goal)
 		}
 		debuglog.Log(ctx, "Python search", "comparisons ended", err)
 	})
 	spec.Stdin = theirs
-	return r.Run(ctx, spec, nil, limits)
+	outcome, err = r.Run(ctx, spec, nil, limits)
+	_ = theirs.Close()
+	_ = ours.Close() // this ends the search if it still waits
+	searching.Wait()
+	return edits, outcome, err
 }
 
 // pythonDriver returns the command line that runs the driver. The modules are listed so that each comes

@@ -19,14 +19,11 @@ const (
 	maxPythonLines = 3   // source lines that are reported
 )
 
-// pythonAnswer is what the driver, the Python script that searches for the fault, prints at its end: the edits
-// that fix the program, and the first variable that is wrong. See locate_main.py.
+// pythonAnswer is what the driver, the Python script that searches for the fault, prints at its end: the first
+// variable that is wrong. See locate_main.py.
 type pythonAnswer struct {
 	Stopped string // a code for stopNote
-	Fixes   []pythonLine
-	Joint   bool // the fixes pass only together
-	Partial bool // the fixes pass only the cases of some stages, Python.Stages
-	Trace   int  // index of the case that State is about
+	Trace   int    // index of the case that State is about
 	State   *struct {
 		Command                    int // index in the trace
 		Variable, Actual, Expected string
@@ -38,22 +35,14 @@ type pythonAnswer struct {
 type pythonLine struct {
 	File string // absolute
 	Line int
-	// The other fields are set only for a fix.
-	Text     string // the text of the line after the edit
-	Change   string // the kind of edit, such as grader.ChangeRemove
-	Patch    *grader.Patch
-	Passes   []int // the indices of the cases that pass with this edit alone
-	Corrects bool  // with this edit alone, the variable of State is right
 }
 
 // stopNote returns the sentence for the code with which the driver stopped. The driver sends
 // no text of its own, because the program could forge it.
 func stopNote(code string) string {
 	switch code {
-	case "":
+	case "", "time":
 		return ""
-	case "time":
-		return OutOfTime
 	case "size":
 		return tooLargeNote
 	case "unguarded":
@@ -72,47 +61,27 @@ func (p Python) readAnswer(text []byte) (Findings, error) {
 	if err := json.Unmarshal(text, &answer); err != nil {
 		return Findings{}, fmt.Errorf("read the driver's answer: %w", err)
 	}
-	if len(answer.Fixes) > maxPythonLines || answer.Joint && len(answer.Fixes) != 2 {
-		return Findings{}, errors.New("the driver's answer has a wrong number of fixes")
+	found, state := Findings{Note: stopNote(answer.Stopped), OutOfTime: answer.Stopped == "time"}, answer.State
+	if state == nil {
+		return found, nil
 	}
-	found := Findings{Note: stopNote(answer.Stopped)}
-	var texts []string
-	for _, fix := range answer.Fixes {
-		if !slices.Contains([]string{"", grader.ChangeMove, grader.ChangeRemove, grader.ChangeIndent, grader.ChangeGlobal}, fix.Change) {
-			return Findings{}, errors.New("the driver's answer has an unknown kind of change")
-		}
-		location := grader.Location{Evidence: grader.EvidenceEdit, Fix: fix.Text, Change: fix.Change, Patch: fix.Patch, Joint: answer.Joint}
-		if answer.Partial && p.Stages != nil {
-			location.Scope = &grader.FixScope{Stages: p.Stages}
-		}
-		edit := Edit{Location: p.locationOf(fix, location), CorrectsVariable: fix.Corrects}
-		for i, key := range p.Faults { // case i shows the fault with this key
-			if slices.Contains(fix.Passes, i) {
-				edit.FixedFaults = append(edit.FixedFaults, key)
-			}
-		}
-		found.Edits = append(found.Edits, edit)
-		texts = append(texts, fix.Text)
+	if answer.Trace < 0 || answer.Trace >= len(p.Cases) || state.Command < 0 || state.Command >= len(p.Cases[answer.Trace].Trace.Steps) {
+		return Findings{}, errors.New("the driver's answer names no command of a case")
 	}
-	if state := answer.State; state != nil {
-		if answer.Trace < 0 || answer.Trace >= len(p.Cases) || state.Command < 0 || state.Command >= len(p.Cases[answer.Trace].Trace.Steps) {
-			return Findings{}, errors.New("the driver's answer names no command of a case")
-		}
-		trace := p.Cases[answer.Trace].Trace
-		found.Divergence = &grader.Divergence{
-			Command: trace.Text(state.Command), Repeats: countRepeats(trace, state.Command),
-			Variable: state.Variable, Actual: state.Actual, Expected: state.Expected,
-		}
-		if answer.Trace < len(p.Faults) {
-			found.Divergence.Fault = p.Faults[answer.Trace]
-		}
-		texts = append(texts, state.Variable, state.Actual, state.Expected)
-		for _, line := range state.Lines[:min(len(state.Lines), maxPythonLines)] {
-			found.Assignments = append(found.Assignments, p.locationOf(line, grader.Location{Evidence: grader.EvidenceState, NotRun: state.NotRun}))
-		}
+	trace := p.Cases[answer.Trace].Trace
+	found.Divergence = &grader.Divergence{
+		Command: trace.Text(state.Command), Repeats: countRepeats(trace, state.Command),
+		Variable: state.Variable, Actual: state.Actual, Expected: state.Expected,
 	}
-	if slices.ContainsFunc(found.Edits, func(e Edit) bool { return e.File == "" }) ||
-		slices.ContainsFunc(found.Assignments, func(l grader.Location) bool { return l.File == "" }) || slices.ContainsFunc(texts, isUnprintable) {
+	if answer.Trace < len(p.Faults) {
+		found.Divergence.Fault = p.Faults[answer.Trace]
+	}
+	for _, line := range state.Lines[:min(len(state.Lines), maxPythonLines)] {
+		location := grader.Location{Evidence: grader.EvidenceState, NotRun: state.NotRun, Fault: found.Divergence.Fault}
+		found.Locations = append(found.Locations, p.locationOf(line, location))
+	}
+	if slices.ContainsFunc(found.Locations, func(l grader.Location) bool { return l.File == "" }) ||
+		slices.ContainsFunc([]string{state.Variable, state.Actual, state.Expected}, isUnprintable) {
 		return Findings{}, errors.New("the driver's answer names no line of the program, or has text that cannot be shown")
 	}
 	return found, nil
@@ -141,6 +110,9 @@ func (p Python) locationOf(at pythonLine, location grader.Location) grader.Locat
 }
 
 func isUnprintable(text string) bool {
-	return text == "" || len(text) > maxPythonText ||
-		strings.ContainsFunc(text, func(r rune) bool { return r != '\t' && !unicode.IsGraphic(r) })
+	return text == "" || len(text) > maxPythonText || hasControl(text)
+}
+
+func hasControl(text string) bool {
+	return strings.ContainsFunc(text, func(r rune) bool { return r != '\t' && !unicode.IsGraphic(r) })
 }

@@ -2,7 +2,6 @@ package locate
 
 import (
 	"strconv"
-	"time"
 
 	"isrgrade/cases"
 	"isrgrade/reference"
@@ -11,7 +10,7 @@ import (
 
 const (
 	// maxPythonRuns limits how many times the driver, the Python script that searches for the fault, may run
-	// edited copies of the program.
+	// the program for one round of edits.
 	maxPythonRuns = 5000
 	// maxStateCommands is the length of the longest trace for which the reference's states are sent to the
 	// driver.
@@ -24,8 +23,8 @@ type pythonRequest struct {
 	Argv   []string      `json:"argv"`
 	Runs   int           `json:"runs"` // see maxPythonRuns
 	Traces []pythonTrace `json:"traces"`
-	// Examples counts the traces at the start that each show one fault.
-	Examples int `json:"examples"`
+	// Cases counts the traces at the start that are cases. The others are for judging the rules.
+	Cases int `json:"cases"`
 	// Seconds is the wall time after which the driver starts no further run.
 	Seconds float64 `json:"seconds"`
 	// Writable lists the folders that an edited program may change.
@@ -35,26 +34,21 @@ type pythonRequest struct {
 type pythonTrace struct {
 	Header   []string `json:"header"`
 	Commands []string `json:"commands"`
-	Replies  []string `json:"replies"`  // the last expected line of each command, or ""
-	Required bool     `json:"required"` // a fix must pass this trace
-	Brokers  []string `json:"brokers"`  // the broker ids, starting with the leader
+	Replies  []string `json:"replies"` // the last expected line of each command, or ""
+	Brokers  []string `json:"brokers"` // the broker ids, starting with the leader
 	// States holds the reference's state before the first command and after each.
 	States []map[string][]int64 `json:"states"`
 }
 
-func (p Python) request(level runner.Level, available time.Duration) pythonRequest {
+func (p Python) request(level runner.Level, seconds float64) pythonRequest {
 	args, _ := p.Launch.PythonArgs()
-	request := pythonRequest{Folder: p.Folder, Argv: args, Runs: maxPythonRuns, Seconds: available.Seconds(), Writable: []string{"."}}
-	request.Examples = len(p.Faults)
-	required := p.required()
+	request := pythonRequest{Folder: p.Folder, Argv: args, Runs: maxPythonRuns, Seconds: seconds, Writable: []string{"."}}
+	request.Cases = len(p.Cases)
 	if level == runner.LevelFull { // at this level the sandbox has a private /tmp
 		request.Writable = append(request.Writable, "/tmp")
 	}
-	for index, c := range p.Cases {
-		trace := pythonTrace{
-			Header: c.Trace.Header(), Commands: []string{}, Replies: []string{},
-			Required: required[index], States: referenceStates(c.Trace),
-		}
+	for _, c := range p.traces() {
+		trace := pythonTrace{Header: c.Trace.Header(), Commands: []string{}, Replies: []string{}, States: referenceStates(c.Trace)}
 		for i, lines := range c.Trace.Expected() {
 			trace.Commands, trace.Replies = append(trace.Commands, c.Trace.Text(i)), append(trace.Replies, "")
 			if len(lines) > 0 {

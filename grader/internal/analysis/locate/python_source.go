@@ -8,138 +8,144 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"iter"
 	"slices"
+	"strings"
+
+	"isrgrade/grader"
+	"isrgrade/internal/sourceline"
 )
 
 // maxPythonOutput limits the size of an output or a reply that the driver, the Python script that runs
 // edited programs, may send. It is larger than any output that the driver keeps from a run.
 const maxPythonOutput = 5 << 20
 
-// replyIndex takes the place of a case's index in a message that is the driver's reply to a question.
+// replyIndex takes the place of a trace's index in a message that is the driver's reply to a question.
 const replyIndex = -1
 
 // pythonSource is the [editSource] of a Python program. It asks the driver, over a socket, to list and run small
-// edits of the source code, in the search for a fix (see locate_fixes.py). The edits come in numbered rounds, the
-// likeliest first. The program runs inside the driver, so the replies are untrusted.
+// edits of the source code (see locate_fixes.py). The program runs inside the driver, so the replies are untrusted.
 type pythonSource struct {
-	Goal
-	in   *bufio.Reader
-	out  io.Writer
-	runs int
+	folder string
+	files  sources // those that the driver has edited
+	in     *bufio.Reader
+	out    io.Writer
 }
 
-// pythonQuestion is a call of a method of [editSource], or the result of the search.
+// pythonQuestion is a call of a method of [editSource], or the end of the search.
 type pythonQuestion struct {
-	Ask    string `json:"ask"` // round, failures, confirm or finish
+	Ask    string `json:"ask"` // next, run or finish
 	Round  int    `json:"round"`
 	Edits  []int  `json:"edits"`
 	Traces []int  `json:"traces"`
-	All    bool   `json:"all"` // list all failing traces, not only the first
-	// With finish, Edits holds those of all fixes, and these two fields are set.
-	Joint   bool `json:"joint"`   // the edits fix the program only together
-	Partial bool `json:"partial"` // the fixes leave traces of later stages failing
+	Exact  bool   `json:"exact"`
 }
 
 type pythonReply struct {
-	Edits     []edit
-	Failing   []int
-	Runs      int
+	Edit      *edit // nil at the end of a round
+	Rejected  *int
 	OutOfTime bool `json:"out_of_time"`
 }
 
-// search runs the search for a fix, tells the driver its result, and then compares outputs until the
-// socket is closed. The driver begins by listing the traces that fail.
-func (p *pythonSource) search(ctx context.Context) error {
-	s := &search{
-		// The last round has more edits than all others together, so pairs of earlier edits are tried before it.
-		source: p, roundGroups: [][]int{{0, 1, 2}, {3}}, workers: 1, maxFixes: maxPythonLines, maxCost: maxPythonRuns,
-		required: p.required(), requiredOnly: p.StagesOnly,
+// search returns the lines that it finds. It then tells the driver where to look for a wrong variable, and judges
+// outputs until the socket is closed.
+func (p *pythonSource) search(ctx context.Context, goal Goal) ([]grader.Location, error) {
+	s := &search{Goal: goal, source: p, files: p.files}
+	locations, err := s.find(ctx)
+	if err != nil && !errors.Is(err, context.DeadlineExceeded) {
+		return locations, err
 	}
-	reply, err := p.receive(s.allTraces())
-	s.failing = reply.Failing
-	if err != nil || len(s.failing) == 0 {
-		return err
+	cases := goal.casesOf(nil)
+	failing := cases[:len(goal.Faults)]
+	if len(failing) == 0 && s.target != noTrace {
+		failing = []int{s.target}
 	}
-	searchErr := s.run(ctx)
-	fixes, confirmErr := s.confirmedFixes(ctx)
-	for _, err := range []error{searchErr, confirmErr} {
-		if err != nil && !errors.Is(err, context.DeadlineExceeded) {
-			return err
+	_, err = p.ask(pythonQuestion{Ask: "finish", Traces: failing}, s.best.edits, cases, goal.passes)
+	return locations, err
+}
+
+func (p *pythonSource) hasQuickRuns() bool { return true }
+
+func (p *pythonSource) mending(_ context.Context, round int, base []edit, target int, accept func(run) bool) iter.Seq2[edit, error] {
+	return func(yield func(edit, error) bool) {
+		for {
+			reply, err := p.ask(pythonQuestion{Ask: "next", Round: round, Traces: []int{target}}, base, []int{target}, accept)
+			if err == nil && reply.Edit != nil {
+				err = p.validate(reply.Edit)
+			}
+			if err != nil {
+				yield(edit{}, err)
+			}
+			if err != nil || reply.Edit == nil || !yield(*reply.Edit, nil) {
+				return
+			}
 		}
 	}
-	var edits []edit
-	for _, fix := range fixes {
-		edits = append(edits, fix.edits...)
+}
+
+// validate makes the file of an edit relative, and checks that the edit can be shown.
+func (p *pythonSource) validate(e *edit) error {
+	e.File = sourceline.RelativeName(p.folder, e.File)
+	text := p.files.read(p.folder, e.File)
+	switch {
+	case e.From < 0 || e.From > e.To || e.To > len(text) || e.Line < 1 || e.Line > strings.Count(text, "\n"):
+		return errors.New("the driver's edit is on no line of the program")
+	case !slices.Contains([]string{"", grader.ChangeMove, grader.ChangeRemove, grader.ChangeIndent, grader.ChangeGlobal}, e.Change):
+		return errors.New("the driver's edit has an unknown kind of change")
+	case hasControl(strings.NewReplacer("\r\n", "", "\n", "").Replace(e.Text)) || e.Note != "" && isUnprintable(e.Note):
+		return errors.New("the driver's edit has text that cannot be shown")
 	}
-	partial := len(fixes) > 0 && len(fixes[0].failing) > 0
-	_, err = p.ask(pythonQuestion{Ask: "finish", Joint: len(edits) > len(fixes), Partial: partial}, edits, nil)
-	return err
+	return nil
 }
 
-func (p *pythonSource) round(_ context.Context, number int, base []edit, failingTrace int) ([]edit, error) {
-	reply, err := p.ask(pythonQuestion{Ask: "round", Round: number}, base, []int{failingTrace})
-	return reply.Edits, err
+func (p *pythonSource) firstRejected(_ context.Context, edits []edit, exact bool, traces []int, accept func(run) bool) (int, error) {
+	reply, err := p.ask(pythonQuestion{Ask: "run", Exact: exact, Traces: append([]int{}, traces...)}, edits, traces, accept)
+	switch {
+	case err != nil || reply.Rejected == nil:
+		return noTrace, err
+	case !slices.Contains(traces, *reply.Rejected):
+		return noTrace, errors.New("the driver names a trace that it was not given")
+	}
+	return *reply.Rejected, nil
 }
 
-func (p *pythonSource) failures(_ context.Context, _ int, edits []edit, traces []int, findAll bool) ([]int, error) {
-	reply, err := p.ask(pythonQuestion{Ask: "failures", All: findAll}, edits, traces)
-	return reply.Failing, err
-}
-
-func (p *pythonSource) confirm(_ context.Context, edits []edit, traces []int) (bool, error) {
-	reply, err := p.ask(pythonQuestion{Ask: "confirm"}, edits, traces)
-	return err == nil && len(reply.Failing) == 0, err
-}
-
-func (p *pythonSource) cost() int { return p.runs }
-
-func (p *pythonSource) ask(question pythonQuestion, edits []edit, traces []int) (pythonReply, error) {
-	question.Edits, question.Traces = []int{}, append([]int{}, traces...)
+// ask returns the driver's reply to a question. Until then, the driver may send runs on the allowed traces.
+func (p *pythonSource) ask(question pythonQuestion, edits []edit, allowed []int, accept func(run) bool) (reply pythonReply, _ error) {
+	question.Edits = []int{}
 	for _, e := range edits {
 		question.Edits = append(question.Edits, e.ID)
 	}
 	if err := json.NewEncoder(p.out).Encode(question); err != nil {
-		return pythonReply{}, err
+		return reply, err
 	}
-	return p.receive(traces)
+	text, err := p.judgeRuns(allowed, accept)
+	if err = cmp.Or(err, json.Unmarshal(text, &reply)); err == nil && reply.OutOfTime {
+		err = context.DeadlineExceeded
+	}
+	return reply, err
 }
 
-// receive returns the driver's next reply, in which only the given traces may fail.
-func (p *pythonSource) receive(traces []int) (reply pythonReply, err error) {
-	text, err := p.serveComparisons()
-	if err = cmp.Or(err, json.Unmarshal(text, &reply)); err != nil {
-		return pythonReply{}, err
-	}
-	if slices.ContainsFunc(reply.Failing, func(trace int) bool { return !slices.Contains(traces, trace) }) {
-		return pythonReply{}, errors.New("the driver names a trace that it was not given")
-	}
-	p.runs = reply.Runs
-	if reply.OutOfTime {
-		return pythonReply{}, context.DeadlineExceeded
-	}
-	return reply, nil
-}
-
-// serveComparisons compares outputs with the expected ones on behalf of the driver, until the driver sends a
-// reply, which it returns. Each message is a line with the index of a case (or replyIndex) and a size, followed
-// by that many bytes. The answer to an output is "y" if it is correct and "n" if not.
-func (p *pythonSource) serveComparisons() ([]byte, error) {
+// judgeRuns judges runs on behalf of the driver, until the driver sends a reply, which it returns. Each message is a
+// line with the index of a trace (or replyIndex), 1 if the run ended well, and a size, followed by that many bytes.
+// The answer to a run is "y" if it is accepted and "n" if not.
+func (p *pythonSource) judgeRuns(allowed []int, accept func(run) bool) ([]byte, error) {
 	for {
 		line, err := p.in.ReadSlice('\n')
 		if err != nil {
 			return nil, err
 		}
-		var index, size int
-		_, err = fmt.Sscanf(string(line), "%d %d\n", &index, &size)
-		if err != nil || index < replyIndex || index >= len(p.Cases) || size < 0 || size > maxPythonOutput {
+		var r run
+		var size int
+		_, err = fmt.Sscanf(string(line), "%d %t %d\n", &r.trace, &r.endedWell, &size)
+		if err != nil || r.trace != replyIndex && !slices.Contains(allowed, r.trace) || size < 0 || size > maxPythonOutput {
 			return nil, fmt.Errorf("invalid request %.40q", line)
 		}
-		output := make([]byte, size)
-		if _, err := io.ReadFull(p.in, output); err != nil || index == replyIndex {
-			return output, err
+		r.output = make([]byte, size)
+		if _, err := io.ReadFull(p.in, r.output); err != nil || r.trace == replyIndex {
+			return r.output, err
 		}
 		verdict := "n"
-		if p.isRight(index, output) {
+		if accept(r) {
 			verdict = "y"
 		}
 		if _, err := io.WriteString(p.out, verdict); err != nil {

@@ -25,22 +25,31 @@ func TestPythonAnswerIsValidated(t *testing.T) {
 		t.Fatal(err)
 	}
 	for answer, valid := range map[string]bool{
-		`{"fixes":[{"file":"main.py","line":2,"text":"\tb = 1"}]}`:                    true,
 		`{"state":{"command":0,"lines":[{"file":"main.py","line":1}],` + state + `}}`: true,
 		`{"trace":1,"state":{"command":0,` + state + `}}`:                             false,
-		`{"fixes":[{"file":"/etc/passwd","line":1,"text":"b"}]}`:                      false,
-		`{"fixes":[{"file":"../main.py","line":1,"text":"b"}]}`:                       false,
 		``: false,
-		`{"fixes":[{"file":"main.py","line":0,"text":"b"}]}`:                                            false,
-		`{"fixes":[{"file":"main.py","line":3,"text":"b"}]}`:                                            false,
-		`{"fixes":[{"file":"main.py","line":1,"text":"\u001b[2J"}]}`:                                    false,
-		`{"fixes":[{"file":"main.py","line":1,"text":"a\nb"}]}`:                                         false,
 		`{"state":{"command":1,"lines":[{"file":"main.py","line":1}],` + state + `}}`:                   false,
 		`{"state":{"command":0,"lines":[{"file":"main.py","line":3}],` + state + `}}`:                   false,
-		`{"fixes":[{"file":"main.py","line":1,"text":"` + strings.Repeat("a", maxPythonText+1) + `"}]}`: false,
+		`{"state":{"command":0,` + state + `,"actual":"` + strings.Repeat("a", maxPythonText+1) + `"}}`: false,
 	} {
-		if found, err := search.readAnswer([]byte(answer)); (err == nil) != valid || (len(found.Edits) > 0 || found.Divergence != nil) != valid {
+		if found, err := search.readAnswer([]byte(answer)); (err == nil) != valid || (found.Divergence != nil) != valid {
 			t.Errorf("%s: got %+v, want valid = %v", answer, found, valid)
+		}
+	}
+	for e, valid := range map[edit]bool{
+		{File: "main.py", Line: 2, From: 2, To: 3, Text: "\tb = 1\n"}: true,
+		{File: "/etc/passwd", Line: 1}:                                false,
+		{File: "../main.py", Line: 1}:                                 false,
+		{File: "main.py", Line: 0}:                                    false,
+		{File: "main.py", Line: 3}:                                    false,
+		{File: "main.py", Line: 1, To: 5}:                             false,
+		{File: "main.py", Line: 1, From: 2, To: 1}:                    false,
+		{File: "main.py", Line: 1, Text: "\x1b[2J"}:                   false,
+		{File: "main.py", Line: 1, Note: "a\nb"}:                      false,
+		{File: "main.py", Line: 1, Change: "other"}:                   false,
+	} {
+		if err := (&pythonSource{folder: search.Folder, files: sources{}}).validate(&e); (err == nil) != valid {
+			t.Errorf("%+v: got %v, want valid = %v", e, err, valid)
 		}
 	}
 }
@@ -53,11 +62,11 @@ func TestJudgeIsAsStrictAsTheCheck(t *testing.T) {
 	}
 	const reply = "t=0 LEO=0 HW=0 ISR=1,2 WRITES=OK"
 	// Exact, with CRLF, with an extra reply (any other line is a debug print), and then invalid: there is no second case.
-	const requests = "0 33\n" + reply + "\n" + "0 34\n" + reply + "\r\n" + "0 66\n" + reply + "\n" + reply + "\n" + "1 0\n"
+	const requests = "0 1 33\n" + reply + "\n" + "0 1 34\n" + reply + "\r\n" + "0 1 66\n" + reply + "\n" + reply + "\n" + "1 1 0\n"
 	for strict, want := range map[bool]string{false: "yyn", true: "ynn"} {
 		var got strings.Builder
 		goal := Goal{Strict: strict, Cases: []trial.Case{trial.NewCase(cases.Case{Trace: trace})}}
-		_, err := (&pythonSource{Goal: goal, in: bufio.NewReader(strings.NewReader(requests)), out: &got}).serveComparisons()
+		_, err := (&pythonSource{in: bufio.NewReader(strings.NewReader(requests)), out: &got}).judgeRuns([]int{0}, goal.passes)
 		if got.String() != want || err == io.EOF {
 			t.Errorf("strict = %v: got %q and %v, want %q and an invalid request", strict, got.String(), err, want)
 		}

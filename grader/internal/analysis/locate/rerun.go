@@ -90,13 +90,12 @@ func (r Rerun) Loop(ctx context.Context) (location grader.Location, found bool) 
 	return location, found
 }
 
-// Warnings returns the lines with a compiler warning that suggests a fault, the strongest first. It
-// includes the warnings of unused variables and functions only if unused is set.
-func (r Rerun) Warnings(ctx context.Context, unused bool) (locations []grader.Location) {
+// Warnings returns the lines with a compiler warning that suggests a fault, the strongest first.
+func (r Rerun) Warnings(ctx context.Context) (locations []grader.Location) {
 	r.inScratch(ctx, "compiler warnings", func(scratch string) error {
 		warnings, err := r.Program.Warnings(ctx, r.Runner, scratch)
 		for _, warning := range warnings {
-			if location, found := r.firstOwnFrame(grader.EvidenceWarning, warning.Frame); found && (unused || !warning.IsUnusedCode()) {
+			if location, found := r.firstOwnFrame(grader.EvidenceWarning, warning.Frame); found {
 				location.Message = trial.Shortened(warning.Message)
 				locations = append(locations, location)
 			}

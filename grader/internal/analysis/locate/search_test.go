@@ -5,18 +5,24 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"iter"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
 
+	"isrgrade/cases"
+	"isrgrade/cases/isr"
 	"isrgrade/grader"
+	"isrgrade/grader/internal/trial"
 )
 
 // fakeSource has one round of edits. An edit's id is its line, and a program is named by its ids, as "[1 2]".
 type fakeSource struct {
 	edits   []edit
 	failing map[string][]int // the programs that are not listed fail every trace
-	refuted string           // the program that fails when it is confirmed
+	refuted string           // the program that fails in exact runs
+	right   []byte           // the right output of every trace
 }
 
 func nameOf(edits []edit) string {
@@ -27,69 +33,95 @@ func nameOf(edits []edit) string {
 	return fmt.Sprint(ids)
 }
 
-func (f fakeSource) round(context.Context, int, []edit, int) ([]edit, error) { return f.edits, nil }
-func (f fakeSource) cost() int                                               { return 0 }
+func (f fakeSource) hasQuickRuns() bool { return true }
 
-func (f fakeSource) failures(_ context.Context, _ int, edits []edit, traces []int, findAll bool) (failing []int, _ error) {
-	listed, ok := f.failing[nameOf(edits)]
-	for _, trace := range traces {
-		if (!ok || slices.Contains(listed, trace)) && (findAll || failing == nil) {
-			failing = append(failing, trace)
+func (f fakeSource) mending(ctx context.Context, round int, base []edit, target int, accept func(run) bool) iter.Seq2[edit, error] {
+	return func(yield func(edit, error) bool) {
+		for _, e := range f.edits {
+			rejected, _ := f.firstRejected(ctx, append(slices.Clone(base), e), quickRun, []int{target}, accept)
+			if round == 0 && rejected == noTrace && !yield(e, nil) {
+				return
+			}
 		}
 	}
-	return failing, nil
 }
 
-func (f fakeSource) confirm(_ context.Context, edits []edit, _ []int) (bool, error) {
-	return nameOf(edits) != f.refuted, nil
+func (f fakeSource) firstRejected(_ context.Context, edits []edit, exact bool, traces []int, accept func(run) bool) (int, error) {
+	failing, listed := f.failing[nameOf(edits)]
+	for _, trace := range traces {
+		passes := listed && !slices.Contains(failing, trace) && (!exact || nameOf(edits) != f.refuted)
+		if !accept(run{trace, f.right, passes}) {
+			return trace, nil
+		}
+	}
+	return noTrace, nil
 }
 
 func TestSearch(t *testing.T) {
-	// The program fails the traces 0 and 1, and passes 2. Edit 4 removes the lines 4 and 5.
+	// The program fails the traces 0, 1 and 3, and passes 2. Edit 4 removes the lines 4 and 5.
+	exercise := isr.Exercise()
+	trace, err := exercise.Parse("one", []byte("LAG_MAX 1\nMIN_ISR 1\nREPLICAS 1 2\nt=0 STATUS\n"))
+	if err != nil {
+		t.Fatal(err)
+	}
 	var edits []edit
 	for line := 1; line <= 5; line++ {
-		edits = append(edits, edit{ID: line, Line: line, Start: line - 1, End: line})
+		edits = append(edits, edit{ID: line, File: "a", Line: line, From: 2 * (line - 1), To: 2 * line})
 	}
-	edits[3].End, edits[3].Change = 5, grader.ChangeRemove
+	edits[3].To, edits[3].Change = 10, grader.ChangeRemove
 	for _, test := range []struct {
 		name          string
 		failing       map[string][]int
 		refuted, want string
-		maxFixes      int
+		unaffected    []int
 	}{
-		{"nothing helps", nil, "", "", 1},
-		{"the first fix", map[string][]int{"[2]": nil, "[3]": nil}, "", "[2]", 1},
-		{"several fixes", map[string][]int{"[2]": nil, "[3]": nil}, "", "[2][3]", 3},
-		{"a fix must be confirmed", map[string][]int{"[2]": nil}, "[2]", "", 1},
-		{"a pair", map[string][]int{"[3]": {1}, "[3 1]": nil}, "", "[3 1]", 1},
-		{"half a fix", map[string][]int{"[3]": {1}}, "", "", 1},
-		{"an edit that breaks a trace is dropped", map[string][]int{"[3]": {2}, "[3 1]": nil}, "", "", 1},
-		{"a removal hides what disables the statement", map[string][]int{"[4]": nil, "[5]": nil}, "", "[4]", 3},
+		{"nothing helps", nil, "", "", nil},
+		{"the first fix", map[string][]int{"[2]": nil, "[3]": nil}, "", "[2]", nil},
+		{"a fix must be confirmed", map[string][]int{"[2]": nil}, "[2]", "", nil},
+		{"a pair", map[string][]int{"[3]": {1}, "[3 1]": nil}, "", "[3 1]", nil},
+		{"half a fix", map[string][]int{"[3]": {1}}, "", "", nil},
+		{"an edit that breaks a trace is dropped", map[string][]int{"[3]": {2}, "[3 1]": nil}, "", "", nil},
+		{"a removal hides what disables the statement", map[string][]int{"[4]": nil, "[5]": nil}, "", "[4]", nil},
+		{"only another fault remains", map[string][]int{"[3]": {1}}, "", "[3]", []int{0, 3}},
+		{"a special case does not count", map[string][]int{"[2]": {1, 3}, "[3]": {1}}, "", "[3]", []int{0, 3}},
+		{"an edit of another fault does not count", map[string][]int{"[3]": {0}}, "", "", []int{3}},
 	} {
-		for _, workers := range []int{1, 4} {
-			s := &search{
-				source: fakeSource{edits, test.failing, test.refuted}, roundGroups: [][]int{{0}}, workers: workers,
-				maxFixes: test.maxFixes, maxCost: 1, required: []bool{true, true, true}, failing: []int{0, 1},
-			}
-			if err := s.run(t.Context()); err != nil {
-				t.Fatal(err)
-			}
-			fixes, err := s.confirmedFixes(t.Context())
-			got := ""
-			for _, fix := range fixes {
-				got += nameOf(fix.edits)
-			}
-			if err != nil || got != test.want {
-				t.Errorf("%s, %d workers: got %q, %v; want %q", test.name, workers, got, err, test.want)
-			}
+		goal := Goal{Cases: slices.Repeat([]trial.Case{trial.NewCase(cases.Case{Trace: trace})}, 4), Faults: []string{"first"}, Passed: []int{2}, Unaffected: test.unaffected}
+		s := &search{Goal: goal, source: fakeSource{edits, test.failing, test.refuted, trace.Output()}, files: sources{"a": "1\n2\n3\n4\n5\n"}}
+		locations, err := s.find(t.Context())
+		got := ""
+		if s.best.edits != nil {
+			got = nameOf(s.best.edits)
+		}
+		if err != nil || got != test.want {
+			t.Errorf("%s: got %q, %v; want %q", test.name, got, err, test.want)
+		}
+		if got != "" && (locations[0].Fault != "first" || (locations[0].Scope != nil) != (test.unaffected != nil)) {
+			t.Errorf("%s: got %+v, want the fault's key, and a scope only if cases still fail", test.name, locations[0])
+		}
+	}
+}
+
+func TestAnEditBecomesAPatchOfWholeLines(t *testing.T) {
+	files := sources{"a": "one\r\ntwo\r\nthree\n"}
+	for e, want := range map[edit]grader.Patch{
+		{From: 6, To: 7, Text: "W"}:   {Line: 2, Delete: 1, Insert: []string{"tWo"}},
+		{From: 5, To: 10}:             {Line: 2, Delete: 1, Insert: []string{}},
+		{From: 5, To: 5, Text: "x\n"}: {Line: 2, Delete: 1, Insert: []string{"x", "two"}},
+		{From: 3, To: 5, Text: " "}:   {Line: 1, Delete: 2, Insert: []string{"one two"}},
+		{From: 15, To: 15, Text: "!"}: {Line: 3, Delete: 1, Insert: []string{"three!"}},
+	} {
+		e.File, e.Line = "a", want.Line
+		if got := files.location(e).Patch; !reflect.DeepEqual(*got, want) {
+			t.Errorf("%+v: got %+v, want %+v", e, *got, want)
 		}
 	}
 }
 
 func TestTheDriverCannotNameAnUnknownTrace(t *testing.T) {
-	const reply = `{"failing":[7]}`
-	source := &pythonSource{in: bufio.NewReader(strings.NewReader(fmt.Sprintf("-1 %d\n%s", len(reply), reply))), out: io.Discard}
-	if err := source.search(t.Context()); err == nil || err == io.EOF {
+	const reply = `{"rejected":7}`
+	source := &pythonSource{in: bufio.NewReader(strings.NewReader(fmt.Sprintf("-1 1 %d\n%s", len(reply), reply))), out: io.Discard}
+	if _, err := source.firstRejected(t.Context(), nil, exactRun, []int{0}, nil); err == nil || err == io.EOF {
 		t.Errorf("got %v, want an invalid reply", err)
 	}
 }

@@ -3,34 +3,31 @@ package locate
 import (
 	"cmp"
 	"context"
-	"errors"
+	"iter"
+	"regexp"
 	"slices"
 	"strings"
-	"time"
 
 	"isrgrade/grader"
-	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/internal/analysis/warm"
 	"isrgrade/internal/debuglog"
+	"isrgrade/internal/sourceedit"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
 )
 
-const (
-	maxBuilds  = 400 // the budget for finding one edit
-	sampleSize = 10  // the approximate number of required traces on which edits are tried at first
-	// editsShare is the share of the time in which edits are tried. The rest is for confirming them.
-	editsShare = 0.8
-)
+const maxTextSource = 64 << 10 // bytes of all files
 
-// TextSearch searches for a fix of a program in any language but Python. A fix is one or two small edits of the source
-// text with which the program passes the required traces: the cases of the stages that the student has written.
-// Text finds edits by regular expressions, and builds each edited copy. The search itself is in search.go.
+// TextSearch searches for an edit of a program in any language but Python. It finds edits by regular expressions, and
+// builds each edited copy. A build can take a second, so the order of the edits decides what is found.
 type TextSearch struct {
 	Program toolchain.Prepared
 	Goal
+	Hosts warm.Hosts // for warm runs; the zero value allows none
 	// Suspects lists the lines that other evidence points to. They are edited first.
 	Suspects []grader.Location
-	Field    string // the field of the first wrong reply, or ""
+	Topic    string // the ids of the rule and the mistakes of the finding
+	Field    string // the field of its wrong reply, or ""
 	// Words are keywords of the lines that are related to the condition under which the program fails.
 	Words []string
 }
@@ -41,128 +38,144 @@ func (t TextSearch) Search(ctx context.Context, runners []runner.Runner) Finding
 	if runners[0].Confinement().Level < runner.LevelRestricted { // an edit can enable code that its author switched off
 		return Findings{Note: "Small edits were not tried: the sandbox here cannot keep an edited program from your files and the network."}
 	}
-	source := &textSource{TextSearch: t, passed: map[textRun]bool{}}
-	if !source.listEdits() {
+	source := &textSource{TextSearch: t, all: t.traces(), files: sources{}, runners: runners}
+	if !source.readFiles() {
 		return Findings{Note: tooLargeNote}
 	}
 	defer source.close()
 	var found Findings
-	err := source.open(ctx, runners)
+	err := source.open(ctx)
 	if err == nil {
-		found.Edits, err = source.search(ctx)
+		found.Locations, err = (&search{Goal: t.Goal, source: source, files: source.files}).find(ctx)
 	}
-	debuglog.Log(ctx, "search for an edit", "edits", len(source.edits), "builds", source.cost(), "error", err)
-	switch {
-	case err == nil || len(found.Edits) > 0:
-	case errors.Is(err, context.DeadlineExceeded):
-		found.Note = OutOfTime
-	default:
+	debuglog.Log(ctx, "search for an edit", "builds", source.builds.Load(), "error", err)
+	if err != nil && ctx.Err() == nil && found.Locations == nil {
 		found.Note = failedNote
 	}
 	return found
 }
 
-// search tries edits on a sample of the traces, because a run is slow in some languages. A trace that refutes
-// a fix joins the sample, and the search begins again; no run is repeated.
-func (t *textSource) search(ctx context.Context) ([]Edit, error) {
-	s := &search{source: t, roundGroups: [][]int{{0}, {1}, {2}}, workers: len(t.workers), maxFixes: 1, maxCost: maxBuilds, required: t.required()}
-	s.omitted = t.outsideSample(s.required)
-	tryCtx, cancel := context.WithTimeout(ctx, time.Duration(editsShare*float64(timeLeft(ctx))))
-	defer cancel()
-	for {
-		var err error
-		if s.failing, err = t.originalFailures(tryCtx, s.allTraces()); err != nil {
-			return nil, err
-		}
-		omitted := len(s.omitted)
-		if !slices.ContainsFunc(s.failing, s.isRequired) {
-			if omitted == 0 {
-				return nil, nil
-			}
-			s.omitted = nil // the sample misses the fault, so use all traces
-			continue
-		}
-		s.candidates = nil
-		searchErr := s.run(tryCtx)
-		fixes, err := s.confirmedFixes(ctx)
-		if len(fixes) > 0 {
-			return t.describe(ctx, s, t.asRemoval(ctx, s, fixes[0])), nil
-		}
-		for _, trace := range t.refutingTraces {
-			delete(s.omitted, trace)
-		}
-		if err = cmp.Or(err, searchErr); err != nil || len(s.omitted) == omitted {
-			return nil, err
-		}
-	}
+type textFile struct {
+	name  string
+	lines []string
+	sourceedit.File
 }
 
-// outsideSample returns the traces that are not in the sample. The sample has the first len(t.Faults) traces,
-// which each show one fault of the program, and evenly spaced ones of the others.
-func (t *textSource) outsideSample(required []bool) map[int]bool {
-	numRequired := len(slices.DeleteFunc(slices.Clone(required), func(isRequired bool) bool { return !isRequired }))
-	omitted := map[int]bool{}
-	for trace := len(t.Faults); trace < len(required); trace++ {
-		stride := sampleSize
-		if required[trace] {
-			stride = 1 + numRequired/sampleSize
+// readFiles reports false if the program is too large.
+func (t *textSource) readFiles() bool {
+	syntax, names := t.Program.EditableSources()
+	t.rules = syntax.AllRules()
+	size := 0
+	for _, name := range names {
+		text := t.files.read(t.Program.Folder, name)
+		if size += len(text); size > maxTextSource {
+			return false
 		}
-		if trace%stride != 0 {
-			omitted[trace] = true
-		}
+		t.parsed = append(t.parsed, textFile{name, strings.Split(text, "\n"), syntax.Parse(text)})
 	}
-	return omitted
+	return true
 }
 
-// asRemoval replaces each edit of a fix that only disables a statement by the removal of that statement.
-func (t *textSource) asRemoval(ctx context.Context, s *search, fix candidate) candidate {
-	for _, removal := range t.edits {
-		i := slices.IndexFunc(fix.edits, removal.overlaps)
-		if removal.Change != grader.ChangeRemove || i < 0 || fix.edits[i].Change != "" || slices.ContainsFunc(fix.edits[i+1:], removal.overlaps) {
-			continue
-		}
-		edits := slices.Replace(slices.Clone(fix.edits), i, i+1, removal.edit)
-		// The traces that the fix repairs are the likeliest to fail.
-		passing := slices.DeleteFunc(slices.Concat(s.failing, s.allTraces()), func(trace int) bool { return slices.Contains(fix.failing, trace) })
-		if failing, err := t.failures(ctx, 0 /* worker */, edits, passing, firstFailure); err != nil || len(failing) > 0 {
-			continue
-		}
-		if passes, _ := s.confirm(ctx, candidate{edits: edits, failing: fix.failing}); passes {
-			fix.edits = edits
-		}
-	}
-	return fix
+// A pass selects the edits of some rules on some lines, which count from 1.
+type pass struct {
+	round int
+	rule  func(sourceedit.Rule) bool
+	line  func(f textFile, line int) bool
 }
 
-// describe converts the edits of a fix for the report, and finds out which faults each of them repairs alone.
-func (t *textSource) describe(ctx context.Context, s *search, fix candidate) (edits []Edit) {
-	examples := s.traces(func(trace int) bool { return trace < len(t.Faults) && slices.Contains(s.failing, trace) })
-	for _, e := range fix.edits {
-		lines, source := t.edits[e.ID].lines, strings.TrimRight(t.files[e.File][e.Start], "\r")
-		found := Edit{Location: grader.Location{
-			File: e.File, Line: e.Line, Evidence: grader.EvidenceEdit, Change: e.Change, Joint: len(fix.edits) > 1,
-			Source: trial.Shortened(source), Patch: &grader.Patch{Line: e.Start + 1, Delete: e.End - e.Start, Insert: []string{}},
-		}}
-		for _, line := range lines {
-			found.Patch.Insert = append(found.Patch.Insert, strings.TrimRight(line, "\r"))
-		}
-		found.Fix = found.Source + "  // remove this statement"
-		if len(lines) > 0 {
-			found.Fix = trial.Shortened(strings.TrimRight(lines[0], "\r"))
-		}
-		if len(fix.failing) > 0 {
-			found.Scope = &grader.FixScope{Stages: t.Stages}
-		}
-		failing, err := fix.failing, error(nil)
-		if found.Joint {
-			failing, err = t.failures(ctx, 0 /* worker */, []edit{e}, examples, allFailures)
-		}
-		for _, trace := range examples {
-			if err == nil && !slices.Contains(failing, trace) {
-				found.FixedFaults = append(found.FixedFaults, t.Faults[trace])
+// order returns the passes, the likeliest first. An edit belongs to the first pass that selects it.
+func (t *textSource) order() []pass {
+	upTo := func(rank int) func(sourceedit.Rule) bool {
+		return func(r sourceedit.Rule) bool { return r.Rank <= rank }
+	}
+	mendsTopic := func(r sourceedit.Rule) bool { return r.Mends != "" && regexp.MustCompile(r.Mends).MatchString(t.Topic) }
+	topical, related := topicWords(t.Topic), relatedWords(t.Field, t.Words...)
+	anywhere := func(textFile, int) bool { return true }
+	onTopic := func(f textFile, line int) bool { return topical != nil && topical.MatchString(f.lines[line-1]) }
+	near := func(f textFile, line int) bool {
+		return slices.ContainsFunc(f.lines[max(0, line-2):min(line+1, len(f.lines))], related.MatchString)
+	}
+	suspected := func(f textFile, line int) bool { // a warning can be on the line after the fault
+		return slices.ContainsFunc(t.Suspects, func(l grader.Location) bool { return l.File == f.name && (l.Line == line || l.Line == line+1) })
+	}
+	passes := []pass{{0, mendsTopic, anywhere}}
+	if len(t.Suspects) > 0 {
+		passes = append(passes, pass{0, upTo(sourceedit.RankUnlikely), suspected})
+	}
+	return append(passes, []pass{
+		{0, func(r sourceedit.Rule) bool { return r.Rank == sourceedit.RankLikely }, onTopic},
+		{0, upTo(sourceedit.RankTypical), near}, {0, upTo(sourceedit.RankTypical), anywhere},
+		{1, upTo(sourceedit.RankLikely), near}, {1, upTo(sourceedit.RankPossible), onTopic}, {1, upTo(sourceedit.RankLikely), anywhere},
+		{2, upTo(sourceedit.RankPossible), near}, {2, upTo(sourceedit.RankPossible), anywhere},
+		{3, upTo(sourceedit.RankUnlikely), near}, {3, upTo(sourceedit.RankUnlikely), anywhere},
+	}...)
+}
+
+// tenDigits matches a number that may not fit into 32 bits.
+var tenDigits = regexp.MustCompile(`\d{10}`)
+
+// editsOf yields the edits of a round that could mend the target trace.
+func (t *textSource) editsOf(ctx context.Context, round, target int) iter.Seq[edit] {
+	hasLargeNumber := tenDigits.MatchString(string(t.all[target].Input) + strings.Join(t.all[target].Expected, "\n"))
+	passes := t.order()
+	return func(yield func(edit) bool) {
+		for i, p := range passes {
+			for _, rule := range t.rules {
+				if p.round != round || !p.rule(rule) || rule.Widens && !hasLargeNumber {
+					continue
+				}
+				for f, e := range t.editsByRule(ctx, rule) {
+					selects := func(p pass) bool { return p.rule(rule) && p.line(f, e.Line) }
+					if selects(p) && !slices.ContainsFunc(passes[:i], selects) && !yield(e) {
+						return
+					}
+				}
 			}
 		}
-		edits = append(edits, found)
 	}
-	return edits
+}
+
+func (t *textSource) editsByRule(ctx context.Context, rule sourceedit.Rule) iter.Seq2[textFile, edit] {
+	return func(yield func(textFile, edit) bool) {
+		for _, f := range t.parsed {
+			for found := range f.Edits(ctx, rule) {
+				e := edit{File: f.name, Line: strings.Count(t.files[f.name][:found.From], "\n") + 1, From: found.From, To: found.To, Text: found.Text}
+				if rule.Removes {
+					e.Change = grader.ChangeRemove
+				}
+				if !yield(f, e) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// topicWords returns a pattern for the identifiers that are usually on the very line of a rule or a mistake, or nil.
+func topicWords(topic string) *regexp.Regexp {
+	for _, row := range []struct{ topic, words string }{
+		{"join", "hw|water"},
+		{"branch|caught-up|-counts", "caught|fetch|prev"},
+		{"hw-|watermark", "hw|water|low|small|min[^_i]"},
+		{"min-isr|writ", "min_?i"},
+		{"shrink|lag-|late-|stays|leaves|exempt", "lag"},
+		{"leo|append|offset", "leo|end"},
+	} {
+		if regexp.MustCompile(row.topic).MatchString(topic) {
+			return regexp.MustCompile("(?i)" + row.words)
+		}
+	}
+	return nil
+}
+
+// relatedWords returns a pattern for the given words, and for the identifiers that programs usually have in the
+// code that computes a field of a reply.
+func relatedWords(field string, words ...string) *regexp.Regexp {
+	return regexp.MustCompile("(?i)" + strings.Join(append(slices.Clip(words), ""), "|") + cmp.Or(map[string]string{
+		"hw":       "hw|water|high|low|min[^_i]",
+		"isr":      "isr|sync|lag|caught|fetch|member",
+		"leo":      "leo|end|append",
+		"writable": "writ|min_?i",
+		"writes":   "writ|min_?i",
+	}[strings.ToLower(field)], "hw|water|isr|sync|lag|caught"))
 }

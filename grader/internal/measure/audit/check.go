@@ -4,10 +4,8 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"maps"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"slices"
 	"time"
 
@@ -16,6 +14,8 @@ import (
 	"isrgrade/grader"
 )
 
+const exitCaseFailed = 1
+
 // A report is what `isrgrade check` says about a program.
 type report struct {
 	program
@@ -23,11 +23,15 @@ type report struct {
 	cpu    time.Duration // the CPU time of the check
 }
 
-// hasFaultyLine reports whether one of the program's faulty lines is among the reported locations.
+// hasFaultyLine reports whether the text report shows one of the program's faulty lines.
 func (r report) hasFaultyLine() bool {
 	return slices.ContainsFunc(r.result.Locations, func(at grader.Location) bool {
-		return at.File == r.faultyFile && slices.Contains(r.faultyLines, at.Line)
+		return at.Evidence != grader.EvidenceState && r.isFaulty(at)
 	})
+}
+
+func (p program) isFaulty(at grader.Location) bool {
+	return at.File == p.faultyFile && slices.Contains(p.faultyLines, at.Line)
 }
 
 // checkAll runs isrgrade on each program, several at a time, and passes its report to judge, with a
@@ -58,16 +62,12 @@ func checkAll[J fmt.Stringer](binary string, programs []program, workers int, ju
 }
 
 func check(ctx context.Context, binary string, p program, tempDir string) (report, error) {
-	const exitCaseFailed = 1
 	r := report{program: p}
-	submission, err := p.files.write(tempDir)
+	dir, err := p.files.write(tempDir)
 	if err != nil {
 		return r, err
 	}
-	if names := slices.Collect(maps.Keys(p.files)); len(names) == 1 {
-		submission = filepath.Join(submission, names[0])
-	}
-	cmd := exec.CommandContext(ctx, binary, "check", "--format", "json", "--show-fix", "--dialect", p.dialect, submission)
+	cmd := exec.CommandContext(ctx, binary, "check", "--format", "json", "--show-fix", "--dialect", p.dialect, p.files.submission(dir))
 	cmd.Stderr = os.Stderr
 	out, err := cmd.Output()
 	if err != nil && cmd.ProcessState.ExitCode() != exitCaseFailed {

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -16,22 +17,30 @@ const (
 	claimTrace     = "trace"     // the program fails on the counterexample
 	claimMinimal   = "minimal"   // it passes the counterexample without any one of its commands
 	claimShown     = "shown"     // the program makes a mistake on the trace that is given for that mistake
-	claimFault     = "fault"     // a patch alone fixes the trace of the fault that it is said to belong to
+	claimFault     = "fault"     // a patch alone fixes the trace of its fault, or makes its rule hold
 	claimCondition = "condition" // the program fails only under the reported condition
 	claimAccount   = "account"   // the faults that are described without a name predict the program's output
 	claimName      = "name"      // the mistakes that are called certain predict the program's output
 	claimLine      = "line"      // a reported line is one of the known faulty lines; other lines are not judged
-	claimFix       = "fix"       // the fix makes the cases pass
+	claimFix       = "fix"       // the fix makes the cases pass, and if not all, breaks no rule that held
+	claimRule      = "rule"      // the program breaks a rule as described
+	claimHeld      = "held"      // it breaks no rule that is said to hold
+	claimCommand   = "command"   // a "try it yourself" command prints the line that is shown
 )
 
 // auditClaims tests the claims in the report of each faulty program, and prints the totals. Each program
-// must be a single file in the handout's dialect.
+// must be a single file. In a dialect other than the handout's, only the commands are tested.
 func auditClaims(binary string, programs []program) error {
 	exercise, _ := tracks.Find(tracks.Default)
-	faulty := where(programs, func(p program) bool { return !p.isCorrect() })
+	faulty := where(programs, func(p program) bool {
+		return !p.isCorrect() && (p.dialect != "handout" || !strings.HasPrefix(p.name, "heldout/"))
+	})
 	const workers = 1 // the search for the faulty line has a time limit, so it must not compete for the CPU
 	all, err := checkAll(binary, faulty, workers, func(r report, tempDir string) (*claimAudit, error) {
 		a := &claimAudit{report: r, exercise: &exercise, tempDir: tempDir}
+		if err := a.checkCommands(binary); err != nil || a.dialect != "handout" {
+			return a, err
+		}
 		return a, a.run()
 	})
 	if err != nil {
@@ -43,8 +52,9 @@ func auditClaims(binary string, programs []program) error {
 	}
 	hasFalseClaim := func(a *claimAudit) bool { return len(a.refuted) > 0 }
 	fmt.Println()
-	printShare("a certain name, an exact account or the labelled line", all, confirmsAny(claimName, claimAccount, claimLine))
-	printShare("one of these, or a true condition", all, confirmsAny(claimName, claimAccount, claimLine, claimCondition))
+	whole := where(all, func(a *claimAudit) bool { return a.dialect == "handout" })
+	printShare("a certain name, an exact account or the labelled line", whole, confirmsAny(claimName, claimAccount, claimLine))
+	printShare("one of these, or a true condition", whole, confirmsAny(claimName, claimAccount, claimLine, claimCondition))
 	printShare(fmt.Sprintf("a false claim, among %d claims", claims), all, hasFalseClaim)
 	if n := len(where(all, hasFalseClaim)); n > 0 {
 		return fmt.Errorf("%d reports make a false claim", n)
@@ -93,7 +103,7 @@ func (a *claimAudit) run() (err error) {
 			a.record(claimShown, a.makesMistake(claim))
 		}
 	}
-	if err := a.checkFaults(); err != nil {
+	if err := errors.Join(a.checkRules(), a.checkFaults()); err != nil {
 		return err
 	}
 	if a.result.FailsWhen != nil {
@@ -145,7 +155,8 @@ func (a *claimAudit) checkCounterexample(example *grader.Counterexample) error {
 	return nil
 }
 
-// checkFaults applies each patch that is said to belong to a fault, alone, and runs that fault's trace.
+// checkFaults applies each patch that is said to belong to a fault, alone, and runs that fault's trace. Other
+// faults can spoil the trace of a rule, so a rule is judged instead.
 func (a *claimAudit) checkFaults() error {
 	for _, example := range a.result.Examples() {
 		for _, at := range a.result.Locations {
@@ -160,7 +171,8 @@ func (a *claimAudit) checkFaults() error {
 			if err != nil {
 				return err
 			}
-			a.record(claimFault, fixed.passes(trace))
+			isRule := slices.ContainsFunc(a.result.Rules, func(rule grader.Rule) bool { return rule.Key() == at.Fault })
+			a.record(claimFault, fixed.passes(trace) || isRule && (at.Joint || a.keepsRules(fixed, at.Fault)))
 		}
 	}
 	return nil
@@ -187,9 +199,10 @@ func (a *claimAudit) checkFixes(locations []grader.Location) error {
 		if err != nil {
 			return err
 		}
-		a.record(claimFix, !slices.ContainsFunc(builtIn, func(c cases.Case) bool {
+		passes := !slices.ContainsFunc(builtIn, func(c cases.Case) bool {
 			return (at.Scope == nil || slices.Contains(at.Scope.Stages, c.Stage)) && !fixed.passes(c.Trace)
-		}))
+		})
+		a.record(claimFix, passes && (at.Scope == nil || a.keepsRules(fixed, "")))
 	}
 	return nil
 }

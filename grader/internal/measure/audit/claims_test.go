@@ -18,6 +18,26 @@ func TestSortISRsChangesOnlyTheOrderOfAnISR(t *testing.T) {
 	}
 }
 
+func TestACommandMustPrintTheShownLine(t *testing.T) {
+	if _, err := exec.LookPath("sh"); err != nil {
+		t.Skip("needs sh")
+	}
+	const try = "  try it yourself\n    printf 'a b\\nc d\\n'\n\n"
+	for shown, want := range map[string]bool{
+		"    actual    a   b\n":                               true,
+		"    actual    c d\n":                                 false,
+		"  output line 2\n    actual    c\n    actual    d\n": true,
+		"  output line 3\n    actual    (no such line)\n":     true,
+		"    actual    (no such line)\n":                      false,
+		"  ended with exit code 1\n":                          false,
+		"    actual    of another trace\n\n":                  true,
+	} {
+		if commands := shownCommands(shown + try); len(commands) != 1 || commands[0].holds(t.TempDir()) != want {
+			t.Errorf("%q: got %+v, want one command that holds = %v", shown, commands, want)
+		}
+	}
+}
+
 func TestIntegrationFalseClaimsAreRefuted(t *testing.T) {
 	tier.Integration(t)
 	// A version manager's shim would take longer to start than the program takes to run.
@@ -67,6 +87,10 @@ func TestIntegrationFalseClaimsAreRefuted(t *testing.T) {
 		if a.makesMistake(claim) != test.want {
 			t.Errorf("%+v: got the opposite", test)
 		}
+	}
+	a.result.Rules = []grader.Rule{{ID: "leo", State: grader.RuleHeld}, {ID: "hw-never-falls", State: grader.RuleBroken}}
+	if !a.keepsRules(a.process, "") || a.keepsRules(a.process, "rule-hw-never-falls") {
+		t.Error("want the program to keep the rule leo, and to break hw-never-falls")
 	}
 	a.refuted = nil
 	if err := a.checkFixes([]grader.Location{{Patch: &grader.Patch{Line: 1, Insert: []string{"# no fix"}}}}); err != nil || len(a.refuted) != 1 {

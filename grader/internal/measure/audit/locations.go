@@ -10,8 +10,8 @@ import (
 	"isrgrade/grader"
 )
 
-// auditLocations prints how often isrgrade reports the faulty line of a Python program, and a variable that
-// holds a wrong value.
+// auditLocations prints how often isrgrade reports the faulty line, and how often the lines and the variable that
+// it reports are right.
 func auditLocations(binary string, programs []program) error {
 	all, err := checkAll(binary, programs, runtime.NumCPU(), judgeLocations)
 	if err != nil {
@@ -42,15 +42,14 @@ type locationJudgement struct {
 
 func judgeLocations(r report, tempDir string) (j locationJudgement, err error) {
 	j.report = r
-	if !j.hasVariable() {
+	if !j.hasVariable() || r.files["main.py"] == "" { // replay runs main.py
 		return j, nil
 	}
 	var traces []string
-	if example := r.result.Counterexample; example != nil {
-		traces = append(traces, example.Trace)
-	}
-	if residual := r.result.Remaining; residual != nil && residual.Counterexample != nil { // failures that no named mistake explains
-		traces = append(traces, residual.Counterexample.Trace)
+	for _, example := range r.result.Examples() {
+		if fault := r.result.Divergence.Fault; fault == "" || fault == example.Fault {
+			traces = append(traces, example.Trace)
+		}
 	}
 	j.variableIsWrong, j.replayed, err = replay(r.program, tempDir, *r.result.Divergence, traces...)
 	if !j.replayed {
@@ -96,13 +95,28 @@ func printLocationTable(all []locationJudgement) {
 	printFound("  other slips", otherSlip)
 	printFound("  misconceptions on an existing line", misconception)
 	printFound("  missing code, counting a neighbouring line", missingCode)
+	printShare("  all faulty programs", faulty, locationJudgement.hasFaultyLine)
+	for _, evidence := range []string{grader.EvidenceEdit, grader.EvidenceState, grader.EvidenceWarning} {
+		printShare("a line with the evidence "+evidence+" is faulty", areFaulty(faulty, evidence), func(is bool) bool { return is })
+	}
 	printShare("a wrong variable is reported", faulty, locationJudgement.hasVariable)
-	printShare("the reported variable is really wrong", withVariable, isWrong)
+	printShare("what is said of the variable is true", withVariable, isWrong)
 	printShare("  judged by replay", where(withVariable, func(j locationJudgement) bool { return j.replayed }), isWrong)
 	printShare("  judged by labels", where(withVariable, func(j locationJudgement) bool { return !j.replayed }), isWrong)
 	printShare("a right program gets a location", correct, locationJudgement.hasLocation)
 	printMedianCPU("median CPU time of a right program", correct)
 	printMedianCPU("median CPU time of a faulty program", faulty)
+}
+
+// areFaulty reports for each line with the given evidence whether it is labelled as faulty.
+func areFaulty(all []locationJudgement, evidence string) []bool {
+	var faulty []bool
+	for _, j := range all {
+		for _, at := range where(j.result.Locations, func(at grader.Location) bool { return at.Evidence == evidence }) {
+			faulty = append(faulty, j.isFaulty(at))
+		}
+	}
+	return faulty
 }
 
 func printMedianCPU(title string, group []locationJudgement) {

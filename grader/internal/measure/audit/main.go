@@ -1,14 +1,15 @@
 // Audit runs `isrgrade check` on programs with known faults and judges its reports. It prints a line for
 // each program and then one of the tables of docs/performance.md.
 //
-//	go run ./grader/internal/measure/audit [-isrgrade bin/isrgrade] [-set SET] [-run REGEXP] claims|locations
+//	go run ./grader/internal/measure/audit [-isrgrade bin/isrgrade] [-set SET] [-faults N] [-run REGEXP] claims|locations
 //
-// The command "claims" tests what each report claims, on the sets early, fresh and far. It exits with 1 if
-// a claim is false.
+// The command "claims" tests what each report claims, on the sets early, fresh and far. Only a report in the
+// course's dialect has "try it yourself" commands, so it also runs those of the set heldout. It exits with 1 if a claim
+// is false.
 //
-// The command "locations" counts how often a report has the faulty line and a wrong variable, on the set
-// heldout, or on the set tuning if -set says so. It exits with 1 if a correct program fails or gets a
-// location, or if a faulty one passes.
+// The command "locations" counts how often a report has the faulty line, and how often each kind of line and the wrong
+// variable are right, on the set heldout or the one that -set names. It exits with 1 if a correct program fails or
+// gets a location, or if a faulty one passes.
 //
 // A set is a folder in programs/. The programs are model-written and model-labelled, not students' work. They
 // were written without reading the code that they measure. Tune that code only on the set "tuning".
@@ -25,11 +26,12 @@ import (
 
 func main() {
 	binary := flag.String("isrgrade", "bin/isrgrade", "the program to audit")
-	set := flag.String("set", "", "use only this set of programs: early, fresh or far for claims, heldout or tuning for locations")
+	set := flag.String("set", "", "use only this set of programs: early, fresh, far or heldout, and for locations also tuning")
+	faults := flag.Int("faults", 1, "plant this many faults in each program")
 	pattern := flag.String("run", "", "use only the programs whose name, such as early/go/shrinks-a-copy, matches this regular expression")
 	flag.Parse()
 	log.SetFlags(0)
-	if err := run(*binary, *set, *pattern, flag.Args()); err != nil {
+	if err := run(*binary, *set, *pattern, *faults, flag.Args()); err != nil {
 		log.Fatal(err)
 	}
 }
@@ -40,13 +42,13 @@ type command struct {
 	sets, defaultSets []string
 }
 
-func run(binary, set, pattern string, args []string) error {
+func run(binary, set, pattern string, faults int, args []string) error {
 	commands := map[string]command{
-		"claims":    {audit: auditClaims, sets: []string{"early", "fresh", "far"}, defaultSets: []string{"early", "fresh", "far"}},
-		"locations": {audit: auditLocations, sets: []string{"heldout", "tuning"}, defaultSets: []string{"heldout"}},
+		"claims":    {audit: auditClaims, sets: []string{"early", "fresh", "far", "heldout"}, defaultSets: []string{"early", "fresh", "far", "heldout"}},
+		"locations": {audit: auditLocations, sets: []string{"heldout", "tuning", "early", "fresh", "far"}, defaultSets: []string{"heldout"}},
 	}
 	if len(args) != 1 || commands[args[0]].audit == nil {
-		return errors.New("usage: audit [-isrgrade PATH] [-set SET] [-run REGEXP] claims|locations")
+		return errors.New("usage: audit [-isrgrade PATH] [-set SET] [-faults N] [-run REGEXP] claims|locations")
 	}
 	cmd := commands[args[0]]
 	sets := cmd.defaultSets
@@ -64,9 +66,13 @@ func run(binary, set, pattern string, args []string) error {
 	if err != nil {
 		return err
 	}
+	example := all[len(all)-1].name
+	if faults > 1 {
+		all = withSeveralFaults(all, faults)
+	}
 	programs := where(all, func(p program) bool { return filter.MatchString(p.name) })
 	if len(programs) == 0 {
-		return fmt.Errorf("no program matches %q; names look like %s", filter, all[len(all)-1].name)
+		return fmt.Errorf("no program matches %q; names look like %s", filter, example)
 	}
 	return cmd.audit(binary, programs)
 }

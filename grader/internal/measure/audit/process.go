@@ -48,14 +48,20 @@ func build(root, file, source string) (process, error) {
 	return process{dir, language.run}, nil
 }
 
-// output returns the words that the program prints, and reports whether it exited with 0.
-func (p process) output(trace *cases.Trace) ([]string, bool) {
+// lines returns the lines that the program prints, and reports whether it exited with 0.
+func (p process) lines(trace *cases.Trace) ([]string, bool) {
 	ctx, cancel := context.WithTimeout(context.Background(), runTimeout)
 	defer cancel()
 	cmd := exec.CommandContext(ctx, p.argv[0], p.argv[1:]...)
 	cmd.Dir, cmd.Stdin = p.dir, bytes.NewReader(trace.Input())
 	out, err := cmd.Output()
-	return sortISRs(strings.Fields(string(out)), trace.Config.Brokers), err == nil
+	return strings.Split(strings.TrimSuffix(string(out), "\n"), "\n"), err == nil
+}
+
+// output is like lines, but returns words.
+func (p process) output(trace *cases.Trace) ([]string, bool) {
+	lines, ok := p.lines(trace)
+	return sortISRs(strings.Fields(strings.Join(lines, " ")), trace.Config.Brokers), ok
 }
 
 // sortISRs sorts the ids in each word "ISR=..." into the order of brokers. The handout accepts any order.

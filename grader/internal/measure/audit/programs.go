@@ -7,6 +7,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/rogpeppe/go-internal/txtar"
@@ -49,6 +50,7 @@ type program struct {
 	dialect  string
 	files    sources
 	original sources // the files before the fault was planted
+	fault    string  // the text of its file in faults/
 
 	faultyFile  string
 	faultyLines []int    // counted from 1; empty for a correct program
@@ -130,11 +132,39 @@ func (p program) withFault(fault string) (program, error) {
 		}
 	}
 	p = p.withFiles(files)
-	p.class, p.variables = labels["class"], strings.Fields(labels["variables"])
+	p.fault, p.class, p.variables = fault, labels["class"], strings.Fields(labels["variables"])
 	if p.isCorrect() || maps.Equal(p.files, p.original) {
 		return p, fmt.Errorf("a fault must change the program and mark a line with %q", faultMark)
 	}
 	return p, nil
+}
+
+// withSeveralFaults returns programs that each have count of the planted faults of one archive. It leaves out those
+// whose faults change the same line, or different files.
+func withSeveralFaults(programs []program, count int) []program {
+	var all []program
+	for _, base := range where(programs, program.isCorrect) {
+		planted := where(programs, func(p program) bool { return path.Dir(p.name) == base.name })
+		stride := len(planted) / count // neighbors in an archive are often about the same rule
+		for first := range stride {
+			var names, faults, variables []string
+			files := map[string]bool{}
+			for i := range count {
+				p := planted[first+i*stride]
+				names = append(names, path.Base(p.name))
+				faults = append(faults, strings.TrimSuffix(p.fault, "\n"))
+				variables = append(variables, p.variables...)
+				files[p.faultyFile] = true
+			}
+			p, err := base.withFault(strings.Join(faults, "\n@\n"))
+			if err != nil || len(files) > 1 {
+				continue
+			}
+			p.name, p.class, p.variables = path.Join(base.name, strings.Join(names, "+")), "", variables
+			all = append(all, p)
+		}
+	}
+	return all
 }
 
 // withFiles returns p with the given files. It removes their fault marks and records where they were.
@@ -165,6 +195,14 @@ func (s sources) replace(from, to string) error {
 		return fmt.Errorf("%q occurs %d times, want once", from, count)
 	}
 	return nil
+}
+
+// submission returns what to check once the files are in dir: the only file, or else the folder.
+func (s sources) submission(dir string) string {
+	if names := slices.Collect(maps.Keys(s)); len(names) == 1 {
+		return filepath.Join(dir, names[0])
+	}
+	return dir
 }
 
 // write writes the files into a new folder under root, and returns that folder.

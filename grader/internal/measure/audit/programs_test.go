@@ -61,6 +61,14 @@ func onlyRemovesLines(p program) bool {
 	return false
 }
 
+func TestSeveralFaultsArePlantedTogether(t *testing.T) {
+	programs, err := parseArchive("set/p", "-- main.py --\na\nb\nc\n-- faults/x --\n-a\n+x  @@\n-- faults/y --\n-c\n+y  @@\n")
+	got := withSeveralFaults(programs, 2)
+	if err != nil || len(got) != 1 || got[0].name != "set/p/x+y" || got[0].files["main.py"] != "x\nb\ny\n" || !slices.Equal(got[0].faultyLines, []int{1, 3}) {
+		t.Errorf("got %+v, %v", got, err)
+	}
+}
+
 func TestWithFault(t *testing.T) {
 	base := program{original: sources{"main.py": "a\nb\nbb\nd\nd\n", "other.py": "x\nb\n"}}
 	for _, test := range []struct {

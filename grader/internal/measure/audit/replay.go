@@ -17,7 +17,7 @@ import (
 var printVariable string
 
 // replay runs a faulty Python program and its original, and reports whether d.Variable has different values
-// in them after d.Command. isrgrade's report does not say on which trace d was found, so replay tries every
+// in them after d.Command, and if it is a number, the value d.Expected in the original. isrgrade's report does not say on which trace d was found, so replay tries every
 // occurrence of the command in the traces. The second result is false if no comparison was possible,
 // because the command does not occur or the variable cannot be read from both programs.
 func replay(p program, tempDir string, d grader.Divergence, traces ...string) (differs, decided bool, err error) {
@@ -38,13 +38,17 @@ func replay(p program, tempDir string, d grader.Divergence, traces ...string) (d
 		if want == "" || got == "" {
 			continue
 		}
-		if got != want {
+		number := singleNumber.FindStringSubmatch(want)
+		if got != want && (number == nil || d.Expected == "" || number[1] == d.Expected) {
 			return true, true, nil
 		}
 		decided = true
 	}
 	return false, decided, nil
 }
+
+// singleNumber matches what print_variable.py prints for one variable that holds a number.
+var singleNumber = regexp.MustCompile(`^\['(-?\d+)'\]\s*$`)
 
 // prefixes returns the inputs that end with command, without the expected output, whose lines start with ">".
 func prefixes(command string, traces []string) []string {

@@ -51,25 +51,20 @@ func (b builder) keysOf(finding Finding, all []Finding) []string {
 // addLines adds the locations whose fault belongs to a finding and, if withVariable is set, the variable.
 func (b builder) addLines(finding *Finding, belongs func(fault string) bool, withVariable bool) {
 	withVariable = withVariable && b.Divergence != nil && belongs(b.Divergence.Fault)
-	var state, rest []wording.LocationNote // state is about the variable and the lines that set it
 	if withVariable {
-		state = []wording.LocationNote{{Text: wording.DivergenceText(*b.Divergence)}}
+		finding.Suspected = []wording.LocationNote{{Text: wording.DivergenceText(*b.Divergence)}}
 	}
-	for _, location := range b.Locations {
-		if !belongs(location.Fault) || location.Evidence == grader.EvidenceState && !withVariable {
+	for _, location := range wording.ShownLocations(b.Result) {
+		if !belongs(location.Fault) {
 			continue
 		}
 		if finding.Place == "" && (wording.IsConfirmed(location) || location.Evidence == grader.EvidenceCrash) {
 			finding.Place = location.File + ":" + strconv.Itoa(location.Line)
 		}
-		switch notes := wording.LocationNotes(b.Result, location); {
-		case wording.IsConfirmed(location):
+		if notes := wording.LocationNotes(b.Result, location); wording.IsConfirmed(location) {
 			finding.Confirmed = append(finding.Confirmed, notes...)
-		case location.Evidence == grader.EvidenceState:
-			state = append(state, notes...)
-		default:
-			rest = append(rest, notes...)
+		} else {
+			finding.Suspected = append(finding.Suspected, notes...)
 		}
 	}
-	finding.Suspected = slices.Concat(state, rest)
 }

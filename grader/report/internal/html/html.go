@@ -36,7 +36,7 @@ var templates = sync.OnceValue(func() *template.Template {
 func WriteHTMLWithSource(w io.Writer, result grader.Result, tracks Tracks, source Source) error {
 	return WritePage(w, studentPageFile, func(frame Frame) any {
 		frame.Title = wording.VisibleLines(wording.DisplayName(result))
-		result.Locations = source.withSourceLines(result.Locations)
+		result.Locations = source.withSourceLines(wording.ShownLocations(result))
 		page := newStudentPage(frame, result, tracks)
 		page.Source = source.visible()
 		page.SourceViews = page.Source.views(page.Locations)

@@ -23,27 +23,18 @@ type finding struct {
 // fault. The rest of the id is the kind of evidence against the line, such as grader.EvidenceCrash.
 const locationRulePrefix = "location-"
 
-// locationFindings returns a finding for each suspected source line. If the grader found a variable with
-// a wrong value (result.Divergence), that variable is described in the findings for the lines that set
-// it. If no such line is known, the variable gets a finding of its own.
+// locationFindings returns a finding for each suspected source line, and one for the variable with a wrong value.
 func locationFindings(result grader.Result) []finding {
 	var all []finding
-	variable, reported := "", false
-	if result.Divergence != nil {
-		variable = wording.DivergenceText(*result.Divergence)
-	}
-	for i, location := range result.Locations {
+	for i, location := range wording.ShownLocations(result) {
 		message := wording.LocationText(result, location) + "."
-		if location.Evidence == grader.EvidenceState { // the line sets that variable
-			message, reported = strings.TrimSpace(variable+" "+message), true
-		}
 		if location.Fix != "" && location.Change != grader.ChangeRemove {
 			message += " With the change: " + wording.Clip(wording.Visible(strings.TrimSpace(location.Fix)), wording.MaxExcerpt)
 		}
 		all = append(all, finding{locationPosition(result, location), locationRulePrefix + location.Evidence, message, strconv.Itoa(i)})
 	}
-	if variable != "" && !reported {
-		all = append(all, finding{likeliestPosition(result), locationRulePrefix + grader.EvidenceState, variable, ""})
+	if result.Divergence != nil {
+		all = append(all, finding{likeliestPosition(result), locationRulePrefix + grader.EvidenceState, wording.DivergenceText(*result.Divergence), ""})
 	}
 	return all
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"isrgrade/grader"
+	"isrgrade/grader/report/internal/wording"
 	"isrgrade/internal/sourceline"
 )
 
@@ -30,12 +31,10 @@ func locationPosition(result grader.Result, location grader.Location) position {
 }
 
 // likeliestPosition returns the source line most likely to cause a wrong answer: one at which an edit fixes the
-// program, or one that gives a variable a wrong value. If several mistakes were diagnosed, it falls back to
+// program. If several mistakes were diagnosed, it falls back to
 // [mainPosition], since it is unknown which mistake a location belongs to.
 func likeliestPosition(result grader.Result) position {
-	at := slices.IndexFunc(result.Locations, func(location grader.Location) bool {
-		return location.Evidence == grader.EvidenceEdit || location.Evidence == grader.EvidenceState
-	})
+	at := slices.IndexFunc(result.Locations, wording.IsConfirmed)
 	if at < 0 || len(result.Mistakes) > 1 {
 		return mainPosition(result)
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -16,8 +17,14 @@ const (
 	SuspectedTitle = "Where to look"
 )
 
-// IsConfirmed reports whether a change of the line was seen to fix the program.
+// IsConfirmed reports whether a change of the line was seen to remove a fault.
 func IsConfirmed(location grader.Location) bool { return location.Evidence == grader.EvidenceEdit }
+
+// ShownLocations returns the locations that a report shows. The line that sets a wrong variable is only in JSON, because
+// it usually computes the right thing from values that are already wrong.
+func ShownLocations(result grader.Result) []grader.Location {
+	return slices.DeleteFunc(slices.Clone(result.Locations), func(l grader.Location) bool { return l.Evidence == grader.EvidenceState })
+}
 
 // MaxExcerpt limits a quoted line or value, in bytes.
 const MaxExcerpt = 200
@@ -52,7 +59,7 @@ func DivergenceText(d grader.Divergence) string {
 	return fmt.Sprintf("After %s, %s is %s. It should be %s.", command, short(d.Variable), short(d.Actual), short(d.Expected))
 }
 
-// LocationText describes a location, without a final period.
+// LocationText describes one of [ShownLocations], without a final period.
 func LocationText(result grader.Result, location grader.Location) string {
 	line := lineText(result, location)
 	switch {
@@ -64,12 +71,8 @@ func LocationText(result grader.Result, location grader.Location) string {
 		return "On a failing trace, a debug build stops on " + line + " (" + Clip(Visible(location.Message), MaxExcerpt) + ")"
 	case location.Evidence == grader.EvidenceCrash && result.CrashedVisibly(): // in a case that is not hidden
 		return "The program crashed on " + line
-	case location.Evidence == grader.EvidenceCrash:
+	default:
 		return "The program does not leave the loop on " + line + ", or in a call there"
-	case location.NotRun: // the line assigns the variable that is wrong, but was skipped
-		return "It can be changed on " + line + ", which did not run for this command"
-	default: // the line gave the variable its wrong value
-		return "It is set on " + line
 	}
 }
 
@@ -82,7 +85,7 @@ func lineText(result grader.Result, location grader.Location) string {
 }
 
 // editText describes a location that was found by trying small changes to the source. It says what kind
-// of change helped and which cases then pass.
+// of change helped and what was seen then.
 func editText(result grader.Result, location grader.Location) string {
 	change := cmp.Or(map[string]string{
 		grader.ChangeMove:   "Moving the statement on %s",
@@ -101,12 +104,27 @@ func editText(result grader.Result, location grader.Location) string {
 		passing = "every visible case"
 	}
 	switch {
-	case result.Verdict == grader.Accepted:
+	case location.Scope != nil && len(location.Scope.Stages) == 0:
+		return text + " " + removedFault(result, location.Fault) + ", and breaks no rule that held. Other cases still fail"
+	case result.Verdict == grader.Accepted && location.Scope == nil:
 		return text + " makes the unscored traces pass too"
 	case location.Scope != nil: // the edit fixes only some stages
 		passing += " of " + Visible(strings.Join(location.Scope.Stages, ", "))
 	}
 	return text + " makes " + passing + " pass"
+}
+
+// removedFault says what an edit achieved that leaves other faults in the program.
+func removedFault(result grader.Result, fault string) string {
+	for _, rule := range result.Rules {
+		if rule.Key() == fault {
+			return "makes the rule " + Visible(rule.ID) + " hold"
+		}
+	}
+	if fault == "" { // its name is concealed
+		return "removes one fault"
+	}
+	return "makes the trace of " + Visible(fault) + " pass"
 }
 
 // excerpt formats source text for quoting, with the line number before its first line. It expands tabs

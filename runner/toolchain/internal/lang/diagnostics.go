@@ -34,11 +34,10 @@ func cDiagnostics(compiler, compile string, edits *sourceedit.Syntax) Diagnostic
 				" tautological-compare tautological-overlap-compare tautological-constant-out-of-range-compare type-limits bool-compare" +
 				" bool-operation logical-not-parentheses int-in-bool-context address string-compare self-assign self-assign-field" +
 				" dangling-else implicit-fallthrough sizeof-pointer-memaccess sizeof-pointer-div sizeof-array-argument" +
-				" memset-transposed-args array-bounds overflow constant-conversion int-conversion format" +
-				" unused-but-set-variable unused-but-set-parameter unused-variable unused-private-field unused-function",
+				" memset-transposed-args array-bounds overflow constant-conversion int-conversion format",
 			// The last alternative matches the warning about a printf format for long long with an
 			// argument of type int64_t, or the reverse.
-			Harmless: `parameter .arg[cv]\b|&&.+ within .+\|\||unnecessary parentheses|type .+\blong\b.+ has type .+\blong\b`,
+			Harmless: `&&.+ within .+\|\||unnecessary parentheses|type .+\blong\b.+ has type .+\blong\b`,
 		},
 	}
 }
@@ -59,7 +58,7 @@ func rustDiagnostics() Diagnostics {
 		Warnings: sourceline.Warnings{
 			Read: sourceline.RustcWarnings,
 			Codes: "unused_must_use path_statements unused_comparisons unconditional_recursion unreachable_code unreachable_patterns" +
-				" unused_assignments unused_variables dead_code",
+				" unused_assignments",
 			Harmless: "unused `(std::result::)?Result`",
 		},
 	}

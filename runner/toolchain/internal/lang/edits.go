@@ -7,10 +7,22 @@ import "isrgrade/internal/sourceedit"
 // In Find, # stands for the text of a string, @ for an angle bracket of type arguments, OPERAND for a name with
 // any fields, calls and indexes, ARGUMENT for one argument, and BALANCED for text with balanced parentheses.
 // Shadows limits a rule to names that an enclosing block declares too. Widens marks a fix for 32-bit overflow.
-// Literals matches the strings that are not in double quotes.
+// Literals matches the literals other than plain strings in double quotes.
 
 // charLiteral matches a character literal, but not a lifetime of Rust.
 const charLiteral = `'(?:\\[^\n][^'\n]*|[^'\\\n])'`
+
+// The patterns of raw strings. A regular expression cannot repeat the opening delimiter, so in C++ one that has a
+// delimiter ends at any delimiter, and in Rust there is one alternative for each number of #, up to three.
+const (
+	cxxRawString  = `\b(?:u8|[uUL])?R"(?s:\(.*?\)|[^\s()\\]{1,16}\(.*?\)[^\s()\\"]{1,16})"`
+	rustRawString = `\b[bc]?r(?s:"[^"]*"|#".*?"#|##".*?"##|###".*?"###)`
+)
+
+// regexpLiteral matches a regular expression of JavaScript, in whose character classes a slash needs no escape.
+const regexpLiteral = `\B/(?:\\.|` + characterClass + `|[^\s/*\\\[])(?:\\.|` + characterClass + `|[^/\\\n\[])*/`
+
+const characterClass = `\[(?:\\.|[^\]\\\n])*\]`
 
 // shadowing returns the rule that turns a declaration in a block into an assignment. The argument matches
 // what precedes the name.
@@ -26,7 +38,7 @@ func missingBreak() sourceedit.Rule {
 
 func javaScriptEdits() *sourceedit.Syntax {
 	return &sourceedit.Syntax{
-		Literals: `'(?:\\.|[^'\\\n])*'|(?s:` + "`(?:\\\\.|[^`\\\\])*`" + `)|\B/[^\s/*](?:\\.|[^/\\\n])*/`,
+		Literals: `'(?:\\.|[^'\\\n])*'|(?s:` + "`(?:\\\\.|[^`\\\\])*`" + `)|` + regexpLiteral,
 		Rules: []sourceedit.Rule{
 			shadowing(`(?:let|const|var)`), missingBreak(),
 			{Find: `(\bfor *\((?:\w+ +)?\w+ +)in\b`, With: []string{"${1}of"}},                    // for-in to for-of
@@ -92,7 +104,7 @@ func goEdits() *sourceedit.Syntax {
 
 // cEdits returns the edits of C, and the extra ones.
 func cEdits(extra ...sourceedit.Rule) *sourceedit.Syntax {
-	return &sourceedit.Syntax{Literals: charLiteral, Rules: append(extra, []sourceedit.Rule{
+	return &sourceedit.Syntax{Literals: charLiteral + "|" + cxxRawString, Rules: append(extra, []sourceedit.Rule{
 		shadowing(`(?:(?:unsigned|long|int|bool|auto|ll|\w+_t) *)+`), missingBreak(),
 		{Find: `(\n[ \t]+)static +`, With: []string{"$1"}}, // drop static from a local variable
 		// Use wider, signed types.
@@ -114,7 +126,7 @@ func cxxEdits() *sourceedit.Syntax {
 }
 
 func rustEdits() *sourceedit.Syntax {
-	return &sourceedit.Syntax{Literals: charLiteral, Rules: []sourceedit.Rule{
+	return &sourceedit.Syntax{Literals: charLiteral + "|" + rustRawString, Rules: []sourceedit.Rule{
 		{Find: `(\n[ \t]+)let +(?:mut +)?(\w+)(?:: *\w+)?( *=[^=])`, With: []string{"$1$2$3"}, Shadows: true}, // assign instead of declaring again
 		// Change an element, not a copy of it.
 		{Find: `\blet +mut +(\w+ *= *)([\w.]+\[[^\]\n]+\])(?:\.clone\(\))?;`, With: []string{"let $1&mut $2;"}},

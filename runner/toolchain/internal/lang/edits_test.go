@@ -1,16 +1,23 @@
 package lang
 
 import (
+	"context"
 	"slices"
 	"strings"
 	"testing"
+
+	"isrgrade/internal/sourceedit"
 )
 
 // editedTexts returns every edited form of a source, with its white space normalized.
 func editedTexts(language, source string) (texts []string) {
-	lines := strings.Split(source, "\n")
-	for _, edit := range Named(language).Diagnostics.EditSyntax.Edits(source) {
-		texts = append(texts, strings.Join(strings.Fields(strings.Join(slices.Concat(lines[:edit.Start], edit.Lines, lines[edit.End:]), "\n")), " "))
+	source += "\n"
+	syntax := Named(language).Diagnostics.EditSyntax
+	file := syntax.Parse(source)
+	for _, rule := range syntax.AllRules() {
+		for edit := range file.Edits(context.Background(), rule) {
+			texts = append(texts, strings.Join(strings.Fields(source[:edit.From]+edit.Text+source[edit.To:]), " "))
+		}
 	}
 	return texts
 }
@@ -31,6 +38,16 @@ func TestEditsFixCommonMistakes(t *testing.T) {
 		{"C", "  fetch(t, id, offset);", "fetch(t, offset, id);"},
 		{"C", "  if (!in[i])\n    break;", "if (!in[i]) continue;"},
 		{"C", "long hw;\nvoid f() {\n  long hw = 1;\n}", "long hw; void f() { hw = 1; }"},
+		{"C", "p->hw = lowest(p);", "if (lowest(p) > p->hw) { p->hw = lowest(p); }"},
+		{"Go", "\tl.hw = low\n}", "if (low > l.hw) { l.hw = low; } }"},
+		{"C", "hw = m;\nf(offset) {\n  in_isr[i] = 1;", "hw = m; f(offset) { if (offset >= hw) { in_isr[i] = 1; }"},
+		{"Java", "hw = m;\nf(off) {\n  isr.add(id);\n  p.raiseHw();", "hw = m; f(off) { if (off >= p.hw) { isr.add(id); } p.raiseHw();"},
+		{"C", "hw = m;\nif (off >= leo) in_isr = 1;", "hw = m; if (off >= hw) in_isr = 1;"},
+		{"C++", "s = R\"(\")\";\nif (a<b) f(\"\");", "s = R\"(\")\"; if (a<=b) f(\"\");"},
+		{"C++", "s = u8R\"x()\")x\";\nif (a<b) f(\"\");", "s = u8R\"x()\")x\"; if (a<=b) f(\"\");"},
+		{"Rust", "s = r#\"\"\"#;\nif a<b { f(\"\") }", "s = r#\"\"\"#; if a<=b { f(\"\") }"},
+		{"Rust", "s = r\"\\\";\nif a<b { f(\"\") }", "s = r\"\\\"; if a<=b { f(\"\") }"},
+		{"JavaScript", "s = /[/\"]/;\nif (a<b) f(\"\");", "s = /[/\"]/; if (a<=b) f(\"\");"},
 		{"C", "short t;", "long long t;"},
 		{"C++", "hw = max(hw, max(a, b));", "hw = max(hw, min(a, b));"},
 		{"C++", "for (auto f : all) {", "for (auto& f : all) {"},
@@ -61,10 +78,26 @@ func TestEditsFixCommonMistakes(t *testing.T) {
 	}
 }
 
+func TestEditsAreMadeOneByOneUntilTheContextEnds(t *testing.T) {
+	file := Named("C").Diagnostics.EditSyntax.Parse("int table[] = {" + strings.Repeat("1,", 10000) + "};\n")
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	var got []sourceedit.Edit
+	for edit := range file.Edits(ctx, sourceedit.Rule{Find: `1,`, With: []string{"0,"}}) {
+		got = append(got, edit)
+		cancel()
+	}
+	if want := []sourceedit.Edit{{From: 15, To: 16, Text: "0"}}; !slices.Equal(got, want) {
+		t.Errorf("got %d edits, want only %v", len(got), want)
+	}
+}
+
 func TestOnlyCodeIsEdited(t *testing.T) {
 	for _, test := range [][2]string{
 		{"C", "#include <a.h>\n// a < b\n/* a\n< b */ char *s = \"a \\\" < b\", c = '<';"},
 		{"Java", "Map<Integer, List<Long>> m; /* é < b */"},
+		{"C++", "const char *s = R\"(\" a < b \")\";"},
+		{"Rust", "const S: &str = r##\"\"# a < b \"\"##;"},
 		{"Go", "var s = `a\n< b`"},
 		{"JavaScript", "const s = 'a < b' ?? /a<b/;"},
 	} {

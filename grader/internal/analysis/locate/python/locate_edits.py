@@ -34,28 +34,28 @@ METHODS = [
     [b"add", b"append", b"extend", b"update", b"union", b"discard", b"remove", b"pop"],
     [b"keys", b"values", b"items"],
 ]
+JOINS = rb"(?i)(isr|sync).*(\.(add|append)\(|= *True)"
 MAX_MOVE = 3  # statements that a moved one may pass
 FUNCTIONS = (ast.FunctionDef, ast.AsyncFunctionDef)
 DECLARATIONS = (*FUNCTIONS, ast.ClassDef, ast.Import, ast.ImportFrom, ast.Global)
 
 
 class Edit(NamedTuple):
-    """Replaces the lines start to end of a file, counted from 0 and without end."""
+    """Replaces the bytes of a file from start up to end."""
 
     path: str
     line: int  # to report, from 1
     start: int
     end: int
-    lines: tuple[bytes, ...]
+    text: bytes
     change: str  # see the Change constants in grader/location.go
-    note: str  # describes a change that is not on the reported line
+    note: str = ""  # describes a change that is not on the reported line
 
 
 def apply(source: bytes, edits: list[Edit]) -> bytes:
-    lines = source.splitlines(keepends=True)
     for edit in sorted(edits, key=lambda e: -e.start):
-        lines[edit.start : edit.end] = edit.lines
-    return b"".join(lines)
+        source = source[: edit.start] + edit.text + source[edit.end :]
+    return source
 
 
 def alternatives(groups: list[list[bytes]], text: bytes) -> list[bytes]:
@@ -138,24 +138,13 @@ class Editor:
         start, end = self.span(node)
         return self.source[start:end]
 
-    def edit(
-        self, line: int, start: int, end: int, text: bytes, change: str, note: str = ""
-    ) -> Edit:
-        """Returns the edit that replaces the bytes from start to end."""
-        first = bisect.bisect_right(self.starts, start) - 1
-        last = max(bisect.bisect_left(self.starts, end), first + 1)
-        before, after = self.starts[first], self.starts[last]
-        text = self.source[before:start] + text + self.source[end:after]
-        lines = tuple(text.splitlines(keepends=True))
-        return Edit(self.path, line, first, last, lines, change, note)
-
     def splice(
         self, start: int, end: int, texts: list[bytes], change: str = ""
     ) -> Iterator[Edit]:
         line = bisect.bisect_right(self.starts, start)
         for text in texts:
             if line in self.executed and text != self.source[start:end]:
-                yield self.edit(line, start, end, text, change)
+                yield Edit(self.path, line, start, end, text, change)
 
     def replace(self, node: ast.expr | ast.stmt, texts: list[bytes]) -> Iterator[Edit]:
         return self.splice(*self.span(node), texts)
@@ -165,7 +154,7 @@ class Editor:
         return [
             itertools.chain(self.misspellings(), self.globals(), self.missing_self()),
             itertools.chain(self.removals(), self.expressions(), self.statements()),
-            self.wrappers(),
+            itertools.chain(self.conditions(), self.wrappers()),
             self.variables(),
         ]
 
@@ -224,6 +213,17 @@ class Editor:
             return [b"return " + text, text.replace(b"==", b"=", 1), text + b"()"]
         return alternatives(WORDS, text)
 
+    def conditions(self) -> Iterator[Edit]:
+        """Lets a follower join only if its offset has reached the high watermark."""
+        nodes = [n for n in ast.walk(self.tree) if isinstance(n, (ast.Name, ast.Attribute))]
+        names = sorted({self.text(n) for n in nodes if isinstance(n.ctx, ast.Store)})
+        marks = [name for name in names if re.search(rb"(?i)hw|water", name)]
+        offsets = sorted(set(re.findall(rb"(?i)\b(?:fetch_?)?off(?:set)?\b", self.source)))
+        for node in ast.walk(self.tree):
+            if isinstance(node, (ast.Expr, ast.Assign)) and re.search(JOINS, self.text(node)):
+                for parts in itertools.product(offsets, marks, [self.text(node)]):
+                    yield from self.replace(node, [b"if %s >= %s: %s" % parts])
+
     def wrappers(self) -> Iterator[Edit]:
         """Adds or removes a conversion, a copy, a call or a slice around a value."""
         for node in ast.walk(self.tree):
@@ -253,7 +253,7 @@ class Editor:
                             b"global %s\n" % name.encode() + indent[: first.col_offset]
                         )
                         note = f"declare global {name}"
-                        yield self.edit(line, start, start, text, "global", note)
+                        yield Edit(self.path, line, start, start, text, "global", note)
 
     def missing_self(self) -> Iterator[Edit]:
         """Assigns to the attribute in place of a variable with its name."""
@@ -360,7 +360,8 @@ class Editor:
             blank * column + line[node.col_offset :] if line.strip() else line
             for line in lines[first:last]
         ]
-        return Edit(self.path, node.lineno, first, last, tuple(shifted), "indent", "")
+        start, end = self.starts[first], self.starts[last]
+        return Edit(self.path, node.lineno, start, end, b"".join(shifted), "indent")
 
     def move(self, node: ast.stmt, other: ast.stmt) -> Edit:
         first, last, lines = node.lineno - 1, node.end_lineno or 0, self.lines
@@ -370,4 +371,5 @@ class Editor:
         else:
             start, end = first, other.end_lineno or 0
             moved, note = lines[last:end] + lines[first:last], f"move below line {end}"
-        return Edit(self.path, node.lineno, start, end, tuple(moved), "move", note)
+        start, end = self.starts[start], self.starts[end]
+        return Edit(self.path, node.lineno, start, end, b"".join(moved), "move", note)

@@ -20,33 +20,63 @@ class EditSource:
         self.runner, self.sources, self.traces, self.runs = runner, sources, traces, runs
         self.confirmer = Runner(runner.program)  # has a process for each trace
         self.edits: list[Edit] = []
-        self.listed: tuple[object, list[Iterator[Edit]]] = (None, [])
-        self.latest: tuple[list[int], Edited] = ([], ())
+        self.listed: dict[object, list[Iterator[Edit]]] = {}
+        self.latest: tuple[list[Edit], Edited] = ([], ())
 
     def answer(self, question: Any) -> dict[str, object]:
-        ids, traces = question["edits"], [self.traces[i] for i in question["traces"]]
-        if question["ask"] == "round":
-            return {"edits": self.round(question["round"], ids, traces[0])}
-        code = self.compile(ids)
-        runner = self.confirmer if question["ask"] == "confirm" else self.runner
-        failing = (t.number for t in traces if not code or not runner.passes(code, t))
-        return {"failing": list(itertools.islice(failing, None if question["all"] else 1))}
+        base = [self.edits[i] for i in question["edits"]]
+        traces = [self.traces[i] for i in question["traces"]]
+        if question["ask"] == "next":
+            return {"edit": self.next_mending(question["round"], base, traces[0])}
+        code = self.compile(base)
+        runner = self.confirmer if question["exact"] else self.runner
+        rejected = (t.number for t in traces if code is None or not runner.passes(code, t))
+        return {"rejected": next(rejected, None)}
 
-    def round(self, number: int, base: list[int], target: Trace) -> list[object]:
-        if self.listed[0] != (base, target.number):
-            self.listed = ((base, target.number), self.rounds(base, target))
-        first = len(self.edits)
-        self.edits += itertools.islice(self.listed[1][number], self.runs)  # each takes a run
-        keys = ("id", "file", "line", "start", "end", "change")
-        return [
-            dict(zip(keys, (i, e.path, e.line, e.start, e.end, e.change)))
-            for i, e in enumerate(self.edits[first:], first)
-        ]
+    def next_mending(self, number: int, base: list[Edit], target: Trace) -> object:
+        key = (*base, target.number)
+        if key not in self.listed:
+            rounds = self.rounds(base, target)
+            self.listed[key] = [self.mending(edits, base, target) for edits in rounds]
+        edit = next(self.listed[key][number], None)
+        if edit is None:
+            return None
+        self.edits.append(edit)
+        return {
+            "id": len(self.edits) - 1,
+            "file": edit.path,
+            "line": edit.line,
+            "from": edit.start,
+            "to": edit.end,
+            "text": edit.text.decode(errors="replace"),
+            "change": edit.change,
+            "note": edit.note,
+        }
 
-    def rounds(self, base: list[int], target: Trace) -> list[Iterator[Edit]]:
+    def mending(
+        self, edits: Iterator[Edit], base: list[Edit], target: Trace
+    ) -> Iterator[Edit]:
+        """Yields the edits with which the search accepts the run on the target."""
+        verdicts: dict[int, bool] = {}  # most edits print what an earlier one printed
+        spent = 0
+        for edit in edits:
+            if spent >= self.runs:
+                return
+            code = self.compile([*base, edit])
+            if code is None:
+                continue
+            before = self.runner.runs
+            outcome = self.runner.outcome(code, target)
+            spent += self.runner.runs - before
+            if hash(outcome) not in verdicts:
+                verdicts[hash(outcome)] = self.runner.program.grader.accepts(target, *outcome)
+            if verdicts[hash(outcome)]:
+                yield edit
+
+    def rounds(self, base: list[Edit], target: Trace) -> list[Iterator[Edit]]:
         """Returns edits of the original text, so that all line numbers refer to it."""
         executed: dict[str, set[int]] = {path: set() for path in self.sources}
-        for code in {(), self.compile(base)}:
+        for code in {(), self.compile(base) or ()}:
             snapshot = observe(self.runner, code, target.text(), count_lines=True)
             for path, lines in executed.items():
                 lines.update(map(int, snapshot.counts.get(path, ()) if snapshot else ()))
@@ -58,22 +88,21 @@ class EditSource:
     def unique(self, edits: Iterator[Edit], tried: set[object]) -> Iterator[Edit]:
         for edit in edits:
             self.runner.program.check_deadline()
-            key = (edit.path, edit.start, edit.end, edit.lines)
+            key = (edit.path, edit.start, edit.end, edit.text)
             if key not in tried:
                 tried.add(key)
                 yield edit
 
-    def compile(self, ids: list[int]) -> Edited:
-        """Returns the edited files, or none if one is invalid."""
-        if ids == self.latest[0]:
+    def compile(self, edits: list[Edit]) -> Edited | None:
+        """Returns the edited files, or None if one is invalid."""
+        if edits == self.latest[0]:
             return self.latest[1]
-        codes, edits = [], [self.edits[i] for i in ids]
+        codes = []
         for path in {edit.path for edit in edits}:
             in_file = [edit for edit in edits if edit.path == path]
             code = compiled(path, apply(self.sources[path], in_file))
             if code is None:
-                self.runner.runs += 1
-                return ()
+                return None
             codes.append(code)
-        self.latest = (ids, tuple(codes))
+        self.latest = (edits, tuple(codes))
         return self.latest[1]

@@ -18,7 +18,6 @@ import warnings
 from collections.abc import Iterator
 from typing import Any
 
-from locate_edits import Edit
 from locate_fixes import EditSource
 from locate_guard import Guard
 from locate_match import collect, match
@@ -26,9 +25,8 @@ from locate_run import Grader, InlineRunner, OutOfTime, Program, Runner, Trace
 from locate_snapshot import observe
 from locate_state import first_wrong
 
-MAX_STOPPED_COST = 200  # of runs that hang, while finding the traces that fail
 MAX_MEMORY = 384 << 20
-EDITS_SHARE = 0.7  # of the time; the rest is for confirming and for the variables
+EDITS_SHARE = 0.85  # of the time; the rest is for the variables
 MAX_SOURCE = 64 << 10  # bytes of all files that run
 # A program that uses one of these needs a process of its own for each run.
 NEEDS_PROCESS = re.compile(
@@ -36,17 +34,6 @@ NEEDS_PROCESS = re.compile(
 )
 # Imported once, if the program names them, and not in every run.
 COMMON_MODULES = ("dataclasses", "enum", "heapq", "logging", "math")
-
-
-def describe_edit(sources: dict[str, bytes], edit: Edit) -> dict[str, object]:
-    lines = [line.rstrip(b"\r\n").decode(errors="replace") for line in edit.lines]
-    text = lines[0]
-    if edit.note:
-        old = sources[edit.path].splitlines()[edit.line - 1]
-        text = f"{old.decode(errors='replace')}  # {edit.note}"
-    patch = {"line": edit.start + 1, "delete": edit.end - edit.start, "insert": lines}
-    place = {"file": edit.path, "line": edit.line}
-    return {**place, "text": text, "change": edit.change, "patch": patch}
 
 
 class Search:
@@ -95,24 +82,18 @@ class Search:
             self.log("the unedited program could not be traced")
         return sources
 
-    def serve(self, source: EditSource, failing: list[Trace], deadline: float) -> Any:
-        """Answers questions until the search sends its result, which it returns.
-
-        The deadline applies from the first confirmation on.
-        """
-        program = source.runner.program
-        reply: dict[str, object] = {"failing": [trace.number for trace in failing]}
-        while True:
-            question = program.grader.reply({**reply, "runs": source.runner.runs})
-            if question["ask"] in ("confirm", "finish"):
-                program.deadline = deadline
-            if question["ask"] == "finish":
-                return question
+    def serve(self, source: EditSource) -> Any:
+        """Answers questions until the search sends its result, which it returns."""
+        grader = source.runner.program.grader
+        question = grader.request()
+        while question["ask"] != "finish":
             try:
                 reply = source.answer(question)
             except OutOfTime:
                 self.stop("time", "trying edits ran out of time")
                 reply = {"out_of_time": True}
+            question = grader.reply(reply)
+        return question
 
     def run(self, program: Program, traces: list[Trace], request: Any) -> None:
         started, seconds = time.monotonic(), request["seconds"]
@@ -120,42 +101,24 @@ class Search:
         if not sources:
             return
         runner = choose_runner(program, b"".join(sources.values()))
-        program.deadline = started + EDITS_SHARE * seconds
-        failing = list(failures(runner, traces))
-        if not any(trace.required for trace in failing):
-            self.log("the unedited program passes every required trace here")
-            return
         source = EditSource(runner, sources, traces, request["runs"])
+        program.deadline = started + EDITS_SHARE * seconds
         with self.phase("trying edits"):
-            found = self.serve(source, failing, started + seconds)
-        self.log(f"{len(source.edits)} edits were listed, for {runner.runs} runs")
-        ids = found["edits"]
-        described = [describe_edit(sources, source.edits[i]) for i in ids]
-        self.answer.update(fixes=described, joint=found["joint"], partial=found["partial"])
-        examples = [t for t in failing if t.number < request["examples"]]
-        alone = [(fix, source.compile([i])) for fix, i in zip(described, ids)]
-        fixed = source.compile(ids if found["joint"] else ids[:1])
-        with self.phase("running each edit alone"):
-            for fix, code in alone:
-                fix["passes"] = [t.number for t in examples if runner.passes(code, t)]
+            found = self.serve(source)
+        program.deadline = started + seconds
+        fixed = source.compile([source.edits[i] for i in found["edits"]]) or ()
         with self.phase("comparing variables"):
             # A fixed program shows what each variable means, on every trace.
-            matched = match(collect(runner, fixed, traces))
-            for trace in examples or failing[:1]:
+            matched = match(collect(runner, fixed, traces[: request["cases"]]))
+            for trace in (traces[i] for i in found["traces"]):
                 wrong = first_wrong(runner, sources, trace, matched)
-                if wrong:
-                    for fix, code in alone:
-                        fix["corrects"] = wrong.corrected_by(runner, code)
+                if not wrong:
+                    continue
+                # A variable that stays wrong in a run that passes is harmless.
+                if not runner.passes(fixed, trace) or wrong.corrected_by(runner, fixed):
                     self.answer["state"] = wrong.answer(runner, sources)
                     self.answer["trace"] = trace.number
-                    return
-
-
-def failures(runner: Runner, traces: list[Trace]) -> Iterator[Trace]:
-    """Yields the traces that fail. Once several runs hung, it assumes that the rest fail."""
-    for trace in traces:
-        if runner.runs > len(traces) + MAX_STOPPED_COST or not runner.passes((), trace):
-            yield trace
+                return
 
 
 def choose_runner(program: Program, text: bytes) -> Runner:

@@ -36,7 +36,6 @@ class Trace(NamedTuple):
     """An input; see pythonTrace in python_request.go."""
 
     number: int
-    required: bool
     header: list[str]
     commands: list[str]
     replies: list[str]
@@ -52,27 +51,23 @@ class Grader:
 
     def __init__(self) -> None:
         self.socket = os.dup(0)  # runs redirect the original
-        self.verdicts: dict[tuple[int, int], bool] = {}
+        self.stream = open(self.socket, "rb", closefd=False)  # noqa: SIM115
 
     def request(self) -> Any:
-        with open(self.socket, "rb", closefd=False) as stream:
-            return json.loads(stream.readline())
+        return json.loads(self.stream.readline())
 
-    def send(self, index: int, data: bytes) -> None:
+    def send(self, index: int, ended_well: bool, data: bytes) -> None:
         with open(self.socket, "wb", closefd=False) as stream:
-            stream.write(b"%d %d\n" % (index, len(data)) + data)
+            stream.write(b"%d %d %d\n" % (index, ended_well, len(data)) + data)
 
     def reply(self, reply: dict[str, object]) -> Any:
         """Answers a question of the search, and returns the next."""
-        self.send(-1, json.dumps(reply).encode())
+        self.send(-1, True, json.dumps(reply).encode())
         return self.request()
 
-    def accepts(self, trace: Trace, output: bytes) -> bool:
-        key = (trace.number, hash(output))
-        if key not in self.verdicts:
-            self.send(trace.number, output)
-            self.verdicts[key] = os.read(self.socket, 1) == b"y"
-        return self.verdicts[key]
+    def accepts(self, trace: Trace, ended_well: bool, output: bytes) -> bool:
+        self.send(trace.number, ended_well, output)
+        return self.stream.read(1) == b"y"
 
 
 def scratch_file() -> int:
@@ -157,10 +152,15 @@ class Runner:
         self.program = program
         self.runs = 0
         self.input = scratch_file()
+        self.printed = b""  # by the latest run, even if it did not end well
+
+    def outcome(self, edited: Edited, trace: Trace) -> tuple[bool, bytes]:
+        """Returns whether a run ends well, and what it prints."""
+        output = self.run(trace.text(), lambda: self.execute(edited))
+        return output is not None, self.printed
 
     def passes(self, edited: Edited, trace: Trace) -> bool:
-        output = self.run(trace.text(), lambda: self.execute(edited))
-        return output is not None and self.program.grader.accepts(trace, output)
+        return self.program.grader.accepts(trace, *self.outcome(edited, trace))
 
     def execute(self, edited: Edited) -> None:
         """Runs the program in this process, and leaves it changed."""
@@ -202,6 +202,8 @@ class Runner:
                 work()
                 os._exit(0)
             finally:
+                with contextlib.suppress(BaseException):
+                    sys.stdout.flush()
                 os._exit(1)
         os.close(writer)
         output = b""
@@ -216,6 +218,7 @@ class Runner:
             self.runs += STOPPED_RUN_COST
         if os.WIFSIGNALED(status) and os.WTERMSIG(status) == signal.SIGALRM:
             self.runs += WAITING_RUN_COST
+        self.printed = output
         return output if status == 0 else None
 
     def redirect(self, output: int, seconds: float) -> None:
@@ -267,4 +270,6 @@ class InlineRunner(Runner):
             with contextlib.suppress(ValueError, OSError):
                 sys.stdout.close()
             self.program.unload(list(sys.modules)[loaded:][::-1])
-        return os.pread(self.output, min(os.fstat(self.output).st_size, MAX_OUTPUT), 0)
+            size = min(os.fstat(self.output).st_size, MAX_OUTPUT)
+            self.printed = os.pread(self.output, size, 0)
+        return self.printed

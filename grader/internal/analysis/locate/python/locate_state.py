@@ -24,6 +24,7 @@ from locate_snapshot import ANY_KEY, Snapshot, observe
 from locate_watch import watch
 
 MAX_COMMANDS = 60  # of the failing trace
+ISR_NAME = r"(?i)isr|sync|member"
 ADDS = rb"\.(add|append|insert)\(|\|=|= ?True\b"
 REMOVES = rb"\.(discard|pop|remove)\(|-=|= ?False\b"
 
@@ -185,7 +186,12 @@ def first_wrong(
         samples.append(Sample(trace, commands, after, trace.states[commands]))
         for field, (best, printed) in matched.items() if commands else ():
             variables = [WrongVariable(samples, field, m) for m in best]
-            if variables and all(v.is_wrong() for v in variables):
+            if not all(v.is_wrong() for v in variables):
+                continue
+            if field.endswith(MEMBERSHIP) and len(variables) > 1:
+                # The ISR may share its list with all replicas; only a name tells which it is.
+                variables = [v for v in variables if re.search(ISR_NAME, v.match.variable.path)]
+            if variables:
                 shortest = min(variables, key=lambda v: len(v.match.variable.path))
                 return shortest.original(runner, sources, printed)
     return None

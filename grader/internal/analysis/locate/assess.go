@@ -1,0 +1,166 @@
+package locate
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"isrgrade/grader"
+	"isrgrade/grader/internal/trial"
+)
+
+// A level says how much an edited program achieves. The report's sentence claims exactly that.
+type level int
+
+const (
+	useless        level = iota
+	mendsTrace           // too little to report, but a second edit may complete it
+	removesFinding       // see Goal.Rule and Goal.Unaffected
+	passesStages
+	passesAll
+)
+
+// A candidate is one edit, or two, with what it achieves.
+type candidate struct {
+	edits       []edit
+	level       level
+	held        int    // the number of rules that hold; it is not counted if every case passes
+	failing     int    // a case that still fails
+	secondFault string // the key of the fault that the second edit belongs to, or ""
+}
+
+// compare is positive if a is better than b.
+func compare(a, b candidate) int { return cmp.Or(int(a.level-b.level), a.held-b.held) }
+
+// An assessment runs one edited program, on no case twice. After an error every case counts as failed.
+type assessment struct {
+	*search
+	edits  []edit
+	exact  bool
+	passed map[int]bool
+	err    error
+}
+
+func (s *search) assess(ctx context.Context, edits []edit, exact bool) (candidate, error) {
+	a := &assessment{search: s, edits: edits, exact: exact, passed: map[int]bool{}}
+	c := a.candidate(ctx)
+	if a.err != nil {
+		return candidate{}, a.err
+	}
+	return c, nil
+}
+
+func (a *assessment) candidate(ctx context.Context) candidate {
+	passesEach := func(cases []int) bool { return a.firstFailure(ctx, cases) == noTrace }
+	if !passesEach(a.Passed) || a.Rule == "" && !passesEach([]int{a.target}) {
+		return candidate{}
+	}
+	c := candidate{edits: a.edits, level: mendsTrace, failing: a.firstFailure(ctx, a.casesOf(a.Stages))}
+	stagesPass := c.failing == noTrace
+	if stagesPass {
+		c.failing = a.firstFailure(ctx, a.casesOf(nil))
+	}
+	if c.failing == noTrace {
+		c.level = passesAll
+		return c
+	}
+	if a.unedited == nil {
+		a.unedited = a.judgeRules(ctx, nil, exactRun)
+	}
+	rules := a.judgeRules(ctx, a.edits, a.exact)
+	c.held = len(rules.held)
+	switch {
+	case !rules.keep(a.unedited):
+	case stagesPass:
+		c.level = passesStages
+	case a.Rule != "" && rules.held[a.Rule] && !rules.disable(a.unedited):
+		c.level = removesFinding
+	case a.Unaffected != nil && passesEach(a.Unaffected):
+		c.level = removesFinding
+	}
+	return c
+}
+
+// firstFailure returns one of the cases that the program fails, or noTrace. It begins with those that other edits
+// failed, and then with the longest, which are the likeliest to fail.
+func (a *assessment) firstFailure(ctx context.Context, cases []int) int {
+	var pending []int
+	longestFirst := slices.SortedStableFunc(slices.Values(cases), func(i, j int) int { return len(a.all[j].Input) - len(a.all[i].Input) })
+	for _, trace := range slices.Concat(a.refuting, longestFirst) {
+		passed, known := a.passed[trace]
+		switch {
+		case !slices.Contains(cases, trace) || passed || slices.Contains(pending, trace):
+		case known || a.err != nil:
+			return trace
+		default:
+			pending = append(pending, trace)
+		}
+	}
+	if len(pending) == 0 {
+		return noTrace
+	}
+	var failing int
+	failing, a.err = a.source.firstRejected(ctx, a.edits, a.exact, pending, func(r run) bool {
+		a.passed[r.trace] = a.passes(r)
+		return a.passed[r.trace]
+	})
+	if a.err == nil && failing != noTrace {
+		a.refuting = slices.Insert(slices.DeleteFunc(a.refuting, func(trace int) bool { return trace == failing }), 0, failing)
+	}
+	return failing
+}
+
+// ruleVerdicts says how a program keeps the rules, by their ids.
+type ruleVerdicts struct {
+	held, broken map[string]bool
+	kept         map[string]int // the number of replies that keep the rule
+}
+
+func (a *assessment) judgeRules(ctx context.Context, edits []edit, exact bool) *ruleVerdicts {
+	verdicts := &ruleVerdicts{held: map[string]bool{}, broken: map[string]bool{}}
+	var traces []int
+	for trace := len(a.Cases); trace < len(a.all); trace++ {
+		traces = append(traces, trace)
+	}
+	if a.err != nil || traces == nil {
+		return verdicts
+	}
+	var runs []trial.Run
+	_, a.err = a.source.firstRejected(ctx, edits, exact, traces, func(r run) bool {
+		judged := trial.Run{Case: a.all[r.trace]}
+		judged.Judge(r.output, false /* strict */)
+		runs = append(runs, judged)
+		return true
+	})
+	verdicts.kept = a.Suite.KeptSteps(runs)
+	for _, rule := range a.Suite.JudgeRules(runs) {
+		switch rule.State {
+		case grader.RuleHeld:
+			verdicts.held[rule.ID] = true
+		case grader.RuleBroken:
+			verdicts.broken[rule.ID] = true
+		}
+	}
+	return verdicts
+}
+
+// keep reports whether each rule that held before still holds.
+func (v *ruleVerdicts) keep(before *ruleVerdicts) bool {
+	for id := range before.held {
+		if !v.held[id] {
+			return false
+		}
+	}
+	return true
+}
+
+// disable reports whether a broken rule is kept less than half as often as before. That is the sign of an edit that
+// mends one rule by switching off code that served another in part: if no follower ever leaves, none leaves too early.
+func (v *ruleVerdicts) disable(before *ruleVerdicts) bool {
+	for id := range v.broken {
+		if 2*v.kept[id] < before.kept[id] {
+			return true
+		}
+	}
+	return false
+}

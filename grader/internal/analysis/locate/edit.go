@@ -1,0 +1,90 @@
+package locate
+
+import (
+	"slices"
+	"strings"
+
+	"isrgrade/grader"
+	"isrgrade/grader/internal/trial"
+	"isrgrade/internal/sourceline"
+)
+
+// An edit replaces the bytes of a file from From up to To with Text.
+type edit struct {
+	ID       int // chosen by the Python driver
+	File     string
+	Line     int // the line to report, from 1
+	From, To int
+	Text     string
+	Change   string // the kind of edit, such as grader.ChangeRemove
+	Note     string // describes a change that is not on the reported line
+}
+
+// sources holds the text of a program's files by name. Each ends with a line end.
+type sources map[string]string
+
+// read adds a file of the program's folder, and returns its text. That is "" if the program has no such file.
+func (s sources) read(folder, name string) string {
+	if _, known := s[name]; known {
+		return s[name]
+	}
+	text := strings.TrimRight(strings.Join(sourceline.ReadLines(folder, name), ""), "\n")
+	if text != "" {
+		s[name] = text + "\n"
+	}
+	return s[name]
+}
+
+// with returns the files after edits that do not overlap.
+func (s sources) with(edits []edit) map[string]string {
+	files := map[string]string{}
+	lastFirst := slices.SortedFunc(slices.Values(edits), func(a, b edit) int { return b.From - a.From })
+	for name, text := range s {
+		for _, e := range lastFirst {
+			if e.File == name {
+				text = text[:e.From] + e.Text + text[e.To:]
+			}
+		}
+		files[name] = text
+	}
+	return files
+}
+
+// wholeLines returns the positions at which the lines that an edit changes begin and end.
+func (s sources) wholeLines(e edit) (start, end int) {
+	text := s[e.File]
+	start = strings.LastIndexByte(text[:e.From], '\n') + 1
+	endsLine := strings.HasSuffix(e.Text, "\n") || e.Text == "" && e.From == start
+	if e.To > start && text[e.To-1] == '\n' && endsLine {
+		return start, e.To
+	}
+	return start, e.To + strings.IndexByte(text[e.To:], '\n') + 1
+}
+
+// overlap reports whether two edits change, or are reported on, the same line.
+func (s sources) overlap(a, b edit) bool {
+	startA, endA := s.wholeLines(a)
+	startB, endB := s.wholeLines(b)
+	return a.File == b.File && (a.Line == b.Line || startA < endB && startB < endA)
+}
+
+// location describes an edit for the report.
+func (s sources) location(e edit) grader.Location {
+	text := s[e.File]
+	start, end := s.wholeLines(e)
+	patch := &grader.Patch{Line: strings.Count(text[:start], "\n") + 1, Delete: strings.Count(text[start:end], "\n"), Insert: []string{}}
+	for line := range strings.Lines(text[start:e.From] + e.Text + text[e.To:end]) {
+		patch.Insert = append(patch.Insert, strings.TrimRight(line, "\r\n"))
+	}
+	source := trial.Shortened(strings.TrimRight(strings.Split(text, "\n")[e.Line-1], "\r"))
+	location := grader.Location{File: e.File, Line: e.Line, Evidence: grader.EvidenceEdit, Change: e.Change, Source: source, Patch: patch}
+	switch {
+	case e.Note != "":
+		location.Fix = source + "  # " + e.Note
+	case len(patch.Insert) == 0:
+		location.Fix = source + "  // remove this statement"
+	default:
+		location.Fix = trial.Shortened(patch.Insert[0])
+	}
+	return location
+}

@@ -1,0 +1,114 @@
+package submission
+
+import (
+	"slices"
+	"testing"
+
+	lesson "isrgrade/cases/isr"
+	"isrgrade/grader"
+	"isrgrade/internal/tier"
+	"isrgrade/runner"
+)
+
+// Each program has one fault that a small change mends, and perhaps others that none does. It is graded as by check.
+func TestIntegrationTheSearchAimsAtTheFirstFinding(t *testing.T) {
+	tier.Integration(t)
+	var (
+		atLimit        = []string{"> lag_max", ">= lag_max"}
+		noSecondBranch = []string{"    else if (offset >= leader_leo_at_fetch[f])\n        proven = fetched_at[f];\n", ""}
+		oddWrites      = []string{"size >= min_isr", "(size * 7 + now) % 5 != 4 || size == count"}
+	)
+	for _, test := range []struct {
+		name, line, fault string // line is text of the line to report, or ""
+		complete          bool
+		planted           []string
+	}{
+		{"a certain name", ">= lag_max", "shrink-at-limit", true, atLimit},
+		{"a missing maximum", "hw = lowest", "hw-decreases", true, []string{"    if (lowest > hw)\n    ", ""}},
+		{"a missing condition", "in_isr[f] = 1", "early-rejoin", true, []string{"    if (leo[f] >= hw)\n    ", ""}},
+		{"a missing branch has no line", "", "", false, noSecondBranch},
+		{"two certain names", ">= lag_max", "shrink-at-limit", false, slices.Concat(atLimit, noSecondBranch)},
+		{"a rule", ">= lag_max", "rule-stays-at-limit", false, slices.Concat(atLimit, noSecondBranch, oddWrites)},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			source := readSubmission(t, "isr/accepted/leader.c")
+			for pair := range slices.Chunk(test.planted, 2) {
+				source, _ = plant(t, source, pair[0], pair[1])
+			}
+			edits := editsOf(gradeAndLocate(t, "cc", "leader.c", source))
+			if test.line == "" && len(edits) == 0 {
+				return
+			}
+			if len(edits) != 1 || test.line == "" || edits[0].Line != lineOf(t, source, test.line) || edits[0].Fault != test.fault || (edits[0].Scope == nil) != test.complete {
+				t.Errorf("got %+v, want %+v", edits, test)
+			}
+		})
+	}
+}
+
+// Starting the clocks at 1 passes the first stage too, but only the right comparison keeps the rule stays-at-limit. If
+// nobody is removed, that rule holds as well, but no late follower leaves.
+func TestIntegrationNoEditIsReportedThatOffsetsOrDisables(t *testing.T) {
+	tier.Integration(t)
+	const source = `import sys
+rows = [line.split() for line in sys.stdin]
+lag, need, ids = int(rows[0][1]), int(rows[1][1]), rows[2][1:]
+seen = {i: 0 for i in ids}
+isr, leo = list(ids), 0
+for stamp, word, *rest in rows[3:]:
+    now = int(stamp[2:])
+    if word == "APPEND":
+        leo += int(rest[0])
+    if word == "FETCH" and int(rest[2]) == leo:
+        seen[rest[0]] = now
+    if word == "STATUS":
+        for i in isr[1:2]:
+            if now - seen[i] >= lag:
+                isr.remove(i)
+        writes = "OK" if len(isr) >= need else "NOT_ENOUGH_REPLICAS"
+        print(f"t={now} LEO={leo} HW=0 ISR={','.join(isr)} WRITES={writes}")
+`
+	if edits := editsOf(gradeAndLocate(t, "python3", "leader.py", source)); len(edits) != 1 || edits[0].Line != 14 {
+		t.Errorf("got %+v, want only line 14", edits)
+	}
+}
+
+func TestIntegrationAListThatSharesTheISRIsNotCalledWrong(t *testing.T) {
+	tier.Integration(t)
+	const source = `import sys
+for line in sys.stdin:
+    word, *rest = line.split()
+    if word == "LAG_MAX": lag = int(rest[0])
+    if word == "REPLICAS": ids = in_sync = rest
+    if word == "STATUS":
+        if int(rest[0]) >= lag: del in_sync[1:]
+        print(f"t={rest[0]} isr={','.join(in_sync)} hw=0 leo=0 writable=yes")
+`
+	if d := locateWithTraces(t, source, nil, lagsExactly).Divergence; d != nil && d.Variable == "ids" {
+		t.Errorf("got %+v, but the list of all replicas is not the ISR", d)
+	}
+}
+
+func gradeAndLocate(t *testing.T, tool, name, source string) grader.Result {
+	t.Helper()
+	needTools(t, tool)
+	r := openRunner(t)
+	if r.Confinement().Level < runner.LevelRestricted {
+		t.Skip("edited programs need a sandbox")
+	}
+	exercise := lesson.Exercise()
+	found, err := exercise.BuiltIn()
+	if err != nil {
+		t.Fatal(err)
+	}
+	suite, err := grader.NewSuite(&exercise, grader.StageParts(&exercise.Track, found))
+	if err != nil {
+		t.Fatal(err)
+	}
+	g := Grader{Suite: suite, Options: grader.Options{Limits: runner.DefaultLimits()}, Locate: true, LocateTime: ampleTime}
+	result, err := g.Grade(t.Context(), []runner.Runner{r}, fileSubmission(t, name, source), name, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return result
+}
