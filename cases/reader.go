@@ -166,12 +166,7 @@ func (r *Reader) nextLine() (line []byte, more bool) {
 	if len(line) == 0 {
 		return nil, false
 	}
-	if r.line++; r.line == 1 && bytes.IndexByte(line[:min(2, len(line))], 0) >= 0 {
-		r.fail("save it as UTF-8", "the file is not text, or is UTF-16 without a byte order mark")
-		r.stopped = true
-		return nil, false
-	}
-	if !r.checkLength(line) {
+	if r.line++; !r.checkLength(line) || r.line == 1 && !r.checkEncoding(line) {
 		r.stopped = true
 		return nil, false
 	}
@@ -179,6 +174,16 @@ func (r *Reader) nextLine() (line []byte, more bool) {
 		return bytes.TrimSuffix(line, []byte("\r")), true
 	}
 	return line, true
+}
+
+// checkEncoding records one problem for a file whose first character has a zero byte, so that the user does not get an
+// error for every line.
+func (r *Reader) checkEncoding(first []byte) bool {
+	if bytes.IndexByte(first[:min(2, len(first))], 0) < 0 {
+		return true
+	}
+	r.fail("save it as UTF-8", "the file is not text, or is UTF-16 without a byte order mark")
+	return false
 }
 
 // readLongLine reads the rest of a line that does not fit the buffer. It stops early once the line is

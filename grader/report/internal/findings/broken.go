@@ -60,7 +60,7 @@ func (b builder) heldRulesNote() string {
 	if len(b.Rules) == 0 {
 		return ""
 	}
-	text := fmt.Sprintf("%d of the %d rules held on short traces with a STATUS after every command", count[grader.RuleHeld], len(b.Rules))
+	text := fmt.Sprintf("%d of the %d rules held on our short traces", count[grader.RuleHeld], len(b.Rules))
 	if untested := count[grader.RuleUntested]; untested > 0 {
 		text += fmt.Sprintf("; %d could not be tested", untested)
 	}
