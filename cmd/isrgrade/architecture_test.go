@@ -61,7 +61,7 @@ var mayImport = map[string][]string{
 	"grader/internal/measure/audit":            {"cases*", "grader", "grader/internal/measure/faults", "reference"},
 	"grader/internal/analysis/stored/generate": {"*"},
 	"grader":                                   {"cases", "cases/gen", "grader/diagnosis", "grader/internal/*", "internal/dialect", "internal/driver", "reference", "runner", "runner/toolchain"},
-	"grader/submission":                        {"cases", "grader", "grader/internal/intake/archive", "grader/internal/analysis/hints", "grader/internal/intake", "grader/internal/analysis/locate", "grader/internal/analysis/warm", "grader/internal/trial", "internal/dialect", "reference", "runner", "runner/toolchain"},
+	"grader/submission":                        {"cases", "grader", "grader/internal/intake/archive", "grader/internal/analysis/hints", "grader/internal/intake", "grader/internal/analysis/locate", "grader/internal/analysis/warm", "grader/internal/trial", "internal/dialect", "internal/sourceline", "reference", "runner", "runner/toolchain"},
 	"grader/table":                             {},
 	"grader/internal/admin/lms":                {},
 	"grader/internal/admin/classlist":          {"grader/internal/admin/lms", "grader/table"},

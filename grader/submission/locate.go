@@ -89,9 +89,9 @@ func (g Grader) findLines(ctx context.Context, runners []runner.Runner, prepared
 
 func isEdit(location grader.Location) bool { return location.Evidence == grader.EvidenceEdit }
 
-// namesFault reports whether the report names a mistake or a rule, so that the student has a lead without the line.
+// namesFault reports whether the report names a mistake, a rule or a fault of input and output, so that the student has a lead without the line.
 func namesFault(result grader.Result) bool {
-	return len(result.BrokenRules())+len(result.Behavior) > 0 || slices.ContainsFunc(result.Mistakes, grader.Claim.IsShown)
+	return result.IOError != nil || len(result.BrokenRules())+len(result.Behavior) > 0 || slices.ContainsFunc(result.Mistakes, grader.Claim.IsShown)
 }
 
 func failedVisibleCase(result grader.Result) bool {

@@ -25,7 +25,7 @@ func (b builder) withCondition(all []Finding) []Finding {
 	finding := &all[at]
 	finding.Title, finding.ShortTitle = "Your program goes wrong only when "+c.Text, "it goes wrong only when "+c.Text
 	if c.Besides { // the program has other faults too
-		finding.Title, finding.ShortTitle = "Apart from that, your program goes wrong only when "+c.Text, "what goes wrong when "+c.Text
+		finding.Title, finding.ShortTitle = "Apart from its other faults, your program goes wrong only when "+c.Text, "what goes wrong when "+c.Text
 	}
 	counts := fmt.Sprintf("It failed %d of %d such traces, and none of %d others.", c.Failed, c.Of, c.Others)
 	finding.Text = slices.Concat([]string{counts}, finding.Text)

@@ -24,10 +24,11 @@ func (b builder) nextStage() []Finding {
 	for _, claim := range claims {
 		if claimTrace, step := claim.Counterexample, b.Step.Counterexample; claimTrace != nil && step != nil && claimTrace.Trace == step.Trace {
 			finding.ShortTitle = b.Step.Stage + "; fix " + claim.ID + " (" + claim.Title + ")"
+			finding.Text = []string{"This stage is begun. The trace shows the mistake " + claim.ID + ", which is described below."}
 		}
 	}
 	if slices.Contains(b.NotBegun, b.Step.Stage) {
-		finding.Text = append(finding.Text, "Your code has no effect yet in this stage.")
+		finding.Text = append(wording.NonEmpty(b.Step.Rule), "Your code has no effect yet in this stage.")
 	}
 	if finding.Trace = b.trace(grader.FaultStep, "goes wrong"); finding.Trace == nil {
 		finding.Case = b.failedCase(func(c grader.CaseResult) bool { return c.Stage == b.Step.Stage })
