@@ -2,8 +2,8 @@ package class
 
 import (
 	"os"
+	"os/exec"
 	"path/filepath"
-	"syscall"
 	"testing"
 
 	"isrgrade/grader"
@@ -27,7 +27,7 @@ func TestABadSubmissionFailsAloneAndIsNotAJudgeError(t *testing.T) {
 	if err := os.Symlink("/etc/passwd", filepath.Join(s.dir, "link.py")); err != nil {
 		t.Fatal(err)
 	}
-	if err := syscall.Mkfifo(filepath.Join(s.dir, "pipe.py"), 0o644); err != nil {
+	if err := exec.Command("mkfifo", filepath.Join(s.dir, "pipe.py")).Run(); err != nil {
 		t.Fatal(err)
 	}
 	if err := os.Mkdir(filepath.Join(s.dir, "nothing"), 0o755); err != nil {

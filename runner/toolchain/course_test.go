@@ -8,7 +8,6 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"syscall"
 	"testing"
 
 	"pgregory.net/rapid"
@@ -66,7 +65,7 @@ func TestBadManifestIsRefused(t *testing.T) {
 		refusedFor(root, test.want)
 	}
 	root := t.TempDir()
-	if err := syscall.Mkfifo(filepath.Join(root, manifestName), 0o644); err != nil {
+	if err := exec.Command("mkfifo", filepath.Join(root, manifestName)).Run(); err != nil {
 		t.Fatal(err)
 	}
 	refusedFor(root, "not a regular file")

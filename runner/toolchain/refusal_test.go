@@ -4,9 +4,9 @@ import (
 	"context"
 	"errors"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"strings"
-	"syscall"
 	"testing"
 
 	"isrgrade/runner"
@@ -94,7 +94,7 @@ var unsafeFolders = []struct {
 	{"a link to itself", func(root string) error { return os.Symlink("data", filepath.Join(root, "data")) }, "not in this folder"},
 	{"a link to nothing", func(root string) error { return os.Symlink("nothing", filepath.Join(root, "data")) }, "not in this folder"},
 	{"a link to the folder that contains it", func(root string) error { return os.Symlink(".", filepath.Join(root, "data")) }, "contains it"},
-	{"a pipe", func(root string) error { return syscall.Mkfifo(filepath.Join(root, "data"), 0o644) }, "neither a file nor a folder"},
+	{"a pipe", func(root string) error { return exec.Command("mkfifo", filepath.Join(root, "data")).Run() }, "neither a file nor a folder"},
 	{"a huge file", func(root string) error {
 		if err := os.WriteFile(filepath.Join(root, "data"), nil, 0o644); err != nil {
 			return err
@@ -124,7 +124,7 @@ func TestUnsafeFolderIsRefusedBeforeAnythingRuns(t *testing.T) {
 
 func TestPipeOrDeviceIsRefused(t *testing.T) {
 	pipe := filepath.Join(t.TempDir(), "leader.py")
-	if err := syscall.Mkfifo(pipe, 0o644); err != nil {
+	if err := exec.Command("mkfifo", pipe).Run(); err != nil {
 		t.Skipf("cannot make a pipe here: %v", err)
 	}
 	for _, path := range []string{pipe, "/dev/zero"} {
