@@ -46,30 +46,35 @@ func TestIntegrationTheSearchAimsAtTheFirstFinding(t *testing.T) {
 	}
 }
 
-// Starting the clocks at 1 passes the first stage too, but only the right comparison keeps the rule stays-at-limit. If
-// nobody is removed, that rule holds as well, but no late follower leaves.
+// Only the right comparison may be reported. A later clock offsets the fault for followers that fetch. If nobody is
+// removed, the rule stays-at-limit holds as well, but no late follower leaves.
 func TestIntegrationNoEditIsReportedThatOffsetsOrDisables(t *testing.T) {
 	tier.Integration(t)
 	const source = `import sys
 rows = [line.split() for line in sys.stdin]
 lag, need, ids = int(rows[0][1]), int(rows[1][1]), rows[2][1:]
 seen = {i: 0 for i in ids}
-isr, leo = list(ids), 0
+isr, leo, hw, ends = list(ids), 0, 0, dict(seen)
 for stamp, word, *rest in rows[3:]:
     now = int(stamp[2:])
     if word == "APPEND":
         leo += int(rest[0])
-    if word == "FETCH" and int(rest[2]) == leo:
-        seen[rest[0]] = now
+    if word == "FETCH":
+        ends[rest[0]] = int(rest[2])
+        if int(rest[2]) == leo:
+            seen[rest[0]] = now
     if word == "STATUS":
         for i in isr[1:2]:
             if now - seen[i] >= lag:
                 isr.remove(i)
+        hw = max(hw, min([leo] + [ends[i] for i in isr[1:]]))
         writes = "OK" if len(isr) >= need else "NOT_ENOUGH_REPLICAS"
-        print(f"t={now} LEO={leo} HW=0 ISR={','.join(isr)} WRITES={writes}")
+        print(f"t={now} LEO={leo} HW={hw} ISR={','.join(isr)} WRITES={writes}")
 `
-	if edits := editsOf(gradeAndLocate(t, "python3", "leader.py", source)); len(edits) != 1 || edits[0].Line != 14 {
-		t.Errorf("got %+v, want only line 14", edits)
+	edits := editsOf(gradeAndLocate(t, "python3", "leader.py", source))
+	isNotTheLoop := func(l grader.Location) bool { return l.Line != 15 } // it checks only one follower, which is a fault too
+	if len(edits) == 0 || edits[0].Line != 16 || edits[0].Change != "" || slices.ContainsFunc(edits[1:], isNotTheLoop) {
+		t.Errorf("got %+v, want a change on line 16, and no right line", edits)
 	}
 }
 

@@ -42,7 +42,7 @@ type locationJudgement struct {
 
 func judgeLocations(r report, tempDir string) (j locationJudgement, err error) {
 	j.report = r
-	if !j.hasVariable() || r.files["main.py"] == "" { // replay runs main.py
+	if !j.canJudgeVariable() {
 		return j, nil
 	}
 	var traces []string
@@ -59,6 +59,11 @@ func judgeLocations(r report, tempDir string) (j locationJudgement, err error) {
 }
 
 func (j locationJudgement) hasVariable() bool { return j.result.Divergence != nil }
+
+// canJudgeVariable reports whether there is a variable, in a program that replay can run.
+func (j locationJudgement) canJudgeVariable() bool {
+	return j.hasVariable() && j.files["main.py"] != ""
+}
 
 func (j locationJudgement) hasLocation() bool { return len(j.result.Locations) > 0 || j.hasVariable() }
 
@@ -86,7 +91,7 @@ func printLocationTable(all []locationJudgement) {
 	}
 	correct := where(all, locationJudgement.isCorrect)
 	faulty := where(all, func(j locationJudgement) bool { return !j.isCorrect() })
-	withVariable := where(faulty, locationJudgement.hasVariable)
+	withVariable := where(faulty, locationJudgement.canJudgeVariable)
 	isWrong := func(j locationJudgement) bool { return j.variableIsWrong }
 
 	fmt.Println()
