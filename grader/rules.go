@@ -72,7 +72,8 @@ type judgedStep struct {
 	run *trial.Run
 }
 
-// stepsOfRules returns the steps that count, by the id of their rule. A step does not count if it needs a rule that is broken.
+// stepsOfRules returns the steps that count, by the id of their rule. A step does not count if it needs a rule that is broken
+// or untested.
 func (s *Suite) stepsOfRules(runs []trial.Run) map[string][]judgedStep {
 	var all []judgedStep
 	for i := range runs {
@@ -83,9 +84,13 @@ func (s *Suite) stepsOfRules(runs []trial.Run) map[string][]judgedStep {
 	isBroken := func(id string) bool {
 		return slices.ContainsFunc(all, func(step judgedStep) bool { return step.Rule == id && step.Broken != "" })
 	}
+	isInDoubt := func(id string) bool {
+		tests := func(step judgedStep) bool { return step.Rule == id && !slices.ContainsFunc(step.Needs, isBroken) }
+		return isBroken(id) || !slices.ContainsFunc(all, tests)
+	}
 	byRule := map[string][]judgedStep{}
 	for _, step := range all {
-		if !slices.ContainsFunc(step.Needs, isBroken) {
+		if !slices.ContainsFunc(step.Needs, isInDoubt) {
 			byRule[step.Rule] = append(byRule[step.Rule], step)
 		}
 	}

@@ -1,6 +1,7 @@
 package report_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"unicode/utf8"
@@ -199,5 +200,22 @@ func TestTheConditionLeadsTheUnexplainedFaultAndSurvivesJSON(t *testing.T) {
 	wantParts(t, sectionOf(text, "Summary"), "Fix first: it goes wrong only when a broker id is above 127")
 	if wantParts(t, htmlOf(t, result), title); strings.Contains(text, "An example") || strings.Contains(text, "Look at ==.") {
 		t.Errorf("want the condition as the title, and no guess at its cause:\n%s", text)
+	}
+}
+
+func TestAConditionDoesNotHideACrashAndIsOmittedBesideBrokenRules(t *testing.T) {
+	result := twoFaults()
+	result.Mistakes, result.Explained, result.Locations = nil, nil, nil
+	result.FailsWhen = &grader.Condition{Text: "a broker id is above 127", Failed: 7, Of: 8, Others: 40}
+	failed := slices.IndexFunc(result.Cases, func(c grader.CaseResult) bool { return c.Evidence != nil })
+	result.Cases[failed].Verdict, result.Remaining = grader.RunTimeError, nil
+	text := textOf(t, result, report.TextOptions{})
+	wantParts(t, sectionOf(text, "Summary"), "Fix first: the program crashes")
+	wantParts(t, text, "It failed 7 of our 8 traces in which")
+
+	result.FailsWhen.Besides = true
+	result.Rules = []grader.Rule{{ID: "leo", State: grader.RuleBroken, Text: "APPEND adds to the LEO"}}
+	if text := textOf(t, result, report.TextOptions{}); strings.Contains(text, "127") {
+		t.Errorf("the report has the condition:\n%s", text)
 	}
 }

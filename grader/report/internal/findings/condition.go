@@ -8,11 +8,11 @@ import (
 )
 
 // withCondition reports the condition under which the program fails, such as "a broker id is large". The
-// condition becomes the title of the finding for the unexplained failures, or else of the crash, or else of a
-// new finding.
+// condition becomes the title of the finding for the unexplained failures, or else of a new finding. Under a crash, it
+// is a sentence.
 func (b builder) withCondition(all []Finding) []Finding {
 	c := b.FailsWhen
-	if c == nil {
+	if c == nil || c.Besides && len(b.BrokenRules()) > 0 { // the student could not tell which failures it leaves aside
 		return all
 	}
 	at := slices.IndexFunc(all, func(finding Finding) bool { return finding.Fault == grader.FaultUnexplained })
@@ -23,11 +23,17 @@ func (b builder) withCondition(all []Finding) []Finding {
 		at, all = len(all), append(all, Finding{Fault: grader.FaultUnexplained})
 	}
 	finding := &all[at]
-	finding.Title, finding.ShortTitle = "Your program goes wrong only when "+c.Text, "it goes wrong only when "+c.Text
+	title, short := "Your program goes wrong only when "+c.Text, "it goes wrong only when "+c.Text
 	if c.Besides { // the program has other faults too
-		finding.Title, finding.ShortTitle = "Apart from its other faults, your program goes wrong only when "+c.Text, "what goes wrong when "+c.Text
+		title, short = "Apart from its other faults, your program goes wrong only when "+c.Text, "what goes wrong when "+c.Text
+	}
+	if finding.Fault != grader.FaultCrash { // a crash is a better lead than the traces on which it was seen
+		finding.Title, finding.ShortTitle = title, short
 	}
 	counts := fmt.Sprintf("It failed %d of %d such traces, and none of %d others.", c.Failed, c.Of, c.Others)
+	if finding.Fault == grader.FaultCrash {
+		counts = fmt.Sprintf("It failed %d of our %d traces in which %s, and none of %d others.", c.Failed, c.Of, c.Text, c.Others)
+	}
 	finding.Text = slices.Concat([]string{counts}, finding.Text)
 	return all
 }

@@ -72,13 +72,12 @@ func (b builder) mistakes() []Finding {
 	for _, claim := range claims {
 		finding := Finding{Fault: claim.ID, Name: claim.ID, Title: claim.Title, ShortTitle: claim.ID + " (" + claim.Title + ")", Certainty: wording.Certainty(claim)}
 		finding.Text, finding.Trace = wording.NonEmpty(claim.Does), b.trace(claim.ID, "shows it")
-		finding.fields, finding.asCause = claim.Fields, "A likely cause is "+claim.ID+": "+claim.Title
+		finding.fields, finding.asCause = claim.Fields, "On some traces it prints what the mistake "+claim.ID+" would; your code may have another cause"
 		if b.detailed && claim.LessonSays != "" {
 			finding.Text = append(finding.Text, "What is right: "+claim.LessonSays)
 		}
 		if claim.Hint != "" {
-			finding.advice = []string{"Hint: " + claim.Hint}
-			finding.Text = append(finding.Text, finding.advice...)
+			finding.Text = append(finding.Text, "Hint: "+claim.Hint)
 		}
 		all = append(all, finding)
 	}
