@@ -154,24 +154,21 @@ func (s *Suite) investigate(ctx context.Context, e *experimenter, runs []trial.R
 			return err
 		}
 	}
-	d.onlyReads = !slices.ContainsFunc(runs, func(r trial.Run) bool {
-		return r.EndedBadly() || len(r.Outcome.Stderr) > 0 || strings.TrimSpace(strings.Join(r.Lines, "")) != ""
-	})
+	d.onlyReads = !slices.ContainsFunc(runs, printsOrFails)
 	d.breaksRules = len(Result{Rules: rules}.BrokenRules()) > 0
 	e.options.announce("looking for the smallest trace")
 	if err := finder.addTraces(ctx, d, named.edits, hints.WithoutRoundedRuns(runs), canName); err != nil {
 		return err
 	}
-	for _, claim := range filter(d.Mistakes, func(c Claim) bool { return d.breaksRules && c.IsShown() }) {
-		s.placeUnderRule(rules, claim.ID, finder.mutationOf(claim))
-	}
-	for i, edit := range named.edits {
-		if d.breaksRules {
-			s.placeUnderRule(rules, BehaviorKey(i), edit)
-		}
+	if d.breaksRules {
+		s.placeFaultsUnderRules(rules, d.Mistakes, named.edits, finder)
 	}
 	d.Rules = rules
 	return nil
+}
+
+func printsOrFails(r trial.Run) bool {
+	return r.EndedBadly() || len(r.Outcome.Stderr) > 0 || strings.TrimSpace(strings.Join(r.Lines, "")) != ""
 }
 
 // naming is the outcome of the search for a program's mistakes.

@@ -242,3 +242,13 @@ func (s *Suite) placeUnderRule(rules []Rule, key string, mutation diagnosis.Muta
 		}
 	}
 }
+
+// placeFaultsUnderRules places each mistake that the program shows, and each edit, under its rule.
+func (s *Suite) placeFaultsUnderRules(rules []Rule, claims []Claim, edits diagnosis.Hypothesis, finder traceFinder) {
+	for _, claim := range filter(claims, Claim.IsShown) {
+		s.placeUnderRule(rules, claim.ID, finder.mutationOf(claim))
+	}
+	for i, edit := range edits {
+		s.placeUnderRule(rules, BehaviorKey(i), edit)
+	}
+}

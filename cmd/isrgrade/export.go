@@ -7,6 +7,7 @@ import (
 
 	"isrgrade/cmd/isrgrade/internal/export"
 	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/grader/report"
 	"isrgrade/reference"
 )
 
@@ -78,7 +79,11 @@ func (c *console) exportTestsCommand() *cli.Command {
 			if err := export.Write(destination, export.PairFiles(found)); err != nil {
 				return err
 			}
-			fmt.Fprintf(c.stderr, "%d tests in the dialect %s are written to %s.\n", len(found), track.DialectName(), destination)
+			verb := "are"
+			if len(found) == 1 {
+				verb = "is"
+			}
+			fmt.Fprintf(c.stderr, "%s in the dialect %s %s written to %s.\n", report.Plural(len(found), "test", "tests"), track.DialectName(), verb, destination)
 			return nil
 		},
 	}

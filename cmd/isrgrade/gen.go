@@ -31,7 +31,7 @@ func (c *console) genCommand() *cli.Command {
 			seedFlag(),
 			&cli.IntFlag{Name: "count", Usage: "`NUMBER` of traces", DefaultText: "as few as needed"},
 			&cli.StringFlag{Name: "stage", Usage: "use only the rules up to and including the stage `ID`"},
-			&cli.StringFlag{Name: "mistakes", Usage: "choose the cases for the mistakes `ID,...` only; they may expose others too"},
+			&cli.StringSliceFlag{Name: "mistakes", Usage: "choose the cases for the mistakes `ID,...` only; they may expose others too"},
 			&cli.IntFlag{Name: "followers", Usage: "`NUMBER` of followers in every trace", DefaultText: "mixed"},
 			&cli.IntFlag{Name: "commands", Usage: "at most this `NUMBER` of commands per trace", DefaultText: strconv.Itoa(gen.MaxCommands)},
 			trackFlag(), dialectFlag(),
@@ -96,7 +96,7 @@ func genOptions(ctx *cli.Context, track *cases.Track) (gen.Options, error) {
 		}
 		options.Stage = stages[0]
 	}
-	if ids := ctx.String("mistakes"); ids != "" {
+	if ids := strings.Join(ctx.StringSlice("mistakes"), ","); ids != "" {
 		for id := range strings.SplitSeq(ids, ",") {
 			mutations, err := track.ParseMutations(id)
 			if err != nil {

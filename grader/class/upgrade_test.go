@@ -66,7 +66,7 @@ func TestOnlyFirstReleaseRecordsMayLackAChecksum(t *testing.T) {
 		text   string
 		counts bool
 	}{
-		"as the first 1.0.0 wrote it":              {first, true},
+		"as the first 1.0.0 wrote it":      {first, true},
 		"a later one without its checksum": {later, false},
 		"and without its weights":          {strings.Replace(later, `"weights":"w",`, "", 1), false},
 		"after one with a checksum":        {otherWithChecksum + first, false},

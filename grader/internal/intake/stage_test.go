@@ -228,7 +228,7 @@ func TestTheOnlyProgramThatAnswersIsNotScored(t *testing.T) {
 }
 
 func TestDependenciesDoNotCountAgainstTheLimit(t *testing.T) {
-	many := files{"jo/leader.py": scores(50), "jo/work/test.py.txt": scores(100), "jo/tools/pyvenv.cfg": ""}
+	many := files{"jo/leader.py": scores(50), "jo/draft/test.py.txt": scores(100), "jo/tools/pyvenv.cfg": ""}
 	for i := range 20 {
 		for _, name := range []string{"node_modules/p/%d.js", "vendor/%d.py", "vendor/%d.py.bak", "vendor/bin/%d", "tools/bin/%d.py"} {
 			many["jo/"+fmt.Sprintf(name, i)] = "#!/bin/sh\n"

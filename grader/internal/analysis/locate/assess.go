@@ -14,7 +14,7 @@ type level int
 
 const (
 	useless        level = iota
-	mendsTrace           // too little to report, but a second edit may complete it
+	fixesTrace           // too little to report, but a second edit may complete it
 	removesFinding       // see Goal.Rule and Goal.Unaffected
 	passesStages
 	passesAll
@@ -55,7 +55,7 @@ func (a *assessment) candidate(ctx context.Context) candidate {
 	if !passesEach(a.Passed) || a.Rule == "" && !passesEach([]int{a.target}) {
 		return candidate{}
 	}
-	c := candidate{edits: a.edits, level: mendsTrace, failing: a.firstFailure(ctx, a.casesOf(a.Stages))}
+	c := candidate{edits: a.edits, level: fixesTrace, failing: a.firstFailure(ctx, a.casesOf(a.Stages))}
 	stagesPass := c.failing == noTrace
 	if stagesPass {
 		c.failing = a.firstFailure(ctx, a.casesOf(nil))
@@ -155,7 +155,7 @@ func (v *ruleVerdicts) keep(before *ruleVerdicts) bool {
 }
 
 // disable reports whether a broken rule is kept less than half as often as before. That is the sign of an edit that
-// mends one rule by switching off code that served another in part: if no follower ever leaves, none leaves too early.
+// fixes one rule by switching off code that served another in part: if no follower ever leaves, none leaves too early.
 func (v *ruleVerdicts) disable(before *ruleVerdicts) bool {
 	for id := range v.broken {
 		if 2*v.kept[id] < before.kept[id] {

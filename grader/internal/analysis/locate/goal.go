@@ -69,8 +69,8 @@ func (g Goal) passes(r run) bool {
 	return r.endedWell && trial.Compare(c.Trace, c.Expected, output, g.Strict || c.Public).FirstDiff == nil
 }
 
-// mends reports whether a run no longer shows the finding. On a rule's trace, other faults may still spoil the output.
-func (g Goal) mends(r run) bool {
+// removesFinding reports whether a run no longer shows the finding. On a rule's trace, other faults may still spoil the output.
+func (g Goal) removesFinding(r run) bool {
 	if g.Rule == "" {
 		return g.passes(r)
 	}

@@ -66,7 +66,7 @@ func (p *pythonSource) search(ctx context.Context, goal Goal) ([]grader.Location
 
 func (p *pythonSource) hasQuickRuns() bool { return true }
 
-func (p *pythonSource) mending(_ context.Context, round int, base []edit, target int, accept func(run) bool) iter.Seq2[edit, error] {
+func (p *pythonSource) fixingEdits(_ context.Context, round int, base []edit, target int, accept func(run) bool) iter.Seq2[edit, error] {
 	return func(yield func(edit, error) bool) {
 		for {
 			reply, err := p.ask(pythonQuestion{Ask: "next", Round: round, Traces: []int{target}}, base, []int{target}, accept)

@@ -10,7 +10,7 @@ import (
 )
 
 // This file is generate-and-validate program repair, limited to two edits. It tries each small edit of the source on the
-// trace of the first finding, and assesses the few that mend it. If none makes every case pass, it looks for a second
+// trace of the first finding, and assesses the few that fix it. If none makes every case pass, it looks for a second
 // edit on top of those that help most.
 
 const (
@@ -24,8 +24,8 @@ const quickRun, exactRun = false, true
 // An editSource lists the edits of one program and runs edited copies of it. An error, such as that of a deadline, ends
 // the search.
 type editSource interface {
-	// mending yields the edits of a round with which, on top of base, a quick run on the target trace is accepted.
-	mending(ctx context.Context, round int, base []edit, target int, accept func(run) bool) iter.Seq2[edit, error]
+	// fixingEdits yields the edits of a round with which, on top of base, a quick run on the target trace is accepted.
+	fixingEdits(ctx context.Context, round int, base []edit, target int, accept func(run) bool) iter.Seq2[edit, error]
 	// firstRejected runs an edited program on traces until a run is not accepted, and returns that trace or noTrace.
 	// A program that does not compile is rejected at once. Calls of accept do not overlap.
 	firstRejected(ctx context.Context, edits []edit, exact bool, traces []int, accept func(run) bool) (int, error)
@@ -64,7 +64,7 @@ func (s *search) find(ctx context.Context) ([]grader.Location, error) {
 		targets = []int{0}
 	}
 	var err error
-	if s.target, err = s.source.firstRejected(ctx, nil, exactRun, targets, s.mends); err != nil || s.target == noTrace {
+	if s.target, err = s.source.firstRejected(ctx, nil, exactRun, targets, s.removesFinding); err != nil || s.target == noTrace {
 		return nil, err
 	}
 	err = s.run(ctx)
@@ -93,7 +93,7 @@ func (s *search) run(ctx context.Context) error {
 }
 
 func (s *search) trySingles(ctx context.Context, round int) error {
-	for e, err := range s.source.mending(ctx, round, nil, s.target, s.mends) {
+	for e, err := range s.source.fixingEdits(ctx, round, nil, s.target, s.removesFinding) {
 		if err != nil {
 			return err
 		}
@@ -137,11 +137,11 @@ func (s *search) tryPairs(ctx context.Context, lastRound int) error {
 }
 
 func (s *search) trySeconds(ctx context.Context, first candidate, round int) (found bool, _ error) {
-	// The cases of a few stages are easily passed by an edit that only offsets a fault, so it must mend a rule too.
+	// The cases of a few stages are easily passed by an edit that only offsets a fault, so it must fix a rule too.
 	counts := func(c candidate) bool {
 		return c.level == passesAll || c.level == passesStages && s.best.level < passesStages && c.held > first.held
 	}
-	for e, err := range s.source.mending(ctx, round, first.edits, first.failing, s.passes) {
+	for e, err := range s.source.fixingEdits(ctx, round, first.edits, first.failing, s.passes) {
 		if err != nil {
 			return false, err
 		}

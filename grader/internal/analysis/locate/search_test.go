@@ -35,7 +35,7 @@ func nameOf(edits []edit) string {
 
 func (f fakeSource) hasQuickRuns() bool { return true }
 
-func (f fakeSource) mending(ctx context.Context, round int, base []edit, target int, accept func(run) bool) iter.Seq2[edit, error] {
+func (f fakeSource) fixingEdits(ctx context.Context, round int, base []edit, target int, accept func(run) bool) iter.Seq2[edit, error] {
 	return func(yield func(edit, error) bool) {
 		for _, e := range f.edits {
 			rejected, _ := f.firstRejected(ctx, append(slices.Clone(base), e), quickRun, []int{target}, accept)

@@ -88,7 +88,7 @@ func (t *textSource) order() []pass {
 	upTo := func(rank int) func(sourceedit.Rule) bool {
 		return func(r sourceedit.Rule) bool { return r.Rank <= rank }
 	}
-	mendsTopic := func(r sourceedit.Rule) bool { return r.Mends != "" && regexp.MustCompile(r.Mends).MatchString(t.Topic) }
+	fixesTopic := func(r sourceedit.Rule) bool { return r.Mends != "" && regexp.MustCompile(r.Mends).MatchString(t.Topic) }
 	topical, related := topicWords(t.Topic), relatedWords(t.Field, t.Words...)
 	anywhere := func(textFile, int) bool { return true }
 	onTopic := func(f textFile, line int) bool { return topical != nil && topical.MatchString(f.lines[line-1]) }
@@ -98,7 +98,7 @@ func (t *textSource) order() []pass {
 	suspected := func(f textFile, line int) bool { // a warning can be on the line after the fault
 		return slices.ContainsFunc(t.Suspects, func(l grader.Location) bool { return l.File == f.name && (l.Line == line || l.Line == line+1) })
 	}
-	passes := []pass{{0, mendsTopic, anywhere}}
+	passes := []pass{{0, fixesTopic, anywhere}}
 	if len(t.Suspects) > 0 {
 		passes = append(passes, pass{0, upTo(sourceedit.RankUnlikely), suspected})
 	}
@@ -114,7 +114,7 @@ func (t *textSource) order() []pass {
 // tenDigits matches a number that may not fit into 32 bits.
 var tenDigits = regexp.MustCompile(`\d{10}`)
 
-// editsOf yields the edits of a round that could mend the target trace.
+// editsOf yields the edits of a round that could fix the target trace.
 func (t *textSource) editsOf(ctx context.Context, round, target int) iter.Seq[edit] {
 	hasLargeNumber := tenDigits.MatchString(string(t.all[target].Input) + strings.Join(t.all[target].Expected, "\n"))
 	passes := t.order()

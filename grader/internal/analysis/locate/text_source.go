@@ -94,7 +94,7 @@ func runOf(trace int, outcome runner.Outcome) run {
 	return run{trace, outcome.Stdout, outcome.Ending == runner.Exited && outcome.ExitCode == 0}
 }
 
-func (t *textSource) mending(ctx context.Context, round int, base []edit, target int, accept func(run) bool) iter.Seq2[edit, error] {
+func (t *textSource) fixingEdits(ctx context.Context, round int, base []edit, target int, accept func(run) bool) iter.Seq2[edit, error] {
 	return func(yield func(edit, error) bool) {
 		next, stop := iter.Pull(t.editsOf(ctx, round, target))
 		defer stop()

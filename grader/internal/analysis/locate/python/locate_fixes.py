@@ -27,17 +27,17 @@ class EditSource:
         base = [self.edits[i] for i in question["edits"]]
         traces = [self.traces[i] for i in question["traces"]]
         if question["ask"] == "next":
-            return {"edit": self.next_mending(question["round"], base, traces[0])}
+            return {"edit": self.next_fix(question["round"], base, traces[0])}
         code = self.compile(base)
         runner = self.confirmer if question["exact"] else self.runner
         rejected = (t.number for t in traces if code is None or not runner.passes(code, t))
         return {"rejected": next(rejected, None)}
 
-    def next_mending(self, number: int, base: list[Edit], target: Trace) -> object:
+    def next_fix(self, number: int, base: list[Edit], target: Trace) -> object:
         key = (*base, target.number)
         if key not in self.listed:
             rounds = self.rounds(base, target)
-            self.listed[key] = [self.mending(edits, base, target) for edits in rounds]
+            self.listed[key] = [self.fixing_edits(edits, base, target) for edits in rounds]
         edit = next(self.listed[key][number], None)
         if edit is None:
             return None
@@ -53,7 +53,7 @@ class EditSource:
             "note": edit.note,
         }
 
-    def mending(
+    def fixing_edits(
         self, edits: Iterator[Edit], base: list[Edit], target: Trace
     ) -> Iterator[Edit]:
         """Yields the edits with which the search accepts the run on the target."""
