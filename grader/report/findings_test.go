@@ -84,7 +84,7 @@ func TestUnfinishedProgramGetsOneStep(t *testing.T) {
 	result.NotBegun = []string{"3-shrink", "5-rejoin"}
 	result.Step = &grader.Step{Stage: "3-shrink", Title: "late followers leave", Rule: "A late follower leaves.", Counterexample: result.Counterexample}
 	text := textOf(t, result, report.TextOptions{})
-	wantParts(t, text, "Next: stage 3-shrink", "A late follower leaves.", "\nFor later: rules are missing in 5-rejoin; crashes in ", "1 stage is complete. Next: 3-shrink")
+	wantParts(t, text, "Next: stage 3-shrink", "A late follower leaves.", "\nFor later: your code has no effect yet in 5-rejoin; crashes in ", "1 stage is complete. Next: 3-shrink")
 	if strings.Count(text, "REPLICAS") != 1 || strings.Contains(text, "NameError") {
 		t.Errorf("want one trace, and nothing of the later crash:\n%s", text)
 	}
@@ -217,5 +217,16 @@ func TestAConditionDoesNotHideACrashAndIsOmittedBesideBrokenRules(t *testing.T) 
 	result.Rules = []grader.Rule{{ID: "leo", State: grader.RuleBroken, Text: "APPEND adds to the LEO"}}
 	if text := textOf(t, result, report.TextOptions{}); strings.Contains(text, "127") {
 		t.Errorf("the report has the condition:\n%s", text)
+	}
+}
+
+func TestAStageThatFailsByANamedMistakeIsNotRecited(t *testing.T) {
+	result := twoFaults()
+	claim := result.MistakesByStage()[0]
+	result.Step = &grader.Step{Stage: "1-log", Rule: "APPEND adds records.", Counterexample: claim.Counterexample}
+	result.Locations = []grader.Location{{File: "main.py", Line: 29, Evidence: grader.EvidenceEdit, Fault: grader.FaultStep}}
+	text := textOf(t, result, report.TextOptions{})
+	if wantParts(t, sectionOf(text, "Summary"), "Fix first: "+claim.ID, "main.py:29"); strings.Contains(text, result.Step.Rule) {
+		t.Errorf("the stage is recited:\n%s", text)
 	}
 }

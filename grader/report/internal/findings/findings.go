@@ -55,7 +55,7 @@ const maxTraces = 2
 // Of returns the findings of a result, whose strings must already be safe to print. If detailed is set,
 // every finding is complete.
 func Of(result grader.Result, detailed bool) []Finding {
-	b := builder{Result: result, detailed: detailed}
+	b := builder{Result: result, detailed: detailed}.withoutBegunStep()
 	if result.Build != nil {
 		return append([]Finding{buildFailure(*result.Build)}, b.otherHints(nil)...)
 	}

@@ -40,7 +40,7 @@ func (b builder) laterStagesNote() string {
 	}
 	var parts []string
 	if later := slices.DeleteFunc(slices.Clone(b.NotBegun), func(id string) bool { return id == b.Step.Stage }); len(later) > 0 {
-		parts = append(parts, "rules are missing in "+summarizeStages(later))
+		parts = append(parts, "your code has no effect yet in "+summarizeStages(later))
 	}
 	var crashing []string
 	for _, c := range b.Cases {

@@ -20,20 +20,54 @@ func (b builder) nextStage() []Finding {
 	}
 	name := wording.JoinWith(", ", b.Step.Stage, b.Step.Title)
 	finding := Finding{Fault: grader.FaultStep, Title: "Next: stage " + name, ShortTitle: name, Text: wording.NonEmpty(b.Step.Rule)}
-	claims, _ := b.splitClaims()
-	for _, claim := range claims {
-		if claimTrace, step := claim.Counterexample, b.Step.Counterexample; claimTrace != nil && step != nil && claimTrace.Trace == step.Trace {
-			finding.ShortTitle = b.Step.Stage + "; fix " + claim.ID + " (" + claim.Title + ")"
-			finding.Text = []string{"This stage is begun. The trace shows the mistake " + claim.ID + ", which is described below."}
-		}
+	if claim := b.claimOfStep(); claim != nil {
+		finding.ShortTitle = b.Step.Stage + "; fix " + claim.ID + " (" + claim.Title + ")"
 	}
 	if slices.Contains(b.NotBegun, b.Step.Stage) {
-		finding.Text = append(wording.NonEmpty(b.Step.Rule), "Your code has no effect yet in this stage.")
+		finding.Text = append(finding.Text, "Your code has no effect yet in this stage.")
 	}
 	if finding.Trace = b.trace(grader.FaultStep, "goes wrong"); finding.Trace == nil {
 		finding.Case = b.failedCase(func(c grader.CaseResult) bool { return c.Stage == b.Step.Stage })
 	}
 	return []Finding{finding}
+}
+
+// claimOfStep returns the mistake that the trace of the next stage shows, or nil.
+func (b builder) claimOfStep() *grader.Claim {
+	if b.Step == nil || b.Step.Counterexample == nil {
+		return nil
+	}
+	claims, _ := b.splitClaims()
+	for _, claim := range claims {
+		if claim.Counterexample != nil && claim.Counterexample.Trace == b.Step.Counterexample.Trace {
+			return &claim
+		}
+	}
+	return nil
+}
+
+// withoutBegunStep lets a mistake take the place of the next stage, if that stage is begun and fails by this mistake.
+// The stage stays if later ones crash, since the crash would otherwise come first.
+func (b builder) withoutBegunStep() builder {
+	claim := b.claimOfStep()
+	if claim == nil || slices.Contains(b.NotBegun, b.Step.Stage) {
+		return b
+	}
+	without := b
+	without.Step, without.Locations = nil, slices.Clone(b.Locations)
+	if without.abnormalCase() != nil {
+		return b
+	}
+	for i := range without.Locations {
+		if without.Locations[i].Fault == grader.FaultStep {
+			without.Locations[i].Fault = claim.ID
+		}
+	}
+	if b.Divergence != nil && b.Divergence.Fault == grader.FaultStep {
+		divergence := *b.Divergence
+		divergence.Fault, without.Divergence = claim.ID, &divergence
+	}
+	return without
 }
 
 // splitClaims returns the mistakes that the report describes, and the number of those that it leaves out
@@ -87,6 +121,9 @@ func (b builder) mistakes() []Finding {
 	// The statement of confidence goes with the first mistake that stands under no rule.
 	first := &all[max(0, slices.IndexFunc(all, func(finding Finding) bool { return !b.isUnderRule(finding.Fault) }))]
 	first.Text = append(first.Text, b.confidence(len(claims)-1+unshown))
+	if !b.hasConfirmedLine(first.Fault) {
+		first.Text[len(first.Text)-1] += " The cause in your code may differ."
+	}
 	if unshown == 0 && (!b.hasConfirmedLine(first.Fault) || b.detailed) { // a confirmed line outweighs other possible causes
 		for _, ids := range b.PrintsTheSame {
 			first.Text = append(first.Text, "It could also be "+strings.Join(ids, " and ")+", which prints the same.")
