@@ -41,7 +41,7 @@ func (p *pipeline) steps(ctx context.Context) (grader.Result, error) {
 	found := findings{choice: choice, prepared: built.Prepared}
 
 	ran, err := p.run(ctx, choice, built)
-	defer ran.Close()
+	defer func() { ran.Close() }() // the warm processes are running even after an error
 	found.dialect = ran.dialect
 	if err != nil {
 		return p.stopped(ran, found, built, err)
