@@ -188,9 +188,10 @@ type Claim struct {
 	Of       int `json:"of"`
 	// Costs is the sum of the points of those cases.
 	Costs Points `json:"costs"`
-	// Stage is the stage whose rule it concerns, and Fields are those of a reply that are wrong on its shortest trace.
-	Stage  string   `json:"stage,omitempty"`
-	Fields []string `json:"fields,omitempty"`
+	// Stage is the stage whose rule it concerns, and Fields are those of a reply that are wrong on its shortest trace,
+	// separated by commas.
+	Stage  string `json:"stage,omitempty"`
+	Fields string `json:"fields,omitempty"`
 	// Way is the variant of the mistake, counting from 0.
 	Way int `json:"way,omitempty"`
 	// NotBegun is set if the mistake is a missing rule. It is the stage that introduces the rule.

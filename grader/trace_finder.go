@@ -61,7 +61,7 @@ func (f traceFinder) addClaimTraces(ctx context.Context, claims []Claim) error {
 		if err != nil {
 			return err
 		}
-		claim.Fields = f.wrongFields(f.mutationOf(claim), example.Trace)
+		claim.Fields = strings.Join(f.wrongFields(f.mutationOf(claim), example.Trace), ",")
 		trace, err := f.find(ctx, f.isolate(f.mutationOf(claim)), example)
 		if err != nil {
 			return err

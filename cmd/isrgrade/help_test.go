@@ -47,7 +47,7 @@ func TestHelpAndTheManualHaveTheSameFlags(t *testing.T) {
 		t.Fatal(err)
 	}
 	manual := ""
-	for _, page := range append(pages, "../../README.md", "../../deploy/README.md") {
+	for _, page := range append(pages, "../../README.md") {
 		text, err := os.ReadFile(page)
 		if err != nil {
 			t.Fatal(err)
@@ -55,7 +55,7 @@ func TestHelpAndTheManualHaveTheSameFlags(t *testing.T) {
 		manual += string(text)
 	}
 	app := newApp(&console{})
-	known := map[string]bool{"help": true, "version": true}
+	known := map[string]bool{"help": true, "version": true, "array": true} // the last is Slurm's
 	for commands := []*cli.Command{{Flags: app.Flags, Subcommands: app.Commands}}; len(commands) > 0; commands = commands[1:] {
 		commands = append(commands, commands[0].Subcommands...)
 		for _, flag := range commands[0].VisibleFlags() {
