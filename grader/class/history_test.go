@@ -274,7 +274,10 @@ func isListed(list report.Attention, title, id string) bool {
 	})
 }
 
-func TestAfterAnyHistoryAScoreIsThatOfAFreshRunOrIsListed(t *testing.T) { checkHistory(t, 3) }
+func TestIntegrationAfterAnyHistoryAScoreIsThatOfAFreshRunOrIsListed(t *testing.T) {
+	tier.Integration(t)
+	checkHistory(t, 10)
+}
 
 func TestEvalAfterAnyHistoryAScoreIsThatOfAFreshRunOrIsListed(t *testing.T) {
 	tier.Eval(t)
