@@ -274,10 +274,7 @@ func isListed(list report.Attention, title, id string) bool {
 	})
 }
 
-func TestIntegrationAfterAnyHistoryAScoreIsThatOfAFreshRunOrIsListed(t *testing.T) {
-	tier.Integration(t)
-	checkHistory(t, 10)
-}
+func TestAfterAnyHistoryAScoreIsThatOfAFreshRunOrIsListed(t *testing.T) { checkHistory(t, 10) }
 
 func TestEvalAfterAnyHistoryAScoreIsThatOfAFreshRunOrIsListed(t *testing.T) {
 	tier.Eval(t)
