@@ -114,6 +114,12 @@ func (s *Suite) JudgeRules(runs []trial.Run) []Rule {
 	return rules
 }
 
+// BreaksRule reports whether a step of one run breaks the rule. Unlike [Suite.JudgeRules], it does not ask whether the
+// rules that the step needs have held, which one run seldom shows.
+func (s *Suite) BreaksRule(run trial.Run, id string) bool {
+	return slices.ContainsFunc(s.exercise.Judge.Steps(run.Trace, run.Lines), func(step gen.Step) bool { return step.Rule == id && step.Broken != "" })
+}
+
 // clearerStep orders the steps that break a rule: by stage, then those that a right program's reply contradicts, then
 // those that are the first wrong line, then the early ones.
 func clearerStep(a, b judgedStep) int {

@@ -36,6 +36,9 @@ func (g Grader) locate(ctx context.Context, runners []runner.Runner, prepared to
 	if !g.Locate || prepared.Folder == "" || result.Verdict == grader.JudgeError || !failedVisibleCase(result) && !failedUnscored {
 		return located{}, nil
 	}
+	if result.IOError != nil && strings.HasPrefix(result.IOError.ID, "other-") { // no line is at fault in a program for another exercise or dialect
+		return located{}, nil
+	}
 	if g.BeforeLocating != nil {
 		g.BeforeLocating(result)
 	}
@@ -91,7 +94,7 @@ func isEdit(location grader.Location) bool { return location.Evidence == grader.
 
 // namesFault reports whether the report names a mistake, a rule or a fault of input and output, so that the student has a lead without the line.
 func namesFault(result grader.Result) bool {
-	return result.IOError != nil || len(result.BrokenRules())+len(result.Behavior) > 0 || slices.ContainsFunc(result.Mistakes, grader.Claim.IsShown)
+	return result.IOError != nil && result.Verdict != grader.RunTimeError || len(result.BrokenRules())+len(result.Behavior) > 0 || slices.ContainsFunc(result.Mistakes, grader.Claim.IsShown)
 }
 
 func failedVisibleCase(result grader.Result) bool {

@@ -76,7 +76,5 @@ func (g Goal) removesFinding(r run) bool {
 	}
 	judged := trial.Run{Case: g.Cases[r.trace]}
 	judged.Judge(r.output, false /* strict */)
-	runs := []trial.Run{judged}
-	isBroken := func(rule grader.Rule) bool { return rule.ID == g.Rule && rule.State == grader.RuleBroken }
-	return len(judged.Lines) >= len(judged.Expected) && !slices.ContainsFunc(g.Suite.JudgeRules(runs), isBroken)
+	return len(judged.Lines) >= len(judged.Expected) && !g.Suite.BreaksRule(judged, g.Rule)
 }
