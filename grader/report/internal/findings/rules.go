@@ -107,7 +107,7 @@ func (b builder) mistakes() []Finding {
 		finding := Finding{Fault: claim.ID, Name: claim.ID, Title: claim.Title, ShortTitle: claim.ID + " (" + claim.Title + ")", Certainty: wording.Certainty(claim)}
 		finding.Text, finding.Trace = wording.NonEmpty(claim.Does), b.trace(claim.ID, "shows it")
 		finding.fields = wording.NonEmpty(strings.Split(claim.Fields, ",")...)
-		finding.asCause = "On some traces it prints what the mistake "+claim.ID+" would; your code may have another cause"
+		finding.asCause = "On some traces it prints what the mistake " + claim.ID + " would; your code may have another cause"
 		if b.detailed && claim.LessonSays != "" {
 			finding.Text = append(finding.Text, "What is right: "+claim.LessonSays)
 		}
