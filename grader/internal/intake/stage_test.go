@@ -238,8 +238,8 @@ func TestDependenciesDoNotCountAgainstTheLimit(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if choice, err := staged.Choose(t.Context(), new(commentTester)); err != nil || choice.Name != "work/test.py" {
-		t.Errorf("graded %s (%v); want work/test.py", choice.Name, err)
+	if choice, err := staged.Choose(t.Context(), new(commentTester)); err != nil || choice.Name != "draft/test.py" {
+		t.Errorf("graded %s (%v); want draft/test.py", choice.Name, err)
 	}
 }
 
