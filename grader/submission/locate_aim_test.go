@@ -10,7 +10,7 @@ import (
 	"isrgrade/runner"
 )
 
-// Each program has one fault that a small change mends, and perhaps others that none does. It is graded as by check.
+// Each program has one fault that a small change fixes, and perhaps others that none does. It is graded as by check.
 func TestIntegrationTheSearchAimsAtTheFirstFinding(t *testing.T) {
 	tier.Integration(t)
 	var (

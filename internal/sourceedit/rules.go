@@ -75,10 +75,10 @@ func missingConditions() []Rule {
 		joins  = isr + `(?: *= *(?:true|1)|\.(?:add|insert|push|push_back)\(BALANCED\))`
 	)
 	return []Rule{
-		{Rank: RankUnlikely, Mends: "hw-decreases|hw-never-falls", Find: before + `(` + owner + watermark + `) *= *([A-Za-z][^;{}\r\n]*)` + after,
+		{Rank: RankUnlikely, Fixes: "hw-decreases|hw-never-falls", Find: before + `(` + owner + watermark + `) *= *([A-Za-z][^;{}\r\n]*)` + after,
 			With: []string{"${1}if ($3 > $2) { $2 = $3; }$4"}},
-		{Rank: RankUnlikely, Mends: "early-rejoin|no-early-join", Find: before + `(` + joins + `)` + after, With: []string{"${1}if (<offset> >= <hw>) { $2; }$3"}},
-		{Rank: RankUnlikely, Mends: "rejoin-at-leader-leo|joins-at-hw", Find: `(?:>=|==) *OPERAND([^\n;]*\s*` + joins + `)`, With: []string{">= <hw>$1"}},
+		{Rank: RankUnlikely, Fixes: "early-rejoin|no-early-join", Find: before + `(` + joins + `)` + after, With: []string{"${1}if (<offset> >= <hw>) { $2; }$3"}},
+		{Rank: RankUnlikely, Fixes: "rejoin-at-leader-leo|joins-at-hw", Find: `(?:>=|==) *OPERAND([^\n;]*\s*` + joins + `)`, With: []string{">= <hw>$1"}},
 	}
 }
 

@@ -22,8 +22,8 @@ type Rule struct {
 	With []string
 	// Rank says how likely the edit is to help, from 0 for an error typical of the language to 3 for unlikely.
 	Rank int
-	// Mends, if set, is a regular expression for the keys of the faults against which the edit is tried first.
-	Mends string
+	// Fixes, if set, is a regular expression for the keys of the faults against which the edit is tried first.
+	Fixes string
 	// Removes is set if the edit removes a statement.
 	Removes bool
 	// Shadows is set if the edit fixes a declaration that shadows a variable. Group 2 of Find must start

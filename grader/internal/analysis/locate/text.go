@@ -88,7 +88,7 @@ func (t *textSource) order() []pass {
 	upTo := func(rank int) func(sourceedit.Rule) bool {
 		return func(r sourceedit.Rule) bool { return r.Rank <= rank }
 	}
-	fixesTopic := func(r sourceedit.Rule) bool { return r.Mends != "" && regexp.MustCompile(r.Mends).MatchString(t.Topic) }
+	fixesTopic := func(r sourceedit.Rule) bool { return r.Fixes != "" && regexp.MustCompile(r.Fixes).MatchString(t.Topic) }
 	topical, related := topicWords(t.Topic), relatedWords(t.Field, t.Words...)
 	anywhere := func(textFile, int) bool { return true }
 	onTopic := func(f textFile, line int) bool { return topical != nil && topical.MatchString(f.lines[line-1]) }
