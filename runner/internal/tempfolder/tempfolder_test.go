@@ -3,10 +3,12 @@
 package tempfolder
 
 import (
+	"context"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"strconv"
+	"sync"
 	"testing"
 	"time"
 )
@@ -84,5 +86,29 @@ func TestAFolderThatAnotherProcessHoldsIsLeft(t *testing.T) {
 	RemoveLeftovers(parent)
 	if !exists(renamed) {
 		t.Error("a folder in use was removed")
+	}
+}
+
+func TestMakeSucceedsWhileLeftoversAreRemoved(t *testing.T) {
+	parent := t.TempDir()
+	var sweeping sync.WaitGroup
+	defer sweeping.Wait()
+	ctx, stop := context.WithCancel(t.Context())
+	defer stop()
+	for range 4 {
+		sweeping.Go(func() {
+			for ctx.Err() == nil {
+				RemoveLeftovers(parent)
+			}
+		})
+	}
+	for range 300 {
+		folder, err := Make(parent, "build")
+		if err != nil {
+			t.Fatal(err)
+		}
+		if err := folder.Remove(); err != nil {
+			t.Fatal(err)
+		}
 	}
 }

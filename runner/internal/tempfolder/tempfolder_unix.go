@@ -17,15 +17,16 @@ import (
 const lockGracePeriod = time.Minute
 
 func removeIfAbandoned(path string, pid int) {
+	// The age is checked first, since holding the lock of a new folder even briefly would make Make fail.
+	info, err := os.Lstat(path)
+	if err != nil || isRunning(pid) && time.Since(info.ModTime()) < lockGracePeriod {
+		return
+	}
 	held, err := lock(path)
 	if err != nil {
 		return // the folder is in use, or belongs to another user
 	}
 	defer held.Close()
-	info, err := held.Stat()
-	if err != nil || isRunning(pid) && time.Since(info.ModTime()) < lockGracePeriod {
-		return
-	}
 	_ = removal.All(path)
 }
 
