@@ -36,9 +36,6 @@ func (g Grader) locate(ctx context.Context, runners []runner.Runner, prepared to
 	if !g.Locate || prepared.Folder == "" || result.Verdict == grader.JudgeError || !failedVisibleCase(result) && !failedUnscored {
 		return located{}, nil
 	}
-	if result.IOError != nil && strings.HasPrefix(result.IOError.ID, "other-") { // no line is at fault in a program for another exercise or dialect
-		return located{}, nil
-	}
 	if g.BeforeLocating != nil {
 		g.BeforeLocating(result)
 	}
@@ -74,6 +71,9 @@ func (g Grader) locate(ctx context.Context, runners []runner.Runner, prepared to
 // findLines returns the lines of a crash, of the compiler's warnings and of edits.
 func (g Grader) findLines(ctx context.Context, runners []runner.Runner, prepared toolchain.Prepared, result grader.Result) (_ located, outOfTime bool) {
 	result.Locations = g.crashLocations(ctx, runners[0], prepared, result)
+	if isForOtherExercise(result) {
+		return located{locations: result.Locations}, false
+	}
 	result.Locations = append(result.Locations, g.warningLocations(ctx, runners[0], prepared, result)...)
 	if g.LocateTime == 0 && namesFault(result) {
 		var cancel context.CancelFunc
@@ -88,6 +88,11 @@ func (g Grader) findLines(ctx context.Context, runners []runner.Runner, prepared
 		return location.Evidence == grader.EvidenceWarning && len(fixes) > 0 && !slices.ContainsFunc(fixes, isOnLineBefore)
 	})
 	return located{append(others, found.Locations...), found.Divergence, found.Note}, found.OutOfTime
+}
+
+// isForOtherExercise reports whether the program was written for another lesson, track or dialect, which no edit mends.
+func isForOtherExercise(result grader.Result) bool {
+	return result.IOError != nil && strings.HasPrefix(result.IOError.ID, "other-")
 }
 
 func isEdit(location grader.Location) bool { return location.Evidence == grader.EvidenceEdit }
