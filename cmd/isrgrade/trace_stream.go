@@ -6,11 +6,13 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
+	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/internal/dialect"
@@ -48,7 +50,11 @@ func (c *console) streamTrace(ctx *cli.Context, name string, text io.Reader, con
 		return err
 	}
 	stream := &traceStream{Reader: cases.NewReader(track.Model, name, buffered), name: name, track: track}
+	start = bytes.Clone(start) // reading overwrites the buffer
 	err = stream.read(consume)
+	if is[*cases.SyntaxError](err) && len(start) < sniffLength {
+		err = suggestTrack(err, start, track.ID)
+	}
 	if is[*os.PathError](err) {
 		return usage.CannotRead("trace", err)
 	}
@@ -57,6 +63,20 @@ func (c *console) streamTrace(ctx *cli.Context, name string, text io.Reader, con
 		fmt.Fprintf(c.stderr, "note: the replies depend on a header line that is absent; `%s` is assumed, Kafka's default\n", track.Dialect.Prose(line))
 	}
 	return err
+}
+
+// suggestTrack adds advice to the syntax errors of a trace that is valid only in another track.
+func suggestTrack(err error, text []byte, track string) error {
+	var valid []string
+	for _, other := range tracks.All() {
+		if _, invalid := other.Parse("", text); invalid == nil {
+			valid = append(valid, other.ID)
+		}
+	}
+	if len(valid) == 0 || slices.Contains(valid, track) {
+		return err
+	}
+	return fmt.Errorf("%w\nif this is a trace of the track %s, give --track %[2]s", err, valid[0])
 }
 
 // read reads the header and lets consume read the rest.

@@ -58,8 +58,8 @@ func TestAnEditIsNamedWithItsKindAndItsCases(t *testing.T) {
 		{File: "leader.py", Line: 7, Evidence: grader.EvidenceEdit, Change: grader.ChangeRemove, Joint: true, Scope: scope},
 	}
 	wantParts(t, render(t, func(w *strings.Builder) error { return report.WriteLines(w, result) }),
-		"Moving the statement on line 2, together with the change on line 7, makes every case of 3-shrink pass.",
-		"Removing the statement on line 7, together with the change on line 2, makes")
+		"Moving a statement on line 2, together with the change on line 7, makes every case of 3-shrink pass.",
+		"Removing a statement on line 7, together with the change on line 2, makes")
 }
 
 func TestAnEditThatLeavesFaultsClaimsNoCase(t *testing.T) {

@@ -88,8 +88,8 @@ func lineText(result grader.Result, location grader.Location) string {
 // of change helped and what was seen then.
 func editText(result grader.Result, location grader.Location) string {
 	change := cmp.Or(map[string]string{
-		grader.ChangeMove:   "Moving the statement on %s",
-		grader.ChangeRemove: "Removing the statement on %s",
+		grader.ChangeMove:   "Moving a statement on %s",
+		grader.ChangeRemove: "Removing a statement on %s",
 		grader.ChangeIndent: "Changing the indentation of the statement on %s",
 		grader.ChangeGlobal: "Declaring the variable on %s global",
 	}[location.Change], "A small change on %s")
