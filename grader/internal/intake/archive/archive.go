@@ -125,12 +125,6 @@ type Unpacker struct {
 // NewUnpacker returns an Unpacker with the given limits.
 func NewUnpacker(limits Limits) *Unpacker { return &Unpacker{limits: limits} }
 
-// Unpack unpacks the archive at file into the empty folder target. An invalid or unsafe archive
-// is a *RefusedError.
-func (u *Unpacker) Unpack(file, target string) error {
-	return u.UnpackExcept(file, target, func(Item) bool { return false })
-}
-
 // List returns the items of an archive, and writes nothing.
 func (u *Unpacker) List(file string) ([]Item, error) {
 	var items []Item
@@ -141,8 +135,8 @@ func (u *Unpacker) List(file string) ([]Item, error) {
 	return items, err
 }
 
-// UnpackExcept is like [Unpacker.Unpack], but omits the items for which skip returns true. Omitted
-// items do not count against the limits on files and bytes.
+// UnpackExcept unpacks the archive at file into the empty folder target, without the items for which skip returns true.
+// Those do not count against the limits on files and bytes. An invalid or unsafe archive is a *RefusedError.
 func (u *Unpacker) UnpackExcept(file, target string, skip func(Item) bool) error {
 	u.skip = skip
 	in, size, err := OpenRegular(file, subject)

@@ -100,7 +100,7 @@ func unpackBytes(t testing.TB, name string, content []byte) (string, error) {
 	if err := errors.Join(os.WriteFile(file, content, 0o644), os.Mkdir(target, 0o755)); err != nil {
 		t.Fatal(err)
 	}
-	err := NewUnpacker(narrowLimits()).Unpack(file, target)
+	err := NewUnpacker(narrowLimits()).UnpackExcept(file, target, skipNothing)
 	outside, readErr := os.ReadDir(parent)
 	if readErr != nil || len(outside) != 2 {
 		t.Errorf("around the target are %v (%v); want the archive and the target alone", outside, readErr)
@@ -135,7 +135,7 @@ func TestIntegrationAZipWithAMillionFilesIsRefusedBeforeItsListIsInMemory(t *tes
 		}
 		var before, after runtime.MemStats
 		runtime.ReadMemStats(&before)
-		err := NewUnpacker(DefaultLimits()).Unpack(file, folder)
+		err := NewUnpacker(DefaultLimits()).UnpackExcept(file, folder, skipNothing)
 		runtime.ReadMemStats(&after)
 		var refused *RefusedError
 		if !errors.As(err, &refused) || !strings.Contains(err.Error(), "more than 10000 files") {
@@ -299,7 +299,7 @@ func TestAnArchiveThatIsTooBigIsNotEvenRead(t *testing.T) {
 		t.Fatal(err)
 	}
 	var refused *RefusedError
-	if err := NewUnpacker(narrowLimits()).Unpack(file, t.TempDir()); !errors.As(err, &refused) {
+	if err := NewUnpacker(narrowLimits()).UnpackExcept(file, t.TempDir(), skipNothing); !errors.As(err, &refused) {
 		t.Errorf("the error is %v; want a refusal", err)
 	}
 }
@@ -335,3 +335,5 @@ func FuzzAnArchiveNeverLeavesItsFolder(f *testing.F) {
 		}
 	})
 }
+
+func skipNothing(Item) bool { return false }

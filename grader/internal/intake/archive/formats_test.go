@@ -100,7 +100,7 @@ func TestLimitsHoldForAllArchivesTogether(t *testing.T) {
 		t.Fatal(err)
 	}
 	u := NewUnpacker(Limits{Packed: 1 << 20, Unpacked: 10, Items: 10})
-	if first, second := u.Unpack(file, t.TempDir()), u.Unpack(file, t.TempDir()); first != nil || second == nil {
+	if first, second := u.UnpackExcept(file, t.TempDir(), skipNothing), u.UnpackExcept(file, t.TempDir(), skipNothing); first != nil || second == nil {
 		t.Errorf("the errors are %v and %v; want the second refused", first, second)
 	}
 }
