@@ -31,6 +31,10 @@ func complete(ctx context.Context, pool *candidatePool, s *selection) (inseparab
 			if c.options.RandomOnly || c.statesLeft <= 0 || s.partition[a] != s.partition[b] || unexposed {
 				continue
 			}
+			full := c.options.Count > 0 && len(s.traces) >= c.options.Count
+			if full && a == correctProgram { // the suite stays incomplete, whatever a search finds
+				return inseparable, nil
+			}
 			trace, exhausted, err := c.search(ctx, a, b)
 			if err != nil {
 				return nil, err
@@ -38,7 +42,10 @@ func complete(ctx context.Context, pool *candidatePool, s *selection) (inseparab
 			if exhausted && a != correctProgram {
 				inseparable[[2]string{c.id(a), c.id(b)}] = true
 			}
-			if trace == nil || c.options.Count > 0 && len(s.traces) >= c.options.Count {
+			if full && !exhausted {
+				return inseparable, nil
+			}
+			if trace == nil {
 				continue
 			}
 			if varied := c.vary(trace, a, b, len(s.traces)); varied != nil {
