@@ -64,9 +64,9 @@ KOTLIN_TESTS := ^TestIntegration(AcceptedSubmissions|CompileErrorIs|ManualComman
 integration-kotlin: ## only the integration tests of Kotlin programs
 	ISRGRADE_TIER=integration $(GOTEST) -- -run '$(KOTLIN_TESTS)' ./cmd/isrgrade ./runner/toolchain
 
-# Two long properties are left out, since they grade with one worker.
+# Long properties are left out if they grade with one worker, or test only which files are chosen.
 race: ## run the quick tests of the concurrent packages under the race detector
-	$(GOTEST) -- -race -skip '^Test(Integration|Eval|AfterAnyHistory|AStudentsReports)' ./runner ./grader/class
+	$(GOTEST) -- -race -skip '^Test(Integration|Eval|AfterAnyHistory|AStudentsReports|(Packaging|Clutter)ChangesNoScore|ARightProgramAnywhere)' ./runner ./grader/class
 
 .PHONY: eval eval-accuracy eval-diagnosis eval-cases eval-programs eval-locate eval-audit eval-release
 eval: eval-accuracy eval-diagnosis eval-cases eval-programs eval-locate eval-audit eval-release ## run all long measurements and proofs, or one part:

@@ -11,6 +11,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"runtime"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -126,10 +127,15 @@ func call(t testing.TB, args ...string) outcome {
 
 func callWith(t testing.TB, input string, args ...string) outcome {
 	t.Helper()
+	return callInEnv(t, nil, input, args...)
+}
+
+func callInEnv(t testing.TB, env []string, input string, args ...string) outcome {
+	t.Helper()
 	command := exec.CommandContext(context.Background(), binary, args...)
 	command.Dir = root
 	command.Stdin = strings.NewReader(input)
-	command.Env = append(os.Environ(), "NO_COLOR=1")
+	command.Env = slices.Concat(os.Environ(), []string{"NO_COLOR=1"}, env)
 	var out, errOut bytes.Buffer
 	command.Stdout, command.Stderr = &out, &errOut
 	err := command.Run()
@@ -139,10 +145,11 @@ func callWith(t testing.TB, input string, args ...string) outcome {
 	return outcome{command.ProcessState.ExitCode(), out.String(), errOut.String()}
 }
 
-// checked returns the result of `check --format json`.
+// checkJSON returns the result of `check --format json`. It gives the search for the line no time: that search has
+// its own tests, and takes minutes for a program that no edit fixes.
 func checkJSON(t testing.TB, args ...string) (grader.Result, outcome) {
 	t.Helper()
-	done := call(t, append([]string{"check", "--format", "json"}, args...)...)
+	done := callInEnv(t, []string{config.LocateTimeVariable + "=1ms"}, "", append([]string{"check", "--format", "json"}, args...)...)
 	var result grader.Result
 	if err := json.Unmarshal([]byte(done.out), &result); err != nil {
 		t.Fatalf("isrgrade check %s: status %d, no JSON result: %v\n%s", strings.Join(args, " "), done.status, err, done.errOut)
