@@ -84,7 +84,7 @@ func TestUnfinishedProgramGetsOneStep(t *testing.T) {
 	result.NotBegun = []string{"3-shrink", "5-rejoin"}
 	result.Step = &grader.Step{Stage: "3-shrink", Title: "late followers leave", Rule: "A late follower leaves.", Counterexample: result.Counterexample}
 	text := textOf(t, result, report.TextOptions{})
-	wantParts(t, text, "Next: stage 3-shrink", "A late follower leaves.", "\nFor later: your code has no effect yet in 5-rejoin; crashes in ", "1 stage is complete. Next: 3-shrink")
+	wantParts(t, text, "Next: stage 3-shrink", "A late follower leaves.", "\nFor later: 5-rejoin missing or not working yet; crashes in ", "1 stage is complete. Next: 3-shrink")
 	if strings.Count(text, "REPLICAS") != 1 || strings.Contains(text, "NameError") {
 		t.Errorf("want one trace, and nothing of the later crash:\n%s", text)
 	}

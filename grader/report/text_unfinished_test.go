@@ -33,12 +33,12 @@ func TestOnlyTheNextMissingStageIsDescribed(t *testing.T) {
 		conceals []string
 	}{
 		{"a mistake in what is written", halfWritten(true, written),
-			[]string{"Your code has no effect yet in: 4-caught-up, 5-rejoin", "compares with >=", "with this mistake prints if it also lacks the stages that are not begun"},
+			[]string{"Missing or not working yet: 4-caught-up, 5-rejoin", "compares with >=", "with this mistake prints if it also lacks the stages that do not work yet"},
 			[]string{"no-second-branch", "never-rejoins"}},
 		{"what is written is right", halfWritten(true),
-			[]string{"Your code has no effect yet in: 4-caught-up, 5-rejoin", "Only the very end counts.", "has no effect yet"}, []string{"never-rejoins"}},
+			[]string{"Missing or not working yet: 4-caught-up, 5-rejoin", "Only the very end counts.", "not working yet"}, []string{"never-rejoins"}},
 		{"an unexplained fault remains", halfWritten(false),
-			[]string{"Your code has no effect yet in: 4-caught-up, 5-rejoin"}, []string{"no-second-branch", "never-rejoins", "that shows it"}},
+			[]string{"Missing or not working yet: 4-caught-up, 5-rejoin"}, []string{"no-second-branch", "never-rejoins", "that shows it"}},
 	} {
 		text := strings.Join(strings.Fields(textOf(t, row.result, report.TextOptions{})), " ")
 		for _, want := range row.says {

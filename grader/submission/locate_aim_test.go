@@ -117,3 +117,24 @@ func gradeAndLocate(t *testing.T, tool, name, source string) grader.Result {
 	}
 	return result
 }
+
+func TestIntegrationTheLeaderNeverBelongsAmongTheRemoved(t *testing.T) {
+	tier.Integration(t)
+	const source = `import sys
+removed, seen, leo = set(), {}, 0
+for line in sys.stdin:
+    word, *rest = line.split()
+    if word == "LAG_MAX": lag = int(rest[0])
+    if word == "REPLICAS": ids = rest
+    if word == "APPEND": leo += int(rest[1])
+    if word == "FETCH" and int(rest[2]) == leo:
+        seen[rest[1]] = int(rest[0])
+        removed.discard(rest[1])
+    if word == "STATUS":
+        removed |= {i for i in ids if int(rest[0]) - seen.get(i, 0) >= lag}
+        print(f"t={rest[0]} isr={','.join(i for i in ids if i not in removed)} hw=0 leo={leo} writable=yes")
+`
+	if d := locateWithTraces(t, source, nil, lagsExactly).Divergence; d == nil || d.Variable != "removed" || d.Actual != "{1, 2}" || d.Expected != "{}" {
+		t.Errorf("got %+v, want that removed is {1, 2} and should be empty", d)
+	}
+}

@@ -13,8 +13,7 @@ func hwNotOnShrink() Mistake {
 	return Mistake{
 		ID: "hw-not-on-shrink", Title: "the program does not raise the HW when the ISR shrinks",
 		Topic: HighWatermarkRule, Stage: "6-high-watermark", Seen: Seen{Implementations: 6, Notes: 0},
-		Does: "The program does not recompute the high watermark after the ISR shrinks. Either it raises it " +
-			"only at APPEND and FETCH, or it raises it at STATUS before removing the late followers.",
+		Does:     "The program does not recompute the high watermark after the ISR shrinks.",
 		Tempting: "Nobody's log moved, so why should the HW?",
 		LessonSays: `"Removing a slow follower can therefore make it jump up: the slow one was holding it back." ` +
 			`First the check, then the HW, then the line is printed.`,

@@ -51,8 +51,7 @@ func minISRStrict() Mistake {
 	return Mistake{
 		ID: "min-isr-strict", Title: "the program refuses writes at exactly min.insync.replicas",
 		Topic: StartAndMinISR, Stage: "7-min-isr",
-		Does: "The program refuses writes when the ISR has exactly min.insync.replicas members. Either its " +
-			"comparison asks for more, or it does not count the leader; both print the same.",
+		Does:     "The program refuses writes when the ISR has exactly min.insync.replicas members.",
 		Tempting: `"At least 2 replicas" is easily read as 2 besides the leader, and it is easy to type > for >=.`,
 		LessonSays: `min.insync.replicas is "the smallest ISR size for which the leader accepts such writes". ` +
 			`That size is itself accepted, and the leader is part of the ISR.`,
@@ -72,14 +71,13 @@ func minISRIgnored() Mistake {
 	return Mistake{
 		ID: "min-isr-ignored", Title: "the program ignores min.insync.replicas",
 		Topic: StartAndMinISR, Stage: "7-min-isr", Seen: Seen{Implementations: 4, Notes: 0},
-		Does: "The program always accepts writes. Either it does not look at min.insync.replicas, or it " +
-			"compares that with the whole replica list, which is never too short.",
+		Does:     "The program accepts writes even when the ISR has fewer than min.insync.replicas members.",
 		Tempting: "The header line is read and set aside, and most traces never shrink that far.",
 		LessonSays: `"With min.insync.replicas=2 and a shrunken ISR of one, produce requests fail with ` +
 			`NOT_ENOUGH_REPLICAS." It is the ISR that counts.`,
 		Shows: "LAG_MAX 500, MIN_ISR 2. 4 records at t=0, no fetch. At t=501 a right program prints ISR=5 " +
 			"WRITES=NOT_ENOUGH_REPLICAS; this one prints WRITES=OK.",
-		Hint:     "Which of your lists gets shorter when a follower is late?",
+		Hint:     "Follow MIN_ISR from the header to the reply. Which two values are compared there?",
 		Replaces: "AcceptsWrites",
 		Apply: func(r *isr.Rules) {
 			r.AcceptsWrites = func(*isr.Config, int) bool {

@@ -45,9 +45,7 @@ func noSecondBranch() Mistake {
 		Words: metadata{
 			ID: "no-second-branch", Title: "the program lacks the second branch of the caught-up rule",
 			Topic: topicShrinking, Stage: "4-shrink",
-			Does: "The program counts a follower as caught up only when it asks for the very end of the log. Either " +
-				"the second branch is missing, or lastFetchLeaderLEO is overwritten before it is tested, which " +
-				"has the same effect.",
+			Does: "The program counts a follower as caught up only when it asks for the very end of the log.",
 			Tempting: "In a quiet trace the first branch is enough, and the second looks like a refinement that " +
 				"can wait.",
 			LessonSays: "A follower that now has everything the leader had at its previous fetch was caught up at that " +

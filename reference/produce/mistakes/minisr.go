@@ -27,8 +27,7 @@ func minISRUnchecked() Mistake {
 		Words: metadata{
 			ID: "min-isr-unchecked", Title: "the program accepts acks all however small the ISR is",
 			Topic: minISRTopic, Stage: "4-min-isr",
-			Does: "The program appends a request with acks all although the ISR is below MIN_ISR. Either it ignores " +
-				"MIN_ISR, or it compares that with the list of replicas.",
+			Does:       "The program appends a request with acks all although the ISR is below MIN_ISR.",
 			Tempting:   "STATUS already says NOT_ENOUGH_REPLICAS, and the append works just as well without a check.",
 			LessonSays: `min.insync.replicas is "the smallest ISR size for which the leader accepts such writes at all".`,
 			Shows: "LAG_MAX 500, MIN_ISR 2. STATUS at t=501 leaves the leader alone. PRODUCE 1 acks all at t=510: " +

@@ -8,6 +8,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/cases/isr"
 	"isrgrade/grader/internal/trial"
+	"isrgrade/internal/dialect"
 	frame "isrgrade/reference"
 	reference "isrgrade/reference/isr"
 	"isrgrade/reference/kafka"
@@ -92,5 +93,19 @@ func TestStderrTailKeepsStackOverflowError(t *testing.T) {
 	stderr := want[0] + "\n" + strings.Repeat(want[1]+"\n"+want[2]+"\n", 500)
 	if got := StderrTail([]byte(stderr), 8); !slices.Equal(got, want) {
 		t.Errorf("kept %q, want %q", got, want)
+	}
+}
+
+func TestAWrongWordOfADialectIsNoRightValue(t *testing.T) {
+	course, err := dialect.Open(isr.Track(), dialect.Course)
+	if err != nil {
+		t.Fatal(err)
+	}
+	trace := cases.NewTrace(course.Model, reference.Header(reference.Config{Replicas: []int64{5}, MinISR: 1}), nil)
+	const start = "t=1 isr=5 hw=0 leo=0 writable="
+	run := trial.Run{Comparison: trial.Compare(trace, []string{start + "yes"}, []byte(start+"NO\n"), false)}
+	run.Trace = trace
+	if hint, found := rightValuesWrongFormat(&run); !found || strings.Contains(hint, "values are right") {
+		t.Errorf("NO instead of yes: the hint is %q; want one about the format alone", hint)
 	}
 }

@@ -126,6 +126,9 @@ func rightValuesWrongFormat(r *trial.Run) (string, bool) {
 		return "", false
 	}
 	text := "on this line the values are right, the format is not: "
+	if r.Trace.Model.Dialect != nil { // contentOf knows only the handout's words
+		text = "on this line the numbers are right, the format is not: "
+	}
 	if f, _ := flawIn(r); f.field != "" && !r.Hidden {
 		return text + f.describe(r), true
 	}

@@ -36,11 +36,11 @@ func (b builder) laterStagesNote() string {
 		if len(b.NotBegun) == 0 || alreadyReported || len(b.BrokenRules()) > 0 {
 			return ""
 		}
-		return "Your code has no effect yet in: " + strings.Join(b.NotBegun, ", ") + "."
+		return "Missing or not working yet: " + strings.Join(b.NotBegun, ", ") + "."
 	}
 	var parts []string
 	if later := slices.DeleteFunc(slices.Clone(b.NotBegun), func(id string) bool { return id == b.Step.Stage }); len(later) > 0 {
-		parts = append(parts, "your code has no effect yet in "+summarizeStages(later))
+		parts = append(parts, summarizeStages(later)+" missing or not working yet")
 	}
 	var crashing []string
 	for _, c := range b.Cases {

@@ -24,7 +24,7 @@ func (b builder) nextStage() []Finding {
 		finding.ShortTitle = b.Step.Stage + "; fix " + claim.ID + " (" + claim.Title + ")"
 	}
 	if slices.Contains(b.NotBegun, b.Step.Stage) {
-		finding.Text = append(finding.Text, "Your code has no effect yet in this stage.")
+		finding.Text = append(finding.Text, "This stage is missing or does not work yet.")
 	}
 	if finding.Trace = b.trace(grader.FaultStep, "goes wrong"); finding.Trace == nil {
 		finding.Case = b.failedCase(func(c grader.CaseResult) bool { return c.Stage == b.Step.Stage })
@@ -155,7 +155,7 @@ func (b builder) confidence(others int) string {
 	}
 	text := "your program prints exactly what a program with " + mistakes + " prints"
 	if len(b.NotBegun) > 1 {
-		text += " if it also lacks the stages that are not begun"
+		text += " if it also lacks the stages that do not work yet"
 	}
 	if slices.ContainsFunc(b.Mistakes, func(claim grader.Claim) bool { return claim.Rivalled }) { // other mistakes print the same
 		return capitalized(text) + "."

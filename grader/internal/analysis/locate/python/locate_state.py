@@ -56,11 +56,13 @@ def describe(sample: Sample, field: str, variable: Variable) -> dict[str, str]:
     leader, *followers = sample.trace.brokers
     wanted = variable.layout == "member"
     expected = [b for b, flag in zip(followers, sample.state[field]) if flag == wanted]
+    if wanted and leader in value:  # the ISR may be kept with or without the leader
+        expected.insert(0, leader)
     actual = [broker for broker in sample.trace.brokers if broker in value]
     return {
         "variable": name,
         "actual": "{" + ", ".join(actual) + "}",
-        "expected": "{" + ", ".join([leader] * (leader in value) + expected) + "}",
+        "expected": "{" + ", ".join(expected) + "}",
     }
 
 
