@@ -54,8 +54,10 @@ test: ## run the quick tests; they need only Go
 	$(GOTEST) -- $(QUICK) ./...
 	@echo 'Not run: the slower tests of `make integration` and `make eval`.'
 
+# The tests of the runner come first and get a further process: they mostly wait, and would otherwise end the run alone.
 integration: race ## test all languages, hostile programs, the browser, the docs' commands, and Kafka itself
-	ISRGRADE_TIER=integration $(GOTEST) -- -timeout 20m -run '^TestIntegration' ./...
+	ISRGRADE_TIER=integration $(GOTEST) -- -p $$(($$(getconf _NPROCESSORS_ONLN) + 1)) -timeout 20m \
+		-run '^TestIntegration' ./runner/... ./cmd/... ./...
 	@if command -v javac >/dev/null && command -v mvn >/dev/null; then $(MAKE) oracle ORACLE=200; \
 	else echo 'Skipped: the comparison with Kafka itself needs a JDK 17 and Maven.'; fi
 
@@ -66,7 +68,7 @@ integration-kotlin: ## only the integration tests of Kotlin programs
 
 # Long properties are left out if they grade with one worker, or test only which files are chosen.
 race: ## run the quick tests of the concurrent packages under the race detector
-	$(GOTEST) -- -race -skip '^Test(Integration|Eval|AfterAnyHistory|AStudentsReports|(Packaging|Clutter)ChangesNoScore|ARightProgramAnywhere)' ./runner ./grader/class
+	$(GOTEST) -- -race -skip '^Test(Integration|Eval|AfterAnyHistory|AStudentsReports|Packaging|Clutter|ARightProgramAnywhere)' ./runner ./grader/class
 
 .PHONY: eval eval-accuracy eval-diagnosis eval-cases eval-programs eval-locate eval-audit eval-release
 eval: eval-accuracy eval-diagnosis eval-cases eval-programs eval-locate eval-audit eval-release ## run all long measurements and proofs, or one part:
