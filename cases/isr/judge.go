@@ -194,7 +194,7 @@ func (j *stepJudge) judgeOutsider(follower int, joins bool) {
 		j.add(gen.Step{Rule: "no-early-join"}, false, joins, "Your program let broker %d return, although it did not fetch then.", id)
 	case !hasHW:
 	case offset < hw && joins:
-		j.add(gen.Step{Rule: "no-early-join"}, false, true, "Your program let broker %d return by a fetch at offset %d, while its HW was %d.", id, offset, hw)
+		j.add(gen.Step{Rule: "no-early-join"}, false, true, "Broker %d is back in your program's ISR after a fetch at offset %d, although the HW was %d.", id, offset, hw)
 	case offset < hw:
 		j.add(gen.Step{Rule: "no-early-join", Needs: seenOnlyIf}, age < limit, false, "")
 	case age > limit:
@@ -229,7 +229,7 @@ func (j *stepJudge) judgeHW() {
 	j.add(gen.Step{Rule: "hw-waits", Stage: stage}, lowest < j.right.LeaderLEO(), now > max(before, lowest),
 		"Your program raised the HW to %d, but broker %d in its ISR has the LEO %d.%s", now, slowest, lowest, j.originOfLEO(slowest))
 	j.add(gen.Step{Rule: "hw-rises", Stage: stage}, lowest > before, now < lowest,
-		"Your program's HW is %d, but every member of its ISR has a LEO of at least %d.", now, lowest)
+		"Your program's HW is %d, but the input gives every member of its ISR a LEO of at least %d.", now, lowest)
 }
 
 func (j *stepJudge) originOfLEO(id int64) string {
