@@ -90,7 +90,7 @@ func (g Grader) findLines(ctx context.Context, runners []runner.Runner, prepared
 	return located{append(others, found.Locations...), found.Divergence, found.Note}, found.OutOfTime
 }
 
-// isForOtherExercise reports whether the program was written for another lesson, track or dialect, which no edit mends.
+// isForOtherExercise reports whether the program was written for another lesson, track or dialect, which no edit fixes.
 func isForOtherExercise(result grader.Result) bool {
 	return result.IOError != nil && strings.HasPrefix(result.IOError.ID, "other-")
 }
