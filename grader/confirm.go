@@ -20,8 +20,8 @@ import (
 // after a sample of the passes has. A fault of the machine that lasts from a failure to its repetition fails that
 // sample too.
 
-// ErrUnconfirmed reports that a run did not repeat in a fresh process. The program must be graded again, without
-// warm runs.
+// ErrUnconfirmed reports that the run of a case did not repeat in a fresh process. The program must be graded again,
+// without warm runs.
 var ErrUnconfirmed = errors.New("a run did not repeat in a fresh process")
 
 // A Rebuild builds the program again, since a fault of the machine may have spoiled its first build.
@@ -52,12 +52,14 @@ func (g *Grading) Confirm(ctx context.Context, runs Runs, rebuild Rebuild) (Runs
 	return confirmed, nil
 }
 
-// doubtfulFailures returns the indices of the failures to repeat.
+// doubtfulFailures returns the indices of the failures to repeat. The first warm one is a sample of those that known
+// mistakes reproduce.
 func (g *Grading) doubtfulFailures(runs []trial.Run, isGrade bool) []int {
 	var failures []int
 	shown := firstOfEachKind(runs)
+	sample := slices.IndexFunc(runs, func(r trial.Run) bool { return r.Failed() && g.warm.Served(r.Input) })
 	for i := range runs {
-		isShown := g.options.EvidenceForAll || slices.Contains(shown, i)
+		isShown := g.options.EvidenceForAll || slices.Contains(shown, i) || i == sample
 		if runs[i].Failed() && (isGrade || isShown && g.warm.Served(runs[i].Input)) {
 			failures = append(failures, i)
 		}
@@ -67,7 +69,7 @@ func (g *Grading) doubtfulFailures(runs []trial.Run, isGrade bool) []int {
 	}
 	known := g.suite.closestMistakes(filter(g.suite.usableRuns(runs), func(r trial.Run) bool { return !r.Failed() || mayBeMistake(r) }))
 	return slices.DeleteFunc(failures, func(i int) bool {
-		return mayBeMistake(runs[i]) && slices.Equal(runs[i].Replies, g.suite.engine().Lines(known.Set, runs[i].Trace))
+		return i != sample && mayBeMistake(runs[i]) && slices.Equal(runs[i].Replies, g.suite.engine().Lines(known.Set, runs[i].Trace))
 	})
 }
 
@@ -167,25 +169,35 @@ func limitsToRepeat(limits runner.Limits, runs []trial.Run) runner.Limits {
 	return limits
 }
 
-// confirmExamples repeats the traces of a diagnosis that were run warm. If all is set, it repeats the others too.
-func (g *Grading) confirmExamples(ctx context.Context, e *experimenter, examples []Example, all bool) error {
-	for _, example := range examples {
+// confirmExamples repeats the traces of a diagnosis that were run warm, and returns [ErrUnconfirmed] if one does not
+// repeat. It also repeats the one trace that a program fails after it has passed every case. If that does not repeat, it
+// is left out.
+func (g *Grading) confirmExamples(ctx context.Context, e *experimenter, d Diagnosis, passed bool) (Diagnosis, error) {
+	for _, example := range d.examples() {
 		c, err := g.suite.CounterexampleCase(example.Counterexample)
 		if err != nil {
-			return err
+			return d, err
 		}
-		if !all && !g.warm.Served(c.Input) {
+		wasWarm := g.warm.Served(c.Input)
+		if !wasWarm && !passed {
 			continue
 		}
-		fresh, err := runAll(ctx, g.runners, g.program, []trial.Case{c}, e.options.withoutEarlyStop(), nil)
+		runs, err := runAll(ctx, g.runners, g.program, []trial.Case{c}, e.options.withoutEarlyStop(), nil)
 		if err != nil {
-			return err
+			return d, err
 		}
-		first := e.runsByInput[string(c.Input)]
-		if Verdict(fresh[0].Verdict) != example.Verdict || first != nil && !slices.Equal(fresh[0].Lines, first.Lines) {
-			debuglog.Fallback(ctx, "a result", "a trace of the diagnosis does not repeat in a fresh process")
-			return ErrUnconfirmed
+		first, fresh := e.runsByInput[string(c.Input)], &runs[0]
+		if Verdict(fresh.Verdict) == example.Verdict && (first == nil || slices.Equal(fresh.Lines, first.Lines)) {
+			continue
 		}
+		debuglog.Fallback(ctx, "a trace of the diagnosis", "it does not repeat in a fresh process")
+		if wasWarm {
+			return d, ErrUnconfirmed
+		}
+		if first == nil || !mayBeMistake(*first) || fresh.Failed() && !mayBeMistake(*fresh) { // the machine may be at fault
+			return Diagnosis{}, nil
+		}
+		return Diagnosis{Flaky: newFlaky(unscoredLabel, first, fresh)}, nil
 	}
-	return nil
+	return d, nil
 }

@@ -68,8 +68,24 @@ func (d Diagnosis) AddTo(r Result) Result {
 func (d *Diagnosis) examples() []Example { return d.AddTo(Result{}).Examples() }
 
 // Diagnose runs the program on further traces. It finds out why the program failed or, if it passed, whether it is
-// wrong all the same. The argument scored is the result of [Grading.Score]. The error is [ErrUnconfirmed], or that of ctx.
+// wrong all the same. The argument scored is the result of [Grading.Score], which no finding changes. The error is
+// that of ctx.
 func (g *Grading) Diagnose(ctx context.Context, runs Runs, scored Result) (Diagnosis, error) {
+	d, err := g.diagnose(ctx, runs, scored)
+	if errors.Is(err, ErrUnconfirmed) { // a warm run has misled it
+		g.warm = nil
+		d, err = g.diagnose(ctx, runs, scored)
+	}
+	switch {
+	case err != nil && ctx.Err() != nil:
+		return d, fmt.Errorf("find out what is wrong with %s: %w", g.program.Name, err)
+	case err != nil:
+		d.Error = err.Error()
+	}
+	return d, nil
+}
+
+func (g *Grading) diagnose(ctx context.Context, runs Runs, scored Result) (Diagnosis, error) {
 	d := Diagnosis{hasIOError: scored.IOError != nil}
 	e := newExperimenter(g.warm.Wrap(g.runners), g.program, g.options)
 	var err error
@@ -88,21 +104,9 @@ func (g *Grading) Diagnose(ctx context.Context, runs Runs, scored Result) (Diagn
 		d.Remaining.Field = g.suite.exercise.Word(d.Remaining.Field) // as the dialect names it
 	}
 	if err != nil {
-		return d.failed(ctx, g.program, err)
-	}
-	return d.failed(ctx, g.program, g.confirmExamples(ctx, e, d.examples(), g.options.IsGrade && scored.Verdict == Accepted))
-}
-
-// failed returns the diagnosis so far after an error, which may be nil.
-func (d Diagnosis) failed(ctx context.Context, program Program, err error) (Diagnosis, error) {
-	switch {
-	case err == nil, errors.Is(err, ErrUnconfirmed):
 		return d, err
-	case ctx.Err() != nil:
-		return d, fmt.Errorf("find out what is wrong with %s: %w", program.Name, err)
 	}
-	d.Error = err.Error()
-	return d, nil
+	return g.confirmExamples(ctx, e, d, scored.Verdict == Accepted)
 }
 
 // investigate finds out why a program failed. In order, it runs the probes (stored traces that tell mistakes apart),

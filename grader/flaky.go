@@ -32,11 +32,15 @@ func findFlaky(ctx context.Context, experimenter *experimenter, runs []trial.Run
 	for i := range repeated {
 		first, second := &runs[indices[i%len(indices)]], &repeated[i]
 		if second.Verdict != first.Verdict || !slices.Equal(second.Lines, first.Lines) {
-			return &Flaky{
-				Case:  first.Label(),
-				First: linesUpTo(first.Lines, maxDiffLines), Second: linesUpTo(second.Lines, maxDiffLines),
-			}, nil
+			return newFlaky(first.Label(), first, second), nil
 		}
 	}
 	return nil, nil
+}
+
+// unscoredLabel is the value of Flaky.Case for a trace that is no case.
+const unscoredLabel = "an unscored trace"
+
+func newFlaky(label string, first, second *trial.Run) *Flaky {
+	return &Flaky{Case: label, First: linesUpTo(first.Lines, maxDiffLines), Second: linesUpTo(second.Lines, maxDiffLines)}
 }

@@ -58,9 +58,15 @@ func (s *Suite) Begin(ctx context.Context, runners []runner.Runner, program Prog
 	g := &Grading{suite: s, runners: runners, program: program, options: options}
 	if options.Warm != nil || options.OpenWarm != nil {
 		hosts := warm.Hosts{First: options.Warm, Open: options.OpenWarm, Max: len(runners), Level: runners[0].Confinement().Level}
+		program.Launch.IsGrade = options.IsGrade
 		g.warm = warm.NewSession(ctx, hosts, program.Launch, program.Spec, options.Limits)
 	}
 	return g
+}
+
+// RanWarm reports whether one of the runs was warm.
+func (g *Grading) RanWarm(runs Runs) bool {
+	return slices.ContainsFunc(runs.all, func(run trial.Run) bool { return g.warm.Served(run.Input) })
 }
 
 // Close ends the processes of the warm runs.

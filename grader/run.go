@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -47,6 +48,8 @@ type Options struct {
 	Scored func(Result) `json:"-"`
 	// HopelessAfter stops grading if this many cases have run and all timed out; 0 means no limit.
 	HopelessAfter int
+	// UntilTimeout stops at the first case that reaches the time limit.
+	UntilTimeout bool `json:"-"`
 	// ExperimentRuns and ExperimentTime limit the extra runs that diagnose a failed program; 0 means
 	// 400 runs and five minutes. The findings depend on timing only if ExperimentTime is reached
 	// first, which sets Result.EndedByClock.
@@ -64,8 +67,8 @@ type Options struct {
 	// first, and OpenWarm opens more, which grading closes. Either may be nil.
 	Warm     runner.Runner                 `json:"-"`
 	OpenWarm func() (runner.Runner, error) `json:"-"`
-	// IsGrade says that the result is stored or handed out, so that [Grading.Diagnose] rules out a fault of the machine
-	// before it finds fault with a program that passes every case.
+	// IsGrade says that the result is stored or handed out. A program whose output may depend on what its runtime
+	// draws at its start then gets no warm runs.
 	IsGrade bool `json:"-"`
 
 	slowExit *slowExit
@@ -80,7 +83,7 @@ func (o Options) WithoutWarmRuns() Options {
 }
 
 func (o Options) withoutEarlyStop() Options {
-	o.FailFast, o.MostTimeouts, o.HopelessAfter = false, 0, 0
+	o.FailFast, o.MostTimeouts, o.HopelessAfter, o.UntilTimeout = false, 0, 0, false
 	return o
 }
 
@@ -134,7 +137,11 @@ func runProgram(ctx context.Context, r runner.Runner, spec runner.Spec, c trial.
 // runAll runs the cases on all runners at once and returns the runs in case order. It returns fewer
 // runs if the options stop it early or ctx ends. It calls progress, if not nil, after each case.
 func runAll(ctx context.Context, runners []runner.Runner, program Program, all []trial.Case, options Options, progress func()) ([]trial.Run, error) {
-	return runWithTally(ctx, runners, program, all, newTally(options), progress)
+	runs, err := runWithTally(ctx, runners, program, all, newTally(options), progress)
+	if at := slices.IndexFunc(runs, timedOut); at >= 0 && options.UntilTimeout {
+		runs = runs[:at+1] // how many later cases have run depends on the number of runners
+	}
+	return runs, err
 }
 
 // runWithTally is like runAll, but adds to the failures and timeouts already counted in tally. Hidden cases

@@ -9,10 +9,22 @@ import (
 	"isrgrade/runner"
 )
 
-// Screen reports whether the program prints replies, right or wrong, and whether it may be the starter: the
-// unfinished program that students are given. It runs only two cases, of which the starter fails at least one.
-// [Suite.Measure] runs all cases, and so can tell for sure.
+// Screen returns two fields of [Suite.Screening]: Answers and Result.Starter.
 func (s *Suite) Screen(ctx context.Context, runners []runner.Runner, program Program, options Options) (answers, likeStarter bool, err error) {
+	screened, err := s.Screening(ctx, runners, program, options)
+	return screened.Answers, screened.Result.Starter, err
+}
+
+// Screened is what two cases show of a program.
+type Screened struct {
+	Answers  bool // it prints replies, right or wrong
+	TimedOut bool
+	Result   Result // its field Starter says only that the program may be the starter
+}
+
+// Screening runs two cases, of which the starter fails at least one. The starter is the unfinished program that
+// students are given.
+func (s *Suite) Screening(ctx context.Context, runners []runner.Runner, program Program, options Options) (Screened, error) {
 	screening, starter := s.SmokeTest().cases, s.newStarter()
 	fails := func(c trial.Case) bool {
 		lines := slices.Concat(c.Trace.RepliesOf(starter)...)
@@ -24,9 +36,9 @@ func (s *Suite) Screen(ctx context.Context, runners []runner.Runner, program Pro
 	options.FailFast = false
 	runs, err := runAll(ctx, runners, program, screening, options, nil)
 	if fault := firstJudgeError(runs); fault != nil {
-		return false, false, fault
+		return Screened{}, fault
 	}
-	return slices.ContainsFunc(runs, s.printsReply), s.isStarter(runs), err
+	return Screened{slices.ContainsFunc(runs, s.printsReply), slices.ContainsFunc(runs, timedOut), s.score(program, runs, "", options)}, err
 }
 
 // newStarter returns a simulation of the track's starter, or of a right program if there is none. The starter

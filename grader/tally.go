@@ -64,5 +64,6 @@ func (t *tally) shouldStop() bool {
 
 func (t *tally) shouldStopLocked() bool {
 	onlyTimeouts := t.options.HopelessAfter > 0 && t.timeouts >= t.options.HopelessAfter && t.timeouts == t.finished
-	return onlyTimeouts || t.options.FailFast && t.failed > 0 || t.options.MostTimeouts > 0 && t.timeouts >= t.options.MostTimeouts
+	enoughTimeouts := t.options.UntilTimeout && t.timeouts > 0 || t.options.MostTimeouts > 0 && t.timeouts >= t.options.MostTimeouts
+	return onlyTimeouts || enoughTimeouts || t.options.FailFast && t.failed > 0
 }

@@ -161,7 +161,7 @@ func concealEvidence(e *Evidence) *Evidence {
 func concealFlaky(result Result, show Show) *Flaky {
 	flaky := result.Flaky
 	visible := func(c CaseResult) bool { return !c.Hidden && c.Name == flaky.Case }
-	if flaky == nil || slices.ContainsFunc(result.Cases, visible) {
+	if flaky == nil || flaky.Case == unscoredLabel || slices.ContainsFunc(result.Cases, visible) {
 		return flaky
 	}
 	switch show {

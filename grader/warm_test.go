@@ -88,9 +88,10 @@ func TestNoPointIsLostOnAWarmRunAloneUnlessKnownMistakesPrintTheSame(t *testing.
 		t.Fatal(err)
 	}
 	right, wrong := programOf(reference.CorrectRules()), programOf(rulesWith(t, "shrink-at-limit"))
-	// The first run is fresh, and two passes are repeated.
+	// The first run is fresh, and two passes and one failure are repeated.
+	wantFresh := map[string]int{"right": 3, "wrong": 4}
 	for name, program := range map[string]*rulesRunner{"right": right, "wrong": wrong} {
-		if result, fresh, err := warmGrade(t, suite, program, program); err != nil || fresh != 3 || (result.Verdict == Accepted) != (program == right) {
+		if result, fresh, err := warmGrade(t, suite, program, program); err != nil || fresh != wantFresh[name] || (result.Verdict == Accepted) != (program == right) {
 			t.Errorf("%s: %s after %d fresh runs, %v", name, result.Verdict, fresh, err)
 		}
 	}
@@ -105,5 +106,23 @@ func TestNoPointIsLostOnAWarmRunAloneUnlessKnownMistakesPrintTheSame(t *testing.
 		if result, _, err := warmGrade(t, suite, warm, right); result.Verdict != Accepted && !errors.Is(err, ErrUnconfirmed) {
 			t.Errorf("warm run %d alone costs points: %s, %v", spoiled, result.Score, err)
 		}
+	}
+}
+
+func TestADiagnosisThatWarmRunsMisledIsRepeatedAndKeepsTheScore(t *testing.T) {
+	suite, right := builtInSuite(t), programOf(reference.CorrectRules())
+	warm, runs := programOf(reference.CorrectRules()), 0
+	warm.edit = func(_ int, output string) runner.Outcome {
+		if runs++; runs >= suite.Len() { // the first case is run fresh
+			output = strings.Replace(output, "LEO=", "LEO=77", 1)
+		}
+		return runner.Outcome{Stdout: []byte(output)}
+	}
+	program := Program{Launch: driver.Launch{Interpreter: "/python", Main: "/main.py", Warm: driver.PythonWarm}, Spec: runner.Spec{Argv: []string{"/python", "/main.py"}, Env: []string{"PYTHONHASHSEED=0"}}}
+	fresh := &runLog{}
+	options := Options{Limits: runner.DefaultLimits(), Warm: &fakeServer{Runner: warm}}
+	result, err := suite.Grade(t.Context(), []runner.Runner{loggingRunner{right, fresh}}, program, options, nil)
+	if err != nil || result.Verdict != Accepted || result.Counterexample != nil || runs <= suite.Len() || len(fresh.started) >= suite.Len() {
+		t.Errorf("%s with the trace %v after %d warm and %d fresh runs, %v", result.Verdict, result.Counterexample, runs, len(fresh.started), err)
 	}
 }

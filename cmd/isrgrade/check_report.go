@@ -77,8 +77,8 @@ func (c *console) completeResult(ctx *cli.Context, settings checkSettings, resul
 	result.Command, result.Site = c.replayCommand(ctx, settings), settings.site
 	result.Seed, result.DialectFlag = settings.cases.seed, ctx.String("dialect")
 	result.Exam = examResult(settings.cases.exam, result.Stages)
-	if result.Chosen != "" && result.Verdict == grader.Accepted { // Chosen says which of several programs was graded
-		result.Notes = append(result.Notes, "There are several programs: "+result.Chosen+".")
+	if result.Chosen != "" { // it says which of several programs was graded
+		result.Notes = append(result.Notes, "There are several programs: "+result.Chosen+".", "To check another: isrgrade check FILE")
 	}
 	if result.Dialect == settings.cases.suite.Model().DialectName() { // the notes are void if the program was graded in another format
 		result.Notes = append(result.Notes, settings.cases.notes...)

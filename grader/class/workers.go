@@ -128,7 +128,7 @@ func (w *worker) tryToGrade(ctx context.Context, j job) (grader.Result, error) {
 	var result grader.Result
 	err, cleanupErr := entry.withUnpackedCopy(func(staged intake.Staged) (err error) {
 		result, err = grading.GradeConfirmed(ctx, []runner.Runner{w.runner}, staged, "the submission", nil /* progress */)
-		result.SourceSHA256 = sources.Digest(staged.PartOf(result.GradedFile).Path)
+		result.SourceSHA256 = sources.Digest(staged.PathsOf(result.GradedFile)...)
 		return err
 	})
 	w.noteCleanup("remove the folder of "+entry.Program, cleanupErr)

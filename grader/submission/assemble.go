@@ -60,6 +60,9 @@ func (p *pipeline) withChoice(r grader.Result, choice intake.Choice, prepared to
 	if !p.Local { // the submission was handed in, so an instructor will read the result
 		r.GradedFile, r.GradedUpload, r.Doubts = choice.Name, choice.Upload+1, slices.Clone(choice.Doubts) // uploads count from 1
 	}
+	if choice.Own && r.Verdict == grader.Accepted { // no other file can be better
+		r.Doubts = nil
+	}
 	r.Notes = slices.Concat(r.Notes, p.staged.Notes)
 	switch {
 	case choice.IsPrebuilt() && len(p.staged.Candidates) > 1:
@@ -68,7 +71,7 @@ func (p *pipeline) withChoice(r grader.Result, choice intake.Choice, prepared to
 		r.Notes = slices.Concat(r.Notes, []string{"The graded program, " + choice.Name + ", prints what the starter prints."}, choice.Problems)
 	}
 	graded, others := choice.Name, choice.Others
-	if len(choice.ProductScores) > 0 {
+	if choice.Product != "" {
 		graded, others = prepared.Main, slices.Concat(prepared.Unused, others)
 	}
 	if len(others) == 0 {
@@ -81,10 +84,5 @@ func (p *pipeline) withChoice(r grader.Result, choice intake.Choice, prepared to
 	if scores := choice.ProductScores; len(scores) > 1 && slices.Min(scores) != slices.Max(scores) {
 		r.Doubts = append(r.Doubts, grader.Doubt{Kind: grader.DoubtChoice, Text: "its build makes programs that score differently: " + r.Chosen})
 	}
-	return r
-}
-
-func withNotes(r grader.Result, notes []string) grader.Result {
-	r.Notes = append(r.Notes, notes...)
 	return r
 }

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"path"
 	"slices"
+	"time"
 
 	"isrgrade/grader"
 	"isrgrade/grader/internal/intake"
@@ -34,18 +35,18 @@ type builder struct {
 	latestProgram *toolchain.Program // the program of the latest build
 	// silentPrograms holds, for each language, a program that printed no reply. Its build has been removed.
 	silentPrograms []toolchain.Prepared
+
+	first   string   // the name of the likeliest candidate; any other is dropped at its first timeout
+	hanging []string // the candidates that reached the time limit without a reply
 }
 
 // choose chooses the candidate to grade.
 func (b *builder) choose(ctx context.Context, staged intake.Staged) (intake.Choice, error) {
-	choice, err := staged.Choose(ctx, b)
-	// On the student's own machine, choose the default program even if it does not build and another one
-	// does. The student is probably editing that file, and needs its compiler errors rather than the grade
-	// of an older file.
-	if first := staged.Candidates[0]; b.Local && choice.FirstBuildFailed && first.Submission.Program.Default && choice.Name != first.Name {
-		choice = intake.Choice{Candidate: first, Others: []string{choice.Name}}
+	b.first = staged.Candidates[0].Name
+	if b.Local {
+		return staged.ChooseLocal(ctx, b)
 	}
-	return choice, err
+	return staged.Choose(ctx, b)
 }
 
 func (b *builder) close() {
@@ -79,9 +80,9 @@ func (b *builder) Products(ctx context.Context, c intake.Candidate) []string {
 // Try builds and runs a candidate, and scores it if score is true. A failed build is not an error.
 func (b *builder) Try(ctx context.Context, c intake.Candidate, score bool) (intake.Trial, error) {
 	built := b.build(ctx, c)
-	trial, err := intake.Trial{BuildFailed: true, Problem: buildProblem(built.err)}, built.err
+	trial, err := intake.Trial{Fails: errors.As(built.err, new(*toolchain.CompileError)), Problem: buildProblem(built.err)}, built.err
 	if err == nil {
-		trial, err = b.screen(ctx, built.program, score)
+		trial, err = b.screen(ctx, c, built.program, score)
 	}
 	debuglog.Log(ctx, "try a program", "name", path.Join(c.Name, c.Product), "answers", trial.Answers, "score", trial.Score, "error", err)
 	var usage *toolchain.UsageError
@@ -101,34 +102,43 @@ func (b *builder) Try(ctx context.Context, c intake.Candidate, score bool) (inta
 	return trial, nil
 }
 
+// cpuToHangAgain is the CPU limit of a candidate that has already reached the full one without a reply.
+const cpuToHangAgain = time.Second
+
 // screen finds out whether a program prints replies in the suite's dialect (its input and output format) or in
 // the alternative one, and whether it is the starter. If score is true, it also computes the program's
 // points on the visible cases.
-func (b *builder) screen(ctx context.Context, program grader.Program, score bool) (intake.Trial, error) {
+func (b *builder) screen(ctx context.Context, c intake.Candidate, program grader.Program, score bool) (intake.Trial, error) {
+	name, options := path.Join(c.Name, c.Product), b.Options
+	options.UntilTimeout = c.Name != b.first || b.Local && !score
+	if slices.Contains(b.hanging, name) {
+		options.Limits.CPU = min(options.Limits.CPU, cpuToHangAgain)
+		options.Limits.Wall = min(options.Limits.Wall, runner.WallFor(cpuToHangAgain))
+	}
 	suite := cmp.Or(b.Whole, b.Suite).Visible()
-	answers, likeStarter, err := suite.Screen(ctx, b.runners, program, b.Options)
+	screened, err := suite.Screening(ctx, b.runners, program, options)
 	if err != nil {
 		return intake.Trial{}, err
 	}
-	if !answers {
-		other, err := b.otherDialectOf(ctx, b.runners, program, b.Options, sourceFile{})
-		if err != nil {
-			return intake.Trial{}, err
-		}
-		if other.Suite == nil {
-			options := b.Options
-			options.HopelessAfter = 1 // stop if the first case times out
-			measured, err := suite.SmokeTest().Measure(ctx, b.runners, program, options)
-			return intake.Trial{Problem: runProblem(measured, program.Folder)}, err
-		}
-		suite, score, likeStarter = cmp.Or(other.Whole, other.Suite).Visible(), score && other.Switch, other.likeStarter
+	if !screened.Answers && screened.TimedOut && options.UntilTimeout {
+		b.hanging = append(b.hanging, name)
+		return intake.Trial{Fails: true, Problem: runProblem(screened.Result, program.Folder)}, nil
 	}
-	if !score && !likeStarter {
+	if !screened.Answers {
+		other, err := b.otherDialectOf(ctx, b.runners, program, options, sourceFile{})
+		if err != nil || other.Suite == nil {
+			problem := runProblem(screened.Result, program.Folder)
+			return intake.Trial{Fails: problem != "", Problem: problem}, err
+		}
+		suite, score, screened.Result.Starter = cmp.Or(other.Whole, other.Suite).Visible(), score && other.Switch, other.likeStarter
+	}
+	if !score && !screened.Result.Starter {
 		return intake.Trial{Answers: true}, nil
 	}
-	measured, err := suite.Measure(ctx, b.runners, program, b.Options)
-	if !score {
-		return intake.Trial{Answers: true, IsStarter: measured.Starter}, err
+	measured, err := suite.Measure(ctx, b.runners, program, options)
+	trial := intake.Trial{Answers: true, IsStarter: measured.Starter, Fails: runProblem(measured, program.Folder) != ""}
+	if score {
+		trial.Score, trial.Right = measured.Score, measured.Verdict == grader.Accepted
 	}
-	return intake.Trial{Answers: true, IsStarter: measured.Starter, Score: measured.Score, Right: measured.Verdict == grader.Accepted}, err
+	return trial, err
 }

@@ -16,41 +16,45 @@ import (
 // withReview adds doubts, which ask the instructor whether another program should have been graded. It runs
 // those programs, on hidden cases too, so it comes last: nothing that the student sees can then depend on these
 // runs.
-func (p *pipeline) withReview(ctx context.Context, result grader.Result, choice intake.Choice) (grader.Result, error) {
-	if p.Local || result.Verdict == grader.JudgeError {
-		return result, nil
-	}
-	if result.Score < result.MaxScore {
-		for _, other := range p.silentPrograms { // a fault of the machine may have silenced a better program
-			if fault := other.CheckMachine(ctx, p.runners[0], p.Toolchain, p.Options.Limits); fault != nil {
-				return p.machineFaultResult(grader.Program{Name: p.name}, fault)
-			}
-		}
+func (p *pipeline) withReview(ctx context.Context, result grader.Result, choice intake.Choice) grader.Result {
+	if p.Local || result.Verdict == grader.JudgeError || ctx.Err() != nil {
+		return result
 	}
 	if result.HiddenCases == 0 || result.Score == result.MaxScore {
 		choice.Rivals = nil
 	}
 	for _, alternative := range choice.Rivals {
-		best, err := intake.Staged{Candidates: []intake.Candidate{alternative}}.Choose(ctx, &p.builder) // picks its best product
-		built := p.build(ctx, best.Candidate)
-		if err != nil || built.err != nil {
-			continue
-		}
-		measured, err := p.Suite.Measure(ctx, p.runners, built.program, p.Options)
-		if err != nil {
-			return result, fmt.Errorf("score %s: %w", alternative.Name, err)
-		}
-		if !measured.Starter && measured.Score > result.Score {
+		measured, err := p.measure(ctx, alternative)
+		switch {
+		case err != nil:
+			text := alternative.Name + " could not be scored on the hidden cases, because the grader failed"
+			result.Doubts = append(result.Doubts, grader.Doubt{Kind: grader.DoubtUnused, Program: alternative.Name, Text: text})
+		case !measured.Starter && measured.Score > result.Score:
 			text := fmt.Sprintf("graded %s, with %s points on all cases; %s has %s", choice.Name, result.Score, alternative.Name, measured.Score)
 			result.Doubts = append(result.Doubts, grader.Doubt{Kind: grader.DoubtChoice, Program: alternative.Name, Text: text})
 		}
 	}
 	if result.Score > 0 && !result.Starter {
-		return result, nil
+		return result
 	}
 	earlier, err := p.staged.EarlierAttempts(ctx, &p.builder)
+	if err != nil {
+		earlier = []grader.Doubt{{Kind: grader.DoubtUnused, Text: "an earlier attempt could not be tried, because the grader failed"}}
+	}
 	result.Doubts = append(result.Doubts, earlier...)
-	return result, err
+	return result
+}
+
+// measure scores a further program on all cases. One that does not build has no points.
+func (p *pipeline) measure(ctx context.Context, c intake.Candidate) (grader.Result, error) {
+	best, err := intake.Staged{Candidates: []intake.Candidate{c}}.Choose(ctx, &p.builder) // picks its best product
+	built := p.build(ctx, best.Candidate)
+	if err != nil || built.err != nil {
+		return grader.Result{}, err
+	}
+	options := p.Options
+	options.UntilTimeout = true
+	return p.Suite.Measure(ctx, p.runners, built.program, options)
 }
 
 // errorLine matches the line in which a compiler or an interpreter states an error.

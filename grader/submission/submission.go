@@ -64,7 +64,8 @@ type Grader struct {
 }
 
 // Grade grades one submission under the given name, using the runners concurrently. If the submission has
-// several programs, it grades the best one. Unless Local is set, it unpacks archives. A program that does
+// several programs, it grades the best one or, if Local is set, the user's own. Unless Local is set, it unpacks
+// archives. A program that does
 // not compile yields a result, not an error. A returned error is a *toolchain.UsageError, an internal
 // error, or the error of ctx; in the last case the result holds the cases that were run.
 func (g Grader) Grade(ctx context.Context, runners []runner.Runner, submission toolchain.Submission, name string, progress func()) (grader.Result, error) {
@@ -100,10 +101,7 @@ func (g Grader) Grade(ctx context.Context, runners []runner.Runner, submission t
 // searched for programs.
 func (g Grader) GradeStaged(ctx context.Context, runners []runner.Runner, staged intake.Staged, name string, progress func()) (grader.Result, error) {
 	g.Toolchain, g.Options.Local = g.toolchainOptions(ctx, staged.Candidates[0].Submission), g.Local
-	p := pipeline{
-		builder: builder{Grader: g, runners: runners, name: name}, staged: staged, progress: progress,
-		guessFirst: g.runsAllCases() && staged.HasOnlyMinorRivals(),
-	}
+	p := pipeline{builder: builder{Grader: g, runners: runners, name: name}, staged: staged, progress: progress}
 	return p.grade(ctx)
 }
 

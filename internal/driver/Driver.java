@@ -38,6 +38,15 @@ public final class Driver {
         "java/lang/IO", "setProperty", "setDefault", "ClassLoader", "getResource",
     };
 
+    /**
+     * The JVM draws the order of Map.of, Set.of and their kin once, at its start. A class that calls
+     * one has one of these names or signatures.
+     */
+    private static final String[] DRAWS_ORDER = {
+        "Object;)Ljava/util/Map;", "Object;)Ljava/util/Set;", "ofEntries", "toUnmodifiableMap",
+        "toUnmodifiableSet", "(Ljava/util/Map;)Ljava/util/Map;", "(Ljava/util/Collection;)Ljava/util/Set;",
+    };
+
     private Driver() {}
 
     public static void main(String[] args) throws IOException, InterruptedException {
@@ -160,12 +169,19 @@ public final class Driver {
                 throw new ClassNotFoundException(name);
             }
             String text = new String(code, StandardCharsets.ISO_8859_1);
-            for (String word : NEEDS_PROCESS) {
-                if (text.contains(word)) {
+            refuse(name, text, NEEDS_PROCESS);
+            if (Boolean.getBoolean("isrgrade.grade")) {
+                refuse(name, text, DRAWS_ORDER);
+            }
+            return defineClass(name, code, 0, code.length);
+        }
+
+        private static void refuse(String name, String code, String[] words) {
+            for (String word : words) {
+                if (code.contains(word)) {
                     giveUp("the class " + name + " uses " + word);
                 }
             }
-            return defineClass(name, code, 0, code.length);
         }
     }
 }

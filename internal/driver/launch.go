@@ -16,6 +16,8 @@ type Launch struct {
 	// Warm starts a server that reuses one runtime for many runs. It is nil if the language has no such
 	// server.
 	Warm WarmStart
+	// IsGrade makes the server refuse a program that may depend on what the runtime draws at its start.
+	IsGrade bool
 }
 
 // Argv returns the whole command. It inserts the extra interpreter flags after l.Flags.

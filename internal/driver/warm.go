@@ -54,6 +54,9 @@ func JavaWarm(l Launch, spec runner.Spec) ServerCommand {
 		launch, server := l, spec
 		classPathAt := len(l.Flags) - 1
 		launch.Flags = slices.Insert(slices.Clone(l.Flags), classPathAt, classes, "isrgrade.Driver", folders)
+		if l.IsGrade {
+			launch.Flags = slices.Insert(launch.Flags, 0, "-Disrgrade.grade=true")
+		}
 		server.Argv, server.Read = launch.Argv(), append(slices.Clip(spec.Read), classes) // Read: the paths that the sandbox may read
 		return server, err
 	}

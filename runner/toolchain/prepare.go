@@ -106,8 +106,11 @@ func (p *preparer) compilePath(ctx context.Context, submission Submission) Compi
 		copyTo = func(w *workspace.Dir) (recipe.Recipe, string, error) { return copyCourse(*w, course) }
 	}
 	compiled := p.copyAndBuild(ctx, submission, copyTo)
-	if submission.Program == nil || p.options.Local { // the author of the sources needs their errors
+	switch {
+	case submission.Program == nil:
 		return compiled
+	case p.options.Local:
+		return p.buildWithoutBackups(ctx, submission, copyTo, compiled)
 	}
 	return p.buildWithFewerSources(ctx, submission, compiled)
 }
@@ -155,8 +158,11 @@ func (p *preparer) copyAndBuild(ctx context.Context, submission Submission, copy
 	// A failure to clean up does not change the result.
 	if err != nil {
 		_ = w.Temp.Remove()
-		divisible := len(r.Sources) > 1 && !r.IsCourseEntryPoint
-		return Compiled{common: c.common, err: failure.WithSubject(submission.Path, err), divisible: divisible}
+		failed := Compiled{common: c.common, err: failure.WithSubject(submission.Path, err)}
+		if len(r.Sources) > 1 && !r.IsCourseEntryPoint {
+			failed.divisible = r.Sources
+		}
+		return failed
 	}
 	_ = removal.All(w.Cache)
 	return c

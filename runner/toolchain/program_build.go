@@ -67,7 +67,7 @@ const maxRebuilds = 4
 func (p *preparer) buildWithFewerSources(ctx context.Context, submission Submission, failed Compiled) Compiled {
 	program := Program{Name: submission.Program.Name}
 	l, _ := lang.OfFile(withoutBackupSuffix(program.Name))
-	if !l.CompileTogether || rejection(failed.err) == nil || !failed.divisible {
+	if !l.CompileTogether || rejection(failed.err) == nil || failed.divisible == nil {
 		return failed
 	}
 	var without, sources []string
@@ -92,6 +92,26 @@ func (p *preparer) buildWithFewerSources(ctx context.Context, submission Submiss
 		without = append(without, problem.blamed(sources[1:])...)
 	}
 	return failed
+}
+
+// buildWithoutBackups is for the user's own program whose sources do not build together. It leaves out copies such as
+// "Follower copy.java", and nothing else, since the author needs the errors of every other source. If that does not
+// help, it returns failed, the first build.
+func (p *preparer) buildWithoutBackups(ctx context.Context, submission Submission, copyTo recipe.CopyFunc, failed Compiled) Compiled {
+	backups := slices.DeleteFunc(slices.Clone(failed.divisible), func(name string) bool { return !backupName.MatchString(name) })
+	if rejection(failed.err) == nil || len(backups) == 0 || len(backups) == len(failed.divisible) {
+		return failed
+	}
+	compiled := p.copyAndBuild(ctx, submission, func(w *workspace.Dir) (recipe.Recipe, string, error) {
+		r, digest, err := copyTo(w)
+		r.Sources = slices.DeleteFunc(r.Sources, backupName.MatchString)
+		return r, digest, err
+	})
+	if compiled.err != nil {
+		return failed
+	}
+	compiled.common.Notes = append(compiled.common.Notes, "The sources do not build together. The program was built without "+strings.Join(backups, ", ")+".")
+	return compiled
 }
 
 // rejection returns err if it says that a compiler rejected a program, and not that it reached a limit.

@@ -27,6 +27,10 @@ type Program struct {
 	Default bool
 	// Minor is set for a file that is probably a test, a module or a part of a project.
 	Minor bool
+	// Own is set for a project, and for a source named main or leader, at the top of the folder.
+	Own bool
+	// TestOrBackup is set if the program's path says that it is a test, a copy or build output.
+	TestOrBackup bool
 	// Prebuilt is set for a binary, and for a program that may use the binaries and object files in its
 	// folder. All other programs are built without these files.
 	Prebuilt bool
@@ -48,7 +52,7 @@ const (
 func Programs(folder string) []Program {
 	if !fileinfo.IsFolder(folder) {
 		if _, known := lang.OfFile(folder); known || fileinfo.IsProgramFile(folder) {
-			return []Program{{Name: filepath.Base(folder), Default: true, Prebuilt: isBinary(folder)}}
+			return markOwn([]Program{{Name: filepath.Base(folder), Default: true, Prebuilt: isBinary(folder)}})
 		}
 		return nil
 	}
@@ -68,7 +72,7 @@ func Programs(folder string) []Program {
 		s.programs[i].Minor = program.Minor || strings.HasSuffix(program.Name, ".js") && slices.Contains(s.sources, strings.TrimSuffix(program.Name, ".js")+".ts")
 	}
 	slices.SortStableFunc(s.programs, func(a, b Program) int { return cmp.Compare(a.rank(), b.rank()) })
-	return s.programs
+	return markOwn(s.programs)
 }
 
 // HasMainName reports whether p is a project, or has a usual name for a main file, such as main.py.

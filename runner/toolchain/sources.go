@@ -12,6 +12,8 @@ import (
 	"isrgrade/internal/sourceline"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/lang"
+	"isrgrade/runner/toolchain/internal/recipe"
+	"isrgrade/runner/toolchain/internal/refs"
 )
 
 // IsSource reports whether a file is named like a source of a known language, a header or a Makefile.
@@ -65,6 +67,23 @@ func Sources(folder, languageName string, preferred []string) []string {
 		return cmp.Or(ranks[b]-ranks[a], strings.Count(a, "/")-strings.Count(b, "/"))
 	})
 	return names
+}
+
+// Paths returns the files and folders that make up a program that [Programs] has found in folder. They are a
+// project's folder, or a main file and what it uses.
+func (p Program) Paths(folder string) []string {
+	switch {
+	case !fileinfo.IsFolder(folder):
+		return []string{folder}
+	case p.projectDir != "":
+		return []string{filepath.Join(folder, p.projectDir)}
+	}
+	main := filepath.Join(folder, p.Name)
+	var paths []string
+	for _, source := range recipe.FromMain(main, folder).Sources {
+		paths = append(paths, refs.Referenced(filepath.Join(filepath.Dir(main), source), folder).Paths...)
+	}
+	return fileinfo.MinimalPaths(paths)
 }
 
 // isToolFolder reports whether a folder holds settings, libraries or build products.

@@ -90,6 +90,13 @@ func isEmptyFile(file string) bool {
 // isMinor reports whether the candidate is probably a test, a module or a helper script.
 func (c Candidate) isMinor() bool { return c.Submission.Program != nil && c.Submission.Program.Minor }
 
+// IsOwn reports whether the candidate's name and place are those of the student's own program.
+func (c Candidate) IsOwn() bool { return c.Submission.Program != nil && c.Submission.Program.Own }
+
+func (c Candidate) isTestOrBackup() bool {
+	return c.Submission.Program != nil && c.Submission.Program.TestOrBackup
+}
+
 // IsPrebuilt reports whether the candidate is a binary, or may use one that was handed in.
 func (c Candidate) IsPrebuilt() bool {
 	return c.Submission.Program != nil && c.Submission.Program.Prebuilt
@@ -98,7 +105,7 @@ func (c Candidate) IsPrebuilt() bool {
 // rank orders the candidates; a lower rank is more likely the solution. The order decides a tie, which
 // candidates are tried if there are too many, and whose errors are shown if none prints replies.
 func (c Candidate) rank() []int {
-	unlikely := []bool{c.IsPrebuilt(), c.isMinor(), c.renamed, !c.Submission.Program.HasMainName()}
+	unlikely := []bool{c.IsPrebuilt(), c.isMinor(), c.renamed, !c.IsOwn(), !c.Submission.Program.HasMainName()}
 	rank := make([]int, len(unlikely))
 	for i, applies := range unlikely {
 		if applies {

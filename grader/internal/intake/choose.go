@@ -21,11 +21,11 @@ const (
 
 // Trial is the outcome of building and running a candidate.
 type Trial struct {
-	Answers     bool          // the program prints replies, whether right or wrong
-	IsStarter   bool          // its replies are those of the starter
-	Score       grader.Points // the score on the visible cases, if scoring was requested
-	Right       bool          // it passes every visible case, if scoring was requested
-	BuildFailed bool          // the program could not be built
+	Answers   bool          // the program prints replies, whether right or wrong
+	IsStarter bool          // its replies are those of the starter
+	Score     grader.Points // the score on the visible cases, if scoring was requested
+	Right     bool          // it passes every visible case, if scoring was requested
+	Fails     bool          // it does not build, or a run did not end normally
 	// Problem says why the program does not answer, as in "it does not build: ...". It may be "".
 	Problem string
 	// Unsupported is the reason why this machine cannot run the program, or "".
@@ -33,13 +33,16 @@ type Trial struct {
 
 	tried bool
 	// If the candidate's build makes several products and one answers, this is the trial of the best product.
-	// productScores then holds the score of each product that shows work.
+	// productScores is then as in [Choice].
 	product       string
 	productScores []grader.Points
 }
 
 // showsWork reports whether the program answers, and is not just the starter.
 func (t Trial) showsWork() bool { return t.Answers && !t.IsStarter }
+
+// mayBeOwn reports whether the program can count as the student's own. It cannot if it ends normally and shows no work.
+func (t Trial) mayBeOwn() bool { return t.showsWork() || t.Fails || t.Unsupported != "" }
 
 // A Tester builds and runs candidates.
 type Tester interface {
@@ -60,22 +63,21 @@ type Choice struct {
 	Problems []string
 	// Rivals lists the other programs that may be as good on the visible cases, and so better on hidden ones.
 	Rivals []Candidate
-	// FirstBuildFailed reports whether the first candidate, which looked most likely to be the solution,
-	// failed to build.
-	FirstBuildFailed bool
+	// Own reports whether it is the student's own program.
+	Own bool
 	// ProductScores holds the scores on the visible cases of the chosen build's products, if it makes
-	// several. It omits the starter and the products that do not answer.
+	// several and the best is not the student's own. It omits the starter and the products that do not answer.
 	ProductScores []grader.Points
 }
 
-// HasOnlyMinorRivals reports whether there are other programs with sources, none of which [Staged.Choose] tries
-// once the first is known to be fully right.
-func (s Staged) HasOnlyMinorRivals() bool {
+// FirstMaySuffice reports whether there are other programs with sources, none of which need be tried if the first is
+// fully right.
+func (s Staged) FirstMaySuffice() bool {
 	rivals := slices.DeleteFunc(slices.Clone(s.Candidates[1:]), Candidate.IsPrebuilt)
-	return len(rivals) > 0 && !slices.ContainsFunc(rivals, func(c Candidate) bool { return !c.isMinor() })
+	return len(rivals) > 0 && (s.Candidates[0].IsOwn() || !slices.ContainsFunc(rivals, func(c Candidate) bool { return !c.isMinor() }))
 }
 
-// First returns what [Staged.Choose] returns if the first candidate is fully right.
+// First returns the choice of the first candidate, which is fully right.
 func (s Staged) First() Choice {
 	trials := make([]Trial, len(s.Candidates))
 	trials[0] = Trial{Answers: true, Right: true}
@@ -83,7 +85,8 @@ func (s Staged) First() Choice {
 }
 
 // Choose picks the program with the highest score on the visible cases. It picks the starter only if no
-// other program answers. In a tie, and if no program answers, it picks the first, most likely one.
+// other program answers. In a tie, and if no program answers, it picks the student's own program, or else the
+// first, most likely one.
 func (s Staged) Choose(ctx context.Context, tester Tester) (Choice, error) {
 	if len(s.Candidates) == 1 {
 		trial, err := tryProducts(ctx, tester, s.Candidates[0])
@@ -94,6 +97,9 @@ func (s Staged) Choose(ctx context.Context, tester Tester) (Choice, error) {
 		return Choice{}, err
 	}
 	best := bestTrial(trials)
+	if own := s.ownProgram(trials); own >= 0 && !trials[best].beats(trials[own]) {
+		best = own
+	}
 	// If no program built from source shows work, prefer one that this machine cannot run. It may be the real solution, so
 	// grading anything else would be unfair.
 	unsupported := slices.IndexFunc(trials, func(t Trial) bool { return t.Unsupported != "" })
@@ -102,6 +108,16 @@ func (s Staged) Choose(ctx context.Context, tester Tester) (Choice, error) {
 		best = unsupported
 	}
 	return s.choice(best, trials), nil
+}
+
+// ownProgram returns the index of the student's own program, or -1.
+func (s Staged) ownProgram(trials []Trial) int {
+	for i, c := range s.Candidates {
+		if c.IsOwn() && (trials[i].mayBeOwn() || len(trials) == 1) { // a single program is not tried
+			return i
+		}
+	}
+	return -1
 }
 
 // bestTrial returns the index of the first trial that no other beats.
@@ -145,7 +161,9 @@ func tryProducts(ctx context.Context, tester Tester, c Candidate) (Trial, error)
 		return Trial{}, nil
 	}
 	best := trials[bestTrial(trials)]
-	best.productScores = scores
+	if best.product != products[0] || !c.IsOwn() { // otherwise the entry point is the best, and nothing is in doubt
+		best.productScores = scores
+	}
 	return best, nil
 }
 
@@ -203,7 +221,7 @@ func (s Staged) choice(best int, trials []Trial) Choice {
 	winner := trials[best]
 	choice := Choice{Candidate: s.Candidates[best], ProductScores: winner.productScores}
 	choice.Product = winner.product
-	choice.FirstBuildFailed = trials[0].BuildFailed && trials[0].Unsupported == ""
+	choice.Own = best == s.ownProgram(trials) && len(winner.productScores) < 2
 	if choice.IsPrebuilt() {
 		choice.Doubts = []grader.Doubt{{Kind: grader.DoubtUnused, Text: "graded " + choice.Name + ", which was not built from source: no source answers"}}
 	}
@@ -220,7 +238,7 @@ func (s Staged) choice(best int, trials []Trial) Choice {
 }
 
 // addOther records why a candidate was not chosen. A test or a module is expected to print nothing, or the
-// same as the program, and is then not mentioned.
+// same as the program, and is then not mentioned. A program that the student's own has beaten raises no doubt.
 func (c *Choice) addOther(other Candidate, trial, winner Trial) {
 	doubt := grader.Doubt{Kind: grader.DoubtUnused, Program: other.Name}
 	switch {
@@ -242,7 +260,9 @@ func (c *Choice) addOther(other Candidate, trial, winner Trial) {
 	if doubt.Text == "" {
 		return
 	}
-	c.Doubts = append(c.Doubts, doubt)
+	if isBeaten := trial.tried && trial.Unsupported == ""; !isBeaten || !c.Own {
+		c.Doubts = append(c.Doubts, doubt)
+	}
 	if !trial.Answers {
 		c.Problems = append(c.Problems, doubt.Text)
 	}

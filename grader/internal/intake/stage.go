@@ -188,8 +188,12 @@ func matchingChoice(all []Candidate, uploads []Upload, choice string) []Candidat
 	})
 }
 
-// PartOf returns the [Part] that holds the candidate with the given name. If no candidate has that name, it
-// returns the Part of the first candidate.
-func (s Staged) PartOf(name string) Part {
-	return s.Candidates[max(0, slices.IndexFunc(s.Candidates, func(c Candidate) bool { return c.Name == name }))].Part
+// PathsOf returns the files and folders that make up the candidate with the given name. If no candidate has that
+// name, it returns those of the first.
+func (s Staged) PathsOf(name string) []string {
+	c := s.Candidates[max(0, slices.IndexFunc(s.Candidates, func(c Candidate) bool { return c.Name == name }))]
+	if c.Submission.Program == nil {
+		return []string{c.Part.Path}
+	}
+	return c.Submission.Program.Paths(c.Part.Path)
 }

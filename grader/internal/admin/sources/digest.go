@@ -31,13 +31,13 @@ func isUncompared(file string) bool {
 // maxCompared limits the source bytes that are hashed for one submission.
 const maxCompared = 4 << 20
 
-// Digest returns the hex SHA-256 of the sources in a file or folder, ignoring comments, white
+// Digest returns the hex SHA-256 of the sources in some files and folders, ignoring comments, white
 // space and file names. It returns "" if there are no readable sources. The digest points the
 // instructor to similar programs and affects no grade.
-func Digest(path string) string {
+func Digest(paths ...string) string {
 	var digests []string
 	left := int64(maxCompared)
-	_ = filepath.WalkDir(path, func(path string, entry fs.DirEntry, err error) error {
+	visit := func(path string, entry fs.DirEntry, err error) error {
 		comments, isSource := commentsOf(path)
 		if err != nil || !isSource || isUncompared(path) || !entry.Type().IsRegular() {
 			return nil
@@ -51,7 +51,10 @@ func Digest(path string) string {
 			digests = append(digests, statefile.HexDigest(code))
 		}
 		return nil
-	})
+	}
+	for _, path := range paths {
+		_ = filepath.WalkDir(path, visit)
+	}
 	if len(digests) == 0 {
 		return ""
 	}

@@ -149,6 +149,10 @@ func TestIntegrationJavaRunsBehaveLikeFreshProcesses(t *testing.T) {
 		{"Exit", `System.exit(0);`, 0},
 		{"Descriptor", `new FileOutputStream(FileDescriptor.out).write('a');`, 0},
 		{"Daemon", `new Timer(true);`, 0},
+		{"MapOf", `Map.of(1, 2, 3, 4);`, 0},
+		{"SetOf", `Set.of(1, 2);`, 0},
+		{"SetCopy", `Set.copyOf(List.of(1, 2));`, 0},
+		{"ListOf", `Map<Integer, Integer> m = new HashMap<>(); m.keySet().removeAll(List.of(1, 2));`, 2},
 	}
 	source := "import java.io.*; import java.util.*; class Main { public static void main(String[] args) {} }\n"
 	for _, test := range tests {
@@ -163,7 +167,7 @@ func TestIntegrationJavaRunsBehaveLikeFreshProcesses(t *testing.T) {
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
 			spec, launch := prepared.Spec, prepared.Launch
-			launch.Main, launch.Args = test.name, []string{"--flag"}
+			launch.Main, launch.Args, launch.IsGrade = test.name, []string{"--flag"}, true
 			spec.Argv = launch.Argv()
 			compareWithFresh(t, runner.LevelAuto, launch, spec, test.warm)
 		})

@@ -47,7 +47,7 @@ func (b builder) flaky() []Finding {
 	}
 	return []Finding{{
 		Alarm: true, Title: "It does not answer the same input the same way", ShortTitle: "its answers differ from run to run",
-		Text:    []string{"Case " + b.Flaky.Case + " was run twice. Look for uninitialised memory, the order of a hash table, threads, the clock or random numbers."},
+		Text:    []string{"It was run twice on " + b.Flaky.Case + ". Look for uninitialised memory, the order of a hash table, threads, the clock or random numbers."},
 		Outputs: []Output{{"first answer", clipped(b.Flaky.First)}, {"second answer", clipped(b.Flaky.Second)}},
 	}}
 }

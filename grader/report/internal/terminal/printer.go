@@ -3,8 +3,10 @@ package terminal
 
 import (
 	"bufio"
+	"cmp"
 	"fmt"
 	"io"
+	"path/filepath"
 	"strings"
 
 	"github.com/fatih/color"
@@ -114,11 +116,19 @@ func (p *printer) header() {
 	if result.Seed != 0 {
 		about += fmt.Sprintf(", seed %d", result.Seed)
 	}
-	p.line("%s (%s)", bold.Sprint(wording.Visible(result.Program)), about)
+	p.line("%s (%s)", bold.Sprint(wording.Visible(cmp.Or(chosenFile(result), result.Program))), about)
 	if line := wording.ConfinementText(result); line != "" && (result.Confinement != fullConfinement || p.options.Verbose) {
 		p.line("%s", faint.Sprint(line))
 	}
 	if result.Build == nil { // the program compiled
 		p.stages(result)
 	}
+}
+
+// chosenFile returns the path of the program that was chosen among several in a folder, or "".
+func chosenFile(result grader.Result) string {
+	if result.Chosen == "" || len(result.Sources) == 0 {
+		return ""
+	}
+	return filepath.Join(result.Program, result.Sources[0])
 }

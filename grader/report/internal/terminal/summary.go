@@ -45,7 +45,8 @@ func (p *printer) score() []string {
 	if p.result.Verdict == grader.JudgeError {
 		return nil
 	}
-	parts := wording.NonEmpty(fmt.Sprintf("%s of %s points", p.result.Score, p.result.MaxScore), p.options.Since)
+	points := fmt.Sprintf("%s of %s points", p.result.Score, p.result.MaxScore)
+	parts := wording.NonEmpty(wording.JoinWith(" for ", points, chosenFile(p.result)), p.options.Since)
 	if joined := wording.JoinNonEmpty(parts...); len(p.wrap(joined)) == 1 {
 		return []string{joined}
 	}

@@ -1,0 +1,107 @@
+package submission
+
+import (
+	"context"
+	"errors"
+	"path"
+
+	"isrgrade/grader"
+	"isrgrade/grader/internal/intake"
+)
+
+// confirm applies the rule of [grader.Grading.Confirm]. If a grade is at stake, the choice of the program must
+// repeat too.
+func (p *pipeline) confirm(ctx context.Context, choice intake.Choice, ran execution, try attempt) (grader.Runs, error) {
+	if !ran.runs.AllPassed() {
+		if err := p.checkSilentPrograms(ctx); err != nil {
+			return ran.runs, err
+		}
+	}
+	if try.unconfirmed {
+		return ran.runs, nil
+	}
+	if !p.Options.IsGrade {
+		return ran.Confirm(ctx, ran.runs, nil)
+	}
+	second := p.secondBuilder()
+	defer second.close()
+	if (len(p.staged.Candidates) > 1 || choice.Product != "") && !ran.runs.AllPassed() {
+		if err := second.confirmChoice(ctx, p.staged, choice); err != nil {
+			return ran.runs, err
+		}
+	}
+	return ran.Confirm(ctx, ran.runs, func(ctx context.Context) (grader.Program, error) {
+		rebuilt := second.build(ctx, choice.Candidate)
+		if rebuilt.err != nil {
+			return grader.Program{}, errors.Join(grader.ErrUnconfirmed, ctx.Err())
+		}
+		return rebuilt.program, nil
+	})
+}
+
+// secondBuilder returns a builder that shares no build with the pipeline's.
+func (p *pipeline) secondBuilder() *builder {
+	return &builder{Grader: p.Grader, runners: p.runners, name: p.name, hanging: p.hanging}
+}
+
+// checkSilentPrograms tests the tools of the programs that printed no reply, since a fault of the machine may have
+// silenced a better program than the one that was chosen.
+func (p *pipeline) checkSilentPrograms(ctx context.Context) error {
+	if p.Local {
+		return nil
+	}
+	for _, other := range p.silentPrograms {
+		if fault := other.CheckMachine(ctx, p.runners[0], p.Toolchain, p.Options.Limits); fault != nil {
+			return fault
+		}
+	}
+	return nil
+}
+
+// confirmChoice chooses again. A broken compiler may have kept a better program in another language from being chosen,
+// so it first tests the tools of each language.
+func (b *builder) confirmChoice(ctx context.Context, staged intake.Staged, first intake.Choice) error {
+	checked := map[string]bool{}
+	for _, candidate := range staged.Candidates {
+		program := candidate.Submission.Program
+		if len(staged.Candidates) == 1 || program == nil || checked[path.Ext(program.Name)] {
+			continue
+		}
+		checked[path.Ext(program.Name)] = true
+		if fault := program.CheckMachine(ctx, b.runners[0], b.Toolchain, b.Options.Limits); fault != nil {
+			return fault
+		}
+	}
+	again, err := b.choose(ctx, staged)
+	if err != nil {
+		return err
+	}
+	if again.Name != first.Name || again.Product != first.Product || again.IsPrebuilt() != first.IsPrebuilt() {
+		return grader.ErrUnconfirmed
+	}
+	return nil
+}
+
+// failedBuild returns the result of a program that could not be built. If a grade is at stake, the build must fail twice.
+func (p *pipeline) failedBuild(ctx context.Context, choice intake.Choice, built builtProgram, try attempt) (grader.Result, error) {
+	result, err := p.buildFailureResult(ctx, p.runners[0], built)
+	if err != nil || result.Verdict == grader.JudgeError {
+		return p.withChoice(result, choice, built.Prepared), err
+	}
+	if p.Options.IsGrade && !try.unconfirmed {
+		second := p.secondBuilder()
+		defer second.close()
+		if err := second.confirmChoice(ctx, p.staged, choice); errors.Is(err, grader.ErrUnconfirmed) {
+			return result, err
+		} else if err != nil {
+			return p.machineFaultResult(built.program, err)
+		}
+		if second.build(ctx, choice.Candidate).err == nil {
+			return result, grader.ErrUnconfirmed
+		}
+	}
+	if err := p.checkSilentPrograms(ctx); err != nil {
+		return p.machineFaultResult(built.program, err)
+	}
+	return p.withReview(ctx, p.withChoice(result, choice, built.Prepared), choice), ctx.Err()
+}
