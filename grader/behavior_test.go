@@ -7,13 +7,11 @@ import (
 	"testing"
 
 	"isrgrade/cases"
-	"isrgrade/grader/diagnosis"
 	"isrgrade/grader/internal/analysis/reduce"
 	"isrgrade/grader/internal/measure/faults"
 	"isrgrade/internal/tier"
 	frame "isrgrade/reference"
 	reference "isrgrade/reference/isr"
-	"isrgrade/runner"
 )
 
 // behaviorTexts joins the texts of all behaviors in a result.
@@ -68,15 +66,6 @@ func TestAFaultThatNoEditReproducesIsNotDescribed(t *testing.T) {
 	result := gradeProgram(t, builtInSuite(t), programOf(withLagLimit(t, func(lagMax int64) int64 { return 2 * lagMax })))
 	if len(result.Behavior) > 0 || result.Remaining == nil {
 		t.Errorf("behaviors %q, residual %+v; want only a residual", behaviorTexts(result), result.Remaining)
-	}
-}
-
-func TestWeakLikelyNamesAreDropped(t *testing.T) {
-	suite := builtInSuite(t)
-	name := diagnosis.Hypothesis{{Entry: suite.engine().Find("shrink-at-limit")}}
-	runs, err := runAll(t.Context(), []runner.Runner{programOf(rulesWith(t, "shrink-at-limit", "append-adds-one"))}, Program{}, suite.cases, Options{}, nil)
-	if got := suite.withoutWeakMistakes(diagnosis.Verdict{Named: name, Likeness: name}, runs); err != nil || len(got.Named) > 0 {
-		t.Errorf("named %v (%v), though most cases append several records", got.Named, err)
 	}
 }
 

@@ -1,122 +1,13 @@
 package grader
 
 import (
-	"hash/crc32"
 	"slices"
 	"strings"
 	"testing"
 
-	"isrgrade/grader/diagnosis"
-	"isrgrade/grader/internal/measure/faults"
 	"isrgrade/reference/isr"
 	"isrgrade/runner"
 )
-
-// wrongWhen returns rules that also print the wrong WRITES value in states that satisfy test.
-func wrongWhen(rules isr.Rules, test func(*isr.Config, *isr.State) bool) isr.Rules {
-	judged, accepts := rules.JudgedISR, rules.AcceptsWrites
-	var state *isr.State
-	rules.JudgedISR = func(s *isr.State) int { state = s; return judged(s) }
-	rules.AcceptsWrites = func(c *isr.Config, size int) bool { return accepts(c, size) != test(c, state) }
-	return rules
-}
-
-// conditionOf returns the failure condition found for a program with the named mistakes.
-func conditionOf(t *testing.T, program runner.Runner, budget int, named ...string) *Condition {
-	t.Helper()
-	suite, runners := builtInSuite(t), []runner.Runner{program}
-	options := Options{Limits: runner.DefaultLimits(), ExperimentRuns: budget}
-	runs, err := runAll(t.Context(), runners, Program{}, suite.cases, options, nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	var hypothesis diagnosis.Hypothesis
-	for _, id := range named {
-		hypothesis = hypothesis.With(diagnosis.Mutation{Entry: suite.engine().Find(id)})
-	}
-	e := newExperimenter(runners, Program{Language: "Java"}, options)
-	found, err := suite.findCondition(t.Context(), e, hypothesis, runs)
-	if err != nil || e.runsLeft < 0 {
-		t.Fatalf("%d runs are left of %d: %v", e.runsLeft, budget, err)
-	}
-	return found
-}
-
-func largeID(c *isr.Config, _ *isr.State) bool { return slices.Max(c.Replicas) > 127 }
-
-func TestTheNarrowestTrueConditionIsFound(t *testing.T) {
-	for id, test := range map[string]func(*isr.Config, *isr.State) bool{
-		"id-above-127":        largeID,
-		"id-of-two-digits":    func(c *isr.Config, _ *isr.State) bool { return slices.Max(c.Replicas) > 9 },
-		"leader-not-lowest":   func(c *isr.Config, _ *isr.State) bool { return c.Replicas[0] != slices.Min(c.Replicas) },
-		"two-followers":       func(c *isr.Config, _ *isr.State) bool { return len(c.Replicas) > 2 },
-		"offset-over-31-bits": func(_ *isr.Config, s *isr.State) bool { return s.LeaderLEO() != int64(int32(s.LeaderLEO())) },
-		"hw-rises":            func(_ *isr.Config, s *isr.State) bool { return s.HW > 0 },
-		"writes-refused":      func(c *isr.Config, s *isr.State) bool { return s.ISRSize() < c.MinISR },
-	} {
-		if found := conditionOf(t, programOf(wrongWhen(isr.CorrectRules(), test)), 100); found == nil || found.ID != id || found.Besides {
-			t.Errorf("found %+v, want %s", found, id)
-		}
-	}
-}
-
-func TestConditionIgnoresFailuresOfNamedMistakes(t *testing.T) {
-	program := programOf(wrongWhen(rulesWith(t, "hw-decreases"), largeID))
-	found := conditionOf(t, program, 100, "hw-decreases")
-	if found == nil || found.ID != "id-above-127" || !found.Besides || !strings.Contains(found.Slips[0], "Integer") || strings.Contains(strings.Join(found.Slips, ""), "Python") {
-		t.Errorf("found %+v, want id-above-127 with the slips of Java", found)
-	}
-	if found := conditionOf(t, program, 100); found != nil {
-		t.Errorf("without the name, found %+v", found)
-	}
-}
-
-func TestNoConditionIsClaimedWithoutTheRunsToConfirmIt(t *testing.T) {
-	for _, budget := range []int{1, 20, 31} {
-		if found := conditionOf(t, programOf(wrongWhen(isr.CorrectRules(), largeID)), budget); found != nil {
-			t.Errorf("with %d runs, found %+v", budget, found)
-		}
-	}
-}
-
-func TestAProgramThatFailsAtRandomOrAlwaysHasNoCondition(t *testing.T) {
-	for _, period := range []uint32{1, 2, 5, 11, 23, 47} {
-		program := programOf(isr.CorrectRules())
-		program.edit = func(call int, output string) runner.Outcome {
-			if crc32.ChecksumIEEE([]byte{byte(call), byte(call >> 8)})%period == 0 {
-				output = strings.ReplaceAll(output, "HW=", "HW=1")
-			}
-			return printed(output)
-		}
-		if found := conditionOf(t, program, 400); found != nil {
-			t.Errorf("one run in %d fails, and found %+v", period, found)
-		}
-	}
-}
-
-// The oracle is the simulated program on traces of another generator.
-func TestConditionHoldsOnOtherTraces(t *testing.T) {
-	exercise, claimed := theExercise(), 0
-	traces := faults.Random(exercise, 46_001, 150, 20)
-	for i, fault := range faults.Of(exercise) {
-		if i%8 != 0 {
-			continue
-		}
-		found := conditionOf(t, faults.Runner{Exercise: exercise, Simulator: fault.Simulator()}, 400)
-		for _, c := range exercise.Conditions {
-			if found == nil || c.ID != found.ID {
-				continue
-			}
-			claimed++
-			if others := slices.DeleteFunc(slices.Clone(traces), c.Holds); faults.Differ(fault.Simulator(), exercise.NewPlayer(), others) {
-				t.Errorf("%q also fails without %s", fault.Name, c.ID)
-			}
-		}
-	}
-	if claimed < 3 {
-		t.Errorf("only %d conditions were found", claimed)
-	}
-}
 
 func TestACrashAndAnUnscoredFailureGetTheirCondition(t *testing.T) {
 	crashes := programOf(isr.CorrectRules())

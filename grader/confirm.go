@@ -9,8 +9,9 @@ import (
 	"slices"
 	"time"
 
-	"isrgrade/grader/diagnosis"
+	"isrgrade/grader/internal/explain"
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
 	"isrgrade/internal/debuglog"
 	"isrgrade/runner"
 )
@@ -31,7 +32,7 @@ type Rebuild func(context.Context) (Program, error)
 // repeated. The argument rebuild is nil if no grade is at stake. Then only warm runs are doubted, and of their
 // failures only those that a report shows.
 func (g *Grading) Confirm(ctx context.Context, runs Runs, rebuild Rebuild) (Runs, error) {
-	if firstJudgeError(runs.all) != nil {
+	if trial.FirstJudgeError(runs.all) != nil {
 		return runs, nil
 	}
 	defer debuglog.Phase(ctx, "confirm")()
@@ -56,7 +57,7 @@ func (g *Grading) Confirm(ctx context.Context, runs Runs, rebuild Rebuild) (Runs
 // mistakes reproduce.
 func (g *Grading) doubtfulFailures(runs []trial.Run, isGrade bool) []int {
 	var failures []int
-	shown := firstOfEachKind(runs)
+	shown := trial.FirstOfEachKind(runs)
 	sample := slices.IndexFunc(runs, func(r trial.Run) bool { return r.Failed() && g.warm.Served(r.Input) })
 	for i := range runs {
 		isShown := g.options.EvidenceForAll || slices.Contains(shown, i) || i == sample
@@ -67,7 +68,7 @@ func (g *Grading) doubtfulFailures(runs []trial.Run, isGrade bool) []int {
 	if !slices.ContainsFunc(failures, func(i int) bool { return mayBeMistake(runs[i]) }) {
 		return failures
 	}
-	known := g.suite.closestMistakes(filter(g.suite.usableRuns(runs), func(r trial.Run) bool { return !r.Failed() || mayBeMistake(r) }))
+	known := g.suite.analyzed.ClosestMistakes(trial.Filter(g.suite.analyzed.UsableRuns(runs), func(r trial.Run) bool { return !r.Failed() || mayBeMistake(r) }))
 	return slices.DeleteFunc(failures, func(i int) bool {
 		return i != sample && mayBeMistake(runs[i]) && slices.Equal(runs[i].Replies, g.suite.engine().Lines(known.Set, runs[i].Trace))
 	})
@@ -75,16 +76,7 @@ func (g *Grading) doubtfulFailures(runs []trial.Run, isGrade bool) []int {
 
 // mayBeMistake reports whether a run failed by its replies alone.
 func mayBeMistake(r trial.Run) bool {
-	return r.Verdict == trial.WrongAnswer && len(r.Replies) > 0 && !r.HasNonRuleFault()
-}
-
-// closestMistakes returns the known mistakes that best reproduce the runs, by a quick search.
-func (s *Suite) closestMistakes(runs []trial.Run) diagnosis.ScoredHypothesis {
-	search := diagnosis.Search{Track: s.engine().Track, Reach: diagnosis.Quick}
-	for _, run := range runs {
-		search.Runs = append(search.Runs, diagnosis.Run{Trace: run.Trace, Printed: run.Replies})
-	}
-	return search.Best()[0]
+	return r.Verdict == WrongAnswer && len(r.Replies) > 0 && !r.HasNonRuleFault()
 }
 
 // sampleOfPasses returns the indices of the warm passes to repeat: the visible one of median length, and the
@@ -156,12 +148,12 @@ func (g *Grading) repeatsWarmRun(fresh trial.Run, lines []string) bool {
 // limitsToRepeat keeps an endless loop from using up its time twice. A case gets ten times the CPU time of
 // the slowest case that ended, and at least a second.
 func limitsToRepeat(limits runner.Limits, runs []trial.Run) runner.Limits {
-	if !slices.ContainsFunc(runs, timedOut) {
+	if !slices.ContainsFunc(runs, trial.TimedOut) {
 		return limits
 	}
 	enough := time.Second
 	for _, run := range runs {
-		if !timedOut(run) {
+		if !trial.TimedOut(run) {
 			enough = max(enough, 10*run.Outcome.CPU, run.Outcome.Wall)
 		}
 	}
@@ -172,8 +164,8 @@ func limitsToRepeat(limits runner.Limits, runs []trial.Run) runner.Limits {
 // confirmExamples repeats the traces of a diagnosis that were run warm, and returns [ErrUnconfirmed] if one does not
 // repeat. It also repeats the one trace that a program fails after it has passed every case. If that does not repeat, it
 // is left out.
-func (g *Grading) confirmExamples(ctx context.Context, e *experimenter, d Diagnosis, passed bool) (Diagnosis, error) {
-	for _, example := range d.examples() {
+func (g *Grading) confirmExamples(ctx context.Context, e *explain.Experimenter, d Diagnosis, passed bool) (Diagnosis, error) {
+	for _, example := range d.AddTo(Result{}).Examples() {
 		c, err := g.suite.CounterexampleCase(example.Counterexample)
 		if err != nil {
 			return d, err
@@ -182,12 +174,12 @@ func (g *Grading) confirmExamples(ctx context.Context, e *experimenter, d Diagno
 		if !wasWarm && !passed {
 			continue
 		}
-		runs, err := runAll(ctx, g.runners, g.program, []trial.Case{c}, e.options.withoutEarlyStop(), nil)
+		runs, err := g.experimentsOn(g.runners)(ctx, []trial.Case{c}, e.Settings)
 		if err != nil {
 			return d, err
 		}
-		first, fresh := e.runsByInput[string(c.Input)], &runs[0]
-		if Verdict(fresh.Verdict) == example.Verdict && (first == nil || slices.Equal(fresh.Lines, first.Lines)) {
+		first, fresh := e.Latest(c.Input), &runs[0]
+		if fresh.Verdict == example.Verdict && (first == nil || slices.Equal(fresh.Lines, first.Lines)) {
 			continue
 		}
 		debuglog.Fallback(ctx, "a trace of the diagnosis", "it does not repeat in a fresh process")
@@ -197,7 +189,7 @@ func (g *Grading) confirmExamples(ctx context.Context, e *experimenter, d Diagno
 		if first == nil || !mayBeMistake(*first) || fresh.Failed() && !mayBeMistake(*fresh) { // the machine may be at fault
 			return Diagnosis{}, nil
 		}
-		return Diagnosis{Flaky: newFlaky(unscoredLabel, first, fresh)}, nil
+		return Diagnosis{Flaky: explain.NewFlaky(result.UnscoredTrace, first, fresh)}, nil
 	}
 	return d, nil
 }

@@ -1,5 +1,7 @@
 package grader
 
+import "isrgrade/grader/internal/analysis/hints"
+
 // This file keeps the names of earlier releases compiling.
 
 // Deprecated: Use Residual.
@@ -17,3 +19,8 @@ func (s *Suite) Faulty(program Program, fault error) Result {
 func (s *Suite) Unbuilt(program Program, build Build) Result {
 	return s.CompileErrorResult(program, build)
 }
+
+// LastWords begins the hint that quotes the end of a program's standard error.
+//
+// Deprecated: Use Result.QuotedError to recognize that hint.
+const LastWords = hints.LastWords

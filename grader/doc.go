@@ -1,6 +1,8 @@
-// Package grader runs a program on the cases of a suite, compares its output with the reference's,
-// names the mistakes behind wrong answers, and adds up the points. It is the only package that knows
-// both programs and rules. Start at [Suite.Grade].
+// Package grader holds a suite of cases, and runs, confirms and scores a built program on it. Package result has the
+// data that comes out, and package internal/explain finds out why a program is wrong.
+//
+// The steps are the methods of [Grading]. The commands reach them through package submission, which first chooses and
+// builds the program. [Suite.Grade] takes the same steps for a program that is already built.
 //
 // The package makes every decision and prints nothing. Its own failures are returned as errors or as
 // the verdict judge_error, and never count against the student.

@@ -15,7 +15,7 @@ func TestOneMistakeNeedsFewExperiments(t *testing.T) {
 	for _, mistake := range mistakes.All()[:10] {
 		program := programOf(mistakes.Apply(mistake))
 		result := gradeProgram(t, suite, program)
-		further := *program.calls - len(suite.cases) - len(suite.probes)
+		further := *program.calls - len(suite.cases) - len(suite.analyzed.Probes)
 		if len(result.Mistakes) != 1 || !result.Mistakes[0].Certain || further > maxExtraRuns {
 			t.Errorf("%s: claims %+v after %d further runs, want it certain after at most %d", mistake.ID, result.Mistakes, further, maxExtraRuns)
 		}

@@ -9,7 +9,7 @@ import (
 // The class page groups programs that have the same fingerprint.
 func TestFingerprintCoversOutputAndVerdicts(t *testing.T) {
 	ran := func(verdict Verdict, lines ...string) trial.Run {
-		return trial.Run{Verdict: trial.Verdict(verdict), Comparison: trial.Comparison{NormalizedLines: lines}}
+		return trial.Run{Verdict: verdict, Comparison: trial.Comparison{NormalizedLines: lines}}
 	}
 	base := []trial.Run{ran(Accepted, "a", "b"), ran(WrongAnswer, "c")}
 	if got := fingerprint(base); got == "" || got != fingerprint([]trial.Run{ran(Accepted, "a", "b"), ran(WrongAnswer, "c")}) {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"isrgrade/grader/internal/analysis/hints"
+	"isrgrade/grader/internal/explain"
 	"isrgrade/grader/internal/trial"
 )
 
@@ -20,11 +21,11 @@ func (s *Suite) score(program Program, runs []trial.Run, stopped string, options
 			}
 		}
 	}
-	result.NextStage = firstFailedStage(runs)
+	result.NextStage = trial.FirstFailedStage(runs)
 	result.Fingerprint, result.Starter = fingerprint(runs), s.isStarter(runs)
-	result.setHints(hints.For(runs, program.Folder))
+	explain.SetHints(&result, hints.For(runs, program.Folder))
 	result.Leniencies = leniencies(runs)
-	result.RunRisks = s.runRisks(runs) // what the online course's own tests may reject
+	result.RunRisks = s.analyzed.RunRisks(runs) // what the online course's own tests may reject
 	result.PrintsCRLF = slices.ContainsFunc(runs, func(r trial.Run) bool { return r.CRLF && !r.Hidden })
 	s.keepEvidence(&result, runs, options.EvidenceForAll)
 	for i, c := range result.Cases {
@@ -64,7 +65,7 @@ func (s *Suite) JudgeErrorResult(program Program, fault error) Result {
 func (s *Suite) runsWithVerdict(verdict Verdict, fault error) []trial.Run {
 	runs := make([]trial.Run, len(s.cases))
 	for i, c := range s.cases {
-		runs[i] = trial.Run{Case: c, Verdict: trial.Verdict(verdict), JudgeErr: fault}
+		runs[i] = trial.Run{Case: c, Verdict: verdict, JudgeErr: fault}
 	}
 	return runs
 }
@@ -85,7 +86,7 @@ func (s *Suite) newResult(program Program, runs []trial.Run) Result {
 	}
 	for i := range runs {
 		c := newCaseResult(&runs[i])
-		result.addCase(c)
+		addCase(&result, c)
 		if result.Verdict == Accepted {
 			result.Verdict = c.Verdict
 		}
@@ -106,7 +107,7 @@ func (s *Suite) initStages(result *Result) {
 }
 
 // addCase adds a case that was run to the result and to its stage.
-func (r *Result) addCase(c CaseResult) {
+func addCase(r *Result, c CaseResult) {
 	r.Cases, r.Score = append(r.Cases, c), r.Score+c.Score
 	for i := range r.Stages {
 		if stage := &r.Stages[i]; stage.ID == c.Stage {
@@ -139,10 +140,28 @@ func leniencies(runs []trial.Run) []string {
 // keepEvidence attaches evidence to the first failed case of each kind of failure or, if all is true, to
 // every failed case.
 func (s *Suite) keepEvidence(result *Result, runs []trial.Run, all bool) {
-	first := firstOfEachKind(runs)
+	first := trial.FirstOfEachKind(runs)
 	for i := range runs {
 		if runs[i].Failed() && (all || slices.Contains(first, i)) {
-			result.Cases[i].Evidence = s.evidenceOf(&runs[i])
+			result.Cases[i].Evidence = s.analyzed.EvidenceOf(&runs[i])
 		}
 	}
+}
+
+func newCaseResult(r *trial.Run) CaseResult {
+	c := CaseResult{
+		Name: r.Name, Stage: r.Stage, Hidden: r.Hidden, Verdict: r.Verdict, MaxScore: Points(r.Max),
+		WallMS: r.Outcome.Wall.Milliseconds(), CPUMS: r.Outcome.CPU.Milliseconds(), PeakRSSKB: r.Outcome.PeakRSS >> 10,
+		Reason: r.Reason(),
+	}
+	if r.Verdict == Accepted {
+		c.Score = Points(r.Max)
+		return c
+	}
+	if r.FirstDiff != nil {
+		c.Line = r.FirstDiff.Line + 1
+		c.Expected, c.Actual, c.Field = r.FirstDiff.Expected, trial.Shortened(r.FirstDiff.Actual), r.FirstDiff.Field
+		c.Command = explain.CommandText(r, r.FirstDiff.Line)
+	}
+	return c
 }

@@ -101,11 +101,11 @@ func (g *Grading) run(ctx context.Context, options Options, progress func()) (Ru
 }
 
 // AllPassed reports whether no case failed.
-func (r Runs) AllPassed() bool { return countFailures(r.all) == 0 }
+func (r Runs) AllPassed() bool { return trial.CountFailures(r.all) == 0 }
 
 // NonePassed reports whether every case failed, and not because the grader did.
 func (r Runs) NonePassed() bool {
-	return countFailures(r.all) == len(r.all) && firstJudgeError(r.all) == nil
+	return trial.CountFailures(r.all) == len(r.all) && trial.FirstJudgeError(r.all) == nil
 }
 
 // HaveReplies reports whether the program printed a well-formed reply.
@@ -115,8 +115,8 @@ func (r Runs) HaveReplies() bool {
 
 // TimedOut reports whether the first failure is a timeout.
 func (r Runs) TimedOut() bool {
-	at := slices.IndexFunc(r.all, isFailure)
-	return at >= 0 && timedOut(r.all[at])
+	at := slices.IndexFunc(r.all, trial.IsFailure)
+	return at >= 0 && trial.TimedOut(r.all[at])
 }
 
 // Score returns the result of the runs, without a diagnosis.

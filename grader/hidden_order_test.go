@@ -105,9 +105,6 @@ func TestExperimentsOnHiddenCasesAreSecret(t *testing.T) {
 
 func isProbe(t *testing.T, input string) bool {
 	t.Helper()
-	probes, err := loadProbes(&theExercise().Track)
-	if err != nil {
-		t.Fatal(err)
-	}
+	probes := builtInSuite(t).analyzed.Probes
 	return slices.ContainsFunc(probes, func(probe trial.Case) bool { return string(probe.Input) == input })
 }

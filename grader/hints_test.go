@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/cases"
 	"isrgrade/grader/internal/analysis/hints"
 	"isrgrade/grader/internal/trial"
 	reference "isrgrade/reference/isr"
@@ -157,7 +158,7 @@ func TestANoteAboutOrderShowsAVisibleLine(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	visible := trial.Run{Case: newExperimentCase(trace, false), Verdict: trial.Accepted}
+	visible := trial.Run{Case: trial.NewCase(cases.Case{Name: "counterexample", Trace: trace}), Verdict: Accepted}
 	printed := strings.Replace(visible.Expected[0], "ISR=9,10", "ISR=10,9", 1)
 	visible.Comparison = trial.Compare(trace, visible.Expected, []byte(printed+"\n"), false)
 	hidden := visible

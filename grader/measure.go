@@ -27,15 +27,7 @@ func (s *Suite) SmokeTest() *Suite {
 func (s *Suite) Passes(ctx context.Context, runners []runner.Runner, program Program, options Options) (bool, error) {
 	options.FailFast = true
 	runs, err := runAll(ctx, runners, program, s.cases, options, nil)
-	return err == nil && len(runs) == len(s.cases) && countFailures(runs) == 0, err
-}
-
-// PassedNothing reports whether the program ran but passed no case and matched no known mistake. Such
-// a program may have been written for another track.
-func (r *Result) PassedNothing() bool {
-	ran := r.Verdict == WrongAnswer || r.Verdict == RunTimeError
-	return ran && len(r.Mistakes)+len(r.Behavior) == 0 &&
-		!slices.ContainsFunc(r.Cases, func(c CaseResult) bool { return c.Verdict == Accepted })
+	return err == nil && len(runs) == len(s.cases) && trial.CountFailures(runs) == 0, err
 }
 
 // Visible returns the suite without its hidden cases.
@@ -57,7 +49,7 @@ func (s *Suite) Score(ctx context.Context, runners []runner.Runner, program Prog
 func (s *Suite) Measure(ctx context.Context, runners []runner.Runner, program Program, options Options) (Result, error) {
 	options.FailFast = false
 	runs, err := runAll(ctx, runners, program, s.cases, options, nil)
-	if fault := firstJudgeError(runs); fault != nil {
+	if fault := trial.FirstJudgeError(runs); fault != nil {
 		return Result{}, fault
 	}
 	return s.score(program, runs, options.stopReason(err), options), err

@@ -31,7 +31,7 @@ func (s *Suite) Rescore(result Result) (Result, error) {
 		} else {
 			failed = append(failed, suiteCase)
 		}
-		rescored.addCase(c)
+		addCase(&rescored, c)
 	}
 	var err error
 	rescored.Mistakes, err = s.recomputeCosts(result.Mistakes, failed)

@@ -4,10 +4,8 @@ import (
 	"regexp"
 	"slices"
 	"strconv"
-	"strings"
 	"testing"
 
-	"isrgrade/grader/diagnosis"
 	reference "isrgrade/reference/isr"
 	"isrgrade/runner"
 )
@@ -24,54 +22,6 @@ func withLagLimit(t *testing.T, limit func(lagMax int64) int64, ids ...string) r
 		return leaves(&other, s, replica, t)
 	}
 	return rules
-}
-
-// analyzeResidual describes and isolates the fault that remains when the given mistakes are known.
-func analyzeResidual(t *testing.T, rules reference.Rules, ids ...string) Result {
-	t.Helper()
-	suite := builtInSuite(t)
-	var named diagnosis.Hypothesis
-	for _, id := range ids {
-		named = named.With(diagnosis.Mutation{Entry: suite.engine().Find(id)})
-	}
-	runners, options := []runner.Runner{programOf(rules)}, Options{Limits: runner.DefaultLimits()}
-	runs, err := runAll(t.Context(), runners, Program{}, suite.cases, options, nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	experimenter := newExperimenter(runners, Program{}, options)
-	result := Diagnosis{Remaining: suite.describeResidual(named, runs)}
-	if result.Remaining == nil {
-		t.Fatal("no residual")
-	}
-	if result.Counterexample, err = suite.reduceSmallest(t.Context(), experimenter, runs); err != nil {
-		t.Fatal(err)
-	}
-	if err := suite.isolateResidual(t.Context(), experimenter, &result, named, runs); err != nil {
-		t.Fatal(err)
-	}
-	return result.AddTo(Result{})
-}
-
-func TestResidualTraceTriggersNoNamedMistake(t *testing.T) {
-	ids := []string{"hw-over-all-replicas", "early-rejoin"}
-	rules := withLagLimit(t, func(lagMax int64) int64 { return 2 * lagMax }, ids...)
-	named := rulesWith(t, ids...)
-	found := analyzeResidual(t, rules, ids...).Remaining.Counterexample
-	if found == nil || found.Minimal != OneMinimal {
-		t.Fatalf("the residual trace is %+v, want a 1-minimal one", found)
-	}
-	trace, err := theExercise().Parse("remaining", []byte(found.Trace))
-	if err != nil {
-		t.Fatal(err)
-	}
-	right := strings.Join(found.Expected, " ")
-	if shown := strings.Join(replyLines(&named, trace), " "); shown != right {
-		t.Errorf("the named mistakes affect the trace: got %s, want %s", shown, right)
-	}
-	if printed := strings.Join(replyLines(&rules, trace), " "); printed == right {
-		t.Errorf("the program is right on\n%s", found.Trace)
-	}
 }
 
 // Raising LAG_MAX to at least 100 changes the output on the mistake's stored shortest trace.

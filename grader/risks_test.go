@@ -102,7 +102,7 @@ func TestAProgramWhoseLeaderIsTheLowestIDFailsAnUnscoredTrace(t *testing.T) {
 }
 
 func TestAFollowerRejoinsUnderALeaderThatIsNotTheLowestID(t *testing.T) {
-	all, err := courseSuite(t).unscored()
+	all, err := courseSuite(t).analyzed.Unscored()
 	rejoins := 0
 	for _, c := range all {
 		replicas := c.Trace.Config.Brokers
@@ -112,7 +112,7 @@ func TestAFollowerRejoinsUnderALeaderThatIsNotTheLowestID(t *testing.T) {
 			}
 		}
 	}
-	if err != nil || len(all) != unscoredTraces || rejoins == 0 {
+	if err != nil || len(all) != 12 || rejoins == 0 {
 		t.Errorf("%v, %d traces, %d rejoins", err, len(all), rejoins)
 	}
 }
@@ -124,12 +124,12 @@ func TestRisksQuoteVisibleRunsOnly(t *testing.T) {
 	trace.Config.Brokers = []int64{5, 6, 7}
 	runs[0].Trace, runs[0].Public, runs[0].CRLF = &trace, true, false
 	runs[0].Lines = []string{"t=9 isr=5,7,6 hw=0 leo=0 writable=yes "}
-	risks := suite.runRisks(runs)
+	risks := suite.analyzed.RunRisks(runs)
 	if riskIDs(risks) != "isr-order trailing-blanks course-test" || !strings.Contains(risks[0].Text, "`t=9 isr=5,7,6 hw=0 leo=0 writable=yes`") {
 		t.Errorf("risks %v", risks)
 	}
-	if runs[0].Hidden = true; suite.runRisks(runs) != nil {
-		t.Errorf("a hidden case has the risks %v", suite.runRisks(runs))
+	if runs[0].Hidden = true; suite.analyzed.RunRisks(runs) != nil {
+		t.Errorf("a hidden case has the risks %v", suite.analyzed.RunRisks(runs))
 	}
 }
 
@@ -138,11 +138,11 @@ func TestAnExitCodeAloneFailsNoTestOfTheCourse(t *testing.T) {
 	runs := suite.runsWithVerdict(RunTimeError, nil)[:1]
 	runs[0].Public = true
 	runs[0].Outcome = runner.Outcome{Ending: runner.Exited, ExitCode: 3}
-	if risks := suite.runRisks(runs); riskIDs(risks) != "exit-code" || !strings.Contains(risks[0].Text, "status 3") {
+	if risks := suite.analyzed.RunRisks(runs); riskIDs(risks) != "exit-code" || !strings.Contains(risks[0].Text, "status 3") {
 		t.Errorf("with the right output, the risks are %v", risks)
 	}
 	runs[0].FirstDiff = &trial.Difference{}
-	if risks := suite.runRisks(runs); riskIDs(risks) != "course-test" {
+	if risks := suite.analyzed.RunRisks(runs); riskIDs(risks) != "course-test" {
 		t.Errorf("with a wrong line, the risks are %v", risks)
 	}
 }

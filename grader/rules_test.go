@@ -50,7 +50,7 @@ func withStatusAfterEachCommand(t *testing.T, suite *Suite, count int) []trial.C
 			}
 		}
 		if trace = cases.NewTrace(trace.Model, trace.Config, commands); suite.exercise.Open.Fair(trace) {
-			all = append(all, newExperimentCase(trace, trial.Visible))
+			all = append(all, trial.NewCase(cases.Case{Name: "counterexample", Trace: trace}))
 		}
 	}
 	if len(all) < count/4 {
@@ -179,22 +179,5 @@ func TestAProgramWithoutACertainNameGetsItsFirstRuleOnATraceThatItRan(t *testing
 	}
 	if certain := gradeProgram(t, builtInSuite(t), programOf(rulesWith(t, "shrink-at-limit"))); certain.Rules != nil {
 		t.Errorf("a certain name comes with the rules %+v", certain.Rules)
-	}
-}
-
-// A follower that returns below the leader's LEO is in time only by the second branch, so a program without that branch
-// removes it again before it can be seen.
-func TestARuleIsNotBrokenWhileOneThatItNeedsIsUntested(t *testing.T) {
-	step := func(rule, broken string, needs ...string) gen.Step {
-		return gen.Step{Rule: rule, Broken: broken, Needs: needs}
-	}
-	suite := *builtInSuite(t)
-	exercise, judge := *suite.exercise, *suite.exercise.Judge
-	judge.Steps = func(*cases.Trace, []string) []gen.Step {
-		return []gen.Step{step("leaves-silent", "kept"), step("second-branch", "", "leaves-silent"), step("joins-at-hw", "absent", "second-branch")}
-	}
-	exercise.Judge, suite.exercise = &judge, &exercise
-	if steps := suite.stepsOfRules(make([]trial.Run, 1)); len(steps["joins-at-hw"]) != 0 || len(steps["leaves-silent"]) != 1 {
-		t.Errorf("these steps count: %v", steps)
 	}
 }

@@ -6,6 +6,8 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
+	"syscall"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -103,18 +105,18 @@ func runCase(ctx context.Context, r runner.Runner, program Program, c trial.Case
 		return run, ctx.Err()
 	}
 	if errors.As(err, new(*runner.StartError)) {
-		run.Verdict, run.StartError = trial.RunTimeError, err
+		run.Verdict, run.StartError = RunTimeError, err
 		return run, nil
 	}
 	if err != nil {
 		if c.Hidden {
 			err = withoutProgramText(err)
 		}
-		run.Verdict, run.JudgeErr = trial.JudgeError, fmt.Errorf("run case %s: %w", c.Name, err)
+		run.Verdict, run.JudgeErr = JudgeError, fmt.Errorf("run case %s: %w", c.Name, err)
 		return run, nil
 	}
 	run.CRLF = bytes.Contains(outcome.Stdout, []byte("\r\n"))
-	if trial.VerdictOf(outcome) == trial.RunTimeError || len(outcome.Stdout) == 0 && len(c.Expected) > 0 {
+	if trial.VerdictOf(outcome) == RunTimeError || len(outcome.Stdout) == 0 && len(c.Expected) > 0 {
 		run.Denied = hints.DenialIn(outcome, spec, r.Confinement().Level, options.Local)
 	}
 	run.Outcome = outcome
@@ -138,7 +140,7 @@ func runProgram(ctx context.Context, r runner.Runner, spec runner.Spec, c trial.
 // runs if the options stop it early or ctx ends. It calls progress, if not nil, after each case.
 func runAll(ctx context.Context, runners []runner.Runner, program Program, all []trial.Case, options Options, progress func()) ([]trial.Run, error) {
 	runs, err := runWithTally(ctx, runners, program, all, newTally(options), progress)
-	if at := slices.IndexFunc(runs, timedOut); at >= 0 && options.UntilTimeout {
+	if at := slices.IndexFunc(runs, trial.TimedOut); at >= 0 && options.UntilTimeout {
 		runs = runs[:at+1] // how many later cases have run depends on the number of runners
 	}
 	return runs, err
@@ -217,4 +219,27 @@ func withoutNil(runs []*trial.Run) []trial.Run {
 		}
 	}
 	return kept
+}
+
+// withoutProgramText shortens an error of the runner to what a student may read about a hidden case. A
+// program could encode its input in the name of a file or process, or in a measured number, so the message
+// ends before the first path, quotation or digit. The system's own reason is kept. The debug log has the rest.
+func withoutProgramText(err error) error {
+	text := err.Error()
+	at := strings.IndexAny(text, `/\"0123456789`)
+	if at < 0 {
+		return err
+	}
+	kept := strings.TrimSpace(text[:at]) + " …"
+	var reason syscall.Errno
+	if errors.As(err, &reason) {
+		return fmt.Errorf("%s: %w", kept, reason)
+	}
+	const maxErrno = 133                           // the highest on Linux
+	for reason = 1; reason <= maxErrno; reason++ { // the sandbox's supervisor reports its errors as text
+		if strings.HasSuffix(text, ": "+reason.Error()) {
+			return fmt.Errorf("%s: %w", kept, reason)
+		}
+	}
+	return errors.New(kept)
 }

@@ -43,7 +43,7 @@ func (s *Suite) runSuite(ctx context.Context, runners []runner.Runner, program P
 }
 
 func (s *Suite) casesOf(stage string) []trial.Case {
-	return filter(s.cases, func(c trial.Case) bool { return c.Stage == stage })
+	return trial.Filter(s.cases, func(c trial.Case) bool { return c.Stage == stage })
 }
 
 // failedStages returns the stages in which no case passed, in order.
@@ -67,6 +67,6 @@ func (s *Suite) knownMistakesExplain(runs []trial.Run) bool {
 	if slices.ContainsFunc(runs, func(r trial.Run) bool { return r.HasNonRuleFault() }) {
 		return false
 	}
-	best := s.closestMistakes(runs)
+	best := s.analyzed.ClosestMistakes(runs)
 	return best.Exact() && s.engine().AllStagesBegun(best.Set)
 }

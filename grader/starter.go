@@ -35,10 +35,10 @@ func (s *Suite) Screening(ctx context.Context, runners []runner.Runner, program 
 	}
 	options.FailFast = false
 	runs, err := runAll(ctx, runners, program, screening, options, nil)
-	if fault := firstJudgeError(runs); fault != nil {
+	if fault := trial.FirstJudgeError(runs); fault != nil {
 		return Screened{}, fault
 	}
-	return Screened{slices.ContainsFunc(runs, s.printsReply), slices.ContainsFunc(runs, timedOut), s.score(program, runs, "", options)}, err
+	return Screened{slices.ContainsFunc(runs, s.printsReply), slices.ContainsFunc(runs, trial.TimedOut), s.score(program, runs, "", options)}, err
 }
 
 // newStarter returns a simulation of the track's starter, or of a right program if there is none. The starter
@@ -57,8 +57,8 @@ func (s *Suite) newStarter() reference.Simulator {
 // and some of them are wrong. Hidden cases play no part, because the answer affects which program
 // is graded.
 func (s *Suite) isStarter(runs []trial.Run) bool {
-	runs = filter(runs, isVisible)
-	if len(s.exercise.Starter) == 0 || countFailures(runs) == 0 {
+	runs = trial.Filter(runs, trial.IsVisible)
+	if len(s.exercise.Starter) == 0 || trial.CountFailures(runs) == 0 {
 		return false
 	}
 	starter, wrong := s.newStarter(), false

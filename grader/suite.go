@@ -3,11 +3,11 @@ package grader
 import (
 	"fmt"
 	"slices"
-	"sync"
 
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
 	"isrgrade/grader/diagnosis"
+	"isrgrade/grader/internal/explain"
 	"isrgrade/grader/internal/trial"
 )
 
@@ -17,15 +17,12 @@ type Suite struct {
 
 	stages   []stage
 	cases    []trial.Case
-	probes   []trial.Case                 // extra traces that help to diagnose a failing program
-	unscored func() ([]trial.Case, error) // extra traces for a program that passes every case
-	isSubset bool                         // set if the suite was returned by [Suite.Only]
+	isSubset bool // set if the suite was returned by [Suite.Only]
 
-	// The other fields are caches for the diagnosis. They are shared with the suites that [Suite.Only]
-	// returns.
-	engine    func() *diagnosis.Engine
-	caseCache *sync.Map // maps each trace that the diagnosis has run to its trial.Case
+	analyzed *explain.Exercise // shared with the suites that [Suite.Only] returns
 }
+
+func (s *Suite) engine() *diagnosis.Engine { return s.analyzed.Engine() }
 
 type stage struct {
 	id, title string
@@ -55,13 +52,11 @@ func NewSuite(exercise *gen.Exercise, parts []Part) (*Suite, error) {
 	for i, part := range parts {
 		weights[i] = part.Weight
 	}
-	probes, err := loadProbes(&exercise.Track)
+	analyzed, err := explain.NewExercise(exercise)
 	if err != nil {
-		return nil, fmt.Errorf("read the embedded probes: %w", err)
+		return nil, err
 	}
-	suite := &Suite{exercise: exercise, probes: probes, caseCache: new(sync.Map)}
-	suite.engine = sync.OnceValue(func() *diagnosis.Engine { return diagnosis.NewEngine(exercise) })
-	suite.unscored = sync.OnceValues(func() ([]trial.Case, error) { return unscoredCases(exercise, listsIDsAscending(exercise)) })
+	suite := &Suite{exercise: exercise, analyzed: analyzed}
 	seen := map[string]bool{}
 	for i, points := range apportion(totalPoints, weights) {
 		suite.stages = append(suite.stages, stage{parts[i].ID, parts[i].Title, points})
@@ -84,17 +79,6 @@ func newSuiteCase(c cases.Case, part Part, maxScore Points) trial.Case {
 	return graded
 }
 
-// usableRuns returns the runs that the diagnosis can use. It drops long cases, and traces that rely on
-// something that the dialect (the input and output format) leaves unspecified. For example, if a trace
-// omits a header line, each program assumes its own default. That default could change the output of a
-// program with a mistake in a way that the diagnosis cannot predict.
-func (s *Suite) usableRuns(runs []trial.Run) []trial.Run {
-	unspecified := s.exercise.Open
-	return slices.DeleteFunc(slices.Clone(runs), func(r trial.Run) bool {
-		return r.Long || unspecified.Adapt(r.Trace) != r.Trace || len(unspecified.OtherDefaults(r.Trace.Model, &r.Trace.Config)) > 0
-	})
-}
-
 // StageParts groups cases into one part per stage of the track, plus one for the user's own cases.
 func StageParts(track *cases.Track, found []cases.Case) []Part {
 	byStage := map[string][]cases.Case{}
@@ -113,7 +97,7 @@ const ownStageWeight = 100
 
 // Only returns a suite of the cases for which keep reports true. Each case keeps its points.
 func (s *Suite) Only(keep func(c cases.Case) bool) *Suite {
-	subset := &Suite{exercise: s.exercise, probes: s.probes, isSubset: true, engine: s.engine, caseCache: s.caseCache}
+	subset := &Suite{exercise: s.exercise, isSubset: true, analyzed: s.analyzed}
 	stagePoints := map[string]Points{}
 	for _, c := range s.cases {
 		if keep(c.Case) {

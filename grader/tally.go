@@ -50,7 +50,7 @@ func (t *tally) count(run trial.Run) {
 	if run.Failed() {
 		t.failed++
 	}
-	if run.Verdict == trial.TimeLimitExceeded {
+	if run.Verdict == TimeLimitExceeded {
 		t.timeouts++
 	}
 	t.ended.Broadcast()

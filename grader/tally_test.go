@@ -27,7 +27,7 @@ func TestTallyStopsAtTheLimits(t *testing.T) {
 		tally := newTally(test.options)
 		for _, verdict := range test.runs {
 			tally.start()
-			tally.count(trial.Run{Verdict: trial.Verdict(verdict)})
+			tally.count(trial.Run{Verdict: verdict})
 		}
 		if tally.shouldStop() != test.enough {
 			t.Errorf("%s: after %v, shouldStop() = %t, want %t", test.why, test.runs, !test.enough, test.enough)

@@ -3,7 +3,6 @@ package grader
 import (
 	"context"
 	"math/rand/v2"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -89,21 +88,6 @@ func TestAMistakeIsShownAlthoughAnotherSpoilsItsExample(t *testing.T) {
 	}
 }
 
-// A program that never removes a follower never shows that it would remove one too early.
-func TestAMistakeThatAnotherCancelsIsNotShown(t *testing.T) {
-	suite := builtInSuite(t)
-	program := []runner.Runner{simulatedProgram(suite, hypothesisOfIDs(suite, "never-shrinks").Mutations()...)}
-	experimenter := newExperimenter(program, Program{}, Options{Limits: runner.DefaultLimits()})
-	claims := []Claim{{ID: "no-second-branch"}, {ID: "never-shrinks"}}
-	finder := suite.newTraceFinder(experimenter, hypothesisOfIDs(suite, "no-second-branch", "never-shrinks"), true, nil)
-	if err := finder.addClaimTraces(t.Context(), claims); err != nil {
-		t.Fatal(err)
-	}
-	if claims[0].ID != "never-shrinks" || !claims[0].IsShown() || claims[1].IsShown() || claims[1].Counterexample != nil {
-		t.Errorf("the claims are %+v, want never-shrinks first and alone shown", claims)
-	}
-}
-
 // stderrRunner adds twelve lines of standard error to each run.
 type stderrRunner struct{ runner.Runner }
 
@@ -185,20 +169,5 @@ func TestExamplesNeverDeriveFromHiddenCases(t *testing.T) {
 		if none := Conceal(result, ShowNone); none.Step != nil || len(none.Examples()) > 0 || len(result.Examples()) == 0 {
 			t.Errorf("%v: of %d traces, ShowNone keeps %v and the step %v", program, len(result.Examples()), none.Examples(), none.Step)
 		}
-	}
-}
-
-// A program that never prints the leader matches leader-removable, but also omits a leader that is
-// not late.
-func TestAMistakeThatAnotherFaultImitatesIsNotShown(t *testing.T) {
-	suite := builtInSuite(t)
-	program := programOf(rulesWith(t))
-	program.edit = func(_ int, output string) runner.Outcome {
-		return printed(regexp.MustCompile(`ISR=\d+,`).ReplaceAllString(output, "ISR="))
-	}
-	experimenter := newExperimenter([]runner.Runner{program}, Program{}, Options{Limits: runner.DefaultLimits()})
-	claims := []Claim{{ID: "leader-removable"}}
-	if err := suite.newTraceFinder(experimenter, hypothesisOfIDs(suite, claims[0].ID), false, nil).addClaimTraces(t.Context(), claims); err != nil || claims[0].IsShown() {
-		t.Errorf("shown by %+v, error %v", claims[0].Counterexample, err)
 	}
 }

@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"strings"
 
-	"isrgrade/grader"
 	"isrgrade/grader/internal/admin/classlist"
+	"isrgrade/grader/result"
 	"isrgrade/grader/table"
 )
 
@@ -81,10 +81,10 @@ func bestMatches(headers []string, name string) []string {
 
 // checkLanguage refuses a Moodle worksheet whose columns are recognized neither by title nor by
 // position, since its maximum, names and groups could not be checked.
-func (s *Sheet) checkLanguage(results []grader.Result) error {
+func (s *Sheet) checkLanguage(results []result.Result) error {
 	word := s.list.ParticipantPrefix() // "Participant" in the id "Participant 501", or its translation
-	// result.Program is the name in the download, which shows the platform.
-	fromMoodle := slices.ContainsFunc(results, func(result grader.Result) bool { return strings.Contains(result.Program, "_assignsubmission_") })
+	// r.Program is the name in the download, which shows the platform.
+	fromMoodle := slices.ContainsFunc(results, func(r result.Result) bool { return strings.Contains(r.Program, "_assignsubmission_") })
 	if !fromMoodle || word == "" || strings.EqualFold(word, "Participant") || s.list.Worksheet.GradeColumn >= 0 {
 		return nil
 	}
@@ -94,7 +94,7 @@ func (s *Sheet) checkLanguage(results []grader.Result) error {
 
 // maximum is a column's maximum points and its decimal separator.
 type maximum struct {
-	points       grader.Points // 0 if the sheet has none
+	points       result.Points // 0 if the sheet has none
 	decimalComma bool          // the decimal separator is a comma
 }
 

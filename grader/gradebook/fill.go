@@ -7,15 +7,15 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader"
 	"isrgrade/grader/internal/admin/classlist"
+	"isrgrade/grader/result"
 	"isrgrade/grader/table"
 )
 
 // parsePoints parses a number with a decimal point or comma.
-func parsePoints(text string) (grader.Points, bool) {
+func parsePoints(text string) (result.Points, bool) {
 	value, ok := classlist.ParseNumber(text)
-	return grader.Points(value*100 + 0.5), ok // Points counts hundredths
+	return result.Points(value*100 + 0.5), ok // Points counts hundredths
 }
 
 // filler holds the state of one call to Sheet.FillWith. Students are identified by their index in the
@@ -25,14 +25,14 @@ type filler struct {
 	sheet        *Sheet
 	column       int                     // the index of the column to fill
 	sheetMax     maximum                 // the column's maximum points and decimal separator
-	results      map[int][]grader.Result // the submissions of each student
+	results      map[int][]result.Result // the submissions of each student
 	noZeroReason map[int]string          // for each student, why a zero for a missing submission might be wrong
 	noZeroForAll string                  // if set, why such a zero might be wrong for every student
 	filling      Filling                 // the result so far
 }
 
 // assign finds the students of each submission: one, or the members of a group.
-func (f *filler) assign(results []grader.Result) {
+func (f *filler) assign(results []result.Result) {
 	var class []classlist.Submission
 	for _, result := range slices.Concat(results, f.Ungraded) {
 		class = append(class, authors(result)...)
@@ -58,7 +58,7 @@ func (f *filler) assign(results []grader.Result) {
 
 // matches yields each author of a submission, together with the rows of the sheet that match the
 // author.
-func matches(matcher classlist.Matcher, result grader.Result) iter.Seq2[classlist.Submission, classlist.Match] {
+func matches(matcher classlist.Matcher, result result.Result) iter.Seq2[classlist.Submission, classlist.Match] {
 	return func(yield func(classlist.Submission, classlist.Match) bool) {
 		// Prefer the sheet's Group column to the result's list of members. That list came from the
 		// roster at grading time, so the sheet is more recent.
@@ -76,20 +76,20 @@ func matches(matcher classlist.Matcher, result grader.Result) iter.Seq2[classlis
 
 // exemptFromZero marks every student to whom a submission may belong, so that Options.ZeroMissing does not
 // treat them as having handed in nothing. The argument what names the kind of submission in messages.
-func (f *filler) exemptFromZero(result grader.Result, person classlist.Submission, match classlist.Match, what string) {
+func (f *filler) exemptFromZero(r result.Result, person classlist.Submission, match classlist.Match, what string) {
 	if !f.ZeroMissing {
 		return
 	}
-	label := grader.Person{ID: person.ID, Name: result.Name}.Label()
+	label := result.Person{ID: person.ID, Name: r.Name}.Label()
 	rows := match.Students
 	if len(rows) == 0 {
-		person.Name = result.Name
+		person.Name = r.Name
 		rows = f.sheet.list.PossibleAuthors(person)
 	}
 	switch {
 	case match.MayHaveOtherAuthors:
 		f.noZeroForAll = "may be in a group with " + label
-	case len(rows) == 0 && result.Name == "":
+	case len(rows) == 0 && r.Name == "":
 		f.noZeroForAll = what + " " + label + " may belong to any student"
 	}
 	for _, at := range rows {
@@ -98,12 +98,12 @@ func (f *filler) exemptFromZero(result grader.Result, person classlist.Submissio
 }
 
 // wholeSubmission describes a submission as a unit, without regard to the members of its group.
-func wholeSubmission(result grader.Result) classlist.Submission {
+func wholeSubmission(result result.Result) classlist.Submission {
 	return classlist.Submission{ID: result.ID, Name: result.Name, Email: result.Email, RosterKeys: result.Keys, DownloadName: result.Program}
 }
 
 // authors returns the author of a submission, or each member of its group.
-func authors(result grader.Result) []classlist.Submission {
+func authors(result result.Result) []classlist.Submission {
 	if len(result.Members) == 0 {
 		return []classlist.Submission{wholeSubmission(result)}
 	}
@@ -115,8 +115,8 @@ func authors(result grader.Result) []classlist.Submission {
 }
 
 // assignTo gives a result to the students that its author matched, and notes what the instructor should know.
-func (f *filler) assignTo(result grader.Result, id string, match classlist.Match) {
-	label := grader.Person{ID: id, Name: result.Name, Note: match.Note}.Label()
+func (f *filler) assignTo(r result.Result, id string, match classlist.Match) {
+	label := result.Person{ID: id, Name: r.Name, Note: match.Note}.Label()
 	switch {
 	case len(match.Students) == 0:
 		f.filling.Unknown = append(f.filling.Unknown, label)
@@ -124,17 +124,17 @@ func (f *filler) assignTo(result grader.Result, id string, match classlist.Match
 		f.filling.Notes = append(f.filling.Notes, label)
 	}
 	for _, at := range match.Students {
-		f.results[at] = append(f.results[at], result)
+		f.results[at] = append(f.results[at], r)
 		student := f.sheet.list.Students[at]
-		f.filling.Names[result.ID] = "" // records that the submission has a row; a group gets no name
-		if len(match.Students) == 1 && len(result.Members) == 0 {
-			f.filling.Names[result.ID] = student.Name
+		f.filling.Names[r.ID] = "" // records that the submission has a row; a group gets no name
+		if len(match.Students) == 1 && len(r.Members) == 0 {
+			f.filling.Names[r.ID] = student.Name
 		}
 		if student.Late != "" && f.sheet.list.ParticipantPrefix() != "" { // the sheet is Moodle's
-			f.filling.Late[result.ID] = student.Late
+			f.filling.Late[r.ID] = student.Late
 		}
 		if student.Draft { // uploaded, but never submitted
-			f.filling.Drafts = append(f.filling.Drafts, grader.Person{ID: result.ID, Name: result.Name})
+			f.filling.Drafts = append(f.filling.Drafts, result.Person{ID: r.ID, Name: r.Name})
 		}
 	}
 }
@@ -171,7 +171,7 @@ func (f *filler) fill() (Filling, error) {
 // field is "" and the reason is recorded in f.filling.
 func (f *filler) changeFor(at int, student classlist.Student) (Change, error) {
 	change := Change{Line: student.Row.Line, Student: student.DisplayID, Name: student.Name}
-	person := grader.Person{ID: student.DisplayID, Name: student.Name}
+	person := result.Person{ID: student.DisplayID, Name: student.Name}
 	results := f.results[at]
 	if len(results) == 0 {
 		if f.ZeroMissing {
@@ -204,7 +204,7 @@ func (f *filler) changeFor(at int, student classlist.Student) (Change, error) {
 }
 
 // score returns the final score of a result, scaled to the sheet's maximum if Options.Scale is set.
-func (f *filler) score(result grader.Result) (grader.Points, error) {
+func (f *filler) score(result result.Result) (result.Points, error) {
 	switch resultMax := result.MaxScore; {
 	case f.sheetMax.points == 0 || f.sheetMax.points == resultMax:
 		return result.Score, nil
@@ -216,7 +216,7 @@ func (f *filler) score(result grader.Result) (grader.Points, error) {
 	}
 }
 
-func (f *filler) formatPoints(score grader.Points) string {
+func (f *filler) formatPoints(score result.Points) string {
 	if f.sheetMax.decimalComma {
 		return strings.Replace(score.String(), ".", ",", 1)
 	}
@@ -225,15 +225,15 @@ func (f *filler) formatPoints(score grader.Points) string {
 
 // whyNotFilled returns the reason why a student's cell must not be filled, or "" if there is none. One such
 // reason is text in the cell, such as EX for "excused", which the instructor entered on purpose.
-func (f *filler) whyNotFilled(student classlist.Student, results []grader.Result) string {
+func (f *filler) whyNotFilled(student classlist.Student, results []result.Result) string {
 	switch before := student.Row.Text(f.column); {
 	case len(results) > 1:
 		var ids []string
-		for _, result := range results {
-			ids = append(ids, result.ID)
+		for _, r := range results {
+			ids = append(ids, r.ID)
 		}
 		return "several submissions: " + strings.Join(ids, ", ")
-	case results[0].Verdict == grader.JudgeError && results[0].GradedScore == nil: // and the instructor set no points
+	case results[0].Verdict == result.JudgeError && results[0].GradedScore == nil: // and the instructor set no points
 		return "the grader failed, not the program: grade it again"
 	case !isBlank(before) && before != "Needs Grading" && !f.hasGrade(student.Row):
 		return fmt.Sprintf("the sheet says %q", before)
@@ -243,7 +243,7 @@ func (f *filler) whyNotFilled(student classlist.Student, results []grader.Result
 
 // whySkipped returns why Moodle's import would silently ignore a score, or "". See
 // process_import_grades in mod/assign/feedback/offline/locallib.php.
-func (f *filler) whySkipped(student classlist.Student, score grader.Points) string {
+func (f *filler) whySkipped(student classlist.Student, score result.Points) string {
 	switch worksheet := f.sheet.list.Worksheet; { // a column index is -1 if the column is absent
 	case f.column != worksheet.GradeColumn:
 		return ""

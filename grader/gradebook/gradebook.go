@@ -15,8 +15,8 @@ import (
 	"fmt"
 	"strings"
 
-	"isrgrade/grader"
 	"isrgrade/grader/internal/admin/classlist"
+	"isrgrade/grader/result"
 	"isrgrade/internal/inputfile"
 )
 
@@ -94,7 +94,7 @@ type Filling struct {
 	// HasStatus reports whether the sheet has a status column that marks unsubmitted drafts, as
 	// Moodle's worksheet does.
 	HasStatus bool
-	Drafts    []grader.Person // submissions that were uploaded, but never submitted
+	Drafts    []result.Person // submissions that were uploaded, but never submitted
 	// Late maps the id of each submission that Moodle's worksheet marks as late to the text, such as
 	// "2 hours late".
 	Late map[string]string
@@ -108,19 +108,19 @@ type Options struct {
 	ZeroMissing bool   // put 0 into the empty cells of students who handed in nothing
 	// Ungraded lists the submissions that have no result. NoProgram lists the students who handed in
 	// something, but have no program in the class's folder. ZeroMissing gives no zero to either group.
-	Ungraded  []grader.Result
-	NoProgram []grader.Person
+	Ungraded  []result.Result
+	NoProgram []result.Person
 }
 
 // Fill calls [Sheet.FillWith] with only the Column and Scale options set.
 //
 // Deprecated: Use FillWith.
-func (s *Sheet) Fill(results []grader.Result, column string, scale bool) (Filling, error) {
+func (s *Sheet) Fill(results []result.Result, column string, scale bool) (Filling, error) {
 	return s.FillWith(results, Options{Column: column, Scale: scale})
 }
 
 // FillWith puts the final scores of results into a column. Errors are *Error.
-func (s *Sheet) FillWith(results []grader.Result, options Options) (Filling, error) {
+func (s *Sheet) FillWith(results []result.Result, options Options) (Filling, error) {
 	if err := s.checkLanguage(results); err != nil {
 		return Filling{}, err
 	}
@@ -132,7 +132,7 @@ func (s *Sheet) FillWith(results []grader.Result, options Options) (Filling, err
 	if err != nil {
 		return Filling{}, err
 	}
-	f := filler{Options: options, sheet: s, column: at, sheetMax: sheetMax, results: map[int][]grader.Result{}, noZeroReason: map[int]string{}}
+	f := filler{Options: options, sheet: s, column: at, sheetMax: sheetMax, results: map[int][]result.Result{}, noZeroReason: map[int]string{}}
 	f.filling = Filling{Column: s.list.Header.Text(at), Names: map[string]string{}, Late: map[string]string{}, HasStatus: s.list.Worksheet.HasStatus()}
 	f.assign(results)
 	return f.fill()

@@ -31,7 +31,7 @@ const (
 		"\"Participant 502\",Hilda,HILDA@example.org,-,-,100.00,\n"
 )
 
-func result(id string, score grader.Points) grader.Result {
+func resultOf(id string, score grader.Points) grader.Result {
 	return grader.Result{ID: id, Name: "name of " + id, Verdict: grader.WrongAnswer, Score: score, MaxScore: 10000}
 }
 
@@ -49,7 +49,7 @@ func fill(t *testing.T, text, column string, scale bool, results ...grader.Resul
 }
 
 func TestOnlyTheCellsOfTheColumnChange(t *testing.T) {
-	filling := fill(t, canvasSheet, "Replication (123)", false, result("501", 8750), result("s502", 1200), result("777", 1))
+	filling := fill(t, canvasSheet, "Replication (123)", false, resultOf("501", 8750), resultOf("s502", 1200), resultOf("777", 1))
 	want := strings.Replace(canvasSheet, "2\",,3", "2\",87.5,3", 1)
 	if string(filling.Text) != want {
 		t.Errorf("the sheet is\n%q\nwant\n%q", filling.Text, want)
@@ -68,14 +68,14 @@ func TestStudentsAreFoundByIDThenLoginThenAddress(t *testing.T) {
 		result     grader.Result
 		line       int // of the row that gets the points; 0 for none
 	}{
-		{"the platform's id", canvasSheet, result("501", 100), 3},
-		{"another id of the same student", canvasSheet, result("s502", 100), 5},
-		{"the login", canvasSheet, result("ADA", 100), 3},
+		{"the platform's id", canvasSheet, resultOf("501", 100), 3},
+		{"another id of the same student", canvasSheet, resultOf("s502", 100), 5},
+		{"the login", canvasSheet, resultOf("ADA", 100), 3},
 		{"an id before a login: the results of a class that GitHub named", canvasSheet, grader.Result{ID: "emmy", Keys: []string{"emmy", "501"}, MaxScore: 10000, Score: 1}, 3},
-		{"Moodle's participant", moodleSheet, result("501", 100), 2},
+		{"Moodle's participant", moodleSheet, resultOf("501", 100), 2},
 		{"the address, in any case", moodleSheet, grader.Result{ID: "x", Email: "hilda@EXAMPLE.org", MaxScore: 10000, Score: 1}, 3},
 		{"never a name", moodleSheet, grader.Result{ID: "x", Name: "Ada Lovelace", MaxScore: 10000}, 0},
-		{"a prefix of an id does not match", canvasSheet, result("50", 100), 0},
+		{"a prefix of an id does not match", canvasSheet, resultOf("50", 100), 0},
 		{"an empty id does not match", canvasSheet, grader.Result{MaxScore: 10000}, 0},
 	} {
 		filling := fill(t, test.sheet, map[bool]string{true: "Grade", false: "Replication (123)"}[test.sheet == moodleSheet], false, test.result)
@@ -89,7 +89,7 @@ func TestStudentsAreFoundByIDThenLoginThenAddress(t *testing.T) {
 }
 
 func TestEveryMemberOfAGroupGetsItsPoints(t *testing.T) {
-	group := result("submission_7", 5000)
+	group := resultOf("submission_7", 5000)
 	group.Members = []string{"501", "502", "gone"}
 	filling := fill(t, moodleSheet, "", false, group)
 	if len(filling.Changes) != 2 || len(filling.Unknown) != 1 {
@@ -106,8 +106,8 @@ func TestUncertainScoresAreReportedAndNotFilled(t *testing.T) {
 		results      []grader.Result
 	}{
 		{"a judge error", "grader failed", []grader.Result{faulty}},
-		{"two submissions", "s501", []grader.Result{result("501", 100), result("s501", 200)}},
-		{"a word in the cell", "EX", []grader.Result{result("503", 100)}},
+		{"two submissions", "s501", []grader.Result{resultOf("501", 100), resultOf("s501", 200)}},
+		{"a word in the cell", "EX", []grader.Result{resultOf("503", 100)}},
 	} {
 		filling := fill(t, canvasSheet, "Replication (123)", false, test.results...)
 		if string(filling.Text) != canvasSheet || len(filling.Unsure) != 1 || !strings.Contains(filling.Unsure[0].Why, test.wantWhy) {
@@ -130,11 +130,11 @@ func isRefusedOrConverted(t *testing.T, ten string) {
 		t.Fatal(err)
 	}
 	var wrong *Error
-	if _, err := sheet.Fill([]grader.Result{result("501", 8750)}, "", false); !errors.As(err, &wrong) || !strings.Contains(err.Error(), "--scale") {
+	if _, err := sheet.Fill([]grader.Result{resultOf("501", 8750)}, "", false); !errors.As(err, &wrong) || !strings.Contains(err.Error(), "--scale") {
 		t.Errorf("the error is %v; want one that names --scale", err)
 	}
 	// 87.5 of 100 are 8.75 of 10, written as the sheet writes numbers.
-	if filling := fill(t, ten, "", true, result("501", 8750)); len(filling.Changes) != 1 || filling.Changes[0].New != "8,75" || !bytes.Contains(filling.Text, []byte(`,"8,75","10,00",`)) {
+	if filling := fill(t, ten, "", true, resultOf("501", 8750)); len(filling.Changes) != 1 || filling.Changes[0].New != "8,75" || !bytes.Contains(filling.Text, []byte(`,"8,75","10,00",`)) {
 		t.Errorf("changed %+v in %q; want 8,75 in quotes", filling.Changes, filling.Text)
 	}
 }
@@ -155,7 +155,7 @@ func TestASheetThatCannotBeFilledIsOneClearError(t *testing.T) {
 	} {
 		sheet, err := Read("sheet.csv", []byte(test.text))
 		if err == nil {
-			_, err = sheet.Fill([]grader.Result{result("7", 100), result("501", 100)}, test.column, false)
+			_, err = sheet.Fill([]grader.Result{resultOf("7", 100), resultOf("501", 100)}, test.column, false)
 		}
 		var wrong *Error
 		if !errors.As(err, &wrong) || !strings.Contains(err.Error(), test.want) {
@@ -184,7 +184,7 @@ func TestPythonsCSVReaderSeesOnlyTheColumnChanged(t *testing.T) {
 		return rows
 	}
 	before := read([]byte(canvasSheet))
-	after := read(fill(t, canvasSheet, "Replication (123)", false, result("501", 3333), result("502", 0)).Text)
+	after := read(fill(t, canvasSheet, "Replication (123)", false, resultOf("501", 3333), resultOf("502", 0)).Text)
 	before[2][5], before[3][5] = "33.33", "0"
 	if fmt.Sprint(after) != fmt.Sprint(before) {
 		t.Errorf("Python read\n%q\nwant\n%q", after, before)
@@ -201,7 +201,7 @@ func TestFillingChangesNothingElseOfAnySheet(t *testing.T) {
 		var results []grader.Result
 		for i := range count {
 			records = append(records, []string{fmt.Sprint(i + 1), word.Draw(t, "cell"), rapid.SampledFrom([]string{"", "1", "99.5"}).Draw(t, "grade"), word.Draw(t, "last")})
-			results = append(results, result(fmt.Sprint(i+1), grader.Points(rapid.IntRange(0, 10000).Draw(t, "score"))))
+			results = append(results, resultOf(fmt.Sprint(i+1), grader.Points(rapid.IntRange(0, 10000).Draw(t, "score"))))
 		}
 		var text bytes.Buffer
 		w := csv.NewWriter(&text)

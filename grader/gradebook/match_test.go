@@ -48,7 +48,7 @@ func TestPointsGoToTheRightRows(t *testing.T) {
 }
 
 func TestTheIDColumnIsInferredFromTheWholeClass(t *testing.T) {
-	filling := fill(t, "ID,SIS User ID,Grade\n101,102,\n102,555,\n", "", false, result("102", 100), result("555", 200))
+	filling := fill(t, "ID,SIS User ID,Grade\n101,102,\n102,555,\n", "", false, resultOf("102", 100), resultOf("555", 200))
 	if want := "ID,SIS User ID,Grade\n101,102,1\n102,555,2\n"; string(filling.Text) != want {
 		t.Errorf("the sheet is %q; want %q", filling.Text, want)
 	}

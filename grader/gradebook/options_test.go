@@ -62,7 +62,7 @@ func TestCellsThatMoodleWouldSkipAreListed(t *testing.T) {
 
 func TestAnExactTitleWinsOverOneInAnotherCase(t *testing.T) {
 	for column, want := range map[string]string{"hw": "7,,1,\n", "HW": "7,1,,\n", "quiz (9)": "7,,,1\n"} {
-		if got := fillWith(t, "ID,HW,hw,Quiz (9)\n7,,,\n", Options{Column: column}, result("7", 100)).Text; !strings.HasSuffix(string(got), want) {
+		if got := fillWith(t, "ID,HW,hw,Quiz (9)\n7,,,\n", Options{Column: column}, resultOf("7", 100)).Text; !strings.HasSuffix(string(got), want) {
 			t.Errorf("column %q: the sheet is %q; want the row %q", column, got, want)
 		}
 	}

@@ -20,7 +20,7 @@ func TestConvertedPointsAreRoundedToTheNearestHundredth(t *testing.T) {
 		{5017, "1.51"}, // 1.5051
 		{9999, "3"},    // 2.9997
 	} {
-		if filling := fill(t, sheet, "Grade", true, result("7", test.score)); len(filling.Changes) != 1 || filling.Changes[0].New != test.want {
+		if filling := fill(t, sheet, "Grade", true, resultOf("7", test.score)); len(filling.Changes) != 1 || filling.Changes[0].New != test.want {
 			t.Errorf("%s of 100 are %+v; want %s of 3", test.score, filling.Changes, test.want)
 		}
 	}
@@ -33,7 +33,7 @@ func TestASheetWithALargerMaximumIsRefused(t *testing.T) {
 		t.Fatal(err)
 	}
 	var wrong *Error
-	if _, err := sheet.Fill([]grader.Result{result("7", 100)}, "Grade", false); !errors.As(err, &wrong) || !strings.Contains(err.Error(), "--scale") {
+	if _, err := sheet.Fill([]grader.Result{resultOf("7", 100)}, "Grade", false); !errors.As(err, &wrong) || !strings.Contains(err.Error(), "--scale") {
 		t.Errorf("the error is %v; want one that names --scale", err)
 	}
 }
@@ -45,7 +45,7 @@ func TestADuplicateColumnIsAnError(t *testing.T) {
 			t.Fatal(err)
 		}
 		var wrong *Error
-		if _, err := sheet.Fill([]grader.Result{result("7", 100)}, column, false); !errors.As(err, &wrong) || !strings.Contains(err.Error(), want) {
+		if _, err := sheet.Fill([]grader.Result{resultOf("7", 100)}, column, false); !errors.As(err, &wrong) || !strings.Contains(err.Error(), want) {
 			t.Errorf("column %q: the error is %v; want one with %q", column, err, want)
 		}
 	}
@@ -55,14 +55,14 @@ func TestADuplicateColumnIsAnError(t *testing.T) {
 func TestANumberThatIsNotAScoreIsLeftUnchanged(t *testing.T) {
 	for _, before := range []string{"-5", "1e12", "NaN", "12 of 20"} {
 		sheet := "ID,Grade\n7," + before + "\n"
-		if filling := fill(t, sheet, "Grade", false, result("7", 100)); string(filling.Text) != sheet || len(filling.Unsure) != 1 {
+		if filling := fill(t, sheet, "Grade", false, resultOf("7", 100)); string(filling.Text) != sheet || len(filling.Unsure) != 1 {
 			t.Errorf("a cell with %q becomes %q, unsure %+v; want it unchanged and reported", before, filling.Text, filling.Unsure)
 		}
 	}
 }
 
 func TestAByteOrderMarkIsNotPartOfTheFirstTitle(t *testing.T) {
-	filling := fill(t, "\ufeffID,Grade\n7,\n", "Grade", false, result("7", 100))
+	filling := fill(t, "\ufeffID,Grade\n7,\n", "Grade", false, resultOf("7", 100))
 	if want := "\ufeffID,Grade\n7,1\n"; string(filling.Text) != want {
 		t.Errorf("the sheet is %q; want %q", filling.Text, want)
 	}
@@ -71,7 +71,7 @@ func TestAByteOrderMarkIsNotPartOfTheFirstTitle(t *testing.T) {
 func TestLineEndingsAndEmptyLinesArePreserved(t *testing.T) {
 	for _, end := range []string{"\n", "\r\n", "\r"} {
 		sheet := "ID,Grade" + end + end + "7," + end + end
-		filling := fill(t, sheet, "Grade", false, result("7", 100))
+		filling := fill(t, sheet, "Grade", false, resultOf("7", 100))
 		if want := "ID,Grade" + end + end + "7,1" + end + end; string(filling.Text) != want {
 			t.Errorf("the sheet is %q; want %q", filling.Text, want)
 		}
@@ -79,7 +79,7 @@ func TestLineEndingsAndEmptyLinesArePreserved(t *testing.T) {
 }
 
 func TestALineBeforeTheHeaderMayBeEmpty(t *testing.T) {
-	filling := fill(t, "\n\nID,Grade\n7,\n", "Grade", false, result("7", 100))
+	filling := fill(t, "\n\nID,Grade\n7,\n", "Grade", false, resultOf("7", 100))
 	if len(filling.Changes) != 1 || filling.Changes[0].Line != 4 {
 		t.Errorf("changed %+v; want line 4", filling.Changes)
 	}
@@ -96,7 +96,7 @@ func TestASheetWithANULByteIsRejected(t *testing.T) {
 func TestEqualPointsKeepTheirFormatting(t *testing.T) {
 	for _, before := range []string{"12.00", "12", "\"12,0\"", "012"} {
 		sheet := "ID,Grade\n7," + before + "\n"
-		filling := fill(t, sheet, "Grade", false, result("7", 1200))
+		filling := fill(t, sheet, "Grade", false, resultOf("7", 1200))
 		if string(filling.Text) != sheet || filling.Same != 1 || len(filling.Changes) > 0 {
 			t.Errorf("a cell with %s is changed by %+v; want it the same", before, filling.Changes)
 		}
@@ -106,7 +106,7 @@ func TestEqualPointsKeepTheirFormatting(t *testing.T) {
 // Some exports combine the rows of two sheets, which leaves id cells empty.
 func TestAnEmptyKeyMatchesNoStudent(t *testing.T) {
 	sheet := "ID,Email,Grade\n,ada@example.org,\n,emmy@example.org,\n"
-	filling := fill(t, sheet, "Grade", false, grader.Result{Score: 100, MaxScore: 10000}, result("x", 100))
+	filling := fill(t, sheet, "Grade", false, grader.Result{Score: 100, MaxScore: 10000}, resultOf("x", 100))
 	if len(filling.Changes) > 0 || !slices.Equal(filling.Missing, []string{"ada@example.org", "emmy@example.org"}) {
 		t.Errorf("changed %+v, missing %q; want nothing changed and both missing", filling.Changes, filling.Missing)
 	}
@@ -116,7 +116,7 @@ func TestAnEmptyKeyMatchesNoStudent(t *testing.T) {
 // manually.
 func TestTheMaximumIsFoundBelowManualPosting(t *testing.T) {
 	sheet := "Student,ID,Section,Essay (9),Replication (123)\n,,,,Manual Posting\n    Points Possible,,,10.00,100.00\nAda,501,S,,\n"
-	filling := fill(t, sheet, "Replication (123)", false, result("501", 8750))
+	filling := fill(t, sheet, "Replication (123)", false, resultOf("501", 8750))
 	if want := strings.Replace(sheet, "501,S,,", "501,S,,87.5", 1); string(filling.Text) != want {
 		t.Errorf("the sheet is %q; want %q", filling.Text, want)
 	}
@@ -124,14 +124,14 @@ func TestTheMaximumIsFoundBelowManualPosting(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := read.Fill([]grader.Result{result("501", 8750)}, "Replication (123)", false); err == nil || !strings.Contains(err.Error(), "at most 20 points") {
+	if _, err := read.Fill([]grader.Result{resultOf("501", 8750)}, "Replication (123)", false); err == nil || !strings.Contains(err.Error(), "at most 20 points") {
 		t.Errorf("with a maximum of 20 the error is %v", err)
 	}
 }
 
 // Scripts that treat ids as numbers write 501.0.
 func TestAnIDThatBecameANumberIsFound(t *testing.T) {
-	filling := fill(t, "Student,ID,Grade\nAda,501.0,\nAlan,502.0,0.0\n", "Grade", false, result("501", 8750), result("502", 1200))
+	filling := fill(t, "Student,ID,Grade\nAda,501.0,\nAlan,502.0,0.0\n", "Grade", false, resultOf("501", 8750), resultOf("502", 1200))
 	if want := "Student,ID,Grade\nAda,501.0,87.5\nAlan,502.0,12\n"; string(filling.Text) != want {
 		t.Errorf("the sheet is %q; want %q", filling.Text, want)
 	}
@@ -146,7 +146,7 @@ func TestShortenedIDsAreNamedAndNotGuessed(t *testing.T) {
 // A spreadsheet writes a maximum of 100,00 as 100, but the other scores still show its
 // decimal separator.
 func TestDecimalsAreWrittenAsTheSheetWritesThem(t *testing.T) {
-	filling := fill(t, "Student;ID;Grade\nPoints Possible;;100\nAda;501;\nAlan;502;12,5\n", "Grade", false, result("501", 8750))
+	filling := fill(t, "Student;ID;Grade\nPoints Possible;;100\nAda;501;\nAlan;502;12,5\n", "Grade", false, resultOf("501", 8750))
 	if want := "Student;ID;Grade\nPoints Possible;;100\nAda;501;\"87,5\"\nAlan;502;12,5\n"; string(filling.Text) != want {
 		t.Errorf("the sheet is %q; want %q", filling.Text, want)
 	}
@@ -154,7 +154,7 @@ func TestDecimalsAreWrittenAsTheSheetWritesThem(t *testing.T) {
 
 func TestSpacesAroundATitleAreIgnored(t *testing.T) {
 	for _, column := range []string{"Replication (123)", ""} {
-		if filling := fill(t, "ID, Replication (123) \n501,\n", column, false, result("501", 8750)); len(filling.Changes) != 1 {
+		if filling := fill(t, "ID, Replication (123) \n501,\n", column, false, resultOf("501", 8750)); len(filling.Changes) != 1 {
 			t.Errorf("column %q: changed %+v; want one cell", column, filling.Changes)
 		}
 	}

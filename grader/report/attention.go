@@ -5,8 +5,8 @@ import (
 	"maps"
 	"slices"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/result"
 )
 
 // Attention lists what an instructor should check before releasing grades. The class page, the terminal
@@ -35,7 +35,7 @@ type SheetGaps struct {
 	// sheet, and Missing the students in the sheet who have no submission. Matches lists the pairings of a
 	// submission with a student that the instructor should check.
 	Unfilled, Unknown, Missing, Matches []string
-	Ungraded                            []grader.Person // submissions without a current result
+	Ungraded                            []result.Person // submissions without a current result
 	// Statuses holds what the sheet says about each submission, by id. It is not nil if a sheet is being filled.
 	Statuses map[string]Status
 }
@@ -67,8 +67,8 @@ func NeedsAttention(class Index, sheet SheetGaps) Attention {
 }
 
 // withoutBareMissing returns the students without a submission who have a note or a result.
-func withoutBareMissing(class Index) []grader.Person {
-	return slices.DeleteFunc(slices.Clone(class.Roster.Missing), func(p grader.Person) bool {
+func withoutBareMissing(class Index) []result.Person {
+	return slices.DeleteFunc(slices.Clone(class.Roster.Missing), func(p result.Person) bool {
 		return p.Note == "" && !slices.ContainsFunc(class.Summaries, func(s Summary) bool { return s.ID == p.ID })
 	})
 }
@@ -121,11 +121,11 @@ func overrideSections(class Index, decisions map[string]Decision) []section {
 
 // people returns those who have a result or a decision. Without a decision from the caller, Note is what
 // the result says about an outdated override.
-func (class Index) people(decisions map[string]Decision) []grader.Person {
-	var people []grader.Person
+func (class Index) people(decisions map[string]Decision) []result.Person {
+	var people []result.Person
 	hasResult := map[string]bool{}
 	for _, s := range class.Summaries {
-		person := grader.Person{ID: s.ID, Name: s.Name}
+		person := result.Person{ID: s.ID, Name: s.Name}
 		_, known := class.Notices.Decisions[s.ID]
 		if at := slices.IndexFunc(s.Doubts, isAboutOverride); at >= 0 && !known {
 			person.Note = s.Doubts[at].Text
@@ -134,7 +134,7 @@ func (class Index) people(decisions map[string]Decision) []grader.Person {
 	}
 	for _, id := range slices.Sorted(maps.Keys(decisions)) {
 		if !hasResult[id] {
-			people = append(people, grader.Person{ID: id, Name: decisions[id].Name})
+			people = append(people, result.Person{ID: id, Name: decisions[id].Name})
 		}
 	}
 	return people

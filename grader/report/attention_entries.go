@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/result"
 )
 
 // An entry is a line of the list before overrides are considered. Its key identifies it among the entries of its
@@ -38,15 +38,15 @@ func EntryKeys(class Index) map[string][]string {
 	return keys
 }
 
-func (class Index) roster() grader.RosterGaps {
+func (class Index) roster() result.RosterGaps {
 	if class.Roster == nil {
-		return grader.RosterGaps{}
+		return result.RosterGaps{}
 	}
 	return *class.Roster
 }
 
-func hasID(people []grader.Person, id string) bool {
-	return slices.ContainsFunc(people, func(p grader.Person) bool { return p.ID == id })
+func hasID(people []result.Person, id string) bool {
+	return slices.ContainsFunc(people, func(p result.Person) bool { return p.ID == id })
 }
 
 // studentSections returns the entries about single students.
@@ -84,7 +84,7 @@ func studentSections(class Index) []section {
 	}
 }
 
-func missingEntries(people []grader.Person) []entry {
+func missingEntries(people []result.Person) []entry {
 	entries := personEntries("no submission", people)
 	for i, person := range people {
 		if person.Note != "" { // something was handed in, such as text
@@ -97,7 +97,7 @@ func missingEntries(people []grader.Person) []entry {
 func judgeErrorEntries(class []Summary) []entry {
 	var entries []entry
 	for _, s := range class {
-		if s.Verdict == grader.JudgeError && !s.PointsSet {
+		if s.Verdict == result.JudgeError && !s.PointsSet {
 			entries = append(entries, entry{s.ID, "", s.label(s.Cause)})
 		}
 	}
@@ -108,7 +108,7 @@ func zeroEntries(class []Summary) []entry {
 	var entries []entry
 	for _, s := range class {
 		switch {
-		case s.Verdict == grader.JudgeError || s.Starter || s.Cause == "" && s.Verdict != grader.CompileFailed:
+		case s.Verdict == result.JudgeError || s.Starter || s.Cause == "" && s.Verdict != result.CompileFailed:
 		case s.GradedScore != nil && *s.GradedScore > 0:
 			entries = append(entries, entry{s.ID, "zero" + keyDetail + "by deduction", s.label(s.Cause)})
 		default:
@@ -118,8 +118,8 @@ func zeroEntries(class []Summary) []entry {
 	return entries
 }
 
-func isAboutOverride(doubt grader.Doubt) bool {
-	return doubt.Kind == grader.DoubtOverride || doubt.Kind == grader.DoubtReview
+func isAboutOverride(doubt result.Doubt) bool {
+	return doubt.Kind == result.DoubtOverride || doubt.Kind == result.DoubtReview
 }
 
 // doubtEntries lists the open questions about which of the files of a submission should be graded.
@@ -128,7 +128,7 @@ func doubtEntries(class []Summary) []entry {
 	for _, s := range class {
 		for _, doubt := range slices.DeleteFunc(slices.Clone(s.Doubts), isAboutOverride) {
 			text := doubt.Text
-			if doubt.Program != "" && doubt.Kind != grader.DoubtUnused { // an unused program would get no points
+			if doubt.Program != "" && doubt.Kind != result.DoubtUnused { // an unused program would get no points
 				text += "; to grade that one instead, add program: " + wording.YAMLString(doubt.Program) + " to the override"
 			}
 			entries = append(entries, entry{s.ID, "doubt" + keyDetail + doubt.Text, s.label(text)})
@@ -149,10 +149,10 @@ func aboveMaximumEntries(class []Summary) []entry {
 }
 
 func (s Summary) label(why string) string {
-	return grader.Person{ID: s.ID, Name: s.Name, Note: why}.Label()
+	return result.Person{ID: s.ID, Name: s.Name, Note: why}.Label()
 }
 
-func personEntries(key string, people []grader.Person) []entry {
+func personEntries(key string, people []result.Person) []entry {
 	var entries []entry
 	for _, person := range people {
 		entries = append(entries, entry{person.ID, key, person.Label()})
@@ -162,7 +162,7 @@ func personEntries(key string, people []grader.Person) []entry {
 
 // combinedEntry returns a single entry for all the people, or none. It is for concerns that may affect most
 // of a class.
-func combinedEntry(people []grader.Person) []entry {
+func combinedEntry(people []result.Person) []entry {
 	var labels []string
 	for _, person := range people {
 		labels = append(labels, person.Label())
@@ -174,10 +174,10 @@ func combinedEntry(people []grader.Person) []entry {
 }
 
 // severalSubmissionsEntries lists each set of submissions once, though both the roster and the download may show it.
-func severalSubmissionsEntries(people []grader.PersonSubmissions, inSections []grader.PersonSubmissions) []entry {
+func severalSubmissionsEntries(people []result.PersonSubmissions, inSections []result.PersonSubmissions) []entry {
 	var entries []entry
 	for i, student := range slices.Concat(people, inSections) {
-		isSame := func(other grader.PersonSubmissions) bool { return slices.Equal(other.Submissions, student.Submissions) }
+		isSame := func(other result.PersonSubmissions) bool { return slices.Equal(other.Submissions, student.Submissions) }
 		if i < len(people) || !slices.ContainsFunc(people, isSame) {
 			entries = append(entries, entry{text: student.Label() + ": " + strings.Join(student.Submissions, ", ")})
 		}

@@ -8,9 +8,9 @@ import (
 	"strconv"
 	"strings"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report/internal/html"
 	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/result"
 )
 
 // WriteIndex writes the self-contained page of a class: statistics, mistakes, and a table of
@@ -29,7 +29,7 @@ type indexView struct {
 	Exercise         string // the track's id; "" for an empty class
 	Count, Hidden    int    // the numbers of submissions and of hidden cases
 	Confinement      string // the sandbox levels that were used
-	Median, MaxScore grader.Points
+	Median, MaxScore result.Points
 	Verdicts         []countView
 	Bins             []binView
 	Stages           []distributionView
@@ -66,7 +66,7 @@ type entryView struct {
 // overrideView is a score that the instructor has changed by hand.
 type overrideView struct {
 	person
-	Measured, Final grader.Points
+	Measured, Final result.Points
 	Note            string
 }
 
@@ -92,7 +92,7 @@ type rowView struct {
 	person
 	Verdict  string
 	Passed   bool
-	Score    grader.Points
+	Score    result.Points
 	Cells    []stageCell
 	Mistakes []string
 	Note     string
@@ -101,7 +101,7 @@ type rowView struct {
 type stageCell struct {
 	Stage string // the stage's id, shown instead of the column heading on narrow screens
 	Level int    // the score level (see levelOf), which selects the cell's color
-	Score grader.Points
+	Score result.Points
 }
 
 // chunkRows is the number of table rows that the browser renders at once. The page's script adds the
@@ -192,8 +192,8 @@ func href(path string) string {
 	return (&url.URL{Path: path}).String()
 }
 
-func totals(class []Summary) (median, highest grader.Points, hidden int) {
-	scores := make([]grader.Points, len(class))
+func totals(class []Summary) (median, highest result.Points, hidden int) {
+	scores := make([]result.Points, len(class))
 	for i, submission := range class {
 		scores[i] = submission.Score
 		highest = max(highest, submission.MaxScore)
@@ -261,7 +261,7 @@ func rowViews(class []Summary, people []person, stages []distributionView) []row
 	rows := make([]rowView, len(class))
 	for i, submission := range class {
 		rows[i] = rowView{
-			person: people[i], Verdict: wording.VerdictText(submission.Verdict), Passed: submission.Verdict == grader.Accepted,
+			person: people[i], Verdict: wording.VerdictText(submission.Verdict), Passed: submission.Verdict == result.Accepted,
 			Score: submission.Score, Cells: stageCells(submission, stages), Note: submission.Note,
 			Mistakes: append(mistakeIDs(submission.Mistakes), wording.BehaviorRules(submission.Behavior)...),
 		}

@@ -5,9 +5,9 @@ import (
 	"maps"
 	"slices"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report/internal/html"
 	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/result"
 )
 
 // group lists the submissions that have something in common: a verdict, a mistake, or the same wrong
@@ -64,7 +64,7 @@ func byMistake(class []Summary) []group {
 func unexplainedClusters(class []Summary) []group {
 	groups := groupsByKey{}
 	for i, submission := range class {
-		if submission.Verdict != grader.Accepted && submission.Fingerprint != "" && !isExplained(submission) {
+		if submission.Verdict != result.Accepted && submission.Fingerprint != "" && !isExplained(submission) {
 			groups.add(submission.Fingerprint, submission.Fingerprint, wording.VerdictText(submission.Verdict), i, true) // a hash of its output
 		}
 	}
@@ -99,7 +99,7 @@ const (
 	numLevels
 )
 
-func levelOf(score, maxScore grader.Points) int {
+func levelOf(score, maxScore result.Points) int {
 	switch {
 	case score >= maxScore:
 		return allPoints

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 )
 
 // Status is what a learning platform says about a submission.
@@ -63,9 +63,9 @@ func workChanges(seen, now Facts) []string {
 	}
 	switch {
 	case seen.Score == now.Score:
-	case now.Score == string(grader.JudgeError):
+	case now.Score == string(result.JudgeError):
 		changes = append(changes, "the grader now fails on it")
-	case seen.Score == "" || seen.Score == string(grader.JudgeError):
+	case seen.Score == "" || seen.Score == string(result.JudgeError):
 		changes = append(changes, "the program now earns "+now.Score)
 	default:
 		changes = append(changes, "the program now earns "+now.Score+" instead of "+seen.Score)
@@ -168,7 +168,7 @@ func (class Index) decisions(sheet SheetGaps) map[string]Decision {
 // withStatuses returns the class with the lateness and the drafts that a grade sheet has.
 func (class Index) withStatuses(statuses map[string]Status) Index {
 	roster := class.roster()
-	roster.Drafts = slices.DeleteFunc(slices.Clone(roster.Drafts), func(p grader.Person) bool {
+	roster.Drafts = slices.DeleteFunc(slices.Clone(roster.Drafts), func(p result.Person) bool {
 		_, inSheet := statuses[p.ID]
 		return inSheet
 	})
@@ -179,7 +179,7 @@ func (class Index) withStatuses(statuses map[string]Status) Index {
 			class.Summaries[i].Late = status.Late
 		}
 		if status.Draft {
-			roster.Drafts = append(roster.Drafts, grader.Person{ID: s.ID})
+			roster.Drafts = append(roster.Drafts, result.Person{ID: s.ID})
 		}
 	}
 	return class

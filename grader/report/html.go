@@ -4,8 +4,8 @@ import (
 	"io"
 
 	"isrgrade/cases"
-	"isrgrade/grader"
 	"isrgrade/grader/report/internal/html"
+	"isrgrade/grader/result"
 )
 
 // Tracks looks up a track by its id.
@@ -26,12 +26,12 @@ type SourceFile struct {
 // WriteHTML writes a result as a self-contained page without scripts. The page includes a picture of a
 // failing trace. To draw it, WriteHTML looks up the result's track in tracks and replays the trace by
 // that track's rules.
-func WriteHTML(w io.Writer, result grader.Result, tracks Tracks) error {
+func WriteHTML(w io.Writer, result result.Result, tracks Tracks) error {
 	return WriteHTMLWithSource(w, result, tracks, Source{})
 }
 
 // WriteHTMLWithSource is like WriteHTML, but also shows the program's source.
-func WriteHTMLWithSource(w io.Writer, result grader.Result, tracks Tracks, source Source) error {
+func WriteHTMLWithSource(w io.Writer, result result.Result, tracks Tracks, source Source) error {
 	shown := html.Source{Truncated: source.Truncated}
 	for _, file := range source.Files {
 		shown.Files = append(shown.Files, html.SourceFile(file))

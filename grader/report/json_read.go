@@ -7,7 +7,7 @@ import (
 	"io"
 	"iter"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 )
 
 // SchemaError reports a document with an unexpected schema.
@@ -19,27 +19,27 @@ func (e *SchemaError) Error() string {
 
 // ReadJSON reads the output of WriteJSON. It skips unknown keys, since a schema may gain
 // keys, and returns a *SchemaError for another schema.
-func ReadJSON(r io.Reader) (grader.Result, error) {
+func ReadJSON(r io.Reader) (result.Result, error) {
 	decoder := json.NewDecoder(r)
-	result, err := decodeResult(decoder)
+	res, err := decodeResult(decoder)
 	if err == nil {
 		err = expectEnd(decoder)
 	}
 	if err != nil {
-		return grader.Result{}, fmt.Errorf("read a result: %w", err)
+		return result.Result{}, fmt.Errorf("read a result: %w", err)
 	}
-	return result, nil
+	return res, nil
 }
 
 // ReadClass streams the output of WriteClassJSON and stops after an error. A truncated
 // document is an error.
-func ReadClass(r io.Reader) iter.Seq2[grader.Result, error] {
-	return func(yield func(grader.Result, error) bool) {
+func ReadClass(r io.Reader) iter.Seq2[result.Result, error] {
+	return func(yield func(result.Result, error) bool) {
 		decoder := json.NewDecoder(r)
 		err := readClassHead(decoder)
 		for err == nil && decoder.More() {
-			var result grader.Result
-			if result, err = decodeResult(decoder); err == nil && !yield(result, nil) {
+			var res result.Result
+			if res, err = decodeResult(decoder); err == nil && !yield(res, nil) {
 				return
 			}
 		}
@@ -47,20 +47,20 @@ func ReadClass(r io.Reader) iter.Seq2[grader.Result, error] {
 			err = readClassEnd(decoder)
 		}
 		if err != nil {
-			yield(grader.Result{}, fmt.Errorf("read a class: %w", err))
+			yield(result.Result{}, fmt.Errorf("read a class: %w", err))
 		}
 	}
 }
 
-func decodeResult(decoder *json.Decoder) (grader.Result, error) {
-	var result grader.Result
-	if err := decoder.Decode(&result); err != nil {
-		return grader.Result{}, unexpectedEOF(err)
+func decodeResult(decoder *json.Decoder) (result.Result, error) {
+	var r result.Result
+	if err := decoder.Decode(&r); err != nil {
+		return result.Result{}, unexpectedEOF(err)
 	}
-	if result.Schema != grader.Schema {
-		return grader.Result{}, &SchemaError{Found: result.Schema, Want: grader.Schema}
+	if r.Schema != result.Schema {
+		return result.Result{}, &SchemaError{Found: r.Schema, Want: result.Schema}
 	}
-	return result, nil
+	return r, nil
 }
 
 // readClassHead reads the start of a class's JSON document, up to its first result. The schema must come
@@ -75,8 +75,8 @@ func readClassHead(decoder *json.Decoder) error {
 	if err := decoder.Decode(&schema); err != nil {
 		return unexpectedEOF(err)
 	}
-	if schema != grader.ClassSchema {
-		return &SchemaError{Found: schema, Want: grader.ClassSchema}
+	if schema != result.ClassSchema {
+		return &SchemaError{Found: schema, Want: result.ClassSchema}
 	}
 	if err := expectToken(decoder, "results"); err != nil {
 		return err

@@ -4,14 +4,14 @@ import (
 	"path/filepath"
 	"strings"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/result"
 )
 
 // RenameFile returns a copy of the result of a single-file program, with the file's old name replaced. The
 // old name must not occur in the result with another meaning. If it has no extension, it may be an ordinary
 // word, so messages are left as they are.
-func RenameFile(result grader.Result, old, name string) grader.Result {
+func RenameFile(result result.Result, old, name string) result.Result {
 	hasExtension := len(filepath.Ext(old)) > len(".")
 	renamed := wording.MapStrings(result, func(text string) string {
 		if !hasExtension {

@@ -10,16 +10,16 @@
 //   - Text from a submission (names, output, compiler messages) is escaped and has its control
 //     characters replaced, so that a program cannot make a report run, load or hide anything.
 //   - Hidden cases count toward the score. A report shows only those details of them that
-//     [grader.Conceal] has left in the Result.
+//     [result.Conceal] has left in the Result.
 package report
 
 import (
 	"io"
 
 	"isrgrade/cases/gen"
-	"isrgrade/grader"
 	"isrgrade/grader/report/internal/terminal"
 	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/result"
 )
 
 // TextOptions control how much WriteText shows.
@@ -27,24 +27,24 @@ type TextOptions terminal.TextOptions
 
 // WriteText writes a result for a terminal. Color carries no information of its own, so the report can
 // be read without it.
-func WriteText(w io.Writer, result grader.Result, options TextOptions) error {
+func WriteText(w io.Writer, result result.Result, options TextOptions) error {
 	return terminal.Write(w, result, terminal.TextOptions(options), terminal.Stages, terminal.Findings, terminal.Summary)
 }
 
 // WriteStages writes the first part of WriteText's report. It needs no diagnosis.
-func WriteStages(w io.Writer, result grader.Result, options TextOptions) error {
+func WriteStages(w io.Writer, result result.Result, options TextOptions) error {
 	return terminal.Write(w, result, terminal.TextOptions(options), terminal.Stages)
 }
 
 // WriteFindings writes the rest of WriteText's report: each fault with its trace and its lines, and the summary.
-func WriteFindings(w io.Writer, result grader.Result, options TextOptions) error {
+func WriteFindings(w io.Writer, result result.Result, options TextOptions) error {
 	return terminal.Write(w, result, terminal.TextOptions(options), terminal.Findings, terminal.Summary)
 }
 
 // WriteLocations writes only the source lines suspected of a fault.
 //
 // Deprecated: [WriteFindings] writes each line with the fault that it belongs to.
-func WriteLocations(w io.Writer, result grader.Result, options TextOptions) error {
+func WriteLocations(w io.Writer, result result.Result, options TextOptions) error {
 	return terminal.Write(w, result, terminal.TextOptions(options), terminal.Lines)
 }
 

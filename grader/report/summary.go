@@ -3,8 +3,8 @@ package report
 import (
 	"slices"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/result"
 )
 
 // Summary is the part of a result that the page of a class needs. It is small, so that a
@@ -12,11 +12,11 @@ import (
 type Summary struct {
 	Track                       string // id of the exercise
 	ID, Name, Program, Language string
-	Verdict                     grader.Verdict
-	Score, MaxScore             grader.Points
+	Verdict                     result.Verdict
+	Score, MaxScore             result.Points
 	Stages                      []StageScore
 	Mistakes                    []ClaimedMistake
-	Behavior                    []grader.Behavior // faults that are described but have no name
+	Behavior                    []result.Behavior // faults that are described but have no name
 	Fingerprint                 string            // hash of the program's output
 	SHA256, SourceSHA256        string            // hashes of the submission, and of its code without comments and whitespace
 	// FailsUnscored reports whether the program passes every case, but fails on a further trace that the
@@ -31,8 +31,8 @@ type Summary struct {
 	Note                  string // remarks for the gradebook
 	Cause                 string // why the program scored zero; "" if it did not
 	GradedFile            string
-	Doubts                []grader.Doubt // questions for the instructor, such as which file counts
-	GradedScore           *grader.Points // the score before the instructor's override; nil without one
+	Doubts                []result.Doubt // questions for the instructor, such as which file counts
+	GradedScore           *result.Points // the score before the instructor's override; nil without one
 	Override              string         // the instructor's note on the override
 	PointsSet             bool           // whether the override sets the score directly
 	Reviewed, Starter     bool           // whether the instructor has checked it, and whether it prints the starter's output
@@ -41,10 +41,10 @@ type Summary struct {
 // StageScore is a submission's score in one stage.
 type StageScore struct {
 	ID, Title       string
-	Score, MaxScore grader.Points
+	Score, MaxScore result.Points
 }
 
-// ClaimedMistake is a mistake that the diagnosis found in a submission: a [grader.Claim] without its
+// ClaimedMistake is a mistake that the diagnosis found in a submission: a [result.Claim] without its
 // explanations.
 type ClaimedMistake struct {
 	ID, Title string
@@ -52,7 +52,7 @@ type ClaimedMistake struct {
 }
 
 // Summarize returns the summary of a result.
-func Summarize(result grader.Result) Summary {
+func Summarize(result result.Result) Summary {
 	used := wording.UsageOf(result.Cases)
 	summary := Summary{
 		Track: result.Track, ID: result.ID, Name: result.Name, Program: result.Program, Language: result.Language,
@@ -83,7 +83,7 @@ type Index struct {
 	Page func(Summary) string
 	// Roster holds the mismatches between the list of enrolled students and the submissions. It may be
 	// nil.
-	Roster *grader.RosterGaps
+	Roster *result.RosterGaps
 	// OtherCases are the ids of the submissions that were graded on a different set of cases than the rest
 	// of the class.
 	OtherCases []string
@@ -93,14 +93,14 @@ type Index struct {
 // Notices holds what the instructor should know about a run, apart from its results.
 type Notices struct {
 	Warnings        []string        // problems with the cases
-	Rescored        []grader.Person // submissions whose score changed because the settings did
-	UnusedOverrides []grader.Person // students with an override and no submission to apply it to
+	Rescored        []result.Person // submissions whose score changed because the settings did
+	UnusedOverrides []result.Person // students with an override and no submission to apply it to
 	Reviewed        []string        // ids of the students without a submission whom the instructor has checked
-	Ungraded        []grader.Person // submissions without a current result
+	Ungraded        []result.Person // submissions without a current result
 
 	Settings          []string                   // settings that were dropped, or are not in force
 	ConfigFile        string                     // the name of the last configuration file; "" if none is known
-	InSeveralSections []grader.PersonSubmissions // students with different files in several sections
+	InSeveralSections []result.PersonSubmissions // students with different files in several sections
 	Decisions         map[string]Decision        // the overrides, by id
 }
 

@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"strings"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/result"
 )
 
 // maxCause is the length in bytes at which the explanation of a zero score is truncated.
@@ -15,41 +15,41 @@ const maxCause = 300
 // causeOfZero returns a one-line reason why a submission scored zero, or "" if it did not. It ignores an
 // override that sets the points. The reason never quotes a hidden case, so it is safe to show under every
 // setting of --show.
-func causeOfZero(result grader.Result) string {
+func causeOfZero(r result.Result) string {
 	switch {
-	case result.Verdict == grader.JudgeError:
-		return wording.Clip(result.Error, maxCause)
-	case result.Score == 0 && wording.GradedScore(result) > 0 && !result.PointsSet: // GradedScore precedes any override
-		return "a deduction takes all of its " + wording.GradedScore(result).String() + " points"
-	case wording.GradedScore(result) > 0 || result.Verdict == grader.Accepted:
+	case r.Verdict == result.JudgeError:
+		return wording.Clip(r.Error, maxCause)
+	case r.Score == 0 && wording.GradedScore(r) > 0 && !r.PointsSet: // GradedScore precedes any override
+		return "a deduction takes all of its " + wording.GradedScore(r).String() + " points"
+	case wording.GradedScore(r) > 0 || r.Verdict == result.Accepted:
 		return ""
-	case result.Build != nil && strings.TrimSpace(result.Build.Output) == "":
-		return wording.Clip(result.Build.Reason, maxCause)
-	case result.Build != nil:
-		return wording.BuildNote(result.Build)
+	case r.Build != nil && strings.TrimSpace(r.Build.Output) == "":
+		return wording.Clip(r.Build.Reason, maxCause)
+	case r.Build != nil:
+		return wording.BuildNote(r.Build)
 	}
-	failed := wording.FailedCases(result)
-	at := slices.IndexFunc(failed, func(c grader.CaseResult) bool { return !c.Hidden })
+	failed := wording.FailedCases(r)
+	at := slices.IndexFunc(failed, func(c result.CaseResult) bool { return !c.Hidden })
 	if at < 0 {
-		return wording.VerdictText(result.Verdict)
+		return wording.VerdictText(r.Verdict)
 	}
-	return wording.Clip(wording.JoinNonEmpty(append([]string{caseCause(failed[at], result)}, result.Notes...)...), maxCause)
+	return wording.Clip(wording.JoinNonEmpty(append([]string{caseCause(failed[at], r)}, r.Notes...)...), maxCause)
 }
 
 // caseCause describes a failed case by the program's own error message, or else by a hint on that case,
 // or else by its first wrong line or its end.
-func caseCause(c grader.CaseResult, result grader.Result) string {
-	crashed := c.Verdict == grader.RunTimeError
-	if crashed && result.QuotedError != nil {
-		return "crashes: " + result.QuotedError.Message
+func caseCause(c result.CaseResult, r result.Result) string {
+	crashed := c.Verdict == result.RunTimeError
+	if crashed && r.QuotedError != nil {
+		return "crashes: " + r.QuotedError.Message
 	}
-	for _, hint := range result.Hints {
+	for _, hint := range r.Hints {
 		if text, found := strings.CutPrefix(hint, c.Name+": "); found {
 			return text
 		}
 	}
 	switch {
-	case c.Verdict == grader.WrongAnswer && c.Line > 0:
+	case c.Verdict == result.WrongAnswer && c.Line > 0:
 		return "line " + strconv.Itoa(c.Line) + " of " + c.Name + " is " + quotedOr(c.Actual, "missing") +
 			", expected " + quotedOr(c.Expected, "no further line")
 	case crashed && c.Evidence != nil && len(c.Evidence.Stderr) > 0:

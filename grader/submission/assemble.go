@@ -48,7 +48,7 @@ func (p *pipeline) assemble(found findings) grader.Result {
 		r.Compile, r.Run = found.prepared.ByHand.Build, found.prepared.ByHand.Run
 	}
 	r.IsSelection = !p.runsAllCases()
-	r.Risks = courseRisks(r, found.prepared)
+	r.Risks = p.courseRisks(r, found.prepared)
 	r.Notes = slices.Concat(r.Notes, found.mismatch.notes, found.prepared.Notes, lineEndNote(r))
 	r.Locations = relativeToSubmission(found.located.locations, found.prepared, found.choice.Part)
 	r.Divergence, r.SearchNote = found.located.divergence, found.located.note

@@ -31,7 +31,7 @@ type located struct {
 
 // locate finds the source lines at which the program is probably wrong. It does nothing unless the program failed
 // a visible case, or one of the extra traces that are run after it passes every case.
-func (g Grader) locate(ctx context.Context, runners []runner.Runner, prepared toolchain.Prepared, result grader.Result) (located, error) {
+func (g Grader) locate(ctx context.Context, runners []runner.Runner, prepared toolchain.Prepared, result grader.Result, other otherExercise) (located, error) {
 	failedUnscored := result.Verdict == grader.Accepted && result.Counterexample != nil
 	if !g.Locate || prepared.Folder == "" || result.Verdict == grader.JudgeError || !failedVisibleCase(result) && !failedUnscored {
 		return located{}, nil
@@ -52,7 +52,7 @@ func (g Grader) locate(ctx context.Context, runners []runner.Runner, prepared to
 		case <-budget.Done():
 		}
 	}()
-	found, outOfTime := g.findLines(budget, runners, prepared, result)
+	found, outOfTime := g.findLines(budget, runners, prepared, result, other)
 	found.locations = bestLocations(found.locations, g.ShowFix)
 	switch {
 	case ctx.Err() != nil:
@@ -69,9 +69,9 @@ func (g Grader) locate(ctx context.Context, runners []runner.Runner, prepared to
 }
 
 // findLines returns the lines of a crash, of the compiler's warnings and of edits.
-func (g Grader) findLines(ctx context.Context, runners []runner.Runner, prepared toolchain.Prepared, result grader.Result) (_ located, outOfTime bool) {
+func (g Grader) findLines(ctx context.Context, runners []runner.Runner, prepared toolchain.Prepared, result grader.Result, other otherExercise) (_ located, outOfTime bool) {
 	result.Locations = g.crashLocations(ctx, runners[0], prepared, result)
-	if isForOtherExercise(result) {
+	if other != "" {
 		return located{locations: result.Locations}, false
 	}
 	result.Locations = append(result.Locations, g.warningLocations(ctx, runners[0], prepared, result)...)
@@ -88,11 +88,6 @@ func (g Grader) findLines(ctx context.Context, runners []runner.Runner, prepared
 		return location.Evidence == grader.EvidenceWarning && len(fixes) > 0 && !slices.ContainsFunc(fixes, isOnLineBefore)
 	})
 	return located{append(others, found.Locations...), found.Divergence, found.Note}, found.OutOfTime
-}
-
-// isForOtherExercise reports whether the program was written for another lesson, track or dialect, which no edit fixes.
-func isForOtherExercise(result grader.Result) bool {
-	return result.IOError != nil && strings.HasPrefix(result.IOError.ID, "other-")
 }
 
 func isEdit(location grader.Location) bool { return location.Evidence == grader.EvidenceEdit }
@@ -115,8 +110,7 @@ func failedHiddenCase(result grader.Result) bool {
 // trace or a key might reveal that case. It then returns only a broken rule, whose trace is the same for every program.
 func (g Grader) faultExamples(result grader.Result) (faults []string, traces []trial.Case) {
 	for _, example := range result.Examples() {
-		isRule := slices.ContainsFunc(result.Rules, func(rule grader.Rule) bool { return rule.Key() == example.Fault })
-		if failedHiddenCase(result) && !isRule {
+		if failedHiddenCase(result) && example.Of.Rule == "" {
 			break
 		}
 		trace, err := g.Suite.CounterexampleCase(example.Counterexample)

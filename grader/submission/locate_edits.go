@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"strings"
 
 	"isrgrade/grader"
 	"isrgrade/grader/internal/analysis/locate"
@@ -39,14 +38,14 @@ func (g Grader) editLocations(ctx context.Context, runners []runner.Runner, prep
 }
 
 // topicOf returns the ids that say what the first finding is about.
-func topicOf(result grader.Result) string {
+func topicOf(result grader.Result) locate.Topic {
 	first := result.Examples()[0]
-	ids := []string{first.Fault}
+	ids := locate.Topic{first.Fault}
 	if failedHiddenCase(result) {
-		return first.Fault
+		return ids
 	}
-	if broken := result.BrokenRules(); len(broken) > 0 && broken[0].Key() == first.Fault {
-		ids = append(ids, broken[0].Faults...)
+	if first.Of.Rule != "" {
+		ids = append(ids, result.BrokenRules()[0].Faults...)
 	}
 	for _, claim := range result.Mistakes {
 		if claim.Counterexample != nil && claim.Counterexample.Trace == first.Trace {
@@ -58,14 +57,14 @@ func topicOf(result grader.Result) string {
 			ids = append(ids, behavior.Rule)
 		}
 	}
-	return strings.Join(ids, " ")
+	return ids
 }
 
 // editGoal returns what an edited program must achieve. It reports false if no small edit can be expected to
 // help.
 func (g Grader) editGoal(ctx context.Context, result grader.Result) (locate.Goal, bool) {
 	atLimit := result.Verdict == grader.TimeLimitExceeded || result.Verdict == grader.MemoryLimitExceeded
-	if result.Track != "isr" || atLimit && passedNoCase(result) {
+	if len(g.Suite.RuleCases()) == 0 || atLimit && passedNoCase(result) {
 		return locate.Goal{}, false // if the program never ends, nor would most of the edited copies
 	}
 	if len(result.NotBegun) > 1 && slices.Contains(result.NotBegun, result.NextStage) || result.OtherDialect != "" {
@@ -105,8 +104,7 @@ func withOtherFaults(goal locate.Goal, result grader.Result) locate.Goal {
 	if isExact && len(result.Mistakes)+len(result.Behavior) == 1 && !failedHiddenCase(result) { // there is no other fault
 		return goal
 	}
-	if broken := result.BrokenRules(); len(broken) > 0 && broken[0].Key() == goal.Faults[0] {
-		goal.Rule = broken[0].ID
+	if goal.Rule = result.Examples()[0].Of.Rule; goal.Rule != "" {
 		return goal
 	}
 	others := slices.DeleteFunc(slices.Clone(result.Mistakes), func(claim grader.Claim) bool { return claim.ID == goal.Faults[0] })

@@ -180,7 +180,7 @@ func (g Grader) addEdits(ctx context.Context, r runner.Runner, prepared toolchai
 // addLocations adds what the step locate finds to a result.
 func (g Grader) addLocations(ctx context.Context, runners []runner.Runner, prepared toolchain.Prepared, result *grader.Result) error {
 	g.Locate = true
-	found, err := g.locate(ctx, runners, prepared, *result)
+	found, err := g.locate(ctx, runners, prepared, *result, "")
 	found.addTo(result)
 	return err
 }

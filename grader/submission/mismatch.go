@@ -44,11 +44,23 @@ type mismatch struct {
 	notes    []string
 	cause    *grader.IOError // the fault to fix first
 	onlyHint bool            // the cause makes the other hints pointless
+	other    otherExercise   // "" unless the program was written for another exercise, which no edit fixes
 }
 
-// notedCause returns a mismatch with a note that gives the evidence, and a cause whose hint says what to do.
-func notedCause(id, title, note, hint string) mismatch {
-	return mismatch{notes: []string{note}, cause: &grader.IOError{ID: id, Title: title, Hint: hint}}
+// An otherExercise says in what respect a program was written for another exercise. It is the id of the cause.
+type otherExercise string
+
+const (
+	forOtherCourse  otherExercise = "other-course"
+	forOtherEdition otherExercise = "other-edition"
+	forOtherLesson  otherExercise = "other-lesson"
+	forOtherDialect otherExercise = "other-dialect"
+	forOtherTrack   otherExercise = "other-track"
+)
+
+// notedCause returns a mismatch with notes that give the evidence, and a cause whose hint says what to do.
+func notedCause(other otherExercise, title, hint string, notes ...string) mismatch {
+	return mismatch{notes: notes, cause: &grader.IOError{ID: string(other), Title: title, Hint: hint}, other: other}
 }
 
 // explainMismatch checks whether a program fails because it is empty or silent, or because it was written for another
@@ -68,30 +80,29 @@ func (g Grader) explainMismatch(ctx context.Context, runners []runner.Runner, pr
 	}
 	if result.OtherDialect != "" { // a note already gives the evidence
 		hint := fmt.Sprintf("Read and print the format of the dialect %s, or check the program with --dialect %s", result.Dialect, result.OtherDialect)
-		found.cause = &grader.IOError{ID: "other-dialect", Title: "the program uses the format of the dialect " + result.OtherDialect, Hint: hint}
-		return found, ctx.Err()
+		return notedCause(forOtherDialect, "the program uses the format of the dialect "+result.OtherDialect, hint, found.notes...), ctx.Err()
 	}
 	found.cause = g.explainSilence(ctx, runners[0], program, result)
 	switch {
 	case !result.PassedNothing():
 		other, err := g.otherTrackOf(ctx, runners, program, &source)
 		if other != nil {
-			found.cause = other.cause("It has all the commands of that track, and passes its first cases")
+			found = other.mismatch("It has all the commands of that track, and passes its first cases", found.notes)
 			found.notes = append(found.notes, fmt.Sprintf("The program seems to be for the track %[1]s, but was graded on the track %[2]s. To check it there, add --track %[1]s.", other.ID, result.Track))
 		}
 		return found, err
 	case len(result.Notes) == 0: // otherwise it was found to use this track's other dialect
 		other, err := g.otherTrackOf(ctx, runners, program, nil)
 		if other != nil {
-			found.cause = other.cause(other.Hint)
+			found = other.mismatch(other.Hint, found.notes)
 		}
 		return found, err
 	}
 	return found, ctx.Err()
 }
 
-func (t *OtherTrack) cause(hint string) *grader.IOError {
-	return &grader.IOError{ID: "other-track", Title: "the program is for the track " + t.ID, Hint: hint}
+func (t *OtherTrack) mismatch(hint string, notes []string) mismatch {
+	return notedCause(forOtherTrack, "the program is for the track "+t.ID, hint, notes...)
 }
 
 // retryOptions returns the options for trying a program in another dialect, track or lesson. One that has timed
@@ -184,25 +195,25 @@ func (g Grader) otherLesson(ctx context.Context, r runner.Runner, program grader
 		if isForThisLesson {
 			return mismatch{notes: []string{course.OtherNote()}}
 		}
-		return notedCause("other-course", "the program is for another course", course.OtherNote(), advice)
+		return notedCause(forOtherCourse, "the program is for another course", advice, course.OtherNote())
 	}
 	// A program for this edition may have a constant with the older edition's word as its name.
 	if source.mentions(dialect.OlderEditionWord) && !source.mentions(model.Grammar.Header[0].Name) {
 		note := "The program reads " + dialect.OlderEditionWord + ". " + dialect.OlderEdition
-		return notedCause("other-edition", "the program is for an older edition of the course", note, advice)
+		return notedCause(forOtherEdition, "the program is for an older edition of the course", advice, note)
 	}
 	if result.Dialect != dialect.Course || result.OtherDialect != "" {
 		return mismatch{}
 	}
 	if lesson := g.lessonPassed(ctx, r, program, source.courseFolder); lesson != "" {
 		note := fmt.Sprintf("The program is for another lesson: it passes the first test in tests/%s. %s", lesson, scopeNote)
-		return notedCause("other-lesson", "the program is for another lesson", note, advice)
+		return notedCause(forOtherLesson, "the program is for another lesson", advice, note)
 	}
 	if source.name == "" || isForThisLesson {
 		return mismatch{}
 	}
 	note := fmt.Sprintf("The program seems to be for another lesson: it has no command %s. %s", replyingCommand, scopeNote)
-	return notedCause("other-lesson", "the program has no command "+replyingCommand+", so it seems to be for another lesson", note, advice)
+	return notedCause(forOtherLesson, "the program has no command "+replyingCommand+", so it seems to be for another lesson", advice, note)
 }
 
 // lessonPassed runs the program on the first test of each other lesson in a course folder. It returns the name

@@ -50,7 +50,7 @@ func (p *pipeline) steps(ctx context.Context, try attempt) (outcome, error) {
 		found.mismatch, err = ran.grader.explainMismatch(ctx, p.runners, built.program, choice.Submission.Path, p.assembleRuns(found))
 	}
 	if err == nil {
-		found.located, err = ran.grader.locate(ctx, p.runners, built.Prepared, p.assemble(found))
+		found.located, err = ran.grader.locate(ctx, p.runners, built.Prepared, p.assemble(found), found.mismatch.other)
 	}
 	result := p.withReview(ctx, p.assemble(found), choice)
 	if err != nil && ctx.Err() == nil {

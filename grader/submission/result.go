@@ -27,7 +27,7 @@ func (g Grader) buildFailureResult(ctx context.Context, r runner.Runner, built b
 	switch {
 	case compile != nil:
 		result := g.Suite.CompileErrorResult(built.program, failedBuild(compile, built.InCourse))
-		result.Risks = courseRisks(result, built.Prepared)
+		result.Risks = g.courseRisks(result, built.Prepared)
 		return g.withVersionAndSeed(result), nil
 	case g.MissingIsZero:
 		return g.WithoutProgram(built.program.Name, usage), nil
@@ -87,8 +87,8 @@ func failedBuild(err *toolchain.CompileError, inCourse bool) grader.Build {
 
 // courseRisks returns the risks of a program that is in a folder of the course "Build Kafka". A risk is a reason
 // why the course may reject the program although it passes here. Only one track has a lesson in the course.
-func courseRisks(result grader.Result, prepared toolchain.Prepared) []grader.Risk {
-	if !prepared.InCourse || result.Track != dialect.CourseTrack {
+func (g Grader) courseRisks(result grader.Result, prepared toolchain.Prepared) []grader.Risk {
+	if !prepared.InCourse || !dialect.HasCourse(g.Suite.Track()) {
 		return nil
 	}
 	all := slices.Clone(prepared.Risks)

@@ -55,7 +55,7 @@ func (g Grader) readsInput(ctx context.Context, r runner.Runner, program grader.
 	limits := g.Options.Limits
 	limits.Wall = limits.CPU
 	outcome, err := r.Run(ctx, program.Spec, nil, limits)
-	if err != nil || trial.VerdictOf(outcome) != trial.Accepted || outcome.StdoutBytes > 0 {
+	if err != nil || trial.VerdictOf(outcome) != grader.Accepted || outcome.StdoutBytes > 0 {
 		return false, false
 	}
 	left, err := io.ReadAll(io.LimitReader(reader, pipeSize))

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"path"
 	"path/filepath"
@@ -17,8 +18,14 @@ import (
 // Kafka". In this file, "the lesson" is that course's lesson on replication.
 const Course = "course"
 
-// CourseTrack is the id of the track that implements the lesson's exercise.
-const CourseTrack = "isr"
+// HasCourse reports whether a track implements the lesson's exercise, and so offers the course's dialect.
+func HasCourse(track *cases.Track) bool {
+	if track.Dialects == nil {
+		return false
+	}
+	_, err := fs.Stat(track.Dialects, Course+".yaml")
+	return err == nil
+}
 
 // LessonSuffix is the end of the name of the folder that holds the lesson's tests. The name begins with
 // a number, which changes between editions of the course.

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/internal/risk"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/lang"
 	"isrgrade/runner/toolchain/internal/recipe"
@@ -20,10 +21,7 @@ import (
 // further files or libraries.
 
 // Risk is a reason for which the course "Build Kafka" may reject a program. docs/course.md lists the ids.
-type Risk struct {
-	ID   string `json:"id"`
-	Text string `json:"text"` // one short sentence
-}
+type Risk = risk.Risk
 
 // courseCheck describes how a program differs from the entry point alone.
 type courseCheck struct {
@@ -177,13 +175,13 @@ func (check courseCheck) addTo(prepared *Prepared) {
 	}
 	var risks []Risk
 	if check.entryPointRisk != "" {
-		risks = append(risks, Risk{"entry-point", check.entryPointRisk})
+		risks = append(risks, Risk{ID: "entry-point", Text: check.entryPointRisk})
 	}
 	if len(check.otherFiles) > 0 {
-		risks = append(risks, Risk{"second-file", "The hosted grader takes one file, but the program also uses " + firstAndCount(check.otherFiles) + "."})
+		risks = append(risks, Risk{ID: "second-file", Text: "The hosted grader takes one file, but the program also uses " + firstAndCount(check.otherFiles) + "."})
 	}
 	if len(check.libraries) > 0 {
-		risks = append(risks, Risk{"library", "The hosted grader takes one file, and may not have " + firstAndCount(check.libraries) + "."})
+		risks = append(risks, Risk{ID: "library", Text: "The hosted grader takes one file, and may not have " + firstAndCount(check.libraries) + "."})
 	}
 	prepared.Risks = append(risks, prepared.Risks...)
 }

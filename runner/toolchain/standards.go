@@ -62,13 +62,13 @@ func (p *preparer) compileForCourse(ctx context.Context, w workspace.Dir, r reci
 	if err != nil {
 		debuglog.Fallback(ctx, "the build of run_tests.sh", err)
 		if prepared.Build, err = p.compile(ctx, w, newer, tools); err == nil {
-			prepared.Risks = append(prepared.Risks, Risk{"script-standard", s.ScriptNote})
+			prepared.Risks = append(prepared.Risks, Risk{ID: "script-standard", Text: s.ScriptNote})
 		}
 		return newer, err
 	}
 	w.Out = w.Cache // write elsewhere, so as not to overwrite the program that was built
 	if _, err := p.compile(ctx, w, r.WithStandard(s.HostedFlags[at], s.CheckOnlyFlag), tools); isRejection(err) {
-		prepared.Risks = append(prepared.Risks, Risk{"hosted-standard", "It does not build as " + s.HostedStandardName + ", which the hosted grader uses."})
+		prepared.Risks = append(prepared.Risks, Risk{ID: "hosted-standard", Text: "It does not build as " + s.HostedStandardName + ", which the hosted grader uses."})
 	}
 	return r.WithStandard(s.ScriptFlags, noExtraFlags), ctx.Err()
 }

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 )
 
 // This file holds the rule for which program is graded. The candidates, the programs found in a submission,
@@ -23,7 +23,7 @@ const (
 type Trial struct {
 	Answers   bool          // the program prints replies, whether right or wrong
 	IsStarter bool          // its replies are those of the starter
-	Score     grader.Points // the score on the visible cases, if scoring was requested
+	Score     result.Points // the score on the visible cases, if scoring was requested
 	Right     bool          // it passes every visible case, if scoring was requested
 	Fails     bool          // it does not build, or a run did not end normally
 	// Problem says why the program does not answer, as in "it does not build: ...". It may be "".
@@ -35,7 +35,7 @@ type Trial struct {
 	// If the candidate's build makes several products and one answers, this is the trial of the best product.
 	// productScores is then as in [Choice].
 	product       string
-	productScores []grader.Points
+	productScores []result.Points
 }
 
 // showsWork reports whether the program answers, and is not just the starter.
@@ -58,7 +58,7 @@ type Tester interface {
 type Choice struct {
 	Candidate
 	Others []string // the names of the other programs
-	Doubts []grader.Doubt
+	Doubts []result.Doubt
 	// Problems has a sentence for each other program that prints no replies, which says why it was not graded.
 	Problems []string
 	// Rivals lists the other programs that may be as good on the visible cases, and so better on hidden ones.
@@ -67,7 +67,7 @@ type Choice struct {
 	Own bool
 	// ProductScores holds the scores on the visible cases of the chosen build's products, if it makes
 	// several and the best is not the student's own. It omits the starter and the products that do not answer.
-	ProductScores []grader.Points
+	ProductScores []result.Points
 }
 
 // FirstMaySuffice reports whether there are other programs with sources, none of which need be tried if the first is
@@ -142,7 +142,7 @@ func (t Trial) beats(other Trial) bool {
 func tryProducts(ctx context.Context, tester Tester, c Candidate) (Trial, error) {
 	products := tester.Products(ctx, c)
 	var trials []Trial
-	var scores []grader.Points
+	var scores []result.Points
 	for _, product := range firstN(products, maxProducts) {
 		c.Product = product
 		trial, err := tester.Try(ctx, c, true /* score */)
@@ -223,7 +223,7 @@ func (s Staged) choice(best int, trials []Trial) Choice {
 	choice.Product = winner.product
 	choice.Own = best == s.ownProgram(trials) && len(winner.productScores) < 2
 	if choice.IsPrebuilt() {
-		choice.Doubts = []grader.Doubt{{Kind: grader.DoubtUnused, Text: "graded " + choice.Name + ", which was not built from source: no source answers"}}
+		choice.Doubts = []result.Doubt{{Kind: result.DoubtUnused, Text: "graded " + choice.Name + ", which was not built from source: no source answers"}}
 	}
 	for i, other := range s.Candidates {
 		unneeded := other.IsPrebuilt() && !trials[i].Answers
@@ -240,12 +240,12 @@ func (s Staged) choice(best int, trials []Trial) Choice {
 // addOther records why a candidate was not chosen. A test or a module is expected to print nothing, or the
 // same as the program, and is then not mentioned. A program that the student's own has beaten raises no doubt.
 func (c *Choice) addOther(other Candidate, trial, winner Trial) {
-	doubt := grader.Doubt{Kind: grader.DoubtUnused, Program: other.Name}
+	doubt := result.Doubt{Kind: result.DoubtUnused, Program: other.Name}
 	switch {
 	case !trial.tried && winner.Right, trial.Answers && trial.Score == winner.Score:
 		c.Rivals = append(c.Rivals, other)
 	case trial.Answers:
-		doubt.Kind = grader.DoubtChoice
+		doubt.Kind = result.DoubtChoice
 		doubt.Text = fmt.Sprintf("graded %s, with %s points on the visible cases; %s has %s", c.Name, winner.Score, other.Name, trial.Score)
 	case !trial.tried:
 		doubt.Text = fmt.Sprintf("%s was not tried: the limit is %d programs", other.Name, maxTried)
@@ -270,7 +270,7 @@ func (c *Choice) addOther(other Candidate, trial, winner Trial) {
 
 // EarlierAttempts returns notes for the instructor on the student's earlier attempts that contain a
 // program besides the starter. The caller adds them to a result that shows no work or has no points.
-func (s Staged) EarlierAttempts(ctx context.Context, tester Tester) (doubts []grader.Doubt, err error) {
+func (s Staged) EarlierAttempts(ctx context.Context, tester Tester) (doubts []result.Doubt, err error) {
 	if s.earlierAttempts == nil {
 		return nil, nil
 	}
@@ -281,7 +281,7 @@ func (s Staged) EarlierAttempts(ctx context.Context, tester Tester) (doubts []gr
 		}
 		for i, candidate := range attempt.Candidates {
 			if trials[i].showsWork() || !trials[i].IsStarter && !candidate.isMinor() {
-				doubts = append(doubts, grader.Doubt{Kind: grader.DoubtAttempt, Upload: candidate.Upload + 1, Text: "an earlier attempt has another program"}) // Doubt.Upload counts from 1
+				doubts = append(doubts, result.Doubt{Kind: result.DoubtAttempt, Upload: candidate.Upload + 1, Text: "an earlier attempt has another program"}) // Doubt.Upload counts from 1
 				break
 			}
 		}

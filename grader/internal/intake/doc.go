@@ -7,6 +7,6 @@
 //     editors and build tools generated, and lists every program.
 //  3. Staged.Choose has the caller run those programs, and picks the best.
 //
-// Any uncertainty about the choice is returned as a grader.Doubt, a note for the instructor, who can
+// Any uncertainty about the choice is returned as a result.Doubt, a note for the instructor, who can
 // overrule the choice. The package starts no processes and stores no results.
 package intake

@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/runner/toolchain"
 )
 
@@ -44,7 +44,7 @@ type Staged struct {
 
 	// doubts holds notes for the instructor about files that may hold a program but cannot be opened or
 	// run.
-	doubts []grader.Doubt
+	doubts []result.Doubt
 	// earlierAttempts, if not nil, yields the earlier attempts that also hold a program, the latest first.
 	earlierAttempts iter.Seq[Staged]
 }

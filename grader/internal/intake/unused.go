@@ -10,11 +10,11 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/runner/toolchain"
 )
 
-// This file warns the instructor (with a [grader.Doubt]) of files that were not graded but may be programs. An
+// This file warns the instructor (with a [result.Doubt]) of files that were not graded but may be programs. An
 // attempt is the files handed in at one time, and its parts are its folders and unpacked archives.
 
 // maxListed is how many files or attempts of one kind are listed for the instructor.
@@ -25,14 +25,14 @@ func firstN[S ~[]E, E any](s S, n int) S { return s[:min(len(s), n)] }
 
 // doubts returns a note for the instructor about each file that may hold a program but cannot be opened
 // or run.
-func (a attempt) doubts() []grader.Doubt {
-	var doubts []grader.Doubt
+func (a attempt) doubts() []result.Doubt {
+	var doubts []result.Doubt
 	for _, file := range a.unopened {
-		doubts = append(doubts, grader.Doubt{Kind: grader.DoubtUnused, Text: fmt.Sprintf("%s was not opened: %s", cmp.Or(file.name, "an upload"), file.err.What)})
+		doubts = append(doubts, result.Doubt{Kind: result.DoubtUnused, Text: fmt.Sprintf("%s was not opened: %s", cmp.Or(file.name, "an upload"), file.err.What)})
 	}
 	for _, file := range a.leftOut {
 		if toolchain.IsSource(file.name) && path.Base(file.name)[0] != '.' && len(doubts) < maxDoubts {
-			doubts = append(doubts, grader.Doubt{Kind: grader.DoubtUnused, Text: "a source was left out: " + file.err.What})
+			doubts = append(doubts, result.Doubt{Kind: result.DoubtUnused, Text: "a source was left out: " + file.err.What})
 		}
 	}
 	return slices.Concat(doubts,
@@ -42,16 +42,16 @@ func (a attempt) doubts() []grader.Doubt {
 
 // sourcesWithoutProgram returns notes on the headers and other sources of attempts that have no program.
 // The student may have meant to add them to an earlier attempt.
-func (a attempt) sourcesWithoutProgram() []grader.Doubt {
+func (a attempt) sourcesWithoutProgram() []result.Doubt {
 	return a.unusedFiles(func(file string) bool { return toolchain.IsSource(withoutTxt(file)) }, "was not used: it is in a later attempt, which has no program")
 }
 
 // unusedFiles returns a note on each of the first few files of each part that match.
-func (a attempt) unusedFiles(match func(file string) bool, reason string) []grader.Doubt {
-	var doubts []grader.Doubt
+func (a attempt) unusedFiles(match func(file string) bool, reason string) []result.Doubt {
+	var doubts []result.Doubt
 	for _, part := range a.parts {
 		for _, name := range part.filesWhere(match) {
-			doubts = append(doubts, grader.Doubt{Kind: grader.DoubtUnused, Text: name + " " + reason})
+			doubts = append(doubts, result.Doubt{Kind: result.DoubtUnused, Text: name + " " + reason})
 		}
 	}
 	return doubts

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/grader/result"
 	"isrgrade/reference"
 )
 
@@ -41,8 +42,8 @@ func (r *Run) Judge(output []byte, strict bool) {
 
 func (r *Run) judge(output []byte, strict bool) {
 	r.Comparison, r.Verdict = Compare(r.Trace, r.Expected, output, strict), VerdictOf(r.Outcome)
-	if r.Verdict == Accepted && r.FirstDiff != nil {
-		r.Verdict = WrongAnswer
+	if r.Verdict == result.Accepted && r.FirstDiff != nil {
+		r.Verdict = result.WrongAnswer
 	}
 }
 

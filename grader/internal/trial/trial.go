@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"isrgrade/cases"
+	"isrgrade/grader/result"
 	"isrgrade/runner"
 )
 
@@ -56,7 +57,7 @@ func (c *Case) Label() string {
 type Run struct {
 	Case
 	Comparison
-	Verdict    Verdict
+	Verdict    result.Verdict
 	Outcome    runner.Outcome // its Stdout is dropped after the comparison
 	Limits     runner.Limits
 	JudgeErr   error   // set when Verdict is JudgeError
@@ -85,10 +86,12 @@ type Experimenter interface {
 }
 
 // Failed reports whether the case failed.
-func (r *Run) Failed() bool { return r.Verdict != Accepted }
+func (r *Run) Failed() bool { return r.Verdict != result.Accepted }
 
 // EndedBadly reports whether the program crashed or hit a limit.
-func (r *Run) EndedBadly() bool { return r.Verdict != Accepted && r.Verdict != WrongAnswer }
+func (r *Run) EndedBadly() bool {
+	return r.Verdict != result.Accepted && r.Verdict != result.WrongAnswer
+}
 
 // HasNonRuleFault reports whether the run has a problem that a wrong rule cannot explain: an abnormal end, a line
 // that is not a reply, or a broker that is listed twice.

@@ -1,37 +1,25 @@
 package trial
 
-import "isrgrade/runner"
-
-// Verdict is the outcome of a case or a whole submission.
-type Verdict string
-
-// The verdicts, as reports spell them.
-const (
-	Accepted            Verdict = "accepted"
-	WrongAnswer         Verdict = "wrong_answer"
-	TimeLimitExceeded   Verdict = "time_limit_exceeded"
-	RunTimeError        Verdict = "run_time_error"
-	MemoryLimitExceeded Verdict = "memory_limit_exceeded"
-	OutputLimitExceeded Verdict = "output_limit_exceeded"
-	CompileFailed       Verdict = "compile_error"
-	JudgeError          Verdict = "judge_error" // a failure of the grader, never of the student
+import (
+	"isrgrade/grader/result"
+	"isrgrade/runner"
 )
 
 // VerdictOf returns the verdict for how a run ended, ignoring its output.
-func VerdictOf(outcome runner.Outcome) Verdict {
+func VerdictOf(outcome runner.Outcome) result.Verdict {
 	switch outcome.Ending {
 	case runner.Exited:
 		if outcome.ExitCode == 0 {
-			return Accepted
+			return result.Accepted
 		}
-		return RunTimeError
+		return result.RunTimeError
 	case runner.WallLimit, runner.CPULimit:
-		return TimeLimitExceeded
+		return result.TimeLimitExceeded
 	case runner.MemoryLimit:
-		return MemoryLimitExceeded
+		return result.MemoryLimitExceeded
 	case runner.OutputLimit:
-		return OutputLimitExceeded
+		return result.OutputLimitExceeded
 	default: // a signal, or a limit on processes or files
-		return RunTimeError
+		return result.RunTimeError
 	}
 }

@@ -14,9 +14,9 @@ import (
 	"path/filepath"
 	"slices"
 
-	"isrgrade/grader"
 	"isrgrade/grader/internal/admin/statefile"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 	"isrgrade/internal/osfile"
 )
 
@@ -201,7 +201,7 @@ func parseRecord(line []byte) (recordSummary, error) {
 		ID     string `json:"id"`
 		Key    Key    `json:"key"`
 		Result struct {
-			Verdict grader.Verdict `json:"verdict"`
+			Verdict result.Verdict `json:"verdict"`
 		} `json:"result"`
 	}
 	if err := json.Unmarshal(line, &fields); err != nil {
@@ -210,7 +210,7 @@ func parseRecord(line []byte) (recordSummary, error) {
 	if fields.ID == "" || fields.Result.Verdict == "" {
 		return recordSummary{}, errNoRecord
 	}
-	found := recordSummary{fields.ID, fields.Key, fields.Result.Verdict == grader.JudgeError}
+	found := recordSummary{fields.ID, fields.Key, fields.Result.Verdict == result.JudgeError}
 	if !statefile.HasChecksum(line) {
 		return found, statefile.ErrChecksum
 	}
@@ -229,9 +229,9 @@ func (j *Journal) index(summary recordSummary, at Position) {
 }
 
 // Add records a result. When it returns, the line is on disk.
-func (j *Journal) Add(id string, key Key, result grader.Result) error {
+func (j *Journal) Add(id string, key Key, r result.Result) error {
 	var text, compact bytes.Buffer
-	if err := report.WriteJSON(&text, result); err != nil {
+	if err := report.WriteJSON(&text, r); err != nil {
 		return fmt.Errorf("record %s: %w", id, err)
 	}
 	if err := json.Compact(&compact, text.Bytes()); err != nil {
@@ -241,7 +241,7 @@ func (j *Journal) Add(id string, key Key, result grader.Result) error {
 	if err != nil {
 		return fmt.Errorf("record %s: %w", id, err)
 	}
-	return j.append(recordSummary{id, key, result.Verdict == grader.JudgeError}, append(statefile.WithChecksum(line), '\n'))
+	return j.append(recordSummary{id, key, r.Verdict == result.JudgeError}, append(statefile.WithChecksum(line), '\n'))
 }
 
 func (j *Journal) append(summary recordSummary, line []byte) error {
@@ -257,14 +257,14 @@ func (j *Journal) append(summary recordSummary, line []byte) error {
 }
 
 // Read reads the record at a position.
-func (j *Journal) Read(where Position) (Key, grader.Result, error) {
+func (j *Journal) Read(where Position) (Key, result.Result, error) {
 	line := make([]byte, where.length)
 	if _, err := j.file.ReadAt(line, where.Offset); err != nil {
-		return Key{}, grader.Result{}, fmt.Errorf("read the journal: %w", err)
+		return Key{}, result.Result{}, fmt.Errorf("read the journal: %w", err)
 	}
 	var stored record
 	if err := json.Unmarshal(line, &stored); err != nil {
-		return Key{}, grader.Result{}, fmt.Errorf("read the journal: %w", err)
+		return Key{}, result.Result{}, fmt.Errorf("read the journal: %w", err)
 	}
 	result, err := report.ReadJSON(bytes.NewReader(stored.Result))
 	return stored.Key, withDefaults(stored.Key, result), err

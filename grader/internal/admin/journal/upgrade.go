@@ -6,7 +6,7 @@ import (
 	"maps"
 	"slices"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 )
 
 // Early releases did not record the track or the dialect (the input and output format) in their
@@ -36,7 +36,7 @@ func isFirstReleaseRecord(line []byte) bool {
 func (k Key) IsFromFirstRelease() bool { return k.Grader != "" && k.Weights == "" }
 
 // withDefaults fills in the fields that results of earlier releases lack.
-func withDefaults(key Key, result grader.Result) grader.Result {
+func withDefaults(key Key, result result.Result) result.Result {
 	if key.IsFromFirstRelease() {
 		result.Track = cmp.Or(result.Track, firstTrack)
 	}

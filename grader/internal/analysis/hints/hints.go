@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
 )
 
 // The ids of the hints that other packages act on.
@@ -122,7 +123,7 @@ func (f *Found) add(d detector, runs []trial.Run) {
 	firstFailed := slices.IndexFunc(runs, func(r trial.Run) bool { return r.Failed() })
 	for i := range runs {
 		r := &runs[i]
-		if !r.Failed() || r.Verdict == trial.JudgeError {
+		if !r.Failed() || r.Verdict == result.JudgeError {
 			continue
 		}
 		text, found := d.detect(r)

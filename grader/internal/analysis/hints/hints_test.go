@@ -8,6 +8,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/cases/isr"
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
 	"isrgrade/internal/dialect"
 	frame "isrgrade/reference"
 	reference "isrgrade/reference/isr"
@@ -24,13 +25,13 @@ func TestHintsOfHiddenCasesQuoteNothingThatTheProgramChooses(t *testing.T) {
 		run     trial.Run
 		quotes  string // in a visible case
 	}{
-		{"standard error", trial.Run{Verdict: trial.RunTimeError, Outcome: runner.Outcome{Ending: runner.Exited, ExitCode: 1, Stderr: []byte("APPEND " + secret)}, Comparison: trial.Comparison{FirstDiff: &trial.Difference{}}}, secret},
-		{"an exception", trial.Run{Verdict: trial.RunTimeError, Outcome: runner.Outcome{Ending: runner.Exited, ExitCode: 1, Stderr: []byte("KeyError: " + secret)}, Comparison: trial.Comparison{FirstDiff: &trial.Difference{}}}, secret},
-		{"the exit code", trial.Run{Verdict: trial.RunTimeError, Outcome: runner.Outcome{Ending: runner.Exited, ExitCode: 173}}, "173"},
-		{"a prompt", trial.Run{Verdict: trial.WrongAnswer, Comparison: trial.Comparison{Lines: []string{strings.Repeat(secret+": ", 3)}}, Outcome: runner.Outcome{StdoutBytes: 9}}, secret},
-		{"a missing field", trial.Run{Verdict: trial.WrongAnswer, Comparison: trial.Comparison{FirstDiff: &trial.Difference{Expected: "t=1 HW=2", Actual: "t=1"}}, Outcome: runner.Outcome{StdoutBytes: 9}}, "HW="},
-		{"a line that is no reply", trial.Run{Verdict: trial.WrongAnswer, Outcome: runner.Outcome{StdoutBytes: 9}, Comparison: trial.Comparison{NormalizedLines: []string{secret}}}, secret},
-		{"a debug print", trial.Run{Verdict: trial.WrongAnswer, Outcome: runner.Outcome{StdoutBytes: 9}, Debug: trial.Debug{Lines: 1, FirstLine: secret, Proven: true}}, secret},
+		{"standard error", trial.Run{Verdict: result.RunTimeError, Outcome: runner.Outcome{Ending: runner.Exited, ExitCode: 1, Stderr: []byte("APPEND " + secret)}, Comparison: trial.Comparison{FirstDiff: &trial.Difference{}}}, secret},
+		{"an exception", trial.Run{Verdict: result.RunTimeError, Outcome: runner.Outcome{Ending: runner.Exited, ExitCode: 1, Stderr: []byte("KeyError: " + secret)}, Comparison: trial.Comparison{FirstDiff: &trial.Difference{}}}, secret},
+		{"the exit code", trial.Run{Verdict: result.RunTimeError, Outcome: runner.Outcome{Ending: runner.Exited, ExitCode: 173}}, "173"},
+		{"a prompt", trial.Run{Verdict: result.WrongAnswer, Comparison: trial.Comparison{Lines: []string{strings.Repeat(secret+": ", 3)}}, Outcome: runner.Outcome{StdoutBytes: 9}}, secret},
+		{"a missing field", trial.Run{Verdict: result.WrongAnswer, Comparison: trial.Comparison{FirstDiff: &trial.Difference{Expected: "t=1 HW=2", Actual: "t=1"}}, Outcome: runner.Outcome{StdoutBytes: 9}}, "HW="},
+		{"a line that is no reply", trial.Run{Verdict: result.WrongAnswer, Outcome: runner.Outcome{StdoutBytes: 9}, Comparison: trial.Comparison{NormalizedLines: []string{secret}}}, secret},
+		{"a debug print", trial.Run{Verdict: result.WrongAnswer, Outcome: runner.Outcome{StdoutBytes: 9}, Debug: trial.Debug{Lines: 1, FirstLine: secret, Proven: true}}, secret},
 	} {
 		test.run.Trace = cases.NewTrace(isr.Track().Model, reference.Header(reference.Config{Replicas: []int64{5}, MinISR: 1}), nil)
 		if visible := strings.Join(For([]trial.Run{test.run}, "").Hints, " "); !strings.Contains(visible, test.quotes) {
@@ -47,16 +48,16 @@ func TestHintsOfHiddenCasesQuoteNothingThatTheProgramChooses(t *testing.T) {
 func TestOtherReplyGetsNoMissingFieldHint(t *testing.T) {
 	grammar := kafka.Grammar()
 	got := trial.Compare(cases.NewTrace(&frame.Model{Grammar: grammar}, frame.Config{Brokers: []int64{5, 6}}, nil), []string{"t=9 FETCH 6 OK HW=0"}, []byte("t=9 APPEND 0-1 OK\nt=9 FETCH 6 OK HW=0\n"), false)
-	if hint, found := missingField(&trial.Run{Verdict: trial.WrongAnswer, Comparison: got}); found {
+	if hint, found := missingField(&trial.Run{Verdict: result.WrongAnswer, Comparison: got}); found {
 		t.Errorf("an answer too early is hinted %q", hint)
 	}
 }
 
 // Output in another case proves that the program flushes its buffer.
 func TestNoBufferIsBlamedForALineThatIsMissingInSomeCasesOnly(t *testing.T) {
-	silent := trial.Run{Case: trial.Case{Expected: []string{"a", "b", "c"}}, Verdict: trial.WrongAnswer}
+	silent := trial.Run{Case: trial.Case{Expected: []string{"a", "b", "c"}}, Verdict: result.WrongAnswer}
 	silent.FirstDiff = &trial.Difference{Field: trial.FieldMissing, Expected: "a"}
-	prints := trial.Run{Case: trial.Case{Expected: []string{"a", "b"}}, Verdict: trial.Accepted}
+	prints := trial.Run{Case: trial.Case{Expected: []string{"a", "b"}}, Verdict: result.Accepted}
 	prints.NormalizedLines, prints.Outcome.StdoutBytes = []string{"a", "b"}, 4
 	for _, row := range []struct {
 		reason string

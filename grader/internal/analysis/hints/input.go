@@ -8,6 +8,7 @@ import (
 	"sync"
 
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
 	"isrgrade/runner"
 )
 
@@ -85,13 +86,13 @@ func opensFile(r *trial.Run) (string, bool) {
 
 func readsPastTheEnd(r *trial.Run) (string, bool) {
 	return "the program reads past the end of the input; let its loop end there (for line in sys.stdin, hasNextLine(), getline as the condition)",
-		r.Verdict == trial.RunTimeError && endOfInput().Match(r.Outcome.Stderr)
+		r.Verdict == result.RunTimeError && endOfInput().Match(r.Outcome.Stderr)
 }
 
 // neverEnds detects an endless loop. It considers only programs that used up their CPU time, since one that
 // merely waited may be blocked instead.
 func neverEnds(r *trial.Run) (string, bool) {
-	if r.Verdict != trial.TimeLimitExceeded || r.Outcome.Ending != runner.CPULimit {
+	if r.Verdict != result.TimeLimitExceeded || r.Outcome.Ending != runner.CPULimit {
 		return "", false
 	}
 	return "the program was still computing when it reached the time limit", true
@@ -99,7 +100,7 @@ func neverEnds(r *trial.Run) (string, bool) {
 
 // doesNotExit detects a program that was stopped after it had printed all its replies.
 func doesNotExit(r *trial.Run) (string, bool) {
-	if r.Verdict != trial.TimeLimitExceeded || len(r.Expected) == 0 || len(r.NormalizedLines) != len(r.Expected) {
+	if r.Verdict != result.TimeLimitExceeded || len(r.Expected) == 0 || len(r.NormalizedLines) != len(r.Expected) {
 		return "", false
 	}
 	seen := "does not exit"
@@ -123,7 +124,7 @@ func doesNotExit(r *trial.Run) (string, bool) {
 // lastCommandTwice detects one extra line that repeats the reply to the last command.
 func lastCommandTwice(r *trial.Run) (string, bool) {
 	n := len(r.Expected)
-	twice := r.Verdict == trial.WrongAnswer && endsWithOneReply(r) && len(r.NormalizedLines) == n+1 && len(r.Replies) == n+1 && r.NormalizedLines[n] == r.NormalizedLines[n-1]
+	twice := r.Verdict == result.WrongAnswer && endsWithOneReply(r) && len(r.NormalizedLines) == n+1 && len(r.Replies) == n+1 && r.NormalizedLines[n] == r.NormalizedLines[n-1]
 	return "the reply to the last command of the input is printed twice", twice
 }
 

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
 )
 
 // The checks in this file explain malformed replies. Each returns a hint and whether it applies; see [check].
@@ -21,7 +22,7 @@ type flaw struct {
 
 // flawIn returns the first line of a wrong answer that is not a well-formed reply.
 func flawIn(r *trial.Run) (flaw, bool) {
-	if r.Verdict != trial.WrongAnswer || len(r.Replies) == len(r.NormalizedLines) || promptOf(r) != "" {
+	if r.Verdict != result.WrongAnswer || len(r.Replies) == len(r.NormalizedLines) || promptOf(r) != "" {
 		return flaw{}, false
 	}
 	at := slices.IndexFunc(r.NormalizedLines, func(line string) bool { return !r.IsReply(line) })

@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
 )
 
 // maxExactFloat is the limit up to which a float64 represents every integer.
@@ -13,7 +14,7 @@ const maxExactFloat = 1 << 53
 // roundedNumbers detects a first wrong line in which large numbers were rounded to float64 and all
 // other numbers are correct.
 func roundedNumbers(r *trial.Run) (string, bool) {
-	if r.Verdict != trial.WrongAnswer || r.FirstDiff == nil {
+	if r.Verdict != result.WrongAnswer || r.FirstDiff == nil {
 		return "", false
 	}
 	wanted, got := printedNumber.FindAllString(r.FirstDiff.Expected, -1), printedNumber.FindAllString(r.FirstDiff.Actual, -1)

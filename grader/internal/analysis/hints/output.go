@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
 	"isrgrade/reference"
 	"isrgrade/runner"
 )
@@ -48,7 +49,7 @@ func exceedsProcessOrFileLimit(r *trial.Run) (string, bool) {
 // waitsWithoutOutput detects a program that was stopped at the time limit without having used up its CPU time.
 // Most languages write to a pipe only when a buffer is full or the program exits, so it may have printed.
 func waitsWithoutOutput(r *trial.Run) (string, bool) {
-	waited := r.Verdict == trial.TimeLimitExceeded && r.Outcome.Ending != runner.CPULimit
+	waited := r.Verdict == result.TimeLimitExceeded && r.Outcome.Ending != runner.CPULimit
 	return "the program does not exit at the end of the input. No output had arrived when it was stopped, but its output may still be in a buffer",
 		waited && r.Outcome.StdoutBytes == 0 && len(r.Expected) > 0
 }
@@ -60,7 +61,7 @@ func nothingBeforeKilled(r *trial.Run) (string, bool) {
 }
 
 func nothingPrinted(r *trial.Run) (string, bool) {
-	if r.Verdict != trial.WrongAnswer || r.Outcome.StdoutBytes > 0 || r.Denied != nil {
+	if r.Verdict != result.WrongAnswer || r.Outcome.StdoutBytes > 0 || r.Denied != nil {
 		return "", false
 	}
 	text := "the program prints nothing yet; on standard output it must print " + requiredOutput(r)
@@ -73,7 +74,7 @@ func nothingPrinted(r *trial.Run) (string, bool) {
 func repliesOnStderr(r *trial.Run) (string, bool) {
 	const tailLines = 10
 	return "the program prints its replies on standard error, which is not graded; print them on standard output",
-		r.Verdict == trial.WrongAnswer && slices.ContainsFunc(StderrTail(r.Outcome.Stderr, tailLines), r.IsReply)
+		r.Verdict == result.WrongAnswer && slices.ContainsFunc(StderrTail(r.Outcome.Stderr, tailLines), r.IsReply)
 }
 
 func endsInsideLine(r *trial.Run) (string, bool) {
@@ -94,7 +95,7 @@ func rightButNotExact(r *trial.Run) (string, bool) {
 		texts = append(texts, r.DescribeLeniency(leniency))
 	}
 	return "every value is right, but " + why + strings.Join(texts, "; "),
-		r.Verdict == trial.WrongAnswer && slices.Equal(r.NormalizedLines, r.Expected)
+		r.Verdict == result.WrongAnswer && slices.Equal(r.NormalizedLines, r.Expected)
 }
 
 func crashed(r *trial.Run) (string, bool) {
@@ -164,7 +165,7 @@ func withoutLastWord(keyword string) string {
 }
 
 func lacksLastLine(r *trial.Run) (string, bool) {
-	short := r.Verdict == trial.WrongAnswer && len(r.NormalizedLines) > 0 && len(r.NormalizedLines) == len(r.Expected)-1
+	short := r.Verdict == result.WrongAnswer && len(r.NormalizedLines) > 0 && len(r.NormalizedLines) == len(r.Expected)-1
 	if !short || !slices.Equal(r.NormalizedLines, r.Expected[:len(r.NormalizedLines)]) {
 		return "", false
 	}
@@ -172,7 +173,7 @@ func lacksLastLine(r *trial.Run) (string, bool) {
 }
 
 func noLineEnds(r *trial.Run) (string, bool) {
-	if r.Verdict != trial.WrongAnswer || len(r.Lines) != 1 || len(r.Expected) < 2 {
+	if r.Verdict != result.WrongAnswer || len(r.Lines) != 1 || len(r.Expected) < 2 {
 		return "", false
 	}
 	label, _, found := strings.Cut(timeOf(r.Expected[0]), "=")
@@ -180,7 +181,7 @@ func noLineEnds(r *trial.Run) (string, bool) {
 }
 
 func stopsAfterFirstReply(r *trial.Run) (string, bool) {
-	few := r.Verdict == trial.WrongAnswer && len(r.NormalizedLines) == 1 && len(r.Expected) > 2
+	few := r.Verdict == result.WrongAnswer && len(r.NormalizedLines) == 1 && len(r.Expected) > 2
 	return "only one line was printed; the program must go on to the end of the input and print " + requiredOutput(r),
 		few && timeOf(r.NormalizedLines[0]) != timeOf(r.Expected[len(r.Expected)-1]) // a reply to the last command proves that all input was read
 }
@@ -193,5 +194,5 @@ func timeOf(reply string) string {
 
 func repeatsBroker(r *trial.Run) (string, bool) {
 	return r.FieldWithDuplicate + " names the same broker twice",
-		r.Verdict == trial.WrongAnswer && r.FieldWithDuplicate != ""
+		r.Verdict == result.WrongAnswer && r.FieldWithDuplicate != ""
 }

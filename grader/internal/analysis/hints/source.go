@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
 	"isrgrade/internal/sourceline"
 	"isrgrade/runner"
 )
@@ -19,7 +20,7 @@ type source struct{ folder string }
 
 // OnlyExitCodeIsWrong reports whether a program printed the right lines, and then exited with a code other than 0.
 func OnlyExitCodeIsWrong(r *trial.Run) bool {
-	return r.Verdict == trial.RunTimeError && r.Outcome.Ending == runner.Exited && r.FirstDiff == nil && r.StartError == nil
+	return r.Verdict == result.RunTimeError && r.Outcome.Ending == runner.Exited && r.FirstDiff == nil && r.StartError == nil
 }
 
 func (s source) rightButWrongExit(r *trial.Run) (string, bool) {

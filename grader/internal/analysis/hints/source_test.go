@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
 	"isrgrade/runner"
 )
 
@@ -20,8 +21,8 @@ func sourceOf(t *testing.T, name, text string) source {
 }
 
 func TestVoidMainIsBlamedOnlyForAnExitCode(t *testing.T) {
-	exits := trial.Run{Verdict: trial.RunTimeError, Outcome: runner.Outcome{Ending: runner.Exited, ExitCode: 3}}
-	loops := trial.Run{Verdict: trial.TimeLimitExceeded, Outcome: runner.Outcome{Ending: runner.CPULimit}}
+	exits := trial.Run{Verdict: result.RunTimeError, Outcome: runner.Outcome{Ending: runner.Exited, ExitCode: 3}}
+	loops := trial.Run{Verdict: result.TimeLimitExceeded, Outcome: runner.Outcome{Ending: runner.CPULimit}}
 	for _, test := range []struct {
 		text string
 		run  trial.Run

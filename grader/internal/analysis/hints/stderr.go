@@ -9,6 +9,7 @@ import (
 	"sync"
 
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
 	"isrgrade/internal/sourceline"
 )
 
@@ -39,7 +40,7 @@ const LastWords = "the program's last words on standard error were: "
 // quotedError returns the hint that quotes a crashed program's error message, and whether it applies.
 func quotedError(r *trial.Run) (string, bool) {
 	message := errorOf(r)
-	if r.Verdict != trial.RunTimeError || message == "" {
+	if r.Verdict != result.RunTimeError || message == "" {
 		return "", false
 	}
 	if r.Hidden { // a program could leak the hidden input through standard error

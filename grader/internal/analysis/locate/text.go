@@ -26,10 +26,17 @@ type TextSearch struct {
 	Hosts warm.Hosts // for warm runs; the zero value allows none
 	// Suspects lists the lines that other evidence points to. They are edited first.
 	Suspects []grader.Location
-	Topic    string // the ids of the rule and the mistakes of the finding
+	Topic    Topic
 	Field    string // the field of its wrong reply, or ""
 	// Words are keywords of the lines that are related to the condition under which the program fails.
 	Words []string
+}
+
+// A Topic lists the ids of the rule and the mistakes of a finding.
+type Topic []string
+
+func (t Topic) matches(pattern string) bool {
+	return slices.ContainsFunc(t, regexp.MustCompile(pattern).MatchString)
 }
 
 // Search returns what it finds before the deadline of ctx, using all runners at once.
@@ -88,7 +95,7 @@ func (t *textSource) order() []pass {
 	upTo := func(rank int) func(sourceedit.Rule) bool {
 		return func(r sourceedit.Rule) bool { return r.Rank <= rank }
 	}
-	fixesTopic := func(r sourceedit.Rule) bool { return r.Fixes != "" && regexp.MustCompile(r.Fixes).MatchString(t.Topic) }
+	fixesTopic := func(r sourceedit.Rule) bool { return r.Fixes != "" && t.Topic.matches(r.Fixes) }
 	topical, related := topicWords(t.Topic), relatedWords(t.Field, t.Words...)
 	anywhere := func(textFile, int) bool { return true }
 	onTopic := func(f textFile, line int) bool { return topical != nil && topical.MatchString(f.lines[line-1]) }
@@ -152,7 +159,7 @@ func (t *textSource) editsByRule(ctx context.Context, rule sourceedit.Rule) iter
 }
 
 // topicWords returns a pattern for the identifiers that are usually on the very line of a rule or a mistake, or nil.
-func topicWords(topic string) *regexp.Regexp {
+func topicWords(topic Topic) *regexp.Regexp {
 	for _, row := range []struct{ topic, words string }{
 		{"join", "hw|water"},
 		{"branch|caught-up|-counts", "caught|fetch|prev"},
@@ -161,7 +168,7 @@ func topicWords(topic string) *regexp.Regexp {
 		{"shrink|lag-|late-|stays|leaves|exempt", "lag"},
 		{"leo|append|offset", "leo|end"},
 	} {
-		if regexp.MustCompile(row.topic).MatchString(topic) {
+		if topic.matches(row.topic) {
 			return regexp.MustCompile("(?i)" + row.words)
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
 )
 
 // Reducer shrinks the trace of a failed run by running the program on smaller traces. It drops
@@ -107,7 +108,7 @@ func (r *Reducer) try(ctx context.Context, smaller *cases.Trace) (bool, error) {
 // cannotFail reports whether the smaller trace is not worth running. That is so if the failure being
 // reduced is a wrong output line and the trace does not end with a command that prints (Speaks).
 func (r *Reducer) cannotFail(smaller *cases.Trace) bool {
-	wrongLine := r.best.Verdict == trial.WrongAnswer && r.best.FirstDiff != nil && r.best.FirstDiff.Expected != ""
+	wrongLine := r.best.Verdict == result.WrongAnswer && r.best.FirstDiff != nil && r.best.FirstDiff.Expected != ""
 	last := len(smaller.Steps) - 1
 	return wrongLine && (last < 0 || !smaller.Model.Grammar.Verbs[smaller.Steps[last].Command.Verb].Speaks)
 }

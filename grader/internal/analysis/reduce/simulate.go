@@ -6,6 +6,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
 )
 
 // ShrinkWhile shrinks a trace as a [Reducer] does, for as long as the function wanted accepts the result. It runs
@@ -32,5 +33,5 @@ func (a *alwaysFailing) Try(_ context.Context, _ bool, traces ...*cases.Trace) (
 }
 
 func failedRun(trace *cases.Trace) trial.Run {
-	return trial.Run{Case: trial.Case{Case: cases.Case{Trace: trace}, Input: trace.Input()}, Verdict: trial.WrongAnswer}
+	return trial.Run{Case: trial.Case{Case: cases.Case{Trace: trace}, Input: trace.Input()}, Verdict: result.WrongAnswer}
 }

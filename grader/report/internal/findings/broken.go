@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 )
 
 // brokenRules returns the findings on the broken rules, and those of named that stand under none. It teaches the first
@@ -36,7 +36,7 @@ func (b builder) brokenRules(named []Finding) (rules, rest []Finding) {
 }
 
 // taughtRule returns the finding of one broken rule, with the mistakes and behaviors that stand under it.
-func taughtRule(rule grader.Rule, causes []Finding) Finding {
+func taughtRule(rule result.Rule, causes []Finding) Finding {
 	title := "the program breaks the rule that " + rule.Text
 	finding := Finding{Fault: rule.Key(), otherFaults: rule.Faults, Name: rule.ID, Title: title, ShortTitle: rule.ID + " (" + title + ")", Text: []string{rule.Observed}}
 	for _, cause := range causes {
@@ -60,8 +60,8 @@ func (b builder) heldRulesNote() string {
 	if len(b.Rules) == 0 {
 		return ""
 	}
-	text := fmt.Sprintf("%d of the %d rules held on our short traces", count[grader.RuleHeld], len(b.Rules))
-	if untested := count[grader.RuleUntested]; untested > 0 {
+	text := fmt.Sprintf("%d of the %d rules held on our short traces", count[result.RuleHeld], len(b.Rules))
+	if untested := count[result.RuleUntested]; untested > 0 {
 		text += fmt.Sprintf("; %d could not be tested", untested)
 	}
 	return text + "."

@@ -6,16 +6,16 @@ import (
 	"strconv"
 	"strings"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/result"
 	"isrgrade/internal/sourceline"
 )
 
 // This file builds the findings that come before any wrong rule: a failed build, a failure of the grader,
 // flaky output, an I/O error (a fault in how the program reads, prints or exits) and a crash. The builder embeds
-// the grader.Result. Its Step is set if the program is unfinished, and names the stage to write next.
+// the result.Result. Its Step is set if the program is unfinished, and names the stage to write next.
 
-func buildFailure(build grader.Build) Finding {
+func buildFailure(build result.Build) Finding {
 	finding := Finding{Alarm: true, Title: "It does not compile, so no case could be run", ShortTitle: "it does not compile", Text: wording.NonEmpty(build.Reason, build.Note)}
 	finding.Outputs = []Output{{build.Command, wording.Lines(build.Output)}}
 	for _, frame := range slices.Concat(sourceline.PythonStack(build.Output), sourceline.Mentions(build.Output)) {
@@ -58,7 +58,7 @@ func (b builder) hasIOError() bool {
 }
 
 // ioErrorIsIn reports whether the I/O error was seen in a case.
-func (b builder) ioErrorIsIn(c grader.CaseResult) bool {
+func (b builder) ioErrorIsIn(c result.CaseResult) bool {
 	return b.hasIOError() && strings.HasPrefix(b.IOError.Hint, c.Name+": ")
 }
 
@@ -69,8 +69,8 @@ func (b builder) ioError() []Finding {
 	finding := Finding{Title: capitalized(b.IOError.Title), ShortTitle: b.IOError.Title, Text: []string{b.IOError.Hint}}
 	seenIn := b.failedCase(b.ioErrorIsIn)
 	switch {
-	case seenIn != nil && seenIn.Verdict != grader.WrongAnswer:
-		finding.Fault, finding.Case = grader.FaultCrash, seenIn
+	case seenIn != nil && seenIn.Verdict != result.WrongAnswer:
+		finding.Fault, finding.Case = result.FaultCrash, seenIn
 	// Show the case only if no wrong rule was diagnosed, and no different failure remains unexplained.
 	case len(b.Mistakes)+len(b.Behavior) == 0 && b.Step == nil && (b.Remaining == nil || b.failsInSameField(seenIn)):
 		finding.Case = seenIn
@@ -83,18 +83,18 @@ func (b builder) ioError() []Finding {
 
 // failsInSameField reports whether the result's counterexample has the same wrong output field as c, which may be
 // nil.
-func (b builder) failsInSameField(c *grader.CaseResult) bool {
+func (b builder) failsInSameField(c *result.CaseResult) bool {
 	return c != nil && b.Counterexample != nil && b.Counterexample.Field == c.Field
 }
 
 // abnormalCase returns the first case in which the program crashed, or else one in which it reached a
 // limit. For an unfinished program, it considers only the stage to work on.
-func (b builder) abnormalCase() *grader.CaseResult {
-	inCurrentStage := func(c grader.CaseResult) bool { return b.Step == nil || c.Stage == b.Step.Stage }
-	if crash := b.failedCase(func(c grader.CaseResult) bool { return inCurrentStage(c) && c.Verdict == grader.RunTimeError }); crash != nil {
+func (b builder) abnormalCase() *result.CaseResult {
+	inCurrentStage := func(c result.CaseResult) bool { return b.Step == nil || c.Stage == b.Step.Stage }
+	if crash := b.failedCase(func(c result.CaseResult) bool { return inCurrentStage(c) && c.Verdict == result.RunTimeError }); crash != nil {
 		return crash
 	}
-	return b.failedCase(func(c grader.CaseResult) bool { return inCurrentStage(c) && c.Verdict != grader.WrongAnswer })
+	return b.failedCase(func(c result.CaseResult) bool { return inCurrentStage(c) && c.Verdict != result.WrongAnswer })
 }
 
 func (b builder) crash() []Finding {
@@ -104,12 +104,12 @@ func (b builder) crash() []Finding {
 	}
 	title := "the program reaches a limit: " + wording.VerdictText(c.Verdict)
 	switch c.Verdict {
-	case grader.RunTimeError:
+	case result.RunTimeError:
 		title = "the program crashes"
-	case grader.TimeLimitExceeded:
+	case result.TimeLimitExceeded:
 		title = "the program does not end in time"
 	}
-	return []Finding{{Fault: grader.FaultCrash, Title: capitalized(title), ShortTitle: title, Case: c}}
+	return []Finding{{Fault: result.FaultCrash, Title: capitalized(title), ShortTitle: title, Case: c}}
 }
 
 // otherHints returns a finding with the hints that no other finding has.
@@ -118,7 +118,7 @@ func (b builder) otherHints(others []Finding) []Finding {
 		return b.hasIOError() && hint == b.IOError.Hint || strings.Contains(strings.Join(b.Notes, "\n"), hint)
 	})
 	showsCrash := func(finding Finding) bool {
-		return finding.Case != nil && finding.Case.Verdict == grader.RunTimeError && len(finding.Case.Evidence.Stderr) > 0
+		return finding.Case != nil && finding.Case.Verdict == result.RunTimeError && len(finding.Case.Evidence.Stderr) > 0
 	}
 	if b.Step != nil || slices.ContainsFunc(others, showsCrash) {
 		hints = slices.DeleteFunc(hints, func(hint string) bool { return b.QuotedError != nil && hint == b.QuotedError.Hint })

@@ -6,13 +6,13 @@ package findings
 import (
 	"slices"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/result"
 )
 
 // Finding is one fault. A format prints the fields from Name to Suspected in this order.
 type Finding struct {
-	Fault      string // identifies the fault, as [grader.Location.Fault] does; "" if there is no such key
+	Fault      string // identifies the fault, as [result.Location.Fault] does; "" if there is no such key
 	ShortTitle string // names the fault in the summary; "" if the finding is only a remark
 
 	Alarm bool // a failure of the build or the grader, or flaky output; a format should highlight it
@@ -25,7 +25,7 @@ type Finding struct {
 	Items     []string               // a list, which the last paragraph introduces
 	Outputs   []Output
 	Trace     *Trace
-	Case      *grader.CaseResult     // shown if there is no Trace
+	Case      *result.CaseResult     // shown if there is no Trace
 	Suspected []wording.LocationNote // source lines with weaker evidence
 
 	Place string // a confirmed source line, or that of a crash, as in main.py:47
@@ -46,7 +46,7 @@ type Output struct {
 // Trace is a small input that shows a fault.
 type Trace struct {
 	Title string
-	grader.Counterexample
+	result.Counterexample
 }
 
 // maxTraces is how many findings have their trace, unless all details are asked for.
@@ -54,7 +54,7 @@ const maxTraces = 2
 
 // Of returns the findings of a result, whose strings must already be safe to print. If detailed is set,
 // every finding is complete.
-func Of(result grader.Result, detailed bool) []Finding {
+func Of(result result.Result, detailed bool) []Finding {
 	b := builder{Result: result, detailed: detailed}.withoutBegunStep()
 	if result.Build != nil {
 		return append([]Finding{buildFailure(*result.Build)}, b.otherHints(nil)...)
@@ -69,7 +69,7 @@ func Of(result grader.Result, detailed bool) []Finding {
 
 // builder builds the findings of one result. Each method returns those of one kind.
 type builder struct {
-	grader.Result
+	result.Result
 	detailed bool
 }
 
@@ -85,8 +85,8 @@ func (b builder) limitTraces(all []Finding) {
 		}
 		// An unexplained fault, the next stage and a rule keep their traces, since little else describes them.
 		shown++
-		isRule := slices.ContainsFunc(b.Rules, func(rule grader.Rule) bool { return rule.Key() == all[i].Fault })
-		if shown > limit && !b.detailed && !isRule && all[i].Fault != grader.FaultUnexplained && all[i].Fault != grader.FaultStep {
+		isRule := slices.ContainsFunc(b.Rules, func(rule result.Rule) bool { return rule.Key() == all[i].Fault })
+		if shown > limit && !b.detailed && !isRule && all[i].Fault != result.FaultUnexplained && all[i].Fault != result.FaultStep {
 			all[i].Trace, all[i].Case = nil, nil
 		}
 	}
@@ -103,9 +103,9 @@ func (b builder) trace(fault, effect string) *Trace {
 }
 
 // failedCase returns the first failed case that has evidence and matches, or nil.
-func (b builder) failedCase(matches func(grader.CaseResult) bool) *grader.CaseResult {
+func (b builder) failedCase(matches func(result.CaseResult) bool) *result.CaseResult {
 	for i, c := range b.Cases {
-		if c.Verdict != grader.Accepted && c.Verdict != grader.JudgeError && c.Evidence != nil && matches(c) {
+		if c.Verdict != result.Accepted && c.Verdict != result.JudgeError && c.Evidence != nil && matches(c) {
 			return &b.Cases[i]
 		}
 	}

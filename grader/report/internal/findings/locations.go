@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strconv"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/result"
 )
 
 // attachLines adds to each finding the suspected source lines that belong to it, and the first variable that
@@ -20,7 +20,7 @@ func (b builder) attachLines(all []Finding) []Finding {
 	}
 	var unattached Finding
 	isLeftOver := func(fault string) bool {
-		return !slices.Contains(taken, fault) && (b.Step == nil || fault != grader.FaultCrash) // an unfinished program may crash in later stages
+		return !slices.Contains(taken, fault) && (b.Step == nil || fault != result.FaultCrash) // an unfinished program may crash in later stages
 	}
 	// The text about a variable refers to a command of its fault's trace. This finding has no trace, so it gets
 	// only a variable that belongs to no fault.
@@ -41,9 +41,9 @@ func (b builder) keysOf(finding Finding, all []Finding) []string {
 			keys = append(keys, example.Fault)
 		}
 	}
-	crashes := finding.Trace != nil && finding.Trace.Verdict == grader.RunTimeError || finding.Case != nil && finding.Case.Verdict != grader.WrongAnswer
-	if crashes && !slices.ContainsFunc(all, func(other Finding) bool { return other.Fault == grader.FaultCrash }) {
-		keys = append(keys, grader.FaultCrash)
+	crashes := finding.Trace != nil && finding.Trace.Verdict == result.RunTimeError || finding.Case != nil && finding.Case.Verdict != result.WrongAnswer
+	if crashes && !slices.ContainsFunc(all, func(other Finding) bool { return other.Fault == result.FaultCrash }) {
+		keys = append(keys, result.FaultCrash)
 	}
 	return keys
 }
@@ -58,7 +58,7 @@ func (b builder) addLines(finding *Finding, belongs func(fault string) bool, wit
 		if !belongs(location.Fault) {
 			continue
 		}
-		if finding.Place == "" && (wording.IsConfirmed(location) || location.Evidence == grader.EvidenceCrash) {
+		if finding.Place == "" && (wording.IsConfirmed(location) || location.Evidence == result.EvidenceCrash) {
 			finding.Place = location.File + ":" + strconv.Itoa(location.Line)
 		}
 		if notes := wording.LocationNotes(b.Result, location); wording.IsConfirmed(location) {

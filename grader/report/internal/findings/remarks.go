@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/result"
 	"isrgrade/internal/dialect"
 )
 
@@ -44,7 +44,7 @@ func (b builder) laterStagesNote() string {
 	}
 	var crashing []string
 	for _, c := range b.Cases {
-		if c.Verdict == grader.RunTimeError && c.Stage != b.Step.Stage && !c.Hidden && !slices.Contains(crashing, c.Stage) {
+		if c.Verdict == result.RunTimeError && c.Stage != b.Step.Stage && !c.Hidden && !slices.Contains(crashing, c.Stage) {
 			crashing = append(crashing, c.Stage)
 		}
 	}

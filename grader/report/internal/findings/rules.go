@@ -5,12 +5,12 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/result"
 )
 
-// This file builds the findings on wrong rules from the grader.Result that the builder embeds: the stage that an
-// unfinished program should add next (Step), the named mistakes (each is a grader.Claim), the faults that are
+// This file builds the findings on wrong rules from the result.Result that the builder embeds: the stage that an
+// unfinished program should add next (Step), the named mistakes (each is a result.Claim), the faults that are
 // described but have no name (Behavior), and the failures that remain unexplained (Remaining).
 
 // nextStage returns the one step that an unfinished program should take next.
@@ -19,21 +19,21 @@ func (b builder) nextStage() []Finding {
 		return nil
 	}
 	name := wording.JoinWith(", ", b.Step.Stage, b.Step.Title)
-	finding := Finding{Fault: grader.FaultStep, Title: "Next: stage " + name, ShortTitle: name, Text: wording.NonEmpty(b.Step.Rule)}
+	finding := Finding{Fault: result.FaultStep, Title: "Next: stage " + name, ShortTitle: name, Text: wording.NonEmpty(b.Step.Rule)}
 	if claim := b.claimOfStep(); claim != nil {
 		finding.ShortTitle = b.Step.Stage + "; fix " + claim.ID + " (" + claim.Title + ")"
 	}
 	if slices.Contains(b.NotBegun, b.Step.Stage) {
 		finding.Text = append(finding.Text, "This stage is missing or does not work yet.")
 	}
-	if finding.Trace = b.trace(grader.FaultStep, "goes wrong"); finding.Trace == nil {
-		finding.Case = b.failedCase(func(c grader.CaseResult) bool { return c.Stage == b.Step.Stage })
+	if finding.Trace = b.trace(result.FaultStep, "goes wrong"); finding.Trace == nil {
+		finding.Case = b.failedCase(func(c result.CaseResult) bool { return c.Stage == b.Step.Stage })
 	}
 	return []Finding{finding}
 }
 
 // claimOfStep returns the mistake that the trace of the next stage shows, or nil.
-func (b builder) claimOfStep() *grader.Claim {
+func (b builder) claimOfStep() *result.Claim {
 	if b.Step == nil || b.Step.Counterexample == nil {
 		return nil
 	}
@@ -59,11 +59,11 @@ func (b builder) withoutBegunStep() builder {
 		return b
 	}
 	for i := range without.Locations {
-		if without.Locations[i].Fault == grader.FaultStep {
+		if without.Locations[i].Fault == result.FaultStep {
 			without.Locations[i].Fault = claim.ID
 		}
 	}
-	if b.Divergence != nil && b.Divergence.Fault == grader.FaultStep {
+	if b.Divergence != nil && b.Divergence.Fault == result.FaultStep {
 		divergence := *b.Divergence
 		divergence.Fault, without.Divergence = claim.ID, &divergence
 	}
@@ -73,7 +73,7 @@ func (b builder) withoutBegunStep() builder {
 // splitClaims returns the mistakes that the report describes, and the number of those that it leaves out
 // because no trace shows them alone. A mistake that is a missing rule (its NotBegun is set) is in neither group
 // if its whole stage is reported as not begun.
-func (b builder) splitClaims() (claims []grader.Claim, unshown int) {
+func (b builder) splitClaims() (claims []result.Claim, unshown int) {
 	for _, claim := range b.claimsOfBegunStages() {
 		coveredByStep := claim.NotBegun != "" && b.Step != nil
 		coveredByStage := claim.StandsFor(b.NotBegun) && !claim.Exact() && len(b.Behavior) == 0
@@ -92,9 +92,9 @@ func (b builder) splitClaims() (claims []grader.Claim, unshown int) {
 // claimsOfBegunStages returns the list of mistakes, cut off at the first that only means that a stage is not begun.
 // It always keeps one, because the student may have written code for that stage without noticing that it has no
 // effect.
-func (b builder) claimsOfBegunStages() []grader.Claim {
+func (b builder) claimsOfBegunStages() []result.Claim {
 	claims := b.MistakesByStage()
-	if i := slices.IndexFunc(claims, func(c grader.Claim) bool { return c.StandsFor(b.NotBegun) }); i >= 0 {
+	if i := slices.IndexFunc(claims, func(c result.Claim) bool { return c.StandsFor(b.NotBegun) }); i >= 0 {
 		return claims[:max(i, 1)]
 	}
 	return claims
@@ -134,11 +134,11 @@ func (b builder) mistakes() []Finding {
 }
 
 func (b builder) isUnderRule(fault string) bool {
-	return slices.ContainsFunc(b.Rules, func(rule grader.Rule) bool { return slices.Contains(rule.Faults, fault) })
+	return slices.ContainsFunc(b.Rules, func(rule result.Rule) bool { return slices.Contains(rule.Faults, fault) })
 }
 
 func (b builder) hasConfirmedLine(fault string) bool {
-	return slices.ContainsFunc(b.Locations, func(l grader.Location) bool { return l.Fault == fault && wording.IsConfirmed(l) })
+	return slices.ContainsFunc(b.Locations, func(l result.Location) bool { return l.Fault == fault && wording.IsConfirmed(l) })
 }
 
 // confidence says how certain the diagnosis is, given the number of its other mistakes.
@@ -157,7 +157,7 @@ func (b builder) confidence(others int) string {
 	if len(b.NotBegun) > 1 {
 		text += " if it also lacks the stages that do not work yet"
 	}
-	if slices.ContainsFunc(b.Mistakes, func(claim grader.Claim) bool { return claim.Rivalled }) { // other mistakes print the same
+	if slices.ContainsFunc(b.Mistakes, func(claim result.Claim) bool { return claim.Rivalled }) { // other mistakes print the same
 		return capitalized(text) + "."
 	}
 	return "Certain: " + text + "."
@@ -167,7 +167,7 @@ func (b builder) behaviors() []Finding {
 	var all []Finding
 	lead := wording.BehaviorTitle(b.Result)
 	for i, behavior := range b.Behavior {
-		finding := Finding{Fault: grader.BehaviorKey(i), Title: lead + " " + behavior.Does, ShortTitle: "it behaves as if " + behavior.Does}
+		finding := Finding{Fault: result.BehaviorKey(i), Title: lead + " " + behavior.Does, ShortTitle: "it behaves as if " + behavior.Does}
 		effect := "shows it"
 		if behavior.Counterexample == nil && len(b.Mistakes) > 0 {
 			effect = "goes wrong"
@@ -192,14 +192,14 @@ func (b builder) behaviors() []Finding {
 // unexplained returns a finding for the failures that the other findings do not explain, if there are any. The
 // argument named holds the mistakes and behaviors, and leading the findings that precede them.
 func (b builder) unexplained(leading, named []Finding) []Finding {
-	finding := Finding{Fault: grader.FaultUnexplained, Trace: b.trace(grader.FaultUnexplained, "goes wrong")}
+	finding := Finding{Fault: result.FaultUnexplained, Trace: b.trace(result.FaultUnexplained, "goes wrong")}
 	hasExample := func(f Finding) bool { return f.Trace != nil || f.Case != nil }
 	switch {
-	case b.Verdict == grader.Accepted && b.Counterexample != nil:
+	case b.Verdict == result.Accepted && b.Counterexample != nil:
 		finding.Title, finding.ShortTitle, finding.Text = "The program fails an unscored trace", "it fails an unscored trace", []string{wording.UnscoredText}
 		finding.Trace = &Trace{wording.TraceTitle(*b.Counterexample, "goes wrong"), *b.Counterexample}
 		return []Finding{finding}
-	case b.Verdict == grader.Accepted || b.Step != nil || b.Flaky != nil || len(b.BrokenRules()) > 0:
+	case b.Verdict == result.Accepted || b.Step != nil || b.Flaky != nil || len(b.BrokenRules()) > 0:
 		return nil
 	case len(named) > 0 && b.Remaining != nil:
 		finding.Title = "What is not explained"
@@ -213,12 +213,12 @@ func (b builder) unexplained(leading, named []Finding) []Finding {
 
 // withUnexplainedDetails adds what is known of the unexplained failures. It returns nil if nothing is known.
 func (b builder) withUnexplainedDetails(finding Finding, hasNamed bool) []Finding {
-	residual := cmp.Or(b.Remaining, &grader.Residual{})
+	residual := cmp.Or(b.Remaining, &result.Residual{})
 	if finding.Trace == nil && !hasNamed && b.Counterexample != nil {
 		finding.Trace = &Trace{wording.TraceTitle(*b.Counterexample, "goes wrong"), *b.Counterexample}
 	}
 	if finding.Trace == nil {
-		finding.Case = b.failedCase(func(c grader.CaseResult) bool { return !hasNamed || b.Remaining == nil || c.Name == residual.Example })
+		finding.Case = b.failedCase(func(c result.CaseResult) bool { return !hasNamed || b.Remaining == nil || c.Name == residual.Example })
 	}
 	if b.Remaining != nil && len(b.Rules) == 0 {
 		finding.Items = residual.Words()

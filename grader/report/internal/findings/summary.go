@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/result"
 )
 
 // Summary tells a student what to do next.
@@ -19,30 +19,30 @@ type Summary struct {
 
 // Summarize returns the summary of a result and its findings. The argument praise is added for a program
 // that is done.
-func Summarize(result grader.Result, all []Finding, praise string) Summary {
+func Summarize(r result.Result, all []Finding, praise string) Summary {
 	var s Summary
-	for _, risk := range result.Risks {
-		if risk.ID == grader.RiskCourseTest && result.Score < result.MaxScore {
+	for _, risk := range r.Risks {
+		if risk.ID == result.RiskCourseTest && r.Score < r.MaxScore {
 			continue // the program fails ordinary cases too, so this tells the student nothing new
 		}
 		s.Risks = append(s.Risks, "Risk: "+risk.Text)
 	}
 	first := slices.IndexFunc(all, func(finding Finding) bool { return finding.ShortTitle != "" }) // the first fault; a mere remark has no ShortTitle
 	switch {
-	case result.Verdict == grader.JudgeError:
-		s.Next = "The grader failed, so this is no grade: " + result.Error
+	case r.Verdict == result.JudgeError:
+		s.Next = "The grader failed, so this is no grade: " + r.Error
 	case first >= 0:
 		s.Next, s.Place = "Fix first: "+all[first].ShortTitle, placeOf(all[first], all)
-		if all[first].Fault == grader.FaultStep { // the program is unfinished
-			s.Next = completeStages(result) + "Next: " + all[first].ShortTitle
+		if all[first].Fault == result.FaultStep { // the program is unfinished
+			s.Next = completeStages(r) + "Next: " + all[first].ShortTitle
 		}
-	case result.Verdict != grader.Accepted:
-		s.Next = "Fix first: the failed cases of " + cmp.Or(result.NextStage, "this check")
-	case len(result.Risks) > 0 && result.IsSelection:
+	case r.Verdict != result.Accepted:
+		s.Next = "Fix first: the failed cases of " + cmp.Or(r.NextStage, "this check")
+	case len(r.Risks) > 0 && r.IsSelection:
 		s.Next = "Every case that was run passed, but the course may still reject the program."
-	case len(result.Risks) > 0:
+	case len(r.Risks) > 0:
 		s.Next = "Every case passed here, but the course may still reject the program."
-	case result.NotRun == 0 && !result.IsSelection && len(result.Stages) > 1:
+	case r.NotRun == 0 && !r.IsSelection && len(r.Stages) > 1:
 		s.Next, s.Done = strings.TrimSpace("Every case passed. "+praise), true
 	default:
 		s.Next, s.Done = "Every case that was run passed.", true
@@ -51,8 +51,8 @@ func Summarize(result grader.Result, all []Finding, praise string) Summary {
 }
 
 // completeStages returns a sentence on the stages before the first that fails, or "".
-func completeStages(result grader.Result) string {
-	complete := slices.IndexFunc(result.Stages, func(stage grader.StageResult) bool { return stage.Passed < stage.Cases })
+func completeStages(r result.Result) string {
+	complete := slices.IndexFunc(r.Stages, func(stage result.StageResult) bool { return stage.Passed < stage.Cases })
 	if complete < 1 {
 		return ""
 	}

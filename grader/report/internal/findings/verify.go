@@ -3,9 +3,9 @@ package findings
 import (
 	"slices"
 
-	"isrgrade/grader"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/result"
 )
 
 // verify is the one check between the findings and the formats. It makes each shown input the whole one that gave the
@@ -28,7 +28,7 @@ func verify(all []Finding) []Finding {
 
 // differsIn reports whether a counterexample's wrong line differs in one of the fields. Any line will do if no field
 // is given, or if the lines cannot be compared field by field.
-func differsIn(c grader.Counterexample, fields []string) bool {
+func differsIn(c result.Counterexample, fields []string) bool {
 	expected, actual := wording.LineAt(c.Expected, c.Line), wording.LineAt(c.Actual, c.Line)
 	if len(fields) == 0 {
 		return true
@@ -39,7 +39,7 @@ func differsIn(c grader.Counterexample, fields []string) bool {
 
 // WithWholeInput returns a failed case whose evidence has the whole input as its trace. A program may print a line
 // because of a later command, so a part of the input need not give the same output.
-func WithWholeInput(c grader.CaseResult) grader.CaseResult {
+func WithWholeInput(c result.CaseResult) result.CaseResult {
 	if c.Evidence != nil {
 		whole := *c.Evidence
 		whole.Trace, whole.Rest = slices.Concat(whole.Trace, whole.Rest), nil

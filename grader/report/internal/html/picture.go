@@ -6,15 +6,15 @@ import (
 	"strings"
 
 	"isrgrade/cases"
-	"isrgrade/grader"
 	"isrgrade/grader/report/internal/findings"
 	"isrgrade/grader/report/internal/picture"
 	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/result"
 	"isrgrade/internal/dialect"
 )
 
 // newPicture draws the trace or the case of a finding. It returns nil if there is none, or if it cannot be parsed.
-func newPicture(result grader.Result, finding findings.Finding, tracks Tracks) *picture.Picture {
+func newPicture(result result.Result, finding findings.Finding, tracks Tracks) *picture.Picture {
 	scene, text := sceneOf(finding)
 	track, found := tracks(result.Track)
 	if !found {
@@ -34,7 +34,7 @@ func newPicture(result grader.Result, finding findings.Finding, tracks Tracks) *
 
 // trackInDialect returns the track in the dialect (format of input and output) that the result was
 // graded in.
-func trackInDialect(track cases.Track, result grader.Result) (cases.Track, error) {
+func trackInDialect(track cases.Track, result result.Result) (cases.Track, error) {
 	if result.DialectFile != "" || !dialect.IsName(result.Dialect) {
 		return dialect.Parse(track, result.Dialect, []byte(result.DialectFile))
 	}

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/result"
 )
 
 // Source is the text of a submission, for its page.
@@ -37,7 +37,7 @@ func (s Source) visible() Source {
 
 // withSourceLines returns a copy of locations, the source lines suspected of a fault, with the text of each line
 // filled in from s. A result that was read from disk has only the line numbers.
-func (s Source) withSourceLines(locations []grader.Location) []grader.Location {
+func (s Source) withSourceLines(locations []result.Location) []result.Location {
 	locations = slices.Clone(locations)
 	for i, location := range locations {
 		at := slices.IndexFunc(s.Files, func(file SourceFile) bool { return file.Name == location.File })
@@ -65,12 +65,12 @@ type sourceViewLine struct {
 
 // views returns the files to show. The first file is initially expanded, and so is every file that
 // contains one of the locations.
-func (s Source) views(locations []grader.Location) []sourceView {
+func (s Source) views(locations []result.Location) []sourceView {
 	var views []sourceView
 	for i, file := range s.Files {
 		view := sourceView{Name: file.Name, Open: i == 0}
 		for text := range strings.Lines(file.Text) {
-			located := slices.ContainsFunc(locations, func(location grader.Location) bool {
+			located := slices.ContainsFunc(locations, func(location result.Location) bool {
 				return location.File == file.Name && location.Line == len(view.Lines)+1
 			})
 			view.Lines = append(view.Lines, sourceViewLine{text, located})

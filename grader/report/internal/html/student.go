@@ -8,17 +8,17 @@ import (
 	"strings"
 
 	"isrgrade/cases/play"
-	"isrgrade/grader"
 	"isrgrade/grader/report/internal/findings"
 	"isrgrade/grader/report/internal/picture"
 	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/result"
 )
 
 // studentPage is the data for the template student.html. Control characters in its strings have already
 // been replaced by visible symbols.
 type studentPage struct {
 	Frame
-	grader.Result
+	result.Result
 
 	Exercise    string // the track's title; "" for an unknown track
 	VerdictText string
@@ -39,7 +39,7 @@ type fact struct{ Name, Value string }
 
 // stageBar is a stage with the length of its bar, 0 to 100.
 type stageBar struct {
-	grader.StageResult
+	result.StageResult
 	Percent   int64
 	CasesText string
 }
@@ -53,7 +53,7 @@ type findingView struct {
 }
 
 type counterexampleView struct {
-	grader.Counterexample
+	result.Counterexample
 	Paste            string // shell command that feeds the trace to the program; see wording.PasteCommand
 	PlaygroundURL    string // URL that opens the trace in the site's playground; "" for none
 	Lines            []traceLine
@@ -66,7 +66,7 @@ type traceLine struct {
 }
 
 type failureView struct {
-	grader.CaseResult
+	result.CaseResult
 	DisplayName      string
 	Title            string
 	Expected, Actual wording.MarkedLine
@@ -79,7 +79,7 @@ type failureView struct {
 type diffLine struct{ Kind, Text string }
 
 type caseRow struct {
-	grader.CaseResult
+	result.CaseResult
 	DisplayName string
 	VerdictText string
 	Passed      bool
@@ -88,18 +88,18 @@ type caseRow struct {
 	Measurements [3]string
 }
 
-func newStudentPage(frame Frame, raw grader.Result, tracks Tracks) studentPage {
-	result := wording.MapStrings(raw, wording.VisibleLines)
+func newStudentPage(frame Frame, raw result.Result, tracks Tracks) studentPage {
+	r := wording.MapStrings(raw, wording.VisibleLines)
 	page := studentPage{
-		Frame: frame, Result: result,
-		VerdictText: wording.VerdictText(result.Verdict), Passed: result.Verdict == grader.Accepted,
-		Facts: facts(result), Hidden: wording.HiddenText(result), NotRun: wording.NotRunText(result),
+		Frame: frame, Result: r,
+		VerdictText: wording.VerdictText(r.Verdict), Passed: r.Verdict == result.Accepted,
+		Facts: facts(r), Hidden: wording.HiddenText(r), NotRun: wording.NotRunText(r),
 	}
 	const detailed, noPraise = true, ""
-	all := findings.Of(result, detailed)
-	page.Summary, page.Failures = findings.Summarize(result, all, noPraise), otherFailures(result, all)
+	all := findings.Of(r, detailed)
+	page.Summary, page.Failures = findings.Summarize(r, all, noPraise), otherFailures(r, all)
 	for _, finding := range all {
-		page.Findings = append(page.Findings, newFindingView(result, finding))
+		page.Findings = append(page.Findings, newFindingView(r, finding))
 	}
 	for i, finding := range findings.Of(raw, detailed) { // the picture escapes text by itself
 		if i < len(all) && (finding.Trace != nil || finding.Case != nil) {
@@ -107,34 +107,34 @@ func newStudentPage(frame Frame, raw grader.Result, tracks Tracks) studentPage {
 			break
 		}
 	}
-	for _, stage := range result.Stages {
+	for _, stage := range r.Stages {
 		page.StageBars = append(page.StageBars, stageBar{stage, Percent(wording.StageProgress(stage)), passedText(stage)})
 	}
-	if track, found := tracks(result.Track); found {
+	if track, found := tracks(r.Track); found {
 		page.Exercise = track.Title
 	}
-	if result.Build != nil { // the build failed
+	if r.Build != nil { // the build failed
 		return page // no case was run, so the table would show only zeros
 	}
-	for _, c := range result.Cases {
-		page.Rows = append(page.Rows, caseRow{c, wording.CaseName(c), wording.VerdictText(c.Verdict), c.Verdict == grader.Accepted, measurements(c)})
+	for _, c := range r.Cases {
+		page.Rows = append(page.Rows, caseRow{c, wording.CaseName(c), wording.VerdictText(c.Verdict), c.Verdict == result.Accepted, measurements(c)})
 	}
 	return page
 }
 
 // isWithheld reports whether a case is hidden and its measurements have been concealed.
-func isWithheld(c grader.CaseResult) bool {
+func isWithheld(c result.CaseResult) bool {
 	return c.Hidden && c.WallMS == 0 && c.CPUMS == 0 && c.PeakRSSKB == 0
 }
 
-func measurements(c grader.CaseResult) [3]string {
+func measurements(c result.CaseResult) [3]string {
 	if isWithheld(c) {
 		return [3]string{"–", "–", "–"}
 	}
 	return [3]string{strconv.FormatInt(c.WallMS, 10), strconv.FormatInt(c.CPUMS, 10), Megabytes(c.PeakRSSKB)}
 }
 
-func passedText(stage grader.StageResult) string {
+func passedText(stage result.StageResult) string {
 	if stage.NotRun == stage.Cases {
 		return "not run"
 	}
@@ -142,7 +142,7 @@ func passedText(stage grader.StageResult) string {
 }
 
 // Percent returns score as a percentage, rounded down, or 0 if maxScore is 0.
-func Percent(score, maxScore grader.Points) int64 {
+func Percent(score, maxScore result.Points) int64 {
 	if maxScore == 0 {
 		return 0
 	}
@@ -156,7 +156,7 @@ func Megabytes(kib int64) string {
 	return strconv.FormatInt(tenths/10, 10) + "." + strconv.FormatInt(tenths%10, 10)
 }
 
-func facts(result grader.Result) []fact {
+func facts(result result.Result) []fact {
 	all := []fact{{"Program", result.Program}, {"Graded file", result.GradedFile}, {"Language", result.Language}, {"Submission", result.ID}, {"Late", result.Late}}
 	all = append(all, usageFacts(result.Cases)...)
 	all = append(all, fact{"SHA-256", result.SHA256})
@@ -168,7 +168,7 @@ func facts(result grader.Result) []fact {
 }
 
 // usageFacts returns the total CPU time and the peak memory of the cases, or nothing if none was measured.
-func usageFacts(all []grader.CaseResult) []fact {
+func usageFacts(all []result.CaseResult) []fact {
 	used := wording.UsageOf(all)
 	if used == (wording.Usage{}) {
 		return nil
@@ -183,7 +183,7 @@ func usageFacts(all []grader.CaseResult) []fact {
 	}
 }
 
-func newFindingView(result grader.Result, finding findings.Finding) findingView {
+func newFindingView(result result.Result, finding findings.Finding) findingView {
 	view := findingView{Finding: finding}
 	if finding.Trace != nil {
 		view.Example = newCounterexampleView(result, &finding.Trace.Counterexample)
@@ -193,7 +193,7 @@ func newFindingView(result grader.Result, finding findings.Finding) findingView 
 	return view
 }
 
-func newCounterexampleView(result grader.Result, found *grader.Counterexample) *counterexampleView {
+func newCounterexampleView(result result.Result, found *result.Counterexample) *counterexampleView {
 	view := &counterexampleView{Counterexample: *found}
 	view.Paste = wording.PasteCommand(result, wording.InputOf(*found))
 	if isSafeURL(result.Site) && !wording.UsesOtherDialect(result) { // the playground reads only the handout's format
@@ -237,7 +237,7 @@ func traceLines(texts []string, command string) []traceLine {
 }
 
 // otherFailures returns the failed cases whose input and output were recorded, and that no finding shows.
-func otherFailures(result grader.Result, all []findings.Finding) []failureView {
+func otherFailures(result result.Result, all []findings.Finding) []failureView {
 	var views []failureView
 	for _, c := range wording.FailedCases(result) {
 		shows := func(f findings.Finding) bool {
@@ -250,7 +250,7 @@ func otherFailures(result grader.Result, all []findings.Finding) []failureView {
 	return views
 }
 
-func newFailureView(result grader.Result, c grader.CaseResult) failureView {
+func newFailureView(result result.Result, c result.CaseResult) failureView {
 	view := failureView{
 		CaseResult: c, DisplayName: wording.CaseName(c), Title: wording.FailureTitle(c),
 		HasLines: c.Expected != "" || c.Actual != "",

@@ -3,8 +3,8 @@ package machine
 import (
 	"io"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/result"
 )
 
 // Classroom50Submission identifies a submission to the platform Classroom 50. The platform rejects a
@@ -40,12 +40,12 @@ type classroom50Test struct {
 // that file must be integers, so they are given in hundredths of a point to avoid rounding. If the
 // grader itself failed, the file has no tests and a score of 0 out of 0, which is how the schema
 // represents a run without a grade.
-func WriteClassroom50(w io.Writer, result grader.Result, submission Classroom50Submission) error {
+func WriteClassroom50(w io.Writer, r result.Result, submission Classroom50Submission) error {
 	document := classroom50Result{Schema: "classroom50/result/v1", Classroom50Submission: submission, Tests: []classroom50Test{}}
-	if result.Verdict == grader.JudgeError {
-		result.Stages = nil
+	if r.Verdict == result.JudgeError {
+		r.Stages = nil
 	}
-	for _, stage := range result.Stages {
+	for _, stage := range r.Stages {
 		test := classroom50Test{wording.Visible(wording.StageName(stage)), stage.Passed == stage.Cases, int64(stage.Score), int64(stage.MaxScore)}
 		document.Tests = append(document.Tests, test)
 		document.Score += test.Score

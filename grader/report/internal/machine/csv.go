@@ -9,13 +9,13 @@ import (
 	"strconv"
 	"strings"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/result"
 )
 
 // WriteCSV writes a gradebook with one row per result and one column per stage. Times are
 // sums over the cases in ms, and memory is the maximum in KiB.
-func WriteCSV(w io.Writer, stages []string, results iter.Seq2[grader.Result, error]) error {
+func WriteCSV(w io.Writer, stages []string, results iter.Seq2[result.Result, error]) error {
 	out := csv.NewWriter(w)
 	if err := out.Write(csvHeader(stages)); err != nil {
 		return fmt.Errorf("write the gradebook: %w", err)
@@ -48,7 +48,7 @@ func csvHeader(stages []string) []string {
 	)
 }
 
-func csvRow(stages []string, result grader.Result) ([]string, error) {
+func csvRow(stages []string, result result.Result) ([]string, error) {
 	points, err := stageColumns(stages, result)
 	if err != nil {
 		return nil, err
@@ -73,7 +73,7 @@ func csvRow(stages []string, result grader.Result) ([]string, error) {
 }
 
 // stageColumns returns the points of each stage, or "" for a stage that the result does not have.
-func stageColumns(stages []string, result grader.Result) ([]string, error) {
+func stageColumns(stages []string, result result.Result) ([]string, error) {
 	columns := make([]string, len(stages))
 	for _, stage := range result.Stages {
 		column := slices.Index(stages, stage.ID)

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"strings"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/result"
 )
 
 // A diagnosis is one diagnosed fault, in the form that all formats in this package use. The fault is
@@ -22,7 +22,7 @@ type diagnosis struct {
 }
 
 // diagnoses returns the mistakes of a result, followed by its behaviors and its broken rules.
-func diagnoses(result grader.Result) []diagnosis {
+func diagnoses(result result.Result) []diagnosis {
 	var all []diagnosis
 	for _, claim := range wording.ShownMistakes(result) {
 		summary := fmt.Sprintf("%s: %s (%s), explains %d of %s",
@@ -49,13 +49,13 @@ func diagnoses(result grader.Result) []diagnosis {
 	return all
 }
 
-func behaviorText(b grader.Behavior) string {
+func behaviorText(b result.Behavior) string {
 	return fmt.Sprintf("behaves as if %s (%s)", b.Does, b.Rule)
 }
 
 // behaviorLines returns the details of a behavior: what the program should do, and which other faults would
 // give the same output.
-func behaviorLines(b grader.Behavior) string {
+func behaviorLines(b result.Behavior) string {
 	lines := []string{b.Should}
 	if len(b.Causes) > 0 {
 		lines = append(lines, wording.OtherCausesIntro)
@@ -67,7 +67,7 @@ func behaviorLines(b grader.Behavior) string {
 }
 
 // failureText describes a failed case, followed by the diagnoses of the submission.
-func failureText(result grader.Result, c grader.CaseResult) string {
+func failureText(result result.Result, c result.CaseResult) string {
 	lines := failureLines(result, c)
 	for _, d := range diagnoses(result) {
 		lines = append(lines, fmt.Sprintf("%-9s %s", d.kind+":", d.summary))
@@ -75,7 +75,7 @@ func failureText(result grader.Result, c grader.CaseResult) string {
 	return strings.Join(lines, "\n")
 }
 
-func failureLines(result grader.Result, c grader.CaseResult) []string {
+func failureLines(result result.Result, c result.CaseResult) []string {
 	var lines []string
 	if c.Reason != "" {
 		lines = append(lines, c.Reason)
@@ -103,13 +103,13 @@ func lineOr(line, absent string) string {
 	return wording.VisibleBlanks(line)
 }
 
-func buildText(build *grader.Build) string {
+func buildText(build *result.Build) string {
 	return joinLines(build.Command, build.Output, build.Note)
 }
 
 func joinLines(texts ...string) string { return strings.Join(wording.NonEmpty(texts...), "\n") }
 
 // runNotes returns the remarks that follow the score in GitHub's log and summary.
-func runNotes(result grader.Result) []string {
+func runNotes(result result.Result) []string {
 	return wording.NonEmpty(wording.ConfinementText(result), wording.HiddenText(result), wording.Note(result))
 }

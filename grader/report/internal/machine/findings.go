@@ -4,8 +4,8 @@ import (
 	"strconv"
 	"strings"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/result"
 )
 
 // finding is one problem of the program, with a file and a line, for display in an editor or a code
@@ -20,26 +20,26 @@ type finding struct {
 }
 
 // locationRulePrefix begins the SARIF rule id of a location, which is a source line suspected of a
-// fault. The rest of the id is the kind of evidence against the line, such as grader.EvidenceCrash.
+// fault. The rest of the id is the kind of evidence against the line, such as result.EvidenceCrash.
 const locationRulePrefix = "location-"
 
 // locationFindings returns a finding for each suspected source line, and one for the variable with a wrong value.
-func locationFindings(result grader.Result) []finding {
+func locationFindings(r result.Result) []finding {
 	var all []finding
-	for i, location := range wording.ShownLocations(result) {
-		message := wording.LocationText(result, location) + "."
-		if location.Fix != "" && location.Change != grader.ChangeRemove {
+	for i, location := range wording.ShownLocations(r) {
+		message := wording.LocationText(r, location) + "."
+		if location.Fix != "" && location.Change != result.ChangeRemove {
 			message += " With the change: " + wording.Clip(wording.Visible(strings.TrimSpace(location.Fix)), wording.MaxExcerpt)
 		}
-		all = append(all, finding{locationPosition(result, location), locationRulePrefix + location.Evidence, message, strconv.Itoa(i)})
+		all = append(all, finding{locationPosition(r, location), locationRulePrefix + location.Evidence, message, strconv.Itoa(i)})
 	}
-	if result.Divergence != nil {
-		all = append(all, finding{likeliestPosition(result), locationRulePrefix + grader.EvidenceState, wording.DivergenceText(*result.Divergence), ""})
+	if r.Divergence != nil {
+		all = append(all, finding{likeliestPosition(r), locationRulePrefix + result.EvidenceState, wording.DivergenceText(*r.Divergence), ""})
 	}
 	return all
 }
 
-const warningRule = locationRulePrefix + grader.EvidenceWarning
+const warningRule = locationRulePrefix + result.EvidenceWarning
 
 // level returns the finding's severity, as SARIF and GitHub name it.
 func (f finding) level() string {
@@ -51,32 +51,32 @@ func (f finding) level() string {
 
 // title returns the heading for a finding on a source line.
 func (f finding) title() string {
-	if f.rule == locationRulePrefix+grader.EvidenceEdit { // a change of the line fixes the program
+	if f.rule == locationRulePrefix+result.EvidenceEdit { // a change of the line fixes the program
 		return wording.ConfirmedTitle
 	}
 	return wording.SuspectedTitle
 }
 
 // findings returns the problems of a program, most useful first.
-func findings(result grader.Result) []finding {
-	if build := result.Build; build != nil {
-		return []finding{{buildErrorPosition(result), string(grader.CompileFailed), wording.BuildNote(build), ""}}
+func findings(r result.Result) []finding {
+	if build := r.Build; build != nil {
+		return []finding{{buildErrorPosition(r), string(result.CompileFailed), wording.BuildNote(build), ""}}
 	}
-	all := locationFindings(result)
-	for _, d := range diagnoses(result) {
-		all = append(all, finding{likeliestPosition(result), d.rule, d.message, ""})
+	all := locationFindings(r)
+	for _, d := range diagnoses(r) {
+		all = append(all, finding{likeliestPosition(r), d.rule, d.message, ""})
 	}
-	for _, c := range firstFailures(result) {
-		if c.Verdict == grader.JudgeError {
+	for _, c := range firstFailures(r) {
+		if c.Verdict == result.JudgeError {
 			continue // a failure of the grader has no place in the program's source
 		}
 		parts := append([]string{wording.CaseName(c) + ": " + wording.FailureTitle(c)}, failureParts(c)...)
-		all = append(all, finding{casePosition(result, c), string(c.Verdict), strings.Join(parts, "; "), c.Stage})
+		all = append(all, finding{casePosition(r, c), string(c.Verdict), strings.Join(parts, "; "), c.Stage})
 	}
 	return all
 }
 
-func failureParts(c grader.CaseResult) []string {
+func failureParts(c result.CaseResult) []string {
 	parts := wording.NonEmpty(c.Reason)
 	if c.Expected != "" || c.Actual != "" {
 		parts = append(parts, "expected "+lineOr(c.Expected, "no further line"), "found "+lineOr(c.Actual, "no line"))
@@ -85,10 +85,10 @@ func failureParts(c grader.CaseResult) []string {
 }
 
 // firstFailures returns the first failed case of each stage.
-func firstFailures(result grader.Result) []grader.CaseResult {
-	var first []grader.CaseResult
+func firstFailures(r result.Result) []result.CaseResult {
+	var first []result.CaseResult
 	seen := map[string]bool{}
-	for _, c := range wording.FailedCases(result) {
+	for _, c := range wording.FailedCases(r) {
 		if !seen[c.Stage] {
 			seen[c.Stage] = true
 			first = append(first, c)

@@ -7,8 +7,8 @@ import (
 	"path"
 	"strings"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/result"
 )
 
 // maxAnnotations is the number of errors that GitHub shows for one step.
@@ -30,7 +30,7 @@ const (
 // therefore alters both patterns in plain lines, and uses ::stop-commands:: to disable commands while
 // those lines are printed. Printing the token enables commands again, so the token must be unguessable.
 // Text inside the commands that WriteGitHub itself writes is percent-escaped.
-func WriteGitHub(w io.Writer, result grader.Result, token string) error {
+func WriteGitHub(w io.Writer, result result.Result, token string) error {
 	out := &errWriter{w: w}
 	out.text("::stop-commands::" + token + "\n")
 	for _, line := range append(logLines(result), failureLog(result)...) {
@@ -53,8 +53,8 @@ func WriteGitHub(w io.Writer, result grader.Result, token string) error {
 // classroomTotal is the JSON in the notice "Autograding report", from which GitHub Classroom reads the
 // points.
 type classroomTotal struct {
-	TotalPoints grader.Points `json:"totalPoints"`
-	MaxPoints   grader.Points `json:"maxPoints"`
+	TotalPoints result.Points `json:"totalPoints"`
+	MaxPoints   result.Points `json:"maxPoints"`
 }
 
 // annotation is one workflow command that shows a message.
@@ -70,7 +70,7 @@ func (a annotation) commandWith(properties string) string {
 
 // errorCommands returns the workflow commands for at most maxAnnotations annotations. Those that point
 // to a source line come first.
-func errorCommands(result grader.Result) []string {
+func errorCommands(result result.Result) []string {
 	var commands []string
 	for _, f := range locationFindings(withoutAbsoluteFolder(result)) {
 		properties := fmt.Sprintf("file=%s,line=%d,", escapeProperty(path.Clean(f.file)), f.line)
@@ -105,7 +105,7 @@ func plainLine(text string) string {
 
 func disarmCommand(text string) string { return strings.ReplaceAll(text, "##[", "## [") }
 
-func logLines(result grader.Result) []string {
+func logLines(result result.Result) []string {
 	lines := []string{fmt.Sprintf("%s: %s, %s of %s points", wording.DisplayName(result), wording.VerdictText(result.Verdict), result.Score, result.MaxScore)}
 	for _, stage := range result.Stages {
 		lines = append(lines, fmt.Sprintf("  %-18s %6s of %-6s %d of %s",
@@ -118,7 +118,7 @@ func logLines(result grader.Result) []string {
 }
 
 // failureLog shows the first failed case of each stage.
-func failureLog(result grader.Result) []string {
+func failureLog(result result.Result) []string {
 	var lines []string
 	for _, c := range firstFailures(result) {
 		lines = append(lines, "", wording.CaseName(c)+": "+wording.FailureTitle(c))
@@ -130,7 +130,7 @@ func failureLog(result grader.Result) []string {
 }
 
 // annotations returns the problems without a source line, most important first.
-func annotations(result grader.Result) []annotation {
+func annotations(result result.Result) []annotation {
 	var all []annotation
 	if result.Error != "" {
 		all = append(all, annotation{"error", "The grader failed", result.Error})

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"sync"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/result"
 )
 
 // maxSummaryFailures and maxSummaryLine keep the summary below GitHub's limit of 1 MiB per
@@ -28,7 +28,7 @@ var summaryTemplate = sync.OnceValue(func() *template.Template {
 // WriteGitHubSummary writes the Markdown summary of a GitHub Actions step. To keep a submission from
 // injecting markup, the summary is a single HTML block in which html/template escapes every value. The
 // block has no blank lines, because GitHub would resume parsing Markdown after one.
-func WriteGitHubSummary(w io.Writer, result grader.Result) error {
+func WriteGitHubSummary(w io.Writer, result result.Result) error {
 	var text strings.Builder
 	out := &errWriter{w: w}
 	out.err = summaryTemplate().Execute(&text, newSummary(wording.MapStrings(result, summaryLine)))
@@ -41,7 +41,7 @@ func summaryLine(text string) string { return wording.Clip(wording.VisibleLines(
 // gitHubSummary is the data for summary.md.
 type gitHubSummary struct {
 	Name, Verdict string
-	Result        grader.Result
+	Result        result.Result
 	Notes         []string
 	Claims        []gitHubClaim // the named mistakes
 	Behavior      []string      // the faults that are described but have no name
@@ -51,13 +51,13 @@ type gitHubSummary struct {
 }
 
 type gitHubClaim struct {
-	grader.Claim
+	result.Claim
 	Certainty string
 }
 
 type gitHubFailure struct{ Name, Title, Text string }
 
-func newSummary(result grader.Result) gitHubSummary {
+func newSummary(result result.Result) gitHubSummary {
 	summary := gitHubSummary{Name: wording.DisplayName(result), Verdict: wording.VerdictText(result.Verdict), Result: result}
 	withoutBuild := result
 	withoutBuild.Build = nil // the build has its own section

@@ -9,8 +9,8 @@ import (
 	"strconv"
 	"strings"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/result"
 )
 
 // WriteGradescope writes Gradescope's results.json, with one test per case and a total score, which
@@ -20,17 +20,17 @@ import (
 // scored test is hidden. Students see the text above the tests immediately, so unless hidden cases are
 // visible too, that text reveals at most a hint about the hidden cases. Students never see what
 // Gradescope's script run_autograder prints.
-func WriteGradescope(w io.Writer, result grader.Result, options GradescopeOptions) error {
-	top := grader.Conceal(result, options.Show) // the result for the text above the tests
-	if options.Hidden != gradescopeVisible && options.Show != grader.ShowNone {
-		top = grader.Conceal(result, grader.ShowHint)
+func WriteGradescope(w io.Writer, r result.Result, options GradescopeOptions) error {
+	top := result.Conceal(r, options.Show) // the result for the text above the tests
+	if options.Hidden != gradescopeVisible && options.Show != result.ShowNone {
+		top = result.Conceal(r, result.ShowHint)
 	}
 	top = wording.MapStrings(withoutFolder(top), wording.VisibleLines)
-	result = wording.MapStrings(withoutFolder(grader.Conceal(result, options.Show)), wording.VisibleLines)
-	used := wording.UsageOf(result.Cases)
+	r = wording.MapStrings(withoutFolder(result.Conceal(r, options.Show)), wording.VisibleLines)
+	used := wording.UsageOf(r.Cases)
 	return writeGradescope(w, gradescope{
-		Score: &result.Score, Output: gradescopeOutput(top, options.Hidden),
-		ExecutionTime: json.Number(seconds(used.WallMS)), Tests: gradescopeTests(result, options.Hidden),
+		Score: &r.Score, Output: gradescopeOutput(top, options.Hidden),
+		ExecutionTime: json.Number(seconds(used.WallMS)), Tests: gradescopeTests(r, options.Hidden),
 	})
 }
 
@@ -41,7 +41,7 @@ func WriteGradescopeFault(w io.Writer, fault string) error {
 	test := textTest("the grader failed", "1", "grader")
 	test.Status, test.Visibility, test.Output = "failed", "hidden", wording.VisibleLines(fault)
 	return writeGradescope(w, gradescope{
-		Score:         new(grader.Points),
+		Score:         new(result.Points),
 		Output:        "The grader failed, not your program. The score of 0 is a placeholder. Tell your instructor, who can see the cause and run it again.\n",
 		ExecutionTime: "0", Tests: []gradescopeTest{test},
 	})
@@ -49,7 +49,7 @@ func WriteGradescopeFault(w io.Writer, fault string) error {
 
 // GradescopeOptions control what students see of hidden cases, and when.
 type GradescopeOptions struct {
-	Show grader.Show // how much of a hidden case is revealed; see [grader.Conceal]
+	Show result.Show // how much of a hidden case is revealed; see [result.Conceal]
 	// Hidden is Gradescope's visibility setting for hidden cases: hidden,
 	// after_due_date, after_published or visible.
 	Hidden string
@@ -65,7 +65,7 @@ func writeGradescope(w io.Writer, document gradescope) error {
 
 // gradescope is the schema of results.json.
 type gradescope struct {
-	Score            *grader.Points   `json:"score,omitempty"`
+	Score            *result.Points   `json:"score,omitempty"`
 	ExecutionTime    json.Number      `json:"execution_time"` // seconds
 	Output           string           `json:"output"`
 	OutputFormat     string           `json:"output_format"`
@@ -77,8 +77,8 @@ type gradescope struct {
 }
 
 type gradescopeTest struct {
-	Score        *grader.Points `json:"score,omitempty"`
-	MaxScore     *grader.Points `json:"max_score,omitempty"`
+	Score        *result.Points `json:"score,omitempty"`
+	MaxScore     *result.Points `json:"max_score,omitempty"`
 	Status       string         `json:"status"` // passed or failed
 	Name         string         `json:"name"`
 	NameFormat   string         `json:"name_format"`
@@ -91,7 +91,7 @@ type gradescopeTest struct {
 
 // gradescopeTests returns one test per case, numbered "2.3" for the third case of the second stage. A
 // stage in which no case was run, for example after a failed build, becomes a single test.
-func gradescopeTests(result grader.Result, hidden string) []gradescopeTest {
+func gradescopeTests(result result.Result, hidden string) []gradescopeTest {
 	tests := []gradescopeTest{}
 	for i, stage := range result.Stages {
 		number := 0
@@ -112,18 +112,18 @@ func gradescopeTests(result grader.Result, hidden string) []gradescopeTest {
 	return tests
 }
 
-func gradescopeCase(result grader.Result, c grader.CaseResult, number string) gradescopeTest {
+func gradescopeCase(r result.Result, c result.CaseResult, number string) gradescopeTest {
 	test := textTest(wording.Visible(wording.CaseName(c)), number, c.Stage)
 	test.Score, test.MaxScore = &c.Score, &c.MaxScore
-	if c.Verdict == grader.Accepted {
+	if c.Verdict == result.Accepted {
 		return test
 	}
 	test.Status = "failed"
-	test.Output = wording.FailureTitle(c) + "\n" + strings.Join(failureLines(result, c), "\n")
+	test.Output = wording.FailureTitle(c) + "\n" + strings.Join(failureLines(r, c), "\n")
 	return test
 }
 
-func gradescopeStage(stage grader.StageResult, number string) gradescopeTest {
+func gradescopeStage(stage result.StageResult, number string) gradescopeTest {
 	test := textTest(wording.StageName(stage), number, stage.ID)
 	test.Score, test.MaxScore = &stage.Score, &stage.MaxScore
 	if stage.Score < stage.MaxScore {
@@ -141,7 +141,7 @@ func textTest(name, number, stage string) gradescopeTest {
 }
 
 // gradescopeOutput returns the text above the tests: score, diagnosis and counterexample.
-func gradescopeOutput(result grader.Result, hidden string) string {
+func gradescopeOutput(result result.Result, hidden string) string {
 	unit := " points"
 	if hidden != gradescopeVisible {
 		if shown, subtracted := withoutHiddenCases(result); subtracted {
@@ -163,26 +163,26 @@ func gradescopeOutput(result grader.Result, hidden string) string {
 
 // withoutHiddenCases subtracts the hidden cases from the points and counts, and reports whether there were
 // any. Without this subtraction, students could work out the hidden results from the total.
-func withoutHiddenCases(result grader.Result) (grader.Result, bool) {
-	result.Stages = slices.Clone(result.Stages)
+func withoutHiddenCases(r result.Result) (result.Result, bool) {
+	r.Stages = slices.Clone(r.Stages)
 	found := false
-	for _, c := range result.Cases {
-		at := slices.IndexFunc(result.Stages, func(stage grader.StageResult) bool { return stage.ID == c.Stage })
+	for _, c := range r.Cases {
+		at := slices.IndexFunc(r.Stages, func(stage result.StageResult) bool { return stage.ID == c.Stage })
 		if !c.Hidden || at < 0 {
 			continue
 		}
 		found = true
-		result.Score, result.MaxScore = result.Score-c.Score, result.MaxScore-c.MaxScore
-		result.Stages[at].Cases--
-		if c.Verdict == grader.Accepted {
-			result.Stages[at].Passed--
+		r.Score, r.MaxScore = r.Score-c.Score, r.MaxScore-c.MaxScore
+		r.Stages[at].Cases--
+		if c.Verdict == result.Accepted {
+			r.Stages[at].Passed--
 		}
 	}
-	return result, found
+	return r, found
 }
 
 // nextStageText names the stage to work on, or returns "".
-func nextStageText(result grader.Result) string {
+func nextStageText(result result.Result) string {
 	for _, stage := range result.Stages {
 		if stage.ID == wording.KnownNextStage(result) && stage.Cases > 0 {
 			return fmt.Sprintf("next stage: %s (%d of %s passed)", wording.StageName(stage), stage.Passed, wording.Plural(stage.Cases, "case", "cases"))
@@ -192,7 +192,7 @@ func nextStageText(result grader.Result) string {
 }
 
 // smallestTraceText formats the counterexample, or returns "".
-func smallestTraceText(result grader.Result) string {
+func smallestTraceText(result result.Result) string {
 	c := result.Counterexample
 	if c == nil {
 		return ""
@@ -213,7 +213,7 @@ func smallestTraceText(result grader.Result) string {
 
 // withoutFolder removes the program's folder from all strings. A path on the platform's
 // machine means nothing to a student.
-func withoutFolder(result grader.Result) grader.Result {
+func withoutFolder(result result.Result) result.Result {
 	folder := path.Dir(result.Program)
 	if len(folder) <= 1 { // such as "." or "/"
 		return result

@@ -8,8 +8,8 @@ import (
 	"iter"
 	"unicode/utf16"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/result"
 	"isrgrade/reference"
 )
 
@@ -17,15 +17,15 @@ import (
 //
 // It escapes invisible characters. It also escapes <, > and &, because results may be pasted into HTML
 // pages. A byte that is not valid UTF-8 is written as text such as \xff.
-func WriteJSON(w io.Writer, result grader.Result) error {
+func WriteJSON(w io.Writer, result result.Result) error {
 	return writeDocument(w, "the result", forJSON(result))
 }
 
-// WriteClassJSON streams a grader.Class, encoding each result as WriteJSON does. The roster may be nil. If
+// WriteClassJSON streams a result.Class, encoding each result as WriteJSON does. The roster may be nil. If
 // the iterator yields an error, WriteClassJSON returns it and leaves the document unfinished.
-func WriteClassJSON(w io.Writer, roster *grader.RosterGaps, results iter.Seq2[grader.Result, error]) error {
+func WriteClassJSON(w io.Writer, roster *result.RosterGaps, results iter.Seq2[result.Result, error]) error {
 	out := &errWriter{w: w}
-	out.text("{\n  \"schema\": \"" + grader.ClassSchema + "\",\n  \"results\": [")
+	out.text("{\n  \"schema\": \"" + result.ClassSchema + "\",\n  \"results\": [")
 	separator := "\n    "
 	for result, err := range results {
 		if err != nil {
@@ -47,7 +47,7 @@ func WriteClassJSON(w io.Writer, roster *grader.RosterGaps, results iter.Seq2[gr
 	return out.wrapError("write the class")
 }
 
-func forJSON(result grader.Result) grader.Result {
+func forJSON(result result.Result) result.Result {
 	result.Dialect = cmp.Or(result.Dialect, reference.Handout) // results of older releases have no dialect
 	return wording.MapStrings(result, wording.VisibleBytes)
 }

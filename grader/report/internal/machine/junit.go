@@ -6,13 +6,13 @@ import (
 	"io"
 	"iter"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/result"
 )
 
 // WriteJUnit writes a result as JUnit XML, with one test suite per stage. A fault of the program is a
 // <failure>, and a failure of the grader itself (a judge error) is an <error>.
-func WriteJUnit(w io.Writer, result grader.Result) error {
+func WriteJUnit(w io.Writer, result result.Result) error {
 	result = wording.MapStrings(result, wording.VisibleLines)
 	out := &errWriter{w: w}
 	out.text(xml.Header)
@@ -22,7 +22,7 @@ func WriteJUnit(w io.Writer, result grader.Result) error {
 
 // WriteClassJUnit streams a class as JUnit XML, with one test suite per submission. If the iterator yields
 // an error, WriteClassJUnit returns it and leaves the document unfinished.
-func WriteClassJUnit(w io.Writer, results iter.Seq2[grader.Result, error]) error {
+func WriteClassJUnit(w io.Writer, results iter.Seq2[result.Result, error]) error {
 	out := &errWriter{w: w}
 	out.text(xml.Header + "<testsuites name=\"isrgrade\">\n")
 	for result, err := range results {
@@ -90,7 +90,7 @@ type xmlFault struct {
 
 // stageSuites returns a suite for the whole submission (score, diagnosis, build), followed
 // by one per stage.
-func stageSuites(result grader.Result) []xmlSuite {
+func stageSuites(result result.Result) []xmlSuite {
 	suites := []xmlSuite{summarySuite(result.Program, result)}
 	for _, stage := range result.Stages {
 		suite := xmlSuite{Name: wording.StageName(stage), Properties: points(stage.Score, stage.MaxScore)}
@@ -104,7 +104,7 @@ func stageSuites(result grader.Result) []xmlSuite {
 	return suites
 }
 
-func submissionSuite(result grader.Result) xmlSuite {
+func submissionSuite(result result.Result) xmlSuite {
 	suite := summarySuite(submissionName(result), result)
 	for _, c := range result.Cases {
 		suite.add(junitCase(result, c))
@@ -113,7 +113,7 @@ func submissionSuite(result grader.Result) xmlSuite {
 }
 
 // summarySuite returns the suite that describes the submission as a whole.
-func summarySuite(name string, result grader.Result) xmlSuite {
+func summarySuite(name string, result result.Result) xmlSuite {
 	suite := xmlSuite{Name: name, Properties: properties(result)}
 	if test := gradingErrorCase(result); test != nil {
 		suite.add(*test)
@@ -124,7 +124,7 @@ func summarySuite(name string, result grader.Result) xmlSuite {
 	return suite
 }
 
-func submissionName(result grader.Result) string {
+func submissionName(result result.Result) string {
 	name := wording.DisplayName(result)
 	if result.ID != "" && result.ID != name {
 		name += " (" + result.ID + ")"
@@ -148,27 +148,27 @@ func (suite *xmlSuite) add(test xmlCase) {
 }
 
 // gradingErrorCase returns a test case for a judge error or a failed build, or nil.
-func gradingErrorCase(result grader.Result) *xmlCase {
-	test := xmlCase{Class: result.Program}
+func gradingErrorCase(r result.Result) *xmlCase {
+	test := xmlCase{Class: r.Program}
 	switch {
-	case result.Error != "":
+	case r.Error != "":
 		test.Name = "grading"
-		test.Error = &xmlFault{Type: string(grader.JudgeError), Message: wording.Visible(result.Error), Text: result.Error}
-	case result.Build != nil:
+		test.Error = &xmlFault{Type: string(result.JudgeError), Message: wording.Visible(r.Error), Text: r.Error}
+	case r.Build != nil:
 		test.Name = "build"
-		test.Failure = &xmlFault{Type: string(grader.CompileFailed), Message: wording.Visible(result.Build.Reason), Text: buildText(result.Build)}
+		test.Failure = &xmlFault{Type: string(result.CompileFailed), Message: wording.Visible(r.Build.Reason), Text: buildText(r.Build)}
 	default:
 		return nil
 	}
 	return &test
 }
 
-func junitCase(result grader.Result, c grader.CaseResult) xmlCase {
-	test := xmlCase{Class: result.Program + "." + c.Stage, Name: wording.CaseName(c), Time: xmlDuration(c.WallMS)}
-	fault := &xmlFault{Type: string(c.Verdict), Message: wording.Visible(wording.FailureTitle(c)), Text: failureText(result, c)}
+func junitCase(r result.Result, c result.CaseResult) xmlCase {
+	test := xmlCase{Class: r.Program + "." + c.Stage, Name: wording.CaseName(c), Time: xmlDuration(c.WallMS)}
+	fault := &xmlFault{Type: string(c.Verdict), Message: wording.Visible(wording.FailureTitle(c)), Text: failureText(r, c)}
 	switch c.Verdict {
-	case grader.Accepted:
-	case grader.JudgeError:
+	case result.Accepted:
+	case result.JudgeError:
 		test.Error = fault
 	default:
 		test.Failure = fault
@@ -176,7 +176,7 @@ func junitCase(result grader.Result, c grader.CaseResult) xmlCase {
 	return test
 }
 
-func properties(result grader.Result) []xmlProperty {
+func properties(result result.Result) []xmlProperty {
 	all := points(result.Score, result.MaxScore)
 	for _, d := range diagnoses(result) {
 		all = append(all, xmlProperty{d.kind, d.summary})
@@ -189,6 +189,6 @@ func properties(result grader.Result) []xmlProperty {
 	return all
 }
 
-func points(score, maxScore grader.Points) []xmlProperty {
+func points(score, maxScore result.Points) []xmlProperty {
 	return []xmlProperty{{"score", score.String()}, {"max_score", maxScore.String()}}
 }

@@ -4,13 +4,13 @@ import (
 	"cmp"
 	"io"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/result"
 )
 
 // WriteLines writes each problem of the program as "file:line: message", as compilers do. A failure of
 // the grader itself has no source location, so its line starts with "isrgrade:" instead.
-func WriteLines(w io.Writer, result grader.Result) error {
+func WriteLines(w io.Writer, result result.Result) error {
 	out := &errWriter{w: w}
 	if result.Error != "" {
 		out.text("isrgrade: the grader failed: " + wording.Visible(result.Error) + "\n")

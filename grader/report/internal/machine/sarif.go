@@ -10,14 +10,14 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/result"
 )
 
 // WriteSARIF writes a result as SARIF 2.1.0, the format that code scanning tools read. Each problem of
 // the program becomes a SARIF result. Each diagnosed fault also becomes a SARIF rule, whose help text
 // gives the correct behavior and the hint. The points are stored as properties of the SARIF run.
-func WriteSARIF(w io.Writer, result grader.Result) error {
+func WriteSARIF(w io.Writer, result result.Result) error {
 	// Paths must be relative to the project, wherever it was graded.
 	result = wording.MapStrings(withoutAbsoluteFolder(result), wording.VisibleLines)
 	run := sarifRun{
@@ -37,7 +37,7 @@ func WriteSARIF(w io.Writer, result grader.Result) error {
 	return writeDocument(w, "SARIF", sarifLog{"https://json.schemastore.org/sarif-2.1.0.json", "2.1.0", []sarifRun{run}})
 }
 
-func withoutAbsoluteFolder(result grader.Result) grader.Result {
+func withoutAbsoluteFolder(result result.Result) result.Result {
 	if !path.IsAbs(result.Program) {
 		return result
 	}
@@ -134,24 +134,24 @@ type sarifRegion struct {
 }
 
 type sarifProperties struct {
-	Score       grader.Points `json:"score"`
-	MaxScore    grader.Points `json:"max_score"`
+	Score       result.Points `json:"score"`
+	MaxScore    result.Points `json:"max_score"`
 	Confinement string        `json:"confinement,omitempty"`
 	HiddenCases int           `json:"hidden_cases"`
 }
 
 // sarifRules returns each rule that the findings refer to, once.
-func sarifRules(result grader.Result) []sarifRule {
+func sarifRules(r result.Result) []sarifRule {
 	rules := []sarifRule{}
 	listed := func(id string) bool {
 		return slices.ContainsFunc(rules, func(rule sarifRule) bool { return rule.ID == id })
 	}
-	for _, d := range diagnoses(result) {
+	for _, d := range diagnoses(r) {
 		if !listed(d.rule) {
 			rules = append(rules, newSARIFRule(d.rule, d.title, d.description, d.details))
 		}
 	}
-	for _, f := range findings(result) {
+	for _, f := range findings(r) {
 		switch {
 		case listed(f.rule):
 		case f.rule == warningRule:
@@ -161,7 +161,7 @@ func sarifRules(result grader.Result) []sarifRule {
 			rules = append(rules, newSARIFRule(f.rule, f.title(), "The program is probably wrong at this line.",
 				"Run isrgrade check on the program to see a trace that fails."))
 		default:
-			rules = append(rules, verdictRule(grader.Verdict(f.rule)))
+			rules = append(rules, verdictRule(result.Verdict(f.rule)))
 		}
 	}
 	return rules
@@ -174,9 +174,9 @@ func newSARIFRule(id, short, full, help string) sarifRule {
 	return sarifRule{id, sarifText{short}, sarifText{cmp.Or(full, short)}, sarifText{cmp.Or(help, full, short)}}
 }
 
-func verdictRule(verdict grader.Verdict) sarifRule {
+func verdictRule(verdict result.Verdict) sarifRule {
 	short := wording.VerdictText(verdict)
-	if verdict == grader.CompileFailed {
+	if verdict == result.CompileFailed {
 		return newSARIFRule(string(verdict), short, "The program could not be built.",
 			"Run isrgrade check on the program to see the compiler's output.")
 	}
@@ -184,7 +184,7 @@ func verdictRule(verdict grader.Verdict) sarifRule {
 		"Run isrgrade check --case NAME on the program to see the trace and the expected output.")
 }
 
-func sarifFaults(result grader.Result) []sarifNotification {
+func sarifFaults(result result.Result) []sarifNotification {
 	if result.Error == "" {
 		return nil
 	}

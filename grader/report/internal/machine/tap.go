@@ -4,13 +4,13 @@ import (
 	"io"
 	"strings"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/result"
 )
 
 // WriteTAP writes a result in the Test Anything Protocol, with the given version in the
 // header. Each case is a test with a YAML block for its points and details.
-func WriteTAP(w io.Writer, result grader.Result, version int) error {
+func WriteTAP(w io.Writer, result result.Result, version int) error {
 	result = wording.MapStrings(result, wording.Visible)
 	out := &errWriter{w: w}
 	extra := tapExtraFailures(result)
@@ -34,7 +34,7 @@ func WriteTAP(w io.Writer, result grader.Result, version int) error {
 // tapExtraFailures returns the failures that belong to no single case, such as a failed build. Each is
 // reported as an extra test. Without those tests, a program that never ran would have no tests, which TAP
 // counts as success.
-func tapExtraFailures(result grader.Result) []string {
+func tapExtraFailures(result result.Result) []string {
 	var failures []string
 	if result.Error != "" {
 		failures = append(failures, "the grader failed: "+result.Error)
@@ -45,11 +45,11 @@ func tapExtraFailures(result grader.Result) []string {
 	return append(failures, wording.NonEmpty(wording.NotRunText(result))...)
 }
 
-func writeTAPCase(out *errWriter, number int, result grader.Result, c grader.CaseResult) {
+func writeTAPCase(out *errWriter, number int, r result.Result, c result.CaseResult) {
 	state, severity := "ok", ""
 	switch c.Verdict {
-	case grader.Accepted:
-	case grader.JudgeError:
+	case result.Accepted:
+	case result.JudgeError:
 		state, severity = "not ok", "error"
 	default:
 		state, severity = "not ok", "fail"
@@ -58,7 +58,7 @@ func writeTAPCase(out *errWriter, number int, result grader.Result, c grader.Cas
 	if severity != "" {
 		out.text("  severity: " + severity + "\n  message: " + yamlText(wording.FailureTitle(c)) + "\n")
 	}
-	if lines := failureLines(result, c); severity != "" && len(lines) > 0 {
+	if lines := failureLines(r, c); severity != "" && len(lines) > 0 {
 		out.text("  details: " + yamlText(strings.Join(lines, "\n")) + "\n")
 	}
 	out.text("  ...\n")

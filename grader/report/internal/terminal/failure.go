@@ -3,13 +3,13 @@ package terminal
 import (
 	"strings"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/result"
 )
 
 // counterexample writes a counterexample (a small trace on which the program fails), its wrong output line, and
 // how the rules apply to each command.
-func (p *printer) counterexample(c grader.Counterexample) {
+func (p *printer) counterexample(c result.Counterexample) {
 	// In a format other than that of the handout, users will paste the trace, so the explanations are
 	// written after the trace instead of between its commands.
 	separate := wording.UsesOtherDialect(p.result)
@@ -38,7 +38,7 @@ func (p *printer) paste(input []string) {
 
 // counterexampleLines returns the input lines of a counterexample. If withReasoning is set, the commands
 // are replaced by c.Reasoning, which repeats each command and explains it.
-func counterexampleLines(c grader.Counterexample, withReasoning bool) []string {
+func counterexampleLines(c result.Counterexample, withReasoning bool) []string {
 	input := wording.InputOf(c)
 	if !withReasoning || len(c.Reasoning) == 0 || len(input) < c.Commands {
 		return input
@@ -48,16 +48,16 @@ func counterexampleLines(c grader.Counterexample, withReasoning bool) []string {
 
 // isLongTrace reports whether a failed case is a trace of the exam, which is too long to print. The
 // report shows the counterexample instead.
-func isLongTrace(result grader.Result, c grader.CaseResult) bool {
+func isLongTrace(result result.Result, c result.CaseResult) bool {
 	return result.Counterexample != nil && c.Line > 0 && len(c.Evidence.Trace) == 0
 }
 
-func (p *printer) failure(c grader.CaseResult) {
+func (p *printer) failure(c result.CaseResult) {
 	if c.Reason != "" {
 		p.indented(c.Reason)
 	}
 	e := c.Evidence
-	crashed := c.Verdict == grader.RunTimeError
+	crashed := c.Verdict == result.RunTimeError
 	if crashed {
 		p.stderr(e.Stderr)
 	}

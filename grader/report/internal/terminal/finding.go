@@ -3,9 +3,9 @@ package terminal
 import (
 	"slices"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report/internal/findings"
 	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/result"
 )
 
 // body writes the notes, the findings (one for each fault), and the failed cases that the options ask for.
@@ -21,7 +21,7 @@ func (p *printer) body() {
 		inFinding := slices.ContainsFunc(p.findings, func(f findings.Finding) bool {
 			return f.Case != nil && f.Case.Name == c.Name && f.Case.Stage == c.Stage
 		})
-		wanted := c.Evidence != nil && c.Verdict != grader.Accepted && !isLongTrace(p.result, c) && (p.options.Verbose || wantHidden && c.Hidden)
+		wanted := c.Evidence != nil && c.Verdict != result.Accepted && !isLongTrace(p.result, c) && (p.options.Verbose || wantHidden && c.Hidden)
 		if wanted && !inFinding {
 			p.title("%s: %s", wording.CaseName(c), red.Sprint(wording.VerdictText(c.Verdict)))
 			p.failure(findings.WithWholeInput(c))
@@ -31,7 +31,7 @@ func (p *printer) body() {
 		}
 	}
 	failed := len(wording.FailedCases(p.result))
-	if shown < failed && !p.options.Verbose && p.result.Build == nil && p.result.Verdict != grader.JudgeError {
+	if shown < failed && !p.options.Verbose && p.result.Build == nil && p.result.Verdict != result.JudgeError {
 		p.line("\n%s", faint.Sprintf("%s in all; --verbose shows each.", wording.Plural(failed, "case failed", "cases failed")))
 	}
 }

@@ -11,9 +11,9 @@ import (
 
 	"github.com/fatih/color"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report/internal/findings"
 	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/result"
 )
 
 // TextOptions control how much a report shows.
@@ -46,7 +46,7 @@ const (
 
 // Write writes parts of a report. Color carries no information of its own, so the report can be read
 // without it.
-func Write(w io.Writer, result grader.Result, options TextOptions, parts ...Part) error {
+func Write(w io.Writer, result result.Result, options TextOptions, parts ...Part) error {
 	p := newPrinter(w, options)
 	p.result = wording.MapStrings(result, wording.VisibleLines) // a program's text must not control the terminal
 	p.findings = findings.Of(p.result, options.Verbose)
@@ -62,7 +62,7 @@ func Write(w io.Writer, result grader.Result, options TextOptions, parts ...Part
 type printer struct {
 	*bufio.Writer
 	options  TextOptions
-	result   grader.Result
+	result   result.Result
 	findings []findings.Finding
 	width    int // width of the report, in columns
 }
@@ -126,7 +126,7 @@ func (p *printer) header() {
 }
 
 // chosenFile returns the path of the program that was chosen among several in a folder, or "".
-func chosenFile(result grader.Result) string {
+func chosenFile(result result.Result) string {
 	if result.Chosen == "" || len(result.Sources) == 0 {
 		return ""
 	}

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"strings"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/result"
 )
 
 // A narrow terminal gets a shorter bar, or none if less than minBarWidth is left.
@@ -16,10 +16,10 @@ const (
 
 // bar draws the fraction part/whole as a progress bar in ASCII, which every terminal can show. The bar
 // is full only if the fraction is 1, and empty only if it is 0.
-func bar(part, whole grader.Points, width int) string {
+func bar(part, whole result.Points, width int) string {
 	filled := 0
 	if whole > 0 {
-		filled = int(part * grader.Points(width) / whole)
+		filled = int(part * result.Points(width) / whole)
 	}
 	if filled == 0 && part > 0 {
 		filled = 1
@@ -29,7 +29,7 @@ func bar(part, whole grader.Points, width int) string {
 
 // columnWidths returns the widths of the id column and of the bar, which is 0 if no bar
 // fits.
-func (p *printer) columnWidths(rows []grader.StageResult) (idWidth, barWidth int) {
+func (p *printer) columnWidths(rows []result.StageResult) (idWidth, barWidth int) {
 	longest := 0
 	idWidth = minIDWidth
 	for _, stage := range rows {
@@ -51,14 +51,14 @@ const minIDWidth = 17
 
 // tableRows returns the rows of the table of stages. It merges consecutive stages into one row if they
 // all passed or were all skipped.
-func (p *printer) tableRows(result grader.Result) []grader.StageResult {
-	if p.options.Verbose || result.Verdict == grader.Accepted {
-		return result.Stages
+func (p *printer) tableRows(r result.Result) []result.StageResult {
+	if p.options.Verbose || r.Verdict == result.Accepted {
+		return r.Stages
 	}
-	var rows []grader.StageResult
+	var rows []result.StageResult
 	first := ""
-	for i, stage := range result.Stages {
-		if i == 0 || !canShareRow(result.Stages[i-1], stage) {
+	for i, stage := range r.Stages {
+		if i == 0 || !canShareRow(r.Stages[i-1], stage) {
 			rows, first = append(rows, stage), stage.ID
 			continue
 		}
@@ -71,13 +71,13 @@ func (p *printer) tableRows(result grader.Result) []grader.StageResult {
 }
 
 // canShareRow reports whether two stages can share a row because both passed or both were skipped.
-func canShareRow(a, b grader.StageResult) bool {
+func canShareRow(a, b result.StageResult) bool {
 	complete := a.Passed == a.Cases && b.Passed == b.Cases
 	notRun := a.NotRun == a.Cases && b.NotRun == b.Cases
 	return (complete || notRun) && (a.MaxScore == 0) == (b.MaxScore == 0)
 }
 
-func (p *printer) stages(result grader.Result) {
+func (p *printer) stages(result result.Result) {
 	p.line("")
 	rows := p.tableRows(result)
 	idWidth, barWidth := p.columnWidths(rows)
@@ -113,7 +113,7 @@ func (p *printer) stages(result grader.Result) {
 	}
 }
 
-func passedText(stage grader.StageResult) string {
+func passedText(stage result.StageResult) string {
 	if stage.NotRun == stage.Cases {
 		return "not run"
 	}

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report/internal/findings"
 	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/result"
 )
 
 // maxSummaryLines limits the lines of a summary below its heading, so that they fit any terminal.
@@ -42,7 +42,7 @@ func (p *printer) summary() {
 
 // score returns the score and its change since the previous check, on one line if they fit.
 func (p *printer) score() []string {
-	if p.result.Verdict == grader.JudgeError {
+	if p.result.Verdict == result.JudgeError {
 		return nil
 	}
 	points := fmt.Sprintf("%s of %s points", p.result.Score, p.result.MaxScore)

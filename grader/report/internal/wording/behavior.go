@@ -3,17 +3,17 @@ package wording
 import (
 	"slices"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 )
 
 // OtherCausesIntro introduces a list of other faults that would produce the same output as a
-// [grader.Behavior]. A behavior is a fault that the diagnosis can describe, but that has no name in the
+// [result.Behavior]. A behavior is a fault that the diagnosis can describe, but that has no name in the
 // catalogue of mistakes.
 const OtherCausesIntro = "Its output cannot tell this from other faults. It would be the same if"
 
 // BehaviorTitle returns the heading above a result's behaviors. It is the start of a sentence, which the
 // Does field of each behavior completes.
-func BehaviorTitle(result grader.Result) string {
+func BehaviorTitle(result result.Result) string {
 	if len(result.Mistakes) > 0 || len(result.NotBegun) > 0 && !BehaviorIsUnwrittenStage(result) {
 		return "Apart from its other faults, your program behaves exactly as if"
 	}
@@ -22,12 +22,12 @@ func BehaviorTitle(result grader.Result) string {
 
 // BehaviorIsUnwrittenStage reports whether the result has one behavior, and it has the same effect as leaving a whole
 // stage unwritten.
-func BehaviorIsUnwrittenStage(result grader.Result) bool {
+func BehaviorIsUnwrittenStage(result result.Result) bool {
 	return len(result.Behavior) == 1 && result.Behavior[0].NotBegun != ""
 }
 
 // BehaviorRules returns, for each behavior, the name of the rule that the program gets wrong.
-func BehaviorRules(all []grader.Behavior) []string {
+func BehaviorRules(all []result.Behavior) []string {
 	var rules []string
 	for _, b := range all {
 		rules = append(rules, b.Rule)
@@ -38,7 +38,7 @@ func BehaviorRules(all []grader.Behavior) []string {
 // KnownNextStage returns the stage that the student should work on next, or "" if that is unknown. It is
 // unknown for a fault without a name, because the first failing stage need not contain the fault: a
 // value that one rule stores wrongly may affect the output only through a rule of a later stage.
-func KnownNextStage(result grader.Result) string {
+func KnownNextStage(result result.Result) string {
 	if result.Step != nil {
 		return result.Step.Stage // the program is unfinished, and this stage comes next
 	}

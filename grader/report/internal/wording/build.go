@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 )
 
 var (
@@ -21,7 +21,7 @@ var (
 )
 
 // BuildNote explains a failed build in one line, quoting the compiler if it printed anything.
-func BuildNote(build *grader.Build) string {
+func BuildNote(build *result.Build) string {
 	if strings.TrimSpace(build.Output) == "" {
 		return JoinNonEmpty("does not compile: "+build.Reason, build.Note)
 	}

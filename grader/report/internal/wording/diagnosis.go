@@ -5,11 +5,11 @@ import (
 	"slices"
 
 	"isrgrade/cases/gen"
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 )
 
 // Certainty returns how sure the diagnosis is that the program has a mistake: "certain" or "likely".
-func Certainty(claim grader.Claim) string {
+func Certainty(claim result.Claim) string {
 	if claim.Certain {
 		return "certain"
 	}
@@ -28,9 +28,9 @@ func ExposingCases(table gen.Table, mistake int) []string {
 }
 
 // TraceTitle returns the heading of a counterexample. The argument effect completes "the smallest trace that".
-func TraceTitle(c grader.Counterexample, effect string) string {
+func TraceTitle(c result.Counterexample, effect string) string {
 	size := "The smallest"
-	if c.Minimal == grader.Reduced {
+	if c.Minimal == result.Reduced {
 		size = "A small"
 	}
 	return fmt.Sprintf("%s trace that %s (%s, %s)", size, effect, Plural(c.Commands, "command", "commands"), MinimalText(c.Minimal))
@@ -38,36 +38,36 @@ func TraceTitle(c grader.Counterexample, effect string) string {
 
 // ShownMistakes returns the diagnosed mistakes for which a trace was found on which the program makes that
 // mistake alone. Reports describe only these.
-func ShownMistakes(result grader.Result) []grader.Claim {
-	return slices.DeleteFunc(slices.Clone(result.Mistakes), func(claim grader.Claim) bool { return !claim.IsShown() })
+func ShownMistakes(r result.Result) []result.Claim {
+	return slices.DeleteFunc(slices.Clone(r.Mistakes), func(claim result.Claim) bool { return !claim.IsShown() })
 }
 
 // CounterexampleEffect returns the words that complete the heading "the smallest trace that ..." for
-// result.Counterexample, which must not be nil. It returns "shows it" only if the trace is known to show the
+// r.Counterexample, which must not be nil. It returns "shows it" only if the trace is known to show the
 // diagnosed mistake, because a trace that was shrunk from a failed case may show a different fault.
-func CounterexampleEffect(result grader.Result) string {
-	c, mistakes := result.Counterexample, result.Mistakes
+func CounterexampleEffect(r result.Result) string {
+	c, mistakes := r.Counterexample, r.Mistakes
 	switch {
 	// The program is unfinished, or the trace may show a mistake that the report leaves out.
-	case result.Step != nil, c.Mistake == "" && len(ShownMistakes(result)) < len(mistakes):
+	case r.Step != nil, c.Mistake == "" && len(ShownMistakes(r)) < len(mistakes):
 		return "goes wrong"
 	case c.Mistake != "" && (len(mistakes) == 0 || c.Mistake != mistakes[0].ID):
 		return "shows " + c.Mistake
 	// The only fault is one without a name (a Behavior), or the trace belongs to the named mistakes.
-	case len(result.Behavior) == 1 && len(mistakes) == 0,
-		len(result.Behavior) == 0 && len(mistakes) > 0 && (mistakes[0].Exact() || c.Minimal == grader.Shortest):
+	case len(r.Behavior) == 1 && len(mistakes) == 0,
+		len(r.Behavior) == 0 && len(mistakes) > 0 && (mistakes[0].Exact() || c.Minimal == result.Shortest):
 		return "shows it"
 	}
 	return "goes wrong"
 }
 
 // MinimalText returns a phrase on whether a smaller counterexample may exist. Its argument is the
-// Minimal field of a [grader.Counterexample].
+// Minimal field of a [result.Counterexample].
 func MinimalText(minimal string) string {
 	switch minimal {
-	case grader.Shortest:
+	case result.Shortest:
 		return "no shorter one was found"
-	case grader.OneMinimal:
+	case result.OneMinimal:
 		return "none can be left out"
 	default:
 		return "a smaller one may exist"

@@ -4,11 +4,11 @@ import (
 	"strconv"
 	"strings"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 )
 
 // FailureTitle summarizes a failed case: "wrong answer, line 1, ISR".
-func FailureTitle(c grader.CaseResult) string {
+func FailureTitle(c result.CaseResult) string {
 	title := VerdictText(c.Verdict)
 	if c.Line > 0 {
 		title += ", line " + strconv.Itoa(c.Line)
@@ -21,7 +21,7 @@ func FailureTitle(c grader.CaseResult) string {
 
 // ReplayCommand returns the "isrgrade check" command that runs one failed case again. It puts the flags
 // that select the case before the program.
-func ReplayCommand(result grader.Result, evidence *grader.Evidence) string {
+func ReplayCommand(result result.Result, evidence *result.Evidence) string {
 	const check = "isrgrade check "
 	rest, found := strings.CutPrefix(result.Command, check)
 	if !found {
@@ -33,7 +33,7 @@ func ReplayCommand(result grader.Result, evidence *grader.Evidence) string {
 
 // TrackFlag returns "--track ID " if the command that produced the result had that flag first, and
 // otherwise "".
-func TrackFlag(result grader.Result) string {
+func TrackFlag(result result.Result) string {
 	words := "--track " + result.Track + " "
 	if strings.HasPrefix(result.Command, "isrgrade check "+words) {
 		return words

@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 )
 
 // The headings above source lines: those at which a change was seen to help, and all others.
@@ -18,12 +18,12 @@ const (
 )
 
 // IsConfirmed reports whether a change of the line was seen to remove a fault.
-func IsConfirmed(location grader.Location) bool { return location.Evidence == grader.EvidenceEdit }
+func IsConfirmed(location result.Location) bool { return location.Evidence == result.EvidenceEdit }
 
 // ShownLocations returns the locations that a report shows. The line that sets a wrong variable is only in JSON, because
 // it usually computes the right thing from values that are already wrong.
-func ShownLocations(result grader.Result) []grader.Location {
-	return slices.DeleteFunc(slices.Clone(result.Locations), func(l grader.Location) bool { return l.Evidence == grader.EvidenceState })
+func ShownLocations(r result.Result) []result.Location {
+	return slices.DeleteFunc(slices.Clone(r.Locations), func(l result.Location) bool { return l.Evidence == result.EvidenceState })
 }
 
 // MaxExcerpt limits a quoted line or value, in bytes.
@@ -36,19 +36,19 @@ type LocationNote struct {
 }
 
 // LocationNotes returns the note that describes a location, and one with its fix if that is to be shown.
-func LocationNotes(result grader.Result, location grader.Location) []LocationNote {
+func LocationNotes(r result.Result, location result.Location) []LocationNote {
 	if location.Source == "" {
-		return []LocationNote{{Text: LocationText(result, location) + "."}}
+		return []LocationNote{{Text: LocationText(r, location) + "."}}
 	}
-	notes := []LocationNote{{LocationText(result, location) + ":", excerpt(location.Line, location.Source)}}
-	if location.Fix != "" && location.Change != grader.ChangeRemove {
+	notes := []LocationNote{{LocationText(r, location) + ":", excerpt(location.Line, location.Source)}}
+	if location.Fix != "" && location.Change != result.ChangeRemove {
 		notes = append(notes, LocationNote{"With the change:", excerpt(location.Line, location.Fix)})
 	}
 	return notes
 }
 
 // DivergenceText describes the first variable that has a wrong value.
-func DivergenceText(d grader.Divergence) string {
+func DivergenceText(d result.Divergence) string {
 	short := func(text string) string { return Clip(Visible(text), MaxExcerpt) }
 	command := "`" + short(d.Command) + "`"
 	if d.Repeats == 1 { // the number of earlier commands with the same text
@@ -60,23 +60,23 @@ func DivergenceText(d grader.Divergence) string {
 }
 
 // LocationText describes one of [ShownLocations], without a final period.
-func LocationText(result grader.Result, location grader.Location) string {
-	line := lineText(result, location)
+func LocationText(r result.Result, location result.Location) string {
+	line := lineText(r, location)
 	switch {
-	case location.Evidence == grader.EvidenceEdit:
-		return editText(result, location)
-	case location.Evidence == grader.EvidenceWarning:
+	case location.Evidence == result.EvidenceEdit:
+		return editText(r, location)
+	case location.Evidence == result.EvidenceWarning:
 		return "A compiler warning on " + line + " may point to the fault (" + Clip(Visible(location.Message), MaxExcerpt) + ")"
-	case location.Evidence == grader.EvidenceCrash && location.Message != "":
+	case location.Evidence == result.EvidenceCrash && location.Message != "":
 		return "On a failing trace, a debug build stops on " + line + " (" + Clip(Visible(location.Message), MaxExcerpt) + ")"
-	case location.Evidence == grader.EvidenceCrash && result.CrashedVisibly(): // in a case that is not hidden
+	case location.Evidence == result.EvidenceCrash && r.CrashedVisibly(): // in a case that is not hidden
 		return "The program crashed on " + line
 	default:
 		return "The program does not leave the loop on " + line + ", or in a call there"
 	}
 }
 
-func lineText(result grader.Result, location grader.Location) string {
+func lineText(result result.Result, location result.Location) string {
 	line := "line " + strconv.Itoa(location.Line)
 	if location.File != filepath.Base(result.Program) {
 		line += " of " + Visible(location.File)
@@ -86,27 +86,27 @@ func lineText(result grader.Result, location grader.Location) string {
 
 // editText describes a location that was found by trying small changes to the source. It says what kind
 // of change helped and what was seen then.
-func editText(result grader.Result, location grader.Location) string {
+func editText(r result.Result, location result.Location) string {
 	change := cmp.Or(map[string]string{
-		grader.ChangeMove:   "Moving a statement on %s",
-		grader.ChangeRemove: "Removing a statement on %s",
-		grader.ChangeIndent: "Changing the indentation of the statement on %s",
-		grader.ChangeGlobal: "Declaring the variable on %s global",
+		result.ChangeMove:   "Moving a statement on %s",
+		result.ChangeRemove: "Removing a statement on %s",
+		result.ChangeIndent: "Changing the indentation of the statement on %s",
+		result.ChangeGlobal: "Declaring the variable on %s global",
 	}[location.Change], "A small change on %s")
-	text := fmt.Sprintf(change, lineText(result, location))
-	for _, other := range result.Locations {
+	text := fmt.Sprintf(change, lineText(r, location))
+	for _, other := range r.Locations {
 		if location.Joint && other.Joint && (other.File != location.File || other.Line != location.Line) { // both edits are needed
-			text += ", together with the change on " + lineText(result, other) + ","
+			text += ", together with the change on " + lineText(r, other) + ","
 		}
 	}
 	passing := "every case"
-	if result.HiddenCases > 0 {
+	if r.HiddenCases > 0 {
 		passing = "every visible case"
 	}
 	switch {
 	case location.Scope != nil && len(location.Scope.Stages) == 0:
-		return text + " " + removedFault(result, location.Fault) + ", and breaks no rule that held. Other cases still fail"
-	case result.Verdict == grader.Accepted && location.Scope == nil:
+		return text + " " + removedFault(r, location.Fault) + ", and breaks no rule that held. Other cases still fail"
+	case r.Verdict == result.Accepted && location.Scope == nil:
 		return text + " makes the unscored traces pass too"
 	case location.Scope != nil: // the edit fixes only some stages
 		passing += " of " + Visible(strings.Join(location.Scope.Stages, ", "))
@@ -115,7 +115,7 @@ func editText(result grader.Result, location grader.Location) string {
 }
 
 // removedFault says what an edit achieved that leaves other faults in the program.
-func removedFault(result grader.Result, fault string) string {
+func removedFault(result result.Result, fault string) string {
 	for _, rule := range result.Rules {
 		if rule.Key() == fault {
 			return "makes the rule " + Visible(rule.ID) + " hold"

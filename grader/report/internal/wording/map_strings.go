@@ -3,7 +3,7 @@ package wording
 import "reflect"
 
 // MapStrings returns a deep copy of v with f applied to every string. Reports use it to escape a whole
-// grader.Result at once, so that no field can be forgotten. Nil slices become empty slices.
+// result.Result at once, so that no field can be forgotten. Nil slices become empty slices.
 func MapStrings[T any](v T, f func(string) string) T {
 	copied := reflect.New(reflect.TypeFor[T]()).Elem()
 	copyMapped(copied, reflect.ValueOf(v), f)

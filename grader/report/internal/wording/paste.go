@@ -3,19 +3,19 @@ package wording
 import (
 	"strings"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/reference"
 )
 
 // UsesOtherDialect reports whether a result was graded in a dialect (a format of input and output) other than
 // the one that the handout describes.
-func UsesOtherDialect(result grader.Result) bool {
+func UsesOtherDialect(result result.Result) bool {
 	return result.Dialect != "" && result.Dialect != reference.Handout
 }
 
 // DialectFlag returns "--dialect NAME " for the result's dialect, or "" if that is the handout's
 // dialect.
-func DialectFlag(result grader.Result) string {
+func DialectFlag(result result.Result) string {
 	switch {
 	case !UsesOtherDialect(result):
 		return ""
@@ -31,7 +31,7 @@ func DialectFlag(result grader.Result) string {
 // PasteCommand returns a shell command that the student can paste to run the program on input. If it is
 // not known how to run the program, the command saves the input to a file instead. PasteCommand returns ""
 // if the result was graded in the handout's dialect; only reports in other dialects offer this command.
-func PasteCommand(result grader.Result, input []string) string {
+func PasteCommand(result result.Result, input []string) string {
 	if !UsesOtherDialect(result) || len(input) == 0 {
 		return ""
 	}
@@ -55,7 +55,7 @@ func PasteCommand(result grader.Result, input []string) string {
 func shellLine(words []string) string { return joinQuoted(words, ShellWord, " ") }
 
 // InputOf returns the lines of a counterexample without replies and comments.
-func InputOf(c grader.Counterexample) []string {
+func InputOf(c result.Counterexample) []string {
 	var input []string
 	for line := range strings.Lines(c.Trace) {
 		if !strings.HasPrefix(line, ">") && !strings.HasPrefix(line, "#") {

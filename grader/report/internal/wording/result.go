@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 )
 
 // UnscoredText is the message for a program that passes every case, but fails on a further trace that
@@ -16,17 +16,17 @@ import (
 const UnscoredText = "The program passes the scored cases and keeps its points, but it is wrong on a further, unscored trace."
 
 // FailsUnscored reports whether the program passes every case but fails an unscored trace.
-func FailsUnscored(result grader.Result) bool {
-	return result.Verdict == grader.Accepted && result.Counterexample != nil
+func FailsUnscored(r result.Result) bool {
+	return r.Verdict == result.Accepted && r.Counterexample != nil
 }
 
 // VerdictText returns a verdict in words: "wrong answer".
-func VerdictText(verdict grader.Verdict) string {
+func VerdictText(verdict result.Verdict) string {
 	return strings.ReplaceAll(string(verdict), "_", " ")
 }
 
 // CaseName returns the display name of a case. A hidden case may have no name.
-func CaseName(c grader.CaseResult) string {
+func CaseName(c result.CaseResult) string {
 	switch {
 	case c.Name == "":
 		return "a hidden case"
@@ -38,7 +38,7 @@ func CaseName(c grader.CaseResult) string {
 }
 
 // StageName returns the id of a stage with its title.
-func StageName(stage grader.StageResult) string {
+func StageName(stage result.StageResult) string {
 	if stage.Title == "" {
 		return stage.ID
 	}
@@ -46,7 +46,7 @@ func StageName(stage grader.StageResult) string {
 }
 
 // HiddenText states the number of hidden cases, or returns "" if there are none.
-func HiddenText(result grader.Result) string {
+func HiddenText(result result.Result) string {
 	if result.HiddenCases == 0 {
 		return ""
 	}
@@ -54,7 +54,7 @@ func HiddenText(result grader.Result) string {
 }
 
 // ConfinementText states the level of the sandbox, or returns "" if the program was not run.
-func ConfinementText(result grader.Result) string {
+func ConfinementText(result result.Result) string {
 	if result.Confinement == "" {
 		return ""
 	}
@@ -62,7 +62,7 @@ func ConfinementText(result grader.Result) string {
 }
 
 // NotRunText states how many cases were not run and why, or returns "".
-func NotRunText(result grader.Result) string {
+func NotRunText(result result.Result) string {
 	if result.NotRun == 0 {
 		return ""
 	}
@@ -70,7 +70,7 @@ func NotRunText(result grader.Result) string {
 }
 
 // WallClockLimitText says that the diagnosis ran out of time, or returns "".
-func WallClockLimitText(result grader.Result) string {
+func WallClockLimitText(result result.Result) string {
 	if !result.EndedByClock {
 		return ""
 	}
@@ -78,15 +78,15 @@ func WallClockLimitText(result grader.Result) string {
 }
 
 // DisplayName returns the submission's name, or else its id or its program.
-func DisplayName(result grader.Result) string { return cmp.Or(result.Name, result.ID, result.Program) }
+func DisplayName(result result.Result) string { return cmp.Or(result.Name, result.ID, result.Program) }
 
 // FailedCases returns the cases that were not accepted, in order.
-func FailedCases(result grader.Result) []grader.CaseResult {
-	return slices.DeleteFunc(slices.Clone(result.Cases), func(c grader.CaseResult) bool { return c.Verdict == grader.Accepted })
+func FailedCases(r result.Result) []result.CaseResult {
+	return slices.DeleteFunc(slices.Clone(r.Cases), func(c result.CaseResult) bool { return c.Verdict == result.Accepted })
 }
 
 // Note returns the remarks for a gradebook as one line.
-func Note(result grader.Result) string {
+func Note(result result.Result) string {
 	notes := slices.Clone(result.Notes)
 	if result.Error != "" {
 		notes = append(notes, "the grader failed: "+result.Error)
@@ -109,15 +109,15 @@ func Note(result grader.Result) string {
 
 // StageProgress returns the fraction that a stage's progress bar shows: the points earned out of the
 // maximum or, for a stage that is worth no points, the cases passed out of all its cases.
-func StageProgress(stage grader.StageResult) (part, whole grader.Points) {
+func StageProgress(stage result.StageResult) (part, whole result.Points) {
 	if stage.MaxScore == 0 {
-		return grader.Points(stage.Passed), grader.Points(stage.Cases)
+		return result.Points(stage.Passed), result.Points(stage.Cases)
 	}
 	return stage.Score, stage.MaxScore
 }
 
 // WithNotRun appends the number of the stage's cases that were not run, if any.
-func WithNotRun(text string, stage grader.StageResult) string {
+func WithNotRun(text string, stage result.StageResult) string {
 	if stage.NotRun == 0 {
 		return text
 	}
@@ -125,7 +125,7 @@ func WithNotRun(text string, stage grader.StageResult) string {
 }
 
 // GradedScore returns the score that the program earned, before any manual override by the instructor.
-func GradedScore(result grader.Result) grader.Points {
+func GradedScore(result result.Result) result.Points {
 	if result.GradedScore != nil {
 		return *result.GradedScore
 	}
@@ -139,7 +139,7 @@ type Usage struct {
 }
 
 // UsageOf returns the usage of the cases together.
-func UsageOf(cases []grader.CaseResult) Usage {
+func UsageOf(cases []result.CaseResult) Usage {
 	var used Usage
 	for _, c := range cases {
 		used.CPUMS += c.CPUMS

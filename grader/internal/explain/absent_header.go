@@ -1,0 +1,163 @@
+package explain
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"isrgrade/cases"
+	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
+)
+
+var absentHeader = &analysis{
+	name: "absent header",
+	doc:  "finds out whether the program fails only because it assumes another value for an absent header line",
+	when: (*pass).isWrong,
+	run: func(ctx context.Context, p *pass) (err error) {
+		p.absentHeader, err = p.findAbsentHeader(ctx, p.runs)
+		p.hasIOError = p.hasIOError || p.absentHeader != nil
+		return err
+	},
+}
+
+// findAbsentHeader returns a fault if the program fails only cases that omit a header line, and passes the first
+// of those cases once the line is added. Otherwise it returns nil.
+func (p *pass) findAbsentHeader(ctx context.Context, runs []trial.Run) (*result.IOError, error) {
+	failed := trial.Filter(runs, trial.IsFailure)
+	if len(failed) == 0 || slices.ContainsFunc(failed, func(r trial.Run) bool { return len(omittedLines(&r)) == 0 }) {
+		return nil, nil
+	}
+	first := &failed[0]
+	complete := *first.Trace
+	complete.Config.Absent = nil // write all header lines
+	rerun, err := p.Try(ctx, first.Hidden, &complete)
+	outputWasRight := slices.Equal(first.NormalizedLines, first.Expected) // so it failed for another reason, such as a crash
+	if err != nil || rerun[0].Failed() || outputWasRight {
+		return nil, err
+	}
+	fault := &result.IOError{ID: "absent-header-line", Title: "the value of an absent header line"}
+	fault.Hint = "Your program fails only where a header line is absent. It must then act as with `" + strings.Join(omittedLines(first), "` and `") + "`"
+	if first.Hidden { // a program could leak the input through the value
+		return fault, nil
+	}
+	for _, line := range p.absentLines(first.Trace) {
+		value, found, err := p.assumedValue(ctx, line, runs)
+		if err != nil {
+			return nil, err
+		}
+		if found {
+			name := p.exercise.Word(line.name)
+			fault.Title = "the value of " + name + " when its line is absent"
+			fault.Hint = fmt.Sprintf("Without a %s line, your program acts as if it were %d. Use %d in that case", name, value, line.standard)
+			break
+		}
+	}
+	return fault, nil
+}
+
+// An absentLine is a header line that a trace may omit.
+type absentLine struct {
+	name     string
+	index    int   // in the trace's Config.Numbers
+	standard int64 // the value that the line's absence stands for
+}
+
+// absentLines returns the header lines that a trace's input omits.
+func (p *pass) absentLines(trace *cases.Trace) []absentLine {
+	var lines []absentLine
+	for i, number := range trace.Config.Numbers {
+		line := absentLine{p.exercise.Grammar.Header[i].Name, i, number}
+		if line.isAbsentFrom(trace) {
+			lines = append(lines, line)
+		}
+	}
+	return lines
+}
+
+func (l absentLine) isAbsentFrom(trace *cases.Trace) bool {
+	written := *trace
+	written.Config.Absent = slices.DeleteFunc(slices.Clone(trace.Config.Absent), func(name string) bool { return name == l.name })
+	return len(written.Header()) > len(trace.Header())
+}
+
+// withValue returns a copy of a trace in which the line has the given value. It is absent if that is the standard one.
+func (l absentLine) withValue(trace *cases.Trace, value int64) *cases.Trace {
+	config := trace.Config
+	config.Numbers = slices.Clone(config.Numbers)
+	config.Numbers[l.index] = value
+	config.Absent = nil
+	if value == l.standard {
+		config.Absent = []string{l.name}
+	}
+	return cases.NewTrace(trace.Model, config, trace.Commands())
+}
+
+// output returns what a right program prints for a trace if it takes the line to have the given value.
+func (l absentLine) output(trace *cases.Trace, value int64) []string {
+	return slices.Concat(l.withValue(trace, value).Expected()...)
+}
+
+// The values that a program is tested for. The largest stands for all that are at least as large.
+const minAssumed, maxAssumed = -1, 64
+
+// assumedValue returns the value that the program takes an absent line to have. It reports false unless exactly
+// one value reproduces the visible cases that omit the line, and the experiments that separate such values.
+func (p *pass) assumedValue(ctx context.Context, line absentLine, runs []trial.Run) (value int64, found bool, err error) {
+	var values []int64
+	for value := int64(minAssumed); value <= maxAssumed; value++ {
+		values = append(values, value)
+	}
+	keepMatching := func(r trial.Run) {
+		values = slices.DeleteFunc(values, func(value int64) bool { return !slices.Equal(r.NormalizedLines, line.output(r.Trace, value)) })
+	}
+	for _, r := range runs {
+		if !r.Hidden && !r.Long && line.isAbsentFrom(r.Trace) {
+			keepMatching(r)
+		}
+	}
+	for len(values) > 1 && !p.Spent() {
+		trace := p.separatingTrace(line, values[0], values[len(values)-1])
+		if trace == nil {
+			break
+		}
+		// The trace may depend on a value that the dialect leaves open. Hidden keeps it from serving as an example.
+		experiment, err := p.Try(ctx, true, trace)
+		if err != nil {
+			return 0, false, err
+		}
+		keepMatching(experiment[0])
+	}
+	if len(values) != 1 || values[0] == maxAssumed {
+		return 0, false, nil
+	}
+	return values[0], true, nil
+}
+
+// separatingTrace returns a trace without the line on which two values for it give different output, or nil.
+func (p *pass) separatingTrace(line absentLine, low, high int64) *cases.Trace {
+	var traces []*cases.Trace
+	for _, c := range slices.Concat(p.Cases, p.Probes) {
+		if !c.Hidden && !c.Long {
+			traces = append(traces, c.Trace)
+		}
+	}
+	for _, trace := range append(traces, p.Engine().Random(0)...) {
+		if slices.Equal(line.output(trace, low), line.output(trace, high)) {
+			continue
+		}
+		if p.exercise.Open.Fair(line.withValue(trace, low)) && p.exercise.Open.Fair(line.withValue(trace, high)) {
+			return line.withValue(trace, line.standard)
+		}
+	}
+	return nil
+}
+
+// omittedLines returns the header lines that the run's input omits.
+func omittedLines(r *trial.Run) []string {
+	complete := *r.Trace
+	complete.Config.Absent = nil
+	given := r.Trace.Header()
+	return slices.DeleteFunc(complete.Header(), func(line string) bool { return slices.Contains(given, line) })
+}

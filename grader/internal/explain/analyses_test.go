@@ -1,0 +1,109 @@
+package explain
+
+import (
+	"strings"
+	"testing"
+
+	"isrgrade/cases"
+	"isrgrade/cases/gen"
+	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
+	"isrgrade/reference/isr"
+)
+
+func TestResidualTraceTriggersNoNamedMistake(t *testing.T) {
+	ids := []string{"hw-over-all-replicas", "early-rejoin"}
+	rules, named := rulesWith(ids...), rulesWith(ids...)
+	rules.Leaves = func(c *isr.Config, s *isr.State, replica int, t int64) bool {
+		doubled := *c
+		doubled.LagMax *= 2
+		return named.Leaves(&doubled, s, replica, t)
+	}
+	p := passOf(t, programOf(rules))
+	if p.Remaining = p.describeResidual(hypothesisOf(ids...), p.runs); p.Remaining == nil {
+		t.Fatal("no residual")
+	}
+	if err := p.isolateResidual(t.Context(), hypothesisOf(ids...), p.runs); err != nil {
+		t.Fatal(err)
+	}
+	found := p.Remaining.Counterexample
+	if found == nil || found.Minimal != result.OneMinimal {
+		t.Fatalf("the residual trace is %+v, want a 1-minimal one", found)
+	}
+	trace, err := p.exercise.Parse("remaining", []byte(found.Trace))
+	if err != nil {
+		t.Fatal(err)
+	}
+	right := strings.Join(found.Expected, " ")
+	if shown := strings.Join(programOf(named)(trace), " "); shown != right {
+		t.Errorf("the named mistakes affect the trace: got %s, want %s", shown, right)
+	}
+	if printed := strings.Join(programOf(rules)(trace), " "); printed == right {
+		t.Errorf("the program is right on\n%s", found.Trace)
+	}
+}
+
+// A follower that returns below the leader's LEO is in time only by the second branch, so a program without that branch
+// removes it again before it can be seen.
+func TestARuleIsNotBrokenWhileOneThatItNeedsIsUntested(t *testing.T) {
+	step := func(rule, broken string, needs ...string) gen.Step {
+		return gen.Step{Rule: rule, Broken: broken, Needs: needs}
+	}
+	suite := *theExercise()
+	exercise, judge := *suite.exercise, *suite.exercise.Judge
+	judge.Steps = func(*cases.Trace, []string) []gen.Step {
+		return []gen.Step{step("leaves-silent", "kept"), step("second-branch", "", "leaves-silent"), step("joins-at-hw", "absent", "second-branch")}
+	}
+	exercise.Judge, suite.exercise = &judge, &exercise
+	if steps := suite.stepsOfRules(make([]trial.Run, 1)); len(steps["joins-at-hw"]) != 0 || len(steps["leaves-silent"]) != 1 {
+		t.Errorf("these steps count: %v", steps)
+	}
+}
+
+// A program that never removes a follower never shows that it would remove one too early.
+func TestAMistakeThatAnotherCancelsIsNotShown(t *testing.T) {
+	p := passOf(t, programOf(rulesWith("never-shrinks")))
+	p.named, p.exact = hypothesisOf("no-second-branch", "never-shrinks"), true
+	claims := []result.Claim{{ID: "no-second-branch"}, {ID: "never-shrinks"}}
+	if err := p.addClaimTraces(t.Context(), claims); err != nil {
+		t.Fatal(err)
+	}
+	if claims[0].ID != "never-shrinks" || !claims[0].IsShown() || claims[1].IsShown() || claims[1].Counterexample != nil {
+		t.Errorf("the claims are %+v, want never-shrinks first and alone shown", claims)
+	}
+}
+
+// A program that never prints the leader matches leader-removable, but also omits a leader that is
+// not late.
+func TestAMistakeThatAnotherFaultImitatesIsNotShown(t *testing.T) {
+	p := passOf(t, func(trace *cases.Trace) []string { return replaced(programOf(rulesWith())(trace), `ISR=\d+,`, "ISR=") })
+	p.named = hypothesisOf("leader-removable")
+	claims := []result.Claim{{ID: "leader-removable"}}
+	if err := p.addClaimTraces(t.Context(), claims); err != nil || claims[0].IsShown() {
+		t.Errorf("shown by %+v, error %v", claims[0].Counterexample, err)
+	}
+}
+
+func TestAProgramThatFailedIsRunOnTheProbesToo(t *testing.T) {
+	wrong, silent := programOf(rulesWith("hw-decreases")), func(*cases.Trace) []string { return []string{} }
+	for _, row := range []struct {
+		program  program
+		failFast bool
+		probes   int
+		why      string
+	}{
+		{wrong, false, len(theExercise().Probes), "wrong replies"},
+		{wrong, true, 0, "fail-fast"},
+		{silent, false, 0, "no replies"},
+	} {
+		p := passOf(t, row.program)
+		if p.FailFast = row.failFast; probes.when(p) {
+			if err := probes.run(t.Context(), p); err != nil {
+				t.Fatal(err)
+			}
+		}
+		if further := len(p.probeRuns) - len(p.UsableRuns(p.runs)); further != row.probes || len(p.Probes) == 0 {
+			t.Errorf("%s: %d probes were run of %d", row.why, further, len(p.Probes))
+		}
+	}
+}

@@ -1,0 +1,66 @@
+package explain
+
+import (
+	"context"
+	"slices"
+
+	"isrgrade/cases"
+	"isrgrade/grader/internal/analysis/hints"
+	"isrgrade/grader/internal/analysis/reduce"
+	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
+)
+
+func newCounterexample(run *trial.Run, minimal string) *result.Counterexample {
+	c := &result.Counterexample{
+		Trace: run.Trace.WithReplies().String(), Commands: len(run.Trace.Steps), Minimal: minimal,
+		Expected: run.Expected, Actual: linesUpTo(run.Lines, len(run.Expected)), Verdict: run.Verdict,
+		Reasoning: reasoningBetween(run.Trace, 0, len(run.Trace.Steps)-1),
+		Stderr:    hints.StderrTail(run.Outcome.Stderr, maxStderrLines),
+	}
+	if run.FirstDiff != nil {
+		c.Line, c.Field, c.Command = run.FirstDiff.Line+1, run.Trace.Model.Word(run.FirstDiff.Field), CommandText(run, run.FirstDiff.Line)
+	}
+	return c
+}
+
+// reduce shrinks the trace of a failed run. It tries only the traces that allowed accepts, and keeps only the
+// failures that wanted accepts. A nil function accepts everything.
+func (p *pass) reduce(ctx context.Context, failing *trial.Run, allowed func(*cases.Trace) bool, wanted func(*trial.Run) bool) (*result.Counterexample, error) {
+	smallest, minimal, err := p.reduceRun(ctx, failing, allowed, wanted)
+	if err != nil {
+		return nil, err
+	}
+	return newCounterexample(&smallest, minimal), nil
+}
+
+// reduceRun is like reduce, but returns the run and the value for Counterexample.Minimal.
+func (p *pass) reduceRun(ctx context.Context, failing *trial.Run, allowed func(*cases.Trace) bool, wanted func(*trial.Run) bool) (trial.Run, string, error) {
+	reducer := reduce.Reducer{Exercise: p.exercise, Experimenter: p.Experimenter, Allowed: allowed, Wanted: wanted}
+	smallest, minimal, err := reducer.Reduce(ctx, *failing)
+	if minimal {
+		return smallest, result.OneMinimal, err
+	}
+	return smallest, result.Reduced, err
+}
+
+// isReducible reports whether a run has a wrong line and hit no limit, so that it is cheap to repeat.
+func isReducible(r trial.Run) bool {
+	return r.FirstDiff != nil && (r.Verdict == result.WrongAnswer || r.Verdict == result.RunTimeError)
+}
+
+// hasWrongReply reports whether some run ended normally with a wrong reply.
+func hasWrongReply(runs []trial.Run) bool {
+	return slices.ContainsFunc(runs, func(r trial.Run) bool { return r.Verdict == result.WrongAnswer && len(r.Replies) > 0 })
+}
+
+// shortestRun returns the first run with the smallest input among those that match, or nil.
+func shortestRun(runs []trial.Run, matches func(trial.Run) bool) *trial.Run {
+	var shortest *trial.Run
+	for i, r := range runs {
+		if (shortest == nil || len(r.Input) < len(shortest.Input)) && matches(r) {
+			shortest = &runs[i]
+		}
+	}
+	return shortest
+}

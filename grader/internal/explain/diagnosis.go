@@ -1,0 +1,66 @@
+package explain
+
+import (
+	"slices"
+
+	"isrgrade/grader/internal/analysis/hints"
+	"isrgrade/grader/result"
+)
+
+// Diagnosis is what further runs revealed about a program. Its exported fields are those of [result.Result].
+type Diagnosis struct {
+	Mistakes       []result.Claim
+	Rules          []result.Rule
+	Behavior       []result.Behavior
+	NotBegun       []string
+	PrintsTheSame  [][]string
+	Likeness       []string
+	Explained      *result.Explained
+	FailsWhen      *result.Condition
+	Remaining      *result.Residual
+	Step           *result.Step
+	Counterexample *result.Counterexample
+	Flaky          *result.Flaky
+	EndedByClock   bool
+	Error          string // the score is still valid
+
+	hints            *hints.Found // if not nil, it replaces the hints of the score
+	absentHeader     *result.IOError
+	runRisks         []result.Risk    // if not nil, it replaces those of the score
+	residualEvidence *result.Evidence // for the case Remaining.Example
+}
+
+// AddTo returns a scored result with the diagnosis.
+func (d Diagnosis) AddTo(r result.Result) result.Result {
+	r.Mistakes, r.Rules, r.Behavior, r.NotBegun = append([]result.Claim{}, d.Mistakes...), d.Rules, d.Behavior, d.NotBegun
+	r.PrintsTheSame, r.Likeness, r.Explained, r.FailsWhen = d.PrintsTheSame, d.Likeness, d.Explained, d.FailsWhen
+	r.Remaining, r.Step, r.Counterexample, r.Flaky, r.EndedByClock = d.Remaining, d.Step, d.Counterexample, d.Flaky, d.EndedByClock
+	if d.Error != "" {
+		r.Error = d.Error
+	}
+	if d.hints != nil {
+		SetHints(&r, *d.hints)
+	}
+	if d.absentHeader != nil {
+		r.LeadWith(*d.absentHeader)
+	}
+	if d.runRisks != nil {
+		r.RunRisks = d.runRisks
+	}
+	r.Cases = slices.Clone(r.Cases)
+	for i, c := range r.Cases {
+		if d.Remaining != nil && c.Name == d.Remaining.Example && c.Evidence == nil {
+			r.Cases[i].Evidence = d.residualEvidence
+		}
+	}
+	return r
+}
+
+// SetHints replaces the result's hints about input and output, and the two fields that single one of them out:
+// the error to fix first, and the hint that quotes the program's error message.
+func SetHints(r *result.Result, found hints.Found) {
+	r.Hints, r.IOError, r.QuotedError = found.Hints, (*result.IOError)(found.FixFirst), nil
+	if found.ErrorMessage != "" {
+		r.QuotedError = &result.QuotedError{Message: found.ErrorMessage, Hint: found.ErrorHint}
+	}
+}

@@ -1,0 +1,139 @@
+package explain
+
+import (
+	"strings"
+
+	"github.com/sergi/go-diff/diffmatchpatch"
+
+	"isrgrade/cases"
+	"isrgrade/grader/internal/analysis/hints"
+	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
+	"isrgrade/reference"
+)
+
+// maxStderrLines is how many of the last lines of standard error are kept.
+const maxStderrLines = 10
+
+// EvidenceOf collects what a person needs to understand a failed run.
+func (x *Exercise) EvidenceOf(r *trial.Run) *result.Evidence {
+	// Replayed holds the arguments with which check runs just this case.
+	e := &result.Evidence{Stderr: hints.StderrTail(r.Outcome.Stderr, maxStderrLines), Replayed: "--case " + r.Name}
+	if !x.exercise.Usual { // not the default track
+		e.Replayed = "--track " + x.exercise.ID + " " + e.Replayed
+	}
+	if r.FirstDiff == nil {
+		return e
+	}
+	command := r.CommandOf(r.FirstDiff.Line)
+	e.Reasoning = append(reasoning(r.Trace, command), brokenInvariant(r)...)
+	if r.Long {
+		return e // the trace is too long to read, so the report shows the counterexample instead
+	}
+	// Show the whole input if a later command may have ended the run, or if the output is a single line,
+	// which may hold all replies without newlines between them.
+	if r.Verdict != result.WrongAnswer || len(r.Lines) == 1 {
+		command = len(r.Trace.Steps) - 1
+	}
+	e.Trace = inputUpTo(r.Trace, command)
+	e.Rest = inputUpTo(r.Trace, len(r.Trace.Steps)-1)[len(e.Trace):]
+	e.Expected = linesUpTo(r.Expected, r.FirstDiff.Line)
+	e.Actual = linesUpTo(r.Lines, r.FirstDiff.Line)
+	e.Diff = lineDiff(r.Expected, r.Lines)
+	return e
+}
+
+// brokenInvariant describes the track's invariant that the output violates, if any.
+func brokenInvariant(r *trial.Run) []string {
+	if checkInvariants := r.Trace.Model.Broken; checkInvariants != nil {
+		return checkInvariants(r.Trace.Commands(), r.Lines)
+	}
+	return nil
+}
+
+func inputUpTo(trace *cases.Trace, command int) []string {
+	lines := trace.Header()
+	for i := range trace.Steps[:command+1] {
+		lines = append(lines, trace.Text(i))
+	}
+	return lines
+}
+
+func linesUpTo(lines []string, last int) []string {
+	var kept []string
+	for _, line := range lines[:min(len(lines), last+1)] {
+		kept = append(kept, trial.Shortened(line))
+	}
+	return kept
+}
+
+// reasoning returns the reference's explanation of how it handles a command. It also explains the commands
+// directly before that one that print nothing.
+func reasoning(trace *cases.Trace, command int) []string {
+	if command < 0 {
+		return nil
+	}
+	from, replies := command, trace.Expected()
+	for from > 0 && len(replies[from-1]) == 0 {
+		from--
+	}
+	return reasoningBetween(trace, from, command)
+}
+
+// reasoningBetween returns the commands from first to last inclusive, each followed by the reference's
+// reasoning, indented.
+func reasoningBetween(trace *cases.Trace, first, last int) []string {
+	simulator := trace.Model.NewPlayer()
+	simulator.Begin(&trace.Config)
+	var reply reference.Reply
+	var lines []string
+	for i := range trace.Steps[:last+1] {
+		command := &trace.Steps[i].Command
+		if i >= first {
+			lines = append(lines, trace.Text(i))
+			for _, reason := range simulator.Explain(command) {
+				lines = append(lines, "  "+reason)
+			}
+		}
+		simulator.Step(command, &reply)
+	}
+	return lines
+}
+
+// maxDiffLines is the length of the longest output for which a diff is computed.
+const maxDiffLines = 400
+
+// lineDiff compares the actual output with the expected output. It prefixes common lines with " ",
+// missing lines with "-" and extra lines with "+".
+func lineDiff(expected, actual []string) []string {
+	if len(expected) > maxDiffLines || len(actual) > maxDiffLines {
+		return nil
+	}
+	marks := map[diffmatchpatch.Operation]string{diffmatchpatch.DiffEqual: " ", diffmatchpatch.DiffDelete: "-", diffmatchpatch.DiffInsert: "+"}
+	differ := diffmatchpatch.New()
+	a, b, table := differ.DiffLinesToRunes(joinShortened(expected), joinShortened(actual))
+	var lines []string
+	for _, part := range differ.DiffCharsToLines(differ.DiffMainRunes(a, b, false /* checklines */), table) {
+		for line := range strings.Lines(part.Text) {
+			lines = append(lines, marks[part.Type]+strings.TrimSuffix(line, "\n"))
+		}
+	}
+	return lines
+}
+
+func joinShortened(lines []string) string {
+	var text strings.Builder
+	for _, line := range lines {
+		text.WriteString(trial.Shortened(line) + "\n")
+	}
+	return text.String()
+}
+
+// CommandText returns the command that prints a line of output, or "" for an extra line.
+func CommandText(r *trial.Run, line int) string {
+	command := r.CommandOf(line)
+	if command < 0 || line >= len(r.Expected) {
+		return ""
+	}
+	return r.Trace.Text(command)
+}

@@ -1,0 +1,117 @@
+package explain
+
+import (
+	"cmp"
+	"slices"
+
+	"isrgrade/cases/gen"
+	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
+)
+
+// RuleCases returns the traces by which the rules are judged. They are the same for every program, and so may be shown.
+func (x *Exercise) RuleCases() []trial.Case {
+	if x.exercise.Judge == nil {
+		return nil
+	}
+	var all []trial.Case
+	for i, trace := range x.exercise.Judge.Traces(&x.exercise.Track) {
+		if x.exercise.Open != nil && i%4 == 2 { // some leave out the optional header lines
+			trace.Config.Absent = x.exercise.Open.Omit
+		}
+		if trace = x.exercise.Open.Adapt(trace); trace != nil && x.exercise.Open.Fair(trace) {
+			all = append(all, newExperimentCase(trace, trial.Visible))
+		}
+	}
+	return all
+}
+
+const minRuleTests = 2 // the steps that must test a rule for it to hold
+
+// judgedStep is a step, with the run that it is in.
+type judgedStep struct {
+	gen.Step
+	run *trial.Run
+}
+
+// stepsOfRules returns the steps that count, by the id of their rule. A step does not count if it needs a rule that is broken
+// or untested.
+func (x *Exercise) stepsOfRules(runs []trial.Run) map[string][]judgedStep {
+	var all []judgedStep
+	for i := range runs {
+		for _, step := range x.exercise.Judge.Steps(runs[i].Trace, runs[i].Lines) {
+			all = append(all, judgedStep{step, &runs[i]})
+		}
+	}
+	isBroken := func(id string) bool {
+		return slices.ContainsFunc(all, func(step judgedStep) bool { return step.Rule == id && step.Broken != "" })
+	}
+	isInDoubt := func(id string) bool {
+		tests := func(step judgedStep) bool { return step.Rule == id && !slices.ContainsFunc(step.Needs, isBroken) }
+		return isBroken(id) || !slices.ContainsFunc(all, tests)
+	}
+	byRule := map[string][]judgedStep{}
+	for _, step := range all {
+		if !slices.ContainsFunc(step.Needs, isInDoubt) {
+			byRule[step.Rule] = append(byRule[step.Rule], step)
+		}
+	}
+	return byRule
+}
+
+// JudgeRules judges the runs of a program on [Exercise.RuleCases]. It needs only their fields Case and Comparison.
+func (x *Exercise) JudgeRules(runs []trial.Run) []result.Rule {
+	steps := x.stepsOfRules(runs)
+	var rules []result.Rule
+	for _, judged := range x.exercise.Judge.Rules {
+		rule := result.Rule{ID: judged.ID, State: result.RuleUntested, Text: x.translate(judged.Text)}
+		broken := trial.Filter(steps[rule.ID], func(step judgedStep) bool { return step.Broken != "" })
+		if len(broken) > 0 {
+			rule = x.brokenRule(judged, slices.MinFunc(broken, clearerStep))
+		} else if len(steps[rule.ID]) >= minRuleTests {
+			rule.State = result.RuleHeld
+		}
+		rules = append(rules, rule)
+	}
+	return rules
+}
+
+// BreaksRule reports whether a step of one run breaks the rule. Unlike [Exercise.JudgeRules], it does not ask whether the
+// rules that the step needs have held, which one run seldom shows.
+func (x *Exercise) BreaksRule(run trial.Run, id string) bool {
+	return slices.ContainsFunc(x.exercise.Judge.Steps(run.Trace, run.Lines), func(step gen.Step) bool { return step.Rule == id && step.Broken != "" })
+}
+
+// clearerStep orders the steps that break a rule: by stage, then those that a right program's reply contradicts, then
+// those that are the first wrong line, then the early ones.
+func clearerStep(a, b judgedStep) int {
+	rank := func(step judgedStep) int {
+		switch {
+		case !step.Differs:
+			return 2
+		case step.run.FirstDiff != nil && step.run.FirstDiff.Line < step.Line:
+			return 1
+		}
+		return 0
+	}
+	return cmp.Or(cmp.Compare(a.Stage, b.Stage), rank(a)-rank(b), a.Reply-b.Reply)
+}
+
+func (x *Exercise) brokenRule(judged gen.Rule, step judgedStep) result.Rule {
+	example := newCounterexample(step.run, result.Reduced)
+	example.Actual = linesUpTo(step.run.Lines[step.Line-step.Reply:], len(step.run.Expected)) // other lines may precede the replies
+	example.Line, example.Command, example.Field = step.Reply+1, CommandText(step.run, step.Reply), x.exercise.Word(judged.Field)
+	return result.Rule{
+		ID: judged.ID, State: result.RuleBroken, Text: x.translate(judged.Text),
+		Stage: step.Stage, Observed: x.translate(step.Broken), Counterexample: example,
+	}
+}
+
+// KeptSteps counts, by the id of a rule, the replies that keep it in runs on [Exercise.RuleCases].
+func (x *Exercise) KeptSteps(runs []trial.Run) map[string]int {
+	kept := map[string]int{}
+	for id, steps := range x.stepsOfRules(runs) {
+		kept[id] = len(trial.Filter(steps, func(step judgedStep) bool { return step.Broken == "" }))
+	}
+	return kept
+}

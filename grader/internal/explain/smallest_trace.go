@@ -1,0 +1,40 @@
+package explain
+
+import (
+	"context"
+	"slices"
+
+	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
+)
+
+var smallestTrace = &analysis{
+	name: "smallest trace",
+	doc:  "reduces the smallest failing case, if no fault has a trace yet",
+	when: func(p *pass) bool { return (p.isWrong() || p.onlyDebugPrints) && len(p.examples()) == 0 },
+	run: func(ctx context.Context, p *pass) (err error) {
+		p.Tell("looking for the smallest trace")
+		p.Counterexample, err = p.reduceSmallest(ctx, p.exactRuns())
+		return err
+	},
+}
+
+// reduceSmallest reduces the smallest failing case of the first failed stage. It returns nil if there is no
+// such case, for example because the program only times out.
+func (p *pass) reduceSmallest(ctx context.Context, runs []trial.Run) (*result.Counterexample, error) {
+	smallest := smallestFailure(runs)
+	if smallest == nil {
+		return nil, nil
+	}
+	return p.reduce(ctx, smallest, p.withinStage(smallest.Stage, smallest.Trace), nil)
+}
+
+// smallestFailure returns the failed run with the smallest input in the first failed stage. It
+// considers only wrong answers and crashes, which are quick to repeat.
+func smallestFailure(runs []trial.Run) *trial.Run {
+	stage := trial.FirstFailedStage(runs)
+	return shortestRun(runs, func(r trial.Run) bool {
+		failsOnlyStrictly := r.Public && slices.Equal(r.NormalizedLines, r.Expected) // a course's tests compare exactly
+		return r.Stage == stage && isReducible(r) && !failsOnlyStrictly
+	})
+}

@@ -1,0 +1,166 @@
+package explain
+
+import (
+	"context"
+	"slices"
+
+	"isrgrade/cases"
+	"isrgrade/cases/gen"
+	"isrgrade/grader/internal/analysis/stored"
+	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
+	"isrgrade/internal/dialect"
+)
+
+var unscored = &analysis{
+	name: "unscored traces",
+	doc:  "runs long traces with unusual ids, and reduces one that the program fails",
+	when: func(p *pass) bool { return p.passed() && p.coversAllRules() },
+	run: func(ctx context.Context, p *pass) error {
+		p.Tell("trying further traces")
+		return p.tryUnscored(ctx, p.runs)
+	},
+}
+
+// A program that passes every case is also run on a few long traces. They are worth no points, but a
+// program that fails one is wrong, and its author should know.
+const (
+	unscoredTraces   = 12 // these make up about a sixth of the runs of `isrgrade check`
+	unscoredCommands = 400
+	unscoredSeed     = 33
+)
+
+// unusualIDs holds two sets of broker ids, each of which is used in a third of the traces. Within a set,
+// some ids are substrings of others, and the ids sort differently as text and as numbers. The ids of the
+// second set exceed 127, which exposes programs that compare Java Integers with == or store an id in a
+// byte.
+var unusualIDs = [...][12]int64{
+	{1, 2, 10, 11, 12, 21, 101, 112, 121, 211, 1012, 1121},
+	{300, 1001, 1002, 1003, 1300, 2001, 2002, 3000, 3001, 10010, 10011, 10020},
+}
+
+// smallIDs replaces unusual ids that have no part in a failure.
+var smallIDs = [...]int64{1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12}
+
+// unscoredCases returns the stored long traces, followed by enough random ones to reach unscoredTraces. It
+// omits stored traces that depend on something that the dialect (the trace format) leaves unspecified, which
+// exercise.Open describes. If reorder is true, every second trace has a leader that is not the lowest id.
+func unscoredCases(exercise *gen.Exercise, reorder bool) ([]trial.Case, error) {
+	traces, err := stored.Long.Traces(&exercise.Track)
+	traces = slices.DeleteFunc(traces, func(trace *cases.Trace) bool { return !exercise.Open.Fair(trace) })
+	hasGenerator := exercise.Write != nil
+	for i := len(traces); i < unscoredTraces && hasGenerator && err == nil; i++ {
+		options := gen.Options{Seed: unscoredSeed, Commands: unscoredCommands, Followers: exercise.MostFollowers - i%max(1, exercise.MostFollowers)}
+		var trace *cases.Trace
+		if trace, err = gen.Candidate(exercise, options, i); err == nil {
+			traces = append(traces, trace)
+		}
+	}
+	var all []trial.Case
+	for i, trace := range traces {
+		if set := i % (1 + len(unusualIDs)); set > 0 { // 0 keeps the original ids
+			trace.Config.Brokers = withIDs(trace.Config.Brokers, unusualIDs[set-1][:])
+		}
+		if reorder && i%2 == 1 {
+			trace.Config.Brokers = withOtherLeader(trace.Config.Brokers, i/2)
+		}
+		all = append(all, newExperimentCase(trace, trial.Visible))
+	}
+	return all, err
+}
+
+// withIDs returns a copy of brokers in which the smallest id is replaced with ids[0], the next smallest
+// with ids[1], and so on.
+func withIDs(brokers, ids []int64) []int64 {
+	sorted, replaced := slices.Sorted(slices.Values(brokers)), slices.Clone(brokers)
+	for i, id := range brokers {
+		replaced[i] = ids[slices.Index(sorted, id)]
+	}
+	return replaced
+}
+
+// listsIDsAscending reports whether the dialect's cases list the replicas in ascending order. The leader then has
+// the lowest id in all of them, which a program must not rely on.
+func listsIDsAscending(exercise *gen.Exercise) bool {
+	return exercise.Open != nil && exercise.Open.Ascending
+}
+
+// withOtherLeader reorders ascending ids so that the first, which is the leader, is not the lowest. It reverses
+// them for an even n, and rotates them for an odd n.
+func withOtherLeader(ids []int64, n int) []int64 {
+	ids = slices.Clone(ids)
+	if n%2 == 0 || len(ids) < 3 {
+		slices.Reverse(ids)
+		return ids
+	}
+	leader := 1 + n/2%(len(ids)-2) // neither the lowest nor the highest
+	return slices.Concat(ids[leader:], ids[:leader])
+}
+
+// tryUnscored runs a program that has passed the cases (the argument scored) on the unscored traces. If it
+// fails one, the diagnosis gets a reduced counterexample.
+func (p *pass) tryUnscored(ctx context.Context, scored []trial.Run) error {
+	all, err := p.Unscored()
+	if err != nil {
+		return err
+	}
+	if listsIDsAscending(p.exercise) { // a strict comparison would allow only one of the two orders
+		p.Lenient = true
+	}
+	runs, err := p.tryCases(ctx, all)
+	if err != nil {
+		return err
+	}
+	p.runRisks = p.RunRisks(slices.Concat(scored, runs)) // what the online course's tests may reject
+	runs = trial.Filter(runs, isReducible)
+	if len(runs) == 0 {
+		return nil
+	}
+	earliest := slices.MinFunc(runs, func(a, b trial.Run) int { return a.CommandOf(a.FirstDiff.Line) - b.CommandOf(b.FirstDiff.Line) })
+	if p.Counterexample, err = p.reduceUnscored(ctx, earliest); err != nil {
+		return err
+	}
+	if p.exercise.DialectName() == dialect.Course {
+		p.runRisks = append(p.runRisks, p.unscoredRisk(p.Counterexample))
+	}
+	return nil
+}
+
+// inAnyOrder returns a pass whose traces may list the replicas in any order, as the unscored traces do.
+func (p *pass) inAnyOrder() *pass {
+	if !listsIDsAscending(p.exercise) {
+		return p
+	}
+	anyOrder, loaded, exercise, open := *p, *p.Exercise, *p.exercise, *p.exercise.Open
+	open.Ascending, exercise.Open, loaded.exercise, anyOrder.Exercise = false, &open, &exercise, &loaded
+	return &anyOrder
+}
+
+// reduceUnscored reduces a failed unscored trace. Its ids stay out of order only if the failure needs that.
+func (p *pass) reduceUnscored(ctx context.Context, failing trial.Run) (*result.Counterexample, error) {
+	if !listsIDsAscending(p.exercise) || slices.IsSorted(failing.Trace.Config.Brokers) {
+		return p.reduce(ctx, &failing, nil, nil)
+	}
+	withSmallIDs := *failing.Trace
+	withSmallIDs.Config.Brokers = withIDs(failing.Trace.Config.Brokers, smallIDs[:])
+	runs, err := p.Try(ctx, trial.Visible, p.exercise.Open.Adapt(failing.Trace), &withSmallIDs)
+	if err != nil {
+		return nil, err
+	}
+	ascendingRun, smallIDsRun := runs[0], runs[1]
+	if isReducible(ascendingRun) {
+		return p.reduce(ctx, &ascendingRun, nil, nil)
+	}
+	if isReducible(smallIDsRun) {
+		failing = smallIDsRun
+	}
+	return p.inAnyOrder().reduce(ctx, &failing, nil, nil)
+}
+
+// coversAllRules reports whether a program that passes the suite can be expected to implement every rule.
+// That is so if the suite is not a selection of cases, and includes the exercise's last stage
+// or the user's own cases.
+func (p *pass) coversAllRules() bool {
+	last := p.exercise.Stages[len(p.exercise.Stages)-1].ID
+	return !p.IsSubset && slices.ContainsFunc(p.Scored.Stages, func(stage result.StageResult) bool { return stage.ID == last || stage.ID == cases.OwnStage })
+}

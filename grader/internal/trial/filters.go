@@ -1,0 +1,56 @@
+package trial
+
+import (
+	"slices"
+
+	"isrgrade/grader/result"
+)
+
+// Filter returns a new slice with the elements for which keep reports true.
+func Filter[T any](all []T, keep func(T) bool) []T {
+	return slices.DeleteFunc(slices.Clone(all), func(x T) bool { return !keep(x) })
+}
+
+// IsFailure reports whether a run failed.
+func IsFailure(r Run) bool { return r.Failed() }
+
+// TimedOut reports whether a run reached the time limit.
+func TimedOut(r Run) bool { return r.Verdict == result.TimeLimitExceeded }
+
+// IsVisible reports whether a run is of a visible case.
+func IsVisible(r Run) bool { return !r.Hidden }
+
+// CountFailures returns the number of failed runs.
+func CountFailures(runs []Run) int { return len(Filter(runs, IsFailure)) }
+
+// FirstFailedStage returns the id of the first stage with a failed case, or "".
+func FirstFailedStage(runs []Run) string {
+	if i := slices.IndexFunc(runs, IsFailure); i >= 0 {
+		return runs[i].Stage
+	}
+	return ""
+}
+
+// FirstJudgeError returns the first failure of the grader itself among the runs, or nil.
+func FirstJudgeError(runs []Run) error {
+	for i := range runs {
+		if runs[i].JudgeErr != nil {
+			return runs[i].JudgeErr
+		}
+	}
+	return nil
+}
+
+// FirstOfEachKind returns the index of the first failed run of each kind. Two failures are of the same kind
+// if they have the same verdict and the same wrong field.
+func FirstOfEachKind(runs []Run) []int {
+	var kinds []string
+	var first []int
+	for i := range runs {
+		if runs[i].Failed() && !slices.Contains(kinds, runs[i].FailureKind()) {
+			kinds = append(kinds, runs[i].FailureKind())
+			first = append(first, i)
+		}
+	}
+	return first
+}

@@ -1,0 +1,24 @@
+package result
+
+// A Doubt is an open question about a grade, such as which of a student's files should count. The
+// instructor decides, with an override in grading.yaml.
+type Doubt struct {
+	Kind string `json:"kind"` // one of the constants below
+	Text string `json:"text"` // one line; untrusted, since it contains the student's file names
+	// Program is the file that could be graded instead, written as an override in grading.yaml would name
+	// it. It may be empty.
+	Program string `json:"program,omitempty"`
+	// Upload is the number of the student's upload that a DoubtAttempt is about, counting from 1.
+	Upload int `json:"upload,omitempty"`
+}
+
+// The kinds of Doubt.
+const (
+	DoubtChoice  = "choice"          // several of the student's programs print replies, and score differently
+	DoubtUnused  = "unused"          // a file might have been a program, and was not used
+	DoubtAttempt = "earlier-attempt" // the graded program scores 0, and an earlier attempt has another program
+	// DoubtOverride means that the facts have changed since an override was written. DoubtReview means the same
+	// of an override that only says "reviewed".
+	DoubtOverride = "outdated-override"
+	DoubtReview   = "outdated-review"
+)

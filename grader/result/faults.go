@@ -1,0 +1,173 @@
+package result
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+
+	"isrgrade/internal/risk"
+)
+
+// A program may have several faults: named mistakes (each a [Claim]), wrong rules without a name (each a
+// [Behavior]), an unwritten stage, a crash. Each has a string key, by which an [Example], a [Location] or a
+// [Divergence] refers to it. The key of a named mistake is its id.
+
+// The keys of the faults that have no name.
+const (
+	FaultStep        = "next-step"   // the stage of [Result.Step]
+	FaultUnexplained = "unexplained" // a wrong answer that no named mistake or Behavior explains
+	FaultCrash       = "crash"       // a crash or an endless loop
+)
+
+// A Fault identifies one fault of a program. Exactly one field is set.
+type Fault struct {
+	Name     string // the id of a named mistake, or one of the constants above
+	Rule     string // the id of a broken rule
+	Behavior int    // the position in [Result.Behavior], counting from 1
+}
+
+// Key returns the fault as JSON has it.
+func (f Fault) Key() string {
+	switch {
+	case f.Rule != "":
+		return "rule-" + f.Rule
+	case f.Behavior > 0:
+		return "behavior-" + strconv.Itoa(f.Behavior)
+	}
+	return f.Name
+}
+
+// BehaviorKey returns the key of the i'th element of [Result.Behavior].
+func BehaviorKey(i int) string { return Fault{Behavior: i + 1}.Key() }
+
+// Step is what the author of an unfinished program should write next.
+type Step struct {
+	Stage string `json:"stage"` // the earliest stage that fails
+	Title string `json:"title"`
+	Rule  string `json:"rule"` // the stage's rule, with the names of the trace format in use
+	// Counterexample is a trace of that stage on which the program fails, or nil.
+	Counterexample *Counterexample `json:"counterexample,omitempty"`
+}
+
+// IOError is a fault in how a program reads, prints or exits. It must be fixed before any wrong rule.
+type IOError struct {
+	ID    string `json:"id"`
+	Title string `json:"title"` // a few words, such as "a debug print on standard output"
+	Hint  string `json:"hint"`  // the element of [Result.Hints] that describes it
+}
+
+// Condition is a property of traces without which the program was never seen to fail.
+type Condition struct {
+	ID   string `json:"id"`
+	Text string `json:"text"` // completes "Your program goes wrong only when"
+	// Of counts the new traces that meet the condition and were run, and Failed those that the program failed.
+	// Others counts the traces that do not meet it and were run. The program passed all of these.
+	Failed int `json:"failed"`
+	Of     int `json:"of"`
+	Others int `json:"others"`
+	// Besides reports that the program has other faults too, whose failures were not counted.
+	Besides bool `json:"besides,omitempty"`
+	// Slips describes the usual causes in the program's language, one sentence each.
+	Slips []string `json:"slips,omitempty"`
+	// Words are lower-case keywords of the source lines that are likely to hold such a cause.
+	Words []string `json:"-"`
+}
+
+// Risk is a reason for which the tests of an online course may reject a program, whatever its points here.
+type Risk = risk.Risk
+
+// RiskCourseTest is the id of the risk that the program fails one of the course's own tests.
+const RiskCourseTest = "course-test"
+
+// IsShown reports whether a trace was found on which the program makes this mistake alone. Results of
+// releases up to 1.2.0 do not say, and count as shown.
+func (c Claim) IsShown() bool { return c.Shown == nil || *c.Shown }
+
+// MistakesByStage returns the mistakes in the order of their stages. Those that only mean that a stage is not begun
+// come last.
+func (r Result) MistakesByStage() []Claim {
+	written := slices.IndexFunc(r.Mistakes, func(c Claim) bool { return c.StandsFor(r.NotBegun) })
+	if written < 0 {
+		written = len(r.Mistakes)
+	}
+	sorted := slices.Clone(r.Mistakes)
+	slices.SortStableFunc(sorted[:written], func(a, b Claim) int { return cmp.Compare(a.Stage, b.Stage) }) // a stage's id begins with its number
+	return sorted
+}
+
+// Example is a trace that shows one fault.
+type Example struct {
+	Fault string // the key of Of
+	*Counterexample
+	Of Fault
+}
+
+// Examples returns the trace of each fault that has one, in the order in which a report lists them. No fault
+// and no trace occurs twice. Of the broken rules, only the first counts.
+func (r Result) Examples() []Example {
+	var all []Example
+	add := func(fault Fault, c *Counterexample) {
+		if c != nil && !slices.ContainsFunc(all, func(e Example) bool { return e.Of == fault || e.Trace == c.Trace }) {
+			all = append(all, Example{fault.Key(), c, fault})
+		}
+	}
+	if r.Step != nil {
+		add(Fault{Name: FaultStep}, r.Step.Counterexample)
+	}
+	if broken := r.BrokenRules(); len(broken) > 0 {
+		add(Fault{Rule: broken[0].ID}, broken[0].Counterexample)
+	}
+	for _, claim := range r.MistakesByStage() {
+		add(Fault{Name: claim.ID}, claim.Counterexample)
+	}
+	for i, behavior := range r.Behavior {
+		add(Fault{Behavior: i + 1}, behavior.Counterexample)
+	}
+	if r.Remaining != nil {
+		add(Fault{Name: FaultUnexplained}, r.Remaining.Counterexample)
+	}
+	if r.Counterexample != nil {
+		add(r.counterexampleFault(), r.Counterexample)
+	}
+	return all
+}
+
+// counterexampleFault returns the fault that r.Counterexample shows.
+func (r Result) counterexampleFault() Fault {
+	switch c := r.Counterexample; {
+	case c.Mistake != "":
+		return Fault{Name: c.Mistake}
+	case len(r.Mistakes) > 0 && r.Mistakes[0].IsShown() && (c.Minimal == Shortest || len(r.Mistakes) == 1 && r.Mistakes[0].Exact()):
+		return Fault{Name: r.Mistakes[0].ID} // earlier releases did not always set c.Mistake
+	case len(r.Behavior) == 1:
+		return Fault{Behavior: 1}
+	case c.Verdict == RunTimeError:
+		return Fault{Name: FaultCrash}
+	}
+	return Fault{Name: FaultUnexplained}
+}
+
+// Behavior is one way in which a program departs from the correct rules and for which the catalogue has no
+// name. It describes an edit: a small change to one of the reference's rules. With all of a result's Behaviors
+// and named mistakes applied, the reference prints exactly what the program printed in every run.
+type Behavior struct {
+	// Rule is one of start, append, fetch, caught-up, follower-leo, last-fetch, join, shrink,
+	// high-watermark and writes.
+	Rule   string `json:"rule"`
+	Does   string `json:"does"`   // completes "The program behaves exactly as if"
+	Should string `json:"should"` // a sentence that states the correct rule
+	// Causes lists other faults that would produce the same output, the likeliest first.
+	Causes []Cause `json:"causes,omitempty"`
+	// Hint suggests a reason that lies in the language rather than in the rules.
+	Hint string `json:"hint,omitempty"`
+	// NotBegun is the id of a stage whose absence gives the same output, or "". Result.NotBegun lists it too.
+	NotBegun string `json:"not_begun,omitempty"`
+	// Counterexample is a trace that shows this fault and, if there is such a trace, no other. It may be nil.
+	Counterexample *Counterexample `json:"counterexample,omitempty"`
+}
+
+// Cause is a fault that may be behind a Behavior. Its fields have the same meaning as in [Behavior].
+type Cause struct {
+	Rule string `json:"rule"`
+	Does string `json:"does"`
+}

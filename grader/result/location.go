@@ -1,0 +1,86 @@
+package result
+
+import (
+	"slices"
+)
+
+// Location is a source line at which a program is probably wrong.
+type Location struct {
+	File     string `json:"file"` // relative to the submission; its base name if it is a single file
+	Line     int    `json:"line"`
+	Evidence string `json:"evidence"` // one of the Evidence constants
+	// Source is the text of the line, and Fix is its text after the edit. Source
+	// is not stored in JSON, so an HTML report takes the line from the source file that it displays.
+	Source string `json:"-"`
+	Fix    string `json:"fix,omitempty"`
+	// Message is the compiler's warning, or the message of a run-time check that fails only in a debug
+	// build.
+	Message string `json:"message,omitempty"`
+	// NotRun reports that the line assigns the variable in [Result.Divergence] but was not executed for the
+	// command after which that variable is wrong.
+	NotRun bool `json:"not_run,omitempty"`
+
+	// Fault is the key of the fault that this line belongs to, as in [Example], or "" if that is unknown.
+	Fault string `json:"fault,omitempty"`
+
+	// Change is the kind of the edit: a Change constant, or "" if text on the line is replaced.
+	Change string `json:"change,omitempty"`
+	// Patch is the complete edit. Patch and Fix are set only if the user asked to see fixes.
+	Patch *Patch `json:"patch,omitempty"`
+	// Joint reports that the cases pass only together with the other Joint edit in the result.
+	Joint bool `json:"joint,omitempty"`
+	// Scope is set unless the edit makes every visible case pass.
+	Scope *FixScope `json:"scope,omitempty"`
+}
+
+// Patch deletes lines of a file, starting at Line, and inserts others in their place.
+// Line counts from 1 in the unedited file, and the lines have no line ends.
+type Patch struct {
+	Line   int      `json:"line"`
+	Delete int      `json:"delete"`
+	Insert []string `json:"insert"`
+}
+
+// FixScope lists the ids of the stages whose visible cases pass after an edit. It lists none if the edit only
+// removes the fault [Location.Fault] and breaks no rule that held.
+type FixScope struct {
+	Stages []string `json:"stages"`
+}
+
+// The values of Location.Change. Each describes an edit to the statement that starts on the line.
+const (
+	ChangeMove   = "move"
+	ChangeRemove = "remove"
+	ChangeIndent = "indent"
+	ChangeGlobal = "global" // declare the variable that the statement assigns as global
+)
+
+// The kinds of evidence for a location, strongest first.
+const (
+	EvidenceEdit    = "edit"    // a small change of the line was seen to help; see Location.Scope
+	EvidenceCrash   = "crash"   // the program crashed or looped there
+	EvidenceState   = "state"   // the line writes the first wrong variable
+	EvidenceWarning = "warning" // the compiler warns of the line
+)
+
+// Divergence is the first variable of a program that differs from the reference's state.
+type Divergence struct {
+	Command  string `json:"command"` // the input line after which the variable differs
+	Variable string `json:"variable"`
+	Actual   string `json:"actual"`
+	Expected string `json:"expected"`
+	// Fault is the key of the fault on whose trace the variable was observed, or "".
+	Fault string `json:"fault,omitempty"`
+	// Repeats counts the earlier commands of the trace with the same text as Command.
+	Repeats int `json:"-"`
+}
+
+// CrashedVisibly reports whether the program ended with a run-time error on a visible case, or on one of
+// the extra traces that are run after it passes every case. If not, a location with EvidenceCrash and no
+// Message points to an endless loop.
+func (r Result) CrashedVisibly() bool {
+	if r.Verdict == Accepted && r.Counterexample != nil {
+		return r.Counterexample.Verdict == RunTimeError
+	}
+	return slices.ContainsFunc(r.Cases, func(c CaseResult) bool { return !c.Hidden && c.Verdict == RunTimeError })
+}

@@ -1,0 +1,329 @@
+// Package result has the data of a graded submission, its JSON, and what --show hides of it. It runs nothing.
+package result
+
+import "slices"
+
+// Schema names the format of a Result.
+const Schema = "isrgrade/1"
+
+// Result is the outcome of grading one submission. Reports only format it. It is deterministic apart
+// from the time and memory of its cases.
+type Result struct {
+	Schema string `json:"schema"`
+	Grader string `json:"grader,omitempty"` // version of isrgrade
+	ID     string `json:"id,omitempty"`     // the submission's id; set only when grading a class
+	Name   string `json:"name,omitempty"`   // the name of the student or of the group's members
+	Track  string `json:"track"`            // id of the exercise
+	// Dialect names the format of the traces and replies: "handout", "course", or that of a dialect
+	// file. DialectFile is the text of that file, and DialectFlag is how the user named it.
+	Dialect     string `json:"dialect"`
+	DialectFile string `json:"dialect_file,omitempty"`
+	DialectFlag string `json:"-"`
+	// OtherDialect names another dialect if the program seems to have been written for that one instead.
+	OtherDialect string `json:"other_dialect,omitempty"`
+	// Notes are shown before the rest of the report.
+	Notes []string `json:"notes,omitempty"`
+	// Compile and Run are the commands with which the user runs the program by hand, if known.
+	Compile []string `json:"-"`
+	Run     []string `json:"-"`
+	// Sources lists the source files of a program that is a folder, if known. The paths are relative
+	// to the folder, and the main file is first.
+	Sources []string `json:"-"`
+	// Site is the URL of a web site that can play traces, or "". The caller sets it for reports.
+	Site    string `json:"-"`
+	Program string `json:"program"`
+	// Members are the ids of a group's members. It is empty for a single student.
+	Members []string `json:"members,omitempty"`
+	// Email is the student's address on the learning platform. Keys lists the student's ids, logins and
+	// addresses in the roster. Both are set only when grading a class.
+	Email string   `json:"email,omitempty"`
+	Keys  []string `json:"keys,omitempty"`
+	// LeftOut lists older versions of a file that were not graded. It is set only when grading a class.
+	LeftOut []string `json:"left_out,omitempty"`
+	// Late is the learning platform's note on a late submission. It does not affect the points.
+	Late string `json:"late,omitempty"`
+	// Chosen explains which file was graded if there were several candidates. It is also the first hint.
+	Chosen string `json:"chosen,omitempty"`
+	// GradedFile is the main file or project that was graded, by the student's name for it, as
+	// in "code.zip/src/leader.c". Results of releases up to 1.1.0 do not have it.
+	GradedFile string `json:"graded_file,omitempty"`
+	// GradedUpload is the number of the student's upload that holds that file, counting from 1.
+	GradedUpload int `json:"graded_upload,omitempty"`
+	// Starter reports that the graded program prints what the starter prints, and so shows no work.
+	Starter bool `json:"starter,omitempty"`
+	// Doubts lists open questions about which file should be graded, for the instructor to decide.
+	Doubts []Doubt `json:"doubts,omitempty"`
+	SHA256 string  `json:"sha256"`
+	// SourceSHA256 is the hex SHA-256 of the sources without comments and white space. It is set only when
+	// grading a class.
+	SourceSHA256 string `json:"source_sha256,omitempty"`
+	Language     string `json:"language,omitempty"`
+	Seed         uint64 `json:"seed"` // the seed of the random cases; 0 if there are none
+
+	Verdict  Verdict `json:"verdict"` // accepted, or the verdict of the first failed case
+	Score    Points  `json:"score"`
+	MaxScore Points  `json:"max_score"`
+	// GradedScore is the score that the program earned before an instructor's override was applied. It is
+	// nil without an override. Score is always the final score.
+	GradedScore *Points `json:"graded_score,omitempty"`
+	// Override is the instructor's note on the override, or a short description if there is no note.
+	Override string `json:"override,omitempty"`
+	// PointsSet reports that the override sets the score directly, whatever was measured.
+	PointsSet bool `json:"points_set,omitempty"`
+	// Reviewed reports that the instructor has checked this submission and its measured score.
+	Reviewed bool `json:"reviewed,omitempty"`
+
+	Stages []StageResult `json:"stages"`
+	// NextStage is the first stage with a failed case, or "".
+	NextStage string `json:"next_stage,omitempty"`
+	// Step is set if the program is unfinished. A report then describes only the stage to write next.
+	Step *Step `json:"next_step,omitempty"`
+	// IOError is the first of the Hints that describes a fault of input or output, if any.
+	IOError *IOError `json:"io_error,omitempty"`
+	// Risks lists reasons for which the online course's own tests may reject the program. It is set only
+	// for a program in a course folder.
+	Risks    []Risk  `json:"risks,omitempty"`
+	Mistakes []Claim `json:"mistakes"`
+	// Rules is set if the certain names do not explain everything, in a track whose rules can be judged one by one.
+	Rules []Rule `json:"rules,omitempty"`
+	// Behavior describes what the program does beyond the named mistakes, if that is known exactly.
+	Behavior []Behavior `json:"behavior,omitempty"`
+	// Locations are at most three source lines to look at, best first.
+	Locations  []Location  `json:"locations,omitempty"`
+	Divergence *Divergence `json:"divergence,omitempty"` // the program's first wrong variable
+	// SearchNote explains why the search for locations was partly skipped or ended early.
+	SearchNote string `json:"search_note,omitempty"`
+	// NotBegun lists the stages that appear to be entirely unimplemented.
+	NotBegun []string `json:"not_begun,omitempty"`
+	// PrintsTheSame lists other sets of mistake ids with exactly the same output as the named ones.
+	PrintsTheSame [][]string `json:"prints_the_same,omitempty"`
+	// Likeness lists the ids of the mistakes whose output is closest to the program's without matching it
+	// on every trace. The program may make these mistakes and have another fault as well.
+	Likeness []string `json:"likeness,omitempty"`
+	// Explained is set only if the named mistakes do not reproduce the output of every run.
+	Explained *Explained `json:"explained,omitempty"`
+	// FailsWhen is a condition that holds for every trace on which the program was seen to fail. Failures
+	// that the named mistakes explain do not count.
+	FailsWhen *Condition `json:"fails_when,omitempty"`
+	// Remaining is the residual: it describes the failures that no named mistake explains.
+	Remaining *Residual    `json:"remaining,omitempty"`
+	Cases     []CaseResult `json:"cases"`
+
+	Confinement string `json:"confinement,omitempty"` // the sandbox level that was used
+	Command     string `json:"command,omitempty"`     // the `check` command that grades this program again
+	// Build is set when the program does not compile.
+	Build *Build `json:"build,omitempty"`
+	// Leniencies lists, once each, the deviations from the exact format that were accepted.
+	Leniencies []string `json:"leniencies,omitempty"`
+	// RunRisks holds the risks that the runs show in the course's dialect. Package submission adds them to
+	// Risks if the program is in a course folder.
+	RunRisks []Risk `json:"-"`
+	// PrintsCRLF is set when a visible case had \r\n line ends.
+	PrintsCRLF bool `json:"-"`
+	// Hints describes, once each, the common I/O errors that were detected.
+	Hints []string `json:"hints,omitempty"`
+	// QuotedError is set if one of the hints quotes the error with which a visible case ended.
+	QuotedError *QuotedError `json:"quoted_error,omitempty"`
+	// Counterexample is the smallest trace found on which the program fails. A program that passes every
+	// case has one only if it failed one of the extra traces that are worth no points.
+	Counterexample *Counterexample `json:"counterexample,omitempty"`
+	// Flaky is set when the program printed different outputs for the same input.
+	Flaky *Flaky `json:"flaky,omitempty"`
+	// Exam is set when the exam was run.
+	Exam *ExamResult `json:"exam,omitempty"`
+	// Fingerprint is the hex SHA-256 of the program's normalized output on all cases, in order. It is
+	// empty if the program printed nothing.
+	Fingerprint string `json:"fingerprint,omitempty"`
+	// HiddenCases counts the cases that are graded but not shown.
+	HiddenCases int `json:"hidden_cases"`
+	// NotRun counts the skipped cases, NotRunBecause is the reason, and NotRunNames names the visible ones.
+	NotRun        int      `json:"not_run,omitempty"`
+	NotRunBecause string   `json:"not_run_because,omitempty"`
+	NotRunNames   []string `json:"-"`
+	// IsSelection is set if the user chose only some of the cases. NotRun does not count the others.
+	IsSelection bool `json:"-"`
+	// EndedByClock is set if the diagnosis reached its time limit before it had used up its budget of runs.
+	// Grading the program again may then find more.
+	EndedByClock bool `json:"ended_by_clock,omitempty"`
+	// Error describes a failure of the grader itself, usually with the verdict judge_error.
+	Error string `json:"error,omitempty"`
+}
+
+// QuotedError is a program's own error message, and the hint that quotes it. A report that shows
+// the program's standard error leaves that hint out.
+type QuotedError struct {
+	Message string `json:"message"`
+	Hint    string `json:"hint"`
+}
+
+// StageResult is the outcome of one stage.
+type StageResult struct {
+	ID       string `json:"id"`
+	Title    string `json:"title,omitempty"`
+	Score    Points `json:"score"`
+	MaxScore Points `json:"max_score"`
+	Passed   int    `json:"passed"`
+	Cases    int    `json:"cases"`
+	// NotRun is how many of Cases were skipped. They count as failed.
+	NotRun int `json:"not_run,omitempty"`
+}
+
+// Claim attributes wrong answers to a mistake in the catalogue.
+type Claim struct {
+	ID    string `json:"id"`
+	Title string `json:"title"`
+	// Certain reports that the named mistakes reproduce the program's output on every case and experiment,
+	// and that Rivalled is false. If Certain and Rivalled are both false, the claim is only likely:
+	// experiments support this mistake, but something else is wrong too.
+	Certain bool `json:"certain"`
+	// Rivalled reports that the named mistakes reproduce the output exactly, but so does another set of
+	// mistakes in Result.PrintsTheSame that is no larger and does not include this one. Only reading the
+	// program's source can decide between the two sets.
+	Rivalled bool `json:"rivalled,omitempty"`
+	// Shown reports that on some trace the program's reply is wrong in just the way that this mistake
+	// alone makes it wrong. Counterexample is then that trace. See [Claim.IsShown].
+	Shown          *bool           `json:"shown,omitempty"`
+	Counterexample *Counterexample `json:"counterexample,omitempty"`
+	// Explains counts the failed cases that trigger the mistake. The field Of counts all failed cases.
+	Explains int `json:"explains"`
+	Of       int `json:"of"`
+	// Costs is the sum of the points of those cases.
+	Costs Points `json:"costs"`
+	// Stage is the stage whose rule it concerns, and Fields are those of a reply that are wrong on its shortest trace,
+	// separated by commas.
+	Stage  string `json:"stage,omitempty"`
+	Fields string `json:"fields,omitempty"`
+	// Way is the variant of the mistake, counting from 0.
+	Way int `json:"way,omitempty"`
+	// NotBegun is set if the mistake is a missing rule. It is the stage that introduces the rule.
+	NotBegun string `json:"not_begun,omitempty"`
+
+	Does       string `json:"does,omitempty"`        // what a program with the mistake does
+	LessonSays string `json:"lesson_says,omitempty"` // what the lesson says instead
+	Hint       string `json:"hint,omitempty"`
+}
+
+// Exact reports whether the named mistakes together reproduce the program's output exactly.
+func (c Claim) Exact() bool { return c.Certain || c.Rivalled }
+
+// StandsFor reports whether the claim only means that one of the given stages is not begun. It reports false
+// if just one stage is not begun, because that stage's missing rule is then shown as an ordinary mistake.
+func (c *Claim) StandsFor(notBegun []string) bool {
+	return len(notBegun) > 1 && slices.Contains(notBegun, c.NotBegun)
+}
+
+// Explained counts the cases whose whole output the named mistakes reproduce.
+type Explained struct {
+	Cases int `json:"cases"`
+	Of    int `json:"of"` // the number of all cases that were run
+}
+
+// CaseResult is one case's outcome. Line, Command, Expected and Actual describe
+// the first line of output that differs.
+type CaseResult struct {
+	Name     string  `json:"name"`
+	Stage    string  `json:"stage"`
+	Hidden   bool    `json:"hidden,omitempty"`
+	Verdict  Verdict `json:"verdict"`
+	Score    Points  `json:"score"`
+	MaxScore Points  `json:"max_score"`
+
+	WallMS    int64 `json:"wall_ms"`
+	CPUMS     int64 `json:"cpu_ms"`
+	PeakRSSKB int64 `json:"peak_rss_kb"`
+
+	Line     int    `json:"line"` // the output line, from 1; 0 if no line differs
+	Command  string `json:"command"`
+	Expected string `json:"expected"` // "" when the line is extra
+	Actual   string `json:"actual"`   // "" when the line is missing
+	Field    string `json:"field,omitempty"`
+	// Reason describes an abnormal end of the run, with the measured value and the limit.
+	Reason string `json:"reason,omitempty"`
+	// Evidence is normally set only for the first case that fails with a given verdict and wrong field.
+	Evidence *Evidence `json:"evidence,omitempty"`
+}
+
+// Evidence is what a person needs to understand one failed run.
+type Evidence struct {
+	Trace     []string `json:"trace"`              // input lines up to the command that differs
+	Rest      []string `json:"rest,omitempty"`     // the input lines after that
+	Expected  []string `json:"expected"`           // output lines up to the one that differs
+	Actual    []string `json:"actual"`             // as printed; very long lines are truncated
+	Reasoning []string `json:"reasoning"`          // the reference's explanation of the command that differs
+	Stderr    []string `json:"stderr,omitempty"`   // the last lines of standard error
+	Diff      []string `json:"diff,omitempty"`     // a diff of the whole output, with " ", "-" and "+" lines
+	Replayed  string   `json:"replayed,omitempty"` // arguments of check that run just this case
+}
+
+// Counterexample is a small trace on which the program was seen to fail.
+type Counterexample struct {
+	Trace     string   `json:"trace"` // the whole trace file, with the expected replies
+	Commands  int      `json:"commands"`
+	Minimal   string   `json:"minimal"`           // Shortest, OneMinimal or Reduced
+	Mistake   string   `json:"mistake,omitempty"` // id of the mistake whose example this is, if any
+	Line      int      `json:"line"`              // the first wrong output line, from 1
+	Command   string   `json:"command"`
+	Expected  []string `json:"expected"`
+	Actual    []string `json:"actual"`
+	Field     string   `json:"field,omitempty"`
+	Verdict   Verdict  `json:"verdict"`
+	Reasoning []string `json:"reasoning"`        // the reference's explanation of each command
+	Stderr    []string `json:"stderr,omitempty"` // the last lines of standard error on this trace, at most ten
+}
+
+// How small a counterexample is known to be.
+const (
+	Shortest   = "shortest"    // a search within bounds found no shorter trace that shows this mistake
+	OneMinimal = "one-minimal" // the program passes if any one command is removed
+	Reduced    = "reduced"     // smaller than the failing case, but a still smaller one may fail
+)
+
+// UnscoredTrace is the value of Flaky.Case for a trace that is no case.
+const UnscoredTrace = "an unscored trace"
+
+// Flaky holds two different outputs of a program for the same input.
+type Flaky struct {
+	Case   string   `json:"case"`
+	First  []string `json:"first"`
+	Second []string `json:"second"`
+}
+
+// ExamResult is the size and outcome of the exam.
+type ExamResult struct {
+	States      int  `json:"states"`
+	Transitions int  `json:"transitions"`
+	Traces      int  `json:"traces"`
+	Passed      bool `json:"passed"`
+}
+
+// Build describes a failed build.
+type Build struct {
+	Command string `json:"command"`
+	Reason  string `json:"reason"`
+	Output  string `json:"output"`
+	Note    string `json:"note,omitempty"`
+}
+
+// ClassSchema names the format of a Class.
+const ClassSchema = "isrgrade-class/1"
+
+// Class is the results of many submissions, in the order of their ids.
+type Class struct {
+	Schema  string   `json:"schema"`
+	Results []Result `json:"results"`
+	// Roster lists the mismatches between roster and submissions. It is nil without a roster.
+	Roster *RosterGaps `json:"roster,omitempty"`
+}
+
+// PassedNothing reports whether the program ran but passed no case and matched no known mistake. Such
+// a program may have been written for another track.
+func (r *Result) PassedNothing() bool {
+	ran := r.Verdict == WrongAnswer || r.Verdict == RunTimeError
+	return ran && len(r.Mistakes)+len(r.Behavior) == 0 &&
+		!slices.ContainsFunc(r.Cases, func(c CaseResult) bool { return c.Verdict == Accepted })
+}
+
+// LeadWith makes a fault the result's IOError, and puts its hint before the others.
+func (r *Result) LeadWith(fault IOError) {
+	r.Hints, r.IOError = slices.Concat([]string{fault.Hint}, r.Hints), &fault
+}

@@ -1,0 +1,37 @@
+package result
+
+// RosterGaps lists the mismatches between a class's submissions and its roster.
+type RosterGaps struct {
+	Unknown []Person            `json:"unknown"` // submissions that match no student in the roster
+	Missing []Person            `json:"missing"` // students of the roster without a submission
+	Several []PersonSubmissions `json:"several"` // students of the roster with several submissions
+	// Drafts lists the submissions that are marked as not submitted in the roster. This happens only if the
+	// roster is a Moodle grading worksheet.
+	Drafts []Person `json:"drafts,omitempty"`
+}
+
+// Person identifies a student or a submission. For a submission, Name is the name of the submitter or, for
+// a group's submission, the names of the members who are not in the roster.
+type Person struct {
+	ID   string `json:"id"`
+	Name string `json:"name,omitempty"` // "" if unknown
+	Note string `json:"note,omitempty"` // what else is known, such as why nothing is graded
+}
+
+// PersonSubmissions is a student and the ids of that student's submissions.
+type PersonSubmissions struct {
+	Person
+	Submissions []string `json:"submissions"`
+}
+
+// Label returns the person's name, id and note for display in a list.
+func (p Person) Label() string {
+	label := p.ID
+	if p.Name != "" {
+		label = p.Name + " (" + p.ID + ")"
+	}
+	if p.Note != "" {
+		label += ": " + p.Note
+	}
+	return label
+}

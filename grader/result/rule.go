@@ -1,0 +1,37 @@
+package result
+
+import (
+	"cmp"
+	"slices"
+)
+
+// Rule says whether a program keeps one rule of the exercise, judged from the state that the program itself printed.
+type Rule struct {
+	ID    string `json:"id"`
+	State string `json:"state"` // RuleHeld, RuleBroken or RuleUntested
+	Text  string `json:"text"`  // the rule, as a statement in lower case
+
+	// The other fields are set for a broken rule.
+	Stage          string          `json:"stage,omitempty"`    // the earliest stage in which the program was seen to break it
+	Observed       string          `json:"observed,omitempty"` // what the program did at the wrong line of Counterexample
+	Counterexample *Counterexample `json:"counterexample,omitempty"`
+	// Faults are the keys of the named mistakes and behaviors that would break this rule first.
+	Faults []string `json:"faults,omitempty"`
+}
+
+// The values of Rule.State.
+const (
+	RuleHeld     = "held"
+	RuleBroken   = "broken"
+	RuleUntested = "untested" // too few steps tested it
+)
+
+// Key returns the key of the rule as a fault; see [Example].
+func (r Rule) Key() string { return Fault{Rule: r.ID}.Key() }
+
+// BrokenRules returns the broken rules in the order of their stages.
+func (r Result) BrokenRules() []Rule {
+	broken := slices.DeleteFunc(slices.Clone(r.Rules), func(rule Rule) bool { return rule.State != RuleBroken })
+	slices.SortStableFunc(broken, func(a, b Rule) int { return cmp.Compare(a.Stage, b.Stage) }) // a stage's id begins with its number
+	return broken
+}

@@ -1,0 +1,150 @@
+package result
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// Show is how much a report reveals about hidden cases. They are always scored, and their number is
+// always reported.
+type Show string
+
+// The levels of Show, from most to least revealing.
+const (
+	ShowFull Show = "full" // everything, as for visible cases
+	// ShowActual reveals the program's own output but not the input or expected output. A program can
+	// echo its input, so use it only where that is harmless.
+	ShowActual Show = "actual"
+	ShowHint   Show = "hint" // the named mistakes and the hints
+	ShowNone   Show = "none" // verdicts and points alone
+)
+
+// Shows returns the levels of Show, most revealing first.
+func Shows() []Show { return []Show{ShowFull, ShowActual, ShowHint, ShowNone} }
+
+// ParseShow parses the name of a level, ignoring case.
+func ParseShow(name string) (Show, error) {
+	if show := Show(strings.ToLower(name)); slices.Contains(Shows(), show) {
+		return show, nil
+	}
+	var names []string
+	for _, show := range Shows() {
+		names = append(names, string(show))
+	}
+	return "", fmt.Errorf("%q is not a level of detail; use one of %s", name, strings.Join(names, ", "))
+}
+
+// hiddenCaseError replaces the reason of a hidden case with a judge error. Result.Error keeps the cause.
+const hiddenCaseError = "the grader failed in a hidden case"
+
+// Conceal returns a copy of the result without the details of hidden cases that the level show withholds.
+// Points, verdicts, counts and visible cases are unchanged. ShowHint and ShowNone also remove the
+// fingerprint, a hash of all output.
+//
+// The named mistakes and the hints are derived from all cases, but never name a hidden case. ShowNone removes
+// them if any hidden case failed, since they might be based on that case. The traces in result.Step, result.Mistakes
+// and result.Behavior never derive from a hidden case.
+func Conceal(result Result, show Show) Result {
+	if show == ShowFull || result.HiddenCases == 0 {
+		return result
+	}
+	failed := false
+	result.Cases = slices.Clone(result.Cases)
+	for i, c := range result.Cases {
+		if !c.Hidden {
+			continue
+		}
+		failed = failed || c.Verdict != Accepted
+		result.Error = strings.ReplaceAll(result.Error, "run case "+c.Name+": ", "run a hidden case: ")
+		result.Cases[i] = concealCase(c, show)
+	}
+	result.Flaky = concealFlaky(result, show)
+	if show != ShowActual {
+		result.Fingerprint = "" // the hash includes the output of hidden cases
+	}
+	if !failed {
+		return result
+	}
+	// A counterexample may derive from a hidden case, unless it is the example of a named mistake.
+	if c := result.Counterexample; c != nil && (c.Minimal != Shortest && c.Mistake == "" || show == ShowNone) {
+		result.Counterexample = nil
+		if result.Remaining != nil && result.Remaining.Counterexample == nil {
+			residual := *result.Remaining
+			residual.From = "" // From was derived from the removed counterexample
+			result.Remaining = &residual
+		}
+	}
+	if show == ShowNone { // remove the whole diagnosis
+		result.Step, result.Rules = nil, nil
+		concealFaultKeys(&result)
+		result.Mistakes, result.Hints, result.QuotedError, result.IOError = []Claim{}, nil, nil, nil
+		result.NotBegun, result.PrintsTheSame, result.Likeness = nil, nil, nil
+		result.Explained, result.Remaining, result.Behavior, result.FailsWhen = nil, nil, nil, nil
+		if result.Chosen != "" { // this hint only says which file was graded
+			result.Hints = []string{result.Chosen}
+		}
+		result.EndedByClock = false // whether the diagnosis ran out of time could leak data
+	}
+	return result
+}
+
+// concealFaultKeys removes the references to faults, since the key of a mistake is its name.
+func concealFaultKeys(result *Result) {
+	result.Locations = slices.Clone(result.Locations)
+	for i := range result.Locations {
+		result.Locations[i].Fault = ""
+	}
+	if result.Divergence != nil {
+		divergence := *result.Divergence
+		divergence.Fault, result.Divergence = "", &divergence
+	}
+}
+
+// concealCase returns the verdict and points of a hidden case, plus the details that the level show allows.
+// A program could leak its input through its time, memory or exit code, so these are concealed whenever its
+// output is.
+func concealCase(c CaseResult, show Show) CaseResult {
+	kept := CaseResult{Stage: c.Stage, Hidden: true, Verdict: c.Verdict, Score: c.Score, MaxScore: c.MaxScore}
+	switch {
+	case c.Verdict == JudgeError:
+		kept.Reason = hiddenCaseError
+	case show == ShowActual:
+		kept.Reason = c.Reason
+	case show == ShowHint && c.Reason != "":
+		kept.Reason = strings.ReplaceAll(string(c.Verdict), "_", " ")
+	}
+	if show == ShowActual {
+		kept.WallMS, kept.CPUMS, kept.PeakRSSKB = c.WallMS, c.CPUMS, c.PeakRSSKB
+		kept.Line, kept.Actual = c.Line, c.Actual
+		kept.Evidence = concealEvidence(c.Evidence)
+	}
+	return kept
+}
+
+// concealEvidence returns only the parts of e that the program itself printed.
+func concealEvidence(e *Evidence) *Evidence {
+	if e == nil {
+		return nil
+	}
+	return &Evidence{Trace: []string{}, Expected: []string{}, Actual: e.Actual, Reasoning: []string{}, Stderr: e.Stderr}
+}
+
+// concealFlaky returns as much of result.Flaky as the level show allows. Like a hint, the fact that the
+// program is flaky is revealed at every level but ShowNone. The flaky case is assumed to be hidden unless
+// it has the name of a visible case.
+func concealFlaky(result Result, show Show) *Flaky {
+	flaky := result.Flaky
+	visible := func(c CaseResult) bool { return !c.Hidden && c.Name == flaky.Case }
+	if flaky == nil || flaky.Case == UnscoredTrace || slices.ContainsFunc(result.Cases, visible) {
+		return flaky
+	}
+	switch show {
+	case ShowActual:
+		return &Flaky{Case: "a hidden case", First: flaky.First, Second: flaky.Second}
+	case ShowHint:
+		return &Flaky{Case: "a hidden case", First: []string{}, Second: []string{}}
+	default:
+		return nil
+	}
+}
