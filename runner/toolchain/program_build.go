@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"isrgrade/runner"
+	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/lang"
 	"isrgrade/runner/toolchain/internal/recipe"
 	"isrgrade/runner/toolchain/internal/workspace"
@@ -98,13 +99,13 @@ func (p *preparer) buildWithFewerSources(ctx context.Context, submission Submiss
 // "Follower copy.java", and nothing else, since the author needs the errors of every other source. If that does not
 // help, it returns failed, the first build.
 func (p *preparer) buildWithoutBackups(ctx context.Context, submission Submission, copyTo recipe.CopyFunc, failed Compiled) Compiled {
-	backups := slices.DeleteFunc(slices.Clone(failed.divisible), func(name string) bool { return !backupName.MatchString(name) })
+	backups := slices.DeleteFunc(slices.Clone(failed.divisible), func(name string) bool { return !fileinfo.BackupName.MatchString(name) })
 	if rejection(failed.err) == nil || len(backups) == 0 || len(backups) == len(failed.divisible) {
 		return failed
 	}
 	compiled := p.copyAndBuild(ctx, submission, func(w *workspace.Dir) (recipe.Recipe, string, error) {
 		r, digest, err := copyTo(w)
-		r.Sources = slices.DeleteFunc(r.Sources, backupName.MatchString)
+		r.Sources = slices.DeleteFunc(r.Sources, fileinfo.BackupName.MatchString)
 		return r, digest, err
 	})
 	if compiled.err != nil {

@@ -11,10 +11,6 @@ import (
 	"isrgrade/runner/toolchain/internal/lang"
 )
 
-// backupName matches the paths that people, file managers and editors give to a copy.
-var backupName = regexp.MustCompile(`(?:^|[^A-Za-z])(?i:old|bak|backups?|copy|kopie|copie|copia|orig|tempCodeRunnerFile)(?:[^A-Za-z]|$)` +
-	`|[a-z](?:Old|Backup|Copy)\d*\.|\(\d+\)\.`)
-
 // testClassName matches a name such as LeaderTest.java or TestLeader.java.
 var testClassName = regexp.MustCompile(`[a-z]Tests?\.|(?:^|/)Test[A-Z]`)
 
@@ -23,7 +19,7 @@ var testClassName = regexp.MustCompile(`[a-z]Tests?\.|(?:^|/)Test[A-Z]`)
 func markOwn(programs []Program) []Program {
 	top := ""
 	for i, p := range programs {
-		programs[i].TestOrBackup = isTestOrOutput(p.Name) || testClassName.MatchString(p.Name) || backupName.MatchString(p.Name)
+		programs[i].TestOrBackup = isTestOrOutput(p.Name) || testClassName.MatchString(p.Name) || fileinfo.BackupName.MatchString(p.Name)
 		if programs[i].TestOrBackup {
 			continue
 		}

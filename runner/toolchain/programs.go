@@ -272,5 +272,9 @@ func (s *programSearch) addDefault() {
 	}
 	name, _ := filepath.Rel(s.root, filepath.Join(w.ProgramDir, r.MainFile(w.ProgramDir)))
 	program := Program{Name: filepath.ToSlash(name), Default: true}
-	s.programs = append(slices.DeleteFunc(s.programs, func(other Program) bool { return other.Name == program.Name }), program)
+	if at := slices.IndexFunc(s.programs, func(other Program) bool { return other.Name == program.Name }); at >= 0 {
+		program.projectDir = s.programs[at].projectDir
+		s.programs = slices.Delete(s.programs, at, at+1)
+	}
+	s.programs = append(s.programs, program)
 }

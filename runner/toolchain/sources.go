@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/internal/osfile"
 	"isrgrade/internal/sourceline"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/lang"
@@ -80,6 +81,10 @@ func (p Program) Paths(folder string) []string {
 	}
 	main := filepath.Join(folder, p.Name)
 	var paths []string
+	l, _ := lang.OfFile(main)
+	if module, found := l.ModuleAbove(filepath.Dir(main)); found && osfile.Within(module, folder) {
+		return []string{module} // it may import any of its packages
+	}
 	for _, source := range recipe.FromMain(main, folder).Sources {
 		paths = append(paths, refs.Referenced(filepath.Join(filepath.Dir(main), source), folder).Paths...)
 	}

@@ -85,8 +85,7 @@ func (s Staged) First() Choice {
 }
 
 // Choose picks the program with the highest score on the visible cases. It picks the starter only if no
-// other program answers. In a tie, and if no program answers, it picks the student's own program, or else the
-// first, most likely one.
+// other program answers. In a tie it picks the student's own program, or else the first, most likely one.
 func (s Staged) Choose(ctx context.Context, tester Tester) (Choice, error) {
 	if len(s.Candidates) == 1 {
 		trial, err := tryProducts(ctx, tester, s.Candidates[0])
@@ -97,6 +96,9 @@ func (s Staged) Choose(ctx context.Context, tester Tester) (Choice, error) {
 		return Choice{}, err
 	}
 	best := bestTrial(trials)
+	if !trials[best].Answers {
+		best = preferFailing(s.Candidates, trials, best)
+	}
 	if own := s.ownProgram(trials); own >= 0 && !trials[best].beats(trials[own]) {
 		best = own
 	}
@@ -108,6 +110,20 @@ func (s Staged) Choose(ctx context.Context, tester Tester) (Choice, error) {
 		best = unsupported
 	}
 	return s.choice(best, trials), nil
+}
+
+// preferFailing returns the first program that does not build or crashes, if the best is the starter or a silent
+// script. Its errors say more. Otherwise it returns best.
+func preferFailing(candidates []Candidate, trials []Trial, best int) int {
+	if trials[best].mayBeOwn() || !trials[best].Answers && candidates[best].IsOwn() {
+		return best
+	}
+	for i, trial := range trials {
+		if trial.mayBeOwn() && !candidates[i].isMinor() && !candidates[i].IsPrebuilt() {
+			return i
+		}
+	}
+	return best
 }
 
 // ownProgram returns the index of the student's own program, or -1.

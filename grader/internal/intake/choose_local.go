@@ -35,12 +35,7 @@ func (s Staged) ChooseLocal(ctx context.Context, tester Tester) (Choice, error) 
 	if err != nil {
 		return Choice{}, err
 	}
-	best := bestTrial(trials)
-	for i, trial := range trials { // a program that fails comes before the starter
-		if !trials[best].mayBeOwn() && trial.mayBeOwn() && !candidates[i].isMinor() {
-			best = i
-		}
-	}
+	best := preferFailing(candidates, trials, bestTrial(trials))
 	return s.localChoice(candidates[best], trials[best].product), nil
 }
 

@@ -150,3 +150,7 @@ func WithoutNumberedCopies(names []string) []string {
 
 // numberedCopy matches a name such as "leader (1).py", which browsers give to a duplicate.
 var numberedCopy = regexp.MustCompile(`^(.+) ?\(\d+\)(\.[^.]*)$`)
+
+// BackupName matches the paths that people, file managers and editors give to a copy.
+var BackupName = regexp.MustCompile(`(?:^|[^A-Za-z])(?i:old|bak|backups?|copy|kopie|copie|copia|orig|tempCodeRunnerFile)(?:[^A-Za-z]|$)` +
+	`|[a-z](?:Old|Backup|Copy)\d*\.|\(\d+\)\.`)

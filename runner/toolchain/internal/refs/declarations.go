@@ -24,7 +24,17 @@ func UsedSources(file string, l lang.Language) []string {
 		return names
 	}
 	declares := map[string][]string{} // maps a name to the sources that declare it
-	for _, source := range sourcesAround(file, l) {
+	// Of two versions of a module, prefer the one that is named after its header, and that is no backup.
+	rank := func(source string) int {
+		switch {
+		case fileinfo.BackupName.MatchString(filepath.Base(source)):
+			return 2
+		case fileinfo.IsFile(strings.TrimSuffix(source, filepath.Ext(source)) + ".h"):
+			return 0
+		}
+		return 1
+	}
+	for _, source := range slices.SortedStableFunc(slices.Values(sourcesAround(file, l)), func(a, b string) int { return rank(a) - rank(b) }) {
 		for _, name := range declaredIn(source) {
 			declares[name] = append(declares[name], source)
 		}
