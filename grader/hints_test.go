@@ -93,7 +93,7 @@ func TestCommonIOErrorsGetHints(t *testing.T) {
 		}, "the values are right, the format is not"},
 		{"a blank in a word", func(output string) runner.Outcome {
 			return exit(0, strings.ReplaceAll(output, "NOT_ENOUGH", "NOT ENOUGH"), "")
-		}, "the values are right, the format is not"},
+		}, "`WRITES=NOT ENOUGH_REPLICAS` is malformed"},
 		{"one line too few", func(output string) runner.Outcome {
 			return exit(0, output[:strings.LastIndexByte(strings.TrimSuffix(output, "\n"), '\n')+1], "")
 		}, "the last one is missing"},

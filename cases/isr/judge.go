@@ -30,7 +30,7 @@ func judgedRules() []gen.Rule {
 		rule("leaves-behind", "3-shrink", labelISR, "a late follower leaves even if it fetches, unless it catches up"),
 		rule("joins-at-hw", "5-rejoin", labelISR, "a follower that fetches at or above the HW returns"),
 		rule("no-early-join", "5-rejoin", labelISR, "a follower returns only by a fetch at or above the HW"),
-		rule("hw-waits", "2-fetch", labelHW, "the HW does not pass the slowest member of the ISR"),
+		rule("hw-waits", "2-fetch", labelHW, "the HW does not pass the smallest LEO in the ISR; a follower's LEO is the offset of its latest fetch, or 0"),
 		rule("hw-rises", "2-fetch", labelHW, "the HW reaches the slowest member of the ISR"),
 		rule("hw-never-falls", "6-high-watermark", labelHW, "the HW never decreases"),
 		rule("writable", "7-min-isr", labelWrites, "writes are accepted exactly when the ISR has MIN_ISR members or more"),
@@ -108,7 +108,7 @@ func (j *stepJudge) judgeLEO() {
 	switch {
 	case !ok:
 	case j.command.Kind == isr.Append:
-		j.add(gen.Step{Rule: "leo"}, before > 0, now != before+j.command.Records, "The LEO was %d, and APPEND added %d. Your program printed %d.", before, j.command.Records, now)
+		j.add(gen.Step{Rule: "leo"}, before > 0, now != before+j.command.Records, "Your program printed the LEO %d after APPEND added %d to %d.", now, j.command.Records, before)
 	default:
 		j.add(gen.Step{Rule: "leo"}, false, now != before, "Your program's LEO went from %d to %d without an APPEND.", before, now)
 	}
@@ -139,7 +139,7 @@ func (j *stepJudge) judgeISR() {
 		was, is := slices.Contains(j.before.isr, id), slices.Contains(j.now.isr, id)
 		switch {
 		case isStart:
-			j.add(gen.Step{Rule: "start"}, true, !is, "At the start, broker %d is not in your program's ISR.", id)
+			j.add(gen.Step{Rule: "start"}, true, !is, "Your program starts without broker %d in the ISR.", id)
 		case !j.before.hasISR, replica == isr.Leader && !was:
 		case replica == isr.Leader:
 			j.add(gen.Step{Rule: "leader-stays"}, j.command.Time > j.config.LagMax, !is, "Your program removed broker %d, which is the leader.", id)
@@ -160,8 +160,8 @@ func (j *stepJudge) ages(follower int) (age, byFirstBranch int64) {
 func (j *stepJudge) judgeMember(follower int, stays bool) {
 	id, limit, state := j.config.Replicas[follower], j.config.LagMax, j.right.Replicas[follower]
 	age, byFirstBranch := j.ages(follower)
-	const removed = "Your program removed broker %d, which was caught up %d ms before. LAG_MAX is %d."
-	const kept = "Your program kept broker %d, which was last caught up %d ms before. LAG_MAX is %d."
+	const removed = "Your program removed broker %d, which was caught up %d ms before; LAG_MAX is %d."
+	const kept = "Your program kept broker %d, which was last caught up %d ms before; LAG_MAX is %d."
 	inTime := []string{"stays-in-time"}
 	switch {
 	case age > limit && j.command.Time-state.LastFetchTime > limit:
@@ -175,7 +175,7 @@ func (j *stepJudge) judgeMember(follower int, stays bool) {
 	case byFirstBranch > limit && age < limit:
 		j.add(gen.Step{Rule: "second-branch", Needs: append(inTime, "leaves-silent")}, true, false, "")
 		j.add(gen.Step{Rule: "second-branch", Needs: inTime}, false, !stays,
-			"Your program removed broker %d. It has reached the LEO that the leader had at its fetch at time %d, so it was caught up %d ms before. LAG_MAX is %d.",
+			"Your program removed broker %d, which reached the leader's LEO of its fetch at time %d, %d ms before; LAG_MAX is %d.",
 			id, state.LastCaughtUpTime, age, limit)
 	}
 }
@@ -194,15 +194,15 @@ func (j *stepJudge) judgeOutsider(follower int, joins bool) {
 		j.add(gen.Step{Rule: "no-early-join"}, false, joins, "Your program let broker %d return, although it did not fetch then.", id)
 	case !hasHW:
 	case offset < hw && joins:
-		j.add(gen.Step{Rule: "no-early-join"}, false, true, "Broker %d is back in your program's ISR after a fetch at offset %d, although the HW was %d.", id, offset, hw)
+		j.add(gen.Step{Rule: "no-early-join"}, false, true, "Your program let broker %d return at offset %d, although the HW was %d.", id, offset, hw)
 	case offset < hw:
 		j.add(gen.Step{Rule: "no-early-join", Needs: seenOnlyIf}, age < limit, false, "")
 	case age > limit:
 		j.add(gen.Step{Rule: "leaves-behind", Stage: "5-rejoin"}, false, joins,
-			"Broker %d returned, but was last caught up %d ms before. LAG_MAX is %d, and your program's STATUS kept it.", id, age, limit)
+			"Your program kept broker %d, which returned but was last caught up %d ms before; LAG_MAX is %d.", id, age, limit)
 	case age < limit:
 		j.add(gen.Step{Rule: "joins-at-hw", Needs: seenOnlyIf}, offset < j.right.LeaderLEO(), !joins,
-			"Broker %d fetched at offset %d while your program's HW was %d, and is not late, but your program does not have it in the ISR.", id, offset, hw)
+			"Your program kept out broker %d, which is not late and fetched at offset %d while the HW was %d.", id, offset, hw)
 	}
 }
 
@@ -227,16 +227,9 @@ func (j *stepJudge) judgeHW() {
 		stage = "6-high-watermark"
 	}
 	j.add(gen.Step{Rule: "hw-waits", Stage: stage}, lowest < j.right.LeaderLEO(), now > max(before, lowest),
-		"Your program raised the HW to %d, but broker %d in its ISR has the LEO %d.%s", now, slowest, lowest, j.originOfLEO(slowest))
+		"Your program raised the HW to %d, but broker %d in its ISR has the LEO %d.", now, slowest, lowest)
 	j.add(gen.Step{Rule: "hw-rises", Stage: stage}, lowest > before, now < lowest,
 		"Your program's HW is %d, but the input gives every member of its ISR a LEO of at least %d.", now, lowest)
-}
-
-func (j *stepJudge) originOfLEO(id int64) string {
-	if id == j.config.Replicas[isr.Leader] {
-		return ""
-	}
-	return " A follower's LEO is the offset of its latest fetch, or 0."
 }
 
 func (j *stepJudge) judgeWrites() {
@@ -252,5 +245,5 @@ func (j *stepJudge) judgeWrites() {
 		stage = "1-log"
 	}
 	j.add(gen.Step{Rule: "writable", Stage: stage}, size < j.config.MinISR, *j.now.writable != (size >= j.config.MinISR),
-		"Your program %s writes while the size of its ISR is %d. MIN_ISR is %d.", does, size, j.config.MinISR)
+		"Your program %s writes while the size of its ISR is %d; MIN_ISR is %d.", does, size, j.config.MinISR)
 }

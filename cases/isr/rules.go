@@ -21,7 +21,8 @@ const (
 		"lastFetchLeaderLEO, the leader's LEO at that fetch. If the offset of a FETCH is below the leader's LEO but at or " +
 		"above lastFetchLeaderLEO, the follower was caught up at its previous fetch: set lastCaughtUpTime to the larger " +
 		"of lastCaughtUpTime and lastFetchTime. After this test, every FETCH stores its time in lastFetchTime and the " +
-		"leader's LEO in lastFetchLeaderLEO, whether or not the follower was caught up."
+		"leader's LEO in lastFetchLeaderLEO, whether or not the follower was caught up. If you store them before the test, " +
+		"it has no effect."
 
 	ruleRejoin = "A follower outside the ISR joins it at its own FETCH, if the offset is at or above the HW. It joins even if it " +
 		"is late, and joining changes none of its times. Its LEO and times are updated by every FETCH, also while it is " +

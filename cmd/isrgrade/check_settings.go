@@ -80,13 +80,19 @@ func (c *console) newCheckSettings(ctx *cli.Context, program toolchain.Submissio
 // localGrader returns the Grader for users who check their own program ("local"). Its three functions let
 // it recognize a program that was written for another dialect (format of input and output) or track.
 func localGrader(ctx *cli.Context, s checkSettings) submission.Grader {
-	return submission.Grader{
+	g := submission.Grader{
 		Version: version, Local: true, Options: localOptions(ctx, s.format),
 		Toolchain:     toolchain.Options{AllowRead: ctx.StringSlice("allow-read")},
 		OtherDialect:  func() (submission.OtherDialect, error) { return otherDialect(ctx, s) },
 		OtherCommands: func() []string { return config.OtherCommands(s.cases.trackID) },
-		Elsewhere:     func() ([]submission.OtherTrack, error) { return config.OtherTracks(s.cases.trackID) },
+		Elsewhere: func() ([]submission.OtherTrack, error) {
+			return config.OtherTracks(s.cases.trackID, ctx.IsSet("track"))
+		},
 	}
+	if ctx.IsSet("track") { // a program that passes some cases of that track is checked there
+		g.OtherCommands = nil
+	}
+	return g
 }
 
 // maxTimeouts is how many cases may reach the time limit before the others are skipped, unless

@@ -111,7 +111,7 @@ func TestEvalAnUnchangedStarterShowsNoMistake(t *testing.T) {
 		file := savedStarter(t, track, "python")
 		needTools(t, file)
 		done := call(t, "check", "--track", track, file)
-		if output := strings.Join(strings.Fields(done.out), " "); strings.Contains(output, "Likely") || !strings.Contains(output, "Next: stage "+nextStage) {
+		if output := strings.Join(strings.Fields(done.out), " "); strings.Contains(output, "likely") || !strings.Contains(output, "Next: stage "+nextStage) {
 			t.Errorf("%s: want no mistake, and %s as the next stage:\n%s", track, nextStage, done.out)
 		}
 	}

@@ -263,7 +263,7 @@ func rowViews(class []Summary, people []person, stages []distributionView) []row
 		rows[i] = rowView{
 			person: people[i], Verdict: wording.VerdictText(submission.Verdict), Passed: submission.Verdict == result.Accepted,
 			Score: submission.Score, Cells: stageCells(submission, stages), Note: submission.Note,
-			Mistakes: append(mistakeIDs(submission.Mistakes), wording.BehaviorRules(submission.Behavior)...),
+			Mistakes: faultIDs(submission),
 		}
 	}
 	return rows
@@ -282,10 +282,14 @@ func stageCells(submission Summary, stages []distributionView) []stageCell {
 	return cells
 }
 
-func mistakeIDs(mistakes []ClaimedMistake) []string {
+func faultIDs(s Summary) []string {
 	var ids []string
-	for _, mistake := range mistakes {
+	for _, mistake := range s.Mistakes {
 		ids = append(ids, wording.MistakeID(mistake.ID, mistake.Certain))
+	}
+	ids = append(ids, wording.BehaviorRules(s.Behavior)...)
+	for _, rule := range s.BrokenRules {
+		ids = append(ids, rule.ID)
 	}
 	return ids
 }

@@ -43,14 +43,15 @@ func byVerdict(class []Summary) []group {
 	return byFrequency(groups)
 }
 
-// byMistake groups the submissions by diagnosis, most frequent first. It counts both the named mistakes
-// and the behaviors, which are faults that the diagnosis can describe but that have no name in the
-// catalogue.
+// byMistake groups the submissions by diagnosis, most frequent first: by named mistake, described fault and broken rule.
 func byMistake(class []Summary) []group {
 	groups := groupsByKey{}
 	for i, submission := range class {
 		for _, b := range submission.Behavior {
 			groups.add(b.Does, b.Rule, "behaves as if "+b.Does, i, true)
+		}
+		for _, rule := range submission.BrokenRules {
+			groups.add(rule.Key(), rule.ID, "misses the rule: "+rule.Text, i, true)
 		}
 		for _, mistake := range submission.Mistakes {
 			groups.add(mistake.ID, mistake.ID, mistake.Title, i, mistake.Certain)

@@ -12,17 +12,14 @@ import (
 	"isrgrade/grader/report"
 )
 
-// sectionOf returns the part of a text report from the heading that begins with title to the next heading.
-func sectionOf(text, title string) string {
-	_, rest, _ := strings.Cut(text, "\n"+title)
-	section := ""
-	for line := range strings.Lines(rest) {
-		if section != "" && line != "\n" && line[0] != ' ' {
-			break
+// sectionOf returns the first paragraph of a text report whose first line has the given words.
+func sectionOf(text, words string) string {
+	for paragraph := range strings.SplitSeq(text, "\n\n") {
+		if heading, _, _ := strings.Cut(paragraph, "\n"); strings.Contains(heading, words) {
+			return paragraph + "\n"
 		}
-		section += line
 	}
-	return section
+	return ""
 }
 
 // twoFaults returns a result with a confirmed line for its second mistake and a wrong variable for
@@ -46,15 +43,15 @@ func twoFaults() grader.Result {
 
 func TestItemsAreGroupedByFaultInTheOrderOfTheStages(t *testing.T) {
 	text := textOf(t, twoFaults(), report.TextOptions{})
-	wantParts(t, sectionOf(text, "hw-decreases"), "Where it is wrong", "47 | hw = low", "The HW falls.", "Hint: Keep", "broker 6 leaves the ISR", "my debug line")
-	wantParts(t, sectionOf(text, "shrink-at-limit"), "Where to look", "isr is {5}", "Hint: ")
-	wantParts(t, sectionOf(text, "Where to look"), "3 | unused = 1")
-	wantParts(t, sectionOf(text, "Summary"), "67.5 of 100 points", "Fix first: hw-decreases", "Where it is wrong: main.py:47")
+	wantParts(t, sectionOf(text, "hw-decreases"), "47 | hw = low", "3 | unused = 1", "Hint: Keep", "broker 6 leaves the ISR", "my debug line")
+	wantParts(t, sectionOf(text, "Also"), "(shrink-at-limit)")
+	wantParts(t, sectionOf(textOf(t, twoFaults(), report.TextOptions{Verbose: true}), "shrink-at-limit"), "isr is {5}", "Hint: ")
+	wantParts(t, sectionOf(text, "Summary"), "67.5 of 100 points", "Fix first: hw-decreases", "Where it is wrong: main.py:47", "Where to look: main.py:3")
 	if strings.Index(text, "hw-decreases") > strings.Index(text, "shrink-at-limit") || strings.Count(text, " | ") != 2 || strings.Contains(text, "another-mistake") {
 		t.Errorf("want the fault of the earlier stage first, each line once, and no other cause:\n%s", text)
 	}
 	page := htmlOf(t, twoFaults())
-	if wantParts(t, page, "47 | hw = low", "my debug line", "main.py:47"); strings.Index(page, "The HW falls.") > strings.Index(page, "compares with") {
+	if wantParts(t, page, "47 | hw = low", "my debug line", "main.py:47"); strings.Index(page, "Keep the larger") > strings.Index(page, "shrink-at-limit") {
 		t.Error("the page has the findings in another order")
 	}
 }
@@ -84,9 +81,16 @@ func TestUnfinishedProgramGetsOneStep(t *testing.T) {
 	result.NotBegun = []string{"3-shrink", "5-rejoin"}
 	result.Step = &grader.Step{Stage: "3-shrink", Title: "late followers leave", Rule: "A late follower leaves.", Counterexample: result.Counterexample}
 	text := textOf(t, result, report.TextOptions{})
-	wantParts(t, text, "Next: stage 3-shrink", "A late follower leaves.", "\nFor later: 5-rejoin missing or not working yet; crashes in ", "1 stage is complete. Next: 3-shrink")
-	if strings.Count(text, "REPLICAS") != 1 || strings.Contains(text, "NameError") {
-		t.Errorf("want one trace, and nothing of the later crash:\n%s", text)
+	wantParts(t, text, "Next: stage 3-shrink", "A late follower leaves.", "1 stage is complete. Next: 3-shrink")
+	if strings.Count(text, "REPLICAS") != 1 || strings.Contains(text, "NameError") || strings.Contains(text, "5-rejoin") {
+		t.Errorf("want one trace, and nothing of the later stages:\n%s", text)
+	}
+	wantParts(t, textOf(t, result, report.TextOptions{Verbose: true}), "\nFor later: 5-rejoin missing or not working yet")
+
+	result.Locations = []grader.Location{{File: "main.py", Line: 29, Evidence: grader.EvidenceEdit, Fault: grader.FaultStep}}
+	text = textOf(t, result, report.TextOptions{})
+	if wantParts(t, sectionOf(text, "Summary"), "Fix first: ", "main.py:29"); strings.Contains(text, "Next: ") {
+		t.Errorf("a stage in which an edit makes every case pass is to be written:\n%s", text)
 	}
 }
 
@@ -143,13 +147,53 @@ func TestTheEarliestBrokenRuleIsTaughtAndTheOthersAreListed(t *testing.T) {
 	result := withBrokenRules()
 	result.Locations = []grader.Location{{File: "main.py", Line: 9, Evidence: grader.EvidenceWarning, Source: "x", Message: "odd", Fault: "rule-hw-waits"}}
 	text := textOf(t, result, report.TextOptions{})
-	wantParts(t, sectionOf(text, "hw-waits"), "breaks the rule that the HW waits", "It raised the HW to 7.", "HW=7")
-	wantParts(t, sectionOf(text, "It also breaks"), "stays-at-limit: it stays", "shrink-at-limit")
-	wantParts(t, text, "2 of the 5 rules held", "Fix first: hw-waits")
-	if strings.Contains(text, "It removed 6.") || strings.Contains(text, "unexplained") || strings.Contains(sectionOf(text, "Summary"), "main.py") {
-		t.Errorf("want one rule taught, no statistics, and no unconfirmed line in the summary:\n%s", text)
+	wantParts(t, sectionOf(text, "It raised the HW to 7 (hw-waits)"), "Rule: the HW waits.", "HW=7", "9 | x")
+	wantParts(t, sectionOf(text, "Also"), "It removed 6 (stays-at-limit)")
+	wantParts(t, sectionOf(text, "Summary"), "Fix first: hw-waits", "Where to look: main.py:9")
+	if strings.Count(text, "REPLICAS") != 1 || strings.Contains(text, "unexplained") || strings.Contains(text, "held") || strings.Contains(text, "shrink-at-limit") {
+		t.Errorf("want one rule taught, and nothing on the method:\n%s", text)
 	}
-	wantParts(t, htmlOf(t, result), "It raised the HW to 7.", "It removed 6.", "The picture of this trace")
+	wantParts(t, textOf(t, result, report.TextOptions{Verbose: true}), "2 of the 5 rules held", "the mistake shrink-at-limit would")
+	wantParts(t, htmlOf(t, result), "It raised the HW to 7", "<summary><bdi>It removed 6", "The picture of this trace")
+}
+
+func TestADescribedCauseComesBeforeItsRule(t *testing.T) {
+	result := withBrokenRules()
+	result.Behavior, result.Rules[4].Faults = []grader.Behavior{{Does: "it forgot", Should: "It should remember."}}, []string{grader.BehaviorKey(0)}
+	text := textOf(t, result, report.TextOptions{})
+	wantParts(t, sectionOf(text, "behaves as if it forgot"), "HW=7")
+	wantParts(t, sectionOf(text, "Also"), "hw-waits")
+}
+
+func TestAClassCountsTheRulesOfProgramsWithoutANamedMistake(t *testing.T) {
+	named, nameless := withBrokenRules(), withBrokenRules()
+	nameless.Mistakes = nil
+	if page := indexOf(t, named); strings.Contains(page, "hw-waits") {
+		t.Error("a rule is counted beside a named mistake")
+	}
+	wantParts(t, indexOf(t, nameless), "misses the rule: the HW waits", "stays-at-limit")
+}
+
+func TestAReportIsShortAndItsInputWhole(t *testing.T) {
+	results := []func() grader.Result{wrongAnswer, compileError, outOfTime, flaky, nothingKnown, withResidual, crashed, twoFaults, withBrokenRules}
+	rapid.Check(t, func(r *rapid.T) {
+		result := rapid.SampledFrom(results).Draw(r, "result")()
+		many := func(line string) []string { return slices.Repeat([]string{line}, rapid.IntRange(0, 60).Draw(r, line)) }
+		rest := many("t=7777 STATUS")
+		result.Hints = append(result.Hints, many("another hint")...)
+		for _, c := range result.Cases {
+			if c.Evidence != nil {
+				c.Evidence.Rest, c.Evidence.Stderr = rest, many("noise")
+			}
+		}
+		if result.Build != nil {
+			result.Build.Output = strings.Join(many("error"), "\n")
+		}
+		text := textOf(t, result, report.TextOptions{})
+		if shown := strings.Count(text, "    t=7777 STATUS\n"); strings.Count(text, "\n") > 55 || shown != 0 && shown != len(rest) {
+			r.Fatalf("want at most 55 lines, and all of an input or none:\n%s", text)
+		}
+	})
 }
 
 func TestATraceIsShownOnlyUnderAHeadingAboutAFieldThatIsWrongInIt(t *testing.T) {
@@ -178,7 +222,7 @@ func TestThePageDrawsTheTraceThatItShowsAndNoBackticks(t *testing.T) {
 	_, picture, _ := strings.Cut(htmlOf(t, result), "The picture of this trace")
 	picture, rest, _ := strings.Cut(picture, "</section>")
 	wantParts(t, picture, "7777")
-	wantParts(t, rest, "it prints <code>x</code>")
+	wantParts(t, rest, "It prints <code>x</code>")
 }
 
 func TestTheConditionLeadsTheUnexplainedFaultAndSurvivesJSON(t *testing.T) {
@@ -196,7 +240,8 @@ func TestTheConditionLeadsTheUnexplainedFaultAndSurvivesJSON(t *testing.T) {
 	}
 	const title = "Your program goes wrong only when a broker id is above 127"
 	text := textOf(t, result, report.TextOptions{})
-	wantParts(t, sectionOf(text, title), "It failed 16 of 17 such traces, and none of 133 others.", "expected")
+	wantParts(t, sectionOf(text, title), "expected")
+	wantParts(t, textOf(t, result, report.TextOptions{Verbose: true}), "It failed 16 of 17 such traces, and none of 133 others.")
 	wantParts(t, sectionOf(text, "Summary"), "Fix first: it goes wrong only when a broker id is above 127")
 	if wantParts(t, htmlOf(t, result), title); strings.Contains(text, "An example") || strings.Contains(text, "Look at ==.") {
 		t.Errorf("want the condition as the title, and no guess at its cause:\n%s", text)

@@ -39,14 +39,6 @@ func TestPagesNameTheExercise(t *testing.T) {
 	}
 }
 
-func TestAPageCountsASingleCommandAsOne(t *testing.T) {
-	result := wrongAnswer()
-	result.Counterexample.Commands = 1
-	if text := htmlOf(t, result); !strings.Contains(text, "(1 command,") {
-		t.Error("the page does not say 1 command")
-	}
-}
-
 func TestThePageOfAProgramThatDoesNotCompileListsNoCases(t *testing.T) {
 	result := compileError()
 	result.Cases = []grader.CaseResult{{Name: "1-log/first", Stage: "1-log", Verdict: grader.CompileFailed, MaxScore: 2000}}
@@ -70,15 +62,11 @@ func TestPageShowsTheResidual(t *testing.T) {
 	result := withResidual()
 	result.PrintsTheSame, result.NotBegun = [][]string{{"hw-not-on-shrink", "hw-not-on-append"}}, []string{"5-rejoin", "7-min-isr"}
 	text := htmlOf(t, result)
-	for _, want := range []string{
-		"What is not explained", "ISR is wrong in 1 of the 2 unexplained cases",
-		"<h3>The smallest trace that goes wrong (1 command", "broker 6 leaves the ISR",
-		"It could also be hw-not-on-shrink and hw-not-on-append", "5-rejoin, 7-min-isr",
-	} {
-		if !strings.Contains(text, want) {
-			t.Errorf("the page does not say %q", want)
-		}
+	wantParts(t, text, "The program prints a wrong ISR", "broker 6 leaves the ISR")
+	if strings.Contains(text, "hw-not-on-shrink") || strings.Contains(text, "5-rejoin") {
+		t.Error("the page has what only --verbose has")
 	}
+	wantParts(t, textOf(t, result, report.TextOptions{Verbose: true}), "ISR is wrong in 1 of the 2 unexplained cases", "It could also be hw-not-on-shrink and hw-not-on-append", "5-rejoin, 7-min-isr")
 }
 
 func TestPagesNeedNoOtherFileAndNoNetwork(t *testing.T) {

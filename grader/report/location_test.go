@@ -34,18 +34,19 @@ func wantParts(t *testing.T, got string, parts ...string) {
 func TestTextShowsLocations(t *testing.T) {
 	result := withLocations()
 	write := func(w *strings.Builder) error { return report.WriteText(w, result, report.TextOptions{}) }
-	wantParts(t, render(t, write), `Where it is wrong
+	wantParts(t, render(t, write), `
   A small change on line 2 makes every case pass:
     2 |     if a < b:
-
-Where to look
-  After `+"`t=1 FETCH 6 offset 0`"+`, followers[6].last_fetch_time is 0. It should be
-  1.
   A compiler warning on line 44 of log.py may point to the fault (unused):
     44 | follower.last_fetch_time = now
 `)
+	if strings.Contains(render(t, write), "It should be") {
+		t.Error("the variable is shown beside a line")
+	}
 	result.Locations[0].Fix, result.HiddenCases = "if a <= b:", 1
 	wantParts(t, render(t, write), "every visible case pass:", "  With the change:\n    2 | if a <= b:\n")
+	result.Locations = nil
+	wantParts(t, render(t, write), "After `t=1 FETCH 6 offset 0`, followers[6].last_fetch_time is 0. It should be")
 	result.Divergence.Repeats = 1
 	wantParts(t, render(t, write), "After the second `t=1 FETCH 6 offset 0`,")
 }
@@ -118,7 +119,7 @@ func TestPageHighlightsLocations(t *testing.T) {
 	wantParts(t, render(t, func(w *strings.Builder) error {
 		return report.WriteHTMLWithSource(w, withLocations(), noTracks, source)
 	}),
-		"<h3>Where it is wrong</h3>", "<h3>Where to look</h3>", "<code>a\nb\n</code>", "<details open><summary><code><bdi>leader.py",
+		"Where it is wrong: leader.py:2", "Where to look: log.py:44", "<code>a\nb\n</code>", "<details open><summary><code><bdi>leader.py",
 		"one\n<mark class=\"located\">&lt;two&gt;\n</mark>three")
 }
 

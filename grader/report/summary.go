@@ -16,6 +16,7 @@ type Summary struct {
 	Score, MaxScore             result.Points
 	Stages                      []StageScore
 	Mistakes                    []ClaimedMistake
+	BrokenRules                 []result.Rule     // without their traces; set only if no mistake is named
 	Behavior                    []result.Behavior // faults that are described but have no name
 	Fingerprint                 string            // hash of the program's output
 	SHA256, SourceSHA256        string            // hashes of the submission, and of its code without comments and whitespace
@@ -52,23 +53,28 @@ type ClaimedMistake struct {
 }
 
 // Summarize returns the summary of a result.
-func Summarize(result result.Result) Summary {
-	used := wording.UsageOf(result.Cases)
+func Summarize(r result.Result) Summary {
+	used := wording.UsageOf(r.Cases)
 	summary := Summary{
-		Track: result.Track, ID: result.ID, Name: result.Name, Program: result.Program, Language: result.Language,
-		Verdict: result.Verdict, Score: result.Score, MaxScore: result.MaxScore,
-		Fingerprint: result.Fingerprint, SHA256: result.SHA256, SourceSHA256: result.SourceSHA256,
-		Late: result.Late, CPUMS: used.CPUMS, PeakRSSKB: used.PeakRSSKB,
-		HiddenCases: result.HiddenCases, Confinement: result.Confinement, Note: wording.Note(result),
-		FailsUnscored: wording.FailsUnscored(result), Dialect: result.Dialect, OtherDialect: result.OtherDialect,
-		Behavior: result.Behavior, Cause: causeOfZero(result), GradedFile: result.GradedFile, Doubts: result.Doubts,
-		GradedScore: result.GradedScore, Override: result.Override, PointsSet: result.PointsSet, Reviewed: result.Reviewed, Starter: result.Starter,
+		Track: r.Track, ID: r.ID, Name: r.Name, Program: r.Program, Language: r.Language,
+		Verdict: r.Verdict, Score: r.Score, MaxScore: r.MaxScore,
+		Fingerprint: r.Fingerprint, SHA256: r.SHA256, SourceSHA256: r.SourceSHA256,
+		Late: r.Late, CPUMS: used.CPUMS, PeakRSSKB: used.PeakRSSKB,
+		HiddenCases: r.HiddenCases, Confinement: r.Confinement, Note: wording.Note(r),
+		FailsUnscored: wording.FailsUnscored(r), Dialect: r.Dialect, OtherDialect: r.OtherDialect,
+		Behavior: r.Behavior, Cause: causeOfZero(r), GradedFile: r.GradedFile, Doubts: r.Doubts,
+		GradedScore: r.GradedScore, Override: r.Override, PointsSet: r.PointsSet, Reviewed: r.Reviewed, Starter: r.Starter,
 	}
-	for _, stage := range result.Stages {
+	for _, stage := range r.Stages {
 		summary.Stages = append(summary.Stages, StageScore{stage.ID, stage.Title, stage.Score, stage.MaxScore})
 	}
-	for _, claim := range wording.ShownMistakes(result) {
+	for _, claim := range wording.ShownMistakes(r) {
 		summary.Mistakes = append(summary.Mistakes, ClaimedMistake{claim.ID, claim.Title, claim.Certain})
+	}
+	for _, rule := range r.BrokenRules() {
+		if len(summary.Mistakes) == 0 {
+			summary.BrokenRules = append(summary.BrokenRules, result.Rule{ID: rule.ID, Text: rule.Text})
+		}
 	}
 	return summary
 }

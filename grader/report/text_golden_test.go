@@ -174,7 +174,7 @@ func TestATraceIsSaidToShowAMistakeOnlyIfItDoes(t *testing.T) {
 		result.Mistakes, result.Counterexample = slices.Clone(result.Mistakes[:1]), &smallest
 		smallest.Mistake = ""
 		result.Mistakes[0].Certain, smallest.Minimal = row.certain, row.minimal
-		if shows := strings.Contains(textOf(t, result, report.TextOptions{}), "The smallest trace that shows it"); shows != row.shows {
+		if shows := strings.Contains(sectionOf(textOf(t, result, report.TextOptions{}), "shrink-at-limit"), "REPLICAS"); shows != row.shows {
 			t.Errorf("certain %v, %s: said to show it is %v", row.certain, row.minimal, shows)
 		}
 	}
@@ -184,7 +184,7 @@ func TestTraceAppearsUnderItsMistake(t *testing.T) {
 	for _, id := range []string{"shrink-at-limit", "hw-decreases"} {
 		result := withResidual()
 		result.Counterexample.Mistake = id
-		if section := sectionOf(textOf(t, result, report.TextOptions{}), id); !strings.Contains(section, "The smallest trace that shows it") {
+		if section := sectionOf(textOf(t, result, report.TextOptions{Verbose: true}), id); !strings.Contains(section, "REPLICAS") {
 			t.Errorf("%s lacks its trace:\n%s", id, section)
 		}
 	}
@@ -256,7 +256,7 @@ func TestResidualShowsOnlyItsOwnExample(t *testing.T) {
 	name := result.Cases[failed].Name
 	for _, example := range []string{"", name} {
 		result.Remaining.Example = example
-		if shown := strings.Contains(textOf(t, result, report.TextOptions{}), " "+name+": "); shown != (example != "") {
+		if shown := strings.Contains(sectionOf(textOf(t, result, report.TextOptions{Verbose: true}), "prints a wrong"), " "+name+": "); shown != (example != "") {
 			t.Errorf("example %q: %s is shown: %v", example, name, shown)
 		}
 	}
@@ -265,16 +265,17 @@ func TestResidualShowsOnlyItsOwnExample(t *testing.T) {
 // The residual's trace may also be the result's overall counterexample.
 func TestOneTraceIsNotShownTwice(t *testing.T) {
 	result := withResidual()
-	header := "REPLICAS" // occurs once per trace
-	if both := strings.Count(textOf(t, result, report.TextOptions{}), header); both != 2 {
+	result.Cases[1].Evidence = nil
+	header, verbose := "REPLICAS", report.TextOptions{Verbose: true} // the header occurs once per trace
+	if both := strings.Count(textOf(t, result, verbose), header); both != 2 {
 		t.Fatalf("%d traces are shown, want the mistake's and the residual's", both)
 	}
 	same := *result.Remaining.Counterexample
 	result.Counterexample = &same
-	if shown := strings.Count(textOf(t, result, report.TextOptions{}), header); shown != 1 {
+	if shown := strings.Count(textOf(t, result, verbose), header); shown != 1 {
 		t.Errorf("the text shows it %d times", shown)
 	}
-	if shown := strings.Count(htmlOf(t, result), "The smallest trace"); shown != 1 {
+	if shown := strings.Count(htmlOf(t, result), "<li>"+header); shown != 1 {
 		t.Errorf("the page shows it %d times", shown)
 	}
 }

@@ -33,14 +33,14 @@ func TestOnlyTheNextMissingStageIsDescribed(t *testing.T) {
 		conceals []string
 	}{
 		{"a mistake in what is written", halfWritten(true, written),
-			[]string{"Missing or not working yet: 4-caught-up, 5-rejoin", "compares with >=", "with this mistake prints if it also lacks the stages that do not work yet"},
+			[]string{"For later: 4-caught-up, 5-rejoin", "compares with >=", "Certain: "},
 			[]string{"no-second-branch", "never-rejoins"}},
 		{"what is written is right", halfWritten(true),
-			[]string{"Missing or not working yet: 4-caught-up, 5-rejoin", "Only the very end counts.", "not working yet"}, []string{"never-rejoins"}},
+			[]string{"For later: 4-caught-up, 5-rejoin", "Only the very end counts.", "not working yet"}, []string{"never-rejoins"}},
 		{"an unexplained fault remains", halfWritten(false),
-			[]string{"Missing or not working yet: 4-caught-up, 5-rejoin"}, []string{"no-second-branch", "never-rejoins", "that shows it"}},
+			[]string{"For later: 4-caught-up, 5-rejoin"}, []string{"no-second-branch", "never-rejoins", "that shows it"}},
 	} {
-		text := strings.Join(strings.Fields(textOf(t, row.result, report.TextOptions{})), " ")
+		text := strings.Join(strings.Fields(textOf(t, row.result, report.TextOptions{Verbose: true})), " ")
 		for _, want := range row.says {
 			if !strings.Contains(text, want) {
 				t.Errorf("%s: does not say %q:\n%s", row.reason, want, text)

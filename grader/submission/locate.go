@@ -61,7 +61,7 @@ func (g Grader) locate(ctx context.Context, runners []runner.Runner, prepared to
 		found.note = "The search for the line was ended early, because the program has changed."
 	case outOfTime || budget.Err() != nil:
 		debuglog.Fallback(ctx, "locate", "out of time")
-		if !namesFault(result) && !slices.ContainsFunc(found.locations, isEdit) {
+		if !slices.ContainsFunc(found.locations, isEdit) {
 			found.note = locate.OutOfTime(cmp.Or(g.LocateTime, locate.Budget))
 		}
 	}
@@ -75,11 +75,6 @@ func (g Grader) findLines(ctx context.Context, runners []runner.Runner, prepared
 		return located{locations: result.Locations}, false
 	}
 	result.Locations = append(result.Locations, g.warningLocations(ctx, runners[0], prepared, result)...)
-	if g.LocateTime == 0 && namesFault(result) {
-		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeout(ctx, locate.ShortBudget)
-		defer cancel()
-	}
 	found := g.editLocations(ctx, runners, prepared, result)
 	// Once every case passes, a compiler warning would only distract, unless it is on the line after the edit.
 	fixes := slices.DeleteFunc(slices.Clone(found.Locations), func(l grader.Location) bool { return !isEdit(l) || l.Scope != nil })

@@ -64,7 +64,7 @@ func topicOf(result grader.Result) locate.Topic {
 // help.
 func (g Grader) editGoal(ctx context.Context, result grader.Result) (locate.Goal, bool) {
 	atLimit := result.Verdict == grader.TimeLimitExceeded || result.Verdict == grader.MemoryLimitExceeded
-	if len(g.Suite.RuleCases()) == 0 || atLimit && passedNoCase(result) {
+	if atLimit && passedNoCase(result) {
 		return locate.Goal{}, false // if the program never ends, nor would most of the edited copies
 	}
 	if len(result.NotBegun) > 1 && slices.Contains(result.NotBegun, result.NextStage) || result.OtherDialect != "" {
@@ -81,6 +81,9 @@ func (g Grader) editGoal(ctx context.Context, result grader.Result) (locate.Goal
 	goal := locate.Goal{
 		Suite: suite, Limits: g.Options.Limits, Strict: g.Options.Strict,
 		Cases: append(examples, visible...), Faults: faults, Stages: stagesInProgress(result, g.Suite.Len() < suite.Len()),
+	}
+	if g.LocateTime == 0 && namesFault(result) {
+		goal.CPU = locate.ShortBudget
 	}
 	for i, c := range goal.Cases {
 		passed := func(other grader.CaseResult) bool {

@@ -105,7 +105,7 @@ func (r *deadlineRunner) Run(ctx context.Context, _ runner.Spec, _ []byte, _ run
 	return runner.Outcome{Ending: runner.Exited, Stdout: []byte(`{"stopped":"time"}`)}, nil
 }
 
-func TestANamedFaultShortensTheSearchAndDropsItsNote(t *testing.T) {
+func TestANamedFaultLimitsTheCPUTimeOfTheSearchAndNotItsWallTime(t *testing.T) {
 	if runtime.GOOS == "windows" {
 		t.Skip("the driver does not run on Windows")
 	}
@@ -115,7 +115,8 @@ func TestANamedFaultShortensTheSearchAndDropsItsNote(t *testing.T) {
 		result := grader.Result{Track: "isr", Cases: []grader.CaseResult{{Verdict: grader.WrongAnswer}}, Mistakes: []grader.Claim{{ID: "never-shrinks"}}}
 		r := &deadlineRunner{}
 		err := g.addLocations(t.Context(), []runner.Runner{r}, prepared, &result)
-		if isShort := time.Until(r.deadline) <= 5*time.Second; err != nil || result.SearchNote != "" || isShort != (g.LocateTime == 0) {
+		goal, _ := g.editGoal(t.Context(), result)
+		if err != nil || time.Until(r.deadline) <= 5*time.Second || !strings.Contains(result.SearchNote, "out of time") || (goal.CPU == 5*time.Second) != (g.LocateTime == 0) {
 			t.Errorf("%v: the deadline is %v, the note %q, and the error %v", g.LocateTime, r.deadline, result.SearchNote, err)
 		}
 	}

@@ -42,8 +42,8 @@ type Grader struct {
 	// Locate enables the search for the faulty source lines. ShowFix keeps the corrected lines in the
 	// result.
 	Locate, ShowFix bool
-	// LocateTime limits the wall time of that search. Zero means 20 seconds, of which edits get five if a mistake or
-	// a rule is named.
+	// LocateTime limits the wall time of that search. Zero means 20 seconds, of which edits get five of CPU time if
+	// a mistake or a rule is named.
 	LocateTime time.Duration
 	// EndSearch, if not nil, ends that search when it is closed. Close it when the program has changed.
 	EndSearch <-chan struct{}

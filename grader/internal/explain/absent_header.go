@@ -37,8 +37,8 @@ func (p *pass) findAbsentHeader(ctx context.Context, runs []trial.Run) (*result.
 	if err != nil || rerun[0].Failed() || outputWasRight {
 		return nil, err
 	}
-	fault := &result.IOError{ID: "absent-header-line", Title: "the value of an absent header line"}
-	fault.Hint = "Your program fails only where a header line is absent. It must then act as with `" + strings.Join(omittedLines(first), "` and `") + "`"
+	fault := &result.IOError{ID: "absent-header-line", Title: "the program fails only where a header line is absent"}
+	fault.Hint = "It must then act as with `" + strings.Join(omittedLines(first), "` and `") + "`"
 	if first.Hidden { // a program could leak the input through the value
 		return fault, nil
 	}
@@ -49,7 +49,7 @@ func (p *pass) findAbsentHeader(ctx context.Context, runs []trial.Run) (*result.
 		}
 		if found {
 			name := p.exercise.Word(line.name)
-			fault.Title = "the value of " + name + " when its line is absent"
+			fault.Title = "the program fails only where the " + name + " line is absent"
 			fault.Hint = fmt.Sprintf("Without a %s line, your program acts as if it were %d. Use %d in that case", name, value, line.standard)
 			break
 		}

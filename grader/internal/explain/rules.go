@@ -46,12 +46,15 @@ func (p *pass) judgeProgram(ctx context.Context) ([]result.Rule, error) {
 	if !slices.ContainsFunc(rules, func(rule result.Rule) bool { return rule.State != result.RuleUntested }) {
 		return nil, nil
 	}
-	broken := result.Result{Rules: rules}.BrokenRules()
-	if len(broken) == 0 {
-		return rules, nil
+	for n, broken := range (result.Result{Rules: rules}).BrokenRules() {
+		at, maxRuns := slices.IndexFunc(rules, func(rule result.Rule) bool { return rule.ID == broken.ID }), ruleReductions
+		if n > 0 {
+			maxRuns = 1 // only the end of the trace is dropped
+		}
+		if rules[at], err = p.shortenRuleTrace(ctx, p.exercise.Judge.Rules[at], broken, maxRuns); err != nil {
+			break
+		}
 	}
-	first := slices.IndexFunc(rules, func(rule result.Rule) bool { return rule.ID == broken[0].ID })
-	rules[first], err = p.shortenRuleTrace(ctx, p.exercise.Judge.Rules[first], rules[first])
 	return rules, err
 }
 
@@ -69,12 +72,12 @@ func (p *pass) lastStage() int {
 }
 
 // shortenRuleTrace drops the end of a broken rule's trace, and then each command that the program does not need to break it.
-func (p *pass) shortenRuleTrace(ctx context.Context, judged gen.Rule, rule result.Rule) (result.Rule, error) {
+func (p *pass) shortenRuleTrace(ctx context.Context, judged gen.Rule, rule result.Rule, runsLeft int) (result.Rule, error) {
 	c, err := p.CounterexampleCase(rule.Counterexample)
 	if err != nil {
 		return rule, err
 	}
-	trace, runsLeft := c.Trace, ruleReductions
+	trace := c.Trace
 	try := func(from, to int) error {
 		smaller := reduce.WithoutCommands(trace, from, to)
 		if smaller == nil || runsLeft == 0 || !p.exercise.Open.Fair(smaller) {

@@ -34,6 +34,11 @@ type Difference struct {
 	Field    string // the name of a reply's field, "t" for its time, or one of the constants below
 }
 
+// IsInField reports whether the lines are replies of one kind that differ in a field.
+func (d *Difference) IsInField() bool {
+	return !slices.Contains([]string{FieldFormat, FieldOtherReply, FieldMissing, fieldExtra, fieldLineEnd}, d.Field)
+}
+
 // Values of Difference.Field for differences that are not in a field.
 const (
 	FieldFormat     = "format"

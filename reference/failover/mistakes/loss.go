@@ -115,7 +115,7 @@ func uncleanKeepsISR() Mistake {
 func preferredIgnoresISR() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "preferred-ignores-isr", Title: "the program ignores the ISR at ELECT preferred",
+			ID: "preferred-ignores-isr", Title: "the program elects a broker outside the ISR at ELECT preferred",
 			Topic: Operator, Stage: "6-operator",
 			Does: "The program makes the first of REPLICAS the leader at ELECT preferred whenever that broker is " +
 				"up, in the ISR or not.",

@@ -27,7 +27,7 @@ func caughtUp() []Mistake {
 
 func noSecondBranch() Mistake {
 	return Mistake{
-		ID: "no-second-branch", Title: "the program lacks the second branch of the caught-up rule",
+		ID: "no-second-branch", Title: "the second branch of the caught-up rule has no effect",
 		Topic: CaughtUpRule, Stage: "4-caught-up", Lesson: true, Seen: Seen{Implementations: 10, Notes: 0},
 		Does: "The program counts a follower as caught up only when it asks for the very end of the leader's " +
 			"log. Several faults have that effect, such as: the second branch is missing; lastFetchLeaderLEO " +
@@ -50,7 +50,7 @@ func noSecondBranch() Mistake {
 
 func secondBranchNow() Mistake {
 	return Mistake{
-		ID: "second-branch-now", Title: "the program credits this fetch's time in the second branch",
+		ID: "second-branch-now", Title: "the program counts a follower as caught up now, not at its previous fetch",
 		Topic: CaughtUpRule, Stage: "4-caught-up",
 		Does: "The program credits a follower with the time of the present fetch when it asks for everything " +
 			"the leader had at its previous fetch. Storing lastFetchTime before the rule has the same effect.",
@@ -74,7 +74,7 @@ func secondBranchNow() Mistake {
 
 func secondBranchStrict() Mistake {
 	return Mistake{
-		ID: "second-branch-strict", Title: "the program skips the second branch on an equal offset",
+		ID: "second-branch-strict", Title: "the second branch has no effect on an equal offset",
 		Topic: CaughtUpRule, Stage: "4-caught-up",
 		Does: "The program applies the second branch only when the follower asks for more than the leader had " +
 			"at its previous fetch, and not when it asks for exactly as much.",
@@ -97,7 +97,7 @@ func secondBranchStrict() Mistake {
 
 func secondBranchAgainstHW() Mistake {
 	return Mistake{
-		ID: "second-branch-against-hw", Title: "the program compares with the HW in the second branch",
+		ID: "second-branch-against-hw", Title: "the second branch goes by the HW, not the leader's LEO",
 		Topic: CaughtUpRule, Stage: "4-caught-up",
 		Does: "The program compares the fetch offset with the high watermark in the second branch, instead of " +
 			"with lastFetchLeaderLEO.",
@@ -182,7 +182,7 @@ func anyFetchCounts() Mistake {
 
 func previousLEOOnlyWhenCaughtUp() Mistake {
 	return Mistake{
-		ID: "previous-leo-only-when-caught-up", Title: "the program remembers a fetch only if it was caught up",
+		ID: "previous-leo-only-when-caught-up", Title: "a fetch that was behind does not count for the second branch",
 		Topic: CaughtUpRule, Stage: "4-caught-up",
 		Does: "The program stores lastFetchLeaderLEO and lastFetchTime only when one of the two branches " +
 			"applied. After any other fetch, it still remembers an older one.",
@@ -208,7 +208,7 @@ func previousLEOOnlyWhenCaughtUp() Mistake {
 
 func sharedFetchState() Mistake {
 	return Mistake{
-		ID: "shared-fetch-state", Title: "the program remembers one previous fetch for all followers",
+		ID: "shared-fetch-state", Title: "one follower's fetch counts as the previous fetch of another",
 		Topic: CaughtUpRule, Stage: "4-caught-up", Seen: Seen{Implementations: 1, Notes: 0},
 		Does: "The program has one lastFetchLeaderLEO and one lastFetchTime for the whole partition, so it " +
 			"judges each follower by whoever fetched last.",

@@ -207,7 +207,7 @@ func neverFetchedOut() Mistake {
 
 func checkOnEveryCommand() Mistake {
 	return Mistake{
-		ID: "check-on-every-command", Title: "the program checks for late followers on every command",
+		ID: "check-on-every-command", Title: "the program removes late followers at any command",
 		Topic: ShrinkRule, Stage: "3-shrink", Seen: Seen{Implementations: 7, Notes: 2},
 		Does:     "The program also checks for late followers before each APPEND and FETCH.",
 		Tempting: "Every command brings a new time, so an always fresh ISR looks like the careful choice.",

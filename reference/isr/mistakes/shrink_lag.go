@@ -12,7 +12,7 @@ import (
 
 func checkAtFetchOnly() Mistake {
 	return Mistake{
-		ID: "check-at-fetch-only", Title: "the program runs the check at FETCH and not at STATUS",
+		ID: "check-at-fetch-only", Title: "the program removes late followers at FETCH and not at STATUS",
 		Topic: ShrinkRule, Stage: "3-shrink", Seen: Seen{Implementations: 5, Notes: 0},
 		Does: "The program looks for late followers at the end of each FETCH. At STATUS it only prints, so it " +
 			"removes nobody until some follower fetches.",

@@ -49,7 +49,7 @@ func startWithLeaderOnly(begin func(*isr.Config, *isr.State)) func(*isr.Config, 
 
 func minISRStrict() Mistake {
 	return Mistake{
-		ID: "min-isr-strict", Title: "the program refuses writes at exactly min.insync.replicas",
+		ID: "min-isr-strict", Title: "the program needs one more member than min.insync.replicas for writes",
 		Topic: StartAndMinISR, Stage: "7-min-isr",
 		Does:     "The program refuses writes when the ISR has exactly min.insync.replicas members.",
 		Tempting: `"At least 2 replicas" is easily read as 2 besides the leader, and it is easy to type > for >=.`,
@@ -69,7 +69,7 @@ func minISRStrict() Mistake {
 
 func minISRIgnored() Mistake {
 	return Mistake{
-		ID: "min-isr-ignored", Title: "the program ignores min.insync.replicas",
+		ID: "min-isr-ignored", Title: "the program accepts writes however small the ISR is",
 		Topic: StartAndMinISR, Stage: "7-min-isr", Seen: Seen{Implementations: 4, Notes: 0},
 		Does:     "The program accepts writes even when the ISR has fewer than min.insync.replicas members.",
 		Tempting: "The header line is read and set aside, and most traces never shrink that far.",

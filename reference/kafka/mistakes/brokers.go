@@ -63,7 +63,7 @@ func shuttingDownMayJoin() Mistake {
 func brokerEpochNotCompared() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "broker-epoch-not-compared", Title: "the program does not compare broker epochs for a join",
+			ID: "broker-epoch-not-compared", Title: "the program lets a broker join whatever its broker epoch is",
 			Topic: topicRefusals, Stage: "7-refusals",
 			Does:     "The program lets a follower that is alive join, regardless of the broker epoch in its fetch.",
 			Tempting: "The id is the same, and the broker is alive.",

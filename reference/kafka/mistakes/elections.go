@@ -22,7 +22,7 @@ func elections() []Mistake {
 func joinIgnoresEpochStart() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "join-ignores-epoch-start", Title: "the program ignores the epoch's first offset for a join",
+			ID: "join-ignores-epoch-start", Title: "the program lets a follower join below the epoch's first offset",
 			Topic: topicEpochs, Stage: "8-epochs",
 			Does: "The program lets a follower join once it reaches the HW, even if the leader epoch began at a " +
 				"later offset.",
@@ -190,7 +190,7 @@ func removedReplicaStays() Mistake {
 func hwNotAtLeader() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "hw-not-at-leader", Title: "the program does not recompute the HW at LEADER",
+			ID: "hw-not-at-leader", Title: "the program does not raise the HW at LEADER",
 			Topic: topicEpochs, Stage: "8-epochs",
 			Does:     "The program leaves the HW alone at LEADER, until the next append, fetch or answer.",
 			Tempting: "LEADER is about roles, and the HW about data.",

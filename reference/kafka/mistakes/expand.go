@@ -200,7 +200,7 @@ func acksAllByLEOs() Mistake {
 func hwBeforeJoin() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "hw-before-join", Title: "the program raises the HW before it looks at joining",
+			ID: "hw-before-join", Title: "the program judges a join by the HW after the fetch",
 			Topic: topicExpanding, Stage: "5-expand",
 			Does: "The program updates the follower at a fetch, raises the HW, and only then asks whether the " +
 				"follower has reached it.",
@@ -247,7 +247,7 @@ func hwAtEveryFetch() Mistake {
 func hwAtCheck() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "hw-at-check", Title: "the program recomputes the HW at CHECK",
+			ID: "hw-at-check", Title: "the program raises the HW at CHECK",
 			Topic: topicExpanding, Stage: "5-expand",
 			Does:     "The program proposes the shrink at CHECK, and also raises the HW.",
 			Tempting: "In the lesson the check raises it, since followers leave there.",

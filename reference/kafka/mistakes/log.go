@@ -18,7 +18,7 @@ func log() []Mistake {
 func hwNotAtAppend() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "hw-not-at-append", Title: "the program does not recompute the HW at APPEND",
+			ID: "hw-not-at-append", Title: "the program does not raise the HW at APPEND",
 			Topic: topicLog, Stage: "1-log",
 			Does: "The program moves the HW when followers fetch and when the ISR changes, but not when the leader " +
 				"writes.",

@@ -107,7 +107,7 @@ func unknownErrorWaits() Mistake {
 func hwAtRefusal() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "hw-at-refusal", Title: "the program recomputes the HW when the controller refuses",
+			ID: "hw-at-refusal", Title: "the program raises the HW when the controller refuses",
 			Topic: topicRefusals, Stage: "7-refusals",
 			Does:     "The program undoes the change after a refusal and then raises the HW, as it does after an OK.",
 			Tempting: "The refused follower no longer counts, so the HW can move.",

@@ -43,7 +43,7 @@ func silenceIsEnough() Mistake {
 func noSecondBranch() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "no-second-branch", Title: "the program lacks the second branch of the caught-up rule",
+			ID: "no-second-branch", Title: "the second branch of the caught-up rule has no effect",
 			Topic: topicShrinking, Stage: "4-shrink",
 			Does: "The program counts a follower as caught up only when it asks for the very end of the log.",
 			Tempting: "In a quiet trace the first branch is enough, and the second looks like a refinement that " +
@@ -71,7 +71,7 @@ func noSecondBranch() Mistake {
 func secondBranchNow() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "second-branch-now", Title: "the program credits this fetch's time in the second branch",
+			ID: "second-branch-now", Title: "the program counts a follower as caught up now, not at its previous fetch",
 			Topic: topicShrinking, Stage: "4-shrink",
 			Does: "The program sets lastCaughtUpTime to the time of the current fetch when a follower reaches the " +
 				"LEO that the leader had at its previous fetch.",
@@ -98,7 +98,7 @@ func secondBranchNow() Mistake {
 func fetchTimeOnlyWhenCaughtUp() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "fetch-time-only-when-caught-up", Title: "the program stores lastFetchTime only for a caught-up fetch",
+			ID: "fetch-time-only-when-caught-up", Title: "only a caught-up fetch counts for lastFetchTime",
 			Topic: topicShrinking, Stage: "4-shrink",
 			Does:     "The program still remembers the time of an older fetch after a fetch that satisfies neither branch.",
 			Tempting: "The assignments seem to belong to being caught up, so one of them ends up inside the if.",

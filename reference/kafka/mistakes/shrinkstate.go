@@ -117,7 +117,7 @@ func hwOfProposedISR() Mistake {
 func hwNotAtAnswer() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "hw-not-at-answer", Title: "the program does not recompute the HW at the answer OK",
+			ID: "hw-not-at-answer", Title: "the program does not raise the HW at the answer OK",
 			Topic: topicShrinking, Stage: "4-shrink",
 			Does:     "The program changes the ISR at the answer OK, and leaves the HW for a later command.",
 			Tempting: "The answer is about the ISR, and the next fetch will raise the HW anyway.",

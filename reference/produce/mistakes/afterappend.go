@@ -25,7 +25,7 @@ func afterAppend() []Mistake {
 func afterAppendUnchecked() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "after-append-unknown", Title: "the program does not count the ISR again before it answers",
+			ID: "after-append-unknown", Title: "the program answers NONE although the ISR has become too small",
 			Topic: afterAppendTopic, Stage: "5-after-append",
 			Does: "The program answers NONE to a request that has waited, however far the ISR has shrunk. " +
 				"Remembering the ISR size from the request's arrival has the same effect.",

@@ -29,7 +29,7 @@ func answersNotAtStatus() Mistake {
 	notInStatus := func(r *produce.Rules) { r.Steps.Status = steplist.Without(r.Steps.Status, produce.WakeProducers) }
 	return Mistake{
 		Words: metadata{
-			ID: "answers-not-at-status", Title: "the program checks waiting requests only in FETCH",
+			ID: "answers-not-at-status", Title: "the program answers waiting requests only at FETCH",
 			Topic: shrinkTopic, Stage: "3-shrink",
 			Seen: "KAFKA-13091 (apache/kafka pull 11245), linkedin/kafka pull 477",
 			Does: "The program answers no request until a later fetch when the high watermark jumps because a " +

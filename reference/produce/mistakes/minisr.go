@@ -140,7 +140,7 @@ func isrCheckedAtProduce() Mistake {
 	}
 	return Mistake{
 		Words: metadata{
-			ID: "isr-checked-at-produce", Title: "the program checks for late followers at PRODUCE",
+			ID: "isr-checked-at-produce", Title: "the program removes late followers at PRODUCE",
 			Topic: minISRTopic, Stage: "4-min-isr",
 			Does:       "The program drops late followers from the ISR before it accepts a request.",
 			Tempting:   "Counting an outdated ISR seems careless when the current time is known.",

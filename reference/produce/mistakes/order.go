@@ -87,7 +87,7 @@ func answersAtStatusOnly() Mistake {
 	}
 	return Mistake{
 		Words: metadata{
-			ID: "answers-at-status-only", Title: "the program checks waiting requests only in STATUS",
+			ID: "answers-at-status-only", Title: "the program answers waiting requests only at STATUS",
 			Topic: waitTopic, Stage: "2-wait",
 			Does: "The program answers waiting requests only at the next STATUS, even if the high watermark passed " +
 				"them earlier.",

@@ -92,7 +92,7 @@ func timeoutAtCommandTime() Mistake {
 func timeoutAfterCommand() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "timeout-after-command", Title: "the program runs a command before the timers that were due",
+			ID: "timeout-after-command", Title: "a command takes effect before the timeouts that were due",
 			Topic: timeoutTopic, Stage: "6-timeout",
 			Does:       "The program executes a command first, and only then handles the deadlines that passed before it.",
 			Tempting:   "The command is the main work, and cleaning up seems able to wait until afterwards.",
@@ -122,7 +122,7 @@ func timeoutStrict() Mistake {
 				"before the command at t.",
 			Shows: "PRODUCE 1 acks all timeout 100 at t=0, broker 6 fetches it at t=100. A right program prints " +
 				"t=100 PRODUCE=1 ERROR=REQUEST_TIMED_OUT OFFSET=0; this one prints t=100 PRODUCE=1 ERROR=NONE OFFSET=0.",
-			Hint:     "With a timeout of zero, when does the request time out?",
+			Hint:     "A request's deadline is exactly the time of the next command. Which comes first, its timeout or that command?",
 			Replaces: "Due",
 		},
 		Apply:    apply,
@@ -134,7 +134,7 @@ func timeoutAbsolute() Mistake {
 	apply := func(r *produce.Rules) { r.Deadline = func(_, timeout int64) int64 { return timeout } }
 	return Mistake{
 		Words: metadata{
-			ID: "timeout-absolute", Title: "the program reads the timeout as a point in time",
+			ID: "timeout-absolute", Title: "the timeout acts as a point in time, not a duration",
 			Topic: timeoutTopic, Stage: "6-timeout",
 			Does: "The program compares the number after timeout directly with the time of the commands, as if it " +
 				"were a deadline.",
@@ -179,7 +179,7 @@ func timeoutAtStatusOnly() Mistake {
 	}
 	return Mistake{
 		Words: metadata{
-			ID: "timeout-at-status-only", Title: "the program checks timers only in STATUS",
+			ID: "timeout-at-status-only", Title: "requests time out only at STATUS",
 			Topic: timeoutTopic, Stage: "6-timeout",
 			Does:       "The program answers a request that timed out only at the next STATUS.",
 			Tempting:   "STATUS runs the periodic check, and deadlines look like one more thing to check there.",

@@ -71,6 +71,7 @@ func detectors(folder string) []detector {
 		{id: "unfinished-line", title: "output that ends inside a line", detect: endsInsideLine, deferrable: true},
 		{id: "no-line-ends", title: "the missing newline after each reply", detect: noLineEnds, disproved: printsSeveralLines},
 		{id: "last-command-twice", title: "the last reply is printed twice", detect: lastCommandTwice, disproved: answersLastOnce},
+		{id: "extra-first-line", title: "one extra line before the first reply", detect: extraFirstLine, disproved: printsAllLines},
 		{id: "not-a-value", title: "NaN, undefined or null in a reply", detect: notAValue, deferrable: true},
 		{id: "empty-entry", title: "an empty entry in a list", detect: emptyEntry, deferrable: true},
 		{id: "format", title: "the format of a reply", detect: unless(notAValue, unless(emptyEntry, rightValuesWrongFormat))},

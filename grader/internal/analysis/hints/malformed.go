@@ -66,7 +66,7 @@ func (f flaw) describe(r *trial.Run) string {
 	case r.Hidden:
 		return "a line is not a well-formed reply"
 	case f.field != "":
-		return fmt.Sprintf("`%s` is malformed in `%s`; a well-formed field looks like `%s`", f.field, f.line, f.wellFormed)
+		return fmt.Sprintf("`%s` is malformed; a well-formed field looks like `%s`", f.field, f.wellFormed)
 	case r.MeantAsReply(f.line):
 		return fmt.Sprintf("the reply `%s` is malformed; compare it with the expected line", f.line)
 	case f.line == "":

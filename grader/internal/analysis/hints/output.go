@@ -131,7 +131,7 @@ func rightValuesWrongFormat(r *trial.Run) (string, bool) {
 		text = "on this line the numbers are right, the format is not: "
 	}
 	if f, _ := flawIn(r); f.field != "" && !r.Hidden {
-		return text + f.describe(r), true
+		return f.describe(r), true
 	}
 	return text + "names, upper and lower case, blanks and punctuation must be exactly as in the exercise", true
 }
@@ -170,6 +170,11 @@ func lacksLastLine(r *trial.Run) (string, bool) {
 		return "", false
 	}
 	return "all lines are right but the last one is missing", true
+}
+
+func extraFirstLine(r *trial.Run) (string, bool) {
+	isExtra := r.Verdict == result.WrongAnswer && len(r.Expected) > 1 && len(r.Replies) == len(r.Expected)+1 && slices.Equal(r.NormalizedLines[1:], r.Expected)
+	return "every line is right, but one more comes first; the program must print " + requiredOutput(r), isExtra
 }
 
 func noLineEnds(r *trial.Run) (string, bool) {

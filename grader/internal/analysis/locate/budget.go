@@ -3,27 +3,49 @@ package locate
 import (
 	"context"
 	"fmt"
+	"sync/atomic"
 	"time"
+
+	"isrgrade/runner"
 )
 
 const (
 	// Budget is the default for the total wall time of locating the fault in one program.
 	Budget = 20 * time.Second
-	// ShortBudget is the default for trying edits if the report already names a mistake or a rule.
+	// ShortBudget is the default CPU time, on each processor, for trying edits if the report already names a fault.
 	ShortBudget = 5 * time.Second
 
 	tooLargeNote = "Small edits were not tried: the program is larger than 64 KiB."
 	failedNote   = "The search for the line failed. Run with --debug to see why."
 )
 
-// OutOfTime returns the note for the user when a search has used up the given time.
+// OutOfTime returns the note for the user when a search has used up the given time. It fits one line.
 func OutOfTime(budget time.Duration) string {
-	note := fmt.Sprintf("The search for the line ran out of time after %g s, so it may have missed something.", budget.Seconds())
+	note := fmt.Sprintf("The search for the line ran out of time after %g s", budget.Seconds())
 	if budget >= time.Hour { // no more is allowed
-		return note
+		return note + "."
 	}
-	minutes := min(60, 2+int(2*budget.Minutes()))
-	return fmt.Sprintf("%s To allow more, set ISRGRADE_LOCATE_TIME=%dm.", note, minutes)
+	return fmt.Sprintf("%s; set ISRGRADE_LOCATE_TIME=%dm.", note, min(60, 2+int(2*budget.Minutes())))
+}
+
+// A meter ends a search once the runs of its runners have used some CPU time. Unlike a deadline, it lets a busy machine
+// find the same lines.
+type meter struct {
+	left   atomic.Int64 // nanoseconds
+	cancel context.CancelFunc
+}
+
+type meteredRunner struct {
+	runner.Runner
+	*meter
+}
+
+func (r meteredRunner) Run(ctx context.Context, spec runner.Spec, input []byte, limits runner.Limits) (runner.Outcome, error) {
+	outcome, err := r.Runner.Run(ctx, spec, input, limits)
+	if r.left.Add(-int64(outcome.CPU)) < 0 {
+		r.cancel()
+	}
+	return outcome, err
 }
 
 // timeLeft returns the time until the deadline of ctx, or Budget if there is none.

@@ -27,7 +27,7 @@ func (r *requestReader) Run(_ context.Context, spec runner.Spec, _ []byte, limit
 
 func TestTheNoteNamesTheTimeThatWasSetAndOffersMore(t *testing.T) {
 	for budget, want := range map[time.Duration][2]string{
-		Budget: {"after 20 s", "TIME=2m."}, 2 * time.Minute: {"after 120 s", "TIME=6m."}, time.Hour: {"after 3600 s", "something."},
+		Budget: {"after 20 s", "TIME=2m."}, 2 * time.Minute: {"after 120 s", "TIME=6m."}, time.Hour: {"after 3600 s", " s."},
 	} {
 		if got := OutOfTime(budget); !strings.Contains(got, want[0]) || !strings.HasSuffix(got, want[1]) {
 			t.Errorf("%v: got %q, want %q", budget, got, want)
@@ -48,5 +48,24 @@ func TestTheDriverMayRunUntilADeadlineBeyondTheDefault(t *testing.T) {
 	given := time.Duration(r.request.Seconds * float64(time.Second))
 	if given < 30*time.Minute || r.limits.Wall < given || r.limits.CPU < given {
 		t.Errorf("of one hour, the driver got %v, with the limits %+v", given, r.limits)
+	}
+}
+
+// busyRunner uses a second of CPU time in each run, and no wall time.
+type busyRunner struct{ runner.Runner }
+
+func (busyRunner) Run(context.Context, runner.Spec, []byte, runner.Limits) (runner.Outcome, error) {
+	return runner.Outcome{CPU: time.Second}, nil
+}
+
+func TestTheShortBudgetCountsCPUTime(t *testing.T) {
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	r, runs := meteredRunner{busyRunner{}, &meter{cancel: cancel}}, 0
+	for r.left.Store(int64(5 * time.Second)); ctx.Err() == nil && runs < 100; runs++ {
+		_, _ = r.Run(ctx, runner.Spec{}, nil, runner.Limits{})
+	}
+	if runs != 6 {
+		t.Errorf("five seconds ended after %d runs", runs)
 	}
 }

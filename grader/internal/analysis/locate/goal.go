@@ -2,6 +2,7 @@ package locate
 
 import (
 	"slices"
+	"time"
 
 	"isrgrade/grader"
 	"isrgrade/grader/internal/trial"
@@ -12,7 +13,8 @@ import (
 type Goal struct {
 	Suite  *grader.Suite // it judges the rules
 	Limits runner.Limits
-	Strict bool // require the exact output format
+	Strict bool          // require the exact output format
+	CPU    time.Duration // for trying edits, on each processor that the search uses; 0 means no limit
 	// Cases lists the traces on which edits are tried. The program can read them, so none may be hidden. Each of the
 	// first shows the fault with the key Faults[i]; see [grader.Example]. The search aims at the very first.
 	Cases  []trial.Case

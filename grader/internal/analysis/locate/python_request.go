@@ -27,6 +27,7 @@ type pythonRequest struct {
 	Cases int `json:"cases"`
 	// Seconds is the wall time after which the driver starts no further run.
 	Seconds float64 `json:"seconds"`
+	CPU     float64 `json:"cpu"` // the same for its CPU time in seconds, while it tries edits; 0 means no limit
 	// Writable lists the folders that an edited program may change.
 	Writable []string `json:"writable"`
 }
@@ -43,7 +44,7 @@ type pythonTrace struct {
 func (p Python) request(level runner.Level, seconds float64) pythonRequest {
 	args, _ := p.Launch.PythonArgs()
 	request := pythonRequest{Folder: p.Folder, Argv: args, Runs: maxPythonRuns, Seconds: seconds, Writable: []string{"."}}
-	request.Cases = len(p.Cases)
+	request.Cases, request.CPU = len(p.Cases), p.CPU.Seconds()
 	if level == runner.LevelFull { // at this level the sandbox has a private /tmp
 		request.Writable = append(request.Writable, "/tmp")
 	}

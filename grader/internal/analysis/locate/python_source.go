@@ -60,6 +60,9 @@ func (p *pythonSource) search(ctx context.Context, goal Goal) ([]grader.Location
 	if len(failing) == 0 && s.target != noTrace {
 		failing = []int{s.target}
 	}
+	if len(s.all) == len(goal.Cases) { // variables are recognized only in the simple state of a track with a judge
+		failing = nil
+	}
 	_, err = p.ask(pythonQuestion{Ask: "finish", Traces: failing}, s.best.edits, cases, goal.passes)
 	return locations, err
 }

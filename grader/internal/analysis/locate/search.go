@@ -46,9 +46,10 @@ type search struct {
 	refuting []int        // the cases that edited programs have failed, the latest first
 	unedited *ruleVerdicts
 
-	best     candidate   // of those that count; it remains after an error
-	helpful  []candidate // the single edits that help most, whether or not they count
-	searched map[pairSearch]bool
+	best      candidate   // of those that count; it remains after an error
+	helpful   []candidate // the single edits that help most, whether or not they count
+	deletions []candidate // those that would count if they were no deletions
+	searched  map[pairSearch]bool
 }
 
 type pairSearch struct {
@@ -165,10 +166,29 @@ func (s *search) try(ctx context.Context, edits []edit, counts func(candidate) b
 	if err == nil && isBetter(c) && s.source.hasQuickRuns() {
 		c, err = s.assess(ctx, edits, exactRun)
 	}
-	if err == nil && isBetter(c) {
+	if c = s.withoutDeletion(c); err == nil && isBetter(c) {
 		s.best = c
 	}
 	return c, err
+}
+
+// withoutDeletion lets an edit that deletes a statement count only if every case then passes, since deleting a right
+// statement can hide a fault. The same holds for an edit of that statement that achieves no more: it only disables it.
+func (s *search) withoutDeletion(c candidate) candidate {
+	if c.level <= fixesTrace || c.level == passesAll {
+		return c
+	}
+	last := c.edits[len(c.edits)-1]
+	disables := func(deletion candidate) bool {
+		return s.files.overlap(deletion.edits[0], last) && compare(c, deletion) <= 0
+	}
+	if slices.ContainsFunc(c.edits, func(e edit) bool { return e.Change == grader.ChangeRemove }) {
+		s.deletions = append(s.deletions, candidate{edits: []edit{last}, level: c.level, held: c.held})
+	} else if !slices.ContainsFunc(s.deletions, disables) {
+		return c
+	}
+	c.level = fixesTrace
+	return c
 }
 
 // findSecondFault finds the fault whose trace the second edit of a pair makes pass alone.

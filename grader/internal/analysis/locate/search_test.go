@@ -84,6 +84,7 @@ func TestSearch(t *testing.T) {
 		{"a removal hides what disables the statement", map[string][]int{"[4]": nil, "[5]": nil}, "", "[4]", nil},
 		{"only another fault remains", map[string][]int{"[3]": {1}}, "", "[3]", []int{0, 3}},
 		{"a special case does not count", map[string][]int{"[2]": {1, 3}, "[3]": {1}}, "", "[3]", []int{0, 3}},
+		{"a removal that leaves a fault does not count, nor what disables the statement", map[string][]int{"[4]": {1}, "[5]": {1}}, "", "", []int{0, 3}},
 		{"an edit of another fault does not count", map[string][]int{"[3]": {0}}, "", "", []int{3}},
 	} {
 		goal := Goal{Cases: slices.Repeat([]trial.Case{trial.NewCase(cases.Case{Trace: trace})}, 4), Faults: []string{"first"}, Passed: []int{2}, Unaffected: test.unaffected}

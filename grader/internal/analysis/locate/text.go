@@ -4,9 +4,11 @@ import (
 	"cmp"
 	"context"
 	"iter"
+	"math"
 	"regexp"
 	"slices"
 	"strings"
+	"time"
 
 	"isrgrade/grader"
 	"isrgrade/grader/internal/analysis/warm"
@@ -45,7 +47,19 @@ func (t TextSearch) Search(ctx context.Context, runners []runner.Runner) Finding
 	if runners[0].Confinement().Level < runner.LevelRestricted { // an edit can enable code that its author switched off
 		return Findings{Note: "Small edits were not tried: the sandbox here cannot keep an edited program from your files and the network."}
 	}
-	source := &textSource{TextSearch: t, all: t.traces(), files: sources{}, runners: runners}
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	source, used := &textSource{TextSearch: t, all: t.traces(), files: sources{}}, &meter{cancel: cancel}
+	used.left.Store(int64(cmp.Or(t.CPU*time.Duration(len(runners)), math.MaxInt64)))
+	for _, r := range runners {
+		source.runners = append(source.runners, meteredRunner{r, used})
+	}
+	if t.Hosts.Open != nil {
+		source.Hosts.Open = func() (runner.Runner, error) {
+			host, err := t.Hosts.Open()
+			return meteredRunner{host, used}, err
+		}
+	}
 	if !source.readFiles() {
 		return Findings{Note: tooLargeNote}
 	}

@@ -103,6 +103,9 @@ func FirstDivergence(run *trial.Run, predicted []string) (Divergence, bool) {
 		return Divergence{}, false
 	}
 	differing := differingFields(predicted[at], printed[at])
+	if diff := run.FirstDiff; differing[0] == kindOfReply && diff != nil && diff.Line == at && diff.IsInField() { // a value without a name
+		differing = []string{diff.Field}
+	}
 	if slices.Equal(slices.Sorted(slices.Values(predicted)), slices.Sorted(slices.Values(printed))) {
 		differing = []string{orderOfReplies}
 	}

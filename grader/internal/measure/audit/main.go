@@ -3,8 +3,8 @@
 //
 //	go run ./grader/internal/measure/audit [-isrgrade bin/isrgrade] [-set SET] [-faults N] [-run REGEXP] claims|locations
 //
-// The command "claims" tests what each report claims, on the sets early, fresh and far. Only a report in the
-// course's dialect has "try it yourself" commands, so it also runs those of the set heldout. It exits with 1 if a claim
+// The command "claims" tests what each report claims, on the sets early, fresh and far. It also runs the
+// "try it yourself" commands of the set heldout in the course's dialect. It exits with 1 if a claim
 // is false.
 //
 // The command "locations" counts how often a report has the faulty line, and how often each kind of line and the wrong

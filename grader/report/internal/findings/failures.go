@@ -11,44 +11,42 @@ import (
 	"isrgrade/internal/sourceline"
 )
 
-// This file builds the findings that come before any wrong rule: a failed build, a failure of the grader,
-// flaky output, an I/O error (a fault in how the program reads, prints or exits) and a crash. The builder embeds
-// the result.Result. Its Step is set if the program is unfinished, and names the stage to write next.
+// This file builds the findings that come before any wrong rule: a failed build, a failure of the grader, an I/O error
+// (a fault in how the program reads, prints or exits), flaky output and a crash.
 
 func buildFailure(build result.Build) Finding {
-	finding := Finding{Alarm: true, Title: "It does not compile, so no case could be run", ShortTitle: "it does not compile", Text: wording.NonEmpty(build.Reason, build.Note)}
+	finding := Finding{Alarm: true, Title: "it does not compile, so no case could be run", short: "it does not compile", Text: wording.NonEmpty(build.Reason, build.Note)}
 	finding.Outputs = []Output{{build.Command, wording.Lines(build.Output)}}
 	for _, frame := range slices.Concat(sourceline.PythonStack(build.Output), sourceline.Mentions(build.Output)) {
 		if frame.Line > 0 && !path.IsAbs(frame.File) { // an absolute path is that of a library
-			finding.Place = path.Clean(frame.File) + ":" + strconv.Itoa(frame.Line)
+			finding.places = []string{wording.SuspectedTitle + ": " + path.Clean(frame.File) + ":" + strconv.Itoa(frame.Line)}
 			break
 		}
 	}
 	return finding
 }
 
+const graderFailed = "The grader itself failed, not the program"
+
 func (b builder) judgeError() []Finding {
-	if b.Error == "" {
+	if b.Verdict != result.JudgeError {
 		return nil
 	}
-	return []Finding{{Alarm: true, Title: "The grader itself failed, not the program", Text: []string{b.Error}}}
+	return []Finding{{Alarm: true, Title: graderFailed, Text: wording.NonEmpty(b.Error)}}
 }
 
 func (b builder) flaky() []Finding {
 	if b.Flaky == nil {
 		return nil
 	}
-	const maxLines = 12
-	clipped := func(lines []string) []string {
-		if len(lines) <= maxLines {
-			return lines
-		}
-		return append(lines[:maxLines:maxLines], "… "+wording.Plural(len(lines)-maxLines, "line", "lines")+" more")
+	first, second := b.Flaky.First, b.Flaky.Second
+	for len(first) > 0 && len(second) > 0 && first[0] == second[0] {
+		first, second = first[1:], second[1:]
 	}
 	return []Finding{{
-		Alarm: true, Title: "It does not answer the same input the same way", ShortTitle: "its answers differ from run to run",
+		Alarm: true, Title: "its answers differ from run to run",
+		Outputs: []Output{{"first answer", first[:min(1, len(first))]}, {"second answer", second[:min(1, len(second))]}},
 		Text:    []string{"It was run twice on " + b.Flaky.Case + ". Look for uninitialised memory, the order of a hash table, threads, the clock or random numbers."},
-		Outputs: []Output{{"first answer", clipped(b.Flaky.First)}, {"second answer", clipped(b.Flaky.Second)}},
 	}}
 }
 
@@ -66,25 +64,21 @@ func (b builder) ioError() []Finding {
 	if !b.hasIOError() {
 		return nil
 	}
-	finding := Finding{Title: capitalized(b.IOError.Title), ShortTitle: b.IOError.Title, Text: []string{b.IOError.Hint}}
 	seenIn := b.failedCase(b.ioErrorIsIn)
-	switch {
-	case seenIn != nil && seenIn.Verdict != result.WrongAnswer:
-		finding.Fault, finding.Case = result.FaultCrash, seenIn
-	// Show the case only if no wrong rule was diagnosed, and no different failure remains unexplained.
-	case len(b.Mistakes)+len(b.Behavior) == 0 && b.Step == nil && (b.Remaining == nil || b.failsInSameField(seenIn)):
-		finding.Case = seenIn
-	}
-	if finding.Case != nil {
-		finding.Text = []string{capitalized(strings.TrimPrefix(b.IOError.Hint, finding.Case.Name+": "))}
+	finding := Finding{Title: b.IOError.Title, Text: []string{capitalized(b.withoutCase(b.IOError.Hint))}, Example: ExampleOfCase(seenIn)}
+	if seenIn != nil && seenIn.Verdict != result.WrongAnswer {
+		finding.keys, finding.stage = []string{result.FaultCrash}, seenIn.Stage
 	}
 	return []Finding{finding}
 }
 
-// failsInSameField reports whether the result's counterexample has the same wrong output field as c, which may be
-// nil.
-func (b builder) failsInSameField(c *result.CaseResult) bool {
-	return c != nil && b.Counterexample != nil && b.Counterexample.Field == c.Field
+// withoutCase removes the name of the visible case with which a hint begins.
+func (b builder) withoutCase(hint string) string {
+	name, text, _ := strings.Cut(hint, ": ")
+	if slices.ContainsFunc(b.Cases, func(c result.CaseResult) bool { return c.Name == name && !c.Hidden }) {
+		return text
+	}
+	return hint
 }
 
 // abnormalCase returns the first case in which the program crashed, or else one in which it reached a
@@ -109,29 +103,23 @@ func (b builder) crash() []Finding {
 	case result.TimeLimitExceeded:
 		title = "the program does not end in time"
 	}
-	return []Finding{{Fault: result.FaultCrash, Title: capitalized(title), ShortTitle: title, Case: c}}
+	return []Finding{{Title: title, Example: ExampleOfCase(c), keys: []string{result.FaultCrash}, stage: c.Stage}}
 }
 
-// otherHints returns a finding with the hints that no other finding has.
-func (b builder) otherHints(others []Finding) []Finding {
-	hints := slices.DeleteFunc(slices.Clone(b.Hints), func(hint string) bool {
-		return b.hasIOError() && hint == b.IOError.Hint || strings.Contains(strings.Join(b.Notes, "\n"), hint)
-	})
-	showsCrash := func(finding Finding) bool {
-		return finding.Case != nil && finding.Case.Verdict == result.RunTimeError && len(finding.Case.Evidence.Stderr) > 0
+// otherHints returns a finding for each hint that no other finding has.
+func (b builder) otherHints() (all []Finding) {
+	crash := b.abnormalCase()
+	for _, hint := range b.Hints {
+		quotesCrash := b.QuotedError != nil && hint == b.QuotedError.Hint && (b.Step != nil || crash != nil && len(crash.Evidence.Stderr) > 0)
+		if hint == b.Chosen || b.hasIOError() && hint == b.IOError.Hint || quotesCrash {
+			continue
+		}
+		finding := Finding{Title: b.withoutCase(hint)}
+		if at := slices.IndexFunc(b.Cases, func(c result.CaseResult) bool { return strings.HasPrefix(hint, c.Name+": ") }); at >= 0 && b.Step != nil {
+			finding.stage = b.Cases[at].Stage
+		}
+		finding.Example = ExampleOfCase(b.failedCase(func(c result.CaseResult) bool { return strings.HasPrefix(hint, c.Name+": ") }))
+		all = append(all, finding)
 	}
-	if b.Step != nil || slices.ContainsFunc(others, showsCrash) {
-		hints = slices.DeleteFunc(hints, func(hint string) bool { return b.QuotedError != nil && hint == b.QuotedError.Hint })
-	}
-	if len(hints) == 0 {
-		return nil
-	}
-	return []Finding{{Title: "What we noticed", Items: hints}}
-}
-
-func capitalized(text string) string {
-	if text == "" || text[0] < 'a' || text[0] > 'z' {
-		return text
-	}
-	return strings.ToUpper(text[:1]) + text[1:]
+	return all
 }

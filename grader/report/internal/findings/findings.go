@@ -1,41 +1,47 @@
-// Package findings arranges a result as a list of findings, the most useful first. A finding is one fault
+// Package findings arranges a result as a list of findings, in the order in which to fix them. A finding is one fault
 // with all that belongs to it. The terminal report and the student's page both print this list, and decide
 // nothing about its order or its words.
 package findings
 
 import (
 	"slices"
+	"strings"
 
 	"isrgrade/grader/report/internal/wording"
 	"isrgrade/grader/result"
 )
 
-// Finding is one fault. A format prints the fields from Name to Suspected in this order.
+// Finding is one fault. A format prints its heading, and then the fields from Lines to Items in this order.
 type Finding struct {
-	Fault      string // identifies the fault, as [result.Location.Fault] does; "" if there is no such key
-	ShortTitle string // names the fault in the summary; "" if the finding is only a remark
+	Title  string // what the program does, as far as it was seen
+	Name   string // the id of a named mistake, or of a broken rule
+	Likely bool   // the name is not certain
+	Alarm  bool   // a failure of the build or the grader, or flaky output; a format should highlight it
 
-	Alarm bool // a failure of the build or the grader, or flaky output; a format should highlight it
+	Lines   []wording.LocationNote
+	Outputs []Output
+	Example *Example
+	Text    []string // paragraphs: the rule or the hint
+	Items   []string // a list, which the last paragraph introduces
 
-	Name      string // the id of a named mistake, or of a broken rule
-	Title     string
-	Certainty string                 // "certain" or "likely", for a named mistake
-	Confirmed []wording.LocationNote // source lines at which an edit was seen to fix the fault
-	Text      []string               // paragraphs
-	Items     []string               // a list, which the last paragraph introduces
-	Outputs   []Output
-	Trace     *Trace
-	Case      *result.CaseResult     // shown if there is no Trace
-	Suspected []wording.LocationNote // source lines with weaker evidence
-
-	Place string // a confirmed source line, or that of a crash, as in main.py:47
-
-	otherFaults []string // the keys of the faults that stand under it
-	fields      []string // the fields of a reply that its title is about
-	// Under a broken rule, a mistake or a behavior is the sentence asCause, without its period, and then its advice.
-	asCause string
-	advice  []string
+	short  string   // takes the place of Title in the summary, if it is set
+	places []string // the summary's sentences on Lines
+	keys   []string // the faults whose lines belong to it; see [result.Location.Fault]
+	stage  string   // the id of the stage that it is about, or ""
 }
+
+// Heading returns the title, followed by the name.
+func (f Finding) Heading() string {
+	switch {
+	case f.Likely:
+		return capitalized(f.Title) + " (" + f.Name + ", likely)"
+	case f.Name != "":
+		return capitalized(f.Title) + " (" + f.Name + ")"
+	}
+	return capitalized(f.Title)
+}
+
+func (f Finding) is(key string) bool { return slices.Contains(f.keys, key) }
 
 // Output is text that a program or a compiler printed.
 type Output struct {
@@ -43,28 +49,25 @@ type Output struct {
 	Lines []string
 }
 
-// Trace is a small input that shows a fault.
-type Trace struct {
-	Title string
-	result.Counterexample
+// Report is all that there is to say about a result.
+type Report struct {
+	Findings []Finding
+	Remarks  []string
 }
 
-// maxTraces is how many findings have their trace, unless all details are asked for.
-const maxTraces = 2
-
-// Of returns the findings of a result, whose strings must already be safe to print. If detailed is set,
-// every finding is complete.
-func Of(result result.Result, detailed bool) []Finding {
-	b := builder{Result: result, detailed: detailed}.withoutBegunStep()
-	if result.Build != nil {
-		return append([]Finding{buildFailure(*result.Build)}, b.otherHints(nil)...)
+// Of returns the report of a result, whose strings must already be safe to print. If detailed is set, it also
+// has the findings of later stages, and says how the findings were made.
+func Of(r result.Result, detailed bool) Report {
+	b := builder{Result: r, detailed: detailed}.withoutBegunStep()
+	if r.Build != nil {
+		return Report{[]Finding{buildFailure(*r.Build)}, b.remarks()}
 	}
-	leading := slices.Concat(b.judgeError(), b.flaky(), b.ioError(), b.nextStage(), b.crash())
-	rules, named := b.brokenRules(slices.Concat(b.mistakes(), b.behaviors()))
-	all := verify(b.withCondition(slices.Concat(leading, rules, named, b.unexplained(leading, named))))
-	b.limitTraces(all)
-	others := slices.Concat(b.attachLines(all), b.otherHints(all))
-	return slices.Concat(all, others, b.remarks())
+	all := slices.Concat(b.judgeError(), b.ioError(), b.flaky(), b.nextStage(), b.crash(), b.otherHints(), b.wrongRules())
+	all = b.withCondition(b.withUnexplained(all))
+	if !detailed {
+		all = b.withoutLaterStages(all)
+	}
+	return Report{b.withLines(all), b.remarks()}
 }
 
 // builder builds the findings of one result. Each method returns those of one kind.
@@ -73,30 +76,21 @@ type builder struct {
 	detailed bool
 }
 
-// limitTraces removes the traces beyond the first few, to keep the report short.
-func (b builder) limitTraces(all []Finding) {
-	limit, shown := maxTraces, 0
-	if b.Step != nil || len(b.BrokenRules()) > 0 { // the student should see only the next stage, or the first rule
-		limit = 1
+// withoutLaterStages removes what lies beyond the stage that is to be written next, or in which the program crashes.
+func (b builder) withoutLaterStages(all []Finding) []Finding {
+	at := slices.IndexFunc(all, func(f Finding) bool { return f.is(result.FaultStep) || f.is(result.FaultCrash) })
+	if at < 0 || all[at].stage == "" {
+		return all
 	}
-	for i := range all {
-		if all[i].Trace == nil && all[i].Case == nil {
-			continue
-		}
-		// An unexplained fault, the next stage and a rule keep their traces, since little else describes them.
-		shown++
-		isRule := slices.ContainsFunc(b.Rules, func(rule result.Rule) bool { return rule.Key() == all[i].Fault })
-		if shown > limit && !b.detailed && !isRule && all[i].Fault != result.FaultUnexplained && all[i].Fault != result.FaultStep {
-			all[i].Trace, all[i].Case = nil, nil
-		}
-	}
+	last := all[at].stage
+	return slices.DeleteFunc(all, func(f Finding) bool { return f.stage > last && !b.isFixedByAnEdit(f) }) // an id begins with its number
 }
 
-// trace returns the trace of a fault, or nil. The argument effect completes "the smallest trace that".
-func (b builder) trace(fault, effect string) *Trace {
+// trace returns the trace of a fault, or nil. It leaves out a trace whose wrong line is right in all the given fields.
+func (b builder) trace(fault string, fields ...string) *Example {
 	for _, example := range b.Examples() {
 		if example.Fault == fault {
-			return &Trace{wording.TraceTitle(*example.Counterexample, effect), *example.Counterexample}
+			return exampleOfTrace(example.Counterexample, fields...)
 		}
 	}
 	return nil
@@ -110,4 +104,11 @@ func (b builder) failedCase(matches func(result.CaseResult) bool) *result.CaseRe
 		}
 	}
 	return nil
+}
+
+func capitalized(text string) string {
+	if text == "" || text[0] < 'a' || text[0] > 'z' {
+		return text
+	}
+	return strings.ToUpper(text[:1]) + text[1:]
 }

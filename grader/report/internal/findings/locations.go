@@ -3,68 +3,60 @@ package findings
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	"isrgrade/grader/report/internal/wording"
 	"isrgrade/grader/result"
 )
 
-// attachLines adds to each finding the suspected source lines that belong to it, and the first variable that
-// holds a wrong value (b.Divergence) if that does. Lines and variable name their fault by a key, the string in
-// their field Fault. It returns one more finding for those that belong to none, if there are any.
-func (b builder) attachLines(all []Finding) []Finding {
-	var taken []string
-	for i := range all {
-		keys := b.keysOf(all[i], all)
-		b.addLines(&all[i], func(fault string) bool { return slices.Contains(keys, fault) }, all[i].Trace != nil)
-		taken = append(taken, keys...)
-	}
-	var unattached Finding
-	isLeftOver := func(fault string) bool {
-		return !slices.Contains(taken, fault) && (b.Step == nil || fault != result.FaultCrash) // an unfinished program may crash in later stages
-	}
-	// The text about a variable refers to a command of its fault's trace. This finding has no trace, so it gets
-	// only a variable that belongs to no fault.
-	withVariable := b.Divergence != nil && b.Divergence.Fault == ""
-	b.addLines(&unattached, isLeftOver, withVariable)
-	if len(unattached.Confirmed)+len(unattached.Suspected) == 0 {
+func makesEveryCasePass(l result.Location) bool { return wording.IsConfirmed(l) && l.Scope == nil }
+
+func (b builder) isFixedByAnEdit(f Finding) bool {
+	at := slices.IndexFunc(b.Locations, makesEveryCasePass)
+	return at >= 0 && f.is(b.Locations[at].Fault)
+}
+
+// withLines adds the source lines to the findings, and puts first the one whose edit makes every case pass. A line that
+// belongs to no finding goes to the first.
+func (b builder) withLines(all []Finding) []Finding {
+	if len(all) == 0 {
 		return nil
 	}
-	return []Finding{unattached}
+	if at := slices.IndexFunc(all, b.isFixedByAnEdit); at > 0 {
+		all = slices.Concat(all[at:at+1], all[:at], all[at+1:])
+	}
+	owner := func(fault string) int { return slices.IndexFunc(all, func(f Finding) bool { return f.is(fault) }) }
+	locations := make([][]result.Location, len(all))
+	for _, l := range wording.ShownLocations(b.Result) {
+		switch at := owner(l.Fault); {
+		case at >= 0 && !makesEveryCasePass(l):
+			locations[at] = append(locations[at], l)
+		case b.Step == nil || l.Fault != result.FaultCrash: // an unfinished program may crash in later stages
+			locations[0] = append(locations[0], l)
+		}
+	}
+	for i := range all {
+		b.addLines(&all[i], locations[i])
+	}
+	if b.Divergence == nil {
+		return all
+	}
+	// The sentence on a variable refers to a command of its fault's own trace.
+	at := slices.IndexFunc(all, func(f Finding) bool { return f.Example != nil && slices.Index(f.keys, b.Divergence.Fault) == 0 })
+	if finding := &all[max(at, 0)]; (at >= 0 || b.Divergence.Fault == "") && len(finding.Lines) == 0 {
+		finding.Text = slices.Insert(finding.Text, 0, wording.DivergenceText(*b.Divergence))
+	}
+	return all
 }
 
-// keysOf returns the keys by which lines refer to a finding.
-func (b builder) keysOf(finding Finding, all []Finding) []string {
-	keys := append(wording.NonEmpty(finding.Fault), finding.otherFaults...)
-	for _, example := range b.Examples() { // a finding may show the trace of a fault that has no finding of its own
-		hasKey := func(other Finding) bool { return other.Fault == example.Fault }
-		if finding.Trace != nil && finding.Trace.Trace == example.Trace && !slices.ContainsFunc(all, hasKey) {
-			keys = append(keys, example.Fault)
-		}
+func (b builder) addLines(finding *Finding, locations []result.Location) {
+	places := map[bool][]string{} // by whether they are confirmed
+	for _, l := range locations {
+		finding.Lines = append(finding.Lines, wording.LocationNotes(b.Result, l)...)
+		places[wording.IsConfirmed(l)] = append(places[wording.IsConfirmed(l)], l.File+":"+strconv.Itoa(l.Line))
 	}
-	crashes := finding.Trace != nil && finding.Trace.Verdict == result.RunTimeError || finding.Case != nil && finding.Case.Verdict != result.WrongAnswer
-	if crashes && !slices.ContainsFunc(all, func(other Finding) bool { return other.Fault == result.FaultCrash }) {
-		keys = append(keys, result.FaultCrash)
-	}
-	return keys
-}
-
-// addLines adds the locations whose fault belongs to a finding and, if withVariable is set, the variable.
-func (b builder) addLines(finding *Finding, belongs func(fault string) bool, withVariable bool) {
-	withVariable = withVariable && b.Divergence != nil && belongs(b.Divergence.Fault)
-	if withVariable {
-		finding.Suspected = []wording.LocationNote{{Text: wording.DivergenceText(*b.Divergence)}}
-	}
-	for _, location := range wording.ShownLocations(b.Result) {
-		if !belongs(location.Fault) {
-			continue
-		}
-		if finding.Place == "" && (wording.IsConfirmed(location) || location.Evidence == result.EvidenceCrash) {
-			finding.Place = location.File + ":" + strconv.Itoa(location.Line)
-		}
-		if notes := wording.LocationNotes(b.Result, location); wording.IsConfirmed(location) {
-			finding.Confirmed = append(finding.Confirmed, notes...)
-		} else {
-			finding.Suspected = append(finding.Suspected, notes...)
-		}
-	}
+	finding.places = wording.NonEmpty(
+		labeled(wording.ConfirmedTitle+": ", strings.Join(places[true], " and ")),
+		labeled(wording.SuspectedTitle+": ", strings.Join(places[false], " and ")),
+	)
 }

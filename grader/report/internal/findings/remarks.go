@@ -11,71 +11,74 @@ import (
 	"isrgrade/internal/dialect"
 )
 
-// remarks returns the notes that follow the faults in a report, and the leniencies: deviations from the exact
-// output format that were accepted.
-func (b builder) remarks() []Finding {
-	var all []Finding
-	if lines := wording.NonEmpty(b.heldRulesNote(), b.laterStagesNote(), b.unshownNote(), b.noPointsNote(), b.SearchNote, wording.WallClockLimitText(b.Result), b.examNote()); len(lines) > 0 {
-		all = append(all, Finding{Text: lines})
+// remarks returns the sentences that follow the findings.
+func (b builder) remarks() (all []string) {
+	if !strings.Contains(strings.Join(b.Notes, "\n"), b.Chosen) {
+		all = append(all, "There are several programs: "+b.Chosen+".")
 	}
-	// b.Risks, the reasons why the course may reject the program, already covers the leniencies that matter.
-	if len(b.Leniencies) == 0 || len(b.Risks) > 0 && !b.detailed {
-		return all
+	if b.Verdict != result.JudgeError { // the score is valid
+		all = append(all, labeled(graderFailed+": ", b.Error))
 	}
-	if b.Dialect == dialect.Course {
-		return append(all, Finding{Title: "Accepted here, but the course compares exactly and may not accept it", Items: b.Leniencies})
+	if b.detailed {
+		all = slices.Concat(all, b.certainty(), []string{b.heldRulesNote(), b.laterStagesNote()})
 	}
-	return append(all, Finding{Title: "Accepted, but not exact (--strict would not accept it)", Items: b.Leniencies})
+	all = append(all, b.noPointsNote(), b.SearchNote, wording.WallClockLimitText(b.Result), b.examNote())
+	// A wrong program has more urgent faults than a deviation that was accepted. The risks cover those that matter.
+	if len(b.Leniencies) > 0 && (b.detailed || b.Verdict == result.Accepted && len(b.Risks) == 0) {
+		label := "Accepted, but not exact (--strict would not accept it): "
+		if b.Dialect == dialect.Course {
+			label = "Accepted here, but the course compares exactly and may not accept it: "
+		}
+		all = append(all, label+strings.Join(b.Leniencies, "; "))
+	}
+	return wording.NonEmpty(all...)
 }
 
-// laterStagesNote lists the stages that the student has not begun. If the program is unfinished, b.Step is the
-// stage to write next. The note then leaves that stage out, and adds the later stages that crash.
+// certainty says how well the named and the described faults explain the output.
+func (b builder) certainty() []string {
+	claims, unshown := b.splitClaims()
+	const same = "your program prints exactly what a program with these faults prints."
+	var all []string
+	switch {
+	case len(b.Behavior) > 0 || slices.ContainsFunc(claims, func(c result.Claim) bool { return c.Rivalled }):
+		all = []string{capitalized(same)}
+	case len(claims) > 0 && claims[0].Certain:
+		all = []string{"Certain: " + same}
+	case len(claims) > 0:
+		all = []string{"Likely: your program shows the named mistakes in our tests, but they do not explain all of its output."}
+	}
+	if unshown > 0 {
+		return append(all, "Not described, because no trace shows it alone: "+wording.Plural(unshown, "known mistake that fits", "known mistakes that fit")+" the output.")
+	}
+	for _, ids := range b.PrintsTheSame {
+		all = append(all, "It could also be "+strings.Join(ids, " and ")+", which prints the same.")
+	}
+	return all
+}
+
+// heldRulesNote counts the rules that are not broken, or returns "" if none were judged.
+func (b builder) heldRulesNote() string {
+	count := map[string]int{}
+	for _, rule := range b.Rules {
+		count[rule.State]++
+	}
+	if len(b.Rules) == 0 {
+		return ""
+	}
+	text := fmt.Sprintf("%d of the %d rules held on our short traces", count[result.RuleHeld], len(b.Rules))
+	if untested := count[result.RuleUntested]; untested > 0 {
+		text += fmt.Sprintf("; %d could not be tested", untested)
+	}
+	return text + "."
+}
+
+// laterStagesNote lists the stages that the student has not begun, apart from the one to write next.
 func (b builder) laterStagesNote() string {
-	if b.Step == nil {
-		alreadyReported := len(b.NotBegun) == 1 && len(b.Mistakes) > 0 || wording.BehaviorIsUnwrittenStage(b.Result)
-		if len(b.NotBegun) == 0 || alreadyReported || len(b.BrokenRules()) > 0 {
-			return ""
-		}
-		return "Missing or not working yet: " + strings.Join(b.NotBegun, ", ") + "."
-	}
-	var parts []string
-	if later := slices.DeleteFunc(slices.Clone(b.NotBegun), func(id string) bool { return id == b.Step.Stage }); len(later) > 0 {
-		parts = append(parts, summarizeStages(later)+" missing or not working yet")
-	}
-	var crashing []string
-	for _, c := range b.Cases {
-		if c.Verdict == result.RunTimeError && c.Stage != b.Step.Stage && !c.Hidden && !slices.Contains(crashing, c.Stage) {
-			crashing = append(crashing, c.Stage)
-		}
-	}
-	if len(crashing) > 0 {
-		parts = append(parts, "crashes in "+summarizeStages(crashing))
-	}
-	if len(parts) == 0 {
+	later := slices.DeleteFunc(slices.Clone(b.NotBegun), func(id string) bool { return b.Step != nil && id == b.Step.Stage })
+	if len(later) == 0 || len(later) == 1 && b.Step == nil { // its missing rule is a finding
 		return ""
 	}
-	return "For later: " + strings.Join(parts, "; ") + "."
-}
-
-func summarizeStages(stages []string) string {
-	if len(stages) > 2 {
-		return fmt.Sprintf("%s and %d more", stages[0], len(stages)-1)
-	}
-	return strings.Join(stages, " and ")
-}
-
-// unshownNote counts the diagnosed mistakes that the report leaves out, because no trace shows them alone.
-func (b builder) unshownNote() string {
-	_, leftOut := b.splitClaims()
-	if leftOut == 0 || b.Step != nil || len(b.Rules) > 0 {
-		return ""
-	}
-	pronoun := "them"
-	if leftOut == 1 {
-		pronoun = "it"
-	}
-	return "Not described, because no trace shows " + pronoun + " alone: " +
-		wording.Plural(leftOut, "known mistake that fits", "known mistakes that fit") + " the output."
+	return "For later: " + strings.Join(later, ", ") + " missing or not working yet."
 }
 
 func (b builder) noPointsNote() string {

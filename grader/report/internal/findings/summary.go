@@ -11,10 +11,10 @@ import (
 
 // Summary tells a student what to do next.
 type Summary struct {
-	Next  string   // what to fix first, or that nothing is left to fix
-	Place string   // the line to look at, as a sentence; "" if there is none
-	Risks []string // reasons why the course "Build Kafka" may reject the program
-	Done  bool     // every case passed, and there is no risk in submitting the program
+	Next   string   // what to fix first, or that nothing is left to fix
+	Places []string // the lines of that finding, as sentences
+	Risks  []string // reasons why the course "Build Kafka" may reject the program
+	Done   bool     // every case passed, and there is no risk in submitting the program
 }
 
 // Summarize returns the summary of a result and its findings. The argument praise is added for a program
@@ -27,15 +27,13 @@ func Summarize(r result.Result, all []Finding, praise string) Summary {
 		}
 		s.Risks = append(s.Risks, "Risk: "+risk.Text)
 	}
-	first := slices.IndexFunc(all, func(finding Finding) bool { return finding.ShortTitle != "" }) // the first fault; a mere remark has no ShortTitle
 	switch {
 	case r.Verdict == result.JudgeError:
 		s.Next = "The grader failed, so this is no grade: " + r.Error
-	case first >= 0:
-		s.Next, s.Place = "Fix first: "+all[first].ShortTitle, placeOf(all[first], all)
-		if all[first].Fault == result.FaultStep { // the program is unfinished
-			s.Next = completeStages(r) + "Next: " + all[first].ShortTitle
-		}
+	case len(all) > 0 && all[0].is(result.FaultStep):
+		s.Next, s.Places = completeStages(r)+"Next: "+summaryName(all[0]), all[0].places
+	case len(all) > 0:
+		s.Next, s.Places = "Fix first: "+summaryName(all[0]), all[0].places
 	case r.Verdict != result.Accepted:
 		s.Next = "Fix first: the failed cases of " + cmp.Or(r.NextStage, "this check")
 	case len(r.Risks) > 0 && r.IsSelection:
@@ -59,18 +57,17 @@ func completeStages(r result.Result) string {
 	return wording.Plural(complete, "stage is", "stages are") + " complete. "
 }
 
-// placeOf returns a sentence with the source line of a finding. If the finding has none and is the only fault,
-// it uses a line that belongs to no fault.
-func placeOf(finding Finding, all []Finding) string {
-	faults := slices.DeleteFunc(slices.Clone(all), func(f Finding) bool { return f.ShortTitle == "" })
-	if at := slices.IndexFunc(all, func(f Finding) bool { return f.ShortTitle == "" && f.Place != "" }); finding.Place == "" && len(faults) == 1 && at >= 0 {
-		finding = all[at]
+// summaryName returns a finding as the summary names it.
+func summaryName(f Finding) string {
+	title := cmp.Or(f.short, f.Title)
+	if rest, found := strings.CutPrefix(title, "Your "); found {
+		title = "your " + rest
 	}
 	switch {
-	case finding.Place == "":
-		return ""
-	case len(finding.Confirmed) > 0:
-		return wording.ConfirmedTitle + ": " + finding.Place
+	case f.Likely:
+		return f.Name + " (likely: " + title + ")"
+	case f.Name != "":
+		return f.Name + " (" + title + ")"
 	}
-	return wording.SuspectedTitle + ": " + finding.Place
+	return title
 }

@@ -8,28 +8,25 @@ import (
 	"isrgrade/cases"
 	"isrgrade/grader/report/internal/findings"
 	"isrgrade/grader/report/internal/picture"
-	"isrgrade/grader/report/internal/wording"
 	"isrgrade/grader/result"
 	"isrgrade/internal/dialect"
 )
 
-// newPicture draws the trace or the case of a finding. It returns nil if there is none, or if it cannot be parsed.
-func newPicture(result result.Result, finding findings.Finding, tracks Tracks) *picture.Picture {
-	scene, text := sceneOf(finding)
+// newPicture draws an example. It returns nil if there is none, or if it cannot be parsed.
+func newPicture(result result.Result, e *findings.Example, tracks Tracks) *picture.Picture {
 	track, found := tracks(result.Track)
-	if !found {
+	if !found || e == nil {
 		return nil
 	}
 	track, err := trackInDialect(track, result)
 	if err != nil {
 		return nil
 	}
-	trace, err := track.Parse("picture", []byte(text))
+	trace, err := track.Parse("picture", []byte(strings.Join(e.Input, "\n")))
 	if err != nil || len(trace.Steps) == 0 {
 		return nil
 	}
-	scene.Trace = trace
-	return new(picture.Draw(scene))
+	return new(picture.Draw(picture.Scene{Trace: trace, Line: e.Line, Expected: e.Expected, Actual: e.Actual}))
 }
 
 // trackInDialect returns the track in the dialect (format of input and output) that the result was
@@ -39,18 +36,6 @@ func trackInDialect(track cases.Track, result result.Result) (cases.Track, error
 		return dialect.Parse(track, result.Dialect, []byte(result.DialectFile))
 	}
 	return dialect.Open(track, result.Dialect)
-}
-
-// sceneOf returns a Scene with the wrong output line that a finding shows, and the text of its trace. The caller
-// parses the text and sets Scene.Trace.
-func sceneOf(finding findings.Finding) (picture.Scene, string) {
-	switch trace, c := finding.Trace, finding.Case; {
-	case trace != nil:
-		return picture.Scene{Line: trace.Line, Expected: wording.LineAt(trace.Expected, trace.Line), Actual: wording.LineAt(trace.Actual, trace.Line)}, trace.Trace
-	case c != nil:
-		return picture.Scene{Line: c.Line, Expected: c.Expected, Actual: c.Actual}, strings.Join(c.Evidence.Trace, "\n")
-	}
-	return picture.Scene{}, ""
 }
 
 // WritePicture draws a trace as an HTML fragment. The other arguments are the number of the first wrong output

@@ -29,7 +29,8 @@ type studentPage struct {
 	StageBars   []stageBar
 	Summary     findings.Summary
 	Findings    []findingView
-	Failures    []failureView
+	Remarks     []string
+	Failures    []exampleView
 	Rows        []caseRow
 	Source      Source
 	SourceViews []sourceView
@@ -44,36 +45,27 @@ type stageBar struct {
 	CasesText string
 }
 
-// findingView is one fault, with the small trace or else the failed case that shows it.
+// findingView is one fault. The first is shown in full, and the others are folded.
 type findingView struct {
 	findings.Finding
-	Example *counterexampleView
-	Failure *failureView
-	Picture *picture.Picture // of the trace or the case; only the first finding with one has it
+	Run     *exampleView
+	Picture *picture.Picture // of the example; only the first finding with one has it
 }
 
-type counterexampleView struct {
-	result.Counterexample
-	Paste            string // shell command that feeds the trace to the program; see wording.PasteCommand
-	PlaygroundURL    string // URL that opens the trace in the site's playground; "" for none
+type exampleView struct {
+	*findings.Example
+	Title            string // of a case
 	Lines            []traceLine
 	Expected, Actual wording.MarkedLine
+	DiffLines        []diffLine
+	Command          string // a shell command that repeats the run, or ""
+	PlaygroundURL    string // opens the trace in the site's playground; "" for none
 }
 
 type traceLine struct {
-	Text string
-	Kind string // "comment", "reply", "last" (the command whose reply is wrong) or ""
-}
-
-type failureView struct {
-	result.CaseResult
-	DisplayName      string
-	Title            string
-	Expected, Actual wording.MarkedLine
-	HasLines         bool
-	Input            []traceLine
-	DiffLines        []diffLine
-	Replay, Paste    string // shell commands that check this case again, and that feed its input to the program
+	Text    string
+	Reasons []string
+	IsWrong bool // its reply is
 }
 
 type diffLine struct{ Kind, Text string }
@@ -95,16 +87,22 @@ func newStudentPage(frame Frame, raw result.Result, tracks Tracks) studentPage {
 		VerdictText: wording.VerdictText(r.Verdict), Passed: r.Verdict == result.Accepted,
 		Facts: facts(r), Hidden: wording.HiddenText(r), NotRun: wording.NotRunText(r),
 	}
-	const detailed, noPraise = true, ""
-	all := findings.Of(r, detailed)
-	page.Summary, page.Failures = findings.Summarize(r, all, noPraise), otherFailures(r, all)
-	for _, finding := range all {
-		page.Findings = append(page.Findings, newFindingView(r, finding))
+	const detailed, noPraise = false, ""
+	report := findings.Of(r, detailed)
+	page.Summary, page.Remarks = findings.Summarize(r, report.Findings, noPraise), report.Remarks
+	for _, finding := range report.Findings {
+		page.Findings = append(page.Findings, findingView{Finding: finding, Run: newExampleView(r, finding.Example)})
 	}
-	for i, finding := range findings.Of(raw, detailed) { // the picture escapes text by itself
-		if i < len(all) && (finding.Trace != nil || finding.Case != nil) {
-			page.Findings[i].Picture = newPicture(raw, finding, tracks)
+	for i, finding := range findings.Of(raw, detailed).Findings { // the picture escapes text by itself
+		if i < len(page.Findings) && finding.Example != nil {
+			page.Findings[i].Picture = newPicture(raw, finding.Example, tracks)
 			break
+		}
+	}
+	for i, c := range r.Cases {
+		shows := func(f findings.Finding) bool { return f.Example != nil && f.Example.Case == &r.Cases[i] }
+		if c.Verdict != result.Accepted && c.Evidence != nil && !slices.ContainsFunc(report.Findings, shows) {
+			page.Failures = append(page.Failures, *newExampleView(r, findings.ExampleOfCase(&c)))
 		}
 	}
 	for _, stage := range r.Stages {
@@ -183,28 +181,30 @@ func usageFacts(all []result.CaseResult) []fact {
 	}
 }
 
-func newFindingView(result result.Result, finding findings.Finding) findingView {
-	view := findingView{Finding: finding}
-	if finding.Trace != nil {
-		view.Example = newCounterexampleView(result, &finding.Trace.Counterexample)
-	} else if finding.Case != nil {
-		view.Failure = new(newFailureView(result, *finding.Case))
+func newExampleView(r result.Result, e *findings.Example) *exampleView {
+	if e == nil {
+		return nil
 	}
-	return view
-}
-
-func newCounterexampleView(result result.Result, found *result.Counterexample) *counterexampleView {
-	view := &counterexampleView{Counterexample: *found}
-	view.Paste = wording.PasteCommand(result, wording.InputOf(*found))
-	if isSafeURL(result.Site) && !wording.UsesOtherDialect(result) { // the playground reads only the handout's format
+	view := &exampleView{Example: e, Command: wording.PasteCommand(r, e.Input)}
+	view.Expected, view.Actual = wording.MarkLines(e.Expected, e.Actual)
+	for i, line := range e.Input {
+		view.Lines = append(view.Lines, traceLine{line, e.Reasons[i], i == e.Wrong})
+	}
+	if e.Case != nil {
+		view.Title = wording.CaseName(*e.Case) + ": " + wording.FailureTitle(*e.Case)
+		if view.Command == "" && e.Case.Evidence.Replayed != "" {
+			view.Command = wording.ReplayCommand(r, e.Case.Evidence)
+		}
+		for _, text := range e.Case.Evidence.Diff {
+			view.DiffLines = append(view.DiffLines, newDiffLine(text))
+		}
+	} else if isSafeURL(r.Site) && !wording.UsesOtherDialect(r) { // the playground reads only the handout's format
 		var ids []string
-		for _, claim := range wording.ShownMistakes(result) {
+		for _, claim := range wording.ShownMistakes(r) {
 			ids = append(ids, claim.ID)
 		}
-		view.PlaygroundURL = play.Address(result.Site+"/play.html", result.Track, found.Trace, ids...)
+		view.PlaygroundURL = play.Address(r.Site+"/play.html", r.Track, strings.Join(e.Input, "\n")+"\n", ids...)
 	}
-	view.Lines = traceLines(strings.Split(strings.TrimSuffix(found.Trace, "\n"), "\n"), found.Command)
-	view.Expected, view.Actual = wording.MarkLines(wording.LineAt(found.Expected, found.Line), wording.LineAt(found.Actual, found.Line))
 	return view
 }
 
@@ -212,58 +212,6 @@ func newCounterexampleView(result result.Result, found *result.Counterexample) *
 func isSafeURL(text string) bool {
 	address, err := url.Parse(text)
 	return err == nil && slices.Contains([]string{"http", "https", "file"}, address.Scheme)
-}
-
-// traceLines classifies the lines of a trace file for highlighting. The argument command is the text of
-// the command whose reply is wrong. Its last occurrence is marked as "last".
-func traceLines(texts []string, command string) []traceLine {
-	lines := make([]traceLine, len(texts))
-	last := -1
-	for i, text := range texts {
-		lines[i].Text = text
-		switch {
-		case strings.HasPrefix(text, "#"):
-			lines[i].Kind = "comment"
-		case strings.HasPrefix(text, ">"):
-			lines[i].Kind = "reply"
-		case text == command:
-			last = i
-		}
-	}
-	if last >= 0 {
-		lines[last].Kind = "last"
-	}
-	return lines
-}
-
-// otherFailures returns the failed cases whose input and output were recorded, and that no finding shows.
-func otherFailures(result result.Result, all []findings.Finding) []failureView {
-	var views []failureView
-	for _, c := range wording.FailedCases(result) {
-		shows := func(f findings.Finding) bool {
-			return f.Case != nil && f.Case.Name == c.Name && f.Case.Stage == c.Stage
-		}
-		if c.Evidence != nil && !slices.ContainsFunc(all, shows) {
-			views = append(views, newFailureView(result, findings.WithWholeInput(c)))
-		}
-	}
-	return views
-}
-
-func newFailureView(result result.Result, c result.CaseResult) failureView {
-	view := failureView{
-		CaseResult: c, DisplayName: wording.CaseName(c), Title: wording.FailureTitle(c),
-		HasLines: c.Expected != "" || c.Actual != "",
-		Input:    traceLines(c.Evidence.Trace, c.Command), Paste: wording.PasteCommand(result, c.Evidence.Trace),
-	}
-	view.Expected, view.Actual = wording.MarkLines(c.Expected, c.Actual)
-	if c.Evidence.Replayed != "" { // the arguments of "check" that select this case
-		view.Replay = wording.ReplayCommand(result, c.Evidence)
-	}
-	for _, text := range c.Evidence.Diff {
-		view.DiffLines = append(view.DiffLines, newDiffLine(text))
-	}
-	return view
 }
 
 func newDiffLine(text string) diffLine {

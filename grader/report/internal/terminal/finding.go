@@ -2,52 +2,81 @@ package terminal
 
 import (
 	"slices"
+	"strings"
 
 	"isrgrade/grader/report/internal/findings"
 	"isrgrade/grader/report/internal/wording"
 	"isrgrade/grader/result"
 )
 
-// body writes the notes, the findings (one for each fault), and the failed cases that the options ask for.
+// body writes the notes, the first finding in full, the further ones, and the failed cases that the options ask for.
 func (p *printer) body() {
-	for _, note := range p.result.Notes {
-		p.paragraph(wording.Visible(note))
+	p.paragraphs(p.result.Notes)
+	full := p.report.Findings
+	if !p.options.Verbose {
+		full = full[:min(1, len(full))]
 	}
-	for _, finding := range p.findings {
+	for _, finding := range full {
 		p.finding(finding)
 	}
-	shown, wantHidden := 0, p.options.FirstHidden
-	for _, c := range p.result.Cases {
-		inFinding := slices.ContainsFunc(p.findings, func(f findings.Finding) bool {
-			return f.Case != nil && f.Case.Name == c.Name && f.Case.Stage == c.Stage
-		})
+	further := p.report.Findings[len(full):]
+	listed := further[:min(len(further), p.detail.further)]
+	if len(further) > 0 {
+		p.title("Also")
+	}
+	for _, finding := range listed {
+		p.further(finding)
+	}
+	if left := len(further) - len(listed); left > 0 {
+		p.line("  %s; --verbose shows all", wording.Plural(left, "more finding", "more findings"))
+	}
+	p.failedCases(full)
+	p.paragraphs(p.report.Remarks)
+}
+
+// failedCases writes the failed cases that the options ask for.
+func (p *printer) failedCases(written []findings.Finding) {
+	wantHidden := p.options.FirstHidden
+	for i, c := range p.result.Cases {
+		inFinding := slices.ContainsFunc(written, func(f findings.Finding) bool { return f.Example != nil && f.Example.Case == &p.result.Cases[i] })
 		wanted := c.Evidence != nil && c.Verdict != result.Accepted && !isLongTrace(p.result, c) && (p.options.Verbose || wantHidden && c.Hidden)
 		if wanted && !inFinding {
-			p.title("%s: %s", wording.CaseName(c), red.Sprint(wording.VerdictText(c.Verdict)))
-			p.failure(findings.WithWholeInput(c))
+			p.title("%s: %s", wording.CaseName(c), red.Sprint(outcomeOf(c)))
+			p.example(findings.ExampleOfCase(&c))
+			p.howToRun(findings.ExampleOfCase(&c))
 		}
 		if wanted || inFinding {
-			shown, wantHidden = shown+1, wantHidden && !c.Hidden
+			wantHidden = wantHidden && !c.Hidden
 		}
-	}
-	failed := len(wording.FailedCases(p.result))
-	if shown < failed && !p.options.Verbose && p.result.Build == nil && p.result.Verdict != result.JudgeError {
-		p.line("\n%s", faint.Sprintf("%s in all; --verbose shows each.", wording.Plural(failed, "case failed", "cases failed")))
 	}
 }
 
+func outcomeOf(c result.CaseResult) string {
+	return wording.JoinWith("; ", wording.VerdictText(c.Verdict), c.Reason)
+}
+
+// isLongTrace reports whether a failed case is a trace of the exam, which is too long to print. The
+// report shows the counterexample instead.
+func isLongTrace(r result.Result, c result.CaseResult) bool {
+	return r.Counterexample != nil && c.Line > 0 && len(c.Evidence.Trace) == 0
+}
+
 func (p *printer) finding(finding findings.Finding) {
-	if finding.Title == "" { // only source lines or remarks
-		p.locations(finding)
-		for _, text := range finding.Text {
-			p.paragraph(text)
+	p.title("%s", wording.Visible(finding.Heading()))
+	p.locationNotes(finding.Lines)
+	for _, output := range finding.Outputs {
+		lines := output.Lines[:min(len(output.Lines), p.detail.output)]
+		p.line("  %s", wording.Visible(output.Title))
+		p.block("", lines)
+		if left := len(output.Lines) - len(lines); left > 0 {
+			p.line("    … %s; --verbose shows all", wording.Plural(left, "more line", "more lines"))
 		}
-		return
 	}
-	p.title("%s", wording.JoinWith(": ", finding.Name, finding.Title))
-	if len(finding.Confirmed) > 0 {
-		p.indented(wording.ConfirmedTitle)
-		p.locationNotes(finding.Confirmed, "  ") // source lines at which a change fixes the fault
+	if e := finding.Example; e != nil {
+		if e.Case != nil {
+			p.indented(wording.CaseName(*e.Case) + ": " + outcomeOf(*e.Case))
+		}
+		p.example(e)
 	}
 	for _, text := range finding.Text {
 		p.indented(wording.Visible(text))
@@ -55,53 +84,33 @@ func (p *printer) finding(finding findings.Finding) {
 	for _, item := range finding.Items {
 		p.bullet(wording.Visible(item))
 	}
-	for _, output := range finding.Outputs {
-		p.line("  %s", wording.Visible(output.Title))
-		for _, line := range output.Lines {
-			p.line("    %s", expandTabs(line))
-		}
-	}
-	if finding.Trace != nil {
-		p.subtitle(finding.Trace.Title)
-		p.counterexample(finding.Trace.Counterexample)
-	} else if finding.Case != nil {
-		p.subtitle(wording.CaseName(*finding.Case) + ": " + wording.VerdictText(finding.Case.Verdict))
-		p.failure(*finding.Case)
-	}
-	if len(finding.Suspected) > 0 {
-		p.subtitle(wording.SuspectedTitle)
-		p.locationNotes(finding.Suspected, "  ")
+	if finding.Example != nil {
+		p.howToRun(finding.Example)
 	}
 }
 
-// locations writes the source lines of a finding under headings of their own.
-func (p *printer) locations(finding findings.Finding) {
-	if len(finding.Confirmed) > 0 {
-		p.title(wording.ConfirmedTitle)
-		p.locationNotes(finding.Confirmed, "")
+// further writes the heading of a finding, in two lines at most.
+func (p *printer) further(finding findings.Finding) {
+	lines := wording.Lines(wording.WrapTo(p.width, "  - ", "    ", wording.Visible(finding.Heading())))
+	if len(lines) > 2 {
+		lines = []string{lines[0], p.clipped(lines[1])}
 	}
-	if len(finding.Suspected) > 0 {
-		p.title(wording.SuspectedTitle)
-		p.locationNotes(finding.Suspected, "")
-	}
+	p.line("%s", strings.Join(lines, "\n"))
 }
 
+// allLocations writes only the source lines.
 func (p *printer) allLocations() {
-	var all findings.Finding
-	for _, finding := range p.findings {
-		all.Confirmed, all.Suspected = append(all.Confirmed, finding.Confirmed...), append(all.Suspected, finding.Suspected...)
+	for _, location := range wording.ShownLocations(p.result) {
+		p.locationNotes(wording.LocationNotes(p.result, location))
 	}
-	p.locations(all)
-	if p.result.SearchNote != "" {
-		p.paragraph(p.result.SearchNote) // why the search for the lines was cut short
-	}
+	p.paragraphs(wording.NonEmpty(p.result.SearchNote))
 }
 
-func (p *printer) locationNotes(notes []wording.LocationNote, indent string) {
+func (p *printer) locationNotes(notes []wording.LocationNote) {
 	for _, note := range notes {
-		_, _ = p.WriteString(wording.WrapTo(p.width, indent+"  ", indent+"  ", note.Text))
+		p.indented(note.Text)
 		for _, line := range note.Excerpt {
-			p.line("%s    %s", indent, line)
+			p.line("    %s", line)
 		}
 	}
 }

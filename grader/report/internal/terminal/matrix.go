@@ -12,7 +12,7 @@ import (
 // WriteMatrixText lists the cases that expose each mistake, the mistakes that no case exposes, and the
 // pairs of mistakes that no case tells apart. Its last paragraph is a summary.
 func WriteMatrixText(w io.Writer, table gen.Table) error {
-	p := newPrinter(w, TextOptions{})
+	p := &printer{width: wording.MaxWidth}
 	for m, mistake := range table.Mistakes {
 		exposing := wording.ExposingCases(table, m)
 		p.line("%s %s", bold.Sprintf("%-33s", mistake.ID), wording.Plural(len(exposing), "case", "cases"))
@@ -22,7 +22,8 @@ func WriteMatrixText(w io.Writer, table gen.Table) error {
 	}
 	p.matrixGaps(table)
 	p.matrixSummary(table)
-	return p.Flush()
+	_, err := io.WriteString(w, p.String())
+	return err
 }
 
 func (p *printer) matrixGaps(table gen.Table) {

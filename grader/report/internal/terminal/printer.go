@@ -2,10 +2,10 @@
 package terminal
 
 import (
-	"bufio"
 	"cmp"
 	"fmt"
 	"io"
+	"math"
 	"path/filepath"
 	"strings"
 
@@ -44,35 +44,55 @@ const (
 	Lines
 )
 
+// maxLines is the length of the longest report without Verbose.
+const maxLines = 55
+
+// A detail limits the parts of a report.
+type detail struct {
+	further  int // findings that are listed after the first
+	reasoned int // commands that have their arithmetic
+	output   int // lines that a compiler or the program printed
+	input    int // lines of an input; a longer one is left out
+}
+
+// details lists the levels of detail of a report without Verbose. The first at which it fits is used.
+var details = [...]detail{{3, 3, 30, 30}, {3, 1, 10, 30}, {0, 1, 5, 30}, {3, 0, 5, 0}, {0, 0, 1, 0}}
+
 // Write writes parts of a report. Color carries no information of its own, so the report can be read
 // without it.
-func Write(w io.Writer, result result.Result, options TextOptions, parts ...Part) error {
-	p := newPrinter(w, options)
-	p.result = wording.MapStrings(result, wording.VisibleLines) // a program's text must not control the terminal
-	p.findings = findings.Of(p.result, options.Verbose)
+func Write(w io.Writer, r result.Result, options TextOptions, parts ...Part) error {
+	p := &printer{options: options, width: wording.MaxWidth, detail: detail{math.MaxInt, math.MaxInt, math.MaxInt, math.MaxInt}}
+	if options.Columns > 0 {
+		p.width = max(wording.MinWidth, min(options.Columns, wording.MaxWidth))
+	}
+	p.result = wording.MapStrings(r, wording.VisibleLines) // a program's text must not control the terminal
+	p.report = findings.Of(p.result, options.Verbose)
+	for i := 0; i < len(details) && !options.Verbose; i++ {
+		if p.detail = details[i]; options.FirstHidden || strings.Count(p.text(Stages, Findings, Summary), "\n") <= maxLines {
+			break
+		}
+	}
+	_, err := io.WriteString(w, p.text(parts...))
+	return err
+}
+
+// printer writes one report.
+type printer struct {
+	strings.Builder
+	options TextOptions
+	result  result.Result
+	report  findings.Report
+	width   int // of the report, in columns
+	detail  detail
+}
+
+func (p *printer) text(parts ...Part) string {
+	p.Reset()
 	writers := map[Part]func(){Stages: p.header, Findings: p.body, Summary: p.summary, Lines: p.allLocations}
 	for _, part := range parts {
 		writers[part]()
 	}
-	return p.Flush()
-}
-
-// printer writes one report. Its methods ignore write errors, because the bufio.Writer remembers the first
-// error and Flush returns it.
-type printer struct {
-	*bufio.Writer
-	options  TextOptions
-	result   result.Result
-	findings []findings.Finding
-	width    int // width of the report, in columns
-}
-
-func newPrinter(w io.Writer, options TextOptions) *printer {
-	width := wording.MaxWidth
-	if options.Columns > 0 {
-		width = max(wording.MinWidth, min(options.Columns, wording.MaxWidth))
-	}
-	return &printer{Writer: bufio.NewWriter(w), options: options, width: width}
+	return p.String()
 }
 
 var (
@@ -84,8 +104,21 @@ var (
 
 func (p *printer) line(format string, args ...any) { fmt.Fprintf(p, format+"\n", args...) }
 
-// paragraph writes a blank line and s, wrapped.
-func (p *printer) paragraph(s string) { fmt.Fprint(p, "\n", wording.WrapTo(p.width, "", "", s)) }
+// paragraphs writes a blank line and the wrapped texts, if there are any.
+func (p *printer) paragraphs(texts []string) {
+	if len(texts) > 0 {
+		p.line("")
+	}
+	for _, text := range texts {
+		fmt.Fprint(p, wording.WrapTo(p.width, "", "", wording.Visible(text)))
+	}
+}
+
+// clipped ends a line with an ellipsis, within the width.
+func (p *printer) clipped(line string) string {
+	runes := []rune(strings.TrimSuffix(line, "…"))
+	return string(runes[:min(len(runes), p.width-1)]) + "…"
+}
 
 func (p *printer) indented(s string) { fmt.Fprint(p, wording.WrapTo(p.width, "  ", "  ", s)) }
 
@@ -93,11 +126,6 @@ func (p *printer) bullet(s string) { fmt.Fprint(p, wording.WrapTo(p.width, "  - 
 
 func (p *printer) title(format string, args ...any) {
 	p.line("\n%s", bold.Sprint(strings.TrimRight(wording.WrapTo(p.width, "", "", fmt.Sprintf(format, args...)), "\n")))
-}
-
-// subtitle writes the heading of one section of a finding.
-func (p *printer) subtitle(s string) {
-	p.line("\n%s", strings.TrimRight(wording.WrapTo(p.width, "  ", "  ", s), "\n"))
 }
 
 // fullConfinement is the usual level of the sandbox. The report mentions this level only with --verbose.

@@ -1,7 +1,6 @@
 package terminal
 
 import (
-	"bytes"
 	"strings"
 	"testing"
 	"unicode/utf8"
@@ -62,12 +61,8 @@ func TestFieldComparisonMarksDifferingFields(t *testing.T) {
 		},
 	} {
 		t.Run(test.reason, func(t *testing.T) {
-			var out bytes.Buffer
-			report := newPrinter(&out, TextOptions{})
-			report.fieldComparison(test.expected, test.actual)
-			if err := report.Flush(); err != nil {
-				t.Fatal(err)
-			}
+			out := &printer{width: 80}
+			out.fieldComparison(test.expected, test.actual)
 			if out.String() != test.want {
 				t.Errorf("printed\n%swant\n%s", out.String(), test.want)
 			}

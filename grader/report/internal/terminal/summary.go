@@ -16,8 +16,8 @@ const maxSummaryLines = 7
 // summary writes the score, what to do next, the line to look at, and the risks: reasons why the course "Build
 // Kafka" may reject the program. If the risks do not fit, they are first listed in full.
 func (p *printer) summary() {
-	s := findings.Summarize(p.result, p.findings, p.options.Praise)
-	head := slices.Concat(p.score(), wording.NonEmpty(s.Next, s.Place))
+	s := findings.Summarize(p.result, p.report.Findings, p.options.Praise)
+	head := slices.Concat(p.score(), []string{s.Next}, s.Places)
 	items := p.fit(slices.Concat(head, s.Risks))
 	risksFit := slices.EqualFunc(items[len(head):], s.Risks, func(lines []string, risk string) bool { return slices.Equal(lines, p.wrap(risk)) })
 	if !risksFit {
@@ -77,8 +77,7 @@ func (p *printer) fit(items []string) [][]string {
 		at := slices.IndexFunc(all, func(lines []string) bool { return len(lines) == len(longest) })
 		all[at] = longest[:len(longest)-1]
 		last := &all[at][len(all[at])-1]
-		runes := []rune(strings.TrimSuffix(*last, "…"))
-		*last = string(runes[:min(len(runes), p.width-1)]) + "…"
+		*last = p.clipped(*last)
 	}
 	return all
 }

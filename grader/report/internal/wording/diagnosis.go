@@ -1,7 +1,6 @@
 package wording
 
 import (
-	"fmt"
 	"slices"
 
 	"isrgrade/cases/gen"
@@ -25,15 +24,6 @@ func ExposingCases(table gen.Table, mistake int) []string {
 		}
 	}
 	return names
-}
-
-// TraceTitle returns the heading of a counterexample. The argument effect completes "the smallest trace that".
-func TraceTitle(c result.Counterexample, effect string) string {
-	size := "The smallest"
-	if c.Minimal == result.Reduced {
-		size = "A small"
-	}
-	return fmt.Sprintf("%s trace that %s (%s, %s)", size, effect, Plural(c.Commands, "command", "commands"), MinimalText(c.Minimal))
 }
 
 // ShownMistakes returns the diagnosed mistakes for which a trace was found on which the program makes that

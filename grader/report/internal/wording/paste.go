@@ -29,10 +29,10 @@ func DialectFlag(result result.Result) string {
 }
 
 // PasteCommand returns a shell command that the student can paste to run the program on input. If it is
-// not known how to run the program, the command saves the input to a file instead. PasteCommand returns ""
-// if the result was graded in the handout's dialect; only reports in other dialects offer this command.
+// not known how to run the program, the command saves the input to a file instead. That is of use only in a
+// dialect other than the handout's, and PasteCommand otherwise returns "".
 func PasteCommand(result result.Result, input []string) string {
-	if !UsesOtherDialect(result) || len(input) == 0 {
+	if !UsesOtherDialect(result) && len(result.Run) == 0 || len(input) == 0 {
 		return ""
 	}
 	if usesPowerShell() {

@@ -24,9 +24,8 @@ func cDiagnostics(compiler, compile string, edits *sourceedit.Syntax) Diagnostic
 		// library nor shadow memory.
 		DebugBuild: []string{compiler + compileSupport,
 			compile + " -O0 -g -fsanitize-coverage=trace-pc -fsanitize=bounds,return -fsanitize-undefined-trap-on-error {out}/support.o"},
-		// Compile fully, because with -fsyntax-only gcc misses uninitialized variables and missing
-		// returns.
-		WarningBuild: compile + " -O0 -Wall -Wextra",
+		// Gcc warns of uninitialized variables and of array bounds only when it optimizes.
+		WarningBuild: compile + " -O2 -Wall -Wextra",
 		Warnings: sourceline.Warnings{
 			Read: sourceline.CWarnings,
 			Codes: "parentheses empty-body unused-comparison unused-value misleading-indentation uninitialized sometimes-uninitialized" +

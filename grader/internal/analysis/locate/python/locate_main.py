@@ -90,7 +90,8 @@ class Search:
             try:
                 reply = source.answer(question)
             except OutOfTime:
-                self.stop("time", "trying edits ran out of time")
+                by_clock = time.monotonic() > source.runner.program.deadline
+                self.stop("time" if by_clock else "", "trying edits ran out of time")
                 reply = {"out_of_time": True}
             question = grader.reply(reply)
         return question
@@ -103,9 +104,12 @@ class Search:
         runner = choose_runner(program, b"".join(sources.values()))
         source = EditSource(runner, sources, traces, request["runs"])
         program.deadline = started + EDITS_SHARE * seconds
+        program.cpu_limit = request["cpu"] or float("inf")
         with self.phase("trying edits"):
             found = self.serve(source)
-        program.deadline = started + seconds
+        if not found["traces"]:
+            return
+        program.deadline, program.cpu_limit = started + seconds, float("inf")
         fixed = source.compile([source.edits[i] for i in found["edits"]]) or ()
         with self.phase("comparing variables"):
             # A fixed program shows what each variable means, on every trace.

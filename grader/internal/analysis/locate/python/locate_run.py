@@ -95,6 +95,7 @@ class Program:
         self.guard = guard
         self.grader = grader
         self.deadline = float("inf")  # of time.monotonic, for starting a run
+        self.cpu_limit = float("inf")  # the same for the CPU time, with the children's
         self.edited: Edited = ()
         self.codes: dict[str, types.CodeType] = {}
         original = SourceFileLoader.get_code
@@ -106,7 +107,7 @@ class Program:
         SourceFileLoader.get_code = get_code  # type: ignore[assignment,method-assign]
 
     def check_deadline(self) -> None:
-        if time.monotonic() > self.deadline:
+        if time.monotonic() > self.deadline or sum(os.times()[:4]) > self.cpu_limit:
             raise OutOfTime
 
     def owns(self, path: str) -> bool:

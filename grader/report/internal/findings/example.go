@@ -1,0 +1,98 @@
+package findings
+
+import (
+	"slices"
+	"strings"
+
+	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/result"
+)
+
+// Example is one run that shows a fault, on a small trace or on a case.
+type Example struct {
+	// Input is the whole input. A program may print a line because of a later command, so a part need not give
+	// the same output.
+	Input []string
+	// Wrong is the index in Input of the command with the wrong reply, or -1. Reasons holds, by such an index, the
+	// arithmetic of that command and of the silent ones before it.
+	Wrong   int
+	Reasons map[int][]string
+
+	Line             int // of the output, from 1; 0 if no line is to be compared
+	Expected, Actual string
+	Stderr           []string
+	Case             *result.CaseResult // nil for a small trace
+}
+
+// exampleOfTrace returns nil if there is no trace, or if its wrong line is right in all the given fields.
+func exampleOfTrace(c *result.Counterexample, fields ...string) *Example {
+	if c == nil {
+		return nil
+	}
+	e := &Example{Wrong: -1, Line: c.Line, Expected: wording.LineAt(c.Expected, c.Line), Actual: wording.LineAt(c.Actual, c.Line), Stderr: c.Stderr}
+	differing := trial.DifferingFields(e.Expected, e.Actual)
+	isWrong := func(field string) bool { return slices.Contains(differing, field) }
+	if len(fields) > 0 && (e.Expected == e.Actual || len(differing) > 0 && !slices.ContainsFunc(fields, isWrong)) {
+		return nil
+	}
+	replies, first := 0, 0
+	for line := range strings.Lines(c.Trace) {
+		switch {
+		case strings.HasPrefix(line, ">"):
+			if replies++; replies == c.Line {
+				e.Wrong = len(e.Input) - 1
+			} else if replies < c.Line {
+				first = len(e.Input)
+			}
+		case !strings.HasPrefix(line, "#"):
+			e.Input = append(e.Input, strings.TrimSuffix(line, "\n"))
+		}
+	}
+	// After an earlier wrong reply, the arithmetic of a right program is not that of this one.
+	if before := c.Line - 1; e.Wrong >= 0 && before <= len(c.Actual) && slices.EqualFunc(c.Expected[:before], c.Actual[:before], haveSameValues) {
+		e.setReasons(c.Reasoning, len(e.Input)-1, min(first, e.Wrong))
+	}
+	return e
+}
+
+func haveSameValues(expected, actual string) bool {
+	return len(trial.DifferingFields(expected, actual)) == 0
+}
+
+// ExampleOfCase returns the example of a failed case that has evidence, or nil if c is nil.
+func ExampleOfCase(c *result.CaseResult) *Example {
+	if c == nil {
+		return nil
+	}
+	evidence := c.Evidence
+	e := &Example{Input: slices.Concat(evidence.Trace, evidence.Rest), Wrong: -1, Stderr: evidence.Stderr, Case: c}
+	if c.Verdict == result.RunTimeError { // replies may have been lost in a buffer
+		return e
+	}
+	e.Line, e.Expected, e.Actual = c.Line, c.Expected, c.Actual
+	for i, line := range evidence.Trace {
+		if line == c.Command {
+			e.Wrong = i
+		}
+	}
+	e.setReasons(evidence.Reasoning, e.Wrong, 0)
+	return e
+}
+
+// setReasons keeps the reasons of the commands from first to the wrong one. The argument reasoning lists commands, each
+// followed by its indented reasons, and ends with the command at the index last.
+func (e *Example) setReasons(reasoning []string, last, first int) {
+	e.Reasons = map[int][]string{}
+	var reasons []string
+	for _, line := range slices.Backward(reasoning) {
+		if last < 0 || line != e.Input[last] {
+			reasons = slices.Insert(reasons, 0, strings.TrimSpace(line))
+			continue
+		}
+		if first <= last && last <= e.Wrong {
+			e.Reasons[last] = reasons
+		}
+		last, reasons = last-1, nil
+	}
+}

@@ -1,0 +1,96 @@
+package findings
+
+import (
+	"slices"
+
+	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/result"
+)
+
+// nextStage returns the one step that an unfinished program should take next.
+func (b builder) nextStage() []Finding {
+	if b.Step == nil {
+		return nil
+	}
+	name := wording.JoinWith(", ", b.Step.Stage, b.Step.Title)
+	finding := Finding{Title: "Next: stage " + name, short: name, Text: wording.NonEmpty(b.Step.Rule), keys: []string{result.FaultStep}, stage: b.Step.Stage}
+	if claim := b.claimOfStep(); claim != nil {
+		finding.short = b.Step.Stage + "; fix " + summaryName(b.mistake(*claim))
+	}
+	if finding.Example = b.trace(result.FaultStep); finding.Example == nil {
+		finding.Example = ExampleOfCase(b.failedCase(func(c result.CaseResult) bool { return c.Stage == b.Step.Stage }))
+	}
+	if b.abnormalCase() != nil {
+		finding.keys = append(finding.keys, result.FaultCrash)
+	}
+	return []Finding{finding}
+}
+
+// claimOfStep returns the mistake that the trace of the next stage shows, or nil.
+func (b builder) claimOfStep() *result.Claim {
+	if b.Step == nil || b.Step.Counterexample == nil {
+		return nil
+	}
+	claims, _ := b.splitClaims()
+	for _, claim := range claims {
+		if claim.Counterexample != nil && claim.Counterexample.Trace == b.Step.Counterexample.Trace {
+			return &claim
+		}
+	}
+	return nil
+}
+
+// withoutBegunStep lets a fault take the place of the next stage if that stage is written: an edit makes its cases pass,
+// or it fails by a named mistake. In the second case the stage stays if later ones crash, since the crash would
+// otherwise come first.
+func (b builder) withoutBegunStep() builder {
+	if b.Step == nil {
+		return b
+	}
+	without := b
+	without.Step, without.Locations = nil, slices.Clone(b.Locations)
+	hasMistake := b.claimOfStep() != nil && !slices.Contains(b.NotBegun, b.Step.Stage) && without.abnormalCase() == nil
+	if !hasMistake && !slices.ContainsFunc(b.Locations, makesEveryCasePass) {
+		return b
+	}
+	fault := ""
+	for _, example := range without.Examples() {
+		if b.Step.Counterexample != nil && example.Trace == b.Step.Counterexample.Trace {
+			fault = example.Fault
+		}
+	}
+	for i := range without.Locations {
+		if without.Locations[i].Fault == result.FaultStep {
+			without.Locations[i].Fault = fault
+		}
+	}
+	if b.Divergence != nil && b.Divergence.Fault == result.FaultStep {
+		divergence := *b.Divergence
+		divergence.Fault, without.Divergence = fault, &divergence
+	}
+	return without
+}
+
+// splitClaims returns the mistakes that the report describes, and the number of those that it leaves out
+// because no trace shows them alone. A mistake that is a missing rule (its NotBegun is set) is in neither group
+// if its whole stage is reported as not begun.
+func (b builder) splitClaims() (claims []result.Claim, unshown int) {
+	all := b.MistakesByStage()
+	// The first claim that only means that a stage is not begun is kept if there is no other, because the student may
+	// have written code for that stage without noticing that it has no effect.
+	if i := slices.IndexFunc(all, func(c result.Claim) bool { return c.StandsFor(b.NotBegun) }); i >= 0 {
+		all = all[:max(i, 1)]
+	}
+	for _, claim := range all {
+		coveredByStep := claim.NotBegun != "" && b.Step != nil
+		coveredByStage := claim.StandsFor(b.NotBegun) && !claim.Exact() && len(b.Behavior) == 0
+		switch {
+		case coveredByStep, coveredByStage:
+		case claim.IsShown():
+			claims = append(claims, claim)
+		default:
+			unshown++
+		}
+	}
+	return claims, unshown
+}
