@@ -58,10 +58,13 @@ func TestEveryTitleIsShortWithoutAPeriod(t *testing.T) {
 }
 
 // A report prints a title or a description as what to fix. With any other subject, such as "a follower
-// must be above the high watermark to return", it can be read as the rule.
+// must be above the high watermark to return", it can be read as the rule. That something has no effect cannot.
 func TestTheProgramIsTheSubjectOfEveryTitleAndDescription(t *testing.T) {
 	forEachEntry(t, func(t *testing.T, _ *cases.Track, mistake *reference.Metadata) {
-		if !strings.HasPrefix(mistake.Title, "the program ") {
+		if regexp.MustCompile(`\b(lacks|checks|compares|computes|recomputes?|remembers|stores)\b`).MatchString(mistake.Title) {
+			t.Errorf("%s: the title makes a claim about the source: %q", mistake.ID, mistake.Title)
+		}
+		if !strings.HasPrefix(mistake.Title, "the program ") && !strings.Contains(mistake.Title, " has no effect") {
 			t.Errorf(`%s: the title must begin with "the program ": %q`, mistake.ID, mistake.Title)
 		}
 		for variant := range len(mistake.OtherWays) + 1 {

@@ -104,7 +104,7 @@ func followerHWEarly() Mistake {
 func followerHWIsLEO() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "follower-hw-is-leo", Title: "a follower's HW is always its LEO",
+			ID: "follower-hw-is-leo", Title: "the program prints a follower's LEO as its HW",
 			Topic: Copies, Stage: "1-copies", Seen: "KAFKA-14704, which shows the effect of a HW above uncommitted records",
 			Does: "The program sets a follower's high watermark to the end of its log after the follower copies " +
 				"records.",

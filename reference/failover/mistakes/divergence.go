@@ -59,7 +59,7 @@ func divergenceByEpochOnly() Mistake {
 func leaderEndOnly() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "leader-end-only", Title: "the follower's own epochs have no effect on where its log is cut",
+			ID: "leader-end-only", Title: "the program cuts a log by the leader's epochs alone",
 			Topic: Truncation, Stage: "4-truncation", Seen: "KAFKA-6361 and KIP-279",
 			Does: "The program truncates the follower's log to the end that the leader named, even if the " +
 				"follower's own records of that epoch end earlier or it has none.",

@@ -50,7 +50,7 @@ func noSecondBranch() Mistake {
 
 func secondBranchNow() Mistake {
 	return Mistake{
-		ID: "second-branch-now", Title: "the program counts a follower as caught up now, not at its previous fetch",
+		ID: "second-branch-now", Title: "the program credits the time of this fetch, not of the previous one",
 		Topic: CaughtUpRule, Stage: "4-caught-up",
 		Does: "The program credits a follower with the time of the present fetch when it asks for everything " +
 			"the leader had at its previous fetch. Storing lastFetchTime before the rule has the same effect.",
@@ -97,7 +97,7 @@ func secondBranchStrict() Mistake {
 
 func secondBranchAgainstHW() Mistake {
 	return Mistake{
-		ID: "second-branch-against-hw", Title: "the second branch goes by the HW, not the leader's LEO",
+		ID: "second-branch-against-hw", Title: "the program takes reaching the earlier HW as caught up",
 		Topic: CaughtUpRule, Stage: "4-caught-up",
 		Does: "The program compares the fetch offset with the high watermark in the second branch, instead of " +
 			"with lastFetchLeaderLEO.",
@@ -182,7 +182,7 @@ func anyFetchCounts() Mistake {
 
 func previousLEOOnlyWhenCaughtUp() Mistake {
 	return Mistake{
-		ID: "previous-leo-only-when-caught-up", Title: "a fetch that was behind does not count for the second branch",
+		ID: "previous-leo-only-when-caught-up", Title: "the program gives no credit for a fetch that was behind",
 		Topic: CaughtUpRule, Stage: "4-caught-up",
 		Does: "The program stores lastFetchLeaderLEO and lastFetchTime only when one of the two branches " +
 			"applied. After any other fetch, it still remembers an older one.",
@@ -208,7 +208,7 @@ func previousLEOOnlyWhenCaughtUp() Mistake {
 
 func sharedFetchState() Mistake {
 	return Mistake{
-		ID: "shared-fetch-state", Title: "one follower's fetch counts as the previous fetch of another",
+		ID: "shared-fetch-state", Title: "the program credits a follower with another's previous fetch",
 		Topic: CaughtUpRule, Stage: "4-caught-up", Seen: Seen{Implementations: 1, Notes: 0},
 		Does: "The program has one lastFetchLeaderLEO and one lastFetchTime for the whole partition, so it " +
 			"judges each follower by whoever fetched last.",

@@ -74,7 +74,7 @@ func hwDecreases() Mistake {
 
 func hwIsLeaderLEO() Mistake {
 	return Mistake{
-		ID: "hw-is-leader-leo", Title: "the HW is always the leader's LEO",
+		ID: "hw-is-leader-leo", Title: "the program prints the leader's LEO as the HW",
 		Topic: HighWatermarkRule, Stage: "2-fetch", Seen: Seen{Implementations: 4, Notes: 0},
 		Does:     "The program sets the high watermark to the leader's LEO, whatever the followers have.",
 		Tempting: "The leader has the records, so they seem to be there.",
@@ -94,7 +94,7 @@ func hwIsLeaderLEO() Mistake {
 
 func hwWithoutLeader() Mistake {
 	return Mistake{
-		ID: "hw-without-leader", Title: "the leader's own LEO does not count for the HW",
+		ID: "hw-without-leader", Title: "the program does not count the leader's own LEO for the HW",
 		Topic: HighWatermarkRule, Stage: "6-high-watermark", Seen: Seen{Implementations: 3, Notes: 0},
 		Does: "The program takes the minimum over the followers only. When the leader is alone in the ISR, the " +
 			"program does not move the high watermark.",

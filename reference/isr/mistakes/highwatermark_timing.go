@@ -73,7 +73,7 @@ func hwNotOnFetch() Mistake {
 
 func hwOnlyAtStatus() Mistake {
 	return Mistake{
-		ID: "hw-only-at-status", Title: "the HW rises only at STATUS",
+		ID: "hw-only-at-status", Title: "the program raises the HW only at STATUS",
 		Topic: HighWatermarkRule, Stage: "6-high-watermark",
 		Does:     "The program computes the high watermark only at STATUS, just before printing it.",
 		Tempting: "Nobody sees it in between, so computing it on demand looks like good economy.",

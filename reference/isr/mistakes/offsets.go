@@ -20,7 +20,7 @@ func logAndOffsets() []Mistake {
 
 func appendSetsLEO() Mistake {
 	return Mistake{
-		ID: "append-sets-leo", Title: "the LEO is the size of the last APPEND, not their sum",
+		ID: "append-sets-leo", Title: "the program prints the size of the last APPEND as the LEO",
 		Topic: LogAndOffsets, Stage: "1-log",
 		Does:     "The program sets the leader's LEO to n at APPEND n, instead of moving it by n.",
 		Tempting: "The first APPEND of a trace looks the same either way.",
@@ -79,7 +79,7 @@ func offsetIsLastHeld() Mistake {
 
 func offsetLessOne() Mistake {
 	return Mistake{
-		ID: "offset-less-one", Title: "a follower's LEO counts as one too low",
+		ID: "offset-less-one", Title: "the program counts a follower's LEO as one too low",
 		Topic: LogAndOffsets, Stage: "2-fetch",
 		Does:     "The program stores the follower's LEO as one less than its fetch offset.",
 		Tempting: "Asking for 7 means that the last one held is 6, and 6 slips in as the LEO.",
@@ -155,7 +155,7 @@ func sentIsReceived() Mistake {
 
 func offsetsIn32Bits() Mistake {
 	return Mistake{
-		ID: "offsets-in-32-bits", Title: "offsets wrap around at 32 bits",
+		ID: "offsets-in-32-bits", Title: "the program wraps offsets around at 32 bits",
 		Topic: LogAndOffsets, Stage: "1-log",
 		Does:     "The program keeps offsets in 32 bits, so they wrap round beyond 2147483647.",
 		Tempting: "int is the first type that comes to mind, and small traces never notice.",

@@ -116,7 +116,7 @@ func diverging() []Mistake {
 func divergingNotSeen() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "diverging-not-seen", Title: "the epoch given as last has no effect",
+			ID: "diverging-not-seen", Title: "the program never tells a follower that it diverges",
 			Topic: topicEpochs, Stage: "8-epochs",
 			Does:     "The program reads the leader epoch of the follower's last record but never uses it.",
 			Tempting: "It is optional, and without it everything works.",

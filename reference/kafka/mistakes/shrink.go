@@ -71,7 +71,7 @@ func noSecondBranch() Mistake {
 func secondBranchNow() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "second-branch-now", Title: "the program counts a follower as caught up now, not at its previous fetch",
+			ID: "second-branch-now", Title: "the program credits the time of this fetch, not of the previous one",
 			Topic: topicShrinking, Stage: "4-shrink",
 			Does: "The program sets lastCaughtUpTime to the time of the current fetch when a follower reaches the " +
 				"LEO that the leader had at its previous fetch.",
@@ -98,7 +98,7 @@ func secondBranchNow() Mistake {
 func fetchTimeOnlyWhenCaughtUp() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "fetch-time-only-when-caught-up", Title: "only a caught-up fetch counts for lastFetchTime",
+			ID: "fetch-time-only-when-caught-up", Title: "the program counts only a caught-up fetch for lastFetchTime",
 			Topic: topicShrinking, Stage: "4-shrink",
 			Does:     "The program still remembers the time of an older fetch after a fetch that satisfies neither branch.",
 			Tempting: "The assignments seem to belong to being caught up, so one of them ends up inside the if.",

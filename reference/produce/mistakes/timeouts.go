@@ -92,7 +92,7 @@ func timeoutAtCommandTime() Mistake {
 func timeoutAfterCommand() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "timeout-after-command", Title: "a command takes effect before the timeouts that were due",
+			ID: "timeout-after-command", Title: "the program serves a command before the timeouts that were due",
 			Topic: timeoutTopic, Stage: "6-timeout",
 			Does:       "The program executes a command first, and only then handles the deadlines that passed before it.",
 			Tempting:   "The command is the main work, and cleaning up seems able to wait until afterwards.",
@@ -134,7 +134,7 @@ func timeoutAbsolute() Mistake {
 	apply := func(r *produce.Rules) { r.Deadline = func(_, timeout int64) int64 { return timeout } }
 	return Mistake{
 		Words: metadata{
-			ID: "timeout-absolute", Title: "the timeout acts as a point in time, not a duration",
+			ID: "timeout-absolute", Title: "the program treats the timeout as a point in time",
 			Topic: timeoutTopic, Stage: "6-timeout",
 			Does: "The program compares the number after timeout directly with the time of the commands, as if it " +
 				"were a deadline.",
@@ -179,7 +179,7 @@ func timeoutAtStatusOnly() Mistake {
 	}
 	return Mistake{
 		Words: metadata{
-			ID: "timeout-at-status-only", Title: "requests time out only at STATUS",
+			ID: "timeout-at-status-only", Title: "the program lets requests time out only at STATUS",
 			Topic: timeoutTopic, Stage: "6-timeout",
 			Does:       "The program answers a request that timed out only at the next STATUS.",
 			Tempting:   "STATUS runs the periodic check, and deadlines look like one more thing to check there.",
