@@ -112,7 +112,7 @@ func TestCommonIOErrorsGetHints(t *testing.T) {
 			program := programOf(reference.CorrectRules())
 			program.edit = func(_ int, output string) runner.Outcome { return test.edit(output) }
 			hints := hintsFor(t, program)
-			if test.hint == "" && hints != "" || !strings.Contains(hints, test.hint) {
+			if test.hint == "" && hints != "" || !strings.Contains(hints, test.hint) || test.hint == "BigInt" && strings.Contains(hints, "malformed") {
 				t.Errorf("hints are %q, want %q", hints, test.hint)
 			}
 		})

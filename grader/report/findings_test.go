@@ -275,3 +275,11 @@ func TestAStageThatFailsByANamedMistakeIsNotRecited(t *testing.T) {
 		t.Errorf("the stage is recited:\n%s", text)
 	}
 }
+
+func TestAStageThatOneEditCompletesIsNotCalledNext(t *testing.T) {
+	r := twoFaults()
+	r.Step = &grader.Step{Stage: "2-fetch", Title: "followers fetch"}
+	r.Locations = []grader.Location{{File: "main.py", Line: 47, Evidence: grader.EvidenceEdit, Source: "hw = low", Fault: grader.FaultStep}}
+	r.Locations[0].Scope = &grader.FixScope{Stages: []string{"1-log", "2-fetch"}}
+	wantParts(t, sectionOf(textOf(t, r, report.TextOptions{}), "A fault in stage 2-fetch"), "47 | hw = low")
+}

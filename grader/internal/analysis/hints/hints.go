@@ -76,7 +76,7 @@ func detectors(folder string) []detector {
 		{id: "empty-entry", title: "an empty entry in a list", detect: emptyEntry, deferrable: true},
 		{id: "format", title: "the format of a reply", detect: unless(notAValue, unless(emptyEntry, rightValuesWrongFormat))},
 		{id: "missing-field", title: "a missing field in a reply", detect: missingField},
-		{id: "malformed-reply", title: "a line that is not a well-formed reply", detect: unless(noLineEnds, malformedLine), disproved: showsCauseOfFlaw, deferrable: true},
+		{id: "malformed-reply", title: "a line that is not a well-formed reply", detect: unless(noLineEnds, unless(roundedNumbers, malformedLine)), disproved: showsCauseOfFlaw, deferrable: true},
 		{id: "rounded-numbers", title: "large numbers that lose digits", detect: roundedNumbers, deferrable: true},
 		{id: "repeated-broker", title: "a broker that is listed twice", detect: repeatsBroker, deferrable: true},
 		{id: "last-line-missing", title: "the missing last reply", detect: lacksLastLine, disproved: printsAllLines},

@@ -14,6 +14,10 @@ func (b builder) nextStage() []Finding {
 	}
 	name := wording.JoinWith(", ", b.Step.Stage, b.Step.Title)
 	finding := Finding{Title: "Next: stage " + name, short: name, Text: wording.NonEmpty(b.Step.Rule), keys: []string{result.FaultStep}, stage: b.Step.Stage}
+	fixesStage := func(l result.Location) bool { return l.Scope != nil && slices.Contains(l.Scope.Stages, b.Step.Stage) }
+	if slices.ContainsFunc(b.Locations, fixesStage) { // so the stage is written
+		finding.Title = "a fault in stage " + name
+	}
 	if claim := b.claimOfStep(); claim != nil {
 		finding.short = b.Step.Stage + "; fix " + summaryName(b.mistake(*claim))
 	}
