@@ -70,6 +70,7 @@ func newApp(c *console) *cli.App {
 		Commands: []*cli.Command{
 			c.checkCommand(),
 			c.batchCommand(),
+			c.decideCommand(),
 			c.mergeCommand(),
 			c.gradesCommand(),
 			c.expectCommand(),

@@ -71,7 +71,7 @@ var mayImport = map[string][]string{
 	"internal/toolfolder":                      {},
 	"grader/internal/intake":                   {"grader/result", "grader/internal/intake/archive", "grader/internal/admin/lms", "grader/table", "internal/toolfolder", "runner/toolchain"},
 	"grader/internal/intake/archive":           {"internal/osfile"},
-	"grader/gradebook":                         {"grader/result", "grader/internal/admin/classlist", "grader/table"},
+	"grader/gradebook":                         {"grader/report", "grader/result", "grader/internal/admin/classlist", "grader/table"},
 	"grader/internal/admin/statefile":          {"internal/osfile"},
 	"grader/internal/admin/journal":            {"grader/result", "grader/internal/admin/statefile", "grader/report", "internal/osfile"},
 	"grader/internal/admin/sources":            {"grader/internal/intake", "grader/internal/admin/statefile", "grader/report", "internal/osfile", "runner/toolchain"},

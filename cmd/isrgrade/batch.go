@@ -2,6 +2,7 @@ package main
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -67,6 +68,9 @@ func (c *console) batch(ctx *cli.Context) error {
 	plan.Watch = bar.Callbacks()
 	result, err := class.Run(ctx.Context, plan)
 	bar.Finish()
+	if conflict, ok := errors.AsType[*class.ConflictError](err); ok {
+		err = fmt.Errorf("%s: %w", cfg.Overrides.Where(conflict.Key), err)
+	}
 	if err != nil {
 		return classError(err)
 	}

@@ -36,7 +36,7 @@ func TestIntegrationFoldersOfEarlierReleasesKeepTheirScores(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	for _, release := range []string{"3f9fb77", "eb5b630", "643317a", "b450593", "2af547dd"} {
+	for _, release := range []string{"3f9fb77", "eb5b630", "643317a", "b450593", "2af547dd", "1115b083"} {
 		t.Run(release, func(t *testing.T) {
 			archive, err := txtar.ParseFile(filepath.Join("testdata", "upgrade", release+".txtar"))
 			if err != nil {

@@ -78,7 +78,8 @@ func classError(err error) error {
 		return usage.Errorf("%w%s", err, usage.DidYouMean(report.Visible(reference.Nearest(unknown.ID, unknown.Known))))
 	case isUnknown, is[*class.BusyError](err), is[*class.ShardError](err), is[*class.OtherClassError](err),
 		is[*class.OutputError](err), is[*class.OtherSettingsError](err), is[*class.OtherTrackError](err),
-		is[*class.MergeError](err), is[*class.OtherStagesError](err), is[*class.FeedbackError](err):
+		is[*class.MergeError](err), is[*class.OtherStagesError](err), is[*class.FeedbackError](err),
+		is[*class.RequestError](err), is[*class.ConflictError](err):
 		return usage.Wrap(err)
 	default:
 		return err

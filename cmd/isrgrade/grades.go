@@ -13,7 +13,6 @@ import (
 
 	"isrgrade/cmd/isrgrade/internal/display"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader/class"
 	"isrgrade/grader/gradebook"
 	"isrgrade/grader/report"
 	"isrgrade/internal/inputfile"
@@ -61,7 +60,7 @@ func (c *console) gradesFill(ctx *cli.Context) error {
 	if ctx.String("results") == "" || ctx.String("sheet") == "" || ctx.NArg() > 1 {
 		return usage.Errorf("give the results and the sheet, as in: isrgrade grades fill --results graded/results.json --sheet grades.csv")
 	}
-	book, err := class.ReadGradebook(ctx.String("results"))
+	book, err := readGradebook(ctx.String("results"))
 	if err != nil {
 		return usage.Errorf("--results: %w", err)
 	}
@@ -76,6 +75,7 @@ func (c *console) gradesFill(ctx *cli.Context) error {
 	filling, err := sheet.FillWith(book.Results, gradebook.Options{
 		Column: ctx.String("column"), Scale: ctx.Bool("scale"), Keep: ctx.Bool("keep"), ZeroMissing: ctx.Bool("zero-missing"),
 		Ungraded: book.Ungraded, NoProgram: append(book.HandedInNoProgram(), book.Gone...), // Gone: graded earlier, but since removed
+		AbsentID: book.AbsentIDs(),
 	})
 	if err != nil {
 		return usage.Wrap(err)
@@ -87,8 +87,8 @@ func (c *console) gradesFill(ctx *cli.Context) error {
 	if err := c.print(func(out io.Writer) { display.GradeChanges(out, filling, book) }); err != nil {
 		return err
 	}
-	if err := book.RecordSheet(display.SheetStatuses(filling)); err != nil {
-		fmt.Fprintf(c.stderr, "note: %s; so no override can settle what only the sheet says\n", report.Visible(err.Error()))
+	if err := book.RecordFill(display.SheetGaps(filling), filling.Absent); err != nil {
+		fmt.Fprintf(c.stderr, "note: %s; so no decision can settle what only the sheet says\n", report.Visible(err.Error()))
 	}
 	if !ctx.Bool("write") {
 		fmt.Fprintln(c.stderr, "Nothing is written yet; --write writes the filled sheet to a new file.")

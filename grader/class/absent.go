@@ -1,15 +1,18 @@
 package class
 
 import (
+	"cmp"
 	"slices"
 
 	"isrgrade/grader"
 	"isrgrade/grader/internal/intake"
+	"isrgrade/grader/internal/intake/archive"
+	"isrgrade/grader/submission"
 )
 
 // This file handles students without a submission: those who never had one ("absent"), and those whose
 // submission has left the class's folder ("gone"). An [Override], the instructor's manual correction of a
-// grade, may still name them. A manifest is the stored description of a run.
+// grade, or a command may still name them. A manifest is the stored description of a run.
 
 // isAbsent reports whether the entry is a placeholder for a student who has no submission, but gets points
 // from an override.
@@ -38,20 +41,82 @@ func (r *Roster) missingEntries(gaps *grader.RosterGaps) []Entry {
 	return entries
 }
 
+// students returns the submissions, and the students of the roster who have none.
+func (p Plan) students() []Entry {
+	submissions := slices.DeleteFunc(slices.Clone(p.Entries), Entry.isAbsent)
+	return append(submissions, p.Students.missingEntries(p.Roster)...)
+}
+
 // entriesWithAbsent returns the plan's entries, and one for each student without a submission whose points an
-// override sets.
-func (p Plan) entriesWithAbsent() []Entry {
-	entries, roster := slices.Clip(p.Entries), p.Students
-	gaps := p.Roster // the mismatches between the roster and the submissions
-	for _, entry := range roster.missingEntries(gaps) {
-		if p.Overrides[entry.ID].Points != nil && indexOfID(entries, entry.ID) < 0 {
+// override or one of the commands sets.
+func (p Plan) entriesWithAbsent(commands map[string]command) []Entry {
+	entries := slices.Clip(p.Entries)
+	add := func(entry Entry, points *grader.Points) {
+		if points != nil && indexOfID(entries, entry.ID) < 0 {
 			entries = append(entries, entry)
+		}
+	}
+	for _, entry := range p.Students.missingEntries(p.Roster) {
+		add(entry, p.Overrides[entry.ID].Points)
+	}
+	for _, c := range commands {
+		if p.Shard.Count <= 1 { // all shards must have the same entries
+			add(c.Student.entry(), c.Override.Points)
 		}
 	}
 	if order := intake.IDOrder(); len(entries) > len(p.Entries) {
 		slices.SortStableFunc(entries, func(a, b Entry) int { return order(a.ID, b.ID) })
 	}
 	return entries
+}
+
+// withDecidedRows is for a session that cannot grade. It gives a row to exactly those students without a submission
+// whose points are set, and returns m with these rows.
+func (s *session) withDecidedRows(m manifest) (manifest, error) {
+	s.plan.Entries = slices.DeleteFunc(slices.Clone(s.plan.Entries), func(e Entry) bool { return e.isAbsent() && m.Overrides[e.ID].Points == nil })
+	s.plan.Entries = s.plan.entriesWithAbsent(s.facts.Commands)
+	s.selectShard()
+	for _, entry := range s.entries {
+		if !entry.isAbsent() || s.hasResult(entry.ID) || slices.Contains(m.Ungraded, entry.ID) {
+			continue
+		}
+		example, err := s.anyResult()
+		if err != nil {
+			return m, err
+		}
+		s.keys[entry.ID] = s.newJob(entry).key
+		if s.hasResult(entry.ID) {
+			continue
+		}
+		if err := s.journal.Add(entry.ID, s.keys[entry.ID], entry.withIdentity(absentResult(example))); err != nil {
+			return m, err
+		}
+	}
+	m.Entries = toStored(s.plan.Entries)
+	return m, nil
+}
+
+func nothingHandedIn() *archive.RefusedError {
+	return &archive.RefusedError{What: "nothing was handed in", Remedy: "tell your instructor if that is wrong"}
+}
+
+// absentResult returns what a run records for a student without a submission, given any other of its results.
+func absentResult(other grader.Result) grader.Result {
+	build := submission.RefusedBuild(nothingHandedIn().What, nothingHandedIn().Remedy)
+	result := grader.Result{
+		Schema: other.Schema, Grader: other.Grader, Track: other.Track, Dialect: other.Dialect, DialectFile: other.DialectFile, Seed: other.Seed,
+		Verdict: grader.CompileFailed, MaxScore: other.MaxScore, HiddenCases: other.HiddenCases, Mistakes: []grader.Claim{}, Build: &build,
+	}
+	for _, stage := range other.Stages {
+		result.Stages = append(result.Stages, grader.StageResult{ID: stage.ID, Title: stage.Title, MaxScore: stage.MaxScore, Cases: stage.Cases})
+		if stage.Cases > 0 {
+			result.NextStage = cmp.Or(result.NextStage, stage.ID)
+		}
+	}
+	for _, c := range other.Cases {
+		result.Cases = append(result.Cases, grader.CaseResult{Name: c.Name, Stage: c.Stage, Hidden: c.Hidden, Verdict: grader.CompileFailed, MaxScore: c.MaxScore})
+	}
+	return result
 }
 
 // allEntries returns the submissions of the run, and those that had left the folder before it.
@@ -73,13 +138,13 @@ func mergeGone(entries []Entry, lists ...[]storedEntry) []storedEntry {
 	return gone
 }
 
-// unusedOverrides returns the students whose override changes a grade, but who have no result to apply it to.
-func (m manifest) unusedOverrides() []grader.Person {
+// unusedOverrides returns the students whose decision changes a grade, but who have no result to apply it to.
+func (m manifest) unusedOverrides(facts factStore) []grader.Person {
 	var unused []grader.Person
-	for _, id := range overriddenIDs(m.Overrides) {
-		override := m.Overrides[id]
-		if changesGrade := override.Points != nil || override.Deduct != nil || override.Program != ""; changesGrade && m.entryIndex(id) < 0 {
-			unused = append(unused, grader.Person{ID: id, Name: m.nameOfAbsent(id), Note: override.describe() + ", but there is no submission"})
+	joint := facts.joint(m.Overrides)
+	for _, id := range overriddenIDs(joint) {
+		if joint[id].changesGrade() && m.entryIndex(id) < 0 {
+			unused = append(unused, m.person(id, facts, joint[id].describe()+", but there is no submission"))
 		}
 	}
 	return unused
@@ -89,19 +154,14 @@ func (m manifest) entryIndex(id string) int {
 	return slices.IndexFunc(m.Entries, func(r storedEntry) bool { return r.ID == id })
 }
 
-// nameOfAbsent returns the name of a student without a submission, or "".
-func (m manifest) nameOfAbsent(id string) string {
-	var people []grader.Person
-	if m.Roster != nil {
-		people = slices.Clone(m.Roster.Missing)
+// person returns a student, who may have no submission, with a note.
+func (m manifest) person(id string, facts factStore, note string) grader.Person {
+	known := slices.Concat(fromStored(m.Entries), (*Roster)(nil).missingEntries(m.Roster), fromStored(m.Gone), facts.students())
+	person := grader.Person{ID: id, Note: note}
+	if at := indexOfID(known, id); at >= 0 {
+		person.Name = known[at].Name
 	}
-	for _, entry := range m.Gone {
-		people = append(people, entry.person())
-	}
-	if at := slices.IndexFunc(people, func(p grader.Person) bool { return p.ID == id }); at >= 0 {
-		return people[at].Name
-	}
-	return ""
+	return person
 }
 
 // A student has the platform's id with a submission, and the roster's id without one.

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
 	"path/filepath"
 	"slices"
 
@@ -14,21 +15,61 @@ import (
 	"isrgrade/grader/report"
 )
 
-// An override is a decision about the facts that the instructor could see. The output folder therefore
-// stores the facts that its reports last showed, and each override with the facts that it was written for.
+// A decision is about the facts that the instructor could see. The output folder therefore stores the facts that its
+// reports last showed, and each decision with the facts that it was made for. [report.Decision.Evaluate] says what
+// follows from them.
 
 // factStore is the content of the file of facts. Its maps are indexed by student id. An interrupted run shows
 // nothing, and so leaves it unchanged.
 type factStore struct {
-	Shown     map[string]report.Facts  `json:"shown"` // nil if the folder is of a release up to 1.3.0
-	Decisions map[string]decision      `json:"decisions,omitempty"`
-	Sheet     map[string]report.Status `json:"sheet,omitempty"` // what "grades fill" showed
+	Shown     map[string]report.Facts `json:"shown"`               // nil if the folder is of a release up to 1.3.0
+	Decisions map[string]decision     `json:"decisions,omitempty"` // the overrides of the configuration file
+	Removed   Overrides               `json:"removed,omitempty"`   // overrides that had changed a score, until that is settled
+	Commands  map[string]command      `json:"commands,omitempty"`
+	// MergedCommands are those that the shards had at the last merge into this folder.
+	MergedCommands map[string]command `json:"merged_commands,omitempty"`
+
+	// What "grades fill" showed: statuses, entries, and the students without a submission.
+	Sheet         map[string]report.Status `json:"sheet,omitempty"`
+	SheetEntries  []report.Entry           `json:"sheet_entries,omitempty"`
+	SheetStudents []storedEntry            `json:"sheet_students,omitempty"`
 }
 
 // decision is an override with the facts that it was written for.
 type decision struct {
-	Override Override     `json:"override"`
-	Facts    report.Facts `json:"facts"`
+	Override  Override     `json:"override"`
+	Facts     report.Facts `json:"facts"`
+	Inherited bool         `json:"inherited,omitempty"` // the folder's first run already had it
+}
+
+// has reports whether a student has a decision, or had an override that is still listed.
+func (f factStore) has(id string) bool {
+	_, removed := f.Removed[id]
+	_, overridden := f.Decisions[id]
+	_, commanded := f.Commands[id]
+	return removed || overridden || commanded
+}
+
+// students returns those whom a command or the last sheet names.
+func (f factStore) students() []Entry {
+	var all []Entry
+	for _, id := range slices.Sorted(maps.Keys(f.Commands)) {
+		all = append(all, f.Commands[id].Student.entry())
+	}
+	return append(all, fromStored(f.SheetStudents)...)
+}
+
+// withSheet adds what the last sheet showed to a student's facts.
+func (f factStore) withSheet(id string, facts report.Facts) report.Facts {
+	if status, found := f.Sheet[id]; found {
+		facts.InSheet = &status
+	}
+	for _, entry := range f.SheetEntries {
+		if entry.ID == id && !entry.Stays {
+			facts.SheetEntries = appendNew(facts.SheetEntries, entry.Key(), string(entry.Kind)) // also without its detail
+		}
+	}
+	return facts
 }
 
 func factsPath(out string) string { return filepath.Join(out, stateFolder, "facts.json") }
@@ -36,9 +77,9 @@ func factsPath(out string) string { return filepath.Join(out, stateFolder, "fact
 func (f factStore) write(out string) error { return statefile.WriteJSON(factsPath(out), f) }
 
 func readFactsFile(out string) (factStore, error) {
-	var store factStore
+	store := factStore{Removed: Overrides{}, Commands: map[string]command{}}
 	if err := statefile.ReadJSON(factsPath(out), &store); err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return store, fmt.Errorf("read %s: %w; restore the file, or remove it and check every override", factsPath(out), err)
+		return store, fmt.Errorf("read %s: %w; restore the file, or remove it and lose every decision that is not an override", factsPath(out), err)
 	}
 	return store, nil
 }
@@ -54,10 +95,10 @@ func readFacts(out string, m manifest, results *journal.Journal) (factStore, err
 }
 
 // currentFacts returns the facts of each student in the run that m describes. Submissions without a current
-// result have none.
+// result have only entries.
 func (s *session) currentFacts(m manifest) (map[string]report.Facts, error) {
 	all := map[string]report.Facts{}
-	index := m.index(s.idsOnNewCases())
+	index := m.index(s.facts, s.idsOnNewCases())
 	for _, entry := range s.entries {
 		if !s.hasResult(entry.ID) {
 			continue
@@ -76,7 +117,7 @@ func (s *session) currentFacts(m manifest) (map[string]report.Facts, error) {
 			}
 		}
 	}
-	for id := range m.Overrides {
+	for id := range s.facts.joint(m.Overrides) {
 		if indexOfID(s.plan.Entries, id) < 0 {
 			all[id] = report.Facts{}
 		}
@@ -104,73 +145,41 @@ func scoreText(result grader.Result) string {
 
 // nextFacts returns what to store once the reports of the run that m describes are written.
 func (s *session) nextFacts(m manifest) (factStore, error) {
-	current, err := s.currentFacts(m)
+	shown, err := s.currentFacts(m)
 	if err != nil {
 		return factStore{}, err
 	}
-	next := factStore{Shown: current, Decisions: map[string]decision{}, Sheet: map[string]report.Status{}}
-	for id, status := range s.facts.Sheet {
-		if now, found := current[id]; !found || now.Status == s.facts.Shown[id].Status { // otherwise this run is newer than the sheet
-			next.Sheet[id] = status
-		}
-	}
-	for id, override := range m.Overrides {
-		if now, found := current[id]; found {
-			next.Decisions[id] = s.decide(id, override, now)
-		} else if old, found := s.facts.Decisions[id]; found {
-			next.Decisions[id] = old
-		}
-	}
+	current := maps.Clone(shown)
 	for _, id := range m.Ungraded {
-		next.Shown[id] = s.facts.Shown[id]
+		last := s.facts.Shown[id]
+		last.Entries = appendNew(slices.Clone(last.Entries), current[id].Entries...)
+		shown[id] = last
+		delete(current, id)
 	}
+	next := s.facts
+	next.Shown, next.Commands = shown, maps.Clone(s.facts.Commands)
+	next.Decisions = s.overrideDecisions(m, current)
+	next.Removed = s.removedOverrides(m, current)
+	for id, c := range next.Commands {
+		if now, found := current[id]; found {
+			next.Commands[id] = c.afterRun(now, m.Overrides[id], m.Programs[id])
+		}
+	}
+	// Where a fact has changed, this run is newer than the sheet.
+	next.Sheet = maps.Clone(s.facts.Sheet)
+	maps.DeleteFunc(next.Sheet, func(id string, _ report.Status) bool {
+		now, found := current[id]
+		return found && now.Status != s.facts.Shown[id].Status
+	})
+	next.SheetEntries = slices.DeleteFunc(slices.Clone(s.facts.SheetEntries), func(entry report.Entry) bool {
+		last, now := s.facts.Shown[entry.ID], shown[entry.ID]
+		return now.Files != last.Files || now.Score != last.Score
+	})
 	return next, nil
 }
 
-// decide returns an override with the facts that it was written for. Those of a new or edited override are the
-// facts of the last run.
-func (s *session) decide(id string, override Override, now report.Facts) decision {
-	lastID := s.previous.formerID(id, s.plan.Entries)
-	old, found := s.facts.Decisions[lastID]
-	if found && old.Override.equal(override) {
-		old.Facts = old.Facts.Learn(now.Status)
-		return old
-	}
-	if len(s.facts.Shown) == 0 { // there is no last run
-		return s.firstDecision(id, override, now)
-	}
-	seen := s.facts.Shown[lastID]
-	isNewDeduction := override.Deduct != nil && !equalPoints(override.Deduct, old.Override.Deduct)
-	keepsChoice := override.Program != "" && override.Program == old.Override.Program // it was made among other files
-	switch {
-	case isNewDeduction && !keepsChoice && seen.Files != now.Files && now.Files != "":
-		// The deduction is for work that was about to be graded, whose entries nobody has seen.
-		seen, seen.Entries = now, nil
-	case override.Program != old.Override.Program && seen.Files == now.Files:
-		// The instructor asked for the result of another program.
-		seen.Score, seen.Late = now.Score, now.Late
-		seen.Entries = slices.DeleteFunc(slices.Clone(seen.Entries), func(key string) bool { return !slices.Contains(now.Entries, key) })
-	}
-	if status, found := s.facts.Sheet[lastID]; found {
-		seen.InSheet = &status
-	}
-	return decision{override, seen.Learn(now.Status)}
-}
-
-// firstDecision is decide for a new output folder. The instructor can have seen its facts only in another folder:
-// in a shard, or in one that is unknown. Only an override that judges the result shows that.
-func (s *session) firstDecision(id string, override Override, now report.Facts) decision {
-	if inShard, found := s.shardDecisions[id]; found && inShard.Override.equal(override) {
-		return inShard
-	}
-	if override.Points == nil && !override.Reviewed {
-		now.Entries = nil
-	}
-	return decision{override, now}
-}
-
 // renameFiles updates the stored facts if a submission's files are the same but now have another digest. The
-// digest also depends on the release, and on the program that an override chooses.
+// digest also depends on the release, and on the program that a decision chooses.
 func (s *session) renameFiles(entry Entry, content, digest string) error {
 	shown := s.facts.Shown[entry.ID]
 	old := shown.Files
@@ -189,6 +198,10 @@ func (s *session) renameFiles(entry Entry, content, digest string) error {
 	if decided, found := s.facts.Decisions[entry.ID]; found && decided.Facts.Files == old {
 		decided.Facts.Files = digest
 		s.facts.Decisions[entry.ID] = decided
+	}
+	if c, found := s.facts.Commands[entry.ID]; found && c.Facts.Files == old {
+		c.Facts.Files = digest
+		s.facts.Commands[entry.ID] = c
 	}
 	return nil
 }

@@ -2,7 +2,6 @@ package class
 
 import (
 	"cmp"
-	"slices"
 
 	"isrgrade/grader/internal/admin/journal"
 	"isrgrade/grader/report"
@@ -18,20 +17,9 @@ type overrideBasis struct {
 
 // upgradeFacts computes the facts of a folder that has no file of facts, from the run that m describes.
 func upgradeFacts(m manifest, results *journal.Journal) (map[string]report.Facts, map[string]decision, error) {
-	last := &session{
-		plan: Plan{Entries: fromStored(m.Entries), Overrides: m.Overrides}, journal: results,
-		key: m.Key, firstReleaseSuite: m.FirstSuite, keys: map[string]journal.Key{},
-	}
-	for _, entry := range last.plan.Entries {
-		at, found := results.ByID[entry.ID]
-		if !found || slices.Contains(m.Ungraded, entry.ID) {
-			continue
-		}
-		key, _, err := results.Read(at)
-		if err != nil {
-			return nil, nil, err
-		}
-		last.entries, last.keys[entry.ID] = append(last.entries, entry), key
+	last, err := storedSession(m, results)
+	if err != nil {
+		return nil, nil, err
 	}
 	next, err := last.nextFacts(m)
 	for id, decided := range next.Decisions {
@@ -43,6 +31,7 @@ func upgradeFacts(m manifest, results *journal.Journal) (map[string]report.Facts
 		default:
 			decided.Facts.Score = cmp.Or(basis.Score, decided.Facts.Score)
 		}
+		decided.Inherited = false // the first run is unknown
 		next.Decisions[id] = decided
 	}
 	return next.Shown, next.Decisions, err

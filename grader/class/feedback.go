@@ -105,6 +105,19 @@ func (s *session) writeFeedback(pages map[string]string) (omitted []string, err 
 	return omitted, err
 }
 
+// storedFeedback returns the platform of a folder's FeedbackFile, or "" if it has none.
+func storedFeedback(out string) Platform {
+	archive, err := zip.OpenReader(filepath.Join(out, FeedbackFile))
+	if err != nil {
+		return ""
+	}
+	defer archive.Close()
+	if len(archive.File) > 0 && strings.HasPrefix(archive.File[0].Name, "participant_") {
+		return Moodle
+	}
+	return Canvas
+}
+
 func addPage(archive *zip.Writer, name, page string) error {
 	info, err := os.Stat(page)
 	if err != nil {

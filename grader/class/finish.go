@@ -48,14 +48,13 @@ func (s *session) finish(m manifest) (_ Report, err error) {
 	return s.updateReports(m)
 }
 
-// rewriteReports writes the reports and the facts that they show. The argument inputs is the digest of what they
-// are made from.
-func (s *session) rewriteReports(m manifest, inputs string) (Summary, error) {
+// rewriteReports writes the reports and the facts that they show.
+func (s *session) rewriteReports(m manifest) (Summary, error) {
 	facts, err := s.nextFacts(m)
 	if err != nil {
 		return Summary{}, err
 	}
-	s.decisions = m.decisions(facts)
+	s.facts, s.decisions = facts, m.decisions(facts)
 	if err := removeFeedback(s.plan.Out); err != nil {
 		return Summary{}, err
 	}
@@ -64,6 +63,10 @@ func (s *session) rewriteReports(m manifest, inputs string) (Summary, error) {
 		return Summary{}, err
 	}
 	if err := facts.write(s.plan.Out); err != nil {
+		return Summary{}, err
+	}
+	inputs, err := s.reportInputsDigest(m) // with the commands as they are now
+	if err != nil {
 		return Summary{}, err
 	}
 	summary := summarize(index)
@@ -80,7 +83,7 @@ func (s *session) updateReports(m manifest) (Report, error) {
 	}
 	summary, upToDate := upToDateSummary(s.plan.Out, inputs)
 	if !upToDate {
-		if summary, err = s.rewriteReports(m, inputs); err != nil {
+		if summary, err = s.rewriteReports(m); err != nil {
 			return Report{}, err
 		}
 	}

@@ -8,10 +8,10 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
-	"maps"
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"isrgrade/grader"
 	"isrgrade/grader/internal/admin/journal"
@@ -31,12 +31,13 @@ type Gradebook struct {
 	Notices report.Notices
 
 	out   string // the output folder; "" if the results file was copied elsewhere
-	index report.Index
+	run   manifest
+	facts factStore
 }
 
 // Index returns the class for [report.NeedsAttention].
 func (b Gradebook) Index() report.Index {
-	index := report.Index{Roster: cmp.Or(b.index.Roster, b.Roster), OtherCases: b.OtherCases, Notices: b.Notices}
+	index := report.Index{Roster: cmp.Or(b.run.index(b.facts, nil).Roster, b.Roster), OtherCases: b.OtherCases, Notices: b.Notices}
 	for _, result := range b.Results {
 		index.Summaries = append(index.Summaries, report.Summarize(result))
 	}
@@ -46,21 +47,26 @@ func (b Gradebook) Index() report.Index {
 // Folder returns the output folder, or "" if the results file was copied elsewhere.
 func (b Gradebook) Folder() string { return b.out }
 
-// RecordSheet stores in the output folder what a grade sheet says about the submissions, by id. The instructor
-// sees that, so it is among the facts of the overrides that are written next.
-func (b Gradebook) RecordSheet(statuses map[string]report.Status) error {
-	if b.out == "" || len(statuses) == 0 {
-		return nil
+// RecheckConfig lists the configuration file if recheck finds that it has changed since the last run.
+func (b *Gradebook) RecheckConfig(recheck func(ConfigFile) ConfigFile) {
+	b.run.Config = recheck(b.run.Config)
+	b.Notices.Settings = b.run.settingsToCheck()
+}
+
+// Decisions returns the students who have a decision, each with a note that describes it.
+func (b Gradebook) Decisions() []grader.Person {
+	var all []grader.Person
+	for _, id := range overriddenIDs(b.facts.joint(b.run.Overrides)) {
+		var parts []string
+		if c, found := b.facts.Commands[id]; found {
+			parts = append(parts, c.describe()+c.Override.quotedNote())
+		}
+		if override, found := b.run.Overrides[id]; found {
+			parts = append(parts, override.describe()+override.quotedNote()+", in "+b.Notices.ConfigFile)
+		}
+		all = append(all, b.run.person(id, b.facts, strings.Join(parts, "; ")))
 	}
-	facts, err := readFactsFile(b.out)
-	if err != nil {
-		return err
-	}
-	if facts.Sheet == nil {
-		facts.Sheet = map[string]report.Status{}
-	}
-	maps.Copy(facts.Sheet, statuses)
-	return facts.write(b.out)
+	return all
 }
 
 // HandedInNoProgram returns the students who handed in no program, such as those who only typed
@@ -88,6 +94,9 @@ func ReadGradebook(path string) (Gradebook, error) {
 	if isUnfinished(out) || notWrittenYet {
 		return Gradebook{}, fmt.Errorf("the last run in %s is unfinished; run the same batch or merge command again, and let it finish", out)
 	}
+	if isDeciding(out) {
+		return Gradebook{}, fmt.Errorf("a decision in %s is not in the reports yet; run isrgrade decide with only that folder", out)
+	}
 	if err != nil {
 		return Gradebook{}, err
 	}
@@ -110,26 +119,25 @@ func ReadGradebook(path string) (Gradebook, error) {
 	if manifestErr != nil {
 		return book, nil
 	}
-	book.out, book.OtherCases = out, storedReportIndex(out).Summary.OtherCases
-	book.index = run.index(book.OtherCases)
-	book.Notices = book.index.Notices
-	book.Notices.Decisions, err = storedDecisions(out, run)
+	book.out, book.run, book.OtherCases = out, run, storedReportIndex(out).Summary.OtherCases
+	book.facts, err = storedFacts(out, run)
+	book.Notices = run.index(book.facts, nil).Notices
+	book.Notices.Decisions = run.decisions(book.facts)
 	return book, err
 }
 
-// storedDecisions returns the overrides of a folder's last run, which m describes.
-func storedDecisions(out string, m manifest) (map[string]report.Decision, error) {
+// storedFacts returns the facts of a folder's last run, which m describes.
+func storedFacts(out string, m manifest) (factStore, error) {
 	facts, err := readFactsFile(out)
 	if err != nil || facts.Shown != nil || len(m.Overrides) == 0 {
-		return m.decisions(facts), err
+		return facts, err
 	}
 	results, err := journal.OpenReadOnly(journalPath(out))
 	if err != nil {
-		return nil, asBusyError(err, out)
+		return facts, asBusyError(err, out)
 	}
 	defer results.Close()
-	facts, err = readFacts(out, m, results)
-	return m.decisions(facts), err
+	return readFacts(out, m, results)
 }
 
 func readResultsFile(file io.Reader) (Gradebook, error) {

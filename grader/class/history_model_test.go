@@ -2,9 +2,11 @@ package class
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"maps"
 	"path/filepath"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -50,16 +52,24 @@ type visibleFacts struct {
 	status       report.Status
 }
 
-// termDecision is an override with the facts that the instructor saw in the reports, and in the last sheet.
+// termDecision is a command or an override, with what the manual lets it be about.
 type termDecision struct {
-	override Override
-	facts    visibleFacts
-	inSheet  report.Status
-	sawSheet bool
+	Override
+	seen     []visibleFacts  // the facts that the instructor saw, and those that the instructor asked for
+	statuses []report.Status // the statuses that a sheet had shown
+	quiet    bool            // no fact has changed since
+	order    int             // decisions are numbered from 1
+}
+
+func (d termDecision) isAbout(now visibleFacts) bool {
+	return slices.ContainsFunc(d.seen, func(seen visibleFacts) bool {
+		return seen.files == now.files && seen.score == now.score && (seen.status == now.status || slices.Contains(d.statuses, now.status))
+	})
 }
 
 // historyModel is a model of an instructor's output folder over a term. It stores only what a person would
-// know, and takes its scores from fresh runs of one submission.
+// know, and takes its scores from fresh runs of one submission. Its rules are the sentences of instructor.md and grading.md;
+// where those are silent, it allows either outcome.
 type historyModel struct {
 	t               *testing.T
 	class           *classroom
@@ -71,17 +81,24 @@ type historyModel struct {
 	file     termConfig
 	inForce  termConfig // as the last run with --config read it
 
-	droppedHidden bool
-	lastSuite     int
-	last          map[string]visibleFacts  // what the last finished run reported
-	lastSheet     map[string]report.Status // what "grades fill" has reported since
-	decided       map[string]termDecision
+	droppedHidden                   bool
+	lastSuite                       int
+	last                            map[string]visibleFacts  // what the last finished run reported
+	lastSheet                       map[string]report.Status // what "grades fill" has reported since
+	overrides, commands             map[string]termDecision
+	decisions                       int               // how many were made
+	graded                          map[string]string // the programs that commands had chosen at the last run
+	inherited, removed              map[string]bool   // who has an override from the first run, and who has lost one that changed the score
+	ungraded, choseProgram          map[string]bool   // who has no current result, and whose next result is of another program
+	everOverridden, renamed, undone map[string]bool   // who ever had an override, another key for it, or a command undone
 }
 
 func newHistoryModel(t *testing.T, fresh map[string]string) *historyModel {
 	m := &historyModel{
 		t: t, fresh: fresh, files: map[string][]string{}, statuses: map[string]report.Status{}, file: termConfig{overrides: Overrides{}},
-		lastSheet: map[string]report.Status{}, decided: map[string]termDecision{},
+		lastSheet: map[string]report.Status{}, overrides: map[string]termDecision{}, commands: map[string]termDecision{},
+		graded: map[string]string{}, inherited: map[string]bool{}, removed: map[string]bool{}, ungraded: map[string]bool{},
+		choseProgram: map[string]bool{}, everOverridden: map[string]bool{}, renamed: map[string]bool{}, undone: map[string]bool{},
 	}
 	m.class = newClassroom(t, map[string]string{"Zoe Zed_9_assignsubmission_file/leader.sh": scriptWith()}) // keeps the class recognizable
 	m.class.plan.Grading.Options.ScoreOnly = true
@@ -119,7 +136,7 @@ func (m *historyModel) statusInRun(id string) report.Status {
 // freshScore returns the measured score of a student in a class of one.
 func (m *historyModel) freshScore(id string) string {
 	programs := m.files[id]
-	if m.inForce.overrides[id].Program != "" {
+	if m.inForce.overrides[id].Program != "" || m.graded[id] != "" {
 		programs = programs[len(programs)-1:]
 	}
 	key := fmt.Sprint(m.inForce.suite, programs)
@@ -135,9 +152,17 @@ func (m *historyModel) freshScore(id string) string {
 	return m.fresh[key]
 }
 
-// useConfig puts grading.yaml in force.
-func (m *historyModel) useConfig() {
+// useConfig puts grading.yaml in force. "A student can have points, a deduction or a program from only one of the two places."
+func (m *historyModel) useConfig(r *rapid.T) {
 	maps.DeleteFunc(m.file.overrides, func(id string, o Override) bool { return o.Program != "" && len(m.files[id]) < 2 })
+	for _, id := range termStudents {
+		if changes(m.file.overrides[id]) && changes(m.commands[id].Override) {
+			if _, err := Run(r.Context(), m.plan(r, m.class.plan.Out, true)); !errors.As(err, new(*ConflictError)) {
+				r.Fatalf("a run with points from both places returns %v", err)
+			}
+			delete(m.file.overrides, id)
+		}
+	}
 	hadHidden := m.last != nil && m.inForce.suite == hiddenIndex
 	m.droppedHidden = (m.droppedHidden || hadHidden) && m.file.suite != hiddenIndex && !m.file.namesHidden
 	m.inForce = m.file
@@ -176,75 +201,106 @@ func (m *historyModel) plan(r *rapid.T, out string, config bool) Plan {
 	return plan
 }
 
-// decide notes what a new or edited override was written for.
-func (m *historyModel) decide(id string, now visibleFacts) {
-	override, found := m.inForce.overrides[id]
-	old := m.decided[id].override
-	if !found {
-		delete(m.decided, id)
+func changes(o Override) bool { return o.Points != nil || o.Deduct != nil || o.Program != "" }
+
+// newDecision returns a decision about what "the last batch or grades fill showed".
+func (m *historyModel) newDecision(id string, override Override) termDecision {
+	m.decisions++
+	decision := termDecision{Override: override, seen: []visibleFacts{m.last[id]}, quiet: true, order: m.decisions}
+	if status, filled := m.lastSheet[id]; filled {
+		decision.statuses = append(decision.statuses, status)
 	}
-	if !found {
-		return
-	}
-	defer func() { // the run may learn what the instructor saw in the sheet
-		if decision := m.decided[id]; decision.sawSheet && decision.inSheet == now.status {
-			decision.facts.status = now.status
-			m.decided[id] = decision
-		}
-	}()
-	if override.equal(old) {
-		return
-	}
-	facts := m.last[id]
-	newDeduction := override.Deduct != nil && !equalPoints(override.Deduct, old.Deduct)
-	switch {
-	case m.last == nil, newDeduction && now.files != "" && now.files != facts.files:
-		facts = now
-	case override.Program != old.Program && now.files == facts.files:
-		facts.score, facts.status.Late = now.score, now.status.Late
-	}
-	inSheet, filled := m.lastSheet[id]
-	if !filled {
-		inSheet = facts.status
-	}
-	m.decided[id] = termDecision{override, facts, inSheet, filled}
+	return decision
 }
 
-func (m *historyModel) finalScore(id, measured string) grader.Points {
+// newest returns the later of a student's command and override.
+func (m *historyModel) newest(id string) termDecision {
+	if m.commands[id].order > m.overrides[id].order {
+		return m.commands[id]
+	}
+	return m.overrides[id]
+}
+
+// noteRun records what a run that finds the given facts means for a student's decisions.
+func (m *historyModel) noteRun(id string, now visibleFacts) {
+	override, old, last := m.inForce.overrides[id], m.overrides[id], m.last[id]
+	if !reflect.DeepEqual(override, old.Override) {
+		m.noteEdit(id, override, now)
+	}
+	for _, all := range []map[string]termDecision{m.overrides, m.commands} {
+		if decision, found := all[id]; found {
+			decision.quiet = decision.quiet && now == last
+			if at := slices.IndexFunc(decision.seen, func(seen visibleFacts) bool { return seen.files == now.files }); at >= 0 && m.choseProgram[id] {
+				decision.seen = append(decision.seen, visibleFacts{now.files, now.score, decision.seen[at].status})
+			}
+			all[id] = decision
+		}
+	}
+	delete(m.choseProgram, id)
+}
+
+// noteEdit follows the section "Overrides" of grading.md.
+func (m *historyModel) noteEdit(id string, override Override, now visibleFacts) {
+	old := m.overrides[id]
+	if old.Override.equal(override) { // only the key differs
+		old.Override = override
+		m.overrides[id], m.renamed[id] = old, true
+		return
+	}
+	measured := m.last[id].score
+	changedScore := measured != "" && measured != string(grader.JudgeError) && finalScore(old.Override, measured).String() != measured
+	m.removed[id] = changedScore && !changes(override)
+	m.inherited[id] = m.last == nil && override != Override{} && !override.Reviewed
+	m.choseProgram[id] = m.choseProgram[id] || override.Program != old.Program
+	if delete(m.overrides, id); override == (Override{}) {
+		return
+	}
+	decision := m.newDecision(id, override)
+	if m.last == nil || override.Deduct != nil { // "a deduction about the work that the next one grades"
+		decision.seen = append(decision.seen, now)
+	}
+	m.overrides[id], m.everOverridden[id] = decision, true
+}
+
+func finalScore(decision Override, measured string) grader.Points {
 	var score grader.Points
 	_ = score.UnmarshalJSON([]byte(measured)) // a judge error has 0
-	switch override := m.inForce.overrides[id]; {
-	case override.Points != nil:
-		return *override.Points
-	case override.Deduct != nil:
-		return max(0, score-*override.Deduct)
+	switch {
+	case decision.Points != nil:
+		return *decision.Points
+	case decision.Deduct != nil:
+		return max(0, score-*decision.Deduct)
 	}
 	return score
 }
 
 // check compares a finished run with the model.
 func (m *historyModel) check(r *rapid.T, done Report) {
-	results, list, all := m.class.results(), done.Summary.Attention, map[string]visibleFacts{}
+	list, all := done.Summary.Attention, map[string]visibleFacts{}
 	stored := Recall(m.class.plan.Out).previous.Overrides
 	for _, id := range termStudents {
 		var now visibleFacts
 		if m.files[id] != nil {
 			now = visibleFacts{fmt.Sprint(m.files[id]), m.freshScore(id), m.statusInRun(id)}
 		}
-		result, hasRow := results[id]
 		if !stored[id].equal(m.inForce.overrides[id]) {
 			r.Fatalf("%s has the override %+v; want %+v", id, stored[id], m.inForce.overrides[id])
 		}
-		if !hasRow && isListed(list, "without a current result", id) {
-			all[id] = m.last[id]
+		_, hasRow := m.class.results()[id]
+		if m.ungraded[id] = !hasRow && slices.Contains(Recall(m.class.plan.Out).previous.Ungraded, id); m.ungraded[id] {
+			if all[id] = m.last[id]; !isListed(list, "without a current result", id) && m.newest(id).order == 0 {
+				r.Fatalf("%s has no result, and is not listed: %v", id, list)
+			}
 			continue
 		}
-		m.decide(id, now)
-		if want := m.finalScore(id, now.score); hasRow != (now.files != "" || m.inForce.overrides[id].Points != nil) || hasRow && result.Score != want {
-			r.Fatalf("%s has %s points (row: %t); want %s, as in a fresh run", id, result.Score, hasRow, want)
+		m.noteRun(id, now)
+		m.checkStudent(r, list, id, now)
+		last := m.last[id]
+		rescored := m.lastSuite != m.inForce.suite && now.files != "" && last.files == now.files && last.score != now.score && len(m.files[id]) == 1
+		if rescored && !isListed(list, "the settings changed", id) {
+			r.Fatalf("other settings changed the score of %s, but the list is %v", id, list)
 		}
-		m.checkEntries(r, list, id, now, result)
-		if all[id] = now; now.status != m.last[id].status {
+		if all[id] = now; now.status != last.status {
 			delete(m.lastSheet, id)
 		}
 	}
@@ -254,29 +310,36 @@ func (m *historyModel) check(r *rapid.T, done Report) {
 	m.last, m.lastSuite = all, m.inForce.suite
 }
 
-func (m *historyModel) checkEntries(r *rapid.T, list report.Attention, id string, now visibleFacts, result grader.Result) {
-	decision, overridden := m.decided[id]
-	last, failed := m.last[id], string(grader.JudgeError)
-	for title, want := range map[string]bool{
-		"overrides that are older": overridden && decision.facts != now,
-		"name one member":          overridden && m.inForce.overrides[id].Key == memberKey,
-		"the grader failed":        now.score == failed && decision.override.Points == nil,
-		"late work":                now.status.Late != "" && (!overridden || decision.facts.status.Late != now.status.Late || decision.facts.files != now.files || decision.facts.score != now.score),
-	} {
-		if isListed(list, title, id) != want {
-			r.Fatalf("%s under %q: want %t, with the facts %+v and %+v: %v", id, title, want, now, decision, list)
-		}
+// checkStudent checks the score and the entries of a student with the given facts.
+func (m *historyModel) checkStudent(r *rapid.T, list report.Attention, id string, now visibleFacts) {
+	command, override, newest := m.commands[id], m.overrides[id], m.newest(id)
+	effect := override.Override
+	if changes(command.Override) {
+		effect = command.Override
 	}
-	isNew := !overridden || decision.facts.files != now.files
-	for title, must := range map[string]bool{
-		"zeros":                now.score == "0" && isNew,
-		"drafts":               now.status.Draft && isNew,
-		"above the maximum":    result.Score > result.MaxScore && isNew,
-		"without a submission": now.files == "" && isNew,
-		"the settings changed": m.lastSuite != m.inForce.suite && now.files != "" && last.files == now.files && last.score != now.score && len(m.files[id]) == 1,
+	result, hasRow := m.class.results()[id]
+	if want := finalScore(effect, now.score); hasRow != (now.files != "" || effect.Points != nil) || hasRow && result.Score != want {
+		r.Fatalf("%s has %s points (row: %t); want %s, as in a fresh run", id, result.Score, hasRow, want)
+	}
+	pending, accepted := now.files != "" && command.Program != m.graded[id], command.order > override.order
+	undecided := !slices.ContainsFunc(newest.seen, func(seen visibleFacts) bool { return seen.files == now.files }) && !pending
+	outdated, failed := newest.order > 0 && !newest.isAbout(now), now.score == string(grader.JudgeError) && effect.Points == nil
+	aboveMaximum := result.Score > result.MaxScore && !accepted && !override.Reviewed && command.Points == nil
+	for title, rule := range map[string]struct{ must, mustNot bool }{
+		"older than the submission": {outdated && !pending, newest.order == 0 || newest.quiet && !m.renamed[id] && !m.undone[id]},
+		"predate":                   {m.inherited[id] && !accepted, accepted && !m.renamed[id] || override.Reviewed || override.order == 0},
+		"were removed":              {m.removed[id], !m.everOverridden[id]},
+		"name one member":           {override.Key == memberKey && !accepted, override.Key != memberKey},
+		"above the maximum":         {aboveMaximum, result.Score <= result.MaxScore || override.Reviewed || command.Points != nil},
+		"wait for the next batch":   {pending, command.Program == m.graded[id]},
+		"the grader failed":         {failed, !failed},
+		"late work":                 {now.status.Late != "" && undecided, now.status.Late == ""},
+		"zeros":                     {now.score == "0" && undecided, now.score != "0" && result.Score > 0},
+		"drafts":                    {now.status.Draft && undecided, !now.status.Draft},
+		"without a submission":      {now.files == "" && undecided, now.files != ""},
 	} {
-		if must && !isListed(list, title, id) {
-			r.Fatalf("%s is not under %q: %v", id, title, list)
+		if listed := isListed(list, title, id); listed && rule.mustNot || !listed && rule.must {
+			r.Fatalf("%s under %q: %t, with the facts %+v, the command %+v and the override %+v: %v", id, title, listed, now, command, override, list)
 		}
 	}
 }
@@ -284,9 +347,10 @@ func (m *historyModel) checkEntries(r *rapid.T, list report.Attention, id string
 // checkSheet checks the list of "grades fill".
 func (m *historyModel) checkSheet(r *rapid.T, list report.Attention, statuses map[string]report.Status) {
 	for id, status := range statuses {
-		decision, overridden := m.decided[id]
-		changed := overridden && decision.inSheet != status || !overridden && status != report.Status{}
-		if changed && m.last[id].files != "" && !isListed(list, "", id) {
+		decision := m.newest(id)
+		wasSeen := slices.Contains(decision.statuses, status) || slices.ContainsFunc(decision.seen, func(seen visibleFacts) bool { return seen.status == status })
+		isNews := decision.order > 0 && !wasSeen || decision.order == 0 && status != report.Status{}
+		if isNews && m.last[id].files != "" && !isListed(list, "", id) {
 			r.Fatalf("%s is not listed, though the sheet says %+v and the decision is %+v: %v", id, status, decision, list)
 		}
 	}

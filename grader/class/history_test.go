@@ -1,6 +1,7 @@
 package class
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"flag"
@@ -11,7 +12,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/goccy/go-yaml"
 	"pgregory.net/rapid"
 
 	"isrgrade/grader"
@@ -38,7 +38,7 @@ func checkSeeded(t *testing.T, checks int, property func(*rapid.T)) {
 func (m *historyModel) run(r *rapid.T) {
 	config := m.last == nil || rapid.IntRange(0, 3).Draw(r, "--config") > 0
 	if config {
-		m.useConfig()
+		m.useConfig(r)
 	}
 	plan := m.plan(r, m.class.plan.Out, config)
 	plan.Regrade = rapid.IntRange(0, 7).Draw(r, "--regrade") == 7
@@ -48,7 +48,7 @@ func (m *historyModel) run(r *rapid.T) {
 		plan.Watch.Graded = func(grader.Result) { cancel() }
 		done, err := Run(ctx, plan)
 		if err == nil {
-			m.check(r, done)
+			m.checkBatch(r, done)
 			return
 		}
 		if _, readErr := ReadGradebook(plan.Out); !errors.As(err, new(*InterruptedError)) || readErr == nil {
@@ -64,12 +64,21 @@ func (m *historyModel) finishRun(r *rapid.T, plan Plan) report.Attention {
 	if err != nil {
 		r.Fatal(err)
 	}
-	m.check(r, done)
+	m.checkBatch(r, done)
 	return done.Summary.Attention
 }
 
+// checkBatch is check after a run that has graded the programs that commands chose.
+func (m *historyModel) checkBatch(r *rapid.T, done Report) {
+	for _, id := range termStudents {
+		m.choseProgram[id] = m.choseProgram[id] || m.graded[id] != m.commands[id].Program
+		m.graded[id] = m.commands[id].Program
+	}
+	m.check(r, done)
+}
+
 func (m *historyModel) runWithConfig(r *rapid.T) report.Attention {
-	m.useConfig()
+	m.useConfig(r)
 	return m.finishRun(r, m.plan(r, m.class.plan.Out, true))
 }
 
@@ -84,13 +93,13 @@ func (m *historyModel) only(r *rapid.T) {
 	if err != nil {
 		r.Fatal(err)
 	}
-	m.check(r, done)
+	m.checkBatch(r, done)
 }
 
 func (m *historyModel) shardAndMerge(r *rapid.T) {
 	m.runWithConfig(r) // so that the merged folder and the shards agree on the chosen programs
 	m.change(r)
-	m.useConfig()
+	m.useConfig(r)
 	parent := filepath.Dir(m.class.plan.Out)
 	if rapid.Bool().Draw(r, "new shard folders") {
 		parent = m.t.TempDir()
@@ -108,6 +117,7 @@ func (m *historyModel) shardAndMerge(r *rapid.T) {
 	if err != nil {
 		r.Fatal(err)
 	}
+	clear(m.graded) // the shards know nothing of the merged folder's commands
 	m.check(r, done)
 }
 
@@ -129,17 +139,17 @@ func (m *historyModel) fill(r *rapid.T) report.Attention {
 	return list
 }
 
-// paste pastes every offered line. That must change no score, and leave only what no override can settle.
+// paste runs every offered command. That must change no score, and leave only what no decision can settle.
 func (m *historyModel) paste(r *rapid.T) {
 	list, fromSheet := m.runWithConfig(r), rapid.Bool().Draw(r, "from grades fill")
 	if fromSheet {
 		list = m.fill(r)
 	}
-	before, pasted := m.class.results(), map[string]bool{}
+	before := m.class.results()
 	for _, concern := range list {
 		for _, entry := range concern.Entries {
-			if entry.Override != "" {
-				m.pasteLine(r, entry, pasted)
+			if entry.Command("out") != "" {
+				m.decide(r, entry.ID, Request{IDs: []string{entry.ID}, Override: Override{Reviewed: true}})
 			}
 		}
 	}
@@ -158,28 +168,46 @@ func (m *historyModel) paste(r *rapid.T) {
 	}
 }
 
-func (m *historyModel) pasteLine(r *rapid.T, entry report.AttentionEntry, pasted map[string]bool) {
-	var lines map[string]struct {
-		Points, Deduct *float64
-		Program, Note  string
-		Reviewed       bool
-		Revision       int
+func (m *historyModel) drawRequest(r *rapid.T, id string) Request {
+	value := new(grader.Points(rapid.SampledFrom([]int64{0, 1000, 4025, 10000, 10001}).Draw(r, "points")))
+	request := rapid.SampledFrom([]Request{
+		{Override: Override{Reviewed: true}}, {Override: Override{Points: value}}, {Override: Override{Points: value}, Bonus: true},
+		{Override: Override{Deduct: value, Note: "late"}}, {Override: Override{Program: termFiles[1]}}, {Undo: true},
+	}).Draw(r, "request")
+	request.IDs = []string{rapid.SampledFrom([]string{id, termAddresses[id]}).Draw(r, "name")}
+	return request
+}
+
+// decide gives a command, which must take effect at once, or be refused without a trace.
+func (m *historyModel) decide(r *rapid.T, id string, request Request) {
+	out, wanted, old := m.class.plan.Out, request.Override, m.commands[id]
+	before, _ := os.ReadFile(factsPath(out)) // a difference would show an error
+	_, err := Decide(out, request, findTrack)
+	mustRefuse := request.Undo && old.order == 0 || changes(wanted) && changes(m.inForce.overrides[id]) ||
+		wanted.Points != nil && *wanted.Points > 10000 && !request.Bonus
+	mayRefuse := changes(wanted) && m.ungraded[id] || wanted.Program != "" && (len(m.files[id]) < 2 || m.last[id].files == "")
+	if after, _ := os.ReadFile(factsPath(out)); errors.As(err, new(*RequestError)) && (mustRefuse || mayRefuse) && bytes.Equal(before, after) {
+		return
 	}
-	if err := yaml.UnmarshalWithOptions([]byte(entry.Override), &lines, yaml.Strict()); err != nil || len(lines) != 1 || pasted[entry.ID] {
-		r.Fatalf("the line %s cannot be pasted: %v", entry.Override, err)
+	if err != nil || mustRefuse {
+		r.Fatalf("%+v returns %v", request, err)
 	}
-	points := func(value *float64) *grader.Points {
-		if value == nil {
-			return nil
-		}
-		return new(grader.Points(*value*100 + 0.5))
+	switch {
+	case request.Undo:
+		delete(m.commands, id)
+		m.undone[id] = true
+	case wanted.Reviewed: // "--accept keeps its points, program and note"
+		m.commands[id] = m.newDecision(id, old.Override)
+	default:
+		m.commands[id] = m.newDecision(id, wanted)
 	}
-	for key, line := range lines {
-		present, override := m.file.overrides[entry.ID], Override{points(line.Points), points(line.Deduct), line.Program, line.Note, line.Reviewed, line.Revision, key}
-		if line.Note != present.Note || present.Key != "" && present.Key != memberKey && present.Key != key {
-			r.Fatalf("the line %s does not keep %+v", entry.Override, present)
-		}
-		m.file.overrides[entry.ID], pasted[entry.ID] = override, true
+	m.removed[id] = m.removed[id] && request.Undo
+	book, err := ReadGradebook(out)
+	if err != nil {
+		r.Fatal(err)
+	}
+	if !m.ungraded[id] {
+		m.checkStudent(r, report.NeedsAttention(book.Index(), report.SheetGaps{}), id, m.last[id])
 	}
 }
 
@@ -229,10 +257,12 @@ func (m *historyModel) change(r *rapid.T) {
 	}
 }
 
-// week is one step of a term: the instructor edits overrides, facts change, and the class is graded.
+// week is one step of a term: the instructor decides and edits overrides, facts change, and the class is graded.
 func (m *historyModel) week(r *rapid.T) {
 	for _, id := range termStudents {
 		switch rapid.IntRange(0, 7).Draw(r, "edit") {
+		case 2, 3, 4:
+			m.decide(r, id, m.drawRequest(r, id))
 		case 5, 6:
 			m.writeOverride(r, id)
 		case 7:

@@ -63,7 +63,7 @@ func (s *session) newJob(entry Entry) job {
 	content, err := entry.digest()
 	switch {
 	case entry.isAbsent(): // a student without a submission, whose points the instructor sets
-		j.key.Content, j.refused = content, &archive.RefusedError{What: "nothing was handed in", Remedy: "tell your instructor if that is wrong"}
+		j.key.Content, j.refused = content, nothingHandedIn()
 	case err == nil:
 		j.key.Content = content
 	case errors.As(err, &j.refused):

@@ -3,7 +3,6 @@ package class
 import (
 	"encoding/json"
 	"fmt"
-	"os"
 	"path/filepath"
 
 	"isrgrade/grader"
@@ -43,6 +42,8 @@ type manifest struct {
 	// MergedOverrides records the instructor's overrides that the shards had at the last merge into this
 	// folder. The next merge uses it to tell which overrides have changed since.
 	MergedOverrides Overrides `json:"merged_overrides,omitempty"`
+	// Programs holds the programs that commands had asked for when the run began, by id.
+	Programs map[string]string `json:"programs,omitempty"`
 	// Bases is only read, by upgradeFacts.
 	Bases map[string]overrideBasis `json:"override_bases,omitempty"`
 	// Gone lists the submissions that an earlier run graded and that are no longer in the class's folder.
@@ -70,6 +71,7 @@ type storedEntry struct {
 	Program    string   `json:"program"`
 	Email      string   `json:"email,omitempty"`
 	Keys       []string `json:"keys,omitempty"`
+	Aliases    []string `json:"aliases,omitempty"`
 	Late       string   `json:"late,omitempty"`
 	LeftOut    []string `json:"left_out,omitempty"`
 	Choice     string   `json:"choice,omitempty"`
@@ -81,7 +83,7 @@ type storedEntry struct {
 func (r storedEntry) entry() Entry {
 	return Entry{
 		ID: r.ID, sharedID: r.SharedID, Name: r.Name, Members: r.Members, Program: r.Program, Email: r.Email, Keys: r.Keys,
-		Late: r.Late, LeftOut: r.LeftOut, Choice: r.Choice, storedFileName: r.SingleFile, Files: r.Uploads,
+		Aliases: r.Aliases, Late: r.Late, LeftOut: r.LeftOut, Choice: r.Choice, storedFileName: r.SingleFile, Files: r.Uploads,
 	}
 }
 
@@ -95,12 +97,17 @@ func fromStored(rows []storedEntry) []Entry {
 
 func (r storedEntry) person() grader.Person { return grader.Person{ID: r.ID, Name: r.Name} }
 
+// identity returns what identifies the entry's student, in the form of an entry without a submission.
+func (e Entry) identity() storedEntry {
+	return storedEntry{ID: e.ID, Name: e.Name, Members: e.Members, Email: e.Email, Keys: e.Keys}
+}
+
 func toStored(entries []Entry) []storedEntry {
 	rows := make([]storedEntry, len(entries))
 	for i, e := range entries {
 		rows[i] = storedEntry{
 			ID: e.ID, SharedID: e.sharedID, Name: e.Name, Members: e.Members, Program: e.Program, Email: e.Email, Keys: e.Keys,
-			Late: e.Late, LeftOut: e.LeftOut, Choice: e.Choice, SingleFile: e.singleFileName(),
+			Aliases: e.Aliases, Late: e.Late, LeftOut: e.LeftOut, Choice: e.Choice, SingleFile: e.singleFileName(),
 		}
 		if len(e.Files) > 1 {
 			rows[i].Uploads = e.Files
@@ -138,25 +145,4 @@ func readManifest(out string) (manifest, error) {
 		return manifest{}, fmt.Errorf("read %s: the schema is %q; want %q", manifestPath(out), m.Schema, manifestSchema)
 	}
 	return m, nil
-}
-
-// unfinishedFile is a marker file in the state subfolder of the output folder. It exists from the
-// moment a run changes anything until the run has written its reports. The marker means "unfinished"
-// rather than "finished" so that folders of earlier releases, which wrote no marker, count as finished.
-const unfinishedFile = "unfinished"
-
-func unfinishedPath(out string) string { return filepath.Join(out, stateFolder, unfinishedFile) }
-
-func markUnfinished(out string) error { return statefile.Write(unfinishedPath(out), []byte("\n")) }
-
-func markFinished(out string) error {
-	if err := removeIfExists(unfinishedPath(out)); err != nil {
-		return fmt.Errorf("mark the run as finished: %w", err)
-	}
-	return nil
-}
-
-func isUnfinished(out string) bool {
-	_, err := os.Lstat(unfinishedPath(out))
-	return err == nil
 }

@@ -98,6 +98,12 @@ func (m *Memory) Roster(file string) (*Roster, error) {
 	return parseRoster(m.roster.File, m.roster.Content)
 }
 
+// storedRoster returns the copy of the roster, or nil if there is none that can be read.
+func (m *Memory) storedRoster() *Roster {
+	roster, _ := m.Roster("")
+	return roster
+}
+
 func absPath(file string) string {
 	full, _ := filepath.Abs(file)
 	return cmp.Or(full, file)

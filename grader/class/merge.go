@@ -177,12 +177,15 @@ func mergeInto(out string, merged manifest, shards []shardFolder, tracks report.
 	entries := fromStored(merged.Entries)
 	s, err := newSession(Plan{
 		Title: merged.Title, Site: merged.Site, Date: merged.Date, Folder: merged.Folder, Entries: entries, Roster: merged.Roster,
-		Track: track, Tracks: tracks, Out: out, Show: merged.Show, Overrides: merged.Overrides,
-	}, entries)
+		Track: track, Tracks: tracks, Out: out, Show: merged.Show, Overrides: merged.Overrides, Students: Recall(first.path).storedRoster(),
+	})
 	if err != nil {
 		return Report{}, err
 	}
 	defer s.close()
+	if err := s.takeDecisions(shards); err != nil {
+		return Report{}, err
+	}
 	if err := markUnfinished(out); err != nil {
 		return Report{}, err
 	}
@@ -191,10 +194,10 @@ func mergeInto(out string, merged manifest, shards []shardFolder, tracks report.
 	if s.previous.Values != nil { // the shards' folders may be new, and know nothing of earlier settings
 		merged.Dropped = droppedSettings(s.previous, Stated{Values: merged.Values, Named: merged.Named})
 	}
-	if s.shardDecisions, err = decisionsOfShards(shards); err != nil {
+	if err := errors.Join(s.copyResults(shards), copyCases(first.path, out), statefile.Copy(rosterPath(first.path), rosterPath(out))); err != nil {
 		return Report{}, err
 	}
-	if err := errors.Join(s.copyResults(shards), copyCases(first.path, out), statefile.Copy(rosterPath(first.path), rosterPath(out))); err != nil {
+	if merged, err = s.withDecidedRows(merged); err != nil {
 		return Report{}, err
 	}
 	if err := s.facts.write(out); err != nil {
@@ -203,21 +206,27 @@ func mergeInto(out string, merged manifest, shards []shardFolder, tracks report.
 	return s.finish(merged)
 }
 
-// decisionsOfShards returns each override's decision in the shard that the student belongs to.
-func decisionsOfShards(shards []shardFolder) (map[string]decision, error) {
-	all := map[string]decision{}
+// takeDecisions reads the decisions of the shards. That of an override counts in the shard that the student belongs to.
+func (s *session) takeDecisions(shards []shardFolder) error {
+	s.shardDecisions = map[string]decision{}
+	commands := map[string]command{}
 	for _, shard := range shards {
 		facts, err := readFacts(shard.path, shard.manifest, shard.journal)
 		if err != nil {
-			return nil, err
+			return err
 		}
 		for id, decided := range facts.Decisions {
 			if shard.manifest.Shard.Has(id) {
-				all[id] = decided
+				s.shardDecisions[id] = decided
 			}
 		}
+		maps.Copy(commands, facts.Commands)
+		if len(s.facts.Shown) == 0 { // a folder with a history finds them itself
+			maps.Copy(s.facts.Removed, facts.Removed)
+		}
 	}
-	return all, nil
+	s.facts.mergeCommands(commands)
+	return s.adoptCommands()
 }
 
 func (s *session) copyResults(shards []shardFolder) error {

@@ -16,10 +16,11 @@ func ResolveOverrides(named []NamedOverride, entries []Entry) (Overrides, error)
 }
 
 // ResolveOverrides is like the function [ResolveOverrides], but an override may also name a student who
-// has no submission: one on the roster (gaps.Missing), or one whom the last run graded, which m describes.
+// has no submission: one on the roster (gaps.Missing), or one whom the output folder knows, which m describes.
 // The roster and gaps may be nil.
 func (m *Memory) ResolveOverrides(named []NamedOverride, entries []Entry, roster *Roster, gaps *grader.RosterGaps) (Overrides, error) {
-	absent := slices.Concat(roster.missingEntries(gaps), m.previous.allEntries())
+	facts, _ := readFactsFile(m.out) // Run reports an error
+	absent := slices.Concat(roster.missingEntries(gaps), m.previous.allEntries(), facts.students())
 	all, first := Overrides{}, map[string]NamedOverride{}
 	for _, override := range named {
 		id, err := idOf(override.Name, entries)

@@ -61,6 +61,20 @@ func (o Override) effects(deducted string) string {
 	return cmp.Or(strings.Join(parts, ", "), "a note")
 }
 
+func (o Override) quotedNote() string {
+	if o.Note == "" {
+		return ""
+	}
+	return ` ("` + o.Note + `")`
+}
+
+func (o Override) changesGrade() bool { return o.Points != nil || o.Deduct != nil || o.Program != "" }
+
+// score returns the final score of a student with the given facts, or nil if there is none.
+func (o Override) score(facts report.Facts) *grader.Points {
+	return report.Decision{Points: o.Points, Deduct: o.Deduct, Now: facts}.Evaluate().Score
+}
+
 // Line returns the override as a line of grading.yaml, under the given key.
 func (o Override) Line(key string) string {
 	var fields []string
@@ -85,15 +99,6 @@ func (o Override) Line(key string) string {
 	return report.YAMLString(key) + ": {" + strings.Join(fields, ", ") + "}"
 }
 
-// rewritten returns an override that has the same effect but counts as edited.
-func (o Override) rewritten() Override {
-	if o.Reviewed {
-		o.Revision = max(o.Revision, 1) + 1
-	}
-	o.Reviewed = true
-	return o
-}
-
 // equal compares the values of Points and Deduct, where == would compare the pointers. It ignores Key.
 func (o Override) equal(other Override) bool {
 	o.Key = other.Key
@@ -115,19 +120,14 @@ func (o Override) apply(result grader.Result) grader.Result {
 	if o.Program != "" {
 		result.Doubts = nil // these warnings concern the choice of program, which the instructor has settled
 	}
-	switch {
-	case o.Points != nil:
-		result.Score, result.PointsSet = *o.Points, true
-	case o.Deduct != nil:
-		result.Score = max(0, earned-*o.Deduct)
-	}
+	result.Score, result.PointsSet = *o.score(report.Facts{Score: earned.String()}), o.Points != nil
 	return result
 }
 
-// overrideOf returns the override of a submission, without a program that the submission no longer has.
+// overrideOf returns the joint effect of a submission's command and override, without a program that was not graded.
 func (s *session) overrideOf(entry Entry) Override {
-	override := s.plan.Overrides[entry.ID]
-	if entry.Choice == "" && !entry.isAbsent() {
+	override := s.facts.Commands[entry.ID].over(s.plan.Overrides[entry.ID])
+	if entry.Choice != override.Program && !entry.isAbsent() {
 		override.Program = ""
 	}
 	return override

@@ -50,7 +50,7 @@ func (s *session) writeReports(m manifest) (report.Index, error) {
 			return replaceFile(filepath.Join(out, name), func(w io.Writer) error { return write(w, results) })
 		}
 	}
-	index := m.index(s.idsOnNewCases())
+	index := m.index(s.facts, s.idsOnNewCases())
 	index.Notices.Decisions = s.decisions
 	err = broadcast(concealed, // passes each result to all of these writers
 		toFile(JSONFile, func(w io.Writer, results resultSeq) error { return report.WriteClassJSON(w, m.Roster, results) }),

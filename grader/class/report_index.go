@@ -24,13 +24,13 @@ const reportIndexFile = "reports.json"
 // reportsVersion is hashed with the inputs of the reports, so that changing it forces the reports to be
 // rewritten. An ordinary run notices a new release by the digest of its own executable. [Merge] cannot,
 // because it knows only the digest of the executable that graded the parts of the class.
-const reportsVersion = "4"
+const reportsVersion = "5"
 
-// reportInputsDigest hashes the inputs of the reports: the manifest, which describes the run, and the current
-// results.
+// reportInputsDigest hashes the inputs of the reports: the manifest, which describes the run, the commands and
+// the current results.
 func (s *session) reportInputsDigest(m manifest) (string, error) {
 	m.Date, m.Settings, m.Named = "", nil, nil // none of them is a reason to rewrite the reports
-	text, err := json.Marshal(m)
+	text, err := json.Marshal([]any{m, s.facts.Commands})
 	if err != nil {
 		return "", fmt.Errorf("hash the run's manifest: %w", err)
 	}

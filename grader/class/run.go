@@ -114,8 +114,8 @@ func (e *InterruptedError) Unwrap() error { return e.Err }
 
 // Run grades the submissions that have no current result, and writes the reports. Errors are
 // *InterruptedError, *BusyError, *ShardError, *OtherClassError, *OutputError, *UnknownIDError,
-// *OtherSettingsError, *OtherTrackError, *OtherStagesError, *FeedbackError, or internal. An error
-// that affects only one submission is in its result.
+// *OtherSettingsError, *OtherTrackError, *OtherStagesError, *FeedbackError, *ConflictError, or internal.
+// An error that affects only one submission is in its result.
 func Run(ctx context.Context, plan Plan) (Report, error) {
 	if err := checkFeedback(plan); err != nil {
 		return Report{}, err

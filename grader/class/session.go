@@ -11,7 +11,7 @@ import (
 	"isrgrade/runner"
 )
 
-// session holds the state of a run in progress: one call of [Run] or [Merge]. Each result is stored with a
+// session holds the state of a run in progress: one call of [Run], [Merge] or [Decide]. Each result is stored with a
 // key, the digests of the submission and of the settings that it was graded with. The result is up to date
 // while that key equals the one that this run computes.
 type session struct {
@@ -27,7 +27,7 @@ type session struct {
 	// These maps are indexed by submission id.
 	keys           map[string]journal.Key     // the key that an up-to-date result has
 	earlierScores  map[string]earlierScore    // the score before the settings changed
-	decisions      map[string]report.Decision // the overrides, once all results are known
+	decisions      map[string]report.Decision // the decisions, once all results are known
 	shardDecisions map[string]decision        // those that the shards stored; nil unless this is a merge
 
 	facts         factStore     // what the last run showed
@@ -43,14 +43,14 @@ type session struct {
 	otherStagesID     string         // the id of a kept result whose stages are not this run's
 }
 
-// newSession opens the output folder for a run of the given submissions.
-func newSession(plan Plan, entries []Entry) (*session, error) {
+// newSession opens the output folder for a run.
+func newSession(plan Plan) (*session, error) {
 	opened, err := openOutput(plan.Out)
 	if err != nil {
 		return nil, err
 	}
 	s := &session{
-		plan: plan, entries: entries, journal: opened, lastRunInterrupted: isUnfinished(plan.Out),
+		plan: plan, journal: opened, lastRunInterrupted: isUnfinished(plan.Out),
 		keys: map[string]journal.Key{}, earlierScores: map[string]earlierScore{},
 	}
 	if err := s.checkOutput(); err != nil {
@@ -61,18 +61,23 @@ func newSession(plan Plan, entries []Entry) (*session, error) {
 		s.close()
 		return nil, err
 	}
+	s.selectShard()
 	return s, nil
+}
+
+// selectShard sets s.entries from the plan.
+func (s *session) selectShard() {
+	s.entries = slices.DeleteFunc(slices.Clone(s.plan.Entries), func(e Entry) bool { return !s.plan.Shard.Has(e.ID) })
 }
 
 // openSession returns a session that is ready to grade the plan's shard.
 func openSession(ctx context.Context, plan Plan) (*session, error) {
-	plan.Entries = plan.entriesWithAbsent() // adds students who have points from the instructor, but no files
-	entries := slices.DeleteFunc(slices.Clone(plan.Entries), func(e Entry) bool { return !plan.Shard.Has(e.ID) })
+	plan.Entries = plan.entriesWithAbsent(nil) // adds students who have points from an override, but no files
 	var err error
 	if plan.Only, err = resolveIDs(plan.Only, plan.Entries); err != nil {
 		return nil, err
 	}
-	s, err := newSession(plan, entries)
+	s, err := newSession(plan)
 	if err != nil {
 		return nil, err
 	}
@@ -83,8 +88,14 @@ func openSession(ctx context.Context, plan Plan) (*session, error) {
 	return s, nil
 }
 
-// begin opens the first runner, and computes and checks the key of this run's settings.
+// begin applies the stored commands, opens the first runner, and computes and checks the key of this run's settings.
 func (s *session) begin(ctx context.Context) error {
+	if err := s.adoptCommands(); err != nil {
+		return err
+	}
+	s.choosePrograms()
+	s.plan.Entries = s.plan.entriesWithAbsent(s.facts.Commands)
+	s.selectShard()
 	if damaged := doubtedLines(s.journal); len(damaged) > 0 && s.plan.Watch.Doubted != nil {
 		s.plan.Watch.Doubted(damaged)
 	}
@@ -132,7 +143,7 @@ func (s *session) manifest() manifest {
 		Shard: s.plan.Shard, Entries: toStored(s.plan.Entries), Roster: s.plan.Roster, Gone: s.gone,
 		Key: s.key, FirstSuite: s.firstReleaseSuite, Settings: s.plan.Settings, EarlierScores: s.earlierScores,
 		Show: show, PageShow: pageShow, HiddenCases: hiddenCases(s.plan.Grading.Suite), Warnings: s.plan.Warnings,
-		Overrides: s.plan.Overrides, MergedOverrides: s.previous.MergedOverrides,
+		Overrides: s.plan.Overrides, MergedOverrides: s.previous.MergedOverrides, Programs: s.facts.programs(),
 		Values: s.plan.Stated.Values, Named: named, Dropped: droppedSettings(s.previous, s.plan.Stated), Config: s.plan.Stated.File,
 	}
 }

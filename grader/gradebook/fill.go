@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"isrgrade/grader/internal/admin/classlist"
+	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 	"isrgrade/grader/table"
 )
@@ -120,8 +121,10 @@ func (f *filler) assignTo(r result.Result, id string, match classlist.Match) {
 	switch {
 	case len(match.Students) == 0:
 		f.filling.Unknown = append(f.filling.Unknown, label)
+		f.list(report.Entry{Kind: report.KindNotInSheet, ID: r.ID, Text: label, Detail: label})
 	case match.Note != "":
 		f.filling.Notes = append(f.filling.Notes, label)
+		f.list(report.Entry{Kind: report.KindMatch, ID: r.ID, Text: label, Detail: label})
 	}
 	for _, at := range match.Students {
 		f.results[at] = append(f.results[at], r)
@@ -181,7 +184,7 @@ func (f *filler) changeFor(at int, student classlist.Student) (Change, error) {
 				change.New = "0"
 			}
 		}
-		f.filling.Missing = append(f.filling.Missing, person.Label())
+		f.listMissing(student, person)
 		return change, nil
 	}
 	change.Name = cmp.Or(results[0].Name, student.Name)
@@ -199,8 +202,22 @@ func (f *filler) changeFor(at int, student classlist.Student) (Change, error) {
 	if why != "" {
 		change.New = ""
 		f.filling.Unsure = append(f.filling.Unsure, Unsure{person.Label(), why})
+		text := person.Label() + ": " + why
+		f.list(report.Entry{Kind: report.KindUnfilled, ID: results[0].ID, Text: text, Detail: text, Stays: why == graderFailed})
 	}
 	return change, nil
+}
+
+func (f *filler) list(entry report.Entry) { f.filling.Entries = append(f.filling.Entries, entry) }
+
+// listMissing records a student without a submission.
+func (f *filler) listMissing(student classlist.Student, person result.Person) {
+	absent := result.Result{ID: student.Keys[0], Name: student.Name, Email: student.Email, Keys: student.Keys}
+	if f.AbsentID != nil {
+		absent.ID = f.AbsentID(absent)
+	}
+	f.filling.Missing, f.filling.Absent = append(f.filling.Missing, person.Label()), append(f.filling.Absent, absent)
+	f.list(report.Entry{Kind: report.KindNoSubmission, ID: absent.ID, Text: person.Label(), Detail: person.Note})
 }
 
 // score returns the final score of a result, scaled to the sheet's maximum if Options.Scale is set.
@@ -223,6 +240,8 @@ func (f *filler) formatPoints(score result.Points) string {
 	return score.String()
 }
 
+const graderFailed = "the grader failed, not the program: grade it again"
+
 // whyNotFilled returns the reason why a student's cell must not be filled, or "" if there is none. One such
 // reason is text in the cell, such as EX for "excused", which the instructor entered on purpose.
 func (f *filler) whyNotFilled(student classlist.Student, results []result.Result) string {
@@ -234,7 +253,7 @@ func (f *filler) whyNotFilled(student classlist.Student, results []result.Result
 		}
 		return "several submissions: " + strings.Join(ids, ", ")
 	case results[0].Verdict == result.JudgeError && results[0].GradedScore == nil: // and the instructor set no points
-		return "the grader failed, not the program: grade it again"
+		return graderFailed
 	case !isBlank(before) && before != "Needs Grading" && !f.hasGrade(student.Row):
 		return fmt.Sprintf("the sheet says %q", before)
 	}
@@ -264,8 +283,8 @@ func (f *filler) whyNoZero(at int, student classlist.Student) string {
 		return ""
 	case !isBlank(before):
 		return fmt.Sprintf("the sheet says %q", before)
-	case student.HandedIn:
-		return fmt.Sprintf("the status is %q", student.Status)
+	case student.HandedIn || student.Extension != "":
+		return fmt.Sprintf("the status is %q", cmp.Or(student.Status, student.Extension))
 	}
 	return cmp.Or(f.noZeroReason[at], f.noZeroForAll, f.whySkipped(student, 0))
 }

@@ -16,6 +16,7 @@ import (
 	"strings"
 
 	"isrgrade/grader/internal/admin/classlist"
+	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 	"isrgrade/internal/inputfile"
 )
@@ -98,6 +99,9 @@ type Filling struct {
 	// Late maps the id of each submission that Moodle's worksheet marks as late to the text, such as
 	// "2 hours late".
 	Late map[string]string
+	// Entries has the texts of Unknown, Missing, Unsure and Notes, each with the id by which to decide it.
+	Entries []report.Entry
+	Absent  []result.Result // the students of Missing; only the fields that identify a student are set
 }
 
 // Options control how a sheet is filled.
@@ -110,6 +114,8 @@ type Options struct {
 	// something, but have no program in the class's folder. ZeroMissing gives no zero to either group.
 	Ungraded  []result.Result
 	NoProgram []result.Person
+	// AbsentID returns the id by which the class knows a student of [Filling.Absent]. It may be nil.
+	AbsentID func(result.Result) string
 }
 
 // Fill calls [Sheet.FillWith] with only the Column and Scale options set.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strings"
 
 	"isrgrade/grader/report/internal/wording"
 	"isrgrade/grader/result"
@@ -24,9 +25,23 @@ type Concern struct {
 type AttentionEntry struct {
 	ID   string // id of the submission; "" if there is none
 	Text string // the student and the reason
-	// Override is a line for "overrides:" in grading.yaml that settles the student's entries and changes no
-	// score. Only the first entry of a student that an override can settle has it.
+	// Override is a line for "overrides:" in grading.yaml, for a student who has no decision yet.
+	//
+	// Deprecated: Use [AttentionEntry.Command].
 	Override string
+	Stays    bool // no decision can settle the entry
+}
+
+// Command returns the shell command that settles the entry in the output folder out, or "" if none does.
+func (e AttentionEntry) Command(out string) string {
+	if e.Stays {
+		return ""
+	}
+	words := wording.ShellWord(wording.Visible(out)) + " " + wording.ShellWord(e.ID)
+	if strings.HasPrefix(out, "-") || strings.HasPrefix(e.ID, "-") {
+		return "isrgrade decide --accept -- " + words
+	}
+	return "isrgrade decide " + words + " --accept"
 }
 
 // SheetGaps holds the problems found while filling in a grade sheet from Canvas or Moodle.
@@ -38,32 +53,41 @@ type SheetGaps struct {
 	Ungraded                            []result.Person // submissions without a current result
 	// Statuses holds what the sheet says about each submission, by id. It is not nil if a sheet is being filled.
 	Statuses map[string]Status
+	// Entries may take the place of the four lists of texts, whose entries no decision can settle.
+	Entries []Entry
+	Earlier bool // the sheet is not being filled now, so it only adds to the list of the last run
 }
 
 // NeedsAttention returns what the instructor should check in a class. The argument sheet is the zero
-// value unless a grade sheet is being filled.
+// value unless a grade sheet was filled.
 func NeedsAttention(class Index, sheet SheetGaps) Attention {
-	if sheet.Ungraded == nil {
-		sheet.Ungraded = class.Notices.Ungraded
+	if sheet.Ungraded != nil {
+		class.Notices.Ungraded = sheet.Ungraded
 	}
-	decisions := class.decisions(sheet)
+	outcomes, aboutDecisions := class.evaluate(class.decisions(sheet))
 	class = class.withStatuses(sheet.Statuses)
-	if sheet.Statuses != nil { // the sheet itself says who handed in nothing
+	if sheet.Statuses != nil && !sheet.Earlier { // the sheet itself says who handed in nothing
 		class.Roster.Missing = withoutBareMissing(class)
+	}
+	fromSheet := func(kind EntryKind, texts []string) []entry {
+		return append(entriesOfKind(kind, sheet.Entries), textEntries(texts)...)
 	}
 	sections := slices.Concat([]section{
 		{"settings to check", textEntries(class.Notices.Settings)},
 		{"the settings changed, and with them scores; to confirm, run batch again with these settings", combinedEntry(class.Notices.Rescored)},
 		{"problems with the cases", textEntries(class.Notices.Warnings)},
-	}, overrideSections(class, decisions), studentSections(class), []section{
-		{"students with several submissions; remove those that do not count", severalSubmissionsEntries(class.Roster.Several, class.Notices.InSeveralSections)},
-		{"submissions without a current result", personEntries("", sheet.Ungraded)},
-		{"cells left unchanged", textEntries(sheet.Unfilled)},
-		{"submissions that are not in the sheet", textEntries(sheet.Unknown)},
-		{"students of the sheet without a submission", textEntries(sheet.Missing)},
-		{"matches to check", textEntries(sheet.Matches)},
+		{"decisions and overrides that are older than the submission, its score or its status; they still apply", entriesOfKind(kindOutdated, aboutDecisions)},
+		{"overrides that predate this output folder, and may be of another assignment; they apply", entriesOfKind(kindInherited, aboutDecisions)},
+		{"overrides that were removed, and had changed a score", entriesOfKind(KindRemovedOverride, class.Notices.Entries)},
+		{"overrides that name one member and change the whole group", entriesOfKind(kindOneMember, aboutDecisions)},
+		{"choices of a program that wait for the next batch", entriesOfKind(KindPendingProgram, class.Notices.Entries)},
+	}, studentSections(class), []section{
+		{"cells left unchanged", fromSheet(KindUnfilled, sheet.Unfilled)},
+		{"submissions that are not in the sheet", fromSheet(KindNotInSheet, sheet.Unknown)},
+		{"students of the sheet without a submission", fromSheet(KindNoSubmission, sheet.Missing)},
+		{"matches to check", fromSheet(KindMatch, sheet.Matches)},
 	})
-	return wording.MapStrings(unsettled(sections, decisions), wording.Visible)
+	return wording.MapStrings(unsettled(sections, outcomes), wording.Visible)
 }
 
 // withoutBareMissing returns the students without a submission who have a note or a result.
@@ -73,25 +97,24 @@ func withoutBareMissing(class Index) []result.Person {
 	})
 }
 
-// unsettled returns the entries that no override settles, and offers each student's line once.
-func unsettled(sections []section, decisions map[string]Decision) Attention {
+// unsettled returns the entries that no decision settles, each once.
+func unsettled(sections []section, outcomes map[string]Outcome) Attention {
 	var list Attention
-	offered := map[string]bool{}
+	listed := map[[2]string]bool{}
 	for _, section := range sections {
 		concern := Concern{Title: section.title}
 		for _, entry := range section.entries {
-			decision, decided := decisions[entry.id]
-			line := ""
-			switch {
-			case decided && decision.settles(entry.key):
+			outcome, decided := outcomes[entry.id]
+			identity := [2]string{entry.id, entry.key}
+			if entry.key != "" && (listed[identity] || slices.Contains(outcome.Settled, entry.key)) {
 				continue
-			case entry.key == "" || offered[entry.id]:
-			case decided:
-				line, offered[entry.id] = decision.Line, true
-			default:
-				line, offered[entry.id] = wording.YAMLString(entry.id)+": {reviewed: true}", true
 			}
-			concern.Entries = append(concern.Entries, AttentionEntry{entry.id, entry.text, line})
+			listed[identity] = true
+			shown := AttentionEntry{ID: entry.id, Text: entry.text, Stays: entry.key == ""}
+			if !decided && !shown.Stays {
+				shown.Override = wording.YAMLString(entry.id) + ": {reviewed: true}"
+			}
+			concern.Entries = append(concern.Entries, shown)
 		}
 		if len(concern.Entries) > 0 {
 			list = append(list, concern)
@@ -100,23 +123,24 @@ func unsettled(sections []section, decisions map[string]Decision) Attention {
 	return list
 }
 
-// overrideSections lists the overrides that must be written again.
-func overrideSections(class Index, decisions map[string]Decision) []section {
-	const key = "override" // it is among no decision's facts
-	var outdated, oneMember []entry
+// evaluate returns the outcomes of the decisions by id, and the entries about them in the order of the class.
+func (class Index) evaluate(decisions map[string]Decision) (map[string]Outcome, []Entry) {
+	outcomes := map[string]Outcome{}
+	var entries []Entry
 	for _, person := range class.people(decisions) {
-		decision := decisions[person.ID]
-		if person.Note = cmp.Or(decision.Outdated(), person.Note); person.Note != "" {
-			outdated = append(outdated, entry{person.ID, key, person.Label()})
+		if decision, found := decisions[person.ID]; found {
+			outcomes[person.ID] = decision.Evaluate()
 		}
-		if person.Note = decision.OneMember; person.Note != "" {
-			oneMember = append(oneMember, entry{person.ID, key, person.Label()})
+		if person.Note != "" {
+			entries = append(entries, Entry{Kind: kindOutdated, ID: person.ID, Text: person.Label()})
+		}
+		for _, entry := range outcomes[person.ID].Listed {
+			person.Note = entry.Text
+			entry.ID, entry.Text = person.ID, person.Label()
+			entries = append(entries, entry)
 		}
 	}
-	return []section{
-		{"overrides that are older than the submission, its score or its status; they still apply", outdated},
-		{"overrides that name one member and change the whole group", oneMember},
-	}
+	return outcomes, entries
 }
 
 // people returns those who have a result or a decision. Without a decision from the caller, Note is what
@@ -141,22 +165,19 @@ func (class Index) people(decisions map[string]Decision) []result.Person {
 }
 
 // HasOverrides reports whether any entry has a line for grading.yaml.
+//
+// Deprecated: Use [AttentionEntry.Command].
 func (a Attention) HasOverrides() bool {
 	return slices.ContainsFunc(a, func(concern Concern) bool {
 		return slices.ContainsFunc(concern.Entries, func(entry AttentionEntry) bool { return entry.Override != "" })
 	})
 }
 
-// Advice explains how to use the offered lines. The argument configFile is [Notices.ConfigFile], and out is the
-// output folder as a word of a command.
+// Advice explains how to use the lines for grading.yaml.
+//
+// Deprecated: Use [AttentionEntry.Command].
 func Advice(configFile, out string) string {
-	const effect = "\nThe line settles all entries of that student, and changes no score. To change one, add points: N or deduct: N."
-	if configFile == "" {
-		return "To decide an entry, first run: isrgrade batch --print-config -o " + out + " > grading.yaml\n" +
-			`Add "overrides:" to that file, and the entry's line below it. Then run batch again with --config grading.yaml.` + effect
-	}
-	return `To decide an entry, put its line under "overrides:" in ` + wording.Visible(configFile) + ", in place of any line that the student has.\n" +
-		"Then repeat your batch command, with --config." + effect
+	return `Put an entry's line under "overrides:" in ` + wording.Visible(cmp.Or(configFile, "grading.yaml")) + ", and grade " + out + " again with --config."
 }
 
 // YAMLString returns text as a quoted YAML scalar that is safe to print.

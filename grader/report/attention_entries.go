@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -9,9 +10,54 @@ import (
 	"isrgrade/grader/result"
 )
 
-// An entry is a line of the list before overrides are considered. Its key identifies it among the entries of its
-// student, and is "" if no override can settle it. Output folders store keys, so they must not change.
+// An entry is a line of the list before decisions are considered. Its key identifies it among the entries of its
+// student, and is "" if no decision can settle it. Output folders store keys, so they must not change.
 type entry struct{ id, key, text string }
+
+// An Entry is a line of the list that does not follow from the results.
+type Entry struct {
+	Kind   EntryKind `json:"kind"`
+	ID     string    `json:"id"` // of the submission, or of the student who has none
+	Text   string    `json:"text"`
+	Detail string    `json:"detail,omitempty"` // tells it from the student's other entries of this kind
+	Stays  bool      `json:"stays,omitempty"`  // no decision can settle it
+}
+
+// An EntryKind selects the title under which an [Entry] is listed.
+type EntryKind string
+
+// The kinds of [Entry]. Output folders store them.
+const (
+	KindUnfilled        EntryKind = "cell left unchanged"
+	KindNotInSheet      EntryKind = "not in the sheet"
+	KindNoSubmission    EntryKind = "no submission"
+	KindMatch           EntryKind = "match"
+	KindRemovedOverride EntryKind = "removed override"
+	KindPendingProgram  EntryKind = "pending program"
+	KindMissingProgram  EntryKind = "missing program"
+
+	kindOutdated  EntryKind = "outdated"
+	kindOneMember EntryKind = "one member"
+	kindInherited EntryKind = "inherited"
+)
+
+// Key identifies the entry among the facts of its student. It is "" if no decision can settle the entry.
+func (e Entry) Key() string {
+	if e.Stays {
+		return ""
+	}
+	return wording.JoinWith(keyDetail, string(e.Kind), e.Detail)
+}
+
+func entriesOfKind(kind EntryKind, all []Entry) []entry {
+	var entries []entry
+	for _, e := range all {
+		if e.Kind == kind {
+			entries = append(entries, entry{e.ID, e.Key(), e.Text})
+		}
+	}
+	return entries
+}
 
 // A section is the entries under one title.
 type section struct {
@@ -20,17 +66,18 @@ type section struct {
 }
 
 const (
-	keyLate   = "late"
-	keyDraft  = "draft"
-	keyDetail = ": " // separates the kind of an entry from what distinguishes it
+	keyLate         = "late"
+	keyDraft        = "draft"
+	keyAboveMaximum = "above the maximum"
+	keyDetail       = ": " // separates the kind of an entry from what distinguishes it
 )
 
-// EntryKeys identifies, for each student's id, the entries that an override can settle.
+// EntryKeys identifies, for each student's id, the entries that a decision can settle.
 func EntryKeys(class Index) map[string][]string {
 	keys := map[string][]string{}
 	for _, section := range studentSections(class) {
 		for _, entry := range section.entries {
-			if entry.key != "" && entry.key != keyLate { // Facts has a field for lateness
+			if entry.key != "" && entry.key != keyLate && entry.key != keyAboveMaximum { // see Decision.settled
 				keys[entry.id] = append(keys[entry.id], entry.key)
 			}
 		}
@@ -52,8 +99,10 @@ func hasID(people []result.Person, id string) bool {
 // studentSections returns the entries about single students.
 func studentSections(class Index) []section {
 	roster := class.roster()
-	// A student without a submission has a result if an override sets points.
-	handedIn := slices.DeleteFunc(slices.Clone(class.Summaries), func(s Summary) bool { return s.Program == "" && hasID(roster.Missing, s.ID) })
+	// A student without a submission has a result if a decision sets points.
+	handedIn := slices.DeleteFunc(slices.Clone(class.Summaries), func(s Summary) bool {
+		return s.Program == "" && (s.PointsSet || hasID(roster.Missing, s.ID))
+	})
 	where := func(key string, applies func(Summary) (why string, ok bool)) []entry {
 		var entries []entry
 		for _, s := range handedIn {
@@ -77,15 +126,18 @@ func studentSections(class Index) []section {
 		})},
 		{"programs that pass every case and fail a further trace", where("fails a further trace", func(s Summary) (string, bool) { return "", s.FailsUnscored })},
 		{"overrides above the maximum", aboveMaximumEntries(class.Summaries)},
+		{"chosen programs that are not in the submission, so that isrgrade chose another", entriesOfKind(KindMissingProgram, class.Notices.Entries)},
 		{"overrides of students without a submission", personEntries("no effect"+keyDetail+"no submission", class.Notices.UnusedOverrides)},
 		{"late work; lateness itself costs no points", where(keyLate, func(s Summary) (string, bool) { return s.Late, s.Late != "" })},
 		{"submissions that are not in the roster", personEntries("not in the roster", roster.Unknown)},
 		{"students without a submission", missingEntries(roster.Missing)},
+		{"students with several submissions; remove those that do not count", severalSubmissionsEntries(roster.Several, class.Notices.InSeveralSections)},
+		{"submissions without a current result", personEntries("no result"+keyDetail+"not selected", class.Notices.Ungraded)},
 	}
 }
 
 func missingEntries(people []result.Person) []entry {
-	entries := personEntries("no submission", people)
+	entries := personEntries(string(KindNoSubmission), people)
 	for i, person := range people {
 		if person.Note != "" { // something was handed in, such as text
 			entries[i].key += keyDetail + person.Note
@@ -129,7 +181,7 @@ func doubtEntries(class []Summary) []entry {
 		for _, doubt := range slices.DeleteFunc(slices.Clone(s.Doubts), isAboutOverride) {
 			text := doubt.Text
 			if doubt.Program != "" && doubt.Kind != result.DoubtUnused { // an unused program would get no points
-				text += "; to grade that one instead, add program: " + wording.YAMLString(doubt.Program) + " to the override"
+				text += "; to grade that one instead, decide with --program " + wording.ShellWord(wording.Visible(doubt.Program))
 			}
 			entries = append(entries, entry{s.ID, "doubt" + keyDetail + doubt.Text, s.label(text)})
 		}
@@ -142,7 +194,7 @@ func aboveMaximumEntries(class []Summary) []entry {
 	for _, s := range class {
 		if s.Score > s.MaxScore {
 			text := fmt.Sprintf("%s of %s points", s.Score, s.MaxScore)
-			entries = append(entries, entry{s.ID, "above the maximum" + keyDetail + text, s.label(text)})
+			entries = append(entries, entry{s.ID, keyAboveMaximum, s.label(text)})
 		}
 	}
 	return entries
@@ -179,7 +231,8 @@ func severalSubmissionsEntries(people []result.PersonSubmissions, inSections []r
 	for i, student := range slices.Concat(people, inSections) {
 		isSame := func(other result.PersonSubmissions) bool { return slices.Equal(other.Submissions, student.Submissions) }
 		if i < len(people) || !slices.ContainsFunc(people, isSame) {
-			entries = append(entries, entry{text: student.Label() + ": " + strings.Join(student.Submissions, ", ")})
+			ids := strings.Join(student.Submissions, ", ")
+			entries = append(entries, entry{cmp.Or(student.Submissions...), "several" + keyDetail + ids, student.Label() + ": " + ids})
 		}
 	}
 	return entries

@@ -28,7 +28,7 @@ func TestEachZeroIsListedWithItsCause(t *testing.T) {
 	} {
 		result.ID, result.Name = "7", "Ann"
 		got := attentionOf(result)
-		if len(got) != 1 || !strings.HasSuffix(got[0].Entries[0].Text, want) || got[0].Entries[0].Override != `"7": {reviewed: true}` {
+		if len(got) != 1 || !strings.HasSuffix(got[0].Entries[0].Text, want) || got[0].Entries[0].Command("out") != "isrgrade decide out 7 --accept" {
 			t.Errorf("the list is %+v; want one entry that ends with %q", got, want)
 		}
 	}
@@ -45,16 +45,17 @@ func TestWithResultsAlonePointsSettleAnEntryButADeductionDoesNot(t *testing.T) {
 	}
 }
 
-func TestAnOverrideLineAndTheOtherProgramReadBackAndAreSafeToPrint(t *testing.T) {
+func TestAnOverrideLineReadsBackAndIsSafeToPrint(t *testing.T) {
 	text := rapid.StringOfN(rapid.OneOf(rapid.Rune(), rapid.RuneFrom([]rune("\"'\\\n\x1b\u202e\u2028\u0085 #:{}[],&*!<u0"))), 1, 12, -1)
 	rapid.Check(t, func(t *rapid.T) {
-		id, program := text.Draw(t, "id"), text.Draw(t, "program")
-		entry := attentionOf(grader.Result{ID: id, Score: 1, MaxScore: 1, Doubts: []grader.Doubt{{Program: program}}})[0].Entries[0]
-		_, field, _ := strings.Cut(strings.TrimSuffix(entry.Text, " to the override"), "instead, add ")
-		line := strings.TrimSuffix(entry.Override, "}") + ", " + field + "}"
+		id := text.Draw(t, "id")
+		entry := attentionOf(grader.Result{ID: id, Score: 1, MaxScore: 1, Doubts: []grader.Doubt{{Program: text.Draw(t, "program")}}})[0].Entries[0]
 		var got struct{ Overrides map[string]map[string]string }
-		if err := yaml.Unmarshal([]byte("overrides:\n  "+line+"\n"), &got); err != nil || len(got.Overrides) != 1 || got.Overrides[id]["program"] != program || line != wording.Visible(line) {
-			t.Fatalf("%q reads as %q (%v)", line, got.Overrides, err)
+		if err := yaml.Unmarshal([]byte("overrides:\n  "+entry.Override+"\n"), &got); err != nil || got.Overrides[id]["reviewed"] != "true" {
+			t.Fatalf("%q reads as %q (%v)", entry.Override, got.Overrides, err)
+		}
+		if all := entry.Override + entry.Text + entry.Command(id); all != wording.Visible(all) {
+			t.Fatalf("%q is not safe to print", all)
 		}
 	})
 }

@@ -42,7 +42,7 @@ type indexView struct {
 	LaterRows        [][]rowView // the other rows, in chunks
 	MinSampleSize    int
 	Attention        []concernView
-	Advice           string // how to use the offered lines, or "" if no entry in Attention suggests an override
+	HasCommands      bool
 	Overrides        []overrideView
 }
 
@@ -59,8 +59,7 @@ type concernView struct {
 }
 
 type entryView struct {
-	AttentionEntry
-	Href string
+	Text, Command, Href string
 }
 
 // overrideView is a score that the instructor has changed by hand.
@@ -128,9 +127,9 @@ func newIndexView(frame html.Frame, index Index) indexView {
 	}
 	attention := NeedsAttention(index, SheetGaps{})
 	view.Attention, view.Overrides = concernViews(attention, people), overrideViews(class, people)
-	if attention.HasOverrides() {
-		view.Advice = Advice(index.Notices.ConfigFile, "OUTPUT_FOLDER")
-	}
+	view.HasCommands = slices.ContainsFunc(attention, func(c Concern) bool {
+		return slices.ContainsFunc(c.Entries, func(entry AttentionEntry) bool { return !entry.Stays })
+	})
 	view.Median, view.MaxScore, view.Hidden = totals(class)
 	view.Confinement = strings.Join(confinements(class), ", ")
 	rows := rowViews(class, people, view.Stages)
@@ -148,7 +147,8 @@ func concernViews(attention Attention, people []person) []concernView {
 	for i, concern := range attention {
 		views[i].Title = strings.ToUpper(concern.Title[:1]) + concern.Title[1:]
 		for _, entry := range concern.Entries {
-			views[i].Entries = append(views[i].Entries, entryView{entry, pages[entry.ID]})
+			// The page does not name its folder, so that it may be moved, and is the same after a merge.
+			views[i].Entries = append(views[i].Entries, entryView{entry.Text, entry.Command("."), pages[entry.ID]})
 		}
 	}
 	return views

@@ -21,22 +21,83 @@ type Facts struct {
 	Status
 	InSheet *Status  `json:"in_sheet,omitempty"` // the status in the last grade sheet that was filled
 	Entries []string `json:"entries,omitempty"`  // the student's entries on the list; see [EntryKeys]
+	// SheetEntries are the keys of the student's entries that came from a grade sheet.
+	SheetEntries []string `json:"sheet_entries,omitempty"`
 }
 
-// A Decision is an override, as far as [NeedsAttention] needs to know it. It settles the entries among the
-// facts that it was written for, and no others.
+// A Decision is what the instructor has decided about a student, by command or with an override.
 type Decision struct {
 	Name      string // the student's name; needed only if there is no result
-	Seen, Now Facts  // the facts that it was written for, and those of this run
+	Seen, Now Facts  // the facts that it was made for, and those of this run
 	Does      string // its effect, such as "10 points deducted"
-	Line      string // the line for grading.yaml that writes it again; "" if unknown
+	// Deprecated: Line is not used. See [AttentionEntry.Command].
+	Line string
 	// OneMember is set if the override's key names one member of a group. It says so, with the members' names.
 	OneMember string
+
+	Points, Deduct *result.Points // the final score, or what to subtract from the measured one
+	Confirmed      bool           // the instructor has reviewed or accepted it
+	Inherited      bool           // the output folder's first run already had it
+	Pending        bool           // it waits for a run to grade another program
 }
 
-// Outdated describes how the facts differ from those that the override was written for. It returns "" if
+// An Outcome is what a decision means today.
+type Outcome struct {
+	Score   *result.Points // the final score; nil if there is none
+	Listed  []Entry        // the entries about the decision itself, without the student's id and name
+	Settled []string       // the keys of the student's entries that leave the list
+}
+
+// Evaluate has all the rules of a decision. It always applies to the score. It settles the entries among the facts
+// that it was made for, and no others, and it is listed if those facts have changed.
+func (d Decision) Evaluate() Outcome {
+	outcome := Outcome{Score: d.score(), Settled: d.settled()}
+	list := func(kind EntryKind, text string) {
+		if text != "" {
+			outcome.Listed = append(outcome.Listed, Entry{Kind: kind, Text: text})
+		}
+	}
+	list(kindOutdated, d.Outdated())
+	list(kindOneMember, d.OneMember)
+	if d.Inherited && !d.Confirmed {
+		list(kindInherited, d.Does)
+	}
+	return outcome
+}
+
+func (d Decision) score() *result.Points {
+	var measured result.Points
+	switch {
+	case d.Points != nil:
+		return d.Points
+	case d.Now.Score == "" || measured.UnmarshalJSON([]byte(d.Now.Score)) != nil: // there is no submission, or the grader failed
+		return nil
+	case d.Deduct != nil:
+		return new(max(0, measured-*d.Deduct))
+	}
+	return &measured
+}
+
+func (d Decision) settled() []string {
+	var keys []string
+	if d.Pending || d.Seen.Files == d.Now.Files && d.Seen.Score == d.Now.Score {
+		keys = slices.Concat(d.Seen.Entries, d.Seen.SheetEntries)
+		if d.Seen.Late == d.Now.Late {
+			keys = append(keys, keyLate)
+		}
+	}
+	if d.Confirmed { // otherwise a score above the maximum may be a typing error
+		keys = append(keys, keyAboveMaximum)
+	}
+	return keys
+}
+
+// Outdated describes how the facts differ from those that the decision was made for. It returns "" if
 // they do not.
 func (d Decision) Outdated() string {
+	if d.Pending { // the facts are about another program
+		return ""
+	}
 	changes := slices.Concat(workChanges(d.Seen, d.Now), statusChanges(d.Seen.Status, d.Now.Status))
 	if len(changes) == 0 {
 		changes = removedEntries(d.Seen, d.Now)
@@ -106,17 +167,6 @@ func removedEntries(seen, now Facts) []string {
 	return changes
 }
 
-// settles reports whether the override settles the student's entry with the given key.
-func (d Decision) settles(key string) bool {
-	switch {
-	case d.Seen.Files != d.Now.Files || d.Seen.Score != d.Now.Score:
-		return false
-	case key == keyLate:
-		return d.Seen.Late == d.Now.Late
-	}
-	return slices.Contains(d.Seen.Entries, key)
-}
-
 // Learn returns the facts with the given status, if the instructor saw that in a grade sheet.
 func (f Facts) Learn(status Status) Facts {
 	if f.InSheet == nil || *f.InSheet != status {
@@ -125,6 +175,16 @@ func (f Facts) Learn(status Status) Facts {
 	f.Status = status
 	if status.Draft && !slices.Contains(f.Entries, keyDraft) {
 		f.Entries = append(slices.Clip(f.Entries), keyDraft)
+	}
+	return f
+}
+
+// WithProgram returns the facts with the result of the other program that the instructor asked for, if it is among
+// the same files.
+func (f Facts) WithProgram(now Facts) Facts {
+	if f.Files == now.Files {
+		f.Score, f.Late = now.Score, now.Late
+		f.Entries = slices.DeleteFunc(slices.Clone(f.Entries), func(key string) bool { return !slices.Contains(now.Entries, key) })
 	}
 	return f
 }
@@ -138,7 +198,7 @@ func (d Decision) inSheet(status Status) Decision {
 	return d
 }
 
-// decisions returns the overrides of a class by id. If the caller has only results, which do not say what an
+// decisions returns the decisions of a class by id. If the caller has only results, which do not say what an
 // override was written for, it is taken to be about these results.
 func (class Index) decisions(sheet SheetGaps) map[string]Decision {
 	all, keys := map[string]Decision{}, EntryKeys(class)
@@ -151,7 +211,7 @@ func (class Index) decisions(sheet SheetGaps) map[string]Decision {
 			facts.Entries = keys[s.ID]
 		}
 		if s.Reviewed || s.GradedScore != nil {
-			all[s.ID] = Decision{Seen: facts, Now: facts, Does: "it has an override"}
+			all[s.ID] = Decision{Seen: facts, Now: facts, Does: "it has an override", Confirmed: s.Reviewed}
 		}
 	}
 	for id, decision := range class.Notices.Decisions {

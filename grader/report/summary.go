@@ -107,7 +107,8 @@ type Notices struct {
 	Settings          []string                   // settings that were dropped, or are not in force
 	ConfigFile        string                     // the name of the last configuration file; "" if none is known
 	InSeveralSections []result.PersonSubmissions // students with different files in several sections
-	Decisions         map[string]Decision        // the overrides, by id
+	Decisions         map[string]Decision        // the decisions and overrides, by id
+	Entries           []Entry                    // removed overrides, and choices of a program that have no effect
 }
 
 // Median returns the middle value, or the mean of the middle two rounded up, or 0 for no

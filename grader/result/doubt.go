@@ -1,12 +1,11 @@
 package result
 
 // A Doubt is an open question about a grade, such as which of a student's files should count. The
-// instructor decides, with an override in grading.yaml.
+// instructor decides.
 type Doubt struct {
 	Kind string `json:"kind"` // one of the constants below
 	Text string `json:"text"` // one line; untrusted, since it contains the student's file names
-	// Program is the file that could be graded instead, written as an override in grading.yaml would name
-	// it. It may be empty.
+	// Program is the file that could be graded instead, as "decide --program" takes it. It may be empty.
 	Program string `json:"program,omitempty"`
 	// Upload is the number of the student's upload that a DoubtAttempt is about, counting from 1.
 	Upload int `json:"upload,omitempty"`

@@ -59,8 +59,12 @@ func (g Grader) WithoutProgram(name string, problem *toolchain.UsageError) grade
 
 // Refused returns the result, with the verdict compile_error, for a submission that is unsafe to open.
 func (g Grader) Refused(name, reason, remedy string) grader.Result {
-	build := grader.Build{Command: "open what was handed in", Reason: reason, Note: "Please " + remedy + "."}
-	return g.withVersionAndSeed(g.Suite.CompileErrorResult(grader.Program{Name: name}, build))
+	return g.withVersionAndSeed(g.Suite.CompileErrorResult(grader.Program{Name: name}, RefusedBuild(reason, remedy)))
+}
+
+// RefusedBuild returns the failed build in the result of [Grader.Refused].
+func RefusedBuild(reason, remedy string) grader.Build {
+	return grader.Build{Command: "open what was handed in", Reason: reason, Note: "Please " + remedy + "."}
 }
 
 // Faulty returns the result, with the verdict judge_error, for a submission that could not be graded

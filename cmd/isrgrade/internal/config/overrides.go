@@ -29,6 +29,14 @@ func (o Overrides) MarshalYAML() ([]byte, error) {
 	return text, nil
 }
 
+// Where returns the file and the line of the override with the given key.
+func (o Overrides) Where(key string) string {
+	if at := slices.IndexFunc(o, func(override class.NamedOverride) bool { return override.Name == key }); at >= 0 {
+		return o[at].Where
+	}
+	return "overrides"
+}
+
 const maxRevision = 1_000_000
 
 const overrideExample = "{points: 85, note: agreed in office hours}"
@@ -94,12 +102,21 @@ func readOverride(entry yamlfile.Value) (override class.Override, line int, err 
 
 var pointsPattern = regexp.MustCompile(`^\d{1,6}(\.\d{1,2})?$`)
 
-func parsePoints(field yamlfile.Value) (*grader.Points, error) {
-	if !pointsPattern.MatchString(field.Text) {
-		return nil, fmt.Errorf("has %s %q; give a number from 0 with at most two decimals, as in 12.5", field.Key, field.Text)
+// ParsePoints parses the points of a decision. Its error continues a sentence that names them.
+func ParsePoints(text string) (*grader.Points, error) {
+	if !pointsPattern.MatchString(text) {
+		return nil, fmt.Errorf("%q; give a number from 0 with at most two decimals, as in 12.5", text)
 	}
 	points := new(grader.Points)
-	return points, points.UnmarshalJSON([]byte(field.Text))
+	return points, points.UnmarshalJSON([]byte(text))
+}
+
+func parsePoints(field yamlfile.Value) (*grader.Points, error) {
+	points, err := ParsePoints(field.Text)
+	if err != nil {
+		return nil, fmt.Errorf("has %s %w", field.Key, err)
+	}
+	return points, nil
 }
 
 // parseText returns the text of a field. A note may be empty, but not a list or a table.

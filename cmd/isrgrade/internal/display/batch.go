@@ -69,13 +69,15 @@ func BatchSummary(w io.Writer, outDir string, result class.Report) {
 	fmt.Fprintf(w, "mean %s, median %s of %s points", summary.Mean, summary.Median, summary.MaxScore)
 	if summary.Hidden > 0 {
 		fmt.Fprintf(w, "; %d hidden cases count", summary.Hidden)
+	} else {
+		fmt.Fprint(w, "; no hidden cases count")
 	}
 	fmt.Fprintln(w)
 	if summary.Dialect != "" {
 		fmt.Fprintf(w, "dialect: %s\n", report.Visible(summary.Dialect))
 	}
 	writeMistakes(w, summary.Mistakes)
-	writeAttention(w, summary.Attention, report.Advice(summary.ConfigFile, report.ShellWord(outDir)))
+	writeAttention(w, summary.Attention, outDir)
 	if len(summary.Attention) > 0 {
 		fmt.Fprintln(w)
 	}
@@ -162,24 +164,4 @@ func changeNotes(change class.Change) string {
 		return ""
 	}
 	return " (" + strings.Join(notes, "; ") + ")"
-}
-
-// writeAttention lists what the instructor should look at before releasing grades.
-func writeAttention(w io.Writer, attention report.Attention, advice string) {
-	if len(attention) == 0 {
-		return
-	}
-	fmt.Fprintln(w, "\nNeeds your attention")
-	for _, concern := range attention {
-		fmt.Fprintf(w, "%s: %d\n", concern.Title, len(concern.Entries))
-		for _, entry := range concern.Entries {
-			fmt.Fprintf(w, "  %s\n", entry.Text)
-			if entry.Override != "" { // what to write in grading.yaml to correct the grade
-				fmt.Fprintf(w, "    %s\n", entry.Override)
-			}
-		}
-	}
-	if attention.HasOverrides() {
-		fmt.Fprintln(w, advice)
-	}
 }

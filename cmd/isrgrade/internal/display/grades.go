@@ -40,20 +40,21 @@ func GradeChanges(out io.Writer, filling gradebook.Filling, book class.Gradebook
 			fmt.Fprintf(out, "  %s: %s, not %s\n", cellLabel(change), report.Visible(change.Old), change.New)
 		}
 	}
-	writeAttention(out, gradeAttention(filling, book), report.Advice(book.Notices.ConfigFile, report.ShellWord(cmp.Or(book.Folder(), "OUTPUT_FOLDER"))))
+	writeAttention(out, gradeAttention(filling, book), cmp.Or(book.Folder(), "OUTPUT_FOLDER"))
 }
 
-// SheetStatuses returns what a grade sheet says about each submission that has a row. Only Moodle's says anything.
-func SheetStatuses(filling gradebook.Filling) map[string]report.Status {
-	statuses := map[string]report.Status{}
+// SheetGaps returns the entries of a filled sheet, and what it says about each submission that has a row. Only Moodle's
+// says anything.
+func SheetGaps(filling gradebook.Filling) report.SheetGaps {
+	sheet := report.SheetGaps{Entries: filling.Entries, Statuses: map[string]report.Status{}}
 	if !filling.HasStatus && len(filling.Late) == 0 {
-		return statuses
+		return sheet
 	}
 	for id := range filling.Names {
 		isDraft := slices.ContainsFunc(filling.Drafts, func(p grader.Person) bool { return p.ID == id })
-		statuses[id] = report.Status{Late: filling.Late[id], Draft: isDraft}
+		sheet.Statuses[id] = report.Status{Late: filling.Late[id], Draft: isDraft}
 	}
-	return statuses
+	return sheet
 }
 
 // gradeAttention returns what the instructor should check before releasing grades. It combines the problems
@@ -63,10 +64,7 @@ func gradeAttention(filling gradebook.Filling, book class.Gradebook) report.Atte
 	for i, s := range index.Summaries {
 		index.Summaries[i].Name = cmp.Or(filling.Names[s.ID], s.Name) // Canvas's file names omit the spaces in a name
 	}
-	sheet := report.SheetGaps{Unknown: filling.Unknown, Missing: filling.Missing, Matches: filling.Notes, Statuses: SheetStatuses(filling)}
-	for _, row := range filling.Unsure { // rows that were left unfilled
-		sheet.Unfilled = append(sheet.Unfilled, row.Student+": "+row.Why)
-	}
+	sheet := SheetGaps(filling)
 	for _, student := range book.Ungraded {
 		sheet.Ungraded = append(sheet.Ungraded, grader.Person{ID: student.ID, Name: student.Name})
 	}

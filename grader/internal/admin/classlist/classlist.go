@@ -34,10 +34,11 @@ type Student struct {
 	Name, Email      string
 	Identifier, Late string // the cells in the columns titled "Identifier" and "Late"
 	// The remaining fields come from Moodle's grading worksheet.
-	Status   string
-	Draft    bool // files were uploaded and never submitted
-	HandedIn bool // there is a draft or a submission
-	Locked   bool // the grade cannot be changed
+	Status    string
+	Draft     bool   // files were uploaded and never submitted
+	HandedIn  bool   // there is a draft or a submission
+	Extension string // the status, if it mentions an extension
+	Locked    bool   // the grade cannot be changed
 
 	parsedName personName // Name, parsed
 }

@@ -206,6 +206,9 @@ func (w Worksheet) fillStudent(student *Student) {
 		student.Late = cmp.Or(student.Late, lateness(student.Status))
 	}
 	student.Late = cmp.Or(student.Late, lateness(student.Row.Text(w.foreignStatusColumn)))
+	if status := cmp.Or(student.Status, student.Row.Text(w.foreignStatusColumn)); extensionPattern().MatchString(status) {
+		student.Extension = status
+	}
 }
 
 // statusSeparator joins the parts of a status in every language.
@@ -216,6 +219,8 @@ var (
 	// of day.
 	durationPattern = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`\d(\pZ\pL|[^\x00-\x7f])`) })
 	deadlinePattern = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`\d{4}|[:：]`) })
+	// In every language, only an extension has a date.
+	extensionPattern = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`\d{4}|(?i:extension)`) })
 )
 
 // lateness returns "3 days 2 hours late" for "Submitted for grading - 3 days 2 hours late - Graded", and

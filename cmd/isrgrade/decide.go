@@ -1,0 +1,126 @@
+package main
+
+import (
+	"errors"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/urfave/cli/v2"
+
+	"isrgrade/cmd/isrgrade/internal/config"
+	"isrgrade/cmd/isrgrade/internal/display"
+	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/grader"
+	"isrgrade/grader/class"
+)
+
+func (c *console) decideCommand() *cli.Command {
+	return &cli.Command{
+		Name:      "decide",
+		Usage:     "settle a student's entries, or change a score",
+		ArgsUsage: "OUT [ID...]",
+		Description: "OUT is the output folder of isrgrade batch. An ID is a submission's id, or a student's name, login or " +
+			"email address. A decision is stored in OUT and takes effect at once. It replaces the student's earlier one, " +
+			"except that --accept keeps its points, program and note. Without an ID, the command lists the open entries " +
+			"and all decisions.\n\n" +
+			"Example: isrgrade decide graded ada --accept\n" +
+			"         isrgrade decide graded ada --points 85 --note \"as agreed\"",
+		Flags: []cli.Flag{
+			toggle("accept", "settle the entries; the score stays"),
+			&cli.StringFlag{Name: "points", Usage: "set the final score to `N`"},
+			&cli.StringFlag{Name: "deduct", Usage: "subtract `N` points from the measured score"},
+			&cli.StringFlag{Name: "program", Usage: "grade this `FILE` of the submission in the next batch"},
+			&cli.StringFlag{Name: "note", Usage: "the reason, as `TEXT`; the student sees it"},
+			toggle("bonus", "allow --points above the maximum"),
+			toggle("undo", "remove the decision"),
+		},
+		Action: c.decide,
+	}
+}
+
+func (c *console) decide(ctx *cli.Context) error {
+	args := ctx.Args().Slice()
+	if at := slices.Index(args, "--"); at > 0 && at < len(args)-1 { // the flag parser removes it only before OUT
+		args = slices.Delete(args, at, at+1)
+	}
+	if len(args) == 0 || len(args) == 1 && len(ctx.LocalFlagNames()) > 0 {
+		return usage.Errorf("give the output folder and a student, as in: isrgrade decide graded ada --accept")
+	}
+	out := args[0]
+	defer c.cleanup.delayExit()() // Ctrl-C waits for this function to return
+	if len(args) == 1 {
+		book, err := readGradebook(out)
+		if errors.Is(err, fs.ErrNotExist) || err == nil && book.Folder() == "" {
+			return usage.Errorf("%s is not an output folder; give the folder that isrgrade batch -o wrote", out)
+		}
+		if err != nil {
+			return usage.Wrap(err)
+		}
+		return c.print(func(w io.Writer) { display.Decisions(w, book) })
+	}
+	request, err := decideRequest(ctx, args[1:])
+	if err != nil {
+		return err
+	}
+	decided, err := class.Decide(out, request, config.FindTrack)
+	if err != nil {
+		return classError(err)
+	}
+	return c.print(func(w io.Writer) { display.Decided(w, decided) })
+}
+
+// decideRequest returns the decision that the flags describe.
+func decideRequest(ctx *cli.Context, ids []string) (request class.Request, err error) {
+	request = class.Request{IDs: ids, Undo: ctx.Bool("undo"), Bonus: ctx.Bool("bonus")}
+	override := &request.Override
+	override.Reviewed, override.Program, override.Note = ctx.Bool("accept"), ctx.String("program"), strings.Join(strings.Fields(ctx.String("note")), " ")
+	if override.Points, err = pointsFlag(ctx, "points"); err != nil {
+		return request, err
+	}
+	if override.Deduct, err = pointsFlag(ctx, "deduct"); err != nil {
+		return request, err
+	}
+	changesGrade := override.Points != nil || override.Deduct != nil || override.Program != ""
+	switch {
+	case ctx.IsSet("program") && (override.Program == "" || len(ids) > 1):
+		err = usage.Errorf("--program takes one file of one student, as in: isrgrade decide graded ada --program leader.py")
+	case request.Undo && *override != class.Override{}:
+		err = usage.Errorf("--undo takes no other flag; a new decision replaces the earlier one without it")
+	case !request.Undo && !override.Reviewed && !changesGrade:
+		err = usage.Errorf("there is nothing to decide; add --accept, --points, --deduct, --program or --undo")
+	case override.Reviewed && changesGrade:
+		err = usage.Errorf("--accept keeps the score; leave it out, since any decision settles the entries")
+	case override.Points != nil && override.Deduct != nil:
+		err = usage.Errorf("both --points and --deduct are given; give --points to set the score, or --deduct to subtract from it")
+	}
+	return request, err
+}
+
+func pointsFlag(ctx *cli.Context, name string) (*grader.Points, error) {
+	if !ctx.IsSet(name) {
+		return nil, nil
+	}
+	points, err := config.ParsePoints(ctx.String(name))
+	if err != nil {
+		return nil, usage.Errorf("--%s is %w", name, err)
+	}
+	return points, nil
+}
+
+// readGradebook reads an output folder, or the file of results in it, as it stands now.
+func readGradebook(path string) (class.Gradebook, error) {
+	out := path
+	if info, err := os.Stat(path); err == nil && !info.IsDir() {
+		out = filepath.Dir(path)
+	}
+	if err := class.Recover(out, config.FindTrack); err != nil {
+		return class.Gradebook{}, err
+	}
+	book, err := class.ReadGradebook(path)
+	book.RecheckConfig(config.Recheck)
+	return book, err
+}

@@ -1,0 +1,65 @@
+package display
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"strings"
+
+	"isrgrade/grader"
+	"isrgrade/grader/class"
+	"isrgrade/grader/report"
+)
+
+// writeAttention lists what the instructor should look at in the output folder out before releasing grades.
+func writeAttention(w io.Writer, attention report.Attention, out string) {
+	if len(attention) == 0 {
+		return
+	}
+	fmt.Fprintln(w, "\nNeeds your attention")
+	for _, concern := range attention {
+		fmt.Fprintf(w, "%s: %d\n", concern.Title, len(concern.Entries))
+		for _, entry := range concern.Entries {
+			fmt.Fprintf(w, "  %s\n", entry.Text)
+			if command := entry.Command(out); command != "" {
+				fmt.Fprintf(w, "    %s\n", command)
+			}
+		}
+	}
+}
+
+// Decisions lists the decisions of an output folder, and its open entries.
+func Decisions(w io.Writer, book class.Gradebook) {
+	decisions := book.Decisions()
+	fmt.Fprintln(w, report.Plural(len(decisions), "decision", "decisions"))
+	for _, person := range decisions {
+		fmt.Fprintf(w, "  %s\n", report.Visible(person.Label()))
+	}
+	attention := report.NeedsAttention(book.Index(), book.LastFill())
+	writeAttention(w, attention, book.Folder())
+	if len(attention) == 0 {
+		fmt.Fprintln(w, "No entry is open.")
+	}
+}
+
+// Decided writes the old and the new score of each student that was decided.
+func Decided(w io.Writer, all []class.Decided) {
+	for _, decided := range all {
+		notes := []string{cmp.Or(decided.Does, "undone")}
+		if decided.Was != "" && decided.Was != decided.Does {
+			notes = append(notes, "it was: "+decided.Was)
+		}
+		if decided.Pending {
+			notes = append(notes, "run batch to grade the other program")
+		}
+		line := fmt.Sprintf("%s: %s -> %s (%s)", decided.Student.Label(), scoreOrNone(decided.Before), scoreOrNone(decided.After), strings.Join(notes, "; "))
+		fmt.Fprintln(w, report.Visible(line))
+	}
+}
+
+func scoreOrNone(score *grader.Points) string {
+	if score == nil {
+		return "no score"
+	}
+	return score.String()
+}
