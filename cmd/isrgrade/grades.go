@@ -87,7 +87,7 @@ func (c *console) gradesFill(ctx *cli.Context) error {
 	if err := c.print(func(out io.Writer) { display.GradeChanges(out, filling, book) }); err != nil {
 		return err
 	}
-	if err := book.RecordFill(display.SheetGaps(filling), filling.Absent); err != nil {
+	if err := book.RecordFill(display.SheetGaps(filling), filling.Students); err != nil {
 		fmt.Fprintf(c.stderr, "note: %s; so no decision can settle what only the sheet says\n", report.Visible(err.Error()))
 	}
 	if !ctx.Bool("write") {

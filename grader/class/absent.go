@@ -1,7 +1,6 @@
 package class
 
 import (
-	"cmp"
 	"slices"
 
 	"isrgrade/grader"
@@ -18,6 +17,25 @@ import (
 // from an override.
 func (e Entry) isAbsent() bool { return e.Program == "" && len(e.Files) == 0 }
 
+// otherID is the id of a student without a submission if a submission has the student's first id. Moodle's groups
+// and participants, for example, are numbered independently.
+func otherID(id string) string { return "student-" + id }
+
+// withDistinctIDs returns gaps, which may be nil, with ids for the missing students that no submission has.
+func withDistinctIDs(gaps *grader.RosterGaps, entries []Entry) *grader.RosterGaps {
+	if gaps == nil {
+		return nil
+	}
+	distinct := *gaps
+	distinct.Missing = slices.Clone(gaps.Missing)
+	for i, person := range gaps.Missing {
+		if at := indexOfID(entries, person.ID); at >= 0 && !entries[at].isAbsent() {
+			distinct.Missing[i].ID = otherID(person.ID)
+		}
+	}
+	return &distinct
+}
+
 // missingEntries returns an entry without files for each student in gaps.Missing, which lists those on the
 // roster who handed in nothing. The receiver and gaps may be nil.
 func (r *Roster) missingEntries(gaps *grader.RosterGaps) []Entry {
@@ -27,7 +45,7 @@ func (r *Roster) missingEntries(gaps *grader.RosterGaps) []Entry {
 	rosterIndex := map[string]int{} // indices in the roster, by student id
 	if r != nil {
 		for at := range r.list.Students {
-			rosterIndex[r.person(at).ID] = at
+			rosterIndex[otherID(r.person(at).ID)], rosterIndex[r.person(at).ID] = at, at
 		}
 	}
 	var entries []Entry
@@ -109,9 +127,6 @@ func absentResult(other grader.Result) grader.Result {
 	}
 	for _, stage := range other.Stages {
 		result.Stages = append(result.Stages, grader.StageResult{ID: stage.ID, Title: stage.Title, MaxScore: stage.MaxScore, Cases: stage.Cases})
-		if stage.Cases > 0 {
-			result.NextStage = cmp.Or(result.NextStage, stage.ID)
-		}
 	}
 	for _, c := range other.Cases {
 		result.Cases = append(result.Cases, grader.CaseResult{Name: c.Name, Stage: c.Stage, Hidden: c.Hidden, Verdict: grader.CompileFailed, MaxScore: c.MaxScore})

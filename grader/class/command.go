@@ -55,7 +55,7 @@ func (c command) describe() string {
 	case c.Student.ID == "":
 		return ""
 	case c.Override.changesGrade():
-		return c.Override.describe()
+		return c.Override.effects("program ", " points deducted") // it may not be graded yet
 	}
 	return "accepted"
 }
@@ -95,7 +95,7 @@ func (s *session) adoptCommands() error {
 			s.facts.Commands[id] = c
 		}
 		if override := s.plan.Overrides[id]; override.changesGrade() && c.Override.changesGrade() {
-			return &ConflictError{s.plan.Out, id, cmp.Or(override.Key, id), c.Override.describe()}
+			return &ConflictError{s.plan.Out, id, cmp.Or(override.Key, id), c.describe()}
 		}
 	}
 	return nil
@@ -122,18 +122,17 @@ func (f factStore) programs() map[string]string {
 	return all
 }
 
-// mergeCommands takes over the commands that were given, or undone, in the shards since the last merge. One that was
-// given in this folder is replaced only by a command with another effect.
+// mergeCommands takes over the commands that were given, or undone, in the shards since the last merge, unless the
+// student has a command that was given in this folder.
 func (f *factStore) mergeCommands(shards map[string]command) {
-	for id, last := range f.MergedCommands {
-		if _, found := shards[id]; !found && f.Commands[id].Override.equal(last.Override) {
-			delete(f.Commands, id)
+	for _, id := range slices.Concat(slices.Collect(maps.Keys(f.MergedCommands)), slices.Collect(maps.Keys(shards))) {
+		last, here := f.MergedCommands[id], f.Commands[id]
+		isOwn := here.Student.ID != "" && !here.Override.equal(last.Override)
+		if isOwn || reflect.DeepEqual(shards[id], last) {
+			continue
 		}
-	}
-	for id, c := range shards {
-		last := f.MergedCommands[id]
-		hasNewFacts := !reflect.DeepEqual(c, last) && f.Commands[id].Override.equal(last.Override)
-		if hasNewFacts || !c.Override.equal(last.Override) {
+		delete(f.Commands, id)
+		if c, found := shards[id]; found {
 			f.Commands[id] = c
 		}
 	}
@@ -143,7 +142,9 @@ func (f *factStore) mergeCommands(shards map[string]command) {
 // currentID returns the id of a student among those of a run. A student has the platform's id with a submission, and
 // the roster's id without one.
 func currentID(student Entry, present []Entry) string {
-	if indexOfID(present, student.ID) >= 0 {
+	at := indexOfID(present, student.ID)
+	takenByGroup := at >= 0 && len(present[at].Members) > 0 && len(student.Members) == 0 && len(student.Keys) > 0
+	if at >= 0 && !takenByGroup {
 		return student.ID
 	}
 	same := slices.DeleteFunc(slices.Clone(present), func(other Entry) bool { return !isSameStudent(student, other) })

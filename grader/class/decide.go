@@ -24,7 +24,8 @@ type Decided struct {
 	Student       grader.Person
 	Before, After *grader.Points // the final scores; nil for none
 	Was, Does     string         // the earlier and the new decision in words; "" for none
-	Pending       bool           // the next run grades another program
+	IsGroup       bool
+	Pending       bool // the next run grades another program
 }
 
 // RequestError reports why a decision is refused.
@@ -78,9 +79,15 @@ func (s *session) findStudents(names []string, m manifest) ([]Entry, error) {
 	for _, id := range overriddenIDs(m.Overrides, s.facts.Removed) {
 		known = append(known, Entry{ID: id})
 	}
+	submissions := slices.Clone(s.plan.Entries)
+	for _, student := range s.facts.SheetStudents { // the sheet may know a submission's author by further names
+		if at := indexOfID(submissions, student.ID); at >= 0 {
+			submissions[at].Aliases = slices.Concat(submissions[at].Aliases, student.Keys, []string{student.Name})
+		}
+	}
 	var students []Entry
 	for _, name := range names {
-		id, err := studentID(name, s.plan.Entries, known)
+		id, err := studentID(name, submissions, known)
 		if err != nil {
 			return nil, err
 		}
@@ -193,7 +200,7 @@ func (s *session) setCommand(request Request, student Entry, m manifest) Decided
 	}
 	return Decided{
 		Student: student.person(), Before: old.over(override).score(shown), After: next.over(override).score(shown),
-		Was: old.describe(), Does: next.describe(), Pending: next.Override.Program != m.Programs[id],
+		IsGroup: len(student.Members) > 1, Was: old.describe(), Does: next.describe(), Pending: next.Override.Program != m.Programs[id],
 	}
 }
 

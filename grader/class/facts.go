@@ -29,7 +29,7 @@ type factStore struct {
 	// MergedCommands are those that the shards had at the last merge into this folder.
 	MergedCommands map[string]command `json:"merged_commands,omitempty"`
 
-	// What "grades fill" showed: statuses, entries, and the students without a submission.
+	// What "grades fill" showed: statuses, entries, and the students who are in no group.
 	Sheet         map[string]report.Status `json:"sheet,omitempty"`
 	SheetEntries  []report.Entry           `json:"sheet_entries,omitempty"`
 	SheetStudents []storedEntry            `json:"sheet_students,omitempty"`

@@ -2,6 +2,7 @@ package class
 
 import (
 	"maps"
+	"slices"
 
 	"isrgrade/grader"
 	"isrgrade/grader/internal/admin/journal"
@@ -15,10 +16,10 @@ func (b Gradebook) RecordSheet(statuses map[string]report.Status) error {
 	return b.RecordFill(report.SheetGaps{Statuses: statuses}, nil)
 }
 
-// RecordFill stores in the output folder the statuses and the entries of a grade sheet, and its students without a
-// submission.
-func (b Gradebook) RecordFill(sheet report.SheetGaps, absent []grader.Result) error {
-	if b.out == "" || len(sheet.Statuses)+len(sheet.Entries)+len(b.facts.SheetEntries) == 0 {
+// RecordFill stores in the output folder the statuses and the entries of a grade sheet, and the students who
+// are in no group.
+func (b Gradebook) RecordFill(sheet report.SheetGaps, students []grader.Result) error {
+	if b.out == "" || len(sheet.Statuses)+len(sheet.Entries)+len(students) == 0 {
 		return nil
 	}
 	lock, err := journal.OpenReadOnly(journalPath(b.out)) // so that no decision is overwritten
@@ -35,7 +36,7 @@ func (b Gradebook) RecordFill(sheet report.SheetGaps, absent []grader.Result) er
 	}
 	maps.Copy(facts.Sheet, sheet.Statuses)
 	facts.SheetEntries, facts.SheetStudents = sheet.Entries, nil
-	for _, student := range absent {
+	for _, student := range students {
 		facts.SheetStudents = append(facts.SheetStudents, entryOfResult(student).identity())
 	}
 	return facts.write(b.out)
@@ -49,8 +50,14 @@ func (b Gradebook) LastFill() report.SheetGaps {
 // AbsentIDs returns a function that gives the id under which the output folder knows a student of a grade sheet who has
 // no submission.
 func (b Gradebook) AbsentIDs() func(grader.Result) string {
-	known := Recall(b.out).storedRoster().missingEntries(b.Roster)
-	return func(student grader.Result) string { return currentID(entryOfResult(student), known) }
+	known := Recall(b.out).storedRoster().missingEntries(b.run.Roster)
+	submissions := slices.DeleteFunc(fromStored(b.run.Entries), Entry.isAbsent)
+	return func(student grader.Result) string {
+		if indexOfID(submissions, student.ID) >= 0 {
+			student.ID = otherID(student.ID)
+		}
+		return currentID(entryOfResult(student), known)
+	}
 }
 
 func entryOfResult(r grader.Result) Entry {

@@ -144,5 +144,6 @@ func readManifest(out string) (manifest, error) {
 	if m.Schema != manifestSchema {
 		return manifest{}, fmt.Errorf("read %s: the schema is %q; want %q", manifestPath(out), m.Schema, manifestSchema)
 	}
+	m.Roster = withDistinctIDs(m.Roster, fromStored(m.Entries)) // releases up to 1.4.0 did not see to that
 	return m, nil
 }

@@ -103,7 +103,7 @@ func (m manifest) decisions(facts factStore) map[string]report.Decision {
 			Seen: inForce.Facts, Now: facts.Shown[id], Does: joint.describe(), Points: joint.Points, Deduct: joint.Deduct,
 			Confirmed: override.Reviewed || c.covers(override) || c.Override.changesGrade(), Inherited: inForce.Inherited,
 		}
-		if override == (Override{}) {
+		if override == (Override{}) && !joint.changesGrade() {
 			d.Does = c.describe()
 		}
 		if at := m.entryIndex(id); at < 0 {

@@ -39,7 +39,7 @@ func openOutput(out string) (*journal.Journal, error) {
 	return j, asBusyError(err, out)
 }
 
-// checkOutput reads the description of the last run into s.previous, and checks that the output folder does not
+// checkOutput reads the last run into s.previous and s.facts, and checks that the output folder does not
 // belong to another shard (part of a class), track or class, whose reports this run would overwrite. It also
 // finds the submissions that are gone: graded earlier, but no longer in the class's folder.
 func (s *session) checkOutput() (err error) {
@@ -50,6 +50,9 @@ func (s *session) checkOutput() (err error) {
 	if err == nil && s.previous.Shard.String() != s.plan.Shard.String() {
 		return &ShardError{out, s.previous.Shard, s.plan.Shard}
 	}
+	if s.facts, err = readFacts(out, s.previous, s.journal); err != nil {
+		return err
+	}
 	track, err := s.journal.Track()
 	if err != nil {
 		return err
@@ -59,11 +62,13 @@ func (s *session) checkOutput() (err error) {
 	}
 	gone, err := s.previous.checkClass(out, s.plan.Folder, s.journal, s.plan.Entries)
 	s.gone = mergeGone(s.plan.Entries, s.previous.Gone, gone)
-	if len(gone) > 0 && s.plan.Watch.Gone != nil {
-		var labels []string
-		for _, r := range gone {
+	var labels []string
+	for _, r := range gone {
+		if s.facts.Commands[r.ID].Override.Points == nil { // otherwise the row stays, and is listed
 			labels = append(labels, r.person().Label())
 		}
+	}
+	if len(labels) > 0 && s.plan.Watch.Gone != nil {
 		s.plan.Watch.Gone(labels)
 	}
 	return err

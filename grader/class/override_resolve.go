@@ -20,7 +20,7 @@ func ResolveOverrides(named []NamedOverride, entries []Entry) (Overrides, error)
 // The roster and gaps may be nil.
 func (m *Memory) ResolveOverrides(named []NamedOverride, entries []Entry, roster *Roster, gaps *grader.RosterGaps) (Overrides, error) {
 	facts, _ := readFactsFile(m.out) // Run reports an error
-	absent := slices.Concat(roster.missingEntries(gaps), m.previous.allEntries(), facts.students())
+	absent := slices.Concat(roster.missingEntries(withDistinctIDs(gaps, entries)), m.previous.allEntries(), facts.students())
 	all, first := Overrides{}, map[string]NamedOverride{}
 	for _, override := range named {
 		id, err := idOf(override.Name, entries)

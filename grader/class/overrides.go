@@ -39,12 +39,12 @@ type NamedOverride struct {
 type Overrides map[string]Override
 
 // String describes what the override does.
-func (o Override) String() string { return o.effects(" deducted") }
+func (o Override) String() string { return o.effects("graded ", " deducted") }
 
 // describe is like String, for a sentence on the instructor's list.
-func (o Override) describe() string { return o.effects(" points deducted") }
+func (o Override) describe() string { return o.effects("graded ", " points deducted") }
 
-func (o Override) effects(deducted string) string {
+func (o Override) effects(graded, deducted string) string {
 	var parts []string
 	if o.Points != nil {
 		parts = append(parts, "score set to "+o.Points.String())
@@ -53,7 +53,7 @@ func (o Override) effects(deducted string) string {
 		parts = append(parts, o.Deduct.String()+deducted)
 	}
 	if o.Program != "" {
-		parts = slices.Insert(parts, 0, "graded "+o.Program)
+		parts = slices.Insert(parts, 0, graded+o.Program)
 	}
 	if o.Reviewed && len(parts) == 0 {
 		return "reviewed"

@@ -57,10 +57,6 @@ func newSession(plan Plan) (*session, error) {
 		s.close()
 		return nil, err
 	}
-	if s.facts, err = readFacts(plan.Out, s.previous, s.journal); err != nil {
-		s.close()
-		return nil, err
-	}
 	s.selectShard()
 	return s, nil
 }
@@ -72,6 +68,7 @@ func (s *session) selectShard() {
 
 // openSession returns a session that is ready to grade the plan's shard.
 func openSession(ctx context.Context, plan Plan) (*session, error) {
+	plan.Roster = withDistinctIDs(plan.Roster, plan.Entries)
 	plan.Entries = plan.entriesWithAbsent(nil) // adds students who have points from an override, but no files
 	var err error
 	if plan.Only, err = resolveIDs(plan.Only, plan.Entries); err != nil {
@@ -241,7 +238,7 @@ func (s *session) record(entry Entry, key journal.Key, result grader.Result) err
 		if err != nil {
 			return err
 		}
-		if old.Program == "" { // it only held the points of a student without a submission
+		if old.Program == "" || entry.isAbsent() { // one of them only holds the points of a student without a submission
 			return s.journal.Add(entry.ID, key, result)
 		}
 		changed := s.diffKeys(key, oldKey)

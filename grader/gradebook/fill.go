@@ -133,6 +133,9 @@ func (f *filler) assignTo(r result.Result, id string, match classlist.Match) {
 		if len(match.Students) == 1 && len(r.Members) == 0 {
 			f.filling.Names[r.ID] = student.Name
 		}
+		if len(match.Students) == 1 && len(r.Members) == 0 && !match.ByGroupName {
+			f.filling.Students = append(f.filling.Students, identity(r.ID, student))
+		}
 		if student.Late != "" && f.sheet.list.ParticipantPrefix() != "" { // the sheet is Moodle's
 			f.filling.Late[r.ID] = student.Late
 		}
@@ -175,8 +178,11 @@ func (f *filler) fill() (Filling, error) {
 func (f *filler) changeFor(at int, student classlist.Student) (Change, error) {
 	change := Change{Line: student.Row.Line, Student: student.DisplayID, Name: student.Name}
 	person := result.Person{ID: student.DisplayID, Name: student.Name}
-	results := f.results[at]
+	results := f.preferDecided(f.results[at], person)
 	if len(results) == 0 {
+		if student.HandedIn {
+			person.Note = fmt.Sprintf("the status is %q", student.Status)
+		}
 		if f.ZeroMissing {
 			if why := f.whyNoZero(at, student); why != "" {
 				person.Note = "no zero: " + why
@@ -187,7 +193,9 @@ func (f *filler) changeFor(at int, student classlist.Student) (Change, error) {
 		f.listMissing(student, person)
 		return change, nil
 	}
-	change.Name = cmp.Or(results[0].Name, student.Name)
+	if len(results[0].Members) == 0 || change.Name == "" { // a group's name is that of its members when it was graded
+		change.Name = cmp.Or(results[0].Name, student.Name)
+	}
 	why := f.whyNotFilled(student, results)
 	if why == "" {
 		score, err := f.score(results[0])
@@ -210,13 +218,32 @@ func (f *filler) changeFor(at int, student classlist.Student) (Change, error) {
 
 func (f *filler) list(entry report.Entry) { f.filling.Entries = append(f.filling.Entries, entry) }
 
+func identity(id string, student classlist.Student) result.Result {
+	return result.Result{ID: id, Name: student.Name, Email: student.Email, Keys: student.Keys}
+}
+
+// preferDecided returns the one of a student's results that counts, if the instructor set points while the student had no
+// submission, or one under another id.
+func (f *filler) preferDecided(results []result.Result, person result.Person) []result.Result {
+	isDecided := func(r result.Result) bool { return r.Program == "" && r.PointsSet }
+	at := slices.IndexFunc(results, isDecided)
+	others := slices.DeleteFunc(slices.Clone(results), isDecided)
+	if at < 0 || len(others) == 0 || len(others) < len(results)-1 {
+		return results
+	}
+	person.Note = fmt.Sprintf("the %s points that you set for %s count, and not the %s of the submission %s", results[at].Score, results[at].ID, others[0].Score, others[0].ID)
+	f.filling.Notes = append(f.filling.Notes, person.Label())
+	f.list(report.Entry{Kind: report.KindMatch, ID: results[at].ID, Text: person.Label(), Detail: person.Note})
+	return results[at : at+1]
+}
+
 // listMissing records a student without a submission.
 func (f *filler) listMissing(student classlist.Student, person result.Person) {
-	absent := result.Result{ID: student.Keys[0], Name: student.Name, Email: student.Email, Keys: student.Keys}
+	absent := identity(student.Keys[0], student)
 	if f.AbsentID != nil {
 		absent.ID = f.AbsentID(absent)
 	}
-	f.filling.Missing, f.filling.Absent = append(f.filling.Missing, person.Label()), append(f.filling.Absent, absent)
+	f.filling.Missing, f.filling.Students = append(f.filling.Missing, person.Label()), append(f.filling.Students, absent)
 	f.list(report.Entry{Kind: report.KindNoSubmission, ID: absent.ID, Text: person.Label(), Detail: person.Note})
 }
 

@@ -101,7 +101,8 @@ type Filling struct {
 	Late map[string]string
 	// Entries has the texts of Unknown, Missing, Unsure and Notes, each with the id by which to decide it.
 	Entries []report.Entry
-	Absent  []result.Result // the students of Missing; only the fields that identify a student are set
+	// Students are those of the sheet who are in no group, with the same ids. Only the fields that identify a student are set.
+	Students []result.Result
 }
 
 // Options control how a sheet is filled.
@@ -114,7 +115,7 @@ type Options struct {
 	// something, but have no program in the class's folder. ZeroMissing gives no zero to either group.
 	Ungraded  []result.Result
 	NoProgram []result.Person
-	// AbsentID returns the id by which the class knows a student of [Filling.Absent]. It may be nil.
+	// AbsentID returns the id by which the class knows a student without a submission. It may be nil.
 	AbsentID func(result.Result) string
 }
 

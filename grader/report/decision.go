@@ -99,6 +99,9 @@ func (d Decision) Outdated() string {
 		return ""
 	}
 	changes := slices.Concat(workChanges(d.Seen, d.Now), statusChanges(d.Seen.Status, d.Now.Status))
+	if d.Seen.Files != "" && d.Now.Files == "" {
+		changes = []string{"the submission has left the folder"}
+	}
 	if len(changes) == 0 {
 		changes = removedEntries(d.Seen, d.Now)
 	}
@@ -112,8 +115,6 @@ func workChanges(seen, now Facts) []string {
 	var changes []string
 	switch {
 	case seen.Files == now.Files:
-	case now.Files == "":
-		return []string{"the submission has left the folder"}
 	case seen.Files == "":
 		changes = append(changes, "the submission is newly graded")
 	default:

@@ -46,6 +46,9 @@ func Decisions(w io.Writer, book class.Gradebook) {
 func Decided(w io.Writer, all []class.Decided) {
 	for _, decided := range all {
 		notes := []string{cmp.Or(decided.Does, "undone")}
+		if decided.IsGroup {
+			notes[0] += " for the whole group"
+		}
 		if decided.Was != "" && decided.Was != decided.Does {
 			notes = append(notes, "it was: "+decided.Was)
 		}

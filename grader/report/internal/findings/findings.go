@@ -59,6 +59,9 @@ type Report struct {
 // has the findings of later stages, and says how the findings were made.
 func Of(r result.Result, detailed bool) Report {
 	b := builder{Result: r, detailed: detailed}.withoutBegunStep()
+	if r.Build != nil && r.Program == "" && r.PointsSet {
+		return Report{Findings: []Finding{{Title: r.Build.Reason, Text: []string{r.Build.Note}}}}
+	}
 	if r.Build != nil {
 		return Report{[]Finding{buildFailure(*r.Build)}, b.remarks()}
 	}

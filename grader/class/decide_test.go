@@ -1,0 +1,126 @@
+package class
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+	"reflect"
+	"strings"
+	"testing"
+
+	"isrgrade/grader"
+)
+
+func setPoints(id string, points grader.Points) Request {
+	return Request{IDs: []string{id}, Override: Override{Points: &points}}
+}
+
+func (s *classroom) decide(request Request) {
+	s.t.Helper()
+	if _, err := Decide(s.plan.Out, request, findTrack); err != nil {
+		s.t.Fatal(err)
+	}
+}
+
+// runWithRoster grades a class whose roster has other ids than its files.
+func (s *classroom) runWithRoster() Report {
+	s.t.Helper()
+	roster, err := parseRoster("class.csv", []byte("id,login,name\n1001,ada,Ada Ash\n1002,ben,Ben Birch\n"))
+	found, findErr := Find(s.dir, nil)
+	if err := errors.Join(err, findErr); err != nil {
+		s.t.Fatal(err)
+	}
+	s.plan.Entries, s.plan.Folder, s.plan.Students, s.plan.Roster = found.Entries, found.Folder, roster, roster.Join(found.Entries)
+	done, err := Run(s.t.Context(), s.plan)
+	if err != nil {
+		s.t.Fatal(err)
+	}
+	return done
+}
+
+func TestDecideIsRefusedDuringARun(t *testing.T) {
+	t.Parallel()
+	class := newClassroom(t, map[string]string{"ada.sh": scriptWith()})
+	class.run()
+	var err error
+	class.plan.Regrade = true
+	class.plan.Watch.Graded = func(grader.Result) { _, err = Decide(class.plan.Out, setPoints("ada", 0), findTrack) }
+	if class.run(); !errors.As(err, new(*BusyError)) || class.results()["ada"].Score != 10000 {
+		t.Errorf("the error is %v, and the score %s", err, class.results()["ada"].Score)
+	}
+}
+
+func TestAnInterruptedDecisionIsCompleted(t *testing.T) {
+	t.Parallel()
+	class := newClassroom(t, map[string]string{"ada.sh": scriptWith()})
+	class.runWithRoster()
+	old := filepath.Join(t.TempDir(), "old")
+	if err := os.CopyFS(old, os.DirFS(class.plan.Out)); err != nil {
+		t.Fatal(err)
+	}
+	class.decide(setPoints("ben", 5000))
+	want := class.file(CSVFile)
+	// This is the folder just after the decision was committed.
+	if err := errors.Join(markDeciding(old), os.Rename(factsPath(class.plan.Out), factsPath(old))); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := ReadGradebook(old); err == nil {
+		t.Error("reports without the decision are read")
+	}
+	class.plan.Out = old
+	if err := Recover(old, findTrack); err != nil || class.file(CSVFile) != want || isDeciding(old) {
+		t.Errorf("after Recover (%v) the gradebook is\n%s\nwant\n%s", err, class.file(CSVFile), want)
+	}
+}
+
+func TestADecidedRowIsThatOfARunAndFollowsItsStudent(t *testing.T) {
+	t.Parallel()
+	class := newClassroom(t, map[string]string{"ada.sh": scriptWith("shrink-at-limit")})
+	class.runWithRoster()
+	class.decide(setPoints("Ben Birch", 5000))
+	decided := class.results()["1002"]
+	class.plan.Regrade = true
+	if class.runWithRoster(); !reflect.DeepEqual(class.results()["1002"], decided) || decided.Score != 5000 {
+		t.Errorf("decide wrote %+v, and a run %+v", decided, class.results()["1002"])
+	}
+	class.write("ben.sh", scriptWith())
+	list := class.runWithRoster().Summary.Attention
+	if results := class.results(); len(results) != 2 || results["ben"].Score != 5000 || !isListed(list, "older than the submission", "ben") {
+		t.Errorf("after the student handed in, the list is %v and the gradebook\n%s", list, class.file(CSVFile))
+	}
+}
+
+func TestAnIDIsDecidedAsTheListShowsIt(t *testing.T) {
+	t.Parallel()
+	class := newClassroom(t, map[string]string{"a\u202eb.sh": script(crashDirective), "a b.sh": scriptWith()})
+	entry := class.run().Summary.Attention[0].Entries[0]
+	class.decide(Request{IDs: []string{entry.ID}, Override: Override{Reviewed: true}})
+	if list := class.run().Summary.Attention; len(list) > 0 || strings.Contains(entry.Command("out"), "\u202e") {
+		t.Errorf("after %s the list is %v", entry.Command("out"), list)
+	}
+}
+
+func TestAMergeKeepsTheDecisionsOfItsFolder(t *testing.T) {
+	t.Parallel()
+	class := newClassroom(t, map[string]string{"ada.sh": scriptWith(), "ben.sh": scriptWith()})
+	class.run()
+	shard, merged := class.plan.Out, t.TempDir()
+	merge := func(ada, ben grader.Points) {
+		t.Helper()
+		class.plan.Out = merged
+		if _, err := Merge([]string{shard}, merged, "", findTrack); err != nil {
+			t.Fatal(err)
+		}
+		if got := class.results(); got["ada"].Score != ada || got["ben"].Score != ben {
+			t.Fatalf("want %s and %s:\n%s", ada, ben, class.file(CSVFile))
+		}
+	}
+	merge(10000, 10000)
+	class.decide(setPoints("ada", 4400))
+	class.plan.Out = shard
+	class.decide(Request{IDs: []string{"ada", "ben"}, Override: Override{Deduct: new(grader.Points(1000))}})
+	merge(4400, 9000)
+	class.plan.Out = shard
+	class.decide(Request{IDs: []string{"ada", "ben"}, Undo: true})
+	merge(4400, 10000)
+}
