@@ -117,9 +117,9 @@ bench: ## measure: ns a command, a suite, a run at each level against plain exec
 	go test -run='^$$' -bench=. -benchmem ./...
 
 ROUNDS ?= 3
-bench-peers: build ## measure: CPU time against release 1.3.0, check50 and problemtools on the same cases
+bench-peers: build ## measure: CPU time against release 1.4.0, check50 and problemtools on the same cases
 	rm -rf out/.release && mkdir -p out/.release
-	git archive 2af547dd | tar -x -C out/.release
+	git archive 1115b083 | tar -x -C out/.release
 	CGO_ENABLED=0 go build -C out/.release -buildvcs=false -o isrgrade ./cmd/isrgrade
 	python3 -m venv out/.peers
 	out/.peers/bin/pip install --quiet -r bench/peers/requirements.txt
@@ -140,6 +140,7 @@ lint: lint-python lint-support ## gofmt, go vet, staticcheck (a starter's fields
 lint-support: ## the compilers' warnings on the Java, C and JavaScript that isrgrade embeds
 	gcc -Wall -Wextra -Werror -fsyntax-only internal/sourceline/support/debug.c
 	node --check internal/sourceline/support/loop.cjs
+	node --check internal/driver/driver.cjs
 	javac --release 8 -Xlint:all,-options -Werror -d out/.lint-java internal/driver/Driver.java
 	javac --release 11 -Xlint:all,-options -Werror -d out/.lint-java internal/sourceline/support/IsrgradeLoop.java
 

@@ -2,7 +2,7 @@
 
 usage: peers.py ISRGRADE RELEASE REPOSITORY ROUNDS
 
-Runs, one after the other and ROUNDS times, each on a right C, Python and Java
+Runs, one after the other and ROUNDS times, each on a right C, Python, JavaScript and Java
 program: a bare loop that compiles once and runs every hand-written case (the floor),
 `check` of both binaries, check50 and problemtools' verifyproblem, which must stand on PATH.
 Every one of them must accept the program. What is measured is the CPU time of each
@@ -21,9 +21,9 @@ import subprocess
 import sys
 import tempfile
 
-PROGRAMS = {"C": "leader.c", "Python": "leader.py", "Java": "Leader.java"}
-COMPILE = {"C": ["gcc", "-O2", "-pthread", "-o", "leader", "leader.c", "-lm"], "Python": None, "Java": ["javac", "Leader.java"]}
-RUN = {"C": ["./leader"], "Python": [sys.executable, "leader.py"], "Java": ["java", "Leader"]}
+PROGRAMS = {"C": "leader.c", "Python": "leader.py", "JavaScript": "leader.js", "Java": "Leader.java"}
+COMPILE = {"C": ["gcc", "-O2", "-pthread", "-o", "leader", "leader.c", "-lm"], "Python": None, "JavaScript": None, "Java": ["javac", "Leader.java"]}
+RUN = {"C": ["./leader"], "Python": [sys.executable, "leader.py"], "JavaScript": ["node", "leader.js"], "Java": ["java", "Leader"]}
 
 
 def read_cases(repository):
@@ -147,6 +147,7 @@ CLASS_SIZE = 6
 EDITS: dict[str, list[tuple[str, str]]] = {
     "C": [("> lag_max", ">= lag_max"), ("size >= min_isr", "size > min_isr"), ("> lag_max", "> lag_max + 1")],
     "Python": [("> self.lag_max", ">= self.lag_max"), (">= self.min_isr", "> self.min_isr"), ("> self.lag_max", "> self.lag_max + 1")],
+    "JavaScript": [("<= lagMax", "< lagMax"), (">= Number(minIsr)", "> Number(minIsr)"), ("<= lagMax", "<= lagMax + 1n")],
     "Java": [("> partition.lagMax", ">= partition.lagMax"), (">= minIsr", "> minIsr"), ("> partition.lagMax", "> partition.lagMax + 1")],
 }
 

@@ -72,7 +72,7 @@ func checkWarmEqualsFresh(t *testing.T, files []string, flags ...string) {
 func TestIntegrationWarmRunsGiveTheGradesOfFreshOnes(t *testing.T) {
 	tier.Integration(t)
 	files := slices.DeleteFunc(slices.Concat(submissionsIn(t, "accepted"), submissionsIn(t, "wrong_answer")), func(file string) bool {
-		return !slices.Contains([]string{"leader.py", "shrink-at-limit.py"}, filepath.Base(file))
+		return !slices.Contains([]string{"leader.py", "shrink-at-limit.py", "leader.js", "early-rejoin.js"}, filepath.Base(file))
 	})
 	checkWarmEqualsFresh(t, files, "--hidden-seed", "5")
 }
@@ -88,7 +88,7 @@ func TestEvalWarmRunsGiveTheGradesOfFreshOnes(t *testing.T) {
 		for _, folder := range folders {
 			files = append(files, programsIn(t, track, folder)...)
 		}
-		files = slices.DeleteFunc(files, func(file string) bool { return filepath.Ext(file) != ".py" && filepath.Ext(file) != ".java" })
+		files = slices.DeleteFunc(files, func(file string) bool { return !slices.Contains([]string{".py", ".js", ".java"}, filepath.Ext(file)) })
 		checkWarmEqualsFresh(t, files, "--track", track, "--hidden-seed", "5", "--timeout", "2s")
 	}
 }

@@ -36,7 +36,7 @@ func configFlag() cli.Flag {
 }
 
 func freshFlag() cli.Flag {
-	return toggle("fresh", "start Python or Java anew for every case (slower)")
+	return toggle("fresh", "start Python, Node.js or Java anew for every case (slower)")
 }
 
 func strictFlag() cli.Flag {

@@ -23,13 +23,17 @@ func otherID(id string) string { return "student-" + id }
 
 // withDistinctIDs returns gaps, which may be nil, with ids for the missing students that no submission has.
 func withDistinctIDs(gaps *grader.RosterGaps, entries []Entry) *grader.RosterGaps {
-	if gaps == nil {
-		return nil
+	isTaken := func(person grader.Person) bool {
+		at := indexOfID(entries, person.ID)
+		return at >= 0 && !entries[at].isAbsent()
+	}
+	if gaps == nil || !slices.ContainsFunc(gaps.Missing, isTaken) {
+		return gaps
 	}
 	distinct := *gaps
 	distinct.Missing = slices.Clone(gaps.Missing)
 	for i, person := range gaps.Missing {
-		if at := indexOfID(entries, person.ID); at >= 0 && !entries[at].isAbsent() {
+		if isTaken(person) {
 			distinct.Missing[i].ID = otherID(person.ID)
 		}
 	}

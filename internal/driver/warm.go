@@ -20,6 +20,9 @@ var pythonDriver string
 //go:embed Driver.java
 var javaDriver string
 
+//go:embed driver.cjs
+var nodeDriver string
+
 // A WarmStart prepares a server that runs a program many times without restarting the language's
 // runtime. It returns the server's command, or nil if the server cannot run this program. Package
 // grader/internal/analysis/warm describes the server's protocol.
@@ -41,6 +44,18 @@ func PythonWarm(l Launch, spec runner.Spec) ServerCommand {
 	return func(_ context.Context, _ runner.Runner, folders string) (runner.Spec, error) {
 		server := spec
 		server.Argv = slices.Concat(Python(l.Interpreter, Module{Name: "isrgrade_warm", Source: pythonDriver}), []string{folders}, args)
+		return server, nil
+	}
+}
+
+// NodeWarm is the [WarmStart] for JavaScript. Its server gives each run its own context, which cannot write files.
+func NodeWarm(l Launch, spec runner.Spec) ServerCommand {
+	if l.Wrapper != nil || len(l.Flags) > 0 || !slices.Contains([]string{".js", ".cjs"}, filepath.Ext(l.Main)) {
+		return nil
+	}
+	return func(context.Context, runner.Runner, string) (runner.Spec, error) {
+		server := spec
+		server.Argv = l.Argv("--eval", nodeDriver, "--")
 		return server, nil
 	}
 }

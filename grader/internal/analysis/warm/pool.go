@@ -12,7 +12,7 @@ import (
 	"isrgrade/runner"
 )
 
-// Hosts supplies the runners in which servers run. A server is a long-lived Python interpreter or JVM that
+// Hosts supplies the runners in which servers run. A server is a long-lived interpreter or JVM that
 // runs the program on one input after another; these are the warm runs. Each server needs a runner of its
 // own, its host.
 type Hosts struct {

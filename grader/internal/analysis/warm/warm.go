@@ -1,5 +1,5 @@
-// Package warm avoids starting a program's runtime for each input. It keeps a server, which is a Python
-// interpreter or a JVM, running in the sandbox. For each input, the interpreter forks a child and the JVM
+// Package warm avoids starting a program's runtime for each input. It keeps a server, which is Python,
+// Node.js or a JVM, running in the sandbox. For each input, Python forks a child, Node.js makes a new context, and the JVM
 // uses a new class loader. Such a run is called warm.
 //
 // A warm run can differ from a fresh process, so the caller confirms the runs that matter and starts over if one
@@ -46,7 +46,7 @@ func NewSession(ctx context.Context, hosts Hosts, launch driver.Launch, spec run
 		command = launch.Warm(launch, spec)
 	}
 	if command == nil {
-		debuglog.Fallback(ctx, "warm runs", "they need `python FILE` or `java -cp FOLDER CLASS`, on Linux or macOS")
+		debuglog.Fallback(ctx, "warm runs", "they need `python FILE`, `node FILE` or `java -cp FOLDER CLASS`, on Linux or macOS")
 		return nil
 	}
 	session := &Session{spec: spec, limits: limits, served: map[string]bool{}}

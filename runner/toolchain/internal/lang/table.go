@@ -56,6 +56,7 @@ func interpretedLanguages() []Language {
 			Sample:           "process.stdin.pipe(process.stdout);",
 			CourseID:         "javascript",
 			InterpreterNames: []string{"node"},
+			WarmStart:        driver.NodeWarm,
 			References:       nodeReferences(javaScriptFiles),
 			Diagnostics:      Diagnostics{ParseStack: sourceline.NodeStack, FindLoop: sourceline.NodeLoop, EditSyntax: javaScriptEdits()},
 		},
