@@ -48,27 +48,31 @@ demo: build ## check a wrong program, one written for the course, and a right on
 
 # The tiers of tests; see internal/tier. .ci/run sets TEST_LOGS to a folder, to find the skipped tests.
 GOTEST = go run gotest.tools/gotestsum@v1.13.0 --format pkgname --format-hide-empty-pkg$(if $(TEST_LOGS), --jsonfile '$(TEST_LOGS)/$@.json')
-QUICK := -skip '^Test(Integration|Eval)'
+# Without cgo the tests share their compiled packages with the binary that they build. `make lint` runs vet.
+QUICK := -vet=off -skip '^Test(Integration|Eval)'
+SAMPLED = $(sort $(dir $(shell grep -rlE 'tier\.(Rounds|Sample)' --include='*_test.go' .)))
 
 test: ## run the quick tests; they need only Go
-	$(GOTEST) -- $(QUICK) ./...
+	CGO_ENABLED=0 $(GOTEST) -- $(QUICK) ./...
 	@echo 'Not run: the slower tests of `make integration` and `make eval`.'
 
 # The tests of the runner come first and get a further process: they mostly wait, and would otherwise end the run alone.
-integration: race ## test all languages, hostile programs, the browser, the docs' commands, and Kafka itself
-	ISRGRADE_TIER=integration $(GOTEST) -- -p $$(($$(getconf _NPROCESSORS_ONLN) + 1)) -timeout 20m \
+integration: race all-seeds ## test all languages, hostile programs, the browser, the docs' commands, and Kafka itself
+	CGO_ENABLED=0 ISRGRADE_TIER=integration $(GOTEST) -- -p $$(($$(getconf _NPROCESSORS_ONLN) + 1)) -timeout 20m \
 		-run '^TestIntegration' ./runner/... ./cmd/... ./...
 	@if command -v javac >/dev/null && command -v mvn >/dev/null; then $(MAKE) oracle ORACLE=200; \
 	else echo 'Skipped: the comparison with Kafka itself needs a JDK 17 and Maven.'; fi
 
-.PHONY: integration-kotlin
+.PHONY: all-seeds integration-kotlin
+all-seeds: ## repeat the quick tests that take a sample, with all their seeds and mistakes
+	CGO_ENABLED=0 ISRGRADE_TIER=integration $(GOTEST) -- $(QUICK) $(SAMPLED)
+
 KOTLIN_TESTS := ^TestIntegration(AcceptedSubmissions|CompileErrorIs|ManualCommands|NamesOfFiles)/kt$$|^TestIntegrationSourceFileOfEveryLanguage//kt$$
 integration-kotlin: ## only the integration tests of Kotlin programs
-	ISRGRADE_TIER=integration $(GOTEST) -- -run '$(KOTLIN_TESTS)' ./cmd/isrgrade ./runner/toolchain
+	CGO_ENABLED=0 ISRGRADE_TIER=integration $(GOTEST) -- -run '$(KOTLIN_TESTS)' ./cmd/isrgrade ./runner/toolchain
 
-# Long properties are left out if they grade with one worker, or test only which files are chosen.
 race: ## run the quick tests of the concurrent packages under the race detector
-	$(GOTEST) -- -race -skip '^Test(Integration|Eval|AfterAnyHistory|AStudentsReports|Packaging|Clutter|ARightProgramAnywhere)' ./runner ./grader/class
+	$(GOTEST) -- -race $(QUICK) ./runner ./grader/class
 
 .PHONY: eval eval-accuracy eval-diagnosis eval-cases eval-programs eval-locate eval-audit eval-release
 eval: eval-accuracy eval-diagnosis eval-cases eval-programs eval-locate eval-audit eval-release ## run all long measurements and proofs, or one part:

@@ -10,6 +10,7 @@ import (
 	"isrgrade/grader/internal/measure/faults"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/internal/dialect"
+	"isrgrade/internal/tier"
 	"isrgrade/runner"
 )
 
@@ -85,8 +86,10 @@ func gradeInCourse(t *testing.T, suite *Suite, choice string, mistakes ...string
 func TestEachMistakeIsNamedInTheCoursesDialect(t *testing.T) {
 	t.Parallel()
 	suite := courseSuite(t)
-	for _, metadata := range suite.exercise.Catalogue {
-		gradeInCourse(t, suite, "", metadata.ID)
+	for i, metadata := range suite.exercise.Catalogue {
+		if tier.Sample(i) {
+			gradeInCourse(t, suite, "", metadata.ID)
+		}
 	}
 }
 
@@ -109,7 +112,7 @@ func TestUnspecifiedBehaviorIsNoMistake(t *testing.T) {
 			gradeInCourse(t, suite, choice, id)
 		}
 		for k, second := range warned[:i] {
-			if suite.exercise.Compatible(first, second) {
+			if suite.exercise.Compatible(first, second) && tier.Sample(i+k) {
 				gradeInCourse(t, suite, choices[(i+k)%len(choices)], id, suite.exercise.Catalogue[second].ID)
 			}
 		}

@@ -7,10 +7,12 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
+	"isrgrade/internal/tier"
 )
 
 // A model with its own tour has no state graph in which to look for a shorter path.
-func TestShortcutLeavesModelsWithTheirOwnTourAlone(t *testing.T) {
+func TestIntegrationShortcutLeavesModelsWithTheirOwnTourAlone(t *testing.T) {
+	tier.Integration(t)
 	tried := 0
 	for _, exercise := range Exercises() {
 		for _, model := range exercise.Exam {

@@ -92,7 +92,8 @@ func checkSuiteOfStage(t *testing.T, exercise *gen.Exercise, options gen.Options
 	}
 }
 
-func TestTheSearchAddsTracesThatVaryBySeedAndChangesNoRandomTrace(t *testing.T) {
+func TestIntegrationTheSearchAddsTracesThatVaryBySeedAndChangesNoRandomTrace(t *testing.T) {
+	tier.Integration(t)
 	exercise, _ := Find("isr")
 	mutant := exercise.NewPlayer(reference.Mutation{Entry: exercise.Find("early-rejoin")})
 	inputs := map[string]bool{}

@@ -153,14 +153,10 @@ func TestEvalSubmissionsGetTheVerdictOfTheirFolder(t *testing.T) {
 func testVerdictFolders(t *testing.T) {
 	// One case is enough to see the verdict; every case would take minutes.
 	oneCase := []string{"--case", "6-high-watermark/lessons-worked-trace"}
-	memoryFlags := append([]string{"--timeout", "30s"}, oneCase...)
-	if !exhaustive(t) { // each run of the diagnosis would fill the memory again
-		memoryFlags = append(memoryFlags, "--fail-fast")
-	}
 	for folder, flags := range map[string][]string{
 		"time_limit_exceeded":   append([]string{"--timeout", "500ms"}, oneCase...),
 		"output_limit_exceeded": oneCase,
-		"memory_limit_exceeded": memoryFlags,
+		"memory_limit_exceeded": append([]string{"--timeout", "30s"}, oneCase...),
 		"run_time_error":        {"--fail-fast"},
 		"compile_error":         nil,
 	} {

@@ -67,7 +67,7 @@ func TestClutterCostsTheOwnerNothingAndChangesNoOtherRow(t *testing.T) {
 			s := newClassroom(t, others)
 			s.run()
 			before, out := s.results(), s.plan.Out
-			for seed := range 12 {
+			for seed := range tier.Rounds(2, 12) {
 				files := rapid.Custom(func(r *rapid.T) map[string]string {
 					files := maps.Clone(others)
 					names, contents := clutteredUploads(t, r)
@@ -176,7 +176,9 @@ func drawClutteredToy(r *rapid.T) cluttered {
 	return drawCluttered(r, project{name: program}, choices)
 }
 
-func TestClutterChangesNoScore(t *testing.T) { checkClutter(t, 20, toyClass, drawClutteredToy) }
+func TestClutterChangesNoScore(t *testing.T) {
+	checkClutter(t, tier.Rounds(3, 20), toyClass, drawClutteredToy)
+}
 
 func TestEvalClutterChangesNoScore(t *testing.T) {
 	tier.Eval(t)

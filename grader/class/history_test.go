@@ -304,7 +304,9 @@ func isListed(list report.Attention, title, id string) bool {
 	})
 }
 
-func TestAfterAnyHistoryAScoreIsThatOfAFreshRunOrIsListed(t *testing.T) { checkHistory(t, 10) }
+func TestAfterAnyHistoryAScoreIsThatOfAFreshRunOrIsListed(t *testing.T) {
+	checkHistory(t, tier.Rounds(2, 30))
+}
 
 func TestEvalAfterAnyHistoryAScoreIsThatOfAFreshRunOrIsListed(t *testing.T) {
 	tier.Eval(t)

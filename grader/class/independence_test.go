@@ -86,7 +86,9 @@ func checkIndependence(t *testing.T, classes int) {
 	})
 }
 
-func TestAStudentsReportsDoNotDependOnOtherStudents(t *testing.T) { checkIndependence(t, 16) }
+func TestAStudentsReportsDoNotDependOnOtherStudents(t *testing.T) {
+	checkIndependence(t, tier.Rounds(3, 16))
+}
 
 func TestEvalAStudentsReportsDoNotDependOnOtherStudents(t *testing.T) {
 	tier.Eval(t)

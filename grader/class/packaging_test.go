@@ -218,7 +218,9 @@ func checkPackaging(t *testing.T, seeds int, class func(testing.TB) *classroom, 
 	})
 }
 
-func TestPackagingChangesNoScore(t *testing.T) { checkPackaging(t, 20, toyClass, drawToyProject) }
+func TestPackagingChangesNoScore(t *testing.T) {
+	checkPackaging(t, tier.Rounds(3, 20), toyClass, drawToyProject)
+}
 
 func TestEvalPackagingChangesNoScore(t *testing.T) {
 	tier.Eval(t)
@@ -249,7 +251,7 @@ func checkRightProgram(t *testing.T, seeds int) {
 	})
 }
 
-func TestARightProgramAnywhereGetsFullPoints(t *testing.T) { checkRightProgram(t, 30) }
+func TestARightProgramAnywhereGetsFullPoints(t *testing.T) { checkRightProgram(t, tier.Rounds(4, 30)) }
 
 func TestEvalARightProgramAnywhereGetsFullPoints(t *testing.T) {
 	tier.Eval(t)

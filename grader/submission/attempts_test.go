@@ -4,16 +4,19 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"flag"
 	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"testing"
 
 	"pgregory.net/rapid"
 
 	lesson "isrgrade/cases/isr"
 	"isrgrade/grader"
+	"isrgrade/internal/tier"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
 )
@@ -66,6 +69,10 @@ func TestAGradingEndsAndAProgramThatPassesKeepsItsPoints(t *testing.T) {
 	// In each of four attempts, a case is run at most 3 times, and twice 3 more for each of two programs to choose from.
 	// The diagnosis has its budget, and at most 60 runs besides: probes, the rules' traces and the unscored ones.
 	maxRuns := 4*(3+2*2*3)*g.Suite.Len() + g.Options.ExperimentRuns + 60
+	if err := flag.Set("rapid.checks", strconv.Itoa(tier.Rounds(20, 100))); err != nil {
+		t.Fatal(err)
+	}
+	defer func() { _ = flag.Set("rapid.checks", "100") }()
 	rapid.Check(t, func(rt *rapid.T) {
 		ways := rapid.SliceOfN(rapid.SampledFrom([]string{"", "", "varies", "crashes", "hangs", "breaks the runner"}), 1, 13).Draw(rt, "ways")
 		passes, g := rapid.Bool().Draw(rt, "passes the cases"), g

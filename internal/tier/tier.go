@@ -38,3 +38,15 @@ func skipUnlessTier(t *testing.T, tier, prefix string) {
 		t.Skipf("runs in `make %s`, or with %s=%s", tier, variable, tier)
 	}
 }
+
+// Rounds returns how many seeds or rounds a long property gets: a few in `make test`, and all in the slower tiers.
+// `make integration` repeats the tests of the packages that call it or [Sample].
+func Rounds(few, all int) int {
+	if os.Getenv(variable) == "" {
+		return few
+	}
+	return all
+}
+
+// Sample reports whether to test item i of a long list. `make test` takes every fourth, and the slower tiers all.
+func Sample(i int) bool { return i%Rounds(4, 1) == 0 }

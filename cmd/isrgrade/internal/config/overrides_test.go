@@ -10,6 +10,7 @@ import (
 
 	"isrgrade/grader"
 	"isrgrade/grader/class"
+	"isrgrade/internal/tier"
 	"isrgrade/internal/yamlfile"
 )
 
@@ -88,7 +89,7 @@ func TestPrintedOverridesReadBackTheSame(t *testing.T) {
 		}
 		return string(text)
 	}
-	for range 200 {
+	for range tier.Rounds(20, 200) {
 		points := grader.Points(random.IntN(20000))
 		want := class.NamedOverride{Name: word(), Override: class.Override{Deduct: &points, Program: word(), Note: word()}}
 		cfg := Default(&defaultTrack().Track)
