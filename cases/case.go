@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io/fs"
 	"path"
+	"slices"
 	"strings"
 
 	"isrgrade/internal/inputfile"
@@ -15,6 +16,10 @@ type Case struct {
 	Name  string // unique within a suite; for example "3-shrink/exactly-lag-max"
 	Stage string // a Stage's ID
 	Trace *Trace
+
+	IsLoaded    bool   // it comes from [Track.Load], and so is the user's
+	LacksOutput bool   // it is a NAME.in without its replies
+	Leftovers   string // the paths of an editor's copies of its files, which were skipped, separated by ", "
 }
 
 const (
@@ -31,7 +36,7 @@ const (
 func checkSize(files fs.FS) error {
 	var total int64
 	return fs.WalkDir(files, ".", func(name string, entry fs.DirEntry, err error) error {
-		if err != nil || !isTraceFile(name, entry) {
+		if err != nil || !isTraceFile(name, entry) || OriginalOf(files, name) != "" {
 			return err
 		}
 		info, err := entry.Info()
@@ -53,9 +58,17 @@ func (t *Track) load(files fs.FS, root string) ([]Case, error) {
 		found    []Case
 		problems Problems
 	)
+	leftovers := map[string][]string{} // by the name of their case
 	err := fs.WalkDir(files, ".", func(name string, entry fs.DirEntry, err error) error {
-		if err != nil || !isTraceFile(name, entry) || isOutputFile(files, name) {
+		if err != nil || !isTraceFile(name, entry) {
 			return err
+		}
+		if original := OriginalOf(files, name); original != "" {
+			leftovers[withoutExtension(original)] = append(leftovers[withoutExtension(original)], path.Join(root, name))
+			return nil
+		}
+		if slices.Contains(outputExtensions[:], path.Ext(name)) {
+			return checkHasInput(files, name)
 		}
 		c, err := t.loadCase(files, root, name)
 		if caseProblems := (Problems)(nil); errors.As(err, &caseProblems) {
@@ -75,6 +88,9 @@ func (t *Track) load(files fs.FS, root string) ([]Case, error) {
 	}
 	if err := checkNames(found); err != nil {
 		return nil, err
+	}
+	for i := range found {
+		found[i].Leftovers = strings.Join(leftovers[found[i].Name], ", ")
 	}
 	sortNumbered(found)
 	return found, nil
@@ -100,15 +116,19 @@ func (t *Track) loadCase(files fs.FS, root, name string) (Case, error) {
 	if err != nil {
 		return Case{}, err
 	}
+	given := trace
 	if trace, err = withOutputFile(trace, files, root, name); err != nil {
 		return Case{}, err
 	}
+	hasReplies := trace != given || slices.ContainsFunc(trace.Steps, func(step Step) bool { return len(step.Replies) > 0 })
 	if err := checkReplies(file, trace); err != nil {
 		return Case{}, err
 	}
-	name = strings.TrimSuffix(name, path.Ext(name))
-	return Case{Name: name, Stage: t.stageOf(name), Trace: trace}, nil
+	stem := withoutExtension(name)
+	return Case{Name: stem, Stage: t.stageOf(stem), Trace: trace, LacksOutput: path.Ext(name) == inputExtension && !hasReplies}, nil
 }
+
+func withoutExtension(name string) string { return strings.TrimSuffix(name, path.Ext(name)) }
 
 // stageOf returns the stage that a case's top folder names. Other cases are the user's own.
 func (t *Track) stageOf(name string) string {

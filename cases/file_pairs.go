@@ -20,14 +20,13 @@ const inputExtension = ".in"
 
 var outputExtensions = [...]string{".out", ".ans"}
 
-// isOutputFile reports whether a file is the output of a pair.
-func isOutputFile(files fs.FS, name string) bool {
-	extension := path.Ext(name)
-	if !slices.Contains(outputExtensions[:], extension) {
-		return false
+// checkHasInput refuses the output of a pair that lacks its input.
+func checkHasInput(files fs.FS, name string) error {
+	input := withoutExtension(name) + inputExtension
+	if _, err := fs.Stat(files, input); err != nil {
+		return fmt.Errorf("%s has no %s; add that file, or remove %s", name, path.Base(input), path.Base(name))
 	}
-	_, err := fs.Stat(files, strings.TrimSuffix(name, extension)+inputExtension)
-	return err == nil
+	return nil
 }
 
 // withOutputFile checks the output file of a pair against the reference, and returns the

@@ -46,6 +46,17 @@ func withSpaces(text []byte) []byte {
 	return bytes.Map(normalizeSpace, text)
 }
 
+// tightened removes the spaces beside "=" and ",", which would split a word.
+func tightened(text []byte) []byte {
+	for _, loose := range [...]string{" =", "= ", " ,", ", "} {
+		if bytes.Contains(text, []byte(loose)) { // the usual case needs no copy
+			text = bytes.Join(bytes.Fields(text), []byte(" "))
+			text = bytes.ReplaceAll(text, []byte(loose), []byte(strings.TrimSpace(loose)))
+		}
+	}
+	return text
+}
+
 // keepComment keeps the comment of a line, if it has one, for the next command. A comment after a reply
 // belongs to that reply's command.
 func (r *Reader) keepComment(text, comment []byte) {

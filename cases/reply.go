@@ -55,7 +55,7 @@ func (s *Step) CheckReplies(file string, expected []string) Problems {
 		return nil
 	}
 	for i := range min(len(s.Replies), len(expected)) {
-		if slices.EqualFunc(strings.Fields(s.Replies[i]), strings.Fields(expected[i]), strings.EqualFold) {
+		if s.Replies[i] != expected[i] && slices.EqualFunc(bytes.Fields(tightened([]byte(s.Replies[i]))), bytes.Fields(tightened([]byte(expected[i]))), bytes.EqualFold) {
 			s.Replies[i] = expected[i]
 		}
 	}

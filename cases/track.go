@@ -109,6 +109,7 @@ func (t *Track) Load(name string) ([]Case, error) {
 		if err != nil {
 			return nil, err
 		}
+		c.IsLoaded = true
 		return []Case{c}, nil
 	}
 	if err := checkSize(os.DirFS(name)); err != nil {
@@ -117,6 +118,9 @@ func (t *Track) Load(name string) ([]Case, error) {
 	found, err := t.load(os.DirFS(name), name)
 	if err == nil && len(found) == 0 {
 		return nil, fmt.Errorf("%s: no trace file in this folder; add one, or generate some with `isrgrade gen -o %s`", name, name)
+	}
+	for i := range found {
+		found[i].IsLoaded = true
 	}
 	return found, err
 }

@@ -4,6 +4,7 @@ on:
   push:
     branches: [main]
   pull_request:
+  workflow_call: # from release.yml
 
 permissions:
   contents: read
@@ -19,13 +20,14 @@ jobs:
       - uses: actions/setup-go@v6
         with:
           go-version-file: go.mod
-      - uses: mamba-org/setup-micromamba@v2 # .ci/run installs Kotlin with it
+      - uses: mamba-org/setup-micromamba@v3 # .ci/run installs Kotlin with it
       - name: Allow the user namespaces that the sandbox needs
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - name: Run every check, as root because it installs packages
         run: |
           sudo git config --system --add safe.directory '*'
-          sudo env "PATH=$PATH" .ci/run
+          # rustc is a proxy, which looks for its toolchain in the home folder.
+          sudo env "PATH=$PATH" "RUSTUP_HOME=${RUSTUP_HOME:-$HOME/.rustup}" "CARGO_HOME=${CARGO_HOME:-$HOME/.cargo}" .ci/run
 
   student:
     strategy:

@@ -33,6 +33,8 @@ type Exercise struct {
 	Bounds string
 	// Exam lists the models from which the exam is generated. It is empty if the track has no exam.
 	Exam []ExamModel
+	// Untargeted is a sentence on the faults that a generated suite is not aimed at, or "".
+	Untargeted string
 }
 
 // SearchModel is a bounded model for the search for shortest traces. It consists of one trace header and

@@ -59,6 +59,14 @@ func (l stageLimits) tolerated() []reference.Mutation {
 	return slices.Concat(l.laterRules, l.alternativeRules)
 }
 
+// areExceededBy reports whether a trace needs a command or a rule of a later stage.
+func (l stageLimits) areExceededBy(trace *cases.Trace) bool {
+	hasLaterVerb := slices.ContainsFunc(trace.Steps, func(step cases.Step) bool { return slices.Contains(l.laterVerbs, step.Command.Verb) })
+	return hasLaterVerb || slices.ContainsFunc(l.laterRules, func(rule reference.Mutation) bool {
+		return !slices.EqualFunc(trace.Expected(), trace.RepliesOf(trace.Model.NewPlayer(rule)), slices.Equal)
+	})
+}
+
 // limitsOfStage returns the limits of a stage, or of the whole track for "".
 func limitsOfStage(track *cases.Track, stage string) stageLimits {
 	var limits stageLimits

@@ -135,7 +135,8 @@ func (c *console) batchPlan(ctx *cli.Context, cfg config.Config, memory *class.M
 		Folder: config.Absolute(found.Folder), Entries: found.Entries,
 		Students: students.roster, Roster: students.unmatched, Overrides: students.overrides,
 		Track: cfg.Track, Tracks: config.FindTrack, Cases: store.Sets, Grading: grading, Warnings: settings.Warnings,
-		Shard: shard, Only: ctx.StringSlice("only"), Regrade: ctx.Bool("regrade"), Jobs: settings.Jobs,
+		Skipped: config.Leftovers(settings.Parts),
+		Shard:   shard, Only: ctx.StringSlice("only"), Regrade: ctx.Bool("regrade"), Jobs: settings.Jobs,
 		Open: newClassOpener(settings.Confine, c.stderr), ToolsMemory: cacheFile("tools.json"), // caches the compilers' versions
 		Out: ctx.String("output"), Show: settings.Show, Feedback: class.Platform(strings.ToLower(ctx.String("feedback"))),
 		Settings: stored, SettingsKept: !hasGradingFlags(ctx), Stated: stated,

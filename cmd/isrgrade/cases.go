@@ -1,6 +1,7 @@
 package main
 
 import (
+	"fmt"
 	"io"
 
 	"github.com/urfave/cli/v2"
@@ -11,6 +12,8 @@ import (
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/display"
 	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/grader"
+	"isrgrade/grader/report"
 )
 
 func (c *console) casesCommand() *cli.Command {
@@ -25,22 +28,28 @@ func (c *console) casesCommand() *cli.Command {
 		Flags:        []cli.Flag{casesFlag(), trackFlag(), dialectFlag(), toggle("input", "print only the input of the case")},
 		Subcommands:  []*cli.Command{c.matrixCommand()},
 		BashComplete: c.completer(c.trackWords(caseNames), map[string]func() []string{"track": tracks.IDs}),
-		Action:       c.buffered(showCases),
+		Action:       c.buffered(c.showCases),
 	}
 }
 
-// casesOf returns the track and the cases that --cases names, or the built-in ones.
-func casesOf(ctx *cli.Context) (gen.Exercise, []cases.Case, error) {
+// casesOf returns the track and the cases that --cases names, or the built-in ones. It prints any remarks on them.
+func (c *console) casesOf(ctx *cli.Context) (gen.Exercise, []cases.Case, error) {
 	track, err := localTrackOf(ctx)
 	if err != nil {
 		return track, nil, err
 	}
 	found, err := config.LoadCases(&track.Track, ctx.String("cases"))
-	return track, found, err
+	if err != nil {
+		return track, nil, err
+	}
+	for _, remark := range config.Remarks(&track.Track, grader.StageParts(&track.Track, found)) {
+		fmt.Fprintf(c.stderr, "note: %s\n", report.Visible(remark))
+	}
+	return track, found, nil
 }
 
-func showCases(ctx *cli.Context, out io.Writer) error {
-	track, found, err := casesOf(ctx)
+func (c *console) showCases(ctx *cli.Context, out io.Writer) error {
+	track, found, err := c.casesOf(ctx)
 	if err != nil {
 		return err
 	}

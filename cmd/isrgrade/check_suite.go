@@ -71,7 +71,7 @@ func selectCasesOf(ctx *cli.Context, track *gen.Exercise, course string, seed ui
 		return s, err
 	}
 	if !builtIn {
-		s.notes = append(config.UnfairCasesNote(s.whole), config.Warnings(&track.Track, parts)...)
+		s.notes = config.Remarks(&track.Track, parts)
 	} else if !selectsCases(ctx) {
 		s.praise = track.Praise
 	}

@@ -71,7 +71,7 @@ func (c *console) exportTestsCommand() *cli.Command {
 			if err != nil {
 				return err
 			}
-			track, found, err := casesOf(ctx)
+			track, found, err := c.casesOf(ctx)
 			if err != nil {
 				return err
 			}

@@ -67,10 +67,13 @@ func (c *console) gen(ctx *cli.Context) error {
 	}
 	defer c.cleanup.delayExit()()                        // Ctrl-C waits for this function to return
 	asPairs := ctx.Bool("pairs") || track.Dialect != nil // N.in and N.out instead of trace files
-	if err := export.WriteSuite(ctx.Context, ctx.String("output"), export.SuiteFiles(result.Cases, asPairs)); err != nil {
+	if err := export.WriteSuite(ctx.Context, ctx.String("output"), export.SuiteFiles(result.Cases, asPairs), &track.Track); err != nil {
 		return err
 	}
 	display.Generated(c.stderr, ctx.String("output"), options.Seed, result)
+	if track.Untargeted != "" {
+		fmt.Fprintln(c.stderr, track.Untargeted)
+	}
 	if !ctx.IsSet("seed") {
 		fmt.Fprintf(c.stderr, "to get these cases again, add --seed %d to the same command\n", options.Seed)
 	}

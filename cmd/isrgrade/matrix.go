@@ -12,7 +12,6 @@ import (
 	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader"
 	"isrgrade/grader/report"
 )
 
@@ -25,9 +24,10 @@ func (c *console) matrixCommand() *cli.Command {
 			"Example: isrgrade cases matrix --cases my-traces --format csv",
 		Flags: []cli.Flag{
 			casesFlag(), trackFlag(), dialectFlag(),
+			&cli.StringFlag{Name: "stage", Usage: "only the cases and mistakes up to and including the stage `ID`"},
 			&cli.StringFlag{Name: "format", Value: "text", Usage: "`FORMAT` of the table: text, csv or json"},
 		},
-		BashComplete: c.completer(nil, map[string]func() []string{"format": fixedWords("text", "csv", "json"), "track": tracks.IDs}),
+		BashComplete: c.completer(nil, map[string]func() []string{"format": fixedWords("text", "csv", "json"), "stage": c.trackWords(stageIDs), "track": tracks.IDs}),
 		Action:       c.matrix,
 	}
 }
@@ -42,13 +42,16 @@ func (c *console) matrix(ctx *cli.Context) error {
 	if !known {
 		return usage.Errorf("--format is %q; give text, csv or json", ctx.String("format"))
 	}
-	track, found, err := casesOf(ctx)
+	track, found, err := c.casesOf(ctx)
 	if err != nil {
 		return err
 	}
-	table := gen.Matrix(track.Model, found)
+	table, err := matrixTable(ctx, &track, found)
+	if err != nil {
+		return err
+	}
 	var text strings.Builder
-	if err := write(&text, table); err != nil {
+	if err := write(&text, table.Table); err != nil {
 		return err
 	}
 	// The notes go before the summary, which is the last paragraph of the text format.
@@ -60,29 +63,41 @@ func (c *console) matrix(ctx *cli.Context) error {
 	if err := c.print(func(out io.Writer) { fmt.Fprint(out, body) }); err != nil {
 		return err
 	}
-	for _, note := range matrixNotes(&track, found) {
+	for _, note := range matrixNotes(&track, found, table) {
 		fmt.Fprint(c.stderr, report.Wrapped(report.Visible(note), ""))
 	}
 	if err := c.print(func(out io.Writer) { fmt.Fprint(out, summary) }); err != nil {
 		return err
 	}
-	if len(table.Unexposed)+len(table.Unseparated) > 0 {
+	if !table.Complete() {
 		return errNotPassed
 	}
 	return nil
 }
 
-// matrixNotes returns what the table leaves out: the mistakes that are not tested, and the warnings
-// about the cases.
-func matrixNotes(track *gen.Exercise, found []cases.Case) []string {
-	var notes, allowed []string
-	if track.Open != nil { // what the dialect (the input and output format) leaves unspecified
-		for _, choice := range track.Open.Choices { // mistakes that the dialect accepts as correct
-			allowed = append(allowed, track.Metadata(choice.Entry).ID)
-		}
+// matrixTable returns the matrix of the stage that --stage names, or of the whole track.
+func matrixTable(ctx *cli.Context, track *gen.Exercise, found []cases.Case) (gen.StageTable, error) {
+	if ctx.String("stage") == "" {
+		return gen.StageTable{Table: gen.Matrix(track.Model, found)}, nil
 	}
-	if len(allowed) > 0 {
-		notes = append(notes, "Not tested, since the dialect allows them: "+strings.Join(allowed, ", ")+".")
+	stages, err := config.ChooseStages(&track.Track, []string{ctx.String("stage")})
+	if err != nil {
+		return gen.StageTable{}, err
 	}
-	return append(notes, config.Warnings(&track.Track, grader.StageParts(&track.Track, found))...)
+	return gen.StageMatrix(ctx.Context, track, stages[0], found)
+}
+
+// matrixNotes returns what the table does not say.
+func matrixNotes(track *gen.Exercise, found []cases.Case, table gen.StageTable) []string {
+	var notes []string
+	if _, passed := config.AllowedMistakes(&track.Track, found); len(passed) > 0 {
+		notes = append(notes, "Not tested, since the dialect allows them: "+strings.Join(passed, ", ")+".")
+	}
+	for _, pair := range table.Inseparable {
+		notes = append(notes, fmt.Sprintf("No trace of this stage tells %s from %s, within the bounds of the search.", pair[0].ID, pair[1].ID))
+	}
+	if len(table.NeedLater) > 0 {
+		notes = append(notes, "These cases need a rule of a later stage: "+strings.Join(table.NeedLater, ", ")+".")
+	}
+	return notes
 }

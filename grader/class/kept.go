@@ -2,6 +2,7 @@ package class
 
 import (
 	"fmt"
+	"slices"
 
 	"isrgrade/grader/internal/admin/journal"
 )
@@ -104,4 +105,13 @@ func (s *session) idsOnNewCases() []string {
 		return nil
 	}
 	return ids
+}
+
+// caseWarnings returns the problems with the cases. One is that kept results may include a case that is now skipped.
+func (s *session) caseWarnings() []string {
+	if s.plan.Skipped == "" || !slices.Contains(s.keptSettingsDiff, journal.Suite) {
+		return s.plan.Warnings
+	}
+	changed := "The cases have changed since the kept results were graded: " + s.plan.Skipped + " no longer count. --regrade uses the same cases for all."
+	return append(slices.Clip(s.plan.Warnings), changed)
 }

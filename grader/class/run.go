@@ -40,6 +40,8 @@ type Plan struct {
 	Stated       Stated // the settings one by one
 	// Warnings are problems with the cases, for the list of things that the instructor should check.
 	Warnings []string
+	// Skipped names the files among the cases that this release skips, and that earlier ones read as cases.
+	Skipped string
 	// Cases are saved in the output folder, so that later runs can read them with [StoredCases].
 	Cases []CaseSet
 	// Feedback is the platform for which FeedbackFile is written; "" for none.

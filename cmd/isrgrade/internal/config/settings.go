@@ -36,7 +36,7 @@ type Settings struct {
 	Track    string
 	Suite    *grader.Suite
 	Parts    []grader.Part // the groups of cases that Suite was built from
-	Notes    []string      // for the user: settings without effect, cases that a right program may fail, and Warnings
+	Notes    []string      // for the user: settings without effect, and the [Remarks] on the cases
 	Warnings []string      // likely mistakes in the user's cases; see [Warnings]
 	Options  grader.Options
 	Show     grader.Show
@@ -66,7 +66,7 @@ func (c *Config) Settings(ctx context.Context) (Settings, error) {
 		return settings, err
 	}
 	settings.Warnings = Warnings(&exercise.Track, settings.Parts)
-	settings.Notes = slices.Concat(c.ineffectiveSettings(settings, Default(&exercise.Track)), UnfairCasesNote(settings.Suite), settings.Warnings)
+	settings.Notes = slices.Concat(c.ineffectiveSettings(settings, Default(&exercise.Track)), Remarks(&exercise.Track, settings.Parts))
 	return settings, nil
 }
 

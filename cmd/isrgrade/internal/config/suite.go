@@ -148,14 +148,3 @@ func withPrefix(part string, found []cases.Case) []cases.Case {
 	}
 	return found
 }
-
-// UnfairCasesNote returns a note if some of the user's cases depend on behavior that the
-// dialect leaves unspecified.
-func UnfairCasesNote(suite *grader.Suite) []string {
-	names := suite.UnfairCases()
-	if len(names) == 0 {
-		return nil
-	}
-	return []string{fmt.Sprintf("A right program may fail %d of the given cases, such as %s: they depend on behavior that the dialect leaves open (see docs/course.md).",
-		len(names), firstNames(names))}
-}

@@ -2,6 +2,7 @@ package config
 
 import (
 	"fmt"
+	"path"
 	"slices"
 	"strings"
 	"unicode"
@@ -12,26 +13,144 @@ import (
 	"isrgrade/grader"
 )
 
-// Warnings returns the likely mistakes in the user's cases: cases without a reply, and folders that look
-// like a misspelt stage. A warning names a case but never quotes it, because the case may be hidden.
-func Warnings(track *cases.Track, parts []grader.Part) []string {
-	var warnings, withoutReply []string
-	for _, part := range parts {
-		warnings = append(warnings, misspeltStages(track, part)...)
-		for _, c := range part.Cases {
-			if len(c.Trace.Output()) == 0 {
-				withoutReply = append(withoutReply, c.Name)
-			}
+// Remarks returns all that a command says about the user's cases: the files that were skipped, and the [Warnings].
+func Remarks(track *cases.Track, parts []grader.Part) []string {
+	var notes []string
+	if skipped := Leftovers(parts); skipped != "" {
+		notes = append(notes, "Skipped as an editor's copy of a case: "+skipped+".")
+	}
+	return append(notes, Warnings(track, parts)...)
+}
+
+// Leftovers names the files that were skipped as an editor's copies of cases, or returns "".
+func Leftovers(parts []grader.Part) string {
+	var files []string
+	for _, c := range casesIn(parts) {
+		if c.Leftovers != "" {
+			files = append(files, c.Leftovers)
 		}
 	}
+	return someNames(files)
+}
+
+// Warnings returns the likely mistakes in the user's cases, a line each. A warning names a case but never quotes it,
+// because the case may be hidden.
+func Warnings(track *cases.Track, parts []grader.Part) []string {
+	var warnings []string
+	for _, part := range parts {
+		warnings = append(warnings, misspeltStages(track, part)...)
+	}
+	all := casesIn(parts)
+	loaded := slices.DeleteFunc(slices.Clone(all), func(c cases.Case) bool { return !c.IsLoaded })
+	return slices.Concat(warnings, withoutReply(all), withoutOutputFile(loaded), sameInputs(loaded), unfairCases(track, loaded))
+}
+
+// casesIn returns the cases of the parts, apart from a course's own tests.
+func casesIn(parts []grader.Part) []cases.Case {
+	var all []cases.Case
+	for _, part := range parts {
+		if !part.Public {
+			all = append(all, part.Cases...)
+		}
+	}
+	return all
+}
+
+func namesWhere(all []cases.Case, applies func(cases.Case) bool) []string {
+	var names []string
+	for _, c := range all {
+		if applies(c) {
+			names = append(names, c.Name)
+		}
+	}
+	return names
+}
+
+// someNames lists names for a message, with a count in place of those after the tenth.
+func someNames(names []string) string {
+	const maxNamed = 10
+	if len(names) > maxNamed {
+		return fmt.Sprintf("%s and %d more", strings.Join(names[:maxNamed], ", "), len(names)-maxNamed)
+	}
+	return strings.Join(names, ", ")
+}
+
+func withoutOutputFile(all []cases.Case) []string {
+	var files []string
+	for _, name := range namesWhere(all, func(c cases.Case) bool { return c.LacksOutput }) {
+		files = append(files, fmt.Sprintf("%s.in has no %s.out", name, path.Base(name)))
+	}
+	if len(files) == 0 {
+		return nil
+	}
+	return []string{someNames(files) + ". The reference's replies are used; another judge needs both files."}
+}
+
+func sameInputs(all []cases.Case) []string {
+	const maxWarnings = 10
+	var groups [][]string
+	groupOf := map[string]int{}
+	for _, c := range all {
+		input := string(c.Trace.Input())
+		if _, seen := groupOf[input]; !seen {
+			groupOf[input], groups = len(groups), append(groups, nil)
+		}
+		groups[groupOf[input]] = append(groups[groupOf[input]], c.Name)
+	}
+	var warnings []string
+	for _, names := range groups {
+		if len(names) > 1 {
+			warnings = append(warnings, "The cases "+someNames(names)+" have the same input; remove all but one.")
+		}
+	}
+	if more := len(warnings) - maxWarnings; more > 0 {
+		return append(warnings[:maxWarnings], fmt.Sprintf("Further sets of cases with the same input: %d.", more))
+	}
+	return warnings
+}
+
+// unfairCases warns of the cases that depend on what the dialect leaves open.
+func unfairCases(track *cases.Track, all []cases.Case) []string {
+	names := namesWhere(all, func(c cases.Case) bool { return !track.Open.Fair(c.Trace) })
+	if len(names) == 0 {
+		return nil
+	}
+	why := "They depend on what the dialect leaves open (see docs/course.md)"
+	if failed, _ := AllowedMistakes(track, all); len(failed) > 0 {
+		why = "They fail these mistakes, which the dialect allows: " + strings.Join(failed, ", ")
+	}
+	return []string{fmt.Sprintf("A right program may fail %d of the given cases: %s. %s. isrgrade gen --dialect writes fair ones.", len(names), someNames(names), why)}
+}
+
+// AllowedMistakes returns the ids of the mistakes that the dialect allows: those that one of the cases fails, and the others.
+func AllowedMistakes(track *cases.Track, all []cases.Case) (failed, passed []string) {
+	if track.Open == nil {
+		return nil, nil
+	}
+	for _, choice := range track.Open.Choices {
+		mutant, id := track.NewPlayer(choice), track.Metadata(choice.Entry).ID
+		fails := func(c cases.Case) bool {
+			return !slices.EqualFunc(c.Trace.Expected(), c.Trace.RepliesOf(mutant), slices.Equal)
+		}
+		if slices.ContainsFunc(all, fails) {
+			failed = append(failed, id)
+		} else {
+			passed = append(passed, id)
+		}
+	}
+	return failed, passed
+}
+
+func withoutReply(all []cases.Case) []string {
+	names := namesWhere(all, func(c cases.Case) bool { return len(c.Trace.Output()) == 0 })
 	const advice = "Add a command that prints a reply, or remove"
-	switch len(withoutReply) {
+	switch len(names) {
 	case 0:
-		return warnings
+		return nil
 	case 1:
-		return append(warnings, fmt.Sprintf("The case %s has no reply, so any program passes it by printing nothing. %s the case.", withoutReply[0], advice))
+		return []string{fmt.Sprintf("The case %s has no reply, so any program passes it by printing nothing. %s the case.", names[0], advice)}
 	default:
-		return append(warnings, fmt.Sprintf("%d cases, such as %s, have no reply, so any program passes them by printing nothing. %s them.", len(withoutReply), firstNames(withoutReply), advice))
+		return []string{fmt.Sprintf("%d cases, such as %s, have no reply, so any program passes them by printing nothing. %s them.", len(names), firstNames(names), advice)}
 	}
 }
 

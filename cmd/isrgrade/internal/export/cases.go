@@ -38,8 +38,8 @@ func SuiteFiles(suite []cases.Case, pairs bool) []File {
 
 // WriteSuite writes the files of a generated suite, each atomically. If ctx is canceled, it removes
 // the files that it added, since a partial suite would look complete.
-func WriteSuite(ctx context.Context, dir string, files []File) error {
-	if err := checkOverwrite(dir, files); err != nil {
+func WriteSuite(ctx context.Context, dir string, files []File, track *cases.Track) error {
+	if err := checkOverwrite(dir, files, track); err != nil {
 		return err
 	}
 	var added []string
@@ -67,19 +67,20 @@ func WriteSuite(ctx context.Context, dir string, files []File) error {
 }
 
 // checkOverwrite refuses a folder that holds other files, because two suites in one folder
-// would be read as one. It also refuses to replace a file with different content.
-func checkOverwrite(dir string, files []File) error {
-	written := map[string]bool{}
+// would be read as one. Only a stage may join other stages. It also refuses to replace a file with different content.
+func checkOverwrite(dir string, files []File, track *cases.Track) error {
+	written, isStage := map[string]bool{}, false
 	for _, file := range files {
 		first, _, _ := strings.Cut(file.Name, "/")
-		written[first] = true
+		written[first], isStage = true, track.StageIndex(first) >= 0
 	}
 	entries, err := os.ReadDir(dir)
 	if err != nil && !os.IsNotExist(err) {
 		return usage.Errorf("--output %s: cannot read: %w", dir, err)
 	}
 	for _, entry := range entries {
-		if !written[entry.Name()] {
+		mayJoin := isStage && (track.StageIndex(entry.Name()) >= 0 || strings.HasPrefix(entry.Name(), "."))
+		if !written[entry.Name()] && !mayJoin {
 			return usage.Errorf("--output %s: it has other files already, such as %s; give a new folder", dir, entry.Name())
 		}
 	}

@@ -89,6 +89,8 @@ func traceFiles(dir, exportDir string) ([]File, error) {
 		}
 		if path == dir {
 			relative = entry.Name()
+		} else if cases.OriginalOf(os.DirFS(dir), filepath.ToSlash(relative)) != "" {
+			return nil
 		}
 		text, err := inputfile.Read(path, cases.MaxFileSize)
 		files = append(files, plainFile(exportDir+"/"+filepath.ToSlash(relative), text))

@@ -1,0 +1,37 @@
+name: Release
+
+on:
+  push:
+    tags: ["v[0-9]+.[0-9]+.[0-9]+"]
+
+permissions:
+  contents: read
+
+jobs:
+  test:
+    uses: ./.github/workflows/ci.yml
+
+  publish:
+    needs: test
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    permissions:
+      contents: write # to create the release
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false # only the last step gets the token
+      - uses: actions/setup-go@v6
+        with:
+          go-version-file: go.mod
+          cache: false # a release must not depend on what other runs stored
+      - name: Check that the tag is the program's version
+        run: grep -Fx "const version = \"${GITHUB_REF_NAME#v}\"" cmd/isrgrade/app.go
+      - name: Build the archives and checksums with GoReleaser
+        run: make dist
+      - name: Publish them
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: >-
+          gh release create "$GITHUB_REF_NAME" dist/*.tar.gz dist/*.zip dist/checksums.txt
+          --repo "$GITHUB_REPOSITORY" --verify-tag --notes "To upgrade, follow docs/upgrading.md in the archive."
