@@ -29,7 +29,7 @@ func checkHasInput(files fs.FS, name string) error {
 	return nil
 }
 
-// withOutputFile checks the output file of a pair against the reference, and returns the
+// withOutputFile checks the output files of a pair against the reference, and returns the
 // trace with its replies. A trace without an output file is returned unchanged.
 func withOutputFile(trace *Trace, files fs.FS, root, name string) (*Trace, error) {
 	stem, isInput := strings.CutSuffix(name, inputExtension)
@@ -51,7 +51,7 @@ func withOutputFile(trace *Trace, files fs.FS, root, name string) (*Trace, error
 		if wrong := compareReplies(path.Join(root, stem+extension), &given, slices.Concat(trace.Expected()...)); wrong != nil {
 			return nil, wrong
 		}
-		return trace.WithReplies(), nil
+		trace = trace.WithReplies()
 	}
 	return trace, nil
 }

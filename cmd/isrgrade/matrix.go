@@ -20,7 +20,7 @@ func (c *console) matrixCommand() *cli.Command {
 		Name:  "matrix",
 		Usage: "show which case exposes which mistake",
 		Description: "Also lists the mistakes that pass every case, and the pairs of mistakes that no case " +
-			"tells apart. The exit status is 1 if there are any.\n\n" +
+			"tells apart. The exit status is 1 if there are any, or with --stage if a case needs a later rule.\n\n" +
 			"Example: isrgrade cases matrix --cases my-traces --format csv",
 		Flags: []cli.Flag{
 			casesFlag(), trackFlag(), dialectFlag(),

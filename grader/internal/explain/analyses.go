@@ -1,15 +1,17 @@
 package explain
 
 // analyses lists the analyses in the order in which they run. To add one, declare it in a file of its own and list it here.
-// Each comment sums up the analysis's condition. A program that only crashes has no wrong reply.
+// Each comment sums up the analysis's condition. A program that only crashes has no wrong reply, and so no
+// named fault: neither a mistake of the catalogue nor a described behavior. A program is unfinished if nextStage found a
+// stage that is not written.
 var analyses = []*analysis{
 	// For a program that passes every case:
 	unscored, // unless the cases are a selection
 
 	// For a program that fails a case, by a wrong reply, a crash or a limit:
-	debugPrints,         // always; if they are the only fault, only smallestTrace follows
+	debugPrints,         // first; if they are the only fault, only smallestTrace follows
 	probes,              // after a wrong reply
-	absentHeader,        // always; if it finds the cause, no mistake is named and no rule is judged
+	absentHeader,        // if it finds the cause, no mistake is named and no rule is judged
 	certainMistakes,     // after a wrong reply, without a timeout
 	varyingOutput,       // unless mistakes are certain; if the output varies, nothing follows
 	likelyMistakes,      // after a wrong reply, without a timeout, unless mistakes are certain
@@ -22,6 +24,6 @@ var analyses = []*analysis{
 	traceOfResidual,     // if there are unexplained failures, unless the program is unfinished
 	causesOfRules,       // if a rule is broken
 
-	// For both:
+	// For a program that fails a case or an unscored trace:
 	failureCondition, // if a failure is unexplained, unless the program is unfinished
 }

@@ -100,7 +100,7 @@ func sameInputs(all []cases.Case) []string {
 	var warnings []string
 	for _, names := range groups {
 		if len(names) > 1 {
-			warnings = append(warnings, "The cases "+someNames(names)+" have the same input; remove all but one.")
+			warnings = append(warnings, "The cases "+someNames(names)+" have the same input; keep only the first.")
 		}
 	}
 	if more := len(warnings) - maxWarnings; more > 0 {

@@ -11,21 +11,6 @@ import (
 // catalogue of mistakes.
 const OtherCausesIntro = "Its output cannot tell this from other faults. It would be the same if"
 
-// BehaviorTitle returns the heading above a result's behaviors. It is the start of a sentence, which the
-// Does field of each behavior completes.
-func BehaviorTitle(result result.Result) string {
-	if len(result.Mistakes) > 0 || len(result.NotBegun) > 0 && !BehaviorIsUnwrittenStage(result) {
-		return "Apart from its other faults, your program behaves exactly as if"
-	}
-	return "Your program behaves exactly as if"
-}
-
-// BehaviorIsUnwrittenStage reports whether the result has one behavior, and it has the same effect as leaving a whole
-// stage unwritten.
-func BehaviorIsUnwrittenStage(result result.Result) bool {
-	return len(result.Behavior) == 1 && result.Behavior[0].NotBegun != ""
-}
-
 // BehaviorRules returns, for each behavior, the name of the rule that the program gets wrong.
 func BehaviorRules(all []result.Behavior) []string {
 	var rules []string

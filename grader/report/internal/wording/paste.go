@@ -53,14 +53,3 @@ func PasteCommand(result result.Result, input []string) string {
 }
 
 func shellLine(words []string) string { return joinQuoted(words, ShellWord, " ") }
-
-// InputOf returns the lines of a counterexample without replies and comments.
-func InputOf(c result.Counterexample) []string {
-	var input []string
-	for line := range strings.Lines(c.Trace) {
-		if !strings.HasPrefix(line, ">") && !strings.HasPrefix(line, "#") {
-			input = append(input, strings.TrimSuffix(line, "\n"))
-		}
-	}
-	return input
-}
