@@ -85,9 +85,7 @@ func localGrader(ctx *cli.Context, s checkSettings) submission.Grader {
 		Toolchain:     toolchain.Options{AllowRead: ctx.StringSlice("allow-read")},
 		OtherDialect:  func() (submission.OtherDialect, error) { return otherDialect(ctx, s) },
 		OtherCommands: func() []string { return config.OtherCommands(s.cases.trackID) },
-		Elsewhere: func() ([]submission.OtherTrack, error) {
-			return config.OtherTracks(s.cases.trackID, ctx.IsSet("track"))
-		},
+		Elsewhere:     func() ([]submission.OtherTrack, error) { return config.OtherTracks(s.cases.trackID) },
 	}
 	if ctx.IsSet("track") { // a program that passes some cases of that track is checked there
 		g.OtherCommands = nil

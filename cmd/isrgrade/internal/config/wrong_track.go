@@ -13,9 +13,8 @@ import (
 // A program that fails may have been written for another track, or for another dialect (a format of input
 // and output). This file provides what submission.Grader needs to find that out.
 
-// OtherTracks returns a small suite for each track except the one being checked. If the user has named that one, the
-// hints suggest no other.
-func OtherTracks(checkedID string, isNamed bool) ([]submission.OtherTrack, error) {
+// OtherTracks returns a small suite for each track except the one being checked.
+func OtherTracks(checkedID string) ([]submission.OtherTrack, error) {
 	var others []submission.OtherTrack
 	for _, exercise := range tracks.Exercises() {
 		if exercise.ID == checkedID {
@@ -25,12 +24,11 @@ func OtherTracks(checkedID string, isNamed bool) ([]submission.OtherTrack, error
 		if err != nil {
 			return nil, err
 		}
-		hint := fmt.Sprintf("the program answers the commands of the track %s (%s), and nothing of the track %s yet. If you are just starting it, "+
-			"docs/%[3]s.md says what to write first", exercise.ID, exercise.Title, checkedID)
-		if !isNamed {
-			hint += "; to check the program as it is, add --track " + exercise.ID
-		}
-		others = append(others, submission.OtherTrack{ID: exercise.ID, Suite: suite.SmokeTest(), Hint: hint})
+		others = append(others, submission.OtherTrack{
+			ID: exercise.ID, Suite: suite.SmokeTest(),
+			Hint: fmt.Sprintf("the program answers the commands of the track %s (%s), and nothing of the track %s yet. If you are just starting it, "+
+				"docs/%s.md says what to write first; to check the program as it is, add --track %s", exercise.ID, exercise.Title, checkedID, checkedID, exercise.ID),
+		})
 	}
 	return others, nil
 }
