@@ -10,7 +10,7 @@ import (
 // readCommand reads "t=100 VERB ...".
 func (r *Reader) readCommand(line []byte) {
 	words := r.split(tightened(line))
-	if len(words) < 2 { // as in "t= STATUS", which lacks the time
+	if len(words) < 2 { // as in "t= VERB", which lacks the time
 		words = r.split(line)
 	}
 	label, timeText, found := bytes.Cut(words[0], []byte("="))
