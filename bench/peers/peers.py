@@ -219,6 +219,8 @@ def must_accept(name, said, count):
 
 
 if __name__ == "__main__":
+    # Node would read these certificates at every start, but only for the other graders: isrgrade does not pass the variable on.
+    os.environ.pop("NODE_EXTRA_CA_CERTS", None)
     arguments = os.path.abspath(sys.argv[1]), os.path.abspath(sys.argv[2]), pathlib.Path(sys.argv[3]).resolve(), int(sys.argv[4])
     measure(*arguments)
     measure_wrong(*arguments)
