@@ -28,7 +28,7 @@ func (e *UnknownIDError) Error() string {
 	if len(e.Near) > 0 {
 		return fmt.Sprintf("%q does not identify one submission; give the id, which is in parentheses: %s", e.ID, strings.Join(e.Near, "; "))
 	}
-	return fmt.Sprintf("no submission has the id %q; there are %q and so on", e.ID, e.Known[:min(maxExampleIDs, len(e.Known))])
+	return fmt.Sprintf("no submission has the id %q; the ids include %q", e.ID, e.Known[:min(maxExampleIDs, len(e.Known))])
 }
 
 // resolveIDs converts the names that the user gave with --only to ids. Each name must be an id, or a student or
