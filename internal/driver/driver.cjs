@@ -143,8 +143,7 @@ class Run {
   }
 
   newContext() {
-    const context = vm.createContext();
-    const inner = vm.runInContext("globalThis", context);
+    const inner = vm.createContext(vm.constants.DONT_CONTEXTIFY);
     const console = new Console({ stdout: this.process.stdout, stderr: this.process.stderr, colorMode: false });
     Object.assign(inner, { global: inner, process: this.process, console, Buffer, queueMicrotask: (f) => queueMicrotask(f) });
     for (const kind of ["Timeout", "Interval", "Immediate"]) {
@@ -163,8 +162,8 @@ class Run {
       };
       Object.defineProperty(inner[name], Symbol.hasInstance, { value });
     }
-    forbid(context, Object.getOwnPropertyNames(globalThis).filter((name) => !(name in inner)));
-    return context;
+    forbid(inner, Object.getOwnPropertyNames(globalThis).filter((name) => !(name in inner)));
+    return inner;
   }
 
   load(file) {
@@ -226,8 +225,12 @@ function send(data) {
 }
 
 function main() {
-  const [file, clean] = [fs.realpathSync(mainFile), sharedState()];
+  // With a contextified global object, strict code can assign a function to an undeclared name (nodejs/node#38918).
+  if (!vm.constants || !vm.constants.DONT_CONTEXTIFY) refuse("needs a newer Node.js for warm runs");
   let run;
+  // Node.js calls this to format a stack trace in any context. The trace would have the driver's frames.
+  Error.prepareStackTrace = (error) => (run && !run.exited ? refuse(`uses the stack trace of ${error}`) : "");
+  const [file, clean] = [fs.realpathSync(mainFile), sharedState()];
   const next = () => {
     run = new Run(receive());
     setImmediate(() => run.load(file));
