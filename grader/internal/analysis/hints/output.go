@@ -60,8 +60,13 @@ func nothingBeforeKilled(r *trial.Run) (string, bool) {
 		stopped && r.Outcome.StdoutBytes == 0 && len(r.Expected) > 0
 }
 
+// isSilent reports whether a run ended normally without the output that it owed.
+func isSilent(r *trial.Run) bool {
+	return r.Verdict == result.WrongAnswer && r.Outcome.StdoutBytes == 0 && r.Denied == nil
+}
+
 func nothingPrinted(r *trial.Run) (string, bool) {
-	if r.Verdict != result.WrongAnswer || r.Outcome.StdoutBytes > 0 || r.Denied != nil {
+	if !isSilent(r) {
 		return "", false
 	}
 	text := "the program prints nothing yet; on standard output it must print " + requiredOutput(r)

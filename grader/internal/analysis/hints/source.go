@@ -6,6 +6,7 @@ import (
 	"os"
 	"path"
 	"regexp"
+	"slices"
 	"strings"
 
 	"isrgrade/grader/internal/trial"
@@ -31,20 +32,42 @@ func (s source) rightButWrongExit(r *trial.Run) (string, bool) {
 	if r.Hidden { // a program could leak the hidden input through its exit code
 		text = "every line is right, but the program does not end with exit code 0"
 	}
-	if s.hasVoidMain() {
+	if s.contains(voidMain, ".c") {
 		text += ". With void main the exit code is arbitrary: write int main and return 0"
 	}
 	return text, true
 }
 
-// hasVoidMain reports whether a C source declares main as void.
-func (s source) hasVoidMain() bool {
-	voidMain, found := regexp.MustCompile(`(?m)^\s*void\s+main\s*\(`), false
+// contains reports whether a source with one of the extensions matches a pattern.
+func (s source) contains(pattern *regexp.Regexp, extensions ...string) bool {
+	found := false
 	_ = fs.WalkDir(os.DirFS(s.folder), ".", func(name string, _ fs.DirEntry, _ error) error {
-		found = found || path.Ext(name) == ".c" && voidMain.MatchString(strings.Join(sourceline.ReadLines(s.folder, name), ""))
+		if path.Base(name) == "node_modules" {
+			return fs.SkipDir
+		}
+		found = found || slices.Contains(extensions, path.Ext(name)) && pattern.MatchString(strings.Join(sourceline.ReadLines(s.folder, name), ""))
 		return nil
 	})
 	return found
+}
+
+// callArguments matches the arguments of a call, with parentheses nested up to three deep.
+const callArguments = `\((?:[^()]|\((?:[^()]|\([^()]*\))*\))*\)`
+
+var (
+	voidMain = regexp.MustCompile(`(?m)^\s*void\s+main\s*\(`)
+	// closeListener matches a listener for the event "close" of stdin itself, also at the end of a chain of calls.
+	closeListener = regexp.MustCompile(`(?m)^[^/\n]*\bstdin(?:\s*\.\w+` + callArguments + `)*\s*\.(?:on|once|addListener)\(\s*["'\x60]close\b`)
+)
+
+// waitsForClose detects a silent Node.js program that works through a pipe, but not with a file as its input.
+func (s source) waitsForClose(r *trial.Run) (string, bool) {
+	if !isSilent(r) {
+		return "", false
+	}
+	const text = `the program prints nothing, and listens for "close" on process.stdin. Node.js emits that event for a pipe, ` +
+		`but not for a file, which is what the program gets here. Listen for "end" instead`
+	return text, s.contains(closeListener, ".js", ".cjs", ".mjs", ".ts")
 }
 
 var (

@@ -58,3 +58,24 @@ func TestArgumentsAreBlamedOnlyIfTheFailingLineUsesThem(t *testing.T) {
 		}
 	}
 }
+
+func TestCloseIsBlamedOnlyIfASilentProgramListensOnStdin(t *testing.T) {
+	for _, test := range []struct {
+		text    string
+		printed int64
+		want    bool
+	}{
+		{`process.stdin.on("close", main)`, 0, true},
+		{"process.stdin\n  .on('data', (d) => chunks.push(String(d)))\n  .once(`close`, main)", 0, true},
+		{`process.stdin.on("close", main)`, 1, false},
+		{`// process.stdin.on("close", main)`, 0, false},
+		{`process.stdin.on("end", main)`, 0, false},
+		{`readline.createInterface({input: process.stdin}).on("close", main)`, 0, false},
+		{`readline.createInterface(process.stdin).on("close", main)`, 0, false},
+	} {
+		run := trial.Run{Verdict: result.WrongAnswer, Outcome: runner.Outcome{StdoutBytes: test.printed}}
+		if _, got := sourceOf(t, "a.js", test.text).waitsForClose(&run); got != test.want {
+			t.Errorf("%q, %d bytes printed: got %v", test.text, test.printed, got)
+		}
+	}
+}
