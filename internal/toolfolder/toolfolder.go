@@ -46,7 +46,7 @@ func (t Tree) IsGenerated(name string) bool {
 	if t.Exists(path.Join(name, venvMarker)) { // a Python virtual environment, unless it also holds a program
 		return !slices.ContainsFunc(t.List(name), func(inner string) bool { return inner[0] != '.' && !t.inVenv(name, inner) })
 	}
-	if t.isVenvPart(name) {
+	if t.isVenvPart(name) || t.isCMakeOutput(name) {
 		return true
 	}
 	markers := []string{"conda-meta/history", "CACHEDIR.TAG"} // files that mark a generated folder
@@ -57,6 +57,12 @@ func (t Tree) IsGenerated(name string) bool {
 		markers = append(markers, "../build.gradle", "../build.gradle.kts")
 	}
 	return slices.ContainsFunc(markers, func(marker string) bool { return t.Exists(path.Join(name, marker)) })
+}
+
+// isCMakeOutput reports whether a path is a build folder of CMake. The cache alone does not tell, because
+// CMake can also be run among the sources.
+func (t Tree) isCMakeOutput(name string) bool {
+	return IsOptional(path.Base(name)) && t.Exists(path.Join(name, "CMakeCache.txt")) && !t.Exists(path.Join(name, "CMakeLists.txt"))
 }
 
 // venvMarker is the file that marks a virtual environment of Python. "python -m venv ." makes one in the

@@ -108,11 +108,12 @@ func (p *preparer) compilePath(ctx context.Context, submission Submission) Compi
 	compiled := p.copyAndBuild(ctx, submission, copyTo)
 	switch {
 	case submission.Program == nil:
-		return compiled
 	case p.options.Local:
-		return p.buildWithoutBackups(ctx, submission, copyTo, compiled)
+		compiled = p.buildWithoutBackups(ctx, submission, copyTo, compiled)
+	default:
+		compiled = p.buildWithFewerSources(ctx, submission, compiled)
 	}
-	return p.buildWithFewerSources(ctx, submission, compiled)
+	return p.buildWithOtherFolders(ctx, submission, copyTo, compiled)
 }
 
 // compileFile compiles a submission that is a single file. If the file is the user's own (Options.Local),

@@ -115,6 +115,31 @@ func (p *preparer) buildWithoutBackups(ctx context.Context, submission Submissio
 	return compiled
 }
 
+// buildWithOtherFolders is for a program in C or C++ that did not build. It adds the modules and headers in the
+// submission's other folders. If there are none, it returns failed, the earlier build.
+func (p *preparer) buildWithOtherFolders(ctx context.Context, submission Submission, copyTo recipe.CopyFunc, failed Compiled) Compiled {
+	l, _ := lang.Find(func(l lang.Language) bool { return l.Name == failed.common.Language })
+	if rejection(failed.err) == nil || l.References.IncludeVariable == "" {
+		return failed
+	}
+	errNothingToAdd := errors.New("no other folder has a module or a header")
+	compiled := p.copyAndBuild(ctx, submission, func(w *workspace.Dir) (recipe.Recipe, string, error) {
+		r, digest, err := copyTo(w)
+		if err != nil {
+			return r, digest, err
+		}
+		r, added := r.WithOtherFolders(*w)
+		if !added {
+			return r, digest, errNothingToAdd
+		}
+		return r, digest, nil
+	})
+	if errors.Is(compiled.err, errNothingToAdd) {
+		return failed
+	}
+	return compiled
+}
+
 // rejection returns err if it says that a compiler rejected a program, and not that it reached a limit.
 func rejection(err error) *CompileError {
 	if failed, ok := errors.AsType[*CompileError](err); ok && failed.Outcome.Ending == runner.Exited {

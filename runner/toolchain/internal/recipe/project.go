@@ -197,7 +197,7 @@ func startScriptFile(script string) string {
 // RecognizeMakefile recognizes a folder whose Makefile builds an executable. It ignores the Makefile if all
 // sources are in languages that do not compile to an executable, such as Python or Java.
 func RecognizeMakefile(folder string) (Recipe, bool, error) {
-	if !slices.ContainsFunc(makefileNames(), func(name string) bool { return fileinfo.HasContent(filepath.Join(folder, name)) }) {
+	if !slices.ContainsFunc(makefileNames(), func(name string) bool { return isAuthorsMakefile(filepath.Join(folder, name)) }) {
 		return Recipe{}, false, nil
 	}
 	native, hasOthers := sourceLanguages(folder)
@@ -223,6 +223,12 @@ func RecognizeMakefile(folder string) (Recipe, bool, error) {
 const MakefileName = "Makefile"
 
 func makefileNames() []string { return []string{"GNUmakefile", "makefile", "Makefile"} }
+
+// isAuthorsMakefile reports whether a file has content that CMake did not write. The Makefiles of CMake have
+// absolute paths, and so cannot build a copy.
+func isAuthorsMakefile(file string) bool {
+	return fileinfo.HasContent(file) && !strings.HasPrefix(fileinfo.TextOf(file), "# CMAKE generated file")
+}
 
 // sourceLanguages returns those languages of the folder's sources that compile to an executable. It also
 // reports whether the folder has sources in any other language.

@@ -13,6 +13,11 @@ import (
 // UsedSources returns file and the nearby sources that declare the names it uses, directly or
 // indirectly. It is a breadth-first search from each identifier to a source that declares it.
 func UsedSources(file string, l lang.Language) []string {
+	return UsedSourcesBelow(packageRoot(file, l), file, l)
+}
+
+// UsedSourcesBelow is like [UsedSources], but searches the folder root.
+func UsedSourcesBelow(root, file string, l lang.Language) []string {
 	if l.References.DeclarationPattern == "" {
 		return []string{file}
 	}
@@ -27,14 +32,14 @@ func UsedSources(file string, l lang.Language) []string {
 	// Of two versions of a module, prefer the one that is named after its header, and that is no backup.
 	rank := func(source string) int {
 		switch {
-		case fileinfo.BackupName.MatchString(filepath.Base(source)):
+		case fileinfo.BackupName.MatchString(filepath.ToSlash(strings.TrimPrefix(source, root))):
 			return 2
 		case fileinfo.IsFile(strings.TrimSuffix(source, filepath.Ext(source)) + ".h"):
 			return 0
 		}
 		return 1
 	}
-	for _, source := range slices.SortedStableFunc(slices.Values(sourcesAround(file, l)), func(a, b string) int { return rank(a) - rank(b) }) {
+	for _, source := range slices.SortedStableFunc(slices.Values(sourcesAround(root, file, l)), func(a, b string) int { return rank(a) - rank(b) }) {
 		for _, name := range declaredIn(source) {
 			declares[name] = append(declares[name], source)
 		}
@@ -52,19 +57,24 @@ func UsedSources(file string, l lang.Language) []string {
 		}
 	}
 	if l.References.FolderIsPackage && len(sources) > 1 { // take the whole package, for its init functions
-		return append([]string{file}, sourcesAround(file, l)...)
+		return append([]string{file}, sourcesAround(root, file, l)...)
 	}
 	return sources
 }
 
-// sourcesAround lists the nearby sources that may be compiled together with file. It searches from the root of
-// file's package tree, and keeps the maxReferenced shallowest. It excludes tests, files that file already includes,
-// duplicates such as "x (1).c", and sources with a main function that would clash with the one in file.
-func sourcesAround(file string, l lang.Language) []string {
+// packageRoot returns the root of the file's package tree or, in a language without one, the file's folder.
+func packageRoot(file string, l lang.Language) string {
 	root := filepath.Dir(file)
 	if match := regexp.MustCompile(`(?m)^\s*package\s+([\w.]+)`).FindStringSubmatch(fileinfo.TextOf(file)); match != nil && l.SourcesInSubfolders {
 		root = strings.TrimSuffix(root, filepath.FromSlash("/"+strings.ReplaceAll(match[1], ".", "/")))
 	}
+	return root
+}
+
+// sourcesAround lists the sources below root that may be compiled together with file. It keeps the maxReferenced
+// shallowest. It excludes tests, files that file already includes, duplicates such as "x (1).c", and sources with a
+// main function that would clash with the one in file.
+func sourcesAround(root, file string, l lang.Language) []string {
 	included := Referenced(file, Anywhere).Paths
 	recursive := !l.References.FolderIsPackage
 	all := fileinfo.FilesBelow(root, recursive, func(name string) bool { return l.MatchesFile(name) && !strings.HasSuffix(name, "_test.go") })
