@@ -125,6 +125,7 @@ func studentSections(class Index) []section {
 			return "", slices.Contains(class.OtherCases, s.ID)
 		})},
 		{"programs that pass every case and fail a further trace", where("fails a further trace", func(s Summary) (string, bool) { return "", s.FailsUnscored })},
+		{"programs that crash or answer differently from run to run, so that the score depends on chance", where("flaky", func(s Summary) (string, bool) { return "", s.Flaky })},
 		{"overrides above the maximum", aboveMaximumEntries(class.Summaries)},
 		{"chosen programs that are not in the submission, so that isrgrade chose another", entriesOfKind(KindMissingProgram, class.Notices.Entries)},
 		{"overrides of students without a submission", personEntries("no effect"+keyDetail+"no submission", class.Notices.UnusedOverrides)},

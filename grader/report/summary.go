@@ -23,6 +23,7 @@ type Summary struct {
 	// FailsUnscored reports whether the program passes every case, but fails on a further trace that the
 	// grader tried and that does not count toward the score.
 	FailsUnscored         bool
+	Flaky                 bool   // two runs on the same input differed
 	Dialect, OtherDialect string // the format that was graded, and another that the program seems to use
 	Late                  string // how late the submission was, as the platform reports it
 	CPUMS                 int64  // total CPU time of the cases, in milliseconds
@@ -61,7 +62,7 @@ func Summarize(r result.Result) Summary {
 		Fingerprint: r.Fingerprint, SHA256: r.SHA256, SourceSHA256: r.SourceSHA256,
 		Late: r.Late, CPUMS: used.CPUMS, PeakRSSKB: used.PeakRSSKB,
 		HiddenCases: r.HiddenCases, Confinement: r.Confinement, Note: wording.Note(r),
-		FailsUnscored: wording.FailsUnscored(r), Dialect: r.Dialect, OtherDialect: r.OtherDialect,
+		FailsUnscored: wording.FailsUnscored(r), Flaky: r.Flaky != nil, Dialect: r.Dialect, OtherDialect: r.OtherDialect,
 		Behavior: r.Behavior, Cause: causeOfZero(r), GradedFile: r.GradedFile, Doubts: r.Doubts,
 		GradedScore: r.GradedScore, Override: r.Override, PointsSet: r.PointsSet, Reviewed: r.Reviewed, Starter: r.Starter,
 	}

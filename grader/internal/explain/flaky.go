@@ -24,7 +24,7 @@ const flakyRepeats = 12
 
 // findFlaky checks whether the program prints different outputs for the same input, which would make every
 // other finding unreliable. It picks one failed case for each kind of failure and reruns these cases in
-// turn. It returns nil if every rerun matches the first run.
+// turn. It returns nil if every rerun that ends in time matches the first run.
 func (p *pass) findFlaky(ctx context.Context, runs []trial.Run) (*result.Flaky, error) {
 	indices := slices.DeleteFunc(trial.FirstOfEachKind(runs), func(i int) bool {
 		return runs[i].Verdict != result.WrongAnswer && runs[i].Verdict != result.RunTimeError
@@ -42,6 +42,9 @@ func (p *pass) findFlaky(ctx context.Context, runs []trial.Run) (*result.Flaky, 
 	}
 	for i := range repeated {
 		first, second := &runs[indices[i%len(indices)]], &repeated[i]
+		if trial.TimedOut(*second) { // a busy machine can cause that
+			continue
+		}
 		if second.Verdict != first.Verdict || !slices.Equal(second.Lines, first.Lines) {
 			return NewFlaky(first.Label(), first, second), nil
 		}
