@@ -124,7 +124,7 @@ func (p *preparer) runBuild(ctx context.Context, w workspace.Dir, r recipe.Recip
 		values["{main}"] = "./" + r.Sources[0]
 	}
 	words := expand(r.Language.Build, values, withDotSlash(r.Sources))
-	spec := commandInFolder(w.ProgramDir, append(words, r.HiddenFlags...))
+	spec := commandInFolder(w.ProgramDir, slices.Concat(words, r.IncludeFlags("."), r.HiddenFlags))
 	spec.Env = slices.Concat(env, []string{"PATH=" + machine.SearchPath(tools)}, replacePlaceholders(r.Language.BuildEnv, values))
 	spec.Read = fileinfo.MinimalPaths(slices.Concat(reads, r.ReadPaths, r.BuildReadPaths, p.options.AllowRead, []string{w.Root}))
 	spec.Write = []string{w.Src, w.Out, w.Cache}
@@ -136,7 +136,7 @@ func (p *preparer) runBuild(ctx context.Context, w workspace.Dir, r recipe.Recip
 		outcome.Stderr = append(outcome.Stdout[max(0, int64(len(outcome.Stdout))-limits.Stderr):], outcome.Stderr...)
 	}
 	if outcome.Ending != runner.Exited || outcome.ExitCode != 0 {
-		shown := expand(r.Language.Build, shownPlaceholders(r, tools), r.Sources)
+		shown := append(expand(r.Language.Build, shownPlaceholders(r, tools), r.Sources), r.IncludeFlags(".")...)
 		return Build{}, &CompileError{Language: r.Language.Name, Command: shown, Output: outcome.Stderr, Outcome: outcome, Limits: limits}
 	}
 	return Build{Steps: 1, Wall: outcome.Wall, CPU: outcome.CPU, PeakRSS: outcome.PeakRSS, Output: outcome.Stderr}, nil

@@ -24,7 +24,7 @@ type Compiled struct {
 	submission Submission
 	build      *buildState // nil for a command, and after an error
 	products   products
-	divisible  []string // the sources of a failed build that may be tried with fewer
+	inputs     *buildInputs // nil if they cannot be changed
 }
 
 // products describes the executables or classes that a build made. It is the zero value for a language

@@ -141,7 +141,7 @@ func (p *preparer) confirmOtherFiles(ctx context.Context, check *courseCheck, r 
 		return // an interpreter loads files only when the program runs
 	}
 	if r.Language.CompileTogether {
-		check.addFiles(refs.UsedSources(check.main, r.Language)[1:]) // without the main file
+		check.addFiles(refs.UsedSources(filepath.Dir(check.main), check.main, r.Language)[1:]) // without the main file
 	}
 	if len(check.otherFiles) > 0 && p.buildsAlone(ctx, check.main, r) {
 		check.otherFiles = nil

@@ -50,6 +50,7 @@ type CompileError struct {
 	Outcome  runner.Outcome
 	Limits   runner.Limits // the limits under which the step ran
 	Version  string        // the compiler's version; may be empty
+	Unused   []string      // if the link failed, the sources in C and C++ that were left out
 }
 
 // offlineNote is shown with a failed build whose output mentions the network.
@@ -71,8 +72,11 @@ var networkPhrases = []string{
 	"network is unreachable", "connection refused",
 }
 
-// Note returns a hint if the build failed for lack of a network, or "".
+// Note returns a hint if the build failed for lack of a network or perhaps of a source, or "".
 func (e *CompileError) Note() string {
+	if len(e.Unused) > 0 {
+		return "The build did not use " + failure.QuoteList(e.Unused) + ". It leaves out tests, backups, other languages and files with a main function. If the program needs one of them, add a Makefile."
+	}
 	output := strings.ToLower(string(e.Output))
 	for _, words := range networkPhrases {
 		if strings.Contains(output, words) {

@@ -45,6 +45,7 @@ func manualCommands(w workspace.Dir, r recipe.Recipe, spec runner.Spec, args []s
 		"{product}": spec.Argv[len(spec.Argv)-1], // the Java class to run
 	}
 	commands := ShellCommands{Build: expand(l.ManualBuild, values, sources), Run: expand(l.ManualRun, values, sources)}
+	commands.Build = append(commands.Build, r.IncludeFlags(folder)...)
 	if l.ManualRun == "{./main}" { // an executable, or a script in an unknown language
 		commands.Run = withInterpreter(commands.Run[0])
 	}

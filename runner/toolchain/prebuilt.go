@@ -23,8 +23,8 @@ func Fallbacks(folder string, programs []Program) []Program {
 	s := searchFolder(folder)
 	found := s.backups
 	for _, name := range s.executables() {
-		_, isSource := lang.OfFile(withoutBackupSuffix(name))
-		if !isSource && !slices.ContainsFunc(programs, func(p Program) bool { return p.Name == name }) {
+		_, isSource := lang.OfFile(fileinfo.WithoutBackupSuffix(name))
+		if !isSource && !s.isOldBuild(name) && !slices.ContainsFunc(programs, func(p Program) bool { return p.Name == name }) {
 			found = append(found, Program{Name: name, Minor: true, Prebuilt: isBinary(filepath.Join(folder, name))})
 		}
 	}
@@ -32,7 +32,7 @@ func Fallbacks(folder string, programs []Program) []Program {
 		return found
 	}
 	for _, program := range slices.Concat(programs, found) {
-		if !program.Prebuilt && !isCompiled(withoutBackupSuffix(program.Name)) {
+		if !program.Prebuilt && !isCompiled(fileinfo.WithoutBackupSuffix(program.Name)) {
 			program.Prebuilt, program.Minor = true, true
 			found = append(found, program)
 		}

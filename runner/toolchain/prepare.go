@@ -96,7 +96,7 @@ func (p *preparer) compilePath(ctx context.Context, submission Submission) Compi
 	switch course, isCourse := CourseFolder(submission.Path); {
 	case submission.Program != nil && !submission.Program.Default: // the caller chose another program of the folder
 		copyTo = func(w *workspace.Dir) (recipe.Recipe, string, error) {
-			return submission.Program.copyTo(w, submission.Path, nil)
+			return submission.Program.copyTo(w, submission.Path, sourceChoice{})
 		}
 	case isCourse:
 		if entry, ok := entryBesideManifest(course); ok && p.options.Local { // treat the folder as its main file
@@ -106,14 +106,11 @@ func (p *preparer) compilePath(ctx context.Context, submission Submission) Compi
 		copyTo = func(w *workspace.Dir) (recipe.Recipe, string, error) { return copyCourse(*w, course) }
 	}
 	compiled := p.copyAndBuild(ctx, submission, copyTo)
-	switch {
-	case submission.Program == nil:
-	case p.options.Local:
-		compiled = p.buildWithoutBackups(ctx, submission, copyTo, compiled)
-	default:
-		compiled = p.buildWithFewerSources(ctx, submission, compiled)
+	if submission.Program != nil {
+		compiled = p.rebuild(ctx, submission, compiled)
 	}
-	return p.buildWithOtherFolders(ctx, submission, copyTo, compiled)
+	compiled.recordUnusedSources(submission.Path)
+	return compiled
 }
 
 // compileFile compiles a submission that is a single file. If the file is the user's own (Options.Local),
@@ -146,7 +143,7 @@ func (p *preparer) copyAndBuild(ctx context.Context, submission Submission, copy
 	if program := submission.Program; err == nil && program != nil && !program.Prebuilt { // it must not use binaries that were handed in
 		err = removeBuildOutput(w.Src)
 	}
-	c := Compiled{submission: submission}
+	c := Compiled{submission: submission, inputs: inputsOf(w, r)}
 	if err == nil {
 		// Find the reasons why the course "Build Kafka" might reject the program.
 		check := p.findCourseRisks(w, r, submission.Path)
@@ -159,11 +156,7 @@ func (p *preparer) copyAndBuild(ctx context.Context, submission Submission, copy
 	// A failure to clean up does not change the result.
 	if err != nil {
 		_ = w.Temp.Remove()
-		failed := Compiled{common: c.common, err: failure.WithSubject(submission.Path, err)}
-		if len(r.Sources) > 1 && !r.IsCourseEntryPoint {
-			failed.divisible = r.Sources
-		}
-		return failed
+		return Compiled{common: c.common, inputs: c.inputs, err: failure.WithSubject(submission.Path, err)}
 	}
 	_ = removal.All(w.Cache)
 	return c

@@ -6,7 +6,6 @@ import (
 	"maps"
 	"path"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -52,7 +51,7 @@ const (
 func Programs(folder string) []Program {
 	if !fileinfo.IsFolder(folder) {
 		if _, known := lang.OfFile(folder); known || fileinfo.IsProgramFile(folder) {
-			return markOwn([]Program{{Name: filepath.Base(folder), Default: true, Prebuilt: isBinary(folder)}})
+			return ranked([]Program{{Name: filepath.Base(folder), Default: true, Prebuilt: isBinary(folder)}})
 		}
 		return nil
 	}
@@ -71,28 +70,7 @@ func Programs(folder string) []Program {
 		// A JavaScript file with a TypeScript source of the same name is generated.
 		s.programs[i].Minor = program.Minor || strings.HasSuffix(program.Name, ".js") && slices.Contains(s.sources, strings.TrimSuffix(program.Name, ".js")+".ts")
 	}
-	slices.SortStableFunc(s.programs, func(a, b Program) int { return cmp.Compare(a.rank(), b.rank()) })
-	return markOwn(s.programs)
-}
-
-// HasMainName reports whether p is a project, or has a usual name for a main file, such as main.py.
-func (p Program) HasMainName() bool {
-	l, isSource := lang.OfFile(p.Name)
-	_, hasUsualName := lang.PickMain([]string{p.Name}, l.MainStems, fileinfo.Stem)
-	return hasUsualName || p.projectDir != "" || !isSource
-}
-
-// rank orders the programs of a folder; a lower rank is more likely the solution.
-func (p Program) rank() int {
-	switch {
-	case p.Default && !p.Minor:
-		return 0
-	case p.Minor:
-		return 3
-	case p.HasMainName():
-		return 1
-	}
-	return 2
+	return ranked(slices.DeleteFunc(s.programs, func(p Program) bool { return s.isOldBuild(p.Name) }))
 }
 
 // programSearch holds the state of [Programs].
@@ -124,6 +102,16 @@ func (s *programSearch) executables() []string {
 	})
 }
 
+// isOldBuild reports whether a file is a binary in a build folder, and the submission has sources from which
+// it may have been built. They may have changed since.
+func (s *programSearch) isOldBuild(name string) bool {
+	isIDEFolder := func(folder string) bool {
+		return slices.Contains([]string{"bin", "debug", "release"}, strings.ToLower(folder))
+	}
+	inBuildFolder := fileinfo.IsOutput(name) || slices.ContainsFunc(strings.Split(path.Dir(name), "/"), isIDEFolder)
+	return inBuildFolder && slices.ContainsFunc(s.sources, isCompiled) && isBinary(filepath.Join(s.root, name))
+}
+
 func (s *programSearch) visit(file string, entry fs.DirEntry, err error) error {
 	if s.visited++; s.visited > fileinfo.MaxEntries {
 		return fs.SkipAll
@@ -139,7 +127,7 @@ func (s *programSearch) visit(file string, entry fs.DirEntry, err error) error {
 	case entry.IsDir():
 		return s.visitFolder(name)
 	}
-	original := withoutBackupSuffix(name)
+	original := fileinfo.WithoutBackupSuffix(name)
 	l, known := lang.OfFile(original)
 	switch {
 	case !known || !entry.Type().IsRegular() || entry.Name()[0] == '.' || strings.HasSuffix(original, ".d.ts"):
@@ -150,11 +138,6 @@ func (s *programSearch) visit(file string, entry fs.DirEntry, err error) error {
 	}
 	return nil
 }
-
-// backupSuffix matches what editors and people append to the name of a copy, as in leader.c.bak.
-var backupSuffix = regexp.MustCompile(`(?i)(?:~|\.(?:bak|backup|old|orig|save)\d*)$`)
-
-func withoutBackupSuffix(name string) string { return backupSuffix.ReplaceAllString(name, "") }
 
 // isLibrary reports whether a folder holds generated or third-party code.
 func (s *programSearch) isLibrary(name string) bool {
@@ -192,9 +175,7 @@ func (s *programSearch) visitFolder(name string) error {
 }
 
 // isTestOrOutput reports whether a path is among tests or build output.
-func isTestOrOutput(name string) bool {
-	return recipe.TestName.MatchString(name) || slices.ContainsFunc(strings.Split(path.Dir(name), "/"), toolfolder.IsOptional)
-}
+func isTestOrOutput(name string) bool { return fileinfo.IsTest(name) || fileinfo.IsOutput(name) }
 
 // addSources adds each source that may be a main file.
 func (s *programSearch) addSources() {
@@ -268,6 +249,11 @@ func (s *programSearch) addDefault() {
 	}
 	mains := slices.DeleteFunc(slices.Clone(r.Sources), func(name string) bool { return !r.Language.HasMain(fileinfo.TextOf(filepath.Join(w.ProgramDir, name))) })
 	if len(mains) > 1 && r.Language.CompileTogether {
+		return
+	}
+	mentionsMain := func(name string) bool { return mentions(fileinfo.TextOf(filepath.Join(w.ProgramDir, name)), "main") }
+	hasProgram := slices.ContainsFunc(s.programs, func(p Program) bool { return !p.Minor && !fileinfo.IsAside(p.Name) })
+	if r.Language.HasHeaders() && hasProgram && !slices.ContainsFunc(r.Sources, mentionsMain) { // they are its modules
 		return
 	}
 	name, _ := filepath.Rel(s.root, filepath.Join(w.ProgramDir, r.MainFile(w.ProgramDir)))

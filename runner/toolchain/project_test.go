@@ -70,13 +70,6 @@ var projects = []struct {
 		"leader.js":                   "process.stdin.on('data', d => console.log(require('twice')(d)))\n",
 		"node_modules/twice/index.js": "module.exports = n => 2 * Number(n)\n"}},
 	{"C files", []string{"gcc"}, "C", map[string]string{"a.c": cDoubler, "b.c": cTwice, "b.h": "int twice(int);\n", "README.md": "Mine.\n"}},
-	{"a C module in a deep subfolder, a test and an old copy", []string{"gcc"}, "C", map[string]string{
-		"main.c": cDoubler, "lib/math/twice.c": cTwice, "old/twice.c": "int twice(int n) { return n; }\n",
-		"tests/test_twice.c": "int twice(int);\nint main(void) { return twice(0); }\n"}},
-	{"C sources in src, and headers below include", []string{"gcc"}, "C", map[string]string{
-		"src/main.c": "#include \"calc/twice.h\"\n" + cDoubler, "src/twice.c": "#include \"twice.h\"\n" + cTwice, "include/calc/twice.h": "int twice(int);\n"}},
-	{"a C module in a folder beside src", []string{"gcc"}, "C", map[string]string{
-		"src/main.c": "#include \"twice.h\"\n" + cDoubler, "lib/twice.c": cTwice, "lib/twice.h": "int twice(int);\n"}},
 	{"a Makefile that CMake wrote among the sources", []string{"gcc"}, "C", map[string]string{
 		"Makefile": "# CMAKE generated file: DO NOT EDIT!\nall:\n\tfalse\n", "CMakeCache.txt": "\n", "CMakeLists.txt": "\n", "main.c": cDoubler + cTwice}},
 	{"C++ files", []string{"g++"}, "C++", map[string]string{

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"io/fs"
 	"os"
-	"path"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -44,7 +43,7 @@ func CommentsOf(extension string) (Comments, bool) {
 // folder is not a folder.
 func Sources(folder, languageName string, preferred []string) []string {
 	all := lang.All()
-	ranks := map[string]int{}
+	demerits := map[string][]bool{}
 	var names []string
 	entries := 0
 	_ = fs.WalkDir(os.DirFS(folder), ".", func(name string, entry fs.DirEntry, err error) error {
@@ -60,12 +59,12 @@ func Sources(folder, languageName string, preferred []string) []string {
 		at := slices.IndexFunc(all, func(l lang.Language) bool { return l.MatchesFile(name) })
 		if entry.Type().IsRegular() && (at >= 0 || lang.IsHeader(name)) {
 			names = append(names, name)
-			ranks[name] = sourceRank(name, at >= 0, at >= 0 && all[at].Name == languageName, preferred)
+			demerits[name] = sourceDemerits(name, at < 0, at >= 0 && all[at].Name == languageName, preferred)
 		}
 		return nil
 	})
 	slices.SortStableFunc(names, func(a, b string) int {
-		return cmp.Or(ranks[b]-ranks[a], strings.Count(a, "/")-strings.Count(b, "/"))
+		return cmp.Or(fileinfo.CompareDemerits(demerits[a], demerits[b]), strings.Count(a, "/")-strings.Count(b, "/"))
 	})
 	return names
 }
@@ -80,13 +79,17 @@ func (p Program) Paths(folder string) []string {
 		return []string{filepath.Join(folder, p.projectDir)}
 	}
 	main := filepath.Join(folder, p.Name)
-	var paths []string
 	l, _ := lang.OfFile(main)
 	if module, found := l.ModuleAbove(filepath.Dir(main)); found && osfile.Within(module, folder) {
 		return []string{module} // it may import any of its packages
 	}
+	var sources []string
 	for _, source := range recipe.FromMain(main, folder).Sources {
-		paths = append(paths, refs.Referenced(filepath.Join(filepath.Dir(main), source), folder).Paths...)
+		sources = append(sources, filepath.Join(filepath.Dir(main), source))
+	}
+	paths, _ := refs.Headers(folder, sources)
+	for _, source := range sources {
+		paths = append(paths, refs.Referenced(source, folder).Paths...)
 	}
 	return fileinfo.MinimalPaths(paths)
 }
@@ -96,21 +99,9 @@ func isToolFolder(name string) bool {
 	return strings.HasPrefix(name, ".") || slices.Contains([]string{"node_modules", "vendor", "venv", "target", "__pycache__"}, name)
 }
 
-// sourceRank returns a score that is higher the more likely the file is to be the main file. Each
-// criterion is one bit of the score, so it outweighs all later ones together.
-func sourceRank(name string, notHeader, inLanguage bool, preferred []string) int {
-	base := strings.ToLower(fileinfo.Stem(path.Base(name)))
-	rank := 0
-	for _, holds := range []bool{ // the most important first
-		notHeader,
-		inLanguage,
-		slices.ContainsFunc(preferred, func(other string) bool { return sourceline.HasPathSuffix(name, other) }),
-		slices.Contains(lang.CommonMainStems[:], base) || base == "index" || base == "__main__",
-		!strings.Contains(strings.ToLower(name), "test"),
-	} {
-		if rank <<= 1; holds {
-			rank++
-		}
-	}
-	return rank
+// sourceDemerits returns what speaks against a file being the main file.
+func sourceDemerits(name string, isHeader, inLanguage bool, preferred []string) []bool {
+	_, hasMainName := lang.PickMain([]string{name}, []string{"index", "__main__"}, fileinfo.Stem)
+	isPreferred := slices.ContainsFunc(preferred, func(other string) bool { return sourceline.HasPathSuffix(name, other) })
+	return []bool{isHeader, !inLanguage, !isPreferred, !hasMainName, fileinfo.IsTest(name)}
 }

@@ -22,7 +22,7 @@ func (a attempt) candidates() []Candidate {
 	if nonEmpty := slices.DeleteFunc(slices.Clone(candidates), Candidate.isEmpty); len(nonEmpty) > 0 {
 		candidates = nonEmpty
 	}
-	slices.SortStableFunc(candidates, func(a, b Candidate) int { return slices.Compare(a.rank(), b.rank()) })
+	slices.SortStableFunc(candidates, func(a, b Candidate) int { return a.Submission.Program.Compare(*b.Submission.Program) })
 	return candidates
 }
 
@@ -100,17 +100,4 @@ func (c Candidate) isTestOrBackup() bool {
 // IsPrebuilt reports whether the candidate is a binary, or may use one that was handed in.
 func (c Candidate) IsPrebuilt() bool {
 	return c.Submission.Program != nil && c.Submission.Program.Prebuilt
-}
-
-// rank orders the candidates; a lower rank is more likely the solution. The order decides a tie, which
-// candidates are tried if there are too many, and whose errors are shown if none prints replies.
-func (c Candidate) rank() []int {
-	unlikely := []bool{c.IsPrebuilt(), c.isMinor(), c.renamed, !c.IsOwn(), !c.Submission.Program.HasMainName()}
-	rank := make([]int, len(unlikely))
-	for i, applies := range unlikely {
-		if applies {
-			rank[i] = 1
-		}
-	}
-	return rank
 }

@@ -31,12 +31,8 @@ func (s Staged) ChooseLocal(ctx context.Context, tester Tester) (Choice, error) 
 	if len(candidates) == 0 {
 		candidates = s.Candidates
 	}
-	trials, err := tryEach(ctx, tester, candidates, true /* score */)
-	if err != nil {
-		return Choice{}, err
-	}
-	best := preferFailing(candidates, trials, bestTrial(trials))
-	return s.localChoice(candidates[best], trials[best].product), nil
+	best, err := Staged{Candidates: candidates}.Choose(ctx, tester)
+	return s.localChoice(best.Candidate, best.Product), err
 }
 
 // localChoice describes the choice of a candidate. Modules and helper scripts are not among the other programs.

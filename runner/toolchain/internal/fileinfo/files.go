@@ -8,8 +8,6 @@ import (
 	"os"
 	"path"
 	"path/filepath"
-	"regexp"
-	"slices"
 	"strings"
 )
 
@@ -139,18 +137,8 @@ func RelativeToWorkDir(path string) string {
 	return path
 }
 
-// WithoutNumberedCopies removes a name such as "leader (1).py" if "leader.py" is also in names. The name does
-// not show which file is newer, so the original is kept.
-func WithoutNumberedCopies(names []string) []string {
-	return slices.DeleteFunc(slices.Clone(names), func(name string) bool {
-		groups := numberedCopy.FindStringSubmatch(name)
-		return groups != nil && slices.Contains(names, strings.TrimSpace(groups[1])+groups[2])
-	})
+// Relative returns the slash-separated path from folder to file. Both must be absolute, or both relative.
+func Relative(folder, file string) string {
+	name, _ := filepath.Rel(folder, file)
+	return filepath.ToSlash(name)
 }
-
-// numberedCopy matches a name such as "leader (1).py", which browsers give to a duplicate.
-var numberedCopy = regexp.MustCompile(`^(.+) ?\(\d+\)(\.[^.]*)$`)
-
-// BackupName matches the paths that people, file managers and editors give to a copy.
-var BackupName = regexp.MustCompile(`(?:^|[^A-Za-z])(?i:old|bak|backups?|copy|kopie|copie|copia|orig|tempCodeRunnerFile)(?:[^A-Za-z]|$)` +
-	`|[a-z](?:Old|Backup|Copy)\d*\.|\(\d+\)\.`)

@@ -103,11 +103,14 @@ const (
 	declarationOfJavaLike = `(?m)\b(?:class|interface|enum(?:\s+class)?|record|struct|object)\s+(\w+)|^(?:\w+ )*(?:fun|val|var|typealias)\s+(?:[\w<>]+\.)?(\w+)`
 )
 
-// WithIncludeFolders returns a copy of l whose compiler also looks for headers in the usual include
-// folders and in those that the user's environment lists, as in CPATH.
+// HasHeaders reports whether the language's compiler searches folders for headers, as in C and C++.
+func (l Language) HasHeaders() bool { return l.References.IncludeVariable != "" }
+
+// WithIncludeFolders returns a copy of l whose compiler also looks for headers in the folders that the user's
+// environment lists, as in CPATH.
 func (l Language) WithIncludeFolders() Language {
-	if name := l.References.IncludeVariable; name != "" {
-		l.BuildEnv = append(slices.Clip(l.BuildEnv), machine.PathVariable(name, append([]string{".", "include", "../include"}, machine.AbsolutePaths(os.Getenv(name))...)))
+	if name := l.References.IncludeVariable; os.Getenv(name) != "" {
+		l.BuildEnv = append(slices.Clip(l.BuildEnv), machine.PathVariable(name, machine.AbsolutePaths(os.Getenv(name))))
 	}
 	return l
 }

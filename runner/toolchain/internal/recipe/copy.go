@@ -67,15 +67,15 @@ func WithSiblings(file string, l lang.Language) (CopyFunc, bool) {
 	if !l.CompileTogether {
 		return nil, false
 	}
-	sources := refs.UsedSources(file, l)
-	var paths []string
+	sources := refs.UsedSources(dir, file, l)
+	paths, _ := refs.Headers(dir, sources)
 	for _, source := range sources {
 		paths = append(paths, refs.Referenced(source, refs.Anywhere).Paths...)
 	}
 	if root, ok := l.ModuleAbove(dir); ok {
 		l = l.InModule()
 		paths = append(append(paths, l.Module.Files(root)...), filepath.Join(root, l.Module.Manifest))
-	} else if len(sources) == 1 {
+	} else if len(fileinfo.MinimalPaths(paths)) == len(fileinfo.MinimalPaths(refs.Referenced(file, refs.Anywhere).Paths)) { // the first build had them all
 		return nil, false
 	}
 	return func(w *workspace.Dir) (Recipe, string, error) {
@@ -104,5 +104,5 @@ func (r Recipe) recopy(w *workspace.Dir, paths, sources []string) (Recipe, strin
 	inner, _ := filepath.Rel(root, filepath.Dir(sources[0]))
 	w.ProgramDir, r.OriginalDir = filepath.Join(w.Src, inner), fileinfo.RelativeToWorkDir(root)
 	r, err = r.withSources(sources).ConvertAndRename(*w)
-	return r, workspace.HashFolder(items), err
+	return r.WithHeaders(w), workspace.HashFolder(items), err
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"isrgrade/internal/osfile"
@@ -74,7 +75,7 @@ func FromMain(file, root string) Recipe {
 	}
 	sources := []string{file}
 	if l.CompileTogether {
-		sources = refs.UsedSources(file, l)
+		sources = refs.UsedSources(root, file, l)
 	}
 	return Recipe{Language: l}.withSources(sources)
 }
@@ -89,4 +90,44 @@ func (r Recipe) withSources(files []string) Recipe {
 	}
 	r.RequestedProduct, r.Language = fileinfo.Stem(r.Sources[0]), r.Language.WithIncludeFolders()
 	return r
+}
+
+// WithHeaders lets the compiler of a program in C or C++ find its headers anywhere in the copy w. If a source is
+// outside the main file's folder, it moves the build to the top of the copy, so that messages name every file
+// from there.
+func (r Recipe) WithHeaders(w *workspace.Dir) Recipe {
+	if !r.Language.HasHeaders() {
+		return r
+	}
+	sources := r.SourcePaths(*w)
+	headers, folders := refs.Headers(w.Src, sources)
+	if slices.ContainsFunc(slices.Concat(sources, headers), func(file string) bool { return !osfile.Within(file, w.ProgramDir) }) {
+		w.ProgramDir = w.Src
+	}
+	for i, folder := range folders {
+		folders[i].Path = fileinfo.Relative(w.ProgramDir, folder.Path)
+	}
+	r.Sources, r.IncludeFolders = nil, folders
+	for _, source := range sources {
+		r.Sources = append(r.Sources, fileinfo.Relative(w.ProgramDir, source))
+	}
+	return r
+}
+
+// SourcePaths returns the absolute paths of the sources in the copy w.
+func (r Recipe) SourcePaths(w workspace.Dir) []string {
+	var paths []string
+	for _, name := range r.Sources {
+		paths = append(paths, filepath.Join(w.ProgramDir, name))
+	}
+	return paths
+}
+
+// IncludeFlags returns the compiler's flags for r.IncludeFolders, if the program's folder has the given path.
+func (r Recipe) IncludeFlags(programDir string) []string {
+	var flags []string
+	for _, folder := range r.IncludeFolders {
+		flags = append(flags, folder.Flag, filepath.Join(programDir, folder.Path))
+	}
+	return flags
 }

@@ -12,6 +12,7 @@ import (
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/lang"
 	"isrgrade/runner/toolchain/internal/machine"
+	"isrgrade/runner/toolchain/internal/refs"
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
@@ -19,19 +20,20 @@ import (
 // the build needs.
 type Recipe struct {
 	Language           lang.Language
-	Sources            []string       // relative to workspace.Dir.ProgramDir, with slashes; the main file first
-	OptionalTools      []machine.Need // tools that the build may use if they are installed
-	UnusedSources      []string       // sources that are not part of the program, such as other versions
-	OriginalDir        string         // the folder that workspace.Dir.Src is a copy of
-	RequestedProduct   string         // the class or executable that the user named, if any
-	NodeModules        string         // a node_modules folder outside the copy
-	ReadPaths          []string       // paths outside the copy that the build and the program may read
-	BuildReadPaths     []string       // paths outside the copy that only the build may read
-	TypeScriptRecipe   *Recipe        // the same program from its TypeScript sources, if it has them
-	MakeLanguages      []string       // the languages that its Makefile compiles
-	IsCourseEntryPoint bool           // set if the program is the main file of a "Build Kafka" course folder
-	Standard           string         // the flags for the language version with which it was built
-	HiddenFlags        []string       // extra compiler flags that error messages do not show
+	Sources            []string             // relative to workspace.Dir.ProgramDir, with slashes; the main file first
+	OptionalTools      []machine.Need       // tools that the build may use if they are installed
+	UnusedSources      []string             // sources that are not part of the program, such as other versions
+	OriginalDir        string               // the folder that workspace.Dir.Src is a copy of
+	RequestedProduct   string               // the class or executable that the user named, if any
+	NodeModules        string               // a node_modules folder outside the copy
+	ReadPaths          []string             // paths outside the copy that the build and the program may read
+	BuildReadPaths     []string             // paths outside the copy that only the build may read
+	TypeScriptRecipe   *Recipe              // the same program from its TypeScript sources, if it has them
+	MakeLanguages      []string             // the languages that its Makefile compiles
+	IsCourseEntryPoint bool                 // set if the program is the main file of a "Build Kafka" course folder
+	Standard           string               // the flags for the language version with which it was built
+	IncludeFolders     []refs.IncludeFolder // relative to workspace.Dir.ProgramDir
+	HiddenFlags        []string             // extra compiler flags that error messages do not show
 }
 
 // A Recognizer returns the recipe for a folder of one kind, such as a Go module. It reports false if

@@ -64,16 +64,13 @@ func (r Recipe) sourcesWithOneMain(texts map[string]string) ([]string, error) {
 	return append([]string{main}, parts...), nil
 }
 
-// TestName matches a name or path that has the word "test" or "tests".
-var TestName = regexp.MustCompile(`(?i)(?:^|[^a-z])tests?(?:[^a-z]|$)`)
-
 // unusedSources returns the sources that a program in an interpreted language does not use. Of all
 // sources, those in kept were chosen as the program. A source also counts
 // as used if another source loads it, if it is a test, or if it is __init__.py.
 func unusedSources(all, kept []string, texts map[string]string) []string {
 	var unused []string
 	for _, name := range all {
-		if !slices.Contains(kept, name) && name != "__init__.py" && !TestName.MatchString(fileinfo.Stem(name)) && !lang.IsLoaded(name, texts) {
+		if !slices.Contains(kept, name) && name != "__init__.py" && !fileinfo.IsTest(name) && !lang.IsLoaded(name, texts) {
 			unused = append(unused, name)
 		}
 	}

@@ -11,13 +11,12 @@ import (
 )
 
 // UsedSources returns file and the nearby sources that declare the names it uses, directly or
-// indirectly. It is a breadth-first search from each identifier to a source that declares it.
-func UsedSources(file string, l lang.Language) []string {
-	return UsedSourcesBelow(packageRoot(file, l), file, l)
-}
-
-// UsedSourcesBelow is like [UsedSources], but searches the folder root.
-func UsedSourcesBelow(root, file string, l lang.Language) []string {
+// indirectly. It is a breadth-first search from each identifier to a source that declares it. In C and C++, whose
+// modules may be anywhere, it searches the folder root, and otherwise the file's packages.
+func UsedSources(root, file string, l lang.Language) []string {
+	if !l.HasHeaders() {
+		root = packageRoot(file, l)
+	}
 	if l.References.DeclarationPattern == "" {
 		return []string{file}
 	}
@@ -29,17 +28,7 @@ func UsedSourcesBelow(root, file string, l lang.Language) []string {
 		return names
 	}
 	declares := map[string][]string{} // maps a name to the sources that declare it
-	// Of two versions of a module, prefer the one that is named after its header, and that is no backup.
-	rank := func(source string) int {
-		switch {
-		case fileinfo.BackupName.MatchString(filepath.ToSlash(strings.TrimPrefix(source, root))):
-			return 2
-		case fileinfo.IsFile(strings.TrimSuffix(source, filepath.Ext(source)) + ".h"):
-			return 0
-		}
-		return 1
-	}
-	for _, source := range slices.SortedStableFunc(slices.Values(sourcesAround(root, file, l)), func(a, b string) int { return rank(a) - rank(b) }) {
+	for _, source := range byLikelihood(root, file, sourcesAround(root, file, l)) {
 		for _, name := range declaredIn(source) {
 			declares[name] = append(declares[name], source)
 		}
@@ -57,9 +46,54 @@ func UsedSourcesBelow(root, file string, l lang.Language) []string {
 		}
 	}
 	if l.References.FolderIsPackage && len(sources) > 1 { // take the whole package, for its init functions
-		return append([]string{file}, sourcesAround(root, file, l)...)
+		others := slices.DeleteFunc(sourcesAround(root, file, l), func(source string) bool {
+			return !isUsed(source) && fileinfo.IsBackup(filepath.Base(source))
+		})
+		return append([]string{file}, others...)
 	}
 	return sources
+}
+
+// Modules returns the sources below root that may belong to the main file, although it does not seem to use them.
+// Tests and backups do not count, nor does a source with the name of one in used.
+func Modules(root string, used []string, l lang.Language) []string {
+	all := slices.Clone(used)
+	for _, source := range byLikelihood(root, used[0], sourcesAround(root, used[0], l)) {
+		isNamesake := func(other string) bool { return filepath.Base(other) == filepath.Base(source) }
+		if !slices.ContainsFunc(all, isNamesake) && !fileinfo.IsAside(fileinfo.Relative(filepath.Dir(used[0]), source)) {
+			all = append(all, source)
+		}
+	}
+	return all[len(used):]
+}
+
+// byLikelihood sorts sources or headers below root, so that of two versions of a module the one that the main file
+// means comes first. It drops a backup whose original is there, since that must not make up for a fault.
+func byLikelihood(root, main string, files []string) []string {
+	included := Referenced(main, root).WithoutMain()
+	hasHeader := map[string]bool{} // by stem
+	for _, header := range fileinfo.FilesBelow(root, fileinfo.Recursive, lang.IsHeader) {
+		hasHeader[fileinfo.Stem(filepath.Base(header))] = true
+	}
+	// The main file may itself be in a backup, whose files are then the right ones.
+	isAside := func(file string) bool { return fileinfo.IsAside(fileinfo.Relative(filepath.Dir(main), file)) }
+	demerits, originals := map[string][]bool{}, map[string]bool{}
+	for _, file := range files {
+		fromMain := fileinfo.Relative(filepath.Dir(main), file)
+		stem := strings.TrimSuffix(file, filepath.Ext(file))
+		folder, _, inFolder := strings.Cut(strings.TrimLeft(fromMain, "./"), "/")
+		demerits[file] = []bool{
+			isAside(file),
+			!slices.ContainsFunc(included, func(header string) bool { return strings.HasPrefix(header, stem+".") }),
+			strings.HasPrefix(fromMain, "../"),
+			!hasHeader[filepath.Base(stem)],
+			inFolder && !slices.Contains([]string{"src", "lib", "include", "inc"}, folder),
+		}
+		originals[filepath.Base(file)] = originals[filepath.Base(file)] || !isAside(file)
+	}
+	files = slices.DeleteFunc(slices.Clone(files), func(file string) bool { return isAside(file) && originals[filepath.Base(file)] })
+	slices.SortStableFunc(files, func(a, b string) int { return fileinfo.CompareDemerits(demerits[a], demerits[b]) })
+	return files
 }
 
 // packageRoot returns the root of the file's package tree or, in a language without one, the file's folder.

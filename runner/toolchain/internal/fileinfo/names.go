@@ -1,0 +1,60 @@
+package fileinfo
+
+import (
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"isrgrade/internal/toolfolder"
+)
+
+// This file has all the patterns by which a slash-separated path is taken for a backup, a test or build output.
+var (
+	backupWord = regexp.MustCompile(`(?:^|[^A-Za-z])(?i:old|bak|backups?|copy|kopie|copie|copia|orig|tempCodeRunnerFile)(?:[^A-Za-z]|$)` +
+		`|[a-z](?:Old|Backup|Copy)\d*\.|\(\d+\)\.`)
+	backupSuffix = regexp.MustCompile(`(?i)(?:~|\.(?:bak|backup|old|orig|save)\d*)$`)
+	numberedCopy = regexp.MustCompile(`^(.+) ?\(\d+\)(\.[^.]*)$`)
+	testWord     = regexp.MustCompile(`(?i:(?:^|[^a-z])tests?(?:[^a-z]|$))|[a-z]Tests?\.|(?:^|/)Test[A-Z]`)
+)
+
+// IsBackup reports whether a path is one that people, file managers and editors give to a copy.
+func IsBackup(name string) bool {
+	return backupWord.MatchString(name) || backupSuffix.MatchString(name)
+}
+
+// WithoutBackupSuffix turns a name such as leader.c.bak into leader.c.
+func WithoutBackupSuffix(name string) string { return backupSuffix.ReplaceAllString(name, "") }
+
+// WithoutNumberedCopies removes a name such as "leader (1).py" if "leader.py" is also in names. The name does
+// not show which file is newer, so the original is kept.
+func WithoutNumberedCopies(names []string) []string {
+	return slices.DeleteFunc(slices.Clone(names), func(name string) bool {
+		groups := numberedCopy.FindStringSubmatch(name)
+		return groups != nil && slices.Contains(names, strings.TrimSpace(groups[1])+groups[2])
+	})
+}
+
+// IsTest reports whether a path is named like a test, as tests/a.c and LeaderTest.java are.
+func IsTest(name string) bool { return testWord.MatchString(name) }
+
+// IsOutput reports whether a path is in a folder that usually holds build output.
+func IsOutput(name string) bool {
+	return slices.ContainsFunc(strings.Split(path.Dir(name), "/"), toolfolder.IsOptional)
+}
+
+// IsAside reports whether a path is a test, a backup or build output, and so probably no part of the solution.
+func IsAside(name string) bool { return IsTest(name) || IsBackup(name) || IsOutput(name) }
+
+// CompareDemerits orders two files by what speaks against each. A demerit outweighs all later ones together.
+func CompareDemerits(a, b []bool) int {
+	for i := range a {
+		if a[i] && !b[i] {
+			return 1
+		}
+		if b[i] && !a[i] {
+			return -1
+		}
+	}
+	return 0
+}

@@ -1,0 +1,54 @@
+package toolchain
+
+import (
+	"cmp"
+	"path"
+	"slices"
+	"strings"
+
+	"isrgrade/runner/toolchain/internal/fileinfo"
+	"isrgrade/runner/toolchain/internal/lang"
+)
+
+// Compare orders programs by their names and contents, the likeliest solution first. It is the only such order:
+// it decides a tie, which programs are tried if there are too many, and whose errors are shown if none answers.
+func (p Program) Compare(other Program) int {
+	return fileinfo.CompareDemerits(p.demerits(), other.demerits())
+}
+
+func (p Program) demerits() []bool {
+	return []bool{p.Prebuilt, p.Minor, !p.Own, p.TestOrBackup, !p.HasMainName(), !p.Default}
+}
+
+// HasMainName reports whether p is a project, or has a usual name for a main file, such as main.py.
+func (p Program) HasMainName() bool {
+	l, isSource := lang.OfFile(p.Name)
+	_, hasUsualName := lang.PickMain([]string{p.Name}, l.MainStems, fileinfo.Stem)
+	return hasUsualName || p.projectDir != "" || !isSource
+}
+
+// ranked sets the fields TestOrBackup and Own, and sorts the programs. The top of a folder is the deepest folder
+// that has all other programs in it, so that the folder of an unpacked archive, or src, makes no difference.
+func ranked(programs []Program) []Program {
+	top := ""
+	for i, p := range programs {
+		programs[i].TestOrBackup = fileinfo.IsAside(p.Name)
+		if programs[i].TestOrBackup {
+			continue
+		}
+		top = cmp.Or(top, p.folder())
+		for top != "." && !strings.HasPrefix(p.folder()+"/", top+"/") {
+			top = path.Dir(top)
+		}
+	}
+	for i, p := range programs {
+		_, isSource := lang.OfFile(p.Name)
+		hasOwnName := isSource && slices.Contains([]string{"main", "leader"}, strings.ToLower(fileinfo.Stem(p.Name)))
+		programs[i].Own = p.folder() == top && (p.projectDir != "" || hasOwnName)
+	}
+	slices.SortStableFunc(programs, Program.Compare)
+	return programs
+}
+
+// folder returns the folder of the program's project or main file.
+func (p Program) folder() string { return cmp.Or(p.projectDir, path.Dir(p.Name)) }
