@@ -65,9 +65,9 @@ func drawTree(r *rand.Rand, binary string) tree {
 		t.files[t.main], t.files[header], t.files[module+extension] = cMain(include), "int leo(void);\n", cModule(t.leo)
 		clutter = append(clutter,
 			map[string]string{"tests/test_log" + extension: "int leo(void);\nint main(void) { return leo() != 20; }\n"},
-			map[string]string{pick(r, "old/", "backup/src/", "v1/") + "log" + extension: cModule(other)},
+			map[string]string{pick(r, "old/log", "backup/src/log", "v1/log", path.Dir(t.main)+"/log_old") + extension: cModule(other)},
 			map[string]string{"notes/ideas" + extension: "if (offset >= leo) caught_up = now;\n"},
-			map[string]string{pick(r, "build/", "cmake-build-debug/", "bin/Debug/") + "leader": binary},
+			map[string]string{pick(r, "build/", "cmake-build-debug/", "bin/Debug/", "") + "leader": binary, "CMakeCache.txt": "\n"},
 			map[string]string{"CMakeLists.txt": "project(leader)\n", "Makefile": "# CMAKE generated file: DO NOT EDIT!\nall:\n\tfalse\n",
 				"CMakeFiles/3.25/CompilerIdC/CMakeCCompilerId.c": "int main(void) { return 0; }\n"})
 	}

@@ -34,6 +34,10 @@ var untidyFolders = []struct {
 	{"Go beside two versions of a helper", "go", "main.go", files{"main.go": goDoubler, "twice.go": goTwice, "twice_old.go": goTwice}},
 	{"Go beside another package", "go", "main.go", files{"main.go": goDoubler, "twice.go": goTwice, "notes.go": "package notes\n"}},
 	{"a Go module with a fragment", "go", "main.go", files{"go.mod": "module m\n", "main.go": goDoubler, "twice.go": goTwice, "scratch.go": "package main\n" + fragment}},
+	{"a Go module with an old copy of its main file", "go", "go.mod", files{
+		"go.mod": "module m\n", "main.go": goDoubler, "main_old.go": goDoubler, "twice.go": goTwice}},
+	{"C with a module in a subfolder, and its old copy on top", "gcc", "main.c", files{
+		"main.c": cDoubler, "lib/twice.c": cTwice, "twice_old.c": "int twice(int n) { return n; }\n"}},
 	{"Go named like a test", "go", "main_test.go", files{"main.go": "package main\nfunc main() {}\n", "main_test.go": goDoubler, "twice.go": goTwice}},
 	{"Rust beside a fragment", "rustc", "work.rs", files{"work.rs": "mod twice;\n" + rustDouble, "twice.rs": rustTwice, "main.rs": fragment}},
 	{"Python in a backup", "python3", "leader.py~", files{"leader.py": pyWrong, "leader.py~": pyDoubler}},

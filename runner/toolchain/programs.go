@@ -109,6 +109,7 @@ func (s *programSearch) isOldBuild(name string) bool {
 		return slices.Contains([]string{"bin", "debug", "release"}, strings.ToLower(folder))
 	}
 	inBuildFolder := fileinfo.IsOutput(name) || slices.ContainsFunc(strings.Split(path.Dir(name), "/"), isIDEFolder)
+	inBuildFolder = inBuildFolder || fileinfo.IsFile(filepath.Join(s.root, path.Dir(name), "CMakeCache.txt"))
 	return inBuildFolder && slices.ContainsFunc(s.sources, isCompiled) && isBinary(filepath.Join(s.root, name))
 }
 
@@ -249,6 +250,10 @@ func (s *programSearch) addDefault() {
 	}
 	mains := slices.DeleteFunc(slices.Clone(r.Sources), func(name string) bool { return !r.Language.HasMain(fileinfo.TextOf(filepath.Join(w.ProgramDir, name))) })
 	if len(mains) > 1 && r.Language.CompileTogether {
+		return
+	}
+	isSpareModule := func(name string) bool { return fileinfo.IsBackup(name) && !slices.Contains(mains, name) }
+	if r.Language.HasHeaders() && len(mains) == 1 && slices.ContainsFunc(r.Sources, isSpareModule) { // another folder may have the original
 		return
 	}
 	mentionsMain := func(name string) bool { return mentions(fileinfo.TextOf(filepath.Join(w.ProgramDir, name)), "main") }

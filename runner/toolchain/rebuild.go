@@ -22,6 +22,9 @@ import (
 // that the compiler rejects, and at last alone. If all fail, it returns the build with the most sources.
 func (p *preparer) rebuild(ctx context.Context, submission Submission, failed Compiled) Compiled {
 	program := Program{Name: submission.Program.Name}
+	if main := path.Join(path.Dir(program.Name), "main.go"); path.Base(program.Name) == "go.mod" && fileinfo.IsFile(filepath.Join(submission.Path, main)) {
+		program.Name = main
+	}
 	l, _ := lang.OfFile(fileinfo.WithoutBackupSuffix(program.Name))
 	if !l.CompileTogether || rejection(failed.err) == nil || failed.inputs == nil {
 		return failed
