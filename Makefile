@@ -137,8 +137,8 @@ consumers: ## fetch the JUnit schema and the TAP parser that the reports are tes
 
 lint: lint-python lint-support ## gofmt, go vet, staticcheck (a starter's fields are for the student to use)
 	@test -z "$$(gofmt -l $$(git ls-files '*.go'))" || { gofmt -l $$(git ls-files '*.go'); exit 1; }
-	go vet ./...
-	go run honnef.co/go/tools/cmd/staticcheck@v0.8.2 $$(go list ./... | grep -v /starters/)
+	CGO_ENABLED=0 go vet ./...
+	CGO_ENABLED=0 go run honnef.co/go/tools/cmd/staticcheck@v0.8.2 $$(go list ./... | grep -v /starters/)
 
 .PHONY: lint-python lint-support
 lint-support: ## the compilers' warnings on the Java, C and JavaScript that isrgrade embeds

@@ -64,7 +64,8 @@ func watchJob(ctx context.Context, j jobobject.Job, cmd *exec.Cmd, out outputs, 
 		<-exited
 	}
 	used, usageErr := j.Accounting()
-	r.Status, r.CPU = waitStatus(cmd.ProcessState.ExitCode()), used.CPU()
+	r.Status = waitStatus(cmd.ProcessState.ExitCode())
+	r.CPU = max(used.CPU(), cmd.ProcessState.UserTime()+cmd.ProcessState.SystemTime()) // Wine does not account for jobs
 	return r, errors.Join(err, usageErr)
 }
 

@@ -20,7 +20,7 @@ jobs:
       - uses: actions/setup-go@v6
         with:
           go-version-file: go.mod
-      - uses: mamba-org/setup-micromamba@v3 # .ci/run installs Kotlin with it
+      - uses: mamba-org/setup-micromamba@v3 # .ci/run installs Kotlin and Windows' tools with it
       - name: Allow the user namespaces that the sandbox needs
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - name: Run every check, as root because it installs packages

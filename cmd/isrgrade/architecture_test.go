@@ -102,7 +102,7 @@ var mayImport = map[string][]string{
 	"cmd/isrgrade/internal/usage":     {},
 
 	toolchainLib + "failure":   {},
-	toolchainLib + "fileinfo":  {"internal/osfile"},
+	toolchainLib + "fileinfo":  {"internal/osfile", "internal/toolfolder"},
 	toolchainLib + "workspace": {"internal/osfile", "internal/toolfolder", "runner/internal/tempfolder", toolchainLib + "failure", toolchainLib + "fileinfo"},
 	toolchainLib + "machine":   {"internal/osfile", toolchainLib + "failure", toolchainLib + "fileinfo"},
 	toolchainLib + "lang":      {"internal/driver", "internal/osfile", "internal/sourceedit", "internal/sourceline", toolchainLib + "failure", toolchainLib + "fileinfo", toolchainLib + "machine", toolchainLib + "workspace"},

@@ -2,9 +2,12 @@ package main
 
 import (
 	"bytes"
+	"errors"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -30,8 +33,8 @@ const posix = `#include <stdio.h>
 
 // wine is a new Wine prefix and a working directory with isrgrade.exe.
 type wine struct {
-	dir, repository string
-	env             []string
+	dir, prefix, repository string
+	env                     []string
 }
 
 func newWine(t *testing.T) wine {
@@ -45,7 +48,7 @@ func newWine(t *testing.T) wine {
 		t.Fatal(err)
 	}
 	prefix := t.TempDir()
-	w := wine{dir: t.TempDir(), repository: repository, env: append(os.Environ(),
+	w := wine{dir: t.TempDir(), prefix: prefix, repository: repository, env: append(os.Environ(),
 		"WINEPREFIX="+prefix, "WINEDEBUG=-all", "WINEDLLOVERRIDES=mscoree,mshtml,winemenubuilder.exe,winedbg.exe=",
 		"DISPLAY=", "MSYSTEM=", "GOOS=windows", "GOARCH=amd64", "CGO_ENABLED=0")}
 	w.must(t, "go", "build", "-C", repository, "-o", filepath.Join(w.dir, "isrgrade.exe"), "./cmd/isrgrade")
@@ -55,6 +58,7 @@ func newWine(t *testing.T) wine {
 	})
 	w.must(t, "wineserver", "-p60") // or each command would boot the prefix again
 	w.must(t, "wine", "wineboot", "--init")
+	w.must(t, "wine", "winecfg", "-v", "win10")
 	dll := filepath.Join(prefix, "drive_c/windows/system32/bcryptprimitives.dll")
 	if _, err := os.Stat(dll); err != nil {
 		w.write(t, "prng.c", processPrng)
@@ -151,11 +155,61 @@ func TestIntegrationWindowsUnderWine(t *testing.T) {
 		w.write(t, "trace.txt", saved)
 		w.isrgrade(t, "expect trace.txt", 0, w.must(t, "wine", "isrgrade.exe", "expect", "exactly-lag-max"))
 	})
+	t.Run("languages", func(t *testing.T) {
+		t.Parallel()
+		testLanguagesUnderWine(t, w)
+	})
 	t.Run("batch needs --confine", func(t *testing.T) {
 		if err := os.Mkdir(filepath.Join(w.dir, "class"), 0o755); err != nil {
 			t.Fatal(err)
 		}
 		w.must(t, "cp", "right.exe", "class")
 		w.isrgrade(t, "batch --output graded class", 2, "cannot confine programs on Windows")
+	})
+}
+
+// testLanguagesUnderWine uses the Windows builds of each language's tools, as a user whose name is in no single code page.
+func testLanguagesUnderWine(t *testing.T, w wine) {
+	tools := os.Getenv("ISRGRADE_WINE_TOOLS")
+	if tools == "" {
+		t.Skip("run .ci/wine-tools FOLDER, and set ISRGRADE_WINE_TOOLS=FOLDER")
+	}
+	const temp = "users/Żaneta 王/Temp"
+	if err := errors.Join(os.Symlink(tools, filepath.Join(w.prefix, "drive_c/tools")), os.MkdirAll(filepath.Join(w.prefix, "drive_c", temp), 0o755)); err != nil {
+		t.Fatal(err)
+	}
+	w.env = append(slices.Clip(w.env), `WINEPATH=C:\tools;C:\tools\Library\lib\jvm\bin;C:\tools\Library\mingw-w64\bin`, "LC_ALL=C.UTF-8", "ISRGRADE_LOCATE_TIME=5m")
+	for _, name := range []string{"TEMP", "TMP"} {
+		w.must(t, "wine", "reg", "add", `HKCU\Environment`, "/f", "/v", name, "/d", `C:\`+strings.ReplaceAll(temp, "/", `\`))
+	}
+	const oneCase = "check --case exactly-lag-max "
+	for _, test := range []struct{ file, right, wrong string }{
+		{"leader.py", "> self.lag_max", ">= self.lag_max"},
+		{"leader.js", "<= lagMax", "< lagMax"},
+		{"Leader.java", "> partition.lagMax", ">= partition.lagMax"},
+		{"leader.c", "> lag_max", ">= lag_max"},
+	} {
+		t.Run(test.file, func(t *testing.T) {
+			source, err := os.ReadFile(filepath.Join(w.repository, "submissions/isr/accepted", test.file))
+			if err != nil {
+				t.Fatal(err)
+			}
+			right := strings.ReplaceAll(string(source), "\n", "\r\n")
+			w.write(t, test.file, right)
+			w.isrgrade(t, oneCase+"--format json "+test.file, 0, `"verdict": "accepted"`)
+			before, after, _ := strings.Cut(right, test.right)
+			w.write(t, test.file, before+test.wrong+after)
+			output := w.isrgrade(t, oneCase+test.file, 1, fmt.Sprintf("Where it is wrong: %s:%d", test.file, 1+strings.Count(before, "\n")))
+			if !strings.Contains(output, "shrink-at-limit") {
+				t.Errorf("the mistake is not named:\n%s", output)
+			}
+		})
+	}
+	t.Run("dormant Python", func(t *testing.T) {
+		w.write(t, "dormant.py", "import sys\nfor line in sys.stdin:\n    if 1 > 1:\n        open('C:/victim', 'w')\nprint('t=0 LEO=0 HW=0 ISR=1 WRITES=OK')\n")
+		w.isrgrade(t, oneCase+"--debug dormant.py", 1, "trying edits took")
+		if _, err := os.Stat(filepath.Join(w.prefix, "drive_c/victim")); err == nil {
+			t.Error("an edited program has written the file")
+		}
 	})
 }

@@ -3,6 +3,7 @@ package submission
 import (
 	"fmt"
 	"path"
+	"runtime"
 	"slices"
 	"strings"
 
@@ -49,7 +50,7 @@ func (p *pipeline) assemble(found findings) grader.Result {
 	}
 	r.IsSelection = !p.runsAllCases()
 	r.Risks = p.courseRisks(r, found.prepared)
-	r.Notes = slices.Concat(r.Notes, found.mismatch.notes, found.prepared.Notes, lineEndNote(r))
+	r.Notes = slices.Concat(r.Notes, found.mismatch.notes, found.prepared.Notes, lineEndNote(r), longNote(r, runtime.GOOS))
 	r.Locations = relativeToSubmission(found.located.locations, found.prepared, found.choice.Part)
 	r.Divergence, r.SearchNote = found.located.divergence, found.located.note
 	return p.withChoice(p.withVersionAndSeed(withoutFolder(r, found.prepared.Folder)), found.choice, found.prepared)

@@ -2,7 +2,11 @@ package submission
 
 import (
 	"context"
+	"fmt"
+	"os"
 	"path"
+	"path/filepath"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -14,6 +18,55 @@ import (
 	"isrgrade/runner/toolchain"
 	"isrgrade/runner/toolchain/toolchaintest"
 )
+
+// openAtLimits returns a runner without a sandbox, as on macOS and Windows.
+func openAtLimits(t *testing.T) runner.Runner {
+	r, err := runner.Open(context.WithoutCancel(t.Context()), runner.Options{Level: runner.LevelLimits})
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { r.Close() })
+	return r
+}
+
+// Each program writes the file VICTIM if a comparison is turned round, which is one of the first edits.
+func TestIntegrationDormantCodeIsNeverRunWithoutASandbox(t *testing.T) {
+	tier.Integration(t)
+	for _, test := range []struct{ name, tool, word, source string }{
+		{"a.c", "cc", "fopen", "#include <stdio.h>\nint main(void) { if (1 > 1) fopen(VICTIM, \"w\"); }\n"},
+		{"a.cpp", "c++", "freopen", "#include <cstdio>\nint main() { if (1 > 1) return !std::freopen(VICTIM, \"w\", stderr); }\n"},
+		{"a.go", "go", "os.Create", "package main; import \"os\"\nfunc main() { if 1 > 1 { os.Create(VICTIM) } }\n"},
+		{"a.js", "node", "fs.writeFileSync", "const fs = require('fs');\nif (1 > 1) fs.writeFileSync(VICTIM, '');\n"},
+		{"a.rs", "rustc", "std::fs", "fn main() {\nif 1 > 1 { std::fs::write(VICTIM, \"\").unwrap() } }\n"},
+		{"A.java", "javac", "new java.util.Formatter", "class A { public static void main(String[] a) throws Exception {\nif (1 > 1) new java.util.Formatter(VICTIM); } }\n"},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			needTools(t, test.tool)
+			g, _ := newGrader(t)
+			r, options := openAtLimits(t), toolchain.Options{CacheRoot: t.TempDir()}
+			if test.tool == "go" {
+				if err := toolchaintest.CopyGoLibrary(t.Context(), options.CacheRoot); err != nil {
+					t.Fatal(err)
+				}
+			}
+			victim := filepath.Join(t.TempDir(), "victim")
+			source := strings.Replace(test.source, "VICTIM", strconv.Quote(victim), 1)
+			prepared, err := toolchain.Prepare(t.Context(), r, fileSubmission(t, test.name, source), options)
+			if err != nil {
+				t.Fatal(err)
+			}
+			defer prepared.Close()
+			result := grader.Result{Track: "isr"}
+			g.addEdits(t.Context(), r, prepared, &result)
+			if _, err := os.Stat(victim); err == nil {
+				t.Error("an edited program has written the file")
+			}
+			if want := fmt.Sprintf("%q on line 2 of %s", test.word, test.name); !strings.Contains(result.SearchNote, want) {
+				t.Errorf("the note is %q; want %s in it", result.SearchNote, want)
+			}
+		})
+	}
+}
 
 func TestIntegrationAnEditIsFoundInEachLanguage(t *testing.T) {
 	tier.Integration(t)
@@ -28,10 +81,7 @@ func TestIntegrationAnEditIsFoundInEachLanguage(t *testing.T) {
 		t.Run(test.name, func(t *testing.T) {
 			needTools(t, test.tool)
 			g, _ := newGrader(t)
-			r, options := openRunner(t), toolchain.Options{CacheRoot: t.TempDir()}
-			if r.Confinement().Level < runner.LevelRestricted {
-				t.Skip("edited programs need a sandbox")
-			}
+			r, options := openAtLimits(t), toolchain.Options{CacheRoot: t.TempDir()}
 			if test.tool == "go" {
 				if err := toolchaintest.CopyGoLibrary(t.Context(), options.CacheRoot); err != nil {
 					t.Fatal(err)
@@ -57,11 +107,11 @@ func TestIntegrationAnEditIsFoundInEachLanguage(t *testing.T) {
 	}
 }
 
-func TestIntegrationEditsNeedASandboxAndAProgramThatEnds(t *testing.T) {
+func TestIntegrationEditsNeedAHarmlessProgramThatEnds(t *testing.T) {
 	tier.Integration(t)
 	needTools(t, "cc")
 	g, _ := newGrader(t)
-	prepared, err := toolchain.Prepare(t.Context(), openRunner(t), fileSubmission(t, "a.c", "int main(void) { return 1 > 2; }\n"), toolchain.Options{})
+	prepared, err := toolchain.Prepare(t.Context(), openRunner(t), fileSubmission(t, "a.c", "#include <stdio.h>\nint main(void) { return 1 > 2 && remove(\"f\"); }\n"), toolchain.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}

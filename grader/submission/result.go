@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -102,6 +103,15 @@ func (g Grader) courseRisks(result grader.Result, prepared toolchain.Prepared) [
 	return append(all, result.RunRisks...) // those that showed when the program ran
 }
 
+// longNote returns a note if a program in C or C++ has 32-bit offsets on a system where long has only that many bits.
+func longNote(result grader.Result, system string) []string {
+	wraps := slices.ContainsFunc(result.Mistakes, func(c grader.Claim) bool { return c.IsShown() && c.ID == "offsets-in-32-bits" })
+	if system != "windows" || !wraps || result.Language != "C" && result.Language != "C++" {
+		return nil
+	}
+	return []string{"On Windows, long has 32 bits, and so have the results of atol, strtol and stol. For 64 bits, use long long."}
+}
+
 // lineEndNote returns a warning if the program ends its lines with \r\n, unless result.Risks already has one.
 func lineEndNote(result grader.Result) []string {
 	if at := slices.IndexFunc(result.RunRisks, func(r grader.Risk) bool { return r.ID == "crlf" }); at >= 0 && result.Risks == nil {
@@ -116,7 +126,7 @@ func withoutFolder(result grader.Result, folder string) grader.Result {
 	if folder == "" {
 		return result
 	}
-	relative := func(text string) string { return strings.ReplaceAll(text, folder+"/", "") }
+	relative := strings.NewReplacer(folder+string(filepath.Separator), "", "file:///"+filepath.ToSlash(folder)+"/", "").Replace // the URL is that of Windows
 	makeRelative := func(lines []string) {
 		for i, line := range lines {
 			lines[i] = relative(line)

@@ -2,7 +2,9 @@ package driver
 
 import (
 	_ "embed"
+	"encoding/json"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -32,6 +34,24 @@ func Python(interpreter string, modules ...Module) []string {
 		argv = append(argv, module.Name, module.Source)
 	}
 	return append(argv, "--")
+}
+
+// stdinLoader reads modules from standard input, and no byte more. Its argument is their size.
+const stdinLoader = `import json, os, sys
+def main():
+    size, data = int(sys.argv.pop(1)), b""
+    while len(data) < size:
+        data += os.read(0, size - len(data)) or sys.exit(1)
+    for each in json.loads(data):
+        module = sys.modules[each["Name"]] = type(sys)(each["Name"])
+        exec(compile(each["Source"], each["Name"], "exec"), vars(module))
+    module.main()`
+
+// PythonFromStdin is like [Python], for modules that exceed the 32 KiB of a command line on Windows. The command's
+// standard input must begin with the returned bytes.
+func PythonFromStdin(interpreter string, modules ...Module) (argv []string, input []byte) {
+	input, _ = json.Marshal(modules) // cannot fail for strings
+	return append(Python(interpreter, Module{"isrgrade_load", stdinLoader}), strconv.Itoa(len(input))), input
 }
 
 // PythonArgs returns the arguments that follow the interpreter in the command of a Python program. It

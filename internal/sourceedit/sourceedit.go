@@ -39,6 +39,8 @@ type Syntax struct {
 	Literals string
 	// Rules lists the language's own edits. Those that all languages share are added to them.
 	Rules []Rule
+	// Allowlist says which programs can be edited and run without a sandbox.
+	Allowlist Allowlist
 }
 
 // AllRules returns the language's own rules and the shared ones, the likeliest first.
@@ -144,15 +146,21 @@ func (f File) difference(from, to int, text string) Edit {
 
 // mask hides what is not to be edited, as [Rule.Find] describes. Every byte keeps its position.
 func (s Syntax) mask(source string) string {
+	const directive = `(?m:^[ \t]*(?:#[ \t]*(?:include|pragma|!?\[)|#!|(?:import|package|using|use) ).*)`
+	typeArguments := regexp.MustCompile(`[\w:]<(?:[\w:,.<>\[\]'?* ]|&\w)*>`)
+	return typeArguments.ReplaceAllStringFunc(s.hide(source, directive), strings.NewReplacer("<", "@", ">", "@").Replace)
+}
+
+// hide turns strings into "#", and comments and the matches of the pattern directive into spaces.
+func (s Syntax) hide(source, directive string) string {
 	const (
 		comment      = `//.*|(?s:/\*.*?\*/)`
-		directive    = `(?m:^[ \t]*(?:#[ \t]*(?:include|pragma|!?\[)|#!|(?:import|package|using|use) ).*)`
 		doubleQuoted = `(?s:""".*?"""|"(?:\\.|[^"\\])*")`
 	)
 	hidden := regexp.MustCompile(comment + "|" + directive + "|" + s.Literals + "|" + doubleQuoted)
 	isString := regexp.MustCompile("^\\w*#*[\"'`]")
 	interpolation := regexp.MustCompile("\\$\\{[^{}`]*\\}")
-	code := hidden.ReplaceAllStringFunc(source, func(text string) string {
+	return hidden.ReplaceAllStringFunc(source, func(text string) string {
 		masked, fill := []byte(text), byte(' ')
 		if isString.MatchString(text) {
 			fill = '#'
@@ -165,11 +173,9 @@ func (s Syntax) mask(source string) string {
 		if text[0] == '`' { // a template literal of JavaScript holds code in ${...}
 			for _, at := range interpolation.FindAllStringIndex(text, -1) {
 				start, end := at[0]+len("${"), at[1]-len("}")
-				copy(masked[start:], s.mask(text[start:end]))
+				copy(masked[start:], s.hide(text[start:end], directive))
 			}
 		}
 		return string(masked)
 	})
-	typeArguments := regexp.MustCompile(`[\w:]<(?:[\w:,.<>\[\]'?* ]|&\w)*>`)
-	return typeArguments.ReplaceAllStringFunc(code, strings.NewReplacer("<", "@", ">", "@").Replace)
 }

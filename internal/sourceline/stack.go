@@ -3,6 +3,7 @@ package sourceline
 import (
 	"net/url"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -52,11 +53,14 @@ func NodeStack(stderr string) []Frame {
 		framesMatching(`(?m)^(\S.*\.[cm]?[jt]s):(\d+)$`, stderr))
 	for i, frame := range frames {
 		if address, err := url.Parse(frame.File); err == nil && address.Scheme == "file" {
-			frames[i].File = address.Path
+			frames[i].File = driveInURL.ReplaceAllString(address.Path, "$1")
 		}
 	}
 	return frames
 }
+
+// driveInURL matches the start of the path in file:///C:/main.mjs.
+var driveInURL = regexp.MustCompile(`^/([A-Za-z]:/)`)
 
 // RustStack parses the location in a Rust panic message. It also accepts the format from before Rust
 // 1.73, in which the panic's text precedes the file name.

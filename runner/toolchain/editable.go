@@ -13,7 +13,9 @@ import (
 	"isrgrade/internal/driver"
 	"isrgrade/internal/sourceedit"
 	"isrgrade/runner"
+	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/lang"
+	"isrgrade/runner/toolchain/internal/refs"
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
@@ -41,6 +43,33 @@ func (p Prepared) EditableSources() (*sourceedit.Syntax, []string) {
 		return nil
 	})
 	return syntax, files
+}
+
+// UsedSources returns the text of every source that is or may be a part of the program, by its name relative to
+// p.Folder. Unlike [Prepared.EditableSources], it includes libraries and leaves out tests. It reports false if a
+// source cannot be read in full.
+func (p Prepared) UsedSources() (map[string]string, bool) {
+	w, r := p.build.dir, p.build.recipe
+	files := r.SourcePaths(w)
+	if fileinfo.IsFolder(files[0]) { // a package of a Go module, which can import only what the allowlist has
+		files = fileinfo.FilesBelow(files[0], !fileinfo.Recursive, func(name string) bool { return !strings.HasSuffix(name, "_test.go") })
+	}
+	headers, _ := refs.Headers(w.Src, r.SourcePaths(w))
+	for _, file := range files {
+		files = append(files, refs.Referenced(file, w.Src).WithoutMain()...)
+	}
+	texts := map[string]string{}
+	for _, file := range append(files, headers...) {
+		if !r.Language.MatchesFile(file) && !(r.Language.HasHeaders() && lang.OfSource(file).HasHeaders()) {
+			continue // data
+		}
+		text := fileinfo.TextOf(file)
+		if len(text) >= fileinfo.MaxSourceText {
+			return nil, false
+		}
+		texts[fileinfo.Relative(p.Folder, file)] = text
+	}
+	return texts, true
 }
 
 // A Copy is a copy of a program, whose sources can be replaced. It is for one goroutine at a time.

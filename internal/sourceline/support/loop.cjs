@@ -10,22 +10,22 @@ const cpu = () => process.cpuUsage().user + process.cpuUsage().system;
 function watch() {
   const session = new (require("inspector").Session)();
   const files = new Map();
-  const lines = [];
-  let resumed = cpu(), lastDepth, loopDepth;
+  let resumed = cpu(), lines = [], depth, file;
   session.connectToMainThread();
   session.on("Debugger.scriptParsed", ({ params }) => files.set(params.scriptId, params.url));
+  // The lines are collected before stepping out, because Node.js 22 cannot be paused during a step.
   session.on("Debugger.paused", ({ params: { callFrames } }) => {
     const { scriptId, lineNumber } = callFrames[0].location;
-    [resumed, lastDepth] = [cpu(), callFrames.length];
-    if (lastDepth !== loopDepth) return session.post("Debugger.stepOut");
-    if (lines.push(lineNumber + 1) < STEPS) return session.post("Debugger.stepOver");
-    require("fs").writeSync(2, `\n    at ${files.get(scriptId)}:${Math.min(...lines)}:1\n`);
-    process.kill(process.pid, "SIGKILL");
+    if (callFrames.length !== depth) lines = [];
+    [resumed, depth, file] = [cpu(), callFrames.length, files.get(scriptId)];
+    session.post(lines.push(lineNumber + 1) < STEPS ? "Debugger.stepOver" : "Debugger.stepOut");
   });
   setInterval(() => {
     if (cpu() - resumed < CPU_MICROSECONDS) return;
-    [resumed, loopDepth] = [cpu(), lastDepth];
-    session.post("Debugger.enable", () => session.post("Debugger.pause"));
+    resumed = cpu();
+    if (lines.length === 0) return session.post("Debugger.enable", () => session.post("Debugger.pause"));
+    require("fs").writeSync(2, `\n    at ${file}:${Math.min(...lines)}:1\n`);
+    process.kill(process.pid, "SIGKILL");
   }, 20);
 }
 

@@ -5,9 +5,11 @@ The arguments are those of the interpreter: a file, or -m and a module.
 
 from __future__ import annotations
 
+import _thread
 import os
 import signal
 import sys
+import time
 from types import FrameType
 from typing import Any
 
@@ -41,8 +43,16 @@ def start_tracing(_: int, frame: FrameType | None) -> None:
     sys.settrace(trace)
 
 
+def interrupt_later() -> None:
+    """Wait for the CPU time to pass. This is a thread because Windows has no interval timers."""
+    end = time.process_time() + CPU_SECONDS
+    while time.process_time() < end:
+        time.sleep(0.02)
+    _thread.interrupt_main()
+
+
 def main() -> None:
     """Run the program as the interpreter would."""
-    signal.signal(signal.SIGVTALRM, start_tracing)
-    signal.setitimer(signal.ITIMER_VIRTUAL, CPU_SECONDS)
+    signal.signal(signal.SIGINT, start_tracing)
+    _thread.start_new_thread(interrupt_later, ())
     run_as_main(sys.argv[1:])

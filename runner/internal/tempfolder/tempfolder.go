@@ -33,6 +33,7 @@ func Make(parent, kind string) (*Folder, error) {
 	}
 	f := &Folder{Path: path}
 	if f.Path, err = filepath.EvalSymlinks(path); err == nil {
+		f.Path = filepath.Join(forAnyCodePage(filepath.Dir(f.Path)), filepath.Base(f.Path))
 		f.lock, err = lock(f.Path)
 	}
 	if err != nil {

@@ -51,3 +51,5 @@ func lock(path string) (*os.File, error) {
 }
 
 func unlock(folder *os.File) error { return folder.Close() }
+
+func forAnyCodePage(folder string) string { return folder }

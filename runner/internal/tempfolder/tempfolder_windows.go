@@ -3,6 +3,8 @@ package tempfolder
 import (
 	"errors"
 	"os"
+	"strings"
+	"unicode"
 
 	"golang.org/x/sys/windows"
 
@@ -31,4 +33,18 @@ func isRunning(pid int) bool {
 	defer windows.CloseHandle(process)
 	event, _ := windows.WaitForSingleObject(process, 0)
 	return event != windows.WAIT_OBJECT_0
+}
+
+// forAnyCodePage returns the short (8.3) form of a folder that has letters outside ASCII, if the volume keeps such
+// names. Java and gcc read their arguments in the system's code page, which may lack those letters.
+func forAnyCodePage(folder string) string {
+	if !strings.ContainsFunc(folder, func(r rune) bool { return r > unicode.MaxASCII }) {
+		return folder
+	}
+	short := make([]uint16, windows.MAX_PATH)
+	size, err := windows.GetShortPathName(windows.StringToUTF16Ptr(folder), &short[0], uint32(len(short)))
+	if err != nil || int(size) > len(short) {
+		return folder
+	}
+	return windows.UTF16ToString(short)
 }

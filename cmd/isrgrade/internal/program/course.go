@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"runtime"
 	"strings"
 
 	"isrgrade/cmd/isrgrade/internal/usage"
@@ -26,7 +27,11 @@ func CurrentCourse() (string, error) {
 	case 0:
 		return "", usage.Errorf("no program given, and this is not a course folder (it has no %s); name the program, as in: isrgrade check leader.py", toolchain.CourseManifest)
 	case 1:
-		return "", usage.Errorf("this is not a course folder, but %s is; run: cd %[1]s && isrgrade check", below[0])
+		then := " &&"
+		if runtime.GOOS == "windows" { // PowerShell 5 has no &&
+			then = ";"
+		}
+		return "", usage.Errorf("this is not a course folder, but %s is; run: cd %s%s isrgrade check", below[0], report.ShellWord(below[0]), then)
 	default:
 		return "", usage.Errorf("this is not a course folder, but %d folders in it are, such as %s and %s; name one, as in: isrgrade check %[2]s", len(below), below[0], below[1])
 	}

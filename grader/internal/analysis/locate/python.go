@@ -45,10 +45,6 @@ func (p Python) Search(ctx context.Context, r runner.Runner) Findings {
 		debuglog.Fallback(ctx, "Python search", "the command does not run a file or module directly")
 		return Findings{}
 	}
-	if runtime.GOOS == "windows" {
-		debuglog.Fallback(ctx, "Python search", "Windows cannot fork")
-		return Findings{Note: "Small edits were not tried: they need Linux or macOS."}
-	}
 	edits, answer, err := p.runDriver(ctx, r)
 	var found Findings
 	if err == nil {
@@ -75,7 +71,11 @@ func (p Python) runDriver(ctx context.Context, r runner.Runner) ([]grader.Locati
 		return nil, nil, fmt.Errorf("the cases take %d bytes; the limit is %d", len(request), maxPythonRequest)
 	}
 	spec, limits := p.Spec, p.Limits
-	spec.Argv = pythonDriver(p.Launch.Interpreter)
+	argv, modules := driver.PythonFromStdin(p.Launch.Interpreter, pythonModules()...)
+	spec.Argv, request = argv, append(modules, request...)
+	if runtime.GOOS == "windows" {
+		spec.Dir = "" // it may be the user's folder, and the driver lets a program write where it starts
+	}
 	// Set the time limits beyond the deadline, so that the deadline ends the run first. If a limit ended
 	// it, the runner would run the whole search again.
 	limits.CPU, limits.Wall, limits.Patience, limits.Stdout = budget+Budget, budget+Budget, 0, maxPythonAnswer
@@ -114,13 +114,12 @@ func (p Python) runWithSocket(ctx context.Context, r runner.Runner, spec runner.
 	return edits, outcome, err
 }
 
-// pythonDriver returns the command line that runs the driver. The modules are listed so that each comes
-// after those that it imports.
-func pythonDriver(interpreter string) []string {
+// pythonModules returns the modules of the driver, each after those that it imports.
+func pythonModules() []driver.Module {
 	var modules []driver.Module
-	for _, name := range []string{"version", "guard", "run", "edits", "snapshot", "fixes", "match", "origin", "watch", "state", "main"} {
+	for _, name := range []string{"version", "guard", "timer", "run", "edits", "snapshot", "fixes", "match", "origin", "watch", "state", "main"} {
 		text, _ := pythonFiles.ReadFile("python/locate_" + name + ".py") // embedded
 		modules = append(modules, driver.Module{Name: "locate_" + name, Source: string(text)})
 	}
-	return driver.Python(interpreter, modules...)
+	return modules
 }

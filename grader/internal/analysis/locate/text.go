@@ -44,9 +44,6 @@ func (t Topic) matches(pattern string) bool {
 // Search returns what it finds before the deadline of ctx, using all runners at once.
 func (t TextSearch) Search(ctx context.Context, runners []runner.Runner) Findings {
 	defer debuglog.Phase(ctx, "search for an edit")()
-	if runners[0].Confinement().Level < runner.LevelRestricted { // an edit can enable code that its author switched off
-		return Findings{Note: "Small edits were not tried: the sandbox here cannot keep an edited program from your files and the network."}
-	}
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	source, used := &textSource{TextSearch: t, all: t.traces(), files: sources{}}, &meter{cancel: cancel}
@@ -62,6 +59,11 @@ func (t TextSearch) Search(ctx context.Context, runners []runner.Runner) Finding
 	}
 	if !source.readFiles() {
 		return Findings{Note: tooLargeNote}
+	}
+	if runners[0].Confinement().Level < runner.LevelRestricted { // an edit can enable code that its author switched off
+		if note := source.useAllowlist(); note != "" {
+			return Findings{Note: note}
+		}
 	}
 	defer source.close()
 	var found Findings

@@ -30,6 +30,8 @@ type textSource struct {
 	files  sources
 	parsed []textFile
 	rules  []sourceedit.Rule
+	// isAllowed, if not nil, reports whether an edited program may be run.
+	isAllowed func(files map[string]string) bool
 
 	runners []runner.Runner
 	copies  []*textCopy // one for each runner
@@ -68,9 +70,13 @@ func (t *textSource) hasQuickRuns() bool { return t.copies[0].Optimizes() }
 func (t *textSource) build(ctx context.Context, worker int, edits []edit, exact bool) (bool, error) {
 	c := t.copies[worker]
 	if !slices.Equal(c.edits, edits) || c.exact != exact {
+		files := t.files.with(edits)
+		if t.isAllowed != nil && !t.isAllowed(files) {
+			return false, ctx.Err()
+		}
 		t.builds.Add(1)
 		c.edits, c.exact = edits, exact
-		c.buildErr = c.Build(ctx, t.runners[worker], t.files.with(edits), !exact)
+		c.buildErr = c.Build(ctx, t.runners[worker], files, !exact)
 	}
 	if errors.As(c.buildErr, new(*toolchain.CompileError)) {
 		return false, ctx.Err()

@@ -24,8 +24,9 @@ func cDiagnostics(compiler, compile string, edits *sourceedit.Syntax) Diagnostic
 		// library nor shadow memory.
 		DebugBuild: []string{compiler + compileSupport,
 			compile + " -O0 -g -fsanitize-coverage=trace-pc -fsanitize=bounds,return -fsanitize-undefined-trap-on-error {out}/support.o"},
-		// Gcc warns of uninitialized variables and of array bounds only when it optimizes.
-		WarningBuild: compile + " -O2 -Wall -Wextra",
+		// Gcc warns of uninitialized variables and of array bounds only when it optimizes. Without the macro, an
+		// old MinGW warns of %lld.
+		WarningBuild: compile + " -O2 -Wall -Wextra -D__USE_MINGW_ANSI_STDIO=1",
 		Warnings: sourceline.Warnings{
 			Read: sourceline.CWarnings,
 			Codes: "parentheses empty-body unused-comparison unused-value misleading-indentation uninitialized sometimes-uninitialized" +
@@ -41,8 +42,8 @@ func cDiagnostics(compiler, compile string, edits *sourceedit.Syntax) Diagnostic
 	}
 }
 
-func rustDiagnostics() Diagnostics {
-	const rustc = "{rustc} {standard} --crate-name program -C linker={cc} -o {program} {main}"
+func rustDiagnostics(linker string) Diagnostics {
+	rustc := "{rustc} {standard} --crate-name program" + linker + " -o {program} {main}"
 	return Diagnostics{
 		EditSyntax:             rustEdits(),
 		QuickBuildReplacements: []string{" -O ", " -C debug-assertions=off -C strip=debuginfo -A warnings "},

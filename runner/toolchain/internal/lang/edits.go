@@ -38,7 +38,8 @@ func missingBreak() sourceedit.Rule {
 
 func javaScriptEdits() *sourceedit.Syntax {
 	return &sourceedit.Syntax{
-		Literals: `'(?:\\.|[^'\\\n])*'|(?s:` + "`(?:\\\\.|[^`\\\\])*`" + `)|` + regexpLiteral,
+		Allowlist: javaScriptAllowlist(),
+		Literals:  `'(?:\\.|[^'\\\n])*'|(?s:` + "`(?:\\\\.|[^`\\\\])*`" + `)|` + regexpLiteral,
 		Rules: []sourceedit.Rule{
 			shadowing(`(?:let|const|var)`), missingBreak(),
 			{Find: `(\bfor *\((?:\w+ +)?\w+ +)in\b`, With: []string{"${1}of"}},                    // for-in to for-of
@@ -65,7 +66,7 @@ func javaScriptEdits() *sourceedit.Syntax {
 }
 
 func javaEdits() *sourceedit.Syntax {
-	return &sourceedit.Syntax{Literals: charLiteral, Rules: []sourceedit.Rule{
+	return &sourceedit.Syntax{Literals: charLiteral, Allowlist: javaAllowlist(), Rules: []sourceedit.Rule{
 		shadowing(`(?:int|long|boolean|var|[A-Z]\w*(?:@[^\n=]*@)?)`), missingBreak(),
 		// The fields of the main class are usually static on purpose, so those of a deeper class come first.
 		{Find: `(\n(?: {5,}|\t\t+)(?:\w+ +)?)static +([^\n(=;]+[=;])`, With: []string{"$1$2"}},
@@ -88,7 +89,7 @@ func javaEdits() *sourceedit.Syntax {
 }
 
 func goEdits() *sourceedit.Syntax {
-	return &sourceedit.Syntax{Literals: charLiteral + "|`[^`]*`", Rules: []sourceedit.Rule{
+	return &sourceedit.Syntax{Literals: charLiteral + "|`[^`]*`", Allowlist: goAllowlist(), Rules: []sourceedit.Rule{
 		{Find: `(\n[ \t]+)(\w+(?:, *\w+)*) *:=`, With: []string{"$1$2 ="}, Shadows: true}, // := to =
 		{Find: `(\nfunc \(\w+ +)(\w+\))`, With: []string{"$1*$2"}},                        // use a pointer receiver
 		// Refer to an element instead of copying it.
@@ -104,7 +105,7 @@ func goEdits() *sourceedit.Syntax {
 
 // cEdits returns the edits of C, and the extra ones.
 func cEdits(extra ...sourceedit.Rule) *sourceedit.Syntax {
-	return &sourceedit.Syntax{Literals: charLiteral + "|" + cxxRawString, Rules: append(extra, []sourceedit.Rule{
+	return &sourceedit.Syntax{Literals: charLiteral + "|" + cxxRawString, Allowlist: cAllowlist(), Rules: append(extra, []sourceedit.Rule{
 		shadowing(`(?:(?:unsigned|long|int|bool|auto|ll|\w+_t) *)+`), missingBreak(),
 		{Find: `(\n[ \t]+)static +`, With: []string{"$1"}}, // drop static from a local variable
 		// Use wider, signed types.
@@ -126,7 +127,7 @@ func cxxEdits() *sourceedit.Syntax {
 }
 
 func rustEdits() *sourceedit.Syntax {
-	return &sourceedit.Syntax{Literals: charLiteral + "|" + rustRawString, Rules: []sourceedit.Rule{
+	return &sourceedit.Syntax{Literals: charLiteral + "|" + rustRawString, Allowlist: rustAllowlist(), Rules: []sourceedit.Rule{
 		{Find: `(\n[ \t]+)let +(?:mut +)?(\w+)(?:: *\w+)?( *=[^=])`, With: []string{"$1$2$3"}, Shadows: true}, // assign instead of declaring again
 		// Change an element, not a copy of it.
 		{Find: `\blet +mut +(\w+ *= *)([\w.]+\[[^\]\n]+\])(?:\.clone\(\))?;`, With: []string{"let $1&mut $2;"}},

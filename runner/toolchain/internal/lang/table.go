@@ -1,6 +1,7 @@
 package lang
 
 import (
+	"runtime"
 	"slices"
 
 	"isrgrade/internal/driver"
@@ -121,16 +122,31 @@ func nativeLanguages() []Language {
 	}
 }
 
+// rustLinker returns the tools that rustc needs on a system, and its flag for the linker. On Windows it finds the
+// linker of its toolchain by itself: Microsoft's, or the gcc that comes with rustup.
+func rustLinker(system string) (needs []machine.Need, flag string) {
+	if system == "windows" {
+		return []machine.Need{RustcNeed()}, ""
+	}
+	return []machine.Need{RustcNeed(), CCNeed()}, " -C linker={cc}"
+}
+
+// RustNeeds returns the tools that build a program in Rust on this system.
+func RustNeeds() []machine.Need {
+	needs, _ := rustLinker(runtime.GOOS)
+	return needs
+}
+
 func rustLanguage() Language {
+	needs, linker := rustLinker(runtime.GOOS)
 	return Language{
-		// rustc uses a C compiler as its linker.
 		Name:                  "Rust",
 		Extensions:            []string{".rs"},
 		Comments:              cComments(),
-		Needs:                 []machine.Need{RustcNeed(), CCNeed()},
-		Build:                 "{rustc} {standard} --crate-name program -O -C linker={cc} -o {program} {main}",
+		Needs:                 needs,
+		Build:                 "{rustc} {standard} --crate-name program -O" + linker + " -o {program} {main}",
 		Standards:             rustStandards(),
-		Diagnostics:           rustDiagnostics(),
+		Diagnostics:           rustDiagnostics(linker),
 		RepeatableMainPattern: `\bfn\s+main\s*\(`,
 		Run:                   "{program}",
 		ManualBuild:           "rustc {standard} -O -o {stem} {main}",
@@ -173,7 +189,8 @@ const cMainPattern = `^\s*(?:(?:int|void|auto|signed)\s+)?main\s*\([^)]*(?:\)\s*
 // statistics files.
 const jvmFlags = " -Xshare:auto -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Xmx256m "
 
-const javac = "{javac} -J-Xshare:auto -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -J-XX:-UsePerfData -encoding UTF-8 -proc:none"
+const javac = "{javac} -J-Xshare:auto -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -J-XX:-UsePerfData -encoding UTF-8 -proc:none" +
+	" -J-Dfile.encoding=UTF-8 -J-Dsun.stderr.encoding=UTF-8 -J-Dstderr.encoding=UTF-8" // for its messages, in Java 17 and later
 
 func jvmLanguages() []Language {
 	return []Language{

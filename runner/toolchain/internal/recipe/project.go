@@ -92,7 +92,7 @@ func ignoredByGo(folder string) bool {
 func cargoPackage(string) (Recipe, error) {
 	return Recipe{Language: lang.Language{
 		Name:  "Rust",
-		Needs: []machine.Need{lang.RustcNeed(), lang.CargoNeed(), lang.CCNeed()},
+		Needs: append(lang.RustNeeds(), lang.CargoNeed()),
 		Build: "{cargo} build --release --offline",
 		BuildEnv: []string{
 			"RUSTC={rustc}", "CARGO_HOME={cache}", "CARGO_TARGET_DIR={out}/target", "CARGO_TERM_COLOR=never",

@@ -92,21 +92,30 @@ func (w Dir) CheckIntact() error {
 // CheckNoLink returns a *UsageError unless folder, an absolute path, is a folder and has no link in
 // its path.
 func CheckNoLink(folder string) error {
-	if resolved, err := filepath.EvalSymlinks(folder); err == nil && resolved == folder && fileinfo.IsFolder(folder) {
-		return nil
+	// Comparing folder with its resolved path would fail for a short name of Windows.
+	for each := folder; isRealFolder(each); each = filepath.Dir(each) {
+		if each == filepath.Dir(each) {
+			return nil
+		}
 	}
 	return &failure.UsageError{What: fmt.Sprintf("its build removed the folder %q that it is built in, or put something else in its place", filepath.Base(folder)),
 		Remedy: "let the build change only files in the folder that is handed in"}
 }
 
+func isRealFolder(path string) bool {
+	info, err := os.Lstat(path)
+	return err == nil && info.IsDir()
+}
+
 // CheckPathsStayInside returns a *UsageError if an argument names a path in the build folder that is
 // missing or is a link to the outside.
 func (w Dir) CheckPathsStayInside(argv []string) error {
+	root, _ := filepath.EvalSymlinks(w.Root) // it may be a short name of Windows; after an error, no path is inside
 	for _, word := range argv {
 		if !filepath.IsAbs(word) || !osfile.Within(word, w.Root) {
 			continue
 		}
-		if resolved, err := filepath.EvalSymlinks(word); err != nil || !osfile.Within(resolved, w.Root) {
+		if resolved, err := filepath.EvalSymlinks(word); err != nil || root == "" || !osfile.Within(resolved, root) {
 			return &failure.UsageError{What: fmt.Sprintf("its build left no file of its own called %q", filepath.Base(word)),
 				Remedy: "let the build make the program itself, not a link to something else"}
 		}

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from locate_edits import Edit, Editor, apply
-from locate_run import Edited, Runner, Trace, compiled
+from locate_run import Edited, Runner, Trace, compiled, exact_runner
 from locate_snapshot import observe
 
 
@@ -18,7 +18,7 @@ class EditSource:
         self, runner: Runner, sources: dict[str, bytes], traces: list[Trace], runs: int
     ) -> None:
         self.runner, self.sources, self.traces, self.runs = runner, sources, traces, runs
-        self.confirmer = Runner(runner.program)  # has a process for each trace
+        self.confirmer = exact_runner(runner.program)
         self.edits: list[Edit] = []
         self.listed: dict[object, list[Iterator[Edit]]] = {}
         self.latest: tuple[list[Edit], Edited] = ([], ())

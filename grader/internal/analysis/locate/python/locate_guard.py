@@ -17,7 +17,7 @@ from typing import Any, NoReturn
 REFUSED = frozenset((
     "ctypes", "fcntl.ioctl", "os.exec", "os.fork", "os.forkpty", "os.kill", "os.killpg",
     "os.link", "os.posix_spawn", "os.spawn", "os.symlink", "os.system", "resource.prlimit",
-    "socket", "sqlite3", "subprocess", "syslog",
+    "socket", "sqlite3", "subprocess", "syslog", "_winapi", "os.startfile", "winreg",
 ))  # fmt: skip
 # Audit events that change files, with the number of leading arguments that are paths.
 CHANGES = {
@@ -28,10 +28,11 @@ CHANGES = {
 # These have effects that raise no audit event.
 UNAUDITED_MODULES = frozenset((
     "_ctypes", "_dbm", "_gdbm", "_interpreters", "_multiprocessing", "_posixshmem", "_ssl",
-    "_tkinter", "_uuid", "_xxsubinterpreters", "readline",
+    "_tkinter", "_uuid", "_xxsubinterpreters", "readline", "_msi", "_overlapped", "_wmi",
 ))  # fmt: skip
 UNAUDITED_FUNCTIONS = {
     "_posixsubprocess": ("fork_exec",),
+    "_winapi": ("CopyFile2", "CreateFileMapping"),
     "os": ("mkfifo", "mknod"),
     "posix": ("mkfifo", "mknod"),
     "signal": ("pidfd_send_signal",),
@@ -67,13 +68,14 @@ class Guard:
         """Reports whether the guard works. Python before 3.8.2 lacks most audit events."""
         for module, names in UNAUDITED_FUNCTIONS.items():
             for name in names:
-                setattr(importlib.import_module(module), name, refuse_unaudited)
+                with contextlib.suppress(ImportError):  # it is for another system
+                    setattr(importlib.import_module(module), name, refuse_unaudited)
         for module in UNAUDITED_MODULES:  # a site-wide hook may have imported it
             sys.modules.pop(module, None)
         sys.addaudithook(self.audit)
         with contextlib.suppress(OSError):
             try:
-                os.rmdir(os.path.join(os.devnull, "absent"))
+                os.rmdir(os.path.join(sys.executable, "absent"))
             except Refused:
                 return True
         return False
@@ -136,6 +138,6 @@ class Guard:
 
     def check_import(self, name: str, native_file: str | None) -> None:
         """Refuses native code, except the standard modules that the guard can watch."""
-        foreign = native_file and "lib-dynload" not in native_file.split(os.sep)
+        foreign = native_file and {"lib-dynload", "DLLs"}.isdisjoint(native_file.split(os.sep))
         if foreign or name in UNAUDITED_MODULES:
             raise RefusedImport(f"import {name}")

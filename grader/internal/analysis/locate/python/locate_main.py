@@ -12,7 +12,7 @@ import gc
 import json
 import os
 import re
-import resource
+import sys
 import time
 import warnings
 from collections.abc import Iterator
@@ -21,7 +21,16 @@ from typing import Any
 from locate_fixes import EditSource
 from locate_guard import Guard
 from locate_match import collect, match
-from locate_run import Grader, InlineRunner, OutOfTime, Program, Runner, Trace
+from locate_run import (
+    CAN_FORK,
+    Grader,
+    InlineRunner,
+    OutOfTime,
+    Program,
+    Runner,
+    Trace,
+    exact_runner,
+)
 from locate_snapshot import observe
 from locate_state import first_wrong
 
@@ -32,6 +41,8 @@ MAX_SOURCE = 64 << 10  # bytes of all files that run
 NEEDS_PROCESS = re.compile(
     rb"thread|_exit\(|atexit|signal|setrecursionlimit|__stdout__"
 )
+# Of those, these cannot be run in the driver at all.
+ESCAPES_RUN = re.compile(rb"(?m)^\s*(?:import|from)\s[^#\n]*(?:thread|atexit|signal)|\b_exit\(|__stdout__")
 # Imported once, if the program names them, and not in every run.
 COMMON_MODULES = ("dataclasses", "enum", "heapq", "logging", "math")
 
@@ -63,6 +74,10 @@ class Search:
         self.log(f"{name} took {time.monotonic() - started:.3f}s")
 
     def limit_memory(self) -> None:
+        if sys.platform == "win32":  # the limit of the Job Object applies
+            return
+        import resource
+
         try:
             resource.setrlimit(resource.RLIMIT_DATA, (MAX_MEMORY, MAX_MEMORY))
         except (ValueError, OSError) as error:  # macOS may refuse
@@ -70,7 +85,7 @@ class Search:
 
     def read_sources(self, program: Program, trace: Trace) -> dict[str, bytes]:
         """Returns the files that the unedited program runs, or none if it cannot be edited."""
-        snapshot = observe(Runner(program), (), trace.text(), count_lines=True)
+        snapshot = observe(exact_runner(program), (), trace.text(), count_lines=True)
         if snapshot and snapshot.refused:
             self.stop("refused", f"the guard refused: {snapshot.refused}")
             return {}
@@ -98,6 +113,9 @@ class Search:
 
     def run(self, program: Program, traces: list[Trace], request: Any) -> None:
         started, seconds = time.monotonic(), request["seconds"]
+        if not CAN_FORK and any(map(ESCAPES_RUN.search, program.all_sources())):
+            self.stop("process", "the program needs a process of its own")
+            return
         sources = self.read_sources(program, traces[0])
         if not sources:
             return
@@ -132,7 +150,7 @@ def choose_runner(program: Program, text: bytes) -> Runner:
     if program.argv[0] == "-m":
         __import__("runpy")
     gc.freeze()  # so that a child does not copy our memory to collect it
-    return Runner(program) if NEEDS_PROCESS.search(text) else InlineRunner(program)
+    return exact_runner(program) if NEEDS_PROCESS.search(text) else InlineRunner(program)
 
 
 def main() -> None:

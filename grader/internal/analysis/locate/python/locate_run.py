@@ -1,4 +1,7 @@
-"""Runs versions of a program, in a forked child or, much faster, in this process."""
+"""Runs versions of a program, in a forked child or, much faster, in this process.
+
+Windows cannot fork, so there every run is in this process.
+"""
 
 from __future__ import annotations
 
@@ -15,8 +18,10 @@ from typing import Any, Callable, NamedTuple, Tuple
 
 from isrgrade_launch import run_as_main
 from locate_guard import Guard
+from locate_timer import new_timer
 
 SCRATCH = os.getcwd()  # a program may change the working directory
+CAN_FORK = hasattr(os, "fork")
 MAX_OUTPUT = 4 << 20
 BASE_SECONDS = 0.1
 SECONDS_PER_BYTE = 1e-5
@@ -71,10 +76,19 @@ class Grader:
 
 
 def scratch_file() -> int:
-    path = os.path.join(SCRATCH, "locate-scratch")
-    descriptor = os.open(path, os.O_RDWR | os.O_CREAT, 0o600)
+    """Opens a file that is removed when it is closed."""
+    path = os.path.join(SCRATCH, "locate-" + os.urandom(8).hex())
+    flags = os.O_RDWR | os.O_CREAT
+    if sys.platform == "win32":
+        return os.open(path, flags | os.O_TEMPORARY | os.O_BINARY)
+    descriptor = os.open(path, flags, 0o600)
     os.unlink(path)
     return descriptor
+
+
+def read_at(descriptor: int, start: int, size: int) -> bytes:
+    os.lseek(descriptor, start, os.SEEK_SET)
+    return os.read(descriptor, size)
 
 
 def compiled(path: str, source: bytes) -> types.CodeType | None:
@@ -94,6 +108,7 @@ class Program:
         self.argv = argv
         self.guard = guard
         self.grader = grader
+        self.timer = new_timer()
         self.deadline = float("inf")  # of time.monotonic, for starting a run
         self.cpu_limit = float("inf")  # the same for the CPU time, with the children's
         self.edited: Edited = ()
@@ -117,6 +132,11 @@ class Program:
         with open(path, "rb") as file:
             return file.read().rstrip(b"\n") + b"\n"
 
+    def all_sources(self) -> list[bytes]:
+        """Returns the text of the Python files in the folder."""
+        files = (os.path.join(at, name) for at, _, names in os.walk(self.folder) for name in names)
+        return [self.source(path) for path in files if path.endswith(".py") and self.owns(path)]
+
     def code(self, path: str) -> types.CodeType:
         for code in self.edited:
             if code.co_filename == path:
@@ -124,11 +144,8 @@ class Program:
         if path not in self.codes:
             source = self.source(path)
             # Compiling a large file can take longer than a whole run may.
-            timer = signal.setitimer(signal.ITIMER_PROF, 0)
-            try:
+            with self.timer.paused():
                 self.codes[path] = compile(source, path, "exec", dont_inherit=True)
-            finally:
-                signal.setitimer(signal.ITIMER_PROF, *timer)
         return self.codes[path]
 
     def start(self, edited: Edited) -> None:
@@ -184,7 +201,8 @@ class Runner:
         self.program.check_deadline()
         self.runs += 1
         os.chdir(SCRATCH)
-        os.pwrite(self.input, text, 0)
+        os.lseek(self.input, 0, os.SEEK_SET)
+        os.write(self.input, text)
         os.ftruncate(self.input, len(text))
         os.lseek(self.input, 0, os.SEEK_SET)
         return BASE_SECONDS + SECONDS_PER_BYTE * len(text)
@@ -197,8 +215,7 @@ class Runner:
         if child == 0:
             try:
                 os.close(reader)
-                signal.signal(signal.SIGPROF, signal.SIG_DFL)
-                signal.signal(signal.SIGALRM, signal.SIG_DFL)
+                self.program.timer.on_expiry(None)
                 self.redirect(writer, seconds)
                 work()
                 os._exit(0)
@@ -227,10 +244,9 @@ class Runner:
         os.dup2(self.input, 0)
         os.dup2(output, 1)
         sys.stdin = open(0, encoding="utf-8", closefd=False)  # noqa: SIM115
-        sys.stdout = open(1, "w", encoding="utf-8", closefd=False)  # noqa: SIM115
+        sys.stdout = open(1, "w", encoding="utf-8", newline="\n", closefd=False)  # noqa: SIM115
         sys.stderr = sys.__stderr__  # an earlier run may have replaced it
-        signal.setitimer(signal.ITIMER_PROF, seconds, BASE_SECONDS)
-        signal.alarm(WAIT_SECONDS + int(10 * seconds))
+        self.program.timer.start(seconds, WAIT_SECONDS + int(10 * seconds))
 
 
 class InlineRunner(Runner):
@@ -244,19 +260,16 @@ class InlineRunner(Runner):
     def finish(self) -> None:
         """Does nothing: programs with threads or exit handlers are not run inline."""
 
-    def stop(self, number: int, _: object) -> None:
+    def stop(self, waited: bool) -> None:
         if self.running:
-            self.runs += (
-                WAITING_RUN_COST if number == signal.SIGALRM else STOPPED_RUN_COST
-            )
+            self.runs += WAITING_RUN_COST if waited else STOPPED_RUN_COST
             raise KeyboardInterrupt  # which `except Exception` does not catch
 
     def run(self, text: bytes, work: Callable[[], None]) -> bytes | None:
         seconds, loaded = self.begin(text), len(sys.modules)
         os.ftruncate(self.output, 0)
         os.lseek(self.output, 0, os.SEEK_SET)
-        signal.signal(signal.SIGPROF, self.stop)
-        signal.signal(signal.SIGALRM, self.stop)
+        self.program.timer.on_expiry(self.stop)
         self.redirect(self.output, seconds)
         try:
             self.running = True
@@ -265,12 +278,16 @@ class InlineRunner(Runner):
             return None
         finally:
             self.running = False
-            signal.setitimer(signal.ITIMER_PROF, 0)
-            signal.alarm(0)
+            self.program.timer.cancel()
             sys.settrace(None)
             with contextlib.suppress(ValueError, OSError):
                 sys.stdout.close()
             self.program.unload(list(sys.modules)[loaded:][::-1])
             size = min(os.fstat(self.output).st_size, MAX_OUTPUT)
-            self.printed = os.pread(self.output, size, 0)
+            self.printed = read_at(self.output, 0, size)
         return self.printed
+
+
+def exact_runner(program: Program) -> Runner:
+    """Returns the runner whose runs affect each other least."""
+    return Runner(program) if CAN_FORK else InlineRunner(program)

@@ -5,13 +5,12 @@ from __future__ import annotations
 import collections
 import json
 import os
-import signal
 import sys
 import types
 from typing import Any, NamedTuple
 
 from locate_guard import Refused
-from locate_run import STOPPED_RUN_COST, Edited, Program, Runner, scratch_file
+from locate_run import STOPPED_RUN_COST, Edited, Program, Runner, read_at, scratch_file
 
 MAX_DEPTH = 4
 MAX_VALUES = 2000
@@ -133,13 +132,13 @@ class Recorder:
         return [("." + name, getattr(value, name, None)) for name in plain]
 
 
-def interrupt(_number: int, _frame: object) -> None:
+def interrupt(_waited: bool) -> None:
     raise KeyboardInterrupt
 
 
 def last_line(descriptor: int) -> str:
     start = max(0, os.fstat(descriptor).st_size - MAX_LINE)
-    text = os.pread(descriptor, MAX_LINE, start).decode(errors="replace")
+    text = read_at(descriptor, start, MAX_LINE).decode(errors="replace")
     return text.rstrip().rpartition("\n")[2]
 
 
@@ -153,7 +152,7 @@ def observe(
         with open(os.dup(1), "w", encoding="utf-8") as out:
             with open(scratch_file(), "rb") as printed:
                 os.dup2(printed.fileno(), 1)
-            signal.signal(signal.SIGPROF, interrupt)
+            runner.program.timer.on_expiry(interrupt)
             sys.settrace(recorder.call)
             try:
                 runner.execute(edited)

@@ -11,7 +11,6 @@ import collections
 import contextlib
 import json
 import os
-import signal
 import sys
 import types
 from collections.abc import Iterator
@@ -19,7 +18,7 @@ from typing import Any, NamedTuple
 
 from locate_edits import FUNCTIONS, own_nodes
 from locate_origin import Call, Origin, Origins
-from locate_run import Program, Runner
+from locate_run import WAIT_SECONDS, Program, Runner
 from locate_snapshot import Recorder, scope_id
 
 CPU_SECONDS = 2
@@ -210,7 +209,7 @@ def watch(
     """Runs the unedited program. The variable is an expression in the given scope."""
 
     def work() -> None:
-        signal.setitimer(signal.ITIMER_PROF, CPU_SECONDS)
+        runner.program.timer.start(CPU_SECONDS, WAIT_SECONDS)
         watcher = Watcher(runner.program, sources, variable, scope)
         with open(os.dup(1), "w", encoding="utf-8") as out:
             with open(os.devnull, "wb") as discarded:

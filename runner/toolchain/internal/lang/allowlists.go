@@ -1,0 +1,136 @@
+package lang
+
+import (
+	"strings"
+
+	"isrgrade/internal/sourceedit"
+)
+
+// This file says, for each language, which programs only read standard input, compute and print. Only those are edited
+// where there is no sandbox. [sourceedit.Allowlist] explains the fields.
+
+// oneOf returns a pattern for any of the patterns in a list, which are separated by white space.
+func oneOf(list string) string { return "(?:" + strings.Join(strings.Fields(list), "|") + ")" }
+
+func words(list string) string { return `\b` + oneOf(list) + `\b` }
+
+func javaScriptAllowlist() sourceedit.Allowlist {
+	quoted := func(pattern string) string { return "[\"'`]" + pattern + "[\"'`]" }
+	var (
+		fs       = quoted(`(?:node:)?fs`)
+		ownFile  = `\.\.?/(?:\.\./)*[\w/-]+(?:\.[cm]?js|\.json)?`
+		module   = quoted(oneOf(`(?:node:)?` + oneOf(`readline readline/promises util assert assert/strict events string_decoder`) + ` ` + ownFile))
+		stdin    = oneOf(`0 process\.stdin\.fd ` + quoted(`/dev/stdin`))
+		fsCall   = oneOf(`(?:readFileSync|readSync)\(\s*`+stdin+` (?:writeFileSync|writeSync)\(\s*(?:1|2|process\.std(?:out|err)\.fd)`) + `\s*[,)]`
+		fsNames  = `\{(?:\s*` + oneOf(`readFileSync readSync writeFileSync writeSync`) + `\s*,?)+\s*\}`
+		ioMember = oneOf(`stdin stdout stderr exit exitCode argv env nextTick hrtime on once`)
+	)
+	return sourceedit.Allowlist{
+		Guarded: []string{
+			`\brequire\b(?:\s*\(\s*#+\s*\))?`, `\bimport\b(?:[^;#()]*#+)?`, `\bfrom\s*#+`, `\b(?:fs|process|module)\b(?:\.\w+)?`,
+			words(`readFileSync readSync writeFileSync writeSync eval Function globalThis global Reflect WebAssembly WebSocket EventSource localStorage`),
+			`\.\s*constructor\b`, `\\u`,
+		},
+		Names:       []string{`(?:^|[^\w.$])(fetch)\b`},
+		Definitions: []string{`\b(?:function|const|let|var)\s+(?:\{[^{}]*?)?\b(fetch)\b`, `\bimport\s*\{[^{}]*?\b(fetch)\b`},
+		Allowed: []string{
+			`\brequire\(\s*` + module + `\s*\)`, `\b(?:import\b[\w\s{},*]*?\b)?from\s*` + module,
+			`\b(?:fs|` + `const\s*` + fsNames + `)\s*=\s*require\(\s*` + fs + `\s*\)\s*(?:[;\r\n]|,\s*\w+\s*=)`,
+			`\bimport\s*` + oneOf(`fs \*\s*as\s+fs `+fsNames) + `\s*from\s*` + fs,
+			`\b(?:fs\s*\.|require\(\s*` + fs + `\s*\)\s*\.)?` + fsCall,
+			`\bprocess\.` + ioMember + `\b`, `\bmodule\.exports\b`, `\brequire\.main\s*===?\s*module\b`,
+			`\bfetch\s*(?::|\([\w\s,]*\)\s*\{)`, // a key or a method
+			`[\w)\]]\.process\b|\bprocess\s*\(`, // the program's own function: the module cannot be called
+		},
+	}
+}
+
+func javaAllowlist() sourceedit.Allowlist {
+	const opensFiles = `(?:PrintWriter|PrintStream|Formatter)` // if they get a string
+	return sourceedit.Allowlist{
+		Guarded: []string{
+			`\b(?:java|javax|sun|jdk)(?:\s*\.\s*[a-z]\w*)+`, `\bSystem\b(?:\s*\.\s*\w+)?`,
+			`\b(?:new|extends)\s+(?:\w+\s*\.\s*)*` + opensFiles + `\b`, `\b` + opensFiles + `\s*::\s*new\b`,
+			words(`File\w* RandomAccessFile ObjectInputStream IO Runtime Process Process(?:Builder|Handle) \w*ClassLoader ServiceLoader ResourceBundle
+				Module(?:Layer)? native forName getMethods? getDeclared\w+ getConstructors? getFields? newInstance getResource\w*`),
+			`\\u`,
+		},
+		Allowed: []string{
+			`\bjava\.` + oneOf(`util\.(?:function|stream|regex|concurrent\.atomic|concurrent) util io math text lang nio\.charset`) + `\b`,
+			`\bSystem\.` + words(`in out err exit lineSeparator arraycopy currentTimeMillis nanoTime getenv setOut`),
+			`\bnew\s+(?:java\.\w+\.)?` + opensFiles + `\(\s*` + oneOf(`System\.(?:out|err)\s*[,)] new\s+(?:java\.io\.)?(?:Buffered\w+|\w*OutputStream(?:Writer)?|String\w+er)\(`),
+			`\bnew\s+File(?:In|Out)putStream\(\s*FileDescriptor\.(?:in|out|err)\s*\)`, `\bimport\s+java\.io\.File(?:Descriptor|InputStream|OutputStream);`,
+			`\bIO\.(?:print|println|readln)\b`,
+		},
+	}
+}
+
+func goAllowlist() sourceedit.Allowlist {
+	packages := `"` + oneOf(`bufio bytes cmp container/\w+ errors fmt io io/ioutil iter log maps math math/\w+ os regexp slices sort strconv strings
+		sync sync/atomic time unicode unicode/utf8`) + `"`
+	const endOfImport = `[ \t\r]*(?:;|$)`
+	return sourceedit.Allowlist{
+		Guarded: []string{
+			`\bimport\b(?:[^\n;#(]*#+)?`, `(?m)^[ \t]*(?:[\w.]+[ \t]+)?#+` + endOfImport, // in a list of imports
+			`\b(?:os|ioutil)\b(?:\.\w+)?`, `\b(?:exec|syscall|unsafe|net|http)\.`,
+		},
+		Allowed: []string{
+			`\bimport[ \t]*(?:\([ \t\r]*\n|` + packages + `|\((?:\s*` + packages + `\s*;?)+\s*\))`,
+			`(?m)^[ \t]*(?:` + packages + `|return[ \t]+".*")` + endOfImport,
+			`\bos\.` + words(`Stdin Stdout Stderr Exit Args Getenv`), `\bioutil\.ReadAll\b`,
+		},
+	}
+}
+
+func rustAllowlist() sourceedit.Allowlist {
+	return sourceedit.Allowlist{
+		Guarded: []string{
+			`\bstd\b(?:\s*::\s*\w+)?`, `\b(?:fs|net|os|env|process)\s*(?:::\s*\w*|\bas\b)`,
+			words(`unsafe extern asm global_asm include`), `#\s*\[\s*path\b`,
+		},
+		Allowed: []string{
+			`\bstd::(?:\{|` + words(`array borrow boxed cell char clone cmp collections convert default error fmt hash [iuf]\d+ [iu]size io iter marker mem num ops
+				option rc result slice str string sync thread time vec`) + `)`,
+			`\b(?:std::)?` + oneOf(`process::(?:exit|ExitCode) env::(?:args|var)`) + `\b`, `\buse\s+std::(?:process|env);`,
+		},
+	}
+}
+
+// cAllowlist is for C and C++. A function of the C library needs no header, so every call is guarded too.
+func cAllowlist() sourceedit.Allowlist {
+	const (
+		cHeaders   = `assert ctype errno float inttypes limits math stdarg stdbool stddef stdint stdio stdlib string time`
+		cxxHeaders = `algorithm array bitset charconv chrono compare concepts deque exception format functional initializer_list iomanip ios iosfwd iostream
+			istream iterator limits list map memory numeric optional ostream print queue ranges regex set span sstream stack stdexcept string string_view
+			tuple type_traits unordered_map unordered_set utility variant vector bits/stdc\+\+\.h strings\.h sys/types\.h unistd\.h`
+		keywords = `if for while switch return sizeof else do case catch throw new delete operator decltype noexcept constexpr defined static_assert
+			_Static_assert alignof alignas typeof mutable const and or not void bool char short int long unsigned signed float double auto \w+_t`
+		cFunctions = `v?(?:s|sn|f)?printf [sf]?scanf f?gets f?puts f?getc f?putc getchar putchar ungetc getline getdelim fread fwrite fflush feof ferror
+			setvbuf setbuf perror str[a-z]+ strtok_[rs] mem[a-z]+ ato(?:i|l|ll|f) [mc]alloc realloc free exit _Exit abort assert qsort bsearch l*abs
+			is[a-z]+ to(?:lower|upper) f(?:min|max|abs) floor ceil pow sqrt va_[a-z]+ offsetof U?INT\d+_C getenv time clock rand srand sleep usleep alarm`
+		cxxFunctions = `min max minmax (?:min|max)_element clamp swap move forward tie get make_\w+ sort stable_sort reverse find find_if find_if_not
+			count count_if (?:all|any|none)_of for_each transform copy copy_if remove_if erase erase_if fill iota accumulate unique (?:lower|upper)_bound
+			binary_search distance next prev begin end size back_inserter sto(?:i|l|ll|ul|ull|d) to_string from_chars string string_view
+			[io]?stringstream pair tuple vector \w+_error invalid_argument out_of_range visit format print println setw exchange`
+	)
+	return sourceedit.Allowlist{
+		Guarded: []string{
+			`#[ \t]*(?:include\w*|import|embed)\b[ \t]*(?:<[^>\n]*>|#+)?`, `#[ \t]*pragma[ \t]+\w+`, `\w[ \t]*##[ \t]*\w`,
+			words(`system popen f(?:re|d)?open\w* tmpfile unlink \w*fstream \w*filebuf filesystem asm __asm\w* syscall`), `\b(?:remove|rename)\b`,
+		},
+		Names: []string{`(?:^|\n|[^\w.>\s]|[^-]>|\b(?:return|else|do|case))\s*\b([A-Za-z_]\w*)\s*\(`, `#[ \t]*define[^\n]*[\w)][ \t]+([A-Za-z_]\w*)[ \t]*\(`},
+		Definitions: []string{
+			`\b(\w+)\s*\(BALANCED\)\s*(?:const|noexcept|override|\s)*(?:\{|:\s*\w+\s*[({]|->[^;{}()]*\{|=\s*(?:0|default)\s*;)`, // a function
+			`\b(?:define|struct|class|using)\s+(\w+)`,
+			`(?:[\w>][ \t]+|[\w>][ \t]*[*&]+[ \t]*|\(\*|\}\s*)([A-Za-z_]\w*)\s*[=;,){\[]`, // a variable
+			`[\w>][ \t]+(?:\w+[ \t]*(?:=[^,;\n]*)?,[ \t]*)+([A-Za-z_]\w*)\s*[=;,]`,        // a further one
+		},
+		Allowed: []string{
+			`#[ \t]*include[ \t]*(?:<` + oneOf(oneOf(cHeaders)+`\.h c`+oneOf(cHeaders)+` `+cxxHeaders) + `>|"[\w./-]+\.(?:h|hpp|hh|hxx|c|cpp|cc|inc)")`,
+			`#[ \t]*pragma[ \t]+(?:once|GCC|region|endregion)\b`,
+			words(keywords+" "+cFunctions+" "+cxxFunctions) + `\s*\(`, `\bios(?:_base)?::sync_with_stdio\(`, `>::(?:min|max|lowest)\(`,
+			`\b(?:read\(\s*(?:0|STDIN_FILENO)|write\(\s*(?:1|2|STD(?:OUT|ERR)_FILENO))\s*,`,
+			`(?:\.|->)remove\(|\bremove\(\s*[\w.>-]*\bbegin\(`, // of a container
+		},
+	}
+}
