@@ -64,8 +64,7 @@ func watchJob(ctx context.Context, j jobobject.Job, cmd *exec.Cmd, out outputs, 
 		<-exited
 	}
 	used, usageErr := j.Accounting()
-	r.Status = waitStatus(cmd.ProcessState.ExitCode())
-	r.CPU = max(used.CPU(), cmd.ProcessState.UserTime()+cmd.ProcessState.SystemTime()) // Wine does not account for jobs
+	r.Status, r.CPU = waitStatus(cmd.ProcessState.ExitCode()), used.CPU()
 	return r, errors.Join(err, usageErr)
 }
 

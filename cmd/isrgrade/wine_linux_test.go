@@ -194,7 +194,8 @@ func testLanguagesUnderWine(t *testing.T, w wine) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			right := strings.ReplaceAll(string(source), "\n", "\r\n")
+			// MinGW has no getline.
+			right := strings.NewReplacer("\n", "\r\n", "getline(&line, &capacity, stdin) ", "(fgets(line = realloc(line, 4096), 4096, stdin) ? 1 : -1) ").Replace(string(source))
 			w.write(t, test.file, right)
 			w.isrgrade(t, oneCase+"--format json "+test.file, 0, `"verdict": "accepted"`)
 			before, after, _ := strings.Cut(right, test.right)

@@ -2,6 +2,7 @@ package submission
 
 import (
 	"context"
+	"runtime"
 	"slices"
 	"strings"
 	"time"
@@ -122,7 +123,9 @@ func (g Grader) crashLocation(ctx context.Context, rerun locate.Rerun, result gr
 func (g Grader) loopLocation(ctx context.Context, rerun locate.Rerun, result grader.Result) (grader.Location, bool) {
 	minCPU := rerun.Limits.CPU / 5 // a program that used less was mostly waiting
 	for _, caseResult := range result.Cases {
-		if caseResult.Hidden || caseResult.Verdict != grader.TimeLimitExceeded || time.Duration(caseResult.CPUMS)*time.Millisecond < minCPU {
+		isUnmeasured := runtime.GOOS == "windows" && caseResult.CPUMS == 0 // as under Wine
+		waited := time.Duration(caseResult.CPUMS)*time.Millisecond < minCPU && !isUnmeasured
+		if caseResult.Hidden || caseResult.Verdict != grader.TimeLimitExceeded || waited {
 			continue
 		}
 		if rerun.Input = g.inputOf(caseResult); rerun.Input != nil {

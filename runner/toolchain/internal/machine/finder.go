@@ -6,6 +6,7 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"os"
@@ -245,7 +246,8 @@ func RunUnconfined(ctx context.Context, dir, path string, args []string, env ...
 	command.WaitDelay = time.Second
 	var out, errs bytes.Buffer
 	command.Stdout, command.Stderr = &out, &errs
-	if err := command.Run(); err != nil {
+	// The tool has succeeded even if a helper process keeps its output open.
+	if err := command.Run(); err != nil && !errors.Is(err, exec.ErrWaitDelay) {
 		return nil, nil, fmt.Errorf("%s ended with %w and said %q", path, err, failure.OneLine(errs.Bytes()))
 	}
 	return out.Bytes(), errs.Bytes(), nil
