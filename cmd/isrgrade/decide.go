@@ -2,6 +2,7 @@ package main
 
 import (
 	"errors"
+	"fmt"
 	"io"
 	"io/fs"
 	"os"
@@ -24,9 +25,9 @@ func (c *console) decideCommand() *cli.Command {
 		Usage:     "settle a student's entries, or change a score",
 		ArgsUsage: "OUT [ID...]",
 		Description: "OUT is the output folder of isrgrade batch. An ID is a submission's id, or a student's name, login or " +
-			"email address. A decision is stored in OUT and takes effect at once. It replaces the student's earlier one, " +
-			"except that --accept keeps its points, program and note. Without an ID, the command lists the open entries " +
-			"and all decisions.\n\n" +
+			"email address. A decision is stored in OUT and takes effect at once. Each flag sets one part of the student's " +
+			"decision and keeps the others, but --points and --deduct replace each other. Without a flag, the command prints " +
+			"the student's history. Without an ID, it lists the open entries and all decisions.\n\n" +
 			"Example: isrgrade decide graded ada --accept\n" +
 			"         isrgrade decide graded ada --points 85 --note \"as agreed\"",
 		Flags: []cli.Flag{
@@ -52,15 +53,8 @@ func (c *console) decide(ctx *cli.Context) error {
 	}
 	out := args[0]
 	defer c.cleanup.delayExit()() // Ctrl-C waits for this function to return
-	if len(args) == 1 {
-		book, err := readGradebook(out)
-		if errors.Is(err, fs.ErrNotExist) || err == nil && book.Folder() == "" {
-			return usage.Errorf("%s is not an output folder; give the folder that isrgrade batch -o wrote", out)
-		}
-		if err != nil {
-			return usage.Wrap(err)
-		}
-		return c.print(func(w io.Writer) { display.Decisions(w, book) })
+	if len(ctx.LocalFlagNames()) == 0 {
+		return c.showDecisions(out, args[1:])
 	}
 	request, err := decideRequest(ctx, args[1:])
 	if err != nil {
@@ -71,6 +65,29 @@ func (c *console) decide(ctx *cli.Context) error {
 		return classError(err)
 	}
 	return c.print(func(w io.Writer) { display.Decided(w, decided) })
+}
+
+// showDecisions prints the history of the named students or, if there are none, the decisions of the whole class.
+func (c *console) showDecisions(out string, names []string) error {
+	book, err := readGradebook(out)
+	if errors.Is(err, fs.ErrNotExist) || err == nil && book.Folder() == "" {
+		return usage.Errorf("%s is not an output folder; give the folder that isrgrade batch -o wrote", out)
+	}
+	if err != nil {
+		return usage.Wrap(err)
+	}
+	var text strings.Builder
+	if len(names) == 0 {
+		display.Decisions(&text, book)
+	}
+	for _, name := range names {
+		student, lines, err := book.History(name)
+		if err != nil {
+			return classError(err)
+		}
+		display.History(&text, student, lines)
+	}
+	return c.print(func(w io.Writer) { fmt.Fprint(w, text.String()) })
 }
 
 // decideRequest returns the decision that the flags describe.
@@ -89,7 +106,7 @@ func decideRequest(ctx *cli.Context, ids []string) (request class.Request, err e
 	case ctx.IsSet("program") && (override.Program == "" || len(ids) > 1):
 		err = usage.Errorf("--program takes one file of one student, as in: isrgrade decide graded ada --program leader.py")
 	case request.Undo && *override != class.Override{}:
-		err = usage.Errorf("--undo takes no other flag; a new decision replaces the earlier one without it")
+		err = usage.Errorf("--undo takes no other flag; it removes every part of the decision")
 	case !request.Undo && !override.Reviewed && !changesGrade:
 		err = usage.Errorf("there is nothing to decide; add --accept, --points, --deduct, --program or --undo")
 	case override.Reviewed && changesGrade:

@@ -2,8 +2,11 @@ package class
 
 import (
 	"fmt"
+	"os"
+	"path/filepath"
 	"runtime/metrics"
 	"testing"
+	"time"
 
 	"isrgrade/grader"
 )
@@ -47,4 +50,25 @@ func liveHeap() uint64 {
 	sample := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
 	metrics.Read(sample)
 	return sample[0].Value.Uint64()
+}
+
+// BenchmarkDecide measures a decision in a class of 600, and reports its time as a fraction of that which a decision takes
+// if every page must be rendered.
+func BenchmarkDecide(b *testing.B) {
+	files := map[string]string{}
+	for i := range 600 {
+		files[fmt.Sprintf("s%03d.sh", i)] = scriptWith("shrink-at-limit")
+	}
+	s := newClassroom(b, files)
+	s.run()
+	if err := os.RemoveAll(filepath.Join(s.plan.Out, PageFolder)); err != nil {
+		b.Fatal(err)
+	}
+	started := time.Now()
+	s.decide(setPoints("s000", 0))
+	everyPage := time.Since(started)
+	for points := grader.Points(1); b.Loop(); points++ {
+		s.decide(setPoints("s000", points))
+	}
+	b.ReportMetric(float64(b.Elapsed())/float64(b.N)/float64(everyPage), "of-every-page")
 }

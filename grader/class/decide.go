@@ -7,13 +7,17 @@ import (
 	"slices"
 
 	"isrgrade/grader"
+	"isrgrade/grader/internal/admin/decision"
+	"isrgrade/grader/internal/admin/folder"
+	"isrgrade/grader/internal/admin/manifest"
+	"isrgrade/grader/internal/admin/students"
 	"isrgrade/grader/report"
 )
 
 // A Request is a decision about some students of an output folder.
 type Request struct {
 	IDs []string // anything that [Plan.Only] takes, or students without a submission
-	// Override is the decision. If it is Reviewed, it keeps the effect and the note of the one before it.
+	// Override has the parts to set. The others keep their values, except that Points and Deduct replace each other.
 	Override Override
 	Undo     bool // remove the decision instead
 	Bonus    bool // allow points above the maximum
@@ -24,6 +28,7 @@ type Decided struct {
 	Student       grader.Person
 	Before, After *grader.Points // the final scores; nil for none
 	Was, Does     string         // the earlier and the new decision in words; "" for none
+	Replaced      string         // "points" or "deduction", if the request has replaced one by the other
 	IsGroup       bool
 	Pending       bool // the next run grades another program
 }
@@ -45,84 +50,56 @@ func Decide(out string, request Request, tracks report.Tracks) ([]Decided, error
 		return nil, err
 	}
 	defer s.close()
-	students, err := s.findStudents(request.IDs, m)
+	found, err := findStudents(request.IDs, m, s.facts, s.plan)
 	if err != nil {
 		return nil, err
 	}
-	var decided []Decided
-	for _, student := range students {
+	for _, student := range found {
 		if err := s.checkRequest(request, student, m); err != nil {
 			return nil, err
 		}
-		decided = append(decided, s.setCommand(request, student, m))
 	}
-	if m, err = s.withDecidedRows(m); err != nil {
+	decided, m, err := s.addCommands(request, found, m)
+	if err != nil {
 		return nil, err
 	}
-	if err := s.setFacts(students, m); err != nil {
+	// Writing the log commits the decision. From the mark on, [Recover] can do the rest.
+	if err := folder.Deciding.Set(s.folder); err != nil {
 		return nil, err
 	}
-	// Writing the facts commits the decision. From the mark on, [Recover] can do the rest.
-	if err := markDeciding(out); err != nil {
+	if err := s.folder.WriteDecisions(s.facts); err != nil {
 		return nil, err
 	}
-	if err := s.facts.write(out); err != nil {
-		return nil, err
-	}
-	return decided, s.publish(m)
+	_, err = s.publish(m)
+	return decided, err
 }
 
-// findStudents returns the students that the names mean, each once.
-func (s *session) findStudents(names []string, m manifest) ([]Entry, error) {
-	present := s.plan.students()
-	known := slices.Concat(present, s.facts.students(), fromStored(m.Gone))
-	for _, id := range overriddenIDs(m.Overrides, s.facts.Removed) {
-		known = append(known, Entry{ID: id})
-	}
-	submissions := slices.Clone(s.plan.Entries)
-	for _, student := range s.facts.SheetStudents { // the sheet may know a submission's author by further names
-		if at := indexOfID(submissions, student.ID); at >= 0 {
-			submissions[at].Aliases = slices.Concat(submissions[at].Aliases, student.Keys, []string{student.Name})
-		}
-	}
-	var students []Entry
+// findStudents returns the students of the run m that the names mean, each once. The plan is that of the run.
+func findStudents(names []string, m manifest.Run, facts decision.Store, plan Plan) ([]students.Student, error) {
+	known := m.Known(facts, toStored(plan.Students.missingEntries(m.Roster)))
+	var found []students.Student
 	for _, name := range names {
-		id, err := studentID(name, submissions, known)
+		student, err := students.Resolve(name, known)
 		if err != nil {
 			return nil, err
 		}
-		if !s.facts.has(id) {
-			id = currentID(known[indexOfID(known, id)], present)
+		if !facts.Has(student.ID) {
+			student = known[students.Index(known, students.CurrentID(student, plan.present()))]
 		}
-		if indexOfID(students, id) < 0 {
-			students = append(students, known[indexOfID(known, id)])
+		if students.Index(found, student.ID) < 0 {
+			found = append(found, student)
 		}
 	}
-	return students, nil
+	return found, nil
 }
 
-// studentID returns the id that a name means among the submissions, or else among all known students.
-func studentID(name string, submissions, known []Entry) (string, error) {
-	if indexOfID(known, name) >= 0 {
-		return name, nil
-	}
-	if at := slices.IndexFunc(known, func(e Entry) bool { return report.Visible(e.ID) == name }); at >= 0 { // as the list shows it
-		return known[at].ID, nil
-	}
-	id, err := idOf(name, submissions)
-	if err != nil {
-		return absentID(name, known, submissions, err)
-	}
-	return id, nil
-}
-
-func (s *session) checkRequest(request Request, student Entry, m manifest) error {
-	who, wanted, override := student.person().Label(), request.Override, m.Overrides[student.ID]
+func (s *session) checkRequest(request Request, student students.Student, m manifest.Run) error {
+	who, wanted, override := student.Person().Label(), request.Override, m.Overrides[student.ID]
 	_, hasCommand := s.facts.Commands[student.ID]
-	isSubmission := m.entryIndex(student.ID) >= 0 && !student.isAbsent()
+	isSubmission := students.Index(m.Entries, student.ID) >= 0 && !student.IsAbsent()
 	switch {
 	case request.Undo && !hasCommand && override != Override{}:
-		return requestError("remove it there, and run batch with --config", "%s has only an override in %s", who, m.configName())
+		return requestError("remove it there, and run batch with --config", "%s has only an override in %s", who, m.ConfigName())
 	case request.Undo && !hasCommand:
 		return requestError("without an ID, isrgrade decide lists the decisions", "%s has no decision to undo", who)
 	case request.Undo:
@@ -131,11 +108,13 @@ func (s *session) checkRequest(request Request, student Entry, m manifest) error
 		return requestError("decide there, or in the merged folder", "%s is in another shard", who)
 	case m.Shard.Count > 1 && (wanted.Program != "" || wanted.Points != nil && !isSubmission):
 		return requestError("decide it in the merged folder", "a shard cannot have other programs or rows than the other shards")
-	case wanted.changesGrade() && override.changesGrade():
+	case wanted.ChangesGrade() && override.ChangesGrade():
 		return requestError("change it there, or remove it and run batch with --config first",
-			"%s already has an override in %s (%s)", who, m.configName(), override.describe())
-	case wanted.changesGrade() && slices.Contains(m.Ungraded, student.ID):
+			"%s already has an override in %s (%s)", who, m.ConfigName(), override.Describe())
+	case wanted.ChangesGrade() && slices.Contains(m.Ungraded, student.ID):
 		return requestError("run batch first", "%s has no current result", who)
+	case wanted.Deduct != nil && wanted.Program == "" && (Override{}).Score(s.facts.Shown[student.ID]) == nil:
+		return requestError("give --points instead", "%s has no score to deduct from", who)
 	case wanted.Program != "" && !isSubmission:
 		return requestError("give --points instead", "%s has no submission", who)
 	case wanted.Program != "":
@@ -151,13 +130,13 @@ func (s *session) checkRequest(request Request, student Entry, m manifest) error
 }
 
 // checkProgram checks that a submission has the program. If the submissions have moved, the next run checks it.
-func checkProgram(folder string, student Entry, program string) error {
+func checkProgram(in string, student students.Student, program string) error {
 	var found Class
-	if info, err := os.Stat(folder); err == nil && info.IsDir() {
-		found, _ = Find(folder, nil)
+	if info, err := os.Stat(in); err == nil && info.IsDir() {
+		found, _ = Find(in, nil)
 	} else if err == nil {
 		var remove func()
-		found, remove, _ = FindInArchive(folder)
+		found, remove, _ = FindInArchive(in)
 		defer remove()
 	}
 	defer found.Remove()
@@ -167,56 +146,61 @@ func checkProgram(folder string, student Entry, program string) error {
 	}
 	found.Entries[at].Choice = program
 	if err := found.Entries[at].CheckChoice(); err != nil {
-		return requestError("nothing is decided", "%s: %v", student.person().Label(), err)
+		return requestError("nothing is decided", "%s: %v", student.Person().Label(), err)
 	}
 	return nil
 }
 
-// setCommand carries out a request in s.facts, apart from the facts of the new command.
-func (s *session) setCommand(request Request, student Entry, m manifest) Decided {
-	id, override := student.ID, m.Overrides[student.ID]
-	old, next := s.facts.Commands[id], command{}
-	if request.Undo {
-		delete(s.facts.Commands, id)
-		if old.Removed != nil && !override.changesGrade() {
-			s.facts.Removed[id] = *old.Removed
-		}
-	} else {
-		next = command{decision: decision{Override: request.Override, Facts: old.Facts}, Student: student.identity(), Covers: override, Removed: old.Removed}
-		if request.Override.Reviewed {
-			next.Override = old.Override
-			next.Override.Reviewed, next.Override.Note = true, cmp.Or(request.Override.Note, old.Override.Note)
-		}
-		if removed, found := s.facts.Removed[id]; found {
-			next.Removed = &removed
-		}
-		next.Pending = next.Override.Program != m.Programs[id]
-		s.facts.Commands[id] = next
-		delete(s.facts.Removed, id)
+// addCommands adds the request to the log, and returns m with the rows that it gives to students without a submission.
+// A command is about the facts that the reports show once it applies, so it is first added without any, on a copy.
+func (s *session) addCommands(request Request, found []students.Student, m manifest.Run) ([]Decided, manifest.Run, error) {
+	before := s.facts
+	s.facts = before.Clone()
+	for _, student := range found {
+		s.facts.Add(s.recordOf(request, student, m, before.Commands[student.ID].Facts))
 	}
-	shown := s.facts.Shown[id]
-	if slices.Contains(m.Ungraded, id) {
-		shown = report.Facts{}
-	}
-	return Decided{
-		Student: student.person(), Before: old.over(override).score(shown), After: next.over(override).score(shown),
-		IsGroup: len(student.Members) > 1, Was: old.describe(), Does: next.describe(), Pending: next.Override.Program != m.Programs[id],
-	}
-}
-
-// setFacts gives the students' commands the facts that the reports show with them, and those of the last sheet.
-func (s *session) setFacts(students []Entry, m manifest) error {
-	next, err := s.nextFacts(m)
+	m, err := s.withDecidedRows(m)
 	if err != nil {
-		return err
+		return nil, m, err
 	}
-	for _, student := range students {
-		if c, found := s.facts.Commands[student.ID]; found {
-			earlier := c.Facts.SheetEntries // they may be of another section's sheet
-			c.Facts = s.facts.withSheet(student.ID, next.Shown[student.ID])
-			c.Facts.SheetEntries = appendNew(c.Facts.SheetEntries, earlier...)
-			s.facts.Commands[student.ID] = c
+	affected := slices.DeleteFunc(slices.Clone(s.entries), func(e Entry) bool { return students.Index(found, e.ID) < 0 })
+	preview, err := s.factsAfter(m, affected)
+	if err != nil {
+		return nil, m, err
+	}
+	s.facts = before.Clone()
+	var decided []Decided
+	for _, student := range found {
+		s.facts.Add(s.recordOf(request, student, m, before.CommandFacts(student.ID, preview.Shown[student.ID])))
+		shown := before.Shown[student.ID]
+		if slices.Contains(m.Ungraded, student.ID) {
+			shown = report.Facts{}
 		}
+		decided = append(decided, describeChange(student, before.Commands[student.ID], s.facts.Commands[student.ID], m, shown))
 	}
-	return nil
+	return decided, m, nil
+}
+
+func (s *session) recordOf(request Request, student students.Student, m manifest.Run, facts report.Facts) decision.Record {
+	record := decision.Record{Kind: decision.Undone, Student: student.Identity(), Facts: facts, Stamp: s.stamp, Covers: m.Overrides[student.ID]}
+	if !request.Undo {
+		program := cmp.Or(request.Override.Program, s.facts.Commands[student.ID].Override.Program)
+		record.Kind, record.Set, record.Pending = decision.Commanded, request.Override, program != m.Programs[student.ID]
+	}
+	return record
+}
+
+func describeChange(student students.Student, old, next decision.Command, m manifest.Run, shown report.Facts) Decided {
+	override := m.Overrides[student.ID]
+	decided := Decided{
+		Student: student.Person(), Before: old.Over(override).Score(shown), After: next.Over(override).Score(shown),
+		IsGroup: len(student.Members) > 1, Was: old.Describe(), Does: next.Describe(), Pending: next.Override.Program != m.Programs[student.ID],
+	}
+	switch {
+	case old.Override.Points != nil && next.Override.Deduct != nil:
+		decided.Replaced = "points"
+	case old.Override.Deduct != nil && next.Override.Points != nil:
+		decided.Replaced = "deduction"
+	}
+	return decided
 }

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/internal/admin/folder"
+
 	"isrgrade/grader"
 )
 
@@ -61,14 +63,14 @@ func TestAnInterruptedDecisionIsCompleted(t *testing.T) {
 	class.decide(setPoints("ben", 5000))
 	want := class.file(CSVFile)
 	// This is the folder just after the decision was committed.
-	if err := errors.Join(markDeciding(old), os.Rename(factsPath(class.plan.Out), factsPath(old))); err != nil {
+	if err := errors.Join(folder.Deciding.Set(folder.Folder(old)), os.Rename(filepath.Join(class.plan.Out, "state/facts.json"), filepath.Join(old, "state/facts.json"))); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := ReadGradebook(old); err == nil {
 		t.Error("reports without the decision are read")
 	}
 	class.plan.Out = old
-	if err := Recover(old, findTrack); err != nil || class.file(CSVFile) != want || isDeciding(old) {
+	if err := Recover(old, findTrack); err != nil || class.file(CSVFile) != want || folder.Deciding.IsSet(folder.Folder(old)) {
 		t.Errorf("after Recover (%v) the gradebook is\n%s\nwant\n%s", err, class.file(CSVFile), want)
 	}
 }
@@ -123,4 +125,25 @@ func TestAMergeKeepsTheDecisionsOfItsFolder(t *testing.T) {
 	class.plan.Out = shard
 	class.decide(Request{IDs: []string{"ada", "ben"}, Undo: true})
 	merge(4400, 10000)
+	class.plan.Out = shard
+	class.decide(setPoints("ben", 8500))
+	merge(4400, 8500)
+	shard = t.TempDir() // a fresh shard removes nothing
+	class.plan.Out = shard
+	class.run()
+	merge(4400, 8500)
+	class.decide(Request{IDs: []string{"ben"}, Undo: true})
+	merge(4400, 10000)
+}
+
+func TestADecisionRendersOnlyItsOwnPage(t *testing.T) {
+	t.Parallel()
+	class := newClassroom(t, map[string]string{"ada.sh": scriptWith(), "ben.sh": scriptWith()})
+	class.run()
+	mark := strings.Repeat("x", len(class.file("students/ben.html")))
+	writeFile(t, filepath.Join(class.plan.Out, "students/ben.html"), mark)
+	class.decide(Request{IDs: []string{"ada"}, Override: Override{Deduct: new(grader.Points(100)), Note: "a day late"}})
+	if !strings.Contains(class.file("students/ada.html"), "a day late") || class.file("students/ben.html") != mark {
+		t.Error("want a new page for ada, and none for ben")
+	}
 }

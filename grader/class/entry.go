@@ -3,9 +3,9 @@ package class
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"isrgrade/grader"
+	"isrgrade/grader/internal/admin/students"
 	"isrgrade/grader/internal/intake"
 )
 
@@ -35,9 +35,6 @@ type Entry struct {
 // PlatformSaysLate is the value of Entry.Late for a submission that the platform marks as late.
 const PlatformSaysLate = "late"
 
-// Member is one student of a group. Unknown fields are "".
-type Member struct{ ID, Name, Email string }
-
 func (e Entry) person() grader.Person { return grader.Person{ID: e.ID, Name: e.Name} }
 
 // authors returns the members of the group, or else the single student.
@@ -45,22 +42,7 @@ func (e Entry) authors() []Member {
 	if len(e.Members) > 0 {
 		return e.Members
 	}
-	return []Member{{e.ID, e.Name, e.Email}}
-}
-
-// joinNames joins the members' names into one string, using the id or email address of a member who has
-// no name. It separates them with semicolons if a name has a comma, as in "Lovelace, Ada".
-func joinNames(members []Member) string {
-	var names []string
-	for _, member := range members {
-		if name := cmp.Or(member.Name, member.ID, member.Email); name != "" {
-			names = append(names, name)
-		}
-	}
-	if slices.ContainsFunc(names, func(name string) bool { return strings.Contains(name, ",") }) {
-		return strings.Join(names, "; ")
-	}
-	return strings.Join(names, ", ")
+	return []Member{{ID: e.ID, Name: e.Name, Email: e.Email}}
 }
 
 // memberIDs returns the id of each member, or else the address or name.
@@ -96,4 +78,38 @@ func ids(entries []Entry) []string {
 		ids = append(ids, entry.ID)
 	}
 	return ids
+}
+
+// entryOf returns a stored student as an entry, without the paths of its files.
+func entryOf(s students.Student) Entry {
+	entry := Entry{
+		ID: s.ID, sharedID: s.SharedID, Name: s.Name, Members: s.Members, Program: s.Program, Email: s.Email, Keys: s.Keys,
+		Aliases: s.Aliases, Late: s.Late, LeftOut: s.LeftOut, Choice: s.Choice, storedFileName: s.SingleFile,
+	}
+	for _, upload := range s.Uploads {
+		entry.Files = append(entry.Files, File(upload))
+	}
+	return entry
+}
+
+func fromStored(rows []students.Student) []Entry {
+	var entries []Entry
+	for _, row := range rows {
+		entries = append(entries, entryOf(row))
+	}
+	return entries
+}
+
+func toStored(entries []Entry) []students.Student {
+	rows := make([]students.Student, len(entries))
+	for i, e := range entries {
+		rows[i] = students.Student{
+			ID: e.ID, SharedID: e.sharedID, Name: e.Name, Members: e.Members, Program: e.Program, Email: e.Email, Keys: e.Keys,
+			Aliases: e.Aliases, Late: e.Late, LeftOut: e.LeftOut, Choice: e.Choice, SingleFile: e.singleFileName(),
+		}
+		if len(e.Files) > 1 {
+			rows[i].Uploads = e.uploads()
+		}
+	}
+	return rows
 }

@@ -4,6 +4,8 @@ import (
 	"path/filepath"
 	"slices"
 	"testing"
+
+	"isrgrade/grader/internal/admin/pages"
 )
 
 func TestFeedbackIsNamedForZippedSections(t *testing.T) {
@@ -16,7 +18,7 @@ func TestFeedbackIsNamedForZippedSections(t *testing.T) {
 	defer remove()
 	var names []string
 	for _, entry := range found.Entries {
-		names = append(names, Moodle.fileName(entry))
+		names = append(names, pages.FeedbackName(Moodle, entry.ID, entry.Program))
 	}
 	// Bo has two pages, and Moodle takes only one.
 	if want := []string{"participant_5_assignsubmission_file_feedback.html", "", ""}; err != nil || !slices.Equal(names, want) {

@@ -11,10 +11,11 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 
 	"isrgrade/grader"
-	"isrgrade/grader/internal/admin/journal"
+	"isrgrade/grader/internal/admin/decision"
+	"isrgrade/grader/internal/admin/folder"
+	"isrgrade/grader/internal/admin/manifest"
 	"isrgrade/grader/report"
 )
 
@@ -31,13 +32,13 @@ type Gradebook struct {
 	Notices report.Notices
 
 	out   string // the output folder; "" if the results file was copied elsewhere
-	run   manifest
-	facts factStore
+	run   manifest.Run
+	facts decision.Store
 }
 
 // Index returns the class for [report.NeedsAttention].
 func (b Gradebook) Index() report.Index {
-	index := report.Index{Roster: cmp.Or(b.run.index(b.facts, nil).Roster, b.Roster), OtherCases: b.OtherCases, Notices: b.Notices}
+	index := report.Index{Roster: cmp.Or(b.run.Index(b.facts, nil).Roster, b.Roster), OtherCases: b.OtherCases, Notices: b.Notices}
 	for _, result := range b.Results {
 		index.Summaries = append(index.Summaries, report.Summarize(result))
 	}
@@ -50,23 +51,33 @@ func (b Gradebook) Folder() string { return b.out }
 // RecheckConfig lists the configuration file if recheck finds that it has changed since the last run.
 func (b *Gradebook) RecheckConfig(recheck func(ConfigFile) ConfigFile) {
 	b.run.Config = recheck(b.run.Config)
-	b.Notices.Settings = b.run.settingsToCheck()
+	b.Notices.Settings = b.run.SettingsToCheck()
 }
 
 // Decisions returns the students who have a decision, each with a note that describes it.
 func (b Gradebook) Decisions() []grader.Person {
 	var all []grader.Person
-	for _, id := range overriddenIDs(b.facts.joint(b.run.Overrides)) {
-		var parts []string
-		if c, found := b.facts.Commands[id]; found {
-			parts = append(parts, c.describe()+c.Override.quotedNote())
-		}
-		if override, found := b.run.Overrides[id]; found {
-			parts = append(parts, override.describe()+override.quotedNote()+", in "+b.Notices.ConfigFile)
-		}
-		all = append(all, b.run.person(id, b.facts, strings.Join(parts, "; ")))
+	for _, id := range decision.IDs(b.facts.Joint(b.run.Overrides)) {
+		all = append(all, b.run.Person(id, b.facts, b.facts.Describe(id, b.run.Overrides, b.Notices.ConfigFile)))
 	}
 	return all
+}
+
+// History returns the student whom a name means, and a line for each decision about that student, the earliest first. The
+// error is an *UnknownIDError.
+func (b Gradebook) History(name string) (grader.Person, []string, error) {
+	plan := Plan{Entries: fromStored(b.run.Entries), Roster: b.run.Roster, Students: Recall(b.out).storedRoster()}
+	found, err := findStudents([]string{name}, b.run, b.facts, plan)
+	if err != nil {
+		return grader.Person{}, nil, err
+	}
+	var lines []string
+	for _, record := range b.facts.History[found[0].ID] {
+		lines = append(lines, record.String())
+	}
+	student := found[0].Person()
+	student.Note = b.facts.Describe(student.ID, b.run.Overrides, b.Notices.ConfigFile)
+	return student, lines, nil
 }
 
 // HandedInNoProgram returns the students who handed in no program, such as those who only typed
@@ -85,16 +96,16 @@ func ReadGradebook(path string) (Gradebook, error) {
 		path = filepath.Join(path, JSONFile)
 	}
 	out := filepath.Dir(path)
-	run, manifestErr := readManifest(out) // the run's description; missing if the results file was copied elsewhere
+	run, manifestErr := folder.Folder(out).Manifest() // the run's description; missing if the results file was copied elsewhere
 	file, err := os.Open(path)
 	if err == nil {
 		defer file.Close()
 	}
 	notWrittenYet := manifestErr == nil && errors.Is(err, fs.ErrNotExist) && filepath.Base(path) == JSONFile
-	if isUnfinished(out) || notWrittenYet {
+	if folder.Unfinished.IsSet(folder.Folder(out)) || notWrittenYet {
 		return Gradebook{}, fmt.Errorf("the last run in %s is unfinished; run the same batch or merge command again, and let it finish", out)
 	}
-	if isDeciding(out) {
+	if folder.Deciding.IsSet(folder.Folder(out)) {
 		return Gradebook{}, fmt.Errorf("a decision in %s is not in the reports yet; run isrgrade decide with only that folder", out)
 	}
 	if err != nil {
@@ -110,7 +121,7 @@ func ReadGradebook(path string) (Gradebook, error) {
 	}
 	for _, entry := range run.Entries {
 		if !graded[entry.ID] {
-			book.Ungraded = append(book.Ungraded, entry.entry().withIdentity(grader.Result{}))
+			book.Ungraded = append(book.Ungraded, entryOf(entry).withIdentity(grader.Result{}))
 		}
 	}
 	for _, entry := range run.Gone {
@@ -119,25 +130,25 @@ func ReadGradebook(path string) (Gradebook, error) {
 	if manifestErr != nil {
 		return book, nil
 	}
-	book.out, book.run, book.OtherCases = out, run, storedReportIndex(out).Summary.OtherCases
+	book.out, book.run, book.OtherCases = out, run, folder.Folder(out).Reports().Summary.OtherCases
 	book.facts, err = storedFacts(out, run)
-	book.Notices = run.index(book.facts, nil).Notices
-	book.Notices.Decisions = run.decisions(book.facts)
+	book.Notices = run.Index(book.facts, nil).Notices
+	book.Notices.Decisions = run.Decisions(book.facts)
 	return book, err
 }
 
 // storedFacts returns the facts of a folder's last run, which m describes.
-func storedFacts(out string, m manifest) (factStore, error) {
-	facts, err := readFactsFile(out)
+func storedFacts(out string, m manifest.Run) (decision.Store, error) {
+	facts, err := folder.Folder(out).Decisions()
 	if err != nil || facts.Shown != nil || len(m.Overrides) == 0 {
 		return facts, err
 	}
-	results, err := journal.OpenReadOnly(journalPath(out))
+	results, err := folder.Folder(out).LockShared()
 	if err != nil {
-		return facts, asBusyError(err, out)
+		return facts, err
 	}
 	defer results.Close()
-	return readFacts(out, m, results)
+	return readFacts(folder.Folder(out), m, results)
 }
 
 func readResultsFile(file io.Reader) (Gradebook, error) {

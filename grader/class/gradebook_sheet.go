@@ -5,7 +5,8 @@ import (
 	"slices"
 
 	"isrgrade/grader"
-	"isrgrade/grader/internal/admin/journal"
+	"isrgrade/grader/internal/admin/folder"
+	"isrgrade/grader/internal/admin/students"
 	"isrgrade/grader/report"
 )
 
@@ -16,18 +17,18 @@ func (b Gradebook) RecordSheet(statuses map[string]report.Status) error {
 	return b.RecordFill(report.SheetGaps{Statuses: statuses}, nil)
 }
 
-// RecordFill stores in the output folder the statuses and the entries of a grade sheet, and the students who
-// are in no group.
-func (b Gradebook) RecordFill(sheet report.SheetGaps, students []grader.Result) error {
-	if b.out == "" || len(sheet.Statuses)+len(sheet.Entries)+len(students) == 0 {
+// RecordFill stores in the output folder the statuses and the entries of a grade sheet, and its students. A member
+// of a group has the group's id.
+func (b Gradebook) RecordFill(sheet report.SheetGaps, named []grader.Result) error {
+	if b.out == "" || len(sheet.Statuses)+len(sheet.Entries)+len(named) == 0 {
 		return nil
 	}
-	lock, err := journal.OpenReadOnly(journalPath(b.out)) // so that no decision is overwritten
+	lock, err := folder.Folder(b.out).LockShared() // so that no decision is overwritten
 	if err != nil {
-		return asBusyError(err, b.out)
+		return err
 	}
 	defer lock.Close()
-	facts, err := readFactsFile(b.out)
+	facts, err := folder.Folder(b.out).Decisions()
 	if err != nil {
 		return err
 	}
@@ -35,11 +36,16 @@ func (b Gradebook) RecordFill(sheet report.SheetGaps, students []grader.Result) 
 		facts.Sheet = map[string]report.Status{}
 	}
 	maps.Copy(facts.Sheet, sheet.Statuses)
-	facts.SheetEntries, facts.SheetStudents = sheet.Entries, nil
-	for _, student := range students {
-		facts.SheetStudents = append(facts.SheetStudents, entryOfResult(student).identity())
+	// The submissions that only an earlier sheet has, such as another section's, keep their names.
+	facts.SheetStudents = slices.DeleteFunc(facts.SheetStudents, func(s students.Student) bool {
+		at := students.Index(b.run.Entries, s.ID)
+		return at < 0 || b.run.Entries[at].IsAbsent() || slices.ContainsFunc(named, func(r grader.Result) bool { return r.ID == s.ID })
+	})
+	for _, student := range named {
+		facts.SheetStudents = append(facts.SheetStudents, studentOf(student))
 	}
-	return facts.write(b.out)
+	facts.SheetEntries = sheet.Entries
+	return folder.Folder(b.out).WriteDecisions(facts)
 }
 
 // LastFill returns what [Gradebook.RecordFill] stored, as far as no run has changed it.
@@ -50,16 +56,16 @@ func (b Gradebook) LastFill() report.SheetGaps {
 // AbsentIDs returns a function that gives the id under which the output folder knows a student of a grade sheet who has
 // no submission.
 func (b Gradebook) AbsentIDs() func(grader.Result) string {
-	known := Recall(b.out).storedRoster().missingEntries(b.run.Roster)
+	known := toStored(Recall(b.out).storedRoster().missingEntries(b.run.Roster))
 	submissions := slices.DeleteFunc(fromStored(b.run.Entries), Entry.isAbsent)
 	return func(student grader.Result) string {
 		if indexOfID(submissions, student.ID) >= 0 {
-			student.ID = otherID(student.ID)
+			student.ID = students.OtherID(student.ID)
 		}
-		return currentID(entryOfResult(student), known)
+		return students.CurrentID(studentOf(student), known)
 	}
 }
 
-func entryOfResult(r grader.Result) Entry {
-	return Entry{ID: r.ID, Name: r.Name, Email: r.Email, Keys: r.Keys}
+func studentOf(r grader.Result) students.Student {
+	return students.Student{ID: r.ID, Name: r.Name, Email: r.Email, Keys: r.Keys}
 }

@@ -11,6 +11,8 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/internal/admin/decision"
+
 	"pgregory.net/rapid"
 
 	"isrgrade/grader"
@@ -87,6 +89,7 @@ type historyModel struct {
 	lastSheet                       map[string]report.Status // what "grades fill" has reported since
 	overrides, commands             map[string]termDecision
 	decisions                       int               // how many were made
+	ownScore                        map[string]bool   // who has points or a deduction by a command in this folder
 	graded                          map[string]string // the programs that commands had chosen at the last run
 	inherited, removed              map[string]bool   // who has an override from the first run, and who has lost one that changed the score
 	ungraded, choseProgram          map[string]bool   // who has no current result, and whose next result is of another program
@@ -98,7 +101,7 @@ func newHistoryModel(t *testing.T, fresh map[string]string) *historyModel {
 		t: t, fresh: fresh, files: map[string][]string{}, statuses: map[string]report.Status{}, file: termConfig{overrides: Overrides{}},
 		lastSheet: map[string]report.Status{}, overrides: map[string]termDecision{}, commands: map[string]termDecision{},
 		graded: map[string]string{}, inherited: map[string]bool{}, removed: map[string]bool{}, ungraded: map[string]bool{},
-		choseProgram: map[string]bool{}, everOverridden: map[string]bool{}, renamed: map[string]bool{}, undone: map[string]bool{},
+		ownScore: map[string]bool{}, choseProgram: map[string]bool{}, everOverridden: map[string]bool{}, renamed: map[string]bool{}, undone: map[string]bool{},
 	}
 	m.class = newClassroom(t, map[string]string{"Zoe Zed_9_assignsubmission_file/leader.sh": scriptWith()}) // keeps the class recognizable
 	m.class.plan.Grading.Options.ScoreOnly = true
@@ -180,7 +183,7 @@ func (m *historyModel) plan(r *rapid.T, out string, config bool) Plan {
 	plan.Roster = plan.Students.Join(plan.Entries)
 	if config {
 		var named []NamedOverride
-		for _, id := range overriddenIDs(m.file.overrides) {
+		for _, id := range decision.IDs(m.file.overrides) {
 			named = append(named, NamedOverride{Override: m.file.overrides[id], Name: m.file.overrides[id].Key})
 		}
 		plan.Overrides, err = memory.ResolveOverrides(named, plan.Entries, plan.Students, plan.Roster)
@@ -242,7 +245,7 @@ func (m *historyModel) noteRun(id string, now visibleFacts) {
 // noteEdit follows the section "Overrides" of grading.md.
 func (m *historyModel) noteEdit(id string, override Override, now visibleFacts) {
 	old := m.overrides[id]
-	if old.Override.equal(override) { // only the key differs
+	if old.Override.Equal(override) { // only the key differs
 		old.Override = override
 		m.overrides[id], m.renamed[id] = old, true
 		return
@@ -283,7 +286,7 @@ func (m *historyModel) check(r *rapid.T, done Report) {
 		if m.files[id] != nil {
 			now = visibleFacts{fmt.Sprint(m.files[id]), m.freshScore(id), m.statusInRun(id)}
 		}
-		if !stored[id].equal(m.inForce.overrides[id]) {
+		if !stored[id].Equal(m.inForce.overrides[id]) {
 			r.Fatalf("%s has the override %+v; want %+v", id, stored[id], m.inForce.overrides[id])
 		}
 		_, hasRow := m.class.results()[id]

@@ -2,6 +2,7 @@ package class
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -101,24 +102,54 @@ func (m *historyModel) shardAndMerge(r *rapid.T) {
 	m.change(r)
 	m.useConfig(r)
 	parent := filepath.Dir(m.class.plan.Out)
-	if rapid.Bool().Draw(r, "new shard folders") {
+	areNew := rapid.Bool().Draw(r, "new shard folders")
+	if areNew {
 		parent = m.t.TempDir()
 	}
 	var folders []string
 	for index := 1; index <= 2; index++ {
 		folders = append(folders, filepath.Join(parent, fmt.Sprint("shard", index)))
 		plan := m.plan(r, folders[index-1], true)
-		plan.Shard = Shard{index, 2}
+		plan.Shard = Shard{Index: index, Count: 2}
 		if _, err := Run(r.Context(), plan); err != nil {
 			r.Fatal(err)
 		}
+	}
+	id := rapid.SampledFrom(termStudents).Draw(r, "decided in a shard")
+	isOverruled := false
+	if areNew && m.files[id] != nil && !changes(m.file.overrides[id]) {
+		isOverruled = m.decideInShard(r, id, folders)
 	}
 	done, err := Merge(folders, m.class.plan.Out, "", findTrack)
 	if err != nil {
 		r.Fatal(err)
 	}
+	if isOverruled && !isListed(done.Summary.Attention, "differ between the merged folder and a shard", id) {
+		r.Fatalf("%s has other points in a shard, but the list is %v", id, done.Summary.Attention)
+	}
 	clear(m.graded) // the shards know nothing of the merged folder's commands
 	m.check(r, done)
+}
+
+// decideInShard sets a student's points in a shard, if the merged folder has set a score or has no decision. It reports
+// whether that of the merged folder must win.
+func (m *historyModel) decideInShard(r *rapid.T, id string, folders []string) bool {
+	if !m.ownScore[id] && (m.commands[id].order > 0 || m.everOverridden[id] || m.file.overrides[id] != Override{}) {
+		return false
+	}
+	shard, request := folders[1], setPoints(id, 7700)
+	if (Shard{Index: 1, Count: 2}).Has(id) {
+		shard = folders[0]
+	}
+	if _, err := Decide(shard, request, findTrack); err != nil {
+		r.Fatal(err)
+	}
+	if !m.ownScore[id] {
+		m.decisions++
+		seen := visibleFacts{fmt.Sprint(m.files[id]), m.freshScore(id), m.statusInRun(id)}
+		m.commands[id] = termDecision{Override: request.Override, seen: []visibleFacts{seen}, order: m.decisions}
+	}
+	return m.ownScore[id]
 }
 
 // fill does what "grades fill" does with the current worksheet.
@@ -181,12 +212,13 @@ func (m *historyModel) drawRequest(r *rapid.T, id string) Request {
 // decide gives a command, which must take effect at once, or be refused without a trace.
 func (m *historyModel) decide(r *rapid.T, id string, request Request) {
 	out, wanted, old := m.class.plan.Out, request.Override, m.commands[id]
-	before, _ := os.ReadFile(factsPath(out)) // a difference would show an error
+	before, _ := os.ReadFile(filepath.Join(out, "state/facts.json")) // a difference would show an error
 	_, err := Decide(out, request, findTrack)
 	mustRefuse := request.Undo && old.order == 0 || changes(wanted) && changes(m.inForce.overrides[id]) ||
-		wanted.Points != nil && *wanted.Points > 10000 && !request.Bonus
+		wanted.Points != nil && *wanted.Points > 10000 && !request.Bonus ||
+		wanted.Deduct != nil && !m.ungraded[id] && (m.last[id].score == "" || m.last[id].score == string(grader.JudgeError))
 	mayRefuse := changes(wanted) && m.ungraded[id] || wanted.Program != "" && (len(m.files[id]) < 2 || m.last[id].files == "")
-	if after, _ := os.ReadFile(factsPath(out)); errors.As(err, new(*RequestError)) && (mustRefuse || mayRefuse) && bytes.Equal(before, after) {
+	if after, _ := os.ReadFile(filepath.Join(out, "state/facts.json")); errors.As(err, new(*RequestError)) && (mustRefuse || mayRefuse) && bytes.Equal(before, after) {
 		return
 	}
 	if err != nil || mustRefuse {
@@ -196,10 +228,14 @@ func (m *historyModel) decide(r *rapid.T, id string, request Request) {
 	case request.Undo:
 		delete(m.commands, id)
 		m.undone[id] = true
-	case wanted.Reviewed: // "--accept keeps its points, program and note"
-		m.commands[id] = m.newDecision(id, old.Override)
-	default:
-		m.commands[id] = m.newDecision(id, wanted)
+		m.ownScore[id] = false
+	default: // "Each flag sets one part of the decision, and keeps the others; only --points and --deduct replace each other."
+		parts := old.Override
+		if wanted.Points != nil || wanted.Deduct != nil {
+			parts.Points, parts.Deduct, m.ownScore[id] = wanted.Points, wanted.Deduct, true
+		}
+		parts.Program = cmp.Or(wanted.Program, parts.Program)
+		m.commands[id] = m.newDecision(id, parts)
 	}
 	m.removed[id] = m.removed[id] && request.Undo
 	book, err := ReadGradebook(out)

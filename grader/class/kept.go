@@ -34,7 +34,7 @@ func (e *OtherStagesError) Error() string {
 
 // keepOldResult reports whether the job's submission has a stored result from another build that should be
 // kept. If so, it gives the job the key of that result, so that the result counts as up to date.
-func (s *session) keepOldResult(j *job) (bool, error) {
+func (s *batch) keepOldResult(j *job) (bool, error) {
 	id := j.entries[0].ID
 	at, found := s.journal.ByID[id]
 	if !found || at.IsJudgeError || at.GraderDigest == s.key.Grader || s.plan.Regrade && s.isSelected(id) {
@@ -63,7 +63,7 @@ func (s *session) keepOldResult(j *job) (bool, error) {
 
 // checkKeptStages returns an error if the gradebook would mix new results with kept results that have
 // different stages.
-func (s *session) checkKeptStages() error {
+func (s *batch) checkKeptStages() error {
 	if s.otherStagesID != "" && s.keptCount < len(s.entries) {
 		return &OtherStagesError{s.plan.Out, s.otherStagesID}
 	}
@@ -72,43 +72,12 @@ func (s *session) checkKeptStages() error {
 
 // diffKeys returns the fields in which two keys differ. Unlike Key.Diff, it also handles keys that the first
 // release wrote.
-func (s *session) diffKeys(a, b journal.Key) []journal.Part {
+func (s *update) diffKeys(a, b journal.Key) []journal.Part {
 	return s.upgradeKey(a).Diff(s.upgradeKey(b))
 }
 
-// upgradeKey converts a key written by the first release 1.0.0 so that it can be compared with
-// current keys. That release computed one digest for the cases and weights together. If that digest matches
-// this run's cases and weights, it is replaced with this run's two separate digests.
-func (s *session) upgradeKey(key journal.Key) journal.Key {
-	if key.IsFromFirstRelease() && key.Suite == s.firstReleaseSuite {
-		key.Suite, key.Weights = s.key.Suite, s.key.Weights
-	}
-	return key
-}
-
-// idsOnNewCases detects a gradebook that mixes different sets of cases. If some kept results were graded
-// on cases other than this run's, it returns the ids of the submissions that were graded on this run's
-// cases. Otherwise it returns nil.
-func (s *session) idsOnNewCases() []string {
-	var ids []string
-	mixed := false
-	for _, entry := range s.entries {
-		switch {
-		case !s.isGraded(entry.ID):
-		case s.upgradeKey(s.keys[entry.ID]).Suite == s.key.Suite:
-			ids = append(ids, entry.ID)
-		default:
-			mixed = true
-		}
-	}
-	if !mixed {
-		return nil
-	}
-	return ids
-}
-
 // caseWarnings returns the problems with the cases. One is that kept results may include a case that is now skipped.
-func (s *session) caseWarnings() []string {
+func (s *batch) caseWarnings() []string {
 	if s.plan.Skipped == "" || !slices.Contains(s.keptSettingsDiff, journal.Suite) {
 		return s.plan.Warnings
 	}

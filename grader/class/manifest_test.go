@@ -94,9 +94,9 @@ func TestAnUncreatableOutputFolderIsAnOutputError(t *testing.T) {
 // A shard may lose every submission that it graded while the class remains.
 func TestAShardMayLoseAllItsSubmissions(t *testing.T) {
 	s := newClassroom(t, map[string]string{"ada.sh": scriptWith(), "alan.sh": scriptWith("hw-decreases")})
-	s.plan.Shard = Shard{1, 2}
+	s.plan.Shard = Shard{Index: 1, Count: 2}
 	if !s.plan.Shard.Has("ada") || s.plan.Shard.Has("alan") {
-		s.plan.Shard = Shard{2, 2}
+		s.plan.Shard = Shard{Index: 2, Count: 2}
 	}
 	if !s.plan.Shard.Has("ada") || s.plan.Shard.Has("alan") {
 		t.Fatal("both are in one shard; choose other ids")

@@ -10,6 +10,8 @@ import (
 	"slices"
 
 	"isrgrade/grader"
+	"isrgrade/grader/internal/admin/folder"
+	"isrgrade/grader/internal/admin/manifest"
 	"isrgrade/grader/internal/admin/statefile"
 )
 
@@ -19,19 +21,11 @@ import (
 type Memory struct {
 	Notes []string // messages for the user about reused settings and changed overrides
 
-	out       string   // the output folder
-	previous  manifest // describes the last run
-	roster    storedRoster
+	out       string       // the output folder
+	previous  manifest.Run // describes the last run
+	roster    folder.Roster
 	rosterErr error // why the stored roster cannot be read
 }
-
-// storedRoster is the copy of a roster in an output folder.
-type storedRoster struct {
-	File    string `json:"file"` // the absolute path of the original
-	Content []byte `json:"content"`
-}
-
-func rosterPath(out string) string { return filepath.Join(out, stateFolder, "roster.json") }
 
 // Recall reads the settings stored in the output folder out, which need not exist.
 func Recall(out string) *Memory {
@@ -40,24 +34,11 @@ func Recall(out string) *Memory {
 		return m
 	}
 	var err error
-	if m.previous, err = readManifest(out); err != nil {
+	if m.previous, err = folder.Folder(out).Manifest(); err != nil {
 		return m // if the folder is unusable, Run reports that later
 	}
-	if err := statefile.ReadJSON(rosterPath(out), &m.roster); !errors.Is(err, fs.ErrNotExist) {
-		m.rosterErr = err
-	}
+	m.roster, m.rosterErr = folder.Folder(out).Roster()
 	return m
-}
-
-// storeRoster stores a copy of the roster, or removes the copy if roster is nil.
-func storeRoster(out string, roster *Roster) error {
-	if roster != nil {
-		return statefile.WriteJSON(rosterPath(out), roster.source)
-	}
-	if err := removeIfExists(rosterPath(out)); err != nil {
-		return fmt.Errorf("remove the stored roster: %w", err)
-	}
-	return nil
 }
 
 func (m *Memory) note(format string, args ...any) {
@@ -86,7 +67,7 @@ func (m *Memory) Roster(file string) (*Roster, error) {
 		}
 	}
 	if m.rosterErr != nil {
-		return nil, fmt.Errorf("read %s: %w; give --roster again", rosterPath(m.out), m.rosterErr)
+		return nil, fmt.Errorf("%w; give --roster again", m.rosterErr)
 	}
 	if m.roster.File == "" {
 		return nil, nil

@@ -12,8 +12,10 @@ import (
 	"strings"
 
 	"isrgrade/grader"
+	"isrgrade/grader/internal/admin/decision"
+	"isrgrade/grader/internal/admin/folder"
 	"isrgrade/grader/internal/admin/journal"
-	"isrgrade/grader/internal/admin/statefile"
+	"isrgrade/grader/internal/admin/manifest"
 	"isrgrade/grader/report"
 )
 
@@ -33,8 +35,8 @@ func mergeError(remedy, format string, args ...any) error {
 // settings.
 func Merge(folders []string, out string, show grader.Show, tracks report.Tracks) (Report, error) {
 	var shards []shardFolder
-	for _, folder := range folders {
-		shard, err := openShard(folder)
+	for _, path := range folders {
+		shard, err := openShard(path)
 		if err != nil {
 			return Report{}, err
 		}
@@ -59,9 +61,12 @@ func Merge(folders []string, out string, show grader.Show, tracks report.Tracks)
 	// Overrides are the instructor's manual corrections of grades. Remember those of the shards for the next
 	// merge, and combine them with those that out already has.
 	merged.MergedOverrides = merged.Overrides
-	var err error
-	if merged.Overrides, err = mergeOverrides(Recall(out).previous, merged.Overrides); err != nil {
-		return Report{}, err
+	last := Recall(out).previous
+	merged.Overrides = decision.MergeOverrides(last.Overrides, last.MergedOverrides, merged.MergedOverrides)
+	for _, id := range decision.IDs(merged.Overrides, merged.MergedOverrides) {
+		if merged.Overrides[id].Program != merged.MergedOverrides[id].Program {
+			return Report{}, mergeError("run the shards again with the same --config", "the output folder and the shards differ in the program that an override chooses for %q", id)
+		}
 	}
 	return mergeInto(out, merged, shards, tracks)
 }
@@ -69,28 +74,25 @@ func Merge(folders []string, out string, show grader.Show, tracks report.Tracks)
 // shardFolder is the opened output folder of one shard.
 type shardFolder struct {
 	path     string
-	manifest manifest         // describes its last run
+	manifest manifest.Run     // describes its last run
 	journal  *journal.Journal // its stored results
 }
 
 // openShard opens the output folder of a shard. The argument may also name a report file in that
 // folder.
-func openShard(folder string) (shardFolder, error) {
-	if info, err := os.Stat(folder); err == nil && !info.IsDir() {
-		folder = filepath.Dir(folder)
+func openShard(path string) (shardFolder, error) {
+	if info, err := os.Stat(path); err == nil && !info.IsDir() {
+		path = filepath.Dir(path)
 	}
-	m, err := readManifest(folder)
+	m, err := folder.Folder(path).Manifest()
 	if errors.Is(err, fs.ErrNotExist) {
-		return shardFolder{}, mergeError("give the folders that `isrgrade batch -o` wrote, one for each shard", "%s is not the output folder of a run", folder)
+		return shardFolder{}, mergeError("give the folders that `isrgrade batch -o` wrote, one for each shard", "%s is not the output folder of a run", path)
 	}
 	if err != nil {
 		return shardFolder{}, err
 	}
-	j, err := journal.OpenReadOnly(journalPath(folder))
-	if err != nil {
-		return shardFolder{}, asBusyError(err, folder)
-	}
-	return shardFolder{folder, m, j}, nil
+	j, err := folder.Folder(path).LockShared()
+	return shardFolder{path, m, j}, err
 }
 
 // checkShards checks that all shards were graded with the same settings, that each shard of the class is
@@ -109,7 +111,7 @@ func checkShards(shards []shardFolder) error {
 		seen[name] = shard.path
 	}
 	for i := range max(1, first.manifest.Shard.Count) {
-		if name := (Shard{i + 1, first.manifest.Shard.Count}).String(); seen[name] == "" {
+		if name := (Shard{Index: i + 1, Count: first.manifest.Shard.Count}).String(); seen[name] == "" {
 			return mergeError("grade it with --shard "+name+", or give its folder as well", "shard %s is missing", name)
 		}
 	}
@@ -117,7 +119,7 @@ func checkShards(shards []shardFolder) error {
 		return err
 	}
 	for _, shard := range shards {
-		if isUnfinished(shard.path) {
+		if folder.Unfinished.IsSet(folder.Folder(shard.path)) {
 			return mergeError("run the shard again: it continues where it stopped", "the last run in %s is unfinished", shard.path)
 		}
 	}
@@ -168,14 +170,14 @@ func checkComplete(shards []shardFolder) error {
 
 // mergeInto copies the results and stored files of the shards into the output folder out, and writes the
 // reports.
-func mergeInto(out string, merged manifest, shards []shardFolder, tracks report.Tracks) (Report, error) {
+func mergeInto(out string, merged manifest.Run, shards []shardFolder, tracks report.Tracks) (Report, error) {
 	first := shards[0]
 	track, err := first.journal.Track()
 	if err != nil {
 		return Report{}, err
 	}
 	entries := fromStored(merged.Entries)
-	s, err := newSession(Plan{
+	s, err := openUpdate(Plan{
 		Title: merged.Title, Site: merged.Site, Date: merged.Date, Folder: merged.Folder, Entries: entries, Roster: merged.Roster,
 		Track: track, Tracks: tracks, Out: out, Show: merged.Show, Overrides: merged.Overrides, Students: Recall(first.path).storedRoster(),
 	})
@@ -186,50 +188,47 @@ func mergeInto(out string, merged manifest, shards []shardFolder, tracks report.
 	if err := s.takeDecisions(shards); err != nil {
 		return Report{}, err
 	}
-	if err := markUnfinished(out); err != nil {
+	if err := folder.Unfinished.Set(s.folder); err != nil {
 		return Report{}, err
 	}
 	s.key, s.firstReleaseSuite = merged.Key, merged.FirstSuite
 	merged.Gone = mergeGone(entries, merged.Gone, s.gone)
 	if s.previous.Values != nil { // the shards' folders may be new, and know nothing of earlier settings
-		merged.Dropped = droppedSettings(s.previous, Stated{Values: merged.Values, Named: merged.Named})
+		merged.Dropped = manifest.DroppedSettings(s.previous, Stated{Values: merged.Values, Named: merged.Named})
 	}
-	if err := errors.Join(s.copyResults(shards), copyCases(first.path, out), statefile.Copy(rosterPath(first.path), rosterPath(out))); err != nil {
+	if err := errors.Join(s.copyResults(shards), s.folder.CopyInputs(folder.Folder(first.path))); err != nil {
 		return Report{}, err
 	}
 	if merged, err = s.withDecidedRows(merged); err != nil {
 		return Report{}, err
 	}
-	if err := s.facts.write(out); err != nil {
+	if err := s.folder.WriteDecisions(s.facts); err != nil {
 		return Report{}, err
 	}
 	return s.finish(merged)
 }
 
 // takeDecisions reads the decisions of the shards. That of an override counts in the shard that the student belongs to.
-func (s *session) takeDecisions(shards []shardFolder) error {
-	s.shardDecisions = map[string]decision{}
-	commands := map[string]command{}
+func (s *update) takeDecisions(shards []shardFolder) error {
+	s.inShards = map[string]decision.Written{}
+	stores := map[string]decision.Store{}
 	for _, shard := range shards {
-		facts, err := readFacts(shard.path, shard.manifest, shard.journal)
+		facts, err := readFacts(folder.Folder(shard.path), shard.manifest, shard.journal)
 		if err != nil {
 			return err
 		}
-		for id, decided := range facts.Decisions {
+		for id, written := range facts.Overrides {
 			if shard.manifest.Shard.Has(id) {
-				s.shardDecisions[id] = decided
+				s.inShards[id] = written
 			}
 		}
-		maps.Copy(commands, facts.Commands)
-		if len(s.facts.Shown) == 0 { // a folder with a history finds them itself
-			maps.Copy(s.facts.Removed, facts.Removed)
-		}
+		stores[shard.manifest.Shard.String()] = facts
 	}
-	s.facts.mergeCommands(commands)
+	s.facts.Merge(stores, s.stamp)
 	return s.adoptCommands()
 }
 
-func (s *session) copyResults(shards []shardFolder) error {
+func (s *update) copyResults(shards []shardFolder) error {
 	for _, entry := range s.entries {
 		for _, shard := range shards {
 			if !shard.manifest.Shard.Has(entry.ID) {
@@ -244,7 +243,7 @@ func (s *session) copyResults(shards []shardFolder) error {
 }
 
 // copyResult copies the result and the source code of a submission from its shard.
-func (s *session) copyResult(entry Entry, shard shardFolder) error {
+func (s *update) copyResult(entry Entry, shard shardFolder) error {
 	key, result, err := shard.journal.Read(shard.journal.ByID[entry.ID])
 	if err != nil {
 		return err
@@ -258,7 +257,7 @@ func (s *session) copyResult(entry Entry, shard shardFolder) error {
 			"%s in %s was graded with another %s", entry.ID, shard.path, strings.Join(changed, ", "))
 	}
 	s.keys[entry.ID] = key
-	if err := errors.Join(s.recordMergedHistory(entry, key, shard.manifest), copySource(shard.path, s.plan.Out, key.Content)); err != nil {
+	if err := errors.Join(s.recordMergedHistory(entry, key, shard.manifest), s.folder.Sources().CopyFrom(folder.Folder(shard.path).Sources(), key.Content)); err != nil {
 		return err
 	}
 	if before, found := s.journal.ByID[entry.ID]; found && before.KeyDigest == key.Digest() && !before.IsJudgeError {
@@ -269,7 +268,7 @@ func (s *session) copyResult(entry Entry, shard shardFolder) error {
 
 // recordMergedHistory records what the reports need to warn of changes to a submission. It consults both the
 // shard and the merged folder, because either may be newly created and so have no history.
-func (s *session) recordMergedHistory(entry Entry, key journal.Key, shard manifest) error {
+func (s *update) recordMergedHistory(entry Entry, key journal.Key, shard manifest.Run) error {
 	err := errors.Join(s.renameFiles(entry, key.Content, key.Content), s.recordEarlierScore(entry, key))
 	if earlier, found := shard.EarlierScores[entry.ID]; found {
 		s.earlierScores[entry.ID] = earlier

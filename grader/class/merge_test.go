@@ -10,6 +10,8 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/internal/admin/folder"
+
 	"isrgrade/grader"
 	"isrgrade/internal/tier"
 )
@@ -19,7 +21,7 @@ func gradeInShards(t *testing.T, s *classroom, count int) []string {
 	t.Helper()
 	var folders []string
 	for i := range count {
-		s.plan.Shard = Shard{i + 1, count}
+		s.plan.Shard = Shard{Index: i + 1, Count: count}
 		s.plan.Out = filepath.Join(t.TempDir(), fmt.Sprintf("shard-%d", i+1))
 		s.run()
 		folders = append(folders, s.plan.Out)
@@ -99,7 +101,7 @@ func TestIntegrationInconsistentShardsAreNotMerged(t *testing.T) {
 			return append(folders[:2:2], gradeInShards(t, s, 3)[2])
 		}, "rosters"},
 		{"one did not finish", func(t *testing.T, _ *classroom, folders []string) []string {
-			if err := os.WriteFile(journalPath(folders[2]), nil, 0o600); err != nil {
+			if err := os.WriteFile(folder.Folder(folders[2]).JournalPath(), nil, 0o600); err != nil {
 				t.Fatal(err)
 			}
 			return folders
@@ -123,13 +125,13 @@ func TestAShardWithStaleResultsIsNotMerged(t *testing.T) {
 	folders := gradeInShards(t, s, 2)
 	s.plan.Grading.Suite = hiddenSuite()
 	for i := range folders {
-		s.plan.Shard, s.plan.Out = Shard{i + 1, 2}, folders[i]
+		s.plan.Shard, s.plan.Out = Shard{Index: i + 1, Count: 2}, folders[i]
 		ctx, cancel := context.WithCancel(t.Context())
 		s.plan.Watch.Begin = func(int, int) { cancel() }
 		if _, err := s.tryRun(ctx); err == nil {
 			t.Fatal("the run was not stopped")
 		}
-		if err := markFinished(folders[i]); err != nil { // earlier releases left no mark
+		if err := folder.Folder(folders[i]).MarkFinished(); err != nil { // earlier releases left no mark
 			t.Fatal(err)
 		}
 	}
@@ -145,10 +147,10 @@ func TestAnEmptyShardWithDifferentCasesIsNotMerged(t *testing.T) {
 	s := newClassroom(t, map[string]string{"ada.sh": scriptWith()})
 	folders := gradeInShards(t, s, 2)
 	empty := 0
-	if (Shard{1, 2}).Has("ada") {
+	if (Shard{Index: 1, Count: 2}).Has("ada") {
 		empty = 1
 	}
-	s.plan.Grading.Suite, s.plan.Shard, s.plan.Out = hiddenSuite(), Shard{empty + 1, 2}, filepath.Join(t.TempDir(), "other")
+	s.plan.Grading.Suite, s.plan.Shard, s.plan.Out = hiddenSuite(), Shard{Index: empty + 1, Count: 2}, filepath.Join(t.TempDir(), "other")
 	s.run()
 	folders[empty] = s.plan.Out
 	var wrong *MergeError
@@ -160,9 +162,9 @@ func TestAnEmptyShardWithDifferentCasesIsNotMerged(t *testing.T) {
 
 func TestShardsCannotShareAnOutputFolder(t *testing.T) {
 	s := newClassroom(t, map[string]string{"ada.sh": scriptWith()})
-	s.plan.Shard = Shard{1, 2}
+	s.plan.Shard = Shard{Index: 1, Count: 2}
 	s.run()
-	s.plan.Shard = Shard{2, 2}
+	s.plan.Shard = Shard{Index: 2, Count: 2}
 	var wrong *ShardError
 	if _, err := s.tryRun(t.Context()); !errors.As(err, &wrong) {
 		t.Errorf("the second shard: got %v; want a ShardError", err)

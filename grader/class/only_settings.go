@@ -25,7 +25,7 @@ func (e *OtherSettingsError) Error() string {
 // gradebook. The reports omit results that were graded with different settings, and such a run would not
 // regrade them. checkUnselectedResults therefore returns an error if an unselected submission has such a result. Results
 // from a different build of isrgrade are exempt, because they stay in the reports (see kept.go).
-func (s *session) checkUnselectedResults() error {
+func (s *batch) checkUnselectedResults() error {
 	refusal := &OtherSettingsError{Out: s.plan.Out}
 	for _, entry := range s.entries {
 		at, graded := s.journal.ByID[entry.ID] // summarizes the stored result; s.key has this run's digests
@@ -50,7 +50,7 @@ func (s *session) checkUnselectedResults() error {
 // showSettings returns how much the reports reveal of hidden cases, and the exceptions for individual
 // students' pages, by submission id. A run with Plan.Only changes the setting only for the pages of the
 // selected submissions.
-func (s *session) showSettings() (grader.Show, map[string]grader.Show) {
+func (s *batch) showSettings() (grader.Show, map[string]grader.Show) {
 	if len(s.plan.Only) == 0 || s.previous.Show == "" {
 		return s.plan.Show, nil
 	}

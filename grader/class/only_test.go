@@ -19,7 +19,7 @@ func namedClass(t *testing.T) []Entry {
 		{ID: "7", Name: "Kurt Gödel", Program: "Kurt Gödel_7_assignsubmission_file"},
 		{ID: "8", Name: "Kurt Gödel", Program: "Kurt Gödel_8_assignsubmission_file"},
 		{ID: "submission_12", Name: "Alan Turing, Grace Hopper", Program: "submission_12",
-			Members: []Member{{"70", "Alan Turing", ""}, {"80", "Grace Hopper", "grace@example.org"}}},
+			Members: []Member{{ID: "70", Name: "Alan Turing", Email: ""}, {ID: "80", Name: "Grace Hopper", Email: "grace@example.org"}}},
 		{ID: "al17-old", Program: "al17-old.c"},
 	}
 	roster.Join(entries)
@@ -39,7 +39,7 @@ func TestASubmissionIsChosenByItsIdOrAnyUniqueName(t *testing.T) {
 		{"a member's SID", "70", "submission_12"},
 		{"a member's address", "grace@example.org", "submission_12"},
 	} {
-		if got, err := resolveIDs([]string{test.text}, entries); err != nil || !slices.Equal(got, []string{test.want}) {
+		if got, err := (Plan{Only: []string{test.text}, Entries: entries}).selectedIDs(); err != nil || !slices.Equal(got, []string{test.want}) {
 			t.Errorf("%s: %q chooses %q (%v); want %s", test.why, test.text, got, err, test.want)
 		}
 	}
@@ -53,10 +53,10 @@ func TestAnUnknownOrAmbiguousNameIsReportedWithIDs(t *testing.T) {
 		{"nobody", "Emmy", `"123"`},
 		{"no word at all", "-", `"123"`},
 	} {
-		_, err := resolveIDs([]string{test.text}, entries)
+		_, err := (Plan{Only: []string{test.text}, Entries: entries}).selectedIDs()
 		var unknown *UnknownIDError
 		if !errors.As(err, &unknown) || !strings.Contains(err.Error(), test.wantErr) {
-			t.Errorf("%s: resolveIDs(%q) returned %v; want an error containing %s", test.why, test.text, err, test.wantErr)
+			t.Errorf("%s: %q returned %v; want an error containing %s", test.why, test.text, err, test.wantErr)
 		}
 	}
 }

@@ -5,52 +5,25 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"os"
-	"path/filepath"
 
+	"isrgrade/grader/internal/admin/folder"
 	"isrgrade/grader/internal/admin/journal"
+	"isrgrade/grader/internal/admin/manifest"
+	"isrgrade/grader/internal/admin/students"
 )
-
-// OutputError reports that an output folder cannot be made or written to.
-type OutputError struct {
-	Out string
-	Err error
-}
-
-func (e *OutputError) Error() string {
-	return fmt.Sprintf("%s cannot be the output folder (%v); give a folder that is writable or can be created", e.Out, e.Err)
-}
-
-func (e *OutputError) Unwrap() error { return e.Err }
-
-// openOutput creates an output folder if necessary and opens its journal of results. Errors are
-// *OutputError, *BusyError, or internal.
-func openOutput(out string) (*journal.Journal, error) {
-	if err := os.MkdirAll(out, 0o755); err != nil {
-		return nil, &OutputError{out, err}
-	}
-	if err := os.MkdirAll(filepath.Join(out, stateFolder), 0o700); err != nil {
-		return nil, &OutputError{out, err}
-	}
-	j, err := journal.Open(journalPath(out))
-	if errors.Is(err, fs.ErrPermission) {
-		return nil, &OutputError{out, err}
-	}
-	return j, asBusyError(err, out)
-}
 
 // checkOutput reads the last run into s.previous and s.facts, and checks that the output folder does not
 // belong to another shard (part of a class), track or class, whose reports this run would overwrite. It also
 // finds the submissions that are gone: graded earlier, but no longer in the class's folder.
-func (s *session) checkOutput() (err error) {
+func (s *update) checkOutput() (err error) {
 	out := s.plan.Out
-	if s.previous, err = readManifest(out); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	if s.previous, err = folder.Folder(out).Manifest(); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
 	if err == nil && s.previous.Shard.String() != s.plan.Shard.String() {
 		return &ShardError{out, s.previous.Shard, s.plan.Shard}
 	}
-	if s.facts, err = readFacts(out, s.previous, s.journal); err != nil {
+	if s.facts, err = readFacts(s.folder, s.previous, s.journal); err != nil {
 		return err
 	}
 	track, err := s.journal.Track()
@@ -60,12 +33,12 @@ func (s *session) checkOutput() (err error) {
 	if track != "" && s.plan.Track != "" && track != s.plan.Track {
 		return &OtherTrackError{out, track, s.plan.Track}
 	}
-	gone, err := s.previous.checkClass(out, s.plan.Folder, s.journal, s.plan.Entries)
+	gone, err := checkClass(s.previous, out, s.plan.Folder, s.journal, s.plan.Entries)
 	s.gone = mergeGone(s.plan.Entries, s.previous.Gone, gone)
 	var labels []string
 	for _, r := range gone {
 		if s.facts.Commands[r.ID].Override.Points == nil { // otherwise the row stays, and is listed
-			labels = append(labels, r.person().Label())
+			labels = append(labels, r.Person().Label())
 		}
 	}
 	if len(labels) > 0 && s.plan.Watch.Gone != nil {
@@ -110,7 +83,7 @@ func (e *OtherClassError) Error() string {
 // checkClass prevents a gradebook from being replaced by that of another class: at least one
 // earlier submission must still be present, even if the folder has moved. It returns the graded
 // submissions that are gone.
-func (m manifest) checkClass(out, folder string, graded *journal.Journal, entries []Entry) (gone []storedEntry, err error) {
+func checkClass(m manifest.Run, out, in string, graded *journal.Journal, entries []Entry) (gone []students.Student, err error) {
 	inClass := map[string]bool{}
 	for _, entry := range entries {
 		inClass[entry.ID] = !entry.isAbsent() // an absent student has points from the instructor, but no files
@@ -118,7 +91,7 @@ func (m manifest) checkClass(out, folder string, graded *journal.Journal, entrie
 	count, anyPresent := 0, false
 	for _, stored := range m.Entries {
 		anyPresent = anyPresent || inClass[stored.ID]
-		if _, found := graded.ByID[stored.ID]; !found || stored.entry().isAbsent() {
+		if _, found := graded.ByID[stored.ID]; !found || stored.IsAbsent() {
 			continue
 		}
 		count++
@@ -127,7 +100,7 @@ func (m manifest) checkClass(out, folder string, graded *journal.Journal, entrie
 		}
 	}
 	if count > 0 && !anyPresent {
-		return nil, &OtherClassError{out, cmp.Or(m.Folder, "another folder"), folder, count}
+		return nil, &OtherClassError{out, cmp.Or(m.Folder, "another folder"), in, count}
 	}
 	return gone, nil
 }

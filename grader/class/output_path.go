@@ -1,14 +1,13 @@
 package class
 
 import (
-	"errors"
 	"fmt"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
+	"isrgrade/grader/internal/admin/folder"
 	"isrgrade/grader/report"
 	"isrgrade/internal/osfile"
 )
@@ -21,15 +20,15 @@ func (e *PlaceError) Error() string {
 }
 
 // CheckPlace returns a *PlaceError if using out as the output folder would mix the reports with the
-// submissions in folder.
-func (c Class) CheckPlace(folder, out string) error {
+// submissions in dir.
+func (c Class) CheckPlace(dir, out string) error {
 	path := realPath(out)
-	if path == realPath(folder) || path == realPath(c.Folder) {
+	if path == realPath(dir) || path == realPath(c.Folder) {
 		return &PlaceError{out, "is the folder of the submissions"}
 	}
-	for _, subfolder := range []string{PageFolder, stateFolder} {
-		if osfile.Within(realPath(folder), filepath.Join(path, subfolder)) {
-			return &PlaceError{out, "would have its own files among the submissions in " + folder}
+	for _, subfolder := range []string{PageFolder, folder.StateName} {
+		if osfile.Within(realPath(dir), filepath.Join(path, subfolder)) {
+			return &PlaceError{out, "would have its own files among the submissions in " + dir}
 		}
 	}
 	if submission, found := c.submissionAround(path); found {
@@ -55,37 +54,37 @@ func (c Class) submissionAround(path string) (string, bool) {
 }
 
 // holdsOtherFiles reports whether a folder is neither empty nor an output folder.
-func holdsOtherFiles(folder string) bool {
-	found, err := os.ReadDir(folder)
-	return err == nil && len(found) > 0 && !isOutputFolder(folder)
+func holdsOtherFiles(dir string) bool {
+	found, err := os.ReadDir(dir)
+	return err == nil && len(found) > 0 && !isOutputFolder(dir)
 }
 
 // outputDepth is how deep Find looks for nested output folders.
 const outputDepth = 4
 
 // holdsOnlyOutputs reports whether a folder is an output folder or contains only output folders.
-func holdsOnlyOutputs(folder string, depth int) bool {
-	if isOutputFolder(folder) {
+func holdsOnlyOutputs(dir string, depth int) bool {
+	if isOutputFolder(dir) {
 		return true
 	}
-	found, err := os.ReadDir(folder)
+	found, err := os.ReadDir(dir)
 	if err != nil || len(found) == 0 || depth == 0 {
 		return false
 	}
 	return !slices.ContainsFunc(found, func(entry os.DirEntry) bool {
-		return !entry.IsDir() || !holdsOnlyOutputs(filepath.Join(folder, entry.Name()), depth-1)
+		return !entry.IsDir() || !holdsOnlyOutputs(filepath.Join(dir, entry.Name()), depth-1)
 	})
 }
 
 // isOutputFolder reports whether a folder has the state files of a run, and nothing that a run would
 // not write. The state files alone are not proof, because a student could hand in a file called
 // state/run.json.
-func isOutputFolder(folder string) bool {
-	found, err := os.ReadDir(folder)
-	if err != nil || !hasRunState(folder) {
+func isOutputFolder(dir string) bool {
+	found, err := os.ReadDir(dir)
+	if err != nil || !folder.Folder(dir).HasState() {
 		return false
 	}
-	outputNames := []string{stateFolder, PageFolder, JSONFile, CSVFile, JUnitFile, IndexFile, FeedbackFile}
+	outputNames := []string{folder.StateName, PageFolder, JSONFile, CSVFile, JUnitFile, IndexFile, FeedbackFile}
 	return !slices.ContainsFunc(found, func(entry os.DirEntry) bool {
 		return !slices.Contains(outputNames, entry.Name()) && !strings.HasPrefix(entry.Name(), ".")
 	})
@@ -93,29 +92,16 @@ func isOutputFolder(folder string) bool {
 
 // hasStateAndReports reports whether a folder has the state and reports of a run, whatever else it
 // holds.
-func hasStateAndReports(folder string) bool {
-	if !hasRunState(folder) {
+func hasStateAndReports(dir string) bool {
+	if !folder.Folder(dir).HasState() {
 		return false
 	}
 	for _, name := range []string{PageFolder, JSONFile, CSVFile, IndexFile} {
-		if _, err := os.Lstat(filepath.Join(folder, name)); err != nil {
+		if _, err := os.Lstat(filepath.Join(dir, name)); err != nil {
 			return false
 		}
 	}
 	return true
-}
-
-// hasRunState reports whether a folder has the state files of a run: either the manifest that
-// describes the run or, if the run was killed before writing that, an empty journal of results.
-func hasRunState(folder string) bool {
-	if info, err := os.Lstat(filepath.Join(folder, stateFolder)); err != nil || !info.IsDir() {
-		return false
-	}
-	if m, err := readManifest(folder); !errors.Is(err, fs.ErrNotExist) {
-		return err == nil && m.Schema == manifestSchema
-	}
-	info, err := os.Lstat(journalPath(folder))
-	return err == nil && info.Mode().IsRegular() && info.Size() == 0
 }
 
 // realPath returns the absolute path, with links resolved in the part that exists.
@@ -143,11 +129,4 @@ func realParentPath(path string) string {
 		return path
 	}
 	return filepath.Join(realPath(filepath.Dir(full)), filepath.Base(full))
-}
-
-func removeIfExists(path string) error {
-	if err := os.Remove(path); !errors.Is(err, fs.ErrNotExist) {
-		return err
-	}
-	return nil
 }

@@ -2,20 +2,26 @@ package class
 
 import (
 	"errors"
+	"io"
 	"os"
 	"path/filepath"
 	"slices"
 	"testing"
+
+	"isrgrade/grader/internal/admin/folder"
+	"isrgrade/grader/internal/admin/manifest"
 )
+
+func lockOutput(out string) (io.Closer, error) { return folder.Folder(out).Lock() }
 
 // makeOutput makes the output folder of a run that has graded nothing yet.
 func makeOutput(t *testing.T, out string) {
 	t.Helper()
-	j, err := openOutput(out)
+	j, err := folder.Folder(out).Lock()
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := errors.Join(manifest{Schema: manifestSchema}.write(out), j.Close()); err != nil {
+	if err := errors.Join(folder.Folder(out).WriteManifest(manifest.Run{Schema: manifest.Schema}), j.Close()); err != nil {
 		t.Fatal(err)
 	}
 }
@@ -67,7 +73,7 @@ func TestFindSkipsOutputFolders(t *testing.T) {
 	for _, out := range []string{"graded", "results/week-1", "results/week-2"} {
 		makeOutput(t, filepath.Join(folder, out))
 	}
-	killed, err := openOutput(filepath.Join(folder, "killed")) // killed before writing its manifest
+	killed, err := lockOutput(filepath.Join(folder, "killed")) // killed before writing its manifest
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -6,7 +6,18 @@ import (
 	"slices"
 
 	"isrgrade/grader"
+	"isrgrade/grader/internal/admin/decision"
+	"isrgrade/grader/internal/admin/folder"
+	"isrgrade/grader/internal/admin/manifest"
+	"isrgrade/grader/internal/admin/students"
 )
+
+// NamedOverride is an override as the instructor wrote it.
+type NamedOverride struct {
+	Override
+	Name  string // the submission's id, or a unique student or file name
+	Where string // file and line, for errors
+}
 
 // ResolveOverrides finds the submission that each override (a manual correction of a grade) names.
 // If the override chooses a program, it sets [Entry.Choice] in entries. Errors include the file and line
@@ -19,14 +30,13 @@ func ResolveOverrides(named []NamedOverride, entries []Entry) (Overrides, error)
 // has no submission: one on the roster (gaps.Missing), or one whom the output folder knows, which m describes.
 // The roster and gaps may be nil.
 func (m *Memory) ResolveOverrides(named []NamedOverride, entries []Entry, roster *Roster, gaps *grader.RosterGaps) (Overrides, error) {
-	facts, _ := readFactsFile(m.out) // Run reports an error
-	absent := slices.Concat(roster.missingEntries(withDistinctIDs(gaps, entries)), m.previous.allEntries(), facts.students())
+	facts, _ := folder.Folder(m.out).Decisions() // Run reports an error
+	run := manifest.Run{Entries: toStored(entries), Gone: slices.Concat(m.previous.Entries, m.previous.Gone)}
+	known := run.Known(facts, toStored(roster.missingEntries(students.WithDistinctIDs(gaps, run.Entries))))
 	all, first := Overrides{}, map[string]NamedOverride{}
 	for _, override := range named {
-		id, err := idOf(override.Name, entries)
-		if err != nil {
-			id, err = absentID(override.Name, absent, entries, err)
-		}
+		student, err := students.Resolve(override.Name, known)
+		id := student.ID
 		if last, found := m.idOfKey(override.Name); err != nil && found { // the file or the student is gone, but the line was right
 			id, err = last, nil
 		}
@@ -47,7 +57,7 @@ func (m *Memory) ResolveOverrides(named []NamedOverride, entries []Entry, roster
 
 // idOfKey returns the id that a key of an override meant in the last run.
 func (m *Memory) idOfKey(key string) (string, bool) {
-	for _, id := range overriddenIDs(m.previous.Overrides) {
+	for _, id := range decision.IDs(m.previous.Overrides) {
 		if cmp.Or(m.previous.Overrides[id].Key, id) == key {
 			return id, true
 		}
@@ -55,35 +65,15 @@ func (m *Memory) idOfKey(key string) (string, bool) {
 	return "", false
 }
 
-// absentID returns the id of the only student in absent who has this name and no submission. Otherwise
-// it returns the error notFound. A student may occur in absent twice, and the first occurrence counts.
-func absentID(name string, absent, entries []Entry, notFound error) (string, error) {
-	query := sortedWords(name)
-	if slices.ContainsFunc(entries, func(e Entry) bool { return e.hasName(query) }) {
-		return "", notFound // the name fits several submissions
-	}
-	var found []Entry
-	for _, entry := range absent {
-		isSame := func(other Entry) bool { return other.ID == entry.ID || slices.Contains(entry.Keys, other.ID) } // Keys: the roster's ids
-		if (entry.ID == name || entry.hasName(query)) && !slices.ContainsFunc(found, isSame) {
-			found = append(found, entry)
-		}
-	}
-	if len(found) != 1 {
-		return "", notFound
-	}
-	return found[0].ID, nil
-}
-
 // KeepOverrides returns the overrides of the last run. If an override chooses the program to grade,
 // KeepOverrides sets [Entry.Choice] of that submission.
 func (m *Memory) KeepOverrides(entries []Entry) (Overrides, error) {
 	renamed := map[string]string{} // current ids, by the id under which the last run stored the override
 	for _, entry := range entries {
-		renamed[m.previous.overrideID(entry)] = entry.ID
+		renamed[m.previous.OverrideID(students.Student{ID: entry.ID, Keys: entry.Keys})] = entry.ID
 	}
 	var all Overrides
-	for _, old := range overriddenIDs(m.previous.Overrides) {
+	for _, old := range decision.IDs(m.previous.Overrides) {
 		id, found := renamed[old]
 		if !found {
 			id = old
@@ -113,7 +103,7 @@ func (m *Memory) setChoice(override Override, id string, entries []Entry) error 
 	if err != nil {
 		entries[at].Choice = ""
 	}
-	if m.previous.Overrides[m.previous.overrideID(entries[at])].Program == override.Program {
+	if m.previous.Overrides[m.previous.OverrideID(students.Student{ID: entries[at].ID, Keys: entries[at].Keys})].Program == override.Program {
 		return nil
 	}
 	return err
@@ -125,12 +115,12 @@ func (m *Memory) NoteChanges(current Overrides, entries []Entry) {
 	for _, entry := range entries {
 		names[entry.ID] = entry.Name
 	}
-	for _, id := range overriddenIDs(m.previous.Overrides, current) {
+	for _, id := range decision.IDs(m.previous.Overrides, current) {
 		who := grader.Person{ID: id, Name: names[id]}.Label()
 		switch override, found := current[id]; {
 		case !found:
 			m.note("override of %s removed; it was: %s", who, m.previous.Overrides[id])
-		case !override.equal(m.previous.Overrides[id]):
+		case !override.Equal(m.previous.Overrides[id]):
 			m.note("override of %s: %s", who, override)
 		}
 	}
@@ -139,7 +129,7 @@ func (m *Memory) NoteChanges(current Overrides, entries []Entry) {
 // Overrides returns the overrides of the last run, as the instructor wrote them.
 func (m *Memory) Overrides() []NamedOverride {
 	var named []NamedOverride
-	for _, id := range overriddenIDs(m.previous.Overrides) {
+	for _, id := range decision.IDs(m.previous.Overrides) {
 		override := m.previous.Overrides[id]
 		named = append(named, NamedOverride{Override: override, Name: cmp.Or(override.Key, id)})
 	}

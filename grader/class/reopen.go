@@ -5,18 +5,19 @@ import (
 	"io/fs"
 	"slices"
 
-	"isrgrade/grader"
+	"isrgrade/grader/internal/admin/decision"
+	"isrgrade/grader/internal/admin/folder"
 	"isrgrade/grader/internal/admin/journal"
+	"isrgrade/grader/internal/admin/manifest"
+	"isrgrade/grader/internal/admin/pages"
+	"isrgrade/grader/internal/admin/students"
 	"isrgrade/grader/report"
 )
 
 // storedSession returns the session of the finished run that m describes. It can write reports, but not grade.
-func storedSession(m manifest, results *journal.Journal) (*session, error) {
-	s := &session{
-		plan:    Plan{Site: m.Site, Entries: fromStored(m.Entries), Roster: m.Roster, Shard: m.Shard, Overrides: m.Overrides},
-		journal: results, key: m.Key, firstReleaseSuite: m.FirstSuite, keys: map[string]journal.Key{},
-	}
-	s.selectShard()
+func storedSession(out folder.Folder, m manifest.Run, results *journal.Journal) (*session, error) {
+	s := newSession(Plan{Out: string(out), Entries: fromStored(m.Entries), Roster: m.Roster, Shard: m.Shard, Overrides: m.Overrides}, results)
+	s.key, s.firstReleaseSuite = m.Key, m.FirstSuite
 	for _, entry := range s.entries {
 		at, found := results.ByID[entry.ID]
 		if !found || slices.Contains(m.Ungraded, entry.ID) {
@@ -31,11 +32,11 @@ func storedSession(m manifest, results *journal.Journal) (*session, error) {
 }
 
 // reopen locks an output folder, and returns its last run.
-func reopen(out string, tracks report.Tracks) (_ *session, m manifest, err error) {
-	if _, err := readManifest(out); errors.Is(err, fs.ErrNotExist) && !isUnfinished(out) {
+func reopen(out string, tracks report.Tracks) (_ *session, m manifest.Run, err error) {
+	if _, err := folder.Folder(out).Manifest(); errors.Is(err, fs.ErrNotExist) && !folder.Unfinished.IsSet(folder.Folder(out)) {
 		return nil, m, notAnOutputFolder(out)
 	}
-	results, err := openOutput(out)
+	results, err := folder.Folder(out).Lock()
 	if err != nil {
 		return nil, m, err
 	}
@@ -47,13 +48,13 @@ func reopen(out string, tracks report.Tracks) (_ *session, m manifest, err error
 	if m, err = finishedRun(out, results); err != nil {
 		return nil, m, err
 	}
-	s, err := storedSession(m, results)
+	s, err := storedSession(folder.Folder(out), m, results)
 	if err != nil {
 		return nil, m, err
 	}
-	s.plan.Out, s.plan.Tracks, s.plan.Feedback, s.previous = out, tracks, storedFeedback(out), m
+	s.plan.Tracks, s.plan.Feedback, s.previous = tracks, pages.StoredFeedback(out), m
 	s.plan.Students = Recall(out).storedRoster()
-	if s.facts, err = readFacts(out, m, results); err != nil {
+	if s.facts, err = readFacts(s.folder, m, results); err != nil {
 		return nil, m, err
 	}
 	m, err = s.withDecidedRows(m)
@@ -65,12 +66,12 @@ func notAnOutputFolder(out string) error {
 }
 
 // finishedRun returns the description of a folder's last run, if all its results are there.
-func finishedRun(out string, results *journal.Journal) (manifest, error) {
+func finishedRun(out string, results *journal.Journal) (manifest.Run, error) {
 	const remedy = "run the same batch or merge command again, and let it finish"
-	if isUnfinished(out) {
-		return manifest{}, requestError(remedy, "the last run in %s is unfinished", out)
+	if folder.Unfinished.IsSet(folder.Folder(out)) {
+		return manifest.Run{}, requestError(remedy, "the last run in %s is unfinished", out)
 	}
-	m, err := readManifest(out)
+	m, err := folder.Folder(out).Manifest()
 	if err != nil {
 		return m, err
 	}
@@ -82,7 +83,7 @@ func finishedRun(out string, results *journal.Journal) (manifest, error) {
 			}
 		}
 	}
-	isLost := func(entry storedEntry) bool {
+	isLost := func(entry students.Student) bool {
 		_, found := results.ByID[entry.ID]
 		return !found && m.Shard.Has(entry.ID) && !slices.Contains(m.Ungraded, entry.ID)
 	}
@@ -94,7 +95,7 @@ func finishedRun(out string, results *journal.Journal) (manifest, error) {
 
 // Recover rewrites the reports of an output folder if [Decide] was interrupted there.
 func Recover(out string, tracks report.Tracks) error {
-	if !isDeciding(out) {
+	if !folder.Deciding.IsSet(folder.Folder(out)) {
 		return nil
 	}
 	s, m, err := reopen(out, tracks)
@@ -102,22 +103,22 @@ func Recover(out string, tracks report.Tracks) error {
 		return err
 	}
 	defer s.close()
-	return s.publish(m)
-}
-
-// publish stores the description of a reopened run, and brings its reports up to date.
-func (s *session) publish(m manifest) error {
-	if err := m.write(s.plan.Out); err != nil {
-		return err
-	}
-	_, err := s.updateReports(m)
+	_, err = s.publish(m)
 	return err
 }
 
-// anyResult returns one of the current results.
-func (s *session) anyResult() (grader.Result, error) {
-	for result, err := range s.results() {
-		return result, err
+// readFacts reads the decisions and facts of the output folder whose last run m describes. Releases up to 1.3.0 stored no
+// facts, so those are computed from the results.
+func readFacts(out folder.Folder, m manifest.Run, results *journal.Journal) (decision.Store, error) {
+	store, err := out.Decisions()
+	if err != nil || store.Shown != nil {
+		return store, err
 	}
-	return grader.Result{}, requestError("run batch first", "%s has no result", s.plan.Out)
+	last, err := storedSession(out, m, results)
+	if err != nil {
+		return store, err
+	}
+	last.facts = decision.Store{}.Clone()
+	first, err := last.factsAfter(m, last.entries)
+	return folder.UpgradeFacts(store, m, first), err
 }

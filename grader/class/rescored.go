@@ -7,18 +7,12 @@ import (
 
 	"isrgrade/grader"
 	"isrgrade/grader/internal/admin/journal"
+	"isrgrade/grader/internal/admin/manifest"
 )
 
 // A forgotten flag changes the settings, and with them the scores. The instructor must learn of that
 // before releasing grades, so the earlier scores are stored until a later run confirms the settings.
 // The journal stores each result with a key: digests of the submitted files (Content) and of the settings.
-
-// earlierScore is the score of an unchanged submission before the settings changed.
-type earlierScore struct {
-	Content string        `json:"content"` // the digest of the submission
-	Score   grader.Points `json:"score"`
-	Changed []string      `json:"changed"` // the settings, named as by [Key.Changed]
-}
 
 // storedResult is the latest result of a submission in the journal.
 type storedResult struct {
@@ -28,7 +22,7 @@ type storedResult struct {
 }
 
 // lastResult returns the stored result of a submission whose digest is now content, or nil.
-func (s *session) lastResult(entry Entry, content string) (*storedResult, error) {
+func (s *update) lastResult(entry Entry, content string) (*storedResult, error) {
 	at, found := s.journal.ByID[entry.ID]
 	if !found {
 		return nil, nil
@@ -44,7 +38,7 @@ func (s *session) lastResult(entry Entry, content string) (*storedResult, error)
 
 // recordEarlierScore records the score of a submission that is about to get a result with the given key, if
 // its settings differ from those of the stored result.
-func (s *session) recordEarlierScore(entry Entry, key journal.Key) error {
+func (s *update) recordEarlierScore(entry Entry, key journal.Key) error {
 	earlier, pending := s.previous.EarlierScores[entry.ID]
 	pending = pending && earlier.Content == key.Content
 	// A finished run has listed the change. If the user now states the same settings for the whole class
@@ -62,7 +56,7 @@ func (s *session) recordEarlierScore(entry Entry, key journal.Key) error {
 		return err
 	}
 	if changed := slices.DeleteFunc(s.diffKeys(key, last.key), func(part journal.Part) bool { return !isSetting(part) }); len(changed) > 0 {
-		s.earlierScores[entry.ID] = earlierScore{key.Content, last.result.Score, partNames(changed)}
+		s.earlierScores[entry.ID] = manifest.EarlierScore{Content: key.Content, Score: last.result.Score, Changed: partNames(changed)}
 	}
 	return nil
 }
@@ -73,7 +67,7 @@ func isSetting(part journal.Part) bool {
 }
 
 // rescoredStudents returns the submissions whose score differs from the one that they had with other settings.
-func (s *session) rescoredStudents() ([]grader.Person, error) {
+func (s *update) rescoredStudents() ([]grader.Person, error) {
 	var people []grader.Person
 	for _, entry := range s.entries {
 		earlier, found := s.earlierScores[entry.ID]

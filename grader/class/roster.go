@@ -12,13 +12,23 @@ import (
 
 	"isrgrade/grader"
 	"isrgrade/grader/internal/admin/classlist"
+	"isrgrade/grader/internal/admin/folder"
+	"isrgrade/grader/internal/admin/students"
 	"isrgrade/internal/inputfile"
 )
 
 // Roster is a list of students, as learning platforms export it.
 type Roster struct {
 	list   *classlist.List
-	source *storedRoster // the file, for the copy in the output folder
+	source *folder.Roster // the file, for the copy in the output folder
+}
+
+// stored returns the roster's file, or nil if r is nil.
+func (r *Roster) stored() *folder.Roster {
+	if r == nil {
+		return nil
+	}
+	return r.source
 }
 
 // RosterError describes a mistake in a roster and how to correct it.
@@ -62,7 +72,7 @@ func parseRoster(file string, content []byte) (*Roster, error) {
 	if problem != nil {
 		return nil, &RosterError{file, problem.Line, problem.What, problem.Remedy}
 	}
-	return &Roster{list, &storedRoster{absPath(file), content}}, nil
+	return &Roster{list, &folder.Roster{File: absPath(file), Content: content}}, nil
 }
 
 // rosterText decodes UTF-8, or UTF-16 with a byte order mark. It returns a *RosterError for any other
@@ -149,7 +159,7 @@ func (r *Roster) fillNames(matcher classlist.Matcher, entry *Entry) (known []int
 			student, person := r.list.Students[at], r.person(at)
 			entry.Late = cmp.Or(entry.Late, lateText(student.Late))
 			entry.Keys = appendNew(entry.Keys, student.Keys...) // ids, logins and email addresses
-			people = append(people, Member{person.ID, cmp.Or(person.Name, author.Name), student.Email})
+			people = append(people, Member{ID: person.ID, Name: cmp.Or(person.Name, author.Name), Email: student.Email})
 		}
 	}
 	if group {
@@ -160,7 +170,7 @@ func (r *Roster) fillNames(matcher classlist.Matcher, entry *Entry) (known []int
 	case len(entry.Members) == 0:
 		entry.Name = people[0].Name
 	default:
-		entry.Name = joinNames(people)
+		entry.Name = students.JoinNames(people)
 	}
 	return known, unknown, why
 }
@@ -181,7 +191,7 @@ func unknownName(entry Entry, unknown []Member) string {
 	if len(entry.Members) == 0 {
 		return entry.Name
 	}
-	return joinNames(unknown)
+	return students.JoinNames(unknown)
 }
 
 // person describes the student with the given roster index for reports. It falls back on the identifier

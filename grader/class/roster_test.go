@@ -103,9 +103,9 @@ func TestEveryMemberOfAGroupCountsAsHavingSubmitted(t *testing.T) {
 		name    string
 		unknown []string
 	}{
-		{"by their SIDs", []Member{{"7", "Alan Turing", ""}, {"8", "Grace Hopper", ""}}, "Turing, Alan; Hopper, Grace", nil},
-		{"by their addresses", []Member{{"", "Alan Turing", "Alan@example.org"}, {"", "Grace Hopper", "grace@example.org"}}, "Turing, Alan; Hopper, Grace", nil},
-		{"one is in no roster", []Member{{"7", "Alan Turing", ""}, {"8", "Grace Hopper", ""}, {"66", "Mal Lory", ""}}, "Turing, Alan; Hopper, Grace; Mal Lory", []string{"Mal Lory (submission_12)"}},
+		{"by their SIDs", []Member{{ID: "7", Name: "Alan Turing", Email: ""}, {ID: "8", Name: "Grace Hopper", Email: ""}}, "Turing, Alan; Hopper, Grace", nil},
+		{"by their addresses", []Member{{ID: "", Name: "Alan Turing", Email: "Alan@example.org"}, {ID: "", Name: "Grace Hopper", Email: "grace@example.org"}}, "Turing, Alan; Hopper, Grace", nil},
+		{"one is in no roster", []Member{{ID: "7", Name: "Alan Turing", Email: ""}, {ID: "8", Name: "Grace Hopper", Email: ""}, {ID: "66", Name: "Mal Lory", Email: ""}}, "Turing, Alan; Hopper, Grace; Mal Lory", []string{"Mal Lory (submission_12)"}},
 	} {
 		entries := []Entry{{ID: "submission_12", Name: "from the platform", Members: test.members}}
 		gaps := roster.Join(entries)
@@ -123,7 +123,7 @@ func TestAGroupThatTheRosterDoesNotKnowKeepsItsNames(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	entries := []Entry{{ID: "submission_12", Name: "Alan, Grace", Members: []Member{{"7", "Alan", ""}, {"8", "Grace", ""}}}}
+	entries := []Entry{{ID: "submission_12", Name: "Alan, Grace", Members: []Member{{ID: "7", Name: "Alan", Email: ""}, {ID: "8", Name: "Grace", Email: ""}}}}
 	gaps := roster.Join(entries)
 	if entries[0].Name != "Alan, Grace" || !slices.Equal(labels(gaps.Unknown), []string{"Alan, Grace (submission_12)"}) {
 		t.Errorf("the name is %q, unknown %q", entries[0].Name, labels(gaps.Unknown))
@@ -135,7 +135,7 @@ func TestAnIndividualAndAGroupSubmissionAreReportedAsSeveral(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	gaps := roster.Join([]Entry{{ID: "7"}, {ID: "submission_12", Members: []Member{{"7", "Alan", ""}, {"8", "Grace", ""}}}})
+	gaps := roster.Join([]Entry{{ID: "7"}, {ID: "submission_12", Members: []Member{{ID: "7", Name: "Alan", Email: ""}, {ID: "8", Name: "Grace", Email: ""}}}})
 	if !hasSeveral(gaps, "Alan (7)", "7", "submission_12") || len(gaps.Missing) > 0 {
 		t.Errorf("Several = %v, Missing = %v; want Alan, and nobody", gaps.Several, gaps.Missing)
 	}

@@ -2,9 +2,11 @@ package class
 
 import (
 	"context"
+	"errors"
 	"fmt"
 
 	"isrgrade/grader"
+	"isrgrade/grader/internal/admin/pages"
 	"isrgrade/grader/report"
 	"isrgrade/grader/submission"
 	"isrgrade/runner"
@@ -119,10 +121,10 @@ func (e *InterruptedError) Unwrap() error { return e.Err }
 // *OtherSettingsError, *OtherTrackError, *OtherStagesError, *FeedbackError, *ConflictError, or internal.
 // An error that affects only one submission is in its result.
 func Run(ctx context.Context, plan Plan) (Report, error) {
-	if err := checkFeedback(plan); err != nil {
+	if err := pages.CheckFeedback(plan.Feedback, toStored(plan.Entries), plan.Folder); err != nil {
 		return Report{}, err
 	}
-	s, err := openSession(ctx, plan)
+	s, err := openBatch(ctx, plan)
 	if err != nil {
 		return Report{}, err
 	}
@@ -133,5 +135,7 @@ func Run(ctx context.Context, plan Plan) (Report, error) {
 	if err := s.storeSources(ctx); err != nil {
 		return Report{}, s.wrapInterrupt(ctx, err)
 	}
-	return s.finish(s.manifest())
+	done, err := s.finish(s.manifest())
+	done.Graded, done.Kept, done.Uncleaned = s.graded, Kept{s.keptCount, partNames(s.keptSettingsDiff)}, errors.Join(s.cleanupErrors...)
+	return done, err
 }

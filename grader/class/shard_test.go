@@ -12,7 +12,7 @@ func TestEverySubmissionIsInExactlyOneShard(t *testing.T) {
 		id, count := rapid.String().Draw(t, "id"), rapid.IntRange(1, 50).Draw(t, "count")
 		having := 0
 		for i := range count {
-			if (Shard{i + 1, count}).Has(id) {
+			if (Shard{Index: i + 1, Count: count}).Has(id) {
 				having++
 			}
 		}
@@ -26,7 +26,7 @@ func TestShardsAreOfSimilarSize(t *testing.T) {
 	counts := make([]int, 4)
 	for i := range 1000 {
 		for k := range counts {
-			if (Shard{k + 1, 4}).Has(fmt.Sprintf("student-%d", i)) {
+			if (Shard{Index: k + 1, Count: 4}).Has(fmt.Sprintf("student-%d", i)) {
 				counts[k]++
 			}
 		}
@@ -73,7 +73,7 @@ func TestAnInvalidShardIsAnError(t *testing.T) {
 			t.Errorf("%q is read as %s", text, shard)
 		}
 	}
-	if shard, err := ParseShard("2/8"); err != nil || shard != (Shard{2, 8}) {
+	if shard, err := ParseShard("2/8"); err != nil || shard != (Shard{Index: 2, Count: 8}) {
 		t.Errorf("2/8 is read as %v, %v", shard, err)
 	}
 }

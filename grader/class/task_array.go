@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"fmt"
 	"strconv"
+
+	"isrgrade/grader/internal/admin/folder"
 )
 
 // arrayVariables names the environment variables that tell a task its place in a Slurm job array or a
@@ -36,10 +38,10 @@ func ShardFromEnvironment(lookUp func(string) (string, bool)) (Shard, string, er
 // task instead continues the shard that is recorded in out, and the string result is then out.
 func ShardOfTask(lookUp func(string) (string, bool), out string) (Shard, string, error) {
 	shard, variable, err := ShardFromEnvironment(lookUp)
-	if err != nil || variable != slurmIndex || !shard.isWhole() {
+	if err != nil || variable != slurmIndex || !shard.IsWhole() {
 		return shard, variable, err
 	}
-	if stored, err := readManifest(out); err == nil {
+	if stored, err := folder.Folder(out).Manifest(); err == nil {
 		return stored.Shard, out, nil
 	}
 	text, _ := lookUp(variable)
@@ -62,7 +64,7 @@ func (v arrayVariables) shard(lookUp environment) (Shard, error) {
 	if count < 1 || step < 1 || offset < 0 || offset%step != 0 || offset/step >= count {
 		return Shard{}, fmt.Errorf("%s=%d is not among %s=%d consecutive indices; number the tasks from 0 without gaps, or give --shard I/N", v.index, index, v.count, count)
 	}
-	return Shard{offset/step + 1, count}, nil
+	return Shard{Index: offset/step + 1, Count: count}, nil
 }
 
 // environment looks up a variable, like [os.LookupEnv].

@@ -13,6 +13,9 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/internal/admin/folder"
+	"isrgrade/grader/internal/admin/pages"
+
 	"isrgrade/cases"
 	"isrgrade/grader/internal/admin/journal"
 	"isrgrade/grader/internal/admin/sources"
@@ -52,7 +55,7 @@ func TestARefusedSubmissionKeepsItsStoredKeyWhateverTheWording(t *testing.T) {
 	if err := os.Symlink("other.py", link); err != nil {
 		t.Fatal(err)
 	}
-	got := new(session).newJob(Entry{Files: []File{{Path: link, As: "ada.py"}}}).key.Content
+	got := newJob(journal.Key{}, Entry{Files: []File{{Path: link, As: "ada.py"}}}).key.Content
 	if stored := "program.py: program.py is a link; put the file itself there"; got != statefile.HexDigest(stored) {
 		t.Errorf("the content of a link is not the digest of %q", stored)
 	}
@@ -71,14 +74,14 @@ func TestOnlyFirstReleaseRecordsMayLackAChecksum(t *testing.T) {
 		"and without its weights":          {strings.Replace(later, `"weights":"w",`, "", 1), false},
 		"after one with a checksum":        {otherWithChecksum + first, false},
 	} {
-		path := filepath.Join(t.TempDir(), journalFile)
+		path := filepath.Join(t.TempDir(), "journal.jsonl")
 		writeFile(t, path, test.text)
 		j := openTestJournal(t, path)
 		if _, counts := j.ByID["ada"]; counts != test.counts || (len(j.Invalid) == 0) != test.counts {
 			t.Errorf("%s: counts: %t, invalid: %v", name, counts, j.Invalid)
 		}
 	}
-	path := filepath.Join(t.TempDir(), journalFile)
+	path := filepath.Join(t.TempDir(), "journal.jsonl")
 	writeFile(t, path, first)
 	j := openTestJournal(t, path)
 	if err := errors.Join(j.AddChecksums(), j.Close()); err != nil {
@@ -94,7 +97,7 @@ func TestOnlyFirstReleaseRecordsMayLackAChecksum(t *testing.T) {
 func TestNewWeightsApplyToResultsOfAnotherBuildWithoutARun(t *testing.T) {
 	s := newClassroom(t, map[string]string{"ada.sh": scriptWith("never-shrinks")})
 	s.run()
-	j := openTestJournal(t, journalPath(s.plan.Out))
+	j := openTestJournal(t, folder.Folder(s.plan.Out).JournalPath())
 	key, result, err := j.Read(j.ByID["ada"])
 	key.Grader = "another build"
 	if err := errors.Join(err, j.Add("ada", key, result), j.Close()); err != nil {
@@ -110,10 +113,10 @@ func TestNewWeightsApplyToResultsOfAnotherBuildWithoutARun(t *testing.T) {
 
 func TestStoredCasesArePrivateAndEditsAreRefused(t *testing.T) {
 	out, want := t.TempDir(), hiddenCase()
-	if err := storeCases(out, []CaseSet{{"seed 7", []cases.Case{want}}}); err != nil {
+	if err := folder.Folder(out).WriteCases([]CaseSet{{Origin: "seed 7", Cases: []cases.Case{want}}}); err != nil {
 		t.Fatal(err)
 	}
-	track, path := &isrExercise().Track, casesPath(out, "seed 7")
+	track, path := &isrExercise().Track, filepath.Join(out, "state/cases", statefile.HexDigest("seed 7")+".json")
 	if got, err := StoredCases(out, "seed 7", track); err != nil || len(got) != 1 || got[0].Name != want.Name || string(got[0].Trace.Input()) != string(want.Trace.Input()) {
 		t.Errorf("read back %v, %v", got, err)
 	}
@@ -171,7 +174,7 @@ func TestFeedbackNamesCarryThePlatformsIDs(t *testing.T) {
 		{Canvas, "103", "project_group_2_LATE_103_9002_leader.c", "student_103_9002_feedback.html"},
 		{Canvas, "ada", "ada.c", ""},
 	} {
-		if got := test.platform.fileNameFor(test.id, test.item); got != test.want {
+		if got := pages.FeedbackName(test.platform, test.id, test.item); got != test.want {
 			t.Errorf("%s: %q; want %q", test.item, got, test.want)
 		}
 	}
@@ -199,7 +202,7 @@ func TestASlurmTaskByItselfIsNotTheWholeClass(t *testing.T) {
 	if shard, _, err := ShardOfTask(lookUp, s.plan.Out); !strings.Contains(fmt.Sprint(err), "--shard") {
 		t.Errorf("without an output folder: %s, %v; want an error that names --shard", shard, err)
 	}
-	s.plan.Shard = Shard{3, 4}
+	s.plan.Shard = Shard{Index: 3, Count: 4}
 	s.run()
 	if shard, _, err := ShardOfTask(lookUp, s.plan.Out); err != nil || shard != s.plan.Shard {
 		t.Errorf("with the folder of shard 3/4: %s, %v", shard, err)

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/grader/internal/admin/students"
+
 	"isrgrade/grader"
 	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/internal/intake/archive"
@@ -25,7 +27,7 @@ func entriesOf(submissions []intake.Submission) []Entry {
 			entry.Members = append(entry.Members, Member(member))
 		}
 		if len(entry.Members) > 0 {
-			entry.Name = joinNames(entry.Members)
+			entry.Name = students.JoinNames(entry.Members)
 		}
 		for _, upload := range submission.Uploads {
 			entry.Files = append(entry.Files, File(upload))

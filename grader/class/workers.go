@@ -21,7 +21,7 @@ type finishedJob struct {
 
 // runWorkers grades the jobs (one program each) with a pool of workers, and records each result as its job
 // finishes. It stops early if ctx is canceled or a result cannot be recorded.
-func (s *session) runWorkers(ctx context.Context, jobs []job) error {
+func (s *batch) runWorkers(ctx context.Context, jobs []job) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	queue := make(chan job, len(jobs))

@@ -133,9 +133,7 @@ func (f *filler) assignTo(r result.Result, id string, match classlist.Match) {
 		if len(match.Students) == 1 && len(r.Members) == 0 {
 			f.filling.Names[r.ID] = student.Name
 		}
-		if len(match.Students) == 1 && len(r.Members) == 0 && !match.ByGroupName {
-			f.filling.Students = append(f.filling.Students, identity(r.ID, student))
-		}
+		f.filling.Students = append(f.filling.Students, identity(r.ID, student))
 		if student.Late != "" && f.sheet.list.ParticipantPrefix() != "" { // the sheet is Moodle's
 			f.filling.Late[r.ID] = student.Late
 		}

@@ -101,7 +101,8 @@ type Filling struct {
 	Late map[string]string
 	// Entries has the texts of Unknown, Missing, Unsure and Notes, each with the id by which to decide it.
 	Entries []report.Entry
-	// Students are those of the sheet who are in no group, with the same ids. Only the fields that identify a student are set.
+	// Students are those of the sheet, with the same ids: a member of a group has the group's. Only the fields that
+	// identify a student are set.
 	Students []result.Result
 }
 

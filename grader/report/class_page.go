@@ -8,8 +8,8 @@ import (
 	"strconv"
 	"strings"
 
+	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/report/internal/html"
-	"isrgrade/grader/report/internal/wording"
 	"isrgrade/grader/result"
 )
 

@@ -5,8 +5,8 @@ import (
 	"maps"
 	"slices"
 
+	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/report/internal/html"
-	"isrgrade/grader/report/internal/wording"
 	"isrgrade/grader/result"
 )
 

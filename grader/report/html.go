@@ -32,11 +32,26 @@ func WriteHTML(w io.Writer, result result.Result, tracks Tracks) error {
 
 // WriteHTMLWithSource is like WriteHTML, but also shows the program's source.
 func WriteHTMLWithSource(w io.Writer, result result.Result, tracks Tracks, source Source) error {
+	return NewPageWriter(tracks)(w, result, source)
+}
+
+// A PageWriter writes a page as [WriteHTMLWithSource] does. It is not safe for concurrent use.
+type PageWriter func(w io.Writer, result result.Result, source Source) error
+
+// NewPageWriter returns a function that is quicker than [WriteHTMLWithSource] for many pages.
+func NewPageWriter(tracks Tracks) PageWriter {
+	dialects := &html.Dialects{Tracks: html.Tracks(tracks)}
+	return func(w io.Writer, result result.Result, source Source) error {
+		return html.WriteHTMLWithSource(w, result, dialects, shownSource(source))
+	}
+}
+
+func shownSource(source Source) html.Source {
 	shown := html.Source{Truncated: source.Truncated}
 	for _, file := range source.Files {
 		shown.Files = append(shown.Files, html.SourceFile(file))
 	}
-	return html.WriteHTMLWithSource(w, result, html.Tracks(tracks), shown)
+	return shown
 }
 
 // WritePicture draws a trace as an HTML fragment for a page that uses [Style]. The argument line is the

@@ -17,8 +17,8 @@ import (
 	"io"
 
 	"isrgrade/cases/gen"
+	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/report/internal/terminal"
-	"isrgrade/grader/report/internal/wording"
 	"isrgrade/grader/result"
 )
 

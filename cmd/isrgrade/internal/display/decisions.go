@@ -42,12 +42,25 @@ func Decisions(w io.Writer, book class.Gradebook) {
 	}
 }
 
+// History writes a student's decisions, and then the present one, which is the student's note.
+func History(w io.Writer, student grader.Person, lines []string) {
+	now := cmp.Or(student.Note, "no decision")
+	student.Note = ""
+	fmt.Fprintln(w, report.Visible(student.Label()))
+	for _, line := range append(lines, "now: "+now) {
+		fmt.Fprintf(w, "  %s\n", report.Visible(line))
+	}
+}
+
 // Decided writes the old and the new score of each student that was decided.
 func Decided(w io.Writer, all []class.Decided) {
 	for _, decided := range all {
 		notes := []string{cmp.Or(decided.Does, "undone")}
 		if decided.IsGroup {
 			notes[0] += " for the whole group"
+		}
+		if decided.Replaced != "" {
+			notes = append(notes, "this replaces the "+decided.Replaced)
 		}
 		if decided.Was != "" && decided.Was != decided.Does {
 			notes = append(notes, "it was: "+decided.Was)

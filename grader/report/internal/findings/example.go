@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"isrgrade/grader/internal/trial"
-	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
 )
 

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
 	"isrgrade/internal/sourceline"
 )

@@ -3,7 +3,7 @@ package findings
 import (
 	"slices"
 
-	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
 )
 

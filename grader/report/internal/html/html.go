@@ -14,7 +14,7 @@ import (
 	"sync"
 
 	"isrgrade/cases"
-	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
 )
 
@@ -33,7 +33,7 @@ var templates = sync.OnceValue(func() *template.Template {
 
 // WriteHTMLWithSource writes the page of one result. The argument source, the submission's code, may be
 // empty.
-func WriteHTMLWithSource(w io.Writer, result result.Result, tracks Tracks, source Source) error {
+func WriteHTMLWithSource(w io.Writer, result result.Result, tracks *Dialects, source Source) error {
 	return WritePage(w, studentPageFile, func(frame Frame) any {
 		frame.Title = wording.VisibleLines(wording.DisplayName(result))
 		result.Locations = source.withSourceLines(wording.ShownLocations(result))

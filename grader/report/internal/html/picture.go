@@ -13,13 +13,12 @@ import (
 )
 
 // newPicture draws an example. It returns nil if there is none, or if it cannot be parsed.
-func newPicture(result result.Result, e *findings.Example, tracks Tracks) *picture.Picture {
-	track, found := tracks(result.Track)
-	if !found || e == nil {
+func newPicture(result result.Result, e *findings.Example, tracks *Dialects) *picture.Picture {
+	if e == nil {
 		return nil
 	}
-	track, err := trackInDialect(track, result)
-	if err != nil {
+	track := tracks.of(result)
+	if track == nil {
 		return nil
 	}
 	trace, err := track.Parse("picture", []byte(strings.Join(e.Input, "\n")))
@@ -27,6 +26,30 @@ func newPicture(result result.Result, e *findings.Example, tracks Tracks) *pictu
 		return nil
 	}
 	return new(picture.Draw(picture.Scene{Trace: trace, Line: e.Line, Expected: e.Expected, Actual: e.Actual}))
+}
+
+// Dialects opens each dialect of a track once, since that takes longer than the rest of a page.
+type Dialects struct {
+	Tracks Tracks
+	opened map[[3]string]*cases.Track
+}
+
+// of returns the track of a result in its dialect, or nil if either is unknown.
+func (d *Dialects) of(result result.Result) *cases.Track {
+	key := [3]string{result.Track, result.Dialect, result.DialectFile}
+	if track, known := d.opened[key]; known {
+		return track
+	}
+	if d.opened == nil {
+		d.opened = map[[3]string]*cases.Track{}
+	}
+	d.opened[key] = nil
+	if track, found := d.Tracks(result.Track); found {
+		if track, err := trackInDialect(track, result); err == nil {
+			d.opened[key] = &track
+		}
+	}
+	return d.opened[key]
 }
 
 // trackInDialect returns the track in the dialect (format of input and output) that the result was

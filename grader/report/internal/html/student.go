@@ -8,9 +8,9 @@ import (
 	"strings"
 
 	"isrgrade/cases/play"
+	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/report/internal/findings"
 	"isrgrade/grader/report/internal/picture"
-	"isrgrade/grader/report/internal/wording"
 	"isrgrade/grader/result"
 )
 
@@ -80,7 +80,7 @@ type caseRow struct {
 	Measurements [3]string
 }
 
-func newStudentPage(frame Frame, raw result.Result, tracks Tracks) studentPage {
+func newStudentPage(frame Frame, raw result.Result, tracks *Dialects) studentPage {
 	r := wording.MapStrings(raw, wording.VisibleLines)
 	page := studentPage{
 		Frame: frame, Result: r,
@@ -108,7 +108,7 @@ func newStudentPage(frame Frame, raw result.Result, tracks Tracks) studentPage {
 	for _, stage := range r.Stages {
 		page.StageBars = append(page.StageBars, stageBar{stage, Percent(wording.StageProgress(stage)), passedText(stage)})
 	}
-	if track, found := tracks(r.Track); found {
+	if track, found := tracks.Tracks(r.Track); found {
 		page.Exercise = track.Title
 	}
 	if r.Build != nil { // the build failed

@@ -3,7 +3,7 @@ package machine
 import (
 	"io"
 
-	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
 )
 

@@ -7,7 +7,7 @@ import (
 	"path"
 	"strings"
 
-	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
 )
 

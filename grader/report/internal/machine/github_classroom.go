@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"io"
 
-	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"sync"
 
-	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
 )
 

@@ -8,7 +8,7 @@ import (
 	"iter"
 	"unicode/utf16"
 
-	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
 	"isrgrade/reference"
 )

@@ -6,7 +6,7 @@ import (
 	"io"
 	"iter"
 
-	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
 )
 

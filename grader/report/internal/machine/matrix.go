@@ -6,7 +6,7 @@ import (
 	"io"
 
 	"isrgrade/cases/gen"
-	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/internal/wording"
 )
 
 // WriteMatrixCSV writes one row per mistake and one column per case, with 1 where the case

@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
 )
 

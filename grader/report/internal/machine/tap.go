@@ -4,7 +4,7 @@ import (
 	"io"
 	"strings"
 
-	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
 )
 

@@ -7,7 +7,7 @@ import (
 	"unicode/utf8"
 
 	"isrgrade/grader/internal/trial"
-	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/internal/wording"
 	"isrgrade/reference"
 )
 

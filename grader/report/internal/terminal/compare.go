@@ -4,7 +4,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/internal/wording"
 )
 
 // comparison writes the expected line above the actual one and marks the differences. Long

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/report/internal/findings"
-	"isrgrade/grader/report/internal/wording"
 )
 
 // example writes a run: the input with its arithmetic, the wrong line, and the end of standard error.

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"isrgrade/cases/gen"
-	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/internal/wording"
 )
 
 // WriteMatrixText lists the cases that expose each mistake, the mistakes that no case exposes, and the

@@ -11,8 +11,8 @@ import (
 
 	"github.com/fatih/color"
 
+	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/report/internal/findings"
-	"isrgrade/grader/report/internal/wording"
 	"isrgrade/grader/result"
 )
 

@@ -8,7 +8,7 @@ import (
 	"pgregory.net/rapid"
 
 	"isrgrade/grader"
-	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/internal/wording"
 )
 
 func TestLinesFitIntoEightyColumns(t *testing.T) {

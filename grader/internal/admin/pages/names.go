@@ -1,4 +1,4 @@
-package class
+package pages
 
 import (
 	"fmt"
@@ -6,11 +6,12 @@ import (
 	"strings"
 
 	"isrgrade/grader/internal/admin/statefile"
+	"isrgrade/grader/internal/admin/students"
 )
 
 // pageNames returns the file name of each submission's page, by id. The names are distinct even
 // on a case-insensitive file system.
-func pageNames(rows []storedEntry) map[string]string {
+func pageNames(rows []students.Student) map[string]string {
 	names := map[string]string{}
 	uses := map[string]int{} // by name in lower case
 	for _, r := range rows {

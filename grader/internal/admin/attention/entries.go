@@ -1,4 +1,4 @@
-package report
+package attention
 
 import (
 	"cmp"
@@ -6,7 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/report/internal/wording"
+	"isrgrade/grader/internal/admin/decision"
+	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
 )
 
@@ -14,42 +15,7 @@ import (
 // student, and is "" if no decision can settle it. Output folders store keys, so they must not change.
 type entry struct{ id, key, text string }
 
-// An Entry is a line of the list that does not follow from the results.
-type Entry struct {
-	Kind   EntryKind `json:"kind"`
-	ID     string    `json:"id"` // of the submission, or of the student who has none
-	Text   string    `json:"text"`
-	Detail string    `json:"detail,omitempty"` // tells it from the student's other entries of this kind
-	Stays  bool      `json:"stays,omitempty"`  // no decision can settle it
-}
-
-// An EntryKind selects the title under which an [Entry] is listed.
-type EntryKind string
-
-// The kinds of [Entry]. Output folders store them.
-const (
-	KindUnfilled        EntryKind = "cell left unchanged"
-	KindNotInSheet      EntryKind = "not in the sheet"
-	KindNoSubmission    EntryKind = "no submission"
-	KindMatch           EntryKind = "match"
-	KindRemovedOverride EntryKind = "removed override"
-	KindPendingProgram  EntryKind = "pending program"
-	KindMissingProgram  EntryKind = "missing program"
-
-	kindOutdated  EntryKind = "outdated"
-	kindOneMember EntryKind = "one member"
-	kindInherited EntryKind = "inherited"
-)
-
-// Key identifies the entry among the facts of its student. It is "" if no decision can settle the entry.
-func (e Entry) Key() string {
-	if e.Stays {
-		return ""
-	}
-	return wording.JoinWith(keyDetail, string(e.Kind), e.Detail)
-}
-
-func entriesOfKind(kind EntryKind, all []Entry) []entry {
+func entriesOfKind(kind decision.EntryKind, all []decision.Entry) []entry {
 	var entries []entry
 	for _, e := range all {
 		if e.Kind == kind {
@@ -65,19 +31,12 @@ type section struct {
 	entries []entry
 }
 
-const (
-	keyLate         = "late"
-	keyDraft        = "draft"
-	keyAboveMaximum = "above the maximum"
-	keyDetail       = ": " // separates the kind of an entry from what distinguishes it
-)
-
 // EntryKeys identifies, for each student's id, the entries that a decision can settle.
 func EntryKeys(class Index) map[string][]string {
 	keys := map[string][]string{}
 	for _, section := range studentSections(class) {
 		for _, entry := range section.entries {
-			if entry.key != "" && entry.key != keyLate && entry.key != keyAboveMaximum { // see Decision.settled
+			if entry.key != "" && entry.key != decision.KeyLate && entry.key != decision.KeyAboveMaximum { // see Decision.settled
 				keys[entry.id] = append(keys[entry.id], entry.key)
 			}
 		}
@@ -119,29 +78,30 @@ func studentSections(class Index) []section {
 			return "it prints what the starter prints, and has " + s.Score.String() + " points", s.Starter
 		})},
 		{"doubts about which file counts", doubtEntries(handedIn)},
-		{"drafts, which were never submitted in Moodle", where(keyDraft, func(s Summary) (string, bool) { return "", hasID(roster.Drafts, s.ID) })},
+		{"drafts, which were never submitted in Moodle", where(decision.KeyDraft, func(s Summary) (string, bool) { return "", hasID(roster.Drafts, s.ID) })},
 		{"programs that seem to use another dialect (see --dialect)", where("another dialect", func(s Summary) (string, bool) { return s.OtherDialect, s.OtherDialect != "" })},
 		{"graded on other cases than the kept results (--regrade uses the same cases for all)", where("other cases", func(s Summary) (string, bool) {
 			return "", slices.Contains(class.OtherCases, s.ID)
 		})},
 		{"programs that pass every case and fail a further trace", where("fails a further trace", func(s Summary) (string, bool) { return "", s.FailsUnscored })},
 		{"programs that crash or answer differently from run to run, so that the score depends on chance", where("flaky", func(s Summary) (string, bool) { return "", s.Flaky })},
+		{"decisions that differ between the merged folder and a shard; that of the merged folder applies", entriesOfKind(decision.KindConflict, class.Notices.Entries)},
 		{"overrides above the maximum", aboveMaximumEntries(class.Summaries)},
-		{"chosen programs that are not in the submission, so that isrgrade chose another", entriesOfKind(KindMissingProgram, class.Notices.Entries)},
-		{"overrides of students without a submission", personEntries("no effect"+keyDetail+"no submission", class.Notices.UnusedOverrides)},
-		{"late work; lateness itself costs no points", where(keyLate, func(s Summary) (string, bool) { return s.Late, s.Late != "" })},
+		{"chosen programs that are not in the submission, so that isrgrade chose another", entriesOfKind(decision.KindMissingProgram, class.Notices.Entries)},
+		{"overrides of students without a submission", personEntries("no effect"+decision.KeyDetail+"no submission", class.Notices.UnusedOverrides)},
+		{"late work; lateness itself costs no points", where(decision.KeyLate, func(s Summary) (string, bool) { return s.Late, s.Late != "" })},
 		{"submissions that are not in the roster", personEntries("not in the roster", roster.Unknown)},
 		{"students without a submission", missingEntries(roster.Missing)},
 		{"students with several submissions; remove those that do not count", severalSubmissionsEntries(roster.Several, class.Notices.InSeveralSections)},
-		{"submissions without a current result", personEntries("no result"+keyDetail+"not selected", class.Notices.Ungraded)},
+		{"submissions without a current result", personEntries("no result"+decision.KeyDetail+"not selected", class.Notices.Ungraded)},
 	}
 }
 
 func missingEntries(people []result.Person) []entry {
-	entries := personEntries(string(KindNoSubmission), people)
+	entries := personEntries(string(decision.KindNoSubmission), people)
 	for i, person := range people {
 		if person.Note != "" { // something was handed in, such as text
-			entries[i].key += keyDetail + person.Note
+			entries[i].key += decision.KeyDetail + person.Note
 		}
 	}
 	return entries
@@ -163,7 +123,7 @@ func zeroEntries(class []Summary) []entry {
 		switch {
 		case s.Verdict == result.JudgeError || s.Starter || s.Cause == "" && s.Verdict != result.CompileFailed:
 		case s.GradedScore != nil && *s.GradedScore > 0:
-			entries = append(entries, entry{s.ID, "zero" + keyDetail + "by deduction", s.label(s.Cause)})
+			entries = append(entries, entry{s.ID, "zero" + decision.KeyDetail + "by deduction", s.label(s.Cause)})
 		default:
 			entries = append(entries, entry{s.ID, "zero", s.label(s.Cause)})
 		}
@@ -184,7 +144,7 @@ func doubtEntries(class []Summary) []entry {
 			if doubt.Program != "" && doubt.Kind != result.DoubtUnused { // an unused program would get no points
 				text += "; to grade that one instead, decide with --program " + wording.ShellWord(wording.Visible(doubt.Program))
 			}
-			entries = append(entries, entry{s.ID, "doubt" + keyDetail + doubt.Text, s.label(text)})
+			entries = append(entries, entry{s.ID, "doubt" + decision.KeyDetail + doubt.Text, s.label(text)})
 		}
 	}
 	return entries
@@ -195,7 +155,7 @@ func aboveMaximumEntries(class []Summary) []entry {
 	for _, s := range class {
 		if s.Score > s.MaxScore {
 			text := fmt.Sprintf("%s of %s points", s.Score, s.MaxScore)
-			entries = append(entries, entry{s.ID, keyAboveMaximum, s.label(text)})
+			entries = append(entries, entry{s.ID, decision.KeyAboveMaximum, s.label(text)})
 		}
 	}
 	return entries
@@ -233,7 +193,7 @@ func severalSubmissionsEntries(people []result.PersonSubmissions, inSections []r
 		isSame := func(other result.PersonSubmissions) bool { return slices.Equal(other.Submissions, student.Submissions) }
 		if i < len(people) || !slices.ContainsFunc(people, isSame) {
 			ids := strings.Join(student.Submissions, ", ")
-			entries = append(entries, entry{cmp.Or(student.Submissions...), "several" + keyDetail + ids, student.Label() + ": " + ids})
+			entries = append(entries, entry{cmp.Or(student.Submissions...), "several" + decision.KeyDetail + ids, student.Label() + ": " + ids})
 		}
 	}
 	return entries

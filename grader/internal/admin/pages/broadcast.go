@@ -1,4 +1,4 @@
-package class
+package pages
 
 import (
 	"errors"
@@ -6,11 +6,11 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 )
 
 // resultSeq yields results one at a time, so that a class's results are never all in memory.
-type resultSeq = iter.Seq2[grader.Result, error]
+type resultSeq = iter.Seq2[result.Result, error]
 
 // errStopped stops the consumers when the results cannot be read.
 var errStopped = errors.New("another report could not be written")
@@ -19,11 +19,11 @@ var errStopped = errors.New("another report could not be written")
 // concurrently.
 func broadcast(results resultSeq, consumers ...func(resultSeq) error) error {
 	var group errgroup.Group
-	feeds := make([]chan grader.Result, len(consumers))
+	feeds := make([]chan result.Result, len(consumers))
 	readFailed := make(chan struct{})
 	var readErr error
 	for i, consume := range consumers {
-		feeds[i] = make(chan grader.Result)
+		feeds[i] = make(chan result.Result)
 		group.Go(func() error {
 			err := consume(receive(feeds[i], readFailed))
 			for range feeds[i] { // a consumer that gave up must not hold up the others
@@ -31,13 +31,13 @@ func broadcast(results resultSeq, consumers ...func(resultSeq) error) error {
 			return err
 		})
 	}
-	for result, err := range results {
+	for r, err := range results {
 		if readErr = err; err != nil {
 			close(readFailed)
 			break
 		}
 		for _, feed := range feeds {
-			feed <- result
+			feed <- r
 		}
 	}
 	for _, feed := range feeds {
@@ -50,16 +50,16 @@ func broadcast(results resultSeq, consumers ...func(resultSeq) error) error {
 }
 
 // receive yields the results from feed, followed by errStopped if readFailed is closed.
-func receive(feed <-chan grader.Result, readFailed <-chan struct{}) resultSeq {
-	return func(yield func(grader.Result, error) bool) {
-		for result := range feed {
-			if !yield(result, nil) {
+func receive(feed <-chan result.Result, readFailed <-chan struct{}) resultSeq {
+	return func(yield func(result.Result, error) bool) {
+		for r := range feed {
+			if !yield(r, nil) {
 				return
 			}
 		}
 		select {
 		case <-readFailed:
-			yield(grader.Result{}, errStopped)
+			yield(result.Result{}, errStopped)
 		default:
 		}
 	}

@@ -1,4 +1,4 @@
-package class
+package folder
 
 import (
 	"errors"
@@ -31,17 +31,17 @@ type storedCase struct {
 	Trace string `json:"trace"`
 }
 
-func casesFolder(out string) string { return filepath.Join(out, stateFolder, "cases") }
+const casesFolder = "cases"
 
-func casesPath(out, origin string) string {
-	return filepath.Join(casesFolder(out), statefile.HexDigest(origin)+".json")
+func casesFile(origin string) string {
+	return filepath.Join(casesFolder, statefile.HexDigest(origin)+".json")
 }
 
-// StoredCases returns the cases that an earlier run stored in an output folder under the given
+// Cases returns the cases that an earlier run stored under the given
 // [CaseSet.Origin], or nil. Reusing them keeps grades stable even if a new release would generate
 // different cases.
-func StoredCases(out, origin string, track *cases.Track) ([]cases.Case, error) {
-	path := casesPath(out, origin)
+func (f Folder) Cases(origin string, track *cases.Track) ([]cases.Case, error) {
+	path := f.path(casesFile(origin))
 	found, err := readCases(path, track)
 	if err == nil || errors.Is(err, fs.ErrNotExist) || errors.Is(err, syscall.ENOTDIR) {
 		return found, nil
@@ -65,28 +65,30 @@ func readCases(path string, track *cases.Track) ([]cases.Case, error) {
 	return found, nil
 }
 
-func storeCases(out string, sets []CaseSet) error {
+// WriteCases stores cases for [Folder.Cases].
+func (f Folder) WriteCases(sets []CaseSet) error {
 	for _, set := range sets {
 		file := caseFile{Origin: set.Origin}
 		for _, c := range set.Cases {
 			file.Cases = append(file.Cases, storedCase{c.Name, c.Stage, c.Trace.String()})
 		}
-		if err := statefile.WriteJSON(casesPath(out, set.Origin), file); err != nil {
+		if err := statefile.WriteJSON(f.path(casesFile(set.Origin)), file); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func copyCases(from, to string) error {
-	found, err := os.ReadDir(casesFolder(from))
+// CopyInputs copies the stored cases and the roster of another folder.
+func (f Folder) CopyInputs(from Folder) error {
+	found, err := os.ReadDir(from.path(casesFolder))
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("copy the stored cases: %w", err)
 	}
 	for _, file := range found {
-		if err := statefile.Copy(filepath.Join(casesFolder(from), file.Name()), filepath.Join(casesFolder(to), file.Name())); err != nil {
+		if err := statefile.Copy(from.path(casesFolder, file.Name()), f.path(casesFolder, file.Name())); err != nil {
 			return err
 		}
 	}
-	return nil
+	return statefile.Copy(from.path(rosterFile), f.path(rosterFile))
 }

@@ -1,28 +1,28 @@
-package class
+package pages
 
 import (
 	"cmp"
 	"slices"
 	"strings"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 )
 
 // Summary holds the statistics of a class.
 type Summary struct {
 	Count    int
-	Verdicts map[grader.Verdict]int
-	MaxScore grader.Points
-	Mean     grader.Points // rounded to a hundredth
-	Median   grader.Points // the lower middle value if Count is even
+	Verdicts map[result.Verdict]int
+	MaxScore result.Points
+	Mean     result.Points // rounded to a hundredth
+	Median   result.Points // the lower middle value if Count is even
 	Mistakes []MistakeCount
 	Hidden   int // the number of hidden cases
 	// Dialect is the input and output format in which the class was graded. OtherDialect lists the ids
 	// of the submissions that seem to use a different format.
 	Dialect      string
 	OtherDialect []string
-	OtherCases   []string         // set if the results mix two sets of cases; see [Report.OtherCases]
+	OtherCases   []string         // set if the results mix two sets of cases
 	Attention    report.Attention // what the instructor should check before releasing grades
 	ConfigFile   string           // as in [report.Notices]
 }
@@ -38,10 +38,10 @@ type MistakeCount struct {
 func summarize(class report.Index) Summary {
 	all := class.Summaries
 	summary := Summary{
-		Count: len(all), Verdicts: map[grader.Verdict]int{},
+		Count: len(all), Verdicts: map[result.Verdict]int{},
 		OtherCases: class.OtherCases, ConfigFile: class.Notices.ConfigFile, Attention: report.NeedsAttention(class, report.SheetGaps{}),
 	}
-	var scores []grader.Points
+	var scores []result.Points
 	for _, student := range all {
 		summary.Verdicts[student.Verdict]++
 		summary.MaxScore = max(summary.MaxScore, student.MaxScore)
@@ -57,15 +57,15 @@ func summarize(class report.Index) Summary {
 	return summary
 }
 
-func meanAndMedian(scores []grader.Points) (mean, median grader.Points) {
+func meanAndMedian(scores []result.Points) (mean, median result.Points) {
 	if len(scores) == 0 {
 		return 0, 0
 	}
-	var sum grader.Points
+	var sum result.Points
 	for _, score := range scores {
 		sum += score
 	}
-	count := grader.Points(len(scores))
+	count := result.Points(len(scores))
 	return (sum + count/2) / count, report.Median(scores)
 }
 

@@ -1,9 +1,11 @@
-package class
+package pages
 
 import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"isrgrade/grader/internal/admin/students"
 )
 
 // Upper and lower case are the same on some file systems, "-rf.html" is an option to
@@ -13,9 +15,9 @@ func TestPageNamesAreSafeAndDifferent(t *testing.T) {
 		"ada", "Ada", "ADA", ".hidden", "..", "a/b", "a~2fb", "a b", "ä", "", strings.Repeat("x", 300), strings.Repeat("x", 301), strings.Repeat("X", 301),
 		"a\x00b", `a\b`, "CON", "con", "nul.x", "com1", "-rf", "a-b", "CASE", "case",
 	}
-	var rows []storedEntry
+	var rows []students.Student
 	for _, id := range ids {
-		rows = append(rows, storedEntry{ID: id})
+		rows = append(rows, students.Student{ID: id})
 	}
 	seen := map[string]string{}
 	safe := regexp.MustCompile(`^[A-Za-z0-9_~.][A-Za-z0-9_~.-]*$`)

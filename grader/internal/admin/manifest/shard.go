@@ -1,4 +1,4 @@
-package class
+package manifest
 
 import (
 	"crypto/sha256"
@@ -26,11 +26,12 @@ func ParseShard(text string) (Shard, error) {
 	return Shard{index, count}, nil
 }
 
-func (s Shard) isWhole() bool { return s.Count <= 1 }
+// IsWhole reports whether the shard is the whole class.
+func (s Shard) IsWhole() bool { return s.Count <= 1 }
 
 // String formats the shard like "2/8". The whole class is "1/1".
 func (s Shard) String() string {
-	if s.isWhole() {
+	if s.IsWhole() {
 		return "1/1"
 	}
 	return fmt.Sprintf("%d/%d", s.Index, s.Count)
@@ -39,7 +40,7 @@ func (s Shard) String() string {
 // Has reports whether a submission belongs to the shard. The answer depends only on the id, so adding
 // or removing submissions never moves the others to a different shard.
 func (s Shard) Has(id string) bool {
-	if s.isWhole() {
+	if s.IsWhole() {
 		return true
 	}
 	sum := sha256.Sum256([]byte(id))

@@ -1,4 +1,4 @@
-package report
+package decision
 
 import (
 	"slices"
@@ -20,7 +20,7 @@ type Facts struct {
 	Members string `json:"members,omitempty"` // the names of a group's members, if known
 	Status
 	InSheet *Status  `json:"in_sheet,omitempty"` // the status in the last grade sheet that was filled
-	Entries []string `json:"entries,omitempty"`  // the student's entries on the list; see [EntryKeys]
+	Entries []string `json:"entries,omitempty"`  // the student's entries on the list, by their keys
 	// SheetEntries are the keys of the student's entries that came from a grade sheet.
 	SheetEntries []string `json:"sheet_entries,omitempty"`
 }
@@ -30,7 +30,7 @@ type Decision struct {
 	Name      string // the student's name; needed only if there is no result
 	Seen, Now Facts  // the facts that it was made for, and those of this run
 	Does      string // its effect, such as "10 points deducted"
-	// Deprecated: Line is not used. See [AttentionEntry.Command].
+	// Deprecated: Line is not used.
 	Line string
 	// OneMember is set if the override's key names one member of a group. It says so, with the members' names.
 	OneMember string
@@ -57,10 +57,10 @@ func (d Decision) Evaluate() Outcome {
 			outcome.Listed = append(outcome.Listed, Entry{Kind: kind, Text: text})
 		}
 	}
-	list(kindOutdated, d.Outdated())
-	list(kindOneMember, d.OneMember)
+	list(KindOutdated, d.Outdated())
+	list(KindOneMember, d.OneMember)
 	if d.Inherited && !d.Confirmed {
-		list(kindInherited, d.Does)
+		list(KindInherited, d.Does)
 	}
 	return outcome
 }
@@ -83,11 +83,11 @@ func (d Decision) settled() []string {
 	if d.Pending || d.Seen.Files == d.Now.Files && d.Seen.Score == d.Now.Score {
 		keys = slices.Concat(d.Seen.Entries, d.Seen.SheetEntries)
 		if d.Seen.Late == d.Now.Late {
-			keys = append(keys, keyLate)
+			keys = append(keys, KeyLate)
 		}
 	}
 	if d.Confirmed { // otherwise a score above the maximum may be a typing error
-		keys = append(keys, keyAboveMaximum)
+		keys = append(keys, KeyAboveMaximum)
 	}
 	return keys
 }
@@ -161,7 +161,7 @@ func statusChanges(seen, now Status) []string {
 func removedEntries(seen, now Facts) []string {
 	var changes []string
 	for _, key := range seen.Entries {
-		if key != keyDraft && !strings.Contains(key, keyDetail) && !slices.Contains(now.Entries, key) {
+		if key != KeyDraft && !strings.Contains(key, KeyDetail) && !slices.Contains(now.Entries, key) {
 			changes = append(changes, `the entry "`+key+`" no longer applies`)
 		}
 	}
@@ -174,8 +174,8 @@ func (f Facts) Learn(status Status) Facts {
 		return f
 	}
 	f.Status = status
-	if status.Draft && !slices.Contains(f.Entries, keyDraft) {
-		f.Entries = append(slices.Clip(f.Entries), keyDraft)
+	if status.Draft && !slices.Contains(f.Entries, KeyDraft) {
+		f.Entries = append(slices.Clip(f.Entries), KeyDraft)
 	}
 	return f
 }
@@ -190,58 +190,11 @@ func (f Facts) WithProgram(now Facts) Facts {
 	return f
 }
 
-// inSheet returns the decision as it stands against a grade sheet, which is newer than the run.
-func (d Decision) inSheet(status Status) Decision {
+// InSheet returns the decision as it stands against a grade sheet, which is newer than the run.
+func (d Decision) InSheet(status Status) Decision {
 	d.Now.Status = status
 	if d.Seen.InSheet != nil {
 		d.Seen = d.Seen.Learn(*d.Seen.InSheet)
 	}
 	return d
-}
-
-// decisions returns the decisions of a class by id. If the caller has only results, which do not say what an
-// override was written for, it is taken to be about these results.
-func (class Index) decisions(sheet SheetGaps) map[string]Decision {
-	all, keys := map[string]Decision{}, EntryKeys(class)
-	for _, id := range class.Notices.Reviewed {
-		all[id] = Decision{Seen: Facts{Entries: keys[id]}, Now: Facts{Entries: keys[id]}}
-	}
-	for _, s := range class.Summaries {
-		facts := Facts{Status: Status{Late: s.Late, Draft: slices.Contains(keys[s.ID], keyDraft)}}
-		if s.PointsSet || s.Reviewed {
-			facts.Entries = keys[s.ID]
-		}
-		if s.Reviewed || s.GradedScore != nil {
-			all[s.ID] = Decision{Seen: facts, Now: facts, Does: "it has an override", Confirmed: s.Reviewed}
-		}
-	}
-	for id, decision := range class.Notices.Decisions {
-		all[id] = decision
-	}
-	for id, status := range sheet.Statuses {
-		if decision, found := all[id]; found {
-			all[id] = decision.inSheet(status)
-		}
-	}
-	return all
-}
-
-// withStatuses returns the class with the lateness and the drafts that a grade sheet has.
-func (class Index) withStatuses(statuses map[string]Status) Index {
-	roster := class.roster()
-	roster.Drafts = slices.DeleteFunc(slices.Clone(roster.Drafts), func(p result.Person) bool {
-		_, inSheet := statuses[p.ID]
-		return inSheet
-	})
-	class.Roster, class.Summaries = &roster, slices.Clone(class.Summaries)
-	for i, s := range class.Summaries {
-		status, inSheet := statuses[s.ID]
-		if inSheet {
-			class.Summaries[i].Late = status.Late
-		}
-		if status.Draft {
-			roster.Drafts = append(roster.Drafts, result.Person{ID: s.ID})
-		}
-	}
-	return class
 }

@@ -1,4 +1,4 @@
-package class
+package manifest
 
 import (
 	"cmp"
@@ -12,7 +12,7 @@ import (
 // is identified by its path in grading.yaml, such as "suites.hidden.seed".
 type Stated struct {
 	Values map[string]string // the settings of this run, as YAML; a setting without a value is absent
-	// LastValues are those of the last run, decoded from [Memory.Settings]. They are needed for folders of release 1.3.0.
+	// LastValues are those of the last run, decoded from Run.Settings. They are needed for folders of release 1.3.0.
 	LastValues map[string]string
 	Named      []string   // the settings, or groups of them, that a flag or the configuration file names
 	File       ConfigFile // the last configuration file that was given
@@ -25,9 +25,9 @@ type ConfigFile struct {
 	Changed bool   `json:"changed,omitempty"` // it has other content now, which this run did not read
 }
 
-// droppedSettings returns the earlier values of the settings that this run or one before it changed without naming
+// DroppedSettings returns the earlier values of the settings that this run or one before it changed without naming
 // them.
-func droppedSettings(last manifest, stated Stated) map[string]string {
+func DroppedSettings(last Run, stated Stated) map[string]string {
 	dropped := map[string]string{}
 	before := last.Values
 	if before == nil {
@@ -46,8 +46,8 @@ func droppedSettings(last manifest, stated Stated) map[string]string {
 	return dropped
 }
 
-// settingsToCheck describes the dropped settings, and a configuration file that is not in force.
-func (m manifest) settingsToCheck() []string {
+// SettingsToCheck describes the dropped settings, and a configuration file that is not in force.
+func (m Run) SettingsToCheck() []string {
 	var texts []string
 	for _, path := range slices.Sorted(maps.Keys(m.Dropped)) {
 		what, present := path, cmp.Or(m.Values[path], "null")

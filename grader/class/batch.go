@@ -1,0 +1,212 @@
+package class
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"isrgrade/grader"
+	"isrgrade/grader/internal/admin/folder"
+	"isrgrade/grader/internal/admin/journal"
+	"isrgrade/grader/internal/admin/manifest"
+	"isrgrade/grader/internal/admin/students"
+	"isrgrade/runner"
+)
+
+// A batch is the state of one call of [Run].
+type batch struct {
+	*update
+	// firstRunner is opened early to learn the level of confinement. The first worker takes it over.
+	firstRunner   runner.Runner
+	graded        int // the number of submissions that this run graded
+	cleanupErrors []error
+
+	keptCount        int            // the number of results of another build of isrgrade, which are not regraded
+	keptSettingsDiff []journal.Part // how their settings differ from this run's
+	reweighted       []job          // kept results that get this run's weights
+	otherStagesID    string         // the id of a kept result whose stages are not this run's
+}
+
+// openBatch returns a batch that is ready to grade the plan's shard.
+func openBatch(ctx context.Context, plan Plan) (*batch, error) {
+	plan.Roster = students.WithDistinctIDs(plan.Roster, toStored(plan.Entries))
+	plan.Entries = plan.entriesWithAbsent(nil) // adds students who have points from an override, but no files
+	var err error
+	if plan.Only, err = plan.selectedIDs(); err != nil {
+		return nil, err
+	}
+	opened, err := openUpdate(plan)
+	if err != nil {
+		return nil, err
+	}
+	s := &batch{update: opened}
+	if err := s.begin(ctx); err != nil {
+		s.close()
+		return nil, err
+	}
+	return s, nil
+}
+
+// selectedIDs returns the ids of the submissions that Plan.Only names.
+func (p Plan) selectedIDs() ([]string, error) {
+	rows := toStored(p.Entries)
+	selected, err := students.ResolveList(p.Only, append(rows, p.present()...))
+	if err == nil { // each must have something to grade
+		_, err = students.ResolveList(p.Only, rows)
+	}
+	return ids(fromStored(selected)), err
+}
+
+// begin applies the stored commands, opens the first runner, and computes and checks the key of this run's settings.
+func (s *batch) begin(ctx context.Context) error {
+	if err := s.adoptCommands(); err != nil {
+		return err
+	}
+	s.choosePrograms()
+	s.plan.Entries = s.plan.entriesWithAbsent(s.facts.Commands)
+	s.selectShard()
+	if damaged := doubtedLines(s.journal); len(damaged) > 0 && s.plan.Watch.Doubted != nil {
+		s.plan.Watch.Doubted(damaged)
+	}
+	var err error
+	if s.firstRunner, err = s.plan.Open(ctx); err != nil {
+		return fmt.Errorf("set up the confinement: %w", err)
+	}
+	if s.key, err = settingsKey(ctx, s.plan.Grading, s.firstRunner.Confinement().Level.String(), s.plan.ToolsMemory); err != nil {
+		return err
+	}
+	s.firstReleaseSuite = s.plan.Grading.Suite.FirstReleaseDigest()
+	return s.checkUnselectedResults()
+}
+
+// store writes the state of the run to the output folder. It must be called after all checks that can
+// refuse the run, so that a refused run leaves the stored state unchanged.
+func (s *batch) store() error {
+	if err := folder.Unfinished.Set(s.folder); err != nil {
+		return err
+	}
+	if err := s.journal.AddChecksums(); err != nil { // the first release wrote none
+		return err
+	}
+	if err := s.folder.WriteCases(s.plan.Cases); err != nil {
+		return err
+	}
+	if err := s.folder.WriteRoster(s.plan.Students.stored()); err != nil {
+		return err
+	}
+	if err := s.folder.WriteDecisions(s.facts); err != nil { // they may have been computed from the manifest that is now replaced
+		return err
+	}
+	return s.folder.WriteManifest(s.manifest())
+}
+
+// manifest returns the description of the run, for storing in the output folder.
+func (s *batch) manifest() manifest.Run {
+	show, pageShow := s.showSettings()
+	named := s.plan.Stated.Named
+	if s.plan.SettingsKept { // a merge must see that an earlier run named them
+		named = appendNew(slices.Clone(s.previous.Named), named...)
+	}
+	return manifest.Run{
+		Schema: manifest.Schema, Title: s.plan.Title, Site: s.plan.Site, Date: s.plan.Date, Folder: s.plan.Folder,
+		Shard: s.plan.Shard, Entries: toStored(s.plan.Entries), Roster: s.plan.Roster, Gone: s.gone,
+		Key: s.key, FirstSuite: s.firstReleaseSuite, Settings: s.plan.Settings, EarlierScores: s.earlierScores,
+		Show: show, PageShow: pageShow, HiddenCases: hiddenCases(s.plan.Grading.Suite), Warnings: s.caseWarnings(),
+		Overrides: s.plan.Overrides, MergedOverrides: s.previous.MergedOverrides, Programs: s.facts.Programs(),
+		Values: s.plan.Stated.Values, Named: named, Dropped: manifest.DroppedSettings(s.previous, s.plan.Stated), Config: s.plan.Stated.File,
+	}
+}
+
+func (s *batch) close() {
+	if s.firstRunner != nil {
+		// No program is running any more, so a failure to close the runner affects no result.
+		_ = s.firstRunner.Close()
+	}
+	s.session.close()
+}
+
+// grade brings the journal up to date: it reuses stored results where it can, and grades the rest.
+func (s *batch) grade(ctx context.Context) error {
+	jobs, reused, err := s.planJobs(ctx)
+	if err != nil {
+		return s.wrapInterrupt(ctx, err)
+	}
+	if err := s.store(); err != nil {
+		return err
+	}
+	toGrade := 0
+	for _, j := range jobs {
+		toGrade += len(j.entries)
+	}
+	if s.plan.Watch.Begin != nil {
+		skipped := slices.DeleteFunc(ids(s.entries), func(id string) bool { return s.isSelected(id) || s.hasResult(id) })
+		s.plan.Watch.Begin(len(s.entries)-len(skipped), toGrade)
+	}
+	for _, j := range reused {
+		if err := s.reuse(j, s.journal.ByRunDigest[j.key.RunDigest()]); err != nil {
+			return err
+		}
+	}
+	for _, j := range s.reweighted {
+		if err := s.reuse(j, s.journal.ByID[j.entries[0].ID]); err != nil {
+			return err
+		}
+	}
+	return s.wrapInterrupt(ctx, s.runWorkers(ctx, jobs))
+}
+
+// wrapInterrupt converts err to an *InterruptedError if ctx was canceled.
+func (s *batch) wrapInterrupt(ctx context.Context, err error) error {
+	if err == nil || ctx.Err() == nil {
+		return err
+	}
+	if err := folder.Unfinished.Set(s.folder); err != nil { // the run may have stopped before s.store marked it
+		return err
+	}
+	done := 0
+	for _, entry := range s.entries {
+		if _, known := s.keys[entry.ID]; known && s.isGraded(entry.ID) {
+			done++
+		}
+	}
+	return &InterruptedError{done, len(s.entries), ctx.Err()}
+}
+
+// recordJob records a job's result for each of its submissions.
+func (s *batch) recordJob(j job, result grader.Result) error {
+	for _, entry := range j.entries {
+		if err := s.record(entry, j.key, result); err != nil {
+			return err
+		}
+		s.graded++
+		if s.plan.Watch.Graded != nil {
+			s.plan.Watch.Graded(entry.withIdentity(result))
+		}
+	}
+	return nil
+}
+
+// reuse records a stored result as the result of the job, without running the program. It recomputes
+// the score if the case weights have changed.
+func (s *batch) reuse(j job, stored journal.Position) error {
+	key, result, err := s.journal.Read(stored)
+	if err != nil {
+		return err
+	}
+	if key.Weights != j.key.Weights {
+		if result, err = s.plan.Grading.Suite.Rescore(result); err != nil {
+			return err
+		}
+	}
+	return s.record(j.entries[0], j.key, result)
+}
+
+// choosePrograms sets [Entry.Choice] as the commands say. A program that is gone must not stop the class.
+func (s *batch) choosePrograms() {
+	s.plan.Entries = slices.Clone(s.plan.Entries)
+	for i, entry := range s.plan.Entries {
+		if entry.Choice = s.facts.Commands[entry.ID].Override.Program; entry.Choice != "" && entry.CheckChoice() == nil {
+			s.plan.Entries[i] = entry
+		}
+	}
+}

@@ -1,0 +1,130 @@
+package class
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"isrgrade/grader"
+	"isrgrade/grader/internal/admin/decision"
+	"isrgrade/grader/internal/admin/folder"
+	"isrgrade/grader/internal/admin/journal"
+	"isrgrade/grader/internal/admin/manifest"
+	"isrgrade/grader/internal/admin/students"
+	"isrgrade/grader/internal/intake"
+	"isrgrade/grader/report"
+)
+
+// An update is a session that adds results: a [batch] or a merge. It keeps track of what they change.
+type update struct {
+	*session
+	lastRunInterrupted bool
+	earlierScores      map[string]manifest.EarlierScore // the score before the settings changed, by id
+	gone               []students.Student               // submissions that were graded earlier and have left the class's folder
+	changes            []Change                         // submissions that were graded again
+}
+
+// openUpdate creates and locks the plan's output folder.
+func openUpdate(plan Plan) (*update, error) {
+	results, err := folder.Folder(plan.Out).Lock()
+	if err != nil {
+		return nil, err
+	}
+	s := &update{session: newSession(plan, results), earlierScores: map[string]manifest.EarlierScore{}}
+	s.lastRunInterrupted = folder.Unfinished.IsSet(s.folder)
+	if err := s.checkOutput(); err != nil {
+		s.close()
+		return nil, err
+	}
+	return s, nil
+}
+
+// ConflictError reports that an override would change a grade that a command has changed.
+type ConflictError struct {
+	Out, ID  string
+	Key      string // the name under which the override was written
+	Decision string // what the command does
+}
+
+func (e *ConflictError) Error() string {
+	return fmt.Sprintf("the override of %q conflicts with an earlier decision (%s); remove the override, or run: isrgrade decide %s %s --undo",
+		e.Key, report.Visible(e.Decision), report.ShellWord(e.Out), report.ShellWord(report.Visible(e.ID)))
+}
+
+// adoptCommands moves the stored commands to the ids that their students have in this run, and checks them against
+// the overrides.
+func (s *update) adoptCommands() error {
+	s.facts.Follow(s.plan.present(), s.stamp)
+	for _, id := range decision.IDs(s.plan.Overrides) {
+		if override, c := s.plan.Overrides[id], s.facts.Commands[id]; override.ChangesGrade() && c.Override.ChangesGrade() {
+			return &ConflictError{s.plan.Out, id, cmp.Or(override.Key, id), c.Describe()}
+		}
+	}
+	return nil
+}
+
+// record adds a result to the journal. If it replaces an earlier one, record notes the change.
+func (s *update) record(entry Entry, key journal.Key, result grader.Result) error {
+	result = entry.withIdentity(result)
+	if before, found := s.journal.ByID[entry.ID]; found {
+		oldKey, old, err := s.journal.Read(before)
+		if err != nil {
+			return err
+		}
+		if old.Program == "" || entry.isAbsent() { // one of them only holds the points of a student without a submission
+			return s.journal.Add(entry.ID, key, result)
+		}
+		changed := s.diffKeys(key, oldKey)
+		s.changes = append(s.changes, Change{
+			ID: entry.ID, Name: entry.Name, Before: old.Score, After: result.Score,
+			OldVerdict: old.Verdict, NewVerdict: result.Verdict, Why: partNames(changed),
+			OnlyWeights: slices.Equal(changed, []journal.Part{journal.Weights}),
+		})
+	}
+	return s.journal.Add(entry.ID, key, result)
+}
+
+// renameFiles updates the stored facts if a submission's files are the same but now have another digest. The
+// digest also depends on the release, and on the program that a decision chooses.
+func (s *update) renameFiles(entry Entry, content, digest string) error {
+	old := s.facts.Shown[entry.ID].Files
+	if old == "" || old == digest {
+		return nil
+	}
+	last, err := s.lastResult(entry, content)
+	if err != nil {
+		return err
+	}
+	if (last == nil || !last.sameContent || last.key.Content != old) && !s.differsOnlyInChoice(entry, old) {
+		return nil
+	}
+	s.facts.RenameFiles(entry.ID, digest, s.stamp)
+	return nil
+}
+
+// differsOnlyInChoice reports whether a submission has the given digest with the last run's choice of program.
+func (s *update) differsOnlyInChoice(entry Entry, digest string) bool {
+	at := students.Index(s.previous.Entries, entry.ID)
+	if at < 0 || s.previous.Entries[at].Choice == entry.Choice {
+		return false
+	}
+	if s.inShards != nil { // a merge has no files, but the shard has compared them
+		return s.inShards[entry.ID].Facts.Files == s.keys[entry.ID].Content
+	}
+	entry.Choice = s.previous.Entries[at].Choice
+	before, err := entry.digest()
+	return err == nil && before == digest
+}
+
+// finish completes m, the description of the run, with what is known only after grading: which scores changed
+// with the settings, and which submissions have no result. It stores m and writes the reports.
+func (s *update) finish(m manifest.Run) (_ Report, err error) {
+	if m.Rescored, err = s.rescoredStudents(); err != nil {
+		return Report{}, err
+	}
+	m.EarlierScores, m.Ungraded = s.earlierScores, slices.DeleteFunc(ids(s.entries), s.hasResult)
+	done, err := s.publish(m)
+	order := intake.IDOrder()
+	done.Changes = slices.SortedFunc(slices.Values(s.changes), func(a, b Change) int { return order(a.ID, b.ID) })
+	return done, err
+}

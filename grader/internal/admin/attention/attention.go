@@ -1,0 +1,223 @@
+// Package attention computes the list of what an instructor should check before releasing grades, from the results,
+// the settings and the decisions of a class. It reads and prints nothing.
+package attention
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"isrgrade/grader/internal/admin/decision"
+	"isrgrade/grader/internal/wording"
+	"isrgrade/grader/result"
+)
+
+// Attention lists what an instructor should check before releasing grades. The class page, the terminal
+// summary and the command "grades fill" all show it. Control characters in its strings have already been
+// replaced by [wording.Visible].
+type Attention []Concern
+
+// A Concern is one thing to check, with the students that it affects.
+type Concern struct {
+	Title   string
+	Entries []AttentionEntry
+}
+
+// An AttentionEntry is one student or submission under a Concern.
+type AttentionEntry struct {
+	ID   string // id of the submission; "" if there is none
+	Text string // the student and the reason
+	// Override is a line for "overrides:" in grading.yaml, for a student who has no decision yet.
+	//
+	// Deprecated: Use [AttentionEntry.Command].
+	Override string
+	Stays    bool // no decision can settle the entry
+}
+
+// Command returns the shell command that settles the entry in the output folder out, or "" if none does.
+func (e AttentionEntry) Command(out string) string {
+	if e.Stays {
+		return ""
+	}
+	words := wording.ShellWord(wording.Visible(out)) + " " + wording.ShellWord(e.ID)
+	if strings.HasPrefix(out, "-") || strings.HasPrefix(e.ID, "-") {
+		return "isrgrade decide --accept -- " + words
+	}
+	return "isrgrade decide " + words + " --accept"
+}
+
+// SheetGaps holds the problems found while filling in a grade sheet from Canvas or Moodle.
+type SheetGaps struct {
+	// Unfilled lists the cells that were left unchanged, Unknown the submissions that are not in the
+	// sheet, and Missing the students in the sheet who have no submission. Matches lists the pairings of a
+	// submission with a student that the instructor should check.
+	Unfilled, Unknown, Missing, Matches []string
+	Ungraded                            []result.Person // submissions without a current result
+	// Statuses holds what the sheet says about each submission, by id. It is not nil if a sheet is being filled.
+	Statuses map[string]decision.Status
+	// Entries may take the place of the four lists of texts, whose entries no decision can settle.
+	Entries []decision.Entry
+	Earlier bool // the sheet is not being filled now, so it only adds to the list of the last run
+}
+
+// NeedsAttention returns what the instructor should check in a class. The argument sheet is the zero
+// value unless a grade sheet was filled.
+func NeedsAttention(class Index, sheet SheetGaps) Attention {
+	if sheet.Ungraded != nil {
+		class.Notices.Ungraded = sheet.Ungraded
+	}
+	outcomes, aboutDecisions := class.evaluate(class.decisions(sheet))
+	class = class.withStatuses(sheet.Statuses)
+	if sheet.Statuses != nil && !sheet.Earlier { // the sheet itself says who handed in nothing
+		class.Roster.Missing = withoutBareMissing(class)
+	}
+	fromSheet := func(kind decision.EntryKind, texts []string) []entry {
+		return append(entriesOfKind(kind, sheet.Entries), textEntries(texts)...)
+	}
+	sections := slices.Concat([]section{
+		{"settings to check", textEntries(class.Notices.Settings)},
+		{"the settings changed, and with them scores; to confirm, run batch again with these settings", combinedEntry(class.Notices.Rescored)},
+		{"problems with the cases", textEntries(class.Notices.Warnings)},
+		{"decisions and overrides that are older than the submission, its score or its status; they still apply", entriesOfKind(decision.KindOutdated, aboutDecisions)},
+		{"overrides that predate this output folder, and may be of another assignment; they apply", entriesOfKind(decision.KindInherited, aboutDecisions)},
+		{"overrides that were removed, and had changed a score", entriesOfKind(decision.KindRemovedOverride, class.Notices.Entries)},
+		{"overrides that name one member and change the whole group", entriesOfKind(decision.KindOneMember, aboutDecisions)},
+		{"choices of a program that wait for the next batch", entriesOfKind(decision.KindPendingProgram, class.Notices.Entries)},
+	}, studentSections(class), []section{
+		{"cells left unchanged", fromSheet(decision.KindUnfilled, sheet.Unfilled)},
+		{"submissions that are not in the sheet", fromSheet(decision.KindNotInSheet, sheet.Unknown)},
+		{"students of the sheet without a submission", fromSheet(decision.KindNoSubmission, sheet.Missing)},
+		{"matches to check", fromSheet(decision.KindMatch, sheet.Matches)},
+	})
+	return wording.MapStrings(unsettled(sections, outcomes), wording.Visible)
+}
+
+// withoutBareMissing returns the students without a submission who have a note or a result.
+func withoutBareMissing(class Index) []result.Person {
+	return slices.DeleteFunc(slices.Clone(class.Roster.Missing), func(p result.Person) bool {
+		return p.Note == "" && !slices.ContainsFunc(class.Summaries, func(s Summary) bool { return s.ID == p.ID })
+	})
+}
+
+// unsettled returns the entries that no decision settles, each once.
+func unsettled(sections []section, outcomes map[string]decision.Outcome) Attention {
+	var list Attention
+	listed := map[[2]string]bool{}
+	for _, section := range sections {
+		concern := Concern{Title: section.title}
+		for _, entry := range section.entries {
+			outcome, decided := outcomes[entry.id]
+			identity := [2]string{entry.id, entry.key}
+			if entry.key != "" && (listed[identity] || slices.Contains(outcome.Settled, entry.key)) {
+				continue
+			}
+			listed[identity] = true
+			shown := AttentionEntry{ID: entry.id, Text: entry.text, Stays: entry.key == ""}
+			if !decided && !shown.Stays {
+				shown.Override = wording.YAMLString(entry.id) + ": {reviewed: true}"
+			}
+			concern.Entries = append(concern.Entries, shown)
+		}
+		if len(concern.Entries) > 0 {
+			list = append(list, concern)
+		}
+	}
+	return list
+}
+
+// evaluate returns the outcomes of the decisions by id, and the entries about them in the order of the class.
+func (class Index) evaluate(decisions map[string]decision.Decision) (map[string]decision.Outcome, []decision.Entry) {
+	outcomes := map[string]decision.Outcome{}
+	var entries []decision.Entry
+	for _, person := range class.people(decisions) {
+		if decided, found := decisions[person.ID]; found {
+			outcomes[person.ID] = decided.Evaluate()
+		}
+		if person.Note != "" {
+			entries = append(entries, decision.Entry{Kind: decision.KindOutdated, ID: person.ID, Text: person.Label()})
+		}
+		for _, entry := range outcomes[person.ID].Listed {
+			person.Note = entry.Text
+			entry.ID, entry.Text = person.ID, person.Label()
+			entries = append(entries, entry)
+		}
+	}
+	return outcomes, entries
+}
+
+// people returns those who have a result or a decision. Without a decision from the caller, Note is what
+// the result says about an outdated override.
+func (class Index) people(decisions map[string]decision.Decision) []result.Person {
+	var people []result.Person
+	hasResult := map[string]bool{}
+	for _, s := range class.Summaries {
+		person := result.Person{ID: s.ID, Name: s.Name}
+		_, known := class.Notices.Decisions[s.ID]
+		if at := slices.IndexFunc(s.Doubts, isAboutOverride); at >= 0 && !known {
+			person.Note = s.Doubts[at].Text
+		}
+		people, hasResult[s.ID] = append(people, person), true
+	}
+	for _, id := range slices.Sorted(maps.Keys(decisions)) {
+		if !hasResult[id] {
+			people = append(people, result.Person{ID: id, Name: decisions[id].Name})
+		}
+	}
+	return people
+}
+
+// HasOverrides reports whether any entry has a line for grading.yaml.
+//
+// Deprecated: Use [AttentionEntry.Command].
+func (a Attention) HasOverrides() bool {
+	return slices.ContainsFunc(a, func(concern Concern) bool {
+		return slices.ContainsFunc(concern.Entries, func(entry AttentionEntry) bool { return entry.Override != "" })
+	})
+}
+
+// decisions returns the decisions of a class by id. If the caller has only results, which do not say what an
+// override was written for, it is taken to be about these results.
+func (class Index) decisions(sheet SheetGaps) map[string]decision.Decision {
+	all, keys := map[string]decision.Decision{}, EntryKeys(class)
+	for _, id := range class.Notices.Reviewed {
+		all[id] = decision.Decision{Seen: decision.Facts{Entries: keys[id]}, Now: decision.Facts{Entries: keys[id]}}
+	}
+	for _, s := range class.Summaries {
+		facts := decision.Facts{Status: decision.Status{Late: s.Late, Draft: slices.Contains(keys[s.ID], decision.KeyDraft)}}
+		if s.PointsSet || s.Reviewed {
+			facts.Entries = keys[s.ID]
+		}
+		if s.Reviewed || s.GradedScore != nil {
+			all[s.ID] = decision.Decision{Seen: facts, Now: facts, Does: "it has an override", Confirmed: s.Reviewed}
+		}
+	}
+	for id, decided := range class.Notices.Decisions {
+		all[id] = decided
+	}
+	for id, status := range sheet.Statuses {
+		if decided, found := all[id]; found {
+			all[id] = decided.InSheet(status)
+		}
+	}
+	return all
+}
+
+// withStatuses returns the class with the lateness and the drafts that a grade sheet has.
+func (class Index) withStatuses(statuses map[string]decision.Status) Index {
+	roster := class.roster()
+	roster.Drafts = slices.DeleteFunc(slices.Clone(roster.Drafts), func(p result.Person) bool {
+		_, inSheet := statuses[p.ID]
+		return inSheet
+	})
+	class.Roster, class.Summaries = &roster, slices.Clone(class.Summaries)
+	for i, s := range class.Summaries {
+		status, inSheet := statuses[s.ID]
+		if inSheet {
+			class.Summaries[i].Late = status.Late
+		}
+		if status.Draft {
+			roster.Drafts = append(roster.Drafts, result.Person{ID: s.ID})
+		}
+	}
+	return class
+}

@@ -1,0 +1,84 @@
+package attention
+
+import (
+	"isrgrade/grader/internal/admin/decision"
+	"isrgrade/grader/result"
+)
+
+// Summary is the part of a result that the page of a class needs. It is small, so that a
+// class of many thousands fits in memory.
+type Summary struct {
+	Track                       string // id of the exercise
+	ID, Name, Program, Language string
+	Verdict                     result.Verdict
+	Score, MaxScore             result.Points
+	Stages                      []StageScore
+	Mistakes                    []ClaimedMistake
+	BrokenRules                 []result.Rule     // without their traces; set only if no mistake is named
+	Behavior                    []result.Behavior // faults that are described but have no name
+	Fingerprint                 string            // hash of the program's output
+	SHA256, SourceSHA256        string            // hashes of the submission, and of its code without comments and whitespace
+	// FailsUnscored reports whether the program passes every case, but fails on a further trace that the
+	// grader tried and that does not count toward the score.
+	FailsUnscored         bool
+	Flaky                 bool   // two runs on the same input differed
+	Dialect, OtherDialect string // the format that was graded, and another that the program seems to use
+	Late                  string // how late the submission was, as the platform reports it
+	CPUMS                 int64  // total CPU time of the cases, in milliseconds
+	PeakRSSKB             int64  // highest peak memory of any case, in KiB
+	HiddenCases           int
+	Confinement           string // the sandbox level
+	Note                  string // remarks for the gradebook
+	Cause                 string // why the program scored zero; "" if it did not
+	GradedFile            string
+	Doubts                []result.Doubt // questions for the instructor, such as which file counts
+	GradedScore           *result.Points // the score before the instructor's override; nil without one
+	Override              string         // the instructor's note on the override
+	PointsSet             bool           // whether the override sets the score directly
+	Reviewed, Starter     bool           // whether the instructor has checked it, and whether it prints the starter's output
+}
+
+// StageScore is a submission's score in one stage.
+type StageScore struct {
+	ID, Title       string
+	Score, MaxScore result.Points
+}
+
+// ClaimedMistake is a mistake that the diagnosis found in a submission: a [result.Claim] without its
+// explanations.
+type ClaimedMistake struct {
+	ID, Title string
+	Certain   bool
+}
+
+// Index is the input for the page of a class.
+type Index struct {
+	Title     string
+	Date      string    // date of the grading; "" for none
+	Summaries []Summary // in the order of the table
+	// Page returns the path of a student's page, relative to the page of the class, or "" if the student
+	// has none. If Page is nil, there are no links.
+	Page func(Summary) string
+	// Roster holds the mismatches between the list of enrolled students and the submissions. It may be
+	// nil.
+	Roster *result.RosterGaps
+	// OtherCases are the ids of the submissions that were graded on a different set of cases than the rest
+	// of the class.
+	OtherCases []string
+	Notices    Notices
+}
+
+// Notices holds what the instructor should know about a run, apart from its results.
+type Notices struct {
+	Warnings        []string        // problems with the cases
+	Rescored        []result.Person // submissions whose score changed because the settings did
+	UnusedOverrides []result.Person // students with an override and no submission to apply it to
+	Reviewed        []string        // ids of the students without a submission whom the instructor has checked
+	Ungraded        []result.Person // submissions without a current result
+
+	Settings          []string                     // settings that were dropped, or are not in force
+	ConfigFile        string                       // the name of the last configuration file; "" if none is known
+	InSeveralSections []result.PersonSubmissions   // students with different files in several sections
+	Decisions         map[string]decision.Decision // the decisions and overrides, by id
+	Entries           []decision.Entry             // removed overrides, and choices of a program that have no effect
+}

@@ -1,0 +1,99 @@
+package folder
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"isrgrade/grader/internal/admin/decision"
+	"isrgrade/grader/internal/admin/manifest"
+	"isrgrade/grader/internal/admin/students"
+)
+
+// storedFacts is the file of facts of any release. Releases 1.4.0 and 1.5.0 stored the present decisions, and no log.
+type storedFacts struct {
+	decision.Store
+	Written        map[string]decision.Written `json:"decisions"`
+	RemovedEarlier decision.Overrides          `json:"removed"`
+	Given          map[string]storedCommand    `json:"commands"`
+	Merged         map[string]storedCommand    `json:"merged_commands"` // those that the shards had at the last merge
+}
+
+type storedCommand struct {
+	decision.Written
+	Student    students.Student   `json:"student"`
+	Covers     decision.Override  `json:"covers"`
+	Removed    *decision.Override `json:"removed"` // the removed override whose entry it has settled
+	Superseded bool               `json:"superseded"`
+	Pending    bool               `json:"pending"`
+}
+
+// unknownShard stands for the name of a shard, which release 1.5.0 did not store.
+const unknownShard = "?"
+
+// upgraded returns the store with a log from which the stored decisions follow.
+func (f storedFacts) upgraded() decision.Store {
+	store := f.Store.Clone()
+	addRemoved := func(id string, removed decision.Override) {
+		store.Add(decision.Record{Kind: decision.ScoreRestored, Student: students.Student{ID: id}, Set: removed})
+	}
+	addOverrides(&store, f.Written)
+	for _, id := range slices.Sorted(maps.Keys(f.Merged)) {
+		given, merged := f.Given[id], f.Merged[id]
+		if given.Student.ID != "" && given.Override.Equal(merged.Override) {
+			continue
+		}
+		// It was replaced or undone in this folder. The next merge must not bring it back.
+		store.Add(merged.record(unknownShard))
+		store.Add(decision.Record{Kind: decision.Undone, Student: merged.Student})
+	}
+	for _, id := range slices.Sorted(maps.Keys(f.Given)) {
+		given, shard := f.Given[id], ""
+		if merged, found := f.Merged[id]; found && given.Override.Equal(merged.Override) {
+			shard = unknownShard
+		}
+		if given.Removed != nil {
+			addRemoved(id, *given.Removed)
+		}
+		store.Add(given.record(shard))
+	}
+	for _, id := range decision.IDs(f.RemovedEarlier) {
+		addRemoved(id, f.RemovedEarlier[id])
+	}
+	return store
+}
+
+func (c storedCommand) record(shard string) decision.Record {
+	return decision.Record{
+		Kind: decision.Commanded, Student: c.Student, Set: c.Override, Facts: c.Facts, Shard: shard,
+		Covers: c.Covers, Superseded: c.Superseded, Pending: c.Pending,
+	}
+}
+
+func addOverrides(store *decision.Store, all map[string]decision.Written) {
+	for _, id := range slices.Sorted(maps.Keys(all)) {
+		w := all[id]
+		store.Add(decision.Record{Kind: decision.Overridden, Student: students.Student{ID: id}, Set: w.Override, Facts: w.Facts, Inherited: w.Inherited})
+	}
+}
+
+// UpgradeFacts completes the store of a release up to 1.3.0, which had no file of facts. The argument last is what the
+// run that m describes would store today as the first in its folder.
+func UpgradeFacts(store decision.Store, m manifest.Run, last decision.Store) decision.Store {
+	all := maps.Clone(last.Overrides)
+	for id, w := range all {
+		switch basis := m.Bases[id]; {
+		case basis.Absent:
+			w.Facts.Files, w.Facts.Score = "", ""
+		case basis.Changed || w.Facts.Files == "":
+			w.Facts.Files, w.Facts.Score = basis.Content, cmp.Or(basis.Score, w.Facts.Score)
+		default:
+			w.Facts.Score = cmp.Or(basis.Score, w.Facts.Score)
+		}
+		w.Inherited = false // the first run is unknown
+		all[id] = w
+	}
+	store.Shown = last.Shown
+	addOverrides(&store, all)
+	return store
+}

@@ -1,0 +1,144 @@
+package manifest
+
+import (
+	"cmp"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"isrgrade/grader/internal/admin/attention"
+	"isrgrade/grader/internal/admin/decision"
+	"isrgrade/grader/internal/admin/students"
+	"isrgrade/grader/result"
+)
+
+// Index returns what the list "Needs your attention" takes from a run, apart from results and decisions.
+func (m Run) Index(facts decision.Store, otherCases []string) attention.Index {
+	notices := attention.Notices{
+		Warnings: m.Warnings, Rescored: m.Rescored, Settings: m.SettingsToCheck(), Entries: m.entriesWithoutEffect(facts),
+		UnusedOverrides: m.unusedOverrides(facts), InSeveralSections: m.inThisShard(m.inSeveralSections()),
+	}
+	switch {
+	case m.Config.Path != "":
+		notices.ConfigFile = filepath.Base(m.Config.Path)
+	case len(m.Overrides) > 0: // an earlier release did not store the name
+		notices.ConfigFile = "your configuration file"
+	}
+	withoutResult := map[string]bool{}
+	for _, entry := range m.Entries {
+		ungraded := slices.Contains(m.Ungraded, entry.ID)
+		if ungraded {
+			notices.Ungraded = append(notices.Ungraded, entry.Person())
+		}
+		withoutResult[entry.ID] = ungraded || !m.Shard.Has(entry.ID)
+	}
+	index := attention.Index{Title: m.Title, Date: m.Date, OtherCases: otherCases, Notices: notices}
+	if m.Roster != nil { // an override is decided where the result is
+		roster, elsewhere := *m.Roster, func(p result.Person) bool { return withoutResult[p.ID] }
+		roster.Unknown = slices.DeleteFunc(slices.Clone(roster.Unknown), elsewhere)
+		roster.Missing = slices.DeleteFunc(slices.Clone(roster.Missing), elsewhere)
+		roster.Several = m.inThisShard(roster.Several)
+		index.Roster = &roster
+	}
+	return index
+}
+
+// inThisShard returns the students whose first submission, by which their entry is decided, is in this shard.
+func (m Run) inThisShard(students []result.PersonSubmissions) []result.PersonSubmissions {
+	return slices.DeleteFunc(slices.Clone(students), func(s result.PersonSubmissions) bool { return !m.Shard.Has(cmp.Or(s.Submissions...)) })
+}
+
+// entriesWithoutEffect lists the removed overrides, the commands of shards that were overruled, and the commands whose
+// program was not graded.
+func (m Run) entriesWithoutEffect(facts decision.Store) []decision.Entry {
+	var entries []decision.Entry
+	add := func(entry decision.Entry, note string) {
+		entry.Text = m.Person(entry.ID, facts, note).Label()
+		entries = append(entries, entry)
+	}
+	for _, id := range decision.IDs(facts.Removed) {
+		add(decision.Entry{Kind: decision.KindRemovedOverride, ID: id}, "it was: "+facts.Removed[id].Describe())
+	}
+	for _, id := range decision.IDs(facts.Joint(nil)) {
+		if conflict := facts.Commands[id].Conflict(); conflict != "" {
+			add(decision.Entry{Kind: decision.KindConflict, ID: id, Detail: conflict}, conflict)
+		}
+	}
+	for _, entry := range m.Entries {
+		switch wanted := facts.Commands[entry.ID].Override.Program; {
+		case wanted != m.Programs[entry.ID]:
+			add(decision.Entry{Kind: decision.KindPendingProgram, ID: entry.ID, Stays: true}, "run batch to grade "+cmp.Or(wanted, "the program that isrgrade chooses"))
+		case wanted != "" && entry.Choice == "":
+			add(decision.Entry{Kind: decision.KindMissingProgram, ID: entry.ID, Detail: wanted}, wanted)
+		}
+	}
+	return entries
+}
+
+// ConfigName names the configuration file in a sentence.
+func (m Run) ConfigName() string { return cmp.Or(m.Config.Path, "your configuration file") }
+
+// inSeveralSections returns the students who have different files in several sections.
+func (m Run) inSeveralSections() []result.PersonSubmissions {
+	var students []result.PersonSubmissions
+	for _, entry := range m.Entries {
+		if entry.SharedID == "" {
+			continue
+		}
+		at := slices.IndexFunc(students, func(s result.PersonSubmissions) bool { return s.ID == entry.SharedID })
+		if at < 0 {
+			at = len(students)
+			students = append(students, result.PersonSubmissions{Person: result.Person{ID: entry.SharedID, Name: entry.Name}})
+		}
+		students[at].Submissions = append(students[at].Submissions, entry.ID)
+	}
+	return students
+}
+
+// Decisions describes the commands and the overrides of a run for the reports.
+func (m Run) Decisions(facts decision.Store) map[string]decision.Decision {
+	all := map[string]decision.Decision{}
+	for id, joint := range facts.Joint(m.Overrides) {
+		override, c := m.Overrides[id], facts.Commands[id]
+		inForce := facts.Overrides[id]
+		if c.Accepts(override) {
+			inForce = decision.Written{Override: c.Override, Facts: c.Facts}
+		} else if !inForce.Override.Equal(override) { // it waits for a result
+			continue
+		}
+		d := decision.Decision{
+			Seen: inForce.Facts, Now: facts.Shown[id], Does: joint.Describe(), Points: joint.Points, Deduct: joint.Deduct,
+			Confirmed: override.Reviewed || c.Accepts(override) || c.Override.ChangesGrade(), Inherited: inForce.Inherited,
+		}
+		if override == (decision.Override{}) && !joint.ChangesGrade() {
+			d.Does = c.Describe()
+		}
+		if at := students.Index(m.Entries, id); at < 0 {
+			d.Name = m.Person(id, facts, "").Name
+		} else {
+			entry := m.Entries[at].WithSheet(facts.SheetStudents)
+			d.Pending = c.Override.Program != m.Programs[id]
+			if joint.Program != "" && entry.Choice == "" {
+				d.Does = strings.Replace(d.Does, "graded "+joint.Program, "the submission no longer has "+joint.Program, 1)
+			}
+			if entry.IsMemberName(override.Key) && !c.Accepts(override) {
+				d.OneMember = fmt.Sprintf("the override of %q applies to all of %s", override.Key, students.JoinNames(entry.Members))
+			}
+		}
+		all[id] = d
+	}
+	return all
+}
+
+// unusedOverrides returns the students whose decision changes a grade, but who have no result to apply it to.
+func (m Run) unusedOverrides(facts decision.Store) []result.Person {
+	var unused []result.Person
+	joint := facts.Joint(m.Overrides)
+	for _, id := range decision.IDs(joint) {
+		if joint[id].ChangesGrade() && students.Index(m.Entries, id) < 0 {
+			unused = append(unused, m.Person(id, facts, joint[id].Describe()+", but there is no submission"))
+		}
+	}
+	return unused
+}

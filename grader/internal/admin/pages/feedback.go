@@ -1,0 +1,145 @@
+package pages
+
+import (
+	"archive/zip"
+	"fmt"
+	"io"
+	"os"
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"isrgrade/grader/internal/admin/manifest"
+	"isrgrade/grader/internal/admin/students"
+	"isrgrade/internal/osfile"
+)
+
+// FeedbackFile is the zip archive of the students' report pages, which the instructor uploads to a
+// learning platform. Each page has the file name that the platform expects.
+const FeedbackFile = "feedback.zip"
+
+// Platform is a learning platform that takes feedback files in a zip archive.
+type Platform string
+
+// The platforms.
+const (
+	Moodle Platform = "moodle"
+	Canvas Platform = "canvas"
+)
+
+// FeedbackError reports that no feedback can be written for a platform.
+type FeedbackError struct{ What, Want string } // the problem and its remedy
+
+func (e *FeedbackError) Error() string { return "--feedback: " + e.What + "; " + e.Want }
+
+// CheckFeedback returns a *FeedbackError if no feedback can be written for the submissions, which are in the given folder.
+func CheckFeedback(p Platform, entries []students.Student, in string) error {
+	hasFileName := func(entry students.Student) bool { return FeedbackName(p, entry.ID, entry.Program) != "" }
+	switch {
+	case p == "":
+		return nil
+	case p != Moodle && p != Canvas:
+		return &FeedbackError{fmt.Sprintf("the platform is %q", p), "give moodle or canvas"}
+	case !slices.ContainsFunc(entries, hasFileName):
+		return &FeedbackError{fmt.Sprintf("no name in %s has the ids that the upload to %s needs", in, p), "grade the platform's download with its names unchanged"}
+	}
+	return nil
+}
+
+var moodleParticipant = regexp.MustCompile(`^.+?_(\d+)_assignsubmission_`)
+
+// FeedbackName returns the name of the feedback file of a submission, given its path in the download, or "" if the names in the download lack
+// the platform's ids. Both platforms split the file name at underscores to find the student, so the
+// name must not contain any text that a student chose.
+//
+// Moodle reads the second field as the id of the participant or group, and the next two as the plugin
+// (see mod/assign/feedback/file/importziplib.php in Moodle). Canvas reads the first two numbers as the
+// ids of the user and of an attachment (see infer_comment_context_from_filename in Canvas).
+func FeedbackName(p Platform, id, program string) string {
+	if strings.Contains(id, "/") { // as in "tue/501": the student has several submissions, but the platform takes one page
+		return ""
+	}
+	item := path.Base(program)
+	if p == Moodle {
+		// A file whose name could belong to several students has that whole name as its id. It belongs
+		// to no participant, so it gets no feedback file.
+		match := moodleParticipant.FindStringSubmatch(item)
+		if match == nil || !slices.Contains(students.Words(id), match[1]) || strings.Contains(id, "_assignsubmission_") {
+			return ""
+		}
+		return "participant_" + match[1] + "_assignsubmission_file_feedback.html"
+	}
+	// In a Canvas download, the numeric user id is followed by the id of the attachment.
+	if id == "" || strings.Trim(id, "0123456789") != "" {
+		return ""
+	}
+	match := regexp.MustCompile(`_` + id + `_(\d+)_`).FindStringSubmatch(item)
+	if match == nil {
+		return ""
+	}
+	return "student_" + id + "_" + match[1] + "_feedback.html"
+}
+
+// WriteFeedback replaces FeedbackFile, unless p is "". It returns the ids of the submissions in the run's shard that it
+// omits for lack of a file name or a grade.
+func WriteFeedback(out string, p Platform, run manifest.Run, isGraded func(id string) bool) (omitted []string, err error) {
+	if p == "" {
+		return nil, nil
+	}
+	names := pageNames(run.Entries)
+	err = replaceFile(filepath.Join(out, FeedbackFile), func(w io.Writer) error {
+		zipped := zip.NewWriter(w)
+		for _, entry := range run.Entries {
+			if !run.Shard.Has(entry.ID) {
+				continue
+			}
+			if name := FeedbackName(p, entry.ID, entry.Program); name == "" || !isGraded(entry.ID) {
+				omitted = append(omitted, entry.ID)
+			} else if err := addPage(zipped, name, filepath.Join(out, PageFolder, names[entry.ID])); err != nil {
+				return err
+			}
+		}
+		return zipped.Close()
+	})
+	return omitted, err
+}
+
+// StoredFeedback returns the platform of a folder's FeedbackFile, or "" if it has none.
+func StoredFeedback(out string) Platform {
+	zipped, err := zip.OpenReader(filepath.Join(out, FeedbackFile))
+	if err != nil {
+		return ""
+	}
+	defer zipped.Close()
+	if len(zipped.File) > 0 && strings.HasPrefix(zipped.File[0].Name, "participant_") {
+		return Moodle
+	}
+	return Canvas
+}
+
+func addPage(zipped *zip.Writer, name, page string) error {
+	info, err := os.Stat(page)
+	if err != nil {
+		return err
+	}
+	text, err := os.ReadFile(page)
+	if err != nil {
+		return err
+	}
+	w, err := zipped.CreateHeader(&zip.FileHeader{Name: name, Method: zip.Deflate, Modified: info.ModTime()})
+	if err != nil {
+		return err
+	}
+	_, err = w.Write(text)
+	return err
+}
+
+// RemoveFeedback deletes FeedbackFile, so that pages with outdated scores cannot be uploaded.
+func RemoveFeedback(out string) error {
+	if err := osfile.RemoveIfExists(filepath.Join(out, FeedbackFile)); err != nil {
+		return fmt.Errorf("remove the outdated feedback: %w", err)
+	}
+	return nil
+}

@@ -1,0 +1,58 @@
+package pages
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+)
+
+// A Record says what the reports were made from, so that those whose inputs are unchanged need not be written again.
+type Record struct {
+	Inputs  string            `json:"of"`              // a digest of everything the reports depend on
+	Pages   map[string]string `json:"pages,omitempty"` // the same for each student's page, by id
+	Files   map[string]int64  `json:"files"`           // sizes in bytes, by path in the output folder
+	Summary Summary           `json:"summary"`
+}
+
+// Version is hashed with the inputs of the reports, so that changing it forces the reports to be rewritten. An ordinary
+// run notices a new release by the digest of its own executable. A merge or a decision cannot, because it knows only
+// the digest of the executable that graded.
+const Version = "6"
+
+// IsCurrent reports whether all the reports exist in out, and were made from inputs with the given digest.
+func (r Record) IsCurrent(out, inputs string) bool {
+	for name := range r.Files {
+		if !r.hasFile(out, name) {
+			return false
+		}
+	}
+	return r.Inputs == inputs
+}
+
+func (r Record) hasFile(out, name string) bool {
+	info, err := os.Stat(filepath.Join(out, name))
+	return err == nil && info.Size() == r.Files[name]
+}
+
+// fileSizes returns the size of each report.
+func fileSizes(out string) (map[string]int64, error) {
+	names := []string{JSONFile, CSVFile, JUnitFile, IndexFile}
+	found, err := os.ReadDir(filepath.Join(out, PageFolder))
+	if err != nil {
+		return nil, fmt.Errorf("list the pages: %w", err)
+	}
+	for _, page := range found {
+		if filepath.Ext(page.Name()) == ".html" {
+			names = append(names, filepath.Join(PageFolder, page.Name()))
+		}
+	}
+	sizes := map[string]int64{}
+	for _, name := range names {
+		info, err := os.Stat(filepath.Join(out, name))
+		if err != nil {
+			return nil, fmt.Errorf("check a report: %w", err)
+		}
+		sizes[name] = info.Size()
+	}
+	return sizes, nil
+}

@@ -1,0 +1,136 @@
+package students
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"unicode"
+
+	"isrgrade/grader/internal/wording"
+)
+
+// An UnknownIDError lists at most maxNearMatches near matches, or maxExampleIDs ids as examples.
+const (
+	maxNearMatches = 10
+	maxExampleIDs  = 3
+)
+
+// UnknownIDError reports that a name matches no student, or several.
+type UnknownIDError struct {
+	ID    string
+	Near  []string // submissions that may be meant, with their ids
+	Known []string // the ids of all submissions
+}
+
+func (e *UnknownIDError) Error() string {
+	if len(e.Near) > 0 {
+		return fmt.Sprintf("%q does not identify one submission; give the id, which is in parentheses: %s", e.ID, strings.Join(e.Near, "; "))
+	}
+	return fmt.Sprintf("no submission has the id %q; the ids include %q", e.ID, e.Known[:min(maxExampleIDs, len(e.Known))])
+}
+
+// Resolve returns the student whom a name means: an id, or else the name, address, login or file of exactly one student
+// or of a member of a group. A student may occur in all more than once, and the first occurrence is returned. The
+// error is an *UnknownIDError.
+func Resolve(name string, all []Student) (Student, error) {
+	if at := Index(all, name); at >= 0 {
+		return all[at], nil
+	}
+	if at := slices.IndexFunc(all, func(s Student) bool { return wording.Visible(s.ID) == name }); at >= 0 { // as a list shows it
+		return all[at], nil
+	}
+	query := Words(name)
+	var exact, near []Student
+	var known []string
+	for _, student := range all {
+		isSame := func(other Student) bool { return student.isAgain(other) }
+		switch {
+		case student.hasName(query) && !slices.ContainsFunc(exact, isSame):
+			exact = append(exact, student)
+		case student.mentions(query) && !slices.ContainsFunc(slices.Concat(exact, near), isSame):
+			near = append(near, student)
+		}
+		if !student.IsAbsent() {
+			known = append(known, student.ID)
+		}
+	}
+	if len(exact) == 1 {
+		return all[Index(all, exact[0].ID)], nil
+	}
+	return Student{}, &UnknownIDError{name, labels(append(exact, near...)), known}
+}
+
+// isAgain reports whether s is another record of a student who came earlier in a list. Two submissions never are.
+func (s Student) isAgain(earlier Student) bool {
+	if s.ID == earlier.ID {
+		return true
+	}
+	return s.IsAbsent() && (slices.Contains(s.Keys, earlier.ID) || slices.Contains(earlier.Keys, s.ID) || isSameStudent(s, earlier))
+}
+
+// ResolveList is like [Resolve] for the values of a flag. The command line splits them at commas, so it joins the parts
+// of a name such as "Lovelace, Ada".
+func ResolveList(names []string, all []Student) ([]Student, error) {
+	var failure error
+	for parts := 1; parts <= min(len(names), maxNameParts); parts++ {
+		student, err := Resolve(strings.Join(names[:parts], ", "), all)
+		if err != nil {
+			failure = cmp.Or(failure, err)
+			continue
+		}
+		rest, err := ResolveList(names[parts:], all)
+		if err == nil {
+			return append([]Student{student}, rest...), nil
+		}
+		failure = err
+	}
+	return nil, failure
+}
+
+// maxNameParts limits the comma-separated parts of one name. It is high because a group's name lists its
+// members.
+const maxNameParts = 12
+
+// names returns all the names by which a user may refer to the submission, including its file name (Program)
+// and the roster's ids (Keys).
+func (s Student) names() []string {
+	names := slices.Concat([]string{s.ID, s.Name, s.Email, s.Program, s.Person().Label()}, s.Aliases, s.Keys)
+	for _, member := range s.Members {
+		names = append(names, member.ID, member.Name, member.Email)
+	}
+	return names
+}
+
+// hasName reports whether one of the submission's names consists of exactly the given words, in any order:
+// "Ada Lovelace" matches "Lovelace, Ada".
+func (s Student) hasName(query []string) bool {
+	return slices.ContainsFunc(s.names(), func(name string) bool { return len(query) > 0 && slices.Equal(Words(name), query) })
+}
+
+// mentions reports whether each of the given words occurs in one of the submission's names.
+func (s Student) mentions(query []string) bool {
+	has := Words(strings.Join(s.names(), " "))
+	return len(query) > 0 && !slices.ContainsFunc(query, func(word string) bool { return !slices.Contains(has, word) })
+}
+
+// Words returns the words of a name, in lower case and sorted.
+func Words(name string) []string {
+	found := strings.FieldsFunc(strings.ToLower(name), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsNumber(r) && !unicode.IsMark(r) })
+	slices.Sort(found)
+	return found
+}
+
+func labels(all []Student) []string {
+	var texts []string
+	for _, student := range all[:min(maxNearMatches, len(all))] {
+		texts = append(texts, wording.Visible(student.Person().Label()))
+	}
+	return texts
+}
+
+// IsMemberName reports whether a name is that of one member of a group, and not the group's.
+func (s Student) IsMemberName(name string) bool {
+	members := Student{Members: s.Members, Keys: s.Keys}
+	return len(s.Members) > 1 && name != s.ID && members.hasName(Words(name))
+}

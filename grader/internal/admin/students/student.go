@@ -1,0 +1,131 @@
+// Package students identifies the students of a class: by what a user types, and from one run to the next.
+package students
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"isrgrade/grader/internal/intake"
+	"isrgrade/grader/result"
+)
+
+// Member is one student of a group. Unknown fields are "".
+type Member struct{ ID, Name, Email string }
+
+// A Student is a submission as an output folder stores it, or a student without one. class.Entry documents the fields.
+type Student struct {
+	ID         string          `json:"id"`
+	SharedID   string          `json:"shared_id,omitempty"`
+	Name       string          `json:"name,omitempty"`
+	Members    []Member        `json:"members,omitempty"`
+	Program    string          `json:"program"`
+	Email      string          `json:"email,omitempty"`
+	Keys       []string        `json:"keys,omitempty"`
+	Aliases    []string        `json:"aliases,omitempty"`
+	Late       string          `json:"late,omitempty"`
+	LeftOut    []string        `json:"left_out,omitempty"`
+	Choice     string          `json:"choice,omitempty"`
+	SingleFile string          `json:"file,omitempty"`    // the file's name, if only one was handed in
+	Uploads    []intake.Upload `json:"uploads,omitempty"` // set only if there are several uploads
+}
+
+// IsAbsent reports whether the student has no submission.
+func (s Student) IsAbsent() bool { return s.Program == "" }
+
+// Person returns the student's id and name.
+func (s Student) Person() result.Person { return result.Person{ID: s.ID, Name: s.Name} }
+
+// Identity returns the student without the submission.
+func (s Student) Identity() Student {
+	return Student{ID: s.ID, Name: s.Name, Members: s.Members, Email: s.Email, Keys: s.Keys}
+}
+
+// Index returns the index of the first student with the given id, or -1.
+func Index(all []Student, id string) int {
+	return slices.IndexFunc(all, func(s Student) bool { return s.ID == id })
+}
+
+// WithSheet returns the student with the further names and the members that a grade sheet has. There, every member of a
+// group has the group's id.
+func (s Student) WithSheet(sheet []Student) Student {
+	var members []Member
+	for _, row := range sheet {
+		if row.ID == s.ID {
+			s.Aliases = slices.Concat(s.Aliases, row.Keys, []string{row.Name, row.Email})
+			members = append(members, Member{Name: row.Name, Email: row.Email, ID: cmp.Or(row.Keys...)})
+		}
+	}
+	if len(s.Members) == 0 && len(members) > 1 {
+		s.Members = members
+	}
+	return s
+}
+
+// OtherID is the id of a student without a submission if a submission has the student's first id. Moodle's groups
+// and participants, for example, are numbered independently.
+func OtherID(id string) string { return "student-" + id }
+
+// JoinNames joins the members' names into one string, using the id or email address of a member who has
+// no name. It separates them with semicolons if a name has a comma, as in "Lovelace, Ada".
+func JoinNames(members []Member) string {
+	var names []string
+	for _, member := range members {
+		if name := cmp.Or(member.Name, member.ID, member.Email); name != "" {
+			names = append(names, name)
+		}
+	}
+	if slices.ContainsFunc(names, func(name string) bool { return strings.Contains(name, ",") }) {
+		return strings.Join(names, "; ")
+	}
+	return strings.Join(names, ", ")
+}
+
+// WithDistinctIDs returns gaps, which may be nil, with ids for the missing students that no submission has.
+func WithDistinctIDs(gaps *result.RosterGaps, all []Student) *result.RosterGaps {
+	isTaken := func(person result.Person) bool {
+		at := Index(all, person.ID)
+		return at >= 0 && !all[at].IsAbsent()
+	}
+	if gaps == nil || !slices.ContainsFunc(gaps.Missing, isTaken) {
+		return gaps
+	}
+	distinct := *gaps
+	distinct.Missing = slices.Clone(gaps.Missing)
+	for i, person := range gaps.Missing {
+		if isTaken(person) {
+			distinct.Missing[i].ID = OtherID(person.ID)
+		}
+	}
+	return &distinct
+}
+
+// CurrentID returns the id of a student among those of a run. A student has the platform's id with a submission, and
+// the roster's id without one.
+func CurrentID(student Student, present []Student) string {
+	at := Index(present, student.ID)
+	takenByGroup := at >= 0 && len(present[at].Members) > 0 && len(student.Members) == 0 && len(student.Keys) > 0
+	if at >= 0 && !takenByGroup {
+		return student.ID
+	}
+	same := slices.DeleteFunc(slices.Clone(present), func(other Student) bool { return !isSameStudent(student, other) })
+	if len(same) != 1 {
+		return student.ID
+	}
+	return same[0].ID
+}
+
+// isSameStudent reports whether two students share an id, login or address. A number counts only as the first of
+// the roster's ids, since the numbers of different columns can coincide.
+func isSameStudent(a, b Student) bool {
+	if len(a.Members) > 1 || len(b.Members) > 1 {
+		return false
+	}
+	if len(a.Keys) > 0 && len(b.Keys) > 0 && a.Keys[0] == b.Keys[0] {
+		return true
+	}
+	others := append([]string{b.ID, b.Email}, b.Keys...)
+	return slices.ContainsFunc(append([]string{a.ID, a.Email}, a.Keys...), func(key string) bool {
+		return strings.Trim(key, "0123456789") != "" && slices.ContainsFunc(others, func(other string) bool { return strings.EqualFold(key, other) })
+	})
+}
