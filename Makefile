@@ -71,6 +71,11 @@ KOTLIN_TESTS := ^TestIntegration(AcceptedSubmissions|CompileErrorIs|ManualComman
 integration-kotlin: ## only the integration tests of Kotlin programs
 	CGO_ENABLED=0 ISRGRADE_TIER=integration $(GOTEST) -- -run '$(KOTLIN_TESTS)' ./cmd/isrgrade ./runner/toolchain
 
+.PHONY: integration-wine
+integration-wine: ## check programs with the Windows builds of their tools under Wine; needs micromamba
+	test -d out/.windows || .ci/wine-tools "$$PWD/out/.windows"
+	CGO_ENABLED=0 ISRGRADE_TIER=integration ISRGRADE_WINE_TOOLS="$$PWD/out/.windows" $(GOTEST) -- -vet=off -timeout 30m -run LanguagesUnderWine ./cmd/isrgrade
+
 race: ## run the quick tests of the concurrent packages under the race detector
 	$(GOTEST) -- -race $(QUICK) ./runner ./grader/class
 

@@ -155,10 +155,6 @@ func TestIntegrationWindowsUnderWine(t *testing.T) {
 		w.write(t, "trace.txt", saved)
 		w.isrgrade(t, "expect trace.txt", 0, w.must(t, "wine", "isrgrade.exe", "expect", "exactly-lag-max"))
 	})
-	t.Run("languages", func(t *testing.T) {
-		t.Parallel()
-		testLanguagesUnderWine(t, w)
-	})
 	t.Run("batch needs --confine", func(t *testing.T) {
 		if err := os.Mkdir(filepath.Join(w.dir, "class"), 0o755); err != nil {
 			t.Fatal(err)
@@ -168,28 +164,33 @@ func TestIntegrationWindowsUnderWine(t *testing.T) {
 	})
 }
 
-// testLanguagesUnderWine uses the Windows builds of each language's tools, as a user whose name is in no single code page.
-func testLanguagesUnderWine(t *testing.T, w wine) {
+// This test uses the Windows builds of each language's tools, as a user whose name is in no single code page. Java takes
+// over a second to start under Wine, so the programs are graded on a few cases only.
+func TestIntegrationLanguagesUnderWine(t *testing.T) {
+	tier.Integration(t)
 	tools := os.Getenv("ISRGRADE_WINE_TOOLS")
 	if tools == "" {
-		t.Skip("run .ci/wine-tools FOLDER, and set ISRGRADE_WINE_TOOLS=FOLDER")
+		t.Skip("runs in `make integration-wine`")
 	}
+	w := newWine(t)
+	w.must(t, "cp", "-R", filepath.Join(w.repository, "cases/isr/3-shrink"), "cases")
 	const temp = "users/Żaneta 王/Temp"
 	if err := errors.Join(os.Symlink(tools, filepath.Join(w.prefix, "drive_c/tools")), os.MkdirAll(filepath.Join(w.prefix, "drive_c", temp), 0o755)); err != nil {
 		t.Fatal(err)
 	}
-	w.env = append(slices.Clip(w.env), `WINEPATH=C:\tools;C:\tools\Library\lib\jvm\bin;C:\tools\Library\mingw-w64\bin`, "LC_ALL=C.UTF-8", "ISRGRADE_LOCATE_TIME=5m")
+	w.env = append(slices.Clip(w.env), `WINEPATH=C:\tools;C:\tools\Library\lib\jvm\bin;C:\tools\Library\mingw-w64\bin`, "LC_ALL=C.UTF-8", "ISRGRADE_LOCATE_TIME=15m")
 	for _, name := range []string{"TEMP", "TMP"} {
 		w.must(t, "wine", "reg", "add", `HKCU\Environment`, "/f", "/v", name, "/d", `C:\`+strings.ReplaceAll(temp, "/", `\`))
 	}
-	const oneCase = "check --case exactly-lag-max "
+	const oneCase = "check --cases cases --case exactly-lag-max "
 	for _, test := range []struct{ file, right, wrong string }{
+		{"Leader.java", "> partition.lagMax", ">= partition.lagMax"},
 		{"leader.py", "> self.lag_max", ">= self.lag_max"},
 		{"leader.js", "<= lagMax", "< lagMax"},
-		{"Leader.java", "> partition.lagMax", ">= partition.lagMax"},
 		{"leader.c", "> lag_max", ">= lag_max"},
 	} {
 		t.Run(test.file, func(t *testing.T) {
+			t.Parallel()
 			source, err := os.ReadFile(filepath.Join(w.repository, "submissions/isr/accepted", test.file))
 			if err != nil {
 				t.Fatal(err)

@@ -12,5 +12,5 @@
 //     the machine's compilers and interpreters are all unchanged.
 //   - Results do not depend on the number of workers, on the order in which they finish, or
 //     on how often the run was interrupted.
-//   - Memory use is about a kilobyte per submission; results stay on disk.
+//   - Memory use is under two kilobytes per submission; results stay on disk.
 package class

@@ -15,20 +15,15 @@ import (
 )
 
 // storedSession returns the session of the finished run that m describes. It can write reports, but not grade.
-func storedSession(out folder.Folder, m manifest.Run, results *journal.Journal) (*session, error) {
+func storedSession(out folder.Folder, m manifest.Run, results *journal.Journal) *session {
 	s := newSession(Plan{Out: string(out), Entries: fromStored(m.Entries), Roster: m.Roster, Shard: m.Shard, Overrides: m.Overrides}, results)
 	s.key, s.firstReleaseSuite = m.Key, m.FirstSuite
 	for _, entry := range s.entries {
-		at, found := results.ByID[entry.ID]
-		if !found || slices.Contains(m.Ungraded, entry.ID) {
-			continue
-		}
-		var err error
-		if s.keys[entry.ID], _, err = results.Read(at); err != nil {
-			return nil, err
+		if at, found := results.ByID[entry.ID]; found && !slices.Contains(m.Ungraded, entry.ID) {
+			s.keys[entry.ID] = at.Key
 		}
 	}
-	return s, nil
+	return s
 }
 
 // reopen locks an output folder, and returns its last run.
@@ -48,10 +43,7 @@ func reopen(out string, tracks report.Tracks) (_ *session, m manifest.Run, err e
 	if m, err = finishedRun(out, results); err != nil {
 		return nil, m, err
 	}
-	s, err := storedSession(folder.Folder(out), m, results)
-	if err != nil {
-		return nil, m, err
-	}
+	s := storedSession(folder.Folder(out), m, results)
 	s.plan.Tracks, s.plan.Feedback, s.previous = tracks, pages.StoredFeedback(out), m
 	s.plan.Students = Recall(out).storedRoster()
 	if s.facts, err = readFacts(s.folder, m, results); err != nil {
@@ -114,10 +106,7 @@ func readFacts(out folder.Folder, m manifest.Run, results *journal.Journal) (dec
 	if err != nil || store.Shown != nil {
 		return store, err
 	}
-	last, err := storedSession(out, m, results)
-	if err != nil {
-		return store, err
-	}
+	last := storedSession(out, m, results)
 	last.facts = decision.Store{}.Clone()
 	first, err := last.factsAfter(m, last.entries)
 	return folder.UpgradeFacts(store, m, first), err

@@ -109,7 +109,7 @@ func (p Present) apply(r Record) {
 		p.History[id] = slices.Concat(p.History[r.FormerID], p.History[id])
 		delete(p.History, r.FormerID)
 	}
-	if r.Kind == Commanded || r.Kind == Undone || r.Kind == Overridden {
+	if r.Kind == Commanded || r.Kind == Overridden || r.Kind == Undone && !r.Time.IsZero() { // an upgrade makes up the others
 		p.History[id] = append(p.History[id], r)
 	}
 }

@@ -40,8 +40,9 @@ type Position struct {
 	length         int
 	KeyDigest      [sha256.Size]byte // Key.Digest
 	SettingsDigest [sha256.Size]byte // Key.WithoutContent().Digest
-	GraderDigest   string            // Key.Grader, the digest of the isrgrade executable
-	IsJudgeError   bool              // the grader itself failed
+	Key            Key
+	GraderDigest   string // Key.Grader, the digest of the isrgrade executable
+	IsJudgeError   bool   // the grader itself failed
 	// noChecksum is set if the line was written by the first release 1.0.0, which had no
 	// checksums.
 	noChecksum bool
@@ -220,7 +221,7 @@ func parseRecord(line []byte) (recordSummary, error) {
 // index adds a valid record to the indexes.
 func (j *Journal) index(summary recordSummary, at Position) {
 	at.KeyDigest, at.SettingsDigest = summary.key.Digest(), summary.key.WithoutContent().Digest()
-	at.GraderDigest, at.IsJudgeError = summary.key.Grader, summary.isJudgeError
+	at.Key, at.GraderDigest, at.IsJudgeError = summary.key, summary.key.Grader, summary.isJudgeError
 	j.ByID[summary.id] = at
 	if !at.IsJudgeError {
 		j.ByRunDigest[summary.key.RunDigest()] = at

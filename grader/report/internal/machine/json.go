@@ -1,12 +1,12 @@
 package machine
 
 import (
-	"bytes"
 	"cmp"
 	"fmt"
 	"io"
 	"iter"
 	"unicode/utf16"
+	"unicode/utf8"
 
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
@@ -57,10 +57,12 @@ func forJSON(result result.Result) result.Result {
 // invalid.
 func escapeInvisible(text []byte) []byte {
 	escaped := make([]byte, 0, len(text))
-	for _, r := range bytes.Runes(text) {
+	for _, r := range string(text) {
 		switch {
-		case r == '\n' || wording.IsVisible(r):
-			escaped = append(escaped, string(r)...)
+		case r == '\n' || ' ' <= r && r <= '~': // nearly all of a class's megabytes
+			escaped = append(escaped, byte(r))
+		case wording.IsVisible(r):
+			escaped = utf8.AppendRune(escaped, r)
 		case r > 0xffff:
 			high, low := utf16.EncodeRune(r)
 			escaped = fmt.Appendf(escaped, `\u%04x\u%04x`, high, low)
