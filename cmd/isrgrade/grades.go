@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -11,8 +12,11 @@ import (
 
 	"github.com/urfave/cli/v2"
 
+	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/display"
+	"isrgrade/cmd/isrgrade/internal/program"
 	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/grader/class"
 	"isrgrade/grader/gradebook"
 	"isrgrade/grader/report"
 	"isrgrade/internal/inputfile"
@@ -36,8 +40,8 @@ func (c *console) gradesFillCommand() *cli.Command {
 		Description: "The sheet is Canvas's gradebook export or Moodle's grading worksheet. Students are " +
 			"matched by id, login, email address or Moodle group.\n\n" +
 			"By default the command only shows what would change. With --write it saves the filled " +
-			"sheet as NEWFILE, which must not exist yet. The default name is the sheet's with -filled " +
-			"added.\n\n" +
+			"sheet as NEWFILE, whose default is the sheet's name with -filled added. It replaces only " +
+			"a file that it wrote itself, and that nobody has edited.\n\n" +
 			"Example: isrgrade grades fill --results graded --sheet grades.csv \\\n" +
 			"             --column Replication\n" +
 			"         isrgrade grades fill --results graded --sheet grades.csv --write",
@@ -84,17 +88,24 @@ func (c *console) gradesFill(ctx *cli.Context) error {
 		return usage.Errorf("%s: no row matches any submission, such as %s; give the sheet of this assignment",
 			ctx.String("sheet"), report.Visible(filling.Unknown[0]))
 	}
+	// The file is written first, so that the list does not call it stale.
+	var writeErr error
+	if ctx.Bool("write") {
+		writeErr = c.writeFilled(ctx, &book, filling)
+	}
 	if err := c.print(func(out io.Writer) { display.GradeChanges(out, filling, book) }); err != nil {
 		return err
 	}
 	if err := book.RecordFill(display.SheetGaps(filling), filling.Students); err != nil {
 		fmt.Fprintf(c.stderr, "note: %s; so no decision can settle what only the sheet says\n", report.Visible(err.Error()))
 	}
-	if !ctx.Bool("write") {
+	switch {
+	case !ctx.Bool("write"):
 		fmt.Fprintln(c.stderr, "Nothing is written yet; --write writes the filled sheet to a new file.")
-		return nil
+	case writeErr == nil:
+		fmt.Fprintf(c.stderr, "Written to %s.\n", report.Visible(filledName(ctx)))
 	}
-	return c.writeFilled(filledName(ctx), filling.Text)
+	return writeErr
 }
 
 // filledName returns the name of the output file.
@@ -107,15 +118,40 @@ func filledName(ctx *cli.Context) string {
 	return strings.TrimSuffix(sheet, extension) + "-filled" + extension
 }
 
-// writeFilled atomically writes a file that must not exist yet.
-func (c *console) writeFilled(name string, text []byte) error {
-	if _, err := os.Lstat(name); !errors.Is(err, fs.ErrNotExist) {
-		return usage.Errorf("%s already exists; give another name for the filled sheet", name)
+// writeFilled atomically writes the filled sheet, and records it in the output folder. It replaces no file but one that it
+// has written from that folder itself.
+func (c *console) writeFilled(ctx *cli.Context, book *class.Gradebook, filling gradebook.Filling) error {
+	name := filledName(ctx)
+	if _, err := os.Lstat(name); !errors.Is(err, fs.ErrNotExist) && !book.HasWritten(name) {
+		return usage.Errorf("%s already exists, and is not as grades fill wrote it from this output folder; give another name for the filled sheet", name)
 	}
 	defer c.cleanup.delayExit()() // Ctrl-C waits for this function to return
-	if err := osfile.WriteFile(name, text, 0o644); err != nil {
+	if err := osfile.WriteFile(name, filling.Text, 0o644); err != nil {
 		return usage.CannotWrite(name, err)
 	}
-	fmt.Fprintf(c.stderr, "Written to %s.\n", report.Visible(name))
+	if err := book.RecordWritten(name, filling.Text, fillCommand(ctx, book.Folder()), filling.Students, config.FindTrack); err != nil {
+		fmt.Fprintf(c.stderr, "note: %s; so nothing will tell you if %s becomes stale\n", report.Visible(err.Error()), report.Visible(name))
+	}
 	return nil
+}
+
+// fillCommand returns a command that repeats this one in any folder.
+func fillCommand(ctx *cli.Context, out string) string {
+	absolute := func(path string) string {
+		full, _ := filepath.Abs(path)
+		return cmp.Or(full, path)
+	}
+	words := []string{"isrgrade", "grades", "fill", "--results", absolute(out), "--sheet", absolute(ctx.String("sheet"))}
+	if column := ctx.String("column"); column != "" {
+		words = append(words, "--column", column)
+	}
+	for _, flag := range []string{"scale", "keep", "zero-missing", "write"} {
+		if ctx.Bool(flag) {
+			words = append(words, "--"+flag)
+		}
+	}
+	if ctx.NArg() > 0 {
+		words = append(words, absolute(ctx.Args().First()))
+	}
+	return strings.Join(program.ShellWords(words), " ")
 }

@@ -31,6 +31,8 @@ type Decided struct {
 	Replaced      string         // "points" or "deduction", if the request has replaced one by the other
 	IsGroup       bool
 	Pending       bool // the next run grades another program
+	// StaleSheets is as in [Summary]. It is set for the last student of a request only.
+	StaleSheets []string
 }
 
 // RequestError reports why a decision is refused.
@@ -70,7 +72,10 @@ func Decide(out string, request Request, tracks report.Tracks) ([]Decided, error
 	if err := s.folder.WriteDecisions(s.facts); err != nil {
 		return nil, err
 	}
-	_, err = s.publish(m)
+	done, err := s.publish(m)
+	if len(decided) > 0 {
+		decided[len(decided)-1].StaleSheets = done.Summary.StaleSheets
+	}
 	return decided, err
 }
 

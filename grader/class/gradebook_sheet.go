@@ -4,6 +4,9 @@ import (
 	"maps"
 	"slices"
 
+	"isrgrade/grader/internal/admin/decision"
+	"isrgrade/grader/internal/admin/statefile"
+
 	"isrgrade/grader"
 	"isrgrade/grader/internal/admin/folder"
 	"isrgrade/grader/internal/admin/students"
@@ -23,6 +26,24 @@ func (b Gradebook) RecordFill(sheet report.SheetGaps, named []grader.Result) err
 	if b.out == "" || len(sheet.Statuses)+len(sheet.Entries)+len(named) == 0 {
 		return nil
 	}
+	return b.changeFacts(func(facts *decision.Store) {
+		if facts.Sheet == nil {
+			facts.Sheet = map[string]report.Status{}
+		}
+		maps.Copy(facts.Sheet, sheet.Statuses)
+		// The submissions that only an earlier sheet has, such as another section's, keep their names.
+		facts.SheetStudents = slices.DeleteFunc(facts.SheetStudents, func(s students.Student) bool {
+			at := students.Index(b.run.Entries, s.ID)
+			return at < 0 || b.run.Entries[at].IsAbsent() || slices.ContainsFunc(named, func(r grader.Result) bool { return r.ID == s.ID })
+		})
+		for _, student := range named {
+			facts.SheetStudents = append(facts.SheetStudents, studentOf(student))
+		}
+		facts.SheetEntries = sheet.Entries
+	})
+}
+
+func (b Gradebook) changeFacts(change func(*decision.Store)) error {
 	lock, err := folder.Folder(b.out).LockShared() // so that no decision is overwritten
 	if err != nil {
 		return err
@@ -32,20 +53,44 @@ func (b Gradebook) RecordFill(sheet report.SheetGaps, named []grader.Result) err
 	if err != nil {
 		return err
 	}
-	if facts.Sheet == nil {
-		facts.Sheet = map[string]report.Status{}
-	}
-	maps.Copy(facts.Sheet, sheet.Statuses)
-	// The submissions that only an earlier sheet has, such as another section's, keep their names.
-	facts.SheetStudents = slices.DeleteFunc(facts.SheetStudents, func(s students.Student) bool {
-		at := students.Index(b.run.Entries, s.ID)
-		return at < 0 || b.run.Entries[at].IsAbsent() || slices.ContainsFunc(named, func(r grader.Result) bool { return r.ID == s.ID })
-	})
-	for _, student := range named {
-		facts.SheetStudents = append(facts.SheetStudents, studentOf(student))
-	}
-	facts.SheetEntries = sheet.Entries
+	change(&facts)
 	return folder.Folder(b.out).WriteDecisions(facts)
+}
+
+// RecordWritten stores in the output folder that a file holds a sheet, which has the named students and was filled from b.
+// From then on, the class lists the file and the command that fills it again whenever one of their scores has changed. It
+// also brings b up to date.
+func (b *Gradebook) RecordWritten(file string, text []byte, command string, named []grader.Result, tracks report.Tracks) error {
+	if b.out == "" {
+		return nil
+	}
+	scores := b.Index().FinalScores()
+	filled := decision.FilledSheet{Path: absPath(file), Digest: statefile.HexDigest(string(text)), Command: command, Scores: map[string]string{}}
+	for _, student := range named {
+		filled.Scores[student.ID] = scores[student.ID]
+	}
+	for _, entry := range b.run.Entries {
+		if _, found := filled.Scores[entry.ID]; !found {
+			filled.Others = append(filled.Others, entry.ID)
+		}
+	}
+	wasStale := len(b.Index().StaleSheets()) > 0
+	if err := b.changeFacts(func(facts *decision.Store) { facts.AddFilled(filled) }); err != nil {
+		return err
+	}
+	b.facts.AddFilled(filled)
+	if b.Notices.Filled = b.facts.Filled; !wasStale {
+		return nil
+	}
+	return republish(b.out, tracks) // the class page says that a sheet is stale
+}
+
+// HasWritten reports whether a file is one that [Gradebook.RecordWritten] has recorded, and that nobody has edited.
+func (b Gradebook) HasWritten(file string) bool {
+	text, err := statefile.Read(file)
+	return err == nil && slices.ContainsFunc(b.facts.Filled, func(filled decision.FilledSheet) bool {
+		return realPath(filled.Path) == realPath(file) && filled.Digest == statefile.HexDigest(string(text))
+	})
 }
 
 // LastFill returns what [Gradebook.RecordFill] stored, as far as no run has changed it.

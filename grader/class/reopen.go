@@ -90,6 +90,11 @@ func Recover(out string, tracks report.Tracks) error {
 	if !folder.Deciding.IsSet(folder.Folder(out)) {
 		return nil
 	}
+	return republish(out, tracks)
+}
+
+// republish brings the reports of an output folder up to date with its state.
+func republish(out string, tracks report.Tracks) error {
 	s, m, err := reopen(out, tracks)
 	if err != nil {
 		return err

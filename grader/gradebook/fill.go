@@ -23,13 +23,15 @@ func parsePoints(text string) (result.Points, bool) {
 // sheet's list of students.
 type filler struct {
 	Options
-	sheet        *Sheet
-	column       int                     // the index of the column to fill
-	sheetMax     maximum                 // the column's maximum points and decimal separator
-	results      map[int][]result.Result // the submissions of each student
-	noZeroReason map[int]string          // for each student, why a zero for a missing submission might be wrong
-	noZeroForAll string                  // if set, why such a zero might be wrong for every student
-	filling      Filling                 // the result so far
+	sheet          *Sheet
+	column         int                     // the index of the column to fill
+	sheetMax       maximum                 // the column's maximum points and decimal separator
+	results        map[int][]result.Result // the submissions of each student
+	ungraded       map[int]result.Result   // the submission of each student who has no current result
+	withoutProgram map[int]bool            // who may have handed in something that the class knows to have no program
+	noZeroReason   map[int]string          // for each student, why a zero for a missing submission might be wrong
+	noZeroForAll   string                  // if set, why such a zero might be wrong for every student
+	filling        Filling                 // the result so far
 }
 
 // assign finds the students of each submission: one, or the members of a group.
@@ -48,11 +50,14 @@ func (f *filler) assign(results []result.Result) {
 	for _, result := range f.Ungraded { // submissions that have no result yet
 		for person, match := range matches(matcher, result) {
 			f.exemptFromZero(result, person, match, "the ungraded submission")
+			for _, at := range match.Students {
+				f.ungraded[at] = result
+			}
 		}
 	}
 	for _, result := range f.NoProgram { // students who handed in something else, such as text
 		for _, at := range f.sheet.list.PossibleAuthors(classlist.Submission{ID: result.ID, Name: result.Name}) {
-			f.noZeroReason[at] = "may be " + result.Label()
+			f.noZeroReason[at], f.withoutProgram[at] = "may be "+result.Label(), true
 		}
 	}
 }
@@ -122,6 +127,10 @@ func (f *filler) assignTo(r result.Result, id string, match classlist.Match) {
 	case len(match.Students) == 0:
 		f.filling.Unknown = append(f.filling.Unknown, label)
 		f.list(report.Entry{Kind: report.KindNotInSheet, ID: r.ID, Text: label, Detail: label})
+		if r.Verdict != result.JudgeError || r.GradedScore != nil {
+			student := result.Person{ID: id, Name: r.Name}.Label()
+			f.filling.Differences = append(f.filling.Differences, Difference{student, "", r.Score.String(), "no row of the sheet matches"})
+		}
 	case match.Note != "":
 		f.filling.Notes = append(f.filling.Notes, label)
 		f.list(report.Entry{Kind: report.KindMatch, ID: r.ID, Text: label, Detail: label})
@@ -147,10 +156,12 @@ func (f *filler) assignTo(r result.Result, id string, match classlist.Match) {
 func (f *filler) fill() (Filling, error) {
 	text, copied := []byte{}, 0 // copied is an offset in the old text
 	for i, student := range f.sheet.list.Students {
-		change, err := f.changeFor(i, student)
+		results := f.preferDecided(f.results[i], result.Person{ID: student.DisplayID, Name: student.Name})
+		change, why, err := f.changeFor(i, student, results)
 		if err != nil {
 			return Filling{}, err
 		}
+		cell := student.Row.Text(f.column)
 		switch row := student.Row; {
 		case change.New == "": // f.changeFor has recorded why the cell is left alone
 		case f.hasPoints(row, change.New):
@@ -158,25 +169,31 @@ func (f *filler) fill() (Filling, error) {
 		case f.column >= len(row.Cells):
 			return Filling{}, &Error{f.sheet.file, row.Line, "the row has no cell for the points", "use the file as the platform exported it"}
 		case f.Options.Keep && f.hasGrade(row): // the user asked not to overwrite grades
-			change.Old = row.Text(f.column)
+			change.Old, why = cell, "--keep leaves it"
 			f.filling.Kept = append(f.filling.Kept, change)
 		default:
 			old := row.Cells[f.column]
 			text = append(append(text, f.sheet.text[copied:old.Start]...), csvCell(change.New)...)
-			copied, change.Old = old.End, old.Text
+			copied, change.Old, cell = old.End, old.Text, change.New
 			f.filling.Changes = append(f.filling.Changes, change)
+		}
+		if err := f.compare(student, cell, results, why); err != nil {
+			return Filling{}, err
 		}
 	}
 	f.filling.Text = append(text, f.sheet.text[copied:]...)
 	return f.filling, nil
 }
 
-// changeFor returns the new value of a student's cell. If the cell must be left alone, the returned New
-// field is "" and the reason is recorded in f.filling.
-func (f *filler) changeFor(at int, student classlist.Student) (Change, error) {
+// changeFor returns the new value of the cell of a student with the given results. If the cell must be left alone, the
+// returned New field is "". The string says why the cell does not get a score.
+func (f *filler) changeFor(at int, student classlist.Student, results []result.Result) (Change, string, error) {
 	change := Change{Line: student.Row.Line, Student: student.DisplayID, Name: student.Name}
 	person := result.Person{ID: student.DisplayID, Name: student.Name}
-	results := f.preferDecided(f.results[at], person)
+	if waiting, found := f.ungraded[at]; found && len(results) == 0 { // the class lists it
+		f.filling.Students = append(f.filling.Students, identity(waiting.ID, student))
+		return change, "the submission has no current result; run batch", nil
+	}
 	if len(results) == 0 {
 		if student.HandedIn {
 			person.Note = fmt.Sprintf("the status is %q", student.Status)
@@ -188,8 +205,13 @@ func (f *filler) changeFor(at int, student classlist.Student) (Change, error) {
 				change.New = "0"
 			}
 		}
-		f.listMissing(student, person)
-		return change, nil
+		f.listMissing(at, student, person)
+		return change, "there is no submission", nil
+	}
+	if results[0].Program == "" && results[0].PointsSet && len(f.results[at]) == 1 && f.isNotDownloaded(at, student) {
+		person.Note = fmt.Sprintf("you set %s points, but the status is %q; %s", results[0].Score, student.Status, downloadAgain)
+		f.list(report.Entry{Kind: report.KindNoSubmission, ID: results[0].ID, Text: person.Label(), Stays: true})
+		person.Note = ""
 	}
 	if len(results[0].Members) == 0 || change.Name == "" { // a group's name is that of its members when it was graded
 		change.Name = cmp.Or(results[0].Name, student.Name)
@@ -198,7 +220,7 @@ func (f *filler) changeFor(at int, student classlist.Student) (Change, error) {
 	if why == "" {
 		score, err := f.score(results[0])
 		if err != nil {
-			return Change{}, err
+			return Change{}, "", err
 		}
 		change.New = f.formatPoints(score)
 		if !f.hasPoints(student.Row, change.New) {
@@ -211,7 +233,15 @@ func (f *filler) changeFor(at int, student classlist.Student) (Change, error) {
 		text := person.Label() + ": " + why
 		f.list(report.Entry{Kind: report.KindUnfilled, ID: results[0].ID, Text: text, Detail: text, Stays: why == graderFailed})
 	}
-	return change, nil
+	return change, why, nil
+}
+
+const downloadAgain = "download the submissions again, and run isrgrade batch"
+
+// isNotDownloaded reports whether the sheet shows a submission of a student of whom the class knows none. No decision
+// settles that.
+func (f *filler) isNotDownloaded(at int, student classlist.Student) bool {
+	return student.HandedIn && !f.withoutProgram[at]
 }
 
 func (f *filler) list(entry report.Entry) { f.filling.Entries = append(f.filling.Entries, entry) }
@@ -220,14 +250,17 @@ func identity(id string, student classlist.Student) result.Result {
 	return result.Result{ID: id, Name: student.Name, Email: student.Email, Keys: student.Keys}
 }
 
-// preferDecided returns the one of a student's results that counts, if the instructor set points while the student had no
-// submission, or one under another id.
+// preferDecided returns the one of a student's results for which the instructor has set points, if there is exactly one.
+// Otherwise it returns them all.
 func (f *filler) preferDecided(results []result.Result, person result.Person) []result.Result {
-	isDecided := func(r result.Result) bool { return r.Program == "" && r.PointsSet }
+	isDecided := func(r result.Result) bool { return r.PointsSet }
 	at := slices.IndexFunc(results, isDecided)
 	others := slices.DeleteFunc(slices.Clone(results), isDecided)
 	if at < 0 || len(others) == 0 || len(others) < len(results)-1 {
 		return results
+	}
+	if results[at].Program != "" { // the instructor saw both, unlike a submission that came after the points
+		return results[at : at+1]
 	}
 	person.Note = fmt.Sprintf("the %s points that you set for %s count, and not the %s of the submission %s", results[at].Score, results[at].ID, others[0].Score, others[0].ID)
 	f.filling.Notes = append(f.filling.Notes, person.Label())
@@ -236,13 +269,17 @@ func (f *filler) preferDecided(results []result.Result, person result.Person) []
 }
 
 // listMissing records a student without a submission.
-func (f *filler) listMissing(student classlist.Student, person result.Person) {
+func (f *filler) listMissing(at int, student classlist.Student, person result.Person) {
 	absent := identity(student.Keys[0], student)
 	if f.AbsentID != nil {
 		absent.ID = f.AbsentID(absent)
 	}
 	f.filling.Missing, f.filling.Students = append(f.filling.Missing, person.Label()), append(f.filling.Students, absent)
-	f.list(report.Entry{Kind: report.KindNoSubmission, ID: absent.ID, Text: person.Label(), Detail: person.Note})
+	entry := report.Entry{Kind: report.KindNoSubmission, ID: absent.ID, Text: person.Label(), Detail: person.Note}
+	if f.isNotDownloaded(at, student) {
+		entry.Text, entry.Stays = entry.Text+"; "+downloadAgain, true
+	}
+	f.list(entry)
 }
 
 // score returns the final score of a result, scaled to the sheet's maximum if Options.Scale is set.
@@ -279,7 +316,7 @@ func (f *filler) whyNotFilled(student classlist.Student, results []result.Result
 		return "several submissions: " + strings.Join(ids, ", ")
 	case results[0].Verdict == result.JudgeError && results[0].GradedScore == nil: // and the instructor set no points
 		return graderFailed
-	case !isBlank(before) && before != "Needs Grading" && !f.hasGrade(student.Row):
+	case !isBlank(before) && before != needsGrading && !f.hasGrade(student.Row):
 		return fmt.Sprintf("the sheet says %q", before)
 	}
 	return ""
@@ -313,6 +350,9 @@ func (f *filler) whyNoZero(at int, student classlist.Student) string {
 	}
 	return cmp.Or(f.noZeroReason[at], f.noZeroForAll, f.whySkipped(student, 0))
 }
+
+// needsGrading is what Canvas puts into the cell of a submission without a grade.
+const needsGrading = "Needs Grading"
 
 func isBlank(cell string) bool { return cell == "" || cell == "-" }
 

@@ -8,6 +8,8 @@
 //     match. A name alone suffices only for a Moodle group and for Brightspace.
 //   - Uncertain scores are reported instead of filled in: two submissions of one student, a
 //     failure of the grader, a different maximum, or a cell that Moodle's import would skip.
+//   - In the filled sheet, each student's cell equals the final score, or is among the
+//     Differences.
 package gradebook
 
 import (
@@ -89,6 +91,8 @@ type Filling struct {
 	Unsure  []Unsure
 	Notes   []string // matches that the instructor should check
 	Kept    []Change // changes that were not made because of Options.Keep
+	// Differences lists every student whose cell in Text is not the final score, whatever the instructor has decided.
+	Differences []Difference
 	// Names maps the id of each submission that has a row to the student's name in the sheet. The name
 	// is "" for a group's submission.
 	Names map[string]string
@@ -140,7 +144,8 @@ func (s *Sheet) FillWith(results []result.Result, options Options) (Filling, err
 	if err != nil {
 		return Filling{}, err
 	}
-	f := filler{Options: options, sheet: s, column: at, sheetMax: sheetMax, results: map[int][]result.Result{}, noZeroReason: map[int]string{}}
+	f := filler{Options: options, sheet: s, column: at, sheetMax: sheetMax, results: map[int][]result.Result{}, noZeroReason: map[int]string{},
+		ungraded: map[int]result.Result{}, withoutProgram: map[int]bool{}}
 	f.filling = Filling{Column: s.list.Header.Text(at), Names: map[string]string{}, Late: map[string]string{}, HasStatus: s.list.Worksheet.HasStatus()}
 	f.assign(results)
 	return f.fill()

@@ -92,6 +92,7 @@ type rowView struct {
 	Verdict  string
 	Passed   bool
 	Score    result.Points
+	Marks    []string // shown below the score
 	Cells    []stageCell
 	Mistakes []string
 	Note     string
@@ -261,12 +262,27 @@ func rowViews(class []Summary, people []person, stages []distributionView) []row
 	rows := make([]rowView, len(class))
 	for i, submission := range class {
 		rows[i] = rowView{
-			person: people[i], Verdict: wording.VerdictText(submission.Verdict), Passed: submission.Verdict == result.Accepted,
+			person: people[i], Verdict: verdictText(submission), Marks: scoreMarks(submission), Passed: submission.Verdict == result.Accepted,
 			Score: submission.Score, Cells: stageCells(submission, stages), Note: submission.Note,
 			Mistakes: faultIDs(submission),
 		}
 	}
 	return rows
+}
+
+// scoreMarks says that the work is late, and that the score is not the measured one.
+func scoreMarks(s Summary) []string {
+	var marks []string
+	switch {
+	case s.PointsSet && (s.IsAbsent() || s.Verdict == result.JudgeError): // nothing was measured
+		marks = append(marks, "set by hand")
+	case s.GradedScore != nil && *s.GradedScore != s.Score:
+		marks = append(marks, "measured "+s.GradedScore.String())
+	}
+	if s.Late != "" {
+		marks = append(marks, "late")
+	}
+	return marks
 }
 
 func stageCells(submission Summary, stages []distributionView) []stageCell {

@@ -35,10 +35,17 @@ func (g groupsByKey) add(key, id, title string, submission int, certain bool) {
 	}
 }
 
+func verdictText(s Summary) string {
+	if s.IsAbsent() {
+		return wording.NoSubmission
+	}
+	return wording.VerdictText(s.Verdict)
+}
+
 func byVerdict(class []Summary) []group {
 	groups := groupsByKey{}
 	for i, submission := range class {
-		groups.add(string(submission.Verdict), string(submission.Verdict), wording.VerdictText(submission.Verdict), i, true)
+		groups.add(verdictText(submission), string(submission.Verdict), verdictText(submission), i, true)
 	}
 	return byFrequency(groups)
 }

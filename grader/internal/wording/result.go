@@ -25,6 +25,12 @@ func VerdictText(verdict result.Verdict) string {
 	return strings.ReplaceAll(string(verdict), "_", " ")
 }
 
+// NoSubmission stands in place of the verdict of a student who has points but no submission.
+const NoSubmission = "no submission"
+
+// IsAbsent reports whether a result only holds the points that the instructor set for a student without a submission.
+func IsAbsent(r result.Result) bool { return r.Build != nil && r.Program == "" && r.PointsSet }
+
 // CaseName returns the display name of a case. A hidden case may have no name.
 func CaseName(c result.CaseResult) string {
 	switch {
@@ -87,6 +93,9 @@ func FailedCases(r result.Result) []result.CaseResult {
 
 // Note returns the remarks for a gradebook as one line.
 func Note(result result.Result) string {
+	if IsAbsent(result) {
+		return NoSubmission + ": " + result.Build.Reason
+	}
 	notes := slices.Clone(result.Notes)
 	if result.Error != "" {
 		notes = append(notes, "the grader failed: "+result.Error)

@@ -62,9 +62,16 @@ func BatchSummary(w io.Writer, outDir string, result class.Report) {
 	}
 	fmt.Fprintln(w)
 	for _, verdict := range verdicts() {
-		if count := summary.Verdicts[verdict]; count > 0 {
+		count := summary.Verdicts[verdict]
+		if verdict == grader.CompileFailed {
+			count -= summary.Absent
+		}
+		if count > 0 {
 			fmt.Fprintf(w, "  %6d %s\n", count, strings.ReplaceAll(string(verdict), "_", " "))
 		}
+	}
+	if summary.Absent > 0 {
+		fmt.Fprintf(w, "  %6d no submission\n", summary.Absent)
 	}
 	fmt.Fprintf(w, "mean %s, median %s of %s points", summary.Mean, summary.Median, summary.MaxScore)
 	if summary.Hidden > 0 {

@@ -70,6 +70,9 @@ func Decided(w io.Writer, all []class.Decided) {
 		}
 		line := fmt.Sprintf("%s: %s -> %s (%s)", decided.Student.Label(), scoreOrNone(decided.Before), scoreOrNone(decided.After), strings.Join(notes, "; "))
 		fmt.Fprintln(w, report.Visible(line))
+		for _, stale := range decided.StaleSheets {
+			fmt.Fprintln(w, report.Visible(stale))
+		}
 	}
 }
 

@@ -40,6 +40,13 @@ func GradeChanges(out io.Writer, filling gradebook.Filling, book class.Gradebook
 			fmt.Fprintf(out, "  %s: %s, not %s\n", cellLabel(change), report.Visible(change.Old), change.New)
 		}
 	}
+	if len(filling.Differences) > 0 {
+		fmt.Fprintf(out, "%s from the gradebook:\n", report.Plural(len(filling.Differences), "cell differs", "cells differ"))
+	}
+	for _, d := range filling.Differences {
+		line := fmt.Sprintf("%s: the sheet has %s, and the gradebook %s; %s", d.Student, cmp.Or(d.Cell, "nothing"), cmp.Or(d.Score, "no score"), d.Why)
+		fmt.Fprintf(out, "  %s\n", report.Visible(line))
+	}
 	writeAttention(out, gradeAttention(filling, book), cmp.Or(book.Folder(), "OUTPUT_FOLDER"))
 }
 

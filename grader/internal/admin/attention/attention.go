@@ -3,6 +3,7 @@
 package attention
 
 import (
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -75,6 +76,7 @@ func NeedsAttention(class Index, sheet SheetGaps) Attention {
 		return append(entriesOfKind(kind, sheet.Entries), textEntries(texts)...)
 	}
 	sections := slices.Concat([]section{
+		{staleTitle, textEntries(class.StaleSheets())},
 		{"settings to check", textEntries(class.Notices.Settings)},
 		{"the settings changed, and with them scores; to confirm, run batch again with these settings", combinedEntry(class.Notices.Rescored)},
 		{"problems with the cases", textEntries(class.Notices.Warnings)},
@@ -90,6 +92,25 @@ func NeedsAttention(class Index, sheet SheetGaps) Attention {
 		{"matches to check", fromSheet(decision.KindMatch, sheet.Matches)},
 	})
 	return wording.MapStrings(unsettled(sections, outcomes), wording.Visible)
+}
+
+const staleTitle = "filled sheets that are stale; do not upload them"
+
+// StaleSheets returns a sentence for each filled sheet that has a score which has changed since, with the command that
+// fills it again.
+func (class Index) StaleSheets() []string {
+	const maxNamed = 5
+	var texts []string
+	for _, file := range class.Notices.Filled {
+		changed := file.Changed(class.FinalScores())
+		if len(changed) > maxNamed {
+			changed = append(changed[:maxNamed], fmt.Sprintf("and %d more", len(changed)-maxNamed))
+		}
+		if len(changed) > 0 {
+			texts = append(texts, fmt.Sprintf("%s is stale, because the score of %s has changed; fill it again with: %s", file.Path, strings.Join(changed, ", "), file.Command))
+		}
+	}
+	return texts
 }
 
 // withoutBareMissing returns the students without a submission who have a note or a result.

@@ -80,5 +80,20 @@ type Notices struct {
 	ConfigFile        string                       // the name of the last configuration file; "" if none is known
 	InSeveralSections []result.PersonSubmissions   // students with different files in several sections
 	Decisions         map[string]decision.Decision // the decisions and overrides, by id
+	Filled            []decision.FilledSheet       // the files that "grades fill" has written
 	Entries           []decision.Entry             // removed overrides, and choices of a program that have no effect
+}
+
+// IsAbsent reports whether the student has no submission, and a row only because the instructor has set points.
+func (s Summary) IsAbsent() bool { return s.Program == "" && s.PointsSet }
+
+// FinalScores returns the final score of each student who has one, by id.
+func (class Index) FinalScores() map[string]string {
+	scores := map[string]string{}
+	for _, s := range class.Summaries {
+		if s.Verdict != result.JudgeError || s.PointsSet {
+			scores[s.ID] = s.Score.String()
+		}
+	}
+	return scores
 }

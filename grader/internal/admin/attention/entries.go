@@ -93,7 +93,7 @@ func studentSections(class Index) []section {
 		{"submissions that are not in the roster", personEntries("not in the roster", roster.Unknown)},
 		{"students without a submission", missingEntries(roster.Missing)},
 		{"students with several submissions; remove those that do not count", severalSubmissionsEntries(roster.Several, class.Notices.InSeveralSections)},
-		{"submissions without a current result", personEntries("no result"+decision.KeyDetail+"not selected", class.Notices.Ungraded)},
+		{"submissions without a current result", personEntries("" /* only a batch helps */, class.Notices.Ungraded)},
 	}
 }
 

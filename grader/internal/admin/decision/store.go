@@ -21,6 +21,7 @@ type Store struct {
 	Sheet         map[string]Status  `json:"sheet,omitempty"`
 	SheetEntries  []Entry            `json:"sheet_entries,omitempty"`
 	SheetStudents []students.Student `json:"sheet_students,omitempty"`
+	Filled        []FilledSheet      `json:"filled,omitempty"` // the files that it has written
 }
 
 // Clone returns a store to which records can be added without a change to s.

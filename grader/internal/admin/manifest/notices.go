@@ -17,7 +17,7 @@ import (
 func (m Run) Index(facts decision.Store, otherCases []string) attention.Index {
 	notices := attention.Notices{
 		Warnings: m.Warnings, Rescored: m.Rescored, Settings: m.SettingsToCheck(), Entries: m.entriesWithoutEffect(facts),
-		UnusedOverrides: m.unusedOverrides(facts), InSeveralSections: m.inThisShard(m.inSeveralSections()),
+		Filled: facts.Filled, UnusedOverrides: m.unusedOverrides(facts), InSeveralSections: m.inThisShard(m.inSeveralSections()),
 	}
 	switch {
 	case m.Config.Path != "":

@@ -24,6 +24,8 @@ type Summary struct {
 	OtherDialect []string
 	OtherCases   []string         // set if the results mix two sets of cases
 	Attention    report.Attention // what the instructor should check before releasing grades
+	StaleSheets  []string         // a sentence for each filled sheet that no longer has the final scores
+	Absent       int              // how many of Count have points but no submission; Verdicts has them as compile errors
 	ConfigFile   string           // as in [report.Notices]
 }
 
@@ -39,11 +41,14 @@ func summarize(class report.Index) Summary {
 	all := class.Summaries
 	summary := Summary{
 		Count: len(all), Verdicts: map[result.Verdict]int{},
-		OtherCases: class.OtherCases, ConfigFile: class.Notices.ConfigFile, Attention: report.NeedsAttention(class, report.SheetGaps{}),
+		StaleSheets: class.StaleSheets(), OtherCases: class.OtherCases, ConfigFile: class.Notices.ConfigFile, Attention: report.NeedsAttention(class, report.SheetGaps{}),
 	}
 	var scores []result.Points
 	for _, student := range all {
 		summary.Verdicts[student.Verdict]++
+		if student.IsAbsent() {
+			summary.Absent++
+		}
 		summary.MaxScore = max(summary.MaxScore, student.MaxScore)
 		summary.Hidden = max(summary.Hidden, student.HiddenCases)
 		scores = append(scores, student.Score)

@@ -59,7 +59,7 @@ type Report struct {
 // has the findings of later stages, and says how the findings were made.
 func Of(r result.Result, detailed bool) Report {
 	b := builder{Result: r, detailed: detailed}.withoutBegunStep()
-	if r.Build != nil && r.Program == "" && r.PointsSet {
+	if wording.IsAbsent(r) {
 		return Report{Findings: []Finding{{Title: r.Build.Reason, Text: []string{r.Build.Note}}}}
 	}
 	if r.Build != nil {

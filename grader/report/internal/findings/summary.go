@@ -28,6 +28,8 @@ func Summarize(r result.Result, all []Finding, praise string) Summary {
 		s.Risks = append(s.Risks, "Risk: "+risk.Text)
 	}
 	switch {
+	case wording.IsAbsent(r):
+		s.Next = "There is no submission. Your instructor has set the points."
 	case r.Verdict == result.JudgeError:
 		s.Next = "The grader failed, so this is no grade: " + r.Error
 	case len(all) > 0 && all[0].is(result.FaultStep):

@@ -87,6 +87,9 @@ func newStudentPage(frame Frame, raw result.Result, tracks *Dialects) studentPag
 		VerdictText: wording.VerdictText(r.Verdict), Passed: r.Verdict == result.Accepted,
 		Facts: facts(r), Hidden: wording.HiddenText(r), NotRun: wording.NotRunText(r),
 	}
+	if wording.IsAbsent(r) {
+		page.VerdictText = wording.NoSubmission
+	}
 	const detailed, noPraise = false, ""
 	report := findings.Of(r, detailed)
 	page.Summary, page.Remarks = findings.Summarize(r, report.Findings, noPraise), report.Remarks

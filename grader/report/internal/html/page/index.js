@@ -61,7 +61,7 @@ document.addEventListener("DOMContentLoaded", () => {
     const direction = heading.getAttribute("aria-sort") === first ? second : first;
     const sign = direction === "ascending" ? 1 : -1;
     const keys = rows.map((row) => row.cells[column].textContent);
-    const compare = isNumber ? (a, b) => Number(keys[a]) - Number(keys[b]) : (a, b) => collator.compare(keys[a], keys[b]);
+    const compare = isNumber ? (a, b) => parseFloat(keys[a]) - parseFloat(keys[b]) : (a, b) => collator.compare(keys[a], keys[b]);
     order = rows.map((_, index) => index).sort((a, b) => sign * compare(a, b) || a - b);
     for (const other of headings) other.setAttribute("aria-sort", other === heading ? direction : "none");
     redraw();
