@@ -78,7 +78,7 @@ func (c *console) gradesFill(ctx *cli.Context) error {
 	}
 	filling, err := sheet.FillWith(book.Results, gradebook.Options{
 		Column: ctx.String("column"), Scale: ctx.Bool("scale"), Keep: ctx.Bool("keep"), ZeroMissing: ctx.Bool("zero-missing"),
-		Ungraded: book.Ungraded, NoProgram: append(book.HandedInNoProgram(), book.Gone...), // Gone: graded earlier, but since removed
+		Ungraded: book.Ungraded, NoProgram: book.HandedInNoProgram(), Gone: book.Gone,
 		AbsentID: book.AbsentIDs(),
 	})
 	if err != nil {

@@ -1,6 +1,7 @@
 package class
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 
@@ -64,10 +65,17 @@ func (b *Gradebook) RecordWritten(file string, text []byte, command string, name
 	if b.out == "" {
 		return nil
 	}
-	scores := b.Index().FinalScores()
+	scores, pointsSet := b.Index().FinalScores()
 	filled := decision.FilledSheet{Path: absPath(file), Digest: statefile.HexDigest(string(text)), Command: command, Scores: map[string]string{}}
+	filled.PointsSet = map[string]bool{}
+	firstOfRow := map[string]string{} // the id of a submission, by the row's first key
 	for _, student := range named {
 		filled.Scores[student.ID] = scores[student.ID]
+		row := cmp.Or(student.Keys...)
+		firstOfRow[row] = cmp.Or(firstOfRow[row], student.ID)
+		if first := firstOfRow[row]; first != student.ID {
+			filled.PointsSet[first], filled.PointsSet[student.ID] = pointsSet[first], pointsSet[student.ID]
+		}
 	}
 	for _, entry := range b.run.Entries {
 		if _, found := filled.Scores[entry.ID]; !found {
@@ -75,10 +83,10 @@ func (b *Gradebook) RecordWritten(file string, text []byte, command string, name
 		}
 	}
 	wasStale := len(b.Index().StaleSheets()) > 0
-	if err := b.changeFacts(func(facts *decision.Store) { facts.AddFilled(filled) }); err != nil {
+	if err := b.changeFacts(func(facts *decision.Store) { facts.AddFilled(filled, scores, pointsSet) }); err != nil {
 		return err
 	}
-	b.facts.AddFilled(filled)
+	b.facts.AddFilled(filled, scores, pointsSet)
 	if b.Notices.Filled = b.facts.Filled; !wasStale {
 		return nil
 	}

@@ -55,9 +55,9 @@ func (f *filler) assign(results []result.Result) {
 			}
 		}
 	}
-	for _, result := range f.NoProgram { // students who handed in something else, such as text
+	for i, result := range slices.Concat(f.NoProgram, f.Gone) { // students who handed in something, such as text
 		for _, at := range f.sheet.list.PossibleAuthors(classlist.Submission{ID: result.ID, Name: result.Name}) {
-			f.noZeroReason[at], f.withoutProgram[at] = "may be "+result.Label(), true
+			f.noZeroReason[at], f.withoutProgram[at] = "may be "+result.Label(), f.withoutProgram[at] || i < len(f.NoProgram)
 		}
 	}
 }

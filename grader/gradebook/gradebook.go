@@ -120,6 +120,8 @@ type Options struct {
 	// something, but have no program in the class's folder. ZeroMissing gives no zero to either group.
 	Ungraded  []result.Result
 	NoProgram []result.Person
+	// Gone lists the students whose submission was graded earlier, and has left the class's folder. They get no zero either.
+	Gone []result.Person
 	// AbsentID returns the id by which the class knows a student without a submission. It may be nil.
 	AbsentID func(result.Result) string
 }

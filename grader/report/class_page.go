@@ -67,6 +67,7 @@ type overrideView struct {
 	person
 	Measured, Final result.Points
 	Note            string
+	IsAbsent        bool
 }
 
 // countView is a group of submissions, drawn as a bar.
@@ -159,7 +160,7 @@ func overrideViews(class []Summary, people []person) []overrideView {
 	var views []overrideView
 	for i, submission := range class {
 		if submission.GradedScore != nil {
-			views = append(views, overrideView{people[i], *submission.GradedScore, submission.Score, submission.Override})
+			views = append(views, overrideView{people[i], *submission.GradedScore, submission.Score, submission.Override, submission.IsAbsent()})
 		}
 	}
 	return views

@@ -107,7 +107,7 @@ func (class Index) StaleSheets() []string {
 			changed = append(changed[:maxNamed], fmt.Sprintf("and %d more", len(changed)-maxNamed))
 		}
 		if len(changed) > 0 {
-			texts = append(texts, fmt.Sprintf("%s is stale, because the score of %s has changed; fill it again with: %s", file.Path, strings.Join(changed, ", "), file.Command))
+			texts = append(texts, fmt.Sprintf("%s is stale (the score has changed for %s); fill it again with: %s", file.Path, strings.Join(changed, ", "), file.Command))
 		}
 	}
 	return texts

@@ -87,13 +87,13 @@ type Notices struct {
 // IsAbsent reports whether the student has no submission, and a row only because the instructor has set points.
 func (s Summary) IsAbsent() bool { return s.Program == "" && s.PointsSet }
 
-// FinalScores returns the final score of each student who has one, by id.
-func (class Index) FinalScores() map[string]string {
-	scores := map[string]string{}
+// FinalScores returns the final score of each student who has one, and whether the instructor has set it, by id.
+func (class Index) FinalScores() (scores map[string]string, pointsSet map[string]bool) {
+	scores, pointsSet = map[string]string{}, map[string]bool{}
 	for _, s := range class.Summaries {
 		if s.Verdict != result.JudgeError || s.PointsSet {
-			scores[s.ID] = s.Score.String()
+			scores[s.ID], pointsSet[s.ID] = s.Score.String(), s.PointsSet
 		}
 	}
-	return scores
+	return scores, pointsSet
 }
