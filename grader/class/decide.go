@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"slices"
+	"strings"
 
 	"isrgrade/grader"
 	"isrgrade/grader/internal/admin/decision"
@@ -31,8 +32,8 @@ type Decided struct {
 	Replaced      string         // "points" or "deduction", if the request has replaced one by the other
 	IsGroup       bool
 	Pending       bool // the next run grades another program
-	// StaleSheets is as in [Summary]. It is set for the last student of a request only.
-	StaleSheets []string
+	// StaleSheets has a line for each of those in [Summary]. It is set for the last student of a request only.
+	StaleSheets string
 }
 
 // RequestError reports why a decision is refused.
@@ -74,7 +75,7 @@ func Decide(out string, request Request, tracks report.Tracks) ([]Decided, error
 	}
 	done, err := s.publish(m)
 	if len(decided) > 0 {
-		decided[len(decided)-1].StaleSheets = done.Summary.StaleSheets
+		decided[len(decided)-1].StaleSheets = strings.Join(done.Summary.StaleSheets, "\n")
 	}
 	return decided, err
 }

@@ -119,7 +119,7 @@ func (m *platformModel) decide(r *rapid.T) {
 	if err != nil {
 		r.Fatal(err)
 	}
-	m.checkFile(r, fmt.Sprint(decided[0].StaleSheets))
+	m.checkFile(r, decided[0].StaleSheets)
 }
 
 // fill does what "grades fill --write" does.

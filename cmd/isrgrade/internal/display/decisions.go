@@ -70,8 +70,8 @@ func Decided(w io.Writer, all []class.Decided) {
 		}
 		line := fmt.Sprintf("%s: %s -> %s (%s)", decided.Student.Label(), scoreOrNone(decided.Before), scoreOrNone(decided.After), strings.Join(notes, "; "))
 		fmt.Fprintln(w, report.Visible(line))
-		for _, stale := range decided.StaleSheets {
-			fmt.Fprintln(w, report.Visible(stale))
+		for stale := range strings.Lines(decided.StaleSheets) {
+			fmt.Fprintln(w, report.Visible(strings.TrimSuffix(stale, "\n")))
 		}
 	}
 }
