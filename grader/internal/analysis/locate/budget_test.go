@@ -3,7 +3,7 @@ package locate
 import (
 	"context"
 	"encoding/json"
-	"runtime"
+	"errors"
 	"strings"
 	"testing"
 	"time"
@@ -22,7 +22,9 @@ func (*requestReader) Confinement() runner.Confinement { return runner.Confineme
 
 func (r *requestReader) Run(_ context.Context, spec runner.Spec, _ []byte, limits runner.Limits) (runner.Outcome, error) {
 	r.limits = limits
-	return runner.Outcome{Ending: runner.Exited}, json.NewDecoder(spec.Stdin).Decode(&r.request)
+	in := json.NewDecoder(spec.Stdin)
+	var modules any // they precede the request
+	return runner.Outcome{Ending: runner.Exited}, errors.Join(in.Decode(&modules), in.Decode(&r.request))
 }
 
 func TestTheNoteNamesTheTimeThatWasSetAndOffersMore(t *testing.T) {
@@ -36,9 +38,6 @@ func TestTheNoteNamesTheTimeThatWasSetAndOffersMore(t *testing.T) {
 }
 
 func TestTheDriverMayRunUntilADeadlineBeyondTheDefault(t *testing.T) {
-	if runtime.GOOS == "windows" {
-		t.Skip("the driver does not run on Windows")
-	}
 	ctx, cancel := context.WithTimeout(t.Context(), time.Hour)
 	defer cancel()
 	r := &requestReader{}
