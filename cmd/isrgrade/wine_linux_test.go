@@ -201,8 +201,8 @@ func TestIntegrationLanguagesUnderWine(t *testing.T) {
 			w.isrgrade(t, oneCase+"--format json "+test.file, 0, `"verdict": "accepted"`)
 			before, after, _ := strings.Cut(right, test.right)
 			w.write(t, test.file, before+test.wrong+after)
-			output := w.isrgrade(t, oneCase+test.file, 1, fmt.Sprintf("Where it is wrong: %s:%d", test.file, 1+strings.Count(before, "\n")))
-			if !strings.Contains(output, "shrink-at-limit") {
+			output := w.isrgrade(t, oneCase+"--debug "+test.file, 1, fmt.Sprintf("Where it is wrong: %s:%d", test.file, 1+strings.Count(before, "\n")))
+			if !strings.Contains(output, "at the limit (shrink-at-limit)") {
 				t.Errorf("the mistake is not named:\n%s", output)
 			}
 		})
