@@ -253,7 +253,10 @@ func (s *programSearch) addDefault() {
 		return
 	}
 	isSpareModule := func(name string) bool { return fileinfo.IsBackup(name) && !slices.Contains(mains, name) }
-	if r.Language.HasHeaders() && len(mains) == 1 && slices.ContainsFunc(r.Sources, isSpareModule) { // another folder may have the original
+	mayBeOriginal := func(name string) bool {
+		return r.Language.MatchesFile(name) && !fileinfo.IsAside(name) && filepath.Join(s.root, path.Dir(name)) != filepath.Clean(w.ProgramDir)
+	}
+	if r.Language.HasHeaders() && len(mains) == 1 && slices.ContainsFunc(r.Sources, isSpareModule) && slices.ContainsFunc(s.sources, mayBeOriginal) {
 		return
 	}
 	mentionsMain := func(name string) bool { return mentions(fileinfo.TextOf(filepath.Join(w.ProgramDir, name)), "main") }

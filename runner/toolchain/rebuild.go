@@ -3,6 +3,7 @@ package toolchain
 import (
 	"context"
 	"errors"
+	"fmt"
 	"path"
 	"path/filepath"
 	"regexp"
@@ -34,6 +35,9 @@ func (p *preparer) rebuild(ctx context.Context, submission Submission, failed Co
 		compiled := p.buildUnlessTried(ctx, submission, builds, func(w *workspace.Dir) (recipe.Recipe, string, error) {
 			return program.copyTo(w, submission.Path, choose)
 		})
+		if compiled.err == nil {
+			compiled.common.Notes = append(compiled.common.Notes, compiled.inputs.notesAfter(*failed.inputs)...)
+		}
 		builds = append(builds, compiled)
 		return compiled
 	}
@@ -48,8 +52,6 @@ func (p *preparer) rebuild(ctx context.Context, submission Submission, failed Co
 		choose.alone = round == maxRebuilds
 		compiled := build(choose)
 		if compiled.err == nil {
-			note := "The sources do not build together. The program was built from " + strings.Join(compiled.inputs.sources, ", ") + " only."
-			compiled.common.Notes = append(compiled.common.Notes, note)
 			return compiled
 		}
 		problem := rejection(compiled.err)
@@ -79,6 +81,17 @@ type buildInputs struct {
 func (a buildInputs) equals(b buildInputs) bool {
 	sorted := func(names []string) []string { return slices.Sorted(slices.Values(names)) }
 	return a.folder == b.folder && slices.Equal(a.flags, b.flags) && slices.Equal(sorted(a.sources), sorted(b.sources))
+}
+
+// notesAfter returns a note on the sources that a failed build had and a does not, if there are any.
+func (a buildInputs) notesAfter(failed buildInputs) []string {
+	leftOut := slices.DeleteFunc(slices.Clone(failed.sources), func(name string) bool {
+		return slices.Contains(a.sources, fileinfo.Relative(a.folder, path.Join(failed.folder, name)))
+	})
+	if len(leftOut) == 0 {
+		return nil
+	}
+	return []string{fmt.Sprintf("The sources do not build together. The program was built from %s only. It builds without %s.", strings.Join(a.sources, ", "), strings.Join(leftOut, ", "))}
 }
 
 // inputsOf returns nil for the program of a course folder, which must build as it does in the course.
