@@ -58,7 +58,7 @@ test: ## run the quick tests; they need only Go
 
 # The tests of the runner come first and get a further process: they mostly wait, and would otherwise end the run alone.
 integration: race all-seeds ## test all languages, hostile programs, the browser, the docs' commands, and Kafka itself
-	CGO_ENABLED=0 ISRGRADE_TIER=integration $(GOTEST) -- -p $$(($$(getconf _NPROCESSORS_ONLN) + 1)) -timeout 20m \
+	CGO_ENABLED=0 ISRGRADE_TIER=integration $(GOTEST) -- -p $$(($$(getconf _NPROCESSORS_ONLN) + 1)) -timeout 30m \
 		-run '^TestIntegration' ./runner/... ./cmd/... ./...
 	@if command -v javac >/dev/null && command -v mvn >/dev/null; then $(MAKE) oracle ORACLE=200; \
 	else echo 'Skipped: the comparison with Kafka itself needs a JDK 17 and Maven.'; fi

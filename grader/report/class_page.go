@@ -93,7 +93,8 @@ type rowView struct {
 	Verdict  string
 	Passed   bool
 	Score    result.Points
-	Marks    []string // shown below the score
+	Adjusted string // shown below the score
+	IsLate   bool
 	Cells    []stageCell
 	Mistakes []string
 	Note     string
@@ -263,7 +264,7 @@ func rowViews(class []Summary, people []person, stages []distributionView) []row
 	rows := make([]rowView, len(class))
 	for i, submission := range class {
 		rows[i] = rowView{
-			person: people[i], Verdict: verdictText(submission), Marks: scoreMarks(submission), Passed: submission.Verdict == result.Accepted,
+			person: people[i], Verdict: verdictText(submission), Adjusted: adjustment(submission), IsLate: submission.Late != "", Passed: submission.Verdict == result.Accepted,
 			Score: submission.Score, Cells: stageCells(submission, stages), Note: submission.Note,
 			Mistakes: faultIDs(submission),
 		}
@@ -271,19 +272,15 @@ func rowViews(class []Summary, people []person, stages []distributionView) []row
 	return rows
 }
 
-// scoreMarks says that the work is late, and that the score is not the measured one.
-func scoreMarks(s Summary) []string {
-	var marks []string
+// adjustment says that a score is not the measured one, or returns "".
+func adjustment(s Summary) string {
 	switch {
 	case s.PointsSet && (s.IsAbsent() || s.Verdict == result.JudgeError): // nothing was measured
-		marks = append(marks, "set by hand")
+		return "set by hand"
 	case s.GradedScore != nil && *s.GradedScore != s.Score:
-		marks = append(marks, "measured "+s.GradedScore.String())
+		return "measured " + s.GradedScore.String()
 	}
-	if s.Late != "" {
-		marks = append(marks, "late")
-	}
-	return marks
+	return ""
 }
 
 func stageCells(submission Summary, stages []distributionView) []stageCell {
