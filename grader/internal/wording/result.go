@@ -25,7 +25,7 @@ func VerdictText(verdict result.Verdict) string {
 	return strings.ReplaceAll(string(verdict), "_", " ")
 }
 
-// NoSubmission stands in place of the verdict of a student who has points but no submission.
+// NoSubmission is shown instead of the verdict of a student who has points but no submission.
 const NoSubmission = "no submission"
 
 // IsAbsent reports whether a result only holds the points that the instructor set for a student without a submission.
