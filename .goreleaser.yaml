@@ -25,7 +25,8 @@ archives:
     format_overrides:
       - goos: windows
         formats: [zip]
-    files: [LICENSE, README.md, docs/*.md, docs/pictures/*]
+    # The manual, and what its pages link to.
+    files: [LICENSE, README.md, docs/*.md, docs/pictures/*, deploy/*, runner/README.md, submissions/README.md, cases/isr/dialects/course.yaml]
 
 checksum:
   name_template: checksums.txt

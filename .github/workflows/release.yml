@@ -25,10 +25,15 @@ jobs:
         with:
           go-version-file: go.mod
           cache: false # a release must not depend on what other runs stored
+      # Compiling GoReleaser could need a later Go than go.mod names, and setup-go forbids fetching one.
+      - uses: goreleaser/goreleaser-action@v6
+        with:
+          install-only: true
+          version: v2.15.1
       - name: Check that the tag is the program's version
         run: grep -Fx "const version = \"${GITHUB_REF_NAME#v}\"" cmd/isrgrade/app.go
       - name: Build the archives and checksums with GoReleaser
-        run: make dist
+        run: make dist GORELEASER=goreleaser
       - name: Publish them
         env:
           GH_TOKEN: ${{ github.token }}
