@@ -19,7 +19,7 @@ import (
 )
 
 // version is the release. The Makefile reads it from this line to name the archives.
-const version = "1.5.0"
+const version = "1.6.0"
 
 // console is where the command reads and writes.
 type console struct {
@@ -67,25 +67,12 @@ func newApp(c *console) *cli.App {
 			}
 			return nil
 		},
-		Commands: []*cli.Command{
-			c.checkCommand(),
-			c.batchCommand(),
-			c.decideCommand(),
-			c.mergeCommand(),
-			c.gradesCommand(),
-			c.expectCommand(),
-			c.explainCommand(),
-			c.genCommand(),
-			c.casesCommand(),
-			c.mistakesCommand(),
-			c.starterCommand(),
-			c.exportCommand(),
-			c.autogradeCommand(),
-			c.doctorCommand(),
-			c.completionCommand(),
-			c.manCommand(),
-			c.versionCommand(),
-		},
+		Commands: slices.Concat(
+			commandsFor("For students", c.checkCommand(), c.starterCommand(), c.explainCommand(), c.mistakesCommand()),
+			commandsFor("For instructors", c.batchCommand(), c.decideCommand(), c.gradesCommand(), c.exportCommand(), c.mergeCommand(), c.autogradeCommand()),
+			commandsFor("For authors of cases", c.genCommand(), c.casesCommand(), c.expectCommand()),
+			commandsFor("For everyone", c.doctorCommand(), c.completionCommand(), c.manCommand(), c.versionCommand()),
+		),
 		Action:               c.noCommand,
 		EnableBashCompletion: true,
 		Reader:               c.stdin,

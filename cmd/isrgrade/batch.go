@@ -28,8 +28,8 @@ func (c *console) batchCommand() *cli.Command {
 		Description: "DIR is the download from your learning platform, as a folder or a .zip file. Each file, folder or archive " +
 			"in it is one submission. The layouts of Canvas, Moodle, Blackboard, Brightspace, Sakai, " +
 			"Gradescope, GitHub Classroom and Classroom 50 are recognized. " +
-			"If a run is interrupted, run the same command again to continue. Without --config and without flags " +
-			"that say how to grade, a run keeps the settings of the last one.\n\n" +
+			"If a run is interrupted, run the same command again to continue. Without --config, --timeout or a flag " +
+			"for the exercise and its cases, a run keeps the settings of the last one.\n\n" +
 			"Example: isrgrade batch submissions -o graded\n" +
 			"         isrgrade batch --roster class.csv --hidden-seed 2024 \\\n" +
 			"             --show hint submissions -o graded\n\n" +

@@ -3,6 +3,7 @@ package main
 import (
 	"fmt"
 	"runtime"
+	"slices"
 	"strings"
 	"time"
 
@@ -14,30 +15,35 @@ import (
 )
 
 func checkFlags() []cli.Flag {
-	return []cli.Flag{
-		&cli.StringSliceFlag{Name: "case", Usage: "run only the case `NAME` (repeatable)"},
-		&cli.StringSliceFlag{Name: "stage", Usage: "run only the stage `ID`, as in 3-shrink, 3 or shrink (repeatable)"},
-		&cli.StringFlag{Name: "config", Usage: "grade as batch does with the YAML `FILE`, and show the hidden cases"},
-		casesFlag(), trackFlag(), dialectFlag(),
-		siteFlag(),
-		randomFlag(),
-		seedFlag(),
-		toggle("exam", "add the exam: long cases that try every command in every state of a small model"),
-		toggle("fail-fast", "stop at the first case that fails"),
-		&cli.BoolFlag{Name: "all", Aliases: []string{"keep-going"}, DisableDefaultText: true,
-			Usage: fmt.Sprintf("run every case; normally the check stops after two stages fail completely or %d cases reach the time limit", maxTimeouts)},
-		timeoutFlag(),
-		freshFlag(),
-		toggle("watch", "check again each time the program is saved"),
-		strictFlag(),
-		toggle("show-fix", "show the small change that makes every case pass, if one is found"),
-		toggle("verbose", "show every failed case, whole inputs and line diffs"),
-		&cli.IntFlag{Name: "jobs", Value: runtime.NumCPU(), Usage: "run this `NUMBER` of cases at the same time"},
-		&cli.StringFlag{Name: "format", Value: "text", Usage: "`FORMAT` of the report: " + strings.Join(formatNames(), ", ")},
-		&cli.StringFlag{Name: "output", Aliases: []string{"o"}, Usage: "write the report to `FILE` instead of standard output"},
-		confineFlag(),
-		allowReadFlag(),
-	}
+	return slices.Concat(
+		flagsFor("Everyday use",
+			toggle("watch", "check again each time the program is saved"),
+			&cli.StringSliceFlag{Name: "stage", Usage: "run only the stage `ID`, as in 3-shrink, 3 or shrink (repeatable)"},
+			&cli.StringSliceFlag{Name: "case", Usage: "run only the case `NAME` (repeatable)"},
+			toggle("verbose", "show every finding in full, every failed case, whole inputs and line diffs"),
+			toggle("show-fix", "show the change that was tried on the reported line"),
+		),
+		flagsFor("The exercise and its cases",
+			trackFlag(), dialectFlag(), randomFlag(), seedFlag(),
+			toggle("exam", "add the exam: long cases that try every command in every state of a small model"),
+			casesFlag(),
+			&cli.StringFlag{Name: "config", Usage: "grade as batch does with the YAML `FILE`, and show the hidden cases"},
+			strictFlag(),
+		),
+		flagsFor("Running the program",
+			toggle("fail-fast", "stop at the first case that fails"),
+			&cli.BoolFlag{Name: "all", Aliases: []string{"keep-going"}, DisableDefaultText: true,
+				Usage: fmt.Sprintf("run every case; normally the check stops after two stages fail completely or %d cases reach the time limit", maxTimeouts)},
+			timeoutFlag(), freshFlag(),
+			&cli.IntFlag{Name: "jobs", Value: runtime.NumCPU(), Usage: "run this `NUMBER` of cases at the same time"},
+			confineFlag(), allowReadFlag(),
+		),
+		flagsFor("The report",
+			&cli.StringFlag{Name: "format", Value: "text", Usage: "`FORMAT` of the report: " + strings.Join(formatNames(), ", ")},
+			&cli.StringFlag{Name: "output", Aliases: []string{"o"}, Usage: "write the report to `FILE` instead of standard output"},
+			siteFlag(),
+		),
+	)
 }
 
 // parsedCheckFlags holds the inputs of the check command that need parsing.

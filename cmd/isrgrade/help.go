@@ -1,7 +1,9 @@
 package main
 
 import (
+	"fmt"
 	"io"
+	"reflect"
 	"strings"
 
 	"github.com/urfave/cli/v2"
@@ -10,9 +12,59 @@ import (
 )
 
 // printHelp prints help that fits 80 columns. It replaces the line wrapping of the cli package, which
-// breaks examples apart and misaligns flags.
+// breaks examples apart and misaligns flags, and its lists of categories, which are alphabetical.
 func printHelp(w io.Writer, template string, data any) {
-	cli.HelpPrinterCustom(w, template, data, map[string]any{"wrap": wrapHelp})
+	if _, isApp := data.(*cli.App); isApp { // subcommands have no categories
+		template = strings.Replace(template, `{{template "visibleCommandCategoryTemplate" .}}`, `{{commands .VisibleCommands}}`, 1)
+	}
+	template = strings.Replace(template, `{{template "visibleFlagCategoryTemplate" .}}`, `{{flags .VisibleFlags}}`, 1)
+	cli.HelpPrinterCustom(w, template, data, map[string]any{"wrap": wrapHelp, "commands": commandHelp, "flags": flagHelp})
+}
+
+// commandsFor puts commands into a category.
+func commandsFor(category string, commands ...*cli.Command) []*cli.Command {
+	for _, command := range commands {
+		command.Category = category
+	}
+	return commands
+}
+
+// flagsFor puts flags into a category. Every type of flag has the field, but no method sets it.
+func flagsFor(category string, flags ...cli.Flag) []cli.Flag {
+	for _, flag := range flags {
+		reflect.ValueOf(flag).Elem().FieldByName("Category").SetString(category)
+	}
+	return flags
+}
+
+func commandHelp(commands []*cli.Command) string {
+	return listByCategory(commands, func(command *cli.Command) (string, string) {
+		return command.Category, fmt.Sprintf("%-11s %s", command.Name, command.Usage)
+	})
+}
+
+func flagHelp(flags []cli.Flag) string {
+	return listByCategory(flags, func(flag cli.Flag) (string, string) {
+		return flag.(cli.CategorizableFlag).GetCategory(), wrapHelp(flag.String(), 0)
+	})
+}
+
+// listByCategory lists items in the order given, with a heading wherever the category changes.
+func listByCategory[T any](items []T, describe func(T) (category, text string)) string {
+	var out strings.Builder
+	last := ""
+	for _, item := range items {
+		category, text := describe(item)
+		if category != last && out.Len() > 0 {
+			out.WriteString("\n")
+		}
+		if category != last && category != "" {
+			out.WriteString("\n  " + category + ":")
+		}
+		out.WriteString("\n   " + text)
+		last = category
+	}
+	return out.String()
 }
 
 // wrapHelp wraps a text that the template has already indented by offset columns. Each line

@@ -29,6 +29,19 @@ func TestAllHelpFits80Columns(t *testing.T) {
 	check(nil, newApp(&console{}).Commands)
 }
 
+func TestHelpListsTheEverydayCategoryFirst(t *testing.T) {
+	for args, order := range map[string][]string{
+		"--help":       {"For students:", "check", "For instructors:", "batch", "For authors of cases:", "gen", "For everyone:", "version"},
+		"check --help": {"Everyday use:", "--watch", "The exercise and its cases:", "--track", "The report:", "--format", "--help"},
+		"batch --help": {"Everyday use:", "--output", "The exercise and its cases:", "--track", "Running the programs:", "--shard", "--help"},
+	} {
+		out := call(t, strings.Fields(args)...).out
+		if !regexp.MustCompile(`(?s)\n +` + strings.Join(order, `.*\n +`)).MatchString(out) {
+			t.Errorf("isrgrade %s does not have the lines %q in this order:\n%s", args, order, out)
+		}
+	}
+}
+
 func TestHelpOfEveryCommandHasAnExample(t *testing.T) {
 	app := newApp(&console{})
 	for _, command := range app.Commands {
