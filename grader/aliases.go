@@ -21,6 +21,7 @@ type (
 	FixScope          = result.FixScope
 	Flaky             = result.Flaky
 	IOError           = result.IOError
+	Lead              = result.Lead
 	Location          = result.Location
 	Patch             = result.Patch
 	Person            = result.Person
@@ -54,6 +55,7 @@ const (
 	DoubtUnused         = result.DoubtUnused
 	EvidenceCrash       = result.EvidenceCrash
 	EvidenceEdit        = result.EvidenceEdit
+	EvidencePartial     = result.EvidencePartial
 	EvidenceState       = result.EvidenceState
 	EvidenceWarning     = result.EvidenceWarning
 	FaultCrash          = result.FaultCrash

@@ -19,6 +19,8 @@ type Rule struct {
 	Text  string // a statement in lower case, such as "the leader is never removed"
 	Field string // the label of the reply's field that it is about
 	Stage string // the stage that introduces it
+	// QuotesPrevious is set if the sentence on a broken step makes sense only with the reply before it.
+	QuotesPrevious bool
 }
 
 // A Step is a reply that tests a rule, or breaks it.

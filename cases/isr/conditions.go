@@ -55,6 +55,9 @@ func numberConditions() []gen.Condition {
 		condition("offsets-differ-in-digits", "offsets differ in their number of digits", ever(digitsDiffer), []string{"sort", "min"},
 			cause(`Numbers that are compared as text put "10" before "9".`),
 			cause("In JavaScript, sort() without a function compares as text, and split() gives strings.", "JavaScript")),
+		condition("offset-above-127", "an offset is above 127", ever(func(e event) bool { return e.after.LeaderLEO() > 127 }), []string{"offset", "leo"},
+			cause("In Java, == on two Long objects compares references.", "Java"),
+			cause("Check whether an offset is kept in a byte.")),
 		condition("fetch-at-zero", "a follower fetches at offset 0", ever(func(e event) bool { return e.Kind == isr.Fetch && e.Offset == 0 }), []string{"offset"},
 			cause("Check whether 0 also stands for a missing value."), cause("In a condition, 0 counts as false.", "Python", "JavaScript", "C", "C++", "PHP", "Perl")),
 	)
@@ -154,11 +157,13 @@ func ever(test func(event) bool) func(*cases.Trace) bool {
 	}
 }
 
-// digitsDiffer reports whether some offset has fewer digits than the leader's LEO.
+// digitsDiffer reports whether some offset has fewer digits than the leader's LEO. The initial 0 does not count: no
+// trace shows it, and it sorts first as text too.
 func digitsDiffer(e event) bool {
-	digits := func(n int64) int { return len(strconv.FormatInt(n, 10)) }
-	leaderDigits := digits(e.after.LeaderLEO())
-	return digits(e.before.HW) < leaderDigits || slices.ContainsFunc(e.after.Replicas, func(r isr.Replica) bool { return digits(r.LEO) < leaderDigits })
+	isShorter := func(n int64) bool {
+		return n > 0 && len(strconv.FormatInt(n, 10)) < len(strconv.FormatInt(e.after.LeaderLEO(), 10))
+	}
+	return isShorter(e.before.HW) || slices.ContainsFunc(e.after.Replicas, func(r isr.Replica) bool { return isShorter(r.LEO) })
 }
 
 func isMember(r isr.Replica) bool { return r.InISR }

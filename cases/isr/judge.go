@@ -32,7 +32,7 @@ func judgedRules() []gen.Rule {
 		rule("no-early-join", "5-rejoin", labelISR, "a follower returns only by a fetch at or above the HW"),
 		rule("hw-waits", "2-fetch", labelHW, "the HW does not pass the smallest LEO in the ISR; a follower's LEO is the offset of its latest fetch, or 0"),
 		rule("hw-rises", "2-fetch", labelHW, "the HW reaches the slowest member of the ISR"),
-		rule("hw-never-falls", "6-high-watermark", labelHW, "the HW never decreases"),
+		{ID: "hw-never-falls", Stage: "6-high-watermark", Field: labelHW, Text: "the HW never decreases", QuotesPrevious: true},
 		rule("writable", "7-min-isr", labelWrites, "writes are accepted exactly when the ISR has MIN_ISR members or more"),
 	}
 }

@@ -35,13 +35,24 @@ func (c *console) checkOnce(ctx *cli.Context, settings checkSettings, changed <-
 			writeErr = report.WriteStages(c.stdout, result, text)
 		}
 	}
+	hasHistory := settings.format.forTerminal && !settings.asBatch
+	// The result may be in another dialect, but that is not known yet.
+	leads := historyOf(ctx, settings, settings.cases.trackID, settings.cases.suite.Model().DialectName())
+	if hasHistory {
+		settings.grader.Options.LastLead = leads.Lead()
+	}
 	result, gradeErr := c.grade(ctx.Context, settings, changed, writeStages)
 	if gradeErr != nil && len(result.Cases) == 0 {
 		return gradeErr
 	}
 	c.completeResult(ctx, settings, &result)
-	if settings.format.forTerminal && !settings.asBatch {
+	if hasHistory {
 		text.Since = sinceLastCheck(ctx, settings, result, gradeErr == nil)
+		text.LeadIsGone = report.IsGone(settings.grader.Options.LastLead, result)
+	}
+	// A check that could not run the program leaves the last finding for the next one.
+	if hasHistory && gradeErr == nil && result.Build == nil && result.Verdict != grader.JudgeError {
+		leads.SaveLead(report.LeadOf(result))
 	}
 	if !incremental {
 		return cmp.Or(c.writeReport(settings, result, text), gradeErr, verdictError(result))
@@ -120,8 +131,7 @@ func (c *console) replayCommand(ctx *cli.Context, settings checkSettings) string
 // sinceLastCheck records a result in the history, and describes how it differs from the last one. The
 // argument complete is false if the check was interrupted.
 func sinceLastCheck(ctx *cli.Context, settings checkSettings, result grader.Result, complete bool) string {
-	trackKey := result.Track + strings.TrimPrefix(result.Dialect, reference.Handout) // the default format adds nothing
-	past := history.FileOf(settings.program, trackKey, ctx.String("cases"))
+	past := historyOf(ctx, settings, result.Track, result.Dialect)
 	before := past.Load()
 	var notRun []string
 	// The history counts skipped cases as failed. That would be wrong after an interrupt or with
@@ -139,6 +149,11 @@ func sinceLastCheck(ctx *cli.Context, settings checkSettings, result grader.Resu
 		return "it was " + score.String() + "; " + since
 	}
 	return since
+}
+
+func historyOf(ctx *cli.Context, settings checkSettings, track, dialect string) history.File {
+	key := track + strings.TrimPrefix(dialect, reference.Handout) // the default format adds nothing
+	return history.FileOf(settings.program, key, ctx.String("cases"))
 }
 
 // examResult returns a copy of size, the exam's counts of traces, states and transitions, with Passed

@@ -25,7 +25,7 @@ func TestIntegrationLoneCourseFileIsLocatedInTheCoursesDialect(t *testing.T) {
 	}
 	done := call(t, "check", "--show-fix", writeFile(t, t.TempDir(), "main.py", before+"if offset > hw:"+after))
 	report, section, _ := strings.Cut(done.out, "(rejoin-above-hw)")
-	line := fmt.Sprintf("A small change on line %d makes every case pass", strings.Count(before, "\n")+1)
+	line := fmt.Sprintf("Changing a comparison on line %d makes every case pass", strings.Count(before, "\n")+1)
 	if done.status != 1 || strings.Count(done.out, "dialect course)") != 1 || !strings.Contains(report, "total") || !strings.Contains(section, "Summary") ||
 		!strings.Contains(section, line) || !strings.Contains(section, "if offset >= hw:") {
 		t.Errorf("status %d; want one report, and then %q with its fix:\n%s", done.status, line, done.out)

@@ -46,7 +46,7 @@ func TestItemsAreGroupedByFaultInTheOrderOfTheStages(t *testing.T) {
 	wantParts(t, sectionOf(text, "hw-decreases"), "47 | hw = low", "3 | unused = 1", "Hint: Keep", "broker 6 leaves the ISR", "my debug line")
 	wantParts(t, sectionOf(text, "Also"), "(shrink-at-limit)")
 	wantParts(t, sectionOf(textOf(t, twoFaults(), report.TextOptions{Verbose: true}), "shrink-at-limit"), "isr is {5}", "Hint: ")
-	wantParts(t, sectionOf(text, "Summary"), "67.5 of 100 points", "Fix first: hw-decreases", "Where it is wrong: main.py:47", "Where to look: main.py:3")
+	wantParts(t, sectionOf(text, "Summary"), "67.5 of 100 points", "(hw-decreases)", "Where it is wrong: main.py:47", "Where to look: main.py:3")
 	if strings.Index(text, "hw-decreases") > strings.Index(text, "shrink-at-limit") || strings.Count(text, " | ") != 2 || strings.Contains(text, "another-mistake") {
 		t.Errorf("want the fault of the earlier stage first, each line once, and no other cause:\n%s", text)
 	}
@@ -149,7 +149,7 @@ func TestTheEarliestBrokenRuleIsTaughtAndTheOthersAreListed(t *testing.T) {
 	text := textOf(t, result, report.TextOptions{})
 	wantParts(t, sectionOf(text, "It raised the HW to 7 (hw-waits)"), "Rule: the HW waits.", "HW=7", "9 | x")
 	wantParts(t, sectionOf(text, "Also"), "It removed 6 (stays-at-limit)")
-	wantParts(t, sectionOf(text, "Summary"), "Fix first: hw-waits", "Where to look: main.py:9")
+	wantParts(t, sectionOf(text, "Summary"), "Fix first: It raised the HW to 7 (hw-waits)", "Where to look: main.py:9")
 	if strings.Count(text, "REPLICAS") != 1 || strings.Contains(text, "unexplained") || strings.Contains(text, "held") || strings.Contains(text, "shrink-at-limit") {
 		t.Errorf("want one rule taught, and nothing on the method:\n%s", text)
 	}
@@ -162,7 +162,10 @@ func TestADescribedCauseComesBeforeItsRule(t *testing.T) {
 	result.Behavior, result.Rules[4].Faults = []grader.Behavior{{Does: "it forgot", Should: "It should remember."}}, []string{grader.BehaviorKey(0)}
 	text := textOf(t, result, report.TextOptions{})
 	wantParts(t, sectionOf(text, "behaves as if it forgot"), "HW=7")
-	wantParts(t, sectionOf(text, "Also"), "hw-waits")
+	if also := sectionOf(text, "Also"); strings.Contains(also, "hw-waits") {
+		t.Errorf("the symptom is listed:\n%s", also)
+	}
+	wantParts(t, textOf(t, result, report.TextOptions{Verbose: true}), "(hw-waits)")
 }
 
 func TestAClassCountsTheRulesOfProgramsWithoutANamedMistake(t *testing.T) {
@@ -242,7 +245,7 @@ func TestTheConditionLeadsTheUnexplainedFaultAndSurvivesJSON(t *testing.T) {
 	text := textOf(t, result, report.TextOptions{})
 	wantParts(t, sectionOf(text, title), "expected")
 	wantParts(t, textOf(t, result, report.TextOptions{Verbose: true}), "It failed 16 of 17 such traces, and none of 133 others.")
-	wantParts(t, sectionOf(text, "Summary"), "Fix first: it goes wrong only when a broker id is above 127")
+	wantParts(t, sectionOf(text, "Summary"), "Fix first: your program goes wrong only when a broker id is above 127")
 	if wantParts(t, htmlOf(t, result), title); strings.Contains(text, "An example") || strings.Contains(text, "Look at ==.") {
 		t.Errorf("want the condition as the title, and no guess at its cause:\n%s", text)
 	}
@@ -271,7 +274,7 @@ func TestAStageThatFailsByANamedMistakeIsNotRecited(t *testing.T) {
 	result.Step = &grader.Step{Stage: "1-log", Rule: "APPEND adds records.", Counterexample: claim.Counterexample}
 	result.Locations = []grader.Location{{File: "main.py", Line: 29, Evidence: grader.EvidenceEdit, Fault: grader.FaultStep}}
 	text := textOf(t, result, report.TextOptions{})
-	if wantParts(t, sectionOf(text, "Summary"), "Fix first: "+claim.ID, "main.py:29"); strings.Contains(text, result.Step.Rule) {
+	if wantParts(t, sectionOf(text, "Summary"), "Fix first: "+claim.Title, "("+claim.ID+")", "main.py:29"); strings.Contains(text, result.Step.Rule) {
 		t.Errorf("the stage is recited:\n%s", text)
 	}
 }

@@ -35,7 +35,7 @@ func TestTextShowsLocations(t *testing.T) {
 	result := withLocations()
 	write := func(w *strings.Builder) error { return report.WriteText(w, result, report.TextOptions{}) }
 	wantParts(t, render(t, write), `
-  A small change on line 2 makes every case pass:
+  Changing line 2 makes every case pass:
     2 |     if a < b:
   A compiler warning on line 44 of log.py may point to the fault (unused):
     44 | follower.last_fetch_time = now
@@ -71,7 +71,7 @@ func TestAnEditThatLeavesFaultsClaimsNoCase(t *testing.T) {
 	} {
 		result.Locations[0].Fault, result.Locations[0].Scope = fault, &grader.FixScope{}
 		wantParts(t, render(t, func(w *strings.Builder) error { return report.WriteLines(w, result) }),
-			"A small change on line 2 "+want+", and breaks no rule that held. Other cases still fail.")
+			"Changing line 2 "+want+", and breaks no rule that held. Other cases still fail.")
 	}
 }
 
@@ -99,9 +99,9 @@ func TestCrashIsDistinguishedFromLoop(t *testing.T) {
 func TestLinesAndAnnotationsPointToLocations(t *testing.T) {
 	result := withLocations()
 	lines := func(w *strings.Builder) error { return report.WriteLines(w, result) }
-	wantParts(t, render(t, lines), "hw/leader.py:2: A small change on line 2 makes every case pass.\nhw/log.py:44: A compiler warning")
+	wantParts(t, render(t, lines), "hw/leader.py:2: Changing line 2 makes every case pass.\nhw/log.py:44: A compiler warning")
 	result.Program, result.Sources = "a,b", []string{"leader.py", "log.py"}
-	wantParts(t, render(t, lines), "a,b/leader.py:2: A small change on line 2 of leader.py")
+	wantParts(t, render(t, lines), "a,b/leader.py:2: Changing line 2 of leader.py")
 	wantParts(t, render(t, func(w *strings.Builder) error { return report.WriteGitHub(w, result, "token") }),
 		"\n::warning file=a%2Cb/log.py,line=44,title=Where to look::A compiler", "title=Where to look::After `t=1")
 }

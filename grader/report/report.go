@@ -18,6 +18,7 @@ import (
 
 	"isrgrade/cases/gen"
 	"isrgrade/grader/internal/wording"
+	"isrgrade/grader/report/internal/findings"
 	"isrgrade/grader/report/internal/terminal"
 	"isrgrade/grader/result"
 )
@@ -47,6 +48,13 @@ func WriteFindings(w io.Writer, result result.Result, options TextOptions) error
 func WriteLocations(w io.Writer, result result.Result, options TextOptions) error {
 	return terminal.Write(w, result, terminal.TextOptions(options), terminal.Lines)
 }
+
+// LeadOf returns the first finding of a report, for the option LastLead of the next check. It is the zero value if
+// there is none that has a trace.
+func LeadOf(r result.Result) result.Lead { return findings.LeadOf(r) }
+
+// IsGone reports whether a result that was graded with the option LastLead no longer has that finding.
+func IsGone(lead result.Lead, r result.Result) bool { return findings.IsGone(lead, r) }
 
 // WriteMatrixText lists the cases that expose each mistake, the mistakes that no case exposes, and the
 // pairs of mistakes that no case tells apart.

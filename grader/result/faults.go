@@ -21,7 +21,7 @@ const (
 
 // A Fault identifies one fault of a program. Exactly one field is set.
 type Fault struct {
-	Name     string // the id of a named mistake, or one of the constants above
+	Name     string // the id of a named mistake or a [Finding], or one of the constants above
 	Rule     string // the id of a broken rule
 	Behavior int    // the position in [Result.Behavior], counting from 1
 }
@@ -49,12 +49,35 @@ type Step struct {
 	Counterexample *Counterexample `json:"counterexample,omitempty"`
 }
 
+// Finding is a fault that an analysis describes in its own words. Reports print it without knowing the analysis.
+type Finding struct {
+	ID    string `json:"id"`    // the key of the fault
+	Title string `json:"title"` // what the program does, in lower case
+	Text  string `json:"text,omitempty"`
+	// Counterexample is a trace that shows the fault, or nil. The search for the line tries its edits on it.
+	Counterexample *Counterexample `json:"counterexample,omitempty"`
+	// File and Line are set if the analysis itself knows where to look. File is as in [Location].
+	File string `json:"file,omitempty"`
+	Line int    `json:"line,omitempty"`
+}
+
+// A Lead is the first finding of a report, in a form that a later check can test.
+type Lead struct {
+	Heading string `json:"heading"`
+	Input   string `json:"input"`             // the trace that showed it
+	Rule    string `json:"rule,omitempty"`    // the id of the rule that the program broke there, if the finding is a rule
+	Crashed bool   `json:"crashed,omitempty"` // the finding is that the program crashed there, or reached a limit
+}
+
 // IOError is a fault in how a program reads, prints or exits. It must be fixed before any wrong rule.
 type IOError struct {
 	ID    string `json:"id"`
 	Title string `json:"title"` // a few words, such as "a debug print on standard output"
 	Hint  string `json:"hint"`  // the element of [Result.Hints] that describes it
 }
+
+// DebugPrint is the id of the IOError of a program that prints other lines among its replies.
+const DebugPrint = "debug-print"
 
 // Condition is a property of traces without which the program was never seen to fail.
 type Condition struct {
@@ -83,6 +106,11 @@ const RiskCourseTest = "course-test"
 // releases up to 1.2.0 do not say, and count as shown.
 func (c Claim) IsShown() bool { return c.Shown == nil || *c.Shown }
 
+// IsExact reports whether the named mistakes and the behaviors together reproduce every run.
+func (r Result) IsExact() bool {
+	return len(r.Behavior) > 0 || slices.ContainsFunc(r.Mistakes, Claim.Exact)
+}
+
 // MistakesByStage returns the mistakes in the order of their stages. Those that only mean that a stage is not begun
 // come last.
 func (r Result) MistakesByStage() []Claim {
@@ -103,7 +131,7 @@ type Example struct {
 }
 
 // Examples returns the trace of each fault that has one, in the order in which a report lists them. No fault
-// and no trace occurs twice. Of the broken rules, only the first counts.
+// and no trace occurs twice. Of the broken rules that one fault causes, only the first counts.
 func (r Result) Examples() []Example {
 	var all []Example
 	add := func(fault Fault, c *Counterexample) {
@@ -114,8 +142,15 @@ func (r Result) Examples() []Example {
 	if r.Step != nil {
 		add(Fault{Name: FaultStep}, r.Step.Counterexample)
 	}
-	if broken := r.BrokenRules(); len(broken) > 0 {
-		add(Fault{Rule: broken[0].ID}, broken[0].Counterexample)
+	for _, finding := range r.Findings {
+		add(Fault{Name: finding.ID}, finding.Counterexample)
+	}
+	var causes []string
+	for _, rule := range r.BrokenRules() {
+		if !slices.ContainsFunc(rule.Faults, func(key string) bool { return slices.Contains(causes, key) }) {
+			add(Fault{Rule: rule.ID}, rule.Counterexample)
+			causes = append(causes, rule.Faults...)
+		}
 	}
 	for _, claim := range r.MistakesByStage() {
 		add(Fault{Name: claim.ID}, claim.Counterexample)

@@ -25,13 +25,24 @@ type Location struct {
 
 	// Change is the kind of the edit: a Change constant, or "" if text on the line is replaced.
 	Change string `json:"change,omitempty"`
+	// Subject says what is replaced: a Subject constant, or "" if Change is set.
+	Subject string `json:"subject,omitempty"`
 	// Patch is the complete edit. Patch and Fix are set only if the user asked to see fixes.
 	Patch *Patch `json:"patch,omitempty"`
 	// Joint reports that the cases pass only together with the other Joint edit in the result.
 	Joint bool `json:"joint,omitempty"`
 	// Scope is set unless the edit makes every visible case pass.
 	Scope *FixScope `json:"scope,omitempty"`
+	// With EvidencePartial, the program fails as many traces as Failed, and the edit fixes as many as Fixed.
+	Fixed  int `json:"fixed,omitempty"`
+	Failed int `json:"failed,omitempty"`
 }
+
+// IsEdit reports whether a change of the line was tried, and helped.
+func (l Location) IsEdit() bool { return l.Evidence == EvidenceEdit || l.Evidence == EvidencePartial }
+
+// FixesAll reports whether the edit, with the other Joint one, makes every visible case pass.
+func (l Location) FixesAll() bool { return l.Evidence == EvidenceEdit && l.Scope == nil }
 
 // Patch deletes lines of a file, starting at Line, and inserts others in their place.
 // Line counts from 1 in the unedited file, and the lines have no line ends.
@@ -55,10 +66,22 @@ const (
 	ChangeGlobal = "global" // declare the variable that the statement assigns as global
 )
 
+// The values of Location.Subject.
+const (
+	SubjectComparison  = "comparison"
+	SubjectCondition   = "condition"
+	SubjectLoop        = "loop"
+	SubjectName        = "name"
+	SubjectType        = "type"
+	SubjectDeclaration = "declaration"
+	SubjectExpression  = "expression" // any other text
+)
+
 // The kinds of evidence for a location, strongest first.
 const (
 	EvidenceEdit    = "edit"    // a small change of the line was seen to help; see Location.Scope
 	EvidenceCrash   = "crash"   // the program crashed or looped there
+	EvidencePartial = "partial" // a small change of the line fixes many traces, but may break others
 	EvidenceState   = "state"   // the line writes the first wrong variable
 	EvidenceWarning = "warning" // the compiler warns of the line
 )

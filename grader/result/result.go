@@ -88,6 +88,10 @@ type Result struct {
 	Rules []Rule `json:"rules,omitempty"`
 	// Behavior describes what the program does beyond the named mistakes, if that is known exactly.
 	Behavior []Behavior `json:"behavior,omitempty"`
+	// Findings are the faults that no other field describes.
+	Findings []Finding `json:"findings,omitempty"`
+	// LastLeadIsGone reports that the trace of the [Lead] of an earlier check no longer shows its fault.
+	LastLeadIsGone bool `json:"-"`
 	// Locations are at most three source lines to look at, best first.
 	Locations  []Location  `json:"locations,omitempty"`
 	Divergence *Divergence `json:"divergence,omitempty"` // the program's first wrong variable
@@ -313,6 +317,11 @@ type Class struct {
 	Results []Result `json:"results"`
 	// Roster lists the mismatches between roster and submissions. It is nil without a roster.
 	Roster *RosterGaps `json:"roster,omitempty"`
+}
+
+// FailedHiddenCase reports whether the program failed a hidden case.
+func (r Result) FailedHiddenCase() bool {
+	return slices.ContainsFunc(r.Cases, func(c CaseResult) bool { return c.Hidden && c.Verdict != Accepted })
 }
 
 // PassedNothing reports whether the program ran but passed no case and matched no known mistake. Such

@@ -15,7 +15,9 @@ type Rule struct {
 	Stage          string          `json:"stage,omitempty"`    // the earliest stage in which the program was seen to break it
 	Observed       string          `json:"observed,omitempty"` // what the program did at the wrong line of Counterexample
 	Counterexample *Counterexample `json:"counterexample,omitempty"`
-	// Faults are the keys of the named mistakes and behaviors that would break this rule first.
+	// Example is Counterexample without the replies that only the judge needs, or nil if all are needed.
+	Example *Counterexample `json:"example,omitempty"`
+	// Faults are the keys of the named mistakes and behaviors that break this rule on the same trace.
 	Faults []string `json:"faults,omitempty"`
 }
 

@@ -43,19 +43,18 @@ const hiddenCaseError = "the grader failed in a hidden case"
 // fingerprint, a hash of all output.
 //
 // The named mistakes and the hints are derived from all cases, but never name a hidden case. ShowNone removes
-// them if any hidden case failed, since they might be based on that case. The traces in result.Step, result.Mistakes
-// and result.Behavior never derive from a hidden case.
+// them if any hidden case failed, since they might be based on that case. The traces in result.Step, result.Mistakes,
+// result.Findings and result.Behavior never derive from a hidden case.
 func Conceal(result Result, show Show) Result {
 	if show == ShowFull || result.HiddenCases == 0 {
 		return result
 	}
-	failed := false
+	failed := result.FailedHiddenCase()
 	result.Cases = slices.Clone(result.Cases)
 	for i, c := range result.Cases {
 		if !c.Hidden {
 			continue
 		}
-		failed = failed || c.Verdict != Accepted
 		result.Error = strings.ReplaceAll(result.Error, "run case "+c.Name+": ", "run a hidden case: ")
 		result.Cases[i] = concealCase(c, show)
 	}
@@ -76,7 +75,7 @@ func Conceal(result Result, show Show) Result {
 		}
 	}
 	if show == ShowNone { // remove the whole diagnosis
-		result.Step, result.Rules = nil, nil
+		result.Step, result.Rules, result.Findings = nil, nil, nil
 		concealFaultKeys(&result)
 		result.Mistakes, result.Hints, result.QuotedError, result.IOError = []Claim{}, nil, nil, nil
 		result.NotBegun, result.PrintsTheSame, result.Likeness = nil, nil, nil

@@ -61,7 +61,7 @@ func (g Grader) locate(ctx context.Context, runners []runner.Runner, prepared to
 		found.note = "The search for the line was ended early, because the program has changed."
 	case outOfTime || budget.Err() != nil:
 		debuglog.Fallback(ctx, "locate", "out of time")
-		if !slices.ContainsFunc(found.locations, isEdit) {
+		if !slices.ContainsFunc(found.locations, grader.Location.IsEdit) {
 			found.note = locate.OutOfTime(cmp.Or(g.LocateTime, locate.Budget))
 		}
 	}
@@ -77,15 +77,13 @@ func (g Grader) findLines(ctx context.Context, runners []runner.Runner, prepared
 	result.Locations = append(result.Locations, g.warningLocations(ctx, runners[0], prepared, result)...)
 	found := g.editLocations(ctx, runners, prepared, result)
 	// Once every case passes, a compiler warning would only distract, unless it is on the line after the edit.
-	fixes := slices.DeleteFunc(slices.Clone(found.Locations), func(l grader.Location) bool { return !isEdit(l) || l.Scope != nil })
+	fixes := slices.DeleteFunc(slices.Clone(found.Locations), func(l grader.Location) bool { return !l.FixesAll() })
 	others := slices.DeleteFunc(result.Locations, func(location grader.Location) bool {
 		isOnLineBefore := func(edit grader.Location) bool { return edit.File == location.File && edit.Line+1 == location.Line }
 		return location.Evidence == grader.EvidenceWarning && len(fixes) > 0 && !slices.ContainsFunc(fixes, isOnLineBefore)
 	})
 	return located{append(others, found.Locations...), found.Divergence, found.Note}, found.OutOfTime
 }
-
-func isEdit(location grader.Location) bool { return location.Evidence == grader.EvidenceEdit }
 
 // namesFault reports whether the report names a mistake, a rule or a fault of input and output, so that the student has a lead without the line.
 func namesFault(result grader.Result) bool {
@@ -96,28 +94,21 @@ func failedVisibleCase(result grader.Result) bool {
 	return slices.ContainsFunc(result.Cases, func(c grader.CaseResult) bool { return !c.Hidden && c.Verdict != grader.Accepted })
 }
 
-func failedHiddenCase(result grader.Result) bool {
-	return slices.ContainsFunc(result.Cases, func(c grader.CaseResult) bool { return c.Hidden && c.Verdict != grader.Accepted })
-}
-
-// faultExamples returns the key that identifies each diagnosed fault, and a trace that shows it. For an
-// unfinished program it returns only those of the stage to write next (result.Step). If a hidden case failed, a
-// trace or a key might reveal that case. It then returns only a broken rule, whose trace is the same for every program.
-func (g Grader) faultExamples(result grader.Result) (faults []string, traces []trial.Case) {
+// faultExamples returns the traces that show the diagnosed faults, also as cases. For an unfinished program it returns only
+// that of the stage to write next (result.Step). If a hidden case failed, a trace or a key might reveal that case.
+// It then returns only those of broken rules, which are the same for every program.
+func (g Grader) faultExamples(result grader.Result) (examples []grader.Example, traces []trial.Case) {
 	for _, example := range result.Examples() {
-		if failedHiddenCase(result) && example.Of.Rule == "" {
-			break
-		}
 		trace, err := g.Suite.CounterexampleCase(example.Counterexample)
-		if err != nil || result.Step != nil && example.Fault != grader.FaultStep {
+		if err != nil || result.Step != nil && example.Fault != grader.FaultStep || result.FailedHiddenCase() && example.Of.Rule == "" {
 			continue
 		}
 		if result.Step != nil {
 			trace.Stage = result.Step.Stage
 		}
-		faults, traces = append(faults, example.Fault), append(traces, trace)
+		examples, traces = append(examples, example), append(traces, trace)
 	}
-	return faults, traces
+	return examples, traces
 }
 
 // bestLocations returns the locations with the strongest evidence, each line once. A NotRun location, an
@@ -130,7 +121,7 @@ func bestLocations(locations []grader.Location, showFix bool) []grader.Location 
 		})
 	}
 	var best []grader.Location
-	for _, evidence := range []string{grader.EvidenceEdit, grader.EvidenceCrash, grader.EvidenceState, grader.EvidenceWarning} {
+	for _, evidence := range []string{grader.EvidenceEdit, grader.EvidenceCrash, grader.EvidencePartial, grader.EvidenceState, grader.EvidenceWarning} {
 		for _, location := range locations {
 			sameLine := func(other grader.Location) bool { return other.File == location.File && other.Line == location.Line }
 			if location.Evidence != evidence || location.NotRun && fixed(location.Fault) || slices.ContainsFunc(best, sameLine) {

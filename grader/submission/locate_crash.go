@@ -71,7 +71,7 @@ func (g Grader) smallestFailingInput(result grader.Result) (input []byte, fault 
 	isWrongOrCrashed := func(verdict grader.Verdict) bool {
 		return verdict == grader.WrongAnswer || verdict == grader.RunTimeError
 	}
-	if example := result.Counterexample; example != nil && isWrongOrCrashed(example.Verdict) && !failedHiddenCase(result) {
+	if example := result.Counterexample; example != nil && isWrongOrCrashed(example.Verdict) && !result.FailedHiddenCase() {
 		if caseResult, err := g.Suite.CounterexampleCase(example); err == nil {
 			for _, other := range result.Examples() {
 				if other.Trace == example.Trace {

@@ -13,7 +13,7 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// editLocations searches for the line at which a small change removes the first finding and, in Python, for the first
+// editLocations searches for the line at which a small change removes one of the first findings and, in Python, for the first
 // variable that holds a wrong value. It edits the lines of result.Locations first.
 func (g Grader) editLocations(ctx context.Context, runners []runner.Runner, prepared toolchain.Prepared, result grader.Result) locate.Findings {
 	if syntax, _ := prepared.EditableSources(); syntax == nil && !prepared.HasEditSearch() {
@@ -28,27 +28,30 @@ func (g Grader) editLocations(ctx context.Context, runners []runner.Runner, prep
 	}
 	search := locate.TextSearch{Program: prepared, Goal: goal, Suspects: result.Locations}
 	search.Hosts = warm.Hosts{Open: g.Options.OpenWarm, Max: len(runners), Level: runners[0].Confinement().Level}
-	if len(goal.Faults) > 0 {
-		search.Field, search.Topic = result.Examples()[0].Field, topicOf(result)
+	examples, _ := g.faultExamples(result)
+	for _, target := range goal.Targets {
+		search.Topics = append(search.Topics, topicOf(examples[target.Case], result))
+		search.Field = cmp.Or(search.Field, examples[target.Case].Field)
 	}
-	if result.FailsWhen != nil && !failedHiddenCase(result) {
+	if result.FailsWhen != nil && !result.FailedHiddenCase() {
 		search.Words = result.FailsWhen.Words // keywords of the lines that may cause failures under that condition
 	}
 	return search.Search(ctx, runners)
 }
 
-// topicOf returns the ids that say what the first finding is about.
-func topicOf(result grader.Result) locate.Topic {
-	first := result.Examples()[0]
-	ids := locate.Topic{first.Fault}
-	if failedHiddenCase(result) {
+// topicOf returns the ids that say what the fault of an example is about.
+func topicOf(example grader.Example, result grader.Result) locate.Topic {
+	ids := locate.Topic{example.Fault}
+	if result.FailedHiddenCase() {
 		return ids
 	}
-	if first.Of.Rule != "" {
-		ids = append(ids, result.BrokenRules()[0].Faults...)
+	for _, rule := range result.Rules {
+		if rule.ID == example.Of.Rule {
+			ids = append(ids, rule.Faults...)
+		}
 	}
 	for _, claim := range result.Mistakes {
-		if claim.Counterexample != nil && claim.Counterexample.Trace == first.Trace {
+		if claim.Counterexample != nil && claim.Counterexample.Trace == example.Trace {
 			ids = append(ids, claim.ID)
 		}
 	}
@@ -77,10 +80,10 @@ func (g Grader) editGoal(ctx context.Context, result grader.Result) (locate.Goal
 		debuglog.Fallback(ctx, "search for an edit", err)
 		return locate.Goal{}, false // the grade is valid without a location
 	}
-	faults, examples := g.faultExamples(result)
+	examples, traces := g.faultExamples(result)
 	goal := locate.Goal{
 		Suite: suite, Limits: g.Options.Limits, Strict: g.Options.Strict,
-		Cases: append(examples, visible...), Faults: faults, Stages: stagesInProgress(result, g.Suite.Len() < suite.Len()),
+		Cases: append(traces, visible...), Stages: stagesInProgress(result, g.Suite.Len() < suite.Len()),
 	}
 	if g.LocateTime == 0 && namesFault(result) {
 		goal.CPU = locate.ShortBudget
@@ -94,32 +97,40 @@ func (g Grader) editGoal(ctx context.Context, result grader.Result) (locate.Goal
 			goal.Passed = append(goal.Passed, i)
 		}
 	}
-	return withOtherFaults(goal, result), true
+	for i, example := range examples {
+		goal.Faults = append(goal.Faults, example.Fault)
+		causesRule := slices.ContainsFunc(result.Rules, func(rule grader.Rule) bool { return slices.Contains(rule.Faults, example.Fault) })
+		if !causesRule && len(goal.Targets) < maxTargets { // the rule's trace serves for its causes
+			goal.Targets = append(goal.Targets, targetOf(i, example, goal, result))
+		}
+	}
+	return goal, true
 }
 
-// withOtherFaults lets an edit count although the program's other faults remain, if the first finding can be tested apart
-// from them. That is so for a broken rule, and for one of several mistakes that together explain all of the output.
-func withOtherFaults(goal locate.Goal, result grader.Result) locate.Goal {
-	if len(goal.Faults) == 0 {
-		return goal
+// maxTargets is how many findings the search aims at. Each costs a further run of every edit.
+const maxTargets = 3
+
+// targetOf returns the target for the example that is the case with the given index. It lets an edit count although
+// the program's other faults remain, if the finding can be tested apart from them. That is so for a broken rule, and for
+// one of several mistakes that together explain all of the output.
+func targetOf(index int, example grader.Example, goal locate.Goal, result grader.Result) locate.Target {
+	target := locate.Target{Case: index}
+	if result.IsExact() && len(result.Mistakes)+len(result.Behavior) == 1 && !result.FailedHiddenCase() { // there is no other fault
+		return target
 	}
-	isExact := len(result.Behavior) > 0 || len(result.Mistakes) > 0 && result.Mistakes[0].Exact()
-	if isExact && len(result.Mistakes)+len(result.Behavior) == 1 && !failedHiddenCase(result) { // there is no other fault
-		return goal
+	if target.Rule = example.Of.Rule; target.Rule != "" {
+		return target
 	}
-	if goal.Rule = result.Examples()[0].Of.Rule; goal.Rule != "" {
-		return goal
-	}
-	others := slices.DeleteFunc(slices.Clone(result.Mistakes), func(claim grader.Claim) bool { return claim.ID == goal.Faults[0] })
-	if !isExact || len(result.Behavior) > 0 || len(others) == len(result.Mistakes) {
-		return goal
+	others := slices.DeleteFunc(slices.Clone(result.Mistakes), func(claim grader.Claim) bool { return claim.ID == example.Fault })
+	if !result.IsExact() || len(result.Behavior) > 0 || len(others) == len(result.Mistakes) {
+		return target
 	}
 	for i, c := range goal.Cases {
 		if !goal.Suite.Exposes(c.Trace, others) {
-			goal.Unaffected = append(goal.Unaffected, i)
+			target.Unaffected = append(target.Unaffected, i)
 		}
 	}
-	return goal
+	return target
 }
 
 // stagesInProgress returns the ids of the stages that the student is working on. They run from the first stage

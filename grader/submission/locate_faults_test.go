@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"isrgrade/grader"
 	"isrgrade/internal/tier"
@@ -40,18 +41,23 @@ func lineOf(t *testing.T, source, text string) int {
 // serve as their ids.
 func locateWithTraces(t *testing.T, source string, step *grader.Step, traces ...string) grader.Result {
 	t.Helper()
-	return locateAtLevel(t, runner.LevelAuto, "course", fileSubmission(t, "leader.py", source), "", func(_ *Grader, result *grader.Result) {
+	return locateAtLevel(t, runner.LevelAuto, "course", fileSubmission(t, "leader.py", source), "", withTraces(step, traces...))
+}
+
+func withTraces(step *grader.Step, traces ...string) func(*Grader, *grader.Result) {
+	return func(_ *Grader, result *grader.Result) {
 		result.Step, result.Stages = step, []grader.StageResult{{ID: "1-log"}, {ID: "2-fetch"}, {ID: "3-shrink"}, {ID: "4-caught-up"}}
 		for _, trace := range traces {
 			result.Mistakes = append(result.Mistakes, grader.Claim{ID: trace, Counterexample: &grader.Counterexample{Trace: trace}})
 		}
-	})
+	}
 }
 
 func TestIntegrationEachEditOfAPairBelongsToItsOwnFault(t *testing.T) {
 	tier.Integration(t)
 	source := withMistake(t, "> lag_max", ">= lag_max", "offset >= hw", "offset > hw")
-	result := locateWithTraces(t, source, nil, lagsExactly, joinsAtHW)
+	result := locateAtLevel(t, runner.LevelAuto, "course", fileSubmission(t, "leader.py", source), "", withTraces(nil, lagsExactly, joinsAtHW),
+		func(g *Grader, _ *grader.Result) { g.LocateTime = time.Minute }) // the search ends when it has found the pair
 	want := map[int]string{lineOf(t, source, ">= lag_max"): lagsExactly, lineOf(t, source, "offset > hw"): joinsAtHW}
 	edits := editsOf(result)
 	if len(edits) != 2 || slices.ContainsFunc(edits, func(l grader.Location) bool { return l.Fault != want[l.Line] }) {
@@ -197,7 +203,7 @@ func TestNoFaultIsNamedAfterAHiddenFailure(t *testing.T) {
 	}
 	result.Cases = []grader.CaseResult{{Hidden: true, Verdict: grader.WrongAnswer}}
 	result.Rules = []grader.Rule{{ID: "leo", State: grader.RuleBroken, Counterexample: &grader.Counterexample{Trace: "LAG_MAX 2\nMIN_ISR 1\nREPLICAS 1 2\nt=0 STATUS\n"}}}
-	if faults, _ := g.faultExamples(result); !slices.Equal(faults, []string{"rule-leo"}) {
+	if faults, _ := g.faultExamples(result); len(faults) != 1 || faults[0].Fault != "rule-leo" {
 		t.Errorf("got %v, want only the rule, whose trace is not hidden", faults)
 	}
 }

@@ -100,15 +100,15 @@ func TestIntegrationLocatePythonFindsThePlantedLine(t *testing.T) {
 	sources := map[string]string{
 		"handout": readSubmission(t, "isr/accepted/leader.py"), "course": readSubmission(t, "course/accepted/main.py"),
 	}
-	for _, slip := range []struct{ dialect, right, wrong, variable string }{
-		{"course", "if offset >= hw:", "if offset > hw:", "isr"},
-		{"handout", "follower.last_fetch_time = now", "follower.last_fetch_tiem = now", "].last_fetch_time"},
+	for _, slip := range []struct{ dialect, right, wrong, variable, subject string }{
+		{"course", "if offset >= hw:", "if offset > hw:", "isr", "comparison"},
+		{"handout", "follower.last_fetch_time = now", "follower.last_fetch_tiem = now", "].last_fetch_time", "name"},
 	} {
 		source := sources[slip.dialect]
 		planted, line := plant(t, source, slip.right, slip.wrong)
 		result := locateInSource(t, slip.dialect, planted)
 		want := grader.Location{
-			File: "leader.py", Line: line, Evidence: grader.EvidenceEdit,
+			File: "leader.py", Line: line, Evidence: grader.EvidenceEdit, Subject: slip.subject,
 			Source: strings.Split(planted, "\n")[line-1], Fix: strings.Split(source, "\n")[line-1],
 		}
 		want.Patch = &grader.Patch{Line: line, Delete: 1, Insert: []string{want.Fix}}
@@ -133,6 +133,16 @@ func TestIntegrationLocatePythonLeavesFilesAloneWithoutASandbox(t *testing.T) {
 		t.Errorf("the file has %q, %v", text, err)
 	}
 	if !slices.ContainsFunc(result.Locations, func(l grader.Location) bool { return l.Line == line }) || result.SearchNote != "" {
+		t.Errorf("got %+v and the note %q, want line %d", result.Locations, result.SearchNote, line)
+	}
+}
+
+func TestIntegrationLocatePythonWaitsForASlowLibrary(t *testing.T) {
+	tier.Integration(t)
+	library := writeTempFile(t, "slow.py", "import time\nend = time.process_time() + 0.3\nwhile time.process_time() < end: pass")
+	planted, line := plant(t, "import slow\n"+readSubmission(t, "course/accepted/main.py"), "if offset >= hw:", "if offset > hw:")
+	result := locateAtLevel(t, runner.LevelNone, "course", fileSubmission(t, "leader.py", planted), fmt.Sprintf("import sys\nsys.path.append(%q)\nimport os\ndel os.fork", library))
+	if !slices.ContainsFunc(result.Locations, func(l grader.Location) bool { return l.Line == line }) {
 		t.Errorf("got %+v and the note %q, want line %d", result.Locations, result.SearchNote, line)
 	}
 }

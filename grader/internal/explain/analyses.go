@@ -16,6 +16,7 @@ var analyses = []*analysis{
 	varyingOutput,       // unless mistakes are certain; if the output varies, nothing follows
 	likelyMistakes,      // after a wrong reply, without a timeout, unless mistakes are certain
 	exactHints,          // if the named faults reproduce every run
+	otherDefault,        // likewise
 	brokenRules,         // if it printed anything, without a timeout, unless mistakes are certain; needs a track with a judge
 	tracesOfFaults,      // if faults are named
 	nextStage,           // unless a rule is broken
@@ -23,7 +24,11 @@ var analyses = []*analysis{
 	smallestTrace,       // if no fault has a trace yet
 	traceOfResidual,     // if there are unexplained failures, unless the program is unfinished
 	causesOfRules,       // if a rule is broken
+	examplesOfRules,     // likewise
 
 	// For a program that fails a case or an unscored trace:
 	failureCondition, // if a failure is unexplained, unless the program is unfinished
+
+	// For any program:
+	lastLead, // if an earlier check had a finding; last, so that its run changes no other finding
 }

@@ -107,3 +107,30 @@ func TestAProgramThatFailedIsRunOnTheProbesToo(t *testing.T) {
 		}
 	}
 }
+
+func TestTheLastLeadIsGoneOnlyIfItsTracePasses(t *testing.T) {
+	const atLimit = "LAG_MAX 2\nMIN_ISR 1\nREPLICAS 5 6\nt=2 STATUS\n"
+	for _, test := range []struct {
+		mistake, input string
+		want           bool
+	}{{"shrink-at-limit", atLimit, false}, {"hw-decreases", atLimit, true}, {"hw-decreases", "damaged", false}} {
+		p := passOf(t, programOf(rulesWith(test.mistake)))
+		p.LastLead.Input = test.input
+		if err := lastLead.run(t.Context(), p); err != nil || p.LastLeadIsGone != test.want {
+			t.Errorf("%+v: got %v, %v", test, p.LastLeadIsGone, err)
+		}
+	}
+}
+
+func TestTheExampleOfARuleHasNoNeedlessStatus(t *testing.T) {
+	p := passOf(t, programOf(rulesWith("no-second-branch")))
+	for _, a := range []*analysis{brokenRules, examplesOfRules} {
+		if err := a.run(t.Context(), p); err != nil {
+			t.Fatal(err)
+		}
+	}
+	rule := result.Result{Rules: p.Rules}.BrokenRules()[0]
+	if rule.Example == nil || strings.Count(rule.Example.Trace, "STATUS") != 1 || rule.Example.Actual[0] == rule.Example.Expected[0] {
+		t.Errorf("the example of %s is %+v, want one STATUS with a wrong reply", rule.ID, rule.Example)
+	}
+}

@@ -11,33 +11,43 @@ import (
 
 var causesOfRules = &analysis{
 	name: "causes of rules",
-	doc:  "places each mistake that the program shows, and each edit, under the rule that it breaks",
+	doc:  "finds the shown mistakes and the edits that break each rule on the trace on which the program breaks it",
 	when: (*pass).breaksRules,
 	run: func(_ context.Context, p *pass) error {
+		var keys []string
+		var mutations diagnosis.Hypothesis
 		for _, claim := range trial.Filter(p.Mistakes, result.Claim.IsShown) {
-			p.placeUnderRule(p.Rules, claim.ID, p.mutationOf(claim))
+			keys, mutations = append(keys, claim.ID), append(mutations, p.mutationOf(claim))
 		}
 		for i, edit := range p.edits {
-			p.placeUnderRule(p.Rules, result.BehaviorKey(i), edit)
+			keys, mutations = append(keys, result.BehaviorKey(i)), append(mutations, edit)
+		}
+		for i, rule := range p.Rules {
+			if rule.State != result.RuleBroken {
+				continue
+			}
+			c, err := p.CounterexampleCase(rule.Counterexample)
+			if err != nil {
+				return err
+			}
+			for j, mutation := range mutations {
+				if p.modelBreaks(diagnosis.Hypothesis{mutation}, c, rule.ID) {
+					p.Rules[i].Faults = append(p.Rules[i].Faults, keys[j])
+				}
+			}
+			if p.Rules[i].Faults == nil && p.exact && p.modelBreaks(p.named, c, rule.ID) { // it takes several together
+				p.Rules[i].Faults = keys
+			}
 		}
 		return nil
 	},
 }
 
-// placeUnderRule adds a fault to the first broken rule that its mutation would break too.
-func (p *pass) placeUnderRule(rules []result.Rule, key string, mutation diagnosis.Mutation) {
-	var runs []trial.Run
-	for _, c := range p.RuleCases() {
-		lines := slices.Clone(p.Engine().Lines(diagnosis.Hypothesis{mutation}, c.Trace))
-		for i := range lines {
-			lines[i] = p.exercise.InDialect(lines[i])
-		}
-		runs = append(runs, trial.Run{Case: c, Comparison: trial.Comparison{Lines: lines}})
+// modelBreaks reports whether the reference with some mutations breaks a rule on a case.
+func (p *pass) modelBreaks(model diagnosis.Hypothesis, c trial.Case, rule string) bool {
+	lines := slices.Clone(p.Engine().Lines(model, c.Trace))
+	for i := range lines {
+		lines[i] = p.exercise.InDialect(lines[i])
 	}
-	for _, broken := range (result.Result{Rules: p.JudgeRules(runs)}).BrokenRules() {
-		if at := slices.IndexFunc(rules, func(rule result.Rule) bool { return rule.ID == broken.ID && rule.State == result.RuleBroken }); at >= 0 {
-			rules[at].Faults = append(rules[at].Faults, key)
-			return
-		}
-	}
+	return p.BreaksRule(trial.Run{Case: c, Comparison: trial.Comparison{Lines: lines}}, rule)
 }

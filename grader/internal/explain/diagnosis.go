@@ -12,6 +12,8 @@ type Diagnosis struct {
 	Mistakes       []result.Claim
 	Rules          []result.Rule
 	Behavior       []result.Behavior
+	Findings       []result.Finding
+	LastLeadIsGone bool
 	NotBegun       []string
 	PrintsTheSame  [][]string
 	Likeness       []string
@@ -35,6 +37,7 @@ func (d Diagnosis) AddTo(r result.Result) result.Result {
 	r.Mistakes, r.Rules, r.Behavior, r.NotBegun = append([]result.Claim{}, d.Mistakes...), d.Rules, d.Behavior, d.NotBegun
 	r.PrintsTheSame, r.Likeness, r.Explained, r.FailsWhen = d.PrintsTheSame, d.Likeness, d.Explained, d.FailsWhen
 	r.Remaining, r.Step, r.Counterexample, r.Flaky, r.EndedByClock = d.Remaining, d.Step, d.Counterexample, d.Flaky, d.EndedByClock
+	r.Findings, r.LastLeadIsGone = d.Findings, d.LastLeadIsGone
 	if d.Error != "" {
 		r.Error = d.Error
 	}

@@ -18,11 +18,12 @@ type Input struct {
 	Runs     []trial.Run   // the program's runs on them
 	Scored   result.Result // the result of the runs
 	FailFast bool          // the runs end at the first failure
+	LastLead result.Lead   // of an earlier check; it may be the zero value
 	*Experimenter
 	Tell func(phase string) // reports progress
 }
 
-// An analysis adds one kind of finding to a pass. It may use the findings of earlier analyses, but must work without them.
+// An analysis adds one kind of finding to a pass, as a rule by [pass.report]. It may use the findings of earlier analyses, but must work without them.
 type analysis struct {
 	name, doc string
 	when      func(*pass) bool

@@ -46,14 +46,18 @@ func TestTheListSaysWhatRuns(t *testing.T) {
 	var all []string
 	want := map[string]string{
 		"right":    "unscored traces",
-		"mistaken": "debug prints, probes, absent header, certain mistakes, exact hints, traces of faults, next stage",
+		"mistaken": "debug prints, probes, absent header, certain mistakes, exact hints, other default, traces of faults, next stage",
 		"crashing": "debug prints, absent header, varying output, next stage, smallest trace, condition",
 		"chatty":   "debug prints, smallest trace",
 		"flaky":    "debug prints, probes, absent header, certain mistakes, varying output",
 	}
 	for name, program := range samplePrograms() {
 		var ran []string
-		if _, err := explainWith(t.Context(), inputOf(t, program, 150), recorded(analyses, &ran)); err != nil {
+		in := inputOf(t, program, 150)
+		if name == "unknown" {
+			in.LastLead.Input = "LAG_MAX 2\nMIN_ISR 1\nREPLICAS 5 6\nt=2 STATUS\n"
+		}
+		if _, err := explainWith(t.Context(), in, recorded(analyses, &ran)); err != nil {
 			t.Fatal(err)
 		}
 		if got := strings.Join(ran, ", "); want[name] != "" && got != want[name] {

@@ -82,6 +82,12 @@ func (x *Exercise) BreaksRule(run trial.Run, id string) bool {
 	return slices.ContainsFunc(x.exercise.Judge.Steps(run.Trace, run.Lines), func(step gen.Step) bool { return step.Rule == id && step.Broken != "" })
 }
 
+// KeepsRule reports whether the last reply of a run tests the rule, and no step breaks it.
+func (x *Exercise) KeepsRule(run trial.Run, id string) bool {
+	tests := func(step gen.Step) bool { return step.Rule == id && step.Reply == len(run.Expected)-1 }
+	return slices.ContainsFunc(x.exercise.Judge.Steps(run.Trace, run.Lines), tests) && !x.BreaksRule(run, id)
+}
+
 // clearerStep orders the steps that break a rule: by stage, then those that a right program's reply contradicts, then
 // those that are the first wrong line, then the early ones.
 func clearerStep(a, b judgedStep) int {

@@ -40,6 +40,15 @@ func newPass(in Input) *pass {
 	return p
 }
 
+// report adds a finding, which every format prints and no later analysis changes. The run, which may be nil, becomes
+// its trace unless it is hidden or has no wrong line.
+func (p *pass) report(finding result.Finding, run *trial.Run) {
+	if run != nil && !run.Hidden && isReducible(*run) {
+		finding.Counterexample = newCounterexample(run, result.Reduced)
+	}
+	p.Findings = append(p.Findings, finding)
+}
+
 func (p *pass) passed() bool { return p.Scored.Verdict == result.Accepted }
 
 // isWrong reports whether the program fails a case, for a reason that is still worth looking for.
@@ -70,10 +79,10 @@ func (p *pass) shownFaults() diagnosis.Hypothesis {
 	return named
 }
 
-// examples returns the traces of the faults, apart from those of broken rules.
+// examples returns the traces of the faults, apart from those of broken rules and of [pass.report].
 func (p *pass) examples() []result.Example {
 	r := p.AddTo(result.Result{})
-	r.Rules = nil
+	r.Rules, r.Findings = nil, nil
 	return r.Examples()
 }
 

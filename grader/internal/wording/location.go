@@ -65,6 +65,8 @@ func LocationText(r result.Result, location result.Location) string {
 	switch {
 	case location.Evidence == result.EvidenceEdit:
 		return editText(r, location)
+	case location.Evidence == result.EvidencePartial:
+		return fmt.Sprintf("%s fixes %d of the %d traces that fail, so the fault may be there", changeText(r, location), location.Fixed, location.Failed)
 	case location.Evidence == result.EvidenceWarning:
 		return "A compiler warning on " + line + " may point to the fault (" + Clip(Visible(location.Message), MaxExcerpt) + ")"
 	case location.Evidence == result.EvidenceCrash && location.Message != "":
@@ -84,16 +86,28 @@ func lineText(result result.Result, location result.Location) string {
 	return line
 }
 
+// changeText says what kind of change was tried, but not what the line became.
+func changeText(r result.Result, location result.Location) string {
+	change := cmp.Or(map[string]string{
+		result.ChangeMove:         "Moving a statement on %s",
+		result.ChangeRemove:       "Removing a statement on %s",
+		result.ChangeIndent:       "Changing the indentation of %s",
+		result.ChangeGlobal:       "Declaring the variable on %s global",
+		result.SubjectComparison:  "Changing a comparison on %s",
+		result.SubjectCondition:   "Changing a condition on %s",
+		result.SubjectLoop:        "Changing the loop on %s",
+		result.SubjectName:        "Changing a name on %s",
+		result.SubjectType:        "Changing a type on %s",
+		result.SubjectDeclaration: "Changing a declaration on %s",
+		result.SubjectExpression:  "Changing an expression on %s",
+	}[cmp.Or(location.Change, location.Subject)], "Changing %s") // results of releases up to 1.5.0 have no subject
+	return fmt.Sprintf(change, lineText(r, location))
+}
+
 // editText describes a location that was found by trying small changes to the source. It says what kind
 // of change helped and what was seen then.
 func editText(r result.Result, location result.Location) string {
-	change := cmp.Or(map[string]string{
-		result.ChangeMove:   "Moving a statement on %s",
-		result.ChangeRemove: "Removing a statement on %s",
-		result.ChangeIndent: "Changing the indentation of the statement on %s",
-		result.ChangeGlobal: "Declaring the variable on %s global",
-	}[location.Change], "A small change on %s")
-	text := fmt.Sprintf(change, lineText(r, location))
+	text := changeText(r, location)
 	for _, other := range r.Locations {
 		if location.Joint && other.Joint && (other.File != location.File || other.Line != location.Line) { // both edits are needed
 			text += ", together with the change on " + lineText(r, other) + ","

@@ -113,7 +113,11 @@ func Note(result result.Result) string {
 	if len(result.LeftOut) > 0 {
 		notes = append(notes, "other attempts or older versions were left out: "+strings.Join(result.LeftOut, ", "))
 	}
-	return strings.Join(append(notes, result.Hints...), "; ")
+	notes = append(notes, result.Hints...)
+	for _, finding := range result.Findings {
+		notes = append(notes, finding.Title)
+	}
+	return strings.Join(notes, "; ")
 }
 
 // StageProgress returns the fraction that a stage's progress bar shows: the points earned out of the

@@ -96,6 +96,23 @@ func (f File) SwapScore(result grader.Result) (last grader.Points, known bool) {
 	return last, known
 }
 
+// Lead returns the first finding of the last check, or the zero value.
+func (f File) Lead() (lead grader.Lead) {
+	if text, err := os.ReadFile(f.leadPath()); f == "" || err != nil || json.Unmarshal(text, &lead) != nil {
+		return grader.Lead{}
+	}
+	return lead
+}
+
+// SaveLead records the first finding of a check. Like Save, it ignores errors.
+func (f File) SaveLead(lead grader.Lead) {
+	if text, err := json.Marshal(lead); f != "" && err == nil {
+		_ = osfile.WriteFile(f.leadPath(), text, 0o600)
+	}
+}
+
+func (f File) leadPath() string { return string(f) + ".lead" }
+
 // isOptional reports whether a case is in the suite only when a flag asks for it.
 func isOptional(name string) bool {
 	return strings.HasPrefix(name, config.ExamPart+"/") || strings.HasPrefix(name, config.RandomPart+"/")

@@ -13,7 +13,7 @@ import (
 
 // The ids of the hints that other packages act on.
 const (
-	DebugPrint  = "debug-print"
+	DebugPrint  = result.DebugPrint
 	NoOutput    = "no-output"
 	DoesNotExit = "does-not-exit"
 )

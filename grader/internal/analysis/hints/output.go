@@ -203,6 +203,6 @@ func timeOf(reply string) string {
 }
 
 func repeatsBroker(r *trial.Run) (string, bool) {
-	return r.FieldWithDuplicate + " names the same broker twice",
+	return "the field " + r.FieldWithDuplicate + " names the same broker twice",
 		r.Verdict == result.WrongAnswer && r.FieldWithDuplicate != ""
 }

@@ -15,7 +15,7 @@ type level int
 const (
 	useless        level = iota
 	fixesTrace           // too little to report, but a second edit may complete it
-	removesFinding       // see Goal.Rule and Goal.Unaffected
+	removesFinding       // see Target
 	passesStages
 	passesAll
 )
@@ -24,13 +24,20 @@ const (
 type candidate struct {
 	edits       []edit
 	level       level
-	held        int    // the number of rules that hold; it is not counted if every case passes
-	failing     int    // a case that still fails
-	secondFault string // the key of the fault that the second edit belongs to, or ""
+	held        int          // the number of rules that hold; it is not counted if every case passes
+	failing     int          // a case that still fails
+	target      int          // the index of the first target that the first edit fixes
+	secondFault string       // the key of the fault that the second edit belongs to, or ""
+	passed      map[int]bool // of the cases that were run
 }
 
 // compare is positive if a is better than b.
-func compare(a, b candidate) int { return cmp.Or(int(a.level-b.level), a.held-b.held) }
+func compare(a, b candidate) int {
+	if a.level == removesFinding && b.level == removesFinding && a.target != b.target {
+		return b.target - a.target
+	}
+	return cmp.Or(int(a.level-b.level), a.held-b.held)
+}
 
 // An assessment runs one edited program, on no case twice. After an error every case counts as failed.
 type assessment struct {
@@ -41,21 +48,22 @@ type assessment struct {
 	err    error
 }
 
-func (s *search) assess(ctx context.Context, edits []edit, exact bool) (candidate, error) {
+func (s *search) assess(ctx context.Context, edits []edit, target int, exact bool) (candidate, error) {
 	a := &assessment{search: s, edits: edits, exact: exact, passed: map[int]bool{}}
-	c := a.candidate(ctx)
+	c := a.candidate(ctx, s.Targets[target])
+	c.edits, c.target, c.passed = edits, target, a.passed
 	if a.err != nil {
 		return candidate{}, a.err
 	}
 	return c, nil
 }
 
-func (a *assessment) candidate(ctx context.Context) candidate {
+func (a *assessment) candidate(ctx context.Context, target Target) candidate {
 	passesEach := func(cases []int) bool { return a.firstFailure(ctx, cases) == noTrace }
-	if !passesEach(a.Passed) || a.Rule == "" && !passesEach([]int{a.target}) {
+	if !passesEach(a.Passed) || target.Rule == "" && !passesEach([]int{target.Case}) {
 		return candidate{}
 	}
-	c := candidate{edits: a.edits, level: fixesTrace, failing: a.firstFailure(ctx, a.casesOf(a.Stages))}
+	c := candidate{level: fixesTrace, failing: a.firstFailure(ctx, a.casesOf(a.Stages))}
 	stagesPass := c.failing == noTrace
 	if stagesPass {
 		c.failing = a.firstFailure(ctx, a.casesOf(nil))
@@ -73,9 +81,9 @@ func (a *assessment) candidate(ctx context.Context) candidate {
 	case !rules.keep(a.unedited):
 	case stagesPass:
 		c.level = passesStages
-	case a.Rule != "" && rules.held[a.Rule] && !rules.disable(a.unedited):
+	case target.Rule != "" && rules.held[target.Rule] && !rules.disable(a.unedited):
 		c.level = removesFinding
-	case a.Unaffected != nil && passesEach(a.Unaffected):
+	case target.Unaffected != nil && passesEach(target.Unaffected):
 		c.level = removesFinding
 	}
 	return c

@@ -28,23 +28,15 @@ func OutOfTime(budget time.Duration) string {
 	return fmt.Sprintf("%s; set ISRGRADE_LOCATE_TIME=%dm.", note, min(60, 2+int(2*budget.Minutes())))
 }
 
-// A meter ends a search once the runs of its runners have used some CPU time. Unlike a deadline, it lets a busy machine
-// find the same lines.
-type meter struct {
-	left   atomic.Int64 // nanoseconds
-	cancel context.CancelFunc
-}
-
+// A meteredRunner adds up the CPU time of its runs. Unlike a deadline, a limit on that lets a busy machine find the same lines.
 type meteredRunner struct {
 	runner.Runner
-	*meter
+	used *atomic.Int64 // nanoseconds
 }
 
 func (r meteredRunner) Run(ctx context.Context, spec runner.Spec, input []byte, limits runner.Limits) (runner.Outcome, error) {
 	outcome, err := r.Runner.Run(ctx, spec, input, limits)
-	if r.left.Add(-int64(outcome.CPU)) < 0 {
-		r.cancel()
-	}
+	r.used.Add(int64(outcome.CPU))
 	return outcome, err
 }
 

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"isrgrade/grader/internal/trial"
 	"isrgrade/runner"
 )
 
@@ -57,12 +58,18 @@ func (busyRunner) Run(context.Context, runner.Spec, []byte, runner.Limits) (runn
 	return runner.Outcome{CPU: time.Second}, nil
 }
 
-func TestTheShortBudgetCountsCPUTime(t *testing.T) {
-	ctx, cancel := context.WithCancel(t.Context())
-	defer cancel()
-	r, runs := meteredRunner{busyRunner{}, &meter{cancel: cancel}}, 0
-	for r.left.Store(int64(5 * time.Second)); ctx.Err() == nil && runs < 100; runs++ {
-		_, _ = r.Run(ctx, runner.Spec{}, nil, runner.Limits{})
+func TestTheShortBudgetCountsCPUTimeAndEndsOnlyTheScreening(t *testing.T) {
+	source := &textSource{TextSearch: TextSearch{Goal: Goal{CPU: 5 * time.Second}}}
+	r, runs := meteredRunner{busyRunner{}, &source.used}, 0
+	for source.runners = []runner.Runner{r}; !source.isOutOfCPU() && runs < 100; runs++ {
+		_, _ = r.Run(t.Context(), runner.Spec{}, nil, runner.Limits{})
+	}
+	if _, err := source.screen(t.Context(), nil, []edit{{}}, nil, nil); !errors.Is(err, errOutOfCPU) {
+		t.Errorf("a further edit was screened: %v", err)
+	}
+	source.all = make([]trial.Case, 1)
+	if rejected, err := source.firstRejected(t.Context(), nil, exactRun, []int{0}, func(run) bool { return true }); rejected != noTrace || err != nil {
+		t.Errorf("a program that is already built could not be run: %d, %v", rejected, err)
 	}
 	if runs != 6 {
 		t.Errorf("five seconds ended after %d runs", runs)

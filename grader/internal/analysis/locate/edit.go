@@ -78,6 +78,9 @@ func (s sources) location(e edit) grader.Location {
 	}
 	source := trial.Shortened(strings.TrimRight(strings.Split(text, "\n")[e.Line-1], "\r"))
 	location := grader.Location{File: e.File, Line: e.Line, Evidence: grader.EvidenceEdit, Change: e.Change, Source: source, Patch: patch}
+	if e.Change == "" {
+		location.Subject = subjectOf(text[start:end], strings.Join(patch.Insert, "\n"))
+	}
 	switch {
 	case e.Note != "":
 		location.Fix = source + "  # " + e.Note

@@ -16,17 +16,23 @@ type Goal struct {
 	Strict bool          // require the exact output format
 	CPU    time.Duration // for trying edits, on each processor that the search uses; 0 means no limit
 	// Cases lists the traces on which edits are tried. The program can read them, so none may be hidden. Each of the
-	// first shows the fault with the key Faults[i]; see [grader.Example]. The search aims at the very first.
+	// first shows the fault with the key Faults[i]; see [grader.Example].
 	Cases  []trial.Case
 	Faults []string
+	// Targets are the findings that the search aims at, the most important first. Without any, it aims at a failing case.
+	Targets []Target
 	// Passed holds the indices of the cases that the program passes. An edit must break none of them.
 	Passed []int
+	// An edit counts if it makes every case pass. If it breaks no rule that held, it also counts if the cases of
+	// these stages pass, or as a target says.
+	Stages []string
+}
 
-	// An edit counts if it makes every case pass. Each of the other fields, if set, gives a further way to count for an
-	// edit that breaks no rule that held.
-	Stages     []string // the cases of these stages pass
-	Rule       string   // the broken rule with this id holds
-	Unaffected []int    // these cases pass: those that the program's other faults do not affect
+// A Target is a finding whose trace an edit must fix. With Rule or Unaffected, the edit counts although other faults remain.
+type Target struct {
+	Case       int    // the index of its trace
+	Rule       string // the id of the broken rule that must hold
+	Unaffected []int  // the cases that must pass: those that the program's other faults do not affect
 }
 
 // Findings is what a search observed by running a program and edited copies of it. The zero value means that nothing
@@ -71,12 +77,31 @@ func (g Goal) passes(r run) bool {
 	return r.endedWell && trial.Compare(c.Trace, c.Expected, output, g.Strict || c.Public).FirstDiff == nil
 }
 
-// removesFinding reports whether a run no longer shows the finding. On a rule's trace, other faults may still spoil the output.
+// removesFinding reports whether a run no longer shows the finding of its trace. On a rule's trace, other faults may still
+// spoil the output.
 func (g Goal) removesFinding(r run) bool {
-	if g.Rule == "" {
+	at := slices.IndexFunc(g.Targets, func(t Target) bool { return t.Case == r.trace })
+	if at < 0 || g.Targets[at].Rule == "" {
 		return g.passes(r)
 	}
 	judged := trial.Run{Case: g.Cases[r.trace]}
 	judged.Judge(r.output, false /* strict */)
-	return len(judged.Lines) >= len(judged.Expected) && !g.Suite.BreaksRule(judged, g.Rule)
+	return len(judged.Lines) >= len(judged.Expected) && !g.Suite.BreaksRule(judged, g.Targets[at].Rule)
+}
+
+// targetCases returns the indices of the traces of the targets.
+func (g Goal) targetCases() []int {
+	var indices []int
+	for _, t := range g.Targets {
+		indices = append(indices, t.Case)
+	}
+	return indices
+}
+
+// faultOf returns the key of the fault that a trace shows, or "".
+func (g Goal) faultOf(trace int) string {
+	if trace < 0 || trace >= len(g.Faults) {
+		return ""
+	}
+	return g.Faults[trace]
 }

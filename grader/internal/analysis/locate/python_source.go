@@ -57,8 +57,8 @@ func (p *pythonSource) search(ctx context.Context, goal Goal) ([]grader.Location
 	}
 	cases := goal.casesOf(nil)
 	failing := cases[:len(goal.Faults)]
-	if len(failing) == 0 && s.target != noTrace {
-		failing = []int{s.target}
+	if len(failing) == 0 {
+		failing = s.targetCases()
 	}
 	if len(s.all) == len(goal.Cases) { // variables are recognized only in the simple state of a track with a judge
 		failing = nil
@@ -69,10 +69,10 @@ func (p *pythonSource) search(ctx context.Context, goal Goal) ([]grader.Location
 
 func (p *pythonSource) hasQuickRuns() bool { return true }
 
-func (p *pythonSource) fixingEdits(_ context.Context, round int, base []edit, target int, accept func(run) bool) iter.Seq2[edit, error] {
+func (p *pythonSource) fixingEdits(_ context.Context, round int, base []edit, targets []int, accept func(run) bool) iter.Seq2[edit, error] {
 	return func(yield func(edit, error) bool) {
 		for {
-			reply, err := p.ask(pythonQuestion{Ask: "next", Round: round, Traces: []int{target}}, base, []int{target}, accept)
+			reply, err := p.ask(pythonQuestion{Ask: "next", Round: round, Traces: targets}, base, targets, accept)
 			if err == nil && reply.Edit != nil {
 				err = p.validate(reply.Edit)
 			}

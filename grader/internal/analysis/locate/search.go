@@ -10,11 +10,12 @@ import (
 )
 
 // This file is generate-and-validate program repair, limited to two edits. It tries each small edit of the source on the
-// trace of the first finding, and assesses the few that fix it. If none makes every case pass, it looks for a second
+// traces of the first findings, and assesses the few that fix one. If none makes every case pass, it looks for a second
 // edit on top of those that help most.
 
 const (
 	rounds          = 4 // the edits come in rounds, the likeliest first
+	wideRounds      = 2 // the later rounds are so large that they aim only at the first target
 	maxPairSearches = 2 // for how many first edits a second one is sought
 )
 
@@ -24,8 +25,8 @@ const quickRun, exactRun = false, true
 // An editSource lists the edits of one program and runs edited copies of it. An error, such as that of a deadline, ends
 // the search.
 type editSource interface {
-	// fixingEdits yields the edits of a round with which, on top of base, a quick run on the target trace is accepted.
-	fixingEdits(ctx context.Context, round int, base []edit, target int, accept func(run) bool) iter.Seq2[edit, error]
+	// fixingEdits yields the edits of a round with which, on top of base, a quick run on one of the targets is accepted.
+	fixingEdits(ctx context.Context, round int, base []edit, targets []int, accept func(run) bool) iter.Seq2[edit, error]
 	// firstRejected runs an edited program on traces until a run is not accepted, and returns that trace or noTrace.
 	// A program that does not compile is rejected at once. Calls of accept do not overlap.
 	firstRejected(ctx context.Context, edits []edit, exact bool, traces []int, accept func(run) bool) (int, error)
@@ -40,9 +41,10 @@ type search struct {
 	Goal
 	source editSource
 	files  sources
+	// maySuspect enables partial.go. In Python so many edits fix one trace that counting would leave no time for a pair.
+	maySuspect bool
 
 	all      []trial.Case // see Goal.traces
-	target   int          // the trace that shows the finding
 	refuting []int        // the cases that edited programs have failed, the latest first
 	unedited *ruleVerdicts
 
@@ -50,6 +52,7 @@ type search struct {
 	helpful   []candidate // the single edits that help most, whether or not they count
 	deletions []candidate // those that would count if they were no deletions
 	searched  map[pairSearch]bool
+	partial   partialFixes
 }
 
 type pairSearch struct {
@@ -60,12 +63,27 @@ type pairSearch struct {
 // find runs the search, and returns the lines that it has found before any error.
 func (s *search) find(ctx context.Context) ([]grader.Location, error) {
 	s.all, s.searched = s.traces(), map[pairSearch]bool{}
-	targets := s.casesOf(s.Stages)
-	if len(s.Faults) > 0 {
-		targets = []int{0}
+	traces := s.targetCases()
+	if traces == nil {
+		traces = s.casesOf(s.Stages)
 	}
-	var err error
-	if s.target, err = s.source.firstRejected(ctx, nil, exactRun, targets, s.removesFinding); err != nil || s.target == noTrace {
+	failing, err := s.source.firstRejected(ctx, nil, exactRun, traces, s.removesFinding)
+	if err != nil || failing == noTrace {
+		return nil, err
+	}
+	if s.Targets == nil {
+		s.Targets = []Target{{Case: failing}}
+	}
+	// An edit must not be credited with a trace that the program passes anyway.
+	s.Targets = slices.DeleteFunc(slices.Clone(s.Targets), func(t Target) bool {
+		if err != nil || t.Case <= failing {
+			return t.Case < failing
+		}
+		var rejected int
+		rejected, err = s.source.firstRejected(ctx, nil, exactRun, []int{t.Case}, s.removesFinding)
+		return rejected == noTrace
+	})
+	if err != nil {
 		return nil, err
 	}
 	err = s.run(ctx)
@@ -77,10 +95,11 @@ func (s *search) run(ctx context.Context) error {
 		if err := s.trySingles(ctx, round); err != nil || s.best.level == passesAll {
 			return err
 		}
-		if s.best.level >= removesFinding && s.Rule == "" { // the rules are a weak test, so a better edit may follow
+		helpsFirst := s.best.level > removesFinding || s.best.level == removesFinding && s.best.target == 0
+		if helpsFirst && s.Targets[0].Rule == "" { // the rules are a weak test, so a better edit may follow
 			break
 		}
-		if s.best.level >= removesFinding || round == 0 {
+		if helpsFirst || round == 0 {
 			continue
 		}
 		if err := s.tryPairs(ctx, round); err != nil || s.best.level >= passesStages {
@@ -94,17 +113,43 @@ func (s *search) run(ctx context.Context) error {
 }
 
 func (s *search) trySingles(ctx context.Context, round int) error {
-	for e, err := range s.source.fixingEdits(ctx, round, nil, s.target, s.removesFinding) {
+	traces := s.targetCases()
+	if round >= wideRounds {
+		traces = traces[:1]
+	}
+	for e, err := range s.source.fixingEdits(ctx, round, nil, traces, s.removesFinding) {
 		if err != nil {
 			return err
 		}
-		c, err := s.try(ctx, []edit{e}, func(c candidate) bool { return c.level >= removesFinding })
-		if err != nil || s.best.level == passesAll {
+		if err := s.trySingle(ctx, e); err != nil || s.best.level == passesAll {
 			return err
 		}
-		s.remember(c)
 	}
 	return ctx.Err()
+}
+
+func (s *search) trySingle(ctx context.Context, e edit) error {
+	edits, target := []edit{e}, 0
+	for ; target < len(s.Targets)-1; target++ { // the edit is known to fix one of them
+		rejected, err := s.source.firstRejected(ctx, edits, quickRun, []int{s.Targets[target].Case}, s.removesFinding)
+		if err != nil {
+			return err
+		}
+		if rejected == noTrace {
+			break
+		}
+	}
+	c, err := s.try(ctx, edits, target, func(c candidate) bool { return c.level >= removesFinding })
+	if err != nil {
+		return err
+	}
+	if target == 0 { // the search for a pair is too costly to spend on a later finding
+		s.remember(c)
+	}
+	if s.best.edits != nil || !s.maySuspect {
+		return nil
+	}
+	return s.tryAsPartial(ctx, c)
 }
 
 // remember keeps a single edit as the first of a pair if it is among the most helpful, and the best on its line.
@@ -142,14 +187,14 @@ func (s *search) trySeconds(ctx context.Context, first candidate, round int) (fo
 	counts := func(c candidate) bool {
 		return c.level == passesAll || c.level == passesStages && s.best.level < passesStages && c.held > first.held
 	}
-	for e, err := range s.source.fixingEdits(ctx, round, first.edits, first.failing, s.passes) {
+	for e, err := range s.source.fixingEdits(ctx, round, first.edits, []int{first.failing}, s.passes) {
 		if err != nil {
 			return false, err
 		}
 		if s.files.overlap(first.edits[0], e) {
 			continue
 		}
-		if _, err := s.try(ctx, []edit{first.edits[0], e}, counts); err != nil {
+		if _, err := s.try(ctx, []edit{first.edits[0], e}, first.target, counts); err != nil {
 			return false, err
 		}
 		if len(s.best.edits) > 1 {
@@ -160,11 +205,11 @@ func (s *search) trySeconds(ctx context.Context, first candidate, round int) (fo
 }
 
 // try assesses edits. It keeps them if they count, in exact runs too, and are better than the best so far.
-func (s *search) try(ctx context.Context, edits []edit, counts func(candidate) bool) (candidate, error) {
+func (s *search) try(ctx context.Context, edits []edit, target int, counts func(candidate) bool) (candidate, error) {
 	isBetter := func(c candidate) bool { return counts(c) && compare(c, s.best) > 0 }
-	c, err := s.assess(ctx, edits, quickRun)
+	c, err := s.assess(ctx, edits, target, quickRun)
 	if err == nil && isBetter(c) && s.source.hasQuickRuns() {
-		c, err = s.assess(ctx, edits, exactRun)
+		c, err = s.assess(ctx, edits, target, exactRun)
 	}
 	if c = s.withoutDeletion(c); err == nil && isBetter(c) {
 		s.best = c
@@ -183,7 +228,7 @@ func (s *search) withoutDeletion(c candidate) candidate {
 		return s.files.overlap(deletion.edits[0], last) && compare(c, deletion) <= 0
 	}
 	if slices.ContainsFunc(c.edits, func(e edit) bool { return e.Change == grader.ChangeRemove }) {
-		s.deletions = append(s.deletions, candidate{edits: []edit{last}, level: c.level, held: c.held})
+		s.deletions = append(s.deletions, candidate{edits: []edit{last}, level: c.level, held: c.held, target: c.target})
 	} else if !slices.ContainsFunc(s.deletions, disables) {
 		return c
 	}
@@ -193,8 +238,11 @@ func (s *search) withoutDeletion(c candidate) candidate {
 
 // findSecondFault finds the fault whose trace the second edit of a pair makes pass alone.
 func (s *search) findSecondFault(ctx context.Context, pair *candidate) error {
-	for trace := 1; trace < len(s.Faults); trace++ {
-		failing, err := s.source.firstRejected(ctx, pair.edits[1:], quickRun, []int{trace}, s.passes)
+	for trace := range s.Faults {
+		if trace == s.Targets[pair.target].Case {
+			continue
+		}
+		failing, err := s.source.firstRejected(ctx, pair.edits[1:], quickRun, []int{trace}, s.removesFinding)
 		if err != nil {
 			return err
 		}
@@ -207,12 +255,15 @@ func (s *search) findSecondFault(ctx context.Context, pair *candidate) error {
 }
 
 func (s *search) locations() []grader.Location {
+	if s.best.edits == nil {
+		return s.partialLocations()
+	}
 	var locations []grader.Location
 	for i, e := range s.best.edits {
 		location := s.files.location(e)
 		location.Joint, location.Fault = len(s.best.edits) > 1, s.best.secondFault
-		if i == 0 && len(s.Faults) > 0 {
-			location.Fault = s.Faults[0]
+		if i == 0 {
+			location.Fault = s.faultOf(s.Targets[s.best.target].Case)
 		}
 		switch s.best.level {
 		case passesStages:

@@ -35,11 +35,14 @@ func nameOf(edits []edit) string {
 
 func (f fakeSource) hasQuickRuns() bool { return true }
 
-func (f fakeSource) fixingEdits(ctx context.Context, round int, base []edit, target int, accept func(run) bool) iter.Seq2[edit, error] {
+func (f fakeSource) fixingEdits(ctx context.Context, round int, base []edit, targets []int, accept func(run) bool) iter.Seq2[edit, error] {
 	return func(yield func(edit, error) bool) {
 		for _, e := range f.edits {
-			rejected, _ := f.firstRejected(ctx, append(slices.Clone(base), e), quickRun, []int{target}, accept)
-			if round == 0 && rejected == noTrace && !yield(e, nil) {
+			fixes := func(target int) bool {
+				rejected, _ := f.firstRejected(ctx, append(slices.Clone(base), e), quickRun, []int{target}, accept)
+				return rejected == noTrace
+			}
+			if round == 0 && slices.ContainsFunc(targets, fixes) && !yield(e, nil) {
 				return
 			}
 		}
@@ -87,7 +90,7 @@ func TestSearch(t *testing.T) {
 		{"a removal that leaves a fault does not count, nor what disables the statement", map[string][]int{"[4]": {1}, "[5]": {1}}, "", "", []int{0, 3}},
 		{"an edit of another fault does not count", map[string][]int{"[3]": {0}}, "", "", []int{3}},
 	} {
-		goal := Goal{Cases: slices.Repeat([]trial.Case{trial.NewCase(cases.Case{Trace: trace})}, 4), Faults: []string{"first"}, Passed: []int{2}, Unaffected: test.unaffected}
+		goal := Goal{Cases: slices.Repeat([]trial.Case{trial.NewCase(cases.Case{Trace: trace})}, 4), Faults: []string{"first"}, Passed: []int{2}, Targets: []Target{{Unaffected: test.unaffected}}}
 		s := &search{Goal: goal, source: fakeSource{edits, test.failing, test.refuted, trace.Output()}, files: sources{"a": "1\n2\n3\n4\n5\n"}}
 		locations, err := s.find(t.Context())
 		got := ""
@@ -99,6 +102,48 @@ func TestSearch(t *testing.T) {
 		}
 		if got != "" && (locations[0].Fault != "first" || (locations[0].Scope != nil) != (test.unaffected != nil)) {
 			t.Errorf("%s: got %+v, want the fault's key, and a scope only if cases still fail", test.name, locations[0])
+		}
+	}
+}
+
+func TestLaterFindingsAndPartialFixes(t *testing.T) {
+	// The program fails the traces 0 to 19, and passes 20 to 22. The first two show findings.
+	exercise := isr.Exercise()
+	trace, err := exercise.Parse("one", []byte("LAG_MAX 1\nMIN_ISR 1\nREPLICAS 1 2\nt=0 STATUS\n"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	from := func(first, last int) (traces []int) {
+		for i := first; i <= last; i++ {
+			traces = append(traces, i)
+		}
+		return traces
+	}
+	for _, test := range []struct {
+		name, change string
+		failing      []int
+		want         string
+	}{
+		{"a later finding", "", []int{0}, "edit second 0"},
+		{"ten fixed for one broken", "", from(10, 20), "partial first 10"},
+		{"nine fixed for one broken", "", from(9, 20), ""},
+		{"a tenth", "", append(from(3, 19), 1), "partial first 2"},
+		{"less than a tenth", "", from(1, 19), ""},
+		{"a deletion", grader.ChangeRemove, from(10, 20), ""},
+	} {
+		goal := Goal{
+			Cases: slices.Repeat([]trial.Case{trial.NewCase(cases.Case{Trace: trace})}, 23), Faults: []string{"first", "second"},
+			Passed: from(20, 22), Targets: []Target{{Case: 0}, {Case: 1, Unaffected: from(1, 19)}},
+		}
+		edits := []edit{{ID: 1, File: "a", Line: 1, To: 1, Change: test.change}}
+		source := fakeSource{edits, map[string][]int{"[]": from(0, 19), "[1]": test.failing}, "", trace.Output()}
+		locations, err := (&search{Goal: goal, source: source, files: sources{"a": "1\n"}, maySuspect: true}).find(t.Context())
+		got := ""
+		for _, l := range locations {
+			got += fmt.Sprint(l.Evidence, " ", l.Fault, " ", l.Fixed)
+		}
+		if err != nil || got != test.want {
+			t.Errorf("%s: got %q, %v; want %q", test.name, got, err, test.want)
 		}
 	}
 }

@@ -3,12 +3,11 @@ package locate
 import (
 	"cmp"
 	"context"
+	"errors"
 	"iter"
-	"math"
 	"regexp"
 	"slices"
 	"strings"
-	"time"
 
 	"isrgrade/grader"
 	"isrgrade/grader/internal/analysis/warm"
@@ -28,8 +27,8 @@ type TextSearch struct {
 	Hosts warm.Hosts // for warm runs; the zero value allows none
 	// Suspects lists the lines that other evidence points to. They are edited first.
 	Suspects []grader.Location
-	Topic    Topic
-	Field    string // the field of its wrong reply, or ""
+	Topics   []Topic // of the targets
+	Field    string  // the field of the first wrong reply, or ""
 	// Words are keywords of the lines that are related to the condition under which the program fails.
 	Words []string
 }
@@ -44,17 +43,14 @@ func (t Topic) matches(pattern string) bool {
 // Search returns what it finds before the deadline of ctx, using all runners at once.
 func (t TextSearch) Search(ctx context.Context, runners []runner.Runner) Findings {
 	defer debuglog.Phase(ctx, "search for an edit")()
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
-	source, used := &textSource{TextSearch: t, all: t.traces(), files: sources{}}, &meter{cancel: cancel}
-	used.left.Store(int64(cmp.Or(t.CPU*time.Duration(len(runners)), math.MaxInt64)))
+	source := &textSource{TextSearch: t, all: t.traces(), files: sources{}}
 	for _, r := range runners {
-		source.runners = append(source.runners, meteredRunner{r, used})
+		source.runners = append(source.runners, meteredRunner{r, &source.used})
 	}
 	if t.Hosts.Open != nil {
 		source.Hosts.Open = func() (runner.Runner, error) {
 			host, err := t.Hosts.Open()
-			return meteredRunner{host, used}, err
+			return meteredRunner{host, &source.used}, err
 		}
 	}
 	if !source.readFiles() {
@@ -69,10 +65,10 @@ func (t TextSearch) Search(ctx context.Context, runners []runner.Runner) Finding
 	var found Findings
 	err := source.open(ctx)
 	if err == nil {
-		found.Locations, err = (&search{Goal: t.Goal, source: source, files: source.files}).find(ctx)
+		found.Locations, err = (&search{Goal: t.Goal, source: source, files: source.files, maySuspect: true}).find(ctx)
 	}
 	debuglog.Log(ctx, "search for an edit", "builds", source.builds.Load(), "error", err)
-	if err != nil && ctx.Err() == nil && found.Locations == nil {
+	if err != nil && !errors.Is(err, errOutOfCPU) && ctx.Err() == nil && found.Locations == nil {
 		found.Note = failedNote
 	}
 	return found
@@ -111,35 +107,42 @@ func (t *textSource) order() []pass {
 	upTo := func(rank int) func(sourceedit.Rule) bool {
 		return func(r sourceedit.Rule) bool { return r.Rank <= rank }
 	}
-	fixesTopic := func(r sourceedit.Rule) bool { return r.Fixes != "" && t.Topic.matches(r.Fixes) }
-	topical, related := topicWords(t.Topic), relatedWords(t.Field, t.Words...)
+	related := relatedWords(t.Field, t.Words...)
 	anywhere := func(textFile, int) bool { return true }
-	onTopic := func(f textFile, line int) bool { return topical != nil && topical.MatchString(f.lines[line-1]) }
+	fixing := func(r sourceedit.Rule) bool {
+		return r.Fixes != "" && slices.ContainsFunc(t.Topics, func(topic Topic) bool { return topic.matches(r.Fixes) })
+	}
+	var words []*regexp.Regexp
+	for _, topic := range t.Topics {
+		words = append(words, topicWords(topic))
+	}
+	onTopic := func(f textFile, line int) bool {
+		return slices.ContainsFunc(words, func(w *regexp.Regexp) bool { return w != nil && w.MatchString(f.lines[line-1]) })
+	}
 	near := func(f textFile, line int) bool {
 		return slices.ContainsFunc(f.lines[max(0, line-2):min(line+1, len(f.lines))], related.MatchString)
 	}
 	suspected := func(f textFile, line int) bool { // a warning can be on the line after the fault
 		return slices.ContainsFunc(t.Suspects, func(l grader.Location) bool { return l.File == f.name && (l.Line == line || l.Line == line+1) })
 	}
-	passes := []pass{{0, fixesTopic, anywhere}}
-	if len(t.Suspects) > 0 {
-		passes = append(passes, pass{0, upTo(sourceedit.RankUnlikely), suspected})
-	}
-	return append(passes, []pass{
+	return []pass{
+		{0, fixing, anywhere}, {0, upTo(sourceedit.RankUnlikely), suspected},
 		{0, func(r sourceedit.Rule) bool { return r.Rank == sourceedit.RankLikely }, onTopic},
 		{0, upTo(sourceedit.RankTypical), near}, {0, upTo(sourceedit.RankTypical), anywhere},
 		{1, upTo(sourceedit.RankLikely), near}, {1, upTo(sourceedit.RankPossible), onTopic}, {1, upTo(sourceedit.RankLikely), anywhere},
 		{2, upTo(sourceedit.RankPossible), near}, {2, upTo(sourceedit.RankPossible), anywhere},
 		{3, upTo(sourceedit.RankUnlikely), near}, {3, upTo(sourceedit.RankUnlikely), anywhere},
-	}...)
+	}
 }
 
 // tenDigits matches a number that may not fit into 32 bits.
 var tenDigits = regexp.MustCompile(`\d{10}`)
 
-// editsOf yields the edits of a round that could fix the target trace.
-func (t *textSource) editsOf(ctx context.Context, round, target int) iter.Seq[edit] {
-	hasLargeNumber := tenDigits.MatchString(string(t.all[target].Input) + strings.Join(t.all[target].Expected, "\n"))
+// editsOf yields the edits of a round that could fix one of the traces.
+func (t *textSource) editsOf(ctx context.Context, round int, traces []int) iter.Seq[edit] {
+	hasLargeNumber := slices.ContainsFunc(traces, func(i int) bool {
+		return tenDigits.MatchString(string(t.all[i].Input) + strings.Join(t.all[i].Expected, "\n"))
+	})
 	passes := t.order()
 	return func(yield func(edit) bool) {
 		for i, p := range passes {

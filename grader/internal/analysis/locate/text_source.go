@@ -23,6 +23,10 @@ const (
 	minWarmRuns   = 4           // fewer runs do not repay the start of a server
 )
 
+// errOutOfCPU ends the search before the next edit is built. An edit that is already built is still assessed, since the
+// builds take most of the time.
+var errOutOfCPU = errors.New("the CPU time for trying edits is used up")
+
 // textSource is the [editSource] of a [TextSearch].
 type textSource struct {
 	TextSearch
@@ -36,6 +40,7 @@ type textSource struct {
 	runners []runner.Runner
 	copies  []*textCopy // one for each runner
 	builds  atomic.Int64
+	used    atomic.Int64  // CPU time in nanoseconds
 	slowest time.Duration // the longest run that reached no limit
 }
 
@@ -65,6 +70,10 @@ func (t *textSource) close() {
 }
 
 func (t *textSource) hasQuickRuns() bool { return t.copies[0].Optimizes() }
+
+func (t *textSource) isOutOfCPU() bool {
+	return t.CPU > 0 && time.Duration(t.used.Load()) > t.CPU*time.Duration(len(t.runners))
+}
 
 // build builds the edited program in a copy, unless that was its latest build, and reports whether it compiles.
 func (t *textSource) build(ctx context.Context, worker int, edits []edit, exact bool) (bool, error) {
@@ -100,9 +109,9 @@ func runOf(trace int, outcome runner.Outcome) run {
 	return run{trace, outcome.Stdout, outcome.Ending == runner.Exited && outcome.ExitCode == 0}
 }
 
-func (t *textSource) fixingEdits(ctx context.Context, round int, base []edit, target int, accept func(run) bool) iter.Seq2[edit, error] {
+func (t *textSource) fixingEdits(ctx context.Context, round int, base []edit, targets []int, accept func(run) bool) iter.Seq2[edit, error] {
 	return func(yield func(edit, error) bool) {
-		next, stop := iter.Pull(t.editsOf(ctx, round, target))
+		next, stop := iter.Pull(t.editsOf(ctx, round, targets))
 		defer stop()
 		tried := map[edit]bool{}
 		for len(tried) < maxRoundEdits {
@@ -116,9 +125,9 @@ func (t *textSource) fixingEdits(ctx context.Context, round int, base []edit, ta
 					break
 				}
 			}
-			accepted, err := t.screen(ctx, base, batch, target, accept)
+			accepted, err := t.screen(ctx, base, batch, targets, accept)
 			if err == nil && len(accepted) > 0 && round > 0 { // the first round is aimed well, and must be quick
-				accepted, err = t.withRemovals(ctx, base, accepted, target, accept)
+				accepted, err = t.withRemovals(ctx, base, accepted, targets, accept)
 			}
 			for _, e := range accepted {
 				if !yield(e, nil) {
@@ -137,7 +146,7 @@ func (t *textSource) fixingEdits(ctx context.Context, round int, base []edit, ta
 
 // withRemovals puts the removal of their statements before accepted edits, if that is accepted too. An edit may only
 // disable its statement.
-func (t *textSource) withRemovals(ctx context.Context, base, accepted []edit, target int, accept func(run) bool) ([]edit, error) {
+func (t *textSource) withRemovals(ctx context.Context, base, accepted []edit, targets []int, accept func(run) bool) ([]edit, error) {
 	var removals []edit
 	for _, rule := range t.rules {
 		if !rule.Removes {
@@ -150,31 +159,41 @@ func (t *textSource) withRemovals(ctx context.Context, base, accepted []edit, ta
 			}
 		}
 	}
-	removals, err := t.screen(ctx, base, removals, target, accept)
+	removals, err := t.screen(ctx, base, removals, targets, accept)
 	return append(removals, accepted...), err
 }
 
-// screen builds and runs the edits, one on each runner at a time, and returns those whose run is accepted, in order.
-func (t *textSource) screen(ctx context.Context, base, edits []edit, target int, accept func(run) bool) ([]edit, error) {
+// screen builds and runs the edits, one on each runner at a time, and returns those with an accepted run, in order.
+func (t *textSource) screen(ctx context.Context, base, edits []edit, targets []int, accept func(run) bool) ([]edit, error) {
 	var accepted []edit
 	for batch := range slices.Chunk(edits, len(t.runners)) {
-		runs, errs := make([]*run, len(batch)), make([]error, len(batch))
+		if t.isOutOfCPU() {
+			return accepted, errOutOfCPU
+		}
+		var lock sync.Mutex // calls of accept must not overlap
+		fixes, errs := make([]bool, len(batch)), make([]error, len(batch))
 		inParallel(len(batch), func(i int) {
 			var compiles bool
-			if compiles, errs[i] = t.build(ctx, i, append(slices.Clone(base), batch[i]), quickRun); !compiles {
-				return
+			compiles, errs[i] = t.build(ctx, i, append(slices.Clone(base), batch[i]), quickRun)
+			for j := 0; compiles && j < len(targets) && !fixes[i]; j++ {
+				var outcome runner.Outcome
+				if outcome, errs[i] = t.runners[i].Run(ctx, t.copies[i].Spec, t.all[targets[j]].Input, t.limits(true)); errs[i] != nil {
+					return
+				}
+				lock.Lock()
+				fixes[i] = accept(runOf(targets[j], outcome))
+				lock.Unlock()
+				if outcome.Ending != runner.Exited && outcome.Ending != runner.Signaled { // it would reach the limit again
+					return
+				}
 			}
-			var outcome runner.Outcome
-			outcome, errs[i] = t.runners[i].Run(ctx, t.copies[i].Spec, t.all[target].Input, t.limits(true))
-			r := runOf(target, outcome)
-			runs[i] = &r
 		})
 		if err := cmp.Or(errs...); err != nil {
 			return nil, err
 		}
-		for i, r := range runs {
-			if r != nil && accept(*r) {
-				accepted = append(accepted, batch[i])
+		for i, e := range batch {
+			if fixes[i] {
+				accepted = append(accepted, e)
 			}
 		}
 	}

@@ -172,7 +172,7 @@ func (a *claimAudit) checkFaults() error {
 				return err
 			}
 			isRule := slices.ContainsFunc(a.result.Rules, func(rule grader.Rule) bool { return rule.Key() == at.Fault })
-			a.record(claimFault, fixed.passes(trace) || isRule && (at.Joint || a.keepsRules(fixed, at.Fault)))
+			a.record(claimFault, fixed.passes(trace) || isRule && (at.Joint || at.Evidence == grader.EvidencePartial || a.keepsRules(fixed, at.Fault)))
 		}
 	}
 	return nil
@@ -186,7 +186,7 @@ func (a *claimAudit) checkFixes(locations []grader.Location) error {
 		return err
 	}
 	for _, at := range locations {
-		if at.Patch == nil {
+		if at.Patch == nil || at.Evidence == grader.EvidencePartial { // it claims no particular case
 			continue
 		}
 		var patches []*grader.Patch

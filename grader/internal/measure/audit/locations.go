@@ -101,7 +101,7 @@ func printLocationTable(all []locationJudgement) {
 	printFound("  misconceptions on an existing line", misconception)
 	printFound("  missing code, counting a neighbouring line", missingCode)
 	printShare("  all faulty programs", faulty, locationJudgement.hasFaultyLine)
-	for _, evidence := range []string{grader.EvidenceEdit, grader.EvidenceState, grader.EvidenceWarning} {
+	for _, evidence := range []string{grader.EvidenceEdit, grader.EvidencePartial, grader.EvidenceState, grader.EvidenceWarning} {
 		printShare("a line with the evidence "+evidence+" is faulty", areFaulty(faulty, evidence), func(is bool) bool { return is })
 	}
 	printShare("a wrong variable is reported", faulty, locationJudgement.hasVariable)

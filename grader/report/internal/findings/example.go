@@ -1,6 +1,7 @@
 package findings
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
@@ -15,7 +16,7 @@ type Example struct {
 	// the same output.
 	Input []string
 	// Wrong is the index in Input of the command with the wrong reply, or -1. Reasons holds, by such an index, the
-	// arithmetic of that command and of the silent ones before it.
+	// arithmetic of that command and of those before it that have no reply.
 	Wrong   int
 	Reasons map[int][]string
 
@@ -36,14 +37,15 @@ func exampleOfTrace(c *result.Counterexample, fields ...string) *Example {
 	if len(fields) > 0 && (e.Expected == e.Actual || len(differing) > 0 && !slices.ContainsFunc(fields, isWrong)) {
 		return nil
 	}
-	replies, first := 0, 0
+	replies := 0
+	var answered []int // the commands before the wrong one that have a reply
 	for line := range strings.Lines(c.Trace) {
 		switch {
 		case strings.HasPrefix(line, ">"):
 			if replies++; replies == c.Line {
 				e.Wrong = len(e.Input) - 1
 			} else if replies < c.Line {
-				first = len(e.Input)
+				answered = append(answered, len(e.Input)-1)
 			}
 		case !strings.HasPrefix(line, "#"):
 			e.Input = append(e.Input, strings.TrimSuffix(line, "\n"))
@@ -51,7 +53,8 @@ func exampleOfTrace(c *result.Counterexample, fields ...string) *Example {
 	}
 	// After an earlier wrong reply, the arithmetic of a right program is not that of this one.
 	if before := c.Line - 1; e.Wrong >= 0 && before <= len(c.Actual) && slices.EqualFunc(c.Expected[:before], c.Actual[:before], haveSameValues) {
-		e.setReasons(c.Reasoning, len(e.Input)-1, min(first, e.Wrong))
+		e.setReasons(c.Reasoning, len(e.Input)-1)
+		maps.DeleteFunc(e.Reasons, func(i int, _ []string) bool { return i != e.Wrong && slices.Contains(answered, i) })
 	}
 	return e
 }
@@ -76,13 +79,13 @@ func ExampleOfCase(c *result.CaseResult) *Example {
 			e.Wrong = i
 		}
 	}
-	e.setReasons(evidence.Reasoning, e.Wrong, 0)
+	e.setReasons(evidence.Reasoning, e.Wrong)
 	return e
 }
 
-// setReasons keeps the reasons of the commands from first to the wrong one. The argument reasoning lists commands, each
+// setReasons keeps the reasons of the commands up to the wrong one. The argument reasoning lists commands, each
 // followed by its indented reasons, and ends with the command at the index last.
-func (e *Example) setReasons(reasoning []string, last, first int) {
+func (e *Example) setReasons(reasoning []string, last int) {
 	e.Reasons = map[int][]string{}
 	var reasons []string
 	for _, line := range slices.Backward(reasoning) {
@@ -90,7 +93,7 @@ func (e *Example) setReasons(reasoning []string, last, first int) {
 			reasons = slices.Insert(reasons, 0, strings.TrimSpace(line))
 			continue
 		}
-		if first <= last && last <= e.Wrong {
+		if last <= e.Wrong {
 			e.Reasons[last] = reasons
 		}
 		last, reasons = last-1, nil

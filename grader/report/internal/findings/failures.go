@@ -15,11 +15,12 @@ import (
 // (a fault in how the program reads, prints or exits), flaky output and a crash.
 
 func buildFailure(build result.Build) Finding {
-	finding := Finding{Alarm: true, Title: "it does not compile, so no case could be run", short: "it does not compile", Text: wording.NonEmpty(build.Reason, build.Note)}
+	finding := Finding{Alarm: true, short: "the program does not compile", Text: wording.NonEmpty(build.Reason, build.Note)}
+	finding.Title = finding.short + ", so no case could be run"
 	finding.Outputs = []Output{{build.Command, wording.Lines(build.Output)}}
 	for _, frame := range slices.Concat(sourceline.PythonStack(build.Output), sourceline.Mentions(build.Output)) {
 		if frame.Line > 0 && !path.IsAbs(frame.File) { // an absolute path is that of a library
-			finding.places = []string{wording.SuspectedTitle + ": " + path.Clean(frame.File) + ":" + strconv.Itoa(frame.Line)}
+			finding.Places = []string{wording.SuspectedTitle + ": " + path.Clean(frame.File) + ":" + strconv.Itoa(frame.Line)}
 			break
 		}
 	}
@@ -44,7 +45,7 @@ func (b builder) flaky() []Finding {
 		first, second = first[1:], second[1:]
 	}
 	return []Finding{{
-		Alarm: true, Title: "its answers differ from run to run",
+		Alarm: true, Title: "the program's answers differ from run to run",
 		Outputs: []Output{{"first answer", first[:min(1, len(first))]}, {"second answer", second[:min(1, len(second))]}},
 		Text:    []string{"It was run twice on " + b.Flaky.Case + ". Look for uninitialised memory, the order of a hash table, threads, the clock or random numbers."},
 	}}
@@ -55,19 +56,26 @@ func (b builder) hasIOError() bool {
 	return b.IOError != nil && (b.QuotedError == nil || b.QuotedError.Hint != b.IOError.Hint || b.abnormalCase() == nil)
 }
 
+// isSaidByRule reports whether a hint only repeats a broken rule, whose trace is shorter. The two overlap in one point.
+func (b builder) isSaidByRule(hint string) bool {
+	isMembers := func(rule result.Rule) bool { return rule.ID == "members" }
+	return strings.HasSuffix(hint, " names the same broker twice") && slices.ContainsFunc(b.BrokenRules(), isMembers)
+}
+
 // ioErrorIsIn reports whether the I/O error was seen in a case.
 func (b builder) ioErrorIsIn(c result.CaseResult) bool {
 	return b.hasIOError() && strings.HasPrefix(b.IOError.Hint, c.Name+": ")
 }
 
 func (b builder) ioError() []Finding {
-	if !b.hasIOError() {
+	if !b.hasIOError() || !b.detailed && b.isSaidByRule(b.IOError.Hint) {
 		return nil
 	}
 	seenIn := b.failedCase(b.ioErrorIsIn)
 	finding := Finding{Title: b.IOError.Title, Text: []string{capitalized(b.withoutCase(b.IOError.Hint))}, Example: ExampleOfCase(seenIn)}
+	finding.keys = []string{b.IOError.ID}
 	if seenIn != nil && seenIn.Verdict != result.WrongAnswer {
-		finding.keys, finding.stage = []string{result.FaultCrash}, seenIn.Stage
+		finding.keys, finding.stage = append(finding.keys, result.FaultCrash), seenIn.Stage
 	}
 	return []Finding{finding}
 }
@@ -111,7 +119,7 @@ func (b builder) otherHints() (all []Finding) {
 	crash := b.abnormalCase()
 	for _, hint := range b.Hints {
 		quotesCrash := b.QuotedError != nil && hint == b.QuotedError.Hint && (b.Step != nil || crash != nil && len(crash.Evidence.Stderr) > 0)
-		if hint == b.Chosen || b.hasIOError() && hint == b.IOError.Hint || quotesCrash {
+		if hint == b.Chosen || !b.detailed && b.isSaidByRule(hint) || b.hasIOError() && hint == b.IOError.Hint || quotesCrash {
 			continue
 		}
 		finding := Finding{Title: b.withoutCase(hint)}

@@ -5,6 +5,7 @@ package findings
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 
 	"isrgrade/grader/internal/wording"
@@ -24,24 +25,34 @@ type Finding struct {
 	Text    []string // paragraphs: the rule or the hint
 	Items   []string // a list, which the last paragraph introduces
 
+	// Places names the files and lines, for where there is no room for Lines.
+	Places []string
+
 	short  string   // takes the place of Title in the summary, if it is set
-	places []string // the summary's sentences on Lines
+	isNext bool     // it is a stage to write, and no fault to fix
 	keys   []string // the faults whose lines belong to it; see [result.Location.Fault]
 	stage  string   // the id of the stage that it is about, or ""
 }
 
 // Heading returns the title, followed by the name.
-func (f Finding) Heading() string {
+func (f Finding) Heading() string { return f.withName(capitalized(f.Title)) }
+
+func (f Finding) withName(title string) string {
 	switch {
 	case f.Likely:
-		return capitalized(f.Title) + " (" + f.Name + ", likely)"
+		return title + " (" + f.Name + ", likely)"
 	case f.Name != "":
-		return capitalized(f.Title) + " (" + f.Name + ")"
+		return title + " (" + f.Name + ")"
 	}
-	return capitalized(f.Title)
+	return title
 }
 
 func (f Finding) is(key string) bool { return slices.Contains(f.keys, key) }
+
+// indexOf returns the position of the first finding that has one of the keys, or -1.
+func indexOf(all []Finding, keys ...string) int {
+	return slices.IndexFunc(all, func(f Finding) bool { return slices.ContainsFunc(keys, f.is) })
+}
 
 // Output is text that a program or a compiler printed.
 type Output struct {
@@ -56,7 +67,7 @@ type Report struct {
 }
 
 // Of returns the report of a result, whose strings must already be safe to print. If detailed is set, it also
-// has the findings of later stages, and says how the findings were made.
+// has the findings of later stages and the symptoms of other findings, and says how the findings were made.
 func Of(r result.Result, detailed bool) Report {
 	b := builder{Result: r, detailed: detailed}.withoutBegunStep()
 	if wording.IsAbsent(r) {
@@ -65,10 +76,10 @@ func Of(r result.Result, detailed bool) Report {
 	if r.Build != nil {
 		return Report{[]Finding{buildFailure(*r.Build)}, b.remarks()}
 	}
-	all := slices.Concat(b.judgeError(), b.ioError(), b.flaky(), b.nextStage(), b.crash(), b.otherHints(), b.wrongRules())
+	all := slices.Concat(b.judgeError(), b.ioError(), b.flaky(), b.nextStage(), b.crash(), b.otherHints(), b.wrongRules(), b.reported())
 	all = b.withCondition(b.withUnexplained(all))
 	if !detailed {
-		all = b.withoutLaterStages(all)
+		all = b.oneForEachEdit(b.withoutLaterStages(all))
 	}
 	return Report{b.withLines(all), b.remarks()}
 }
@@ -81,12 +92,25 @@ type builder struct {
 
 // withoutLaterStages removes what lies beyond the stage that is to be written next, or in which the program crashes.
 func (b builder) withoutLaterStages(all []Finding) []Finding {
-	at := slices.IndexFunc(all, func(f Finding) bool { return f.is(result.FaultStep) || f.is(result.FaultCrash) })
+	at := indexOf(all, result.FaultStep, result.FaultCrash)
 	if at < 0 || all[at].stage == "" {
 		return all
 	}
 	last := all[at].stage
-	return slices.DeleteFunc(all, func(f Finding) bool { return f.stage > last && !b.isFixedByAnEdit(f) }) // an id begins with its number
+	return slices.DeleteFunc(all, func(f Finding) bool { return f.stage > last && !b.hasEdit(f.keys...) }) // an id begins with its number
+}
+
+// reported returns the findings that analyses have described in their own words.
+func (b builder) reported() (all []Finding) {
+	for _, f := range b.Findings {
+		finding := Finding{Title: f.Title, Text: wording.NonEmpty(f.Text), Example: exampleOfTrace(f.Counterexample), keys: []string{f.ID}}
+		if f.Line > 0 {
+			finding.Places = []string{wording.SuspectedTitle + ": " + f.File + ":" + strconv.Itoa(f.Line)}
+			finding.Lines = []wording.LocationNote{{Text: finding.Places[0]}}
+		}
+		all = append(all, finding)
+	}
+	return all
 }
 
 // trace returns the trace of a fault, or nil. It leaves out a trace whose wrong line is right in all the given fields.

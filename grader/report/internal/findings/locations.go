@@ -9,34 +9,61 @@ import (
 	"isrgrade/grader/result"
 )
 
-func makesEveryCasePass(l result.Location) bool { return wording.IsConfirmed(l) && l.Scope == nil }
-
-func (b builder) isFixedByAnEdit(f Finding) bool {
-	at := slices.IndexFunc(b.Locations, makesEveryCasePass)
-	return at >= 0 && f.is(b.Locations[at].Fault)
+// hasEdit reports whether an edit of the source helps against one of the faults.
+func (b builder) hasEdit(keys ...string) bool {
+	return slices.ContainsFunc(b.Locations, func(l result.Location) bool { return l.IsEdit() && slices.Contains(keys, l.Fault) })
 }
 
-// withLines adds the source lines to the findings, and puts first the one whose edit makes every case pass. A line that
-// belongs to no finding goes to the first.
+// completeFix returns the edit, or the two, with which every visible case passes.
+func (b builder) completeFix() []result.Location {
+	return slices.DeleteFunc(slices.Clone(b.Locations), func(l result.Location) bool { return !l.FixesAll() })
+}
+
+// oneForEachEdit keeps as many findings as it takes edits to make every case pass, since the others are symptoms. That
+// says nothing about a hidden case, on which no edit is tried, nor about debug prints, which the search ignores.
+func (b builder) oneForEachEdit(all []Finding) []Finding {
+	edits := b.completeFix()
+	if len(edits) == 0 || b.FailedHiddenCase() {
+		return all
+	}
+	kept := map[int]bool{}
+	for _, edit := range edits {
+		if at := indexOf(all, edit.Fault); at >= 0 {
+			kept[at] = true
+		}
+	}
+	var faults []Finding
+	for i, f := range all {
+		isApart := f.Alarm || f.is(result.DebugPrint)
+		if !isApart && len(kept) < len(edits) {
+			kept[i] = true
+		}
+		if isApart || kept[i] {
+			faults = append(faults, f)
+		}
+	}
+	return faults
+}
+
+// withLines adds each source line to the finding that it belongs to, and puts first the one whose edit makes every case
+// pass. A line that belongs to no finding goes to the first.
 func (b builder) withLines(all []Finding) []Finding {
 	if len(all) == 0 {
 		return nil
 	}
-	if at := slices.IndexFunc(all, b.isFixedByAnEdit); at > 0 {
+	if edits := b.completeFix(); len(edits) == 1 {
+		at := max(0, indexOf(all, edits[0].Fault))
 		all = slices.Concat(all[at:at+1], all[:at], all[at+1:])
 	}
-	owner := func(fault string) int { return slices.IndexFunc(all, func(f Finding) bool { return f.is(fault) }) }
 	locations := make([][]result.Location, len(all))
 	for _, l := range wording.ShownLocations(b.Result) {
-		switch at := owner(l.Fault); {
-		case at >= 0 && !makesEveryCasePass(l):
-			locations[at] = append(locations[at], l)
-		case b.Step == nil || l.Fault != result.FaultCrash: // an unfinished program may crash in later stages
-			locations[0] = append(locations[0], l)
+		at := indexOf(all, l.Fault)
+		if at >= 0 || b.Step == nil || l.Fault != result.FaultCrash { // an unfinished program may crash in later stages
+			locations[max(at, 0)] = append(locations[max(at, 0)], l)
 		}
 	}
 	for i := range all {
-		b.addLines(&all[i], locations[i])
+		b.addLines(&all[i], locations[i], i == 0)
 	}
 	if b.Divergence == nil {
 		return all
@@ -49,13 +76,24 @@ func (b builder) withLines(all []Finding) []Finding {
 	return all
 }
 
-func (b builder) addLines(finding *Finding, locations []result.Location) {
+// onlyMendsRule reports whether an edit was seen to do no more than make a broken rule hold.
+func (b builder) onlyMendsRule(l result.Location) bool {
+	isMended := func(rule result.Rule) bool { return rule.Key() == l.Fault }
+	return l.Scope != nil && len(l.Scope.Stages) == 0 && slices.ContainsFunc(b.Rules, isMended)
+}
+
+func (b builder) addLines(finding *Finding, locations []result.Location, isFirst bool) {
+	if len(locations) == 0 {
+		return
+	}
 	places := map[bool][]string{} // by whether they are confirmed
 	for _, l := range locations {
 		finding.Lines = append(finding.Lines, wording.LocationNotes(b.Result, l)...)
-		places[wording.IsConfirmed(l)] = append(places[wording.IsConfirmed(l)], l.File+":"+strconv.Itoa(l.Line))
+		// An earlier fault can hide the harm that an edit of a right line does.
+		confirmed := wording.IsConfirmed(l) && (isFirst || !b.onlyMendsRule(l))
+		places[confirmed] = append(places[confirmed], l.File+":"+strconv.Itoa(l.Line))
 	}
-	finding.places = wording.NonEmpty(
+	finding.Places = wording.NonEmpty(
 		labeled(wording.ConfirmedTitle+": ", strings.Join(places[true], " and ")),
 		labeled(wording.SuspectedTitle+": ", strings.Join(places[false], " and ")),
 	)

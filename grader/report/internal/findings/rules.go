@@ -2,7 +2,6 @@ package findings
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -10,32 +9,64 @@ import (
 	"isrgrade/grader/result"
 )
 
-// wrongRules returns the broken rules, each after the described faults that cause it, and then the other named and
-// described faults. A mistake that is only likely is part of the rule that it breaks.
-func (b builder) wrongRules() (all []Finding) {
+// wrongRules returns the named and the described faults and the broken rules, each fault once. If the faults reproduce
+// all of the output, they take the place of the rules that they break. Otherwise their names are guesses, and the
+// first rule that a mistake breaks takes its place.
+func (b builder) wrongRules() []Finding {
+	var causes, rules []Finding
 	claims, _ := b.splitClaims()
-	behaviors := b.behaviors()
-	for _, rule := range b.BrokenRules() {
-		finding := Finding{Title: strings.TrimSuffix(rule.Observed, "."), Name: rule.ID, Text: []string{"Rule: " + rule.Text + "."}, stage: rule.Stage}
-		finding.keys = append([]string{rule.Key()}, rule.Faults...)
-		if rule.Counterexample != nil {
-			finding.Example = exampleOfTrace(rule.Counterexample, wording.NonEmpty(rule.Counterexample.Field)...)
-		}
-		for _, key := range rule.Faults {
-			if at := slices.IndexFunc(behaviors, func(f Finding) bool { return f.is(key) }); at >= 0 {
-				cause := behaviors[at]
-				cause.keys, cause.stage, cause.Example = append(cause.keys, rule.Key()), rule.Stage, cmp.Or(cause.Example, finding.Example)
-				all, behaviors = append(all, cause), slices.Delete(behaviors, at, at+1)
-			} else if b.detailed {
-				finding.Text = append(finding.Text, "On some traces it prints what the mistake "+key+" would; your code may have another cause.")
-			}
-		}
-		all, claims = append(all, finding), slices.DeleteFunc(claims, func(c result.Claim) bool { return finding.is(c.ID) })
-	}
 	for _, claim := range claims {
-		all = append(all, b.mistake(claim))
+		causes = append(causes, b.mistake(claim))
 	}
-	return append(all, behaviors...)
+	causes = append(causes, b.behaviors()...)
+	if b.IsExact() {
+		return b.causesFirst(causes)
+	}
+	for _, rule := range b.BrokenRules() {
+		if at := indexOf(rules, rule.Faults...); at >= 0 && !b.detailed {
+			rules[at].keys = append(rules[at].keys, rule.Key())
+			continue
+		}
+		finding := b.rule(rule)
+		finding.keys = append(finding.keys, rule.Faults...)
+		rules, causes = append(rules, finding), slices.DeleteFunc(causes, func(f Finding) bool { return finding.is(f.Name) })
+	}
+	return append(rules, causes...)
+}
+
+// causesFirst returns the causes in the order of the rules that they break, and then the rules without a cause.
+func (b builder) causesFirst(causes []Finding) []Finding {
+	var ordered, rules []Finding
+	for _, rule := range b.BrokenRules() {
+		finding := b.rule(rule)
+		if at := indexOf(causes, rule.Faults...); at >= 0 && indexOf(ordered, rule.Faults...) < 0 {
+			cause := causes[at]
+			cause.stage, cause.Example = rule.Stage, cmp.Or(cause.Example, finding.Example)
+			ordered, causes = append(ordered, cause), slices.Delete(causes, at, at+1)
+		}
+		at := indexOf(ordered, rule.Faults...)
+		if at >= 0 {
+			ordered[at].keys = append(ordered[at].keys, rule.Key())
+		}
+		if at < 0 || b.detailed {
+			rules = append(rules, finding)
+		}
+	}
+	return slices.Concat(ordered, causes, rules)
+}
+
+func (b builder) rule(rule result.Rule) Finding {
+	finding := Finding{Title: strings.TrimSuffix(rule.Observed, "."), Name: rule.ID, Text: []string{"Rule: " + rule.Text + "."}}
+	finding.keys, finding.stage = []string{rule.Key()}, rule.Stage
+	if trace := cmp.Or(rule.Example, rule.Counterexample); trace != nil {
+		finding.Example = exampleOfTrace(trace, wording.NonEmpty(trace.Field)...)
+	}
+	for _, key := range rule.Faults {
+		if b.detailed && !b.IsExact() {
+			finding.Text = append(finding.Text, "On some traces it prints what the mistake "+key+" would; your code may have another cause.")
+		}
+	}
+	return finding
 }
 
 func (b builder) mistake(claim result.Claim) Finding {
@@ -59,7 +90,7 @@ func labeled(label, text string) string {
 func (b builder) behaviors() (all []Finding) {
 	for i, behavior := range b.Behavior {
 		key := result.BehaviorKey(i)
-		finding := Finding{Title: "your program behaves as if " + behavior.Does, short: "it behaves as if " + behavior.Does, keys: []string{key}}
+		finding := Finding{Title: "your program behaves as if " + behavior.Does, keys: []string{key}}
 		finding.Example, finding.Text = b.trace(key), []string{behavior.Should}
 		if len(behavior.Causes) > 0 && (b.detailed || !slices.ContainsFunc(b.Locations, wording.IsConfirmed)) { // a confirmed line outweighs them
 			finding.Text = append(finding.Text, wording.OtherCausesIntro)
@@ -78,11 +109,14 @@ func (b builder) withUnexplained(others []Finding) []Finding {
 	hasNamed := slices.ContainsFunc(others, func(f Finding) bool { return f.Name != "" }) || len(b.Behavior) > 0
 	switch {
 	case wording.FailsUnscored(b.Result):
-		finding.Title, finding.short = "the program fails an unscored trace", "it fails an unscored trace"
+		finding.Title = "the program fails an unscored trace"
 		finding.Example, finding.Text = exampleOfTrace(b.Counterexample), []string{"It passes the scored cases, and keeps its points."}
 		return append(others, finding)
 	case b.Verdict == result.Accepted || b.Step != nil || b.Flaky != nil || len(b.BrokenRules()) > 0:
 		return others
+	case b.hasEdit(result.FaultUnexplained) && indexOf(others, result.FaultCrash) >= 0 && finding.Example != nil:
+		// The edit's line must not be blamed for the crash.
+		return append(others, finding)
 	case (!hasNamed || b.Remaining == nil) && slices.ContainsFunc(others, func(f Finding) bool { return f.Example != nil }):
 		return others
 	}
@@ -96,8 +130,8 @@ func (b builder) withUnexplained(others []Finding) []Finding {
 		finding.Example = ExampleOfCase(b.failedCase(isExample))
 	}
 	switch {
-	case !hasNamed && b.hasIOError(): // it lacks only an example
-		others[0].Example, others[0].keys = finding.Example, finding.keys
+	case !hasNamed && b.hasIOError() && len(others) > 0: // it lacks only an example
+		others[0].Example, others[0].keys = finding.Example, append(finding.keys, others[0].keys...)
 		return others
 	case b.Remaining != nil && !strings.Contains(b.Remaining.Field, " "): // a phrase, such as "the kind of reply", is no field
 		finding.Title = "the program prints a wrong " + b.Remaining.Field
@@ -108,31 +142,4 @@ func (b builder) withUnexplained(others []Finding) []Finding {
 		finding.Text = []string{strings.Join(b.Remaining.Words(), "; ") + "."}
 	}
 	return append(others, finding)
-}
-
-// withCondition reports the condition under which the program fails, such as "a broker id is large". The condition
-// becomes the title of the finding for the unexplained failures, or else of a new finding. Under a crash, which is a
-// better lead, it is a sentence.
-func (b builder) withCondition(all []Finding) []Finding {
-	c := b.FailsWhen
-	if c == nil || c.Besides && len(b.BrokenRules()) > 0 { // the student could not tell which failures it leaves aside
-		return all
-	}
-	at := slices.IndexFunc(all, func(f Finding) bool { return f.is(result.FaultUnexplained) })
-	if crash := slices.IndexFunc(all, func(f Finding) bool { return f.is(result.FaultCrash) }); at < 0 && crash >= 0 {
-		all[crash].Text = append(all[crash].Text, fmt.Sprintf("It failed %d of our %d traces in which %s, and none of %d others.", c.Failed, c.Of, c.Text, c.Others))
-		return all
-	}
-	if at < 0 {
-		at, all = len(all), append(all, Finding{keys: []string{result.FaultUnexplained}})
-	}
-	finding := &all[at]
-	finding.Title, finding.short = "your program goes wrong only when "+c.Text, "it goes wrong only when "+c.Text
-	if c.Besides { // the program has other faults too
-		finding.Title, finding.short = "apart from its other faults, "+finding.Title, "what goes wrong when "+c.Text
-	}
-	if b.detailed {
-		finding.Text = append(finding.Text, fmt.Sprintf("It failed %d of %d such traces, and none of %d others.", c.Failed, c.Of, c.Others))
-	}
-	return all
 }

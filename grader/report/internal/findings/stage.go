@@ -13,14 +13,16 @@ func (b builder) nextStage() []Finding {
 		return nil
 	}
 	name := wording.JoinWith(", ", b.Step.Stage, b.Step.Title)
-	finding := Finding{Title: "Next: stage " + name, short: name, Text: wording.NonEmpty(b.Step.Rule), keys: []string{result.FaultStep}, stage: b.Step.Stage}
-	fixesStage := func(l result.Location) bool { return l.Scope != nil && slices.Contains(l.Scope.Stages, b.Step.Stage) }
-	if slices.ContainsFunc(b.Locations, fixesStage) { // so the stage is written
-		finding.Title = "a fault in stage " + name
+	finding := Finding{Title: "Next: stage " + name, short: name, Text: wording.NonEmpty(b.Step.Rule), isNext: true}
+	switch claim, isWritten := b.claimOfStep(), b.isStepWritten(); {
+	case isWritten && claim != nil:
+		finding = b.mistake(*claim)
+	case isWritten:
+		finding = Finding{Title: "a fault in stage " + name}
+	case claim != nil:
+		finding.short = b.Step.Stage + "; " + summaryName(b.mistake(*claim))
 	}
-	if claim := b.claimOfStep(); claim != nil {
-		finding.short = b.Step.Stage + "; fix " + summaryName(b.mistake(*claim))
-	}
+	finding.keys, finding.stage = []string{result.FaultStep}, b.Step.Stage
 	if finding.Example = b.trace(result.FaultStep); finding.Example == nil {
 		finding.Example = ExampleOfCase(b.failedCase(func(c result.CaseResult) bool { return c.Stage == b.Step.Stage }))
 	}
@@ -28,6 +30,12 @@ func (b builder) nextStage() []Finding {
 		finding.keys = append(finding.keys, result.FaultCrash)
 	}
 	return []Finding{finding}
+}
+
+// isStepWritten reports whether an edit fixes cases of the stage that seemed to be missing.
+func (b builder) isStepWritten() bool {
+	fixesStage := func(l result.Location) bool { return l.Scope != nil && slices.Contains(l.Scope.Stages, b.Step.Stage) }
+	return b.hasEdit(result.FaultStep) || slices.ContainsFunc(b.Locations, fixesStage)
 }
 
 // claimOfStep returns the mistake that the trace of the next stage shows, or nil.
@@ -54,7 +62,7 @@ func (b builder) withoutBegunStep() builder {
 	without := b
 	without.Step, without.Locations = nil, slices.Clone(b.Locations)
 	hasMistake := b.claimOfStep() != nil && !slices.Contains(b.NotBegun, b.Step.Stage) && without.abnormalCase() == nil
-	if !hasMistake && !slices.ContainsFunc(b.Locations, makesEveryCasePass) {
+	if !hasMistake && len(b.completeFix()) == 0 {
 		return b
 	}
 	fault := ""

@@ -12,7 +12,7 @@ import (
 // Summary tells a student what to do next.
 type Summary struct {
 	Next   string   // what to fix first, or that nothing is left to fix
-	Places []string // the lines of that finding, as sentences
+	Places []string // the lines of that finding, or else of a later one, as sentences
 	Risks  []string // reasons why the course "Build Kafka" may reject the program
 	Done   bool     // every case passed, and there is no risk in submitting the program
 }
@@ -32,10 +32,10 @@ func Summarize(r result.Result, all []Finding, praise string) Summary {
 		s.Next = "There is no submission. Your instructor has set the points."
 	case r.Verdict == result.JudgeError:
 		s.Next = "The grader failed, so this is no grade: " + r.Error
-	case len(all) > 0 && all[0].is(result.FaultStep):
-		s.Next, s.Places = completeStages(r)+"Next: "+summaryName(all[0]), all[0].places
+	case len(all) > 0 && all[0].isNext:
+		s.Next, s.Places = completeStages(r)+"Next: "+summaryName(all[0]), firstPlaces(all)
 	case len(all) > 0:
-		s.Next, s.Places = "Fix first: "+summaryName(all[0]), all[0].places
+		s.Next, s.Places = "Fix first: "+summaryName(all[0]), firstPlaces(all)
 	case r.Verdict != result.Accepted:
 		s.Next = "Fix first: the failed cases of " + cmp.Or(r.NextStage, "this check")
 	case len(r.Risks) > 0 && r.IsSelection:
@@ -65,11 +65,17 @@ func summaryName(f Finding) string {
 	if rest, found := strings.CutPrefix(title, "Your "); found {
 		title = "your " + rest
 	}
-	switch {
-	case f.Likely:
-		return f.Name + " (likely: " + title + ")"
-	case f.Name != "":
-		return f.Name + " (" + title + ")"
+	return f.withName(title)
+}
+
+// firstPlaces returns the places of the first finding that has any. It says whose they are unless that is the very first.
+func firstPlaces(all []Finding) []string {
+	at := slices.IndexFunc(all, func(f Finding) bool { return len(f.Places) > 0 })
+	if at <= 0 {
+		return all[0].Places
 	}
-	return title
+	if all[at].Name != "" {
+		return []string{all[at].Places[0] + ", for the later finding " + all[at].Name}
+	}
+	return []string{all[at].Places[0] + ", for a later finding: " + summaryName(all[at])}
 }

@@ -12,7 +12,7 @@ import (
 // either a named mistake from the catalogue or a behavior: a deviation from the rules that has a
 // description but no name. A broken rule has the same form.
 type diagnosis struct {
-	kind    string // "mistake", "behavior" or "rule"
+	kind    string // "mistake", "behavior", "rule" or "finding"
 	rule    string // the rule id under which SARIF reports the fault
 	summary string // one line
 	details string // several lines
@@ -21,7 +21,7 @@ type diagnosis struct {
 	title, description string
 }
 
-// diagnoses returns the mistakes of a result, followed by its behaviors and its broken rules.
+// diagnoses returns the mistakes of a result, followed by its behaviors, its broken rules and its other findings.
 func diagnoses(result result.Result) []diagnosis {
 	var all []diagnosis
 	for _, claim := range wording.ShownMistakes(result) {
@@ -44,6 +44,12 @@ func diagnoses(result result.Result) []diagnosis {
 		all = append(all, diagnosis{
 			kind: "rule", rule: "rule/" + rule.ID, title: "the rule " + rule.ID + " is broken", description: summary,
 			summary: summary, message: summary, details: rule.Observed,
+		})
+	}
+	for _, f := range result.Findings {
+		all = append(all, diagnosis{
+			kind: "finding", rule: "finding/" + f.ID, title: f.Title, description: f.Title,
+			summary: f.Title, message: wording.JoinWith(". ", f.Title, f.Text), details: f.Text,
 		})
 	}
 	return all

@@ -2,6 +2,7 @@ package terminal
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -31,14 +32,16 @@ func (p *printer) input(e *findings.Example) {
 		p.indented(fmt.Sprintf("The input has %d lines; --verbose shows it.", len(e.Input)))
 		return
 	}
+	reasoned := slices.Sorted(maps.Keys(e.Reasons))
+	reasoned = reasoned[max(0, len(reasoned)-p.detail.reasoned):]
 	column := 0
-	for i := range e.Reasons {
+	for _, i := range reasoned {
 		column = max(column, len(e.Input[i])+len("   "))
 	}
 	for i, line := range e.Input {
-		reasons := e.Reasons[i]
-		if e.Wrong-i >= p.detail.reasoned {
-			reasons = nil
+		var reasons []string
+		if slices.Contains(reasoned, i) {
+			reasons = e.Reasons[i]
 		}
 		line, indent := "    "+wording.Visible(line), "      "
 		if len(reasons) > 0 && !slices.ContainsFunc(reasons, func(reason string) bool { return len("    ")+column+len(reason) > p.width }) {

@@ -1,6 +1,7 @@
 package terminal
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -89,13 +90,20 @@ func (p *printer) finding(finding findings.Finding) {
 	}
 }
 
-// further writes the heading of a finding, in two lines at most.
+// further writes the heading of a finding, in two lines at most, and its places. A fix that the user asked for is written in full.
 func (p *printer) further(finding findings.Finding) {
 	lines := wording.Lines(wording.WrapTo(p.width, "  - ", "    ", wording.Visible(finding.Heading())))
 	if len(lines) > 2 {
 		lines = []string{lines[0], p.clipped(lines[1])}
 	}
 	p.line("%s", strings.Join(lines, "\n"))
+	if slices.ContainsFunc(p.result.Locations, func(l result.Location) bool { return l.Fix != "" }) {
+		p.locationNotes(finding.Lines)
+		return
+	}
+	for _, place := range finding.Places {
+		fmt.Fprint(p, wording.WrapTo(p.width, "    ", "    ", wording.Visible(place)))
+	}
 }
 
 // allLocations writes only the source lines.

@@ -17,7 +17,11 @@ const maxSummaryLines = 7
 // Kafka" may reject the program. If the risks do not fit, they are first listed in full.
 func (p *printer) summary() {
 	s := findings.Summarize(p.result, p.report.Findings, p.options.Praise)
-	head := slices.Concat(p.score(), []string{s.Next}, s.Places)
+	head := p.score()
+	if p.options.LeadIsGone {
+		head = append(head, "The first finding of the last check is gone.")
+	}
+	head = slices.Concat(head, []string{s.Next}, s.Places)
 	items := p.fit(slices.Concat(head, s.Risks))
 	risksFit := slices.EqualFunc(items[len(head):], s.Risks, func(lines []string, risk string) bool { return slices.Equal(lines, p.wrap(risk)) })
 	if !risksFit {

@@ -36,6 +36,11 @@ func missingBreak() sourceedit.Rule {
 	return sourceedit.Rule{Find: `((?:` + statement + `)(?:\s*\})*)(\s*\n\s*(?:case\b[^\n]*|default *):)`, With: []string{"$1 break;$2"}}
 }
 
+// widerLimit returns the rule that replaces the largest 32-bit integer, as a literal or by one of its names.
+func widerLimit(names, with string) sourceedit.Rule {
+	return sourceedit.Rule{Find: `\b(?:2147483647|0x7[fF]{7}|` + names + `)\b`, With: []string{with}, Widens: true}
+}
+
 func javaScriptEdits() *sourceedit.Syntax {
 	return &sourceedit.Syntax{
 		Allowlist: javaScriptAllowlist(),
@@ -53,6 +58,7 @@ func javaScriptEdits() *sourceedit.Syntax {
 			{Find: `(\.indexOf\(BALANCED\))( *[)&|?])`, With: []string{"$1 >= 0$2"}},               // compare an index that is used as a condition
 			{Find: `(\n[ \t]*)([\w.]+)(\.(?:filter|concat|map)\()`, With: []string{"$1$2 = $2$3"}}, // assign a discarded result
 			{Find: ` *(?:\| *0|>>>? *0)\b|~~`, With: []string{""}},                                 // drop a cast to 32 bits
+			widerLimit(`2 *\*\* *31(?: *- *1)?`, "Infinity"),
 			{Find: `\|\|`, With: []string{"??"}, Rank: 1},
 			{Find: `([=!]=)=`, With: []string{"$1"}, Rank: 2}, // === to ==
 			// Convert strings to numbers.
@@ -82,7 +88,8 @@ func javaEdits() *sourceedit.Syntax {
 		// Use wider types.
 		{Find: `\b(?:short|byte|float)\b`, With: []string{"long"}},
 		{Find: `\(int\) *`, With: []string{""}, Widens: true},
-		{Find: `\bInteger\.(?:parseInt|(MAX_VALUE))`, With: []string{"Long.parseLong", "Long.$1"}, Widens: true},
+		widerLimit(`Integer\.MAX_VALUE`, "Long.MAX_VALUE"),
+		{Find: `\bInteger\.parseInt`, With: []string{"Long.parseLong"}, Widens: true},
 		{Find: `\bint( +\w+ *= *)Integer\.parseInt`, With: []string{"long${1}Long.parseLong"}, Widens: true},
 		{Find: `\bint( +\w+ *[=;,)])`, With: []string{"long$1"}, Widens: true, Rank: 1},
 	}}
@@ -99,6 +106,8 @@ func goEdits() *sourceedit.Syntax {
 		{Find: `\bfor +(\w+ *:= *range\b)`, With: []string{"for _, $1"}, Rank: 1}, // range over values, not indexes
 		// Use wider types.
 		{Find: `\b(?:u?int(?:8|16|32)|uint(?:64)?|float32)\b`, With: []string{"int64", "int"}, Rank: 1},
+		widerLimit(`1 *<< *31 *- *1`, "9223372036854775807"),
+		{Find: `\bMaxInt32\b`, With: []string{"MaxInt64"}, Widens: true}, // math must stay in use
 		{Find: `(\bParseInt\(ARGUMENT, *10, *)(?:8|16|32)`, With: []string{"${1}64"}},
 	}}
 }
@@ -111,6 +120,7 @@ func cEdits(extra ...sourceedit.Rule) *sourceedit.Syntax {
 		// Use wider, signed types.
 		{Find: `\b(?:unsigned +)?(?:short|float|u?int(?:8|16)_t)\b`, With: []string{"long long"}},
 		{Find: `\b(?:unsigned(?: +(?:long|int))*|size_t|uint\d+_t|char)( +\w+ *[=;,)])`, With: []string{"long long$1"}, Rank: 2},
+		widerLimit(`U?INT(?:32)?_MAX`, "9223372036854775807"),
 		{Find: `\b(a|s)toi\(`, With: []string{"${1}toll("}, Widens: true},
 		{Find: `\b(?:unsigned +)?(?:int|unsigned|u?int32_t)( +\w+ *[=;,)\[]|[@)])`, With: []string{"long long$1"}, Widens: true, Rank: 1},
 	}...)}
@@ -120,6 +130,7 @@ func cxxEdits() *sourceedit.Syntax {
 	return cEdits(
 		// Declare a reference instead of a copy.
 		sourceedit.Rule{Find: `((?:\n[ \t]+|\bfor *\( *)(?:auto|[A-Z]\w*)) +((?:\w+|\[[\w, ]+\]) *(?::|= *OPERAND;))`, With: []string{"$1& $2"}},
+		sourceedit.Rule{Find: `\bnumeric_limits@int@`, With: []string{"numeric_limits<long long>"}, Widens: true},
 		// Pass by reference.
 		sourceedit.Rule{Find: `([(,] *(?:[A-Z]\w*|[\w:]+@[^\n()]*@)) +(\w+ *[,)])`, With: []string{"$1& $2"}},
 		sourceedit.Rule{Find: `([(,] *(?:long long|long|int|ll|int64_t)) +(\w+ *[,)])`, With: []string{"$1& $2"}, Rank: 3},
@@ -139,6 +150,7 @@ func rustEdits() *sourceedit.Syntax {
 		{Find: `(\w)\.\.(\w)`, With: []string{"$1..=$2"}, Rank: 2},
 		// Use wider types.
 		{Find: `\b[iu](?:8|16)\b|\bf32\b`, With: []string{"i64", "u64"}},
+		widerLimit(`[iu]32::MAX`, "i64::MAX"),
 		{Find: `\b([iu])32\b`, With: []string{"${1}64"}, Widens: true},
 	}}
 }

@@ -70,6 +70,12 @@ func TestEditsFixCommonMistakes(t *testing.T) {
 		{"JavaScript", "`a > b ${n > m ? 'x' : 'y'}`", "`a > b ${n >= m ? 'x' : 'y'}`"},
 		{"Rust", "fn f<'a>(hw: &'a i64) { let mut hw = 0; if a {\n  let hw = g();\n}}", "fn f<'a>(hw: &'a i64) { let mut hw = 0; if a { hw = g(); }}"},
 		{"Rust", "let mut f = self.all[i].clone();", "let f = &mut self.all[i];"},
+		{"C", "low = INT_MAX;", "low = 9223372036854775807;"},
+		{"C++", "low = numeric_limits<int>::max();", "low = numeric_limits<long long>::max();"},
+		{"Go", "var low int64 = math.MaxInt32", "var low int64 = math.MaxInt64"},
+		{"Java", "low = Integer.MAX_VALUE;", "low = Long.MAX_VALUE;"},
+		{"JavaScript", "low = 2 ** 31 - 1;", "low = Infinity;"},
+		{"Rust", "low = 0x7fffffff;", "low = i64::MAX;"},
 		{"Rust", "let t = x as i32;", "let t = x as i64;"},
 	} {
 		if got := editedTexts(test[0], test[1]); !slices.Contains(got, test[2]) {

@@ -152,8 +152,10 @@ class Editor:
     def rounds(self) -> list[Iterator[Edit]]:
         """Returns the edits in rounds, the small rounds first."""
         return [
-            itertools.chain(self.misspellings(), self.globals(), self.missing_self()),
-            itertools.chain(self.removals(), self.expressions(), self.statements()),
+            itertools.chain(
+                self.misspellings(), self.globals(), self.missing_self(), self.aliases()
+            ),
+            itertools.chain(self.removals(), self.indents(), self.expressions(), self.moves()),
             itertools.chain(self.conditions(), self.wrappers()),
             self.variables(),
         ]
@@ -195,7 +197,8 @@ class Editor:
     def replacements(self, node: ast.expr | ast.stmt) -> list[bytes]:
         text = self.text(node)
         if isinstance(node, ast.Constant) and type(node.value) is int:
-            values = dict.fromkeys([node.value - 1, node.value + 1, 0])
+            wider = [2**63 - 1] if node.value == 2**31 - 1 else []
+            values = dict.fromkeys([*wider, node.value - 1, node.value + 1, 0])
             return [b"%d" % value for value in values]
         if isinstance(node, ast.UnaryOp):
             return [self.text(node.operand)]
@@ -263,6 +266,12 @@ class Editor:
                 texts = [b"self." + self.text(node)] if node.id in fields else []
                 yield from self.replace(node, texts)
 
+    def aliases(self) -> Iterator[Edit]:
+        """Assigns a copy of a list instead of the list itself."""
+        for node in ast.walk(self.tree):
+            if isinstance(node, ast.Assign) and isinstance(node.value, (ast.Name, ast.Attribute)):
+                yield from self.replace(node.value, [b"%s[:]" % self.text(node.value)])
+
     def misspellings(self) -> Iterator[Edit]:
         """Renames an attribute that is written and never read."""
         used = [n for n in self.all_nodes if isinstance(n, ast.Attribute)]
@@ -329,14 +338,14 @@ class Editor:
         for node in simple + list(filter(is_guard, reversed(nodes))):
             yield from self.splice(*self.span(node), [b"pass"], "remove")
 
-    def statements(self) -> Iterator[Edit]:
+    def statements(self) -> Iterator[tuple[list[ast.stmt], int, ast.stmt]]:
         for block in self.blocks():
-            yield from self.block(block)
+            for i, node in enumerate(block):
+                if not isinstance(node, DECLARATIONS):
+                    yield block, i, node
 
-    def block(self, block: list[ast.stmt]) -> Iterator[Edit]:
-        for i, node in enumerate(block):
-            if isinstance(node, DECLARATIONS):
-                continue
+    def indents(self) -> Iterator[Edit]:
+        for block, i, node in self.statements():
             if i > 0 and hasattr(block[i - 1], "body"):
                 inner = (
                     getattr(block[i - 1], "orelse", None) or vars(block[i - 1])["body"]
@@ -348,6 +357,9 @@ class Editor:
                 for column in sorted(columns, reverse=True):
                     if column < node.col_offset:
                         yield self.indent(node, column)
+
+    def moves(self) -> Iterator[Edit]:
+        for block, i, node in self.statements():
             for other in block[max(0, i - MAX_MOVE) : i + MAX_MOVE + 1]:
                 movable = other is not node and not isinstance(other, DECLARATIONS)
                 if movable and node.lineno in self.executed:

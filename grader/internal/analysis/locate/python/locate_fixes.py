@@ -27,17 +27,17 @@ class EditSource:
         base = [self.edits[i] for i in question["edits"]]
         traces = [self.traces[i] for i in question["traces"]]
         if question["ask"] == "next":
-            return {"edit": self.next_fix(question["round"], base, traces[0])}
+            return {"edit": self.next_fix(question["round"], base, traces)}
         code = self.compile(base)
         runner = self.confirmer if question["exact"] else self.runner
         rejected = (t.number for t in traces if code is None or not runner.passes(code, t))
         return {"rejected": next(rejected, None)}
 
-    def next_fix(self, number: int, base: list[Edit], target: Trace) -> object:
-        key = (*base, target.number)
+    def next_fix(self, number: int, base: list[Edit], targets: list[Trace]) -> object:
+        key = (*base, *(target.number for target in targets))
         if key not in self.listed:
-            rounds = self.rounds(base, target)
-            self.listed[key] = [self.fixing_edits(edits, base, target) for edits in rounds]
+            rounds = self.rounds(base, targets)
+            self.listed[key] = [self.fixing_edits(edits, base, targets) for edits in rounds]
         edit = next(self.listed[key][number], None)
         if edit is None:
             return None
@@ -54,29 +54,32 @@ class EditSource:
         }
 
     def fixing_edits(
-        self, edits: Iterator[Edit], base: list[Edit], target: Trace
+        self, edits: Iterator[Edit], base: list[Edit], targets: list[Trace]
     ) -> Iterator[Edit]:
-        """Yields the edits with which the search accepts the run on the target."""
+        """Yields the edits with which the search accepts the run on one of the targets."""
         verdicts: dict[int, bool] = {}  # most edits print what an earlier one printed
         spent = 0
         for edit in edits:
-            if spent >= self.runs:
+            if spent >= self.runs * len(targets):
                 return
             code = self.compile([*base, edit])
             if code is None:
                 continue
-            before = self.runner.runs
-            outcome = self.runner.outcome(code, target)
-            spent += self.runner.runs - before
-            if hash(outcome) not in verdicts:
-                verdicts[hash(outcome)] = self.runner.program.grader.accepts(target, *outcome)
-            if verdicts[hash(outcome)]:
-                yield edit
+            for target in targets:
+                before = self.runner.runs
+                outcome = self.runner.outcome(code, target)
+                spent += self.runner.runs - before
+                key = hash((target.number, outcome))
+                if key not in verdicts:
+                    verdicts[key] = self.runner.program.grader.accepts(target, *outcome)
+                if verdicts[key]:
+                    yield edit
+                    break
 
-    def rounds(self, base: list[Edit], target: Trace) -> list[Iterator[Edit]]:
+    def rounds(self, base: list[Edit], targets: list[Trace]) -> list[Iterator[Edit]]:
         """Returns edits of the original text, so that all line numbers refer to it."""
         executed: dict[str, set[int]] = {path: set() for path in self.sources}
-        for code in {(), self.compile(base) or ()}:
+        for code, target in itertools.product({(), self.compile(base) or ()}, targets):
             snapshot = observe(self.runner, code, target.text(), count_lines=True)
             for path, lines in executed.items():
                 lines.update(map(int, snapshot.counts.get(path, ()) if snapshot else ()))

@@ -113,13 +113,19 @@ class Program:
         self.cpu_limit = float("inf")  # the same for the CPU time, with the children's
         self.edited: Edited = ()
         self.codes: dict[str, types.CodeType] = {}
-        original = SourceFileLoader.get_code
+        original, execute = SourceFileLoader.get_code, SourceFileLoader.exec_module
 
         def get_code(loader: SourceFileLoader, name: str) -> types.CodeType | None:
             owned = self.owns(loader.path)
             return self.code(loader.path) if owned else original(loader, name)
 
+        def exec_module(loader: SourceFileLoader, module: types.ModuleType) -> None:
+            # On a slow machine, loading a library can take longer than a whole run may.
+            with contextlib.nullcontext() if self.owns(loader.path) else self.timer.paused():
+                execute(loader, module)
+
         SourceFileLoader.get_code = get_code  # type: ignore[assignment,method-assign]
+        SourceFileLoader.exec_module = exec_module  # type: ignore[assignment,method-assign]
 
     def check_deadline(self) -> None:
         if time.monotonic() > self.deadline or sum(os.times()[:4]) > self.cpu_limit:

@@ -1,4 +1,4 @@
-package grader
+package result
 
 import (
 	"strings"

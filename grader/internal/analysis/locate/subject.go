@@ -1,0 +1,77 @@
+package locate
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"isrgrade/grader/result"
+)
+
+var (
+	token = regexp.MustCompile(`\w+|[<>=!]==?|[-+:|&]=|&&|\|\||\S`)
+
+	// These match tokens that are joined by spaces.
+	comparisonOperator = regexp.MustCompile(`^(?:[<>]=?|[=!]?==?|!=|is|is not|in|not in)$`)
+	comparisonCall     = regexp.MustCompile(`\b(?:equals|includes|has) \(`)
+	typeWord           = regexp.MustCompile(`\b(?:u?int(?:64)?|long|Long|[iu]64|Number|[as]toll|str|LLONG_MAX|INT64_MAX|MaxInt64|Infinity|92233\d+L?)\b|^64$`)
+	declarationWord    = regexp.MustCompile(`^(?::=|&|\*)$|^(?:let|const|var|auto|static|int|long|bool|boolean|ll|\w+_t)\b[\w ]*$`)
+	name               = regexp.MustCompile(`^(?:[A-Za-z_]\w*|["']\w+["'])$`)
+	loopWord           = regexp.MustCompile(`\b(?:for|while|break|continue)\b`)
+	conditionWord      = regexp.MustCompile(`\b(?:if|elif|else|and|or|not)\b|&&|\|\|`)
+	otherKeyword       = regexp.MustCompile(`^(?:of|in|return|[Tt]rue|[Ff]alse)$`)
+)
+
+// subjectOf says what an edit replaces, given the lines before and after it.
+func subjectOf(before, after string) string {
+	lead, old, added := changedTokens(before, after)
+	both := old + " " + added
+	isName := func(text string) bool { return name.MatchString(text) && !otherKeyword.MatchString(text) }
+	switch {
+	case comparisonOperator.MatchString(old) && comparisonOperator.MatchString(added), comparisonCall.MatchString(added):
+		return result.SubjectComparison
+	case typeWord.MatchString(added) && !slices.Equal(typeWord.FindAllString(old, -1), typeWord.FindAllString(added, -1)):
+		return result.SubjectType
+	case loopWord.MatchString(both):
+		return result.SubjectLoop
+	case conditionWord.MatchString(both):
+		return result.SubjectCondition
+	case isName(old) && isName(added), old == "" && (added == "self ." || added == "this ."):
+		return result.SubjectName
+	case endsInHead(lead, "if", "elif"):
+		return result.SubjectCondition
+	case endsInHead(lead, "for", "while"):
+		return result.SubjectLoop
+	case declarationWord.MatchString(old) && (added == "" || added == "="), old == "" && declarationWord.MatchString(added):
+		return result.SubjectDeclaration
+	}
+	return result.SubjectExpression
+}
+
+// changedTokens returns the tokens before a change, and those that it removes and adds, joined by spaces.
+func changedTokens(before, after string) (lead []string, old, added string) {
+	a, b := token.FindAllString(before, -1), token.FindAllString(after, -1)
+	for len(a) > 0 && len(b) > 0 && a[0] == b[0] {
+		lead, a, b = append(lead, a[0]), a[1:], b[1:]
+	}
+	for len(a) > 0 && len(b) > 0 && a[len(a)-1] == b[len(b)-1] {
+		a, b = a[:len(a)-1], b[:len(b)-1]
+	}
+	return lead, strings.Join(a, " "), strings.Join(b, " ")
+}
+
+// endsInHead reports whether tokens end between one of the keywords and the body of its statement.
+func endsInHead(tokens []string, keywords ...string) bool {
+	at := slices.IndexFunc(tokens, func(t string) bool { return slices.Contains(keywords, t) })
+	if at < 0 {
+		return false
+	}
+	head, depth := tokens[at+1:], 0
+	for _, t := range head {
+		depth += strings.Count("([", t) - strings.Count(")]", t)
+		if depth <= 0 && (t == "{" || t == ":" || t == ")" && head[0] == "(") {
+			return false
+		}
+	}
+	return true
+}

@@ -1,0 +1,26 @@
+package locate
+
+import "testing"
+
+func TestSubjectOf(t *testing.T) {
+	for _, test := range [][3]string{
+		{"if (a > b) x = 1;", "if (a >= b) x = 1;", "comparison"},
+		{"if (a == b.get(i)) {", "if (java.util.Objects.equals(a, b.get(i))) {", "comparison"},
+		{"if a and b:", "if a or b:", "condition"},
+		{"if (a > b + 1) x = 1;", "if (a > b) x = 1;", "condition"},
+		{"if (a > b) x = y + 1;", "if (a > b) x = y;", "expression"},
+		{"hw = low;", "if (low > hw) { hw = low; }", "condition"},
+		{"for f in isr:", "for f in list(isr):", "loop"},
+		{"for (auto [id, p] : all) {", "for (auto& [id, p] : all) {", "loop"},
+		{"if (late) break;", "if (late) continue;", "loop"},
+		{"f.last_LEO = leo", "f.last_leo = leo", "name"},
+		{"int t = 0;", "long long t = 0;", "type"},
+		{"low = INT_MAX;", "low = 9223372036854775807;", "type"},
+		{"hw := next()", "hw = next()", "declaration"},
+		{"long hw = next();", "hw = next();", "declaration"},
+	} {
+		if got := subjectOf(test[0], test[1]); got != test[2] {
+			t.Errorf("%q to %q: got %s, want %s", test[0], test[1], got, test[2])
+		}
+	}
+}

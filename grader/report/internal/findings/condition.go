@@ -1,0 +1,63 @@
+package findings
+
+import (
+	"fmt"
+	"slices"
+
+	"isrgrade/grader/result"
+)
+
+// withCondition reports the condition under which the program fails, such as "a broker id is large". The condition
+// becomes the title of the finding for the unexplained failures, or else of a new finding. Under a crash, which is a
+// better lead, it is a sentence.
+func (b builder) withCondition(all []Finding) []Finding {
+	c := b.FailsWhen
+	if c == nil || c.Besides && len(b.BrokenRules()) > 0 { // the student could not tell which failures it leaves aside
+		return all
+	}
+	at := indexOf(all, result.FaultUnexplained)
+	if crash := indexOf(all, result.FaultCrash); at < 0 && crash >= 0 {
+		all[crash].Text = append(all[crash].Text, fmt.Sprintf("It failed %d of our %d traces in which %s, and none of %d others.", c.Failed, c.Of, c.Text, c.Others))
+		return all
+	}
+	if at < 0 {
+		at, all = len(all), append(all, Finding{Example: b.trace(result.FaultUnexplained), keys: []string{result.FaultUnexplained}})
+	}
+	finding := &all[at]
+	finding.Title = "your program goes wrong only when " + c.Text
+	if b.detailed {
+		finding.Text = append(finding.Text, fmt.Sprintf("It failed %d of %d such traces, and none of %d others.", c.Failed, c.Of, c.Others))
+	}
+	if c.Besides { // the program has other faults too
+		finding.Title, finding.short = "apart from its other faults, "+finding.Title, "what goes wrong when "+c.Text
+		return all
+	}
+	return b.ledByCondition(all, at)
+}
+
+// ledByCondition moves a condition that covers every failure before the other findings, except for those that keep the
+// program from being judged. The broken rules become a list in it: two of them may still be different faults.
+func (b builder) ledByCondition(all []Finding, at int) []Finding {
+	condition := all[at]
+	all = slices.Delete(all, at, at+1)
+	for _, rule := range b.BrokenRules() {
+		at := indexOf(all, rule.Key())
+		if at < 0 || b.detailed {
+			continue
+		}
+		if len(condition.Items) == 0 && all[at].Example != nil {
+			condition.Example, condition.keys = all[at].Example, slices.Insert(condition.keys, 0, rule.Key())
+		}
+		condition.Text = []string{"Under this condition:"}
+		condition.Items, condition.keys = append(condition.Items, all[at].Heading()), append(condition.keys, all[at].keys...)
+		all = slices.Delete(all, at, at+1)
+	}
+	first := 0
+	for first < len(all) && (all[first].Alarm || all[first].is(result.FaultCrash) || b.IOError != nil && all[first].is(b.IOError.ID)) {
+		first++
+	}
+	if condition.Example == nil && first < len(all) {
+		condition.Example = all[first].Example
+	}
+	return slices.Insert(all, first, condition)
+}

@@ -1,0 +1,149 @@
+package findings
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"pgregory.net/rapid"
+
+	"isrgrade/grader/result"
+)
+
+const rightReply = "t=0 LEO=0 HW=0 ISR=5,6 WRITES=OK"
+
+func traceWith(lagMax string) *result.Counterexample {
+	return &result.Counterexample{
+		Trace: "LAG_MAX " + lagMax + "\nMIN_ISR 1\nREPLICAS 5 6\nt=0 STATUS\n> " + rightReply + "\n", Line: 1,
+		Expected: []string{rightReply}, Actual: []string{"t=0 LEO=0 HW=0 ISR=5 WRITES=OK"}, Verdict: result.WrongAnswer,
+	}
+}
+
+// withRules returns a wrong result in which the rules with these ids are broken, in this order.
+func withRules(ids ...string) result.Result {
+	r := result.Result{Verdict: result.WrongAnswer}
+	for _, id := range ids {
+		r.Rules = append(r.Rules, result.Rule{ID: id, State: result.RuleBroken, Stage: "3-shrink", Observed: "Your program broke " + id + ".", Counterexample: traceWith(id)})
+	}
+	return r
+}
+
+func wantHeadings(t *testing.T, r result.Result, detailed bool, want ...string) []Finding {
+	t.Helper()
+	all := Of(r, detailed).Findings
+	if !slices.EqualFunc(all, want, func(f Finding, part string) bool { return strings.Contains(f.Heading(), part) }) {
+		t.Fatalf("got %+v, want the headings %q", all, want)
+	}
+	return all
+}
+
+func TestThereAreAsManyFindingsAsEditsThatMakeEveryCasePass(t *testing.T) {
+	rapid.Check(t, func(rt *rapid.T) {
+		ids := []string{"a", "b", "c", "d"}
+		r := withRules(ids...)
+		owners := rapid.Permutation(ids).Draw(rt, "owners")[:rapid.IntRange(1, 2).Draw(rt, "edits")]
+		for i, id := range owners {
+			r.Locations = append(r.Locations, result.Location{File: "f", Line: i + 1, Evidence: result.EvidenceEdit, Fault: "rule-" + id})
+		}
+		all := Of(r, false).Findings
+		if len(all) != len(owners) || len(Of(r, true).Findings) != len(ids) {
+			rt.Fatalf("got %+v for the edits of %v", all, owners)
+		}
+		for _, f := range all {
+			if want := "f:" + string(rune('1'+slices.Index(owners, f.Name))); len(f.Places) != 1 || !strings.HasSuffix(f.Places[0], want) {
+				rt.Fatalf("%s has the places %q, want %s", f.Name, f.Places, want)
+			}
+		}
+	})
+}
+
+func TestAnEditSaysNothingOfAHiddenCase(t *testing.T) {
+	r := withRules("a", "b")
+	r.Locations = []result.Location{{Evidence: result.EvidenceEdit, Fault: "rule-a"}}
+	r.Cases = []result.CaseResult{{Hidden: true, Verdict: result.WrongAnswer}}
+	wantHeadings(t, r, false, "(a)", "(b)")
+}
+
+func TestACauseTakesThePlaceOfItsRulesAndAnotherFaultStays(t *testing.T) {
+	r := withRules("a", "b", "c")
+	r.Behavior = []result.Behavior{{Does: "it forgot"}}
+	r.Rules[1].Faults, r.Rules[2].Faults = []string{"behavior-1"}, []string{"behavior-1"}
+	wantHeadings(t, r, false, "it forgot", "(a)")
+	wantHeadings(t, r, true, "it forgot", "(a)", "(b)", "(c)")
+}
+
+func TestALikelyMistakeIsOneFinding(t *testing.T) {
+	r := withRules("a", "b", "c")
+	r.Mistakes = []result.Claim{{ID: "slip"}}
+	r.Rules[0].Faults, r.Rules[1].Faults = []string{"slip"}, []string{"slip"}
+	wantHeadings(t, r, false, "(a)", "(c)")
+}
+
+func TestAConditionLeadsAndKeepsTheRules(t *testing.T) {
+	r := withRules("a", "b")
+	r.FailsWhen = &result.Condition{Text: "an id is 0"}
+	if first := wantHeadings(t, r, false, "only when an id is 0")[0]; len(first.Items) != 2 || first.Example == nil {
+		t.Errorf("got %+v, want a trace and both rules", first)
+	}
+}
+
+func TestACrashIsNotBlamedOnTheLineOfAnotherFault(t *testing.T) {
+	r := withRules("a")
+	r.Cases = []result.CaseResult{{Stage: "1-log", Verdict: result.RunTimeError, Evidence: &result.Evidence{}}}
+	r.Locations = []result.Location{{File: "f", Line: 43, Evidence: result.EvidenceEdit, Fault: "rule-a", Scope: &result.FixScope{}}}
+	all := wantHeadings(t, r, false, "crashes", "(a)")
+	if got := Summarize(r, all, "").Places; len(all[0].Lines) > 0 || !slices.Equal(got, []string{"Where to look: f:43, for the later finding a"}) {
+		t.Errorf("the crash has the lines %v, and the summary %q", all[0].Lines, got)
+	}
+	r.Locations = append(r.Locations, result.Location{File: "f", Line: 50, Evidence: result.EvidenceCrash, Fault: result.FaultCrash})
+	if got := Summarize(r, Of(r, false).Findings, "").Places; !slices.Equal(got, []string{"Where to look: f:50"}) {
+		t.Errorf("the summary has %q", got)
+	}
+}
+
+func TestAnEditThatOnlyMendsALaterRuleIsASuspicion(t *testing.T) {
+	for _, test := range []struct {
+		fault  string
+		stages []string
+		want   string
+	}{
+		{"rule-a", nil, "Where it is wrong: f:7"},
+		{"rule-b", nil, "Where to look: f:7, for the later finding b"},
+		{"rule-b", []string{"3-shrink"}, "Where it is wrong: f:7, for the later finding b"},
+	} {
+		r := withRules("a", "b")
+		r.Locations = []result.Location{{File: "f", Line: 7, Evidence: result.EvidenceEdit, Fault: test.fault, Scope: &result.FixScope{Stages: test.stages}}}
+		if got := Summarize(r, Of(r, false).Findings, "").Places; !slices.Equal(got, []string{test.want}) {
+			t.Errorf("%+v: the summary has %q", test, got)
+		}
+	}
+}
+
+func TestAStageThatAnEditHelpsGetsNoLesson(t *testing.T) {
+	r := withRules()
+	r.Step = &result.Step{Stage: "3-shrink", Rule: "The lesson.", Counterexample: traceWith("1")}
+	r.Locations = []result.Location{{File: "f", Line: 7, Evidence: result.EvidencePartial, Fault: result.FaultStep}}
+	all := wantHeadings(t, r, false, "A fault in stage 3-shrink")
+	if s := Summarize(r, all, ""); len(all[0].Text) > 0 || !strings.HasPrefix(s.Next, "Fix first: ") || !slices.Equal(s.Places, []string{"Where to look: f:7"}) {
+		t.Errorf("got the text %q and the summary %+v", all[0].Text, s)
+	}
+}
+
+func TestAReportedFindingHasItsTextTraceAndLine(t *testing.T) {
+	r := withRules()
+	r.Findings = []result.Finding{{ID: "odd", Title: "it is odd", Text: "Make it even.", Counterexample: traceWith("1"), File: "f", Line: 3}}
+	f := wantHeadings(t, r, false, "It is odd")[0]
+	if !slices.Equal(f.Text, []string{"Make it even."}) || f.Example == nil || len(f.Lines) != 1 || !slices.Equal(f.Places, []string{"Where to look: f:3"}) {
+		t.Errorf("got %+v", f)
+	}
+}
+
+func TestALeadIsGoneOnlyIfNoTraceShowsIt(t *testing.T) {
+	lead, same, other := LeadOf(withRules("a", "b")), withRules("a"), withRules("b")
+	if lead.Rule != "a" || IsGone(lead, other) {
+		t.Fatalf("the lead is %+v; it must not be gone before its trace has run", lead)
+	}
+	if same.LastLeadIsGone, other.LastLeadIsGone = true, true; IsGone(lead, same) || !IsGone(lead, other) {
+		t.Error("want it gone only where the rule is no longer broken")
+	}
+}
