@@ -10,7 +10,7 @@ import (
 	"isrgrade/runner"
 )
 
-// In the documents, a "```console" block shows an isrgrade command and its exact output.
+// In the documents, a "```console" block shows an isrgrade command and its exact output, or one part of it between lines of "...".
 func TestIntegrationDocumentsShowWhatTheCommandPrints(t *testing.T) {
 	tier.Integration(t)
 	on, err := runner.Open(t.Context(), runner.Options{Level: runner.LevelAuto})
@@ -83,11 +83,15 @@ func withCurrentOutput(t *testing.T, text string) string {
 	parts := strings.Split(text, blockStart)
 	for i, part := range parts[1:] {
 		line, rest, _ := strings.Cut(part, "\n")
-		_, behind, found := strings.Cut(rest, blockEnd)
+		shown, behind, found := strings.Cut(rest, blockEnd)
 		if !found {
 			t.Fatalf("the block of isrgrade %s has no end", line)
 		}
-		parts[i+1] = line + "\n" + call(t, strings.Fields(line)...).out + blockEnd + behind
+		printed := call(t, strings.Fields(line)...).out
+		if excerpt := strings.ReplaceAll(shown, "...\n", ""); excerpt != shown && strings.Contains(printed, excerpt) {
+			continue
+		}
+		parts[i+1] = line + "\n" + printed + blockEnd + behind
 	}
 	return strings.Join(parts, blockStart)
 }
