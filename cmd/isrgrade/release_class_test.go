@@ -47,14 +47,14 @@ func oneOf[T any](random *rand.Rand, choices ...T) T { return choices[random.Int
 func clutterKinds() []clutter {
 	const venv = "home = /usr/bin\n"
 	return []clutter{
-		{"old build", "an old binary or object file", oldBuild},
+		{"old build", "binaries", oldBuild},
 		{"starter", "", func(p *sampleProgram, random *rand.Rand) []submittedFile {
 			return []submittedFile{{name: oneOf(random, "starter", "main", "a") + path.Ext(p.name), text: p.starter}}
 		}},
-		{"venv", "a virtual environment in the program's own folder", func(*sampleProgram, *rand.Rand) []submittedFile {
+		{"venv", "a virtual environment", func(*sampleProgram, *rand.Rand) []submittedFile {
 			return []submittedFile{{name: "pyvenv.cfg", text: venv}, {name: "lib/python3.12/site-packages/six.py", text: "PY3 = True\n"}, {name: "bin/activate", text: "export VIRTUAL_ENV\n"}}
 		}},
-		{"backup", "a backup such as `x.c.txt`", func(p *sampleProgram, random *rand.Rand) []submittedFile {
+		{"backup", "backups", func(p *sampleProgram, random *rand.Rand) []submittedFile {
 			return []submittedFile{{name: oneOf(random, "old", "leader", "leader_v1") + path.Ext(p.name) + ".txt", text: p.other}}
 		}},
 		{"empty file", "", func(_ *sampleProgram, random *rand.Rand) []submittedFile {

@@ -15,10 +15,10 @@ import (
 	"isrgrade/internal/tier"
 )
 
-// The previous release, and the heading of its section in docs/upgrading.md.
+// The previous release, and the row of the release before it in docs/upgrading.md.
 const (
-	previousCommit  = "b450593"
-	previousHeading = "## From 1.2.0\n"
+	previousCommit = "b450593"
+	olderRow       = "\n| 1.1.0 |"
 )
 
 // releaseComparison holds what all generated classes share.
@@ -70,8 +70,10 @@ func newReleaseComparison(t *testing.T) *releaseComparison {
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, section, _ := strings.Cut(string(guide), previousHeading)
-	section, _, _ = strings.Cut(section, "\n## ")
+	section, _, found := strings.Cut(string(guide), olderRow)
+	if !found {
+		t.Fatalf("docs/upgrading.md has no row %q", olderRow)
+	}
 	c := &releaseComparison{previous: buildRelease(t, previousCommit), corrections: section, bare: map[*sampleProgram]string{}}
 	for _, pair := range [][3]string{
 		{"c", "accepted/leader.c", "wrong_answer/shrink-at-limit.c"},
