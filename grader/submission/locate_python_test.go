@@ -70,7 +70,7 @@ func locateAtLevel(t *testing.T, level runner.Level, dialectName string, submiss
 	for _, change := range adjust {
 		change(&g, &result)
 	}
-	ctx, cancel := context.WithTimeout(debuglog.NewContext(t.Context(), t.Output()), 2*unfinishedSearchTime)
+	ctx, cancel := context.WithTimeout(debuglog.NewContext(t.Context(), t.Output()), ampleTime)
 	defer cancel()
 	g.addEdits(ctx, r, prepared, &result)
 	return result
