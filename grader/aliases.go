@@ -21,7 +21,7 @@ type (
 	FixScope          = result.FixScope
 	Flaky             = result.Flaky
 	IOError           = result.IOError
-	Lead              = result.Lead
+	FirstFinding      = result.FirstFinding
 	Location          = result.Location
 	Patch             = result.Patch
 	Person            = result.Person

@@ -42,7 +42,7 @@ func (g *Grading) diagnose(ctx context.Context, runs Runs, scored Result) (Diagn
 	d, err := explain.Explain(ctx, explain.Input{
 		Exercise: g.suite.analyzed, Cases: g.suite.cases, IsSubset: g.suite.isSubset,
 		Runs: runs.all, Scored: scored, FailFast: g.options.FailFast, Experimenter: e, Tell: g.options.announce,
-		LastLead: g.options.LastLead,
+		LastFinding: g.options.LastFinding,
 	})
 	if err != nil {
 		return d, err

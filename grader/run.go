@@ -73,8 +73,8 @@ type Options struct {
 	// IsGrade says that the result is stored or handed out. A program whose output may depend on what its runtime
 	// draws at its start then gets no warm runs.
 	IsGrade bool `json:"-"`
-	// LastLead is the first finding of an earlier check, if there was one. The diagnosis runs its trace again.
-	LastLead result.Lead `json:"-"`
+	// LastFinding is the first finding of an earlier check, if there was one. The diagnosis runs its trace again.
+	LastFinding result.FirstFinding `json:"-"`
 
 	slowExit *slowExit
 	// skipDebugPrints removes the debug prints from each run. Only the diagnosis sets it.

@@ -37,9 +37,9 @@ func (c *console) checkOnce(ctx *cli.Context, settings checkSettings, changed <-
 	}
 	hasHistory := settings.format.forTerminal && !settings.asBatch
 	// The result may be in another dialect, but that is not known yet.
-	leads := historyOf(ctx, settings, settings.cases.trackID, settings.cases.suite.Model().DialectName())
+	past := historyOf(ctx, settings, settings.cases.trackID, settings.cases.suite.Model().DialectName())
 	if hasHistory {
-		settings.grader.Options.LastLead = leads.Lead()
+		settings.grader.Options.LastFinding = past.FirstFinding()
 	}
 	result, gradeErr := c.grade(ctx.Context, settings, changed, writeStages)
 	if gradeErr != nil && len(result.Cases) == 0 {
@@ -48,11 +48,11 @@ func (c *console) checkOnce(ctx *cli.Context, settings checkSettings, changed <-
 	c.completeResult(ctx, settings, &result)
 	if hasHistory {
 		text.Since = sinceLastCheck(ctx, settings, result, gradeErr == nil)
-		text.LeadIsGone = report.IsGone(settings.grader.Options.LastLead, result)
+		text.LastFindingIsGone = report.IsGone(settings.grader.Options.LastFinding, result)
 	}
 	// A check that could not run the program leaves the last finding for the next one.
 	if hasHistory && gradeErr == nil && result.Build == nil && result.Verdict != grader.JudgeError {
-		leads.SaveLead(report.LeadOf(result))
+		past.SaveFirstFinding(report.FirstFindingOf(result))
 	}
 	if !incremental {
 		return cmp.Or(c.writeReport(settings, result, text), gradeErr, verdictError(result))

@@ -49,12 +49,12 @@ func WriteLocations(w io.Writer, result result.Result, options TextOptions) erro
 	return terminal.Write(w, result, terminal.TextOptions(options), terminal.Lines)
 }
 
-// LeadOf returns the first finding of a report, for the option LastLead of the next check. It is the zero value if
+// FirstFindingOf returns the first finding of a report, for the option LastFinding of the next check. It is the zero value if
 // there is none that has a trace.
-func LeadOf(r result.Result) result.Lead { return findings.LeadOf(r) }
+func FirstFindingOf(r result.Result) result.FirstFinding { return findings.FirstFindingOf(r) }
 
-// IsGone reports whether a result that was graded with the option LastLead no longer has that finding.
-func IsGone(lead result.Lead, r result.Result) bool { return findings.IsGone(lead, r) }
+// IsGone reports whether a result that was graded with the option LastFinding no longer has that finding.
+func IsGone(last result.FirstFinding, r result.Result) bool { return findings.IsGone(last, r) }
 
 // WriteMatrixText lists the cases that expose each mistake, the mistakes that no case exposes, and the
 // pairs of mistakes that no case tells apart.

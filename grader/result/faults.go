@@ -61,8 +61,8 @@ type Finding struct {
 	Line int    `json:"line,omitempty"`
 }
 
-// A Lead is the first finding of a report, in a form that a later check can test.
-type Lead struct {
+// A FirstFinding is the first finding of a report, in a form that a later check can test.
+type FirstFinding struct {
 	Heading string `json:"heading"`
 	Input   string `json:"input"`             // the trace that showed it
 	Rule    string `json:"rule,omitempty"`    // the id of the rule that the program broke there, if the finding is a rule

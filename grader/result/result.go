@@ -90,8 +90,8 @@ type Result struct {
 	Behavior []Behavior `json:"behavior,omitempty"`
 	// Findings are the faults that no other field describes.
 	Findings []Finding `json:"findings,omitempty"`
-	// LastLeadIsGone reports that the trace of the [Lead] of an earlier check no longer shows its fault.
-	LastLeadIsGone bool `json:"-"`
+	// LastFindingIsGone reports that the trace of the [FirstFinding] of an earlier check no longer shows its fault.
+	LastFindingIsGone bool `json:"-"`
 	// Locations are at most three source lines to look at, best first.
 	Locations  []Location  `json:"locations,omitempty"`
 	Divergence *Divergence `json:"divergence,omitempty"` // the program's first wrong variable

@@ -30,5 +30,5 @@ var analyses = []*analysis{
 	failureCondition, // if a failure is unexplained, unless the program is unfinished
 
 	// For any program:
-	lastLead, // if an earlier check had a finding; last, so that its run changes no other finding
+	lastFinding, // if an earlier check had a finding; last, so that its run changes no other finding
 }

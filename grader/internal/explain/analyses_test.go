@@ -108,16 +108,16 @@ func TestAProgramThatFailedIsRunOnTheProbesToo(t *testing.T) {
 	}
 }
 
-func TestTheLastLeadIsGoneOnlyIfItsTracePasses(t *testing.T) {
+func TestTheLastFindingIsGoneOnlyIfItsTracePasses(t *testing.T) {
 	const atLimit = "LAG_MAX 2\nMIN_ISR 1\nREPLICAS 5 6\nt=2 STATUS\n"
 	for _, test := range []struct {
 		mistake, input string
 		want           bool
 	}{{"shrink-at-limit", atLimit, false}, {"hw-decreases", atLimit, true}, {"hw-decreases", "damaged", false}} {
 		p := passOf(t, programOf(rulesWith(test.mistake)))
-		p.LastLead.Input = test.input
-		if err := lastLead.run(t.Context(), p); err != nil || p.LastLeadIsGone != test.want {
-			t.Errorf("%+v: got %v, %v", test, p.LastLeadIsGone, err)
+		p.LastFinding.Input = test.input
+		if err := lastFinding.run(t.Context(), p); err != nil || p.LastFindingIsGone != test.want {
+			t.Errorf("%+v: got %v, %v", test, p.LastFindingIsGone, err)
 		}
 	}
 }

@@ -9,22 +9,22 @@ import (
 
 // Diagnosis is what further runs revealed about a program. Its exported fields are those of [result.Result].
 type Diagnosis struct {
-	Mistakes       []result.Claim
-	Rules          []result.Rule
-	Behavior       []result.Behavior
-	Findings       []result.Finding
-	LastLeadIsGone bool
-	NotBegun       []string
-	PrintsTheSame  [][]string
-	Likeness       []string
-	Explained      *result.Explained
-	FailsWhen      *result.Condition
-	Remaining      *result.Residual
-	Step           *result.Step
-	Counterexample *result.Counterexample
-	Flaky          *result.Flaky
-	EndedByClock   bool
-	Error          string // the score is still valid
+	Mistakes          []result.Claim
+	Rules             []result.Rule
+	Behavior          []result.Behavior
+	Findings          []result.Finding
+	LastFindingIsGone bool
+	NotBegun          []string
+	PrintsTheSame     [][]string
+	Likeness          []string
+	Explained         *result.Explained
+	FailsWhen         *result.Condition
+	Remaining         *result.Residual
+	Step              *result.Step
+	Counterexample    *result.Counterexample
+	Flaky             *result.Flaky
+	EndedByClock      bool
+	Error             string // the score is still valid
 
 	hints            *hints.Found // if not nil, it replaces the hints of the score
 	absentHeader     *result.IOError
@@ -37,7 +37,7 @@ func (d Diagnosis) AddTo(r result.Result) result.Result {
 	r.Mistakes, r.Rules, r.Behavior, r.NotBegun = append([]result.Claim{}, d.Mistakes...), d.Rules, d.Behavior, d.NotBegun
 	r.PrintsTheSame, r.Likeness, r.Explained, r.FailsWhen = d.PrintsTheSame, d.Likeness, d.Explained, d.FailsWhen
 	r.Remaining, r.Step, r.Counterexample, r.Flaky, r.EndedByClock = d.Remaining, d.Step, d.Counterexample, d.Flaky, d.EndedByClock
-	r.Findings, r.LastLeadIsGone = d.Findings, d.LastLeadIsGone
+	r.Findings, r.LastFindingIsGone = d.Findings, d.LastFindingIsGone
 	if d.Error != "" {
 		r.Error = d.Error
 	}

@@ -13,12 +13,12 @@ import (
 // Input is what the analyses are given.
 type Input struct {
 	*Exercise
-	Cases    []trial.Case  // of the suite
-	IsSubset bool          // the cases are a selection
-	Runs     []trial.Run   // the program's runs on them
-	Scored   result.Result // the result of the runs
-	FailFast bool          // the runs end at the first failure
-	LastLead result.Lead   // of an earlier check; it may be the zero value
+	Cases       []trial.Case        // of the suite
+	IsSubset    bool                // the cases are a selection
+	Runs        []trial.Run         // the program's runs on them
+	Scored      result.Result       // the result of the runs
+	FailFast    bool                // the runs end at the first failure
+	LastFinding result.FirstFinding // of an earlier check; it may be the zero value
 	*Experimenter
 	Tell func(phase string) // reports progress
 }

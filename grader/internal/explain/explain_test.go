@@ -55,7 +55,7 @@ func TestTheListSaysWhatRuns(t *testing.T) {
 		var ran []string
 		in := inputOf(t, program, 150)
 		if name == "unknown" {
-			in.LastLead.Input = "LAG_MAX 2\nMIN_ISR 1\nREPLICAS 5 6\nt=2 STATUS\n"
+			in.LastFinding.Input = "LAG_MAX 2\nMIN_ISR 1\nREPLICAS 5 6\nt=2 STATUS\n"
 		}
 		if _, err := explainWith(t.Context(), in, recorded(analyses, &ran)); err != nil {
 			t.Fatal(err)

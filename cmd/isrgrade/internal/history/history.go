@@ -96,22 +96,22 @@ func (f File) SwapScore(result grader.Result) (last grader.Points, known bool) {
 	return last, known
 }
 
-// Lead returns the first finding of the last check, or the zero value.
-func (f File) Lead() (lead grader.Lead) {
-	if text, err := os.ReadFile(f.leadPath()); f == "" || err != nil || json.Unmarshal(text, &lead) != nil {
-		return grader.Lead{}
+// FirstFinding returns the first finding of the last check, or the zero value.
+func (f File) FirstFinding() (finding grader.FirstFinding) {
+	if text, err := os.ReadFile(f.findingPath()); f == "" || err != nil || json.Unmarshal(text, &finding) != nil {
+		return grader.FirstFinding{}
 	}
-	return lead
+	return finding
 }
 
-// SaveLead records the first finding of a check. Like Save, it ignores errors.
-func (f File) SaveLead(lead grader.Lead) {
-	if text, err := json.Marshal(lead); f != "" && err == nil {
-		_ = osfile.WriteFile(f.leadPath(), text, 0o600)
+// SaveFirstFinding records the first finding of a check. Like Save, it ignores errors.
+func (f File) SaveFirstFinding(finding grader.FirstFinding) {
+	if text, err := json.Marshal(finding); f != "" && err == nil {
+		_ = osfile.WriteFile(f.findingPath(), text, 0o600)
 	}
 }
 
-func (f File) leadPath() string { return string(f) + ".lead" }
+func (f File) findingPath() string { return string(f) + ".finding" }
 
 // isOptional reports whether a case is in the suite only when a flag asks for it.
 func isOptional(name string) bool {

@@ -138,12 +138,12 @@ func TestAReportedFindingHasItsTextTraceAndLine(t *testing.T) {
 	}
 }
 
-func TestALeadIsGoneOnlyIfNoTraceShowsIt(t *testing.T) {
-	lead, same, other := LeadOf(withRules("a", "b")), withRules("a"), withRules("b")
-	if lead.Rule != "a" || IsGone(lead, other) {
-		t.Fatalf("the lead is %+v; it must not be gone before its trace has run", lead)
+func TestAFindingIsGoneOnlyIfNoTraceShowsIt(t *testing.T) {
+	last, same, other := FirstFindingOf(withRules("a", "b")), withRules("a"), withRules("b")
+	if last.Rule != "a" || IsGone(last, other) {
+		t.Fatalf("the first finding is %+v; it must not be gone before its trace has run", last)
 	}
-	if same.LastLeadIsGone, other.LastLeadIsGone = true, true; IsGone(lead, same) || !IsGone(lead, other) {
+	if same.LastFindingIsGone, other.LastFindingIsGone = true, true; IsGone(last, same) || !IsGone(last, other) {
 		t.Error("want it gone only where the rule is no longer broken")
 	}
 }

@@ -26,8 +26,8 @@ type TextOptions struct {
 	Columns int
 	// Since describes what changed since the previous check; "" for nothing.
 	Since string
-	// LeadIsGone says that the first finding of the previous check is gone.
-	LeadIsGone bool
+	// LastFindingIsGone says that the first finding of the previous check is gone.
+	LastFindingIsGone bool
 	// Praise is a sentence about a program that passed everything; "" for none.
 	Praise string
 	// SpareLine makes the summary one line shorter, so that the caller can add a line.

@@ -18,7 +18,7 @@ const maxSummaryLines = 7
 func (p *printer) summary() {
 	s := findings.Summarize(p.result, p.report.Findings, p.options.Praise)
 	head := p.score()
-	if p.options.LeadIsGone {
+	if p.options.LastFindingIsGone {
 		head = append(head, "The first finding of the last check is gone.")
 	}
 	head = slices.Concat(head, []string{s.Next}, s.Places)

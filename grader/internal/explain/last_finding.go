@@ -9,30 +9,30 @@ import (
 
 // A finding can be missing from a report because another fault hides it, or because it is described differently. Only
 // its own trace shows that it is gone.
-var lastLead = &analysis{
-	name: "last lead",
+var lastFinding = &analysis{
+	name: "last finding",
 	doc:  "runs the trace of the first finding of the last check again",
-	when: func(p *pass) bool { return p.LastLead.Input != "" && p.Flaky == nil && p.timeouts == 0 },
+	when: func(p *pass) bool { return p.LastFinding.Input != "" && p.Flaky == nil && p.timeouts == 0 },
 	run: func(ctx context.Context, p *pass) error {
-		lead := p.LastLead
-		c, err := p.CounterexampleCase(&result.Counterexample{Trace: lead.Input})
+		last := p.LastFinding
+		c, err := p.CounterexampleCase(&result.Counterexample{Trace: last.Input})
 		if err != nil { // the history is damaged, or of another dialect
 			return nil
 		}
 		run, err := p.runCached(ctx, c.Trace)
 		if err == nil {
-			p.LastLeadIsGone = p.isGone(lead, run)
+			p.LastFindingIsGone = p.isGone(last, run)
 		}
 		return err
 	},
 }
 
-func (p *pass) isGone(lead result.Lead, run trial.Run) bool {
+func (p *pass) isGone(last result.FirstFinding, run trial.Run) bool {
 	switch {
 	case !run.Failed():
 		return true
 	case run.Verdict != result.WrongAnswer || len(run.Replies) < len(run.Expected):
 		return false
 	}
-	return lead.Crashed || lead.Rule != "" && p.exercise.Judge != nil && p.KeepsRule(run, lead.Rule)
+	return last.Crashed || last.Rule != "" && p.exercise.Judge != nil && p.KeepsRule(run, last.Rule)
 }
