@@ -17,11 +17,7 @@ const maxSummaryLines = 7
 // Kafka" may reject the program. If the risks do not fit, they are first listed in full.
 func (p *printer) summary() {
 	s := findings.Summarize(p.result, p.report.Findings, p.options.Praise)
-	head := p.score()
-	if p.options.LastFindingIsGone {
-		head = append(head, "The first finding of the last check is gone.")
-	}
-	head = slices.Concat(head, []string{s.Next}, s.Places)
+	head := slices.Concat(p.score(), []string{s.Next}, s.Places)
 	items := p.fit(slices.Concat(head, s.Risks))
 	risksFit := slices.EqualFunc(items[len(head):], s.Risks, func(lines []string, risk string) bool { return slices.Equal(lines, p.wrap(risk)) })
 	if !risksFit {
@@ -44,17 +40,22 @@ func (p *printer) summary() {
 	}
 }
 
-// score returns the score and its change since the previous check, on one line if they fit.
+// score returns the score and what changed since the previous check. They are two items at most, so that [printer.fit]
+// never has to leave out anything but risks.
 func (p *printer) score() []string {
 	if p.result.Verdict == result.JudgeError {
 		return nil
 	}
 	points := fmt.Sprintf("%s of %s points", p.result.Score, p.result.MaxScore)
-	parts := wording.NonEmpty(wording.JoinWith(" for ", points, chosenFile(p.result)), p.options.Since)
-	if joined := wording.JoinNonEmpty(parts...); len(p.wrap(joined)) == 1 {
-		return []string{joined}
+	points = wording.JoinWith(" for ", points, chosenFile(p.result))
+	gone := ""
+	if p.options.LastFindingIsGone {
+		gone = "The first finding of the last check is gone."
 	}
-	return parts
+	if joined := wording.JoinNonEmpty(points, p.options.Since); len(p.wrap(joined)) == 1 {
+		return wording.NonEmpty(joined, gone)
+	}
+	return wording.NonEmpty(points, wording.JoinWith(". ", p.options.Since, gone))
 }
 
 func (p *printer) wrap(item string) []string {
