@@ -109,3 +109,10 @@ func TestJUnitCallsAFailedBuildAFailure(t *testing.T) {
 		t.Errorf("got %+v", suites[0])
 	}
 }
+
+func TestJUnitDoesNotSayThatAMissingSubmissionFailedToCompile(t *testing.T) {
+	absent := grader.Result{ID: "ed", Verdict: grader.CompileFailed, PointsSet: true, Build: &grader.Build{Reason: "the points are set by the instructor"}}
+	if text := classJUnitOf(t, absent); strings.Contains(text, "compile") || !strings.Contains(text, "no submission") {
+		t.Errorf("got\n%s", text)
+	}
+}

@@ -147,13 +147,16 @@ func (suite *xmlSuite) add(test xmlCase) {
 	suite.Time += test.Time
 }
 
-// gradingErrorCase returns a test case for a judge error or a failed build, or nil.
+// gradingErrorCase returns a test case for a judge error, a missing submission or a failed build, or nil.
 func gradingErrorCase(r result.Result) *xmlCase {
 	test := xmlCase{Class: r.Program}
 	switch {
 	case r.Error != "":
 		test.Name = "grading"
 		test.Error = &xmlFault{Type: string(result.JudgeError), Message: wording.Visible(r.Error), Text: r.Error}
+	case wording.IsAbsent(r):
+		test.Name = "submission"
+		test.Failure = &xmlFault{Type: "no_submission", Message: wording.Visible(wording.Note(r))}
 	case r.Build != nil:
 		test.Name = "build"
 		test.Failure = &xmlFault{Type: string(result.CompileFailed), Message: wording.Visible(r.Build.Reason), Text: buildText(r.Build)}
