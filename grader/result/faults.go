@@ -79,6 +79,9 @@ type IOError struct {
 // DebugPrint is the id of the IOError of a program that prints other lines among its replies.
 const DebugPrint = "debug-print"
 
+// RepeatsBroker ends the hint on a reply that lists a broker twice. Hints have no id, so reports recognize it by this.
+const RepeatsBroker = " names the same broker twice"
+
 // Condition is a property of traces without which the program was never seen to fail.
 type Condition struct {
 	ID   string `json:"id"`

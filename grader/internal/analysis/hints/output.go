@@ -203,6 +203,6 @@ func timeOf(reply string) string {
 }
 
 func repeatsBroker(r *trial.Run) (string, bool) {
-	return "the field " + r.FieldWithDuplicate + " names the same broker twice",
+	return "the field " + r.FieldWithDuplicate + result.RepeatsBroker,
 		r.Verdict == result.WrongAnswer && r.FieldWithDuplicate != ""
 }

@@ -59,7 +59,7 @@ func (b builder) hasIOError() bool {
 // isSaidByRule reports whether a hint only repeats a broken rule, whose trace is shorter. The two overlap in one point.
 func (b builder) isSaidByRule(hint string) bool {
 	isMembers := func(rule result.Rule) bool { return rule.ID == "members" }
-	return strings.HasSuffix(hint, " names the same broker twice") && slices.ContainsFunc(b.BrokenRules(), isMembers)
+	return strings.HasSuffix(hint, result.RepeatsBroker) && slices.ContainsFunc(b.BrokenRules(), isMembers)
 }
 
 // ioErrorIsIn reports whether the I/O error was seen in a case.

@@ -147,3 +147,13 @@ func TestAFindingIsGoneOnlyIfNoTraceShowsIt(t *testing.T) {
 		t.Error("want it gone only where the rule is no longer broken")
 	}
 }
+
+func TestARepeatedBrokerIsReportedOnce(t *testing.T) {
+	hint := "a case: the field ISR" + result.RepeatsBroker
+	r := withRules("members")
+	r.Hints = []string{hint}
+	wantHeadings(t, r, false, "(members)")
+	r.IOError = &result.IOError{ID: "repeated-broker", Title: "a broker that is listed twice", Hint: hint}
+	wantHeadings(t, r, false, "(members)")
+	wantHeadings(t, r, true, "listed twice", "(members)")
+}
