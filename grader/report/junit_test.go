@@ -112,6 +112,7 @@ func TestJUnitCallsAFailedBuildAFailure(t *testing.T) {
 
 func TestJUnitDoesNotSayThatAMissingSubmissionFailedToCompile(t *testing.T) {
 	absent := grader.Result{ID: "ed", Verdict: grader.CompileFailed, PointsSet: true, Build: &grader.Build{Reason: "the points are set by the instructor"}}
+	absent.Cases = []grader.CaseResult{{Name: "1-log/empty-log", Verdict: grader.CompileFailed}}
 	if text := classJUnitOf(t, absent); strings.Contains(text, "compile") || !strings.Contains(text, "no submission") {
 		t.Errorf("got\n%s", text)
 	}

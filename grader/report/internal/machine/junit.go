@@ -106,6 +106,9 @@ func stageSuites(result result.Result) []xmlSuite {
 
 func submissionSuite(result result.Result) xmlSuite {
 	suite := summarySuite(submissionName(result), result)
+	if wording.IsAbsent(result) { // no case was run
+		return suite
+	}
 	for _, c := range result.Cases {
 		suite.add(junitCase(result, c))
 	}
