@@ -61,7 +61,7 @@ func followGuide(t *testing.T, dir, page string) {
 func TestIntegrationEveryCommandOfTheInstructorsGuidesWorks(t *testing.T) {
 	tier.Integration(t)
 	t.Parallel()
-	for _, tool := range []string{"zip", "unzip", "bash", "less"} {
+	for _, tool := range []string{"zip", "bash", "less"} {
 		if _, err := exec.LookPath(tool); err != nil {
 			t.Skipf("the guides use %s: %v", tool, err)
 		}
@@ -85,6 +85,9 @@ func guidesFolder(t *testing.T) string {
 	zip.Dir = m.dir
 	if out, err := zip.CombinedOutput(); err != nil {
 		t.Fatalf("zip: %v\n%s", err, out)
+	}
+	if err := os.CopyFS(filepath.Join(dir, "submissions"), os.DirFS(m.dir)); err != nil {
+		t.Fatal(err)
 	}
 	writeFile(t, dir, "class.csv", "id,name\nada,Ada Lovelace\nalan,Alan Turing\n")
 	if err := os.Mkdir(filepath.Join(dir, "hidden-cases"), 0o755); err != nil {

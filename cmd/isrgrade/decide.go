@@ -35,7 +35,7 @@ func (c *console) decideCommand() *cli.Command {
 			&cli.StringFlag{Name: "points", Usage: "set the final score to `N`"},
 			&cli.StringFlag{Name: "deduct", Usage: "subtract `N` points from the measured score"},
 			&cli.StringFlag{Name: "program", Usage: "grade this `FILE` of the submission in the next batch"},
-			&cli.StringFlag{Name: "note", Usage: "the reason, as `TEXT`; the student sees it"},
+			&cli.StringFlag{Name: "note", Usage: "the reason, as `TEXT`; the student sees it, and an empty one removes it"},
 			toggle("bonus", "allow --points above the maximum"),
 			toggle("undo", "remove the decision"),
 		},
@@ -95,6 +95,7 @@ func decideRequest(ctx *cli.Context, ids []string) (request class.Request, err e
 	request = class.Request{IDs: ids, Undo: ctx.Bool("undo"), Bonus: ctx.Bool("bonus")}
 	override := &request.Override
 	override.Reviewed, override.Program, override.Note = ctx.Bool("accept"), ctx.String("program"), strings.Join(strings.Fields(ctx.String("note")), " ")
+	request.ClearNote = ctx.IsSet("note") && override.Note == ""
 	if override.Points, err = pointsFlag(ctx, "points"); err != nil {
 		return request, err
 	}
@@ -107,7 +108,7 @@ func decideRequest(ctx *cli.Context, ids []string) (request class.Request, err e
 		err = usage.Errorf("--program takes one file of one student, as in: isrgrade decide graded ada --program leader.py")
 	case request.Undo && *override != class.Override{}:
 		err = usage.Errorf("--undo takes no other flag; it removes every part of the decision")
-	case !request.Undo && !override.Reviewed && !changesGrade:
+	case !request.Undo && !override.Reviewed && !changesGrade && !request.ClearNote:
 		err = usage.Errorf("there is nothing to decide; add --accept, --points, --deduct, --program or --undo")
 	case override.Reviewed && changesGrade:
 		err = usage.Errorf("--accept keeps the score; leave it out, since any decision settles the entries")

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -16,6 +15,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/display"
 	"isrgrade/cmd/isrgrade/internal/program"
 	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/grader"
 	"isrgrade/grader/class"
 	"isrgrade/grader/gradebook"
 	"isrgrade/grader/report"
@@ -26,9 +26,9 @@ import (
 func (c *console) gradesCommand() *cli.Command {
 	return &cli.Command{
 		Name:        "grades",
-		Usage:       "put the points of a class into a Canvas or Moodle grade sheet",
+		Usage:       "fill in a Canvas or Moodle grade sheet, and verify the upload",
 		Description: "Example: isrgrade grades fill --results graded --sheet grades.csv",
-		Subcommands: []*cli.Command{c.gradesFillCommand()},
+		Subcommands: []*cli.Command{c.gradesFillCommand(), c.gradesVerifyCommand()},
 	}
 }
 
@@ -45,67 +45,131 @@ func (c *console) gradesFillCommand() *cli.Command {
 			"Example: isrgrade grades fill --results graded --sheet grades.csv \\\n" +
 			"             --column Replication\n" +
 			"         isrgrade grades fill --results graded --sheet grades.csv --write",
-		Flags: []cli.Flag{
-			&cli.StringFlag{Name: "results", Usage: "the output folder of isrgrade batch, or the results.json `FILE` in it"},
-			&cli.StringFlag{Name: "sheet", Usage: "the CSV `FILE` downloaded from the platform"},
-			&cli.StringFlag{Name: "column", Usage: "the `NAME` of the column to fill (needed if several columns could be meant)"},
-			toggle("scale", "convert the points to the sheet's maximum"),
+		Flags: append(sheetFlags(),
 			toggle("keep", "leave the cells that already have a grade"),
 			toggle("zero-missing", "give 0 to the students who handed in nothing"),
 			toggle("write", "write the filled sheet to a new file"),
-		},
+		),
 		Action: c.gradesFill,
 	}
 }
 
-const maxSheetSize = 64 * inputfile.MiB
+func (c *console) gradesVerifyCommand() *cli.Command {
+	return &cli.Command{
+		Name:  "verify",
+		Usage: "compare a fresh download with the final scores",
+		Description: "After you have uploaded a filled sheet, download the sheet again and give it to this command. It names " +
+			"each student whose grade on the platform is not the final score, or who has handed in again. It writes no sheet.\n\n" +
+			"Example: isrgrade grades verify --results graded --sheet grades.csv\n\n" +
+			"Exit status: 0 if every row agrees, 1 if some differ, 2 for wrong usage.",
+		Flags:  sheetFlags(),
+		Action: c.gradesVerify,
+	}
+}
+
+func sheetFlags() []cli.Flag {
+	return []cli.Flag{
+		&cli.StringFlag{Name: "results", Usage: "the output folder of isrgrade batch, or the results.json `FILE` in it"},
+		&cli.StringFlag{Name: "sheet", Usage: "the CSV `FILE` downloaded from the platform"},
+		&cli.StringFlag{Name: "column", Usage: "the `NAME` of the column of points (needed if several columns could be meant)"},
+		toggle("scale", "convert the points to the sheet's maximum"),
+	}
+}
 
 func (c *console) gradesFill(ctx *cli.Context) error {
-	if ctx.String("results") == "" || ctx.String("sheet") == "" || ctx.NArg() > 1 {
-		return usage.Errorf("give the results and the sheet, as in: isrgrade grades fill --results graded/results.json --sheet grades.csv")
-	}
-	book, err := readGradebook(ctx.String("results"))
+	book, download, filling, err := processSheet(ctx, 1, (*gradebook.Sheet).FillWith)
 	if err != nil {
-		return usage.Errorf("--results: %w", err)
+		return err
 	}
-	text, err := inputfile.Read(ctx.String("sheet"), maxSheetSize)
-	if err != nil {
-		return usage.Errorf("--sheet: %w", err)
-	}
-	sheet, err := gradebook.Read(ctx.String("sheet"), text)
-	if err != nil {
-		return usage.Wrap(err)
-	}
-	filling, err := sheet.FillWith(book.Results, gradebook.Options{
-		Column: ctx.String("column"), Scale: ctx.Bool("scale"), Keep: ctx.Bool("keep"), ZeroMissing: ctx.Bool("zero-missing"),
-		Ungraded: book.Ungraded, NoProgram: book.HandedInNoProgram(), Gone: book.Gone,
-		AbsentID: book.AbsentIDs(),
-	})
-	if err != nil {
-		return usage.Wrap(err)
-	}
-	if len(filling.Unknown) > 0 && len(filling.Names) == 0 { // some submissions have no row, and none has one
-		return usage.Errorf("%s: no row matches any submission, such as %s; give the sheet of this assignment",
-			ctx.String("sheet"), report.Visible(filling.Unknown[0]))
-	}
-	// The file is written first, so that the list does not call it stale.
+	defer c.cleanup.delayExit()() // Ctrl-C waits for this function to return
+	isOld, name := book.HasFilled(download), filledName(ctx)
 	var writeErr error
 	if ctx.Bool("write") {
-		writeErr = c.writeFilled(ctx, &book, filling)
+		writeErr = writeFilled(name, book, filling.Text)
+	}
+	if ctx.Bool("write") && writeErr == nil {
+		c.noteIfForgotten(book.RememberFilled(download, filling, config.FindTrack))
+	} else {
+		c.noteIfForgotten(book.RememberPreview(filling, config.FindTrack))
 	}
 	if err := c.print(func(out io.Writer) { display.GradeChanges(out, filling, book) }); err != nil {
 		return err
 	}
-	if err := book.RecordFill(display.SheetGaps(filling), filling.Students); err != nil {
-		fmt.Fprintf(c.stderr, "note: %s; so no decision can settle what only the sheet says\n", report.Visible(err.Error()))
+	if isOld {
+		fmt.Fprintf(c.stderr, "warning: %s was filled before. If you uploaded that file, download the sheet again and fill the new one: "+
+			"with an old download, Moodle skips corrections, and Canvas undoes later grades.\n", report.Visible(ctx.String("sheet")))
 	}
 	switch {
 	case !ctx.Bool("write"):
 		fmt.Fprintln(c.stderr, "Nothing is written yet; --write writes the filled sheet to a new file.")
 	case writeErr == nil:
-		fmt.Fprintf(c.stderr, "Written to %s.\n", report.Visible(filledName(ctx)))
+		fmt.Fprintf(c.stderr, "Written to %s.\nNext, upload it, download the sheet again, and check that download with:\n  %s\n",
+			report.Visible(name), report.Visible(sheetCommand(ctx, "verify", "NEW_DOWNLOAD")))
 	}
 	return writeErr
+}
+
+func (c *console) gradesVerify(ctx *cli.Context) error {
+	book, download, verified, err := processSheet(ctx, 0, (*gradebook.Sheet).Verify)
+	if err != nil {
+		return err
+	}
+	defer c.cleanup.delayExit()() // Ctrl-C waits for this function to return
+	c.noteIfForgotten(book.RememberVerified(verified, config.FindTrack))
+	file, agrees := ctx.String("sheet"), false
+	err = c.print(func(out io.Writer) {
+		agrees = display.Verification(out, verified, book, sheetCommand(ctx, "fill", file, "--write"))
+	})
+	switch {
+	case book.HasFilled(download) && !agrees:
+		fmt.Fprintf(c.stderr, "note: %s is the same as a download that was filled before, so either it is old or the upload changed nothing\n", report.Visible(file))
+	case book.HasWritten(file) && !book.HasFilled(download):
+		fmt.Fprintf(c.stderr, "note: %s is the same as a file that grades fill wrote; only a fresh download shows what the platform has\n", report.Visible(file))
+	}
+	if agrees && book.Folder() != "" && len(report.NeedsAttention(book.Index(), report.SheetGaps{})) > 0 {
+		fmt.Fprintf(c.stderr, "note: some entries still need your attention; to list them, run: isrgrade decide %s\n", report.ShellWord(report.Visible(book.Folder())))
+	}
+	if err == nil && !agrees {
+		return errNotPassed
+	}
+	return err
+}
+
+const maxSheetSize = 64 * inputfile.MiB
+
+// A sheetProcess fills or verifies a sheet.
+type sheetProcess func(*gradebook.Sheet, []grader.Result, gradebook.Options) (gradebook.Filling, error)
+
+// processSheet reads the results and the sheet that the flags name, and applies process to them.
+func processSheet(ctx *cli.Context, maxArgs int, process sheetProcess) (book class.Gradebook, download []byte, filling gradebook.Filling, err error) {
+	file := ctx.String("sheet")
+	if ctx.String("results") == "" || file == "" || ctx.NArg() > maxArgs {
+		return book, nil, filling, usage.Errorf("give the results and the sheet, as in: isrgrade grades %s --results graded --sheet grades.csv", ctx.Command.Name)
+	}
+	if book, err = readGradebook(ctx.String("results")); err != nil {
+		return book, nil, filling, usage.Errorf("--results: %w", err)
+	}
+	if download, err = inputfile.Read(file, maxSheetSize); err != nil {
+		return book, nil, filling, usage.Errorf("--sheet: %w", err)
+	}
+	sheet, err := gradebook.Read(file, download)
+	if err != nil {
+		return book, nil, filling, usage.Wrap(err)
+	}
+	filling, err = process(sheet, book.Results, book.SheetOptions(gradebook.Options{
+		Column: ctx.String("column"), Scale: ctx.Bool("scale"), Keep: ctx.Bool("keep"), ZeroMissing: ctx.Bool("zero-missing"),
+	}))
+	if err == nil && len(filling.Unknown) > 0 && len(filling.Names) == 0 { // some submissions have no row, and none has one
+		err = fmt.Errorf("%s: no row matches any submission, such as %s; give the sheet of this assignment", file, report.Visible(filling.Unknown[0]))
+	}
+	return book, download, filling, usage.Wrap(err)
+}
+
+// noteIfForgotten says that the output folder could not store a sheet. The command's own output is right all the same.
+func (c *console) noteIfForgotten(err error) {
+	if err != nil {
+		fmt.Fprintf(c.stderr, "note: %s; so the output folder does not remember this sheet\n", report.Visible(err.Error()))
+	}
 }
 
 // filledName returns the name of the output file.
@@ -118,40 +182,25 @@ func filledName(ctx *cli.Context) string {
 	return strings.TrimSuffix(sheet, extension) + "-filled" + extension
 }
 
-// writeFilled atomically writes the filled sheet, and records it in the output folder. It replaces no file but one that it
-// has written from that folder itself.
-func (c *console) writeFilled(ctx *cli.Context, book *class.Gradebook, filling gradebook.Filling) error {
-	name := filledName(ctx)
+// writeFilled atomically writes the filled sheet. It replaces no file but one that was filled from the same output folder.
+func writeFilled(name string, book class.Gradebook, text []byte) error {
 	if _, err := os.Lstat(name); !errors.Is(err, fs.ErrNotExist) && !book.HasWritten(name) {
 		return usage.Errorf("%s already exists, and is not as grades fill wrote it from this output folder; give another name for the filled sheet", name)
 	}
-	defer c.cleanup.delayExit()() // Ctrl-C waits for this function to return
-	if err := osfile.WriteFile(name, filling.Text, 0o644); err != nil {
+	if err := osfile.WriteFile(name, text, 0o644); err != nil {
 		return usage.CannotWrite(name, err)
-	}
-	if err := book.RecordWritten(name, filling.Text, fillCommand(ctx, book.Folder()), filling.Students, config.FindTrack); err != nil {
-		fmt.Fprintf(c.stderr, "note: %s; so nothing will tell you if %s becomes stale\n", report.Visible(err.Error()), report.Visible(name))
 	}
 	return nil
 }
 
-// fillCommand returns a command that repeats this one in any folder.
-func fillCommand(ctx *cli.Context, out string) string {
-	absolute := func(path string) string {
-		full, _ := filepath.Abs(path)
-		return cmp.Or(full, path)
-	}
-	words := []string{"isrgrade", "grades", "fill", "--results", absolute(out), "--sheet", absolute(ctx.String("sheet"))}
+// sheetCommand returns a subcommand of "grades" for a sheet, with the results, the column and the scale of this command.
+func sheetCommand(ctx *cli.Context, name, sheet string, flags ...string) string {
+	words := []string{"isrgrade", "grades", name, "--results", ctx.String("results"), "--sheet", sheet}
 	if column := ctx.String("column"); column != "" {
 		words = append(words, "--column", column)
 	}
-	for _, flag := range []string{"scale", "keep", "zero-missing", "write"} {
-		if ctx.Bool(flag) {
-			words = append(words, "--"+flag)
-		}
+	if ctx.Bool("scale") {
+		words = append(words, "--scale")
 	}
-	if ctx.NArg() > 0 {
-		words = append(words, absolute(ctx.Args().First()))
-	}
-	return strings.Join(program.ShellWords(words), " ")
+	return strings.Join(program.ShellWords(append(words, flags...)), " ")
 }

@@ -27,6 +27,7 @@ var blockingArgs = map[string][]string{
 	"decide":             {"missing ann --accept"},
 	"merge":              {"missing -o out"},
 	"grades":             {""},
+	"grades verify":      {"--results fifo --sheet fifo"},
 	"grades fill":        {"--results fifo --sheet fifo"},
 	"expect":             {"", "fifo"},
 	"explain":            {"", "empty-log"},

@@ -26,10 +26,12 @@ func TestIntegrationEveryCommandOfTheOtherGuidesWorks(t *testing.T) {
 		outputs map[string]string // files that must exist afterwards, and text that each must contain
 	}{
 		{"canvas.md", []string{"lovelaceada_123_4567_leader.c"},
-			map[string]string{"grades.csv": "Student,ID,SIS Login ID,Replication (123)\n    Points Possible,,,100.00\n\"Lovelace, Ada\",123,ada,\n"},
+			map[string]string{"grades.csv": "Student,ID,SIS Login ID,Replication (123)\n    Points Possible,,,100.00\n\"Lovelace, Ada\",123,ada,\n",
+				"new-export.csv": "Student,ID,SIS Login ID,Replication (123)\n    Points Possible,,,100.00\n\"Lovelace, Ada\",123,ada,100.00\n"},
 			map[string]string{"grades-filled.csv": "\"Lovelace, Ada\",123,ada,100\n"}},
 		{"moodle.md", []string{"Ada Lovelace_501_assignsubmission_file/leader.c"},
-			map[string]string{"worksheet.csv": "Identifier,Email address,Grade,Maximum Grade\nParticipant 501,ada@example.org,,100.00\n"},
+			map[string]string{"worksheet.csv": "Identifier,Email address,Grade,Maximum Grade\nParticipant 501,ada@example.org,,100.00\n",
+				"new-worksheet.csv": "Identifier,Email address,Grade,Maximum Grade\nParticipant 501,ada@example.org,100.00,100.00\n"},
 			map[string]string{"worksheet-filled.csv": "Participant 501,ada@example.org,100,100.00\n"}},
 		{"gradescope.md", nil, map[string]string{"grading.yaml": "show: none # of my class\n"}, // it stays as it is
 			map[string]string{"grading.yaml": "of my class", "autograder.zip": "run_autograder"}},

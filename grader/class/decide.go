@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"fmt"
 	"os"
+	"reflect"
 	"slices"
 	"strings"
 
 	"isrgrade/grader"
 	"isrgrade/grader/internal/admin/decision"
-	"isrgrade/grader/internal/admin/folder"
 	"isrgrade/grader/internal/admin/manifest"
 	"isrgrade/grader/internal/admin/students"
 	"isrgrade/grader/report"
@@ -19,10 +19,13 @@ import (
 type Request struct {
 	IDs []string // anything that [Plan.Only] takes, or students without a submission
 	// Override has the parts to set. The others keep their values, except that Points and Deduct replace each other.
-	Override Override
-	Undo     bool // remove the decision instead
-	Bonus    bool // allow points above the maximum
+	Override  Override
+	Undo      bool // remove the decision instead
+	ClearNote bool // remove the note
+	Bonus     bool // allow points above the maximum
 }
+
+func (r Request) onlyClearsNote() bool { return r.ClearNote && !r.Undo && r.Override == Override{} }
 
 // Decided describes what a request has done for one student.
 type Decided struct {
@@ -31,8 +34,9 @@ type Decided struct {
 	Was, Does     string         // the earlier and the new decision in words; "" for none
 	Replaced      string         // "points" or "deduction", if the request has replaced one by the other
 	IsGroup       bool
-	Pending       bool // the next run grades another program
-	// StaleSheets has a line for each of those in [Summary]. It is set for the last student of a request only.
+	Pending       bool   // the next run grades another program
+	KeptNote      string // the earlier note that the student still sees, if the score has changed
+	// StaleSheets is as in [Summary]. It is set for the last student of a request only.
 	StaleSheets string
 }
 
@@ -48,32 +52,20 @@ func requestError(remedy, format string, args ...any) error {
 // Decide stores a decision in the output folder out, and rewrites the reports. It runs no program. After a
 // *RequestError, *UnknownIDError or *BusyError, nothing has changed.
 func Decide(out string, request Request, tracks report.Tracks) ([]Decided, error) {
-	s, m, err := reopen(out, tracks)
-	if err != nil {
-		return nil, err
-	}
-	defer s.close()
-	found, err := findStudents(request.IDs, m, s.facts, s.plan)
-	if err != nil {
-		return nil, err
-	}
-	for _, student := range found {
-		if err := s.checkRequest(request, student, m); err != nil {
-			return nil, err
+	var decided []Decided
+	done, err := edit(out, tracks, func(s *session, m manifest.Run) (manifest.Run, error) {
+		found, err := findStudents(request.IDs, m, s.facts, s.plan)
+		if err != nil {
+			return m, err
 		}
-	}
-	decided, m, err := s.addCommands(request, found, m)
-	if err != nil {
-		return nil, err
-	}
-	// Writing the log commits the decision. From the mark on, [Recover] can do the rest.
-	if err := folder.Deciding.Set(s.folder); err != nil {
-		return nil, err
-	}
-	if err := s.folder.WriteDecisions(s.facts); err != nil {
-		return nil, err
-	}
-	done, err := s.publish(m)
+		for _, student := range found {
+			if err := s.checkRequest(request, student, m); err != nil {
+				return m, err
+			}
+		}
+		decided, m, err = s.addCommands(request, found, m)
+		return m, err
+	})
 	if len(decided) > 0 {
 		decided[len(decided)-1].StaleSheets = strings.Join(done.Summary.StaleSheets, "\n")
 	}
@@ -110,6 +102,10 @@ func (s *session) checkRequest(request Request, student students.Student, m mani
 		return requestError("without an ID, isrgrade decide lists the decisions", "%s has no decision to undo", who)
 	case request.Undo:
 		return nil
+	case request.onlyClearsNote() && override.Note != "" && s.facts.Commands[student.ID].Override.Note == "":
+		return requestError("remove it there, and run batch with --config", "the note of %s is in %s", who, m.ConfigName())
+	case request.onlyClearsNote() && !hasCommand:
+		return requestError("without an ID, isrgrade decide lists the decisions", "%s has no note to remove", who)
 	case isSubmission && !m.Shard.Has(student.ID):
 		return requestError("decide there, or in the merged folder", "%s is in another shard", who)
 	case m.Shard.Count > 1 && (wanted.Program != "" || wanted.Points != nil && !isSubmission):
@@ -177,7 +173,7 @@ func (s *session) addCommands(request Request, found []students.Student, m manif
 	s.facts = before.Clone()
 	var decided []Decided
 	for _, student := range found {
-		s.facts.Add(s.recordOf(request, student, m, before.CommandFacts(student.ID, preview.Shown[student.ID])))
+		s.facts.Add(s.recordOf(request, student, m, before.CommandFacts(student.ID, preview.Shown[student.ID], request.Override.Reviewed)))
 		shown := before.Shown[student.ID]
 		if slices.Contains(m.Ungraded, student.ID) {
 			shown = report.Facts{}
@@ -189,7 +185,11 @@ func (s *session) addCommands(request Request, found []students.Student, m manif
 
 func (s *session) recordOf(request Request, student students.Student, m manifest.Run, facts report.Facts) decision.Record {
 	record := decision.Record{Kind: decision.Undone, Student: student.Identity(), Facts: facts, Stamp: s.stamp, Covers: m.Overrides[student.ID]}
+	if request.onlyClearsNote() { // that settles no entry
+		return s.facts.Commands[student.ID].WithoutNote(s.stamp)
+	}
 	if !request.Undo {
+		record.ClearsNote = request.ClearNote
 		program := cmp.Or(request.Override.Program, s.facts.Commands[student.ID].Override.Program)
 		record.Kind, record.Set, record.Pending = decision.Commanded, request.Override, program != m.Programs[student.ID]
 	}
@@ -201,6 +201,9 @@ func describeChange(student students.Student, old, next decision.Command, m mani
 	decided := Decided{
 		Student: student.Person(), Before: old.Over(override).Score(shown), After: next.Over(override).Score(shown),
 		IsGroup: len(student.Members) > 1, Was: old.Describe(), Does: next.Describe(), Pending: next.Override.Program != m.Programs[student.ID],
+	}
+	if note := next.Over(override).Note; note == old.Over(override).Note && !reflect.DeepEqual(decided.Before, decided.After) {
+		decided.KeptNote = note
 	}
 	switch {
 	case old.Override.Points != nil && next.Override.Deduct != nil:

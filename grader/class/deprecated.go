@@ -1,5 +1,13 @@
 package class
 
+import (
+	"isrgrade/grader"
+	"isrgrade/grader/internal/admin/decision"
+	"isrgrade/grader/internal/admin/platform"
+	"isrgrade/grader/internal/admin/statefile"
+	"isrgrade/grader/report"
+)
+
 // This file keeps the names of earlier releases compiling.
 
 // Deprecated: Use OtherSettingsError.
@@ -13,3 +21,42 @@ type RefusedError struct {
 }
 
 func (e *RefusedError) Error() string { return e.Subject + ": " + e.What + "; " + e.Remedy }
+
+// RecordSheet stores in the output folder what a grade sheet says about the submissions, by id.
+//
+// Deprecated: Use [Gradebook.RememberPreview].
+func (b Gradebook) RecordSheet(statuses map[string]report.Status) error {
+	return b.RecordFill(report.SheetGaps{Statuses: statuses}, nil)
+}
+
+// RecordFill stores in the output folder the statuses and the entries of a grade sheet, and its students.
+//
+// Deprecated: Use [Gradebook.RememberPreview], which also brings the reports up to date.
+func (b Gradebook) RecordFill(sheet report.SheetGaps, named []grader.Result) error {
+	return b.remember(decision.Sheet{Statuses: sheet.Statuses, Entries: sheet.Entries, Rows: b.rowsWithScores(named), IsPreview: true}, nil)
+}
+
+// RecordWritten stores in the output folder that a file with the given text has the final scores of the named students.
+//
+// Deprecated: Use [Gradebook.RememberFilled].
+func (b *Gradebook) RecordWritten(file string, text []byte, command string, named []grader.Result, tracks report.Tracks) error {
+	return b.remember(decision.Sheet{Rows: b.rowsWithScores(named), Output: statefile.HexDigest(string(text))}, tracks)
+}
+
+func (b Gradebook) rowsWithScores(named []grader.Result) (rows platform.Rows) {
+	points := map[string]*grader.Points{}
+	for _, r := range b.Results {
+		points[r.ID] = &r.Score
+	}
+	for _, student := range named {
+		rows = append(rows, platform.Row{Student: studentOf(student), Grade: &platform.Grade{Points: points[student.ID]}})
+	}
+	return rows
+}
+
+// LastFill returns what the grade sheets have shown, as far as no run has changed it.
+//
+// Deprecated: [Gradebook.Index] includes it.
+func (b Gradebook) LastFill() report.SheetGaps {
+	return report.SheetGaps{Statuses: b.facts.Statuses, Entries: b.facts.SheetEntries, Earlier: true}
+}

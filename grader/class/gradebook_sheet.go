@@ -1,109 +1,90 @@
 package class
 
 import (
-	"cmp"
-	"maps"
 	"slices"
 
-	"isrgrade/grader/internal/admin/decision"
-	"isrgrade/grader/internal/admin/statefile"
-
 	"isrgrade/grader"
-	"isrgrade/grader/internal/admin/folder"
+	"isrgrade/grader/gradebook"
+	"isrgrade/grader/internal/admin/decision"
+	"isrgrade/grader/internal/admin/manifest"
+	"isrgrade/grader/internal/admin/statefile"
 	"isrgrade/grader/internal/admin/students"
 	"isrgrade/grader/report"
 )
 
-// The instructor sees what "grades fill" lists, so that is among the facts of the decisions that are made next.
+// This file connects the results of a class to the grade sheets of a learning platform.
 
-// RecordSheet stores in the output folder what a grade sheet says about the submissions, by id.
-func (b Gradebook) RecordSheet(statuses map[string]report.Status) error {
-	return b.RecordFill(report.SheetGaps{Statuses: statuses}, nil)
-}
-
-// RecordFill stores in the output folder the statuses and the entries of a grade sheet, and its students. A member
-// of a group has the group's id.
-func (b Gradebook) RecordFill(sheet report.SheetGaps, named []grader.Result) error {
-	if b.out == "" || len(sheet.Statuses)+len(sheet.Entries)+len(named) == 0 {
-		return nil
-	}
-	return b.changeFacts(func(facts *decision.Store) {
-		if facts.Sheet == nil {
-			facts.Sheet = map[string]report.Status{}
+// SheetOptions returns the options with what the class knows about the students of a sheet.
+func (b Gradebook) SheetOptions(options gradebook.Options) gradebook.Options {
+	options.Ungraded, options.NoProgram, options.Gone, options.AbsentID = b.Ungraded, b.HandedInNoProgram(), b.Gone, b.AbsentIDs()
+	update := b.facts.Rows.Updater()
+	options.Resubmission = func(row report.SheetRow) string {
+		row = update(row)
+		if !row.Submission.IsNewer || slices.Contains(b.Notices.Decisions[row.ID].Evaluate().Settled, decision.ResubmissionKey(row)) {
+			return ""
 		}
-		maps.Copy(facts.Sheet, sheet.Statuses)
-		// The submissions that only an earlier sheet has, such as another section's, keep their names.
-		facts.SheetStudents = slices.DeleteFunc(facts.SheetStudents, func(s students.Student) bool {
-			at := students.Index(b.run.Entries, s.ID)
-			return at < 0 || b.run.Entries[at].IsAbsent() || slices.ContainsFunc(named, func(r grader.Result) bool { return r.ID == s.ID })
-		})
-		for _, student := range named {
-			facts.SheetStudents = append(facts.SheetStudents, studentOf(student))
-		}
-		facts.SheetEntries = sheet.Entries
-	})
+		return row.Submission.Describe()
+	}
+	return options
 }
 
-func (b Gradebook) changeFacts(change func(*decision.Store)) error {
-	lock, err := folder.Folder(b.out).LockShared() // so that no decision is overwritten
-	if err != nil {
-		return err
-	}
-	defer lock.Close()
-	facts, err := folder.Folder(b.out).Decisions()
-	if err != nil {
-		return err
-	}
-	change(&facts)
-	return folder.Folder(b.out).WriteDecisions(facts)
+// RememberPreview stores in the output folder what a sheet says about the students, but not its grades, since nobody will
+// upload them. Like the two methods below, it brings the reports up to date, and b even if it fails.
+func (b *Gradebook) RememberPreview(filling gradebook.Filling, tracks report.Tracks) error {
+	sheet := sheetOf(filling)
+	sheet.IsPreview = true
+	return b.remember(sheet, tracks)
 }
 
-// RecordWritten stores in the output folder that a file holds a sheet, which has the named students and was filled from b.
-// From then on, the class lists the file and the command that fills it again whenever one of their scores has changed. It
-// also brings b up to date.
-func (b *Gradebook) RecordWritten(file string, text []byte, command string, named []grader.Result, tracks report.Tracks) error {
+// RememberFilled stores in the output folder that a download was filled and written to a file. From then on, the class lists
+// everyone whose final score is not the grade in that file.
+func (b *Gradebook) RememberFilled(download []byte, filling gradebook.Filling, tracks report.Tracks) error {
+	sheet := sheetOf(filling)
+	sheet.Download, sheet.Output = statefile.HexDigest(string(download)), statefile.HexDigest(string(filling.Text))
+	return b.remember(sheet, tracks)
+}
+
+// RememberVerified stores in the output folder the grades that a download from the platform has.
+func (b *Gradebook) RememberVerified(verified gradebook.Filling, tracks report.Tracks) error {
+	return b.remember(sheetOf(verified), tracks)
+}
+
+func (b *Gradebook) remember(sheet decision.Sheet, tracks report.Tracks) error {
+	scores := b.Index().Scores()
+	b.facts.Sheets = b.facts.With(sheet, scores)
+	b.Notices.Sheets = b.facts.Sheets
 	if b.out == "" {
 		return nil
 	}
-	scores, pointsSet := b.Index().FinalScores()
-	filled := decision.FilledSheet{Path: absPath(file), Digest: statefile.HexDigest(string(text)), Command: command, Scores: map[string]string{}}
-	filled.PointsSet = map[string]bool{}
-	firstOfRow := map[string]string{} // the id of a submission, by the row's first key
-	for _, student := range named {
-		filled.Scores[student.ID] = scores[student.ID]
-		row := cmp.Or(student.Keys...)
-		firstOfRow[row] = cmp.Or(firstOfRow[row], student.ID)
-		if first := firstOfRow[row]; first != student.ID {
-			filled.PointsSet[first], filled.PointsSet[student.ID] = pointsSet[first], pointsSet[student.ID]
-		}
-	}
-	for _, entry := range b.run.Entries {
-		if _, found := filled.Scores[entry.ID]; !found {
-			filled.Others = append(filled.Others, entry.ID)
-		}
-	}
-	wasStale := len(b.Index().StaleSheets()) > 0
-	if err := b.changeFacts(func(facts *decision.Store) { facts.AddFilled(filled, scores, pointsSet) }); err != nil {
-		return err
-	}
-	b.facts.AddFilled(filled, scores, pointsSet)
-	if b.Notices.Filled = b.facts.Filled; !wasStale {
-		return nil
-	}
-	return republish(b.out, tracks) // the class page says that a sheet is stale
+	_, err := edit(b.out, tracks, func(s *session, m manifest.Run) (manifest.Run, error) {
+		s.facts.Sheets = s.facts.With(sheet, scores) // another command may have changed them since b was read
+		return m, nil
+	})
+	return err
 }
 
-// HasWritten reports whether a file is one that [Gradebook.RecordWritten] has recorded, and that nobody has edited.
+// sheetOf returns the entries and rows of a sheet, and what it says about each submission. Only Moodle's says anything.
+func sheetOf(filling gradebook.Filling) decision.Sheet {
+	sheet := decision.Sheet{Entries: filling.Entries, Rows: filling.Rows, Statuses: map[string]report.Status{}}
+	if !filling.HasStatus && len(filling.Late) == 0 {
+		return sheet
+	}
+	for id := range filling.Names {
+		isDraft := slices.ContainsFunc(filling.Drafts, func(p grader.Person) bool { return p.ID == id })
+		sheet.Statuses[id] = report.Status{Late: filling.Late[id], Draft: isDraft}
+	}
+	return sheet
+}
+
+// HasFilled reports whether a download with this content was filled and written before.
+func (b Gradebook) HasFilled(download []byte) bool {
+	return slices.Contains(b.facts.Downloads, statefile.HexDigest(string(download)))
+}
+
+// HasWritten reports whether a file has the content of a filled sheet that the output folder remembers.
 func (b Gradebook) HasWritten(file string) bool {
 	text, err := statefile.Read(file)
-	return err == nil && slices.ContainsFunc(b.facts.Filled, func(filled decision.FilledSheet) bool {
-		return realPath(filled.Path) == realPath(file) && filled.Digest == statefile.HexDigest(string(text))
-	})
-}
-
-// LastFill returns what [Gradebook.RecordFill] stored, as far as no run has changed it.
-func (b Gradebook) LastFill() report.SheetGaps {
-	return report.SheetGaps{Statuses: b.facts.Sheet, Entries: b.facts.SheetEntries, Earlier: true}
+	return err == nil && slices.Contains(b.facts.Outputs, statefile.HexDigest(string(text)))
 }
 
 // AbsentIDs returns a function that gives the id under which the output folder knows a student of a grade sheet who has

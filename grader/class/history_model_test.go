@@ -296,16 +296,17 @@ func (m *historyModel) check(r *rapid.T, done Report) {
 			}
 			continue
 		}
+		last := m.last[id]
+		if now.status != last.status || now.files == "" {
+			delete(m.lastSheet, id)
+		}
 		m.noteRun(id, now)
 		m.checkStudent(r, list, id, now)
-		last := m.last[id]
 		rescored := m.lastSuite != m.inForce.suite && now.files != "" && last.files == now.files && last.score != now.score && len(m.files[id]) == 1
 		if rescored && !isListed(list, "the settings changed", id) {
 			r.Fatalf("other settings changed the score of %s, but the list is %v", id, list)
 		}
-		if all[id] = now; now.status != last.status {
-			delete(m.lastSheet, id)
-		}
+		all[id] = now
 	}
 	if listed := slices.ContainsFunc(list, func(c report.Concern) bool { return strings.Contains(fmt.Sprint(c), "dropped hidden cases") }); listed != m.droppedHidden {
 		r.Fatalf("the hidden cases were dropped: %t, but the list is %v", m.droppedHidden, list)
@@ -316,6 +317,10 @@ func (m *historyModel) check(r *rapid.T, done Report) {
 // checkStudent checks the score and the entries of a student with the given facts.
 func (m *historyModel) checkStudent(r *rapid.T, list report.Attention, id string, now visibleFacts) {
 	command, override, newest := m.commands[id], m.overrides[id], m.newest(id)
+	if status, found := m.lastSheet[id]; found { // every list shows what the last sheet said
+		wasSeen := slices.Contains(newest.statuses, status) || newest.statuses == nil && status == now.status
+		now.status, newest.quiet = status, newest.quiet && wasSeen
+	}
 	effect := override.Override
 	if changes(command.Override) {
 		effect = command.Override

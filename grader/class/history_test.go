@@ -16,6 +16,7 @@ import (
 	"pgregory.net/rapid"
 
 	"isrgrade/grader"
+	"isrgrade/grader/internal/admin/decision"
 	"isrgrade/grader/report"
 	"isrgrade/internal/tier"
 )
@@ -160,12 +161,14 @@ func (m *historyModel) fill(r *rapid.T) report.Attention {
 	}
 	statuses := map[string]report.Status{}
 	for _, result := range book.Results {
-		statuses[result.ID] = m.statuses[result.ID]
+		if result.Program != "" { // a sheet has no status for a student without a submission
+			statuses[result.ID] = m.statuses[result.ID]
+		}
 	}
-	list := report.NeedsAttention(book.Index(), report.SheetGaps{Statuses: statuses})
-	if err := book.RecordSheet(statuses); err != nil {
+	if err := book.remember(decision.Sheet{Statuses: statuses, IsPreview: true}, findTrack); err != nil {
 		r.Fatal(err)
 	}
+	list := report.NeedsAttention(book.Index(), report.SheetGaps{})
 	m.checkSheet(r, list, statuses)
 	return list
 }

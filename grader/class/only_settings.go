@@ -17,7 +17,7 @@ type OtherSettingsError struct {
 }
 
 func (e *OtherSettingsError) Error() string {
-	return fmt.Sprintf("%s holds results of other submissions that were graded with other settings (%d; what differs: %s), and --only would drop them from the gradebook; "+
+	return fmt.Sprintf("%s holds results of other submissions that were graded with other settings (%d; what differs: %s), and --only would drop them from the reports; "+
 		"repeat the command with the flags of the last run or, if they are the same, omit --only", e.Out, e.Count, strings.Join(e.Changed, ", "))
 }
 

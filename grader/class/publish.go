@@ -86,7 +86,7 @@ func (s *session) forReports(m manifest.Run) pages.Class {
 // reportInputs hashes the inputs of the reports: the description of the run, the log and the current results.
 func (s *session) reportInputs(m manifest.Run) string {
 	m.Date, m.Settings, m.Named = "", nil, nil // none of them is a reason to rewrite the reports
-	inputs := []any{pages.Version, m, s.facts.Log, s.facts.Filled}
+	inputs := []any{pages.Version, m, s.facts.Log, s.facts.Statuses, s.facts.SheetEntries, s.facts.Rows}
 	for _, entry := range s.entries {
 		// A stored result is identified by the digest of its inputs and by its offset in the journal.
 		at := s.journal.ByID[entry.ID]

@@ -90,18 +90,32 @@ func Recover(out string, tracks report.Tracks) error {
 	if !folder.Deciding.IsSet(folder.Folder(out)) {
 		return nil
 	}
-	return republish(out, tracks)
+	_, err := edit(out, tracks, func(_ *session, m manifest.Run) (manifest.Run, error) { return m, nil })
+	return err
 }
 
-// republish brings the reports of an output folder up to date with its state.
-func republish(out string, tracks report.Tracks) error {
+// edit locks an output folder, lets change alter the decisions and facts of its last run, stores them, and rewrites the
+// reports. If tracks is nil, it leaves the reports to the next command.
+func edit(out string, tracks report.Tracks, change func(*session, manifest.Run) (manifest.Run, error)) (Report, error) {
 	s, m, err := reopen(out, tracks)
 	if err != nil {
-		return err
+		return Report{}, err
 	}
 	defer s.close()
-	_, err = s.publish(m)
-	return err
+	if m, err = change(s, m); err != nil {
+		return Report{}, err
+	}
+	if tracks == nil {
+		return Report{}, s.folder.WriteDecisions(s.facts)
+	}
+	// Writing the log commits the change. From the mark on, [Recover] can do the rest.
+	if err := folder.Deciding.Set(s.folder); err != nil {
+		return Report{}, err
+	}
+	if err := s.folder.WriteDecisions(s.facts); err != nil {
+		return Report{}, err
+	}
+	return s.publish(m)
 }
 
 // readFacts reads the decisions and facts of the output folder whose last run m describes. Releases up to 1.3.0 stored no

@@ -15,55 +15,109 @@ import (
 
 	"isrgrade/grader"
 	"isrgrade/grader/gradebook"
+	"isrgrade/grader/report"
 	"isrgrade/internal/tier"
 )
 
-// platformModel is a learning platform during a term. It checks one sentence: after "grades fill", each student's cell
-// equals the final score in the gradebook, or the output names that student with both values and the reason. After any
-// other step, that still holds for the file that was written last, or the step's output says that the file is stale.
+// platformModel is a learning platform during a term, with one sheet for each of two sections. Like the real ones, Moodle
+// skips a row whose grade has changed since the download, and Canvas takes an empty cell as a change. It checks that:
+//   - after "grades fill", each cell equals the final score, or the output names the student with both values and the reason;
+//   - the list names exactly the people whose final score is not the value that was last written or seen;
+//   - "grades verify" on a fresh download agrees exactly when the platform has every final score;
+//   - following the advice of "grades verify" reaches that state.
 type platformModel struct {
 	t        *testing.T
 	class    *classroom
 	isMoodle bool
 
-	cells            map[string]string // the platform's gradebook, by student
-	locked, handedIn map[string]bool
-	waiting          map[string]string // programs that were handed in, and not yet downloaded
+	clock              int
+	cells              map[string]string // the platform's gradebook, by student
+	gradedAt, handedAt map[string]int
+	locked             map[string]bool
+	waiting            map[string]string // programs that were handed in, and not yet downloaded
+	isUnseen           map[string]bool   // no sheet has shown the student's latest submission
 
-	file    string            // what "grades fill --write" writes
-	written map[string]string // its cells; nil before the first
-	named   map[string]string // the scores with which its output named students
+	downloads  []download        // an instructor may fill an old one
+	filled     []download        // and may upload an old one, or none
+	remembered map[string]string // the cells that were last written or verified
 }
 
-var platformStudents = map[string]string{"101": "Ada Ash", "102": "Ben Birch", "103": "Cy Dale"}
+// A download is the sheet of a section at one time.
+type download struct {
+	section, time int
+	text          []byte
+}
+
+var (
+	platformStudents = map[string]string{"101": "Ada Ash", "102": "Ben Birch", "103": "Cy Dale", "104": "Di Elm"}
+	platformSections = [][]string{{"101", "103"}, {"102", "104"}}
+)
+
+func (m *platformModel) now() int { m.clock++; return m.clock }
 
 func (m *platformModel) student(r *rapid.T) string {
 	return rapid.SampledFrom(slices.Sorted(maps.Keys(platformStudents))).Draw(r, "student")
 }
 
-func (m *platformModel) sheet() []byte {
+func (m *platformModel) download(section int) download {
 	text := "Student,ID,SIS User ID,SIS Login ID,Section,Replication (77)\n    Points Possible,,,,,100.00\n"
 	if m.isMoodle {
-		text = "Identifier,Full name,Status,Maximum Grade,Grade can be changed,Grade\n"
+		text = "Identifier,Full name,Status,Maximum Grade,Grade can be changed,Last modified (submission),Grade\n"
 	}
-	for _, id := range slices.Sorted(maps.Keys(platformStudents)) {
+	for _, id := range platformSections[section] {
+		status, date := "No submission", "-"
+		if m.handedAt[id] > 0 {
+			status, date = "Submitted for grading", fmt.Sprint("day ", m.handedAt[id])
+		}
+		if m.cells[id] != "" && m.handedAt[id] > m.gradedAt[id] {
+			status += " - Graded - resubmitted"
+		}
 		if m.isMoodle {
-			status := map[bool]string{false: "No submission", true: "Submitted for grading"}[m.handedIn[id]]
 			editable := map[bool]string{false: "Yes", true: "No"}[m.locked[id]]
-			text += fmt.Sprintf("Participant %s,%s,%s,100.00,%s,%s\n", id, platformStudents[id], status, editable, m.cells[id])
+			text += fmt.Sprintf("Participant %s,%s,%s,100.00,%s,%s,%s\n", id, platformStudents[id], status, editable, date, m.cells[id])
 		} else {
 			text += fmt.Sprintf("%s,%s,S%[2]s,login%[2]s,A,%s\n", platformStudents[id], id, m.cells[id])
 		}
 	}
-	return []byte(text)
+	m.downloads = append(m.downloads, download{section, m.now(), []byte(text)})
+	return m.downloads[len(m.downloads)-1]
 }
 
-func (m *platformModel) handIn(r *rapid.T, id string) {
-	m.handedIn[id], m.waiting[id] = true, rapid.SampledFrom([]string{scriptWith(), scriptWith("shrink-at-limit"), script(faultDirective)}).Draw(r, "program")
+func (d download) cells() map[string]string {
+	cells := map[string]string{}
+	for line := range strings.Lines(string(d.text)) {
+		for _, id := range platformSections[d.section] {
+			if strings.Contains(line, platformStudents[id]) {
+				cells[id] = strings.TrimSpace(line[strings.LastIndex(line, ",")+1:])
+			}
+		}
+	}
+	return cells
 }
 
-// download adds the waiting programs to the class's folder, and returns the plan that grades it.
-func (m *platformModel) download(r *rapid.T) Plan {
+func (m *platformModel) setGrade(id, cell string) {
+	if m.cells[id] != cell {
+		m.cells[id], m.gradedAt[id] = cell, m.now()
+	}
+}
+
+func (m *platformModel) upload(file download) {
+	for id, cell := range file.cells() {
+		_, err := strconv.ParseFloat(cell, 64)
+		if !m.isMoodle || err == nil && !m.locked[id] && m.gradedAt[id] < file.time {
+			m.setGrade(id, cell)
+		}
+	}
+}
+
+// handIn gives each submission other bytes, as a student's would have.
+func (m *platformModel) handIn(id, program string) {
+	m.handedAt[id], m.isUnseen[id] = m.now(), true
+	m.waiting[id] = program + fmt.Sprintln("# version", m.clock)
+}
+
+// plan adds the waiting programs to the class's folder, and returns the plan that grades it.
+func (m *platformModel) plan(r *rapid.T) Plan {
 	for id, program := range m.waiting {
 		name := fmt.Sprintf("%s_%s_9%[2]s_leader.sh", strings.ToLower(strings.ReplaceAll(platformStudents[id], " ", "")), id)
 		if m.isMoodle {
@@ -81,20 +135,18 @@ func (m *platformModel) download(r *rapid.T) Plan {
 	return plan
 }
 
-func (m *platformModel) batch(r *rapid.T) {
-	plan := m.download(r)
-	if rapid.IntRange(0, 3).Draw(r, "--only") == 3 {
-		plan.Only = []string{"101"}
-	}
+func (m *platformModel) batch(r *rapid.T, only ...string) {
+	plan := m.plan(r)
+	plan.Only = only
 	done, err := Run(r.Context(), plan)
 	if err != nil {
 		r.Fatal(err)
 	}
-	m.checkFile(r, fmt.Sprint(done.Summary.Attention))
+	m.checkList(r, done.Summary.Attention)
 }
 
 func (m *platformModel) merge(r *rapid.T) {
-	plan, folders := m.download(r), []string{m.t.TempDir(), m.t.TempDir()}
+	plan, folders := m.plan(r), []string{m.t.TempDir(), m.t.TempDir()}
 	for i, out := range folders {
 		plan.Out, plan.Shard = out, Shard{Index: i + 1, Count: 2}
 		if _, err := Run(r.Context(), plan); err != nil {
@@ -105,12 +157,12 @@ func (m *platformModel) merge(r *rapid.T) {
 	if err != nil {
 		r.Fatal(err)
 	}
-	m.checkFile(r, fmt.Sprint(done.Summary.Attention))
+	m.checkList(r, done.Summary.Attention)
 }
 
 func (m *platformModel) decide(r *rapid.T) {
 	value := new(grader.Points(rapid.SampledFrom([]int64{0, 1000, 8000}).Draw(r, "points")))
-	request := rapid.SampledFrom([]Request{{Override: Override{Points: value}}, {Override: Override{Deduct: value}}, {Override: Override{Reviewed: true}}, {Undo: true}}).Draw(r, "request")
+	request := rapid.SampledFrom([]Request{{Override: Override{Points: value}}, {Override: Override{Deduct: value}}, {Undo: true}}).Draw(r, "request")
 	request.IDs = []string{m.student(r)}
 	decided, err := Decide(m.class.plan.Out, request, findTrack)
 	if errors.As(err, new(*RequestError)) || errors.As(err, new(*UnknownIDError)) {
@@ -119,86 +171,205 @@ func (m *platformModel) decide(r *rapid.T) {
 	if err != nil {
 		r.Fatal(err)
 	}
-	m.checkFile(r, decided[0].StaleSheets)
+	list := m.list(r)
+	if m.checkList(r, list); decided[0].StaleSheets != reminderOf(list) {
+		r.Fatalf("decide says %q, and the list is %v", decided[0].StaleSheets, list)
+	}
 }
 
-// fill does what "grades fill --write" does.
-func (m *platformModel) fill(r *rapid.T) {
+func (m *platformModel) read(r *rapid.T, file download) (Gradebook, *gradebook.Sheet) {
 	book, err := ReadGradebook(m.class.plan.Out)
-	sheet, sheetErr := gradebook.Read("sheet.csv", m.sheet())
+	sheet, sheetErr := gradebook.Read("sheet.csv", file.text)
 	if err := errors.Join(err, sheetErr); err != nil {
 		r.Fatal(err)
 	}
-	filling, err := sheet.FillWith(book.Results, gradebook.Options{
-		Keep: rapid.Bool().Draw(r, "--keep"), ZeroMissing: rapid.Bool().Draw(r, "--zero-missing"), Ungraded: book.Ungraded, AbsentID: book.AbsentIDs(),
-	})
-	if err != nil || m.written != nil && !book.HasWritten(m.file) {
-		r.Fatalf("the error is %v, or the last file is not recognized", err)
-	}
-	if err := errors.Join(os.WriteFile(m.file, filling.Text, 0o644), book.RecordWritten(m.file, filling.Text, "fill again", filling.Students, findTrack),
-		book.RecordFill(book.LastFill(), filling.Students)); err != nil {
+	return book, sheet
+}
+
+func (m *platformModel) list(r *rapid.T) report.Attention {
+	book, err := ReadGradebook(m.class.plan.Out)
+	if err != nil {
 		r.Fatal(err)
 	}
-	m.written, m.named = map[string]string{}, map[string]string{}
-	for id, name := range platformStudents {
-		for line := range strings.Lines(string(filling.Text)) {
-			if strings.Contains(line, name) {
-				m.written[id] = strings.TrimSpace(line[strings.LastIndex(line, ",")+1:])
+	return report.NeedsAttention(book.Index(), report.SheetGaps{})
+}
+
+// scores returns the final scores, and "?" for a submission that has none.
+func (m *platformModel) scores(r *rapid.T) map[string]string {
+	book, err := ReadGradebook(m.class.plan.Out)
+	if err != nil {
+		r.Fatal(err)
+	}
+	scores := map[string]string{}
+	for _, result := range book.Ungraded {
+		scores[result.ID] = "?"
+	}
+	for _, result := range book.Results {
+		if scores[result.ID] = "?"; result.Verdict != grader.JudgeError || result.PointsSet {
+			scores[result.ID] = result.Score.String()
+		}
+	}
+	return scores
+}
+
+func hasScore(cell, score string) bool {
+	return cell == score || cell == "EX" || cell == "0" && score == ""
+}
+
+// fill does what "grades fill --write" does.
+func (m *platformModel) fill(r *rapid.T, file download, options gradebook.Options) download {
+	book, sheet := m.read(r, file)
+	filling, err := sheet.FillWith(book.Results, book.SheetOptions(options))
+	name := filepath.Join(m.t.TempDir(), "filled.csv")
+	if err := errors.Join(err, os.WriteFile(name, filling.Text, 0o644), book.RememberFilled(file.text, filling, findTrack)); err != nil {
+		r.Fatal(err)
+	}
+	if !book.HasWritten(name) || !book.HasFilled(file.text) {
+		r.Fatal("the files are not recognized")
+	}
+	file.text = filling.Text
+	scores := m.scores(r)
+	for id, cell := range file.cells() {
+		score := strings.Trim(scores[id], "?")
+		isNamed := slices.ContainsFunc(filling.Differences, func(d gradebook.Difference) bool {
+			return strings.Contains(d.Student, platformStudents[id]) && d.Cell == cell && d.Score == score && d.Why != ""
+		})
+		if isRight := cell == score || cell == "0" && scores[id] == ""; isRight == isNamed {
+			r.Fatalf("%s has %q in the file and %q in the results; the differences are %v", id, cell, score, filling.Differences)
+		}
+	}
+	maps.Copy(m.remembered, file.cells())
+	m.checkList(r, report.NeedsAttention(book.Index(), report.SheetGaps{}))
+	m.filled = append(m.filled, file)
+	return file
+}
+
+// verify does what "grades verify" does with a fresh download, and returns the differences.
+func (m *platformModel) verify(r *rapid.T, section int) []gradebook.Difference {
+	file := m.download(section)
+	book, sheet := m.read(r, file)
+	verified, err := sheet.Verify(book.Results, book.SheetOptions(gradebook.Options{}))
+	if err := errors.Join(err, book.RememberVerified(verified, findTrack)); err != nil {
+		r.Fatal(err)
+	}
+	differences, scores := slices.DeleteFunc(verified.Differences, func(d gradebook.Difference) bool { return d.NoRow }), m.scores(r)
+	for id, cell := range file.cells() {
+		at := slices.IndexFunc(differences, func(d gradebook.Difference) bool { return d.ID == id })
+		_, isWaiting := m.waiting[id]
+		switch {
+		case at < 0 && !hasScore(cell, scores[id]):
+			r.Fatalf("%s has %q on the platform and %q in the results, and is not named", id, cell, scores[id])
+		case at >= 0 && hasScore(cell, scores[id]) && !(m.isMoodle && strings.Contains(differences[at].Why, "download the submissions again")):
+			r.Fatalf("%s has the final score, but is named: %+v", id, differences[at])
+		case at < 0 && m.isMoodle && isWaiting && m.isUnseen[id] && cell != "EX" && scores[id] == "":
+			r.Fatalf("%s has handed in since the download, and is not named", id)
+		}
+		delete(m.isUnseen, id)
+	}
+	maps.Copy(m.remembered, file.cells())
+	m.checkList(r, report.NeedsAttention(book.Index(), report.SheetGaps{}))
+	return differences
+}
+
+// followAdvice does what "grades verify" says, until both sections agree.
+func (m *platformModel) followAdvice(r *rapid.T) {
+	for section := range platformSections {
+		for round := 0; ; round++ {
+			differences := m.verify(r, section)
+			if len(differences) == 0 {
+				break
 			}
-		}
-		for _, d := range filling.Differences {
-			if strings.Contains(d.Student, name) && d.Cell == m.written[id] && d.Why != "" {
-				m.named[id] = d.Score
+			if round == 5 {
+				r.Fatalf("the advice does not end: %+v", differences)
 			}
+			m.follow(r, section, differences)
 		}
 	}
-	m.checkFile(r, "")
-}
-
-// checkFile checks the sentence after a step with the given output.
-func (m *platformModel) checkFile(r *rapid.T, output string) {
-	page, results := m.class.file(IndexFile), m.class.results()
-	if strings.Contains(page, "is stale") != strings.Contains(output, m.file+" is stale") {
-		r.Fatalf("the class page and the output disagree on whether the file is stale: %s", output)
-	}
-	for id, cell := range m.written {
-		score := ""
-		if result, found := results[id]; found && (result.Verdict != grader.JudgeError || result.PointsSet) {
-			score = result.Score.String()
-		}
-		namedWith, isNamed := m.named[id]
-		if cell != score && (!isNamed || namedWith != score) && !strings.Contains(output, "is stale") {
-			r.Fatalf("%s has %q in the file and %q in the gradebook; the output is %s", id, cell, score, output)
-		}
+	if reminder := reminderOf(m.list(r)); reminder != "" && len(m.waiting) == 0 && len(slices.Concat(m.verify(r, 0), m.verify(r, 1))) == 0 {
+		r.Fatalf("both sections agree, but the list says: %s", reminder)
 	}
 }
 
-func (m *platformModel) upload(*rapid.T) {
-	for id, cell := range m.written {
-		if _, err := strconv.ParseFloat(cell, 64); err == nil && !m.locked[id] {
-			m.cells[id] = cell
+func (m *platformModel) follow(r *rapid.T, section int, differences []gradebook.Difference) {
+	for _, d := range differences {
+		_, isWaiting := m.waiting[d.ID]
+		switch {
+		case d.CanAccept && !isWaiting: // the new download had no new files
+			m.class.decide(Request{IDs: []string{d.ID}, Override: Override{Reviewed: true}})
+		case strings.Contains(d.Why, "run isrgrade batch"), strings.Contains(d.Why, "run batch"):
+			m.batch(r)
+		case strings.Contains(d.Why, "the grader failed"):
+			m.class.decide(setPoints(d.ID, 5000))
+		case strings.Contains(d.Why, "remove the grade on the platform"):
+			m.setGrade(d.ID, "")
+		case strings.Contains(d.Why, "change that on the platform"):
+			m.locked[d.ID] = false
+		case d.CanFill:
+			m.upload(m.fill(r, m.download(section), gradebook.Options{}))
+		default:
+			r.Fatalf("there is no advice for %+v", d)
 		}
 	}
 }
 
-func TestTheFilledSheetIsNeverSilentlyWrong(t *testing.T) {
+func reminderOf(list report.Attention) string {
+	if len(list) == 0 || list[0].Title != "grades to upload" {
+		return ""
+	}
+	return list[0].Entries[0].Text
+}
+
+// checkList checks the list that a step has shown.
+func (m *platformModel) checkList(r *rapid.T, list report.Attention) {
+	if stored := m.list(r); fmt.Sprint(stored) != fmt.Sprint(list) {
+		r.Fatalf("the step shows %v, and decide %v", list, stored)
+	}
+	page, scores := m.class.file(IndexFile), m.scores(r)
+	if entries := strings.Count(page[:strings.Index(page, "</section>")], "<h3>"); entries != len(list) || !strings.Contains(page, reminderOf(list)) {
+		r.Fatalf("the class page has %d titles, and the list is %v", entries, list)
+	}
+	for id := range platformStudents {
+		cell, isKnown := m.remembered[id]
+		want := len(m.remembered) > 0 && scores[id] != "?" && (!isKnown && scores[id] != "" || isKnown && !hasScore(cell, scores[id]))
+		// Accepting a resubmission also accepts that the student is in no sheet so far.
+		if named := strings.Contains(reminderOf(list), "("+id+")"); named != want && (isKnown || named) || !isKnown && want && !named && !m.isMoodle {
+			r.Fatalf("%s last had %q (%t), and has %q in the results; the list is %v", id, cell, isKnown, scores[id], list)
+		}
+	}
+}
+
+func TestVerifyAgreesExactlyWhenThePlatformHasTheFinalScores(t *testing.T) {
+	programs := []string{scriptWith(), scriptWith("shrink-at-limit"), script(faultDirective)}
 	checkSeeded(t, tier.Rounds(3, 12), func(r *rapid.T) {
 		m := &platformModel{
-			t: t, class: newClassroom(t, nil), isMoodle: rapid.Bool().Draw(r, "Moodle"), file: filepath.Join(t.TempDir(), "filled.csv"),
-			cells: map[string]string{}, locked: map[string]bool{}, handedIn: map[string]bool{}, waiting: map[string]string{},
+			t: t, class: newClassroom(t, nil), isMoodle: rapid.Bool().Draw(r, "Moodle"), cells: map[string]string{}, locked: map[string]bool{},
+			gradedAt: map[string]int{}, handedAt: map[string]int{}, waiting: map[string]string{}, isUnseen: map[string]bool{}, remembered: map[string]string{},
 		}
 		m.class.plan.Grading.Options.ScoreOnly = true
-		m.handIn(r, "101")
-		m.handIn(r, "102")
+		section := func() int { return rapid.IntRange(0, 1).Draw(r, "section") }
+		options := func() gradebook.Options {
+			return gradebook.Options{Keep: rapid.Bool().Draw(r, "--keep"), ZeroMissing: rapid.Bool().Draw(r, "--zero-missing")}
+		}
+		m.handIn("101", programs[0])
+		m.handIn("102", programs[1])
 		m.batch(r)
-		steps := []func(*rapid.T){
-			m.decide, m.fill, m.upload, m.batch, m.merge, m.decide, m.fill,
-			func(r *rapid.T) { m.handIn(r, m.student(r)) },
-			func(r *rapid.T) { m.locked[m.student(r)] = true },
-			func(r *rapid.T) { m.cells[m.student(r)] = rapid.SampledFrom([]string{"EX", "55"}).Draw(r, "by hand") },
+		m.fill(r, m.download(0), options())
+		steps := []func(){
+			func() { m.decide(r) },
+			func() { m.upload(m.fill(r, m.download(section()), options())) },
+			func() { m.fill(r, rapid.SampledFrom(m.downloads).Draw(r, "download"), options()) },
+			func() { m.upload(rapid.SampledFrom(m.filled).Draw(r, "file")) },
+			func() { m.verify(r, section()) },
+			func() { m.handIn(m.student(r), rapid.SampledFrom(programs).Draw(r, "program")) },
+			func() { m.batch(r) },
+			func() { m.batch(r, "101") },
+			func() { m.merge(r) },
+			func() { m.locked[m.student(r)] = m.isMoodle },
+			func() { m.setGrade(m.student(r), rapid.SampledFrom([]string{"EX", "55"}).Draw(r, "by hand")) },
 		}
-		for range 30 {
-			steps[rapid.IntRange(0, len(steps)-1).Draw(r, "step")](r)
+		for range 20 {
+			steps[rapid.IntRange(0, len(steps)-1).Draw(r, "step")]()
 		}
+		m.followAdvice(r)
 	})
 }

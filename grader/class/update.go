@@ -51,10 +51,12 @@ func (e *ConflictError) Error() string {
 		e.Key, report.Visible(e.Decision), report.ShellWord(e.Out), report.ShellWord(report.Visible(e.ID)))
 }
 
-// adoptCommands moves the stored commands to the ids that their students have in this run, and checks them against
-// the overrides.
+// adoptCommands moves the stored commands and rows to the ids that their students have in this run, and checks the
+// commands against the overrides.
 func (s *update) adoptCommands() error {
-	s.facts.Follow(s.plan.present(), s.stamp)
+	present := s.plan.present()
+	s.facts.Follow(present, s.stamp)
+	s.facts.Rows = s.facts.Rows.Follow(s.previous.Entries, present)
 	for _, id := range decision.IDs(s.plan.Overrides) {
 		if override, c := s.plan.Overrides[id], s.facts.Commands[id]; override.ChangesGrade() && c.Override.ChangesGrade() {
 			return &ConflictError{s.plan.Out, id, cmp.Or(override.Key, id), c.Describe()}

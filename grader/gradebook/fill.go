@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"isrgrade/grader/internal/admin/classlist"
+	"isrgrade/grader/internal/admin/platform"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 	"isrgrade/grader/table"
@@ -23,7 +24,9 @@ func parsePoints(text string) (result.Points, bool) {
 // sheet's list of students.
 type filler struct {
 	Options
+	verifies       bool // no cell changes
 	sheet          *Sheet
+	ids            map[int][]string        // the ids by which the class knows each student
 	column         int                     // the index of the column to fill
 	sheetMax       maximum                 // the column's maximum points and decimal separator
 	results        map[int][]result.Result // the submissions of each student
@@ -126,10 +129,14 @@ func (f *filler) assignTo(r result.Result, id string, match classlist.Match) {
 	switch {
 	case len(match.Students) == 0:
 		f.filling.Unknown = append(f.filling.Unknown, label)
-		f.list(report.Entry{Kind: report.KindNotInSheet, ID: r.ID, Text: label, Detail: label})
+		entry := report.Entry{Kind: report.KindNotInSheet, ID: r.ID, Text: label}
+		if match.Note != "" {
+			entry.Detail = label
+		}
+		f.list(entry)
 		if r.Verdict != result.JudgeError || r.GradedScore != nil {
 			student := result.Person{ID: id, Name: r.Name}.Label()
-			f.filling.Differences = append(f.filling.Differences, Difference{student, "", r.Score.String(), "no row of the sheet matches"})
+			f.filling.Differences = append(f.filling.Differences, Difference{Student: student, ID: r.ID, Score: r.Score.String(), Why: "no row of the sheet matches", NoRow: true})
 		}
 	case match.Note != "":
 		f.filling.Notes = append(f.filling.Notes, label)
@@ -142,7 +149,7 @@ func (f *filler) assignTo(r result.Result, id string, match classlist.Match) {
 		if len(match.Students) == 1 && len(r.Members) == 0 {
 			f.filling.Names[r.ID] = student.Name
 		}
-		f.filling.Students = append(f.filling.Students, identity(r.ID, student))
+		f.identify(at, r.ID)
 		if student.Late != "" && f.sheet.list.ParticipantPrefix() != "" { // the sheet is Moodle's
 			f.filling.Late[r.ID] = student.Late
 		}
@@ -166,6 +173,7 @@ func (f *filler) fill() (Filling, error) {
 		case change.New == "": // f.changeFor has recorded why the cell is left alone
 		case f.hasPoints(row, change.New):
 			f.filling.Same++
+		case f.verifies:
 		case f.column >= len(row.Cells):
 			return Filling{}, &Error{f.sheet.file, row.Line, "the row has no cell for the points", "use the file as the platform exported it"}
 		case f.Options.Keep && f.hasGrade(row): // the user asked not to overwrite grades
@@ -177,7 +185,7 @@ func (f *filler) fill() (Filling, error) {
 			copied, change.Old, cell = old.End, old.Text, change.New
 			f.filling.Changes = append(f.filling.Changes, change)
 		}
-		if err := f.compare(student, cell, results, why); err != nil {
+		if err := f.compare(i, cell, results, why); err != nil {
 			return Filling{}, err
 		}
 	}
@@ -191,8 +199,8 @@ func (f *filler) changeFor(at int, student classlist.Student, results []result.R
 	change := Change{Line: student.Row.Line, Student: student.DisplayID, Name: student.Name}
 	person := result.Person{ID: student.DisplayID, Name: student.Name}
 	if waiting, found := f.ungraded[at]; found && len(results) == 0 { // the class lists it
-		f.filling.Students = append(f.filling.Students, identity(waiting.ID, student))
-		return change, "the submission has no current result; run batch", nil
+		f.identify(at, waiting.ID)
+		return change, noCurrentResult, nil
 	}
 	if len(results) == 0 {
 		if student.HandedIn {
@@ -209,7 +217,7 @@ func (f *filler) changeFor(at int, student classlist.Student, results []result.R
 		return change, "there is no submission", nil
 	}
 	if results[0].Program == "" && results[0].PointsSet && len(f.results[at]) == 1 && f.isNotDownloaded(at, student) {
-		person.Note = fmt.Sprintf("you set %s points, but the status is %q; %s", results[0].Score, student.Status, downloadAgain)
+		person.Note = fmt.Sprintf("you set %s points, but the status is %q; %s", results[0].Score, student.Status, platform.DownloadAgain)
 		f.list(report.Entry{Kind: report.KindNoSubmission, ID: results[0].ID, Text: person.Label(), Stays: true})
 		person.Note = ""
 	}
@@ -230,13 +238,13 @@ func (f *filler) changeFor(at int, student classlist.Student, results []result.R
 	if why != "" {
 		change.New = ""
 		f.filling.Unsure = append(f.filling.Unsure, Unsure{person.Label(), why})
+	}
+	if why != "" && why != graderFailed { // the class lists that itself
 		text := person.Label() + ": " + why
-		f.list(report.Entry{Kind: report.KindUnfilled, ID: results[0].ID, Text: text, Detail: text, Stays: why == graderFailed})
+		f.list(report.Entry{Kind: report.KindUnfilled, ID: results[0].ID, Text: text, Detail: text})
 	}
 	return change, why, nil
 }
-
-const downloadAgain = "download the submissions again, and run isrgrade batch"
 
 // isNotDownloaded reports whether the sheet shows a submission of a student of whom the class knows none. No decision
 // settles that.
@@ -245,6 +253,12 @@ func (f *filler) isNotDownloaded(at int, student classlist.Student) bool {
 }
 
 func (f *filler) list(entry report.Entry) { f.filling.Entries = append(f.filling.Entries, entry) }
+
+// identify records an id by which the class knows a student.
+func (f *filler) identify(at int, id string) {
+	f.ids[at] = append(f.ids[at], id)
+	f.filling.Students = append(f.filling.Students, identity(id, f.sheet.list.Students[at]))
+}
 
 func identity(id string, student classlist.Student) result.Result {
 	return result.Result{ID: id, Name: student.Name, Email: student.Email, Keys: student.Keys}
@@ -274,10 +288,14 @@ func (f *filler) listMissing(at int, student classlist.Student, person result.Pe
 	if f.AbsentID != nil {
 		absent.ID = f.AbsentID(absent)
 	}
-	f.filling.Missing, f.filling.Students = append(f.filling.Missing, person.Label()), append(f.filling.Students, absent)
+	f.identify(at, absent.ID)
+	f.filling.Missing = append(f.filling.Missing, person.Label())
+	if f.hasPoints(student.Row, "0") && !student.HandedIn && student.Extension == "" && f.noZeroReason[at] == "" {
+		return // the instructor has already given the zero
+	}
 	entry := report.Entry{Kind: report.KindNoSubmission, ID: absent.ID, Text: person.Label(), Detail: person.Note}
 	if f.isNotDownloaded(at, student) {
-		entry.Text, entry.Stays = entry.Text+"; "+downloadAgain, true
+		entry.Text, entry.Stays = entry.Text+"; "+platform.DownloadAgain, true
 	}
 	f.list(entry)
 }
@@ -288,7 +306,7 @@ func (f *filler) score(result result.Result) (result.Points, error) {
 	case f.sheetMax.points == 0 || f.sheetMax.points == resultMax:
 		return result.Score, nil
 	case f.Options.Scale && resultMax > 0:
-		return (result.Score*f.sheetMax.points*2 + resultMax) / (resultMax * 2), nil // rounded to the nearest hundredth
+		return platform.Scale(result.Score, resultMax, f.sheetMax.points), nil
 	default:
 		return 0, &Error{f.sheet.file, 0, fmt.Sprintf("the sheet gives at most %s points and the results at most %s", f.sheetMax.points, resultMax),
 			"set the assignment's maximum to match, or convert with --scale"}
@@ -302,7 +320,11 @@ func (f *filler) formatPoints(score result.Points) string {
 	return score.String()
 }
 
-const graderFailed = "the grader failed, not the program: grade it again"
+// These reasons for leaving a cell unchanged include their remedy.
+const (
+	graderFailed    = "the grader failed, not the program: grade it again"
+	noCurrentResult = "the submission has no current result; run batch"
+)
 
 // whyNotFilled returns the reason why a student's cell must not be filled, or "" if there is none. One such
 // reason is text in the cell, such as EX for "excused", which the instructor entered on purpose.

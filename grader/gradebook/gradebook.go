@@ -1,5 +1,5 @@
-// Package gradebook fills in the CSV grade sheets that learning platforms export and import. It
-// writes points into one column and leaves every other byte unchanged.
+// Package gradebook fills in the CSV grade sheets that learning platforms export and import, and verifies
+// them. It writes points into one column and leaves every other byte unchanged.
 //
 // Invariants:
 //   - Only cells of the chosen column change, and only for students who have points or get
@@ -108,6 +108,11 @@ type Filling struct {
 	// Students are those of the sheet, with the same ids: a member of a group has the group's. Only the fields that
 	// identify a student are set.
 	Students []result.Result
+	// Rows are the same students, each with the cell that Text has.
+	Rows []report.SheetRow
+	// Excused lists the cells with a word such as EX. Only [Sheet.Verify] sets it; otherwise they are among Differences.
+	Excused []Difference
+	Count   int // the number of students in the sheet
 }
 
 // Options control how a sheet is filled.
@@ -124,6 +129,8 @@ type Options struct {
 	Gone []result.Person
 	// AbsentID returns the id by which the class knows a student without a submission. It may be nil.
 	AbsentID func(result.Result) string
+	// Resubmission says why the graded files of a row are out of date, or returns "". It may be nil.
+	Resubmission func(report.SheetRow) string
 }
 
 // Fill calls [Sheet.FillWith] with only the Column and Scale options set.
@@ -135,6 +142,17 @@ func (s *Sheet) Fill(results []result.Result, column string, scale bool) (Fillin
 
 // FillWith puts the final scores of results into a column. Errors are *Error.
 func (s *Sheet) FillWith(results []result.Result, options Options) (Filling, error) {
+	return s.process(results, options, false)
+}
+
+// Verify compares a column with the final scores of results, and changes no cell. The Why of each difference says what
+// to do about it. Errors are *Error.
+func (s *Sheet) Verify(results []result.Result, options Options) (Filling, error) {
+	options.Keep, options.ZeroMissing = false, false
+	return s.process(results, options, true)
+}
+
+func (s *Sheet) process(results []result.Result, options Options, verifies bool) (Filling, error) {
 	if err := s.checkLanguage(results); err != nil {
 		return Filling{}, err
 	}
@@ -146,9 +164,9 @@ func (s *Sheet) FillWith(results []result.Result, options Options) (Filling, err
 	if err != nil {
 		return Filling{}, err
 	}
-	f := filler{Options: options, sheet: s, column: at, sheetMax: sheetMax, results: map[int][]result.Result{}, noZeroReason: map[int]string{},
-		ungraded: map[int]result.Result{}, withoutProgram: map[int]bool{}}
-	f.filling = Filling{Column: s.list.Header.Text(at), Names: map[string]string{}, Late: map[string]string{}, HasStatus: s.list.Worksheet.HasStatus()}
+	f := filler{Options: options, verifies: verifies, sheet: s, column: at, sheetMax: sheetMax, results: map[int][]result.Result{}, noZeroReason: map[int]string{},
+		ids: map[int][]string{}, ungraded: map[int]result.Result{}, withoutProgram: map[int]bool{}}
+	f.filling = Filling{Column: s.list.Header.Text(at), Names: map[string]string{}, Late: map[string]string{}, HasStatus: s.list.Worksheet.HasStatus(), Count: len(s.list.Students)}
 	f.assign(results)
 	return f.fill()
 }

@@ -5,6 +5,7 @@ import (
 
 	"isrgrade/grader/internal/admin/attention"
 	"isrgrade/grader/internal/admin/decision"
+	"isrgrade/grader/internal/admin/platform"
 	"isrgrade/grader/internal/wording"
 )
 
@@ -19,6 +20,7 @@ type (
 	Concern        = attention.Concern
 	AttentionEntry = attention.AttentionEntry
 	SheetGaps      = attention.SheetGaps
+	SheetRow       = platform.Row
 	Status         = decision.Status
 	Facts          = decision.Facts
 	Decision       = decision.Decision
@@ -39,10 +41,13 @@ const (
 )
 
 // NeedsAttention returns what the instructor should check in a class. The argument sheet is the zero
-// value unless a grade sheet was filled.
+// value, except for a grade sheet that the class has not stored.
 func NeedsAttention(class Index, sheet SheetGaps) Attention {
 	return attention.NeedsAttention(class, sheet)
 }
+
+// DecideCommand returns the shell command that gives flags to "isrgrade decide" for a student of the output folder out.
+func DecideCommand(out, id, flags string) string { return attention.DecideCommand(out, id, flags) }
 
 // EntryKeys identifies, for each student's id, the entries that a decision can settle.
 func EntryKeys(class Index) map[string][]string { return attention.EntryKeys(class) }

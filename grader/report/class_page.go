@@ -59,7 +59,7 @@ type concernView struct {
 }
 
 type entryView struct {
-	Text, Command, Href string
+	Text, Command, Undo, Href string
 }
 
 // overrideView is a score that the instructor has changed by hand.
@@ -151,7 +151,7 @@ func concernViews(attention Attention, people []person) []concernView {
 		views[i].Title = strings.ToUpper(concern.Title[:1]) + concern.Title[1:]
 		for _, entry := range concern.Entries {
 			// The page does not name its folder, so that it may be moved, and is the same after a merge.
-			views[i].Entries = append(views[i].Entries, entryView{entry.Text, entry.Command("."), pages[entry.ID]})
+			views[i].Entries = append(views[i].Entries, entryView{entry.Text, entry.Command("."), entry.UndoCommand("."), pages[entry.ID]})
 		}
 	}
 	return views

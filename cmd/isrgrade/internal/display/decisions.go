@@ -24,6 +24,9 @@ func writeAttention(w io.Writer, attention report.Attention, out string) {
 			if command := entry.Command(out); command != "" {
 				fmt.Fprintf(w, "    %s\n", command)
 			}
+			if command := entry.UndoCommand(out); command != "" {
+				fmt.Fprintf(w, "    or, to remove the decision: %s\n", command)
+			}
 		}
 	}
 }
@@ -35,7 +38,7 @@ func Decisions(w io.Writer, book class.Gradebook) {
 	for _, person := range decisions {
 		fmt.Fprintf(w, "  %s\n", report.Visible(person.Label()))
 	}
-	attention := report.NeedsAttention(book.Index(), book.LastFill())
+	attention := report.NeedsAttention(book.Index(), report.SheetGaps{})
 	writeAttention(w, attention, book.Folder())
 	if len(attention) == 0 {
 		fmt.Fprintln(w, "No entry is open.")
@@ -67,6 +70,9 @@ func Decided(w io.Writer, all []class.Decided) {
 		}
 		if decided.Pending {
 			notes = append(notes, "run batch to grade the other program")
+		}
+		if decided.KeptNote != "" {
+			notes = append(notes, `the student still sees the note "`+decided.KeptNote+`", which --note "" removes`)
 		}
 		line := fmt.Sprintf("%s: %s -> %s (%s)", decided.Student.Label(), scoreOrNone(decided.Before), scoreOrNone(decided.After), strings.Join(notes, "; "))
 		fmt.Fprintln(w, report.Visible(line))

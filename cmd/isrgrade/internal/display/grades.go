@@ -40,42 +40,67 @@ func GradeChanges(out io.Writer, filling gradebook.Filling, book class.Gradebook
 			fmt.Fprintf(out, "  %s: %s, not %s\n", cellLabel(change), report.Visible(change.Old), change.New)
 		}
 	}
-	if len(filling.Differences) > 0 {
-		fmt.Fprintf(out, "%s from the gradebook:\n", report.Plural(len(filling.Differences), "cell differs", "cells differ"))
+	differences, withoutRow := inSheet(filling.Differences)
+	if withoutRow == 1 {
+		differences = filling.Differences
 	}
-	for _, d := range filling.Differences {
-		line := fmt.Sprintf("%s: the sheet has %s, and the gradebook %s; %s", d.Student, cmp.Or(d.Cell, "nothing"), cmp.Or(d.Score, "no score"), d.Why)
-		fmt.Fprintf(out, "  %s\n", report.Visible(line))
+	if len(differences) > 0 {
+		fmt.Fprintf(out, "%s from the results:\n", report.Plural(len(differences), "cell differs", "cells differ"))
 	}
-	writeAttention(out, gradeAttention(filling, book), cmp.Or(book.Folder(), "OUTPUT_FOLDER"))
+	for _, d := range differences {
+		writeDifference(out, d)
+	}
+	if withoutRow > 1 {
+		fmt.Fprintf(out, "%d students of the class are not in this sheet\n", withoutRow)
+	}
+	var unstored report.SheetGaps
+	for _, student := range book.Ungraded { // a shard's own list omits the other shards
+		unstored.Ungraded = append(unstored.Ungraded, grader.Person{ID: student.ID, Name: student.Name})
+	}
+	writeAttention(out, report.NeedsAttention(book.Index(), unstored), cmp.Or(book.Folder(), unknownFolder))
 }
 
-// SheetGaps returns the entries of a filled sheet, and what it says about each submission that has a row. Only Moodle's
-// says anything.
-func SheetGaps(filling gradebook.Filling) report.SheetGaps {
-	sheet := report.SheetGaps{Entries: filling.Entries, Statuses: map[string]report.Status{}}
-	if !filling.HasStatus && len(filling.Late) == 0 {
-		return sheet
-	}
-	for id := range filling.Names {
-		isDraft := slices.ContainsFunc(filling.Drafts, func(p grader.Person) bool { return p.ID == id })
-		sheet.Statuses[id] = report.Status{Late: filling.Late[id], Draft: isDraft}
-	}
-	return sheet
+// unknownFolder stands in a command for the output folder of a results file that was copied elsewhere.
+const unknownFolder = "OUTPUT_FOLDER"
+
+// inSheet returns the differences of the students who have a row, and the number of the others.
+func inSheet(all []gradebook.Difference) (differences []gradebook.Difference, withoutRow int) {
+	differences = slices.DeleteFunc(slices.Clone(all), func(d gradebook.Difference) bool { return d.NoRow })
+	return differences, len(all) - len(differences)
 }
 
-// gradeAttention returns what the instructor should check before releasing grades. It combines the problems
-// found while grading the class with those found while filling the grade sheet.
-func gradeAttention(filling gradebook.Filling, book class.Gradebook) report.Attention {
-	index := book.Index()
-	for i, s := range index.Summaries {
-		index.Summaries[i].Name = cmp.Or(filling.Names[s.ID], s.Name) // Canvas's file names omit the spaces in a name
+func writeDifference(out io.Writer, d gradebook.Difference) {
+	line := fmt.Sprintf("%s: the sheet has %s, and the results %s; %s", d.Student, cmp.Or(d.Cell, "nothing"), cmp.Or(d.Score, "no score"), d.Why)
+	fmt.Fprintf(out, "  %s\n", report.Visible(line))
+}
+
+// Verification writes how a sheet compares with the results in book, and reports whether every row agrees. The argument fill is
+// the command that fills the sheet.
+func Verification(out io.Writer, verified gradebook.Filling, book class.Gradebook, fill string) (agrees bool) {
+	differences, withoutRow := inSheet(verified.Differences)
+	students := report.Plural(verified.Count, "student", "students")
+	if len(differences) == 0 {
+		fmt.Fprintf(out, "The sheet agrees with the final scores for its %s.\n", students)
+	} else {
+		fmt.Fprintf(out, "The sheet differs from the final scores for %d of its %s:\n", len(differences), students)
 	}
-	sheet := SheetGaps(filling)
-	for _, student := range book.Ungraded {
-		sheet.Ungraded = append(sheet.Ungraded, grader.Person{ID: student.ID, Name: student.Name})
+	for _, d := range differences {
+		writeDifference(out, d)
+		if d.CanAccept {
+			fmt.Fprintf(out, "    or, to keep the score: %s\n", report.DecideCommand(cmp.Or(book.Folder(), unknownFolder), d.ID, "--accept"))
+		}
 	}
-	return report.NeedsAttention(index, sheet)
+	for _, d := range verified.Excused {
+		fmt.Fprintln(out, report.Visible(fmt.Sprintf("Not compared: %s has %s in the sheet, and %s in the results.", d.Student, d.Cell, cmp.Or(d.Score, "no score"))))
+	}
+	if withoutRow > 0 {
+		fmt.Fprintf(out, "%s not in this sheet.\n", report.Plural(withoutRow, "student of the class is", "students of the class are"))
+	}
+	if slices.ContainsFunc(differences, func(d gradebook.Difference) bool { return d.CanFill }) {
+		fmt.Fprintf(out, "If a grade in the sheet is the right one, first make it the final score with isrgrade decide --points. To fill in the others:\n  %s\n", report.Visible(fill))
+		fmt.Fprintln(out, "Then upload the filled sheet, download the sheet again, and verify that.")
+	}
+	return len(differences) == 0
 }
 
 func writeCells(w io.Writer, changes []gradebook.Change) {

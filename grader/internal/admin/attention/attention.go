@@ -3,7 +3,6 @@
 package attention
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -13,8 +12,8 @@ import (
 	"isrgrade/grader/result"
 )
 
-// Attention lists what an instructor should check before releasing grades. The class page, the terminal
-// summary and the command "grades fill" all show it. Control characters in its strings have already been
+// Attention lists what an instructor should check before releasing grades. The class page and the commands
+// "batch", "decide" and "grades fill" all show it. Control characters in its strings have already been
 // replaced by [wording.Visible].
 type Attention []Concern
 
@@ -33,6 +32,7 @@ type AttentionEntry struct {
 	// Deprecated: Use [AttentionEntry.Command].
 	Override string
 	Stays    bool // no decision can settle the entry
+	CanUndo  bool // the entry is about a command, and undoing that ends it too
 }
 
 // Command returns the shell command that settles the entry in the output folder out, or "" if none does.
@@ -40,11 +40,24 @@ func (e AttentionEntry) Command(out string) string {
 	if e.Stays {
 		return ""
 	}
-	words := wording.ShellWord(wording.Visible(out)) + " " + wording.ShellWord(e.ID)
-	if strings.HasPrefix(out, "-") || strings.HasPrefix(e.ID, "-") {
-		return "isrgrade decide --accept -- " + words
+	return DecideCommand(out, e.ID, "--accept")
+}
+
+// UndoCommand returns the shell command that removes the decision that the entry is about, or "" if there is none.
+func (e AttentionEntry) UndoCommand(out string) string {
+	if !e.CanUndo {
+		return ""
 	}
-	return "isrgrade decide " + words + " --accept"
+	return DecideCommand(out, e.ID, "--undo")
+}
+
+// DecideCommand returns the shell command that gives flags to "isrgrade decide" for a student of the output folder out.
+func DecideCommand(out, id, flags string) string {
+	words := wording.ShellWord(wording.Visible(out)) + " " + wording.ShellWord(wording.Visible(id))
+	if strings.HasPrefix(out, "-") || strings.HasPrefix(id, "-") {
+		return "isrgrade decide " + flags + " -- " + words
+	}
+	return "isrgrade decide " + words + " " + flags
 }
 
 // SheetGaps holds the problems found while filling in a grade sheet from Canvas or Moodle.
@@ -54,29 +67,26 @@ type SheetGaps struct {
 	// submission with a student that the instructor should check.
 	Unfilled, Unknown, Missing, Matches []string
 	Ungraded                            []result.Person // submissions without a current result
-	// Statuses holds what the sheet says about each submission, by id. It is not nil if a sheet is being filled.
+	// Statuses holds what the sheet says about each submission, by id.
 	Statuses map[string]decision.Status
 	// Entries may take the place of the four lists of texts, whose entries no decision can settle.
 	Entries []decision.Entry
-	Earlier bool // the sheet is not being filled now, so it only adds to the list of the last run
+	Earlier bool // the class already has the sheet in its Notices
 }
 
 // NeedsAttention returns what the instructor should check in a class. The argument sheet is the zero
-// value unless a grade sheet was filled.
+// value, except for a grade sheet that the class has not stored.
 func NeedsAttention(class Index, sheet SheetGaps) Attention {
-	if sheet.Ungraded != nil {
-		class.Notices.Ungraded = sheet.Ungraded
-	}
-	outcomes, aboutDecisions := class.evaluate(class.decisions(sheet))
-	class = class.withStatuses(sheet.Statuses)
-	if sheet.Statuses != nil && !sheet.Earlier { // the sheet itself says who handed in nothing
-		class.Roster.Missing = withoutBareMissing(class)
-	}
+	class = class.withSheet(sheet)
+	decisions := class.decisions()
+	class = class.asInSheets()
+	outcomes, aboutDecisions := class.evaluate(decisions)
 	fromSheet := func(kind decision.EntryKind, texts []string) []entry {
-		return append(entriesOfKind(kind, sheet.Entries), textEntries(texts)...)
+		return append(entriesOfKind(kind, class.Notices.Sheets.SheetEntries), textEntries(texts)...)
 	}
 	sections := slices.Concat([]section{
-		{staleTitle, textEntries(class.StaleSheets())},
+		{"grades to upload", textEntries(class.StaleSheets())},
+		{"submissions that are newer in Moodle than the graded files", class.resubmissionEntries()},
 		{"settings to check", textEntries(class.Notices.Settings)},
 		{"the settings changed, and with them scores; to confirm, run batch again with these settings", combinedEntry(class.Notices.Rescored)},
 		{"problems with the cases", textEntries(class.Notices.Warnings)},
@@ -87,41 +97,15 @@ func NeedsAttention(class Index, sheet SheetGaps) Attention {
 		{"choices of a program that wait for the next batch", entriesOfKind(decision.KindPendingProgram, class.Notices.Entries)},
 	}, studentSections(class), []section{
 		{"cells left unchanged", fromSheet(decision.KindUnfilled, sheet.Unfilled)},
-		{"submissions that are not in the sheet", fromSheet(decision.KindNotInSheet, sheet.Unknown)},
+		{"submissions that are not in the sheet", append(class.notInSheetEntries(), textEntries(sheet.Unknown)...)},
 		{"students of the sheet without a submission", fromSheet(decision.KindNoSubmission, sheet.Missing)},
 		{"matches to check", fromSheet(decision.KindMatch, sheet.Matches)},
 	})
-	return wording.MapStrings(unsettled(sections, outcomes), wording.Visible)
-}
-
-const staleTitle = "filled sheets that are stale; do not upload them"
-
-// StaleSheets returns a sentence for each filled sheet that has a score which has changed since, with the command that
-// fills it again.
-func (class Index) StaleSheets() []string {
-	const maxNamed = 5
-	var texts []string
-	for _, file := range class.Notices.Filled {
-		changed := file.Changed(class.FinalScores())
-		if len(changed) > maxNamed {
-			changed = append(changed[:maxNamed], fmt.Sprintf("and %d more", len(changed)-maxNamed))
-		}
-		if len(changed) > 0 {
-			texts = append(texts, fmt.Sprintf("%s is stale (the score has changed for %s); fill it again with: %s", file.Path, strings.Join(changed, ", "), file.Command))
-		}
-	}
-	return texts
-}
-
-// withoutBareMissing returns the students without a submission who have a note or a result.
-func withoutBareMissing(class Index) []result.Person {
-	return slices.DeleteFunc(slices.Clone(class.Roster.Missing), func(p result.Person) bool {
-		return p.Note == "" && !slices.ContainsFunc(class.Summaries, func(s Summary) bool { return s.ID == p.ID })
-	})
+	return wording.MapStrings(unsettled(sections, decisions, outcomes), wording.Visible)
 }
 
 // unsettled returns the entries that no decision settles, each once.
-func unsettled(sections []section, outcomes map[string]decision.Outcome) Attention {
+func unsettled(sections []section, decisions map[string]decision.Decision, outcomes map[string]decision.Outcome) Attention {
 	var list Attention
 	listed := map[[2]string]bool{}
 	for _, section := range sections {
@@ -134,6 +118,7 @@ func unsettled(sections []section, outcomes map[string]decision.Outcome) Attenti
 			}
 			listed[identity] = true
 			shown := AttentionEntry{ID: entry.id, Text: entry.text, Stays: entry.key == ""}
+			shown.CanUndo = decisions[entry.id].CanUndo && isAboutDecision(entry.key)
 			if !decided && !shown.Stays {
 				shown.Override = wording.YAMLString(entry.id) + ": {reviewed: true}"
 			}
@@ -144,6 +129,12 @@ func unsettled(sections []section, outcomes map[string]decision.Outcome) Attenti
 		}
 	}
 	return list
+}
+
+// isAboutDecision reports whether the entry with a key says that a decision may no longer be right.
+func isAboutDecision(key string) bool {
+	kind, _, _ := strings.Cut(key, decision.KeyDetail)
+	return kind == string(decision.KindOutdated) || kind == string(decision.KindMissingProgram) || kind == keyNoEffect
 }
 
 // evaluate returns the outcomes of the decisions by id, and the entries about them in the order of the class.
@@ -198,7 +189,7 @@ func (a Attention) HasOverrides() bool {
 
 // decisions returns the decisions of a class by id. If the caller has only results, which do not say what an
 // override was written for, it is taken to be about these results.
-func (class Index) decisions(sheet SheetGaps) map[string]decision.Decision {
+func (class Index) decisions() map[string]decision.Decision {
 	all, keys := map[string]decision.Decision{}, EntryKeys(class)
 	for _, id := range class.Notices.Reviewed {
 		all[id] = decision.Decision{Seen: decision.Facts{Entries: keys[id]}, Now: decision.Facts{Entries: keys[id]}}
@@ -215,30 +206,10 @@ func (class Index) decisions(sheet SheetGaps) map[string]decision.Decision {
 	for id, decided := range class.Notices.Decisions {
 		all[id] = decided
 	}
-	for id, status := range sheet.Statuses {
+	for id, status := range class.Notices.Sheets.Statuses {
 		if decided, found := all[id]; found {
 			all[id] = decided.InSheet(status)
 		}
 	}
 	return all
-}
-
-// withStatuses returns the class with the lateness and the drafts that a grade sheet has.
-func (class Index) withStatuses(statuses map[string]decision.Status) Index {
-	roster := class.roster()
-	roster.Drafts = slices.DeleteFunc(slices.Clone(roster.Drafts), func(p result.Person) bool {
-		_, inSheet := statuses[p.ID]
-		return inSheet
-	})
-	class.Roster, class.Summaries = &roster, slices.Clone(class.Summaries)
-	for i, s := range class.Summaries {
-		status, inSheet := statuses[s.ID]
-		if inSheet {
-			class.Summaries[i].Late = status.Late
-		}
-		if status.Draft {
-			roster.Drafts = append(roster.Drafts, result.Person{ID: s.ID})
-		}
-	}
-	return class
 }

@@ -2,6 +2,7 @@ package attention
 
 import (
 	"isrgrade/grader/internal/admin/decision"
+	"isrgrade/grader/internal/admin/students"
 	"isrgrade/grader/result"
 )
 
@@ -80,8 +81,13 @@ type Notices struct {
 	ConfigFile        string                       // the name of the last configuration file; "" if none is known
 	InSeveralSections []result.PersonSubmissions   // students with different files in several sections
 	Decisions         map[string]decision.Decision // the decisions and overrides, by id
-	Filled            []decision.FilledSheet       // the files that "grades fill" has written
+	Sheets            decision.Sheets              // what the grade sheets have shown
+	Members           map[string][]students.Member // those of each group, by its id
+	WithoutResult     []string                     // the ids of Ungraded, and of the submissions of other shards
 	Entries           []decision.Entry             // removed overrides, and choices of a program that have no effect
+
+	// Deprecated: Filled is not used.
+	Filled []decision.FilledSheet
 }
 
 // IsAbsent reports whether the student has no submission, and a row only because the instructor has set points.

@@ -15,6 +15,8 @@ import (
 // student, and is "" if no decision can settle it. Output folders store keys, so they must not change.
 type entry struct{ id, key, text string }
 
+const keyNoEffect = "no effect"
+
 func entriesOfKind(kind decision.EntryKind, all []decision.Entry) []entry {
 	var entries []entry
 	for _, e := range all {
@@ -88,7 +90,7 @@ func studentSections(class Index) []section {
 		{"decisions that differ between the merged folder and a shard; that of the merged folder applies", entriesOfKind(decision.KindConflict, class.Notices.Entries)},
 		{"overrides above the maximum", aboveMaximumEntries(class.Summaries)},
 		{"chosen programs that are not in the submission, so that isrgrade chose another", entriesOfKind(decision.KindMissingProgram, class.Notices.Entries)},
-		{"overrides of students without a submission", personEntries("no effect"+decision.KeyDetail+"no submission", class.Notices.UnusedOverrides)},
+		{"overrides of students without a submission", personEntries(keyNoEffect+decision.KeyDetail+"no submission", class.Notices.UnusedOverrides)},
 		{"late work; lateness itself costs no points", where(decision.KeyLate, func(s Summary) (string, bool) { return s.Late, s.Late != "" })},
 		{"submissions that are not in the roster", personEntries("not in the roster", roster.Unknown)},
 		{"students without a submission", missingEntries(roster.Missing)},

@@ -38,6 +38,8 @@ type Student struct {
 	Draft     bool   // files were uploaded and never submitted
 	HandedIn  bool   // there is a draft or a submission
 	Extension string // the status, if it mentions an extension
+	Modified  string // the date of the submission's last change; "-" without a submission
+	FollowUp  bool   // the submission is newer than the grade
 	Locked    bool   // the grade cannot be changed
 
 	parsedName personName // Name, parsed

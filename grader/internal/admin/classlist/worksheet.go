@@ -16,11 +16,11 @@ import (
 //
 // The columns have the same order in every language (see mod/assign/gradingtable.php in Moodle):
 // participant, name, further ids, status, three dates, group, marker, grade, maximum or scale, workflow
-// state, and "grade can be changed". Only participant, status, grade, maximum or scale, and "grade can be
+// state, "grade can be changed", and the date of the submission. Only participant, status, grade, maximum or scale, and "grade can be
 // changed" are always present.
 type Worksheet struct {
-	GradeColumn, MaximumColumn, ScaleColumn int
-	statusColumn, editableColumn            int
+	GradeColumn, MaximumColumn, ScaleColumn  int
+	statusColumn, editableColumn, dateColumn int
 	// foreignStatusColumn is the status column of a worksheet in an unknown language. Only lateness can be read
 	// from it.
 	foreignStatusColumn int
@@ -59,6 +59,7 @@ func (l *List) findWorksheet() {
 		GradeColumn:   find("grade"),
 		MaximumColumn: find("maximum grade", "bestwertung", "note maximale", "calificación máxima", "voto massimo", "nota máxima", "maximumcijfer"),
 		ScaleColumn:   -1, statusColumn: -1, foreignStatusColumn: -1, editableColumn: find("grade can be changed"),
+		dateColumn: find("last modified (submission)"),
 	}
 	if w.GradeColumn < 0 && w.MaximumColumn >= 0 && w.MaximumColumn != find("maximum grade") { // not in English, where "Note" is no grade
 		w.GradeColumn = find("bewertung", "note", "calificación", "valutazione", "nota", "cijfer")
@@ -123,6 +124,11 @@ func (l *List) findByPosition(w *Worksheet, rows []table.Row) {
 	if translated {
 		l.columns.findByPosition(*w, rows)
 		w.findForeignStatus(rows)
+	}
+	for at := limitColumn + 2; at <= limitColumn+3 && translated && w.dateColumn < 0; at++ {
+		if at < len(l.Header.Cells) && !anyCell(rows, at, func(text string) bool { return text != "-" && !deadlinePattern().MatchString(text) }) {
+			w.dateColumn = at
+		}
 	}
 }
 
@@ -201,6 +207,7 @@ func ParseNumber(text string) (float64, bool) {
 func (w Worksheet) fillStudent(student *Student) {
 	student.Status = student.Row.Text(w.statusColumn)
 	student.Draft, student.HandedIn = isDraft(student.Status), isHandedIn(student.Status)
+	student.Modified, student.FollowUp = student.Row.Text(w.dateColumn), isFollowUp(student.Status)
 	student.Locked = isNo(student.Row.Text(w.editableColumn))
 	if student.HandedIn {
 		student.Late = cmp.Or(student.Late, lateness(student.Status))
@@ -246,6 +253,15 @@ func isNo(text string) bool {
 func isDraft(status string) bool {
 	return startsWith(status, "draft", "entwurf", "brouillon", "borrador", "bozza", "esborrany", "rascunho", "trabalho em curso",
 		"concept", "versión preliminar", "zirriborroa", "черновик")
+}
+
+// isFollowUp reports whether a status says that the submission is newer than the grade. In other languages, only the
+// date shows that.
+func isFollowUp(status string) bool {
+	return slices.ContainsFunc(strings.Split(status, statusSeparator), func(part string) bool {
+		return startsWith(part, "follow up submission received", "resubmitted", "folgeabgabe empfangen", "travail supplémentaire reçu",
+			"envío posterior recibido", "resubmetida", "opvolgingsinzending ontvangen")
+	})
 }
 
 func isHandedIn(status string) bool { return isDraft(status) || isSubmitted(status) }

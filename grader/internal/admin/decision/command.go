@@ -44,6 +44,9 @@ func (o Override) setsScore() bool { return o.Points != nil || o.Deduct != nil }
 func (c Command) with(r Record) Command {
 	c = c.about(r)
 	c.Override, c.own, c.Overruled, c.isOwn = c.Override.with(r.Set), c.own.with(r.Set), Override{}, true
+	if r.ClearsNote {
+		c.Override.Note, c.own.Note = "", ""
+	}
 	return c
 }
 
@@ -89,6 +92,14 @@ func (c Command) withoutShards() Command {
 	c.Override, c.Overruled = c.own, Override{}
 	c.Override.Reviewed = reviewed
 	return c
+}
+
+// WithoutNote returns the record that removes the command's note, and leaves the rest as it is.
+func (c Command) WithoutNote(stamp Stamp) Record {
+	return Record{
+		Kind: Commanded, Student: c.Student, Set: Override{Reviewed: c.Override.Reviewed}, ClearsNote: true, Facts: c.Facts, Stamp: stamp,
+		Covers: c.Covers, Superseded: c.Superseded, Pending: c.Pending,
+	}
 }
 
 // Accepts reports whether the command exists, and is newer than the student's override, if any.

@@ -43,5 +43,6 @@ const (
 	KeyLate         = "late"
 	KeyDraft        = "draft"
 	KeyAboveMaximum = "above the maximum"
+	KeyNotInSheet   = string(KindNotInSheet)
 	KeyDetail       = ": " // separates the kind of an entry from what distinguishes it
 )

@@ -38,6 +38,7 @@ type Decision struct {
 	Points, Deduct *result.Points // the final score, or what to subtract from the measured one
 	Confirmed      bool           // the instructor has reviewed or accepted it
 	Inherited      bool           // the output folder's first run already had it
+	CanUndo        bool           // a command changes the grade, and "decide --undo" removes that
 	Pending        bool           // it waits for a run to grade another program
 }
 

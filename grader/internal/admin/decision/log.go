@@ -14,10 +14,11 @@ import (
 
 // A Record is one entry of the log. Records are only appended, and output folders store them.
 type Record struct {
-	Kind    Kind             `json:"kind"`
-	Student students.Student `json:"student"` // only the fields that identify the student are set
-	Set     Override         `json:"set,omitzero"`
-	Facts   Facts            `json:"facts,omitzero"` // those that it is about
+	Kind       Kind             `json:"kind"`
+	Student    students.Student `json:"student"` // only the fields that identify the student are set
+	Set        Override         `json:"set,omitzero"`
+	Facts      Facts            `json:"facts,omitzero"`        // those that it is about
+	ClearsNote bool             `json:"clears_note,omitempty"` // an empty note in Set would keep the old one
 	Stamp
 	File  string `json:"file,omitempty"`  // the configuration file of an override
 	Shard string `json:"shard,omitempty"` // the shard from which a merge took the record
@@ -181,6 +182,10 @@ func (r Record) String() string {
 	switch {
 	case r.Kind == Undone:
 		does = "undone"
+	case r.ClearsNote && r.Set == Override{}:
+		does = "note removed"
+	case r.ClearsNote:
+		does += ", note removed"
 	case r.Kind == Overridden && r.Set == Override{}:
 		origin, does = "override in "+cmp.Or(r.File, "the configuration file"), "removed"
 	case r.Kind == Overridden:

@@ -34,16 +34,7 @@ func (s Store) After(run Run) Store {
 	for _, r := range slices.Concat(s.overrideRecords(run, current), s.removalRecords(run, current), s.commandRecords(run, current)) {
 		next.Add(r)
 	}
-	// Where a fact has changed, this run is newer than the sheet.
-	next.Sheet = maps.Clone(s.Sheet)
-	maps.DeleteFunc(next.Sheet, func(id string, _ Status) bool {
-		now, found := current[id]
-		return found && now.Status != s.Shown[id].Status
-	})
-	next.SheetEntries = slices.DeleteFunc(slices.Clone(s.SheetEntries), func(entry Entry) bool {
-		last, now := s.Shown[entry.ID], next.Shown[entry.ID]
-		return now.Files != last.Files || now.Score != last.Score
-	})
+	next.Sheets = s.afterRun(s.Shown, next.Shown)
 	return next
 }
 
@@ -134,7 +125,11 @@ func (s Store) written(run Run, id string, now Facts) Written {
 		seen = seen.WithProgram(now)
 	}
 	inherited := old.Inherited && override.ChangesGrade() && override.Describe() == old.Override.Describe()
-	return Written{override, s.WithSheet(lastID, seen).Learn(now.Status), inherited}
+	seen = s.WithSheet(lastID, seen)
+	if !override.Reviewed { // see Store.CommandFacts
+		seen.SheetEntries = withoutKey(seen.SheetEntries, KeyNotInSheet)
+	}
+	return Written{override, seen.Learn(now.Status), inherited}
 }
 
 // firstWritten is [Store.written] for a new output folder. The instructor can have seen its facts only in another folder:

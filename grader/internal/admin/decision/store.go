@@ -17,11 +17,7 @@ type Store struct {
 	// Present is the fold of Log.
 	Present `json:"-"`
 
-	// What "grades fill" showed: statuses, entries, and students. A member of a group has the group's id.
-	Sheet         map[string]Status  `json:"sheet,omitempty"`
-	SheetEntries  []Entry            `json:"sheet_entries,omitempty"`
-	SheetStudents []students.Student `json:"sheet_students,omitempty"`
-	Filled        []FilledSheet      `json:"filled,omitempty"` // the files that it has written
+	Sheets
 }
 
 // Clone returns a store to which records can be added without a change to s.
@@ -42,7 +38,7 @@ func (s Store) Students() []students.Student {
 	for _, id := range slices.Sorted(maps.Keys(s.Commands)) {
 		all = append(all, s.Commands[id].Student)
 	}
-	return append(all, s.SheetStudents...)
+	return append(all, s.Rows.Students()...)
 }
 
 // Describe returns a student's command and override with their notes. The override is in the given file.
@@ -57,24 +53,33 @@ func (s Store) Describe(id string, overrides Overrides, file string) string {
 	return strings.Join(parts, "; ")
 }
 
-// WithSheet adds what the last sheet showed to a student's facts.
-func (s Store) WithSheet(id string, facts Facts) Facts {
-	if status, found := s.Sheet[id]; found {
-		facts.InSheet = &status
+// CommandFacts returns the facts of a new command for a student, of whom the reports show the given ones.
+//
+// Two entries mean that the platform may get a wrong grade or none, so only a command that accepts settles them: a
+// resubmission, and a student who is in no sheet. The second must also be the student's only open entry, or accepting the
+// late work of another section's student would end the reminder to upload that student's grade.
+func (s Store) CommandFacts(id string, shown Facts, accepts bool) Facts {
+	old, facts := s.Commands[id].Facts, s.WithSheet(id, shown)
+	isOther := func(key string) bool {
+		return !strings.HasPrefix(key, KeyNotInSheet) && !slices.Contains(old.Entries, key) && !slices.Contains(old.SheetEntries, key)
 	}
-	for _, entry := range s.SheetEntries {
-		if entry.ID == id && !entry.Stays {
-			facts.SheetEntries = appendNew(facts.SheetEntries, entry.Key(), string(entry.Kind)) // also without its detail
+	if !accepts || facts.Late != old.Late || slices.ContainsFunc(slices.Concat(facts.Entries, facts.SheetEntries), isOther) {
+		facts.SheetEntries = withoutKey(facts.SheetEntries, KeyNotInSheet)
+	}
+	if !accepts {
+		old.SheetEntries = withoutKey(old.SheetEntries, KeyNotInSheet)
+	}
+	facts.SheetEntries = appendNew(facts.SheetEntries, old.SheetEntries...) // a later sheet may show them again
+	for _, row := range s.Rows {
+		if accepts && row.ID == id && row.Submission.IsNewer {
+			facts.SheetEntries = appendNew(facts.SheetEntries, ResubmissionKey(row))
 		}
 	}
 	return facts
 }
 
-// CommandFacts returns the facts of a new command for a student, of whom the reports show the given ones.
-func (s Store) CommandFacts(id string, shown Facts) Facts {
-	facts := s.WithSheet(id, shown)
-	facts.SheetEntries = appendNew(facts.SheetEntries, s.Commands[id].Facts.SheetEntries...) // they may be of another section's sheet
-	return facts
+func withoutKey(keys []string, key string) []string {
+	return slices.DeleteFunc(slices.Clone(keys), func(other string) bool { return other == key })
 }
 
 // Follow moves the commands to the ids that their students have among those of a run.

@@ -7,7 +7,9 @@ import (
 
 	"isrgrade/grader/internal/admin/decision"
 	"isrgrade/grader/internal/admin/manifest"
+	"isrgrade/grader/internal/admin/platform"
 	"isrgrade/grader/internal/admin/students"
+	"isrgrade/grader/result"
 )
 
 // storedFacts is the file of facts of any release. Releases 1.4.0 and 1.5.0 stored the present decisions, and no log.
@@ -17,6 +19,7 @@ type storedFacts struct {
 	RemovedEarlier decision.Overrides          `json:"removed"`
 	Given          map[string]storedCommand    `json:"commands"`
 	Merged         map[string]storedCommand    `json:"merged_commands"` // those that the shards had at the last merge
+	Filled         []decision.FilledSheet      `json:"filled"`          // release 1.6.0 stored these in place of each person's grade
 }
 
 type storedCommand struct {
@@ -60,7 +63,34 @@ func (f storedFacts) upgraded() decision.Store {
 	for _, id := range decision.IDs(f.RemovedEarlier) {
 		addRemoved(id, f.RemovedEarlier[id])
 	}
+	for _, file := range f.Filled {
+		store.Sheets = withFilledFile(store.Sheets, file)
+	}
 	return store
+}
+
+// withFilledFile gives the people of a file that release 1.6.0 wrote the scores that they had then.
+func withFilledFile(sheets decision.Sheets, file decision.FilledSheet) decision.Sheets {
+	for _, id := range slices.Sorted(maps.Keys(file.Scores)) {
+		grade := &platform.Grade{Points: new(result.Points)}
+		// Of several submissions in one row, only one with set points was filled in.
+		if isSet, sharesRow := file.PointsSet[id]; sharesRow && !isSet || grade.Points.UnmarshalJSON([]byte(file.Scores[id])) != nil {
+			grade.Points = nil
+		}
+		if !slices.ContainsFunc(sheets.Rows, func(row platform.Row) bool { return row.ID == id }) {
+			sheets.Rows = append(sheets.Rows, platform.Row{Student: students.Student{ID: id}})
+		}
+		for i := range sheets.Rows {
+			if sheets.Rows[i].ID == id {
+				sheets.Rows[i].Grade = grade
+			}
+		}
+	}
+	sheets.SheetEntries = slices.DeleteFunc(sheets.SheetEntries, func(entry decision.Entry) bool {
+		_, inFile := file.Scores[entry.ID]
+		return inFile && entry.Kind == decision.KindNotInSheet // the last sheet was another section's
+	})
+	return sheets.WithFiles("", file.Digest)
 }
 
 func (c storedCommand) record(shard string) decision.Record {

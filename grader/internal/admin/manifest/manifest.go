@@ -74,8 +74,9 @@ type OverrideBasis struct {
 // only the decisions or a sheet name. The argument missing replaces the students without a submission if it is not nil.
 func (m Run) Known(facts decision.Store, missing []students.Student) []students.Student {
 	var known []students.Student
+	inSheets := facts.Rows.Students()
 	for _, entry := range m.Entries {
-		known = append(known, entry.WithSheet(facts.SheetStudents))
+		known = append(known, entry.WithSheet(inSheets))
 	}
 	if missing == nil && m.Roster != nil {
 		for _, person := range m.Roster.Missing {

@@ -17,7 +17,7 @@ import (
 func (m Run) Index(facts decision.Store, otherCases []string) attention.Index {
 	notices := attention.Notices{
 		Warnings: m.Warnings, Rescored: m.Rescored, Settings: m.SettingsToCheck(), Entries: m.entriesWithoutEffect(facts),
-		Filled: facts.Filled, UnusedOverrides: m.unusedOverrides(facts), InSeveralSections: m.inThisShard(m.inSeveralSections()),
+		Sheets: facts.Sheets, Members: map[string][]students.Member{}, UnusedOverrides: m.unusedOverrides(facts), InSeveralSections: m.inThisShard(m.inSeveralSections()),
 	}
 	switch {
 	case m.Config.Path != "":
@@ -32,6 +32,12 @@ func (m Run) Index(facts decision.Store, otherCases []string) attention.Index {
 			notices.Ungraded = append(notices.Ungraded, entry.Person())
 		}
 		withoutResult[entry.ID] = ungraded || !m.Shard.Has(entry.ID)
+		if withoutResult[entry.ID] {
+			notices.WithoutResult = append(notices.WithoutResult, entry.ID)
+		}
+		if len(entry.Members) > 0 {
+			notices.Members[entry.ID] = entry.Members
+		}
 	}
 	index := attention.Index{Title: m.Title, Date: m.Date, OtherCases: otherCases, Notices: notices}
 	if m.Roster != nil { // an override is decided where the result is
@@ -98,7 +104,7 @@ func (m Run) inSeveralSections() []result.PersonSubmissions {
 
 // Decisions describes the commands and the overrides of a run for the reports.
 func (m Run) Decisions(facts decision.Store) map[string]decision.Decision {
-	all := map[string]decision.Decision{}
+	all, inSheets := map[string]decision.Decision{}, facts.Rows.Students()
 	for id, joint := range facts.Joint(m.Overrides) {
 		override, c := m.Overrides[id], facts.Commands[id]
 		inForce := facts.Overrides[id]
@@ -110,6 +116,7 @@ func (m Run) Decisions(facts decision.Store) map[string]decision.Decision {
 		d := decision.Decision{
 			Seen: inForce.Facts, Now: facts.Shown[id], Does: joint.Describe(), Points: joint.Points, Deduct: joint.Deduct,
 			Confirmed: override.Reviewed || c.Accepts(override) || c.Override.ChangesGrade(), Inherited: inForce.Inherited,
+			CanUndo: c.Override.ChangesGrade(),
 		}
 		if override == (decision.Override{}) && !joint.ChangesGrade() {
 			d.Does = c.Describe()
@@ -117,7 +124,7 @@ func (m Run) Decisions(facts decision.Store) map[string]decision.Decision {
 		if at := students.Index(m.Entries, id); at < 0 {
 			d.Name = m.Person(id, facts, "").Name
 		} else {
-			entry := m.Entries[at].WithSheet(facts.SheetStudents)
+			entry := m.Entries[at].WithSheet(inSheets)
 			d.Pending = c.Override.Program != m.Programs[id]
 			if joint.Program != "" && entry.Choice == "" {
 				d.Does = strings.Replace(d.Does, "graded "+joint.Program, "the submission no longer has "+joint.Program, 1)

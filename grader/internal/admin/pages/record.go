@@ -17,7 +17,7 @@ type Record struct {
 // Version is hashed with the inputs of the reports, so that changing it forces the reports to be rewritten. An ordinary
 // run notices a new release by the digest of its own executable. A merge or a decision cannot, because it knows only
 // the digest of the executable that graded.
-const Version = "6"
+const Version = "7"
 
 // IsCurrent reports whether all the reports exist in out, and were made from inputs with the given digest.
 func (r Record) IsCurrent(out, inputs string) bool {

@@ -24,7 +24,7 @@ type Summary struct {
 	OtherDialect []string
 	OtherCases   []string         // set if the results mix two sets of cases
 	Attention    report.Attention // what the instructor should check before releasing grades
-	StaleSheets  []string         // a sentence for each filled sheet that no longer has the final scores
+	StaleSheets  []string         // the entry of Attention on the scores that the platform may lack, if any
 	Absent       int              // how many of Count have points but no submission; Verdicts has them as compile errors
 	ConfigFile   string           // as in [report.Notices]
 }

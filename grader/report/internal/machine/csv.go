@@ -18,7 +18,7 @@ import (
 func WriteCSV(w io.Writer, stages []string, results iter.Seq2[result.Result, error]) error {
 	out := csv.NewWriter(w)
 	if err := out.Write(csvHeader(stages)); err != nil {
-		return fmt.Errorf("write the gradebook: %w", err)
+		return fmt.Errorf("write the results as CSV: %w", err)
 	}
 	for result, err := range results {
 		if err != nil {
@@ -29,12 +29,12 @@ func WriteCSV(w io.Writer, stages []string, results iter.Seq2[result.Result, err
 			return err
 		}
 		if err := out.Write(row); err != nil {
-			return fmt.Errorf("write the gradebook: %w", err)
+			return fmt.Errorf("write the results as CSV: %w", err)
 		}
 	}
 	out.Flush()
 	if err := out.Error(); err != nil {
-		return fmt.Errorf("write the gradebook: %w", err)
+		return fmt.Errorf("write the results as CSV: %w", err)
 	}
 	return nil
 }
@@ -78,7 +78,7 @@ func stageColumns(stages []string, result result.Result) ([]string, error) {
 	for _, stage := range result.Stages {
 		column := slices.Index(stages, stage.ID)
 		if column < 0 {
-			return nil, fmt.Errorf("write the gradebook: %s has the stage %q; the columns are %s",
+			return nil, fmt.Errorf("write the results as CSV: %s has the stage %q; the columns are %s",
 				wording.DisplayName(result), stage.ID, strings.Join(stages, ", "))
 		}
 		columns[column] = stage.Score.String()

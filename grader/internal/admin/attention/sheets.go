@@ -1,0 +1,161 @@
+package attention
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"isrgrade/grader/internal/admin/decision"
+	"isrgrade/grader/internal/admin/platform"
+	"isrgrade/grader/result"
+)
+
+// This file has the entries that come from the grade sheets.
+
+// Scores returns the final scores of the class.
+func (class Index) Scores() []platform.Score {
+	var scores []platform.Score
+	for _, s := range class.Summaries {
+		scores = append(scores, platform.Score{
+			ID: s.ID, Name: s.Name, Members: class.Notices.Members[s.ID], Points: s.Score, Max: s.MaxScore,
+			IsSet: s.PointsSet, IsUnknown: s.Verdict == result.JudgeError && !s.PointsSet,
+		})
+	}
+	for _, id := range class.Notices.WithoutResult {
+		scores = append(scores, platform.Score{ID: id, IsUnknown: true})
+	}
+	return scores
+}
+
+// StaleSheets returns the entry that names the people whose final score the platform is not known to have, if there are any.
+func (class Index) StaleSheets() []string {
+	sheets := class.Notices.Sheets
+	if !sheets.Rows.HasGrades() {
+		return nil
+	}
+	different, without := sheets.Rows.Compare(class.Scores())
+	without = slices.DeleteFunc(without, func(p result.Person) bool { return class.isSettled(p.ID, decision.KeyNotInSheet) })
+	var labels []string
+	for _, person := range slices.Concat(different, without) {
+		labels = append(labels, person.Label())
+	}
+	if len(labels) == 0 {
+		return nil
+	}
+	text := "the platform may lack the final score of " + countAndName(labels) + "; download the sheet again, and run isrgrade grades fill"
+	if len(class.inNoSheet()) > 1 {
+		text += "; " + acceptIfLeft
+	}
+	return []string{text}
+}
+
+const acceptIfLeft = "if one of them has left the course, decide with --accept"
+
+func (class Index) isSettled(id, key string) bool {
+	decided, found := class.Notices.Decisions[id]
+	return found && slices.Contains(decided.Evaluate().Settled, key)
+}
+
+// countAndName returns the number of students and the first of their labels.
+func countAndName(labels []string) string {
+	const maxNamed = 20
+	switch {
+	case len(labels) == 1:
+		return "1 student: " + labels[0]
+	case len(labels) > maxNamed:
+		return fmt.Sprintf("%d students: %s, and %d more", len(labels), strings.Join(labels[:maxNamed], ", "), len(labels)-maxNamed)
+	}
+	return fmt.Sprintf("%d students: %s", len(labels), strings.Join(labels, ", "))
+}
+
+// inNoSheet returns the open entries of the people whom the last sheet lacked, and who have no grade from another.
+func (class Index) inNoSheet() []decision.Entry {
+	return slices.DeleteFunc(slices.Clone(class.Notices.Sheets.SheetEntries), func(e decision.Entry) bool {
+		return e.Key() != decision.KeyNotInSheet || class.isSettled(e.ID, decision.KeyNotInSheet)
+	})
+}
+
+// notInSheetEntries lists the submissions without a row. Several that are simply missing are probably another section,
+// and take one line, which is that of [Index.StaleSheets] once a sheet was filled.
+func (class Index) notInSheetEntries() []entry {
+	entries, missing := entriesOfKind(decision.KindNotInSheet, class.Notices.Sheets.SheetEntries), class.inNoSheet()
+	if len(missing) <= 1 {
+		return entries
+	}
+	entries = slices.DeleteFunc(entries, func(e entry) bool { return e.key == decision.KeyNotInSheet })
+	if class.Notices.Sheets.Rows.HasGrades() {
+		return entries
+	}
+	var labels []string
+	for _, e := range missing {
+		labels = append(labels, e.Text)
+	}
+	return append(entries, entry{text: countAndName(labels) + "; fill their sheet too or, " + acceptIfLeft})
+}
+
+// resubmissionEntries lists the submissions that are newer in Moodle than the files that were graded.
+func (class Index) resubmissionEntries() []entry {
+	graded := map[string]Summary{}
+	for _, s := range class.Summaries {
+		graded[s.ID] = s
+	}
+	var entries []entry
+	for _, row := range class.Notices.Sheets.Rows {
+		s, found := graded[row.ID]
+		if found && !s.IsAbsent() && row.Submission.IsNewer && !class.isSettled(row.ID, decision.ResubmissionKey(row)) {
+			entries = append(entries, entry{row.ID, decision.ResubmissionKey(row), s.label(row.Submission.Describe())})
+			delete(graded, row.ID) // a group is listed once
+		}
+	}
+	return entries
+}
+
+// withSheet returns the class with a sheet that the output folder has not stored.
+func (class Index) withSheet(sheet SheetGaps) Index {
+	if sheet.Ungraded != nil {
+		class.Notices.Ungraded = sheet.Ungraded
+	}
+	if sheet.Earlier {
+		return class
+	}
+	stored := &class.Notices.Sheets
+	statuses := map[string]decision.Status{}
+	maps.Copy(statuses, stored.Statuses)
+	maps.Copy(statuses, sheet.Statuses)
+	stored.Statuses, stored.SheetEntries = statuses, slices.Concat(stored.SheetEntries, sheet.Entries)
+	return class
+}
+
+// asInSheets returns the class with the names, the lateness and the drafts that the grade sheets have.
+func (class Index) asInSheets() Index {
+	sheets, roster := class.Notices.Sheets, class.roster()
+	rows := map[string]platform.Rows{}
+	for _, row := range sheets.Rows {
+		rows[row.ID] = append(rows[row.ID], row)
+	}
+	roster.Drafts = slices.DeleteFunc(slices.Clone(roster.Drafts), func(p result.Person) bool {
+		_, inSheet := sheets.Statuses[p.ID]
+		return inSheet
+	})
+	// A sheet says itself who has handed in nothing, and a zero there means that the instructor knows.
+	roster.Missing = slices.DeleteFunc(slices.Clone(roster.Missing), func(p result.Person) bool {
+		isListed := slices.ContainsFunc(sheets.SheetEntries, func(e decision.Entry) bool { return e.ID == p.ID && e.Kind == decision.KindNoSubmission })
+		hasZero := len(rows[p.ID]) == 1 && rows[p.ID][0].Grade.IsZero()
+		return (isListed || hasZero) && p.Note == "" && !slices.ContainsFunc(class.Summaries, func(s Summary) bool { return s.ID == p.ID })
+	})
+	class.Roster, class.Summaries = &roster, slices.Clone(class.Summaries)
+	for i, s := range class.Summaries {
+		status, inSheet := sheets.Statuses[s.ID]
+		if inSheet {
+			class.Summaries[i].Late = status.Late
+		}
+		if status.Draft {
+			roster.Drafts = append(roster.Drafts, result.Person{ID: s.ID})
+		}
+		if own := rows[s.ID]; len(own) == 1 && own[0].Name != "" && len(class.Notices.Members[s.ID]) == 0 {
+			class.Summaries[i].Name = own[0].Name // Canvas's file names omit the spaces in a name
+		}
+	}
+	return class
+}

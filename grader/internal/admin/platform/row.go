@@ -1,0 +1,183 @@
+// Package platform remembers what a learning platform has for each person, and says whose grade there is not the final
+// score. It reads and prints nothing.
+//
+// isrgrade never sees an upload, so it remembers one value for each person: the grade that "grades verify" last saw, or
+// that "grades fill" last wrote. Sections, groups and late enrolment need no rule of their own, because a sheet changes
+// only the values of the people in it.
+package platform
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"isrgrade/grader/internal/admin/students"
+	"isrgrade/grader/result"
+)
+
+// A Row is one person in a grade sheet. Its ID is that of the person's submission, so the members of a group share
+// an ID, and a person with two submissions has two rows.
+type Row struct {
+	students.Student
+	Grade      *Grade     `json:"grade,omitempty"` // nil if no sheet with this person was filled or verified
+	Submission Submission `json:"submission,omitzero"`
+}
+
+// A Grade is the content of a cell. Both Points and Text are unset if the cell is empty.
+type Grade struct {
+	Points *result.Points `json:"points,omitempty"`
+	Text   string         `json:"text,omitempty"` // anything but a number, such as EX
+	Max    result.Points  `json:"max,omitempty"`  // the sheet's maximum; 0 if it has none
+}
+
+// IsExcused reports whether the cell has a word in place of a grade. The instructor has entered it on purpose, so it agrees
+// with every score.
+func (g Grade) IsExcused() bool { return g.Text != "" && !strings.ContainsAny(g.Text, "0123456789") }
+
+// Agrees reports whether the cell has a score that was earned out of the given maximum.
+func (g Grade) Agrees(score, outOf result.Points) bool {
+	return g.IsExcused() || g.Points != nil && *g.Points == Scale(score, outOf, g.Max)
+}
+
+// IsZero reports whether the cell has 0 points.
+func (g *Grade) IsZero() bool { return g != nil && g.Points != nil && *g.Points == 0 }
+
+// AgreesWithNoScore reports whether the cell is right for a student who has handed in nothing.
+func (g Grade) AgreesWithNoScore() bool {
+	return g.IsExcused() || g.IsZero() || g.Points == nil && g.Text == ""
+}
+
+// Scale converts a score to another maximum, rounded to the nearest hundredth. A maximum of 0 means that it is unknown.
+func Scale(score, from, to result.Points) result.Points {
+	if from == 0 || to == 0 {
+		return score
+	}
+	return (score*to*2 + from) / (from * 2)
+}
+
+// person identifies the person of a row among the rows of one sheet.
+func (r Row) person() string { return cmp.Or(cmp.Or(r.Keys...), r.ID) }
+
+// names returns what identifies the person in another sheet or in a roster. A number counts only as the first key, since
+// the numbers of different columns can coincide.
+func (r Row) names() []string {
+	var names []string
+	for i, key := range r.Keys {
+		if i == 0 || strings.Trim(key, "0123456789") != "" {
+			names = append(names, strings.ToLower(key))
+		}
+	}
+	if r.Name != "" {
+		names = append(names, r.ID+"\n"+r.Name)
+	}
+	return names
+}
+
+// Rows are the people of all sheets so far.
+type Rows []Row
+
+// Students returns the rows without what the platform has.
+func (rows Rows) Students() []students.Student {
+	var all []students.Student
+	for _, row := range rows {
+		all = append(all, row.Student)
+	}
+	return all
+}
+
+// HasGrades reports whether any sheet was filled or verified.
+func (rows Rows) HasGrades() bool {
+	return slices.ContainsFunc(rows, func(row Row) bool { return row.Grade != nil })
+}
+
+// Updater returns a function that completes a row of a new sheet with what is known of its person. A row without a
+// grade keeps the earlier one.
+func (rows Rows) Updater() func(Row) Row {
+	byName := map[string]Row{}
+	for _, row := range rows {
+		for _, name := range row.names() {
+			byName[name] = row
+		}
+	}
+	return func(row Row) Row {
+		var old Row
+		for _, name := range slices.Backward(row.names()) {
+			if known, found := byName[name]; found {
+				old = known
+			}
+		}
+		row.Grade, row.Submission = cmp.Or(row.Grade, old.Grade), old.Submission.next(row.Submission)
+		return row
+	}
+}
+
+// With returns the rows after a sheet was read. The people who are not in the sheet keep their rows.
+func (rows Rows) With(sheet Rows) Rows {
+	inSheet, grades := map[string]bool{}, map[string]*Grade{}
+	for _, row := range sheet {
+		grades[row.ID] = row.Grade
+		for _, name := range row.names() {
+			inSheet[name] = true
+		}
+	}
+	var all Rows
+	for _, old := range rows {
+		_, hasID := grades[old.ID]
+		if slices.ContainsFunc(old.names(), func(name string) bool { return inSheet[name] }) || hasID && len(old.Keys) == 0 {
+			continue
+		}
+		// The group has a new grade, and this member is in another section or has left the course. The instructor can
+		// say which only about a person without a value.
+		if given := grades[old.ID]; given != nil && given.Points != nil && old.Grade != nil && !old.Grade.Agrees(*given.Points, given.Max) {
+			old.Grade = nil
+		}
+		all = append(all, old)
+	}
+	update := rows.Updater()
+	for _, row := range sheet {
+		all = append(all, update(row))
+	}
+	return all
+}
+
+// Follow returns the rows with the ids that their people have in a new run, given the students of the last run and of the
+// new one. A sheet may be newer than the roster, so a person changes groups only if the roster has changed.
+func (rows Rows) Follow(last, present []students.Student) Rows {
+	groupBefore, groupNow := groupFinder(last), groupFinder(present)
+	rows = slices.Clone(rows)
+	for i, row := range rows {
+		switch before, now := groupBefore(row), groupNow(row); {
+		case now != "" && now != before:
+			rows[i].ID = now
+		case now == "" && before == row.ID && hasMembers(present, before): // the group goes on without this person
+			row.ID = students.OtherID(row.person())
+			rows[i].ID = students.CurrentID(row.Student, present)
+		case now == "":
+			rows[i].ID = students.CurrentID(row.Student, present)
+		}
+	}
+	return rows
+}
+
+func hasMembers(all []students.Student, id string) bool {
+	at := students.Index(all, id)
+	return at >= 0 && len(all[at].Members) > 0
+}
+
+// groupFinder returns a function that gives the id of the submission among whose members a person is, or "".
+func groupFinder(all []students.Student) func(Row) string {
+	groups := map[string]string{}
+	for _, student := range all {
+		for _, member := range student.Members {
+			groups[strings.ToLower(member.ID)], groups[strings.ToLower(member.Email)] = student.ID, student.ID
+		}
+	}
+	return func(row Row) string {
+		for _, name := range row.names() {
+			if id, found := groups[name]; found {
+				return id
+			}
+		}
+		return ""
+	}
+}
