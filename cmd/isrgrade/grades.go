@@ -102,6 +102,9 @@ func (c *console) gradesFill(ctx *cli.Context) error {
 	switch {
 	case !ctx.Bool("write"):
 		fmt.Fprintln(c.stderr, "Nothing is written yet; --write writes the filled sheet to a new file.")
+	case writeErr == nil && len(filling.Changes) == 0:
+		fmt.Fprintf(c.stderr, "Written to %s. No cell changes, so there is nothing to upload; check a fresh download with:\n  %s\n",
+			report.Visible(name), report.Visible(sheetCommand(ctx, "verify", "NEW_DOWNLOAD")))
 	case writeErr == nil:
 		fmt.Fprintf(c.stderr, "Written to %s.\nNext, upload it, download the sheet again, and check that download with:\n  %s\n",
 			report.Visible(name), report.Visible(sheetCommand(ctx, "verify", "NEW_DOWNLOAD")))

@@ -313,7 +313,7 @@ func (m *platformModel) follow(r *rapid.T, section int, differences []gradebook.
 }
 
 func reminderOf(list report.Attention) string {
-	if len(list) == 0 || list[0].Title != "grades to upload" {
+	if len(list) == 0 || list[0].Title != "grades to upload or verify" {
 		return ""
 	}
 	return list[0].Entries[0].Text
@@ -331,8 +331,7 @@ func (m *platformModel) checkList(r *rapid.T, list report.Attention) {
 	for id := range platformStudents {
 		cell, isKnown := m.remembered[id]
 		want := len(m.remembered) > 0 && scores[id] != "?" && (!isKnown && scores[id] != "" || isKnown && !hasScore(cell, scores[id]))
-		// Accepting a resubmission also accepts that the student is in no sheet so far.
-		if named := strings.Contains(reminderOf(list), "("+id+")"); named != want && (isKnown || named) || !isKnown && want && !named && !m.isMoodle {
+		if named := strings.Contains(reminderOf(list), "("+id+")"); named != want {
 			r.Fatalf("%s last had %q (%t), and has %q in the results; the list is %v", id, cell, isKnown, scores[id], list)
 		}
 	}

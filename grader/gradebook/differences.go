@@ -75,7 +75,7 @@ func remedy(why string, results int) string {
 	case why == "":
 		return "fill this sheet, and upload it"
 	case results == 0:
-		return why + "; remove the grade on the platform, or decide with --points"
+		return why + "; decide with --points if the grade is right, or else remove the grade on the platform"
 	case results > 1:
 		return why + "; decide the one that counts with --points"
 	}
@@ -96,7 +96,7 @@ func (f *filler) grade(cell string) platform.Grade {
 func (f *filler) addRows(at int, student classlist.Student, grade platform.Grade) (resubmission string) {
 	row := platform.Row{Student: students.Student{Name: student.Name, Email: student.Email, Keys: student.Keys}, Grade: &grade}
 	if row.Submission.FollowUp = student.FollowUp; student.Modified != "" {
-		row.Submission.Dates = []string{student.Modified}
+		row.Submission.Dates, row.Submission.Language = []string{student.Modified}, f.sheet.list.Header.Text(f.sheet.list.Worksheet.DateColumn)
 	}
 	for _, row.ID = range f.ids[at] {
 		f.filling.Rows = append(f.filling.Rows, row)

@@ -41,18 +41,13 @@ func GradeChanges(out io.Writer, filling gradebook.Filling, book class.Gradebook
 		}
 	}
 	differences, withoutRow := inSheet(filling.Differences)
-	if withoutRow == 1 {
-		differences = filling.Differences
-	}
 	if len(differences) > 0 {
 		fmt.Fprintf(out, "%s from the results:\n", report.Plural(len(differences), "cell differs", "cells differ"))
 	}
 	for _, d := range differences {
 		writeDifference(out, d)
 	}
-	if withoutRow > 1 {
-		fmt.Fprintf(out, "%d students of the class are not in this sheet\n", withoutRow)
-	}
+	writeWithoutRow(out, withoutRow)
 	var unstored report.SheetGaps
 	for _, student := range book.Ungraded { // a shard's own list omits the other shards
 		unstored.Ungraded = append(unstored.Ungraded, grader.Person{ID: student.ID, Name: student.Name})
@@ -63,10 +58,24 @@ func GradeChanges(out io.Writer, filling gradebook.Filling, book class.Gradebook
 // unknownFolder stands in a command for the output folder of a results file that was copied elsewhere.
 const unknownFolder = "OUTPUT_FOLDER"
 
-// inSheet returns the differences of the students who have a row, and the number of the others.
-func inSheet(all []gradebook.Difference) (differences []gradebook.Difference, withoutRow int) {
-	differences = slices.DeleteFunc(slices.Clone(all), func(d gradebook.Difference) bool { return d.NoRow })
-	return differences, len(all) - len(differences)
+// inSheet separates the differences of the students who have a row from the others.
+func inSheet(all []gradebook.Difference) (differences, withoutRow []gradebook.Difference) {
+	for _, d := range all {
+		if d.NoRow {
+			withoutRow = append(withoutRow, d)
+		} else {
+			differences = append(differences, d)
+		}
+	}
+	return differences, withoutRow
+}
+
+func writeWithoutRow(out io.Writer, all []gradebook.Difference) {
+	if len(all) == 1 {
+		fmt.Fprintf(out, "1 student of the class is not in this sheet: %s, who has %s in the results.\n", report.Visible(all[0].Student), all[0].Score)
+	} else if len(all) > 1 {
+		fmt.Fprintf(out, "%d students of the class are not in this sheet.\n", len(all))
+	}
 }
 
 func writeDifference(out io.Writer, d gradebook.Difference) {
@@ -93,11 +102,10 @@ func Verification(out io.Writer, verified gradebook.Filling, book class.Gradeboo
 	for _, d := range verified.Excused {
 		fmt.Fprintln(out, report.Visible(fmt.Sprintf("Not compared: %s has %s in the sheet, and %s in the results.", d.Student, d.Cell, cmp.Or(d.Score, "no score"))))
 	}
-	if withoutRow > 0 {
-		fmt.Fprintf(out, "%s not in this sheet.\n", report.Plural(withoutRow, "student of the class is", "students of the class are"))
-	}
+	writeWithoutRow(out, withoutRow)
 	if slices.ContainsFunc(differences, func(d gradebook.Difference) bool { return d.CanFill }) {
-		fmt.Fprintf(out, "If a grade in the sheet is the right one, first make it the final score with isrgrade decide --points. To fill in the others:\n  %s\n", report.Visible(fill))
+		fmt.Fprintf(out, "If a grade in the sheet is right, first set it with isrgrade decide --points, which is out of %s and applies to a whole group.\n", book.Results[0].MaxScore)
+		fmt.Fprintf(out, "To fill in the others:\n  %s\n", report.Visible(fill))
 		fmt.Fprintln(out, "Then upload the filled sheet, download the sheet again, and verify that.")
 	}
 	return len(differences) == 0

@@ -34,23 +34,27 @@ func (class Index) StaleSheets() []string {
 	if !sheets.Rows.HasGrades() {
 		return nil
 	}
-	different, without := sheets.Rows.Compare(class.Scores())
-	without = slices.DeleteFunc(without, func(p result.Person) bool { return class.isSettled(p.ID, decision.KeyNotInSheet) })
+	isLacking := map[string]bool{}
+	for _, e := range sheets.SheetEntries {
+		isLacking[e.ID] = isLacking[e.ID] || e.Kind == decision.KindNotInSheet
+	}
 	var labels []string
-	for _, person := range slices.Concat(different, without) {
-		labels = append(labels, person.Label())
+	advice := "download the sheet again, and run isrgrade grades fill"
+	for _, person := range slices.Concat(sheets.Rows.Compare(class.Scores())) {
+		if isLacking[person.ID] && class.isSettled(person.ID, decision.KeyNotInSheet) {
+			continue
+		}
+		if labels = append(labels, person.Label()); isLacking[person.ID] && !strings.HasSuffix(advice, acceptIfLeft) {
+			advice += "; " + acceptIfLeft
+		}
 	}
 	if len(labels) == 0 {
 		return nil
 	}
-	text := "the platform may lack the final score of " + countAndName(labels) + "; download the sheet again, and run isrgrade grades fill"
-	if len(class.inNoSheet()) > 1 {
-		text += "; " + acceptIfLeft
-	}
-	return []string{text}
+	return []string{"the platform may lack the final score of " + countAndName(labels) + "; " + advice}
 }
 
-const acceptIfLeft = "if one of them has left the course, decide with --accept"
+const acceptIfLeft = "for a student who has left the course, decide with --accept"
 
 func (class Index) isSettled(id, key string) bool {
 	decided, found := class.Notices.Decisions[id]
@@ -69,27 +73,30 @@ func countAndName(labels []string) string {
 	return fmt.Sprintf("%d students: %s", len(labels), strings.Join(labels, ", "))
 }
 
-// inNoSheet returns the open entries of the people whom the last sheet lacked, and who have no grade from another.
-func (class Index) inNoSheet() []decision.Entry {
-	return slices.DeleteFunc(slices.Clone(class.Notices.Sheets.SheetEntries), func(e decision.Entry) bool {
-		return e.Key() != decision.KeyNotInSheet || class.isSettled(e.ID, decision.KeyNotInSheet)
-	})
-}
-
-// notInSheetEntries lists the submissions without a row. Several that are simply missing are probably another section,
-// and take one line, which is that of [Index.StaleSheets] once a sheet was filled.
+// notInSheetEntries lists the submissions that have no row and no grade from another sheet. Several that are simply missing
+// are probably another section, and take one line, which is that of [Index.StaleSheets] once a sheet was filled.
 func (class Index) notInSheetEntries() []entry {
-	entries, missing := entriesOfKind(decision.KindNotInSheet, class.Notices.Sheets.SheetEntries), class.inNoSheet()
-	if len(missing) <= 1 {
-		return entries
+	sheets, hasGrade := class.Notices.Sheets, map[string]bool{}
+	for _, row := range sheets.Rows {
+		hasGrade[row.ID] = hasGrade[row.ID] || row.Grade != nil
 	}
-	entries = slices.DeleteFunc(entries, func(e entry) bool { return e.key == decision.KeyNotInSheet })
-	if class.Notices.Sheets.Rows.HasGrades() {
+	var entries, missing []entry
+	for _, e := range entriesOfKind(decision.KindNotInSheet, sheets.SheetEntries) {
+		if e.key != decision.KeyNotInSheet { // the entry gives a reason
+			entries = append(entries, e)
+		} else if !hasGrade[e.id] && !class.isSettled(e.id, e.key) {
+			missing = append(missing, e)
+		}
+	}
+	if len(missing) <= 1 {
+		return append(entries, missing...)
+	}
+	if sheets.Rows.HasGrades() {
 		return entries
 	}
 	var labels []string
 	for _, e := range missing {
-		labels = append(labels, e.Text)
+		labels = append(labels, e.text)
 	}
 	return append(entries, entry{text: countAndName(labels) + "; fill their sheet too or, " + acceptIfLeft})
 }

@@ -19,8 +19,8 @@ import (
 // state, "grade can be changed", and the date of the submission. Only participant, status, grade, maximum or scale, and "grade can be
 // changed" are always present.
 type Worksheet struct {
-	GradeColumn, MaximumColumn, ScaleColumn  int
-	statusColumn, editableColumn, dateColumn int
+	GradeColumn, MaximumColumn, ScaleColumn, DateColumn int
+	statusColumn, editableColumn                        int
 	// foreignStatusColumn is the status column of a worksheet in an unknown language. Only lateness can be read
 	// from it.
 	foreignStatusColumn int
@@ -59,7 +59,7 @@ func (l *List) findWorksheet() {
 		GradeColumn:   find("grade"),
 		MaximumColumn: find("maximum grade", "bestwertung", "note maximale", "calificación máxima", "voto massimo", "nota máxima", "maximumcijfer"),
 		ScaleColumn:   -1, statusColumn: -1, foreignStatusColumn: -1, editableColumn: find("grade can be changed"),
-		dateColumn: find("last modified (submission)"),
+		DateColumn: find("last modified (submission)"),
 	}
 	if w.GradeColumn < 0 && w.MaximumColumn >= 0 && w.MaximumColumn != find("maximum grade") { // not in English, where "Note" is no grade
 		w.GradeColumn = find("bewertung", "note", "calificación", "valutazione", "nota", "cijfer")
@@ -125,9 +125,9 @@ func (l *List) findByPosition(w *Worksheet, rows []table.Row) {
 		l.columns.findByPosition(*w, rows)
 		w.findForeignStatus(rows)
 	}
-	for at := limitColumn + 2; at <= limitColumn+3 && translated && w.dateColumn < 0; at++ {
+	for at := limitColumn + 2; at <= limitColumn+3 && translated && w.DateColumn < 0; at++ {
 		if at < len(l.Header.Cells) && !anyCell(rows, at, func(text string) bool { return text != "-" && !deadlinePattern().MatchString(text) }) {
-			w.dateColumn = at
+			w.DateColumn = at
 		}
 	}
 }
@@ -207,7 +207,7 @@ func ParseNumber(text string) (float64, bool) {
 func (w Worksheet) fillStudent(student *Student) {
 	student.Status = student.Row.Text(w.statusColumn)
 	student.Draft, student.HandedIn = isDraft(student.Status), isHandedIn(student.Status)
-	student.Modified, student.FollowUp = student.Row.Text(w.dateColumn), isFollowUp(student.Status)
+	student.Modified, student.FollowUp = student.Row.Text(w.DateColumn), isFollowUp(student.Status)
 	student.Locked = isNo(student.Row.Text(w.editableColumn))
 	if student.HandedIn {
 		student.Late = cmp.Or(student.Late, lateness(student.Status))

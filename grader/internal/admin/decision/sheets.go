@@ -42,8 +42,7 @@ func (s Sheets) With(sheet Sheet, scores []platform.Score) Sheets {
 			next.SheetEntries = append(next.SheetEntries, entry)
 		}
 	}
-	_, without := next.Rows.Compare(scores)
-	next.SheetEntries = append(next.SheetEntries, sheet.lacks(without)...)
+	next.SheetEntries = append(next.SheetEntries, sheet.lacks(slices.Concat(next.Rows.Compare(scores)))...)
 	if sheet.IsPreview {
 		sheet.Rows = slices.Clone(sheet.Rows)
 		for i := range sheet.Rows {
@@ -54,15 +53,18 @@ func (s Sheets) With(sheet Sheet, scores []platform.Score) Sheets {
 	return next.WithFiles(sheet.Download, sheet.Output)
 }
 
-// lacks returns an entry for each of the people, except those for whom the sheet has one that gives a reason.
+// lacks returns an entry for each of the people who is not in the sheet, unless the sheet has an entry that says why.
 func (sheet Sheet) lacks(people []result.Person) []Entry {
-	hasReason := map[string]bool{}
+	hasRow, hasReason := map[result.Person]bool{}, map[string]bool{}
+	for _, row := range sheet.Rows {
+		hasRow[result.Person{ID: row.ID, Name: row.Name}] = true
+	}
 	for _, entry := range sheet.Entries {
 		hasReason[entry.ID] = hasReason[entry.ID] || entry.Kind == KindNotInSheet && entry.Detail != ""
 	}
 	var entries []Entry
 	for _, person := range people {
-		if len(sheet.Rows) > 0 && !hasReason[person.ID] {
+		if len(sheet.Rows) > 0 && !hasRow[person] && !hasRow[result.Person{ID: person.ID}] && !hasReason[person.ID] {
 			entries = append(entries, Entry{Kind: KindNotInSheet, ID: person.ID, Text: person.Label()})
 		}
 	}

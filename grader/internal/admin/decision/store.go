@@ -56,7 +56,7 @@ func (s Store) Describe(id string, overrides Overrides, file string) string {
 // CommandFacts returns the facts of a new command for a student, of whom the reports show the given ones.
 //
 // Two entries mean that the platform may get a wrong grade or none, so only a command that accepts settles them: a
-// resubmission, and a student who is in no sheet. The second must also be the student's only open entry, or accepting the
+// resubmission, and a student whom the last sheet lacks. The second must also be the student's only open entry, or accepting the
 // late work of another section's student would end the reminder to upload that student's grade.
 func (s Store) CommandFacts(id string, shown Facts, accepts bool) Facts {
 	old, facts := s.Commands[id].Facts, s.WithSheet(id, shown)

@@ -2,6 +2,7 @@ package platform
 
 import (
 	"fmt"
+	"path"
 	"strings"
 	"testing"
 
@@ -46,7 +47,7 @@ func TestWhoseGradeIsNotTheFinalScore(t *testing.T) {
 		{"another section changes nothing", []Rows{{row("ada", "1", 5)}, {row("ben", "7", 50)}}, []Score{ada, team}, "ada", ""},
 		{"a student in no sheet has no grade", []Rows{{row("ben", "7", 50)}}, []Score{{ID: "1", Name: "ada"}, team}, "", "ada"},
 		{"nor has a new member", []Rows{{row("ada", "7", 50)}}, []Score{withMembers}, "", "ben"},
-		{"nor a member who missed the group's new grade", []Rows{{row("ada", "7", 5), row("ben", "7", 5)}, {row("ada", "7", 50)}}, []Score{team}, "", "ben"},
+		{"a member may miss the group's new grade", []Rows{{row("ada", "7", 5), row("ben", "7", 5)}, {row("ada", "7", 50)}}, []Score{team}, "ben", ""},
 		{"a group may span sections", []Rows{{row("ada", "7", 50)}, {row("ben", "7", 50)}}, []Score{withMembers}, "", ""},
 		{"of two submissions, both count", []Rows{{row("ada", "1", 50), row("ada", "7", 50)}}, []Score{ada, team}, "ada", ""},
 		{"unless one has set points", []Rows{{row("ada", "1", 50), row("ada", "7", 50)}}, []Score{ada, {ID: "7", Points: 50, IsSet: true}}, "", ""},
@@ -83,6 +84,8 @@ func TestWhenASubmissionIsNewerThanItsFiles(t *testing.T) {
 		"mon files mon tue":     true,
 		"mon tue files wed":     true,  // the files may be those of Tuesday
 		"mon tue files tue mon": false, // an old download
+		"mon de:mon de:tue":     true,
+		"mon de:Montag":         false,
 		"- files mon":           false,
 		"+ files + + files +":   false, // the sheet has no dates
 	} {
@@ -94,7 +97,8 @@ func TestWhenASubmissionIsNewerThanItsFiles(t *testing.T) {
 			}
 			seen := row("ada", "1", 0)
 			date, isFollowUp := strings.CutSuffix(event, "+")
-			seen.Submission = Submission{Dates: strings.Fields(date), FollowUp: isFollowUp}
+			language, date := path.Split(strings.Replace(date, ":", "/", 1))
+			seen.Submission = Submission{Dates: strings.Fields(date), Language: language, FollowUp: isFollowUp}
 			rows = rows.With(Rows{seen})
 		}
 		if got := rows[0].Submission.IsNewer; got != want {

@@ -113,23 +113,17 @@ func (rows Rows) Updater() func(Row) Row {
 
 // With returns the rows after a sheet was read. The people who are not in the sheet keep their rows.
 func (rows Rows) With(sheet Rows) Rows {
-	inSheet, grades := map[string]bool{}, map[string]*Grade{}
+	inSheet, hasID := map[string]bool{}, map[string]bool{}
 	for _, row := range sheet {
-		grades[row.ID] = row.Grade
+		hasID[row.ID] = true
 		for _, name := range row.names() {
 			inSheet[name] = true
 		}
 	}
 	var all Rows
 	for _, old := range rows {
-		_, hasID := grades[old.ID]
-		if slices.ContainsFunc(old.names(), func(name string) bool { return inSheet[name] }) || hasID && len(old.Keys) == 0 {
+		if slices.ContainsFunc(old.names(), func(name string) bool { return inSheet[name] }) || hasID[old.ID] && len(old.Keys) == 0 {
 			continue
-		}
-		// The group has a new grade, and this member is in another section or has left the course. The instructor can
-		// say which only about a person without a value.
-		if given := grades[old.ID]; given != nil && given.Points != nil && old.Grade != nil && !old.Grade.Agrees(*given.Points, given.Max) {
-			old.Grade = nil
 		}
 		all = append(all, old)
 	}

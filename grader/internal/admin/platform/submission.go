@@ -9,10 +9,11 @@ import (
 // NoDate is the date of a submission that does not exist, as Moodle writes it.
 const NoDate = "-"
 
-// A Submission is what Moodle's worksheets have said about a person's submission. Dates are compared as text, because
-// their format depends on the language.
+// A Submission is what Moodle's worksheets have said about a person's submission. Dates are compared as text, and only
+// within one language, because their format depends on it.
 type Submission struct {
 	Dates    []string `json:"dates,omitempty"`     // of the last change, as each sheet had it; the newest is last
+	Language string   `json:"language,omitempty"`  // the title of the dates' column, which stands for their language
 	FollowUp bool     `json:"follow_up,omitempty"` // the status says that it came after the grade
 	Changes  int      `json:"changes,omitempty"`   // how many sheets have shown a change
 	// IsNewer is set while the graded files are older than the submission. IsExpected is set in the opposite case, in
@@ -37,6 +38,9 @@ func (s Submission) Version() string {
 // next returns what is known after a sheet has shown the submission as seen.
 func (s Submission) next(seen Submission) Submission {
 	changed := seen.FollowUp && !s.FollowUp
+	if seen.Language != s.Language && seen.Date() != "" {
+		s.Language, s.Dates = seen.Language, nil
+	}
 	if date := seen.Date(); date != "" && !slices.Contains(s.Dates, date) { // an old download has an old date
 		changed = changed || len(s.Dates) > 0
 		s.Dates = append(slices.Clip(s.Dates), date)
