@@ -42,6 +42,9 @@ func (c *console) batchCommand() *cli.Command {
 
 func (c *console) batch(ctx *cli.Context) error {
 	memory := class.Recall(ctx.String("output")) // what the last run stored in the output folder
+	if err := memory.CheckRelease(); err != nil {
+		return usage.Wrap(err)
+	}
 	cfg, err := batchConfig(ctx, memory)
 	if err != nil {
 		return err

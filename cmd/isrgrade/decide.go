@@ -70,6 +70,9 @@ func (c *console) decide(ctx *cli.Context) error {
 // showDecisions prints the history of the named students or, if there are none, the decisions of the whole class.
 func (c *console) showDecisions(out string, names []string) error {
 	book, err := readGradebook(out)
+	if is[*class.ReportsError](err) {
+		return err
+	}
 	if errors.Is(err, fs.ErrNotExist) || err == nil && book.Folder() == "" {
 		return usage.Errorf("%s is not an output folder; give the folder that isrgrade batch -o wrote", out)
 	}

@@ -149,7 +149,9 @@ func processSheet(ctx *cli.Context, maxArgs int, process sheetProcess) (book cla
 	if ctx.String("results") == "" || file == "" || ctx.NArg() > maxArgs {
 		return book, nil, filling, usage.Errorf("give the results and the sheet, as in: isrgrade grades %s --results graded --sheet grades.csv", ctx.Command.Name)
 	}
-	if book, err = readGradebook(ctx.String("results")); err != nil {
+	if book, err = readGradebook(ctx.String("results")); is[*class.ReportsError](err) {
+		return book, nil, filling, err
+	} else if err != nil {
 		return book, nil, filling, usage.Errorf("--results: %w", err)
 	}
 	if download, err = inputfile.Read(file, maxSheetSize); err != nil {
@@ -170,7 +172,9 @@ func processSheet(ctx *cli.Context, maxArgs int, process sheetProcess) (book cla
 
 // noteIfForgotten says that the output folder could not store a sheet. The command's own output is right all the same.
 func (c *console) noteIfForgotten(err error) {
-	if err != nil {
+	if is[*class.ReportsError](err) {
+		fmt.Fprintf(c.stderr, "note: %s\n", report.Visible(err.Error()))
+	} else if err != nil {
 		fmt.Fprintf(c.stderr, "note: %s; so the output folder does not remember this sheet\n", report.Visible(err.Error()))
 	}
 }
@@ -190,6 +194,7 @@ func writeFilled(name string, book class.Gradebook, text []byte) error {
 	if _, err := os.Lstat(name); !errors.Is(err, fs.ErrNotExist) && !book.HasWritten(name) {
 		return usage.Errorf("%s already exists, and is not as grades fill wrote it from this output folder; give another name for the filled sheet", name)
 	}
+	osfile.RemoveLeftovers(filepath.Dir(name), func(destination string) bool { return destination == filepath.Base(name) })
 	if err := osfile.WriteFile(name, text, 0o644); err != nil {
 		return usage.CannotWrite(name, err)
 	}

@@ -16,11 +16,13 @@ import (
 func (c *console) mergeCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "merge",
-		Usage:     "combine the results of a class that was graded in shards",
+		Usage:     "combine shards of a class, or copies of an output folder",
 		ArgsUsage: "RESULT...",
 		Description: "A shard is the part of a class that one run of batch --shard grades. Each RESULT is a " +
 			"shard's output folder, or a report in it. Give every shard once; all must have been " +
 			"graded with the same settings. The merged reports are the same as those of a single run.\n\n" +
+			"A RESULT may also be a copy of OUT in which someone else has decided. If both have decided about a student, " +
+			"OUT keeps its decision and lists the student.\n\n" +
 			"Example: isrgrade merge shard-1 shard-2 shard-3 shard-4 -o graded",
 		Flags: []cli.Flag{
 			&cli.StringFlag{Name: "output", Aliases: []string{"o"}, Usage: "write the reports into `OUT`"},

@@ -15,6 +15,7 @@ type (
 	Overrides      = decision.Overrides
 	BusyError      = folder.BusyError
 	CaseSet        = folder.CaseSet
+	NewerError     = folder.NewerError
 	OutputError    = folder.OutputError
 	ConfigFile     = manifest.ConfigFile
 	Shard          = manifest.Shard

@@ -2,6 +2,7 @@ package class
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 
@@ -27,24 +28,26 @@ type batch struct {
 	otherStagesID    string         // the id of a kept result whose stages are not this run's
 }
 
-// openBatch returns a batch that is ready to grade the plan's shard.
-func openBatch(ctx context.Context, plan Plan) (*batch, error) {
-	plan.Roster = students.WithDistinctIDs(plan.Roster, toStored(plan.Entries))
-	plan.Entries = plan.entriesWithAbsent(nil) // adds students who have points from an override, but no files
-	var err error
-	if plan.Only, err = plan.selectedIDs(); err != nil {
-		return nil, err
-	}
-	opened, err := openUpdate(plan)
+// runBatch grades the plan's shard into a locked output folder.
+func runBatch(ctx context.Context, plan Plan, w *folder.Writer) (Report, error) {
+	opened, err := openUpdate(w, plan)
 	if err != nil {
-		return nil, err
+		return Report{}, err
 	}
 	s := &batch{update: opened}
+	defer s.close()
 	if err := s.begin(ctx); err != nil {
-		s.close()
-		return nil, err
+		return Report{}, err
 	}
-	return s, nil
+	if err := s.grade(ctx); err != nil {
+		return Report{}, err
+	}
+	if err := s.storeSources(ctx); err != nil {
+		return Report{}, s.wrapInterrupt(ctx, err)
+	}
+	done, err := s.finish(s.manifest())
+	done.Graded, done.Kept, done.Uncleaned = s.graded, Kept{s.keptCount, partNames(s.keptSettingsDiff)}, errors.Join(s.cleanupErrors...)
+	return done, err
 }
 
 // selectedIDs returns the ids of the submissions that Plan.Only names.
@@ -82,22 +85,22 @@ func (s *batch) begin(ctx context.Context) error {
 // store writes the state of the run to the output folder. It must be called after all checks that can
 // refuse the run, so that a refused run leaves the stored state unchanged.
 func (s *batch) store() error {
-	if err := folder.Unfinished.Set(s.folder); err != nil {
+	if err := s.writer.Set(folder.Unfinished); err != nil {
 		return err
 	}
 	if err := s.journal.AddChecksums(); err != nil { // the first release wrote none
 		return err
 	}
-	if err := s.folder.WriteCases(s.plan.Cases); err != nil {
+	if err := s.writer.WriteCases(s.plan.Cases); err != nil {
 		return err
 	}
-	if err := s.folder.WriteRoster(s.plan.Students.stored()); err != nil {
+	if err := s.writer.WriteRoster(s.plan.Students.stored()); err != nil {
 		return err
 	}
-	if err := s.folder.WriteDecisions(s.facts); err != nil { // they may have been computed from the manifest that is now replaced
+	if err := s.writer.WriteDecisions(s.facts); err != nil { // they may have been computed from the manifest that is now replaced
 		return err
 	}
-	return s.folder.WriteManifest(s.manifest())
+	return s.writer.WriteManifest(s.manifest())
 }
 
 // manifest returns the description of the run, for storing in the output folder.
@@ -108,7 +111,7 @@ func (s *batch) manifest() manifest.Run {
 		named = appendNew(slices.Clone(s.previous.Named), named...)
 	}
 	return manifest.Run{
-		Schema: manifest.Schema, Title: s.plan.Title, Site: s.plan.Site, Date: s.plan.Date, Folder: s.plan.Folder,
+		Time: s.stamp.Time, Title: s.plan.Title, Site: s.plan.Site, Date: s.plan.Date, Folder: s.plan.Folder,
 		Shard: s.plan.Shard, Entries: toStored(s.plan.Entries), Roster: s.plan.Roster, Gone: s.gone,
 		Key: s.key, FirstSuite: s.firstReleaseSuite, Settings: s.plan.Settings, EarlierScores: s.earlierScores,
 		Show: show, PageShow: pageShow, HiddenCases: hiddenCases(s.plan.Grading.Suite), Warnings: s.caseWarnings(),
@@ -122,7 +125,6 @@ func (s *batch) close() {
 		// No program is running any more, so a failure to close the runner affects no result.
 		_ = s.firstRunner.Close()
 	}
-	s.session.close()
 }
 
 // grade brings the journal up to date: it reuses stored results where it can, and grades the rest.
@@ -160,7 +162,7 @@ func (s *batch) wrapInterrupt(ctx context.Context, err error) error {
 	if err == nil || ctx.Err() == nil {
 		return err
 	}
-	if err := folder.Unfinished.Set(s.folder); err != nil { // the run may have stopped before s.store marked it
+	if err := s.writer.Set(folder.Unfinished); err != nil { // the run may have stopped before s.store marked it
 		return err
 	}
 	done := 0

@@ -1,7 +1,7 @@
 // Package class grades many submissions. It finds them in a learning platform's download, grades each
 // with package submission, records the results in a journal (an append-only file), and writes a
 // gradebook and a page for each student. Several machines can share a class: each grades a fixed part
-// of it (a [Shard]), and [Merge] joins their journals.
+// of it (a [Shard]), and [Merge] joins their journals. It also joins copies of an output folder.
 //
 // Invariants:
 //   - Every submission gets a verdict. A problem with one, such as an unsafe archive, never

@@ -2,6 +2,7 @@ package class
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"os"
 	"reflect"
@@ -50,7 +51,7 @@ func requestError(remedy, format string, args ...any) error {
 }
 
 // Decide stores a decision in the output folder out, and rewrites the reports. It runs no program. After a
-// *RequestError, *UnknownIDError or *BusyError, nothing has changed.
+// *RequestError, *UnknownIDError or *BusyError, nothing has changed. After a *ReportsError, the decision is stored.
 func Decide(out string, request Request, tracks report.Tracks) ([]Decided, error) {
 	var decided []Decided
 	done, err := edit(out, tracks, func(s *session, m manifest.Run) (manifest.Run, error) {
@@ -66,6 +67,9 @@ func Decide(out string, request Request, tracks report.Tracks) ([]Decided, error
 		decided, m, err = s.addCommands(request, found, m)
 		return m, err
 	})
+	if unwritten, ok := errors.AsType[*ReportsError](err); ok {
+		unwritten.stored = "the decision is"
+	}
 	if len(decided) > 0 {
 		decided[len(decided)-1].StaleSheets = strings.Join(done.Summary.StaleSheets, "\n")
 	}
@@ -184,7 +188,7 @@ func (s *session) addCommands(request Request, found []students.Student, m manif
 }
 
 func (s *session) recordOf(request Request, student students.Student, m manifest.Run, facts report.Facts) decision.Record {
-	record := decision.Record{Kind: decision.Undone, Student: student.Identity(), Facts: facts, Stamp: s.stamp, Covers: m.Overrides[student.ID]}
+	record := decision.Record{Kind: decision.Undone, Student: student.Identity(), Facts: facts, Stamp: s.stamp, AcceptedOverride: m.Overrides[student.ID]}
 	if request.onlyClearsNote() { // that settles no entry
 		return s.facts.Commands[student.ID].WithoutNote(s.stamp)
 	}

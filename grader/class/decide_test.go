@@ -63,14 +63,14 @@ func TestAnInterruptedDecisionIsCompleted(t *testing.T) {
 	class.decide(setPoints("ben", 5000))
 	want := class.file(CSVFile)
 	// This is the folder just after the decision was committed.
-	if err := errors.Join(folder.Deciding.Set(folder.Folder(old)), os.Rename(filepath.Join(class.plan.Out, "state/facts.json"), filepath.Join(old, "state/facts.json"))); err != nil {
+	if err := errors.Join(folder.Folder(old).Change(func(w *folder.Writer) error { return w.Set(folder.Deciding) }), os.Rename(filepath.Join(class.plan.Out, "state/facts.json"), filepath.Join(old, "state/facts.json"))); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := ReadGradebook(old); err == nil {
 		t.Error("reports without the decision are read")
 	}
 	class.plan.Out = old
-	if err := Recover(old, findTrack); err != nil || class.file(CSVFile) != want || folder.Deciding.IsSet(folder.Folder(old)) {
+	if err := Recover(old, findTrack); err != nil || class.file(CSVFile) != want || folder.Folder(old).Has(folder.Deciding) {
 		t.Errorf("after Recover (%v) the gradebook is\n%s\nwant\n%s", err, class.file(CSVFile), want)
 	}
 }
@@ -100,40 +100,6 @@ func TestAnIDIsDecidedAsTheListShowsIt(t *testing.T) {
 	if list := class.run().Summary.Attention; len(list) > 0 || strings.Contains(entry.Command("out"), "\u202e") {
 		t.Errorf("after %s the list is %v", entry.Command("out"), list)
 	}
-}
-
-func TestAMergeKeepsTheDecisionsOfItsFolder(t *testing.T) {
-	t.Parallel()
-	class := newClassroom(t, map[string]string{"ada.sh": scriptWith(), "ben.sh": scriptWith()})
-	class.run()
-	shard, merged := class.plan.Out, t.TempDir()
-	merge := func(ada, ben grader.Points) {
-		t.Helper()
-		class.plan.Out = merged
-		if _, err := Merge([]string{shard}, merged, "", findTrack); err != nil {
-			t.Fatal(err)
-		}
-		if got := class.results(); got["ada"].Score != ada || got["ben"].Score != ben {
-			t.Fatalf("want %s and %s:\n%s", ada, ben, class.file(CSVFile))
-		}
-	}
-	merge(10000, 10000)
-	class.decide(setPoints("ada", 4400))
-	class.plan.Out = shard
-	class.decide(Request{IDs: []string{"ada", "ben"}, Override: Override{Deduct: new(grader.Points(1000))}})
-	merge(4400, 9000)
-	class.plan.Out = shard
-	class.decide(Request{IDs: []string{"ada", "ben"}, Undo: true})
-	merge(4400, 10000)
-	class.plan.Out = shard
-	class.decide(setPoints("ben", 8500))
-	merge(4400, 8500)
-	shard = t.TempDir() // a fresh shard removes nothing
-	class.plan.Out = shard
-	class.run()
-	merge(4400, 8500)
-	class.decide(Request{IDs: []string{"ben"}, Undo: true})
-	merge(4400, 10000)
 }
 
 func TestADecisionRendersOnlyItsOwnPage(t *testing.T) {

@@ -71,13 +71,9 @@ func (b Gradebook) History(name string) (grader.Person, []string, error) {
 	if err != nil {
 		return grader.Person{}, nil, err
 	}
-	var lines []string
-	for _, record := range b.facts.History[found[0].ID] {
-		lines = append(lines, record.String())
-	}
 	student := found[0].Person()
 	student.Note = b.facts.Describe(student.ID, b.run.Overrides, b.Notices.ConfigFile)
-	return student, lines, nil
+	return student, b.facts.DescribeHistory(student.ID), nil
 }
 
 // HandedInNoProgram returns the students who handed in no program, such as those who only typed
@@ -95,22 +91,40 @@ func ReadGradebook(path string) (Gradebook, error) {
 	if info, err := os.Stat(path); err == nil && info.IsDir() {
 		path = filepath.Join(path, JSONFile)
 	}
-	out := filepath.Dir(path)
-	run, manifestErr := folder.Folder(out).Manifest() // the run's description; missing if the results file was copied elsewhere
-	file, err := os.Open(path)
-	if err == nil {
-		defer file.Close()
+	out := folder.Folder(filepath.Dir(path))
+	// Without the lock, another command could change the folder between the files that are read here.
+	if lock, err := out.Hold(); err == nil {
+		defer lock.Close()
+	} else if errors.As(err, new(*BusyError)) && !out.Has(folder.Unfinished) {
+		return Gradebook{}, err
 	}
+	run, manifestErr := out.Manifest() // it is missing if the results file was copied elsewhere
+	book, err := readReports(path, run)
 	notWrittenYet := manifestErr == nil && errors.Is(err, fs.ErrNotExist) && filepath.Base(path) == JSONFile
-	if folder.Unfinished.IsSet(folder.Folder(out)) || notWrittenYet {
+	switch {
+	case errors.As(manifestErr, new(*NewerError)):
+		return Gradebook{}, manifestErr
+	case out.Has(folder.Unfinished) || notWrittenYet:
 		return Gradebook{}, fmt.Errorf("the last run in %s is unfinished; run the same batch or merge command again, and let it finish", out)
-	}
-	if folder.Deciding.IsSet(folder.Folder(out)) {
+	case out.Has(folder.Deciding):
 		return Gradebook{}, fmt.Errorf("a decision in %s is not in the reports yet; run isrgrade decide with only that folder", out)
+	case err != nil || manifestErr != nil:
+		return book, err
 	}
+	book.out, book.run, book.OtherCases = string(out), run, out.Reports().Summary.OtherCases
+	book.facts, err = storedFacts(book.out, run)
+	book.Notices = run.Index(book.facts, nil).Notices
+	book.Notices.Decisions = run.Decisions(book.facts)
+	return book, err
+}
+
+// readReports reads a file of results, and adds the submissions of its run that have none.
+func readReports(path string, run manifest.Run) (Gradebook, error) {
+	file, err := os.Open(path)
 	if err != nil {
 		return Gradebook{}, err
 	}
+	defer file.Close()
 	book, err := readResultsFile(file)
 	if err != nil {
 		return Gradebook{}, fmt.Errorf("%s: %w; give the results.json that isrgrade batch wrote", path, err)
@@ -127,14 +141,7 @@ func ReadGradebook(path string) (Gradebook, error) {
 	for _, entry := range run.Gone {
 		book.Gone = append(book.Gone, grader.Person{ID: entry.ID, Name: entry.Name, Note: "graded earlier, but no longer in the folder of submissions"})
 	}
-	if manifestErr != nil {
-		return book, nil
-	}
-	book.out, book.run, book.OtherCases = out, run, folder.Folder(out).Reports().Summary.OtherCases
-	book.facts, err = storedFacts(out, run)
-	book.Notices = run.Index(book.facts, nil).Notices
-	book.Notices.Decisions = run.Decisions(book.facts)
-	return book, err
+	return book, nil
 }
 
 // storedFacts returns the facts of a folder's last run, which m describes.
@@ -143,7 +150,7 @@ func storedFacts(out string, m manifest.Run) (decision.Store, error) {
 	if err != nil || facts.Shown != nil || len(m.Overrides) == 0 {
 		return facts, err
 	}
-	results, err := folder.Folder(out).LockShared()
+	results, err := folder.Folder(out).ReadJournal()
 	if err != nil {
 		return facts, err
 	}

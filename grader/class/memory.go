@@ -41,6 +41,14 @@ func Recall(out string) *Memory {
 	return m
 }
 
+// CheckRelease returns a *NewerError if the output folder was written by a newer release, and otherwise nil.
+func (m *Memory) CheckRelease() error {
+	if m.out == "" {
+		return nil
+	}
+	return folder.Folder(m.out).CheckSchema()
+}
+
 func (m *Memory) note(format string, args ...any) {
 	m.Notes = append(m.Notes, fmt.Sprintf(format, args...))
 }

@@ -131,7 +131,7 @@ func TestAShardWithStaleResultsIsNotMerged(t *testing.T) {
 		if _, err := s.tryRun(ctx); err == nil {
 			t.Fatal("the run was not stopped")
 		}
-		if err := folder.Folder(folders[i]).MarkFinished(); err != nil { // earlier releases left no mark
+		if err := folder.Folder(folders[i]).Change((*folder.Writer).MarkFinished); err != nil { // earlier releases left no mark
 			t.Fatal(err)
 		}
 	}

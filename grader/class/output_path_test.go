@@ -2,7 +2,6 @@ package class
 
 import (
 	"errors"
-	"io"
 	"os"
 	"path/filepath"
 	"slices"
@@ -12,16 +11,10 @@ import (
 	"isrgrade/grader/internal/admin/manifest"
 )
 
-func lockOutput(out string) (io.Closer, error) { return folder.Folder(out).Lock() }
-
 // makeOutput makes the output folder of a run that has graded nothing yet.
 func makeOutput(t *testing.T, out string) {
 	t.Helper()
-	j, err := folder.Folder(out).Lock()
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := errors.Join(folder.Folder(out).WriteManifest(manifest.Run{Schema: manifest.Schema}), j.Close()); err != nil {
+	if err := folder.Folder(out).Change(func(w *folder.Writer) error { return w.WriteManifest(manifest.Run{}) }); err != nil {
 		t.Fatal(err)
 	}
 }
@@ -73,11 +66,8 @@ func TestFindSkipsOutputFolders(t *testing.T) {
 	for _, out := range []string{"graded", "results/week-1", "results/week-2"} {
 		makeOutput(t, filepath.Join(folder, out))
 	}
-	killed, err := lockOutput(filepath.Join(folder, "killed")) // killed before writing its manifest
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := killed.Close(); err != nil {
+	makeFiles(t, folder, []string{"killed/state/journal.jsonl"}) // killed before writing its manifest
+	if err := os.Truncate(filepath.Join(folder, "killed/state/journal.jsonl"), 0); err != nil {
 		t.Fatal(err)
 	}
 	found, err := Find(folder, nil)

@@ -3,7 +3,9 @@ package class
 import (
 	"cmp"
 	"encoding/json"
+	"fmt"
 	"slices"
+	"time"
 
 	"isrgrade/grader"
 	"isrgrade/grader/internal/admin/decision"
@@ -14,9 +16,22 @@ import (
 	"isrgrade/grader/report"
 )
 
+// ReportsError reports that a change is stored in an output folder, but that its reports could not be written.
+type ReportsError struct {
+	Out            string
+	stored, remedy string // what is stored, with its verb, and how to get the reports
+	Err            error
+}
+
+func (e *ReportsError) Error() string {
+	return fmt.Sprintf("%s stored in %s, but the reports could not be written (%v); correct that, and then %s", e.stored, e.Out, e.Err, e.remedy)
+}
+
+func (e *ReportsError) Unwrap() error { return e.Err }
+
 // publish stores m, the description of the run, and derives and writes every report from the state.
 func (s *session) publish(m manifest.Run) (Report, error) {
-	if err := s.folder.WriteManifest(m); err != nil {
+	if err := s.writer.WriteManifest(m); err != nil {
 		return Report{}, err
 	}
 	record := s.folder.Reports()
@@ -31,7 +46,7 @@ func (s *session) publish(m manifest.Run) (Report, error) {
 		return Report{}, err
 	}
 	done := Report{Summary: record.Summary, Roster: s.plan.Roster, Left: len(s.entries) - record.Summary.Count, OtherCases: s.idsOnNewCases(), NoFeedback: noFeedback}
-	return done, s.folder.MarkFinished()
+	return done, s.writer.MarkFinished()
 }
 
 // rewriteReports writes the reports, and then the facts that they show.
@@ -45,18 +60,18 @@ func (s *session) rewriteReports(m manifest.Run, last pages.Record) (_ pages.Rec
 		}
 	}
 	// If the process is killed below, a page may be newer than the record says.
-	if err := s.folder.WriteReports(pages.Record{}); err != nil {
+	if err := s.writer.WriteReports(pages.Record{}); err != nil {
 		return pages.Record{}, err
 	}
 	record, err := pages.Write(s.forReports(m), last)
 	if err != nil {
 		return pages.Record{}, err
 	}
-	if err := s.folder.WriteDecisions(s.facts); err != nil {
+	if err := s.writer.WriteDecisions(s.facts); err != nil {
 		return pages.Record{}, err
 	}
 	record.Inputs = s.reportInputs(m)
-	return record, s.folder.WriteReports(record)
+	return record, s.writer.WriteReports(record)
 }
 
 // forReports returns the class with its decisions applied.
@@ -85,7 +100,7 @@ func (s *session) forReports(m manifest.Run) pages.Class {
 
 // reportInputs hashes the inputs of the reports: the description of the run, the log and the current results.
 func (s *session) reportInputs(m manifest.Run) string {
-	m.Date, m.Settings, m.Named = "", nil, nil // none of them is a reason to rewrite the reports
+	m.Schema, m.Date, m.Time, m.Settings, m.Named = "", "", time.Time{}, nil, nil // none of them is a reason to rewrite the reports
 	inputs := []any{pages.Version, m, s.facts.Log, s.facts.Statuses, s.facts.SheetEntries, s.facts.Rows}
 	for _, entry := range s.entries {
 		// A stored result is identified by the digest of its inputs and by its offset in the journal.
@@ -107,7 +122,7 @@ func (s *session) factsAfter(m manifest.Run, entries []Entry) (decision.Store, e
 	formerID := func(id string) string { return s.previous.FormerID(id, m.Entries) }
 	return s.facts.After(decision.Run{
 		Stamp: s.stamp, Overrides: m.Overrides, File: m.Config.Path, Programs: m.Programs,
-		Facts: shown, Ungraded: m.Ungraded, FormerID: formerID, InShards: s.inShards,
+		Facts: shown, Ungraded: m.Ungraded, FormerID: formerID, InShards: s.inShards, Arrived: s.arrived,
 	}), err
 }
 

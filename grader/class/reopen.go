@@ -3,6 +3,7 @@ package class
 import (
 	"errors"
 	"io/fs"
+	"path/filepath"
 	"slices"
 
 	"isrgrade/grader/internal/admin/decision"
@@ -26,41 +27,27 @@ func storedSession(out folder.Folder, m manifest.Run, results *journal.Journal) 
 	return s
 }
 
-// reopen locks an output folder, and returns its last run.
-func reopen(out string, tracks report.Tracks) (_ *session, m manifest.Run, err error) {
-	if _, err := folder.Folder(out).Manifest(); errors.Is(err, fs.ErrNotExist) && !folder.Unfinished.IsSet(folder.Folder(out)) {
-		return nil, m, notAnOutputFolder(out)
-	}
-	results, err := folder.Folder(out).Lock()
+// reopen returns the last run of a locked output folder.
+func reopen(w *folder.Writer, tracks report.Tracks) (*session, manifest.Run, error) {
+	out := string(w.Folder)
+	m, err := finishedRun(out, w.Journal)
 	if err != nil {
 		return nil, m, err
 	}
-	defer func() {
-		if err != nil {
-			_ = results.Close() // nothing was added
-		}
-	}()
-	if m, err = finishedRun(out, results); err != nil {
-		return nil, m, err
-	}
-	s := storedSession(folder.Folder(out), m, results)
-	s.plan.Tracks, s.plan.Feedback, s.previous = tracks, pages.StoredFeedback(out), m
+	s := storedSession(w.Folder, m, w.Journal)
+	s.writer, s.plan.Tracks, s.plan.Feedback, s.previous = w, tracks, pages.StoredFeedback(out), m
 	s.plan.Students = Recall(out).storedRoster()
-	if s.facts, err = readFacts(s.folder, m, results); err != nil {
+	if s.facts, err = readFacts(s.folder, m, w.Journal); err != nil {
 		return nil, m, err
 	}
 	m, err = s.withDecidedRows(m)
 	return s, m, err
 }
 
-func notAnOutputFolder(out string) error {
-	return requestError("give the folder that isrgrade batch -o wrote", "%s is not an output folder", out)
-}
-
 // finishedRun returns the description of a folder's last run, if all its results are there.
 func finishedRun(out string, results *journal.Journal) (manifest.Run, error) {
 	const remedy = "run the same batch or merge command again, and let it finish"
-	if folder.Unfinished.IsSet(folder.Folder(out)) {
+	if folder.Folder(out).Has(folder.Unfinished) {
 		return manifest.Run{}, requestError(remedy, "the last run in %s is unfinished", out)
 	}
 	m, err := folder.Folder(out).Manifest()
@@ -68,7 +55,7 @@ func finishedRun(out string, results *journal.Journal) (manifest.Run, error) {
 		return m, err
 	}
 	if m.Values == nil { // an early release may not have stored what --only left out
-		book, _ := ReadGradebook(out)
+		book, _ := readReports(filepath.Join(out, JSONFile), m)
 		for _, result := range book.Ungraded {
 			if m.Shard.Has(result.ID) {
 				m.Ungraded = appendNew(m.Ungraded, result.ID)
@@ -87,7 +74,7 @@ func finishedRun(out string, results *journal.Journal) (manifest.Run, error) {
 
 // Recover rewrites the reports of an output folder if [Decide] was interrupted there.
 func Recover(out string, tracks report.Tracks) error {
-	if !folder.Deciding.IsSet(folder.Folder(out)) {
+	if !folder.Folder(out).Has(folder.Deciding) {
 		return nil
 	}
 	_, err := edit(out, tracks, func(_ *session, m manifest.Run) (manifest.Run, error) { return m, nil })
@@ -96,26 +83,34 @@ func Recover(out string, tracks report.Tracks) error {
 
 // edit locks an output folder, lets change alter the decisions and facts of its last run, stores them, and rewrites the
 // reports. If tracks is nil, it leaves the reports to the next command.
-func edit(out string, tracks report.Tracks, change func(*session, manifest.Run) (manifest.Run, error)) (Report, error) {
-	s, m, err := reopen(out, tracks)
-	if err != nil {
-		return Report{}, err
+func edit(out string, tracks report.Tracks, change func(*session, manifest.Run) (manifest.Run, error)) (done Report, err error) {
+	if _, err := folder.Folder(out).Manifest(); errors.Is(err, fs.ErrNotExist) && !folder.Folder(out).Has(folder.Unfinished) {
+		return Report{}, requestError("give the folder that isrgrade batch -o wrote", "%s is not an output folder", out)
 	}
-	defer s.close()
-	if m, err = change(s, m); err != nil {
-		return Report{}, err
-	}
-	if tracks == nil {
-		return Report{}, s.folder.WriteDecisions(s.facts)
-	}
-	// Writing the log commits the change. From the mark on, [Recover] can do the rest.
-	if err := folder.Deciding.Set(s.folder); err != nil {
-		return Report{}, err
-	}
-	if err := s.folder.WriteDecisions(s.facts); err != nil {
-		return Report{}, err
-	}
-	return s.publish(m)
+	err = folder.Folder(out).Change(func(w *folder.Writer) error {
+		s, m, err := reopen(w, tracks)
+		if err != nil {
+			return err
+		}
+		if m, err = change(s, m); err != nil {
+			return err
+		}
+		if tracks == nil {
+			return w.WriteDecisions(s.facts)
+		}
+		// Writing the log commits the change. From the mark on, [Recover] can do the rest.
+		if err := w.Set(folder.Deciding); err != nil {
+			return err
+		}
+		if err := w.WriteDecisions(s.facts); err != nil {
+			return err
+		}
+		if done, err = s.publish(m); err != nil {
+			return &ReportsError{out, "the change is", "run: isrgrade decide " + report.ShellWord(out), err}
+		}
+		return nil
+	})
+	return done, err
 }
 
 // readFacts reads the decisions and facts of the output folder whose last run m describes. Releases up to 1.3.0 stored no

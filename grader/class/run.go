@@ -2,11 +2,12 @@ package class
 
 import (
 	"context"
-	"errors"
 	"fmt"
 
 	"isrgrade/grader"
+	"isrgrade/grader/internal/admin/folder"
 	"isrgrade/grader/internal/admin/pages"
+	"isrgrade/grader/internal/admin/students"
 	"isrgrade/grader/report"
 	"isrgrade/grader/submission"
 	"isrgrade/runner"
@@ -101,7 +102,9 @@ type Report struct {
 	OtherCases []string
 	// NoFeedback are the ids of the submissions that FeedbackFile leaves out.
 	NoFeedback []string
-	Uncleaned  error // cleanup errors, which affect no result
+	// KeptByMerge describes each result or setting that a merge kept, because the other folders had an older one.
+	KeptByMerge []string
+	Uncleaned   error // cleanup errors, which affect no result
 }
 
 // InterruptedError reports that a run was stopped. The finished results are in the journal.
@@ -118,24 +121,21 @@ func (e *InterruptedError) Unwrap() error { return e.Err }
 
 // Run grades the submissions that have no current result, and writes the reports. Errors are
 // *InterruptedError, *BusyError, *ShardError, *OtherClassError, *OutputError, *UnknownIDError,
-// *OtherSettingsError, *OtherTrackError, *OtherStagesError, *FeedbackError, *ConflictError, or internal.
+// *OtherSettingsError, *OtherTrackError, *OtherStagesError, *FeedbackError, *ConflictError, *NewerError,
+// *ReportsError, or internal.
 // An error that affects only one submission is in its result.
-func Run(ctx context.Context, plan Plan) (Report, error) {
+func Run(ctx context.Context, plan Plan) (done Report, err error) {
 	if err := pages.CheckFeedback(plan.Feedback, toStored(plan.Entries), plan.Folder); err != nil {
 		return Report{}, err
 	}
-	s, err := openBatch(ctx, plan)
-	if err != nil {
+	plan.Roster = students.WithDistinctIDs(plan.Roster, toStored(plan.Entries))
+	plan.Entries = plan.entriesWithAbsent(nil) // adds students who have points from an override, but no files
+	if plan.Only, err = plan.selectedIDs(); err != nil {
 		return Report{}, err
 	}
-	defer s.close()
-	if err := s.grade(ctx); err != nil {
-		return Report{}, err
-	}
-	if err := s.storeSources(ctx); err != nil {
-		return Report{}, s.wrapInterrupt(ctx, err)
-	}
-	done, err := s.finish(s.manifest())
-	done.Graded, done.Kept, done.Uncleaned = s.graded, Kept{s.keptCount, partNames(s.keptSettingsDiff)}, errors.Join(s.cleanupErrors...)
+	err = folder.Folder(plan.Out).Change(func(w *folder.Writer) error {
+		done, err = runBatch(ctx, plan, w)
+		return err
+	})
 	return done, err
 }

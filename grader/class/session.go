@@ -25,6 +25,7 @@ import (
 type session struct {
 	plan     Plan
 	folder   folder.Folder
+	writer   *folder.Writer   // nil if the session only reads
 	journal  *journal.Journal // the stored results
 	previous manifest.Run     // describes the last run in the output folder
 	facts    decision.Store   // the decisions, and what the last run showed
@@ -34,8 +35,9 @@ type session struct {
 	key               journal.Key            // identifies the settings; Content is empty
 	keys              map[string]journal.Key // by submission id
 	firstReleaseSuite string                 // the digest of the cases as the first release of isrgrade computed it
-	// inShards holds the overrides that the shards stored. It is nil unless this is a merge.
+	// These are nil unless this is a merge. They hold the overrides of the other folders, and when their files arrived.
 	inShards map[string]decision.Written
+	arrived  decision.Arrivals
 }
 
 func newSession(plan Plan, results *journal.Journal) *session {
@@ -47,9 +49,6 @@ func newSession(plan Plan, results *journal.Journal) *session {
 	s.selectShard()
 	return s
 }
-
-// close unlocks the folder. Each result was flushed to disk when it was added, so a failure loses no data.
-func (s *session) close() { _ = s.journal.Close() }
 
 // selectShard sets s.entries from the plan.
 func (s *session) selectShard() {

@@ -24,19 +24,11 @@ type update struct {
 	changes            []Change                         // submissions that were graded again
 }
 
-// openUpdate creates and locks the plan's output folder.
-func openUpdate(plan Plan) (*update, error) {
-	results, err := folder.Folder(plan.Out).Lock()
-	if err != nil {
-		return nil, err
-	}
-	s := &update{session: newSession(plan, results), earlierScores: map[string]manifest.EarlierScore{}}
-	s.lastRunInterrupted = folder.Unfinished.IsSet(s.folder)
-	if err := s.checkOutput(); err != nil {
-		s.close()
-		return nil, err
-	}
-	return s, nil
+// openUpdate reads the last run of the plan's output folder, and checks that the plan fits it.
+func openUpdate(w *folder.Writer, plan Plan) (*update, error) {
+	s := &update{session: newSession(plan, w.Journal), earlierScores: map[string]manifest.EarlierScore{}, lastRunInterrupted: w.Has(folder.Unfinished)}
+	s.writer = w
+	return s, s.checkOutput()
 }
 
 // ConflictError reports that an override would change a grade that a command has changed.
@@ -126,7 +118,10 @@ func (s *update) finish(m manifest.Run) (_ Report, err error) {
 	}
 	m.EarlierScores, m.Ungraded = s.earlierScores, slices.DeleteFunc(ids(s.entries), s.hasResult)
 	done, err := s.publish(m)
+	if err != nil {
+		return Report{}, &ReportsError{s.plan.Out, "the results are", "run the same command again", err}
+	}
 	order := intake.IDOrder()
 	done.Changes = slices.SortedFunc(slices.Values(s.changes), func(a, b Change) int { return order(a.ID, b.ID) })
-	return done, err
+	return done, nil
 }

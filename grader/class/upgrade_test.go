@@ -113,7 +113,9 @@ func TestNewWeightsApplyToResultsOfAnotherBuildWithoutARun(t *testing.T) {
 
 func TestStoredCasesArePrivateAndEditsAreRefused(t *testing.T) {
 	out, want := t.TempDir(), hiddenCase()
-	if err := folder.Folder(out).WriteCases([]CaseSet{{Origin: "seed 7", Cases: []cases.Case{want}}}); err != nil {
+	if err := folder.Folder(out).Change(func(w *folder.Writer) error {
+		return w.WriteCases([]CaseSet{{Origin: "seed 7", Cases: []cases.Case{want}}})
+	}); err != nil {
 		t.Fatal(err)
 	}
 	track, path := &isrExercise().Track, filepath.Join(out, "state/cases", statefile.HexDigest("seed 7")+".json")

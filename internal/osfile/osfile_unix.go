@@ -6,6 +6,7 @@ import (
 	"errors"
 	"io"
 	"os"
+	"path/filepath"
 
 	"github.com/google/renameio/v2"
 	"golang.org/x/sys/unix"
@@ -13,13 +14,13 @@ import (
 
 // WriteFile replaces a file atomically. An existing file keeps its permissions.
 func WriteFile(name string, data []byte, perm os.FileMode) error {
-	return renameio.WriteFile(name, data, perm)
+	return renameio.WriteFile(name, data, perm, beside(name))
 }
 
 // Replace atomically replaces a file with the output of the write function. If that function fails, the
 // file is left unchanged.
 func Replace(name string, perm os.FileMode, write func(io.Writer) error) error {
-	pending, err := renameio.NewPendingFile(name, renameio.WithPermissions(perm))
+	pending, err := renameio.NewPendingFile(name, renameio.WithPermissions(perm), beside(name))
 	if err != nil {
 		return err
 	}
@@ -29,6 +30,10 @@ func Replace(name string, perm os.FileMode, write func(io.Writer) error) error {
 	}
 	return pending.CloseAtomicallyReplace()
 }
+
+// beside puts the temporary file into the folder of its destination. In the system's temporary folder, a killed process would
+// leave it for others to read, and it would not get the group of a setgid folder.
+func beside(name string) renameio.Option { return renameio.WithTempDir(filepath.Dir(name)) }
 
 // OpenNoFollow opens a file for reading. It fails with ELOOP on a symbolic link, and
 // does not wait for the writer of a pipe.
@@ -49,5 +54,11 @@ func TryLock(file *os.File, mode LockMode) error {
 	return err
 }
 
-// SyncFolder flushes an open folder to disk, so that the names of new files in it survive a crash.
-func SyncFolder(folder *os.File) error { return folder.Sync() }
+// SyncFolder flushes a folder to disk, so that the names of new files in it survive a crash.
+func SyncFolder(path string) error {
+	folder, err := os.Open(path)
+	if err != nil {
+		return err
+	}
+	return errors.Join(folder.Sync(), folder.Close())
+}

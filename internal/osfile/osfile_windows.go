@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"syscall"
 
+	"github.com/rogpeppe/go-internal/robustio"
 	"golang.org/x/sys/windows"
 )
 
@@ -32,7 +33,7 @@ func Replace(name string, _ os.FileMode, write func(io.Writer) error) error {
 	}
 	// Close the file first, because Windows cannot rename an open file.
 	if err = errors.Join(err, temp.Close()); err == nil {
-		err = os.Rename(temp.Name(), name)
+		err = robustio.Rename(temp.Name(), name) // it retries, since a virus scanner may have either file open
 	}
 	if err != nil {
 		_ = os.Remove(temp.Name())
@@ -64,4 +65,4 @@ func TryLock(file *os.File, mode LockMode) error {
 }
 
 // SyncFolder does nothing: Windows cannot flush a folder that is open for reading.
-func SyncFolder(*os.File) error { return nil }
+func SyncFolder(string) error { return nil }

@@ -55,6 +55,9 @@ const topMistakes = 5
 func BatchSummary(w io.Writer, outDir string, result class.Report) {
 	writeChanges(w, result.Changes)
 	writeKept(w, result)
+	for _, kept := range result.KeptByMerge {
+		fmt.Fprintf(w, "kept %s\n", report.Visible(kept))
+	}
 	summary := result.Summary
 	fmt.Fprint(w, report.Plural(summary.Count, "submission", "submissions"))
 	if result.Left > 0 { // not graded because of --only

@@ -91,7 +91,7 @@ func NeedsAttention(class Index, sheet SheetGaps) Attention {
 		{"the settings changed, and with them scores; to confirm, run batch again with these settings", combinedEntry(class.Notices.Rescored)},
 		{"problems with the cases", textEntries(class.Notices.Warnings)},
 		{"decisions and overrides that are older than the submission, its score or its status; they still apply", entriesOfKind(decision.KindOutdated, aboutDecisions)},
-		{"overrides that predate this output folder, and may be of another assignment; they apply", entriesOfKind(decision.KindInherited, aboutDecisions)},
+		{"overrides that predate this output folder, and may be of another assignment; they apply", entriesOfKind(decision.KindFromFirstRun, aboutDecisions)},
 		{"overrides that were removed, and had changed a score", entriesOfKind(decision.KindRemovedOverride, class.Notices.Entries)},
 		{"overrides that name one member and change the whole group", entriesOfKind(decision.KindOneMember, aboutDecisions)},
 		{"choices of a program that wait for the next batch", entriesOfKind(decision.KindPendingProgram, class.Notices.Entries)},

@@ -87,7 +87,7 @@ func studentSections(class Index) []section {
 		})},
 		{"programs that pass every case and fail a further trace", where("fails a further trace", func(s Summary) (string, bool) { return "", s.FailsUnscored })},
 		{"programs that crash or answer differently from run to run, so that the score depends on chance", where("flaky", func(s Summary) (string, bool) { return "", s.Flaky })},
-		{"decisions that differ between the merged folder and a shard; that of the merged folder applies", entriesOfKind(decision.KindConflict, class.Notices.Entries)},
+		{"decisions that differ between the merged folder and a shard or copy; that of the merged folder applies", entriesOfKind(decision.KindConflict, class.Notices.Entries)},
 		{"overrides above the maximum", aboveMaximumEntries(class.Summaries)},
 		{"chosen programs that are not in the submission, so that isrgrade chose another", entriesOfKind(decision.KindMissingProgram, class.Notices.Entries)},
 		{"overrides of students without a submission", personEntries(keyNoEffect+decision.KeyDetail+"no submission", class.Notices.UnusedOverrides)},

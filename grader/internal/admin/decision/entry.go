@@ -2,12 +2,12 @@ package decision
 
 import "isrgrade/grader/internal/wording"
 
-// An Entry is a line of the list that does not follow from the results.
+// An Entry is a line of the list "Needs your attention" that comes from a decision or a grade sheet, and not from a result.
 type Entry struct {
 	Kind   EntryKind `json:"kind"`
 	ID     string    `json:"id"` // of the submission, or of the student who has none
 	Text   string    `json:"text"`
-	Detail string    `json:"detail,omitempty"` // tells it from the student's other entries of this kind
+	Detail string    `json:"detail,omitempty"` // distinguishes it from the student's other entries of this kind
 	Stays  bool      `json:"stays,omitempty"`  // no decision can settle it
 }
 
@@ -24,10 +24,10 @@ const (
 	KindPendingProgram  EntryKind = "pending program"
 	KindMissingProgram  EntryKind = "missing program"
 
-	KindConflict  EntryKind = "conflict"
-	KindOutdated  EntryKind = "outdated"
-	KindOneMember EntryKind = "one member"
-	KindInherited EntryKind = "inherited"
+	KindConflict     EntryKind = "conflict"
+	KindOutdated     EntryKind = "outdated"
+	KindOneMember    EntryKind = "one member"
+	KindFromFirstRun EntryKind = "inherited"
 )
 
 // Key identifies the entry among the facts of its student. It is "" if no decision can settle the entry.
@@ -38,7 +38,7 @@ func (e Entry) Key() string {
 	return wording.JoinWith(KeyDetail, string(e.Kind), e.Detail)
 }
 
-// Keys of entries, which output folders store too.
+// These are the keys of some entries. Output folders store keys, so they must not change.
 const (
 	KeyLate         = "late"
 	KeyDraft        = "draft"

@@ -28,16 +28,16 @@ type Facts struct {
 // A Decision is what the instructor has decided about a student, by command or with an override.
 type Decision struct {
 	Name      string // the student's name; needed only if there is no result
-	Seen, Now Facts  // the facts that it was made for, and those of this run
+	Seen, Now Facts  // the facts that the decision was made for, and the facts of this run
 	Does      string // its effect, such as "10 points deducted"
 	// Deprecated: Line is not used.
 	Line string
-	// OneMember is set if the override's key names one member of a group. It says so, with the members' names.
+	// OneMember is the text of a warning if the override's key names one member of a group, and otherwise "".
 	OneMember string
 
 	Points, Deduct *result.Points // the final score, or what to subtract from the measured one
 	Confirmed      bool           // the instructor has reviewed or accepted it
-	Inherited      bool           // the output folder's first run already had it
+	Inherited      bool           // it is an override that the output folder's first run already had
 	CanUndo        bool           // a command changes the grade, and "decide --undo" removes that
 	Pending        bool           // it waits for a run to grade another program
 }
@@ -49,8 +49,8 @@ type Outcome struct {
 	Settled []string       // the keys of the student's entries that leave the list
 }
 
-// Evaluate has all the rules of a decision. It always applies to the score. It settles the entries among the facts
-// that it was made for, and no others, and it is listed if those facts have changed.
+// Evaluate applies the rules of a decision. A decision always applies to the score. It settles the entries that were on the
+// list when it was made, and no others. If the facts have changed since then, the decision is listed itself.
 func (d Decision) Evaluate() Outcome {
 	outcome := Outcome{Score: d.score(), Settled: d.settled()}
 	list := func(kind EntryKind, text string) {
@@ -61,7 +61,7 @@ func (d Decision) Evaluate() Outcome {
 	list(KindOutdated, d.Outdated())
 	list(KindOneMember, d.OneMember)
 	if d.Inherited && !d.Confirmed {
-		list(KindInherited, d.Does)
+		list(KindFromFirstRun, d.Does)
 	}
 	return outcome
 }
@@ -96,7 +96,7 @@ func (d Decision) settled() []string {
 // Outdated describes how the facts differ from those that the decision was made for. It returns "" if
 // they do not.
 func (d Decision) Outdated() string {
-	if d.Pending { // the facts are about another program
+	if d.Pending { // the facts are still those of the program that was graded before
 		return ""
 	}
 	changes := slices.Concat(workChanges(d.Seen, d.Now), statusChanges(d.Seen.Status, d.Now.Status))
@@ -157,8 +157,8 @@ func statusChanges(seen, now Status) []string {
 	return changes
 }
 
-// removedEntries names the entries that have left the list. A key with a detail is no news: such an entry comes
-// and goes with the override itself, or with the files.
+// removedEntries names the entries that the decision was made for, and that have left the list since. It omits a key with a
+// detail, because such an entry ends when the override or the files change, which is already reported.
 func removedEntries(seen, now Facts) []string {
 	var changes []string
 	for _, key := range seen.Entries {
@@ -169,7 +169,8 @@ func removedEntries(seen, now Facts) []string {
 	return changes
 }
 
-// Learn returns the facts with the given status, if the instructor saw that in a grade sheet.
+// Learn returns the facts with the given status, if a grade sheet had shown that status to the instructor. A run that
+// finds it later then reports nothing new.
 func (f Facts) Learn(status Status) Facts {
 	if f.InSheet == nil || *f.InSheet != status {
 		return f
@@ -181,8 +182,8 @@ func (f Facts) Learn(status Status) Facts {
 	return f
 }
 
-// WithProgram returns the facts with the result of the other program that the instructor asked for, if it is among
-// the same files.
+// WithProgram returns the facts with the result of the program that the instructor has chosen, since a new score is what that
+// choice asked for. If the student's files have changed as well, it returns the facts as they are.
 func (f Facts) WithProgram(now Facts) Facts {
 	if f.Files == now.Files {
 		f.Score, f.Late = now.Score, now.Late
@@ -191,7 +192,7 @@ func (f Facts) WithProgram(now Facts) Facts {
 	return f
 }
 
-// InSheet returns the decision as it stands against a grade sheet, which is newer than the run.
+// InSheet returns the decision with the status of a grade sheet in place of the run's, because the sheet is newer.
 func (d Decision) InSheet(status Status) Decision {
 	d.Now.Status = status
 	if d.Seen.InSheet != nil {

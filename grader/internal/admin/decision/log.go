@@ -1,5 +1,3 @@
-// Package decision holds the instructor's decisions about students as an append-only log, and computes from a log and
-// today's facts the scores and what to list. It reads and prints nothing.
 package decision
 
 import (
@@ -12,24 +10,29 @@ import (
 	"isrgrade/grader/internal/wording"
 )
 
-// A Record is one entry of the log. Records are only appended, and output folders store them.
+// A Record is one entry of the log. Output folders store records, and only ever append to them.
 type Record struct {
 	Kind       Kind             `json:"kind"`
 	Student    students.Student `json:"student"` // only the fields that identify the student are set
 	Set        Override         `json:"set,omitzero"`
-	Facts      Facts            `json:"facts,omitzero"`        // those that it is about
+	Facts      Facts            `json:"facts,omitzero"`        // what the instructor could see
 	ClearsNote bool             `json:"clears_note,omitempty"` // an empty note in Set would keep the old one
 	Stamp
-	File  string `json:"file,omitempty"`  // the configuration file of an override
-	Shard string `json:"shard,omitempty"` // the shard from which a merge took the record
+	File string `json:"file,omitempty"` // the configuration file of an override
+	From string `json:"from,omitempty"` // the folder in which it was made, if a merge has copied it
 	// FormerID is the id that the student had before, with or without a submission.
 	FormerID string `json:"former_id,omitempty"`
 
-	// These are as in [Command] and [Written].
-	Covers     Override `json:"covers,omitzero"`
-	Superseded bool     `json:"superseded,omitempty"`
-	Pending    bool     `json:"pending,omitempty"`
-	Inherited  bool     `json:"inherited,omitempty"`
+	// These fields are explained in [Command] and [Written].
+	AcceptedOverride Override `json:"covers,omitzero"`
+	OverrideChanged  bool     `json:"superseded,omitempty"`
+	Pending          bool     `json:"pending,omitempty"`
+	FromFirstRun     bool     `json:"inherited,omitempty"`
+
+	// Only the record of a merge has these fields.
+	Copied    []Record   `json:"copied,omitempty"`    // the other folder's records, which join the history
+	Replaces  bool       `json:"replaces,omitempty"`  // Set, which may be empty, takes the place of the student's command
+	Conflicts []Conflict `json:"conflicts,omitempty"` // all that the student has after the merge
 }
 
 // A Stamp says when and by whom a record was made. It is zero for a decision of a release without a log.
@@ -41,36 +44,43 @@ type Stamp struct {
 // Kind is what a [Record] does.
 type Kind string
 
-// The first three kinds are what an instructor does. The others are what a run finds out about a decision.
+// These kinds record what an instructor does.
 const (
-	Commanded  Kind = "command"  // "isrgrade decide" sets the parts in Set
-	Undone     Kind = "undo"     // it removes all parts
-	Overridden Kind = "override" // the configuration file has the override Set, or none
+	Commanded  Kind = "command"  // "isrgrade decide" has set the parts in Set
+	Undone     Kind = "undo"     // "isrgrade decide --undo" has removed all parts
+	Overridden Kind = "override" // the configuration file now has the override in Set, or none if Set is empty
+	Merged     Kind = "merged"   // "isrgrade merge" has added the records of another folder
+)
 
-	Moved         Kind = "moved"          // the command's student has another id now
-	CommandFacts  Kind = "command facts"  // the command is also about these facts
-	OverrideFacts Kind = "override facts" // the override is
-	ScoreRestored Kind = "score restored" // the override Set had changed a score, and is gone; without Set, that is settled
+// These kinds record what a run finds out about a decision.
+const (
+	Moved         Kind = "moved"          // the command's student now has another id
+	CommandFacts  Kind = "command facts"  // the command is now about the facts in Facts
+	OverrideFacts Kind = "override facts" // the override is now about the facts in Facts
+	// ScoreRestored says that the override in Set had changed a score and was removed, which is listed. If Set is empty,
+	// it says that this is no longer listed.
+	ScoreRestored Kind = "score restored"
 )
 
 // Present is what follows from a log. Its maps are indexed by student id.
 type Present struct {
 	Commands  map[string]Command
 	Overrides map[string]Written
-	Removed   Overrides           // overrides that had changed a score, until that is settled
-	History   map[string][]Record // what the instructor did, the earliest first
+	Removed   Overrides             // removed overrides that had changed a score, while they are listed
+	History   map[string][]Record   // what the instructor did, the earliest first
+	Conflicts map[string][]Conflict // what merges did not take, until the student's next decision
 }
 
 // Written is an override with the facts that it was written for.
 type Written struct {
-	Override  Override `json:"override"`
-	Facts     Facts    `json:"facts"`
-	Inherited bool     `json:"inherited,omitempty"` // the folder's first run already had it
+	Override     Override `json:"override"`
+	Facts        Facts    `json:"facts"`
+	FromFirstRun bool     `json:"inherited,omitempty"` // the folder's first run already had it, so it may be of another assignment
 }
 
 // Fold returns the present decisions of a log.
 func Fold(log []Record) Present {
-	p := Present{map[string]Command{}, map[string]Written{}, Overrides{}, map[string][]Record{}}
+	p := Present{map[string]Command{}, map[string]Written{}, Overrides{}, map[string][]Record{}, map[string][]Conflict{}}
 	for _, r := range log {
 		p.apply(r)
 	}
@@ -84,10 +94,12 @@ func (p Present) apply(r Record) {
 		p.command(r)
 	case Undone:
 		p.undo(r)
+	case Merged:
+		p.merge(r)
 	case Overridden, OverrideFacts:
 		delete(p.Overrides, cmp.Or(r.FormerID, id))
 		if r.Set != (Override{}) {
-			p.Overrides[id] = Written{r.Set, r.Facts, r.Inherited}
+			p.Overrides[id] = Written{r.Set, r.Facts, r.FromFirstRun}
 		}
 	case Moved:
 		if c, found := p.Commands[r.FormerID]; found && !p.Commands[id].Exists() {
@@ -96,8 +108,8 @@ func (p Present) apply(r Record) {
 			p.Commands[id] = c
 		}
 	case CommandFacts:
-		if c, found := p.Commands[id]; found && (r.Shard == "" || !c.isOwn) {
-			c.Facts, c.Superseded, c.Pending = r.Facts, r.Superseded, r.Pending
+		if c, found := p.Commands[id]; found {
+			c.Facts, c.OverrideChanged, c.Pending = r.Facts, r.OverrideChanged, r.Pending
 			p.Commands[id] = c
 		}
 	case ScoreRestored:
@@ -108,22 +120,20 @@ func (p Present) apply(r Record) {
 	}
 	if r.FormerID != "" && r.FormerID != id {
 		p.History[id] = slices.Concat(p.History[r.FormerID], p.History[id])
+		p.Conflicts[id] = slices.Concat(p.Conflicts[r.FormerID], p.Conflicts[id])
 		delete(p.History, r.FormerID)
+		delete(p.Conflicts, r.FormerID)
 	}
-	if r.Kind == Commanded || r.Kind == Overridden || r.Kind == Undone && !r.Time.IsZero() { // an upgrade makes up the others
+	if r.Kind == Commanded || r.Kind == Overridden || r.Kind == Undone {
 		p.History[id] = append(p.History[id], r)
+		delete(p.Conflicts, id)
 	}
 }
 
-// command applies a command. It also settles a removed override, until it is undone.
+// command applies a command. That also settles the entry about a removed override, until the command is undone.
 func (p Present) command(r Record) {
 	id := r.Student.ID
-	c := p.Commands[id]
-	if r.Shard == "" {
-		c = c.with(r)
-	} else {
-		c = c.withShards(r)
-	}
+	c := p.Commands[id].with(r)
 	if removed, found := p.Removed[id]; found {
 		c.removed = &removed
 	}
@@ -134,13 +144,20 @@ func (p Present) command(r Record) {
 func (p Present) undo(r Record) {
 	id := r.Student.ID
 	c := p.Commands[id]
-	if r.Shard != "" && c.isOwn {
-		p.Commands[id] = c.withoutShards()
-		return
-	}
 	delete(p.Commands, id)
-	if c.removed != nil && !r.Covers.ChangesGrade() {
+	if c.removed != nil && !r.AcceptedOverride.ChangesGrade() {
 		p.Removed[id] = *c.removed
+	}
+}
+
+func (p Present) merge(r Record) {
+	id := r.Student.ID
+	p.History[id], p.Conflicts[id] = append(p.History[id], r.Copied...), r.Conflicts
+	if r.Replaces {
+		p.undo(r)
+	}
+	if r.Replaces && r.Set != (Override{}) {
+		p.command(r)
 	}
 }
 
@@ -172,6 +189,18 @@ func (p Present) Programs() map[string]string {
 	return all
 }
 
+// DescribeHistory returns a line for each decision about a student, the earliest first.
+func (p Present) DescribeHistory(id string) []string {
+	var lines []string
+	for _, r := range slices.SortedStableFunc(slices.Values(p.History[id]), func(a, b Record) int { return a.Time.Compare(b.Time) }) {
+		// An undo without a time was made up by an upgrade, and the merged folder records an override once more itself.
+		if !(r.Kind == Undone && r.Time.IsZero()) && !(r.Kind == Overridden && r.From != "") {
+			lines = append(lines, r.String())
+		}
+	}
+	return lines
+}
+
 // String describes a record of [Present.History] in one line.
 func (r Record) String() string {
 	when := "at an unknown time"
@@ -191,8 +220,8 @@ func (r Record) String() string {
 	case r.Kind == Overridden:
 		origin, does = "override in "+cmp.Or(r.File, "the configuration file"), r.Set.Describe()
 	}
-	if r.Shard != "" {
-		origin += " in shard " + r.Shard
+	if r.From != "" {
+		origin += " in " + r.From
 	}
 	line := wording.JoinWith(", ", when, r.User, origin) + ": " + does + r.Set.quotedNote()
 	if r.Facts.Score != "" {

@@ -20,8 +20,8 @@ type Override struct {
 	Deduct  *result.Points `json:"deduct,omitempty"`  // points subtracted from the earned score
 	Program string         `json:"program,omitempty"` // the program to grade; see class.Entry.Choice
 	Note    string         `json:"note,omitempty"`
-	// Reviewed and Revision change no grade. Like any edit, a change of them makes the override a decision
-	// about the facts of the last run.
+	// Reviewed and Revision change no grade. Editing them, like any other field, renews the override: it is then about
+	// the facts of the last run.
 	Reviewed bool `json:"reviewed,omitempty"`
 	Revision int  `json:"revision,omitempty"`
 	// Key is the name under which the instructor wrote it, or "" if that is unknown. class.ResolveOverrides sets it.
@@ -125,8 +125,8 @@ func (o Override) Apply(r result.Result) result.Result {
 	return r
 }
 
-// Decided is like [Override.Apply], and adds a doubt if the override was written for other facts, which outdated
-// then describes.
+// Decided is like [Override.Apply]. If the override was written for other facts, outdated says how they differ, and Decided
+// adds that to the result as a doubt.
 func (o Override) Decided(r result.Result, outdated string) result.Result {
 	r = o.Apply(r)
 	r.Reviewed = o.Reviewed && outdated == ""
@@ -147,23 +147,4 @@ func IDs(sets ...Overrides) []string {
 		maps.Copy(all, set)
 	}
 	return slices.SortedFunc(maps.Keys(all), intake.IDOrder())
-}
-
-// MergeOverrides returns the overrides that an output folder has after shards are merged into it. The argument merged
-// holds those that the shards had at the last merge, and a change in the shards since then wins.
-func MergeOverrides(own, merged, shards Overrides) Overrides {
-	all := Overrides{}
-	for _, id := range IDs(own, shards) {
-		override := own[id]
-		if !shards[id].Equal(merged[id]) {
-			override = shards[id]
-		}
-		if override.Equal(shards[id]) && shards[id].Key != merged[id].Key {
-			override.Key = shards[id].Key
-		}
-		if override != (Override{}) {
-			all[id] = override
-		}
-	}
-	return all
 }

@@ -4,6 +4,7 @@ import (
 	"maps"
 	"reflect"
 	"slices"
+	"time"
 
 	"isrgrade/grader/internal/admin/students"
 )
@@ -12,13 +13,14 @@ import (
 type Run struct {
 	Stamp     Stamp
 	Overrides Overrides
-	File      string            // the configuration file that has them
-	Programs  map[string]string // the programs that commands had asked it to grade
-	// Facts are those of each student. The students in Ungraded have no current result, and so only entries.
+	File      string            // the configuration file that has the overrides
+	Programs  map[string]string // the programs that commands had asked the run to grade
+	// Facts holds the facts of each student. For the students in Ungraded, who have no current result, it has only entries.
 	Facts    map[string]Facts
 	Ungraded []string
 	FormerID func(id string) string // returns the id that a student had in the last run
-	InShards map[string]Written     // the overrides of the shards, for a merge
+	InShards map[string]Written     // in a merge, the overrides of the other folders with their facts
+	Arrived  Arrivals               // in a merge, when those folders first had the files
 }
 
 // After returns what to store once the reports of a run are written.
@@ -34,11 +36,29 @@ func (s Store) After(run Run) Store {
 	for _, r := range slices.Concat(s.overrideRecords(run, current), s.removalRecords(run, current), s.commandRecords(run, current)) {
 		next.Add(r)
 	}
+	next.Arrived = s.arrivals(run, next.Shown)
 	next.Sheets = s.afterRun(s.Shown, next.Shown)
 	return next
 }
 
-// commandRecords returns what a run adds to the facts of the commands.
+// arrivals returns the times since which the students have the files that a run shows.
+func (s Store) arrivals(run Run, shown map[string]Facts) Arrivals {
+	all := Arrivals{}
+	maps.Copy(all, s.Arrived)
+	for _, facts := range []map[string]Facts{s.Shown, shown} {
+		for id := range facts {
+			if shown[id].Files != s.Shown[id].Files {
+				all[id] = run.Stamp.Time
+			}
+		}
+	}
+	maps.Copy(all, run.Arrived)
+	maps.DeleteFunc(all, func(_ string, since time.Time) bool { return since.IsZero() })
+	return all
+}
+
+// commandRecords returns the records that bring the commands up to date after a run: the run has graded the program that
+// one asked for, has another override than it accepted, or confirms a status that only a sheet had shown.
 func (s Store) commandRecords(run Run, current map[string]Facts) []Record {
 	var records []Record
 	for _, id := range slices.Sorted(maps.Keys(s.Commands)) {
@@ -47,7 +67,7 @@ func (s Store) commandRecords(run Run, current map[string]Facts) []Record {
 		if !found {
 			continue
 		}
-		c.Superseded = c.Superseded || !reflect.DeepEqual(c.Covers, run.Overrides[id])
+		c.OverrideChanged = c.OverrideChanged || !reflect.DeepEqual(c.AcceptedOverride, run.Overrides[id])
 		if c.Pending && c.Override.Program == run.Programs[id] {
 			c.Facts, c.Pending = c.Facts.WithProgram(now), false
 		}
@@ -59,8 +79,9 @@ func (s Store) commandRecords(run Run, current map[string]Facts) []Record {
 	return records
 }
 
-// overrideRecords returns the changes in the overrides. An override lives apart from the output folder, so the facts
-// that it was written for have to be inferred. One whose student has no current result waits for that.
+// overrideRecords returns a record for each override that was added, changed or removed. An override is written outside
+// the output folder, so the facts that it is about have to be inferred. If its student has no current result, the record is
+// left to the run that has one.
 func (s Store) overrideRecords(run Run, current map[string]Facts) []Record {
 	var records []Record
 	kept := map[string]bool{}
@@ -91,6 +112,7 @@ func (s Store) overrideRecords(run Run, current map[string]Facts) []Record {
 	return records
 }
 
+// removalRecords returns the records that begin or end the listing of a removed override.
 func (s Store) removalRecords(run Run, current map[string]Facts) []Record {
 	var records []Record
 	removed := s.removedOverrides(run, current)
@@ -102,8 +124,8 @@ func (s Store) removalRecords(run Run, current map[string]Facts) []Record {
 	return records
 }
 
-// written returns an override with the facts that it was written for. Those of a new or edited override are the
-// facts of the last run.
+// written returns an override with the facts that it was written for. A new or edited override is about the facts of the
+// last run, since the instructor has not seen this one yet.
 func (s Store) written(run Run, id string, now Facts) Written {
 	override, lastID := run.Overrides[id], run.FormerID(id)
 	old, found := s.Overrides[lastID]
@@ -116,7 +138,7 @@ func (s Store) written(run Run, id string, now Facts) Written {
 	}
 	seen := s.Shown[lastID]
 	isNewDeduction := override.Deduct != nil && !equalPoints(override.Deduct, old.Override.Deduct)
-	keepsChoice := override.Program != "" && override.Program == old.Override.Program // it was made among other files
+	keepsChoice := override.Program != "" && override.Program == old.Override.Program // the program was chosen among the old files
 	switch {
 	case isNewDeduction && !keepsChoice && seen.Files != now.Files && now.Files != "":
 		// The deduction is for work that was about to be graded, whose entries nobody has seen.
@@ -124,16 +146,17 @@ func (s Store) written(run Run, id string, now Facts) Written {
 	case override.Program != old.Override.Program:
 		seen = seen.WithProgram(now)
 	}
-	inherited := old.Inherited && override.ChangesGrade() && override.Describe() == old.Override.Describe()
+	fromFirstRun := old.FromFirstRun && override.ChangesGrade() && override.Describe() == old.Override.Describe()
 	seen = s.WithSheet(lastID, seen)
 	if !override.Reviewed { // see Store.CommandFacts
 		seen.SheetEntries = withoutKey(seen.SheetEntries, KeyNotInSheet)
 	}
-	return Written{override, seen.Learn(now.Status), inherited}
+	return Written{override, seen.Learn(now.Status), fromFirstRun}
 }
 
-// firstWritten is [Store.written] for a new output folder. The instructor can have seen its facts only in another folder:
-// in a shard, or in one that is unknown. Only an override that judges the result shows that.
+// firstWritten is [Store.written] for a new output folder, which has no last run. In a merge, the other folder knows the
+// facts. Otherwise the override is taken to be about this run. It then settles the student's entries only if it sets points or
+// is marked as reviewed, because that suggests that the instructor has seen the result elsewhere.
 func (run Run) firstWritten(id string, now Facts) Written {
 	override := run.Overrides[id]
 	if inShard, found := run.InShards[id]; found && inShard.Override.Equal(override) {
@@ -145,8 +168,8 @@ func (run Run) firstWritten(id string, now Facts) Written {
 	return Written{override, now, true}
 }
 
-// removedOverrides returns the overrides that had changed a score when this run or an earlier one dropped them. A
-// later override of the student settles that.
+// removedOverrides returns the overrides that this run or an earlier one has dropped, and that had changed a score. A new
+// override for the same student ends the listing.
 func (s Store) removedOverrides(run Run, current map[string]Facts) Overrides {
 	removed, successors := Overrides{}, Overrides{}
 	maps.Copy(removed, s.Removed)

@@ -5,20 +5,26 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"isrgrade/grader/internal/admin/students"
 )
 
-// A Store is the log of an output folder, and the facts that its reports last showed. A decision is about the facts
-// that the instructor could see, and [Decision.Evaluate] says what follows from them. The maps are indexed by student id.
+// A Store is the log of an output folder, and the facts that its reports last showed. The next decision is about those
+// facts. The maps are indexed by student id.
 type Store struct {
-	Shown map[string]Facts `json:"shown"` // an interrupted run shows nothing, and so leaves it unchanged
-	Log   []Record         `json:"log,omitempty"`
+	Shown   map[string]Facts `json:"shown"` // an interrupted run shows nothing, and so leaves it unchanged
+	Arrived Arrivals         `json:"arrived,omitempty"`
+	Log     []Record         `json:"log,omitempty"`
 	// Present is the fold of Log.
 	Present `json:"-"`
 
 	Sheets
 }
+
+// Arrivals says when a run first found each student's present files, or found that they were gone. A merge uses that to
+// tell which of two submissions is the newer one.
+type Arrivals map[string]time.Time
 
 // Clone returns a store to which records can be added without a change to s.
 func (s Store) Clone() Store {
@@ -32,7 +38,7 @@ func (s *Store) Add(r Record) {
 	s.apply(r)
 }
 
-// Students returns those whom a command or the last sheet names.
+// Students returns the students whom a command or a grade sheet names.
 func (s Store) Students() []students.Student {
 	var all []students.Student
 	for _, id := range slices.Sorted(maps.Keys(s.Commands)) {
@@ -53,7 +59,8 @@ func (s Store) Describe(id string, overrides Overrides, file string) string {
 	return strings.Join(parts, "; ")
 }
 
-// CommandFacts returns the facts of a new command for a student, of whom the reports show the given ones.
+// CommandFacts returns the facts that a new command is about: those that the reports show of the student, and what the
+// grade sheets have shown.
 //
 // Two entries mean that the platform may get a wrong grade or none, so only a command that accepts settles them: a
 // resubmission, and a student whom the last sheet lacks. The second must also be the student's only open entry, or accepting the
@@ -82,7 +89,7 @@ func withoutKey(keys []string, key string) []string {
 	return slices.DeleteFunc(slices.Clone(keys), func(other string) bool { return other == key })
 }
 
-// Follow moves the commands to the ids that their students have among those of a run.
+// Follow moves each command to the id that its student has in a new run. The argument present holds that run's students.
 func (s *Store) Follow(present []students.Student, stamp Stamp) {
 	for _, id := range slices.Sorted(maps.Keys(s.Commands)) {
 		if next := students.CurrentID(s.Commands[id].Student, present); !s.Commands[next].Exists() {
@@ -109,39 +116,12 @@ func (s *Store) RenameFiles(id, digest string, stamp Stamp) {
 }
 
 func (w Written) record(kind Kind, id string, stamp Stamp) Record {
-	return Record{Kind: kind, Student: students.Student{ID: id}, Set: w.Override, Facts: w.Facts, Inherited: w.Inherited, Stamp: stamp}
+	return Record{Kind: kind, Student: students.Student{ID: id}, Set: w.Override, Facts: w.Facts, FromFirstRun: w.FromFirstRun, Stamp: stamp}
 }
 
 func (c Command) factsRecord(stamp Stamp) Record {
-	return Record{Kind: CommandFacts, Student: students.Student{ID: c.Student.ID}, Facts: c.Facts, Superseded: c.Superseded, Pending: c.Pending, Stamp: stamp}
+	return Record{Kind: CommandFacts, Student: students.Student{ID: c.Student.ID}, Facts: c.Facts, OverrideChanged: c.OverrideChanged, Pending: c.Pending, Stamp: stamp}
 }
-
-// Merge makes the log the union of itself and the commands of the shards, which are given by name.
-func (s *Store) Merge(shards map[string]Store, stamp Stamp) {
-	known := map[string]bool{}
-	for _, r := range s.Log {
-		known[r.identity()] = true
-	}
-	for _, name := range slices.Sorted(maps.Keys(shards)) {
-		for _, r := range shards[name].Log {
-			if slices.Contains([]Kind{Commanded, Undone, Moved, CommandFacts}, r.Kind) && !known[r.identity()] {
-				r.Shard = name
-				s.Add(r)
-			}
-		}
-	}
-	if len(s.Shown) > 0 { // a folder with a history finds the removed overrides itself
-		return
-	}
-	for _, name := range slices.Sorted(maps.Keys(shards)) {
-		for _, id := range IDs(shards[name].Removed) {
-			s.Add(Record{Kind: ScoreRestored, Student: students.Student{ID: id}, Set: shards[name].Removed[id], Stamp: stamp})
-		}
-	}
-}
-
-// identity is the same for a record and its copy in a merged folder.
-func (r Record) identity() string { return encoded([]any{r.Kind, r.Student.ID, r.Time, r.Set}) }
 
 // encoded returns a value as it is stored, so that a nil list equals an empty one.
 func encoded(value any) string {

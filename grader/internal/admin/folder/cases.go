@@ -66,13 +66,13 @@ func readCases(path string, track *cases.Track) ([]cases.Case, error) {
 }
 
 // WriteCases stores cases for [Folder.Cases].
-func (f Folder) WriteCases(sets []CaseSet) error {
+func (w *Writer) WriteCases(sets []CaseSet) error {
 	for _, set := range sets {
 		file := caseFile{Origin: set.Origin}
 		for _, c := range set.Cases {
 			file.Cases = append(file.Cases, storedCase{c.Name, c.Stage, c.Trace.String()})
 		}
-		if err := statefile.WriteJSON(f.path(casesFile(set.Origin)), file); err != nil {
+		if err := statefile.WriteJSON(w.path(casesFile(set.Origin)), file); err != nil {
 			return err
 		}
 	}
@@ -80,15 +80,15 @@ func (f Folder) WriteCases(sets []CaseSet) error {
 }
 
 // CopyInputs copies the stored cases and the roster of another folder.
-func (f Folder) CopyInputs(from Folder) error {
+func (w *Writer) CopyInputs(from Folder) error {
 	found, err := os.ReadDir(from.path(casesFolder))
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("copy the stored cases: %w", err)
 	}
 	for _, file := range found {
-		if err := statefile.Copy(from.path(casesFolder, file.Name()), f.path(casesFolder, file.Name())); err != nil {
+		if err := statefile.Copy(from.path(casesFolder, file.Name()), w.path(casesFolder, file.Name())); err != nil {
 			return err
 		}
 	}
-	return statefile.Copy(from.path(rosterFile), f.path(rosterFile))
+	return statefile.Copy(from.path(rosterFile), w.path(rosterFile))
 }

@@ -7,6 +7,8 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"strconv"
+	"strings"
 
 	"isrgrade/grader/internal/admin/decision"
 	"isrgrade/grader/internal/admin/manifest"
@@ -24,11 +26,14 @@ const (
 	reportsFile  = "reports.json"
 )
 
-// WriteManifest stores the description of a run.
-func (f Folder) WriteManifest(m manifest.Run) error {
+func currentSchema() string { return manifest.SchemaPrefix + strconv.Itoa(manifest.SchemaNumber) }
+
+// WriteManifest stores the description of a run, with the schema of this release.
+func (w *Writer) WriteManifest(m manifest.Run) error {
+	m.Schema = currentSchema()
 	text, err := json.MarshalIndent(m, "", "  ")
 	if err == nil {
-		err = osfile.WriteFile(f.path(manifestFile), append(text, '\n'), 0o600)
+		err = osfile.WriteFile(w.path(manifestFile), append(text, '\n'), 0o600)
 	}
 	if err != nil {
 		return fmt.Errorf("write the run's manifest: %w", err)
@@ -44,13 +49,17 @@ func (f Folder) Manifest() (manifest.Run, error) {
 		return manifest.Run{}, fmt.Errorf("read the run's manifest: %w", err)
 	}
 	var m manifest.Run
-	if err := json.Unmarshal(text, &m); err != nil {
+	err = json.Unmarshal(text, &m) // it sets the schema even if a newer release has changed the type of another field
+	digits, hasPrefix := strings.CutPrefix(m.Schema, manifest.SchemaPrefix)
+	switch number, _ := strconv.Atoi(digits); {
+	case hasPrefix && number > manifest.SchemaNumber:
+		return manifest.Run{}, &NewerError{string(f), m.Schema}
+	case err != nil:
 		return manifest.Run{}, fmt.Errorf("read %s: %w", f.path(manifestFile), err)
+	case !hasPrefix || number < 1:
+		return manifest.Run{}, fmt.Errorf("read %s: the schema is %q; want %q", f.path(manifestFile), m.Schema, currentSchema())
 	}
-	if m.Schema != manifest.Schema {
-		return manifest.Run{}, fmt.Errorf("read %s: the schema is %q; want %q", f.path(manifestFile), m.Schema, manifest.Schema)
-	}
-	m.Roster = students.WithDistinctIDs(m.Roster, m.Entries) // releases up to 1.4.0 did not see to that
+	m.Roster = students.WithDistinctIDs(m.Roster, m.Entries) // releases up to 1.4.0 could give two students one id
 	return m, nil
 }
 
@@ -64,9 +73,19 @@ func (f Folder) Decisions() (decision.Store, error) {
 	return stored.upgraded(), nil
 }
 
-// WriteDecisions stores the log and the facts. They share a file, so that they change together.
-func (f Folder) WriteDecisions(store decision.Store) error {
-	return statefile.WriteJSON(f.path(factsFile), store)
+// WriteDecisions stores the log and the facts. They share a file, so that they change together. When it returns, they
+// are on disk.
+func (w *Writer) WriteDecisions(store decision.Store) error {
+	// An older release would erase what it does not know, so it must refuse the folder before anything is stored.
+	if m, err := w.Manifest(); err == nil && m.Schema != currentSchema() {
+		if err := errors.Join(w.WriteManifest(m), osfile.SyncFolder(w.path())); err != nil {
+			return err
+		}
+	}
+	if err := statefile.WriteJSON(w.path(factsFile), store); err != nil {
+		return err
+	}
+	return osfile.SyncFolder(w.path())
 }
 
 // Roster is the copy of a roster.
@@ -85,11 +104,11 @@ func (f Folder) Roster() (Roster, error) {
 }
 
 // WriteRoster stores a copy of the roster, or removes the copy if roster is nil.
-func (f Folder) WriteRoster(roster *Roster) error {
+func (w *Writer) WriteRoster(roster *Roster) error {
 	if roster != nil {
-		return statefile.WriteJSON(f.path(rosterFile), roster)
+		return statefile.WriteJSON(w.path(rosterFile), roster)
 	}
-	if err := osfile.RemoveIfExists(f.path(rosterFile)); err != nil {
+	if err := osfile.RemoveIfExists(w.path(rosterFile)); err != nil {
 		return fmt.Errorf("remove the stored roster: %w", err)
 	}
 	return nil
@@ -106,12 +125,12 @@ func (f Folder) Reports() pages.Record {
 }
 
 // WriteReports stores what the reports were made from.
-func (f Folder) WriteReports(record pages.Record) error {
+func (w *Writer) WriteReports(record pages.Record) error {
 	text, err := json.Marshal(record)
 	if err != nil {
 		return fmt.Errorf("write the report index: %w", err)
 	}
-	return statefile.Write(f.path(reportsFile), append(text, '\n'))
+	return statefile.Write(w.path(reportsFile), append(text, '\n'))
 }
 
 // Sources returns the source code that the folder stores for the students' pages. It is stored because a merge has no

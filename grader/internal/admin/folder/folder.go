@@ -1,5 +1,5 @@
 // Package folder is the only code that knows the state of an output folder: its files, their lock, and their older
-// formats. Every write is atomic.
+// formats. Every write goes through [Folder.Change], and replaces its file atomically.
 package folder
 
 import (
@@ -9,7 +9,6 @@ import (
 	"os"
 	"path/filepath"
 
-	"isrgrade/grader/internal/admin/journal"
 	"isrgrade/grader/internal/admin/statefile"
 	"isrgrade/internal/osfile"
 )
@@ -48,33 +47,19 @@ func (e *BusyError) Error() string {
 	return fmt.Sprintf("%s is in use by another run; wait for it, or give another output folder", e.Path)
 }
 
-// Lock creates the folder if necessary, and opens its journal for writing. No other process can use the folder until the
-// journal is closed. Errors are *OutputError, *BusyError, or internal.
-func (f Folder) Lock() (*journal.Journal, error) {
-	if err := os.MkdirAll(string(f), 0o755); err != nil {
-		return nil, &OutputError{string(f), err}
-	}
-	if err := os.MkdirAll(f.path(), 0o700); err != nil {
-		return nil, &OutputError{string(f), err}
-	}
-	j, err := journal.Open(f.JournalPath())
-	if errors.Is(err, fs.ErrPermission) {
-		return nil, &OutputError{string(f), err}
-	}
-	return j, f.asBusyError(err)
+// NewerError reports that an output folder was written by a newer release, which may have stored what this one would lose.
+type NewerError struct{ Out, Schema string }
+
+func (e *NewerError) Error() string {
+	return fmt.Sprintf("%s was written by a newer release of isrgrade (its format is %q); use that release or a later one", e.Out, e.Schema)
 }
 
-// LockShared opens the journal for reading. No process can [Folder.Lock] the folder until it is closed.
-func (f Folder) LockShared() (*journal.Journal, error) {
-	j, err := journal.OpenReadOnly(f.JournalPath())
-	return j, f.asBusyError(err)
-}
-
-func (f Folder) asBusyError(err error) error {
-	if errors.Is(err, journal.ErrBusy) {
-		return &BusyError{f.JournalPath()}
+// CheckSchema returns a *NewerError if the folder was written by a newer release, and otherwise nil.
+func (f Folder) CheckSchema() error {
+	if _, err := f.Manifest(); errors.As(err, new(*NewerError)) {
+		return err
 	}
-	return err
+	return nil
 }
 
 // HasState reports whether the folder has the manifest of a run or, if the run was killed before it wrote that, an
@@ -84,7 +69,7 @@ func (f Folder) HasState() bool {
 		return false
 	}
 	if _, err := f.Manifest(); !errors.Is(err, fs.ErrNotExist) {
-		return err == nil
+		return err == nil || errors.As(err, new(*NewerError))
 	}
 	info, err := os.Lstat(f.JournalPath())
 	return err == nil && info.Mode().IsRegular() && info.Size() == 0
@@ -97,21 +82,21 @@ type Mark string
 // The marks.
 const (
 	Unfinished Mark = "unfinished" // a run has changed something, and has not written its reports
-	Deciding   Mark = "deciding"   // the reports may lack a decision that is stored
+	Deciding   Mark = "deciding"   // a short command has begun to change the decisions, which the reports may lack
 )
 
-// Set sets the mark in a folder.
-func (m Mark) Set(f Folder) error { return statefile.Write(f.path(string(m)), []byte("\n")) }
+// Set sets a mark.
+func (w *Writer) Set(m Mark) error { return statefile.Write(w.path(string(m)), []byte("\n")) }
 
-// IsSet reports whether a folder has the mark.
-func (m Mark) IsSet(f Folder) bool {
+// Has reports whether the folder has a mark.
+func (f Folder) Has(m Mark) bool {
 	_, err := os.Lstat(f.path(string(m)))
 	return err == nil
 }
 
 // MarkFinished removes both marks.
-func (f Folder) MarkFinished() error {
-	if err := errors.Join(osfile.RemoveIfExists(f.path(string(Deciding))), osfile.RemoveIfExists(f.path(string(Unfinished)))); err != nil {
+func (w *Writer) MarkFinished() error {
+	if err := errors.Join(osfile.RemoveIfExists(w.path(string(Unfinished))), osfile.RemoveIfExists(w.path(string(Deciding)))); err != nil {
 		return fmt.Errorf("mark the run as finished: %w", err)
 	}
 	return nil

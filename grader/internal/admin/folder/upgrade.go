@@ -15,20 +15,21 @@ import (
 // storedFacts is the file of facts of any release. Releases 1.4.0 and 1.5.0 stored the present decisions, and no log.
 type storedFacts struct {
 	decision.Store
+	Records        []storedRecord              `json:"log"` // it hides the log of Store
 	Written        map[string]decision.Written `json:"decisions"`
 	RemovedEarlier decision.Overrides          `json:"removed"`
 	Given          map[string]storedCommand    `json:"commands"`
-	Merged         map[string]storedCommand    `json:"merged_commands"` // those that the shards had at the last merge
+	Merged         map[string]storedCommand    `json:"merged_commands"` // the commands that the shards had at the last merge
 	Filled         []decision.FilledSheet      `json:"filled"`          // release 1.6.0 stored these in place of each person's grade
 }
 
 type storedCommand struct {
 	decision.Written
-	Student    students.Student   `json:"student"`
-	Covers     decision.Override  `json:"covers"`
-	Removed    *decision.Override `json:"removed"` // the removed override whose entry it has settled
-	Superseded bool               `json:"superseded"`
-	Pending    bool               `json:"pending"`
+	Student          students.Student   `json:"student"`
+	AcceptedOverride decision.Override  `json:"covers"`
+	Removed          *decision.Override `json:"removed"` // the removed override whose entry it has settled
+	OverrideChanged  bool               `json:"superseded"`
+	Pending          bool               `json:"pending"`
 }
 
 // unknownShard stands for the name of a shard, which release 1.5.0 did not store.
@@ -37,6 +38,10 @@ const unknownShard = "?"
 // upgraded returns the store with a log from which the stored decisions follow.
 func (f storedFacts) upgraded() decision.Store {
 	store := f.Store.Clone()
+	log := logUpgrade{&store, map[string]decision.Override{}}
+	for _, r := range f.Records {
+		log.add(r)
+	}
 	addRemoved := func(id string, removed decision.Override) {
 		store.Add(decision.Record{Kind: decision.ScoreRestored, Student: students.Student{ID: id}, Set: removed})
 	}
@@ -46,8 +51,8 @@ func (f storedFacts) upgraded() decision.Store {
 		if given.Student.ID != "" && given.Override.Equal(merged.Override) {
 			continue
 		}
-		// It was replaced or undone in this folder. The next merge must not bring it back.
-		store.Add(merged.record(unknownShard))
+		// The shard's command was replaced or undone in this folder, and the next merge must not bring it back.
+		log.add(merged.record(unknownShard))
 		store.Add(decision.Record{Kind: decision.Undone, Student: merged.Student})
 	}
 	for _, id := range slices.Sorted(maps.Keys(f.Given)) {
@@ -58,7 +63,7 @@ func (f storedFacts) upgraded() decision.Store {
 		if given.Removed != nil {
 			addRemoved(id, *given.Removed)
 		}
-		store.Add(given.record(shard))
+		log.add(given.record(shard))
 	}
 	for _, id := range decision.IDs(f.RemovedEarlier) {
 		addRemoved(id, f.RemovedEarlier[id])
@@ -93,22 +98,22 @@ func withFilledFile(sheets decision.Sheets, file decision.FilledSheet) decision.
 	return sheets.WithFiles("", file.Digest)
 }
 
-func (c storedCommand) record(shard string) decision.Record {
-	return decision.Record{
-		Kind: decision.Commanded, Student: c.Student, Set: c.Override, Facts: c.Facts, Shard: shard,
-		Covers: c.Covers, Superseded: c.Superseded, Pending: c.Pending,
-	}
+func (c storedCommand) record(shard string) storedRecord {
+	return storedRecord{Shard: shard, Record: decision.Record{
+		Kind: decision.Commanded, Student: c.Student, Set: c.Override, Facts: c.Facts,
+		AcceptedOverride: c.AcceptedOverride, OverrideChanged: c.OverrideChanged, Pending: c.Pending,
+	}}
 }
 
 func addOverrides(store *decision.Store, all map[string]decision.Written) {
 	for _, id := range slices.Sorted(maps.Keys(all)) {
 		w := all[id]
-		store.Add(decision.Record{Kind: decision.Overridden, Student: students.Student{ID: id}, Set: w.Override, Facts: w.Facts, Inherited: w.Inherited})
+		store.Add(decision.Record{Kind: decision.Overridden, Student: students.Student{ID: id}, Set: w.Override, Facts: w.Facts, FromFirstRun: w.FromFirstRun})
 	}
 }
 
-// UpgradeFacts completes the store of a release up to 1.3.0, which had no file of facts. The argument last is what the
-// run that m describes would store today as the first in its folder.
+// UpgradeFacts completes the store of a release up to 1.3.0, which had no file of facts. The argument m describes the
+// folder's last run, and last holds the facts that the caller has computed from that run's results.
 func UpgradeFacts(store decision.Store, m manifest.Run, last decision.Store) decision.Store {
 	all := maps.Clone(last.Overrides)
 	for id, w := range all {
@@ -120,7 +125,7 @@ func UpgradeFacts(store decision.Store, m manifest.Run, last decision.Store) dec
 		default:
 			w.Facts.Score = cmp.Or(basis.Score, w.Facts.Score)
 		}
-		w.Inherited = false // the first run is unknown
+		w.FromFirstRun = false // the first run is unknown
 		all[id] = w
 	}
 	store.Shown = last.Shown

@@ -29,8 +29,9 @@ type Journal struct {
 	ByID        map[string]Position            // the latest record of each submission
 	ByRunDigest map[[sha256.Size]byte]Position // records that identical submissions can reuse; no judge errors
 	// Invalid lists the edited or damaged lines, except those whose submission has a valid later line.
-	Invalid []InvalidLine
-	sync    func() error // flushes the file to disk
+	Invalid  []InvalidLine
+	contents map[[2]string]bool // the pairs of an id and a digest of files that have a record
+	sync     func() error       // flushes the file to disk
 }
 
 // Position locates a record in the file, and summarizes its key, the digests of all that the result
@@ -81,14 +82,27 @@ func Open(path string) (*Journal, error) {
 	return j, nil
 }
 
-// OpenReadOnly opens the journal at path for reading. It fails if another run is writing to it.
-func OpenReadOnly(path string) (*Journal, error) {
+// Hold opens the file at path with a shared lock, and reads nothing. It fails if another run is writing to it.
+func Hold(path string) (*os.File, error) {
 	file, err := os.Open(path)
 	if err != nil {
 		return nil, fmt.Errorf("open the journal: %w", err)
 	}
+	if err := lock(file, osfile.Shared); err != nil {
+		file.Close()
+		return nil, err
+	}
+	return file, nil
+}
+
+// OpenReadOnly opens the journal at path for reading. It fails if another run is writing to it.
+func OpenReadOnly(path string) (*Journal, error) {
+	file, err := Hold(path)
+	if err != nil {
+		return nil, err
+	}
 	j := newJournal(path, file)
-	if err := errors.Join(j.lock(osfile.Shared), j.load()); err != nil {
+	if err := j.load(); err != nil {
 		file.Close()
 		return nil, err
 	}
@@ -96,26 +110,26 @@ func OpenReadOnly(path string) (*Journal, error) {
 }
 
 func newJournal(path string, file *os.File) *Journal {
-	return &Journal{path: path, file: file, sync: file.Sync, ByID: map[string]Position{}, ByRunDigest: map[[sha256.Size]byte]Position{}}
+	return &Journal{path: path, file: file, sync: file.Sync, contents: map[[2]string]bool{}, ByID: map[string]Position{}, ByRunDigest: map[[sha256.Size]byte]Position{}}
 }
 
-func (j *Journal) lock(mode osfile.LockMode) error {
-	err := osfile.TryLock(j.file, mode)
+func lock(file *os.File, mode osfile.LockMode) error {
+	err := osfile.TryLock(file, mode)
 	if errors.Is(err, osfile.ErrLocked) {
 		return ErrBusy
 	}
 	if err != nil {
-		return fmt.Errorf("lock the journal %s: %w", j.path, err)
+		return fmt.Errorf("lock the journal %s: %w", file.Name(), err)
 	}
 	return nil
 }
 
 // prepare locks and loads the file, and truncates it after the last complete line.
 func (j *Journal) prepare() error {
-	if err := j.lock(osfile.Exclusive); err != nil {
+	if err := lock(j.file, osfile.Exclusive); err != nil {
 		return err
 	}
-	if err := syncFolder(filepath.Dir(j.path)); err != nil {
+	if err := osfile.SyncFolder(filepath.Dir(j.path)); err != nil { // the file may be new
 		return err
 	}
 	if err := j.load(); err != nil {
@@ -123,19 +137,6 @@ func (j *Journal) prepare() error {
 	}
 	if err := j.file.Truncate(j.size); err != nil {
 		return fmt.Errorf("drop the incomplete last line of the journal: %w", err)
-	}
-	return nil
-}
-
-// syncFolder flushes a folder to disk, so that a newly created file in it survives a crash.
-func syncFolder(path string) error {
-	folder, err := os.Open(path)
-	if err != nil {
-		return fmt.Errorf("open the folder of the journal: %w", err)
-	}
-	defer folder.Close()
-	if err := osfile.SyncFolder(folder); err != nil {
-		return fmt.Errorf("write the folder of the journal: %w", err)
 	}
 	return nil
 }
@@ -222,7 +223,7 @@ func parseRecord(line []byte) (recordSummary, error) {
 func (j *Journal) index(summary recordSummary, at Position) {
 	at.KeyDigest, at.SettingsDigest = summary.key.Digest(), summary.key.WithoutContent().Digest()
 	at.Key, at.GraderDigest, at.IsJudgeError = summary.key, summary.key.Grader, summary.isJudgeError
-	j.ByID[summary.id] = at
+	j.ByID[summary.id], j.contents[[2]string{summary.id, summary.key.Content}] = at, true
 	if !at.IsJudgeError {
 		j.ByRunDigest[summary.key.RunDigest()] = at
 	}
@@ -276,6 +277,9 @@ func (j *Journal) IsCurrent(id string, key Key) bool {
 	at, found := j.ByID[id]
 	return found && !at.IsJudgeError && at.KeyDigest == key.Digest()
 }
+
+// Had reports whether a submission has ever had a result for the files with the given digest.
+func (j *Journal) Had(id, content string) bool { return j.contents[[2]string{id, content}] }
 
 // Close closes the file and releases its lock.
 func (j *Journal) Close() error {

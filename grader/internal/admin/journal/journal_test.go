@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"isrgrade/grader"
+	"isrgrade/internal/osfile"
 )
 
 const journalFile = "journal.jsonl"
@@ -251,11 +252,11 @@ func TestAJournalSyncsItsFile(t *testing.T) {
 	if err := j.sync(); !errors.Is(err, os.ErrClosed) {
 		t.Errorf("sync of a closed journal returned %v, want ErrClosed", err)
 	}
-	if err := syncFolder(t.TempDir()); err != nil {
+	if err := osfile.SyncFolder(t.TempDir()); err != nil {
 		t.Error(err)
 	}
-	if err := syncFolder("/proc"); err == nil && runtime.GOOS == "linux" {
-		t.Error("syncFolder of /proc succeeded, want an error")
+	if err := osfile.SyncFolder("/proc"); err == nil && runtime.GOOS == "linux" {
+		t.Error("osfile.SyncFolder of /proc succeeded, want an error")
 	}
 }
 

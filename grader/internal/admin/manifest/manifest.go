@@ -4,6 +4,7 @@ package manifest
 
 import (
 	"slices"
+	"time"
 
 	"isrgrade/grader/internal/admin/decision"
 	"isrgrade/grader/internal/admin/journal"
@@ -11,8 +12,12 @@ import (
 	"isrgrade/grader/result"
 )
 
-// Schema is the value of Run.Schema.
-const Schema = "isrgrade-run/1"
+// The schema of a run is SchemaPrefix and a number. Every release refuses a folder whose number is higher than its own.
+// Raise SchemaNumber whenever an older release would lose something that this one stores.
+const (
+	SchemaPrefix = "isrgrade-run/"
+	SchemaNumber = 2
+)
 
 // Run describes a run. It has enough information to write the reports from the journal (the file
 // of stored results), and to check that several shards (separately graded parts) make up one class.
@@ -21,6 +26,7 @@ type Run struct {
 	Title   string             `json:"title"`
 	Site    string             `json:"site,omitempty"`   // the web site that the pages link to
 	Date    string             `json:"date,omitempty"`   // the date of the run
+	Time    time.Time          `json:"time,omitzero"`    // when the last batch began; a merge keeps the latest
 	Folder  string             `json:"folder,omitempty"` // the absolute path of the class's folder
 	Shard   Shard              `json:"shard"`
 	Show    result.Show        `json:"show"`             // how much the reports reveal of hidden cases
@@ -32,12 +38,12 @@ type Run struct {
 	// PageShow replaces Show for the pages of individual submissions. It is indexed by submission id.
 	PageShow  map[string]result.Show `json:"page_show,omitempty"`
 	Overrides decision.Overrides     `json:"overrides,omitempty"` // the instructor's manual corrections of grades
-	// MergedOverrides records the instructor's overrides that the shards had at the last merge into this
-	// folder. The next merge uses it to tell which overrides have changed since.
+	// MergedOverrides holds the overrides that the other folders had at the last merge into this one. The next merge
+	// uses it to tell which overrides a new folder has changed.
 	MergedOverrides decision.Overrides `json:"merged_overrides,omitempty"`
 	// Programs holds the programs that commands had asked for when the run began, by id.
 	Programs map[string]string `json:"programs,omitempty"`
-	// Bases is only read, to upgrade a folder.
+	// Bases is no longer written. It is read to upgrade a folder of release 1.2.0 or 1.3.0.
 	Bases map[string]OverrideBasis `json:"override_bases,omitempty"`
 	// Gone lists the submissions that an earlier run graded and that are no longer in the class's folder.
 	Gone        []students.Student `json:"gone,omitempty"`
@@ -45,7 +51,7 @@ type Run struct {
 
 	Settings      []byte                  `json:"settings,omitempty"` // the caller's encoding of the grading options
 	Values        map[string]string       `json:"values,omitempty"`   // as in [Stated]
-	Named         []string                `json:"named,omitempty"`    // likewise
+	Named         []string                `json:"named,omitempty"`    // as in [Stated]
 	Dropped       map[string]string       `json:"dropped,omitempty"`  // see [DroppedSettings]
 	Config        ConfigFile              `json:"config,omitzero"`
 	Warnings      []string                `json:"warnings,omitempty"`       // problems with the cases
@@ -70,8 +76,9 @@ type OverrideBasis struct {
 	Absent  bool   `json:"absent,omitempty"`   // the student had no submission
 }
 
-// Known returns the students of the run, with or without a submission, then those who have left, and then those whom
-// only the decisions or a sheet name. The argument missing replaces the students without a submission if it is not nil.
+// Known returns all students whom the output folder knows, in the order in which a name is looked up: those with a submission,
+// those without one, those whose submission is gone, and those whom only a decision or a sheet names. If missing is not nil, it
+// is used for the students without a submission, since the roster knows more of their names than the run does.
 func (m Run) Known(facts decision.Store, missing []students.Student) []students.Student {
 	var known []students.Student
 	inSheets := facts.Rows.Students()

@@ -3,6 +3,7 @@ package manifest
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -13,7 +14,7 @@ import (
 	"isrgrade/grader/result"
 )
 
-// Index returns what the list "Needs your attention" takes from a run, apart from results and decisions.
+// Index returns the input of the list "Needs your attention" for a run. The caller adds the results and the decisions.
 func (m Run) Index(facts decision.Store, otherCases []string) attention.Index {
 	notices := attention.Notices{
 		Warnings: m.Warnings, Rescored: m.Rescored, Settings: m.SettingsToCheck(), Entries: m.entriesWithoutEffect(facts),
@@ -40,7 +41,7 @@ func (m Run) Index(facts decision.Store, otherCases []string) attention.Index {
 		}
 	}
 	index := attention.Index{Title: m.Title, Date: m.Date, OtherCases: otherCases, Notices: notices}
-	if m.Roster != nil { // an override is decided where the result is
+	if m.Roster != nil { // a student's entries belong to the folder that has the result
 		roster, elsewhere := *m.Roster, func(p result.Person) bool { return withoutResult[p.ID] }
 		roster.Unknown = slices.DeleteFunc(slices.Clone(roster.Unknown), elsewhere)
 		roster.Missing = slices.DeleteFunc(slices.Clone(roster.Missing), elsewhere)
@@ -50,13 +51,13 @@ func (m Run) Index(facts decision.Store, otherCases []string) attention.Index {
 	return index
 }
 
-// inThisShard returns the students whose first submission, by which their entry is decided, is in this shard.
+// inThisShard returns the students whose first submission is in this shard. Their entry is decided by that submission's id.
 func (m Run) inThisShard(students []result.PersonSubmissions) []result.PersonSubmissions {
 	return slices.DeleteFunc(slices.Clone(students), func(s result.PersonSubmissions) bool { return !m.Shard.Has(cmp.Or(s.Submissions...)) })
 }
 
-// entriesWithoutEffect lists the removed overrides, the commands of shards that were overruled, and the commands whose
-// program was not graded.
+// entriesWithoutEffect lists the decisions that do not apply: removed overrides, those that a merge did not take, and
+// commands whose program was not graded.
 func (m Run) entriesWithoutEffect(facts decision.Store) []decision.Entry {
 	var entries []decision.Entry
 	add := func(entry decision.Entry, note string) {
@@ -66,8 +67,8 @@ func (m Run) entriesWithoutEffect(facts decision.Store) []decision.Entry {
 	for _, id := range decision.IDs(facts.Removed) {
 		add(decision.Entry{Kind: decision.KindRemovedOverride, ID: id}, "it was: "+facts.Removed[id].Describe())
 	}
-	for _, id := range decision.IDs(facts.Joint(nil)) {
-		if conflict := facts.Commands[id].Conflict(); conflict != "" {
+	for _, id := range slices.Sorted(maps.Keys(facts.Conflicts)) {
+		if conflict := facts.DescribeConflicts(id, m.Overrides[id]); conflict != "" {
 			add(decision.Entry{Kind: decision.KindConflict, ID: id, Detail: conflict}, conflict)
 		}
 	}
@@ -110,12 +111,12 @@ func (m Run) Decisions(facts decision.Store) map[string]decision.Decision {
 		inForce := facts.Overrides[id]
 		if c.Accepts(override) {
 			inForce = decision.Written{Override: c.Override, Facts: c.Facts}
-		} else if !inForce.Override.Equal(override) { // it waits for a result
+		} else if !inForce.Override.Equal(override) { // the override has no facts until its student has a result
 			continue
 		}
 		d := decision.Decision{
 			Seen: inForce.Facts, Now: facts.Shown[id], Does: joint.Describe(), Points: joint.Points, Deduct: joint.Deduct,
-			Confirmed: override.Reviewed || c.Accepts(override) || c.Override.ChangesGrade(), Inherited: inForce.Inherited,
+			Confirmed: override.Reviewed || c.Accepts(override) || c.Override.ChangesGrade(), Inherited: inForce.FromFirstRun,
 			CanUndo: c.Override.ChangesGrade(),
 		}
 		if override == (decision.Override{}) && !joint.ChangesGrade() {

@@ -1,0 +1,85 @@
+package folder
+
+import (
+	"errors"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"isrgrade/grader/internal/admin/journal"
+	"isrgrade/grader/internal/admin/pages"
+	"isrgrade/internal/osfile"
+)
+
+// A Writer has the methods that change a folder. Only [Folder.Change] makes one, so nothing is written without the lock.
+type Writer struct {
+	Folder
+	Journal *journal.Journal // the stored results, open for writing
+}
+
+// Change is the only way to change an output folder. It creates the folder if necessary, takes the exclusive lock, and
+// removes what a killed process has left. It then calls change, which reads and writes the folder, and flushes the
+// result to disk. Its own errors are *OutputError, *BusyError, *NewerError, or internal.
+func (f Folder) Change(change func(*Writer) error) error {
+	if err := f.CheckSchema(); err != nil { // opening the journal would drop the lines that this release cannot read
+		return err
+	}
+	if err := errors.Join(os.MkdirAll(string(f), 0o755), os.MkdirAll(f.path(), 0o700)); err != nil {
+		return &OutputError{string(f), err}
+	}
+	results, err := waitForLock(f, journal.Open)
+	if errors.Is(err, fs.ErrPermission) {
+		return &OutputError{string(f), err}
+	}
+	if err != nil {
+		return err
+	}
+	defer results.Close() // each result was flushed when it was added, so a failure loses no data
+	f.removeLeftovers()
+	if err := change(&Writer{f, results}); err != nil {
+		return err
+	}
+	for _, dir := range f.directories() {
+		if err := osfile.SyncFolder(dir); err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return err
+		}
+	}
+	return nil
+}
+
+// ReadJournal opens the journal for reading. Nobody can change the folder until it is closed.
+func (f Folder) ReadJournal() (*journal.Journal, error) { return waitForLock(f, journal.OpenReadOnly) }
+
+// Hold keeps others from changing the folder until the returned file is closed. Unlike ReadJournal, it reads nothing.
+func (f Folder) Hold() (*os.File, error) { return waitForLock(f, journal.Hold) }
+
+// waitForLock calls open until no other process has the lock. Most commands are short, and worth waiting for. A batch is
+// not, and it shows itself by a mark.
+func waitForLock[T any](f Folder, open func(path string) (T, error)) (T, error) {
+	const maxWait, pause = 10 * time.Second, 10 * time.Millisecond
+	for start := time.Now(); ; time.Sleep(pause) {
+		opened, err := open(f.JournalPath())
+		if !errors.Is(err, journal.ErrBusy) {
+			return opened, err
+		}
+		if f.Has(Unfinished) && !f.Has(Deciding) || time.Since(start) > maxWait {
+			return opened, &BusyError{f.JournalPath()}
+		}
+	}
+}
+
+// directories returns the folder and those in it that isrgrade writes to, each before its parent.
+func (f Folder) directories() []string {
+	return []string{string(f.Sources()), f.path(casesFolder), f.path(), filepath.Join(string(f), pages.PageFolder), string(f)}
+}
+
+// removeLeftovers removes the temporary files of a killed process. The top folder may also hold the user's files, so only
+// those of the reports are removed there.
+func (f Folder) removeLeftovers() {
+	reports := []string{pages.JSONFile, pages.CSVFile, pages.JUnitFile, pages.IndexFile, pages.FeedbackFile}
+	for _, dir := range f.directories() {
+		osfile.RemoveLeftovers(dir, func(name string) bool { return dir != string(f) || slices.Contains(reports, name) })
+	}
+}
