@@ -1,5 +1,6 @@
-// Package attention computes the list of what an instructor should check before releasing grades, from the results,
-// the settings and the decisions of a class. It reads and prints nothing.
+// Package attention computes the list "Needs your attention", which tells an instructor what to check before releasing
+// grades. Most entries are about one student, such as a zero or late work. A decision about that student "settles" the
+// entries that were on the list when it was made, which removes them. The package does no I/O.
 package attention
 
 import (
@@ -25,14 +26,14 @@ type Concern struct {
 
 // An AttentionEntry is one student or submission under a Concern.
 type AttentionEntry struct {
-	ID   string // id of the submission; "" if there is none
+	ID   string // the id of the submission or student; "" if the entry is not about a single one
 	Text string // the student and the reason
 	// Override is a line for "overrides:" in grading.yaml, for a student who has no decision yet.
 	//
 	// Deprecated: Use [AttentionEntry.Command].
 	Override string
-	Stays    bool // no decision can settle the entry
-	CanUndo  bool // the entry is about a command, and undoing that ends it too
+	Stays    bool // whether the entry stays on the list whatever the instructor decides
+	CanUndo  bool // whether the entry questions a decision that "decide --undo" can remove
 }
 
 // Command returns the shell command that settles the entry in the output folder out, or "" if none does.
@@ -51,7 +52,8 @@ func (e AttentionEntry) UndoCommand(out string) string {
 	return DecideCommand(out, e.ID, "--undo")
 }
 
-// DecideCommand returns the shell command that gives flags to "isrgrade decide" for a student of the output folder out.
+// DecideCommand returns an "isrgrade decide" command line with the given flags, for the student with the given id in
+// the output folder out.
 func DecideCommand(out, id, flags string) string {
 	words := wording.ShellWord(wording.Visible(out)) + " " + wording.ShellWord(wording.Visible(id))
 	if strings.HasPrefix(out, "-") || strings.HasPrefix(id, "-") {
@@ -69,13 +71,14 @@ type SheetGaps struct {
 	Ungraded                            []result.Person // submissions without a current result
 	// Statuses holds what the sheet says about each submission, by id.
 	Statuses map[string]decision.Status
-	// Entries may take the place of the four lists of texts, whose entries no decision can settle.
+	// Entries is an alternative to the four lists of strings above. Its elements have a student's id, so a decision can
+	// settle them, which is not possible for a plain string.
 	Entries []decision.Entry
-	Earlier bool // the class already has the sheet in its Notices
+	Earlier bool // whether Statuses and Entries are already in the class's Notices, and must not be added again
 }
 
-// NeedsAttention returns what the instructor should check in a class. The argument sheet is the zero
-// value, except for a grade sheet that the class has not stored.
+// NeedsAttention returns what the instructor should check in a class. To include a grade sheet that is not yet stored
+// in class.Notices, pass it as sheet; otherwise pass the zero value.
 func NeedsAttention(class Index, sheet SheetGaps) Attention {
 	class = class.withSheet(sheet)
 	decisions := class.decisions()
@@ -104,7 +107,7 @@ func NeedsAttention(class Index, sheet SheetGaps) Attention {
 	return wording.MapStrings(unsettled(sections, decisions, outcomes), wording.Visible)
 }
 
-// unsettled returns the entries that no decision settles, each once.
+// unsettled returns the entries that no decision settles. If a student has the same key twice, only the first is kept.
 func unsettled(sections []section, decisions map[string]decision.Decision, outcomes map[string]decision.Outcome) Attention {
 	var list Attention
 	listed := map[[2]string]bool{}
@@ -131,13 +134,14 @@ func unsettled(sections []section, decisions map[string]decision.Decision, outco
 	return list
 }
 
-// isAboutDecision reports whether the entry with a key says that a decision may no longer be right.
+// isAboutDecision reports whether the entry with the given key warns that a decision may no longer be right.
 func isAboutDecision(key string) bool {
 	kind, _, _ := strings.Cut(key, decision.KeyDetail)
 	return kind == string(decision.KindOutdated) || kind == string(decision.KindMissingProgram) || kind == keyNoEffect
 }
 
-// evaluate returns the outcomes of the decisions by id, and the entries about them in the order of the class.
+// evaluate returns the outcome of each decision by student id. It also returns the entries that warn about the
+// decisions themselves, in the order of the class.
 func (class Index) evaluate(decisions map[string]decision.Decision) (map[string]decision.Outcome, []decision.Entry) {
 	outcomes := map[string]decision.Outcome{}
 	var entries []decision.Entry
@@ -157,8 +161,8 @@ func (class Index) evaluate(decisions map[string]decision.Decision) (map[string]
 	return outcomes, entries
 }
 
-// people returns those who have a result or a decision. Without a decision from the caller, Note is what
-// the result says about an outdated override.
+// people returns the students who have a result or a decision. If a result says that its override is outdated and the
+// caller passed no decision for that student, the person's Note holds that warning.
 func (class Index) people(decisions map[string]decision.Decision) []result.Person {
 	var people []result.Person
 	hasResult := map[string]bool{}
@@ -187,8 +191,8 @@ func (a Attention) HasOverrides() bool {
 	})
 }
 
-// decisions returns the decisions of a class by id. If the caller has only results, which do not say what an
-// override was written for, it is taken to be about these results.
+// decisions returns the decisions of a class by student id. A caller may pass only results, which do not record the
+// facts that an override was written for. Such an override is assumed to be about the current results.
 func (class Index) decisions() map[string]decision.Decision {
 	all, keys := map[string]decision.Decision{}, EntryKeys(class)
 	for _, id := range class.Notices.Reviewed {

@@ -29,7 +29,7 @@ type Summary struct {
 	PeakRSSKB             int64  // highest peak memory of any case, in KiB
 	HiddenCases           int
 	Confinement           string // the sandbox level
-	Note                  string // remarks for the gradebook
+	Note                  string // remarks for the column "note" of the results
 	Cause                 string // why the program scored zero; "" if it did not
 	GradedFile            string
 	Doubts                []result.Doubt // questions for the instructor, such as which file counts
@@ -78,22 +78,23 @@ type Notices struct {
 	Ungraded        []result.Person // submissions without a current result
 
 	Settings          []string                     // settings that were dropped, or are not in force
-	ConfigFile        string                       // the name of the last configuration file; "" if none is known
+	ConfigFile        string                       // the name of the configuration file that was last used; "" if unknown
 	InSeveralSections []result.PersonSubmissions   // students with different files in several sections
 	Decisions         map[string]decision.Decision // the decisions and overrides, by id
 	Sheets            decision.Sheets              // what the grade sheets have shown
-	Members           map[string][]students.Member // those of each group, by its id
-	WithoutResult     []string                     // the ids of Ungraded, and of the submissions of other shards
-	Entries           []decision.Entry             // removed overrides, and choices of a program that have no effect
+	Members           map[string][]students.Member // the members of each group, by the id of its submission
+	WithoutResult     []string                     // the ids in Ungraded, and those that another shard grades
+	Entries           []decision.Entry             // entries that the results do not show, such as a removed override
 
 	// Deprecated: Filled is not used.
 	Filled []decision.FilledSheet
 }
 
-// IsAbsent reports whether the student has no submission, and a row only because the instructor has set points.
+// IsAbsent reports whether the student has no submission, and is in the results only because the instructor set points.
 func (s Summary) IsAbsent() bool { return s.Program == "" && s.PointsSet }
 
-// FinalScores returns the final score of each student who has one, and whether the instructor has set it, by id.
+// FinalScores returns two maps by student id: the final score, and whether the instructor set it. They omit a student
+// on whose submission the grader failed, unless the instructor set points.
 func (class Index) FinalScores() (scores map[string]string, pointsSet map[string]bool) {
 	scores, pointsSet = map[string]string{}, map[string]bool{}
 	for _, s := range class.Summaries {

@@ -11,8 +11,9 @@ import (
 	"isrgrade/grader/result"
 )
 
-// An entry is a line of the list before decisions are considered. Its key identifies it among the entries of its
-// student, and is "" if no decision can settle it. Output folders store keys, so they must not change.
+// An entry is a line of the list, before the settled lines are removed. Its key distinguishes it from the student's
+// other entries, and a decision records the keys that it settles. An empty key means that no decision can settle the
+// entry. Output folders store keys, so their text must not change.
 type entry struct{ id, key, text string }
 
 const keyNoEffect = "no effect"
@@ -27,18 +28,19 @@ func entriesOfKind(kind decision.EntryKind, all []decision.Entry) []entry {
 	return entries
 }
 
-// A section is the entries under one title.
+// A section holds the entries that are listed under one title.
 type section struct {
 	title   string
 	entries []entry
 }
 
-// EntryKeys identifies, for each student's id, the entries that a decision can settle.
+// EntryKeys returns, by student id, the keys of the entries that a decision made now would settle. It omits late work
+// and scores above the maximum, for which [decision.Decision.Evaluate] has separate rules.
 func EntryKeys(class Index) map[string][]string {
 	keys := map[string][]string{}
 	for _, section := range studentSections(class) {
 		for _, entry := range section.entries {
-			if entry.key != "" && entry.key != decision.KeyLate && entry.key != decision.KeyAboveMaximum { // see Decision.settled
+			if entry.key != "" && entry.key != decision.KeyLate && entry.key != decision.KeyAboveMaximum {
 				keys[entry.id] = append(keys[entry.id], entry.key)
 			}
 		}
@@ -57,10 +59,10 @@ func hasID(people []result.Person, id string) bool {
 	return slices.ContainsFunc(people, func(p result.Person) bool { return p.ID == id })
 }
 
-// studentSections returns the entries about single students.
+// studentSections returns the sections whose entries are each about one student.
 func studentSections(class Index) []section {
 	roster := class.roster()
-	// A student without a submission has a result if a decision sets points.
+	// A student without a submission has a result if a decision sets points. The checks of programs skip such results.
 	handedIn := slices.DeleteFunc(slices.Clone(class.Summaries), func(s Summary) bool {
 		return s.Program == "" && (s.PointsSet || hasID(roster.Missing, s.ID))
 	})
@@ -95,14 +97,14 @@ func studentSections(class Index) []section {
 		{"submissions that are not in the roster", personEntries("not in the roster", roster.Unknown)},
 		{"students without a submission", missingEntries(roster.Missing)},
 		{"students with several submissions; remove those that do not count", severalSubmissionsEntries(roster.Several, class.Notices.InSeveralSections)},
-		{"submissions without a current result", personEntries("" /* only a batch helps */, class.Notices.Ungraded)},
+		{"submissions without a current result", personEntries("" /* no key: only another batch removes the entry */, class.Notices.Ungraded)},
 	}
 }
 
 func missingEntries(people []result.Person) []entry {
 	entries := personEntries(string(decision.KindNoSubmission), people)
 	for i, person := range people {
-		if person.Note != "" { // something was handed in, such as text
+		if person.Note != "" { // the student handed in something other than a file, such as typed text
 			entries[i].key += decision.KeyDetail + person.Note
 		}
 	}
@@ -188,7 +190,8 @@ func combinedEntry(people []result.Person) []entry {
 	return textEntries(wording.NonEmpty(strings.Join(labels, "; ")))
 }
 
-// severalSubmissionsEntries lists each set of submissions once, though both the roster and the download may show it.
+// severalSubmissionsEntries lists the students who have several submissions. The roster (people) and a download with
+// several sections (inSections) may report the same submissions, which are then listed once.
 func severalSubmissionsEntries(people []result.PersonSubmissions, inSections []result.PersonSubmissions) []entry {
 	var entries []entry
 	for i, student := range slices.Concat(people, inSections) {

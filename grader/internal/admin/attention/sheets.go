@@ -11,7 +11,7 @@ import (
 	"isrgrade/grader/result"
 )
 
-// This file has the entries that come from the grade sheets.
+// This file computes the entries that come from the grade sheets of a learning platform.
 
 // Scores returns the final scores of the class.
 func (class Index) Scores() []platform.Score {
@@ -28,7 +28,8 @@ func (class Index) Scores() []platform.Score {
 	return scores
 }
 
-// StaleSheets returns the entry that names the people whose final score the platform is not known to have, if there are any.
+// StaleSheets returns at most one line, which names everyone whose final score differs from the grade that was last
+// filled in or verified, or who has no such grade. It returns nil until a sheet has been filled in or verified.
 func (class Index) StaleSheets() []string {
 	sheets := class.Notices.Sheets
 	if !sheets.Rows.HasGrades() {
@@ -61,7 +62,7 @@ func (class Index) isSettled(id, key string) bool {
 	return found && slices.Contains(decided.Evaluate().Settled, key)
 }
 
-// countAndName returns the number of students and the first of their labels.
+// countAndName returns the number of students followed by their labels, and shortens a long list.
 func countAndName(labels []string) string {
 	const maxNamed = 20
 	switch {
@@ -73,8 +74,9 @@ func countAndName(labels []string) string {
 	return fmt.Sprintf("%d students: %s", len(labels), strings.Join(labels, ", "))
 }
 
-// notInSheetEntries lists the submissions that have no row and no grade from another sheet. Several that are simply missing
-// are probably another section, and take one line, which is that of [Index.StaleSheets] once a sheet was filled.
+// notInSheetEntries lists the submissions that have no row in the last sheet, and no grade from an earlier one. If several
+// are missing for no known reason, they probably belong to another section of the course, so they share one line. That line
+// is omitted once a sheet has been filled in, because [Index.StaleSheets] then names the same students.
 func (class Index) notInSheetEntries() []entry {
 	sheets, hasGrade := class.Notices.Sheets, map[string]bool{}
 	for _, row := range sheets.Rows {
@@ -118,7 +120,7 @@ func (class Index) resubmissionEntries() []entry {
 	return entries
 }
 
-// withSheet returns the class with a sheet that the output folder has not stored.
+// withSheet returns a copy of the class that includes a grade sheet that the output folder has not stored.
 func (class Index) withSheet(sheet SheetGaps) Index {
 	if sheet.Ungraded != nil {
 		class.Notices.Ungraded = sheet.Ungraded
@@ -134,7 +136,8 @@ func (class Index) withSheet(sheet SheetGaps) Index {
 	return class
 }
 
-// asInSheets returns the class with the names, the lateness and the drafts that the grade sheets have.
+// asInSheets returns a copy of the class in which names, lateness and drafts come from the grade sheets, since those
+// are usually newer than the download and the roster.
 func (class Index) asInSheets() Index {
 	sheets, roster := class.Notices.Sheets, class.roster()
 	rows := map[string]platform.Rows{}
@@ -145,7 +148,8 @@ func (class Index) asInSheets() Index {
 		_, inSheet := sheets.Statuses[p.ID]
 		return inSheet
 	})
-	// A sheet says itself who has handed in nothing, and a zero there means that the instructor knows.
+	// Do not list a missing student twice if the sheet already has an entry for that. A zero in the sheet shows that the
+	// instructor knows about the missing submission, so that student is not listed either.
 	roster.Missing = slices.DeleteFunc(slices.Clone(roster.Missing), func(p result.Person) bool {
 		isListed := slices.ContainsFunc(sheets.SheetEntries, func(e decision.Entry) bool { return e.ID == p.ID && e.Kind == decision.KindNoSubmission })
 		hasZero := len(rows[p.ID]) == 1 && rows[p.ID][0].Grade.IsZero()

@@ -47,12 +47,12 @@ type Student struct {
 
 // Problem describes a mistake in a table and how to correct it.
 type Problem struct {
-	Line         int // from 1
+	Line         int // the line number, counting from 1
 	What, Remedy string
 }
 
-// FromCSV reads a list from UTF-8 text, with the separator that yields the most recognized
-// columns.
+// FromCSV reads a list from UTF-8 text. It tries each possible separator, and uses the one that yields the most
+// recognized columns.
 func FromCSV(text []byte) (*List, *Problem) {
 	var best []table.Row
 	var firstProblem *table.Problem // the syntax error with the most likely separator

@@ -43,7 +43,7 @@ type keyColumn struct {
 	rows  map[string]int // maps an id, normalized by normalizeKey, to its index in List.Students
 }
 
-// columns holds the indices of the known columns; -1 where there is none.
+// columns holds the indices of the known columns. An index is -1 if the table lacks that column.
 type columns struct {
 	keys                      []keyColumn
 	name, firstName, lastName int
@@ -88,7 +88,7 @@ func findColumns(header table.Row) columns {
 	return c
 }
 
-// countKnown counts the recognized columns; 0 if none identifies a student.
+// countKnown returns the number of recognized columns, or 0 if no column identifies a student.
 func (c columns) countKnown() int {
 	if len(c.keys) == 0 {
 		return 0

@@ -20,8 +20,8 @@ type Submission struct {
 	IsGroupMember bool // whether ID identifies one member of a group
 }
 
-// withoutSection returns the submission as its platform names it. If the class was downloaded in several
-// sections, DownloadName begins with the section, as in "tue/", and so does an id that occurs in several.
+// withoutSection returns the submission as its platform names it. If the class was downloaded in several sections,
+// DownloadName has the section as a prefix, such as "tue/". An id that occurs in several sections has that prefix too.
 func (s Submission) withoutSection() Submission {
 	section, name := path.Split(s.DownloadName)
 	s.ID, s.DownloadName = strings.TrimPrefix(s.ID, section), name
@@ -215,7 +215,8 @@ func (l *List) PossibleAuthors(s Submission) []int {
 	return found
 }
 
-// groupMembers returns the students of a group, from the last of the possible Group columns that has its name.
+// groupMembers returns the indices of the students in the named group. If several columns could be the Group column, it
+// uses the last one that contains the name.
 func (l *List) groupMembers(group string) []int {
 	for _, at := range slices.Backward(l.columns.groups) {
 		if found := l.studentsWhere(func(student Student) bool { return sameGroup(group, student.Row.Text(at)) }); found != nil {
@@ -289,7 +290,7 @@ func (m Matcher) canvas(s Submission, items []lms.Item) Match {
 	if at := slices.IndexFunc(items, func(item lms.Item) bool { return item.ID == s.ID }); at >= 0 {
 		return m.checkCanvasName(m.lookupIn(idColumns, s), items[at].Name)
 	}
-	if len(items) == 1 || idColumns == nil { // the name only resembles Canvas's, or the list is not Canvas's
+	if len(items) == 1 || idColumns == nil { // the file name matches Canvas's pattern by chance, or the list is not from Canvas
 		return m.rejectIfNameFitsOther(m.lookupAnywhere(s), s.Name)
 	}
 	var found []Match

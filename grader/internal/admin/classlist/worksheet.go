@@ -29,7 +29,7 @@ type Worksheet struct {
 // HasStatus reports whether there is a status column, which marks uploads that were never submitted.
 func (w Worksheet) HasStatus() bool { return w.statusColumn >= 0 }
 
-// participantWord returns the word before the number in "Participant 501"; "" for other text.
+// participantWord returns the text before the number in an id like "Participant 501", or "" for any other text.
 func participantWord(text string) string {
 	word := strings.TrimRight(text, "0123456789")
 	if word == text || len(word) < len("Part") { // a shorter prefix, as in "s501", belongs to the id
@@ -41,7 +41,7 @@ func participantWord(text string) string {
 // findWorksheetHeader returns the index of the row above the first one that starts with an id like
 // "Participant 501", or 0 if there is none.
 func findWorksheetHeader(rows []table.Row) int {
-	word := "" // from the last row, which is a student's
+	word := "" // taken from the last row, which cannot be a title or the header
 	for _, row := range rows {
 		if row.Text(0) != "" {
 			word = participantWord(row.Text(0))
@@ -61,7 +61,7 @@ func (l *List) findWorksheet() {
 		ScaleColumn:   -1, statusColumn: -1, foreignStatusColumn: -1, editableColumn: find("grade can be changed"),
 		DateColumn: find("last modified (submission)"),
 	}
-	if w.GradeColumn < 0 && w.MaximumColumn >= 0 && w.MaximumColumn != find("maximum grade") { // not in English, where "Note" is no grade
+	if w.GradeColumn < 0 && w.MaximumColumn >= 0 && w.MaximumColumn != find("maximum grade") { // only in a translated sheet: in English, "Note" does not mean a grade
 		w.GradeColumn = find("bewertung", "note", "calificación", "valutazione", "nota", "cijfer")
 	}
 	if rows := l.participantRows(); len(rows) > 0 {

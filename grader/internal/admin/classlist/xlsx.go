@@ -146,7 +146,7 @@ func rowCells(cells []xlsxCell, shared []richText) ([]table.Cell, error) {
 	return row, nil
 }
 
-// columnIndex returns the index of the column of a reference such as "AB12"; -1 for none.
+// columnIndex returns the index of the column in a cell reference such as "AB12", or -1 if it names no column.
 func columnIndex(ref string) int {
 	number := 0
 	for _, letter := range strings.TrimRight(ref, "0123456789") {

@@ -21,7 +21,7 @@ type Item struct {
 	TimeText     string    // the time of the attempt as written; "" if the name has none
 	Time         time.Time // TimeText, parsed; zero if its format is unknown
 	Late         bool
-	NoFile       bool // text typed on the platform's page, a link or a receipt
+	NoFile       bool // whether the item is typed text, a link or a receipt, rather than an uploaded file
 }
 
 // lazy returns a function that compiles a pattern on first use. This keeps startup fast, which matters

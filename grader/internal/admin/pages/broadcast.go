@@ -26,7 +26,7 @@ func broadcast(results resultSeq, consumers ...func(resultSeq) error) error {
 		feeds[i] = make(chan result.Result)
 		group.Go(func() error {
 			err := consume(receive(feeds[i], readFailed))
-			for range feeds[i] { // a consumer that gave up must not hold up the others
+			for range feeds[i] { // drain the channel, so that a consumer that returned early does not block the others
 			}
 			return err
 		})

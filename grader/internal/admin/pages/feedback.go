@@ -34,7 +34,8 @@ type FeedbackError struct{ What, Want string } // the problem and its remedy
 
 func (e *FeedbackError) Error() string { return "--feedback: " + e.What + "; " + e.Want }
 
-// CheckFeedback returns a *FeedbackError if no feedback can be written for the submissions, which are in the given folder.
+// CheckFeedback returns a *FeedbackError if the platform is unknown, or if no submission's name has the ids that the
+// platform needs. The argument in names the folder of submissions for the error message.
 func CheckFeedback(p Platform, entries []students.Student, in string) error {
 	hasFileName := func(entry students.Student) bool { return FeedbackName(p, entry.ID, entry.Program) != "" }
 	switch {
@@ -50,13 +51,13 @@ func CheckFeedback(p Platform, entries []students.Student, in string) error {
 
 var moodleParticipant = regexp.MustCompile(`^.+?_(\d+)_assignsubmission_`)
 
-// FeedbackName returns the name of the feedback file of a submission, given its path in the download, or "" if the names in the download lack
-// the platform's ids. Both platforms split the file name at underscores to find the student, so the
-// name must not contain any text that a student chose.
+// FeedbackName returns the name of a submission's feedback file, given the submission's id and its path in the
+// download. It returns "" if that path lacks the platform's ids. Both platforms split the file name at underscores to
+// find the student, so the name must not contain any text that a student chose.
 //
-// Moodle reads the second field as the id of the participant or group, and the next two as the plugin
-// (see mod/assign/feedback/file/importziplib.php in Moodle). Canvas reads the first two numbers as the
-// ids of the user and of an attachment (see infer_comment_context_from_filename in Canvas).
+// Moodle reads the second field as the id of the participant or group, and the next two as the plugin (see
+// mod/assign/feedback/file/importziplib.php in Moodle). Canvas reads the first two numbers as the ids of the user and
+// of an attachment (see infer_comment_context_from_filename in Canvas).
 func FeedbackName(p Platform, id, program string) string {
 	if strings.Contains(id, "/") { // as in "tue/501": the student has several submissions, but the platform takes one page
 		return ""
@@ -83,7 +84,7 @@ func FeedbackName(p Platform, id, program string) string {
 }
 
 // WriteFeedback replaces FeedbackFile, unless p is "". It returns the ids of the submissions in the run's shard that it
-// omits for lack of a file name or a grade.
+// left out because they have no grade, or because [FeedbackName] has no name for them.
 func WriteFeedback(out string, p Platform, run manifest.Run, isGraded func(id string) bool) (omitted []string, err error) {
 	if p == "" {
 		return nil, nil
@@ -106,7 +107,7 @@ func WriteFeedback(out string, p Platform, run manifest.Run, isGraded func(id st
 	return omitted, err
 }
 
-// StoredFeedback returns the platform of a folder's FeedbackFile, or "" if it has none.
+// StoredFeedback returns the platform for which the FeedbackFile in out was written, or "" if there is no such file.
 func StoredFeedback(out string) Platform {
 	zipped, err := zip.OpenReader(filepath.Join(out, FeedbackFile))
 	if err != nil {

@@ -6,17 +6,17 @@ import (
 	"path/filepath"
 )
 
-// A Record says what the reports were made from, so that those whose inputs are unchanged need not be written again.
+// A Record describes the inputs from which the reports were made, so that a later run can skip unchanged reports.
 type Record struct {
 	Inputs  string            `json:"of"`              // a digest of everything the reports depend on
-	Pages   map[string]string `json:"pages,omitempty"` // the same for each student's page, by id
+	Pages   map[string]string `json:"pages,omitempty"` // a digest of the inputs of each student's page, by id
 	Files   map[string]int64  `json:"files"`           // sizes in bytes, by path in the output folder
 	Summary Summary           `json:"summary"`
 }
 
-// Version is hashed with the inputs of the reports, so that changing it forces the reports to be rewritten. An ordinary
-// run notices a new release by the digest of its own executable. A merge or a decision cannot, because it knows only
-// the digest of the executable that graded.
+// Version is hashed with the inputs of the reports, so changing it forces the reports to be rewritten. "batch" does not
+// need it, because it notices a new release by the digest of its own executable. "merge" and "decide" do, because they
+// know only the digest of the executable that graded the class.
 const Version = "7"
 
 // IsCurrent reports whether all the reports exist in out, and were made from inputs with the given digest.

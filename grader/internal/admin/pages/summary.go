@@ -22,10 +22,10 @@ type Summary struct {
 	// of the submissions that seem to use a different format.
 	Dialect      string
 	OtherDialect []string
-	OtherCases   []string         // set if the results mix two sets of cases
+	OtherCases   []string         // the ids of those graded on other cases than the rest of the class
 	Attention    report.Attention // what the instructor should check before releasing grades
-	StaleSheets  []string         // the entry of Attention on the scores that the platform may lack, if any
-	Absent       int              // how many of Count have points but no submission; Verdicts has them as compile errors
+	StaleSheets  []string         // the line of Attention about grades that still need uploading, if any
+	Absent       int              // students with points but no submission; they are in Count, and in Verdicts as compile errors
 	ConfigFile   string           // as in [report.Notices]
 }
 

@@ -1,4 +1,4 @@
-// Package pages writes the reports of a class into its output folder: the gradebook in each format, the class page, a
+// Package pages writes the reports of a class into its output folder: the results in each format, the class page, a
 // page for each student, and the archive of feedback.
 package pages
 
@@ -33,17 +33,17 @@ type Class struct {
 	Out    string
 	Run    manifest.Run
 	Tracks report.Tracks
-	Index  report.Index // without its summaries
-	// IDs are the submissions that have a current result, in order. The functions take one of them.
+	Index  report.Index // Write fills in its Summaries
+	// IDs lists the submissions that have a current result, in order. The functions below take one of these ids.
 	IDs    []string
 	Result func(id string) (result.Result, error)
 	Source func(id string) report.Source
-	// Inputs returns what identifies the result and the source. A page is rendered only if that has changed.
+	// Inputs returns a string that changes whenever the result or the source does. Write uses it to skip unchanged pages.
 	Inputs func(id string) string
 }
 
-// Write writes all reports, each atomically, in one pass over the results. The argument last describes those that are
-// in the folder. The caller sets the Inputs of the result.
+// Write writes all reports in one pass over the results, and replaces each file atomically. The argument last describes
+// the reports that are already in the folder. The caller must set Inputs in the returned Record.
 func Write(class Class, last Record) (Record, error) {
 	if err := os.MkdirAll(filepath.Join(class.Out, PageFolder), 0o755); err != nil {
 		return Record{}, fmt.Errorf("make the folder for the pages: %w", err)
@@ -130,7 +130,7 @@ type writer struct {
 	last    Record
 	names   map[string]string // file names, by id
 	page    report.PageWriter
-	digests map[string]string // of each page's inputs, by id
+	digests map[string]string // the digest of each page's inputs, by id
 }
 
 // writePages writes the pages whose inputs have changed, and returns the summaries of all results.

@@ -12,7 +12,7 @@ import (
 // A Score is the final score of a submission, or of a student who has points without one.
 type Score struct {
 	ID, Name    string
-	Members     []students.Member // those of a group, if the class knows them
+	Members     []students.Member // the members of a group, if they are known
 	Points, Max result.Points
 	IsSet       bool // the instructor has set the points
 	IsUnknown   bool // the submission has no current result, or the grader failed
@@ -46,8 +46,9 @@ func (rows Rows) Compare(scores []Score) (different, without []result.Person) {
 	return different, append(without, rows.withoutRow(scores)...)
 }
 
-// counting returns the rows of one person whose scores count. Of several submissions, that is the one whose points are
-// set, if there is exactly one.
+// counting takes the rows of one person, and returns those that must agree with the platform. If the person has several
+// submissions and the instructor set the points of exactly one, only that one counts. Otherwise all that have a score
+// count.
 func (rows Rows) counting(scores map[string]Score) Rows {
 	if set := slices.DeleteFunc(slices.Clone(rows), func(row Row) bool { return !scores[row.ID].IsSet }); len(set) == 1 {
 		return set
@@ -81,7 +82,7 @@ func (rows Rows) withoutRow(scores []Score) []result.Person {
 		case score.IsUnknown:
 		case len(score.Members) == 0 && count[score.ID] == 0:
 			people = append(people, result.Person{ID: score.ID, Name: score.Name})
-		case count[score.ID] < len(score.Members): // otherwise the sheet may only know the members by other ids
+		case count[score.ID] < len(score.Members): // with enough rows, assume that all are there, perhaps under other ids
 			for _, member := range score.Members {
 				if !known[strings.ToLower(member.ID)] && !known[strings.ToLower(member.Email)] && !known[score.ID+"\n"+member.Name] {
 					people = append(people, result.Person{ID: score.ID, Name: students.JoinNames([]students.Member{member})})

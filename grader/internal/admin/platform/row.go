@@ -1,9 +1,9 @@
-// Package platform remembers what a learning platform has for each person, and says whose grade there is not the final
-// score. It reads and prints nothing.
+// Package platform remembers the grade that a learning platform has for each person, and finds the people whose grade
+// there differs from their final score. It does no I/O.
 //
-// isrgrade never sees an upload, so it remembers one value for each person: the grade that "grades verify" last saw, or
-// that "grades fill" last wrote. Sections, groups and late enrolment need no rule of their own, because a sheet changes
-// only the values of the people in it.
+// isrgrade cannot observe an upload, so it remembers one grade for each person: the one that "grades verify" last saw,
+// or that "grades fill" last wrote. Reading a sheet changes only the grades of the people in it, so course sections,
+// groups and late enrolment need no special rules.
 package platform
 
 import (
@@ -30,11 +30,11 @@ type Grade struct {
 	Max    result.Points  `json:"max,omitempty"`  // the sheet's maximum; 0 if it has none
 }
 
-// IsExcused reports whether the cell has a word in place of a grade. The instructor has entered it on purpose, so it agrees
-// with every score.
+// IsExcused reports whether the cell has a word, such as EX, in place of a grade. The instructor entered that word on
+// purpose, so the cell counts as agreeing with every score.
 func (g Grade) IsExcused() bool { return g.Text != "" && !strings.ContainsAny(g.Text, "0123456789") }
 
-// Agrees reports whether the cell has a score that was earned out of the given maximum.
+// Agrees reports whether the cell is right for a score out of outOf points, after scaling to the sheet's maximum.
 func (g Grade) Agrees(score, outOf result.Points) bool {
 	return g.IsExcused() || g.Points != nil && *g.Points == Scale(score, outOf, g.Max)
 }
@@ -47,7 +47,8 @@ func (g Grade) AgreesWithNoScore() bool {
 	return g.IsExcused() || g.IsZero() || g.Points == nil && g.Text == ""
 }
 
-// Scale converts a score to another maximum, rounded to the nearest hundredth. A maximum of 0 means that it is unknown.
+// Scale converts a score from one maximum to another, and rounds it to the nearest hundredth. If either maximum is 0,
+// which means unknown, it returns the score unchanged.
 func Scale(score, from, to result.Points) result.Points {
 	if from == 0 || to == 0 {
 		return score
@@ -55,11 +56,11 @@ func Scale(score, from, to result.Points) result.Points {
 	return (score*to*2 + from) / (from * 2)
 }
 
-// person identifies the person of a row among the rows of one sheet.
+// person returns a string that distinguishes the row's person from the others in the same sheet.
 func (r Row) person() string { return cmp.Or(cmp.Or(r.Keys...), r.ID) }
 
-// names returns what identifies the person in another sheet or in a roster. A number counts only as the first key, since
-// the numbers of different columns can coincide.
+// names returns the strings by which the person can be recognized in another sheet or in a roster. A numeric id is
+// included only if it is the first key, because numbers from different columns can be equal by coincidence.
 func (r Row) names() []string {
 	var names []string
 	for i, key := range r.Keys {
@@ -73,10 +74,10 @@ func (r Row) names() []string {
 	return names
 }
 
-// Rows are the people of all sheets so far.
+// Rows holds the people of all grade sheets that have been read so far.
 type Rows []Row
 
-// Students returns the rows without what the platform has.
+// Students returns the student of each row, without the grade and the state of the submission.
 func (rows Rows) Students() []students.Student {
 	var all []students.Student
 	for _, row := range rows {
@@ -90,8 +91,8 @@ func (rows Rows) HasGrades() bool {
 	return slices.ContainsFunc(rows, func(row Row) bool { return row.Grade != nil })
 }
 
-// Updater returns a function that completes a row of a new sheet with what is known of its person. A row without a
-// grade keeps the earlier one.
+// Updater returns a function that merges a row of a new sheet with what rows remembers about the same person. If the
+// new row has no grade, the remembered grade is kept.
 func (rows Rows) Updater() func(Row) Row {
 	byName := map[string]Row{}
 	for _, row := range rows {
@@ -111,7 +112,7 @@ func (rows Rows) Updater() func(Row) Row {
 	}
 }
 
-// With returns the rows after a sheet was read. The people who are not in the sheet keep their rows.
+// With returns the rows updated with a new sheet. People who are not in that sheet keep their rows.
 func (rows Rows) With(sheet Rows) Rows {
 	inSheet, hasID := map[string]bool{}, map[string]bool{}
 	for _, row := range sheet {
@@ -134,8 +135,8 @@ func (rows Rows) With(sheet Rows) Rows {
 	return all
 }
 
-// Follow returns the rows with the ids that their people have in a new run, given the students of the last run and of the
-// new one. A sheet may be newer than the roster, so a person changes groups only if the roster has changed.
+// Follow returns the rows with their ids updated for a new run, given the students of the last run and of the new one.
+// A sheet may be newer than the roster, so a person moves to another group only if the roster itself has changed.
 func (rows Rows) Follow(last, present []students.Student) Rows {
 	groupBefore, groupNow := groupFinder(last), groupFinder(present)
 	rows = slices.Clone(rows)
@@ -143,7 +144,7 @@ func (rows Rows) Follow(last, present []students.Student) Rows {
 		switch before, now := groupBefore(row), groupNow(row); {
 		case now != "" && now != before:
 			rows[i].ID = now
-		case now == "" && before == row.ID && hasMembers(present, before): // the group goes on without this person
+		case now == "" && before == row.ID && hasMembers(present, before): // the person has left a group that still exists
 			row.ID = students.OtherID(row.person())
 			rows[i].ID = students.CurrentID(row.Student, present)
 		case now == "":
@@ -158,7 +159,8 @@ func hasMembers(all []students.Student, id string) bool {
 	return at >= 0 && len(all[at].Members) > 0
 }
 
-// groupFinder returns a function that gives the id of the submission among whose members a person is, or "".
+// groupFinder returns a function that looks up the group of a row's person. That function returns the id of the group's
+// submission, or "" if the person is in no group.
 func groupFinder(all []students.Student) func(Row) string {
 	groups := map[string]string{}
 	for _, student := range all {

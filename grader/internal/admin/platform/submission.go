@@ -6,18 +6,18 @@ import (
 	"slices"
 )
 
-// NoDate is the date of a submission that does not exist, as Moodle writes it.
+// NoDate is what Moodle writes in place of a date if there is no submission.
 const NoDate = "-"
 
 // A Submission is what Moodle's worksheets have said about a person's submission. Dates are compared as text, and only
 // within one language, because their format depends on it.
 type Submission struct {
-	Dates    []string `json:"dates,omitempty"`     // of the last change, as each sheet had it; the newest is last
+	Dates    []string `json:"dates,omitempty"`     // the distinct "last modified" dates in the sheets, newest last
 	Language string   `json:"language,omitempty"`  // the title of the dates' column, which stands for their language
-	FollowUp bool     `json:"follow_up,omitempty"` // the status says that it came after the grade
+	FollowUp bool     `json:"follow_up,omitempty"` // whether the status says that it was handed in after grading
 	Changes  int      `json:"changes,omitempty"`   // how many sheets have shown a change
-	// IsNewer is set while the graded files are older than the submission. IsExpected is set in the opposite case, in
-	// which a run has graded new files before any sheet showed them.
+	// IsNewer is set while the submission in Moodle is newer than the graded files. IsExpected is set if a run has graded
+	// new files that no sheet has shown yet, so that a new date in the next sheet does not set IsNewer.
 	IsNewer    bool `json:"newer,omitempty"`
 	IsExpected bool `json:"expected,omitempty"`
 }
@@ -30,12 +30,12 @@ func (s Submission) Date() string {
 	return s.Dates[len(s.Dates)-1]
 }
 
-// Version tells this submission from the person's earlier and later ones.
+// Version returns a string that distinguishes this submission from the person's earlier and later ones.
 func (s Submission) Version() string {
 	return fmt.Sprintf("%d, %s", s.Changes, cmp.Or(s.Date(), NoDate))
 }
 
-// next returns what is known after a sheet has shown the submission as seen.
+// next returns s updated with seen, which is the submission as a new sheet shows it.
 func (s Submission) next(seen Submission) Submission {
 	changed := seen.FollowUp && !s.FollowUp
 	if seen.Language != s.Language && seen.Date() != "" {
@@ -53,7 +53,7 @@ func (s Submission) next(seen Submission) Submission {
 	return s
 }
 
-// WithNewFiles returns the rows after a run has graded new files for the ids for which hasNewFiles returns true.
+// WithNewFiles returns the rows updated after a run. hasNewFiles reports whether that run graded new files for an id.
 func (rows Rows) WithNewFiles(hasNewFiles func(id string) bool) Rows {
 	rows = slices.Clone(rows)
 	for i, row := range rows {
@@ -64,7 +64,7 @@ func (rows Rows) WithNewFiles(hasNewFiles func(id string) bool) Rows {
 	return rows
 }
 
-// Describe says that the graded files are older than the submission, and what to do.
+// Describe returns a message that explains that the graded files are out of date, and what to do about it.
 func (s Submission) Describe() string {
 	switch s.Date() {
 	case "":
@@ -75,5 +75,5 @@ func (s Submission) Describe() string {
 	return "handed in again on " + s.Date() + "; " + DownloadAgain
 }
 
-// DownloadAgain is the remedy for a submission that the class's folder lacks.
+// DownloadAgain is the advice to give when the platform has a submission that the downloaded folder lacks.
 const DownloadAgain = "download the submissions again, and run isrgrade batch"

@@ -16,14 +16,14 @@ import (
 // commentsOf returns the comment syntax of a file. It reports false if the file is not source code.
 func commentsOf(file string) (toolchain.Comments, bool) {
 	extension := strings.ToLower(filepath.Ext(file))
-	if extension == ".swift" { // isrgrade cannot run Swift, but stored digests cover it
+	if extension == ".swift" { // isrgrade cannot run Swift, but digests in existing output folders include such files
 		extension = ".c"
 	}
 	return toolchain.CommentsOf(extension)
 }
 
-// isUncompared reports whether a source is left out of digests. Stored digests omit these extensions, and
-// new digests must match them.
+// isUncompared reports whether a source file is left out of digests. The digests in existing output folders omit these
+// extensions, and new digests must be comparable with them.
 func isUncompared(file string) bool {
 	return slices.Contains([]string{".bash", ".cjs", ".lua", ".php"}, strings.ToLower(filepath.Ext(file)))
 }

@@ -68,8 +68,8 @@ func Write(path string, text []byte) error {
 	return nil
 }
 
-// Read returns the content of a regular file. It refuses links and pipes, which a class's
-// folder may hold.
+// Read returns the content of a regular file. It refuses symbolic links and named pipes, which could redirect or
+// block the read.
 func Read(path string) ([]byte, error) {
 	file, err := osfile.OpenNoFollow(path)
 	if err != nil {

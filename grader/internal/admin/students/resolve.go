@@ -30,14 +30,14 @@ func (e *UnknownIDError) Error() string {
 	return fmt.Sprintf("no submission has the id %q; the ids include %q", e.ID, e.Known[:min(maxExampleIDs, len(e.Known))])
 }
 
-// Resolve returns the student whom a name means: an id, or else the name, address, login or file of exactly one student
-// or of a member of a group. A student may occur in all more than once, and the first occurrence is returned. The
-// error is an *UnknownIDError.
+// Resolve returns the student whom a name refers to. An id always wins. Otherwise the name must match exactly one
+// student, by the name, email address or login of that student or of a group member, or by the submission's file name.
+// If a student occurs in all more than once, Resolve returns the first occurrence. Any error is an *UnknownIDError.
 func Resolve(name string, all []Student) (Student, error) {
 	if at := Index(all, name); at >= 0 {
 		return all[at], nil
 	}
-	if at := slices.IndexFunc(all, func(s Student) bool { return wording.Visible(s.ID) == name }); at >= 0 { // as a list shows it
+	if at := slices.IndexFunc(all, func(s Student) bool { return wording.Visible(s.ID) == name }); at >= 0 { // the id as printed, with escapes
 		return all[at], nil
 	}
 	query := Words(name)
@@ -61,7 +61,8 @@ func Resolve(name string, all []Student) (Student, error) {
 	return Student{}, &UnknownIDError{name, labels(append(exact, near...)), known}
 }
 
-// isAgain reports whether s is another record of a student who came earlier in a list. Two submissions never are.
+// isAgain reports whether s describes the same student as an earlier element of a list. Two submissions with different
+// ids always count as different, even if they have the same author.
 func (s Student) isAgain(earlier Student) bool {
 	if s.ID == earlier.ID {
 		return true
@@ -69,8 +70,8 @@ func (s Student) isAgain(earlier Student) bool {
 	return s.IsAbsent() && (slices.Contains(s.Keys, earlier.ID) || slices.Contains(earlier.Keys, s.ID) || isSameStudent(s, earlier))
 }
 
-// ResolveList is like [Resolve] for the values of a flag. The command line splits them at commas, so it joins the parts
-// of a name such as "Lovelace, Ada".
+// ResolveList calls [Resolve] for each value of a flag. The command line splits the values at commas, so ResolveList
+// joins adjacent values again where they form one name, such as "Lovelace, Ada".
 func ResolveList(names []string, all []Student) ([]Student, error) {
 	var failure error
 	for parts := 1; parts <= min(len(names), maxNameParts); parts++ {
@@ -129,7 +130,7 @@ func labels(all []Student) []string {
 	return texts
 }
 
-// IsMemberName reports whether a name is that of one member of a group, and not the group's.
+// IsMemberName reports whether name refers to one member of the group s, rather than to the group as a whole.
 func (s Student) IsMemberName(name string) bool {
 	members := Student{Members: s.Members, Keys: s.Keys}
 	return len(s.Members) > 1 && name != s.ID && members.hasName(Words(name))

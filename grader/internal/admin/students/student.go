@@ -1,4 +1,5 @@
-// Package students identifies the students of a class: by what a user types, and from one run to the next.
+// Package students identifies the students of a class. It finds the student whom a name on the command line refers to,
+// and recognizes a student whose id has changed between two runs. It does no I/O.
 package students
 
 import (
@@ -13,7 +14,8 @@ import (
 // Member is one student of a group. Unknown fields are "".
 type Member struct{ ID, Name, Email string }
 
-// A Student is a submission as an output folder stores it, or a student without one. class.Entry documents the fields.
+// A Student describes a submission and its author, in the form that an output folder stores. It can also describe a
+// student who has no submission. See class.Entry for the meaning of the fields.
 type Student struct {
 	ID         string          `json:"id"`
 	SharedID   string          `json:"shared_id,omitempty"`
@@ -36,7 +38,7 @@ func (s Student) IsAbsent() bool { return s.Program == "" }
 // Person returns the student's id and name.
 func (s Student) Person() result.Person { return result.Person{ID: s.ID, Name: s.Name} }
 
-// Identity returns the student without the submission.
+// Identity returns a copy with only the fields that identify the student, and none that describe the submission.
 func (s Student) Identity() Student {
 	return Student{ID: s.ID, Name: s.Name, Members: s.Members, Email: s.Email, Keys: s.Keys}
 }
@@ -46,8 +48,8 @@ func Index(all []Student, id string) int {
 	return slices.IndexFunc(all, func(s Student) bool { return s.ID == id })
 }
 
-// WithSheet returns the student with the further names and the members that a grade sheet has. There, every member of a
-// group has the group's id.
+// WithSheet returns a copy of s that also has the names, logins and email addresses from its rows in a grade sheet. The
+// rows of a group all have the group's id, so several rows become the members if none are known yet.
 func (s Student) WithSheet(sheet []Student) Student {
 	var members []Member
 	for _, row := range sheet {
@@ -62,8 +64,8 @@ func (s Student) WithSheet(sheet []Student) Student {
 	return s
 }
 
-// OtherID is the id of a student without a submission if a submission has the student's first id. Moodle's groups
-// and participants, for example, are numbered independently.
+// OtherID returns the id to use for a student without a submission when someone else's submission already has the
+// student's id. This happens in Moodle, for example, which numbers groups and participants independently.
 func OtherID(id string) string { return "student-" + id }
 
 // JoinNames joins the members' names into one string, using the id or email address of a member who has
@@ -81,7 +83,8 @@ func JoinNames(members []Member) string {
 	return strings.Join(names, ", ")
 }
 
-// WithDistinctIDs returns gaps, which may be nil, with ids for the missing students that no submission has.
+// WithDistinctIDs returns gaps, in which each missing student whose id is also that of a submission gets the id from
+// [OtherID]. It does not modify gaps, which may be nil.
 func WithDistinctIDs(gaps *result.RosterGaps, all []Student) *result.RosterGaps {
 	isTaken := func(person result.Person) bool {
 		at := Index(all, person.ID)
@@ -100,8 +103,9 @@ func WithDistinctIDs(gaps *result.RosterGaps, all []Student) *result.RosterGaps 
 	return &distinct
 }
 
-// CurrentID returns the id of a student among those of a run. A student has the platform's id with a submission, and
-// the roster's id without one.
+// CurrentID returns the id that a student from an earlier run has among the present students. The id can change,
+// because a student has the roster's id until there is a submission, and the platform's id afterwards. If there is no
+// unique match, CurrentID returns the old id.
 func CurrentID(student Student, present []Student) string {
 	at := Index(present, student.ID)
 	takenByGroup := at >= 0 && len(present[at].Members) > 0 && len(student.Members) == 0 && len(student.Keys) > 0
@@ -115,8 +119,8 @@ func CurrentID(student Student, present []Student) string {
 	return same[0].ID
 }
 
-// isSameStudent reports whether two students share an id, login or address. A number counts only as the first of
-// the roster's ids, since the numbers of different columns can coincide.
+// isSameStudent reports whether a and b share an id, login or email address. Numeric ids are compared only if both are
+// the first key from the roster, because numbers from different columns can be equal by coincidence.
 func isSameStudent(a, b Student) bool {
 	if len(a.Members) > 1 || len(b.Members) > 1 {
 		return false
