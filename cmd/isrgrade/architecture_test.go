@@ -115,6 +115,10 @@ var mayImport = map[string][]string{
 	toolchainLib + "lang":      {"internal/driver", "internal/osfile", "internal/sourceedit", "internal/sourceline", toolchainLib + "failure", toolchainLib + "fileinfo", toolchainLib + "machine", toolchainLib + "workspace"},
 	toolchainLib + "refs":      {"internal/osfile", toolchainLib + "fileinfo", toolchainLib + "lang"},
 	toolchainLib + "recipe":    {"internal/osfile", "runner", toolchainLib + "failure", toolchainLib + "fileinfo", toolchainLib + "lang", toolchainLib + "machine", toolchainLib + "refs", toolchainLib + "workspace"},
+	toolchainLib + "toolcache": {"internal/osfile", "runner/internal/tempfolder", toolchainLib + "fileinfo", toolchainLib + "lang", toolchainLib + "machine", toolchainLib + "recipe", toolchainLib + "workspace"},
+	toolchainLib + "build":     {"internal/osfile", "internal/risk", "runner", toolchainLib + "failure", toolchainLib + "fileinfo", toolchainLib + "lang", toolchainLib + "machine", toolchainLib + "recipe", toolchainLib + "toolcache", toolchainLib + "workspace"},
+	toolchainLib + "course":    {"internal/osfile", "internal/risk", toolchainLib + "failure", toolchainLib + "fileinfo", toolchainLib + "lang", toolchainLib + "recipe", toolchainLib + "refs", toolchainLib + "workspace"},
+	toolchainLib + "programs":  {"internal/osfile", "internal/sourceline", "internal/toolfolder", toolchainLib + "course", toolchainLib + "fileinfo", toolchainLib + "lang", toolchainLib + "recipe", toolchainLib + "refs", toolchainLib + "workspace"},
 
 	"reference/produce":          {"reference", "reference/isr"},
 	"reference/produce/mistakes": {"reference", "reference/internal/steplist", "reference/isr", "reference/isr/mistakes", "reference/produce"},

@@ -82,7 +82,7 @@ func (p *preparer) withInterpretersOf(ctx context.Context, spec runner.Spec, scr
 			return runner.Spec{}, err
 		}
 		if found.Path != "" {
-			tools[name], spec = found, p.withTool(spec, found)
+			tools[name], spec = found, p.WithTool(spec, found)
 		}
 	}
 	if len(tools) > 0 {

@@ -56,7 +56,7 @@ func (p *preparer) prepareCommand(ctx context.Context, words []string) (Prepared
 		}
 	}
 	spec = withLinks(spec, workDir, linked)
-	spec.Read = fileinfo.MinimalPaths(append(spec.Read, p.options.AllowRead...))
+	spec.Read = fileinfo.MinimalPaths(append(spec.Read, p.AllowRead...))
 	return Prepared{Spec: spec, Language: "command", SHA256: workspace.HashCommand(words, items), ByHand: ShellCommands{Run: words}}, nil
 }
 
@@ -79,10 +79,10 @@ func (p *preparer) withCommandEnvironment(ctx context.Context, spec runner.Spec,
 			return spec, err
 		}
 		if runtime.Path != "" {
-			tools["companion"], spec = runtime, p.withTool(spec, runtime)
+			tools["companion"], spec = runtime, p.WithTool(spec, runtime)
 		}
 	}
-	spec = p.withTool(spec, found.WithRuntimeVariables(command))
+	spec = p.WithTool(spec, found.WithRuntimeVariables(command))
 	// Put npm in offline mode; otherwise npx would retry the network for a minute.
 	spec.Env = append(spec.Env, "PATH="+machine.SearchPath(tools), "npm_config_offline=true")
 	return spec, nil
@@ -130,7 +130,7 @@ func (p *preparer) withShebangInterpreter(ctx context.Context, spec runner.Spec,
 			Remedy: "install it, or name an interpreter on PATH, as in #!/usr/bin/env python3", Machine: known}
 	}
 	spec.Argv = append(append([]string{found.Path}, line[1:]...), spec.Argv...)
-	return p.withTool(spec, found), nil
+	return p.WithTool(spec, found), nil
 }
 
 // findInterpreter finds the tool that a shebang names, or returns the zero Tool. It tries, in order: a

@@ -11,9 +11,13 @@ import (
 	"isrgrade/internal/driver"
 	"isrgrade/internal/osfile"
 	"isrgrade/runner"
+	"isrgrade/runner/toolchain/internal/build"
 	"isrgrade/runner/toolchain/internal/failure"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/lang"
+	"isrgrade/runner/toolchain/internal/machine"
+	"isrgrade/runner/toolchain/internal/recipe"
+	"isrgrade/runner/toolchain/internal/workspace"
 )
 
 // Compiled is the outcome of [Compile]: a build, or the error that prevented it. A build may make several
@@ -25,6 +29,14 @@ type Compiled struct {
 	build      *buildState // nil for a command, and after an error
 	products   products
 	inputs     *buildInputs // nil if they cannot be changed
+}
+
+// buildState holds what is needed to run a program that was built, or to compile it again.
+type buildState struct {
+	preparer preparer
+	dir      workspace.Dir
+	recipe   recipe.Recipe           // the language, sources and flags of the actual build
+	tools    map[string]machine.Tool // keyed by role, the placeholder of a tool in commands, such as "cc" for {cc}
 }
 
 // products describes the executables or classes that a build made. It is the zero value for a language
@@ -139,15 +151,15 @@ func (b *buildState) findProducts() (products, error) {
 // submission's path.
 func (b *buildState) runSpec(ctx context.Context, product, subject string) (runner.Spec, error) {
 	p, w, l := &b.preparer, b.dir, b.recipe.Language
-	values := placeholders(w, b.recipe, b.tools)
+	values := build.Placeholders(w, b.recipe, b.tools)
 	if fileinfo.IsPath(product) { // an executable, not a class
 		product = filepath.Join(w.Root, product)
 	}
 	values["{product}"] = product
 	spec := runner.Spec{
-		Argv: expand(l.Run, values, nil),
-		Env:  replacePlaceholders(l.RunEnv, values),
-		Read: slices.Concat([]string{w.Src, w.Out}, b.recipe.ReadPaths, p.options.AllowRead),
+		Argv: build.Expand(l.Run, values, nil),
+		Env:  build.ReplacePlaceholders(l.RunEnv, values),
+		Read: slices.Concat([]string{w.Src, w.Out}, b.recipe.ReadPaths, p.AllowRead),
 	}
 	if err := w.CheckPathsStayInside(spec.Argv); err != nil {
 		return runner.Spec{}, err
@@ -157,7 +169,7 @@ func (b *buildState) runSpec(ctx context.Context, product, subject string) (runn
 		// Expose the tools that the command names by their role, as in {java}. A compiled program may also
 		// load the libraries of its C or C++ compiler, such as libstdc++.
 		if strings.Contains(l.Run, "{"+role+"}") || inBuildFolder && (role == "cc" || role == "cxx") {
-			spec = p.withTool(spec, b.tools[role])
+			spec = p.WithTool(spec, b.tools[role])
 		}
 	}
 	if !inBuildFolder {

@@ -1,125 +1,54 @@
 package toolchain
 
 import (
-	"bytes"
-	"encoding/json"
-	"errors"
-	"fmt"
-	"io"
-	"io/fs"
-	"os"
-	"path"
-	"path/filepath"
-	"strings"
-	"unicode"
+	"context"
 
-	"isrgrade/internal/osfile"
-	"isrgrade/runner/toolchain/internal/failure"
+	"isrgrade/internal/risk"
+	"isrgrade/runner/toolchain/internal/course"
+	"isrgrade/runner/toolchain/internal/recipe"
+	"isrgrade/runner/toolchain/internal/workspace"
 )
 
 // CourseManifest is the file that marks a folder of the course "Build Kafka".
-const CourseManifest = ".shipthatcode.json"
+const CourseManifest = course.ManifestName
 
-const (
-	maxManifestSize = 64 << 10
-	manifestExample = `{"language": "python", "entrypoint": "main.py"}`
-)
+// Course is the manifest of a course folder: the course's Name, and the Language and Entrypoint of the program. Its
+// fields are untrusted.
+type Course = course.Course
 
-// Course is the manifest of a course folder. Its fields are untrusted.
-type Course struct {
-	Name       string `json:"course"` // the course's identifier, such as "build-kafka"; may be empty
-	Language   string // the course's name for the language, such as "python" or "cpp"; may be empty
-	Entrypoint string // the main file, as a clean slash-separated path relative to the folder
-}
-
-// IsOther reports whether the manifest belongs to a course other than "Build Kafka". All courses of
-// that web site use the same manifest file.
-func (c Course) IsOther() bool { return c.Name != "" && c.Name != "build-kafka" }
-
-// OtherNote returns a one-line note for a student of another course.
-func (c Course) OtherNote() string {
-	return fmt.Sprintf(`The folder is for the course %.60q; isrgrade checks only the lesson on replication of "Build Kafka".`, c.Name)
-}
+// Risk is a reason for which the course "Build Kafka" may reject a program. docs/course.md lists the ids.
+type Risk = risk.Risk
 
 // ReadCourse reads the course manifest in folder. The result found reports whether a manifest exists,
 // valid or not. If the manifest is invalid, or its entry point is not a file in the folder, the error
 // is a *UsageError.
-func ReadCourse(folder string) (course Course, found bool, err error) {
-	manifest := filepath.Join(folder, CourseManifest)
-	info, err := os.Lstat(manifest)
-	if err != nil {
-		return Course{}, false, nil
-	}
-	if !info.Mode().IsRegular() {
-		return Course{}, true, badManifest(folder, "is not a regular file", "replace it with a file such as "+manifestExample)
-	}
-	content, err := readManifest(manifest)
-	if err != nil {
-		return Course{}, true, publicError(failure.Unreadable(manifest, err))
-	}
-	if course, err = parseManifest(folder, content); err != nil {
-		return Course{}, true, err
-	}
-	if err := checkEntrypoint(folder, course.Entrypoint); err != nil {
-		return Course{}, true, err
-	}
-	return course, true, nil
+func ReadCourse(folder string) (manifest Course, found bool, err error) {
+	manifest, found, err = course.Read(folder)
+	return manifest, found, publicError(err)
 }
 
-// readManifest reads at most maxManifestSize+1 bytes.
-func readManifest(name string) ([]byte, error) {
-	// The file may have been replaced by a pipe or a link since it was checked.
-	file, err := osfile.OpenNoFollow(name)
+// CourseFolder looks for a folder that contains the file [CourseManifest]. It tries path itself, and then descends as
+// long as there is only one subfolder, as in an unpacked archive. It does not read the manifest.
+func CourseFolder(path string) (folder string, found bool) { return course.Folder(path) }
+
+// CourseAround returns the nearest course folder that holds path, or "". The result is relative if path is.
+func CourseAround(path string) string { return course.Around(path) }
+
+// buildsAlone reports whether the main file of r builds in an empty folder.
+func (p *preparer) buildsAlone(ctx context.Context, main string, r recipe.Recipe) bool {
+	w, err := p.NewDir(ctx)
 	if err != nil {
-		return nil, err
+		return false
 	}
-	defer file.Close()
-	return io.ReadAll(io.LimitReader(file, maxManifestSize+1))
-}
-
-func parseManifest(folder string, content []byte) (Course, error) {
-	if len(content) > maxManifestSize {
-		return Course{}, badManifest(folder, fmt.Sprintf("is larger than %d KiB", maxManifestSize>>10), "restore it; it should read like "+manifestExample)
-	}
-	var course Course
-	if err := json.Unmarshal(bytes.TrimPrefix(content, []byte("\ufeff")), &course); err != nil {
-		return Course{}, badManifest(folder, "is not a JSON object with a language and an entry point", "restore it; it should read like "+manifestExample)
-	}
-	if course.Entrypoint == "" {
-		return Course{}, badManifest(folder, `has no "entrypoint"`, "name the program's file, as in "+manifestExample)
-	}
-	if strings.ContainsFunc(course.Entrypoint, func(r rune) bool { return !unicode.IsGraphic(r) }) {
-		return Course{}, badManifest(folder, fmt.Sprintf("names the entry point %.100q, which has a control character", course.Entrypoint),
-			"use a plain file name, as in "+manifestExample)
-	}
-	if !filepath.IsLocal(course.Entrypoint) {
-		return Course{}, badManifest(folder, fmt.Sprintf("names the entry point %.100q, which is outside the folder", course.Entrypoint),
-			"name a file in the folder, as in "+manifestExample)
-	}
-	course.Entrypoint = path.Clean(course.Entrypoint)
-	return course, nil
-}
-
-// checkEntrypoint returns an error unless name is a regular file inside folder, after following
-// links.
-func checkEntrypoint(folder, name string) error {
-	root, err := os.OpenRoot(folder)
+	defer func() { _ = w.Temp.Remove() }() // if this fails, a later build removes the leftover files
+	item, err := workspace.CopyFile(main, w.Src)
 	if err != nil {
-		return publicError(failure.Unreadable(folder, err))
+		return false
 	}
-	defer root.Close()
-	info, err := root.Stat(name)
-	if errors.Is(err, fs.ErrPermission) {
-		return publicError(failure.Unreadable(folder, err))
+	r.Sources = []string{item.Path}
+	built, err := p.build(ctx, w, r, main, &Prepared{})
+	if err == nil {
+		_, err = built.findProducts()
 	}
-	if err != nil || !info.Mode().IsRegular() {
-		return badManifest(folder, fmt.Sprintf("names the entry point %.100q, which is not a file in the folder", name),
-			`save the program under that name, or correct "entrypoint"`)
-	}
-	return nil
-}
-
-// badManifest returns the error for an invalid manifest. Inside is its path relative to the submission.
-func badManifest(folder, what, remedy string) error {
-	return &UsageError{Subject: filepath.Join(folder, CourseManifest), Inside: CourseManifest, What: what, Remedy: remedy}
+	return err == nil
 }

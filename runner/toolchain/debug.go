@@ -11,6 +11,7 @@ import (
 
 	"isrgrade/internal/sourceline"
 	"isrgrade/runner"
+	"isrgrade/runner/toolchain/internal/build"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/lang"
 )
@@ -102,16 +103,16 @@ func (p Prepared) Warnings(ctx context.Context, r runner.Runner, out string) ([]
 
 // buildInto runs command in place of the program's usual build command. The placeholder {out} stands for
 // the folder out.
-func (b buildState) buildInto(ctx context.Context, r runner.Runner, out, command string) (Build, error) {
-	b.preparer.runner = r
+func (b buildState) buildInto(ctx context.Context, r runner.Runner, out, command string) (build.Stats, error) {
+	b.preparer.Runner = r
 	b.dir.Out, b.dir.Cache = out, out
 	b.recipe.Language.Build = strings.Replace(command, "{standard}", b.recipe.Standard, 1)
-	return b.preparer.compile(ctx, b.dir, b.recipe, b.tools)
+	return b.preparer.Compile(ctx, b.dir, b.recipe, b.tools)
 }
 
 // specIn returns how to run the executable that was rebuilt in the folder out.
 func (p Prepared) specIn(out string) runner.Spec {
-	spec, executable := p.Spec, placeholders(p.build.dir, p.build.recipe, nil)["{program}"]
+	spec, executable := p.Spec, build.Placeholders(p.build.dir, p.build.recipe, nil)["{program}"]
 	spec.Argv, spec.Read = slices.Clone(spec.Argv), append(slices.Clone(spec.Read), out)
 	if at := slices.Index(spec.Argv, executable); at >= 0 {
 		spec.Argv[at] = filepath.Join(out, filepath.Base(executable))

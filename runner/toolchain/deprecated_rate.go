@@ -56,19 +56,19 @@ func bestRated(count int, rate func(int) (Rating, error)) (int, error) {
 // one if all are rated [Unrelated], or if the default program does not compile. The student should then
 // see that compile error, rather than a grade for what may be an older version of the solution.
 func prepareBestProgram(ctx context.Context, r runner.Runner, submission Submission, options Options) (Prepared, error) {
-	var programs []Program
+	var found []Program
 	if folder, err := filepath.Abs(submission.Path); err == nil && submission.Program == nil && fileinfo.IsFolder(submission.Path) {
-		programs = Programs(folder)
+		found = Programs(folder)
 	}
-	if len(programs) < 2 {
+	if len(found) < 2 {
 		return prepareBestProduct(ctx, r, submission, options)
 	}
 	defaultFails := false
-	best, err := bestRated(len(programs), func(i int) (Rating, error) {
-		submission.Program = &programs[i]
+	best, err := bestRated(len(found), func(i int) (Rating, error) {
+		submission.Program = &found[i]
 		prepared, err := prepareBestProduct(ctx, r, submission, options)
 		if err != nil {
-			defaultFails = defaultFails || programs[i].Default && errors.As(err, new(*CompileError))
+			defaultFails = defaultFails || found[i].Default && errors.As(err, new(*CompileError))
 			return Unrelated, err
 		}
 		defer prepared.Close()
@@ -80,14 +80,14 @@ func prepareBestProgram(ctx context.Context, r runner.Runner, submission Submiss
 	if defaultFails || best < 0 {
 		best = 0
 	}
-	submission.Program = &programs[best]
+	submission.Program = &found[best]
 	prepared, err := prepareBestProduct(ctx, r, submission, options)
 	if prepared.Main != "" { // Main and Unused already say what was chosen and what was not
 		return prepared, err
 	}
-	for i, other := range programs {
+	for i, other := range found {
 		if i != best && !other.Minor { // a minor program is a test or a module
-			prepared.Main, prepared.Unused = programs[best].Name, append(prepared.Unused, other.Name)
+			prepared.Main, prepared.Unused = found[best].Name, append(prepared.Unused, other.Name)
 		}
 	}
 	return prepared, err

@@ -13,6 +13,7 @@ import (
 	"isrgrade/internal/driver"
 	"isrgrade/internal/sourceedit"
 	"isrgrade/runner"
+	"isrgrade/runner/toolchain/internal/build"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/lang"
 	"isrgrade/runner/toolchain/internal/refs"
@@ -82,7 +83,7 @@ type Copy struct {
 // Copy copies the program into a new build folder. The program must have sources to edit.
 func (p Prepared) Copy(ctx context.Context) (*Copy, error) {
 	old := p.build.dir
-	w, err := p.build.preparer.newBuildDir(ctx)
+	w, err := p.build.preparer.NewDir(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -94,7 +95,7 @@ func (p Prepared) Copy(ctx context.Context) (*Copy, error) {
 		_ = os.Symlink(filepath.Join(old.Src, "node_modules"), filepath.Join(w.Src, "node_modules"))
 	}
 	relocate := func(words []string) []string {
-		return replacePlaceholders(words, map[string]string{old.Root: w.Root})
+		return build.ReplacePlaceholders(words, map[string]string{old.Root: w.Root})
 	}
 	w.ProgramDir = relocate([]string{old.ProgramDir})[0]
 	c := &Copy{Spec: p.Spec, Launch: p.Launch, buildState: *p.build}
@@ -119,13 +120,13 @@ func (c *Copy) Build(ctx context.Context, r runner.Runner, files map[string]stri
 		}
 	}
 	b := c.buildState
-	if b.preparer.runner = r; b.recipe.Language.Build == "" {
+	if b.preparer.Runner = r; b.recipe.Language.Build == "" {
 		return nil
 	}
 	if quick {
 		b.recipe.Language.Build = strings.NewReplacer(b.recipe.Language.Diagnostics.QuickBuildReplacements...).Replace(b.recipe.Language.Build)
 	}
-	_, err = b.preparer.compile(ctx, b.dir, b.recipe, b.tools)
+	_, err = b.preparer.Compile(ctx, b.dir, b.recipe, b.tools)
 	return publicError(err)
 }
 

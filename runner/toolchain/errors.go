@@ -1,15 +1,8 @@
 package toolchain
 
 import (
-	"fmt"
-	"regexp"
-	"slices"
-	"strconv"
-	"strings"
-
-	"isrgrade/runner"
+	"isrgrade/runner/toolchain/internal/build"
 	"isrgrade/runner/toolchain/internal/failure"
-	"isrgrade/runner/toolchain/internal/lang"
 )
 
 // UsageError reports that a submission cannot be turned into a program on this machine: a file is
@@ -41,103 +34,6 @@ func publicError(err error) error {
 // then gets the verdict judge_error, which means that it could not be graded.
 type MachineError = failure.MachineError
 
-// CompileError reports that the compiler, or an interpreter's syntax check, rejected the program or
-// reached a limit.
-type CompileError struct {
-	Language string
-	Command  []string // the step that failed
-	Output   []byte   // its output, which is untrusted
-	Outcome  runner.Outcome
-	Limits   runner.Limits // the limits under which the step ran
-	Version  string        // the compiler's version; may be empty
-	Unused   []string      // if the link failed, the sources in C and C++ that were left out
-}
-
-// offlineNote is shown with a failed build whose output mentions the network.
-const offlineNote = "Builds run without network: libraries must be part of what is handed in."
-
-// networkPhrases are phrases, in lower case, that tools print when a download fails. The bare words
-// "fetch" and "offline" are not listed, because compiler errors quote the student's source, which
-// often contains them.
-var networkPhrases = []string{
-	"goproxy", "missing go.sum entry", "no required module provides", // go
-	"--offline", "no matching package named", "failed to download", // cargo
-	"offline mode", "could not resolve dependencies", "unknown host", "could not transfer artifact", // maven
-	"could not resolve all", "could not get resource", "could not resolve plugin artifact", // gradle
-	"enotfound", "eai_again", "enotcached", // npm
-	"no matching distribution found", "failed to establish a new connection", // pip
-	"unable to load the service index", "no packages exist with this id in source", // nuget
-	"could not resolve host", "could not resolve proxy", // curl, git
-	"name resolution", "name or service not known", "unknownhostexception",
-	"network is unreachable", "connection refused",
-}
-
-// Note returns a hint if the build failed for lack of a network or perhaps of a source, or "".
-func (e *CompileError) Note() string {
-	if len(e.Unused) > 0 {
-		return "The build did not use " + failure.QuoteList(e.Unused) + ". It leaves out tests, backups, other languages and files with a main function. If the program needs one of them, add a Makefile."
-	}
-	output := strings.ToLower(string(e.Output))
-	for _, words := range networkPhrases {
-		if strings.Contains(output, words) {
-			return strings.TrimSpace(offlineNote + " " + lang.Named(e.Language).VendoringAdvice)
-		}
-	}
-	return ""
-}
-
-// CourseNote returns a hint if the hosted grader of the course "Build Kafka" has a newer version of the language
-// than the one that rejected the program, or "".
-func (e *CompileError) CourseNote() string {
-	hosted := lang.Named(e.Language).HostedVersion
-	local := versionNumbers(e.Version)
-	if e.Outcome.Ending != runner.Exited || len(local) == 0 || slices.Compare(local, versionNumbers(hosted)) >= 0 {
-		return ""
-	}
-	return fmt.Sprintf("The course has %s %s, which accepts some code that this version rejects.", e.Language, hosted)
-}
-
-// versionNumbers returns the parts of the first version in a text, such as 3, 11 and 2 for "Python 3.11.2".
-func versionNumbers(text string) []int {
-	var numbers []int
-	version := regexp.MustCompile(`\d+(\.\d+)*`).FindString(text)
-	for part := range strings.SplitSeq(version, ".") {
-		if number, err := strconv.Atoi(part); err == nil {
-			numbers = append(numbers, number)
-		}
-	}
-	return numbers
-}
-
-func (e *CompileError) Error() string {
-	return fmt.Sprintf("%s: %s", strings.Join(e.Command, " "), e.Reason())
-}
-
-// Reason describes how the failed step ended, including any limit that it reached.
-func (e *CompileError) Reason() string {
-	switch e.Outcome.Ending {
-	case runner.Exited:
-		return fmt.Sprintf("ended with exit code %d", e.Outcome.ExitCode)
-	case runner.Signaled:
-		return "was ended by " + e.Outcome.Signal
-	}
-	return "was stopped at the limit of " + e.limit()
-}
-
-func (e *CompileError) limit() string {
-	switch e.Outcome.Ending {
-	case runner.WallLimit:
-		return e.Limits.Wall.String()
-	case runner.CPULimit:
-		return e.Limits.CPU.String() + " of processor time"
-	case runner.MemoryLimit:
-		return fmt.Sprintf("%d MiB of memory", e.Limits.Memory>>20)
-	case runner.OutputLimit:
-		return fmt.Sprintf("%d KiB of output", e.Limits.Stdout>>10)
-	case runner.ProcessLimit:
-		return fmt.Sprintf("%d processes", e.Limits.Processes)
-	case runner.ScratchLimit:
-		return fmt.Sprintf("%d MiB of files", e.Limits.Scratch>>20)
-	}
-	return e.Outcome.Ending.String()
-}
+// CompileError reports that the compiler, or an interpreter's syntax check, rejected the program or reached a limit. It
+// has the Command that failed and its Output, which is untrusted. Its method Reason says how the command ended.
+type CompileError = build.CompileError

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"isrgrade/runner"
+	"isrgrade/runner/toolchain/internal/build"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/recipe"
 	"isrgrade/runner/toolchain/internal/workspace"
@@ -34,17 +35,17 @@ func manualCommands(w workspace.Dir, r recipe.Recipe, spec runner.Spec, args []s
 		if !fileinfo.IsFile(original) { // the source is a Go package, or its copy was renamed
 			return ShellCommands{}
 		}
-		sources = append(sources, asArgument(original))
+		sources = append(sources, fileinfo.AsArgument(original))
 	}
 	values := map[string]string{
 		"{main}":    sources[0],
 		"{./main}":  asCommand(sources[0]),
-		"{folder}":  asArgument(folder),
+		"{folder}":  fileinfo.AsArgument(folder),
 		"{stem}":    strings.TrimSuffix(sources[0], filepath.Ext(sources[0])),
 		"{program}": asCommand(strings.TrimSuffix(sources[0], filepath.Ext(sources[0]))),
 		"{product}": spec.Argv[len(spec.Argv)-1], // the Java class to run
 	}
-	commands := ShellCommands{Build: expand(l.ManualBuild, values, sources), Run: expand(l.ManualRun, values, sources)}
+	commands := ShellCommands{Build: build.Expand(l.ManualBuild, values, sources), Run: build.Expand(l.ManualRun, values, sources)}
 	commands.Build = append(commands.Build, r.IncludeFlags(folder)...)
 	if l.ManualRun == "{./main}" { // an executable, or a script in an unknown language
 		commands.Run = withInterpreter(commands.Run[0])
@@ -64,14 +65,6 @@ func withInterpreter(program string) []string {
 		return []string{program}
 	}
 	return append(fileinfo.Shebang(head), program)
-}
-
-// asArgument prefixes path with "./" if it would otherwise be read as a flag.
-func asArgument(path string) string {
-	if strings.HasPrefix(path, "-") {
-		return "./" + path
-	}
-	return path
 }
 
 // asCommand prefixes path with "./" if a shell would otherwise look it up in PATH.

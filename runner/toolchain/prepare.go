@@ -11,17 +11,19 @@ import (
 	"isrgrade/internal/debuglog"
 	"isrgrade/runner"
 	"isrgrade/runner/internal/removal"
+	"isrgrade/runner/toolchain/internal/build"
+	"isrgrade/runner/toolchain/internal/course"
 	"isrgrade/runner/toolchain/internal/failure"
 	"isrgrade/runner/toolchain/internal/lang"
+	"isrgrade/runner/toolchain/internal/programs"
 	"isrgrade/runner/toolchain/internal/recipe"
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
 // preparer holds the settings of one call of [Compile].
 type preparer struct {
-	runner  runner.Runner
-	tools   *Tools
-	options Options
+	build.Builder
+	tools *Tools
 }
 
 // Prepare copies and compiles a submission, using r for the build, and returns how to run it.
@@ -44,7 +46,9 @@ func Prepare(ctx context.Context, r runner.Runner, submission Submission, option
 // classes) of a build. It copies and compiles a submission. Any error is returned by [Compiled.Prepare]. The
 // caller must close the result.
 func Compile(ctx context.Context, r runner.Runner, submission Submission, options Options) Compiled {
-	p := preparer{runner: r, tools: options.Tools, options: options}
+	p := preparer{tools: options.Tools, Builder: build.Builder{
+		Runner: r, BuildRoot: options.BuildRoot, CacheRoot: options.CacheRoot, Limits: options.Limits, Local: options.Local, Progress: options.Progress,
+	}}
 	defer debuglog.Phase(ctx, "prepare")()
 	if program, ok := tsxProgram(submission.Command); ok && submission.Path == "" {
 		submission = program
@@ -55,8 +59,9 @@ func Compile(ctx context.Context, r runner.Runner, submission Submission, option
 	case p.tools == nil:
 		p.tools = NewTools(os.Getenv("PATH"))
 	}
+	p.Finder, p.GoLibraryLock = p.tools.finder, &p.tools.goCacheMu
 	var err error
-	p.options.AllowRead, err = absolutePaths(options.AllowRead)
+	p.AllowRead, err = absolutePaths(options.AllowRead)
 	switch {
 	case err != nil:
 		return Compiled{err: err}
@@ -64,7 +69,8 @@ func Compile(ctx context.Context, r runner.Runner, submission Submission, option
 		return Compiled{err: &failure.UsageError{Subject: submission.Path, What: "there is a program and a command", Remedy: "give one of them"}}
 	case len(submission.Command) > 0:
 		prepared, err := p.prepareCommand(ctx, submission.Command)
-		p.findCommandCourseRisks(submission.Command).addTo(&prepared)
+		check := course.ExamineCommand(submission.Command, p.Local)
+		prepared.InCourse, prepared.Risks = check.InCourse, check.Risks(nil)
 		return Compiled{common: prepared, err: err}
 	case submission.Path == "":
 		return Compiled{err: &failure.UsageError{Subject: "check", What: "there is nothing to check", Remedy: "name a program, a source file or a folder"}}
@@ -74,7 +80,7 @@ func Compile(ctx context.Context, r runner.Runner, submission Submission, option
 
 // compilePath compiles a submission that is a file or a folder.
 func (p *preparer) compilePath(ctx context.Context, submission Submission) Compiled {
-	p.tools.removeLeftovers(p.options.BuildRoot)
+	p.tools.removeLeftovers(p.BuildRoot)
 	absolute, err := filepath.Abs(submission.Path)
 	if err != nil {
 		return Compiled{err: fmt.Errorf("finding the current directory: %w", err)}
@@ -93,17 +99,17 @@ func (p *preparer) compilePath(ctx context.Context, submission Submission) Compi
 		}
 		return r, digest, err
 	}
-	switch course, isCourse := CourseFolder(submission.Path); {
+	switch courseFolder, isCourse := course.Folder(submission.Path); {
 	case submission.Program != nil && !submission.Program.Default: // the caller chose another program of the folder
 		copyTo = func(w *workspace.Dir) (recipe.Recipe, string, error) {
-			return submission.Program.copyTo(w, submission.Path, sourceChoice{})
+			return programs.Program(*submission.Program).CopyTo(w, submission.Path, programs.SourceChoice{})
 		}
 	case isCourse:
-		if entry, ok := entryBesideManifest(course); ok && p.options.Local { // treat the folder as its main file
+		if entry, ok := course.EntryBesideManifest(courseFolder); ok && p.Local { // treat the folder as its main file
 			submission.Path = entry
 			return p.compilePath(ctx, submission)
 		}
-		copyTo = func(w *workspace.Dir) (recipe.Recipe, string, error) { return copyCourse(*w, course) }
+		copyTo = func(w *workspace.Dir) (recipe.Recipe, string, error) { return course.Copy(*w, courseFolder) }
 	}
 	compiled := p.copyAndBuild(ctx, submission, copyTo)
 	if submission.Program != nil {
@@ -120,12 +126,12 @@ func (p *preparer) compileFile(ctx context.Context, submission Submission, file 
 	var l lang.Language
 	compiled := p.copyAndBuild(ctx, submission, func(w *workspace.Dir) (recipe.Recipe, string, error) {
 		r, digest, err := copyFile(w, submission.Path, file)
-		if l = r.Language; err != nil || !p.options.Local {
+		if l = r.Language; err != nil || !p.Local {
 			return r, digest, err
 		}
 		return recipe.WithReferences(w, r, digest, file)
 	})
-	if p.options.Local && errors.As(compiled.err, new(*CompileError)) {
+	if p.Local && errors.As(compiled.err, new(*CompileError)) {
 		if copyTo, ok := recipe.WithSiblings(file, l); ok {
 			return p.copyAndBuild(ctx, submission, copyTo)
 		}
@@ -135,23 +141,22 @@ func (p *preparer) compileFile(ctx context.Context, submission Submission, file 
 
 // copyAndBuild builds one program in a new build folder, which it removes after an error.
 func (p *preparer) copyAndBuild(ctx context.Context, submission Submission, copyTo recipe.CopyFunc) Compiled {
-	w, err := p.newBuildDir(ctx)
+	w, err := p.NewDir(ctx)
 	if err != nil {
 		return Compiled{err: err}
 	}
 	r, digest, err := copyTo(&w)
 	if program := submission.Program; err == nil && program != nil && !program.Prebuilt { // it must not use binaries that were handed in
-		err = removeBuildOutput(w.Src)
+		err = programs.RemoveBuildOutput(w.Src)
 	}
 	c := Compiled{submission: submission, inputs: inputsOf(w, r)}
 	if err == nil {
 		// Find the reasons why the course "Build Kafka" might reject the program.
-		check := p.findCourseRisks(w, r, submission.Path)
+		check := course.Examine(w, r, submission.Path, p.Local)
 		if err = p.buildCopy(ctx, w, r, &c); err == nil {
-			p.confirmOtherFiles(ctx, &check, r)
+			check.ConfirmOtherFiles(r, func(main string) bool { return p.buildsAlone(ctx, main, r) })
 		}
-		check.addTo(&c.common)
-		c.common.SHA256 = digest
+		c.common.InCourse, c.common.Risks, c.common.SHA256 = check.InCourse, check.Risks(c.common.Risks), digest
 	}
 	// A failure to clean up does not change the result.
 	if err != nil {
@@ -174,7 +179,7 @@ func (p *preparer) buildCopy(ctx context.Context, w workspace.Dir, r recipe.Reci
 			return err
 		}
 	}
-	r, notes, err := r.WithoutSanitizers(w, p.runner.Confinement().Level)
+	r, notes, err := r.WithoutSanitizers(w, p.Runner.Confinement().Level)
 	if err != nil {
 		return err
 	}
@@ -192,6 +197,16 @@ func (p *preparer) buildCopy(ctx context.Context, w workspace.Dir, r recipe.Reci
 	return err
 }
 
+// build compiles the program in w, and adds the statistics and the risks of that to prepared.
+func (p *preparer) build(ctx context.Context, w workspace.Dir, r recipe.Recipe, subject string, prepared *Prepared) (*buildState, error) {
+	built, err := p.Build(ctx, w, r, subject)
+	prepared.Build, prepared.Risks = Build(built.Stats), built.Risks
+	if err != nil {
+		return nil, err
+	}
+	return &buildState{preparer: *p, dir: w, recipe: built.Recipe, tools: built.Tools}, nil
+}
+
 // copyFile copies a single file, and returns its recipe (how to build it) and digest. Errors name the
 // subject, the path as the user gave it.
 func copyFile(w *workspace.Dir, subject, absolute string) (recipe.Recipe, string, error) {
@@ -199,7 +214,7 @@ func copyFile(w *workspace.Dir, subject, absolute string) (recipe.Recipe, string
 	if err != nil {
 		return recipe.Recipe{}, "", err
 	}
-	r, isEntry, err := recognizeEntryPoint(*w, absolute)
+	r, isEntry, err := course.RecognizeEntryPoint(*w, absolute)
 	if !isEntry {
 		r, err = recipe.RecognizeFile(*w, subject, item.Path)
 	}

@@ -2,18 +2,16 @@ package toolchain
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"path"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
-	"unicode"
 
-	"isrgrade/runner"
+	"isrgrade/runner/toolchain/internal/build"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/lang"
+	"isrgrade/runner/toolchain/internal/programs"
 	"isrgrade/runner/toolchain/internal/recipe"
 	"isrgrade/runner/toolchain/internal/workspace"
 )
@@ -22,18 +20,18 @@ import (
 // modules and headers of all folders. Then it builds the main file with the sources that it uses, twice without those
 // that the compiler rejects, and at last alone. If all fail, it returns the build with the most sources.
 func (p *preparer) rebuild(ctx context.Context, submission Submission, failed Compiled) Compiled {
-	program := Program{Name: submission.Program.Name}
+	program := programs.Program{Name: submission.Program.Name}
 	if main := path.Join(path.Dir(program.Name), "main.go"); path.Base(program.Name) == "go.mod" && fileinfo.IsFile(filepath.Join(submission.Path, main)) {
 		program.Name = main
 	}
 	l, _ := lang.OfFile(fileinfo.WithoutBackupSuffix(program.Name))
-	if !l.CompileTogether || rejection(failed.err) == nil || failed.inputs == nil {
+	if !l.CompileTogether || build.Rejection(failed.err) == nil || failed.inputs == nil {
 		return failed
 	}
 	builds := []Compiled{failed}
-	build := func(choose sourceChoice) Compiled {
+	try := func(choose programs.SourceChoice) Compiled {
 		compiled := p.buildUnlessTried(ctx, submission, builds, func(w *workspace.Dir) (recipe.Recipe, string, error) {
-			return program.copyTo(w, submission.Path, choose)
+			return program.CopyTo(w, submission.Path, choose)
 		})
 		if compiled.err == nil {
 			compiled.common.Notes = append(compiled.common.Notes, compiled.inputs.notesAfter(*failed.inputs)...)
@@ -42,31 +40,31 @@ func (p *preparer) rebuild(ctx context.Context, submission Submission, failed Co
 		return compiled
 	}
 	if l.HasHeaders() {
-		if failed = build(sourceChoice{allModules: true}); rejection(failed.err) == nil {
+		if failed = try(programs.SourceChoice{AllModules: true}); build.Rejection(failed.err) == nil {
 			return failed
 		}
 	}
 	const maxRebuilds = 4
-	var choose sourceChoice
+	var choose programs.SourceChoice
 	for round := 1; round <= maxRebuilds; round++ {
-		choose.alone = round == maxRebuilds
-		compiled := build(choose)
+		choose.Alone = round == maxRebuilds
+		compiled := try(choose)
 		if compiled.err == nil {
 			return compiled
 		}
-		problem := rejection(compiled.err)
+		problem := build.Rejection(compiled.err)
 		if problem == nil || len(compiled.inputs.sources) == 1 {
 			break
 		}
-		blamed := problem.blamed(compiled.inputs.sources[1:])
-		if problem.isInMainOrItsModule(blamed, filepath.Join(submission.Path, program.Name)) {
+		blamed := build.Blamed(problem, compiled.inputs.sources[1:])
+		if build.IsInMainOrItsModule(problem, blamed, filepath.Join(submission.Path, program.Name)) {
 			break
 		}
 		if len(blamed) == 0 {
 			blamed = compiled.inputs.sources[1:]
 		}
 		for _, name := range blamed {
-			choose.rejected = append(choose.rejected, path.Join(compiled.inputs.folder, name))
+			choose.Rejected = append(choose.Rejected, path.Join(compiled.inputs.folder, name))
 		}
 	}
 	return failed
@@ -119,58 +117,14 @@ func (p *preparer) buildUnlessTried(ctx context.Context, submission Submission, 
 	return compiled
 }
 
-// missingSymbol matches the message of a linker that lacks a definition.
-var missingSymbol = regexp.MustCompile(`undefined reference to|[Uu]ndefined symbol`)
-
 // recordUnusedSources adds to the error of a build that failed to link the sources of the folder that it left out.
 func (c Compiled) recordUnusedSources(folder string) {
-	problem := rejection(c.err)
-	if problem == nil || c.inputs == nil || len(c.inputs.sources) == 0 || !missingSymbol.Match(problem.Output) {
+	problem := build.Rejection(c.err)
+	if problem == nil || c.inputs == nil || len(c.inputs.sources) == 0 || !build.LacksDefinition(c.err) {
 		return
 	}
-	problem.Unused = slices.DeleteFunc(searchFolder(folder).sources, func(name string) bool {
+	problem.Unused = slices.DeleteFunc(programs.AllSources(folder), func(name string) bool {
 		l, _ := lang.OfFile(name)
 		return !l.HasHeaders() || slices.Contains(c.inputs.sources, fileinfo.Relative(c.inputs.folder, name))
 	})
-}
-
-// rejection returns err if it says that a compiler rejected a program, and not that it reached a limit.
-func rejection(err error) *CompileError {
-	if failed, ok := errors.AsType[*CompileError](err); ok && failed.Outcome.Ending == runner.Exited {
-		return failed
-	}
-	return nil
-}
-
-// errorLine matches a line in which a compiler or a linker states an error. Indented lines only explain one.
-var errorLine = regexp.MustCompile(`(?m)^(?:\S.*)?(?:\berror\b|undefined reference|multiple definition|\.go[:)]).*`)
-
-// blamed returns the sources that the errors name.
-func (e *CompileError) blamed(sources []string) []string {
-	lines := strings.Join(errorLine.FindAllString(string(e.Output), -1), "\n")
-	return slices.DeleteFunc(slices.Clone(sources), func(name string) bool {
-		name = regexp.QuoteMeta(strings.ToValidUTF8(name, "\ufffd"))
-		return !regexp.MustCompile(`(?m)(?:^|[ (])(?:\./)?` + name + `[:)]`).MatchString(lines)
-	})
-}
-
-// clash matches the errors that arise only from building sources together.
-var clash = regexp.MustCompile(`multiple definition|redeclared|already declared|duplicate|conflicting|already contains|found packages|undefined reference to|[Uu]ndefined symbol`)
-
-// isInMainOrItsModule reports whether the errors are the student's to fix, whatever else is left out: they are in none of
-// the other sources, or in one whose header or class the file main names.
-func (e *CompileError) isInMainOrItsModule(blamed []string, main string) bool {
-	text := fileinfo.TextOf(main)
-	isNamed := func(source string) bool {
-		stem := fileinfo.Stem(source)
-		isClassName := stem != strings.ToLower(stem)
-		return strings.Contains(text, "/"+stem+".h") || strings.Contains(text, `"`+stem+".h") || isClassName && mentions(text, stem)
-	}
-	return !clash.Match(e.Output) && (len(blamed) == 0 || slices.ContainsFunc(blamed, isNamed))
-}
-
-// mentions reports whether a word occurs in a text, and not just as a part of another.
-func mentions(text, word string) bool {
-	isSeparator := func(r rune) bool { return r != '_' && !unicode.IsLetter(r) && !unicode.IsDigit(r) }
-	return slices.Contains(strings.FieldsFunc(text, isSeparator), word)
 }

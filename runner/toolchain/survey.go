@@ -9,6 +9,7 @@ import (
 	"isrgrade/runner/toolchain/internal/lang"
 	"isrgrade/runner/toolchain/internal/machine"
 	"isrgrade/runner/toolchain/internal/recipe"
+	"isrgrade/runner/toolchain/internal/toolcache"
 )
 
 // Finding says whether the tools of one language are installed. [Tools.Survey] returns one for each
@@ -20,12 +21,23 @@ type Finding struct {
 	Missing  string      // what is missing and what to do; empty when Found
 }
 
-// FoundTool is a compiler or interpreter, with its real path and the first line of its version.
-type FoundTool struct {
-	Name    string
-	Path    string
-	Version string
+// FoundTool is a compiler or interpreter: its Name, its real Path, and the first line of its Version.
+type FoundTool = toolcache.FoundTool
+
+// VersionCache caches the versions of tools between runs of isrgrade, so that [Tools.Survey] need not start every
+// compiler and interpreter. [Prepare] always asks the tools themselves.
+type VersionCache toolcache.Versions
+
+// OpenVersionCache reads the cache in file, or returns an empty one if it cannot. If file is "", the
+// cache is never saved.
+func OpenVersionCache(file string) *VersionCache {
+	return (*VersionCache)(toolcache.OpenVersions(file))
 }
+
+// Save writes the cache if it has changed.
+func (m *VersionCache) Save() error { return m.versions().Save() }
+
+func (m *VersionCache) versions() *toolcache.Versions { return (*toolcache.Versions)(m) }
 
 // Survey looks for the tools of every language, and for make. It runs each tool to learn its version,
 // unless the version is already in cache.
@@ -48,7 +60,7 @@ func (t *Tools) survey(ctx context.Context, cache *VersionCache, l lang.Language
 	resolved := map[string]machine.Tool{}
 	for _, n := range l.Needs {
 		candidates := t.finder.Candidates(n, resolved)
-		if known, found := cache.get(n, candidates); found {
+		if known, found := cache.versions().Get(n, candidates); found {
 			resolved[n.Role] = machine.Tool{Path: known.Path}
 			finding.Tools = append(finding.Tools, known)
 			continue
@@ -64,7 +76,7 @@ func (t *Tools) survey(ctx context.Context, cache *VersionCache, l lang.Language
 		}
 		resolved[n.Role] = found
 		described := FoundTool{Name: n.Role, Path: found.Path, Version: machine.VersionOf(ctx, found.Path, n.Version)}
-		cache.put(n, candidates, described)
+		cache.versions().Put(n, candidates, described)
 		finding.Tools = append(finding.Tools, described)
 	}
 	return finding, nil

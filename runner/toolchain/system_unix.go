@@ -2,13 +2,10 @@
 
 package toolchain
 
-import "isrgrade/runner"
-
-// commandInFolder returns a command that runs in folder. On Unix, all its output goes to standard error.
-func commandInFolder(folder string, words []string) runner.Spec {
-	const script = `cd "$1" && shift && exec "$@" 1>&2`
-	return runner.Spec{Argv: append([]string{"/bin/sh", "-c", script, "sh", folder}, words...)}
-}
+import (
+	"isrgrade/runner"
+	"isrgrade/runner/toolchain/internal/fileinfo"
+)
 
 // forThisSystem adapts commands to the user's shell; they are written for Unix.
 func (c ShellCommands) forThisSystem(*Tools) ShellCommands { return c }
@@ -18,7 +15,7 @@ func (c ShellCommands) forThisSystem(*Tools) ShellCommands { return c }
 func withLinksTo(spec runner.Spec, _ string, targets []string) runner.Spec {
 	script := "ln -sf"
 	for _, target := range targets {
-		script += " " + shellQuoted(target)
+		script += " " + fileinfo.ShellQuoted(target)
 	}
 	spec.Argv = append([]string{"/bin/sh", "-c", script + ` . && exec "$@"`, "sh"}, spec.Argv...)
 	return spec

@@ -1,6 +1,15 @@
 // Package toolchain turns a submission (an executable, a source file, a folder or an explicit
 // command) into a runner.Spec. It detects the language, copies the sources and compiles them once.
-// Start at Prepare; the table of languages is in internal/lang.
+//
+// A caller takes three steps. [Programs] finds the programs in a folder, [Program.Compare] orders them for the caller's
+// choice, and [Prepare] builds the chosen one. Each job has an internal package, and each of these imports only later ones:
+//
+//	programs   finds and ranks the programs of a folder
+//	course     has the rules and risks of a folder of the course "Build Kafka"
+//	build      runs a compiler in the sandbox
+//	toolcache  keeps the tools' versions and Go's compiled library
+//	recipe     recognizes a program, and prepares its copy
+//	lang       has the table of languages
 //
 // Students' code and compilers always run confined, through a runner.Runner. The machine's own tools
 // are also run outside the sandbox, but only to learn where they are installed (see [Tools]). A file
@@ -16,11 +25,11 @@ package toolchain
 
 import (
 	"context"
-	"time"
 
 	"isrgrade/internal/driver"
 	"isrgrade/runner"
 	"isrgrade/runner/internal/tempfolder"
+	"isrgrade/runner/toolchain/internal/build"
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
@@ -101,14 +110,9 @@ type Prepared struct {
 	build     *buildState // nil for a command
 }
 
-// Build summarizes a successful build. Steps is 0 if there was nothing to compile or check.
-type Build struct {
-	Steps   int
-	Wall    time.Duration
-	CPU     time.Duration
-	PeakRSS int64  // the peak resident memory of any step, in bytes
-	Output  []byte // warnings, as the compiler wrote them
-}
+// Build summarizes a successful build: its Steps, which are 0 if there was nothing to compile or check, its Wall and CPU
+// time, its PeakRSS in bytes, and the Output with the compiler's warnings.
+type Build build.Stats
 
 // Close removes the build folder; the Spec cannot be run afterwards.
 func (p Prepared) Close() error {
@@ -124,14 +128,4 @@ func NewTempFolder(parent, kind string) (*tempfolder.Folder, error) {
 
 // BuildLimits returns the default limits of one build step. They are higher than the limits for
 // running a student's program.
-func BuildLimits() runner.Limits {
-	return runner.Limits{
-		Wall:      60 * time.Second,
-		CPU:       60 * time.Second,
-		Memory:    2 << 30,
-		Stdout:    16 << 20,
-		Stderr:    1 << 20,
-		Scratch:   1 << 30,
-		Processes: 256,
-	}
-}
+func BuildLimits() runner.Limits { return build.DefaultLimits() }

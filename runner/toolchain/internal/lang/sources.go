@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"unicode"
 
 	"isrgrade/runner/toolchain/internal/fileinfo"
 )
@@ -119,4 +120,10 @@ func IsLoaded(name string, texts map[string]string) bool {
 		}
 	}
 	return false
+}
+
+// Mentions reports whether a word occurs in a text, and not just as a part of another.
+func Mentions(text, word string) bool {
+	isSeparator := func(r rune) bool { return r != '_' && !unicode.IsLetter(r) && !unicode.IsDigit(r) }
+	return slices.Contains(strings.FieldsFunc(text, isSeparator), word)
 }

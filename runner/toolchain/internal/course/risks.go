@@ -1,7 +1,6 @@
-package toolchain
+package course
 
 import (
-	"context"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -20,33 +19,29 @@ import (
 // This file finds the reasons why a program that works here may fail there: it is another file, or it needs
 // further files or libraries.
 
-// Risk is a reason for which the course "Build Kafka" may reject a program. docs/course.md lists the ids.
-type Risk = risk.Risk
-
-// courseCheck describes how a program differs from the entry point alone.
-type courseCheck struct {
-	inCourse       bool
+// Check describes how a program differs from the entry point alone.
+type Check struct {
+	InCourse       bool
 	entryPointRisk string   // why the program is not the entry point, or ""
 	main           string   // the path of the main file; "" if it is not known
 	otherFiles     []string // the other files that it uses, relative to the main file
 	libraries      []string
 }
 
-// findCourseRisks examines the program that r describes, which is copied to the build folder w but not yet
-// built. It looks for a course folder above the submission only if the submission is the user's own
-// (Options.Local).
-func (p *preparer) findCourseRisks(w workspace.Dir, r recipe.Recipe, path string) courseCheck {
-	if !r.IsCourseEntryPoint && !p.options.Local {
-		return courseCheck{}
+// Examine examines the program that r describes, which is copied to the build folder w but not yet
+// built. It looks for a course folder above the submission only if the submission is the user's own (local).
+func Examine(w workspace.Dir, r recipe.Recipe, path string, local bool) Check {
+	if !r.IsCourseEntryPoint && !local {
+		return Check{}
 	}
 	if r.IsCourseEntryPoint && fileinfo.IsFolder(path) {
 		path = r.OriginalDir
 	}
 	course, entry, found := enclosingCourse(path)
 	if !found {
-		return courseCheck{}
+		return Check{}
 	}
-	check := courseCheck{inCourse: true}
+	check := Check{InCourse: true}
 	if !r.IsCourseEntryPoint && !sameFile(path, entry) {
 		check.entryPointRisk = course.entryPointWarning(filepath.Base(path))
 	}
@@ -58,13 +53,13 @@ func (p *preparer) findCourseRisks(w workspace.Dir, r recipe.Recipe, path string
 	return check
 }
 
-// findCommandCourseRisks examines a command that the user runs in a course folder of their own.
-func (p *preparer) findCommandCourseRisks(command []string) courseCheck {
+// ExamineCommand examines a command that the user runs in a course folder of their own.
+func ExamineCommand(command []string, local bool) Check {
 	course, entry, found := enclosingCourse(".")
-	if !found || !p.options.Local {
-		return courseCheck{}
+	if !found || !local {
+		return Check{}
 	}
-	check := courseCheck{inCourse: true}
+	check := Check{InCourse: true}
 	if slices.ContainsFunc(command, func(word string) bool { return sameFile(word, entry) }) {
 		check.findDependencies(entry, refs.Anywhere)
 	} else if _, err := course.buildRecipe(); err == nil { // only for a language that isrgrade can build
@@ -76,12 +71,12 @@ func (p *preparer) findCommandCourseRisks(command []string) courseCheck {
 // enclosingCourse returns the manifest of the folder of "Build Kafka" that holds path, and the absolute path of
 // its entry point. The manifest is empty if it is invalid.
 func enclosingCourse(path string) (course Course, entry string, found bool) {
-	folder := CourseAround(path)
+	folder := Around(path)
 	if folder == "" {
 		return Course{}, "", false
 	}
-	course, _, _ = ReadCourse(folder)
-	entry, _ = filepath.Abs(filepath.Join(folder, course.Entrypoint)) // cannot fail: CourseAround did the same
+	course, _, _ = Read(folder)
+	entry, _ = filepath.Abs(filepath.Join(folder, course.Entrypoint)) // cannot fail: Around did the same
 	return course, entry, !course.IsOther()                           // IsOther: a course other than "Build Kafka"
 }
 
@@ -89,7 +84,7 @@ func enclosingCourse(path string) (course Course, entry string, found bool) {
 // checked.
 func (c Course) entryPointWarning(checked string) string {
 	if c.Entrypoint == "" {
-		return CourseManifest + " names no file of the folder as the entry point."
+		return ManifestName + " names no file of the folder as the entry point."
 	}
 	if checked == c.Entrypoint {
 		checked = "this file of the same name"
@@ -105,7 +100,7 @@ func sameFile(a, b string) bool {
 
 // findDependencies records the libraries and the other files that the main file loads. It looks for files only
 // below searchRoot, unless that is refs.Anywhere.
-func (check *courseCheck) findDependencies(main, searchRoot string) {
+func (check *Check) findDependencies(main, searchRoot string) {
 	l := lang.OfSource(main)
 	code := l.WithoutComments(fileinfo.TextOf(main))
 	check.main = main
@@ -125,7 +120,7 @@ func (check *courseCheck) findDependencies(main, searchRoot string) {
 	}
 }
 
-func (check *courseCheck) addFiles(paths []string) {
+func (check *Check) addFiles(paths []string) {
 	for _, path := range paths {
 		if name, err := filepath.Rel(filepath.Dir(check.main), path); err == nil && !slices.Contains(check.otherFiles, filepath.ToSlash(name)) {
 			check.otherFiles = append(check.otherFiles, filepath.ToSlash(name))
@@ -133,57 +128,37 @@ func (check *courseCheck) addFiles(paths []string) {
 	}
 }
 
-// confirmOtherFiles asks the compiler whether a program that it has built needs other files. The text can mislead:
+// ConfirmOtherFiles asks the compiler whether a program that it has built needs other files. The text can mislead:
 // an #include may be disabled, and Java finds classes without any import. Most programs name no other file,
-// and are not compiled again.
-func (p *preparer) confirmOtherFiles(ctx context.Context, check *courseCheck, r recipe.Recipe) {
+// and are not compiled again. The function buildsAlone reports whether a main file builds in an empty folder.
+func (check *Check) ConfirmOtherFiles(r recipe.Recipe, buildsAlone func(main string) bool) {
 	if check.main == "" || len(r.Sources) == 0 || strings.Contains(r.Language.Run, "{main}") {
 		return // an interpreter loads files only when the program runs
 	}
 	if r.Language.CompileTogether {
 		check.addFiles(refs.UsedSources(filepath.Dir(check.main), check.main, r.Language)[1:]) // without the main file
 	}
-	if len(check.otherFiles) > 0 && p.buildsAlone(ctx, check.main, r) {
+	if len(check.otherFiles) > 0 && buildsAlone(check.main) {
 		check.otherFiles = nil
 	}
 }
 
-// buildsAlone reports whether the main file of r builds in an empty folder.
-func (p *preparer) buildsAlone(ctx context.Context, main string, r recipe.Recipe) bool {
-	w, err := p.newBuildDir(ctx)
-	if err != nil {
-		return false
+// Risks returns the risks of the check, followed by those that the build found. Outside a course folder there are none.
+func (check Check) Risks(ofBuild []risk.Risk) []risk.Risk {
+	if !check.InCourse {
+		return nil
 	}
-	defer func() { _ = w.Temp.Remove() }() // if this fails, a later build removes the leftover files
-	item, err := workspace.CopyFile(main, w.Src)
-	if err != nil {
-		return false
-	}
-	r.Sources = []string{item.Path}
-	built, err := p.build(ctx, w, r, main, &Prepared{})
-	if err == nil {
-		_, err = built.findProducts()
-	}
-	return err == nil
-}
-
-// addTo puts the risks of the check before those that the build found.
-func (check courseCheck) addTo(prepared *Prepared) {
-	if prepared.InCourse = check.inCourse; !check.inCourse {
-		prepared.Risks = nil
-		return
-	}
-	var risks []Risk
+	var risks []risk.Risk
 	if check.entryPointRisk != "" {
-		risks = append(risks, Risk{ID: "entry-point", Text: check.entryPointRisk})
+		risks = append(risks, risk.Risk{ID: "entry-point", Text: check.entryPointRisk})
 	}
 	if len(check.otherFiles) > 0 {
-		risks = append(risks, Risk{ID: "second-file", Text: "The hosted grader takes one file, but the program also uses " + firstAndCount(check.otherFiles) + "."})
+		risks = append(risks, risk.Risk{ID: "second-file", Text: "The hosted grader takes one file, but the program also uses " + firstAndCount(check.otherFiles) + "."})
 	}
 	if len(check.libraries) > 0 {
-		risks = append(risks, Risk{ID: "library", Text: "The hosted grader takes one file, and may not have " + firstAndCount(check.libraries) + "."})
+		risks = append(risks, risk.Risk{ID: "library", Text: "The hosted grader takes one file, and may not have " + firstAndCount(check.libraries) + "."})
 	}
-	prepared.Risks = append(risks, prepared.Risks...)
+	return append(risks, ofBuild...)
 }
 
 // firstAndCount returns the first name, and counts the others.

@@ -1,4 +1,4 @@
-package toolchain
+package course
 
 import (
 	"os"
@@ -14,12 +14,12 @@ import (
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
-// CourseFolder looks for a folder of the course "Build Kafka", that is, one that contains the file
-// [CourseManifest]. It tries path itself, and then descends as long as there is only one subfolder, as
+// Folder looks for a folder of the course "Build Kafka", that is, one that contains the file
+// [ManifestName]. It tries path itself, and then descends as long as there is only one subfolder, as
 // in an unpacked archive. It does not read the manifest.
-func CourseFolder(path string) (folder string, found bool) {
+func Folder(path string) (folder string, found bool) {
 	for range fileinfo.MaxDepth {
-		if _, err := os.Lstat(filepath.Join(path, CourseManifest)); err == nil {
+		if _, err := os.Lstat(filepath.Join(path, ManifestName)); err == nil {
 			return path, true
 		}
 		inner, ok := onlySubfolder(path)
@@ -54,11 +54,11 @@ func onlySubfolder(folder string) (string, bool) {
 	return filepath.Join(folder, inner[0]), true
 }
 
-// copyCourse copies a course folder into the build folder w, and returns its recipe (how to build it) and
+// Copy copies a course folder into the build folder w, and returns its recipe (how to build it) and
 // its SHA-256 digest. It copies more than the entry point (the main file), because that file may load
 // others.
-func copyCourse(w workspace.Dir, folder string) (recipe.Recipe, string, error) {
-	course, _, err := ReadCourse(folder)
+func Copy(w workspace.Dir, folder string) (recipe.Recipe, string, error) {
+	course, _, err := Read(folder)
 	if err != nil {
 		return recipe.Recipe{}, "", err
 	}
@@ -77,14 +77,14 @@ func copyCourse(w workspace.Dir, folder string) (recipe.Recipe, string, error) {
 	return r, workspace.HashFolder(items), failure.WithSubject(folder, checkCopiedEntryPoint(w, r))
 }
 
-// CourseAround returns the nearest course folder that holds path, or "". The result is relative
+// Around returns the nearest course folder that holds path, or "". The result is relative
 // if path is.
-func CourseAround(path string) string {
+func Around(path string) string {
 	absolute, err := filepath.Abs(path)
 	if err != nil {
 		return ""
 	}
-	folder, found := fileinfo.FindUpward(absolute, CourseManifest)
+	folder, found := fileinfo.FindUpward(absolute, ManifestName)
 	up, err := filepath.Rel(absolute, folder)
 	if !found || err != nil {
 		return ""
@@ -92,10 +92,10 @@ func CourseAround(path string) string {
 	return filepath.Join(path, up)
 }
 
-// entryBesideManifest returns the path of a course folder's entry point. It reports false unless that
+// EntryBesideManifest returns the path of a course folder's entry point. It reports false unless that
 // file is directly in the folder and in a supported language.
-func entryBesideManifest(folder string) (string, bool) {
-	course, _, err := ReadCourse(folder)
+func EntryBesideManifest(folder string) (string, bool) {
+	course, _, err := Read(folder)
 	if err != nil || course.Entrypoint == "" || strings.Contains(course.Entrypoint, "/") {
 		return "", false
 	}
@@ -120,7 +120,7 @@ func courseMaterial(folder string, course Course) []string {
 func checkCopiedEntryPoint(w workspace.Dir, r recipe.Recipe) error {
 	head, err := fileinfo.HeadOf(filepath.Join(w.Src, r.Sources[0]))
 	if err != nil {
-		return &failure.UsageError{What: "its entry point is in a folder that is not copied, such as .git", Remedy: "put it beside " + CourseManifest}
+		return &failure.UsageError{What: "its entry point is in a folder that is not copied, such as .git", Remedy: "put it beside " + ManifestName}
 	}
 	if fileinfo.IsUTF16(head) {
 		return &failure.UsageError{What: "its entry point is text in UTF-16", Remedy: "save it as UTF-8"}
@@ -128,10 +128,10 @@ func checkCopiedEntryPoint(w workspace.Dir, r recipe.Recipe) error {
 	return r.ConvertEncoding(w)
 }
 
-// recognizeEntryPoint returns the recipe for file if a course manifest in the same folder names it as the
+// RecognizeEntryPoint returns the recipe for file if a course manifest in the same folder names it as the
 // entry point. It reports false otherwise, or if the manifest is invalid.
-func recognizeEntryPoint(w workspace.Dir, file string) (r recipe.Recipe, ok bool, err error) {
-	course, found, err := ReadCourse(filepath.Dir(file))
+func RecognizeEntryPoint(w workspace.Dir, file string) (r recipe.Recipe, ok bool, err error) {
+	course, found, err := Read(filepath.Dir(file))
 	if !found || err != nil || course.Entrypoint != filepath.Base(file) {
 		return recipe.Recipe{}, false, nil
 	}

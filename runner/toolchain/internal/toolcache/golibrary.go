@@ -1,4 +1,4 @@
-package toolchain
+package toolcache
 
 import (
 	"bytes"
@@ -14,10 +14,9 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
+	"sync"
 
 	"isrgrade/internal/debuglog"
-	"isrgrade/runner"
 	"isrgrade/runner/internal/tempfolder"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/lang"
@@ -30,6 +29,16 @@ import (
 // called layers. Each layer is compiled once into a shared cache, whose entries are linked into the private
 // cache of each build. The shared caches are built from trusted source and are read-only, so one submission
 // cannot poison another.
+
+// GoLibrary provides Go's compiled standard library to one build.
+type GoLibrary struct {
+	Lock      *sync.Mutex // held while a layer is compiled, so that it is compiled once
+	CacheRoot string      // "" means the user's cache folder
+	Compiler  machine.Tool
+	Progress  func(doing string) // may be nil
+	// Build runs the build of a trusted program in the sandbox, which may also read the given caches.
+	Build func(ctx context.Context, w workspace.Dir, r recipe.Recipe, caches []string) error
+}
 
 // goLayer is a part of Go's standard library that is compiled once into a cache of its own.
 type goLayer struct {
@@ -74,11 +83,11 @@ func (l goLayer) importingProgram() string {
 	return "package main\n\nimport _ \"" + strings.Join(l.packages, "\"\nimport _ \"") + "\"\n\nfunc main() {}\n"
 }
 
-// seedGoCache links the shared caches into the build's cache, and returns the folders that the build must
+// Seed links the shared caches into the build's cache, and returns the folders that the build must
 // be able to read. If they cannot be stored, the build still works but takes longer. For go vet, which
 // analyzes every imported package, a further layer caches the results of that analysis.
-func (p *preparer) seedGoCache(ctx context.Context, compiler machine.Tool, w workspace.Dir, l lang.Language) ([]string, error) {
-	root := workspace.CacheFolder(p.options.CacheRoot)
+func (g GoLibrary) Seed(ctx context.Context, w workspace.Dir, l lang.Language) ([]string, error) {
+	root := workspace.CacheFolder(g.CacheRoot)
 	if root == "" {
 		debuglog.Fallback(ctx, "Go's compiled library", "there is no cache folder")
 		return nil, nil
@@ -90,11 +99,11 @@ func (p *preparer) seedGoCache(ctx context.Context, compiler machine.Tool, w wor
 	}
 	for _, layer := range layers {
 		// ProbeOutput has the compiler's version and location.
-		key := sha256.Sum256([]byte(compiler.ProbeOutput + strings.Join(lang.GoBuildEnv(), " ") + layer.importingProgram() + layer.command))
+		key := sha256.Sum256([]byte(g.Compiler.ProbeOutput + strings.Join(lang.GoBuildEnv(), " ") + layer.importingProgram() + layer.command))
 		shared := filepath.Join(root, "go-"+hex.EncodeToString(key[:8]))
 		// Each later layer is compiled on top of the first layer only, so that its content does not
 		// depend on which other layers this program needs.
-		exists, err := p.ensureSharedCache(ctx, compiler, layer, caches[:min(1, len(caches))], shared)
+		exists, err := g.ensureSharedCache(ctx, layer, caches[:min(1, len(caches))], shared)
 		if err != nil {
 			return nil, err
 		}
@@ -108,9 +117,9 @@ func (p *preparer) seedGoCache(ctx context.Context, compiler machine.Tool, w wor
 
 // ensureSharedCache compiles a layer on top of the caches in base into the folder shared, unless that
 // already exists. It reports false if the folder cannot be created.
-func (p *preparer) ensureSharedCache(ctx context.Context, compiler machine.Tool, layer goLayer, base []string, shared string) (exists bool, err error) {
-	p.tools.goCacheMu.Lock()
-	defer p.tools.goCacheMu.Unlock()
+func (g GoLibrary) ensureSharedCache(ctx context.Context, layer goLayer, base []string, shared string) (exists bool, err error) {
+	g.Lock.Lock()
+	defer g.Lock.Unlock()
 	if _, err := os.Stat(shared); err == nil {
 		return true, nil
 	}
@@ -124,10 +133,10 @@ func (p *preparer) ensureSharedCache(ctx context.Context, compiler machine.Tool,
 		return false, nil
 	}
 	defer func() { err = errors.Join(err, w.Temp.Remove()) }()
-	if p.options.Progress != nil && layer.notice != "" {
-		p.options.Progress(layer.notice)
+	if g.Progress != nil && layer.notice != "" {
+		g.Progress(layer.notice)
 	}
-	if err := p.compileLayer(ctx, compiler, layer, base, w); err != nil {
+	if err := g.compileLayer(ctx, layer, base, w); err != nil {
 		return false, err
 	}
 	// Publish the cache with a single rename, so that no process sees a partial cache.
@@ -137,16 +146,8 @@ func (p *preparer) ensureSharedCache(ctx context.Context, compiler machine.Tool,
 	return true, nil
 }
 
-// libraryLimits returns the limits for compiling Go's library, which takes minutes on a busy
-// machine.
-func libraryLimits() runner.Limits {
-	limits := BuildLimits()
-	limits.Wall, limits.CPU = 10*time.Minute, 5*time.Minute
-	return limits
-}
-
 // compileLayer compiles a layer into w's cache, reusing the caches in base.
-func (p *preparer) compileLayer(ctx context.Context, compiler machine.Tool, layer goLayer, base []string, w workspace.Dir) error {
+func (g GoLibrary) compileLayer(ctx context.Context, layer goLayer, base []string, w workspace.Dir) error {
 	if err := os.WriteFile(filepath.Join(w.Src, "main.go"), []byte(layer.importingProgram()), 0o644); err != nil {
 		return fmt.Errorf("writing the source for the Go cache: %w", err)
 	}
@@ -158,8 +159,7 @@ func (p *preparer) compileLayer(ctx context.Context, compiler machine.Tool, laye
 	// GOGC=400 makes the compiler spend less time collecting garbage; its output is the same.
 	l.BuildEnv = append(l.BuildEnv, "GOGC=400")
 	r := recipe.Recipe{Language: l, Sources: []string{"main.go"}}
-	tools := map[string]machine.Tool{"go": compiler}
-	if _, err := p.runBuild(ctx, w, r, tools, slices.Clone(base), libraryLimits()); err != nil {
+	if err := g.Build(ctx, w, r, slices.Clone(base)); err != nil {
 		// Do not wrap err: callers would take a *CompileError for an error in the student's program.
 		return fmt.Errorf("compiling Go's standard library: %v", err)
 	}

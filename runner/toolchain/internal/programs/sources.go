@@ -1,4 +1,4 @@
-package toolchain
+package programs
 
 import (
 	"cmp"
@@ -16,31 +16,8 @@ import (
 	"isrgrade/runner/toolchain/internal/refs"
 )
 
-// IsSource reports whether a file is named like a source of a known language, a header or a Makefile.
-func IsSource(name string) bool {
-	_, known := lang.OfFile(name)
-	return known || lang.IsHeader(name) || filepath.Base(name) == "Makefile"
-}
-
-// Comments is the comment syntax of a language. Each field is empty if the language has no such comment.
-type Comments struct {
-	Line                 []string // the markers that start a comment up to the end of the line
-	BlockStart, BlockEnd string
-}
-
-// CommentsOf returns the comment syntax of the sources or headers with an extension such as ".py". It
-// reports false if no language has that extension.
-func CommentsOf(extension string) (Comments, bool) {
-	l, known := lang.Find(func(l lang.Language) bool {
-		return slices.Contains(l.Extensions, extension) || slices.Contains(l.Headers, extension)
-	})
-	return Comments(l.Comments), known
-}
-
-// Sources lists a folder's source files, for reports that must point to a file. The names are
-// slash-separated and relative to the folder. Files of the named language come first. Among those, the
-// files listed in preferred come first, followed by the likeliest main file. Sources returns nil if
-// folder is not a folder.
+// Sources lists a folder's source files, the likeliest main file of the named language first. The files in preferred
+// come before the language's others.
 func Sources(folder, languageName string, preferred []string) []string {
 	all := lang.All()
 	demerits := map[string][]bool{}
@@ -69,7 +46,7 @@ func Sources(folder, languageName string, preferred []string) []string {
 	return names
 }
 
-// Paths returns the files and folders that make up a program that [Programs] has found in folder. They are a
+// Paths returns the files and folders that make up a program that [Find] has found in folder. They are a
 // project's folder, or a main file and what it uses.
 func (p Program) Paths(folder string) []string {
 	switch {

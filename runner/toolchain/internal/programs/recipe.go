@@ -1,4 +1,4 @@
-package toolchain
+package programs
 
 import (
 	"errors"
@@ -8,17 +8,18 @@ import (
 	"path/filepath"
 	"slices"
 
+	"isrgrade/runner/toolchain/internal/course"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/recipe"
 	"isrgrade/runner/toolchain/internal/refs"
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
-// copyTo copies folder into the build folder w. It returns the recipe for building this program, and the digest of
+// CopyTo copies folder into the build folder w. It returns the recipe for building this program, and the digest of
 // the folder's files.
-func (p Program) copyTo(w *workspace.Dir, folder string, choose sourceChoice) (recipe.Recipe, string, error) {
-	if _, found, _ := ReadCourse(filepath.Join(folder, p.projectDir)); found && p.projectDir != "" {
-		return copyCourse(*w, filepath.Join(folder, p.projectDir))
+func (p Program) CopyTo(w *workspace.Dir, folder string, choose SourceChoice) (recipe.Recipe, string, error) {
+	if _, found, _ := course.Read(filepath.Join(folder, p.projectDir)); found && p.projectDir != "" {
+		return course.Copy(*w, filepath.Join(folder, p.projectDir))
 	}
 	items, err := workspace.CopyFolder(folder, w.Src)
 	if err != nil {
@@ -38,29 +39,29 @@ func (p Program) copyTo(w *workspace.Dir, folder string, choose sourceChoice) (r
 	return r.WithHeaders(w), workspace.HashFolder(items), err
 }
 
-// sourceChoice says with which sources a main file is built. The zero value takes those that it uses.
-type sourceChoice struct {
-	allModules bool     // also those that it does not seem to use
-	rejected   []string // not these, which are relative to the submission
-	alone      bool     // none
+// SourceChoice says with which sources a main file is built. The zero value takes those that it uses.
+type SourceChoice struct {
+	AllModules bool     // also those that it does not seem to use
+	Rejected   []string // not these, which are relative to the submission
+	Alone      bool     // none
 }
 
 // recipeOfMain returns the recipe for the program's main file in the copy w. A backup takes the place of its original.
-func (p Program) recipeOfMain(w workspace.Dir, choose sourceChoice) (recipe.Recipe, error) {
+func (p Program) recipeOfMain(w workspace.Dir, choose SourceChoice) (recipe.Recipe, error) {
 	main := filepath.Join(w.Src, fileinfo.WithoutBackupSuffix(p.Name))
 	if os.Rename(filepath.Join(w.Src, p.Name), main) != nil { // a folder has that name, so let the build fail
 		main = filepath.Join(w.Src, p.Name)
 	}
 	r := recipe.FromMain(main, w.Src)
 	switch {
-	case choose.alone:
+	case choose.Alone:
 		r.Sources = r.Sources[:1]
-	case choose.allModules:
+	case choose.AllModules:
 		for _, module := range refs.Modules(w.Src, r.SourcePaths(w), r.Language) {
 			r.Sources = append(r.Sources, fileinfo.Relative(w.ProgramDir, module))
 		}
-	case len(choose.rejected) > 0:
-		for _, name := range choose.rejected {
+	case len(choose.Rejected) > 0:
+		for _, name := range choose.Rejected {
 			if err := os.Remove(filepath.Join(w.Src, name)); err != nil && !errors.Is(err, os.ErrNotExist) {
 				return recipe.Recipe{}, fmt.Errorf("removing a source from the copy: %w", err)
 			}
@@ -71,7 +72,7 @@ func (p Program) recipeOfMain(w workspace.Dir, choose sourceChoice) (recipe.Reci
 		r = recipe.FromMain(main, w.Src)
 		r.Sources = slices.DeleteFunc(r.Sources, func(name string) bool {
 			isNeighbor := func(rejected string) bool { return path.Dir(rejected) == path.Join(path.Dir(p.Name), path.Dir(name)) }
-			return !slices.Contains(used, name) && (fileinfo.IsAside(name) || !slices.ContainsFunc(choose.rejected, isNeighbor))
+			return !slices.Contains(used, name) && (fileinfo.IsAside(name) || !slices.ContainsFunc(choose.Rejected, isNeighbor))
 		})
 	}
 	r.Language.RenameAll = r.Language.RequiredFileName != nil

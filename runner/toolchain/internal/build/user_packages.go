@@ -1,4 +1,4 @@
-package toolchain
+package build
 
 import (
 	"context"
@@ -17,16 +17,16 @@ import (
 )
 
 // withDownloadedPackages lets the build read the packages that npm, Go and Cargo have already downloaded,
-// if the program is the user's own (Options.Local). The settings and credentials that are stored beside
+// if the program is the user's own (Builder.Local). The settings and credentials that are stored beside
 // those packages stay unreadable.
-func (p *preparer) withDownloadedPackages(ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]machine.Tool) (recipe.Recipe, error) {
+func (b Builder) withDownloadedPackages(ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]machine.Tool) (recipe.Recipe, error) {
 	if r.NodeModules != "" {
 		// If the link cannot be created, NODE_PATH still finds all packages except ES modules.
 		_ = os.Symlink(r.NodeModules, filepath.Join(w.Src, "node_modules"))
 		r.Language.RunEnv = append(r.Language.RunEnv, "NODE_PATH="+r.NodeModules)
 		r.Language.BuildEnv = append(r.Language.BuildEnv, "NODE_PATH="+r.NodeModules)
 	}
-	if !p.options.Local {
+	if !b.Local {
 		return r, nil
 	}
 	if _, ok := tools["cargo"]; ok {
@@ -56,13 +56,13 @@ func (p *preparer) withDownloadedPackages(ctx context.Context, w workspace.Dir, 
 	return r, nil
 }
 
-// withTool adds to spec the files and environment variables that the tool t needs. If the program is
-// the user's own (Options.Local), Python may also read the packages installed with pip install --user.
-func (p *preparer) withTool(spec runner.Spec, t machine.Tool) runner.Spec {
+// WithTool adds to spec the files and environment variables that the tool t needs. If the program is
+// the user's own (Builder.Local), Python may also read the packages installed with pip install --user.
+func (b Builder) WithTool(spec runner.Spec, t machine.Tool) runner.Spec {
 	spec.Read, spec.Env = append(spec.Read, t.Read...), slices.Concat(t.Env, spec.Env)
 	// Python reports user-site and user-base when it is asked where it is installed.
 	properties := t.Properties()
-	if site := properties["user-site"]; p.options.Local && filepath.IsAbs(site) && fileinfo.IsFolder(site) {
+	if site := properties["user-site"]; b.Local && filepath.IsAbs(site) && fileinfo.IsFolder(site) {
 		spec.Read = append(spec.Read, site)
 		spec.Env = append(spec.Env, "PYTHONUSERBASE="+properties["user-base"])
 	}

@@ -1,4 +1,4 @@
-package toolchain
+package programs
 
 import (
 	"fmt"
@@ -12,7 +12,7 @@ import (
 	"isrgrade/runner/toolchain/internal/lang"
 )
 
-// Fallbacks lists what else could be run in a folder, besides the programs that [Programs] returned. These are
+// Fallbacks lists what else could be run in a folder, besides the programs that [Find] returned. These are
 // its backups, such as leader.c.bak, its other executable files and, if it holds the output of an earlier
 // build, a version of each program that may use that output (Prebuilt). All are marked Minor, that is,
 // unlikely to be the solution.
@@ -77,8 +77,8 @@ func buildOutput(folder string) (files []string) {
 	return files
 }
 
-// removeBuildOutput keeps a build from reusing files that may be older than the sources.
-func removeBuildOutput(copied string) error {
+// RemoveBuildOutput keeps a build from reusing files that may be older than the sources.
+func RemoveBuildOutput(copied string) error {
 	for _, file := range buildOutput(copied) {
 		if err := os.Remove(file); err != nil {
 			return fmt.Errorf("removing the output of an earlier build from the copy: %w", err)

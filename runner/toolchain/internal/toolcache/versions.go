@@ -1,4 +1,6 @@
-package toolchain
+// Package toolcache keeps what is slow to learn from the machine's tools between runs: their versions, and Go's compiled
+// standard library.
+package toolcache
 
 import (
 	"encoding/json"
@@ -13,20 +15,27 @@ import (
 	"isrgrade/runner/toolchain/internal/machine"
 )
 
-// VersionCache caches the versions of tools between runs of isrgrade, so that grading a class again need not
+// FoundTool is a compiler or interpreter, with its real path and the first line of its version.
+type FoundTool struct {
+	Name    string
+	Path    string
+	Version string
+}
+
+// Versions caches the versions of tools between runs of isrgrade, so that grading a class again need not
 // start every compiler and interpreter. The cache is used only by Survey, which lists the installed
 // tools. Prepare always asks the tools themselves.
-type VersionCache struct {
+type Versions struct {
 	file    string
 	mu      sync.Mutex           // guards the fields below
 	tools   map[string]FoundTool // keyed by the result of toolKey
 	changed bool
 }
 
-// OpenVersionCache reads the cache in file, or returns an empty one if it cannot. If file is "", the
+// OpenVersions reads the cache in file, or returns an empty one if it cannot. If file is "", the
 // cache is never saved.
-func OpenVersionCache(file string) *VersionCache {
-	cache := &VersionCache{file: file, tools: map[string]FoundTool{}}
+func OpenVersions(file string) *Versions {
+	cache := &Versions{file: file, tools: map[string]FoundTool{}}
 	if text, err := os.ReadFile(file); err == nil && json.Unmarshal(text, &cache.tools) != nil {
 		cache.tools = map[string]FoundTool{} // discard a corrupt cache
 	}
@@ -34,7 +43,7 @@ func OpenVersionCache(file string) *VersionCache {
 }
 
 // Save writes the cache if it has changed.
-func (m *VersionCache) Save() error {
+func (m *Versions) Save() error {
 	if m.file == "" || !m.changed {
 		return nil
 	}
@@ -51,10 +60,10 @@ func (m *VersionCache) Save() error {
 	return nil
 }
 
-// get returns the cached path and version of the first candidate, where the candidates are the
+// Get returns the cached path and version of the first candidate, where the candidates are the
 // executables that may be the tool that n describes. It reports false if nothing is cached or the
 // executable has changed.
-func (m *VersionCache) get(n machine.Need, candidates []string) (FoundTool, bool) {
+func (m *Versions) Get(n machine.Need, candidates []string) (FoundTool, bool) {
 	if len(candidates) == 0 {
 		return FoundTool{}, false
 	}
@@ -65,9 +74,9 @@ func (m *VersionCache) get(n machine.Need, candidates []string) (FoundTool, bool
 	return found, known && key != ""
 }
 
-// put caches the path and version of the first candidate. It does not cache a script or a wrapper that
+// Put caches the path and version of the first candidate. It does not cache a script or a wrapper that
 // starts another program, because the version can then change while the file stays the same.
-func (m *VersionCache) put(n machine.Need, candidates []string, found FoundTool) {
+func (m *Versions) Put(n machine.Need, candidates []string, found FoundTool) {
 	if len(candidates) == 0 || found.Version == "" {
 		return
 	}

@@ -1,15 +1,14 @@
-package toolchain
+package build
 
 import (
 	"cmp"
 	"context"
-	"errors"
 	"path/filepath"
 	"slices"
 	"strings"
 
 	"isrgrade/internal/debuglog"
-	"isrgrade/runner"
+	"isrgrade/internal/risk"
 	"isrgrade/runner/toolchain/internal/lang"
 	"isrgrade/runner/toolchain/internal/machine"
 	"isrgrade/runner/toolchain/internal/recipe"
@@ -20,21 +19,21 @@ const noExtraFlags = ""
 
 // compileInAnyStandard builds r with each standard (version of the language, such as C++20) in turn,
 // until one accepts the program. It returns the recipe with that standard filled in.
-func (p *preparer) compileInAnyStandard(ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]machine.Tool, prepared *Prepared) (recipe.Recipe, error) {
+func (b Builder) compileInAnyStandard(ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]machine.Tool, built *Result) (recipe.Recipe, error) {
 	s := r.Language.Standards
 	if r.IsCourseEntryPoint && len(s.HostedFlags) > 0 {
-		return p.compileForCourse(ctx, w, r, tools, prepared)
+		return b.compileForCourse(ctx, w, r, tools, built)
 	}
 	if len(s.Defaults) == 0 {
 		s.Defaults = []string{""}
 	}
 	var firstErr, err error // the first error of a standard that the compiler knows is the most useful
 	for _, standard := range s.Defaults {
-		if prepared.Build, err = p.compile(ctx, w, r.WithStandard(standard, noExtraFlags), tools); !isRejection(err) {
+		if built.Stats, err = b.Compile(ctx, w, r.WithStandard(standard, noExtraFlags), tools); Rejection(err) == nil {
 			return r.WithStandard(standard, noExtraFlags), err
 		}
 		debuglog.Fallback(ctx, "the standard "+standard, err)
-		if firstErr == nil && p.hasStandard(ctx, r.Language, tools, standard) {
+		if firstErr == nil && b.hasStandard(ctx, r.Language, tools, standard) {
 			firstErr = err
 		}
 	}
@@ -44,49 +43,43 @@ func (p *preparer) compileInAnyStandard(ctx context.Context, w workspace.Dir, r 
 // compileForCourse builds a program from a folder of the course "Build Kafka". The course compiles
 // with two different standards: an older one in its local script run_tests.sh, and a newer one in its
 // online grader. The program is accepted if it builds with either, and the student is warned (see
-// [Risk]) if it fails with the other. If both fail, the errors of the newer standard are returned, because
+// [risk.Risk]) if it fails with the other. If both fail, the errors of the newer standard are returned, because
 // the online grader decides the grade.
-func (p *preparer) compileForCourse(ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]machine.Tool, prepared *Prepared) (recipe.Recipe, error) {
+func (b Builder) compileForCourse(ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]machine.Tool, built *Result) (recipe.Recipe, error) {
 	s := r.Language.Standards // ScriptFlags is the older standard; HostedFlags lists choices for the newer
 	var err error
-	prepared.Build, err = p.compile(ctx, w, r.WithStandard(s.ScriptFlags, s.CompatWarnings), tools)
+	built.Stats, err = b.Compile(ctx, w, r.WithStandard(s.ScriptFlags, s.CompatWarnings), tools)
 	// Stop if the compiler hit a limit, or if the program built and the newer standard cannot break it.
-	if err != nil && !isRejection(err) || err == nil && !s.MayFailWithNewer(prepared.Build.Output, filepath.Join(w.ProgramDir, r.Sources[0])) {
+	if err != nil && Rejection(err) == nil || err == nil && !s.MayFailWithNewer(built.Stats.Output, filepath.Join(w.ProgramDir, r.Sources[0])) {
 		return r.WithStandard(s.ScriptFlags, noExtraFlags), err
 	}
-	at := slices.IndexFunc(s.HostedFlags, func(standard string) bool { return p.hasStandard(ctx, r.Language, tools, standard) })
+	at := slices.IndexFunc(s.HostedFlags, func(standard string) bool { return b.hasStandard(ctx, r.Language, tools, standard) })
 	if at < 0 {
 		return r.WithStandard(s.ScriptFlags, noExtraFlags), err
 	}
 	newer := r.WithStandard(s.HostedFlags[at], noExtraFlags)
 	if err != nil {
 		debuglog.Fallback(ctx, "the build of run_tests.sh", err)
-		if prepared.Build, err = p.compile(ctx, w, newer, tools); err == nil {
-			prepared.Risks = append(prepared.Risks, Risk{ID: "script-standard", Text: s.ScriptNote})
+		if built.Stats, err = b.Compile(ctx, w, newer, tools); err == nil {
+			built.Risks = append(built.Risks, risk.Risk{ID: "script-standard", Text: s.ScriptNote})
 		}
 		return newer, err
 	}
 	w.Out = w.Cache // write elsewhere, so as not to overwrite the program that was built
-	if _, err := p.compile(ctx, w, r.WithStandard(s.HostedFlags[at], s.CheckOnlyFlag), tools); isRejection(err) {
-		prepared.Risks = append(prepared.Risks, Risk{ID: "hosted-standard", Text: "It does not build as " + s.HostedStandardName + ", which the hosted grader uses."})
+	if _, err := b.Compile(ctx, w, r.WithStandard(s.HostedFlags[at], s.CheckOnlyFlag), tools); Rejection(err) != nil {
+		built.Risks = append(built.Risks, risk.Risk{ID: "hosted-standard", Text: "It does not build as " + s.HostedStandardName + ", which the hosted grader uses."})
 	}
 	return r.WithStandard(s.ScriptFlags, noExtraFlags), ctx.Err()
 }
 
-// isRejection reports whether a compiler refused a program, as opposed to hitting a limit.
-func isRejection(err error) bool {
-	var failed *CompileError
-	return errors.As(err, &failed) && failed.Outcome.Ending == runner.Exited
-}
-
 // hasStandard reports whether the language's compiler knows a standard.
-func (p *preparer) hasStandard(ctx context.Context, l lang.Language, tools map[string]machine.Tool, standard string) bool {
+func (b Builder) hasStandard(ctx context.Context, l lang.Language, tools map[string]machine.Tool, standard string) bool {
 	if l.Standards.StandardProbeArgs == "" {
 		return true
 	}
 	compiler := tools[l.CompilerRole()]
 	// The finder caches only Tool values, so the compiler stands for yes and the zero Tool for no.
-	found, _ := p.tools.finder.Cached("standard "+compiler.Path+" "+standard, func() (machine.Tool, error) {
+	found, _ := b.Finder.Cached("standard "+compiler.Path+" "+standard, func() (machine.Tool, error) {
 		if _, _, err := machine.RunUnconfined(ctx, "/", compiler.Path, strings.Fields(standard+" "+l.Standards.StandardProbeArgs), compiler.Env...); err != nil {
 			return machine.Tool{}, ctx.Err()
 		}

@@ -1,20 +1,20 @@
-package toolchain
+package course
 
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"strings"
 
 	"isrgrade/runner/toolchain/internal/failure"
+	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/lang"
 	"isrgrade/runner/toolchain/internal/recipe"
 )
 
-// courseCommands holds the build and run commands for languages that the course "Build Kafka" offers but
+// commands holds the build and run commands for languages that the course "Build Kafka" offers but
 // isrgrade cannot build. They come from the course's script run_tests.sh. FILE stands for the entry
 // point, the program's main file.
-var courseCommands = map[string]struct{ build, run string }{
+var commands = map[string]struct{ build, run string }{
 	"assembly": {"nasm -felf64 FILE -o .prog.o && ld .prog.o -o .prog", "./.prog"},
 	"basic":    {"fbc -x .prog FILE", "./.prog"},
 	"clojure":  {"", "clojure -M FILE"},
@@ -55,27 +55,17 @@ func (c Course) buildRecipe() (recipe.Recipe, error) {
 // command with which to check such a program. It names no folder, because the reports that students
 // receive must not show paths on the grader's machine.
 func (c Course) unsupported() error {
-	commands, known := courseCommands[c.Language]
-	if !known {
-		return &failure.UsageError{What: fmt.Sprintf("%s names the language %.40q, which isrgrade does not know", CourseManifest, c.Language),
+	known, found := commands[c.Language]
+	if !found {
+		return &failure.UsageError{What: fmt.Sprintf("%s names the language %.40q, which isrgrade does not know", ManifestName, c.Language),
 			Remedy: "build the program if it needs that, and give the command that runs it: isrgrade check -- COMMAND"}
 	}
-	line := "isrgrade check -- " + commands.run
-	if commands.build != "" {
-		line = commands.build + " && " + line
+	line := "isrgrade check -- " + known.run
+	if known.build != "" {
+		line = known.build + " && " + line
 	}
 	// The missing language is a limitation of isrgrade. Machine is set so that it does not cost the
 	// student points when a class is graded.
 	return &failure.UsageError{What: "isrgrade does not build " + c.Language + " programs itself", Machine: true,
-		Remedy: "in the course folder, run: " + strings.ReplaceAll(line, "FILE", shellQuoted(asArgument(c.Entrypoint)))}
-}
-
-var needsQuotes = regexp.MustCompile(`[^\w./-]`)
-
-// shellQuoted quotes a file name for a POSIX shell.
-func shellQuoted(name string) string {
-	if needsQuotes.MatchString(name) {
-		return "'" + strings.ReplaceAll(name, "'", `'\''`) + "'"
-	}
-	return name
+		Remedy: "in the course folder, run: " + strings.ReplaceAll(line, "FILE", fileinfo.ShellQuoted(fileinfo.AsArgument(c.Entrypoint)))}
 }

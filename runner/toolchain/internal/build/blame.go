@@ -1,0 +1,57 @@
+package build
+
+import (
+	"errors"
+	"regexp"
+	"slices"
+	"strings"
+
+	"isrgrade/runner"
+	"isrgrade/runner/toolchain/internal/fileinfo"
+	"isrgrade/runner/toolchain/internal/lang"
+)
+
+// This file reads from a compiler's errors which sources are at fault.
+
+// missingSymbol matches the message of a linker that lacks a definition.
+var missingSymbol = regexp.MustCompile(`undefined reference to|[Uu]ndefined symbol`)
+
+// LacksDefinition reports whether err says that the linker found no definition of a name.
+func LacksDefinition(err error) bool {
+	return Rejection(err) != nil && missingSymbol.Match(Rejection(err).Output)
+}
+
+// Rejection returns err if it says that a compiler rejected a program, and not that it reached a limit.
+func Rejection(err error) *CompileError {
+	if failed, ok := errors.AsType[*CompileError](err); ok && failed.Outcome.Ending == runner.Exited {
+		return failed
+	}
+	return nil
+}
+
+// errorLine matches a line in which a compiler or a linker states an error. Indented lines only explain one.
+var errorLine = regexp.MustCompile(`(?m)^(?:\S.*)?(?:\berror\b|undefined reference|multiple definition|\.go[:)]).*`)
+
+// Blamed returns the sources that the errors name.
+func Blamed(e *CompileError, sources []string) []string {
+	lines := strings.Join(errorLine.FindAllString(string(e.Output), -1), "\n")
+	return slices.DeleteFunc(slices.Clone(sources), func(name string) bool {
+		name = regexp.QuoteMeta(strings.ToValidUTF8(name, "\ufffd"))
+		return !regexp.MustCompile(`(?m)(?:^|[ (])(?:\./)?` + name + `[:)]`).MatchString(lines)
+	})
+}
+
+// clash matches the errors that arise only from building sources together.
+var clash = regexp.MustCompile(`multiple definition|redeclared|already declared|duplicate|conflicting|already contains|found packages|undefined reference to|[Uu]ndefined symbol`)
+
+// IsInMainOrItsModule reports whether the errors are the student's to fix, whatever else is left out: they are in none of
+// the other sources, or in one whose header or class the file main names.
+func IsInMainOrItsModule(e *CompileError, blamed []string, main string) bool {
+	text := fileinfo.TextOf(main)
+	isNamed := func(source string) bool {
+		stem := fileinfo.Stem(source)
+		isClassName := stem != strings.ToLower(stem)
+		return strings.Contains(text, "/"+stem+".h") || strings.Contains(text, `"`+stem+".h") || isClassName && lang.Mentions(text, stem)
+	}
+	return !clash.Match(e.Output) && (len(blamed) == 0 || slices.ContainsFunc(blamed, isNamed))
+}

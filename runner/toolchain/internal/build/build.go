@@ -1,0 +1,216 @@
+// Package build compiles the copy of a program in the sandbox, with the machine's tools, and describes how that failed.
+package build
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"sync"
+	"time"
+
+	"isrgrade/internal/debuglog"
+	"isrgrade/internal/osfile"
+	"isrgrade/internal/risk"
+	"isrgrade/runner"
+	"isrgrade/runner/toolchain/internal/failure"
+	"isrgrade/runner/toolchain/internal/fileinfo"
+	"isrgrade/runner/toolchain/internal/lang"
+	"isrgrade/runner/toolchain/internal/machine"
+	"isrgrade/runner/toolchain/internal/recipe"
+	"isrgrade/runner/toolchain/internal/toolcache"
+	"isrgrade/runner/toolchain/internal/workspace"
+)
+
+// A Builder holds the settings of a build. toolchain.Options documents those of the same name.
+type Builder struct {
+	Runner        runner.Runner
+	Finder        *machine.Finder
+	GoLibraryLock *sync.Mutex // shared by all builders with the same tools
+
+	AllowRead            []string
+	BuildRoot, CacheRoot string
+	Limits               runner.Limits
+	Local                bool
+	Progress             func(doing string)
+}
+
+// A Result describes a build. Stats and Risks are set even if it has failed.
+type Result struct {
+	Recipe recipe.Recipe           // the language, sources and flags of the actual build
+	Tools  map[string]machine.Tool // keyed by role, the placeholder of a tool in commands, such as "cc" for {cc}
+	Stats  Stats
+	Risks  []risk.Risk // reasons why the course "Build Kafka" may reject the program
+}
+
+// Stats summarizes a successful build. Steps is 0 if there was nothing to compile or check.
+type Stats struct {
+	Steps   int
+	Wall    time.Duration
+	CPU     time.Duration
+	PeakRSS int64  // the peak resident memory of any step, in bytes
+	Output  []byte // warnings, as the compiler wrote them
+}
+
+// Build compiles the program that r describes in the build folder w, if its language has a build command. Errors name the
+// subject, the submission's path.
+func (b Builder) Build(ctx context.Context, w workspace.Dir, r recipe.Recipe, subject string) (built Result, err error) {
+	tools, err := b.Finder.Resolve(ctx, subject, r.Language.Name, r.Language.Needs)
+	if err != nil {
+		return built, err
+	}
+	if r.Language.FailsIfRestricted && b.Runner.Confinement().Level == runner.LevelRestricted {
+		return built, &failure.UsageError{Subject: subject, What: r.Language.Name + " programs cannot run at the confinement level restricted",
+			Remedy: "use a machine that offers the level full or, for a program that you trust, --confine limits", Machine: true} // not the submission's fault
+	}
+	if err := b.addOptionalTools(ctx, tools, r.OptionalTools); err != nil {
+		return built, err
+	}
+	if r, err = b.withDownloadedPackages(ctx, w, r, tools); err != nil {
+		return built, err
+	}
+	if r.Language.Build != "" {
+		if r, err = b.compileInAnyStandard(ctx, w, r, tools, &built); err != nil {
+			return built, b.withCompilerVersion(ctx, err, r.Language, tools)
+		}
+		if err := w.CheckIntact(); err != nil {
+			return built, err
+		}
+	}
+	if r.IsCourseEntryPoint && r.Language.CourseProblems != nil {
+		for _, text := range r.Language.CourseProblems(w, filepath.Join(r.OriginalDir, r.Sources[0])) {
+			built.Risks = append(built.Risks, risk.Risk{ID: "script-rejects", Text: text})
+		}
+	}
+	built.Recipe, built.Tools = r, tools
+	return built, nil
+}
+
+// withCompilerVersion adds the compiler's version to a *CompileError. The compiler runs confined, because
+// it may come from the user's project.
+func (b Builder) withCompilerVersion(ctx context.Context, err error, l lang.Language, tools map[string]machine.Tool) error {
+	var failed *CompileError
+	at := slices.IndexFunc(l.Needs, func(n machine.Need) bool { return n.Role == l.CompilerRole() })
+	if !errors.As(err, &failed) || at < 0 {
+		return err
+	}
+	compiler := tools[l.CompilerRole()]
+	// The finder caches only Tool values, so the version is stored as a Tool's ProbeOutput.
+	answer, _ := b.Finder.Cached("version "+compiler.Path, func() (machine.Tool, error) {
+		spec := runner.Spec{Argv: append([]string{compiler.Path}, l.Needs[at].Version...), Read: compiler.Read, Env: compiler.Env}
+		outcome, err := b.Runner.Run(ctx, spec, nil, DefaultLimits())
+		if err != nil || outcome.Ending != runner.Exited || outcome.ExitCode != 0 {
+			return machine.Tool{}, err
+		}
+		return machine.Tool{ProbeOutput: machine.FirstLine(string(outcome.Stdout) + "\n" + string(outcome.Stderr))}, nil
+	})
+	failed.Version = answer.ProbeOutput
+	return err
+}
+
+func (b Builder) addOptionalTools(ctx context.Context, tools map[string]machine.Tool, needs []machine.Need) error {
+	for _, n := range needs {
+		found, err := b.Finder.Find(ctx, n, tools)
+		if err != nil {
+			return err
+		}
+		if found.Path != "" {
+			tools[n.Role] = found
+		}
+	}
+	return nil
+}
+
+// Compile runs the build. If the build uses the Go compiler, it first fills the build's cache from
+// a shared cache of Go's compiled standard library.
+func (b Builder) Compile(ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]machine.Tool) (Stats, error) {
+	var sharedCaches []string
+	if compiler, ok := tools["go"]; ok {
+		var err error
+		if sharedCaches, err = b.goLibrary(compiler).Seed(ctx, w, r.Language); err != nil {
+			return Stats{}, err
+		}
+	}
+	return b.runBuild(ctx, w, r, tools, sharedCaches, b.buildLimits())
+}
+
+func (b Builder) goLibrary(compiler machine.Tool) toolcache.GoLibrary {
+	limits := DefaultLimits()
+	limits.Wall, limits.CPU = 10*time.Minute, 5*time.Minute // the library takes minutes on a busy machine
+	return toolcache.GoLibrary{
+		Lock: b.GoLibraryLock, CacheRoot: b.CacheRoot, Compiler: compiler, Progress: b.Progress,
+		Build: func(ctx context.Context, w workspace.Dir, r recipe.Recipe, caches []string) error {
+			_, err := b.runBuild(ctx, w, r, map[string]machine.Tool{"go": compiler}, caches, limits)
+			return err
+		},
+	}
+}
+
+// runBuild runs the build command in the sandbox. Besides the build folder, the command may read the
+// files of its tools and the paths in reads.
+func (b Builder) runBuild(ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]machine.Tool, reads []string, limits runner.Limits) (Stats, error) {
+	var env []string
+	for _, role := range slices.Sorted(maps.Keys(tools)) {
+		reads, env = append(reads, tools[role].Read...), append(env, tools[role].Env...)
+	}
+	values := Placeholders(w, r, tools)
+	if len(r.Sources) > 0 {
+		values["{main}"] = "./" + r.Sources[0]
+	}
+	words := Expand(r.Language.Build, values, withDotSlash(r.Sources))
+	spec := commandInFolder(w.ProgramDir, slices.Concat(words, r.IncludeFlags("."), r.HiddenFlags))
+	spec.Env = slices.Concat(env, []string{"PATH=" + machine.SearchPath(tools)}, ReplacePlaceholders(r.Language.BuildEnv, values))
+	spec.Read = fileinfo.MinimalPaths(slices.Concat(reads, r.ReadPaths, r.BuildReadPaths, b.AllowRead, []string{w.Root}))
+	spec.Write = []string{w.Src, w.Out, w.Cache}
+	outcome, err := b.Runner.Run(ctx, spec, nil, limits)
+	if err != nil {
+		return Stats{}, fmt.Errorf("building a program in %s: %w", r.Language.Name, err)
+	}
+	if spec.Dir != "" { // on Windows, no shell has redirected stdout to stderr
+		outcome.Stderr = append(outcome.Stdout[max(0, int64(len(outcome.Stdout))-limits.Stderr):], outcome.Stderr...)
+	}
+	if outcome.Ending != runner.Exited || outcome.ExitCode != 0 {
+		shown := append(Expand(r.Language.Build, shownPlaceholders(r, tools), r.Sources), r.IncludeFlags(".")...)
+		return Stats{}, &CompileError{Language: r.Language.Name, Command: shown, Output: outcome.Stderr, Outcome: outcome, Limits: limits}
+	}
+	return Stats{Steps: 1, Wall: outcome.Wall, CPU: outcome.CPU, PeakRSS: outcome.PeakRSS, Output: outcome.Stderr}, nil
+}
+
+// DefaultLimits returns the default limits of one build step. They are higher than the limits for
+// running a student's program.
+func DefaultLimits() runner.Limits {
+	return runner.Limits{
+		Wall:      60 * time.Second,
+		CPU:       60 * time.Second,
+		Memory:    2 << 30,
+		Stdout:    16 << 20,
+		Stderr:    1 << 20,
+		Scratch:   1 << 30,
+		Processes: 256,
+	}
+}
+
+func (b Builder) buildLimits() runner.Limits {
+	limits, defaults := b.Limits, DefaultLimits()
+	limits.Wall = cmp.Or(limits.Wall, defaults.Wall)
+	limits.CPU = cmp.Or(limits.CPU, defaults.CPU)
+	limits.Memory = cmp.Or(limits.Memory, defaults.Memory)
+	limits.Stdout = cmp.Or(limits.Stdout, defaults.Stdout)
+	limits.Stderr = cmp.Or(limits.Stderr, defaults.Stderr)
+	limits.Scratch = cmp.Or(limits.Scratch, defaults.Scratch)
+	limits.Processes = cmp.Or(limits.Processes, defaults.Processes)
+	return limits
+}
+
+// NewDir makes a build folder.
+func (b Builder) NewDir(ctx context.Context) (workspace.Dir, error) {
+	w, err := workspace.New(b.BuildRoot, b.CacheRoot)
+	if err == nil && b.BuildRoot == "" && osfile.Within(w.Root, filepath.Join(workspace.CacheFolder(b.CacheRoot), "tmp")) {
+		debuglog.Fallback(ctx, os.TempDir(), "it cannot execute programs")
+	}
+	return w, err
+}
