@@ -111,7 +111,7 @@ func decideRequest(ctx *cli.Context, ids []string) (request class.Request, err e
 		err = usage.Errorf("--program takes one file of one student, as in: isrgrade decide graded ada --program leader.py")
 	case request.Undo && *override != class.Override{}:
 		err = usage.Errorf("--undo takes no other flag; it removes every part of the decision")
-	case !request.Undo && !override.Reviewed && !changesGrade && !request.ClearNote:
+	case !request.Undo && !override.Reviewed && !changesGrade && !ctx.IsSet("note"):
 		err = usage.Errorf("there is nothing to decide; add --accept, --points, --deduct, --program or --undo")
 	case override.Reviewed && changesGrade:
 		err = usage.Errorf("--accept keeps the score; leave it out, since any decision settles the entries")

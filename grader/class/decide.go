@@ -26,7 +26,9 @@ type Request struct {
 	Bonus     bool // allow points above the maximum
 }
 
-func (r Request) onlyClearsNote() bool { return r.ClearNote && !r.Undo && r.Override == Override{} }
+func (r Request) onlyChangesNote() bool {
+	return !r.Undo && r.Override == Override{Note: r.Override.Note} && (r.ClearNote || r.Override.Note != "")
+}
 
 // Decided describes what a request has done for one student.
 type Decided struct {
@@ -106,10 +108,10 @@ func (s *session) checkRequest(request Request, student students.Student, m mani
 		return requestError("without an ID, isrgrade decide lists the decisions", "%s has no decision to undo", who)
 	case request.Undo:
 		return nil
-	case request.onlyClearsNote() && override.Note != "" && s.facts.Commands[student.ID].Override.Note == "":
+	case request.onlyChangesNote() && request.ClearNote && override.Note != "" && s.facts.Commands[student.ID].Override.Note == "":
 		return requestError("remove it there, and run batch with --config", "the note of %s is in %s", who, m.ConfigName())
-	case request.onlyClearsNote() && !hasCommand:
-		return requestError("without an ID, isrgrade decide lists the decisions", "%s has no note to remove", who)
+	case request.onlyChangesNote() && !hasCommand:
+		return requestError("add --accept, --points, --deduct or --program", "%s has no decision whose note could change", who)
 	case isSubmission && !m.Shard.Has(student.ID):
 		return requestError("decide there, or in the merged folder", "%s is in another shard", who)
 	case m.Shard.Count > 1 && (wanted.Program != "" || wanted.Points != nil && !isSubmission):
@@ -189,8 +191,8 @@ func (s *session) addCommands(request Request, found []students.Student, m manif
 
 func (s *session) recordOf(request Request, student students.Student, m manifest.Run, facts report.Facts) decision.Record {
 	record := decision.Record{Kind: decision.Undone, Student: student.Identity(), Facts: facts, Stamp: s.stamp, AcceptedOverride: m.Overrides[student.ID]}
-	if request.onlyClearsNote() { // that settles no entry
-		return s.facts.Commands[student.ID].WithoutNote(s.stamp)
+	if request.onlyChangesNote() { // that settles no entry
+		return s.facts.Commands[student.ID].WithNote(request.Override.Note, s.stamp)
 	}
 	if !request.Undo {
 		record.ClearsNote = request.ClearNote

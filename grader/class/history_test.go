@@ -128,6 +128,10 @@ func (m *historyModel) shardAndMerge(r *rapid.T) {
 	if isOverruled && !isListed(done.Summary.Attention, "differ between the merged folder and a shard", id) {
 		r.Fatalf("%s has other points in a shard, but the list is %v", id, done.Summary.Attention)
 	}
+	if len(done.KeptByMerge) > 0 { // a new shard cannot show that a submission was withdrawn, or is an earlier one again
+		m.finishRun(r, m.plan(r, m.class.plan.Out, true))
+		return
+	}
 	clear(m.graded) // the shards know nothing of the merged folder's commands
 	m.check(r, done)
 }
@@ -145,12 +149,13 @@ func (m *historyModel) decideInShard(r *rapid.T, id string, folders []string) bo
 	if _, err := Decide(shard, request, findTrack); err != nil {
 		r.Fatal(err)
 	}
-	if !m.ownScore[id] {
+	isOverruled := m.ownScore[id] || m.undone[id] // the merged folder has records that the new shard lacks
+	if !isOverruled {
 		m.decisions++
 		seen := visibleFacts{fmt.Sprint(m.files[id]), m.freshScore(id), m.statusInRun(id)}
 		m.commands[id] = termDecision{Override: request.Override, seen: []visibleFacts{seen}, order: m.decisions}
 	}
-	return m.ownScore[id]
+	return isOverruled
 }
 
 // fill does what "grades fill" does with the current worksheet.

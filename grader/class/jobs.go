@@ -1,10 +1,15 @@
 package class
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"errors"
+	"io/fs"
+	"os"
+	"path/filepath"
 	"slices"
+	"time"
 
 	"isrgrade/grader/internal/admin/journal"
 	"isrgrade/grader/internal/intake/archive"
@@ -36,6 +41,9 @@ func (s *batch) planJobs(ctx context.Context) (toGrade, reused []job, err error)
 			return nil, nil, err
 		}
 		s.keys[entry.ID] = j.key
+		if !s.journal.Had(entry.ID, j.key.Content) && s.isSelected(entry.ID) && !entry.isAbsent() {
+			s.arrived[entry.ID] = s.downloadTime(entry)
+		}
 		if kept || !s.needsGrading(entry.ID, j.key) {
 			continue
 		}
@@ -52,6 +60,27 @@ func (s *batch) planJobs(ctx context.Context) (toGrade, reused []job, err error)
 		toGrade = append(toGrade, j)
 	}
 	return toGrade, reused, s.checkKeptStages()
+}
+
+// downloadTime returns when the newest file of a submission was written. An old download that is graded late then still
+// counts as old in a merge.
+func (s *batch) downloadTime(entry Entry) time.Time {
+	if info, err := os.Stat(s.plan.Folder); err == nil && !info.IsDir() { // the files were just unpacked from it
+		return info.ModTime().UTC()
+	}
+	var newest time.Time
+	for _, file := range entry.Files {
+		_ = filepath.WalkDir(file.Path, func(_ string, found fs.DirEntry, err error) error { // grading reports the errors
+			if err != nil || found.IsDir() {
+				return nil
+			}
+			if info, err := found.Info(); err == nil && info.ModTime().After(newest) && info.ModTime().Before(s.stamp.Time) {
+				newest = info.ModTime().UTC()
+			}
+			return nil
+		})
+	}
+	return cmp.Or(newest, s.stamp.Time)
 }
 
 // needsGrading reports whether a submission is to be graded in this run.

@@ -1,8 +1,10 @@
 package class
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 
 	"isrgrade/grader"
@@ -67,12 +69,12 @@ func Merge(folders []string, out string, show grader.Show, tracks report.Tracks)
 // A merger is the state of one call of [Merge]. It writes nothing before [merger.commit].
 type merger struct {
 	*update
-	run      manifest.Run       // describes the merged class so far
-	settings *source            // the folder whose settings, cases and roster it has
-	holders  map[string]*source // the folder that has each student's result; the output folder by default
-	own      *source            // the output folder as it was
-	added    []*source
-	kept     []string // says what the merge did not take
+	run         manifest.Run       // describes the merged class so far
+	settings    *source            // the folder whose settings, cases and roster it has
+	holders     map[string]*source // the folder that has each student's result; the output folder by default
+	own         *source            // the output folder as it was
+	added       []*source
+	kept, taken []string // as in [Report]
 }
 
 func openMerger(w *folder.Writer, first sourceClass, tracks report.Tracks) (*merger, error) {
@@ -85,7 +87,7 @@ func openMerger(w *folder.Writer, first sourceClass, tracks report.Tracks) (*mer
 		return nil, err
 	}
 	own := &source{path: opened.plan.Out, run: opened.previous, journal: w.Journal, facts: opened.facts}
-	opened.inShards, opened.arrived = map[string]decision.Written{}, decision.Arrivals{}
+	opened.inShards = map[string]decision.Written{}
 	return &merger{update: opened, run: own.run, settings: own, holders: map[string]*source{}, own: own}, nil
 }
 
@@ -110,28 +112,33 @@ func (s *merger) add(class sourceClass) error {
 
 // addDecisions merges the logs of a class into s.facts, and returns the overrides of the merged class, which had ours.
 func (s *merger) addDecisions(class sourceClass, ours manifest.Run) Overrides {
-	present := s.plan.present()
+	present, isNew := s.plan.present(), len(s.facts.Shown) == 0
 	s.facts.Follow(present, s.stamp)
+	before := s.facts.Clone()
 	for _, source := range class {
 		s.facts.MergeCommands(source.decisions(), present, s.stamp)
-		if len(s.facts.Shown) == 0 {
+		if isNew {
 			s.facts.MergeRemovals(source.decisions(), s.stamp)
 		}
 	}
-	var overrides Overrides
+	overrides := Overrides{}
 	for _, id := range decision.IDs(ours.Overrides, class[0].run.Overrides) {
 		source := class.holderOf(id)
 		if written, found := source.facts.Overrides[id]; found {
 			s.inShards[id] = written
 		}
 		merged := s.facts.MergeOverride(id, ours.Overrides[id], source.run.Overrides[id], ours.MergedOverrides[id], source.decisions(), s.stamp)
-		if merged == (Override{}) {
-			continue
+		overrides[id] = s.facts.KeepOneGrade(id, before.Commands[id], ours.Overrides[id], merged, source.decisions(), s.stamp)
+	}
+	maps.DeleteFunc(overrides, func(_ string, o Override) bool { return o == Override{} })
+	for _, id := range decision.IDs(before.Joint(ours.Overrides), s.facts.Joint(overrides)) {
+		was, now := before.Describe(id, ours.Overrides, "an override"), s.facts.Describe(id, overrides, "an override")
+		if was != now && !isNew {
+			s.taken = append(s.taken, s.run.Person(id, s.facts, cmp.Or(was, "no decision")+" -> "+cmp.Or(now, "no decision")).Label())
 		}
-		if overrides == nil {
-			overrides = Overrides{}
-		}
-		overrides[id] = merged
+	}
+	if len(overrides) == 0 {
+		return nil // as after a run without any
 	}
 	return overrides
 }
@@ -168,7 +175,7 @@ func (s *merger) commit() (done Report, err error) {
 		return Report{}, err
 	}
 	done, err = s.finish(m)
-	done.KeptByMerge = s.kept
+	done.KeptByMerge, done.TakenByMerge = s.kept, s.taken
 	return done, err
 }
 

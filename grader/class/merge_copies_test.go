@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"pgregory.net/rapid"
 
@@ -105,5 +106,18 @@ func TestADecisionIsStoredEvenIfAReportCannotBeWritten(t *testing.T) {
 	}
 	if err := errors.Join(os.RemoveAll(index), Recover(class.plan.Out, findTrack)); err != nil || class.results()["ada"].Score != grader.Points(8500) {
 		t.Errorf("after the remedy (%v), the results are\n%s", err, class.file(CSVFile))
+	}
+}
+
+func TestAnOldDownloadThatIsGradedLaterIsStillOld(t *testing.T) {
+	t.Parallel()
+	old, current := newClassroom(t, map[string]string{"ada.sh": scriptWith("shrink-at-limit")}), newClassroom(t, map[string]string{"ada.sh": scriptWith()})
+	if err := os.Chtimes(filepath.Join(old.dir, "ada.sh"), time.Time{}, time.Unix(1e9, 0)); err != nil {
+		t.Fatal(err)
+	}
+	current.run()
+	done, err := Merge(gradeInShards(t, old, 2), current.plan.Out, "", findTrack)
+	if err != nil || current.results()["ada"].Verdict != grader.Accepted || len(done.KeptByMerge) != 1 {
+		t.Errorf("the merge has kept %q (%v)", done.KeptByMerge, err)
 	}
 }

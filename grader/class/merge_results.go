@@ -17,7 +17,7 @@ import (
 // A version is what one folder has for a student.
 type version struct {
 	files    string    // their digest; "" without a submission
-	since    time.Time // when a run first found them, or found them gone; zero in the folder of an earlier release
+	since    time.Time // when they were downloaded, or found gone; zero in the folder of an earlier release
 	key      journal.Key
 	hasScore bool
 }
@@ -42,6 +42,9 @@ func (s *merger) holderOf(id string) *source { return cmp.Or(s.holders[id], s.ow
 func (s *merger) addResults(class sourceClass, theirs manifest.Run) {
 	ours, name := s.run, class.name()
 	theyAreLater := !ours.Time.After(theirs.Time) || s.lastRunInterrupted && s.settings == s.own
+	if ours.Roster != nil && theirs.Roster == nil && ours.Key == theirs.Key && reflect.DeepEqual(ours.Values, theirs.Values) {
+		theyAreLater = false // they would only lose the roster
+	}
 	earlier := theirs
 	if theyAreLater {
 		s.run, s.settings, earlier = theirs, class[0], ours
@@ -64,8 +67,12 @@ func (s *merger) addResults(class sourceClass, theirs manifest.Run) {
 		}
 		if s.arrived[id] = own.since; takes {
 			s.holders[id], s.arrived[id] = holder, other.since
-		} else if own.files != other.files {
+		}
+		switch {
+		case !takes && own.files != other.files:
 			s.kept = append(s.kept, describeKept(student, own, other, name))
+		case takes && own.files != "" && other.files == "":
+			s.taken = append(s.taken, fmt.Sprintf("%s: the submission was removed in %s", student.Person().Label(), name))
 		}
 	}
 }

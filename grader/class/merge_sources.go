@@ -173,7 +173,7 @@ func checkComplete(shards []*source) error {
 			}
 			at, found := shard.journal.ByID[entry.ID]
 			if !found || slices.Contains(shard.run.Ungraded, entry.ID) {
-				missing = append(missing, fmt.Sprintf("%s (shard %s)", entry.ID, shard.run.Shard))
+				missing = append(missing, strings.TrimSuffix(fmt.Sprintf("%s (shard %s)", entry.ID, shard.run.Shard), " (shard 1/1)"))
 			} else if !isCurrent(at.Key, shard.run.Key) {
 				changed := partNames(at.Key.WithoutContent().Diff(shard.run.Key))
 				return mergeError("run the shard again: it continues where it stopped", "%s in %s was graded with another %s", entry.ID, shard.path, strings.Join(changed, ", "))
@@ -188,6 +188,9 @@ func checkComplete(shards []*source) error {
 	if len(missing) > shown {
 		more = fmt.Sprintf(" and %d more", len(missing)-shown)
 		missing = missing[:shown]
+	}
+	if len(shards) == 1 {
+		return mergeError("run batch there without --only", "not graded yet in %s: %s%s", shards[0].path, strings.Join(missing, ", "), more)
 	}
 	return mergeError("run their shards again: each continues where it stopped", "not graded yet: %s%s", strings.Join(missing, ", "), more)
 }

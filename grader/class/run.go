@@ -103,8 +103,9 @@ type Report struct {
 	// NoFeedback are the ids of the submissions that FeedbackFile leaves out.
 	NoFeedback []string
 	// KeptByMerge describes each result or setting that a merge kept, because the other folders had an older one.
-	KeptByMerge []string
-	Uncleaned   error // cleanup errors, which affect no result
+	// TakenByMerge describes each decision that it changed, and each submission that it removed.
+	KeptByMerge, TakenByMerge []string
+	Uncleaned                 error // cleanup errors, which affect no result
 }
 
 // InterruptedError reports that a run was stopped. The finished results are in the journal.

@@ -35,13 +35,13 @@ type session struct {
 	key               journal.Key            // identifies the settings; Content is empty
 	keys              map[string]journal.Key // by submission id
 	firstReleaseSuite string                 // the digest of the cases as the first release of isrgrade computed it
-	// These are nil unless this is a merge. They hold the overrides of the other folders, and when their files arrived.
+	// inShards holds the overrides of the other folders. It is nil unless this is a merge.
 	inShards map[string]decision.Written
-	arrived  decision.Arrivals
+	arrived  decision.Arrivals // as in decision.Run
 }
 
 func newSession(plan Plan, results *journal.Journal) *session {
-	s := &session{plan: plan, folder: folder.Folder(plan.Out), journal: results, keys: map[string]journal.Key{}}
+	s := &session{plan: plan, folder: folder.Folder(plan.Out), journal: results, keys: map[string]journal.Key{}, arrived: decision.Arrivals{}}
 	s.stamp = decision.Stamp{Time: time.Now().UTC(), User: cmp.Or(os.Getenv("USER"), os.Getenv("USERNAME"))}
 	if current, err := user.Current(); err == nil {
 		s.stamp.User = current.Username

@@ -55,9 +55,7 @@ const topMistakes = 5
 func BatchSummary(w io.Writer, outDir string, result class.Report) {
 	writeChanges(w, result.Changes)
 	writeKept(w, result)
-	for _, kept := range result.KeptByMerge {
-		fmt.Fprintf(w, "kept %s\n", report.Visible(kept))
-	}
+	writeMerge(w, result)
 	summary := result.Summary
 	fmt.Fprint(w, report.Plural(summary.Count, "submission", "submissions"))
 	if result.Left > 0 { // not graded because of --only
@@ -96,6 +94,22 @@ func BatchSummary(w io.Writer, outDir string, result class.Report) {
 	}
 	fmt.Fprintf(w, "reports: %s, %s, %s, %s\n", filepath.Join(outDir, class.IndexFile), filepath.Join(outDir, class.CSVFile),
 		filepath.Join(outDir, class.JSONFile), filepath.Join(outDir, class.JUnitFile))
+}
+
+// writeMerge writes what a merge has taken from the other folders, and what it has kept.
+func writeMerge(w io.Writer, result class.Report) {
+	if len(result.TakenByMerge) > 0 {
+		fmt.Fprintln(w, "changed by the merge")
+	}
+	for _, taken := range result.TakenByMerge {
+		fmt.Fprintf(w, "  %s\n", report.Visible(taken))
+	}
+	for _, kept := range result.KeptByMerge {
+		fmt.Fprintf(w, "kept %s\n", report.Visible(kept))
+	}
+	if len(result.KeptByMerge) > 0 {
+		fmt.Fprintln(w, "  if that is wrong, run batch on the merged folder with the newest download")
+	}
 }
 
 // writeKept writes how many results were reused although a different build of isrgrade produced them.

@@ -59,10 +59,10 @@ func (c Command) Record(kind Kind, stamp Stamp) Record {
 	}
 }
 
-// WithoutNote returns the record that removes the command's note, and leaves the rest as it is.
-func (c Command) WithoutNote(stamp Stamp) Record {
+// WithNote returns the record that replaces or removes the command's note, and leaves the rest as it is.
+func (c Command) WithNote(note string, stamp Stamp) Record {
 	r := c.Record(Commanded, stamp)
-	r.Set, r.ClearsNote = Override{Reviewed: c.Override.Reviewed}, true
+	r.Set, r.ClearsNote = Override{Note: note, Reviewed: c.Override.Reviewed}, note == ""
 	return r
 }
 

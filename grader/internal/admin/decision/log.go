@@ -213,6 +213,8 @@ func (r Record) String() string {
 		does = "undone"
 	case r.ClearsNote && r.Set == Override{}:
 		does = "note removed"
+	case r.Kind == Commanded && r.Set == Override{Note: r.Set.Note}:
+		does = "note changed"
 	case r.ClearsNote:
 		does += ", note removed"
 	case r.Kind == Overridden && r.Set == Override{}:

@@ -115,6 +115,23 @@ func (s *Store) MergeOverride(id string, ours, theirs, lastMerged Override, sour
 	return ours
 }
 
+// KeepOneGrade is called once a student's command and override are merged, and returns the override. If one folder has changed
+// the grade by a command and the other by an override, this folder keeps what it had before, and lists a conflict.
+func (s *Store) KeepOneGrade(id string, ownCommand Command, ownOverride, merged Override, source Source, stamp Stamp) Override {
+	command := s.Commands[id]
+	if !merged.ChangesGrade() || !command.Override.ChangesGrade() {
+		return merged
+	}
+	conflict := Conflict{From: source.Name, Does: merged.asOverride()}
+	if ownOverride.ChangesGrade() {
+		conflict.Does = command.inWords()
+	}
+	r := ownCommand.Record(Merged, stamp)
+	r.Student, r.Replaces, r.Conflicts = command.Student, true, append(slices.Clip(s.Conflicts[id]), conflict)
+	s.Add(r)
+	return ownOverride
+}
+
 // MergeRemovals copies the removed overrides that the source still lists. Only a new folder needs that, since any other
 // notices by itself that an override is gone.
 func (s *Store) MergeRemovals(source Source, stamp Stamp) {

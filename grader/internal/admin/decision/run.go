@@ -20,7 +20,7 @@ type Run struct {
 	Ungraded []string
 	FormerID func(id string) string // returns the id that a student had in the last run
 	InShards map[string]Written     // in a merge, the overrides of the other folders with their facts
-	Arrived  Arrivals               // in a merge, when those folders first had the files
+	Arrived  Arrivals               // when the files were downloaded, where that is known better than by Stamp
 }
 
 // After returns what to store once the reports of a run are written.

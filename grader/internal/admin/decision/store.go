@@ -22,7 +22,7 @@ type Store struct {
 	Sheets
 }
 
-// Arrivals says when a run first found each student's present files, or found that they were gone. A merge uses that to
+// Arrivals says when each student's present files were downloaded, or when a run found that they were gone. A merge uses that to
 // tell which of two submissions is the newer one.
 type Arrivals map[string]time.Time
 
