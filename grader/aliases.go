@@ -50,6 +50,7 @@ const (
 	CompileFailed       = result.CompileFailed
 	DoubtAttempt        = result.DoubtAttempt
 	DoubtChoice         = result.DoubtChoice
+	AlsoThere           = result.AlsoThere
 	DoubtOverride       = result.DoubtOverride
 	DoubtReview         = result.DoubtReview
 	DoubtUnused         = result.DoubtUnused

@@ -118,8 +118,7 @@ func (e Entry) singleFileName() string {
 	return intake.SingleFileName(e.uploads())
 }
 
-// recordGradedUpload records in a result which of several uploads was graded. The submission counts as late
-// only if that upload was late, or another that may be part of the same program.
+// recordGradedUpload records in a result which of several uploads was graded.
 func (e Entry) recordGradedUpload(result *grader.Result) {
 	if len(e.Files) < 2 {
 		return
@@ -128,14 +127,6 @@ func (e Entry) recordGradedUpload(result *grader.Result) {
 	if at := result.GradedUpload - 1; at >= 0 && at < len(e.Files) { // GradedUpload counts from 1
 		graded = e.Files[at]
 		result.Program = graded.Item
-		// result.Chosen is a sentence that names the programs among which the graded one was chosen.
-		isLatePart := func(file File) bool {
-			return file.Late && file.Attempt == graded.Attempt && !intake.IsDocument(file.As) && !strings.Contains(result.Chosen, file.As)
-		}
-		lateByUpload := result.Late == PlatformSaysLate && slices.ContainsFunc(e.Files, func(file File) bool { return file.Late })
-		if lateByUpload && !graded.Late && !slices.ContainsFunc(e.Files, isLatePart) {
-			result.Late = ""
-		}
 	}
 	for _, file := range e.Files {
 		if file.Attempt != graded.Attempt {

@@ -21,3 +21,6 @@ const (
 	DoubtOverride = "outdated-override"
 	DoubtReview   = "outdated-review"
 )
+
+// AlsoThere precedes the names of the other programs in [Result.Chosen], which commas separate.
+const AlsoThere = "; also there: "

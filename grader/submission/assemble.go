@@ -1,7 +1,6 @@
 package submission
 
 import (
-	"fmt"
 	"path"
 	"runtime"
 	"slices"
@@ -64,7 +63,13 @@ func (p *pipeline) withChoice(r grader.Result, choice intake.Choice, prepared to
 	if choice.Own && r.Verdict == grader.Accepted { // no other file can be better
 		r.Doubts = nil
 	}
-	r.Notes = slices.Concat(r.Notes, p.staged.Notes)
+	r.Notes, r.Duplicates = slices.Concat(r.Notes, p.staged.Notes), prepared.Duplicates
+	for _, text := range prepared.Duplicates {
+		r.Notes = append(r.Notes, text+". Remove the one that you do not mean, or name the sources in a CMakeLists.txt or a Makefile.")
+		if !p.Local {
+			r.Doubts = append(r.Doubts, grader.Doubt{Kind: grader.DoubtUnused, Text: text})
+		}
+	}
 	switch {
 	case choice.IsPrebuilt() && len(p.staged.Candidates) > 1:
 		r.Notes = slices.Concat(r.Notes, []string{"No source answers, so " + choice.Name + " was graded with the binaries that were handed in."}, choice.Problems)
@@ -72,7 +77,7 @@ func (p *pipeline) withChoice(r grader.Result, choice intake.Choice, prepared to
 		r.Notes = slices.Concat(r.Notes, []string{"The graded program, " + choice.Name + ", prints what the starter prints."}, choice.Problems)
 	}
 	graded, others := choice.Name, choice.Others
-	if choice.Product != "" {
+	if choice.Product != "" && (prepared.Source == "" || len(others) == 0) { // no sources tell the products apart
 		graded, others = prepared.Main, slices.Concat(prepared.Unused, others)
 	}
 	if len(others) == 0 {
@@ -80,7 +85,7 @@ func (p *pipeline) withChoice(r grader.Result, choice intake.Choice, prepared to
 	}
 	const maxNamed = 8
 	r.Sources = []string{path.Clean(choice.Name)}
-	r.Chosen = fmt.Sprintf("graded %s; also there: %s", graded, strings.Join(others[:min(len(others), maxNamed)], ", "))
+	r.Chosen = "graded " + graded + grader.AlsoThere + strings.Join(others[:min(len(others), maxNamed)], ", ")
 	r.Hints = slices.Concat([]string{r.Chosen}, r.Hints)
 	if scores := choice.ProductScores; len(scores) > 1 && slices.Min(scores) != slices.Max(scores) {
 		r.Doubts = append(r.Doubts, grader.Doubt{Kind: grader.DoubtChoice, Text: "its build makes programs that score differently: " + r.Chosen})

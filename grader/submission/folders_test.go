@@ -8,6 +8,7 @@ import (
 	"os/exec"
 	"path"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -43,6 +44,8 @@ type tree struct {
 	leo   string // what its source says
 	// hasRightRival is set if the folder has another program, such as a backup, that passes.
 	hasRightRival bool
+	// twins are two versions of the module, if the folder does not say which counts.
+	twins []string
 }
 
 func pick[T any](r *rand.Rand, choices ...T) T { return choices[r.IntN(len(choices))] }
@@ -54,7 +57,8 @@ func drawTree(r *rand.Rand, binary string) tree {
 	var clutter []map[string]string
 	if extension == ".py" {
 		t.files[t.main] = pythonMain(t.leo)
-		clutter = append(clutter, map[string]string{"tests/test_it.py": "print('ok')\n"}, map[string]string{"plot.py": "import no_such_module\n"})
+		clutter = append(clutter, map[string]string{"tests/test_it.py": "print('ok')\n"}, map[string]string{"plot.py": "import no_such_module\n"},
+			map[string]string{pick(r, "build/lib/"+path.Base(t.main), path.Join(path.Dir(t.main), "tempCodeRunnerFile.py")): pythonMain(rightLEO)})
 	} else {
 		module := pick(r, "", "src/", "lib/", "lib/log/core/") + "log"
 		header := pick(r, module+".h", "include/log.h", "include/kafka/log.h", "include/"+timeHeaderName)
@@ -76,10 +80,26 @@ func drawTree(r *rand.Rand, binary string) tree {
 			maps.Copy(t.files, files)
 		}
 	}
+	if extension != ".py" && r.IntN(2) == 0 {
+		t.addTwin(r, other)
+	}
 	if r.IntN(4) == 0 {
 		t.files[pick(r, "old/main.py", "a_backup.py")], t.hasRightRival = pythonMain(other), other == rightLEO
 	}
 	return t
+}
+
+// addTwin adds a second version of the module, whose name does not give it away. CMakeLists.txt may name the right one.
+func (t *tree) addTwin(r *rand.Rand, leo string) {
+	names := slices.Sorted(maps.Keys(t.files))
+	module := names[slices.IndexFunc(names, func(name string) bool {
+		return t.files[name] == cModule(t.leo) && !strings.Contains(name, "old") && !strings.Contains(name, "backup") && !strings.HasPrefix(name, "v1/")
+	})]
+	twin := path.Join(path.Dir(module), pick(r, "first_try", "log_v2")+path.Ext(module))
+	t.files[twin], t.twins = cModule(leo+" + 0"), []string{module, twin}
+	if r.IntN(2) == 0 {
+		t.files["CMakeLists.txt"], t.twins = "set(SOURCES "+t.main+" "+module+")\nadd_executable(leader ${SOURCES})\n", nil
+	}
 }
 
 func writeTree(t *testing.T, files map[string]string) string {
@@ -122,7 +142,7 @@ func folderGrader(t *testing.T) func(t *testing.T, folder string, local bool) gr
 }
 
 // check and batch grade the student's source, with the same result. The one exception is a student whose other program
-// is better: batch takes that one, and lists the student.
+// is better: batch takes that one and lists the student, and check has named both.
 func TestIntegrationCheckAndBatchGradeTheSameProgram(t *testing.T) {
 	tier.Integration(t)
 	checkTrees(t, 16)
@@ -149,16 +169,21 @@ func checkTrees(t *testing.T, seeds uint64) {
 			tree := drawTree(rand.New(rand.NewPCG(seed, 68)), string(binary))
 			folder := writeTree(t, tree.files)
 			check, batch := grade(t, folder, true), grade(t, folder, false)
-			if check.Verdict != verdicts[tree.leo] {
+			if tree.twins != nil && check.Verdict != grader.CompileFailed {
+				said := fmt.Sprint(check.Duplicates)
+				if !strings.Contains(said, tree.twins[0]) || !strings.Contains(said, tree.twins[1]) || len(batch.Doubts) == 0 {
+					t.Errorf("check says %s and batch lists %v; want both of %v", said, batch.Doubts, tree.twins)
+				}
+			} else if tree.twins == nil && check.Verdict != verdicts[tree.leo] {
 				t.Errorf("check: %s, want %s; %+v", check.Verdict, verdicts[tree.leo], check.Build)
 			}
 			if check.Sources != nil && check.Sources[0] != tree.main {
 				t.Errorf("check graded %s, want %s", check.Sources[0], tree.main)
 			}
-			rivalMayWin := tree.leo == brokenLEO || tree.leo == wrongLEO && tree.hasRightRival
+			rivalMayWin := check.Verdict == grader.CompileFailed || check.Verdict == grader.WrongAnswer && tree.hasRightRival
 			if rivalMayWin && strings.HasSuffix(batch.GradedFile, ".py") && batch.GradedFile != tree.main {
-				if len(batch.Doubts) == 0 {
-					t.Errorf("batch graded %s, and does not list the student", batch.GradedFile)
+				if len(batch.Doubts) == 0 || !strings.Contains(check.Chosen, batch.GradedFile) {
+					t.Errorf("batch graded %s and lists %v, and check says %q", batch.GradedFile, batch.Doubts, check.Chosen)
 				}
 			} else if batch.GradedFile != tree.main || batch.Score != check.Score || batch.Verdict != check.Verdict {
 				t.Errorf("batch: %s, %s for %s; check: %s, %s for %s", batch.Verdict, batch.Score, batch.GradedFile, check.Verdict, check.Score, tree.main)
@@ -175,10 +200,28 @@ func checkTrees(t *testing.T, seeds uint64) {
 func TestIntegrationAFailedLinkNamesTheUnusedSources(t *testing.T) {
 	tier.Integration(t)
 	grade := folderGrader(t)
-	folder := writeTree(t, map[string]string{"main.cpp": cMain(`extern "C" int leo();`), "lib/log.c": cModule(rightLEO)})
+	folder := writeTree(t, map[string]string{"main.c": cMain("int leo(void);"), "tests/log.c": "#include <cmocka.h>\n" + cModule(rightLEO)})
 	for _, local := range []bool{true, false} {
-		if result := grade(t, folder, local); result.Build == nil || !strings.Contains(result.Build.Note, `did not use "lib/log.c"`) {
-			t.Errorf("the build is %+v; want a note that names lib/log.c", result.Build)
+		if result := grade(t, folder, local); result.Build == nil || !strings.Contains(result.Build.Note, `did not use "tests/log.c"`) {
+			t.Errorf("the build is %+v; want a note that names tests/log.c", result.Build)
+		}
+	}
+}
+
+func TestIntegrationAProgramMayMixCAndCPlusPlus(t *testing.T) {
+	tier.Integration(t)
+	grade := folderGrader(t)
+	const onlyC, onlyCXX = "int leo(void) { int class = " + rightLEO + "; return class; }\n", "#include <string>\nextern \"C\" int leo() { return std::stoi(\"" + rightLEO + "\"); }\n"
+	for main, files := range map[string]map[string]string{
+		"main.cpp": {"main.cpp": cMain(`extern "C" int leo();`), "lib/log.c": onlyC},
+		"isr.c":    {"isr.c": cMain("int leo(void);"), "log.cpp": onlyCXX},
+		"src/a.cc": {"src/a.cc": cMain(`extern "C" int leo();`), "b.c": onlyC, "a.c": cModule(wrongLEO), "CMakeLists.txt": "add_executable(x b.c src/a.cc)"},
+	} {
+		folder := writeTree(t, files)
+		for _, result := range []grader.Result{grade(t, folder, true), grade(t, folder, false), grade(t, filepath.Join(folder, main), true)} {
+			if result.Verdict != grader.Accepted || len(result.Doubts)+len(result.Duplicates) > 0 {
+				t.Errorf("%s: %s, with %v; %+v", main, result.Verdict, result.Notes, result.Build)
+			}
 		}
 	}
 }

@@ -26,6 +26,7 @@ func (p *pipeline) steps(ctx context.Context, try attempt) (outcome, error) {
 	if built.err != nil {
 		return unscored(p.failedBuild(ctx, choice, built, try))
 	}
+	choice = p.staged.WithSource(choice, built.Source)
 	found := findings{choice: choice, prepared: built.Prepared}
 
 	if ran.Grading == nil {

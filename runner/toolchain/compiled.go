@@ -119,6 +119,7 @@ func (c Compiled) prepareProduct(ctx context.Context, product string) (Prepared,
 	spec = withLinks(spec, workDir, argumentFiles)
 	spec.Read = fileinfo.MinimalPaths(spec.Read)
 	prepared.Spec, prepared.Folder, prepared.Root, prepared.build = spec, w.ProgramDir, w.Src, c.build
+	prepared.Source = r.SourceOfClass(w, product)
 	prepared.Launch = splitArgv(r.Language, command, spec.Argv, len(args))
 	return prepared, nil
 }

@@ -133,7 +133,12 @@ func (p *preparer) compileFile(ctx context.Context, submission Submission, file 
 	})
 	if p.Local && errors.As(compiled.err, new(*CompileError)) {
 		if copyTo, ok := recipe.WithSiblings(file, l); ok {
-			return p.copyAndBuild(ctx, submission, copyTo)
+			compiled = p.copyAndBuild(ctx, submission, copyTo)
+		}
+	}
+	if p.Local && l.HasHeaders() && build.LacksDefinition(compiled.err) {
+		if copyTo, ok := recipe.WithSiblings(file, lang.Mixed()); ok {
+			return p.buildUnlessTried(ctx, submission, []Compiled{compiled}, copyTo)
 		}
 	}
 	return compiled
@@ -193,6 +198,7 @@ func (p *preparer) buildCopy(ctx context.Context, w workspace.Dir, r recipe.Reci
 	if c.build, err = p.build(ctx, w, r, c.submission.Path, &c.common); err != nil {
 		return err
 	}
+	c.common.Duplicates = r.Duplicates(w)
 	c.products, err = c.build.findProducts()
 	return err
 }

@@ -17,7 +17,7 @@ import (
 )
 
 // rebuild tries other sets of sources for a program whose first build has failed. In C and C++ it begins with the
-// modules and headers of all folders. Then it builds the main file with the sources that it uses, twice without those
+// modules and headers of all folders, and then adds those in the other of the two languages. Then it builds the main file with the sources that it uses, twice without those
 // that the compiler rejects, and at last alone. If all fail, it returns the build with the most sources.
 func (p *preparer) rebuild(ctx context.Context, submission Submission, failed Compiled) Compiled {
 	program := programs.Program{Name: submission.Program.Name}
@@ -28,8 +28,12 @@ func (p *preparer) rebuild(ctx context.Context, submission Submission, failed Co
 	if !l.CompileTogether || build.Rejection(failed.err) == nil || failed.inputs == nil {
 		return failed
 	}
+	if failed.inputs.isDeclared && !build.LacksDefinition(failed.err) { // the errors are those of the student's own build
+		return failed
+	}
 	builds := []Compiled{failed}
 	try := func(choose programs.SourceChoice) Compiled {
+		choose.Undeclared = true
 		compiled := p.buildUnlessTried(ctx, submission, builds, func(w *workspace.Dir) (recipe.Recipe, string, error) {
 			return program.CopyTo(w, submission.Path, choose)
 		})
@@ -42,6 +46,15 @@ func (p *preparer) rebuild(ctx context.Context, submission Submission, failed Co
 	if l.HasHeaders() {
 		if failed = try(programs.SourceChoice{AllModules: true}); build.Rejection(failed.err) == nil {
 			return failed
+		}
+	}
+	if l.HasHeaders() && build.LacksDefinition(failed.err) {
+		mixed := try(programs.SourceChoice{Mixed: true})
+		if build.Rejection(mixed.err) == nil {
+			return mixed
+		}
+		if !build.LacksDefinition(mixed.err) { // a module in the other language has errors
+			failed = mixed
 		}
 	}
 	const maxRebuilds = 4
@@ -74,6 +87,7 @@ func (p *preparer) rebuild(ctx context.Context, submission Submission, failed Co
 type buildInputs struct {
 	folder         string   // where it ran, relative to the submission
 	sources, flags []string // relative to that folder
+	isDeclared     bool     // the project names the sources
 }
 
 func (a buildInputs) equals(b buildInputs) bool {
@@ -89,7 +103,11 @@ func (a buildInputs) notesAfter(failed buildInputs) []string {
 	if len(leftOut) == 0 {
 		return nil
 	}
-	return []string{fmt.Sprintf("The sources do not build together. The program was built from %s only. It builds without %s.", strings.Join(a.sources, ", "), strings.Join(leftOut, ", "))}
+	verb := "was"
+	if len(leftOut) > 1 {
+		verb = "were"
+	}
+	return []string{fmt.Sprintf("The sources do not build together. The program was built from %s only, and %s %s not used.", strings.Join(a.sources, ", "), strings.Join(leftOut, ", "), verb)}
 }
 
 // inputsOf returns nil for the program of a course folder, which must build as it does in the course.
@@ -97,7 +115,7 @@ func inputsOf(w workspace.Dir, r recipe.Recipe) *buildInputs {
 	if r.IsCourseEntryPoint {
 		return nil
 	}
-	return &buildInputs{fileinfo.Relative(w.Src, w.ProgramDir), r.Sources, r.IncludeFlags(".")}
+	return &buildInputs{fileinfo.Relative(w.Src, w.ProgramDir), r.Sources, r.IncludeFlags("."), r.IsDeclared}
 }
 
 // buildUnlessTried is like copyAndBuild, but repeats the error of an earlier build that had the same inputs.

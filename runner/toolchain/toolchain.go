@@ -96,6 +96,11 @@ type Prepared struct {
 	// part of the program, such as other versions. Both are empty if there are no unused sources.
 	Main   string
 	Unused []string
+	// Source is the file that has the main class, relative to Root, if the program runs a class.
+	Source string
+	// Duplicates has a sentence for each module that was built in place of another with the same functions, if nothing in the
+	// submission says which of the two counts.
+	Duplicates []string
 	// Notes explain how the build differs from the one that the submission asks for.
 	Notes []string
 	// InCourse reports that the program is in a folder of the course "Build Kafka". Risks then lists what the

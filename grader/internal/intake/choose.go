@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"path"
 	"slices"
+	"strings"
 
 	"isrgrade/grader/result"
 )
@@ -68,6 +70,8 @@ type Choice struct {
 	// ProductScores holds the scores on the visible cases of the chosen build's products, if it makes
 	// several and the best is not the student's own. It omits the starter and the products that do not answer.
 	ProductScores []result.Points
+
+	failsBesideStarter *Candidate // if the starter was chosen, the likeliest program that crashes or does not build
 }
 
 // FirstMaySuffice reports whether there are other programs with sources, none of which need be tried if the first is
@@ -242,6 +246,9 @@ func (s Staged) choice(best int, trials []Trial) Choice {
 		choice.Doubts = []result.Doubt{{Kind: result.DoubtUnused, Text: "graded " + choice.Name + ", which was not built from source: no source answers"}}
 	}
 	for i, other := range s.Candidates {
+		if winner.IsStarter && choice.failsBesideStarter == nil && trials[i].Fails && !trials[i].Answers && !other.isMinor() && !other.IsPrebuilt() {
+			choice.failsBesideStarter = &s.Candidates[i]
+		}
 		unneeded := other.IsPrebuilt() && !trials[i].Answers
 		if other.Name != choice.Name && !slices.Contains(choice.Others, other.Name) && !trials[i].IsStarter && !unneeded {
 			choice.addOther(other, trials[i], winner)
@@ -251,6 +258,23 @@ func (s Staged) choice(best int, trials []Trial) Choice {
 	choice.Problems = firstN(choice.Problems, maxListed)
 	choice.Rivals = firstN(choice.Rivals, maxTried)
 	return choice
+}
+
+// WithSource returns the choice under the name of the source that has run, which is relative to its part. A project is
+// named after one of its main files, but may run the class of another.
+func (s Staged) WithSource(c Choice, source string) Choice {
+	name := path.Join(c.Part.Label, source)
+	if source == "" || name == c.Name || !slices.ContainsFunc(s.Candidates, func(other Candidate) bool { return other.Name == name }) {
+		return c
+	}
+	c.Others = append([]string{c.Name}, slices.DeleteFunc(slices.Clone(c.Others), func(other string) bool { return other == name })...)
+	c.Doubts = slices.Clone(c.Doubts)
+	for i, doubt := range c.Doubts {
+		c.Doubts[i].Text = strings.Replace(doubt.Text, "graded "+c.Name+",", "graded "+name+",", 1)
+	}
+	c.Rivals = slices.DeleteFunc(slices.Clone(c.Rivals), func(other Candidate) bool { return other.Name == name })
+	c.Name = name
+	return c
 }
 
 // addOther records why a candidate was not chosen. A test or a module is expected to print nothing, or the

@@ -6,7 +6,7 @@ import (
 )
 
 // ChooseLocal picks the program that a user who checks a folder is working on. That is the user's own program, even
-// if it crashes. Without one, it is the best program that is no test, backup or starter.
+// if it crashes. Without one, it is the best program that is no test, backup or starter, or else one that fails.
 func (s Staged) ChooseLocal(ctx context.Context, tester Tester) (Choice, error) {
 	if len(s.Candidates) == 1 && len(tester.Products(ctx, s.Candidates[0])) == 0 {
 		return s.localChoice(s.Candidates[0], ""), nil
@@ -32,6 +32,9 @@ func (s Staged) ChooseLocal(ctx context.Context, tester Tester) (Choice, error) 
 		candidates = s.Candidates
 	}
 	best, err := Staged{Candidates: candidates}.Choose(ctx, tester)
+	if best.failsBesideStarter != nil { // its errors are what the user needs to see
+		return s.localChoice(*best.failsBesideStarter, ""), err
+	}
 	return s.localChoice(best.Candidate, best.Product), err
 }
 

@@ -29,9 +29,9 @@ type Journal struct {
 	ByID        map[string]Position            // the latest record of each submission
 	ByRunDigest map[[sha256.Size]byte]Position // records that identical submissions can reuse; no judge errors
 	// Invalid lists the edited or damaged lines, except those whose submission has a valid later line.
-	Invalid  []InvalidLine
-	contents map[[2]string]bool // the pairs of an id and a digest of files that have a record
-	sync     func() error       // flushes the file to disk
+	Invalid []InvalidLine
+	history map[string][]Position
+	sync    func() error // flushes the file to disk
 }
 
 // Position locates a record in the file, and summarizes its key, the digests of all that the result
@@ -110,7 +110,7 @@ func OpenReadOnly(path string) (*Journal, error) {
 }
 
 func newJournal(path string, file *os.File) *Journal {
-	return &Journal{path: path, file: file, sync: file.Sync, contents: map[[2]string]bool{}, ByID: map[string]Position{}, ByRunDigest: map[[sha256.Size]byte]Position{}}
+	return &Journal{path: path, file: file, sync: file.Sync, history: map[string][]Position{}, ByID: map[string]Position{}, ByRunDigest: map[[sha256.Size]byte]Position{}}
 }
 
 func lock(file *os.File, mode osfile.LockMode) error {
@@ -223,7 +223,7 @@ func parseRecord(line []byte) (recordSummary, error) {
 func (j *Journal) index(summary recordSummary, at Position) {
 	at.KeyDigest, at.SettingsDigest = summary.key.Digest(), summary.key.WithoutContent().Digest()
 	at.Key, at.GraderDigest, at.IsJudgeError = summary.key, summary.key.Grader, summary.isJudgeError
-	j.ByID[summary.id], j.contents[[2]string{summary.id, summary.key.Content}] = at, true
+	j.ByID[summary.id], j.history[summary.id] = at, append(j.history[summary.id], at)
 	if !at.IsJudgeError {
 		j.ByRunDigest[summary.key.RunDigest()] = at
 	}
@@ -279,7 +279,12 @@ func (j *Journal) IsCurrent(id string, key Key) bool {
 }
 
 // Had reports whether a submission has ever had a result for the files with the given digest.
-func (j *Journal) Had(id, content string) bool { return j.contents[[2]string{id, content}] }
+func (j *Journal) Had(id, content string) bool {
+	return slices.ContainsFunc(j.history[id], func(at Position) bool { return at.Key.Content == content })
+}
+
+// History returns all records of a submission, the earliest first.
+func (j *Journal) History(id string) []Position { return j.history[id] }
 
 // Close closes the file and releases its lock.
 func (j *Journal) Close() error {

@@ -18,6 +18,9 @@ const maxSummaryLines = 7
 func (p *printer) summary() {
 	s := findings.Summarize(p.result, p.report.Findings, p.options.Praise)
 	head := slices.Concat(p.score(), []string{s.Next}, s.Places)
+	if len(p.result.Duplicates) > 0 { // the score may be that of the wrong file
+		head = slices.Insert(head, len(p.score()), p.result.Duplicates[0]+".")
+	}
 	items := p.fit(slices.Concat(head, s.Risks))
 	risksFit := slices.EqualFunc(items[len(head):], s.Risks, func(lines []string, risk string) bool { return slices.Equal(lines, p.wrap(risk)) })
 	if !risksFit {

@@ -10,6 +10,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -135,7 +136,33 @@ func (b Builder) Compile(ctx context.Context, w workspace.Dir, r recipe.Recipe, 
 			return Stats{}, err
 		}
 	}
+	if r.Language.Name == "C++" && strings.Contains(r.Language.Build, "{sources}") {
+		var err error
+		if r, err = b.withObjectsOfC(ctx, w, r, tools); err != nil {
+			return Stats{}, err
+		}
+	}
 	return b.runBuild(ctx, w, r, tools, sharedCaches, b.buildLimits())
+}
+
+// withObjectsOfC compiles the C sources of a program in C++, and returns the recipe that links their objects instead. One
+// command cannot do both, because Clang refuses a standard of C++ for a file in C.
+func (b Builder) withObjectsOfC(ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]machine.Tool) (recipe.Recipe, error) {
+	c, linked := r, r
+	linked.Sources = nil
+	for i, source := range r.Sources {
+		if !lang.Named("C").MatchesFile(source) {
+			linked.Sources = append(linked.Sources, source)
+			continue
+		}
+		object := fmt.Sprintf("{out}/%d.o", i)
+		c.Sources, c.HiddenFlags, c.Language.Build = []string{source}, nil, "{cxx} -O2 -pthread -c -o "+object+" -x c {sources}"
+		if _, err := b.runBuild(ctx, w, c, tools, nil, b.buildLimits()); err != nil {
+			return r, err
+		}
+		linked.Language.Build += " " + object
+	}
+	return linked, nil
 }
 
 func (b Builder) goLibrary(compiler machine.Tool) toolcache.GoLibrary {

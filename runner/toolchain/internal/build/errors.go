@@ -46,7 +46,7 @@ var networkPhrases = []string{
 // Note returns a hint if the build failed for lack of a network or perhaps of a source, or "".
 func (e *CompileError) Note() string {
 	if len(e.Unused) > 0 {
-		return "The build did not use " + failure.QuoteList(e.Unused) + ". It leaves out tests, backups, other languages and files with a main function. If the program needs one of them, add a Makefile."
+		return "The build did not use " + failure.QuoteList(e.Unused) + ". It leaves out tests, backups and files with a main function. If the program needs one of them, add a Makefile."
 	}
 	output := strings.ToLower(string(e.Output))
 	for _, words := range networkPhrases {

@@ -98,7 +98,7 @@ var WordPattern = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompi
 // These patterns match declarations at the top level of a source. The group that matches is the declared
 // name.
 const (
-	declarationOfC        = `(?m)^(?:[A-Za-z_][\w:<>,*& \t]*?[\s*&:])?(\w+)\s*(?:\([^;{}]*\)[^;{}]*\{|(?:\[[^\]\n]*\])*\s*=)`
+	declarationOfC        = `(?m)^(?:extern "C" +)?(?:[A-Za-z_][\w:<>,*& \t]*?[\s*&:])?(\w+)\s*(?:\([^;{}]*\)[^;{}]*\{|(?:\[[^\]\n]*\])*\s*=)`
 	declarationOfGo       = `(?m)^(?:func\s*(?:\([^)]*\)\s*)?|(?:type|var|const)\s+)(\w+)|^(?:var|const|type)\s*\(\s*(\w+)`
 	declarationOfJavaLike = `(?m)\b(?:class|interface|enum(?:\s+class)?|record|struct|object)\s+(\w+)|^(?:\w+ )*(?:fun|val|var|typealias)\s+(?:[\w<>]+\.)?(\w+)`
 )

@@ -127,3 +127,23 @@ func Mentions(text, word string) bool {
 	isSeparator := func(r rune) bool { return r != '_' && !unicode.IsLetter(r) && !unicode.IsDigit(r) }
 	return slices.Contains(strings.FieldsFunc(text, isSeparator), word)
 }
+
+// Mixed returns the language of a program that has sources in both C and C++.
+func Mixed() Language {
+	l := Named("C++")
+	l.Extensions = append(slices.Clip(l.Extensions), ".c")
+	l.ManualRun = "" // no single command builds it
+	return l
+}
+
+// OfCSources returns C, C++ or [Mixed], whichever the given sources need.
+func OfCSources(sources []string) Language {
+	c := Named("C")
+	switch inC := slices.DeleteFunc(slices.Clone(sources), func(name string) bool { return !c.MatchesFile(name) }); len(inC) {
+	case len(sources):
+		return c
+	case 0:
+		return Named("C++")
+	}
+	return Mixed()
+}

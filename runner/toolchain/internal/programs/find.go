@@ -70,10 +70,8 @@ func Find(folder string) []Program {
 	}
 	for i, program := range s.programs {
 		s.programs[i].Prebuilt = isBinary(filepath.Join(folder, program.Name))
-		// A JavaScript file with a TypeScript source of the same name is generated.
-		s.programs[i].Minor = program.Minor || strings.HasSuffix(program.Name, ".js") && slices.Contains(s.sources, strings.TrimSuffix(program.Name, ".js")+".ts")
 	}
-	return ranked(slices.DeleteFunc(s.programs, func(p Program) bool { return s.isOldBuild(p.Name) }))
+	return ranked(slices.DeleteFunc(s.programs, func(p Program) bool { return s.isOldBuild(p.Name) || isGenerated(p.Name, s.sources) }))
 }
 
 // programSearch holds the state of [Find].
@@ -170,7 +168,7 @@ func (s *programSearch) visitFolder(name string) error {
 	if len(s.programs) >= maxSources {
 		return nil
 	}
-	for _, find := range []recipe.Recognizer{recipe.RecognizeProject, recipe.RecognizeMakefile} {
+	for _, find := range []recipe.Recognizer{recipe.RecognizeProject, recipe.RecognizeMakefile, recipe.RecognizeCMake} {
 		// An error in the project's manifest is ignored, because its source files may still run on their
 		// own.
 		if r, ok, _ := find(folder); ok {

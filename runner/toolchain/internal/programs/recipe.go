@@ -39,8 +39,11 @@ func (p Program) CopyTo(w *workspace.Dir, folder string, choose SourceChoice) (r
 	return r.WithHeaders(w), workspace.HashFolder(items), err
 }
 
-// SourceChoice says with which sources a main file is built. The zero value takes those that it uses.
+// SourceChoice says with which sources a main file is built. The zero value takes those that its project names, or else
+// those that it uses.
 type SourceChoice struct {
+	Undeclared bool     // ignore what the project names
+	Mixed      bool     // look for modules in both C and C++
 	AllModules bool     // also those that it does not seem to use
 	Rejected   []string // not these, which are relative to the submission
 	Alone      bool     // none
@@ -52,8 +55,14 @@ func (p Program) recipeOfMain(w workspace.Dir, choose SourceChoice) (recipe.Reci
 	if os.Rename(filepath.Join(w.Src, p.Name), main) != nil { // a folder has that name, so let the build fail
 		main = filepath.Join(w.Src, p.Name)
 	}
-	r := recipe.FromMain(main, w.Src)
+	from := recipe.FromMain
+	if choose.Undeclared {
+		from = recipe.FromUses
+	}
+	r := from(main, w.Src)
 	switch {
+	case choose.Mixed:
+		r = recipe.FromMixedUses(main, w.Src)
 	case choose.Alone:
 		r.Sources = r.Sources[:1]
 	case choose.AllModules:
@@ -69,7 +78,7 @@ func (p Program) recipeOfMain(w workspace.Dir, choose SourceChoice) (recipe.Reci
 		// A source may have been taken for a module by mistake, so its neighbor can replace it. An older version
 		// must not, or a student with a syntax error would get the score of that version.
 		used := r.Sources
-		r = recipe.FromMain(main, w.Src)
+		r = from(main, w.Src)
 		r.Sources = slices.DeleteFunc(r.Sources, func(name string) bool {
 			isNeighbor := func(rejected string) bool { return path.Dir(rejected) == path.Join(path.Dir(p.Name), path.Dir(name)) }
 			return !slices.Contains(used, name) && (fileinfo.IsAside(name) || !slices.ContainsFunc(choose.Rejected, isNeighbor))

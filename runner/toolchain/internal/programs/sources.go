@@ -52,7 +52,7 @@ func (p Program) Paths(folder string) []string {
 	switch {
 	case !fileinfo.IsFolder(folder):
 		return []string{folder}
-	case p.projectDir != "":
+	case p.projectDir != "" && recipe.DeclaredSources(filepath.Join(folder, p.Name), folder) == nil:
 		return []string{filepath.Join(folder, p.projectDir)}
 	}
 	main := filepath.Join(folder, p.Name)

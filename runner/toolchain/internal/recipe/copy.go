@@ -28,7 +28,9 @@ func CopyFolder(w *workspace.Dir, path string) (Recipe, string, error) {
 		return Recipe{}, "", err
 	}
 	r, err := Recognize(w, path)
-	r.OriginalDir = path
+	if r.OriginalDir = path; r.IsDeclared {
+		r = r.WithHeaders(w)
+	}
 	return r, workspace.HashFolder(items), err
 }
 
@@ -68,6 +70,17 @@ func WithSiblings(file string, l lang.Language) (CopyFunc, bool) {
 		return nil, false
 	}
 	sources := refs.UsedSources(dir, file, l)
+	root := dir
+	if project, ok := fileinfo.FindUpward(dir, cmakeFile); ok && !fileinfo.IsTooBroadToExpose(project) {
+		root = project
+	}
+	declared := DeclaredSources(file, root)
+	if declared != nil {
+		sources, dir = declared, root
+	}
+	if l.HasHeaders() {
+		l = lang.OfCSources(sources)
+	}
 	paths, _ := refs.Headers(dir, sources)
 	for _, source := range sources {
 		paths = append(paths, refs.Referenced(source, refs.Anywhere).Paths...)
@@ -79,7 +92,9 @@ func WithSiblings(file string, l lang.Language) (CopyFunc, bool) {
 		return nil, false
 	}
 	return func(w *workspace.Dir) (Recipe, string, error) {
-		return Recipe{Language: l}.recopy(w, paths, sources)
+		r, digest, err := Recipe{Language: l}.recopy(w, paths, sources)
+		r.IsDeclared, r.SearchedDir = declared != nil, dir
+		return r, digest, err
 	}, true
 }
 

@@ -63,8 +63,22 @@ func checkExecutable(file, subject string) error {
 	return nil
 }
 
-// FromMain returns the recipe of a main file, with the sources below root that it uses.
+// FromMain returns the recipe of a main file: with the sources that its project names or, if there are none, as [FromUses] does.
 func FromMain(file, root string) Recipe {
+	if sources := DeclaredSources(file, root); sources != nil {
+		return Recipe{Language: lang.OfCSources(sources), IsDeclared: true}.withSources(sources)
+	}
+	return FromUses(file, root)
+}
+
+// FromMixedUses is like [FromUses] for a main file in C or C++, whose modules may be in either language.
+func FromMixedUses(file, root string) Recipe {
+	sources := refs.UsedSources(root, file, lang.Mixed())
+	return Recipe{Language: lang.OfCSources(sources)}.withSources(sources)
+}
+
+// FromUses returns the recipe of a main file, with the sources below root that it uses.
+func FromUses(file, root string) Recipe {
 	l, known := lang.OfFile(file)
 	// A shebang takes precedence here too.
 	if head, _ := fileinfo.HeadOf(file); (l.Secondary || !known) && fileinfo.IsProgram(head) {
@@ -130,4 +144,25 @@ func (r Recipe) IncludeFlags(programDir string) []string {
 		flags = append(flags, folder.Flag, filepath.Join(programDir, folder.Path))
 	}
 	return flags
+}
+
+// SourceOfClass returns the source that has the main function of a class, relative to w.Src, or "" if there is none.
+func (r Recipe) SourceOfClass(w workspace.Dir, class string) string {
+	if class == "" || fileinfo.IsPath(class) {
+		return ""
+	}
+	name := lang.SimpleName(class)
+	sources := slices.DeleteFunc(r.SourcePaths(w), func(source string) bool { return !r.Language.HasMain(fileinfo.TextOf(source)) })
+	for _, has := range []func(source string) bool{
+		func(source string) bool {
+			return strings.HasSuffix(filepath.ToSlash(source), "/"+strings.ReplaceAll(class, ".", "/")+filepath.Ext(source))
+		},
+		func(source string) bool { return strings.EqualFold(fileinfo.Stem(filepath.ToSlash(source)), name) },
+		func(source string) bool { return strings.Contains(fileinfo.TextOf(source), "class "+name+" ") },
+	} {
+		if at := slices.IndexFunc(sources, has); at >= 0 {
+			return fileinfo.Relative(w.Src, sources[at])
+		}
+	}
+	return ""
 }

@@ -24,6 +24,7 @@ type Recipe struct {
 	OptionalTools      []machine.Need       // tools that the build may use if they are installed
 	UnusedSources      []string             // sources that are not part of the program, such as other versions
 	OriginalDir        string               // the folder that workspace.Dir.Src is a copy of
+	SearchedDir        string               // the user's folder in which modules were looked for, if only those that were found are copied
 	RequestedProduct   string               // the class or executable that the user named, if any
 	NodeModules        string               // a node_modules folder outside the copy
 	ReadPaths          []string             // paths outside the copy that the build and the program may read
@@ -31,6 +32,7 @@ type Recipe struct {
 	TypeScriptRecipe   *Recipe              // the same program from its TypeScript sources, if it has them
 	MakeLanguages      []string             // the languages that its Makefile compiles
 	IsCourseEntryPoint bool                 // set if the program is the main file of a "Build Kafka" course folder
+	IsDeclared         bool                 // set if the project names the sources, so that no others may replace them
 	Standard           string               // the flags for the language version with which it was built
 	IncludeFolders     []refs.IncludeFolder // relative to workspace.Dir.ProgramDir
 	HiddenFlags        []string             // extra compiler flags that error messages do not show
@@ -41,13 +43,13 @@ type Recipe struct {
 type Recognizer func(folder string) (Recipe, bool, error)
 
 // Recognize returns the recipe for the folder w.ProgramDir. It looks for, in order: a project with a
-// manifest, a Makefile, sources of one language, and an executable. If it finds none, it repeats the search
+// manifest, a Makefile, a CMakeLists.txt, sources of one language, and an executable. If it finds none, it repeats the search
 // in the subfolder src or the only subfolder, and updates w.ProgramDir to where the program is found.
 // Executables in subfolders, and then the languages of [lang.Secondary], such as Bash, are tried only if all
 // that fails. Errors name the subject, the submission's path.
 func Recognize(w *workspace.Dir, subject string) (Recipe, error) {
 	for _, finders := range [][]Recognizer{
-		{RecognizeProject, RecognizeMakefile, sourcesRecognizer(lang.Primary()), recognizeTopLevelExecutable},
+		{RecognizeProject, RecognizeMakefile, RecognizeCMake, sourcesRecognizer(lang.Primary()), recognizeTopLevelExecutable},
 		{recognizeExecutable},
 		{sourcesRecognizer(lang.Secondary())},
 	} {

@@ -8,6 +8,8 @@ import (
 
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/lang"
+	"isrgrade/runner/toolchain/internal/refs"
+	"isrgrade/runner/toolchain/internal/workspace"
 )
 
 // keepOneVersion reduces r.Sources to the files of one program, with the main file first, and lists the
@@ -75,4 +77,26 @@ func unusedSources(all, kept []string, texts map[string]string) []string {
 		}
 	}
 	return unused
+}
+
+// Duplicates returns a sentence for each module of the program that another source could replace, because both define a name
+// that the program uses. There are none if the project names its sources, or if the other's name marks it as a backup.
+func (r Recipe) Duplicates(w workspace.Dir) []string {
+	if r.IsDeclared || r.IsCourseEntryPoint || !r.Language.HasHeaders() || len(r.Sources) < 2 {
+		return nil
+	}
+	root, sources := w.Src, r.SourcePaths(w)
+	if r.SearchedDir != "" {
+		original, _ := filepath.Abs(r.OriginalDir) // the copy has just been made from it
+		root = r.SearchedDir
+		for i, source := range sources {
+			sources[i] = filepath.Join(original, fileinfo.Relative(w.Src, source))
+		}
+	}
+	var texts []string
+	for _, pair := range refs.Duplicates(root, sources, lang.Mixed()) {
+		used, unused := fileinfo.Relative(root, pair[0]), fileinfo.Relative(root, pair[1])
+		texts = append(texts, used+" was built, and "+unused+" was not, although it defines the same functions")
+	}
+	return texts
 }

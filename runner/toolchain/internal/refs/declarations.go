@@ -21,23 +21,17 @@ func UsedSources(root, file string, l lang.Language) []string {
 		return []string{file}
 	}
 	declaration := regexp.MustCompile(l.References.DeclarationPattern)
-	declaredIn := func(source string) (names []string) {
-		for _, match := range declaration.FindAllStringSubmatch(lang.CComment.ReplaceAllString(fileinfo.TextOf(source), ""), -1) {
-			names = append(names, strings.Join(match[1:], ""))
-		}
-		return names
-	}
 	declares := map[string][]string{} // maps a name to the sources that declare it
 	for _, source := range byLikelihood(root, file, sourcesAround(root, file, l)) {
-		for _, name := range declaredIn(source) {
+		for _, name := range declaredNames(declaration, source) {
 			declares[name] = append(declares[name], source)
 		}
 	}
 	sources := []string{file}
 	isUsed := func(source string) bool { return slices.Contains(sources, source) }
-	declaredInFile, identifier := declaredIn(file), regexp.MustCompile(`\w+`)
+	declaredInFile, identifier := declaredNames(declaration, file), regexp.MustCompile(`\w+`)
 	for i := 0; i < len(sources); i++ {
-		for _, name := range identifier.FindAllString(lang.CComment.ReplaceAllString(fileinfo.TextOf(sources[i]), ""), -1) {
+		for _, name := range identifier.FindAllString(withoutComments(sources[i]), -1) {
 			if found := declares[name]; len(found) > 0 && !slices.Contains(declaredInFile, name) && !slices.ContainsFunc(found, isUsed) {
 				// Prefer the source that is named after the identifier.
 				at := slices.IndexFunc(found, func(source string) bool { return fileinfo.Stem(filepath.ToSlash(source)) == name })
@@ -118,4 +112,48 @@ func sourcesAround(root, file string, l lang.Language) []string {
 		text := fileinfo.TextOf(source)
 		return slices.Contains(included, source) || text == "" || lang.IsTest(text) || l.UniqueMainPattern != "" && l.HasMain(lang.WithIncludedFiles(source, text))
 	})
+}
+
+// Duplicates returns pairs of a module among the used sources and an unused source below root that could take its place: both
+// declare a name that another of the used sources mentions.
+func Duplicates(root string, used []string, l lang.Language) [][2]string {
+	const maxPairs = 3
+	main := used[max(0, slices.IndexFunc(used, func(source string) bool { return l.HasMain(fileinfo.TextOf(source)) }))]
+	declaration, modules := regexp.MustCompile(l.References.DeclarationPattern), map[string]string{}
+	users, identifier := map[string]int{}, regexp.MustCompile(`\w+`) // how many of the used sources mention a name
+	for _, source := range used {
+		for _, name := range slices.Compact(slices.Sorted(slices.Values(identifier.FindAllString(withoutComments(source), -1)))) {
+			users[name]++
+		}
+	}
+	for _, module := range used {
+		for _, name := range declaredNames(declaration, module) {
+			if module != main && users[name] > 1 {
+				modules[name] = module
+			}
+		}
+	}
+	var pairs [][2]string
+	for _, other := range sourcesAround(root, main, l) {
+		if slices.Contains(used, other) || fileinfo.IsAside(fileinfo.Relative(filepath.Dir(main), other)) || len(pairs) == maxPairs {
+			continue
+		}
+		names := declaredNames(declaration, other)
+		at := slices.IndexFunc(names, func(name string) bool { return modules[name] != "" })
+		if at >= 0 && fileinfo.TextOf(other) != fileinfo.TextOf(modules[names[at]]) {
+			pairs = append(pairs, [2]string{modules[names[at]], other})
+		}
+	}
+	return pairs
+}
+
+func declaredNames(declaration *regexp.Regexp, source string) (names []string) {
+	for _, match := range declaration.FindAllStringSubmatch(withoutComments(source), -1) {
+		names = append(names, strings.Join(match[1:], ""))
+	}
+	return names
+}
+
+func withoutComments(source string) string {
+	return lang.CComment.ReplaceAllString(fileinfo.TextOf(source), "")
 }

@@ -1,0 +1,44 @@
+package class
+
+import (
+	"slices"
+	"strings"
+
+	"isrgrade/grader"
+	"isrgrade/grader/report"
+)
+
+// warnOfNewPrograms adds a doubt if the graded program is that of an earlier run, and another has arrived since. The student
+// may have meant to replace it, as when a second download is unpacked over the first.
+func (s *session) warnOfNewPrograms(entry Entry, result *grader.Result) error {
+	if result.Chosen == "" || result.SourceSHA256 == "" {
+		return nil
+	}
+	content, first := s.journal.ByID[entry.ID].Key.Content, ""
+	for _, at := range slices.Backward(s.journal.History(entry.ID)) { // finds the first files that had this program
+		if at.Key.Content == content || at.IsJudgeError {
+			continue
+		}
+		_, earlier, err := s.journal.Read(at)
+		if err != nil {
+			return err
+		}
+		if earlier.SourceSHA256 != result.SourceSHA256 {
+			break
+		}
+		first = at.Key.Content
+	}
+	before := s.folder.Sources().Read(first)
+	if len(before.Files) == 0 || before.Truncated {
+		return nil
+	}
+	_, others, _ := strings.Cut(result.Chosen, grader.AlsoThere)
+	for _, file := range s.folder.Sources().Read(content).Files {
+		wasThere := slices.ContainsFunc(before.Files, func(old report.SourceFile) bool { return old.Text == file.Text })
+		if !wasThere && slices.Contains(strings.Split(others, ", "), file.Name) {
+			text := file.Name + " is new, but " + result.GradedFile + " from an earlier run is still graded"
+			result.Doubts = append(result.Doubts, grader.Doubt{Kind: grader.DoubtChoice, Program: file.Name, Text: text})
+		}
+	}
+	return nil
+}
