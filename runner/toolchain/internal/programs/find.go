@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/internal/osfile"
 	"isrgrade/internal/toolfolder"
 	"isrgrade/runner/toolchain/internal/course"
 	"isrgrade/runner/toolchain/internal/fileinfo"
@@ -70,8 +71,13 @@ func Find(folder string) []Program {
 	}
 	for i, program := range s.programs {
 		s.programs[i].Prebuilt = isBinary(filepath.Join(folder, program.Name))
+		s.programs[i].Minor = program.Minor || isGenerated(program.Name, s.sources, true /* usesTSC */) // it may be a copy
 	}
-	return ranked(slices.DeleteFunc(s.programs, func(p Program) bool { return s.isOldBuild(p.Name) || isGenerated(p.Name, s.sources) }))
+	isCopy := func(p Program) bool {
+		project, found := fileinfo.FindUpward(filepath.Dir(filepath.Join(folder, p.Name)), "tsconfig.json")
+		return s.isOldBuild(p.Name) || isGenerated(p.Name, s.sources, found && osfile.Within(project, folder))
+	}
+	return ranked(slices.DeleteFunc(s.programs, isCopy))
 }
 
 // programSearch holds the state of [Find].

@@ -57,6 +57,7 @@ func DeclaredSources(main, root string) []string {
 }
 
 // cmakeExecutables returns the sources of each executable that can be read, relative to folder and with the main file first.
+// It leaves out those that build one main file from different sources, because the project does not say which counts.
 func cmakeExecutables(folder string) [][]string {
 	if !fileinfo.IsFile(filepath.Join(folder, cmakeFile)) {
 		return nil
@@ -68,7 +69,9 @@ func cmakeExecutables(folder string) [][]string {
 			all = append(all, sources)
 		}
 	}
-	return all
+	return slices.DeleteFunc(slices.Clone(all), func(sources []string) bool {
+		return slices.ContainsFunc(all, func(other []string) bool { return other[0] == sources[0] && !slices.Equal(other, sources) })
+	})
 }
 
 // existingSources returns the sources among a target's files, with the main file first. It returns nil if one is unknown,

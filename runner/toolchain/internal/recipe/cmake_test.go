@@ -39,6 +39,7 @@ var cmakeExamples = []struct{ rule, text, want string }{
 	{"so are further sources", "add_executable(x main.c)\ntarget_sources(x PRIVATE isr.c)", "main.c isr.c"},
 	{"a test is not the program", "add_executable(t tests/check.c isr.c)\nadd_executable(x try.c isr.c)", "try.c isr.c"},
 	{"a usual name wins", "add_executable(x try.c old.c)\nadd_executable(y main.c isr.c)", "main.c isr.c"},
+	{"two builds of one main file say nothing", "add_executable(x main.c old.c)\nadd_executable(y main.c isr.c)", ""},
 	{"a condition on flags is harmless", "if(MSVC)\n set(F /W4)\nendif()\nadd_executable(x main.c isr.c)", "main.c isr.c"},
 	{"a condition on sources is not", "set(A isr.c)\nif(OLD)\n set(A old.c)\nendif()\nadd_executable(x main.c ${A})", ""},
 	{"nor is a glob", "set(A isr.c)\nfile(GLOB A *.c)\nadd_executable(x main.c ${A})", ""},
