@@ -44,6 +44,7 @@ type stepJudge struct {
 	right     isr.State
 	reachedAt []int64 // when each replica last fetched at the leader's LEO
 	command   isr.Command
+	time      int64 // of the STATUS that ends the step
 	// The program's reply to this step and to the one before, and a right program's to this one.
 	before, now, wanted reply
 	index               int  // of the reply
@@ -64,9 +65,10 @@ func judgeSteps(trace *cases.Trace, lines []string) []gen.Step {
 		j.command, j.before, j.now, j.wanted = commands[0], j.now, printed[j.index], wanted[j.index]
 		status := slices.IndexFunc(commands, func(c isr.Command) bool { return c.Kind == isr.Status })
 		time, hasTime := j.now.numbers[labelTime]
-		if status < 0 || status > 1 || commands[status].Time != j.command.Time || len(printed) < len(wanted) && (!hasTime || time != j.command.Time) {
+		if status < 0 || status > 1 || len(printed) < len(wanted) && (!hasTime || time != commands[status].Time) {
 			break
 		}
+		j.time = commands[status].Time
 		for _, command := range commands[:status+1] {
 			rules.Step(&config, &j.right, command, new(isr.Reply))
 		}
@@ -142,7 +144,7 @@ func (j *stepJudge) judgeISR() {
 			j.add(gen.Step{Rule: "start"}, true, !is, "Your program starts without broker %d in the ISR.", id)
 		case !j.before.hasISR, replica == isr.Leader && !was:
 		case replica == isr.Leader:
-			j.add(gen.Step{Rule: "leader-stays"}, j.command.Time > j.config.LagMax, !is, "Your program removed broker %d, which is the leader.", id)
+			j.add(gen.Step{Rule: "leader-stays"}, j.time > j.config.LagMax, !is, "Your program removed broker %d, which is the leader.", id)
 		case j.otherLog:
 		case was:
 			j.judgeMember(replica, is)
@@ -154,7 +156,7 @@ func (j *stepJudge) judgeISR() {
 
 // ages returns how long ago a follower was caught up, by both branches of the rule and by the first alone.
 func (j *stepJudge) ages(follower int) (age, byFirstBranch int64) {
-	return j.command.Time - j.right.Replicas[follower].LastCaughtUpTime, j.command.Time - j.reachedAt[follower]
+	return j.time - j.right.Replicas[follower].LastCaughtUpTime, j.time - j.reachedAt[follower]
 }
 
 func (j *stepJudge) judgeMember(follower int, stays bool) {
@@ -164,7 +166,7 @@ func (j *stepJudge) judgeMember(follower int, stays bool) {
 	const kept = "Your program kept broker %d, which was last caught up %d ms before; LAG_MAX is %d."
 	inTime := []string{"stays-in-time"}
 	switch {
-	case age > limit && j.command.Time-state.LastFetchTime > limit:
+	case age > limit && j.time-state.LastFetchTime > limit:
 		j.add(gen.Step{Rule: "leaves-silent"}, true, stays, kept, id, age, limit)
 	case age > limit:
 		j.add(gen.Step{Rule: "leaves-behind"}, true, stays, kept, id, age, limit)

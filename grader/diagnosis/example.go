@@ -25,6 +25,13 @@ func ShortestTrace(ctx context.Context, exercise *gen.Exercise, mutation referen
 	return found.Trace, nil
 }
 
+// WithDistinctNumbers returns the version of a mistake's trace that is shown to people. It has the same commands, but
+// times and offsets that differ from each other as far as the mistake allows.
+func WithDistinctNumbers(exercise *gen.Exercise, mutation reference.Mutation, trace *cases.Trace) *cases.Trace {
+	mutants := []reference.Simulator{exercise.NewPlayer(mutation)}
+	return reduce.WithDistinctNumbers(exercise, trace, mutants, func(*cases.Trace) bool { return true }).WithReplies()
+}
+
 // Example is a small trace that exposes a mistake. It is fair to every program: its expected output does
 // not depend on anything that the dialect (the input and output format) leaves unspecified, which
 // exercise.Open describes.

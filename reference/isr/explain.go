@@ -56,7 +56,7 @@ func (tr transition) explainCaughtUp() []string {
 	return FetchReason{
 		Broker: tr.config.Replicas[follower], Offset: tr.command.Offset, LEO: tr.before.LeaderLEO(),
 		Previous: tr.before.Replicas[follower].LastFetchLeaderLEO, CaughtUp: tr.after.Replicas[follower].LastCaughtUpTime,
-		First: !tr.before.Replicas[follower].Fetched,
+		First: !tr.before.Replicas[follower].Fetched, PreviousTime: tr.before.Replicas[follower].LastFetchTime,
 	}.Lines()
 }
 

@@ -14,6 +14,7 @@ type FetchReason struct {
 	Previous       int64 // the leader's LEO at the follower's previous fetch
 	CaughtUp       int64 // the follower's lastCaughtUpTime after this fetch
 	First          bool  // whether this is the follower's first fetch; Previous is then an initial value
+	PreviousTime   int64 // the time of the previous fetch
 }
 
 // Lines returns the explanation of the fetch. It ends with the follower's new LEO. [reference.Fold]
@@ -36,6 +37,9 @@ func (r FetchReason) Lines() []string {
 func (r FetchReason) origin() string {
 	if r.First {
 		return fmt.Sprintf("no previous fetch; default %d", r.Previous)
+	}
+	if r.Offset >= r.Previous { // the second branch, which uses the time
+		return fmt.Sprintf("its previous fetch saw LEO %d at t=%d", r.Previous, r.PreviousTime)
 	}
 	return fmt.Sprintf("its previous fetch saw LEO %d", r.Previous)
 }

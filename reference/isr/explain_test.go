@@ -87,7 +87,7 @@ func reasonsForFetches() []explainTest {
 		{
 			"a previous fetch that saw an empty log is not a first fetch",
 			isr.State{Replicas: []isr.Replica{{LEO: 4, InISR: true}, {InISR: true, Fetched: true}}}, fetch(700, 1, 0),
-			[]string{"0 < 4 but 0 >= 0 (its previous fetch saw LEO 0): lastCaughtUp(6)=0.  LEO(6)=0"},
+			[]string{"0 < 4 but 0 >= 0 (its previous fetch saw LEO 0 at t=0):", "    lastCaughtUp(6)=0.  LEO(6)=0"},
 		},
 		{
 			"the HW would go back", inSync(), fetch(700, 1, 2),
@@ -100,7 +100,7 @@ func reasonsForFetches() []explainTest {
 		{
 			"below the HW it stays out", leaderAlone(), fetch(700, 1, 3),
 			[]string{
-				"3 < 4 but 3 >= 2 (its previous fetch saw LEO 2):",
+				"3 < 4 but 3 >= 2 (its previous fetch saw LEO 2 at t=120):",
 				"    lastCaughtUp(6)=120.  LEO(6)=3",
 				"6 is not in the ISR and 3 < HW(4): it stays out",
 			},
@@ -108,7 +108,7 @@ func reasonsForFetches() []explainTest {
 		{
 			"numbers beyond 32 bits", beyond32Bits(), fetch(2_000_000_000, 1, 4_000_000_000),
 			[]string{
-				"4000000000 < 5000000000 but 4000000000 >= 4000000000 (its previous fetch saw LEO 4000000000):",
+				"4000000000 < 5000000000 but 4000000000 >= 4000000000 (its previous fetch saw LEO 4000000000 at t=1000000000):",
 				"    lastCaughtUp(6)=1000000000.  LEO(6)=4000000000",
 				"HW = min(5000000000,4000000000) = 4000000000      (it was 0)",
 			},

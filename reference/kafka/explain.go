@@ -142,7 +142,7 @@ func (x explainer) explainCaughtUp() []string {
 	return isr.FetchReason{
 		Broker: x.id(follower), Offset: x.command.Offset, LEO: x.before.LEO,
 		Previous: x.before.Followers[follower].LastFetchLeaderLEO, CaughtUp: x.after.Followers[follower].LastCaughtUpTime,
-		First: x.before.Followers[follower].LEO == Unknown,
+		First: x.before.Followers[follower].LEO == Unknown, PreviousTime: x.before.Followers[follower].LastFetchTime,
 	}.Lines()
 }
 

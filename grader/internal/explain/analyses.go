@@ -24,10 +24,11 @@ var analyses = []*analysis{
 	smallestTrace,       // if no fault has a trace yet
 	traceOfResidual,     // if there are unexplained failures, unless the program is unfinished
 	causesOfRules,       // if a rule is broken
-	examplesOfRules,     // likewise
 
 	// For a program that fails a case or an unscored trace:
 	failureCondition, // if a failure is unexplained, unless the program is unfinished
+	distinctNumbers,  // if a finding has a trace; after all searches, so that its runs change none
+	examplesOfRules,  // if a rule is broken
 
 	// For any program:
 	lastFinding, // if an earlier check had a finding; last, so that its run changes no other finding

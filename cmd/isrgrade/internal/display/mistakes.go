@@ -73,6 +73,7 @@ func writeExample(ctx context.Context, out io.Writer, track *gen.Exercise, mutat
 		fmt.Fprintf(out, "\nThe search found no trace that shows it.\n")
 		return nil
 	}
+	trace = diagnosis.WithDistinctNumbers(track, mutation, trace)
 	title := "A shortest trace that shows it (%s; no shorter one was found)"
 	if !example.Shortest {
 		title = "A small trace that shows it (%s)"

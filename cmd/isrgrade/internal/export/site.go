@@ -17,6 +17,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/docs"
 	"isrgrade/grader"
+	"isrgrade/grader/diagnosis"
 	"isrgrade/grader/report"
 	"isrgrade/grader/report/site"
 	"isrgrade/internal/playground"
@@ -97,6 +98,7 @@ func siteExample(ctx context.Context, exercise *gen.Exercise, mutation reference
 	if err != nil || trace == nil {
 		return nil, err
 	}
+	trace = diagnosis.WithDistinctNumbers(exercise, mutation, trace)
 	right, wrong, line := firstDifference(trace, exercise.NewPlayer(mutation))
 	var picture bytes.Buffer
 	if err := report.WritePicture(&picture, trace, line, right, wrong); err != nil {

@@ -46,6 +46,12 @@ func (r Reducer) Reduce(ctx context.Context, failing trial.Run) (smallest trial.
 	}
 }
 
+// IsMinimal reports whether the program passes whenever any one command of a failed run's trace is removed.
+func IsMinimal(ctx context.Context, experimenter trial.Experimenter, failing trial.Run) (bool, error) {
+	r := Reducer{Experimenter: experimenter, best: failing}
+	return r.isMinimal(ctx)
+}
+
 // isMinimal checks minimality as a student would, by removing each command in turn and seeing whether the
 // program passes. A round of reductions without progress does not prove minimality, because it skips traces
 // that are not allowed and ignores failures of another kind.

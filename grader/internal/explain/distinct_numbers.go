@@ -1,0 +1,180 @@
+package explain
+
+import (
+	"context"
+	"slices"
+
+	"isrgrade/cases"
+	"isrgrade/cases/gen"
+	"isrgrade/grader/diagnosis"
+	"isrgrade/grader/internal/analysis/hints"
+	"isrgrade/grader/internal/analysis/reduce"
+	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
+	"isrgrade/reference"
+)
+
+// The analysis needs only a few runs for each trace, so it runs even if the earlier ones have used up the budget.
+var distinctNumbers = &analysis{
+	name: "distinct numbers",
+	doc:  "gives each trace that is shown times and offsets that a reader can tell apart",
+	when: func(p *pass) bool { return p.Flaky == nil && len(p.shownTraces()) > 0 },
+	run: func(ctx context.Context, p *pass) error {
+		// Findings that share a trace must go on sharing it, because a report shows it only once.
+		for left := p.shownTraces(); len(left) > 0 && p.timeouts == 0 && !p.expired; {
+			text := left[0].Trace
+			isSame := func(c *result.Counterexample) bool { return c.Trace == text }
+			same := trial.Filter(left, isSame)
+			left = slices.DeleteFunc(left, isSame)
+			if err := p.renumber(ctx, same); err != nil {
+				return err
+			}
+		}
+		return nil
+	},
+}
+
+// shownTraces returns the trace of each finding, unless it may derive from a hidden case.
+func (p *pass) shownTraces() []*result.Counterexample {
+	var all []*result.Counterexample
+	if !p.Scored.FailedHiddenCase() {
+		all = append(all, p.Counterexample)
+	}
+	if p.Step != nil {
+		all = append(all, p.Step.Counterexample)
+	}
+	if p.Remaining != nil {
+		all = append(all, p.Remaining.Counterexample)
+	}
+	for _, finding := range p.Findings {
+		all = append(all, finding.Counterexample)
+	}
+	for _, rule := range p.Rules {
+		all = append(all, rule.Counterexample)
+	}
+	for _, claim := range p.Mistakes {
+		all = append(all, claim.Counterexample)
+	}
+	for _, behavior := range p.Behavior {
+		all = append(all, behavior.Counterexample)
+	}
+	return slices.DeleteFunc(all, func(c *result.Counterexample) bool { return c == nil })
+}
+
+// renumber replaces examples that have the same trace, if the program goes wrong in the same way with other numbers.
+func (p *pass) renumber(ctx context.Context, examples []*result.Counterexample) error {
+	c, err := p.CounterexampleCase(examples[0])
+	if err != nil {
+		return err
+	}
+	original, err := p.runCached(ctx, c.Trace)
+	if err != nil {
+		return err
+	}
+	mutants, best := p.mutants(), original
+	shown := reduce.WithDistinctNumbers(p.exercise, c.Trace, mutants, func(trace *cases.Trace) bool {
+		if err != nil || p.timeouts > 0 {
+			return false
+		}
+		var run trial.Run
+		if run, err = p.runCached(ctx, trace); err != nil || !failsAlike(&original, &run, mutants) || !p.breaksSameRules(&original, &run) {
+			return false
+		}
+		best = run
+		return true
+	})
+	if err != nil || shown == c.Trace {
+		return err
+	}
+	for _, example := range examples {
+		if err := p.replaceExample(ctx, example, &best); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// mutants returns the simulated programs by which the traces were chosen: the named faults, together and one by one,
+// and for an unfinished program each rule of a later stage.
+func (p *pass) mutants() []reference.Simulator {
+	models := []diagnosis.Hypothesis{p.named}
+	for _, mutation := range p.named {
+		models = append(models, diagnosis.Hypothesis{mutation})
+	}
+	if p.Step != nil {
+		for _, entry := range p.laterRules(p.Step.Stage) {
+			models = append(models, diagnosis.Hypothesis{{Entry: entry}})
+		}
+	}
+	var all []reference.Simulator
+	for _, model := range models {
+		all = append(all, p.exercise.NewPlayer(model.Mutations()...))
+	}
+	return all
+}
+
+// failsAlike reports whether two runs end in the same way and are wrong in the same fields, and each mutant that
+// reproduces the first also reproduces the second.
+func failsAlike(a, b *trial.Run, mutants []reference.Simulator) bool {
+	reproduces := func(mutant reference.Simulator, run *trial.Run) bool {
+		isSame := func(reply, predicted string) bool { return run.Trace.Model.InDialect(reply) == predicted }
+		return slices.EqualFunc(run.Replies, slices.Concat(run.Trace.RepliesOf(mutant)...), isSame)
+	}
+	return a.FailureKind() == b.FailureKind() && crashMessage(a) == crashMessage(b) &&
+		reduce.Outline(a.Expected, a.Lines) == reduce.Outline(b.Expected, b.Lines) &&
+		!slices.ContainsFunc(mutants, func(mutant reference.Simulator) bool { return reproduces(mutant, a) && !reproduces(mutant, b) })
+}
+
+// crashMessage returns the last line that a crashed run wrote to standard error, without its numbers.
+func crashMessage(run *trial.Run) string {
+	lines := hints.StderrTail(run.Outcome.Stderr, 1)
+	if run.Verdict != result.RunTimeError || len(lines) == 0 {
+		return ""
+	}
+	return reduce.WithoutNumbers(lines[len(lines)-1])
+}
+
+// breaksSameRules reports whether two runs break the same rules, at the same replies and for the same reasons.
+func (p *pass) breaksSameRules(a, b *trial.Run) bool {
+	return slices.EqualFunc(p.brokenSteps(a), p.brokenSteps(b), func(x, y gen.Step) bool {
+		return x.Rule == y.Rule && x.Reply == y.Reply && x.Differs == y.Differs && reduce.WithoutNumbers(x.Broken) == reduce.WithoutNumbers(y.Broken)
+	})
+}
+
+// brokenSteps returns the steps of a run that break a rule, if the report names such a rule.
+func (p *pass) brokenSteps(run *trial.Run) []gen.Step {
+	if !p.breaksRules() {
+		return nil
+	}
+	return trial.Filter(p.exercise.Judge.Steps(run.Trace, run.Lines), func(step gen.Step) bool { return step.Broken != "" })
+}
+
+// replaceExample overwrites an example with a run on which the program fails alike.
+func (p *pass) replaceExample(ctx context.Context, example *result.Counterexample, run *trial.Run) error {
+	if at := slices.IndexFunc(p.Rules, func(rule result.Rule) bool { return rule.Counterexample == example }); at >= 0 {
+		for _, step := range p.brokenSteps(run) {
+			if step.Rule == p.Rules[at].ID && step.Reply == example.Line-1 {
+				found := p.brokenRule(p.exercise.Judge.Rules[at], judgedStep{step, run})
+				p.Rules[at].Observed, *example = found.Observed, *found.Counterexample
+				break
+			}
+		}
+		return nil
+	}
+	replacement := newCounterexample(run, example.Minimal)
+	if replacement.Line != example.Line || replacement.Verdict != example.Verdict || replacement.Trace == example.Trace {
+		return nil // the example was made with other settings, or two findings share it
+	}
+	if example.Minimal == result.OneMinimal {
+		minimal, err := reduce.IsMinimal(ctx, p.Experimenter, *run)
+		if err != nil {
+			return err
+		}
+		if !minimal {
+			replacement.Minimal = result.Reduced
+		}
+	}
+	replacement.Mistake = example.Mistake
+	*example = *replacement
+	return nil
+}
