@@ -39,8 +39,8 @@ func noSecondBranch() Mistake {
 		Shows: "LAG_MAX 500. Broker 6 fetches at t=300 (the leader has 4) and asks for offset 4 at t=600 " +
 			"(the leader has 8). At t=700 a right program prints ISR=5,6, because 700 - 300 = 400; this " +
 			"one prints ISR=5.",
-		Hint: "For each fetch, write down what the leader had at the fetch before it. Compare the new offset with that number. " +
-			"Has your program already overwritten it by then? Did it store the time of that fetch?",
+		Hint: "The second branch compares the offset with lastFetchLeaderLEO. Is that branch missing? If not, do you " +
+			"overwrite lastFetchLeaderLEO before it, or never store lastFetchTime?",
 		Replaces: "CaughtUp",
 		Apply: func(r *isr.Rules) {
 			r.CaughtUp = withSecondBranch(func(*isr.State, *isr.Replica, int64) bool { return false }, previousFetchTime)
@@ -50,19 +50,18 @@ func noSecondBranch() Mistake {
 
 func secondBranchNow() Mistake {
 	return Mistake{
-		ID: "second-branch-now", Title: "the program credits the time of this fetch, not of the previous one",
+		ID: "second-branch-now", Title: "the program sets lastCaughtUpTime to the time of the wrong fetch",
 		Topic: CaughtUpRule, Stage: "4-caught-up",
-		Does: "The program credits a follower with the time of the present fetch when it asks for everything " +
-			"the leader had at its previous fetch. Storing lastFetchTime before the rule has the same effect.",
-		Tempting: `The fetch is happening now, so "now" is the time at hand, and the two branches look ` +
-			`pleasantly alike.`,
-		LessonSays: `Such a follower "was caught up at that previous fetch". The proof is about the earlier ` +
-			`moment, so the second branch credits lastFetchTime.`,
+		Does: "The program sets lastCaughtUpTime to the time of this fetch in the second branch. Storing lastFetchTime " +
+			"before the rule has the same effect.",
+		Tempting: "The fetch is happening now, and the first branch uses that time too.",
+		LessonSays: `Such a follower "was caught up at that previous fetch", so the second branch sets lastCaughtUpTime to ` +
+			`lastFetchTime.`,
 		Shows: "LAG_MAX 500. Broker 6 fetches at t=300 (the leader has 4) and asks for offset 4 at t=600 " +
 			"(the leader has 8). At t=900 a right program prints ISR=5, because 900 - 300 = 600; this one " +
 			"prints ISR=5,6.",
-		Hint: "At this fetch the follower still lacks records. When did the leader last have only the records that the follower " +
-			"has now?",
+		Hint: "The second branch needs the time of the previous fetch. Do you use the time of this fetch, or overwrite " +
+			"lastFetchTime before the test?",
 		Replaces: "CaughtUp",
 		Apply: func(r *isr.Rules) {
 			r.CaughtUp = withSecondBranch(func(_ *isr.State, f *isr.Replica, offset int64) bool {
@@ -74,7 +73,7 @@ func secondBranchNow() Mistake {
 
 func secondBranchStrict() Mistake {
 	return Mistake{
-		ID: "second-branch-strict", Title: "the second branch has no effect on an equal offset",
+		ID: "second-branch-strict", Title: "the program skips the second branch when offset = lastFetchLeaderLEO",
 		Topic: CaughtUpRule, Stage: "4-caught-up",
 		Does: "The program applies the second branch only when the follower asks for more than the leader had " +
 			"at its previous fetch, and not when it asks for exactly as much.",
@@ -84,8 +83,7 @@ func secondBranchStrict() Mistake {
 		Shows: "LAG_MAX 500. Broker 6 fetches at t=200 while the leader has 10, and asks for offset 10 at " +
 			"t=400, after one more APPEND. At t=650 a right program prints ISR=5,6; this one prints " +
 			"ISR=5.",
-		Hint: "The leader had 10 records. Which offset does a follower ask for when it holds all 10, and " +
-			"does your comparison accept it?",
+		Hint:     "At its previous fetch the leader had 10 records. Is offset 10 enough?",
 		Replaces: "CaughtUp",
 		Apply: func(r *isr.Rules) {
 			r.CaughtUp = withSecondBranch(func(_ *isr.State, f *isr.Replica, offset int64) bool {
@@ -97,7 +95,7 @@ func secondBranchStrict() Mistake {
 
 func secondBranchAgainstHW() Mistake {
 	return Mistake{
-		ID: "second-branch-against-hw", Title: "the program takes reaching the earlier HW as caught up",
+		ID: "second-branch-against-hw", Title: "the program uses the HW in the second branch",
 		Topic: CaughtUpRule, Stage: "4-caught-up",
 		Does: "The program compares the fetch offset with the high watermark in the second branch, instead of " +
 			"with lastFetchLeaderLEO.",
@@ -108,7 +106,7 @@ func secondBranchAgainstHW() Mistake {
 		Shows: "LAG_MAX 500. Broker 6 fetches at t=200 from offset 0 (the leader has 10) and at t=400 from " +
 			"offset 3. At t=600 a right program prints ISR=5; this one takes 3 >= HW for caught up and " +
 			"prints ISR=5,6.",
-		Hint:     "The HW waits for the slowest member of the ISR. Can that member's offset ever be below the HW?",
+		Hint:     "Which number must the offset reach there: the HW or lastFetchLeaderLEO?",
 		Replaces: "CaughtUp",
 		Apply: func(r *isr.Rules) {
 			r.CaughtUp = withSecondBranch(func(s *isr.State, _ *isr.Replica, offset int64) bool { return offset >= s.HW }, previousFetchTime)
@@ -128,8 +126,7 @@ func anyProgressCounts() Mistake {
 			`replica.lag.time.max.ms". Moving forward is not the same as arriving.`,
 		Shows: "LAG_MAX 500, the leader has 100. Broker 6 fetches from 0, 10 and 20 at t=200, t=400 and " +
 			"t=600. At t=700 a right program prints ISR=5; this one prints ISR=5,6.",
-		Hint: "Picture a follower that gains ten records a second while the leader gains a thousand. What " +
-			"should become of it?",
+		Hint:     "Do you compare the offset with the follower's own LEO? Both branches compare it with a LEO of the leader.",
 		Replaces: "CaughtUp", Bends: true,
 		Apply: func(r *isr.Rules) {
 			original := r.CaughtUp
@@ -161,16 +158,16 @@ func anyProgressCounts() Mistake {
 
 func anyFetchCounts() Mistake {
 	return Mistake{
-		ID: "any-fetch-counts", Title: "the program counts any fetch as caught up",
+		ID: "any-fetch-counts", Title: "the program measures lag from the last fetch",
 		Topic: CaughtUpRule, Stage: "3-shrink", Seen: Seen{Implementations: 23, Notes: 6},
-		Does: "The program measures lag from the follower's last fetch, whatever offset it asked for.",
+		Does: "The program measures lag from the follower's last fetch, whatever offset it asked for: STATUS uses lastFetchTime, or every FETCH sets lastCaughtUpTime.",
 		Tempting: `A follower that still talks to the leader is alive, and "last seen" is how heartbeats work ` +
 			`everywhere else.`,
 		LessonSays: `lastCaughtUpTime and lastFetchTime are two things. The check is about "now - ` +
 			`lastCaughtUpTime", and only o >= L or o >= lastFetchLeaderLEO moves that.`,
 		Shows: "LAG_MAX 500, the leader has 100. Broker 6 asks for offset 0 at t=300 and again at t=600. At " +
 			"t=700 a right program prints ISR=5; this one prints ISR=5,6.",
-		Hint:     "A follower asks for offset 0 for an hour. It is alive. Is it in sync?",
+		Hint:     "Does STATUS use lastFetchTime, or does every FETCH set lastCaughtUpTime?",
 		Replaces: "CaughtUp",
 		Apply: func(r *isr.Rules) {
 			r.CaughtUp = func(s *isr.State, follower int, t, offset int64) int64 {
@@ -182,7 +179,7 @@ func anyFetchCounts() Mistake {
 
 func previousLEOOnlyWhenCaughtUp() Mistake {
 	return Mistake{
-		ID: "previous-leo-only-when-caught-up", Title: "the program gives no credit for a fetch that was behind",
+		ID: "previous-leo-only-when-caught-up", Title: "the program forgets a fetch that was behind",
 		Topic: CaughtUpRule, Stage: "4-caught-up",
 		Does: "The program stores lastFetchLeaderLEO and lastFetchTime only when one of the two branches " +
 			"applied. After any other fetch, it still remembers an older one.",
@@ -192,7 +189,7 @@ func previousLEOOnlyWhenCaughtUp() Mistake {
 		Shows: "LAG_MAX 500. Broker 6 fetches from 0 at t=100 (the leader has 4), 2 at t=300 (8) and 8 at " +
 			"t=500 (12). At t=700 a right program prints ISR=5,6, because 700 - 300 = 400; this one " +
 			"prints ISR=5.",
-		Hint:     "Follow a fetch that satisfies neither branch. What will the next fetch be compared with?",
+		Hint:     "Do you store lastFetchLeaderLEO and lastFetchTime if no branch applies?",
 		Replaces: "Remember", // the rule that stores lastFetchLeaderLEO and lastFetchTime
 		Apply: func(r *isr.Rules) {
 			r.Remember = func(s *isr.State, follower int, t, offset int64) {
@@ -208,7 +205,7 @@ func previousLEOOnlyWhenCaughtUp() Mistake {
 
 func sharedFetchState() Mistake {
 	return Mistake{
-		ID: "shared-fetch-state", Title: "the program credits a follower with another's previous fetch",
+		ID: "shared-fetch-state", Title: "the program uses the previous fetch of another follower",
 		Topic: CaughtUpRule, Stage: "4-caught-up", Seen: Seen{Implementations: 1, Notes: 0},
 		Does: "The program has one lastFetchLeaderLEO and one lastFetchTime for the whole partition, so it " +
 			"judges each follower by whoever fetched last.",
@@ -219,7 +216,7 @@ func sharedFetchState() Mistake {
 		Shows: "LAG_MAX 500. Broker 6 fetches at t=100 (the leader has 4), 7 at t=400 (8), then 6 asks for " +
 			"offset 4 at t=450. At t=550 a right program prints ISR=5,6,7; this one judged 6 by 7's " +
 			"fetch: ISR=5,7.",
-		Hint:     "Let two followers take turns. Whose previous fetch does your rule look at?",
+		Hint:     "Does each follower have its own lastFetchLeaderLEO and lastFetchTime?",
 		Replaces: "Remember",
 		Apply: func(r *isr.Rules) {
 			r.Remember = func(s *isr.State, _ int, t, _ int64) {
@@ -234,16 +231,15 @@ func sharedFetchState() Mistake {
 
 func clockStartsAtFirstFetch() Mistake {
 	return Mistake{
-		ID: "clock-starts-at-first-fetch", Title: "the program starts a follower's clock at its first fetch",
+		ID: "clock-starts-at-first-fetch", Title: "the program counts every first fetch as caught up",
 		Topic: CaughtUpRule, Stage: "3-shrink",
-		Does: "The program creates a follower's state at its first fetch and stamps it with that time as " +
-			"lastCaughtUpTime.",
+		Does:     "The program sets a follower's lastCaughtUpTime to the time of its first fetch, whatever the offset.",
 		Tempting: `A map that fills up as brokers appear is natural code, and "now" is a natural first value.`,
 		LessonSays: `Every number starts at 0. In the worked trace broker 7's first fetch comes at 120: "2 < 4 ` +
 			`but 2 >= 0 (its previous fetch saw LEO 0): lastCaughtUp(7)=0".`,
 		Shows: "LAG_MAX 500, the leader has 4. Broker 6 fetches for the first time at t=400, from offset 1. " +
 			"At t=600 a right program prints ISR=5, because 600 - 0 > 500; this one prints ISR=5,6.",
-		Hint:     "When does a follower's clock start: at its first fetch, or when the trace begins?",
+		Hint:     "Does lastCaughtUpTime start at 0, or at the time of the first fetch?",
 		Replaces: "CaughtUp", Bends: true,
 		Apply: firstFetchIsCaughtUp,
 		Variants: []func(*isr.Rules){
@@ -279,7 +275,7 @@ func caughtUpAtHW() Mistake {
 			`the slowest member has, so the slowest always reaches it.`,
 		Shows: "LAG_MAX 500, the leader has 10. Broker 6 fetches from 0 at t=300 and from 5 at t=400. At t=700 a " +
 			"right program prints ISR=5, because 700 - 0 > 500; this one prints ISR=5,6.",
-		Hint:     "With one follower, who decides where the HW is? Can that follower ever be below it?",
+		Hint:     "Which number must the offset reach: the HW or the leader's LEO?",
 		Replaces: "CaughtUp",
 		Apply: func(r *isr.Rules) {
 			r.CaughtUp = func(s *isr.State, follower int, t, offset int64) int64 {

@@ -42,7 +42,7 @@ func hwOverAllReplicas() Mistake {
 			`it jump up."`,
 		Shows: "LAG_MAX 500. 4 records at t=0, broker 6 never fetches. At t=550 it leaves, and a right " +
 			"program prints HW=4 ISR=5; this one prints HW=0 ISR=5.",
-		Hint:     "A dead broker is out of the ISR. For how long should consumers wait for it?",
+		Hint:     "Only members of the ISR count for the HW. Does your minimum also include followers that have left?",
 		Replaces: "HighWatermark",
 		Apply: func(r *isr.Rules) {
 			r.HighWatermark = func(c *isr.Config, s *isr.State, t int64) int64 {
@@ -62,7 +62,7 @@ func hwDecreases() Mistake {
 			`it.`,
 		Shows: "Broker 6 has all 4 records at t=10, then loses its tail and asks for offset 2 at t=20. At " +
 			"t=30 a right program prints HW=4; this one prints HW=2.",
-		Hint:     "A consumer has read record 3. What would you tell it when the HW goes back to 2?",
+		Hint:     "The smallest LEO in the ISR can be below the HW. Do you keep the HW then?",
 		Replaces: "Advance", // the rule that combines the old HW with the new minimum
 		Apply: func(r *isr.Rules) {
 			r.Advance = func(_, candidate int64) int64 {
@@ -82,7 +82,7 @@ func hwIsLeaderLEO() Mistake {
 			`among the ISR and not the largest.`,
 		Shows: "The leader has 4 records, broker 6 asks for offset 3 at t=10. At t=20 a right program prints " +
 			"LEO=4 HW=3; this one prints HW=4.",
-		Hint:     "The leader fails this instant and a follower takes over. Which records survive for certain?",
+		Hint:     "The HW is the smallest LEO in the ISR. Do you leave out the followers, or take the largest LEO?",
 		Replaces: "HighWatermark",
 		Apply: func(r *isr.Rules) {
 			r.HighWatermark = func(c *isr.Config, s *isr.State, t int64) int64 {
@@ -104,7 +104,7 @@ func hwWithoutLeader() Mistake {
 			`that is the leader's LEO.`,
 		Shows: "LAG_MAX 500. Broker 6 leaves at t=600 with HW=4. Three more records are appended at t=610. " +
 			"At t=620 a right program prints LEO=7 HW=7; this one prints HW=4.",
-		Hint:     "Make the ISR as small as it can be. Over which numbers do you take the minimum then?",
+		Hint:     "When the leader is alone in the ISR, which LEOs are in your minimum?",
 		Replaces: "HighWatermark",
 		Apply: func(r *isr.Rules) {
 			r.HighWatermark = func(c *isr.Config, s *isr.State, t int64) int64 {
@@ -127,7 +127,7 @@ func hwOfMajority() Mistake {
 			`shrinking the ISR, not by outvoting them.`,
 		Shows: "Brokers 5 and 6 have all 4 records at t=10, broker 7 has none and is still in the ISR. At " +
 			"t=20 a right program prints HW=0; this one prints HW=4.",
-		Hint:     "One member of the ISR has nothing yet. If it became the leader now, would it have every record below your HW?",
+		Hint:     "The HW waits for every member of the ISR. Do you take the middle LEO instead of the smallest?",
 		Replaces: "HighWatermark",
 		Apply: func(r *isr.Rules) {
 			r.HighWatermark = func(c *isr.Config, s *isr.State, t int64) int64 {

@@ -17,7 +17,7 @@ func hwOffByOne() Mistake {
 			`data". With records 0 to 3 it is 4.`,
 		Shows: "Brokers 5 and 6 both hold records 0 to 3. At t=20 a right program prints HW=4; this one " +
 			"prints HW=3.",
-		Hint:     "What would your program print while nothing is committed at all?",
+		Hint:     "When records 0 to 3 are committed, the HW is 4. Do you subtract 1?",
 		Replaces: "ReportedHW",
 		Apply: func(r *isr.Rules) {
 			r.ReportedHW = func(hw int64) int64 {
@@ -44,8 +44,7 @@ func hwSkipsNeverFetched() Mistake {
 		Shows: "4 records at t=0. Broker 6 asks for offset 3 at t=10, broker 7 has not fetched yet. At t=20 a " +
 			"right program prints HW=0 ISR=5,6,7; this one, which saw nobody to wait for at t=0, prints " +
 			"HW=4 ISR=5,6,7.",
-		Hint: "Your STATUS line lists a member of the ISR that has nothing. What does that say about your " +
-			"HW?",
+		Hint:     "Before its first fetch, a follower is in the ISR with LEO 0. Does your minimum include it?",
 		Replaces: "HighWatermark", Bends: true,
 		Apply: func(r *isr.Rules) {
 			highWatermark := r.HighWatermark
@@ -69,7 +68,7 @@ func hwSkipsNeverFetched() Mistake {
 
 func hwFrozenBelowMinISR() Mistake {
 	return Mistake{
-		ID: "hw-frozen-below-min-isr", Title: "the program freezes the HW while the ISR is too small",
+		ID: "hw-frozen-below-min-isr", Title: "the program stops the HW while the ISR is too small",
 		Topic: HighWatermarkRule, Stage: "7-min-isr", Seen: Seen{Implementations: 5, Notes: 0},
 		Does: "The program does not move the high watermark while the ISR is smaller than min.insync.replicas.",
 		Tempting: "You are right about Kafka: today's broker does hold it back then, so that nothing counts as " +
@@ -78,7 +77,7 @@ func hwFrozenBelowMinISR() Mistake {
 			`members", whatever min.insync.replicas says. That setting decides about WRITES only.`,
 		Shows: "LAG_MAX 500, MIN_ISR 2. 4 records at t=0, no fetch. At t=550 a right program prints HW=4 " +
 			"ISR=5; this one prints HW=0 ISR=5.",
-		Hint:     "Find the sentences of the lesson that define the HW. Do they mention min.insync.replicas?",
+		Hint:     "MIN_ISR decides only whether writes are accepted. Does your HW depend on it?",
 		Replaces: "HighWatermark", Bends: true,
 		Apply: func(r *isr.Rules) {
 			highWatermark := r.HighWatermark
@@ -94,7 +93,7 @@ func hwFrozenBelowMinISR() Mistake {
 
 func hwWaitsForJoiners() Mistake {
 	return Mistake{
-		ID: "hw-waits-for-joiners", Title: "the program makes the HW wait for followers about to join",
+		ID: "hw-waits-for-joiners", Title: "the program makes the HW wait for followers about to rejoin",
 		Topic: HighWatermarkRule, Stage: "6-high-watermark",
 		Does: "The program also holds the high watermark back for followers outside the ISR that are about to " +
 			"join: those recently caught up or level with the leader.",
@@ -104,7 +103,7 @@ func hwWaitsForJoiners() Mistake {
 			`members". Who is not yet a member does not count.`,
 		Shows: "LAG_MAX 500. Broker 6 is out at LEO 4, though caught up as of 560; the leader alone appends " +
 			"up to 12 at t=590. At t=600 a right program prints HW=12 ISR=5; this one prints HW=8 ISR=5.",
-		Hint:     "Print the ISR next to the HW. Is a broker outside the ISR holding the HW back?",
+		Hint:     "Does your minimum include a follower outside the ISR that is not late?",
 		Replaces: "HighWatermark",
 		Apply: func(r *isr.Rules) {
 			r.HighWatermark = func(c *isr.Config, s *isr.State, t int64) int64 {

@@ -19,8 +19,7 @@ func hwNotOnShrink() Mistake {
 			`First the check, then the HW, then the line is printed.`,
 		Shows: "LAG_MAX 500. 4 records at t=0, broker 6 asks for offset 1 at t=10. At t=550 it leaves, and a " +
 			"right program prints HW=4 ISR=5; this one prints HW=1 ISR=5.",
-		Hint: "The HW is a minimum over a set. It can change in two ways: a number changes, or the set " +
-			"does.",
+		Hint:     "STATUS must raise the HW after it removes followers. Is that step missing, or does it come before the removal?",
 		Replaces: "Steps",
 		Apply: func(r *isr.Rules) {
 			r.Steps.Status = steplist.Without(r.Steps.Status, isr.RaiseHW)
@@ -81,7 +80,7 @@ func hwOnlyAtStatus() Mistake {
 			`right after every command.`,
 		Shows: "Broker 6 asks for offset 4, all there is, at t=10; APPEND 1; then it asks for offset 2 at " +
 			"t=20. At t=30 a right program prints LEO=5 HW=4; this one prints LEO=5 HW=2.",
-		Hint:     "Which rules use the HW between two STATUS commands?",
+		Hint:     "APPEND and FETCH must raise the HW too. Is that step missing there?",
 		Replaces: "Steps",
 		Apply: func(r *isr.Rules) {
 			r.Steps.Append = steplist.Without(r.Steps.Append, isr.RaiseHW)
@@ -102,7 +101,7 @@ func hwOnlyAtFetch() Mistake {
 			`and, when the leader is alone, with every APPEND.`,
 		Shows: "LAG_MAX 500. 4 records at t=0, no fetch; broker 6 leaves at t=550 and 4 more are appended at " +
 			"t=560. At t=570 a right program prints LEO=8 HW=8; this one prints LEO=8 HW=0.",
-		Hint:     "The last follower has left for good. Which command of yours will ever raise the HW again?",
+		Hint:     "APPEND must raise the HW too, and so must STATUS after it removes followers. Are those steps missing?",
 		Replaces: "Steps", Parts: []string{"hw-not-on-shrink", "hw-not-on-append"},
 		Apply: func(r *isr.Rules) {
 			r.Steps.Append = steplist.Without(r.Steps.Append, isr.RaiseHW)

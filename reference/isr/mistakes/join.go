@@ -26,7 +26,7 @@ func join() []Mistake {
 
 func earlyRejoin() Mistake {
 	return Mistake{
-		ID: "early-rejoin", Title: "the program lets a follower return on any fetch",
+		ID: "early-rejoin", Title: "the program lets a follower rejoin on any fetch",
 		Topic: JoinRule, Stage: "5-rejoin", Lesson: true, Seen: Seen{Implementations: 14, Notes: 5},
 		Does:     "The program brings a follower back into the ISR on any fetch, wherever the follower is in the log.",
 		Tempting: "It is back and asking for records: why keep it waiting outside?",
@@ -35,7 +35,7 @@ func earlyRejoin() Mistake {
 		Shows: "LAG_MAX 500. Broker 6 is out since t=550 and asks for offset 0 at t=560. After an APPEND " +
 			"at t=570 the HW is 8, so its fetch from offset 4 is still too low: at t=590, ISR=5; this " +
 			"program prints ISR=5,6.",
-		Hint:     "The HW promises something about every member of the ISR. Does a newcomer keep that promise?",
+		Hint:     "A follower rejoins only if its LEO has reached the HW. Is that test missing, or always true?",
 		Replaces: "Joins",
 		Apply: func(r *isr.Rules) {
 			r.Joins = func(c *isr.Config, s *isr.State, follower int, t int64) bool {
@@ -47,7 +47,7 @@ func earlyRejoin() Mistake {
 
 func rejoinAtLeaderLEO() Mistake {
 	return Mistake{
-		ID: "rejoin-at-leader-leo", Title: "the program readmits a follower only at the leader's LEO",
+		ID: "rejoin-at-leader-leo", Title: "the program lets a follower rejoin only at the leader's LEO",
 		Topic: JoinRule, Stage: "5-rejoin", Seen: Seen{Implementations: 12, Notes: 2},
 		Does: "The program keeps a follower out of the ISR until it reaches the leader's LEO, even when it has " +
 			"reached the high watermark.",
@@ -58,7 +58,7 @@ func rejoinAtLeaderLEO() Mistake {
 		Shows: "LAG_MAX 500. Brokers 5 and 7 are at HW=4, 6 is out since t=600 and the leader has 8. Broker " +
 			"6 asks for offset 4 at t=630. At t=640 a right program prints ISR=5,6,7; this one prints " +
 			"ISR=5,7.",
-		Hint:     "Which offset must every member of the ISR have reached? Does a returning follower need more than that?",
+		Hint:     "The HW is enough to rejoin. Do you compare with the leader's LEO?",
 		Replaces: "Joins",
 		Apply: func(r *isr.Rules) {
 			r.Joins = func(c *isr.Config, s *isr.State, follower int, t int64) bool {
@@ -72,14 +72,13 @@ func rejoinAboveHW() Mistake {
 	return Mistake{
 		ID: "rejoin-above-hw", Title: "the program keeps out a follower that is exactly at the HW",
 		Topic: JoinRule, Stage: "5-rejoin",
-		Does: "The program keeps out a follower whose LEO equals the high watermark, and lets it return only " +
-			"when it is above.",
+		Does:     "The program keeps out a follower whose LEO equals the high watermark, and lets it rejoin only when it is above.",
 		Tempting: "Below the HW is clearly out and above it is clearly in, so it is easy to type > for >=.",
 		LessonSays: `The rule says "at or above the current HW", and the worked trace shows it: 4 >= HW(4), it ` +
 			`rejoins.`,
 		Shows: "LAG_MAX 500. Broker 6 is out since t=550, HW=4. It asks for offset 4 at t=600. At t=601 a " +
 			"right program prints ISR=5,6; this one prints ISR=5.",
-		Hint:     "A follower at LEO 4 holds records 0 to 3. Which records does a HW of 4 cover?",
+		Hint:     "The HW is 4, and a follower fetches at offset 4. May it rejoin?",
 		Replaces: "Joins",
 		Apply: func(r *isr.Rules) {
 			r.Joins = func(c *isr.Config, s *isr.State, follower int, t int64) bool {
@@ -91,7 +90,7 @@ func rejoinAboveHW() Mistake {
 
 func neverRejoins() Mistake {
 	return Mistake{
-		ID: "never-rejoins", Title: "the program never lets a follower return",
+		ID: "never-rejoins", Title: "the program never lets a follower rejoin",
 		Topic: JoinRule, Stage: "5-rejoin", Seen: Seen{Implementations: 5, Notes: 0},
 		Does: "The program never brings back a follower that left the ISR.",
 		Tempting: "Shrinking is the exciting half. The way back is two lines further down in the lesson and is " +
@@ -100,7 +99,7 @@ func neverRejoins() Mistake {
 			`the current HW."`,
 		Shows: "LAG_MAX 500. Broker 6 is out since t=501 and asks for offset 10, the end of the log, at " +
 			"t=510. At t=520 a right program prints ISR=5,6; this one prints ISR=5.",
-		Hint:     "A follower outside the ISR fetches. What must your program check after it has stored the offset? If you do add it, is it to a copy?",
+		Hint:     "Is the test for rejoining missing from FETCH? If not, can it ever be true, and does it add the follower to the ISR or to a copy?",
 		Replaces: "Joins",
 		Apply: func(r *isr.Rules) {
 			r.Joins = func(c *isr.Config, s *isr.State, follower int, t int64) bool {
@@ -112,9 +111,9 @@ func neverRejoins() Mistake {
 
 func rejoinInCheck() Mistake {
 	return Mistake{
-		ID: "rejoin-in-check", Title: "the program lets followers return at STATUS, not at FETCH",
+		ID: "rejoin-in-check", Title: "the program lets followers rejoin at STATUS, not at FETCH",
 		Topic: JoinRule, Stage: "5-rejoin", Seen: Seen{Implementations: 9, Notes: 0},
-		Does: "The program lets followers rejoin at STATUS instead of at FETCH. Its check first admits all that " +
+		Does: "The program lets followers rejoin at STATUS instead of at FETCH. Its check first adds all that " +
 			"have reached the high watermark, then removes the late ones.",
 		Tempting: "Shrinking lives in the check, so expanding seems to belong beside it: one place for all " +
 			"changes of the ISR.",
@@ -122,8 +121,7 @@ func rejoinInCheck() Mistake {
 			`STATUS.`,
 		Shows: "LAG_MAX 500. Broker 6 is out since t=550 and asks for offset 4 (HW=4) at t=600; 4 more " +
 			"records at t=610. At t=620 a right program prints HW=4 ISR=5,6; this one prints HW=8 ISR=5.",
-		Hint: "Between the fetch and the next STATUS, is the follower in or out? Append something in that " +
-			"gap.",
+		Hint:     "A follower rejoins during its own FETCH; STATUS only removes. Where does your program add followers?",
 		Replaces: "Steps",
 		Apply: func(r *isr.Rules) {
 			r.Steps.Fetch = steplist.Without(r.Steps.Fetch, isr.JoinFetcher)
@@ -148,11 +146,11 @@ func rejoinInCheck() Mistake {
 		},
 		VariantDoes: []string{
 			"The program brings nobody back at a fetch. Its check in STATUS removes the late followers, and " +
-				"then admits all that have reached the high watermark, late or not.",
+				"then adds all that have reached the high watermark, late or not.",
 			"The program brings nobody back at a fetch. Its check in STATUS makes the ISR anew from the times " +
 				"alone: it includes whoever was caught up within LAG_MAX, even below the high watermark.",
-			"The program brings nobody back at a fetch. Its check in STATUS removes a late member, or admits " +
-				"a follower that was outside and has reached the high watermark. So it removes and admits a late " +
+			"The program brings nobody back at a fetch. Its check in STATUS removes a late member, or adds " +
+				"a follower that was outside and has reached the high watermark. So it removes and adds a late " +
 				"follower by turns.",
 		},
 	}
@@ -164,12 +162,12 @@ func rejoinOnlyIfRecent() Mistake {
 		Topic: JoinRule, Stage: "5-rejoin",
 		Does: "The program keeps out a follower that has reached the high watermark, unless that follower was " +
 			"also caught up within LAG_MAX.",
-		Tempting: "The next check would remove a late one anyway, so admitting it looks pointless.",
+		Tempting: "The next check would remove a late one anyway, so adding it looks pointless.",
 		LessonSays: `The rule for joining asks one thing: "at or above the current HW". Being late does not keep ` +
 			`a follower out; only a check removes it, and it may have caught up by then.`,
 		Shows: "LAG_MAX 500. Broker 6 left at t=600, is late, but reaches HW=4 at t=620. It then counts at " +
 			"once: at t=660 a right program prints HW=8 ISR=5,6,7; this one kept it out: HW=12 ISR=5,7.",
-		Hint:     "Joining and leaving are judged by different things. Which of the two looks at the clock?",
+		Hint:     "Only the follower's LEO and the HW decide whether it rejoins. Do you also look at lastCaughtUpTime?",
 		Replaces: "Joins", Bends: true,
 		Apply: func(r *isr.Rules) {
 			joins := r.Joins
@@ -182,7 +180,7 @@ func rejoinOnlyIfRecent() Mistake {
 
 func rejoinResetsClock() Mistake {
 	return Mistake{
-		ID: "rejoin-resets-clock", Title: "the program resets a follower's clock when it returns",
+		ID: "rejoin-resets-clock", Title: "the program sets lastCaughtUpTime when a follower rejoins",
 		Topic: JoinRule, Stage: "5-rejoin",
 		Does:     "The program sets a follower's lastCaughtUpTime to now when the follower joins the ISR.",
 		Tempting: "A fresh start seems fair: it was just let in, why should the next check throw it out?",
@@ -191,8 +189,7 @@ func rejoinResetsClock() Mistake {
 		Shows: "LAG_MAX 500. Broker 6 is out since t=600. At t=620 it joins at HW=4 while the leader has 8. " +
 			"At t=630 a right program removes it again, ISR=5,7, because 630 - 0 > 500; this one prints " +
 			"ISR=5,6,7.",
-		Hint: "List every place in your program that changes a caught-up time. The lesson has one rule for " +
-			"it.",
+		Hint:     "Only the two branches of the caught-up rule change lastCaughtUpTime. Where else do you set it?",
 		Replaces: "Admit",
 		Apply: func(r *isr.Rules) {
 			r.Admit = func(f *isr.Replica, t int64) {
@@ -205,16 +202,16 @@ func rejoinResetsClock() Mistake {
 
 func rejoinByOldLEO() Mistake {
 	return Mistake{
-		ID: "rejoin-by-old-leo", Title: "the program judges a return by the LEO before this fetch",
+		ID: "rejoin-by-old-leo", Title: "the program uses a follower's old LEO to decide whether it rejoins",
 		Topic: JoinRule, Stage: "5-rejoin",
-		Does: "The program decides whether a follower returns before it records this fetch, by the LEO of the " +
-			"fetch before. So it brings the follower back one fetch too late.",
+		Does: "The program decides whether a follower rejoins before it stores the new LEO. So the follower rejoins one " +
+			"fetch too late.",
 		Tempting: "It seems natural to check whether the follower may join at the top of the FETCH handler.",
 		LessonSays: `It joins "after a fetch", by "its LEO", which "is the fetch offset in the follower's latest ` +
 			`request".`,
 		Shows: "LAG_MAX 500. Broker 6 is out since t=550, HW=4, and asks for offset 4 at t=600. At t=601 a " +
 			"right program prints ISR=5,6; this one prints ISR=5 and needs another fetch.",
-		Hint:     "In what order does your handler store the new offset and ask whether the follower may join?",
+		Hint:     "Does your FETCH store the new LEO before it compares that with the HW?",
 		Replaces: "Steps",
 		Apply: func(r *isr.Rules) {
 			r.Steps.Fetch = steplist.MoveBefore(r.Steps.Fetch, isr.JoinFetcher, isr.RecordFetch)
@@ -224,7 +221,7 @@ func rejoinByOldLEO() Mistake {
 
 func rejoinReadmitsAll() Mistake {
 	return Mistake{
-		ID: "rejoin-readmits-all", Title: "the program readmits every eligible follower on one fetch",
+		ID: "rejoin-readmits-all", Title: "the program lets other followers rejoin when one fetches",
 		Topic: JoinRule, Stage: "6-high-watermark",
 		Does: "The program brings back every follower that is at or above the high watermark when any one " +
 			"follower fetches.",
@@ -232,10 +229,10 @@ func rejoinReadmitsAll() Mistake {
 			"condition.",
 		LessonSays: `"After a fetch, a follower that is not in the ISR joins": the one that fetched. Nobody joins ` +
 			`without a fetch of its own.`,
-		Shows: "LAG_MAX 500. Brokers 6 and 7 left at t=600 with LEO 4. Broker 6 returns at t=610; 7 must not " +
+		Shows: "LAG_MAX 500. Brokers 6 and 7 left at t=600 with LEO 4. Broker 6 rejoins at t=610; 7 must not " +
 			"come along and hold the HW. At t=690 a right program prints HW=12 ISR=5,6; this one prints " +
 			"HW=8 ISR=5,6,7.",
-		Hint:     "A broker is unplugged and silent. Can something that another broker does bring it back?",
+		Hint:     "Only the follower that fetches may rejoin. Does your FETCH loop over all followers?",
 		Replaces: "Steps",
 		Apply: func(r *isr.Rules) {
 			r.Steps.Fetch = steplist.Replace(r.Steps.Fetch, isr.JoinFetcher, isr.JoinEligible)

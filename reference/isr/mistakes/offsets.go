@@ -28,7 +28,7 @@ func appendSetsLEO() Mistake {
 			`there.`,
 		Shows: "APPEND 4 at t=0 and APPEND 2 at t=10. At t=20 a right program prints LEO=6; this one prints " +
 			"LEO=2.",
-		Hint:     "Six records are in the log. Which offset will the seventh get?",
+		Hint:     "Does your APPEND add its number to the LEO, or replace the LEO?",
 		Replaces: "Grow",
 		Apply: func(r *isr.Rules) {
 			r.Grow = func(_, n int64) int64 {
@@ -46,7 +46,7 @@ func appendAddsOne() Mistake {
 		Tempting:   "One command looks like one record, just as a list grows by one element at each push.",
 		LessonSays: `APPEND carries a count: in the worked trace "APPEND 4" makes the "leader LEO = 4".`,
 		Shows:      "APPEND 4 at t=0. At t=10 a right program prints LEO=4; this one prints LEO=1.",
-		Hint:       "Where does the number after APPEND go?",
+		Hint:       "APPEND 4 adds four records. Do you use that number?",
 		Replaces:   "Grow",
 		Apply: func(r *isr.Rules) {
 			r.Grow = func(leo, _ int64) int64 {
@@ -58,7 +58,7 @@ func appendAddsOne() Mistake {
 
 func offsetIsLastHeld() Mistake {
 	return Mistake{
-		ID: "offset-is-last-held", Title: "the program takes the fetch offset for the last record held",
+		ID: "offset-is-last-held", Title: "the program counts a follower's LEO as one too high",
 		Topic: LogAndOffsets, Stage: "2-fetch", Seen: Seen{Implementations: 5, Notes: 1},
 		Does:     "The program treats the fetch offset as the follower's last record, so it stores a LEO that is one too high.",
 		Tempting: "Offsets count from 0 and one gets used to adding one somewhere.",
@@ -66,7 +66,7 @@ func offsetIsLastHeld() Mistake {
 			`6", so its LEO is 7.`,
 		Shows: "The leader has 4 records, broker 6 asks for offset 2 at t=10. At t=20 a right program prints " +
 			"HW=2; this one prints HW=3.",
-		Hint:     "A follower holds nothing yet. Which offset does it ask for, and what is its LEO?",
+		Hint:     "A follower's LEO is exactly the offset of its fetch. Do you add 1?",
 		Replaces: "FollowerLEO",
 		Apply: func(r *isr.Rules) {
 			r.FollowerLEO = func(s *isr.State, follower int, offset int64) int64 {
@@ -87,7 +87,7 @@ func offsetLessOne() Mistake {
 			`asking for offset 7 has records 0 to 6", and its LEO is 7.`,
 		Shows: "The leader has 4 records and broker 6 asks for offset 4 at t=10: it has them all. At t=20 a " +
 			"right program prints HW=4; this one prints HW=3.",
-		Hint:     "Try a follower that has every record and one that has none. Which LEO does your program store for each?",
+		Hint:     "A follower's LEO is exactly the offset of its fetch. Do you subtract 1?",
 		Replaces: "FollowerLEO",
 		Apply: func(r *isr.Rules) {
 			r.FollowerLEO = func(s *isr.State, follower int, offset int64) int64 {
@@ -108,8 +108,7 @@ func followerLEONeverBack() Mistake {
 			`tail; only the HW "never moves backwards".`,
 		Shows: "The leader has 8. Broker 6 asks for offset 8 at t=10, then for 3 at t=20; broker 7 asks for " +
 			"8 at t=30. At t=40 a right program prints HW=3; this one prints HW=8.",
-		Hint: "A follower restarts with part of its log gone and asks again from there. What does it really " +
-			"hold?",
+		Hint:     "After a restart, a follower may fetch at a lower offset. Do you store that offset, or keep the larger one?",
 		Replaces: "FollowerLEO", Bends: true,
 		Apply: keepLargestOffset,
 		Variants: []func(*isr.Rules){
@@ -133,7 +132,7 @@ func keepLargestOffset(r *isr.Rules) {
 
 func sentIsReceived() Mistake {
 	return Mistake{
-		ID: "sent-is-received", Title: "the program treats sent records as received",
+		ID: "sent-is-received", Title: "the program gives a follower the leader's LEO at every fetch",
 		Topic: LogAndOffsets, Stage: "2-fetch", Seen: Seen{Implementations: 4, Notes: 1},
 		Does:     "The program assumes after a fetch that the follower has every record that the leader has.",
 		Tempting: "The leader has just answered with those records, so they must have arrived.",
@@ -141,7 +140,7 @@ func sentIsReceived() Mistake {
 			`in the follower's latest request".`,
 		Shows: "The leader has 4 records, broker 6 asks for offset 1 at t=10. At t=20 a right program prints " +
 			"HW=1; this one prints HW=4.",
-		Hint:     "The answer is lost on the way. What does the leader really know about the follower?",
+		Hint:     "A follower's LEO is the offset that it asks for. Do you store that?",
 		Replaces: "FollowerLEO",
 		Apply: func(r *isr.Rules) {
 			r.FollowerLEO = func(s *isr.State, follower int, offset int64) int64 {
@@ -155,7 +154,7 @@ func sentIsReceived() Mistake {
 
 func offsetsIn32Bits() Mistake {
 	return Mistake{
-		ID: "offsets-in-32-bits", Title: "the program wraps offsets around at 32 bits",
+		ID: "offsets-in-32-bits", Title: "the program cuts offsets to 32 bits",
 		Topic: LogAndOffsets, Stage: "1-log",
 		Does:     "The program keeps offsets in 32 bits, so they wrap round beyond 2147483647.",
 		Tempting: "int is the first type that comes to mind, and small traces never notice.",
@@ -163,7 +162,7 @@ func offsetsIn32Bits() Mistake {
 			"bits: real partitions do.",
 		Shows: "APPEND 3000000000 at t=0. At t=10 a right program prints LEO=3000000000; this one prints " +
 			"LEO=-1294967296.",
-		Hint:     "How wide is the type that holds your offsets, in the parser too?",
+		Hint:     "Does every offset have a 64-bit type, also where you parse it?",
 		Replaces: "Represent", // the rule that converts an offset to the program's integer type
 		Apply: func(r *isr.Rules) {
 			r.Represent = func(offset int64) int64 {

@@ -36,7 +36,7 @@ func shrinkAtLimit() Mistake {
 	return Mistake{
 		ID: "shrink-at-limit", Title: "the program removes a follower at the limit",
 		Topic: ShrinkRule, Stage: "3-shrink", Lesson: true, Seen: Seen{Implementations: 5, Notes: 1},
-		Does: "The program removes a follower whose last caught-up time is exactly replica.lag.time.max.ms ago.",
+		Does: "The program removes a follower whose lastCaughtUpTime is exactly LAG_MAX ms ago.",
 		Tempting: `"Max 500" often reads as "500 is already too much", and > and >= differ in this one ` +
 			`millisecond only.`,
 		LessonSays: `The check is "strictly greater": "a follower exactly replica.lag.time.max.ms behind is still ` +
@@ -64,7 +64,7 @@ func equalityToStay() Mistake {
 			`ahead"; equality "kicks every follower out constantly".`,
 		Shows: "Broker 6 has all 4 records at t=100, then one more is appended at t=110. At t=120 a right " +
 			"program prints HW=4 ISR=5,6; this one prints HW=5 ISR=5.",
-		Hint:     "The rule gives a follower some time. How long does your program let it lack a record?",
+		Hint:     "Only lastCaughtUpTime and LAG_MAX decide who leaves. Does your STATUS compare LEOs?",
 		Replaces: "Leaves",
 		Apply: func(r *isr.Rules) {
 			r.Leaves = func(c *isr.Config, s *isr.State, replica int, t int64) bool {
@@ -97,7 +97,7 @@ func lagInRecords() Mistake {
 			`records puts nobody out of sync.`,
 		Shows: "LAG_MAX 500. 501 records are appended at t=0. At t=10 a right program prints HW=0 ISR=5,6; " +
 			"this one finds 501 > 500 and prints HW=501 ISR=5.",
-		Hint:     "What is the unit on each side of your comparison?",
+		Hint:     "LAG_MAX is a time. Does your STATUS compare it with offsets?",
 		Replaces: "Leaves",
 		Apply: func(r *isr.Rules) {
 			r.Leaves = func(c *isr.Config, s *isr.State, replica int, t int64) bool {
@@ -129,7 +129,7 @@ func neverShrinks() Mistake {
 			`replica.lag.time.max.ms". Here STATUS runs that check, then prints.`,
 		Shows: "LAG_MAX 500. 4 records at t=0 and broker 6 never fetches. At t=501 a right program prints " +
 			"HW=4 ISR=5; this one prints HW=0 ISR=5,6.",
-		Hint:     "Which command stands for the periodic check, and what must happen before it prints? If you do remove followers, is it from a copy?",
+		Hint:     "Is the check missing from STATUS? If not, does it compare the wrong time, or remove followers from a copy of the ISR?",
 		Replaces: "Leaves",
 		Apply: func(r *isr.Rules) {
 			r.Leaves = func(c *isr.Config, s *isr.State, replica int, t int64) bool {
@@ -151,7 +151,7 @@ func equalLEOExempt() Mistake {
 			`> replica.lag.time.max.ms". It makes no exception for an equal LEO.`,
 		Shows: "LAG_MAX 500. Broker 6 has all 4 records at t=100 and falls silent. At t=700 a right program " +
 			"prints ISR=5, because 700 - 100 = 600; this one prints ISR=5,6.",
-		Hint:     "For the removal, the lesson looks at one number only. Does your check look at a second one?",
+		Hint:     "Only lastCaughtUpTime and LAG_MAX decide who leaves. Do you make an exception for a follower that has every record?",
 		Replaces: "Leaves", Bends: true,
 		Apply: func(r *isr.Rules) {
 			leaves := r.Leaves
@@ -172,7 +172,7 @@ func neverFetchedExempt() Mistake {
 			`for it as for any other.`,
 		Shows: "LAG_MAX 500. Broker 6 has all 4 records at t=50, broker 7 never fetches. At t=501 a right " +
 			"program prints HW=4 ISR=5,6; this one prints HW=0 ISR=5,6,7.",
-		Hint:     "A broker is dead from the start. After how long must the partition go on without it?",
+		Hint:     "Before its first fetch, a follower's lastCaughtUpTime is 0. Does your STATUS skip such a follower?",
 		Replaces: "Leaves", Bends: true,
 		Apply: func(r *isr.Rules) {
 			leaves := r.Leaves
@@ -194,7 +194,7 @@ func neverFetchedOut() Mistake {
 			`lastCaughtUpTime starts at 0: it has LAG_MAX to appear.`,
 		Shows: "LAG_MAX 500. 4 records at t=0 and no fetch so far. At t=100 a right program prints HW=0 " +
 			"ISR=5,6; this one prints HW=4 ISR=5.",
-		Hint:     "What is the age of a follower that never fetched, in milliseconds, at t=100?",
+		Hint:     "What is a follower's lastCaughtUpTime before its first fetch? It should be 0.",
 		Replaces: "Leaves", Bends: true,
 		Apply: func(r *isr.Rules) {
 			leaves := r.Leaves
@@ -210,13 +210,12 @@ func checkOnEveryCommand() Mistake {
 		ID: "check-on-every-command", Title: "the program removes late followers at any command",
 		Topic: ShrinkRule, Stage: "3-shrink", Seen: Seen{Implementations: 7, Notes: 2},
 		Does:     "The program also checks for late followers before each APPEND and FETCH.",
-		Tempting: "Every command brings a new time, so an always fresh ISR looks like the careful choice.",
-		LessonSays: `The check is "a periodic check", and in this exercise STATUS runs it and nothing else does. ` +
-			`Between two checks a late follower keeps its place, and may still redeem itself.`,
-		Shows: "LAG_MAX 500. Broker 6 fetches at t=100, and again at t=520 from offset 4, which credits it " +
-			"with 100. The APPEND at t=510 must not remove it: at t=530, HW=4 ISR=5,6; this program " +
-			"prints HW=8 ISR=5.",
-		Hint:     "Go through your commands one by one. Which of them may remove a follower?",
+		Tempting: "Every command brings a new time, so checking each time looks careful.",
+		LessonSays: `The check is "a periodic check", and in this exercise STATUS runs it and nothing else does. Between two ` +
+			`checks a late follower stays, and may still catch up.`,
+		Shows: "LAG_MAX 500. Broker 6 fetches at t=100, and again at t=520 from offset 4, so its lastCaughtUpTime is 100. " +
+			"The APPEND at t=510 must not remove it: at t=530, HW=4 ISR=5,6; this program prints HW=8 ISR=5.",
+		Hint:     "Only STATUS removes followers. Do your APPEND and FETCH do it too?",
 		Replaces: "Steps",
 		Apply: func(r *isr.Rules) {
 			r.Steps.Append = steplist.Prepend(r.Steps.Append, isr.ShrinkISR, isr.RaiseHW)
@@ -242,7 +241,7 @@ func leaderRemovable() Mistake {
 			`up".`,
 		Shows: "LAG_MAX 500. Broker 6 is caught up at t=501. At t=502 a right program prints ISR=5,6; this " +
 			"one prints ISR=6.",
-		Hint:     "Who updates the caught-up time of the leader?",
+		Hint:     "The leader never leaves. Does your loop in STATUS skip it?",
 		Replaces: "Leaves", Bends: true,
 		Apply:    leaderCheckedToo,
 		Variants: []func(*isr.Rules){leaderRemovedHWFrozen, leaderFetchesByAppend},
@@ -295,7 +294,7 @@ func leaderCheckedToo(r *isr.Rules) {
 
 func keepsMinISR() Mistake {
 	return Mistake{
-		ID: "keeps-min-isr", Title: "the program never shrinks the ISR below min.insync.replicas",
+		ID: "keeps-min-isr", Title: "the program never shrinks the ISR below MIN_ISR",
 		Topic: ShrinkRule, Stage: "7-min-isr", Seen: Seen{Implementations: 1, Notes: 0},
 		Does:     "The program stops removing followers once the ISR is down to min.insync.replicas.",
 		Tempting: `"The smallest ISR size" sounds like a floor that the leader must defend.`,
@@ -303,7 +302,7 @@ func keepsMinISR() Mistake {
 			`refuses writes to "a shrunken ISR"; it keeps nobody in.`,
 		Shows: "LAG_MAX 500, MIN_ISR 2. 4 records at t=0, no fetch. At t=501 a right program prints ISR=5 " +
 			"WRITES=NOT_ENOUGH_REPLICAS; this one prints ISR=5,6 WRITES=OK.",
-		Hint:     "If the ISR can never be too small, when would your program print NOT_ENOUGH_REPLICAS?",
+		Hint:     "A late follower leaves even if the ISR becomes too small. Does your check look at MIN_ISR?",
 		Replaces: "Leaves", Bends: true,
 		Apply: func(r *isr.Rules) {
 			leaves := r.Leaves
@@ -339,7 +338,7 @@ func expelsBelowHW() Mistake {
 			`HW is the condition for joining, not for staying.`,
 		Shows: "LAG_MAX 500. Broker 6 is caught up with 4 records at t=10, then asks for offset 2 at t=20. " +
 			"At t=30 a right program prints ISR=5,6; this one prints ISR=5.",
-		Hint:     "One rule decides who joins the ISR and another decides who leaves. Which of them mentions the HW?",
+		Hint:     "The HW decides who rejoins, not who leaves. Does your check look at it?",
 		Replaces: "Leaves", Bends: true,
 		Apply: func(r *isr.Rules) {
 			leaves := r.Leaves

@@ -21,7 +21,7 @@ func checkAtFetchOnly() Mistake {
 			`follower that fell silent makes no fetch to be judged by.`,
 		Shows: "LAG_MAX 500. 4 records at t=0 and nobody fetches. At t=501 a right program prints HW=4 ISR=5; " +
 			"this one prints HW=0 ISR=5,6.",
-		Hint:     "All followers have died. Which of your commands finds that out?",
+		Hint:     "If no follower fetches any more, which command removes them?",
 		Replaces: "Steps",
 		Apply: func(r *isr.Rules) {
 			r.Steps.Status = steplist.Without(r.Steps.Status, isr.ShrinkISR)
@@ -50,12 +50,12 @@ func lagInWholeSeconds() Mistake {
 		Does: "The program cuts ages and the limit to whole seconds before comparing them, or rounds the limit " +
 			"up to one. It then keeps followers too long. If it rounds the timestamps too, it removes some " +
 			"too early.",
-		Tempting: "Many clocks and durations give seconds, and a test that waits whole seconds never notices the lost milliseconds.",
+		Tempting: "Many time functions give seconds, and a test that waits whole seconds never notices the lost milliseconds.",
 		LessonSays: `Times and replica.lag.time.max.ms are milliseconds, and a follower leaves when its age is ` +
 			`"strictly greater" than the limit, even by one of them.`,
 		Shows: "LAG_MAX 500. 4 records at t=0, no fetch. At t=600 a right program prints HW=4 ISR=5; this one rounds both 600 " +
 			"and 500 down to 0 seconds and prints HW=0 ISR=5,6.",
-		Hint:     "A follower is 999 ms behind. Which number does your program compare with the limit?",
+		Hint:     "All times are milliseconds. Do you divide or round a time or LAG_MAX?",
 		Replaces: "Leaves",
 		Apply: func(r *isr.Rules) {
 			r.Leaves = func(c *isr.Config, s *isr.State, replica int, t int64) bool {
@@ -132,7 +132,7 @@ func lagByRecordAge() Mistake {
 			`not when the records that it lacks were written.`,
 		Shows: "LAG_MAX 500. Broker 6 has all 4 records at t=100; the next is appended at t=550. At t=650 a " +
 			"right program prints ISR=5, because 650 - 100 > 500; this one prints ISR=5,6.",
-		Hint:     "Nothing is appended for an hour and a follower dies. When does your program find out?",
+		Hint:     "Does your STATUS use the time of an APPEND instead of lastCaughtUpTime?",
 		Replaces: "Leaves",
 		Apply: func(r *isr.Rules) {
 			r.Steps.Append = steplist.Append(r.Steps.Append, isr.NoteAppend) // records the APPEND in s.Appended
@@ -159,7 +159,7 @@ func neverCaughtUpExempt() Mistake {
 			`the follower has had to catch up.`,
 		Shows: "LAG_MAX 500, the leader has 4. Broker 6 fetches from offset 0 at t=100 and is never caught up. " +
 			"At t=600 a right program prints HW=4 ISR=5; this one prints HW=0 ISR=5,6.",
-		Hint:     "A follower fetches for an hour and never catches up. From which time do you measure its lag?",
+		Hint:     "lastCaughtUpTime starts at 0. Does your STATUS skip a follower for which it is 0 or not set?",
 		Replaces: "Leaves", Bends: true,
 		Apply: func(r *isr.Rules) {
 			r.Steps.Fetch = steplist.Prepend(r.Steps.Fetch, isr.NoteCredit) // sets Credited once the follower is caught up

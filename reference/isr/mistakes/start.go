@@ -30,7 +30,7 @@ func isrStartsWithLeader() Mistake {
 			"finds everyone in sync at its first STATUS.",
 		Shows: "4 records at t=0, no fetch. At t=10 a right program prints HW=0 ISR=5,6; this one prints " +
 			"HW=4 ISR=5.",
-		Hint:     "Send a STATUS as the very first command. What should it print?",
+		Hint:     "At the start every replica is in the ISR. Which ones do you put there?",
 		Replaces: "Start",
 		Apply: func(r *isr.Rules) {
 			r.Start = startWithLeaderOnly(r.Start)
@@ -49,7 +49,7 @@ func startWithLeaderOnly(begin func(*isr.Config, *isr.State)) func(*isr.Config, 
 
 func minISRStrict() Mistake {
 	return Mistake{
-		ID: "min-isr-strict", Title: "the program needs one more member than min.insync.replicas for writes",
+		ID: "min-isr-strict", Title: "the program needs one more member than MIN_ISR for writes",
 		Topic: StartAndMinISR, Stage: "7-min-isr",
 		Does:     "The program refuses writes when the ISR has exactly min.insync.replicas members.",
 		Tempting: `"At least 2 replicas" is easily read as 2 besides the leader, and it is easy to type > for >=.`,
@@ -57,7 +57,7 @@ func minISRStrict() Mistake {
 			`That size is itself accepted, and the leader is part of the ISR.`,
 		Shows: "MIN_ISR 2 and both replicas in sync. At t=0 a right program prints WRITES=OK; this one " +
 			"prints WRITES=NOT_ENOUGH_REPLICAS.",
-		Hint:     "With MIN_ISR 2 and ISR=5,6, how many members do you count? Is exactly MIN_ISR enough?",
+		Hint:     "Exactly MIN_ISR members are enough, and the leader is one of them. Do you count the leader? Do you accept an equal number?",
 		Replaces: "AcceptsWrites",
 		Apply: func(r *isr.Rules) {
 			r.AcceptsWrites = func(c *isr.Config, isrSize int) bool {
@@ -69,7 +69,7 @@ func minISRStrict() Mistake {
 
 func minISRIgnored() Mistake {
 	return Mistake{
-		ID: "min-isr-ignored", Title: "the program accepts writes however small the ISR is",
+		ID: "min-isr-ignored", Title: "the program accepts writes even if the ISR is too small",
 		Topic: StartAndMinISR, Stage: "7-min-isr", Seen: Seen{Implementations: 4, Notes: 0},
 		Does:     "The program accepts writes even when the ISR has fewer than min.insync.replicas members.",
 		Tempting: "The header line is read and set aside, and most traces never shrink that far.",
@@ -77,7 +77,7 @@ func minISRIgnored() Mistake {
 			`NOT_ENOUGH_REPLICAS." It is the ISR that counts.`,
 		Shows: "LAG_MAX 500, MIN_ISR 2. 4 records at t=0, no fetch. At t=501 a right program prints ISR=5 " +
 			"WRITES=NOT_ENOUGH_REPLICAS; this one prints WRITES=OK.",
-		Hint:     "Follow MIN_ISR from the header to the reply. Which two values are compared there?",
+		Hint:     "Is the comparison with MIN_ISR missing? If not, do you count all replicas instead of the ISR, or never store MIN_ISR?",
 		Replaces: "AcceptsWrites",
 		Apply: func(r *isr.Rules) {
 			r.AcceptsWrites = func(*isr.Config, int) bool {
@@ -97,7 +97,7 @@ func minISRIsEveryone() Mistake {
 			`min.insync.replicas members up. One slow follower must not stop them.`,
 		Shows: "LAG_MAX 500, MIN_ISR 2. Broker 6 is caught up at t=100, broker 7 never fetches. At t=550 a " +
 			"right program prints ISR=5,6 WRITES=OK; this one prints WRITES=NOT_ENOUGH_REPLICAS.",
-		Hint:     "What would min.insync.replicas be for, if everyone were always needed?",
+		Hint:     "Do you compare the size of the ISR with MIN_ISR, or with all replicas?",
 		Replaces: "AcceptsWrites",
 		Apply: func(r *isr.Rules) {
 			r.AcceptsWrites = func(c *isr.Config, isrSize int) bool {
@@ -118,7 +118,7 @@ func memberAtFirstFetch() Mistake {
 			"newcomer when it first fetches.",
 		Shows: "4 records at t=0, no fetch. At t=10 a right program prints HW=0 ISR=5,6; this one prints HW=4 " +
 			"ISR=5. After a fetch from offset 0 at t=20 both print ISR=5,6 at t=30.",
-		Hint:     "The header lists the followers before any of them fetches. What does your program do with that list?",
+		Hint:     "Every broker of REPLICAS starts in the ISR. Do you create a follower only when it first fetches?",
 		Replaces: "Start",
 		Apply: func(r *isr.Rules) {
 			r.Start = startWithLeaderOnly(r.Start)
