@@ -96,9 +96,9 @@ func followerConditions() []gen.Condition {
 		cause("In JavaScript, fill() shares one object, and Math.min needs ... before an array.", "JavaScript"),
 	}
 	return []gen.Condition{
-		condition("two-leave-at-once", "two followers leave the ISR at one check", ever(func(e event) bool { return e.before.ISRSize()-e.after.ISRSize() > 1 }), []string{"remove", "erase", "splice", "break"},
-			cause("Check whether the loop ends after one removal, or removes from the list that it walks.")),
-		condition("outsider-before-member", "a follower outside the ISR is listed before a member", ever(outsiderBeforeMember), []string{"break", "return"},
+		condition("two-leave-at-once", "two followers should leave the ISR at one STATUS", ever(func(e event) bool { return e.before.ISRSize()-e.after.ISRSize() > 1 }), []string{"remove", "erase", "splice", "break"},
+			cause("Check whether the loop ends after one removal, or removes from the list that it loops over.")),
+		condition("outsider-before-member", "a follower that should be outside the ISR is listed before a member", ever(outsiderBeforeMember), []string{"break", "return"},
 			cause("Check whether a loop has break or return where it needs continue, or a position in the ISR is used for the list of replicas.")),
 		condition("slowest-not-last", "the slowest member of the ISR is not the last one listed", ever(slowestIsNotLast), loopWords,
 			cause("Check whether the loop for the minimum overwrites its result, so that the last member decides.")),
@@ -111,6 +111,8 @@ func followerConditions() []gen.Condition {
 	}
 }
 
+// eventConditions say "should" of what a right program does, because the trace under the heading may show the
+// program failing to do it.
 func eventConditions() []gen.Condition {
 	hwWords, isrWords := []string{"hw", "watermark"}, []string{"isr", "sync"}
 	hwNotStored := []gen.Slip{
@@ -119,18 +121,18 @@ func eventConditions() []gen.Condition {
 		cause("A second declaration of the same name hides the first.", "Rust", "JavaScript", "Java", "C", "C++"),
 	}
 	return []gen.Condition{
-		condition("follower-rejoins", "a follower rejoins the ISR", ever(func(e event) bool { return e.after.ISRSize() > e.before.ISRSize() }), isrWords,
-			cause("Check the test for joining, and what else changes when a follower is added.")),
-		condition("hw-jumps-at-check", "the HW rises at a check, because a follower leaves", ever(func(e event) bool { return e.Kind == isr.Status && e.after.HW > e.before.HW }), hwWords, hwNotStored...),
+		condition("follower-rejoins", "a follower should rejoin the ISR", ever(func(e event) bool { return e.after.ISRSize() > e.before.ISRSize() }), isrWords,
+			cause("Check the test for rejoining, and what else changes when a follower is added.")),
+		condition("hw-jumps-at-check", "the HW should rise at a STATUS, because a follower leaves", ever(func(e event) bool { return e.Kind == isr.Status && e.after.HW > e.before.HW }), hwWords, hwNotStored...),
 		condition("offset-goes-back", "a follower fetches at a lower offset than before", ever(func(e event) bool { return e.Kind == isr.Fetch && e.Offset < e.before.Replicas[e.Follower].LEO }), []string{"max", "offset"},
 			cause("A follower's LEO goes back with its offset, but the HW does not.")),
-		condition("writes-refused", "the ISR is too small for writes", ever(func(e event) bool { return e.after.ISRSize() < e.config.MinISR }), []string{"min_isr", "minisr"},
+		condition("writes-refused", "writes should be refused", ever(func(e event) bool { return e.after.ISRSize() < e.config.MinISR }), []string{"min_isr", "minisr"},
 			cause("Check how the minimum size is read and compared, and what else depends on it.")),
-		condition("leader-alone", "the leader is alone in the ISR", ever(func(e event) bool { return e.after.ISRSize() == 1 }), []string{"min"},
-			cause("Check what the minimum over no followers gives.")),
-		condition("follower-leaves", "a follower leaves the ISR", ever(func(e event) bool { return e.after.ISRSize() < e.before.ISRSize() }), isrWords,
+		condition("leader-alone", "the leader should be alone in the ISR", ever(func(e event) bool { return e.after.ISRSize() == 1 }), []string{"min"},
+			cause("Check what your minimum is when the ISR has no follower.")),
+		condition("follower-leaves", "a follower should leave the ISR", ever(func(e event) bool { return e.after.ISRSize() < e.before.ISRSize() }), isrWords,
 			cause("Check whether the removal changes a copy, and what still counts the removed follower.")),
-		condition("hw-rises", "the HW rises", ever(func(e event) bool { return e.after.HW > e.before.HW }), hwWords, hwNotStored...),
+		condition("hw-rises", "the HW should rise", ever(func(e event) bool { return e.after.HW > e.before.HW }), hwWords, hwNotStored...),
 		condition("member-fetches", "a member of the ISR fetches", ever(func(e event) bool { return e.Kind == isr.Fetch && e.before.Replicas[e.Follower].InISR }), isrWords,
 			cause("Check whether a fetch changes a copy of the follower, or adds a member to the ISR again.")),
 	}

@@ -43,6 +43,7 @@ func Track() cases.Track {
 // stages returns the stages in their order; the weights sum to 100. Example names a case, and Verbs the
 // new commands. LeftOut lists the mistakes that a program makes until it implements the stage.
 // Shortcuts means that it may make any subset of them, rather than all or none.
+// A title is part of the digest of the cases, so rewording it would make stored grades look out of date.
 func stages() []cases.Stage {
 	return []cases.Stage{
 		{

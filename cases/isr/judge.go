@@ -25,22 +25,22 @@ func judgedRules() []gen.Rule {
 		rule("leader-stays", "3-shrink", labelISR, "the leader is never removed"),
 		rule("stays-in-time", "3-shrink", labelISR, "a follower that was caught up less than LAG_MAX ago stays"),
 		rule("stays-at-limit", "3-shrink", labelISR, "a follower that was caught up exactly LAG_MAX ago stays"),
-		rule("second-branch", "4-caught-up", labelISR, "a follower that reaches the leader's LEO of its previous fetch was caught up then"),
+		rule("second-branch", "4-caught-up", labelISR, "a follower whose offset reaches lastFetchLeaderLEO was caught up at its previous fetch"),
 		rule("leaves-silent", "3-shrink", labelISR, "a late follower that does not fetch leaves"),
 		rule("leaves-behind", "3-shrink", labelISR, "a late follower leaves even if it fetches, unless it catches up"),
-		rule("joins-at-hw", "5-rejoin", labelISR, "a follower that fetches at or above the HW returns"),
-		rule("no-early-join", "5-rejoin", labelISR, "a follower returns only by a fetch at or above the HW"),
+		rule("joins-at-hw", "5-rejoin", labelISR, "a follower that fetches at or above the HW rejoins"),
+		rule("no-early-join", "5-rejoin", labelISR, "a follower rejoins only by a fetch at or above the HW"),
 		rule("hw-waits", "2-fetch", labelHW, "the HW does not pass the smallest LEO in the ISR; a follower's LEO is the offset of its latest fetch, or 0"),
-		rule("hw-rises", "2-fetch", labelHW, "the HW reaches the slowest member of the ISR"),
+		rule("hw-rises", "2-fetch", labelHW, "the HW rises to the smallest LEO in the ISR"),
 		{ID: "hw-never-falls", Stage: "6-high-watermark", Field: labelHW, Text: "the HW never decreases", QuotesPrevious: true},
-		rule("writable", "7-min-isr", labelWrites, "writes are accepted exactly when the ISR has MIN_ISR members or more"),
+		rule("writable", "7-min-isr", labelWrites, "writes are accepted when the ISR has at least MIN_ISR members, the leader included"),
 	}
 }
 
 // A stepJudge judges the replies to one trace in turn.
 type stepJudge struct {
 	config isr.Config
-	// right is the state of a right program. The followers' offsets and clocks in it follow from the input alone.
+	// right is the state of a right program. The followers' offsets and times in it follow from the input alone.
 	right     isr.State
 	reachedAt []int64 // when each replica last fetched at the leader's LEO
 	command   isr.Command
@@ -177,7 +177,7 @@ func (j *stepJudge) judgeMember(follower int, stays bool) {
 	case byFirstBranch > limit && age < limit:
 		j.add(gen.Step{Rule: "second-branch", Needs: append(inTime, "leaves-silent")}, true, false, "")
 		j.add(gen.Step{Rule: "second-branch", Needs: inTime}, false, !stays,
-			"Your program removed broker %d, which reached the leader's LEO of its fetch at time %d, %d ms before; LAG_MAX is %d.",
+			"Your program removed broker %d, whose lastCaughtUpTime is %d by the second branch, %d ms before; LAG_MAX is %d.",
 			id, state.LastCaughtUpTime, age, limit)
 	}
 }
@@ -193,15 +193,15 @@ func (j *stepJudge) judgeOutsider(follower int, joins bool) {
 	}
 	switch {
 	case j.command.Kind != isr.Fetch || j.command.Follower != follower:
-		j.add(gen.Step{Rule: "no-early-join"}, false, joins, "Your program let broker %d return, although it did not fetch then.", id)
+		j.add(gen.Step{Rule: "no-early-join"}, false, joins, "Your program let broker %d rejoin without a fetch of its own.", id)
 	case !hasHW:
 	case offset < hw && joins:
-		j.add(gen.Step{Rule: "no-early-join"}, false, true, "Your program let broker %d return at offset %d, although the HW was %d.", id, offset, hw)
+		j.add(gen.Step{Rule: "no-early-join"}, false, true, "Your program let broker %d rejoin at offset %d, although the HW was %d.", id, offset, hw)
 	case offset < hw:
 		j.add(gen.Step{Rule: "no-early-join", Needs: seenOnlyIf}, age < limit, false, "")
 	case age > limit:
 		j.add(gen.Step{Rule: "leaves-behind", Stage: "5-rejoin"}, false, joins,
-			"Your program kept broker %d, which returned but was last caught up %d ms before; LAG_MAX is %d.", id, age, limit)
+			"Your program kept broker %d, which rejoined but was last caught up %d ms before; LAG_MAX is %d.", id, age, limit)
 	case age < limit:
 		j.add(gen.Step{Rule: "joins-at-hw", Needs: seenOnlyIf}, offset < j.right.LeaderLEO(), !joins,
 			"Your program kept out broker %d, which is not late and fetched at offset %d while the HW was %d.", id, offset, hw)
@@ -231,7 +231,7 @@ func (j *stepJudge) judgeHW() {
 	j.add(gen.Step{Rule: "hw-waits", Stage: stage}, lowest < j.right.LeaderLEO(), now > max(before, lowest),
 		"Your program raised the HW to %d, but broker %d in its ISR has the LEO %d.", now, slowest, lowest)
 	j.add(gen.Step{Rule: "hw-rises", Stage: stage}, lowest > before, now < lowest,
-		"Your program's HW is %d, but the input gives every member of its ISR a LEO of at least %d.", now, lowest)
+		"Your program's HW is %d, but every member of its ISR has reached offset %d, so the HW should be %[2]d.", now, lowest)
 }
 
 func (j *stepJudge) judgeWrites() {
@@ -247,5 +247,5 @@ func (j *stepJudge) judgeWrites() {
 		stage = "1-log"
 	}
 	j.add(gen.Step{Rule: "writable", Stage: stage}, size < j.config.MinISR, *j.now.writable != (size >= j.config.MinISR),
-		"Your program %s writes while the size of its ISR is %d; MIN_ISR is %d.", does, size, j.config.MinISR)
+		"Your program %s writes with an ISR of size %d; MIN_ISR is %d.", does, size, j.config.MinISR)
 }

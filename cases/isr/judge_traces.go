@@ -37,7 +37,7 @@ func ruleTraces(track *cases.Track) []*cases.Trace {
 		// A follower is always one fetch behind, or falls further behind.
 		trace(1, two, add(1, 2), fetch(4, 1, 0), add(5, 2), fetch(8, 1, 2), wait(11), add(11, 2), fetch(12, 1, 4), wait(17), wait(19)),
 		trace(1, two, add(1, 5), fetch(2, 1, 1), fetch(6, 1, 2), fetch(9, 1, 3), fetch(12, 1, 4), fetch(14, 1, 4)),
-		// A follower returns at the LEO, at the HW, and not below it. One that returns late leaves again.
+		// A follower rejoins at the LEO, at the HW, and not below it. One that rejoins late leaves again.
 		trace(1, two, add(1, 3), wait(11), fetch(12, 1, 3), add(13, 1), wait(23), fetch(24, 1, 4)),
 		trace(1, three, add(1, 2), fetch(5, 1, 2), wait(11), fetch(12, 2, 0), add(13, 3), fetch(14, 2, 2)),
 		trace(1, three, add(1, 2), fetch(9, 2, 2), wait(11), fetch(12, 1, 1), add(13, 4), fetch(14, 1, 3), fetch(15, 2, 6)),

@@ -24,9 +24,9 @@ const (
 		"leader's LEO in lastFetchLeaderLEO, whether or not the follower was caught up. If you store them before the test, " +
 		"it has no effect."
 
-	ruleRejoin = "A follower outside the ISR joins it at its own FETCH, if the offset is at or above the HW. It joins even if it " +
-		"is late, and joining changes none of its times. Its LEO and times are updated by every FETCH, also while it is " +
-		"outside. Raise the HW after the follower has joined, and count only the members of the ISR for it."
+	ruleRejoin = "A follower outside the ISR rejoins it at its own FETCH, if the offset is at or above the HW. It rejoins even if it " +
+		"is late, and rejoining changes none of its times. Its LEO and times are updated by every FETCH, also while it is " +
+		"outside. Raise the HW after the follower has rejoined, and count only the members of the ISR for it."
 
 	ruleHighWatermark = "To raise the HW, take the smallest LEO among the members of the ISR, the leader included, and make it the HW if " +
 		"it is larger. The HW never goes back, even if a follower fetches from a lower offset than before. Raise it at " +

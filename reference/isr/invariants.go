@@ -59,7 +59,7 @@ var invariants = []invariant{
 		return after.LastCaughtUpTime <= command.Time && after.LastFetchTime <= command.Time &&
 			after.LastCaughtUpTime >= before.LastCaughtUpTime && after.LastFetchTime >= before.LastFetchTime
 	})},
-	{"only a fetch of its own changes a follower's LEO and clock", eachFollower(func(_ *Config, before, after *Replica, i int, command Command) bool {
+	{"only a fetch of its own changes a follower's LEO and times", eachFollower(func(_ *Config, before, after *Replica, i int, command Command) bool {
 		return command.Kind == Fetch && command.Follower == i ||
 			before.LEO == after.LEO && before.LastCaughtUpTime == after.LastCaughtUpTime && before.LastFetchTime == after.LastFetchTime
 	})},

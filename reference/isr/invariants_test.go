@@ -98,7 +98,7 @@ func wrongFollowerNumbers() []wrongRule {
 			bothCaughtUp(),
 		},
 		{
-			"only a fetch of its own changes a follower's LEO and clock",
+			"only a fetch of its own changes a follower's LEO and times",
 			func(r *Rules) {
 				r.Remember = func(s *State, _ int, t, _ int64) {
 					for i := range s.Replicas {

@@ -225,7 +225,7 @@ func swapEdit() edit {
 	description := reference.Edit{
 		Rule:   ruleLastFetch,
 		Does:   "after a FETCH it stored the current time in lastFetchLeaderLEO, and the leader's LEO in lastFetchTime",
-		Should: "It should store them the other way round.",
+		Should: "It should swap the two values.",
 		Prior:  priorPlausible,
 	}
 	return explicitEdit{rulesField: "Remember", description: description, change: func(r *isr.Rules) {

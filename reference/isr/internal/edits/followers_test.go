@@ -51,7 +51,7 @@ func TestSharedFields(t *testing.T) {
 		shared("lastFetchTime"): "5 [1 2 3], 5 [1 2 3], 8 [1 3]",
 		// The offsets 2, 5 and 8 are compared with 4, 8 and 12, so nobody is ever caught up.
 		shared("lastFetchLeaderLEO"):        "12 [1], 12 [1], 12 [1]",
-		"all followers shared one record":   "12 [1], 12 [1], 12 [1]",
+		"all followers shared one object":   "12 [1], 12 [1], 12 [1]",
 		shared("flag for being in the ISR"): "5 [1 2 3], 12 [1], 12 [1]",
 	})
 	checkReplies(t, 3, []isr.Command{appendAt(1, 4), statusAt(11), fetchAt(12, 2, 4), fetchAt(12, 3, 3), statusAt(12)}, map[string]string{
@@ -62,7 +62,7 @@ func TestSharedFields(t *testing.T) {
 	checkReplies(t, 3, []isr.Command{appendAt(1, 4), fetchAt(5, 2, 4), statusAt(12)}, map[string]string{
 		"":                                "4 [1 2]",
 		shared("lastFetchLeaderLEO"):      "4 [1 2]",
-		"all followers shared one record": "4 [1 2 3]",
+		"all followers shared one object": "4 [1 2 3]",
 	})
 }
 

@@ -19,7 +19,7 @@ func removalEdits() []edit {
 		description := reference.Edit{Rule: ruleShrink, Does: does, Should: should, Prior: priorPlausible}
 		return explicitEdit{rulesField: "Leaves", description: description, change: change}
 	}
-	const skipsNext = "it skipped the follower after each one that it removes, as when a list is changed inside a loop over it"
+	const skipsNext = "it skipped the next follower after each removal, as when a list is changed inside a loop over it"
 	return []edit{
 		removalEdit(skipsNext, shouldCheckAll, useRemovalLoop(skipAfterRemoval)),
 		removalEdit(skipsNext, shouldCheckAll, func(r *isr.Rules) {

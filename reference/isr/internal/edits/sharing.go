@@ -13,7 +13,7 @@ import (
 // Remember stores a fetch's values in the follower, and Leaves decides whether a follower is removed
 // from the ISR.
 func sharingEdits() []edit {
-	wholeRecord := reference.Edit{Rule: ruleFetch, Does: "all followers shared one record", Should: "Each follower should have its own LEO and times.", Prior: priorPlausible}
+	wholeRecord := reference.Edit{Rule: ruleFetch, Does: "all followers shared one object", Should: "Each follower should have its own LEO and times.", Prior: priorPlausible}
 	return []edit{
 		explicitEdit{"Remember", wholeRecord, shareVariables(followerLEO, lastCaughtUpTime, lastFetchTime, lastFetchLeaderLEO)},
 		explicitEdit{"Remember", describeSharing(ruleLEO, "LEO"), shareVariables(followerLEO)},

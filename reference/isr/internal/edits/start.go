@@ -17,8 +17,8 @@ func startEdits() []edit {
 	const firstFollower = isr.Leader + 1
 	return append(edits,
 		initialISREdit("only the first follower", func(_ *isr.Config, i int) bool { return i <= firstFollower }),
-		initialISREdit("every follower but the first", func(_ *isr.Config, i int) bool { return i != firstFollower }),
-		initialISREdit("every follower but the last", func(c *isr.Config, i int) bool { return i == isr.Leader || i < len(c.Replicas)-1 }),
+		initialISREdit("every follower except the first", func(_ *isr.Config, i int) bool { return i != firstFollower }),
+		initialISREdit("every follower except the last", func(c *isr.Config, i int) bool { return i == isr.Leader || i < len(c.Replicas)-1 }),
 		initialISREdit("only the first MIN_ISR replicas", func(c *isr.Config, i int) bool { return i < c.MinISR }),
 	)
 }

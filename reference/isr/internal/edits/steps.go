@@ -45,7 +45,7 @@ func stepEdits() []edit {
 		stepEdit(ruleAppend, "it ignored an APPEND while the ISR is smaller than MIN_ISR", "It should always append; MIN_ISR affects only what STATUS prints.", func(s *isr.Steps) {
 			s.Append = steplist.Replace(s.Append, isr.GrowLog, isr.GrowIfAllowed)
 		}),
-		stepEdit(ruleCaughtUp, "an APPEND made each member that has the leader's LEO caught up", "Only a follower's own FETCH should do that.", func(s *isr.Steps) {
+		stepEdit(ruleCaughtUp, "an APPEND set lastCaughtUpTime for each member that has the leader's LEO", "Only a follower's own FETCH should do that.", func(s *isr.Steps) {
 			s.Append = steplist.Prepend(s.Append, isr.MarkCaughtUpIfAtLogEnd)
 		}),
 	)

@@ -107,7 +107,7 @@ func (e watermarkEdit) describe() reference.Edit {
 	}
 	does := fmt.Sprintf("it raised the HW to the %s %s among %s", e.pick, name, e.replicas)
 	if e.value.plus != 0 {
-		does, prior = fmt.Sprintf("%s, %+d", does, e.value.plus), priorPossible
+		does, prior = does+map[int64]string{-1: ", minus 1", 1: ", plus 1"}[e.value.plus], priorPossible
 	}
 	return reference.Edit{Rule: ruleWatermark, Does: does, Should: shouldRaiseHW, Prior: prior}
 }
