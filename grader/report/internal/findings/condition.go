@@ -1,6 +1,7 @@
 package findings
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -36,19 +37,20 @@ func (b builder) withCondition(all []Finding) []Finding {
 }
 
 // ledByCondition moves a condition that covers every failure before the other findings, except for those that keep the
-// program from being judged. The broken rules become a list in it: two of them may still be different faults.
+// program from being judged. It takes in the broken rules on one field of the reply. A rule on another field is judged
+// on its own, so it stays a finding: in the list it would read as a consequence of the first.
 func (b builder) ledByCondition(all []Finding, at int) []Finding {
-	condition := all[at]
+	condition, field := all[at], ""
 	all = slices.Delete(all, at, at+1)
 	for _, rule := range b.BrokenRules() {
-		at := indexOf(all, rule.Key())
-		if at < 0 || b.detailed {
+		at, ruleField := indexOf(all, rule.Key()), cmp.Or(rule.Counterexample, &result.Counterexample{}).Field
+		if at < 0 || b.detailed || len(condition.Items) > 0 && ruleField != field {
 			continue
 		}
 		if len(condition.Items) == 0 && all[at].Example != nil {
 			condition.Example, condition.keys = all[at].Example, slices.Insert(condition.keys, 0, rule.Key())
 		}
-		condition.Text = []string{"Under this condition:"}
+		condition.Text, field = nil, ruleField
 		condition.Items, condition.keys = append(condition.Items, all[at].Heading()), append(condition.keys, all[at].keys...)
 		all = slices.Delete(all, at, at+1)
 	}

@@ -23,7 +23,7 @@ type Finding struct {
 	Outputs []Output
 	Example *Example
 	Text    []string // paragraphs: the rule or the hint
-	Items   []string // a list, which the last paragraph introduces
+	Items   []string // a list below the paragraphs
 
 	// Places names the files and lines, for where there is no room for Lines.
 	Places []string

@@ -87,6 +87,18 @@ func TestAConditionLeadsAndKeepsTheRules(t *testing.T) {
 	}
 }
 
+func TestARuleOnAnotherFieldIsNotListedUnderACondition(t *testing.T) {
+	r := withRules("a", "b", "c")
+	r.FailsWhen = &result.Condition{Text: "an id is 0"}
+	for i, field := range []string{"ISR", "WRITES", "ISR"} {
+		r.Rules[i].Counterexample.Field = field
+	}
+	first := wantHeadings(t, r, false, "only when an id is 0", "(b)")[0]
+	if want := []string{"Your program broke a (a)", "Your program broke c (c)"}; !slices.Equal(first.Items, want) {
+		t.Errorf("the condition lists %q, want %q", first.Items, want)
+	}
+}
+
 func TestACrashIsNotBlamedOnTheLineOfAnotherFault(t *testing.T) {
 	r := withRules("a")
 	r.Cases = []result.CaseResult{{Stage: "1-log", Verdict: result.RunTimeError, Evidence: &result.Evidence{}}}
@@ -145,6 +157,27 @@ func TestAFindingIsGoneOnlyIfNoTraceShowsIt(t *testing.T) {
 	}
 	if same.LastFindingIsGone, other.LastFindingIsGone = true, true; IsGone(last, same) || !IsGone(last, other) {
 		t.Error("want it gone only where the rule is no longer broken")
+	}
+}
+
+func TestAStageThatWasNextIsNoFindingThatIsGone(t *testing.T) {
+	r := withRules()
+	r.Step = &result.Step{Stage: "3-shrink", Counterexample: traceWith("1")}
+	if got := FirstFindingOf(r); got != (result.FirstFinding{}) {
+		t.Errorf("the next stage is remembered as %+v", got)
+	}
+	r.Locations = []result.Location{{File: "f", Line: 7, Evidence: result.EvidencePartial, Fault: result.FaultStep}}
+	if got := FirstFindingOf(r); got.Input == "" {
+		t.Error("a fault in a written stage is not remembered")
+	}
+}
+
+func TestAFaultInAStageIsNotDescribedByTheStagesTitle(t *testing.T) {
+	r := withRules()
+	r.Step = &result.Step{Stage: "6-high-watermark", Title: "the HW jumps", Counterexample: traceWith("1")}
+	r.Locations = []result.Location{{File: "f", Line: 7, Evidence: result.EvidencePartial, Fault: result.FaultStep}}
+	if got, want := Summarize(r, Of(r, false).Findings, "").Next, "Fix first: a fault in stage 6-high-watermark"; got != want {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }
 

@@ -8,14 +8,14 @@ import (
 )
 
 // FirstFindingOf returns the first finding of a result in the form that a later check can test. It is the zero value if that
-// finding has no trace.
+// finding has no trace, or is only the next stage, which is no fault that could be gone.
 func FirstFindingOf(r result.Result) result.FirstFinding {
 	all := Of(r, false /* detailed */).Findings
-	if len(all) == 0 || all[0].Example == nil {
+	if len(all) == 0 || all[0].Example == nil || all[0].isNext {
 		return result.FirstFinding{}
 	}
 	first := all[0]
-	saved := result.FirstFinding{Heading: first.Heading(), Input: strings.Join(first.Example.Input, "\n") + "\n", Crashed: first.is(result.FaultCrash) && !first.isNext}
+	saved := result.FirstFinding{Heading: first.Heading(), Input: strings.Join(first.Example.Input, "\n") + "\n", Crashed: first.is(result.FaultCrash)}
 	for _, rule := range r.BrokenRules() {
 		if slices.Index(first.keys, rule.Key()) == 0 && rule.Counterexample != nil { // only this trace can be judged
 			saved.Input, saved.Rule = rule.Counterexample.Trace, rule.ID

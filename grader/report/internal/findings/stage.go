@@ -18,7 +18,7 @@ func (b builder) nextStage() []Finding {
 	case isWritten && claim != nil:
 		finding = b.mistake(*claim)
 	case isWritten:
-		finding = Finding{Title: "a fault in stage " + name}
+		finding = Finding{Title: "a fault in stage " + b.Step.Stage} // the stage's title would read as the fault
 	case claim != nil:
 		finding.short = b.Step.Stage + "; " + summaryName(b.mistake(*claim))
 	}
