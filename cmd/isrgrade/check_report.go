@@ -146,7 +146,7 @@ func sinceLastCheck(ctx *cli.Context, settings checkSettings, result grader.Resu
 		return since
 	}
 	if score, known := past.SwapScore(result); known && since != "" && score != result.Score {
-		return "it was " + score.String() + "; " + since
+		return "Last time: " + score.String() + " points. " + since
 	}
 	return since
 }

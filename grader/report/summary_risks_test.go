@@ -21,7 +21,7 @@ func TestAFailedTestOfTheCourseIsARiskOnlyWithFullPoints(t *testing.T) {
 func TestTheSummaryCountsNoSourceLineAsARisk(t *testing.T) {
 	result := twoFaults()
 	result.Risks = []grader.Risk{{ID: "crlf", Text: "CRLF."}}
-	since := "it was 10; since the last time: +48 cases, 1 lost (1-log/empty-log)"
+	since := "Last time: 10 points. 48 more cases pass now, and 1 case that passed fails (1-log/empty-log)."
 	options := report.TextOptions{Since: since, LastFindingIsGone: true, SpareLine: true}
 	wantParts(t, sectionOf(textOf(t, result, options), "Summary"), "main.py:47", "main.py:3", "CRLF.")
 }

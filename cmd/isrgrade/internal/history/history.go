@@ -130,7 +130,7 @@ func Skipped(before map[string]bool, result grader.Result) []string {
 }
 
 // maxNamed is how many lost cases (those that passed last time and fail now) are listed by name.
-const maxNamed = 3
+const maxNamed = 2
 
 // Changes describes how result differs from the earlier outcomes, or returns "" if it does not. The
 // argument before holds those outcomes, as returned by [File.Load]. The cases in notRun count as failed,
@@ -158,18 +158,18 @@ func Changes(before map[string]bool, result grader.Result, notRun []string) stri
 	}
 	var changes []string
 	if gained > 0 {
-		changes = append(changes, "+"+report.Plural(gained, "case", "cases"))
+		changes = append(changes, report.Plural(gained, "more case passes now", "more cases pass now"))
 	}
 	if count := len(lost); count > 0 {
 		if count > maxNamed {
 			lost = append(lost[:maxNamed], "…")
 		}
-		changes = append(changes, fmt.Sprintf("%d lost (%s)", count, strings.Join(lost, ", ")))
+		changes = append(changes, fmt.Sprintf("%s (%s)", report.Plural(count, "case that passed fails", "cases that passed fail"), strings.Join(lost, ", ")))
 	}
 	if len(changes) == 0 {
 		return ""
 	}
-	return "since the last time: " + strings.Join(changes, ", ")
+	return strings.Join(changes, ", and ") + "."
 }
 
 // describeBuildFailure returns the text of Changes for a program that no longer compiles. It counts the
@@ -184,5 +184,5 @@ func describeBuildFailure(before map[string]bool) string {
 	if lost == 0 {
 		return ""
 	}
-	return "since the last time: -" + report.Plural(lost, "case", "cases") + ": it no longer compiles"
+	return report.Plural(lost, "case that passed fails", "cases that passed fail") + ": it no longer compiles."
 }

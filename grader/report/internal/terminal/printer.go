@@ -24,7 +24,7 @@ type TextOptions struct {
 	FirstHidden bool
 	// Columns is the width of the terminal. Zero and values above 80 mean 80.
 	Columns int
-	// Since describes what changed since the previous check; "" for nothing.
+	// Since says in whole sentences what changed since the previous check; "" for nothing.
 	Since string
 	// LastFindingIsGone says that the first finding of the previous check is gone.
 	LastFindingIsGone bool

@@ -55,10 +55,10 @@ func (p *printer) score() []string {
 	if p.options.LastFindingIsGone {
 		gone = "The first finding of the last check is gone."
 	}
-	if joined := wording.JoinNonEmpty(points, p.options.Since); len(p.wrap(joined)) == 1 {
+	if joined := wording.JoinWith(". ", points, p.options.Since); len(p.wrap(joined)) == 1 {
 		return wording.NonEmpty(joined, gone)
 	}
-	return wording.NonEmpty(points, wording.JoinWith(". ", p.options.Since, gone))
+	return wording.NonEmpty(points, wording.JoinWith(" ", p.options.Since, gone))
 }
 
 func (p *printer) wrap(item string) []string {
