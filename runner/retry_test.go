@@ -117,6 +117,7 @@ func TestARunThatCouldNotStartIsRetried(t *testing.T) {
 		{"no process is left for a moment", []error{errNoProcesses, errNoProcesses}, nil, 3},
 		{"no process is left for a supervisor", []error{fmt.Errorf("start a supervisor: %w", syscall.EAGAIN)}, nil, 2},
 		{"a supervisor's runtime got no thread", []error{fmt.Errorf("%w: %w", errNotStarted, errLost)}, nil, 2},
+		{"Wine has an internal error", []error{startFailed("leader.exe", syscall.Errno(1359))}, nil, 2},
 		{"the program is not there", []error{errNotFound}, errNotFound, 1},
 		{"a supervisor was lost in a run that had begun", []error{errLost}, errLost, 1},
 		{"the machine stays short of processes", alwaysFailing, errNoProcesses, len(alwaysFailing)},

@@ -45,8 +45,11 @@ func (s Spec) clone() Spec {
 	return s
 }
 
-// shortages are the errors for a lack of processes, memory or descriptors.
-var shortages = []error{syscall.EAGAIN, syscall.ENOMEM, syscall.EMFILE, syscall.ENFILE}
+// errInternal is ERROR_INTERNAL_ERROR of Windows, with which about one start in 1,500 fails under Wine.
+const errInternal = syscall.Errno(1359)
+
+// shortages are the errors for a lack of processes, memory or descriptors, and others that are the machine's and soon pass.
+var shortages = []error{syscall.EAGAIN, syscall.ENOMEM, syscall.EMFILE, syscall.ENFILE, errInternal}
 
 // startFailed wraps an error from starting command. The result is a *StartError unless the machine was
 // short of resources, which is not the command's fault.

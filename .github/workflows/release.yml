@@ -26,7 +26,7 @@ jobs:
           go-version-file: go.mod
           cache: false # a release must not depend on what other runs stored
       # Compiling GoReleaser could need a later Go than go.mod names, and setup-go forbids fetching one.
-      - uses: goreleaser/goreleaser-action@v6
+      - uses: goreleaser/goreleaser-action@v7
         with:
           install-only: true
           version: v2.15.1

@@ -9,22 +9,37 @@ import (
 	"isrgrade/grader/internal/admin/students"
 )
 
-// These types are declared in the internal package that does their job, which documents them.
 type (
-	Override       = decision.Override
-	Overrides      = decision.Overrides
-	BusyError      = folder.BusyError
-	CaseSet        = folder.CaseSet
-	NewerError     = folder.NewerError
-	OutputError    = folder.OutputError
-	ConfigFile     = manifest.ConfigFile
-	Shard          = manifest.Shard
-	Stated         = manifest.Stated
-	FeedbackError  = pages.FeedbackError
-	MistakeCount   = pages.MistakeCount
-	Platform       = pages.Platform
-	Summary        = pages.Summary
-	Member         = students.Member
+	// Override is the instructor's manual correction to the grade of one submission.
+	Override = decision.Override
+	// Overrides holds overrides by the id of their submission.
+	Overrides = decision.Overrides
+	// BusyError reports that another run is using the journal, the file in which an output folder records its results.
+	BusyError = folder.BusyError
+	// CaseSet holds cases that were loaded or generated together.
+	CaseSet = folder.CaseSet
+	// NewerError reports that an output folder was written by a newer release, which may have stored what this one would lose.
+	NewerError = folder.NewerError
+	// OutputError reports that an output folder cannot be made or written to.
+	OutputError = folder.OutputError
+	// ConfigFile identifies a configuration file as a run read it.
+	ConfigFile = manifest.ConfigFile
+	// Shard is one of Count parts into which a class is split, so that several machines can grade it.
+	Shard = manifest.Shard
+	// Stated describes the settings of a run, so that the reports can list those that it dropped by accident.
+	Stated = manifest.Stated
+	// FeedbackError reports that no feedback can be written for a platform.
+	FeedbackError = pages.FeedbackError
+	// MistakeCount counts the submissions in which the diagnosis named a mistake, separately for its two levels of confidence,
+	// "certain" and "likely".
+	MistakeCount = pages.MistakeCount
+	// Platform is a learning platform that takes feedback files in a zip archive.
+	Platform = pages.Platform
+	// Summary holds the statistics of a class.
+	Summary = pages.Summary
+	// Member is one student of a group.
+	Member = students.Member
+	// UnknownIDError reports that a name matches no student, or several.
 	UnknownIDError = students.UnknownIDError
 )
 

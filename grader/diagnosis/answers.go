@@ -60,9 +60,9 @@ func (a outputHash) mix(numbers ...int64) outputHash {
 	return a
 }
 
-// Divisive returns the trace on which the hypotheses have the greatest number of different outputs, or nil
+// MostDiscriminating returns the trace on which the hypotheses have the greatest number of different outputs, or nil
 // if they agree on every trace.
-func (a *Answers) Divisive(hypotheses []Hypothesis) *cases.Trace {
+func (a *Answers) MostDiscriminating(hypotheses []Hypothesis) *cases.Trace {
 	var best *cases.Trace
 	maxSplit, all := 1, a.hashesOf(hypotheses)
 	for i, trace := range a.traces {

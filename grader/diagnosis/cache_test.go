@@ -27,8 +27,8 @@ func TestCacheSimulatesEachHypothesisOnce(t *testing.T) {
 	if *programs != 3 {
 		t.Errorf("%d programs were created for three hypotheses", *programs)
 	}
-	if a, b := first.Divisive(hypotheses[:2]), again.Divisive(hypotheses[:2]); a != b || a == nil {
-		t.Error("Divisive is nil, or differs between cached and simulated outputs")
+	if a, b := first.MostDiscriminating(hypotheses[:2]), again.MostDiscriminating(hypotheses[:2]); a != b || a == nil {
+		t.Error("MostDiscriminating is nil, or differs between cached and simulated outputs")
 	}
 	fresh := track.Answers(new(Cache), hypotheses, traces)
 	if a, b := again.Refuting(nil, hypotheses[1:]), fresh.Refuting(nil, hypotheses[1:]); a != b || a == nil {
@@ -52,8 +52,8 @@ func TestCacheDistinguishesListsOfTraces(t *testing.T) {
 		{[]*cases.Trace{one}, nil, "an equal but distinct trace"},
 		{nil, nil, "no traces"},
 	} {
-		if got := track.Answers(&cache, hypotheses, row.traces).Divisive(hypotheses); got != row.want {
-			t.Errorf("%s: Divisive = %v", row.why, got)
+		if got := track.Answers(&cache, hypotheses, row.traces).MostDiscriminating(hypotheses); got != row.want {
+			t.Errorf("%s: MostDiscriminating = %v", row.why, got)
 		}
 	}
 }
@@ -62,12 +62,12 @@ func TestFullCacheIsEvictedWithoutChangingResults(t *testing.T) {
 	track, programs := countingToy()
 	hypotheses, traces := []Hypothesis{nil, single(aboveTen)}, distinguishingTraces()
 	var cache Cache
-	before := track.Answers(&cache, hypotheses, traces).Divisive(hypotheses)
+	before := track.Answers(&cache, hypotheses, traces).MostDiscriminating(hypotheses)
 	cache.put(cacheKey{"other", traces[0], maxCachedHashes}, make([]outputHash, maxCachedHashes))
 	if len(cache.hashes) != 1 || cache.size != maxCachedHashes {
 		t.Fatalf("a full cache holds %d lists and %d answers; want the last one alone", len(cache.hashes), cache.size)
 	}
-	if after := track.Answers(&cache, hypotheses, traces).Divisive(hypotheses); after != before || *programs != 4 {
+	if after := track.Answers(&cache, hypotheses, traces).MostDiscriminating(hypotheses); after != before || *programs != 4 {
 		t.Errorf("after eviction, %d programs were created; want 2, with the same outputs", *programs-2)
 	}
 }

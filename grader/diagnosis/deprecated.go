@@ -1,5 +1,7 @@
 package diagnosis
 
+import "isrgrade/cases"
+
 // This file keeps the names of earlier releases compiling.
 
 // Deprecated: Use Mutation.
@@ -62,3 +64,8 @@ func (h Hypothesis) Beyond(other Hypothesis) Mutation { return h.FirstNotIn(othe
 
 // Deprecated: Use SplitCompounds.
 func (t *Track) InParts(h Hypothesis) Hypothesis { return t.SplitCompounds(h) }
+
+// Deprecated: Use MostDiscriminating.
+func (a *Answers) Divisive(hypotheses []Hypothesis) *cases.Trace {
+	return a.MostDiscriminating(hypotheses)
+}

@@ -116,22 +116,22 @@ func withConstantLevel(program func(Hypothesis) Program) func(Hypothesis) Progra
 	}
 }
 
-func TestDivisiveMaximizesDistinctOutputs(t *testing.T) {
+func TestMostDiscriminatingMaximizesDistinctOutputs(t *testing.T) {
 	track := toy()
 	hypotheses := []Hypothesis{nil, single(aboveTen), single(neverLevel)}
 	none, two, three := toyTrace(1), toyTrace(10), toyTrace(10, 1) // named by their number of distinct outputs
 	answers := track.Answers(new(Cache), hypotheses, []*cases.Trace{none, two, three})
-	if got := answers.Divisive(hypotheses); got != three {
+	if got := answers.MostDiscriminating(hypotheses); got != three {
 		t.Errorf("%v, want the trace on which all three differ", lengths([]*cases.Trace{got}))
 	}
-	if got := answers.Divisive(hypotheses[1:]); got != three {
-		t.Error("Divisive missed the only trace that distinguishes the two hypotheses")
+	if got := answers.MostDiscriminating(hypotheses[1:]); got != three {
+		t.Error("MostDiscriminating missed the only trace that distinguishes the two hypotheses")
 	}
-	if got := answers.Divisive(hypotheses[:1]); got != nil {
-		t.Error("Divisive returned a trace for a single hypothesis")
+	if got := answers.MostDiscriminating(hypotheses[:1]); got != nil {
+		t.Error("MostDiscriminating returned a trace for a single hypothesis")
 	}
-	if got := track.Answers(new(Cache), hypotheses, []*cases.Trace{none}).Divisive(hypotheses); got != nil {
-		t.Error("Divisive returned a trace on which all outputs are equal")
+	if got := track.Answers(new(Cache), hypotheses, []*cases.Trace{none}).MostDiscriminating(hypotheses); got != nil {
+		t.Error("MostDiscriminating returned a trace on which all outputs are equal")
 	}
 }
 

@@ -41,7 +41,7 @@ func (s *Session) verify(ctx context.Context, hypotheses []Hypothesis) ([]Hypoth
 func (s *Session) distinguish(ctx context.Context, hypotheses []Hypothesis, traces []*cases.Trace) ([]Hypothesis, error) {
 	answers := s.engine.simulate(hypotheses, traces)
 	for n := 0; len(hypotheses) > 1 && n < tuning.experiments && !s.subject.Spent(); n++ {
-		trace := answers.Divisive(hypotheses)
+		trace := answers.MostDiscriminating(hypotheses)
 		if trace == nil {
 			break
 		}

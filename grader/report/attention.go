@@ -9,24 +9,39 @@ import (
 	"isrgrade/grader/internal/wording"
 )
 
-// These types describe a class, and what its instructor should check. The reports only print them.
 type (
-	Summary        = attention.Summary
-	StageScore     = attention.StageScore
+	// Summary is the part of a result that the page of a class needs.
+	Summary = attention.Summary
+	// StageScore is a submission's score in one stage.
+	StageScore = attention.StageScore
+	// ClaimedMistake is a mistake that the diagnosis found in a submission: a [result.Claim] without its explanations.
 	ClaimedMistake = attention.ClaimedMistake
-	Index          = attention.Index
-	Notices        = attention.Notices
-	Attention      = attention.Attention
-	Concern        = attention.Concern
+	// Index is the input for the page of a class.
+	Index = attention.Index
+	// Notices holds what the instructor should know about a run, apart from its results.
+	Notices = attention.Notices
+	// Attention lists what an instructor should check before releasing grades.
+	Attention = attention.Attention
+	// A Concern is one thing to check, with the students that it affects.
+	Concern = attention.Concern
+	// An AttentionEntry is one student or submission under a Concern.
 	AttentionEntry = attention.AttentionEntry
-	SheetGaps      = attention.SheetGaps
-	SheetRow       = platform.Row
-	Status         = decision.Status
-	Facts          = decision.Facts
-	Decision       = decision.Decision
-	Outcome        = decision.Outcome
-	Entry          = decision.Entry
-	EntryKind      = decision.EntryKind
+	// SheetGaps holds the problems found while filling in a grade sheet from Canvas or Moodle.
+	SheetGaps = attention.SheetGaps
+	// A SheetRow is one person in a grade sheet.
+	SheetRow = platform.Row
+	// Status is what a learning platform says about a submission.
+	Status = decision.Status
+	// Facts are what the instructor can see of one student after a run.
+	Facts = decision.Facts
+	// A Decision is what the instructor has decided about a student, by command or with an override.
+	Decision = decision.Decision
+	// An Outcome is what a decision means today.
+	Outcome = decision.Outcome
+	// An Entry is a line of the list "Needs your attention" that comes from a decision or a grade sheet, and not from a result.
+	Entry = decision.Entry
+	// An EntryKind selects the title under which an [Entry] is listed.
+	EntryKind = decision.EntryKind
 )
 
 // The kinds of [Entry].

@@ -60,6 +60,18 @@ func NodeWarm(l Launch, spec runner.Spec) ServerCommand {
 	}
 }
 
+// NodeWarmNote says that a version of Node.js, such as "v18.19.0", is too old for [NodeWarm], or returns "".
+func NodeWarmNote(version string) string {
+	var major, minor int
+	if _, err := fmt.Sscanf(version, "v%d.%d", &major, &minor); err != nil {
+		return ""
+	}
+	if major > 22 || major == 22 && minor >= 8 || major == 20 && minor >= 18 { // these have vm.constants.DONT_CONTEXTIFY
+		return ""
+	}
+	return "this Node.js is too old for warm runs, so grading is slower; they need 20.18 or 22.8"
+}
+
 // JavaWarm is the [WarmStart] for Java. Its server gives each run its own class loader. l.Flags must
 // end with -cp and the folder of the program's classes.
 func JavaWarm(l Launch, spec runner.Spec) ServerCommand {

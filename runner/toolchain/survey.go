@@ -19,6 +19,7 @@ type Finding struct {
 	Found    bool
 	Tools    []FoundTool // in the order of use
 	Missing  string      // what is missing and what to do; empty when Found
+	Note     string      // what does not work with these tools, if anything
 }
 
 // FoundTool is a compiler or interpreter: its Name, its real Path, and the first line of its Version.
@@ -78,6 +79,9 @@ func (t *Tools) survey(ctx context.Context, cache *VersionCache, l lang.Language
 		described := FoundTool{Name: n.Role, Path: found.Path, Version: machine.VersionOf(ctx, found.Path, n.Version)}
 		cache.versions().Put(n, candidates, described)
 		finding.Tools = append(finding.Tools, described)
+	}
+	if finding.Found && l.WarmNote != nil {
+		finding.Note = l.WarmNote(finding.Tools[0].Version)
 	}
 	return finding, nil
 }

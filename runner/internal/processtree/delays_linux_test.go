@@ -45,7 +45,7 @@ func TestDelaysGrowWhileAProgramHasNoProcessor(t *testing.T) {
 		defer loop.Process.Kill()
 		pids = append(pids, loop.Process.Pid)
 	}
-	for {
+	for range 30_000 { // at least half a minute
 		delays := Delays(pids)
 		if len(delays) == 0 {
 			t.Skip("this kernel does not report how long a thread waited")
@@ -55,4 +55,5 @@ func TestDelaysGrowWhileAProgramHasNoProcessor(t *testing.T) {
 		}
 		time.Sleep(time.Millisecond)
 	}
+	t.Errorf("the delays stay at %v", Delays(pids))
 }

@@ -49,6 +49,9 @@ func Language(out io.Writer, finding toolchain.Finding) {
 	for _, tool := range finding.Tools {
 		fmt.Fprintf(out, "      %-8s %s  %s\n", tool.Name, tool.Path, report.Visible(tool.Version))
 	}
+	if finding.Note != "" {
+		fmt.Fprint(out, report.Wrapped(finding.Note, detailIndent))
+	}
 	if !finding.Found {
 		fmt.Fprint(out, report.Wrapped(report.Visible(finding.Missing), detailIndent))
 	}

@@ -169,9 +169,9 @@ func removedEntries(seen, now Facts) []string {
 	return changes
 }
 
-// Learn returns the facts with the given status, if a grade sheet had shown that status to the instructor. A run that
+// WithKnownStatus returns the facts with the given status, if a grade sheet had shown that status to the instructor. A run that
 // finds it later then reports nothing new.
-func (f Facts) Learn(status Status) Facts {
+func (f Facts) WithKnownStatus(status Status) Facts {
 	if f.InSheet == nil || *f.InSheet != status {
 		return f
 	}
@@ -196,7 +196,7 @@ func (f Facts) WithProgram(now Facts) Facts {
 func (d Decision) InSheet(status Status) Decision {
 	d.Now.Status = status
 	if d.Seen.InSheet != nil {
-		d.Seen = d.Seen.Learn(*d.Seen.InSheet)
+		d.Seen = d.Seen.WithKnownStatus(*d.Seen.InSheet)
 	}
 	return d
 }

@@ -71,7 +71,7 @@ func (s Store) commandRecords(run Run, current map[string]Facts) []Record {
 		if c.Pending && c.Override.Program == run.Programs[id] {
 			c.Facts, c.Pending = c.Facts.WithProgram(now), false
 		}
-		c.Facts = c.Facts.Learn(now.Status)
+		c.Facts = c.Facts.WithKnownStatus(now.Status)
 		if encoded(c) != encoded(s.Commands[id]) {
 			records = append(records, c.factsRecord(run.Stamp))
 		}
@@ -130,7 +130,7 @@ func (s Store) written(run Run, id string, now Facts) Written {
 	override, lastID := run.Overrides[id], run.FormerID(id)
 	old, found := s.Overrides[lastID]
 	if found && old.Override.Equal(override) {
-		old.Facts = old.Facts.Learn(now.Status)
+		old.Facts = old.Facts.WithKnownStatus(now.Status)
 		return old
 	}
 	if len(s.Shown) == 0 { // there is no last run
@@ -151,7 +151,7 @@ func (s Store) written(run Run, id string, now Facts) Written {
 	if !override.Reviewed { // see Store.CommandFacts
 		seen.SheetEntries = withoutKey(seen.SheetEntries, KeyNotInSheet)
 	}
-	return Written{override, seen.Learn(now.Status), fromFirstRun}
+	return Written{override, seen.WithKnownStatus(now.Status), fromFirstRun}
 }
 
 // firstWritten is [Store.written] for a new output folder, which has no last run. In a merge, the other folder knows the

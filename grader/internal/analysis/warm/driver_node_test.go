@@ -7,6 +7,7 @@ import (
 	"os/exec"
 	"testing"
 
+	"isrgrade/internal/driver"
 	"isrgrade/internal/tier"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
@@ -14,8 +15,12 @@ import (
 
 func TestIntegrationNodeContextsBehaveLikeFreshProcesses(t *testing.T) {
 	tier.Integration(t)
-	if _, err := exec.LookPath("node"); err != nil {
+	version, err := exec.Command("node", "--version").Output()
+	if err != nil {
 		t.Skipf("needs node: %v", err)
+	}
+	if note := driver.NodeWarmNote(string(version)); note != "" {
+		t.Skip(note)
 	}
 	const lines = `const rl = require("readline").createInterface({input: process.stdin, output: process.stdout, terminal: false}); `
 	tests := []struct {

@@ -46,8 +46,8 @@ func IsOutput(name string) bool {
 // IsAside reports whether a path is a test, a backup or build output, and so probably no part of the solution.
 func IsAside(name string) bool { return IsTest(name) || IsBackup(name) || IsOutput(name) }
 
-// CompareDemerits orders two files by what speaks against each. A demerit outweighs all later ones together.
-func CompareDemerits(a, b []bool) int {
+// ComparePenalties orders two files by what speaks against each. A penalty outweighs all later ones together.
+func ComparePenalties(a, b []bool) int {
 	for i := range a {
 		if a[i] && !b[i] {
 			return 1

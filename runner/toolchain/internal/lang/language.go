@@ -97,8 +97,9 @@ type Language struct {
 
 	// Grading.
 
-	WarmStart   driver.WarmStart // runs a program many times in one process of its runtime
-	Diagnostics Diagnostics      // ways to find the line at which a program is wrong
+	WarmStart   driver.WarmStart            // runs a program many times in one process of its runtime
+	WarmNote    func(version string) string // says why a version of the runtime cannot do that; optional
+	Diagnostics Diagnostics                 // ways to find the line at which a program is wrong
 }
 
 // Comments is the comment syntax of a language. Each field is empty if the language has no such comment.

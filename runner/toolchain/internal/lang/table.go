@@ -58,6 +58,7 @@ func interpretedLanguages() []Language {
 			CourseID:         "javascript",
 			InterpreterNames: []string{"node"},
 			WarmStart:        driver.NodeWarm,
+			WarmNote:         driver.NodeWarmNote,
 			References:       nodeReferences(javaScriptFiles),
 			Diagnostics:      Diagnostics{ParseStack: sourceline.NodeStack, FindLoop: sourceline.NodeLoop, EditSyntax: javaScriptEdits()},
 		},

@@ -13,10 +13,10 @@ import (
 // Compare orders programs by their names and contents, the likeliest solution first. It is the only such order:
 // it decides a tie, which programs are tried if there are too many, and whose errors are shown if none answers.
 func (p Program) Compare(other Program) int {
-	return fileinfo.CompareDemerits(p.demerits(), other.demerits())
+	return fileinfo.ComparePenalties(p.penalties(), other.penalties())
 }
 
-func (p Program) demerits() []bool {
+func (p Program) penalties() []bool {
 	return []bool{p.Prebuilt, p.Minor, !p.Own, p.TestOrBackup, !p.HasMainName(), !p.Default}
 }
 

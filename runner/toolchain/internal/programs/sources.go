@@ -20,7 +20,7 @@ import (
 // come before the language's others.
 func Sources(folder, languageName string, preferred []string) []string {
 	all := lang.All()
-	demerits := map[string][]bool{}
+	penalties := map[string][]bool{}
 	var names []string
 	entries := 0
 	_ = fs.WalkDir(os.DirFS(folder), ".", func(name string, entry fs.DirEntry, err error) error {
@@ -36,12 +36,12 @@ func Sources(folder, languageName string, preferred []string) []string {
 		at := slices.IndexFunc(all, func(l lang.Language) bool { return l.MatchesFile(name) })
 		if entry.Type().IsRegular() && (at >= 0 || lang.IsHeader(name)) {
 			names = append(names, name)
-			demerits[name] = sourceDemerits(name, at < 0, at >= 0 && all[at].Name == languageName, preferred)
+			penalties[name] = sourcePenalties(name, at < 0, at >= 0 && all[at].Name == languageName, preferred)
 		}
 		return nil
 	})
 	slices.SortStableFunc(names, func(a, b string) int {
-		return cmp.Or(fileinfo.CompareDemerits(demerits[a], demerits[b]), strings.Count(a, "/")-strings.Count(b, "/"))
+		return cmp.Or(fileinfo.ComparePenalties(penalties[a], penalties[b]), strings.Count(a, "/")-strings.Count(b, "/"))
 	})
 	return names
 }
@@ -76,8 +76,8 @@ func isToolFolder(name string) bool {
 	return strings.HasPrefix(name, ".") || slices.Contains([]string{"node_modules", "vendor", "venv", "target", "__pycache__"}, name)
 }
 
-// sourceDemerits returns what speaks against a file being the main file.
-func sourceDemerits(name string, isHeader, inLanguage bool, preferred []string) []bool {
+// sourcePenalties returns what speaks against a file being the main file.
+func sourcePenalties(name string, isHeader, inLanguage bool, preferred []string) []bool {
 	_, hasMainName := lang.PickMain([]string{name}, []string{"index", "__main__"}, fileinfo.Stem)
 	isPreferred := slices.ContainsFunc(preferred, func(other string) bool { return sourceline.HasPathSuffix(name, other) })
 	return []bool{isHeader, !inLanguage, !isPreferred, !hasMainName, fileinfo.IsTest(name)}

@@ -71,12 +71,12 @@ func byLikelihood(root, main string, files []string) []string {
 	}
 	// The main file may itself be in a backup, whose files are then the right ones.
 	isAside := func(file string) bool { return fileinfo.IsAside(fileinfo.Relative(filepath.Dir(main), file)) }
-	demerits, originals := map[string][]bool{}, map[string]bool{}
+	penalties, originals := map[string][]bool{}, map[string]bool{}
 	for _, file := range files {
 		fromMain := fileinfo.Relative(filepath.Dir(main), file)
 		stem := strings.TrimSuffix(file, filepath.Ext(file))
 		folder, _, inFolder := strings.Cut(strings.TrimLeft(fromMain, "./"), "/")
-		demerits[file] = []bool{
+		penalties[file] = []bool{
 			isAside(file),
 			!slices.ContainsFunc(included, func(header string) bool { return strings.HasPrefix(header, stem+".") }),
 			strings.HasPrefix(fromMain, "../"),
@@ -86,7 +86,7 @@ func byLikelihood(root, main string, files []string) []string {
 		originals[filepath.Base(file)] = originals[filepath.Base(file)] || !isAside(file)
 	}
 	files = slices.DeleteFunc(slices.Clone(files), func(file string) bool { return isAside(file) && originals[filepath.Base(file)] })
-	slices.SortStableFunc(files, func(a, b string) int { return fileinfo.CompareDemerits(demerits[a], demerits[b]) })
+	slices.SortStableFunc(files, func(a, b string) int { return fileinfo.ComparePenalties(penalties[a], penalties[b]) })
 	return files
 }
 
