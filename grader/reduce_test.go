@@ -50,12 +50,6 @@ func TestUnknownFaultGetsAOneMinimalTrace(t *testing.T) {
 			t.Errorf("replica %d can be left out of\n%s", follower, c.Trace)
 		}
 	}
-	for i, number := range reduce.Numbers(trace) {
-		value := number.Get(trace)
-		if value > number.Min && failsIn(t, program, number.With(trace, value-1), c.Field) {
-			t.Errorf("number %d can be lowered in\n%s", i, c.Trace)
-		}
-	}
 }
 
 func failsIn(t *testing.T, program runner.Runner, trace *cases.Trace, field string) bool {

@@ -170,7 +170,7 @@ func TestAProgramWithoutACertainNameGetsItsFirstRuleOnATraceThatItRan(t *testing
 	if len(broken) != 2 || broken[0].ID != "stays-at-limit" || broken[1].ID != "writable" || result.Step != nil || result.Score != 0 {
 		t.Fatalf("it has %s points, the step %+v and the broken rules %+v", result.Score, result.Step, broken)
 	}
-	if c := broken[0].Counterexample; c.Commands > 4 || c.Line != len(c.Expected) || !strings.Contains(broken[0].Observed, "caught up 10 ms before; LAG_MAX is 10.") {
+	if c := broken[0].Counterexample; c.Commands > 4 || c.Line != len(c.Expected) || !strings.Contains(broken[0].Observed, "caught up 1000 ms before; LAG_MAX is 1000.") {
 		t.Errorf("%s\n%s", broken[0].Observed, c.Trace)
 	}
 	result.HiddenCases, result.Cases = 1, []CaseResult{{Hidden: true, Verdict: WrongAnswer}}

@@ -6,6 +6,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
+	"isrgrade/grader/internal/analysis/reduce"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
 	"isrgrade/reference/isr"
@@ -132,5 +133,21 @@ func TestTheExampleOfARuleHasNoNeedlessStatus(t *testing.T) {
 	rule := result.Result{Rules: p.Rules}.BrokenRules()[0]
 	if rule.Example == nil || strings.Count(rule.Example.Trace, "STATUS") != 1 || rule.Example.Actual[0] == rule.Example.Expected[0] {
 		t.Errorf("the example of %s is %+v, want one STATUS with a wrong reply", rule.ID, rule.Example)
+	}
+}
+
+func TestNoNumberOfAReducedTraceCanBeLowered(t *testing.T) {
+	program := programOf(rulesWith("late-by-half-more"))
+	p := passOf(t, program)
+	found, _, err := p.reduceRun(t.Context(), smallestFailure(p.runs), nil, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i, number := range reduce.Numbers(found.Trace) {
+		if value := number.Get(found.Trace); value > number.Min {
+			if run, _ := p.runCached(t.Context(), number.With(found.Trace, value-1)); run.FailureKind() == found.FailureKind() {
+				t.Errorf("number %d can be lowered in\n%s", i, found.Trace)
+			}
+		}
 	}
 }
