@@ -102,7 +102,7 @@ var mayImport = map[string][]string{
 	"cmd/isrgrade/internal/autograde": {commandLib + "usage", "grader", "grader/report", "grader/submission", "internal/osfile", "runner", "runner/toolchain"},
 	"cmd/isrgrade/internal/config":    {"cases", "cases/gen", "cases/tracks", commandLib + "usage", "grader", "grader/class", "grader/submission", "internal/dialect", "internal/yamlfile", "reference", "runner", "runner/toolchain"},
 	"cmd/isrgrade/internal/display":   {"cases", "cases/gen", "grader", "grader/class", "grader/diagnosis", "grader/gradebook", "grader/report", "reference", "runner", "runner/toolchain"},
-	"cmd/isrgrade/internal/export":    {"cases", "cases/gen", "cases/play", "cases/tracks", commandLib + "config", commandLib + "usage", "docs", "grader", "grader/report", "grader/report/site", "internal/osfile", "internal/playground", "reference", "runner"},
+	"cmd/isrgrade/internal/export":    {"cases", "cases/gen", "cases/play", "cases/tracks", commandLib + "config", commandLib + "usage", "docs", "grader", "grader/diagnosis", "grader/report", "grader/report/site", "internal/osfile", "internal/playground", "reference", "runner"},
 	"cmd/isrgrade/internal/history":   {commandLib + "config", commandLib + "program", commandLib + "usage", "grader", "grader/report", "internal/osfile", "internal/toolfolder", "runner/toolchain"},
 	"cmd/isrgrade/internal/program":   {commandLib + "usage", "grader/report", "internal/dialect", "runner/toolchain"},
 	"cmd/isrgrade/internal/starter":   {"cases", commandLib + "usage", "internal/dialect"},

@@ -9,6 +9,7 @@ import (
 	"io"
 	"os"
 	"strings"
+	"sync"
 
 	"isrgrade/grader"
 	"isrgrade/grader/internal/admin/journal"
@@ -74,7 +75,10 @@ func optionsDigest(options grader.Options, level string, locate bool, allowRead 
 	return statefile.HexDigest(string(text)), nil
 }
 
-func executableDigest() (string, error) {
+// executableDigest hashes the grader's own file, once for all runs of the process.
+var executableDigest = sync.OnceValues(hashExecutable)
+
+func hashExecutable() (string, error) {
 	path, err := os.Executable()
 	if err != nil {
 		return "", fmt.Errorf("find the grader's own file: %w", err)

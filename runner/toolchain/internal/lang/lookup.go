@@ -29,7 +29,7 @@ func Named(name string) Language {
 
 // Find returns the first language in the table for which matches returns true.
 func Find(matches func(Language) bool) (Language, bool) {
-	rows := All()
+	rows := table()
 	if at := slices.IndexFunc(rows, matches); at >= 0 {
 		return rows[at], true
 	}

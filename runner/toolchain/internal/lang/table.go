@@ -3,6 +3,7 @@ package lang
 import (
 	"runtime"
 	"slices"
+	"sync"
 
 	"isrgrade/internal/driver"
 	"isrgrade/internal/sourceline"
@@ -12,9 +13,16 @@ import (
 // All returns the table of languages. To add a language, add a row to one of the groups below
 // or to Secondary. [Language] explains the fields, and the placeholders in braces, such as {main} for the
 // main file and {cc} for the path of that tool.
-func All() []Language {
-	return slices.Concat(Primary(), Secondary())
-}
+func All() []Language { return slices.Clone(table()) }
+
+// table builds the rows only once, because every file of a submission is looked up in them.
+var table = sync.OnceValue(func() []Language {
+	rows := slices.Concat(Primary(), Secondary())
+	for i, l := range rows { // a build appends to these, which must then be copied
+		rows[i].BuildEnv, rows[i].RunEnv = slices.Clip(l.BuildEnv), slices.Clip(l.RunEnv)
+	}
+	return rows
+})
 
 // Primary returns the languages whose source files are looked for first when a folder is searched for a
 // program. The languages of [Secondary] are tried only afterwards.

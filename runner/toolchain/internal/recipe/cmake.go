@@ -186,7 +186,7 @@ func (p *cmakeProject) run(command string, arguments []string, isConditional boo
 	case "add_subdirectory", "include":
 		p.hasOtherFiles = true
 	default: // a command such as list or file may change any variable that it names
-		if command == "list" && name == "APPEND" && len(values) > 0 {
+		if command == "list" && strings.EqualFold(name, "append") && len(values) > 0 {
 			p.variables[values[0]] = slices.Concat(p.variables[values[0]], values[1:])
 			return
 		}
