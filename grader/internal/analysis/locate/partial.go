@@ -11,8 +11,9 @@ import (
 // The right edit for one of two faults can break a case that passed by luck, or a rule that held only because it never
 // applied. If no edit counts, the one that fixes the most traces is therefore reported as a suspicion.
 
-// Such an edit fixes at least one in partialRatio of the failing traces, and that many for each case that it breaks.
-const partialRatio = 10
+// Such an edit fixes at least half of the failing traces, because an edit of a right line often fixes a few by luck.
+// It also fixes this many for each case that it breaks.
+const fixedPerBroken = 10
 
 // partialFixes is the state of the search for that edit.
 type partialFixes struct {
@@ -56,14 +57,14 @@ func (s *search) isBetterPartial(t tally) bool {
 	disables := func(deletion tally) bool {
 		return s.files.overlap(deletion.edits[0], t.edits[0]) && t.gain() <= deletion.gain()
 	}
-	isEnough := partialRatio*t.fixed >= len(s.partial.failing) && t.fixed >= partialRatio*t.broken
+	isEnough := 2*t.fixed >= len(s.partial.failing) && t.fixed >= fixedPerBroken*t.broken
 	return isEnough && t.gain() > s.partial.best.gain() && !slices.ContainsFunc(s.partial.deletions, disables)
 }
 
 // tally runs an edited program. It counts nothing as fixed if too many cases break.
 func (s *search) tally(ctx context.Context, c candidate) (tally, error) {
 	failing := s.partial.failing
-	maxBroken := len(failing) / partialRatio
+	maxBroken := len(failing) / fixedPerBroken
 	broken, err := s.countFailures(ctx, c, s.Passed, maxBroken)
 	if err != nil || broken > maxBroken {
 		return tally{candidate: c, broken: broken}, err

@@ -127,8 +127,9 @@ func TestLaterFindingsAndPartialFixes(t *testing.T) {
 		{"a later finding", "", []int{0}, "edit second 0"},
 		{"ten fixed for one broken", "", from(10, 20), "partial first 10"},
 		{"nine fixed for one broken", "", from(9, 20), ""},
-		{"a tenth", "", append(from(3, 19), 1), "partial first 2"},
-		{"less than a tenth", "", from(1, 19), ""},
+		{"half", "", append(from(11, 19), 1), "partial first 10"},
+		{"less than half", "", append(from(10, 19), 1), ""},
+		{"half, but two broken", "", from(10, 21), ""},
 		{"a deletion", grader.ChangeRemove, from(10, 20), ""},
 	} {
 		goal := Goal{
