@@ -25,7 +25,7 @@ type Location struct {
 
 	// Change is the kind of the edit: a Change constant, or "" if text on the line is replaced.
 	Change string `json:"change,omitempty"`
-	// Subject says what is replaced: a Subject constant, or "" if Change is set.
+	// Subject says what is replaced: a Subject constant, or "" if Change is set or no constant fits.
 	Subject string `json:"subject,omitempty"`
 	// Patch is the complete edit. Patch and Fix are set only if the user asked to see fixes.
 	Patch *Patch `json:"patch,omitempty"`
@@ -64,6 +64,7 @@ const (
 	ChangeRemove = "remove"
 	ChangeIndent = "indent"
 	ChangeGlobal = "global" // declare the variable that the statement assigns as global
+	ChangeUnwrap = "unwrap" // remove an if, and keep the statement under it
 )
 
 // The values of Location.Subject.
@@ -73,6 +74,7 @@ const (
 	SubjectLoop        = "loop"
 	SubjectName        = "name"
 	SubjectType        = "type"
+	SubjectValue       = "value"
 	SubjectDeclaration = "declaration"
 	SubjectExpression  = "expression" // any other text
 )

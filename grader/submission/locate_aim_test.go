@@ -138,3 +138,17 @@ for line in sys.stdin:
 		t.Errorf("got %+v, want that removed is {1, 2} and should be empty", d)
 	}
 }
+
+func TestIntegrationANeedlessConditionIsRemoved(t *testing.T) {
+	tier.Integration(t)
+	for _, test := range []struct{ name, tool, right, condition string }{
+		{"leader.py", "python3", "follower.leo = offset", "if offset > follower.leo:\n            "},
+		{"leader.c", "cc", "leo[f] = offset;", "if (offset > leo[f]) "},
+	} {
+		source, line := plant(t, readSubmission(t, "isr/accepted/"+test.name), test.right, test.condition+test.right)
+		edits := editsOf(gradeAndLocate(t, test.tool, test.name, source))
+		if len(edits) != 1 || edits[0].Line != line || edits[0].Change != "unwrap" {
+			t.Errorf("%s: got %+v, want the condition on line %d removed", test.name, edits, line)
+		}
+	}
+}

@@ -22,7 +22,7 @@ func sharedRules() []Rule {
 		statement = `(?:(?:\*|\+\+|--)?OPERAND(?: *(?:[-+|&]?=[^=\n][^\n{};]*[\w)\]#]|\+\+|--))?|break|continue|return)`
 		condition = `if\b[^\n{};]*`
 	)
-	return slices.Concat(missingConditions(), operatorRules(), []Rule{
+	return slices.Concat(conditionRules(), operatorRules(), []Rule{
 		// Exchange break, continue and return. Only a break under an if or else becomes continue, since
 		// most others end a case of a switch.
 		{Rank: RankLikely, Find: `(\b(?:if|else)\b[^\n{}]*(?:\{[^{}]*|\n[ \t]*)?)\bbreak\b`, With: []string{"${1}continue"}},
@@ -43,10 +43,10 @@ func sharedRules() []Rule {
 		// Remove the semicolon in "if (x);".
 		{Rank: RankTypical, Find: `(\b(?:if|for) *\(BALANCED\)) *;`, With: []string{"$1"}},
 		// Remove a statement, or an if with its block.
-		{Rank: RankPossible, Removes: true, Find: `\n[ \t]*(?:` + condition + `\) *)?` + statement + `;?[ \t\r]*\n`, With: []string{"\n"}},
-		{Rank: RankPossible, Removes: true, Find: `\n[ \t]*` + condition + `\{[^{}]*\}[ \t\r]*\n`, With: []string{"\n"}},
+		{Rank: RankPossible, Change: "remove", Find: `\n[ \t]*(?:` + condition + `\) *)?` + statement + `;?[ \t\r]*\n`, With: []string{"\n"}},
+		{Rank: RankPossible, Change: "remove", Find: `\n[ \t]*` + condition + `\{[^{}]*\}[ \t\r]*\n`, With: []string{"\n"}},
 		// Swap two statements.
-		{Rank: RankUnlikely, Find: `(\n[ \t]*` + statement + `;?[ \t\r]*)(\n[ \t]*` + statement + `;?[ \t\r]*)\n`, With: []string{"$2$1\n"}},
+		{Rank: RankUnlikely, Change: "move", Find: `(\n[ \t]*` + statement + `;?[ \t\r]*)(\n[ \t]*` + statement + `;?[ \t\r]*)\n`, With: []string{"$2$1\n"}},
 		// Swap the first two arguments of a call, or the second and the third.
 		{Rank: RankUnlikely, Find: `([^;{}\n]*[=.(] *\w+\(|\n[ \t]*\w+\()(ARGUMENT), *(ARGUMENT)([,)])`, With: []string{"$1$3, $2$4"}},
 		{Rank: RankUnlikely, Find: `(\w\(ARGUMENT, *)(OPERAND), *(OPERAND)([,)])`, With: []string{"$1$3, $2$4"}},
@@ -66,9 +66,10 @@ func sharedRules() []Rule {
 	})
 }
 
-// missingConditions returns the edits that add or correct a comparison with the high watermark.
-func missingConditions() []Rule {
+// conditionRules returns the edits that add or correct a comparison with the high watermark, or remove a needless one.
+func conditionRules() []Rule {
 	const (
+		assign = `(OPERAND *= *OPERAND;?)`
 		before = `([\n;{)][ \t]*)`
 		after  = `(?:;|([ \t\r]*\n))`
 		isr    = `[\w.>\[\]-]*(?i:isr|sync)\w*(?:\[[^\]\n]*\])?`
@@ -79,6 +80,9 @@ func missingConditions() []Rule {
 			With: []string{"${1}if ($3 > $2) { $2 = $3; }$4"}},
 		{Rank: RankUnlikely, Fixes: "early-rejoin|no-early-join", Find: before + `(` + joins + `)` + after, With: []string{"${1}if (<offset> >= <hw>) { $2; }$3"}},
 		{Rank: RankUnlikely, Fixes: "rejoin-at-leader-leo|joins-at-hw", Find: `(?:>=|==) *OPERAND([^\n;]*\s*` + joins + `)`, With: []string{">= <hw>$1"}},
+		// This comes before the change to !=, which has the same effect but leaves a condition that does nothing.
+		{Rank: RankUnlikely, Fixes: "leo-never-back", Change: "unwrap",
+			Find: `\bif *\(?OPERAND *[<>]=? *OPERAND\)?\s*(?:\{\s*` + assign + `\s*\}|` + assign + `)`, With: []string{"$1$2"}},
 	}
 }
 

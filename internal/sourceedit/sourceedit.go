@@ -24,8 +24,8 @@ type Rule struct {
 	Rank int
 	// Fixes, if set, is a regular expression for the keys of the faults against which the edit is tried first.
 	Fixes string
-	// Removes is set if the edit removes a statement.
-	Removes bool
+	// Change is the kind of an edit to a whole statement, as a result names it: remove, move or unwrap.
+	Change string
 	// Shadows is set if the edit fixes a declaration that shadows a variable. Group 2 of Find must start
 	// with the declared name. The edit is made only if an enclosing block has that name too.
 	Shadows bool

@@ -93,14 +93,16 @@ func changeText(r result.Result, location result.Location) string {
 		result.ChangeRemove:       "Removing a statement on %s",
 		result.ChangeIndent:       "Changing the indentation of %s",
 		result.ChangeGlobal:       "Declaring the variable on %s global",
+		result.ChangeUnwrap:       "Removing the condition on %s",
 		result.SubjectComparison:  "Changing a comparison on %s",
 		result.SubjectCondition:   "Changing a condition on %s",
 		result.SubjectLoop:        "Changing the loop on %s",
 		result.SubjectName:        "Changing a name on %s",
 		result.SubjectType:        "Changing a type on %s",
+		result.SubjectValue:       "Changing a value on %s",
 		result.SubjectDeclaration: "Changing a declaration on %s",
 		result.SubjectExpression:  "Changing an expression on %s",
-	}[cmp.Or(location.Change, location.Subject)], "Changing %s") // results of releases up to 1.5.0 have no subject
+	}[cmp.Or(location.Change, location.Subject)], "Changing %s")
 	return fmt.Sprintf(change, lineText(r, location))
 }
 

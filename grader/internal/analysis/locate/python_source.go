@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/internal/sourceline"
 )
 
@@ -93,7 +94,7 @@ func (p *pythonSource) validate(e *edit) error {
 	switch {
 	case e.From < 0 || e.From > e.To || e.To > len(text) || e.Line < 1 || e.Line > strings.Count(text, "\n"):
 		return errors.New("the driver's edit is on no line of the program")
-	case !slices.Contains([]string{"", grader.ChangeMove, grader.ChangeRemove, grader.ChangeIndent, grader.ChangeGlobal}, e.Change):
+	case !slices.Contains([]string{"", grader.ChangeMove, grader.ChangeRemove, grader.ChangeIndent, grader.ChangeGlobal, result.ChangeUnwrap}, e.Change):
 		return errors.New("the driver's edit has an unknown kind of change")
 	case hasControl(strings.NewReplacer("\r\n", "", "\n", "").Replace(e.Text)) || e.Note != "" && isUnprintable(e.Note):
 		return errors.New("the driver's edit has text that cannot be shown")

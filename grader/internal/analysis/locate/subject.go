@@ -11,18 +11,21 @@ import (
 var (
 	token = regexp.MustCompile(`\w+|[<>=!]==?|[-+:|&]=|&&|\|\||\S`)
 
+	// largestValue matches the ways to write the largest 64-bit number, some of which contain the name of a type.
+	largestValue = regexp.MustCompile(`MaxInt64|Infinity|92233\d+|Long\.MAX_VALUE|64::MAX|<long long>::max`)
+
 	// These match tokens that are joined by spaces.
 	comparisonOperator = regexp.MustCompile(`^(?:[<>]=?|[=!]?==?|!=|is|is not|in|not in)$`)
 	comparisonCall     = regexp.MustCompile(`\b(?:equals|includes|has) \(`)
-	typeWord           = regexp.MustCompile(`\b(?:u?int(?:64)?|long|Long|[iu]64|Number|[as]toll|str|LLONG_MAX|INT64_MAX|MaxInt64|Infinity|92233\d+L?)\b|^64$`)
+	typeWord           = regexp.MustCompile(`\b(?:u?int(?:64)?|long|Long|[iu]64|Number|[as]toll|str)\b|^64$`)
 	declarationWord    = regexp.MustCompile(`^(?::=|&|\*)$|^(?:let|const|var|auto|static|int|long|bool|boolean|ll|\w+_t)\b[\w ]*$`)
 	name               = regexp.MustCompile(`^(?:[A-Za-z_]\w*|["']\w+["'])$`)
-	loopWord           = regexp.MustCompile(`\b(?:for|while|break|continue)\b`)
+	loopWord           = regexp.MustCompile(`\b(?:break|continue)\b`)
 	conditionWord      = regexp.MustCompile(`\b(?:if|elif|else|and|or|not)\b|&&|\|\|`)
 	otherKeyword       = regexp.MustCompile(`^(?:of|in|return|[Tt]rue|[Ff]alse)$`)
 )
 
-// subjectOf says what an edit replaces, given the lines before and after it.
+// subjectOf says what an edit replaces, given the lines before and after it. It returns "" if no word is true of it.
 func subjectOf(before, after string) string {
 	lead, old, added := changedTokens(before, after)
 	both := old + " " + added
@@ -30,11 +33,15 @@ func subjectOf(before, after string) string {
 	switch {
 	case comparisonOperator.MatchString(old) && comparisonOperator.MatchString(added), comparisonCall.MatchString(added):
 		return result.SubjectComparison
+	case len(largestValue.FindAllString(after, -1)) > len(largestValue.FindAllString(before, -1)):
+		return result.SubjectValue
+	case old == "" && strings.Contains(added, "break"): // it ends a case of a switch, and not a loop
+		return ""
 	case typeWord.MatchString(added) && !slices.Equal(typeWord.FindAllString(old, -1), typeWord.FindAllString(added, -1)):
 		return result.SubjectType
 	case loopWord.MatchString(both):
 		return result.SubjectLoop
-	case conditionWord.MatchString(both):
+	case conditionWord.MatchString(both) && added != "? ?": // ?? chooses a default value
 		return result.SubjectCondition
 	case isName(old) && isName(added), old == "" && (added == "self ." || added == "this ."):
 		return result.SubjectName

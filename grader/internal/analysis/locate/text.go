@@ -165,10 +165,7 @@ func (t *textSource) editsByRule(ctx context.Context, rule sourceedit.Rule) iter
 	return func(yield func(textFile, edit) bool) {
 		for _, f := range t.parsed {
 			for found := range f.Edits(ctx, rule) {
-				e := edit{File: f.name, Line: strings.Count(t.files[f.name][:found.From], "\n") + 1, From: found.From, To: found.To, Text: found.Text}
-				if rule.Removes {
-					e.Change = grader.ChangeRemove
-				}
+				e := edit{File: f.name, Line: strings.Count(t.files[f.name][:found.From], "\n") + 1, From: found.From, To: found.To, Text: found.Text, Change: rule.Change}
 				if !yield(f, e) {
 					return
 				}

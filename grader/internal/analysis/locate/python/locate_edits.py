@@ -48,7 +48,7 @@ class Edit(NamedTuple):
     start: int
     end: int
     text: bytes
-    change: str  # see the Change constants in grader/location.go
+    change: str  # see the Change constants in grader/result/location.go
     note: str = ""  # describes a change that is not on the reported line
 
 
@@ -161,7 +161,8 @@ class Editor:
         ]
 
     def expressions(self) -> Iterator[Edit]:
-        for node in ast.walk(self.tree):
+        for node in ast.walk(self.tree):  # an if comes before its comparison
+            yield from self.unwrap(node)
             yield from self.operators(node)
             if isinstance(node, (ast.expr, ast.stmt)):
                 yield from self.replace(node, self.replacements(node))
@@ -176,6 +177,13 @@ class Editor:
                 yield from self.rename(node, alternatives(METHODS, node.attr.encode()))
             if isinstance(node, ast.BinOp) and isinstance(node.op, ast.Sub):
                 yield from self.swap(node.left, node.right)
+
+    def unwrap(self, node: ast.AST) -> Iterator[Edit]:
+        """Turns `if a > b: b = a` into `b = a`, which is clearer than the change to !=."""
+        if isinstance(node, ast.If) and is_guard(node) and self.text(node).startswith(b"if"):
+            compared, assigned = (set(map(self.text, operands(n))) for n in (node.test, node.body[0]))
+            if len(node.body) == 1 and compared and compared == assigned:
+                yield from self.splice(*self.span(node), [self.text(node.body[0])], "unwrap")
 
     def is_symmetric(self, call: ast.Call) -> bool:
         return self.text(call.func) in (b"min", b"max")
