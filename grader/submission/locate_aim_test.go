@@ -152,3 +152,12 @@ func TestIntegrationANeedlessConditionIsRemoved(t *testing.T) {
 		}
 	}
 }
+
+// Raising the HW before the test for rejoining, in fetch, would make every case pass.
+func TestIntegrationAMissingStepIsNotBlamedOnAnotherCommand(t *testing.T) {
+	tier.Integration(t)
+	source, _ := plant(t, readSubmission(t, "isr/accepted/leader.py"), "+= records\n        self.raise_hw()\n", "+= records\n")
+	if edits := editsOf(gradeAndLocate(t, "python3", "leader.py", source)); len(edits) > 0 {
+		t.Errorf("got %+v, want no line", edits)
+	}
+}

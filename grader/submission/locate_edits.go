@@ -30,7 +30,6 @@ func (g Grader) editLocations(ctx context.Context, runners []runner.Runner, prep
 	search.Hosts = warm.Hosts{Open: g.Options.OpenWarm, Max: len(runners), Level: runners[0].Confinement().Level}
 	examples, _ := g.faultExamples(result)
 	for _, target := range goal.Targets {
-		search.Topics = append(search.Topics, topicOf(examples[target.Case], result))
 		search.Field = cmp.Or(search.Field, examples[target.Case].Field)
 	}
 	if result.FailsWhen != nil && !result.FailedHiddenCase() {
@@ -114,7 +113,7 @@ const maxTargets = 3
 // the program's other faults remain, if the finding can be tested apart from them. That is so for a broken rule, and for
 // one of several mistakes that together explain all of the output.
 func targetOf(index int, example grader.Example, goal locate.Goal, result grader.Result) locate.Target {
-	target := locate.Target{Case: index}
+	target := locate.Target{Case: index, Topic: topicOf(example, result)}
 	if result.IsExact() && len(result.Mistakes)+len(result.Behavior) == 1 && !result.FailedHiddenCase() { // there is no other fault
 		return target
 	}

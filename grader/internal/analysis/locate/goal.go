@@ -30,7 +30,8 @@ type Goal struct {
 
 // A Target is a finding whose trace an edit must fix. With Rule or Unaffected, the edit counts although other faults remain.
 type Target struct {
-	Case       int    // the index of its trace
+	Case       int // the index of its trace
+	Topic      Topic
 	Rule       string // the id of the broken rule that must hold
 	Unaffected []int  // the cases that must pass: those that the program's other faults do not affect
 }

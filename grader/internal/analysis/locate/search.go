@@ -117,7 +117,7 @@ func (s *search) trySingles(ctx context.Context, round int) error {
 	if round >= wideRounds {
 		traces = traces[:1]
 	}
-	for e, err := range s.source.fixingEdits(ctx, round, nil, traces, s.removesFinding) {
+	for e, err := range s.fixingEdits(ctx, round, nil, traces, s.removesFinding) {
 		if err != nil {
 			return err
 		}
@@ -187,7 +187,7 @@ func (s *search) trySeconds(ctx context.Context, first candidate, round int) (fo
 	counts := func(c candidate) bool {
 		return c.level == passesAll || c.level == passesStages && s.best.level < passesStages && c.held > first.held
 	}
-	for e, err := range s.source.fixingEdits(ctx, round, first.edits, []int{first.failing}, s.passes) {
+	for e, err := range s.fixingEdits(ctx, round, first.edits, []int{first.failing}, s.passes) {
 		if err != nil {
 			return false, err
 		}

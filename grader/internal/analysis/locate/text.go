@@ -27,8 +27,7 @@ type TextSearch struct {
 	Hosts warm.Hosts // for warm runs; the zero value allows none
 	// Suspects lists the lines that other evidence points to. They are edited first.
 	Suspects []grader.Location
-	Topics   []Topic // of the targets
-	Field    string  // the field of the first wrong reply, or ""
+	Field    string // the field of the first wrong reply, or ""
 	// Words are keywords of the lines that are related to the condition under which the program fails.
 	Words []string
 }
@@ -110,11 +109,11 @@ func (t *textSource) order() []pass {
 	related := relatedWords(t.Field, t.Words...)
 	anywhere := func(textFile, int) bool { return true }
 	fixing := func(r sourceedit.Rule) bool {
-		return r.Fixes != "" && slices.ContainsFunc(t.Topics, func(topic Topic) bool { return topic.matches(r.Fixes) })
+		return r.Fixes != "" && slices.ContainsFunc(t.Targets, func(target Target) bool { return target.Topic.matches(r.Fixes) })
 	}
 	var words []*regexp.Regexp
-	for _, topic := range t.Topics {
-		words = append(words, topicWords(topic))
+	for _, target := range t.Targets {
+		words = append(words, topicWords(target.Topic))
 	}
 	onTopic := func(f textFile, line int) bool {
 		return slices.ContainsFunc(words, func(w *regexp.Regexp) bool { return w != nil && w.MatchString(f.lines[line-1]) })
