@@ -67,12 +67,17 @@ func TestAnEditThatLeavesFaultsClaimsNoCase(t *testing.T) {
 	result := withLocations()
 	result.Rules = []grader.Rule{{ID: "leo", State: grader.RuleBroken}}
 	for fault, want := range map[string]string{
-		"rule-leo": "makes the rule leo hold", "early-rejoin": "makes the trace of early-rejoin pass", "": "removes one fault",
+		"rule-leo": "the example of leo", "early-rejoin": "the example of early-rejoin", "": "one mistake",
 	} {
 		result.Locations[0].Fault, result.Locations[0].Scope = fault, &grader.FixScope{}
 		wantParts(t, render(t, func(w *strings.Builder) error { return report.WriteLines(w, result) }),
-			"Changing line 2 "+want+", and breaks no rule that held. Other cases still fail.")
+			"Changing line 2 fixes "+want+"; other mistakes remain.")
 	}
+	write := func(w *strings.Builder) error { return report.WriteText(w, result, report.TextOptions{}) }
+	result.Rules, result.Locations[0].Fault = nil, "shrink-at-limit"
+	wantParts(t, render(t, write), "Changing line 2 fixes this example; other mistakes remain:")
+	result.Locations[0].Evidence, result.Locations[0].Fixed, result.Locations[0].Failed = grader.EvidencePartial, 21, 25
+	wantParts(t, render(t, write), "Changing line 2 fixes many of the failures, so the fault may be there:")
 }
 
 func TestTheLineThatSetsAVariableIsOnlyInJSON(t *testing.T) {

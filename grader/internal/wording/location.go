@@ -35,12 +35,17 @@ type LocationNote struct {
 	Excerpt []string
 }
 
-// LocationNotes returns the note that describes a location, and one with its fix if that is to be shown.
-func LocationNotes(r result.Result, location result.Location) []LocationNote {
-	if location.Source == "" {
-		return []LocationNote{{Text: LocationText(r, location) + "."}}
+// LocationNotes returns the note that describes a location, and one with its fix if that is to be shown. The argument
+// aboveExample says that the example of the location's fault follows.
+func LocationNotes(r result.Result, location result.Location, aboveExample bool) []LocationNote {
+	text := LocationText(r, location)
+	if aboveExample {
+		text = locationText(r, location, "this example")
 	}
-	notes := []LocationNote{{LocationText(r, location) + ":", excerpt(location.Line, location.Source)}}
+	if location.Source == "" {
+		return []LocationNote{{Text: text + "."}}
+	}
+	notes := []LocationNote{{text + ":", excerpt(location.Line, location.Source)}}
 	if location.Fix != "" && location.Change != result.ChangeRemove {
 		notes = append(notes, LocationNote{"With the change:", excerpt(location.Line, location.Fix)})
 	}
@@ -59,14 +64,18 @@ func DivergenceText(d result.Divergence) string {
 	return fmt.Sprintf("After %s, %s is %s. It should be %s.", command, short(d.Variable), short(d.Actual), short(d.Expected))
 }
 
-// LocationText describes one of [ShownLocations], without a final period.
+// LocationText describes one of [ShownLocations], without a final period, for where no example is beside it.
 func LocationText(r result.Result, location result.Location) string {
+	return locationText(r, location, "the example of "+Visible(strings.TrimPrefix(location.Fault, "rule-")))
+}
+
+func locationText(r result.Result, location result.Location, example string) string {
 	line := lineText(r, location)
 	switch {
 	case location.Evidence == result.EvidenceEdit:
-		return editText(r, location)
+		return editText(r, location, example)
 	case location.Evidence == result.EvidencePartial:
-		return fmt.Sprintf("%s fixes %d of the %d traces that fail, so the fault may be there", changeText(r, location), location.Fixed, location.Failed)
+		return changeText(r, location) + " fixes many of the failures, so the fault may be there"
 	case location.Evidence == result.EvidenceWarning:
 		return "A compiler warning on " + line + " may point to the fault (" + Clip(Visible(location.Message), MaxExcerpt) + ")"
 	case location.Evidence == result.EvidenceCrash && location.Message != "":
@@ -108,7 +117,7 @@ func changeText(r result.Result, location result.Location) string {
 
 // editText describes a location that was found by trying small changes to the source. It says what kind
 // of change helped and what was seen then.
-func editText(r result.Result, location result.Location) string {
+func editText(r result.Result, location result.Location, example string) string {
 	text := changeText(r, location)
 	for _, other := range r.Locations {
 		if location.Joint && other.Joint && (other.File != location.File || other.Line != location.Line) { // both edits are needed
@@ -121,26 +130,16 @@ func editText(r result.Result, location result.Location) string {
 	}
 	switch {
 	case location.Scope != nil && len(location.Scope.Stages) == 0:
-		return text + " " + removedFault(r, location.Fault) + ", and breaks no rule that held. Other cases still fail"
+		if location.Fault == "" { // the fault is concealed, and so is its example
+			example = "one mistake"
+		}
+		return text + " fixes " + example + "; other mistakes remain"
 	case r.Verdict == result.Accepted && location.Scope == nil:
 		return text + " makes the unscored traces pass too"
 	case location.Scope != nil: // the edit fixes only some stages
 		passing += " of " + Visible(strings.Join(location.Scope.Stages, ", "))
 	}
 	return text + " makes " + passing + " pass"
-}
-
-// removedFault says what an edit achieved that leaves other faults in the program.
-func removedFault(result result.Result, fault string) string {
-	for _, rule := range result.Rules {
-		if rule.Key() == fault {
-			return "makes the rule " + Visible(rule.ID) + " hold"
-		}
-	}
-	if fault == "" { // its name is concealed
-		return "removes one fault"
-	}
-	return "makes the trace of " + Visible(fault) + " pass"
 }
 
 // excerpt formats source text for quoting, with the line number before its first line. It expands tabs

@@ -99,6 +99,17 @@ func TestARuleOnAnotherFieldIsNotListedUnderACondition(t *testing.T) {
 	}
 }
 
+func TestAnEditClaimsOnlyTheExampleThatIsShown(t *testing.T) {
+	r := withRules("a", "b")
+	r.FailsWhen = &result.Condition{Text: "an id is 0"}
+	for fault, want := range map[string]string{"rule-a": "fixes this example;", "rule-b": "fixes the example of b;"} {
+		r.Locations = []result.Location{{File: "f", Line: 7, Evidence: result.EvidenceEdit, Fault: fault, Scope: &result.FixScope{}}}
+		if got := Of(r, false).Findings[0].Lines[0].Text; !strings.Contains(got, want) {
+			t.Errorf("%s: got %q, want %q in it", fault, got, want)
+		}
+	}
+}
+
 func TestACrashIsNotBlamedOnTheLineOfAnotherFault(t *testing.T) {
 	r := withRules("a")
 	r.Cases = []result.CaseResult{{Stage: "1-log", Verdict: result.RunTimeError, Evidence: &result.Evidence{}}}

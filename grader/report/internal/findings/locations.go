@@ -88,7 +88,9 @@ func (b builder) addLines(finding *Finding, locations []result.Location, isFirst
 	}
 	places := map[bool][]string{} // by whether they are confirmed
 	for _, l := range locations {
-		finding.Lines = append(finding.Lines, wording.LocationNotes(b.Result, l)...)
+		// Of the faults that a finding lists, its example shows only the first.
+		isShown := finding.is(l.Fault) && (len(finding.Items) == 0 || finding.keys[0] == l.Fault)
+		finding.Lines = append(finding.Lines, wording.LocationNotes(b.Result, l, isFirst && isShown && finding.Example != nil)...)
 		// An earlier fault can hide the harm that an edit of a right line does.
 		confirmed := wording.IsConfirmed(l) && (isFirst || !b.onlyMendsRule(l))
 		places[confirmed] = append(places[confirmed], l.File+":"+strconv.Itoa(l.Line))

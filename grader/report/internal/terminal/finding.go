@@ -109,7 +109,7 @@ func (p *printer) further(finding findings.Finding) {
 // allLocations writes only the source lines.
 func (p *printer) allLocations() {
 	for _, location := range wording.ShownLocations(p.result) {
-		p.locationNotes(wording.LocationNotes(p.result, location))
+		p.locationNotes(wording.LocationNotes(p.result, location, false /* aboveExample */))
 	}
 	p.paragraphs(wording.NonEmpty(p.result.SearchNote))
 }
