@@ -115,7 +115,7 @@ func TestACrashIsNotBlamedOnTheLineOfAnotherFault(t *testing.T) {
 	r.Cases = []result.CaseResult{{Stage: "1-log", Verdict: result.RunTimeError, Evidence: &result.Evidence{}}}
 	r.Locations = []result.Location{{File: "f", Line: 43, Evidence: result.EvidenceEdit, Fault: "rule-a", Scope: &result.FixScope{}}}
 	all := wantHeadings(t, r, false, "crashes", "(a)")
-	if got := Summarize(r, all, "").Places; len(all[0].Lines) > 0 || !slices.Equal(got, []string{"Where to look: f:43, for the later finding a"}) {
+	if got := Summarize(r, all, "").Places; len(all[0].Lines) > 0 || !slices.Equal(got, []string{"Fix later: a different fault (a), perhaps at f:43"}) {
 		t.Errorf("the crash has the lines %v, and the summary %q", all[0].Lines, got)
 	}
 	r.Locations = append(r.Locations, result.Location{File: "f", Line: 50, Evidence: result.EvidenceCrash, Fault: result.FaultCrash})
@@ -131,8 +131,8 @@ func TestAnEditThatOnlyMendsALaterRuleIsASuspicion(t *testing.T) {
 		want   string
 	}{
 		{"rule-a", nil, "Where it is wrong: f:7"},
-		{"rule-b", nil, "Where to look: f:7, for the later finding b"},
-		{"rule-b", []string{"3-shrink"}, "Where it is wrong: f:7, for the later finding b"},
+		{"rule-b", nil, "Fix later: a different fault (b), perhaps at f:7"},
+		{"rule-b", []string{"3-shrink"}, "Fix later: a different fault (b), at f:7"},
 	} {
 		r := withRules("a", "b")
 		r.Locations = []result.Location{{File: "f", Line: 7, Evidence: result.EvidenceEdit, Fault: test.fault, Scope: &result.FixScope{Stages: test.stages}}}

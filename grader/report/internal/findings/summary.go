@@ -68,14 +68,13 @@ func summaryName(f Finding) string {
 	return f.withName(title)
 }
 
-// firstPlaces returns the places of the first finding that has any. It says whose they are unless that is the very first.
+// firstPlaces returns the places of the first finding that has any. Those of a later finding get other words,
+// because a heading such as "Where it is wrong" would seem to belong to the sentence above it.
 func firstPlaces(all []Finding) []string {
 	at := slices.IndexFunc(all, func(f Finding) bool { return len(f.Places) > 0 })
 	if at <= 0 {
 		return all[0].Places
 	}
-	if all[at].Name != "" {
-		return []string{all[at].Places[0] + ", for the later finding " + all[at].Name}
-	}
-	return []string{all[at].Places[0] + ", for a later finding: " + summaryName(all[at])}
+	place := strings.NewReplacer(wording.ConfirmedTitle+":", "at", wording.SuspectedTitle+":", "perhaps at").Replace(all[at].Places[0])
+	return []string{"Fix later: " + all[at].withName("a different fault") + ", " + place}
 }

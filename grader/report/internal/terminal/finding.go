@@ -22,7 +22,10 @@ func (p *printer) body() {
 	}
 	further := p.report.Findings[len(full):]
 	listed := further[:min(len(further), p.detail.further)]
-	if len(further) > 0 {
+	citesNumbers := func(f findings.Finding) bool { return f.Example != nil && strings.ContainsAny(f.Title, "0123456789") }
+	if slices.ContainsFunc(listed, citesNumbers) { // they mean nothing without their trace
+		p.title("Also (--verbose shows the traces)")
+	} else if len(further) > 0 {
 		p.title("Also")
 	}
 	for _, finding := range listed {
