@@ -16,7 +16,7 @@ type Allowlist struct {
 	Guarded []string
 	// Names matches, in its first group, further names that are guarded unless the program defines them.
 	Names []string
-	// Definitions matches, in its first group, the names that the program defines.
+	// Definitions matches, in its first group, a name that the program defines, or a list of names with initializers.
 	Definitions []string
 	// Allowed matches the harmless uses. A guarded word must be wholly inside one.
 	Allowed []string
@@ -51,10 +51,13 @@ func (s Syntax) Guard() Guard {
 // if there is none.
 func (g Guard) FirstUse(sources map[string]string) (Use, bool) {
 	codes, defined := map[string]string{}, map[string]bool{}
+	declarator := regexp.MustCompile(expand(`(\w+)\s*(?:\(BALANCED\)|\{[^{}]*\}|=ARGUMENT)?`))
 	for name, source := range sources {
 		codes[name] = g.code(source)
 		for _, at := range spans(g.definitions, codes[name], 1) {
-			defined[codes[name][at.start:at.end]] = true
+			for _, match := range declarator.FindAllStringSubmatch(codes[name][at.start:at.end], -1) {
+				defined[match[1]] = true
+			}
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(sources)) {

@@ -105,7 +105,11 @@ func cAllowlist() sourceedit.Allowlist {
 			tuple type_traits unordered_map unordered_set utility variant vector bits/stdc\+\+\.h strings\.h sys/types\.h unistd\.h`
 		keywords = `if for while switch return sizeof else do case catch throw new delete operator decltype noexcept constexpr defined static_assert
 			_Static_assert alignof alignas typeof mutable const and or not void bool char short int long unsigned signed float double auto \w+_t`
-		cFunctions = `v?(?:s|sn|f)?printf [sf]?scanf f?gets f?puts f?getc f?putc getchar putchar ungetc getline getdelim fread fwrite fflush feof ferror
+		// The name of a variable, and how it begins: leo(n, 0), leo{} or leo = other.
+		declarator = `\w+\s*(?:\(BALANCED\)|\{[^{}]*\}|=ARGUMENT)?\s*`
+		// What precedes variables that look like calls. The first name after a plain type may be that of a library's function.
+		declaration = `(?:(?:const|static)\s+)*(?:[\w:]+\s*<[\w:,<>*+ \t]*>\s*|(?:std::)?(?:\w*string\w*|(?:(?:long|int|ll|bool|\w+_t) *)+)\s+` + declarator + `,\s*)`
+		cFunctions  = `v?(?:s|sn|f)?printf [sf]?scanf f?gets f?puts f?getc f?putc getchar putchar ungetc getline getdelim fread fwrite fflush feof ferror
 			setvbuf setbuf perror str[a-z]+ strtok_[rs] mem[a-z]+ ato(?:i|l|ll|f) [mc]alloc realloc free exit _Exit abort assert qsort bsearch l*abs
 			is[a-z]+ to(?:lower|upper) f(?:min|max|abs) floor ceil pow sqrt va_[a-z]+ offsetof U?INT\d+_C getenv time clock rand srand sleep usleep alarm`
 		cxxFunctions = `min max minmax (?:min|max)_element clamp swap move forward tie get make_\w+ sort stable_sort reverse find find_if find_if_not
@@ -124,6 +128,7 @@ func cAllowlist() sourceedit.Allowlist {
 			`\b(?:define|struct|class|using)\s+(\w+)`,
 			`(?:[\w>][ \t]+|[\w>][ \t]*[*&]+[ \t]*|\(\*|\}\s*)([A-Za-z_]\w*)\s*[=;,){\[]`, // a variable
 			`[\w>][ \t]+(?:\w+[ \t]*(?:=[^,;\n]*)?,[ \t]*)+([A-Za-z_]\w*)\s*[=;,]`,        // a further one
+			`(?:^|[;{}\n])\s*` + declaration + `((?:` + declarator + `,\s*)*` + declarator + `);`,
 		},
 		Allowed: []string{
 			`#[ \t]*include[ \t]*(?:<` + oneOf(oneOf(cHeaders)+`\.h c`+oneOf(cHeaders)+` `+cxxHeaders) + `>|"[\w./-]+\.(?:h|hpp|hh|hxx|c|cpp|cc|inc)")`,

@@ -63,6 +63,12 @@ func TestAllowlists(t *testing.T) {
 			#define CALL(a, b) a ## b => a ## b`,
 		"C++": `
 			#include <bits/stdc++.h>¶using namespace std;¶struct F { int a_, b_; F(int a) : a_(a), b_(0) {} bool ok() const { return true; } };¶int main() { ios::sync_with_stdio(false); istringstream in(line); auto f = [&](int) { return 1; }; f(F(1).ok()); v.erase(remove(v.begin(), v.end(), 1), v.end()); l.remove(1); numeric_limits<int>::max(); }
+			int main() {¶  vector<long long> leo(n, 0);¶  std::vector<std::pair<int, int>> seen(n);¶  const vector<bool> in(n, true); }
+			int main() { vector<int> a(n), b = f, c{1, 2}, d(max(n, 1), 0); string s(line), u(line); long long x(0), y(1); }
+			int main() { vector<int> a(n, mkdir("d", 0)); } => mkdir
+			int main() { vector<int> a(n), b = rmdir("d"); } => rmdir
+			int main() { a < b && c > rmdir("d"); } => rmdir
+			int main() { cin >> rmdir("d"); } => rmdir
 			#include <fstream> => #include <fstream>
 			#include <bits/stdc++.h>¶int main() { std::ofstream out{"f"}; } => ofstream
 			#include <bits/stdc++.h>¶namespace fs = std::filesystem; => filesystem
