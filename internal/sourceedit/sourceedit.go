@@ -156,11 +156,17 @@ func (s Syntax) hide(source, directive string) string {
 	const (
 		comment      = `//.*|(?s:/\*.*?\*/)`
 		doubleQuoted = `(?s:""".*?"""|"(?:\\.|[^"\\])*")`
+		// A slash after an operand is matched here, so that it cannot begin a regular expression of JavaScript.
+		division = `(?:[\w)\]]|\+\+|--)(?:\s*/\s*[^\s/*"'\x60]\w*)+`
 	)
-	hidden := regexp.MustCompile(comment + "|" + directive + "|" + s.Literals + "|" + doubleQuoted)
+	hidden := regexp.MustCompile(comment + "|" + directive + "|" + s.Literals + "|" + doubleQuoted + "|" + division)
+	isDivision := regexp.MustCompile("^" + division)
 	isString := regexp.MustCompile("^\\w*#*[\"'`]")
 	interpolation := regexp.MustCompile("\\$\\{[^{}`]*\\}")
 	return hidden.ReplaceAllStringFunc(source, func(text string) string {
+		if isDivision.MatchString(text) {
+			return text
+		}
 		masked, fill := []byte(text), byte(' ')
 		if isString.MatchString(text) {
 			fill = '#'

@@ -28,6 +28,12 @@ func TestAllowlists(t *testing.T) {
 			import { execSync } from "child_process"; => import { execSync } from "child_process"
 			import("fs") => import
 			class L { fetch(t) { } }¶fetch("http://localhost") => fetch
+			line.split(/(\d+)/); s = x.replace(/["(]/, ""); function f() { return /eval'/.test(a / b); } // eval
+			if ((a - b)/1000n > 0) fs.rmSync("/f") => fs.rmSync
+			if (a[0]/2 > 0) fs.rmSync("/f") => fs.rmSync
+			if (a /b /2 > 0) fs.rmSync("/f") => fs.rmSync
+			if (i++/2 > 0) fs.rmSync("/f") => fs.rmSync
+			function f() { return /"/.test(s) || fs.rmSync("f") } => fs.rmSync
 			process.kill(1) => process.kill
 			eval(line) => eval
 			(() => {}).constructor("x")() => .constructor

@@ -20,7 +20,7 @@ const (
 )
 
 // regexpLiteral matches a regular expression of JavaScript, in whose character classes a slash needs no escape.
-const regexpLiteral = `\B/(?:\\.|` + characterClass + `|[^\s/*\\\[])(?:\\.|` + characterClass + `|[^/\\\n\[])*/`
+const regexpLiteral = `(?:\b(?:return|case|typeof|else)\s*|\B)/(?:\\.|` + characterClass + `|[^\s/*\\\[])(?:\\.|` + characterClass + `|[^/\\\n\[])*/`
 
 const characterClass = `\[(?:\\.|[^\]\\\n])*\]`
 
