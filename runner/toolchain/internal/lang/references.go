@@ -86,9 +86,21 @@ func typeScriptFiles(name string) []string {
 // moduleImports calls add with the files that the mod, use and require statements of a Rust or Perl
 // source may refer to.
 func moduleImports(file, text string, add func(dir string, names ...string)) {
-	for _, match := range regexp.MustCompile(`(?m)^\s*(?:pub\S*\s+)?(?:mod|use|require)\s+([\w:]+)`).FindAllStringSubmatch(text, -1) {
+	const start = `(?m)(?:^|[\];{}]|\*/)\s*` // a statement may follow an attribute, a comment or another statement
+	statement := regexp.MustCompile(start + `(?:pub\b\s*(?:\([^)]*\)\s*)?)?(?:mod|use|require)\s+(?:r#)?([\w:]+)(\s*\{)?`)
+	for _, match := range statement.FindAllStringSubmatch(text, -1) {
 		name := strings.ReplaceAll(match[1], "::", "/")
+		if isInline := match[2] != "" && !strings.Contains(name, "/"); isInline { // the files of its own modules are in its folder
+			addRustFolder(filepath.Join(filepath.Dir(file), name), add)
+			addRustFolder(filepath.Join(filepath.Dir(file), fileinfo.Stem(file), name), add)
+		}
 		add(filepath.Dir(file), name+".pm", name+".rs", name+"/mod.rs", fileinfo.Stem(file)+"/"+name+".rs", fileinfo.Stem(file)+"/"+name+"/mod.rs")
+	}
+}
+
+func addRustFolder(folder string, add func(dir string, names ...string)) {
+	for _, file := range fileinfo.FilesBelow(folder, fileinfo.Recursive, func(name string) bool { return filepath.Ext(name) == ".rs" }) {
+		add(folder, fileinfo.Relative(folder, file))
 	}
 }
 
