@@ -20,6 +20,8 @@ func TestIntegrationWarningsAndOverflowsAreLocated(t *testing.T) {
 		{"A.java", "javac", "compiler warning", "class A { public static void main(String[] a) {\n  java.util.List raw = null;\n  if (a.length > 0); // HERE\n}}\n"},
 		{"a.go", "go", "self-assignment", "package main\n\nfunc main() {\n\tn := 1\n\tn = n // HERE\n}\n"},
 		{"a.rs", "rustc", "unused comparison", "use std::fmt;\nfn main() {\n  let unused = (1);\n  1 == 2; // HERE\n}\n"},
+		// The graded build leaves out the code under debug_assertions, so the search must not run it either.
+		{"c.rs", "rustc", "subtract with overflow", "fn main() {\n  if cfg!(debug_assertions) { return; }\n  println!(\"{}\", std::env::args().count() - 2); // HERE\n}\n"},
 		{"b.rs", "rustc", "subtract with overflow", "fn main() {\n  let n = std::env::args().count();\n  println!(\"{}\", n - 2); // HERE\n}\n"},
 	} {
 		t.Run(test.name, func(t *testing.T) {

@@ -43,14 +43,15 @@ func cDiagnostics(compiler, compile string, edits *sourceedit.Syntax) Diagnostic
 }
 
 func rustDiagnostics(linker string) Diagnostics {
-	rustc := "{rustc} {standard} --crate-name program" + linker + " -o {program} {main}"
+	// Without -O, rustc would switch on the code under debug_assertions, which the graded build never runs.
+	rustc := "{rustc} {standard} -C debug-assertions=off --crate-name program" + linker + " -o {program} {main}"
 	return Diagnostics{
 		EditSyntax:             rustEdits(),
 		QuickBuildReplacements: []string{" -O ", " -C debug-assertions=off -C strip=debuginfo -A warnings "},
 		ParseStack:             sourceline.RustStack,
 		FindLoop:               sourceline.NativeLoop,
 		DebugBuild: []string{"{cc}" + compileSupport,
-			rustc + " -g -C debug-assertions=off -C passes=sancov-module -C llvm-args=-sanitizer-coverage-level=3" +
+			rustc + " -g -C passes=sancov-module -C llvm-args=-sanitizer-coverage-level=3" +
 				" -C llvm-args=-sanitizer-coverage-trace-pc -C llvm-args=-sanitizer-coverage-prune-blocks=0 -C link-arg={out}/support.o"},
 		CheckedBuild:        rustc + " -C overflow-checks=on",
 		CheckedErrorPattern: `attempt to [a-z ]{1,30} with overflow`,
