@@ -37,6 +37,7 @@ func checkFlags() []cli.Flag {
 			timeoutFlag(), freshFlag(),
 			&cli.IntFlag{Name: "jobs", Value: runtime.NumCPU(), Usage: "run this `NUMBER` of cases at the same time"},
 			confineFlag(), allowReadFlag(),
+			toggle("allow-edits", "the program is your own: run edited copies of it even if they could change your files"),
 		),
 		flagsFor("The report",
 			&cli.StringFlag{Name: "format", Value: "text", Usage: "`FORMAT` of the report: " + strings.Join(formatNames(), ", ")},

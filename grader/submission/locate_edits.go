@@ -81,7 +81,7 @@ func (g Grader) editGoal(ctx context.Context, result grader.Result) (locate.Goal
 	}
 	examples, traces := g.faultExamples(result)
 	goal := locate.Goal{
-		Suite: suite, Limits: g.Options.Limits, Strict: g.Options.Strict,
+		Suite: suite, Limits: g.Options.Limits, Strict: g.Options.Strict, AllowEdits: g.AllowEdits,
 		Cases: append(traces, visible...), Stages: stagesInProgress(result, g.Suite.Len() < suite.Len()),
 	}
 	if g.LocateTime == 0 && namesFault(result) {

@@ -42,6 +42,9 @@ type Grader struct {
 	// Locate enables the search for the faulty source lines. ShowFix keeps the corrected lines in the
 	// result.
 	Locate, ShowFix bool
+	// AllowEdits lets that search run edited copies of a program that may reach files, processes or the network, even
+	// without a sandbox. Set it only for the user's own program.
+	AllowEdits bool
 	// LocateTime limits the wall time of that search. Zero means 20 seconds, of which edits get five of CPU time if
 	// a mistake or a rule is named.
 	LocateTime time.Duration

@@ -15,6 +15,7 @@ const (
 	// ShortBudget is the default CPU time, on each processor, for trying edits if the report already names a fault.
 	ShortBudget = 5 * time.Second
 
+	wayForward   = " If you wrote the program, use check --allow-edits."
 	tooLargeNote = "Small edits were not tried: the program is larger than 64 KiB."
 	failedNote   = "The search for the line failed. Run with --debug to see why."
 )

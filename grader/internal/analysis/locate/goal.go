@@ -15,6 +15,8 @@ type Goal struct {
 	Limits runner.Limits
 	Strict bool          // require the exact output format
 	CPU    time.Duration // for trying edits, on each processor that the search uses; 0 means no limit
+	// AllowEdits is the user's consent to edits of a program that a guard refuses. Any other program stays guarded.
+	AllowEdits bool
 	// Cases lists the traces on which edits are tried. The program can read them, so none may be hidden. Each of the
 	// first shows the fault with the key Faults[i]; see [grader.Example].
 	Cases  []trial.Case

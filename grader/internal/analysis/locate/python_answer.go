@@ -46,11 +46,11 @@ func stopNote(code string) string {
 	case "size":
 		return tooLargeNote
 	case "unguarded":
-		return "Small edits were not tried: this Python cannot keep an edited program from changing your files. Use CPython 3.9 or newer."
+		return "Small edits were not tried: this Python cannot keep an edited program from changing your files. Use CPython 3.9 or newer, or check --allow-edits if you wrote the program."
 	case "process":
 		return "Small edits were not tried: on Windows they cannot be made in a program that uses threads, signals, atexit, os._exit or sys.__stdout__."
 	case "refused":
-		return "Small edits were not tried: the program writes outside its working folder, starts a process, opens a socket or uses native code, which an edited copy may not do."
+		return "Small edits were not tried: the program writes outside its working folder, starts a process, opens a socket or uses native code." + wayForward
 	default:
 		return failedNote
 	}

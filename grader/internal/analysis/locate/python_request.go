@@ -29,7 +29,8 @@ type pythonRequest struct {
 	Seconds float64 `json:"seconds"`
 	CPU     float64 `json:"cpu"` // the same for its CPU time in seconds, while it tries edits; 0 means no limit
 	// Writable lists the folders that an edited program may change.
-	Writable []string `json:"writable"`
+	Writable   []string `json:"writable"`
+	AllowEdits bool     `json:"allow_edits"` // see [Goal]
 }
 
 type pythonTrace struct {
@@ -44,7 +45,7 @@ type pythonTrace struct {
 func (p Python) request(level runner.Level, seconds float64) pythonRequest {
 	args, _ := p.Launch.PythonArgs()
 	request := pythonRequest{Folder: p.Folder, Argv: args, Runs: maxPythonRuns, Seconds: seconds, Writable: []string{"."}}
-	request.Cases, request.CPU = len(p.Cases), p.CPU.Seconds()
+	request.Cases, request.CPU, request.AllowEdits = len(p.Cases), p.CPU.Seconds(), p.AllowEdits
 	if level == runner.LevelFull { // at this level the sandbox has a private /tmp
 		request.Writable = append(request.Writable, "/tmp")
 	}

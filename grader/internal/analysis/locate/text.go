@@ -56,7 +56,7 @@ func (t TextSearch) Search(ctx context.Context, runners []runner.Runner) Finding
 		return Findings{Note: tooLargeNote}
 	}
 	if runners[0].Confinement().Level < runner.LevelRestricted { // an edit can enable code that its author switched off
-		if note := source.useAllowlist(); note != "" {
+		if note := source.useAllowlist(); note != "" && !t.AllowEdits {
 			return Findings{Note: note}
 		}
 	}

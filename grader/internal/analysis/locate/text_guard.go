@@ -19,7 +19,7 @@ func (t *textSource) useAllowlist() (note string) {
 	guard := syntax.Guard()
 	if use, found := guard.FirstUse(used); found {
 		word := trial.Shortened(strings.ReplaceAll(use.Word, `"`, "'"))
-		return fmt.Sprintf("Small edits were not tried: there is no sandbox here, and %q on line %d of %s may reach a file, a process or the network.", word, use.Line, use.File)
+		return fmt.Sprintf("Small edits were not tried: without a sandbox, %q on line %d of %s may be unsafe.", word, use.Line, use.File) + wayForward
 	}
 	t.isAllowed = func(files map[string]string) bool {
 		edited := maps.Clone(used)

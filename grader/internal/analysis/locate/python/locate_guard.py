@@ -62,14 +62,23 @@ class Guard:
 
     def __init__(self, writable: list[str]) -> None:
         self.writable = tuple(os.path.join(os.path.realpath(f), "") for f in writable)
-        self.forking = False
+        self.forking = self.lifted = False
+        self.replaced: list[tuple[object, str, object]] = []
+
+    def lift(self) -> None:
+        """Allows everything from now on, for a user who has asked for that."""
+        self.lifted = True
+        for module, name, function in self.replaced:
+            setattr(module, name, function)
 
     def install(self) -> bool:
         """Reports whether the guard works. Python before 3.8.2 lacks most audit events."""
         for module, names in UNAUDITED_FUNCTIONS.items():
             for name in names:
-                with contextlib.suppress(ImportError):  # it is for another system
-                    setattr(importlib.import_module(module), name, refuse_unaudited)
+                with contextlib.suppress(ImportError, AttributeError):  # of another system
+                    owner = importlib.import_module(module)
+                    self.replaced.append((owner, name, getattr(owner, name)))
+                    setattr(owner, name, refuse_unaudited)
         for module in UNAUDITED_MODULES:  # a site-wide hook may have imported it
             sys.modules.pop(module, None)
         sys.addaudithook(self.audit)
@@ -89,7 +98,7 @@ class Guard:
             self.forking = False
 
     def audit(self, event: str, args: tuple[Any, ...]) -> None:
-        if event == "object.__getattr__":  # raised for each traced line
+        if self.lifted or event == "object.__getattr__":  # raised for each traced line
             return
         if event == "open":
             self.check_open(*args)

@@ -83,9 +83,12 @@ class Search:
         except (ValueError, OSError) as error:  # macOS may refuse
             self.log(f"continuing without RLIMIT_DATA: {error}")
 
-    def read_sources(self, program: Program, trace: Trace) -> dict[str, bytes]:
+    def read_sources(self, program: Program, trace: Trace, allowed: bool) -> dict[str, bytes]:
         """Returns the files that the unedited program runs, or none if it cannot be edited."""
         snapshot = observe(exact_runner(program), (), trace.text(), count_lines=True)
+        if snapshot and snapshot.refused and allowed:
+            program.guard.lift()
+            return self.read_sources(program, trace, allowed=False)
         if snapshot and snapshot.refused:
             self.stop("refused", f"the guard refused: {snapshot.refused}")
             return {}
@@ -116,7 +119,7 @@ class Search:
         if not CAN_FORK and any(map(ESCAPES_RUN.search, program.all_sources())):
             self.stop("process", "the program needs a process of its own")
             return
-        sources = self.read_sources(program, traces[0])
+        sources = self.read_sources(program, traces[0], request["allow_edits"])
         if not sources:
             return
         runner = choose_runner(program, b"".join(sources.values()))
@@ -161,7 +164,7 @@ def main() -> None:
     search, guard = Search(), Guard(request["writable"])
     search.limit_memory()
     try:
-        if guard.install():
+        if guard.install() or request["allow_edits"]:
             program = Program(request["folder"], request["argv"], guard, grader)
             with search.phase("the driver"):
                 search.run(program, traces, request)
