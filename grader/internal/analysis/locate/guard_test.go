@@ -3,10 +3,12 @@
 package locate
 
 import (
+	"context"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"testing"
+	"time"
 
 	"isrgrade/internal/tier"
 )
@@ -73,5 +75,34 @@ func TestIntegrationGuardRefusesEffectsOutsideTheScratchFolder(t *testing.T) {
 	}
 	if text, err := os.ReadFile(notes); err != nil || string(text) != "mine" {
 		t.Errorf("the file has %q, %v", text, err)
+	}
+}
+
+// The timer of Windows also works here, where its interrupt does not wake a sleep either.
+const sleepCheck = `
+import time
+from locate_timer import ThreadTimer
+def stop(waited):
+    timer.cancel()
+    raise SystemExit(not waited)
+timer = ThreadTimer()
+time.sleep(0.05)
+timer.on_expiry(stop)
+timer.start(1000, 1)
+from time import sleep
+sleep(100000)
+`
+
+func TestIntegrationTheTimerOfWindowsEndsASleep(t *testing.T) {
+	tier.Integration(t)
+	if _, err := exec.LookPath("python3"); err != nil {
+		t.Skip("python3 is not installed")
+	}
+	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute) // so that a failure leaves no process behind
+	defer cancel()
+	python := exec.CommandContext(ctx, "python3", "-B", "-c", sleepCheck)
+	python.Dir = "python"
+	if output, err := python.CombinedOutput(); err != nil {
+		t.Errorf("the sleep was not ended as a wait: %v\n%s", err, output)
 	}
 }

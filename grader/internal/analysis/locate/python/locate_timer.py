@@ -45,16 +45,25 @@ class ThreadTimer:
     def __init__(self) -> None:
         self.cpu_end = self.wall_end = NEVER
         self.waited = False
+        self.sleep = time.sleep
+        time.sleep = self.sleep_in_steps  # type: ignore[assignment]
         _thread.start_new_thread(self.watch, ())
+
+    def sleep_in_steps(self, seconds: float) -> None:
+        """Replaces time.sleep, which interrupt_main does not wake (python/cpython#74112)."""
+        end = time.monotonic() + seconds
+        self.sleep(min(seconds, POLL_SECONDS))  # a negative time is still an error
+        while time.monotonic() < end:
+            self.sleep(POLL_SECONDS)
 
     def watch(self) -> None:
         while True:
-            time.sleep(POLL_SECONDS)
+            self.sleep(POLL_SECONDS)
             waited = time.monotonic() > self.wall_end
             if waited or time.process_time() > self.cpu_end:
                 self.waited = waited
                 _thread.interrupt_main()
-                time.sleep(REPEAT_SECONDS - POLL_SECONDS)
+                self.sleep(REPEAT_SECONDS - POLL_SECONDS)
 
     def on_expiry(self, handler: Handler | None) -> None:
         signal.signal(signal.SIGINT, lambda *_: handler and handler(self.waited))
