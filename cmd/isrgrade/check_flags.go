@@ -41,6 +41,7 @@ func checkFlags() []cli.Flag {
 		),
 		flagsFor("The report",
 			&cli.StringFlag{Name: "format", Value: "text", Usage: "`FORMAT` of the report: " + strings.Join(formatNames(), ", ")},
+			toggle("json", "the same as --format json"),
 			&cli.StringFlag{Name: "output", Aliases: []string{"o"}, Usage: "write the report to `FILE` instead of standard output"},
 			siteFlag(),
 		),
@@ -62,7 +63,14 @@ func parseCheckFlags(ctx *cli.Context) (flags parsedCheckFlags, err error) {
 	if err := usage.CheckOutputFolder(ctx.String("output")); err != nil {
 		return flags, err
 	}
-	if flags.format, err = findFormat(ctx.String("format")); err != nil {
+	format := ctx.String("format")
+	if ctx.Bool("json") {
+		if ctx.IsSet("format") && format != "json" {
+			return flags, usage.Errorf("--json means --format json, but --format is %q; give only one of them", format)
+		}
+		format = "json"
+	}
+	if flags.format, err = findFormat(format); err != nil {
 		return flags, err
 	}
 	if flags.confine, err = runner.ParseLevel(ctx.String("confine")); err != nil {
