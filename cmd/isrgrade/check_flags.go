@@ -53,6 +53,7 @@ type parsedCheckFlags struct {
 	format     reportFormat
 	confine    runner.Level
 	locateTime time.Duration // from the environment; 0 for the default
+	locateWait time.Duration
 }
 
 // parseCheckFlags validates the flags that do not depend on the track.
@@ -79,7 +80,10 @@ func parseCheckFlags(ctx *cli.Context) (flags parsedCheckFlags, err error) {
 	if timeout := ctx.Duration("timeout"); timeout < config.MinTimeout {
 		return flags, usage.Errorf("--timeout is %v; give %v or more, as in --timeout 10s", timeout, config.MinTimeout)
 	}
-	flags.locateTime, err = config.LocateTime()
+	if flags.locateTime, err = config.LocateTime(); err != nil {
+		return flags, err
+	}
+	flags.locateWait, err = config.LocateWait()
 	return flags, err
 }
 

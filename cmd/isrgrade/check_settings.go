@@ -59,7 +59,8 @@ func (c *console) newCheckSettings(ctx *cli.Context, program toolchain.Submissio
 
 	s.warm = !ctx.Bool("fresh") && (s.asBatch || !flags.format.runsAll) // a local check confirms too little for a grade
 	s.grader.Suite, s.grader.Whole = s.cases.suite, s.cases.whole
-	s.grader.Locate, s.grader.LocateTime, s.grader.ShowFix = true, flags.locateTime, ctx.Bool("show-fix") // Locate: search for the faulty line
+	s.grader.Locate, s.grader.ShowFix = true, ctx.Bool("show-fix") // Locate: search for the faulty line
+	s.grader.LocateTime, s.grader.LocateWait = flags.locateTime, flags.locateWait
 	s.grader.AllowEdits = ctx.Bool("allow-edits")
 	// Do not try the other tracks: failing a few selected cases is no sign of a wrong --track.
 	if selectsCases(ctx) {

@@ -49,7 +49,7 @@ func testFirstFindings(t *testing.T, patterns ...string) {
 		files, _ := filepath.Glob("../../submissions/" + pattern)
 		for _, file := range slices.DeleteFunc(files, func(file string) bool { return strings.Contains(file, "/course/") }) {
 			needTools(t, file)
-			out := callInEnv(t, []string{"ISRGRADE_LOCATE_TIME=20s"}, "", "check", "--track", strings.Split(file, "/")[3], strings.TrimPrefix(file, "../../")).out
+			out := call(t, "check", "--track", strings.Split(file, "/")[3], strings.TrimPrefix(file, "../../")).out
 			body, summary, _ := strings.Cut(out, "\nSummary\n")
 			for _, match := range sourceLine.FindAllStringSubmatch(body, -1) {
 				if lines++; !strings.Contains(summary, ":"+match[1]) {

@@ -54,7 +54,7 @@ func runTests(m *testing.M) int {
 		return 1
 	}
 	// With the default, the lines that a test finds would depend on the load of the machine.
-	if err := os.Setenv(config.LocateTimeVariable, "5m"); err != nil {
+	if err := os.Setenv(config.LocateWaitVariable, "5m"); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		return 1
 	}

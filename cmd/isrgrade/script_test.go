@@ -31,7 +31,7 @@ func runScripts(t *testing.T, dir string) {
 			env.Setenv("PATH", filepath.Dir(binary)+string(os.PathListSeparator)+os.Getenv("PATH"))
 			env.Setenv("XDG_CACHE_HOME", filepath.Join(env.WorkDir, "cache"))
 			env.Setenv("NO_COLOR", "1")
-			env.Setenv(config.LocateTimeVariable, os.Getenv(config.LocateTimeVariable))
+			env.Setenv(config.LocateWaitVariable, os.Getenv(config.LocateWaitVariable))
 			env.Setenv("SUBMISSIONS", config.Absolute("../../submissions"))
 			env.Setenv("TESTDATA", config.Absolute("testdata"))
 			return nil

@@ -43,7 +43,8 @@ func (g Grader) locate(ctx context.Context, runners []runner.Runner, prepared to
 		g.Options.Tell("looking for the line") // report progress
 	}
 	defer debuglog.Phase(ctx, "locate")()
-	budget, cancel := context.WithTimeout(ctx, cmp.Or(g.LocateTime, locate.Budget))
+	wait := cmp.Or(g.LocateWait, locate.Backstop(g.LocateTime))
+	budget, cancel := context.WithTimeout(ctx, wait)
 	defer cancel()
 	go func() {
 		select {
@@ -52,27 +53,30 @@ func (g Grader) locate(ctx context.Context, runners []runner.Runner, prepared to
 		case <-budget.Done():
 		}
 	}()
-	found, outOfTime := g.findLines(budget, runners, prepared, result, other)
-	found.locations = bestLocations(found.locations, g.ShowFix)
+	search := g.findLines(budget, runners, prepared, result, other)
+	found := located{bestLocations(search.Locations, g.ShowFix), search.Divergence, search.Note}
+	if search.OutOfTime || budget.Err() != nil {
+		debuglog.Fallback(ctx, "locate", "out of time")
+	}
 	switch {
 	case ctx.Err() != nil:
 		found.note = "" // an interrupted search did not fail
 	case errors.Is(budget.Err(), context.Canceled):
 		found.note = "The search for the line was ended early, because the program has changed."
-	case outOfTime || budget.Err() != nil:
-		debuglog.Fallback(ctx, "locate", "out of time")
-		if !slices.ContainsFunc(found.locations, grader.Location.IsEdit) {
-			found.note = locate.OutOfTime(cmp.Or(g.LocateTime, locate.Budget))
-		}
+	case slices.ContainsFunc(found.locations, grader.Location.IsEdit):
+	case search.OutOfTime || budget.Err() != nil:
+		found.note = locate.OutOfTime(wait)
+	case search.OutOfCPU && (g.LocateTime != 0 || !namesFault(result)): // the short budget is for reports that need no line
+		found.note = locate.OutOfCPU(g.editBudget(result))
 	}
 	return found, ctx.Err()
 }
 
 // findLines returns the lines of a crash, of the compiler's warnings and of edits.
-func (g Grader) findLines(ctx context.Context, runners []runner.Runner, prepared toolchain.Prepared, result grader.Result, other otherExercise) (_ located, outOfTime bool) {
+func (g Grader) findLines(ctx context.Context, runners []runner.Runner, prepared toolchain.Prepared, result grader.Result, other otherExercise) locate.Findings {
 	result.Locations = g.crashLocations(ctx, runners[0], prepared, result)
 	if other != "" {
-		return located{locations: result.Locations}, false
+		return locate.Findings{Locations: result.Locations}
 	}
 	result.Locations = append(result.Locations, g.warningLocations(ctx, runners[0], prepared, result)...)
 	found := g.editLocations(ctx, runners, prepared, result)
@@ -82,7 +86,8 @@ func (g Grader) findLines(ctx context.Context, runners []runner.Runner, prepared
 		isOnLineBefore := func(edit grader.Location) bool { return edit.File == location.File && edit.Line+1 == location.Line }
 		return location.Evidence == grader.EvidenceWarning && len(fixes) > 0 && !slices.ContainsFunc(fixes, isOnLineBefore)
 	})
-	return located{append(others, found.Locations...), found.Divergence, found.Note}, found.OutOfTime
+	found.Locations = append(others, found.Locations...)
+	return found
 }
 
 // namesFault reports whether the report names a mistake, a rule or a fault of input and output, so that the student has a lead without the line.

@@ -110,7 +110,7 @@ func gradeAndLocate(t *testing.T, tool, name, source string) grader.Result {
 	if err != nil {
 		t.Fatal(err)
 	}
-	g := Grader{Suite: suite, Options: grader.Options{Limits: runner.DefaultLimits()}, Locate: true, LocateTime: unfinishedSearchTime}
+	g := Grader{Suite: suite, Options: grader.Options{Limits: runner.DefaultLimits()}, Locate: true}
 	result, err := g.Grade(t.Context(), []runner.Runner{r}, fileSubmission(t, name, source), name, nil)
 	if err != nil {
 		t.Fatal(err)

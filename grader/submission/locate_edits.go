@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"time"
 
 	"isrgrade/grader"
 	"isrgrade/grader/internal/analysis/locate"
@@ -81,11 +82,8 @@ func (g Grader) editGoal(ctx context.Context, result grader.Result) (locate.Goal
 	}
 	examples, traces := g.faultExamples(result)
 	goal := locate.Goal{
-		Suite: suite, Limits: g.Options.Limits, Strict: g.Options.Strict, AllowEdits: g.AllowEdits,
+		Suite: suite, Limits: g.Options.Limits, Strict: g.Options.Strict, AllowEdits: g.AllowEdits, CPU: g.editBudget(result),
 		Cases: append(traces, visible...), Stages: stagesInProgress(result, g.Suite.Len() < suite.Len()),
-	}
-	if g.LocateTime == 0 && namesFault(result) {
-		goal.CPU = locate.ShortBudget
 	}
 	for i, c := range goal.Cases {
 		passed := func(other grader.CaseResult) bool {
@@ -104,6 +102,14 @@ func (g Grader) editGoal(ctx context.Context, result grader.Result) (locate.Goal
 		}
 	}
 	return goal, true
+}
+
+// editBudget returns the CPU time for trying edits.
+func (g Grader) editBudget(result grader.Result) time.Duration {
+	if g.LocateTime == 0 && namesFault(result) {
+		return locate.ShortBudget
+	}
+	return cmp.Or(g.LocateTime, locate.Budget)
 }
 
 // maxTargets is how many findings the search aims at. Each costs a further run of every edit.

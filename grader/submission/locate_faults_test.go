@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"isrgrade/grader"
 	"isrgrade/internal/tier"
@@ -56,8 +55,7 @@ func withTraces(step *grader.Step, traces ...string) func(*Grader, *grader.Resul
 func TestIntegrationEachEditOfAPairBelongsToItsOwnFault(t *testing.T) {
 	tier.Integration(t)
 	source := withMistake(t, "> lag_max", ">= lag_max", "offset >= hw", "offset > hw")
-	result := locateAtLevel(t, runner.LevelAuto, "course", fileSubmission(t, "leader.py", source), "", withTraces(nil, lagsExactly, joinsAtHW),
-		func(g *Grader, _ *grader.Result) { g.LocateTime = time.Minute }) // the search ends when it has found the pair
+	result := locateAtLevel(t, runner.LevelAuto, "course", fileSubmission(t, "leader.py", source), "", withTraces(nil, lagsExactly, joinsAtHW))
 	want := map[int]string{lineOf(t, source, ">= lag_max"): lagsExactly, lineOf(t, source, "offset > hw"): joinsAtHW}
 	edits := editsOf(result)
 	if len(edits) != 2 || slices.ContainsFunc(edits, func(l grader.Location) bool { return l.Fault != want[l.Line] }) {

@@ -1,7 +1,6 @@
 package submission
 
 import (
-	"context"
 	"fmt"
 	"os"
 	"os/exec"
@@ -70,9 +69,7 @@ func locateAtLevel(t *testing.T, level runner.Level, dialectName string, submiss
 	for _, change := range adjust {
 		change(&g, &result)
 	}
-	ctx, cancel := context.WithTimeout(debuglog.NewContext(t.Context(), t.Output()), ampleTime)
-	defer cancel()
-	g.addEdits(ctx, r, prepared, &result)
+	g.addEdits(debuglog.NewContext(t.Context(), t.Output()), r, prepared, &result)
 	return result
 }
 

@@ -79,9 +79,9 @@ func (blockingRunner) Run(ctx context.Context, _ runner.Spec, _ []byte, _ runner
 	return runner.Outcome{}, ctx.Err()
 }
 
-func TestTheSearchEndsWithItsBudgetAndSaysSo(t *testing.T) {
+func TestTheSearchEndsWhenTheUserHasWaitedAndSaysSo(t *testing.T) {
 	g, _ := newGrader(t)
-	g.LocateTime = time.Millisecond
+	g.LocateWait = time.Millisecond
 	for _, language := range []string{"Python", "Go"} {
 		crashed := grader.CaseResult{Verdict: grader.RunTimeError, Evidence: &grader.Evidence{Trace: []string{"input"}}}
 		result := grader.Result{Track: "isr", Verdict: grader.RunTimeError, Cases: []grader.CaseResult{crashed}}
@@ -113,10 +113,10 @@ func TestANamedFaultLimitsTheCPUTimeOfTheSearchAndNotItsWallTime(t *testing.T) {
 	prepared := toolchain.Prepared{Folder: t.TempDir(), Language: "Python", Launch: driver.Launch{Interpreter: "/python", Main: "main.py"}}
 	for _, g.LocateTime = range []time.Duration{0, time.Hour} {
 		result := grader.Result{Track: "isr", Cases: []grader.CaseResult{{Verdict: grader.WrongAnswer}}, Mistakes: []grader.Claim{{ID: "never-shrinks"}}}
-		r := &deadlineRunner{}
+		r, began := &deadlineRunner{}, time.Now()
 		err := g.addLocations(t.Context(), []runner.Runner{r}, prepared, &result)
 		goal, _ := g.editGoal(t.Context(), result)
-		if err != nil || time.Until(r.deadline) <= 5*time.Second || !strings.Contains(result.SearchNote, "out of time") || (goal.CPU == 5*time.Second) != (g.LocateTime == 0) {
+		if err != nil || r.deadline.Sub(began) < 5*time.Minute || !strings.Contains(result.SearchNote, "out of time") || (goal.CPU == 5*time.Second) != (g.LocateTime == 0) {
 			t.Errorf("%v: the deadline is %v, the note %q, and the error %v", g.LocateTime, r.deadline, result.SearchNote, err)
 		}
 	}

@@ -45,9 +45,12 @@ type Grader struct {
 	// AllowEdits lets that search run edited copies of a program that may reach files, processes or the network, even
 	// without a sandbox. Set it only for the user's own program.
 	AllowEdits bool
-	// LocateTime limits the wall time of that search. Zero means 20 seconds, of which edits get five of CPU time if
+	// LocateTime is the CPU time, on each processor, in which that search tries edits. Zero means 20 seconds, or five if
 	// a mistake or a rule is named.
 	LocateTime time.Duration
+	// LocateWait limits the wall time of the search, for a user who is waiting. Zero sets only a distant backstop, so
+	// that the lines do not depend on the load of the machine.
+	LocateWait time.Duration
 	// EndSearch, if not nil, ends that search when it is closed. Close it when the program has changed.
 	EndSearch <-chan struct{}
 	// BeforeLocating, if not nil, receives the result before that search.

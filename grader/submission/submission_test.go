@@ -71,7 +71,7 @@ func newGrader(t *testing.T) (g Grader, builds string) {
 	}
 	builds = t.TempDir()
 	return Grader{
-		Suite: suite, Options: grader.Options{Limits: runner.DefaultLimits()}, Seed: 7, Version: "1.2.3", LocateTime: ampleTime,
+		Suite: suite, Options: grader.Options{Limits: runner.DefaultLimits()}, Seed: 7, Version: "1.2.3",
 		Toolchain: toolchain.Options{Tools: toolchain.NewTools(writeTempFile(t, "gcc", "#!/bin/sh\necho 'gcc 99.1'\n")), BuildRoot: builds},
 	}, builds
 }

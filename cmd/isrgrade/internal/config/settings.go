@@ -1,6 +1,7 @@
 package config
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"os"
@@ -140,18 +141,34 @@ func (c *Config) weights() (map[string]int64, error) {
 	return weights, nil
 }
 
-// LocateTimeVariable is the environment variable that sets the wall time of the search for the faulty line.
-const LocateTimeVariable = "ISRGRADE_LOCATE_TIME"
+// The environment variables that limit the search for the faulty line.
+const (
+	LocateTimeVariable = "ISRGRADE_LOCATE_TIME" // its CPU time, and in check also its wall time
+	LocateWaitVariable = "ISRGRADE_LOCATE_WAIT" // its wall time in check, if the other variable is not set
+)
+
+const defaultLocateWait = 20 * time.Second
 
 // LocateTime returns the value of LocateTimeVariable, or 0 if it is not set.
-func LocateTime() (time.Duration, error) {
-	text := os.Getenv(LocateTimeVariable)
+func LocateTime() (time.Duration, error) { return durationIn(LocateTimeVariable) }
+
+// LocateWait returns the wall time for which check searches.
+func LocateWait() (time.Duration, error) {
+	if budget, err := LocateTime(); budget != 0 || err != nil {
+		return budget, err
+	}
+	wait, err := durationIn(LocateWaitVariable)
+	return cmp.Or(wait, defaultLocateWait), err
+}
+
+func durationIn(variable string) (time.Duration, error) {
+	text := os.Getenv(variable)
 	if text == "" {
 		return 0, nil
 	}
 	budget, err := time.ParseDuration(text)
 	if err != nil || budget <= 0 || budget > time.Hour {
-		return 0, usage.Errorf("%s is %q; give a positive time of at most 1h, such as 90s or 2m", LocateTimeVariable, text)
+		return 0, usage.Errorf("%s is %q; give a positive time of at most 1h, such as 90s or 2m", variable, text)
 	}
 	return budget, nil
 }

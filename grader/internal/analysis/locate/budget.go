@@ -10,19 +10,34 @@ import (
 )
 
 const (
-	// Budget is the default for the total wall time of locating the fault in one program.
+	// Budget is the default CPU time, on each processor, for trying edits.
 	Budget = 20 * time.Second
-	// ShortBudget is the default CPU time, on each processor, for trying edits if the report already names a fault.
+	// ShortBudget takes its place if the report already names a fault.
 	ShortBudget = 5 * time.Second
 
-	wayForward   = " If you wrote the program, use check --allow-edits."
+	wayForward = " If you wrote the program, use check --allow-edits."
+	// minProcessors is what a search with a single runner counts as, so that it gets as far in a class as on a laptop.
+	minProcessors = 2
+
 	tooLargeNote = "Small edits were not tried: the program is larger than 64 KiB."
 	failedNote   = "The search for the line failed. Run with --debug to see why."
 )
 
-// OutOfTime returns the note for the user when a search has used up the given time. It fits one line.
-func OutOfTime(budget time.Duration) string {
-	note := fmt.Sprintf("The search for the line ran out of time after %g s", budget.Seconds())
+// Backstop returns the wall time after which a search ends although it has CPU time left, for example because the
+// edited programs sleep.
+func Backstop(budget time.Duration) time.Duration { return 15 * max(budget, Budget) }
+
+// OutOfTime returns the note for the user when a search has ended after the given wall time. It fits one line.
+func OutOfTime(limit time.Duration) string {
+	return withAdvice(fmt.Sprintf("The search for the line ran out of time after %g s", limit.Seconds()), limit)
+}
+
+// OutOfCPU is like [OutOfTime] for a budget of CPU time.
+func OutOfCPU(budget time.Duration) string {
+	return withAdvice("The search for the line ran out of time on the CPU", budget)
+}
+
+func withAdvice(note string, budget time.Duration) string {
 	if budget >= time.Hour { // no more is allowed
 		return note + "."
 	}
@@ -41,10 +56,10 @@ func (r meteredRunner) Run(ctx context.Context, spec runner.Spec, input []byte, 
 	return outcome, err
 }
 
-// timeLeft returns the time until the deadline of ctx, or Budget if there is none.
+// timeLeft returns the time until the deadline of ctx, or the default backstop if there is none.
 func timeLeft(ctx context.Context) time.Duration {
 	if deadline, ok := ctx.Deadline(); ok {
 		return time.Until(deadline)
 	}
-	return Budget
+	return Backstop(Budget)
 }

@@ -71,7 +71,7 @@ func TestTheShortBudgetCountsCPUTimeAndEndsOnlyTheScreening(t *testing.T) {
 	if rejected, err := source.firstRejected(t.Context(), nil, exactRun, []int{0}, func(run) bool { return true }); rejected != noTrace || err != nil {
 		t.Errorf("a program that is already built could not be run: %d, %v", rejected, err)
 	}
-	if runs != 6 {
-		t.Errorf("five seconds ended after %d runs", runs)
+	if runs != 11 {
+		t.Errorf("five seconds on two processors ended after %d runs", runs)
 	}
 }

@@ -44,7 +44,8 @@ type Findings struct {
 	Locations  []grader.Location
 	Divergence *grader.Divergence // a wrong variable, or nil
 	Note       string             // why edits were not tried, for the report
-	OutOfTime  bool
+	// The search was ended by the deadline, or by its CPU time.
+	OutOfTime, OutOfCPU bool
 }
 
 // traces returns the cases and then the traces on which the rules are judged. The search refers to them by index.

@@ -37,7 +37,7 @@ type Python struct {
 	Goal
 }
 
-// Search returns what it finds before the deadline of ctx, or within Budget if there is none.
+// Search returns what it finds before the deadline of ctx, and within its CPU time.
 // It finds nothing unless the program is run as `python FILE` or `python -m MODULE`.
 func (p Python) Search(ctx context.Context, r runner.Runner) Findings {
 	defer debuglog.Phase(ctx, "search Python program")()

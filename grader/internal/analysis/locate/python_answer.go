@@ -41,7 +41,7 @@ type pythonLine struct {
 // no text of its own, because the program could forge it.
 func stopNote(code string) string {
 	switch code {
-	case "", "time":
+	case "", "time", "cpu":
 		return ""
 	case "size":
 		return tooLargeNote
@@ -63,7 +63,7 @@ func (p Python) readAnswer(text []byte) (Findings, error) {
 	if err := json.Unmarshal(text, &answer); err != nil {
 		return Findings{}, fmt.Errorf("read the driver's answer: %w", err)
 	}
-	found, state := Findings{Note: stopNote(answer.Stopped), OutOfTime: answer.Stopped == "time"}, answer.State
+	found, state := Findings{Note: stopNote(answer.Stopped), OutOfTime: answer.Stopped == "time", OutOfCPU: answer.Stopped == "cpu"}, answer.State
 	if state == nil {
 		return found, nil
 	}

@@ -67,7 +67,8 @@ func (t TextSearch) Search(ctx context.Context, runners []runner.Runner) Finding
 		found.Locations, err = (&search{Goal: t.Goal, source: source, files: source.files, maySuspect: true}).find(ctx)
 	}
 	debuglog.Log(ctx, "search for an edit", "builds", source.builds.Load(), "error", err)
-	if err != nil && !errors.Is(err, errOutOfCPU) && ctx.Err() == nil && found.Locations == nil {
+	found.OutOfCPU = errors.Is(err, errOutOfCPU)
+	if err != nil && !found.OutOfCPU && ctx.Err() == nil && found.Locations == nil {
 		found.Note = failedNote
 	}
 	return found

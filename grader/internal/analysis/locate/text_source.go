@@ -73,7 +73,7 @@ func (t *textSource) close() {
 func (t *textSource) hasQuickRuns() bool { return t.copies[0].Optimizes() }
 
 func (t *textSource) isOutOfCPU() bool {
-	return t.CPU > 0 && time.Duration(t.used.Load()) > t.CPU*time.Duration(len(t.runners))
+	return t.CPU > 0 && time.Duration(t.used.Load()) > t.CPU*time.Duration(max(len(t.runners), minProcessors))
 }
 
 // build builds the edited program in a copy, unless that was its latest build, and reports whether it compiles.

@@ -109,7 +109,7 @@ class Search:
                 reply = source.answer(question)
             except OutOfTime:
                 by_clock = time.monotonic() > source.runner.program.deadline
-                self.stop("time" if by_clock else "", "trying edits ran out of time")
+                self.stop("time" if by_clock else "cpu", "trying edits ran out of time")
                 reply = {"out_of_time": True}
             question = grader.reply(reply)
         return question
