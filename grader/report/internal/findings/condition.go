@@ -8,12 +8,13 @@ import (
 	"isrgrade/grader/result"
 )
 
-// withCondition reports the condition under which the program fails, such as "a broker id is large". The condition
-// becomes the title of the finding for the unexplained failures, or else of a new finding. Under a crash, which is a
-// better lead, it is a sentence.
+// withCondition reports the condition under which the program fails, such as "a broker id is large". The condition becomes
+// the title of the finding for the unexplained failures, or else of a new finding. If the program crashes, the crash is the
+// better lead, and the condition is added to it as a sentence.
 func (b builder) withCondition(all []Finding) []Finding {
 	c := b.FailsWhen
-	if c == nil || c.Besides && len(b.BrokenRules()) > 0 { // the student could not tell which failures it leaves aside
+	// Beside a broken rule, the student could not tell which failures the condition leaves out.
+	if c == nil || c.Besides && len(b.BrokenRules()) > 0 {
 		return all
 	}
 	at := indexOf(all, result.FaultUnexplained)
@@ -29,7 +30,8 @@ func (b builder) withCondition(all []Finding) []Finding {
 	if b.detailed {
 		finding.Text = append(finding.Text, fmt.Sprintf("It failed %d of %d such traces, and none of %d others.", c.Failed, c.Of, c.Others))
 	}
-	if c.Besides { // the program has other faults too
+	// If the program has other faults too, the condition covers only some failures.
+	if c.Besides {
 		finding.Title, finding.short = "apart from its other faults, "+finding.Title, "what goes wrong when "+c.Text
 		return all
 	}
@@ -37,8 +39,8 @@ func (b builder) withCondition(all []Finding) []Finding {
 }
 
 // ledByCondition moves a condition that covers every failure before the other findings, except for those that keep the
-// program from being judged. It takes in the broken rules on one field of the reply. A rule on another field is judged
-// on its own, so it stays a finding: in the list it would read as a consequence of the first.
+// program from being judged. The broken rules on one field of the reply become a list under the condition. A rule on
+// another field stays a separate finding, because in the list it would read as a consequence of the first.
 func (b builder) ledByCondition(all []Finding, at int) []Finding {
 	condition, field := all[at], ""
 	all = slices.Delete(all, at, at+1)

@@ -15,18 +15,21 @@ type Example struct {
 	// Input is the whole input. A program may print a line because of a later command, so a part need not give
 	// the same output.
 	Input []string
-	// Wrong is the index in Input of the command with the wrong reply, or -1. Reasons holds, by such an index, the
-	// arithmetic of that command and of those before it that have no reply.
+	// Wrong is the index in Input of the command with the wrong reply, or -1. Reasons holds, by the same indices, the
+	// reference's reasoning for that command and for the earlier ones that have no reply.
 	Wrong   int
 	Reasons map[int][]string
 
-	Line             int // of the output, from 1; 0 if no line is to be compared
+	// Line is the number of the wrong output line, from 1. It is 0 if there is no line to compare.
+	Line             int
 	Expected, Actual string
 	Stderr           []string
-	Case             *result.CaseResult // nil for a small trace
+	// Case is the case that was run. It is nil if the example is a small trace.
+	Case *result.CaseResult
 }
 
-// exampleOfTrace returns nil if there is no trace, or if its wrong line is right in all the given fields.
+// exampleOfTrace converts a counterexample. It returns nil if there is none, or if its wrong line is right in all the given
+// fields.
 func exampleOfTrace(c *result.Counterexample, fields ...string) *Example {
 	if c == nil {
 		return nil
@@ -38,7 +41,8 @@ func exampleOfTrace(c *result.Counterexample, fields ...string) *Example {
 		return nil
 	}
 	replies := 0
-	var answered []int // the commands before the wrong one that have a reply
+	// answered collects the commands before the wrong one that have a reply.
+	var answered []int
 	for line := range strings.Lines(c.Trace) {
 		switch {
 		case strings.HasPrefix(line, ">"):
@@ -51,7 +55,7 @@ func exampleOfTrace(c *result.Counterexample, fields ...string) *Example {
 			e.Input = append(e.Input, strings.TrimSuffix(line, "\n"))
 		}
 	}
-	// After an earlier wrong reply, the arithmetic of a right program is not that of this one.
+	// After an earlier wrong reply, the reference's reasoning would not match this program's state.
 	if before := c.Line - 1; e.Wrong >= 0 && before <= len(c.Actual) && slices.EqualFunc(c.Expected[:before], c.Actual[:before], haveSameValues) {
 		e.setReasons(c.Reasoning, len(e.Input)-1)
 		maps.DeleteFunc(e.Reasons, func(i int, _ []string) bool { return i != e.Wrong && slices.Contains(answered, i) })
@@ -70,7 +74,8 @@ func ExampleOfCase(c *result.CaseResult) *Example {
 	}
 	evidence := c.Evidence
 	e := &Example{Input: slices.Concat(evidence.Trace, evidence.Rest), Wrong: -1, Stderr: evidence.Stderr, Case: c}
-	if c.Verdict == result.RunTimeError { // replies may have been lost in a buffer
+	// A crash may have lost replies that were still in a buffer, so no line is compared.
+	if c.Verdict == result.RunTimeError {
 		return e
 	}
 	e.Line, e.Expected, e.Actual = c.Line, c.Expected, c.Actual

@@ -19,7 +19,8 @@ func buildFailure(build result.Build) Finding {
 	finding.Title = finding.short + ", so no case could be run"
 	finding.Outputs = []Output{{build.Command, wording.Lines(build.Output)}}
 	for _, frame := range slices.Concat(sourceline.PythonStack(build.Output), sourceline.Mentions(build.Output)) {
-		if frame.Line > 0 && !path.IsAbs(frame.File) { // an absolute path is that of a library
+		// A file with an absolute path belongs to a library, and not to the student.
+		if frame.Line > 0 && !path.IsAbs(frame.File) {
 			finding.Places = []string{wording.SuspectedTitle + ": " + path.Clean(frame.File) + ":" + strconv.Itoa(frame.Line)}
 			break
 		}
@@ -56,7 +57,8 @@ func (b builder) hasIOError() bool {
 	return b.IOError != nil && (b.QuotedError == nil || b.QuotedError.Hint != b.IOError.Hint || b.abnormalCase() == nil)
 }
 
-// isSaidByRule reports whether a hint only repeats a broken rule, whose trace is shorter. The two overlap in one point.
+// isSaidByRule reports whether a hint only repeats a broken rule, whose trace is shorter. That happens only when a broker
+// is listed twice.
 func (b builder) isSaidByRule(hint string) bool {
 	isMembers := func(rule result.Rule) bool { return rule.ID == "members" }
 	return strings.HasSuffix(hint, result.RepeatsBroker) && slices.ContainsFunc(b.BrokenRules(), isMembers)

@@ -12,26 +12,36 @@ import (
 	"isrgrade/grader/result"
 )
 
-// Finding is one fault. A format prints its heading, and then the fields from Lines to Items in this order.
+// Finding describes one fault. A format prints its heading, and then the fields from Lines to Items in this order.
 type Finding struct {
-	Title  string // what the program does, as far as it was seen
-	Name   string // the id of a named mistake, or of a broken rule
-	Likely bool   // the name is not certain
-	Alarm  bool   // a failure of the build or the grader, or flaky output; a format should highlight it
+	// Title says what the program was seen to do.
+	Title string
+	// Name is the id of a named mistake or of a broken rule.
+	Name string
+	// Likely is set if the diagnosis is not certain of the name.
+	Likely bool
+	// Alarm is set for a failed build, a failure of the grader and flaky output, which a format should highlight.
+	Alarm bool
 
 	Lines   []wording.LocationNote
 	Outputs []Output
 	Example *Example
-	Text    []string // paragraphs: the rule or the hint
-	Items   []string // a list below the paragraphs
+	// Text holds paragraphs, such as the rule or the hint.
+	Text []string
+	// Items is a list that follows the paragraphs.
+	Items []string
 
-	// Places names the files and lines, for where there is no room for Lines.
+	// Places names the files and lines, for a format that has no room for Lines.
 	Places []string
 
-	short  string   // takes the place of Title in the summary, if it is set
-	isNext bool     // it is a stage to write, and no fault to fix
-	keys   []string // the faults whose lines belong to it; see [result.Location.Fault]
-	stage  string   // the id of the stage that it is about, or ""
+	// short replaces Title in the summary, if it is set.
+	short string
+	// isNext is set if the finding is a stage to write, and not a fault to fix.
+	isNext bool
+	// keys identifies the faults whose source lines belong to the finding; see [result.Location.Fault].
+	keys []string
+	// stage is the id of the stage that the finding is about, or "".
+	stage string
 }
 
 // Heading returns the title, followed by the name.
@@ -60,7 +70,7 @@ type Output struct {
 	Lines []string
 }
 
-// Report is all that there is to say about a result.
+// Report holds the findings of a result, and the remarks that follow them.
 type Report struct {
 	Findings []Finding
 	Remarks  []string
@@ -90,14 +100,16 @@ type builder struct {
 	detailed bool
 }
 
-// withoutLaterStages removes what lies beyond the stage that is to be written next, or in which the program crashes.
+// withoutLaterStages removes the findings of the stages after the one that is to be written next, or after the one in which
+// the program crashes.
 func (b builder) withoutLaterStages(all []Finding) []Finding {
 	at := indexOf(all, result.FaultStep, result.FaultCrash)
 	if at < 0 || all[at].stage == "" {
 		return all
 	}
 	last := all[at].stage
-	return slices.DeleteFunc(all, func(f Finding) bool { return f.stage > last && !b.hasEdit(f.keys...) }) // an id begins with its number
+	// The id of a stage begins with its number, so ids can be compared as strings.
+	return slices.DeleteFunc(all, func(f Finding) bool { return f.stage > last && !b.hasEdit(f.keys...) })
 }
 
 // reported returns the findings that analyses have described in their own words.

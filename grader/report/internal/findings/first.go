@@ -17,7 +17,8 @@ func FirstFindingOf(r result.Result) result.FirstFinding {
 	first := all[0]
 	saved := result.FirstFinding{Heading: first.Heading(), Input: strings.Join(first.Example.Input, "\n") + "\n", Crashed: first.is(result.FaultCrash)}
 	for _, rule := range r.BrokenRules() {
-		if slices.Index(first.keys, rule.Key()) == 0 && rule.Counterexample != nil { // only this trace can be judged
+		// A later check can judge the rule only on the full trace, which has a reply after each command.
+		if slices.Index(first.keys, rule.Key()) == 0 && rule.Counterexample != nil {
 			saved.Input, saved.Rule = rule.Counterexample.Trace, rule.ID
 		}
 	}

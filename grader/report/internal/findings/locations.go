@@ -19,8 +19,9 @@ func (b builder) completeFix() []result.Location {
 	return slices.DeleteFunc(slices.Clone(b.Locations), func(l result.Location) bool { return !l.FixesAll() })
 }
 
-// oneForEachEdit keeps as many findings as it takes edits to make every case pass, since the others are symptoms. That
-// says nothing about a hidden case, on which no edit is tried, nor about debug prints, which the search ignores.
+// oneForEachEdit keeps as many findings as it takes edits to make every case pass, since the other findings are then
+// symptoms. It keeps all findings if a hidden case fails, because edits are not tried on hidden cases. It also keeps debug
+// prints, which the search ignores.
 func (b builder) oneForEachEdit(all []Finding) []Finding {
 	edits := b.completeFix()
 	if len(edits) == 0 || b.FailedHiddenCase() {
@@ -45,8 +46,8 @@ func (b builder) oneForEachEdit(all []Finding) []Finding {
 	return faults
 }
 
-// withLines adds each source line to the finding that it belongs to, and puts first the one whose edit makes every case
-// pass. A line that belongs to no finding goes to the first.
+// withLines adds each source line to the finding that it belongs to. If one edit makes every case pass, its finding moves
+// to the front. A line that belongs to no finding is added to the first one.
 func (b builder) withLines(all []Finding) []Finding {
 	if len(all) == 0 {
 		return nil
@@ -58,7 +59,8 @@ func (b builder) withLines(all []Finding) []Finding {
 	locations := make([][]result.Location, len(all))
 	for _, l := range wording.ShownLocations(b.Result) {
 		at := indexOf(all, l.Fault)
-		if at >= 0 || b.Step == nil || l.Fault != result.FaultCrash { // an unfinished program may crash in later stages
+		// An unfinished program may crash in a later stage, and that line is left out.
+		if at >= 0 || b.Step == nil || l.Fault != result.FaultCrash {
 			locations[max(at, 0)] = append(locations[max(at, 0)], l)
 		}
 	}
@@ -86,7 +88,8 @@ func (b builder) addLines(finding *Finding, locations []result.Location, isFirst
 	if len(locations) == 0 {
 		return
 	}
-	places := map[bool][]string{} // by whether they are confirmed
+	// The confirmed places and the suspected ones are listed separately.
+	places := map[bool][]string{}
 	for _, l := range locations {
 		// Of the faults that a finding lists, its example shows only the first.
 		isShown := finding.is(l.Fault) && (len(finding.Items) == 0 || finding.keys[0] == l.Fault)

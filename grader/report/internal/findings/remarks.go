@@ -16,7 +16,8 @@ func (b builder) remarks() (all []string) {
 	if !strings.Contains(strings.Join(b.Notes, "\n"), b.Chosen) {
 		all = append(all, "There are several programs: "+b.Chosen+".")
 	}
-	if b.Verdict != result.JudgeError { // the score is valid
+	// If the grader failed only after scoring, its error is a remark and not a finding.
+	if b.Verdict != result.JudgeError {
 		all = append(all, labeled(graderFailed+": ", b.Error))
 	}
 	if b.detailed {
@@ -75,7 +76,8 @@ func (b builder) heldRulesNote() string {
 // laterStagesNote lists the stages that the student has not begun, apart from the one to write next.
 func (b builder) laterStagesNote() string {
 	later := slices.DeleteFunc(slices.Clone(b.NotBegun), func(id string) bool { return b.Step != nil && id == b.Step.Stage })
-	if len(later) == 0 || len(later) == 1 && b.Step == nil { // its missing rule is a finding
+	// A single missing stage needs no note, because its missing rule is already a finding.
+	if len(later) == 0 || len(later) == 1 && b.Step == nil {
 		return ""
 	}
 	return "For later: " + strings.Join(later, ", ") + " missing or not working yet."

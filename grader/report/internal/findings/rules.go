@@ -9,9 +9,9 @@ import (
 	"isrgrade/grader/result"
 )
 
-// wrongRules returns the named and the described faults and the broken rules, each fault once. If the faults reproduce
-// all of the output, they take the place of the rules that they break. Otherwise their names are guesses, and the
-// first rule that a mistake breaks takes its place.
+// wrongRules returns the named mistakes, the described behaviors and the broken rules, and lists each fault only once. If
+// the mistakes and behaviors reproduce all of the output, they replace the rules that they break. Otherwise the names of
+// the mistakes are guesses, and each mistake is replaced by the first rule that it breaks.
 func (b builder) wrongRules() []Finding {
 	var causes, rules []Finding
 	claims, _ := b.splitClaims()
@@ -92,7 +92,8 @@ func (b builder) behaviors() (all []Finding) {
 		key := result.BehaviorKey(i)
 		finding := Finding{Title: "your program behaves as if " + behavior.Does, keys: []string{key}}
 		finding.Example, finding.Text = b.trace(key), []string{behavior.Should}
-		if len(behavior.Causes) > 0 && (b.detailed || !slices.ContainsFunc(b.Locations, wording.IsConfirmed)) { // a confirmed line outweighs them
+		// Other possible causes are not worth listing once a source line is confirmed.
+		if len(behavior.Causes) > 0 && (b.detailed || !slices.ContainsFunc(b.Locations, wording.IsConfirmed)) {
 			finding.Text = append(finding.Text, wording.OtherCausesIntro)
 			for _, cause := range behavior.Causes {
 				finding.Items = append(finding.Items, cause.Does)
@@ -130,10 +131,12 @@ func (b builder) withUnexplained(others []Finding) []Finding {
 		finding.Example = ExampleOfCase(b.failedCase(isExample))
 	}
 	switch {
-	case !hasNamed && b.hasIOError() && len(others) > 0: // it lacks only an example
+	// The I/O error explains the failures, and lacks only an example.
+	case !hasNamed && b.hasIOError() && len(others) > 0:
 		others[0].Example, others[0].keys = finding.Example, append(finding.keys, others[0].keys...)
 		return others
-	case b.Remaining != nil && !strings.Contains(b.Remaining.Field, " "): // a phrase, such as "the kind of reply", is no field
+	// A phrase with spaces, such as "the kind of reply", does not name a field.
+	case b.Remaining != nil && !strings.Contains(b.Remaining.Field, " "):
 		finding.Title = "the program prints a wrong " + b.Remaining.Field
 	case finding.Example == nil && b.Remaining == nil:
 		return others

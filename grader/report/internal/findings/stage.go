@@ -18,7 +18,8 @@ func (b builder) nextStage() []Finding {
 	case isWritten && claim != nil:
 		finding = b.mistake(*claim)
 	case isWritten:
-		finding = Finding{Title: "a fault in stage " + b.Step.Stage} // the stage's title would read as the fault
+		// The stage's title is left out, because it would read like a description of the fault.
+		finding = Finding{Title: "a fault in stage " + b.Step.Stage}
 	case claim != nil:
 		finding.short = b.Step.Stage + "; " + summaryName(b.mistake(*claim))
 	}
@@ -52,9 +53,9 @@ func (b builder) claimOfStep() *result.Claim {
 	return nil
 }
 
-// withoutBegunStep lets a fault take the place of the next stage if that stage is written: an edit makes its cases pass,
-// or it fails by a named mistake. In the second case the stage stays if later ones crash, since the crash would
-// otherwise come first.
+// withoutBegunStep replaces the next stage by a fault if the student has already written that stage. That is so if an edit
+// makes its cases pass, or if they fail because of a named mistake. In the second case the stage is kept if later stages
+// crash, since the crash would otherwise come first.
 func (b builder) withoutBegunStep() builder {
 	if b.Step == nil {
 		return b

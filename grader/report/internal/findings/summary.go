@@ -11,10 +11,14 @@ import (
 
 // Summary tells a student what to do next.
 type Summary struct {
-	Next   string   // what to fix first, or that nothing is left to fix
-	Places []string // the lines of that finding, or else of a later one, as sentences
-	Risks  []string // reasons why the course "Build Kafka" may reject the program
-	Done   bool     // every case passed, and there is no risk in submitting the program
+	// Next says what to fix first, or that nothing is left to fix.
+	Next string
+	// Places names the source lines of that finding, or else those of a later one.
+	Places []string
+	// Risks lists the reasons why the course "Build Kafka" may reject the program.
+	Risks []string
+	// Done is set if every case passed and there is no risk in submitting the program.
+	Done bool
 }
 
 // Summarize returns the summary of a result and its findings. The argument praise is added for a program
@@ -23,7 +27,8 @@ func Summarize(r result.Result, all []Finding, praise string) Summary {
 	var s Summary
 	for _, risk := range r.Risks {
 		if risk.ID == result.RiskCourseTest && r.Score < r.MaxScore {
-			continue // the program fails ordinary cases too, so this tells the student nothing new
+			// The program fails ordinary cases too, so this risk would tell the student nothing new.
+			continue
 		}
 		s.Risks = append(s.Risks, "Risk: "+risk.Text)
 	}
