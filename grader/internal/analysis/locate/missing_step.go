@@ -30,7 +30,7 @@ func (s *search) fixingEdits(ctx context.Context, round int, base []edit, target
 // hidesMissingStep reports whether an edit removes the finding of a missing step from outside the code of that command.
 func (s *search) hidesMissingStep(ctx context.Context, e edit) (bool, error) {
 	for _, target := range s.Targets {
-		for _, command := range []string{"append", "fetch"} { // STATUS prints at once, so no later command can make up for it
+		for _, command := range []string{"append", "fetch"} { // no later command can make up for one that replies
 			if !target.Topic.matches("-not-on-"+command+"$") || s.files.isInBlock(e, command) {
 				continue
 			}
