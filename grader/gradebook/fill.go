@@ -11,7 +11,6 @@ import (
 	"isrgrade/grader/internal/admin/platform"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
-	"isrgrade/grader/table"
 )
 
 // parsePoints parses a number with a decimal point or comma.
@@ -375,27 +374,3 @@ func (f *filler) whyNoZero(at int, student classlist.Student) string {
 
 // needsGrading is what Canvas puts into the cell of a submission without a grade.
 const needsGrading = "Needs Grading"
-
-func isBlank(cell string) bool { return cell == "" || cell == "-" }
-
-func (f *filler) hasGrade(row table.Row) bool {
-	_, isNumber := parsePoints(row.Text(f.column))
-	return isNumber
-}
-
-// hasPoints reports whether a row already has the given points. It compares numbers, so "7.5" equals
-// "7,50".
-func (f *filler) hasPoints(row table.Row, points string) bool {
-	before, isNumber := parsePoints(row.Text(f.column))
-	after, _ := parsePoints(points)
-	return isNumber && before == after
-}
-
-// csvCell returns points as a CSV cell. It quotes a number with a decimal comma, because the comma may
-// also be the cell separator.
-func csvCell(points string) string {
-	if strings.Contains(points, ",") {
-		return `"` + points + `"`
-	}
-	return points
-}

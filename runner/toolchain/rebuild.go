@@ -57,20 +57,28 @@ func (p *preparer) rebuild(ctx context.Context, submission Submission, failed Co
 			failed = mixed
 		}
 	}
+	if compiled, ok := buildWithFewerSources(try, filepath.Join(submission.Path, program.Name)); ok {
+		return compiled
+	}
+	return failed
+}
+
+// buildWithFewerSources leaves out the sources that the compiler rejects, and reports whether a build then succeeds.
+func buildWithFewerSources(try func(programs.SourceChoice) Compiled, main string) (Compiled, bool) {
 	const maxRebuilds = 4
 	var choose programs.SourceChoice
 	for round := 1; round <= maxRebuilds; round++ {
 		choose.Alone = round == maxRebuilds
 		compiled := try(choose)
 		if compiled.err == nil {
-			return compiled
+			return compiled, true
 		}
 		problem := build.Rejection(compiled.err)
 		if problem == nil || len(compiled.inputs.sources) == 1 {
 			break
 		}
 		blamed := build.Blamed(problem, compiled.inputs.sources[1:])
-		if build.IsInMainOrItsModule(problem, blamed, filepath.Join(submission.Path, program.Name)) {
+		if build.IsInMainOrItsModule(problem, blamed, main) {
 			break
 		}
 		if len(blamed) == 0 {
@@ -80,7 +88,7 @@ func (p *preparer) rebuild(ctx context.Context, submission Submission, failed Co
 			choose.Rejected = append(choose.Rejected, path.Join(compiled.inputs.folder, name))
 		}
 	}
-	return failed
+	return Compiled{}, false
 }
 
 // buildInputs is what a compiler was given.

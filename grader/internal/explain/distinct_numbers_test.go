@@ -25,6 +25,9 @@ func confusion(trace *cases.Trace) string {
 	if slices.ContainsFunc(offsets, func(offset int64) bool { return offset > 0 && slices.Contains(times, offset) }) {
 		return "an offset is also a time"
 	}
+	if slices.Min(trace.Config.Brokers) < 2 {
+		return "an id reads like a count"
+	}
 	return ""
 }
 

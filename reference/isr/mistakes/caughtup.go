@@ -83,7 +83,7 @@ func secondBranchStrict() Mistake {
 		Shows: "LAG_MAX 500. Broker 6 fetches at t=200 while the leader has 10, and asks for offset 10 at " +
 			"t=400, after one more APPEND. At t=650 a right program prints ISR=5,6; this one prints " +
 			"ISR=5.",
-		Hint:     "At its previous fetch the leader had 10 records. Is offset 10 enough?",
+		Hint:     "An equal offset is enough. Does your comparison accept it?",
 		Replaces: "CaughtUp",
 		Apply: func(r *isr.Rules) {
 			r.CaughtUp = withSecondBranch(func(_ *isr.State, f *isr.Replica, offset int64) bool {

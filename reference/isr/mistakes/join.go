@@ -78,7 +78,7 @@ func rejoinAboveHW() Mistake {
 			`rejoins.`,
 		Shows: "LAG_MAX 500. Broker 6 is out since t=550, HW=4. It asks for offset 4 at t=600. At t=601 a " +
 			"right program prints ISR=5,6; this one prints ISR=5.",
-		Hint:     "The HW is 4, and a follower fetches at offset 4. May it rejoin?",
+		Hint:     "An offset equal to the HW is enough. Does your comparison accept it?",
 		Replaces: "Joins",
 		Apply: func(r *isr.Rules) {
 			r.Joins = func(c *isr.Config, s *isr.State, follower int, t int64) bool {

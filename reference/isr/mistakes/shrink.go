@@ -55,7 +55,7 @@ func shrinkAtLimit() Mistake {
 
 func equalityToStay() Mistake {
 	return Mistake{
-		ID: "equality-to-stay", Title: "the program removes any follower below the leader's LEO",
+		ID: "equality-to-stay", Title: "the program decides by a follower's LEO whether it leaves",
 		Topic: ShrinkRule, Stage: "3-shrink", Lesson: true,
 		Does: "The program removes, at each check, a follower that lacks even one of the leader's records, " +
 			"however recently it was caught up.",

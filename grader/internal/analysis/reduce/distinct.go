@@ -17,12 +17,13 @@ const (
 	timeStep      = 10  // the pause between commands that had the same time
 	timeUnit      = 100 // what one millisecond of a shrunk trace becomes
 	maxShrunkLog  = 5   // with a larger offset or count, offsets are not scaled
-	offsetUnit    = 4   // what one record becomes; its multiples avoid the usual broker ids, 1 to 3 and 5 to 7
+	offsetUnit    = 4   // what one record becomes; its multiples avoid the ids of up to three brokers
+	firstID       = 5   // of the brokers
 )
 
 // WithDistinctNumbers returns a trace with the same commands, in which times and offsets differ from each other as far
 // as the fault allows. The reference makes the same decisions on it, and each mutant has the same wrong fields.
-// The function confirm has the last word on a change, and may run the program: it is called seven times at most, and
+// The function confirm has the last word on a change, and may run the program: it is called eight times at most, and
 // usually twice. The result is the last trace that it accepted, or else the given one.
 func WithDistinctNumbers(exercise *gen.Exercise, trace *cases.Trace, mutants []reference.Simulator, confirm func(*cases.Trace) bool) *cases.Trace {
 	if len(trace.Steps) == 0 || len(trace.Steps) > maxRenumbered {
@@ -45,6 +46,7 @@ func WithDistinctNumbers(exercise *gen.Exercise, trace *cases.Trace, mutants []r
 			tried = append(tried, string(candidate.Input()))
 		}
 	}
+	keepFirst(withLessonIDs(trace))
 	keepFirst(withDistinctTimes(trace)...)
 	scaled := withOffsetsScaled(trace)
 	if !isEquivalent(scaled) {
@@ -52,6 +54,19 @@ func WithDistinctNumbers(exercise *gen.Exercise, trace *cases.Trace, mutants []r
 	}
 	keepFirst(withFewerRepeats(scaled, isEquivalent), scaled)
 	return trace
+}
+
+// withLessonIDs numbers the brokers from firstID on, and keeps their order. An id of 0 or 1 reads like an offset or a count.
+func withLessonIDs(trace *cases.Trace) *cases.Trace {
+	config, sorted := trace.Config, slices.Sorted(slices.Values(trace.Config.Brokers))
+	if len(sorted) == 0 || sorted[0] >= firstID {
+		return nil
+	}
+	config.Brokers = slices.Clone(config.Brokers)
+	for i, id := range config.Brokers {
+		config.Brokers[i] = firstID + int64(slices.Index(sorted, id))
+	}
+	return repairTrace(trace.Model, config, trace.Commands())
 }
 
 // withDistinctTimes returns versions of a trace with larger times, the most readable first. Some may be nil.
