@@ -59,7 +59,7 @@ type (
 	Risk = result.Risk
 	// RosterGaps lists the mismatches between a class's submissions and its roster.
 	RosterGaps = result.RosterGaps
-	// Rule says whether a program keeps one rule of the exercise, judged from the state that the program itself printed.
+	// Rule says whether a program follows one rule of the exercise, according to the state that it printed.
 	Rule = result.Rule
 	// Show is how much a report reveals about hidden cases.
 	Show = result.Show

@@ -55,7 +55,7 @@ func GradeChanges(out io.Writer, filling gradebook.Filling, book class.Gradebook
 	writeAttention(out, report.NeedsAttention(book.Index(), unstored), cmp.Or(book.Folder(), unknownFolder))
 }
 
-// unknownFolder stands in a command for the output folder of a results file that was copied elsewhere.
+// unknownFolder is the placeholder in a printed command when a results file was copied away from its output folder.
 const unknownFolder = "OUTPUT_FOLDER"
 
 // inSheet separates the differences of the students who have a row from the others.
