@@ -10,7 +10,7 @@ import (
 	"isrgrade/reference/failover" // the track's rules
 )
 
-const maxFollowers = 4
+const maxFollowers = 9
 
 // script generates one random trace out of scenes, which are patterns of commands (see scenes.go).
 // It simulates the correct partition as it goes, so that a scene can choose commands that suit the
@@ -75,7 +75,8 @@ func (s *script) newConfig(first scene, followers int) failover.Config {
 	if first.needsMinISR1 {
 		config.MinISR = 1
 	}
-	ids := []int64{3, 5, 6, 7, 9} // arbitrary broker ids
+	// The ids are arbitrary. Shuffling more than five for a smaller partition would change the bytes of a seed.
+	ids := []int64{3, 5, 6, 7, 9, 0, 12, 21, 130, 1001}[:max(5, brokers)]
 	if s.OneIn(2) {
 		gen.Shuffle(s.rand, ids)
 	}

@@ -42,7 +42,7 @@ func TestImpossibleOptionsAreRefusedByName(t *testing.T) {
 	}{
 		{"a negative count", gen.Options{Count: -1}, "the number of traces"},
 		{"too many traces", gen.Options{Count: 10_001}, "the number of traces"},
-		{"a replica list has at most 7", gen.Options{Followers: maxFollowers + 1}, "the number of followers"},
+		{"a replica list has at most 10", gen.Options{Followers: maxFollowers + 1}, "the number of followers"},
 		{"a negative number of commands", gen.Options{Commands: -1}, "the number of commands"},
 		{"an unknown stage", gen.Options{Stage: "shrink"}, "the stage"},
 		{"a duplicate mistake", gen.Options{Mistakes: byID(t, "hw-decreases", "hw-decreases")}, "the list of mistakes"},

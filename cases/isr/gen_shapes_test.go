@@ -17,7 +17,7 @@ func TestCandidatesHaveEveryPromisedShape(t *testing.T) {
 		has  func(*typedCandidate) bool
 	}{
 		{"a leader alone in its replica list", func(c *typedCandidate) bool { return len(c.config.Replicas) == 1 }},
-		{"seven replicas", func(c *typedCandidate) bool { return len(c.config.Replicas) == maxFollowers+1 }},
+		{"seven replicas", func(c *typedCandidate) bool { return len(c.config.Replicas) == 7 }},
 		{"replicas in no order", func(c *typedCandidate) bool { return !slices.IsSorted(c.config.Replicas) }},
 		{"MIN_ISR 1", func(c *typedCandidate) bool { return c.config.MinISR == 1 }},
 		{"MIN_ISR of all", func(c *typedCandidate) bool { return c.config.MinISR == len(c.config.Replicas) }},

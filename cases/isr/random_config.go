@@ -28,7 +28,7 @@ func sizeSets() []sizeSet {
 	}
 }
 
-const maxFollowers, minBrokerID = 6, 0
+const maxFollowers, minBrokerID = 9, 0
 
 // The values from which a header is drawn. Repetition makes a value more likely.
 var (
@@ -40,7 +40,7 @@ var (
 // too, and is usually between one and three.
 func (s *script) newConfig(followers int) isr.Config {
 	if followers == 0 {
-		followers = gen.Pick(s.random, []int{0, 1, 1, 2, 2, 2, 2, 3, 3, 4, 5, maxFollowers})
+		followers = gen.Pick(s.random, []int{0, 1, 1, 2, 2, 2, 2, 3, 3, 4, 5, 6})
 	}
 	return isr.Config{
 		LagMax:   gen.Pick(s.random, lagMaxChoices),

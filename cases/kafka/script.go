@@ -8,7 +8,7 @@ import (
 	"isrgrade/reference/kafka" // the track's rules
 )
 
-const maxFollowers = 6
+const maxFollowers = 9
 
 // script generates one random trace out of scenes, which are patterns of commands (see scenes.go).
 // It simulates the correct leader as it goes, so that a scene can choose numbers relative to the

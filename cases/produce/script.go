@@ -9,7 +9,7 @@ import (
 
 // Limits of a generated trace.
 const (
-	maxFollowers = 4
+	maxFollowers = 9
 	maxCommands  = 60
 )
 
@@ -62,7 +62,7 @@ func stageHasTimeouts(stage string) bool {
 // too.
 func (s *script) newConfig(followers int) produce.Config {
 	if followers == 0 {
-		followers = gen.Pick(s.random, []int{1, 1, 1, 2, 2, 2, 3, 3, maxFollowers})
+		followers = gen.Pick(s.random, []int{1, 1, 1, 2, 2, 2, 3, 3, 4})
 	}
 	config := produce.Config{
 		LagMax: gen.Pick(s.random, []int64{500, 500, 1000, 100, 20, 10, 3}),

@@ -158,13 +158,20 @@ func TestEveryCaseHasAUniqueTitle(t *testing.T) {
 	})
 }
 
+// The exception is one long case in each track, which a program with a small array or buffer fails.
 func TestEveryCaseIsShortAndExplainsAStep(t *testing.T) {
-	const limit = 25
+	const limit, minLong, maxLong = 25, 300, 450
 	explained := func(step cases.Step) bool { return len(step.Comments) > 0 }
 	forEachTrack(t, func(t *testing.T, track *cases.Track, suite []cases.Case) {
 		want := limitsOf(track)
-		for _, tc := range suite {
-			if n := len(tc.Trace.Steps); n < want.commands || n > limit {
+		long := slices.IndexFunc(suite, func(tc cases.Case) bool {
+			return minLong <= len(tc.Trace.Steps) && len(tc.Trace.Steps) <= maxLong
+		})
+		if long < 0 {
+			t.Errorf("no case has %d to %d commands", minLong, maxLong)
+		}
+		for i, tc := range suite {
+			if n := len(tc.Trace.Steps); i != long && (n < want.commands || n > limit) {
 				t.Errorf("%s: %d commands, want %d to %d", tc.Name, n, want.commands, limit)
 			}
 			if !want.titleSuffices && !slices.ContainsFunc(tc.Trace.Steps, explained) {
