@@ -2,11 +2,16 @@
 //
 // Try it with: node leader.js < trace.txt
 // Use console.error when you debug; everything on stdout is compared.
+//
+// Times and offsets go beyond what a Number holds exactly, so they are BigInt
+// here: write 0n and 1n, compare as usual, and keep away from Math.max and
+// Math.min, which do not take them. Ids, epochs and versions are Numbers.
 "use strict";
 
 const readline = require("readline");
 
-const UNKNOWN = -1; // a LEO or a broker epoch that is not known yet
+const UNKNOWN = -1; // a version or a broker epoch that is not known yet
+const UNKNOWN_LEO = -1n;
 
 class Leader {
   constructor(lagMax, minIsr, brokers, log, hw) {
@@ -31,10 +36,10 @@ class Leader {
     for (const id of replicas.filter((replica) => replica !== this.me)) {
       // What the leader remembers about one follower.
       this.followers.set(id, {
-        leo: UNKNOWN,
-        lastCaughtUpTime: 0,
-        lastFetchTime: 0,
-        lastFetchLeaderLeo: 0,
+        leo: UNKNOWN_LEO,
+        lastCaughtUpTime: 0n,
+        lastFetchTime: 0n,
+        lastFetchLeaderLeo: 0n,
         brokerEpoch: UNKNOWN,
       });
     }
@@ -44,7 +49,7 @@ class Leader {
     const first = this.leo;
     this.leo += records;
     this.hw = this.leo; // right while you are alone in the ISR
-    if (!acksAll) say(now, `APPEND ${first}-${this.leo - 1} OK`);
+    if (!acksAll) say(now, `APPEND ${first}-${this.leo - 1n} OK`);
     // acks all: when is it answered, and when refused?
   }
 
@@ -86,17 +91,17 @@ const numbers = (text, separator) => text.split(separator).map(Number);
 
 function run(leader, line) {
   const [time, command, ...words] = line.split(" ");
-  const now = Number(time.slice("t=".length));
+  const now = BigInt(time.slice("t=".length));
   switch (command) {
     case "LEADER":
       return leader.lead(now, Number(words[1]), Number(words[3]), numbers(words[5], ","), numbers(words[7], ","));
     case "BROKER":
       return leader.broker(now, ...numbers(words[0], "@"), words[1]);
     case "APPEND":
-      return leader.append(now, Number(words[0]), words[2] === "all");
+      return leader.append(now, BigInt(words[0]), words[2] === "all");
     case "FETCH": {
       const last = words.length > 5 ? Number(words[6]) : undefined;
-      return leader.fetch(now, ...numbers(words[0], "@"), Number(words[2]), Number(words[4]), last);
+      return leader.fetch(now, ...numbers(words[0], "@"), BigInt(words[2]), Number(words[4]), last);
     }
     case "CHECK":
       return leader.check(now);
@@ -114,7 +119,7 @@ async function main() {
   const [minIsr] = await header();
   const brokers = (await header()).map((word) => numbers(word, "@"));
   const [log, , hw] = await header();
-  const leader = new Leader(Number(lagMax), Number(minIsr), brokers, Number(log), Number(hw));
+  const leader = new Leader(BigInt(lagMax), Number(minIsr), brokers, BigInt(log), BigInt(hw));
   for await (const line of lines) {
     run(leader, line);
   }
