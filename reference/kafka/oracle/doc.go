@@ -6,4 +6,7 @@
 // stored in testdata, so ordinary test runs need no Java. Only Oracle.java writes those replies. The
 // file MANIFEST records the Kafka version, the random seed, and the hashes of the jars and of
 // Oracle.java.
+//
+// Oracle.java writes every record to a real log, so a case whose log exceeds a million records is not
+// replayed and has no stored reply. The handout names those cases.
 package oracle

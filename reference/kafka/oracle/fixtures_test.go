@@ -12,6 +12,8 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"isrgrade/reference/kafka"
 )
 
 var update = flag.Bool("update", false, "ask Kafka again and rewrite testdata; needs a JDK 17 and Maven")
@@ -33,8 +35,10 @@ type fixture struct {
 
 var fixtures = []fixture{
 	{"mistakes.txt", func(t *testing.T) []string { return traceFiles(t, "../mistakes/testdata/shows/*.trace") }},
-	{"cases.txt", func(t *testing.T) []string { return traceFiles(t, "../../../cases/kafka/*/*.trace") }},
-	{"handout.txt", func(t *testing.T) []string { return tracesOfPage(t, "../../../docs/kafka.md") }},
+	{"cases.txt", func(t *testing.T) []string {
+		return slices.DeleteFunc(traceFiles(t, caseFiles), func(trace string) bool { return isTooLong(t, trace) })
+	}},
+	{"handout.txt", func(t *testing.T) []string { return tracesOfPage(t, handout) }},
 	{"random.txt", func(*testing.T) []string {
 		traces := make([]string, fixtureTraces)
 		for i := range traces {
@@ -43,6 +47,46 @@ var fixtures = []fixture{
 		}
 		return traces
 	}},
+}
+
+const (
+	caseFiles = "../../../cases/kafka/*/*.trace"
+	handout   = "../../../docs/kafka.md"
+)
+
+// maxRecords is the longest log that is replayed on Kafka, where each record is really written.
+const maxRecords = 1_000_000
+
+// isTooLong reports whether the log of a trace grows beyond maxRecords.
+func isTooLong(t *testing.T, trace string) bool {
+	t.Helper()
+	config, commands := parse(t, trace)
+	validator := kafka.NewValidator()
+	validator.Begin(config)
+	for i := range commands {
+		validator.Take(&commands[i])
+	}
+	return kafka.StateOf(validator).LEO > maxRecords
+}
+
+// The handout says that the replies of the cases are Kafka's, so it must name each exception.
+func TestTheHandoutNamesTheCasesThatKafkaDidNotAnswer(t *testing.T) {
+	page, err := os.ReadFile(handout)
+	if err != nil {
+		t.Fatal(err)
+	}
+	introduction, _, _ := strings.Cut(string(page), "\n## ")
+	paths, err := filepath.Glob(caseFiles)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, path := range paths {
+		name := strings.TrimSuffix(filepath.Base(path), ".trace")
+		tooLong, named := isTooLong(t, traceFiles(t, path)[0]), strings.Contains(introduction, "`"+name+"`")
+		if tooLong != named {
+			t.Errorf("%s: too long for Kafka is %t, but named in the handout's introduction is %t", path, tooLong, named)
+		}
+	}
 }
 
 // traceFiles reads the matching traces, without their comments and replies.
