@@ -1,0 +1,105 @@
+// Mutants measures the built-in cases against wrong programs that are not in our catalogue. It makes small
+// edits to right Python programs, and prints the survivors: mutants that pass every built-in case, but differ
+// from the reference on a random trace. It ends with a table of docs/performance.md, and exits with 1 if more than
+// one wrong mutant in 1,000 survives.
+//
+//	go run ./grader/internal/measure/mutants [-track ID [-program FILE]] [-sample N] [-traces N] [-seed N]
+package main
+
+import (
+	"errors"
+	"flag"
+	"fmt"
+	"io"
+	"log"
+	"os"
+	"path/filepath"
+	"runtime"
+	"strings"
+
+	"golang.org/x/sync/errgroup"
+
+	"isrgrade/cases/gen"
+	"isrgrade/cases/tracks"
+)
+
+// A program is a right program to mutate.
+type program struct {
+	exercise gen.Exercise
+	path     string
+}
+
+func main() {
+	log.SetFlags(0)
+	o := options{root: "."}
+	track := flag.String("track", "", "measure only this track")
+	path := flag.String("program", "", "mutate this trusted program, and not those in submissions/; needs -track")
+	flag.IntVar(&o.sample, "sample", 400, "try at most this many edits from each of a program's four rounds of edits")
+	flag.IntVar(&o.traces, "traces", 500, "the number of random traces")
+	flag.Uint64Var(&o.seed, "seed", 1, "the seed of the sample and of the random traces")
+	flag.Parse()
+	programs, err := findPrograms(o.root, *track, *path)
+	if err != nil {
+		log.Fatal(err)
+	}
+	total, err := measureAll(os.Stdout, programs, o)
+	if err != nil {
+		log.Fatal(err)
+	}
+	if 1000*total.survivors > total.wrong {
+		log.Fatal("more than one wrong mutant in 1,000 survives")
+	}
+}
+
+// findPrograms returns the right Python programs of a track, or of all tracks, or the one at path.
+func findPrograms(root, track, path string) ([]program, error) {
+	if _, known := tracks.Find(track); !known && track+path != "" {
+		return nil, errors.New("give -track one of " + strings.Join(tracks.IDs(), ", "))
+	}
+	var programs []program
+	for _, exercise := range tracks.Exercises() {
+		if track != "" && track != exercise.ID {
+			continue
+		}
+		if path != "" {
+			return []program{{exercise, path}}, nil
+		}
+		for _, pattern := range []string{"*.py", "bases/*.py"} {
+			paths, _ := filepath.Glob(filepath.Join(root, "submissions", exercise.ID, "accepted", pattern)) // the patterns are valid
+			for _, path := range paths {
+				programs = append(programs, program{exercise, path})
+			}
+		}
+	}
+	if len(programs) == 0 {
+		return nil, errors.New("run this command in the root of the repository")
+	}
+	return programs, nil
+}
+
+// measureAll prints the survivors and the table, and returns the sum of its rows.
+func measureAll(out io.Writer, programs []program, o options) (tally, error) {
+	tallies := make([]tally, len(programs))
+	var group errgroup.Group
+	group.SetLimit(runtime.GOMAXPROCS(0))
+	for i, p := range programs {
+		group.Go(func() (err error) {
+			tallies[i], err = measure(p, o)
+			return err
+		})
+	}
+	if err := group.Wait(); err != nil {
+		return tally{}, err
+	}
+	var total tally
+	table := "| track | program | wrong mutants | survivors | never wrong |\n|---|---|---|---|---|\n"
+	for i, t := range tallies {
+		fmt.Fprint(out, t.report)
+		table += t.row("`"+programs[i].exercise.ID+"`", filepath.Base(programs[i].path))
+		total.wrong += t.wrong
+		total.survivors += t.survivors
+		total.equivalent += t.equivalent
+	}
+	fmt.Fprint(out, table, total.row("all", ""))
+	return total, nil
+}
