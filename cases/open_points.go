@@ -143,15 +143,30 @@ func startedAtZero(trace *Trace) *Trace {
 	return &started
 }
 
-// fairCases adapts the hand-written cases, drops those that remain unfair, and adds the replacement
-// cases from t.FairFiles.
-func (t *Track) fairCases(all []Case) ([]Case, error) {
-	if len(t.Open.Choices) > 0 {
-		more, err := t.load(t.FairFiles, "cases/"+t.ID+"/dialects/fair")
-		if err != nil {
-			return nil, err
+// withReplacements returns the hand-written cases with those of t.FairFiles. A replacement that has the name of
+// a case is a version of it with smaller numbers. The others stand in for the cases that depend on a choice.
+func (t *Track) withReplacements(all []Case) ([]Case, error) {
+	if t.FairFiles == nil {
+		return all, nil
+	}
+	replacements, err := t.load(t.FairFiles, "cases/"+t.ID+"/dialects/fair")
+	for _, replacement := range replacements {
+		i := slices.IndexFunc(all, func(c Case) bool { return c.Name == replacement.Name })
+		switch {
+		case i >= 0 && t.Open.tooLarge(all[i].Trace):
+			all[i] = replacement
+		case i < 0 && len(t.Open.Choices) > 0:
+			all = append(all, replacement)
 		}
-		all = append(all, more...)
+	}
+	return all, err
+}
+
+// fairCases adapts the hand-written cases and their replacements, and drops those that remain unfair.
+func (t *Track) fairCases(all []Case) ([]Case, error) {
+	all, err := t.withReplacements(all)
+	if err != nil {
+		return nil, err
 	}
 	var fair []Case
 	for _, c := range all {

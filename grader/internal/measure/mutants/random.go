@@ -51,7 +51,7 @@ func (d *drawer) draw(track *cases.Track) *cases.Trace {
 		verbs = append(verbs, slices.Repeat([]string{verb.Name}, pick(d, 1, 2, 6)*weight(verb.Name))...)
 	}
 	var commands []reference.Command
-	length := d.Below(pick(d, 12, 50, 50, 100))
+	length := 1 + d.Below(pick(d, 12, 50, 50, 100))
 	for tries := 0; len(commands) < length && tries < 10*length; tries++ {
 		command := propose(gen.Pick(d.Rand, verbs))
 		command.Time = d.now
