@@ -2,6 +2,7 @@
  *
  * Try it with: cc -Wall -o partition partition.c && ./partition < trace.txt
  * Print to stderr when you debug; everything on stdout is compared. */
+#include <inttypes.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -40,14 +41,14 @@ static void append(struct broker *b, int in_epoch, const char *record)
     b->leo++;
 }
 
-static void on_produce(long now, const char *record)
+static void on_produce(int64_t now, const char *record)
 {
     (void)now;
     /* May the leader take it? If so: who waits, and does the HW move? */
     append(&brokers[leader], epoch, record);
 }
 
-static void on_fetch(long now, struct broker *follower)
+static void on_fetch(int64_t now, struct broker *follower)
 {
     (void)now, (void)follower; /* goes when you use them */
     /* 1. Do the logs part? Then cut, and that is all. (stage 4)
@@ -58,14 +59,14 @@ static void on_fetch(long now, struct broker *follower)
      * 6. The follower copies. What is its own HW now? */
 }
 
-static void on_crash(long now, struct broker *b, int lost, bool in_good_order)
+static void on_crash(int64_t now, struct broker *b, int lost, bool in_good_order)
 {
     (void)now, (void)lost, (void)in_good_order;
     b->up = false;
     /* What is gone from its log? Does it leave the ISR? Did it lead? */
 }
 
-static void on_start(long now, struct broker *b)
+static void on_start(int64_t now, struct broker *b)
 {
     (void)now;
     b->up = true;
@@ -73,18 +74,18 @@ static void on_start(long now, struct broker *b)
 }
 
 /* Stage 5: dead and back before anybody notices. */
-static void on_restart(long now, struct broker *b, int lost)
+static void on_restart(int64_t now, struct broker *b, int lost)
 {
     (void)now, (void)b, (void)lost;
 }
 
 /* Stage 6: kind is "preferred" or "unclean". */
-static void on_elect(long now, const char *kind)
+static void on_elect(int64_t now, const char *kind)
 {
     (void)now, (void)kind;
 }
 
-/* An answer is: printf("t=%ld PRODUCE=%s ERROR=%s OFFSET=%d\n", now, record, error, offset); */
+/* An answer is: printf("t=%" PRId64 " PRODUCE=%s ERROR=%s OFFSET=%d\n", now, record, error, offset); */
 
 static void print_id(const char *name, int broker)
 {
@@ -124,9 +125,9 @@ static void print_log(const struct broker *b)
     printf(b->leo == 0 ? "-\n" : "\n");
 }
 
-static void on_status(long now)
+static void on_status(int64_t now)
 {
-    printf("t=%ld", now);
+    printf("t=%" PRId64, now);
     print_id("LEADER", leader);
     printf(" EPOCH=%d", epoch);
     print_ids("ISR", is_in_isr);
@@ -135,7 +136,7 @@ static void on_status(long now)
     printf(" LOST=%s\n", "-"); /* stage 5: in the order of the answers */
     for (int i = 0; i < broker_count; i++) {
         struct broker *b = &brokers[i];
-        printf("t=%ld BROKER=%ld STATE=%s HW=%d LOG=", now, b->id, b->up ? "UP" : "DOWN", b->hw);
+        printf("t=%" PRId64 " BROKER=%ld STATE=%s HW=%d LOG=", now, b->id, b->up ? "UP" : "DOWN", b->hw);
         print_log(b);
     }
 }
@@ -165,7 +166,7 @@ static void read_header(void)
     elr_on = strcmp(word, "on") == 0;
 }
 
-static void run(long now, const char *command)
+static void run(int64_t now, const char *command)
 {
     char argument[NAME];
     int lost = 0;
@@ -193,9 +194,9 @@ static void run(long now, const char *command)
 
 int main(void)
 {
-    long now;
+    int64_t now;
     char command[16];
     read_header();
-    while (scanf(" t=%ld %15s", &now, command) == 2)
+    while (scanf(" t=%" SCNd64 " %15s", &now, command) == 2)
         run(now, command);
 }

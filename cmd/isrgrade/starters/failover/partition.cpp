@@ -2,6 +2,7 @@
 //
 // Try it with: c++ -std=c++17 -Wall -o partition partition.cpp && ./partition < trace.txt
 // Print to std::cerr when you debug; everything on stdout is compared.
+#include <cstdint>
 #include <functional>
 #include <iostream>
 #include <sstream>
@@ -53,12 +54,12 @@ struct Partition {
     int epoch = 0;
     std::vector<std::string> lost;  // in the order of the answers; stage 5
 
-    void produce(long /*now*/, const std::string& record) {
+    void produce(std::int64_t /*now*/, const std::string& record) {
         // May the leader take it? If so: who waits, and does the HW move?
         leader->log.push_back({epoch, record});
     }
 
-    void fetch(long /*now*/, Broker& /*follower*/) {
+    void fetch(std::int64_t /*now*/, Broker& /*follower*/) {
         // 1. Do the logs part? Then cut, and that is all. (stage 4)
         // 2. What goes into the reply: which records, and which HW?
         // 3. What does this fetch prove to the leader?
@@ -67,25 +68,25 @@ struct Partition {
         // 6. The follower copies. What is its own HW now?
     }
 
-    void crash(long /*now*/, Broker& broker, int /*lost*/, bool /*in_good_order*/) {
+    void crash(std::int64_t /*now*/, Broker& broker, int /*lost*/, bool /*in_good_order*/) {
         broker.up = false;
         // What is gone from its log? Does it leave the ISR? Did it lead?
     }
 
-    void start(long /*now*/, Broker& broker) {
+    void start(std::int64_t /*now*/, Broker& broker) {
         broker.up = true;
         // Does anybody lead?
     }
 
-    void restart(long /*now*/, Broker& /*broker*/, int /*lost*/) {
+    void restart(std::int64_t /*now*/, Broker& /*broker*/, int /*lost*/) {
         // Stage 5: dead and back before anybody notices.
     }
 
-    void elect(long /*now*/, const std::string& /*kind*/) {
+    void elect(std::int64_t /*now*/, const std::string& /*kind*/) {
         // Stage 6: kind is "preferred" or "unclean".
     }
 
-    void answer(long now, const std::string& record, const std::string& error, int offset) const {
+    void answer(std::int64_t now, const std::string& record, const std::string& error, int offset) const {
         std::cout << "t=" << now << " PRODUCE=" << record << " ERROR=" << error << " OFFSET=" << offset << '\n';
     }
 
@@ -97,7 +98,7 @@ struct Partition {
         return or_dash(words);
     }
 
-    void status(long now) const {
+    void status(std::int64_t now) const {
         std::cout << "t=" << now << " LEADER=" << ids([this](const Broker& b) { return &b == leader; })
                   << " EPOCH=" << epoch << " ISR=" << ids([](const Broker& b) { return b.in_isr; })
                   << " ELR=" << ids([](const Broker& b) { return b.in_elr; })
@@ -119,7 +120,7 @@ struct Partition {
         std::string time, command, argument, label;
         int records = 0;
         words >> time >> command >> argument >> label >> records;
-        const long now = std::stol(time.substr(2));
+        const std::int64_t now = std::stoll(time.substr(2));
         if (command == "PRODUCE") produce(now, argument);
         else if (command == "FETCH") fetch(now, find(argument));
         else if (command == "CRASH") crash(now, find(argument), records, false);
