@@ -80,8 +80,8 @@ integration-wine: ## check programs with the Windows builds of their tools under
 race: ## run the quick tests of the concurrent packages under the race detector
 	$(GOTEST) -- -race $(QUICK) ./runner ./grader/class
 
-.PHONY: eval eval-accuracy eval-diagnosis eval-cases eval-programs eval-locate eval-audit eval-release
-eval: eval-accuracy eval-diagnosis eval-cases eval-programs eval-locate eval-audit eval-release ## run all long measurements and proofs, or one part:
+.PHONY: eval eval-accuracy eval-diagnosis eval-cases eval-mutants eval-programs eval-locate eval-audit eval-release
+eval: eval-accuracy eval-diagnosis eval-cases eval-mutants eval-programs eval-locate eval-audit eval-release ## run all long measurements and proofs, or one part:
 
 SEED ?= 1
 eval-accuracy: ## precision and recall of the diagnosis, with the budgets of batch and check
@@ -94,6 +94,9 @@ eval-diagnosis: ## every subset of the stages, every decoy and equivalent rewrit
 
 eval-cases: ## many seeds, planted faults, a million commands against each oracle
 	$(EVAL) -skip '^TestIntegration' ./cases/... ./reference/...
+
+eval-mutants: ## small changes of right programs that are wrong, and yet pass every built-in case
+	go run ./grader/internal/measure/mutants -seed $(SEED)
 
 eval-programs: ## every mistake in every language, and a class of a thousand
 	$(EVAL) -run '^TestEval' -skip '^TestEvalRelease' ./cmd/... ./runner/... ./grader/class ./grader/report/...

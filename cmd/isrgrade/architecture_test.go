@@ -57,6 +57,8 @@ var mayImport = map[string][]string{
 	"internal/driver":                          {"runner"},
 	"grader/internal/analysis/stored":          {"cases", "reference"},
 	"grader/internal/measure/faults":           {"cases", "cases/gen", "reference*", "runner"},
+	"internal/limits":                          {"cases", "reference*"},
+	"grader/internal/measure/mutants":          {"cases*", "grader/internal/analysis/reduce", "internal/limits", "reference*"},
 	"grader/internal/measure/eval":             {"*"},
 	"grader/internal/measure/audit":            {"cases*", "grader", "grader/internal/measure/faults", "reference"},
 	"grader/internal/analysis/stored/generate": {"*"},
@@ -100,7 +102,7 @@ var mayImport = map[string][]string{
 	"cmd/isrgrade/starters/produce/go":         {},
 
 	"cmd/isrgrade/internal/autograde": {commandLib + "usage", "grader", "grader/report", "grader/submission", "internal/osfile", "runner", "runner/toolchain"},
-	"cmd/isrgrade/internal/config":    {"cases", "cases/gen", "cases/tracks", commandLib + "usage", "grader", "grader/class", "grader/submission", "internal/dialect", "internal/yamlfile", "reference", "runner", "runner/toolchain"},
+	"cmd/isrgrade/internal/config":    {"cases", "cases/gen", "cases/tracks", commandLib + "usage", "grader", "grader/class", "grader/submission", "internal/dialect", "internal/limits", "internal/yamlfile", "reference", "runner", "runner/toolchain"},
 	"cmd/isrgrade/internal/display":   {"cases", "cases/gen", "grader", "grader/class", "grader/diagnosis", "grader/gradebook", "grader/report", "reference", "runner", "runner/toolchain"},
 	"cmd/isrgrade/internal/export":    {"cases", "cases/gen", "cases/play", "cases/tracks", commandLib + "config", commandLib + "usage", "docs", "grader", "grader/diagnosis", "grader/report", "grader/report/site", "internal/osfile", "internal/playground", "reference", "runner"},
 	"cmd/isrgrade/internal/history":   {commandLib + "config", commandLib + "program", commandLib + "usage", "grader", "grader/report", "internal/osfile", "internal/toolfolder", "runner/toolchain"},

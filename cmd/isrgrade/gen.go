@@ -74,6 +74,9 @@ func (c *console) gen(ctx *cli.Context) error {
 	if track.Untargeted != "" {
 		fmt.Fprintln(c.stderr, track.Untargeted)
 	}
+	for _, warning := range config.BeyondLimits(&track.Track, result.Cases) {
+		fmt.Fprintln(c.stderr, warning, "Give a smaller --commands.")
+	}
 	if !ctx.IsSet("seed") {
 		fmt.Fprintf(c.stderr, "to get these cases again, add --seed %d to the same command\n", options.Seed)
 	}

@@ -38,7 +38,7 @@ func mayContainKeywords(name string) bool {
 	case "cases/":
 		return !slices.Contains([]string{"gen", "play", "tracks", "tracktest"}, base)
 	default:
-		return slices.Contains([]string{".git", ".ci", "out", "docs", "submissions", "testdata", "starters", "export", "faults"}, base)
+		return slices.Contains([]string{".git", ".ci", "out", "docs", "submissions", "testdata", "starters", "export", "faults", "mutants", "limits"}, base)
 	}
 }
 

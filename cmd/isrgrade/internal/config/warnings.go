@@ -11,6 +11,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/grader"
+	"isrgrade/internal/limits"
 )
 
 // Remarks returns all that a command says about the user's cases: the files that were skipped, and the [Warnings].
@@ -42,7 +43,7 @@ func Warnings(track *cases.Track, parts []grader.Part) []string {
 	}
 	all := casesIn(parts)
 	loaded := slices.DeleteFunc(slices.Clone(all), func(c cases.Case) bool { return !c.IsLoaded })
-	return slices.Concat(warnings, withoutReply(all), withoutOutputFile(loaded), sameInputs(loaded), unfairCases(track, loaded))
+	return slices.Concat(warnings, withoutReply(all), withoutOutputFile(loaded), sameInputs(loaded), unfairCases(track, loaded), BeyondLimits(track, loaded))
 }
 
 // casesIn returns the cases of the parts, apart from a course's own tests.
@@ -107,6 +108,22 @@ func sameInputs(all []cases.Case) []string {
 		return append(warnings[:maxWarnings], fmt.Sprintf("Further sets of cases with the same input: %d.", more))
 	}
 	return warnings
+}
+
+// BeyondLimits warns of the cases whose input the handout does not allow.
+func BeyondLimits(track *cases.Track, all []cases.Case) []string {
+	var exceeded []string
+	names := namesWhere(all, func(c cases.Case) bool {
+		found := limits.Exceeded(track.ID, c.Trace)
+		exceeded = append(exceeded, found...)
+		return found != nil
+	})
+	if len(names) == 0 {
+		return nil
+	}
+	slices.Sort(exceeded)
+	return []string{fmt.Sprintf("A right program may fail %d of the cases: %s. They exceed the limits of the handout: %s.",
+		len(names), someNames(names), strings.Join(slices.Compact(exceeded), "; "))}
 }
 
 // unfairCases warns of the cases that depend on what the dialect leaves open.

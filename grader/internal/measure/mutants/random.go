@@ -6,7 +6,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
-	"isrgrade/grader/internal/measure/limits"
+	"isrgrade/internal/limits"
 	"isrgrade/reference"
 )
 
@@ -31,9 +31,7 @@ func randomTrace(track *cases.Track, random gen.Rand) *cases.Trace {
 	for {
 		d := &drawer{Rand: random, limits: limits.Of(track.ID), validator: track.NewLedger()}
 		trace := d.draw(track)
-		maxima := limits.Maxima{}
-		maxima.Add(track.ID, trace)
-		if _, exceeded := maxima.Exceeded(d.limits); !exceeded {
+		if limits.Exceeded(track.ID, trace) == nil {
 			return trace
 		}
 	}

@@ -1,7 +1,7 @@
 package main
 
 import (
-	"isrgrade/grader/internal/measure/limits"
+	"isrgrade/internal/limits"
 	"isrgrade/reference"
 	"isrgrade/reference/failover"
 	"isrgrade/reference/isr"

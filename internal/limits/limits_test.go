@@ -13,7 +13,6 @@ import (
 	"isrgrade/cases/gen"
 	"isrgrade/cases/tracks"
 	"isrgrade/cases/tracktest"
-	"isrgrade/grader/internal/analysis/stored"
 	"isrgrade/internal/tier"
 )
 
@@ -27,14 +26,14 @@ func forEachTrack(t *testing.T, check func(t *testing.T, exercise *gen.Exercise)
 	}
 }
 
-func checkWithinLimits(t *testing.T, track, what string, traces ...*cases.Trace) Maxima {
+func checkWithinLimits(t *testing.T, track, what string, traces ...*cases.Trace) fieldMaxima {
 	t.Helper()
-	maxima := Maxima{}
+	maxima := fieldMaxima{}
 	for _, trace := range traces {
-		maxima.Add(track, trace)
+		maxima.add(track, trace)
 	}
-	if field, exceeded := maxima.Exceeded(Of(track)); exceeded {
-		t.Errorf("%s: %v is %d, and the limit is %d", what, field, maxima[field], Of(track)[field.Quantity])
+	if exceeded := maxima.exceeded(Of(track)); exceeded != nil {
+		t.Errorf("%s: %v", what, exceeded)
 	}
 	return maxima
 }
@@ -50,7 +49,7 @@ func written(limit int64) string {
 
 func TestTheHandoutStatesEveryLimit(t *testing.T) {
 	forEachTrack(t, func(t *testing.T, exercise *gen.Exercise) {
-		page, err := os.ReadFile("../../../../docs/" + exercise.ID + ".md")
+		page, err := os.ReadFile("../../docs/" + exercise.ID + ".md")
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -75,27 +74,20 @@ func TestTheCasesComeNearEveryLimitInEveryField(t *testing.T) {
 		traces := slices.Collect(tracktest.TracesOf(tracktest.BuiltIn(t, &exercise.Track)))
 		limits := Of(exercise.ID)
 		for field, value := range checkWithinLimits(t, exercise.ID, "the built-in cases", traces...) {
-			limit, limited := limits[field.Quantity]
+			limit, limited := limits[field.quantity]
 			if limited && value < limit-limit/10 {
 				t.Errorf("%v reaches only %d, and the limit is %d", field, value, limit)
 			}
-			if field.Quantity == Offset && value <= math.MaxInt8 {
+			if field.quantity == Offset && value <= math.MaxInt8 {
 				t.Errorf("%v reaches only %d", field, value)
 			}
 		}
 	})
 }
 
-func TestStoredTracesKeepTheLimits(t *testing.T) {
+func TestTheProbesKeepTheLimits(t *testing.T) {
 	forEachTrack(t, func(t *testing.T, exercise *gen.Exercise) {
-		for _, pool := range []stored.Pool{stored.Long, stored.Rare} {
-			traces, err := pool.Traces(&exercise.Track)
-			if err != nil {
-				t.Fatal(err)
-			}
-			checkWithinLimits(t, exercise.ID, pool.File(&exercise.Track), traces...)
-		}
-		probes, err := exercise.Load("../../../../cases/" + exercise.ID + "/probes")
+		probes, err := exercise.Load("../../cases/" + exercise.ID + "/probes")
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -103,6 +95,7 @@ func TestStoredTracesKeepTheLimits(t *testing.T) {
 	})
 }
 
+// A trace of more than 100 commands may leave more requests waiting. Its bytes must not change, so gen warns of it.
 func TestSeedsKeepTheLimits(t *testing.T) {
 	forEachTrack(t, func(t *testing.T, exercise *gen.Exercise) {
 		for seed := range tier.Rounds(40, 400) {

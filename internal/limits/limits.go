@@ -4,7 +4,9 @@
 package limits
 
 import (
+	"fmt"
 	"math"
+	"slices"
 	"strings"
 
 	"isrgrade/cases"
@@ -49,34 +51,42 @@ func Of(track string) Limits {
 	return limits
 }
 
-// A Field is a place in the input, such as the offset of FETCH.
-type Field struct {
-	Name     string
-	Quantity Quantity
+// Exceeded returns the limits that a valid trace exceeds, each as in "the number of brokers is above 10".
+func Exceeded(track string, trace *cases.Trace) []string {
+	m := fieldMaxima{}
+	m.add(track, trace)
+	return m.exceeded(Of(track))
 }
 
-// Maxima holds the greatest value of each field in some traces.
-type Maxima map[Field]int64
+// A field is a place in the input, such as the offset of a fetch.
+type field struct {
+	name     string
+	quantity Quantity
+}
 
-// Exceeded returns a field that exceeds its limit, if there is one.
-func (m Maxima) Exceeded(limits Limits) (Field, bool) {
-	for field, value := range m {
-		if limit, limited := limits[field.Quantity]; limited && value > limit {
-			return field, true
+// fieldMaxima holds the greatest value of each field in some traces.
+type fieldMaxima map[field]int64
+
+func (m fieldMaxima) exceeded(limits Limits) []string {
+	var all []string
+	for f, value := range m {
+		if limit, limited := limits[f.quantity]; limited && value > limit {
+			all = append(all, fmt.Sprintf("%s is above %d", f.quantity, limit))
 		}
 	}
-	return Field{}, false
+	slices.Sort(all)
+	return slices.Compact(all)
 }
 
-// Add measures a valid trace of the track.
-func (m Maxima) Add(track string, trace *cases.Trace) {
+// add measures a valid trace of the track.
+func (m fieldMaxima) add(track string, trace *cases.Trace) {
 	m.addHeader(trace)
 	validator := trace.Model.NewLedger()
 	validator.Begin(&trace.Config)
 	for _, command := range trace.Commands() {
 		validator.Take(&command)
-		m.raise(Field{"waiting", Waiting}, int64(waiting(track, validator)))
-		m.raise(Field{"t", Time}, command.Time)
+		m.raise(field{"waiting", Waiting}, int64(waiting(track, validator)))
+		m.raise(field{"t", Time}, command.Time)
 		verb := &trace.Model.Grammar.Verbs[command.Verb]
 		for i := range verb.Args {
 			m.addValue(trace, verb.Name, &verb.Args[i], command.Args[i])
@@ -84,14 +94,14 @@ func (m Maxima) Add(track string, trace *cases.Trace) {
 	}
 }
 
-func (m Maxima) addHeader(trace *cases.Trace) {
+func (m fieldMaxima) addHeader(trace *cases.Trace) {
 	config := &trace.Config
-	m.raise(Field{"header", Brokers}, int64(len(config.Brokers)))
+	m.raise(field{"header", Brokers}, int64(len(config.Brokers)))
 	for _, id := range config.Brokers {
-		m.raise(Field{"header", BrokerID}, id)
+		m.raise(field{"header", BrokerID}, id)
 	}
 	for _, epoch := range config.Lives {
-		m.raise(Field{"header @", Epoch}, epoch)
+		m.raise(field{"header @", Epoch}, epoch)
 	}
 	numbers := config.Numbers
 	for _, line := range trace.Model.Grammar.Header {
@@ -106,27 +116,27 @@ func (m Maxima) addHeader(trace *cases.Trace) {
 }
 
 // addValue measures one value of the command or header line with the given keyword.
-func (m Maxima) addValue(trace *cases.Trace, keyword string, arg *reference.Arg, value int64) {
+func (m fieldMaxima) addValue(trace *cases.Trace, keyword string, arg *reference.Arg, value int64) {
 	name := strings.TrimSpace(keyword + " " + arg.Joint + arg.Label)
 	switch {
 	case keyword == string(MinISR):
-		m.raise(Field{name, MinISR}, value)
+		m.raise(field{name, MinISR}, value)
 	case arg.Kind == reference.Millis:
-		m.raise(Field{name, Time}, value)
+		m.raise(field{name, Time}, value)
 	case arg.Kind == reference.Count, arg.Kind == reference.Offset:
-		m.raise(Field{name, Offset}, value)
+		m.raise(field{name, Offset}, value)
 	case arg.Kind == reference.Epoch:
-		m.raise(Field{name, Epoch}, value)
+		m.raise(field{name, Epoch}, value)
 	case arg.Kind == reference.ID:
-		m.raise(Field{name, RequestID}, value)
+		m.raise(field{name, RequestID}, value)
 	case arg.Kind == reference.Broker:
-		m.raise(Field{name, BrokerID}, trace.Config.Brokers[value])
+		m.raise(field{name, BrokerID}, trace.Config.Brokers[value])
 	case arg.Kind == reference.Name:
-		m.raise(Field{name, Name}, int64(len(trace.Config.Names.Word(value))))
+		m.raise(field{name, Name}, int64(len(trace.Config.Names.Word(value))))
 	}
 }
 
-func (m Maxima) raise(field Field, value int64) { m[field] = max(m[field], value) }
+func (m fieldMaxima) raise(f field, value int64) { m[f] = max(m[f], value) }
 
 // waiting returns the number of requests that wait for an answer from a right program.
 func waiting(track string, validator reference.Validator) int {

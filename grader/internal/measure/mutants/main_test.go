@@ -1,0 +1,93 @@
+package main
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+	"testing/fstest"
+
+	"isrgrade/cases/gen"
+	"isrgrade/cases/tracks"
+	"isrgrade/grader/internal/analysis/stored"
+	"isrgrade/internal/limits"
+	"isrgrade/internal/tier"
+)
+
+const root = "../../../.."
+
+func needPython(t *testing.T) {
+	t.Helper()
+	tier.Integration(t)
+	if _, err := exec.LookPath("python3"); err != nil {
+		t.Skip("python3 is not installed")
+	}
+}
+
+func TestRandomTracesAreValidAndDependOnlyOnTheSeed(t *testing.T) {
+	for _, track := range tracks.All() {
+		for seed := range uint64(100) {
+			input := randomTrace(&track, gen.NewRand(seed, 0)).Input()
+			if _, err := track.Parse("random", input); err != nil {
+				t.Fatalf("%v\n%s", err, input)
+			}
+			if again := randomTrace(&track, gen.NewRand(seed, 0)).Input(); string(again) != string(input) {
+				t.Fatalf("%s: seed %d gave two traces", track.ID, seed)
+			}
+		}
+	}
+}
+
+// A right program is run on the long ones too.
+func TestStoredTracesKeepTheLimits(t *testing.T) {
+	for _, track := range tracks.All() {
+		for _, pool := range []stored.Pool{stored.Long, stored.Rare} {
+			traces, err := pool.Traces(&track)
+			if err != nil {
+				t.Fatal(err)
+			}
+			for _, trace := range traces {
+				if exceeded := limits.Exceeded(track.ID, trace); exceeded != nil {
+					t.Errorf("%s: %v", pool.File(&track), exceeded)
+				}
+			}
+		}
+	}
+}
+
+func TestIntegrationNoMutantOfASampleSurvives(t *testing.T) {
+	needPython(t)
+	programs, err := findPrograms(root, "", "")
+	if err != nil || len(programs) < 2*len(tracks.IDs()) {
+		t.Fatalf("got %d programs and the error %v, want two for each track", len(programs), err)
+	}
+	var out strings.Builder
+	total, err := measureAll(&out, programs, options{root: root, sample: 10, traces: 60, seed: 1})
+	if err != nil || total.survivors > 0 || total.wrong < 200 {
+		t.Errorf("got the error %v and\n%s", err, &out)
+	}
+}
+
+func TestIntegrationWeakCasesLeaveSurvivors(t *testing.T) {
+	needPython(t)
+	exercise, _ := tracks.Find("isr")
+	exercise.Files = fstest.MapFS{"1-log/a.trace": {Data: []byte("LAG_MAX 5\nMIN_ISR 1\nREPLICAS 1 2\nt=0 STATUS\n")}}
+	weak := program{exercise, root + "/submissions/isr/accepted/bases/script.py"}
+	got, err := measure(weak, options{root: root, sample: 3, traces: 60, seed: 1})
+	if err != nil || got.survivors == 0 || strings.Count(got.report, "LAG_MAX") < got.survivors || !strings.Contains(got.report, "script.py, line ") {
+		t.Errorf("got %+v and the error %v, want survivors, each with its line and a trace", got, err)
+	}
+}
+
+func TestIntegrationAWrongProgramIsRefused(t *testing.T) {
+	needPython(t)
+	exercise, _ := tracks.Find("isr")
+	path := filepath.Join(t.TempDir(), "silent.py")
+	if err := os.WriteFile(path, []byte("x = 1\n"), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := measure(program{exercise, path}, options{root: root, sample: 1, traces: 1}); err == nil || !strings.Contains(err.Error(), "is not right") {
+		t.Errorf("got the error %v", err)
+	}
+}
