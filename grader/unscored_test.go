@@ -24,7 +24,9 @@ func TestAWrongProgramThatPassesEveryCaseGetsACounterexampleAndItsPoints(t *test
 	}
 	leaves := substrings.Leaves
 	substrings.Leaves = func(c *isr.Config, s *isr.State, i int, t int64) bool {
-		return !strings.Contains(strconv.FormatInt(c.Replicas[0], 10), strconv.FormatInt(c.Replicas[i], 10)) && leaves(c, s, i, t)
+		// The cases have such ids only with the digits 0 and 6.
+		id := strconv.FormatInt(c.Replicas[i], 10)
+		return !(strings.ContainsAny(id, "12") && strings.Contains(strconv.FormatInt(c.Replicas[0], 10), id)) && leaves(c, s, i, t)
 	}
 	smallIDs := isr.CorrectRules()
 	smallIDs.Leaves = func(c *isr.Config, s *isr.State, i int, t int64) bool {
