@@ -17,7 +17,7 @@ const (
 	ruleElection = "When the leader goes down it leaves the ISR, unless it is the last member, and the first of REPLICAS that is up " +
 		"and in the ISR leads. If there is none, nobody leads until a START brings one up: FETCH then does nothing, and " +
 		"PRODUCE gets ERROR=LEADER_NOT_AVAILABLE OFFSET=-1. The epoch goes up by one whenever the leader changes, also to " +
-		"nobody; new records get the new epoch, as in LOG=0:m1,m2;1:m4, and those that waited are never answered. A new " +
+		"nobody; new records get the new epoch, as in LOG=0:m1,m2;1:m4, and waiting records are never answered. A new " +
 		"leader keeps its own HW, and raises it only when every other member has fetched from it, so at once if it is " +
 		"alone. A follower takes the leader's HW even if that is lower than its own."
 
@@ -40,15 +40,15 @@ const (
 		"cases ELECT does nothing."
 
 	ruleMinISR = "While the ISR has fewer than MIN_ISR members, the HW does not move and records that wait keep waiting. PRODUCE " +
-		"then writes nothing and gets ERROR=NOT_ENOUGH_REPLICAS OFFSET=-1, unless nobody leads, which comes first. To " +
-		"join the ISR, a follower must fetch at or above the leader's HW and also at or above the LEO that the leader had " +
-		"when its epoch began."
+		"then writes nothing and gets ERROR=NOT_ENOUGH_REPLICAS OFFSET=-1; if nobody leads, the error is " +
+		"LEADER_NOT_AVAILABLE instead. To join the ISR, a follower must fetch at or above the leader's HW and also at " +
+		"or above the LEO that the leader had when its epoch began."
 
 	ruleELR = "With ELR on, the last member leaves the ISR too, and LAST names the leader that left it empty, until a broker " +
 		"leads again. Whenever a broker leaves or joins the ISR, empty the ELR if the ISR now has at least MIN_ISR " +
 		"members; otherwise a broker that leaves enters the ELR, and one that joins leaves the ELR. A broker that starts " +
-		"after a CRASH leaves the ELR before any election, but not after a STOP; a RESTART takes the broker out of both " +
-		"lists, and raises the HW if it was in the ISR. With an empty ISR, the first of REPLICAS that is up and in the " +
-		"ELR leads, and moves from the ELR to the ISR; if the ELR is empty too, LAST leads once it is up. ELECT unclean " +
-		"empties the ELR."
+		"after a CRASH leaves the ELR before any election, but one that starts after a STOP stays in it; a RESTART takes " +
+		"the broker out of the ISR and the ELR, and raises the HW if it was in the ISR. With an empty ISR, the first of " +
+		"REPLICAS that is up and in the ELR leads, and moves from the ELR to the ISR; if the ELR is empty too, LAST leads " +
+		"once it is up. ELECT unclean empties the ELR."
 )

@@ -22,10 +22,14 @@ func condition(id, text string, holds func(*cases.Trace) bool, sourceWords []str
 	return gen.Condition{ID: id, Text: text, Holds: holds, Words: sourceWords, Slips: causes}
 }
 
-// cause returns a usual cause of failure, which applies to the given languages or else to all.
+// cause returns a usual cause of failure, which applies to the given languages or else to all. Reports
+// print the first one that applies as a hint if it is a question, so causes of one language come first there.
 func cause(text string, languages ...string) gen.Slip {
 	return gen.Slip{Text: text, Languages: languages}
 }
+
+// asText begins the causes about numbers that are compared as text.
+const asText = `As text, "10" comes before "9". `
 
 func numberConditions() []gen.Condition {
 	var all []gen.Condition
@@ -36,8 +40,15 @@ func numberConditions() []gen.Condition {
 	}{
 		{53, []string{"double", "float", "f64", "number"}, []gen.Slip{cause("A floating-point number loses the last digits of larger integers."), cause("In JavaScript, use BigInt.", "JavaScript")}},
 		{31, []string{"int", "i32", "u32", "atoi", "stoi"}, []gen.Slip{
-			cause("Look for a 32-bit variable, cast or parsing function, or a minimum that starts at too small a constant."),
-			cause("In JavaScript, | 0, ~~ and >> cut a number to 32 bits.", "JavaScript"),
+			cause("Times and offsets need 64 bits. Do you use `int` or `Integer.parseInt` where you need `long` or `Long.parseLong`?", "Java"),
+			cause("Times and offsets need 64 bits. Do you use `int`, `atoi` or `%d` where you need `long long`, `atoll` or `%lld`?", "C"),
+			cause("Times and offsets need 64 bits. Do you use `int`, `stoi` or `INT_MAX` where you need `long long`, `stoll` or `LLONG_MAX`?", "C++"),
+			cause("Times and offsets need 64 bits. Do you use `int` where you need `long`?", "C#"),
+			cause("Times and offsets need 64 bits. Do you use `Int` or `toInt()` where you need `Long` or `toLong()`?", "Kotlin"),
+			cause("Times and offsets need 64 bits. Do you use `i32` or `u32` where you need `i64`?", "Rust"),
+			cause("Times and offsets need 64 bits. Do you use `int32`, `math.MaxInt32`, or `ParseInt` with size 32?", "Go"),
+			cause("`| 0`, `~~` and `>>` cut a number to 32 bits. Do you use one of them on a time or an offset?", "JavaScript"),
+			cause("Times and offsets need 64 bits. Does a minimum start at a constant that is too small, or do you cut a number to 32 bits?"),
 		}},
 		{15, []string{"short", "16"}, []gen.Slip{cause("Look for a 16-bit variable or cast, or a constant that stands for infinity and is too small.")}},
 	} {
@@ -53,11 +64,13 @@ func numberConditions() []gen.Condition {
 	}
 	return append(all,
 		condition("offsets-differ-in-digits", "offsets differ in their number of digits", ever(digitsDiffer), []string{"sort", "min"},
-			cause(`Numbers that are compared as text put "10" before "9".`),
-			cause("In JavaScript, sort() without a function compares as text, and split() gives strings.", "JavaScript")),
+			cause(asText+"Do you call `sort()` without a compare function, or compare strings from `split()`?", "JavaScript"),
+			cause(asText+"Do you compare or sort offsets from `split()` without `int()`?", "Python"),
+			cause(asText+"Do you compare or sort offsets as text, not as numbers?")),
 		condition("offset-above-127", "an offset is above 127", ever(func(e event) bool { return e.after.LeaderLEO() > 127 }), []string{"offset", "leo"},
-			cause("In Java, == on two Long objects compares references.", "Java"),
-			cause("Check whether an offset is kept in a byte.")),
+			cause("`==` and `!=` on two `Long` objects compare the objects, not the numbers. Do you compare offsets that way, and not with `equals`?", "Java"),
+			cause("`is` compares objects, not numbers. Do you compare offsets with `is` where you need `==`?", "Python"),
+			cause("Offsets need 64 bits. Do you keep one in a type of 8 bits, or start a minimum at a constant that is too small?")),
 		condition("fetch-at-zero", "a follower fetches at offset 0", ever(func(e event) bool { return e.Kind == isr.Fetch && e.Offset == 0 }), []string{"offset"},
 			cause("Check whether 0 also stands for a missing value."), cause("In a condition, 0 counts as false.", "Python", "JavaScript", "C", "C++", "PHP", "Perl")),
 	)
@@ -70,11 +83,11 @@ func idConditions() []gen.Condition {
 	idWords := []string{"id", "replicas"}
 	return []gen.Condition{
 		condition("id-above-127", "a broker id is above 127", onIDs(func(ids []int64) bool { return slices.Max(ids) > 127 }), idWords,
-			cause("In Java, == on two Integer objects compares references.", "Java"),
-			cause("In Python, `is` compares objects, not numbers.", "Python"),
-			cause("Check whether an id is kept in a byte, or is an index into a small array.")),
+			cause("`==` and `!=` on two `Integer` or `Long` objects compare the objects, not the numbers. Do you compare ids that way, and not with `equals`?", "Java"),
+			cause("`is` compares objects, not numbers. Do you compare ids with `is` where you need `==`?", "Python"),
+			cause("A broker id can be large. Do you keep it in a type of 8 bits, or use it as an index into a small array?")),
 		condition("id-of-two-digits", "a broker id has two or more digits", onIDs(func(ids []int64) bool { return slices.Max(ids) > 9 }), idWords,
-			cause("Check whether an id is read as one character, compared as text, or used as an index into a small array.")),
+			cause("An id can have many digits. Do you read only one character, sort ids as text, or use an id as an index into a small array?")),
 		condition("id-zero", "a broker id is 0", onIDs(func(ids []int64) bool { return slices.Contains(ids, 0) }), idWords,
 			cause("Check whether 0 also stands for a missing value.")),
 		condition("leader-not-lowest", "the leader does not have the lowest id", onIDs(func(ids []int64) bool { return ids[0] != slices.Min(ids) }), []string{"leader", "sort", "begin", "min"},

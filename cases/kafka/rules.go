@@ -18,7 +18,8 @@ const (
 		"the answers to APPEND by ascending offset, and the answer to the FETCH after them."
 
 	ruleShrink = "A member's lastCaughtUpTime starts at the time of LEADER; a FETCH at the leader's LEO raises it to the current " +
-		"time, and otherwise one at or above the leader's LEO of its previous fetch raises it to the time of that fetch. " +
+		"time, and a FETCH that reaches only the LEO that the leader had at the follower's previous fetch raises it to " +
+		"the time of that previous fetch. " +
 		"A follower is caught up if its LEO is known and equals the leader's, or if the current time minus " +
 		"lastCaughtUpTime is at most LAG_MAX. If nothing is pending and some members are not caught up, CHECK proposes " +
 		`the ISR without them, for example "t=1501 ALTER_PARTITION VERSION=1 ISR=5". Until the answer they stay in the ` +
@@ -39,16 +40,17 @@ const (
 	ruleRefusals = "The answers INELIGIBLE_REPLICA and OPERATION_NOT_ATTEMPTED undo the pending change, without raising the HW. " +
 		"After UNKNOWN_SERVER_ERROR it stays pending and the same request is printed again; after any other error it " +
 		"stays pending until a LEADER sets the ISR and the version and raises the HW. BROKER only stores a broker's state " +
-		"and broker epoch. A follower outside the ISR may join, or hold the HW back, only if it is ALIVE and its last " +
+		"and broker epoch. A follower outside the ISR may join, and the HW waits for it, only if it is ALIVE and its last " +
 		"fetch had exactly the stored broker epoch. A FETCH with a smaller broker epoch than the stored one changes " +
 		"nothing and gets NOT_LEADER_OR_FOLLOWER, unless the broker is FENCED or the offset is out of range."
 
 	ruleEpochs = "Ignore a LEADER with a smaller version; any other sets the replicas and the ISR, drops the pending change and " +
-		"raises the HW, and an unanswered request then blocks new proposals until its answer comes and is ignored. A " +
-		"greater leader epoch begins at the LEO, which a follower must also reach to join; the followers keep their LEOs, " +
-		"and their lastCaughtUpTime and last fetch time become the current time for members and 0 for the others. Keep a " +
-		"list of (epoch, first offset), which starts with (0, 0) if LOG has records, and drop the epochs without records " +
-		"when a new one begins. Before its other checks, a FETCH with an older leader epoch gets FENCED_LEADER_EPOCH, and " +
+		"raises the HW; if a request is still unanswered then, send no new one until its answer comes, and ignore that " +
+		"answer. A greater leader epoch begins at the leader's LEO, and a follower must also reach that offset to join; " +
+		"the followers keep their LEOs, and their lastCaughtUpTime and last fetch time become the current time for " +
+		"members and 0 for the others. Keep a list of (epoch, first offset), which starts with (0, 0) if LOG has " +
+		"records, and drop the epochs without records when a new one begins. " +
+		"Before its other checks, a FETCH with an older leader epoch gets FENCED_LEADER_EPOCH, and " +
 		`one with a newer epoch or from a broker that is not a replica gets UNKNOWN_LEADER_EPOCH. Then, if it has "last", ` +
 		`find the greatest listed epoch that is at most "last" (or "last" itself if there is none) and its end, the first ` +
 		`offset of the next epoch or else the LEO: if that epoch is below "last" or the end is below the offset, change ` +

@@ -59,10 +59,13 @@ func (x *explainer) explainProduce() {
 	case !x.before.HasLeader():
 		x.addLine("there is no leader: %s is refused", record)
 	case size < x.config.MinISR:
-		x.addLine("%d in sync < min.insync.replicas %d: %s is refused", size, x.config.MinISR, record)
+		x.addLine("ISR size %d < MIN_ISR %d: %s is refused", size, x.config.MinISR, record)
 	default:
-		leader := x.before.Leader
-		x.addLine("%s gets offset %d and epoch %d in the log of %d", record, x.before.Brokers[leader].LEO(), x.before.Epoch, x.id(leader))
+		offset, waits := x.before.Brokers[x.before.Leader].LEO(), ""
+		if x.after.Brokers[x.after.Leader].HW <= offset {
+			waits = "; the request waits"
+		}
+		x.addLine("leader %d appends %s at offset %d, in epoch %d%s", x.leaderID(), record, offset, x.before.Epoch, waits)
 		x.explainHW()
 	}
 }
@@ -74,7 +77,7 @@ func (x *explainer) explainFetch() {
 	}
 	b, id := x.broker(x.before), x.id(x.command.Broker)
 	if b.LEO() == 0 {
-		x.addLine("%d has an empty log and asks for offset 0", id)
+		x.addLine("broker %d has an empty log and asks for offset 0", id)
 	} else if x.explainDiverges() {
 		return
 	}
@@ -91,14 +94,14 @@ func (x *explainer) explainDiverges() bool {
 	followerEnd := EpochEnd{b.Log[b.LEO()-1].Epoch, b.LEO()}
 	leader := &x.before.Brokers[x.before.Leader]
 	leaderEnd := leaderEpochEnd(x.before, leader, followerEnd.Epoch)
-	x.addLine("%d asks for offset %d, its last record has epoch %d", id, followerEnd.End, followerEnd.Epoch)
+	x.addLine("broker %d asks for offset %d; its last record has epoch %d", id, followerEnd.End, followerEnd.Epoch)
 	switch {
 	case leaderEnd.Epoch < followerEnd.Epoch:
-		x.addLine("%d has no epoch %d; its epoch %d ends at %d: the logs diverge", x.leaderID(), followerEnd.Epoch, leaderEnd.Epoch, leaderEnd.End)
+		x.addLine("leader %d has no epoch %d; its epoch %d ends at offset %d: the logs diverge", x.leaderID(), followerEnd.Epoch, leaderEnd.Epoch, leaderEnd.End)
 	case leaderEnd.End < followerEnd.End:
-		x.addLine("in the log of %d epoch %d ends at %d < %d: the logs diverge", x.leaderID(), leaderEnd.Epoch, leaderEnd.End, followerEnd.End)
+		x.addLine("offset %d > %d, where epoch %d ends at leader %d: the logs diverge", followerEnd.End, leaderEnd.End, leaderEnd.Epoch, x.leaderID())
 	default:
-		x.addLine("in the log of %d epoch %d ends at %d >= %d: they agree so far", x.leaderID(), leaderEnd.Epoch, leaderEnd.End, followerEnd.End)
+		x.addLine("offset %d <= %d, where epoch %d ends at leader %d: the logs do not diverge", followerEnd.End, leaderEnd.End, leaderEnd.Epoch, x.leaderID())
 		return false
 	}
 	x.explainTruncation(leaderEnd)
@@ -110,16 +113,16 @@ func (x *explainer) explainTruncation(leaderEnd EpochEnd) {
 	ownEnd := before.EndOf(leaderEnd.Epoch)
 	switch {
 	case ownEnd.End == 0:
-		x.addLine("%d has no epoch up to %d: it truncates its whole log", id, leaderEnd.Epoch)
+		x.addLine("broker %d has no record of epoch %d or earlier: it cuts its whole log", id, leaderEnd.Epoch)
 	case ownEnd.Epoch == leaderEnd.Epoch:
-		x.addLine("%d's own epoch %d ends at %d: it truncates to min(%d,%d) = %d", id, ownEnd.Epoch, ownEnd.End, ownEnd.End, leaderEnd.End, after.LEO())
+		x.addLine("broker %d's own epoch %d ends at offset %d: it cuts to the earlier end, %d", id, ownEnd.Epoch, ownEnd.End, after.LEO())
 	default:
-		x.addLine("%d has no epoch %d; its epoch %d ends at %d: it truncates to %d", id, leaderEnd.Epoch, ownEnd.Epoch, ownEnd.End, after.LEO())
+		x.addLine("broker %d has no epoch %d: it cuts to offset %d, where its epoch %d ends", id, leaderEnd.Epoch, after.LEO(), ownEnd.Epoch)
 	}
 	if after.HW < before.HW {
-		x.addLine("HW(%d) = %d, the end of its log      (it was %d)", id, after.HW, before.HW)
+		x.addLine("broker %d's HW falls from %d to %d, the end of its log", id, before.HW, after.HW)
 	}
-	x.addLine("nothing is copied, and %d does not count this fetch", x.leaderID())
+	x.addLine("nothing is copied, and leader %d does not count this fetch", x.leaderID())
 }
 
 func (x *explainer) explainRecords() {
@@ -140,12 +143,11 @@ func (x *explainer) explainJoin() {
 	id, offset, hw, epochStart := x.id(x.command.Broker), b.LEO(), x.before.Brokers[x.before.Leader].HW, x.before.Start
 	switch {
 	case offset < hw:
-		x.addLine("%d is not in the ISR and %d < HW(%d): it stays out", id, offset, hw)
+		x.addLine("offset %d < HW %d: broker %d stays outside the ISR", offset, hw, id)
 	case offset < epochStart:
-		x.addLine("%d is not in the ISR and %d < %d, where epoch %d began: it stays out", id, offset, epochStart, x.before.Epoch)
+		x.addLine("offset %d < the epoch's start %d: broker %d stays outside the ISR", offset, epochStart, id)
 	default:
-		x.addLine("%d is not in the ISR; %d >= HW(%d), %d >= %d, where epoch %d began: it joins",
-			id, offset, hw, offset, epochStart, x.before.Epoch)
+		x.addLine("offset %d >= HW %d and >= the epoch's start %d: broker %d joins the ISR", offset, hw, epochStart, id)
 		x.explainMembers()
 	}
 }
@@ -153,8 +155,8 @@ func (x *explainer) explainJoin() {
 func (x *explainer) explainFollowerHW() {
 	before, after := x.broker(x.before), x.broker(x.after)
 	if before.HW != after.HW {
-		x.addLine("HW(%d) = min(%d,%d) = %d      (it was %d)", x.id(x.command.Broker),
-			x.before.Brokers[x.before.Leader].HW, after.LEO(), after.HW, before.HW)
+		x.addLine("broker %d's HW goes from %d to %d (the reply says HW %d, its LEO is %d)", x.id(x.command.Broker),
+			before.HW, after.HW, x.before.Brokers[x.before.Leader].HW, after.LEO())
 	}
 }
 

@@ -12,7 +12,7 @@ func (x *explainer) explainDown() {
 	if x.command.Kind == Stop {
 		verb = "shuts down cleanly"
 	}
-	x.addLine("%d %s", id, verb)
+	x.addLine("broker %d %s", id, verb)
 	x.explainLostTail()
 	switch {
 	case !before.InISR:
@@ -36,9 +36,9 @@ func (x *explainer) explainLostTail() {
 	if len(lost) == 0 {
 		return
 	}
-	x.addLine("%s is gone from its disk: LEO(%d) = %d", x.recordsOf(lost), x.id(x.command.Broker), before.LEO()-len(lost))
+	x.addLine("it loses %s from its log: its LEO is now %d", x.recordsOf(lost), before.LEO()-len(lost))
 	if after.HW < before.HW {
-		x.addLine("HW(%d) = %d, the end of its log      (it was %d)", x.id(x.command.Broker), after.HW, before.HW)
+		x.addLine("its HW falls from %d to %d, the end of its log", before.HW, after.HW)
 	}
 }
 
@@ -52,9 +52,9 @@ func (x *explainer) recordsOf(log Log) string {
 
 func (x *explainer) explainUp() {
 	b, id := x.broker(x.before), x.id(x.command.Broker)
-	x.addLine("%d is up again, LEO %d and HW %d, read from its disk", id, b.LEO(), b.HW)
+	x.addLine("broker %d is up again, with LEO %d and HW %d from its disk", id, b.LEO(), b.HW)
 	if x.config.ELR && b.Eligible && !b.Clean { // Clean: it had shut down cleanly
-		x.addLine("it did not shut down cleanly: it leaves the ELR")
+		x.addLine("it went down by a CRASH, not a STOP: it leaves the ELR")
 	}
 	if !x.before.HasLeader() {
 		x.explainElection()
@@ -62,17 +62,17 @@ func (x *explainer) explainUp() {
 }
 
 func (x *explainer) explainRestart() {
-	x.addLine("%d dies and is back before the controller notices", x.id(x.command.Broker))
+	x.addLine("broker %d dies and is back at once", x.id(x.command.Broker))
 	x.explainLostTail()
 	before, after := x.broker(x.before), x.broker(x.after)
 	switch {
 	case before.InISR && !after.InISR:
-		x.addLine("with ELR on that is an unclean shutdown: it is in neither ISR nor ELR")
+		x.addLine("ELR is on: it leaves the ISR, and does not enter the ELR")
 		x.explainMembers()
 	case before.Eligible && !after.Eligible:
-		x.addLine("that is an unclean shutdown: it leaves the ELR")
+		x.addLine("a RESTART is not a clean shutdown: it leaves the ELR")
 	case before.InISR:
-		x.addLine("it stays in the ISR")
+		x.addLine("ELR is off, so nobody notices: it stays in the ISR")
 	}
 	x.explainHW()
 }
@@ -83,13 +83,13 @@ func (x *explainer) explainPreferred() {
 	case !x.before.HasLeader():
 		x.addLine("there is no leader: ELECT preferred does nothing")
 	case x.before.Leader == preferredLeader:
-		x.addLine("%d, the first of REPLICAS, is already the leader", first)
+		x.addLine("broker %d, the first of REPLICAS, is already the leader", first)
 	case !x.before.Brokers[preferredLeader].Up:
-		x.addLine("%d, the first of REPLICAS, is down: nothing changes", first)
+		x.addLine("broker %d, the first of REPLICAS, is down: nothing changes", first)
 	case !x.before.Brokers[preferredLeader].InISR:
-		x.addLine("%d, the first of REPLICAS, is not in the ISR: nothing changes", first)
+		x.addLine("broker %d, the first of REPLICAS, is not in the ISR: nothing changes", first)
 	default:
-		x.addLine("%d, the first of REPLICAS, is up and in the ISR: it takes over", first)
+		x.addLine("broker %d, the first of REPLICAS, is up and in the ISR: it now leads", first)
 		x.explainNewLeader()
 	}
 }
@@ -97,12 +97,12 @@ func (x *explainer) explainPreferred() {
 func (x *explainer) explainUnclean() {
 	switch {
 	case x.before.HasLeader():
-		x.addLine("%d leads: ELECT unclean does nothing", x.leaderID())
+		x.addLine("broker %d leads: ELECT unclean does nothing", x.leaderID())
 	case !x.after.HasLeader():
 		x.addLine("no broker is up: ELECT unclean does nothing")
 	default:
-		x.addLine("%d is the first of REPLICAS that is up: it leads, whatever its log holds", x.id(x.after.Leader))
-		x.addLine("ISR = %s", x.members(x.after, inISR))
+		x.addLine("broker %d is the first of REPLICAS that is up: it leads, with any log", x.id(x.after.Leader))
+		x.explainLists(inISR, inELR)
 		x.explainNewLeader()
 	}
 }
@@ -115,12 +115,12 @@ func (x *explainer) explainElection() {
 	leader, id := x.after.Leader, x.id(x.after.Leader)
 	switch {
 	case x.wasLiveMember(leader):
-		x.addLine("%d is the first of REPLICAS that is up and in the ISR: it leads", id)
+		x.addLine("broker %d is the first of REPLICAS that is up and in the ISR: it leads", id)
 	case x.wasEligible(leader):
-		x.addLine("the ISR is empty; %d is the first of REPLICAS up and eligible: it leads", id)
-		x.addLine("ISR = %s, ELR = %s", x.members(x.after, inISR), x.members(x.after, inELR))
+		x.addLine("the ISR is empty; broker %d is the first of the ELR that is up: it leads", id)
+		x.explainLists(inISR, inELR)
 	default:
-		x.addLine("ISR and ELR are empty; %d, the last leader, is up: it leads, alone", id)
+		x.addLine("ISR and ELR are empty, and LAST (broker %d) is up: it leads, ISR = %d", id, id)
 	}
 	x.explainNewLeader()
 }
@@ -142,17 +142,17 @@ func (x *explainer) explainNoLeader() {
 	reason := "no member of the ISR is up"
 	switch {
 	case x.after.ISRSize() == 0 && x.after.ELRSize() == 0:
-		reason = "ISR and ELR are empty and the last leader is down"
+		reason = "ISR and ELR are empty, and LAST is down"
 	case x.after.ISRSize() == 0:
-		reason = fmt.Sprintf("the ISR is empty and no member of the ELR (%s) is up", x.members(x.after, inELR))
+		reason = fmt.Sprintf("the ISR is empty and all of the ELR (%s) is down", x.members(x.after, inELR))
 	}
 	if !x.before.HasLeader() {
-		x.addLine("%s: there is still no leader", reason)
+		x.addLine("%s: still no leader", reason)
 		return
 	}
-	x.addLine("%s: no leader, EPOCH = %d", reason, x.after.Epoch)
+	x.addLine("%s: no leader, new epoch %d", reason, x.after.Epoch)
 	if lastLeader := x.after.Last; lastLeader != Nobody {
-		x.addLine("LAST = %d, the leader that emptied the ISR", x.id(lastLeader))
+		x.addLine("LAST = %d: this leader was the last member of the ISR", x.id(lastLeader))
 	}
 	x.explainWaiting()
 }
@@ -160,13 +160,13 @@ func (x *explainer) explainNoLeader() {
 // explainNewLeader explains the initial state of a new leader.
 func (x *explainer) explainNewLeader() {
 	leader := &x.after.Brokers[x.after.Leader]
-	x.addLine("EPOCH = %d, it begins at %d, the leader's LEO", x.after.Epoch, x.after.Start)
+	x.addLine("the new epoch %d begins at offset %d, the new leader's LEO", x.after.Epoch, x.after.Start)
 	x.explainWaiting()
 	if lost := newlyLost(x.before.Lost, x.after.Lost); len(lost) > 0 {
-		x.addLine("%s was acknowledged and %d does not have it: lost", x.recordNames(lost), x.id(x.after.Leader))
+		x.addLine("lost: %s (acknowledged, but not in the log of leader %d)", x.recordNames(lost), x.id(x.after.Leader))
 	}
 	if x.after.ISRSize() > 1 {
-		x.addLine("HW = %d, its own; no follower's LEO is known yet", leader.HW)
+		x.addLine("the new leader keeps its own HW %d; it knows no follower's LEO yet", leader.HW)
 		return
 	}
 	x.explainSoleMember(leader)
@@ -174,10 +174,10 @@ func (x *explainer) explainNewLeader() {
 
 func (x *explainer) explainSoleMember(leader *Broker) {
 	if x.config.MinISR > 1 {
-		x.addLine("HW = %d, its own; it is frozen below min.insync.replicas %d", leader.HW, x.config.MinISR)
+		x.addLine("the new leader keeps its own HW %d: ISR size 1 < MIN_ISR %d", leader.HW, x.config.MinISR)
 		return
 	}
-	x.addLine("HW = min(%d) = %d: it is alone in the ISR", leader.LEO(), leader.HW)
+	x.addLine("the new leader is alone in the ISR: its HW is its LEO, %d", leader.HW)
 }
 
 func newlyLost(before, after []Record) []Record {
@@ -202,23 +202,36 @@ func (x *explainer) explainWaiting() {
 		}
 	}
 	if len(dropped) > 0 {
-		x.addLine("the request for %s was sent to the old leader: never answered", x.recordNames(dropped))
+		x.addLine("%s waited for the old leader, and will never be answered", x.recordNames(dropped))
 	}
 }
 
-// explainMembers explains the new ISR and ELR.
+// explainMembers explains the new ISR and ELR, as they are before any election.
 func (x *explainer) explainMembers() {
-	if !x.config.ELR {
-		x.addLine("ISR = %s", x.members(x.after, inISR))
+	size := x.isrSizeAfterChange()
+	switch {
+	case !x.config.ELR:
+	case size >= x.config.MinISR:
+		x.addLine("ISR size %d >= MIN_ISR %d: the ELR is empty", size, x.config.MinISR)
+	case x.broker(x.after).Eligible:
+		x.addLine("ISR size %d < MIN_ISR %d: broker %d enters the ELR", size, x.config.MinISR, x.id(x.command.Broker))
+	default:
+		x.addLine("ISR size %d < MIN_ISR %d: the ELR is not emptied", size, x.config.MinISR)
+	}
+	if size == 0 { // a member of the ISR after the command was then elected from the ELR
+		x.explainLists(func(*Broker) bool { return false }, func(b *Broker) bool { return b.InISR || b.Eligible })
 		return
 	}
-	size := x.isrSizeAfterChange()
-	relation := ">= min.insync.replicas %d: the ELR is empty"
-	if size < x.config.MinISR {
-		relation = "< min.insync.replicas %d: brokers that leave are eligible"
+	x.explainLists(inISR, inELR)
+}
+
+// explainLists lists the ISR and, with ELR on, the ELR. The functions select from the brokers after the command.
+func (x *explainer) explainLists(isMember, isEligible func(*Broker) bool) {
+	if !x.config.ELR {
+		x.addLine("the ISR is now %s", x.members(x.after, isMember))
+		return
 	}
-	x.addLine("%d in the ISR "+relation, size, x.config.MinISR)
-	x.addLine("ISR = %s, ELR = %s", x.members(x.after, inISR), x.members(x.after, inELR))
+	x.addLine("now ISR = %s, ELR = %s", x.members(x.after, isMember), x.members(x.after, isEligible))
 }
 
 // isrSizeAfterChange returns the size of the ISR just after the broker that the command names has left
@@ -238,33 +251,33 @@ func (x *explainer) explainHW() {
 	before, after := &x.before.Brokers[x.before.Leader], &x.after.Brokers[x.after.Leader]
 	switch {
 	case after.HW > before.HW:
-		x.addLine("HW = min(%s) = %d      (it was %d)", x.knownLEOs(), after.HW, before.HW)
+		x.addLine("HW rises from %d to %d, the smallest LEO (%s)", before.HW, after.HW, x.knownLEOs())
 		x.explainAnswers()
 	case len(x.after.Waiting) == 0:
 	case x.after.ISRSize() < x.config.MinISR:
-		x.addLine("HW stays %d: %d in sync < min.insync.replicas %d", after.HW, x.after.ISRSize(), x.config.MinISR)
+		x.addLine("HW stays %d: ISR size %d < MIN_ISR %d", after.HW, x.after.ISRSize(), x.config.MinISR)
 	default:
-		x.addLine("HW stays %d: min(%s)", after.HW, x.knownLEOs())
+		x.addLine("HW stays %d (LEOs in the ISR: %s)", after.HW, x.knownLEOs())
 	}
 }
 
 func (x *explainer) explainAnswers() {
 	if acknowledged := x.after.Acknowledged[len(x.before.Acknowledged):]; len(acknowledged) > 0 {
-		x.addLine("it has passed %s: answered", x.recordNames(acknowledged))
+		x.addLine("the HW has passed %s: answer with NONE", x.recordNames(acknowledged))
 	}
 }
 
 // knownLEOs lists the LEOs of the ISR members as the leader knows them, its own first.
 func (x *explainer) knownLEOs() string {
-	text := fmt.Sprint(x.after.Brokers[x.after.Leader].LEO())
+	text := fmt.Sprintf("leader %d has %d", x.id(x.after.Leader), x.after.Brokers[x.after.Leader].LEO())
 	for i := range x.after.Brokers {
 		b := &x.after.Brokers[i]
 		switch {
 		case i == x.after.Leader || !b.InISR:
 		case b.Known == Unknown: // Known is its LEO as the leader knows it
-			text += fmt.Sprintf(",unknown for %d", x.id(i))
+			text += fmt.Sprintf(", %d unknown", x.id(i))
 		default:
-			text += fmt.Sprintf(",%d", b.Known)
+			text += fmt.Sprintf(", %d has %d", x.id(i), b.Known)
 		}
 	}
 	return text
@@ -276,5 +289,5 @@ func (x *explainer) explainStatus() {
 		x.addLine("there is no leader; ISR = %s", x.members(s, inISR))
 		return
 	}
-	x.addLine("%d leads in epoch %d, which began at %d; LEOs as it knows them: %s", x.id(s.Leader), s.Epoch, s.Start, x.knownLEOs())
+	x.addLine("epoch %d began at offset %d; known LEOs: %s", s.Epoch, s.Start, x.knownLEOs())
 }

@@ -27,7 +27,7 @@ type invariant struct {
 // PromiseOfAcks states the track's main invariant: an acknowledged record can be lost only after a
 // CRASH or RESTART whose "lost" argument is above 0, or after an unclean election. The other invariants
 // support this one.
-const PromiseOfAcks = "no acknowledged record is lost without a lost above 0 or an ELECT unclean"
+const PromiseOfAcks = `an acknowledged record is lost only after "lost 1" or more, or after ELECT unclean`
 
 // In the invariants, the ELR (eligible leader replicas) holds brokers that have left the ISR but are still
 // safe to elect, and Last is the broker that led when the ISR became empty.
@@ -44,11 +44,11 @@ var invariants = []invariant{
 		}
 		return after.Epoch >= before.Epoch
 	}},
-	{"ISR and ELR are disjoint", everyBroker(func(b *Broker) bool { return !b.InISR || !b.Eligible })},
-	{"without ELR the ISR is never empty and no broker is eligible", func(c *Config, _, after *State) bool {
+	{"no broker is in both the ISR and the ELR", everyBroker(func(b *Broker) bool { return !b.InISR || !b.Eligible })},
+	{"with ELR off the ISR is never empty, and the ELR is always empty", func(c *Config, _, after *State) bool {
 		return c.ELR || after.ISRSize() > 0 && after.ELRSize() == 0 && after.Last == Nobody
 	}},
-	{"with MIN_ISR members in the ISR no broker is eligible", func(c *Config, _, after *State) bool {
+	{"with at least MIN_ISR members in the ISR, the ELR is empty", func(c *Config, _, after *State) bool {
 		return after.ISRSize() < c.MinISR || after.ELRSize() == 0
 	}},
 	{"no broker's HW is above its LEO", everyBroker(func(b *Broker) bool { return b.HW <= b.LEO() })},

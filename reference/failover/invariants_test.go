@@ -58,19 +58,19 @@ func wrongElections() []wrongRule {
 func wrongMembers() []wrongRule {
 	return []wrongRule{
 		{
-			"ISR and ELR are disjoint",
+			"no broker is in both the ISR and the ELR",
 			func(r *Rules) { r.StaysEligibleAsLeader = func() bool { return true } },
 			twoBrokersWithELR,
 			[]Command{crashCmd(0), {Kind: Stop, Broker: 1}, startCmd(1)},
 		},
 		{
-			"without ELR the ISR is never empty and no broker is eligible",
+			"with ELR off the ISR is never empty, and the ELR is always empty",
 			func(r *Rules) { r.LeavesISR = func(*Config, *State) bool { return true } },
 			twoBrokers,
 			[]Command{crashCmd(0), crashCmd(1)},
 		},
 		{
-			"with MIN_ISR members in the ISR no broker is eligible",
+			"with at least MIN_ISR members in the ISR, the ELR is empty",
 			func(r *Rules) {
 				r.StaysEligible = func(_ *Config, m Membership) bool { return m.WasMember && !m.IsMember }
 			},

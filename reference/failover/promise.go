@@ -15,11 +15,11 @@ func BrokenPromise(commands []reference.Command, printed []string) []string {
 		return nil
 	}
 	return []string{
-		"Broken invariant: no acknowledged record is lost without a lost above 0 or",
-		"  an ELECT unclean. This trace has neither, but your program has a record in",
-		"  LOST: a broker became leader without it, though the producer was told it",
-		"  is safe. Either that broker truncated it too early, or should not have been",
-		"  elected, or the answer came before every member of the ISR had the record.",
+		`Broken invariant: an acknowledged record is lost only after "lost 1" or`,
+		"  more, or after ELECT unclean. This trace has neither, but your program",
+		"  prints a record in LOST. Did the new leader cut that record off its log?",
+		"  Did you elect the wrong broker? Or did you answer the PRODUCE before",
+		"  every member of the ISR had the record?",
 	}
 }
 

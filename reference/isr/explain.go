@@ -67,9 +67,9 @@ func (tr transition) explainJoin() []string {
 	}
 	id, leo, hw := tr.config.Replicas[follower], tr.before.Replicas[follower].LEO, tr.before.HW
 	if tr.after.Replicas[follower].InISR {
-		return []string{fmt.Sprintf("%d is not in the ISR and %d >= HW(%d): it rejoins", id, leo, hw)}
+		return []string{fmt.Sprintf("broker %d: LEO %d >= HW %d, it rejoins the ISR", id, leo, hw)}
 	}
-	return []string{fmt.Sprintf("%d is not in the ISR and %d < HW(%d): it stays out", id, leo, hw)}
+	return []string{fmt.Sprintf("broker %d: LEO %d < HW %d, it stays out of the ISR", id, leo, hw)}
 }
 
 func (tr transition) explainShrink() []string {
@@ -96,27 +96,17 @@ func (tr transition) explainHW() []string {
 	leos := tr.mapISR(func(i int) int64 { return tr.after.Replicas[i].LEO })
 	smallest := slices.Min(leos)
 	minimum := fmt.Sprintf("min(%s) = %d", joinNumbers(leos), smallest)
-	isStatus := tr.command.Kind == Status
+	whose := "LEOs of " + joinNumbers(tr.mapISR(func(i int) int64 { return tr.config.Replicas[i] }))
 	switch {
 	case smallest < tr.after.HW:
-		return []string{tr.isrPrefix() + fmt.Sprintf("HW stays %d: %s is lower and the HW never decreases", tr.after.HW, minimum)}
-	case tr.after.HW > tr.before.HW && isStatus:
-		return []string{tr.isrPrefix() + fmt.Sprintf("HW = %s      (it jumped from %d)", minimum, tr.before.HW)}
+		return []string{fmt.Sprintf("%s (%s), but the HW never decreases: it stays %d", minimum, whose, tr.after.HW)}
 	case tr.after.HW > tr.before.HW:
-		return []string{fmt.Sprintf("HW = %s      (it was %d)", minimum, tr.before.HW)}
-	case isStatus:
-		return []string{tr.isrPrefix() + "HW = " + minimum}
+		return []string{fmt.Sprintf("HW = %s (%s), was %d", minimum, whose, tr.before.HW)}
+	case tr.command.Kind == Status:
+		return []string{fmt.Sprintf("HW = %s (%s)", minimum, whose)}
 	default:
 		return nil
 	}
-}
-
-func (tr transition) isrPrefix() string {
-	if tr.command.Kind != Status {
-		return ""
-	}
-	ids := tr.mapISR(func(i int) int64 { return tr.config.Replicas[i] })
-	return "ISR = " + joinNumbers(ids) + ". "
 }
 
 // mapISR returns one number for each in-sync replica.
@@ -133,9 +123,9 @@ func (tr transition) mapISR(number func(replica int) int64) []int64 {
 func (tr transition) explainWrites() []string {
 	size, minISR := tr.after.ISRSize(), tr.config.MinISR
 	if size >= minISR {
-		return []string{fmt.Sprintf("%d in sync >= min.insync.replicas %d: writes are accepted", size, minISR)}
+		return []string{fmt.Sprintf("%d in sync >= MIN_ISR %d: writes are accepted", size, minISR)}
 	}
-	return []string{fmt.Sprintf("%d in sync < min.insync.replicas %d: writes are refused", size, minISR)}
+	return []string{fmt.Sprintf("%d in sync < MIN_ISR %d: writes are refused", size, minISR)}
 }
 
 // joinNumbers formats numbers as a comma-separated list.

@@ -17,29 +17,29 @@ type FetchReason struct {
 	PreviousTime   int64 // the time of the previous fetch
 }
 
-// Lines returns the explanation of the fetch. It ends with the follower's new LEO. [reference.Fold]
-// joins a reason and its effect, on two lines if one is too long.
+// Lines returns the explanation of the fetch. It begins with the follower's new LEO, which is the
+// offset. [reference.Fold] joins a reason and its effect, on two lines if one is too long.
 func (r FetchReason) Lines() []string {
+	if r.Offset >= r.LEO {
+		return []string{fmt.Sprintf("broker %d: LEO %d >= leader's %d, caught up at t=%d", r.Broker, r.Offset, r.LEO, r.CaughtUp)}
+	}
+	behind := fmt.Sprintf("broker %d: LEO %d < leader LEO %d, ", r.Broker, r.Offset, r.LEO)
 	switch {
-	case r.Offset >= r.LEO:
-		return reference.Fold(fmt.Sprintf("%d >= %d", r.Offset, r.LEO),
-			fmt.Sprintf("caught up, lastCaughtUp(%d)=%d.  LEO(%d)=%d", r.Broker, r.CaughtUp, r.Broker, r.Offset))
-	case r.Offset >= r.Previous:
-		return reference.Fold(fmt.Sprintf("%d < %d but %d >= %d (%s)", r.Offset, r.LEO, r.Offset, r.Previous, r.origin()),
-			fmt.Sprintf("lastCaughtUp(%d)=%d.  LEO(%d)=%d", r.Broker, r.CaughtUp, r.Broker, r.Offset))
+	case r.Offset < r.Previous:
+		return reference.Fold(behind+"and "+r.origin(),
+			fmt.Sprintf("%d < %d, not caught up, so lastCaughtUpTime stays %d", r.Offset, r.Previous, r.CaughtUp))
+	case r.First:
+		return reference.Fold(behind+"no previous fetch", fmt.Sprintf("lastCaughtUpTime = %d", r.CaughtUp))
 	default:
-		return reference.Fold(fmt.Sprintf("%d < %d and %d < %d (%s)", r.Offset, r.LEO, r.Offset, r.Previous, r.origin()),
-			fmt.Sprintf("not caught up, lastCaughtUp(%d) stays %d.  LEO(%d)=%d", r.Broker, r.CaughtUp, r.Broker, r.Offset))
+		return reference.Fold(behind+"but "+r.origin(),
+			fmt.Sprintf("%d >= %d, caught up at t=%d, so lastCaughtUpTime = %d", r.Offset, r.Previous, r.PreviousTime, r.CaughtUp))
 	}
 }
 
 // origin says where the number in Previous comes from.
 func (r FetchReason) origin() string {
 	if r.First {
-		return fmt.Sprintf("no previous fetch; default %d", r.Previous)
+		return fmt.Sprintf("no previous fetch (default %d)", r.Previous)
 	}
-	if r.Offset >= r.Previous { // the second branch, which uses the time
-		return fmt.Sprintf("its previous fetch saw LEO %d at t=%d", r.Previous, r.PreviousTime)
-	}
-	return fmt.Sprintf("its previous fetch saw LEO %d", r.Previous)
+	return fmt.Sprintf("its previous fetch saw leader LEO %d", r.Previous)
 }

@@ -8,33 +8,33 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// The reasoning is the lesson's, word for word where it gives one. It says
+// The reasoning is the lesson's, with a name beside each LEO. The lesson says
 // "everyone within 500ms" at t=130, which is spelled out here for each follower. At t=120 it
 // speaks of the previous fetch of broker 7, which has none.
 func TestExplainReasonsAsTheWorkedTraceDoes(t *testing.T) {
 	want := [][]string{
 		{"leader LEO = 4"},
-		{"4 >= 4: caught up, lastCaughtUp(6)=100.  LEO(6)=4"},
-		{"2 < 4 but 2 >= 0 (no previous fetch; default 0): lastCaughtUp(7)=0.  LEO(7)=2", "HW = min(4,4,2) = 2      (it was 0)"},
+		{"broker 6: LEO 4 >= leader's 4, caught up at t=100"},
+		{"broker 7: LEO 2 < leader LEO 4, no previous fetch: lastCaughtUpTime = 0", "HW = min(4,4,2) = 2 (LEOs of 5,6,7), was 0"},
 		{
 			"broker 6: 130 - 100 = 30 <= 500, it stays",
 			"broker 7: 130 - 0 = 130 <= 500, it stays",
-			"ISR = 5,6,7. HW = min(4,4,2) = 2",
-			"3 in sync >= min.insync.replicas 1: writes are accepted",
+			"HW = min(4,4,2) = 2 (LEOs of 5,6,7)",
+			"3 in sync >= MIN_ISR 1: writes are accepted",
 		},
-		{"4 >= 4: caught up, lastCaughtUp(6)=400.  LEO(6)=4"},
+		{"broker 6: LEO 4 >= leader's 4, caught up at t=400"},
 		{
 			"broker 6: 550 - 400 = 150 <= 500, it stays",
 			"550 - 0 = 550 > 500: broker 7 leaves the ISR",
-			"ISR = 5,6. HW = min(4,4) = 4      (it jumped from 2)",
-			"2 in sync >= min.insync.replicas 1: writes are accepted",
+			"HW = min(4,4) = 4 (LEOs of 5,6), was 2",
+			"2 in sync >= MIN_ISR 1: writes are accepted",
 		},
-		{"4 >= 4: caught up, lastCaughtUp(7)=600.  LEO(7)=4", "7 is not in the ISR and 4 >= HW(4): it rejoins"},
+		{"broker 7: LEO 4 >= leader's 4, caught up at t=600", "broker 7: LEO 4 >= HW 4, it rejoins the ISR"},
 		{
 			"broker 6: 601 - 400 = 201 <= 500, it stays",
 			"broker 7: 601 - 600 = 1 <= 500, it stays",
-			"ISR = 5,6,7. HW = min(4,4,4) = 4",
-			"3 in sync >= min.insync.replicas 1: writes are accepted",
+			"HW = min(4,4,4) = 4 (LEOs of 5,6,7)",
+			"3 in sync >= MIN_ISR 1: writes are accepted",
 		},
 	}
 	config, commands := workedTrace()
@@ -80,37 +80,38 @@ func reasonsForFetches() []explainTest {
 		{
 			"neither branch: two lines, since one would pass 78 columns", inSync(), fetch(700, 1, 3),
 			[]string{
-				"3 < 6 and 3 < 5 (its previous fetch saw LEO 5):",
-				"    not caught up, lastCaughtUp(6) stays 120.  LEO(6)=3",
+				"broker 6: LEO 3 < leader LEO 6, and its previous fetch saw leader LEO 5:",
+				"    3 < 5, not caught up, so lastCaughtUpTime stays 120",
 			},
 		},
 		{
 			"a previous fetch that saw an empty log is not a first fetch",
 			isr.State{Replicas: []isr.Replica{{LEO: 4, InISR: true}, {InISR: true, Fetched: true}}}, fetch(700, 1, 0),
-			[]string{"0 < 4 but 0 >= 0 (its previous fetch saw LEO 0 at t=0):", "    lastCaughtUp(6)=0.  LEO(6)=0"},
+			[]string{"broker 6: LEO 0 < leader LEO 4, but its previous fetch saw leader LEO 0:",
+				"    0 >= 0, caught up at t=0, so lastCaughtUpTime = 0"},
 		},
 		{
 			"the HW would go back", inSync(), fetch(700, 1, 2),
 			[]string{
-				"2 < 6 and 2 < 5 (its previous fetch saw LEO 5):",
-				"    not caught up, lastCaughtUp(6) stays 120.  LEO(6)=2",
-				"HW stays 3: min(6,2) = 2 is lower and the HW never decreases",
+				"broker 6: LEO 2 < leader LEO 6, and its previous fetch saw leader LEO 5:",
+				"    2 < 5, not caught up, so lastCaughtUpTime stays 120",
+				"min(6,2) = 2 (LEOs of 5,6), but the HW never decreases: it stays 3",
 			},
 		},
 		{
 			"below the HW it stays out", leaderAlone(), fetch(700, 1, 3),
 			[]string{
-				"3 < 4 but 3 >= 2 (its previous fetch saw LEO 2 at t=120):",
-				"    lastCaughtUp(6)=120.  LEO(6)=3",
-				"6 is not in the ISR and 3 < HW(4): it stays out",
+				"broker 6: LEO 3 < leader LEO 4, but its previous fetch saw leader LEO 2:",
+				"    3 >= 2, caught up at t=120, so lastCaughtUpTime = 120",
+				"broker 6: LEO 3 < HW 4, it stays out of the ISR",
 			},
 		},
 		{
 			"numbers beyond 32 bits", beyond32Bits(), fetch(2_000_000_000, 1, 4_000_000_000),
 			[]string{
-				"4000000000 < 5000000000 but 4000000000 >= 4000000000 (its previous fetch saw LEO 4000000000 at t=1000000000):",
-				"    lastCaughtUp(6)=1000000000.  LEO(6)=4000000000",
-				"HW = min(5000000000,4000000000) = 4000000000      (it was 0)",
+				"broker 6: LEO 4000000000 < leader LEO 5000000000, but its previous fetch saw leader LEO 4000000000:",
+				"    4000000000 >= 4000000000, caught up at t=1000000000, so lastCaughtUpTime = 1000000000",
+				"HW = min(5000000000,4000000000) = 4000000000 (LEOs of 5,6), was 0",
 			},
 		},
 	}
@@ -120,22 +121,22 @@ func reasonsForOtherCommands() []explainTest {
 	return []explainTest{
 		{
 			"APPEND moves the LEO and nothing else while a follower holds the HW", inSync(), appendRecords(700, 2),
-			[]string{"leader LEO = 8", "HW = min(8,4) = 4      (it was 3)"},
+			[]string{"leader LEO = 8", "HW = min(8,4) = 4 (LEOs of 5,6), was 3"},
 		},
 		{
 			"the leader alone raises the HW", leaderAlone(), appendRecords(700, 3),
-			[]string{"leader LEO = 7", "HW = min(7) = 7      (it was 4)"},
+			[]string{"leader LEO = 7", "HW = min(7) = 7 (LEOs of 5), was 4"},
 		},
 		{
 			"one in sync of two: a follower outside the ISR is not checked again", leaderAlone(), status(700),
-			[]string{"ISR = 5. HW = min(4) = 4", "1 in sync < min.insync.replicas 2: writes are refused"},
+			[]string{"HW = min(4) = 4 (LEOs of 5)", "1 in sync < MIN_ISR 2: writes are refused"},
 		},
 		{
 			"exactly at the limit is still in sync", inSync(), status(620),
 			[]string{
 				"broker 6: 620 - 120 = 500 <= 500, it stays",
-				"ISR = 5,6. HW = min(6,4) = 4      (it jumped from 3)",
-				"2 in sync >= min.insync.replicas 2: writes are accepted",
+				"HW = min(6,4) = 4 (LEOs of 5,6), was 3",
+				"2 in sync >= MIN_ISR 2: writes are accepted",
 			},
 		},
 	}

@@ -2,7 +2,6 @@ package kafka
 
 import (
 	"fmt"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -63,7 +62,7 @@ var explanations = map[Action]func(explainer) []string{
 
 func (x explainer) explainIgnored() []string {
 	if version := x.command.Version; version < x.before.Version {
-		return linef("version %d < %d: outdated, ignored", version, x.before.Version)
+		return linef("version %d < the known version %d: this LEADER is ignored", version, x.before.Version)
 	}
 	return nil
 }
@@ -72,18 +71,27 @@ func (x explainer) explainCancelled() []string {
 	if x.before.Pending.Kind == NoChange {
 		return nil
 	}
-	return linef("%s is no longer pending; an answer to it will be ignored", x.before.Pending.Text(x.config))
+	return linef("%s is no longer pending; an answer to it will be ignored", x.pendingText())
+}
+
+// pendingText names the change that was pending before the action, such as "adding 7" or "removing 6,7".
+func (x explainer) pendingText() string {
+	if x.before.Pending.Kind == Expand {
+		return "adding " + x.before.Pending.Brokers.Text(x.config)
+	}
+	return "removing " + x.before.Pending.Brokers.Text(x.config)
 }
 
 func (x explainer) explainEpoch() []string {
+	members := fmt.Sprintf("ISR = %s, version %d", x.after.ISR.Text(x.config), x.command.Version)
 	if x.after.Epoch == x.command.Epoch {
-		return linef("leader epoch %d is unchanged: follower times are not reset", x.command.Epoch)
+		return linef("%s; still leader epoch %d, so no times are reset", members, x.command.Epoch)
 	}
-	lines := linef("leader epoch %d > %d begins at offset %d", x.command.Epoch, x.before.Epoch, x.after.Start)
+	lines := linef("the new leader epoch %d begins at offset %d; %s", x.command.Epoch, x.after.Start, members)
 	for follower := range x.after.Replicas.followers() {
-		status := "not in the ISR, never caught up"
+		status := "not in the ISR, lastCaughtUpTime 0 (never)"
 		if x.after.ISR.Has(follower) {
-			status = fmt.Sprintf("in the ISR, lastCaughtUp=%d", x.command.Time)
+			status = fmt.Sprintf("in the ISR, lastCaughtUpTime %d", x.command.Time)
 		}
 		lines = append(lines, fmt.Sprintf("broker %d: %s, LEO %s", x.id(follower), status, leoText(x.after.Followers[follower].LEO)))
 	}
@@ -99,39 +107,51 @@ func leoText(leo int64) string {
 
 func (x explainer) explainBroker() []string {
 	metadata := x.after.Metadata[x.command.Broker]
-	return linef("metadata: broker %d is %s, broker epoch %d; nothing is recomputed", metadata.ID, metadata.Health, metadata.Epoch)
+	return linef("broker %d is now %s, broker epoch %d; ISR and HW do not change", metadata.ID, metadata.Health, metadata.Epoch)
 }
 
 func (x explainer) explainRefused() []string {
 	if len(x.execution.reply.Appended) == 0 { // at this point only a refusal can be in the reply
 		return nil
 	}
-	return linef("%s: acks all is refused, nothing is written", x.belowMinISRText())
+	return linef("%s: acks all is refused, not written", x.minISRText())
 }
 
-func (x explainer) belowMinISRText() string {
-	return fmt.Sprintf("%d in the ISR < min ISR %d", x.after.ISR.Size(), effectiveMinISR(x.config, x.after))
+// minISRText compares the size of the ISR with MIN_ISR, or with the number of replicas if that is smaller.
+func (x explainer) minISRText() string {
+	size, needed := x.after.ISR.Size(), effectiveMinISR(x.config, x.after)
+	relation := ">="
+	if size < needed {
+		relation = "<"
+	}
+	if needed < x.config.MinISR {
+		return fmt.Sprintf("ISR size %d %s %d, the number of replicas", size, relation, needed)
+	}
+	return fmt.Sprintf("ISR size %d %s MIN_ISR %d", size, relation, needed)
 }
 
-func (x explainer) explainLEO() []string { return linef("leader LEO = %d", x.after.LEO) }
+func (x explainer) explainLEO() []string { return linef("the leader's LEO is now %d", x.after.LEO) }
 
 func (x explainer) explainFetchError() []string {
 	s, fetch := x.before, x.command
 	switch x.execution.fetchErr {
 	case FencedEpoch:
-		return linef("leader epoch %d < %d: the follower is behind", fetch.Epoch, s.Epoch)
+		return linef("the fetch has leader epoch %d < the leader's epoch %d: it is refused", fetch.Epoch, s.Epoch)
 	case UnknownEpoch:
 		if fetch.Epoch > s.Epoch {
-			return linef("leader epoch %d > %d: the leader is behind", fetch.Epoch, s.Epoch)
+			return linef("the fetch has leader epoch %d > the leader's epoch %d: it is refused", fetch.Epoch, s.Epoch)
 		}
-		return linef("broker %d is not a replica", x.id(fetch.Broker))
+		return linef("broker %d is not a replica: the fetch is refused", x.id(fetch.Broker))
 	case Diverging:
 		found := endOfEpoch(s, fetch.Last) // Last is the epoch of the follower's last record
-		return linef("its last record has epoch %d; the leader finds epoch %d, ending at %d", fetch.Last, found.Epoch, found.Offset)
+		if found.Epoch < fetch.Last {
+			return linef("the leader has no epoch %d; its epoch %d ends at offset %d: the logs diverge", fetch.Last, found.Epoch, found.Offset)
+		}
+		return linef("offset %d > %d, where epoch %d ends at the leader: the logs diverge", fetch.Offset, found.Offset, found.Epoch)
 	case OutOfRange:
-		return linef("%d > LEO %d", fetch.Offset, s.LEO)
+		return linef("offset %d > the leader's LEO %d: the fetch is refused", fetch.Offset, s.LEO)
 	case NotLeaderOrFollower:
-		return linef("broker epoch %d < %d: the fetch was sent before a restart", fetch.BrokerEpoch, s.Metadata[fetch.Broker].Epoch)
+		return linef("the fetch has broker epoch %d < %d in the metadata: it is refused", fetch.BrokerEpoch, s.Metadata[fetch.Broker].Epoch)
 	default:
 		return nil
 	}
@@ -154,26 +174,26 @@ func (x explainer) explainJoin() []string {
 	id, leo, metadata := x.id(follower), s.Followers[follower].LEO, s.Metadata[follower]
 	switch {
 	case s.Pending.Kind != NoChange:
-		return linef("%s is pending: no other change is proposed", s.Pending.Text(x.config))
+		return linef("%s is pending: no other change is proposed", x.pendingText())
 	case metadata.Health != Alive:
 		return linef("broker %d is %s: it may not join", id, metadata.Health)
 	case x.command.BrokerEpoch != metadata.Epoch:
-		return linef("broker %d fetched with broker epoch %d, not %d: it may not join", id, x.command.BrokerEpoch, metadata.Epoch)
+		return linef("broker %d may not join: broker epoch %d, but the metadata has %d", id, x.command.BrokerEpoch, metadata.Epoch)
 	case leo < s.HW:
-		return linef("%d is not in the ISR and %d < HW(%d): it stays out", id, leo, s.HW)
+		return linef("offset %d < HW %d: broker %d stays outside the ISR", leo, s.HW, id)
 	case leo < s.Start:
-		return linef("%d is not in the ISR and %d < %d, where the leader epoch began: it stays out", id, leo, s.Start)
+		return linef("offset %d < the epoch's start %d: broker %d stays outside the ISR", leo, s.Start, id)
 	case hasCancelledRequest(s):
-		return linef("an older request is unanswered: nothing is sent")
+		return linef("an older request to the controller is unanswered: no new one is sent")
 	default:
-		return linef("%d is not in the ISR, %d >= HW(%d) and >= %d: it is proposed", id, leo, s.HW, s.Start)
+		return linef("offset %d >= HW %d and >= the epoch's start %d: ask the controller to add %d", leo, s.HW, s.Start, id)
 	}
 }
 
 func (x explainer) explainShrink() []string {
 	s := x.before
 	if s.Pending.Kind != NoChange {
-		return linef("%s is pending: no other change is proposed", s.Pending.Text(x.config))
+		return linef("%s is pending: no other change is proposed", x.pendingText())
 	}
 	var lines []string
 	late := false
@@ -182,7 +202,7 @@ func (x explainer) explainShrink() []string {
 		lines = append(lines, x.explainLag(follower))
 	}
 	if late && hasCancelledRequest(s) {
-		lines = append(lines, "an older request is unanswered: nothing is sent")
+		lines = append(lines, "an older request to the controller is unanswered: no new one is sent")
 	}
 	return lines
 }
@@ -190,69 +210,78 @@ func (x explainer) explainShrink() []string {
 func (x explainer) explainLag(follower int) string {
 	f, id, limit := x.before.Followers[follower], x.id(follower), x.config.LagMax
 	age := x.command.Time - f.LastCaughtUpTime
+	lag := fmt.Sprintf("caught up at t=%d, %d ms ago", f.LastCaughtUpTime, age)
 	switch {
 	case f.LEO == x.before.LEO:
-		return fmt.Sprintf("broker %d: LEO %d is the leader's, it stays", id, f.LEO)
+		return fmt.Sprintf("broker %d stays: its LEO %d equals the leader's", id, f.LEO)
 	case age <= limit:
-		return fmt.Sprintf("broker %d: %d - %d = %d <= %d, it stays", id, x.command.Time, f.LastCaughtUpTime, age, limit)
+		return fmt.Sprintf("broker %d stays: %s <= LAG_MAX %d", id, lag, limit)
+	case f.LEO == Unknown:
+		return fmt.Sprintf("%d must leave: LEO unknown; %s > LAG_MAX %d", id, lag, limit)
 	default:
-		return fmt.Sprintf("broker %d: LEO %s != %d and %d - %d = %d > %d, it must leave", id, leoText(f.LEO), x.before.LEO,
-			x.command.Time, f.LastCaughtUpTime, age, limit)
+		return fmt.Sprintf("%d must leave: it is behind; %s > LAG_MAX %d", id, lag, limit)
 	}
 }
 
 func (x explainer) explainAnswer() []string {
-	pending := x.before.Pending.Text(x.config)
+	pending := x.pendingText()
 	if !x.before.Request.Current { // the requested change is no longer pending
-		return linef("LEADER came between request and answer: the answer is ignored")
+		return linef("a LEADER came between the request and this answer: the answer is ignored")
 	}
 	switch outcomeOf(x.command.Answer) {
 	case Commit:
-		return linef("the controller agreed to %s: ISR = %s, version %d", pending, x.after.ISR.Text(x.config), x.after.Version)
+		return linef("the controller accepted %s: ISR = %s, version %d", pending, x.after.ISR.Text(x.config), x.after.Version)
 	case Undo:
-		return linef("the controller refused %s: it is undone", pending)
+		return linef("the controller refused %s: nothing is pending now", pending)
 	case Retry:
 		return linef("the controller failed: the same request is sent again")
 	default:
-		return linef("%s stays pending until LEADER comes", pending)
+		return linef("%s stays pending until the next LEADER", pending)
 	}
 }
 
 // explainHW explains the high watermark (HW) if it has risen. It also explains an HW that has not
-// moved, if the ISR is smaller than min.insync.replicas or if a follower outside the ISR may be holding
+// moved, if the ISR is smaller than MIN_ISR or if a follower outside the ISR may be holding
 // the HW back.
 func (x explainer) explainHW() []string {
 	s := x.after
 	if x.after.HW == x.before.HW && belowMinISR(x.execution.rules, x.config, s) {
-		return linef("HW stays %d: %s", s.HW, x.belowMinISRText())
+		return linef("HW stays %d: %s", s.HW, x.minISRText())
 	}
 	leos, notes := x.limitingLEOs()
-	smallest := slices.Min(leos)
-	minimum := fmt.Sprintf("min(%s) = %s", joinLEOs(leos), leoText(smallest))
+	smallest := x.execution.rules.hwLimit(x.config, s, x.command.Time)
 	switch {
 	case x.after.HW > x.before.HW:
-		return linef("HW = %s      (it was %d)", minimum, x.before.HW)
-	case smallest < s.LEO && len(notes) > 0:
-		return reference.Fold(fmt.Sprintf("HW stays %d: %s", s.HW, minimum), strings.Join(notes, ", ")) // on one line, or two if needed
-	default:
+		return linef("HW rises from %d to %d, the smallest LEO (%s)", x.before.HW, s.HW, leos)
+	case smallest == s.LEO || len(notes) == 0:
 		return nil
+	case smallest > s.HW: // only a FETCH can leave the HW below its limit
+		return linef("HW stays %d: this fetch does not change the follower's LEO", s.HW)
+	default:
+		return reference.Fold(fmt.Sprintf("HW stays %d (LEOs: %s)", s.HW, leos), strings.Join(notes, ", ")) // on one line, or two if needed
 	}
 }
 
-// limitingLEOs returns the log end offsets (LEOs) that limit the HW. For each follower that limits the
-// HW without being in the ISR, it also returns a phrase that says why that follower counts.
-func (x explainer) limitingLEOs() (leos []int64, notes []string) {
+// limitingLEOs lists the log end offsets (LEOs) that limit the HW, and whose they are. For each follower that
+// limits the HW without being in the ISR, it also returns a phrase that says why that follower counts.
+func (x explainer) limitingLEOs() (leos string, notes []string) {
 	s, rules := x.after, x.execution.rules
 	maximal := maximalISR(s) // the ISR and any follower whose joining is pending
-	leos = append(leos, s.LEO)
+	leos = fmt.Sprintf("leader %d has %d", x.id(Leader), s.LEO)
 	for follower := range s.Replicas.followers() {
-		switch leo := s.Followers[follower].LEO; {
+		switch {
 		case s.ISR.Has(follower):
-			leos = append(leos, leo)
 		case maximal.Has(follower):
-			leos, notes = append(leos, leo), append(notes, fmt.Sprintf("%d is about to join", x.id(follower)))
+			notes = append(notes, fmt.Sprintf("adding %d is pending", x.id(follower)))
 		case isCaughtUpAndEligible(rules, x.config, s, follower, x.command.Time):
-			leos, notes = append(leos, leo), append(notes, fmt.Sprintf("%d is caught up and may join", x.id(follower)))
+			notes = append(notes, fmt.Sprintf("%d is caught up and may join", x.id(follower)))
+		default:
+			continue
+		}
+		if leo := s.Followers[follower].LEO; leo == Unknown {
+			leos += fmt.Sprintf(", %d unknown", x.id(follower))
+		} else {
+			leos += fmt.Sprintf(", %d has %d", x.id(follower), leo)
 		}
 	}
 	return leos, notes
@@ -263,26 +292,17 @@ func (x explainer) explainAnswered() []string {
 		return nil
 	}
 	newest := x.after.Waiting[len(x.after.Waiting)-1]
-	return linef("acks all: %d-%d waits until HW > %d", newest.First, newest.Last, newest.Last)
+	return linef("acks all: the APPEND of offsets %d-%d waits until the HW is above %d", newest.First, newest.Last, newest.Last)
 }
 
 func (x explainer) explainWrites() []string {
-	size, minISR := x.after.ISR.Size(), effectiveMinISR(x.config, x.after)
-	if size >= minISR {
-		return linef("%d in the ISR >= min ISR %d: writes with acks all are accepted", size, minISR)
+	if belowMinISR(x.execution.rules, x.config, x.after) {
+		return linef("%s: acks all is refused", x.minISRText())
 	}
-	return linef("%d in the ISR < min ISR %d: writes with acks all are refused", size, minISR)
+	return linef("%s: acks all is accepted", x.minISRText())
 }
 
 func (x explainer) id(broker int) int64 { return x.config.Brokers[broker].ID }
 
 // linef formats an explanation that has a single line.
 func linef(format string, values ...any) []string { return []string{fmt.Sprintf(format, values...)} }
-
-func joinLEOs(numbers []int64) string {
-	words := make([]string, len(numbers))
-	for i, number := range numbers {
-		words[i] = leoText(number)
-	}
-	return strings.Join(words, ",")
-}

@@ -52,7 +52,7 @@ var invariants = []invariant{
 		growth := t.after.LEO - t.before.LEO
 		return growth == 0 || t.command.Kind == Append && growth == t.command.Records
 	}},
-	{"the leader is always in the ISR, and the ISR is a subset of the replicas", func(t *transition) bool {
+	{"the leader is always in the ISR, and every member of the ISR is a replica", func(t *transition) bool {
 		return t.after.ISR.Has(Leader) && t.after.ISR.Without(t.after.Replicas) == 0
 	}},
 	{"only LEADER and ANSWER change the ISR", func(t *transition) bool {
@@ -63,9 +63,9 @@ var invariants = []invariant{
 		return t.after.Version == t.before.Version || changes && t.after.Version > t.before.Version
 	}},
 	{"the leader epoch never goes back", func(t *transition) bool { return t.after.Epoch >= t.before.Epoch }},
-	{"known epochs ascend, and so do their first offsets", epochsAscend},
+	{"in the list of epochs, both the epochs and their first offsets increase", epochsAscend},
 	{"a joining broker is outside the ISR, and a leaving one is in it", pendingMatchesISR},
-	{"a request is current only while its change is pending", func(t *transition) bool {
+	{"a request that LEADER has not dropped is unanswered, and its change is pending", func(t *transition) bool {
 		return !t.after.Request.Current || t.after.Request.Open && t.after.Pending.Kind != NoChange
 	}},
 	{"only appends with acks all that the HW has not passed are waiting", func(t *transition) bool {

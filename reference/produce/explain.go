@@ -91,10 +91,10 @@ func (x *explainer) explainTimeouts() {
 	for _, line := range x.reply.Lines[x.firstNewLine:] {
 		id, hw := line.Values[fieldID], x.before.HW
 		if line.Shape == lineProduce {
-			x.add("PRODUCE %d times out at %d: HW %d has not passed its records; they stay in the log", id, line.Time, hw)
+			x.add("PRODUCE %d times out at t=%d: HW %d is too low; its records stay in the log", id, line.Time, hw)
 		} else {
-			x.add("CONSUME %d stops waiting at %d: it gets the available records, HW(%d) - %d = %d",
-				id, line.Time, hw, line.Values[fieldOffset], line.Values[fieldRecords])
+			x.add("CONSUME %d stops waiting at t=%d and gets %s (offset %d, HW %d)",
+				id, line.Time, counted(line.Values[fieldRecords], "record"), line.Values[fieldOffset], hw)
 		}
 	}
 }
@@ -105,7 +105,7 @@ func (x *explainer) explainRefusal() {
 	}
 	size, minISR := x.before.ISRSize(), x.config.MinISR
 	if size < minISR {
-		x.add("acks all and %d in sync < min.insync.replicas %d: refused, nothing is written", size, minISR)
+		x.add("acks all and %d in sync < MIN_ISR %d: refused, nothing is written", size, minISR)
 	}
 }
 
@@ -117,24 +117,32 @@ func (x *explainer) explainProduce() {
 	case x.command.Acks == AcksOne:
 		x.add("acks 1: the leader has the records, the first at offset %d", p.Base)
 	case x.newProducerWaits:
-		x.add("acks all: PRODUCE %d waits for HW %d + %d = %d, until t=%d", p.ID, p.Base, p.Records, p.Need, p.Deadline)
+		x.add("acks all: PRODUCE %d (%s from offset %d) waits for HW %d, until t=%d",
+			p.ID, counted(p.Records, "record"), p.Base, p.Need, p.Deadline)
 	default:
-		x.add("acks all: HW(%d) >= %d + %d, all of the ISR has the records", x.state.HW, p.Base, p.Records)
+		x.add("acks all: PRODUCE %d needs HW %d, the HW is %d: it is answered at once", p.ID, p.Need, x.state.HW)
 	}
 }
 
 func (x *explainer) explainConsume() {
-	command, hw := x.command, x.state.HW
-	available := hw - command.Offset
-	switch {
-	case available >= command.Min:
-		x.add("HW(%d) - %d = %d >= %d: CONSUME %d gets %d", hw, command.Offset, available, command.Min, command.ID, available)
-	case command.Timeout == 0:
-		x.add("HW(%d) - %d = %d < %d, but CONSUME %d does not wait", hw, command.Offset, available, command.Min, command.ID)
-	default:
-		x.add("HW(%d) - %d = %d < %d: CONSUME %d waits, until t=%d",
-			hw, command.Offset, available, command.Min, command.ID, command.Time+command.Timeout)
+	command := x.command
+	otherwise := fmt.Sprintf("it waits until t=%d", command.Time+command.Timeout)
+	if command.Timeout == 0 {
+		otherwise = "wait 0, so answer now"
 	}
+	x.explainMin(Consumer{ID: command.ID, Offset: command.Offset, Min: command.Min}, otherwise)
+}
+
+// explainMin compares the records that a consumer can read with its min. otherwise says what happens
+// if there are too few.
+func (x *explainer) explainMin(consumer Consumer, otherwise string) {
+	available := x.state.HW - consumer.Offset
+	relation, effect := ">=", "it is answered"
+	if available < consumer.Min {
+		relation, effect = "<", otherwise
+	}
+	x.add("CONSUME %d sees %s (offset %d, HW %d) %s min %d: %s",
+		consumer.ID, counted(available, "record"), consumer.Offset, x.state.HW, relation, consumer.Min, effect)
 }
 
 // explainWaitingConsumers explains why each waiting consumer is answered or keeps waiting. It adds
@@ -143,14 +151,8 @@ func (x *explainer) explainWaitingConsumers() {
 	if !x.hwRose {
 		return
 	}
-	hw := x.state.HW
 	for _, consumer := range x.before.Consumers {
-		available := hw - consumer.Offset
-		if available >= consumer.Min {
-			x.add("HW(%d) - %d = %d >= %d: CONSUME %d gets %d", hw, consumer.Offset, available, consumer.Min, consumer.ID, available)
-		} else {
-			x.add("HW(%d) - %d = %d < %d: CONSUME %d keeps waiting", hw, consumer.Offset, available, consumer.Min, consumer.ID)
-		}
+		x.explainMin(consumer, "it keeps waiting")
 	}
 }
 
@@ -162,20 +164,28 @@ func (x *explainer) explainWaitingProducers() {
 	for _, p := range x.before.Producers {
 		switch {
 		case hw < p.Need:
-			x.add("HW(%d) < %d: PRODUCE %d keeps waiting", hw, p.Need, p.ID)
+			x.add("PRODUCE %d needs HW %d, but the HW is %d: it keeps waiting", p.ID, p.Need, hw)
 		case size < minISR:
-			x.add("HW(%d) >= %d, but %d in sync < min.insync.replicas %d: PRODUCE %d is written,", hw, p.Need, size, minISR, p.ID)
-			x.add("    and gets an error")
+			x.add("PRODUCE %d needs HW %d, the HW is %d, but %d in sync < MIN_ISR %d:", p.ID, p.Need, hw, size, minISR)
+			x.add("    it gets an error, and its records stay in the log")
 		default:
-			x.add("HW(%d) >= %d and %d in sync >= min.insync.replicas %d: PRODUCE %d is safe", hw, p.Need, size, minISR, p.ID)
+			x.add("PRODUCE %d needs HW %d, the HW is %d, %d in sync >= MIN_ISR %d: it gets NONE", p.ID, p.Need, hw, size, minISR)
 		}
 	}
 }
 
 func (x *explainer) explainResign() {
 	if waiting := len(x.before.Consumers) + len(x.before.Producers); waiting > 0 {
-		x.add("%d waiting: each is answered at once; from now on every request is rejected", waiting)
+		x.add("this broker stops leading: it rejects %s and all new ones", counted(int64(waiting), "waiting request"))
 	} else {
-		x.add("no request is waiting; from now on every request is rejected")
+		x.add("this broker stops leading: it rejects all new requests; none is waiting")
 	}
+}
+
+// counted returns a number with its noun, such as "1 record" or "4 records".
+func counted(n int64, noun string) string {
+	if n == 1 {
+		return "1 " + noun
+	}
+	return fmt.Sprintf("%d %ss", n, noun)
 }

@@ -90,7 +90,7 @@ type invariant struct {
 
 // A producer waits until the HW reaches its Need, and a consumer until it can read Min records.
 var invariants = []invariant{
-	{"an answer goes to a request that waited or has just come", func(tr transition) bool {
+	{"only a waiting request or the new request gets an answer", func(tr transition) bool {
 		return !slices.ContainsFunc(tr.answeredIDs(), func(id int64) bool {
 			return id != tr.requestID() && !slices.Contains(tr.before.waitingIDs(), id)
 		})
@@ -109,21 +109,21 @@ var invariants = []invariant{
 		return !slices.ContainsFunc(tr.after.Producers, func(p Producer) bool { return p.Deadline <= tr.command.Time }) &&
 			!slices.ContainsFunc(tr.after.Consumers, func(consumer Consumer) bool { return consumer.Deadline <= tr.command.Time })
 	}},
-	{"a producer waits only for a HW that has not come", func(tr transition) bool {
+	{"a producer waits only while the HW is below what it needs", func(tr transition) bool {
 		return !slices.ContainsFunc(tr.after.Producers, func(p Producer) bool { return p.Need <= tr.after.HW })
 	}},
-	{"a consumer waits only for records that are not there", func(tr transition) bool {
+	{"a consumer waits only while it can read fewer than min records", func(tr transition) bool {
 		return !slices.ContainsFunc(tr.after.Consumers, func(consumer Consumer) bool {
 			return tr.after.HW-consumer.Offset >= consumer.Min
 		})
 	}},
-	{"no producer waits for a leader that is alone", func(tr transition) bool {
+	{"no producer waits while the leader is alone in the ISR", func(tr transition) bool {
 		return tr.after.ISRSize() > 1 || len(tr.after.Producers) == 0
 	}},
-	{"what producers wait for grows in order of arrival", func(tr transition) bool {
+	{"a later producer never waits for a lower HW than an earlier one", func(tr transition) bool {
 		return slices.IsSortedFunc(tr.after.Producers, func(a, b Producer) int { return cmp.Compare(a.Need, b.Need) })
 	}},
-	{"no request waits for a leader that resigned", func(tr transition) bool {
+	{"no request waits after RESIGN", func(tr transition) bool {
 		return !tr.after.Resigned || len(tr.after.waitingIDs()) == 0
 	}},
 	{"a leader that resigned never leads again", func(tr transition) bool {

@@ -33,8 +33,8 @@ func brokenInvariants() []brokenInvariant {
 		{"no request waits past its deadline", func(r *Rules) { r.Due = func(int64, int64) bool { return false } }, []Command{
 			{Kind: Consume, ID: 1, Min: 1, Timeout: 0}, produceAll(0, 2, 10), {Kind: Append, Time: 20, Records: 1},
 		}},
-		{"a producer waits only for a HW that has not come", func(r *Rules) { r.Looks = func(bool) bool { return false } }, []Command{produceAll(0, 1, 900), fetchFirstRecord}},
-		{"no request waits for a leader that resigned", func(r *Rules) {
+		{"a producer waits only while the HW is below what it needs", func(r *Rules) { r.Looks = func(bool) bool { return false } }, []Command{produceAll(0, 1, 900), fetchFirstRecord}},
+		{"no request waits after RESIGN", func(r *Rules) {
 			r.AtResign = func(bool) ResignOutcome { return ResignOutcome{Waits: true} }
 		}, []Command{produceAll(0, 1, 900), {Kind: Resign, Time: 5}}},
 	}
@@ -81,14 +81,14 @@ func TestExplainGivesTheNumbersThatDecide(t *testing.T) {
 		next      Command
 		wantParts []string
 	}{
-		{"it waits", nil, produceAll(10, 1, 90), []string{"leader LEO = 1", "acks all: PRODUCE 1 waits for HW 0 + 1 = 1, until t=100"}},
-		{"time is up, and the records stay", []Command{produceAll(0, 1, 10)}, status, []string{"PRODUCE 1 times out at 10"}},
-		{"the HW is reached", []Command{produceAll(0, 1, 90)}, fetchFirstRecord, []string{"HW(1) >= 1 and 2 in sync >= min.insync.replicas 2: PRODUCE 1 is safe"}},
-		{"the ISR is counted again", []Command{produceAll(0, 1, 900)}, shrinkToLeader, []string{"but 1 in sync < min.insync.replicas 2"}},
-		{"refused", []Command{shrinkToLeader}, produceAll(510, 1, 900), []string{"acks all and 1 in sync < min.insync.replicas 2: refused"}},
+		{"it waits", nil, produceAll(10, 1, 90), []string{"leader LEO = 1", "acks all: PRODUCE 1 (1 record from offset 0) waits for HW 1, until t=100"}},
+		{"time is up, and the records stay", []Command{produceAll(0, 1, 10)}, status, []string{"PRODUCE 1 times out at t=10"}},
+		{"the HW is reached", []Command{produceAll(0, 1, 90)}, fetchFirstRecord, []string{"PRODUCE 1 needs HW 1, the HW is 1, 2 in sync >= MIN_ISR 2: it gets NONE"}},
+		{"the ISR is counted again", []Command{produceAll(0, 1, 900)}, shrinkToLeader, []string{"but 1 in sync < MIN_ISR 2"}},
+		{"refused", []Command{shrinkToLeader}, produceAll(510, 1, 900), []string{"acks all and 1 in sync < MIN_ISR 2: refused"}},
 		{"acks 0", nil, Command{Kind: Produce, ID: 1, Records: 1}, []string{"acks 0: no answer"}},
-		{"a consumer waits", nil, Command{Kind: Consume, ID: 1, Min: 1, Timeout: 50}, []string{"HW(0) - 0 = 0 < 1: CONSUME 1 waits, until t=50"}},
-		{"the leader resigns", []Command{produceAll(0, 1, 900)}, Command{Kind: Resign, Time: 9}, []string{"1 waiting: each is answered at once"}},
+		{"a consumer waits", nil, Command{Kind: Consume, ID: 1, Min: 1, Timeout: 50}, []string{"CONSUME 1 sees 0 records (offset 0, HW 0) < min 1: it waits until t=50"}},
+		{"the leader resigns", []Command{produceAll(0, 1, 900)}, Command{Kind: Resign, Time: 9}, []string{"it rejects 1 waiting request and all new ones"}},
 		{"a resigned leader refuses", []Command{{Kind: Resign}}, produceAll(10, 1, 90), []string{"no longer the leader"}},
 	} {
 		state := rules.Begin(&config)

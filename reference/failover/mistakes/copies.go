@@ -25,11 +25,12 @@ func acksOnAppend() Mistake {
 			Does: "The program answers PRODUCE with NONE when the record is in the leader's log, without waiting " +
 				"for followers.",
 			Tempting: "The record has its offset; what is there to wait for?",
-			LessonSays: `With acks=all the leader answers when "Every ISR member has it (the HW passed it)". A record on ` +
-				`only one broker is lost with that broker.`,
+			LessonSays: "A PRODUCE is answered only when the leader's HW has passed the record. Then every member of the " +
+				"ISR has it. A record on only one broker is lost with that broker.",
 			Shows: "The first PRODUCE of two brokers prints ERROR=NONE OFFSET=0 at once. A right program prints " +
 				"nothing until the second fetch of broker 6.",
-			Hint:     "If the leader crashes right after your answer, which brokers still have the record?",
+			Hint: "A PRODUCE waits until the leader's HW is above its offset. Do you print the answer as soon as " +
+				"you append the record?",
 			Replaces: "Steps",
 		},
 		Apply: func(r *rules) {
@@ -43,14 +44,15 @@ func sentIsReceived() Mistake {
 		Words: metadata{
 			ID: "sent-is-received", Title: "the program treats sent records as received",
 			Topic: Copies, Stage: "1-copies",
-			Does: "The program records the leader's LEO as the follower's after a fetch, so it counts everything " +
-				"sent as received.",
+			Does: "The program sets a follower's LEO to the leader's LEO at a fetch. So the records that were just " +
+				"sent already count as received.",
 			Tempting: "The reply is on its way; why wait for the next fetch to believe it?",
-			LessonSays: `"The only way the leader learns how far a follower got is the offset in its next fetch." A reply ` +
-				`may be lost, or the follower may crash.`,
+			LessonSays: "The leader notes the offset that the follower asks for as its LEO. The records that it has just " +
+				"sent count only at the next fetch, because the reply may be lost.",
 			Shows: "PRODUCE m1, then the first FETCH 6: this program prints PRODUCE=m1 ERROR=NONE. A right one " +
 				"waits for the second FETCH 6.",
-			Hint:     "Which fetch proves that the follower has a record: the one that copies it, or the next?",
+			Hint: "The leader notes the follower's LEO from before the fetch. Do you note it after you copy the " +
+				"records?",
 			Replaces: "KnownAfterFetch",
 		},
 		Apply: func(r *rules) {
@@ -67,11 +69,12 @@ func hwOverAllReplicas() Mistake {
 			Does: "The program takes the smallest LEO of all replicas as the high watermark, including dead ones " +
 				"and those outside the ISR.",
 			Tempting: "A record that every broker has is certainly safe.",
-			LessonSays: `HW: "the smallest LEO among the ISR". A broker is removed from the ISR precisely so that it no ` +
-				`longer holds the HW back.`,
+			LessonSays: "The HW rises to the smallest LEO in the ISR. A broker outside the ISR does not count, so the HW " +
+				"does not wait for it.",
 			Shows: "PRODUCE m1, then CRASH 6: the leader is alone in the ISR, and a right program prints PRODUCE=m1 " +
 				"ERROR=NONE. This one waits for the dead broker forever.",
-			Hint:     "Which brokers should the partition wait for when one of them is down?",
+			Hint: "Only members of the ISR count for the HW. Does your loop for the smallest LEO skip the other " +
+				"brokers?",
 			Replaces: "Counts",
 		},
 		Apply: func(r *rules) {
@@ -85,14 +88,14 @@ func followerHWEarly() Mistake {
 		Words: metadata{
 			ID: "follower-hw-early", Title: "the program replies to a fetch with the HW after the fetch",
 			Topic: Copies, Stage: "1-copies",
-			Does: "The program replies to a fetch with the high watermark that this very fetch has just raised, so " +
-				"the follower hears of it one fetch too early.",
+			Does: "The program replies to a fetch with the HW that this same fetch has just raised. So the follower " +
+				"gets the new HW one fetch too early.",
 			Tempting: "Handle the request first, then build the reply: that is how servers are written.",
-			LessonSays: `"The HW moves one fetch after a copy arrives, and the follower hears the new HW one fetch ` +
-				`later still": the leader reads first and counts afterwards.`,
+			LessonSays: "The reply has the HW from before this fetch counts. So a follower always learns the new HW one " +
+				"fetch late.",
 			Shows: "PRODUCE m1, FETCH 6, FETCH 6, STATUS: both programs have HW=1 at broker 5. Broker 6 has HW=0; " +
 				"this program prints HW=1 there.",
-			Hint:     "What is the leader's HW at the moment when it reads the records for the reply?",
+			Hint:     "The reply has the leader's HW from before this fetch. Do you save that HW before you raise it?",
 			Replaces: "Steps",
 		},
 		Apply: func(r *rules) {
@@ -109,11 +112,11 @@ func followerHWIsLEO() Mistake {
 			Does: "The program sets a follower's high watermark to the end of its log after the follower copies " +
 				"records.",
 			Tempting: "It has just caught up with the leader, and the leader's records are the committed ones.",
-			LessonSays: `A follower's HW is "min(the HW the leader sent, my LEO)". What it copied may well be lost ` +
-				`again; only the leader knows what is committed.`,
+			LessonSays: "A follower's HW becomes the HW in the leader's reply, but not more than its own LEO. Only the " +
+				"leader knows which records are committed.",
 			Shows: "PRODUCE m1, FETCH 6, STATUS: broker 6 has the record and HW=0, like the leader. This " +
 				"program prints HW=1 for it.",
-			Hint:     "Can a follower know more about what is committed than the leader that told it?",
+			Hint:     "A follower's HW becomes the HW in the reply, but not more than its LEO. Do you use the LEO alone?",
 			Replaces: "FollowerHW",
 		},
 		Apply: func(r *rules) {
@@ -130,11 +133,12 @@ func followerHWNeverBack() Mistake {
 			Does: "The program only ever raises a follower's high watermark: it keeps the old value when a new " +
 				"leader sends a lower one.",
 			Tempting: `"The HW never goes back" is the first rule that students learn.`,
-			LessonSays: "That holds for a leader. A follower adopts the HW that it is sent, and a new leader's HW may be " +
+			LessonSays: "A follower takes the HW in the reply, even if it is lower than its own. A new leader's HW may be " +
 				"lower than the old leader's.",
 			Shows: "Broker 5 led with HW=1, died and came back; the new leader still has HW=0 because broker 7 " +
 				"has not fetched. After FETCH 5 broker 5 has HW=0; this program prints HW=1.",
-			Hint:     "For which broker does the HW never go back, and for how long?",
+			Hint: "A follower takes the HW in the reply, even if that is less than before. Do you keep the larger " +
+				"of the old and the new HW?",
 			Replaces: "FollowerHW",
 		},
 		Apply: func(r *rules) {

@@ -17,16 +17,17 @@ func divergence() []Mistake {
 func divergenceByOffsetOnly() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "divergence-by-offset-only", Title: "the program overlooks an epoch that the leader never had",
+			ID: "divergence-by-offset-only", Title: "the program keeps records of an epoch that the leader never had",
 			Topic: Truncation, Stage: "4-truncation",
-			Does: "The program detects a divergence only if the follower's epoch ended earlier in the leader's log. " +
-				"It overlooks an epoch that the leader never had.",
+			Does: "The program finds that the logs diverge only if the epoch ends below the follower's LEO. It does " +
+				"not test whether the leader has the follower's last epoch.",
 			Tempting: "Usually the old leader just has extra records in an epoch that every broker knows.",
-			LessonSays: "The condition has two halves: the leader names an earlier epoch, or an earlier end. The first " +
-				"catches a former leader whose epoch never reached the current one.",
+			LessonSays: "The logs diverge in two cases. The epoch that the leader finds is smaller than the follower's " +
+				"last epoch, or it ends below the follower's LEO. The first case is enough.",
 			Shows: "Broker 6 led alone and wrote m2 at offset 0, where 7 has m1. 7 leads, FETCH 6: a right program " +
 				"prints LOG=- for broker 6; this one prints LOG=1:m2 and lets it join.",
-			Hint:     "Both logs are one record long. Which number in the answer differs from the one in the question?",
+			Hint: "The logs also diverge if the leader finds a smaller epoch than the follower's last one. Do you " +
+				"compare only the offsets?",
 			Replaces: "Diverges",
 		},
 		Apply: func(r *rules) {
@@ -38,16 +39,17 @@ func divergenceByOffsetOnly() Mistake {
 func divergenceByEpochOnly() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "divergence-by-epoch-only", Title: "the program overlooks extra records in a known epoch",
+			ID: "divergence-by-epoch-only", Title: "the program keeps extra records of an epoch that the leader knows",
 			Topic: Truncation, Stage: "4-truncation",
-			Does: "The program detects a divergence only if the leader does not know the follower's epoch. It keeps " +
-				"extra records in a known epoch.",
+			Does: "The program finds that the logs diverge only if the leader does not know the follower's last " +
+				"epoch. If the leader knows it, the follower keeps its extra records.",
 			Tempting: "Same epoch, same leader, same records: what could differ?",
-			LessonSays: "The condition has two halves: the leader names an earlier epoch, or an earlier end. The second " +
-				"catches an old leader whose last records were never fetched.",
+			LessonSays: "The logs diverge in two cases. The epoch that the leader finds is smaller than the follower's " +
+				"last epoch, or it ends below the follower's LEO. The second case is enough.",
 			Shows: "PRODUCE m1, CRASH 5, START 5, FETCH 5, STATUS: epoch 0 ended at 0 < 1. A right program prints LOG=- " +
 				"for broker 5; this one prints LOG=0:m1.",
-			Hint:     "Did the new leader see all that was written in the old epoch?",
+			Hint: "The logs also diverge if the epoch ends below the follower's LEO in the leader's log. Do you " +
+				"compare only the epochs?",
 			Replaces: "Diverges",
 		},
 		Apply: func(r *rules) {
@@ -59,16 +61,17 @@ func divergenceByEpochOnly() Mistake {
 func leaderEndOnly() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "leader-end-only", Title: "the program cuts a log by the leader's epochs alone",
+			ID: "leader-end-only", Title: "the program ignores where the epoch ends in the follower's own log",
 			Topic: Truncation, Stage: "4-truncation", Seen: "KAFKA-6361 and KIP-279",
-			Does: "The program truncates the follower's log to the end that the leader named, even if the " +
-				"follower's own records of that epoch end earlier or it has none.",
+			Does: "The program cuts the follower's log where the epoch ends in the leader's log. It does so even if " +
+				"that epoch ends earlier in the follower's own log, or is not in it.",
 			Tempting: "The leader named an offset, and the follower just obeys.",
-			LessonSays: `It truncates to the smaller of the leader's end and "the end of that epoch as the follower ` +
-				`itself knows it". Beyond it lie records of another epoch.`,
+			LessonSays: "The follower cuts where the epoch ends in the leader's log, or in its own log if that comes " +
+				"first. If it does not have that epoch, it keeps only its earlier epochs.",
 			Shows: "Broker 6 led alone and wrote m2 in epoch 1; 7 leads with m1 of epoch 0 and names epoch 0, end 1. A " +
 				"right program prints LOG=- for broker 6; this one prints LOG=1:m2.",
-			Hint:     "Does the follower have the epoch that the leader named, and up to where?",
+			Hint: "The follower cuts earlier if the epoch that the leader found ends earlier in its own log. Do you " +
+				"look for that end in both logs?",
 			Replaces: "TruncatesTo",
 		},
 		Apply: truncatesTo(func(_ *failover.Broker, leaderEnd failover.EpochEnd) int { return leaderEnd.End }),
@@ -78,15 +81,16 @@ func leaderEndOnly() Mistake {
 func divergenceCountsAsFetch() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "divergence-counts-as-fetch", Title: "the program counts a fetch that diverges",
+			ID: "divergence-counts-as-fetch", Title: "the program counts a fetch although the logs diverge",
 			Topic: Truncation, Stage: "4-truncation",
-			Does: "The program trusts the offset of a diverging fetch: it records the offset, raises the high " +
-				"watermark and lets the broker join.",
+			Does: "The program uses the offset of a fetch although the logs diverge: it notes the follower's LEO, " +
+				"lets the follower join and raises the HW.",
 			Tempting: "Every fetch tells how far the follower is; that is the whole protocol.",
-			LessonSays: `With a divergence "the follower's state isn't updated either": its offset counts records that ` +
-				`the leader does not have.`,
-			Shows:    "PRODUCE m1, CRASH 5, START 5, FETCH 5, STATUS: a right program prints ISR=6, this one ISR=5,6.",
-			Hint:     "The follower asks for offset 1. Is its record at offset 0 the same as the leader's?",
+			LessonSays: "If the logs diverge, the leader does not count the fetch. The follower's offset includes records " +
+				"that the leader does not have.",
+			Shows: "PRODUCE m1, CRASH 5, START 5, FETCH 5, STATUS: a right program prints ISR=6, this one ISR=5,6.",
+			Hint: "If the logs diverge, the leader does not count the fetch. Do you note the follower's LEO, or let " +
+				"it join, before you compare the logs?",
 			Replaces: "Steps",
 		},
 		Apply: func(r *rules) {
@@ -103,16 +107,17 @@ func copiedLogs() []Mistake { return []Mistake{recordsRestamped(), hwAboveLog()}
 func recordsRestamped() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "records-restamped", Title: "the program stamps copied records with the current epoch",
+			ID: "records-restamped", Title: "the program gives copied records the current epoch",
 			Topic: Truncation, Stage: "4-truncation",
 			Does: "The program gives copied records the current leader's epoch, even those that an earlier leader " +
 				"wrote.",
 			Tempting: "They come from this leader, in this epoch.",
-			LessonSays: `Batches are copied "byte for byte", epoch included. Two brokers with the same record must have ` +
-				`it under the same epoch, or they cannot compare.`,
+			LessonSays: "A follower appends the records with the epochs that they have. A record has the same epoch in " +
+				"every log, so that the logs can be compared.",
 			Shows: "Brokers 5, 6, 7: PRODUCE m1, FETCH 6, CRASH 5, FETCH 7: a right program prints LOG=0:m1 for broker " +
 				"7; this one prints LOG=1:m1.",
-			Hint:     "Which leader first wrote the record, and in which epoch?",
+			Hint: "A copied record keeps the epoch in which it was written. Do you give it the current epoch when " +
+				"you copy it?",
 			Replaces: "CopiedEpoch",
 		},
 		Apply: func(r *rules) {
@@ -129,11 +134,12 @@ func hwAboveLog() Mistake {
 			Does: "The program leaves a broker's high watermark where it was when the log gets shorter, above the " +
 				"end of the log.",
 			Tempting: "What is committed is committed; the HW does not go back.",
-			LessonSays: `When truncation drops the LEO below the HW, "the HW is lowered to the LEO". The HW must not ` +
-				`cover records that the broker does not have.`,
+			LessonSays: "If a broker's HW is above the new end of its log after a cut, the HW is lowered to that end. No " +
+				"broker's HW is above its LEO.",
 			Shows: "CRASH 6, PRODUCE m1, CRASH 5 lost 1, STATUS: a right program prints HW=0 LOG=- for broker 5; " +
 				"this one prints HW=1.",
-			Hint:     "Which record would a reader get just below that HW?",
+			Hint: "After a cut, a HW above the end of the log is lowered to that end. Do you do that in CRASH, " +
+				"RESTART and FETCH?",
 			Replaces: "HWAfterCut",
 		},
 		Apply: func(r *rules) {

@@ -20,16 +20,15 @@ func candidates() []Mistake {
 func anyLiveLeader() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "any-live-leader", Title: "the program elects the first live broker, in the ISR or not",
+			ID: "any-live-leader", Title: "the program elects the first broker that is up, in the ISR or not",
 			Topic: Elections, Stage: "3-election",
-			Does: "The program elects the first live broker of REPLICAS, in the ISR or not, even while a live " +
-				"member of the ISR comes later in the list.",
+			Does:     "The program elects the first broker of REPLICAS that is up, even if that broker is not in the ISR.",
 			Tempting: "The list has an order of preference, and the broker is up.",
-			LessonSays: `The next leader is "the next replica in the list that is alive and in the ISR". A broker outside ` +
-				`the ISR may lack acknowledged records.`,
+			LessonSays: "The first of REPLICAS that is up and in the ISR leads. A broker outside the ISR may not have all " +
+				"acknowledged records.",
 			Shows: "Broker 5 dies and starts, then its successor 6 dies: broker 5 is up, 6 is the ISR. A right " +
 				"program prints LEADER=- and ISR=6; this one prints LEADER=5.",
-			Hint:     "A candidate must meet two conditions. Which one do you not check?",
+			Hint:     "The new leader must be up and in the ISR. Does your election check both?",
 			Replaces: "MemberToLead",
 		},
 		Apply: func(r *rules) {
@@ -41,15 +40,17 @@ func anyLiveLeader() Mistake {
 func uncleanByItself() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "unclean-by-itself", Title: "the program holds an unclean election without being asked",
+			ID: "unclean-by-itself", Title: "the program elects a broker outside the ISR without ELECT unclean",
 			Topic: Elections, Stage: "3-election", Seen: "Kafka's default before 0.11 (KIP-106)",
-			Does:     "The program elects the first live broker when no member of the ISR is up, without an ELECT unclean.",
+			Does: "The program elects the first broker that is up when no member of the ISR is up, without an ELECT " +
+				"unclean.",
 			Tempting: "A partition without a leader is useless.",
-			LessonSays: `"If no ISR replica is alive, the partition goes offline (Leader: none) and waits for one to ` +
-				`come back." Only ELECT unclean trades data for availability.`,
+			LessonSays: "With ELR off, nobody leads while no member of the ISR is up. Only ELECT unclean may choose " +
+				"another broker, because records can be lost.",
 			Shows: "Broker 5 dies and starts, then its successor 6 dies: a right program prints LEADER=- EPOCH=2. " +
 				"This one prints LEADER=5, and what only 6 had is lost.",
-			Hint:     "Who should decide that losing records is better than staying offline?",
+			Hint: "With ELR off, nobody leads if no member of the ISR is up. Does your election then take any " +
+				"broker that is up?",
 			Replaces: "Steps",
 		},
 		Apply: func(r *rules) {
@@ -61,15 +62,15 @@ func uncleanByItself() Mistake {
 func longestLogInISR() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "longest-log-in-isr", Title: "the program elects the live member with the longest log",
+			ID: "longest-log-in-isr", Title: "the program elects the member of the ISR with the longest log",
 			Topic: Elections, Stage: "3-election",
-			Does:     "The program elects the broker with the longest log among the live members of the ISR.",
-			Tempting: "The longest log loses the least, and Raft also compares logs in an election.",
-			LessonSays: `"The next replica in the list that is alive and in the ISR." Every member has all committed ` +
-				`records; the rest were never acknowledged.`,
+			Does:       "The program elects the broker with the longest log among the members of the ISR that are up.",
+			Tempting:   "The longest log loses the least, and Raft also compares logs in an election.",
+			LessonSays: "The first of REPLICAS that is up and in the ISR leads. The length of its log does not matter.",
 			Shows: "Brokers 7, 6, 5: PRODUCE m1, FETCH 5, CRASH 7. A right program prints LEADER=6; this one " +
 				"prints LEADER=5, whose log has m1.",
-			Hint:     "Does the controller even know how long the logs are?",
+			Hint: "The first of REPLICAS that is up and in the ISR leads. Does your election compare the lengths of " +
+				"the logs?",
 			Replaces: "MemberToLead",
 		},
 		Apply: func(r *rules) {
@@ -83,15 +84,16 @@ func longestLogInISR() Mistake {
 func longestLogOfAll() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "longest-log-of-all", Title: "the program elects the live broker with the longest log",
+			ID: "longest-log-of-all", Title: "the program elects the broker with the longest log, in the ISR or not",
 			Topic: Elections, Stage: "3-election",
-			Does:     "The program elects the broker with the longest log among all live brokers, in the ISR or not.",
+			Does:     "The program elects the broker with the longest log among all brokers that are up, in the ISR or not.",
 			Tempting: "The broker with the most records seems the most up to date.",
-			LessonSays: `The leader must be "alive and in the ISR". A long log may hold records that were never committed ` +
-				`and lack one that was.`,
+			LessonSays: "The first of REPLICAS that is up and in the ISR leads. A longer log outside the ISR may still " +
+				"miss a committed record.",
 			Shows: "Broker 5 dies and starts, then its successor 6 dies: a right program prints LEADER=- and " +
 				"waits. This one prints LEADER=5.",
-			Hint:     "Does the length of a log prove which records it holds?",
+			Hint: "The first of REPLICAS that is up and in the ISR leads. Do you choose by the length of the log, " +
+				"and forget the ISR?",
 			Replaces: "MemberToLead",
 		},
 		Apply: func(r *rules) {
@@ -122,15 +124,14 @@ func bestBroker(s *failover.State, isCandidate func(*failover.Broker) bool, bett
 func lowestIDLeader() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "lowest-id-leader", Title: "the program elects the live member with the lowest id",
+			ID: "lowest-id-leader", Title: "the program elects the member of the ISR with the lowest id",
 			Topic: Elections, Stage: "3-election",
-			Does:     "The program elects the broker with the lowest id among the live members of the ISR.",
-			Tempting: "With REPLICAS 5 6 7 the two orders are the same, and most examples look like that.",
-			LessonSays: `"The next replica in the list": the order of REPLICAS is the order of preference, whatever ` +
-				`the ids are.`,
-			Shows:    "REPLICAS 7 6 5, CRASH 7: a right program prints LEADER=6; this one prints LEADER=5.",
-			Hint:     "You do not need to sort. Which list already has an order?",
-			Replaces: "MemberToLead",
+			Does:       "The program elects the broker with the lowest id among the members of the ISR that are up.",
+			Tempting:   "With REPLICAS 5 6 7 the two orders are the same, and most examples look like that.",
+			LessonSays: "The first of REPLICAS that is up and in the ISR leads. The order of that line decides, not the ids.",
+			Shows:      "REPLICAS 7 6 5, CRASH 7: a right program prints LEADER=6; this one prints LEADER=5.",
+			Hint:       "The election follows the order of REPLICAS. Do you sort the ids, or take the smallest one?",
+			Replaces:   "MemberToLead",
 		},
 		Apply: func(r *rules) {
 			r.MemberToLead = func(c *failover.Config, s *failover.State) int {
@@ -143,16 +144,17 @@ func lowestIDLeader() Mistake {
 func firstTakesBack() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "first-takes-back", Title: "the program re-elects the first replica as soon as it is up",
+			ID: "first-takes-back", Title: "the program makes the first of REPLICAS the leader when it starts",
 			Topic: Elections, Stage: "3-election",
 			Does: "The program makes the first broker of REPLICAS the leader again at its START, even if there is a " +
 				"leader.",
 			Tempting: `"The first broker in the replica list is the preferred leader." So it should lead.`,
-			LessonSays: "A live leader keeps its role. Only ELECT preferred replaces it, and only with a member of the " +
-				"ISR.",
+			LessonSays: "A START never replaces a leader that is up. Only ELECT preferred does that, and only with a " +
+				"member of the ISR.",
 			Shows: "CRASH 5, START 5, STATUS: a right program prints LEADER=6 EPOCH=1; this one prints LEADER=5 " +
 				"EPOCH=2.",
-			Hint:     "What was written while this broker was down, and does it have those records?",
+			Hint: "At START there is an election only if nobody leads. Does your START change the leader while " +
+				"another broker leads?",
 			Replaces: "Steps",
 		},
 		Apply: func(r *rules) {

@@ -26,11 +26,12 @@ func elrNeverFilled() Mistake {
 			Topic: ELR, Stage: "8-elr", Seen: "Kafka before KIP-966",
 			Does:     "The program keeps the ELR empty: it never adds a broker that leaves the ISR.",
 			Tempting: "In the ISR or out of it: a third state seems one too many.",
-			LessonSays: `The ELR has replicas that are "not currently in the ISR but are still known to be safe": below ` +
-				`MIN_ISR nothing is committed that they lack.`,
+			LessonSays: "With ELR on, a broker that goes down enters the ELR if it leaves the ISR with fewer than MIN_ISR " +
+				"members. The HW then stands still, so it misses no committed record.",
 			Shows: "MIN_ISR 2, ELR on: CRASH 5, STATUS. A right program prints ISR=6 ELR=5; this one prints ISR=6 " +
 				"ELR=-.",
-			Hint:     "The HW does not move below MIN_ISR. What does that say about a broker that leaves then?",
+			Hint: "A member that goes down enters the ELR if fewer than MIN_ISR members remain in the ISR. Where do " +
+				"you add it to the ELR?",
 			Replaces: "StaysEligible",
 		},
 		Apply: func(r *rules) {
@@ -42,16 +43,17 @@ func elrNeverFilled() Mistake {
 func elrAtAnyShrink() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "elr-at-any-shrink", Title: "the program adds to the ELR at every shrink of the ISR",
+			ID: "elr-at-any-shrink", Title: "the program adds a broker to the ELR although MIN_ISR members remain",
 			Topic: ELR, Stage: "8-elr",
 			Does: "The program adds every broker that leaves the ISR to the ELR, even while MIN_ISR members remain " +
 				"and writes continue.",
 			Tempting: "It was in sync a moment ago.",
-			LessonSays: "That happens only below MIN_ISR (maybePopulateTargetElr). With enough members left the HW keeps " +
-				"moving, and the broker that left misses what is committed next.",
+			LessonSays: "A broker enters the ELR only if fewer than MIN_ISR members remain in the ISR. With enough " +
+				"members the HW still rises, and the broker misses committed records.",
 			Shows: "Brokers 5, 6, 7, MIN_ISR 2: CRASH 5, STATUS. Two remain, and a right program prints ISR=6,7 ELR=-; " +
 				"this one prints ELR=5.",
-			Hint:     "What can be committed after it left?",
+			Hint: "A broker enters the ELR only if fewer than MIN_ISR members remain in the ISR. Do you count them " +
+				"after it has left?",
 			Replaces: "StaysEligible",
 		},
 		Apply: func(r *rules) {
@@ -69,16 +71,17 @@ func elrAtAnyShrink() Mistake {
 func elrSurvivesCrash() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "elr-survives-crash", Title: "the program keeps a crashed broker in the ELR at its start",
+			ID: "elr-survives-crash", Title: "the program has a broker in the ELR after it comes back from a crash",
 			Topic: ELR, Stage: "8-elr", Seen: "KIP-966, which describes the risk",
-			Does: "The program keeps a broker in the ELR, or adds it, when it comes up after a crash or restarts " +
-				"unnoticed.",
+			Does: "The program keeps a broker in the ELR when it starts after a CRASH. At RESTART it keeps the " +
+				"broker in the ELR, or adds it.",
 			Tempting: "It is in the list of those that are safe; nothing has removed it.",
-			LessonSays: "An unclean shutdown removes a broker from the ISR and the ELR: it lost its page cache, and " +
-				"possibly committed records with it.",
+			LessonSays: "After a RESTART, or a START that follows a CRASH, a broker is not in the ELR: it may have lost " +
+				"committed records. After a STOP it stays.",
 			Shows: "MIN_ISR 2, ELR on: RESTART 6 lost 0, STATUS. A right program prints ISR=5 ELR=-; this one prints " +
 				"ELR=6.",
-			Hint:     "What does a power cut do to records that were never flushed?",
+			Hint: "A broker is not in the ELR after a RESTART, or after a CRASH and a START. Do you treat these " +
+				"like a STOP and a START?",
 			Replaces: "Unclean",
 		},
 		Apply: func(r *rules) {
@@ -95,11 +98,12 @@ func elrNotCleared() Mistake {
 			Does: "The program keeps the ELR when enough members are back in the ISR, and removes only the broker " +
 				"that joins.",
 			Tempting: "The eligible brokers have not changed, so there seems to be no reason to remove them.",
-			LessonSays: "With MIN_ISR members the ELR is emptied: from then on the HW moves again without the brokers " +
-				"outside the ISR.",
+			LessonSays: "When the ISR has at least MIN_ISR members again, the ELR is emptied. The HW can then rise " +
+				"without the brokers outside the ISR.",
 			Shows: "Brokers 5, 6, 7, MIN_ISR 2: RESTART 6, CRASH 5, FETCH 6. A right program prints ISR=6,7 ELR=-; this " +
 				"one prints ELR=5.",
-			Hint:     "What is committed next, and does the eligible broker get it?",
+			Hint: "When the ISR has at least MIN_ISR members, the ELR is emptied. After a join, do you remove only " +
+				"the broker that joined?",
 			Replaces: "StaysEligible",
 		},
 		Apply: func(r *rules) {
@@ -114,15 +118,16 @@ func elrNotCleared() Mistake {
 func elrKeepsLeader() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "elr-keeps-leader", Title: "the program keeps a leader from the ELR in the ELR",
+			ID: "elr-keeps-leader", Title: "the program keeps a broker in the ELR after it is elected",
 			Topic: ELR, Stage: "8-elr",
 			Does: "The program puts a broker that is elected from the ELR into the ISR, and keeps it in the ELR as " +
 				"well.",
-			Tempting:   "The election code is separate from the code that updates the lists.",
-			LessonSays: "The ISR and the ELR are disjoint: the leader is in sync by definition, not merely safe to elect.",
+			Tempting: "The election code is separate from the code that updates the lists.",
+			LessonSays: "A broker that is elected from the ELR becomes the only member of the ISR, and leaves the ELR. No " +
+				"broker is in both lists.",
 			Shows: "MIN_ISR 2, ELR on: CRASH 5, STOP 6, START 6. Broker 6 leads from the ELR: a right program prints ISR=6 " +
 				"ELR=5; this one prints ELR=5,6.",
-			Hint:     "Can a broker be in sync and not in sync?",
+			Hint:     "A broker that is elected from the ELR leaves the ELR. Does your election remove it from that list?",
 			Replaces: "StaysEligibleAsLeader",
 		},
 		Apply: func(r *rules) {
@@ -138,10 +143,10 @@ func restartStaysInISR() Mistake {
 			Topic: ELR, Stage: "8-elr", Seen: "KIP-966, which describes the risk",
 			Does:     "The program leaves a broker in the ISR at RESTART, with ELR on as with ELR off.",
 			Tempting: "That is right with ELR off, and the broker is back already.",
-			LessonSays: "With ELR an unclean shutdown removes a broker from both lists: it registers again, and may have " +
-				"lost committed records.",
+			LessonSays: "With ELR on, the controller notices a RESTART. The broker leaves the ISR without entering the " +
+				"ELR, because it may have lost committed records.",
 			Shows:    "ELR on: RESTART 6 lost 0, STATUS. A right program prints ISR=5; this one prints ISR=5,6.",
-			Hint:     "The broker is back. Are its records?",
+			Hint:     "With ELR on, a member leaves the ISR at RESTART. Does your RESTART check whether ELR is on?",
 			Replaces: "LeavesOnRestart",
 		},
 		Apply: func(r *rules) {
@@ -162,11 +167,12 @@ func lastLeaderNotElected() Mistake {
 			Topic: ELR, Stage: "8-elr",
 			Does:     "The program elects no leader when the ISR and the ELR are empty, not even the last known one.",
 			Tempting: "No broker is known to be safe, so the partition waits.",
-			LessonSays: "Then it would wait forever. The last known leader is elected again (KAFKA-15584), because it is " +
-				"likely to have lost the least.",
+			LessonSays: "With ISR and ELR both empty, the last known leader (LAST) leads if it is up. It becomes the only " +
+				"member of the ISR.",
 			Shows: "MIN_ISR 2, ELR on: RESTART 6, CRASH 5, START 5. Both lists are empty, 5 was the last leader: a right " +
 				"program prints LEADER=5 EPOCH=2; this one prints LEADER=-.",
-			Hint:     "Both lists are empty. Which broker would you be waiting for?",
+			Hint: "With ISR and ELR both empty, the last known leader (LAST) leads if it is up. Does your election " +
+				"have this case?",
 			Replaces: "Steps",
 		},
 		Apply: func(r *rules) {
@@ -178,16 +184,15 @@ func lastLeaderNotElected() Mistake {
 func lastLeaderThoughDead() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "last-leader-though-dead", Title: "the program elects the last leader while it is down",
+			ID: "last-leader-though-dead", Title: "the program elects the last known leader while it is down",
 			Topic: ELR, Stage: "8-elr", Seen: "KAFKA-19522",
-			Does: "The program elects the last known leader when ISR and ELR are empty, without asking whether it " +
-				"is up.",
+			Does:     "The program elects the last known leader when ISR and ELR are empty, even if it is down.",
 			Tempting: "It is the only one left on any list.",
-			LessonSays: "It must be alive (canElectLastKnownLeader): a dead leader cannot serve requests, and every " +
-				"producer would be sent to it.",
+			LessonSays: "The last known leader (LAST) leads only if it is up. While it is down and both lists are empty, " +
+				"the election finds no leader.",
 			Shows: "The last leader 6 came up, which took it off the ELR, and died again; START 5 empties the ELR: a " +
 				"right program prints LEADER=- LAST=6; this one prints LEADER=6.",
-			Hint:     "What is the first thing you check about every other candidate?",
+			Hint:     "The last known leader (LAST) leads only if it is up. Does your election check that?",
 			Replaces: "LastToLead",
 		},
 		Apply: func(r *rules) {
@@ -199,16 +204,16 @@ func lastLeaderThoughDead() Mistake {
 func lastLeaderBeforeELR() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "last-leader-before-elr", Title: "the program prefers the last leader to members of the ELR",
+			ID: "last-leader-before-elr", Title: "the program elects the last known leader while the ELR is not empty",
 			Topic: ELR, Stage: "8-elr",
 			Does: "The program elects the last known leader as soon as it is up and the ISR is empty, even if the " +
 				"ELR is not empty.",
 			Tempting: "It led last, so it knows best.",
-			LessonSays: "It is elected only when the ELR is empty. Eligible brokers are known to have every committed " +
-				"record; the last leader may have crashed and lost some.",
+			LessonSays: "The last known leader (LAST) is elected only if ISR and ELR are both empty. Brokers in the ELR " +
+				"have every committed record; LAST may have lost some in a crash.",
 			Shows: "MIN_ISR 2, ELR on: CRASH 5, CRASH 6, START 6. Broker 5 is eligible and down: a right program prints " +
 				"LEADER=- ELR=5 LAST=6; this one prints LEADER=6.",
-			Hint:     "Which broker is certain to have every acknowledged record?",
+			Hint:     "The last known leader (LAST) leads only if ISR and ELR are both empty. Do you check the ELR too?",
 			Replaces: "Steps",
 		},
 		Apply: func(r *rules) {

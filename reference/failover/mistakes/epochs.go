@@ -17,10 +17,10 @@ func epochNotBumped() Mistake {
 			Topic: Elections, Stage: "3-election",
 			Does:     "The program leaves the leader epoch at 0 when the leader changes.",
 			Tempting: "Nothing uses the epoch until logs are truncated.",
-			LessonSays: `The controller picks the next leader "and bumps the leader epoch". Without it a record does not ` +
-				`show which leader wrote it.`,
+			LessonSays: "The epoch goes up by one whenever the leader changes. Each record keeps its epoch, which shows " +
+				"which leader wrote it.",
 			Shows:    "CRASH 5, STATUS: a right program prints LEADER=6 EPOCH=1; this one prints LEADER=6 EPOCH=0.",
-			Hint:     "How would you tell two records at the same offset apart, written by two leaders?",
+			Hint:     "The epoch goes up by one whenever the leader changes. Where does your program add 1 to it?",
 			Replaces: "NextEpoch",
 		},
 		Apply: func(r *rules) {
@@ -32,15 +32,15 @@ func epochNotBumped() Mistake {
 func epochOnlyWithLeader() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "epoch-only-with-leader", Title: "the program keeps the epoch when the leader is lost",
+			ID: "epoch-only-with-leader", Title: "the program keeps the epoch when the leader dies and nobody leads",
 			Topic: Elections, Stage: "3-election",
-			Does: "The program raises the epoch when a broker becomes leader, but not when the partition loses its " +
-				"leader.",
-			Tempting: "Nothing can be written in an epoch without a leader, so why count it?",
-			LessonSays: "Every change of leader counts, including to no leader (PartitionRegistration.merge), so that the " +
-				"old leader cannot be mistaken for the current one.",
-			Shows:    "CRASH 5, CRASH 6, STATUS: a right program prints LEADER=- EPOCH=2; this one prints LEADER=- EPOCH=1.",
-			Hint:     "Is going from a leader to none a change?",
+			Does: "The program raises the epoch when a broker becomes leader, but not when the leader goes down and " +
+				"nobody takes over.",
+			Tempting:   "Nothing can be written in an epoch without a leader, so why count it?",
+			LessonSays: "The epoch goes up by one whenever the leader changes, also when it changes to nobody.",
+			Shows:      "CRASH 5, CRASH 6, STATUS: a right program prints LEADER=- EPOCH=2; this one prints LEADER=- EPOCH=1.",
+			Hint: "The epoch also goes up when the leader changes to nobody. Do you add 1 when the leader goes down " +
+				"and the election finds no broker?",
 			Replaces: "NextEpoch",
 		},
 		Apply: func(r *rules) {
@@ -59,12 +59,12 @@ func epochOnISRChange() Mistake {
 		Words: metadata{
 			ID: "epoch-on-isr-change", Title: "the program raises the epoch at any change of the ISR",
 			Topic: Elections, Stage: "3-election", Seen: "Kafka before 3.6 (KAFKA-15021)",
-			Does:     "The program raises the epoch whenever the ISR changes, though the leader stays.",
-			Tempting: "Something about the partition has changed, and epochs count changes.",
-			LessonSays: `The leader epoch "goes up by one every time the partition's leader changes". The ISR has its own ` +
-				`counter, the partition epoch.`,
-			Shows:    "CRASH 6, STATUS: a right program prints LEADER=5 EPOCH=0; this one prints LEADER=5 EPOCH=1.",
-			Hint:     "It is called the leader epoch. Which changes should it count?",
+			Does:       "The program raises the epoch whenever the ISR changes, even if the leader stays the same.",
+			Tempting:   "Something about the partition has changed, and epochs count changes.",
+			LessonSays: "The epoch goes up by one whenever the leader changes, and at no other time.",
+			Shows:      "CRASH 6, STATUS: a right program prints LEADER=5 EPOCH=0; this one prints LEADER=5 EPOCH=1.",
+			Hint: "The epoch goes up only when the leader changes. Do you also raise it when a broker joins or " +
+				"leaves the ISR?",
 			Replaces: "NextEpoch",
 		},
 		Apply: func(r *rules) {

@@ -25,10 +25,11 @@ func isrKeepsDead() Mistake {
 			Topic: Members, Stage: "2-members", Seen: "KAFKA-948 and KAFKA-3096",
 			Does:     "The program keeps a broker that dies in the ISR, so the high watermark waits for that broker.",
 			Tempting: "In the lesson only CHECK removes members, and this track has no CHECK.",
-			LessonSays: "The controller notices the death and removes the broker from every ISR that it is in, " +
-				"unless it is the last member.",
-			Shows:    "CRASH 6, STATUS: a right program prints ISR=5; this one prints ISR=5,6.",
-			Hint:     "This track has no timeouts. Which commands remove a dead broker from the ISR?",
+			LessonSays: "A broker that goes down leaves the ISR. The only exception is the last member, which stays if " +
+				"ELR is off.",
+			Shows: "CRASH 6, STATUS: a right program prints ISR=5; this one prints ISR=5,6.",
+			Hint: "A broker that goes down leaves the ISR, except the last member with ELR off. Do your CRASH and " +
+				"STOP remove it?",
 			Replaces: "LeavesISR",
 		},
 		Apply: func(r *rules) {
@@ -40,16 +41,17 @@ func isrKeepsDead() Mistake {
 func isrEmptied() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "isr-emptied", Title: "the program removes even the last member from the ISR",
+			ID: "isr-emptied", Title: "the program removes the last member from the ISR with ELR off",
 			Topic: Members, Stage: "3-election", Seen: "apache/fluss pull 769",
 			Does: "The program removes the last member of the ISR when it dies, even with ELR off, and so empties " +
 				"the ISR.",
 			Tempting: "Dead brokers leave the ISR; why should there be an exception?",
-			LessonSays: `Without ELR Kafka "keeps the last replica": the ISR is the only record of which broker has every ` +
-				`committed record and may lead again.`,
+			LessonSays: "With ELR off the last member stays in the ISR when it goes down. The ISR then says which broker " +
+				"may lead again.",
 			Shows: "CRASH 5 and CRASH 6 with ELR off: a right program prints LEADER=- and ISR=6, and waits for 6. " +
 				"This one prints ISR=-.",
-			Hint:     "When every broker is down, how do you know which one to wait for?",
+			Hint: "With ELR off, the last member stays in the ISR when it goes down. Do you check the size of the " +
+				"ISR before you remove a broker?",
 			Replaces: "LeavesISR",
 		},
 		Apply: func(r *rules) {
@@ -61,16 +63,17 @@ func isrEmptied() Mistake {
 func hwNotOnShrink() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "hw-not-on-shrink", Title: "the program does not move the HW when a member dies",
+			ID: "hw-not-on-shrink", Title: "the program does not raise the HW when a follower goes down",
 			Topic: Members, Stage: "2-members", Seen: "KAFKA-13091",
 			Does: "The program leaves the high watermark where it was when a member leaves the ISR, until the next " +
 				"fetch or PRODUCE.",
 			Tempting: "No follower has fetched anything, so why should the HW move?",
-			LessonSays: `"Removing a slow follower can therefore make it jump up: the slow one was holding it ` +
-				`back." The requests that waited for it are answered then.`,
+			LessonSays: "When a follower goes down, raise the HW: that follower may have had the smallest LEO in the ISR. " +
+				"Then answer the waiting records that are below the HW.",
 			Shows: "PRODUCE m1, CRASH 6: the leader is alone in the ISR, and a right program prints PRODUCE=m1 " +
 				"ERROR=NONE in the CRASH. This one prints nothing.",
-			Hint:     "A minimum changes when a value changes, or when the set does. Do you handle both?",
+			Hint: "The HW can rise when a follower leaves the ISR. Do you raise the HW after a follower's CRASH or " +
+				"STOP?",
 			Replaces: "Steps",
 		},
 		Apply: func(r *rules) {
@@ -90,11 +93,11 @@ func rejoinOnStart() Mistake {
 			Topic: Members, Stage: "2-members",
 			Does:     "The program puts a broker back into the ISR at START, even if its log is behind.",
 			Tempting: "It left because it died; now it is back.",
-			LessonSays: `"After a fetch, a follower that is not in the ISR joins it" when its LEO is at or above the HW. ` +
-				`Being up does not mean being in sync.`,
+			LessonSays: "A broker does not join the ISR by starting. It joins only at a FETCH, because it may have missed " +
+				"records while it was down.",
 			Shows: "CRASH 6, START 6, STATUS: a right program prints ISR=5, since 6 has not fetched yet. This one " +
 				"prints ISR=5,6.",
-			Hint:     "Records may have been committed while it was down. Does it have them?",
+			Hint:     "A broker joins the ISR only at a FETCH, not by starting. Does your START add it to the ISR?",
 			Replaces: "Steps",
 		},
 		Apply: func(r *rules) {
@@ -111,15 +114,16 @@ func rejoinOnStart() Mistake {
 func rejoinAtLeaderLEO() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "rejoin-at-leader-leo", Title: "the program readmits a broker only at the leader's LEO",
+			ID: "rejoin-at-leader-leo", Title: "the program lets a broker join the ISR only at the leader's LEO",
 			Topic: Members, Stage: "2-members", Seen: "KAFKA-4485",
-			Does:     "The program keeps a broker out of the ISR until it asks for the very end of the leader's log.",
+			Does:     "The program keeps a broker out of the ISR until it asks for the end of the leader's log.",
 			Tempting: "In sync sounds like having everything.",
-			LessonSays: `It joins when it is "at or above the current HW". On a busy partition a follower may never reach ` +
-				`the end of the log.`,
+			LessonSays: "A follower joins if its offset is at or above the leader's HW, and at or above the offset where " +
+				"the leader's epoch began. It does not need the leader's whole log.",
 			Shows: "Brokers 5 and 7 hold the HW at 1 and m2 waits for 7. Broker 6 asks for offset 1: a right " +
 				"program prints ISR=5,6,7; this one prints ISR=5,7.",
-			Hint:     "Which records are committed, and does the joining broker have them?",
+			Hint: "To join, a follower needs to reach only the HW and the start of the epoch. Do you compare its " +
+				"offset with the leader's LEO?",
 			Replaces: "Joins",
 		},
 		Apply: func(r *rules) {
@@ -133,13 +137,12 @@ func hwLostOnStart() Mistake {
 		Words: metadata{
 			ID: "hw-lost-on-start", Title: "the program starts a broker with HW 0",
 			Topic: Members, Stage: "2-members",
-			Does:     "The program gives a broker that comes up a high watermark of 0 instead of the one on its disk.",
-			Tempting: "It is a new process, and a leader will tell it soon.",
-			LessonSays: `The HW "lives in memory, but it is written to a file", replication-offset-checkpoint, so ` +
-				`that a broker that restarts can use it.`,
+			Does:       "The program gives a broker that comes up a high watermark of 0 instead of the one on its disk.",
+			Tempting:   "It is a new process, and a leader will tell it soon.",
+			LessonSays: "A broker comes up with the log and the HW that it has on disk. START changes neither of them.",
 			Shows: "Broker 6 knows HW=1 from its third fetch, dies and starts: a right program prints " +
 				"HW=1 for broker 6 at the next STATUS, this one HW=0.",
-			Hint:     "Besides the log, what else survives on the disk?",
+			Hint:     "A broker starts with the HW that it had while it was down. Does your START set the HW to 0?",
 			Replaces: "HWOnStart",
 		},
 		Apply: func(r *rules) {

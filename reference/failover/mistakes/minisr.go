@@ -19,12 +19,12 @@ func hwBelowMinISR() Mistake {
 			Topic: MinISR, Stage: "7-min-isr", Seen: "the lesson's rule, and Kafka before KAFKA-15583",
 			Does: "The program raises the high watermark to the smallest LEO even while the ISR has fewer than " +
 				"MIN_ISR members.",
-			Tempting: "The lesson's leader does exactly that.",
-			LessonSays: `Today's Kafka: "it doesn't move while the ISR is below min.insync.replicas". What was accepted ` +
-				`with two copies is not acknowledged with one.`,
+			Tempting:   "The lesson's leader does exactly that.",
+			LessonSays: "The HW does not rise while the ISR has fewer than MIN_ISR members. Records that wait keep waiting.",
 			Shows: "MIN_ISR 2: PRODUCE m1, CRASH 6. The ISR is 5 alone; this program prints PRODUCE=m1 ERROR=NONE, a " +
 				"right one nothing.",
-			Hint:     "How many copies was the producer promised when it asked?",
+			Hint: "The HW does not rise while the ISR has fewer than MIN_ISR members. Do you check the size of the " +
+				"ISR before you raise it?",
 			Replaces: "MovesHW",
 		},
 		Apply: func(r *rules) { r.MovesHW = anyISRSize },
@@ -36,13 +36,14 @@ func minISRUnchecked() Mistake {
 		Words: metadata{
 			ID: "min-isr-unchecked", Title: "the program accepts PRODUCE below MIN_ISR",
 			Topic: MinISR, Stage: "7-min-isr",
-			Does:     "The program appends a PRODUCE to the log however small the ISR is.",
+			Does:     "The program appends the record of a PRODUCE even if the ISR has fewer than MIN_ISR members.",
 			Tempting: "There is a leader, so the record can be written.",
-			LessonSays: `min.insync.replicas is "the smallest ISR size for which the leader accepts such writes at all". ` +
-				`Below it the answer is NOT_ENOUGH_REPLICAS.`,
+			LessonSays: "If the ISR has fewer than MIN_ISR members, PRODUCE appends nothing and gets NOT_ENOUGH_REPLICAS " +
+				"at once.",
 			Shows: "MIN_ISR 2: CRASH 5, PRODUCE m1. A right program prints ERROR=NOT_ENOUGH_REPLICAS OFFSET=-1; this " +
 				"one takes the record and prints nothing.",
-			Hint:     "When must a leader refuse a write?",
+			Hint: "With fewer than MIN_ISR members in the ISR, PRODUCE gets NOT_ENOUGH_REPLICAS. Do you check that " +
+				"before you append?",
 			Replaces: "AcceptsWrites",
 		},
 		Apply: func(r *rules) { r.AcceptsWrites = anyISRSize },
@@ -52,16 +53,17 @@ func minISRUnchecked() Mistake {
 func rejoinAtHWOnly() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "rejoin-at-hw-only", Title: "the program lets a broker join below the epoch's start",
+			ID: "rejoin-at-hw-only", Title: "the program lets a broker join below the offset where the epoch began",
 			Topic: MinISR, Stage: "7-min-isr", Seen: "the lesson's rule; the comment over maybeExpandIsr says why it is not enough",
 			Does: "The program lets a broker join the ISR when it has reached the high watermark, even if the " +
 				"leader's epoch began at a later offset.",
 			Tempting: "That is the lesson's rule, and there it is enough.",
-			LessonSays: `It must also be "at or past the offset where the current leader epoch began": between a new ` +
-				`leader's HW and LEO there may be committed records.`,
+			LessonSays: "To join, a follower must reach both the HW and the offset where the leader's epoch began. A new " +
+				"leader may have committed records above its own HW.",
 			Shows: "MIN_ISR 2: PRODUCE m1, FETCH 6, CRASH 5 lost 1, START 5, FETCH 5. Broker 5 asks for 0, the HW is 0, " +
 				"the epoch began at 1: ISR=6. This program prints ISR=5,6.",
-			Hint:     "What may have been acknowledged that the new leader's HW does not cover yet?",
+			Hint: "To join, a follower must reach the HW and also the offset where the leader's epoch began. Do you " +
+				"check only the HW?",
 			Replaces: "Joins",
 		},
 		Apply: func(r *rules) {

@@ -20,16 +20,17 @@ func newLeaders() []Mistake {
 func isrResetOnElection() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "isr-reset-on-election", Title: "the program starts a new leader alone in the ISR",
+			ID: "isr-reset-on-election", Title: "the program removes all followers from the ISR at an election",
 			Topic: Elections, Stage: "3-election",
 			Does: "The program leaves a new leader alone in the ISR, and keeps the others out until they join again " +
 				"by a fetch.",
 			Tempting: "It knows nothing about its followers, so it can only be sure of itself.",
-			LessonSays: "The controller keeps the ISR and removes only dead brokers. Its members have every committed " +
-				"record, whichever of them leads.",
+			LessonSays: "When a member of the ISR is elected, the other members stay in the ISR. Only the broker that " +
+				"went down leaves it.",
 			Shows: "Brokers 5, 6, 7; CRASH 5, STATUS: a right program prints LEADER=6 EPOCH=1 ISR=6,7; this one " +
 				"prints ISR=6.",
-			Hint:     "Does broker 7 lose a record because broker 5 died?",
+			Hint: "When a member of the ISR is elected, the other members stay. Do you set the ISR to the new " +
+				"leader alone?",
 			Replaces: "Steps",
 		},
 		Apply: func(r *rules) {
@@ -41,15 +42,15 @@ func isrResetOnElection() Mistake {
 func isrAllLiveOnElection() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "isr-all-live-on-election", Title: "the program fills a new leader's ISR with all live brokers",
+			ID: "isr-all-live-on-election", Title: "the program adds every broker that is up to the ISR at an election",
 			Topic: Elections, Stage: "3-election",
-			Does:     "The program puts every live broker in a new leader's ISR, including those that were outside it.",
-			Tempting: "At the start every replica is in the ISR, and this is a new start.",
-			LessonSays: "The controller keeps the ISR and removes only dead brokers. A broker outside it joins only " +
-				"through its own fetch.",
+			Does: "The program puts every broker that is up in a new leader's ISR, including those that were " +
+				"outside it.",
+			Tempting:   "At the start every replica is in the ISR, and this is a new start.",
+			LessonSays: "An election adds no follower to the ISR. A follower outside the ISR joins only at its own FETCH.",
 			Shows: "REPLICAS 7 6 5: CRASH 7, START 7, CRASH 6. A right program prints LEADER=5 ISR=5; this one " +
 				"prints ISR=7,5.",
-			Hint:     "What has broker 7 fetched since it came back?",
+			Hint:     "A follower joins the ISR only at its own FETCH. Does your election add every broker that is up?",
 			Replaces: "Steps",
 		},
 		Apply: func(r *rules) {
@@ -61,15 +62,16 @@ func isrAllLiveOnElection() Mistake {
 func newLeaderHWIsLEO() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "new-leader-hw-is-leo", Title: "the program treats a new leader's whole log as committed",
+			ID: "new-leader-hw-is-leo", Title: "the program sets a new leader's HW to its LEO",
 			Topic: Elections, Stage: "3-election",
 			Does:     "The program sets a new leader's high watermark to the end of its log.",
 			Tempting: "Its log is the truth from now on.",
-			LessonSays: `"There may be committed records between a new leader's HW and LEO", and others that are not. ` +
-				`It keeps its own HW until the ISR has fetched.`,
+			LessonSays: "A new leader keeps its own HW. It raises the HW by the usual rule, so only after every other " +
+				"member of the ISR has fetched from it.",
 			Shows: "Brokers 5, 6, 7; PRODUCE m1, FETCH 6, CRASH 5: a right program prints HW=0 for broker 6, since " +
 				"7 lacks m1. This one prints HW=1.",
-			Hint:     "Which other brokers have those records? What if this leader dies in the next line?",
+			Hint: "A new leader keeps its own HW, and then raises it by the usual rule. Do you set its HW to its " +
+				"LEO at the election?",
 			Replaces: "LeaderHW",
 		},
 		Apply: func(r *rules) {
@@ -81,15 +83,15 @@ func newLeaderHWIsLEO() Mistake {
 func followersRemembered() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "followers-remembered", Title: "the program keeps the followers' LEOs across an election",
+			ID: "followers-remembered", Title: "the program keeps the followers' LEOs after an election",
 			Topic: Elections, Stage: "3-election",
 			Does:     "The program lets a new leader use what the old one knew of the followers' LEOs.",
 			Tempting: "The followers are the same, and the numbers are right there.",
-			LessonSays: `When a broker becomes leader "it sets each follower's LEO to unknown". Its log differs from ` +
-				`the old one's, so old offsets prove nothing.`,
+			LessonSays: "For a new leader, every follower's LEO is unknown until that follower's next fetch. The old " +
+				"numbers were about the old leader's log.",
 			Shows: "PRODUCE m1, FETCH 7 twice, CRASH 5, PRODUCE m2: broker 7 asked for offset 1 before, and this " +
 				"program answers m2 with ERROR=NONE OFFSET=0. A right one waits.",
-			Hint:     "A follower at LEO 1 has a record at offset 0. Is it this leader's record?",
+			Hint:     "A new leader knows no follower's LEO. Do you forget them at an election?",
 			Replaces: "Steps",
 		},
 		Apply: func(r *rules) {
@@ -106,11 +108,12 @@ func acksAfterElection() Mistake {
 			Does: "The program answers producers that waited for the old leader when the new one's high watermark " +
 				"passes their offset.",
 			Tempting: "The offset is committed now, so it seems right to tell the producer.",
-			LessonSays: "The requests were sent to a leader that is gone, along with its connections. A different record " +
-				"may now be at their offset.",
+			LessonSays: "Records that waited for the old leader are never answered. The new leader may have a different " +
+				"record at the same offset.",
 			Shows: "PRODUCE m1, CRASH 5, PRODUCE m2: the only record of broker 6 is m2. This program prints " +
 				"PRODUCE=m1 ERROR=NONE OFFSET=0 besides.",
-			Hint:     "Which broker received the request, and can it still answer?",
+			Hint: "Records that waited for the old leader are never answered. Do you empty the list of waiting " +
+				"records when the leader changes?",
 			Replaces: "Steps",
 		},
 		Apply: func(r *rules) {

@@ -21,15 +21,16 @@ func truncateToHW() Mistake {
 		Words: metadata{
 			ID: "truncate-to-hw", Title: "the program cuts a follower's log to its HW",
 			Topic: Truncation, Stage: "4-truncation", Seen: "Kafka before 0.11 (KIP-101, both scenarios; KAFKA-1211)",
-			Does: "The program truncates a follower's log to the follower's own high watermark when it starts and " +
-				"when the leader changes, and never compares epochs.",
+			Does: "The program cuts a follower's log to the follower's own HW when it starts and when the leader " +
+				"changes. It never compares epochs.",
 			Tempting: "Everything below the HW is committed and everything above it is doubtful, so it looks like a " +
 				"safe place to truncate.",
-			LessonSays: `Before 0.11 a follower "cut its log back to its own (stale) HW", and KIP-101 showed "two ways ` +
-				`that loses data". It hears of the HW too late.`,
+			LessonSays: "A follower cuts its log in step 1 of FETCH, where the epochs show that the logs diverge. Its own " +
+				"HW is one fetch late, so a cut there can remove acknowledged records.",
 			Shows: "PRODUCE m1, CRASH 5, START 5, STATUS: broker 5 still has LOG=0:m1, since it has not yet learned " +
 				"where epoch 0 ended. This program prints LOG=-.",
-			Hint:     "How old is the HW that a follower knows? What may have been acknowledged since?",
+			Hint: "A follower cuts its log in step 1 of FETCH, by comparing epochs. Do you cut it to its HW at " +
+				"START or at an election instead?",
 			Replaces: "Steps",
 		},
 		Apply: func(r *rules) {
@@ -59,13 +60,14 @@ func truncateToHWOnStart() Mistake {
 		Words: metadata{
 			ID: "truncate-to-hw-on-start", Title: "the program cuts a broker's log to its HW when it starts",
 			Topic: Truncation, Stage: "4-truncation", Seen: "KIP-101, its first scenario",
-			Does: "The program truncates a broker's log to the broker's own high watermark at START and RESTART. At " +
-				"a fetch it compares epochs as it should.",
+			Does: "The program cuts a broker's log to the broker's own HW at START and RESTART. At a fetch it " +
+				"compares epochs as it should.",
 			Tempting: "After a crash the end of the log is suspect, so removing it seems safe.",
-			LessonSays: `A returning follower asks where its last epoch ended and "truncates only past that point". ` +
-				`Above its HW may lie records that were acknowledged.`,
-			Shows:    "PRODUCE m1, CRASH 5, START 5, STATUS: broker 5 still has LOG=0:m1. This program prints LOG=-.",
-			Hint:     "Which of your records may have been acknowledged without your hearing of it?",
+			LessonSays: "START cuts nothing, and RESTART cuts only the number of records after \"lost\". Records above a " +
+				"broker's HW may already be acknowledged.",
+			Shows: "PRODUCE m1, CRASH 5, START 5, STATUS: broker 5 still has LOG=0:m1. This program prints LOG=-.",
+			Hint: "START cuts nothing, and RESTART cuts only the lost records. Do you also cut the log to the " +
+				"broker's HW there?",
 			Replaces: "Steps",
 		},
 		Apply: addTruncationAtStart,
@@ -75,16 +77,17 @@ func truncateToHWOnStart() Mistake {
 func noTruncation() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "no-truncation", Title: "the program never cuts a follower's log",
+			ID: "no-truncation", Title: "the program never cuts a follower's log at a fetch",
 			Topic: Truncation, Stage: "4-truncation",
-			Does: "The program never truncates a follower's log: it copies what comes next and keeps what the " +
-				"leader does not have.",
+			Does: "The program never cuts a follower's log at a fetch. The follower keeps records that the leader " +
+				"does not have.",
 			Tempting: "Logs are append-only; deleting records feels wrong.",
-			LessonSays: `It "truncates everything after that point. Those writes are gone": otherwise two brokers hold ` +
-				`different records at one offset.`,
+			LessonSays: "If the logs diverge, the follower cuts its log in step 1 of FETCH. Otherwise two brokers would " +
+				"have different records at the same offset.",
 			Shows: "PRODUCE m1, CRASH 5, START 5, FETCH 5, STATUS: a right program prints LOG=- for broker 5; " +
 				"this one prints LOG=0:m1.",
-			Hint:     "Broker 6 has led without m1. What is at offset 0 now?",
+			Hint: "If the logs diverge, the follower cuts its log in step 1 of FETCH. Is that step missing, or does " +
+				"it leave the log unchanged?",
 			Replaces: "Steps",
 		},
 		Apply: func(r *rules) {
@@ -110,14 +113,15 @@ func truncateToLeaderLEO() Mistake {
 		Words: metadata{
 			ID: "truncate-to-leader-leo", Title: "the program cuts a follower's log to the leader's LEO",
 			Topic: Truncation, Stage: "4-truncation",
-			Does: "The program truncates a follower's log to the leader's LEO if it is longer than the leader's, " +
-				"and does not compare epochs.",
+			Does: "The program cuts a follower's log only if it is longer than the leader's, and then to the " +
+				"leader's LEO. It does not compare epochs.",
 			Tempting: "The follower must not be ahead of the leader, and afterwards it is not.",
-			LessonSays: "The follower truncates to where its last epoch ended in the leader's log, not to where that log " +
-				"ends now. The leader may have written at the same offsets.",
+			LessonSays: "An epoch ends at the first record of a later epoch. It ends at the leader's LEO only if there is " +
+				"no such record. Two logs of the same length can still diverge.",
 			Shows: "PRODUCE m1, CRASH 5, PRODUCE m2, START 5, FETCH 5: both logs have one record, m1 and m2. A right " +
 				"program prints LOG=- for broker 5; this one prints LOG=0:m1.",
-			Hint:     "Two logs of the same length: are they the same log?",
+			Hint: "An epoch ends at the first record of a later epoch, if there is one. Do you always use the " +
+				"leader's LEO as its end?",
 			Replaces: "EndOf",
 		},
 		Apply: func(r *rules) {
@@ -139,14 +143,15 @@ func truncateToHWOnDivergence() Mistake {
 		Words: metadata{
 			ID: "truncate-to-hw-on-divergence", Title: "the program cuts a diverging log to the follower's HW",
 			Topic: Truncation, Stage: "4-truncation", Seen: "the fallback of getOffsetTruncationState where no epoch is known",
-			Does: "The program truncates a diverging log to the follower's own high watermark, instead of to the " +
-				"end that the leader named.",
+			Does: "The program cuts a diverging log to the follower's own HW, not to the end of the epoch that the " +
+				"leader found.",
 			Tempting: "What lies below the HW is agreed upon, so it is a safe place to start again.",
-			LessonSays: "The answer names the end of the epoch, and the follower truncates to it. The HW is lower, and " +
-				"what lies between may be the only other copy of an acknowledged record.",
+			LessonSays: "The follower cuts its log where the epoch that the leader found ends: in the leader's log or in " +
+				"its own, whichever comes first. Its HW does not decide this.",
 			Shows: "PRODUCE m1, FETCH 6, PRODUCE m2, CRASH 5, START 5, FETCH 5: a right program prints LOG=0:m1 for " +
 				"broker 5; this one prints LOG=-.",
-			Hint:     "The reply told you an offset. Did you use it?",
+			Hint: "A diverging log is cut at the end of the epoch that the leader found. Do you cut it at the " +
+				"follower's HW instead?",
 			Replaces: "TruncatesTo",
 		},
 		Apply: truncatesTo(func(b *failover.Broker, _ failover.EpochEnd) int { return b.HW }),
@@ -158,13 +163,14 @@ func truncateEverything() Mistake {
 		Words: metadata{
 			ID: "truncate-everything", Title: "the program empties a diverging log",
 			Topic: Truncation, Stage: "4-truncation",
-			Does:     "The program throws the follower's whole log away when the logs diverge, and copies from offset 0.",
+			Does:     "The program removes the follower's whole log when the logs diverge, and later copies from offset 0.",
 			Tempting: "A fresh copy is always right in the end.",
-			LessonSays: `It "truncates only past that point". Until the copy is complete the records have one replica ` +
-				`fewer.`,
+			LessonSays: "The follower cuts its log at the end of the epoch that the leader found. It keeps the records " +
+				"before that end.",
 			Shows: "PRODUCE m1, FETCH 6, PRODUCE m2, CRASH 5, START 5, FETCH 5: a right program prints LOG=0:m1 and " +
 				"HW=0 for broker 5; this one prints LOG=-.",
-			Hint:     "Which records of the follower does the leader have as well?",
+			Hint: "A diverging log is cut at the end of the epoch that the leader found. Do you always cut it to " +
+				"offset 0?",
 			Replaces: "TruncatesTo",
 		},
 		Apply: truncatesTo(func(*failover.Broker, failover.EpochEnd) int { return 0 }),
@@ -179,11 +185,12 @@ func truncateWholeEpoch() Mistake {
 			Does: "The program removes all records of the follower's last epoch when the logs diverge, even those " +
 				"that the leader has.",
 			Tempting: "The last epoch is the one in doubt, so removing it seems safe.",
-			LessonSays: `The question is "where its last epoch ended", not where it began: up to that end the leader has ` +
-				`the same records.`,
+			LessonSays: "The follower cuts its log where the epoch that the leader found ends, not where it begins. The " +
+				"leader also has the records before that end.",
 			Shows: "PRODUCE m1, FETCH 6, PRODUCE m2, CRASH 5, START 5, FETCH 5: a right program prints LOG=0:m1 for " +
 				"broker 5; this one cuts m1 too and prints LOG=-.",
-			Hint:     "An epoch has a beginning and an end. Which of the two is in the leader's reply?",
+			Hint: "A diverging log is cut at the end of the epoch that the leader found. Do you cut where the " +
+				"follower's last epoch begins?",
 			Replaces: "TruncatesTo",
 		},
 		Apply: truncatesTo(func(b *failover.Broker, _ failover.EpochEnd) int {
@@ -200,11 +207,12 @@ func truncateOneRecord() Mistake {
 			Does: "The program removes only the follower's last record when the logs diverge, and lets the follower " +
 				"ask again.",
 			Tempting: "Going back one record at a time always finds the point where the logs agree.",
-			LessonSays: "A single fetch truncates straight to the end of the epoch that the leader named. That is what " +
-				"the epochs are for.",
+			LessonSays: "One fetch cuts the log to the end of the epoch that the leader found. That may remove many " +
+				"records at once.",
 			Shows: "PRODUCE m1, PRODUCE m2, CRASH 5, START 5, FETCH 5: a right program prints LOG=- for broker 5 after " +
 				"one fetch; this one prints LOG=0:m1.",
-			Hint:     "If a follower has a million extra records, how many fetches do you need?",
+			Hint: "One fetch cuts a diverging log to the end of the epoch that the leader found. Do you remove only " +
+				"the last record?",
 			Replaces: "TruncatesTo",
 		},
 		Apply: truncatesTo(func(b *failover.Broker, _ failover.EpochEnd) int { return b.LEO() - 1 }),
@@ -214,16 +222,17 @@ func truncateOneRecord() Mistake {
 func truncateAndFetch() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "truncate-and-fetch", Title: "the program goes on copying in a fetch that diverges",
+			ID: "truncate-and-fetch", Title: "the program still copies records in a fetch whose logs diverge",
 			Topic: Truncation, Stage: "4-truncation",
-			Does: "The program truncates the log at a fetch that finds a divergence, then copies records and counts " +
-				"the fetch in the same command.",
+			Does: "The program cuts the log when the logs diverge, and then copies records and counts the fetch in " +
+				"the same command.",
 			Tempting: "The offset is right now, so why waste the fetch?",
-			LessonSays: "The reply has the divergence instead of records. The follower asks again from its new end, and " +
-				"only that fetch counts.",
+			LessonSays: "If the logs diverge, the follower only cuts its log. Nothing is copied, and the leader does not " +
+				"count this fetch. The next fetch continues from there.",
 			Shows: "PRODUCE m1, CRASH 5, START 5, FETCH 5, STATUS: a right program prints ISR=6, since broker 5 has " +
 				"only truncated. This one prints ISR=5,6.",
-			Hint:     "What was in the one reply that the follower got?",
+			Hint: "If the logs diverge, nothing is copied and the fetch does not count. Does your FETCH stop after " +
+				"the cut?",
 			Replaces: "Steps",
 		},
 		Apply: func(r *rules) {

@@ -19,15 +19,15 @@ func brokers() []Mistake {
 func fencedMayJoin() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "fenced-may-join", Title: "the program lets a fenced broker join",
+			ID: "fenced-may-join", Title: "the program lets a FENCED broker join",
 			Topic: topicRefusals, Stage: "7-refusals",
 			Does:     "The program proposes a follower for the ISR although its broker is FENCED.",
 			Tempting: "It fetches, so it is obviously alive.",
-			LessonSays: "Partition.isReplicaIsrEligible checks the metadata. The controller has lost contact with a " +
-				"fenced broker and would refuse it, and clients are not sent to it.",
+			LessonSays: "Only a broker that is ALIVE in the metadata may join (Partition.isReplicaIsrEligible). A FENCED " +
+				"broker may fetch, but not join.",
 			Shows: "LEADER 5,6 isr 5; BROKER 6 FENCED; FETCH 6 0: Kafka prints FETCH 6 OK HW=0 alone; this " +
 				"program prints ALTER_PARTITION VERSION=1 ISR=5,6.",
-			Hint:     "The controller decides on your proposal. Does it consider this broker alive?",
+			Hint:     "Only an ALIVE broker may join. Does your test for joining exclude a FENCED broker?",
 			Replaces: "Eligible",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -41,15 +41,15 @@ func fencedMayJoin() Mistake {
 func shuttingDownMayJoin() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "shutting-down-may-join", Title: "the program lets a broker that is shutting down join",
+			ID: "shutting-down-may-join", Title: "the program lets a SHUTTING_DOWN broker join",
 			Topic: topicRefusals, Stage: "7-refusals",
 			Does:     "The program proposes a follower for the ISR although its broker is SHUTTING_DOWN.",
 			Tempting: "It is still there and still fetches.",
-			LessonSays: "Partition.isReplicaIsrEligible refuses it: the controller is removing that broker from every " +
-				"ISR.",
+			LessonSays: "Only a broker that is ALIVE in the metadata may join (Partition.isReplicaIsrEligible). A " +
+				"SHUTTING_DOWN broker may fetch, but not join.",
 			Shows: "LEADER 5,6 isr 5; BROKER 6 SHUTTING_DOWN; FETCH 6 0: Kafka prints FETCH 6 OK HW=0 alone; " +
 				"this program prints ALTER_PARTITION VERSION=1 ISR=5,6.",
-			Hint:     "Where will this broker be in a moment?",
+			Hint:     "Only an ALIVE broker may join. Does your test exclude only FENCED?",
 			Replaces: "Eligible",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -65,13 +65,15 @@ func brokerEpochNotCompared() Mistake {
 		Words: metadata{
 			ID: "broker-epoch-not-compared", Title: "the program lets a broker join whatever its broker epoch is",
 			Topic: topicRefusals, Stage: "7-refusals",
-			Does:     "The program lets a follower that is alive join, regardless of the broker epoch in its fetch.",
+			Does: "The program lets an ALIVE follower join even if the broker epoch of its fetch differs from the " +
+				"one in the metadata.",
 			Tempting: "The id is the same, and the broker is alive.",
-			LessonSays: "Partition.isBrokerEpochIsrEligible requires the broker epoch of the fetch to equal the one in " +
-				"the metadata: after a restart the broker may have a different log.",
+			LessonSays: "A follower may join only if the broker epoch of its last fetch equals the one in the metadata " +
+				"(Partition.isBrokerEpochIsrEligible). After a restart it may have a different log.",
 			Shows: "LEADER 5,6 isr 5; FETCH 6@+1 0: Kafka prints FETCH 6 OK HW=0 alone; this program prints " +
 				"ALTER_PARTITION VERSION=1 ISR=5,6.",
-			Hint:     "The broker restarted between its fetch and your request. Does it still have the same log?",
+			Hint: "To join, the broker epoch of the follower's last fetch must equal the one in the metadata. Do " +
+				"you compare the two?",
 			Replaces: "Eligible",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -85,15 +87,16 @@ func brokerEpochNotCompared() Mistake {
 func oldIncarnationBelieved() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "old-incarnation-believed", Title: "the program serves a fetch with an old broker epoch",
+			ID: "old-incarnation-believed", Title: "the program accepts a fetch with an old broker epoch",
 			Topic: topicRefusals, Stage: "7-refusals",
-			Does:     "The program serves a fetch whatever broker epoch it carries.",
+			Does:     "The program accepts a fetch whose broker epoch is smaller than the one in the metadata.",
 			Tempting: "A fetch is a fetch; the broker epoch seems to matter for joining only.",
-			LessonSays: "Replica.updateFetchStateOrThrow refuses it with NOT_LEADER_OR_FOLLOWER: it was sent " +
-				"before the broker restarted, and says nothing about the log that it has now.",
+			LessonSays: "A fetch with a smaller broker epoch than in the metadata gets NOT_LEADER_OR_FOLLOWER, unless the " +
+				"broker is FENCED (Replica.updateFetchStateOrThrow). It was sent before the broker restarted.",
 			Shows: "LEADER 5,6 isr 5,6; +750 FETCH 6@-1 0: Kafka prints FETCH 6 NOT_LEADER_OR_FOLLOWER; this " +
 				"program prints FETCH 6 OK HW=0.",
-			Hint:     "A fetch sent before a restart arrives late. Which log does its offset describe?",
+			Hint: "A smaller broker epoch than in the metadata gets NOT_LEADER_OR_FOLLOWER, unless the broker is " +
+				"FENCED. Does your FETCH test that?",
 			Replaces: "OldLife",
 		},
 		Apply: func(r *kafka.Rules) { r.OldLife = func(*kafka.State, int, int64) bool { return false } },
@@ -105,13 +108,15 @@ func newIncarnationRefused() Mistake {
 		Words: metadata{
 			ID: "new-incarnation-refused", Title: "the program refuses a fetch with a newer broker epoch",
 			Topic: topicRefusals, Stage: "7-refusals",
-			Does:     "The program serves a fetch only if its broker epoch equals the one in the metadata.",
+			Does:     "The program refuses a fetch whose broker epoch is greater than the one in the metadata.",
 			Tempting: "Anything but equality looks suspicious.",
-			LessonSays: "The metadata can lag behind the follower. Replica.updateFetchStateOrThrow refuses only smaller " +
-				"broker epochs. A greater one is served, and the follower can join once the metadata catches up.",
+			LessonSays: "A fetch with a greater broker epoch is accepted, because the metadata is out of date " +
+				"(Replica.updateFetchStateOrThrow). The follower may join only when the metadata has that broker " +
+				"epoch too.",
 			Shows: "LEADER 5,6 isr 5,6; +250 FETCH 6@+1 0: Kafka prints FETCH 6 OK HW=0; this program prints " +
 				"FETCH 6 NOT_LEADER_OR_FOLLOWER.",
-			Hint:     "A broker has just restarted. Which reaches the leader first, its fetch or the new metadata?",
+			Hint: "A fetch with a greater broker epoch than in the metadata is accepted. Do you refuse every broker " +
+				"epoch that is not equal?",
 			Replaces: "OldLife",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -131,16 +136,17 @@ func newIncarnationRefused() Mistake {
 func fencedLeavesAtOnce() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "fenced-leaves-at-once", Title: "the program drops a fenced broker from the ISR at once",
+			ID: "fenced-leaves-at-once", Title: "the program removes a FENCED broker from the ISR at once",
 			Topic: topicRefusals, Stage: "7-refusals",
-			Does:     "The program drops a member from the ISR as soon as BROKER marks it as FENCED.",
+			Does:     "The program removes a member from the ISR as soon as BROKER marks it as FENCED.",
 			Tempting: "The broker is gone, and a dead member holds the HW back.",
-			LessonSays: "BROKER only updates the metadata. The controller removes a fenced broker from the ISR itself " +
-				"(ReplicationControlManager.handleBrokerFenced) and announces that with a LEADER.",
+			LessonSays: "BROKER only updates the metadata. The controller removes a FENCED broker from the ISR, and then " +
+				"sends a LEADER (ReplicationControlManager.handleBrokerFenced).",
 			Shows: "LEADER 5,6,7 isr 5,6,7; +250 BROKER 7 FENCED; STATUS: Kafka prints LEO=0 HW=0 ISR=5,6,7 " +
 				"PENDING=none VERSION=1 WRITES=OK; this program prints LEO=0 HW=0 ISR=5,6 PENDING=none " +
 				"VERSION=1 WRITES=OK.",
-			Hint:     "Who may change the committed ISR, and by which command does this leader hear of it?",
+			Hint: "BROKER only updates the metadata; no follower leaves the ISR. Does your BROKER command change " +
+				"the ISR?",
 			Replaces: "TakeMetadata",
 		},
 		Apply: leavesWhen(func(health kafka.Health) bool { return health == kafka.Fenced }),
@@ -167,17 +173,17 @@ func leavesWhen(leaves func(kafka.Health) bool) func(*kafka.Rules) {
 func fencedFetchRefused() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "fenced-fetch-refused", Title: "the program refuses a fenced broker's fetch",
+			ID: "fenced-fetch-refused", Title: "the program refuses a FENCED broker's fetch",
 			Topic: topicRefusals, Stage: "7-refusals",
 			Does: "The program answers fetches from a FENCED broker with NOT_LEADER_OR_FOLLOWER: either all of " +
 				"them, or those with an older broker epoch.",
 			Tempting: "Fenced sounds like shut out.",
-			LessonSays: "A fenced broker must fetch to recover. Replica.updateFetchStateOrThrow compares with " +
-				"getAliveBrokerEpoch, which has no epoch for a fenced broker, so even a fetch with an older " +
-				"broker epoch is served.",
+			LessonSays: "A FENCED broker never gets NOT_LEADER_OR_FOLLOWER, even with an older broker epoch " +
+				"(Replica.updateFetchStateOrThrow). It must fetch to catch up.",
 			Shows: "LEADER 5,6,7 isr 5,6,7; +250 BROKER 6 FENCED; +501 FETCH 6@-1 0: Kafka prints FETCH 6 OK " +
 				"HW=0; this program prints FETCH 6 NOT_LEADER_OR_FOLLOWER.",
-			Hint:     "How could a fenced broker catch up if its fetches were refused?",
+			Hint: "A FENCED broker never gets NOT_LEADER_OR_FOLLOWER, whatever its broker epoch. Do you skip step 5 " +
+				"of FETCH for it?",
 			Replaces: "OldLife",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -195,16 +201,17 @@ func fencedFetchRefused() Mistake {
 func waitForEverybody() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "wait-for-everybody", Title: "the program holds the HW for an outsider that may not join",
+			ID: "wait-for-everybody", Title: "the program makes the HW wait for a follower that may not join",
 			Topic: topicRefusals, Stage: "7-refusals",
-			Does: "The program holds the HW back for every caught-up follower outside the ISR, even one that is " +
-				"fenced or fetched with another broker epoch.",
+			Does: "The program makes the HW wait for every caught-up follower outside the ISR, even one that is not " +
+				"ALIVE or fetched with another broker epoch.",
 			Tempting: "The caught-up test is easy to remember, and eligibility is checked elsewhere.",
-			LessonSays: "shouldWaitForReplicaToJoinIsr in Partition.maybeIncrementLeaderHW also checks " +
-				"isReplicaIsrEligible: waiting for a follower that cannot join would delay the HW for no reason.",
+			LessonSays: "The HW waits for a caught-up follower outside the ISR only if it may join: it is ALIVE, and its " +
+				"last fetch had the broker epoch of the metadata (Partition.maybeIncrementLeaderHW).",
 			Shows: "LEADER 5,6 isr 5; APPEND 1 acks 1; FETCH 6 0; APPEND 1 acks 1; FETCH 6 1; BROKER 6 " +
 				"FENCED; APPEND 1 acks all: Kafka prints APPEND 2-2 OK; this program prints nothing.",
-			Hint:     "The HW waits for followers that are about to join. Can this one join?",
+			Hint: "The HW waits for a caught-up follower outside the ISR only if it may join. Do you check its " +
+				"state and broker epoch there too?",
 			Replaces: "WaitsFor",
 		},
 		Apply: func(r *kafka.Rules) {

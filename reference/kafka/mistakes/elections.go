@@ -27,11 +27,12 @@ func joinIgnoresEpochStart() Mistake {
 			Does: "The program lets a follower join once it reaches the HW, even if the leader epoch began at a " +
 				"later offset.",
 			Tempting: "In the lesson the HW is the only condition, and it is usually the greater of the two.",
-			LessonSays: "A new leader's HW may be behind what is committed. Partition.isFollowerInSync therefore also " +
-				"requires every record that existed when the epoch began (leaderEpochStartOffsetOpt).",
+			LessonSays: "To join, a follower must reach both the HW and the offset where the leader epoch began " +
+				"(Partition.isFollowerInSync). A new leader may have committed records above its own HW.",
 			Shows: "MIN_ISR 2; LOG 6 HW 4; LEADER 5,6 isr 5; +1001 FETCH 6 4: Kafka prints FETCH 6 OK HW=4 " +
 				"alone; this program prints ALTER_PARTITION VERSION=8 ISR=5,6.",
-			Hint:     "A leader was elected a moment ago. Does it know which of its records are committed?",
+			Hint: "To join, a follower must reach the HW and also the offset where the leader epoch began. Do you " +
+				"check only the HW?",
 			Replaces: "Reached",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -49,12 +50,13 @@ func oldVersionApplied() Mistake {
 			Topic: topicEpochs, Stage: "8-epochs",
 			Does:     "The program applies every LEADER, whatever its version.",
 			Tempting: "Metadata seems to arrive in order.",
-			LessonSays: "Partition.makeLeader skips a partition epoch below its own: the answer to a request may " +
-				"have overtaken the metadata.",
+			LessonSays: "A LEADER with a smaller version than the known one is out of date, and is ignored " +
+				"(Partition.makeLeader).",
 			Shows: "LEADER 5,6 isr 5,6; +750 LEADER version-1 5,6 isr 5,6; STATUS: Kafka prints LEO=0 HW=0 " +
 				"ISR=5,6 PENDING=none VERSION=8 WRITES=OK; this program prints LEO=0 HW=0 ISR=5,6 " +
 				"PENDING=none VERSION=7 WRITES=OK.",
-			Hint:     "Two LEADER commands arrive out of order. How can you tell which is newer?",
+			Hint: "A LEADER with a smaller version than the known one is ignored. Do you compare the versions " +
+				"before you change anything?",
 			Replaces: "Applies",
 		},
 		Apply: func(r *kafka.Rules) { r.Applies = func(*kafka.State, int64) bool { return true } },
@@ -68,12 +70,13 @@ func sameVersionIgnored() Mistake {
 			Topic: topicEpochs, Stage: "8-epochs",
 			Does:     "The program applies LEADER only if its version is greater.",
 			Tempting: "The same version seems to say that nothing changed.",
-			LessonSays: "Partition.makeLeader skips only smaller versions. An equal one is applied, and cancels the " +
-				"pending change.",
+			LessonSays: "Only a LEADER with a smaller version is ignored (Partition.makeLeader). One with an equal " +
+				"version is applied, and nothing is pending after it.",
 			Shows: "LEADER 5,6 isr 5,6; +1850 LEADER version+0 epoch+1 5,6,7 isr 5,7; STATUS: Kafka prints " +
 				"LEO=0 HW=0 ISR=5,7 PENDING=none VERSION=8 WRITES=OK; this program prints LEO=0 HW=0 " +
 				"ISR=5,6 PENDING=none VERSION=8 WRITES=OK.",
-			Hint:     "Is the comparison strict? Try it with two equal numbers.",
+			Hint: "A LEADER is ignored only if its version is smaller than the known one. Does your comparison also " +
+				"ignore an equal version?",
 			Replaces: "Applies",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -85,16 +88,17 @@ func sameVersionIgnored() Mistake {
 func leaderKeepsPending() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "leader-keeps-pending", Title: "the program keeps a change pending at a same-epoch LEADER",
+			ID: "leader-keeps-pending", Title: "the program keeps a change pending at a LEADER with the same epoch",
 			Topic: topicEpochs, Stage: "8-epochs",
 			Does:     "The program keeps a change pending at LEADER unless a new leader epoch begins.",
 			Tempting: "The leader is the same, so its request still seems valid.",
-			LessonSays: "LEADER says what is committed. Partition.updateAssignmentAndIsr sets " +
-				"CommittedPartitionState whatever the epoch, and the change is gone.",
+			LessonSays: "After every LEADER that is not ignored, nothing is pending, also if the leader epoch is the same " +
+				"(Partition.updateAssignmentAndIsr).",
 			Shows: "LEADER 5,6,7 isr 5,6,7; +501 CHECK; LEADER version+1 5,6,7 isr 5,6; STATUS: Kafka prints " +
 				"LEO=0 HW=0 ISR=5,6 PENDING=none VERSION=9 WRITES=OK; this program prints LEO=0 HW=0 " +
 				"ISR=5,6 PENDING=-6,7 VERSION=9 WRITES=OK.",
-			Hint:     "The controller has just told you the ISR. What is your proposal based on now?",
+			Hint: "After a LEADER that is not ignored, nothing is pending. Do you clear the pending change only " +
+				"when the leader epoch is new?",
 			Replaces: "Cancels",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -106,15 +110,16 @@ func leaderKeepsPending() Mistake {
 func leaderAlwaysResets() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "leader-always-resets", Title: "the program resets the followers at a same-epoch LEADER",
+			ID: "leader-always-resets", Title: "the program resets followers' times at a LEADER with the same epoch",
 			Topic: topicEpochs, Stage: "8-epochs",
 			Does:     "The program sets the members' lastCaughtUpTime to the current time at every LEADER.",
 			Tempting: "It is the same command and the same function.",
-			LessonSays: "Partition.makeLeader resets only if isNewLeaderEpoch. A change of the ISR under the same leader " +
-				"does not give late followers more time.",
+			LessonSays: "LEADER resets the followers' times only if the leader epoch is greater than before " +
+				"(Partition.makeLeader). With the same epoch, a late follower stays late.",
 			Shows: "LEADER 5,6,7 isr 5,6,7; +1480 LEADER version+1 5,6,7 isr 5,6,7; +250 CHECK: Kafka prints " +
 				"ALTER_PARTITION VERSION=9 ISR=5; this program prints nothing.",
-			Hint:     "A member is late, and the controller removes another one. Why should the first get more time?",
+			Hint: "LEADER resets lastCaughtUpTime only if the leader epoch is greater than before. Do you reset it " +
+				"at every LEADER?",
 			Replaces: "Resets",
 		},
 		Apply: func(r *kafka.Rules) { r.Resets = func(*kafka.State, int64) bool { return true } },
@@ -124,15 +129,16 @@ func leaderAlwaysResets() Mistake {
 func reelectionForgetsLEOs() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "reelection-forgets-leos", Title: "the program forgets the LEOs when the leader is re-elected",
+			ID: "reelection-forgets-leos", Title: "the program forgets the followers' LEOs when it is elected again",
 			Topic: topicEpochs, Stage: "8-epochs",
 			Does:     "The program makes all LEOs unknown at each new leader epoch, as it does at the first.",
 			Tempting: "A new epoch begins with a new state.",
-			LessonSays: "Replica.resetReplicaState with isNewLeader false keeps the LEO and broker epoch, because this " +
-				"broker received those fetches itself.",
+			LessonSays: "A leader that is elected again keeps each follower's LEO and broker epoch " +
+				"(Replica.resetReplicaState). They are unknown only for a new follower, or at the first LEADER.",
 			Shows: "LEADER 5,6 isr 5,6; FETCH 6 0; +1255 LEADER version+1 epoch+1 5,6 isr 5,6; +605 CHECK: " +
 				"Kafka prints nothing; this program prints ALTER_PARTITION VERSION=9 ISR=5.",
-			Hint:     "The leader was the leader before. What does it know that a new one would not?",
+			Hint: "A leader that is elected again keeps the followers' LEOs and broker epochs. Do you make them " +
+				"unknown at every new leader epoch?",
 			Replaces: "Reset",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -149,16 +155,17 @@ func reelectionForgetsLEOs() Mistake {
 func reelectionNoReset() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "reelection-no-reset", Title: "the program resets nothing when the leader is re-elected",
+			ID: "reelection-no-reset", Title: "the program keeps the followers' times when it is elected again",
 			Topic: topicEpochs, Stage: "8-epochs",
 			Does:     "The program keeps the followers' times when a new leader epoch begins under the same leader.",
 			Tempting: "The leader is the same and knows its followers.",
-			LessonSays: "Partition.makeLeader resets at every new leader epoch, since the controller may have changed the " +
-				"ISR: members count as caught up now, and other followers as never caught up.",
+			LessonSays: "At every new leader epoch, lastCaughtUpTime and lastFetchTime are reset (Partition.makeLeader). " +
+				"A leader that is elected again sets both to the current time for members, and to 0 for other " +
+				"followers.",
 			Shows: "LEADER 5,6,7 isr 5,6,7; +2101 LEADER version+1 epoch+1 5,6,7 isr 5,6; +250 CHECK: Kafka " +
 				"prints nothing; this program prints ALTER_PARTITION VERSION=9 ISR=5.",
-			Hint: "After an election, what should lastCaughtUpTime be for a member, and for a follower outside the " +
-				"ISR?",
+			Hint: "Every new leader epoch sets lastCaughtUpTime: the current time for members, 0 for the others. Do " +
+				"you do that only at the first LEADER?",
 			Replaces: "Resets",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -174,11 +181,12 @@ func removedReplicaStays() Mistake {
 			Topic: topicEpochs, Stage: "8-epochs",
 			Does:     "The program adds new replicas, but keeps those that are no longer listed.",
 			Tempting: "Adding unknown replicas is the obvious step, and no command says to remove one.",
-			LessonSays: "Partition.updateAssignmentAndIsr removes them from remoteReplicasMap. A removed replica gets " +
-				"UNKNOWN_LEADER_EPOCH, does not hold the HW back, and does not count toward the cap on min ISR.",
+			LessonSays: "The leader forgets followers that LEADER no longer lists (Partition.updateAssignmentAndIsr). " +
+				"Their fetches get UNKNOWN_LEADER_EPOCH, and they count neither for the HW nor as replicas.",
 			Shows: "LEADER 5,6,7 isr 5; +1605 LEADER version+2 epoch+1 5,6 isr 5; +1605 FETCH 7 9: Kafka " +
 				"prints FETCH 7 UNKNOWN_LEADER_EPOCH; this program prints FETCH 7 OFFSET_OUT_OF_RANGE.",
-			Hint:     "After a reassignment, what is the reply to a fetch from the removed replica?",
+			Hint: "The leader forgets followers that LEADER no longer lists in replicas. Do you only add new " +
+				"followers, and never remove one?",
 			Replaces: "ReplicasAfter",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -192,14 +200,14 @@ func hwNotAtLeader() Mistake {
 		Words: metadata{
 			ID: "hw-not-at-leader", Title: "the program does not raise the HW at LEADER",
 			Topic: topicEpochs, Stage: "8-epochs",
-			Does:     "The program leaves the HW alone at LEADER, until the next append, fetch or answer.",
+			Does:     "The program does not raise the HW at LEADER, but only at a later APPEND, FETCH or ANSWER.",
 			Tempting: "LEADER is about roles, and the HW about data.",
-			LessonSays: "LEADER may shrink the ISR, or make this broker the only member: Partition.makeLeader ends with " +
-				"maybeIncrementLeaderHW and answers the waiting appends.",
+			LessonSays: "The last step of LEADER raises the HW and answers waiting appends (Partition.makeLeader). The " +
+				"new ISR may no longer have the slowest follower.",
 			Shows: "LOG 6 HW 3; LEADER 5,6,7 isr 5; +600 STATUS: Kafka prints LEO=6 HW=6 ISR=5 PENDING=none " +
 				"VERSION=8 WRITES=OK; this program prints LEO=6 HW=3 ISR=5 PENDING=none VERSION=8 " +
 				"WRITES=OK.",
-			Hint:     "LEADER says that you are alone in the ISR. What is the HW then?",
+			Hint:     "The last step of LEADER is to raise the HW. Do you do that after you store the new ISR?",
 			Replaces: "Steps",
 		},
 		Apply: func(r *kafka.Rules) { r.Steps.Lead = steplist.Without(r.Steps.Lead, kafka.RaiseHW) },
@@ -215,16 +223,18 @@ func answersAfterLeader() []Mistake {
 func lateAnswerCounts() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "late-answer-counts", Title: "the program applies an answer that LEADER has made void",
+			ID: "late-answer-counts", Title: "the program applies an answer although a LEADER came in between",
 			Topic: topicEpochs, Stage: "8-epochs",
-			Does:     "The program commits the proposed ISR at ANSWER OK, even if a LEADER came in between.",
+			Does: "The program takes the proposed ISR at ANSWER OK, even if a LEADER came between the request and " +
+				"the answer.",
 			Tempting: "The controller agreed, so it must be so.",
-			LessonSays: "Partition.submitAlterPartition compares the state with the one that it proposed, and " +
-				"ignores the answer if that is gone. LEADER has said what is committed.",
+			LessonSays: "If a LEADER came between a request and its answer, the change is no longer pending and the " +
+				"answer is ignored (Partition.submitAlterPartition).",
 			Shows: "LEADER 5,6,7 isr 5,6,7; +501 CHECK; LEADER version+1 5,6,7 isr 5,6; ANSWER OK; STATUS: " +
 				"Kafka prints LEO=0 HW=0 ISR=5,6 PENDING=none VERSION=9 WRITES=OK; this program prints " +
 				"LEO=0 HW=0 ISR=5 PENDING=none VERSION=10 WRITES=OK.",
-			Hint:     "Which proposal does this answer belong to, and is that proposal still pending?",
+			Hint: "An answer is ignored if a LEADER has dropped the change that it is for. Does your ANSWER check " +
+				"that the change is still pending?",
 			Replaces: "Void",
 		},
 		// Void reports whether an answer is ignored. A request is Current unless LEADER has cancelled its change.
@@ -242,11 +252,13 @@ func askWhileUnanswered() Mistake {
 			Topic: topicEpochs, Stage: "8-epochs",
 			Does:     "The program sends another request at the next CHECK or fetch after LEADER has cancelled a change.",
 			Tempting: "Nothing is pending, so a new request seems allowed.",
-			LessonSays: "DefaultAlterPartitionManager.submit allows one unanswered request per partition, and fails the " +
-				"next with OperationNotAttemptedException: the new change is undone at once and nothing is sent.",
+			LessonSays: "Only one request can be unanswered, even after LEADER has dropped its change " +
+				"(DefaultAlterPartitionManager.submit). Until the answer comes, a new change is undone at once " +
+				"and nothing is sent.",
 			Shows: "LEADER 5,6,7 isr 5,6,7; +501 CHECK; LEADER version+1 5,6,7 isr 5,6; CHECK: Kafka prints " +
 				"nothing; this program prints ALTER_PARTITION VERSION=9 ISR=5.",
-			Hint:     "No change is pending, but has every request been answered?",
+			Hint: "No request is sent while an older one is unanswered, even after a LEADER. Do you remember that " +
+				"request apart from the pending change?",
 			Replaces: "Blocked",
 		},
 		Apply: func(r *kafka.Rules) { r.Blocked = func(*kafka.State) bool { return false } },
@@ -256,17 +268,18 @@ func askWhileUnanswered() Mistake {
 func retryLateAnswer() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "retry-late-answer", Title: "the program retries a request from before LEADER",
+			ID: "retry-late-answer", Title: "the program sends a request again although a LEADER came in between",
 			Topic: topicEpochs, Stage: "8-epochs",
 			Does: "The program sends the same request again after UNKNOWN_SERVER_ERROR, even if LEADER has " +
 				"cancelled the change.",
 			Tempting: "The rule says that it is sent again at once.",
-			LessonSays: "Partition.submitAlterPartition first checks whether the change is still pending. Any answer to a " +
-				"cancelled change is ignored.",
+			LessonSays: "If LEADER has dropped a change, every answer to it is ignored, also UNKNOWN_SERVER_ERROR " +
+				"(Partition.submitAlterPartition).",
 			Shows: "LEADER 5,6,7 isr 5,6,7; +501 CHECK; LEADER version+1 5,6,7 isr 5,6; ANSWER " +
 				"UNKNOWN_SERVER_ERROR: Kafka prints nothing; this program prints ALTER_PARTITION " +
 				"VERSION=8 ISR=5.",
-			Hint:     "Would you still want what this request asked for?",
+			Hint: "If LEADER has dropped a change, even UNKNOWN_SERVER_ERROR is ignored. Do you check that before " +
+				"you send the request again?",
 			Replaces: "Void",
 		},
 		Apply: func(r *kafka.Rules) {

@@ -35,15 +35,17 @@ func epochErrors(older, newer kafka.FetchError) mutation {
 func oldEpochServed() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "old-epoch-served", Title: "the program serves a fetch with an older leader epoch",
+			ID: "old-epoch-served", Title: "the program accepts a fetch with an older leader epoch",
 			Topic: topicEpochs, Stage: "8-epochs",
-			Does:     "The program sends records to a follower that knows an older leader epoch.",
+			Does: "The program does not answer FENCED_LEADER_EPOCH to a fetch whose leader epoch is smaller than " +
+				"the leader's.",
 			Tempting: "It asks the right broker, and the data is there.",
-			LessonSays: "Partition.checkCurrentLeaderEpoch answers FENCED_LEADER_EPOCH: the follower has not " +
-				"heard of the election, and must look for divergence first.",
+			LessonSays: "A fetch with a smaller leader epoch gets FENCED_LEADER_EPOCH and changes nothing " +
+				"(Partition.checkCurrentLeaderEpoch). The follower has missed an election.",
 			Shows: "LEADER 5,6,7 isr 5; +255 FETCH 7 5 epoch-1: Kafka prints FETCH 7 FENCED_LEADER_EPOCH; " +
 				"this program prints FETCH 7 OFFSET_OUT_OF_RANGE.",
-			Hint:     "This follower has missed an election. Is it safe for it to keep fetching as before?",
+			Hint: "A fetch with a smaller leader epoch than yours gets FENCED_LEADER_EPOCH. Is that the first test " +
+				"in your FETCH?",
 			Replaces: "WrongEpoch",
 		},
 		Apply: epochErrors(kafka.Served, kafka.UnknownEpoch),
@@ -53,15 +55,16 @@ func oldEpochServed() Mistake {
 func newEpochServed() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "new-epoch-served", Title: "the program serves a fetch with a newer leader epoch",
+			ID: "new-epoch-served", Title: "the program accepts a fetch with a newer leader epoch",
 			Topic: topicEpochs, Stage: "8-epochs",
-			Does:     "The program serves a follower that knows a newer leader epoch than this leader.",
+			Does:     "The program does not refuse a fetch for having a greater leader epoch than the leader's.",
 			Tempting: "Only older epochs seem dangerous.",
-			LessonSays: "Partition.checkCurrentLeaderEpoch answers UNKNOWN_LEADER_EPOCH: another broker may already be " +
-				"the leader, and this leader has not heard of it.",
+			LessonSays: "A fetch with a greater leader epoch gets UNKNOWN_LEADER_EPOCH and changes nothing " +
+				"(Partition.checkCurrentLeaderEpoch). Another broker may already be the leader.",
 			Shows: "LEADER 5,6,7,8 isr 5,6,7; +1602 FETCH 8 8 epoch+1: Kafka prints FETCH 8 " +
 				"UNKNOWN_LEADER_EPOCH; this program prints FETCH 8 OFFSET_OUT_OF_RANGE.",
-			Hint:     "The follower knows of an election that you have not heard of. Are you still the leader?",
+			Hint: "A fetch with a greater leader epoch than yours gets UNKNOWN_LEADER_EPOCH. Do you test only for a " +
+				"smaller one?",
 			Replaces: "WrongEpoch",
 		},
 		Apply: epochErrors(kafka.FencedEpoch, kafka.Served),
@@ -76,12 +79,12 @@ func epochErrorsSwapped() Mistake {
 			Does: "The program answers an older leader epoch with UNKNOWN_LEADER_EPOCH, and a newer one with " +
 				"FENCED_LEADER_EPOCH.",
 			Tempting: "The two names say little about which is which.",
-			LessonSays: "FENCED means that the follower is behind; UNKNOWN means that the leader is " +
-				"(Partition.checkCurrentLeaderEpoch). In the first case the follower needs new metadata; in the " +
-				"second it waits.",
+			LessonSays: "A fetch with a smaller leader epoch than the leader's gets FENCED_LEADER_EPOCH. One with a " +
+				"greater leader epoch gets UNKNOWN_LEADER_EPOCH (Partition.checkCurrentLeaderEpoch).",
 			Shows: "LEADER 5,6,7 isr 5; +255 FETCH 7 5 epoch-1: Kafka prints FETCH 7 FENCED_LEADER_EPOCH; " +
 				"this program prints FETCH 7 UNKNOWN_LEADER_EPOCH.",
-			Hint:     "Which of the two words is about the follower, and which about the leader's own knowledge?",
+			Hint: "A smaller leader epoch in a fetch gets FENCED_LEADER_EPOCH, a greater one UNKNOWN_LEADER_EPOCH. " +
+				"Did you swap the two?",
 			Replaces: "WrongEpoch",
 		},
 		Apply: epochErrors(kafka.UnknownEpoch, kafka.FencedEpoch),
@@ -91,15 +94,15 @@ func epochErrorsSwapped() Mistake {
 func strangerServedAsUnknownReplica() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "stranger-served-as-unknown-replica", Title: "the program gives NOT_LEADER_OR_FOLLOWER to a non-replica",
+			ID: "stranger-served-as-unknown-replica", Title: "the program gives the wrong error to a broker that is not a replica",
 			Topic: topicEpochs, Stage: "8-epochs",
-			Does:     "The program answers NOT_LEADER_OR_FOLLOWER to a fetch from a broker that is not in the assignment.",
+			Does:     "The program answers NOT_LEADER_OR_FOLLOWER to a fetch from a broker that is not a replica.",
 			Tempting: "It is not a follower, so the name fits.",
-			LessonSays: "The leader epoch was right, so this leader's assignment may be out of date: " +
-				"Partition.followerReplicaOrThrow answers UNKNOWN_LEADER_EPOCH, and the follower tries again.",
+			LessonSays: "A fetch from a broker that is not a replica gets UNKNOWN_LEADER_EPOCH " +
+				"(Partition.followerReplicaOrThrow). The leader's list of replicas may be out of date.",
 			Shows: "LEADER 5,6 isr 5; +250 FETCH 7@+1 0: Kafka prints FETCH 7 UNKNOWN_LEADER_EPOCH; this " +
 				"program prints FETCH 7 NOT_LEADER_OR_FOLLOWER.",
-			Hint:     "Which of the two is out of date, the broker that fetches or this leader's list of replicas?",
+			Hint:     "A broker that is not a replica gets UNKNOWN_LEADER_EPOCH. Which error does your FETCH print for it?",
 			Replaces: "Stranger",
 		},
 		Apply: func(r *kafka.Rules) { r.Stranger = kafka.NotLeaderOrFollower }, // the error for a broker that is not a replica
@@ -116,15 +119,17 @@ func diverging() []Mistake {
 func divergingNotSeen() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "diverging-not-seen", Title: "the program never tells a follower that it diverges",
+			ID: "diverging-not-seen", Title: "the program never answers DIVERGING",
 			Topic: topicEpochs, Stage: "8-epochs",
-			Does:     "The program reads the leader epoch of the follower's last record but never uses it.",
+			Does:     "The program ignores \"last\" in a FETCH, which is the leader epoch of the follower's last record.",
 			Tempting: "It is optional, and without it everything works.",
-			LessonSays: "Partition.readRecords compares it with the list of epochs before anything else. Equal " +
-				"offsets do not mean equal records.",
+			LessonSays: "If a FETCH has \"last\", the leader finds where that epoch ends in its own log " +
+				"(Partition.readRecords). It answers DIVERGING if it finds only a smaller epoch, or an end below " +
+				"the offset.",
 			Shows: "LEADER 5,6,7 isr 5; +510 FETCH 7 6 last-1: Kafka prints FETCH 7 DIVERGING EPOCH=2 END=0; " +
 				"this program prints FETCH 7 OFFSET_OUT_OF_RANGE.",
-			Hint:     "Two logs have the same length. How can you tell whether they hold the same records?",
+			Hint: "If a FETCH has \"last\", step 3 decides whether the logs diverge. Is that step missing, or is its " +
+				"test never true?",
 			Replaces: "Diverges",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -136,16 +141,16 @@ func divergingNotSeen() Mistake {
 func divergingCounted() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "diverging-counted", Title: "the program updates the follower at a diverging fetch",
+			ID: "diverging-counted", Title: "the program updates the follower although it answers DIVERGING",
 			Topic: topicEpochs, Stage: "8-epochs",
 			Does:     "The program replies DIVERGING, but records the follower's offset anyway.",
 			Tempting: "The answer is right, and the rest of the code runs for every fetch.",
-			LessonSays: "Partition.fetchRecords updates the follower only if divergingEpoch is empty: its offset refers " +
-				"to a different log.",
+			LessonSays: "An answer other than OK changes nothing (Partition.fetchRecords). After DIVERGING, the " +
+				"follower's offset says nothing about the leader's records.",
 			Shows: "LOG 6 HW 6; LEADER 5,6 isr 5; FETCH 6 6 last-1: Kafka prints FETCH 6 DIVERGING EPOCH=0 " +
 				"END=6 alone; this program prints ALTER_PARTITION VERSION=8 ISR=5,6.",
-			Hint: "The follower is about to truncate its log. Will the offset in its fetch still be true " +
-				"afterwards?",
+			Hint: "A fetch that gets DIVERGING changes nothing. Does your FETCH stop there, before it stores the " +
+				"follower's LEO and times?",
 			Replaces: "CountsDiverging",
 		},
 		Apply: func(r *kafka.Rules) { r.CountsDiverging = true },
@@ -157,15 +162,15 @@ func divergingEndIsLEO() Mistake {
 		Words: metadata{
 			ID: "diverging-end-is-leo", Title: "the program ends every epoch at the leader's LEO",
 			Topic: topicEpochs, Stage: "8-epochs",
-			Does:     "The program treats every epoch as known and as ending at the end of the log.",
+			Does:     "The program takes the leader's LEO as the end of every epoch, also of an older one.",
 			Tempting: "For the newest epoch that is right, and most followers ask for that one.",
-			LessonSays: "An older epoch ended where the next one began, and one that this leader does not know is " +
-				"not found at all (LeaderEpochFileCache.endOffsetFor).",
+			LessonSays: "Only the newest epoch ends at the LEO. An older one ends at the first offset of the next epoch " +
+				"in the list (LeaderEpochFileCache.endOffsetFor).",
 			Shows: "LOG 6 HW 6; LEADER 5,6,7 isr 5; +510 FETCH 7 6 last-1: Kafka prints FETCH 7 DIVERGING " +
 				"EPOCH=0 END=6; this program prints ALTER_PARTITION VERSION=8 ISR=5,7 and FETCH 7 OK " +
 				"HW=6.",
-			Hint: "Epoch 0 has six records here, and then epoch 3 began. Where did epoch 0 end, and where " +
-				"epoch 2?",
+			Hint: "An older epoch ends at the first offset of the next epoch in the list. Do you use the LEO as the " +
+				"end of every epoch?",
 			Replaces: "EpochEnd",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -185,16 +190,17 @@ func divergingEndIsLEO() Mistake {
 func divergingEchoesEpoch() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "diverging-echoes-epoch", Title: "the program names the epoch asked for, not the one found",
+			ID: "diverging-echoes-epoch", Title: "the program prints the epoch asked for in DIVERGING, not the one found",
 			Topic: topicEpochs, Stage: "8-epochs",
-			Does:     "The program repeats the follower's own epoch in DIVERGING.",
+			Does: "The program prints the value of \"last\" as EPOCH in DIVERGING, even if the leader found a smaller " +
+				"epoch.",
 			Tempting: "The answer is about the question, so it seems natural to repeat it.",
-			LessonSays: "The follower needs to know where to truncate: LeaderEpochFileCache.endOffsetFor returns the " +
-				"leader's greatest epoch that is not above the requested one, and its end.",
+			LessonSays: "DIVERGING has the epoch that the leader found, and its end. That is its greatest epoch that is " +
+				"not above \"last\", if it has one (LeaderEpochFileCache.endOffsetFor).",
 			Shows: "LOG 6 HW 6; LEADER 5,6,7 isr 5; +510 FETCH 7 6 last-1: Kafka prints FETCH 7 DIVERGING " +
 				"EPOCH=0 END=6; this program prints FETCH 7 DIVERGING EPOCH=2 END=6.",
-			Hint: "The follower asks about an epoch that you do not have. What does it learn if you repeat " +
-				"its number?",
+			Hint: "DIVERGING has the epoch that the leader found in its own list. Do you print the value of \"last\" " +
+				"instead?",
 			Replaces: "Names",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -213,12 +219,13 @@ func emptyEpochKept() Mistake {
 			Topic: topicEpochs, Stage: "8-epochs",
 			Does:     "The program adds each new leader epoch to the list, and never takes one out.",
 			Tempting: "The list is a history, and history only grows.",
-			LessonSays: "LeaderEpochFileCache.assign removes entries that began at or after the new one's offset: an " +
-				"epoch that wrote nothing cannot appear in any follower's log.",
+			LessonSays: "When a new leader epoch begins, the epochs that began at or after the LEO leave the list, " +
+				"because they have no records (LeaderEpochFileCache.assign).",
 			Shows: "LOG 6 HW 1; LEADER 5,6 isr 5,6; +350 LEADER version+1 epoch+2 5,6 isr 5,6; +1750 FETCH 6 " +
 				"6 last-2: Kafka prints FETCH 6 DIVERGING EPOCH=0 END=6; this program prints FETCH 6 OK " +
 				"HW=1.",
-			Hint:     "A leader epoch began and ended without a record. Can a follower's last record belong to it?",
+			Hint: "A new leader epoch first removes the epochs without records from the list. Do you remove those " +
+				"that began at the LEO?",
 			Replaces: "EpochsAfter",
 		},
 		Apply: func(r *kafka.Rules) {

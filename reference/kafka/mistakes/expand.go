@@ -21,15 +21,16 @@ func expand() []Mistake {
 func joinNeedsLeaderLEO() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "join-needs-leader-leo", Title: "the program readmits a follower only at the leader's LEO",
+			ID: "join-needs-leader-leo", Title: "the program lets a follower join only at the leader's LEO",
 			Topic: topicExpanding, Stage: "5-expand",
-			Does:     "The program proposes a follower for the ISR only when it asks for the very end of the log.",
+			Does:     "The program proposes a follower for the ISR only when it asks for the end of the leader's log.",
 			Tempting: "In sync sounds like having everything.",
-			LessonSays: "The committed records are enough: Partition.isFollowerInSync compares with the HW. On a busy " +
-				"leader, followers may never reach the end of the log.",
+			LessonSays: "To join, a follower must reach the HW and the offset where the leader epoch began " +
+				"(Partition.isFollowerInSync). It does not need the leader's whole log.",
 			Shows: "LEADER 5,6,7 isr 5,7; APPEND 1 acks 1; FETCH 6 0: Kafka prints ALTER_PARTITION VERSION=1 " +
 				"ISR=5,6,7; this program prints FETCH 6 OK HW=0 alone.",
-			Hint:     "Which records must a member hold so that no acknowledged record can be lost?",
+			Hint: "To join, a follower needs to reach only the HW and the start of the leader epoch. Do you compare " +
+				"its LEO with the leader's LEO?",
 			Replaces: "Reached",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -43,16 +44,17 @@ func joinNeedsLeaderLEO() Mistake {
 func joinNeedsTime() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "join-needs-time", Title: "the program keeps out a follower not caught up lately",
+			ID: "join-needs-time", Title: "the program lets a follower join only if it was caught up recently",
 			Topic: topicExpanding, Stage: "5-expand",
 			Does: "The program keeps out a follower that has the committed records, unless that follower was also " +
 				"caught up within LAG_MAX.",
 			Tempting: "It seems pointless to add a follower that the next CHECK would drop.",
-			LessonSays: "Partition.isFollowerInSync compares only offsets. Time plays no part in whether a follower " +
-				"joins.",
+			LessonSays: "Time does not decide whether a follower joins. Its LEO is compared with the HW and with the " +
+				"start of the leader epoch (Partition.isFollowerInSync).",
 			Shows: "LEADER 5,6,7 isr 5,7; APPEND 1 acks 1; FETCH 6 0: Kafka prints ALTER_PARTITION VERSION=1 " +
 				"ISR=5,6,7; this program prints FETCH 6 OK HW=0 alone.",
-			Hint:     "Joining and leaving the ISR have separate rules. Which of them mentions time?",
+			Hint: "Time does not decide whether a follower joins the ISR. Does your test for joining use " +
+				"lastCaughtUpTime or LAG_MAX?",
 			Replaces: "Reached",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -67,16 +69,15 @@ func joinNeedsTime() Mistake {
 func joinIgnoresHW() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "join-ignores-hw", Title: "the program lets an outsider join at any offset",
+			ID: "join-ignores-hw", Title: "the program lets a follower join the ISR at any offset",
 			Topic: topicExpanding, Stage: "5-expand",
 			Does:     "The program proposes a follower for the ISR at its first fetch, whatever its offset.",
 			Tempting: "It is back and fetching, and the HW will wait for it from now on.",
-			LessonSays: "Partition.isFollowerInSync requires its LEO to be at or above the HW. Otherwise records would " +
-				"count as committed although a member lacks them.",
+			LessonSays: "To join, a follower's LEO must be at or above the HW (Partition.isFollowerInSync). Otherwise a " +
+				"member would miss committed records.",
 			Shows: "LEADER 5,6 isr 5; APPEND 1 acks 1; FETCH 6 0: Kafka prints FETCH 6 OK HW=1 alone; this " +
 				"program prints ALTER_PARTITION VERSION=1 ISR=5,6.",
-			Hint: "The HW is 1 and the follower asks for offset 0. If the leader died now, who would hold " +
-				"record 0?",
+			Hint:     "To join, a follower's LEO must be at or above the HW. Is that test missing, or always true?",
 			Replaces: "Reached",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -93,10 +94,11 @@ func joinWhilePending() Mistake {
 			Does: "The program sends a request at every fetch that meets the conditions for joining, even while " +
 				"another change is pending.",
 			Tempting:   "The follower is still outside the ISR and still meets the conditions.",
-			LessonSays: "Partition.needsExpandIsr requires !isInflight: one change at a time.",
+			LessonSays: "Only one change can be pending. While it is, a FETCH proposes nothing (Partition.needsExpandIsr).",
 			Shows: "LEADER 5,6 isr 5; FETCH 6 0; FETCH 6 0: Kafka prints FETCH 6 OK HW=0 alone; this program " +
 				"prints ALTER_PARTITION VERSION=1 ISR=5,6.",
-			Hint:     "The same follower fetches twice before the controller answers. What would a second request add?",
+			Hint: "A FETCH proposes a follower only if nothing is pending. Does your FETCH test that before it " +
+				"prints ALTER_PARTITION?",
 			Replaces: "Expands",
 		},
 		Apply: func(r *kafka.Rules) { r.Expands = func(*kafka.State) bool { return true } }, // whether a join may be proposed now
@@ -106,15 +108,16 @@ func joinWhilePending() Mistake {
 func resetOutsidersToo() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "reset-outsiders-too", Title: "the program counts outsiders as caught up at a new epoch",
+			ID: "reset-outsiders-too", Title: "the program counts every follower as caught up at a new epoch",
 			Topic: topicExpanding, Stage: "5-expand",
 			Does:     "The program sets every follower's lastCaughtUpTime to the current time at a new leader epoch.",
 			Tempting: "One loop over all followers is simpler, and a fresh start seems fair to all.",
-			LessonSays: "Replica.resetReplicaState sets it to 0, meaning never, for followers outside the ISR: the HW " +
-				"must not wait for a follower that the leader knows nothing about.",
+			LessonSays: "At a new leader epoch, lastCaughtUpTime becomes 0 for a follower outside the ISR " +
+				"(Replica.resetReplicaState). Only members get the current time.",
 			Shows: "LEADER 5,6 isr 5; APPEND 1 acks 1; FETCH 6 0; APPEND 1 acks all: Kafka prints APPEND 1-1 " +
 				"OK; this program prints nothing.",
-			Hint:     "A follower outside the ISR has never been caught up. Should the HW wait for it?",
+			Hint: "At a new leader epoch, lastCaughtUpTime becomes 0 for a follower outside the ISR. Do you give " +
+				"every follower the current time?",
 			Replaces: "Reset",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -137,18 +140,17 @@ func expandHW() []Mistake {
 func hwOfCommittedISR() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "hw-of-committed-isr", Title: "the program lets the HW pass a follower that is joining",
+			ID: "hw-of-committed-isr", Title: "the program lets the HW pass a follower whose join is pending",
 			Topic: topicExpanding, Stage: "5-expand",
-			Does: "The program takes the smallest LEO of the committed ISR as the HW, and counts a joining follower " +
-				"only after the answer.",
+			Does: "The program does not count a follower for the HW just because its join is pending. It uses the " +
+				"committed ISR instead of the maximal ISR.",
 			Tempting: "Nothing has changed until the controller has said so.",
-			LessonSays: "PendingExpandIsr.maximalIsr includes the joining follower. The controller may already have " +
-				"accepted it, and the HW must never be ahead of a member. Waiting for one more replica is always " +
-				"safe.",
+			LessonSays: "A follower counts for the HW as soon as its join is pending (PendingExpandIsr.maximalIsr). The " +
+				"controller may already have made it a member.",
 			Shows: "LEADER 5,6 isr 5; FETCH 6 0; +501 APPEND 1 acks all: Kafka prints nothing; this program " +
 				"prints APPEND 0-0 OK.",
-			Hint: "The controller has accepted, but its answer has not arrived yet. Which replicas are really in " +
-				"the ISR?",
+			Hint: "A follower counts for the HW as soon as its join is pending. Do you include it when you look for " +
+				"the smallest LEO?",
 			Replaces: "MaximalISR",
 		},
 		Apply: func(r *kafka.Rules) { r.MaximalISR = func(s *kafka.State) kafka.Set { return s.ISR } }, // the replicas that limit the HW
@@ -158,16 +160,17 @@ func hwOfCommittedISR() Mistake {
 func noWaitForJoiner() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "no-wait-for-joiner", Title: "the program lets the HW pass a caught-up outsider",
+			ID: "no-wait-for-joiner", Title: "the program lets the HW pass a caught-up follower outside the ISR",
 			Topic: topicExpanding, Stage: "5-expand",
-			Does:     "The program never holds the HW back for a follower outside the ISR.",
+			Does: "The program does not make the HW wait for a follower outside the ISR that is caught up and may " +
+				"join, unless its join is pending.",
 			Tempting: "The HW is about the ISR, and that is what the lesson says.",
-			LessonSays: "Partition.maybeIncrementLeaderHW waits for a follower that is caught up and may join " +
-				"(shouldWaitForReplicaToJoinIsr). Otherwise the HW of a lone leader would always stay ahead, and " +
-				"the follower could never join.",
+			LessonSays: "The HW also waits for a follower outside the ISR that is caught up and may join " +
+				"(Partition.maybeIncrementLeaderHW). Otherwise that follower might never reach the HW.",
 			Shows: "LEADER 5,6 isr 5; APPEND 1 acks 1; FETCH 6 0; APPEND 1 acks 1; FETCH 6 1; APPEND 1 acks " +
 				"all: Kafka prints nothing; this program prints APPEND 2-2 OK.",
-			Hint:     "The leader is alone and writes all the time. At which fetch does a follower reach the HW?",
+			Hint: "The HW also waits for followers outside the ISR that are caught up and may join. Do you include " +
+				"them in the smallest LEO?",
 			Replaces: "WaitsFor",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -179,16 +182,17 @@ func noWaitForJoiner() Mistake {
 func acksAllByLEOs() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "acks-all-by-leos", Title: "the program answers acks all by members' LEOs, not the HW",
+			ID: "acks-all-by-leos", Title: "the program answers acks all by the members' LEOs, not by the HW",
 			Topic: topicExpanding, Stage: "5-expand",
 			Does: "The program answers an append when every member of the ISR holds it, even if the HW has not " +
 				"passed it.",
 			Tempting: "All members hold it: that is what acks all means in most books.",
-			LessonSays: "Partition.checkEnoughReplicasReachOffset looks only at the HW. When the HW waits, for a joining " +
-				"follower or for min ISR, the producer waits too.",
+			LessonSays: "Only the HW decides when acks all is answered (Partition.checkEnoughReplicasReachOffset). The HW " +
+				"may stay lower than the members' LEOs, for example while a follower is joining.",
 			Shows: "LEADER 5,6 isr 5; APPEND 1 acks 1; FETCH 6 0; APPEND 1 acks 1; FETCH 6 1; APPEND 1 acks " +
 				"all: Kafka prints nothing; this program prints APPEND 2-2 OK.",
-			Hint:     "A consumer cannot read the record yet. May the producer be told that it is safe?",
+			Hint: "An APPEND with acks all is answered when the HW is above its last offset. Do you look at the " +
+				"members' LEOs instead of the HW?",
 			Replaces: "Answered",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -200,18 +204,19 @@ func acksAllByLEOs() Mistake {
 func hwBeforeJoin() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "hw-before-join", Title: "the program judges a join by the HW after the fetch",
+			ID: "hw-before-join", Title: "the program raises the HW before it decides whether a follower joins",
 			Topic: topicExpanding, Stage: "5-expand",
-			Does: "The program updates the follower at a fetch, raises the HW, and only then asks whether the " +
-				"follower has reached it.",
+			Does: "The program raises the HW at a fetch first, and only then tests whether the follower has reached " +
+				"the HW.",
 			Tempting: "With the newest HW the test seems safer.",
-			LessonSays: "Partition.updateFollowerFetchState calls maybeExpandIsr first and maybeIncrementLeaderHW after " +
-				"it. The joining follower counts at once, so the fetch that reaches the HW cannot also move the " +
-				"HW past it.",
+			LessonSays: "A FETCH first decides whether the follower joins, and then raises the HW " +
+				"(Partition.updateFollowerFetchState). A follower whose join is pending already counts for that " +
+				"HW.",
 			Shows: "LEADER 5,6 isr 5; APPEND 1 acks 1; FETCH 6 0; APPEND 1 acks 1; FETCH 6 1; APPEND 1 acks " +
 				"all; +501 FETCH 6 2: Kafka prints ALTER_PARTITION VERSION=1 ISR=5,6; this program prints " +
 				"APPEND 2-2 OK.",
-			Hint:     "The follower is exactly at the HW. Is it still, after the HW has moved?",
+			Hint: "A FETCH first decides whether the follower joins (step 8), and then raises the HW (step 9). In " +
+				"which order do you do these?",
 			Replaces: "Steps",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -228,14 +233,14 @@ func hwAtEveryFetch() Mistake {
 			Does: "The program recomputes the HW at every fetch that it serves, even when the follower asks for the " +
 				"same offset as before.",
 			Tempting: "It looks harmless: where no LEO changed, the smallest LEO did not change either.",
-			LessonSays: "Partition.updateFollowerFetchState raises the HW only if the follower's LEO changed. As time " +
-				"passes the HW may stop waiting for a follower, but it moves only at the next event that " +
-				"recomputes it.",
+			LessonSays: "A FETCH raises the HW only if the follower's LEO has changed " +
+				"(Partition.updateFollowerFetchState). After a fetch from the same offset the HW stays, even if " +
+				"it could rise.",
 			Shows: "LEADER 5,6 isr 5; APPEND 1 acks 1; FETCH 6 0; APPEND 1 acks 1; FETCH 6 1; APPEND 1 acks " +
 				"all; +501 FETCH 6 1: Kafka prints FETCH 6 OK HW=2 alone; this program prints APPEND 2-2 " +
 				"OK.",
-			Hint: "Apart from offsets, what decides which followers the HW waits for? Can that change without a " +
-				"fetch?",
+			Hint: "A FETCH raises the HW only if it changes the follower's LEO. Do you compare the offset with the " +
+				"old LEO first?",
 			Replaces: "Steps",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -249,13 +254,13 @@ func hwAtCheck() Mistake {
 		Words: metadata{
 			ID: "hw-at-check", Title: "the program raises the HW at CHECK",
 			Topic: topicExpanding, Stage: "5-expand",
-			Does:     "The program proposes the shrink at CHECK, and also raises the HW.",
+			Does:     "The program raises the HW at CHECK, which should only propose to remove late members.",
 			Tempting: "In the lesson the check raises it, since followers leave there.",
-			LessonSays: "No follower has left yet: Partition.maybeShrinkIsr sends a request and does not touch the HW. " +
-				"The answer raises it.",
+			LessonSays: "CHECK only sends a request, and does not change the HW (Partition.maybeShrinkIsr). ANSWER OK " +
+				"raises the HW later.",
 			Shows: "LEADER 5,6 isr 5; APPEND 1 acks 1; FETCH 6 0; APPEND 1 acks 1; FETCH 6 1; APPEND 1 acks " +
 				"all; +501 CHECK: Kafka prints nothing; this program prints APPEND 2-2 OK.",
-			Hint:     "Apart from the time, what has changed for the HW between the last command and this CHECK?",
+			Hint:     "CHECK never changes the HW. Do you raise the HW in CHECK, or after every command?",
 			Replaces: "Steps",
 		},
 		Apply: func(r *kafka.Rules) {

@@ -23,12 +23,13 @@ func hwNotAtAppend() Mistake {
 			Does: "The program moves the HW when followers fetch and when the ISR changes, but not when the leader " +
 				"writes.",
 			Tempting: "With followers in the ISR an append alone commits nothing, so the call seems unnecessary.",
-			LessonSays: "When the leader is alone in the ISR, a record is committed as soon as it is written. " +
-				"Partition.appendRecordsToLeader calls maybeIncrementLeaderHW after every append.",
+			LessonSays: "Every APPEND that is written raises the HW (Partition.appendRecordsToLeader). If the HW waits " +
+				"for no follower, the new records are committed at once.",
 			Shows: "LEADER 5 isr 5; APPEND 1 acks 1; STATUS: Kafka prints LEO=1 HW=1 ISR=5 PENDING=none " +
 				"VERSION=1 WRITES=OK; this program prints LEO=1 HW=0 ISR=5 PENDING=none VERSION=1 " +
 				"WRITES=OK.",
-			Hint:     "When the leader is alone in the ISR, which replicas must hold a record before the HW passes it?",
+			Hint: "After APPEND writes its records, the leader raises the HW. Does your APPEND do that, also when " +
+				"the leader is alone in the ISR?",
 			Replaces: "Steps",
 		},
 		Apply: func(r *kafka.Rules) { r.Steps.Append = steplist.Without(r.Steps.Append, kafka.RaiseHW) },
@@ -42,18 +43,17 @@ func fetch() []Mistake {
 func beyondEndIsEnd() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "beyond-end-is-end", Title: "the program treats an offset beyond the LEO as the LEO",
+			ID: "beyond-end-is-end", Title: "the program treats an offset above the leader's LEO as that LEO",
 			Topic: topicFetches, Stage: "2-fetch",
 			Does: "The program serves a follower that asks for an offset that the leader does not have yet, as if " +
 				"it had asked for the end of the log.",
 			Tempting: "It has everything that the leader has, and more; capping the offset looks harmless.",
-			LessonSays: "Such a follower has records that this leader never wrote. UnifiedLog.read throws " +
-				"OffsetOutOfRangeException, the fetch is answered OFFSET_OUT_OF_RANGE, and the follower's state " +
-				"is not updated.",
+			LessonSays: "A fetch with an offset above the leader's LEO gets OFFSET_OUT_OF_RANGE and changes nothing " +
+				"(UnifiedLog.read).",
 			Shows: "LEADER 5,6 isr 5,6; FETCH 6 1: Kafka prints FETCH 6 OFFSET_OUT_OF_RANGE; this program " +
 				"prints FETCH 6 OK HW=0.",
-			Hint: "Can a follower of this leader hold a record that the leader does not hold? What should " +
-				"the leader say then?",
+			Hint: "An offset greater than the leader's LEO gets OFFSET_OUT_OF_RANGE. Do you check that before you " +
+				"store the offset?",
 			Replaces: "Believes",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -69,11 +69,11 @@ func replyNewHW() Mistake {
 			Topic: topicFetches, Stage: "2-fetch",
 			Does:     "The program updates the follower, raises the HW, and answers with the new HW.",
 			Tempting: "All the work is done before the answer is printed, so the newest number is at hand.",
-			LessonSays: "Partition.fetchRecords reads the log first, the HW included (readRecords), and only then updates " +
-				"the follower's state. So the follower learns the new HW only from its next fetch.",
+			LessonSays: "The answer to a FETCH has the HW from before that fetch (Partition.fetchRecords). So the " +
+				"follower learns the new HW only at its next fetch.",
 			Shows: "LEADER 5,6 isr 5,6; APPEND 1 acks 1; FETCH 6 1: Kafka prints FETCH 6 OK HW=0; this " +
 				"program prints FETCH 6 OK HW=1.",
-			Hint:     "Which does the leader do first: read the log for the reply, or record the follower's offset?",
+			Hint:     "A FETCH is answered with the HW from before that fetch. Do you save the HW before you raise it?",
 			Replaces: "ReportedHW",
 		},
 		Apply: func(r *kafka.Rules) { r.ReportedHW = func(_, after int64) int64 { return after } },
@@ -89,13 +89,14 @@ func acksAllAtOnce() Mistake {
 		Words: metadata{
 			ID: "acks-all-at-once", Title: "the program answers acks all at once",
 			Topic: topicAcksAll, Stage: "3-acks",
-			Does:     "The program answers every APPEND as soon as it is written, regardless of acks.",
+			Does:     "The program answers every APPEND as soon as it is written, also with acks all.",
 			Tempting: "With acks 1 that is right, and the answer is easiest to print where the append is.",
-			LessonSays: "With acks all the request waits as a DelayedProduce until the HW is above its last " +
-				"record; any later command may be the one that answers it.",
+			LessonSays: "With acks all, an APPEND waits until the HW is above its last offset " +
+				"(DelayedProduce.tryComplete). So a later command may print the answer.",
 			Shows: "LEADER 5,6 isr 5,6; APPEND 1 acks all: Kafka prints nothing; this program prints APPEND " +
 				"0-0 OK.",
-			Hint:     "What guarantee does acks all give the producer, and at which command can the leader give it?",
+			Hint: "With acks all, an APPEND is answered only when the HW is above its last offset. Do you keep it " +
+				"in a list until then?",
 			Replaces: "Answered",
 		},
 		Apply: func(r *kafka.Rules) { r.Answered = func(*kafka.State, kafka.Produced) bool { return true } },
@@ -105,15 +106,17 @@ func acksAllAtOnce() Mistake {
 func acksOffByOne() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "acks-off-by-one", Title: "the program answers acks all with the HW at the last offset",
+			ID: "acks-off-by-one", Title: "the program answers acks all when the HW equals the last offset",
 			Topic: topicAcksAll, Stage: "3-acks",
-			Does:     "The program answers an append of the offsets 0 to 1 as soon as the HW is 1.",
+			Does: "The program answers an APPEND with acks all one record too early: for the offsets 0 to 1, as " +
+				"soon as the HW is 1.",
 			Tempting: "The last offset is the number you stored, and most rules here compare with >=.",
-			LessonSays: "The HW is the first offset that is not committed. DelayedProduce waits for " +
-				"requiredOffset, which is the last offset plus one (ReplicaManager.appendRecords).",
+			LessonSays: "The HW is the first offset that is not committed. So an APPEND with acks all waits until the HW " +
+				"is above its last offset (ReplicaManager.appendRecords).",
 			Shows: "LEADER 5,6 isr 5,6; APPEND 2 acks all; FETCH 6 1: Kafka prints FETCH 6 OK HW=0 alone; " +
 				"this program prints APPEND 0-1 OK.",
-			Hint:     "The HW is 1: is the record with the offset 1 held by every member?",
+			Hint: "With acks all, the HW must be above the last offset of the APPEND. Does your comparison also " +
+				"accept an equal HW?",
 			Replaces: "Answered",
 		},
 		Apply: func(r *kafka.Rules) {

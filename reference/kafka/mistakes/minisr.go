@@ -19,15 +19,16 @@ func hwBelowMinISR() Mistake {
 		Words: metadata{
 			ID: "hw-below-min-isr", Title: "the program moves the HW although the ISR is below min ISR",
 			Topic: topicMinISR, Stage: "6-min-isr",
-			Does: "The program advances the HW however small the ISR is.",
+			Does: "The program raises the HW even while the committed ISR has too few members (below min ISR).",
 			Tempting: "min.insync.replicas is known as a limit for writes, and in older versions of Kafka the " +
 				"HW did move.",
-			LessonSays: "Partition.maybeIncrementLeaderHW returns at once while isUnderMinIsr. A record on too few " +
-				"replicas is not committed, even if it was written with acks 1.",
+			LessonSays: "The HW does not move while the committed ISR has fewer members than min ISR, the smaller of " +
+				"MIN_ISR and the number of replicas (Partition.isUnderMinIsr).",
 			Shows: "MIN_ISR 2; LEADER 5,6 isr 5; APPEND 1 acks 1; STATUS: Kafka prints LEO=1 HW=0 ISR=5 " +
 				"PENDING=none VERSION=1 WRITES=NOT_ENOUGH_REPLICAS; this program prints LEO=1 HW=1 ISR=5 " +
 				"PENDING=none VERSION=1 WRITES=NOT_ENOUGH_REPLICAS.",
-			Hint:     "The operator asked for two copies of everything that counts as safe. How many are there?",
+			Hint: "Below min ISR the HW does not move. Do you check the size of the committed ISR before you raise " +
+				"the HW?",
 			Replaces: "HWStands",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -39,16 +40,18 @@ func hwBelowMinISR() Mistake {
 func minISRNotCapped() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "min-isr-not-capped", Title: "the program does not cap MIN_ISR by the number of replicas",
+			ID: "min-isr-not-capped", Title: "the program does not limit MIN_ISR to the number of replicas",
 			Topic: topicMinISR, Stage: "6-min-isr",
-			Does:     "The program refuses every write with acks all when MIN_ISR is 3 and there are two replicas.",
+			Does: "The program uses MIN_ISR even if it is greater than the number of replicas. With MIN_ISR 3 and " +
+				"two replicas, it refuses every APPEND with acks all.",
 			Tempting: "The setting says 3, so 3 it is.",
-			LessonSays: "Partition.effectiveMinIsr takes the smaller of the setting and the number of replicas: the ISR " +
-				"cannot have more members than there are replicas.",
+			LessonSays: "The ISR needs only the smaller of MIN_ISR and the number of replicas " +
+				"(Partition.effectiveMinIsr). MIN_ISR 3 with two replicas counts as 2.",
 			Shows: "MIN_ISR 3; LEADER 5,6 isr 5,6; +750 STATUS: Kafka prints LEO=0 HW=0 ISR=5,6 PENDING=none " +
 				"VERSION=1 WRITES=OK; this program prints LEO=0 HW=0 ISR=5,6 PENDING=none VERSION=1 " +
 				"WRITES=NOT_ENOUGH_REPLICAS.",
-			Hint:     "How could a partition with two replicas ever have three of them in sync?",
+			Hint: "The ISR needs only the smaller of MIN_ISR and the number of replicas. Do you compare its size " +
+				"with MIN_ISR alone?",
 			Replaces: "MinISR",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -60,17 +63,17 @@ func minISRNotCapped() Mistake {
 func minISROfMaximal() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "min-isr-of-maximal", Title: "the program counts a pending joiner towards min ISR",
+			ID: "min-isr-of-maximal", Title: "the program counts a follower for MIN_ISR while its join is pending",
 			Topic: topicMinISR, Stage: "6-min-isr",
-			Does:     "The program accepts writes, and moves the HW, as soon as it proposes a follower for the ISR.",
+			Does: "The program counts a follower for MIN_ISR as soon as it proposes that follower. So it accepts " +
+				"acks all, and moves the HW, too early.",
 			Tempting: "The HW already counts the joining follower, so it seems to count here too.",
-			LessonSays: "Partition.isUnderMinIsr counts partitionState.isr, the committed ISR. Both rules are cautious: " +
-				"until the controller agrees, a joining follower holds the HW back but does not count toward min " +
-				"ISR.",
+			LessonSays: "Only the committed ISR counts for MIN_ISR (Partition.isUnderMinIsr). A follower whose join is " +
+				"pending counts for the HW, but not yet for MIN_ISR.",
 			Shows: "MIN_ISR 2; LEADER 5,6 isr 5; FETCH 6 0; STATUS: Kafka prints LEO=0 HW=0 ISR=5 PENDING=+6 " +
 				"VERSION=1 WRITES=NOT_ENOUGH_REPLICAS; this program prints LEO=0 HW=0 ISR=5 PENDING=+6 " +
 				"VERSION=1 WRITES=OK.",
-			Hint:     "If the controller refuses the joining follower, how many in-sync copies does the record have?",
+			Hint:     "Only the committed ISR counts for MIN_ISR. Do you also count a follower whose join is pending?",
 			Replaces: "InSync",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -89,13 +92,14 @@ func minISRForAcks1() Mistake {
 		Words: metadata{
 			ID: "min-isr-for-acks-1", Title: "the program also refuses acks 1 below min ISR",
 			Topic: topicMinISR, Stage: "6-min-isr",
-			Does:     "The program accepts no write at all below min ISR.",
+			Does:     "The program refuses every APPEND below min ISR, also one with acks 1.",
 			Tempting: "The partition seems closed to all writes.",
-			LessonSays: "Partition.appendRecordsToLeader refuses only if requiredAcks == -1. A producer that uses acks 1 " +
-				"asks for no copies, so its record is written.",
+			LessonSays: "Below min ISR only acks all is refused (Partition.appendRecordsToLeader). An APPEND with acks 1 " +
+				"is still written and answered.",
 			Shows: "MIN_ISR 2; LEADER 5,6,7 isr 5; +505 APPEND 1 acks 1: Kafka prints APPEND 0-0 OK; this " +
 				"program prints APPEND NOT_ENOUGH_REPLICAS.",
-			Hint:     "What does a producer with acks 1 ask the leader to wait for?",
+			Hint: "Below min ISR, an APPEND with acks 1 is still written. Do you look at acks before you answer " +
+				"NOT_ENOUGH_REPLICAS?",
 			Replaces: "Refuses",
 		},
 		Apply: func(r *kafka.Rules) {

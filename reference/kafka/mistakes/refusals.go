@@ -24,15 +24,16 @@ func refusalKeepsPending() Mistake {
 		Words: metadata{
 			ID: "refusal-keeps-pending", Title: "the program keeps a change pending after INELIGIBLE_REPLICA",
 			Topic: topicRefusals, Stage: "7-refusals",
-			Does:     "The program goes on after INELIGIBLE_REPLICA as if the controller had not decided.",
+			Does:     "The program leaves the change pending after the answer INELIGIBLE_REPLICA, instead of undoing it.",
 			Tempting: "Errors look alike, and most of them do leave the change pending.",
-			LessonSays: "With INELIGIBLE_REPLICA the controller has decided, and nothing else will come: " +
-				"Partition.handleAlterPartitionError goes back to lastCommittedState, so that a later fetch can " +
-				"propose again.",
+			LessonSays: "INELIGIBLE_REPLICA and OPERATION_NOT_ATTEMPTED undo the change " +
+				"(Partition.handleAlterPartitionError). Nothing is pending then, so a later command can propose " +
+				"again.",
 			Shows: "LEADER 5,6 isr 5,6; +501 CHECK; ANSWER INELIGIBLE_REPLICA; STATUS: Kafka prints LEO=0 " +
 				"HW=0 ISR=5,6 PENDING=none VERSION=1 WRITES=OK; this program prints LEO=0 HW=0 ISR=5,6 " +
 				"PENDING=-6 VERSION=1 WRITES=OK.",
-			Hint:     "After this answer, will the controller send anything more about the request?",
+			Hint: "INELIGIBLE_REPLICA and OPERATION_NOT_ATTEMPTED undo the change. Do you clear the pending change " +
+				"after both?",
 			Replaces: "OutcomeOf",
 		},
 		Apply: func(r *kafka.Rules) { r.OutcomeOf = withOutcome(r.OutcomeOf, kafka.Stay, kafka.IneligibleReplica) },
@@ -45,17 +46,19 @@ func refusalKeepsPending() Mistake {
 func badVersionReverts() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "bad-version-reverts", Title: "the program undoes a change when told that it is behind",
+			ID: "bad-version-reverts", Title: "the program undoes a change that should stay pending after an error",
 			Topic: topicRefusals, Stage: "7-refusals",
-			Does: "The program takes its change back after INVALID_UPDATE_VERSION or FENCED_LEADER_EPOCH, the " +
-				"errors that say that the leader is behind.",
+			Does: "The program undoes the pending change after errors such as INVALID_UPDATE_VERSION and " +
+				"FENCED_LEADER_EPOCH.",
 			Tempting: "The controller refused, so nothing seems to be pending any more.",
-			LessonSays: "The leader's view is out of date, and the change may even have been made. " +
-				"Partition.handleAlterPartitionError leaves it pending until the next LEADER settles it.",
+			LessonSays: "Only INELIGIBLE_REPLICA and OPERATION_NOT_ATTEMPTED undo a change. After INVALID_UPDATE_VERSION " +
+				"or FENCED_LEADER_EPOCH it stays pending until the next LEADER " +
+				"(Partition.handleAlterPartitionError).",
 			Shows: "LEADER 5,6 isr 5,6; +501 CHECK; ANSWER INVALID_UPDATE_VERSION; STATUS: Kafka prints " +
 				"LEO=0 HW=0 ISR=5,6 PENDING=-6 VERSION=1 WRITES=OK; this program prints LEO=0 HW=0 " +
 				"ISR=5,6 PENDING=none VERSION=1 WRITES=OK.",
-			Hint:     "The controller says that you are not up to date. Do you know what the ISR is?",
+			Hint: "Only INELIGIBLE_REPLICA and OPERATION_NOT_ATTEMPTED undo a change. Do you also clear the pending " +
+				"change after other errors?",
 			Replaces: "OutcomeOf",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -75,11 +78,12 @@ func unknownErrorReverts() Mistake {
 			Topic: topicRefusals, Stage: "7-refusals",
 			Does:     "The program leaves nothing pending after UNKNOWN_SERVER_ERROR, and does not send the request again.",
 			Tempting: "Rolling back seems the natural response to any error.",
-			LessonSays: "Such an error says nothing about the change, which may have been made. " +
-				"Partition.handleAlterPartitionError keeps it pending and sends the same request again.",
+			LessonSays: "After UNKNOWN_SERVER_ERROR the change stays pending, and the same request is sent again " +
+				"(Partition.handleAlterPartitionError). The controller may have made the change.",
 			Shows: "LEADER 5,6 isr 5,6; +501 CHECK; ANSWER UNKNOWN_SERVER_ERROR: Kafka prints " +
 				"ALTER_PARTITION VERSION=1 ISR=5; this program prints nothing.",
-			Hint:     "Did the controller decide anything when it failed?",
+			Hint: "After UNKNOWN_SERVER_ERROR the change stays pending, and the request is sent again. Do you clear " +
+				"the pending change instead?",
 			Replaces: "OutcomeOf",
 		},
 		Apply: func(r *kafka.Rules) { r.OutcomeOf = withOutcome(r.OutcomeOf, kafka.Undo, kafka.UnknownServerError) },
@@ -93,11 +97,12 @@ func unknownErrorWaits() Mistake {
 			Topic: topicRefusals, Stage: "7-refusals",
 			Does:     "The program keeps the change pending after UNKNOWN_SERVER_ERROR, but sends nothing.",
 			Tempting: "The other errors that leave a change pending do not retry.",
-			LessonSays: "After those errors a LEADER is on its way. After an unknown error none is, so " +
-				"Partition.handleAlterPartitionError sends the same request again at once.",
+			LessonSays: "After UNKNOWN_SERVER_ERROR the leader sends the same request again at once " +
+				"(Partition.handleAlterPartitionError). No other error does that.",
 			Shows: "LEADER 5,6 isr 5,6; +501 CHECK; ANSWER UNKNOWN_SERVER_ERROR: Kafka prints " +
 				"ALTER_PARTITION VERSION=1 ISR=5; this program prints nothing.",
-			Hint:     "If the leader does not retry, what will ever settle this change?",
+			Hint: "After UNKNOWN_SERVER_ERROR the same request is sent again at once. Do you print ALTER_PARTITION " +
+				"again?",
 			Replaces: "OutcomeOf",
 		},
 		Apply: func(r *kafka.Rules) { r.OutcomeOf = withOutcome(r.OutcomeOf, kafka.Stay, kafka.UnknownServerError) },
@@ -111,11 +116,11 @@ func hwAtRefusal() Mistake {
 			Topic: topicRefusals, Stage: "7-refusals",
 			Does:     "The program undoes the change after a refusal and then raises the HW, as it does after an OK.",
 			Tempting: "The refused follower no longer counts, so the HW can move.",
-			LessonSays: "It could, but Partition.handleAlterPartitionError does not recompute it: only " +
-				"handleAlterPartitionUpdate calls maybeIncrementLeaderHW. The next append, fetch or LEADER will.",
+			LessonSays: "Of all answers, only OK raises the HW. After an error the HW stays, even if it could rise " +
+				"(Partition.handleAlterPartitionError).",
 			Shows: "LEADER 5,6 isr 5; FETCH 6 0; +501 APPEND 1 acks all; ANSWER INELIGIBLE_REPLICA: Kafka " +
 				"prints nothing; this program prints APPEND 0-0 OK.",
-			Hint:     "Does Kafka recompute the HW when the controller accepts, when it refuses, or both?",
+			Hint:     "Of all answers, only OK raises the HW. Do you also raise it after you undo a change?",
 			Replaces: "RaisesAfter",
 		},
 		Apply: func(r *kafka.Rules) {

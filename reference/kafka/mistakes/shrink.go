@@ -19,17 +19,16 @@ func shrink() []Mistake {
 func silenceIsEnough() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "silence-is-enough", Title: "the program drops a silent follower that has everything",
+			ID: "silence-is-enough", Title: "the program counts a follower as late although it has every record",
 			Topic: topicShrinking, Stage: "4-shrink",
-			Does: "The program looks at lastCaughtUpTime alone in CHECK, so it drops a follower that has been " +
-				"silent for longer than LAG_MAX.",
+			Does: "The program looks only at lastCaughtUpTime. So CHECK removes a follower that has not fetched for " +
+				"longer than LAG_MAX, even if its LEO equals the leader's.",
 			Tempting: "That is the lesson's rule, and a follower that says nothing may well be dead.",
-			LessonSays: "ReplicaState.isCaughtUp first checks whether the follower's LEO equals the leader's. A follower " +
-				"that has every record stays, however long it is silent. Detecting dead brokers is the " +
-				"controller's job.",
+			LessonSays: "A follower whose LEO equals the leader's is caught up, however long ago it fetched " +
+				"(ReplicaState.isCaughtUp).",
 			Shows: "LEADER 5,6 isr 5,6; FETCH 6 0; +501 CHECK: Kafka prints nothing; this program prints " +
 				"ALTER_PARTITION VERSION=1 ISR=5.",
-			Hint:     "Which record would be at risk if this follower stayed in the ISR?",
+			Hint:     "A follower whose LEO equals the leader's is always caught up. Do you look only at lastCaughtUpTime?",
 			Replaces: "IsCaughtUp",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -43,18 +42,18 @@ func silenceIsEnough() Mistake {
 func noSecondBranch() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "no-second-branch", Title: "the second branch of the caught-up rule has no effect",
+			ID: "no-second-branch", Title: "the program sets lastCaughtUpTime only for a fetch at the leader's LEO",
 			Topic: topicShrinking, Stage: "4-shrink",
-			Does: "The program counts a follower as caught up only when it asks for the very end of the log.",
+			Does: "The program updates lastCaughtUpTime at a fetch only if the follower asks for the leader's LEO. " +
+				"The second case of step 6 of FETCH has no effect.",
 			Tempting: "In a quiet trace the first branch is enough, and the second looks like a refinement that " +
 				"can wait.",
-			LessonSays: "A follower that now has everything the leader had at its previous fetch was caught up at that " +
-				"time, so Replica.updateFetchStateOrThrow sets lastCaughtUpTime to lastFetchTime. Without this, a " +
-				"busy leader drops every follower.",
+			LessonSays: "If the offset is below the LEO but reaches lastFetchLeaderLEO, the follower was caught up at its " +
+				"previous fetch. So lastCaughtUpTime rises to lastFetchTime (Replica.updateFetchStateOrThrow).",
 			Shows: "LEADER 5,6 isr 5,6; APPEND 1 acks 1; +100 FETCH 6 0; APPEND 1 acks 1; +1 FETCH 6 1; +499 " +
 				"CHECK: Kafka prints nothing; this program prints ALTER_PARTITION VERSION=1 ISR=5.",
-			Hint: "For each fetch, write down the leader's LEO at the previous one. When does the new offset prove " +
-				"something about that moment, and is the old value still stored when you test it?",
+			Hint: "An offset that reaches lastFetchLeaderLEO raises lastCaughtUpTime to lastFetchTime. Do you test " +
+				"that before you overwrite these two values?",
 			Replaces: "CaughtUpTime",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -71,16 +70,17 @@ func noSecondBranch() Mistake {
 func secondBranchNow() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "second-branch-now", Title: "the program credits the time of this fetch, not of the previous one",
+			ID: "second-branch-now", Title: "the program uses the time of this fetch, not of the previous one",
 			Topic: topicShrinking, Stage: "4-shrink",
 			Does: "The program sets lastCaughtUpTime to the time of the current fetch when a follower reaches the " +
 				"LEO that the leader had at its previous fetch.",
 			Tempting: "The current time is at hand, and the two branches look alike.",
-			LessonSays: "It was caught up at its previous fetch, not now: the second branch of " +
-				"Replica.updateFetchStateOrThrow uses lastFetchTimeMs.",
+			LessonSays: "If the offset reaches only lastFetchLeaderLEO, the follower was caught up at its previous fetch, " +
+				"not now. So use lastFetchTime (Replica.updateFetchStateOrThrow).",
 			Shows: "LEADER 5,6 isr 5,6; APPEND 1 acks 1; +100 FETCH 6 0; +500 CHECK: Kafka prints " +
 				"ALTER_PARTITION VERSION=1 ISR=5; this program prints nothing.",
-			Hint:     "The follower still lacks records when it fetches. For which moment does it have them all?",
+			Hint: "If the offset reaches only lastFetchLeaderLEO, lastCaughtUpTime rises to the time of the " +
+				"previous fetch. Do you use the current time?",
 			Replaces: "CaughtUpTime",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -98,17 +98,18 @@ func secondBranchNow() Mistake {
 func fetchTimeOnlyWhenCaughtUp() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "fetch-time-only-when-caught-up", Title: "the program counts only a caught-up fetch for lastFetchTime",
+			ID: "fetch-time-only-when-caught-up", Title: "the program does not update lastFetchTime at every fetch",
 			Topic: topicShrinking, Stage: "4-shrink",
-			Does:     "The program still remembers the time of an older fetch after a fetch that satisfies neither branch.",
+			Does: "The program keeps the old lastFetchTime after a fetch whose offset is below both the leader's " +
+				"LEO and lastFetchLeaderLEO.",
 			Tempting: "The assignments seem to belong to being caught up, so one of them ends up inside the if.",
-			LessonSays: "Every fetch is remembered: Replica.updateFetchStateOrThrow stores the time and the " +
-				"leader's LEO of each, together.",
+			LessonSays: "Every fetch that is answered with OK sets lastFetchTime and lastFetchLeaderLEO, whatever its " +
+				"offset (Replica.updateFetchStateOrThrow).",
 			Shows: "LEADER 5,6 isr 5,6; APPEND 2 acks 1; FETCH 6 2; +100 FETCH 6 1; APPEND 1 acks 1; +1 " +
 				"FETCH 6 2; +499 CHECK: Kafka prints nothing; this program prints ALTER_PARTITION " +
 				"VERSION=1 ISR=5.",
-			Hint: "Follow a fetch that satisfies neither branch. Which time will the next fetch use for " +
-				"lastCaughtUpTime?",
+			Hint: "Every fetch that is answered with OK sets lastFetchTime. Do you set it only inside the test for " +
+				"being caught up?",
 			Replaces: "FetchTime",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -128,12 +129,14 @@ func lagInclusive() Mistake {
 		Words: metadata{
 			ID: "lag-inclusive", Title: "the program counts exactly LAG_MAX as too late",
 			Topic: topicShrinking, Stage: "4-shrink",
-			Does:       "The program treats a follower as out of sync when its lastCaughtUpTime is exactly LAG_MAX ago.",
-			Tempting:   "A limit of 500 ms sounds as if time is up at 500 ms.",
-			LessonSays: "ReplicaState.isCaughtUp says <= replicaMaxLagMs: exactly LAG_MAX is still in time.",
+			Does:     "The program treats a follower as not caught up when its lastCaughtUpTime is exactly LAG_MAX ago.",
+			Tempting: "A limit of 500 ms sounds as if time is up at 500 ms.",
+			LessonSays: "A follower is still caught up if its lastCaughtUpTime is exactly LAG_MAX ago " +
+				"(ReplicaState.isCaughtUp).",
 			Shows: "LEADER 5,6,7 isr 5,6,7; +500 CHECK: Kafka prints nothing; this program prints " +
 				"ALTER_PARTITION VERSION=1 ISR=5.",
-			Hint:     "When the lag equals the limit exactly, is the follower late?",
+			Hint: "A follower is still caught up when its lastCaughtUpTime is exactly LAG_MAX ago. Does your " +
+				"comparison accept equal values?",
 			Replaces: "IsCaughtUp",
 		},
 		Apply:    func(r *kafka.Rules) { r.IsCaughtUp = lagStrictlyBelowMax },
@@ -146,14 +149,14 @@ func lagFromLastFetch() Mistake {
 		Words: metadata{
 			ID: "lag-from-last-fetch", Title: "the program measures lag from the last fetch",
 			Topic: topicShrinking, Stage: "4-shrink",
-			Does: "The program treats a follower as out of sync when its last fetch was more than LAG_MAX ago, " +
-				"whatever its offset.",
+			Does: "The program decides whether a follower is late by the time of its last fetch, not by its " +
+				"lastCaughtUpTime.",
 			Tempting: "A follower that still talks is alive, and last seen is how heartbeats work everywhere else.",
-			LessonSays: "ReplicaState.isCaughtUp measures from lastCaughtUpTimeMs. A follower can keep fetching and still " +
-				"fall behind. At the start of an epoch, a member counts as caught up even before it fetches.",
+			LessonSays: "The lag is the time since lastCaughtUpTime (ReplicaState.isCaughtUp). A follower can keep " +
+				"fetching and still be late. When an epoch begins, a member is caught up even before it fetches.",
 			Shows: "LEADER 5,6 isr 5,6; +5 CHECK: Kafka prints nothing; this program prints ALTER_PARTITION " +
 				"VERSION=1 ISR=5.",
-			Hint:     "A member of the ISR has not fetched since the election. Is it late immediately?",
+			Hint:     "The lag is the time since lastCaughtUpTime. Do you use the time of the last fetch instead?",
 			Replaces: "IsCaughtUp",
 		},
 		Apply:    func(r *kafka.Rules) { r.IsCaughtUp = lagSinceLastFetch },
@@ -164,15 +167,16 @@ func lagFromLastFetch() Mistake {
 func shrinkOneAtATime() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "shrink-one-at-a-time", Title: "the program drops only one follower at CHECK",
+			ID: "shrink-one-at-a-time", Title: "the program proposes to remove only one follower at CHECK",
 			Topic: topicShrinking, Stage: "4-shrink",
 			Does:     "The program proposes to remove only the member with the lowest id when several are late.",
 			Tempting: "Only one change can be pending, and an expansion also concerns a single follower.",
-			LessonSays: "One change can drop several members: Partition.maybeShrinkIsr puts all of getOutOfSyncReplicas " +
-				"into one request.",
+			LessonSays: "CHECK proposes the ISR without all members that are not caught up, in one request " +
+				"(Partition.maybeShrinkIsr).",
 			Shows: "LEADER 5,6,7 isr 5,6,7; +501 CHECK: Kafka prints ALTER_PARTITION VERSION=1 ISR=5; this " +
 				"program prints ALTER_PARTITION VERSION=1 ISR=5,7.",
-			Hint:     "Two followers are late at the same CHECK. How many requests does it take?",
+			Hint: "CHECK proposes to remove all members that are not caught up, in one request. Does your loop stop " +
+				"at the first one?",
 			Replaces: "Leaving",
 		},
 		Apply: func(r *kafka.Rules) { r.Leaving = lowestID },
@@ -187,11 +191,11 @@ func checkWhilePending() Mistake {
 			Does: "The program sends a request at each CHECK while members are late, even when the controller has " +
 				"not yet decided the last one.",
 			Tempting: "The members are still late, and asking again seems to do no harm.",
-			LessonSays: "Partition.getOutOfSyncReplicas returns no replicas while isInflight: one change at a time, until " +
-				"the controller has answered.",
+			LessonSays: "Only one change can be pending. While it is, CHECK proposes nothing " +
+				"(Partition.getOutOfSyncReplicas).",
 			Shows: "LEADER 5,6 isr 5,6; +501 CHECK; CHECK: Kafka prints nothing; this program prints " +
 				"ALTER_PARTITION VERSION=1 ISR=5.",
-			Hint:     "What does the leader know about the ISR between its request and the answer?",
+			Hint:     "CHECK proposes a change only if nothing is pending. Does your CHECK test that first?",
 			Replaces: "Shrinks",
 		},
 		Apply: func(r *kafka.Rules) { r.Shrinks = func(*kafka.State) bool { return true } }, // whether a removal may be proposed now

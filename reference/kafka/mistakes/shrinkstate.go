@@ -24,11 +24,13 @@ func unknownLEOIsZero() Mistake {
 			Does: "The program gives LEO 0 to a follower that has never fetched, which equals the leader's LEO " +
 				"while the log is empty.",
 			Tempting: "New variables start at 0, and a follower that has not fetched seems to have no records.",
-			LessonSays: "Replica.resetReplicaState sets UNKNOWN_OFFSET_METADATA, which is -1: smaller than every LEO, " +
-				"equal to none. A follower that never fetches is dropped even if the log is empty.",
+			LessonSays: "A follower's LEO is unknown until it fetches (Replica.resetReplicaState). An unknown LEO is " +
+				"smaller than every other LEO, even 0. So a member that never fetches becomes late, even if the " +
+				"log is empty.",
 			Shows: "LEADER 5,6 isr 5,6; +501 CHECK: Kafka prints ALTER_PARTITION VERSION=1 ISR=5; this " +
 				"program prints nothing.",
-			Hint:     "This follower has never fetched. Can the leader assume that their LEOs are equal?",
+			Hint: "A follower's LEO is unknown until it fetches, and unknown is not equal to 0. Which value do you " +
+				"give it at the start?",
 			Replaces: "UnknownLEO",
 		},
 		Apply: func(r *kafka.Rules) { r.UnknownLEO = 0 },
@@ -38,16 +40,17 @@ func unknownLEOIsZero() Mistake {
 func resetMembersNever() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "reset-members-never", Title: "the program counts no follower as caught up at a new epoch",
+			ID: "reset-members-never", Title: "the program sets a member's lastCaughtUpTime to 0 at a new epoch",
 			Topic: topicShrinking, Stage: "4-shrink",
 			Does: "The program gives ISR members a lastCaughtUpTime of 0 at a new leader epoch, like the other " +
 				"followers.",
 			Tempting: "Times start at 0, and none of the followers has fetched from this leader yet.",
-			LessonSays: "Replica.resetReplicaState gives members the current time, so that a new leader does not drop " +
-				"them before they can fetch.",
+			LessonSays: "At a new leader epoch, a member's lastCaughtUpTime becomes the time of the LEADER command " +
+				"(Replica.resetReplicaState). So it has LAG_MAX to fetch.",
 			Shows: "LEADER 5,6 isr 5,6; +5 CHECK: Kafka prints nothing; this program prints ALTER_PARTITION " +
 				"VERSION=1 ISR=5.",
-			Hint:     "A CHECK comes 5 ms after the election. Should it empty the ISR?",
+			Hint: "At a new leader epoch, a member's lastCaughtUpTime becomes the time of the LEADER command. Do " +
+				"you set it to 0?",
 			Replaces: "Reset",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -67,12 +70,13 @@ func isrAtOnce() Mistake {
 			Topic: topicShrinking, Stage: "4-shrink",
 			Does:     "The program changes its ISR as soon as it sends the request.",
 			Tempting: "In the lesson the leader decides, and there is no controller.",
-			LessonSays: "The leader only proposes. PendingShrinkIsr and PendingExpandIsr keep the committed ISR " +
-				"until the controller has written the new one.",
+			LessonSays: "The leader only proposes a change. The committed ISR stays the same while the change is pending " +
+				"(PendingShrinkIsr, PendingExpandIsr).",
 			Shows: "LEADER 5,6 isr 5,6; +501 CHECK; STATUS: Kafka prints LEO=0 HW=0 ISR=5,6 PENDING=-6 " +
 				"VERSION=1 WRITES=OK; this program prints LEO=0 HW=0 ISR=5 PENDING=-6 VERSION=1 " +
 				"WRITES=OK.",
-			Hint:     "The controller may say no. What is the ISR then, and what was it in between?",
+			Hint: "A proposed change is only pending; ANSWER OK makes it the ISR. Do you change the ISR when you " +
+				"print ALTER_PARTITION?",
 			Replaces: "Propose",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -91,16 +95,17 @@ func isrAtOnce() Mistake {
 func hwOfProposedISR() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "hw-of-proposed-isr", Title: "the program lets the HW pass a member that is still leaving",
+			ID: "hw-of-proposed-isr", Title: "the program ignores a member for the HW while its removal is pending",
 			Topic: topicShrinking, Stage: "4-shrink",
 			Does: "The program takes the smallest LEO of the proposed ISR as the HW, even when that ISR is smaller " +
 				"than the committed one.",
 			Tempting: "For an expansion the proposed ISR counts, so it seems to count for a shrink as well.",
-			LessonSays: "PendingShrinkIsr.maximalIsr is the committed ISR: otherwise a refused shrink could leave the HW " +
-				"ahead of a member.",
+			LessonSays: "A member counts for the HW while its removal is pending, because the controller may refuse the " +
+				"change (PendingShrinkIsr.maximalIsr).",
 			Shows: "LEADER 5,6 isr 5,6; +501 CHECK; APPEND 1 acks all: Kafka prints nothing; this program " +
 				"prints APPEND 0-0 OK.",
-			Hint:     "The controller refuses the shrink. Does every member of the ISR hold all records below your HW?",
+			Hint: "A member still counts for the HW while its removal is pending. Do you take the smallest LEO of " +
+				"the proposed ISR?",
 			Replaces: "MaximalISR",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -117,15 +122,16 @@ func hwOfProposedISR() Mistake {
 func hwNotAtAnswer() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "hw-not-at-answer", Title: "the program does not raise the HW at the answer OK",
+			ID: "hw-not-at-answer", Title: "the program does not raise the HW at ANSWER OK",
 			Topic: topicShrinking, Stage: "4-shrink",
-			Does:     "The program changes the ISR at the answer OK, and leaves the HW for a later command.",
+			Does:     "The program changes the ISR at ANSWER OK, but raises the HW only at a later command.",
 			Tempting: "The answer is about the ISR, and the next fetch will raise the HW anyway.",
-			LessonSays: "Partition.handleAlterPartitionUpdate calls maybeIncrementLeaderHW: the slow follower no longer " +
-				"counts, and waiting appends are answered now.",
+			LessonSays: "ANSWER OK changes the ISR and then raises the HW (Partition.handleAlterPartitionUpdate). Waiting " +
+				"appends that are now below the HW are answered.",
 			Shows: "LEADER 5,6 isr 5,6; APPEND 1 acks all; +501 CHECK; ANSWER OK: Kafka prints APPEND 0-0 " +
 				"OK; this program prints nothing.",
-			Hint:     "A slow follower held the HW down and is out now. Which command is the first that can raise it?",
+			Hint: "ANSWER OK changes the ISR and then raises the HW. Do you raise the HW there, and answer the " +
+				"appends that wait?",
 			Replaces: "RaisesAfter",
 		},
 		Apply: func(r *kafka.Rules) { r.RaisesAfter = func(kafka.Outcome) bool { return false } }, // whether an answer recomputes the HW
@@ -135,16 +141,16 @@ func hwNotAtAnswer() Mistake {
 func versionNotRaised() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "version-not-raised", Title: "the program does not raise the version at the answer OK",
+			ID: "version-not-raised", Title: "the program does not raise the version at ANSWER OK",
 			Topic: topicShrinking, Stage: "4-shrink",
 			Does:     "The program changes the ISR when the controller agrees, but not the version.",
 			Tempting: "The answer OK carries no number, so there seems to be nothing to update.",
-			LessonSays: "Each change that the controller writes raises the partition epoch by one, and " +
-				"Partition.handleAlterPartitionUpdate stores it. With the old one the next request is refused.",
+			LessonSays: "ANSWER OK adds 1 to the version (Partition.handleAlterPartitionUpdate). STATUS and the next " +
+				"request show the new version.",
 			Shows: "LEADER 5,6 isr 5,6; +501 CHECK; ANSWER OK; STATUS: Kafka prints LEO=0 HW=0 ISR=5 " +
 				"PENDING=none VERSION=2 WRITES=OK; this program prints LEO=0 HW=0 ISR=5 PENDING=none " +
 				"VERSION=1 WRITES=OK.",
-			Hint:     "How does the controller tell a request about the present ISR from one about an older one?",
+			Hint:     "ANSWER OK adds 1 to the version. Does your program do that when it takes the proposed ISR?",
 			Replaces: "VersionAfter",
 		},
 		Apply: func(r *kafka.Rules) { r.VersionAfter = func(version int64) int64 { return version } },
@@ -158,11 +164,12 @@ func leoNeverBack() Mistake {
 			Topic: topicShrinking, Stage: "4-shrink",
 			Does:     "The program keeps the greatest offset that a follower ever asked for as its LEO.",
 			Tempting: "Logs only grow, and a smaller offset looks like an old message that comes late.",
-			LessonSays: "A follower may lose the end of its log in a restart. Replica.updateFetchStateOrThrow takes the " +
-				"offset as it is, even when it is smaller than before.",
+			LessonSays: "A follower's LEO becomes the offset of its fetch, even if that is smaller than before " +
+				"(Replica.updateFetchStateOrThrow). It may have lost records in a restart.",
 			Shows: "LEADER 5,6 isr 5,6; APPEND 2 acks 1; FETCH 6 2; +1 FETCH 6 1; +501 CHECK: Kafka prints " +
 				"ALTER_PARTITION VERSION=1 ISR=5; this program prints nothing.",
-			Hint:     "The follower restarted and asks for offset 1 after it asked for 2. Does it have record 1?",
+			Hint: "A follower's LEO becomes the offset of its fetch, even if that is smaller than before. Do you " +
+				"keep the larger value?",
 			Replaces: "LEOAfter",
 		},
 		Apply: func(r *kafka.Rules) {

@@ -27,13 +27,15 @@ func afterAppendUnchecked() Mistake {
 		Words: metadata{
 			ID: "after-append-unknown", Title: "the program answers NONE although the ISR has become too small",
 			Topic: afterAppendTopic, Stage: "5-after-append",
-			Does: "The program answers NONE to a request that has waited, however far the ISR has shrunk. " +
-				"Remembering the ISR size from the request's arrival has the same effect.",
-			Tempting:   "The ISR was large enough when the request was accepted, so the question seems settled.",
-			LessonSays: `There is a second error "for when the ISR shrank below the bound while waiting" (kafka-source): the ISR is counted again.`,
+			Does: "The program answers NONE to a producer that has waited, even if the ISR is now below MIN_ISR. Using " +
+				"the ISR size from the request's arrival has the same effect.",
+			Tempting: "The ISR was large enough when the request was accepted, so the question seems settled.",
+			LessonSays: "The ISR can shrink while a producer waits, so it is counted again. Below MIN_ISR the answer is " +
+				"NOT_ENOUGH_REPLICAS_AFTER_APPEND.",
 			Shows: "LAG_MAX 500, MIN_ISR 2. PRODUCE 1 acks all at t=0, no fetch. STATUS at t=501 leaves the leader " +
 				"alone: a right program prints ERROR=NOT_ENOUGH_REPLICAS_AFTER_APPEND; this one prints ERROR=NONE.",
-			Hint:     "The producer asked for MIN_ISR copies. How many are there at the moment of the answer?",
+			Hint: "When the HW reaches base + n, count the ISR again. Do you answer NOT_ENOUGH_REPLICAS_AFTER_APPEND " +
+				"if it is below MIN_ISR?",
 			Replaces: "ErrorAtHW",
 		},
 		Apply: func(r *produce.Rules) {
@@ -48,16 +50,17 @@ func afterAppendAtOnce() Mistake {
 	})
 	return Mistake{
 		Words: metadata{
-			ID: "after-append-at-once", Title: "the program fails waiting requests at once below MIN_ISR",
+			ID: "after-append-at-once", Title: "the program gives waiting producers the MIN_ISR error too early",
 			Topic: afterAppendTopic, Stage: "5-after-append",
-			Does: "The program gives every waiting request its error as soon as the ISR shrinks below MIN_ISR, " +
-				"before the high watermark has passed the request.",
+			Does: "The program gives a waiting producer its error when the ISR is below MIN_ISR, although the high " +
+				"watermark has not passed its records.",
 			Tempting: "The request seems bound to fail, so why let the producer wait?",
 			LessonSays: "The ISR size is checked only when the HW passes the records. Until then, followers may rejoin or the " +
 				"request may time out.",
 			Shows: "LAG_MAX 500, MIN_ISR 3, REPLICAS 5 6 7. PRODUCE 1 acks all at t=0; broker 7 leaves at t=501 and broker 6 " +
 				"has nothing yet. A right program lets it wait; this one prints ERROR=NOT_ENOUGH_REPLICAS_AFTER_APPEND.",
-			Hint:     "Two questions: has the high watermark passed, and is the ISR large enough. Which one comes first?",
+			Hint: "Until the HW reaches base + n, the size of the ISR does not matter to a waiting producer. Do you " +
+				"test the size before the HW?",
 			Replaces: "Reached", // whether a producer can stop waiting
 		},
 		Apply: apply, Variants: []func(*produce.Rules){ifHWRose},
@@ -70,18 +73,19 @@ func afterAppendWaits() Mistake {
 	})
 	return Mistake{
 		Words: metadata{
-			ID: "after-append-waits", Title: "the program keeps requests waiting below MIN_ISR",
+			ID: "after-append-waits", Title: "the program keeps producers waiting below MIN_ISR",
 			Topic: afterAppendTopic, Stage: "5-after-append",
 			Seen: "today's Kafka, which behaves this way in effect (KAFKA-15583)",
-			Does: "The program answers no waiting request while the ISR is below MIN_ISR. It keeps them until the " +
-				"ISR grows again or they time out.",
+			Does: "The program does not answer a waiting producer while the ISR is below MIN_ISR. It keeps it until " +
+				"the ISR grows again or it times out.",
 			Tempting: "You are right about Kafka: its high watermark does not advance below min.insync.replicas, so such " +
 				"requests usually time out.",
 			LessonSays: "This exercise keeps the lesson's plain rule: the HW advances, and once it passes the records the " +
 				"request is answered, here with an error.",
 			Shows: "LAG_MAX 500, MIN_ISR 2. PRODUCE 1 acks all at t=0, no fetch. STATUS at t=501: a right program prints " +
 				"ERROR=NOT_ENOUGH_REPLICAS_AFTER_APPEND; this one prints the STATUS line alone.",
-			Hint:     "The high watermark has passed the records. What is there left to wait for?",
+			Hint: "When the HW reaches base + n, the producer is answered, with an error if the ISR is too small. Do " +
+				"you let it wait instead?",
 			Replaces: "Reached",
 		},
 		Apply: apply, Variants: []func(*produce.Rules){ifHWRose},
@@ -97,11 +101,12 @@ func afterAppendWrongError() Mistake {
 			Does: "The program answers NOT_ENOUGH_REPLICAS to a request that waited while the ISR shrank, as if it " +
 				"had been refused.",
 			Tempting: "In both cases there are too few replicas, and the program already has an error for that.",
-			LessonSays: "There are two errors for two cases: refused before the append, and written but to too few replicas. " +
-				"A producer must know which.",
+			LessonSays: "There are two errors. NOT_ENOUGH_REPLICAS says that nothing was written; the longer name says that " +
+				"the records are in the log.",
 			Shows: "LAG_MAX 500, MIN_ISR 2. PRODUCE 1 acks all at t=0, no fetch. STATUS at t=501: a right program prints " +
 				"ERROR=NOT_ENOUGH_REPLICAS_AFTER_APPEND; this one prints ERROR=NOT_ENOUGH_REPLICAS.",
-			Hint:     "Is the record in the log? Can the producer tell from your answer?",
+			Hint: "If the ISR became too small while a producer waited, the error is NOT_ENOUGH_REPLICAS_AFTER_APPEND. " +
+				"Do you print the whole name?",
 			Replaces: "ErrorAtHW",
 		},
 		Apply: func(r *produce.Rules) {
@@ -125,7 +130,8 @@ func afterAppendNoOffset() Mistake {
 			LessonSays: `"The record has already been written to the leader's log": -1 would say that it was not.`,
 			Shows: "LAG_MAX 500, MIN_ISR 2. PRODUCE 1 acks all at t=0, no fetch. STATUS at t=501: a right program prints " +
 				"ERROR=NOT_ENOUGH_REPLICAS_AFTER_APPEND OFFSET=0; this one prints OFFSET=-1.",
-			Hint:     "Read the whole name of the error. What has already happened to the records?",
+			Hint: "OFFSET is given whenever the records are in the log, even with an error. Do you print -1 for " +
+				"NOT_ENOUGH_REPLICAS_AFTER_APPEND?",
 			Replaces: "OffsetAfterAppend",
 		},
 		Apply: func(r *produce.Rules) { r.OffsetAfterAppend = noOffset },
@@ -144,7 +150,8 @@ func afterAppendUndone() Mistake {
 			LessonSays: `"The record has already been written to the leader's log", and it stays: followers may have fetched it and consumers may have read it.`,
 			Shows: "LAG_MAX 500, MIN_ISR 2. PRODUCE 1 acks all at t=0, no fetch. At t=501 it fails; the STATUS line of a " +
 				"right program says LEO=1 HW=1; this one says LEO=0.",
-			Hint:     "A log is append-only. Which of your lines makes it shorter?",
+			Hint: "After NOT_ENOUGH_REPLICAS_AFTER_APPEND the records stay in the log. Do you lower the LEO when you " +
+				"give this error?",
 			Replaces: "AfterAppendError",
 		},
 		Apply: func(r *produce.Rules) { r.AfterAppendError = removeRecords },
@@ -173,16 +180,17 @@ func truncateToBase(s *produce.State, p *produce.Producer) {
 func hwFrozenBelowMinISR() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "hw-frozen-below-min-isr", Title: "the program freezes the HW while the ISR is below MIN_ISR",
+			ID: "hw-frozen-below-min-isr", Title: "the program does not raise the HW while the ISR is below MIN_ISR",
 			Topic: afterAppendTopic, Stage: "5-after-append",
 			Seen:     "today's Kafka, where it is right (KAFKA-15583, apache/kafka pull 18880)",
 			Does:     "The program does not advance the high watermark while the ISR is smaller than MIN_ISR.",
 			Tempting: "You are right about Kafka: today's broker does hold it back then, so that nothing counts as committed on too few copies.",
-			LessonSays: `This exercise keeps the lesson's plain rule: the HW is "the smallest LEO among the ISR members", whatever ` +
-				`min.insync.replicas says.`,
+			LessonSays: `This exercise keeps the lesson's plain rule: the HW is "the smallest LEO among the ISR members", ` +
+				"even below MIN_ISR.",
 			Shows: "LAG_MAX 500, MIN_ISR 2. APPEND 1 at t=0, no fetch. STATUS at t=501: a right program prints LEO=1 HW=1; " +
 				"this one prints LEO=1 HW=0.",
-			Hint:     "Find the sentences of the lesson that define the HW. Do they mention min.insync.replicas?",
+			Hint: "The HW rises to the smallest LEO in the ISR, even with fewer than MIN_ISR members. Does your code " +
+				"for the HW test MIN_ISR?",
 			Replaces: "Lesson", // the rules of the isr track
 		},
 		Apply: func(r *produce.Rules) {

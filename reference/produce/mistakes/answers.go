@@ -23,11 +23,11 @@ func acksZeroAnswered() Mistake {
 			Seen:     "grepplabs/kafka-proxy issue 54, which waited for that answer",
 			Does:     "The program answers every PRODUCE whose records it appends, even with acks 0.",
 			Tempting: "Requests normally get answers, and treating all values of acks alike is the shortest code.",
-			LessonSays: `The page says of acks 0: "Never; the producer doesn't wait." The producer expects no answer, so it ` +
-				`would take one for the answer to another request.`,
+			LessonSays: "With acks 0 the producer does not wait for an answer. If it got one, it would think that it is the " +
+				"answer to another request.",
 			Shows: "PRODUCE 1 acks 0 at t=0. A right program prints nothing; this one prints " +
 				"t=0 PRODUCE=1 ERROR=NONE OFFSET=0.",
-			Hint:     "A producer has said that it wants no answer. Who would read one?",
+			Hint:     "A PRODUCE with acks 0 gets no answer. Do you test for acks 0 before you print?",
 			Replaces: "Answered", // whether a request with these acks ever gets an answer
 		},
 		Apply: func(r *produce.Rules) { r.Answered = func(produce.Acks) bool { return true } },
@@ -42,11 +42,11 @@ func acksOneWaits() Mistake {
 			Does: "The program keeps a request with acks 1 until the high watermark has passed its records, like " +
 				"one with acks all.",
 			Tempting: "An answer seems to promise that the records are safe, and they are safe only below the high watermark.",
-			LessonSays: `acks 1 is answered when "the leader wrote it to its own log" (page). What happens to the ` +
-				`records afterwards is not part of the promise.`,
+			LessonSays: "A request with acks 1 is answered when the leader has written the records to its own log. It does " +
+				"not wait for any follower.",
 			Shows: "PRODUCE 1 acks 1 at t=0. A right program prints t=0 PRODUCE=1 ERROR=NONE OFFSET=0 at once; " +
 				"this one prints nothing before a FETCH.",
-			Hint:     "With acks 1, one broker must have the records. Which one?",
+			Hint:     "With acks 1, answer NONE at once: the leader has the records. Do you put such a request on the waiting list?",
 			Replaces: "WaitsForHW",
 		},
 		Apply: func(r *produce.Rules) {
@@ -65,7 +65,7 @@ func offsetIsLast() Mistake {
 			LessonSays: "OFFSET is the base offset, that of the request's first record. The producer numbers its records from there.",
 			Shows: "PRODUCE 1 acks 1 records 3 into an empty log at t=0. A right program prints " +
 				"t=0 PRODUCE=1 ERROR=NONE OFFSET=0; this one prints OFFSET=2.",
-			Hint:     "Send a request with several records into an empty log. Which offset did its first record get?",
+			Hint:     "OFFSET is where the first record of the request is in the log. Do you print the offset of the last one?",
 			Replaces: "Base", // the offset to report for n records appended at leo
 		},
 		Apply: func(r *produce.Rules) { r.Base = func(leo, n int64) int64 { return leo + n - 1 } },
@@ -75,7 +75,7 @@ func offsetIsLast() Mistake {
 func offsetIsEnd() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "offset-is-end", Title: "the program answers with the log's end after the append",
+			ID: "offset-is-end", Title: "the program prints the LEO after the append as OFFSET",
 			Topic: answersTopic, Stage: "1-answers",
 			Does:     "The program prints the leader's LEO after the append as OFFSET.",
 			Tempting: "The append comes first and the answer after it, and by then the LEO has moved on.",
@@ -83,7 +83,7 @@ func offsetIsEnd() Mistake {
 				"append.",
 			Shows: "PRODUCE 1 acks 1 records 3 into an empty log at t=0. A right program prints " +
 				"t=0 PRODUCE=1 ERROR=NONE OFFSET=0; this one prints OFFSET=3.",
-			Hint:     "Which of your numbers changes between the arrival of the request and its answer?",
+			Hint:     "OFFSET is the LEO from before the append. Do you save it before you add the records?",
 			Replaces: "Base",
 		},
 		Apply: func(r *produce.Rules) { r.Base = func(leo, n int64) int64 { return leo + n } },
@@ -101,7 +101,8 @@ func offsetMinusOne() Mistake {
 			LessonSays: "-1 means that the records are not in the log. With ERROR=NONE they are, and the answer says where.",
 			Shows: "PRODUCE 1 acks 1 at t=0. A right program prints t=0 PRODUCE=1 ERROR=NONE OFFSET=0; this one " +
 				"prints OFFSET=-1.",
-			Hint:     "How would the producer find its records again with this answer?",
+			Hint: "OFFSET is -1 only if the records are not in the log. Do you print the offset of the first record " +
+				"with ERROR=NONE?",
 			Replaces: "OffsetOnSuccess",
 		},
 		Apply: func(r *produce.Rules) { r.OffsetOnSuccess = noOffset },

@@ -31,14 +31,14 @@ func available(readable int64, consumer *produce.Consumer) int64 { return readab
 func consumeToLEO() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "consume-to-leo", Title: "the program lets consumers read up to the end of the log",
+			ID: "consume-to-leo", Title: "the program lets consumers read up to the LEO",
 			Topic: consumeTopic, Stage: "7-consume",
 			Does:       "The program gives a consumer all records that the leader has.",
 			Tempting:   "They are in the log, and a follower gets them too.",
-			LessonSays: `"Consumers only see records below the HW": what is above it may be lost with the leader.`,
+			LessonSays: `"Consumers only see records below the HW". The other records may be lost if the leader fails.`,
 			Shows: "APPEND 3 at t=0, no fetch, CONSUME 1 offset 0 min 1 wait 100 at t=10. A right program lets it wait; " +
 				"this one prints t=10 CONSUME=1 ERROR=NONE OFFSET=0 RECORDS=3.",
-			Hint:     "A consumer reads a record, and then the leader dies. Is the record still there?",
+			Hint:     "A consumer reads below the HW, never up to the LEO. Do you compute RECORDS from the LEO?",
 			Replaces: "Readable", // the offset up to which consumers read
 		},
 		Apply: func(r *produce.Rules) { r.Readable = (*produce.State).LeaderLEO },
@@ -62,14 +62,13 @@ func consumeMinIgnored() Mistake {
 		Words: metadata{
 			ID: "consume-min-ignored", Title: "the program never makes a consumer wait",
 			Topic: consumeTopic, Stage: "7-consume",
-			Seen:     "streamnative/kop issue 699",
-			Does:     "The program answers a consumer at once with the available records, even if there are none.",
-			Tempting: "An answer is always possible, and an empty one seems harmless.",
-			LessonSays: "A fetch with fewer than min records waits until there are enough or its wait ends. Otherwise idle " +
-				"consumers would poll constantly.",
+			Seen:       "streamnative/kop issue 699",
+			Does:       "The program answers a consumer at once with the available records, even if there are none.",
+			Tempting:   "An answer is always possible, and an empty one seems harmless.",
+			LessonSays: "A consumer waits until min records are there or its wait ends. Otherwise it would have to ask again and again.",
 			Shows: "CONSUME 1 offset 0 min 1 wait 100 at t=0, with an empty log. A right program lets it wait; this one prints " +
 				"t=0 CONSUME=1 ERROR=NONE OFFSET=0 RECORDS=0.",
-			Hint:     "What will a consumer do right after each empty answer?",
+			Hint:     "A consumer waits if fewer than min records are there, unless its wait is 0. Do you always answer at once?",
 			Replaces: "Enough", // whether a consumer can stop waiting
 		},
 		Apply: func(r *produce.Rules) {
@@ -85,10 +84,10 @@ func consumeMinOne() Mistake {
 			Topic: consumeTopic, Stage: "7-consume",
 			Does:       "The program answers a waiting consumer as soon as there is one record for it, whatever min says.",
 			Tempting:   "The default in Kafka is 1, and most examples never change it.",
-			LessonSays: "min is the number of records that the consumer waits for (fetch.min.bytes, here counted in records).",
+			LessonSays: "min is the number of records that the consumer waits for.",
 			Shows: "One record below the HW. CONSUME 1 offset 0 min 2 wait 100 at t=20: a right program lets it wait; this one " +
 				"prints t=20 CONSUME=1 ERROR=NONE OFFSET=0 RECORDS=1.",
-			Hint:     "Where does your program use the number after min?",
+			Hint:     "A consumer waits until the HW minus its offset is at least min. Do you test only whether there is any record?",
 			Replaces: "Enough",
 		},
 		Apply: func(r *produce.Rules) {
@@ -113,10 +112,10 @@ func consumeMinStrict() Mistake {
 			Topic: consumeTopic, Stage: "7-consume",
 			Does:       "The program keeps a consumer waiting when exactly min records are available.",
 			Tempting:   "It is easy to type > for >=.",
-			LessonSays: "A fetch is complete when what can be read is at least the minimum (DelayedFetch, case G).",
+			LessonSays: "A consumer is answered when it can read at least min records.",
 			Shows: "CONSUME 1 offset 0 min 1 wait 100 at t=0, then APPEND 1, and broker 6 fetches it at t=10. A right program " +
 				"prints t=10 CONSUME=1 ERROR=NONE OFFSET=0 RECORDS=1; this one keeps waiting.",
-			Hint:     "A consumer asks for at least one record and there is one. Is that at least one?",
+			Hint:     "Exactly min records are enough for a consumer. Does your test ask for more than min?",
 			Replaces: "Enough",
 		},
 		Apply: func(r *produce.Rules) {
@@ -142,15 +141,15 @@ func consumeWaitsOnLEO() Mistake {
 	}
 	return Mistake{
 		Words: metadata{
-			ID: "consume-waits-on-leo", Title: "the program measures min up to the end of the log",
+			ID: "consume-waits-on-leo", Title: "the program counts records up to the LEO to compare with min",
 			Topic: consumeTopic, Stage: "7-consume",
 			Does: "The program answers a consumer as soon as the log is long enough. It returns only the records " +
 				"below the high watermark, which may be none.",
 			Tempting:   "The rule is right for followers, who are consumers too and read to the end of the log.",
-			LessonSays: "Consumers see only records below the HW (FetchIsolation.HIGH_WATERMARK), so only those count toward min.",
+			LessonSays: "Consumers see only records below the HW, so only those count for min.",
 			Shows: "APPEND 3 at t=0, no fetch, CONSUME 1 offset 0 min 1 wait 100 at t=10. A right program lets it wait; this " +
 				"one prints t=10 CONSUME=1 ERROR=NONE OFFSET=0 RECORDS=0.",
-			Hint:     "A consumer asked for at least one record. How many does your answer contain?",
+			Hint:     "A consumer waits until the HW minus its offset is at least min. Do you use the LEO in this test instead of the HW?",
 			Replaces: "Enough",
 		},
 		Apply: apply, Variants: []func(*produce.Rules){compose(apply, checkOnlyIfHWRose)},
@@ -165,10 +164,10 @@ func consumeFrozen() Mistake {
 			Does: "The program counts the records when the request arrives, and prints that number when it answers " +
 				"later.",
 			Tempting:   "The request is read once, so the answer is prepared once.",
-			LessonSays: "A consumer waits in order to get more, so the log is read again for the answer (DelayedFetch.onComplete).",
+			LessonSays: "A consumer waits in order to get more records, so they are counted when it is answered.",
 			Shows: "CONSUME 1 offset 0 min 1 wait 100 at t=0, then APPEND 1, and broker 6 fetches it at t=10. A right program " +
 				"prints RECORDS=1; this one prints t=10 CONSUME=1 ERROR=NONE OFFSET=0 RECORDS=0.",
-			Hint:     "What has the consumer been waiting for?",
+			Hint:     "A consumer gets the records that are there when it is answered. Do you compute RECORDS already when it arrives?",
 			Replaces: "Served", // the number of records that a consumer gets
 		},
 		Apply: func(r *produce.Rules) {
@@ -192,7 +191,8 @@ func consumeLateEmpty() Mistake {
 			LessonSays: `For a consumer, the end of the wait is not an error: it gets "whatever data is available".`,
 			Shows: "One record below the HW. CONSUME 1 offset 0 min 2 wait 100 at t=20, STATUS at t=200. A right program prints " +
 				"t=120 CONSUME=1 ERROR=NONE OFFSET=0 RECORDS=1; this one prints RECORDS=0.",
-			Hint:     "There are fewer records than the consumer asked for. Can it still use them?",
+			Hint: "At its deadline a consumer gets what there is below the HW, even if that is less than min. Do you " +
+				"always print RECORDS=0 there?",
 			Replaces: "AtEndOfWait", // at the deadline: the number of records, and whether to answer
 		},
 		Apply: func(r *produce.Rules) { r.AtEndOfWait = func(int64) (int64, bool) { return 0, true } },
@@ -206,10 +206,11 @@ func consumeLateSilent() Mistake {
 			Topic: consumeTopic, Stage: "7-consume",
 			Does:       "The program drops a consumer whose wait ends without answering it.",
 			Tempting:   "There is nothing new to tell it.",
-			LessonSays: "forceComplete answers with the available records. A request without an answer leaves the consumer hanging.",
+			LessonSays: "A consumer whose wait ends gets the records that are there, perhaps none, and no error.",
 			Shows: "CONSUME 1 offset 0 min 1 wait 100 at t=0, empty log, STATUS at t=200. A right program prints t=100 CONSUME=1 " +
 				"ERROR=NONE OFFSET=0 RECORDS=0 before the STATUS line; this one prints the STATUS line alone: t=200.",
-			Hint:     "How long does a consumer wait if it never gets an answer?",
+			Hint: "At its deadline a consumer is answered, even with RECORDS=0. Do you remove it from the list without " +
+				"printing a line?",
 			Replaces: "AtEndOfWait",
 		},
 		Apply: func(r *produce.Rules) { r.AtEndOfWait = func(records int64) (int64, bool) { return records, false } },
@@ -220,15 +221,15 @@ func consumeNotAtStatus() Mistake {
 	apply := func(r *produce.Rules) { r.Steps.Status = steplist.Without(r.Steps.Status, produce.WakeConsumers) }
 	return Mistake{
 		Words: metadata{
-			ID: "consume-not-at-status", Title: "the program wakes no consumer when the HW jumps in STATUS",
+			ID: "consume-not-at-status", Title: "the program does not answer waiting consumers at STATUS",
 			Topic: consumeTopic, Stage: "7-consume",
-			Does: "The program checks waiting consumers when a follower fetches, but not when STATUS makes the high " +
-				"watermark jump.",
+			Does:       "The program checks waiting consumers when a follower fetches, but not when the high watermark rises at STATUS.",
 			Tempting:   "STATUS already answers the producers, and the other list is forgotten.",
-			LessonSays: "Whenever the HW rises, both lists are checked (DelayedOperations.checkAndCompleteAll).",
+			LessonSays: "Whenever the HW rises, the leader looks at the waiting consumers and at the waiting producers.",
 			Shows: "LAG_MAX 500. APPEND 1 at t=0, CONSUME 1 offset 0 min 1 wait 9000 at t=10, no fetch. STATUS at t=501: a right " +
 				"program prints t=501 CONSUME=1 ERROR=NONE OFFSET=0 RECORDS=1; this one prints its own line alone.",
-			Hint:     "Which kinds of requests wait for the high watermark? Does your STATUS check all of them?",
+			Hint: "The HW can also rise in a STATUS, when a slow follower is dropped. Do you look at the waiting " +
+				"consumers there too?",
 			Replaces: stepsField,
 		},
 		Apply: apply, Variants: []func(*produce.Rules){compose(apply, checkOnlyIfHWRose)},
@@ -246,7 +247,8 @@ func consumeInLine() Mistake {
 			LessonSays: "Every consumer is checked: one that needs few records does not wait for one that needs many.",
 			Shows: "CONSUME 1 min 2 and CONSUME 2 min 1, both offset 0, at t=0. APPEND 1, and broker 6 fetches it at t=10. A right " +
 				"program prints t=10 CONSUME=2 ERROR=NONE OFFSET=0 RECORDS=1; this one prints nothing.",
-			Hint:     "The first consumer needs ten records and the second needs one. One is available. Which can be answered?",
+			Hint: "A consumer that wants many records does not delay one that wants few. Does your loop stop at the " +
+				"first one that must wait?",
 			Replaces: "ConsumersTurn", // which waiting consumers to answer, in order
 		},
 		Apply: apply, Variants: []func(*produce.Rules){compose(apply, checkOnlyIfHWRose)},
@@ -269,12 +271,12 @@ func producersFirst() Mistake {
 		Words: metadata{
 			ID: "producers-first", Title: "the program answers producers before consumers",
 			Topic: consumeTopic, Stage: "7-consume",
-			Does:       "The program puts the producers first when it answers both producers and consumers in one command.",
+			Does:       "The program puts the producers first when a higher high watermark lets it answer both producers and consumers.",
 			Tempting:   "Producers come earlier in this exercise, and so they come first in the program.",
-			LessonSays: "Kafka checks fetches first, then produce requests (DelayedOperations), and so does this exercise.",
+			LessonSays: "When the HW rises, Kafka answers the waiting consumers first and then the producers, and so does this exercise.",
 			Shows: "CONSUME 1 offset 0 min 1 wait 9000 and PRODUCE 2 acks all at t=0. Broker 6 fetches it at t=10: a right program " +
 				"prints CONSUME=1 first; this one begins with t=10 PRODUCE=2 ERROR=NONE OFFSET=0.",
-			Hint:     "Two lists wait for the same high watermark. Which does the exercise name first?",
+			Hint:     "When the HW rises, answer first the waiting consumers, then the producers. Which list do you go through first?",
 			Replaces: stepsField,
 		},
 		Apply: func(r *produce.Rules) {

@@ -25,14 +25,15 @@ func minISRUnchecked() Mistake {
 	}
 	return Mistake{
 		Words: metadata{
-			ID: "min-isr-unchecked", Title: "the program accepts acks all however small the ISR is",
+			ID: "min-isr-unchecked", Title: "the program does not refuse acks all below MIN_ISR",
 			Topic: minISRTopic, Stage: "4-min-isr",
 			Does:       "The program appends a request with acks all although the ISR is below MIN_ISR.",
 			Tempting:   "STATUS already says NOT_ENOUGH_REPLICAS, and the append works just as well without a check.",
-			LessonSays: `min.insync.replicas is "the smallest ISR size for which the leader accepts such writes at all".`,
+			LessonSays: `MIN_ISR is "the smallest ISR size for which the leader accepts such writes at all".`,
 			Shows: "LAG_MAX 500, MIN_ISR 2. STATUS at t=501 leaves the leader alone. PRODUCE 1 acks all at t=510: " +
 				"a right program prints ERROR=NOT_ENOUGH_REPLICAS OFFSET=-1; this one prints ERROR=NONE OFFSET=0.",
-			Hint:     "MIN_ISR is 2 and the leader is alone. What should it tell a producer that uses acks all?",
+			Hint: "With acks all and fewer than MIN_ISR members in the ISR, answer NOT_ENOUGH_REPLICAS. Do you test " +
+				"this before you append?",
 			Replaces: "Refuses",
 		},
 		Apply: apply,
@@ -54,13 +55,12 @@ func minISRForEveryAcks() Mistake {
 		Words: metadata{
 			ID: "min-isr-for-every-acks", Title: "the program also refuses acks 1 below MIN_ISR",
 			Topic: minISRTopic, Stage: "4-min-isr",
-			Does:     "The program refuses requests with acks 1, like those with acks all, while the ISR is below MIN_ISR.",
-			Tempting: "The line says WRITES=NOT_ENOUGH_REPLICAS, and a write is a write.",
-			LessonSays: `min.insync.replicas is about "such writes": those with acks=all. A producer that needs only the ` +
-				`leader's copy is not affected.`,
+			Does:       "The program refuses requests with acks 1, like those with acks all, while the ISR is below MIN_ISR.",
+			Tempting:   "The line says WRITES=NOT_ENOUGH_REPLICAS, and a write is a write.",
+			LessonSays: "MIN_ISR matters only for acks all. A producer with acks 0 or 1 needs no copy on a follower.",
 			Shows: "LAG_MAX 500, MIN_ISR 2. STATUS at t=501 leaves the leader alone. PRODUCE 1 acks 1 at t=510: a " +
 				"right program prints ERROR=NONE OFFSET=0; this one prints ERROR=NOT_ENOUGH_REPLICAS OFFSET=-1.",
-			Hint:     "What guarantee did this producer ask for? Does a small ISR make it harder to give?",
+			Hint:     "Only acks all is refused when the ISR has fewer than MIN_ISR members. Does your test look at acks too?",
 			Replaces: "Refuses",
 		},
 		Apply: refuses(func(acks produce.Acks) bool { return acks != produce.AcksNone }),
@@ -94,10 +94,10 @@ func minISRStrict() Mistake {
 			Seen:       "the isr track, where it is common",
 			Does:       "The program refuses a request with acks all when the ISR has exactly MIN_ISR members.",
 			Tempting:   `"At least two replicas" is easily read as two besides the leader, and it is easy to type > for >=.`,
-			LessonSays: `It is "the smallest ISR size for which the leader accepts such writes": that size is itself accepted.`,
+			LessonSays: `MIN_ISR is "the smallest ISR size for which the leader accepts such writes", so exactly that size is enough.`,
 			Shows: "MIN_ISR 2 and both replicas in sync. PRODUCE 1 acks all at t=0: a right program lets it wait; " +
 				"this one prints t=0 PRODUCE=1 ERROR=NOT_ENOUGH_REPLICAS OFFSET=-1.",
-			Hint:     "Count the members, including the leader. Is exactly MIN_ISR enough?",
+			Hint: "An ISR of exactly MIN_ISR members is enough, and the leader counts as one. Do you refuse a request then?",
 			Replaces: "Refuses",
 		},
 		Apply: apply,
@@ -112,12 +112,13 @@ func refusedButAppended() Mistake {
 		Words: metadata{
 			ID: "refused-but-appended", Title: "the program appends a request that it refuses",
 			Topic: minISRTopic, Stage: "4-min-isr",
-			Does:       "The program answers NOT_ENOUGH_REPLICAS, but appends the records all the same.",
-			Tempting:   "Appending comes first for every value of acks, and the answer is worked out afterwards.",
-			LessonSays: `The leader refuses "rather than silently running" on too few copies: such a request is rejected without writing.`,
+			Does:     "The program answers NOT_ENOUGH_REPLICAS, but still appends the records.",
+			Tempting: "Appending comes first for every value of acks, and the answer is worked out afterwards.",
+			LessonSays: "A refused request writes nothing. Otherwise its records would be in the log twice when the producer " +
+				"sends them again.",
 			Shows: "LAG_MAX 500, MIN_ISR 2. The leader is alone from t=501. PRODUCE 1 acks all is refused at t=510. " +
 				"STATUS at t=520: a right program prints LEO=0 HW=0; this one prints LEO=1 HW=1.",
-			Hint:     "The producer gets an error and sends the records again. How many times are they in the log then?",
+			Hint:     "With NOT_ENOUGH_REPLICAS, nothing is written. Does your LEO grow although you refuse the request?",
 			Replaces: "AfterRefusal",
 		},
 		Apply: func(r *produce.Rules) {
@@ -144,10 +145,10 @@ func isrCheckedAtProduce() Mistake {
 			Topic: minISRTopic, Stage: "4-min-isr",
 			Does:       "The program drops late followers from the ISR before it accepts a request.",
 			Tempting:   "Counting an outdated ISR seems careless when the current time is known.",
-			LessonSays: "The check is periodic, and here it runs only at STATUS. PRODUCE uses the ISR as of the last check.",
+			LessonSays: "Only STATUS runs the check for late followers. PRODUCE uses the ISR as it is.",
 			Shows: "LAG_MAX 500, MIN_ISR 2, no fetch. PRODUCE 1 acks all at t=501, with no STATUS before it: a right " +
 				"program lets it wait; this one prints t=501 PRODUCE=1 ERROR=NOT_ENOUGH_REPLICAS OFFSET=-1.",
-			Hint:     "Go through your commands one by one: which of them may drop a follower?",
+			Hint:     "Only STATUS removes followers from the ISR; PRODUCE runs no check. Do you run the check in PRODUCE too?",
 			Replaces: stepsField,
 		},
 		Apply:    insertBeforeRefusal(produce.ShrinkISR, produce.RaiseHW, produce.WakeConsumers, produce.WakeProducers),

@@ -54,16 +54,17 @@ func noTimeout() Mistake {
 	apply := func(r *produce.Rules) { r.Due = func(int64, int64) bool { return false } }
 	return Mistake{
 		Words: metadata{
-			ID: "no-timeout", Title: "the program never lets a request time out",
+			ID: "no-timeout", Title: "the program never lets a waiting request time out",
 			Topic: timeoutTopic, Stage: "6-timeout",
 			Seen: "kafka_ex issue 352, which shows the real thing",
 			Does: "The program ignores deadlines: it keeps a request waiting until it can be answered, possibly " +
 				"forever.",
 			Tempting:   "In the earlier stages every request was answered eventually, and the timeout could be ignored.",
-			LessonSays: `"When TimeoutMs passes, the response is REQUEST_TIMED_OUT": the producer waits no longer than it said.`,
+			LessonSays: "A producer waits at most as long as its timeout says. Then it gets REQUEST_TIMED_OUT.",
 			Shows: "PRODUCE 1 acks all timeout 100 at t=0, no fetch, STATUS at t=200. A right program prints " +
 				"t=100 PRODUCE=1 ERROR=REQUEST_TIMED_OUT OFFSET=0 before the STATUS line; this one prints that line alone.",
-			Hint:     "A follower is dead but still in the ISR. What answer does the producer get, and when?",
+			Hint: "Before each command at t, answer every request with a deadline at or before t. Is that step " +
+				"missing, or is its test never true?",
 			Replaces: "Due",
 		},
 		Apply:    apply,
@@ -74,15 +75,15 @@ func noTimeout() Mistake {
 func timeoutAtCommandTime() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "timeout-at-command-time", Title: "the program gives a late answer the time of the command",
+			ID: "timeout-at-command-time", Title: "the program prints the next command's time for a timeout",
 			Topic: timeoutTopic, Stage: "6-timeout",
-			Does: "The program answers a request that timed out with the time of the command at which it noticed " +
-				"the timeout.",
-			Tempting:   "Every other line carries the time of the command, and it is the only clock that the program sees.",
-			LessonSays: "Kafka's reaper runs in its own thread and answers at the deadline: t is the time of the answer.",
+			Does:     "The program prints the time of the next command for a timeout, not the deadline.",
+			Tempting: "Every other line carries the time of the command, and it is the only clock that the program sees.",
+			LessonSays: "t is the time of the answer. A request that times out is answered at its deadline, even if no " +
+				"command comes at that time.",
 			Shows: "PRODUCE 1 acks all timeout 100 at t=0, STATUS at t=200. A right program prints t=100 PRODUCE=1 " +
 				"ERROR=REQUEST_TIMED_OUT OFFSET=0; this one prints t=200 PRODUCE=1 ERROR=REQUEST_TIMED_OUT OFFSET=0.",
-			Hint:     "The deadline lies between two commands. When does the producer get its answer?",
+			Hint:     "When a request times out, print its deadline as the time. Do you print the time of the current command instead?",
 			Replaces: "ExpiryTime",
 		},
 		Apply: func(r *produce.Rules) { r.ExpiryTime = func(_, t int64) int64 { return t } },
@@ -92,14 +93,15 @@ func timeoutAtCommandTime() Mistake {
 func timeoutAfterCommand() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "timeout-after-command", Title: "the program serves a command before the timeouts that were due",
+			ID: "timeout-after-command", Title: "the program handles timeouts after the command, not before it",
 			Topic: timeoutTopic, Stage: "6-timeout",
-			Does:       "The program executes a command first, and only then handles the deadlines that passed before it.",
-			Tempting:   "The command is the main work, and cleaning up seems able to wait until afterwards.",
-			LessonSays: "A timer that is due at or before t fires before the command at t. A later fetch cannot save the request.",
+			Does:     "The program executes a command first, and only then handles the deadlines that passed before it.",
+			Tempting: "The command is the main work, and cleaning up seems able to wait until afterwards.",
+			LessonSays: "A request with a deadline at or before t times out before the command at t runs. A FETCH at t is " +
+				"too late for it.",
 			Shows: "PRODUCE 1 acks all timeout 100 at t=0, broker 6 fetches it at t=200. A right program prints " +
 				"t=100 PRODUCE=1 ERROR=REQUEST_TIMED_OUT OFFSET=0; this one prints t=200 PRODUCE=1 ERROR=NONE OFFSET=0.",
-			Hint:     "Sort everything that happens by its time, the deadlines too. What comes first?",
+			Hint:     "Before each command at t, answer every request with a deadline at or before t. Do you run the command first?",
 			Replaces: stepsField,
 		},
 		Apply: func(r *produce.Rules) {
@@ -115,14 +117,13 @@ func timeoutStrict() Mistake {
 		Words: metadata{
 			ID: "timeout-strict", Title: "the program keeps a request waiting exactly at its deadline",
 			Topic: timeoutTopic, Stage: "6-timeout",
-			Seen:     "Kafka's own MockTimer, which is strict here",
-			Does:     "The program keeps a request waiting when its deadline equals the time of the command.",
-			Tempting: "The last millisecond seems to belong to the timeout, and the lesson's check for late followers is strict too.",
-			LessonSays: "In Kafka's timing wheel, anything due before now plus one tick has expired: a deadline at t fires " +
-				"before the command at t.",
+			Seen:       "Kafka's own MockTimer, which is strict here",
+			Does:       "The program keeps a request waiting when its deadline equals the time of the command.",
+			Tempting:   "The last millisecond seems to belong to the timeout, and the lesson's check for late followers is strict too.",
+			LessonSays: "A deadline of exactly t has passed at t, so the request times out before the command at t runs.",
 			Shows: "PRODUCE 1 acks all timeout 100 at t=0, broker 6 fetches it at t=100. A right program prints " +
 				"t=100 PRODUCE=1 ERROR=REQUEST_TIMED_OUT OFFSET=0; this one prints t=100 PRODUCE=1 ERROR=NONE OFFSET=0.",
-			Hint:     "A request's deadline is exactly the time of the next command. Which comes first, its timeout or that command?",
+			Hint: "A request with a deadline of exactly t times out before the command at t. Does your test include a deadline that equals the time?",
 			Replaces: "Due",
 		},
 		Apply:    apply,
@@ -134,15 +135,15 @@ func timeoutAbsolute() Mistake {
 	apply := func(r *produce.Rules) { r.Deadline = func(_, timeout int64) int64 { return timeout } }
 	return Mistake{
 		Words: metadata{
-			ID: "timeout-absolute", Title: "the program treats the timeout as a point in time",
+			ID: "timeout-absolute", Title: "the program uses the timeout itself as the deadline",
 			Topic: timeoutTopic, Stage: "6-timeout",
 			Does: "The program compares the number after timeout directly with the time of the commands, as if it " +
 				"were a deadline.",
 			Tempting:   "Both are in milliseconds, and for a request at t=0 there is no difference.",
-			LessonSays: "delayMs counts from the arrival: the deadline is arrival plus timeout.",
+			LessonSays: "The timeout counts from the arrival of the request: the deadline is the time of arrival plus the timeout.",
 			Shows: "PRODUCE 1 acks all timeout 100 at t=300, broker 6 fetches it at t=350. A right program prints " +
 				"t=350 PRODUCE=1 ERROR=NONE OFFSET=0; this one has already printed REQUEST_TIMED_OUT.",
-			Hint:     "Shift a whole trace by an hour. Should anything change except the printed times?",
+			Hint:     "The deadline is the time of arrival plus the timeout. Do you add the time of arrival?",
 			Replaces: "Deadline",
 		},
 		Apply: apply,
@@ -156,14 +157,15 @@ func timeoutAbsolute() Mistake {
 func timeoutByArrival() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "timeout-by-arrival", Title: "the program answers expired requests in order of arrival",
+			ID: "timeout-by-arrival", Title: "the program answers timeouts in order of arrival",
 			Topic: timeoutTopic, Stage: "6-timeout",
 			Does:       "The program answers in order of arrival when several requests have timed out.",
 			Tempting:   "The list of waiting requests is in that order, and one loop over it finds all that are due.",
-			LessonSays: "Timers fire in the order of their deadlines; the order of arrival decides between equal ones only.",
+			LessonSays: "Requests time out in the order of their deadlines. The order of arrival matters only for equal deadlines.",
 			Shows: "PRODUCE 1 timeout 100 and PRODUCE 2 timeout 50, both acks all, at t=0. STATUS at t=200. A right program " +
 				"prints t=50 PRODUCE=2 first; this one begins with t=100 PRODUCE=1 ERROR=REQUEST_TIMED_OUT OFFSET=0.",
-			Hint:     "Look at the times at the beginning of your lines. Do they ever go back?",
+			Hint: "Answer requests that time out in the order of their deadlines, and equal ones in order of arrival. " +
+				"Do you sort by deadline?",
 			Replaces: "Earlier", // which of two requests expires first
 		},
 		Apply: func(r *produce.Rules) {
@@ -179,14 +181,15 @@ func timeoutAtStatusOnly() Mistake {
 	}
 	return Mistake{
 		Words: metadata{
-			ID: "timeout-at-status-only", Title: "the program lets requests time out only at STATUS",
+			ID: "timeout-at-status-only", Title: "the program lets waiting requests time out only at STATUS",
 			Topic: timeoutTopic, Stage: "6-timeout",
-			Does:       "The program answers a request that timed out only at the next STATUS.",
-			Tempting:   "STATUS runs the periodic check, and deadlines look like one more thing to check there.",
-			LessonSays: "Kafka's reaper runs in its own thread: every request that is due is answered before the next command.",
+			Does:     "The program answers a request that timed out only at the next STATUS.",
+			Tempting: "STATUS runs the periodic check, and deadlines look like one more thing to check there.",
+			LessonSays: "Timeouts do not wait for a STATUS. A request whose deadline has passed is answered before the next " +
+				"command of any kind.",
 			Shows: "PRODUCE 1 acks all timeout 100 at t=0, APPEND 1 at t=200. A right program prints t=100 PRODUCE=1 " +
 				"ERROR=REQUEST_TIMED_OUT OFFSET=0 before it; this one keeps that for the next STATUS.",
-			Hint:     "Does a producer's clock stop between two STATUS commands?",
+			Hint:     "Before each command at t, answer every request with a deadline at or before t. Do you do that only for STATUS?",
 			Replaces: stepsField,
 		},
 		Apply: func(r *produce.Rules) {
@@ -209,7 +212,7 @@ func timeoutUndoes() Mistake {
 				"the outcome is not known yet.",
 			Shows: "PRODUCE 1 acks all timeout 100 at t=0, STATUS at t=200. After the answer at t=100 a right program " +
 				"prints LEO=1 HW=0; this one prints LEO=0 HW=0.",
-			Hint:     "A follower has already fetched the record. What happens to its copy?",
+			Hint:     "After REQUEST_TIMED_OUT the records stay in the log. Do you lower the LEO when a request times out?",
 			Replaces: "AfterTimeout",
 		},
 		Apply:    func(r *produce.Rules) { r.AfterTimeout = removeRecords },
@@ -225,10 +228,10 @@ func timeoutNoOffset() Mistake {
 			Seen:       "kafka_ex issue 352, where the answer has its offset and request_timed_out",
 			Does:       "The program prints OFFSET=-1 in the answer REQUEST_TIMED_OUT.",
 			Tempting:   "The request failed, so there seems to be no offset to report.",
-			LessonSays: "The response, including its offset, was prepared at the append; only its error changes (DelayedProduce).",
+			LessonSays: "The records of a request that times out stay in the log, so the answer has their offset.",
 			Shows: "PRODUCE 1 acks all timeout 100 at t=0, STATUS at t=200. A right program prints t=100 PRODUCE=1 " +
 				"ERROR=REQUEST_TIMED_OUT OFFSET=0; this one prints OFFSET=-1.",
-			Hint:     "Are the records in the log? What does -1 say about them?",
+			Hint:     "OFFSET is given whenever the records are in the log, even with an error. Do you print -1 for REQUEST_TIMED_OUT?",
 			Replaces: "OffsetAtTimeout",
 		},
 		Apply: func(r *produce.Rules) { r.OffsetAtTimeout = noOffset },
@@ -243,10 +246,10 @@ func timeoutStillWaits() Mistake {
 			Does: "The program keeps a request on the list after REQUEST_TIMED_OUT, and answers it once more when " +
 				"the high watermark passes it.",
 			Tempting:   "Timers and waiting requests are two lists, and the request is removed from only one.",
-			LessonSays: "A delayed operation completes exactly once (DelayedOperation): an answered request stops waiting.",
+			LessonSays: "No request gets two answers: a request that is answered stops waiting.",
 			Shows: "PRODUCE 1 acks all timeout 100 at t=0, broker 6 fetches it at t=200. A right program prints the answer of " +
 				"t=100 and no more; this one goes on with t=200 PRODUCE=1 ERROR=NONE OFFSET=0.",
-			Hint:     "How many answers does one request get?",
+			Hint:     "A producer that gets REQUEST_TIMED_OUT gets no other answer. Do you remove it from the waiting list?",
 			Replaces: "StaysAfterTimeout",
 		},
 		Apply: func(r *produce.Rules) { r.StaysAfterTimeout = func() bool { return true } },
@@ -258,12 +261,14 @@ func timeoutZeroIsForever() Mistake {
 		Words: metadata{
 			ID: "timeout-zero-is-forever", Title: "the program treats timeout 0 as no limit",
 			Topic: timeoutTopic, Stage: "6-timeout",
-			Does:       "The program lets a request with timeout 0 wait as long as it takes.",
-			Tempting:   "In many interfaces 0 switches a limit off.",
-			LessonSays: "The request is tried once and then times out: a deadline equal to the current time has expired (TimingWheel).",
+			Does:     "The program lets a request with timeout 0 wait without a deadline.",
+			Tempting: "In many interfaces 0 switches a limit off.",
+			LessonSays: "With timeout 0 the deadline is the time of arrival. If the HW has not passed the records, the " +
+				"request times out at once.",
 			Shows: "PRODUCE 1 acks all timeout 0 at t=0 with a follower in the ISR. A right program prints t=0 PRODUCE=1 " +
 				"ERROR=REQUEST_TIMED_OUT OFFSET=0; this one prints nothing.",
-			Hint:     "Compute the deadline as usual, with a timeout of zero. When is it?",
+			Hint: "With timeout 0, a producer that would have to wait gets REQUEST_TIMED_OUT at once. Do you treat 0 " +
+				`as "no timeout"?`,
 			Replaces: "Deadline",
 		},
 		Apply: func(r *produce.Rules) {
@@ -285,10 +290,10 @@ func timeoutSaysNotEnough() Mistake {
 			Topic: timeoutTopic, Stage: "6-timeout",
 			Does:       "The program gives the error NOT_ENOUGH_REPLICAS to a request that times out.",
 			Tempting:   "Not enough replicas have fetched the records in time; the name seems to say just that.",
-			LessonSays: `"When TimeoutMs passes, the response is REQUEST_TIMED_OUT." NOT_ENOUGH_REPLICAS says that nothing was written.`,
+			LessonSays: "The error for a timeout is REQUEST_TIMED_OUT. NOT_ENOUGH_REPLICAS would say that nothing was written.",
 			Shows: "PRODUCE 1 acks all timeout 100 at t=0, STATUS at t=200. A right program prints t=100 PRODUCE=1 " +
 				"ERROR=REQUEST_TIMED_OUT OFFSET=0; this one prints ERROR=NOT_ENOUGH_REPLICAS OFFSET=0.",
-			Hint:     "Which of the errors would make a producer believe that its records are not in the log?",
+			Hint:     "At its deadline a producer always gets REQUEST_TIMED_OUT. Which error do you print there?",
 			Replaces: "TimeoutError",
 		},
 		Apply: func(r *produce.Rules) {

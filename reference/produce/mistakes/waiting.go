@@ -36,7 +36,7 @@ func answeredWhen(reached func(c *produce.Config, s *produce.State, p *produce.P
 func acksAllAtOnce() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "acks-all-at-once", Title: "the program answers acks all at the append",
+			ID: "acks-all-at-once", Title: "the program answers acks all without waiting for the HW",
 			Topic: waitTopic, Stage: "2-wait",
 			Does:     "The program answers a request with acks all as soon as the leader has its records.",
 			Tempting: "The append has worked, and the followers will fetch the records soon enough.",
@@ -44,7 +44,7 @@ func acksAllAtOnce() Mistake {
 				`before that, a record that was acknowledged is gone.`,
 			Shows: "PRODUCE 1 acks all at t=0 with a follower in the ISR. A right program prints nothing yet; " +
 				"this one prints t=0 PRODUCE=1 ERROR=NONE OFFSET=0.",
-			Hint:     "The leader's disk fails right after your answer. Which broker has the records?",
+			Hint:     "With acks all, a producer waits until the HW is at base + n. Do you answer it at once, as with acks 1?",
 			Replaces: "WaitsForHW",
 		},
 		Apply: func(r *produce.Rules) { r.WaitsForHW = func(produce.Acks) bool { return false } },
@@ -63,11 +63,12 @@ func acksAllMinISR() Mistake {
 				"apache/kafka pull 19973",
 			Does:     "The program answers a request with acks all as soon as MIN_ISR replicas have its records.",
 			Tempting: `"Minimum in-sync replicas" sounds like the number of copies that an answer needs, and much documentation has said so.`,
-			LessonSays: `acks all waits for "every replica in the ISR", not for a fixed number. min.insync.replicas only ` +
-				`decides whether such writes are accepted at all.`,
+			LessonSays: `acks all waits for "every replica in the ISR", not for a fixed number of copies. MIN_ISR only says ` +
+				"how large the ISR must be.",
 			Shows: "MIN_ISR 1. PRODUCE 1 acks all at t=0 with a follower in the ISR. A right program prints " +
 				"nothing yet; this one prints t=0 PRODUCE=1 ERROR=NONE OFFSET=0.",
-			Hint:     "Three replicas are in sync and MIN_ISR is 2. The third may be elected next. Does it have the records?",
+			Hint: "A producer with acks all waits for the HW, not for MIN_ISR copies. Do you count the replicas that " +
+				"have its records?",
 			Replaces: "Reached",
 		},
 		Apply: apply, Variants: []func(*produce.Rules){ifHWRose},
@@ -85,11 +86,11 @@ func acksAllMajority() Mistake {
 			Seen:     "Kafka's own documentation, whose sentence about a majority apache/kafka pull 19016 took out",
 			Does:     "The program answers a request with acks all when more than half of the replicas have its records.",
 			Tempting: "Raft, Paxos and most databases commit by majority, and three brokers suggest two out of three.",
-			LessonSays: `acks all waits until "every replica in the ISR" has the records. Kafka elects any member of ` +
-				`the ISR, so that each of them must have what was acknowledged.`,
+			LessonSays: `acks all waits until "every replica in the ISR" has the records. Any member of the ISR may become ` +
+				"the leader, so each must have them.",
 			Shows: "REPLICAS 5 6 7, all in sync. PRODUCE 1 acks all at t=0, then broker 6 fetches it all at t=10. " +
 				"A right program prints nothing; this one prints t=10 PRODUCE=1 ERROR=NONE OFFSET=0.",
-			Hint:     "Suppose that the follower without the records becomes the leader. What is in its log?",
+			Hint:     "A producer with acks all waits for the HW, not for a majority. Do you count the replicas that have its records?",
 			Replaces: "Reached",
 		},
 		Apply: apply, Variants: []func(*produce.Rules){ifHWRose},
@@ -110,7 +111,8 @@ func acksAllAnyFollower() Mistake {
 				`the high watermark says.`,
 			Shows: "REPLICAS 5 6 7 8, all in sync. PRODUCE 1 acks all at t=0, broker 6 fetches it all at t=10. " +
 				"A right program prints nothing; this one prints t=10 PRODUCE=1 ERROR=NONE OFFSET=0.",
-			Hint:     "Which follower does your program wait for: the fastest or the slowest?",
+			Hint: "A producer with acks all waits until the HW is at base + n. Do you compare with one follower's " +
+				"offset instead of the HW?",
 			Replaces: "Reached",
 		},
 		Apply: apply, Variants: []func(*produce.Rules){ifHWRose},
@@ -128,7 +130,8 @@ func acksAllWholeLog() Mistake {
 				"records, which was fixed at the append.",
 			Shows: "PRODUCE 1 acks all at t=0, APPEND 1 at t=1, then broker 6 fetches from offset 1 at t=2. " +
 				"A right program prints t=2 PRODUCE=1 ERROR=NONE OFFSET=0; this one prints nothing.",
-			Hint:     "On a busy partition, when is there nothing left to fetch?",
+			Hint: "A producer waits until the HW is at base + n, not for records that came later. Do you compare the " +
+				"HW with the current LEO?",
 			Replaces: "Reached",
 		},
 		Apply: func(r *produce.Rules) {
@@ -147,12 +150,13 @@ func requiredIsLast() Mistake {
 		Words: metadata{
 			ID: "required-is-last", Title: "the program answers when the HW is at the last record",
 			Topic: waitTopic, Stage: "2-wait",
-			Does:       "The program answers a request as soon as the high watermark is at the offset of its last record.",
-			Tempting:   "The last record is the one to wait for, and its offset is reached.",
-			LessonSays: "The HW is a bound: the records below it are safe, the one at it is not. It must pass the last record.",
+			Does:     "The program answers a request as soon as the high watermark is at the offset of its last record.",
+			Tempting: "The last record is the one to wait for, and its offset is reached.",
+			LessonSays: "The records below the HW are safe, but the record at the HW is not. The HW must be above the offset " +
+				"of the last record.",
 			Shows: "PRODUCE 1 acks all records 1 into an empty log at t=0: the HW is 0, and so is the record's " +
 				"offset. A right program waits; this one prints t=0 PRODUCE=1 ERROR=NONE OFFSET=0.",
-			Hint:     "With a high watermark of 4, which is the last record that is safe?",
+			Hint:     "A producer needs the HW at base + n: HW 4 says that records 0 to 3 are safe. Do you wait only for base + n - 1?",
 			Replaces: "Need",
 		},
 		Apply: func(r *produce.Rules) { r.Need = func(leo, n int64) int64 { return leo + n - 1 } },
@@ -169,7 +173,7 @@ func requiredIsFirst() Mistake {
 			LessonSays: `acks all waits until "every replica in the ISR has the records": all records of the request.`,
 			Shows: "PRODUCE 1 acks all records 3 at t=0, broker 6 fetches from offset 1 at t=10. A right program " +
 				"waits; this one prints t=10 PRODUCE=1 ERROR=NONE OFFSET=0.",
-			Hint:     "A request has three records and the follower has one of them. Is the request safe?",
+			Hint:     "A producer needs the HW at base + n, so that all its records are safe. Do you compare the HW with base alone?",
 			Replaces: "Need",
 		},
 		Apply: func(r *produce.Rules) { r.Need = func(leo, _ int64) int64 { return leo + 1 } },
@@ -179,7 +183,7 @@ func requiredIsFirst() Mistake {
 func requiredStrict() Mistake {
 	return Mistake{
 		Words: metadata{
-			ID: "required-strict", Title: "the program waits for a HW beyond the end of the records",
+			ID: "required-strict", Title: "the program makes acks all wait for a HW that is one too high",
 			Topic: waitTopic, Stage: "2-wait",
 			Does: "The program answers a request only when the high watermark is larger than its base offset plus " +
 				"its number of records.",
@@ -188,7 +192,7 @@ func requiredStrict() Mistake {
 				"the offset of the next one.",
 			Shows: "PRODUCE 1 acks all records 1 at t=0, broker 6 fetches from offset 1 at t=10: HW 1. A right " +
 				"program prints t=10 PRODUCE=1 ERROR=NONE OFFSET=0; this one keeps waiting.",
-			Hint:     "If nothing more is ever appended, will the request be answered?",
+			Hint:     "A HW of exactly base + n is enough for a producer. Does your test ask for a greater HW?",
 			Replaces: "Need",
 		},
 		Apply: func(r *produce.Rules) { r.Need = func(leo, n int64) int64 { return leo + n + 1 } },

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"isrgrade/grader/result"
 )
@@ -20,6 +21,7 @@ func (b builder) withCondition(all []Finding) []Finding {
 	at := indexOf(all, result.FaultUnexplained)
 	if crash := indexOf(all, result.FaultCrash); at < 0 && crash >= 0 {
 		all[crash].Text = append(all[crash].Text, fmt.Sprintf("It failed %d of our %d traces in which %s, and none of %d others.", c.Failed, c.Of, c.Text, c.Others))
+		all[crash].Text = append(all[crash].Text, causeHint(c)...)
 		return all
 	}
 	if at < 0 {
@@ -30,12 +32,22 @@ func (b builder) withCondition(all []Finding) []Finding {
 	if b.detailed {
 		finding.Text = append(finding.Text, fmt.Sprintf("It failed %d of %d such traces, and none of %d others.", c.Failed, c.Of, c.Others))
 	}
+	finding.Text = append(finding.Text, causeHint(c)...)
 	// If the program has other faults too, the condition covers only some failures.
 	if c.Besides {
 		finding.Title, finding.short = "apart from its other faults, "+finding.Title, "what goes wrong when "+c.Text
 		return all
 	}
 	return b.ledByCondition(all, at)
+}
+
+// causeHint returns the hint for a condition, or nil. The hint is the first usual cause in the program's language, if that
+// is a question. A track words a cause as a question only where the condition points to it; the others are too uncertain.
+func causeHint(c *result.Condition) []string {
+	if len(c.Slips) == 0 || !strings.HasSuffix(c.Slips[0], "?") {
+		return nil
+	}
+	return []string{"Hint: " + c.Slips[0]}
 }
 
 // ledByCondition moves a condition that covers every failure before the other findings, except for those that keep the
@@ -52,7 +64,7 @@ func (b builder) ledByCondition(all []Finding, at int) []Finding {
 		if len(condition.Items) == 0 && all[at].Example != nil {
 			condition.Example, condition.keys = all[at].Example, slices.Insert(condition.keys, 0, rule.Key())
 		}
-		condition.Text, field = nil, ruleField
+		condition.Text, field = causeHint(b.FailsWhen), ruleField
 		condition.Items, condition.keys = append(condition.Items, all[at].Heading()), append(condition.keys, all[at].keys...)
 		all = slices.Delete(all, at, at+1)
 	}
