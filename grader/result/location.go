@@ -33,7 +33,7 @@ type Location struct {
 	Joint bool `json:"joint,omitempty"`
 	// Scope is set unless the edit makes every visible case pass.
 	Scope *FixScope `json:"scope,omitempty"`
-	// With EvidencePartial, the program fails as many traces as Failed, and the edit fixes as many as Fixed.
+	// With EvidencePartial, the program fails as many cases as Failed, and the edit fixes as many as Fixed.
 	Fixed  int `json:"fixed,omitempty"`
 	Failed int `json:"failed,omitempty"`
 }
@@ -83,7 +83,7 @@ const (
 const (
 	EvidenceEdit    = "edit"    // a small change of the line was seen to help; see Location.Scope
 	EvidenceCrash   = "crash"   // the program crashed or looped there
-	EvidencePartial = "partial" // a small change of the line fixes many traces, but may break others
+	EvidencePartial = "partial" // a small change of the line fixes half of the failing cases, and breaks none
 	EvidenceState   = "state"   // the line writes the first wrong variable
 	EvidenceWarning = "warning" // the compiler warns of the line
 )

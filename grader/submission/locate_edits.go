@@ -86,11 +86,12 @@ func (g Grader) editGoal(ctx context.Context, result grader.Result) (locate.Goal
 		Cases: append(traces, visible...), Stages: stagesInProgress(result, g.Suite.Len() < suite.Len()),
 	}
 	for i, c := range goal.Cases {
-		passed := func(other grader.CaseResult) bool {
-			return !other.Hidden && other.Name == c.Name && other.Verdict == grader.Accepted
-		}
-		// A case of a stage that is not written passes only by luck.
-		if slices.ContainsFunc(result.Cases, passed) && (goal.Stages == nil || slices.Contains(goal.Stages, c.Stage)) {
+		at := slices.IndexFunc(result.Cases, func(other grader.CaseResult) bool { return !other.Hidden && other.Name == c.Name })
+		switch {
+		case at < 0:
+		case result.Cases[at].Verdict != grader.Accepted:
+			goal.Failed = append(goal.Failed, i)
+		case goal.Stages == nil || slices.Contains(goal.Stages, c.Stage): // a case of a stage that is not written passes only by luck
 			goal.Passed = append(goal.Passed, i)
 		}
 	}

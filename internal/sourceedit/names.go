@@ -40,3 +40,20 @@ func withNames(template, code string, at int) []string {
 	}
 	return templates
 }
+
+// withWords returns a template with <word> replaced by each string constant of the source that is a word in capitals,
+// provided that the matched text is one too.
+func withWords(template, source, matched string) []string {
+	if !strings.Contains(template, "<word>") {
+		return []string{template}
+	}
+	word := regexp.MustCompile(`["'][A-Z_]{2,}["']`)
+	if word.FindString(matched) != matched[1:len(matched)-1] {
+		return nil
+	}
+	var templates []string
+	for _, other := range slices.Compact(slices.Sorted(slices.Values(word.FindAllString(source, -1)))) {
+		templates = append(templates, strings.ReplaceAll(template, "<word>", other))
+	}
+	return templates
+}

@@ -18,7 +18,7 @@ type Rule struct {
 	// Find is a regular expression. It sees comments as spaces, the text of a string as "#", and the angle
 	// brackets of type arguments as "@". It may use the abbreviations in [expand]. A line starts after \n.
 	Find string
-	// With lists the replacements of the match, as templates for [regexp.Regexp.Expand]; see also [withNames].
+	// With lists the replacements of the match, as templates for [regexp.Regexp.Expand]; see also [withNames] and [withWords].
 	With []string
 	// Rank says how likely the edit is to help, from 0 for an error typical of the language to 3 for unlikely.
 	Rank int
@@ -86,7 +86,9 @@ func (f File) Edits(ctx context.Context, rule Rule) iter.Seq[Edit] {
 			}
 			var templates []string
 			for _, template := range rule.With {
-				templates = append(templates, withNames(template, f.code, match[0])...)
+				for _, template := range withWords(template, f.source, f.source[match[0]:match[1]]) {
+					templates = append(templates, withNames(template, f.code, match[0])...)
+				}
 			}
 			for _, template := range templates {
 				edit := f.difference(match[0], match[1], string(pattern.ExpandString(nil, template, f.source, match)))

@@ -75,7 +75,7 @@ func locationText(r result.Result, location result.Location, example string) str
 	case location.Evidence == result.EvidenceEdit:
 		return editText(r, location, example)
 	case location.Evidence == result.EvidencePartial:
-		return changeText(r, location) + " fixes many of the failures, so the fault may be there"
+		return changeText(r, location) + fmt.Sprintf(" fixes %d of the %d failing cases, so the fault may be there", location.Fixed, location.Failed)
 	case location.Evidence == result.EvidenceWarning:
 		return "A compiler warning on " + line + " may point to the fault (" + Clip(Visible(location.Message), MaxExcerpt) + ")"
 	case location.Evidence == result.EvidenceCrash && location.Message != "":

@@ -25,6 +25,8 @@ type Goal struct {
 	Targets []Target
 	// Passed holds the indices of the cases that the program passes. An edit must break none of them.
 	Passed []int
+	// Failed holds those of the scored cases that it fails.
+	Failed []int
 	// An edit counts if it makes every case pass. If it breaks no rule that held, it also counts if the cases of
 	// these stages pass, or as a target says.
 	Stages []string

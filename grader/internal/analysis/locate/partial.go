@@ -8,69 +8,43 @@ import (
 	"isrgrade/grader/result"
 )
 
-// The right edit for one of two faults can break a case that passed by luck, or a rule that held only because it never
-// applied. If no edit counts, the one that fixes the most traces is therefore reported as a suspicion.
-
-// Such an edit fixes at least half of the failing traces, because an edit of a right line often fixes a few by luck.
-// It also fixes this many for each case that it breaks.
-const fixedPerBroken = 10
+// Beside a second fault, even the right edit leaves cases failing. If no edit counts, the one that fixes the most cases is
+// therefore reported as a suspicion. It must fix its example, break no case, and fix at least half of the failing ones,
+// because an edit of a right line often fixes a few by luck.
 
 // partialFixes is the state of the search for that edit.
 type partialFixes struct {
-	failing   []int // the traces that the unedited program fails; nil until they are needed
 	best      tally
 	deletions []tally
 }
 
-// A tally counts what one edit fixes and breaks.
+// A tally counts the cases that one edit fixes.
 type tally struct {
 	candidate
-	fixed, broken int
+	fixed int
 }
-
-func (t tally) gain() int { return t.fixed - t.broken }
 
 // tryAsPartial keeps an edit that does not count if it is the best suspicion so far.
 func (s *search) tryAsPartial(ctx context.Context, c candidate) error {
-	if s.partial.failing == nil {
-		unedited := map[int]bool{}
-		others := slices.DeleteFunc(s.casesOf(nil), func(trace int) bool { return slices.Contains(s.Passed, trace) })
-		if _, err := s.countFailures(ctx, candidate{passed: unedited}, others, len(others)); err != nil {
-			return err
-		}
-		s.partial.failing = slices.DeleteFunc(others, func(trace int) bool { return unedited[trace] })
-	}
-	t, err := s.tally(ctx, c)
-	if err != nil || !s.isBetterPartial(t) {
-		return err
-	}
-	if c.edits[0].Change == grader.ChangeRemove {
-		s.partial.deletions = append(s.partial.deletions, t)
+	failing := s.Failed
+	if c.level == useless || len(failing) == 0 {
 		return nil
 	}
-	s.partial.best = t // a suspicion is not worth the build for an exact run
-	return nil
-}
-
-func (s *search) isBetterPartial(t tally) bool {
+	needed := max((len(failing)+1)/2, s.partial.best.fixed+1)
+	left, err := s.countFailures(ctx, c, failing, len(failing)-needed)
+	t := tally{c, len(failing) - left}
 	// As in [search.withoutDeletion], an edit may only disable its statement.
 	disables := func(deletion tally) bool {
-		return s.files.overlap(deletion.edits[0], t.edits[0]) && t.gain() <= deletion.gain()
+		return s.files.overlap(deletion.edits[0], c.edits[0]) && t.fixed <= deletion.fixed
 	}
-	isEnough := 2*t.fixed >= len(s.partial.failing) && t.fixed >= fixedPerBroken*t.broken
-	return isEnough && t.gain() > s.partial.best.gain() && !slices.ContainsFunc(s.partial.deletions, disables)
-}
-
-// tally runs an edited program. It counts nothing as fixed if too many cases break.
-func (s *search) tally(ctx context.Context, c candidate) (tally, error) {
-	failing := s.partial.failing
-	maxBroken := len(failing) / fixedPerBroken
-	broken, err := s.countFailures(ctx, c, s.Passed, maxBroken)
-	if err != nil || broken > maxBroken {
-		return tally{candidate: c, broken: broken}, err
+	switch {
+	case err != nil || t.fixed < needed || slices.ContainsFunc(s.partial.deletions, disables):
+	case c.edits[0].Change == grader.ChangeRemove:
+		s.partial.deletions = append(s.partial.deletions, t)
+	default:
+		s.partial.best = t // a suspicion is not worth the build for an exact run
 	}
-	left, err := s.countFailures(ctx, c, failing, len(failing))
-	return tally{c, len(failing) - left, broken}, err
+	return err
 }
 
 // countFailures counts the traces that a program fails, and may stop once they are more than most. It adds to c.passed.
@@ -106,6 +80,6 @@ func (s *search) partialLocations() []grader.Location {
 	}
 	location := s.files.location(best.edits[0])
 	location.Evidence, location.Fault = result.EvidencePartial, s.faultOf(s.Targets[best.target].Case)
-	location.Fixed, location.Failed = best.fixed, len(s.partial.failing)
+	location.Fixed, location.Failed = best.fixed, len(s.Failed)
 	return []grader.Location{location}
 }

@@ -41,8 +41,6 @@ type search struct {
 	Goal
 	source editSource
 	files  sources
-	// maySuspect enables partial.go. In Python so many edits fix one trace that counting would leave no time for a pair.
-	maySuspect bool
 
 	all      []trial.Case // see Goal.traces
 	refuting []int        // the cases that edited programs have failed, the latest first
@@ -105,6 +103,9 @@ func (s *search) run(ctx context.Context) error {
 		if err := s.tryPairs(ctx, round); err != nil || s.best.level >= passesStages {
 			return err
 		}
+		if s.partial.best.edits != nil && len(s.Targets) > 1 && s.Targets[0].Rule == "" { // no one edit will fix several faults
+			return nil
+		}
 	}
 	if s.best.level == passesStages && slices.Index(s.Faults, grader.FaultStep) == 0 { // the later stages are not written
 		return nil
@@ -146,7 +147,7 @@ func (s *search) trySingle(ctx context.Context, e edit) error {
 	if target == 0 { // the search for a pair is too costly to spend on a later finding
 		s.remember(c)
 	}
-	if s.best.edits != nil || !s.maySuspect {
+	if s.best.edits != nil {
 		return nil
 	}
 	return s.tryAsPartial(ctx, c)

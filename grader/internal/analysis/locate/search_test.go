@@ -125,20 +125,19 @@ func TestLaterFindingsAndPartialFixes(t *testing.T) {
 		want         string
 	}{
 		{"a later finding", "", []int{0}, "edit second 0"},
-		{"ten fixed for one broken", "", from(10, 20), "partial first 10"},
-		{"nine fixed for one broken", "", from(9, 20), ""},
-		{"half", "", append(from(11, 19), 1), "partial first 10"},
+		{"half of the cases", "", append(from(11, 19), 1), "partial first 9"},
 		{"less than half", "", append(from(10, 19), 1), ""},
-		{"half, but two broken", "", from(10, 21), ""},
-		{"a deletion", grader.ChangeRemove, from(10, 20), ""},
+		{"nearly all, but one broken", "", from(19, 20), ""},
+		{"all but the examples", "", from(0, 1), ""},
+		{"a deletion", grader.ChangeRemove, from(11, 19), ""},
 	} {
 		goal := Goal{
 			Cases: slices.Repeat([]trial.Case{trial.NewCase(cases.Case{Trace: trace})}, 23), Faults: []string{"first", "second"},
-			Passed: from(20, 22), Targets: []Target{{Case: 0}, {Case: 1, Unaffected: from(1, 19)}},
+			Passed: from(20, 22), Failed: from(2, 19), Targets: []Target{{Case: 0}, {Case: 1, Unaffected: from(1, 19)}},
 		}
 		edits := []edit{{ID: 1, File: "a", Line: 1, To: 1, Change: test.change}}
 		source := fakeSource{edits, map[string][]int{"[]": from(0, 19), "[1]": test.failing}, "", trace.Output()}
-		locations, err := (&search{Goal: goal, source: source, files: sources{"a": "1\n"}, maySuspect: true}).find(t.Context())
+		locations, err := (&search{Goal: goal, source: source, files: sources{"a": "1\n"}}).find(t.Context())
 		got := ""
 		for _, l := range locations {
 			got += fmt.Sprint(l.Evidence, " ", l.Fault, " ", l.Fixed)

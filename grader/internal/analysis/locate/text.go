@@ -64,7 +64,7 @@ func (t TextSearch) Search(ctx context.Context, runners []runner.Runner) Finding
 	var found Findings
 	err := source.open(ctx)
 	if err == nil {
-		found.Locations, err = (&search{Goal: t.Goal, source: source, files: source.files, maySuspect: true}).find(ctx)
+		found.Locations, err = (&search{Goal: t.Goal, source: source, files: source.files}).find(ctx)
 	}
 	debuglog.Log(ctx, "search for an edit", "builds", source.builds.Load(), "error", err)
 	found.OutOfCPU = errors.Is(err, errOutOfCPU)

@@ -60,6 +60,10 @@ func javaScriptEdits() *sourceedit.Syntax {
 			{Find: ` *(?:\| *0|>>>? *0)\b|~~`, With: []string{""}},                                 // drop a cast to 32 bits
 			widerLimit(`2 *\*\* *31(?: *- *1)?`, "Infinity"),
 			{Find: `\|\|`, With: []string{"??"}, Rank: 1},
+			// Compare with null in place of a test of truth, which 0 fails too.
+			{Find: `((?:\bif *\(|&&) *)(OPERAND)( *[)&])`, With: []string{"$1$2 != null$3"}, Rank: 1},
+			{Find: `([ (])!(OPERAND)( *[)&|])`, With: []string{"$1$2 == null$3"}, Rank: 1},
+			{Find: `([=!]=)=( *\d)`, With: []string{"$1$2"}, Rank: 1}, // a BigInt is never === a number
 			{Find: `([=!]=)=`, With: []string{"$1"}, Rank: 2}, // === to ==
 			// Convert strings to numbers.
 			{Find: `([=(,:] *)(\w+\[\w+\])( *[;,)\n])`, With: []string{"${1}Number($2)$3"}, Rank: 1},

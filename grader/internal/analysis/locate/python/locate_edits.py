@@ -35,6 +35,9 @@ METHODS = [
     [b"keys", b"values", b"items"],
 ]
 JOINS = rb"(?i)(isr|sync).*(\.(add|append)\(|= *True)"
+WORD = rb"""(["'])\w+\1"""
+KEY = rb"(?<=\[)" + WORD + rb"(?=\])"
+VARIABLES = (ast.Name, ast.Attribute, ast.Subscript)
 MAX_MOVE = 3  # statements that a moved one may pass
 FUNCTIONS = (ast.FunctionDef, ast.AsyncFunctionDef)
 DECLARATIONS = (*FUNCTIONS, ast.ClassDef, ast.Import, ast.ImportFrom, ast.Global)
@@ -155,16 +158,50 @@ class Editor:
             itertools.chain(
                 self.misspellings(), self.globals(), self.missing_self(), self.aliases()
             ),
-            itertools.chain(self.removals(), self.indents(), self.expressions(), self.moves()),
+            # The removals come first, because the search compares other edits of a statement with them.
+            itertools.chain(
+                self.removals(), self.tokens(), self.indents(), self.expressions(), self.moves()
+            ),
             itertools.chain(self.conditions(), self.wrappers()),
             self.variables(),
         ]
 
-    def expressions(self) -> Iterator[Edit]:
+    def tokens(self) -> Iterator[Edit]:
+        """Changes one operator, word or constant, or a test of truth."""
         for node in ast.walk(self.tree):  # an if comes before its comparison
             yield from self.unwrap(node)
+            yield from self.none_tests(node)
             yield from self.operators(node)
-            if isinstance(node, (ast.expr, ast.stmt)):
+            if isinstance(node, (ast.Constant, ast.Name, ast.Break, ast.Continue, ast.Return)):
+                yield from self.replace(node, self.replacements(node))
+        yield from self.strings()
+
+    def none_tests(self, node: ast.AST) -> Iterator[Edit]:
+        """Compares with None in place of a test of truth, which 0 fails too."""
+        tested = [node.test] if isinstance(node, (ast.If, ast.IfExp, ast.While)) else []
+        if isinstance(node, ast.comprehension):
+            tested = node.ifs
+        if isinstance(node, ast.BoolOp):
+            tested = node.values
+        for value in tested:
+            if isinstance(value, VARIABLES):
+                yield from self.replace(value, [self.text(value) + b" is not None"])
+        if isinstance(node, ast.UnaryOp) and isinstance(node.op, ast.Not) and isinstance(node.operand, VARIABLES):
+            yield from self.replace(node, [self.text(node.operand) + b" is None"])
+
+    def strings(self) -> Iterator[Edit]:
+        """Puts another word of the program in the place of each one, unless it is a key."""
+        nodes = [n for n in ast.walk(self.tree) if isinstance(n, ast.Constant)]
+        keys = {key.span() for key in re.finditer(KEY, self.source)}
+        words = [n for n in nodes if re.fullmatch(WORD, self.text(n)) and self.span(n) not in keys]
+        pool = sorted({self.text(node) for node in words})
+        for node in words:
+            is_upper = self.text(node).isupper()
+            yield from self.replace(node, [word for word in pool if word.isupper() == is_upper])
+
+    def expressions(self) -> Iterator[Edit]:
+        for node in ast.walk(self.tree):
+            if isinstance(node, (ast.UnaryOp, ast.BinOp, ast.BoolOp, ast.If, ast.Assign, ast.Expr)):
                 yield from self.replace(node, self.replacements(node))
             if isinstance(node, ast.For):
                 yield from self.replace(node.iter, [b"list(%s)" % self.text(node.iter)])
@@ -324,7 +361,7 @@ class Editor:
                 yield from self.replace(node, sorted(texts))
 
     def keys(self) -> Iterator[Edit]:
-        keys = list(re.finditer(rb"""(?<=\[)(["'])\w+\1(?=\])""", self.source))
+        keys = list(re.finditer(KEY, self.source))
         declared = re.findall(rb"""["']\w+["'](?=: )""", self.source)
         names = sorted({key.group() for key in keys}.union(declared))
         for key in keys:
