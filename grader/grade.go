@@ -162,6 +162,7 @@ func newCaseResult(r *trial.Run) CaseResult {
 		c.Line = r.FirstDiff.Line + 1
 		c.Expected, c.Actual, c.Field = r.FirstDiff.Expected, trial.Shortened(r.FirstDiff.Actual), r.FirstDiff.Field
 		c.Command = explain.CommandText(r, r.FirstDiff.Line)
+		c.Difference = r.Difference()
 	}
 	return c
 }

@@ -49,6 +49,8 @@ func caseCause(c result.CaseResult, r result.Result) string {
 		}
 	}
 	switch {
+	case c.Difference != nil && c.Difference.Kind != result.DifferenceValue:
+		return "in " + c.Name + ", " + c.Difference.Text
 	case c.Verdict == result.WrongAnswer && c.Line > 0:
 		return "line " + strconv.Itoa(c.Line) + " of " + c.Name + " is " + quotedOr(c.Actual, "missing") +
 			", expected " + quotedOr(c.Expected, "no further line")

@@ -243,6 +243,8 @@ type CaseResult struct {
 	Expected string `json:"expected"` // "" when the line is extra
 	Actual   string `json:"actual"`   // "" when the line is missing
 	Field    string `json:"field,omitempty"`
+	// Difference is nil unless the verdict is WrongAnswer, and in results of releases up to 1.7.0.
+	Difference *Difference `json:"difference,omitempty"`
 	// Reason describes an abnormal end of the run, with the measured value and the limit.
 	Reason string `json:"reason,omitempty"`
 	// Evidence is normally set only for the first case that fails with a given verdict and wrong field.
@@ -255,10 +257,11 @@ type Evidence struct {
 	Rest      []string `json:"rest,omitempty"`     // the input lines after that
 	Expected  []string `json:"expected"`           // output lines up to the one that differs
 	Actual    []string `json:"actual"`             // as printed; very long lines are truncated
-	Reasoning []string `json:"reasoning"`          // the reference's explanation of the command that differs
+	Reasoning []string `json:"reasoning"`          // the reference's explanation of the last commands of Trace
 	Stderr    []string `json:"stderr,omitempty"`   // the last lines of standard error
 	Diff      []string `json:"diff,omitempty"`     // a diff of the whole output, with " ", "-" and "+" lines
 	Replayed  string   `json:"replayed,omitempty"` // arguments of check that run just this case
+	Changes   []int    `json:"changes,omitempty"`  // as in [Counterexample]
 }
 
 // Counterexample is a small trace on which the program was seen to fail.
@@ -275,6 +278,11 @@ type Counterexample struct {
 	Verdict   Verdict  `json:"verdict"`
 	Reasoning []string `json:"reasoning"`        // the reference's explanation of each command
 	Stderr    []string `json:"stderr,omitempty"` // the last lines of standard error on this trace, at most ten
+	// Difference is as in [CaseResult].
+	Difference *Difference `json:"difference,omitempty"`
+	// Changes holds the positions, from 1, of the commands that change the ISR, the leader, the epoch or the HW, or
+	// leave a request waiting. A report always shows their reasoning.
+	Changes []int `json:"changes,omitempty"`
 }
 
 // How small a counterexample is known to be.

@@ -15,9 +15,9 @@ func newCounterexample(run *trial.Run, minimal string) *result.Counterexample {
 	c := &result.Counterexample{
 		Trace: run.Trace.WithReplies().String(), Commands: len(run.Trace.Steps), Minimal: minimal,
 		Expected: run.Expected, Actual: linesUpTo(run.Lines, len(run.Expected)), Verdict: run.Verdict,
-		Reasoning: reasoningBetween(run.Trace, 0, len(run.Trace.Steps)-1),
-		Stderr:    hints.StderrTail(run.Outcome.Stderr, maxStderrLines),
+		Stderr: hints.StderrTail(run.Outcome.Stderr, maxStderrLines), Difference: run.Difference(),
 	}
+	c.Reasoning, c.Changes = reasoningBetween(run.Trace, 0, len(run.Trace.Steps)-1)
 	if run.FirstDiff != nil {
 		c.Line, c.Field, c.Command = run.FirstDiff.Line+1, run.Trace.Model.Word(run.FirstDiff.Field), CommandText(run, run.FirstDiff.Line)
 	}

@@ -9,11 +9,13 @@ import (
 	"isrgrade/grader/internal/analysis/hints"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
-	"isrgrade/reference"
 )
 
 // maxStderrLines is how many of the last lines of standard error are kept.
 const maxStderrLines = 10
+
+// maxReasoned is how many commands before the wrong one have their reasoning in the evidence of a case.
+const maxReasoned = 25
 
 // EvidenceOf collects what a person needs to understand a failed run.
 func (x *Exercise) EvidenceOf(r *trial.Run) *result.Evidence {
@@ -26,7 +28,14 @@ func (x *Exercise) EvidenceOf(r *trial.Run) *result.Evidence {
 		return e
 	}
 	command := r.CommandOf(r.FirstDiff.Line)
-	e.Reasoning = append(reasoning(r.Trace, command), brokenInvariant(r)...)
+	if difference := r.Difference(); difference != nil {
+		command = difference.Step - 1
+	}
+	e.Reasoning, e.Changes = reasoningBetween(r.Trace, max(0, command-maxReasoned), command)
+	if r.Verdict != result.WrongAnswer { // a report finds these commands from that of the difference
+		e.Changes = nil
+	}
+	e.Reasoning = append(e.Reasoning, brokenInvariant(r)...)
 	if r.Long {
 		return e // the trace is too long to read, so the report shows the counterexample instead
 	}
@@ -65,39 +74,6 @@ func linesUpTo(lines []string, last int) []string {
 		kept = append(kept, trial.Shortened(line))
 	}
 	return kept
-}
-
-// reasoning returns the reference's explanation of how it handles a command. It also explains the commands
-// directly before that one that print nothing.
-func reasoning(trace *cases.Trace, command int) []string {
-	if command < 0 {
-		return nil
-	}
-	from, replies := command, trace.Expected()
-	for from > 0 && len(replies[from-1]) == 0 {
-		from--
-	}
-	return reasoningBetween(trace, from, command)
-}
-
-// reasoningBetween returns the commands from first to last inclusive, each followed by the reference's
-// reasoning, indented.
-func reasoningBetween(trace *cases.Trace, first, last int) []string {
-	simulator := trace.Model.NewPlayer()
-	simulator.Begin(&trace.Config)
-	var reply reference.Reply
-	var lines []string
-	for i := range trace.Steps[:last+1] {
-		command := &trace.Steps[i].Command
-		if i >= first {
-			lines = append(lines, trace.Text(i))
-			for _, reason := range simulator.Explain(command) {
-				lines = append(lines, "  "+reason)
-			}
-		}
-		simulator.Step(command, &reply)
-	}
-	return lines
 }
 
 // maxDiffLines is the length of the longest output for which a diff is computed.

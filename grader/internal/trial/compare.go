@@ -26,7 +26,7 @@ func otherOrder(field, order string) Leniency {
 	return Leniency("the " + field + " is not in " + order)
 }
 
-// Difference is the first wrong line of output.
+// Difference is the first wrong line of output, by position. [Run.Difference] aligns the outputs.
 type Difference struct {
 	Line     int    // index in the output, from 0
 	Expected string // "" when the line is extra

@@ -7,9 +7,13 @@ import (
 	"isrgrade/grader/result"
 )
 
-// FailureTitle summarizes a failed case: "wrong answer, line 1, ISR".
+// FailureTitle summarizes a failed case: its verdict and what differs. If the
+// outputs were not aligned, it has the form "wrong answer, line 1, ISR".
 func FailureTitle(c result.CaseResult) string {
 	title := VerdictText(c.Verdict)
+	if c.Difference != nil {
+		return title + ": " + c.Difference.Text
+	}
 	if c.Line > 0 {
 		title += ", line " + strconv.Itoa(c.Line)
 	}
@@ -19,16 +23,25 @@ func FailureTitle(c result.CaseResult) string {
 	return title
 }
 
-// ReplayCommand returns the "isrgrade check" command that runs one failed case again. It puts the flags
-// that select the case before the program.
+// ReplayCommand returns the "isrgrade check" command that runs one failed case again.
 func ReplayCommand(result result.Result, evidence *result.Evidence) string {
-	const check = "isrgrade check "
-	rest, found := strings.CutPrefix(result.Command, check)
-	if !found {
-		rest = DialectFlag(result) + programWord(result.Program)
-	}
-	rest = strings.TrimPrefix(rest, TrackFlag(result)) // evidence.Replayed, the flags that select the case, includes it
+	rest := strings.TrimPrefix(checkArguments(result), TrackFlag(result)) // evidence.Replayed, the flags that select the case, includes it
 	return check + evidence.Replayed + " " + rest
+}
+
+// VerboseCommand returns the command that shows the example of every finding.
+func VerboseCommand(result result.Result) string {
+	return check + "--verbose " + checkArguments(result)
+}
+
+const check = "isrgrade check "
+
+// checkArguments returns the flags and the program of the command that produced the result.
+func checkArguments(result result.Result) string {
+	if rest, found := strings.CutPrefix(result.Command, check); found {
+		return rest
+	}
+	return DialectFlag(result) + programWord(result.Program)
 }
 
 // TrackFlag returns "--track ID " if the command that produced the result had that flag first, and

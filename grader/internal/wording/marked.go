@@ -3,6 +3,8 @@ package wording
 import (
 	"strings"
 	"unicode/utf8"
+
+	"isrgrade/grader/result"
 )
 
 // MarkedLine is an expected or actual line of output, split into parts so that a report can highlight
@@ -17,6 +19,26 @@ type MarkedLine struct {
 type LinePart struct {
 	Text  string
 	Wrong bool
+}
+
+// MarkDifference returns the two sides of a difference. It marks only a wrong field.
+func MarkDifference(d result.Difference) (expected, actual []MarkedLine) {
+	if HasWrongField(d) {
+		right, wrong := MarkLines(d.Expected[0], d.Actual[0])
+		return []MarkedLine{right}, []MarkedLine{wrong}
+	}
+	return unmarked(d.Expected), unmarked(d.Actual)
+}
+
+func unmarked(lines []string) []MarkedLine {
+	if len(lines) == 0 {
+		return []MarkedLine{{Absent: "no such line"}}
+	}
+	var all []MarkedLine
+	for _, line := range ShownLines(lines) {
+		all = append(all, partsOf(line, ""))
+	}
+	return all
 }
 
 // MarkLines marks the words in which two lines differ. If their numbers of words differ, it

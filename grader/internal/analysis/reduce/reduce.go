@@ -76,16 +76,14 @@ func (r *Reducer) isMinimal(ctx context.Context) (bool, error) {
 	return true, nil
 }
 
-// sameFailure reports whether two runs fail in the same way. A debug print is the same fault whether
-// it appears where a reply was expected or after the last reply. Likewise, a reply is missing whether or
-// not another one takes its place.
+// sameFailure reports whether two runs fail in the same way. A line is missing, extra or out of order whatever
+// stands at its position instead, so the command that prints that other line can be dropped.
 func sameFailure(a, b *trial.Run) bool {
-	hasStrayLine := func(r *trial.Run) bool {
-		return r.FirstDiff != nil && r.FirstDiff.Actual != "" && len(r.NormalizedLines) > len(r.Replies) && len(r.Replies) >= len(r.Expected)
+	x, y := a.Difference(), b.Difference()
+	if x == nil || y == nil || x.Kind == result.DifferenceValue && y.Kind == result.DifferenceValue {
+		return a.FailureKind() == b.FailureKind()
 	}
-	sameReplyMissing := a.FirstDiff != nil && b.FirstDiff != nil && a.Verdict == b.Verdict &&
-		a.FirstDiff.Field == trial.FieldMissing && b.FirstDiff.Field == trial.FieldOtherReply && a.FirstDiff.Expected == b.FirstDiff.Expected
-	return a.FailureKind() == b.FailureKind() || sameReplyMissing || a.Verdict == b.Verdict && hasStrayLine(a) && hasStrayLine(b)
+	return x.Kind == y.Kind && a.HasNonRuleFault() == b.HasNonRuleFault()
 }
 
 // try runs a smaller trace, and keeps it if the program fails in the wanted way. It does not run the

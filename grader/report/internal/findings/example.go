@@ -16,17 +16,22 @@ type Example struct {
 	// the same output.
 	Input []string
 	// Wrong is the index in Input of the command with the wrong reply, or -1. Reasons holds, by the same indices, the
-	// reference's reasoning for that command and for the earlier ones that have no reply.
+	// reference's reasoning up to that command.
 	Wrong   int
 	Reasons map[int][]string
+	// Important holds the indices of the commands whose reasoning a report must not leave out.
+	Important []int
 
 	// Line is the number of the wrong output line, from 1. It is 0 if there is no line to compare.
-	Line             int
-	Expected, Actual string
-	Stderr           []string
+	Line int
+	result.Difference
+	Stderr []string
 	// Case is the case that was run. It is nil if the example is a small trace.
 	Case *result.CaseResult
 }
+
+// Sentence says what differs. It is "" if the outputs were not aligned.
+func (e *Example) Sentence() string { return capitalized(e.Text) }
 
 // exampleOfTrace converts a counterexample. It returns nil if there is none, or if its wrong line is right in all the given
 // fields.
@@ -34,31 +39,35 @@ func exampleOfTrace(c *result.Counterexample, fields ...string) *Example {
 	if c == nil {
 		return nil
 	}
-	e := &Example{Wrong: -1, Line: c.Line, Expected: wording.LineAt(c.Expected, c.Line), Actual: wording.LineAt(c.Actual, c.Line), Stderr: c.Stderr}
-	differing := trial.DifferingFields(e.Expected, e.Actual)
+	expected, actual := wording.LineAt(c.Expected, c.Line), wording.LineAt(c.Actual, c.Line)
+	differing := trial.DifferingFields(expected, actual)
 	isWrong := func(field string) bool { return slices.Contains(differing, field) }
-	if len(fields) > 0 && (e.Expected == e.Actual || len(differing) > 0 && !slices.ContainsFunc(fields, isWrong)) {
+	if len(fields) > 0 && (expected == actual || len(differing) > 0 && !slices.ContainsFunc(fields, isWrong)) {
 		return nil
 	}
+	e := &Example{Wrong: -1, Line: c.Line, Difference: wording.DifferenceOfTrace(c), Stderr: c.Stderr}
 	replies := 0
-	// answered collects the commands before the wrong one that have a reply.
+	// answered collects the commands that have a reply.
 	var answered []int
 	for line := range strings.Lines(c.Trace) {
 		switch {
 		case strings.HasPrefix(line, ">"):
+			answered = append(answered, len(e.Input)-1)
 			if replies++; replies == c.Line {
 				e.Wrong = len(e.Input) - 1
-			} else if replies < c.Line {
-				answered = append(answered, len(e.Input)-1)
 			}
 		case !strings.HasPrefix(line, "#"):
 			e.Input = append(e.Input, strings.TrimSuffix(line, "\n"))
 		}
 	}
+	header := len(e.Input) - c.Commands
+	if e.Step > 0 {
+		e.Wrong = header + e.Step - 1
+	}
 	// After an earlier wrong reply, the reference's reasoning would not match this program's state.
 	if before := c.Line - 1; e.Wrong >= 0 && before <= len(c.Actual) && slices.EqualFunc(c.Expected[:before], c.Actual[:before], haveSameValues) {
-		e.setReasons(c.Reasoning, len(e.Input)-1)
-		maps.DeleteFunc(e.Reasons, func(i int, _ []string) bool { return i != e.Wrong && slices.Contains(answered, i) })
+		e.setReasons(c.Reasoning, len(e.Input)-1, header, c.Changes)
+		maps.DeleteFunc(e.Reasons, func(i int, _ []string) bool { return !slices.Contains(e.Important, i) && slices.Contains(answered, i) })
 	}
 	return e
 }
@@ -78,20 +87,25 @@ func ExampleOfCase(c *result.CaseResult) *Example {
 	if c.Verdict == result.RunTimeError {
 		return e
 	}
-	e.Line, e.Expected, e.Actual = c.Line, c.Expected, c.Actual
+	e.Line, e.Difference = c.Line, wording.DifferenceOfCase(*c)
+	// The evidence ends with the wrong command, unless a later one may have ended the run.
 	for i, line := range evidence.Trace {
-		if line == c.Command {
+		if slices.Contains(evidence.Reasoning, line) {
 			e.Wrong = i
 		}
 	}
-	e.setReasons(evidence.Reasoning, e.Wrong)
+	e.setReasons(evidence.Reasoning, e.Wrong, e.Wrong+1-e.Step, evidence.Changes)
 	return e
 }
 
 // setReasons keeps the reasons of the commands up to the wrong one. The argument reasoning lists commands, each
-// followed by its indented reasons, and ends with the command at the index last.
-func (e *Example) setReasons(reasoning []string, last int) {
-	e.Reasons = map[int][]string{}
+// followed by its indented reasons, and ends with the command at the index last. The input has the given number of header
+// lines, and changes is as in [result.Counterexample].
+func (e *Example) setReasons(reasoning []string, last, header int, changes []int) {
+	e.Reasons, e.Important = map[int][]string{}, []int{e.Wrong}
+	for _, step := range changes {
+		e.Important = append(e.Important, header+step-1)
+	}
 	var reasons []string
 	for _, line := range slices.Backward(reasoning) {
 		if last < 0 || line != e.Input[last] {

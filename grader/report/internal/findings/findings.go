@@ -47,6 +47,14 @@ type Finding struct {
 // Heading returns the title, followed by the name.
 func (f Finding) Heading() string { return f.withName(capitalized(f.Title)) }
 
+// Difference returns the sentence on what differs in the example, or "" if there is none or the title is that sentence.
+func (f Finding) Difference() string {
+	if f.Example == nil || f.Example.Text == f.Title {
+		return ""
+	}
+	return f.Example.Sentence()
+}
+
 func (f Finding) withName(title string) string {
 	switch {
 	case f.Likely:

@@ -19,6 +19,13 @@ func (b builder) completeFix() []result.Location {
 	return slices.DeleteFunc(slices.Clone(b.Locations), func(l result.Location) bool { return !l.FixesAll() })
 }
 
+// isFixedByLanguage reports whether one edit makes every case pass, and concerns how the language works and not a rule of
+// the exercise, such as a loop that changes a copy.
+func (b builder) isFixedByLanguage() bool {
+	edits := b.completeFix()
+	return len(edits) == 1 && (edits[0].Change == result.ChangeGlobal || edits[0].Subject == result.SubjectLoop || edits[0].Subject == result.SubjectDeclaration)
+}
+
 // oneForEachEdit keeps as many findings as it takes edits to make every case pass, since the other findings are then
 // symptoms. It keeps all findings if a hidden case fails, because edits are not tried on hidden cases. It also keeps debug
 // prints, which the search ignores.

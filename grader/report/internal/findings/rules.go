@@ -72,6 +72,11 @@ func (b builder) rule(rule result.Rule) Finding {
 func (b builder) mistake(claim result.Claim) Finding {
 	finding := Finding{Title: claim.Title, Name: claim.ID, Likely: !claim.Certain, keys: []string{claim.ID}, stage: claim.Stage}
 	finding.Example = b.trace(claim.ID, wording.NonEmpty(strings.Split(claim.Fields, ",")...)...)
+	// The hint would send the student to code that is right.
+	if rest, found := strings.CutPrefix(claim.Title, "the program "); found && b.isFixedByLanguage() && !b.detailed {
+		finding.Title = "the program behaves like one that " + rest
+		return finding
+	}
 	if b.detailed {
 		finding.Text = wording.NonEmpty(claim.Does, labeled("What is right: ", claim.LessonSays))
 	}
@@ -135,6 +140,8 @@ func (b builder) withUnexplained(others []Finding) []Finding {
 	case !hasNamed && b.hasIOError() && len(others) > 0:
 		others[0].Example, others[0].keys = finding.Example, append(finding.keys, others[0].keys...)
 		return others
+	case finding.Example != nil && finding.Example.Text != "":
+		finding.Title = finding.Example.Text
 	// A phrase with spaces, such as "the kind of reply", does not name a field.
 	case b.Remaining != nil && !strings.Contains(b.Remaining.Field, " "):
 		finding.Title = "the program prints a wrong " + b.Remaining.Field

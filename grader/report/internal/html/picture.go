@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"isrgrade/cases"
+	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/report/internal/findings"
 	"isrgrade/grader/report/internal/picture"
 	"isrgrade/grader/result"
@@ -25,7 +26,11 @@ func newPicture(result result.Result, e *findings.Example, tracks *Dialects) *pi
 	if err != nil || len(trace.Steps) == 0 {
 		return nil
 	}
-	return new(picture.Draw(picture.Scene{Trace: trace, Line: e.Line, Expected: e.Expected, Actual: e.Actual}))
+	scene := picture.Scene{Trace: trace, Line: e.Line}
+	if wording.HasWrongField(e.Difference) {
+		scene.Expected, scene.Actual = e.Expected[0], e.Actual[0]
+	}
+	return new(picture.Draw(scene))
 }
 
 // Dialects opens each dialect of a track once, since that takes longer than the rest of a page.

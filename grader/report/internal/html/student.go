@@ -1,6 +1,7 @@
 package html
 
 import (
+	"cmp"
 	"fmt"
 	"net/url"
 	"slices"
@@ -56,7 +57,8 @@ type exampleView struct {
 	*findings.Example
 	Title            string // of a case
 	Lines            []traceLine
-	Expected, Actual wording.MarkedLine
+	Heading          string // says what differs
+	Expected, Actual []wording.MarkedLine
 	DiffLines        []diffLine
 	Command          string // a shell command that repeats the run, or ""
 	PlaygroundURL    string // opens the trace in the site's playground; "" for none
@@ -189,12 +191,13 @@ func newExampleView(r result.Result, e *findings.Example) *exampleView {
 		return nil
 	}
 	view := &exampleView{Example: e, Command: wording.PasteCommand(r, e.Input)}
-	view.Expected, view.Actual = wording.MarkLines(e.Expected, e.Actual)
+	view.Heading = cmp.Or(e.Sentence(), fmt.Sprintf("Line %d of the output", e.Line))
+	view.Expected, view.Actual = wording.MarkDifference(e.Difference)
 	for i, line := range e.Input {
 		view.Lines = append(view.Lines, traceLine{line, e.Reasons[i], i == e.Wrong})
 	}
 	if e.Case != nil {
-		view.Title = wording.CaseName(*e.Case) + ": " + wording.FailureTitle(*e.Case)
+		view.Title = wording.CaseName(*e.Case) + ": " + wording.VerdictText(e.Case.Verdict)
 		if view.Command == "" && e.Case.Evidence.Replayed != "" {
 			view.Command = wording.ReplayCommand(r, e.Case.Evidence)
 		}

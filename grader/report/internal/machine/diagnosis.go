@@ -86,27 +86,28 @@ func failureLines(result result.Result, c result.CaseResult) []string {
 	if c.Reason != "" {
 		lines = append(lines, c.Reason)
 	}
-	if c.Command != "" {
+	difference := wording.DifferenceOfCase(c)
+	if c.Command != "" && difference.Kind != extra {
 		lines = append(lines, "command:  "+c.Command)
 	}
-	if c.Expected != "" || c.Actual != "" {
-		lines = append(lines,
-			"expected: "+lineOr(c.Expected, "(no further line)"),
-			"actual:   "+lineOr(c.Actual, "(no line)"))
-	}
+	lines = append(lines, comparisonLines("", difference)...)
 	if c.Evidence != nil && c.Evidence.Replayed != "" { // the flags that select this case
 		lines = append(lines, "replay:   "+wording.ReplayCommand(result, c.Evidence))
 	}
 	return lines
 }
 
-// lineOr returns an output line with control characters and stray spaces replaced by visible symbols. If
-// the line is empty, it returns the argument absent as a placeholder.
-func lineOr(line, absent string) string {
-	if line == "" {
-		return absent
+// extra is the kind of difference whose command is not that of the expected line at its position.
+const extra = result.DifferenceExtra
+
+// comparisonLines returns the expected and the actual lines of a difference, or nothing if it has neither.
+func comparisonLines(indent string, d result.Difference) []string {
+	if len(d.Expected)+len(d.Actual) == 0 {
+		return nil
 	}
-	return wording.VisibleBlanks(line)
+	next := "\n" + indent + strings.Repeat(" ", len("expected: "))
+	return strings.Split(indent+"expected: "+strings.Join(wording.ShownLines(d.Expected), next)+"\n"+
+		indent+"actual:   "+strings.Join(wording.ShownLines(d.Actual), next), "\n")
 }
 
 func buildText(build *result.Build) string {

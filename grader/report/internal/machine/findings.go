@@ -78,8 +78,8 @@ func findings(r result.Result) []finding {
 
 func failureParts(c result.CaseResult) []string {
 	parts := wording.NonEmpty(c.Reason)
-	if c.Expected != "" || c.Actual != "" {
-		parts = append(parts, "expected "+lineOr(c.Expected, "no further line"), "found "+lineOr(c.Actual, "no line"))
+	if d := wording.DifferenceOfCase(c); len(d.Expected)+len(d.Actual) > 0 {
+		parts = append(parts, "expected "+strings.Join(wording.ShownLines(d.Expected), " | "), "found "+strings.Join(wording.ShownLines(d.Actual), " | "))
 	}
 	return parts
 }

@@ -1,6 +1,7 @@
 package machine
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -207,8 +208,8 @@ func smallestTraceText(result result.Result) string {
 	if c.Line == 0 {
 		return strings.TrimSuffix(text, "\n")
 	}
-	return text + fmt.Sprintf("output line %d\n    expected: %s\n    actual:   %s", c.Line,
-		lineOr(wording.LineAt(c.Expected, c.Line), "(no further line)"), lineOr(wording.LineAt(c.Actual, c.Line), "(no line)"))
+	d := wording.DifferenceOfTrace(c)
+	return text + cmp.Or(d.Text, fmt.Sprintf("output line %d", c.Line)) + "\n" + strings.Join(comparisonLines("    ", d), "\n")
 }
 
 // withoutFolder removes the program's folder from all strings. A path on the platform's

@@ -16,7 +16,7 @@ import (
 // broker each.
 type divergence struct {
 	X                int
-	Expected, Actual wording.MarkedLine
+	Expected, Actual []wording.MarkedLine
 	Offsets          []wrongOffset // wrong offsets, drawn in the lane of the broker concerned
 	Members          []wrongMember
 	Badge            string // label for the first wrong field that is neither an offset nor the ISR
@@ -150,7 +150,10 @@ func (p *Picture) placeDivergence(scene Scene, line wrongLine, scale offsetScale
 		return
 	}
 	p.Divergence = &divergence{X: p.Columns[at].X, BadgeX: p.Columns[at].X + digitWidth}
-	p.Divergence.Expected, p.Divergence.Actual = wording.MarkLines(wording.Clip(scene.Expected, maxLineBytes), wording.Clip(scene.Actual, maxLineBytes))
+	if scene.Expected != "" || scene.Actual != "" {
+		expected, actual := wording.MarkLines(wording.Clip(scene.Expected, maxLineBytes), wording.Clip(scene.Actual, maxLineBytes))
+		p.Divergence.Expected, p.Divergence.Actual = []wording.MarkedLine{expected}, []wording.MarkedLine{actual}
+	}
 	inLanes := len(p.Lanes) > 0 // a track without brokers has no lanes
 	for _, field := range line.fields {
 		offset, isOffset := field.offset()

@@ -4,25 +4,30 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/fatih/color"
+
 	"isrgrade/grader/internal/wording"
+	"isrgrade/grader/result"
 )
 
-// comparison writes the expected line above the actual one and marks the differences. Long
-// lines are broken between fields.
-func (p *printer) comparison(expected, actual string) {
-	expected, actual = wording.ClipLine(expected), wording.ClipLine(actual)
-	switch {
-	case expected == "":
-		p.line("    expected  %s", green.Sprint("(no more lines)"))
-		p.line("    actual    %s", red.Sprint(wording.VisibleBlanks(actual)))
-	case actual == "":
-		p.line("    expected  %s", green.Sprint(expected))
-		p.line("    actual    %s", red.Sprint("(no such line)"))
-	default:
-		p.fieldComparison(expected, actual)
+// comparison writes the expected lines above the actual ones. It marks only a wrong field.
+func (p *printer) comparison(d result.Difference) {
+	if wording.HasWrongField(d) {
+		p.fieldComparison(wording.ClipLine(d.Expected[0]), wording.ClipLine(d.Actual[0]))
+		return
+	}
+	p.side("expected", green, d.Expected)
+	p.side("actual", red, d.Actual)
+}
+
+func (p *printer) side(label string, paint *color.Color, lines []string) {
+	for _, line := range wording.ShownLines(lines) {
+		p.line("    %-8s  %s", label, paint.Sprint(wording.ClipLine(line)))
+		label = ""
 	}
 }
 
+// fieldComparison breaks long lines between fields.
 func (p *printer) fieldComparison(expected, actual string) {
 	for _, row := range alignedRows(expected, actual, p.width-len("    expected  ")) {
 		p.line("    expected  %s", green.Sprint(row.expected))

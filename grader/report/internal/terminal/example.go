@@ -10,14 +10,17 @@ import (
 	"isrgrade/grader/report/internal/findings"
 )
 
-// example writes a run: the input with its arithmetic, the wrong line, and the end of standard error.
-func (p *printer) example(e *findings.Example) {
+// example writes a run: the input with its arithmetic, what differs, and the end of standard error. The sentence on
+// the difference may be "".
+func (p *printer) example(e *findings.Example, sentence string) {
 	p.input(e)
-	if e.Line > 1 {
+	if sentence != "" {
+		p.indented(wording.Visible(sentence) + ":")
+	} else if e.Text == "" && e.Line > 1 {
 		p.line("  output line %d", e.Line)
 	}
 	if e.Line > 0 {
-		p.comparison(e.Expected, e.Actual)
+		p.comparison(e.Difference)
 	}
 	p.block("last lines on standard error", e.Stderr[max(0, len(e.Stderr)-p.detail.output):])
 	if e.Case != nil && p.options.Verbose {
@@ -32,8 +35,7 @@ func (p *printer) input(e *findings.Example) {
 		p.indented(fmt.Sprintf("The input has %d lines; --verbose shows it.", len(e.Input)))
 		return
 	}
-	reasoned := slices.Sorted(maps.Keys(e.Reasons))
-	reasoned = reasoned[max(0, len(reasoned)-p.detail.reasoned):]
+	reasoned := p.reasoned(e)
 	column := 0
 	for _, i := range reasoned {
 		column = max(column, len(e.Input[i])+len("   "))
@@ -53,6 +55,19 @@ func (p *printer) input(e *findings.Example) {
 			p.line("%s%s", indent, faint.Sprint(wording.Visible(reason)))
 		}
 	}
+}
+
+// reasoned returns the commands whose arithmetic is written: the important ones, and the latest others if there is room.
+func (p *printer) reasoned(e *findings.Example) []int {
+	all := slices.Sorted(maps.Keys(e.Reasons))
+	for i := 0; i < len(all) && len(all) > p.detail.reasoned; {
+		if slices.Contains(e.Important, all[i]) {
+			i++
+		} else {
+			all = slices.Delete(all, i, i+1)
+		}
+	}
+	return all
 }
 
 // howToRun writes one way to repeat a run: a check of its case, or else a shell command with the input.

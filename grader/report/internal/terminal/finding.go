@@ -22,21 +22,23 @@ func (p *printer) body() {
 	}
 	further := p.report.Findings[len(full):]
 	listed := further[:min(len(further), p.detail.further)]
-	citesNumbers := func(f findings.Finding) bool { return f.Example != nil && strings.ContainsAny(f.Title, "0123456789") }
-	if slices.ContainsFunc(listed, citesNumbers) { // they mean nothing without their trace
-		p.title("Also (--verbose shows the traces)")
-	} else if len(further) > 0 {
+	if len(further) > 0 {
 		p.title("Also")
 	}
 	for _, finding := range listed {
 		p.further(finding)
 	}
+	hasExample := func(f findings.Finding) bool { return f.Example != nil }
 	if left := len(further) - len(listed); left > 0 {
-		p.line("  %s; --verbose shows all", wording.Plural(left, "more finding", "more findings"))
+		p.line("  %s; to see all: %s", wording.Plural(left, "more finding", "more findings"), p.verboseCommand())
+	} else if slices.ContainsFunc(listed, hasExample) {
+		p.line("  To see the input: %s", p.verboseCommand())
 	}
 	p.failedCases(full)
 	p.paragraphs(p.report.Remarks)
 }
+
+func (p *printer) verboseCommand() string { return wording.Visible(wording.VerboseCommand(p.result)) }
 
 // failedCases writes the failed cases that the options ask for.
 func (p *printer) failedCases(written []findings.Finding) {
@@ -46,8 +48,9 @@ func (p *printer) failedCases(written []findings.Finding) {
 		wanted := c.Evidence != nil && c.Verdict != result.Accepted && !isLongTrace(p.result, c) && (p.options.Verbose || wantHidden && c.Hidden)
 		if wanted && !inFinding {
 			p.title("%s: %s", wording.CaseName(c), red.Sprint(outcomeOf(c)))
-			p.example(findings.ExampleOfCase(&c))
-			p.howToRun(findings.ExampleOfCase(&c))
+			e := findings.ExampleOfCase(&c)
+			p.example(e, e.Sentence())
+			p.howToRun(e)
 		}
 		if wanted || inFinding {
 			wantHidden = wantHidden && !c.Hidden
@@ -80,7 +83,7 @@ func (p *printer) finding(finding findings.Finding) {
 		if e.Case != nil {
 			p.indented(wording.CaseName(*e.Case) + ": " + outcomeOf(*e.Case))
 		}
-		p.example(e)
+		p.example(e, finding.Difference())
 	}
 	for _, text := range finding.Text {
 		p.indented(wording.Visible(text))
@@ -93,13 +96,17 @@ func (p *printer) finding(finding findings.Finding) {
 	}
 }
 
-// further writes the heading of a finding, in two lines at most, and its places. A fix that the user asked for is written in full.
+// further writes the heading of a finding, in two lines at most, what differs, and its places.
+// A fix that the user asked for is written in full.
 func (p *printer) further(finding findings.Finding) {
 	lines := wording.Lines(wording.WrapTo(p.width, "  - ", "    ", wording.Visible(finding.Heading())))
 	if len(lines) > 2 {
 		lines = []string{lines[0], p.clipped(lines[1])}
 	}
 	p.line("%s", strings.Join(lines, "\n"))
+	if sentence := finding.Difference(); sentence != "" {
+		fmt.Fprint(p, wording.WrapTo(p.width, "    ", "    ", wording.Visible(sentence)+"."))
+	}
 	if slices.ContainsFunc(p.result.Locations, func(l result.Location) bool { return l.Fix != "" }) {
 		p.locationNotes(finding.Lines)
 		return

@@ -1,0 +1,131 @@
+package trial
+
+import (
+	"slices"
+
+	"isrgrade/grader/result"
+	"isrgrade/reference"
+)
+
+// maxAligned limits the lines of each output that are aligned. One command prints fewer.
+const maxAligned = 120
+
+// An outputLine is a line of the right or of the printed output.
+type outputLine struct {
+	text    string // normalized
+	printed string
+	reply   *reference.Fitted // nil if the line is no reply
+	name    string            // of the kind of reply
+	id      string            // the request or broker that the reply is about, or ""
+}
+
+func (f replyFormat) outputLines(normalized, printed []string) []outputLine {
+	lines := make([]outputLine, min(len(normalized), maxAligned))
+	for i := range lines {
+		line := &lines[i]
+		line.text, line.printed = normalized[i], printed[i]
+		_, reply, isReply := f.parse(line.text)
+		if !isReply {
+			continue
+		}
+		line.reply, line.name = &reply, f.model.Grammar.Replies[reply.Shape].Name
+		if len(reply.Values) < 2 { // the first value is the time
+			continue
+		}
+		first := reply.Values[1]
+		if first.Name == line.name || first.Arg.Label == "" && first.Arg.Kind == reference.Broker {
+			line.id = first.Text
+		}
+	}
+	return lines
+}
+
+// wrongValues returns the positions of the values in which two replies of the same shape differ.
+func wrongValues(want, got outputLine) []int {
+	var positions []int
+	for i, value := range want.reply.Values {
+		if value.Text != got.reply.Values[i].Text {
+			positions = append(positions, i)
+		}
+	}
+	return positions
+}
+
+// The costs of an alignment. Pairing two unequal lines is cheaper than calling one missing and the other extra.
+const (
+	gapCost        = 100
+	pairCost       = 100
+	valueCost      = 10
+	looseCost      = 190
+	impossibleCost = 3 * gapCost
+)
+
+// costOfPair returns the cost of taking a printed line for the program's version of an expected one.
+func costOfPair(want, got outputLine) int {
+	switch {
+	case want.text == got.text:
+		return 0
+	case want.reply == nil || got.reply == nil:
+		return looseCost
+	case want.name != got.name:
+		return impossibleCost
+	case want.reply.Shape != got.reply.Shape && want.id == got.id:
+		return looseCost
+	case want.reply.Shape != got.reply.Shape:
+		return impossibleCost
+	}
+	wrong := len(wrongValues(want, got))
+	switch {
+	case want.id == got.id:
+		return pairCost + valueCost*wrong
+	case wrong == 1: // only the id
+		return looseCost
+	}
+	return impossibleCost
+}
+
+// firstKind returns the kind of the first difference in the cheapest alignment of two outputs, whose first lines differ.
+// It computes their edit distance.
+func firstKind(want, got []outputLine) string {
+	switch {
+	case len(got) == 0:
+		return result.DifferenceMissing
+	case len(want) == 0:
+		return result.DifferenceExtra
+	case reordered(want, got) > 0:
+		return result.DifferenceOrder
+	}
+	// cost[i][k] is the cost of aligning want[i:] with got[k:].
+	cost := make([][]int, len(want)+1)
+	for i := len(want); i >= 0; i-- {
+		cost[i] = make([]int, len(got)+1)
+		for k := len(got); k >= 0; k-- {
+			if i == len(want) || k == len(got) {
+				cost[i][k] = gapCost * (len(want) - i + len(got) - k)
+				continue
+			}
+			cost[i][k] = min(cost[i+1][k+1]+costOfPair(want[i], got[k]), cost[i+1][k]+gapCost, cost[i][k+1]+gapCost)
+		}
+	}
+	switch cost[0][0] {
+	case cost[1][1] + costOfPair(want[0], got[0]):
+		return result.DifferenceValue
+	case cost[1][0] + gapCost:
+		return result.DifferenceMissing
+	}
+	return result.DifferenceExtra
+}
+
+// reordered returns the least number of first lines that are the same in both outputs apart from their order, or 0.
+func reordered(want, got []outputLine) int {
+	var wanted, printed []string
+	for i := range min(len(want), len(got)) {
+		wanted, printed = append(wanted, want[i].text), append(printed, got[i].text)
+		slices.Sort(wanted)
+		slices.Sort(printed)
+		if slices.Equal(wanted, printed) {
+			return i + 1
+		}
+	}
+	return 0
+}

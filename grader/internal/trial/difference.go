@@ -1,0 +1,156 @@
+package trial
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"isrgrade/grader/result"
+	"isrgrade/reference"
+)
+
+// Difference describes the first difference of a wrong answer. It returns nil for any other verdict, because a program
+// that was stopped may have lost replies that were still in a buffer.
+func (r *Run) Difference() *result.Difference {
+	if r.Verdict != result.WrongAnswer || r.FirstDiff == nil {
+		return nil
+	}
+	return r.DifferenceAt(r.FirstDiff.Line, r.FirstDiff.Line)
+}
+
+// DifferenceAt aligns the outputs from the expected and the printed line with the given indices on. It returns nil if
+// those lines are the same once they are normalized.
+func (r *Run) DifferenceAt(expected, printed int) *result.Difference {
+	format := replyFormat{r.Trace.Model, r.Trace.Config.Brokers}
+	want := format.outputLines(r.Expected[expected:], r.Expected[expected:])
+	got := format.outputLines(r.NormalizedLines[printed:], r.Lines[printed:])
+	if len(want)+len(got) == 0 || len(want) > 0 && len(got) > 0 && want[0].text == got[0].text {
+		return nil
+	}
+	d := &result.Difference{Kind: firstKind(want, got)}
+	command := r.CommandOf(expected)
+	var what string
+	switch d.Kind {
+	case result.DifferenceMissing:
+		what = format.nameOf(want[0]) + " is missing"
+		want, got = want[:1], nil
+	case result.DifferenceExtra:
+		what, command = "there is an extra line", r.commandOfExtra(expected, got[0])
+		if got[0].reply != nil {
+			what = format.nameOf(got[0]) + " is extra"
+		}
+		want, got = nil, got[:1]
+	case result.DifferenceOrder:
+		what = "the lines are in the wrong order"
+		count := reordered(want, got)
+		want, got = want[:count], got[:count]
+	default:
+		what = format.describeValues(want[0], got[0])
+		want, got = want[:1], got[:1]
+	}
+	d.Step, d.Text = command+1, r.when(command, slices.Concat(want, got)[0])+what
+	d.Expected, d.Actual = printedLines(want), printedLines(got)
+	return d
+}
+
+func printedLines(lines []outputLine) []string {
+	texts := []string{}
+	for _, line := range lines {
+		texts = append(texts, Shortened(line.printed))
+	}
+	return texts
+}
+
+// time returns the time of a reply, or -1 for another line.
+func (l outputLine) time() int64 {
+	if l.reply == nil {
+		return -1
+	}
+	time, _ := strconv.ParseInt(l.reply.Values[0].Text, 10, 64) // it fits the grammar
+	return time
+}
+
+// commandOfExtra returns the command by the end of which a line was printed that comes before the given expected one.
+// That is the last command with the line's time, or else the first with a later time.
+func (r *Run) commandOfExtra(expected int, line outputLine) int {
+	first, last := 0, r.CommandOf(expected)
+	if expected > 0 {
+		first = r.CommandOf(expected - 1)
+	}
+	for line.reply != nil && last > first && r.Trace.Steps[last-1].Command.Time >= line.time() && r.Trace.Steps[last].Command.Time > line.time() {
+		last--
+	}
+	return last
+}
+
+// when returns the beginning of a sentence on a line of a command. It adds the time only to tell commands apart.
+func (r *Run) when(command int, line outputLine) string {
+	if command < 0 {
+		return ""
+	}
+	this := r.Trace.Steps[command].Command
+	name := r.Trace.Model.Word(r.Trace.Model.Grammar.Verbs[this.Verb].Name)
+	for i, step := range r.Trace.Steps {
+		if i != command && step.Command.Verb == this.Verb {
+			name += fmt.Sprintf(" at t=%d", this.Time)
+			break
+		}
+	}
+	if time := line.time(); time >= 0 && time < this.Time { // it is the time of a deadline
+		return "before " + name + ", "
+	}
+	return "after " + name + ", "
+}
+
+// nameOf names a reply, as in "the answer to CONSUME 1".
+func (f replyFormat) nameOf(line outputLine) string {
+	if line.reply == nil {
+		return "a line"
+	}
+	name := strings.TrimSpace(f.model.Word(line.name) + " " + shortValue(line.id))
+	if slices.ContainsFunc(f.model.Grammar.Verbs, func(verb reference.Verb) bool { return verb.Name == line.name }) {
+		return "the answer to " + name
+	}
+	return "the line " + strings.Replace(name, " ", "=", 1)
+}
+
+// describeValues says how a printed line differs from the expected one that it stands for.
+func (f replyFormat) describeValues(want, got outputLine) string {
+	if want.reply == nil || got.reply == nil {
+		return f.nameOf(want) + " has the wrong form"
+	}
+	if want.reply.Shape != got.reply.Shape || len(wrongValues(want, got)) == 0 {
+		return f.nameOf(want) + " is wrong"
+	}
+	wrong := wrongValues(want, got)
+	right, printed := want.reply.Values[wrong[0]], got.reply.Values[wrong[0]]
+	field := f.model.Word(right.Name)
+	switch {
+	case right.Arg == nil:
+		field = "the time"
+	case right.Arg.Label == "":
+		field = "a field"
+	}
+	if want.id != "" || right.Arg == nil || right.Arg.Label == "" {
+		field += " in " + f.nameOf(want)
+	}
+	return fmt.Sprintf("%s has the wrong value: %s, not %s", field, f.inDialect(printed.Text), f.inDialect(right.Text))
+}
+
+// inDialect returns a value as the program prints it.
+func (f replyFormat) inDialect(value string) string {
+	if value == "" {
+		return "nothing"
+	}
+	return shortValue(f.model.Word(value))
+}
+
+// shortValue keeps a sentence short. The value fits the grammar, so it is ASCII.
+func shortValue(value string) string {
+	const maxBytes = 40
+	if len(value) <= maxBytes {
+		return value
+	}
+	return value[:maxBytes] + "…"
+}

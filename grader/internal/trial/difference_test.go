@@ -1,0 +1,90 @@
+package trial
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"pgregory.net/rapid"
+
+	"isrgrade/cases"
+	"isrgrade/cases/tracks"
+	"isrgrade/cases/tracktest"
+	"isrgrade/grader/result"
+)
+
+func differenceOf(c Case, lines ...string) *result.Difference {
+	run := Run{Case: c}
+	var output strings.Builder
+	for _, line := range lines {
+		output.WriteString(line + "\n")
+	}
+	run.Judge([]byte(output.String()), false)
+	return run.Difference()
+}
+
+func TestDifferenceSaysWhatHappened(t *testing.T) {
+	track, _ := tracks.Find("produce")
+	trace, err := track.Parse("trace", []byte(`LAG_MAX 500
+MIN_ISR 1
+REPLICAS 5
+t=0 CONSUME 1 offset 0 min 1 wait 100
+t=0 CONSUME 2 offset 0 min 1 wait 100
+t=1 CONSUME 3 offset 0 min 9 wait 6
+t=5 APPEND 2
+t=9 STATUS
+`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	const (
+		first  = "t=5 CONSUME=1 ERROR=NONE OFFSET=0 RECORDS=2"
+		second = "t=5 CONSUME=2 ERROR=NONE OFFSET=0 RECORDS=2"
+		third  = "t=7 CONSUME=3 ERROR=NONE OFFSET=0 RECORDS=2"
+		status = "t=9 LEO=2 HW=2 ISR=5 WRITES=OK"
+	)
+	for want, lines := range map[string][]string{
+		"after APPEND, the answer to CONSUME 1 is missing":                                 {second, third, status},
+		"before STATUS, the answer to CONSUME 3 is missing":                                {first, second, status},
+		"after STATUS, the answer to STATUS is missing":                                    {first, second, third},
+		"after APPEND, the lines are in the wrong order":                                   {second, first, third, status},
+		"after APPEND, the answer to CONSUME 2 is extra":                                   {first, second, second, third, status},
+		"after CONSUME at t=1, the line CLOSED=3 is extra":                                 {"t=1 CLOSED=3", first, second, third, status},
+		"after APPEND, there is an extra line":                                             {"debug", first, second, third, status},
+		"after STATUS, HW has the wrong value: 0, not 2":                                   {first, second, third, "t=9 LEO=2 HW=0 ISR=5 WRITES=OK"},
+		"after STATUS, the answer to STATUS has the wrong form":                            {first, second, third, "t=9 leo=2"},
+		"before STATUS, the time in the answer to CONSUME 3 has the wrong value: 9, not 7": {first, second, "t=9" + third[3:], status},
+	} {
+		if got := differenceOf(NewCase(cases.Case{Trace: trace}), lines...); got == nil || got.Text != want {
+			t.Errorf("got %+v, want %q", got, want)
+		}
+	}
+}
+
+// One change of a right output is always reported as that change, so that no right line is blamed.
+func TestDifferenceRecognizesAnySingleChange(t *testing.T) {
+	for _, track := range tracks.All() {
+		all := tracktest.BuiltIn(t, &track)
+		rapid.Check(t, func(t *rapid.T) {
+			c := NewCase(all[rapid.IntRange(0, len(all)-1).Draw(t, "case")])
+			i := rapid.IntRange(0, len(c.Expected)-1).Draw(t, "line")
+			line, lines := c.Expected[i], slices.Clone(c.Expected)
+			want := result.Difference{Kind: rapid.SampledFrom([]string{"missing", "extra", "order"}).Draw(t, "kind")}
+			switch {
+			case want.Kind == "missing":
+				lines, want.Expected = slices.Delete(lines, i, i+1), []string{line}
+			case want.Kind == "extra":
+				lines, want.Actual = slices.Insert(lines, i, line), []string{line}
+			case i+1 < len(lines) && lines[i+1] != line:
+				lines[i], lines[i+1] = lines[i+1], line
+				want.Expected, want.Actual = c.Expected[i:i+2], lines[i:i+2]
+			default:
+				t.Skip("there is no other line to swap with")
+			}
+			got := differenceOf(c, lines...)
+			if got == nil || got.Kind != want.Kind || !slices.Equal(got.Expected, want.Expected) || !slices.Equal(got.Actual, want.Actual) {
+				t.Fatalf("%s: got %+v, want %+v", c.Name, got, want)
+			}
+		})
+	}
+}

@@ -1,0 +1,21 @@
+package result
+
+// Difference is the first place at which a program's output differs from the right one, after the two were aligned.
+// One missing line shifts all later ones, so a comparison by position would blame a right line.
+type Difference struct {
+	Kind string `json:"kind"` // one of the Difference constants
+	// Text says what happened, as in "after APPEND, the answer to CONSUME 1 is missing".
+	Text string `json:"text"`
+	Step int    `json:"step"` // the position of the command in the trace, from 1
+	// Expected and Actual hold the lines that Text is about. Either may be empty.
+	Expected []string `json:"expected"`
+	Actual   []string `json:"actual"`
+}
+
+// The kinds of difference.
+const (
+	DifferenceMissing = "missing"
+	DifferenceExtra   = "extra"
+	DifferenceOrder   = "order"
+	DifferenceValue   = "value" // a field has the wrong value, or the line has the wrong form
+)
