@@ -148,7 +148,7 @@ func TestTheEarliestBrokenRuleIsTaughtAndTheOthersAreListed(t *testing.T) {
 	result.Locations = []grader.Location{{File: "main.py", Line: 9, Evidence: grader.EvidenceWarning, Source: "x", Message: "odd", Fault: "rule-hw-waits"}}
 	text := textOf(t, result, report.TextOptions{})
 	wantParts(t, sectionOf(text, "It raised the HW to 7 (hw-waits)"), "Rule: the HW waits.", "HW=7", "9 | x")
-	wantParts(t, sectionOf(text, "Also (--verbose shows the traces)"), "It removed 6 (stays-at-limit)")
+	wantParts(t, sectionOf(text, "Also"), "It removed 6 (stays-at-limit)", "To see the input: isrgrade check --verbose")
 	wantParts(t, sectionOf(text, "Summary"), "Fix first: It raised the HW to 7 (hw-waits)", "Where to look: main.py:9")
 	if strings.Count(text, "REPLICAS") != 1 || strings.Contains(text, "unexplained") || strings.Contains(text, "held") || strings.Contains(text, "shrink-at-limit") {
 		t.Errorf("want one rule taught, and nothing on the method:\n%s", text)

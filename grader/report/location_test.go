@@ -77,7 +77,7 @@ func TestAnEditThatLeavesFaultsClaimsNoCase(t *testing.T) {
 	result.Rules, result.Locations[0].Fault = nil, "shrink-at-limit"
 	wantParts(t, render(t, write), "Changing line 2 fixes this example; other mistakes remain:")
 	result.Locations[0].Evidence, result.Locations[0].Fixed, result.Locations[0].Failed = grader.EvidencePartial, 21, 25
-	wantParts(t, render(t, write), "Changing line 2 fixes many of the failures, so the fault may be there:")
+	wantParts(t, render(t, write), "Changing line 2 fixes 21 of the 25 failing cases, so the fault may be there:")
 }
 
 func TestTheLineThatSetsAVariableIsOnlyInJSON(t *testing.T) {

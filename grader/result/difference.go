@@ -4,7 +4,7 @@ package result
 // One missing line shifts all later ones, so a comparison by position would blame a right line.
 type Difference struct {
 	Kind string `json:"kind"` // one of the Difference constants
-	// Text says what happened, as in "after APPEND, the answer to CONSUME 1 is missing".
+	// Text says what happened and at which command. It begins in lower case, and has no period.
 	Text string `json:"text"`
 	Step int    `json:"step"` // the position of the command in the trace, from 1
 	// Expected and Actual hold the lines that Text is about. Either may be empty.

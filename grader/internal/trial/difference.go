@@ -103,7 +103,7 @@ func (r *Run) when(command int, line outputLine) string {
 	return "after " + name + ", "
 }
 
-// nameOf names a reply, as in "the answer to CONSUME 1".
+// nameOf names a reply by its command, if it has one, and by the request or broker that it is about.
 func (f replyFormat) nameOf(line outputLine) string {
 	if line.reply == nil {
 		return "a line"

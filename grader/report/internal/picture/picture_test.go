@@ -92,7 +92,7 @@ func TestPictureMarksTheFirstDivergence(t *testing.T) {
 	if p.Divergence == nil || p.Divergence.X != p.Columns[5].X {
 		t.Fatalf("the divergence is %+v", p.Divergence)
 	}
-	if expected, actual := p.Divergence.Expected.Parts, p.Divergence.Actual.Parts; expected[1].Text != "HW=4" || actual[1].Text != "HW=2" || len(actual) != 6 {
+	if expected, actual := p.Divergence.Expected[0].Parts, p.Divergence.Actual[0].Parts; expected[1].Text != "HW=4" || actual[1].Text != "HW=2" || len(actual) != 6 {
 		t.Errorf("the marked parts are %+v and %+v", expected, actual)
 	}
 	if len(p.Divergence.Offsets) != 1 || p.Divergence.Offsets[0].Text != "says: HW 2" {

@@ -15,7 +15,7 @@ import (
 func (p *printer) example(e *findings.Example, sentence string) {
 	p.input(e)
 	if sentence != "" {
-		p.indented(wording.Visible(sentence) + ":")
+		p.indented(wording.Visible(sentence) + ".")
 	} else if e.Text == "" && e.Line > 1 {
 		p.line("  output line %d", e.Line)
 	}
