@@ -74,6 +74,7 @@ var mayImport = map[string][]string{
 	"grader/internal/intake":                   {"grader/result", "grader/internal/intake/archive", "grader/internal/admin/lms", "grader/table", "internal/toolfolder", "runner/toolchain"},
 	"grader/internal/intake/archive":           {"internal/osfile"},
 	"grader/gradebook":                         {"grader/internal/admin/platform", "grader/internal/admin/students", "grader/report", "grader/result", "grader/internal/admin/classlist", "grader/table"},
+	"grader/internal/admin/sheets":             {"grader/gradebook", "grader/internal/admin/decision", "grader/internal/admin/platform", "grader/internal/admin/statefile", "grader/internal/admin/students", "grader/result"},
 	"grader/internal/admin/statefile":          {"internal/osfile"},
 	"grader/internal/admin/journal":            {"grader/result", "grader/internal/admin/statefile", "grader/report", "internal/osfile"},
 	"grader/internal/admin/sources":            {"grader/internal/intake", "grader/internal/admin/statefile", "grader/report", "internal/osfile", "runner/toolchain"},

@@ -4,6 +4,7 @@ import (
 	"isrgrade/grader"
 	"isrgrade/grader/internal/admin/decision"
 	"isrgrade/grader/internal/admin/platform"
+	"isrgrade/grader/internal/admin/students"
 	"isrgrade/grader/internal/admin/statefile"
 	"isrgrade/grader/report"
 )
@@ -49,7 +50,7 @@ func (b Gradebook) rowsWithScores(named []grader.Result) (rows platform.Rows) {
 		points[r.ID] = &r.Score
 	}
 	for _, student := range named {
-		rows = append(rows, platform.Row{Student: studentOf(student), Grade: &platform.Grade{Points: points[student.ID]}})
+		rows = append(rows, platform.Row{Student: students.Student{ID: student.ID, Name: student.Name, Email: student.Email, Keys: student.Keys}, Grade: &platform.Grade{Points: points[student.ID]}})
 	}
 	return rows
 }

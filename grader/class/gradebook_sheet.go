@@ -7,8 +7,8 @@ import (
 	"isrgrade/grader/gradebook"
 	"isrgrade/grader/internal/admin/decision"
 	"isrgrade/grader/internal/admin/manifest"
+	"isrgrade/grader/internal/admin/sheets"
 	"isrgrade/grader/internal/admin/statefile"
-	"isrgrade/grader/internal/admin/students"
 	"isrgrade/grader/report"
 )
 
@@ -17,36 +17,25 @@ import (
 // SheetOptions returns the options with what the class knows about the students of a sheet.
 func (b Gradebook) SheetOptions(options gradebook.Options) gradebook.Options {
 	options.Ungraded, options.NoProgram, options.Gone, options.AbsentID = b.Ungraded, b.HandedInNoProgram(), b.Gone, b.AbsentIDs()
-	update := b.facts.Rows.Updater()
-	options.Resubmission = func(row report.SheetRow) string {
-		row = update(row)
-		if !row.Submission.IsNewer || slices.Contains(b.Notices.Decisions[row.ID].Evaluate().Settled, decision.ResubmissionKey(row)) {
-			return ""
-		}
-		return row.Submission.Describe()
-	}
+	options.Resubmission = sheets.Resubmission(b.facts.Rows, b.Notices.Decisions)
 	return options
 }
 
 // RememberPreview stores in the output folder what a sheet says about the students, but not its grades, since nobody will
 // upload them. Like the two methods below, it brings the reports up to date, and b even if it fails.
 func (b *Gradebook) RememberPreview(filling gradebook.Filling, tracks report.Tracks) error {
-	sheet := sheetOf(filling)
-	sheet.IsPreview = true
-	return b.remember(sheet, tracks)
+	return b.remember(sheets.Previewed(filling), tracks)
 }
 
 // RememberFilled stores in the output folder that a download was filled and written to a file. From then on, the class lists
 // everyone whose final score is not the grade in that file.
 func (b *Gradebook) RememberFilled(download []byte, filling gradebook.Filling, tracks report.Tracks) error {
-	sheet := sheetOf(filling)
-	sheet.Download, sheet.Output = statefile.HexDigest(string(download)), statefile.HexDigest(string(filling.Text))
-	return b.remember(sheet, tracks)
+	return b.remember(sheets.Filled(download, filling), tracks)
 }
 
 // RememberVerified stores in the output folder the grades that a download from the platform has.
 func (b *Gradebook) RememberVerified(verified gradebook.Filling, tracks report.Tracks) error {
-	return b.remember(sheetOf(verified), tracks)
+	return b.remember(sheets.Verified(verified), tracks)
 }
 
 func (b *Gradebook) remember(sheet decision.Sheet, tracks report.Tracks) error {
@@ -63,43 +52,19 @@ func (b *Gradebook) remember(sheet decision.Sheet, tracks report.Tracks) error {
 	return err
 }
 
-// sheetOf returns the entries and rows of a sheet, and what it says about each submission. Only Moodle's says anything.
-func sheetOf(filling gradebook.Filling) decision.Sheet {
-	sheet := decision.Sheet{Entries: filling.Entries, Rows: filling.Rows, Statuses: map[string]report.Status{}}
-	if !filling.HasStatus && len(filling.Late) == 0 {
-		return sheet
-	}
-	for id := range filling.Names {
-		isDraft := slices.ContainsFunc(filling.Drafts, func(p grader.Person) bool { return p.ID == id })
-		sheet.Statuses[id] = report.Status{Late: filling.Late[id], Draft: isDraft}
-	}
-	return sheet
-}
-
 // HasFilled reports whether a download with this content was filled and written before.
 func (b Gradebook) HasFilled(download []byte) bool {
-	return slices.Contains(b.facts.Downloads, statefile.HexDigest(string(download)))
+	return slices.Contains(b.facts.Downloads, sheets.Digest(download))
 }
 
 // HasWritten reports whether a file has the content of a filled sheet that the output folder remembers.
 func (b Gradebook) HasWritten(file string) bool {
 	text, err := statefile.Read(file)
-	return err == nil && slices.Contains(b.facts.Outputs, statefile.HexDigest(string(text)))
+	return err == nil && slices.Contains(b.facts.Outputs, sheets.Digest(text))
 }
 
 // AbsentIDs returns a function that gives the id under which the output folder knows a student of a grade sheet who has
 // no submission.
 func (b Gradebook) AbsentIDs() func(grader.Result) string {
-	known := toStored(Recall(b.out).storedRoster().missingEntries(b.run.Roster))
-	submissions := slices.DeleteFunc(fromStored(b.run.Entries), Entry.isAbsent)
-	return func(student grader.Result) string {
-		if indexOfID(submissions, student.ID) >= 0 {
-			student.ID = students.OtherID(student.ID)
-		}
-		return students.CurrentID(studentOf(student), known)
-	}
-}
-
-func studentOf(r grader.Result) students.Student {
-	return students.Student{ID: r.ID, Name: r.Name, Email: r.Email, Keys: r.Keys}
+	return sheets.AbsentID(b.run.Entries, toStored(Recall(b.out).storedRoster().missingEntries(b.run.Roster)))
 }
