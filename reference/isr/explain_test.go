@@ -15,25 +15,25 @@ func TestExplainReasonsAsTheWorkedTraceDoes(t *testing.T) {
 	want := [][]string{
 		{"leader LEO = 4"},
 		{"broker 6: LEO 4 >= leader's 4, caught up at t=100"},
-		{"broker 7: LEO 2 < leader LEO 4, no previous fetch: lastCaughtUpTime = 0", "HW = min(4,4,2) = 2 (LEOs of 5,6,7), was 0"},
+		{"broker 7: LEO 2 < leader LEO 4, no previous fetch: lastCaughtUpTime = 0", "HW = min(4,4,2) = 2 (brokers 5,6,7), was 0"},
 		{
 			"broker 6: 130 - 100 = 30 <= 500, it stays",
 			"broker 7: 130 - 0 = 130 <= 500, it stays",
-			"HW = min(4,4,2) = 2 (LEOs of 5,6,7)",
+			"HW = min(4,4,2) = 2 (brokers 5,6,7)",
 			"3 in sync >= MIN_ISR 1: writes are accepted",
 		},
 		{"broker 6: LEO 4 >= leader's 4, caught up at t=400"},
 		{
 			"broker 6: 550 - 400 = 150 <= 500, it stays",
 			"550 - 0 = 550 > 500: broker 7 leaves the ISR",
-			"HW = min(4,4) = 4 (LEOs of 5,6), was 2",
+			"HW = min(4,4) = 4 (brokers 5,6), was 2",
 			"2 in sync >= MIN_ISR 1: writes are accepted",
 		},
 		{"broker 7: LEO 4 >= leader's 4, caught up at t=600", "broker 7: LEO 4 >= HW 4, it rejoins the ISR"},
 		{
 			"broker 6: 601 - 400 = 201 <= 500, it stays",
 			"broker 7: 601 - 600 = 1 <= 500, it stays",
-			"HW = min(4,4,4) = 4 (LEOs of 5,6,7)",
+			"HW = min(4,4,4) = 4 (brokers 5,6,7)",
 			"3 in sync >= MIN_ISR 1: writes are accepted",
 		},
 	}
@@ -95,7 +95,7 @@ func reasonsForFetches() []explainTest {
 			[]string{
 				"broker 6: LEO 2 < leader LEO 6, and its previous fetch saw leader LEO 5:",
 				"    2 < 5, not caught up, so lastCaughtUpTime stays 120",
-				"min(6,2) = 2 (LEOs of 5,6), but the HW never decreases: it stays 3",
+				"min(6,2) = 2 (brokers 5,6), but the HW never decreases: it stays 3",
 			},
 		},
 		{
@@ -111,7 +111,7 @@ func reasonsForFetches() []explainTest {
 			[]string{
 				"broker 6: LEO 4000000000 < leader LEO 5000000000, but its previous fetch saw leader LEO 4000000000:",
 				"    4000000000 >= 4000000000, caught up at t=1000000000, so lastCaughtUpTime = 1000000000",
-				"HW = min(5000000000,4000000000) = 4000000000 (LEOs of 5,6), was 0",
+				"HW = min(5000000000,4000000000) = 4000000000 (brokers 5,6), was 0",
 			},
 		},
 	}
@@ -121,21 +121,21 @@ func reasonsForOtherCommands() []explainTest {
 	return []explainTest{
 		{
 			"APPEND moves the LEO and nothing else while a follower holds the HW", inSync(), appendRecords(700, 2),
-			[]string{"leader LEO = 8", "HW = min(8,4) = 4 (LEOs of 5,6), was 3"},
+			[]string{"leader LEO = 8", "HW = min(8,4) = 4 (brokers 5,6), was 3"},
 		},
 		{
 			"the leader alone raises the HW", leaderAlone(), appendRecords(700, 3),
-			[]string{"leader LEO = 7", "HW = min(7) = 7 (LEOs of 5), was 4"},
+			[]string{"leader LEO = 7", "HW = min(7) = 7 (brokers 5), was 4"},
 		},
 		{
 			"one in sync of two: a follower outside the ISR is not checked again", leaderAlone(), status(700),
-			[]string{"HW = min(4) = 4 (LEOs of 5)", "1 in sync < MIN_ISR 2: writes are refused"},
+			[]string{"HW = min(4) = 4 (brokers 5)", "1 in sync < MIN_ISR 2: writes are refused"},
 		},
 		{
 			"exactly at the limit is still in sync", inSync(), status(620),
 			[]string{
 				"broker 6: 620 - 120 = 500 <= 500, it stays",
-				"HW = min(6,4) = 4 (LEOs of 5,6), was 3",
+				"HW = min(6,4) = 4 (brokers 5,6), was 3",
 				"2 in sync >= MIN_ISR 2: writes are accepted",
 			},
 		},

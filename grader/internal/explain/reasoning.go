@@ -2,7 +2,6 @@ package explain
 
 import (
 	"slices"
-	"strings"
 
 	"isrgrade/cases"
 	"isrgrade/reference"
@@ -33,15 +32,13 @@ func reasoningBetween(trace *cases.Trace, first, last int) (lines []string, chan
 	return lines, changes
 }
 
-// isImportant reports whether a step changes the ISR, the leader, the epoch or the leader's HW, or leaves a request waiting.
+// isImportant reports whether a step changes a fact of the partition such as the epoch, a broker's role or the leader's HW,
+// cuts a log, or leaves a request waiting.
 func isImportant(before, after reference.View) bool {
 	isSameBroker := func(a, b reference.BrokerView) bool {
-		return a.InISR == b.InISR && a.Also == b.Also && a.Leads == b.Leads && (!a.Leads || a.HW == b.HW)
-	}
-	isSameEpoch := func(a, b reference.Fact) bool {
-		return a == b || !strings.HasSuffix(strings.ToLower(a.Name), "epoch")
+		return a.InISR == b.InISR && a.Also == b.Also && a.Leads == b.Leads && (!a.Leads || a.HW == b.HW) && len(a.Log) <= len(b.Log)
 	}
 	isNew := func(request string) bool { return !slices.Contains(before.Waiting, request) }
-	return !slices.EqualFunc(before.Brokers, after.Brokers, isSameBroker) ||
-		!slices.EqualFunc(before.Facts, after.Facts, isSameEpoch) || slices.ContainsFunc(after.Waiting, isNew)
+	return !slices.Equal(before.Facts, after.Facts) || !slices.EqualFunc(before.Brokers, after.Brokers, isSameBroker) ||
+		slices.ContainsFunc(after.Waiting, isNew)
 }

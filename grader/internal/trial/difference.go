@@ -135,7 +135,7 @@ func (f replyFormat) describeValues(want, got outputLine) string {
 	if want.id != "" || right.Arg == nil || right.Arg.Label == "" {
 		field += " in " + f.nameOf(want)
 	}
-	return fmt.Sprintf("%s has the wrong value: %s, not %s", field, f.inDialect(printed.Text), f.inDialect(right.Text))
+	return fmt.Sprintf("%s has the wrong value %s; it should be %s", field, f.inDialect(printed.Text), f.inDialect(right.Text))
 }
 
 // inDialect returns a value as the program prints it.

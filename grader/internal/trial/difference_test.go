@@ -44,16 +44,16 @@ t=9 STATUS
 		status = "t=9 LEO=2 HW=2 ISR=5 WRITES=OK"
 	)
 	for want, lines := range map[string][]string{
-		"after APPEND, the answer to CONSUME 1 is missing":                                 {second, third, status},
-		"before STATUS, the answer to CONSUME 3 is missing":                                {first, second, status},
-		"after STATUS, the answer to STATUS is missing":                                    {first, second, third},
-		"after APPEND, the lines are in the wrong order":                                   {second, first, third, status},
-		"after APPEND, the answer to CONSUME 2 is extra":                                   {first, second, second, third, status},
-		"after CONSUME at t=1, the line CLOSED=3 is extra":                                 {"t=1 CLOSED=3", first, second, third, status},
-		"after APPEND, there is an extra line":                                             {"debug", first, second, third, status},
-		"after STATUS, HW has the wrong value: 0, not 2":                                   {first, second, third, "t=9 LEO=2 HW=0 ISR=5 WRITES=OK"},
-		"after STATUS, the answer to STATUS has the wrong form":                            {first, second, third, "t=9 leo=2"},
-		"before STATUS, the time in the answer to CONSUME 3 has the wrong value: 9, not 7": {first, second, "t=9" + third[3:], status},
+		"after APPEND, the answer to CONSUME 1 is missing":                                         {second, third, status},
+		"before STATUS, the answer to CONSUME 3 is missing":                                        {first, second, status},
+		"after STATUS, the answer to STATUS is missing":                                            {first, second, third},
+		"after APPEND, the lines are in the wrong order":                                           {second, first, third, status},
+		"after APPEND, the answer to CONSUME 2 is extra":                                           {first, second, second, third, status},
+		"after CONSUME at t=1, the line CLOSED=3 is extra":                                         {"t=1 CLOSED=3", first, second, third, status},
+		"after APPEND, there is an extra line":                                                     {"debug", first, second, third, status},
+		"after STATUS, HW has the wrong value 0; it should be 2":                                   {first, second, third, "t=9 LEO=2 HW=0 ISR=5 WRITES=OK"},
+		"after STATUS, the answer to STATUS has the wrong form":                                    {first, second, third, "t=9 leo=2"},
+		"before STATUS, the time in the answer to CONSUME 3 has the wrong value 9; it should be 7": {first, second, "t=9" + third[3:], status},
 	} {
 		if got := differenceOf(NewCase(cases.Case{Trace: trace}), lines...); got == nil || got.Text != want {
 			t.Errorf("got %+v, want %q", got, want)

@@ -5,6 +5,7 @@ package reduce
 
 import (
 	"context"
+	"slices"
 
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
@@ -76,14 +77,20 @@ func (r *Reducer) isMinimal(ctx context.Context) (bool, error) {
 	return true, nil
 }
 
-// sameFailure reports whether two runs fail in the same way. A line is missing, extra or out of order whatever
-// stands at its position instead, so the command that prints that other line can be dropped.
-func sameFailure(a, b *trial.Run) bool {
-	x, y := a.Difference(), b.Difference()
-	if x == nil || y == nil || x.Kind == result.DifferenceValue && y.Kind == result.DifferenceValue {
-		return a.FailureKind() == b.FailureKind()
+// sameFailure reports whether a run fails as the best one does. A line is missing, extra or out of order whatever stands
+// at its position instead, and one of several wrong fields is enough. Otherwise commands would stay that the fault does not need.
+func sameFailure(run, best *trial.Run) bool {
+	x, y := run.Difference(), best.Difference()
+	switch {
+	case x == nil || y == nil:
+		return run.FailureKind() == best.FailureKind()
+	case x.Kind != y.Kind:
+		return false
+	case x.Kind != result.DifferenceValue:
+		return run.HasNonRuleFault() == best.HasNonRuleFault()
 	}
-	return x.Kind == y.Kind && a.HasNonRuleFault() == b.HasNonRuleFault()
+	wrongFields := trial.DifferingFields(y.Expected[0], y.Actual[0])
+	return run.FailureKind() == best.FailureKind() || slices.Contains(wrongFields, run.Trace.Model.Word(run.FirstDiff.Field))
 }
 
 // try runs a smaller trace, and keeps it if the program fails in the wanted way. It does not run the
