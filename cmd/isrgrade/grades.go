@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/urfave/cli/v2"
@@ -42,11 +43,13 @@ func (c *console) gradesFillCommand() *cli.Command {
 			"By default the command only shows what would change. With --write it saves the filled " +
 			"sheet as NEWFILE, whose default is the sheet's name with -filled added. It replaces only " +
 			"a file that it wrote itself, and that nobody has edited.\n\n" +
+			"A grade that was changed on the platform since the last fill or verify is left alone, and listed.\n\n" +
 			"Example: isrgrade grades fill --results graded --sheet grades.csv \\\n" +
 			"             --column Replication\n" +
 			"         isrgrade grades fill --results graded --sheet grades.csv --write",
 		Flags: append(sheetFlags(),
 			toggle("keep", "leave the cells that already have a grade"),
+			&cli.StringSliceFlag{Name: "replace", Usage: "write the final score of the students `ID,...`, although their grade was changed on the platform"},
 			toggle("zero-missing", "give 0 to the students who handed in nothing"),
 			toggle("write", "write the filled sheet to a new file"),
 		),
@@ -59,10 +62,13 @@ func (c *console) gradesVerifyCommand() *cli.Command {
 		Name:  "verify",
 		Usage: "compare a fresh download with the final scores",
 		Description: "After you have uploaded a filled sheet, download the sheet again and give it to this command. It names " +
-			"each student whose grade on the platform is not the final score, or who has handed in again. It writes no sheet.\n\n" +
+			"each student whose cell is not the final score and, with Moodle, who has handed in again. It writes no sheet.\n\n" +
+			"No sheet shows work that was handed in to Canvas after you downloaded the submissions, or whether students can see their grades.\n\n" +
 			"Example: isrgrade grades verify --results graded --sheet grades.csv\n\n" +
-			"Exit status: 0 if every row agrees, 1 if some differ, 2 for wrong usage.",
-		Flags:  sheetFlags(),
+			"Exit status: 0 if every cell is the final score or was accepted, 1 if some differ, 2 for wrong usage.",
+		Flags: append(sheetFlags(),
+			&cli.StringSliceFlag{Name: "accept", Usage: "the platform is right about the students `ID,...`, until their score or cell changes"},
+		),
 		Action: c.gradesVerify,
 	}
 }
@@ -83,6 +89,7 @@ func (c *console) gradesFill(ctx *cli.Context) error {
 	}
 	defer c.cleanup.delayExit()() // Ctrl-C waits for this function to return
 	isOld, name := book.HasFilled(download), filledName(ctx)
+	filling.File = name
 	var writeErr error
 	if ctx.Bool("write") {
 		writeErr = writeFilled(name, book, filling.Text)
@@ -92,7 +99,7 @@ func (c *console) gradesFill(ctx *cli.Context) error {
 	} else {
 		c.noteIfForgotten(book.RememberPreview(filling, config.FindTrack))
 	}
-	if err := c.print(func(out io.Writer) { display.GradeChanges(out, filling, book) }); err != nil {
+	if err := c.print(func(out io.Writer) { display.GradeChanges(out, filling, book, sameSheet(ctx)) }); err != nil {
 		return err
 	}
 	if isOld {
@@ -117,14 +124,18 @@ func (c *console) gradesVerify(ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
+	file, agrees := ctx.String("sheet"), false
+	if book.IsFilledFile(file, verified) {
+		return usage.Errorf("%s is a file that grades fill wrote; upload it, download the sheet again, and verify that download", file)
+	}
+	if ctx.IsSet("accept") && book.Folder() == "" {
+		return usage.Errorf("--accept is stored in the output folder, and %s is not in one; give that folder as --results", ctx.String("results"))
+	}
 	defer c.cleanup.delayExit()() // Ctrl-C waits for this function to return
 	c.noteIfForgotten(book.RememberVerified(verified, config.FindTrack))
-	file, agrees := ctx.String("sheet"), false
-	err = c.print(func(out io.Writer) {
-		agrees = display.Verification(out, verified, book, sheetCommand(ctx, "fill", file, "--write"))
-	})
+	err = c.print(func(out io.Writer) { agrees = display.Verification(out, verified, book, sameSheet(ctx)) })
 	switch {
-	case book.HasFilled(download) && !agrees:
+	case book.HasFilled(download) && slices.ContainsFunc(verified.Differences, func(d gradebook.Difference) bool { return d.CanFill }):
 		fmt.Fprintf(c.stderr, "note: %s is the same as a download that was filled before, so either it is old or the upload changed nothing\n", report.Visible(file))
 	case book.HasWritten(file) && !book.HasFilled(download):
 		fmt.Fprintf(c.stderr, "note: %s is the same as a file that grades fill wrote; only a fresh download shows what the platform has\n", report.Visible(file))
@@ -163,6 +174,7 @@ func processSheet(ctx *cli.Context, maxArgs int, process sheetProcess) (book cla
 	}
 	filling, err = process(sheet, book.Results, book.SheetOptions(gradebook.Options{
 		Column: ctx.String("column"), Scale: ctx.Bool("scale"), Keep: ctx.Bool("keep"), ZeroMissing: ctx.Bool("zero-missing"),
+		Accept: ctx.StringSlice("accept"), Replace: ctx.StringSlice("replace"),
 	}))
 	if err == nil && len(filling.Unknown) > 0 && len(filling.Names) == 0 { // some submissions have no row, and none has one
 		err = fmt.Errorf("%s: no row matches any submission, such as %s; give the sheet of this assignment", file, report.Visible(filling.Unknown[0]))
@@ -199,6 +211,12 @@ func writeFilled(name string, book class.Gradebook, text []byte) error {
 		return usage.CannotWrite(name, err)
 	}
 	return nil
+}
+
+func sameSheet(ctx *cli.Context) display.SheetCommand {
+	return func(name string, flags ...string) string {
+		return sheetCommand(ctx, name, ctx.String("sheet"), flags...)
+	}
 }
 
 // sheetCommand returns a subcommand of "grades" for a sheet, with the results, the column and the scale of this command.

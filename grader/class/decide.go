@@ -38,6 +38,7 @@ type Decided struct {
 	Replaced      string         // "points" or "deduction", if the request has replaced one by the other
 	IsGroup       bool
 	Pending       bool   // the next run grades another program
+	KeepsOldFiles bool   // the student has handed in again, and the request has accepted the score of the old files
 	KeptNote      string // the earlier note that the student still sees, if the score has changed
 	// StaleSheets is as in [Summary]. It is set for the last student of a request only.
 	StaleSheets string
@@ -185,6 +186,7 @@ func (s *session) addCommands(request Request, found []students.Student, m manif
 			shown = report.Facts{}
 		}
 		decided = append(decided, describeChange(student, before.Commands[student.ID], s.facts.Commands[student.ID], m, shown))
+		decided[len(decided)-1].KeepsOldFiles = request.Override.Reviewed && s.facts.Rows.HasNewer(student.ID)
 	}
 	return decided, m, nil
 }

@@ -4,8 +4,8 @@ import (
 	"isrgrade/grader"
 	"isrgrade/grader/internal/admin/decision"
 	"isrgrade/grader/internal/admin/platform"
-	"isrgrade/grader/internal/admin/students"
 	"isrgrade/grader/internal/admin/statefile"
+	"isrgrade/grader/internal/admin/students"
 	"isrgrade/grader/report"
 )
 

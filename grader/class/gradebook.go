@@ -16,6 +16,7 @@ import (
 	"isrgrade/grader/internal/admin/decision"
 	"isrgrade/grader/internal/admin/folder"
 	"isrgrade/grader/internal/admin/manifest"
+	"isrgrade/grader/internal/admin/students"
 	"isrgrade/grader/report"
 )
 
@@ -66,14 +67,23 @@ func (b Gradebook) Decisions() []grader.Person {
 // History returns the student whom a name means, and a line for each decision about that student, the earliest first. The
 // error is an *UnknownIDError.
 func (b Gradebook) History(name string) (grader.Person, []string, error) {
-	plan := Plan{Entries: fromStored(b.run.Entries), Roster: b.run.Roster, Students: Recall(b.out).storedRoster()}
-	found, err := findStudents([]string{name}, b.run, b.facts, plan)
+	found, err := b.find(name)
 	if err != nil {
 		return grader.Person{}, nil, err
 	}
-	student := found[0].Person()
+	student := found.Person()
 	student.Note = b.facts.Describe(student.ID, b.run.Overrides, b.Notices.ConfigFile)
 	return student, b.facts.DescribeHistory(student.ID), nil
+}
+
+// find returns the student whom a name means, as [Decide] does.
+func (b Gradebook) find(name string) (students.Student, error) {
+	plan := Plan{Entries: fromStored(b.run.Entries), Roster: b.run.Roster, Students: Recall(b.out).storedRoster()}
+	found, err := findStudents([]string{name}, b.run, b.facts, plan)
+	if err != nil {
+		return students.Student{}, err
+	}
+	return found[0], nil
 }
 
 // HandedInNoProgram returns the students who handed in no program, such as those who only typed

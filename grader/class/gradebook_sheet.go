@@ -18,6 +18,11 @@ import (
 func (b Gradebook) SheetOptions(options gradebook.Options) gradebook.Options {
 	options.Ungraded, options.NoProgram, options.Gone, options.AbsentID = b.Ungraded, b.HandedInNoProgram(), b.Gone, b.AbsentIDs()
 	options.Resubmission = sheets.Resubmission(b.facts.Rows, b.Notices.Decisions)
+	options.Known = b.facts.Rows
+	options.FindID = func(name string) (string, error) {
+		student, err := b.find(name)
+		return student.ID, err
+	}
 	return options
 }
 
@@ -61,6 +66,11 @@ func (b Gradebook) HasFilled(download []byte) bool {
 func (b Gradebook) HasWritten(file string) bool {
 	text, err := statefile.Read(file)
 	return err == nil && slices.Contains(b.facts.Outputs, sheets.Digest(text))
+}
+
+// IsFilledFile reports whether a verified sheet is a file that was filled from this output folder, and no download.
+func (b Gradebook) IsFilledFile(file string, verified gradebook.Filling) bool {
+	return sheets.IsOutput(b.facts.Sheets, file, verified.Text, verified.HasExportedNumbers)
 }
 
 // AbsentIDs returns a function that gives the id under which the output folder knows a student of a grade sheet who has

@@ -23,8 +23,11 @@ import (
 // skips a row whose grade has changed since the download, and Canvas takes an empty cell as a change. It checks that:
 //   - after "grades fill", each cell equals the final score, or the output names the student with both values and the reason;
 //   - the list names exactly the people whose final score is not the value that was last written or seen;
-//   - "grades verify" on a fresh download agrees exactly when the platform has every final score;
-//   - following the advice of "grades verify" reaches that state.
+//   - "grades verify" on a fresh download agrees exactly when every cell is the final score or was accepted;
+//   - following the advice of "grades verify" reaches that state;
+//   - no grade that someone else set is replaced without --replace, except by the first fill.
+//
+// Grades change on the platform too: an assistant types one, and Canvas deducts for lateness and copies a group's grade.
 type platformModel struct {
 	t        *testing.T
 	class    *classroom
@@ -40,6 +43,10 @@ type platformModel struct {
 	downloads  []download        // an instructor may fill an old one
 	filled     []download        // and may upload an old one, or none
 	remembered map[string]string // the cells that were last written or verified
+
+	isLate, inGroup bool                 // Canvas deducts 10 points from Ben's grade, and copies Ada's to Cy
+	ours            map[string][]string  // every cell that a fill has written, or that a sheet showed with the final score
+	accepted        map[string][2]string // the cell and the score that were accepted
 }
 
 // A download is the sheet of a section at one time.
@@ -105,9 +112,19 @@ func (m *platformModel) upload(file download) {
 	for id, cell := range file.cells() {
 		_, err := strconv.ParseFloat(cell, 64)
 		if !m.isMoodle || err == nil && !m.locked[id] && m.gradedAt[id] < file.time {
-			m.setGrade(id, cell)
+			m.importGrade(id, cell)
 		}
 	}
+	if cell, found := file.cells()["101"]; found && m.inGroup && !m.isMoodle && cell != "" {
+		m.setGrade("103", cell)
+	}
+}
+
+func (m *platformModel) importGrade(id, cell string) {
+	if points, err := strconv.ParseFloat(cell, 64); err == nil && m.isLate && !m.isMoodle && id == "102" && cell != m.cells[id] {
+		cell = grader.Points(max(0, points*100-1000) + 0.5).String()
+	}
+	m.setGrade(id, cell)
 }
 
 // handIn gives each submission other bytes, as a student's would have.
@@ -216,6 +233,21 @@ func hasScore(cell, score string) bool {
 	return cell == score || cell == "EX" || cell == "0" && score == ""
 }
 
+func (m *platformModel) isAccepted(id, cell, score string) bool {
+	accepted, found := m.accepted[id]
+	return found && accepted == [2]string{cell, strings.Trim(score, "?")}
+}
+
+// see notes a cell that isrgrade has read or written.
+func (m *platformModel) see(id, cell, score string) {
+	if hasScore(cell, strings.Trim(score, "?")) {
+		m.ours[id] = append(m.ours[id], cell)
+	}
+	if !m.isAccepted(id, cell, score) {
+		delete(m.accepted, id)
+	}
+}
+
 // fill does what "grades fill --write" does.
 func (m *platformModel) fill(r *rapid.T, file download, options gradebook.Options) download {
 	book, sheet := m.read(r, file)
@@ -227,14 +259,23 @@ func (m *platformModel) fill(r *rapid.T, file download, options gradebook.Option
 	if !book.HasWritten(name) || !book.HasFilled(file.text) {
 		r.Fatal("the files are not recognized")
 	}
+	before, scores := file.cells(), m.scores(r)
 	file.text = filling.Text
-	scores := m.scores(r)
 	for id, cell := range file.cells() {
+		_, isKnown := m.remembered[id]
+		isOthers := isKnown && before[id] != "" && !slices.Contains(m.ours[id], before[id])
+		if isOthers && cell != before[id] && !slices.Contains(options.Replace, id) {
+			r.Fatalf("the grade %s of %s was set on the platform, and is replaced by %s", before[id], id, cell)
+		}
+		if cell != before[id] {
+			m.ours[id] = append(m.ours[id], cell, before[id]) // the upload may be skipped
+		}
+		m.see(id, cell, scores[id])
 		score := strings.Trim(scores[id], "?")
-		isNamed := slices.ContainsFunc(filling.Differences, func(d gradebook.Difference) bool {
-			return strings.Contains(d.Student, platformStudents[id]) && d.Cell == cell && d.Score == score && d.Why != ""
+		isNamed := slices.ContainsFunc(slices.Concat(filling.Differences, filling.Accepted), func(d gradebook.Difference) bool {
+			return strings.Contains(d.Student, platformStudents[id]) && d.Cell == cell && d.Score == score && (d.Why != "" || m.isAccepted(id, cell, scores[id]))
 		})
-		if isRight := cell == score || cell == "0" && scores[id] == ""; isRight == isNamed {
+		if isRight := cell == score || cell == "0" && scores[id] == ""; isRight == isNamed && !(isRight && m.isAccepted(id, cell, scores[id])) {
 			r.Fatalf("%s has %q in the file and %q in the results; the differences are %v", id, cell, score, filling.Differences)
 		}
 	}
@@ -245,10 +286,10 @@ func (m *platformModel) fill(r *rapid.T, file download, options gradebook.Option
 }
 
 // verify does what "grades verify" does with a fresh download, and returns the differences.
-func (m *platformModel) verify(r *rapid.T, section int) []gradebook.Difference {
+func (m *platformModel) verify(r *rapid.T, section int, accept ...string) []gradebook.Difference {
 	file := m.download(section)
 	book, sheet := m.read(r, file)
-	verified, err := sheet.Verify(book.Results, book.SheetOptions(gradebook.Options{}))
+	verified, err := sheet.Verify(book.Results, book.SheetOptions(gradebook.Options{Accept: accept}))
 	if err := errors.Join(err, book.RememberVerified(verified, findTrack)); err != nil {
 		r.Fatal(err)
 	}
@@ -256,7 +297,22 @@ func (m *platformModel) verify(r *rapid.T, section int) []gradebook.Difference {
 	for id, cell := range file.cells() {
 		at := slices.IndexFunc(differences, func(d gradebook.Difference) bool { return d.ID == id })
 		_, isWaiting := m.waiting[id]
+		if slices.Contains(accept, id) {
+			m.accepted[id] = [2]string{cell, strings.Trim(scores[id], "?")}
+		}
+		if _, isKnown := m.remembered[id]; !isKnown { // the first fill may replace it
+			m.ours[id] = append(m.ours[id], cell)
+		}
+		m.see(id, cell, scores[id])
 		switch {
+		case slices.Contains(accept, id) && at >= 0:
+			r.Fatalf("%s was accepted, but is named: %+v", id, differences[at])
+		case m.isAccepted(id, cell, scores[id]) && at < 0:
+		case m.isAccepted(id, cell, scores[id]) && m.isMoodle: // the student has handed in, or the row was locked
+			delete(m.accepted, id)
+		case m.locked[id] && cell != "EX" && at < 0:
+			r.Fatalf("%s is locked, and is not named", id)
+		case m.locked[id]:
 		case at < 0 && !hasScore(cell, scores[id]):
 			r.Fatalf("%s has %q on the platform and %q in the results, and is not named", id, cell, scores[id])
 		case at >= 0 && hasScore(cell, scores[id]) && !(m.isMoodle && strings.Contains(differences[at].Why, "download the submissions again")):
@@ -282,7 +338,7 @@ func (m *platformModel) followAdvice(r *rapid.T) {
 			if round == 5 {
 				r.Fatalf("the advice does not end: %+v", differences)
 			}
-			m.follow(r, section, differences)
+			m.follow(r, section, differences, round == 0 && rapid.Bool().Draw(r, "--replace"))
 		}
 	}
 	if reminder := reminderOf(m.list(r)); reminder != "" && len(m.waiting) == 0 && len(slices.Concat(m.verify(r, 0), m.verify(r, 1))) == 0 {
@@ -290,7 +346,7 @@ func (m *platformModel) followAdvice(r *rapid.T) {
 	}
 }
 
-func (m *platformModel) follow(r *rapid.T, section int, differences []gradebook.Difference) {
+func (m *platformModel) follow(r *rapid.T, section int, differences []gradebook.Difference, replace bool) {
 	for _, d := range differences {
 		_, isWaiting := m.waiting[d.ID]
 		switch {
@@ -300,10 +356,10 @@ func (m *platformModel) follow(r *rapid.T, section int, differences []gradebook.
 			m.batch(r)
 		case strings.Contains(d.Why, "the grader failed"):
 			m.class.decide(setPoints(d.ID, 5000))
-		case strings.Contains(d.Why, "remove the grade on the platform"):
-			m.setGrade(d.ID, "")
-		case strings.Contains(d.Why, "change that on the platform"):
-			m.locked[d.ID] = false
+		case d.CanReplace && replace:
+			m.upload(m.fill(r, m.download(section), gradebook.Options{Replace: []string{d.SheetID}}))
+		case d.PlatformMayBeRight:
+			m.verify(r, section, d.SheetID)
 		case d.CanFill:
 			m.upload(m.fill(r, m.download(section), gradebook.Options{}))
 		default:
@@ -331,7 +387,10 @@ func (m *platformModel) checkList(r *rapid.T, list report.Attention) {
 	for id := range platformStudents {
 		cell, isKnown := m.remembered[id]
 		want := len(m.remembered) > 0 && scores[id] != "?" && (!isKnown && scores[id] != "" || isKnown && !hasScore(cell, scores[id]))
-		if named := strings.Contains(reminderOf(list), "("+id+")"); named != want {
+		if m.isAccepted(id, cell, scores[id]) && m.isMoodle { // a change of the status also ends an acceptance
+			continue
+		}
+		if named := strings.Contains(reminderOf(list), "("+id+")"); named != (want && !m.isAccepted(id, cell, scores[id])) {
 			r.Fatalf("%s last had %q (%t), and has %q in the results; the list is %v", id, cell, isKnown, scores[id], list)
 		}
 	}
@@ -343,6 +402,7 @@ func TestVerifyAgreesExactlyWhenThePlatformHasTheFinalScores(t *testing.T) {
 		m := &platformModel{
 			t: t, class: newClassroom(t, nil), isMoodle: rapid.Bool().Draw(r, "Moodle"), cells: map[string]string{}, locked: map[string]bool{},
 			gradedAt: map[string]int{}, handedAt: map[string]int{}, waiting: map[string]string{}, isUnseen: map[string]bool{}, remembered: map[string]string{},
+			isLate: rapid.Bool().Draw(r, "late policy"), inGroup: rapid.Bool().Draw(r, "group"), ours: map[string][]string{}, accepted: map[string][2]string{},
 		}
 		m.class.plan.Grading.Options.ScoreOnly = true
 		section := func() int { return rapid.IntRange(0, 1).Draw(r, "section") }
@@ -364,7 +424,8 @@ func TestVerifyAgreesExactlyWhenThePlatformHasTheFinalScores(t *testing.T) {
 			func() { m.batch(r, "101") },
 			func() { m.merge(r) },
 			func() { m.locked[m.student(r)] = m.isMoodle },
-			func() { m.setGrade(m.student(r), rapid.SampledFrom([]string{"EX", "55"}).Draw(r, "by hand")) },
+			func() { m.setGrade(m.student(r), rapid.SampledFrom([]string{"EX", "55", "N/A"}).Draw(r, "by hand")) },
+			func() { m.followAdvice(r) },
 		}
 		for range 20 {
 			steps[rapid.IntRange(0, len(steps)-1).Draw(r, "step")]()

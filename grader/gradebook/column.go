@@ -96,6 +96,7 @@ func (s *Sheet) checkLanguage(results []result.Result) error {
 type maximum struct {
 	points       result.Points // 0 if the sheet has none
 	decimalComma bool          // the decimal separator is a comma
+	text         string        // as the sheet writes it, or ""
 }
 
 // findMaximum finds the maximum points of the column with the given index. Depending on the platform, they
@@ -105,7 +106,7 @@ type maximum struct {
 func (s *Sheet) findMaximum(at int) (maximum, error) {
 	if found := headerMaximum.FindStringSubmatch(s.list.Header.Text(at)); found != nil {
 		points, _ := parsePoints(found[1])
-		return maximum{points, s.hasCommas(at)}, nil
+		return maximum{points, s.hasCommas(at), found[1]}, nil
 	}
 	maximumColumn := s.list.Worksheet.MaximumColumn
 	var err error
@@ -118,7 +119,7 @@ func (s *Sheet) findMaximum(at int) (maximum, error) {
 			continue
 		}
 		if points, ok := parsePoints(text); ok {
-			return maximum{points, strings.Contains(text, ",") || s.hasCommas(at)}, nil
+			return maximum{points, strings.Contains(text, ",") || s.hasCommas(at), text}, nil
 		}
 		if err == nil {
 			err = &Error{s.file, row.Line, fmt.Sprintf("the maximum points are not a number: %q", text), "name a column that takes points; a scale or a total does not"}
@@ -134,6 +135,22 @@ func (s *Sheet) hasCommas(at int) bool {
 		_, isNumber := parsePoints(row.Text(at))
 		return isNumber && strings.Contains(row.Text(at), ",")
 	})
+}
+
+// decimals returns the precision of a column, and reports whether all its grades are written with that many decimals.
+// Moodle writes the maximum with the assignment's decimals, but a spreadsheet drops those of a whole number.
+func (s *Sheet) decimals(at int, sheetMax maximum) (most int, isUniform bool) {
+	if sheetMax.text == "" {
+		return 2, false
+	}
+	most, isUniform = decimalsOf(sheetMax.text), true
+	for _, student := range s.list.Students {
+		cell := student.Row.Text(at)
+		if _, isNumber := parsePoints(cell); isNumber {
+			most, isUniform = max(most, decimalsOf(cell)), isUniform && decimalsOf(cell) == decimalsOf(sheetMax.text)
+		}
+	}
+	return most, isUniform
 }
 
 func quoteAll(names []string) string {

@@ -1,12 +1,10 @@
 package gradebook
 
 import (
+	"cmp"
 	"strings"
 
-	"isrgrade/grader/internal/admin/classlist"
 	"isrgrade/grader/internal/admin/platform"
-	"isrgrade/grader/internal/admin/students"
-	"isrgrade/grader/result"
 )
 
 // A Difference is a student whose cell in the filled or verified sheet is not the final score.
@@ -18,91 +16,90 @@ type Difference struct {
 	ID        string // by which "isrgrade decide" knows the student
 	NoRow     bool   // the sheet does not have the student
 	CanFill   bool   // filling the sheet corrects the cell
-	CanAccept bool   // the student has handed in again, and accepting keeps the score of the old files
+	CanAccept bool   // the student has handed in again, and "isrgrade decide --accept" keeps the score of the old files
+
+	SheetID string // by which Options.Accept and Options.Replace know the student
+	// IsChanged is set if the cell was changed on the platform, and Known is then what it held before.
+	IsChanged bool
+	Known     string
+	// PlatformMayBeRight is set if the user must choose between the cell and the results. CanReplace is set if
+	// Options.Replace would write the score.
+	PlatformMayBeRight, CanReplace bool
 }
 
-// compare records the cell of a student, as it is after filling, and a difference unless it equals the final score. It
-// looks only at the cell and the results, so that no rule for filling can hide a difference. The argument why is the
-// reason for which the cell cannot be filled, if there is one.
-func (f *filler) compare(at int, cell string, results []result.Result, why string) error {
-	student, grade := f.sheet.list.Students[at], f.grade(cell)
-	d := Difference{Student: result.Person{ID: student.DisplayID, Name: student.Name}.Label(), ID: f.ids[at][0], Cell: cell, Why: why}
-	if isBlank(cell) {
-		d.Cell = ""
+// compare records the cell of a student, as it is after filling, and a difference unless it equals the final score or
+// was accepted. It looks only at the cell and the results, so that no rule for filling can hide a difference.
+func (f *filler) compare(r *row) error {
+	cell := cmp.Or(r.written, r.cell)
+	grade := f.grade(cell)
+	d := Difference{Student: r.label(), ID: f.ids[r.at][0], SheetID: r.Keys[0], Why: r.why}
+	if !isBlank(cell) {
+		d.Cell = cell
 	}
 	var scores []string
 	agrees := true
-	for _, r := range results {
-		if r.Verdict == result.JudgeError && r.GradedScore == nil {
-			continue
-		}
-		score, err := f.score(r)
+	for _, scored := range r.scored() {
+		score, err := f.score(scored)
 		if err != nil {
 			return err
 		}
-		agrees = agrees && grade.Agrees(r.Score, r.MaxScore)
-		scores, d.ID = append(scores, f.formatPoints(score)), r.ID
+		agrees = agrees && grade.Agrees(scored.Score, scored.MaxScore)
+		scores, d.ID = append(scores, f.formatPoints(score)), scored.ID
 	}
-	isWaiting := len(scores) == 0 && (why == graderFailed || why == noCurrentResult)
+	isWaiting := len(scores) == 0 && (r.why == graderFailed || r.why == noCurrentResult)
 	if d.Score = strings.Join(scores, " or "); d.Score == "" {
 		agrees = grade.AgreesWithNoScore() && !(isWaiting && grade.IsZero())
 	}
-	resubmission := f.addRows(at, student, grade)
+	resubmission := f.remember(r, grade, agrees)
 	switch {
-	case !f.verifies && agrees && !grade.IsExcused():
+	case r.isAccepted:
+		f.addAccepted(d, agrees && !r.Locked, resubmission != "" || len(r.results) == 0 && f.isNotDownloaded(r.at, r.Student))
 		return nil
-	case !f.verifies:
-	case grade.IsExcused():
+	case grade.IsExcused() && f.verifies:
 		f.filling.Excused = append(f.filling.Excused, d)
 		return nil
-	case isWaiting:
-	case len(results) == 0 && (f.isNotDownloaded(at, student) || cell == needsGrading && !f.withoutProgram[at]):
+	case grade.IsExcused(), isWaiting && (f.verifies || !agrees):
+	case f.verifies && len(r.results) == 0 && (f.isNotDownloaded(r.at, r.Student) || cell == needsGrading && !f.withoutProgram[r.at]):
 		d.Why = "the platform has a submission that was not graded; " + platform.DownloadAgain
-	case len(results) > 0 && resubmission != "":
+	case f.verifies && len(r.results) > 0 && resubmission != "":
 		d.Why, d.CanAccept = resubmission, true
+	case agrees && f.verifies && r.Locked:
+		d.Why, d.PlatformMayBeRight = "the grade is locked or overridden in Moodle's gradebook, which may show another one", true
 	case agrees:
 		return nil
 	default:
-		d.Why, d.CanFill = remedy(why, len(results)), why == ""
+		f.advise(&d, r)
 	}
 	f.filling.Differences = append(f.filling.Differences, d)
 	return nil
 }
 
-// remedy says what to do about a cell that differs, given why it cannot be filled and the number of the student's results.
-func remedy(why string, results int) string {
-	switch {
-	case why == "":
-		return "fill this sheet, and upload it"
-	case results == 0:
-		return why + "; decide with --points if the grade is right, or else remove the grade on the platform"
-	case results > 1:
-		return why + "; decide the one that counts with --points"
+// addAccepted records an accepted row, unless there was nothing to accept.
+func (f *filler) addAccepted(d Difference, agrees, hasUngradedFiles bool) {
+	if d.Why = ""; hasUngradedFiles {
+		d.Why = "the newest submission stays ungraded"
 	}
-	return why + "; change that on the platform, or decide with --points"
+	if !agrees || hasUngradedFiles {
+		f.filling.Accepted = append(f.filling.Accepted, d)
+	}
 }
 
-func (f *filler) grade(cell string) platform.Grade {
-	grade := platform.Grade{Max: f.sheetMax.points}
-	if points, isNumber := parsePoints(cell); isNumber {
-		grade.Points = &points
-	} else if !isBlank(cell) && cell != needsGrading {
-		grade.Text = cell
+// advise says what can be done about a cell that is not the final score.
+func (f *filler) advise(d *Difference, r *row) {
+	switch scored := r.scored(); {
+	case r.why == "" && r.person.IsRepeated && r.person.Base.HasSurvived(f.grade(r.cell)):
+		d.Why = "it is as before the upload, so either you skipped that or the platform undoes it, as a late policy does"
+		d.PlatformMayBeRight, d.CanReplace = true, true
+	case r.why == "":
+		d.Why, d.CanFill = "fill this sheet, and upload it", true
+	case len(r.results) > 1:
+		d.Why += "; decide the one that counts with --points"
+	default:
+		d.PlatformMayBeRight = true
+		d.CanReplace = len(scored) == 1 && f.whySkipped(r.Student, platform.Scale(scored[0].Score, scored[0].MaxScore, f.sheetMax.points)) == ""
 	}
-	return grade
-}
-
-// addRows records a student's grade under each id that the student has. It returns why the graded files are out of date, or "".
-func (f *filler) addRows(at int, student classlist.Student, grade platform.Grade) (resubmission string) {
-	row := platform.Row{Student: students.Student{Name: student.Name, Email: student.Email, Keys: student.Keys}, Grade: &grade}
-	if row.Submission.FollowUp = student.FollowUp; student.Modified != "" {
-		row.Submission.Dates, row.Submission.Language = []string{student.Modified}, f.sheet.list.Header.Text(f.sheet.list.Worksheet.DateColumn)
+	if d.IsChanged = r.isChanged; r.isChanged && r.person.Base[0].Points != nil {
+		known := r.person.Base[0]
+		d.Known = f.formatPoints(platform.Scale(*known.Points, known.Max, f.sheetMax.points))
 	}
-	for _, row.ID = range f.ids[at] {
-		f.filling.Rows = append(f.filling.Rows, row)
-		if f.Resubmission != nil && resubmission == "" {
-			resubmission = f.Resubmission(row)
-		}
-	}
-	return resubmission
 }

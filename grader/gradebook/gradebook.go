@@ -8,8 +8,9 @@
 //     match. A name alone suffices only for a Moodle group and for Brightspace.
 //   - Uncertain scores are reported instead of filled in: two submissions of one student, a
 //     failure of the grader, a different maximum, or a cell that Moodle's import would skip.
+//   - A grade that was changed on the platform is replaced only on request.
 //   - In the filled sheet, each student's cell equals the final score, or is among the
-//     Differences.
+//     Differences or the Accepted rows.
 package gradebook
 
 import (
@@ -18,6 +19,7 @@ import (
 	"strings"
 
 	"isrgrade/grader/internal/admin/classlist"
+	"isrgrade/grader/internal/admin/platform"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 	"isrgrade/internal/inputfile"
@@ -110,9 +112,17 @@ type Filling struct {
 	Students []result.Result
 	// Rows are the same students, each with the cell that Text has.
 	Rows []report.SheetRow
-	// Excused lists the cells with a word such as EX. Only [Sheet.Verify] sets it; otherwise they are among Differences.
+	// Excused lists the cells with Canvas's EX. Only [Sheet.Verify] sets it; otherwise they are among Differences.
 	Excused []Difference
-	Count   int // the number of students in the sheet
+	// Accepted lists the rows that differ, and about which the platform is right.
+	Accepted []Difference
+	Count    int // the number of students in the sheet
+	// IsMoodle is set for Moodle's worksheet.
+	IsMoodle bool
+	// HasExportedNumbers is set if every grade of the sheet has the decimals of its maximum, as in a platform's export.
+	HasExportedNumbers bool
+	// File is the name under which the caller has written Text, if it has.
+	File string
 }
 
 // Options control how a sheet is filled.
@@ -131,6 +141,13 @@ type Options struct {
 	AbsentID func(result.Result) string
 	// Resubmission says why the graded files of a row are out of date, or returns "". It may be nil.
 	Resubmission func(report.SheetRow) string
+	// Known holds what earlier sheets have shown.
+	Known []report.SheetRow
+	// Accept names the students about whom the platform is right. Replace names those who get the final score, even if their
+	// cell was changed on the platform. A name is one in the sheet, or else one for which FindID, which may be nil, returns
+	// the id of a submission.
+	Accept, Replace []string
+	FindID          func(name string) (string, error)
 }
 
 // Fill calls [Sheet.FillWith] with only the Column and Scale options set.
@@ -148,7 +165,7 @@ func (s *Sheet) FillWith(results []result.Result, options Options) (Filling, err
 // Verify compares a column with the final scores of results, and changes no cell. The Why of each difference says what
 // to do about it. Errors are *Error.
 func (s *Sheet) Verify(results []result.Result, options Options) (Filling, error) {
-	options.Keep, options.ZeroMissing = false, false
+	options.Keep, options.ZeroMissing, options.Replace = false, false, nil
 	return s.process(results, options, true)
 }
 
@@ -167,6 +184,18 @@ func (s *Sheet) process(results []result.Result, options Options, verifies bool)
 	f := filler{Options: options, verifies: verifies, sheet: s, column: at, sheetMax: sheetMax, results: map[int][]result.Result{}, noZeroReason: map[int]string{},
 		ids: map[int][]string{}, ungraded: map[int]result.Result{}, withoutProgram: map[int]bool{}}
 	f.filling = Filling{Column: s.list.Header.Text(at), Names: map[string]string{}, Late: map[string]string{}, HasStatus: s.list.Worksheet.HasStatus(), Count: len(s.list.Students)}
+	f.known = platform.Rows(options.Known).Updater()
+	f.filling.IsMoodle = s.list.ParticipantPrefix() != "" || s.list.Worksheet.MaximumColumn >= 0
+	decimals, isUniform := s.decimals(at, sheetMax)
+	if f.filling.HasExportedNumbers = isUniform; f.filling.IsMoodle {
+		f.step = []result.Points{100, 10, 1}[min(decimals, 2)] // in hundredths
+	}
 	f.assign(results)
+	if f.accepted, err = f.rowsNamed("--accept", options.Accept); err != nil {
+		return Filling{}, err
+	}
+	if f.replaced, err = f.rowsNamed("--replace", options.Replace); err != nil {
+		return Filling{}, err
+	}
 	return f.fill()
 }

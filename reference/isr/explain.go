@@ -96,7 +96,7 @@ func (tr transition) explainHW() []string {
 	leos := tr.mapISR(func(i int) int64 { return tr.after.Replicas[i].LEO })
 	smallest := slices.Min(leos)
 	minimum := fmt.Sprintf("min(%s) = %d", joinNumbers(leos), smallest)
-	whose := "LEOs of " + joinNumbers(tr.mapISR(func(i int) int64 { return tr.config.Replicas[i] }))
+	whose := "brokers " + joinNumbers(tr.mapISR(func(i int) int64 { return tr.config.Replicas[i] }))
 	switch {
 	case smallest < tr.after.HW:
 		return []string{fmt.Sprintf("%s (%s), but the HW never decreases: it stays %d", minimum, whose, tr.after.HW)}

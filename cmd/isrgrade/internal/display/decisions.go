@@ -71,6 +71,9 @@ func Decided(w io.Writer, all []class.Decided) {
 		if decided.Pending {
 			notes = append(notes, "run batch to grade the other program")
 		}
+		if decided.KeepsOldFiles {
+			notes = append(notes, "the newer submission in Moodle stays ungraded; to grade it, download the submissions again and run batch")
+		}
 		if decided.KeptNote != "" {
 			notes = append(notes, `the student still sees the note "`+decided.KeptNote+`", which --note "" removes`)
 		}

@@ -13,9 +13,12 @@ import (
 	"isrgrade/grader/report"
 )
 
+// A SheetCommand returns "grades fill" or "grades verify" for the same sheet, with further flags.
+type SheetCommand func(name string, flags ...string) string
+
 // GradeChanges lists the cells of a grade sheet that change, and what needs attention. The filling says
 // how the results in book were put into the sheet.
-func GradeChanges(out io.Writer, filling gradebook.Filling, book class.Gradebook) {
+func GradeChanges(out io.Writer, filling gradebook.Filling, book class.Gradebook, command SheetCommand) {
 	fmt.Fprintf(out, "column %s: %s, %s already\n", report.Visible(filling.Column),
 		report.Plural(len(filling.Changes), "cell changes", "cells change"), report.Plural(filling.Same, "has its points", "have their points"))
 	var replaced, filled []gradebook.Change
@@ -47,7 +50,9 @@ func GradeChanges(out io.Writer, filling gradebook.Filling, book class.Gradebook
 	for _, d := range differences {
 		writeDifference(out, d)
 	}
+	writeAccepted(out, filling.Accepted)
 	writeWithoutRow(out, withoutRow)
+	writeChoice(out, differences, command)
 	var unstored report.SheetGaps
 	for _, student := range book.Ungraded { // a shard's own list omits the other shards
 		unstored.Ungraded = append(unstored.Ungraded, grader.Person{ID: student.ID, Name: student.Name})
@@ -78,37 +83,87 @@ func writeWithoutRow(out io.Writer, all []gradebook.Difference) {
 	}
 }
 
+func valuesOf(d gradebook.Difference) string {
+	return fmt.Sprintf("%s: the sheet has %s, and the results %s", d.Student, cmp.Or(d.Cell, "nothing"), cmp.Or(d.Score, "no score"))
+}
+
 func writeDifference(out io.Writer, d gradebook.Difference) {
-	line := fmt.Sprintf("%s: the sheet has %s, and the results %s; %s", d.Student, cmp.Or(d.Cell, "nothing"), cmp.Or(d.Score, "no score"), d.Why)
+	line := valuesOf(d) + "; " + d.Why
+	if d.Known != "" {
+		line += " from " + d.Known
+	}
 	fmt.Fprintf(out, "  %s\n", report.Visible(line))
 }
 
-// Verification writes how a sheet compares with the results in book, and reports whether every row agrees. The argument fill is
-// the command that fills the sheet.
-func Verification(out io.Writer, verified gradebook.Filling, book class.Gradebook, fill string) (agrees bool) {
+func writeAccepted(out io.Writer, all []gradebook.Difference) {
+	for _, d := range all {
+		fmt.Fprintf(out, "Accepted: %s.\n", report.Visible(strings.TrimSuffix(valuesOf(d)+"; "+d.Why, "; ")))
+	}
+}
+
+// writeChoice writes the two commands for the rows about which only the user knows whether the platform is right.
+func writeChoice(out io.Writer, differences []gradebook.Difference, command SheetCommand) {
+	var toAccept, toReplace []string
+	hasGrade := false
+	for _, d := range differences {
+		if d.PlatformMayBeRight {
+			toAccept, hasGrade = append(toAccept, d.SheetID), hasGrade || d.IsChanged || d.Score == "" && d.Cell != ""
+		}
+		if d.CanReplace {
+			toReplace = append(toReplace, d.SheetID)
+		}
+	}
+	if hasGrade {
+		fmt.Fprintln(out, "A grade changes on the platform if somebody types it, a late policy deducts points, or a group's grade is copied.")
+	}
+	if toAccept != nil {
+		fmt.Fprintf(out, "If the platform is right, accept its grades; the results do not change:\n  %s\n", report.Visible(command("verify", "--accept", strings.Join(toAccept, ","))))
+	}
+	if toReplace != nil {
+		fmt.Fprintf(out, "If the results are right, write the final scores, and upload that file:\n  %s\n", report.Visible(command("fill", "--replace", strings.Join(toReplace, ","), "--write")))
+	}
+}
+
+// Verification writes how a sheet compares with the results in book, and reports whether every row agrees.
+func Verification(out io.Writer, verified gradebook.Filling, book class.Gradebook, command SheetCommand) (agrees bool) {
 	differences, withoutRow := inSheet(verified.Differences)
 	students := report.Plural(verified.Count, "student", "students")
-	if len(differences) == 0 {
-		fmt.Fprintf(out, "The sheet agrees with the final scores for its %s.\n", students)
-	} else {
+	switch {
+	case len(differences) > 0:
 		fmt.Fprintf(out, "The sheet differs from the final scores for %d of its %s:\n", len(differences), students)
+	case len(verified.Accepted) > 0:
+		fmt.Fprintf(out, "The sheet agrees with the final scores for its %s, or was accepted.\n", students)
+	default:
+		fmt.Fprintf(out, "The sheet agrees with the final scores for its %s.\n", students)
 	}
 	for _, d := range differences {
 		writeDifference(out, d)
 		if d.CanAccept {
-			fmt.Fprintf(out, "    or, to keep the score: %s\n", report.DecideCommand(cmp.Or(book.Folder(), unknownFolder), d.ID, "--accept"))
+			fmt.Fprintf(out, "    or, to keep the old score: %s\n", report.DecideCommand(cmp.Or(book.Folder(), unknownFolder), d.ID, "--accept"))
 		}
 	}
 	for _, d := range verified.Excused {
 		fmt.Fprintln(out, report.Visible(fmt.Sprintf("Not compared: %s has %s in the sheet, and %s in the results.", d.Student, d.Cell, cmp.Or(d.Score, "no score"))))
 	}
+	writeAccepted(out, verified.Accepted)
 	writeWithoutRow(out, withoutRow)
+	writeChoice(out, differences, command)
 	if slices.ContainsFunc(differences, func(d gradebook.Difference) bool { return d.CanFill }) {
-		fmt.Fprintf(out, "If a grade in the sheet is right, first set it with isrgrade decide --points, which is out of %s and applies to a whole group.\n", book.Results[0].MaxScore)
-		fmt.Fprintf(out, "To fill in the others:\n  %s\n", report.Visible(fill))
+		fmt.Fprintf(out, "To fill this sheet:\n  %s\n", report.Visible(command("fill", "--write")))
 		fmt.Fprintln(out, "Then upload the filled sheet, download the sheet again, and verify that.")
 	}
+	if len(differences) == 0 {
+		writeUnseen(out, verified)
+	}
 	return len(differences) == 0
+}
+
+// writeUnseen says what a sheet that agrees does not prove.
+func writeUnseen(out io.Writer, verified gradebook.Filling) {
+	if !verified.IsMoodle {
+		fmt.Fprintln(out, "This sheet does not show work that was handed in after your download; to be sure, download the submissions again.")
+	}
+	fmt.Fprintln(out, "isrgrade does not know whether students can see their grades; you may still have to post or release them.")
 }
 
 func writeCells(w io.Writer, changes []gradebook.Change) {

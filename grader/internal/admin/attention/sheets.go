@@ -55,6 +55,8 @@ func (class Index) StaleSheets() []string {
 	return []string{"the platform may lack the final score of " + countAndName(labels) + "; " + advice}
 }
 
+const acceptKeeps = "; accepting keeps the old score instead, and leaves the new files ungraded"
+
 const acceptIfLeft = "for a student who has left the course, decide with --accept"
 
 func (class Index) isSettled(id, key string) bool {
@@ -112,8 +114,8 @@ func (class Index) resubmissionEntries() []entry {
 	var entries []entry
 	for _, row := range class.Notices.Sheets.Rows {
 		s, found := graded[row.ID]
-		if found && !s.IsAbsent() && row.Submission.IsNewer && !class.isSettled(row.ID, decision.ResubmissionKey(row)) {
-			entries = append(entries, entry{row.ID, decision.ResubmissionKey(row), s.label(row.Submission.Describe())})
+		if found && !s.IsAbsent() && row.Submission.IsNewer && row.Accepted == nil && !class.isSettled(row.ID, decision.ResubmissionKey(row)) {
+			entries = append(entries, entry{row.ID, decision.ResubmissionKey(row), s.label(row.Submission.Describe() + acceptKeeps)})
 			delete(graded, row.ID) // a group is listed once
 		}
 	}
@@ -148,11 +150,11 @@ func (class Index) asInSheets() Index {
 		_, inSheet := sheets.Statuses[p.ID]
 		return inSheet
 	})
-	// Do not list a missing student twice if the sheet already has an entry for that. A zero in the sheet shows that the
+	// Do not list a missing student twice if the sheet already has an entry for that. A zero or an accepted row shows that the
 	// instructor knows about the missing submission, so that student is not listed either.
 	roster.Missing = slices.DeleteFunc(slices.Clone(roster.Missing), func(p result.Person) bool {
 		isListed := slices.ContainsFunc(sheets.SheetEntries, func(e decision.Entry) bool { return e.ID == p.ID && e.Kind == decision.KindNoSubmission })
-		hasZero := len(rows[p.ID]) == 1 && rows[p.ID][0].Grade.IsZero()
+		hasZero := len(rows[p.ID]) == 1 && (rows[p.ID][0].Grade.IsZero() || rows[p.ID][0].Accepted != nil)
 		return (isListed || hasZero) && p.Note == "" && !slices.ContainsFunc(class.Summaries, func(s Summary) bool { return s.ID == p.ID })
 	})
 	class.Roster, class.Summaries = &roster, slices.Clone(class.Summaries)

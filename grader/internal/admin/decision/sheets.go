@@ -25,8 +25,9 @@ type Sheet struct {
 	Rows     platform.Rows
 	// IsPreview is set if the grades in Rows are neither on the platform nor in a file to upload.
 	IsPreview bool
-	// Download and Output are the digests of the sheet before and after filling, if it was written to a file.
-	Download, Output string
+	// Download and Output are the digests of the sheet before and after filling, if it was written to a file. NamedOutput
+	// is that of the file's name and content.
+	Download, Output, NamedOutput string
 }
 
 // With returns what is known after another sheet. What is known of the people who are not in it stays.
@@ -36,7 +37,7 @@ func (s Sheets) With(sheet Sheet, scores []platform.Score) Sheets {
 	maps.Copy(next.Statuses, s.Statuses)
 	maps.Copy(next.Statuses, sheet.Statuses)
 	next.Rows = s.Rows.With(sheet.Rows)
-	next.SheetEntries = s.entriesBeside(sheet)
+	next.SheetEntries = s.entriesBeside(sheet, next.Rows)
 	for _, entry := range sheet.Entries {
 		if entry.Key() != KeyNotInSheet { // the person may have been in another section's sheet
 			next.SheetEntries = append(next.SheetEntries, entry)
@@ -46,11 +47,11 @@ func (s Sheets) With(sheet Sheet, scores []platform.Score) Sheets {
 	if sheet.IsPreview {
 		sheet.Rows = slices.Clone(sheet.Rows)
 		for i := range sheet.Rows {
-			sheet.Rows[i].Grade = nil
+			sheet.Rows[i].Grade, sheet.Rows[i].Base, sheet.Rows[i].Accepted = nil, nil, nil
 		}
 		next.Rows = s.Rows.With(sheet.Rows)
 	}
-	return next.WithFiles(sheet.Download, sheet.Output)
+	return next.WithFiles(sheet.Download, sheet.Output).WithFiles("", sheet.NamedOutput)
 }
 
 // lacks returns an entry for each of the people who is not in the sheet, unless the sheet has an entry that says why.
@@ -82,15 +83,19 @@ func (s Sheets) WithFiles(download, output string) Sheets {
 	return s
 }
 
-// entriesBeside returns the stored entries that a sheet does not replace.
-func (s Sheets) entriesBeside(sheet Sheet) []Entry {
-	hasRow := map[string]bool{}
+// entriesBeside returns the stored entries that a sheet does not replace. An entry about a person without a submission
+// ends when none of the rows, which include the sheet's, has its id any more.
+func (s Sheets) entriesBeside(sheet Sheet, rows platform.Rows) []Entry {
+	inSheet, hasRow := map[string]bool{}, map[string]bool{}
 	for _, row := range sheet.Rows {
+		inSheet[row.ID] = true
+	}
+	for _, row := range rows {
 		hasRow[row.ID] = true
 	}
 	var entries []Entry
 	for _, entry := range s.SheetEntries {
-		if !hasRow[entry.ID] && entry.Kind != KindNotInSheet {
+		if !inSheet[entry.ID] && entry.Kind != KindNotInSheet && (hasRow[entry.ID] || entry.Kind != KindNoSubmission) {
 			entry.Stays = false // the student may have left the course, and then no sheet would ever end the entry
 			entries = append(entries, entry)
 		}

@@ -61,6 +61,9 @@ func (rows Rows) counting(scores map[string]Score) Rows {
 
 func (r Row) agrees(scores map[string]Score) bool {
 	score, found := scores[r.ID]
+	if a := r.Accepted; a != nil && (found && slices.Contains(a.Scores, score.Points) || !found && len(a.Scores) == 0) {
+		return true
+	}
 	if !found {
 		return r.Grade == nil || r.Grade.AgreesWithNoScore()
 	}

@@ -1,9 +1,9 @@
 // Package platform remembers the grade that a learning platform has for each person, and finds the people whose grade
 // there differs from their final score. It does no I/O.
 //
-// isrgrade cannot observe an upload, so it remembers one grade for each person: the one that "grades verify" last saw,
-// or that "grades fill" last wrote. Reading a sheet changes only the grades of the people in it, so course sections,
-// groups and late enrolment need no special rules.
+// isrgrade cannot observe an upload, so it remembers for each person the grade that "grades verify" last saw or
+// "grades fill" last wrote, and a [Base] that tells its own grades from those that others set. Reading a sheet changes only
+// the people in it, so course sections, groups, late policies and late enrolment need no special rules.
 package platform
 
 import (
@@ -12,48 +12,18 @@ import (
 	"strings"
 
 	"isrgrade/grader/internal/admin/students"
-	"isrgrade/grader/result"
 )
 
 // A Row is one person in a grade sheet. Its ID is that of the person's submission, so the members of a group share
 // an ID, and a person with two submissions has two rows.
 type Row struct {
 	students.Student
-	Grade      *Grade     `json:"grade,omitempty"` // nil if no sheet with this person was filled or verified
-	Submission Submission `json:"submission,omitzero"`
-}
-
-// A Grade is the content of a cell. Both Points and Text are unset if the cell is empty.
-type Grade struct {
-	Points *result.Points `json:"points,omitempty"`
-	Text   string         `json:"text,omitempty"` // anything but a number, such as EX
-	Max    result.Points  `json:"max,omitempty"`  // the sheet's maximum; 0 if it has none
-}
-
-// IsExcused reports whether the cell has a word, such as EX, in place of a grade. The instructor entered that word on
-// purpose, so the cell counts as agreeing with every score.
-func (g Grade) IsExcused() bool { return g.Text != "" && !strings.ContainsAny(g.Text, "0123456789") }
-
-// Agrees reports whether the cell is right for a score out of outOf points, after scaling to the sheet's maximum.
-func (g Grade) Agrees(score, outOf result.Points) bool {
-	return g.IsExcused() || g.Points != nil && *g.Points == Scale(score, outOf, g.Max)
-}
-
-// IsZero reports whether the cell has 0 points.
-func (g *Grade) IsZero() bool { return g != nil && g.Points != nil && *g.Points == 0 }
-
-// AgreesWithNoScore reports whether the cell is right for a student who has handed in nothing.
-func (g Grade) AgreesWithNoScore() bool {
-	return g.IsExcused() || g.IsZero() || g.Points == nil && g.Text == ""
-}
-
-// Scale converts a score from one maximum to another, and rounds it to the nearest hundredth. If either maximum is 0,
-// which means unknown, it returns the score unchanged.
-func Scale(score, from, to result.Points) result.Points {
-	if from == 0 || to == 0 {
-		return score
-	}
-	return (score*to*2 + from) / (from * 2)
+	Grade *Grade `json:"grade,omitempty"` // nil if no sheet with this person was filled or verified
+	Base  Base   `json:"base,omitempty"`
+	// IsRepeated is set if the last write was to replace a grade that had survived or undone an earlier one.
+	IsRepeated bool        `json:"repeated,omitempty"`
+	Accepted   *Acceptance `json:"accepted,omitempty"`
+	Submission Submission  `json:"submission,omitzero"`
 }
 
 // person returns a string that distinguishes the row's person from the others in the same sheet.
@@ -92,7 +62,7 @@ func (rows Rows) HasGrades() bool {
 }
 
 // Updater returns a function that merges a row of a new sheet with what rows remembers about the same person. If the
-// new row has no grade, the remembered grade is kept.
+// new row has no grade, all that is known about its cell is kept.
 func (rows Rows) Updater() func(Row) Row {
 	byName := map[string]Row{}
 	for _, row := range rows {
@@ -107,7 +77,16 @@ func (rows Rows) Updater() func(Row) Row {
 				old = known
 			}
 		}
-		row.Grade, row.Submission = cmp.Or(row.Grade, old.Grade), old.Submission.next(row.Submission)
+		if old.Base == nil && old.Grade != nil { // releases up to 1.7.0 stored no base
+			old.Base = Base{*old.Grade}
+		}
+		row.Submission = old.Submission.next(row.Submission)
+		if row.Submission.Changes != old.Submission.Changes {
+			old.Accepted = nil
+		}
+		if row.Grade == nil {
+			row.Grade, row.Base, row.IsRepeated, row.Accepted = old.Grade, old.Base, old.IsRepeated, old.Accepted
+		}
 		return row
 	}
 }

@@ -64,6 +64,11 @@ func (rows Rows) WithNewFiles(hasNewFiles func(id string) bool) Rows {
 	return rows
 }
 
+// HasNewer reports whether Moodle has a newer submission for an id than the graded files.
+func (rows Rows) HasNewer(id string) bool {
+	return slices.ContainsFunc(rows, func(row Row) bool { return row.ID == id && row.Submission.IsNewer })
+}
+
 // Describe returns a message that explains that the graded files are out of date, and what to do about it.
 func (s Submission) Describe() string {
 	switch s.Date() {

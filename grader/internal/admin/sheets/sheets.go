@@ -3,6 +3,7 @@
 package sheets
 
 import (
+	"path/filepath"
 	"slices"
 
 	"isrgrade/grader/gradebook"
@@ -62,7 +63,21 @@ func Previewed(filling gradebook.Filling) decision.Sheet {
 func Filled(download []byte, filling gradebook.Filling) decision.Sheet {
 	sheet := Verified(filling)
 	sheet.Download, sheet.Output = Digest(download), Digest(filling.Text)
+	sheet.NamedOutput = namedDigest(filling.File, filling.Text)
 	return sheet
+}
+
+func namedDigest(file string, text []byte) string {
+	return statefile.HexDigest(filepath.Base(file) + "\n" + string(text))
+}
+
+// IsOutput reports whether a file is one that was filled, and so no download. A platform's export can have the very bytes
+// that were uploaded, so a file that may be one counts only under the name that it was written with.
+func IsOutput(known decision.Sheets, file string, text []byte, mayBeExport bool) bool {
+	if slices.Contains(known.Outputs, namedDigest(file, text)) {
+		return true
+	}
+	return !mayBeExport && slices.Contains(known.Outputs, Digest(text)) && !slices.Contains(known.Downloads, Digest(text))
 }
 
 // Digest identifies the content of a sheet.

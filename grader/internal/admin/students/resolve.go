@@ -70,19 +70,24 @@ func (s Student) isAgain(earlier Student) bool {
 	return s.IsAbsent() && (slices.Contains(s.Keys, earlier.ID) || slices.Contains(earlier.Keys, s.ID) || isSameStudent(s, earlier))
 }
 
-// ResolveList calls [Resolve] for each value of a flag. The command line splits the values at commas, so ResolveList
-// joins adjacent values again where they form one name, such as "Lovelace, Ada".
+// ResolveList calls [Resolve] for each value of a flag; see [SplitNames].
 func ResolveList(names []string, all []Student) ([]Student, error) {
+	return SplitNames(names, func(name string) (Student, error) { return Resolve(name, all) })
+}
+
+// SplitNames calls resolve for each value of a flag. The command line splits the values at commas, so SplitNames
+// joins adjacent values again where they form one name, such as "Lovelace, Ada".
+func SplitNames[T any](names []string, resolve func(string) (T, error)) ([]T, error) {
 	var failure error
 	for parts := 1; parts <= min(len(names), maxNameParts); parts++ {
-		student, err := Resolve(strings.Join(names[:parts], ", "), all)
+		found, err := resolve(strings.Join(names[:parts], ", "))
 		if err != nil {
 			failure = cmp.Or(failure, err)
 			continue
 		}
-		rest, err := ResolveList(names[parts:], all)
+		rest, err := SplitNames(names[parts:], resolve)
 		if err == nil {
-			return append([]Student{student}, rest...), nil
+			return append([]T{found}, rest...), nil
 		}
 		failure = err
 	}

@@ -1,0 +1,132 @@
+package gradebook
+
+import (
+	"iter"
+	"slices"
+
+	"isrgrade/grader/internal/admin/classlist"
+	"isrgrade/grader/report"
+	"isrgrade/grader/result"
+)
+
+// assign finds the students of each submission: one, or the members of a group.
+func (f *filler) assign(results []result.Result) {
+	var class []classlist.Submission
+	for _, result := range slices.Concat(results, f.Ungraded) {
+		class = append(class, authors(result)...)
+	}
+	matcher := f.sheet.list.Matcher(class)
+	for _, result := range results {
+		for person, match := range matches(matcher, result) {
+			f.assignTo(result, person.ID, match)
+			f.exemptFromZero(result, person, match, "the unmatched submission")
+		}
+	}
+	for _, result := range f.Ungraded { // submissions that have no result yet
+		for person, match := range matches(matcher, result) {
+			f.exemptFromZero(result, person, match, "the ungraded submission")
+			for _, at := range match.Students {
+				f.ungraded[at] = result
+			}
+		}
+	}
+	for i, result := range slices.Concat(f.NoProgram, f.Gone) { // students who handed in something, such as text
+		for _, at := range f.sheet.list.PossibleAuthors(classlist.Submission{ID: result.ID, Name: result.Name}) {
+			f.noZeroReason[at], f.withoutProgram[at] = "may be "+result.Label(), f.withoutProgram[at] || i < len(f.NoProgram)
+		}
+	}
+}
+
+// matches yields each author of a submission, together with the rows of the sheet that match the
+// author.
+func matches(matcher classlist.Matcher, result result.Result) iter.Seq2[classlist.Submission, classlist.Match] {
+	return func(yield func(classlist.Submission, classlist.Match) bool) {
+		// Prefer the sheet's Group column to the result's list of members. That list came from the
+		// roster at grading time, so the sheet is more recent.
+		if match := matcher.Match(wholeSubmission(result)); match.ByGroupName {
+			yield(wholeSubmission(result), match)
+			return
+		}
+		for _, person := range authors(result) {
+			if !yield(person, matcher.Match(person)) {
+				return
+			}
+		}
+	}
+}
+
+// exemptFromZero marks every student to whom a submission may belong, so that Options.ZeroMissing does not
+// treat them as having handed in nothing. The argument what names the kind of submission in messages.
+func (f *filler) exemptFromZero(r result.Result, person classlist.Submission, match classlist.Match, what string) {
+	if !f.ZeroMissing {
+		return
+	}
+	label := result.Person{ID: person.ID, Name: r.Name}.Label()
+	rows := match.Students
+	if len(rows) == 0 {
+		person.Name = r.Name
+		rows = f.sheet.list.PossibleAuthors(person)
+	}
+	switch {
+	case match.MayHaveOtherAuthors:
+		f.noZeroForAll = "may be in a group with " + label
+	case len(rows) == 0 && r.Name == "":
+		f.noZeroForAll = what + " " + label + " may belong to any student"
+	}
+	for _, at := range rows {
+		f.noZeroReason[at] = what + " " + label + " may be theirs"
+	}
+}
+
+// wholeSubmission describes a submission as a unit, without regard to the members of its group.
+func wholeSubmission(result result.Result) classlist.Submission {
+	return classlist.Submission{ID: result.ID, Name: result.Name, Email: result.Email, RosterKeys: result.Keys, DownloadName: result.Program}
+}
+
+// authors returns the author of a submission, or each member of its group.
+func authors(result result.Result) []classlist.Submission {
+	if len(result.Members) == 0 {
+		return []classlist.Submission{wholeSubmission(result)}
+	}
+	var members []classlist.Submission
+	for _, id := range result.Members {
+		members = append(members, classlist.Submission{ID: id, DownloadName: result.Program, IsGroupMember: true})
+	}
+	return members
+}
+
+// assignTo gives a result to the students that its author matched, and notes what the instructor should know.
+func (f *filler) assignTo(r result.Result, id string, match classlist.Match) {
+	label := result.Person{ID: id, Name: r.Name, Note: match.Note}.Label()
+	switch {
+	case len(match.Students) == 0:
+		f.filling.Unknown = append(f.filling.Unknown, label)
+		entry := report.Entry{Kind: report.KindNotInSheet, ID: r.ID, Text: label}
+		if match.Note != "" {
+			entry.Detail = label
+		}
+		f.list(entry)
+		if r.Verdict != result.JudgeError || r.GradedScore != nil {
+			student := result.Person{ID: id, Name: r.Name}.Label()
+			f.filling.Differences = append(f.filling.Differences, Difference{Student: student, ID: r.ID, Score: r.Score.String(), Why: "no row of the sheet matches", NoRow: true})
+		}
+	case match.Note != "":
+		f.filling.Notes = append(f.filling.Notes, label)
+		f.list(report.Entry{Kind: report.KindMatch, ID: r.ID, Text: label, Detail: label})
+	}
+	for _, at := range match.Students {
+		f.results[at] = append(f.results[at], r)
+		student := f.sheet.list.Students[at]
+		f.filling.Names[r.ID] = "" // records that the submission has a row; a group gets no name
+		if len(match.Students) == 1 && len(r.Members) == 0 {
+			f.filling.Names[r.ID] = student.Name
+		}
+		f.identify(at, r.ID)
+		if student.Late != "" && f.sheet.list.ParticipantPrefix() != "" { // the sheet is Moodle's
+			f.filling.Late[r.ID] = student.Late
+		}
+		if student.Draft { // uploaded, but never submitted
+			f.filling.Drafts = append(f.filling.Drafts, result.Person{ID: r.ID, Name: r.Name})
+		}
+	}
+}
