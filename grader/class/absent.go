@@ -20,29 +20,6 @@ import (
 // from an override.
 func (e Entry) isAbsent() bool { return e.Program == "" && len(e.Files) == 0 }
 
-// missingEntries returns an entry without files for each student in gaps.Missing, which lists those on the
-// roster who handed in nothing. The receiver and gaps may be nil.
-func (r *Roster) missingEntries(gaps *grader.RosterGaps) []Entry {
-	if gaps == nil {
-		return nil
-	}
-	rosterIndex := map[string]int{} // indices in the roster, by student id
-	if r != nil {
-		for at := range r.list.Students {
-			rosterIndex[students.OtherID(r.person(at).ID)], rosterIndex[r.person(at).ID] = at, at
-		}
-	}
-	var entries []Entry
-	for _, person := range gaps.Missing {
-		entry := Entry{ID: person.ID, Name: person.Name}
-		if at, found := rosterIndex[person.ID]; found {
-			entry.Email, entry.Keys = r.list.Students[at].Email, r.list.Students[at].Keys // Keys are the student's other ids
-		}
-		entries = append(entries, entry)
-	}
-	return entries
-}
-
 // present returns the submissions, and the students of the roster who have none.
 func (p Plan) present() []students.Student {
 	submissions := slices.DeleteFunc(slices.Clone(p.Entries), Entry.isAbsent)
@@ -116,20 +93,4 @@ func absentResult(other grader.Result) grader.Result {
 		result.Cases = append(result.Cases, grader.CaseResult{Name: c.Name, Stage: c.Stage, Hidden: c.Hidden, Verdict: grader.CompileFailed, MaxScore: c.MaxScore})
 	}
 	return result
-}
-
-// mergeGone concatenates lists of gone submissions, without duplicates and without those that are back in
-// entries.
-func mergeGone(entries []Entry, lists ...[]students.Student) []students.Student {
-	skip := map[string]bool{}
-	for _, entry := range entries {
-		skip[entry.ID] = !entry.isAbsent()
-	}
-	var gone []students.Student
-	for _, entry := range slices.Concat(lists...) {
-		if !skip[entry.ID] {
-			gone, skip[entry.ID] = append(gone, entry), true
-		}
-	}
-	return gone
 }

@@ -6,7 +6,9 @@ import (
 	"isrgrade/grader/internal/admin/folder"
 	"isrgrade/grader/internal/admin/manifest"
 	"isrgrade/grader/internal/admin/pages"
+	"isrgrade/grader/internal/admin/roster"
 	"isrgrade/grader/internal/admin/students"
+	"isrgrade/grader/internal/admin/taskarray"
 )
 
 type (
@@ -24,6 +26,12 @@ type (
 	OutputError = folder.OutputError
 	// ConfigFile identifies a configuration file as a run read it.
 	ConfigFile = manifest.ConfigFile
+	// OtherClassError reports that an output folder holds the gradebook of another class, which would be lost.
+	OtherClassError = manifest.OtherClassError
+	// OtherTrackError reports that an output folder holds the results of another exercise.
+	OtherTrackError = manifest.OtherTrackError
+	// ShardError reports that an output folder belongs to another shard.
+	ShardError = manifest.ShardError
 	// Shard is one of Count parts into which a class is split, so that several machines can grade it.
 	Shard = manifest.Shard
 	// Stated describes the settings of a run, so that the reports can list those that it dropped by accident.
@@ -37,6 +45,8 @@ type (
 	Platform = pages.Platform
 	// Summary holds the statistics of a class.
 	Summary = pages.Summary
+	// RosterError describes a mistake in a roster and how to correct it.
+	RosterError = roster.RosterError
 	// Member is one student of a group.
 	Member = students.Member
 	// UnknownIDError reports that a name matches no student, or several.
@@ -66,4 +76,16 @@ func ParseShard(text string) (Shard, error) { return manifest.ParseShard(text) }
 // nil. Reusing them keeps grades stable even if a new release would generate different cases.
 func StoredCases(out, origin string, track *cases.Track) ([]cases.Case, error) {
 	return folder.Folder(out).Cases(origin, track)
+}
+
+// ShardFromEnvironment returns the shard (the part of the class to grade) of a Slurm array task or of a pod
+// in a Kubernetes Indexed Job, and the variable that selected it. Elsewhere it returns the whole class and "".
+func ShardFromEnvironment(lookUp func(string) (string, bool)) (Shard, string, error) {
+	return taskarray.ShardFromEnvironment(lookUp)
+}
+
+// ShardOfTask is like [ShardFromEnvironment], but a Slurm task that is resubmitted alone continues the shard in its output
+// folder out. The string result is then out.
+func ShardOfTask(lookUp func(string) (string, bool), out string) (Shard, string, error) {
+	return taskarray.ShardOfTask(lookUp, out)
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"isrgrade/grader"
+	"isrgrade/grader/internal/admin/digest"
 	"isrgrade/grader/internal/admin/folder"
 	"isrgrade/grader/internal/admin/journal"
 	"isrgrade/grader/internal/admin/manifest"
@@ -46,7 +47,7 @@ func runBatch(ctx context.Context, plan Plan, w *folder.Writer) (Report, error) 
 		return Report{}, s.wrapInterrupt(ctx, err)
 	}
 	done, err := s.finish(s.manifest())
-	done.Graded, done.Kept, done.Uncleaned = s.graded, Kept{s.keptCount, partNames(s.keptSettingsDiff)}, errors.Join(s.cleanupErrors...)
+	done.Graded, done.Kept, done.Uncleaned = s.graded, Kept{s.keptCount, journal.PartNames(s.keptSettingsDiff)}, errors.Join(s.cleanupErrors...)
 	return done, err
 }
 
@@ -75,7 +76,7 @@ func (s *batch) begin(ctx context.Context) error {
 	if s.firstRunner, err = s.plan.Open(ctx); err != nil {
 		return fmt.Errorf("set up the confinement: %w", err)
 	}
-	if s.key, err = settingsKey(ctx, s.plan.Grading, s.firstRunner.Confinement().Level.String(), s.plan.ToolsMemory); err != nil {
+	if s.key, err = digest.Settings(ctx, s.plan.Grading, s.firstRunner.Confinement().Level.String(), s.plan.ToolsMemory); err != nil {
 		return err
 	}
 	s.firstReleaseSuite = s.plan.Grading.Suite.FirstReleaseDigest()

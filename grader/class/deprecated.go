@@ -3,6 +3,7 @@ package class
 import (
 	"isrgrade/grader"
 	"isrgrade/grader/internal/admin/decision"
+	"isrgrade/grader/internal/admin/journal"
 	"isrgrade/grader/internal/admin/platform"
 	"isrgrade/grader/internal/admin/statefile"
 	"isrgrade/grader/report"
@@ -59,4 +60,15 @@ func (b Gradebook) rowsWithScores(named []grader.Result) (rows platform.Rows) {
 // Deprecated: [Gradebook.Index] includes it.
 func (b Gradebook) LastFill() report.SheetGaps {
 	return report.SheetGaps{Statuses: b.facts.Statuses, Entries: b.facts.SheetEntries, Earlier: true}
+}
+
+// Key identifies everything that a result depends on. Each field is a SHA-256 digest in hex.
+//
+// Deprecated: No function takes or returns a Key.
+type Key journal.Key
+
+// Changed names the parts in which two keys differ: "program", "cases", "limits or options",
+// "grader", "tools" and, only if the cases are the same, "weights".
+func (k Key) Changed(other Key) []string {
+	return journal.PartNames(journal.Key(k).Diff(journal.Key(other)))
 }

@@ -35,16 +35,6 @@ type Entry struct {
 // PlatformSaysLate is the value of Entry.Late for a submission that the platform marks as late.
 const PlatformSaysLate = "late"
 
-func (e Entry) person() grader.Person { return grader.Person{ID: e.ID, Name: e.Name} }
-
-// authors returns the members of the group, or else the single student.
-func (e Entry) authors() []Member {
-	if len(e.Members) > 0 {
-		return e.Members
-	}
-	return []Member{{ID: e.ID, Name: e.Name, Email: e.Email}}
-}
-
 // memberIDs returns the id of each member, or else the address or name.
 func (e Entry) memberIDs() []string {
 	var ids []string

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/grader/internal/admin/folder"
 	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/internal/intake/archive"
 	"isrgrade/internal/osfile"
@@ -41,22 +42,22 @@ func (c Class) Remove() {
 // folders of runs, and the paths in except (such as a roster or a configuration). If the folder
 // holds only one subfolder with a platform's export, Find lists that. Several exports, as folders
 // or zip files, are the sections (teaching groups) of one class. Call [Class.Remove] when the files are no longer needed.
-func Find(folder string, except []string) (Class, error) {
-	if isOutputFolder(folder) || hasStateAndReports(folder) {
-		return Class{}, fmt.Errorf("%s is the output folder of a run; give the folder with the submissions, or move them out if they are in it", folder)
+func Find(dir string, except []string) (Class, error) {
+	if folder.IsOutput(dir) || folder.HasStateAndReports(dir) {
+		return Class{}, fmt.Errorf("%s is the output folder of a run; give the folder with the submissions, or move them out if they are in it", dir)
 	}
 	var excluded, outputs []string
 	for _, path := range except {
 		if path != "" {
-			excluded = append(excluded, realParentPath(path))
+			excluded = append(excluded, osfile.RealParentPath(path))
 		}
 	}
-	found, err := intake.Find(folder, func(path string, isFolder bool) bool {
-		if isFolder && holdsOnlyOutputs(path, outputDepth) {
+	found, err := intake.Find(dir, func(path string, isFolder bool) bool {
+		if isFolder && folder.HoldsOnlyOutputs(path) {
 			outputs = append(outputs, path)
 			return true
 		}
-		return slices.Contains(excluded, realParentPath(path))
+		return slices.Contains(excluded, osfile.RealParentPath(path))
 	})
 	class := Class{
 		Layout: found.Layout, Folder: found.Folder, Entries: entriesOf(found.Submissions), Typed: entriesOf(found.WithoutProgram),
@@ -81,12 +82,12 @@ func IsArchive(file string) bool { return archive.Extension(filepath.Base(file))
 // after an error.
 func FindInArchive(file string) (found Class, remove func(), err error) {
 	var download intake.Class
-	folder, notes, err := download.Unpack(realPath(file))
+	dir, notes, err := download.Unpack(osfile.RealPath(file))
 	if refused, ok := errors.AsType[*archive.RefusedError](err); ok {
 		return Class{}, download.Remove, fmt.Errorf("%s: %s; download it again, or unpack it and give the folder", file, refused.What)
 	}
 	if err == nil {
-		found, err = Find(folder, nil)
+		found, err = Find(dir, nil)
 	}
 	if err == nil && found.OneFolder { // the archive wraps everything in one folder, so look inside
 		found, err = Find(found.Entries[0].Files[0].Path, nil)

@@ -141,10 +141,6 @@ func TestTheKeyDependsOnTheGradersBuild(t *testing.T) {
 	if journal.Key(one).Digest() == journal.Key(other).Digest() || !slices.Equal(one.Changed(other), []string{"grader"}) {
 		t.Error("changing Key.Grader does not change the key")
 	}
-	self, err := executableDigest()
-	if err != nil || len(self) != 64 {
-		t.Errorf("the digest of this program is %q (%v)", self, err)
-	}
 }
 
 func TestAFoldersDigestCoversItsFilesAndNames(t *testing.T) {

@@ -13,6 +13,7 @@ import (
 	"isrgrade/grader/internal/admin/folder"
 	"isrgrade/grader/internal/admin/manifest"
 	"isrgrade/grader/internal/admin/statefile"
+	"isrgrade/internal/osfile"
 )
 
 // Memory holds the settings that an output folder stores from its last run, so that the user need not
@@ -70,7 +71,7 @@ func (m *Memory) RosterFile() string { return m.roster.File }
 func (m *Memory) Roster(file string) (*Roster, error) {
 	if file != "" {
 		roster, err := ReadRoster(file)
-		if !errors.Is(err, fs.ErrNotExist) || absPath(file) != m.roster.File {
+		if !errors.Is(err, fs.ErrNotExist) || osfile.AbsPath(file) != m.roster.File {
 			return roster, err
 		}
 	}
@@ -91,11 +92,6 @@ func (m *Memory) Roster(file string) (*Roster, error) {
 func (m *Memory) storedRoster() *Roster {
 	roster, _ := m.Roster("")
 	return roster
-}
-
-func absPath(file string) string {
-	full, _ := filepath.Abs(file)
-	return cmp.Or(full, file)
 }
 
 // RestoreNames takes the place of [Roster.Join] for an output folder written by an older release. Such a

@@ -99,7 +99,7 @@ func (s *merger) add(class sourceClass) error {
 	slices.SortStableFunc(s.run.Entries, func(a, b students.Student) int { return order(a.ID, b.ID) })
 	s.run.Shard, s.run.Bases, s.run.Date = Shard{}, nil, max(ours.Date, theirs.Date)
 	s.plan.Entries, s.plan.Roster, s.plan.Students = fromStored(s.run.Entries), s.run.Roster, Recall(s.settings.path).storedRoster()
-	s.run.Gone = mergeGone(s.plan.Entries, ours.Gone, theirs.Gone, s.gone)
+	s.run.Gone = manifest.MergeGone(s.run.Entries, ours.Gone, theirs.Gone, s.gone)
 	s.run.Overrides, s.run.MergedOverrides = s.addDecisions(class, ours), theirs.Overrides
 	for _, id := range decision.IDs(s.run.Overrides, theirs.Overrides) {
 		if s.holderOf(id) != s.own && s.run.Overrides[id].Program != s.holderOf(id).run.Overrides[id].Program {

@@ -16,6 +16,7 @@ import (
 	"isrgrade/grader/internal/admin/folder"
 	"isrgrade/grader/internal/admin/journal"
 	"isrgrade/grader/internal/admin/manifest"
+	"isrgrade/internal/osfile"
 )
 
 // This file opens the folders that are merged, and checks that they fit together.
@@ -33,7 +34,7 @@ func openSource(path, out string) (*source, error) {
 	if info, err := os.Stat(path); err == nil && !info.IsDir() {
 		path = filepath.Dir(path)
 	}
-	if realPath(path) == realPath(out) {
+	if osfile.RealPath(path) == osfile.RealPath(out) {
 		return nil, mergeError("name only the other folders, since the output folder keeps what it has", "%s is also the output folder", path)
 	}
 	f := folder.Folder(path)
@@ -59,7 +60,7 @@ func openSource(path, out string) (*source, error) {
 
 func (f *source) decisions() decision.Source {
 	if f.run.Shard.IsWhole() {
-		return decision.Source{Name: filepath.Base(absPath(f.path)), Store: f.facts}
+		return decision.Source{Name: filepath.Base(osfile.AbsPath(f.path)), Store: f.facts}
 	}
 	return decision.Source{Name: "shard " + f.run.Shard.String(), IsShard: true, Store: f.facts}
 }
@@ -80,7 +81,7 @@ func groupSources(sources []*source) ([]sourceClass, error) {
 		if err := errors.Join(ourErr, theirErr, checkShards([]*source{f})); err != nil {
 			return nil, err
 		}
-		if _, err := checkClass(first.run, first.path, f.path, first.journal, fromStored(f.run.Entries)); err != nil || ourTrack != theirTrack {
+		if _, err := first.run.CheckClass(first.path, f.path, first.journal, f.run.Entries); err != nil || ourTrack != theirTrack {
 			return nil, mergeError("give copies of one output folder", "%s and %s hold different classes or exercises", first.path, f.path)
 		}
 		classes = append(classes, sourceClass{f})
@@ -147,7 +148,7 @@ func checkShards(shards []*source) error {
 }
 
 func checkSameClass(first, shard *source) error {
-	if changed := partNames(shard.run.Key.Diff(first.run.Key)); len(changed) > 0 {
+	if changed := journal.PartNames(shard.run.Key.Diff(first.run.Key)); len(changed) > 0 {
 		return mergeError("grade all shards with the same program, cases, options and tools",
 			"%s and %s were graded differently: not the same %s", first.path, shard.path, strings.Join(changed, ", "))
 	}
@@ -175,7 +176,7 @@ func checkComplete(shards []*source) error {
 			if !found || slices.Contains(shard.run.Ungraded, entry.ID) {
 				missing = append(missing, strings.TrimSuffix(fmt.Sprintf("%s (shard %s)", entry.ID, shard.run.Shard), " (shard 1/1)"))
 			} else if !isCurrent(at.Key, shard.run.Key) {
-				changed := partNames(at.Key.WithoutContent().Diff(shard.run.Key))
+				changed := journal.PartNames(at.Key.WithoutContent().Diff(shard.run.Key))
 				return mergeError("run the shard again: it continues where it stopped", "%s in %s was graded with another %s", entry.ID, shard.path, strings.Join(changed, ", "))
 			}
 		}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"isrgrade/grader"
+	"isrgrade/grader/internal/admin/journal"
 )
 
 // OtherSettingsError reports that Plan.Only would drop the results of other submissions, because
@@ -39,7 +40,7 @@ func (s *batch) checkUnselectedResults() error {
 		if err != nil {
 			return err
 		}
-		refusal.Changed = partNames(s.key.Diff(key.WithoutContent()))
+		refusal.Changed = journal.PartNames(s.key.Diff(key.WithoutContent()))
 	}
 	if refusal.Count == 0 {
 		return nil

@@ -56,7 +56,7 @@ func (s *update) recordEarlierScore(entry Entry, key journal.Key) error {
 		return err
 	}
 	if changed := slices.DeleteFunc(s.diffKeys(key, last.key), func(part journal.Part) bool { return !isSetting(part) }); len(changed) > 0 {
-		s.earlierScores[entry.ID] = manifest.EarlierScore{Content: key.Content, Score: last.result.Score, Changed: partNames(changed)}
+		s.earlierScores[entry.ID] = manifest.EarlierScore{Content: key.Content, Score: last.result.Score, Changed: journal.PartNames(changed)}
 	}
 	return nil
 }

@@ -1,25 +1,19 @@
 package class
 
 import (
-	"bytes"
-	"cmp"
 	"fmt"
 	"slices"
-	"strings"
-
-	"golang.org/x/text/encoding/unicode"
-	"golang.org/x/text/transform"
 
 	"isrgrade/grader"
-	"isrgrade/grader/internal/admin/classlist"
 	"isrgrade/grader/internal/admin/folder"
-	"isrgrade/grader/internal/admin/students"
+	"isrgrade/grader/internal/admin/roster"
 	"isrgrade/internal/inputfile"
+	"isrgrade/internal/osfile"
 )
 
 // Roster is a list of students, as learning platforms export it.
 type Roster struct {
-	list   *classlist.List
+	list   *roster.List
 	source *folder.Roster // the file, for the copy in the output folder
 }
 
@@ -29,18 +23,6 @@ func (r *Roster) stored() *folder.Roster {
 		return nil
 	}
 	return r.source
-}
-
-// RosterError describes a mistake in a roster and how to correct it.
-type RosterError struct {
-	File string
-	Line int // from 1
-	What string
-	Want string // the remedy
-}
-
-func (e *RosterError) Error() string {
-	return fmt.Sprintf("%s:%d: %s; %s", e.File, e.Line, e.What, e.Want)
 }
 
 // ReadRoster reads an .xlsx workbook or a CSV file with a header row, perhaps below a
@@ -55,124 +37,37 @@ func ReadRoster(file string) (*Roster, error) {
 }
 
 func parseRoster(file string, content []byte) (*Roster, error) {
-	var list *classlist.List
-	var problem *classlist.Problem
-	switch format := classlist.WorkbookFormat(content); format {
-	case "": // not a workbook
-		text, err := rosterText(file, content)
-		if err != nil {
-			return nil, err
-		}
-		list, problem = classlist.FromCSV(text)
-	case classlist.XLSX:
-		list, problem = classlist.FromXLSX(content)
-	default:
-		return nil, &RosterError{file, 1, "this is " + format, `save it as "CSV UTF-8" or .xlsx`}
-	}
-	if problem != nil {
-		return nil, &RosterError{file, problem.Line, problem.What, problem.Remedy}
-	}
-	return &Roster{list, &folder.Roster{File: absPath(file), Content: content}}, nil
-}
-
-// rosterText decodes UTF-8, or UTF-16 with a byte order mark. It returns a *RosterError for any other
-// encoding, because those cannot be told apart and a wrong guess would silently corrupt names.
-func rosterText(file string, text []byte) ([]byte, error) {
-	text, _, err := transform.Bytes(unicode.BOMOverride(transform.Nop), text)
+	list, err := roster.Parse(file, content)
 	if err != nil {
-		return nil, fmt.Errorf("decode %s: %w", file, err)
+		return nil, err
 	}
-	if at := inputfile.IndexNonText(text); at >= 0 {
-		line := 1 + bytes.Count(text[:at], []byte("\n"))
-		return nil, &RosterError{file, line, fmt.Sprintf("the byte %#02x is not valid UTF-8", text[at]), `save the file as "CSV UTF-8"`}
-	}
-	return text, nil
+	return &Roster{list, &folder.Roster{File: osfile.AbsPath(file), Content: content}}, nil
 }
 
-// lateText returns the text of a roster's lateness cell, or "" if the cell means "on time". Gradescope,
-// for example, writes 00:00:00 for that.
-func lateText(cell string) string {
-	if strings.Trim(cell, "0:") == "" || slices.Contains([]string{"no", "false"}, strings.ToLower(cell)) {
-		return ""
+// listed returns the roster's list, or nil if r is nil.
+func (r *Roster) listed() *roster.List {
+	if r == nil {
+		return nil
 	}
-	return cell
+	return r.list
 }
 
 // Join adds the roster's names to the submissions, matching by id or email address, and returns the
 // students and submissions that do not pair up. A group's submission belongs to each member. If a
 // student has several submissions, all keep their grades and the instructor decides which counts.
 func (r *Roster) Join(entries []Entry) *grader.RosterGaps {
-	var class []classlist.Submission
-	for _, entry := range entries {
-		for _, author := range entry.authors() {
-			class = append(class, entry.rosterQuery(author))
-		}
-	}
-	matcher := r.list.Matcher(class)
-	gaps := &grader.RosterGaps{}
-	submissionIDs := make([][]string, len(r.list.Students)) // the ids of a student's submissions
-	for i := range entries {
-		known, unknown, why := r.fillNames(matcher, &entries[i])
-		for _, at := range known {
-			submissionIDs[at] = append(submissionIDs[at], entries[i].ID)
-		}
-		if slices.ContainsFunc(known, func(at int) bool { return r.list.Students[at].Draft }) { // uploaded, but never submitted
-			gaps.Drafts = append(gaps.Drafts, entries[i].person())
-		}
-		if len(unknown) > 0 {
-			gaps.Unknown = append(gaps.Unknown, grader.Person{ID: entries[i].ID, Name: unknownName(entries[i], unknown), Note: why})
-		}
-	}
-	for i, ids := range submissionIDs {
-		switch len(ids) {
-		case 0:
-			gaps.Missing = append(gaps.Missing, r.person(i))
-		case 1:
-		default:
-			gaps.Several = append(gaps.Several, grader.PersonSubmissions{Person: r.person(i), Submissions: ids})
-		}
+	joined := toStored(entries)
+	gaps := r.list.Join(joined)
+	for i, student := range joined {
+		e := &entries[i]
+		e.Name, e.Members, e.Aliases, e.Keys, e.Late = student.Name, student.Members, student.Aliases, student.Keys, student.Late
 	}
 	return gaps
 }
 
-// rosterQuery returns what is needed to look up one author of the submission in the roster.
-func (e Entry) rosterQuery(author Member) classlist.Submission {
-	return classlist.Submission{ID: author.ID, Name: author.Name, Email: author.Email, DownloadName: e.Program, IsGroupMember: len(e.Members) > 0}
-}
-
-// fillNames fills in a submission's names from the roster and, for a Moodle group, its members. It returns
-// the roster indices of the authors that it found, the authors that it did not find, and the reason
-// they were not found, if known.
-func (r *Roster) fillNames(matcher classlist.Matcher, entry *Entry) (known []int, unknown []Member, why string) {
-	var people []Member
-	group := false
-	for _, author := range entry.authors() {
-		match := matcher.Match(entry.rosterQuery(author))
-		if len(match.Students) == 0 {
-			people, unknown, why = append(people, author), append(unknown, author), match.Note
-			continue
-		}
-		group = group || match.ByGroupName
-		entry.Aliases = append(entry.Aliases, author.Name)
-		known = appendNew(known, match.Students...)
-		for _, at := range match.Students {
-			student, person := r.list.Students[at], r.person(at)
-			entry.Late = cmp.Or(entry.Late, lateText(student.Late))
-			entry.Keys = appendNew(entry.Keys, student.Keys...) // ids, logins and email addresses
-			people = append(people, Member{ID: person.ID, Name: cmp.Or(person.Name, author.Name), Email: student.Email})
-		}
-	}
-	if group {
-		entry.Members = people
-	}
-	switch {
-	case len(known) == 0:
-	case len(entry.Members) == 0:
-		entry.Name = people[0].Name
-	default:
-		entry.Name = students.JoinNames(people)
-	}
-	return known, unknown, why
+// missingEntries returns an entry without files for each student in gaps.Missing. The receiver and gaps may be nil.
+func (r *Roster) missingEntries(gaps *grader.RosterGaps) []Entry {
+	return fromStored(r.listed().Missing(gaps))
 }
 
 // appendNew appends the values that list does not contain yet.
@@ -183,20 +78,4 @@ func appendNew[T comparable](list []T, values ...T) []T {
 		}
 	}
 	return list
-}
-
-// unknownName returns the platform's name for the student or, for a group, the names of the
-// members who are not in the roster.
-func unknownName(entry Entry, unknown []Member) string {
-	if len(entry.Members) == 0 {
-		return entry.Name
-	}
-	return students.JoinNames(unknown)
-}
-
-// person describes the student with the given roster index for reports. It falls back on the identifier
-// column, because GitHub Classroom puts the name there and leaves the name column empty.
-func (r *Roster) person(at int) grader.Person {
-	student := r.list.Students[at]
-	return grader.Person{ID: student.Keys[0], Name: cmp.Or(student.Name, student.Identifier)}
 }

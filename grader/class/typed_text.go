@@ -18,7 +18,7 @@ func TellTyped(typed []Entry, students *Roster, gaps *grader.RosterGaps) *grader
 		gaps = &grader.RosterGaps{}
 	}
 	for _, entry := range typed {
-		for _, person := range students.authorsOf(entry) {
+		for _, person := range students.listed().AuthorsOf(toStored([]Entry{entry})[0]) {
 			at := slices.Index(gaps.Missing, person)
 			person.Note = cmp.Or(entry.whyNoProgram, TextAlone)
 			if at < 0 {
@@ -29,20 +29,4 @@ func TellTyped(typed []Entry, students *Roster, gaps *grader.RosterGaps) *grader
 		}
 	}
 	return gaps
-}
-
-// authorsOf returns the students who handed in an entry, with their ids and names from the roster if it
-// lists them. The receiver may be nil.
-func (r *Roster) authorsOf(entry Entry) []grader.Person {
-	var people []grader.Person
-	if r != nil {
-		known, _, _ := r.fillNames(r.list.Matcher(nil), &entry) // the indices of the authors in the roster
-		for _, at := range known {
-			people = append(people, r.person(at))
-		}
-	}
-	if len(people) == 0 {
-		return []grader.Person{entry.person()}
-	}
-	return people
 }

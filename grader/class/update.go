@@ -71,7 +71,7 @@ func (s *update) record(entry Entry, key journal.Key, result grader.Result) erro
 		changed := s.diffKeys(key, oldKey)
 		s.changes = append(s.changes, Change{
 			ID: entry.ID, Name: entry.Name, Before: old.Score, After: result.Score,
-			OldVerdict: old.Verdict, NewVerdict: result.Verdict, Why: partNames(changed),
+			OldVerdict: old.Verdict, NewVerdict: result.Verdict, Why: journal.PartNames(changed),
 			OnlyWeights: slices.Equal(changed, []journal.Part{journal.Weights}),
 		})
 	}

@@ -67,3 +67,15 @@ func (k Key) Diff(other Key) []Part {
 	}
 	return parts
 }
+
+// PartNames returns the names that messages use for the parts of a key.
+func PartNames(parts []Part) []string {
+	var names []string
+	for _, part := range parts {
+		names = append(names, map[Part]string{
+			Content: "program", Suite: "cases", Options: "limits or options",
+			Grader: "grader", Tools: "tools", Weights: "weights",
+		}[part])
+	}
+	return names
+}

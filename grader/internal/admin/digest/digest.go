@@ -1,4 +1,5 @@
-package class
+// Package digest hashes what all results of a run depend on: the cases, the options, the tools and isrgrade itself.
+package digest
 
 import (
 	"context"
@@ -18,32 +19,11 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// Key identifies everything that a result depends on. Each field is a SHA-256 digest in hex.
-//
-// Deprecated: No function takes or returns a Key.
-type Key journal.Key
-
-// Changed names the parts in which two keys differ: "program", "cases", "limits or options",
-// "grader", "tools" and, only if the cases are the same, "weights".
-func (k Key) Changed(other Key) []string { return partNames(journal.Key(k).Diff(journal.Key(other))) }
-
-// partNames returns the names that messages use for the parts of a key.
-func partNames(parts []journal.Part) []string {
-	var names []string
-	for _, part := range parts {
-		names = append(names, map[journal.Part]string{
-			journal.Content: "program", journal.Suite: "cases", journal.Options: "limits or options",
-			journal.Grader: "grader", journal.Tools: "tools", journal.Weights: "weights",
-		}[part])
-	}
-	return names
-}
-
-// settingsKey returns the key that all submissions of a run share. Its Content field, which differs for each
+// Settings returns the key that all submissions of a run share. Its Content field, which differs for each
 // submission, is empty. The level is that of the confinement, and versionCache is the path of the file that
 // caches the versions of compilers.
-func settingsKey(ctx context.Context, grading submission.Grader, level, versionCache string) (journal.Key, error) {
-	options, err := optionsDigest(grading.Options, level, grading.Locate, grading.Toolchain.AllowRead...)
+func Settings(ctx context.Context, grading submission.Grader, level, versionCache string) (journal.Key, error) {
+	options, err := Options(grading.Options, level, grading.Locate, grading.Toolchain.AllowRead...)
 	if err != nil {
 		return journal.Key{}, err
 	}
@@ -60,9 +40,9 @@ func settingsKey(ctx context.Context, grading submission.Grader, level, versionC
 	return journal.Key{Suite: suite, Weights: grading.Suite.WeightsDigest(), Options: options, Grader: self, Tools: tools}, nil
 }
 
-// optionsDigest hashes all options, so that a new field is included automatically. The locate argument is
+// Options hashes all options, so that a new field is included automatically. The locate argument is
 // set if faulty lines are searched for, and allowRead lists further paths that programs may read.
-func optionsDigest(options grader.Options, level string, locate bool, allowRead ...string) (string, error) {
+func Options(options grader.Options, level string, locate bool, allowRead ...string) (string, error) {
 	text, err := json.Marshal(struct {
 		Options   grader.Options
 		Level     string

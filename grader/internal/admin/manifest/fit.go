@@ -1,0 +1,86 @@
+package manifest
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"isrgrade/grader/internal/admin/journal"
+	"isrgrade/grader/internal/admin/students"
+)
+
+// This file checks that a run fits the output folder of an earlier one.
+
+// ShardError reports that an output folder belongs to another shard.
+type ShardError struct {
+	Out        string
+	Has, Wants Shard // the shards of the stored results and of this run
+}
+
+func (e *ShardError) Error() string {
+	return fmt.Sprintf("%s holds shard %s, and this is shard %s; give each shard an output folder of its own", e.Out, e.Has, e.Wants)
+}
+
+// OtherTrackError reports that an output folder holds the results of another exercise.
+type OtherTrackError struct {
+	Out        string
+	Has, Wants string // the track ids of the stored results and of this run
+}
+
+func (e *OtherTrackError) Error() string {
+	return fmt.Sprintf("%s holds results of the track %s, and this run is of %s; give --track %s, or another output folder with -o", e.Out, e.Has, e.Wants, e.Has)
+}
+
+// OtherClassError reports that an output folder holds the gradebook of another class, which
+// would be lost.
+type OtherClassError struct {
+	Out        string
+	Has, Wants string // the class folders of the earlier run and of this run
+	Count      int    // the number of submissions that have results in Out
+}
+
+func (e *OtherClassError) Error() string {
+	return fmt.Sprintf("%s holds the results of %d submissions from %s, and none of them is in %s; give another output folder, or remove %s if its results are not needed",
+		e.Out, e.Count, e.Has, e.Wants, e.Out)
+}
+
+// CheckClass prevents a gradebook from being replaced by that of another class: at least one
+// earlier submission must still be present, even if the folder has moved. It returns the graded
+// submissions that are gone.
+func (m Run) CheckClass(out, in string, graded *journal.Journal, entries []students.Student) (gone []students.Student, err error) {
+	inClass := map[string]bool{}
+	for _, entry := range entries {
+		inClass[entry.ID] = !entry.IsAbsent() // an absent student has points from the instructor, but no files
+	}
+	count, anyPresent := 0, false
+	for _, stored := range m.Entries {
+		anyPresent = anyPresent || inClass[stored.ID]
+		if _, found := graded.ByID[stored.ID]; !found || stored.IsAbsent() {
+			continue
+		}
+		count++
+		if !inClass[stored.ID] {
+			gone = append(gone, stored)
+		}
+	}
+	if count > 0 && !anyPresent {
+		return nil, &OtherClassError{out, cmp.Or(m.Folder, "another folder"), in, count}
+	}
+	return gone, nil
+}
+
+// MergeGone concatenates lists of gone submissions, without duplicates and without those that are back in
+// entries.
+func MergeGone(entries []students.Student, lists ...[]students.Student) []students.Student {
+	skip := map[string]bool{}
+	for _, entry := range entries {
+		skip[entry.ID] = !entry.IsAbsent()
+	}
+	var gone []students.Student
+	for _, entry := range slices.Concat(lists...) {
+		if !skip[entry.ID] {
+			gone, skip[entry.ID] = append(gone, entry), true
+		}
+	}
+	return gone
+}

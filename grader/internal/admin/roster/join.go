@@ -1,0 +1,170 @@
+package roster
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"isrgrade/grader/internal/admin/classlist"
+	"isrgrade/grader/internal/admin/students"
+	"isrgrade/grader/result"
+)
+
+// Join adds the roster's names to the submissions, matching by id or email address, and returns the
+// students and submissions that do not pair up. A group's submission belongs to each member. If a
+// student has several submissions, all keep their grades and the instructor decides which counts.
+func (r *List) Join(entries []students.Student) *result.RosterGaps {
+	var class []classlist.Submission
+	for _, entry := range entries {
+		for _, author := range authors(entry) {
+			class = append(class, query(entry, author))
+		}
+	}
+	matcher := r.list.Matcher(class)
+	gaps := &result.RosterGaps{}
+	submissionIDs := make([][]string, len(r.list.Students)) // the ids of a student's submissions
+	for i := range entries {
+		known, unknown, why := r.fillNames(matcher, &entries[i])
+		for _, at := range known {
+			submissionIDs[at] = append(submissionIDs[at], entries[i].ID)
+		}
+		if slices.ContainsFunc(known, func(at int) bool { return r.list.Students[at].Draft }) { // uploaded, but never submitted
+			gaps.Drafts = append(gaps.Drafts, entries[i].Person())
+		}
+		if len(unknown) > 0 {
+			gaps.Unknown = append(gaps.Unknown, result.Person{ID: entries[i].ID, Name: unknownName(entries[i], unknown), Note: why})
+		}
+	}
+	for i, ids := range submissionIDs {
+		switch len(ids) {
+		case 0:
+			gaps.Missing = append(gaps.Missing, r.person(i))
+		case 1:
+		default:
+			gaps.Several = append(gaps.Several, result.PersonSubmissions{Person: r.person(i), Submissions: ids})
+		}
+	}
+	return gaps
+}
+
+// lateText returns the text of a roster's lateness cell, or "" if the cell means "on time". Gradescope,
+// for example, writes 00:00:00 for that.
+func lateText(cell string) string {
+	if strings.Trim(cell, "0:") == "" || slices.Contains([]string{"no", "false"}, strings.ToLower(cell)) {
+		return ""
+	}
+	return cell
+}
+
+// query returns what is needed to look up one author of the submission in the roster.
+func query(e students.Student, author students.Member) classlist.Submission {
+	return classlist.Submission{ID: author.ID, Name: author.Name, Email: author.Email, DownloadName: e.Program, IsGroupMember: len(e.Members) > 0}
+}
+
+// fillNames fills in a submission's names from the roster and, for a Moodle group, its members. It returns
+// the roster indices of the authors that it found, the authors that it did not find, and the reason
+// they were not found, if known.
+func (r *List) fillNames(matcher classlist.Matcher, entry *students.Student) (known []int, unknown []students.Member, why string) {
+	var people []students.Member
+	group := false
+	for _, author := range authors(*entry) {
+		match := matcher.Match(query(*entry, author))
+		if len(match.Students) == 0 {
+			people, unknown, why = append(people, author), append(unknown, author), match.Note
+			continue
+		}
+		group = group || match.ByGroupName
+		entry.Aliases = append(entry.Aliases, author.Name)
+		known = appendNew(known, match.Students...)
+		for _, at := range match.Students {
+			student, person := r.list.Students[at], r.person(at)
+			entry.Late = cmp.Or(entry.Late, lateText(student.Late))
+			entry.Keys = appendNew(entry.Keys, student.Keys...) // ids, logins and email addresses
+			people = append(people, students.Member{ID: person.ID, Name: cmp.Or(person.Name, author.Name), Email: student.Email})
+		}
+	}
+	if group {
+		entry.Members = people
+	}
+	switch {
+	case len(known) == 0:
+	case len(entry.Members) == 0:
+		entry.Name = people[0].Name
+	default:
+		entry.Name = students.JoinNames(people)
+	}
+	return known, unknown, why
+}
+
+// unknownName returns the platform's name for the student or, for a group, the names of the
+// members who are not in the roster.
+func unknownName(entry students.Student, unknown []students.Member) string {
+	if len(entry.Members) == 0 {
+		return entry.Name
+	}
+	return students.JoinNames(unknown)
+}
+
+// person describes the student with the given roster index for reports. It falls back on the identifier
+// column, because GitHub Classroom puts the name there and leaves the name column empty.
+func (r *List) person(at int) result.Person {
+	student := r.list.Students[at]
+	return result.Person{ID: student.Keys[0], Name: cmp.Or(student.Name, student.Identifier)}
+}
+
+// Missing returns an entry without files for each student in gaps.Missing, which lists those on the
+// roster who handed in nothing. The receiver and gaps may be nil.
+func (r *List) Missing(gaps *result.RosterGaps) []students.Student {
+	if gaps == nil {
+		return nil
+	}
+	rosterIndex := map[string]int{} // indices in the roster, by student id
+	if r != nil {
+		for at := range r.list.Students {
+			rosterIndex[students.OtherID(r.person(at).ID)], rosterIndex[r.person(at).ID] = at, at
+		}
+	}
+	var entries []students.Student
+	for _, person := range gaps.Missing {
+		entry := students.Student{ID: person.ID, Name: person.Name}
+		if at, found := rosterIndex[person.ID]; found {
+			entry.Email, entry.Keys = r.list.Students[at].Email, r.list.Students[at].Keys // Keys are the student's other ids
+		}
+		entries = append(entries, entry)
+	}
+	return entries
+}
+
+// AuthorsOf returns the students who handed in an entry, with their ids and names from the roster if it
+// lists them. The receiver may be nil.
+func (r *List) AuthorsOf(entry students.Student) []result.Person {
+	var people []result.Person
+	if r != nil {
+		known, _, _ := r.fillNames(r.list.Matcher(nil), &entry) // the indices of the authors in the roster
+		for _, at := range known {
+			people = append(people, r.person(at))
+		}
+	}
+	if len(people) == 0 {
+		return []result.Person{entry.Person()}
+	}
+	return people
+}
+
+// authors returns the members of the group, or else the single student.
+func authors(e students.Student) []students.Member {
+	if len(e.Members) > 0 {
+		return e.Members
+	}
+	return []students.Member{{ID: e.ID, Name: e.Name, Email: e.Email}}
+}
+
+// appendNew appends the values that list does not contain yet.
+func appendNew[T comparable](list []T, values ...T) []T {
+	for _, value := range values {
+		if !slices.Contains(list, value) {
+			list = append(list, value)
+		}
+	}
+	return list
+}
