@@ -87,6 +87,7 @@ var mayImport = map[string][]string{
 	"grader/internal/admin/digest":             {"grader", "grader/internal/admin/journal", "grader/internal/admin/statefile", "grader/submission", "runner/toolchain"},
 	"grader/internal/admin/roster":             {"grader/internal/admin/classlist", "grader/internal/admin/students", "grader/result"},
 	"grader/internal/admin/taskarray":          {"grader/internal/admin/folder", "grader/internal/admin/manifest"},
+	"grader/internal/admin/merge":              {"grader/internal/admin/decision", "grader/internal/admin/folder", "grader/internal/admin/journal", "grader/internal/admin/manifest", "grader/internal/admin/roster", "grader/internal/admin/students", "grader/internal/intake", "grader/result", "internal/osfile"},
 	"grader/class":                             {"grader/gradebook", "cases", "grader", "grader/internal/intake/archive", "grader/internal/admin/*", "grader/internal/intake", "grader/report", "grader/submission", "grader/table", "internal/osfile", "runner", "runner/toolchain"},
 	"grader/report":                            {"grader/internal/admin/platform", "grader/report/internal/*", "grader/internal/admin/attention", "grader/internal/admin/decision", "grader/internal/wording", "cases", "cases/gen", "grader/result"},
 	"grader/internal/wording":                  {"cases/gen", "grader/result", "reference"},

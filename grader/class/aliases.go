@@ -5,6 +5,7 @@ import (
 	"isrgrade/grader/internal/admin/decision"
 	"isrgrade/grader/internal/admin/folder"
 	"isrgrade/grader/internal/admin/manifest"
+	"isrgrade/grader/internal/admin/merge"
 	"isrgrade/grader/internal/admin/pages"
 	"isrgrade/grader/internal/admin/roster"
 	"isrgrade/grader/internal/admin/students"
@@ -36,6 +37,8 @@ type (
 	Shard = manifest.Shard
 	// Stated describes the settings of a run, so that the reports can list those that it dropped by accident.
 	Stated = manifest.Stated
+	// MergeError reports why output folders cannot be merged.
+	MergeError = merge.MergeError
 	// FeedbackError reports that no feedback can be written for a platform.
 	FeedbackError = pages.FeedbackError
 	// MistakeCount counts the submissions in which the diagnosis named a mistake, separately for its two levels of confidence,

@@ -79,3 +79,9 @@ func PartNames(parts []Part) []string {
 	}
 	return names
 }
+
+// CountsIn reports whether a result with this key counts in a run with the given settings. That of another build of
+// isrgrade always does, so that upgrading changes no grade.
+func (k Key) CountsIn(settings Key) bool {
+	return k.Grader != settings.Grader || len(k.WithoutContent().Diff(settings)) == 0
+}

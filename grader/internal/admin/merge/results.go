@@ -1,4 +1,4 @@
-package class
+package merge
 
 import (
 	"cmp"
@@ -25,31 +25,32 @@ type version struct {
 // notGraded stands for the digest of files that a folder has never graded.
 const notGraded = "?"
 
-func (f *source) versionOf(id string, entries map[string]students.Student) version {
-	v := version{since: f.facts.Arrived[id]}
+func (f *Source) versionOf(id string, entries map[string]students.Student) version {
+	v := version{since: f.Facts.Arrived[id]}
 	if entry, found := entries[id]; found && !entry.IsAbsent() {
-		at, isStored := f.journal.ByID[id]
+		at, isStored := f.Journal.ByID[id]
 		v.files, v.key = cmp.Or(at.Key.Content, notGraded), at.Key
-		v.hasScore = isStored && !at.IsJudgeError && !slices.Contains(f.run.Ungraded, id)
+		v.hasScore = isStored && !at.IsJudgeError && !slices.Contains(f.Run.Ungraded, id)
 	}
 	return v
 }
 
-func (s *merger) holderOf(id string) *source { return cmp.Or(s.holders[id], s.own) }
+// HolderOf returns the folder that has a student's result.
+func (m *Merger) HolderOf(id string) *Source { return cmp.Or(m.holders[id], m.own.Source) }
 
-// addResults makes s.run the description of the folder that was graded last, and then replaces each student for whom the
+// addResults makes m.Run the description of the folder that was graded last, and then replaces each student for whom the
 // other folder has the newer submission.
-func (s *merger) addResults(class sourceClass, theirs manifest.Run) {
-	ours, name := s.run, class.name()
-	theyAreLater := !ours.Time.After(theirs.Time) || s.lastRunInterrupted && s.settings == s.own
+func (m *Merger) addResults(class Class, theirs manifest.Run) {
+	ours, name := m.Run, class.name()
+	theyAreLater := !ours.Time.After(theirs.Time) || m.own.Interrupted && m.Settings == m.own.Source
 	if ours.Roster != nil && theirs.Roster == nil && ours.Key == theirs.Key && reflect.DeepEqual(ours.Values, theirs.Values) {
 		theyAreLater = false // they would only lose the roster
 	}
 	earlier := theirs
 	if theyAreLater {
-		s.run, s.settings, earlier = theirs, class[0], ours
+		m.Run, m.Settings, earlier = theirs, class[0], ours
 	} else if !reflect.DeepEqual(ours.Values, theirs.Values) {
-		s.kept = append(s.kept, "the settings, which are newer than those of "+name)
+		m.Kept = append(m.Kept, "the settings, which are newer than those of "+name)
 	}
 	ourEntries, theirEntries := byID(ours.Entries), byID(theirs.Entries)
 	seen := map[string]bool{}
@@ -60,34 +61,34 @@ func (s *merger) addResults(class sourceClass, theirs manifest.Run) {
 		}
 		seen[id] = true
 		holder := class.holderOf(id)
-		own, other := s.holderOf(id).versionOf(id, ourEntries), holder.versionOf(id, theirEntries)
-		takes := s.prefersTheirs(id, own, other, holder, theyAreLater)
+		own, other := m.HolderOf(id).versionOf(id, ourEntries), holder.versionOf(id, theirEntries)
+		takes := m.prefersTheirs(id, own, other, holder, theyAreLater)
 		if takes != theyAreLater {
-			s.run = s.run.WithStudent(id, earlier)
+			m.Run = m.Run.WithStudent(id, earlier)
 		}
-		if s.arrived[id] = own.since; takes {
-			s.holders[id], s.arrived[id] = holder, other.since
+		if m.Arrived[id] = own.since; takes {
+			m.holders[id], m.Arrived[id] = holder, other.since
 		}
 		switch {
 		case !takes && own.files != other.files:
-			s.kept = append(s.kept, describeKept(student, own, other, name))
+			m.Kept = append(m.Kept, describeKept(student, own, other, name))
 		case takes && own.files != "" && other.files == "":
-			s.taken = append(s.taken, fmt.Sprintf("%s: the submission was removed in %s", student.Person().Label(), name))
+			m.Taken = append(m.Taken, fmt.Sprintf("%s: the submission was removed in %s", student.Person().Label(), name))
 		}
 	}
 }
 
 // prefersTheirs reports whether the other folder's version of a student replaces this one's. The journals show which files
 // came first if one folder has had both. Otherwise the times do.
-func (s *merger) prefersTheirs(id string, own, other version, holder *source, theyAreLater bool) bool {
+func (m *Merger) prefersTheirs(id string, own, other version, holder *Source, theyAreLater bool) bool {
 	if own.files == other.files {
 		if theyAreLater { // a failure of the grader does not replace a score
-			return other.hasScore || !own.hasScore || !isCurrent(own.key, s.run.Key)
+			return other.hasScore || !own.hasScore || !own.key.CountsIn(m.Run.Key)
 		}
-		return other.hasScore && own.key == other.key && s.holderOf(id).journal.ByID[id].IsJudgeError
+		return other.hasScore && own.key == other.key && m.HolderOf(id).Journal.ByID[id].IsJudgeError
 	}
-	weHadTheirs := other.files == "" || slices.ContainsFunc(append(slices.Clip(s.added), s.own), func(f *source) bool { return f.journal.Had(id, other.files) })
-	theyHadOurs := own.files == "" || holder.journal.Had(id, own.files)
+	weHadTheirs := other.files == "" || slices.ContainsFunc(append(slices.Clip(m.added), m.own.Source), func(f *Source) bool { return f.Journal.Had(id, other.files) })
+	theyHadOurs := own.files == "" || holder.Journal.Had(id, own.files)
 	switch {
 	case weHadTheirs != theyHadOurs:
 		return theyHadOurs

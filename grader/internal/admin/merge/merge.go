@@ -1,0 +1,106 @@
+// Package merge works out what an output folder holds once other folders are added to it: either the shards of a class, or
+// copies of a whole folder. It only reads; the caller copies the results and stores the outcome.
+package merge
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"isrgrade/grader/internal/admin/decision"
+	"isrgrade/grader/internal/admin/folder"
+	"isrgrade/grader/internal/admin/manifest"
+	"isrgrade/grader/internal/admin/roster"
+	"isrgrade/grader/internal/admin/students"
+	"isrgrade/grader/internal/intake"
+)
+
+// A Target is the output folder before the merge.
+type Target struct {
+	Source      *Source
+	Interrupted bool               // its last run is unfinished
+	Gone        []students.Student // the submissions that the first class lacks
+	Stamp       decision.Stamp     // of the records that the merge adds to the log
+}
+
+// A Merger holds the merge of the classes that were added so far. Its maps are indexed by student id.
+type Merger struct {
+	Run         manifest.Run
+	Facts       decision.Store
+	Settings    *Source                     // the folder whose settings, cases and roster Run has
+	InShards    map[string]decision.Written // as in [decision.Run]
+	Arrived     decision.Arrivals           // as in [decision.Run]
+	Kept, Taken []string                    // what was newer in the output folder, and the decisions that changed, in words
+
+	own     Target
+	holders map[string]*Source // the folder that has each student's result; the output folder by default
+	added   []*Source
+}
+
+// Into returns the merge of nothing into an output folder.
+func Into(own Target) *Merger {
+	return &Merger{
+		Run: own.Source.Run, Facts: own.Source.Facts, Settings: own.Source, own: own,
+		InShards: map[string]decision.Written{}, Arrived: decision.Arrivals{}, holders: map[string]*Source{},
+	}
+}
+
+// Add merges one class into m.Run and m.Facts.
+func (m *Merger) Add(class Class) error {
+	theirs, ours := class.run(), m.Run
+	m.addResults(class, theirs)
+	order := intake.IDOrder()
+	slices.SortStableFunc(m.Run.Entries, func(a, b students.Student) int { return order(a.ID, b.ID) })
+	m.Run.Shard, m.Run.Bases, m.Run.Date = manifest.Shard{}, nil, max(ours.Date, theirs.Date)
+	m.Run.Gone = manifest.MergeGone(m.Run.Entries, ours.Gone, theirs.Gone, m.own.Gone)
+	m.Run.Overrides, m.Run.MergedOverrides = m.addDecisions(class, ours), theirs.Overrides
+	for _, id := range decision.IDs(m.Run.Overrides, theirs.Overrides) {
+		if holder := m.HolderOf(id); holder != m.own.Source && m.Run.Overrides[id].Program != holder.Run.Overrides[id].Program {
+			return mergeError("run batch there again with the same --config", "%s and %s differ in the program that an override chooses for %q", m.own.Source.Path, holder.Path, id)
+		}
+	}
+	m.added = append(m.added, class...)
+	return nil
+}
+
+// present returns the submissions, and the students of the roster who have none.
+func (m *Merger) present() []students.Student {
+	var list *roster.List
+	if stored, err := folder.Folder(m.Settings.Path).Roster(); err == nil && stored.File != "" {
+		list, _ = roster.Parse(stored.File, stored.Content) // without it, the students only lack their other ids
+	}
+	return append(slices.DeleteFunc(slices.Clone(m.Run.Entries), students.Student.IsAbsent), list.Missing(m.Run.Roster)...)
+}
+
+// addDecisions merges the logs of a class into m.Facts, and returns the overrides of the merged class, which had ours.
+func (m *Merger) addDecisions(class Class, ours manifest.Run) decision.Overrides {
+	present, isNew := m.present(), len(m.Facts.Shown) == 0
+	m.Facts.Follow(present, m.own.Stamp)
+	before := m.Facts.Clone()
+	for _, source := range class {
+		m.Facts.MergeCommands(source.decisions(), present, m.own.Stamp)
+		if isNew {
+			m.Facts.MergeRemovals(source.decisions(), m.own.Stamp)
+		}
+	}
+	overrides := decision.Overrides{}
+	for _, id := range decision.IDs(ours.Overrides, class[0].Run.Overrides) {
+		source := class.holderOf(id)
+		if written, found := source.Facts.Overrides[id]; found {
+			m.InShards[id] = written
+		}
+		merged := m.Facts.MergeOverride(id, ours.Overrides[id], source.Run.Overrides[id], ours.MergedOverrides[id], source.decisions(), m.own.Stamp)
+		overrides[id] = m.Facts.KeepOneGrade(id, before.Commands[id], ours.Overrides[id], merged, source.decisions(), m.own.Stamp)
+	}
+	maps.DeleteFunc(overrides, func(_ string, o decision.Override) bool { return o == decision.Override{} })
+	for _, id := range decision.IDs(before.Joint(ours.Overrides), m.Facts.Joint(overrides)) {
+		was, now := before.Describe(id, ours.Overrides, "an override"), m.Facts.Describe(id, overrides, "an override")
+		if was != now && !isNew {
+			m.Taken = append(m.Taken, m.Run.Person(id, m.Facts, cmp.Or(was, "no decision")+" -> "+cmp.Or(now, "no decision")).Label())
+		}
+	}
+	if len(overrides) == 0 {
+		return nil // as after a run without any
+	}
+	return overrides
+}

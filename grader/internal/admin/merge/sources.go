@@ -1,0 +1,207 @@
+package merge
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"maps"
+	"os"
+	"path/filepath"
+	"reflect"
+	"slices"
+	"strings"
+
+	"isrgrade/grader/internal/admin/decision"
+	"isrgrade/grader/internal/admin/folder"
+	"isrgrade/grader/internal/admin/journal"
+	"isrgrade/grader/internal/admin/manifest"
+	"isrgrade/grader/result"
+	"isrgrade/internal/osfile"
+)
+
+// This file opens the folders that are merged, and checks that they fit together.
+
+// MergeError reports why output folders cannot be merged.
+type MergeError struct{ What, Want string } // the problem and its remedy
+
+func (e *MergeError) Error() string { return e.What + "; " + e.Want }
+
+func mergeError(remedy, format string, args ...any) error {
+	return &MergeError{fmt.Sprintf(format, args...), remedy}
+}
+
+// A Source is an opened output folder: a shard, or a whole class.
+type Source struct {
+	Path    string
+	Run     manifest.Run     // describes its last run
+	Journal *journal.Journal // its stored results
+	Facts   decision.Store
+}
+
+// Open opens an output folder that is to be merged into out. The path may also name a report file in that folder.
+// The caller closes the journal.
+func Open(path, out string, readFacts func(folder.Folder, manifest.Run, *journal.Journal) (decision.Store, error)) (*Source, error) {
+	if info, err := os.Stat(path); err == nil && !info.IsDir() {
+		path = filepath.Dir(path)
+	}
+	if osfile.RealPath(path) == osfile.RealPath(out) {
+		return nil, mergeError("name only the other folders, since the output folder keeps what it has", "%s is also the output folder", path)
+	}
+	f := folder.Folder(path)
+	_, err := f.Manifest()
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, mergeError("give the folders that `isrgrade batch -o` wrote, one for each shard", "%s is not the output folder of a run", path)
+	}
+	if err != nil {
+		return nil, err
+	}
+	s := &Source{Path: path}
+	if s.Journal, err = f.ReadJournal(); err != nil {
+		return nil, err
+	}
+	if s.Run, err = f.Manifest(); err == nil { // it may have changed before the lock was free
+		s.Facts, err = readFacts(f, s.Run, s.Journal)
+	}
+	if err != nil {
+		return nil, errors.Join(err, s.Journal.Close())
+	}
+	return s, nil
+}
+
+func (f *Source) decisions() decision.Source {
+	if f.Run.Shard.IsWhole() {
+		return decision.Source{Name: filepath.Base(osfile.AbsPath(f.Path)), Store: f.Facts}
+	}
+	return decision.Source{Name: "shard " + f.Run.Shard.String(), IsShard: true, Store: f.Facts}
+}
+
+// A Class is all shards of a class, or one folder with the whole class.
+type Class []*Source
+
+// Group returns the sources as one class of shards, or as a class each if they are whole.
+func Group(sources []*Source) ([]Class, error) {
+	first := sources[0]
+	if slices.ContainsFunc(sources, func(f *Source) bool { return !f.Run.Shard.IsWhole() }) {
+		return []Class{sources}, checkShards(sources)
+	}
+	var classes []Class
+	for _, f := range sources {
+		ourTrack, ourErr := first.Journal.Track()
+		theirTrack, theirErr := f.Journal.Track()
+		if err := errors.Join(ourErr, theirErr, checkShards([]*Source{f})); err != nil {
+			return nil, err
+		}
+		if _, err := first.Run.CheckClass(first.Path, f.Path, first.Journal, f.Run.Entries); err != nil || ourTrack != theirTrack {
+			return nil, mergeError("give copies of one output folder", "%s and %s hold different classes or exercises", first.Path, f.Path)
+		}
+		classes = append(classes, Class{f})
+	}
+	return classes, nil
+}
+
+func (c Class) name() string {
+	if len(c) > 1 {
+		return "the shards"
+	}
+	return c[0].Path
+}
+
+// holderOf returns the shard to which a student belongs.
+func (c Class) holderOf(id string) *Source {
+	return c[slices.IndexFunc(c, func(f *Source) bool { return f.Run.Shard.Has(id) })]
+}
+
+// run describes the whole class. The shards' descriptions differ only in when they ran, in the pages that have their own
+// show setting, and in the submissions that have left the class's folder.
+func (c Class) run() manifest.Run {
+	whole := c[0].Run
+	whole.Entries, whole.PageShow, whole.Gone = slices.Clone(whole.Entries), map[string]result.Show{}, nil
+	for _, shard := range c {
+		if whole.Date = max(whole.Date, shard.Run.Date); shard.Run.Time.After(whole.Time) {
+			whole.Time = shard.Run.Time
+		}
+		maps.Copy(whole.PageShow, shard.Run.PageShow)
+		whole.Gone = append(whole.Gone, shard.Run.Gone...)
+	}
+	return whole
+}
+
+// checkShards checks that all shards were graded with the same settings, that each shard of the class is
+// present exactly once, and that each was graded to the end.
+func checkShards(shards []*Source) error {
+	first := shards[0]
+	seen := map[string]string{} // folders, by shard
+	for _, shard := range shards {
+		if err := checkSameClass(first, shard); err != nil {
+			return err
+		}
+		name := shard.Run.Shard.String()
+		if before, found := seen[name]; found {
+			return mergeError("give each shard once", "%s and %s both hold shard %s", before, shard.Path, name)
+		}
+		seen[name] = shard.Path
+	}
+	for i := range max(1, first.Run.Shard.Count) {
+		if name := (manifest.Shard{Index: i + 1, Count: first.Run.Shard.Count}).String(); seen[name] == "" {
+			return mergeError("grade it with --shard "+name+", or give its folder as well", "shard %s is missing", name)
+		}
+	}
+	if err := checkComplete(shards); err != nil {
+		return err
+	}
+	for _, shard := range shards {
+		if folder.Folder(shard.Path).Has(folder.Unfinished) {
+			return mergeError("run the shard again: it continues where it stopped", "the last run in %s is unfinished", shard.Path)
+		}
+	}
+	return nil
+}
+
+func checkSameClass(first, shard *Source) error {
+	if changed := journal.PartNames(shard.Run.Key.Diff(first.Run.Key)); len(changed) > 0 {
+		return mergeError("grade all shards with the same program, cases, options and tools",
+			"%s and %s were graded differently: not the same %s", first.Path, shard.Path, strings.Join(changed, ", "))
+	}
+	if shard.Run.Shard.Count != first.Run.Shard.Count {
+		return mergeError("give shards with the same N in --shard I/N", "%s holds shard %s and %s shard %s", first.Path, first.Run.Shard, shard.Path, shard.Run.Shard)
+	}
+	if !reflect.DeepEqual(shard.Run.Overrides, first.Run.Overrides) {
+		return mergeError("run every shard again with the same --config; changed points grade nothing again", "%s and %s have different overrides", first.Path, shard.Path)
+	}
+	if !reflect.DeepEqual(shard.Run.Entries, first.Run.Entries) || !reflect.DeepEqual(shard.Run.Roster, first.Run.Roster) {
+		return mergeError("grade all shards from the same folder, with the same roster", "%s and %s saw different submissions or rosters", first.Path, shard.Path)
+	}
+	return nil
+}
+
+// checkComplete checks that every submission has a current result in the shard to which it belongs.
+func checkComplete(shards []*Source) error {
+	var missing []string
+	for _, shard := range shards {
+		for _, entry := range shard.Run.Entries {
+			if !shard.Run.Shard.Has(entry.ID) {
+				continue
+			}
+			at, found := shard.Journal.ByID[entry.ID]
+			if !found || slices.Contains(shard.Run.Ungraded, entry.ID) {
+				missing = append(missing, strings.TrimSuffix(fmt.Sprintf("%s (shard %s)", entry.ID, shard.Run.Shard), " (shard 1/1)"))
+			} else if !at.Key.CountsIn(shard.Run.Key) {
+				changed := journal.PartNames(at.Key.WithoutContent().Diff(shard.Run.Key))
+				return mergeError("run the shard again: it continues where it stopped", "%s in %s was graded with another %s", entry.ID, shard.Path, strings.Join(changed, ", "))
+			}
+		}
+	}
+	if len(missing) == 0 {
+		return nil
+	}
+	const shown = 10
+	more := ""
+	if len(missing) > shown {
+		more = fmt.Sprintf(" and %d more", len(missing)-shown)
+		missing = missing[:shown]
+	}
+	if len(shards) == 1 {
+		return mergeError("run batch there without --only", "not graded yet in %s: %s%s", shards[0].Path, strings.Join(missing, ", "), more)
+	}
+	return mergeError("run their shards again: each continues where it stopped", "not graded yet: %s%s", strings.Join(missing, ", "), more)
+}
