@@ -17,7 +17,8 @@ import (
 
 // A batch is the state of one call of [Run].
 type batch struct {
-	*update
+	session *session
+	update  *update // of the same session
 	// firstRunner is opened early to learn the level of confinement. The first worker takes it over.
 	firstRunner   runner.Runner
 	graded        int // the number of submissions that this run graded
@@ -35,19 +36,19 @@ func runBatch(ctx context.Context, plan Plan, w *folder.Writer) (Report, error) 
 	if err != nil {
 		return Report{}, err
 	}
-	s := &batch{update: opened}
-	defer s.close()
-	if err := s.begin(ctx); err != nil {
+	b := &batch{session: opened.session, update: opened}
+	defer b.close()
+	if err := b.begin(ctx); err != nil {
 		return Report{}, err
 	}
-	if err := s.grade(ctx); err != nil {
+	if err := b.grade(ctx); err != nil {
 		return Report{}, err
 	}
-	if err := s.storeSources(ctx); err != nil {
-		return Report{}, s.wrapInterrupt(ctx, err)
+	if err := b.storeSources(ctx); err != nil {
+		return Report{}, b.wrapInterrupt(ctx, err)
 	}
-	done, err := s.finish(s.manifest())
-	done.Graded, done.Kept, done.Uncleaned = s.graded, Kept{s.keptCount, journal.PartNames(s.keptSettingsDiff)}, errors.Join(s.cleanupErrors...)
+	done, err := opened.finish(b.manifest())
+	done.Graded, done.Kept, done.Uncleaned = b.graded, Kept{b.keptCount, journal.PartNames(b.keptSettingsDiff)}, errors.Join(b.cleanupErrors...)
 	return done, err
 }
 
@@ -62,30 +63,32 @@ func (p Plan) selectedIDs() ([]string, error) {
 }
 
 // begin applies the stored commands, opens the first runner, and computes and checks the key of this run's settings.
-func (s *batch) begin(ctx context.Context) error {
-	if err := s.adoptCommands(); err != nil {
+func (b *batch) begin(ctx context.Context) error {
+	s := b.session
+	if err := b.update.adoptCommands(); err != nil {
 		return err
 	}
-	s.choosePrograms()
+	b.choosePrograms()
 	s.plan.Entries = s.plan.entriesWithAbsent(s.facts.Commands)
 	s.selectShard()
 	if damaged := doubtedLines(s.journal); len(damaged) > 0 && s.plan.Watch.Doubted != nil {
 		s.plan.Watch.Doubted(damaged)
 	}
 	var err error
-	if s.firstRunner, err = s.plan.Open(ctx); err != nil {
+	if b.firstRunner, err = s.plan.Open(ctx); err != nil {
 		return fmt.Errorf("set up the confinement: %w", err)
 	}
-	if s.key, err = digest.Settings(ctx, s.plan.Grading, s.firstRunner.Confinement().Level.String(), s.plan.ToolsMemory); err != nil {
+	if s.key, err = digest.Settings(ctx, s.plan.Grading, b.firstRunner.Confinement().Level.String(), s.plan.ToolsMemory); err != nil {
 		return err
 	}
 	s.firstReleaseSuite = s.plan.Grading.Suite.FirstReleaseDigest()
-	return s.checkUnselectedResults()
+	return b.checkUnselectedResults()
 }
 
 // store writes the state of the run to the output folder. It must be called after all checks that can
 // refuse the run, so that a refused run leaves the stored state unchanged.
-func (s *batch) store() error {
+func (b *batch) store() error {
+	s := b.session
 	if err := s.writer.Set(folder.Unfinished); err != nil {
 		return err
 	}
@@ -101,40 +104,42 @@ func (s *batch) store() error {
 	if err := s.writer.WriteDecisions(s.facts); err != nil { // they may have been computed from the manifest that is now replaced
 		return err
 	}
-	return s.writer.WriteManifest(s.manifest())
+	return s.writer.WriteManifest(b.manifest())
 }
 
 // manifest returns the description of the run, for storing in the output folder.
-func (s *batch) manifest() manifest.Run {
-	show, pageShow := s.showSettings()
+func (b *batch) manifest() manifest.Run {
+	s := b.session
+	show, pageShow := b.showSettings()
 	named := s.plan.Stated.Named
 	if s.plan.SettingsKept { // a merge must see that an earlier run named them
 		named = appendNew(slices.Clone(s.previous.Named), named...)
 	}
 	return manifest.Run{
 		Time: s.stamp.Time, Title: s.plan.Title, Site: s.plan.Site, Date: s.plan.Date, Folder: s.plan.Folder,
-		Shard: s.plan.Shard, Entries: toStored(s.plan.Entries), Roster: s.plan.Roster, Gone: s.gone,
-		Key: s.key, FirstSuite: s.firstReleaseSuite, Settings: s.plan.Settings, EarlierScores: s.earlierScores,
-		Show: show, PageShow: pageShow, HiddenCases: hiddenCases(s.plan.Grading.Suite), Warnings: s.caseWarnings(),
+		Shard: s.plan.Shard, Entries: toStored(s.plan.Entries), Roster: s.plan.Roster, Gone: b.update.gone,
+		Key: s.key, FirstSuite: s.firstReleaseSuite, Settings: s.plan.Settings, EarlierScores: b.update.earlierScores,
+		Show: show, PageShow: pageShow, HiddenCases: hiddenCases(s.plan.Grading.Suite), Warnings: b.caseWarnings(),
 		Overrides: s.plan.Overrides, MergedOverrides: s.previous.MergedOverrides, Programs: s.facts.Programs(),
 		Values: s.plan.Stated.Values, Named: named, Dropped: manifest.DroppedSettings(s.previous, s.plan.Stated), Config: s.plan.Stated.File,
 	}
 }
 
-func (s *batch) close() {
-	if s.firstRunner != nil {
+func (b *batch) close() {
+	if b.firstRunner != nil {
 		// No program is running any more, so a failure to close the runner affects no result.
-		_ = s.firstRunner.Close()
+		_ = b.firstRunner.Close()
 	}
 }
 
 // grade brings the journal up to date: it reuses stored results where it can, and grades the rest.
-func (s *batch) grade(ctx context.Context) error {
-	jobs, reused, err := s.planJobs(ctx)
+func (b *batch) grade(ctx context.Context) error {
+	s := b.session
+	jobs, reused, err := b.planJobs(ctx)
 	if err != nil {
-		return s.wrapInterrupt(ctx, err)
+		return b.wrapInterrupt(ctx, err)
 	}
-	if err := s.store(); err != nil {
+	if err := b.store(); err != nil {
 		return err
 	}
 	toGrade := 0
@@ -142,28 +147,29 @@ func (s *batch) grade(ctx context.Context) error {
 		toGrade += len(j.entries)
 	}
 	if s.plan.Watch.Begin != nil {
-		skipped := slices.DeleteFunc(ids(s.entries), func(id string) bool { return s.isSelected(id) || s.hasResult(id) })
+		skipped := slices.DeleteFunc(ids(s.entries), func(id string) bool { return b.isSelected(id) || s.hasResult(id) })
 		s.plan.Watch.Begin(len(s.entries)-len(skipped), toGrade)
 	}
 	for _, j := range reused {
-		if err := s.reuse(j, s.journal.ByRunDigest[j.key.RunDigest()]); err != nil {
+		if err := b.reuse(j, s.journal.ByRunDigest[j.key.RunDigest()]); err != nil {
 			return err
 		}
 	}
-	for _, j := range s.reweighted {
-		if err := s.reuse(j, s.journal.ByID[j.entries[0].ID]); err != nil {
+	for _, j := range b.reweighted {
+		if err := b.reuse(j, s.journal.ByID[j.entries[0].ID]); err != nil {
 			return err
 		}
 	}
-	return s.wrapInterrupt(ctx, s.runWorkers(ctx, jobs))
+	return b.wrapInterrupt(ctx, b.runWorkers(ctx, jobs))
 }
 
 // wrapInterrupt converts err to an *InterruptedError if ctx was canceled.
-func (s *batch) wrapInterrupt(ctx context.Context, err error) error {
+func (b *batch) wrapInterrupt(ctx context.Context, err error) error {
+	s := b.session
 	if err == nil || ctx.Err() == nil {
 		return err
 	}
-	if err := s.writer.Set(folder.Unfinished); err != nil { // the run may have stopped before s.store marked it
+	if err := s.writer.Set(folder.Unfinished); err != nil { // the run may have stopped before b.store marked it
 		return err
 	}
 	done := 0
@@ -176,14 +182,14 @@ func (s *batch) wrapInterrupt(ctx context.Context, err error) error {
 }
 
 // recordJob records a job's result for each of its submissions.
-func (s *batch) recordJob(j job, result grader.Result) error {
+func (b *batch) recordJob(j job, result grader.Result) error {
 	for _, entry := range j.entries {
-		if err := s.record(entry, j.key, result); err != nil {
+		if err := b.update.record(entry, j.key, result); err != nil {
 			return err
 		}
-		s.graded++
-		if s.plan.Watch.Graded != nil {
-			s.plan.Watch.Graded(entry.withIdentity(result))
+		b.graded++
+		if b.session.plan.Watch.Graded != nil {
+			b.session.plan.Watch.Graded(entry.withIdentity(result))
 		}
 	}
 	return nil
@@ -191,21 +197,22 @@ func (s *batch) recordJob(j job, result grader.Result) error {
 
 // reuse records a stored result as the result of the job, without running the program. It recomputes
 // the score if the case weights have changed.
-func (s *batch) reuse(j job, stored journal.Position) error {
-	key, result, err := s.journal.Read(stored)
+func (b *batch) reuse(j job, stored journal.Position) error {
+	key, result, err := b.session.journal.Read(stored)
 	if err != nil {
 		return err
 	}
 	if key.Weights != j.key.Weights {
-		if result, err = s.plan.Grading.Suite.Rescore(result); err != nil {
+		if result, err = b.session.plan.Grading.Suite.Rescore(result); err != nil {
 			return err
 		}
 	}
-	return s.record(j.entries[0], j.key, result)
+	return b.update.record(j.entries[0], j.key, result)
 }
 
 // choosePrograms sets [Entry.Choice] as the commands say. A program that is gone must not stop the class.
-func (s *batch) choosePrograms() {
+func (b *batch) choosePrograms() {
+	s := b.session
 	s.plan.Entries = slices.Clone(s.plan.Entries)
 	for i, entry := range s.plan.Entries {
 		if entry.Choice = s.facts.Commands[entry.ID].Override.Program; entry.Choice != "" && entry.CheckChoice() == nil {

@@ -28,7 +28,8 @@ type job struct {
 // planJobs works out what this run has to do. It returns the jobs that must be graded, in id order, and the
 // jobs that can reuse a stored result because the same program was already graded under another id or
 // with other case weights.
-func (s *batch) planJobs(ctx context.Context) (toGrade, reused []job, err error) {
+func (b *batch) planJobs(ctx context.Context) (toGrade, reused []job, err error) {
+	s := b.session
 	jobIndex := map[[sha256.Size]byte]int{} // indices in toGrade, by the digest of the key without the case weights
 	for _, entry := range s.entries {
 		if ctx.Err() != nil {
@@ -36,15 +37,15 @@ func (s *batch) planJobs(ctx context.Context) (toGrade, reused []job, err error)
 		}
 		j := newJob(s.key, entry)
 		content := j.key.Content
-		kept, err := s.keepOldResult(&j) // upgrading isrgrade must not change a grade
-		if err = errors.Join(err, s.renameFiles(entry, content, j.key.Content), s.recordEarlierScore(entry, j.key)); err != nil {
+		kept, err := b.keepOldResult(&j) // upgrading isrgrade must not change a grade
+		if err = errors.Join(err, b.update.renameFiles(entry, content, j.key.Content), b.update.recordEarlierScore(entry, j.key)); err != nil {
 			return nil, nil, err
 		}
 		s.keys[entry.ID] = j.key
-		if !s.journal.Had(entry.ID, j.key.Content) && s.isSelected(entry.ID) && !entry.isAbsent() {
-			s.arrived[entry.ID] = s.downloadTime(entry)
+		if !s.journal.Had(entry.ID, j.key.Content) && b.isSelected(entry.ID) && !entry.isAbsent() {
+			s.arrived[entry.ID] = b.downloadTime(entry)
 		}
-		if kept || !s.needsGrading(entry.ID, j.key) {
+		if kept || !b.needsGrading(entry.ID, j.key) {
 			continue
 		}
 		sum := j.key.RunDigest()
@@ -59,12 +60,13 @@ func (s *batch) planJobs(ctx context.Context) (toGrade, reused []job, err error)
 		jobIndex[sum] = len(toGrade)
 		toGrade = append(toGrade, j)
 	}
-	return toGrade, reused, s.checkKeptStages()
+	return toGrade, reused, b.checkKeptStages()
 }
 
 // downloadTime returns when the newest file of a submission was written. An old download that is graded late then still
 // counts as old in a merge.
-func (s *batch) downloadTime(entry Entry) time.Time {
+func (b *batch) downloadTime(entry Entry) time.Time {
+	s := b.session
 	if info, err := os.Stat(s.plan.Folder); err == nil && !info.IsDir() { // the files were just unpacked from it
 		return info.ModTime().UTC()
 	}
@@ -84,11 +86,11 @@ func (s *batch) downloadTime(entry Entry) time.Time {
 }
 
 // needsGrading reports whether a submission is to be graded in this run.
-func (s *batch) needsGrading(id string, key journal.Key) bool {
-	return s.isSelected(id) && (s.plan.Regrade || !s.journal.IsCurrent(id, key))
+func (b *batch) needsGrading(id string, key journal.Key) bool {
+	return b.isSelected(id) && (b.session.plan.Regrade || !b.session.journal.IsCurrent(id, key))
 }
 
 // isSelected reports whether the user asked to grade a submission. An empty Plan.Only selects all.
-func (s *batch) isSelected(id string) bool {
-	return len(s.plan.Only) == 0 || slices.Contains(s.plan.Only, id)
+func (b *batch) isSelected(id string) bool {
+	return len(b.session.plan.Only) == 0 || slices.Contains(b.session.plan.Only, id)
 }

@@ -13,7 +13,7 @@ import (
 // changed them.
 //
 // The journal stores each result with a key, which has digests of the submitted files (Content), the cases
-// (Suite), their weights, the options and the build of isrgrade (Grader). s.key is this run's key.
+// (Suite), their weights, the options and the build of isrgrade (Grader). The session's key is this run's key.
 
 // Kept describes the results that another build of isrgrade produced and that this run did not regrade.
 type Kept struct {
@@ -34,10 +34,11 @@ func (e *OtherStagesError) Error() string {
 
 // keepOldResult reports whether the job's submission has a stored result from another build that should be
 // kept. If so, it gives the job the key of that result, so that the result counts as up to date.
-func (s *batch) keepOldResult(j *job) (bool, error) {
+func (b *batch) keepOldResult(j *job) (bool, error) {
+	s := b.session
 	id := j.entries[0].ID
 	at, found := s.journal.ByID[id]
-	if !found || at.IsJudgeError || at.GraderDigest == s.key.Grader || s.plan.Regrade && s.isSelected(id) {
+	if !found || at.IsJudgeError || at.GraderDigest == s.key.Grader || s.plan.Regrade && b.isSelected(id) {
 		return false, nil
 	}
 	key, result, err := s.journal.Read(at)
@@ -45,17 +46,17 @@ func (s *batch) keepOldResult(j *job) (bool, error) {
 		return false, err
 	}
 	// Releases never change case weights, so a difference in the weights alone comes from the user.
-	if key.Suite == s.key.Suite && key.Weights != s.key.Weights && s.isSelected(id) {
+	if key.Suite == s.key.Suite && key.Weights != s.key.Weights && b.isSelected(id) {
 		key.Weights = s.key.Weights
-		s.reweighted = append(s.reweighted, job{key: key, entries: j.entries}) // to be rescored without running
+		b.reweighted = append(b.reweighted, job{key: key, entries: j.entries}) // to be rescored without running
 	} else if !s.plan.Grading.Suite.HasStages(result.Stages) {
-		s.otherStagesID = id
+		b.otherStagesID = id
 	}
 	j.key = key
-	s.keptCount++
-	for _, part := range s.diffKeys(j.key, s.key) {
+	b.keptCount++
+	for _, part := range b.update.diffKeys(j.key, s.key) {
 		if isSetting(part) {
-			s.keptSettingsDiff = appendNew(s.keptSettingsDiff, part)
+			b.keptSettingsDiff = appendNew(b.keptSettingsDiff, part)
 		}
 	}
 	return true, nil
@@ -63,22 +64,23 @@ func (s *batch) keepOldResult(j *job) (bool, error) {
 
 // checkKeptStages returns an error if the gradebook would mix new results with kept results that have
 // different stages.
-func (s *batch) checkKeptStages() error {
-	if s.otherStagesID != "" && s.keptCount < len(s.entries) {
-		return &OtherStagesError{s.plan.Out, s.otherStagesID}
+func (b *batch) checkKeptStages() error {
+	if b.otherStagesID != "" && b.keptCount < len(b.session.entries) {
+		return &OtherStagesError{b.session.plan.Out, b.otherStagesID}
 	}
 	return nil
 }
 
 // diffKeys returns the fields in which two keys differ. Unlike Key.Diff, it also handles keys that the first
 // release wrote.
-func (s *update) diffKeys(a, b journal.Key) []journal.Part {
-	return s.upgradeKey(a).Diff(s.upgradeKey(b))
+func (u *update) diffKeys(a, b journal.Key) []journal.Part {
+	return u.session.upgradeKey(a).Diff(u.session.upgradeKey(b))
 }
 
 // caseWarnings returns the problems with the cases. One is that kept results may include a case that is now skipped.
-func (s *batch) caseWarnings() []string {
-	if s.plan.Skipped == "" || !slices.Contains(s.keptSettingsDiff, journal.Suite) {
+func (b *batch) caseWarnings() []string {
+	s := b.session
+	if s.plan.Skipped == "" || !slices.Contains(b.keptSettingsDiff, journal.Suite) {
 		return s.plan.Warnings
 	}
 	changed := "The cases have changed since the kept results were graded: " + s.plan.Skipped + " no longer count. --regrade uses the same cases for all."

@@ -68,13 +68,14 @@ func mergeInto(w *folder.Writer, classes []merge.Class, tracks report.Tracks) (*
 }
 
 // commitMerge copies the chosen results and the stored files into the output folder, and writes the reports.
-func (s *update) commitMerge(merged *merge.Merger) (done Report, err error) {
+func (u *update) commitMerge(merged *merge.Merger) (done Report, err error) {
+	s := u.session
 	m := merged.Run
 	s.facts, s.inShards, s.arrived = merged.Facts, merged.InShards, merged.Arrived
 	s.plan.Entries, s.plan.Roster, s.plan.Students = fromStored(m.Entries), m.Roster, Recall(merged.Settings.Path).storedRoster()
 	s.plan.Overrides, s.plan.SettingsKept, s.key, s.firstReleaseSuite = m.Overrides, merged.Settings.Path == s.plan.Out, m.Key, m.FirstSuite
 	s.selectShard()
-	if err := s.adoptCommands(); err != nil {
+	if err := u.adoptCommands(); err != nil {
 		return Report{}, err
 	}
 	if err := errors.Join(s.writer.Set(folder.Deciding), s.writer.Set(folder.Unfinished)); err != nil {
@@ -84,7 +85,7 @@ func (s *update) commitMerge(merged *merge.Merger) (done Report, err error) {
 		m.Dropped = manifest.DroppedSettings(s.previous, Stated{Values: m.Values, Named: m.Named})
 	}
 	for _, entry := range s.entries {
-		if err := s.takeResult(entry, merged.HolderOf(entry.ID)); err != nil {
+		if err := u.takeResult(entry, merged.HolderOf(entry.ID)); err != nil {
 			return Report{}, err
 		}
 	}
@@ -100,13 +101,14 @@ func (s *update) commitMerge(merged *merge.Merger) (done Report, err error) {
 	if err := s.writer.WriteDecisions(s.facts); err != nil {
 		return Report{}, err
 	}
-	done, err = s.finish(m)
+	done, err = u.finish(m)
 	done.KeptByMerge, done.TakenByMerge = merged.Kept, merged.Taken
 	return done, err
 }
 
 // takeResult copies the result and the source code of a submission from the folder that holds them.
-func (s *update) takeResult(entry Entry, from *merge.Source) error {
+func (u *update) takeResult(entry Entry, from *merge.Source) error {
+	s := u.session
 	at, found := from.Journal.ByID[entry.ID]
 	if !found || slices.Contains(from.Run.Ungraded, entry.ID) {
 		return nil
@@ -116,11 +118,11 @@ func (s *update) takeResult(entry Entry, from *merge.Source) error {
 		s.keys[entry.ID] = at.Key
 	}
 	// Either folder may be new, so both are asked what the reports need to warn of a change.
-	if err := errors.Join(s.renameFiles(entry, at.Key.Content, at.Key.Content), s.recordEarlierScore(entry, at.Key)); err != nil || from.Path == s.plan.Out {
+	if err := errors.Join(u.renameFiles(entry, at.Key.Content, at.Key.Content), u.recordEarlierScore(entry, at.Key)); err != nil || from.Path == s.plan.Out {
 		return err
 	}
 	if earlier, found := from.Run.EarlierScores[entry.ID]; found {
-		s.earlierScores[entry.ID] = earlier
+		u.earlierScores[entry.ID] = earlier
 	}
 	if err := s.folder.Sources().CopyFrom(folder.Folder(from.Path).Sources(), at.Key.Content); err != nil {
 		return err
@@ -132,5 +134,5 @@ func (s *update) takeResult(entry Entry, from *merge.Source) error {
 	if err != nil {
 		return err
 	}
-	return s.record(entry, key, result)
+	return u.record(entry, key, result)
 }

@@ -26,11 +26,12 @@ func (e *OtherSettingsError) Error() string {
 // gradebook. The reports omit results that were graded with different settings, and such a run would not
 // regrade them. checkUnselectedResults therefore returns an error if an unselected submission has such a result. Results
 // from a different build of isrgrade are exempt, because they stay in the reports (see kept.go).
-func (s *batch) checkUnselectedResults() error {
+func (b *batch) checkUnselectedResults() error {
+	s := b.session
 	refusal := &OtherSettingsError{Out: s.plan.Out}
 	for _, entry := range s.entries {
 		at, graded := s.journal.ByID[entry.ID] // summarizes the stored result; s.key has this run's digests
-		if !graded || at.GraderDigest != s.key.Grader || at.SettingsDigest == s.key.Digest() || s.isSelected(entry.ID) {
+		if !graded || at.GraderDigest != s.key.Grader || at.SettingsDigest == s.key.Digest() || b.isSelected(entry.ID) {
 			continue
 		}
 		if refusal.Count++; refusal.Count > 1 { // the message names the differences of the first result only
@@ -51,7 +52,8 @@ func (s *batch) checkUnselectedResults() error {
 // showSettings returns how much the reports reveal of hidden cases, and the exceptions for individual
 // students' pages, by submission id. A run with Plan.Only changes the setting only for the pages of the
 // selected submissions.
-func (s *batch) showSettings() (grader.Show, map[string]grader.Show) {
+func (b *batch) showSettings() (grader.Show, map[string]grader.Show) {
+	s := b.session
 	if len(s.plan.Only) == 0 || s.previous.Show == "" {
 		return s.plan.Show, nil
 	}

@@ -8,10 +8,11 @@ import (
 	"isrgrade/grader/internal/admin/manifest"
 )
 
-// checkOutput reads the last run into s.previous and s.facts, and checks that the output folder does not
+// checkOutput reads the last run into the session, and checks that the output folder does not
 // belong to another shard (part of a class), track or class, whose reports this run would overwrite. It also
 // finds the submissions that are gone: graded earlier, but no longer in the class's folder.
-func (s *update) checkOutput() (err error) {
+func (u *update) checkOutput() (err error) {
+	s := u.session
 	out := s.plan.Out
 	if s.previous, err = folder.Folder(out).Manifest(); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
@@ -31,7 +32,7 @@ func (s *update) checkOutput() (err error) {
 	}
 	entries := toStored(s.plan.Entries)
 	gone, err := s.previous.CheckClass(out, s.plan.Folder, s.journal, entries)
-	s.gone = manifest.MergeGone(entries, s.previous.Gone, gone)
+	u.gone = manifest.MergeGone(entries, s.previous.Gone, gone)
 	var labels []string
 	for _, r := range gone {
 		if s.facts.Commands[r.ID].Override.Points == nil { // otherwise the row stays, and is listed

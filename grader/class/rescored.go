@@ -22,7 +22,8 @@ type storedResult struct {
 }
 
 // lastResult returns the stored result of a submission whose digest is now content, or nil.
-func (s *update) lastResult(entry Entry, content string) (*storedResult, error) {
+func (u *update) lastResult(entry Entry, content string) (*storedResult, error) {
+	s := u.session
 	at, found := s.journal.ByID[entry.ID]
 	if !found {
 		return nil, nil
@@ -38,25 +39,26 @@ func (s *update) lastResult(entry Entry, content string) (*storedResult, error) 
 
 // recordEarlierScore records the score of a submission that is about to get a result with the given key, if
 // its settings differ from those of the stored result.
-func (s *update) recordEarlierScore(entry Entry, key journal.Key) error {
+func (u *update) recordEarlierScore(entry Entry, key journal.Key) error {
+	s := u.session
 	earlier, pending := s.previous.EarlierScores[entry.ID]
 	pending = pending && earlier.Content == key.Content
 	// A finished run has listed the change. If the user now states the same settings for the whole class
 	// again, that confirms them and the earlier score is dropped. Otherwise it is carried over.
-	if pending && (s.lastRunInterrupted || s.plan.SettingsKept || len(s.plan.Only) > 0) {
-		s.earlierScores[entry.ID] = earlier
+	if pending && (u.lastRunInterrupted || s.plan.SettingsKept || len(s.plan.Only) > 0) {
+		u.earlierScores[entry.ID] = earlier
 	}
 	// There is nothing new to record if the grader had failed, the settings are the same, or an interrupted
 	// run has recorded the score already.
-	if at := s.journal.ByID[entry.ID]; at.IsJudgeError || at.SettingsDigest == key.WithoutContent().Digest() || pending && s.lastRunInterrupted {
+	if at := s.journal.ByID[entry.ID]; at.IsJudgeError || at.SettingsDigest == key.WithoutContent().Digest() || pending && u.lastRunInterrupted {
 		return nil
 	}
-	last, err := s.lastResult(entry, key.Content)
+	last, err := u.lastResult(entry, key.Content)
 	if err != nil || last == nil || !last.sameContent {
 		return err
 	}
-	if changed := slices.DeleteFunc(s.diffKeys(key, last.key), func(part journal.Part) bool { return !isSetting(part) }); len(changed) > 0 {
-		s.earlierScores[entry.ID] = manifest.EarlierScore{Content: key.Content, Score: last.result.Score, Changed: journal.PartNames(changed)}
+	if changed := slices.DeleteFunc(u.diffKeys(key, last.key), func(part journal.Part) bool { return !isSetting(part) }); len(changed) > 0 {
+		u.earlierScores[entry.ID] = manifest.EarlierScore{Content: key.Content, Score: last.result.Score, Changed: journal.PartNames(changed)}
 	}
 	return nil
 }
@@ -67,10 +69,11 @@ func isSetting(part journal.Part) bool {
 }
 
 // rescoredStudents returns the submissions whose score differs from the one that they had with other settings.
-func (s *update) rescoredStudents() ([]grader.Person, error) {
+func (u *update) rescoredStudents() ([]grader.Person, error) {
+	s := u.session
 	var people []grader.Person
 	for _, entry := range s.entries {
-		earlier, found := s.earlierScores[entry.ID]
+		earlier, found := u.earlierScores[entry.ID]
 		if !found || !s.isGraded(entry.ID) {
 			continue
 		}

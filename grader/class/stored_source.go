@@ -11,7 +11,8 @@ import (
 )
 
 // storeSources stores the source code of each graded submission, unless it is already stored.
-func (s *batch) storeSources(ctx context.Context) error {
+func (b *batch) storeSources(ctx context.Context) error {
+	s := b.session
 	for _, entry := range s.entries {
 		if ctx.Err() != nil {
 			return ctx.Err()

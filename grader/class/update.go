@@ -15,9 +15,9 @@ import (
 	"isrgrade/grader/report"
 )
 
-// An update is a session that adds results: a [batch] or a merge. It keeps track of what they change.
+// An update adds results to a session, for a [batch] or a merge. It keeps track of what they change.
 type update struct {
-	*session
+	session            *session
 	lastRunInterrupted bool
 	earlierScores      map[string]manifest.EarlierScore // the score before the settings changed, by id
 	gone               []students.Student               // submissions that were graded earlier and have left the class's folder
@@ -26,9 +26,9 @@ type update struct {
 
 // openUpdate reads the last run of the plan's output folder, and checks that the plan fits it.
 func openUpdate(w *folder.Writer, plan Plan) (*update, error) {
-	s := &update{session: newSession(plan, w.Journal), earlierScores: map[string]manifest.EarlierScore{}, lastRunInterrupted: w.Has(folder.Unfinished)}
-	s.writer = w
-	return s, s.checkOutput()
+	u := &update{session: newSession(plan, w.Journal), earlierScores: map[string]manifest.EarlierScore{}, lastRunInterrupted: w.Has(folder.Unfinished)}
+	u.session.writer = w
+	return u, u.checkOutput()
 }
 
 // ConflictError reports that an override would change a grade that a command has changed.
@@ -45,7 +45,8 @@ func (e *ConflictError) Error() string {
 
 // adoptCommands moves the stored commands and rows to the ids that their students have in this run, and checks the
 // commands against the overrides.
-func (s *update) adoptCommands() error {
+func (u *update) adoptCommands() error {
+	s := u.session
 	present := s.plan.present()
 	s.facts.Follow(present, s.stamp)
 	s.facts.Rows = s.facts.Rows.Follow(s.previous.Entries, present)
@@ -58,7 +59,8 @@ func (s *update) adoptCommands() error {
 }
 
 // record adds a result to the journal. If it replaces an earlier one, record notes the change.
-func (s *update) record(entry Entry, key journal.Key, result grader.Result) error {
+func (u *update) record(entry Entry, key journal.Key, result grader.Result) error {
+	s := u.session
 	result = entry.withIdentity(result)
 	if before, found := s.journal.ByID[entry.ID]; found {
 		oldKey, old, err := s.journal.Read(before)
@@ -68,8 +70,8 @@ func (s *update) record(entry Entry, key journal.Key, result grader.Result) erro
 		if old.Program == "" || entry.isAbsent() { // one of them only holds the points of a student without a submission
 			return s.journal.Add(entry.ID, key, result)
 		}
-		changed := s.diffKeys(key, oldKey)
-		s.changes = append(s.changes, Change{
+		changed := u.diffKeys(key, oldKey)
+		u.changes = append(u.changes, Change{
 			ID: entry.ID, Name: entry.Name, Before: old.Score, After: result.Score,
 			OldVerdict: old.Verdict, NewVerdict: result.Verdict, Why: journal.PartNames(changed),
 			OnlyWeights: slices.Equal(changed, []journal.Part{journal.Weights}),
@@ -80,16 +82,17 @@ func (s *update) record(entry Entry, key journal.Key, result grader.Result) erro
 
 // renameFiles updates the stored facts if a submission's files are the same but now have another digest. The
 // digest also depends on the release, and on the program that a decision chooses.
-func (s *update) renameFiles(entry Entry, content, digest string) error {
+func (u *update) renameFiles(entry Entry, content, digest string) error {
+	s := u.session
 	old := s.facts.Shown[entry.ID].Files
 	if old == "" || old == digest {
 		return nil
 	}
-	last, err := s.lastResult(entry, content)
+	last, err := u.lastResult(entry, content)
 	if err != nil {
 		return err
 	}
-	if (last == nil || !last.sameContent || last.key.Content != old) && !s.differsOnlyInChoice(entry, old) {
+	if (last == nil || !last.sameContent || last.key.Content != old) && !u.differsOnlyInChoice(entry, old) {
 		return nil
 	}
 	s.facts.RenameFiles(entry.ID, digest, s.stamp)
@@ -97,7 +100,8 @@ func (s *update) renameFiles(entry Entry, content, digest string) error {
 }
 
 // differsOnlyInChoice reports whether a submission has the given digest with the last run's choice of program.
-func (s *update) differsOnlyInChoice(entry Entry, digest string) bool {
+func (u *update) differsOnlyInChoice(entry Entry, digest string) bool {
+	s := u.session
 	at := students.Index(s.previous.Entries, entry.ID)
 	if at < 0 || s.previous.Entries[at].Choice == entry.Choice {
 		return false
@@ -112,16 +116,17 @@ func (s *update) differsOnlyInChoice(entry Entry, digest string) bool {
 
 // finish completes m, the description of the run, with what is known only after grading: which scores changed
 // with the settings, and which submissions have no result. It stores m and writes the reports.
-func (s *update) finish(m manifest.Run) (_ Report, err error) {
-	if m.Rescored, err = s.rescoredStudents(); err != nil {
+func (u *update) finish(m manifest.Run) (_ Report, err error) {
+	s := u.session
+	if m.Rescored, err = u.rescoredStudents(); err != nil {
 		return Report{}, err
 	}
-	m.EarlierScores, m.Ungraded = s.earlierScores, slices.DeleteFunc(ids(s.entries), s.hasResult)
+	m.EarlierScores, m.Ungraded = u.earlierScores, slices.DeleteFunc(ids(s.entries), s.hasResult)
 	done, err := s.publish(m)
 	if err != nil {
 		return Report{}, &ReportsError{s.plan.Out, "the results are", "run the same command again", err}
 	}
 	order := intake.IDOrder()
-	done.Changes = slices.SortedFunc(slices.Values(s.changes), func(a, b Change) int { return order(a.ID, b.ID) })
+	done.Changes = slices.SortedFunc(slices.Values(u.changes), func(a, b Change) int { return order(a.ID, b.ID) })
 	return done, nil
 }

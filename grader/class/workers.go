@@ -21,7 +21,7 @@ type finishedJob struct {
 
 // runWorkers grades the jobs (one program each) with a pool of workers, and records each result as its job
 // finishes. It stops early if ctx is canceled or a result cannot be recorded.
-func (s *batch) runWorkers(ctx context.Context, jobs []job) error {
+func (b *batch) runWorkers(ctx context.Context, jobs []job) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	queue := make(chan job, len(jobs))
@@ -31,24 +31,24 @@ func (s *batch) runWorkers(ctx context.Context, jobs []job) error {
 	close(queue)
 	results := make(chan finishedJob)
 	var running sync.WaitGroup
-	workers := make([]*worker, max(1, min(s.plan.Jobs, len(jobs))))
+	workers := make([]*worker, max(1, min(b.session.plan.Jobs, len(jobs))))
 	for i := range workers {
-		workers[i] = &worker{plan: s.plan, runner: s.firstRunner}
-		s.firstRunner = nil
+		workers[i] = &worker{plan: b.session.plan, runner: b.firstRunner}
+		b.firstRunner = nil
 		running.Go(func() { workers[i].work(ctx, queue, results) })
 	}
 	go func() { running.Wait(); close(results) }()
 	var err error
 	for done := range results {
 		if err == nil {
-			err = s.recordJob(done.job, done.result)
+			err = b.recordJob(done.job, done.result)
 		}
 		if err != nil {
 			cancel()
 		}
 	}
 	for _, w := range workers {
-		s.cleanupErrors = append(s.cleanupErrors, w.cleanupErrors...)
+		b.cleanupErrors = append(b.cleanupErrors, w.cleanupErrors...)
 	}
 	return errors.Join(err, ctx.Err())
 }
