@@ -15,7 +15,7 @@ import (
 // all shards of a class, or copies of a whole output folder. Shards give the same reports as a single run on the whole
 // class would.
 //
-// Each student keeps the result of the newest submission. The settings and the roster are those of the folder that was
+// Each student keeps the result of the newest submission, and none is removed. The settings and the roster are those of the folder that was
 // graded last, except that show, unless it is "", says how much the reports reveal of hidden cases. The error is a
 // *MergeError if a shard is missing, repeated or unfinished, or if the shards were graded with different settings.
 func Merge(folders []string, out string, show grader.Show, tracks report.Tracks) (done Report, err error) {
@@ -53,12 +53,12 @@ func mergeInto(w *folder.Writer, classes []merge.Class, tracks report.Tracks) (*
 	if err != nil {
 		return nil, nil, err
 	}
-	u, err := openUpdate(w, Plan{Out: string(w.Folder), Folder: first.Run.Folder, Entries: fromStored(first.Run.Entries), Track: track, Tracks: tracks})
+	u, err := openUpdate(w, Plan{Out: string(w.Folder), Folder: first.Run.Folder, Entries: fromStored(first.Submissions()), Track: track, Tracks: tracks})
 	if err != nil {
 		return nil, nil, err
 	}
 	own := &merge.Source{Path: string(w.Folder), Run: u.session.previous, Journal: w.Journal, Facts: u.session.facts}
-	merged := merge.Into(merge.Target{Source: own, Interrupted: u.lastRunInterrupted, Gone: u.gone, Stamp: u.session.stamp})
+	merged := merge.Into(merge.Target{Source: own, Interrupted: u.lastRunInterrupted, Stamp: u.session.stamp})
 	for _, class := range classes {
 		if err := merged.Add(class); err != nil {
 			return nil, nil, err

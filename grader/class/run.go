@@ -103,7 +103,7 @@ type Report struct {
 	// NoFeedback are the ids of the submissions that FeedbackFile leaves out.
 	NoFeedback []string
 	// KeptByMerge describes each result or setting that a merge kept, because the other folders had an older one.
-	// TakenByMerge describes each decision that it changed, and each submission that it removed.
+	// TakenByMerge describes each decision that it changed.
 	KeptByMerge, TakenByMerge []string
 	Uncleaned                 error // cleanup errors, which affect no result
 }

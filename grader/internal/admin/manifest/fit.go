@@ -50,7 +50,7 @@ func (e *OtherClassError) Error() string {
 func (m Run) CheckClass(out, in string, graded *journal.Journal, entries []students.Student) (gone []students.Student, err error) {
 	inClass := map[string]bool{}
 	for _, entry := range entries {
-		inClass[entry.ID] = !entry.IsAbsent() // an absent student has points from the instructor, but no files
+		inClass[entry.ID] = inClass[entry.ID] || !entry.IsAbsent() // an absent student has points from the instructor, but no files
 	}
 	count, anyPresent := 0, false
 	for _, stored := range m.Entries {

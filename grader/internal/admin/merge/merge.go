@@ -18,9 +18,8 @@ import (
 // A Target is the output folder before the merge.
 type Target struct {
 	Source      *Source
-	Interrupted bool               // its last run is unfinished
-	Gone        []students.Student // the submissions that the first class lacks
-	Stamp       decision.Stamp     // of the records that the merge adds to the log
+	Interrupted bool           // its last run is unfinished
+	Stamp       decision.Stamp // of the records that the merge adds to the log
 }
 
 // A Merger holds the merge of the classes that were added so far. Its maps are indexed by student id.
@@ -52,7 +51,7 @@ func (m *Merger) Add(class Class) error {
 	order := intake.IDOrder()
 	slices.SortStableFunc(m.Run.Entries, func(a, b students.Student) int { return order(a.ID, b.ID) })
 	m.Run.Shard, m.Run.Bases, m.Run.Date = manifest.Shard{}, nil, max(ours.Date, theirs.Date)
-	m.Run.Gone = manifest.MergeGone(m.Run.Entries, ours.Gone, theirs.Gone, m.own.Gone)
+	m.Run.Gone = manifest.MergeGone(m.Run.Entries, ours.Gone, theirs.Gone)
 	m.Run.Overrides, m.Run.MergedOverrides = m.addDecisions(class, ours), theirs.Overrides
 	for _, id := range decision.IDs(m.Run.Overrides, theirs.Overrides) {
 		if holder := m.HolderOf(id); holder != m.own.Source && m.Run.Overrides[id].Program != holder.Run.Overrides[id].Program {

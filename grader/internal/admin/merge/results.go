@@ -53,6 +53,8 @@ func (m *Merger) addResults(class Class, theirs manifest.Run) {
 		m.Kept = append(m.Kept, "the settings, which are newer than those of "+name)
 	}
 	ourEntries, theirEntries := byID(ours.Entries), byID(theirs.Entries)
+	// A folder that has dropped some of our students was graded on another section, so what we dropped was not withdrawn.
+	isOtherSection := slices.ContainsFunc(theirs.Gone, func(s students.Student) bool { return !ourEntries[s.ID].IsAbsent() })
 	seen := map[string]bool{}
 	for _, student := range slices.Concat(ours.Entries, theirs.Entries) {
 		id := student.ID
@@ -62,18 +64,15 @@ func (m *Merger) addResults(class Class, theirs manifest.Run) {
 		seen[id] = true
 		holder := class.holderOf(id)
 		own, other := m.HolderOf(id).versionOf(id, ourEntries), holder.versionOf(id, theirEntries)
-		takes := m.prefersTheirs(id, own, other, holder, theyAreLater)
+		takes := isOtherSection && own.files == "" && other.files != "" || m.prefersTheirs(id, own, other, holder, theyAreLater)
 		if takes != theyAreLater {
 			m.Run = m.Run.WithStudent(id, earlier)
 		}
 		if m.Arrived[id] = own.since; takes {
 			m.holders[id], m.Arrived[id] = holder, other.since
 		}
-		switch {
-		case !takes && own.files != other.files:
+		if !takes && own.files != other.files {
 			m.Kept = append(m.Kept, describeKept(student, own, other, name))
-		case takes && own.files != "" && other.files == "":
-			m.Taken = append(m.Taken, fmt.Sprintf("%s: the submission was removed in %s", student.Person().Label(), name))
 		}
 	}
 }
@@ -87,7 +86,10 @@ func (m *Merger) prefersTheirs(id string, own, other version, holder *Source, th
 		}
 		return other.hasScore && own.key == other.key && m.HolderOf(id).Journal.ByID[id].IsJudgeError
 	}
-	weHadTheirs := other.files == "" || slices.ContainsFunc(append(slices.Clip(m.added), m.own.Source), func(f *Source) bool { return f.Journal.Had(id, other.files) })
+	if other.files == "" { // the other folder may have been graded on a part of the class
+		return false
+	}
+	weHadTheirs := slices.ContainsFunc(append(slices.Clip(m.added), m.own.Source), func(f *Source) bool { return f.Journal.Had(id, other.files) })
 	theyHadOurs := own.files == "" || holder.Journal.Had(id, own.files)
 	switch {
 	case weHadTheirs != theyHadOurs:

@@ -15,6 +15,7 @@ import (
 	"isrgrade/grader/internal/admin/folder"
 	"isrgrade/grader/internal/admin/journal"
 	"isrgrade/grader/internal/admin/manifest"
+	"isrgrade/grader/internal/admin/students"
 	"isrgrade/grader/result"
 	"isrgrade/internal/osfile"
 )
@@ -68,6 +69,9 @@ func Open(path, out string, readFacts func(folder.Folder, manifest.Run, *journal
 	return s, nil
 }
 
+// Submissions returns all that the folder has graded, gone or not. They identify its class even after a run on one section.
+func (f *Source) Submissions() []students.Student { return slices.Concat(f.Run.Entries, f.Run.Gone) }
+
 func (f *Source) decisions() decision.Source {
 	if f.Run.Shard.IsWhole() {
 		return decision.Source{Name: filepath.Base(osfile.AbsPath(f.Path)), Store: f.Facts}
@@ -91,7 +95,7 @@ func Group(sources []*Source) ([]Class, error) {
 		if err := errors.Join(ourErr, theirErr, checkShards([]*Source{f})); err != nil {
 			return nil, err
 		}
-		if _, err := first.Run.CheckClass(first.Path, f.Path, first.Journal, f.Run.Entries); err != nil || ourTrack != theirTrack {
+		if _, err := first.Run.CheckClass(first.Path, f.Path, first.Journal, f.Submissions()); err != nil || ourTrack != theirTrack {
 			return nil, mergeError("give copies of one output folder", "%s and %s hold different classes or exercises", first.Path, f.Path)
 		}
 		classes = append(classes, Class{f})
