@@ -82,6 +82,7 @@ func studentSections(class Index) []section {
 			return "it prints what the starter prints, and has " + s.Score.String() + " points", s.Starter
 		})},
 		{"doubts about which file counts", doubtEntries(handedIn)},
+		{"returns to files that were replaced, as in an old download", entriesOfKind(decision.KindReturn, class.Notices.Entries)},
 		{"drafts, which were never submitted in Moodle", where(decision.KeyDraft, func(s Summary) (string, bool) { return "", hasID(roster.Drafts, s.ID) })},
 		{"programs that seem to use another dialect (see --dialect)", where("another dialect", func(s Summary) (string, bool) { return s.OtherDialect, s.OtherDialect != "" })},
 		{"graded on other cases than the kept results (--regrade uses the same cases for all)", where("other cases", func(s Summary) (string, bool) {

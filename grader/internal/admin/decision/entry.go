@@ -24,6 +24,7 @@ const (
 	KindPendingProgram  EntryKind = "pending program"
 	KindMissingProgram  EntryKind = "missing program"
 
+	KindReturn       EntryKind = "return"
 	KindConflict     EntryKind = "conflict"
 	KindOutdated     EntryKind = "outdated"
 	KindOneMember    EntryKind = "one member"

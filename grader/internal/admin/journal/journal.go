@@ -283,6 +283,12 @@ func (j *Journal) Had(id, content string) bool {
 	return slices.ContainsFunc(j.history[id], func(at Position) bool { return at.Key.Content == content })
 }
 
+// Precedes reports whether a submission has had the files with both digests, and those with the first one earlier.
+func (j *Journal) Precedes(id, content, other string) bool {
+	first := slices.IndexFunc(j.history[id], func(at Position) bool { return at.Key.Content == content || at.Key.Content == other })
+	return first >= 0 && j.history[id][first].Key.Content != other && j.Had(id, other)
+}
+
 // History returns all records of a submission, the earliest first.
 func (j *Journal) History(id string) []Position { return j.history[id] }
 

@@ -47,6 +47,7 @@ type Run struct {
 	Bases map[string]OverrideBasis `json:"override_bases,omitempty"`
 	// Gone lists the submissions that an earlier run graded and that are no longer in the class's folder.
 	Gone        []students.Student `json:"gone,omitempty"`
+	Returns     map[string]Return  `json:"returns,omitempty"` // by id
 	HiddenCases int                `json:"hidden_cases,omitempty"`
 
 	Settings      []byte                  `json:"settings,omitempty"` // the caller's encoding of the grading options

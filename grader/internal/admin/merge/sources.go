@@ -116,14 +116,16 @@ func (c Class) holderOf(id string) *Source {
 }
 
 // run describes the whole class. The shards' descriptions differ only in when they ran, in the pages that have their own
-// show setting, and in the submissions that have left the class's folder.
+// show setting, and in the submissions that have left the class's folder or gone back to older files.
 func (c Class) run() manifest.Run {
 	whole := c[0].Run
 	whole.Entries, whole.PageShow, whole.Gone = slices.Clone(whole.Entries), map[string]result.Show{}, nil
+	whole.Returns = map[string]manifest.Return{}
 	for _, shard := range c {
 		if whole.Date = max(whole.Date, shard.Run.Date); shard.Run.Time.After(whole.Time) {
 			whole.Time = shard.Run.Time
 		}
+		maps.Copy(whole.Returns, shard.Run.Returns)
 		maps.Copy(whole.PageShow, shard.Run.PageShow)
 		whole.Gone = append(whole.Gone, shard.Run.Gone...)
 	}

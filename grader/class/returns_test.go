@@ -1,0 +1,96 @@
+package class
+
+import (
+	"testing"
+
+	"isrgrade/grader"
+)
+
+const returnTitle = "returns to files that were replaced"
+
+var oldDownload, newDownload = map[string]string{"ada.sh": scriptWith("shrink-at-limit")}, map[string]string{"ada.sh": scriptWith()}
+
+// afterResubmission returns a class in which ada has replaced a wrong program by a right one.
+func afterResubmission(t *testing.T) *classroom {
+	t.Parallel()
+	class := newClassroom(t, oldDownload)
+	class.plan.Grading.Options.ScoreOnly = true
+	class.run()
+	class.checkReturn("the resubmission", class.runOn(newDownload), false, grader.Accepted)
+	return class
+}
+
+func (s *classroom) checkReturn(after string, done Report, listed bool, verdict grader.Verdict) {
+	s.t.Helper()
+	if got := s.results()["ada"].Verdict; got != verdict || isListed(done.Summary.Attention, returnTitle, "ada") != listed {
+		s.t.Fatalf("after %s, the verdict is %s and the list %v; want %s, and listed: %t", after, got, done.Summary.Attention, verdict, listed)
+	}
+}
+
+func (s *classroom) mustDecide(request Request) {
+	s.t.Helper()
+	if _, err := Decide(s.plan.Out, request, findTrack); err != nil {
+		s.t.Fatal(err)
+	}
+}
+
+func (s *classroom) mustMerge(other string) Report {
+	s.t.Helper()
+	done, err := Merge([]string{other}, s.plan.Out, "", findTrack)
+	if err != nil {
+		s.t.Fatal(err)
+	}
+	return done
+}
+
+var acceptAda = Request{IDs: []string{"ada"}, Override: Override{Reviewed: true}}
+
+func TestAReturnToReplacedFilesIsListedUntilItIsCorrectedOrAccepted(t *testing.T) {
+	class := afterResubmission(t)
+	class.checkReturn("the old download", class.runOn(oldDownload), true, grader.WrongAnswer)
+	class.checkReturn("another run", class.run(), true, grader.WrongAnswer)
+	class.checkReturn("the correction", class.runOn(newDownload), false, grader.Accepted)
+	class.checkReturn("the old download again", class.runOn(oldDownload), true, grader.WrongAnswer)
+	class.mustDecide(acceptAda)
+	class.checkReturn("accepting", class.run(), false, grader.WrongAnswer)
+	class.checkReturn("the files that the accepted ones replaced", class.runOn(newDownload), true, grader.Accepted)
+}
+
+func TestAMergeRevertsAReturnAndListsIt(t *testing.T) {
+	class := afterResubmission(t)
+	current, back := class.plan.Out, class.copyOutput()
+	class.plan.Out = back
+	class.runOn(oldDownload)
+	for _, folders := range [][2]string{{current, back}, {back, current}} {
+		class.plan.Out = folders[0]
+		class.plan.Out = class.copyOutput()
+		class.checkReturn("the merge", class.mustMerge(folders[1]), true, grader.Accepted)
+		class.checkReturn("the same merge", class.mustMerge(folders[1]), true, grader.Accepted)
+		class.mustDecide(acceptAda)
+		class.checkReturn("accepting", class.mustMerge(folders[1]), false, grader.Accepted)
+	}
+}
+
+func TestAMergeTakesAnAcceptedReturn(t *testing.T) {
+	class := afterResubmission(t)
+	stale, other := class.copyOutput(), class.copyOutput()
+	class.runOn(oldDownload)
+	class.mustDecide(acceptAda)
+	back := class.plan.Out
+	class.checkReturn("merging a stale copy", class.mustMerge(stale), false, grader.WrongAnswer)
+	class.plan.Out = other
+	class.checkReturn("merging into a stale copy", class.mustMerge(back), false, grader.WrongAnswer)
+}
+
+func TestUndoingTheChoiceOfAProgramIsNoReturn(t *testing.T) {
+	t.Parallel()
+	class := newClassroom(t, map[string]string{"ada/one.sh": scriptWith(), "ada/two.sh": scriptWith("shrink-at-limit"), "ben.sh": scriptWith()})
+	class.plan.Grading.Options.ScoreOnly = true
+	class.run()
+	class.mustDecide(Request{IDs: []string{"ada"}, Override: Override{Program: "two.sh"}})
+	class.checkReturn("the choice", class.run(), false, grader.WrongAnswer)
+	class.mustDecide(Request{IDs: []string{"ada"}, Undo: true})
+	if list := class.run().Summary.Attention; isListed(list, returnTitle, "ada") {
+		t.Errorf("the list is %v", list)
+	}
+}
