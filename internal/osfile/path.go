@@ -2,6 +2,7 @@ package osfile
 
 import (
 	"cmp"
+	"os"
 	"path/filepath"
 )
 
@@ -36,4 +37,13 @@ func RealParentPath(path string) string {
 func AbsPath(file string) string {
 	full, _ := filepath.Abs(file)
 	return cmp.Or(full, file)
+}
+
+// ModeIn returns the mode for a new file or folder in dir: perm, and the owner's permissions for the group too if the group can
+// write to dir. The umask still applies.
+func ModeIn(dir string, perm os.FileMode) os.FileMode {
+	if info, err := os.Stat(dir); err == nil && info.Mode()&0o020 != 0 {
+		return perm | perm&0o700>>3
+	}
+	return perm
 }

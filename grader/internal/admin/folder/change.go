@@ -29,6 +29,7 @@ func (f Folder) Change(change func(*Writer) error) error {
 	if err := errors.Join(os.MkdirAll(string(f), 0o755), os.MkdirAll(f.path(), 0o700)); err != nil {
 		return &OutputError{string(f), err}
 	}
+	f.shareWithGroup()
 	results, err := waitForLock(f, journal.Open)
 	if errors.Is(err, fs.ErrPermission) {
 		return &OutputError{string(f), err}
@@ -47,6 +48,21 @@ func (f Folder) Change(change func(*Writer) error) error {
 		}
 	}
 	return nil
+}
+
+// shareWithGroup lets the group of a setgid folder change the state and replace the reports, also if they were written before
+// the folder was shared. What belongs to another account cannot be changed, and is left to that account's next command.
+func (f Folder) shareWithGroup() {
+	group, isShared := osfile.SharedGroup(string(f))
+	if !isShared {
+		return
+	}
+	_ = osfile.Share(string(f), group)
+	_ = osfile.Share(filepath.Join(string(f), pages.PageFolder), group)
+	_ = filepath.WalkDir(f.path(), func(path string, _ fs.DirEntry, _ error) error {
+		_ = osfile.Share(path, group)
+		return nil
+	})
 }
 
 // ReadJournal opens the journal for reading. Nobody can change the folder until it is closed.

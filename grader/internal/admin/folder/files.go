@@ -33,7 +33,7 @@ func (w *Writer) WriteManifest(m manifest.Run) error {
 	m.Schema = currentSchema()
 	text, err := json.MarshalIndent(m, "", "  ")
 	if err == nil {
-		err = osfile.WriteFile(w.path(manifestFile), append(text, '\n'), 0o600)
+		err = osfile.WriteFile(w.path(manifestFile), append(text, '\n'), osfile.ModeIn(w.path(), 0o600))
 	}
 	if err != nil {
 		return fmt.Errorf("write the run's manifest: %w", err)

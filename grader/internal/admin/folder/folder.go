@@ -13,8 +13,8 @@ import (
 	"isrgrade/internal/osfile"
 )
 
-// StateName is the name of the subfolder that holds the state. Only the owner can read it, because the state, unlike the
-// reports, contains the hidden cases.
+// StateName is the name of the subfolder that holds the state. Unlike the reports it contains the hidden cases, so only the
+// owner can read it, and the group of a shared folder.
 const StateName = "state"
 
 // A Folder is the path of an output folder, which need not exist.

@@ -70,7 +70,7 @@ type InvalidLine struct {
 // Open opens the journal at path for writing, creates it if necessary, and drops an incomplete
 // last line.
 func Open(path string) (*Journal, error) {
-	file, err := os.OpenFile(path, os.O_RDWR|os.O_CREATE, 0o600)
+	file, err := os.OpenFile(path, os.O_RDWR|os.O_CREATE, osfile.ModeIn(filepath.Dir(path), 0o600))
 	if err != nil {
 		return nil, fmt.Errorf("open the journal: %w", err)
 	}

@@ -45,7 +45,7 @@ type Class struct {
 // Write writes all reports in one pass over the results, and replaces each file atomically. The argument last describes
 // the reports that are already in the folder. The caller must set Inputs in the returned Record.
 func Write(class Class, last Record) (Record, error) {
-	if err := os.MkdirAll(filepath.Join(class.Out, PageFolder), 0o755); err != nil {
+	if err := os.MkdirAll(filepath.Join(class.Out, PageFolder), osfile.ModeIn(class.Out, 0o755)); err != nil {
 		return Record{}, fmt.Errorf("make the folder for the pages: %w", err)
 	}
 	w := writer{Class: class, last: last, names: pageNames(class.Run.Entries), page: report.NewPageWriter(class.Tracks), digests: map[string]string{}}

@@ -19,7 +19,7 @@ import (
 	"isrgrade/internal/osfile"
 )
 
-// WriteJSON stores an object with a checksum in a file that only its owner can read.
+// WriteJSON stores an object with a checksum in a file, as [Write] does.
 func WriteJSON(path string, object any) error {
 	text, err := json.Marshal(object)
 	if err != nil {
@@ -52,15 +52,16 @@ func Copy(from, to string) error {
 	return Write(to, text)
 }
 
-// Write writes text to a file that only its owner can read. It does nothing if the file already has
-// this content.
+// Write writes text to a file that only its owner can read, and the group if that can write to its folder. It does nothing if
+// the file already has this content.
 func Write(path string, text []byte) error {
 	if before, err := Read(path); err == nil && string(before) == string(text) {
 		return nil
 	}
-	err := os.MkdirAll(filepath.Dir(path), 0o700)
+	dir := filepath.Dir(path)
+	err := os.MkdirAll(dir, osfile.ModeIn(filepath.Dir(dir), 0o700))
 	if err == nil {
-		err = osfile.WriteFile(path, text, 0o600)
+		err = osfile.WriteFile(path, text, osfile.ModeIn(dir, 0o600))
 	}
 	if err != nil {
 		return fmt.Errorf("write %s: %w", path, err)

@@ -1,0 +1,7 @@
+package osfile
+
+// SharedGroup reports false, because on Windows a new file inherits the permissions of its folder.
+func SharedGroup(string) (int, bool) { return 0, false }
+
+// Share does nothing.
+func Share(string, int) error { return nil }
