@@ -1,12 +1,19 @@
 package class
 
 import (
+	"slices"
+	"strings"
 	"testing"
 
 	"isrgrade/grader"
+	"isrgrade/grader/report"
 )
 
-const returnTitle = "returns to files that were replaced"
+func listsReturn(done Report) bool {
+	return slices.ContainsFunc(done.Summary.Attention, func(c report.Concern) bool {
+		return strings.HasPrefix(c.Title, "returns to files that were replaced") && c.Entries[0].ID == "ada"
+	})
+}
 
 var oldDownload, newDownload = map[string]string{"ada.sh": scriptWith("shrink-at-limit")}, map[string]string{"ada.sh": scriptWith()}
 
@@ -22,7 +29,7 @@ func afterResubmission(t *testing.T) *classroom {
 
 func (s *classroom) checkReturn(after string, done Report, listed bool, verdict grader.Verdict) {
 	s.t.Helper()
-	if got := s.results()["ada"].Verdict; got != verdict || isListed(done.Summary.Attention, returnTitle, "ada") != listed {
+	if got := s.results()["ada"].Verdict; got != verdict || listsReturn(done) != listed {
 		s.t.Fatalf("after %s, the verdict is %s and the list %v; want %s, and listed: %t", after, got, done.Summary.Attention, verdict, listed)
 	}
 }
@@ -90,7 +97,7 @@ func TestUndoingTheChoiceOfAProgramIsNoReturn(t *testing.T) {
 	class.mustDecide(Request{IDs: []string{"ada"}, Override: Override{Program: "two.sh"}})
 	class.checkReturn("the choice", class.run(), false, grader.WrongAnswer)
 	class.mustDecide(Request{IDs: []string{"ada"}, Undo: true})
-	if list := class.run().Summary.Attention; isListed(list, returnTitle, "ada") {
-		t.Errorf("the list is %v", list)
+	if done := class.run(); listsReturn(done) {
+		t.Errorf("the list is %v", done.Summary.Attention)
 	}
 }
