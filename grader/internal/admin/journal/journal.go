@@ -70,7 +70,7 @@ type InvalidLine struct {
 // Open opens the journal at path for writing, creates it if necessary, and drops an incomplete
 // last line.
 func Open(path string) (*Journal, error) {
-	file, err := os.OpenFile(path, os.O_RDWR|os.O_CREATE, 0o600)
+	file, err := os.OpenFile(path, os.O_RDWR|os.O_CREATE, osfile.ModeIn(filepath.Dir(path), 0o600))
 	if err != nil {
 		return nil, fmt.Errorf("open the journal: %w", err)
 	}
@@ -281,6 +281,12 @@ func (j *Journal) IsCurrent(id string, key Key) bool {
 // Had reports whether a submission has ever had a result for the files with the given digest.
 func (j *Journal) Had(id, content string) bool {
 	return slices.ContainsFunc(j.history[id], func(at Position) bool { return at.Key.Content == content })
+}
+
+// Precedes reports whether a submission has had the files with both digests, and those with the first one earlier.
+func (j *Journal) Precedes(id, content, other string) bool {
+	first := slices.IndexFunc(j.history[id], func(at Position) bool { return at.Key.Content == content || at.Key.Content == other })
+	return first >= 0 && j.history[id][first].Key.Content != other && j.Had(id, other)
 }
 
 // History returns all records of a submission, the earliest first.

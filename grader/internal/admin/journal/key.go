@@ -67,3 +67,21 @@ func (k Key) Diff(other Key) []Part {
 	}
 	return parts
 }
+
+// PartNames returns the names that messages use for the parts of a key.
+func PartNames(parts []Part) []string {
+	var names []string
+	for _, part := range parts {
+		names = append(names, map[Part]string{
+			Content: "program", Suite: "cases", Options: "limits or options",
+			Grader: "grader", Tools: "tools", Weights: "weights",
+		}[part])
+	}
+	return names
+}
+
+// CountsIn reports whether a result with this key counts in a run with the given settings. That of another build of
+// isrgrade always does, so that upgrading changes no grade.
+func (k Key) CountsIn(settings Key) bool {
+	return k.Grader != settings.Grader || len(k.WithoutContent().Diff(settings)) == 0
+}
