@@ -51,7 +51,7 @@ type Result struct {
 	GradedUpload int `json:"graded_upload,omitempty"`
 	// Starter reports that the graded program prints what the starter prints, and so shows no work.
 	Starter bool `json:"starter,omitempty"`
-	// Duplicates has a sentence for each module that was built in place of another with the same functions. Notes repeats them.
+	// Duplicates has a sentence for each doubt about the files that make up the program. Notes repeats them.
 	Duplicates []string `json:"-"`
 	// Doubts lists open questions about which file should be graded, for the instructor to decide.
 	Doubts []Doubt `json:"doubts,omitempty"`

@@ -65,7 +65,6 @@ func (p *pipeline) withChoice(r grader.Result, choice intake.Choice, prepared to
 	}
 	r.Notes, r.Duplicates = slices.Concat(r.Notes, p.staged.Notes), prepared.Duplicates
 	for _, text := range prepared.Duplicates {
-		r.Notes = append(r.Notes, text+". Remove the one that you do not mean, or name the sources in a CMakeLists.txt or a Makefile.")
 		if !p.Local {
 			r.Doubts = append(r.Doubts, grader.Doubt{Kind: grader.DoubtUnused, Text: text})
 		}

@@ -71,5 +71,5 @@ func RustStack(stderr string) []Frame {
 // Mentions returns every FILE:LINE in text, in order. Most compilers and interpreters use
 // that form.
 func Mentions(text string) []Frame {
-	return framesMatching(`([^\s"():]+):(\d+)`, text)
+	return framesMatching(`(?:\*\*\* \[)?([^\s"():]+):(\d+)`, text) // make prints "*** [Makefile:4: all]"
 }

@@ -88,3 +88,9 @@ func FuzzCrash(f *testing.F) {
 		}
 	})
 }
+
+func TestMentionsLeavesOutTheBracketOfMake(t *testing.T) {
+	if got := Mentions("make: *** [Makefile:4: obj/main.o] Error 1"); len(got) != 1 || got[0] != (Frame{"Makefile", 4}) {
+		t.Errorf("got %v, want Makefile:4", got)
+	}
+}

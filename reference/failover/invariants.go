@@ -27,7 +27,7 @@ type invariant struct {
 // PromiseOfAcks states the track's main invariant: an acknowledged record can be lost only after a
 // CRASH or RESTART whose "lost" argument is above 0, or after an unclean election. The other invariants
 // support this one.
-const PromiseOfAcks = `an acknowledged record is lost only after "lost 1" or more, or after ELECT unclean`
+const PromiseOfAcks = "no acknowledged record is lost without a lost above 0 or an ELECT unclean"
 
 // In the invariants, the ELR (eligible leader replicas) holds brokers that have left the ISR but are still
 // safe to elect, and Last is the broker that led when the ISR became empty.

@@ -90,7 +90,11 @@ func (p *preparer) compilePath(ctx context.Context, submission Submission) Compi
 		return Compiled{err: failure.Unreadable(submission.Path, err)}
 	}
 	if !info.IsDir() {
-		return p.compileFile(ctx, submission, absolute)
+		compiled := p.compileFile(ctx, submission, absolute)
+		if !p.Local { // the files around it are not part of the submission
+			return compiled
+		}
+		return p.withCMake(ctx, submission, absolute, "", compiled)
 	}
 	copyTo := func(w *workspace.Dir) (recipe.Recipe, string, error) {
 		r, digest, err := recipe.CopyFolder(w, submission.Path)
@@ -116,7 +120,10 @@ func (p *preparer) compilePath(ctx context.Context, submission Submission) Compi
 		compiled = p.rebuild(ctx, submission, compiled)
 	}
 	compiled.recordUnusedSources(submission.Path)
-	return compiled
+	if submission.Program == nil || submission.Program.Prebuilt {
+		return compiled
+	}
+	return p.withCMake(ctx, submission, filepath.Join(absolute, submission.Program.Name), absolute, compiled)
 }
 
 // compileFile compiles a submission that is a single file. If the file is the user's own (Options.Local),
@@ -174,11 +181,7 @@ func (p *preparer) copyAndBuild(ctx context.Context, submission Submission, copy
 
 // buildCopy adapts the copied program in w to its compiler, builds it, and records the outcome in c.
 func (p *preparer) buildCopy(ctx context.Context, w workspace.Dir, r recipe.Recipe, c *Compiled) (err error) {
-	if r.TypeScriptRecipe != nil { // prefer TypeScript sources; the JavaScript from tsc may be stale
-		if _, err := p.tools.finder.Resolve(ctx, "", "", r.TypeScriptRecipe.Language.Needs); err == nil {
-			r.Language, r.Sources = r.TypeScriptRecipe.Language, r.TypeScriptRecipe.Sources
-		}
-	}
+	r, doubt := p.chooseScript(ctx, w, r)
 	if adapt := r.Language.Adapt; adapt != nil {
 		if r.Language, err = adapt(r.Language, &w, r.Sources[0], r.OriginalDir); err != nil {
 			return err
@@ -195,10 +198,20 @@ func (p *preparer) buildCopy(ctx context.Context, w workspace.Dir, r recipe.Reci
 	if len(r.UnusedSources) > 0 {
 		c.common.Main, c.common.Unused = r.Sources[0], r.UnusedSources
 	}
-	if c.build, err = p.build(ctx, w, r, c.submission.Path, &c.common); err != nil {
+	c.build, err = p.build(ctx, w, r, c.submission.Path, &c.common)
+	if build.Rejection(err) != nil { // only now, because "string.h" may mean the system's header and not String.h
+		if corrected, _ := r.CorrectIncludes(w); len(corrected) > 0 {
+			r, c.common.Notes = r.WithHeaders(&w), append(notes, corrected...)
+			c.build, err = p.build(ctx, w, r, c.submission.Path, &c.common)
+		}
+	}
+	if doubt != "" {
+		c.common.addDoubt(doubt, "Remove the one that you do not mean.")
+	}
+	if err != nil {
 		return err
 	}
-	c.common.Duplicates = r.Duplicates(w)
+	c.common.addRivals(r.Rivals(w))
 	c.products, err = c.build.findProducts()
 	return err
 }

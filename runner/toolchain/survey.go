@@ -40,10 +40,12 @@ func (m *VersionCache) Save() error { return m.versions().Save() }
 
 func (m *VersionCache) versions() *toolcache.Versions { return (*toolcache.Versions)(m) }
 
-// Survey looks for the tools of every language, and for make. It runs each tool to learn its version,
+// Survey looks for the tools of every language, and for make and CMake. It runs each tool to learn its version,
 // unless the version is already in cache.
 func (t *Tools) Survey(ctx context.Context, cache *VersionCache) ([]Finding, error) {
-	rows := append(lang.All(), lang.Language{Name: recipe.MakefileName, Needs: []machine.Need{lang.MakeNeed()}})
+	rows := append(lang.All(),
+		lang.Language{Name: recipe.MakefileName, Needs: []machine.Need{lang.MakeNeed()}},
+		lang.Language{Name: recipe.CMakeName, Needs: []machine.Need{lang.CMakeNeed()}})
 	findings := make([]Finding, len(rows))
 	group, ctx := errgroup.WithContext(ctx)
 	for i, l := range rows { // in parallel, because each search mostly waits for a tool to run

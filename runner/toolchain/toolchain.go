@@ -98,8 +98,9 @@ type Prepared struct {
 	Unused []string
 	// Source is the file that has the main class, relative to Root, if the program runs a class.
 	Source string
-	// Duplicates has a sentence for each module that was built in place of another with the same functions, if nothing in the
-	// submission says which of the two counts.
+	// Duplicates has a sentence for each file that was used in place of another that could do its job, if nothing in the
+	// submission says which of the two counts, and for a build file that could not be applied. The score may then be that of
+	// the wrong program. Notes repeats each with advice.
 	Duplicates []string
 	// Notes explain how the build differs from the one that the submission asks for.
 	Notes []string
@@ -111,6 +112,7 @@ type Prepared struct {
 	// ByHand holds the commands that build and run the program without isrgrade.
 	ByHand ShellCommands
 
+	hasRivals bool        // another module or header, even a backup, could replace one of the program
 	languages []string    // the languages whose tools build and run it
 	build     *buildState // nil for a command
 }

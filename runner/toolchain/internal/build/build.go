@@ -136,13 +136,35 @@ func (b Builder) Compile(ctx context.Context, w workspace.Dir, r recipe.Recipe, 
 			return Stats{}, err
 		}
 	}
-	if r.Language.Name == "C++" && strings.Contains(r.Language.Build, "{sources}") {
-		var err error
-		if r, err = b.withObjectsOfC(ctx, w, r, tools); err != nil {
+	if r.NextBuild != nil {
+		_, err := b.runBuild(ctx, w, r, tools, nil, b.buildLimits())
+		if err == nil {
+			r.Language.Build, err = r.NextBuild(w)
+		}
+		if err != nil {
 			return Stats{}, err
 		}
 	}
+	if r.Language.Name == "C++" && strings.Contains(r.Language.Build, "{sources}") && slices.ContainsFunc(r.Sources, lang.Named("C").MatchesFile) {
+		return b.compileMixed(ctx, w, r, tools)
+	}
 	return b.runBuild(ctx, w, r, tools, sharedCaches, b.buildLimits())
+}
+
+// compileMixed builds a program in C and C++. If that fails, it compiles every source as C++, as "g++ main.cpp log.c" does, and
+// as a header without extern "C" requires. The error is that of the first attempt.
+func (b Builder) compileMixed(ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]machine.Tool) (stats Stats, err error) {
+	linked, err := b.withObjectsOfC(ctx, w, r, tools)
+	if err == nil {
+		stats, err = b.runBuild(ctx, w, linked, tools, nil, b.buildLimits())
+	}
+	if Rejection(err) == nil {
+		return stats, err
+	}
+	if stats, secondErr := b.runBuild(ctx, w, r, tools, nil, b.buildLimits()); Rejection(secondErr) == nil {
+		return stats, secondErr
+	}
+	return Stats{}, err
 }
 
 // withObjectsOfC compiles the C sources of a program in C++, and returns the recipe that links their objects instead. One

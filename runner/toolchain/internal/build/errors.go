@@ -1,6 +1,7 @@
 package build
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -22,6 +23,7 @@ type CompileError struct {
 	Limits   runner.Limits // the limits under which the step ran
 	Version  string        // the compiler's version; may be empty
 	Unused   []string      // if the link failed, the sources in C and C++ that were left out
+	Remark   string        // a sentence on a build file that was not used, if any
 }
 
 // offlineNote is shown with a failed build whose output mentions the network.
@@ -43,8 +45,19 @@ var networkPhrases = []string{
 	"network is unreachable", "connection refused",
 }
 
-// Note returns a hint if the build failed for lack of a network or perhaps of a source, or "".
-func (e *CompileError) Note() string {
+// microsoftFunction matches a function of Microsoft's C library where a compiler or linker quotes its name. The group is the name
+// without _s.
+var microsoftFunction = regexp.MustCompile("['‘`\"]_?(v?[sf]?scanf|v?[sf]?n?printf|strn?cpy|strn?cat|strtok|strnlen|fopen|freopen|gets|memcpy|memmove|qsort)_s['’\"]")
+
+// Note returns a hint if the build failed for lack of a network, of Microsoft's library or perhaps of a source, or "".
+func (e *CompileError) Note() string { return strings.TrimSpace(e.cause() + " " + e.Remark) }
+
+func (e *CompileError) cause() string {
+	if match := microsoftFunction.FindSubmatch(e.Output); match != nil {
+		name := string(match[1])
+		standard := cmp.Or(map[string]string{"gets": "fgets", "sprintf": "snprintf", "vsprintf": "vsnprintf"}[name], name)
+		return fmt.Sprintf("Only Microsoft's C library has %s_s: use %s instead, which takes its standard arguments.", name, standard)
+	}
 	if len(e.Unused) > 0 {
 		return "The build did not use " + failure.QuoteList(e.Unused) + ". It leaves out tests, backups and files with a main function. If the program needs one of them, add a Makefile."
 	}

@@ -64,7 +64,7 @@ func javaScriptEdits() *sourceedit.Syntax {
 			{Find: `((?:\bif *\(|&&) *)(OPERAND)( *[)&])`, With: []string{"$1$2 != null$3"}, Rank: 1},
 			{Find: `([ (])!(OPERAND)( *[)&|])`, With: []string{"$1$2 == null$3"}, Rank: 1},
 			{Find: `([=!]=)=( *\d)`, With: []string{"$1$2"}, Rank: 1}, // a BigInt is never === a number
-			{Find: `([=!]=)=`, With: []string{"$1"}, Rank: 2}, // === to ==
+			{Find: `([=!]=)=`, With: []string{"$1"}, Rank: 2},         // === to ==
 			// Convert strings to numbers.
 			{Find: `([=(,:] *)(\w+\[\w+\])( *[;,)\n])`, With: []string{"${1}Number($2)$3"}, Rank: 1},
 			{Find: `(\.(?:slice|split|keys)\(BALANCED\))`, With: []string{"$1.map(Number)"}, Rank: 1},

@@ -85,3 +85,6 @@ func CargoNeed() machine.Need {
 
 // MakeNeed describes make.
 func MakeNeed() machine.Need { return simpleNeed("make", "make", "make", "gmake") }
+
+// CMakeNeed describes CMake.
+func CMakeNeed() machine.Need { return simpleNeed("cmake", "CMake", "cmake") }

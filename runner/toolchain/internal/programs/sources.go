@@ -56,6 +56,9 @@ func (p Program) Paths(folder string) []string {
 		return []string{filepath.Join(folder, p.projectDir)}
 	}
 	main := filepath.Join(folder, p.Name)
+	if project, found := recipe.CMakeProject(main, folder); found && recipe.DeclaredSources(main, folder) == nil {
+		return []string{project}
+	}
 	l, _ := lang.OfFile(main)
 	if module, found := l.ModuleAbove(filepath.Dir(main)); found && osfile.Within(module, folder) {
 		return []string{module} // it may import any of its packages

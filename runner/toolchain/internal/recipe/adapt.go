@@ -16,6 +16,7 @@ import (
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/lang"
+	"isrgrade/runner/toolchain/internal/refs"
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
@@ -75,14 +76,15 @@ func (r Recipe) ResetTimes(w workspace.Dir) error {
 
 const sanitizerNote = "The program was built without -fsanitize=%s: that reserves terabytes of memory, which the memory limit rules out."
 
-// WithoutSanitizers removes from the copy of a Makefile the sanitizers that cannot start under the
+// WithoutSanitizers removes from the copy of a Makefile or CMakeLists.txt the sanitizers that cannot start under the
 // memory limit. It returns a note if there were any.
 func (r Recipe) WithoutSanitizers(w workspace.Dir, level runner.Level) (Recipe, []string, error) {
-	if r.Language.Name != MakefileName || runtime.GOOS != "linux" || level == runner.LevelNone {
+	names := map[string][]string{MakefileName: makefileNames(), CMakeName: {cmakeFile}}[r.Language.Name]
+	if runtime.GOOS != "linux" || level == runner.LevelNone {
 		return r, nil, nil
 	}
 	var notes []string
-	for _, name := range makefileNames() {
+	for _, name := range names {
 		file := filepath.Join(w.ProgramDir, name)
 		text := fileinfo.TextOf(file)
 		changed, dropped := dropSanitizers(text)
@@ -92,7 +94,9 @@ func (r Recipe) WithoutSanitizers(w workspace.Dir, level runner.Level) (Recipe, 
 		if err := os.WriteFile(file, []byte(changed), 0o644); err != nil {
 			return Recipe{}, nil, fmt.Errorf("changing the copy: %w", err)
 		}
-		r.Language.Build = "{make} -B" // rebuild all: existing object files still use the sanitizer
+		if r.Language.Name == MakefileName {
+			r.Language.Build = "{make} -B" // rebuild all: existing object files still use the sanitizer
+		}
 		notes = []string{fmt.Sprintf(sanitizerNote, dropped)}
 	}
 	return r, notes, nil
@@ -116,6 +120,39 @@ func dropSanitizers(text string) (changed, dropped string) {
 		return flag + strings.Join(kept, ",")
 	})
 	return changed, dropped
+}
+
+// CorrectIncludes corrects the includes in the copy that work only on Windows or macOS, and returns a note on each. The program
+// of a course folder is left alone, because it must build as it does in the course.
+func (r Recipe) CorrectIncludes(w workspace.Dir) ([]string, error) {
+	if r.IsCourseEntryPoint || !r.Language.HasHeaders() && len(r.MakeLanguages) == 0 {
+		return nil, nil
+	}
+	const maxFiles = 300
+	copied, err := os.OpenRoot(w.Src) // a build has run, and may have left links
+	if err != nil {
+		return nil, fmt.Errorf("reading the copy: %w", err)
+	}
+	defer copied.Close()
+	all := fileinfo.FilesBelow(w.Src, fileinfo.Recursive, func(name string) bool { return lang.IsHeader(name) || lang.Mixed().MatchesFile(name) })
+	all = slices.DeleteFunc(all[:min(len(all), maxFiles)], func(file string) bool {
+		info, err := copied.Stat(fileinfo.Relative(w.Src, file))
+		return err != nil || info.Size() >= fileinfo.MaxSourceText
+	})
+	var notes []string
+	for _, file := range all {
+		text, changes := refs.WithPortableIncludes(w.Src, file, all)
+		if len(changes) == 0 || copied.WriteFile(fileinfo.Relative(w.Src, file), []byte(text), 0o644) != nil {
+			continue // a file that cannot be changed fails to compile as before
+		}
+		for _, change := range changes {
+			note := fmt.Sprintf("#include %s was read as %s. Correct it: Linux needs forward slashes and the exact letter case.", change[0], change[1])
+			if !slices.Contains(notes, note) {
+				notes = append(notes, note)
+			}
+		}
+	}
+	return notes, nil
 }
 
 // ConvertEncoding converts the copied sources to the encoding that the compiler expects. It does not

@@ -13,12 +13,12 @@ import (
 	"isrgrade/runner/toolchain/internal/lang"
 )
 
-// This file reads from a CMakeLists.txt which sources make up an executable. It reads the file as text, and gives up on a
-// target whose sources depend on anything but plain lists.
+// This file reads from a plain CMakeLists.txt which sources make up an executable. It is plain if its only commands are
+// cmake_minimum_required, project, set and add_executable. Only CMake can tell what any other means; see cmake_build.go.
 
 const cmakeFile = "CMakeLists.txt"
 
-// RecognizeCMake recognizes a folder whose CMakeLists.txt names the sources of an executable. Of several, it takes the one
+// RecognizeCMake recognizes a folder whose plain CMakeLists.txt names the sources of an executable. Of several, it takes the one
 // with a usual name for a main file, or else the first that is no test.
 func RecognizeCMake(folder string) (Recipe, bool, error) {
 	all := cmakeExecutables(folder)
@@ -36,7 +36,7 @@ func RecognizeCMake(folder string) (Recipe, bool, error) {
 	return Recipe{Language: lang.OfCSources(sources), Sources: sources, IsDeclared: true}, true, nil
 }
 
-// DeclaredSources returns the sources with which a CMakeLists.txt in or above the folder of a main file builds it, the main
+// DeclaredSources returns the sources with which a plain CMakeLists.txt in or above the folder of a main file builds it, the main
 // file first. It looks no higher than root, and returns nil if no such file says.
 func DeclaredSources(main, root string) []string {
 	for folder := filepath.Dir(main); osfile.Within(folder, root); folder = filepath.Dir(folder) {
@@ -62,10 +62,9 @@ func cmakeExecutables(folder string) [][]string {
 	if !fileinfo.IsFile(filepath.Join(folder, cmakeFile)) {
 		return nil
 	}
-	project := readCMake(fileinfo.TextOf(filepath.Join(folder, cmakeFile)))
 	var all [][]string
-	for _, name := range project.executables {
-		if sources := existingSources(folder, project.sourcesOf(name)); sources != nil {
+	for _, files := range readPlainCMake(fileinfo.TextOf(filepath.Join(folder, cmakeFile))) {
+		if sources := existingSources(folder, files); sources != nil {
 			all = append(all, sources)
 		}
 	}
@@ -109,13 +108,6 @@ func existingSources(folder string, files []string) []string {
 // unknownValue stands for whatever cannot be read as text. No file name has it.
 const unknownValue = "\x00"
 
-// A cmakeProject is what the commands of a CMakeLists.txt have defined.
-type cmakeProject struct {
-	variables, sources, links map[string][]string // the last two are by target
-	executables               []string
-	hasOtherFiles             bool // other files of CMake may define libraries
-}
-
 var (
 	cmakeComment  = regexp.MustCompile(`(?s)("(?:[^"\\]|\\.)*")|#\[=*\[.*?\]=*\]|#[^\n]*`)
 	cmakeCommand  = regexp.MustCompile(`(?m)^\W*?(\w+)[ \t]*\(((?:"(?:[^"\\]|\\.)*"|[^")])*)\)`)
@@ -123,33 +115,45 @@ var (
 	cmakeVariable = regexp.MustCompile(`\$\{\w+\}`)
 )
 
-func readCMake(text string) cmakeProject {
-	p := cmakeProject{variables: map[string][]string{}, sources: map[string][]string{}, links: map[string][]string{}}
+// readPlainCMake returns the arguments of each add_executable after the name, or nil if the text is not plain.
+func readPlainCMake(text string) (executables [][]string) {
+	variables := cmakeVariables{}
 	for _, name := range []string{"CMAKE_SOURCE_DIR", "CMAKE_CURRENT_SOURCE_DIR", "CMAKE_CURRENT_LIST_DIR", "PROJECT_SOURCE_DIR"} {
-		p.variables[name] = []string{"."}
+		variables[name] = []string{"."}
 	}
-	depth := 0 // of the blocks whose commands may not run, or may run repeatedly
-	for _, command := range cmakeCommand.FindAllStringSubmatch(cmakeComment.ReplaceAllString(text, "$1"), -1) {
-		switch name := strings.ToLower(command[1]); name {
-		case "if", "foreach", "while", "function", "macro":
-			depth++
-		case "endif", "endforeach", "endwhile", "endfunction", "endmacro":
-			depth--
+	for _, command := range cmakeCommand.FindAllStringSubmatch(withoutCMakeComments(text), -1) {
+		arguments := variables.expand(command[2])
+		if len(arguments) == 0 || slices.Contains(arguments, "CACHE") || slices.Contains(arguments, "PARENT_SCOPE") {
+			return nil
+		}
+		switch strings.ToLower(command[1]) {
+		case "cmake_minimum_required":
+		case "project":
+			variables["PROJECT_NAME"], variables["CMAKE_PROJECT_NAME"] = arguments[:1], arguments[:1]
+		case "set":
+			variables[arguments[0]] = arguments[1:]
+		case "add_executable":
+			executables = append(executables, arguments[1:])
 		default:
-			p.run(name, p.arguments(command[2]), depth > 0)
+			return nil
 		}
 	}
-	return p
+	return executables
 }
 
-// arguments splits the arguments of a command, and replaces the variables in them.
-func (p *cmakeProject) arguments(text string) []string {
+func withoutCMakeComments(text string) string { return cmakeComment.ReplaceAllString(text, "$1") }
+
+// cmakeVariables holds the list that each variable was set to.
+type cmakeVariables map[string][]string
+
+// expand splits the arguments of a command, and replaces the variables in them.
+func (v cmakeVariables) expand(text string) []string {
 	const maxLength = 1 << 16 // a variable may double with each command
 	var all []string
 	length := 0
 	for _, argument := range cmakeArgument.FindAllString(text, -1) {
 		argument = cmakeVariable.ReplaceAllStringFunc(strings.Trim(argument, `"`), func(reference string) string {
-			values, found := p.variables[reference[len("${"):len(reference)-len("}")]]
+			values, found := v[reference[len("${"):len(reference)-len("}")]]
 			if !found || length > maxLength {
 				return unknownValue
 			}
@@ -160,57 +164,4 @@ func (p *cmakeProject) arguments(text string) []string {
 		all = append(all, strings.Split(strings.ReplaceAll(argument, "$", unknownValue), ";")...)
 	}
 	return all
-}
-
-// run applies one command. If it is conditional, all that it sets becomes unknown.
-func (p *cmakeProject) run(command string, arguments []string, isConditional bool) {
-	if len(arguments) == 0 {
-		return
-	}
-	name, values := arguments[0], arguments[1:]
-	if isConditional && command != "target_link_libraries" {
-		values = append(slices.Clip(values), unknownValue)
-	}
-	switch command {
-	case "project":
-		p.variables["PROJECT_NAME"], p.variables["CMAKE_PROJECT_NAME"] = arguments[:1], arguments[:1]
-	case "set":
-		p.variables[name] = values
-	case "add_executable":
-		p.executables = append(p.executables, name)
-		fallthrough
-	case "add_library", "target_sources":
-		p.sources[name] = append(p.sources[name], values...)
-	case "target_link_libraries":
-		p.links[name] = append(p.links[name], values...)
-	case "add_subdirectory", "include":
-		p.hasOtherFiles = true
-	default: // a command such as list or file may change any variable that it names
-		if command == "list" && strings.EqualFold(name, "append") && len(values) > 0 {
-			p.variables[values[0]] = slices.Concat(p.variables[values[0]], values[1:])
-			return
-		}
-		for _, argument := range arguments {
-			delete(p.variables, argument)
-		}
-	}
-}
-
-// sourcesOf returns the files of a target, and of the project's libraries that it links.
-func (p cmakeProject) sourcesOf(target string) []string {
-	var files []string
-	targets := []string{target}
-	for i := 0; i < len(targets); i++ {
-		files = append(files, p.sources[targets[i]]...)
-		for _, library := range p.links[targets[i]] {
-			_, isOwn := p.sources[library]
-			isSystems := slices.Contains([]string{"PRIVATE", "PUBLIC", "INTERFACE", "m", "pthread", "Threads::Threads"}, library)
-			if isOwn && !slices.Contains(targets, library) {
-				targets = append(targets, library)
-			} else if !isOwn && !isSystems && p.hasOtherFiles {
-				files = append(files, unknownValue)
-			}
-		}
-	}
-	return files
 }

@@ -69,14 +69,13 @@ func WithSiblings(file string, l lang.Language) (CopyFunc, bool) {
 	if !l.CompileTogether {
 		return nil, false
 	}
-	sources := refs.UsedSources(dir, file, l)
-	root := dir
-	if project, ok := fileinfo.FindUpward(dir, cmakeFile); ok && !fileinfo.IsTooBroadToExpose(project) {
-		root = project
+	if project, ok := CMakeProject(file, ""); ok {
+		dir = project
 	}
-	declared := DeclaredSources(file, root)
-	if declared != nil {
-		sources, dir = declared, root
+	declared := DeclaredSources(file, dir)
+	sources := declared
+	if declared == nil {
+		sources = refs.UsedSources(dir, file, l)
 	}
 	if l.HasHeaders() {
 		l = lang.OfCSources(sources)

@@ -1,13 +1,11 @@
 package recipe
 
 import (
-	"encoding/json"
 	"errors"
 	"go/parser"
 	"go/token"
 	"io/fs"
 	"maps"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -117,83 +115,6 @@ func javaProject(folder string) (Recipe, error) {
 	return Recipe{}, &failure.UsageError{What: "the project has no Java or Kotlin sources", Remedy: "put them below src/main/java"}
 }
 
-// nodePackage returns the recipe for a folder with a package.json. The program is the file that the
-// start script runs, or else the package's main file, or else a file with a usual name such as
-// main.js.
-func nodePackage(folder string) (Recipe, error) {
-	content, err := os.ReadFile(filepath.Join(folder, "package.json"))
-	if err != nil {
-		return Recipe{}, err
-	}
-	var manifest struct {
-		Main    string
-		Scripts struct{ Start string }
-	}
-	if err := json.Unmarshal(content, &manifest); err != nil {
-		return Recipe{}, &failure.UsageError{What: "package.json is not valid JSON", Remedy: "correct it, or remove it"}
-	}
-	l := lang.Named("JavaScript")
-	for _, main := range []string{startScriptFile(manifest.Scripts.Start), manifest.Main, "index.js"} {
-		if !filepath.IsLocal(main) {
-			continue
-		}
-		source := typeScriptSource(folder, filepath.ToSlash(filepath.Clean(main)))
-		if l.MatchesFile(main) && fileinfo.IsFile(filepath.Join(folder, main)) {
-			return Recipe{Language: l, Sources: []string{filepath.ToSlash(main)}, TypeScriptRecipe: source}, nil
-		}
-		if source != nil {
-			return *source, nil
-		}
-	}
-	r := Recipe{Language: l, Sources: sourcesOf(l, folder)}
-	r.Sources = slices.DeleteFunc(r.Sources, func(name string) bool { return strings.Contains(name, ".config.") })
-	if len(r.Sources) == 0 {
-		return typeScriptPackage(folder)
-	}
-	return r.keepMainFile()
-}
-
-// typeScriptSource returns the recipe for the source of a file that package.json names, such as
-// src/x.ts for dist/x.js, or nil.
-func typeScriptSource(folder, main string) *Recipe {
-	names := []string{main}
-	if _, inner, ok := strings.Cut(strings.TrimSuffix(main, filepath.Ext(main))+".ts", "/"); ok && fileinfo.IsFile(filepath.Join(folder, "tsconfig.json")) {
-		names = append(names, "src/"+inner, inner)
-	}
-	for _, name := range names {
-		if strings.HasSuffix(name, ".ts") && fileinfo.IsFile(filepath.Join(folder, name)) {
-			return &Recipe{Language: lang.TypeScript(), Sources: []string{name}}
-		}
-	}
-	return nil
-}
-
-// typeScriptPackage returns the recipe for a package that has no JavaScript sources. It uses the
-// TypeScript sources in the subfolder src or, if there are none, those in folder itself.
-func typeScriptPackage(folder string) (Recipe, error) {
-	r := Recipe{Language: lang.TypeScript()}
-	for _, source := range sourcesOf(r.Language, filepath.Join(folder, "src")) {
-		r.Sources = append(r.Sources, "src/"+source)
-	}
-	if len(r.Sources) == 0 {
-		r.Sources = sourcesOf(r.Language, folder)
-	}
-	if len(r.Sources) == 0 {
-		return Recipe{}, &failure.UsageError{What: "package.json names no file that is there", Remedy: `set "main" in package.json to the program's file`}
-	}
-	return r.keepMainFile()
-}
-
-// startScriptFile returns the file of a start script that ends with "node FILE", or "".
-func startScriptFile(script string) string {
-	steps := strings.Split(script, "&&")
-	words := strings.Fields(steps[len(steps)-1])
-	if len(words) != 2 || !slices.Contains([]string{"node", "tsx", "ts-node"}, words[0]) {
-		return ""
-	}
-	return words[1]
-}
-
 // RecognizeMakefile recognizes a folder whose Makefile builds an executable. It ignores the Makefile if all
 // sources are in languages that do not compile to an executable, such as Python or Java.
 func RecognizeMakefile(folder string) (Recipe, bool, error) {
@@ -212,11 +133,16 @@ func RecognizeMakefile(folder string) (Recipe, bool, error) {
 		Run:          "{product}",
 		FindProducts: func(w workspace.Dir) ([]string, error) { return makeProducts(w.ProgramDir) },
 	}
-	r := Recipe{Language: l}
-	for _, n := range native {
-		r.OptionalTools, r.MakeLanguages = append(r.OptionalTools, n.Needs...), append(r.MakeLanguages, n.Name)
+	return withCompilers(l, native), true, nil
+}
+
+// withCompilers returns the recipe of a build tool that may call the compilers of the given languages.
+func withCompilers(tool lang.Language, languages []lang.Language) Recipe {
+	r := Recipe{Language: tool}
+	for _, l := range languages {
+		r.OptionalTools, r.MakeLanguages = append(r.OptionalTools, l.Needs...), append(r.MakeLanguages, l.Name)
 	}
-	return r, true, nil
+	return r
 }
 
 // MakefileName is the Prepared.Language of a program that make builds.

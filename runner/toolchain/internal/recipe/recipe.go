@@ -30,12 +30,14 @@ type Recipe struct {
 	ReadPaths          []string             // paths outside the copy that the build and the program may read
 	BuildReadPaths     []string             // paths outside the copy that only the build may read
 	TypeScriptRecipe   *Recipe              // the same program from its TypeScript sources, if it has them
-	MakeLanguages      []string             // the languages that its Makefile compiles
+	MakeLanguages      []string             // the languages that its Makefile or CMake compiles
 	IsCourseEntryPoint bool                 // set if the program is the main file of a "Build Kafka" course folder
 	IsDeclared         bool                 // set if the project names the sources, so that no others may replace them
 	Standard           string               // the flags for the language version with which it was built
 	IncludeFolders     []refs.IncludeFolder // relative to workspace.Dir.ProgramDir
 	HiddenFlags        []string             // extra compiler flags that error messages do not show
+	// NextBuild returns the command that follows Language.Build, if that only configures the build. It may be nil.
+	NextBuild func(w workspace.Dir) (string, error)
 }
 
 // A Recognizer returns the recipe for a folder of one kind, such as a Go module. It reports false if
@@ -43,7 +45,7 @@ type Recipe struct {
 type Recognizer func(folder string) (Recipe, bool, error)
 
 // Recognize returns the recipe for the folder w.ProgramDir. It looks for, in order: a project with a
-// manifest, a Makefile, a CMakeLists.txt, sources of one language, and an executable. If it finds none, it repeats the search
+// manifest, a Makefile, a plain CMakeLists.txt, sources of one language, and an executable. If it finds none, it repeats the search
 // in the subfolder src or the only subfolder, and updates w.ProgramDir to where the program is found.
 // Executables in subfolders, and then the languages of [lang.Secondary], such as Bash, are tried only if all
 // that fails. Errors name the subject, the submission's path.

@@ -79,10 +79,23 @@ func unusedSources(all, kept []string, texts map[string]string) []string {
 	return unused
 }
 
-// Duplicates returns a sentence for each module of the program that another source could replace, because both define a name
-// that the program uses. There are none if the project names its sources, or if the other's name marks it as a backup.
-func (r Recipe) Duplicates(w workspace.Dir) []string {
-	if r.IsDeclared || r.IsCourseEntryPoint || !r.Language.HasHeaders() || len(r.Sources) < 2 {
+// A Rival is a file that the build left out, although it could replace one that the build used.
+type Rival struct {
+	Used, Unused string // relative to the submission
+	IsBackup     bool   // the name of Unused marks it as a backup or a test
+}
+
+func (r Rival) String() string {
+	if lang.IsHeader(r.Used) {
+		return r.Used + " was included, and " + r.Unused + " was not, although it fits the same #include"
+	}
+	return r.Used + " was built, and " + r.Unused + " was not, although it defines the same functions"
+}
+
+// Rivals returns the headers and modules that could replace those of a program in C or C++. No module can if the project
+// names its sources.
+func (r Recipe) Rivals(w workspace.Dir) []Rival {
+	if r.IsCourseEntryPoint || !r.Language.HasHeaders() {
 		return nil
 	}
 	root, sources := w.Src, r.SourcePaths(w)
@@ -93,10 +106,14 @@ func (r Recipe) Duplicates(w workspace.Dir) []string {
 			sources[i] = filepath.Join(original, fileinfo.Relative(w.Src, source))
 		}
 	}
-	var texts []string
-	for _, pair := range refs.Duplicates(root, sources, lang.Mixed()) {
-		used, unused := fileinfo.Relative(root, pair[0]), fileinfo.Relative(root, pair[1])
-		texts = append(texts, used+" was built, and "+unused+" was not, although it defines the same functions")
+	pairs := refs.CompetingHeaders(root, sources)
+	if !r.IsDeclared && len(sources) > 1 {
+		pairs = append(refs.Duplicates(root, sources, lang.Mixed()), pairs...)
 	}
-	return texts
+	var rivals []Rival
+	for _, pair := range pairs {
+		isBackup := fileinfo.IsAside(fileinfo.Relative(filepath.Dir(sources[0]), pair[1]))
+		rivals = append(rivals, Rival{fileinfo.Relative(root, pair[0]), fileinfo.Relative(root, pair[1]), isBackup})
+	}
+	return rivals
 }

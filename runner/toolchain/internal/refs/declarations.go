@@ -115,11 +115,10 @@ func sourcesAround(root, file string, l lang.Language) []string {
 }
 
 // Duplicates returns pairs of a module among the used sources and an unused source below root that could take its place: both
-// declare a name that another of the used sources mentions.
+// define a name that another of the used sources mentions.
 func Duplicates(root string, used []string, l lang.Language) [][2]string {
-	const maxPairs = 3
 	main := used[max(0, slices.IndexFunc(used, func(source string) bool { return l.HasMain(fileinfo.TextOf(source)) }))]
-	declaration, modules := regexp.MustCompile(l.References.DeclarationPattern), map[string]string{}
+	declaration, modules := regexp.MustCompile(l.References.DeclarationPattern), map[qualifiedName]string{}
 	users, identifier := map[string]int{}, regexp.MustCompile(`\w+`) // how many of the used sources mention a name
 	for _, source := range used {
 		for _, name := range slices.Compact(slices.Sorted(slices.Values(identifier.FindAllString(withoutComments(source), -1)))) {
@@ -127,24 +126,41 @@ func Duplicates(root string, used []string, l lang.Language) [][2]string {
 		}
 	}
 	for _, module := range used {
-		for _, name := range declaredNames(declaration, module) {
-			if module != main && users[name] > 1 {
-				modules[name] = module
+		for _, defined := range qualifiedNames(declaration, module) {
+			if module != main && users[defined.name] > 1 {
+				modules[defined] = module
 			}
 		}
 	}
 	var pairs [][2]string
 	for _, other := range sourcesAround(root, main, l) {
-		if slices.Contains(used, other) || fileinfo.IsAside(fileinfo.Relative(filepath.Dir(main), other)) || len(pairs) == maxPairs {
+		if slices.Contains(used, other) {
 			continue
 		}
-		names := declaredNames(declaration, other)
-		at := slices.IndexFunc(names, func(name string) bool { return modules[name] != "" })
+		names := qualifiedNames(declaration, other)
+		at := slices.IndexFunc(names, func(defined qualifiedName) bool { return modules[defined] != "" })
 		if at >= 0 && fileinfo.TextOf(other) != fileinfo.TextOf(modules[names[at]]) {
 			pairs = append(pairs, [2]string{modules[names[at]], other})
 		}
 	}
 	return pairs
+}
+
+// A qualifiedName is a name in C or C++, with its class if it is a member.
+type qualifiedName struct{ class, name string }
+
+var classPrefix = regexp.MustCompile(`(\w+)(?:<[^<>]*>)?::$`)
+
+func qualifiedNames(declaration *regexp.Regexp, source string) (names []qualifiedName) {
+	text := withoutComments(source)
+	for _, at := range declaration.FindAllStringSubmatchIndex(text, -1) {
+		defined := qualifiedName{name: text[at[2]:at[3]]}
+		if match := classPrefix.FindStringSubmatch(text[at[0]:at[2]]); match != nil {
+			defined.class = match[1]
+		}
+		names = append(names, defined)
+	}
+	return names
 }
 
 func declaredNames(declaration *regexp.Regexp, source string) (names []string) {

@@ -1,0 +1,162 @@
+package submission
+
+import (
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"isrgrade/grader"
+	"isrgrade/internal/tier"
+)
+
+// cmakeIdioms are ways in which a project selects the LEO that main.c prints. In each, the LEO chosen is in the file or
+// definition that CMake takes, and other is in one that it does not.
+var cmakeIdioms = []func(chosen, other string) (commands string, files map[string]string){
+	func(chosen, other string) (string, map[string]string) {
+		return "add_executable(p main.c b.c)", map[string]string{"a.c": cModule(other), "b.c": cModule(chosen)}
+	},
+	func(chosen, other string) (string, map[string]string) {
+		return "add_executable(p main.c)\nif(WIN32)\ntarget_sources(p PRIVATE a.c)\nelse()\ntarget_sources(p PRIVATE b.c)\nendif()",
+			map[string]string{"a.c": cModule(other), "b.c": cModule(chosen)}
+	},
+	func(chosen, other string) (string, map[string]string) {
+		return "add_library(w a.c)\nadd_library(l STATIC log_old.c)\nadd_executable(p main.c)\ntarget_link_libraries(p l)",
+			map[string]string{"a.c": "#include <windows.h>\n", "log.c": cModule(other), "log_old.c": cModule(chosen)}
+	},
+	func(chosen, other string) (string, map[string]string) {
+		return "file(GLOB S src/*.c)\nadd_executable(p main.c ${S})", map[string]string{"log.c": cModule(other), "src/log.c": cModule(chosen)}
+	},
+	func(chosen, other string) (string, map[string]string) {
+		return "add_subdirectory(lib)\nadd_executable(p main.c)\ntarget_link_libraries(p l)",
+			map[string]string{"lib/CMakeLists.txt": "add_library(l SHARED b.c)", "lib/a.c": cModule(other), "lib/b.c": cModule(chosen)}
+	},
+	func(chosen, other string) (string, map[string]string) {
+		return "include_directories(v2)\nadd_executable(p main.c log.c)",
+			map[string]string{"log.c": "#include \"leo.h\"\n", "v1/leo.h": cModule(other), "v2/leo.h": cModule(chosen)}
+	},
+	func(chosen, other string) (string, map[string]string) {
+		return "set(CMAKE_C_FLAGS -DLEO=" + chosen + ")\nadd_executable(p main.c log.c)",
+			map[string]string{"log.c": "#ifndef LEO\n#define LEO " + other + "\n#endif\n" + cModule("LEO")}
+	},
+	func(chosen, _ string) (string, map[string]string) {
+		return "set(LEO " + chosen + ")\nconfigure_file(leo.in leo.h)\nadd_executable(p main.c log.c)\ntarget_include_directories(p PRIVATE ${PROJECT_BINARY_DIR})",
+			map[string]string{"log.c": "#include \"leo.h\"\n", "leo.in": cModule("@LEO@")}
+	},
+}
+
+// Whatever CMake builds gets the verdict of CMake's executable. Without CMake, a different verdict is never silent.
+func TestIntegrationAProjectGetsTheScoreOfWhatCMakeBuilds(t *testing.T) {
+	tier.Integration(t)
+	if _, err := exec.LookPath("cmake"); err != nil {
+		t.Skip(err)
+	}
+	withCMake := folderGrader(t)
+	tools := pathWith(t, "gcc", "g++", "python3")
+	for seed, idiom := range cmakeIdioms {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			r := rand.New(rand.NewPCG(uint64(seed), 89))
+			leos := pick(r, [2]string{rightLEO, wrongLEO}, [2]string{wrongLEO, rightLEO})
+			commands, files := idiom(leos[0], leos[1])
+			files["main.c"] = cMain("int leo(void);")
+			files["CMakeLists.txt"] = "cmake_minimum_required(VERSION 3.10)\nproject(p C)\n" + commands + "\n" + pick(r, "", "enable_testing()\n")
+			folder, out := writeTree(t, files), t.TempDir()
+			for _, args := range [][]string{{"-S", folder, "-B", out}, {"--build", out, "--target", "p"}} {
+				if output, err := exec.Command("cmake", args...).CombinedOutput(); err != nil {
+					t.Fatalf("%v: %s", err, output)
+				}
+			}
+			want := withCMake(t, filepath.Join(out, "p"), true).Verdict
+			if _, isShared := files["lib/b.c"]; isShared { // the sandbox hides its library from the executable
+				want = map[string]grader.Verdict{rightLEO: grader.Accepted, wrongLEO: grader.WrongAnswer}[leos[0]]
+			}
+			for _, got := range []grader.Result{withCMake(t, folder, false), withCMake(t, filepath.Join(folder, "main.c"), true)} {
+				if got.Verdict != want || len(got.Doubts) > 0 {
+					t.Errorf("%s: %s with the doubts %v, want %s; %+v", commands, got.Verdict, got.Doubts, want, got.Build)
+				}
+			}
+			t.Setenv("PATH", tools)
+			_, isBackup := files["log_old.c"] // by its name, it does not count
+			if got := folderGrader(t)(t, folder, false); got.Verdict != want && !isBackup && !strings.Contains(fmt.Sprint(got.Doubts), "CMake is not installed") {
+				t.Errorf("%s: %s without CMake, with the doubts %v", commands, got.Verdict, got.Doubts)
+			}
+		})
+	}
+}
+
+// pathWith returns a PATH that has only the given tools.
+func pathWith(t *testing.T, tools ...string) string {
+	folder := t.TempDir()
+	for _, tool := range tools {
+		file, err := exec.LookPath(tool)
+		if err != nil {
+			t.Skip(err)
+		}
+		if err := os.Symlink(file, filepath.Join(folder, tool)); err != nil {
+			t.Skip(err)
+		}
+	}
+	return folder
+}
+
+func TestIntegrationCodeFromWindowsAndMacOS(t *testing.T) {
+	tier.Integration(t)
+	grade := folderGrader(t)
+	module := cModule(rightLEO)
+	for _, test := range []struct {
+		files   map[string]string
+		verdict grader.Verdict
+		says    string
+	}{
+		{map[string]string{"main.c": cMain(`#include "log.h"`), "Log.h": module}, grader.Accepted, "log.h was read as Log.h"},
+		{map[string]string{"src/main.c": cMain(`#include "..\Inc\log.h"`), "inc/log.h": module}, grader.Accepted, "read as ../inc/log.h"},
+		{map[string]string{"main.c": cMain(`#include <kafka\LOG.h>`), "include/kafka/log.h": module}, grader.Accepted, "read as kafka/log.h"},
+		{map[string]string{"main.c": cMain(`#include "log.h"`), "Log.h": module, "Makefile": "main:\n"}, grader.Accepted, "read as Log.h"},
+		{map[string]string{"main.c": cMain(`#include "log.h"`), "a/Log.h": module, "b/LOG.h": module}, grader.CompileFailed, ""},
+		{map[string]string{"main.c": cMain("#include \"search.h\"\n" + module), "Search.h": "syntax error"}, grader.Accepted, ""},
+		{map[string]string{"main.cpp": cMain("int leo(void);"), "log.c": module}, grader.Accepted, ""},
+		{map[string]string{"main.c": cMain(`int leo(void) { int n; sscanf_s("20", "%d", &n); return n; }`)}, grader.CompileFailed, "has sscanf_s: use sscanf"},
+		{map[string]string{"main.c": cMain("int leo(void);"), "log.c": cModule("LEO"),
+			"CMakeLists.txt": "cmake_minimum_required(VERSION 99.1)\nproject(p C)\nadd_definitions(-DLEO=20)\nadd_executable(p main.c log.c)"}, grader.Accepted, ""},
+	} {
+		if _, err := exec.LookPath("cmake"); err != nil && test.files["CMakeLists.txt"] != "" {
+			continue
+		}
+		got := grade(t, writeTree(t, test.files), false)
+		if said := fmt.Sprint(got.Notes, got.Build); got.Verdict != test.verdict || !strings.Contains(said, test.says) {
+			t.Errorf("%.60q: %s and %s; want %s and %q", test.files, got.Verdict, said, test.verdict, test.says)
+		}
+	}
+}
+
+func TestIntegrationMethodsOfTwoClassesAreNoDuplicates(t *testing.T) {
+	tier.Integration(t)
+	got := folderGrader(t)(t, writeTree(t, map[string]string{
+		"main.cpp":      cMain("struct Log { int end(); };\nint leo() { return Log().end(); }"),
+		"Log.cpp":       "struct Log { int end(); };\nint Log::end() { return " + rightLEO + "; }\n",
+		"debug/Run.cpp": "struct Run { int end(); };\nint Run::end() { return 0; }\n",
+	}), false)
+	if got.Verdict != grader.Accepted || len(got.Doubts) > 0 {
+		t.Errorf("%s, with the doubts %v", got.Verdict, got.Doubts)
+	}
+}
+
+func TestIntegrationAChoiceBetweenJavaScriptAndTypeScriptIsListed(t *testing.T) {
+	tier.Integration(t)
+	script := "process.stdout.write(require('util').format(" + replies + ", " + rightLEO + "))\n"
+	check := func(files map[string]string, want string) {
+		maps.Copy(files, map[string]string{"tsconfig.json": "{}"})
+		if got := folderGrader(t)(t, writeTree(t, files), false); !strings.Contains(fmt.Sprint(got.Doubts), want) {
+			t.Errorf("the doubts are %v; want %q", got.Doubts, want)
+		}
+	}
+	if _, err := exec.LookPath("tsx"); err == nil {
+		check(map[string]string{"package.json": `{"main":"index.js"}`, "index.js": script, "index.ts": script}, "index.js was not, although package.json names it")
+	}
+	t.Setenv("PATH", pathWith(t, "gcc", "g++", "python3", "node"))
+	check(map[string]string{"package.json": `{"main":"dist/index.js"}`, "dist/index.js": script, "src/index.ts": script}, "dist/index.js was graded, and src/index.ts was not")
+}
