@@ -19,7 +19,7 @@ import (
 const awkRow = `{
 	Name:       "AWK",
 	Extensions: []string{".awk", ".nim"},
-	Needs:      []machine.Need{{Role: "awk", Candidates: []string{"gawk", "mawk"}, Install: "gawk", Version: []string{"-W", "version"}}},
+	Needs:      []installed.Need{{Role: "awk", Candidates: []string{"gawk", "mawk"}, Install: "gawk", Version: []string{"-W", "version"}}},
 	Run:        "{awk} -f {main}",
 	Sample:     "{ print }",
 	Comments:   Comments{Line: []string{"#"}},

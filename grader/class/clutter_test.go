@@ -99,6 +99,7 @@ func TestClutterCostsTheOwnerNothingAndChangesNoOtherRow(t *testing.T) {
 }
 
 func TestHiddenCasesDoNotAffectWhichProgramIsGraded(t *testing.T) {
+	t.Parallel()
 	// Both pass the visible cases, so the first by name counts, though only the other passes the hidden case.
 	s := newClassroomWith(t, &isrExercise().Track, hiddenSuite(), map[string]string{"jo_8_90_b.sh": scriptWith(), "jo_LATE_8_91_a.sh": script(spyDirective)})
 	s.run()
@@ -108,6 +109,7 @@ func TestHiddenCasesDoNotAffectWhichProgramIsGraded(t *testing.T) {
 }
 
 func TestIdenticalSubmissionsKeepTheirOwnFileNames(t *testing.T) {
+	t.Parallel()
 	s := newClassroom(t, map[string]string{"ada.sh": scriptWith()})
 	s.run()
 	s.write("ben.sh", scriptWith())
@@ -177,6 +179,7 @@ func drawClutteredToy(r *rapid.T) cluttered {
 }
 
 func TestClutterChangesNoScore(t *testing.T) {
+	t.Parallel()
 	checkClutter(t, tier.Rounds(3, 20), toyClass, drawClutteredToy)
 }
 

@@ -2,6 +2,7 @@ package class
 
 import (
 	"context"
+	"flag"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -19,6 +20,11 @@ import (
 
 func TestMain(m *testing.M) {
 	runner.RunSupervisorIfAsked()
+	for name, value := range map[string]string{"rapid.seed": "44", "rapid.checks": "1000", "rapid.nofailfile": "true", "rapid.shrinktime": "5s"} {
+		if err := flag.Set(name, value); err != nil { // see checkSeeded
+			panic(err)
+		}
+	}
 	os.Exit(m.Run())
 }
 

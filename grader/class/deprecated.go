@@ -4,9 +4,9 @@ import (
 	"isrgrade/grader"
 	"isrgrade/grader/internal/admin/decision"
 	"isrgrade/grader/internal/admin/journal"
-	"isrgrade/grader/internal/admin/platform"
 	"isrgrade/grader/internal/admin/statefile"
 	"isrgrade/grader/internal/admin/students"
+	"isrgrade/grader/internal/admin/uploaded"
 	"isrgrade/grader/report"
 )
 
@@ -45,13 +45,13 @@ func (b *Gradebook) RecordWritten(file string, text []byte, command string, name
 	return b.remember(decision.Sheet{Rows: b.rowsWithScores(named), Output: statefile.HexDigest(string(text))}, tracks)
 }
 
-func (b Gradebook) rowsWithScores(named []grader.Result) (rows platform.Rows) {
+func (b Gradebook) rowsWithScores(named []grader.Result) (rows uploaded.Rows) {
 	points := map[string]*grader.Points{}
 	for _, r := range b.Results {
 		points[r.ID] = &r.Score
 	}
 	for _, student := range named {
-		rows = append(rows, platform.Row{Student: students.Student{ID: student.ID, Name: student.Name, Email: student.Email, Keys: student.Keys}, Grade: &platform.Grade{Points: points[student.ID]}})
+		rows = append(rows, uploaded.Row{Student: students.Student{ID: student.ID, Name: student.Name, Email: student.Email, Keys: student.Keys}, Grade: &uploaded.Grade{Points: points[student.ID]}})
 	}
 	return rows
 }

@@ -9,6 +9,7 @@ import (
 )
 
 func TestFeedbackIsNamedForZippedSections(t *testing.T) {
+	t.Parallel()
 	const ann, bo = "Ann Ash_5_assignsubmission_file/a.c", "Bo Birch_6_assignsubmission_file/a.c"
 	file := filepath.Join(t.TempDir(), "all.zip")
 	makeFile(t, file, string(zipOf(t,

@@ -36,6 +36,7 @@ func describeEntries(entries []Entry) []string {
 }
 
 func TestIsrgradesOwnFilesAreNotSubmissions(t *testing.T) {
+	t.Parallel()
 	folder := t.TempDir()
 	makeFiles(t, folder, []string{"alice.py", "roster.csv", "graded/results.csv"})
 	found, err := Find(folder, []string{filepath.Join(folder, "roster.csv"), filepath.Join(folder, "graded"), ""})
@@ -48,6 +49,7 @@ func TestIsrgradesOwnFilesAreNotSubmissions(t *testing.T) {
 }
 
 func TestAPackedDownloadIsReadAndRemoved(t *testing.T) {
+	t.Parallel()
 	file := filepath.Join(t.TempDir(), "submissions.zip")
 	makeFile(t, file, string(zipOf(t, packed{name: "week/ada.py"}, packed{name: "week/alan/leader.c"})))
 	found, remove, err := FindInArchive(file)

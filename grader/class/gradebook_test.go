@@ -9,6 +9,7 @@ import (
 )
 
 func TestResultsAreRefusedUntilAnInterruptedRunFinishes(t *testing.T) {
+	t.Parallel()
 	s := newClassroom(t, map[string]string{"ada.sh": scriptWith(), "alan.sh": scriptWith("hw-decreases")})
 	s.run()
 	plan := s.plan

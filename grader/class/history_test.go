@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"flag"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -21,17 +20,19 @@ import (
 	"isrgrade/internal/tier"
 )
 
-// checkSeeded runs a property with a fixed seed. Rapid takes these settings from flags only, so a test
-// that calls it must not be parallel.
+// checkSeeded runs a property the given number of times, with the seed that TestMain has set. Rapid takes that number from a flag
+// only, which parallel tests cannot share, so the further runs do nothing.
 func checkSeeded(t *testing.T, checks int, property func(*rapid.T)) {
-	for name, value := range map[string]string{"rapid.seed": "44", "rapid.checks": fmt.Sprint(checks), "rapid.nofailfile": "true", "rapid.shrinktime": "5s"} {
-		before := flag.Lookup(name).Value.String()
-		if err := flag.Set(name, value); err != nil {
-			t.Fatal(err)
+	t.Parallel()
+	passed, hasFailed := 0, false
+	rapid.Check(t, func(r *rapid.T) {
+		if passed >= checks && !hasFailed { // after a failure, Rapid needs more runs to shrink it
+			return
 		}
-		t.Cleanup(func() { _ = flag.Set(name, before) })
-	}
-	rapid.Check(t, property)
+		defer func() { hasFailed = hasFailed || r.Failed() }()
+		property(r)
+		passed++
+	})
 }
 
 // This file has the instructor's and the students' actions in a term. history_model_test.go has what must hold

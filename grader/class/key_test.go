@@ -83,6 +83,7 @@ func TestIntegrationEachPartOfTheKeyMatters(t *testing.T) {
 
 // Weights affect the score of a run, but not its outcome.
 func TestChangedWeightsRescoreWithoutRunning(t *testing.T) {
+	t.Parallel()
 	files := map[string]string{"ada.sh": scriptWith("never-shrinks"), "right.sh": scriptWith(), "crash.sh": script(crashDirective), "text.txt": "hello"}
 	s := newClassroom(t, files)
 	s.run()
@@ -116,6 +117,7 @@ func TestChangedWeightsRescoreWithoutRunning(t *testing.T) {
 
 // A program handed in by a second student is not run for new weights either.
 func TestOtherWeightsAndANewDuplicateRunNothing(t *testing.T) {
+	t.Parallel()
 	s := newClassroom(t, map[string]string{"ada.sh": scriptWith("never-shrinks")})
 	s.run()
 	before := s.runs.Load()
@@ -137,6 +139,7 @@ func folderWithTool(t *testing.T, name, version string) string {
 }
 
 func TestTheKeyDependsOnTheGradersBuild(t *testing.T) {
+	t.Parallel()
 	one, other := Key{Content: "1", Grader: "a"}, Key{Content: "1", Grader: "b"}
 	if journal.Key(one).Digest() == journal.Key(other).Digest() || !slices.Equal(one.Changed(other), []string{"grader"}) {
 		t.Error("changing Key.Grader does not change the key")
@@ -144,6 +147,7 @@ func TestTheKeyDependsOnTheGradersBuild(t *testing.T) {
 }
 
 func TestAFoldersDigestCoversItsFilesAndNames(t *testing.T) {
+	t.Parallel()
 	folder := t.TempDir()
 	digest := func() string {
 		t.Helper()
@@ -181,6 +185,7 @@ func TestAFoldersDigestCoversItsFilesAndNames(t *testing.T) {
 }
 
 func TestSplittingFilesDifferentlyChangesTheDigest(t *testing.T) {
+	t.Parallel()
 	folder := t.TempDir()
 	writeFile(t, filepath.Join(folder, "1"), "ab")
 	writeFile(t, filepath.Join(folder, "2"), "c")

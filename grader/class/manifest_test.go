@@ -11,6 +11,7 @@ import (
 )
 
 func TestAGradebookIsNotReplacedByThatOfAnotherClass(t *testing.T) {
+	t.Parallel()
 	first := newClassroom(t, map[string]string{"ada.sh": scriptWith(), "alan.sh": scriptWith("hw-decreases")})
 	first.run()
 	want := first.reports()
@@ -35,6 +36,7 @@ func TestAGradebookIsNotReplacedByThatOfAnotherClass(t *testing.T) {
 
 // A folder that was moved or downloaded again is still the same class.
 func TestAClassThatMovedOrGrewKeepsItsGradebook(t *testing.T) {
+	t.Parallel()
 	first := newClassroom(t, map[string]string{"ada.sh": scriptWith(), "alan.sh": scriptWith("hw-decreases")})
 	first.run()
 	second := newClassroom(t, map[string]string{"ada.sh": scriptWith(), "alan.sh": scriptWith("hw-decreases"), "emmy.sh": scriptWith()})
@@ -46,6 +48,7 @@ func TestAClassThatMovedOrGrewKeepsItsGradebook(t *testing.T) {
 }
 
 func TestRemovedSubmissionsAreReported(t *testing.T) {
+	t.Parallel()
 	s := newClassroom(t, map[string]string{"ada.sh": scriptWith(), "alan.sh": scriptWith("hw-decreases"), "emmy.sh": scriptWith()})
 	s.run()
 	for _, name := range []string{"alan.sh", "emmy.sh"} {
@@ -63,6 +66,7 @@ func TestRemovedSubmissionsAreReported(t *testing.T) {
 
 // A wrong folder, stopped before anything was graded, must not block the right one.
 func TestAnOutputFolderWithoutResultsAcceptsAnyClass(t *testing.T) {
+	t.Parallel()
 	wrong := newClassroom(t, map[string]string{"photo.sh": scriptWith()})
 	ctx, cancel := context.WithCancel(context.Background())
 	wrong.plan.Watch.Begin = func(int, int) { cancel() }
@@ -75,6 +79,7 @@ func TestAnOutputFolderWithoutResultsAcceptsAnyClass(t *testing.T) {
 }
 
 func TestAnUncreatableOutputFolderIsAnOutputError(t *testing.T) {
+	t.Parallel()
 	s := newClassroom(t, map[string]string{"ada.sh": scriptWith(), "alan.sh": scriptWith("hw-decreases")})
 	folders := gradeInShards(t, s, 2)
 	s.plan.Shard = Shard{}
@@ -93,6 +98,7 @@ func TestAnUncreatableOutputFolderIsAnOutputError(t *testing.T) {
 
 // A shard may lose every submission that it graded while the class remains.
 func TestAShardMayLoseAllItsSubmissions(t *testing.T) {
+	t.Parallel()
 	s := newClassroom(t, map[string]string{"ada.sh": scriptWith(), "alan.sh": scriptWith("hw-decreases")})
 	s.plan.Shard = Shard{Index: 1, Count: 2}
 	if !s.plan.Shard.Has("ada") || s.plan.Shard.Has("alan") {
@@ -109,6 +115,7 @@ func TestAShardMayLoseAllItsSubmissions(t *testing.T) {
 }
 
 func TestMergeDoesNotReplaceTheGradebookOfAnotherClass(t *testing.T) {
+	t.Parallel()
 	first := newClassroom(t, map[string]string{"ada.sh": scriptWith()})
 	first.run()
 	second := newClassroom(t, map[string]string{"emmy.sh": scriptWith(), "kurt.sh": scriptWith()})

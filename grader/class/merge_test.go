@@ -30,6 +30,7 @@ func gradeInShards(t *testing.T, s *classroom, count int) []string {
 }
 
 func TestMergedShardsGiveTheReportsOfOneRun(t *testing.T) {
+	t.Parallel()
 	s := newClassroom(t, sampleClass())
 	s.plan.Roster = &grader.RosterGaps{Missing: []grader.Person{{ID: "9", Name: "Kurt"}}}
 	single := s.run()
@@ -59,6 +60,7 @@ func TestMergedShardsGiveTheReportsOfOneRun(t *testing.T) {
 }
 
 func TestMergeAcceptsAReportInPlaceOfItsFolder(t *testing.T) {
+	t.Parallel()
 	s := newClassroom(t, map[string]string{"ada.sh": scriptWith(), "alan.sh": scriptWith("hw-decreases")})
 	folders := gradeInShards(t, s, 2)
 	files := []string{filepath.Join(folders[0], JSONFile), filepath.Join(folders[1], JSONFile)}
@@ -121,6 +123,7 @@ func TestIntegrationInconsistentShardsAreNotMerged(t *testing.T) {
 
 // A shard that is killed just after its cases changed still has results for the old cases.
 func TestAShardWithStaleResultsIsNotMerged(t *testing.T) {
+	t.Parallel()
 	s := newClassroom(t, map[string]string{"ada.sh": scriptWith(), "alan.sh": scriptWith("hw-decreases")})
 	folders := gradeInShards(t, s, 2)
 	s.plan.Grading.Suite = hiddenSuite()
@@ -144,6 +147,7 @@ func TestAShardWithStaleResultsIsNotMerged(t *testing.T) {
 
 // An empty shard has no result that would reveal the different cases.
 func TestAnEmptyShardWithDifferentCasesIsNotMerged(t *testing.T) {
+	t.Parallel()
 	s := newClassroom(t, map[string]string{"ada.sh": scriptWith()})
 	folders := gradeInShards(t, s, 2)
 	empty := 0
@@ -161,6 +165,7 @@ func TestAnEmptyShardWithDifferentCasesIsNotMerged(t *testing.T) {
 }
 
 func TestShardsCannotShareAnOutputFolder(t *testing.T) {
+	t.Parallel()
 	s := newClassroom(t, map[string]string{"ada.sh": scriptWith()})
 	s.plan.Shard = Shard{Index: 1, Count: 2}
 	s.run()

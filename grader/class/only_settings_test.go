@@ -9,6 +9,7 @@ import (
 )
 
 func TestOnlyIsRefusedIfItWouldInvalidateOtherResults(t *testing.T) {
+	t.Parallel()
 	s := newClassroom(t, map[string]string{"ada.sh": scriptWith("never-shrinks"), "alan.sh": scriptWith(), "grace.sh": scriptWith("hw-decreases")})
 	s.plan.Grading.Suite = hiddenSuite()
 	s.run()

@@ -8,6 +8,7 @@ import (
 // The rules for names are tested in the package students. This test checks that the names from the download, the
 // roster and a group's members all reach them.
 func TestOnlyAcceptsTheNamesFromEverySource(t *testing.T) {
+	t.Parallel()
 	roster, err := parseRoster("roster.csv", []byte("Student,ID,SIS Login ID,Email\n\"Lovelace, Ada\",123,al17,ada@example.org\n"))
 	if err != nil {
 		t.Fatal(err)

@@ -9,6 +9,7 @@ import (
 )
 
 func TestAnOutputFolderKeepsItsExercise(t *testing.T) {
+	t.Parallel()
 	s := newClassroom(t, map[string]string{"ada.sh": scriptWith("never-shrinks"), "alan.sh": scriptWith()})
 	s.plan.Track = isrExercise().ID
 	s.run()

@@ -21,6 +21,7 @@ func makeOutput(t *testing.T, out string) {
 
 // A submission that resembles an output folder must still be graded.
 func TestASubmissionThatLooksLikeAnOutputFolderIsASubmission(t *testing.T) {
+	t.Parallel()
 	for _, test := range []struct {
 		why   string
 		files []string
@@ -52,6 +53,7 @@ func TestASubmissionThatLooksLikeAnOutputFolderIsASubmission(t *testing.T) {
 }
 
 func TestFindRejectsAnOutputFolderWithSubmissionsInIt(t *testing.T) {
+	t.Parallel()
 	folder := t.TempDir()
 	makeFiles(t, folder, []string{"ada.py", "results.csv", "results.json", "index.html", "students/ada.html"})
 	makeOutput(t, folder)
@@ -61,6 +63,7 @@ func TestFindRejectsAnOutputFolderWithSubmissionsInIt(t *testing.T) {
 }
 
 func TestFindSkipsOutputFolders(t *testing.T) {
+	t.Parallel()
 	folder := t.TempDir()
 	makeFiles(t, folder, []string{"ada.py", "alan/leader.c", "graded/results.csv"})
 	for _, out := range []string{"graded", "results/week-1", "results/week-2"} {
@@ -84,6 +87,7 @@ func TestFindSkipsOutputFolders(t *testing.T) {
 }
 
 func TestAnOutputFolderInsideDoesNotHideAnExport(t *testing.T) {
+	t.Parallel()
 	folder := t.TempDir()
 	makeFiles(t, folder, []string{"export/A B_1_assignsubmission_file/a.py"})
 	makeOutput(t, filepath.Join(folder, "graded"))
@@ -93,6 +97,7 @@ func TestAnOutputFolderInsideDoesNotHideAnExport(t *testing.T) {
 }
 
 func TestFindRejectsAnOutputFolder(t *testing.T) {
+	t.Parallel()
 	folder := t.TempDir()
 	makeFiles(t, folder, []string{"results.csv", "students/ada.html"})
 	makeOutput(t, folder)
@@ -102,6 +107,7 @@ func TestFindRejectsAnOutputFolder(t *testing.T) {
 }
 
 func TestAnOutputFolderMustNotMixWithTheSubmissions(t *testing.T) {
+	t.Parallel()
 	for _, test := range []struct {
 		why, folder, out string // below the temporary folder
 		refused          bool
@@ -140,6 +146,7 @@ func TestAnOutputFolderMustNotMixWithTheSubmissions(t *testing.T) {
 }
 
 func TestAnExcludedPathMayBeGivenThroughALink(t *testing.T) {
+	t.Parallel()
 	root := t.TempDir()
 	makeFiles(t, root, []string{"class/ada.py", "class/roster.csv"})
 	if err := os.Symlink("class", filepath.Join(root, "link")); err != nil {

@@ -219,6 +219,7 @@ func checkPackaging(t *testing.T, seeds int, class func(testing.TB) *classroom, 
 }
 
 func TestPackagingChangesNoScore(t *testing.T) {
+	t.Parallel()
 	checkPackaging(t, tier.Rounds(3, 20), toyClass, drawToyProject)
 }
 

@@ -6,6 +6,7 @@ import (
 )
 
 func TestARosterGivesAMoodleGroupItsMembers(t *testing.T) {
+	t.Parallel()
 	roster, err := parseRoster("ws.csv", []byte("Identifier,Full name,Group\nParticipant 5,Ann Ash,Team A\nParticipant 6,Bo Birch,Team A\nParticipant 7,Cy Dale,Team B\n"))
 	if err != nil {
 		t.Fatal(err)
@@ -18,6 +19,7 @@ func TestARosterGivesAMoodleGroupItsMembers(t *testing.T) {
 }
 
 func TestARosterMayBeAWorkbook(t *testing.T) {
+	t.Parallel()
 	book := zipOf(t,
 		packed{name: "xl/workbook.xml", text: `<workbook xmlns:r="r"><sheets><sheet state="hidden" r:id="a"/><sheet r:id="b"/></sheets></workbook>`},
 		packed{name: "xl/_rels/workbook.xml.rels", text: `<Relationships><Relationship Id="a" Target="none.xml"/><Relationship Id="b" Target="s.xml"/></Relationships>`},

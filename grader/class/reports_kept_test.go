@@ -14,6 +14,7 @@ import (
 )
 
 func TestOnlyOutdatedReportsAreRewritten(t *testing.T) {
+	t.Parallel()
 	s := newClassroom(t, map[string]string{"ada.sh": scriptWith(), "alan.sh": scriptWith("hw-decreases")})
 	first := s.run()
 	want, written := s.reports(), s.stat(CSVFile)
@@ -45,6 +46,7 @@ func (s *classroom) stat(name string) os.FileInfo {
 }
 
 func TestPagesOfSubmissionsThatAreGoneAreRemoved(t *testing.T) {
+	t.Parallel()
 	s := newClassroom(t, map[string]string{"ada.sh": scriptWith(), "alan.sh": scriptWith()})
 	s.run()
 	if err := os.Remove(filepath.Join(s.dir, "alan.sh")); err != nil {
@@ -57,6 +59,7 @@ func TestPagesOfSubmissionsThatAreGoneAreRemoved(t *testing.T) {
 }
 
 func TestReportsAreWorldReadableAndTheJournalIsPrivate(t *testing.T) {
+	t.Parallel()
 	s := newClassroom(t, map[string]string{"ada.sh": scriptWith()})
 	s.run()
 	for name, want := range map[string]os.FileMode{".": 0o005, CSVFile: 0o004, PageFolder: 0o005, "state": 0, "state/journal.jsonl": 0, "state/run.json": 0, "state/reports.json": 0} {
@@ -84,6 +87,7 @@ func TestIntegrationAReportThatWasTamperedWithIsWrittenAgain(t *testing.T) {
 
 // Two students who swap their files keep their results apart.
 func TestResultsFollowSwappedFiles(t *testing.T) {
+	t.Parallel()
 	s := newClassroom(t, map[string]string{"ada.sh": scriptWith(), "alan.sh": scriptWith("hw-decreases")})
 	s.run()
 	s.write("ada.sh", scriptWith("hw-decreases"))
@@ -97,6 +101,7 @@ func TestResultsFollowSwappedFiles(t *testing.T) {
 
 // The grades are valid, but the instructor must learn that cleanup failed.
 func TestCleanupErrorsAreReported(t *testing.T) {
+	t.Parallel()
 	s := newClassroom(t, map[string]string{"ada.sh": scriptWith()})
 	if report := s.run(); report.Uncleaned != nil {
 		t.Fatalf("Uncleaned = %v; want nil", report.Uncleaned)

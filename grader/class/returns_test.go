@@ -53,6 +53,7 @@ func (s *classroom) mustMerge(other string) Report {
 var acceptAda = Request{IDs: []string{"ada"}, Override: Override{Reviewed: true}}
 
 func TestAReturnToReplacedFilesIsListedUntilItIsCorrectedOrAccepted(t *testing.T) {
+	t.Parallel()
 	class := afterResubmission(t)
 	class.checkReturn("the old download", class.runOn(oldDownload), true, grader.WrongAnswer)
 	class.checkReturn("another run", class.run(), true, grader.WrongAnswer)
@@ -64,6 +65,7 @@ func TestAReturnToReplacedFilesIsListedUntilItIsCorrectedOrAccepted(t *testing.T
 }
 
 func TestAMergeRevertsAReturnAndListsIt(t *testing.T) {
+	t.Parallel()
 	class := afterResubmission(t)
 	current, back := class.plan.Out, class.copyOutput()
 	class.plan.Out = back
@@ -79,6 +81,7 @@ func TestAMergeRevertsAReturnAndListsIt(t *testing.T) {
 }
 
 func TestAMergeTakesAnAcceptedReturn(t *testing.T) {
+	t.Parallel()
 	class := afterResubmission(t)
 	stale, other := class.copyOutput(), class.copyOutput()
 	class.runOn(oldDownload)

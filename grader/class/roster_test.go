@@ -12,6 +12,7 @@ import (
 )
 
 func TestARosterIsReadAsPlatformsAndSpreadsheetsWriteIt(t *testing.T) {
+	t.Parallel()
 	for _, test := range []struct {
 		why, text, id, email, want string
 	}{
@@ -67,6 +68,7 @@ func hasSeveral(gaps *grader.RosterGaps, label string, submissions ...string) bo
 
 // Lists identify a student by the platform's id, whichever column holds it.
 func TestTheOrderOfTheColumnsDoesNotMatter(t *testing.T) {
+	t.Parallel()
 	for _, text := range []string{"Student,ID,SIS Login ID\nAda,123,ada\n", "SIS Login ID,ID,Student\nada,123,Ada\n"} {
 		roster, err := parseRoster("roster.csv", []byte(text))
 		if err != nil {
@@ -79,6 +81,7 @@ func TestTheOrderOfTheColumnsDoesNotMatter(t *testing.T) {
 }
 
 func TestUnmatchedStudentsAndSubmissionsAreListed(t *testing.T) {
+	t.Parallel()
 	roster, err := parseRoster("roster.csv", []byte("id,name\n1,Ada\n2,Alan\n3,\n"))
 	if err != nil {
 		t.Fatal(err)
@@ -93,6 +96,7 @@ func TestUnmatchedStudentsAndSubmissionsAreListed(t *testing.T) {
 }
 
 func TestEveryMemberOfAGroupCountsAsHavingSubmitted(t *testing.T) {
+	t.Parallel()
 	roster, err := parseRoster("roster.csv", []byte("SID,Email,Name\n7,alan@example.org,\"Turing, Alan\"\n8,grace@example.org,\"Hopper, Grace\"\n9,kurt@example.org,\"Gödel, Kurt\"\n"))
 	if err != nil {
 		t.Fatal(err)
@@ -119,6 +123,7 @@ func TestEveryMemberOfAGroupCountsAsHavingSubmitted(t *testing.T) {
 }
 
 func TestAGroupThatTheRosterDoesNotKnowKeepsItsNames(t *testing.T) {
+	t.Parallel()
 	roster, err := parseRoster("roster.csv", []byte("id,name\n1,Ada\n"))
 	if err != nil {
 		t.Fatal(err)
@@ -131,6 +136,7 @@ func TestAGroupThatTheRosterDoesNotKnowKeepsItsNames(t *testing.T) {
 }
 
 func TestAnIndividualAndAGroupSubmissionAreReportedAsSeveral(t *testing.T) {
+	t.Parallel()
 	roster, err := parseRoster("roster.csv", []byte("id,name\n7,Alan\n8,Grace\n"))
 	if err != nil {
 		t.Fatal(err)
@@ -142,6 +148,7 @@ func TestAnIndividualAndAGroupSubmissionAreReportedAsSeveral(t *testing.T) {
 }
 
 func TestSeveralSubmissionsOfOneStudentAreReported(t *testing.T) {
+	t.Parallel()
 	roster, err := parseRoster("roster.csv", []byte("id,login,name\n1,ada,Ada\n2,alan,Alan\n"))
 	if err != nil {
 		t.Fatal(err)
@@ -153,6 +160,7 @@ func TestSeveralSubmissionsOfOneStudentAreReported(t *testing.T) {
 }
 
 func TestAnErrorInARosterNamesItsLine(t *testing.T) {
+	t.Parallel()
 	for _, test := range []struct {
 		why, text string
 		line      int
@@ -186,6 +194,7 @@ func FuzzARosterNeverPanics(f *testing.F) {
 
 // GitHub Classroom's roster has the name in its identifier, and an empty name.
 func TestAStudentWithoutANameIsCalledByTheIdentifier(t *testing.T) {
+	t.Parallel()
 	roster, err := parseRoster("classroom_roster.csv", []byte("\"identifier\",\"github_username\",\"github_id\",\"name\"\n\"Lovelace, Ada\",\"ada-l\",\"42\",\"\"\n\"s7\",\"alan\",\"43\",\"Alan Turing\"\n"))
 	if err != nil {
 		t.Fatal(err)
@@ -198,6 +207,7 @@ func TestAStudentWithoutANameIsCalledByTheIdentifier(t *testing.T) {
 }
 
 func TestLatenessComesFromThePlatformAndChangesNoPoints(t *testing.T) {
+	t.Parallel()
 	s := newClassroom(t, map[string]string{"ada_LATE_1_11_leader.sh": scriptWith("hw-decreases"), "alan_2_12_leader.sh": scriptWith("hw-decreases")})
 	s.run()
 	results := s.results()
@@ -217,6 +227,7 @@ func TestLatenessComesFromThePlatformAndChangesNoPoints(t *testing.T) {
 }
 
 func TestARosterMayHaveALatenessColumn(t *testing.T) {
+	t.Parallel()
 	for cell, want := range map[string]string{"00:00:00": "", "26:03:00": "26:03:00", "": "", "No": "", "1 day": "1 day"} {
 		roster, err := parseRoster("grades.csv", []byte("SID,Name,Lateness (H:M:S)\n7,Ada,"+cell+"\n"))
 		if err != nil {
@@ -230,6 +241,7 @@ func TestARosterMayHaveALatenessColumn(t *testing.T) {
 }
 
 func TestOlderVersionsThatWereLeftOutAreNamedInTheGradebook(t *testing.T) {
+	t.Parallel()
 	s := newClassroom(t, map[string]string{"ada_1_11_leader.sh": scriptWith("hw-decreases"), "ada_1_12_leader-1.sh": scriptWith(), "alan_2_13_leader.sh": scriptWith()})
 	s.run()
 	if result := s.results()["1"]; result.Verdict != grader.Accepted || !slices.Equal(result.LeftOut, []string{"leader.sh"}) {
@@ -241,6 +253,7 @@ func TestOlderVersionsThatWereLeftOutAreNamedInTheGradebook(t *testing.T) {
 }
 
 func TestTheClassPageHasTitleDateAndIdenticalSubmissions(t *testing.T) {
+	t.Parallel()
 	s := newClassroom(t, map[string]string{"ada.sh": scriptWith("hw-decreases") + "exit\n", "alan.sh": scriptWith("hw-decreases") + "\n# my own work\n  exit\n", "emmy.sh": scriptWith() + "exit 0\n"})
 	s.plan.Title, s.plan.Date = "Week 3", "2026-01-31"
 	s.run()

@@ -20,6 +20,7 @@ func utf16Text(order binary.AppendByteOrder, text string) string {
 }
 
 func TestARosterIsReadInUTF8AndUTF16(t *testing.T) {
+	t.Parallel()
 	for why, text := range map[string]string{
 		"UTF-8":                 umlautRoster,
 		"UTF-8 with a mark":     "\ufeff" + umlautRoster,
@@ -39,6 +40,7 @@ func TestARosterIsReadInUTF8AndUTF16(t *testing.T) {
 }
 
 func TestARosterInAnotherEncodingIsOneClearError(t *testing.T) {
+	t.Parallel()
 	for _, test := range []struct {
 		why, text string
 		line      int

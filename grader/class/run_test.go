@@ -59,6 +59,7 @@ func sameReports(t *testing.T, got, want map[string]string) {
 
 // Simulated programs take no time, so the reports must be byte-identical.
 func TestTheNumberOfWorkersChangesNothing(t *testing.T) {
+	t.Parallel()
 	s := newClassroom(t, sampleClass())
 	s.run()
 	want := s.reports()
@@ -70,6 +71,7 @@ func TestTheNumberOfWorkersChangesNothing(t *testing.T) {
 }
 
 func TestAnInterruptedRunResumesWithTheSameReports(t *testing.T) {
+	t.Parallel()
 	s := newClassroom(t, sampleClass())
 	s.run()
 	want, all := s.reports(), s.runs.Load()
@@ -102,6 +104,7 @@ func TestAnInterruptedRunResumesWithTheSameReports(t *testing.T) {
 }
 
 func TestAnUnchangedClassStartsNoProgram(t *testing.T) {
+	t.Parallel()
 	s := newClassroom(t, sampleClass())
 	s.run()
 	want, before := s.reports(), s.runs.Load()
@@ -113,6 +116,7 @@ func TestAnUnchangedClassStartsNoProgram(t *testing.T) {
 }
 
 func TestIdenticalSubmissionsAreRunOnceAndEachHasItsRow(t *testing.T) {
+	t.Parallel()
 	files := map[string]string{}
 	for i := range 20 {
 		files[fmt.Sprintf("s%d.sh", i)] = scriptWith("hw-decreases")
@@ -140,6 +144,7 @@ func TestIdenticalSubmissionsAreRunOnceAndEachHasItsRow(t *testing.T) {
 }
 
 func TestAGroupHasOneRowThatNamesItsMembers(t *testing.T) {
+	t.Parallel()
 	s := newClassroom(t, map[string]string{"submission_11/leader.sh": scriptWith(), "submission_12/leader.sh": scriptWith(), "submission_metadata.yml": gradescopeYAML})
 	s.run()
 	results := s.results()
@@ -163,6 +168,7 @@ func TestAGroupHasOneRowThatNamesItsMembers(t *testing.T) {
 }
 
 func TestAnotherRosterChangesTheReportsAndGradesNothing(t *testing.T) {
+	t.Parallel()
 	s := newClassroom(t, map[string]string{"ada.sh": scriptWith(), "alan.sh": scriptWith("hw-decreases")})
 	s.run()
 	if strings.Contains(s.file(JSONFile), `"roster"`) {
@@ -187,6 +193,7 @@ func TestAnotherRosterChangesTheReportsAndGradesNothing(t *testing.T) {
 }
 
 func TestRegradeListsOldAndNewScores(t *testing.T) {
+	t.Parallel()
 	s := newClassroom(t, map[string]string{"ada.sh": scriptWith("never-shrinks"), "alan.sh": scriptWith()})
 	s.run()
 	s.write("ada.sh", scriptWith())
@@ -203,6 +210,7 @@ func TestRegradeListsOldAndNewScores(t *testing.T) {
 }
 
 func TestOnlyGradesWhatIsNamedAndKeepsTheOthers(t *testing.T) {
+	t.Parallel()
 	s := newClassroom(t, map[string]string{"ada.sh": scriptWith("never-shrinks"), "alan.sh": scriptWith(), "grace.sh": scriptWith("hw-decreases")})
 	s.run()
 	s.write("ada.sh", scriptWith())
@@ -224,6 +232,7 @@ func TestOnlyGradesWhatIsNamedAndKeepsTheOthers(t *testing.T) {
 }
 
 func TestAJudgeErrorFailsOneSubmissionAndIsRetriedNextTime(t *testing.T) {
+	t.Parallel()
 	s := newClassroom(t, map[string]string{"ada.sh": script(faultDirective), "alan.sh": scriptWith()})
 	report := s.run()
 	results := s.results()
@@ -253,6 +262,7 @@ func (h *recoveringRunner) Run(_ context.Context, _ runner.Spec, input []byte, _
 }
 
 func TestAMachineThatLacksAToolIsNotTheStudentsFault(t *testing.T) {
+	t.Parallel()
 	s := newClassroom(t, map[string]string{"ada.py": "print()"})
 	s.run() // no interpreter is on the search path of these tests
 	if result := s.results()["ada"]; result.Verdict != grader.JudgeError || !strings.Contains(result.Error, "Python") || strings.Contains(result.Error, "/isrgrade-submission") {
@@ -261,6 +271,7 @@ func TestAMachineThatLacksAToolIsNotTheStudentsFault(t *testing.T) {
 }
 
 func TestASubmissionModifiedDuringGradingIsAJudgeError(t *testing.T) {
+	t.Parallel()
 	s := newClassroom(t, map[string]string{"ada.sh": scriptWith()})
 	s.plan.Open = func(context.Context) (runner.Runner, error) {
 		return &modifyingRunner{fakeRunner: fakeRunner{runs: &s.runs, track: s.track}, change: func() { s.write("ada.sh", scriptWith("hw-decreases")) }}, nil

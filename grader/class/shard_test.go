@@ -8,6 +8,7 @@ import (
 )
 
 func TestEverySubmissionIsInExactlyOneShard(t *testing.T) {
+	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
 		id, count := rapid.String().Draw(t, "id"), rapid.IntRange(1, 50).Draw(t, "count")
 		having := 0
@@ -23,6 +24,7 @@ func TestEverySubmissionIsInExactlyOneShard(t *testing.T) {
 }
 
 func TestShardsAreOfSimilarSize(t *testing.T) {
+	t.Parallel()
 	counts := make([]int, 4)
 	for i := range 1000 {
 		for k := range counts {
@@ -39,6 +41,7 @@ func TestShardsAreOfSimilarSize(t *testing.T) {
 }
 
 func TestShardFromEnvironment(t *testing.T) {
+	t.Parallel()
 	for _, test := range []struct {
 		why  string
 		env  map[string]string
@@ -68,6 +71,7 @@ func TestShardFromEnvironment(t *testing.T) {
 }
 
 func TestAnInvalidShardIsAnError(t *testing.T) {
+	t.Parallel()
 	for _, text := range []string{"", "1", "0/4", "5/4", "-1/4", "1/0", "a/b", "1/4/2", "1/-4"} {
 		if shard, err := ParseShard(text); err == nil {
 			t.Errorf("%q is read as %s", text, shard)

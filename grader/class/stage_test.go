@@ -20,6 +20,7 @@ func writeFile(t testing.TB, path, content string) {
 }
 
 func TestABadSubmissionFailsAloneAndIsNotAJudgeError(t *testing.T) {
+	t.Parallel()
 	s := newClassroom(t, map[string]string{
 		"right.sh": scriptWith(), "bomb.zip": string(zipOf(t, packed{name: "../evil", mode: 0o644, text: "x"})),
 		"text.txt": "hello", "empty.zip": string(zipOf(t)), "mistaken.sh": scriptWith("hw-decreases"),

@@ -151,6 +151,7 @@ func toy(more ...reference.Mistake[toyRules]) *gen.Exercise {
 // Lengths counted by hand: ADD 2, ADD 2, ASK; ADD 2, ASK; WAIT 1 and anything 1 ms later;
 // ADD 2, ASK.
 func TestAToyTrackHasShortestTraces(t *testing.T) {
+	t.Parallel()
 	for entry, want := range []int{3, 2, 2, 2} {
 		found, err := gen.Shortest(t.Context(), toy(), reference.Mutation{Entry: entry})
 		if err != nil || !found.Exists() || len(found.Trace.Steps) != want {
@@ -160,12 +161,14 @@ func TestAToyTrackHasShortestTraces(t *testing.T) {
 }
 
 func TestAToyTrackHasACompleteSuiteAndAnExamThatExposesEveryMistake(t *testing.T) {
+	t.Parallel()
 	completeSuite(t, toy())
 	examExposesAll(t, toy())
 }
 
 // Without ASK the total never falls, so a fault that shows only below TOP is rarely exercised.
 func TestAnExamThatNeedsTooManyTracesIsRefused(t *testing.T) {
+	t.Parallel()
 	exercise := toy()
 	exercise.Exam[0].Moves = exercise.Exam[0].Moves[:3]
 	examIsRefused(t, exercise, "1000 traces")
@@ -174,6 +177,7 @@ func TestAnExamThatNeedsTooManyTracesIsRefused(t *testing.T) {
 }
 
 func TestAToyClassIsDiagnosedReducedAndDrawn(t *testing.T) {
+	t.Parallel()
 	s := newClassroomOf(t, toy(), completeSuite(t, toy()), nil, map[string]string{
 		"right.sh": scriptWith(), "two.sh": scriptWith("adds-one", "late-alarm"), "unknown.sh": scriptWith("starts-over")})
 	s.track = &toy(reference.Mistake[toyRules]{Words: reference.Metadata{ID: "starts-over", Replaces: "Add"}, Apply: func(r *toyRules) {

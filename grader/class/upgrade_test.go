@@ -37,6 +37,7 @@ func openTestJournal(t *testing.T, path string) *journal.Journal {
 
 // Release 1.1.0 stored the digest of the error's text as the content of a refused submission.
 func TestARefusedSubmissionKeepsItsStoredKeyWhateverTheWording(t *testing.T) {
+	t.Parallel()
 	for reason, stored := range map[archive.Reason]string{
 		archive.IsLink:       "a.py: a.py is a link; put the file itself there",
 		archive.NotRegular:   "a.py: a.py is neither a file nor a folder; hand in a file, a folder or an archive",
@@ -62,6 +63,7 @@ func TestARefusedSubmissionKeepsItsStoredKeyWhateverTheWording(t *testing.T) {
 }
 
 func TestOnlyFirstReleaseRecordsMayLackAChecksum(t *testing.T) {
+	t.Parallel()
 	const first = `{"id":"ada","key":{"content":"c","suite":"s","grader":"g"},"result":{"schema":"isrgrade/1","verdict":"accepted"}}` + "\n"
 	later := strings.NewReplacer(`"suite"`, `"weights":"w","suite"`, `"verdict"`, `"track":"isr","verdict"`).Replace(first)
 	otherWithChecksum := string(statefile.WithChecksum([]byte(strings.Replace(strings.TrimSpace(later), "ada", "alan", 1)))) + "\n"
@@ -95,6 +97,7 @@ func TestOnlyFirstReleaseRecordsMayLackAChecksum(t *testing.T) {
 }
 
 func TestNewWeightsApplyToResultsOfAnotherBuildWithoutARun(t *testing.T) {
+	t.Parallel()
 	s := newClassroom(t, map[string]string{"ada.sh": scriptWith("never-shrinks")})
 	s.run()
 	j := openTestJournal(t, folder.Folder(s.plan.Out).JournalPath())
@@ -112,6 +115,7 @@ func TestNewWeightsApplyToResultsOfAnotherBuildWithoutARun(t *testing.T) {
 }
 
 func TestStoredCasesArePrivateAndEditsAreRefused(t *testing.T) {
+	t.Parallel()
 	out, want := t.TempDir(), hiddenCase()
 	if err := folder.Folder(out).Change(func(w *folder.Writer) error {
 		return w.WriteCases([]CaseSet{{Origin: "seed 7", Cases: []cases.Case{want}}})
@@ -136,6 +140,7 @@ func TestStoredCasesArePrivateAndEditsAreRefused(t *testing.T) {
 }
 
 func TestAPageShowsTheSourceAsBoundedText(t *testing.T) {
+	t.Parallel()
 	s := newClassroom(t, map[string]string{"ada.sh": scriptWith() + "# </pre><script>\x1b\u202e\n" + strings.Repeat("#\n", sources.MaxBytes) + "# the end\n"})
 	s.run()
 	page := s.file("students/ada.html")
@@ -148,6 +153,7 @@ func TestAPageShowsTheSourceAsBoundedText(t *testing.T) {
 }
 
 func TestTheSourceOfAFolderIsItsOwnFiles(t *testing.T) {
+	t.Parallel()
 	folder, secret := t.TempDir(), filepath.Join(t.TempDir(), "secret")
 	for _, name := range []string{"main.py", "notes.pdf", "node_modules/a.js", ".git/b.sh"} {
 		if err := os.MkdirAll(filepath.Dir(filepath.Join(folder, name)), 0o755); err != nil {
@@ -166,6 +172,7 @@ func TestTheSourceOfAFolderIsItsOwnFiles(t *testing.T) {
 }
 
 func TestFeedbackNamesCarryThePlatformsIDs(t *testing.T) {
+	t.Parallel()
 	for _, test := range []struct {
 		platform       Platform
 		id, item, want string
@@ -198,6 +205,7 @@ func TestFeedbackNamesCarryThePlatformsIDs(t *testing.T) {
 }
 
 func TestASlurmTaskByItselfIsNotTheWholeClass(t *testing.T) {
+	t.Parallel()
 	env := map[string]string{"SLURM_ARRAY_TASK_ID": "2", "SLURM_ARRAY_TASK_MIN": "2", "SLURM_ARRAY_TASK_COUNT": "1"}
 	lookUp := func(name string) (string, bool) { value, found := env[name]; return value, found }
 	s := newClassroom(t, map[string]string{"ada.txt": "no program"})

@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"isrgrade/grader/internal/admin/classlist"
-	"isrgrade/grader/internal/admin/platform"
+	"isrgrade/grader/internal/admin/uploaded"
 	"isrgrade/grader/result"
 	"isrgrade/grader/table"
 )
@@ -26,8 +26,8 @@ func decimalsOf(number string) int {
 	return len(fraction)
 }
 
-func (f *filler) grade(cell string) platform.Grade {
-	grade := platform.Grade{Max: f.sheetMax.points, Step: f.step}
+func (f *filler) grade(cell string) uploaded.Grade {
+	grade := uploaded.Grade{Max: f.sheetMax.points, Step: f.step}
 	if points, isNumber := parsePoints(cell); isNumber {
 		grade.Points = &points
 	} else if !isBlank(cell) && cell != needsGrading {

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"strings"
 
-	"isrgrade/grader/internal/admin/platform"
+	"isrgrade/grader/internal/admin/uploaded"
 )
 
 // A Difference is a student whose cell in the filled or verified sheet is not the final score.
@@ -60,7 +60,7 @@ func (f *filler) compare(r *row) error {
 		return nil
 	case grade.IsExcused(), isWaiting && (f.verifies || !agrees):
 	case f.verifies && len(r.results) == 0 && (f.isNotDownloaded(r.at, r.Student) || cell == needsGrading && !f.withoutProgram[r.at]):
-		d.Why = "the platform has a submission that was not graded; " + platform.DownloadAgain
+		d.Why = "the platform has a submission that was not graded; " + uploaded.DownloadAgain
 	case f.verifies && len(r.results) > 0 && resubmission != "":
 		d.Why, d.CanAccept = resubmission, true
 	case agrees && f.verifies && r.Locked:
@@ -96,10 +96,10 @@ func (f *filler) advise(d *Difference, r *row) {
 		d.Why += "; decide the one that counts with --points"
 	default:
 		d.PlatformMayBeRight = true
-		d.CanReplace = len(scored) == 1 && f.whySkipped(r.Student, platform.Scale(scored[0].Score, scored[0].MaxScore, f.sheetMax.points)) == ""
+		d.CanReplace = len(scored) == 1 && f.whySkipped(r.Student, uploaded.Scale(scored[0].Score, scored[0].MaxScore, f.sheetMax.points)) == ""
 	}
 	if d.IsChanged = r.isChanged; r.isChanged && r.person.Base[0].Points != nil {
 		known := r.person.Base[0]
-		d.Known = f.formatPoints(platform.Scale(*known.Points, known.Max, f.sheetMax.points))
+		d.Known = f.formatPoints(uploaded.Scale(*known.Points, known.Max, f.sheetMax.points))
 	}
 }

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"isrgrade/grader/internal/admin/classlist"
-	"isrgrade/grader/internal/admin/platform"
+	"isrgrade/grader/internal/admin/uploaded"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 )
@@ -21,8 +21,8 @@ type filler struct {
 	ids                map[int][]string                // the ids by which the class knows each student
 	column             int                             // the index of the column to fill
 	sheetMax           maximum                         // the column's maximum points and decimal separator
-	step               result.Points                   // see [platform.Grade]
-	known              func(platform.Row) platform.Row // adds what earlier sheets have shown
+	step               result.Points                   // see [uploaded.Grade]
+	known              func(uploaded.Row) uploaded.Row // adds what earlier sheets have shown
 	accepted, replaced map[int]bool                    // the students that Options.Accept and Options.Replace name
 	results            map[int][]result.Result         // the submissions of each student
 	ungraded           map[int]result.Result           // the submission of each student who has no current result
@@ -107,7 +107,7 @@ func (f *filler) changeFor(r *row) (Change, string, error) {
 		return change, "there is no submission", nil
 	}
 	if results[0].Program == "" && results[0].PointsSet && len(f.results[at]) == 1 && f.isNotDownloaded(at, student) && !r.isAccepted {
-		person.Note = fmt.Sprintf("you set %s points, but the status is %q; %s", results[0].Score, student.Status, platform.DownloadAgain)
+		person.Note = fmt.Sprintf("you set %s points, but the status is %q; %s", results[0].Score, student.Status, uploaded.DownloadAgain)
 		f.list(report.Entry{Kind: report.KindNoSubmission, ID: results[0].ID, Text: person.Label(), Stays: true})
 		person.Note = ""
 	}
@@ -182,7 +182,7 @@ func (f *filler) listMissing(r *row, person result.Person) {
 	}
 	entry := report.Entry{Kind: report.KindNoSubmission, ID: id, Text: person.Label(), Detail: person.Note}
 	if f.isNotDownloaded(at, student) {
-		entry.Text, entry.Stays = entry.Text+"; "+platform.DownloadAgain, true
+		entry.Text, entry.Stays = entry.Text+"; "+uploaded.DownloadAgain, true
 	}
 	f.list(entry)
 }
@@ -193,7 +193,7 @@ func (f *filler) score(result result.Result) (result.Points, error) {
 	case f.sheetMax.points == 0 || f.sheetMax.points == resultMax:
 		return result.Score, nil
 	case f.Options.Scale && resultMax > 0:
-		return platform.Scale(result.Score, resultMax, f.sheetMax.points), nil
+		return uploaded.Scale(result.Score, resultMax, f.sheetMax.points), nil
 	default:
 		return 0, &Error{f.sheet.file, 0, fmt.Sprintf("the sheet gives at most %s points and the results at most %s", f.sheetMax.points, resultMax),
 			"set the assignment's maximum to match, or convert with --scale"}

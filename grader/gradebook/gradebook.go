@@ -19,7 +19,7 @@ import (
 	"strings"
 
 	"isrgrade/grader/internal/admin/classlist"
-	"isrgrade/grader/internal/admin/platform"
+	"isrgrade/grader/internal/admin/uploaded"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 	"isrgrade/internal/inputfile"
@@ -74,10 +74,7 @@ type Change struct {
 }
 
 // Replaces reports whether the cell had a grade, perhaps one entered by hand.
-func (c Change) Replaces() bool {
-	_, isNumber := parsePoints(strings.TrimSpace(c.Old))
-	return isNumber
-}
+func (c Change) Replaces() bool { return !isBlank(strings.TrimSpace(c.Old)) }
 
 // Unsure is a student whose row was found but not filled in, with the reason.
 type Unsure struct{ Student, Why string }
@@ -184,7 +181,7 @@ func (s *Sheet) process(results []result.Result, options Options, verifies bool)
 	f := filler{Options: options, verifies: verifies, sheet: s, column: at, sheetMax: sheetMax, results: map[int][]result.Result{}, noZeroReason: map[int]string{},
 		ids: map[int][]string{}, ungraded: map[int]result.Result{}, withoutProgram: map[int]bool{}}
 	f.filling = Filling{Column: s.list.Header.Text(at), Names: map[string]string{}, Late: map[string]string{}, HasStatus: s.list.Worksheet.HasStatus(), Count: len(s.list.Students)}
-	f.known = platform.Rows(options.Known).Updater()
+	f.known = uploaded.Rows(options.Known).Updater()
 	f.filling.IsMoodle = s.list.ParticipantPrefix() != "" || s.list.Worksheet.MaximumColumn >= 0
 	decimals, isUniform := s.decimals(at, sheetMax)
 	if f.filling.HasExportedNumbers = isUniform; f.filling.IsMoodle {

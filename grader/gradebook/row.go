@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"isrgrade/grader/internal/admin/classlist"
-	"isrgrade/grader/internal/admin/platform"
 	"isrgrade/grader/internal/admin/students"
+	"isrgrade/grader/internal/admin/uploaded"
 	"isrgrade/grader/result"
 )
 
@@ -17,7 +17,7 @@ type row struct {
 	classlist.Student
 	at      int             // the index among the sheet's students
 	results []result.Result // those that count
-	person  platform.Row    // with what is known from earlier sheets, and this sheet's state of the submission
+	person  uploaded.Row    // with what is known from earlier sheets, and this sheet's state of the submission
 
 	cell, written string // the cell in the download, and its new text or ""
 	why           string // why the cell does not get a score, or ""
@@ -41,8 +41,8 @@ func (f *filler) newRow(at int) *row {
 }
 
 // personOf returns what the sheet says about a student, apart from the grade.
-func (f *filler) personOf(student classlist.Student) platform.Row {
-	person := platform.Row{Student: students.Student{Name: student.Name, Email: student.Email, Keys: student.Keys}}
+func (f *filler) personOf(student classlist.Student) uploaded.Row {
+	person := uploaded.Row{Student: students.Student{Name: student.Name, Email: student.Email, Keys: student.Keys}}
 	if person.Submission.FollowUp = student.FollowUp; student.Modified != "" {
 		person.Submission.Dates, person.Submission.Language = []string{student.Modified}, f.sheet.list.Header.Text(f.sheet.list.Worksheet.DateColumn)
 	}
@@ -50,8 +50,8 @@ func (f *filler) personOf(student classlist.Student) platform.Row {
 }
 
 // acceptance returns what accepting the row would be about.
-func (f *filler) acceptance(r *row) platform.Acceptance {
-	a := platform.Acceptance{Cell: f.grade(r.cell)}
+func (f *filler) acceptance(r *row) uploaded.Acceptance {
+	a := uploaded.Acceptance{Cell: f.grade(r.cell)}
 	for _, scored := range r.scored() {
 		a.Scores = append(a.Scores, scored.Score)
 	}
@@ -65,25 +65,25 @@ func (r *row) scored() []result.Result {
 }
 
 // nextBase returns the base to remember for a row, given whether its cell agrees with the results.
-func (f *filler) nextBase(r *row, agrees bool) platform.Base {
+func (f *filler) nextBase(r *row, agrees bool) uploaded.Base {
 	base, cell := r.person.Base, f.grade(r.cell)
 	switch {
 	case r.written != "":
-		return platform.Base{f.grade(r.written), cell}
+		return uploaded.Base{f.grade(r.written), cell}
 	case agrees && (f.verifies || len(base) == 0 || base.IsChanged(cell)) && cell.Text == "":
-		return platform.Base{cell}
+		return uploaded.Base{cell}
 	case r.isAccepted && !agrees:
 		return base.Protected(cell)
 	case len(base) > 0:
 		return base
 	case f.verifies && r.why == "": // the first fill replaces it
-		return platform.Base{cell}
+		return uploaded.Base{cell}
 	}
 	return base.Protected(cell)
 }
 
 // remember records a row under each id that its student has. It returns why the graded files are out of date, or "".
-func (f *filler) remember(r *row, grade platform.Grade, agrees bool) (resubmission string) {
+func (f *filler) remember(r *row, grade uploaded.Grade, agrees bool) (resubmission string) {
 	person := f.personOf(r.Student)
 	person.Grade, person.Base = &grade, f.nextBase(r, agrees)
 	person.IsRepeated = r.person.Base.HasSurvived(f.grade(r.cell)) && (r.written != "" || r.person.IsRepeated) || r.written != "" && r.isReplaced

@@ -5,7 +5,7 @@ import (
 
 	"isrgrade/grader/internal/admin/attention"
 	"isrgrade/grader/internal/admin/decision"
-	"isrgrade/grader/internal/admin/platform"
+	"isrgrade/grader/internal/admin/uploaded"
 	"isrgrade/grader/internal/wording"
 )
 
@@ -29,7 +29,7 @@ type (
 	// SheetGaps holds the problems found while filling in a grade sheet from Canvas or Moodle.
 	SheetGaps = attention.SheetGaps
 	// A SheetRow is one person in a grade sheet.
-	SheetRow = platform.Row
+	SheetRow = uploaded.Row
 	// Status is what a learning platform says about a submission.
 	Status = decision.Status
 	// Facts are what the instructor can see of one student after a run.

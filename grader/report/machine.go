@@ -5,93 +5,93 @@ import (
 	"iter"
 
 	"isrgrade/cases/gen"
-	"isrgrade/grader/report/internal/machine"
+	"isrgrade/grader/report/internal/interchange"
 	"isrgrade/grader/result"
 )
 
 // WriteJSON writes a result as indented JSON.
-func WriteJSON(w io.Writer, result result.Result) error { return machine.WriteJSON(w, result) }
+func WriteJSON(w io.Writer, result result.Result) error { return interchange.WriteJSON(w, result) }
 
 // WriteClassJSON streams a result.Class as JSON. The roster may be nil. If the iterator yields an error,
 // WriteClassJSON returns it and leaves the document unfinished.
 func WriteClassJSON(w io.Writer, roster *result.RosterGaps, results iter.Seq2[result.Result, error]) error {
-	return machine.WriteClassJSON(w, roster, results)
+	return interchange.WriteClassJSON(w, roster, results)
 }
 
 // WriteCSV writes a gradebook with one row per result and one column for each id in stages. It returns
 // an error if a result has a stage that is not in that list.
 func WriteCSV(w io.Writer, stages []string, results iter.Seq2[result.Result, error]) error {
-	return machine.WriteCSV(w, stages, results)
+	return interchange.WriteCSV(w, stages, results)
 }
 
 // WriteJUnit writes a result as JUnit XML, with one test suite per stage.
-func WriteJUnit(w io.Writer, result result.Result) error { return machine.WriteJUnit(w, result) }
+func WriteJUnit(w io.Writer, result result.Result) error { return interchange.WriteJUnit(w, result) }
 
 // WriteClassJUnit streams a class as JUnit XML, with one test suite per submission. If the iterator yields
 // an error, WriteClassJUnit returns it and leaves the document unfinished.
 func WriteClassJUnit(w io.Writer, results iter.Seq2[result.Result, error]) error {
-	return machine.WriteClassJUnit(w, results)
+	return interchange.WriteClassJUnit(w, results)
 }
 
 // WriteTAP writes a result in version 14 of the Test Anything Protocol.
-func WriteTAP(w io.Writer, result result.Result) error { return machine.WriteTAP(w, result, 14) }
+func WriteTAP(w io.Writer, result result.Result) error { return interchange.WriteTAP(w, result, 14) }
 
 // WriteTAP13 is like WriteTAP, but declares version 13, which Perl's test runner "prove" needs before
 // its release 3.48.
-func WriteTAP13(w io.Writer, result result.Result) error { return machine.WriteTAP(w, result, 13) }
+func WriteTAP13(w io.Writer, result result.Result) error { return interchange.WriteTAP(w, result, 13) }
 
 // WriteSARIF writes a result as SARIF 2.1.0, for code scanning and editors.
-func WriteSARIF(w io.Writer, result result.Result) error { return machine.WriteSARIF(w, result) }
+func WriteSARIF(w io.Writer, result result.Result) error { return interchange.WriteSARIF(w, result) }
 
 // WriteLines writes each problem of the program as "file:line: message", as compilers do.
-func WriteLines(w io.Writer, result result.Result) error { return machine.WriteLines(w, result) }
+func WriteLines(w io.Writer, result result.Result) error { return interchange.WriteLines(w, result) }
 
 // WriteGitHub writes a result as the log of a GitHub Actions step. Workflow commands are disabled in the
 // part of the log that quotes the program's output, and printing the token enables them again. The token
 // must be unguessable, or a program could print it and inject commands.
 func WriteGitHub(w io.Writer, result result.Result, token string) error {
-	return machine.WriteGitHub(w, result, token)
+	return interchange.WriteGitHub(w, result, token)
 }
 
 // WriteGitHubSummary writes a result for the file named by GITHUB_STEP_SUMMARY.
 func WriteGitHubSummary(w io.Writer, result result.Result) error {
-	return machine.WriteGitHubSummary(w, result)
+	return interchange.WriteGitHubSummary(w, result)
 }
 
 // WriteGitHubOutputs writes the step outputs "points", "max-points" and "result", in the format of the
 // file named by GITHUB_OUTPUT.
 func WriteGitHubOutputs(w io.Writer, result result.Result) error {
-	return machine.WriteGitHubOutputs(w, result)
+	return interchange.WriteGitHubOutputs(w, result)
 }
 
 // GradescopeOptions control what students see of hidden cases, and when.
-type GradescopeOptions machine.GradescopeOptions
+type GradescopeOptions interchange.GradescopeOptions
 
 // WriteGradescope writes Gradescope's results.json.
 func WriteGradescope(w io.Writer, result result.Result, options GradescopeOptions) error {
-	return machine.WriteGradescope(w, result, machine.GradescopeOptions(options))
+	return interchange.WriteGradescope(w, result, interchange.GradescopeOptions(options))
 }
 
 // WriteGradescopeFault writes Gradescope's results.json after the grader itself has failed. The argument
 // fault describes the failure, and only the instructor sees it.
 func WriteGradescopeFault(w io.Writer, fault string) error {
-	return machine.WriteGradescopeFault(w, fault)
+	return interchange.WriteGradescopeFault(w, fault)
 }
 
 // Classroom50Submission identifies a submission to Classroom 50.
-type Classroom50Submission machine.Classroom50Submission
+type Classroom50Submission interchange.Classroom50Submission
 
 // WriteClassroom50 writes Classroom 50's result.json, with scores in hundredths of a
 // point.
 func WriteClassroom50(w io.Writer, result result.Result, submission Classroom50Submission) error {
-	return machine.WriteClassroom50(w, result, machine.Classroom50Submission(submission))
+	return interchange.WriteClassroom50(w, result, interchange.Classroom50Submission(submission))
 }
 
 // WriteMatrixCSV writes one row per mistake and one column per case, with 1 where the case
 // exposes the mistake.
-func WriteMatrixCSV(w io.Writer, table gen.Table) error { return machine.WriteMatrixCSV(w, table) }
+func WriteMatrixCSV(w io.Writer, table gen.Table) error { return interchange.WriteMatrixCSV(w, table) }
 
 // WriteMatrixJSON is like [WriteMatrixText], but writes JSON.
 func WriteMatrixJSON(w io.Writer, table gen.Table) error {
-	return machine.WriteMatrixJSON(w, table)
+	return interchange.WriteMatrixJSON(w, table)
 }

@@ -9,8 +9,8 @@ import (
 
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain/internal/fileinfo"
+	"isrgrade/runner/toolchain/internal/installed"
 	"isrgrade/runner/toolchain/internal/lang"
-	"isrgrade/runner/toolchain/internal/machine"
 	"isrgrade/runner/toolchain/internal/refs"
 	"isrgrade/runner/toolchain/internal/workspace"
 )
@@ -75,7 +75,7 @@ func (p *preparer) withScriptFiles(ctx context.Context, spec runner.Spec, script
 // withInterpretersOf adds the interpreters that a shell script mentions to the script's PATH, and makes them
 // readable.
 func (p *preparer) withInterpretersOf(ctx context.Context, spec runner.Spec, script string) (runner.Spec, error) {
-	tools := map[string]machine.Tool{}
+	tools := map[string]installed.Tool{}
 	for _, name := range lang.InterpretersIn(fileinfo.TextOf(script)) {
 		found, err := p.tools.findNamed(ctx, name)
 		if err != nil {
@@ -86,7 +86,7 @@ func (p *preparer) withInterpretersOf(ctx context.Context, spec runner.Spec, scr
 		}
 	}
 	if len(tools) > 0 {
-		spec.Env = append(spec.Env, "PATH="+machine.SearchPath(tools))
+		spec.Env = append(spec.Env, "PATH="+installed.SearchPath(tools))
 	}
 	return spec, nil
 }

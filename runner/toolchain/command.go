@@ -12,8 +12,8 @@ import (
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain/internal/failure"
 	"isrgrade/runner/toolchain/internal/fileinfo"
+	"isrgrade/runner/toolchain/internal/installed"
 	"isrgrade/runner/toolchain/internal/lang"
-	"isrgrade/runner/toolchain/internal/machine"
 	"isrgrade/runner/toolchain/internal/refs"
 	"isrgrade/runner/toolchain/internal/workspace"
 )
@@ -71,8 +71,8 @@ func runtimeOf(command string) string {
 
 // withCommandEnvironment adds to spec what the user's command needs in the sandbox: the runtime that it
 // starts (see runtimeOf), a PATH that includes the command's folder, and its environment variables.
-func (p *preparer) withCommandEnvironment(ctx context.Context, spec runner.Spec, command string, found machine.Tool) (runner.Spec, error) {
-	tools := map[string]machine.Tool{"command": found}
+func (p *preparer) withCommandEnvironment(ctx context.Context, spec runner.Spec, command string, found installed.Tool) (runner.Spec, error) {
+	tools := map[string]installed.Tool{"command": found}
 	if name := runtimeOf(command); name != "" {
 		runtime, err := p.tools.findNamed(ctx, name)
 		if err != nil {
@@ -84,12 +84,12 @@ func (p *preparer) withCommandEnvironment(ctx context.Context, spec runner.Spec,
 	}
 	spec = p.WithTool(spec, found.WithRuntimeVariables(command))
 	// Put npm in offline mode; otherwise npx would retry the network for a minute.
-	spec.Env = append(spec.Env, "PATH="+machine.SearchPath(tools), "npm_config_offline=true")
+	spec.Env = append(spec.Env, "PATH="+installed.SearchPath(tools), "npm_config_offline=true")
 	return spec, nil
 }
 
 // findCommand finds the program of a command, by its path or on the search path.
-func (p *preparer) findCommand(ctx context.Context, name string) (machine.Tool, error) {
+func (p *preparer) findCommand(ctx context.Context, name string) (installed.Tool, error) {
 	if fileinfo.IsPath(name) {
 		files := fileinfo.CommandFiles(name)
 		if i := slices.IndexFunc(files, fileinfo.IsFile); i >= 0 {
@@ -97,19 +97,19 @@ func (p *preparer) findCommand(ctx context.Context, name string) (machine.Tool, 
 		}
 		absolute, err := absolutePaths([]string{name})
 		if err != nil {
-			return machine.Tool{}, err
+			return installed.Tool{}, err
 		}
 		info, err := os.Stat(absolute[0])
 		if err != nil || !fileinfo.IsExecutable(info) {
-			return machine.Tool{}, &failure.UsageError{Subject: name, What: "it is not an executable file", Remedy: "name a program, or its interpreter and the file (python3 leader.py)"}
+			return installed.Tool{}, &failure.UsageError{Subject: name, What: "it is not an executable file", Remedy: "name a program, or its interpreter and the file (python3 leader.py)"}
 		}
-		return machine.Tool{Path: absolute[0], Read: fileinfo.InstallationPaths(absolute[0])}.WithEnvironment(), nil
+		return installed.Tool{Path: absolute[0], Read: fileinfo.InstallationPaths(absolute[0])}.WithEnvironment(), nil
 	}
 	found, err := p.tools.findNamed(ctx, name)
 	if err != nil || found.Path != "" {
 		return found, err
 	}
-	return machine.Tool{}, &failure.UsageError{Subject: name, What: "there is no such command on PATH", Remedy: "install it, or give its path (./" + name + ")"}
+	return installed.Tool{}, &failure.UsageError{Subject: name, What: "there is no such command on PATH", Remedy: "install it, or give its path (./" + name + ")"}
 }
 
 // withShebangInterpreter prefixes the command of a script with the interpreter of its shebang. It leaves
@@ -140,7 +140,7 @@ func (p *preparer) withShebangInterpreter(ctx context.Context, spec runner.Spec,
 // No other path is accepted. The shebang is untrusted and could name a program inside a submission,
 // and tools are run outside the sandbox to ask where they are installed. For an unknown program, only
 // its own file becomes readable, because its folder may hold the user's private files.
-func (p *preparer) findInterpreter(ctx context.Context, wanted string) (machine.Tool, error) {
+func (p *preparer) findInterpreter(ctx context.Context, wanted string) (installed.Tool, error) {
 	name := path.Base(wanted)
 	// A known tool has a probe, a command that asks it where it is installed.
 	if lang.NeedNamed(name).Probe.Parse != nil {
@@ -155,7 +155,7 @@ func (p *preparer) findInterpreter(ctx context.Context, wanted string) (machine.
 		}
 	}
 	for _, candidate := range append([]string{wanted}, p.tools.finder.OnPath(name)...) {
-		if found := machine.SystemTool(candidate); found.Path != "" {
+		if found := installed.SystemTool(candidate); found.Path != "" {
 			return found, nil
 		}
 	}

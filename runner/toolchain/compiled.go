@@ -14,8 +14,8 @@ import (
 	"isrgrade/runner/toolchain/internal/build"
 	"isrgrade/runner/toolchain/internal/failure"
 	"isrgrade/runner/toolchain/internal/fileinfo"
+	"isrgrade/runner/toolchain/internal/installed"
 	"isrgrade/runner/toolchain/internal/lang"
-	"isrgrade/runner/toolchain/internal/machine"
 	"isrgrade/runner/toolchain/internal/recipe"
 	"isrgrade/runner/toolchain/internal/workspace"
 )
@@ -35,8 +35,8 @@ type Compiled struct {
 type buildState struct {
 	preparer preparer
 	dir      workspace.Dir
-	recipe   recipe.Recipe           // the language, sources and flags of the actual build
-	tools    map[string]machine.Tool // keyed by role, the placeholder of a tool in commands, such as "cc" for {cc}
+	recipe   recipe.Recipe             // the language, sources and flags of the actual build
+	tools    map[string]installed.Tool // keyed by role, the placeholder of a tool in commands, such as "cc" for {cc}
 }
 
 // products describes the executables or classes that a build made. It is the zero value for a language

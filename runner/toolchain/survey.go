@@ -6,8 +6,8 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"isrgrade/runner/toolchain/internal/installed"
 	"isrgrade/runner/toolchain/internal/lang"
-	"isrgrade/runner/toolchain/internal/machine"
 	"isrgrade/runner/toolchain/internal/recipe"
 	"isrgrade/runner/toolchain/internal/toolcache"
 )
@@ -44,8 +44,8 @@ func (m *VersionCache) versions() *toolcache.Versions { return (*toolcache.Versi
 // unless the version is already in cache.
 func (t *Tools) Survey(ctx context.Context, cache *VersionCache) ([]Finding, error) {
 	rows := append(lang.All(),
-		lang.Language{Name: recipe.MakefileName, Needs: []machine.Need{lang.MakeNeed()}},
-		lang.Language{Name: recipe.CMakeName, Needs: []machine.Need{lang.CMakeNeed()}})
+		lang.Language{Name: recipe.MakefileName, Needs: []installed.Need{lang.MakeNeed()}},
+		lang.Language{Name: recipe.CMakeName, Needs: []installed.Need{lang.CMakeNeed()}})
 	findings := make([]Finding, len(rows))
 	group, ctx := errgroup.WithContext(ctx)
 	for i, l := range rows { // in parallel, because each search mostly waits for a tool to run
@@ -60,11 +60,11 @@ func (t *Tools) Survey(ctx context.Context, cache *VersionCache) ([]Finding, err
 // survey looks for the tools that a language needs. A tool's role is its name in commands, such as "cc".
 func (t *Tools) survey(ctx context.Context, cache *VersionCache, l lang.Language) (Finding, error) {
 	finding := Finding{Language: l.Name, Found: true}
-	resolved := map[string]machine.Tool{}
+	resolved := map[string]installed.Tool{}
 	for _, n := range l.Needs {
 		candidates := t.finder.Candidates(n, resolved)
 		if known, found := cache.versions().Get(n, candidates); found {
-			resolved[n.Role] = machine.Tool{Path: known.Path}
+			resolved[n.Role] = installed.Tool{Path: known.Path}
 			finding.Tools = append(finding.Tools, known)
 			continue
 		}
@@ -78,7 +78,7 @@ func (t *Tools) survey(ctx context.Context, cache *VersionCache, l lang.Language
 			continue
 		}
 		resolved[n.Role] = found
-		described := FoundTool{Name: n.Role, Path: found.Path, Version: machine.VersionOf(ctx, found.Path, n.Version)}
+		described := FoundTool{Name: n.Role, Path: found.Path, Version: installed.VersionOf(ctx, found.Path, n.Version)}
 		cache.versions().Put(n, candidates, described)
 		finding.Tools = append(finding.Tools, described)
 	}

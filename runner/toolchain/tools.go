@@ -8,20 +8,20 @@ import (
 
 	"isrgrade/runner/internal/tempfolder"
 	"isrgrade/runner/toolchain/internal/fileinfo"
+	"isrgrade/runner/toolchain/internal/installed"
 	"isrgrade/runner/toolchain/internal/lang"
-	"isrgrade/runner/toolchain/internal/machine"
 )
 
 // Tools finds this machine's compilers and interpreters on a search path, and caches them. It is
 // safe for concurrent use.
 type Tools struct {
-	finder         *machine.Finder
+	finder         *installed.Finder
 	cleanedParents sync.Map   // the folders from which leftovers were removed
 	goCacheMu      sync.Mutex // held while Go's library is compiled, so that it is compiled once
 }
 
 // NewTools returns the tools on path, a list of folders as in the variable PATH.
-func NewTools(path string) *Tools { return &Tools{finder: machine.NewFinder(path)} }
+func NewTools(path string) *Tools { return &Tools{finder: installed.NewFinder(path)} }
 
 // ToolsFor returns the tools that a shell would start in the submission's folder. Use it only for the
 // user's own submission, because files in that folder can select the tools. For other people's
@@ -42,7 +42,7 @@ func ToolsFor(ctx context.Context, submission Submission) *Tools {
 }
 
 // findNamed returns the tool with exactly this name, or the zero tool.
-func (t *Tools) findNamed(ctx context.Context, name string) (machine.Tool, error) {
+func (t *Tools) findNamed(ctx context.Context, name string) (installed.Tool, error) {
 	return t.finder.FindCommand(ctx, name, lang.NeedNamed(name))
 }
 

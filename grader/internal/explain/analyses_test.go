@@ -13,6 +13,7 @@ import (
 )
 
 func TestResidualTraceTriggersNoNamedMistake(t *testing.T) {
+	t.Parallel()
 	ids := []string{"hw-over-all-replicas", "early-rejoin"}
 	rules, named := rulesWith(ids...), rulesWith(ids...)
 	rules.Leaves = func(c *isr.Config, s *isr.State, replica int, t int64) bool {
@@ -47,6 +48,7 @@ func TestResidualTraceTriggersNoNamedMistake(t *testing.T) {
 // A follower that returns below the leader's LEO is in time only by the second branch, so a program without that branch
 // removes it again before it can be seen.
 func TestARuleIsNotBrokenWhileOneThatItNeedsIsUntested(t *testing.T) {
+	t.Parallel()
 	step := func(rule, broken string, needs ...string) gen.Step {
 		return gen.Step{Rule: rule, Broken: broken, Needs: needs}
 	}
@@ -63,6 +65,7 @@ func TestARuleIsNotBrokenWhileOneThatItNeedsIsUntested(t *testing.T) {
 
 // A program that never removes a follower never shows that it would remove one too early.
 func TestAMistakeThatAnotherCancelsIsNotShown(t *testing.T) {
+	t.Parallel()
 	p := passOf(t, programOf(rulesWith("never-shrinks")))
 	p.named, p.exact = hypothesisOf("no-second-branch", "never-shrinks"), true
 	claims := []result.Claim{{ID: "no-second-branch"}, {ID: "never-shrinks"}}
@@ -77,6 +80,7 @@ func TestAMistakeThatAnotherCancelsIsNotShown(t *testing.T) {
 // A program that never prints the leader matches leader-removable, but also omits a leader that is
 // not late.
 func TestAMistakeThatAnotherFaultImitatesIsNotShown(t *testing.T) {
+	t.Parallel()
 	p := passOf(t, func(trace *cases.Trace) []string { return replaced(programOf(rulesWith())(trace), `ISR=\d+,`, "ISR=") })
 	p.named = hypothesisOf("leader-removable")
 	claims := []result.Claim{{ID: "leader-removable"}}
@@ -86,6 +90,7 @@ func TestAMistakeThatAnotherFaultImitatesIsNotShown(t *testing.T) {
 }
 
 func TestAProgramThatFailedIsRunOnTheProbesToo(t *testing.T) {
+	t.Parallel()
 	wrong, silent := programOf(rulesWith("hw-decreases")), func(*cases.Trace) []string { return []string{} }
 	for _, row := range []struct {
 		program  program
@@ -110,6 +115,7 @@ func TestAProgramThatFailedIsRunOnTheProbesToo(t *testing.T) {
 }
 
 func TestTheLastFindingIsGoneOnlyIfItsTracePasses(t *testing.T) {
+	t.Parallel()
 	const atLimit = "LAG_MAX 2\nMIN_ISR 1\nREPLICAS 5 6\nt=2 STATUS\n"
 	for _, test := range []struct {
 		mistake, input string
@@ -124,6 +130,7 @@ func TestTheLastFindingIsGoneOnlyIfItsTracePasses(t *testing.T) {
 }
 
 func TestTheExampleOfARuleHasNoNeedlessStatus(t *testing.T) {
+	t.Parallel()
 	p := passOf(t, programOf(rulesWith("no-second-branch")))
 	for _, a := range []*analysis{brokenRules, examplesOfRules} {
 		if err := a.run(t.Context(), p); err != nil {
@@ -137,6 +144,7 @@ func TestTheExampleOfARuleHasNoNeedlessStatus(t *testing.T) {
 }
 
 func TestNoNumberOfAReducedTraceCanBeLowered(t *testing.T) {
+	t.Parallel()
 	program := programOf(rulesWith("late-by-half-more"))
 	p := passOf(t, program)
 	found, _, err := p.reduceRun(t.Context(), smallestFailure(p.runs), nil, nil)

@@ -10,6 +10,7 @@ import (
 )
 
 func TestAbsentMistakesAreNotNamed(t *testing.T) {
+	t.Parallel()
 	suite := passOf(t, programOf(rulesWith()))
 	engine := suite.Engine()
 	for _, row := range []struct {
@@ -42,6 +43,7 @@ func TestAbsentMistakesAreNotNamed(t *testing.T) {
 
 // A stage is either begun or not, so a program cannot merely resemble a missing stage.
 func TestLikenessListsNoMissingStage(t *testing.T) {
+	t.Parallel()
 	suite := passOf(t, programOf(rulesWith()))
 	engine := suite.Engine()
 	like := diagnosis.Hypothesis{{Entry: engine.Find("2-fetch")}, {Entry: engine.Find("shrink-at-limit")}}
@@ -54,6 +56,7 @@ func TestLikenessListsNoMissingStage(t *testing.T) {
 
 // The mistake that costs more points is reported first, regardless of the catalogue's order.
 func TestCostliestMistakeComesFirst(t *testing.T) {
+	t.Parallel()
 	suite := passOf(t, programOf(rulesWith()))
 	engine := suite.Engine()
 	failed := make([]trial.Run, len(suite.Cases))
@@ -85,6 +88,7 @@ func TestCostliestMistakeComesFirst(t *testing.T) {
 }
 
 func TestMistakeWithEquallySmallAlternativeIsNotCertain(t *testing.T) {
+	t.Parallel()
 	suite := passOf(t, programOf(rulesWith()))
 	named := hypothesisOf("any-fetch-counts", "follower-leo-never-back")
 	for _, row := range []struct {
@@ -109,6 +113,7 @@ func TestMistakeWithEquallySmallAlternativeIsNotCertain(t *testing.T) {
 }
 
 func TestWeakLikelyNamesAreDropped(t *testing.T) {
+	t.Parallel()
 	p, name := passOf(t, programOf(rulesWith("shrink-at-limit", "append-adds-one"))), hypothesisOf("shrink-at-limit")
 	if got := p.withoutWeakMistakes(diagnosis.Verdict{Named: name, Likeness: name}, p.runs); len(got.Named) > 0 {
 		t.Errorf("named %v, though most cases append several records", got.Named)

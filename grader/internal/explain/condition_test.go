@@ -35,6 +35,7 @@ func conditionOf(t *testing.T, program program, budget int, named ...string) *re
 func largeID(c *isr.Config, _ *isr.State) bool { return slices.Max(c.Replicas) > 127 }
 
 func TestTheNarrowestTrueConditionIsFound(t *testing.T) {
+	t.Parallel()
 	for id, test := range map[string]func(*isr.Config, *isr.State) bool{
 		"id-above-127":        largeID,
 		"id-of-two-digits":    func(c *isr.Config, _ *isr.State) bool { return slices.Max(c.Replicas) > 9 },
@@ -51,6 +52,7 @@ func TestTheNarrowestTrueConditionIsFound(t *testing.T) {
 }
 
 func TestConditionIgnoresFailuresOfNamedMistakes(t *testing.T) {
+	t.Parallel()
 	program := programOf(wrongWhen(rulesWith("hw-decreases"), largeID))
 	found := conditionOf(t, program, 100, "hw-decreases")
 	if found == nil || found.ID != "id-above-127" || !found.Besides || !strings.Contains(found.Slips[0], "Integer") || strings.Contains(strings.Join(found.Slips, ""), "Python") {
@@ -62,6 +64,7 @@ func TestConditionIgnoresFailuresOfNamedMistakes(t *testing.T) {
 }
 
 func TestNoConditionIsClaimedWithoutTheRunsToConfirmIt(t *testing.T) {
+	t.Parallel()
 	for _, budget := range []int{1, 20, 31} {
 		if found := conditionOf(t, programOf(wrongWhen(isr.CorrectRules(), largeID)), budget); found != nil {
 			t.Errorf("with %d runs, found %+v", budget, found)
@@ -70,6 +73,7 @@ func TestNoConditionIsClaimedWithoutTheRunsToConfirmIt(t *testing.T) {
 }
 
 func TestAProgramThatFailsAtRandomOrAlwaysHasNoCondition(t *testing.T) {
+	t.Parallel()
 	for _, period := range []uint32{1, 2, 5, 11, 23, 47} {
 		call := 0
 		program := func(trace *cases.Trace) []string {
@@ -87,6 +91,7 @@ func TestAProgramThatFailsAtRandomOrAlwaysHasNoCondition(t *testing.T) {
 
 // The oracle is the simulated program on traces of another generator.
 func TestConditionHoldsOnOtherTraces(t *testing.T) {
+	t.Parallel()
 	exercise, claimed := theExercise().exercise, 0
 	traces := faults.Random(exercise, 46_001, 150, 20)
 	for i, fault := range faults.Of(exercise) {

@@ -32,6 +32,7 @@ func confusion(trace *cases.Trace) string {
 }
 
 func TestTheExampleOfEachMistakeHasDistinctNumbers(t *testing.T) {
+	t.Parallel()
 	exercise, engine := theExercise().exercise, theExercise().Engine()
 	for i, entry := range exercise.Catalogue {
 		example, err := engine.Example(t.Context(), diagnosis.Mutation{Entry: i})
@@ -62,6 +63,7 @@ func shownExamples(t *testing.T, p program) []result.Example {
 }
 
 func TestAShownTraceIsClearAndTrue(t *testing.T) {
+	t.Parallel()
 	programs := map[string]program{
 		"one mistake":  programOf(rulesWith("no-second-branch")),
 		"exact limit":  programOf(rulesWith("shrink-at-limit")),
@@ -94,6 +96,7 @@ func TestAShownTraceIsClearAndTrue(t *testing.T) {
 }
 
 func TestAFaultThatNeedsEqualTimesKeepsThem(t *testing.T) {
+	t.Parallel()
 	ignoresRepeatedTime := func(trace *cases.Trace) []string {
 		commands := slices.CompactFunc(trace.Commands(), func(a, b reference.Command) bool { return a.Time == b.Time && a.Verb == b.Verb })
 		return programOf(rulesWith())(cases.NewTrace(trace.Model, trace.Config, commands))

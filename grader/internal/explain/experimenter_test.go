@@ -10,6 +10,7 @@ import (
 )
 
 func TestExperimentLimitsFollowTheSlowestRun(t *testing.T) {
+	t.Parallel()
 	ended := func(cpu time.Duration) trial.Run {
 		return trial.Run{Verdict: result.WrongAnswer, Outcome: runner.Outcome{CPU: cpu}}
 	}
@@ -31,6 +32,7 @@ func TestExperimentLimitsFollowTheSlowestRun(t *testing.T) {
 }
 
 func TestExperimentsStopAfterThreeTimeouts(t *testing.T) {
+	t.Parallel()
 	e := &Experimenter{runsLeft: 100, deadline: time.Now().Add(time.Hour)}
 	for _, row := range []struct {
 		hung  int

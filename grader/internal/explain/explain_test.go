@@ -43,6 +43,7 @@ func recorded(list []*analysis, ran *[]string) (all []*analysis) {
 }
 
 func TestTheListSaysWhatRuns(t *testing.T) {
+	t.Parallel()
 	var all []string
 	want := map[string]string{
 		"right":    "unscored traces",
@@ -73,6 +74,7 @@ func TestTheListSaysWhatRuns(t *testing.T) {
 }
 
 func TestAnyAnalysisMayBeLeftOut(t *testing.T) {
+	t.Parallel()
 	for i, left := range analyses {
 		for name, program := range samplePrograms() {
 			found, err := explainWith(t.Context(), inputOf(t, program, 60), slices.Delete(slices.Clone(analyses), i, i+1))

@@ -10,6 +10,7 @@ import (
 )
 
 func TestATimeLimitAloneIsNotFlaky(t *testing.T) {
+	t.Parallel()
 	for verdict, want := range map[result.Verdict]bool{result.TimeLimitExceeded: false, result.RunTimeError: true} {
 		in := inputOf(t, programOf(rulesWith("never-shrinks")), flakyRepeats)
 		rerun := func(_ context.Context, all []trial.Case, _ Settings) (runs []trial.Run, _ error) {

@@ -40,8 +40,8 @@ func newPass(in Input) *pass {
 	return p
 }
 
-// report adds a finding, which every format prints and no later analysis changes. The run, which may be nil, becomes
-// its trace unless it is hidden or has no wrong line.
+// report adds a finding, which every format prints. The run, which may be nil, becomes its trace
+// unless it is hidden or has no wrong line.
 func (p *pass) report(finding result.Finding, run *trial.Run) {
 	if run != nil && !run.Hidden && isReducible(*run) {
 		finding.Counterexample = newCounterexample(run, result.Reduced)

@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"strings"
 
-	"isrgrade/grader/internal/admin/lms"
+	"isrgrade/grader/internal/admin/downloadname"
 )
 
 // receiptName matches the first line of a receipt, the text file that Blackboard adds for each attempt:
@@ -20,7 +20,7 @@ func readBlackboard(folder string, items []dirItem) (layoutResult, error) {
 	users := map[string]Member{} // indexed by the ASSIGNMENT_USER prefix of the file names
 	assignment := ""
 	for _, item := range items {
-		parsed, ok := lms.Blackboard(item.name)
+		parsed, ok := downloadname.Blackboard(item.name)
 		if !ok {
 			continue
 		}
@@ -35,8 +35,8 @@ func readBlackboard(folder string, items []dirItem) (layoutResult, error) {
 	if assignment == "" {
 		assignment = sharedPrefix(stems, "_")
 	}
-	return groupByStudent("Blackboard", folder, items, func(item dirItem) (lms.Item, nameMatch) {
-		parsed, ok := lms.Blackboard(item.name)
+	return groupByStudent("Blackboard", folder, items, func(item dirItem) (downloadname.Item, nameMatch) {
+		parsed, ok := downloadname.Blackboard(item.name)
 		if user, found := users[parsed.ID]; found {
 			parsed.ID, parsed.Name = user.ID, user.Name
 		} else if parsed.ID != assignment {

@@ -4,13 +4,13 @@ import (
 	"slices"
 	"strconv"
 
-	"isrgrade/grader/internal/admin/lms"
+	"isrgrade/grader/internal/admin/downloadname"
 )
 
 // readAnonymousCanvas reads the download of an assignment that is graded anonymously.
 func readAnonymousCanvas(folder string, items []dirItem) (layoutResult, error) {
-	return groupByStudent("Canvas", folder, items, func(item dirItem) (lms.Item, nameMatch) {
-		parsed, ok := lms.CanvasAnonymous(item.name)
+	return groupByStudent("Canvas", folder, items, func(item dirItem) (downloadname.Item, nameMatch) {
+		parsed, ok := downloadname.CanvasAnonymous(item.name)
 		return parsed, matchIf(ok)
 	}), nil
 }
@@ -41,12 +41,14 @@ type canvasUpload struct {
 	number   int64
 }
 
-func uploadOf(item lms.Item) canvasUpload { return canvasUpload{item.Name, item.ID, item.UploadID} }
+func uploadOf(item downloadname.Item) canvasUpload {
+	return canvasUpload{item.Name, item.ID, item.UploadID}
+}
 
 func newCanvasNames(items []dirItem) canvasNames {
 	n := canvasNames{uploads: map[canvasUpload]int{}, owners: map[string]map[string]bool{}}
 	for _, item := range items {
-		parses := lms.Canvas(item.name)
+		parses := downloadname.Canvas(item.name)
 		for _, parsed := range parses {
 			n.uploads[uploadOf(parsed)]++
 		}
@@ -71,35 +73,35 @@ func newCanvasNames(items []dirItem) canvasNames {
 }
 
 // parse picks the interpretation of an item's name that agrees with the other names.
-func (n canvasNames) parse(item dirItem) (lms.Item, nameMatch) {
-	parses := lms.Canvas(item.name)
+func (n canvasNames) parse(item dirItem) (downloadname.Item, nameMatch) {
+	parses := downloadname.Canvas(item.name)
 	if len(parses) > 0 && item.isDir { // an archive that was unpacked in place
 		parses = parses[:1]
 	}
 	count := len(parses)
 	// In a real download, each upload number belongs to one file and each user id to one student. Drop
 	// the interpretations that contradict this.
-	parses = slices.DeleteFunc(parses, func(parsed lms.Item) bool {
+	parses = slices.DeleteFunc(parses, func(parsed downloadname.Item) bool {
 		return !parsed.NoFile && !item.isDir && n.uploads[uploadOf(parsed)] > 1 || len(n.owners[parsed.ID]) > 1
 	})
 	switch {
 	case len(parses) == 0:
-		return lms.Item{}, noMatch
+		return downloadname.Item{}, noMatch
 	// Accept the only interpretation, or the only one left if the first was dropped for its repeated upload number.
-	case count == 1, len(parses) == 1 && n.uploads[uploadOf(lms.Canvas(item.name)[0])] > 1:
+	case count == 1, len(parses) == 1 && n.uploads[uploadOf(downloadname.Canvas(item.name)[0])] > 1:
 		return parses[0], uniqueMatch
 	}
 	// The uploads of one assignment have numbers close to one another: within a factor of two.
-	parses = slices.DeleteFunc(parses, func(parsed lms.Item) bool {
+	parses = slices.DeleteFunc(parses, func(parsed downloadname.Item) bool {
 		return !parsed.NoFile && (parsed.UploadID < n.minUpload/2 || parsed.UploadID/2 > n.maxUpload)
 	})
 	if len(parses) != 1 {
-		return lms.Item{}, ambiguousMatch
+		return downloadname.Item{}, ambiguousMatch
 	}
 	// A Canvas site has more files than users, so a real upload number is larger than the user id. If
 	// it is not, the remaining interpretation is too doubtful to accept.
 	if id, err := strconv.ParseInt(parses[0].ID, 10, 64); err == nil && parses[0].UploadID > id {
 		return parses[0], uniqueMatch
 	}
-	return lms.Item{}, ambiguousMatch
+	return downloadname.Item{}, ambiguousMatch
 }

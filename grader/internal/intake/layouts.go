@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/internal/admin/lms"
+	"isrgrade/grader/internal/admin/downloadname"
 )
 
 // layout describes how one platform names and arranges the files of its export. The read function
@@ -67,8 +67,8 @@ func matchIf(ok bool) nameMatch {
 }
 
 func readMoodle(folder string, items []dirItem) (layoutResult, error) {
-	return groupByStudent("Moodle", folder, items, func(item dirItem) (lms.Item, nameMatch) {
-		parsed, ambiguous, ok := lms.Moodle(item.name)
+	return groupByStudent("Moodle", folder, items, func(item dirItem) (downloadname.Item, nameMatch) {
+		parsed, ambiguous, ok := downloadname.Moodle(item.name)
 		if ambiguous {
 			return parsed, ambiguousMatch
 		}
@@ -78,7 +78,7 @@ func readMoodle(folder string, items []dirItem) (layoutResult, error) {
 
 // parsedItem is a file or folder, together with the information parsed from its name.
 type parsedItem struct {
-	lms.Item
+	downloadname.Item
 	fullName string // as in the class's folder
 }
 
@@ -86,7 +86,7 @@ type parsedItem struct {
 // must match the platform's pattern. Each item that does not match becomes a separate submission under
 // its own name. So does each item with an ambiguous name, so that a student cannot choose a file name
 // that claims another student's id.
-func groupByStudent(platform, folder string, items []dirItem, parse func(dirItem) (lms.Item, nameMatch)) layoutResult {
+func groupByStudent(platform, folder string, items []dirItem, parse func(dirItem) (downloadname.Item, nameMatch)) layoutResult {
 	result := layoutResult{recognized: true}
 	byID := map[string][]parsedItem{}
 	var ids []string

@@ -11,7 +11,7 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
-	"isrgrade/grader/internal/admin/lms"
+	"isrgrade/grader/internal/admin/downloadname"
 )
 
 // In a student's folder, Sakai makes at most two subfolders, one for the submission and one for the
@@ -57,7 +57,7 @@ func readSakai(folder string, items []dirItem) (layoutResult, error) {
 	var others []dirItem
 	for _, item := range items {
 		path := filepath.Join(folder, item.name)
-		if parsed, ok := lms.Sakai(item.name); item.isDir && (ok || hasSakaiFolder(path)) {
+		if parsed, ok := downloadname.Sakai(item.name); item.isDir && (ok || hasSakaiFolder(path)) {
 			result.addSakaiStudent(path, Submission{ID: cmp.Or(parsed.ID, item.name), Name: parsed.Name, DownloadName: item.name})
 		} else {
 			others = append(others, item)
@@ -120,7 +120,7 @@ func readFlatSakai(folder string, items []dirItem) (layoutResult, error) {
 	var others []dirItem
 	byID := map[string][]parsedItem{}
 	for _, item := range items {
-		if parsed, ok := lms.SakaiFile(item.name); ok {
+		if parsed, ok := downloadname.SakaiFile(item.name); ok {
 			byID[parsed.ID] = append(byID[parsed.ID], parsedItem{parsed, item.name})
 		} else {
 			others = append(others, item)

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/internal/admin/lms"
+	"isrgrade/grader/internal/admin/downloadname"
 	"isrgrade/grader/internal/intake/archive"
 )
 
@@ -117,7 +117,7 @@ func isPackedDownload(file string) bool {
 		for _, item := range items {
 			switch names := strings.Split(item.Name, "/"); {
 			case len(names) <= depth || names[0] == "__MACOSX" || strings.HasPrefix(names[depth], "."):
-			case lms.IsDownloadName(names[depth]) || gradescopeFolder.MatchString(names[depth]):
+			case downloadname.IsDownloadName(names[depth]) || gradescopeFolder.MatchString(names[depth]):
 				known[names[depth]] = true
 			case !IsDocument(names[depth]):
 				other[names[depth]] = true

@@ -7,23 +7,23 @@ import (
 	"strings"
 
 	"isrgrade/grader/internal/admin/decision"
-	"isrgrade/grader/internal/admin/platform"
+	"isrgrade/grader/internal/admin/uploaded"
 	"isrgrade/grader/result"
 )
 
 // This file computes the entries that come from the grade sheets of a learning platform.
 
 // Scores returns the final scores of the class.
-func (class Index) Scores() []platform.Score {
-	var scores []platform.Score
+func (class Index) Scores() []uploaded.Score {
+	var scores []uploaded.Score
 	for _, s := range class.Summaries {
-		scores = append(scores, platform.Score{
+		scores = append(scores, uploaded.Score{
 			ID: s.ID, Name: s.Name, Members: class.Notices.Members[s.ID], Points: s.Score, Max: s.MaxScore,
 			IsSet: s.PointsSet, IsUnknown: s.Verdict == result.JudgeError && !s.PointsSet,
 		})
 	}
 	for _, id := range class.Notices.WithoutResult {
-		scores = append(scores, platform.Score{ID: id, IsUnknown: true})
+		scores = append(scores, uploaded.Score{ID: id, IsUnknown: true})
 	}
 	return scores
 }
@@ -142,7 +142,7 @@ func (class Index) withSheet(sheet SheetGaps) Index {
 // are usually newer than the download and the roster.
 func (class Index) asInSheets() Index {
 	sheets, roster := class.Notices.Sheets, class.roster()
-	rows := map[string]platform.Rows{}
+	rows := map[string]uploaded.Rows{}
 	for _, row := range sheets.Rows {
 		rows[row.ID] = append(rows[row.ID], row)
 	}

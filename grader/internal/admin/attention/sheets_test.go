@@ -6,20 +6,20 @@ import (
 	"testing"
 
 	"isrgrade/grader/internal/admin/decision"
-	"isrgrade/grader/internal/admin/platform"
 	"isrgrade/grader/internal/admin/students"
+	"isrgrade/grader/internal/admin/uploaded"
 	"isrgrade/grader/result"
 )
 
 // row adds a person to the grade sheets. A nil grade means that the sheet was read, but neither filled in nor verified.
-func row(id, name string, grade *platform.Grade) change {
+func row(id, name string, grade *uploaded.Grade) change {
 	return func(class *Index, _ *Summary) {
 		student := students.Student{ID: id, Name: name, Keys: []string{name}}
-		class.Notices.Sheets.Rows = append(class.Notices.Sheets.Rows, platform.Row{Student: student, Grade: grade})
+		class.Notices.Sheets.Rows = append(class.Notices.Sheets.Rows, uploaded.Row{Student: student, Grade: grade})
 	}
 }
 
-func cell(points result.Points) *platform.Grade { return &platform.Grade{Points: new(points * point)} }
+func cell(points result.Points) *uploaded.Grade { return &uploaded.Grade{Points: new(points * point)} }
 
 func sheetEntry(kind decision.EntryKind, id string) change {
 	return func(class *Index, _ *Summary) {
@@ -48,9 +48,9 @@ func TestGradesThatThePlatformLacksAreListed(t *testing.T) {
 		{"A grade that is the final score is not listed.", given(filled), nil},
 		{"A score that changes afterwards is listed.", given(filled, pointsSet(85)), want("grades to upload | 1 student: Ada (ada); | stays")},
 		{"Accepting does not settle a different grade.", given(filled, pointsSet(85), accept("ada")), want("grades to upload | Ada | stays")},
-		{"An empty cell differs from a score.", given(row("ada", "Ada", &platform.Grade{})), want("grades to upload | Ada | stays")},
-		{"A word such as EX is no difference.", given(row("ada", "Ada", &platform.Grade{Text: "EX"})), nil},
-		{"Scores are scaled to the sheet's maximum.", given(row("ada", "Ada", &platform.Grade{Points: new(8 * point), Max: 10 * point})), nil},
+		{"An empty cell differs from a score.", given(row("ada", "Ada", &uploaded.Grade{})), want("grades to upload | Ada | stays")},
+		{"A word such as EX is no difference.", given(row("ada", "Ada", &uploaded.Grade{Text: "EX"})), nil},
+		{"Scores are scaled to the sheet's maximum.", given(row("ada", "Ada", &uploaded.Grade{Points: new(8 * point), Max: 10 * point})), nil},
 		{"A failure of the grader leaves no score to upload.", given(filled, graderFails), want("the grader failed | Ada | stays")},
 		{"A student who is in no sheet is listed.",
 			given(filled, withoutRow("ben")), want("grades to upload | 1 student: ben; | stays", "not in the sheet | ben")},
@@ -86,14 +86,14 @@ func TestAResubmissionInMoodleIsListed(t *testing.T) {
 	handedIn := func(date string) change {
 		return func(class *Index, _ *Summary) {
 			for i := range class.Notices.Sheets.Rows {
-				class.Notices.Sheets.Rows[i].Submission = platform.Submission{Dates: []string{"1 March", date}, IsNewer: true}
+				class.Notices.Sheets.Rows[i].Submission = uploaded.Submission{Dates: []string{"1 March", date}, IsNewer: true}
 			}
 		}
 	}
 	ada := row("ada", "Ada", nil)
 	check(t, []rule{
 		{"A student who has handed in again is listed.", given(ada, handedIn("2 March")), want("newer in Moodle | Ada (ada): handed in again on 2 March")},
-		{"A removed submission is listed.", given(ada, handedIn(platform.NoDate)), want("newer in Moodle | the submission was removed")},
+		{"A removed submission is listed.", given(ada, handedIn(uploaded.NoDate)), want("newer in Moodle | the submission was removed")},
 		{"A group is listed once.", given(ada, row("ada", "Grace", nil), handedIn("2 March")), want("newer in Moodle | 2 March")},
 		{"Accepting settles the entry.", given(ada, handedIn("2 March"), accept("ada")), nil},
 		{"Another resubmission is listed again.", given(ada, handedIn("2 March"), accept("ada"), handedIn("3 March")), want("newer in Moodle | 3 March")},

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/internal/admin/lms"
+	"isrgrade/grader/internal/admin/downloadname"
 )
 
 // Submission is what is known about the author of a submission.
@@ -72,16 +72,16 @@ func (s Submission) keys() []string {
 // id point to different students.
 func (m Matcher) Match(s Submission) Match {
 	c, s := m.list.columns, s.withoutSection()
-	if item, ambiguous, ok := lms.Moodle(s.DownloadName); ok && !ambiguous {
+	if item, ambiguous, ok := downloadname.Moodle(s.DownloadName); ok && !ambiguous {
 		return m.moodle(s, item)
 	}
-	if item, ok := lms.Brightspace(s.DownloadName); ok {
+	if item, ok := downloadname.Brightspace(s.DownloadName); ok {
 		return m.brightspace(s, item.Name)
 	}
-	if item, ok := lms.Blackboard(s.DownloadName); ok && strings.HasSuffix(item.ID, "_"+s.ID) { // item.ID is ASSIGNMENT_USER
+	if item, ok := downloadname.Blackboard(s.DownloadName); ok && strings.HasSuffix(item.ID, "_"+s.ID) { // item.ID is ASSIGNMENT_USER
 		return m.rejectIfNameFitsOther(m.lookupIn(c.keysTitled("username"), s), s.Name)
 	}
-	if items := lms.Canvas(s.DownloadName); len(items) > 0 && !s.IsGroupMember {
+	if items := downloadname.Canvas(s.DownloadName); len(items) > 0 && !s.IsGroupMember {
 		return m.canvas(s, items)
 	}
 	return m.rejectIfNameFitsOther(m.lookupAnywhere(s), s.Name)
@@ -189,10 +189,10 @@ func (m Matcher) rejectIfNameFitsOther(match Match, name string) Match {
 func (l *List) PossibleAuthors(s Submission) []int {
 	s = s.withoutSection()
 	keys, names := s.keys(), []string{s.Name}
-	if item, _, ok := lms.Moodle(s.DownloadName); ok {
+	if item, _, ok := downloadname.Moodle(s.DownloadName); ok {
 		keys, names = append(keys, item.ID), append(names, item.Name)
 	}
-	for _, item := range lms.Canvas(s.DownloadName) {
+	for _, item := range downloadname.Canvas(s.DownloadName) {
 		keys, names = append(keys, item.ID), append(names, item.Name)
 	}
 	var found []int
@@ -239,7 +239,7 @@ func (l *List) studentsWhere(fits func(Student) bool) []int {
 
 // moodle matches a submission from Moodle to a participant or a group. Moodle numbers participants and
 // groups independently, so only the name shows which of the two a number refers to.
-func (m Matcher) moodle(s Submission, item lms.Item) Match {
+func (m Matcher) moodle(s Submission, item downloadname.Item) Match {
 	var idColumns []keyColumn
 	if m.list.participantPrefix != "" {
 		idColumns = []keyColumn{m.list.participants} // the list is Moodle's worksheet, with ids like "Participant 501"
@@ -282,12 +282,12 @@ func (m Matcher) brightspace(s Submission, name string) Match {
 
 // canvas matches a submission from Canvas by the user id in its file name. The items argument lists the
 // possible interpretations of that name. A group's file has the group's name and the id of one member.
-func (m Matcher) canvas(s Submission, items []lms.Item) Match {
+func (m Matcher) canvas(s Submission, items []downloadname.Item) Match {
 	var idColumns []keyColumn
 	if c := m.list.columns; c.hasCanvasIDs() {
 		idColumns = c.keysTitled("id")
 	}
-	if at := slices.IndexFunc(items, func(item lms.Item) bool { return item.ID == s.ID }); at >= 0 {
+	if at := slices.IndexFunc(items, func(item downloadname.Item) bool { return item.ID == s.ID }); at >= 0 {
 		return m.checkCanvasName(m.lookupIn(idColumns, s), items[at].Name)
 	}
 	if len(items) == 1 || idColumns == nil { // the file name matches Canvas's pattern by chance, or the list is not from Canvas

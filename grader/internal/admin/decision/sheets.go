@@ -4,7 +4,7 @@ import (
 	"maps"
 	"slices"
 
-	"isrgrade/grader/internal/admin/platform"
+	"isrgrade/grader/internal/admin/uploaded"
 	"isrgrade/grader/result"
 )
 
@@ -13,7 +13,7 @@ import (
 type Sheets struct {
 	Statuses     map[string]Status `json:"sheet,omitempty"` // by the id of a submission
 	SheetEntries []Entry           `json:"sheet_entries,omitempty"`
-	Rows         platform.Rows     `json:"sheet_students,omitempty"`
+	Rows         uploaded.Rows     `json:"sheet_students,omitempty"`
 	Downloads    []string          `json:"filled_downloads,omitempty"` // the digests of the downloads that were filled
 	Outputs      []string          `json:"written_sheets,omitempty"`   // the digests of the files that "grades fill" wrote
 }
@@ -22,7 +22,7 @@ type Sheets struct {
 type Sheet struct {
 	Statuses map[string]Status
 	Entries  []Entry
-	Rows     platform.Rows
+	Rows     uploaded.Rows
 	// IsPreview is set if the grades in Rows are neither on the platform nor in a file to upload.
 	IsPreview bool
 	// Download and Output are the digests of the sheet before and after filling, if it was written to a file. NamedOutput
@@ -31,7 +31,7 @@ type Sheet struct {
 }
 
 // With returns what is known after another sheet. What is known of the people who are not in it stays.
-func (s Sheets) With(sheet Sheet, scores []platform.Score) Sheets {
+func (s Sheets) With(sheet Sheet, scores []uploaded.Score) Sheets {
 	next := s
 	next.Statuses = map[string]Status{}
 	maps.Copy(next.Statuses, s.Statuses)
@@ -52,6 +52,14 @@ func (s Sheets) With(sheet Sheet, scores []platform.Score) Sheets {
 		next.Rows = s.Rows.With(sheet.Rows)
 	}
 	return next.WithFiles(sheet.Download, sheet.Output).WithFiles("", sheet.NamedOutput)
+}
+
+// Joined adds what another copy of the output folder knows about the grades on the platform, and the files that it has filled.
+func (s Sheets) Joined(other Sheets) Sheets {
+	s.Rows = s.Rows.Joined(other.Rows)
+	s.Downloads = appendNew(slices.Clip(s.Downloads), other.Downloads...)
+	s.Outputs = appendNew(slices.Clip(s.Outputs), other.Outputs...)
+	return s
 }
 
 // lacks returns an entry for each of the people who is not in the sheet, unless the sheet has an entry that says why.
@@ -85,7 +93,7 @@ func (s Sheets) WithFiles(download, output string) Sheets {
 
 // entriesBeside returns the stored entries that a sheet does not replace. An entry about a person without a submission
 // ends when none of the rows, which include the sheet's, has its id any more.
-func (s Sheets) entriesBeside(sheet Sheet, rows platform.Rows) []Entry {
+func (s Sheets) entriesBeside(sheet Sheet, rows uploaded.Rows) []Entry {
 	inSheet, hasRow := map[string]bool{}, map[string]bool{}
 	for _, row := range sheet.Rows {
 		inSheet[row.ID] = true
@@ -131,6 +139,6 @@ func (s Sheets) WithSheet(id string, facts Facts) Facts {
 }
 
 // ResubmissionKey returns the key of the entry that says that a person has handed in again.
-func ResubmissionKey(row platform.Row) string {
+func ResubmissionKey(row uploaded.Row) string {
 	return "handed in again" + KeyDetail + row.Submission.Version()
 }

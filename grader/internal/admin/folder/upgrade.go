@@ -7,8 +7,8 @@ import (
 
 	"isrgrade/grader/internal/admin/decision"
 	"isrgrade/grader/internal/admin/manifest"
-	"isrgrade/grader/internal/admin/platform"
 	"isrgrade/grader/internal/admin/students"
+	"isrgrade/grader/internal/admin/uploaded"
 	"isrgrade/grader/result"
 )
 
@@ -77,13 +77,13 @@ func (f storedFacts) upgraded() decision.Store {
 // withFilledFile gives the people of a file that release 1.6.0 wrote the scores that they had then.
 func withFilledFile(sheets decision.Sheets, file decision.FilledSheet) decision.Sheets {
 	for _, id := range slices.Sorted(maps.Keys(file.Scores)) {
-		grade := &platform.Grade{Points: new(result.Points)}
+		grade := &uploaded.Grade{Points: new(result.Points)}
 		// Of several submissions in one row, only one with set points was filled in.
 		if isSet, sharesRow := file.PointsSet[id]; sharesRow && !isSet || grade.Points.UnmarshalJSON([]byte(file.Scores[id])) != nil {
 			grade.Points = nil
 		}
-		if !slices.ContainsFunc(sheets.Rows, func(row platform.Row) bool { return row.ID == id }) {
-			sheets.Rows = append(sheets.Rows, platform.Row{Student: students.Student{ID: id}})
+		if !slices.ContainsFunc(sheets.Rows, func(row uploaded.Row) bool { return row.ID == id }) {
+			sheets.Rows = append(sheets.Rows, uploaded.Row{Student: students.Student{ID: id}})
 		}
 		for i := range sheets.Rows {
 			if sheets.Rows[i].ID == id {

@@ -58,6 +58,9 @@ func (m *Merger) Add(class Class) error {
 			return mergeError("run batch there again with the same --config", "%s and %s differ in the program that an override chooses for %q", m.own.Source.Path, holder.Path, id)
 		}
 	}
+	for _, source := range class {
+		m.Facts.Sheets = m.Facts.Joined(source.Facts.Sheets)
+	}
 	m.added = append(m.added, class...)
 	return nil
 }

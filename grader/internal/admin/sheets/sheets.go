@@ -8,16 +8,16 @@ import (
 
 	"isrgrade/grader/gradebook"
 	"isrgrade/grader/internal/admin/decision"
-	"isrgrade/grader/internal/admin/platform"
 	"isrgrade/grader/internal/admin/statefile"
 	"isrgrade/grader/internal/admin/students"
+	"isrgrade/grader/internal/admin/uploaded"
 	"isrgrade/grader/result"
 )
 
 // Resubmission returns the function for [gradebook.Options.Resubmission].
-func Resubmission(rows platform.Rows, decisions map[string]decision.Decision) func(platform.Row) string {
+func Resubmission(rows uploaded.Rows, decisions map[string]decision.Decision) func(uploaded.Row) string {
 	update := rows.Updater()
-	return func(row platform.Row) string {
+	return func(row uploaded.Row) string {
 		row = update(row)
 		if !row.Submission.IsNewer || slices.Contains(decisions[row.ID].Evaluate().Settled, decision.ResubmissionKey(row)) {
 			return ""

@@ -20,8 +20,8 @@ import (
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain/internal/failure"
 	"isrgrade/runner/toolchain/internal/fileinfo"
+	"isrgrade/runner/toolchain/internal/installed"
 	"isrgrade/runner/toolchain/internal/lang"
-	"isrgrade/runner/toolchain/internal/machine"
 	"isrgrade/runner/toolchain/internal/recipe"
 	"isrgrade/runner/toolchain/internal/toolcache"
 	"isrgrade/runner/toolchain/internal/workspace"
@@ -30,7 +30,7 @@ import (
 // A Builder holds the settings of a build. toolchain.Options documents those of the same name.
 type Builder struct {
 	Runner        runner.Runner
-	Finder        *machine.Finder
+	Finder        *installed.Finder
 	GoLibraryLock *sync.Mutex // shared by all builders with the same tools
 
 	AllowRead            []string
@@ -42,8 +42,8 @@ type Builder struct {
 
 // A Result describes a build. Stats and Risks are set even if it has failed.
 type Result struct {
-	Recipe recipe.Recipe           // the language, sources and flags of the actual build
-	Tools  map[string]machine.Tool // keyed by role, the placeholder of a tool in commands, such as "cc" for {cc}
+	Recipe recipe.Recipe             // the language, sources and flags of the actual build
+	Tools  map[string]installed.Tool // keyed by role, the placeholder of a tool in commands, such as "cc" for {cc}
 	Stats  Stats
 	Risks  []risk.Risk // reasons why the course "Build Kafka" may reject the program
 }
@@ -93,27 +93,27 @@ func (b Builder) Build(ctx context.Context, w workspace.Dir, r recipe.Recipe, su
 
 // withCompilerVersion adds the compiler's version to a *CompileError. The compiler runs confined, because
 // it may come from the user's project.
-func (b Builder) withCompilerVersion(ctx context.Context, err error, l lang.Language, tools map[string]machine.Tool) error {
+func (b Builder) withCompilerVersion(ctx context.Context, err error, l lang.Language, tools map[string]installed.Tool) error {
 	var failed *CompileError
-	at := slices.IndexFunc(l.Needs, func(n machine.Need) bool { return n.Role == l.CompilerRole() })
+	at := slices.IndexFunc(l.Needs, func(n installed.Need) bool { return n.Role == l.CompilerRole() })
 	if !errors.As(err, &failed) || at < 0 {
 		return err
 	}
 	compiler := tools[l.CompilerRole()]
 	// The finder caches only Tool values, so the version is stored as a Tool's ProbeOutput.
-	answer, _ := b.Finder.Cached("version "+compiler.Path, func() (machine.Tool, error) {
+	answer, _ := b.Finder.Cached("version "+compiler.Path, func() (installed.Tool, error) {
 		spec := runner.Spec{Argv: append([]string{compiler.Path}, l.Needs[at].Version...), Read: compiler.Read, Env: compiler.Env}
 		outcome, err := b.Runner.Run(ctx, spec, nil, DefaultLimits())
 		if err != nil || outcome.Ending != runner.Exited || outcome.ExitCode != 0 {
-			return machine.Tool{}, err
+			return installed.Tool{}, err
 		}
-		return machine.Tool{ProbeOutput: machine.FirstLine(string(outcome.Stdout) + "\n" + string(outcome.Stderr))}, nil
+		return installed.Tool{ProbeOutput: installed.FirstLine(string(outcome.Stdout) + "\n" + string(outcome.Stderr))}, nil
 	})
 	failed.Version = answer.ProbeOutput
 	return err
 }
 
-func (b Builder) addOptionalTools(ctx context.Context, tools map[string]machine.Tool, needs []machine.Need) error {
+func (b Builder) addOptionalTools(ctx context.Context, tools map[string]installed.Tool, needs []installed.Need) error {
 	for _, n := range needs {
 		found, err := b.Finder.Find(ctx, n, tools)
 		if err != nil {
@@ -128,7 +128,7 @@ func (b Builder) addOptionalTools(ctx context.Context, tools map[string]machine.
 
 // Compile runs the build. If the build uses the Go compiler, it first fills the build's cache from
 // a shared cache of Go's compiled standard library.
-func (b Builder) Compile(ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]machine.Tool) (Stats, error) {
+func (b Builder) Compile(ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]installed.Tool) (Stats, error) {
 	var sharedCaches []string
 	if compiler, ok := tools["go"]; ok {
 		var err error
@@ -153,7 +153,7 @@ func (b Builder) Compile(ctx context.Context, w workspace.Dir, r recipe.Recipe, 
 
 // compileMixed builds a program in C and C++. If that fails, it compiles every source as C++, as "g++ main.cpp log.c" does, and
 // as a header without extern "C" requires. The error is that of the first attempt.
-func (b Builder) compileMixed(ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]machine.Tool) (stats Stats, err error) {
+func (b Builder) compileMixed(ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]installed.Tool) (stats Stats, err error) {
 	linked, err := b.withObjectsOfC(ctx, w, r, tools)
 	if err == nil {
 		stats, err = b.runBuild(ctx, w, linked, tools, nil, b.buildLimits())
@@ -169,7 +169,7 @@ func (b Builder) compileMixed(ctx context.Context, w workspace.Dir, r recipe.Rec
 
 // withObjectsOfC compiles the C sources of a program in C++, and returns the recipe that links their objects instead. One
 // command cannot do both, because Clang refuses a standard of C++ for a file in C.
-func (b Builder) withObjectsOfC(ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]machine.Tool) (recipe.Recipe, error) {
+func (b Builder) withObjectsOfC(ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]installed.Tool) (recipe.Recipe, error) {
 	c, linked := r, r
 	linked.Sources = nil
 	for i, source := range r.Sources {
@@ -187,13 +187,13 @@ func (b Builder) withObjectsOfC(ctx context.Context, w workspace.Dir, r recipe.R
 	return linked, nil
 }
 
-func (b Builder) goLibrary(compiler machine.Tool) toolcache.GoLibrary {
+func (b Builder) goLibrary(compiler installed.Tool) toolcache.GoLibrary {
 	limits := DefaultLimits()
 	limits.Wall, limits.CPU = 10*time.Minute, 5*time.Minute // the library takes minutes on a busy machine
 	return toolcache.GoLibrary{
 		Lock: b.GoLibraryLock, CacheRoot: b.CacheRoot, Compiler: compiler, Progress: b.Progress,
 		Build: func(ctx context.Context, w workspace.Dir, r recipe.Recipe, caches []string) error {
-			_, err := b.runBuild(ctx, w, r, map[string]machine.Tool{"go": compiler}, caches, limits)
+			_, err := b.runBuild(ctx, w, r, map[string]installed.Tool{"go": compiler}, caches, limits)
 			return err
 		},
 	}
@@ -201,7 +201,7 @@ func (b Builder) goLibrary(compiler machine.Tool) toolcache.GoLibrary {
 
 // runBuild runs the build command in the sandbox. Besides the build folder, the command may read the
 // files of its tools and the paths in reads.
-func (b Builder) runBuild(ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]machine.Tool, reads []string, limits runner.Limits) (Stats, error) {
+func (b Builder) runBuild(ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]installed.Tool, reads []string, limits runner.Limits) (Stats, error) {
 	var env []string
 	for _, role := range slices.Sorted(maps.Keys(tools)) {
 		reads, env = append(reads, tools[role].Read...), append(env, tools[role].Env...)
@@ -212,7 +212,7 @@ func (b Builder) runBuild(ctx context.Context, w workspace.Dir, r recipe.Recipe,
 	}
 	words := Expand(r.Language.Build, values, withDotSlash(r.Sources))
 	spec := commandInFolder(w.ProgramDir, slices.Concat(words, r.IncludeFlags("."), r.HiddenFlags))
-	spec.Env = slices.Concat(env, []string{"PATH=" + machine.SearchPath(tools)}, ReplacePlaceholders(r.Language.BuildEnv, values))
+	spec.Env = slices.Concat(env, []string{"PATH=" + installed.SearchPath(tools)}, ReplacePlaceholders(r.Language.BuildEnv, values))
 	spec.Read = fileinfo.MinimalPaths(slices.Concat(reads, r.ReadPaths, r.BuildReadPaths, b.AllowRead, []string{w.Root}))
 	spec.Write = []string{w.Src, w.Out, w.Cache}
 	outcome, err := b.Runner.Run(ctx, spec, nil, limits)

@@ -5,13 +5,13 @@ import (
 	"strings"
 
 	"isrgrade/runner/toolchain/internal/fileinfo"
-	"isrgrade/runner/toolchain/internal/machine"
+	"isrgrade/runner/toolchain/internal/installed"
 	"isrgrade/runner/toolchain/internal/recipe"
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
 // Placeholders returns the values of the placeholders in the commands of a language; see [lang.Language].
-func Placeholders(w workspace.Dir, r recipe.Recipe, tools map[string]machine.Tool) map[string]string {
+func Placeholders(w workspace.Dir, r recipe.Recipe, tools map[string]installed.Tool) map[string]string {
 	values := map[string]string{
 		"{folder}":  w.ProgramDir,
 		"{out}":     w.Out,
@@ -28,7 +28,7 @@ func Placeholders(w workspace.Dir, r recipe.Recipe, tools map[string]machine.Too
 }
 
 // shownPlaceholders returns short values of the placeholders, for messages.
-func shownPlaceholders(r recipe.Recipe, tools map[string]machine.Tool) map[string]string {
+func shownPlaceholders(r recipe.Recipe, tools map[string]installed.Tool) map[string]string {
 	values := map[string]string{"{out}": "out", "{program}": "program"}
 	if len(r.Sources) > 0 {
 		values["{main}"] = r.Sources[0]

@@ -9,8 +9,8 @@ import (
 
 	"isrgrade/internal/debuglog"
 	"isrgrade/internal/risk"
+	"isrgrade/runner/toolchain/internal/installed"
 	"isrgrade/runner/toolchain/internal/lang"
-	"isrgrade/runner/toolchain/internal/machine"
 	"isrgrade/runner/toolchain/internal/recipe"
 	"isrgrade/runner/toolchain/internal/workspace"
 )
@@ -19,7 +19,7 @@ const noExtraFlags = ""
 
 // compileInAnyStandard builds r with each standard (version of the language, such as C++20) in turn,
 // until one accepts the program. It returns the recipe with that standard filled in.
-func (b Builder) compileInAnyStandard(ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]machine.Tool, built *Result) (recipe.Recipe, error) {
+func (b Builder) compileInAnyStandard(ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]installed.Tool, built *Result) (recipe.Recipe, error) {
 	s := r.Language.Standards
 	if r.IsCourseEntryPoint && len(s.HostedFlags) > 0 {
 		return b.compileForCourse(ctx, w, r, tools, built)
@@ -45,7 +45,7 @@ func (b Builder) compileInAnyStandard(ctx context.Context, w workspace.Dir, r re
 // online grader. The program is accepted if it builds with either, and the student is warned (see
 // [risk.Risk]) if it fails with the other. If both fail, the errors of the newer standard are returned, because
 // the online grader decides the grade.
-func (b Builder) compileForCourse(ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]machine.Tool, built *Result) (recipe.Recipe, error) {
+func (b Builder) compileForCourse(ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]installed.Tool, built *Result) (recipe.Recipe, error) {
 	s := r.Language.Standards // ScriptFlags is the older standard; HostedFlags lists choices for the newer
 	var err error
 	built.Stats, err = b.Compile(ctx, w, r.WithStandard(s.ScriptFlags, s.CompatWarnings), tools)
@@ -73,15 +73,15 @@ func (b Builder) compileForCourse(ctx context.Context, w workspace.Dir, r recipe
 }
 
 // hasStandard reports whether the language's compiler knows a standard.
-func (b Builder) hasStandard(ctx context.Context, l lang.Language, tools map[string]machine.Tool, standard string) bool {
+func (b Builder) hasStandard(ctx context.Context, l lang.Language, tools map[string]installed.Tool, standard string) bool {
 	if l.Standards.StandardProbeArgs == "" {
 		return true
 	}
 	compiler := tools[l.CompilerRole()]
 	// The finder caches only Tool values, so the compiler stands for yes and the zero Tool for no.
-	found, _ := b.Finder.Cached("standard "+compiler.Path+" "+standard, func() (machine.Tool, error) {
-		if _, _, err := machine.RunUnconfined(ctx, "/", compiler.Path, strings.Fields(standard+" "+l.Standards.StandardProbeArgs), compiler.Env...); err != nil {
-			return machine.Tool{}, ctx.Err()
+	found, _ := b.Finder.Cached("standard "+compiler.Path+" "+standard, func() (installed.Tool, error) {
+		if _, _, err := installed.RunUnconfined(ctx, "/", compiler.Path, strings.Fields(standard+" "+l.Standards.StandardProbeArgs), compiler.Env...); err != nil {
+			return installed.Tool{}, ctx.Err()
 		}
 		return compiler, nil
 	})

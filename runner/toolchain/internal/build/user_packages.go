@@ -11,7 +11,7 @@ import (
 	"isrgrade/internal/osfile"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain/internal/fileinfo"
-	"isrgrade/runner/toolchain/internal/machine"
+	"isrgrade/runner/toolchain/internal/installed"
 	"isrgrade/runner/toolchain/internal/recipe"
 	"isrgrade/runner/toolchain/internal/workspace"
 )
@@ -19,7 +19,7 @@ import (
 // withDownloadedPackages lets the build read the packages that npm, Go and Cargo have already downloaded,
 // if the program is the user's own (Builder.Local). The settings and credentials that are stored beside
 // those packages stay unreadable.
-func (b Builder) withDownloadedPackages(ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]machine.Tool) (recipe.Recipe, error) {
+func (b Builder) withDownloadedPackages(ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]installed.Tool) (recipe.Recipe, error) {
 	if r.NodeModules != "" {
 		// If the link cannot be created, NODE_PATH still finds all packages except ES modules.
 		_ = os.Symlink(r.NodeModules, filepath.Join(w.Src, "node_modules"))
@@ -30,7 +30,7 @@ func (b Builder) withDownloadedPackages(ctx context.Context, w workspace.Dir, r 
 		return r, nil
 	}
 	if _, ok := tools["cargo"]; ok {
-		reads, err := machine.LinkCargoCache(w.Cache)
+		reads, err := installed.LinkCargoCache(w.Cache)
 		r.BuildReadPaths = reads
 		return r, err
 	}
@@ -39,7 +39,7 @@ func (b Builder) withDownloadedPackages(ctx context.Context, w workspace.Dir, r 
 	if !ok || !found || !osfile.Within(module, w.Src) {
 		return r, nil
 	}
-	output, _, err := machine.RunUnconfined(ctx, "/", compiler.Path, []string{"env", "GOMODCACHE"})
+	output, _, err := installed.RunUnconfined(ctx, "/", compiler.Path, []string{"env", "GOMODCACHE"})
 	downloads := filepath.Join(strings.TrimSpace(string(output)), "cache", "download")
 	if err != nil || !filepath.IsAbs(downloads) || !fileinfo.IsFolder(downloads) {
 		// Continue without the downloaded modules. If the program needs one, its build fails with a
@@ -58,7 +58,7 @@ func (b Builder) withDownloadedPackages(ctx context.Context, w workspace.Dir, r 
 
 // WithTool adds to spec the files and environment variables that the tool t needs. If the program is
 // the user's own (Builder.Local), Python may also read the packages installed with pip install --user.
-func (b Builder) WithTool(spec runner.Spec, t machine.Tool) runner.Spec {
+func (b Builder) WithTool(spec runner.Spec, t installed.Tool) runner.Spec {
 	spec.Read, spec.Env = append(spec.Read, t.Read...), slices.Concat(t.Env, spec.Env)
 	// Python reports user-site and user-base when it is asked where it is installed.
 	properties := t.Properties()

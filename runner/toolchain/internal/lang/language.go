@@ -6,7 +6,7 @@ import (
 	"isrgrade/internal/driver"
 	"isrgrade/internal/sourceedit"
 	"isrgrade/internal/sourceline"
-	"isrgrade/runner/toolchain/internal/machine"
+	"isrgrade/runner/toolchain/internal/installed"
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
@@ -26,8 +26,8 @@ import (
 //	{standard} the compiler flags that select a version of the language; see Standards
 type Language struct {
 	Name       string
-	Extensions []string       // lower case, with the dot
-	Needs      []machine.Need // the tools, the interpreter first
+	Extensions []string         // lower case, with the dot
+	Needs      []installed.Need // the tools, the interpreter first
 	// Run is the command that runs the program. If it starts an interpreter, its last word must be the
 	// main file or class.
 	Run string

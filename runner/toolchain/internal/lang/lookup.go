@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"isrgrade/runner/toolchain/internal/fileinfo"
-	"isrgrade/runner/toolchain/internal/machine"
+	"isrgrade/runner/toolchain/internal/installed"
 )
 
 // OfFile returns the language of a file by its extension.
@@ -84,7 +84,7 @@ func OfProgram(head []byte) Language {
 // such as esbuild, which list their host's name (tsx) only to be found through it.
 // For an unknown tool, the description has no Probe (the command that asks a tool
 // where it is installed), so the tool is never run outside the sandbox.
-func NeedNamed(name string) machine.Need {
+func NeedNamed(name string) installed.Need {
 	for _, l := range All() {
 		for _, n := range l.Needs {
 			if n.HasName(name) && !n.Bundled {
@@ -92,7 +92,7 @@ func NeedNamed(name string) machine.Need {
 			}
 		}
 	}
-	return machine.Need{Role: name}
+	return installed.Need{Role: name}
 }
 
 // InterpretersIn returns the interpreters that a shell script mentions.

@@ -9,7 +9,7 @@ import (
 	"sync"
 
 	"isrgrade/runner/toolchain/internal/fileinfo"
-	"isrgrade/runner/toolchain/internal/machine"
+	"isrgrade/runner/toolchain/internal/installed"
 )
 
 // References describes how a source file refers to other files, so that those files can be copied with
@@ -122,7 +122,7 @@ func (l Language) HasHeaders() bool { return l.References.IncludeVariable != "" 
 // environment lists, as in CPATH.
 func (l Language) WithIncludeFolders() Language {
 	if name := l.References.IncludeVariable; os.Getenv(name) != "" {
-		l.BuildEnv = append(slices.Clip(l.BuildEnv), machine.PathVariable(name, machine.AbsolutePaths(os.Getenv(name))))
+		l.BuildEnv = append(slices.Clip(l.BuildEnv), installed.PathVariable(name, installed.AbsolutePaths(os.Getenv(name))))
 	}
 	return l
 }

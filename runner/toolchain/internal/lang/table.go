@@ -7,7 +7,7 @@ import (
 
 	"isrgrade/internal/driver"
 	"isrgrade/internal/sourceline"
-	"isrgrade/runner/toolchain/internal/machine"
+	"isrgrade/runner/toolchain/internal/installed"
 )
 
 // All returns the table of languages. To add a language, add a row to one of the groups below
@@ -36,7 +36,7 @@ func interpretedLanguages() []Language {
 			Name:       "Python",
 			Extensions: []string{".py"},
 			Comments:   hashComments(),
-			Needs:      []machine.Need{pythonNeed()},
+			Needs:      []installed.Need{pythonNeed()},
 			// Check the syntax first, so that an error is reported once and not for each case. The
 			// flag -I keeps Python from importing a student's own py_compile.py.
 			Build:            "{python} -I -m py_compile {main}",
@@ -58,7 +58,7 @@ func interpretedLanguages() []Language {
 			Name:             "JavaScript",
 			Extensions:       []string{".js", ".mjs", ".cjs"},
 			Comments:         cComments(),
-			Needs:            []machine.Need{nodeNeed()},
+			Needs:            []installed.Need{nodeNeed()},
 			Run:              "{node} {main}",
 			MainStems:        []string{"index"},
 			ManualRun:        "node {main}",
@@ -74,7 +74,7 @@ func interpretedLanguages() []Language {
 			Name:             "Ruby",
 			Extensions:       []string{".rb"},
 			Comments:         hashComments(),
-			Needs:            []machine.Need{rubyNeed()},
+			Needs:            []installed.Need{rubyNeed()},
 			Build:            "{ruby} -c {main}",
 			Run:              "{ruby} {main}",
 			ManualRun:        "ruby {main}",
@@ -94,7 +94,7 @@ func nativeLanguages() []Language {
 			Extensions:        []string{".c"},
 			Headers:           []string{".h", ".hpp"},
 			Comments:          cComments(),
-			Needs:             []machine.Need{CCNeed()},
+			Needs:             []installed.Need{CCNeed()},
 			Build:             "{cc} -O2 -pthread -o {program} {sources} {standard}",
 			Standards:         cStandards(),
 			Diagnostics:       cDiagnostics("{cc}", "{cc} -pthread -o {program} {sources} {standard}", cEdits()),
@@ -113,7 +113,7 @@ func nativeLanguages() []Language {
 			Extensions:        []string{".cpp", ".cc", ".cxx"},
 			Headers:           []string{".h", ".hpp"},
 			Comments:          cComments(),
-			Needs:             []machine.Need{simpleNeed("cxx", "a C++ compiler such as g++", "g++", "c++", "clang++")},
+			Needs:             []installed.Need{simpleNeed("cxx", "a C++ compiler such as g++", "g++", "c++", "clang++")},
 			Build:             "{cxx} {standard} -O2 -pthread -o {program} {sources}",
 			Standards:         cxxStandards(),
 			Diagnostics:       cDiagnostics("{cxx}", "{cxx} {standard} -pthread -o {program} {sources}", cxxEdits()),
@@ -133,15 +133,15 @@ func nativeLanguages() []Language {
 
 // rustLinker returns the tools that rustc needs on a system, and its flag for the linker. On Windows it finds the
 // linker of its toolchain by itself: Microsoft's, or the gcc that comes with rustup.
-func rustLinker(system string) (needs []machine.Need, flag string) {
+func rustLinker(system string) (needs []installed.Need, flag string) {
 	if system == "windows" {
-		return []machine.Need{RustcNeed()}, ""
+		return []installed.Need{RustcNeed()}, ""
 	}
-	return []machine.Need{RustcNeed(), CCNeed()}, " -C linker={cc}"
+	return []installed.Need{RustcNeed(), CCNeed()}, " -C linker={cc}"
 }
 
 // RustNeeds returns the tools that build a program in Rust on this system.
-func RustNeeds() []machine.Need {
+func RustNeeds() []installed.Need {
 	needs, _ := rustLinker(runtime.GOOS)
 	return needs
 }
@@ -172,7 +172,7 @@ func goLanguage() Language {
 		Name:       "Go",
 		Extensions: []string{".go"},
 		Comments:   cComments(),
-		Needs:      []machine.Need{goNeed()},
+		Needs:      []installed.Need{goNeed()},
 		Build:      "{go} build -trimpath -o {program} {sources}",
 		// Loose files need no module. With modules on, go would look for a go.mod in every parent
 		// folder.
@@ -207,7 +207,7 @@ func jvmLanguages() []Language {
 			Name:                  "Java",
 			Extensions:            []string{".java"},
 			Comments:              cComments(),
-			Needs:                 []machine.Need{javaNeed(), javacNeed()},
+			Needs:                 []installed.Need{javaNeed(), javacNeed()},
 			Build:                 javac + " -d {out} {sources}",
 			Run:                   "{java}" + jvmFlags + "-cp {out} {product}",
 			CompileTogether:       true,
@@ -233,7 +233,7 @@ func jvmLanguages() []Language {
 			Name:       "Kotlin",
 			Extensions: []string{".kt"},
 			Comments:   cComments(),
-			Needs: []machine.Need{
+			Needs: []installed.Need{
 				javaNeed(),
 				{Role: "kotlinc", Candidates: []string{"kotlinc"}, Install: "the Kotlin compiler", Version: []string{"-version"}},
 			},

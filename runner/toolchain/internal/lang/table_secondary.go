@@ -1,6 +1,6 @@
 package lang
 
-import "isrgrade/runner/toolchain/internal/machine"
+import "isrgrade/runner/toolchain/internal/installed"
 
 // Secondary returns the languages whose files often accompany a program in another language, as
 // scripts or type declarations. Their files are taken as the program only if the folder has no other
@@ -15,7 +15,7 @@ func Secondary() []Language {
 			Name:             "Perl",
 			Extensions:       []string{".pl"},
 			Comments:         hashComments(),
-			Needs:            []machine.Need{simpleNeed("perl", "Perl", "perl")},
+			Needs:            []installed.Need{simpleNeed("perl", "Perl", "perl")},
 			Build:            "{perl} -c {main}",
 			Run:              "{perl} {main}",
 			ManualRun:        "perl {main}",
@@ -28,7 +28,7 @@ func Secondary() []Language {
 			Name:       "Lua",
 			Extensions: []string{".lua"},
 			Comments:   Comments{Line: []string{"--"}, BlockStart: "--[[", BlockEnd: "]]"},
-			Needs:      []machine.Need{{Role: "lua", Candidates: []string{"lua", "lua5.4", "lua5.3"}, Install: "Lua", Version: []string{"-v"}}},
+			Needs:      []installed.Need{{Role: "lua", Candidates: []string{"lua", "lua5.4", "lua5.3"}, Install: "Lua", Version: []string{"-v"}}},
 			Run:        "{lua} {main}",
 			// Lua looks for modules in the working directory, which is not the program's folder.
 			RunEnv:           []string{"LUA_PATH={folder}/?.lua;;"},
@@ -42,7 +42,7 @@ func Secondary() []Language {
 			Name:       "Bash",
 			Extensions: []string{".sh", ".bash"},
 			Comments:   hashComments(),
-			Needs:      []machine.Need{simpleNeed("bash", "Bash", "bash")},
+			Needs:      []installed.Need{simpleNeed("bash", "Bash", "bash")},
 			// Enable extglob, because the syntax check does not execute a script's own "shopt -s
 			// extglob".
 			Build:      "{bash} -O extglob -n {main}",
@@ -64,7 +64,7 @@ func csharpLanguage() Language {
 		Name:              "C#",
 		Extensions:        []string{".cs"},
 		Comments:          cComments(),
-		Needs:             []machine.Need{monoNeed(), mcsNeed()},
+		Needs:             []installed.Need{monoNeed(), mcsNeed()},
 		Build:             "{mcs} -out:{out}/program.exe {sources}",
 		BuildEnv:          MonoEnv(),
 		Run:               "{mono} {out}/program.exe",
@@ -85,7 +85,7 @@ func phpLanguage() Language {
 		Name:             "PHP",
 		Extensions:       []string{".php"},
 		Comments:         Comments{Line: []string{"//", "#"}, BlockStart: "/*", BlockEnd: "*/"},
-		Needs:            []machine.Need{phpNeed()},
+		Needs:            []installed.Need{phpNeed()},
 		Build:            "{php}" + phpFlags + "-l {main}",
 		Run:              "{php}" + phpFlags + "{main}",
 		MainStems:        []string{"index"},
@@ -109,15 +109,15 @@ const phpFlags = " -d display_errors=stderr -d log_errors=0 "
 // monoSettings returns the files that map the names of Mono's native libraries.
 func monoSettings() []string { return []string{"/etc/mono/config", "/etc/mono/4.5"} }
 
-func monoNeed() machine.Need {
-	return machine.Need{
+func monoNeed() installed.Need {
+	return installed.Need{
 		Role: "mono", Candidates: []string{"mono"}, ConfigFiles: monoSettings(), Install: "Mono", Version: []string{"--version"},
 		Alternative: "with .NET, publish the project (dotnet publish -o out), then: isrgrade check -- dotnet out/NAME.dll",
 	}
 }
 
-func mcsNeed() machine.Need {
-	return machine.Need{
+func mcsNeed() installed.Need {
+	return installed.Need{
 		Role: "mcs", Candidates: []string{"mcs"}, SameFolderAs: "mono", ConfigFiles: monoSettings(),
 		Install: "Mono's C# compiler", Version: []string{"--version"},
 	}
@@ -129,9 +129,9 @@ func mcsNeed() machine.Need {
 const phpProbe = `echo PHP_BINARY, "\n", php_ini_loaded_file(), "\n", PHP_CONFIG_FILE_SCAN_DIR, "\n";
 foreach (array_filter(explode(",", (string) php_ini_scanned_files())) as $file) echo realpath(trim($file)), "\n";`
 
-func phpNeed() machine.Need {
-	return machine.Need{
+func phpNeed() installed.Need {
+	return installed.Need{
 		Role: "php", Candidates: []string{"php"}, Install: "PHP", Version: []string{"--version"},
-		Probe: machine.Probe{Args: []string{"-r", phpProbe}, Parse: machine.ParseToolAndFolders},
+		Probe: installed.Probe{Args: []string{"-r", phpProbe}, Parse: installed.ParseToolAndFolders},
 	}
 }

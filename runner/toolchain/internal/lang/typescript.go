@@ -12,7 +12,7 @@ import (
 	"strings"
 
 	"isrgrade/runner/toolchain/internal/fileinfo"
-	"isrgrade/runner/toolchain/internal/machine"
+	"isrgrade/runner/toolchain/internal/installed"
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
@@ -24,7 +24,7 @@ func TypeScript() Language {
 		Name:       "TypeScript",
 		Extensions: []string{".ts"},
 		Comments:   cComments(),
-		Needs:      []machine.Need{nodeNeed(), esbuildNeed()},
+		Needs:      []installed.Need{nodeNeed(), esbuildNeed()},
 		Build: "{esbuild} {main} --bundle --platform=node --target=es2022 --sourcemap --format=cjs --outfile={out}/program.cjs" +
 			" --banner:js=" + asSourceFile + commonJSNames,
 		Run:        "{node} --enable-source-maps {out}/program.cjs",
@@ -88,10 +88,10 @@ const own = process.execArgv.find(word => word.endsWith("preflight.cjs"));
 console.log(from(from(own).resolve("esbuild")).resolve("@esbuild/" + process.platform + "-" + process.arch + (process.platform == "win32" ? "/esbuild.exe" : "/bin/esbuild")))`
 
 // esbuildNeed describes how to find esbuild: by asking the tsx with which it is bundled.
-func esbuildNeed() machine.Need {
-	return machine.Need{
+func esbuildNeed() installed.Need {
+	return installed.Need{
 		Role: "esbuild", Candidates: []string{"tsx"}, Bundled: true, Install: "tsx (npm install -g tsx)", Version: []string{"--version"},
-		Probe:         machine.Probe{Args: []string{"-e", esbuildProbe}, Parse: machine.ParseToolAndFolders},
+		Probe:         installed.Probe{Args: []string{"-e", esbuildProbe}, Parse: installed.ParseToolAndFolders},
 		FindInProject: esbuildOfProject, FindFallback: esbuildOfNpx,
 	}
 }

@@ -13,8 +13,8 @@ import (
 
 	"isrgrade/internal/osfile"
 	"isrgrade/runner/toolchain/internal/fileinfo"
+	"isrgrade/runner/toolchain/internal/installed"
 	"isrgrade/runner/toolchain/internal/lang"
-	"isrgrade/runner/toolchain/internal/machine"
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
@@ -76,7 +76,7 @@ func ByCMake(root, project, main string) CopyFunc {
 		main := filepath.Join(w.Src, fileinfo.Relative(root, main))
 		r := withCompilers(lang.Language{
 			Name:         CMakeName,
-			Needs:        []machine.Need{lang.CMakeNeed()},
+			Needs:        []installed.Need{lang.CMakeNeed()},
 			Build:        "{cmake} -Wno-dev -S . -B {out}",
 			BuildEnv:     []string{"CFLAGS=-O2", "CXXFLAGS=-O2", "CCACHE_DISABLE=1"},
 			Run:          "{product}",

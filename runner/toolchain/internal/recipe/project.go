@@ -12,8 +12,8 @@ import (
 
 	"isrgrade/runner/toolchain/internal/failure"
 	"isrgrade/runner/toolchain/internal/fileinfo"
+	"isrgrade/runner/toolchain/internal/installed"
 	"isrgrade/runner/toolchain/internal/lang"
-	"isrgrade/runner/toolchain/internal/machine"
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
@@ -127,7 +127,7 @@ func RecognizeMakefile(folder string) (Recipe, bool, error) {
 	}
 	l := lang.Language{
 		Name:         MakefileName,
-		Needs:        []machine.Need{lang.MakeNeed()},
+		Needs:        []installed.Need{lang.MakeNeed()},
 		Build:        "{make}",
 		BuildEnv:     lang.GoBuildEnv(),
 		Run:          "{product}",

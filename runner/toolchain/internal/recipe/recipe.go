@@ -10,8 +10,8 @@ import (
 
 	"isrgrade/runner/toolchain/internal/failure"
 	"isrgrade/runner/toolchain/internal/fileinfo"
+	"isrgrade/runner/toolchain/internal/installed"
 	"isrgrade/runner/toolchain/internal/lang"
-	"isrgrade/runner/toolchain/internal/machine"
 	"isrgrade/runner/toolchain/internal/refs"
 	"isrgrade/runner/toolchain/internal/workspace"
 )
@@ -21,7 +21,7 @@ import (
 type Recipe struct {
 	Language           lang.Language
 	Sources            []string             // relative to workspace.Dir.ProgramDir, with slashes; the main file first
-	OptionalTools      []machine.Need       // tools that the build may use if they are installed
+	OptionalTools      []installed.Need     // tools that the build may use if they are installed
 	UnusedSources      []string             // sources that are not part of the program, such as other versions
 	OriginalDir        string               // the folder that workspace.Dir.Src is a copy of
 	SearchedDir        string               // the user's folder in which modules were looked for, if only those that were found are copied

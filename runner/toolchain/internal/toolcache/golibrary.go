@@ -19,8 +19,8 @@ import (
 	"isrgrade/internal/debuglog"
 	"isrgrade/runner/internal/tempfolder"
 	"isrgrade/runner/toolchain/internal/fileinfo"
+	"isrgrade/runner/toolchain/internal/installed"
 	"isrgrade/runner/toolchain/internal/lang"
-	"isrgrade/runner/toolchain/internal/machine"
 	"isrgrade/runner/toolchain/internal/recipe"
 	"isrgrade/runner/toolchain/internal/workspace"
 )
@@ -34,7 +34,7 @@ import (
 type GoLibrary struct {
 	Lock      *sync.Mutex // held while a layer is compiled, so that it is compiled once
 	CacheRoot string      // "" means the user's cache folder
-	Compiler  machine.Tool
+	Compiler  installed.Tool
 	Progress  func(doing string) // may be nil
 	// Build runs the build of a trusted program in the sandbox, which may also read the given caches.
 	Build func(ctx context.Context, w workspace.Dir, r recipe.Recipe, caches []string) error

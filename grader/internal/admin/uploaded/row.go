@@ -1,0 +1,167 @@
+// Package uploaded remembers the grade that a learning platform has for each person, and finds the people whose grade
+// there differs from their final score. It does no I/O.
+//
+// isrgrade cannot observe an upload, so it remembers for each person the grade that "grades verify" last saw or
+// "grades fill" last wrote, and a [Base] that tells its own grades from those that others set. Reading a sheet changes only
+// the people in it, so course sections, groups, late policies and late enrolment need no special rules.
+package uploaded
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"isrgrade/grader/internal/admin/students"
+)
+
+// A Row is one person in a grade sheet. Its ID is that of the person's submission, so the members of a group share
+// an ID, and a person with two submissions has two rows.
+type Row struct {
+	students.Student
+	Grade *Grade `json:"grade,omitempty"` // nil if no sheet with this person was filled or verified
+	Base  Base   `json:"base,omitempty"`
+	// IsRepeated is set if the last write was to replace a grade that had survived or undone an earlier one.
+	IsRepeated bool        `json:"repeated,omitempty"`
+	Accepted   *Acceptance `json:"accepted,omitempty"`
+	Submission Submission  `json:"submission,omitzero"`
+}
+
+// person returns a string that distinguishes the row's person from the others in the same sheet.
+func (r Row) person() string { return cmp.Or(cmp.Or(r.Keys...), r.ID) }
+
+// names returns the strings by which the person can be recognized in another sheet or in a roster. A numeric id is
+// included only if it is the first key, because numbers from different columns can be equal by coincidence.
+func (r Row) names() []string {
+	var names []string
+	for i, key := range r.Keys {
+		if i == 0 || strings.Trim(key, "0123456789") != "" {
+			names = append(names, strings.ToLower(key))
+		}
+	}
+	if r.Name != "" {
+		names = append(names, r.ID+"\n"+r.Name)
+	}
+	return names
+}
+
+// Rows holds the people of all grade sheets that have been read so far.
+type Rows []Row
+
+// Students returns the student of each row, without the grade and the state of the submission.
+func (rows Rows) Students() []students.Student {
+	var all []students.Student
+	for _, row := range rows {
+		all = append(all, row.Student)
+	}
+	return all
+}
+
+// HasGrades reports whether any sheet was filled or verified.
+func (rows Rows) HasGrades() bool {
+	return slices.ContainsFunc(rows, func(row Row) bool { return row.Grade != nil })
+}
+
+// Updater returns a function that merges a row of a new sheet with what rows remembers about the same person. If the
+// new row has no grade, all that is known about its cell is kept.
+func (rows Rows) Updater() func(Row) Row {
+	byName := map[string]Row{}
+	for _, row := range rows {
+		for _, name := range row.names() {
+			byName[name] = row
+		}
+	}
+	return func(row Row) Row {
+		var old Row
+		for _, name := range slices.Backward(row.names()) {
+			if known, found := byName[name]; found {
+				old = known
+			}
+		}
+		if old.Base == nil && old.Grade != nil { // releases up to 1.7.0 stored no base
+			old.Base = Base{*old.Grade}
+		}
+		row.Submission = old.Submission.next(row.Submission)
+		if row.Submission.Changes != old.Submission.Changes {
+			old.Accepted = nil
+		}
+		if row.Grade == nil {
+			row.Grade, row.Base, row.IsRepeated, row.Accepted = old.Grade, old.Base, old.IsRepeated, old.Accepted
+		}
+		return row
+	}
+}
+
+// With returns the rows updated with a new sheet. People who are not in that sheet keep their rows.
+func (rows Rows) With(sheet Rows) Rows {
+	inSheet, hasID := map[string]bool{}, map[string]bool{}
+	for _, row := range sheet {
+		hasID[row.ID] = true
+		for _, name := range row.names() {
+			inSheet[name] = true
+		}
+	}
+	var all Rows
+	for _, old := range rows {
+		if slices.ContainsFunc(old.names(), func(name string) bool { return inSheet[name] }) || hasID[old.ID] && len(old.Keys) == 0 {
+			continue
+		}
+		all = append(all, old)
+	}
+	update := rows.Updater()
+	for _, row := range sheet {
+		all = append(all, update(row))
+	}
+	return all
+}
+
+// Joined returns the rows, completed by those of another copy of the output folder. If both know a person's grade, rows counts:
+// a grade that only the copy has written then looks as if it was changed on the platform, and so is not overwritten.
+func (rows Rows) Joined(other Rows) Rows {
+	known := rows.Updater()
+	return rows.With(slices.DeleteFunc(slices.Clone(other), func(row Row) bool {
+		return row.Grade == nil || known(Row{Student: row.Student}).Grade != nil
+	}))
+}
+
+// Follow returns the rows with their ids updated for a new run, given the students of the last run and of the new one.
+// A sheet may be newer than the roster, so a person moves to another group only if the roster itself has changed.
+func (rows Rows) Follow(last, present []students.Student) Rows {
+	groupBefore, groupNow := groupFinder(last), groupFinder(present)
+	rows = slices.Clone(rows)
+	for i, row := range rows {
+		switch before, now := groupBefore(row), groupNow(row); {
+		case now != "" && now != before:
+			rows[i].ID = now
+		case now == "" && before == row.ID && hasMembers(present, before): // the person has left a group that still exists
+			row.ID = students.OtherID(row.person())
+			rows[i].ID = students.CurrentID(row.Student, present)
+		case now == "":
+			rows[i].ID = students.CurrentID(row.Student, present)
+		}
+	}
+	return rows
+}
+
+func hasMembers(all []students.Student, id string) bool {
+	at := students.Index(all, id)
+	return at >= 0 && len(all[at].Members) > 0
+}
+
+// groupFinder returns a function that looks up the group of a row's person. That function returns the id of the group's
+// submission, or "" if the person is in no group.
+func groupFinder(all []students.Student) func(Row) string {
+	groups := map[string]string{}
+	for _, student := range all {
+		for _, member := range student.Members {
+			groups[strings.ToLower(member.ID)], groups[strings.ToLower(member.Email)] = student.ID, student.ID
+		}
+	}
+	return func(row Row) string {
+		for _, name := range row.names() {
+			if id, found := groups[name]; found {
+				return id
+			}
+		}
+		return ""
+	}
+}

@@ -1,0 +1,84 @@
+package uploaded
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+)
+
+// NoDate is what Moodle writes in place of a date if there is no submission.
+const NoDate = "-"
+
+// A Submission is what Moodle's worksheets have said about a person's submission. Dates are compared as text, and only
+// within one language, because their format depends on it.
+type Submission struct {
+	Dates    []string `json:"dates,omitempty"`     // the distinct "last modified" dates in the sheets, newest last
+	Language string   `json:"language,omitempty"`  // the title of the dates' column, which stands for their language
+	FollowUp bool     `json:"follow_up,omitempty"` // whether the status says that it was handed in after grading
+	Changes  int      `json:"changes,omitempty"`   // how many sheets have shown a change
+	// IsNewer is set while the submission in Moodle is newer than the graded files. IsExpected is set if a run has graded
+	// new files that no sheet has shown yet, so that a new date in the next sheet does not set IsNewer.
+	IsNewer    bool `json:"newer,omitempty"`
+	IsExpected bool `json:"expected,omitempty"`
+}
+
+// Date returns the newest date, or "" if no sheet had one.
+func (s Submission) Date() string {
+	if len(s.Dates) == 0 {
+		return ""
+	}
+	return s.Dates[len(s.Dates)-1]
+}
+
+// Version returns a string that distinguishes this submission from the person's earlier and later ones.
+func (s Submission) Version() string {
+	return fmt.Sprintf("%d, %s", s.Changes, cmp.Or(s.Date(), NoDate))
+}
+
+// next returns s updated with seen, which is the submission as a new sheet shows it.
+func (s Submission) next(seen Submission) Submission {
+	changed := seen.FollowUp && !s.FollowUp
+	if seen.Language != s.Language && seen.Date() != "" {
+		s.Language, s.Dates = seen.Language, nil
+	}
+	if date := seen.Date(); date != "" && !slices.Contains(s.Dates, date) { // an old download has an old date
+		changed = changed || len(s.Dates) > 0
+		s.Dates = append(slices.Clip(s.Dates), date)
+	}
+	if changed {
+		s.Changes++
+		s.IsNewer = !s.IsExpected
+	}
+	s.FollowUp, s.IsExpected = seen.FollowUp, false
+	return s
+}
+
+// WithNewFiles returns the rows updated after a run. hasNewFiles reports whether that run graded new files for an id.
+func (rows Rows) WithNewFiles(hasNewFiles func(id string) bool) Rows {
+	rows = slices.Clone(rows)
+	for i, row := range rows {
+		if hasNewFiles(row.ID) {
+			rows[i].Submission.IsExpected, rows[i].Submission.IsNewer = !row.Submission.IsNewer, false
+		}
+	}
+	return rows
+}
+
+// HasNewer reports whether Moodle has a newer submission for an id than the graded files.
+func (rows Rows) HasNewer(id string) bool {
+	return slices.ContainsFunc(rows, func(row Row) bool { return row.ID == id && row.Submission.IsNewer })
+}
+
+// Describe returns a message that explains that the graded files are out of date, and what to do about it.
+func (s Submission) Describe() string {
+	switch s.Date() {
+	case "":
+		return "handed in again; " + DownloadAgain
+	case NoDate:
+		return "the submission was removed; " + DownloadAgain
+	}
+	return "handed in again on " + s.Date() + "; " + DownloadAgain
+}
+
+// DownloadAgain is the advice to give when the platform has a submission that the downloaded folder lacks.
+const DownloadAgain = "download the submissions again, and run isrgrade batch"

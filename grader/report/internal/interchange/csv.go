@@ -1,0 +1,112 @@
+package interchange
+
+import (
+	"encoding/csv"
+	"fmt"
+	"io"
+	"iter"
+	"slices"
+	"strconv"
+	"strings"
+
+	"isrgrade/grader/internal/wording"
+	"isrgrade/grader/result"
+)
+
+// WriteCSV writes a gradebook with one row per result and one column per stage. Times are
+// sums over the cases in ms, and memory is the maximum in KiB.
+func WriteCSV(w io.Writer, stages []string, results iter.Seq2[result.Result, error]) error {
+	out := csv.NewWriter(w)
+	if err := out.Write(csvHeader(stages)); err != nil {
+		return fmt.Errorf("write the results as CSV: %w", err)
+	}
+	for result, err := range results {
+		if err != nil {
+			return fmt.Errorf("read the results: %w", err)
+		}
+		row, err := csvRow(stages, result)
+		if err != nil {
+			return err
+		}
+		if err := out.Write(row); err != nil {
+			return fmt.Errorf("write the results as CSV: %w", err)
+		}
+	}
+	out.Flush()
+	if err := out.Error(); err != nil {
+		return fmt.Errorf("write the results as CSV: %w", err)
+	}
+	return nil
+}
+
+func csvHeader(stages []string) []string {
+	return slices.Concat(
+		[]string{"id", "name", "program", "language", "verdict", "score", "max_score"},
+		csvTexts(stages),
+		[]string{"mistakes", "hidden_cases", "confinement", "cpu_ms", "wall_ms", "peak_rss_kb", "sha256", "note", "late", "members"},
+		[]string{"behavior", "graded_file", "graded_score", "override"},
+	)
+}
+
+func csvRow(stages []string, result result.Result) ([]string, error) {
+	points, err := stageColumns(stages, result)
+	if err != nil {
+		return nil, err
+	}
+	used := wording.UsageOf(result.Cases)
+	var mistakes []string
+	for _, claim := range wording.ShownMistakes(result) {
+		mistakes = append(mistakes, wording.MistakeID(claim.ID, claim.Certain))
+	}
+	return slices.Concat(
+		csvTexts([]string{result.ID, result.Name, result.Program, result.Language, string(result.Verdict)}),
+		[]string{result.Score.String(), result.MaxScore.String()},
+		points,
+		[]string{
+			csvText(strings.Join(mistakes, ";")), strconv.Itoa(result.HiddenCases), csvText(result.Confinement),
+			strconv.FormatInt(used.CPUMS, 10), strconv.FormatInt(used.WallMS, 10), strconv.FormatInt(used.PeakRSSKB, 10),
+			csvText(result.SHA256), csvText(wording.Note(result)), csvText(result.Late), csvText(strings.Join(result.Members, ";")),
+			csvText(strings.Join(wording.BehaviorRules(result.Behavior), ";")), // the rules with a fault that has no name
+			csvText(result.GradedFile), wording.GradedScore(result).String(), csvText(result.Override),
+		},
+	), nil
+}
+
+// stageColumns returns the points of each stage, or "" for a stage that the result does not have.
+func stageColumns(stages []string, result result.Result) ([]string, error) {
+	columns := make([]string, len(stages))
+	for _, stage := range result.Stages {
+		column := slices.Index(stages, stage.ID)
+		if column < 0 {
+			return nil, fmt.Errorf("write the results as CSV: %s has the stage %q; the columns are %s",
+				wording.DisplayName(result), stage.ID, strings.Join(stages, ", "))
+		}
+		columns[column] = stage.Score.String()
+	}
+	return columns, nil
+}
+
+// csvText puts ' before text that a spreadsheet would evaluate as a formula. It also does so
+// after each semicolon, because some spreadsheets split cells there.
+func csvText(text string) string {
+	parts := strings.Split(wording.Visible(text), ";")
+	for i, part := range parts {
+		if strings.IndexAny(strings.TrimLeft(part, ` "'`), formulaStarts) == 0 {
+			parts[i] = "'" + part
+		}
+	}
+	return strings.Join(parts, ";")
+}
+
+// formulaStarts are the characters that start a formula; the full-width forms do so in East Asian
+// locales. A leading tab or newline could hide such a character from the test in csvText, but
+// wording.Visible has already replaced those.
+const formulaStarts = "=+-@＝＋－＠"
+
+func csvTexts(texts []string) []string {
+	out := make([]string, len(texts))
+	for i, text := range texts {
+		out[i] = csvText(text)
+	}
+	return out
+}

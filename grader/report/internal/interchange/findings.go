@@ -1,0 +1,98 @@
+package interchange
+
+import (
+	"strconv"
+	"strings"
+
+	"isrgrade/grader/internal/wording"
+	"isrgrade/grader/result"
+)
+
+// finding is one problem of the program, with a file and a line, for display in an editor or a code
+// scanning tool.
+type finding struct {
+	position
+	rule    string // a mistake's id, a verdict, or the rule of a location
+	message string
+	// discriminator tells apart findings that have the same rule and file. It is the stage of a failed case, the
+	// index of a location in Result.Locations, or "" for any other finding.
+	discriminator string
+}
+
+// locationRulePrefix begins the SARIF rule id of a location, which is a source line suspected of a
+// fault. The rest of the id is the kind of evidence against the line, such as result.EvidenceCrash.
+const locationRulePrefix = "location-"
+
+// locationFindings returns a finding for each suspected source line, and one for the variable with a wrong value.
+func locationFindings(r result.Result) []finding {
+	var all []finding
+	for i, location := range wording.ShownLocations(r) {
+		message := wording.LocationText(r, location) + "."
+		if location.Fix != "" && location.Change != result.ChangeRemove {
+			message += " With the change: " + wording.Clip(wording.Visible(strings.TrimSpace(location.Fix)), wording.MaxExcerpt)
+		}
+		all = append(all, finding{locationPosition(r, location), locationRulePrefix + location.Evidence, message, strconv.Itoa(i)})
+	}
+	if r.Divergence != nil {
+		all = append(all, finding{likeliestPosition(r), locationRulePrefix + result.EvidenceState, wording.DivergenceText(*r.Divergence), ""})
+	}
+	return all
+}
+
+const warningRule = locationRulePrefix + result.EvidenceWarning
+
+// level returns the finding's severity, as SARIF and GitHub name it.
+func (f finding) level() string {
+	if f.rule == warningRule {
+		return "warning"
+	}
+	return "error"
+}
+
+// title returns the heading for a finding on a source line.
+func (f finding) title() string {
+	if f.rule == locationRulePrefix+result.EvidenceEdit { // a change of the line fixes the program
+		return wording.ConfirmedTitle
+	}
+	return wording.SuspectedTitle
+}
+
+// findings returns the problems of a program, most useful first.
+func findings(r result.Result) []finding {
+	if build := r.Build; build != nil {
+		return []finding{{buildErrorPosition(r), string(result.CompileFailed), wording.BuildNote(build), ""}}
+	}
+	all := locationFindings(r)
+	for _, d := range diagnoses(r) {
+		all = append(all, finding{likeliestPosition(r), d.rule, d.message, ""})
+	}
+	for _, c := range firstFailures(r) {
+		if c.Verdict == result.JudgeError {
+			continue // a failure of the grader has no place in the program's source
+		}
+		parts := append([]string{wording.CaseName(c) + ": " + wording.FailureTitle(c)}, failureParts(c)...)
+		all = append(all, finding{casePosition(r, c), string(c.Verdict), strings.Join(parts, "; "), c.Stage})
+	}
+	return all
+}
+
+func failureParts(c result.CaseResult) []string {
+	parts := wording.NonEmpty(c.Reason)
+	if d := wording.DifferenceOfCase(c); len(d.Expected)+len(d.Actual) > 0 {
+		parts = append(parts, "expected "+strings.Join(wording.ShownLines(d.Expected), " | "), "found "+strings.Join(wording.ShownLines(d.Actual), " | "))
+	}
+	return parts
+}
+
+// firstFailures returns the first failed case of each stage.
+func firstFailures(r result.Result) []result.CaseResult {
+	var first []result.CaseResult
+	seen := map[string]bool{}
+	for _, c := range wording.FailedCases(r) {
+		if !seen[c.Stage] {
+			seen[c.Stage] = true
+			first = append(first, c)
+		}
+	}
+	return first
+}

@@ -1,0 +1,148 @@
+package interchange
+
+import (
+	"encoding/json"
+	"fmt"
+	"io"
+	"path"
+	"strings"
+
+	"isrgrade/grader/internal/wording"
+	"isrgrade/grader/result"
+)
+
+// maxAnnotations is the number of errors that GitHub shows for one step.
+const maxAnnotations = 10
+
+// Size limits of an annotation, in bytes. An annotation is a message that GitHub displays with a workflow
+// run. GitHub would show only part of a longer one.
+const (
+	maxAnnotationTitle = 200
+	maxAnnotationText  = 4096
+)
+
+// WriteGitHub writes a result as the log of a GitHub Actions step. The log has plain lines for the
+// stages and their first failures, an ::error command for each mistake and failed stage, and the two
+// notices from which GitHub Classroom reads the points.
+//
+// GitHub's runner executes commands that it finds in the log: "::" at the start of a line and "##["
+// anywhere. A submission must not be able to inject such a command through its output. WriteGitHub
+// therefore alters both patterns in plain lines, and uses ::stop-commands:: to disable commands while
+// those lines are printed. Printing the token enables commands again, so the token must be unguessable.
+// Text inside the commands that WriteGitHub itself writes is percent-escaped.
+func WriteGitHub(w io.Writer, result result.Result, token string) error {
+	out := &errWriter{w: w}
+	out.text("::stop-commands::" + token + "\n")
+	for _, line := range append(logLines(result), failureLog(result)...) {
+		out.text(plainLine(line) + "\n")
+	}
+	out.text("::" + token + "::\n")
+	for _, command := range errorCommands(result) {
+		out.text(command + "\n")
+	}
+	total, err := json.Marshal(classroomTotal{result.Score, result.MaxScore})
+	if err != nil {
+		return fmt.Errorf("write the GitHub log: %w", err)
+	}
+	points := "Points " + result.Score.String() + "/" + result.MaxScore.String()
+	out.text(annotation{"notice", "Autograding complete", points}.command() + "\n")
+	out.text(annotation{"notice", "Autograding report", string(total)}.command() + "\n")
+	return out.wrapError("write the GitHub log")
+}
+
+// classroomTotal is the JSON in the notice "Autograding report", from which GitHub Classroom reads the
+// points.
+type classroomTotal struct {
+	TotalPoints result.Points `json:"totalPoints"`
+	MaxPoints   result.Points `json:"maxPoints"`
+}
+
+// annotation is one workflow command that shows a message.
+type annotation struct{ level, title, message string }
+
+func (a annotation) command() string { return a.commandWith("") }
+
+// commandWith formats the annotation as a workflow command, with extra properties before the title. Each
+// property must end in a comma, as in "file=a.py,line=3,".
+func (a annotation) commandWith(properties string) string {
+	return "::" + a.level + " " + properties + "title=" + escapeProperty(a.title) + "::" + escapeData(wording.Clip(a.message, maxAnnotationText))
+}
+
+// errorCommands returns the workflow commands for at most maxAnnotations annotations. Those that point
+// to a source line come first.
+func errorCommands(result result.Result) []string {
+	var commands []string
+	for _, f := range locationFindings(withoutAbsoluteFolder(result)) {
+		properties := fmt.Sprintf("file=%s,line=%d,", escapeProperty(path.Clean(f.file)), f.line)
+		commands = append(commands, annotation{f.level(), f.title(), f.message}.commandWith(properties))
+	}
+	for _, a := range annotations(result) {
+		commands = append(commands, a.command())
+	}
+	return commands[:min(len(commands), maxAnnotations)]
+}
+
+// escapeData and escapeProperty escape the message and the properties of a workflow command, and replace
+// invisible characters with visible symbols. They also insert a space into "##[". That is only a
+// precaution, since GitHub's runner does not look for "##[" in a line that is a "::" command.
+func escapeData(text string) string {
+	return strings.NewReplacer("%", "%25", "\n", "%0A").Replace(disarmCommand(wording.VisibleLines(text)))
+}
+
+func escapeProperty(text string) string {
+	return strings.NewReplacer("%", "%25", ":", "%3A", ",", "%2C").Replace(disarmCommand(wording.Clip(wording.Visible(text), maxAnnotationTitle)))
+}
+
+// plainLine returns text as a line that GitHub's runner cannot mistake for a command. Indenting is not
+// enough, because the runner skips spaces before "::".
+func plainLine(text string) string {
+	text = disarmCommand(wording.Clip(wording.Visible(text), maxAnnotationText))
+	if strings.HasPrefix(strings.TrimLeft(text, " "), "::") {
+		return "| " + text
+	}
+	return text
+}
+
+func disarmCommand(text string) string { return strings.ReplaceAll(text, "##[", "## [") }
+
+func logLines(result result.Result) []string {
+	lines := []string{fmt.Sprintf("%s: %s, %s of %s points", wording.DisplayName(result), wording.VerdictText(result.Verdict), result.Score, result.MaxScore)}
+	for _, stage := range result.Stages {
+		lines = append(lines, fmt.Sprintf("  %-18s %6s of %-6s %d of %s",
+			stage.ID, stage.Score, stage.MaxScore, stage.Passed, wording.Plural(stage.Cases, "case", "cases")))
+	}
+	for _, note := range runNotes(result) {
+		lines = append(lines, "  "+note)
+	}
+	return lines
+}
+
+// failureLog shows the first failed case of each stage.
+func failureLog(result result.Result) []string {
+	var lines []string
+	for _, c := range firstFailures(result) {
+		lines = append(lines, "", wording.CaseName(c)+": "+wording.FailureTitle(c))
+		for _, line := range failureLines(result, c) {
+			lines = append(lines, "  "+line)
+		}
+	}
+	return lines
+}
+
+// annotations returns the problems without a source line, most important first.
+func annotations(result result.Result) []annotation {
+	var all []annotation
+	if result.Error != "" {
+		all = append(all, annotation{"error", "The grader failed", result.Error})
+	}
+	if build := result.Build; build != nil {
+		all = append(all, annotation{"error", "Does not compile: " + build.Reason, buildText(build)})
+	}
+	for _, d := range diagnoses(result) {
+		all = append(all, annotation{"error", d.summary, d.details})
+	}
+	for _, c := range firstFailures(result) {
+		all = append(all, annotation{"error", wording.CaseName(c) + ": " + wording.FailureTitle(c), strings.Join(failureLines(result, c), "\n")})
+	}
+	return all
+}

@@ -1,0 +1,92 @@
+package interchange
+
+import (
+	_ "embed"
+	"html/template"
+	"io"
+	"strings"
+	"sync"
+
+	"isrgrade/grader/internal/wording"
+	"isrgrade/grader/result"
+)
+
+// maxSummaryFailures and maxSummaryLine keep the summary below GitHub's limit of 1 MiB per
+// step.
+const (
+	maxSummaryFailures = 20
+	maxSummaryLine     = 2000 // bytes
+)
+
+//go:embed summary.md
+var summaryText string
+
+var summaryTemplate = sync.OnceValue(func() *template.Template {
+	return template.Must(template.New("summary").Parse(summaryText))
+})
+
+// WriteGitHubSummary writes the Markdown summary of a GitHub Actions step. To keep a submission from
+// injecting markup, the summary is a single HTML block in which html/template escapes every value. The
+// block has no blank lines, because GitHub would resume parsing Markdown after one.
+func WriteGitHubSummary(w io.Writer, result result.Result) error {
+	var text strings.Builder
+	out := &errWriter{w: w}
+	out.err = summaryTemplate().Execute(&text, newSummary(wording.MapStrings(result, summaryLine)))
+	out.text(withoutBlankLines(text.String()))
+	return out.wrapError("write the GitHub summary")
+}
+
+func summaryLine(text string) string { return wording.Clip(wording.VisibleLines(text), maxSummaryLine) }
+
+// gitHubSummary is the data for summary.md.
+type gitHubSummary struct {
+	Name, Verdict string
+	Result        result.Result
+	Notes         []string
+	Claims        []gitHubClaim // the named mistakes
+	Behavior      []string      // the faults that are described but have no name
+	Build         string        // the output of a failed build
+	Failures      []gitHubFailure
+	MoreFailures  int
+}
+
+type gitHubClaim struct {
+	result.Claim
+	Certainty string
+}
+
+type gitHubFailure struct{ Name, Title, Text string }
+
+func newSummary(result result.Result) gitHubSummary {
+	summary := gitHubSummary{Name: wording.DisplayName(result), Verdict: wording.VerdictText(result.Verdict), Result: result}
+	withoutBuild := result
+	withoutBuild.Build = nil // the build has its own section
+	summary.Notes = runNotes(withoutBuild)
+	for _, claim := range wording.ShownMistakes(result) {
+		summary.Claims = append(summary.Claims, gitHubClaim{claim, wording.Certainty(claim)})
+	}
+	for _, b := range result.Behavior {
+		summary.Behavior = append(summary.Behavior, behaviorText(b)+"\n"+behaviorLines(b))
+	}
+	if result.Build != nil {
+		summary.Build = joinLines(result.Build.Reason, buildText(result.Build))
+	}
+	failed := wording.FailedCases(result)
+	for _, c := range failed[:min(len(failed), maxSummaryFailures)] {
+		text := strings.Join(failureLines(result, c), "\n")
+		summary.Failures = append(summary.Failures, gitHubFailure{wording.CaseName(c), wording.FailureTitle(c), text})
+	}
+	summary.MoreFailures = len(failed) - len(summary.Failures)
+	return summary
+}
+
+// withoutBlankLines removes blank lines, which compiler output can contain.
+func withoutBlankLines(text string) string {
+	var kept strings.Builder
+	for line := range strings.Lines(text) {
+		if strings.TrimSpace(line) != "" {
+			kept.WriteString(line)
+		}
+	}
+	return kept.String()
+}

@@ -1,0 +1,223 @@
+package interchange
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"io"
+	"path"
+	"slices"
+	"strconv"
+	"strings"
+
+	"isrgrade/grader/internal/wording"
+	"isrgrade/grader/result"
+)
+
+// WriteGradescope writes Gradescope's results.json, with one test per case and a total score, which
+// overrides the sum of the tests. All output has the format "text", which Gradescope escapes.
+//
+// Hidden cases get the visibility options.Hidden. Gradescope hides the total from students while any
+// scored test is hidden. Students see the text above the tests immediately, so unless hidden cases are
+// visible too, that text reveals at most a hint about the hidden cases. Students never see what
+// Gradescope's script run_autograder prints.
+func WriteGradescope(w io.Writer, r result.Result, options GradescopeOptions) error {
+	top := result.Conceal(r, options.Show) // the result for the text above the tests
+	if options.Hidden != gradescopeVisible && options.Show != result.ShowNone {
+		top = result.Conceal(r, result.ShowHint)
+	}
+	top = wording.MapStrings(withoutFolder(top), wording.VisibleLines)
+	r = wording.MapStrings(withoutFolder(result.Conceal(r, options.Show)), wording.VisibleLines)
+	used := wording.UsageOf(r.Cases)
+	return writeGradescope(w, gradescope{
+		Score: &r.Score, Output: gradescopeOutput(top, options.Hidden),
+		ExecutionTime: json.Number(seconds(used.WallMS)), Tests: gradescopeTests(r, options.Hidden),
+	})
+}
+
+// WriteGradescopeFault writes results.json after the grader itself has failed. The file has a message
+// for the student, and the cause of the failure, which only the instructor sees. Gradescope requires a
+// score, so the score is 0 and the message explains that it is a placeholder.
+func WriteGradescopeFault(w io.Writer, fault string) error {
+	test := textTest("the grader failed", "1", "grader")
+	test.Status, test.Visibility, test.Output = "failed", "hidden", wording.VisibleLines(fault)
+	return writeGradescope(w, gradescope{
+		Score:         new(result.Points),
+		Output:        "The grader failed, not your program. The score of 0 is a placeholder. Tell your instructor, who can see the cause and run it again.\n",
+		ExecutionTime: "0", Tests: []gradescopeTest{test},
+	})
+}
+
+// GradescopeOptions control what students see of hidden cases, and when.
+type GradescopeOptions struct {
+	Show result.Show // how much of a hidden case is revealed; see [result.Conceal]
+	// Hidden is Gradescope's visibility setting for hidden cases: hidden,
+	// after_due_date, after_published or visible.
+	Hidden string
+}
+
+const gradescopeVisible = "visible"
+
+func writeGradescope(w io.Writer, document gradescope) error {
+	document.OutputFormat, document.TestOutputFormat, document.TestNameFormat = "text", "text", "text"
+	document.Visibility, document.StdoutVisibility = gradescopeVisible, "hidden"
+	return writeDocument(w, "results for Gradescope", document)
+}
+
+// gradescope is the schema of results.json.
+type gradescope struct {
+	Score            *result.Points   `json:"score,omitempty"`
+	ExecutionTime    json.Number      `json:"execution_time"` // seconds
+	Output           string           `json:"output"`
+	OutputFormat     string           `json:"output_format"`
+	TestOutputFormat string           `json:"test_output_format"`
+	TestNameFormat   string           `json:"test_name_format"`
+	Visibility       string           `json:"visibility"`
+	StdoutVisibility string           `json:"stdout_visibility"`
+	Tests            []gradescopeTest `json:"tests"`
+}
+
+type gradescopeTest struct {
+	Score        *result.Points `json:"score,omitempty"`
+	MaxScore     *result.Points `json:"max_score,omitempty"`
+	Status       string         `json:"status"` // passed or failed
+	Name         string         `json:"name"`
+	NameFormat   string         `json:"name_format"`
+	Number       string         `json:"number"`
+	Output       string         `json:"output"`
+	OutputFormat string         `json:"output_format"`
+	Tags         []string       `json:"tags"`
+	Visibility   string         `json:"visibility"`
+}
+
+// gradescopeTests returns one test per case, numbered "2.3" for the third case of the second stage. A
+// stage in which no case was run, for example after a failed build, becomes a single test.
+func gradescopeTests(result result.Result, hidden string) []gradescopeTest {
+	tests := []gradescopeTest{}
+	for i, stage := range result.Stages {
+		number := 0
+		for _, c := range result.Cases {
+			if c.Stage == stage.ID {
+				number++
+				test := gradescopeCase(result, c, strconv.Itoa(i+1)+"."+strconv.Itoa(number))
+				if c.Hidden {
+					test.Visibility = hidden
+				}
+				tests = append(tests, test)
+			}
+		}
+		if number == 0 {
+			tests = append(tests, gradescopeStage(stage, strconv.Itoa(i+1)))
+		}
+	}
+	return tests
+}
+
+func gradescopeCase(r result.Result, c result.CaseResult, number string) gradescopeTest {
+	test := textTest(wording.Visible(wording.CaseName(c)), number, c.Stage)
+	test.Score, test.MaxScore = &c.Score, &c.MaxScore
+	if c.Verdict == result.Accepted {
+		return test
+	}
+	test.Status = "failed"
+	test.Output = wording.FailureTitle(c) + "\n" + strings.Join(failureLines(r, c), "\n")
+	return test
+}
+
+func gradescopeStage(stage result.StageResult, number string) gradescopeTest {
+	test := textTest(wording.StageName(stage), number, stage.ID)
+	test.Score, test.MaxScore = &stage.Score, &stage.MaxScore
+	if stage.Score < stage.MaxScore {
+		test.Status = "failed"
+		test.Output = "No case of this stage was run."
+	}
+	return test
+}
+
+func textTest(name, number, stage string) gradescopeTest {
+	return gradescopeTest{
+		Name: name, Number: number, Status: "passed", Tags: []string{stage},
+		NameFormat: "text", OutputFormat: "text", Visibility: gradescopeVisible,
+	}
+}
+
+// gradescopeOutput returns the text above the tests: score, diagnosis and counterexample.
+func gradescopeOutput(result result.Result, hidden string) string {
+	unit := " points"
+	if hidden != gradescopeVisible {
+		if shown, subtracted := withoutHiddenCases(result); subtracted {
+			result, unit = shown, " points without the hidden cases"
+		}
+	}
+	parts := []string{fmt.Sprintf("%s: %s of %s", wording.VerdictText(result.Verdict), result.Score, result.MaxScore) + unit}
+	parts = append(parts, nextStageText(result))
+	if result.Build != nil {
+		parts = append(parts, "does not compile: "+result.Build.Reason+"\n"+strings.TrimRight(buildText(result.Build), "\n"))
+	}
+	for _, d := range diagnoses(result) {
+		parts = append(parts, d.summary+"\n"+d.details)
+	}
+	result.Build = nil // already shown above
+	parts = append(parts, smallestTraceText(result), wording.Note(result), wording.HiddenText(result), wording.ConfinementText(result))
+	return strings.Join(wording.NonEmpty(parts...), "\n\n") + "\n"
+}
+
+// withoutHiddenCases subtracts the hidden cases from the points and counts, and reports whether there were
+// any. Without this subtraction, students could work out the hidden results from the total.
+func withoutHiddenCases(r result.Result) (result.Result, bool) {
+	r.Stages = slices.Clone(r.Stages)
+	found := false
+	for _, c := range r.Cases {
+		at := slices.IndexFunc(r.Stages, func(stage result.StageResult) bool { return stage.ID == c.Stage })
+		if !c.Hidden || at < 0 {
+			continue
+		}
+		found = true
+		r.Score, r.MaxScore = r.Score-c.Score, r.MaxScore-c.MaxScore
+		r.Stages[at].Cases--
+		if c.Verdict == result.Accepted {
+			r.Stages[at].Passed--
+		}
+	}
+	return r, found
+}
+
+// nextStageText names the stage to work on, or returns "".
+func nextStageText(result result.Result) string {
+	for _, stage := range result.Stages {
+		if stage.ID == wording.KnownNextStage(result) && stage.Cases > 0 {
+			return fmt.Sprintf("next stage: %s (%d of %s passed)", wording.StageName(stage), stage.Passed, wording.Plural(stage.Cases, "case", "cases"))
+		}
+	}
+	return ""
+}
+
+// smallestTraceText formats the counterexample, or returns "".
+func smallestTraceText(result result.Result) string {
+	c := result.Counterexample
+	if c == nil {
+		return ""
+	}
+	text := fmt.Sprintf("the smallest trace that %s (%s, %s)\n",
+		wording.CounterexampleEffect(result), wording.Plural(c.Commands, "command", "commands"), wording.MinimalText(c.Minimal))
+	for line := range strings.Lines(c.Trace) {
+		if !strings.HasPrefix(line, ">") {
+			text += "    " + line
+		}
+	}
+	if c.Line == 0 {
+		return strings.TrimSuffix(text, "\n")
+	}
+	d := wording.DifferenceOfTrace(c)
+	return text + cmp.Or(d.Text, fmt.Sprintf("output line %d", c.Line)) + "\n" + strings.Join(comparisonLines("    ", d), "\n")
+}
+
+// withoutFolder removes the program's folder from all strings. A path on the platform's
+// machine means nothing to a student.
+func withoutFolder(result result.Result) result.Result {
+	folder := path.Dir(result.Program)
+	if len(folder) <= 1 { // such as "." or "/"
+		return result
+	}
+	return wording.MapStrings(result, func(text string) string { return strings.ReplaceAll(text, folder+"/", "") })
+}

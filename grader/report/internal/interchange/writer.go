@@ -1,0 +1,56 @@
+// Package interchange writes the formats that other programs read: JSON, CSV, JUnit XML, TAP,
+// SARIF, compiler-style lines, and those of GitHub, Gradescope and Classroom 50.
+package interchange
+
+import (
+	"cmp"
+	"encoding/json"
+	"encoding/xml"
+	"fmt"
+	"io"
+)
+
+// seconds formats milliseconds as seconds without rounding.
+func seconds(ms int64) string { return fmt.Sprintf("%d.%03d", ms/1000, ms%1000) }
+
+// errWriter keeps the first error and skips later writes.
+type errWriter struct {
+	w   io.Writer
+	err error
+}
+
+func (out *errWriter) text(s string) {
+	if out.err == nil {
+		_, out.err = io.WriteString(out.w, s)
+	}
+}
+
+func (out *errWriter) printf(format string, args ...any) { out.text(fmt.Sprintf(format, args...)) }
+
+// json writes v as indented JSON, with prefix before every line but the first.
+func (out *errWriter) json(v any, prefix string) {
+	text, err := json.MarshalIndent(v, prefix, "  ")
+	out.err = cmp.Or(out.err, err)
+	out.text(string(escapeInvisible(text)))
+}
+
+func (out *errWriter) xml(v any, prefix string) {
+	text, err := xml.MarshalIndent(v, prefix, "  ")
+	out.err = cmp.Or(out.err, err)
+	out.text(string(text) + "\n")
+}
+
+func (out *errWriter) wrapError(doing string) error {
+	if out.err == nil {
+		return nil
+	}
+	return fmt.Errorf("%s: %w", doing, out.err)
+}
+
+// writeDocument writes v as a JSON file. The argument name describes the file in error messages.
+func writeDocument(w io.Writer, name string, v any) error {
+	out := &errWriter{w: w}
+	out.json(v, "")
+	out.text("\n")
+	return out.wrapError("write " + name)
+}

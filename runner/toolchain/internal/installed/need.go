@@ -1,0 +1,121 @@
+package installed
+
+import (
+	"errors"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"isrgrade/runner/toolchain/internal/fileinfo"
+)
+
+// Need describes one tool, such as a compiler, that a language needs, and how to find it.
+type Need struct {
+	Role         string   // the tool's placeholder in commands, such as "cc" for {cc}
+	Candidates   []string // names on the search path, the best first
+	SameFolderAs string   // the Role of an earlier tool whose folder is searched first
+	Probe        Probe    // how to ask the tool where it is installed; optional
+	Install      string   // what to install when there is no candidate
+	Version      []string // arguments that make it print its version
+	ConfigFiles  []string // files and folders outside its installation that it reads
+	// Bundled is set if Candidates names another program that ships with the tool. For example, esbuild
+	// is found through tsx.
+	Bundled bool
+	// Alternative is optional advice on what the user can do instead of installing the tool.
+	Alternative string
+
+	// FindInProject looks for the tool among the user's own files before the search path is tried.
+	// FindFallback looks for it if the search path does not have it. Both are optional, and neither runs
+	// a program.
+	FindInProject func(folder string) string
+	FindFallback  func() string
+}
+
+// HasName reports whether name is one of the candidates, ignoring versions.
+func (n Need) HasName(name string) bool {
+	return slices.ContainsFunc(n.Candidates, func(candidate string) bool {
+		return withoutVersion(candidate) == withoutVersion(name)
+	})
+}
+
+func withoutVersion(name string) string { return strings.TrimRight(name, "0123456789.") }
+
+// MissingMessage returns the message for a tool that was not found.
+func (n Need) MissingMessage(language string) string {
+	return fmt.Sprintf("no %s found, which %s needs", strings.Join(n.Candidates, " or "), language)
+}
+
+// Remedy returns the advice for a tool that was not found.
+func (n Need) Remedy() string {
+	remedy := fmt.Sprintf("install %s or put it on PATH", n.Install)
+	if n.Alternative != "" {
+		remedy += "; " + n.Alternative
+	}
+	return remedy
+}
+
+// Probe is a command that makes a candidate print where it is installed. This is needed because the
+// file on the search path may be only a wrapper, which is slow or needs files that a confined program
+// cannot see.
+type Probe struct {
+	Args     []string
+	OnStderr bool // the output is on standard error
+	// Parse returns the real path of the tool and the folders of its installation.
+	Parse func(output []byte) (tool string, folders []string, err error)
+}
+
+var errNoPath = errors.New("it does not report where it is installed")
+
+// ParseToolAndFolders parses a probe's output: the tool's path, then its folders, one on each line.
+func ParseToolAndFolders(output []byte) (string, []string, error) {
+	var paths []string
+	for line := range strings.Lines(string(output)) {
+		if path := strings.TrimSpace(line); filepath.IsAbs(path) {
+			paths = append(paths, path)
+		}
+	}
+	if len(paths) == 0 {
+		return "", nil, errNoPath
+	}
+	return paths[0], paths[1:], nil
+}
+
+// ParseRootOf returns a Probe.Parse function for a probe that prints the root of an installation. The tool
+// is bin/name below that root.
+func ParseRootOf(name string) func([]byte) (string, []string, error) {
+	return func(output []byte) (string, []string, error) {
+		root, folders, err := ParseToolAndFolders(output)
+		if err != nil {
+			return "", nil, err
+		}
+		return filepath.Join(root, "bin", name+fileinfo.ExeSuffix), append(folders, root), nil
+	}
+}
+
+// ParseJavaHome is the Probe.Parse function for java's list of properties. The folders that it returns
+// include those to which Java's configuration files link, because Debian keeps these files in /etc.
+func ParseJavaHome(output []byte) (string, []string, error) {
+	for line := range strings.Lines(string(output)) {
+		name, value, found := strings.Cut(line, "=")
+		if !found || strings.TrimSpace(name) != "java.home" {
+			continue
+		}
+		home := strings.TrimSpace(value)
+		return filepath.Join(home, "bin", "java"+fileinfo.ExeSuffix), append(linkedFolders(filepath.Join(home, "conf")), home), nil
+	}
+	return "", nil, errNoPath
+}
+
+// linkedFolders returns the other folders that links in folder lead to.
+func linkedFolders(folder string) []string {
+	entries, _ := filepath.Glob(filepath.Join(folder, "*")) // after an error there are none
+	var others []string
+	for _, entry := range entries {
+		target, err := filepath.EvalSymlinks(entry)
+		if dir := filepath.Dir(target); err == nil && dir != folder && !slices.Contains(others, dir) {
+			others = append(others, dir)
+		}
+	}
+	return others
+}
