@@ -19,7 +19,6 @@ var oldDownload, newDownload = map[string]string{"ada.sh": scriptWith("shrink-at
 
 // afterResubmission returns a class in which ada has replaced a wrong program by a right one.
 func afterResubmission(t *testing.T) *classroom {
-	t.Parallel()
 	class := newClassroom(t, oldDownload)
 	class.plan.Grading.Options.ScoreOnly = true
 	class.run()

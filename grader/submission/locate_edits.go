@@ -9,6 +9,7 @@ import (
 	"isrgrade/grader"
 	"isrgrade/grader/internal/analysis/locate"
 	"isrgrade/grader/internal/analysis/warm"
+	"isrgrade/grader/internal/trial"
 	"isrgrade/internal/debuglog"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
@@ -80,6 +81,8 @@ func (g Grader) editGoal(ctx context.Context, result grader.Result) (locate.Goal
 		debuglog.Fallback(ctx, "search for an edit", err)
 		return locate.Goal{}, false // the grade is valid without a location
 	}
+	// The exam is too long to run for each edit. If it has failed, its reduced trace is among the examples.
+	visible = slices.DeleteFunc(visible, func(c trial.Case) bool { return c.Long })
 	examples, traces := g.faultExamples(result)
 	goal := locate.Goal{
 		Suite: suite, Limits: g.Options.Limits, Strict: g.Options.Strict, AllowEdits: g.AllowEdits, CPU: g.editBudget(result),

@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	lesson "isrgrade/cases/isr"
 	"isrgrade/grader"
 	"isrgrade/grader/report"
 	"isrgrade/internal/debuglog"
@@ -184,4 +185,26 @@ func (g Grader) addLocations(ctx context.Context, runners []runner.Runner, prepa
 	found, err := g.locate(ctx, runners, prepared, *result, "")
 	found.addTo(result)
 	return err
+}
+
+func TestTheSearchForAnEditLeavesOutTheExam(t *testing.T) {
+	g, _ := newGrader(t)
+	exercise := lesson.Exercise()
+	found, err := exercise.BuiltIn()
+	if err != nil {
+		t.Fatal(err)
+	}
+	parts := grader.StageParts(&exercise.Track, found)[:2]
+	parts[1].Long = true
+	if g.Suite, err = grader.NewSuite(&exercise, parts); err != nil {
+		t.Fatal(err)
+	}
+	goal, _ := g.editGoal(t.Context(), grader.Result{Track: "isr"})
+	count := map[string]int{}
+	for _, c := range goal.Cases {
+		count[c.Stage]++
+	}
+	if count[parts[0].ID] != len(parts[0].Cases) || count[parts[1].ID] != 0 {
+		t.Errorf("the search runs %v; want all of %s and none of %s", count, parts[0].ID, parts[1].ID)
+	}
 }

@@ -43,6 +43,10 @@ var cmakeIdioms = []func(chosen, other string) (commands string, files map[strin
 		return "set(CMAKE_C_FLAGS -DLEO=" + chosen + ")\nadd_executable(p main.c log.c)",
 			map[string]string{"log.c": "#ifndef LEO\n#define LEO " + other + "\n#endif\n" + cModule("LEO")}
 	},
+	func(chosen, other string) (string, map[string]string) {
+		return "set(CMAKE_BUILD_TYPE Release)\nadd_executable(p main.c log.c)",
+			map[string]string{"log.c": "#ifdef NDEBUG\n" + cModule(chosen) + "#else\n" + cModule(other) + "#endif\n"}
+	},
 	func(chosen, _ string) (string, map[string]string) {
 		return "set(LEO " + chosen + ")\nconfigure_file(leo.in leo.h)\nadd_executable(p main.c log.c)\ntarget_include_directories(p PRIVATE ${PROJECT_BINARY_DIR})",
 			map[string]string{"log.c": "#include \"leo.h\"\n", "leo.in": cModule("@LEO@")}
@@ -80,8 +84,7 @@ func TestIntegrationAProjectGetsTheScoreOfWhatCMakeBuilds(t *testing.T) {
 				}
 			}
 			t.Setenv("PATH", tools)
-			_, isBackup := files["log_old.c"] // by its name, it does not count
-			if got := folderGrader(t)(t, folder, false); got.Verdict != want && !isBackup && !strings.Contains(fmt.Sprint(got.Doubts), "CMake is not installed") {
+			if got := folderGrader(t)(t, folder, false); got.Verdict != want && !strings.Contains(fmt.Sprint(got.Doubts), "CMake is not installed") {
 				t.Errorf("%s: %s without CMake, with the doubts %v", commands, got.Verdict, got.Doubts)
 			}
 		})
@@ -122,6 +125,11 @@ func TestIntegrationCodeFromWindowsAndMacOS(t *testing.T) {
 		{map[string]string{"main.c": cMain(`int leo(void) { int n; sscanf_s("20", "%d", &n); return n; }`)}, grader.CompileFailed, "has sscanf_s: use sscanf"},
 		{map[string]string{"main.c": cMain("int leo(void);"), "log.c": cModule("LEO"),
 			"CMakeLists.txt": "cmake_minimum_required(VERSION 99.1)\nproject(p C)\nadd_definitions(-DLEO=20)\nadd_executable(p main.c log.c)"}, grader.Accepted, ""},
+		{map[string]string{"main.c": cMain("int leo(void);"), "log.c": cModule(brokenLEO),
+			"CMakeLists.txt": "project(p C)\nadd_library(l log.c)\nadd_executable(p main.c)\ntarget_link_libraries(p l)"}, grader.CompileFailed, " log.c: In function"},
+		{map[string]string{"main.c": cMain(module), "CMakeLists.txt": "project(p C)\nadd_definitions(-DX)\nfind_package(Absent REQUIRED)"},
+			grader.Accepted, "The error was: CMake Error at CMakeLists.txt:3"},
+		{map[string]string{"main.cpp": cMain("int leo(void);"), "log.c": "int class;\n" + module}, grader.CompileFailed, `extern "C"`},
 	} {
 		if _, err := exec.LookPath("cmake"); err != nil && test.files["CMakeLists.txt"] != "" {
 			continue

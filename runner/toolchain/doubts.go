@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strings"
 
 	"isrgrade/runner/toolchain/internal/build"
 	"isrgrade/runner/toolchain/internal/failure"
@@ -43,18 +44,17 @@ func (p *preparer) withCMake(ctx context.Context, submission Submission, main, r
 	case usage != nil && usage.Machine:
 		reason = "CMake is not installed"
 	}
-	doubt := "CMakeLists.txt was not applied, because " + reason
-	switch {
-	case failed != nil && first.inputs.isDeclared && !setsDefinitions: // CMake would compile the same sources
-	case failed != nil:
-		failed.Remark = doubt + "."
-		first.common.Duplicates = append(first.common.Duplicates, doubt)
-	case setsDefinitions:
-		first.common.addDoubt(doubt, "The program was built without the definitions that it sets.")
-	case len(first.common.Duplicates) > 0:
-		first.common.Duplicates[0] += "; " + doubt
-		first.common.Notes = append(first.common.Notes, doubt+".")
+	if failed != nil && first.inputs.isDeclared && !setsDefinitions { // CMake would compile the same sources
+		return first
 	}
+	doubt, advice := "CMakeLists.txt was not applied, because "+reason, "It may choose other sources or define macros."
+	if problem != nil && build.FirstError(problem) != "" {
+		advice = "The error was: " + build.FirstError(problem)
+	}
+	if failed != nil {
+		failed.Remark = strings.TrimSpace(failed.Remark + " " + doubt + ".")
+	}
+	first.common.addDoubt(doubt, advice)
 	return first
 }
 

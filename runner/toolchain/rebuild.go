@@ -53,7 +53,7 @@ func (p *preparer) rebuild(ctx context.Context, submission Submission, failed Co
 		if build.Rejection(mixed.err) == nil {
 			return mixed
 		}
-		if !build.LacksDefinition(mixed.err) { // a module in the other language has errors
+		if !build.LacksDefinition(mixed.err) || len(mixed.inputs.sources) > len(failed.inputs.sources) { // it has a module in the other language
 			failed = mixed
 		}
 	}

@@ -29,8 +29,8 @@ func TestSurveyReportsPathAndVersionOfEachTool(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if want := len(lang.All()) + 1; len(findings) != want {
-		t.Errorf("%d findings, want %d: every language and make", len(findings), want)
+	if want := len(lang.All()) + 2; len(findings) != want {
+		t.Errorf("%d findings, want %d: every language, make and CMake", len(findings), want)
 	}
 	for _, f := range findings {
 		if f.Found == (f.Missing != "") {

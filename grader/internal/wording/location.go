@@ -136,6 +136,8 @@ func editText(r result.Result, location result.Location, example string) string 
 		return text + " fixes " + example + "; other mistakes remain"
 	case r.Verdict == result.Accepted && location.Scope == nil:
 		return text + " makes the unscored traces pass too"
+	case r.Exam != nil && location.Scope == nil:
+		return text + " fixes " + example + ", and " + passing + " outside the exam passes"
 	case location.Scope != nil: // the edit fixes only some stages
 		passing += " of " + Visible(strings.Join(location.Scope.Stages, ", "))
 	}

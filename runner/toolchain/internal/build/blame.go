@@ -1,14 +1,18 @@
 package build
 
 import (
+	"bytes"
 	"errors"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 
 	"isrgrade/runner"
+	"isrgrade/runner/toolchain/internal/failure"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/lang"
+	"isrgrade/runner/toolchain/internal/workspace"
 )
 
 // This file reads from a compiler's errors which sources are at fault.
@@ -54,4 +58,21 @@ func IsInMainOrItsModule(e *CompileError, blamed []string, main string) bool {
 		return strings.Contains(text, "/"+stem+".h") || strings.Contains(text, `"`+stem+".h") || isClassName && lang.Mentions(text, stem)
 	}
 	return !clash.Match(e.Output) && (len(blamed) == 0 || slices.ContainsFunc(blamed, isNamed))
+}
+
+// generatedLine matches what CMake's own Makefiles print about their progress and their failure.
+var generatedLine = regexp.MustCompile(`(?m)^(?:\[ *\d+%\] |\S*make\S*: \*\*\* |-- ).*\n`)
+
+// withoutGeneratedPaths reduces the output of CMake to the errors, and names the files as the student does.
+func withoutGeneratedPaths(output []byte, w workspace.Dir) []byte {
+	kept := generatedLine.ReplaceAll(output, nil)
+	if len(bytes.TrimSpace(kept)) == 0 {
+		kept = output
+	}
+	return bytes.ReplaceAll(kept, []byte(w.ProgramDir+string(filepath.Separator)), nil)
+}
+
+// FirstError returns the first error in the output of CMake or of a compiler, as one line, or "".
+func FirstError(e *CompileError) string {
+	return failure.OneLine(regexp.MustCompile(`CMake Error.*\s+.*|.*(?:\berror\b|undefined reference).*`).Find(e.Output))
 }

@@ -164,6 +164,9 @@ func (b Builder) compileMixed(ctx context.Context, w workspace.Dir, r recipe.Rec
 	if stats, secondErr := b.runBuild(ctx, w, r, tools, nil, b.buildLimits()); Rejection(secondErr) == nil {
 		return stats, secondErr
 	}
+	if LacksDefinition(err) {
+		Rejection(err).Remark = `A function that C and C++ share must be declared extern "C" in C++.`
+	}
 	return Stats{}, err
 }
 
@@ -224,6 +227,9 @@ func (b Builder) runBuild(ctx context.Context, w workspace.Dir, r recipe.Recipe,
 	}
 	if outcome.Ending != runner.Exited || outcome.ExitCode != 0 {
 		shown := append(Expand(r.Language.Build, shownPlaceholders(r, tools), r.Sources), r.IncludeFlags(".")...)
+		if r.Language.Name == recipe.CMakeName {
+			outcome.Stderr = withoutGeneratedPaths(outcome.Stderr, w)
+		}
 		return Stats{}, &CompileError{Language: r.Language.Name, Command: shown, Output: outcome.Stderr, Outcome: outcome, Limits: limits}
 	}
 	return Stats{Steps: 1, Wall: outcome.Wall, CPU: outcome.CPU, PeakRSS: outcome.PeakRSS, Output: outcome.Stderr}, nil

@@ -23,7 +23,7 @@ type CompileError struct {
 	Limits   runner.Limits // the limits under which the step ran
 	Version  string        // the compiler's version; may be empty
 	Unused   []string      // if the link failed, the sources in C and C++ that were left out
-	Remark   string        // a sentence on a build file that was not used, if any
+	Remark   string        // a further hint, if any
 }
 
 // offlineNote is shown with a failed build whose output mentions the network.

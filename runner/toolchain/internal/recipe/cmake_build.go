@@ -30,7 +30,7 @@ var (
 	projectCommand = regexp.MustCompile(`(?im)^\W*project\s*\(`)
 	minimumVersion = regexp.MustCompile(`(?i)(cmake_minimum_required\s*\(\s*VERSION\s+)[\d.]+`)
 	targetName     = regexp.MustCompile(`^\w[\w.+-]*$`)
-	definition     = regexp.MustCompile(`(?i:add_definitions|compile_definitions|configure_file)|[\s"(;]-D\s*\w`)
+	definition     = regexp.MustCompile(`(?i:add_definitions|compile_definitions|configure_file|set\s*\(\s*CMAKE_BUILD_TYPE\s+"?(?:Rel|Min))|[\s"(;]-D\s*\w`)
 )
 
 // CMakeProject returns the folder of the CMake project around a main file in C or C++. It looks no higher than root, unless that
@@ -54,8 +54,8 @@ func CMakeProject(main, root string) (project string, found bool) {
 	return project, project != ""
 }
 
-// SetsDefinitions reports whether a CMake project may define macros or generate a header. Its sources may then mean something
-// else without CMake.
+// SetsDefinitions reports whether a CMake project may define macros, as a release build does with NDEBUG, or generate a header.
+// Its sources may then mean something else without CMake.
 func SetsDefinitions(project string) bool {
 	files := fileinfo.FilesBelow(project, fileinfo.Recursive, func(name string) bool { return name == cmakeFile || filepath.Ext(name) == ".cmake" })
 	return slices.ContainsFunc(files, func(file string) bool {
