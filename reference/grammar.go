@@ -4,7 +4,8 @@
 // types.
 //
 // Input and output are generic data ([Config], [Command], [Reply]) described by a [Grammar], so all
-// tracks share the code that parses, prints, compares and shrinks traces. The rules are not
+// tracks share the code that parses, prints and compares traces, and that reduces a failing trace to a smaller
+// one that still fails. The rules are not
 // generic: a track defines a [Machine] over its own types for configuration, state and rules.
 // [NewModel] wraps that in a [Model], which has no type parameters.
 //

@@ -7,7 +7,7 @@ type Metadata struct {
 	ID     string // in kebab-case; an id never changes
 	Title  string // a short sentence that begins "the program"; before changing it, see cases/gen/titles.go
 	Topic  string // the part of the exercise that it belongs to
-	Stage  string // id of the stage of cases at which the broken rule is taught
+	Stage  string // the id of the stage that introduces the rule that this mistake breaks
 	Lesson bool   // whether the course lesson on which the exercise is based mentions this mistake
 	Seen   string // where the mistake has occurred, printed after "seen in"; may be empty
 	Often  int    // an estimate of how common the mistake is, relative to the other entries
@@ -40,7 +40,7 @@ type Metadata struct {
 	// Spelling marks a nameless entry as an equivalent rewrite: a correct way to write a rule that
 	// changes the output only in combination with a mistake. Only tests use its ID.
 	Spelling bool
-	// Describe is set for a decoy that reports may describe. It describes one variant.
+	// Describe returns what a report prints about one variant of a decoy. It is nil if reports never mention the decoy.
 	Describe func(variant int) Edit `json:"-"`
 }
 

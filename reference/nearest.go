@@ -15,7 +15,7 @@ const (
 	boostPrefix    = 4
 )
 
-// minSubstring is the length from which a part of a name counts as a match.
+// minSubstring is the minimum length that typed text needs in order to match as a part of a name.
 const minSubstring = 3
 
 // Nearest suggests a correction for a name that the user mistyped. It returns the first element of

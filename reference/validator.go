@@ -2,7 +2,7 @@ package reference
 
 // Validator is a track's input validator. It follows the commands of a trace to know which
 // may come next: it tracks the length of the log, the open requests, the epochs in use
-// and so on. The parser, generator, reducer and searches all use it.
+// and so on. The code that parses, generates, reduces and searches for traces uses it.
 //
 // If the validity of a command depends on the state of a correct program, the validator runs the
 // correct rules itself to obtain that state.

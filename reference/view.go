@@ -16,8 +16,8 @@ type Fact struct {
 	Past bool
 }
 
-// The labels of the reply fields that also appear in a View, so that a picture can
-// compare them with what a program printed.
+// The labels of the reply fields whose values also appear in a View. The timeline in a report uses them
+// to match a program's output with the correct state.
 const (
 	LabelLEO = "LEO"
 	LabelHW  = "HW"

@@ -8,11 +8,11 @@ import (
 	"isrgrade/reference"
 )
 
-// maxCompletionStates bounds the states that all searches for one suite visit together. Only narrow
-// options, which leave many gaps, reach it.
+// maxCompletionStates bounds the states that all searches for one suite visit together. It matters if the options
+// restrict the random traces so much that they miss many mistakes.
 const maxCompletionStates = 200_000
 
-// completion closes the gaps that random traces leave, with the search for the shortest trace.
+// completion searches for short traces that tell apart two programs which print the same on all the selected random traces.
 type completion struct {
 	generator
 	programs   *programs
@@ -67,9 +67,9 @@ func (c *completion) id(program int) string {
 	return c.exercise.Catalogue[c.mutations(program)[0].Entry].ID
 }
 
-// search returns a trace that suits the options and separates the programs a and b. If there is none,
-// exhausted reports whether no trace of the stage separates them, with any number of followers. It takes
-// the models one by one, because a small model is searched to its end sooner than a large one is begun.
+// search returns a trace that suits the options and on which the programs a and b print different output, or nil. The result
+// exhausted is true if every model was searched completely without finding a difference, even those that the options rule out.
+// The models are searched one after another, so that a large one does not use up c.statesLeft before a small one is finished.
 func (c *completion) search(ctx context.Context, a, b int) (trace *cases.Trace, exhausted bool, err error) {
 	exhausted = true
 	for _, model := range slices.Concat(withExtremeDelays(c.exercise.Search), c.exercise.Search) {
@@ -105,11 +105,11 @@ func withExtremeDelays(models []SearchModel) []SearchModel {
 	return coarse
 }
 
-// vary returns the trace with ids and numbers that depend on the seed, so that a class cannot know it
-// in advance. A variation must still separate the programs a and b. If none does, the trace stays as
-// it is. The result is nil if the dialect does not allow it.
+// vary returns a copy of the trace with random ids and numbers, so that students cannot know it in advance. The copy must
+// still separate the programs a and b. If no attempt does, vary uses the original trace. It returns nil if that cannot be
+// used either, for example because the dialect does not allow it.
 func (c *completion) vary(trace *cases.Trace, a, b, number int) *candidate {
-	const attempts, firstStream = 20, 1 << 62 // the streams of the random candidates are far lower
+	const attempts, firstStream = 20, 1 << 62 // so high that no random candidate uses the same random sequence
 	random := NewRand(c.options.Seed, firstStream+uint64(number))
 	for range attempts {
 		if varied := c.separating(scaled(trace, random), a, b); varied != nil {
@@ -161,7 +161,7 @@ func scaled(trace *cases.Trace, random Rand) *cases.Trace {
 			next++
 		}
 	}
-	factors[reference.Count] = sizeFactor // in a command it counts records, but in the header replicas
+	factors[reference.Count] = sizeFactor // only for commands, where a count is a number of records and not of replicas
 	commands := trace.Commands()
 	for i := range commands {
 		commands[i].Time *= timeFactor

@@ -10,10 +10,9 @@ import (
 // lineWidth is the column at which the comments of a generated trace are wrapped.
 const lineWidth = 100
 
-// describe returns the opening comment of the trace c, which has the given place in its
-// suite. The comment says how to reproduce the trace, what happens in it and which mistakes it exposes
-// (makes print wrong output). exposedBefore[i] tells whether an earlier trace exposes
-// options.Mistakes[i]; describe updates it.
+// describe returns the opening comment of the trace c. The argument place is its position in words, such as "trace 2 of 5".
+// The comment says how to reproduce the trace, what happens in it and which mistakes it exposes. exposedBefore[i] tells
+// whether an earlier trace exposes options.Mistakes[i]; describe updates it.
 func describe(track *cases.Track, options Options, c *candidate, place string, exposedBefore []bool) []string {
 	var newlyExposed, exposedAgain []string
 	for i, entry := range options.Mistakes {

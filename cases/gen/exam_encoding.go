@@ -30,7 +30,7 @@ const (
 const (
 	// defaultNumCodes is the number of codes of a field that does not declare it.
 	defaultNumCodes = 128
-	// typicalStateSize is the size of buffers for an encoded state that can stay on the stack.
+	// typicalStateSize is the initial capacity of a buffer for one encoded state. It is a constant so that the buffer can stay on the stack.
 	typicalStateSize = 128
 )
 

@@ -15,7 +15,7 @@ import (
 // A node is an index into Nodes, which holds the node's stateID. An edge is a step: time advances
 // by one of the durations in Waits, and then the program receives one of the commands in Moves. A
 // step has the number wait*len(Moves)+move, where wait and move are indices into those two lists.
-// The first wait is 0 ms, so a move's index is also the number of the step that makes it at once.
+// Waits[0] is 0 ms, so for i < len(Moves), step number i is Moves[i] without a wait.
 type examGraph struct {
 	*boundedModel
 	*stategraph.Graph[stateID, stateID]
@@ -99,8 +99,8 @@ func (g *examGraph) arrivalOf(node int32, step int) arrival {
 	return g.arrivals[int(node)*len(g.Waits)+g.waitOf(step)]
 }
 
-// transition numbers a step as a program sees it: by the state in which the command arrives, and by
-// the command. A program cannot tell apart two steps that are the same transition.
+// transition returns a number that identifies a step's command and the state after the step's wait. Two steps get the same
+// number if both of these are equal, because a program cannot tell such steps apart.
 func (g *examGraph) transition(node int32, step int) int32 {
 	return g.arrivalOf(node, step).number*int32(len(g.Moves)) + int32(g.moveOf(step))
 }

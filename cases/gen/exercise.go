@@ -33,7 +33,7 @@ type Exercise struct {
 	Bounds string
 	// Exam lists the models from which the exam is generated. It is empty if the track has no exam.
 	Exam []ExamModel
-	// Untargeted is a sentence on the faults that a generated suite is not aimed at, or "".
+	// Untargeted is a warning that "isrgrade gen" prints about mistakes that the generated cases may miss, or "".
 	Untargeted string
 }
 
@@ -84,7 +84,7 @@ type ExamModel struct {
 	Anchor int
 	// Opening and Leap are the indices of two moves that append to the log. Each trace repeats
 	// Moves[Opening] until the log has Length records, so that the offsets in all other moves are
-	// valid. Moves[Leap] appends that many records at once; [Shortcut] uses it to begin a shortened
+	// valid. Moves[Leap] appends Length records at once; [Shortcut] uses it to begin a shortened
 	// exam trace. Length is unused if Anchor is NoAnchor.
 	Opening, Leap int
 	Length        int64

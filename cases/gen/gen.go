@@ -5,10 +5,11 @@
 // the mistakes of the catalogue, and runs no student program.
 //
 // The three algorithms are:
-//   - [Suite]: greedy set cover over random traces; see candidate.go and selection.go. What they
-//     miss is found by search; see complete.go.
-//   - [Shortest]: breadth-first search of the product of two programs; see search.go.
-//   - [NewExam]: a transition tour with fault simulation; see exam*.go and tour*.go.
+//   - [Suite] repeatedly picks the random trace that tells the most programs apart (greedy set cover); see candidate.go
+//     and selection.go. It then searches for traces for the remaining mistakes; see complete.go.
+//   - [Shortest] runs two programs side by side and searches their states breadth first; see search.go.
+//   - [NewExam] tries every command in every state (a transition tour), and adds commands that would reveal a wrong
+//     internal value; see exam*.go and tour*.go.
 //
 // Invariants, checked by tests:
 //   - Every trace passes the track's input validator.
@@ -39,7 +40,7 @@ const (
 type Options struct {
 	Seed uint64
 	// Count is the number of traces. 0 means as few as needed: at most MaxTraces random traces, and
-	// one more for each mistake or pair that these miss.
+	// one more for each mistake that they do not expose, and for each pair of mistakes that they do not tell apart.
 	Count int
 	// Stage is the id of the stage that the suite is for. No trace needs a rule of a later stage.
 	// The empty string allows all rules.

@@ -2,14 +2,14 @@ package gen
 
 import "isrgrade/cases"
 
-// A Judge checks a program's replies rule by rule, as a checker of histories does. It judges each step from the
-// state that the program itself printed before it, so that one fault does not hide the next.
+// A Judge checks a program's replies against one rule at a time. Each reply is judged from the program's own previous reply,
+// and not from the correct one, so that one error does not hide the next.
 type Judge struct {
 	Rules []Rule
 	// Traces returns short traces that are aimed at the rules. In them, each command is followed by a reply.
 	Traces func(track *cases.Track) []*cases.Trace
-	// Steps judges the lines that a program printed for such a trace. It ignores the lines that are no replies, and
-	// reads a reply whose form is wrong if its values are clear.
+	// Steps judges the lines that a program printed for such a trace. It ignores lines that are not replies.
+	// A badly formatted reply is still judged, provided that its values can be read.
 	Steps func(trace *cases.Trace, lines []string) []Step
 }
 
@@ -19,20 +19,21 @@ type Rule struct {
 	Text  string // a statement in lower case, such as "the leader is never removed"
 	Field string // the label of the reply's field that it is about
 	Stage string // the stage that introduces it
-	// QuotesPrevious is set if the sentence on a broken step makes sense only with the reply before it.
+	// QuotesPrevious is set if the message in Step.Broken refers to the previous reply, which an example must then keep.
 	QuotesPrevious bool
 }
 
-// A Step is a reply that tests a rule, or breaks it.
+// A Step is the result of checking one reply against one rule. There is a Step only if the reply breaks the rule, or if a
+// wrong program could have broken it there.
 type Step struct {
 	Rule  string
 	Reply int    // the index of the expected reply
 	Line  int    // the index of the printed line
-	Stage string // if it breaks the rule, the first stage in which that can be seen
+	Stage string // the earliest stage whose cases can show this violation; used only if Broken is set
 	// Broken is a sentence on what the program did, or "" if it kept the rule.
 	Broken string
 	// Differs reports whether the rule's field also differs from that of a right program.
 	Differs bool
-	// Needs lists the rules without which the step shows nothing, because their faults would have the same effect.
+	// Needs lists other rules whose violation could cause the same reply. The step counts only if the program keeps those rules.
 	Needs []string
 }

@@ -29,11 +29,12 @@ func Matrix(model *reference.Model, suite []cases.Case) Table {
 // A StageTable is the mutation matrix of the cases and the mistakes up to a stage.
 type StageTable struct {
 	Table
-	Inseparable []Pair   // the first of Unseparated, as long as no trace of the stage distinguishes them
+	Inseparable []Pair   // the pairs of Unseparated that no trace of the stage can distinguish; it stops at the first pair without such a proof
 	NeedLater   []string // the names of the cases that need a rule or a command of a later stage
 }
 
-// Complete reports whether the cases are all that [Suite] promises for the stage.
+// Complete reports whether the cases expose every mistake up to the stage, distinguish every pair of mistakes that can be
+// distinguished, and need nothing from a later stage.
 func (t StageTable) Complete() bool {
 	return len(t.Unexposed)+len(t.NeedLater) == 0 && len(t.Inseparable) == len(t.Unseparated)
 }

@@ -12,8 +12,8 @@ import (
 // a, of b and of the input validator. Each of the three is saved and restored as a row, a slice
 // with one number for each field.
 //
-// For a stage, a node also holds the states of the correct program and of the programs that the stage
-// tolerates, and the search takes no command on which these differ.
+// Some other programs may have to pass the trace, such as those that lack a rule of a later stage. A node then also holds
+// their states and that of the correct program, and the search skips any command to which one of them replies wrongly.
 //
 // The caller advances the search level by level, by calling findDifference and expandFrontier in
 // turn.
@@ -143,7 +143,7 @@ func (s *search) step(command reference.Command) bool {
 
 func (s *search) repliesDiffer() bool { return !s.replies[programA].Equal(&s.replies[programB]) }
 
-// findDifference tries each command that can print after each node of the frontier. It returns the
+// findDifference tries, in each node of the frontier, every command that can produce output. It returns the
 // first trace on which the programs' replies differ, or nil.
 func (s *search) findDifference(ctx context.Context) ([]reference.Command, error) {
 	for i := s.frontier; i < len(s.nodes); i++ {

@@ -76,15 +76,15 @@ func selectFrom(ctx context.Context, pool *candidatePool, options Options) (*sel
 	return s, nil
 }
 
-// newCases turns the selected candidates into cases, each with its comment and its replies. The first
-// of them, as many as random says, are random traces.
+// newCases turns the selected candidates into cases, each with its comment and its replies. The candidates in
+// selected[:random] are random traces, and the rest were found by search.
 func newCases(exercise *Exercise, options Options, selected []*candidate, random int) []cases.Case {
 	suite := make([]cases.Case, len(selected))
 	exposedBefore := make([]bool, len(options.Mistakes))
 	for i, c := range selected {
 		trace := cases.NewTrace(exercise.Model, c.config, c.commands).WithReplies()
 		place := fmt.Sprintf("trace %d of %d", i+1, random)
-		if i >= random { // not counted, because the random traces of a seed must keep their bytes
+		if i >= random { // left out of the N in "trace i of N", so that the text of the random traces does not change
 			place = fmt.Sprintf("additional trace %d", i+1-random)
 		}
 		trace.Intro = describe(&exercise.Track, options, c, place, exposedBefore)

@@ -97,7 +97,7 @@ func minISRStrict() Mistake {
 			LessonSays: `MIN_ISR is "the smallest ISR size for which the leader accepts such writes", so exactly that size is enough.`,
 			Shows: "MIN_ISR 2 and both replicas in sync. PRODUCE 1 acks all at t=0: a right program lets it wait; " +
 				"this one prints t=0 PRODUCE=1 ERROR=NOT_ENOUGH_REPLICAS OFFSET=-1.",
-			Hint: "An ISR of exactly MIN_ISR members is enough, and the leader counts as one. Do you refuse a request then?",
+			Hint:     "An ISR of exactly MIN_ISR members is enough, and the leader counts as one. Do you refuse a request then?",
 			Replaces: "Refuses",
 		},
 		Apply: apply,

@@ -123,7 +123,7 @@ func timeoutStrict() Mistake {
 			LessonSays: "A deadline of exactly t has passed at t, so the request times out before the command at t runs.",
 			Shows: "PRODUCE 1 acks all timeout 100 at t=0, broker 6 fetches it at t=100. A right program prints " +
 				"t=100 PRODUCE=1 ERROR=REQUEST_TIMED_OUT OFFSET=0; this one prints t=100 PRODUCE=1 ERROR=NONE OFFSET=0.",
-			Hint: "A request with a deadline of exactly t times out before the command at t. Does your test include a deadline that equals the time?",
+			Hint:     "A request with a deadline of exactly t times out before the command at t. Does your test include a deadline that equals the time?",
 			Replaces: "Due",
 		},
 		Apply:    apply,
