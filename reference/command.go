@@ -9,7 +9,7 @@ import (
 type Config struct {
 	Numbers []int64 // the values in the header's lines, in order, except for the broker ids
 	Brokers []int64 // broker ids, distinct
-	// Lives holds the epoch of each broker, if the header attaches one to each id. For example,
+	// Lives holds the epoch (a version number) of each broker, if the header attaches one to each id. For example,
 	// "5@50 6@60" gives the broker epochs 50 and 60.
 	Lives []int64
 	Names *NameTable // the words that the commands use as names, such as those of records

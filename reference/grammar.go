@@ -37,8 +37,8 @@ type HeaderLine struct {
 type Verb struct {
 	Name string
 	Args []Arg // Command.Args[i] is the value of Args[i]
-	// Speaks is set if the reply to this command can be the first place at which the output of two
-	// programs differs. A search for a trace that tells two programs apart compares their output
+	// Speaks is set if the command can print a reply. A search for a trace that tells two programs apart
+	// compares their output only after such commands. A search for a trace that tells two programs apart compares their output
 	// only after such commands.
 	Speaks bool
 	// MostLines is the maximum number of lines in its reply, or 0 for no limit.
@@ -63,7 +63,7 @@ type Arg struct {
 	Kind  Kind
 	// Placeholder is the value's name in a dialect file; "" in a track without dialects.
 	Placeholder string
-	// Least is the minimum valid value. Shrinking a trace never makes the value smaller than this.
+	// Least is the minimum valid value. Reducing a failing trace never makes the value smaller than this.
 	Least int64
 	Words []string // the allowed words, if Kind is Choice
 	// Joint, if not empty, is the separator that attaches the value to the previous one in place of
@@ -82,7 +82,7 @@ type Arg struct {
 }
 
 // Kind is the type of a value. It determines how the value is printed, and how it is simplified
-// when a trace is shrunk.
+// when a failing trace is reduced.
 type Kind uint8
 
 // The kinds of values. A value is stored as one int64, unless it is a list.

@@ -56,8 +56,7 @@ type Edit struct {
 	// Effect is set if Edit.Does describes what the program does rather than how its code is
 	// written, as in "it never removed a follower".
 	Effect bool
-	// MayBeCopy is set if a program would behave the same way if it updated a copy of its state by
-	// mistake.
+	// MayBeCopy is set if this behavior can also come from accidentally updating a copy of the state instead of the original.
 	MayBeCopy bool
 }
 

@@ -2,8 +2,7 @@ package reference
 
 import "strconv"
 
-// AppendHeader appends the header's lines, each with its line end. A list of brokers may be followed
-// by an Arg with a Joint, a separator that attaches an epoch to each id, as in "5@50 6@60".
+// AppendHeader appends the header's lines, each with its line end. If the Arg after a list of brokers has a Joint, each id is written with that separator and the broker's epoch, as in "5@50 6@60".
 func (g *Grammar) AppendHeader(text []byte, c *Config) []byte {
 	nextNumber := 0
 	for i := range g.Header {

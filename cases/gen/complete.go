@@ -67,8 +67,8 @@ func (c *completion) id(program int) string {
 	return c.exercise.Catalogue[c.mutations(program)[0].Entry].ID
 }
 
-// search returns a trace that suits the options and on which the programs a and b print different output, or nil. The result
-// exhausted is true if every model was searched completely without finding a difference, even those that the options rule out.
+// search returns a trace that suits the options and on which the programs a and b print different output, or nil. It sets
+// exhausted if it searched every model completely and found no difference. That includes the models that Options.Followers excludes.
 // The models are searched one after another, so that a large one does not use up c.statesLeft before a small one is finished.
 func (c *completion) search(ctx context.Context, a, b int) (trace *cases.Trace, exhausted bool, err error) {
 	exhausted = true
@@ -161,7 +161,7 @@ func scaled(trace *cases.Trace, random Rand) *cases.Trace {
 			next++
 		}
 	}
-	factors[reference.Count] = sizeFactor // only for commands, where a count is a number of records and not of replicas
+	factors[reference.Count] = sizeFactor // set only now, because counts in the header, such as MIN_ISR, must not be scaled
 	commands := trace.Commands()
 	for i := range commands {
 		commands[i].Time *= timeFactor

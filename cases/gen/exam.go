@@ -20,7 +20,7 @@ import (
 // whose replies would reveal the wrong value. ExamModel.PerMille sets the share of these faults
 // that must be revealed. Each track documents what its models do not cover.
 type Exam struct {
-	Cases  []cases.Case // the traces, without replies, in none of the track's stages
+	Cases  []cases.Case // the traces, without replies; their Stage is cases.OwnStage
 	Worlds []TourStats  // one for each bounded model
 }
 

@@ -6,9 +6,8 @@ import (
 	"isrgrade/reference"
 )
 
-// This file converts between the rows of a [boundedModel], which hold one number for each field of
-// the input validator and the simulator, and its stored states, which hold one byte for each field,
-// called the field's code. Codes are relative, so that states that behave alike are stored once:
+// This file converts between two forms of a [boundedModel]'s state. The first is two rows, one for the input validator and one
+// for the simulator, with a number for each field. The second is the stored form, with one byte for each field, called the field's code. Codes are relative, so that states that behave alike are stored once:
 //   - a past time is stored as its age, and a deadline as the time that is left;
 //   - an offset is stored as its distance behind the anchor, a field that the track chooses, such
 //     as the end of the leader's log;

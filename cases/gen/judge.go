@@ -19,7 +19,8 @@ type Rule struct {
 	Text  string // a statement in lower case, such as "the leader is never removed"
 	Field string // the label of the reply's field that it is about
 	Stage string // the stage that introduces it
-	// QuotesPrevious is set if the message in Step.Broken refers to the previous reply, which an example must then keep.
+	// QuotesPrevious is set if the message in Step.Broken refers to the previous reply. When the grader reduces the trace that
+	// shows the broken rule, it then keeps that reply.
 	QuotesPrevious bool
 }
 
@@ -32,8 +33,8 @@ type Step struct {
 	Stage string // the earliest stage whose cases can show this violation; used only if Broken is set
 	// Broken is a sentence on what the program did, or "" if it kept the rule.
 	Broken string
-	// Differs reports whether the rule's field also differs from that of a right program.
+	// Differs reports whether the program printed another value for Rule.Field than a right program does in this reply.
 	Differs bool
-	// Needs lists other rules whose violation could cause the same reply. The step counts only if the program keeps those rules.
+	// Needs lists other rules whose violation could cause the same reply. The step counts only if those rules were tested and held.
 	Needs []string
 }

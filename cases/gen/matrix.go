@@ -29,7 +29,7 @@ func Matrix(model *reference.Model, suite []cases.Case) Table {
 // A StageTable is the mutation matrix of the cases and the mistakes up to a stage.
 type StageTable struct {
 	Table
-	Inseparable []Pair   // the pairs of Unseparated that no trace of the stage can distinguish; it stops at the first pair without such a proof
+	Inseparable []Pair   // the pairs of Unseparated that no trace of the stage can distinguish, as a complete search has shown; there may be more
 	NeedLater   []string // the names of the cases that need a rule or a command of a later stage
 }
 

@@ -24,7 +24,7 @@ type search struct {
 	codec      stateCodec
 	laterVerbs []int
 	validator  reference.Validator
-	programs   []reference.Simulator // a, b, and for a stage the correct and the tolerated programs
+	programs   []reference.Simulator // a and b; then, if other programs must pass the trace, the correct program and those
 	replies    []reference.Reply     // the last reply of each program
 
 	nodes    []searchNode // in order of discovery

@@ -84,7 +84,7 @@ func newCases(exercise *Exercise, options Options, selected []*candidate, random
 	for i, c := range selected {
 		trace := cases.NewTrace(exercise.Model, c.config, c.commands).WithReplies()
 		place := fmt.Sprintf("trace %d of %d", i+1, random)
-		if i >= random { // left out of the N in "trace i of N", so that the text of the random traces does not change
+		if i >= random { // numbered separately, so that adding these traces does not change the "trace i of N" of the random ones
 			place = fmt.Sprintf("additional trace %d", i+1-random)
 		}
 		trace.Intro = describe(&exercise.Track, options, c, place, exposedBefore)
