@@ -37,7 +37,7 @@ func TestIntegrationFoldersOfEarlierReleasesKeepTheirScores(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	for _, release := range []string{"3f9fb77", "eb5b630", "643317a", "b450593", "2af547dd", "1115b083", "7b71d0ed", "315de13b"} {
+	for _, release := range []string{"3f9fb77", "eb5b630", "643317a", "b450593", "2af547dd", "1115b083", "7b71d0ed", "315de13b", "4d142de6"} {
 		t.Run(release, func(t *testing.T) {
 			archive, err := txtar.ParseFile(filepath.Join("testdata", "upgrade", release+".txtar"))
 			if err != nil {
