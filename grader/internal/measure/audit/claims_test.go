@@ -24,13 +24,13 @@ func TestACommandMustPrintTheShownLine(t *testing.T) {
 	}
 	const try = "  try it yourself\n    printf 'a b\\nc d\\n'\n\n"
 	for shown, want := range map[string]bool{
-		"    actual    a   b\n":                               true,
-		"    actual    c d\n":                                 false,
-		"  output line 2\n    actual    c\n    actual    d\n": true,
-		"  output line 3\n    actual    (no such line)\n":     true,
-		"    actual    (no such line)\n":                      false,
-		"  ended with exit code 1\n":                          false,
-		"    actual    of another trace\n\n":                  true,
+		"    actual    a   b\n":                             true,
+		"    actual    c b\n":                               false,
+		"    actual    c\n    actual    d\n":                true,
+		"    expected  e f\n    actual    (no such line)\n": true,
+		"    expected  c d\n    actual    (no such line)\n": false,
+		"  ended with exit code 1\n":                        false,
+		"    actual    of another trace\n\n":                true,
 	} {
 		if commands := shownCommands(shown + try); len(commands) != 1 || commands[0].holds(t.TempDir()) != want {
 			t.Errorf("%q: got %+v, want one command that holds = %v", shown, commands, want)

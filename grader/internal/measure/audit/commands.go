@@ -11,10 +11,10 @@ import (
 
 // A shownCommand is a "try it yourself" command of the text report, with what the report says that it prints.
 type shownCommand struct {
-	text    string
-	line    int      // of the output, from 1
-	actual  []string // the words of that line; nil if none is shown
-	crashes bool
+	text string
+	// The words of the two lines that the report compares. Both are nil if it compares none.
+	expected, actual []string
+	crashes          bool
 }
 
 const noSuchLine = "(no such line)"
@@ -22,22 +22,22 @@ const noSuchLine = "(no such line)"
 // shownCommands returns the commands of a text report. What precedes one in its paragraph describes it.
 func shownCommands(report string) []shownCommand {
 	var all []shownCommand
-	next, isCommand := shownCommand{line: 1}, false
+	next, isCommand := shownCommand{}, false
 	for line := range strings.Lines(report) {
 		line = strings.TrimSpace(line)
 		switch {
 		case isCommand:
 			next.text = line
 			all = append(all, next)
-			next = shownCommand{line: 1}
+			next = shownCommand{}
 		case line == "":
-			next = shownCommand{line: 1}
+			next = shownCommand{}
 		case strings.HasPrefix(line, "actual  "): // a long line takes several rows
 			next.actual = append(next.actual, strings.Fields(line)[1:]...)
 		case strings.HasPrefix(line, "ended with "):
 			next.crashes = true
-		default:
-			_, _ = fmt.Sscanf(line, "output line %d", &next.line) // most lines are something else
+		case strings.HasPrefix(line, "expected  "):
+			next.expected = append(next.expected, strings.Fields(line)[1:]...)
 		}
 		isCommand = line == "try it yourself"
 	}
@@ -51,11 +51,16 @@ func (c shownCommand) holds(dir string) bool {
 	cmd := exec.CommandContext(ctx, "sh", "-c", c.text)
 	cmd.Dir, cmd.WaitDelay = dir, runTimeout
 	out, err := cmd.Output()
-	printed := noSuchLine
-	if lines := slices.Collect(strings.Lines(string(out))); c.line <= len(lines) {
-		printed = lines[c.line-1]
+	prints := func(words []string) bool {
+		return slices.ContainsFunc(slices.Collect(strings.Lines(string(out))), func(line string) bool { return slices.Equal(words, strings.Fields(line)) })
 	}
-	return (!c.crashes || err != nil) && (c.actual == nil || slices.Equal(c.actual, strings.Fields(printed)))
+	switch {
+	case c.crashes && err == nil:
+		return false
+	case strings.Join(c.actual, " ") == noSuchLine:
+		return !prints(c.expected)
+	}
+	return c.actual == nil || prints(c.actual)
 }
 
 // checkCommands runs every command of the program's text report.
