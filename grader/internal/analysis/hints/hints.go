@@ -80,7 +80,7 @@ func detectors(folder string) []detector {
 		{id: "malformed-reply", title: "a line that is not a well-formed reply", detect: unless(noLineEnds, unless(roundedNumbers, malformedLine)), disproved: showsCauseOfFlaw, deferrable: true},
 		{id: "rounded-numbers", title: "large numbers that lose digits", detect: roundedNumbers, deferrable: true},
 		{id: "repeated-broker", title: "a broker that is listed twice", detect: repeatsBroker, deferrable: true},
-		{id: "last-line-missing", title: "the missing last reply", detect: lacksLastLine, disproved: printsAllLines},
+		{id: "last-line-missing", title: "the missing last reply", detect: lacksLastLine, disproved: answersLastCommand},
 		{id: "only-first-reply", title: "stopping after the first reply", detect: unless(noLineEnds, stopsAfterFirstReply), disproved: printsSeveralLines},
 	}
 }

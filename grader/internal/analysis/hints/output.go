@@ -21,6 +21,11 @@ func printsSeveralLines(r *trial.Run) bool { return len(r.NormalizedLines) > 1 }
 
 func printsAllLines(r *trial.Run) bool { return !r.Failed() && len(r.Expected) > 0 }
 
+// answersLastCommand reports whether a passed run shows that the program does not skip the last line of its input.
+func answersLastCommand(r *trial.Run) bool {
+	return printsAllLines(r) && (r.Trace == nil || r.CommandOf(len(r.Expected)-1) == len(r.Trace.Steps)-1)
+}
+
 // requiredOutput describes what a program must print.
 func requiredOutput(r *trial.Run) string {
 	if verb, unique := onlyPrintingVerb(r); unique && verb.MostLines == 1 {

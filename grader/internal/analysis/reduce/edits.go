@@ -1,6 +1,7 @@
 package reduce
 
 import (
+	"cmp"
 	"math"
 	"math/bits"
 	"slices"
@@ -15,10 +16,11 @@ import (
 // repairTrace builds a valid trace from a header and commands that may have become invalid because a
 // command was dropped or a number was lowered. If the input validator rejects a number, repairTrace lowers
 // that number as little as possible. It drops the commands that stay invalid. The result has no comments
-// or replies, and is nil if the header cannot be repaired.
+// or replies, and is nil if the header cannot be repaired or the times are out of order.
 func repairTrace(model *reference.Model, config reference.Config, commands []reference.Command) *cases.Trace {
 	validator := model.NewLedger()
-	if !repairHeader(validator, model, &config) {
+	byTime := func(a, b reference.Command) int { return cmp.Compare(a.Time, b.Time) }
+	if !repairHeader(validator, model, &config) || !slices.IsSortedFunc(commands, byTime) {
 		return nil
 	}
 	kept := make([]reference.Command, 0, len(commands))

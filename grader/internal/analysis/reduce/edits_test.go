@@ -3,6 +3,9 @@ package reduce
 import (
 	"math"
 	"testing"
+
+	"isrgrade/cases"
+	"isrgrade/cases/tracks"
 )
 
 func TestScaleTimeRoundsUp(t *testing.T) {
@@ -17,4 +20,32 @@ func TestScaleTimeRoundsUp(t *testing.T) {
 			t.Errorf("t=%d with LAG_MAX %d instead of %d: %d, want %d", test.t, test.lagMax, test.old, got, test.want)
 		}
 	}
+}
+
+func TestDistinctTimesNeverDecrease(t *testing.T) {
+	for _, track := range tracks.All() {
+		all, err := track.BuiltIn()
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, c := range all {
+			if len(c.Trace.Steps) == 0 {
+				continue
+			}
+			for _, changed := range withDistinctTimes(c.Trace) {
+				if changed != nil && !timesAreInOrder(changed) {
+					t.Errorf("%s %s becomes\n%s", track.ID, c.Name, changed.Input())
+				}
+			}
+		}
+	}
+}
+
+func timesAreInOrder(trace *cases.Trace) bool {
+	for i := 1; i < len(trace.Steps); i++ {
+		if trace.Steps[i].Command.Time < trace.Steps[i-1].Command.Time {
+			return false
+		}
+	}
+	return true
 }
