@@ -22,30 +22,29 @@ func TestScaleTimeRoundsUp(t *testing.T) {
 	}
 }
 
-func TestDistinctTimesNeverDecrease(t *testing.T) {
+func TestATraceWithNewNumbersIsValid(t *testing.T) {
 	for _, track := range tracks.All() {
 		all, err := track.BuiltIn()
 		if err != nil {
 			t.Fatal(err)
 		}
 		for _, c := range all {
-			if len(c.Trace.Steps) == 0 {
+			if len(c.Trace.Steps) == 0 || len(c.Trace.Steps) > maxRenumbered {
 				continue
 			}
-			for _, changed := range withDistinctTimes(c.Trace) {
-				if changed != nil && !timesAreInOrder(changed) {
-					t.Errorf("%s %s becomes\n%s", track.ID, c.Name, changed.Input())
+			check := func(changed *cases.Trace) bool {
+				if changed == nil {
+					return false
 				}
+				if _, err := track.Parse("input", changed.Input()); err != nil {
+					t.Errorf("%s %s: %v", track.ID, c.Name, err)
+				}
+				return false
 			}
+			for _, changed := range withDistinctTimes(c.Trace) {
+				check(changed)
+			}
+			withFewerRepeats(c.Trace, check)
 		}
 	}
-}
-
-func timesAreInOrder(trace *cases.Trace) bool {
-	for i := 1; i < len(trace.Steps); i++ {
-		if trace.Steps[i].Command.Time < trace.Steps[i-1].Command.Time {
-			return false
-		}
-	}
-	return true
 }
