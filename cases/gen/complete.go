@@ -161,7 +161,7 @@ func scaled(trace *cases.Trace, random Rand) *cases.Trace {
 			next++
 		}
 	}
-	factors[reference.Count] = sizeFactor // set only now, because counts in the header, such as MIN_ISR, must not be scaled
+	factors[reference.Count] = sizeFactor // set only now, because counts in the header are numbers of replicas, and must not be scaled
 	commands := trace.Commands()
 	for i := range commands {
 		commands[i].Time *= timeFactor
