@@ -3,6 +3,7 @@ package hints
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
@@ -18,8 +19,13 @@ func roundedNumbers(r *trial.Run) (string, bool) {
 		return "", false
 	}
 	wanted, got := printedNumber.FindAllString(r.FirstDiff.Expected, -1), printedNumber.FindAllString(r.FirstDiff.Actual, -1)
+	// A number that the program has already printed in full is off by one for another reason.
+	printedBefore := printedNumber.FindAllString(strings.Join(r.Expected[:min(r.FirstDiff.Line, len(r.Expected))], " "), -1)
 	rounded := false
 	for i := range min(len(wanted), len(got)) {
+		if wanted[i] != got[i] && slices.Contains(printedBefore, wanted[i]) {
+			return "", false
+		}
 		if wanted[i] != got[i] && !isRounded(wanted[i], got[i]) || wanted[i] == got[i] && losesDigits(got[i]) {
 			return "", false
 		}
