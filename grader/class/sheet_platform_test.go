@@ -1,0 +1,128 @@
+package class
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"pgregory.net/rapid"
+
+	"isrgrade/grader"
+)
+
+// platformModel is a learning platform during a term, with one sheet for each of two sections. Like the real ones, Moodle
+// skips a row whose grade has changed since the download, and Canvas takes an empty cell as a change. It checks that:
+//   - after "grades fill", each cell equals the final score, or the output names the student with both values and the reason;
+//   - the list names exactly the people whose final score is not the value that was last written or seen;
+//   - "grades verify" on a fresh download agrees exactly when every cell is the final score or was accepted;
+//   - following the advice of "grades verify" reaches that state;
+//   - no grade that someone else set is replaced without --replace, except by the first fill.
+//
+// Grades change on the platform too: an assistant types one, and Canvas deducts for lateness and copies a group's grade.
+type platformModel struct {
+	t        *testing.T
+	class    *classroom
+	isMoodle bool
+
+	clock              int
+	cells              map[string]string // the platform's gradebook, by student
+	gradedAt, handedAt map[string]int
+	locked             map[string]bool
+	waiting            map[string]string // programs that were handed in, and not yet downloaded
+	isUnseen           map[string]bool   // no sheet has shown the student's latest submission
+
+	downloads  []download        // an instructor may fill an old one
+	filled     []download        // and may upload an old one, or none
+	remembered map[string]string // the cells that were last written or verified
+
+	isLate, inGroup bool                 // Canvas deducts 10 points from Ben's grade, and copies Ada's to Cy
+	ours            map[string][]string  // every cell that a fill has written, or that a sheet showed with the final score
+	accepted        map[string][2]string // the cell and the score that were accepted
+}
+
+// A download is the sheet of a section at one time.
+type download struct {
+	section, time int
+	text          []byte
+}
+
+var (
+	platformStudents = map[string]string{"101": "Ada Ash", "102": "Ben Birch", "103": "Cy Dale", "104": "Di Elm"}
+	platformSections = [][]string{{"101", "103"}, {"102", "104"}}
+)
+
+func (m *platformModel) now() int { m.clock++; return m.clock }
+
+func (m *platformModel) student(r *rapid.T) string {
+	return rapid.SampledFrom(slices.Sorted(maps.Keys(platformStudents))).Draw(r, "student")
+}
+
+func (m *platformModel) download(section int) download {
+	text := "Student,ID,SIS User ID,SIS Login ID,Section,Replication (77)\n    Points Possible,,,,,100.00\n"
+	if m.isMoodle {
+		text = "Identifier,Full name,Status,Maximum Grade,Grade can be changed,Last modified (submission),Grade\n"
+	}
+	for _, id := range platformSections[section] {
+		status, date := "No submission", "-"
+		if m.handedAt[id] > 0 {
+			status, date = "Submitted for grading", fmt.Sprint("day ", m.handedAt[id])
+		}
+		if m.cells[id] != "" && m.handedAt[id] > m.gradedAt[id] {
+			status += " - Graded - resubmitted"
+		}
+		if m.isMoodle {
+			editable := map[bool]string{false: "Yes", true: "No"}[m.locked[id]]
+			text += fmt.Sprintf("Participant %s,%s,%s,100.00,%s,%s,%s\n", id, platformStudents[id], status, editable, date, m.cells[id])
+		} else {
+			text += fmt.Sprintf("%s,%s,S%[2]s,login%[2]s,A,%s\n", platformStudents[id], id, m.cells[id])
+		}
+	}
+	m.downloads = append(m.downloads, download{section, m.now(), []byte(text)})
+	return m.downloads[len(m.downloads)-1]
+}
+
+func (d download) cells() map[string]string {
+	cells := map[string]string{}
+	for line := range strings.Lines(string(d.text)) {
+		for _, id := range platformSections[d.section] {
+			if strings.Contains(line, platformStudents[id]) {
+				cells[id] = strings.TrimSpace(line[strings.LastIndex(line, ",")+1:])
+			}
+		}
+	}
+	return cells
+}
+
+func (m *platformModel) setGrade(id, cell string) {
+	if m.cells[id] != cell {
+		m.cells[id], m.gradedAt[id] = cell, m.now()
+	}
+}
+
+func (m *platformModel) upload(file download) {
+	for id, cell := range file.cells() {
+		_, err := strconv.ParseFloat(cell, 64)
+		if !m.isMoodle || err == nil && !m.locked[id] && m.gradedAt[id] < file.time {
+			m.importGrade(id, cell)
+		}
+	}
+	if cell, found := file.cells()["101"]; found && m.inGroup && !m.isMoodle && cell != "" {
+		m.setGrade("103", cell)
+	}
+}
+
+func (m *platformModel) importGrade(id, cell string) {
+	if points, err := strconv.ParseFloat(cell, 64); err == nil && m.isLate && !m.isMoodle && id == "102" && cell != m.cells[id] {
+		cell = grader.Points(max(0, points*100-1000) + 0.5).String()
+	}
+	m.setGrade(id, cell)
+}
+
+// handIn gives each submission other bytes, as a student's would have.
+func (m *platformModel) handIn(id, program string) {
+	m.handedAt[id], m.isUnseen[id] = m.now(), true
+	m.waiting[id] = program + fmt.Sprintln("# version", m.clock)
+}
