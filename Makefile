@@ -48,6 +48,8 @@ demo: build ## check a wrong program, one written for the course, and a right on
 
 # The tiers of tests; see internal/tier. .ci/run sets TEST_LOGS to a folder, to find the skipped tests.
 GOTEST = go run gotest.tools/gotestsum@v1.13.0 --format pkgname --format-hide-empty-pkg$(if $(TEST_LOGS), --jsonfile '$(TEST_LOGS)/$@.json')
+# Property tests get the same inputs in every run. Another value tries other inputs.
+export RAPID_SEED ?= 1
 # Without cgo the tests share their compiled packages with the binary that they build. `make lint` runs vet.
 QUICK := -vet=off -skip '^Test(Integration|Eval)'
 SAMPLED = $(sort $(dir $(shell grep -rlE 'tier\.(Rounds|Sample)' --include='*_test.go' .)))

@@ -51,11 +51,13 @@ func wrongValues(want, got outputLine) []int {
 	return positions
 }
 
-// The costs of an alignment. Pairing two unequal lines is cheaper than calling one missing and the other extra.
+// The costs of an alignment. Pairing two unequal lines, or reordering some, is cheaper than calling one line missing and
+// another extra.
 const (
 	gapCost        = 100
 	pairCost       = 100
 	valueCost      = 10
+	orderCost      = 150
 	looseCost      = 190
 	impossibleCost = 3 * gapCost
 )
@@ -92,8 +94,6 @@ func firstKind(want, got []outputLine) string {
 		return result.DifferenceMissing
 	case len(want) == 0:
 		return result.DifferenceExtra
-	case reordered(want, got) > 0:
-		return result.DifferenceOrder
 	}
 	// cost[i][k] is the cost of aligning want[i:] with got[k:].
 	cost := make([][]int, len(want)+1)
@@ -106,6 +106,9 @@ func firstKind(want, got []outputLine) string {
 			}
 			cost[i][k] = min(cost[i+1][k+1]+costOfPair(want[i], got[k]), cost[i+1][k]+gapCost, cost[i][k+1]+gapCost)
 		}
+	}
+	if n := reordered(want, got); n > 0 && orderCost+cost[n][n] <= cost[0][0] {
+		return result.DifferenceOrder
 	}
 	switch cost[0][0] {
 	case cost[1][1] + costOfPair(want[0], got[0]):

@@ -5,12 +5,11 @@ import (
 	"strings"
 	"testing"
 
-	"pgregory.net/rapid"
-
 	"isrgrade/cases"
 	"isrgrade/cases/tracks"
 	"isrgrade/cases/tracktest"
 	"isrgrade/grader/result"
+	"isrgrade/internal/tier"
 )
 
 func differenceOf(c Case, lines ...string) *result.Difference {
@@ -64,27 +63,32 @@ t=9 STATUS
 // One change of a right output is always reported as that change, so that no right line is blamed.
 func TestDifferenceRecognizesAnySingleChange(t *testing.T) {
 	for _, track := range tracks.All() {
-		all := tracktest.BuiltIn(t, &track)
-		rapid.Check(t, func(t *rapid.T) {
-			c := NewCase(all[rapid.IntRange(0, len(all)-1).Draw(t, "case")])
-			i := rapid.IntRange(0, len(c.Expected)-1).Draw(t, "line")
-			line, lines := c.Expected[i], slices.Clone(c.Expected)
-			want := result.Difference{Kind: rapid.SampledFrom([]string{"missing", "extra", "order"}).Draw(t, "kind")}
-			switch {
-			case want.Kind == "missing":
-				lines, want.Expected = slices.Delete(lines, i, i+1), []string{line}
-			case want.Kind == "extra":
-				lines, want.Actual = slices.Insert(lines, i, line), []string{line}
-			case i+1 < len(lines) && lines[i+1] != line:
-				lines[i], lines[i+1] = lines[i+1], line
-				want.Expected, want.Actual = c.Expected[i:i+2], lines[i:i+2]
-			default:
-				t.Skip("there is no other line to swap with")
-			}
-			got := differenceOf(c, lines...)
-			if got == nil || got.Kind != want.Kind || !slices.Equal(got.Expected, want.Expected) || !slices.Equal(got.Actual, want.Actual) {
-				t.Fatalf("%s: got %+v, want %+v", c.Name, got, want)
+		t.Run(track.ID, func(t *testing.T) {
+			t.Parallel()
+			for _, builtIn := range tracktest.BuiltIn(t, &track) {
+				c := NewCase(builtIn)
+				for i := range min(len(c.Expected), tier.Rounds(4, 4000)) {
+					checkChangesOfLine(t, c, i)
+				}
 			}
 		})
 	}
+}
+
+func checkChangesOfLine(t *testing.T, c Case, i int) {
+	check := func(lines []string, want result.Difference) {
+		got := differenceOf(c, lines...)
+		if got == nil || got.Kind != want.Kind || !slices.Equal(got.Expected, want.Expected) || !slices.Equal(got.Actual, want.Actual) {
+			t.Errorf("%s, line %d: got %+v, want %+v", c.Name, i+1, got, want)
+		}
+	}
+	line := c.Expected[i]
+	check(slices.Delete(slices.Clone(c.Expected), i, i+1), result.Difference{Kind: "missing", Expected: []string{line}})
+	check(slices.Insert(slices.Clone(c.Expected), i, line), result.Difference{Kind: "extra", Actual: []string{line}})
+	if i+1 == len(c.Expected) || c.Expected[i+1] == line {
+		return
+	}
+	swapped := slices.Clone(c.Expected)
+	swapped[i], swapped[i+1] = swapped[i+1], line
+	check(swapped, result.Difference{Kind: "order", Expected: c.Expected[i : i+2], Actual: swapped[i : i+2]})
 }
