@@ -12,6 +12,7 @@ import (
 	"isrgrade/grader/internal/admin/journal"
 	"isrgrade/grader/internal/admin/manifest"
 	"isrgrade/grader/internal/admin/students"
+	"isrgrade/internal/lists"
 	"isrgrade/runner"
 )
 
@@ -114,7 +115,7 @@ func (b *batch) manifest() manifest.Run {
 	show, pageShow := b.showSettings()
 	named := s.plan.Stated.Named
 	if s.plan.SettingsKept { // a merge must see that an earlier run named them
-		named = appendNew(slices.Clone(s.previous.Named), named...)
+		named = lists.AppendNew(slices.Clone(s.previous.Named), named...)
 	}
 	return manifest.Run{
 		Time: s.stamp.Time, Title: s.plan.Title, Site: s.plan.Site, Date: s.plan.Date, Folder: s.plan.Folder,

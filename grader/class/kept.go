@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"isrgrade/grader/internal/admin/journal"
+	"isrgrade/internal/lists"
 )
 
 // Upgrading isrgrade must not change a grade. A stored result that another build of isrgrade produced
@@ -56,7 +57,7 @@ func (b *batch) keepOldResult(j *job) (bool, error) {
 	b.keptCount++
 	for _, part := range b.update.diffKeys(j.key, s.key) {
 		if isSetting(part) {
-			b.keptSettingsDiff = appendNew(b.keptSettingsDiff, part)
+			b.keptSettingsDiff = lists.AppendNew(b.keptSettingsDiff, part)
 		}
 	}
 	return true, nil

@@ -13,6 +13,7 @@ import (
 	"isrgrade/grader/internal/admin/pages"
 	"isrgrade/grader/internal/admin/students"
 	"isrgrade/grader/report"
+	"isrgrade/internal/lists"
 )
 
 // storedSession returns the session of the finished run that m describes. It can write reports, but not grade.
@@ -58,7 +59,7 @@ func finishedRun(out string, results *journal.Journal) (manifest.Run, error) {
 		book, _ := readReports(filepath.Join(out, JSONFile), m)
 		for _, result := range book.Ungraded {
 			if m.Shard.Has(result.ID) {
-				m.Ungraded = appendNew(m.Ungraded, result.ID)
+				m.Ungraded = lists.AppendNew(m.Ungraded, result.ID)
 			}
 		}
 	}

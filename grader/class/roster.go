@@ -2,7 +2,6 @@ package class
 
 import (
 	"fmt"
-	"slices"
 
 	"isrgrade/grader"
 	"isrgrade/grader/internal/admin/folder"
@@ -68,14 +67,4 @@ func (r *Roster) Join(entries []Entry) *grader.RosterGaps {
 // missingEntries returns an entry without files for each student in gaps.Missing. The receiver and gaps may be nil.
 func (r *Roster) missingEntries(gaps *grader.RosterGaps) []Entry {
 	return fromStored(r.listed().Missing(gaps))
-}
-
-// appendNew appends the values that list does not contain yet.
-func appendNew[T comparable](list []T, values ...T) []T {
-	for _, value := range values {
-		if !slices.Contains(list, value) {
-			list = append(list, value)
-		}
-	}
-	return list
 }

@@ -76,7 +76,8 @@ func (f *filler) compare(r *row) error {
 
 // addAccepted records an accepted row, unless there was nothing to accept.
 func (f *filler) addAccepted(d Difference, agrees, hasUngradedFiles bool) {
-	if d.Why = ""; hasUngradedFiles {
+	d.Why = ""
+	if hasUngradedFiles {
 		d.Why = "the newest submission stays ungraded"
 	}
 	if !agrees || hasUngradedFiles {
@@ -98,7 +99,8 @@ func (f *filler) advise(d *Difference, r *row) {
 		d.PlatformMayBeRight = true
 		d.CanReplace = len(scored) == 1 && f.whySkipped(r.Student, uploaded.Scale(scored[0].Score, scored[0].MaxScore, f.sheetMax.points)) == ""
 	}
-	if d.IsChanged = r.isChanged; r.isChanged && r.person.Base[0].Points != nil {
+	d.IsChanged = r.isChanged
+	if r.isChanged && r.person.Base[0].Points != nil {
 		known := r.person.Base[0]
 		d.Known = f.formatPoints(uploaded.Scale(*known.Points, known.Max, f.sheetMax.points))
 	}

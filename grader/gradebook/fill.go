@@ -56,7 +56,8 @@ func (f *filler) fill() (Filling, error) {
 // decide sets what is written into a row's cell, or else why nothing is.
 func (f *filler) decide(r *row) error {
 	change, why, err := f.changeFor(r)
-	switch r.why = why; {
+	r.why = why
+	switch {
 	case err != nil:
 		return err
 	case change.New == "" && r.isReplaced:

@@ -184,7 +184,8 @@ func (s *Sheet) process(results []result.Result, options Options, verifies bool)
 	f.known = uploaded.Rows(options.Known).Updater()
 	f.filling.IsMoodle = s.list.ParticipantPrefix() != "" || s.list.Worksheet.MaximumColumn >= 0
 	decimals, isUniform := s.decimals(at, sheetMax)
-	if f.filling.HasExportedNumbers = isUniform; f.filling.IsMoodle {
+	f.filling.HasExportedNumbers = isUniform
+	if f.filling.IsMoodle {
 		f.step = []result.Points{100, 10, 1}[min(decimals, 2)] // in hundredths
 	}
 	f.assign(results)

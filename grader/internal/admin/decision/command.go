@@ -3,7 +3,6 @@ package decision
 import (
 	"cmp"
 	"reflect"
-	"slices"
 
 	"isrgrade/grader/internal/admin/students"
 )
@@ -91,13 +90,4 @@ func (c Command) Describe() string {
 		return c.Override.effects("program ", c.Override.unit()+" deducted") // the program may not be graded yet
 	}
 	return "accepted"
-}
-
-func appendNew(list []string, values ...string) []string {
-	for _, value := range values {
-		if !slices.Contains(list, value) {
-			list = append(list, value)
-		}
-	}
-	return list
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"isrgrade/grader/internal/admin/students"
+	"isrgrade/internal/lists"
 )
 
 // A Conflict is a decision of another folder that a merge did not take, because both folders had decided.
@@ -77,8 +78,8 @@ func (s *Store) mergedCommand(id string, source Source, theirID string) Record {
 		conflicts = append(conflicts, Conflict{theirs[len(theirs)-1].Identity(), source.Name, other.inWords()})
 	case own.Exists() && own.Facts.Files == other.Facts.Files && own.Facts.Score == other.Facts.Score:
 		// Each of two equal commands has settled the entries that its own folder showed.
-		own.Facts.Entries = appendNew(slices.Clone(own.Facts.Entries), other.Facts.Entries...)
-		own.Facts.SheetEntries = appendNew(slices.Clone(own.Facts.SheetEntries), other.Facts.SheetEntries...)
+		own.Facts.Entries = lists.AppendNew(slices.Clone(own.Facts.Entries), other.Facts.Entries...)
+		own.Facts.SheetEntries = lists.AppendNew(slices.Clone(own.Facts.SheetEntries), other.Facts.SheetEntries...)
 		r = own.Record(Merged, Stamp{})
 		r.Replaces = true
 	}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"isrgrade/grader/internal/admin/students"
+	"isrgrade/internal/lists"
 )
 
 // A Run is what a finished run, merge or decision shows.
@@ -29,7 +30,7 @@ func (s Store) After(run Run) Store {
 	next.Shown = maps.Clone(run.Facts)
 	for _, id := range run.Ungraded {
 		last := s.Shown[id]
-		last.Entries = appendNew(slices.Clone(last.Entries), current[id].Entries...)
+		last.Entries = lists.AppendNew(slices.Clone(last.Entries), current[id].Entries...)
 		next.Shown[id] = last
 		delete(current, id)
 	}

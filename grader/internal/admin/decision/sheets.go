@@ -6,6 +6,7 @@ import (
 
 	"isrgrade/grader/internal/admin/uploaded"
 	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
 )
 
 // Sheets is what the grade sheets of a class have shown. The instructor sees it on the list, so it is among the facts of
@@ -57,8 +58,8 @@ func (s Sheets) With(sheet Sheet, scores []uploaded.Score) Sheets {
 // Joined adds what another copy of the output folder knows about the grades on the platform, and the files that it has filled.
 func (s Sheets) Joined(other Sheets) Sheets {
 	s.Rows = s.Rows.Joined(other.Rows)
-	s.Downloads = appendNew(slices.Clip(s.Downloads), other.Downloads...)
-	s.Outputs = appendNew(slices.Clip(s.Outputs), other.Outputs...)
+	s.Downloads = lists.AppendNew(slices.Clip(s.Downloads), other.Downloads...)
+	s.Outputs = lists.AppendNew(slices.Clip(s.Outputs), other.Outputs...)
 	return s
 }
 
@@ -83,10 +84,10 @@ func (sheet Sheet) lacks(people []result.Person) []Entry {
 // WithFiles adds the digests of a download and of its filled copy, each unless it is "".
 func (s Sheets) WithFiles(download, output string) Sheets {
 	if download != "" {
-		s.Downloads = appendNew(slices.Clip(s.Downloads), download)
+		s.Downloads = lists.AppendNew(slices.Clip(s.Downloads), download)
 	}
 	if output != "" {
-		s.Outputs = appendNew(slices.Clip(s.Outputs), output)
+		s.Outputs = lists.AppendNew(slices.Clip(s.Outputs), output)
 	}
 	return s
 }
@@ -132,7 +133,7 @@ func (s Sheets) WithSheet(id string, facts Facts) Facts {
 	}
 	for _, entry := range s.SheetEntries {
 		if entry.ID == id && !entry.Stays {
-			facts.SheetEntries = appendNew(facts.SheetEntries, entry.Key(), string(entry.Kind)) // also without its detail
+			facts.SheetEntries = lists.AppendNew(facts.SheetEntries, entry.Key(), string(entry.Kind)) // also without its detail
 		}
 	}
 	return facts

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"isrgrade/grader/internal/admin/students"
+	"isrgrade/internal/lists"
 )
 
 // A Store is the log of an output folder, and the facts that its reports last showed. The next decision is about those
@@ -76,10 +77,10 @@ func (s Store) CommandFacts(id string, shown Facts, accepts bool) Facts {
 	if !accepts {
 		old.SheetEntries = withoutKey(old.SheetEntries, KeyNotInSheet)
 	}
-	facts.SheetEntries = appendNew(facts.SheetEntries, old.SheetEntries...) // a later sheet may show them again
+	facts.SheetEntries = lists.AppendNew(facts.SheetEntries, old.SheetEntries...) // a later sheet may show them again
 	for _, row := range s.Rows {
 		if accepts && row.ID == id && row.Submission.IsNewer {
-			facts.SheetEntries = appendNew(facts.SheetEntries, ResubmissionKey(row))
+			facts.SheetEntries = lists.AppendNew(facts.SheetEntries, ResubmissionKey(row))
 		}
 	}
 	return facts

@@ -75,7 +75,8 @@ func (m *Merger) addResults(class Class, theirs manifest.Run) {
 		if takes != theyAreLater {
 			m.Run = m.Run.WithStudent(id, earlier)
 		}
-		if m.Arrived[id] = own.since; takes {
+		m.Arrived[id] = own.since
+		if takes {
 			m.holders[id], m.Arrived[id] = holder, other.since
 		}
 		if !takes && own.files != other.files {

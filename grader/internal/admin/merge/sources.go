@@ -122,7 +122,8 @@ func (c Class) run() manifest.Run {
 	whole.Entries, whole.PageShow, whole.Gone = slices.Clone(whole.Entries), map[string]result.Show{}, nil
 	whole.Returns = map[string]manifest.Return{}
 	for _, shard := range c {
-		if whole.Date = max(whole.Date, shard.Run.Date); shard.Run.Time.After(whole.Time) {
+		whole.Date = max(whole.Date, shard.Run.Date)
+		if shard.Run.Time.After(whole.Time) {
 			whole.Time = shard.Run.Time
 		}
 		maps.Copy(whole.Returns, shard.Run.Returns)

@@ -8,6 +8,7 @@ import (
 	"isrgrade/grader/internal/admin/classlist"
 	"isrgrade/grader/internal/admin/students"
 	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
 )
 
 // Join adds the roster's names to the submissions, matching by id or email address, and returns the
@@ -75,11 +76,11 @@ func (r *List) fillNames(matcher classlist.Matcher, entry *students.Student) (kn
 		}
 		group = group || match.ByGroupName
 		entry.Aliases = append(entry.Aliases, author.Name)
-		known = appendNew(known, match.Students...)
+		known = lists.AppendNew(known, match.Students...)
 		for _, at := range match.Students {
 			student, person := r.list.Students[at], r.person(at)
 			entry.Late = cmp.Or(entry.Late, lateText(student.Late))
-			entry.Keys = appendNew(entry.Keys, student.Keys...) // ids, logins and email addresses
+			entry.Keys = lists.AppendNew(entry.Keys, student.Keys...) // ids, logins and email addresses
 			people = append(people, students.Member{ID: person.ID, Name: cmp.Or(person.Name, author.Name), Email: student.Email})
 		}
 	}
@@ -157,14 +158,4 @@ func authors(e students.Student) []students.Member {
 		return e.Members
 	}
 	return []students.Member{{ID: e.ID, Name: e.Name, Email: e.Email}}
-}
-
-// appendNew appends the values that list does not contain yet.
-func appendNew[T comparable](list []T, values ...T) []T {
-	for _, value := range values {
-		if !slices.Contains(list, value) {
-			list = append(list, value)
-		}
-	}
-	return list
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/internal/lists"
 	"isrgrade/internal/osfile"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/lang"
@@ -29,10 +30,10 @@ var systemHeader = regexp.MustCompile(`^(?:assert|ctype|errno|inttypes|limits|ma
 func Headers(root string, sources []string) (headers []string, folders []IncludeFolder) {
 	for _, include := range includes(root, sources) {
 		if !slices.Contains(sources, include.header) {
-			headers = appendNew(headers, include.header)
+			headers = lists.AppendNew(headers, include.header)
 		}
 		if include.folder.Path != "" {
-			folders = appendNew(folders, include.folder)
+			folders = lists.AppendNew(folders, include.folder)
 		}
 	}
 	return headers, folders[:min(len(folders), maxIncludeFolders)]
@@ -44,7 +45,7 @@ func CompetingHeaders(root string, sources []string) (pairs [][2]string) {
 	for _, include := range includes(root, sources) {
 		for _, other := range all {
 			if _, fits := folderOf(other, include.name, root); fits && include.folder.Path != "" && fileinfo.TextOf(other) != fileinfo.TextOf(include.header) {
-				pairs = appendNew(pairs, [2]string{include.header, other})
+				pairs = lists.AppendNew(pairs, [2]string{include.header, other})
 			}
 		}
 	}
@@ -67,7 +68,7 @@ func includes(root string, sources []string) (found []include) {
 	for i := 0; i < min(len(files), maxReferenced) && len(found) < maxReferenced; i++ {
 		for _, match := range includeLine.FindAllStringSubmatch(fileinfo.TextOf(files[i]), maxReferenced) {
 			if include, ok := resolveInclude(root, files[i], match[1], match[2], all); ok {
-				found, files = appendNew(found, include), appendNew(files, include.header)
+				found, files = lists.AppendNew(found, include), lists.AppendNew(files, include.header)
 			}
 		}
 	}
@@ -129,11 +130,4 @@ func WithPortableIncludes(root, file string, all []string) (text string, changes
 		return strings.TrimSuffix(line, name) + path.Join(elements...)
 	})
 	return text, changes
-}
-
-func appendNew[T comparable](list []T, item T) []T {
-	if slices.Contains(list, item) {
-		return list
-	}
-	return append(list, item)
 }
