@@ -2,6 +2,7 @@ package report_test
 
 import (
 	"errors"
+	"slices"
 	"strings"
 	"testing"
 
@@ -139,4 +140,19 @@ func TestThePageOfAStoredResultQuotesItsLines(t *testing.T) {
 	noTracks := func(string) (cases.Track, bool) { return cases.Track{}, false }
 	page := render(t, func(w *strings.Builder) error { return report.WriteHTMLWithSource(w, stored, noTracks, source) })
 	wantParts(t, page, "2 | two", "1 | first", "may point to the fault")
+}
+
+func TestALongReportKeepsTheFixThatWasAskedFor(t *testing.T) {
+	result := withLocations()
+	result.Notes = slices.Repeat([]string{"A long report."}, 60)
+	result.Hints = append(result.Hints, "a further finding")
+	if text := textOf(t, result, report.TextOptions{}); !strings.Contains(text, "; to see all:") {
+		t.Fatalf("the report is not cut:\n%s", text)
+	}
+	result.Locations[0].Fix = "if a <= b:"
+	text := textOf(t, result, report.TextOptions{})
+	wantParts(t, text, "2 | if a <= b:")
+	if strings.Contains(text, "; to see all:") {
+		t.Errorf("the report is cut:\n%s", text)
+	}
 }

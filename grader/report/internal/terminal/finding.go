@@ -38,6 +38,10 @@ func (p *printer) body() {
 	p.paragraphs(p.report.Remarks)
 }
 
+func (p *printer) showsFix() bool {
+	return slices.ContainsFunc(p.result.Locations, func(l result.Location) bool { return l.Fix != "" })
+}
+
 func (p *printer) verboseCommand() string { return wording.Visible(wording.VerboseCommand(p.result)) }
 
 // failedCases writes the failed cases that the options ask for.
@@ -107,7 +111,7 @@ func (p *printer) further(finding findings.Finding) {
 	if sentence := finding.Difference(); sentence != "" {
 		fmt.Fprint(p, wording.WrapTo(p.width, "    ", "    ", wording.Visible(sentence)+"."))
 	}
-	if slices.ContainsFunc(p.result.Locations, func(l result.Location) bool { return l.Fix != "" }) {
+	if p.showsFix() {
 		p.locationNotes(finding.Lines)
 		return
 	}

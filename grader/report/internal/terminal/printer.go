@@ -46,7 +46,7 @@ const (
 	Lines
 )
 
-// maxLines is the length of the longest report without Verbose.
+// maxLines is the length of the longest report, unless the user asks for more.
 const maxLines = 55
 
 // A detail limits the parts of a report.
@@ -69,8 +69,10 @@ func Write(w io.Writer, r result.Result, options TextOptions, parts ...Part) err
 	}
 	p.result = wording.MapStrings(r, wording.VisibleLines) // a program's text must not control the terminal
 	p.report = findings.Of(p.result, options.Verbose)
+	isUnlimited := options.FirstHidden || p.showsFix() // what the user has asked for must not be cut
 	for i := 0; i < len(details) && !options.Verbose; i++ {
-		if p.detail = details[i]; options.FirstHidden || strings.Count(p.text(Stages, Findings, Summary), "\n") <= maxLines {
+		p.detail = details[i]
+		if isUnlimited || strings.Count(p.text(Stages, Findings, Summary), "\n") <= maxLines {
 			break
 		}
 	}
