@@ -22,7 +22,7 @@ func (c *console) mergeCommand() *cli.Command {
 			"shard's output folder, or a report in it. Give every shard once; all must have been " +
 			"graded with the same settings. The merged reports are the same as those of a single run.\n\n" +
 			"A RESULT may also be a copy of OUT in which someone else has decided. If both have decided about a student, " +
-			"OUT keeps its decision and lists the student.\n\n" +
+			"OUT keeps its decision and lists the student. The settings and cases are those of the copy that was graded last.\n\n" +
 			"Example: isrgrade merge shard-1 shard-2 shard-3 shard-4 -o graded",
 		Flags: []cli.Flag{
 			&cli.StringFlag{Name: "output", Aliases: []string{"o"}, Usage: "write the reports into `OUT`"},

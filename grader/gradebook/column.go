@@ -15,6 +15,8 @@ import (
 var (
 	// canvasHeader matches the header of an assignment's column in Canvas, such as "Homework 1 (4711)".
 	canvasHeader = regexp.MustCompile(`^(.+) \(\d+\)$`)
+	// headerID matches the id that Canvas and Blackboard append to a header. It stays when the assignment is renamed.
+	headerID = regexp.MustCompile(` \(\d+\)$|\|\d+$`)
 	// headerMaximum matches the maximum points that Blackboard and Brightspace put into a column's
 	// header.
 	headerMaximum = regexp.MustCompile(`(?:\[Total Pts: (?:up to )?|<Numeric MaxPoints:)(\d+(?:[.,]\d+)?)`)

@@ -20,6 +20,7 @@ type filler struct {
 	sheet              *Sheet
 	ids                map[int][]string                // the ids by which the class knows each student
 	column             int                             // the index of the column to fill
+	columnID           string                          // see [uploaded.Row]
 	sheetMax           maximum                         // the column's maximum points and decimal separator
 	step               result.Points                   // see [uploaded.Grade]
 	known              func(uploaded.Row) uploaded.Row // adds what earlier sheets have shown

@@ -181,6 +181,7 @@ func (s *Sheet) process(results []result.Result, options Options, verifies bool)
 	f := filler{Options: options, verifies: verifies, sheet: s, column: at, sheetMax: sheetMax, results: map[int][]result.Result{}, noZeroReason: map[int]string{},
 		ids: map[int][]string{}, ungraded: map[int]result.Result{}, withoutProgram: map[int]bool{}}
 	f.filling = Filling{Column: s.list.Header.Text(at), Names: map[string]string{}, Late: map[string]string{}, HasStatus: s.list.Worksheet.HasStatus(), Count: len(s.list.Students)}
+	f.columnID = strings.Trim(headerID.FindString(f.filling.Column), " (|)")
 	f.known = uploaded.Rows(options.Known).Updater()
 	f.filling.IsMoodle = s.list.ParticipantPrefix() != "" || s.list.Worksheet.MaximumColumn >= 0
 	decimals, isUniform := s.decimals(at, sheetMax)

@@ -43,6 +43,7 @@ func (f *filler) newRow(at int) *row {
 // personOf returns what the sheet says about a student, apart from the grade.
 func (f *filler) personOf(student classlist.Student) uploaded.Row {
 	person := uploaded.Row{Student: students.Student{Name: student.Name, Email: student.Email, Keys: student.Keys}}
+	person.Column = f.columnID
 	person.Submission.FollowUp = student.FollowUp
 	if student.Modified != "" {
 		person.Submission.Dates, person.Submission.Language = []string{student.Modified}, f.sheet.list.Header.Text(f.sheet.list.Worksheet.DateColumn)

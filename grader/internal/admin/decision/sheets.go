@@ -48,7 +48,7 @@ func (s Sheets) With(sheet Sheet, scores []uploaded.Score) Sheets {
 	if sheet.IsPreview {
 		sheet.Rows = slices.Clone(sheet.Rows)
 		for i := range sheet.Rows {
-			sheet.Rows[i].Grade, sheet.Rows[i].Base, sheet.Rows[i].Accepted = nil, nil, nil
+			sheet.Rows[i] = uploaded.Row{Student: sheet.Rows[i].Student, Submission: sheet.Rows[i].Submission}
 		}
 		next.Rows = s.Rows.With(sheet.Rows)
 	}

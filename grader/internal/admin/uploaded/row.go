@@ -8,6 +8,7 @@ package uploaded
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 
@@ -24,6 +25,32 @@ type Row struct {
 	IsRepeated bool        `json:"repeated,omitempty"`
 	Accepted   *Acceptance `json:"accepted,omitempty"`
 	Submission Submission  `json:"submission,omitzero"`
+	// Column is the platform's id of the column that the fields above describe, or "" if the sheet gives none.
+	Column       string          `json:"column,omitempty"`
+	OtherColumns map[string]Cell `json:"other_columns,omitempty"` // by id
+}
+
+// A Cell is what is remembered of a column other than the last one. Its fields are those of [Row].
+type Cell struct {
+	Grade      *Grade      `json:"grade,omitempty"`
+	Base       Base        `json:"base,omitempty"`
+	IsRepeated bool        `json:"repeated,omitempty"`
+	Accepted   *Acceptance `json:"accepted,omitempty"`
+}
+
+// inColumn returns the row as it is known in a column. A column without an id is taken for the last one.
+func (r Row) inColumn(column string) Row {
+	if column == "" || r.Column == "" || column == r.Column {
+		r.Column = cmp.Or(column, r.Column)
+		return r
+	}
+	cells := map[string]Cell{r.Column: {r.Grade, r.Base, r.IsRepeated, r.Accepted}}
+	maps.Copy(cells, r.OtherColumns)
+	cell := cells[column]
+	delete(cells, column)
+	r.Column, r.OtherColumns = column, cells
+	r.Grade, r.Base, r.IsRepeated, r.Accepted = cell.Grade, cell.Base, cell.IsRepeated, cell.Accepted
+	return r
 }
 
 // person returns a string that distinguishes the row's person from the others in the same sheet.
@@ -79,6 +106,11 @@ func (rows Rows) Updater() func(Row) Row {
 		}
 		if old.Base == nil && old.Grade != nil { // releases up to 1.7.0 stored no base
 			old.Base = Base{*old.Grade}
+		}
+		old = old.inColumn(row.Column)
+		row.Column = old.Column
+		if old.OtherColumns != nil {
+			row.OtherColumns = old.OtherColumns
 		}
 		row.Submission = old.Submission.next(row.Submission)
 		if row.Submission.Changes != old.Submission.Changes {
