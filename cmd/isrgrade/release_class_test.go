@@ -23,6 +23,7 @@ type sampleProgram struct {
 	name, source   string
 	starter        string
 	other          string // a version that is wrong if source is right, and right otherwise
+	backup         string // a worse version, since batch grades the best program
 	binary, object string // built from other; empty for Python
 }
 
@@ -55,7 +56,7 @@ func clutterKinds() []clutter {
 			return []submittedFile{{name: "pyvenv.cfg", text: venv}, {name: "lib/python3.12/site-packages/six.py", text: "PY3 = True\n"}, {name: "bin/activate", text: "export VIRTUAL_ENV\n"}}
 		}},
 		{"backup", "backups", func(p *sampleProgram, random *rand.Rand) []submittedFile {
-			return []submittedFile{{name: oneOf(random, "old", "leader", "leader_v1") + path.Ext(p.name) + ".txt", text: p.other}}
+			return []submittedFile{{name: oneOf(random, "old", "leader", "leader_v1") + path.Ext(p.name) + ".txt", text: p.backup}}
 		}},
 		{"empty file", "", func(_ *sampleProgram, random *rand.Rand) []submittedFile {
 			return []submittedFile{{name: oneOf(random, "x.rb", "x.kt", "util.c", "__init__.py", "run.sh", "notes.txt")}}
@@ -96,7 +97,7 @@ func classLayouts() []classLayout {
 		{name: "moodle", prefix: "Ina Roos_%d_assignsubmission_file/"},
 		{name: "blackboard", prefix: "Lab_s%d_attempt_2026-03-01-10-00-00_", note: "Lab_s%d_attempt_2026-03-01-10-00-00.txt"},
 		{name: "sakai", prefix: "Roos, Ina(s%d)/Submission attachment(s)/", note: "Roos, Ina(s%d)/timestamp.txt"},
-		{name: "sakai-flat", phrase: "Sakai's download without folders", prefix: "Roos, Ina(s%d)_Submission attachment(s)_"},
+		{name: "sakai-flat", phrase: "download without folders", prefix: "Roos, Ina(s%d)_Submission attachment(s)_"},
 		{name: "sections", phrase: "one download for each section", prefix: "SECTION/Ina Roos_%d_assignsubmission_file/"},
 	}
 }

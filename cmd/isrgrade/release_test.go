@@ -79,7 +79,9 @@ func newReleaseComparison(t *testing.T) *releaseComparison {
 		{"c", "accepted/leader.c", "wrong_answer/shrink-at-limit.c"},
 		{"python", "accepted/leader.py", "wrong_answer/no-second-branch.py"},
 	} {
-		c.programs = append(c.programs, newSampleProgram(t, pair[0], pair[1], pair[2]), newSampleProgram(t, pair[0], pair[2], pair[1]))
+		right, wrong := newSampleProgram(t, pair[0], pair[1], pair[2]), newSampleProgram(t, pair[0], pair[2], pair[1])
+		right.backup, wrong.backup = wrong.source, wrong.starter
+		c.programs = append(c.programs, right, wrong)
 	}
 	dir := t.TempDir()
 	for i, program := range c.programs {
