@@ -13,7 +13,7 @@ const commandLib = "cmd/isrgrade/internal/"
 const toolchainLib = "runner/toolchain/internal/"
 
 // mayImport lists the packages of this module that each package may import. It follows the layers of
-// docs/contributing.md. Any package may also import internal/debuglog and internal/inputfile.
+// docs/contributing.md. Any package may also import internal/debuglog, internal/inputfile and internal/lists.
 var mayImport = map[string][]string{
 	"reference":                                {},
 	"reference/internal/steplist":              {},
@@ -34,6 +34,7 @@ var mayImport = map[string][]string{
 	"internal/dialect":                         {"cases", "reference", "internal/wintext", "internal/yamlfile"},
 	"internal/debuglog":                        {},
 	"internal/inputfile":                       {},
+	"internal/lists":                           {},
 	"internal/osfile":                          {},
 	"isrgrade":                                 {},
 	"internal/playground":                      {},
@@ -152,7 +153,7 @@ func TestPackagesImportOnlyWhatTheyMay(t *testing.T) {
 			t.Errorf("package %s is not in mayImport; add it there and to docs/contributing.md", name)
 		}
 		for used := range strings.FieldsSeq(imports) {
-			if used, ours := strings.CutPrefix(used, "isrgrade/"); ours && used != "internal/debuglog" && used != "internal/inputfile" && !permits(allowed, used) {
+			if used, ours := strings.CutPrefix(used, "isrgrade/"); ours && !permits([]string{"internal/debuglog", "internal/inputfile", "internal/lists"}, used) && !permits(allowed, used) {
 				t.Errorf("%s imports %s, which mayImport does not allow", name, used)
 			}
 		}
