@@ -144,5 +144,32 @@ func withoutFolder(result grader.Result, folder string) grader.Result {
 			makeRelative(c.Evidence.Stderr)
 		}
 	}
+	for _, example := range counterexamples(result) {
+		makeRelative(example.Stderr)
+	}
 	return result
+}
+
+// counterexamples returns all that a result holds. [grader.Result.Examples] has only one for each fault.
+func counterexamples(r grader.Result) []*grader.Counterexample {
+	all := []*grader.Counterexample{r.Counterexample}
+	if r.Step != nil {
+		all = append(all, r.Step.Counterexample)
+	}
+	if r.Remaining != nil {
+		all = append(all, r.Remaining.Counterexample)
+	}
+	for _, claim := range r.Mistakes {
+		all = append(all, claim.Counterexample)
+	}
+	for _, rule := range r.Rules {
+		all = append(all, rule.Counterexample, rule.Example)
+	}
+	for _, behavior := range r.Behavior {
+		all = append(all, behavior.Counterexample)
+	}
+	for _, finding := range r.Findings {
+		all = append(all, finding.Counterexample)
+	}
+	return slices.DeleteFunc(all, func(c *grader.Counterexample) bool { return c == nil })
 }
