@@ -197,6 +197,15 @@ func checkTrees(t *testing.T, seeds uint64) {
 	}
 }
 
+func TestIntegrationAModuleThatReplacesABrokenOneIsListed(t *testing.T) {
+	tier.Integration(t)
+	folder := writeTree(t, map[string]string{"app/main.c": cMain("int leo(void);"), "lib/log.c": cModule(brokenLEO), "lib/log_v2.c": cModule(rightLEO)})
+	doubts := fmt.Sprint(folderGrader(t)(t, folder, false).Doubts)
+	if !strings.Contains(doubts, "lib/log_v2.c was built, and lib/log.c was not") {
+		t.Errorf("the doubts are %s; want one about both modules", doubts)
+	}
+}
+
 func TestIntegrationAFailedLinkNamesTheUnusedSources(t *testing.T) {
 	tier.Integration(t)
 	grade := folderGrader(t)

@@ -33,7 +33,11 @@ func (p Program) CopyTo(w *workspace.Dir, folder string, choose SourceChoice) (r
 		w.ProgramDir = filepath.Join(w.Src, path.Dir(p.Name))
 		r, err = p.recipeOfMain(*w, choose)
 	}
-	if r.OriginalDir = folder; err == nil {
+	r.OriginalDir = folder
+	if len(choose.Rejected) > 0 { // the copy lacks them, but they may be the modules that the student means
+		r.SearchedDir, _ = filepath.Abs(folder) // it has just been copied
+	}
+	if err == nil {
 		r, err = r.ConvertAndRename(*w)
 	}
 	return r.WithHeaders(w), workspace.HashFolder(items), err

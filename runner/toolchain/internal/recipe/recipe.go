@@ -24,7 +24,7 @@ type Recipe struct {
 	OptionalTools      []installed.Need     // tools that the build may use if they are installed
 	UnusedSources      []string             // sources that are not part of the program, such as other versions
 	OriginalDir        string               // the folder that workspace.Dir.Src is a copy of
-	SearchedDir        string               // the user's folder in which modules were looked for, if only those that were found are copied
+	SearchedDir        string               // the user's folder in which modules were looked for, if the copy lacks some of them
 	RequestedProduct   string               // the class or executable that the user named, if any
 	NodeModules        string               // a node_modules folder outside the copy
 	ReadPaths          []string             // paths outside the copy that the build and the program may read
