@@ -46,3 +46,4 @@ while read -r time command first _ offset; do
     STATUS) status ;;
   esac
 done
+exit 0 # otherwise the status is that of the last command, and ((0)) fails
