@@ -1,5 +1,4 @@
-// expect: no-second-branch unknown
-// partly: leader-removable
+// expect: no-second-branch leader-removable
 // All replicas are alike: the leader fetches from itself whenever it appends.
 package main
 
