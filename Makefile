@@ -54,8 +54,9 @@ export RAPID_SEED ?= 1
 QUICK := -vet=off -skip '^Test(Integration|Eval)'
 SAMPLED = $(sort $(dir $(shell grep -rlE 'tier\.(Rounds|Sample)' --include='*_test.go' .)))
 
+# The tests keep every core busy, so only less CPU time makes them faster. GOGC is the setting that isrgrade itself uses.
 test: ## run the quick tests; they need only Go
-	CGO_ENABLED=0 $(GOTEST) -- $(QUICK) ./...
+	GOGC=400 CGO_ENABLED=0 $(GOTEST) -- $(QUICK) ./...
 	@echo 'Not run: the slower tests of `make integration` and `make eval`.'
 
 # The slowest packages come first, or they would end the run alone. The runner's tests mostly wait, hence the further process.
