@@ -73,6 +73,9 @@ func (d termDecision) isAbout(now visibleFacts) bool {
 // know, and takes its scores from fresh runs of one submission. Its rules are the sentences of instructor.md and grading.md;
 // where those are silent, it allows either outcome.
 type historyModel struct {
+	// listOfMerge is set during a run that follows a merge, and so confirms the settings that the merge has listed.
+	listOfMerge report.Attention
+
 	t               *testing.T
 	class           *classroom
 	fresh           map[string]string // measured scores, by programs and suite
@@ -303,7 +306,7 @@ func (m *historyModel) check(r *rapid.T, done Report) {
 		m.noteRun(id, now)
 		m.checkStudent(r, list, id, now)
 		rescored := m.lastSuite != m.inForce.suite && now.files != "" && last.files == now.files && last.score != now.score && len(m.files[id]) == 1
-		if rescored && !isListed(list, "the settings changed", id) {
+		if rescored && !isListed(slices.Concat(list, m.listOfMerge), "the settings changed", id) {
 			r.Fatalf("other settings changed the score of %s, but the list is %v", id, list)
 		}
 		all[id] = now
