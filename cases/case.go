@@ -16,6 +16,8 @@ type Case struct {
 	Name  string // unique within a suite; for example "3-shrink/exactly-lag-max"
 	Stage string // a Stage's ID
 	Trace *Trace
+	// VariationOf is the name of the visible case that a hidden one repeats with other numbers, or "".
+	VariationOf string
 
 	IsLoaded    bool   // it comes from [Track.Load], and so is the user's
 	LacksOutput bool   // it is a NAME.in without its replies

@@ -137,10 +137,10 @@ func leniencies(runs []trial.Run) []string {
 	return texts
 }
 
-// keepEvidence attaches evidence to the first failed case of each kind of failure or, if all is true, to
-// every failed case.
+// keepEvidence attaches evidence to the first failed case of each kind of failure and to one hidden case or, if all
+// is true, to every failed case.
 func (s *Suite) keepEvidence(result *Result, runs []trial.Run, all bool) {
-	first := trial.FirstOfEachKind(runs)
+	first := append(trial.FirstOfEachKind(runs), hiddenFailure(runs))
 	for i := range runs {
 		if runs[i].Failed() && (all || slices.Contains(first, i)) {
 			result.Cases[i].Evidence = s.analyzed.EvidenceOf(&runs[i])
@@ -148,9 +148,19 @@ func (s *Suite) keepEvidence(result *Result, runs []trial.Run, all bool) {
 	}
 }
 
+// hiddenFailure returns the index of the failed hidden case to show to a student who complains, or -1. It prefers one that the
+// student cannot know from a visible case.
+func hiddenFailure(runs []trial.Run) int {
+	repeats := trial.RepeatsOriginal(runs)
+	if at := slices.IndexFunc(runs, func(r trial.Run) bool { return r.Hidden && r.Failed() && !repeats(r) }); at >= 0 {
+		return at
+	}
+	return slices.IndexFunc(runs, func(r trial.Run) bool { return r.Hidden && r.Failed() })
+}
+
 func newCaseResult(r *trial.Run) CaseResult {
 	c := CaseResult{
-		Name: r.Name, Stage: r.Stage, Hidden: r.Hidden, Verdict: r.Verdict, MaxScore: Points(r.Max),
+		Name: r.Name, Stage: r.Stage, Hidden: r.Hidden, VariationOf: r.VariationOf, Verdict: r.Verdict, MaxScore: Points(r.Max),
 		WallMS: r.Outcome.Wall.Milliseconds(), CPUMS: r.Outcome.CPU.Milliseconds(), PeakRSSKB: r.Outcome.PeakRSS >> 10,
 		Reason: r.Reason(),
 	}

@@ -3,6 +3,8 @@ package grader
 import (
 	"math"
 	"slices"
+
+	"isrgrade/cases"
 )
 
 const point Points = 100
@@ -40,7 +42,21 @@ func largestRemainder(parts []Points, weights []int64, total Points, sum int64) 
 	return best
 }
 
-// apportionEvenly splits total into n parts that differ by a hundredth at most.
-func apportionEvenly(total Points, n int) []Points {
-	return apportion(total, slices.Repeat([]int64{1}, n))
+// caseWeights returns the relative weights of the cases of a part, given the points of the cases before it. A variation weighs
+// what its original is worth, and any other case weighs as much as the average variation.
+func caseWeights(all []cases.Case, pointsOf map[string]Points) []int64 {
+	var variations, total int64
+	for _, c := range all {
+		if c.VariationOf != "" {
+			variations++
+			total += int64(pointsOf[c.VariationOf])
+		}
+	}
+	weights := slices.Repeat([]int64{max(1, total)}, len(all))
+	for i, c := range all {
+		if c.VariationOf != "" && total > 0 {
+			weights[i] = variations * int64(pointsOf[c.VariationOf])
+		}
+	}
+	return weights
 }

@@ -1,7 +1,10 @@
 package grader
 
 import (
+	"slices"
 	"testing"
+
+	"isrgrade/cases"
 
 	"pgregory.net/rapid"
 )
@@ -26,4 +29,16 @@ func TestSharesSumToTheTotalAndAreWithinAHundredthOfExact(t *testing.T) {
 			t.Fatalf("the parts sum to %d, want %d", shared, total)
 		}
 	})
+}
+
+func TestAVariationHasItsOriginalsShare(t *testing.T) {
+	hidden := []cases.Case{{Name: "of a folder"}, {VariationOf: "a"}, {VariationOf: "b"}, {VariationOf: "free"}}
+	got := apportion(4000, caseWeights(hidden, map[string]Points{"a": 100, "b": 500}))
+	if want := []Points{1000, 500, 2500, 0}; !slices.Equal(got, want) {
+		t.Errorf("got %v, want %v", got, want)
+	}
+	got = apportion(4000, caseWeights(hidden, nil))
+	if want := []Points{1000, 1000, 1000, 1000}; !slices.Equal(got, want) {
+		t.Errorf("if no original has points, got %v, want %v", got, want)
+	}
 }

@@ -45,7 +45,7 @@ type Part struct {
 const totalPoints = 100 * point
 
 // NewSuite returns a suite for the exercise. It divides 100 points among the parts by weight, and each
-// part's points evenly among its cases. Parts without cases are dropped.
+// part's points evenly among its cases, except that variations share theirs as their originals do. Parts without cases are dropped.
 func NewSuite(exercise *gen.Exercise, parts []Part) (*Suite, error) {
 	parts = slices.DeleteFunc(slices.Clone(parts), func(part Part) bool { return len(part.Cases) == 0 })
 	weights := make([]int64, len(parts))
@@ -57,15 +57,15 @@ func NewSuite(exercise *gen.Exercise, parts []Part) (*Suite, error) {
 		return nil, err
 	}
 	suite := &Suite{exercise: exercise, analyzed: analyzed}
-	seen := map[string]bool{}
+	pointsOf := map[string]Points{}
 	for i, points := range apportion(totalPoints, weights) {
 		suite.stages = append(suite.stages, stage{parts[i].ID, parts[i].Title, points})
-		for k, maxScore := range apportionEvenly(points, len(parts[i].Cases)) {
+		for k, maxScore := range apportion(points, caseWeights(parts[i].Cases, pointsOf)) {
 			c := parts[i].Cases[k]
-			if seen[c.Name] {
+			if _, seen := pointsOf[c.Name]; seen {
 				return nil, fmt.Errorf("two cases are named %s; each case needs a unique name", c.Name)
 			}
-			seen[c.Name] = true
+			pointsOf[c.Name] = maxScore
 			suite.cases = append(suite.cases, newSuiteCase(c, parts[i], maxScore))
 		}
 	}

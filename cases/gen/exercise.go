@@ -27,6 +27,8 @@ type Exercise struct {
 	// MostFollowers is the maximum of Options.Followers, or 0 if the track has no such
 	// option.
 	MostFollowers int
+	// MaxCommands, if not 0, limits the commands of a random trace whatever Options.Commands says.
+	MaxCommands int
 	// Search lists the models in which to search for shortest traces, preferred ones first. Bounds
 	// describes their limits to the user, in a phrase that can end a sentence.
 	Search []SearchModel

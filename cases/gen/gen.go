@@ -48,6 +48,9 @@ type Options struct {
 	// Mistakes holds the catalogue indices of the mistakes to expose. nil means all
 	// mistakes up to and including Stage.
 	Mistakes []int
+	// Variants, if not nil, holds for each element of Mistakes the variant that the Result is about. The traces are always
+	// chosen for variant 0.
+	Variants []int
 	// Followers is the number of followers in every trace, from 1 to Exercise.MostFollowers. If it
 	// is 0, the number varies from trace to trace.
 	Followers int

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 
 	"isrgrade/cases"
 	"isrgrade/reference"
@@ -39,12 +40,33 @@ func Suite(ctx context.Context, exercise *Exercise, options Options) (Result, er
 	result := Result{Aim: mistakes, Candidates: len(pool.candidates), Cases: newCases(exercise, options, selected.traces, random)}
 	// Report the mistakes that no trace exposes, and the pairs of mistakes that none tells apart.
 	result.Survivors, result.Unseparated = selected.partition.gaps(mistakes)
+	if options.Variants != nil {
+		table := matrixOf(withVariants(exercise.Model, options), options.Mistakes, result.Cases)
+		result.Aim, result.Survivors, result.Unseparated = table.Mistakes, table.Unexposed, table.Unseparated
+	}
 	for _, pair := range result.Unseparated {
 		if inseparable[[2]string{pair[0].ID, pair[1].ID}] {
 			result.Inseparable = append(result.Inseparable, pair)
 		}
 	}
 	return result, nil
+}
+
+// withVariants returns a model in which the chosen variants take the place of their mistakes.
+func withVariants(model *reference.Model, options Options) *reference.Model {
+	changed, variants := *model, map[int]int{}
+	changed.Catalogue = slices.Clone(model.Catalogue)
+	for i, entry := range options.Mistakes {
+		variants[entry] = options.Variants[i]
+		changed.Catalogue[entry].ID = reference.NameOf(model.Catalogue[entry].ID, variants[entry])
+	}
+	changed.NewPlayer = func(mutations ...reference.Mutation) reference.Simulator {
+		for i := range mutations {
+			mutations[i].Variant = variants[mutations[i].Entry]
+		}
+		return model.NewPlayer(mutations...)
+	}
+	return &changed
 }
 
 // selectFrom selects the traces of a suite from a pool of random candidates. It grows the pool

@@ -69,7 +69,7 @@ func newApp(c *console) *cli.App {
 		},
 		Commands: slices.Concat(
 			commandsFor("For students", c.checkCommand(), c.starterCommand(), c.explainCommand(), c.mistakesCommand()),
-			commandsFor("For instructors", c.batchCommand(), c.decideCommand(), c.gradesCommand(), c.exportCommand(), c.mergeCommand(), c.autogradeCommand()),
+			commandsFor("For instructors", c.initCommand(), c.batchCommand(), c.decideCommand(), c.gradesCommand(), c.exportCommand(), c.mergeCommand(), c.autogradeCommand()),
 			commandsFor("For authors of cases", c.genCommand(), c.casesCommand(), c.expectCommand()),
 			commandsFor("For everyone", c.doctorCommand(), c.completionCommand(), c.manCommand(), c.versionCommand()),
 		),

@@ -31,7 +31,7 @@ func (c *console) batchCommand() *cli.Command {
 			"If a run is interrupted, run the same command again to continue. Without --config, --timeout or a flag " +
 			"for the exercise and its cases, a run keeps the settings of the last one.\n\n" +
 			"Example: isrgrade batch submissions -o graded\n" +
-			"         isrgrade batch --roster class.csv --hidden-seed 2024 \\\n" +
+			"         isrgrade batch --roster class.csv --config grading.yaml \\\n" +
 			"             --show hint submissions -o graded\n\n" +
 			"Exit status: 0 if every submission passed, 1 if some failed, 2 for wrong usage, 3 if the " +
 			"grader itself failed on some submissions (the others are still graded).",
@@ -127,7 +127,8 @@ func (c *console) batchPlan(ctx *cli.Context, cfg config.Config, memory *class.M
 	}
 	memory.NoteSuite(grading.Suite) // adds a note if the hidden cases of the last run are missing
 	display.Submissions(c.stderr, folder, found)
-	for _, note := range slices.Concat(memory.Notes, store.Notes, settings.Notes) {
+	fmt.Fprintf(c.stderr, "exercise: %s (%s)\n", cfg.Track, grading.Suite.Track().Title)
+	for _, note := range slices.Concat(memory.Notes, store.Notes, settings.Notes, cfg.Suites.Hidden.Advice()) {
 		fmt.Fprintf(c.stderr, "note: %s\n", report.Visible(note))
 	}
 	if !ctx.IsSet("title") {

@@ -20,7 +20,7 @@ func batchFlags() []cli.Flag {
 		),
 		flagsFor("The exercise and its cases",
 			trackFlag(), dialectFlag(),
-			&cli.Uint64Flag{Name: "hidden-seed", Usage: "add hidden cases generated from this `SEED`", DefaultText: "none"},
+			&cli.Uint64Flag{Name: "hidden-seed", Usage: "add hidden cases generated from this `SEED`; those of isrgrade init are fairer", DefaultText: "none"},
 			&cli.StringFlag{Name: "hidden", Usage: "add the trace files in `DIR` as hidden cases"},
 			randomFlag(),
 			&cli.Uint64Flag{Name: "seed", Value: config.DefaultSeed, Usage: "`SEED` of the random cases"},

@@ -16,7 +16,7 @@ func (c *console) exportGradescopeCommand() *cli.Command {
 		Name: "gradescope", Usage: "write an autograder for Gradescope", ArgsUsage: "[DIR|FILE.zip]",
 		Description: "Example: isrgrade export gradescope autograder.zip\n" +
 			"         isrgrade export gradescope --config grading.yaml \\\n" +
-			"             --hidden-seed 2024 autograder.zip",
+			"             --config grading.yaml autograder.zip",
 		Flags:  append(suiteFlags(), configFlag(), binaryFlag(), deadlineFlag(), visibilityFlag()),
 		Action: c.exportGradescope,
 	}

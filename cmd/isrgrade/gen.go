@@ -1,7 +1,9 @@
 package main
 
 import (
+	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -14,21 +16,28 @@ import (
 	"isrgrade/cmd/isrgrade/internal/display"
 	"isrgrade/cmd/isrgrade/internal/export"
 	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/grader"
+	"isrgrade/grader/report"
+	"isrgrade/internal/vary"
 )
 
 func (c *console) genCommand() *cli.Command {
 	return &cli.Command{
 		Name:  "gen",
 		Usage: "generate new random test cases",
-		Description: "The cases are chosen so that each known mistake fails one of them, and no two mistakes " +
+		Description: "With --vary, each built-in case is written again with other ids, names, times and offsets. " +
+			"These variations test what the built-in cases test.\n\n" +
+			"Without it, the cases aim only at the catalogue of mistakes: each mistake fails one of them, and no two " +
 			"give the same output on all of them. If that fails although a trace of the stage could do it, the " +
-			"cases are still written and the exit status is 1. The same seed and flags give the same files on every " +
-			"machine.\n\n" +
-			"Example: isrgrade gen --seed 7 -o my-traces\n" +
+			"cases are still written and the exit status is 1.\n\n" +
+			"The same seed and flags give the same files on every machine; with --vary, only within a release.\n\n" +
+			"Example: isrgrade gen --vary --seed 7 -o my-traces\n" +
 			"         isrgrade check --cases my-traces leader.py\n" +
 			"         isrgrade gen --seed 7 --count 20 --pairs -o tests",
 		Flags: []cli.Flag{
 			seedFlag(),
+			toggle("vary", "write a variation of each built-in case"),
+			&cli.StringFlag{Name: "cases", Usage: "with --vary: vary the cases in `DIR` (or one file) instead"},
 			&cli.IntFlag{Name: "count", Usage: "`NUMBER` of traces", DefaultText: "as few as needed"},
 			&cli.StringFlag{Name: "stage", Usage: "use only the rules up to and including the stage `ID`"},
 			&cli.StringSliceFlag{Name: "mistakes", Usage: "choose the cases for the mistakes `ID,...` only; they may expose others too"},
@@ -58,27 +67,67 @@ func (c *console) gen(ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	result, err := gen.Suite(ctx.Context, &track, options)
+	generate := c.genForCatalogue
+	if ctx.Bool("vary") {
+		generate = c.genVariations
+	}
+	err = generate(ctx, &track, options)
+	if !ctx.IsSet("seed") && (err == nil || errors.Is(err, errNotPassed)) {
+		fmt.Fprintf(c.stderr, "to get these cases again, add --seed %d to the same command\n", options.Seed)
+	}
+	return err
+}
+
+func (c *console) genVariations(ctx *cli.Context, track *gen.Exercise, options gen.Options) error {
+	originals, err := config.LoadCases(&track.Track, ctx.String("cases"))
+	if err != nil {
+		return err
+	}
+	originals = slices.DeleteFunc(originals, func(c cases.Case) bool {
+		return options.Stage != "" && (c.Stage == cases.OwnStage || track.StageIndex(c.Stage) > track.StageIndex(options.Stage))
+	})
+	if len(originals) == 0 {
+		return usage.Errorf("--stage selects no case: none is in the folder %s or in that of an earlier stage; omit --stage", options.Stage)
+	}
+	variations, err := vary.Cases(ctx.Context, &track.Track, originals, options.Seed)
+	if err != nil {
+		return err
+	}
+	if err := c.writeCases(ctx, track, variations); err != nil {
+		return err
+	}
+	unchanged := vary.Unchanged(originals, variations)
+	fmt.Fprintf(c.stderr, "seed %d: %s in %s\n", options.Seed, report.Plural(len(variations)-len(unchanged), "variation", "variations"), ctx.String("output"))
+	for _, name := range unchanged {
+		fmt.Fprintf(c.stderr, "  could not vary %s, so it is written with the same input\n", report.Visible(name))
+	}
+	for _, note := range config.Remarks(&track.Track, grader.StageParts(&track.Track, originals)) {
+		fmt.Fprintf(c.stderr, "note: %s\n", report.Visible(note))
+	}
+	return nil
+}
+
+func (c *console) genForCatalogue(ctx *cli.Context, track *gen.Exercise, options gen.Options) error {
+	result, err := gen.Suite(ctx.Context, track, options)
 	if is[*gen.OptionError](err) {
 		return usage.Wrap(err)
 	}
 	if err != nil {
 		return fmt.Errorf("generate the cases: %w", err)
 	}
-	defer c.cleanup.delayExit()()                        // Ctrl-C waits for this function to return
-	asPairs := ctx.Bool("pairs") || track.Dialect != nil // N.in and N.out instead of trace files
-	if err := export.WriteSuite(ctx.Context, ctx.String("output"), export.SuiteFiles(result.Cases, asPairs), &track.Track); err != nil {
+	if err := c.writeCases(ctx, track, result.Cases); err != nil {
 		return err
 	}
 	display.Generated(c.stderr, ctx.String("output"), options.Seed, result)
+	fmt.Fprintln(c.stderr, "they aim at the catalogue of mistakes only, so other wrong programs may pass; --vary writes stronger cases")
 	if track.Untargeted != "" {
 		fmt.Fprintln(c.stderr, track.Untargeted)
 	}
+	if track.MaxCommands > 0 && options.Commands > track.MaxCommands {
+		fmt.Fprintf(c.stderr, "note: a random trace of %s has at most %d commands, so --commands %d makes none longer\n", track.ID, track.MaxCommands, options.Commands)
+	}
 	for _, warning := range config.BeyondLimits(&track.Track, result.Cases) {
 		fmt.Fprintln(c.stderr, warning, "Give a smaller --commands.")
-	}
-	if !ctx.IsSet("seed") {
-		fmt.Fprintf(c.stderr, "to get these cases again, add --seed %d to the same command\n", options.Seed)
 	}
 	if !result.Complete() { // some mistake is not exposed, or not told apart from another
 		return errNotPassed
@@ -86,9 +135,21 @@ func (c *console) gen(ctx *cli.Context) error {
 	return nil
 }
 
+func (c *console) writeCases(ctx *cli.Context, track *gen.Exercise, all []cases.Case) error {
+	defer c.cleanup.delayExit()()                        // Ctrl-C waits for this function to return
+	asPairs := ctx.Bool("pairs") || track.Dialect != nil // N.in and N.out instead of trace files
+	return export.WriteSuite(ctx.Context, ctx.String("output"), export.SuiteFiles(all, asPairs), &track.Track)
+}
+
 func genOptions(ctx *cli.Context, track *cases.Track) (gen.Options, error) {
-	for _, name := range []string{"count", "followers", "commands"} {
-		if ctx.IsSet(name) && ctx.Int(name) == 0 {
+	if ctx.IsSet("cases") && !ctx.Bool("vary") {
+		return gen.Options{}, usage.Errorf("--cases names the cases to vary; add --vary, or omit --cases")
+	}
+	for _, name := range []string{"count", "followers", "commands", "mistakes"} {
+		if ctx.IsSet(name) && ctx.Bool("vary") {
+			return gen.Options{}, usage.Errorf("--%s does not work with --vary, which keeps the brokers and commands of each case; omit one of the two", name)
+		}
+		if ctx.IsSet(name) && ctx.Value(name) == 0 {
 			return gen.Options{}, usage.Errorf("--%s is 0; give 1 or more, or omit the flag", name)
 		}
 	}
@@ -109,6 +170,7 @@ func genOptions(ctx *cli.Context, track *cases.Track) (gen.Options, error) {
 				return options, err
 			}
 			options.Mistakes = append(options.Mistakes, mutations[0].Entry) // the mistake's index in the catalogue
+			options.Variants = append(options.Variants, mutations[0].Variant)
 		}
 	}
 	return options, nil

@@ -24,6 +24,7 @@ import (
 var blockingArgs = map[string][]string{
 	"check":              {"class/ann.py", "--cases /dev/stdin class/ann.py"},
 	"batch":              {"class -o out", "--config /dev/stdin class -o out"},
+	"init":               {"--dialect /dev/stdin"},
 	"decide":             {"missing ann --accept"},
 	"merge":              {"missing -o out"},
 	"grades":             {""},

@@ -2,8 +2,10 @@ package main
 
 import (
 	"bufio"
+	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"os"
 	"strconv"
 	"sync"
@@ -69,4 +71,18 @@ func (w *syncWriter) Write(text []byte) (int, error) {
 	w.mutex.Lock()
 	defer w.mutex.Unlock()
 	return w.out.Write(text)
+}
+
+// writeNewFile writes a file completely or not at all. It returns [fs.ErrExist] if the file exists.
+func (c *console) writeNewFile(name string, text []byte, mode fs.FileMode) error {
+	defer c.cleanup.delayExit()()
+	file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, mode)
+	if err != nil {
+		return err
+	}
+	_, err = file.Write(text)
+	if err = errors.Join(err, file.Close()); err != nil {
+		_ = os.Remove(name) // the first error says more
+	}
+	return err
 }

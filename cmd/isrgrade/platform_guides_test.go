@@ -33,8 +33,7 @@ func TestIntegrationEveryCommandOfTheOtherGuidesWorks(t *testing.T) {
 			map[string]string{"worksheet.csv": "Identifier,Email address,Grade,Maximum Grade\nParticipant 501,ada@example.org,,100.00\n",
 				"new-worksheet.csv": "Identifier,Email address,Grade,Maximum Grade\nParticipant 501,ada@example.org,100.00,100.00\n"},
 			map[string]string{"worksheet-filled.csv": "Participant 501,ada@example.org,100,100.00\n"}},
-		{"gradescope.md", nil, map[string]string{"grading.yaml": "show: none # of my class\n"}, // it stays as it is
-			map[string]string{"grading.yaml": "of my class", "autograder.zip": "run_autograder"}},
+		{"gradescope.md", nil, nil, map[string]string{"grading.yaml": "vary: true", "autograder.zip": "run_autograder"}},
 		{"github.md", nil, map[string]string{"leader.py": "print(1)\n"},
 			map[string]string{"template/.github/workflows/isrgrade.yml": "--format github", "isrgrade.sarif": "2.1.0"}},
 		{"student.md", nil, nil, map[string]string{"leader.py": "APPEND"}},

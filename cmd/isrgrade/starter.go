@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"os"
 	"path/filepath"
 	"strings"
 
@@ -89,16 +88,12 @@ func (c *console) saveStarter(output, nextCommand string, text []byte) error {
 	if err := usage.CheckOutputFolder(output); err != nil {
 		return err
 	}
-	file, err := os.OpenFile(output, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644)
+	err := c.writeNewFile(output, text, 0o644)
 	if errors.Is(err, fs.ErrExist) {
 		return usage.Errorf("%s already exists and was not changed; give another name, or remove it first", output)
 	}
 	if err != nil {
 		return usage.CannotWrite("--output "+output, err)
-	}
-	_, err = file.Write(text)
-	if err := errors.Join(err, file.Close()); err != nil {
-		return fmt.Errorf("write %s: %w", output, err)
 	}
 	fmt.Fprintf(c.stderr, "%s is written. Next: %s\n", output, nextCommand)
 	return nil

@@ -3,6 +3,7 @@ package report
 import (
 	"slices"
 
+	"isrgrade/grader/internal/admin/attention"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
 )
@@ -15,7 +16,7 @@ func Summarize(r result.Result) Summary {
 		Verdict: r.Verdict, Score: r.Score, MaxScore: r.MaxScore,
 		Fingerprint: r.Fingerprint, SHA256: r.SHA256, SourceSHA256: r.SourceSHA256,
 		Late: r.Late, CPUMS: used.CPUMS, PeakRSSKB: used.PeakRSSKB,
-		HiddenCases: r.HiddenCases, Confinement: r.Confinement, Note: wording.Note(r),
+		HiddenCases: r.HiddenCases, HiddenGap: attention.HiddenGap(r), Confinement: r.Confinement, Note: wording.Note(r),
 		FailsUnscored: wording.FailsUnscored(r), Flaky: r.Flaky != nil, Dialect: r.Dialect, OtherDialect: r.OtherDialect,
 		Behavior: r.Behavior, Cause: causeOfZero(r), GradedFile: r.GradedFile, Doubts: r.Doubts,
 		GradedScore: r.GradedScore, Override: r.Override, PointsSet: r.PointsSet, Reviewed: r.Reviewed, Starter: r.Starter,

@@ -233,6 +233,8 @@ type CaseResult struct {
 	Verdict  Verdict `json:"verdict"`
 	Score    Points  `json:"score"`
 	MaxScore Points  `json:"max_score"`
+	// VariationOf is the name of the visible case that a hidden one repeats with other numbers, or "".
+	VariationOf string `json:"variation_of,omitempty"`
 
 	WallMS    int64 `json:"wall_ms"`
 	CPUMS     int64 `json:"cpu_ms"`
@@ -247,7 +249,7 @@ type CaseResult struct {
 	Difference *Difference `json:"difference,omitempty"`
 	// Reason describes an abnormal end of the run, with the measured value and the limit.
 	Reason string `json:"reason,omitempty"`
-	// Evidence is normally set only for the first case that fails with a given verdict and wrong field.
+	// Evidence is normally set only for the first case that fails with a given verdict and wrong field, and for one hidden case.
 	Evidence *Evidence `json:"evidence,omitempty"`
 }
 

@@ -104,7 +104,7 @@ func concealFaultKeys(result *Result) {
 // A program could leak its input through its time, memory or exit code, so these are concealed whenever its
 // output is.
 func concealCase(c CaseResult, show Show) CaseResult {
-	kept := CaseResult{Stage: c.Stage, Hidden: true, Verdict: c.Verdict, Score: c.Score, MaxScore: c.MaxScore}
+	kept := CaseResult{Stage: c.Stage, Hidden: true, VariationOf: c.VariationOf, Verdict: c.Verdict, Score: c.Score, MaxScore: c.MaxScore}
 	switch {
 	case c.Verdict == JudgeError:
 		kept.Reason = hiddenCaseError

@@ -7,13 +7,8 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strings"
 
 	"isrgrade/cases"
-	"isrgrade/reference"
-	"isrgrade/reference/failover"
-	"isrgrade/reference/kafka"
-	"isrgrade/reference/produce"
 )
 
 // A Quantity is something that a handout limits. Its value begins a row of the handout's table "Limits".
@@ -58,20 +53,14 @@ func Exceeded(track string, trace *cases.Trace) []string {
 	return m.exceeded(Of(track))
 }
 
-// A field is a place in the input, such as the offset of a fetch.
-type field struct {
-	name     string
-	quantity Quantity
-}
-
 // fieldMaxima holds the greatest value of each field in some traces.
-type fieldMaxima map[field]int64
+type fieldMaxima map[Field]int64
 
 func (m fieldMaxima) exceeded(limits Limits) []string {
 	var all []string
 	for f, value := range m {
-		if limit, limited := limits[f.quantity]; limited && value > limit {
-			all = append(all, fmt.Sprintf("%s is above %d", f.quantity, limit))
+		if limit, limited := limits[f.Quantity]; limited && value > limit {
+			all = append(all, fmt.Sprintf("%s is above %d", f.Quantity, limit))
 		}
 	}
 	slices.Sort(all)
@@ -80,75 +69,8 @@ func (m fieldMaxima) exceeded(limits Limits) []string {
 
 // add measures a valid trace of the track.
 func (m fieldMaxima) add(track string, trace *cases.Trace) {
-	m.addHeader(trace)
-	validator := trace.Model.NewLedger()
-	validator.Begin(&trace.Config)
-	for _, command := range trace.Commands() {
-		validator.Take(&command)
-		m.raise(field{"waiting", Waiting}, int64(waiting(track, validator)))
-		m.raise(field{"t", Time}, command.Time)
-		verb := &trace.Model.Grammar.Verbs[command.Verb]
-		for i := range verb.Args {
-			m.addValue(trace, verb.Name, &verb.Args[i], command.Args[i])
-		}
-	}
-}
-
-func (m fieldMaxima) addHeader(trace *cases.Trace) {
-	config := &trace.Config
-	m.raise(field{"header", Brokers}, int64(len(config.Brokers)))
-	for _, id := range config.Brokers {
-		m.raise(field{"header", BrokerID}, id)
-	}
-	for _, epoch := range config.Lives {
-		m.raise(field{"header @", Epoch}, epoch)
-	}
-	numbers := config.Numbers
-	for _, line := range trace.Model.Grammar.Header {
-		if line.Args[0].Kind == reference.Brokers {
-			continue
-		}
-		for i := range line.Args {
-			m.addValue(trace, line.Name, &line.Args[i], numbers[i])
-		}
-		numbers = numbers[len(line.Args):]
-	}
-}
-
-// addValue measures one value of the command or header line with the given keyword.
-func (m fieldMaxima) addValue(trace *cases.Trace, keyword string, arg *reference.Arg, value int64) {
-	name := strings.TrimSpace(keyword + " " + arg.Joint + arg.Label)
-	switch {
-	case keyword == string(MinISR):
-		m.raise(field{name, MinISR}, value)
-	case arg.Kind == reference.Millis:
-		m.raise(field{name, Time}, value)
-	case arg.Kind == reference.Count, arg.Kind == reference.Offset:
-		m.raise(field{name, Offset}, value)
-	case arg.Kind == reference.Epoch:
-		m.raise(field{name, Epoch}, value)
-	case arg.Kind == reference.ID:
-		m.raise(field{name, RequestID}, value)
-	case arg.Kind == reference.Broker:
-		m.raise(field{name, BrokerID}, trace.Config.Brokers[value])
-	case arg.Kind == reference.Name:
-		m.raise(field{name, Name}, int64(len(trace.Config.Names.Word(value))))
-	}
-}
-
-func (m fieldMaxima) raise(f field, value int64) { m[f] = max(m[f], value) }
-
-// waiting returns the number of requests that wait for an answer from a right program.
-func waiting(track string, validator reference.Validator) int {
-	switch track {
-	case "produce":
-		state := validator.(*produce.Validator).State()
-		return len(state.Producers) + len(state.Consumers)
-	case "kafka":
-		return len(kafka.StateOf(validator).Waiting)
-	case "failover":
-		state, _ := failover.StateOf(validator)
-		return len(state.Waiting)
-	}
-	return 0
+	Replace(track, trace, func(n Number) int64 {
+		m[n.Field] = max(m[n.Field], n.Value)
+		return n.Value
+	})
 }

@@ -74,11 +74,11 @@ func TestTheCasesComeNearEveryLimitInEveryField(t *testing.T) {
 		traces := slices.Collect(tracktest.TracesOf(tracktest.BuiltIn(t, &exercise.Track)))
 		limits := Of(exercise.ID)
 		for field, value := range checkWithinLimits(t, exercise.ID, "the built-in cases", traces...) {
-			limit, limited := limits[field.quantity]
+			limit, limited := limits[field.Quantity]
 			if limited && value < limit-limit/10 {
 				t.Errorf("%v reaches only %d, and the limit is %d", field, value, limit)
 			}
-			if field.quantity == Offset && value <= math.MaxInt8 {
+			if field.Quantity == Offset && value <= math.MaxInt8 {
 				t.Errorf("%v reaches only %d", field, value)
 			}
 		}

@@ -46,11 +46,11 @@ func (x *Exercise) translate(text string) string {
 // UsableRuns returns the runs that the diagnosis can use. It drops long cases, and traces that rely on
 // something that the dialect (the input and output format) leaves unspecified. For example, if a trace
 // omits a header line, each program assumes its own default. That default could change the output of a
-// program with a mistake in a way that the diagnosis cannot predict.
+// program with a mistake in a way that the diagnosis cannot predict. It also drops the variations that add no evidence to their originals.
 func (x *Exercise) UsableRuns(runs []trial.Run) []trial.Run {
-	unspecified := x.exercise.Open
+	unspecified, repeats := x.exercise.Open, trial.RepeatsOriginal(runs)
 	return slices.DeleteFunc(slices.Clone(runs), func(r trial.Run) bool {
-		return r.Long || unspecified.Adapt(r.Trace) != r.Trace || len(unspecified.OtherDefaults(r.Trace.Model, &r.Trace.Config)) > 0
+		return r.Long || repeats(r) || unspecified.Adapt(r.Trace) != r.Trace || len(unspecified.OtherDefaults(r.Trace.Model, &r.Trace.Config)) > 0
 	})
 }
 

@@ -54,3 +54,19 @@ func FirstOfEachKind(runs []Run) []int {
 	}
 	return first
 }
+
+// RepeatsOriginal returns a function that reports whether a run is of a variation, and went as that of its original among
+// the given runs did: it passed too, or it failed in the same way at the same line.
+func RepeatsOriginal(runs []Run) func(Run) bool {
+	byName := map[string]*Run{}
+	for i := range runs {
+		byName[runs[i].Name] = &runs[i]
+	}
+	return func(r Run) bool {
+		original := byName[r.VariationOf]
+		if r.VariationOf == "" || original == nil || original.FailureKind() != r.FailureKind() {
+			return false
+		}
+		return r.FirstDiff == nil || r.FirstDiff.Line == original.FirstDiff.Line
+	}
+}

@@ -2,6 +2,7 @@ package config
 
 import (
 	"context"
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -11,6 +12,7 @@ import (
 	"isrgrade/cases/gen"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
+	"isrgrade/internal/vary"
 )
 
 // CaseStore lets repeated runs of the batch command grade with the same cases. It reads the cases that
@@ -48,6 +50,22 @@ func (s *CaseStore) generate(ctx context.Context, exercise *gen.Exercise, part s
 		}
 		return withPrefix(part, suite.Cases), nil
 	})
+}
+
+// vary returns a hidden variation of each case, using the saved copy if the cases are the same as then.
+func (s *CaseStore) vary(ctx context.Context, track *cases.Track, originals []cases.Case, seed uint64) ([]cases.Case, error) {
+	hash := sha256.New()
+	for _, c := range originals {
+		fmt.Fprintf(hash, "%q %q\n", c.Name, c.Trace.Input())
+	}
+	variations, err := s.loadOrCreate(track, fmt.Sprintf("variations seed %d of %x", seed, hash.Sum(nil)), func() ([]cases.Case, error) {
+		return vary.Cases(ctx, track, originals, seed)
+	})
+	hidden := withPrefix(HiddenPart, variations)
+	for i, c := range variations {
+		hidden[i].VariationOf = c.Name
+	}
+	return hidden, err
 }
 
 // load returns the cases in dir, or the built-in ones if dir is empty. A folder is read on every run,

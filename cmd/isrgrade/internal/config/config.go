@@ -74,6 +74,7 @@ type Hidden struct {
 	Dir   string  `yaml:"dir,omitempty"`
 	Seed  *uint64 `yaml:"seed,omitempty"`
 	Count int     `yaml:"count,omitempty"` // number of cases to generate; 0 means as many as needed
+	Vary  bool    `yaml:"vary,omitempty"`  // the seed makes a variation of each visible case
 }
 
 // Limits are the resource limits of one run.

@@ -176,12 +176,17 @@ func durationIn(variable string) (time.Duration, error) {
 // checkSuites rejects incomplete settings for random and hidden cases. Otherwise a
 // class would silently be graded without those cases.
 func (c *Config) checkSuites() error {
+	const addSeed = "add the key seed beside it, with a secret number; isrgrade init writes a file that has one"
 	hidden, random := c.Suites.Hidden, c.file.Root().Get("suites").Get("random")
 	switch {
+	case hidden.Vary && hidden.Seed == nil:
+		return c.errorAt("suites.hidden.vary", addSeed, "there is no seed to vary the cases with")
+	case hidden.Vary && hidden.Count > 0:
+		return c.errorAt("suites.hidden.count", "remove count", "vary makes one hidden case for each visible one")
 	case hidden.Count > 0 && hidden.Seed == nil && hidden.Dir != "":
 		return c.errorAt("suites.hidden.count", "remove count, or add a seed", "count is for the cases of a seed, and all cases of a folder are used")
 	case hidden.Count > 0 && hidden.Seed == nil:
-		return c.errorAt("suites.hidden.count", "add a secret number beside it, as in seed: 20260131", "there is no seed to generate the hidden cases from")
+		return c.errorAt("suites.hidden.count", addSeed, "there is no seed to generate the hidden cases from")
 	case c.Suites.Random.Count == 0 && random.Get("seed").Kind != yamlfile.Empty && random.Get("count").Kind == yamlfile.Empty:
 		return c.errorAt("suites.random.seed", "add their number beside it, as in count: 20", "there is no count, so no random cases are generated")
 	}

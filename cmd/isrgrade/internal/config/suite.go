@@ -46,7 +46,7 @@ func (s *Suites) Parts(ctx context.Context, exercise *gen.Exercise) ([]grader.Pa
 	if err != nil {
 		return nil, err
 	}
-	hidden, err := s.Hidden.part(ctx, exercise, s.Store)
+	hidden, err := s.Hidden.part(ctx, exercise, s.Store, slices.Concat(found, random.Cases))
 	if err != nil {
 		return nil, err
 	}
@@ -117,7 +117,7 @@ func (r *Random) part(ctx context.Context, exercise *gen.Exercise, store *CaseSt
 }
 
 // part returns the cases of the folder, followed by those of the seed.
-func (h *Hidden) part(ctx context.Context, exercise *gen.Exercise, store *CaseStore) (grader.Part, error) {
+func (h *Hidden) part(ctx context.Context, exercise *gen.Exercise, store *CaseStore, visible []cases.Case) (grader.Part, error) {
 	part := grader.Part{ID: HiddenPart, Title: "hidden cases", Weight: hiddenWeight, Hidden: true}
 	if h.Dir != "" {
 		found, err := store.load(&exercise.Track, h.Dir)
@@ -129,7 +129,13 @@ func (h *Hidden) part(ctx context.Context, exercise *gen.Exercise, store *CaseSt
 	if h.Seed == nil {
 		return part, nil
 	}
-	seeded, err := store.generate(ctx, exercise, HiddenPart, *h.Seed, h.Count)
+	var seeded []cases.Case
+	var err error
+	if h.Vary {
+		seeded, err = store.vary(ctx, &exercise.Track, visible, *h.Seed)
+	} else {
+		seeded, err = store.generate(ctx, exercise, HiddenPart, *h.Seed, h.Count)
+	}
 	taken := CaseNames([]grader.Part{part})
 	for _, c := range seeded {
 		for taken[c.Name] { // the folder may hold cases that "isrgrade gen" wrote with the same seed
@@ -138,6 +144,22 @@ func (h *Hidden) part(ctx context.Context, exercise *gen.Exercise, store *CaseSt
 		part.Cases = append(part.Cases, c)
 	}
 	return part, err
+}
+
+// publicSeed is the hidden seed that the manual of releases up to 1.8.0 gave for pasting.
+const publicSeed = 20260131
+
+// Advice returns the notes on a seed that makes grades less fair than they could be.
+func (h *Hidden) Advice() []string {
+	var notes []string
+	if h.Seed != nil && !h.Vary {
+		notes = append(notes, "a seed's hidden cases are few and long, so one mistake can cost many points; for fairer grades, set suites.hidden.vary "+
+			"to true, as isrgrade init does (this changes scores)")
+	}
+	if h.Seed != nil && *h.Seed == publicSeed {
+		notes = append(notes, fmt.Sprintf("the hidden seed %d is public, so students can make the hidden cases; choose a secret one", publicSeed))
+	}
+	return notes
 }
 
 // withPrefix returns the cases with the part's id before each name, to keep names unique.

@@ -41,9 +41,23 @@ func Warnings(track *cases.Track, parts []grader.Part) []string {
 	for _, part := range parts {
 		warnings = append(warnings, misspeltStages(track, part)...)
 	}
-	all := casesIn(parts)
+	all := slices.DeleteFunc(casesIn(parts), isVariation) // a warning about the original is enough
 	loaded := slices.DeleteFunc(slices.Clone(all), func(c cases.Case) bool { return !c.IsLoaded })
-	return slices.Concat(warnings, withoutReply(all), withoutOutputFile(loaded), sameInputs(loaded), unfairCases(track, loaded), BeyondLimits(track, loaded))
+	return slices.Concat(warnings, withoutReply(all), notVaried(parts), withoutOutputFile(loaded), sameInputs(loaded), unfairCases(track, loaded), BeyondLimits(track, loaded))
+}
+
+func isVariation(c cases.Case) bool { return c.VariationOf != "" }
+
+func notVaried(parts []grader.Part) []string {
+	inputs := map[string]string{}
+	for _, c := range casesIn(parts) {
+		inputs[c.Name] = string(c.Trace.Input())
+	}
+	names := namesWhere(casesIn(parts), func(c cases.Case) bool { return inputs[c.Name] == inputs[c.VariationOf] })
+	if len(names) == 0 {
+		return nil
+	}
+	return []string{"These cases could not be varied, and have the input of a visible one: " + someNames(names) + "."}
 }
 
 // casesIn returns the cases of the parts, apart from a course's own tests.
@@ -187,7 +201,7 @@ func misspeltStages(track *cases.Track, part grader.Part) []string {
 	var folders, warnings []string
 	for _, c := range part.Cases {
 		folder, _, nested := strings.Cut(strings.TrimPrefix(c.Name, prefix), "/")
-		if !nested || track.StageIndex(folder) >= 0 || slices.Contains(folders, folder) {
+		if !nested || isVariation(c) || track.StageIndex(folder) >= 0 || slices.Contains(folders, folder) {
 			continue
 		}
 		folders = append(folders, folder)

@@ -28,6 +28,7 @@ type Summary struct {
 	CPUMS                 int64  // total CPU time of the cases, in milliseconds
 	PeakRSSKB             int64  // highest peak memory of any case, in KiB
 	HiddenCases           int
+	HiddenGap             string // see [HiddenGap]
 	Confinement           string // the sandbox level
 	Note                  string // remarks for the column "note" of the results
 	Cause                 string // why the program scored zero; "" if it did not

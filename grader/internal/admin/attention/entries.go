@@ -81,6 +81,7 @@ func studentSections(class Index) []section {
 		{"programs that show no work", where("no work", func(s Summary) (string, bool) {
 			return "it prints what the starter prints, and has " + s.Score.String() + " points", s.Starter
 		})},
+		{"programs that score differently on the hidden cases than on the visible ones", where("hidden cases", func(s Summary) (string, bool) { return s.HiddenGap, s.HiddenGap != "" })},
 		{"doubts about which file counts", doubtEntries(handedIn)},
 		{"returns to files that were replaced, as in an old download", entriesOfKind(decision.KindReturn, class.Notices.Entries)},
 		{"drafts, which were never submitted in Moodle", where(decision.KeyDraft, func(s Summary) (string, bool) { return "", hasID(roster.Drafts, s.ID) })},

@@ -16,7 +16,7 @@ import (
 // Raise SchemaNumber whenever an older release would lose something that this one stores.
 const (
 	SchemaPrefix = "isrgrade-run/"
-	SchemaNumber = 3
+	SchemaNumber = 4
 )
 
 // Run describes a run. It has enough information to write the reports from the journal (the file

@@ -1,7 +1,7 @@
-// Mutants measures the built-in cases against wrong programs that are not in our catalogue. It makes small
-// edits to right Python programs, and prints the survivors: mutants that pass every built-in case, but differ
-// from the reference on a random trace. It ends with a table of docs/performance.md, and exits with 1 if more than
-// one wrong mutant in 1,000 survives.
+// Mutants measures the built-in cases and their variations against wrong programs that are not in our catalogue. It makes small
+// edits to right Python programs, and prints the survivors: wrong mutants that pass all the cases, or all the variations.
+// It ends with a table of docs/performance.md. It exits with 1 if more than one wrong mutant in 1,000 survives, or if
+// the variations move more than one grade in 100 by over 1 point.
 //
 //	go run ./grader/internal/measure/mutants [-track ID [-program FILE]] [-sample N] [-traces N] [-seed N]
 package main
@@ -46,8 +46,11 @@ func main() {
 	if err != nil {
 		log.Fatal(err)
 	}
-	if 1000*total.survivors > total.wrong {
+	if 1000*max(total.survivors, total.variedSurvivors) > total.wrong {
 		log.Fatal("more than one wrong mutant in 1,000 survives")
+	}
+	if 100*total.fair < 99*total.scored {
+		log.Fatal("the variations move more than one grade in 100 by over 1 point")
 	}
 }
 
@@ -92,13 +95,11 @@ func measureAll(out io.Writer, programs []program, o options) (tally, error) {
 		return tally{}, err
 	}
 	var total tally
-	table := "| track | program | wrong mutants | survivors | never wrong |\n|---|---|---|---|---|\n"
+	table := tableHead
 	for i, t := range tallies {
 		fmt.Fprint(out, t.report)
 		table += t.row("`"+programs[i].exercise.ID+"`", filepath.Base(programs[i].path))
-		total.wrong += t.wrong
-		total.survivors += t.survivors
-		total.equivalent += t.equivalent
+		total.add(t)
 	}
 	fmt.Fprint(out, table, total.row("all", ""))
 	return total, nil

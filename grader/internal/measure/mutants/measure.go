@@ -1,13 +1,17 @@
 package main
 
 import (
+	"context"
 	"fmt"
+	"math"
 	"os"
 	"strings"
 
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
 	"isrgrade/grader/internal/analysis/reduce"
+	"isrgrade/internal/vary"
+	"isrgrade/reference"
 )
 
 type options struct {
@@ -19,15 +23,41 @@ type options struct {
 
 // A tally counts the mutants of a program.
 type tally struct {
-	wrong      int // the survivors included
-	survivors  int
-	equivalent int
-	report     string // the edit and a shrunk trace of each survivor
+	wrong           int    // the survivors included
+	survivors       int    // of the built-in cases
+	variedSurvivors int    // of their variations
+	scored, fair    int    // the wrong mutants that were graded, and those whose grade is within 1 point of their visible score
+	report          string // the edit and a shrunk trace of each survivor
 }
 
+const tableHead = `| track | program | wrong mutants | survivors of the cases | survivors of the variations | graded within 1 point |
+|---|---|---|---|---|---|
+`
+
 func (t tally) row(track, program string) string {
-	return fmt.Sprintf("| %s | %s | %d | %d | %d |\n", track, program, t.wrong, t.survivors, t.equivalent)
+	return fmt.Sprintf("| %s | %s | %d | %d | %d | %d of %d |\n", track, program, t.wrong, t.survivors, t.variedSurvivors, t.fair, t.scored)
 }
+
+func (t *tally) add(other tally) {
+	t.wrong += other.wrong
+	t.survivors += other.survivors
+	t.variedSurvivors += other.variedSurvivors
+	t.scored += other.scored
+	t.fair += other.fair
+}
+
+// tallyOf counts one wrong mutant.
+func tallyOf(m mutant, a answer) tally {
+	const hiddenShare = 1.0 / 3
+	count := func(holds bool) int { return int(reference.Bit(holds)) }
+	return tally{
+		wrong: 1, survivors: count(a.PassesCases), variedSurvivors: count(a.PassesVariations),
+		scored: count(m.Score), fair: count(m.Score && math.Abs(a.Gain)*hiddenShare <= 1),
+	}
+}
+
+// scoreEvery says which mutants are graded. That takes every case, whereas most mutants fail the first.
+const scoreEvery = 8
 
 func measure(p program, o options) (tally, error) {
 	var t tally
@@ -45,20 +75,18 @@ func measure(p program, o options) (tally, error) {
 		if err != nil {
 			return t, err
 		}
-		switch a.Verdict {
-		case killed:
-			t.wrong++
-		case equivalent:
-			t.equivalent++
-		case survived:
-			trace, err := shrink(process, &p.exercise, m, a.Input)
-			if err != nil {
-				return t, err
-			}
-			t.wrong++
-			t.survivors++
-			t.report += fmt.Sprintf("%s, %s\n\n%s\n", p.path, a.Edit, indented(trace.WithReplies().String()))
+		if a.Verdict != wrong {
+			continue
 		}
+		t.add(tallyOf(m, a))
+		if !a.PassesCases && !a.PassesVariations {
+			continue
+		}
+		trace, err := shrink(process, &p.exercise, m, a.Input)
+		if err != nil {
+			return t, err
+		}
+		t.report += fmt.Sprintf("%s, %s\n\n%s\n", p.path, a.Edit, indented(trace.WithReplies().String()))
 	}
 	return t, nil
 }
@@ -73,14 +101,16 @@ func load(process *python, p program, o options) ([]int, error) {
 	if err != nil {
 		return nil, err
 	}
-	var builtIn, random []*cases.Trace
-	for _, c := range suite {
-		builtIn = append(builtIn, c.Trace)
+	track := &p.exercise.Track
+	variations, err := vary.Cases(context.Background(), track, suite, o.seed)
+	if err != nil {
+		return nil, err
 	}
+	var random []test
 	for i := range o.traces {
-		random = append(random, randomTrace(&p.exercise.Track, gen.NewRand(o.seed, uint64(i))))
+		random = append(random, testOf(randomTrace(track, gen.NewRand(o.seed, uint64(i)))))
 	}
-	a, err := process.ask(map[string]any{"source": string(source), "cases": testsOf(builtIn...), "random": testsOf(random...)})
+	a, err := process.ask(map[string]any{"source": string(source), "cases": testsOf(track, suite), "variations": testsOf(track, variations), "random": random})
 	if err == nil && a.Verdict != equivalent {
 		err = fmt.Errorf("%s is not right: its verdict is %q\n%s", p.path, a.Verdict, a.Input)
 	}
@@ -95,7 +125,7 @@ func sample(rounds []int, o options) []mutant {
 		needed := o.sample
 		for edit := range edits {
 			if random.Below(edits-edit) < needed {
-				chosen = append(chosen, mutant{Round: round, Edit: edit})
+				chosen = append(chosen, mutant{Round: round, Edit: edit, Score: len(chosen)%scoreEvery == 0})
 				needed--
 			}
 		}
@@ -114,9 +144,9 @@ func shrink(process *python, exercise *gen.Exercise, survivor mutant, input stri
 			return false
 		}
 		var a answer
-		survivor.Trace = &testsOf(smaller)[0]
+		survivor.Trace = new(testOf(smaller))
 		a, err = process.ask(survivor)
-		return a.Verdict == killed
+		return a.Verdict == wrong
 	})
 	return trace, err
 }

@@ -22,6 +22,8 @@ MAX_MEMORY = 2 << 30
 MAX_SECONDS = 0.25  # of CPU time for a run; a right program needs a hundredth of it
 UNORDERED = re.compile(r"\b(ISR|ELR)=([\d,]+)")
 
+Trace = Any  # a test of python.go
+
 
 class OutOfTime(BaseException):
     pass
@@ -37,12 +39,12 @@ def normalized(output: str) -> str:
     return "\n".join(line.rstrip(" ") for line in output.splitlines())
 
 
-def passes(code: CodeType, trace: dict[str, str]) -> bool:
+def passes(code: CodeType, trace: Trace, seconds: float = MAX_SECONDS) -> bool:
     sys.stdin = io.TextIOWrapper(io.BytesIO(trace["input"].encode()))
     sys.stdout = output = io.StringIO()
     sys.stderr = io.StringIO()
     try:
-        signal.setitimer(signal.ITIMER_PROF, MAX_SECONDS, MAX_SECONDS)
+        signal.setitimer(signal.ITIMER_PROF, seconds, seconds)
         try:
             exec(code, {"__name__": "__main__"})  # noqa: S102
         finally:
@@ -58,7 +60,7 @@ def passes(code: CodeType, trace: dict[str, str]) -> bool:
     return text == trace["output"] or normalized(text) == normalized(trace["output"])
 
 
-def first_failed(code: CodeType, traces: list[dict[str, str]]) -> dict[str, str] | None:
+def first_failed(code: CodeType, traces: list[Trace]) -> Trace | None:
     """Moves the failed trace to the front, because the next mutant is likely to fail it too."""
     for i, trace in enumerate(traces):
         if not passes(code, trace):
@@ -67,27 +69,41 @@ def first_failed(code: CodeType, traces: list[dict[str, str]]) -> dict[str, str]
     return None
 
 
+def points(code: CodeType, traces: list[Trace]) -> float:
+    """Uses a shorter time limit, because an endless loop may reach it in every case."""
+    return float(sum(t["points"] for t in traces if passes(code, t, 0.02 + len(t["input"]) / 1e5)))
+
+
 class Program:
     def __init__(self, request: Any) -> None:
         self.source: bytes = request["source"].encode()
-        self.cases: list[dict[str, str]] = request["cases"]
-        self.random: list[dict[str, str]] = request["random"]
+        self.cases: list[Trace] = request["cases"]
+        self.variations: list[Trace] = request["variations"]
+        self.random: list[Trace] = request["random"]
         every_line = set(range(self.source.count(b"\n") + 2))
         editor = Editor("main.py", {"main.py": self.source}, every_line)
         self.rounds = [list(dict.fromkeys(edits)) for edits in editor.rounds()]
 
-    def judge(self, edits: list[Edit], trace: dict[str, str] | None) -> dict[str, object]:
+    def judge(self, edits: list[Edit], trace: Trace | None, score: bool) -> dict[str, object]:
         """Runs the edited program on the given trace, or else on all traces."""
         try:
             code = compile(apply(self.source, edits), "main.py", "exec")
         except SyntaxError:
             return {"verdict": "invalid"}
-        if first_failed(code, [trace] if trace else self.cases):
-            return {"verdict": "killed"}
-        failed = None if trace else first_failed(code, self.random)
+        if trace:
+            return {"verdict": "equivalent" if passes(code, trace) else "wrong"}
+        case, variation = first_failed(code, self.cases), first_failed(code, self.variations)
+        failed = case or variation or first_failed(code, self.random)
         if not failed:
             return {"verdict": "equivalent"}
-        return {"verdict": "survived", "input": failed["input"], "edit": self.describe(edits)}
+        return {
+            "verdict": "wrong",
+            "input": failed["input"],
+            "edit": self.describe(edits),
+            "passesCases": not case,
+            "passesVariations": not variation,
+            "gain": points(code, self.variations) - points(code, self.cases) if score else 0,
+        }
 
     def describe(self, edits: list[Edit]) -> str:
         def change(edit: Edit) -> str:
@@ -104,12 +120,13 @@ def main() -> None:
     signal.signal(signal.SIGPROF, out_of_time)
     questions, answers = sys.stdin, sys.stdout
     program = Program(json.loads(questions.readline()))
-    answer = {**program.judge([], None), "rounds": [len(edits) for edits in program.rounds]}
+    answer = {**program.judge([], None, False), "rounds": [len(edits) for edits in program.rounds]}
     print(json.dumps(answer), file=answers, flush=True)
     for line in questions:
         question = json.loads(line)
         edit = program.rounds[question["round"]][question["edit"]]
-        print(json.dumps(program.judge([edit], question["trace"])), file=answers, flush=True)
+        answer = program.judge([edit], question["trace"], question["score"])
+        print(json.dumps(answer), file=answers, flush=True)
 
 
 if __name__ == "__main__":

@@ -10,25 +10,34 @@ import (
 	"path/filepath"
 
 	"isrgrade/cases"
+	"isrgrade/grader"
 )
 
 // The verdicts on a mutant. A mutant that does not compile has none of these.
 const (
-	killed     = "killed"     // it fails a built-in case
-	survived   = "survived"   // it passes them, and fails a random trace
+	wrong      = "wrong"      // it fails a built-in case, a variation or a random trace
 	equivalent = "equivalent" // it fails no trace
 )
 
 // A test is a trace with its right output.
 type test struct {
-	Input  string `json:"input"`
-	Output string `json:"output"`
+	Input  string  `json:"input"`
+	Output string  `json:"output"`
+	Points float64 `json:"points"` // of 100; 0 for a trace that is no case
 }
 
-func testsOf(traces ...*cases.Trace) []test {
+func testOf(trace *cases.Trace) test {
+	return test{Input: string(trace.Input()), Output: string(trace.Output())}
+}
+
+func testsOf(track *cases.Track, suite []cases.Case) []test {
 	var tests []test
-	for _, trace := range traces {
-		tests = append(tests, test{string(trace.Input()), string(trace.Output())})
+	for _, stage := range grader.StageParts(track, suite) {
+		for _, c := range stage.Cases {
+			t := testOf(c.Trace)
+			t.Points = float64(stage.Weight) / float64(len(stage.Cases))
+			tests = append(tests, t)
+		}
 	}
 	return tests
 }
@@ -38,13 +47,16 @@ type mutant struct {
 	Round int   `json:"round"`
 	Edit  int   `json:"edit"`
 	Trace *test `json:"trace"` // if not nil, it takes the place of the cases, and no random trace is run
+	Score bool  `json:"score"` // whether to run all cases and variations, even after a failure
 }
 
 type answer struct {
-	Verdict string
-	Edit    string // describes a survivor
-	Input   string // the trace that a survivor fails
-	Rounds  []int  // in the first answer, the number of edits in each round
+	Verdict                       string
+	Edit                          string // describes a wrong mutant
+	Input                         string // a trace that it fails
+	PassesCases, PassesVariations bool
+	Gain                          float64 // its score on the variations, less that on the cases
+	Rounds                        []int   // in the first answer, the number of edits in each round
 }
 
 // python is a process that runs mutants.py. It is not confined, so the program must be trusted.

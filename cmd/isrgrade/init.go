@@ -1,0 +1,83 @@
+package main
+
+import (
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"math"
+	"math/big"
+
+	"github.com/urfave/cli/v2"
+
+	"isrgrade/cases/tracks"
+	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/grader/report"
+	"isrgrade/internal/dialect"
+)
+
+func (c *console) initCommand() *cli.Command {
+	return &cli.Command{
+		Name:  "init",
+		Usage: "start an assignment: write grading.yaml with a secret seed",
+		Description: "The file makes batch grade each case twice: as students see it, and hidden, with other numbers. " +
+			"It is written to the current folder, and never overwritten. Give each assignment a folder of its own.\n\n" +
+			"Example: isrgrade init --track produce",
+		Flags:        []cli.Flag{trackFlag(), dialectFlag()},
+		BashComplete: c.completer(nil, map[string]func() []string{"track": tracks.IDs}),
+		Action:       c.initConfig,
+	}
+}
+
+const configName = "grading.yaml"
+
+const configTemplate = `# The settings of one assignment. Keep this file from students.
+# To see all settings: isrgrade batch --config grading.yaml --print-config
+
+# The exercise: %s.
+track: %s
+%ssuites:
+  # Each visible case is graded once more, hidden and with other numbers.
+  # The hidden cases give a third of the points. Whoever has the seed can make them.
+  hidden:
+    seed: %d
+    vary: true
+`
+
+func (c *console) initConfig(ctx *cli.Context) error {
+	if ctx.NArg() > 0 {
+		return usage.Errorf("init takes no argument, but %q is given; run it in the assignment's folder, and name the exercise with --track", ctx.Args().First())
+	}
+	track, err := trackOf(ctx)
+	if err != nil {
+		return err
+	}
+	seed, err := rand.Int(rand.Reader, big.NewInt(math.MaxInt64))
+	if err != nil {
+		return fmt.Errorf("draw a seed: %w", err)
+	}
+	text := fmt.Appendf(nil, configTemplate, track.Title, track.ID, dialectLine(ctx.String("dialect")), seed)
+	err = c.writeNewFile(configName, text, 0o660) // a team may share the seed through its group
+	if errors.Is(err, fs.ErrExist) {
+		return usage.Errorf("%s already exists and was not changed; for another assignment, run isrgrade init in a new folder", configName)
+	}
+	if err != nil {
+		return usage.CannotWrite(configName, err)
+	}
+	return c.print(func(out io.Writer) {
+		fmt.Fprintf(out, "%s is written, for the exercise %s (%s). Keep it secret.\n", configName, track.ID, track.Title)
+		fmt.Fprintf(out, "Next, download the submissions and grade them:\n  isrgrade batch --config %s submissions.zip -o graded\n", configName)
+		fmt.Fprintln(out, "To return a page to each student, add --feedback canvas or --feedback moodle.")
+	})
+}
+
+func dialectLine(value string) string {
+	if value == "" {
+		return ""
+	}
+	if !dialect.IsName(value) {
+		value = report.YAMLString(value)
+	}
+	return "dialect: " + value + "\n"
+}
