@@ -19,7 +19,9 @@ type Metadata struct {
 	Tempting   string // why the mistake looks right to a student
 	LessonSays string // the correct rule, as the lesson or another source states it
 	Shows      string // how the mistake shows in a trace
-	Hint       string // a hint that does not reveal the solution
+	// Hint is a hint that does not reveal the solution. Every question in it is a yes/no question,
+	// and "yes" means that the student has found the fault.
+	Hint string
 
 	// Replaces names the field of the rules that the mistake changes.
 	Replaces string

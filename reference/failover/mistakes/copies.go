@@ -73,8 +73,7 @@ func hwOverAllReplicas() Mistake {
 				"does not wait for it.",
 			Shows: "PRODUCE m1, then CRASH 6: the leader is alone in the ISR, and a right program prints PRODUCE=m1 " +
 				"ERROR=NONE. This one waits for the dead broker forever.",
-			Hint: "Only members of the ISR count for the HW. Does your loop for the smallest LEO skip the other " +
-				"brokers?",
+			Hint:     "Only members of the ISR count for the HW. Does your loop for the smallest LEO include the other brokers?",
 			Replaces: "Counts",
 		},
 		Apply: func(r *rules) {
@@ -95,7 +94,7 @@ func followerHWEarly() Mistake {
 				"fetch late.",
 			Shows: "PRODUCE m1, FETCH 6, FETCH 6, STATUS: both programs have HW=1 at broker 5. Broker 6 has HW=0; " +
 				"this program prints HW=1 there.",
-			Hint:     "The reply has the leader's HW from before this fetch. Do you save that HW before you raise it?",
+			Hint:     "The reply has the leader's HW from before this fetch. Do you raise the HW before you put it in the reply?",
 			Replaces: "Steps",
 		},
 		Apply: func(r *rules) {

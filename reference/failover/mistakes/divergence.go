@@ -71,7 +71,7 @@ func leaderEndOnly() Mistake {
 			Shows: "Broker 6 led alone and wrote m2 in epoch 1; 7 leads with m1 of epoch 0 and names epoch 0, end 1. A " +
 				"right program prints LOG=- for broker 6; this one prints LOG=1:m2.",
 			Hint: "The follower cuts earlier if the epoch that the leader found ends earlier in its own log. Do you " +
-				"look for that end in both logs?",
+				"look for that end only in the leader's log?",
 			Replaces: "TruncatesTo",
 		},
 		Apply: truncatesTo(func(_ *failover.Broker, leaderEnd failover.EpochEnd) int { return leaderEnd.End }),
@@ -138,8 +138,8 @@ func hwAboveLog() Mistake {
 				"broker's HW is above its LEO.",
 			Shows: "CRASH 6, PRODUCE m1, CRASH 5 lost 1, STATUS: a right program prints HW=0 LOG=- for broker 5; " +
 				"this one prints HW=1.",
-			Hint: "After a cut, a HW above the end of the log is lowered to that end. Do you do that in CRASH, " +
-				"RESTART and FETCH?",
+			Hint: "After a cut, a HW above the end of the log is lowered to that end. Is that step missing from CRASH, " +
+				"RESTART or FETCH?",
 			Replaces: "HWAfterCut",
 		},
 		Apply: func(r *rules) {

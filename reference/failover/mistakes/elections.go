@@ -28,7 +28,7 @@ func anyLiveLeader() Mistake {
 				"acknowledged records.",
 			Shows: "Broker 5 dies and starts, then its successor 6 dies: broker 5 is up, 6 is the ISR. A right " +
 				"program prints LEADER=- and ISR=6; this one prints LEADER=5.",
-			Hint:     "The new leader must be up and in the ISR. Does your election check both?",
+			Hint:     "The new leader must be up and in the ISR. Does your election check only that it is up?",
 			Replaces: "MemberToLead",
 		},
 		Apply: func(r *rules) {

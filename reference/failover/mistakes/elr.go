@@ -30,8 +30,8 @@ func elrNeverFilled() Mistake {
 				"members. The HW then stands still, so it misses no committed record.",
 			Shows: "MIN_ISR 2, ELR on: CRASH 5, STATUS. A right program prints ISR=6 ELR=5; this one prints ISR=6 " +
 				"ELR=-.",
-			Hint: "A member that goes down enters the ELR if fewer than MIN_ISR members remain in the ISR. Where do " +
-				"you add it to the ELR?",
+			Hint: "A member that goes down enters the ELR if fewer than MIN_ISR members remain in the ISR. Does your " +
+				"ELR always stay empty?",
 			Replaces: "StaysEligible",
 		},
 		Apply: func(r *rules) {
@@ -52,8 +52,8 @@ func elrAtAnyShrink() Mistake {
 				"members the HW still rises, and the broker misses committed records.",
 			Shows: "Brokers 5, 6, 7, MIN_ISR 2: CRASH 5, STATUS. Two remain, and a right program prints ISR=6,7 ELR=-; " +
 				"this one prints ELR=5.",
-			Hint: "A broker enters the ELR only if fewer than MIN_ISR members remain in the ISR. Do you count them " +
-				"after it has left?",
+			Hint: "A broker enters the ELR only if fewer than MIN_ISR members remain in the ISR. Do you add every " +
+				"broker that leaves the ISR?",
 			Replaces: "StaysEligible",
 		},
 		Apply: func(r *rules) {
@@ -127,7 +127,7 @@ func elrKeepsLeader() Mistake {
 				"broker is in both lists.",
 			Shows: "MIN_ISR 2, ELR on: CRASH 5, STOP 6, START 6. Broker 6 leads from the ELR: a right program prints ISR=6 " +
 				"ELR=5; this one prints ELR=5,6.",
-			Hint:     "A broker that is elected from the ELR leaves the ELR. Does your election remove it from that list?",
+			Hint:     "A broker that is elected from the ELR leaves the ELR. Does your election keep it in that list?",
 			Replaces: "StaysEligibleAsLeader",
 		},
 		Apply: func(r *rules) {
@@ -146,7 +146,7 @@ func restartStaysInISR() Mistake {
 			LessonSays: "With ELR on, the controller notices a RESTART. The broker leaves the ISR without entering the " +
 				"ELR, because it may have lost committed records.",
 			Shows:    "ELR on: RESTART 6 lost 0, STATUS. A right program prints ISR=5; this one prints ISR=5,6.",
-			Hint:     "With ELR on, a member leaves the ISR at RESTART. Does your RESTART check whether ELR is on?",
+			Hint:     "With ELR on, a member leaves the ISR at RESTART. Does your RESTART keep it in the ISR even then?",
 			Replaces: "LeavesOnRestart",
 		},
 		Apply: func(r *rules) {
@@ -171,8 +171,8 @@ func lastLeaderNotElected() Mistake {
 				"member of the ISR.",
 			Shows: "MIN_ISR 2, ELR on: RESTART 6, CRASH 5, START 5. Both lists are empty, 5 was the last leader: a right " +
 				"program prints LEADER=5 EPOCH=2; this one prints LEADER=-.",
-			Hint: "With ISR and ELR both empty, the last known leader (LAST) leads if it is up. Does your election " +
-				"have this case?",
+			Hint: "With ISR and ELR both empty, the last known leader (LAST) leads if it is up. Is this case missing " +
+				"from your election?",
 			Replaces: "Steps",
 		},
 		Apply: func(r *rules) {
@@ -192,7 +192,7 @@ func lastLeaderThoughDead() Mistake {
 				"the election finds no leader.",
 			Shows: "The last leader 6 came up, which took it off the ELR, and died again; START 5 empties the ELR: a " +
 				"right program prints LEADER=- LAST=6; this one prints LEADER=6.",
-			Hint:     "The last known leader (LAST) leads only if it is up. Does your election check that?",
+			Hint:     "The last known leader (LAST) leads only if it is up. Do you elect it even when it is down?",
 			Replaces: "LastToLead",
 		},
 		Apply: func(r *rules) {
@@ -213,7 +213,7 @@ func lastLeaderBeforeELR() Mistake {
 				"have every committed record; LAST may have lost some in a crash.",
 			Shows: "MIN_ISR 2, ELR on: CRASH 5, CRASH 6, START 6. Broker 5 is eligible and down: a right program prints " +
 				"LEADER=- ELR=5 LAST=6; this one prints LEADER=6.",
-			Hint:     "The last known leader (LAST) leads only if ISR and ELR are both empty. Do you check the ELR too?",
+			Hint:     "The last known leader (LAST) leads only if ISR and ELR are both empty. Do you check only the ISR?",
 			Replaces: "Steps",
 		},
 		Apply: func(r *rules) {

@@ -20,7 +20,7 @@ func epochNotBumped() Mistake {
 			LessonSays: "The epoch goes up by one whenever the leader changes. Each record keeps its epoch, which shows " +
 				"which leader wrote it.",
 			Shows:    "CRASH 5, STATUS: a right program prints LEADER=6 EPOCH=1; this one prints LEADER=6 EPOCH=0.",
-			Hint:     "The epoch goes up by one whenever the leader changes. Where does your program add 1 to it?",
+			Hint:     "The epoch goes up by one whenever the leader changes. Does your epoch stay at 0?",
 			Replaces: "NextEpoch",
 		},
 		Apply: func(r *rules) {
@@ -39,8 +39,8 @@ func epochOnlyWithLeader() Mistake {
 			Tempting:   "Nothing can be written in an epoch without a leader, so why count it?",
 			LessonSays: "The epoch goes up by one whenever the leader changes, also when it changes to nobody.",
 			Shows:      "CRASH 5, CRASH 6, STATUS: a right program prints LEADER=- EPOCH=2; this one prints LEADER=- EPOCH=1.",
-			Hint: "The epoch also goes up when the leader changes to nobody. Do you add 1 when the leader goes down " +
-				"and the election finds no broker?",
+			Hint: "The epoch also goes up when the leader changes to nobody. Do you add 1 only when the election finds " +
+				"a new leader?",
 			Replaces: "NextEpoch",
 		},
 		Apply: func(r *rules) {

@@ -20,7 +20,7 @@ func lostCountsUnacknowledged() Mistake {
 			LessonSays: "A record is lost only if it was acknowledged, and then a broker without it became the leader.",
 			Shows: "PRODUCE m1, CRASH 5, STATUS: m1 was never acknowledged. A right program prints LOST=-; this one " +
 				"prints LOST=m1.",
-			Hint:     "Only a record that was answered with NONE can be lost. Do you check that before you add it to LOST?",
+			Hint:     "Only a record that was answered with NONE can be lost. Do you also add unanswered records to LOST?",
 			Replaces: "LostTo",
 		},
 		Apply: func(r *rules) {
@@ -98,7 +98,7 @@ func uncleanKeepsISR() Mistake {
 				"may differ from its log.",
 			Shows: "CRASH 5, START 5, CRASH 6, ELECT unclean: a right program prints LEADER=5 EPOCH=3 ISR=5; this " +
 				"one prints ISR=6.",
-			Hint:     "After ELECT unclean the new leader is the only member of the ISR. Do you remove the old members?",
+			Hint:     "After ELECT unclean the new leader is the only member of the ISR. Do you keep the old members?",
 			Replaces: "ISRAfterUnclean",
 		},
 		Apply: func(r *rules) {

@@ -28,8 +28,8 @@ func isrKeepsDead() Mistake {
 			LessonSays: "A broker that goes down leaves the ISR. The only exception is the last member, which stays if " +
 				"ELR is off.",
 			Shows: "CRASH 6, STATUS: a right program prints ISR=5; this one prints ISR=5,6.",
-			Hint: "A broker that goes down leaves the ISR, except the last member with ELR off. Do your CRASH and " +
-				"STOP remove it?",
+			Hint: "A broker that goes down leaves the ISR, except the last member with ELR off. Does your CRASH or STOP " +
+				"always keep it in the ISR?",
 			Replaces: "LeavesISR",
 		},
 		Apply: func(r *rules) {
@@ -50,8 +50,8 @@ func isrEmptied() Mistake {
 				"may lead again.",
 			Shows: "CRASH 5 and CRASH 6 with ELR off: a right program prints LEADER=- and ISR=6, and waits for 6. " +
 				"This one prints ISR=-.",
-			Hint: "With ELR off, the last member stays in the ISR when it goes down. Do you check the size of the " +
-				"ISR before you remove a broker?",
+			Hint: "With ELR off, the last member stays in the ISR when it goes down. Do you remove a broker even when " +
+				"it is the only member?",
 			Replaces: "LeavesISR",
 		},
 		Apply: func(r *rules) {
@@ -72,8 +72,8 @@ func hwNotOnShrink() Mistake {
 				"Then answer the waiting records that are below the HW.",
 			Shows: "PRODUCE m1, CRASH 6: the leader is alone in the ISR, and a right program prints PRODUCE=m1 " +
 				"ERROR=NONE in the CRASH. This one prints nothing.",
-			Hint: "The HW can rise when a follower leaves the ISR. Do you raise the HW after a follower's CRASH or " +
-				"STOP?",
+			Hint: "The HW can rise when a follower leaves the ISR. Is the step that raises the HW missing after a " +
+				"follower's CRASH or STOP?",
 			Replaces: "Steps",
 		},
 		Apply: func(r *rules) {

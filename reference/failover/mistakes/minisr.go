@@ -23,8 +23,7 @@ func hwBelowMinISR() Mistake {
 			LessonSays: "The HW does not rise while the ISR has fewer than MIN_ISR members. Records that wait keep waiting.",
 			Shows: "MIN_ISR 2: PRODUCE m1, CRASH 6. The ISR is 5 alone; this program prints PRODUCE=m1 ERROR=NONE, a " +
 				"right one nothing.",
-			Hint: "The HW does not rise while the ISR has fewer than MIN_ISR members. Do you check the size of the " +
-				"ISR before you raise it?",
+			Hint:     "The HW does not rise while the ISR has fewer than MIN_ISR members. Do you raise it whatever the size of the ISR?",
 			Replaces: "MovesHW",
 		},
 		Apply: func(r *rules) { r.MovesHW = anyISRSize },
@@ -42,8 +41,7 @@ func minISRUnchecked() Mistake {
 				"at once.",
 			Shows: "MIN_ISR 2: CRASH 5, PRODUCE m1. A right program prints ERROR=NOT_ENOUGH_REPLICAS OFFSET=-1; this " +
 				"one takes the record and prints nothing.",
-			Hint: "With fewer than MIN_ISR members in the ISR, PRODUCE gets NOT_ENOUGH_REPLICAS. Do you check that " +
-				"before you append?",
+			Hint:     "With fewer than MIN_ISR members in the ISR, PRODUCE gets NOT_ENOUGH_REPLICAS. Do you append the record anyway?",
 			Replaces: "AcceptsWrites",
 		},
 		Apply: func(r *rules) { r.AcceptsWrites = anyISRSize },

@@ -91,7 +91,7 @@ func followersRemembered() Mistake {
 				"numbers were about the old leader's log.",
 			Shows: "PRODUCE m1, FETCH 7 twice, CRASH 5, PRODUCE m2: broker 7 asked for offset 1 before, and this " +
 				"program answers m2 with ERROR=NONE OFFSET=0. A right one waits.",
-			Hint:     "A new leader knows no follower's LEO. Do you forget them at an election?",
+			Hint:     "A new leader knows no follower's LEO. Do you keep the old LEOs after an election?",
 			Replaces: "Steps",
 		},
 		Apply: func(r *rules) {
@@ -112,8 +112,8 @@ func acksAfterElection() Mistake {
 				"record at the same offset.",
 			Shows: "PRODUCE m1, CRASH 5, PRODUCE m2: the only record of broker 6 is m2. This program prints " +
 				"PRODUCE=m1 ERROR=NONE OFFSET=0 besides.",
-			Hint: "Records that waited for the old leader are never answered. Do you empty the list of waiting " +
-				"records when the leader changes?",
+			Hint: "Records that waited for the old leader are never answered. Do you keep the list of waiting records " +
+				"when the leader changes?",
 			Replaces: "Steps",
 		},
 		Apply: func(r *rules) {

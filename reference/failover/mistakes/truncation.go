@@ -231,8 +231,7 @@ func truncateAndFetch() Mistake {
 				"count this fetch. The next fetch continues from there.",
 			Shows: "PRODUCE m1, CRASH 5, START 5, FETCH 5, STATUS: a right program prints ISR=6, since broker 5 has " +
 				"only truncated. This one prints ISR=5,6.",
-			Hint: "If the logs diverge, nothing is copied and the fetch does not count. Does your FETCH stop after " +
-				"the cut?",
+			Hint:     "If the logs diverge, nothing is copied and the fetch does not count. Does your FETCH continue after the cut?",
 			Replaces: "Steps",
 		},
 		Apply: func(r *rules) {

@@ -83,7 +83,7 @@ func secondBranchStrict() Mistake {
 		Shows: "LAG_MAX 500. Broker 6 fetches at t=200 while the leader has 10, and asks for offset 10 at " +
 			"t=400, after one more APPEND. At t=650 a right program prints ISR=5,6; this one prints " +
 			"ISR=5.",
-		Hint:     "An equal offset is enough. Does your comparison accept it?",
+		Hint:     "An equal offset is enough. Does your comparison require a greater one?",
 		Replaces: "CaughtUp",
 		Apply: func(r *isr.Rules) {
 			r.CaughtUp = withSecondBranch(func(_ *isr.State, f *isr.Replica, offset int64) bool {
@@ -106,7 +106,7 @@ func secondBranchAgainstHW() Mistake {
 		Shows: "LAG_MAX 500. Broker 6 fetches at t=200 from offset 0 (the leader has 10) and at t=400 from " +
 			"offset 3. At t=600 a right program prints ISR=5; this one takes 3 >= HW for caught up and " +
 			"prints ISR=5,6.",
-		Hint:     "Which number must the offset reach there: the HW or lastFetchLeaderLEO?",
+		Hint:     "In the second branch, the offset must reach lastFetchLeaderLEO. Do you compare it with the HW?",
 		Replaces: "CaughtUp",
 		Apply: func(r *isr.Rules) {
 			r.CaughtUp = withSecondBranch(func(s *isr.State, _ *isr.Replica, offset int64) bool { return offset >= s.HW }, previousFetchTime)
@@ -189,7 +189,7 @@ func previousLEOOnlyWhenCaughtUp() Mistake {
 		Shows: "LAG_MAX 500. Broker 6 fetches from 0 at t=100 (the leader has 4), 2 at t=300 (8) and 8 at " +
 			"t=500 (12). At t=700 a right program prints ISR=5,6, because 700 - 300 = 400; this one " +
 			"prints ISR=5.",
-		Hint:     "Do you store lastFetchLeaderLEO and lastFetchTime if no branch applies?",
+		Hint:     "Do you store lastFetchLeaderLEO and lastFetchTime only if a branch applies?",
 		Replaces: "Remember", // the rule that stores lastFetchLeaderLEO and lastFetchTime
 		Apply: func(r *isr.Rules) {
 			r.Remember = func(s *isr.State, follower int, t, offset int64) {
@@ -216,7 +216,7 @@ func sharedFetchState() Mistake {
 		Shows: "LAG_MAX 500. Broker 6 fetches at t=100 (the leader has 4), 7 at t=400 (8), then 6 asks for " +
 			"offset 4 at t=450. At t=550 a right program prints ISR=5,6,7; this one judged 6 by 7's " +
 			"fetch: ISR=5,7.",
-		Hint:     "Does each follower have its own lastFetchLeaderLEO and lastFetchTime?",
+		Hint:     "Do all followers share one lastFetchLeaderLEO and one lastFetchTime?",
 		Replaces: "Remember",
 		Apply: func(r *isr.Rules) {
 			r.Remember = func(s *isr.State, _ int, t, _ int64) {
@@ -239,7 +239,7 @@ func clockStartsAtFirstFetch() Mistake {
 			`but 2 >= 0 (its previous fetch saw LEO 0): lastCaughtUp(7)=0".`,
 		Shows: "LAG_MAX 500, the leader has 4. Broker 6 fetches for the first time at t=400, from offset 1. " +
 			"At t=600 a right program prints ISR=5, because 600 - 0 > 500; this one prints ISR=5,6.",
-		Hint:     "Does lastCaughtUpTime start at 0, or at the time of the first fetch?",
+		Hint:     "lastCaughtUpTime starts at 0. Do you start it at the time of the first fetch?",
 		Replaces: "CaughtUp", Bends: true,
 		Apply: firstFetchIsCaughtUp,
 		Variants: []func(*isr.Rules){
@@ -275,7 +275,7 @@ func caughtUpAtHW() Mistake {
 			`the slowest member has, so the slowest always reaches it.`,
 		Shows: "LAG_MAX 500, the leader has 10. Broker 6 fetches from 0 at t=300 and from 5 at t=400. At t=700 a " +
 			"right program prints ISR=5, because 700 - 0 > 500; this one prints ISR=5,6.",
-		Hint:     "Which number must the offset reach: the HW or the leader's LEO?",
+		Hint:     "The offset must reach the leader's LEO. Do you compare it with the HW?",
 		Replaces: "CaughtUp",
 		Apply: func(r *isr.Rules) {
 			r.CaughtUp = func(s *isr.State, follower int, t, offset int64) int64 {

@@ -62,7 +62,7 @@ func hwDecreases() Mistake {
 			`it.`,
 		Shows: "Broker 6 has all 4 records at t=10, then loses its tail and asks for offset 2 at t=20. At " +
 			"t=30 a right program prints HW=4; this one prints HW=2.",
-		Hint:     "The smallest LEO in the ISR can be below the HW. Do you keep the HW then?",
+		Hint:     "The smallest LEO in the ISR can be below the HW. Do you lower the HW then?",
 		Replaces: "Advance", // the rule that combines the old HW with the new minimum
 		Apply: func(r *isr.Rules) {
 			r.Advance = func(_, candidate int64) int64 {
@@ -104,7 +104,7 @@ func hwWithoutLeader() Mistake {
 			`that is the leader's LEO.`,
 		Shows: "LAG_MAX 500. Broker 6 leaves at t=600 with HW=4. Three more records are appended at t=610. " +
 			"At t=620 a right program prints LEO=7 HW=7; this one prints HW=4.",
-		Hint:     "When the leader is alone in the ISR, which LEOs are in your minimum?",
+		Hint:     "The leader can be alone in the ISR. Does your minimum leave out its LEO?",
 		Replaces: "HighWatermark",
 		Apply: func(r *isr.Rules) {
 			r.HighWatermark = func(c *isr.Config, s *isr.State, t int64) int64 {

@@ -44,7 +44,7 @@ func hwSkipsNeverFetched() Mistake {
 		Shows: "4 records at t=0. Broker 6 asks for offset 3 at t=10, broker 7 has not fetched yet. At t=20 a " +
 			"right program prints HW=0 ISR=5,6,7; this one, which saw nobody to wait for at t=0, prints " +
 			"HW=4 ISR=5,6,7.",
-		Hint:     "Before its first fetch, a follower is in the ISR with LEO 0. Does your minimum include it?",
+		Hint:     "Before its first fetch, a follower is in the ISR with LEO 0. Does your minimum skip it?",
 		Replaces: "HighWatermark", Bends: true,
 		Apply: func(r *isr.Rules) {
 			highWatermark := r.HighWatermark

@@ -43,7 +43,7 @@ func hwNotOnAppend() Mistake {
 			`raises it with every APPEND, and a follower must reach that to join.`,
 		Shows: "LAG_MAX 500. Broker 6 is out, the leader appends up to 8 at t=560. Broker 6 asks for offset " +
 			"4 at t=570: below the HW of 8, so at t=580 ISR=5; this program prints ISR=5,6.",
-		Hint:     "The leader is alone in the ISR and appends records. What is the HW right after that?",
+		Hint:     "The leader is alone in the ISR and appends records. Does your APPEND leave the HW unchanged?",
 		Replaces: "Steps",
 		Apply: func(r *isr.Rules) {
 			r.Steps.Append = steplist.Without(r.Steps.Append, isr.RaiseHW)
@@ -62,7 +62,7 @@ func hwNotOnFetch() Mistake {
 			`backwards". Raised late, it can miss what was true in between.`,
 		Shows: "Broker 6 asks for offset 4, all there is, at t=10, and for offset 2 at t=20. The HW was 4 in " +
 			"between: at t=30 a right program prints HW=4; this one prints HW=2.",
-		Hint:     "A follower catches up, then asks for a lower offset before the next STATUS. How high was the HW in between?",
+		Hint:     "A FETCH can raise the HW. Do you raise it only at the next APPEND or STATUS?",
 		Replaces: "Steps",
 		Apply: func(r *isr.Rules) {
 			r.Steps.Fetch = steplist.Without(r.Steps.Fetch, isr.RaiseHW)

@@ -78,7 +78,7 @@ func rejoinAboveHW() Mistake {
 			`rejoins.`,
 		Shows: "LAG_MAX 500. Broker 6 is out since t=550, HW=4. It asks for offset 4 at t=600. At t=601 a " +
 			"right program prints ISR=5,6; this one prints ISR=5.",
-		Hint:     "An offset equal to the HW is enough. Does your comparison accept it?",
+		Hint:     "An offset equal to the HW is enough. Does your comparison require a greater one?",
 		Replaces: "Joins",
 		Apply: func(r *isr.Rules) {
 			r.Joins = func(c *isr.Config, s *isr.State, follower int, t int64) bool {
@@ -99,7 +99,7 @@ func neverRejoins() Mistake {
 			`the current HW."`,
 		Shows: "LAG_MAX 500. Broker 6 is out since t=501 and asks for offset 10, the end of the log, at " +
 			"t=510. At t=520 a right program prints ISR=5,6; this one prints ISR=5.",
-		Hint:     "Is the test for rejoining missing from FETCH? If not, can it ever be true, and does it add the follower to the ISR or to a copy?",
+		Hint:     "Is the test for rejoining missing from FETCH, or always false? Do you add the follower to a copy of the ISR?",
 		Replaces: "Joins",
 		Apply: func(r *isr.Rules) {
 			r.Joins = func(c *isr.Config, s *isr.State, follower int, t int64) bool {
@@ -121,7 +121,7 @@ func rejoinInCheck() Mistake {
 			`STATUS.`,
 		Shows: "LAG_MAX 500. Broker 6 is out since t=550 and asks for offset 4 (HW=4) at t=600; 4 more " +
 			"records at t=610. At t=620 a right program prints HW=4 ISR=5,6; this one prints HW=8 ISR=5.",
-		Hint:     "A follower rejoins during its own FETCH; STATUS only removes. Where does your program add followers?",
+		Hint:     "A follower rejoins during its own FETCH; STATUS only removes. Does your STATUS add followers to the ISR?",
 		Replaces: "Steps",
 		Apply: func(r *isr.Rules) {
 			r.Steps.Fetch = steplist.Without(r.Steps.Fetch, isr.JoinFetcher)
@@ -189,7 +189,7 @@ func rejoinResetsClock() Mistake {
 		Shows: "LAG_MAX 500. Broker 6 is out since t=600. At t=620 it joins at HW=4 while the leader has 8. " +
 			"At t=630 a right program removes it again, ISR=5,7, because 630 - 0 > 500; this one prints " +
 			"ISR=5,6,7.",
-		Hint:     "Only the two branches of the caught-up rule change lastCaughtUpTime. Where else do you set it?",
+		Hint:     "Only the two branches of the caught-up rule change lastCaughtUpTime. Do you also set it when a follower rejoins?",
 		Replaces: "Admit",
 		Apply: func(r *isr.Rules) {
 			r.Admit = func(f *isr.Replica, t int64) {
@@ -211,7 +211,7 @@ func rejoinByOldLEO() Mistake {
 			`request".`,
 		Shows: "LAG_MAX 500. Broker 6 is out since t=550, HW=4, and asks for offset 4 at t=600. At t=601 a " +
 			"right program prints ISR=5,6; this one prints ISR=5 and needs another fetch.",
-		Hint:     "Does your FETCH store the new LEO before it compares that with the HW?",
+		Hint:     "Does your FETCH compare the follower's LEO with the HW before it stores the new LEO?",
 		Replaces: "Steps",
 		Apply: func(r *isr.Rules) {
 			r.Steps.Fetch = steplist.MoveBefore(r.Steps.Fetch, isr.JoinFetcher, isr.RecordFetch)

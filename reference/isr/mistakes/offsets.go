@@ -28,7 +28,7 @@ func appendSetsLEO() Mistake {
 			`there.`,
 		Shows: "APPEND 4 at t=0 and APPEND 2 at t=10. At t=20 a right program prints LEO=6; this one prints " +
 			"LEO=2.",
-		Hint:     "Does your APPEND add its number to the LEO, or replace the LEO?",
+		Hint:     "APPEND adds its number to the LEO. Do you replace the LEO instead?",
 		Replaces: "Grow",
 		Apply: func(r *isr.Rules) {
 			r.Grow = func(_, n int64) int64 {
@@ -46,7 +46,7 @@ func appendAddsOne() Mistake {
 		Tempting:   "One command looks like one record, just as a list grows by one element at each push.",
 		LessonSays: `APPEND carries a count: in the worked trace "APPEND 4" makes the "leader LEO = 4".`,
 		Shows:      "APPEND 4 at t=0. At t=10 a right program prints LEO=4; this one prints LEO=1.",
-		Hint:       "APPEND 4 adds four records. Do you use that number?",
+		Hint:       "APPEND 4 adds four records. Do you always add just one?",
 		Replaces:   "Grow",
 		Apply: func(r *isr.Rules) {
 			r.Grow = func(leo, _ int64) int64 {
@@ -108,7 +108,7 @@ func followerLEONeverBack() Mistake {
 			`tail; only the HW "never moves backwards".`,
 		Shows: "The leader has 8. Broker 6 asks for offset 8 at t=10, then for 3 at t=20; broker 7 asks for " +
 			"8 at t=30. At t=40 a right program prints HW=3; this one prints HW=8.",
-		Hint:     "After a restart, a follower may fetch at a lower offset. Do you store that offset, or keep the larger one?",
+		Hint:     "After a restart, a follower may fetch at a lower offset. Do you keep the larger, older offset as its LEO?",
 		Replaces: "FollowerLEO", Bends: true,
 		Apply: keepLargestOffset,
 		Variants: []func(*isr.Rules){
@@ -140,7 +140,7 @@ func sentIsReceived() Mistake {
 			`in the follower's latest request".`,
 		Shows: "The leader has 4 records, broker 6 asks for offset 1 at t=10. At t=20 a right program prints " +
 			"HW=1; this one prints HW=4.",
-		Hint:     "A follower's LEO is the offset that it asks for. Do you store that?",
+		Hint:     "A follower's LEO is the offset that it asks for. Do you store the leader's LEO instead?",
 		Replaces: "FollowerLEO",
 		Apply: func(r *isr.Rules) {
 			r.FollowerLEO = func(s *isr.State, follower int, offset int64) int64 {
@@ -162,7 +162,7 @@ func offsetsIn32Bits() Mistake {
 			"bits: real partitions do.",
 		Shows: "APPEND 3000000000 at t=0. At t=10 a right program prints LEO=3000000000; this one prints " +
 			"LEO=-1294967296.",
-		Hint:     "Does every offset have a 64-bit type, also where you parse it?",
+		Hint:     "Offsets need 64 bits. Do you store or parse one with a 32-bit type?",
 		Replaces: "Represent", // the rule that converts an offset to the program's integer type
 		Apply: func(r *isr.Rules) {
 			r.Represent = func(offset int64) int64 {

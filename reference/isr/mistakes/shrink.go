@@ -43,7 +43,7 @@ func shrinkAtLimit() Mistake {
 			`in sync".`,
 		Shows: "LAG_MAX 500. Broker 6 is caught up at t=100. At t=600 it is exactly 500 ms behind: a right " +
 			"program prints ISR=5,6; this one prints ISR=5.",
-		Hint:     "A follower was last caught up exactly LAG_MAX ms ago. Does the rule keep it or remove it?",
+		Hint:     "A follower that was last caught up exactly LAG_MAX ms ago stays. Do you remove it?",
 		Replaces: "Leaves",
 		Apply: func(r *isr.Rules) {
 			r.Leaves = func(c *isr.Config, s *isr.State, replica int, t int64) bool {
@@ -194,7 +194,7 @@ func neverFetchedOut() Mistake {
 			`lastCaughtUpTime starts at 0: it has LAG_MAX to appear.`,
 		Shows: "LAG_MAX 500. 4 records at t=0 and no fetch so far. At t=100 a right program prints HW=0 " +
 			"ISR=5,6; this one prints HW=4 ISR=5.",
-		Hint:     "What is a follower's lastCaughtUpTime before its first fetch? It should be 0.",
+		Hint:     "Before its first fetch, a follower's lastCaughtUpTime is 0. Do you always treat such a follower as late?",
 		Replaces: "Leaves", Bends: true,
 		Apply: func(r *isr.Rules) {
 			leaves := r.Leaves
@@ -241,7 +241,7 @@ func leaderRemovable() Mistake {
 			`up".`,
 		Shows: "LAG_MAX 500. Broker 6 is caught up at t=501. At t=502 a right program prints ISR=5,6; this " +
 			"one prints ISR=6.",
-		Hint:     "The leader never leaves. Does your loop in STATUS skip it?",
+		Hint:     "The leader never leaves. Does your STATUS check it like a follower?",
 		Replaces: "Leaves", Bends: true,
 		Apply:    leaderCheckedToo,
 		Variants: []func(*isr.Rules){leaderRemovedHWFrozen, leaderFetchesByAppend},

@@ -21,7 +21,7 @@ func checkAtFetchOnly() Mistake {
 			`follower that fell silent makes no fetch to be judged by.`,
 		Shows: "LAG_MAX 500. 4 records at t=0 and nobody fetches. At t=501 a right program prints HW=4 ISR=5; " +
 			"this one prints HW=0 ISR=5,6.",
-		Hint:     "If no follower fetches any more, which command removes them?",
+		Hint:     "Only STATUS removes followers. Do you remove them in FETCH instead?",
 		Replaces: "Steps",
 		Apply: func(r *isr.Rules) {
 			r.Steps.Status = steplist.Without(r.Steps.Status, isr.ShrinkISR)

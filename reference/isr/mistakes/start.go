@@ -30,7 +30,7 @@ func isrStartsWithLeader() Mistake {
 			"finds everyone in sync at its first STATUS.",
 		Shows: "4 records at t=0, no fetch. At t=10 a right program prints HW=0 ISR=5,6; this one prints " +
 			"HW=4 ISR=5.",
-		Hint:     "At the start every replica is in the ISR. Which ones do you put there?",
+		Hint:     "At the start every replica is in the ISR. Do you put only the leader there?",
 		Replaces: "Start",
 		Apply: func(r *isr.Rules) {
 			r.Start = startWithLeaderOnly(r.Start)
@@ -57,7 +57,8 @@ func minISRStrict() Mistake {
 			`That size is itself accepted, and the leader is part of the ISR.`,
 		Shows: "MIN_ISR 2 and both replicas in sync. At t=0 a right program prints WRITES=OK; this one " +
 			"prints WRITES=NOT_ENOUGH_REPLICAS.",
-		Hint:     "Exactly MIN_ISR members are enough, and the leader is one of them. Do you count the leader? Do you accept an equal number?",
+		Hint: "Exactly MIN_ISR members are enough, and the leader is one of them. Do you leave out the leader, or " +
+			"require more than MIN_ISR?",
 		Replaces: "AcceptsWrites",
 		Apply: func(r *isr.Rules) {
 			r.AcceptsWrites = func(c *isr.Config, isrSize int) bool {
@@ -97,7 +98,7 @@ func minISRIsEveryone() Mistake {
 			`min.insync.replicas members up. One slow follower must not stop them.`,
 		Shows: "LAG_MAX 500, MIN_ISR 2. Broker 6 is caught up at t=100, broker 7 never fetches. At t=550 a " +
 			"right program prints ISR=5,6 WRITES=OK; this one prints WRITES=NOT_ENOUGH_REPLICAS.",
-		Hint:     "Do you compare the size of the ISR with MIN_ISR, or with all replicas?",
+		Hint:     "MIN_ISR members are enough. Do you require all replicas to be in the ISR?",
 		Replaces: "AcceptsWrites",
 		Apply: func(r *isr.Rules) {
 			r.AcceptsWrites = func(c *isr.Config, isrSize int) bool {

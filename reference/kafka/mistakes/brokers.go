@@ -27,7 +27,7 @@ func fencedMayJoin() Mistake {
 				"broker may fetch, but not join.",
 			Shows: "LEADER 5,6 isr 5; BROKER 6 FENCED; FETCH 6 0: Kafka prints FETCH 6 OK HW=0 alone; this " +
 				"program prints ALTER_PARTITION VERSION=1 ISR=5,6.",
-			Hint:     "Only an ALIVE broker may join. Does your test for joining exclude a FENCED broker?",
+			Hint:     "Only an ALIVE broker may join. Does your test for joining accept a FENCED broker?",
 			Replaces: "Eligible",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -72,8 +72,8 @@ func brokerEpochNotCompared() Mistake {
 				"(Partition.isBrokerEpochIsrEligible). After a restart it may have a different log.",
 			Shows: "LEADER 5,6 isr 5; FETCH 6@+1 0: Kafka prints FETCH 6 OK HW=0 alone; this program prints " +
 				"ALTER_PARTITION VERSION=1 ISR=5,6.",
-			Hint: "To join, the broker epoch of the follower's last fetch must equal the one in the metadata. Do " +
-				"you compare the two?",
+			Hint: "To join, the broker epoch of the follower's last fetch must equal the one in the metadata. Do you " +
+				"let it join when the two differ?",
 			Replaces: "Eligible",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -96,7 +96,7 @@ func oldIncarnationBelieved() Mistake {
 			Shows: "LEADER 5,6 isr 5,6; +750 FETCH 6@-1 0: Kafka prints FETCH 6 NOT_LEADER_OR_FOLLOWER; this " +
 				"program prints FETCH 6 OK HW=0.",
 			Hint: "A smaller broker epoch than in the metadata gets NOT_LEADER_OR_FOLLOWER, unless the broker is " +
-				"FENCED. Does your FETCH test that?",
+				"FENCED. Is that test missing from your FETCH?",
 			Replaces: "OldLife",
 		},
 		Apply: func(r *kafka.Rules) { r.OldLife = func(*kafka.State, int, int64) bool { return false } },
@@ -182,8 +182,7 @@ func fencedFetchRefused() Mistake {
 				"(Replica.updateFetchStateOrThrow). It must fetch to catch up.",
 			Shows: "LEADER 5,6,7 isr 5,6,7; +250 BROKER 6 FENCED; +501 FETCH 6@-1 0: Kafka prints FETCH 6 OK " +
 				"HW=0; this program prints FETCH 6 NOT_LEADER_OR_FOLLOWER.",
-			Hint: "A FENCED broker never gets NOT_LEADER_OR_FOLLOWER, whatever its broker epoch. Do you skip step 5 " +
-				"of FETCH for it?",
+			Hint:     "A FENCED broker never gets NOT_LEADER_OR_FOLLOWER, whatever its broker epoch. Can your FETCH give it that error?",
 			Replaces: "OldLife",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -210,8 +209,8 @@ func waitForEverybody() Mistake {
 				"last fetch had the broker epoch of the metadata (Partition.maybeIncrementLeaderHW).",
 			Shows: "LEADER 5,6 isr 5; APPEND 1 acks 1; FETCH 6 0; APPEND 1 acks 1; FETCH 6 1; BROKER 6 " +
 				"FENCED; APPEND 1 acks all: Kafka prints APPEND 2-2 OK; this program prints nothing.",
-			Hint: "The HW waits for a caught-up follower outside the ISR only if it may join. Do you check its " +
-				"state and broker epoch there too?",
+			Hint: "The HW waits for a caught-up follower outside the ISR only if it may join. Do you ignore its state " +
+				"or its broker epoch there?",
 			Replaces: "WaitsFor",
 		},
 		Apply: func(r *kafka.Rules) {

@@ -55,8 +55,7 @@ func oldVersionApplied() Mistake {
 			Shows: "LEADER 5,6 isr 5,6; +750 LEADER version-1 5,6 isr 5,6; STATUS: Kafka prints LEO=0 HW=0 " +
 				"ISR=5,6 PENDING=none VERSION=8 WRITES=OK; this program prints LEO=0 HW=0 ISR=5,6 " +
 				"PENDING=none VERSION=7 WRITES=OK.",
-			Hint: "A LEADER with a smaller version than the known one is ignored. Do you compare the versions " +
-				"before you change anything?",
+			Hint:     "A LEADER with a smaller version than the known one is ignored. Do you apply every LEADER, whatever its version?",
 			Replaces: "Applies",
 		},
 		Apply: func(r *kafka.Rules) { r.Applies = func(*kafka.State, int64) bool { return true } },
@@ -207,7 +206,7 @@ func hwNotAtLeader() Mistake {
 			Shows: "LOG 6 HW 3; LEADER 5,6,7 isr 5; +600 STATUS: Kafka prints LEO=6 HW=6 ISR=5 PENDING=none " +
 				"VERSION=8 WRITES=OK; this program prints LEO=6 HW=3 ISR=5 PENDING=none VERSION=8 " +
 				"WRITES=OK.",
-			Hint:     "The last step of LEADER is to raise the HW. Do you do that after you store the new ISR?",
+			Hint:     "The last step of LEADER is to raise the HW. Is that step missing?",
 			Replaces: "Steps",
 		},
 		Apply: func(r *kafka.Rules) { r.Steps.Lead = steplist.Without(r.Steps.Lead, kafka.RaiseHW) },
@@ -233,8 +232,8 @@ func lateAnswerCounts() Mistake {
 			Shows: "LEADER 5,6,7 isr 5,6,7; +501 CHECK; LEADER version+1 5,6,7 isr 5,6; ANSWER OK; STATUS: " +
 				"Kafka prints LEO=0 HW=0 ISR=5,6 PENDING=none VERSION=9 WRITES=OK; this program prints " +
 				"LEO=0 HW=0 ISR=5 PENDING=none VERSION=10 WRITES=OK.",
-			Hint: "An answer is ignored if a LEADER has dropped the change that it is for. Does your ANSWER check " +
-				"that the change is still pending?",
+			Hint: "An answer is ignored if a LEADER has dropped the change that it is for. Does your ANSWER OK take the " +
+				"proposed ISR anyway?",
 			Replaces: "Void",
 		},
 		// Void reports whether an answer is ignored. A request is Current unless LEADER has cancelled its change.
@@ -257,8 +256,8 @@ func askWhileUnanswered() Mistake {
 				"and nothing is sent.",
 			Shows: "LEADER 5,6,7 isr 5,6,7; +501 CHECK; LEADER version+1 5,6,7 isr 5,6; CHECK: Kafka prints " +
 				"nothing; this program prints ALTER_PARTITION VERSION=9 ISR=5.",
-			Hint: "No request is sent while an older one is unanswered, even after a LEADER. Do you remember that " +
-				"request apart from the pending change?",
+			Hint: "No request is sent while an older one is unanswered, even after a LEADER. Do you forget that request " +
+				"when LEADER drops the pending change?",
 			Replaces: "Blocked",
 		},
 		Apply: func(r *kafka.Rules) { r.Blocked = func(*kafka.State) bool { return false } },
@@ -278,8 +277,7 @@ func retryLateAnswer() Mistake {
 			Shows: "LEADER 5,6,7 isr 5,6,7; +501 CHECK; LEADER version+1 5,6,7 isr 5,6; ANSWER " +
 				"UNKNOWN_SERVER_ERROR: Kafka prints nothing; this program prints ALTER_PARTITION " +
 				"VERSION=8 ISR=5.",
-			Hint: "If LEADER has dropped a change, even UNKNOWN_SERVER_ERROR is ignored. Do you check that before " +
-				"you send the request again?",
+			Hint:     "If LEADER has dropped a change, even UNKNOWN_SERVER_ERROR is ignored. Do you send the request again anyway?",
 			Replaces: "Void",
 		},
 		Apply: func(r *kafka.Rules) {

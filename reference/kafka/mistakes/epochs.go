@@ -44,8 +44,8 @@ func oldEpochServed() Mistake {
 				"(Partition.checkCurrentLeaderEpoch). The follower has missed an election.",
 			Shows: "LEADER 5,6,7 isr 5; +255 FETCH 7 5 epoch-1: Kafka prints FETCH 7 FENCED_LEADER_EPOCH; " +
 				"this program prints FETCH 7 OFFSET_OUT_OF_RANGE.",
-			Hint: "A fetch with a smaller leader epoch than yours gets FENCED_LEADER_EPOCH. Is that the first test " +
-				"in your FETCH?",
+			Hint: "A fetch with a smaller leader epoch than yours gets FENCED_LEADER_EPOCH. Is that test missing from " +
+				"the start of your FETCH?",
 			Replaces: "WrongEpoch",
 		},
 		Apply: epochErrors(kafka.Served, kafka.UnknownEpoch),
@@ -102,7 +102,7 @@ func strangerServedAsUnknownReplica() Mistake {
 				"(Partition.followerReplicaOrThrow). The leader's list of replicas may be out of date.",
 			Shows: "LEADER 5,6 isr 5; +250 FETCH 7@+1 0: Kafka prints FETCH 7 UNKNOWN_LEADER_EPOCH; this " +
 				"program prints FETCH 7 NOT_LEADER_OR_FOLLOWER.",
-			Hint:     "A broker that is not a replica gets UNKNOWN_LEADER_EPOCH. Which error does your FETCH print for it?",
+			Hint:     "A broker that is not a replica gets UNKNOWN_LEADER_EPOCH. Do you print NOT_LEADER_OR_FOLLOWER for it?",
 			Replaces: "Stranger",
 		},
 		Apply: func(r *kafka.Rules) { r.Stranger = kafka.NotLeaderOrFollower }, // the error for a broker that is not a replica
@@ -149,8 +149,7 @@ func divergingCounted() Mistake {
 				"follower's offset says nothing about the leader's records.",
 			Shows: "LOG 6 HW 6; LEADER 5,6 isr 5; FETCH 6 6 last-1: Kafka prints FETCH 6 DIVERGING EPOCH=0 " +
 				"END=6 alone; this program prints ALTER_PARTITION VERSION=8 ISR=5,6.",
-			Hint: "A fetch that gets DIVERGING changes nothing. Does your FETCH stop there, before it stores the " +
-				"follower's LEO and times?",
+			Hint:     "A fetch that gets DIVERGING changes nothing. Do you store the follower's LEO or times anyway?",
 			Replaces: "CountsDiverging",
 		},
 		Apply: func(r *kafka.Rules) { r.CountsDiverging = true },
@@ -224,8 +223,8 @@ func emptyEpochKept() Mistake {
 			Shows: "LOG 6 HW 1; LEADER 5,6 isr 5,6; +350 LEADER version+1 epoch+2 5,6 isr 5,6; +1750 FETCH 6 " +
 				"6 last-2: Kafka prints FETCH 6 DIVERGING EPOCH=0 END=6; this program prints FETCH 6 OK " +
 				"HW=1.",
-			Hint: "A new leader epoch first removes the epochs without records from the list. Do you remove those " +
-				"that began at the LEO?",
+			Hint: "A new leader epoch first removes the epochs without records from the list. Do you keep those that " +
+				"began at the LEO?",
 			Replaces: "EpochsAfter",
 		},
 		Apply: func(r *kafka.Rules) {

@@ -97,8 +97,8 @@ func joinWhilePending() Mistake {
 			LessonSays: "Only one change can be pending. While it is, a FETCH proposes nothing (Partition.needsExpandIsr).",
 			Shows: "LEADER 5,6 isr 5; FETCH 6 0; FETCH 6 0: Kafka prints FETCH 6 OK HW=0 alone; this program " +
 				"prints ALTER_PARTITION VERSION=1 ISR=5,6.",
-			Hint: "A FETCH proposes a follower only if nothing is pending. Does your FETCH test that before it " +
-				"prints ALTER_PARTITION?",
+			Hint: "A FETCH proposes a follower only if nothing is pending. Does your FETCH print ALTER_PARTITION while " +
+				"a change is pending?",
 			Replaces: "Expands",
 		},
 		Apply: func(r *kafka.Rules) { r.Expands = func(*kafka.State) bool { return true } }, // whether a join may be proposed now
@@ -149,7 +149,7 @@ func hwOfCommittedISR() Mistake {
 				"controller may already have made it a member.",
 			Shows: "LEADER 5,6 isr 5; FETCH 6 0; +501 APPEND 1 acks all: Kafka prints nothing; this program " +
 				"prints APPEND 0-0 OK.",
-			Hint: "A follower counts for the HW as soon as its join is pending. Do you include it when you look for " +
+			Hint: "A follower counts for the HW as soon as its join is pending. Do you skip it when you look for " +
 				"the smallest LEO?",
 			Replaces: "MaximalISR",
 		},
@@ -169,8 +169,8 @@ func noWaitForJoiner() Mistake {
 				"(Partition.maybeIncrementLeaderHW). Otherwise that follower might never reach the HW.",
 			Shows: "LEADER 5,6 isr 5; APPEND 1 acks 1; FETCH 6 0; APPEND 1 acks 1; FETCH 6 1; APPEND 1 acks " +
 				"all: Kafka prints nothing; this program prints APPEND 2-2 OK.",
-			Hint: "The HW also waits for followers outside the ISR that are caught up and may join. Do you include " +
-				"them in the smallest LEO?",
+			Hint: "The HW also waits for followers outside the ISR that are caught up and may join. Do you skip them " +
+				"when you look for the smallest LEO?",
 			Replaces: "WaitsFor",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -215,8 +215,8 @@ func hwBeforeJoin() Mistake {
 			Shows: "LEADER 5,6 isr 5; APPEND 1 acks 1; FETCH 6 0; APPEND 1 acks 1; FETCH 6 1; APPEND 1 acks " +
 				"all; +501 FETCH 6 2: Kafka prints ALTER_PARTITION VERSION=1 ISR=5,6; this program prints " +
 				"APPEND 2-2 OK.",
-			Hint: "A FETCH first decides whether the follower joins (step 8), and then raises the HW (step 9). In " +
-				"which order do you do these?",
+			Hint: "A FETCH first decides whether the follower joins (step 8), and then raises the HW (step 9). Do you " +
+				"raise the HW first?",
 			Replaces: "Steps",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -239,8 +239,8 @@ func hwAtEveryFetch() Mistake {
 			Shows: "LEADER 5,6 isr 5; APPEND 1 acks 1; FETCH 6 0; APPEND 1 acks 1; FETCH 6 1; APPEND 1 acks " +
 				"all; +501 FETCH 6 1: Kafka prints FETCH 6 OK HW=2 alone; this program prints APPEND 2-2 " +
 				"OK.",
-			Hint: "A FETCH raises the HW only if it changes the follower's LEO. Do you compare the offset with the " +
-				"old LEO first?",
+			Hint: "A FETCH raises the HW only if it changes the follower's LEO. Do you also raise it when the offset " +
+				"equals the old LEO?",
 			Replaces: "Steps",
 		},
 		Apply: func(r *kafka.Rules) {

@@ -28,8 +28,8 @@ func hwNotAtAppend() Mistake {
 			Shows: "LEADER 5 isr 5; APPEND 1 acks 1; STATUS: Kafka prints LEO=1 HW=1 ISR=5 PENDING=none " +
 				"VERSION=1 WRITES=OK; this program prints LEO=1 HW=0 ISR=5 PENDING=none VERSION=1 " +
 				"WRITES=OK.",
-			Hint: "After APPEND writes its records, the leader raises the HW. Does your APPEND do that, also when " +
-				"the leader is alone in the ISR?",
+			Hint: "After APPEND writes its records, the leader raises the HW, even when it is alone in the ISR. Is that " +
+				"step missing?",
 			Replaces: "Steps",
 		},
 		Apply: func(r *kafka.Rules) { r.Steps.Append = steplist.Without(r.Steps.Append, kafka.RaiseHW) },
@@ -52,8 +52,7 @@ func beyondEndIsEnd() Mistake {
 				"(UnifiedLog.read).",
 			Shows: "LEADER 5,6 isr 5,6; FETCH 6 1: Kafka prints FETCH 6 OFFSET_OUT_OF_RANGE; this program " +
 				"prints FETCH 6 OK HW=0.",
-			Hint: "An offset greater than the leader's LEO gets OFFSET_OUT_OF_RANGE. Do you check that before you " +
-				"store the offset?",
+			Hint:     "An offset greater than the leader's LEO gets OFFSET_OUT_OF_RANGE. Do you serve such a fetch anyway?",
 			Replaces: "Believes",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -73,7 +72,7 @@ func replyNewHW() Mistake {
 				"follower learns the new HW only at its next fetch.",
 			Shows: "LEADER 5,6 isr 5,6; APPEND 1 acks 1; FETCH 6 1: Kafka prints FETCH 6 OK HW=0; this " +
 				"program prints FETCH 6 OK HW=1.",
-			Hint:     "A FETCH is answered with the HW from before that fetch. Do you save the HW before you raise it?",
+			Hint:     "A FETCH is answered with the HW from before that fetch. Do you print the new HW instead?",
 			Replaces: "ReportedHW",
 		},
 		Apply: func(r *kafka.Rules) { r.ReportedHW = func(_, after int64) int64 { return after } },
@@ -95,8 +94,7 @@ func acksAllAtOnce() Mistake {
 				"(DelayedProduce.tryComplete). So a later command may print the answer.",
 			Shows: "LEADER 5,6 isr 5,6; APPEND 1 acks all: Kafka prints nothing; this program prints APPEND " +
 				"0-0 OK.",
-			Hint: "With acks all, an APPEND is answered only when the HW is above its last offset. Do you keep it " +
-				"in a list until then?",
+			Hint:     "With acks all, an APPEND is answered only when the HW is above its last offset. Do you answer it at once?",
 			Replaces: "Answered",
 		},
 		Apply: func(r *kafka.Rules) { r.Answered = func(*kafka.State, kafka.Produced) bool { return true } },

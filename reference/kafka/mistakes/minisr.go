@@ -27,8 +27,7 @@ func hwBelowMinISR() Mistake {
 			Shows: "MIN_ISR 2; LEADER 5,6 isr 5; APPEND 1 acks 1; STATUS: Kafka prints LEO=1 HW=0 ISR=5 " +
 				"PENDING=none VERSION=1 WRITES=NOT_ENOUGH_REPLICAS; this program prints LEO=1 HW=1 ISR=5 " +
 				"PENDING=none VERSION=1 WRITES=NOT_ENOUGH_REPLICAS.",
-			Hint: "Below min ISR the HW does not move. Do you check the size of the committed ISR before you raise " +
-				"the HW?",
+			Hint:     "Below min ISR the HW does not move. Do you raise it whatever the size of the committed ISR?",
 			Replaces: "HWStands",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -98,8 +97,7 @@ func minISRForAcks1() Mistake {
 				"is still written and answered.",
 			Shows: "MIN_ISR 2; LEADER 5,6,7 isr 5; +505 APPEND 1 acks 1: Kafka prints APPEND 0-0 OK; this " +
 				"program prints APPEND NOT_ENOUGH_REPLICAS.",
-			Hint: "Below min ISR, an APPEND with acks 1 is still written. Do you look at acks before you answer " +
-				"NOT_ENOUGH_REPLICAS?",
+			Hint:     "Below min ISR, an APPEND with acks 1 is still written. Do you answer NOT_ENOUGH_REPLICAS for acks 1 too?",
 			Replaces: "Refuses",
 		},
 		Apply: func(r *kafka.Rules) {

@@ -32,8 +32,7 @@ func refusalKeepsPending() Mistake {
 			Shows: "LEADER 5,6 isr 5,6; +501 CHECK; ANSWER INELIGIBLE_REPLICA; STATUS: Kafka prints LEO=0 " +
 				"HW=0 ISR=5,6 PENDING=none VERSION=1 WRITES=OK; this program prints LEO=0 HW=0 ISR=5,6 " +
 				"PENDING=-6 VERSION=1 WRITES=OK.",
-			Hint: "INELIGIBLE_REPLICA and OPERATION_NOT_ATTEMPTED undo the change. Do you clear the pending change " +
-				"after both?",
+			Hint:     "INELIGIBLE_REPLICA and OPERATION_NOT_ATTEMPTED undo the change. Do you leave it pending after one of them?",
 			Replaces: "OutcomeOf",
 		},
 		Apply: func(r *kafka.Rules) { r.OutcomeOf = withOutcome(r.OutcomeOf, kafka.Stay, kafka.IneligibleReplica) },
@@ -101,8 +100,8 @@ func unknownErrorWaits() Mistake {
 				"(Partition.handleAlterPartitionError). No other error does that.",
 			Shows: "LEADER 5,6 isr 5,6; +501 CHECK; ANSWER UNKNOWN_SERVER_ERROR: Kafka prints " +
 				"ALTER_PARTITION VERSION=1 ISR=5; this program prints nothing.",
-			Hint: "After UNKNOWN_SERVER_ERROR the same request is sent again at once. Do you print ALTER_PARTITION " +
-				"again?",
+			Hint: "After UNKNOWN_SERVER_ERROR the same request is sent again at once. Do you wait instead of printing " +
+				"ALTER_PARTITION again?",
 			Replaces: "OutcomeOf",
 		},
 		Apply: func(r *kafka.Rules) { r.OutcomeOf = withOutcome(r.OutcomeOf, kafka.Stay, kafka.UnknownServerError) },

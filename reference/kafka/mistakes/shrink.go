@@ -52,8 +52,8 @@ func noSecondBranch() Mistake {
 				"previous fetch. So lastCaughtUpTime rises to lastFetchTime (Replica.updateFetchStateOrThrow).",
 			Shows: "LEADER 5,6 isr 5,6; APPEND 1 acks 1; +100 FETCH 6 0; APPEND 1 acks 1; +1 FETCH 6 1; +499 " +
 				"CHECK: Kafka prints nothing; this program prints ALTER_PARTITION VERSION=1 ISR=5.",
-			Hint: "An offset that reaches lastFetchLeaderLEO raises lastCaughtUpTime to lastFetchTime. Do you test " +
-				"that before you overwrite these two values?",
+			Hint: "An offset that reaches lastFetchLeaderLEO raises lastCaughtUpTime to lastFetchTime. Is that test " +
+				"missing, or do you overwrite these two values before it?",
 			Replaces: "CaughtUpTime",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -135,8 +135,8 @@ func lagInclusive() Mistake {
 				"(ReplicaState.isCaughtUp).",
 			Shows: "LEADER 5,6,7 isr 5,6,7; +500 CHECK: Kafka prints nothing; this program prints " +
 				"ALTER_PARTITION VERSION=1 ISR=5.",
-			Hint: "A follower is still caught up when its lastCaughtUpTime is exactly LAG_MAX ago. Does your " +
-				"comparison accept equal values?",
+			Hint: "A follower is still caught up when its lastCaughtUpTime is exactly LAG_MAX ago. Do you treat it as " +
+				"late at that moment?",
 			Replaces: "IsCaughtUp",
 		},
 		Apply:    func(r *kafka.Rules) { r.IsCaughtUp = lagStrictlyBelowMax },
@@ -195,7 +195,7 @@ func checkWhilePending() Mistake {
 				"(Partition.getOutOfSyncReplicas).",
 			Shows: "LEADER 5,6 isr 5,6; +501 CHECK; CHECK: Kafka prints nothing; this program prints " +
 				"ALTER_PARTITION VERSION=1 ISR=5.",
-			Hint:     "CHECK proposes a change only if nothing is pending. Does your CHECK test that first?",
+			Hint:     "CHECK proposes a change only if nothing is pending. Does your CHECK send a request while a change is pending?",
 			Replaces: "Shrinks",
 		},
 		Apply: func(r *kafka.Rules) { r.Shrinks = func(*kafka.State) bool { return true } }, // whether a removal may be proposed now

@@ -29,8 +29,7 @@ func unknownLEOIsZero() Mistake {
 				"log is empty.",
 			Shows: "LEADER 5,6 isr 5,6; +501 CHECK: Kafka prints ALTER_PARTITION VERSION=1 ISR=5; this " +
 				"program prints nothing.",
-			Hint: "A follower's LEO is unknown until it fetches, and unknown is not equal to 0. Which value do you " +
-				"give it at the start?",
+			Hint:     "A follower's LEO is unknown until it fetches, and unknown is not equal to 0. Do you set it to 0 at the start?",
 			Replaces: "UnknownLEO",
 		},
 		Apply: func(r *kafka.Rules) { r.UnknownLEO = 0 },
@@ -130,8 +129,7 @@ func hwNotAtAnswer() Mistake {
 				"appends that are now below the HW are answered.",
 			Shows: "LEADER 5,6 isr 5,6; APPEND 1 acks all; +501 CHECK; ANSWER OK: Kafka prints APPEND 0-0 " +
 				"OK; this program prints nothing.",
-			Hint: "ANSWER OK changes the ISR and then raises the HW. Do you raise the HW there, and answer the " +
-				"appends that wait?",
+			Hint:     "ANSWER OK changes the ISR and then raises the HW. Does your ANSWER leave the HW unchanged?",
 			Replaces: "RaisesAfter",
 		},
 		Apply: func(r *kafka.Rules) { r.RaisesAfter = func(kafka.Outcome) bool { return false } }, // whether an answer recomputes the HW
@@ -150,7 +148,7 @@ func versionNotRaised() Mistake {
 			Shows: "LEADER 5,6 isr 5,6; +501 CHECK; ANSWER OK; STATUS: Kafka prints LEO=0 HW=0 ISR=5 " +
 				"PENDING=none VERSION=2 WRITES=OK; this program prints LEO=0 HW=0 ISR=5 PENDING=none " +
 				"VERSION=1 WRITES=OK.",
-			Hint:     "ANSWER OK adds 1 to the version. Does your program do that when it takes the proposed ISR?",
+			Hint:     "ANSWER OK adds 1 to the version. Do you keep the old version when you take the proposed ISR?",
 			Replaces: "VersionAfter",
 		},
 		Apply: func(r *kafka.Rules) { r.VersionAfter = func(version int64) int64 { return version } },

@@ -34,8 +34,7 @@ func afterAppendUnchecked() Mistake {
 				"NOT_ENOUGH_REPLICAS_AFTER_APPEND.",
 			Shows: "LAG_MAX 500, MIN_ISR 2. PRODUCE 1 acks all at t=0, no fetch. STATUS at t=501 leaves the leader " +
 				"alone: a right program prints ERROR=NOT_ENOUGH_REPLICAS_AFTER_APPEND; this one prints ERROR=NONE.",
-			Hint: "When the HW reaches base + n, count the ISR again. Do you answer NOT_ENOUGH_REPLICAS_AFTER_APPEND " +
-				"if it is below MIN_ISR?",
+			Hint:     "When the HW reaches base + n, count the ISR again. Do you answer NONE even if it is now below MIN_ISR?",
 			Replaces: "ErrorAtHW",
 		},
 		Apply: func(r *produce.Rules) {
@@ -106,7 +105,7 @@ func afterAppendWrongError() Mistake {
 			Shows: "LAG_MAX 500, MIN_ISR 2. PRODUCE 1 acks all at t=0, no fetch. STATUS at t=501: a right program prints " +
 				"ERROR=NOT_ENOUGH_REPLICAS_AFTER_APPEND; this one prints ERROR=NOT_ENOUGH_REPLICAS.",
 			Hint: "If the ISR became too small while a producer waited, the error is NOT_ENOUGH_REPLICAS_AFTER_APPEND. " +
-				"Do you print the whole name?",
+				"Do you print only NOT_ENOUGH_REPLICAS?",
 			Replaces: "ErrorAtHW",
 		},
 		Apply: func(r *produce.Rules) {

@@ -27,7 +27,7 @@ func acksZeroAnswered() Mistake {
 				"answer to another request.",
 			Shows: "PRODUCE 1 acks 0 at t=0. A right program prints nothing; this one prints " +
 				"t=0 PRODUCE=1 ERROR=NONE OFFSET=0.",
-			Hint:     "A PRODUCE with acks 0 gets no answer. Do you test for acks 0 before you print?",
+			Hint:     "A PRODUCE with acks 0 gets no answer. Do you print one anyway?",
 			Replaces: "Answered", // whether a request with these acks ever gets an answer
 		},
 		Apply: func(r *produce.Rules) { r.Answered = func(produce.Acks) bool { return true } },
@@ -83,7 +83,7 @@ func offsetIsEnd() Mistake {
 				"append.",
 			Shows: "PRODUCE 1 acks 1 records 3 into an empty log at t=0. A right program prints " +
 				"t=0 PRODUCE=1 ERROR=NONE OFFSET=0; this one prints OFFSET=3.",
-			Hint:     "OFFSET is the LEO from before the append. Do you save it before you add the records?",
+			Hint:     "OFFSET is the LEO from before the append. Do you print the LEO from after it?",
 			Replaces: "Base",
 		},
 		Apply: func(r *produce.Rules) { r.Base = func(leo, n int64) int64 { return leo + n } },
@@ -101,8 +101,7 @@ func offsetMinusOne() Mistake {
 			LessonSays: "-1 means that the records are not in the log. With ERROR=NONE they are, and the answer says where.",
 			Shows: "PRODUCE 1 acks 1 at t=0. A right program prints t=0 PRODUCE=1 ERROR=NONE OFFSET=0; this one " +
 				"prints OFFSET=-1.",
-			Hint: "OFFSET is -1 only if the records are not in the log. Do you print the offset of the first record " +
-				"with ERROR=NONE?",
+			Hint:     "OFFSET is -1 only if the records are not in the log. Do you print -1 with ERROR=NONE?",
 			Replaces: "OffsetOnSuccess",
 		},
 		Apply: func(r *produce.Rules) { r.OffsetOnSuccess = noOffset },

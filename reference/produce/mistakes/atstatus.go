@@ -39,8 +39,7 @@ func answersNotAtStatus() Mistake {
 				`waited for it are answered.`,
 			Shows: "LAG_MAX 500. PRODUCE 1 acks all at t=0, broker 6 never fetches. At t=501 STATUS drops it: a " +
 				"right program prints t=501 PRODUCE=1 ERROR=NONE OFFSET=0; this one prints the STATUS line alone.",
-			Hint: "The HW can also rise in a STATUS, when a slow follower is dropped. Do you look at the waiting " +
-				"producers there too?",
+			Hint:     "The HW can also rise in a STATUS, when a slow follower is dropped. Do you ignore the waiting producers there?",
 			Replaces: stepsField,
 		},
 		Apply: onlyInFetch(produce.WakeProducers),

@@ -228,8 +228,7 @@ func consumeNotAtStatus() Mistake {
 			LessonSays: "Whenever the HW rises, the leader looks at the waiting consumers and at the waiting producers.",
 			Shows: "LAG_MAX 500. APPEND 1 at t=0, CONSUME 1 offset 0 min 1 wait 9000 at t=10, no fetch. STATUS at t=501: a right " +
 				"program prints t=501 CONSUME=1 ERROR=NONE OFFSET=0 RECORDS=1; this one prints its own line alone.",
-			Hint: "The HW can also rise in a STATUS, when a slow follower is dropped. Do you look at the waiting " +
-				"consumers there too?",
+			Hint:     "The HW can also rise in a STATUS, when a slow follower is dropped. Do you ignore the waiting consumers there?",
 			Replaces: stepsField,
 		},
 		Apply: apply, Variants: []func(*produce.Rules){compose(apply, checkOnlyIfHWRose)},
@@ -276,7 +275,7 @@ func producersFirst() Mistake {
 			LessonSays: "When the HW rises, Kafka answers the waiting consumers first and then the producers, and so does this exercise.",
 			Shows: "CONSUME 1 offset 0 min 1 wait 9000 and PRODUCE 2 acks all at t=0. Broker 6 fetches it at t=10: a right program " +
 				"prints CONSUME=1 first; this one begins with t=10 PRODUCE=2 ERROR=NONE OFFSET=0.",
-			Hint:     "When the HW rises, answer first the waiting consumers, then the producers. Which list do you go through first?",
+			Hint:     "When the HW rises, answer first the waiting consumers, then the producers. Do you answer the producers first?",
 			Replaces: stepsField,
 		},
 		Apply: func(r *produce.Rules) {

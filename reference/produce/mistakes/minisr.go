@@ -32,8 +32,8 @@ func minISRUnchecked() Mistake {
 			LessonSays: `MIN_ISR is "the smallest ISR size for which the leader accepts such writes at all".`,
 			Shows: "LAG_MAX 500, MIN_ISR 2. STATUS at t=501 leaves the leader alone. PRODUCE 1 acks all at t=510: " +
 				"a right program prints ERROR=NOT_ENOUGH_REPLICAS OFFSET=-1; this one prints ERROR=NONE OFFSET=0.",
-			Hint: "With acks all and fewer than MIN_ISR members in the ISR, answer NOT_ENOUGH_REPLICAS. Do you test " +
-				"this before you append?",
+			Hint: "With acks all and fewer than MIN_ISR members in the ISR, answer NOT_ENOUGH_REPLICAS. Do you accept " +
+				"the request anyway?",
 			Replaces: "Refuses",
 		},
 		Apply: apply,
@@ -60,7 +60,7 @@ func minISRForEveryAcks() Mistake {
 			LessonSays: "MIN_ISR matters only for acks all. A producer with acks 0 or 1 needs no copy on a follower.",
 			Shows: "LAG_MAX 500, MIN_ISR 2. STATUS at t=501 leaves the leader alone. PRODUCE 1 acks 1 at t=510: a " +
 				"right program prints ERROR=NONE OFFSET=0; this one prints ERROR=NOT_ENOUGH_REPLICAS OFFSET=-1.",
-			Hint:     "Only acks all is refused when the ISR has fewer than MIN_ISR members. Does your test look at acks too?",
+			Hint:     "Only acks all is refused when the ISR has fewer than MIN_ISR members. Do you refuse acks 1 too?",
 			Replaces: "Refuses",
 		},
 		Apply: refuses(func(acks produce.Acks) bool { return acks != produce.AcksNone }),

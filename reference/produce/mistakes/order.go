@@ -96,7 +96,7 @@ func answersAtStatusOnly() Mistake {
 				"requests are then answered at once.",
 			Shows: "PRODUCE 1 acks all at t=0, broker 6 fetches it at t=10. A right program prints " +
 				"t=10 PRODUCE=1 ERROR=NONE OFFSET=0; this one prints nothing before a STATUS.",
-			Hint:     "Each time the HW rises, look at all waiting requests. Do you do that in FETCH too?",
+			Hint:     "Each time the HW rises, look at all waiting requests. Do you look at the waiting producers only in STATUS?",
 			Replaces: stepsField,
 		},
 		Apply: onlyInStatus(produce.WakeProducers),

@@ -68,8 +68,7 @@ func resignKeepsWaiting() Mistake {
 			LessonSays: "Waiting requests get NOT_LEADER_OR_FOLLOWER at once, because the HW of this broker will never rise again.",
 			Shows: "PRODUCE 1 acks all timeout 100 at t=0, RESIGN at t=10, STATUS at t=200. A right program answers at t=10; this " +
 				"one prints t=100 PRODUCE=1 ERROR=REQUEST_TIMED_OUT OFFSET=0.",
-			Hint: "At RESIGN every waiting request gets NOT_LEADER_OR_FOLLOWER at once. Does your RESIGN go through " +
-				"both waiting lists?",
+			Hint:     "At RESIGN every waiting request gets NOT_LEADER_OR_FOLLOWER at once. Does your RESIGN leave any request waiting?",
 			Replaces: "AtResign",
 		},
 		Apply: apply, Variants: []func(*produce.Rules){producersOnly},
@@ -124,8 +123,8 @@ func resignAccepts() Mistake {
 			LessonSays: `"Clients only talk to the leader." This broker no longer leads: it appends nothing and answers NOT_LEADER_OR_FOLLOWER.`,
 			Shows: "RESIGN at t=0, PRODUCE 1 acks 1 at t=10. A right program prints t=10 PRODUCE=1 " +
 				"ERROR=NOT_LEADER_OR_FOLLOWER OFFSET=-1; this one prints ERROR=NONE OFFSET=0.",
-			Hint: "After RESIGN, every PRODUCE and CONSUME is rejected, and nothing is written. Do both commands first " +
-				"test whether RESIGN has come?",
+			Hint: "After RESIGN, every PRODUCE and CONSUME is rejected, and nothing is written. Do you still handle " +
+				"them as before RESIGN?",
 			Replaces: "TurnsAway", // whether requests are rejected because the broker no longer leads
 		},
 		Apply: apply,
@@ -145,7 +144,7 @@ func resignClosesNothing() Mistake {
 			LessonSays: "A producer with acks 0 reads no answers, so the leader reports the error by closing the connection.",
 			Shows: "RESIGN at t=0, PRODUCE 1 acks 0 at t=10. A right program prints t=10 CLOSED=1; this one prints nothing " +
 				"at t=10.",
-			Hint:     "After RESIGN, a PRODUCE with acks 0 gets a line CLOSED=id. Do you print nothing for it?",
+			Hint:     "After RESIGN, a PRODUCE with acks 0 gets a line CLOSED=id. Is that line missing from your output?",
 			Replaces: "Closes", // whether a rejected acks 0 request has its connection closed
 		},
 		Apply: func(r *produce.Rules) { r.Closes = func() bool { return false } },

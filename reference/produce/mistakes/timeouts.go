@@ -123,7 +123,8 @@ func timeoutStrict() Mistake {
 			LessonSays: "A deadline of exactly t has passed at t, so the request times out before the command at t runs.",
 			Shows: "PRODUCE 1 acks all timeout 100 at t=0, broker 6 fetches it at t=100. A right program prints " +
 				"t=100 PRODUCE=1 ERROR=REQUEST_TIMED_OUT OFFSET=0; this one prints t=100 PRODUCE=1 ERROR=NONE OFFSET=0.",
-			Hint:     "A request with a deadline of exactly t times out before the command at t. Does your test include a deadline that equals the time?",
+			Hint: "A request with a deadline of exactly t times out before the command at t. Do you keep it waiting " +
+				"when its deadline equals the time?",
 			Replaces: "Due",
 		},
 		Apply:    apply,
@@ -143,7 +144,7 @@ func timeoutAbsolute() Mistake {
 			LessonSays: "The timeout counts from the arrival of the request: the deadline is the time of arrival plus the timeout.",
 			Shows: "PRODUCE 1 acks all timeout 100 at t=300, broker 6 fetches it at t=350. A right program prints " +
 				"t=350 PRODUCE=1 ERROR=NONE OFFSET=0; this one has already printed REQUEST_TIMED_OUT.",
-			Hint:     "The deadline is the time of arrival plus the timeout. Do you add the time of arrival?",
+			Hint:     "The deadline is the time of arrival plus the timeout. Do you use the timeout alone as the deadline?",
 			Replaces: "Deadline",
 		},
 		Apply: apply,
@@ -165,7 +166,7 @@ func timeoutByArrival() Mistake {
 			Shows: "PRODUCE 1 timeout 100 and PRODUCE 2 timeout 50, both acks all, at t=0. STATUS at t=200. A right program " +
 				"prints t=50 PRODUCE=2 first; this one begins with t=100 PRODUCE=1 ERROR=REQUEST_TIMED_OUT OFFSET=0.",
 			Hint: "Answer requests that time out in the order of their deadlines, and equal ones in order of arrival. " +
-				"Do you sort by deadline?",
+				"Do you use only the order of arrival?",
 			Replaces: "Earlier", // which of two requests expires first
 		},
 		Apply: func(r *produce.Rules) {
@@ -249,7 +250,7 @@ func timeoutStillWaits() Mistake {
 			LessonSays: "No request gets two answers: a request that is answered stops waiting.",
 			Shows: "PRODUCE 1 acks all timeout 100 at t=0, broker 6 fetches it at t=200. A right program prints the answer of " +
 				"t=100 and no more; this one goes on with t=200 PRODUCE=1 ERROR=NONE OFFSET=0.",
-			Hint:     "A producer that gets REQUEST_TIMED_OUT gets no other answer. Do you remove it from the waiting list?",
+			Hint:     "A producer that gets REQUEST_TIMED_OUT gets no other answer. Do you keep it on the waiting list?",
 			Replaces: "StaysAfterTimeout",
 		},
 		Apply: func(r *produce.Rules) { r.StaysAfterTimeout = func() bool { return true } },
@@ -293,7 +294,7 @@ func timeoutSaysNotEnough() Mistake {
 			LessonSays: "The error for a timeout is REQUEST_TIMED_OUT. NOT_ENOUGH_REPLICAS would say that nothing was written.",
 			Shows: "PRODUCE 1 acks all timeout 100 at t=0, STATUS at t=200. A right program prints t=100 PRODUCE=1 " +
 				"ERROR=REQUEST_TIMED_OUT OFFSET=0; this one prints ERROR=NOT_ENOUGH_REPLICAS OFFSET=0.",
-			Hint:     "At its deadline a producer always gets REQUEST_TIMED_OUT. Which error do you print there?",
+			Hint:     "At its deadline a producer always gets REQUEST_TIMED_OUT. Do you print NOT_ENOUGH_REPLICAS there?",
 			Replaces: "TimeoutError",
 		},
 		Apply: func(r *produce.Rules) {
