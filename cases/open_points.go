@@ -143,23 +143,13 @@ func startedAtZero(trace *Trace) *Trace {
 	return &started
 }
 
-// withReplacements returns the hand-written cases with those of t.FairFiles. A replacement that has the name of
-// a case is a version of it with smaller numbers. The others stand in for the cases that depend on a choice.
+// withReplacements adds the cases of t.FairFiles, which replace those that depend on a choice.
 func (t *Track) withReplacements(all []Case) ([]Case, error) {
-	if t.FairFiles == nil {
+	if t.FairFiles == nil || len(t.Open.Choices) == 0 {
 		return all, nil
 	}
 	replacements, err := t.load(t.FairFiles, "cases/"+t.ID+"/dialects/fair")
-	for _, replacement := range replacements {
-		i := slices.IndexFunc(all, func(c Case) bool { return c.Name == replacement.Name })
-		switch {
-		case i >= 0 && t.Open.tooLarge(all[i].Trace):
-			all[i] = replacement
-		case i < 0 && len(t.Open.Choices) > 0:
-			all = append(all, replacement)
-		}
-	}
-	return all, err
+	return append(all, replacements...), err
 }
 
 // fairCases adapts the hand-written cases and their replacements, and drops those that remain unfair.

@@ -49,12 +49,6 @@ func TestCommonIOErrorsGetHints(t *testing.T) {
 		{"two fields are missing", func(output string) runner.Outcome {
 			return exit(0, regexp.MustCompile(` HW=\d+ ISR=\S*`).ReplaceAllString(output, ""), "")
 		}, "HW= and ISR= are missing"},
-		{"numbers as JavaScript rounds them", func(output string) runner.Outcome {
-			return exit(0, strings.ReplaceAll(output, "9223372036854775807", "9223372036854776000"), "")
-		}, "BigInt"},
-		{"numbers as Python's float rounds them", func(output string) runner.Outcome {
-			return exit(0, strings.ReplaceAll(output, "9223372036854775807", "9223372036854775808"), "")
-		}, "floating-point numbers"},
 		{"one large number is off beside one that is exact", func(output string) runner.Outcome {
 			return exit(0, strings.ReplaceAll(output, "HW=9223372036854775807", "HW=9223372036854775808"), "")
 		}, ""},

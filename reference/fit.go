@@ -2,7 +2,6 @@ package reference
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 )
 
@@ -134,9 +133,12 @@ func (a *Arg) fitsList(text string) bool {
 	return true
 }
 
+// isNumber reports whether text is a whole number. One beyond 64 bits has the right form, and a wrong value.
 func isNumber(text string) bool {
-	_, err := strconv.ParseInt(text, 10, 64)
-	return err == nil
+	if text != "" && (text[0] == '-' || text[0] == '+') {
+		text = text[1:]
+	}
+	return text != "" && !strings.ContainsFunc(text, func(c rune) bool { return c < '0' || c > '9' })
 }
 
 func isName(text string) bool {

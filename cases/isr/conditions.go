@@ -1,7 +1,6 @@
 package isr
 
 import (
-	"fmt"
 	"slices"
 	"strconv"
 
@@ -32,37 +31,7 @@ func cause(text string, languages ...string) gen.Slip {
 const asText = `As text, "10" comes before "9". `
 
 func numberConditions() []gen.Condition {
-	var all []gen.Condition
-	for _, width := range []struct {
-		bits   int      // the value bits of a float64, an int32 or an int16
-		words  []string // to look for in the student's source
-		causes []gen.Slip
-	}{
-		{53, []string{"double", "float", "f64", "number"}, []gen.Slip{cause("A floating-point number loses the last digits of larger integers."), cause("In JavaScript, use BigInt.", "JavaScript")}},
-		{31, []string{"int", "i32", "u32", "atoi", "stoi"}, []gen.Slip{
-			cause("Times and offsets need 64 bits. Do you use `int` or `Integer.parseInt` where you need `long` or `Long.parseLong`?", "Java"),
-			cause("Times and offsets need 64 bits. Do you use `int`, `atoi` or `%d` where you need `long long`, `atoll` or `%lld`?", "C"),
-			cause("Times and offsets need 64 bits. Do you use `int`, `stoi` or `INT_MAX` where you need `long long`, `stoll` or `LLONG_MAX`?", "C++"),
-			cause("Times and offsets need 64 bits. Do you use `int` where you need `long`?", "C#"),
-			cause("Times and offsets need 64 bits. Do you use `Int` or `toInt()` where you need `Long` or `toLong()`?", "Kotlin"),
-			cause("Times and offsets need 64 bits. Do you use `i32` or `u32` where you need `i64`?", "Rust"),
-			cause("Times and offsets need 64 bits. Do you use `int32`, `math.MaxInt32`, or `ParseInt` with size 32?", "Go"),
-			cause("`| 0`, `~~` and `>>` cut a number to 32 bits. Do you use one of them on a time or an offset?", "JavaScript"),
-			cause("Times and offsets need 64 bits. Does a minimum start at a constant that is too small, or do you cut a number to 32 bits?"),
-		}},
-		{15, []string{"short", "16"}, []gen.Slip{cause("Look for a 16-bit variable or cast, or a constant that stands for infinity and is too small.")}},
-	} {
-		limit := int64(1) << width.bits
-		largeTime := func(e event) bool { return max(e.Time, e.config.LagMax) >= limit }
-		largeOffset := func(e event) bool { return e.after.LeaderLEO() >= limit }
-		add := func(id, what string, test func(event) bool) {
-			all = append(all, condition(fmt.Sprintf("%s-over-%d-bits", id, width.bits), fmt.Sprintf("%s needs more than %d bits", what, width.bits), ever(test), width.words, width.causes...))
-		}
-		add("time", "a time", largeTime)
-		add("offset", "an offset", largeOffset)
-		add("number", "a time or an offset", func(e event) bool { return largeTime(e) || largeOffset(e) })
-	}
-	return append(all,
+	return []gen.Condition{
 		condition("offsets-differ-in-digits", "offsets differ in their number of digits", ever(digitsDiffer), []string{"sort", "min"},
 			cause(asText+"Do you call `sort()` without a compare function, or compare strings from `split()`?", "JavaScript"),
 			cause(asText+"Do you compare or sort offsets from `split()` without `int()`?", "Python"),
@@ -73,7 +42,7 @@ func numberConditions() []gen.Condition {
 			cause("Offsets need 64 bits. Do you keep one in a type of 8 bits, or start a minimum at a constant that is too small?")),
 		condition("fetch-at-zero", "a follower fetches at offset 0", ever(func(e event) bool { return e.Kind == isr.Fetch && e.Offset == 0 }), []string{"offset"},
 			cause("Check whether 0 also stands for a missing value."), cause("In a condition, 0 counts as false.", "Python", "JavaScript", "C", "C++", "PHP", "Perl")),
-	)
+	}
 }
 
 func idConditions() []gen.Condition {

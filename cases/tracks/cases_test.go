@@ -181,6 +181,23 @@ func TestEveryCaseIsShortAndExplainsAStep(t *testing.T) {
 	})
 }
 
+// A student with a small type or array must be able to tell from the list of cases why one fails.
+func TestALargeOrLongCaseSaysSoInItsTitle(t *testing.T) {
+	number, saysLarge := regexp.MustCompile(`\d{10,}`), regexp.MustCompile(`\bbits?\b|large|\^`)
+	isLarge := func(digits string) bool { return len(digits) > 10 || digits >= "2147483648" }
+	forEachTrack(t, func(t *testing.T, _ *cases.Track, suite []cases.Case) {
+		for _, tc := range suite {
+			large := slices.ContainsFunc(number.FindAllString(string(tc.Trace.Input())+string(tc.Trace.Output()), -1), isLarge)
+			if large && !saysLarge.MatchString(tc.Trace.Title()) {
+				t.Errorf("%s has a number of 2^31 or more, and its title does not say so", tc.Name)
+			}
+			if len(tc.Trace.Steps) > 100 && (large || !strings.Contains(tc.Trace.Title(), "long trace")) {
+				t.Errorf(`%s has over 100 commands, so it needs ordinary numbers and "long trace" in its title`, tc.Name)
+			}
+		}
+	})
+}
+
 func TestNoCaseHasACommandOfALaterStage(t *testing.T) {
 	forEachTrack(t, func(t *testing.T, track *cases.Track, suite []cases.Case) {
 		for _, tc := range suite {

@@ -4,7 +4,10 @@ import (
 	"bufio"
 	"bytes"
 	"cmp"
+	"crypto/sha256"
 	"fmt"
+	"os"
+	"path/filepath"
 	"strconv"
 	"strings"
 
@@ -87,6 +90,9 @@ func (c *console) writeReport(settings checkSettings, result grader.Result, text
 func (c *console) completeResult(ctx *cli.Context, settings checkSettings, result *grader.Result) {
 	result.Command, result.Site = c.replayCommand(ctx, settings), settings.site
 	result.Seed, result.DialectFlag = settings.cases.seed, ctx.String("dialect")
+	if settings.format.forTerminal {
+		result.SaveInput = saveInput
+	}
 	result.Exam = examResult(settings.cases.exam, result.Stages)
 	if result.Chosen != "" { // it says which of several programs was graded
 		result.Notes = append(result.Notes, "There are several programs: "+result.Chosen+".", "To check another: isrgrade check FILE")
@@ -94,6 +100,15 @@ func (c *console) completeResult(ctx *cli.Context, settings checkSettings, resul
 	if result.Dialect == settings.cases.suite.Model().DialectName() { // the notes are void if the program was graded in another format
 		result.Notes = append(result.Notes, settings.cases.notes...)
 	}
+}
+
+// saveInput stores an input in the user's cache, and returns the file's path, or "" if it cannot.
+func saveInput(input string) string {
+	file := cacheFile(fmt.Sprintf("inputs/%.4x.txt", sha256.Sum256([]byte(input))))
+	if file == "" || os.MkdirAll(filepath.Dir(file), 0o700) != nil || osfile.WriteFile(file, []byte(input), 0o600) != nil {
+		return ""
+	}
+	return file
 }
 
 // replayCommand returns the command line that repeats this check. Reports add --case to it to

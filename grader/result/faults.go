@@ -17,6 +17,7 @@ const (
 	FaultStep        = "next-step"   // the stage of [Result.Step]
 	FaultUnexplained = "unexplained" // a wrong answer that no named mistake or Behavior explains
 	FaultCrash       = "crash"       // a crash or an endless loop
+	FaultSize        = "size"        // the [Finding] that the program fails beyond some size
 )
 
 // A Fault identifies one fault of a program. Exactly one field is set.

@@ -26,6 +26,8 @@ type Result struct {
 	// Compile and Run are the commands with which the user runs the program by hand, if known.
 	Compile []string `json:"-"`
 	Run     []string `json:"-"`
+	// SaveInput, if not nil, stores an input that is too long to paste. It returns the file's path, or "" if it fails.
+	SaveInput func(input string) (path string) `json:"-"`
 	// Sources lists the source files of a program that is a folder, if known. The paths are relative
 	// to the folder, and the main file is first.
 	Sources []string `json:"-"`
@@ -92,6 +94,8 @@ type Result struct {
 	Behavior []Behavior `json:"behavior,omitempty"`
 	// Findings are the faults that no other field describes.
 	Findings []Finding `json:"findings,omitempty"`
+	// TooLarge names the failed visible cases that are beyond the size of the finding [FaultSize].
+	TooLarge []string `json:"too_large,omitempty"`
 	// LastFindingIsGone reports that the trace of the [FirstFinding] of an earlier check no longer shows its fault.
 	LastFindingIsGone bool `json:"-"`
 	// Locations are at most three source lines to look at, best first.

@@ -75,7 +75,7 @@ func Conceal(result Result, show Show) Result {
 		}
 	}
 	if show == ShowNone { // remove the whole diagnosis
-		result.Step, result.Rules, result.Findings = nil, nil, nil
+		result.Step, result.Rules, result.Findings, result.TooLarge = nil, nil, nil, nil
 		concealFaultKeys(&result)
 		result.Mistakes, result.Hints, result.QuotedError, result.IOError = []Claim{}, nil, nil, nil
 		result.NotBegun, result.PrintsTheSame, result.Likeness = nil, nil, nil

@@ -2,6 +2,7 @@ package limits
 
 import (
 	"cmp"
+	"math"
 	"slices"
 
 	"isrgrade/cases"
@@ -26,6 +27,8 @@ type Number struct {
 	// Base is what the rules add the value to, or 0. For a timeout it is the time of the command, and for a number of
 	// records it is the offset at which they begin.
 	Base int64
+	// Sum names Base plus Value if a program has to store that, as in "the deadline". Otherwise it is "".
+	Sum string
 }
 
 // Numbers returns the numbers of a valid trace that are of one quantity.
@@ -38,6 +41,25 @@ func Numbers(track string, trace *cases.Trace, quantity Quantity) []Number {
 		return n.Value
 	})
 	return all
+}
+
+// Sums returns the sums that the rules form of some [Numbers], each followed by its two terms.
+// A duration in the header is added to every time.
+func Sums(numbers []Number) [][3]int64 {
+	var sums [][3]int64
+	add := func(x, y int64) {
+		if x <= math.MaxInt64-y {
+			sums = append(sums, [3]int64{x + y, x, y})
+		}
+	}
+	for _, n := range numbers {
+		add(n.Value, 0)
+		add(n.Value, n.Base)
+		if first := numbers[0]; first.InHeader && n.Name == string(Time) {
+			add(n.Value, first.Value)
+		}
+	}
+	return sums
 }
 
 // Replace returns a copy of a valid trace, without comments and replies, in which each number is what replace returns
@@ -77,10 +99,13 @@ func (r replacer) header() reference.Config {
 		}
 		for i, arg := range line.Args {
 			quantity, _ := describe(arg.Kind)
+			n := Number{Field: Field{cmp.Or(arg.Label, line.Name), quantity}, Value: numbers[i], InHeader: true}
 			if line.Name == string(MinISR) {
-				quantity = MinISR
+				n.Quantity = MinISR
+			} else if arg.Kind == reference.Count {
+				n.Sum = "the LEO"
 			}
-			numbers[i] = r.replace(Number{Field: Field{cmp.Or(arg.Label, line.Name), quantity}, Value: numbers[i], InHeader: true})
+			numbers[i] = r.replace(n)
 		}
 		numbers = numbers[len(line.Args):]
 	}
@@ -97,7 +122,7 @@ func (r replacer) list(field Field, values []int64) []int64 {
 
 // command replaces the numbers of a command, given the leader's LEO before it.
 func (r replacer) command(command reference.Command, leo int64) reference.Command {
-	bases := map[reference.Kind]int64{reference.Millis: command.Time, reference.Count: leo}
+	duration, count := Number{Base: command.Time, Sum: "the deadline"}, Number{Base: leo, Sum: "the LEO"}
 	command.Time = r.replace(Number{Field: Field{string(Time), Time}, Value: command.Time})
 	verb := &r.trace.Model.Grammar.Verbs[command.Verb]
 	for i, arg := range verb.Args {
@@ -114,10 +139,12 @@ func (r replacer) command(command reference.Command, leo int64) reference.Comman
 		case quantity == Name:
 			r.replace(Number{Field: field, Value: int64(len(r.trace.Config.Names.Word(value)))})
 		default:
-			command.Args[i] = r.replace(Number{Field: field, Value: value, Base: bases[arg.Kind]})
+			n := map[reference.Kind]Number{reference.Millis: duration, reference.Count: count}[arg.Kind]
+			n.Field, n.Value = field, value
+			command.Args[i] = r.replace(n)
 		}
 		if arg.Kind == reference.Offset { // a consumer counts records from its own offset
-			bases[reference.Count] = value
+			count = Number{Base: value}
 		}
 	}
 	return command

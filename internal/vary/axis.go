@@ -1,7 +1,6 @@
 package vary
 
 import (
-	"math"
 	"slices"
 
 	"isrgrade/cases/gen"
@@ -21,7 +20,7 @@ type axis struct {
 
 // shiftAxis returns what to add to each value of the numbers.
 func shiftAxis(random gen.Rand, numbers []limits.Number, limit int64, keepHeader bool) map[int64]int64 {
-	sums, points := sumsOf(numbers), []int64{0}
+	sums, points := limits.Sums(numbers), []int64{0}
 	for _, sum := range sums {
 		points = append(points, sum[:]...)
 	}
@@ -51,24 +50,6 @@ func shiftAxis(random gen.Rand, numbers []limits.Number, limit int64, keepHeader
 		}
 	}
 	return a.walk(random, limit)
-}
-
-// sumsOf returns the sums that the rules form, each followed by its two terms. A duration in the header is added to every time.
-func sumsOf(numbers []limits.Number) [][3]int64 {
-	var sums [][3]int64
-	add := func(x, y int64) {
-		if x <= math.MaxInt64-y {
-			sums = append(sums, [3]int64{x + y, x, y})
-		}
-	}
-	for _, n := range numbers {
-		add(n.Value, 0)
-		add(n.Value, n.Base)
-		if first := numbers[0]; first.InHeader && n.Name == string(limits.Time) {
-			add(n.Value, first.Value)
-		}
-	}
-	return sums
 }
 
 func distinct(values []int64) []int64 { return slices.Compact(slices.Sorted(slices.Values(values))) }

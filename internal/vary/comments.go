@@ -7,6 +7,7 @@ import (
 	"unicode"
 
 	"isrgrade/cases"
+	"isrgrade/internal/limits"
 )
 
 // number matches a number in digits or in words. "One" is missing, because a difference of 1 is kept.
@@ -14,7 +15,7 @@ var number = regexp.MustCompile(`(?i)\d|\b(two|three|four|five|six|seven|eight|n
 
 // withComments returns a variation with its replies, the original's comments that are still true, and a line that names the original.
 func withComments(variation *cases.Trace, original cases.Case) *cases.Trace {
-	trace, old, names := variation.WithReplies(), original.Trace, namesOf(original.Trace)
+	trace, old, names := variation.WithReplies(), original.Trace, limits.Names(original.Trace)
 	// A sentence may span several lines, so they are kept or dropped together.
 	keep := func(lines []string) []string {
 		text := strings.Join(lines, " ")

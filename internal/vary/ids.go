@@ -10,7 +10,6 @@ import (
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
 	"isrgrade/internal/limits"
-	"isrgrade/reference"
 )
 
 // shiftIDs returns what to add to each id. It draws one id at a time, and takes it if it relates to all others as the old one did.
@@ -52,8 +51,7 @@ func relationOf(a, b int64) relation {
 // withOtherNames replaces each letter of the names by a letter, and each digit but 0 by a digit. The substitution keeps their order
 // and their case, so names that looked alike still do.
 func withOtherNames(random gen.Rand, trace *cases.Trace) *cases.Trace {
-	names := namesOf(trace)
-	text := strings.ToLower(strings.Join(names, ""))
+	text := strings.ToLower(strings.Join(limits.Names(trace), ""))
 	substitute := map[rune]rune{'0': '0'}
 	for _, alphabet := range []string{"123456789", "abcdefghijklmnopqrstuvwxyz"} {
 		used := slices.DeleteFunc([]rune(alphabet), func(r rune) bool { return !strings.ContainsRune(text, r) })
@@ -64,23 +62,7 @@ func withOtherNames(random gen.Rand, trace *cases.Trace) *cases.Trace {
 			substitute[r], substitute[unicode.ToUpper(r)] = drawn[i], unicode.ToUpper(drawn[i])
 		}
 	}
-	config := trace.Config
-	config.Names = &reference.NameTable{}
-	for _, name := range names {
-		config.Names.Add(strings.Map(func(r rune) rune { return substitute[r] }, name))
-	}
-	return cases.NewTrace(trace.Model, config, trace.Commands())
-}
-
-// namesOf returns the names in a trace, by the numbers that its commands store for them.
-func namesOf(trace *cases.Trace) []string {
-	var names []string
-	for _, command := range trace.Commands() {
-		for i, arg := range trace.Model.Grammar.Verbs[command.Verb].Args {
-			for arg.Kind == reference.Name && int64(len(names)) <= command.Args[i] {
-				names = append(names, trace.Config.Names.Word(int64(len(names))))
-			}
-		}
-	}
-	return names
+	return limits.Rename(trace, func(name string) string {
+		return strings.Map(func(r rune) rune { return substitute[r] }, name)
+	})
 }

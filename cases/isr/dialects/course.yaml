@@ -29,4 +29,11 @@ open:
     - hw-only-at-status
     - offsets-in-32-bits
     - rejoin-readmits-all # it shows only in traces that hw-only-at-status would fail too
-  skip: [1-log/a-late-beginning, 1-log/replicas-in-their-own-order]
+  skip:
+    - 1-log/a-late-beginning
+    - 1-log/equal-lines
+    - 1-log/replicas-in-their-own-order
+    - 5-rejoin/two-checks-at-one-time
+    - 6-high-watermark/a-single-replica
+    - 7-min-isr/a-long-trace
+    - 7-min-isr/back-on-an-empty-log

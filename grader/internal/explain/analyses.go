@@ -14,6 +14,7 @@ var analyses = []*analysis{
 	absentHeader,        // if it finds the cause, no mistake is named and no rule is judged
 	certainMistakes,     // after a wrong reply, without a timeout
 	varyingOutput,       // unless mistakes are certain; if the output varies, nothing follows
+	sizeLimits,          // unless mistakes are certain, and also after a failed unscored trace; if size explains every failure, nothing follows
 	likelyMistakes,      // after a wrong reply, without a timeout, unless mistakes are certain
 	exactHints,          // if the named faults reproduce every run
 	otherDefault,        // likewise

@@ -6,7 +6,6 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/grader/diagnosis"
-	"isrgrade/grader/internal/analysis/hints"
 	"isrgrade/grader/internal/analysis/residual"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
@@ -16,14 +15,14 @@ var failureCondition = &analysis{
 	name: "condition",
 	doc:  "looks for a condition on the input that all unexplained failures meet",
 	when: func(p *pass) bool {
-		return p.isWrong() && !p.exact && p.Step == nil || p.passed() && p.Counterexample != nil
+		return p.isWrong() && !p.exact && p.Step == nil || p.passed() && p.Counterexample != nil && !p.onlySize
 	},
 	run: func(ctx context.Context, p *pass) (err error) {
 		if p.passed() {
 			p.FailsWhen, err = p.inAnyOrder().findCondition(ctx, nil /* named */, nil /* runs */)
 			return err
 		}
-		p.FailsWhen, err = p.findCondition(ctx, p.shownFaults(), slices.Concat(p.exactRuns(), p.probeRuns))
+		p.FailsWhen, err = p.findCondition(ctx, p.shownFaults(), slices.Concat(p.runs, p.probeRuns))
 		return err
 	},
 }
@@ -36,21 +35,19 @@ func (p *pass) findCondition(ctx context.Context, named diagnosis.Hypothesis, ru
 		return nil, nil
 	}
 	runs = slices.Concat(runs, p.visibleRuns())
-	// A hint already describes the rounding of large numbers, which would hide the condition of another fault.
-	kept := hints.WithoutRoundedRuns(runs)
-	roundsNumbers := len(kept) < len(runs)
+	kept := p.withinSize(runs)
 	search := residual.Search{
 		Exercise: p.exercise, Experimenter: p.Experimenter, RunsLeft: p.runsLeft,
 		FailingPrefix: func(run *trial.Run) *cases.Trace { return p.failingPrefix(named, run) },
 		Allowed: func(trace *cases.Trace) bool { // a fair trace needs nothing that the exercise leaves unspecified
-			return p.exercise.Open.Fair(trace) && !(roundsNumbers && hints.HasLargeNumber(slices.Concat(trace.Expected()...)))
+			return p.exercise.Open.Fair(trace) && !p.isTooLarge(trace)
 		},
 	}
 	found, err := search.Find(ctx, kept)
 	if found == nil {
 		return nil, err
 	}
-	hasOtherFaults := len(named) > 0 || roundsNumbers || p.SkipDebugPrints
+	hasOtherFaults := len(named) > 0 || len(p.Findings) > 0 || p.SkipDebugPrints
 	usualCauses, sourceKeywords := found.SlipsIn(p.Scored.Language), found.Words
 	return &result.Condition{
 		ID: found.ID, Text: p.translate(found.Text), Failed: found.Failed, Of: found.Trials, Others: found.Controls,

@@ -37,13 +37,12 @@ func largeID(c *isr.Config, _ *isr.State) bool { return slices.Max(c.Replicas) >
 func TestTheNarrowestTrueConditionIsFound(t *testing.T) {
 	t.Parallel()
 	for id, test := range map[string]func(*isr.Config, *isr.State) bool{
-		"id-above-127":        largeID,
-		"id-of-two-digits":    func(c *isr.Config, _ *isr.State) bool { return slices.Max(c.Replicas) > 9 },
-		"leader-not-lowest":   func(c *isr.Config, _ *isr.State) bool { return c.Replicas[0] != slices.Min(c.Replicas) },
-		"two-followers":       func(c *isr.Config, _ *isr.State) bool { return len(c.Replicas) > 2 },
-		"offset-over-31-bits": func(_ *isr.Config, s *isr.State) bool { return s.LeaderLEO() != int64(int32(s.LeaderLEO())) },
-		"hw-rises":            func(_ *isr.Config, s *isr.State) bool { return s.HW > 0 },
-		"writes-refused":      func(c *isr.Config, s *isr.State) bool { return s.ISRSize() < c.MinISR },
+		"id-above-127":      largeID,
+		"id-of-two-digits":  func(c *isr.Config, _ *isr.State) bool { return slices.Max(c.Replicas) > 9 },
+		"leader-not-lowest": func(c *isr.Config, _ *isr.State) bool { return c.Replicas[0] != slices.Min(c.Replicas) },
+		"two-followers":     func(c *isr.Config, _ *isr.State) bool { return len(c.Replicas) > 2 },
+		"hw-rises":          func(_ *isr.Config, s *isr.State) bool { return s.HW > 0 },
+		"writes-refused":    func(c *isr.Config, s *isr.State) bool { return s.ISRSize() < c.MinISR },
 	} {
 		if found := conditionOf(t, programOf(wrongWhen(isr.CorrectRules(), test)), 100); found == nil || found.ID != id || found.Besides {
 			t.Errorf("found %+v, want %s", found, id)

@@ -2,6 +2,7 @@ package explain
 
 import (
 	"slices"
+	"strings"
 
 	"isrgrade/grader/internal/analysis/hints"
 	"isrgrade/grader/result"
@@ -13,6 +14,7 @@ type Diagnosis struct {
 	Rules             []result.Rule
 	Behavior          []result.Behavior
 	Findings          []result.Finding
+	TooLarge          []string
 	LastFindingIsGone bool
 	NotBegun          []string
 	PrintsTheSame     [][]string
@@ -37,13 +39,14 @@ func (d Diagnosis) AddTo(r result.Result) result.Result {
 	r.Mistakes, r.Rules, r.Behavior, r.NotBegun = append([]result.Claim{}, d.Mistakes...), d.Rules, d.Behavior, d.NotBegun
 	r.PrintsTheSame, r.Likeness, r.Explained, r.FailsWhen = d.PrintsTheSame, d.Likeness, d.Explained, d.FailsWhen
 	r.Remaining, r.Step, r.Counterexample, r.Flaky, r.EndedByClock = d.Remaining, d.Step, d.Counterexample, d.Flaky, d.EndedByClock
-	r.Findings, r.LastFindingIsGone = d.Findings, d.LastFindingIsGone
+	r.Findings, r.TooLarge, r.LastFindingIsGone = d.Findings, d.TooLarge, d.LastFindingIsGone
 	if d.Error != "" {
 		r.Error = d.Error
 	}
 	if d.hints != nil {
 		SetHints(&r, *d.hints)
 	}
+	dropSymptoms(&r)
 	if d.absentHeader != nil {
 		r.LeadWith(*d.absentHeader)
 	}
@@ -57,6 +60,21 @@ func (d Diagnosis) AddTo(r result.Result) result.Result {
 		}
 	}
 	return r
+}
+
+// dropSymptoms removes the hints on the cases that are too large for the program.
+func dropSymptoms(r *result.Result) {
+	isSymptom := func(hint string) bool {
+		name, _, _ := strings.Cut(hint, ": ")
+		return slices.Contains(r.TooLarge, name)
+	}
+	r.Hints = slices.DeleteFunc(slices.Clone(r.Hints), isSymptom)
+	if r.IOError != nil && isSymptom(r.IOError.Hint) {
+		r.IOError = nil
+	}
+	if r.QuotedError != nil && isSymptom(r.QuotedError.Hint) {
+		r.QuotedError = nil
+	}
 }
 
 // SetHints replaces the result's hints about input and output, and the two fields that single one of them out:

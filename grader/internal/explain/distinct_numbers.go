@@ -18,7 +18,7 @@ import (
 var distinctNumbers = &analysis{
 	name: "distinct numbers",
 	doc:  "gives each trace that is shown times and offsets that a reader can tell apart",
-	when: func(p *pass) bool { return p.Flaky == nil && len(p.shownTraces()) > 0 },
+	when: func(p *pass) bool { return p.Flaky == nil && !p.onlySize && len(p.shownTraces()) > 0 },
 	run: func(ctx context.Context, p *pass) error {
 		// Findings that share a trace must go on sharing it, because a report shows it only once.
 		for left := p.shownTraces(); len(left) > 0 && p.timeouts == 0 && !p.expired; {
@@ -47,7 +47,9 @@ func (p *pass) shownTraces() []*result.Counterexample {
 		all = append(all, p.Remaining.Counterexample)
 	}
 	for _, finding := range p.Findings {
-		all = append(all, finding.Counterexample)
+		if finding.ID != result.FaultSize { // its numbers are the finding
+			all = append(all, finding.Counterexample)
+		}
 	}
 	for _, rule := range p.Rules {
 		all = append(all, rule.Counterexample)

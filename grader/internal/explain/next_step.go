@@ -20,7 +20,7 @@ var nextStage = &analysis{
 	name: "next stage",
 	doc:  "finds out whether the program is unfinished, and which stage to write next",
 	when: func(p *pass) bool { return p.isWrong() && !p.breaksRules() },
-	run:  func(ctx context.Context, p *pass) error { return p.addNextStep(ctx, p.exactRuns()) },
+	run:  func(ctx context.Context, p *pass) error { return p.addNextStep(ctx, p.withinSize(p.runs)) },
 }
 
 func (p *pass) addNextStep(ctx context.Context, runs []trial.Run) (err error) {

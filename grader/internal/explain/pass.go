@@ -3,8 +3,8 @@ package explain
 import (
 	"slices"
 
+	"isrgrade/cases"
 	"isrgrade/grader/diagnosis"
-	"isrgrade/grader/internal/analysis/hints"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
 )
@@ -14,10 +14,12 @@ type pass struct {
 	Input
 	Diagnosis
 
-	runs            []trial.Run // Input.Runs, without debug prints once those are known
-	probeRuns       []trial.Run // the usable ones of these, and then the runs on the probes
-	onlyDebugPrints bool        // they are the program's only fault
-	hasIOError      bool        // the result will have one
+	runs            []trial.Run             // Input.Runs, without debug prints once those are known
+	probeRuns       []trial.Run             // the usable ones of these, and then the runs on the probes
+	onlyDebugPrints bool                    // they are the program's only fault
+	onlySize        bool                    // it fails only beyond some size
+	isTooLarge      func(*cases.Trace) bool // reports whether a trace is beyond a size at which it fails
+	hasIOError      bool                    // the result will have one
 
 	// The state of the search for mistakes.
 	session   *diagnosis.Session
@@ -33,6 +35,7 @@ type pass struct {
 
 func newPass(in Input) *pass {
 	p := &pass{Input: in, runs: in.Runs, probeRuns: in.UsableRuns(in.Runs), hasIOError: in.Scored.IOError != nil}
+	p.isTooLarge = func(*cases.Trace) bool { return false }
 	if !p.passed() {
 		p.Tell("looking for the mistake")
 		p.Limits = experimentLimits(in.Runs, p.Limits)
@@ -52,7 +55,9 @@ func (p *pass) report(finding result.Finding, run *trial.Run) {
 func (p *pass) passed() bool { return p.Scored.Verdict == result.Accepted }
 
 // isWrong reports whether the program fails a case, for a reason that is still worth looking for.
-func (p *pass) isWrong() bool { return !p.passed() && !p.onlyDebugPrints && p.Flaky == nil }
+func (p *pass) isWrong() bool {
+	return !p.passed() && !p.onlyDebugPrints && !p.onlySize && p.Flaky == nil
+}
 
 // hasUsableFailures reports whether the failures are evidence of wrong rules. With --fail-fast they are too few, and a
 // timeout or an absent header line must be fixed first.
@@ -64,8 +69,10 @@ func (p *pass) canName() bool { return p.hasUsableFailures() && hasWrongReply(p.
 
 func (p *pass) breaksRules() bool { return len(result.Result{Rules: p.Rules}.BrokenRules()) > 0 }
 
-// exactRuns returns the runs that no rounding of large numbers has spoiled.
-func (p *pass) exactRuns() []trial.Run { return hints.WithoutRoundedRuns(p.runs) }
+// withinSize returns the runs that are not too large for the program. In the others, the size would mask its other faults.
+func (p *pass) withinSize(runs []trial.Run) []trial.Run {
+	return trial.Filter(runs, func(r trial.Run) bool { return !p.isTooLarge(r.Trace) })
+}
 
 // shownFaults returns the named mutations without the mistakes that have no trace. The report omits those, so they
 // explain nothing.

@@ -15,8 +15,8 @@ var unexplainedFailures = &analysis{
 	doc:  "describes the residual: the wrong replies that the named mistakes do not explain",
 	when: func(p *pass) bool { return p.canName() && !p.exact },
 	run: func(_ context.Context, p *pass) error {
-		p.Remaining = p.describeResidual(p.shownFaults(), p.exactRuns())
-		p.setResidualExample(p.shownFaults(), p.exactRuns())
+		p.Remaining = p.describeResidual(p.shownFaults(), p.withinSize(p.runs))
+		p.setResidualExample(p.shownFaults(), p.withinSize(p.runs))
 		return nil
 	},
 }

@@ -8,7 +8,6 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/grader/diagnosis"
-	"isrgrade/grader/internal/analysis/hints"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
 )
@@ -19,7 +18,7 @@ var traceOfResidual = &analysis{
 	// The residual of an unfinished program is due to its next stage or a later one.
 	when: func(p *pass) bool { return p.Remaining != nil && p.Step == nil },
 	run: func(ctx context.Context, p *pass) error {
-		return p.isolateResidual(ctx, p.shownFaults(), p.exactRuns())
+		return p.isolateResidual(ctx, p.shownFaults(), p.withinSize(p.runs))
 	},
 }
 
@@ -76,7 +75,7 @@ func (p *pass) residualTrace(ctx context.Context, named diagnosis.Hypothesis, ru
 		if err != nil {
 			return nil, err
 		}
-		failing = shortestRun(hints.WithoutRoundedRuns(randomRuns), isResidual)
+		failing = shortestRun(p.withinSize(randomRuns), isResidual)
 	}
 	if failing == nil {
 		return nil, nil

@@ -14,7 +14,7 @@ var smallestTrace = &analysis{
 	when: func(p *pass) bool { return (p.isWrong() || p.onlyDebugPrints) && len(p.examples()) == 0 },
 	run: func(ctx context.Context, p *pass) (err error) {
 		p.Tell("looking for the smallest trace")
-		p.Counterexample, err = p.reduceSmallest(ctx, p.exactRuns())
+		p.Counterexample, err = p.reduceSmallest(ctx, p.withinSize(p.runs))
 		return err
 	},
 }

@@ -30,8 +30,27 @@ func DialectFlag(result result.Result) string {
 
 // PasteCommand returns a shell command that the student can paste to run the program on input. If it is
 // not known how to run the program, the command saves the input to a file instead. That is of use only in a
-// dialect other than the handout's, and PasteCommand otherwise returns "".
+// dialect other than the handout's, and PasteCommand otherwise returns "". For a long input, the command
+// reads a file, and is "" if none can be saved.
 func PasteCommand(result result.Result, input []string) string {
+	const maxLength = 500
+	if command := inlineCommand(result, input); len(command) <= maxLength {
+		return command
+	}
+	if result.SaveInput == nil {
+		return ""
+	}
+	file := result.SaveInput(strings.Join(input, "\n") + "\n")
+	switch {
+	case file == "" || len(result.Run) == 0:
+		return ""
+	case usesPowerShell():
+		return powerShellPipe(result.Compile, result.Run, "Get-Content -LiteralPath "+powerShellString(file))
+	}
+	return JoinWith(" && ", shellLine(result.Compile), shellLine(result.Run)+" < "+ShellWord(file))
+}
+
+func inlineCommand(result result.Result, input []string) string {
 	if !UsesOtherDialect(result) && len(result.Run) == 0 || len(input) == 0 {
 		return ""
 	}
@@ -46,10 +65,7 @@ func PasteCommand(result result.Result, input []string) string {
 	if len(result.Run) == 0 {
 		return command + " > trace.txt  # then run your program with < trace.txt"
 	}
-	if command += " | " + shellLine(result.Run); len(result.Compile) > 0 {
-		command = shellLine(result.Compile) + " && " + command
-	}
-	return command
+	return JoinWith(" && ", shellLine(result.Compile), command+" | "+shellLine(result.Run))
 }
 
 func shellLine(words []string) string { return joinQuoted(words, ShellWord, " ") }

@@ -44,7 +44,11 @@ func powerShellPaste(compile, run, input []string) string {
 	if len(run) == 0 {
 		return lines + " | Set-Content trace.txt  # then pipe Get-Content trace.txt into your program"
 	}
-	command := lines + " | " + powerShellLine(run)
+	return powerShellPipe(compile, run, lines)
+}
+
+func powerShellPipe(compile, run []string, source string) string {
+	command := source + " | " + powerShellLine(run)
 	if len(compile) > 0 {
 		command = powerShellLine(compile) + "; if ($?) { " + command + " }"
 	}

@@ -12,11 +12,11 @@ import (
 // maxExactFloat is the limit up to which a float64 represents every integer.
 const maxExactFloat = 1 << 53
 
-// roundedNumbers detects a first wrong line in which large numbers were rounded to float64 and all
+// roundsNumbers detects a first wrong line in which large numbers were rounded to float64 and all
 // other numbers are correct.
-func roundedNumbers(r *trial.Run) (string, bool) {
+func roundsNumbers(r trial.Run) bool {
 	if r.Verdict != result.WrongAnswer || r.FirstDiff == nil {
-		return "", false
+		return false
 	}
 	wanted, got := printedNumber.FindAllString(r.FirstDiff.Expected, -1), printedNumber.FindAllString(r.FirstDiff.Actual, -1)
 	// A number that the program has already printed in full is off by one for another reason.
@@ -24,15 +24,14 @@ func roundedNumbers(r *trial.Run) (string, bool) {
 	rounded := false
 	for i := range min(len(wanted), len(got)) {
 		if wanted[i] != got[i] && slices.Contains(printedBefore, wanted[i]) {
-			return "", false
+			return false
 		}
 		if wanted[i] != got[i] && !isRounded(wanted[i], got[i]) || wanted[i] == got[i] && losesDigits(got[i]) {
-			return "", false
+			return false
 		}
 		rounded = rounded || wanted[i] != got[i]
 	}
-	return "large numbers lose their last digits, as floating-point numbers do above 2^53: store them as 64-bit integers (BigInt in JavaScript)",
-		rounded && len(wanted) == len(got)
+	return rounded && len(wanted) == len(got)
 }
 
 // losesDigits reports whether the number would lose digits if it were stored in a float64. A program that
@@ -55,21 +54,16 @@ func isRounded(wanted, got string) bool {
 }
 
 // RoundsNumbers reports whether large numbers lose their last digits in any run.
-func RoundsNumbers(runs []trial.Run) bool {
-	return slices.ContainsFunc(runs, func(r trial.Run) bool {
-		_, rounded := roundedNumbers(&r)
-		return rounded
-	})
-}
+func RoundsNumbers(runs []trial.Run) bool { return slices.ContainsFunc(runs, roundsNumbers) }
 
 // WithSmallNumbers returns the runs whose expected numbers all fit a float64 exactly. In the other
 // runs, rounding would mask a program's other faults.
 func WithSmallNumbers(runs []trial.Run) []trial.Run {
-	return slices.DeleteFunc(slices.Clone(runs), func(r trial.Run) bool { return HasLargeNumber(r.Expected) })
+	return slices.DeleteFunc(slices.Clone(runs), func(r trial.Run) bool { return hasLargeNumber(r.Expected) })
 }
 
-// HasLargeNumber reports whether the lines have a number that a float64 may not hold exactly.
-func HasLargeNumber(lines []string) bool {
+// hasLargeNumber reports whether the lines have a number that a float64 may not hold exactly.
+func hasLargeNumber(lines []string) bool {
 	return slices.ContainsFunc(lines, func(line string) bool {
 		return slices.ContainsFunc(printedNumber.FindAllString(line, -1), isLarge)
 	})
@@ -78,16 +72,4 @@ func HasLargeNumber(lines []string) bool {
 func isLarge(number string) bool {
 	exact, err := strconv.ParseInt(number, 10, 64)
 	return err != nil || exact > maxExactFloat
-}
-
-// WithoutRoundedRuns returns only the runs with small numbers if the program rounds large numbers and
-// also fails one of those runs. Otherwise it returns all runs.
-func WithoutRoundedRuns(runs []trial.Run) []trial.Run {
-	if !RoundsNumbers(runs) {
-		return runs
-	}
-	if small := WithSmallNumbers(runs); slices.ContainsFunc(small, func(r trial.Run) bool { return r.Failed() }) {
-		return small
-	}
-	return runs
 }

@@ -14,7 +14,8 @@ type Number struct {
 	Get func(*cases.Trace) int64
 	// With returns a copy of the trace in which the number has the given value, adjusting the rest of the
 	// trace to keep it valid. It returns nil if that is impossible.
-	With func(*cases.Trace, int64) *cases.Trace
+	With    func(*cases.Trace, int64) *cases.Trace
+	isCount bool // it counts commands, so lowering it drops some
 }
 
 // Numbers lists the numbers of a trace that may be lowered: those in the header, the arguments of each
@@ -87,7 +88,7 @@ func headerNumbers(grammar *reference.Grammar) []*reference.Arg {
 }
 
 func headerNumber(i int, floor int64) Number {
-	return Number{floor, func(t *cases.Trace) int64 { return t.Config.Numbers[i] }, func(t *cases.Trace, value int64) *cases.Trace {
+	return Number{Min: floor, Get: func(t *cases.Trace) int64 { return t.Config.Numbers[i] }, With: func(t *cases.Trace, value int64) *cases.Trace {
 		config := t.Config
 		config.Numbers = slices.Clone(config.Numbers)
 		config.Numbers[i] = value
@@ -96,7 +97,7 @@ func headerNumber(i int, floor int64) Number {
 }
 
 func commandNumber(i, arg int, floor int64) Number {
-	return Number{floor, func(t *cases.Trace) int64 { return t.Steps[i].Command.Args[arg] }, func(t *cases.Trace, value int64) *cases.Trace {
+	return Number{Min: floor, Get: func(t *cases.Trace) int64 { return t.Steps[i].Command.Args[arg] }, With: func(t *cases.Trace, value int64) *cases.Trace {
 		commands := t.Commands()
 		commands[i].Args[arg] = value
 		return repairTrace(t.Model, t.Config, commands)
@@ -112,7 +113,7 @@ func pauseNumber(i int) Number {
 		}
 		return t.Steps[i].Command.Time - t.Steps[i-1].Command.Time
 	}
-	return Number{0, pause, func(t *cases.Trace, value int64) *cases.Trace {
+	return Number{Get: pause, With: func(t *cases.Trace, value int64) *cases.Trace {
 		commands := t.Commands()
 		shift := pause(t) - value
 		for k := i; k < len(commands); k++ {

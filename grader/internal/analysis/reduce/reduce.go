@@ -20,6 +20,9 @@ type Reducer struct {
 	Experimenter trial.Experimenter
 	Allowed      func(*cases.Trace) bool // reports whether a smaller trace may be tried; may be nil
 	Wanted       func(*trial.Run) bool   // reports whether a failed run may be kept; may be nil
+	// Sizes adds reductions for a failure that may depend on a size; see sizes.go. They also change ids and names.
+	// Wanted alone then says which runs may be kept.
+	Sizes bool
 
 	best  trial.Run
 	tried map[string]bool // for each input tried, whether the program failed in any way
@@ -109,7 +112,7 @@ func (r *Reducer) try(ctx context.Context, smaller *cases.Trace) (bool, error) {
 		return false, err
 	}
 	r.tried[input] = runs[0].Failed()
-	if !sameFailure(&runs[0], &r.best) || r.Wanted != nil && !r.Wanted(&runs[0]) {
+	if !r.Sizes && !sameFailure(&runs[0], &r.best) || r.Wanted != nil && !r.Wanted(&runs[0]) {
 		return false, nil
 	}
 	r.best = runs[0]
@@ -158,7 +161,7 @@ func (r *Reducer) takeShortcut(ctx context.Context) error {
 func (r *Reducer) runRound(ctx context.Context) (bool, error) {
 	progress := false
 	for _, pass := range []func(context.Context) (bool, error){
-		r.dropCommands, r.dropReplicas, r.scaleTimes, r.lowerNumbers, r.stretchTimes,
+		r.lowerCounts, r.dropCommands, r.dropReplicas, r.lowerGroups, r.scaleTimes, r.lowerNumbers, r.stretchTimes,
 	} {
 		reduced, err := pass(ctx)
 		if err != nil {
@@ -240,15 +243,19 @@ func (r *Reducer) lowerNumbers(ctx context.Context) (bool, error) {
 }
 
 // lower finds the smallest value of n at which the program still fails. It tries n.Min and then
-// bisects. It stops early if commands were dropped, since n may then refer to another number.
+// bisects or, for a large value, tries the landmarks. It stops early if commands were dropped, since n may then refer to another number.
 func (r *Reducer) lower(ctx context.Context, n Number) (bool, error) {
 	progress := false
 	floor, commands := n.Min, len(r.best.Trace.Steps)
-	for len(r.best.Trace.Steps) == commands && n.Get(r.best.Trace) > floor {
+	for (n.isCount || len(r.best.Trace.Steps) == commands) && n.Get(r.best.Trace) > floor {
 		value := n.Get(r.best.Trace)
 		candidate := floor + (value-1-floor)/2
 		if !progress && floor == n.Min {
 			candidate = floor
+		} else if value > MaxExact {
+			if candidate = nextLandmark(floor, value); candidate == value {
+				break
+			}
 		}
 		lowered, err := r.try(ctx, n.With(r.best.Trace, candidate))
 		if err != nil || r.Experimenter.Spent() {

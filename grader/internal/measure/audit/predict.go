@@ -3,6 +3,7 @@ package main
 import (
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"isrgrade/cases"
@@ -80,8 +81,9 @@ func (a *claimAudit) predicts(result grader.Result) bool {
 func (a *claimAudit) failsOnlyUnderCondition() bool {
 	const count, maxPerSide = 300, 60
 	at := slices.IndexFunc(a.exercise.Conditions, func(c gen.Condition) bool { return c.ID == a.result.FailsWhen.ID })
-	if at < 0 {
-		return false
+	holds := beyondSize(a.result.FailsWhen.ID)
+	if at >= 0 {
+		holds = a.exercise.Conditions[at].Holds
 	}
 	shown := where(a.result.Mistakes, func(claim grader.Claim) bool { return claim.IsShown() })
 	simulator := a.exercise.NewPlayer(a.mutations(shown...)...)
@@ -99,10 +101,32 @@ func (a *claimAudit) failsOnlyUnderCondition() bool {
 		traces = where(traces, func(trace *cases.Trace) bool { return !tooLongForFloat.Match(trace.Output()) })
 	}
 	failsOnSide := func(meets bool) bool {
-		side := where(traces, func(trace *cases.Trace) bool { return a.exercise.Conditions[at].Holds(trace) == meets })
+		side := where(traces, func(trace *cases.Trace) bool { return holds(trace) == meets })
 		return slices.ContainsFunc(side[:min(len(side), maxPerSide)], fails)
 	}
-	return !failsOnSide(false) && failsOnSide(true)
+	return !failsOnSide(false) && (at < 0 || failsOnSide(true)) // few of these traces are large, but the finding's own is audited
+}
+
+// beyondSize returns a test for the size that an id such as "time-over-31-bits" or "brokers-above-8" names. It does not tell the
+// fields of numbers apart.
+func beyondSize(id string) func(*cases.Trace) bool {
+	digits := regexp.MustCompile(`\d+`)
+	limit, _ := strconv.Atoi(digits.FindString(id))
+	if strings.HasSuffix(id, "-bits") {
+		limit = 1<<limit - 1
+	}
+	return func(trace *cases.Trace) bool {
+		switch kind, _, _ := strings.Cut(id, "-"); kind {
+		case "brokers":
+			return len(trace.Config.Brokers) > limit
+		case "commands":
+			return len(trace.Steps) > limit
+		}
+		return slices.ContainsFunc(digits.FindAllString(trace.WithReplies().String(), -1), func(word string) bool {
+			n, _ := strconv.Atoi(word)
+			return n > limit
+		})
+	}
 }
 
 // mutations returns the mutation of each named mistake.

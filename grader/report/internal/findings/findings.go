@@ -4,6 +4,7 @@
 package findings
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -94,8 +95,11 @@ func Of(r result.Result, detailed bool) Report {
 	if r.Build != nil {
 		return Report{[]Finding{buildFailure(*r.Build)}, b.remarks()}
 	}
-	all := slices.Concat(b.judgeError(), b.ioError(), b.flaky(), b.nextStage(), b.crash(), b.otherHints(), b.wrongRules(), b.reported())
-	all = b.withCondition(b.withUnexplained(all))
+	all := slices.Concat(b.judgeError(), b.ioError(), b.flaky(), b.nextStage(), b.crash(), b.otherHints(), b.wrongRules(), b.reported(false))
+	if !b.failsOnlyBySize() {
+		all = b.withCondition(b.withUnexplained(all))
+	}
+	all = append(all, b.reported(true)...)
 	if !detailed {
 		all = b.oneForEachEdit(b.withoutLaterStages(all))
 	}
@@ -120,10 +124,22 @@ func (b builder) withoutLaterStages(all []Finding) []Finding {
 	return slices.DeleteFunc(all, func(f Finding) bool { return f.stage > last && !b.hasEdit(f.keys...) })
 }
 
-// reported returns the findings that analyses have described in their own words.
-func (b builder) reported() (all []Finding) {
+// reported returns the findings that analyses have described in their own words: either that on size, which matters least,
+// or the others.
+func (b builder) reported(onSize bool) (all []Finding) {
 	for _, f := range b.Findings {
+		if (f.ID == result.FaultSize) != onSize {
+			continue
+		}
 		finding := Finding{Title: f.Title, Text: wording.NonEmpty(f.Text), Example: exampleOfTrace(f.Counterexample), keys: []string{f.ID}}
+		if onSize && f.Counterexample.Verdict == result.RunTimeError {
+			// A crash may have lost replies that were still in a buffer, so no line is compared.
+			finding.Example.Line, finding.Example.Reasons, finding.Example.Text = 0, nil, "the program crashes on this input"
+			finding.keys = append(finding.keys, result.FaultCrash)
+		}
+		if onSize && b.Verdict == result.Accepted {
+			finding.Text = append(finding.Text, keepsPoints)
+		}
 		if f.Line > 0 {
 			finding.Places = []string{wording.SuspectedTitle + ": " + f.File + ":" + strconv.Itoa(f.Line)}
 			finding.Lines = []wording.LocationNote{{Text: finding.Places[0]}}
@@ -146,7 +162,8 @@ func (b builder) trace(fault string, fields ...string) *Example {
 // failedCase returns the first failed case that has evidence and matches, or nil.
 func (b builder) failedCase(matches func(result.CaseResult) bool) *result.CaseResult {
 	for i, c := range b.Cases {
-		if c.Verdict != result.Accepted && c.Verdict != result.JudgeError && c.Evidence != nil && matches(c) {
+		isExplained := slices.Contains(b.TooLarge, cmp.Or(c.VariationOf, c.Name))
+		if c.Verdict != result.Accepted && c.Verdict != result.JudgeError && !isExplained && c.Evidence != nil && matches(c) {
 			return &b.Cases[i]
 		}
 	}

@@ -109,6 +109,8 @@ func (b builder) behaviors() (all []Finding) {
 	return all
 }
 
+const keepsPoints = "It passes the scored cases, and keeps its points."
+
 // withUnexplained adds a finding for the failures that the others do not explain, if there are any.
 func (b builder) withUnexplained(others []Finding) []Finding {
 	finding := Finding{Title: "the program prints a wrong line", Example: b.trace(result.FaultUnexplained), keys: []string{result.FaultUnexplained}}
@@ -116,7 +118,7 @@ func (b builder) withUnexplained(others []Finding) []Finding {
 	switch {
 	case wording.FailsUnscored(b.Result):
 		finding.Title = "the program fails an unscored trace"
-		finding.Example, finding.Text = exampleOfTrace(b.Counterexample), []string{"It passes the scored cases, and keeps its points."}
+		finding.Example, finding.Text = exampleOfTrace(b.Counterexample), []string{keepsPoints}
 		return append(others, finding)
 	case b.Verdict == result.Accepted || b.Step != nil || b.Flaky != nil || len(b.BrokenRules()) > 0:
 		return others

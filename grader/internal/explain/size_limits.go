@@ -1,0 +1,135 @@
+package explain
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"isrgrade/cases"
+	"isrgrade/grader/internal/analysis/hints"
+	"isrgrade/grader/internal/analysis/size"
+	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
+)
+
+var sizeLimits = &analysis{
+	name: "size limits",
+	doc:  "finds the sizes beyond which the program fails; its runs are outside the budget",
+	when: func(p *pass) bool { return p.isWrong() && !p.verdict.Certain || p.passed() && p.Counterexample != nil },
+	run: func(ctx context.Context, p *pass) error {
+		// The experiments so far may derive from hidden cases, except for the unscored traces.
+		search := &size.Search{Exercise: p.exercise, Runs: trial.Filter(p.runs, trial.IsVisible)}
+		if p.passed() {
+			search.Runs = append(search.Runs, p.visibleRuns()...)
+		}
+		found, err := p.findLimits(ctx, search)
+		if err == nil {
+			p.reportLimits(search, found)
+		}
+		return err
+	},
+}
+
+const (
+	maxLimits = 3   // a program may be too narrow for times, for offsets and for ids
+	sizeRuns  = 300 // for each limit
+)
+
+func (p *pass) findLimits(ctx context.Context, search *size.Search) ([]size.Limit, error) {
+	var found []size.Limit
+	for range maxLimits {
+		failing, hasOtherFaults := largeFailure(search, found)
+		if failing == nil || slices.ContainsFunc(search.Runs, trial.TimedOut) {
+			break
+		}
+		e := NewExperimenter(p.run, p.Limits, sizeRuns, time.Until(p.deadline))
+		e.Settings, search.Experimenter = p.Settings, e
+		candidates, err := search.Limits(ctx, *failing, hasOtherFaults || p.IsSubset)
+		p.expired = p.expired || e.expired
+		if err != nil || len(candidates) == 0 {
+			return found, err
+		}
+		// The long traces tell apart sizes that grow together in a case, such as the commands and the waiting requests.
+		if len(found) == 0 && !p.passed() && p.coversAllRules() {
+			long, err := p.Unscored()
+			if err != nil {
+				return nil, err
+			}
+			runs, err := e.tryCases(ctx, trial.Filter(long, func(c trial.Case) bool { return p.exercise.Open.Fair(c.Trace) }))
+			if err != nil {
+				return nil, err
+			}
+			search.Runs = append(search.Runs, runs...)
+		}
+		for _, limit := range candidates {
+			if err := search.TryWithin(ctx, limit); err != nil {
+				return nil, err
+			}
+		}
+		best := search.Best(candidates)
+		isCovered := func(l size.Limit) bool {
+			both, _ := search.Count(l, best)
+			alone, _ := search.Count(best)
+			return both == alone
+		}
+		found = append(slices.DeleteFunc(found, isCovered), best)
+	}
+	return found, nil
+}
+
+// largeFailure returns the next run to shrink, or nil. If the program fails ordinary traces too, that must be a crash or a run with a
+// wide number, and of a kind of failure that no ordinary trace has.
+func largeFailure(search *size.Search, found []size.Limit) (failing *trial.Run, failsOrdinary bool) {
+	failures := trial.Filter(search.Runs, func(r trial.Run) bool { return r.Failed() && !search.Exceeds(r.Trace, found...) })
+	ordinary := map[string]bool{}
+	for _, r := range failures {
+		if !search.IsLarge(r) {
+			ordinary[r.FailureKind()], ordinary[string(r.Verdict)] = true, true
+		}
+	}
+	return shortestRun(failures, func(r trial.Run) bool {
+		if r.Verdict == result.RunTimeError {
+			return !ordinary[string(r.Verdict)]
+		}
+		return isReducible(r) && (len(ordinary) == 0 || search.IsWide(r) && (!ordinary[r.FailureKind()] || hints.RoundsNumbers([]trial.Run{r})))
+	}), len(ordinary) > 0
+}
+
+// reportLimits adds one finding for all limits. Beside another fault, it trusts only the width of a type and the cause of a crash.
+func (p *pass) reportLimits(search *size.Search, found []size.Limit) {
+	failed, passed := search.Count(found...)
+	title, isOnlyFault := "the program fails only when ", failed == trial.CountFailures(search.Runs)
+	if !isOnlyFault || p.Scored.NotRun > 0 || p.IsSubset {
+		title = "the program has a fault that shows only when "
+	}
+	if !isOnlyFault {
+		found = trial.Filter(found, func(l size.Limit) bool { return l.IsWidth() || l.Example.EndedBadly() })
+	}
+	if len(found) == 0 {
+		return
+	}
+	p.isTooLarge = func(trace *cases.Trace) bool { return search.Exceeds(trace, found...) }
+	condition := result.Condition{ID: found[0].ID(), Failed: failed, Of: failed + passed, Others: len(search.Runs) - failed - passed}
+	var texts []string
+	for _, limit := range found {
+		texts = append(texts, p.translate(limit.String()))
+		condition.Slips = lists.AppendNew(condition.Slips, limit.Hint(p.Scored.Language))
+		condition.Words = lists.AppendNew(condition.Words, limit.Keywords()...)
+	}
+	condition.Text = strings.Join(texts, ", or when ")
+	finding := result.Finding{
+		ID: result.FaultSize, Title: title + condition.Text, Counterexample: newCounterexample(&found[0].Example, result.Reduced),
+		Text: "It passes such an input just below that size. Hint: " + strings.Join(condition.Slips, " "),
+	}
+	for _, r := range p.runs {
+		if r.Failed() && !r.Hidden && p.isTooLarge(r.Trace) {
+			p.TooLarge = append(p.TooLarge, r.Name)
+		}
+	}
+	p.report(finding, nil)
+	if p.onlySize = isOnlyFault; isOnlyFault {
+		p.FailsWhen, p.Counterexample = &condition, finding.Counterexample
+	}
+}

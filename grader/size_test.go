@@ -1,0 +1,175 @@
+package grader
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"math"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"isrgrade/cases"
+	"isrgrade/grader/internal/measure/faults"
+	"isrgrade/grader/result"
+	"isrgrade/internal/limits"
+	"isrgrade/internal/tier"
+	"isrgrade/runner"
+)
+
+// A narrowProgram answers the trace that it makes of its input, and crashes if that is nil.
+type narrowProgram struct {
+	faults.Runner
+	read func(*cases.Trace) *cases.Trace
+}
+
+func (p narrowProgram) Run(_ context.Context, _ runner.Spec, input []byte, _ runner.Limits) (runner.Outcome, error) {
+	trace, err := p.Exercise.Parse("input", input)
+	if err != nil {
+		return runner.Outcome{}, err
+	}
+	if trace = p.read(trace); trace == nil {
+		return runner.Outcome{ExitCode: 1}, nil
+	}
+	var output strings.Builder
+	for _, line := range slices.Concat(trace.RepliesOf(p.Simulator)...) {
+		fmt.Fprintln(&output, line)
+	}
+	return printed(output.String()), nil
+}
+
+func sizeFinding(r result.Result) string {
+	for _, finding := range r.Findings {
+		if finding.ID == result.FaultSize {
+			return finding.Title
+		}
+	}
+	return ""
+}
+
+func crashesAbove(track string, quantity limits.Quantity, limit int64) func(*cases.Trace) *cases.Trace {
+	return func(trace *cases.Trace) *cases.Trace {
+		if slices.ContainsFunc(limits.Numbers(track, trace, quantity), func(n limits.Number) bool { return n.Value > limit }) {
+			return nil
+		}
+		return trace
+	}
+}
+
+func TestANarrowFieldIsNamedWithItsWidth(t *testing.T) {
+	t.Parallel()
+	casts := map[int]func(int64) int64{
+		31: func(n int64) int64 { return int64(int32(n)) },
+		53: func(n int64) int64 { return int64(min(float64(n), 1<<63-1024)) },
+	}
+	forEachTrack(t, func(t *testing.T, suite *Suite) {
+		track, fields := suite.exercise.ID, map[string]limits.Quantity{}
+		for _, c := range suite.cases {
+			limits.Replace(track, c.Trace, func(n limits.Number) int64 {
+				if n.Value > math.MaxInt32 {
+					fields[n.Name] = n.Quantity
+				}
+				return n.Value
+			})
+		}
+		for _, field := range slices.Sorted(maps.Keys(fields))[:tier.Rounds(1, len(fields))] {
+			for width, cast := range casts {
+				got := gradeProgram(t, suite, narrowProgram{simulatedProgram(suite), func(trace *cases.Trace) *cases.Trace {
+					return limits.Replace(track, trace, func(n limits.Number) int64 {
+						if n.Name == field {
+							return cast(n.Value)
+						}
+						return n.Value
+					})
+				}})
+				title, fits := sizeFinding(got), limits.Of(track)[fields[field]] < 1<<width
+				// A rounded offset of a fetch matters only below a LEO that is as large, so the runs cannot tell the two apart.
+				isNamed := strings.HasPrefix(title, "the program fails only when "+field) || width == 53 && strings.Contains(title, "or the LEO")
+				if !fits && (!isNamed || !strings.HasSuffix(title, fmt.Sprintf("needs more than %d bits", width))) {
+					t.Errorf("%s in %d bits: got %s points, %v and %q", field, width, got.Score, ids(got), title)
+				}
+			}
+		}
+	})
+}
+
+func TestASmallArrayIsNamedWithItsSize(t *testing.T) {
+	t.Parallel()
+	forEachTrack(t, func(t *testing.T, suite *Suite) {
+		track := suite.exercise.ID
+		check := func(want string, read func(*cases.Trace) *cases.Trace) {
+			if got := gradeProgram(t, suite, narrowProgram{simulatedProgram(suite), read}); sizeFinding(got) != "the program fails only when "+want {
+				t.Errorf("got %s points and %q, want %q", got.Score, sizeFinding(got), want)
+			}
+		}
+		for i, array := range []struct {
+			quantity limits.Quantity
+			size     int64
+			want     string
+		}{
+			{limits.Brokers, 8, "there are more than 8 brokers"},
+			{limits.Waiting, 16, "more than 16 requests wait"},
+			{limits.Waiting, 64, "more than 64 requests wait"},
+			{limits.BrokerID, 999, "a broker id is above 999"},
+			{limits.RequestID, 1023, "a request id is above 1023"},
+			{limits.Epoch, 32767, "an epoch or a version needs more than 15 bits"},
+			{limits.Name, 15, "a name has more than 15 characters"},
+		} {
+			if limits.Of(track)[array.quantity] > 0 && tier.Sample(i) {
+				check(array.want, crashesAbove(track, array.quantity, array.size))
+			}
+		}
+		for range tier.Rounds(0, 1) {
+			check("there are more than 200 commands", func(trace *cases.Trace) *cases.Trace {
+				if len(trace.Steps) > 200 {
+					return nil
+				}
+				return trace
+			})
+		}
+	})
+}
+
+func TestASizeBesideAMistakeIsNotCalledTheOnlyFault(t *testing.T) {
+	t.Parallel()
+	suite := builtInSuite(t)
+	mistake, _ := suite.exercise.ParseMutations("shrink-at-limit")
+	got := gradeProgram(t, suite, narrowProgram{simulatedProgram(suite, mistake...), crashesAbove("isr", limits.Time, math.MaxInt32)})
+	if title := sizeFinding(got); !claimed(got, "shrink-at-limit") || title != "the program has a fault that shows only when a time needs more than 31 bits" {
+		t.Errorf("got %v and %q", ids(got), title)
+	}
+}
+
+func TestEvalAWrongRuleIsNotBlamedOnSize(t *testing.T) {
+	tier.Eval(t)
+	t.Parallel()
+	forEachTrack(t, func(t *testing.T, suite *Suite) {
+		for _, f := range faults.Of(suite.exercise) {
+			if s := sizeFinding(gradeProgram(t, suite, faults.Runner{Exercise: suite.exercise, Simulator: f.Simulator()})); s != "" {
+				t.Errorf("%s: %s", f.Name, s)
+			}
+		}
+	})
+}
+
+func TestARoundedNumberHasTheWrongValueAndGetsItsType(t *testing.T) {
+	t.Parallel()
+	program := programOf(rulesWith(t))
+	program.edit = func(_ int, output string) runner.Outcome {
+		return printed(regexp.MustCompile(`\d{16,}`).ReplaceAllStringFunc(output, func(digits string) string {
+			rounded, _ := strconv.ParseFloat(digits, 64)
+			return strconv.FormatFloat(rounded, 'f', -1, 64)
+		}))
+	}
+	got, err := builtInSuite(t).Grade(t.Context(), []runner.Runner{program}, Program{Language: "JavaScript"}, Options{Limits: runner.DefaultLimits()}, nil)
+	if err != nil || !strings.Contains(sizeFinding(got), "more than 53 bits") || !strings.Contains(got.Findings[0].Text, "BigInt") || len(got.Hints) > 0 {
+		t.Fatalf("got %+v, the hints %q and %v", got.Findings, got.Hints, err)
+	}
+	for _, c := range got.Cases {
+		if c.Difference != nil && !strings.Contains(c.Difference.Text, "wrong value") {
+			t.Errorf("%s: %s", c.Name, c.Difference.Text)
+		}
+	}
+}
