@@ -3,6 +3,7 @@ package grader
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"isrgrade/grader/internal/analysis/hints"
 	"isrgrade/grader/internal/explain"
@@ -137,12 +138,13 @@ func leniencies(runs []trial.Run) []string {
 	return texts
 }
 
-// keepEvidence attaches evidence to the first failed case of each kind of failure and to one hidden case or, if all
+// keepEvidence attaches evidence to the first failed case of each kind of failure, to each that a hint names and to one hidden case or, if all
 // is true, to every failed case.
 func (s *Suite) keepEvidence(result *Result, runs []trial.Run, all bool) {
 	first := append(trial.FirstOfEachKind(runs), hiddenFailure(runs))
 	for i := range runs {
-		if runs[i].Failed() && (all || slices.Contains(first, i)) {
+		hasHint := slices.ContainsFunc(result.Hints, func(hint string) bool { return strings.HasPrefix(hint, runs[i].Name+": ") })
+		if runs[i].Failed() && (all || hasHint || slices.Contains(first, i)) {
 			result.Cases[i].Evidence = s.analyzed.EvidenceOf(&runs[i])
 		}
 	}

@@ -24,6 +24,8 @@ type Grammar struct {
 	Header  []HeaderLine // the lines that begin every trace, in order
 	Verbs   []Verb       // Command.Verb is an index into this
 	Replies []Shape      // Line.Shape is an index into this
+	// Order tells a student in which order the lines of one command come. It is "" if no command prints several.
+	Order string
 }
 
 // HeaderLine is a line such as "LIMIT 500" or "SIZE 6 USED 2".

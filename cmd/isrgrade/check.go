@@ -49,9 +49,9 @@ func (c *console) check(ctx *cli.Context) error {
 	return c.checkOnce(ctx, settings, nil)
 }
 
-// grade builds and grades the program. It calls scored once the points are known, before the diagnosis.
+// grade builds and grades the program. It writes to live, which may be nil, what is known before the end.
 // It gives up the search for the faulty line when changed is closed.
-func (c *console) grade(ctx context.Context, settings checkSettings, changed <-chan struct{}, scored func(grader.Result)) (grader.Result, error) {
+func (c *console) grade(ctx context.Context, settings checkSettings, changed <-chan struct{}, live *liveReport) (grader.Result, error) {
 	defer c.cleanup.delayExit()() // Ctrl-C waits for this function to return
 	// Copy the grader, because the runners and callbacks that are set below last for this run only.
 	g := settings.grader
@@ -74,10 +74,12 @@ func (c *console) grade(ctx context.Context, settings checkSettings, changed <-c
 	g.Options.Warn = g.Toolchain.Progress
 	g.Options.Scored = func(result grader.Result) {
 		progress.Finish()
-		scored(result)
+		live.writeStages(result)
 		progress.Restart("looking for the mistake")
 	}
 
+	g.BeforeLocating = func(result grader.Result) { live.searchBegins(result, progress.Finish) }
+	defer live.searchEnds()
 	name := program.Name(settings.program)
 	result, err := g.Grade(ctx, runners, settings.program, name, progress.Step)
 	if problem := program.NothingToRun(settings.program, err); problem != nil && settings.format.forAutograder {

@@ -28,15 +28,10 @@ import (
 // standard output begins as soon as the cases have run. Under --watch, changed is closed when the program
 // is saved again.
 func (c *console) checkOnce(ctx *cli.Context, settings checkSettings, changed <-chan struct{}) error {
-	incremental := settings.format.forTerminal && settings.output == ""
 	text := settings.text
-	var announced bool
-	var writeErr error
-	writeStages := func(result grader.Result) {
-		if incremental {
-			result.Seed, announced = settings.cases.seed, true
-			writeErr = report.WriteStages(c.stdout, result, text)
-		}
+	var live *liveReport
+	if settings.format.forTerminal && settings.output == "" {
+		live = &liveReport{out: c.stdout, options: text, complete: func(r *grader.Result) { c.completeResult(ctx, settings, r) }}
 	}
 	hasHistory := settings.format.forTerminal && !settings.asBatch
 	// The result may be in another dialect, but that is not known yet.
@@ -44,7 +39,7 @@ func (c *console) checkOnce(ctx *cli.Context, settings checkSettings, changed <-
 	if hasHistory {
 		settings.grader.Options.LastFinding = past.FirstFinding()
 	}
-	result, gradeErr := c.grade(ctx.Context, settings, changed, writeStages)
+	result, gradeErr := c.grade(ctx.Context, settings, changed, live)
 	if gradeErr != nil && len(result.Cases) == 0 {
 		return gradeErr
 	}
@@ -57,13 +52,10 @@ func (c *console) checkOnce(ctx *cli.Context, settings checkSettings, changed <-
 	if hasHistory && gradeErr == nil && result.Build == nil && result.Verdict != grader.JudgeError {
 		past.SaveFirstFinding(report.FirstFindingOf(result))
 	}
-	if !incremental {
+	if live == nil {
 		return cmp.Or(c.writeReport(settings, result, text), gradeErr, verdictError(result))
 	}
-	if !announced { // it does not compile, for example
-		writeStages(result)
-	}
-	return cmp.Or(writeErr, report.WriteFindings(c.stdout, result, text), gradeErr, verdictError(result))
+	return cmp.Or(live.finish(result, text), gradeErr, verdictError(result))
 }
 
 // writeReport writes the report atomically to --output, or to standard output.

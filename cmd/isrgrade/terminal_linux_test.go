@@ -1,11 +1,18 @@
 package main
 
 import (
+	"bufio"
+	"errors"
+	"fmt"
 	"os"
+	"os/exec"
 	"strings"
 	"testing"
 
+	"golang.org/x/sys/unix"
+
 	"isrgrade/cmd/isrgrade/internal/display"
+	"isrgrade/internal/tier"
 )
 
 func openTerminal(t *testing.T) *os.File {
@@ -34,4 +41,40 @@ func TestExplainOnATerminalPrintsUsage(t *testing.T) {
 		t.Errorf("status %d, want 2", status)
 	}
 	checkContains(t, out.String(), "a stage", "a mistake", "a trace file")
+}
+
+// The compiler is a script that builds the program once and then blocks, and with it the search for the line.
+func TestIntegrationATerminalShowsTheFindingWhileTheSearchIsBlocked(t *testing.T) {
+	tier.Integration(t)
+	t.Parallel()
+	needTools(t, "leader.c")
+	compiler, _ := exec.LookPath("gcc")
+	dir, terminal := t.TempDir(), openTerminal(t)
+	script := fmt.Sprintf("#!/bin/sh\ncase \"$*\" in *.c*) mkdir %s/built 2>/dev/null || exec sleep 600;; esac\nexec %s \"$@\"\n", dir, compiler)
+	number, err := unix.IoctlGetInt(int(terminal.Fd()), unix.TIOCGPTN)
+	if err := errors.Join(err, unix.IoctlSetPointerInt(int(terminal.Fd()), unix.TIOCSPTLCK, 0), os.WriteFile(dir+"/cc", []byte(script), 0o755)); err != nil {
+		t.Fatal(err)
+	}
+	screen, err := os.OpenFile(fmt.Sprint("/dev/pts/", number), os.O_WRONLY|unix.O_NOCTTY, 0)
+	if err != nil {
+		t.Fatal(err)
+	}
+	check := exec.CommandContext(t.Context(), binary, "check", "--confine", "none", root+"/submissions/isr/wrong_answer/shrink-at-limit.c")
+	check.Stdout, check.Env = screen, append(os.Environ(), "PATH="+dir+":"+os.Getenv("PATH"), "ISRGRADE_LOCATE_TIME=10m", "XDG_CACHE_HOME="+dir)
+	if err := errors.Join(check.Start(), screen.Close()); err != nil {
+		t.Fatal(err)
+	}
+	var shown string
+	for lines := bufio.NewScanner(terminal); lines.Scan(); {
+		if shown += lines.Text() + "\n"; strings.HasPrefix(lines.Text(), "Looking for the line") {
+			_ = check.Process.Signal(os.Interrupt) // the exit status shows whether it arrived
+		}
+	}
+	_ = check.Wait()
+	before, after, _ := strings.Cut(shown, "Looking for the line")
+	checkContains(t, before, "(shrink-at-limit)", "REPLICAS", "expected")
+	checkContains(t, after, "No line was found", "Summary", "Fix first")
+	if status := check.ProcessState.ExitCode(); status != statusInterrupted || strings.Contains(after, "REPLICAS") {
+		t.Errorf("got the status %d, and after the interrupt:%s", status, after)
+	}
 }

@@ -177,7 +177,7 @@ func TestAClassCountsTheRulesOfProgramsWithoutANamedMistake(t *testing.T) {
 	wantParts(t, indexOf(t, nameless), "misses the rule: the HW waits", "stays-at-limit")
 }
 
-func TestAReportIsShortAndItsInputWhole(t *testing.T) {
+func TestAReportIsShortAndShowsItsFirstInput(t *testing.T) {
 	results := []func() grader.Result{wrongAnswer, compileError, outOfTime, flaky, nothingKnown, withResidual, crashed, twoFaults, withBrokenRules}
 	rapid.Check(t, func(r *rapid.T) {
 		result := rapid.SampledFrom(results).Draw(r, "result")()
@@ -193,8 +193,12 @@ func TestAReportIsShortAndItsInputWhole(t *testing.T) {
 			result.Build.Output = strings.Join(many("error"), "\n")
 		}
 		text := textOf(t, result, report.TextOptions{})
-		if shown := strings.Count(text, "    t=7777 STATUS\n"); strings.Count(text, "\n") > 55 || shown != 0 && shown != len(rest) {
-			r.Fatalf("want at most 55 lines, and all of an input or none:\n%s", text)
+		shown, isFolded := strings.Count(text, "    t=7777 STATUS\n"), strings.Contains(text, "more lines; --verbose shows all")
+		if result.Build == nil && len(result.Hints) == 0 && !strings.Contains(text, "    REPLICAS") || shown > 25 || shown != 0 && shown != len(rest) && !isFolded {
+			r.Fatalf("want the input, folded if it is long:\n%s", text)
+		}
+		if lines := strings.Count(text, "\n"); lines-shown > 55 || lines > 55 && strings.Contains(text, "  - Another hint") {
+			r.Fatalf("want at most 55 lines, unless the first input needs more:\n%s", text)
 		}
 	})
 }

@@ -42,6 +42,17 @@ func WriteFindings(w io.Writer, result result.Result, options TextOptions) error
 	return terminal.Write(w, result, terminal.TextOptions(options), terminal.Findings, terminal.Summary)
 }
 
+// WriteBeforeSearch and [WriteAfterSearch] together take the place of [WriteFindings] for a user who is waiting. This one writes the findings of
+// a result whose faulty line is still being searched for.
+func WriteBeforeSearch(w io.Writer, early result.Result, options TextOptions) error {
+	return terminal.Write(w, early, terminal.TextOptions(options), terminal.Findings)
+}
+
+// WriteAfterSearch writes what the final result adds to the early one, and the summary.
+func WriteAfterSearch(w io.Writer, early, final result.Result, options TextOptions) error {
+	return terminal.WriteAfterSearch(w, early, final, terminal.TextOptions(options))
+}
+
 // WriteLocations writes only the source lines suspected of a fault.
 //
 // Deprecated: [WriteFindings] writes each line with the fault that it belongs to.

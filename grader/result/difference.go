@@ -10,6 +10,11 @@ type Difference struct {
 	// Expected and Actual hold the lines that Text is about. Either may be empty.
 	Expected []string `json:"expected"`
 	Actual   []string `json:"actual"`
+	// Before and After hold the nearest other lines of the same command, as far as the program has them right.
+	Before []string `json:"before,omitempty"`
+	After  []string `json:"after,omitempty"`
+	// Rule says in which order the lines must come. It is set only for DifferenceOrder.
+	Rule string `json:"rule,omitempty"`
 }
 
 // The kinds of difference.

@@ -286,8 +286,8 @@ type Counterexample struct {
 	Stderr    []string `json:"stderr,omitempty"` // the last lines of standard error on this trace, at most ten
 	// Difference is as in [CaseResult].
 	Difference *Difference `json:"difference,omitempty"`
-	// Changes holds the positions, from 1, of the commands that change the ISR, the leader, the epoch or the HW, or
-	// leave a request waiting. A report always shows their reasoning.
+	// Changes holds the positions, from 1, of the commands that change the ISR, the leader, the epoch or the HW,
+	// leave a request waiting or, unlike in [Evidence], are about one broker. A report always shows their reasoning.
 	Changes []int `json:"changes,omitempty"`
 }
 

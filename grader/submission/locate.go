@@ -36,11 +36,11 @@ func (g Grader) locate(ctx context.Context, runners []runner.Runner, prepared to
 	if !g.Locate || prepared.Folder == "" || result.Verdict == grader.JudgeError || !failedVisibleCase(result) && !failedUnscored {
 		return located{}, nil
 	}
-	if g.BeforeLocating != nil {
-		g.BeforeLocating(result)
-	}
 	if g.Options.Tell != nil {
 		g.Options.Tell("looking for the line") // report progress
+	}
+	if g.BeforeLocating != nil {
+		g.BeforeLocating(result)
 	}
 	defer debuglog.Phase(ctx, "locate")()
 	wait := cmp.Or(g.LocateWait, locate.Backstop(g.LocateTime))

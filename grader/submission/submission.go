@@ -54,8 +54,6 @@ type Grader struct {
 	// EndSearch, if not nil, ends that search when it is closed. Close it when the program has changed.
 	EndSearch <-chan struct{}
 	// BeforeLocating, if not nil, receives the result before that search.
-	//
-	// Deprecated: Use the fields Scored and Tell of Options.
 	BeforeLocating func(grader.Result)
 	// NewRunner, if not nil, replaces the runners after a judge error, for one more try. The caller closes what it returns.
 	NewRunner func(context.Context) (runner.Runner, error)

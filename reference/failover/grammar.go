@@ -42,8 +42,10 @@ const (
 
 // Grammar returns the syntax of traces and replies.
 func Grammar() reference.Grammar {
-	return reference.Grammar{Header: header(), Verbs: verbs(), Replies: replies()}
+	return reference.Grammar{Header: header(), Verbs: verbs(), Replies: replies(), Order: order}
 }
+
+const order = "Records are answered in the order of their offsets. STATUS prints the partition, and then each broker in the order of REPLICAS."
 
 // header returns the lines that begin a trace. Least is an argument's minimum, and Want the advice for an
 // invalid value. ELR enables Kafka's eligible leader replicas.

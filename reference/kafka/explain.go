@@ -203,6 +203,8 @@ func (x explainer) explainShrink() []string {
 	}
 	if late && hasCancelledRequest(s) {
 		lines = append(lines, "an older request to the controller is unanswered: no new one is sent")
+	} else if late {
+		lines = append(lines, "a broker whose removal is pending still counts for the HW")
 	}
 	return lines
 }
@@ -241,7 +243,7 @@ func (x explainer) explainAnswer() []string {
 }
 
 // explainHW explains the high watermark (HW) if it has risen. It also explains an HW that has not
-// moved, if the ISR is smaller than MIN_ISR or if a follower outside the ISR may be holding
+// moved, if the ISR is smaller than MIN_ISR or if a follower that is outside the ISR, or is to leave it, may be holding
 // the HW back.
 func (x explainer) explainHW() []string {
 	s := x.after
@@ -263,13 +265,15 @@ func (x explainer) explainHW() []string {
 }
 
 // limitingLEOs lists the log end offsets (LEOs) that limit the HW, and whose they are. For each follower that
-// limits the HW without being in the ISR, it also returns a phrase that says why that follower counts.
+// limits the HW without being in the ISR, or while its removal is pending, it also returns a phrase that says why that follower counts.
 func (x explainer) limitingLEOs() (leos string, notes []string) {
 	s, rules := x.after, x.execution.rules
 	maximal := maximalISR(s) // the ISR and any follower whose joining is pending
 	leos = fmt.Sprintf("leader %d has %d", x.id(Leader), s.LEO)
 	for follower := range s.Replicas.followers() {
 		switch {
+		case s.Pending.Kind == Shrink && s.Pending.Brokers.Has(follower):
+			notes = append(notes, fmt.Sprintf("%d counts until it is removed", x.id(follower)))
 		case s.ISR.Has(follower):
 		case maximal.Has(follower):
 			notes = append(notes, fmt.Sprintf("adding %d is pending", x.id(follower)))

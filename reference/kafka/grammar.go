@@ -61,8 +61,10 @@ const (
 
 // Grammar returns the syntax of traces and replies.
 func Grammar() reference.Grammar {
-	return reference.Grammar{Header: header(), Verbs: verbs(), Replies: replies()}
+	return reference.Grammar{Header: header(), Verbs: verbs(), Replies: replies(), Order: order}
 }
+
+const order = "A request to the controller comes first, then the answers to APPEND by ascending offset, and then the answer to the FETCH."
 
 // header returns the lines that begin a trace. Least is an argument's minimum, Want the advice for an invalid
 // value, and Joint the character that attaches it to the previous argument, as in 5@50.

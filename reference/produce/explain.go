@@ -3,6 +3,7 @@ package produce
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"isrgrade/reference"
 	"isrgrade/reference/isr"
@@ -72,7 +73,7 @@ func (x *explainer) explain(action Action) {
 	case ShrinkISR: // omit the last line, about WRITES, which the Print case adds
 		x.lines = append(x.lines, x.isrLines[:len(x.isrLines)-1]...)
 	case Print:
-		x.lines = append(x.lines, x.isrLines[len(x.isrLines)-1])
+		x.add("%s", strings.Replace(x.isrLines[len(x.isrLines)-1], "writes are refused", "only acks all is refused", 1))
 	case AnswerOrQueueProducer:
 		x.explainProduce()
 	case AnswerOrQueueConsumer:
@@ -100,12 +101,16 @@ func (x *explainer) explainTimeouts() {
 }
 
 func (x *explainer) explainRefusal() {
-	if x.before.Resigned || x.command.Acks != AcksAll {
+	if x.before.Resigned {
 		return
 	}
 	size, minISR := x.before.ISRSize(), x.config.MinISR
-	if size < minISR {
+	switch {
+	case size >= minISR:
+	case x.command.Acks == AcksAll:
 		x.add("acks all and %d in sync < MIN_ISR %d: refused, nothing is written", size, minISR)
+	default:
+		x.add("%d in sync < MIN_ISR %d, but that matters only for acks all", size, minISR)
 	}
 }
 

@@ -67,6 +67,8 @@ func Grammar() reference.Grammar {
 		Header:  base.Header,
 		Verbs:   verbs,
 		Replies: []reference.Shape{statusLine(), produceLine(), consumeLine(), closedLine()},
+		Order: "Requests that time out come first, by deadline, and for equal deadlines in order of arrival. Then come the command's own answer, " +
+			"the waiting consumers and the waiting producers, each in order of arrival. The line of STATUS is last.",
 	}
 }
 

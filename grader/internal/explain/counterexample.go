@@ -9,6 +9,8 @@ import (
 	"isrgrade/grader/internal/analysis/reduce"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
+	"isrgrade/reference"
 )
 
 func newCounterexample(run *trial.Run, minimal string) *result.Counterexample {
@@ -18,6 +20,13 @@ func newCounterexample(run *trial.Run, minimal string) *result.Counterexample {
 		Stderr: hints.StderrTail(run.Outcome.Stderr, maxStderrLines), Difference: run.Difference(),
 	}
 	c.Reasoning, c.Changes = reasoningBetween(run.Trace, 0, len(run.Trace.Steps)-1)
+	// Each command of a shrunk trace is needed, even one that changes only what the leader has noted about a broker.
+	for i, command := range run.Trace.Commands() {
+		if args := run.Trace.Model.Grammar.Verbs[command.Verb].Args; len(args) > 0 && args[0].Kind == reference.Broker {
+			c.Changes = lists.AppendNew(c.Changes, i+1)
+		}
+	}
+	slices.Sort(c.Changes)
 	if run.FirstDiff != nil {
 		c.Line, c.Field, c.Command = run.FirstDiff.Line+1, run.Trace.Model.Word(run.FirstDiff.Field), CommandText(run, run.FirstDiff.Line)
 	}

@@ -42,7 +42,7 @@ func (r *Run) DifferenceAt(expected, printed int) *result.Difference {
 		}
 		want, got = nil, got[:1]
 	case result.DifferenceOrder:
-		what = "the lines are in the wrong order"
+		what, d.Rule = "the lines are in the wrong order", r.Trace.Model.Grammar.Order
 		count := reordered(want, got)
 		want, got = want[:count], got[:count]
 	default:
@@ -51,7 +51,24 @@ func (r *Run) DifferenceAt(expected, printed int) *result.Difference {
 	}
 	d.Step, d.Text = command+1, r.when(command, slices.Concat(want, got)[0])+what
 	d.Expected, d.Actual = printedLines(want), printedLines(got)
+	d.Before = r.rightLines(command, expected-1, printed-1, -1)
+	slices.Reverse(d.Before)
+	d.After = r.rightLines(command, expected+len(want), printed+len(got), +1)
 	return d
+}
+
+// rightLines returns the first few lines of a command that both outputs have, going from the given indices in one direction.
+func (r *Run) rightLines(command, expected, printed, direction int) []string {
+	const maxLines = 3
+	var lines []string
+	for len(lines) < maxLines && min(expected, printed) >= 0 && expected < len(r.Expected) && printed < len(r.NormalizedLines) {
+		if r.CommandOf(expected) != command || r.Expected[expected] != r.NormalizedLines[printed] {
+			break
+		}
+		lines = append(lines, Shortened(r.Expected[expected]))
+		expected, printed = expected+direction, printed+direction
+	}
+	return lines
 }
 
 func printedLines(lines []outputLine) []string {

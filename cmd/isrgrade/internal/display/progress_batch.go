@@ -25,7 +25,7 @@ const maxProgressLines = 20
 
 // NewBatchProgress returns a BatchProgress that writes to out.
 func NewBatchProgress(out io.Writer) *BatchProgress {
-	return &BatchProgress{out: out, terminal: isTerminal(out)}
+	return &BatchProgress{out: out, terminal: canRedraw(out)}
 }
 
 // Callbacks returns the functions through which class.Run reports progress.

@@ -22,7 +22,7 @@ const clearLine = "\r\x1b[K"
 // NewProgressLine returns a ProgressLine for a check of the given total number of cases, or nil if out is
 // not a terminal.
 func NewProgressLine(out io.Writer, total int) *ProgressLine {
-	if !isTerminal(out) {
+	if !canRedraw(out) {
 		return nil
 	}
 	p := &ProgressLine{out: out, total: total}
@@ -63,8 +63,10 @@ func (p *ProgressLine) Finish() {
 	}
 }
 
-// isTerminal reports whether w is a terminal that can redraw a line.
-func isTerminal(w io.Writer) bool {
+// IsTerminal reports whether w is a terminal.
+func IsTerminal(w io.Writer) bool {
 	file, isFile := w.(*os.File)
-	return isFile && os.Getenv("TERM") != "dumb" && term.IsTerminal(int(file.Fd()))
+	return isFile && term.IsTerminal(int(file.Fd()))
 }
+
+func canRedraw(w io.Writer) bool { return IsTerminal(w) && os.Getenv("TERM") != "dumb" }

@@ -41,11 +41,6 @@ func (b builder) withCondition(all []Finding) []Finding {
 	return b.ledByCondition(all, at)
 }
 
-// failsOnlyBySize reports whether the finding on size covers every failure. It then states the condition itself.
-func (b builder) failsOnlyBySize() bool {
-	return b.FailsWhen != nil && !b.FailsWhen.Besides && slices.ContainsFunc(b.Findings, func(f result.Finding) bool { return f.ID == result.FaultSize })
-}
-
 // causeHint returns the hint for a condition, or nil. The hint is the first usual cause in the program's language, if that
 // is a question. A track words a cause as a question only where the condition points to it; the others are too uncertain.
 func causeHint(c *result.Condition) []string {

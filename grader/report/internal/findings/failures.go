@@ -46,7 +46,8 @@ func (b builder) flaky() []Finding {
 		first, second = first[1:], second[1:]
 	}
 	return []Finding{{
-		Alarm: true, Title: "the program's answers differ from run to run",
+		Example: ExampleOfCase(b.failedCase(func(c result.CaseResult) bool { return c.Name == b.Flaky.Case })),
+		Alarm:   true, Title: "the program's answers differ from run to run",
 		Outputs: []Output{{"first answer", first[:min(1, len(first))]}, {"second answer", second[:min(1, len(second))]}},
 		Text:    []string{"It was run twice on " + b.Flaky.Case + ". Look for uninitialised memory, the order of a hash table, threads, the clock or random numbers."},
 	}}

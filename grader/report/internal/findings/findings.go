@@ -132,13 +132,8 @@ func (b builder) reported(onSize bool) (all []Finding) {
 			continue
 		}
 		finding := Finding{Title: f.Title, Text: wording.NonEmpty(f.Text), Example: exampleOfTrace(f.Counterexample), keys: []string{f.ID}}
-		if onSize && f.Counterexample.Verdict == result.RunTimeError {
-			// A crash may have lost replies that were still in a buffer, so no line is compared.
-			finding.Example.Line, finding.Example.Reasons, finding.Example.Text = 0, nil, "the program crashes on this input"
-			finding.keys = append(finding.keys, result.FaultCrash)
-		}
-		if onSize && b.Verdict == result.Accepted {
-			finding.Text = append(finding.Text, keepsPoints)
+		if onSize {
+			finding = b.sizeFinding(finding, f.Counterexample)
 		}
 		if f.Line > 0 {
 			finding.Places = []string{wording.SuspectedTitle + ": " + f.File + ":" + strconv.Itoa(f.Line)}

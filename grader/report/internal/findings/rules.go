@@ -144,6 +144,9 @@ func (b builder) withUnexplained(others []Finding) []Finding {
 		return others
 	case finding.Example != nil && finding.Example.Text != "":
 		finding.Title = finding.Example.Text
+	// Beside another finding, "a wrong HW" without an example gives the student nothing to go on.
+	case finding.Example == nil && len(others) > 0 && !b.detailed && !b.hasEdit(result.FaultUnexplained):
+		return others
 	// A phrase with spaces, such as "the kind of reply", does not name a field.
 	case b.Remaining != nil && !strings.Contains(b.Remaining.Field, " "):
 		finding.Title = "the program prints a wrong " + b.Remaining.Field

@@ -10,14 +10,23 @@ import (
 	"isrgrade/grader/result"
 )
 
-// comparison writes the expected lines above the actual ones. It marks only a wrong field.
+// comparison writes the expected lines above the actual ones, among the right lines of the same command. It marks only a wrong field.
 func (p *printer) comparison(d result.Difference) {
+	if len(d.Before) > 0 {
+		p.side("right", faint, d.Before)
+	}
 	if wording.HasWrongField(d) {
 		p.fieldComparison(wording.ClipLine(d.Expected[0]), wording.ClipLine(d.Actual[0]))
-		return
+	} else {
+		p.side("expected", green, d.Expected)
+		p.side("actual", red, d.Actual)
 	}
-	p.side("expected", green, d.Expected)
-	p.side("actual", red, d.Actual)
+	if len(d.After) > 0 {
+		p.side("right", faint, d.After)
+	}
+	if d.Rule != "" {
+		p.indented("Rule: " + wording.Visible(d.Rule))
+	}
 }
 
 func (p *printer) side(label string, paint *color.Color, lines []string) {

@@ -1,7 +1,6 @@
 package terminal
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -28,22 +27,46 @@ func (p *printer) example(e *findings.Example, sentence string) {
 	}
 }
 
-// input writes the whole input, or nothing of it. The arithmetic of a command is beside it if that fits, and otherwise
+// The most lines that a report without Verbose has of an input, and of the notes on one command.
+const maxInputLines, maxNoteLines = 25, 12
+
+// fold returns the range of lines to leave out from the middle of a text that has more than limit lines.
+func (p *printer) fold(lines, limit int) (from, to int) {
+	if lines <= limit || p.options.Verbose {
+		return lines, lines
+	}
+	return limit / 3, lines - limit/3
+}
+
+func folded(lines int) string {
+	return "… " + wording.Plural(lines, "more line", "more lines") + "; --verbose shows all"
+}
+
+// input writes the input, without the middle of a long one. The arithmetic of a command is beside it if that fits, and otherwise
 // under it.
 func (p *printer) input(e *findings.Example) {
-	if len(e.Input) > p.detail.input {
-		p.indented(fmt.Sprintf("The input has %d lines; --verbose shows it.", len(e.Input)))
-		return
-	}
 	reasoned := p.reasoned(e)
 	column := 0
 	for _, i := range reasoned {
 		column = max(column, len(e.Input[i])+len("   "))
 	}
+	from, to := p.fold(len(e.Input), maxInputLines)
+	skipped := 0
 	for i, line := range e.Input {
+		if from <= i && i < to && i != e.Wrong {
+			skipped++
+			continue
+		}
+		if skipped > 0 {
+			p.line("    %s", folded(skipped))
+			skipped = 0
+		}
 		var reasons []string
 		if slices.Contains(reasoned, i) {
 			reasons = e.Reasons[i]
+		}
+		if from, to := p.fold(len(reasons), maxNoteLines); from < to {
+			reasons = slices.Concat(reasons[:from], []string{folded(to - from)}, reasons[to:])
 		}
 		line, indent := "    "+wording.Visible(line), "      "
 		if len(reasons) > 0 && !slices.ContainsFunc(reasons, func(reason string) bool { return len("    ")+column+len(reason) > p.width }) {
@@ -58,10 +81,11 @@ func (p *printer) input(e *findings.Example) {
 }
 
 // reasoned returns the commands whose arithmetic is written: the important ones, and the latest others if there is room.
+// Much of a whole case has no part in the fault, so the least detail keeps only its wrong command.
 func (p *printer) reasoned(e *findings.Example) []int {
 	all := slices.Sorted(maps.Keys(e.Reasons))
 	for i := 0; i < len(all) && len(all) > p.detail.reasoned; {
-		if slices.Contains(e.Important, all[i]) {
+		if all[i] == e.Wrong || slices.Contains(e.Important, all[i]) && (e.Case == nil || p.detail.reasoned > 0) {
 			i++
 		} else {
 			all = slices.Delete(all, i, i+1)

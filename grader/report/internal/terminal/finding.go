@@ -13,10 +13,7 @@ import (
 // body writes the notes, the first finding in full, the further ones, and the failed cases that the options ask for.
 func (p *printer) body() {
 	p.paragraphs(p.result.Notes)
-	full := p.report.Findings
-	if !p.options.Verbose {
-		full = full[:min(1, len(full))]
-	}
+	full := p.inFull()
 	for _, finding := range full {
 		p.finding(finding)
 	}
@@ -36,6 +33,14 @@ func (p *printer) body() {
 	}
 	p.failedCases(full)
 	p.paragraphs(p.report.Remarks)
+}
+
+// inFull returns the findings that are written with their examples.
+func (p *printer) inFull() []findings.Finding {
+	if p.options.Verbose {
+		return p.report.Findings
+	}
+	return p.report.Findings[:min(1, len(p.report.Findings))]
 }
 
 func (p *printer) showsFix() bool {
@@ -80,7 +85,7 @@ func (p *printer) finding(finding findings.Finding) {
 		p.line("  %s", wording.Visible(output.Title))
 		p.block("", lines)
 		if left := len(output.Lines) - len(lines); left > 0 {
-			p.line("    … %s; --verbose shows all", wording.Plural(left, "more line", "more lines"))
+			p.line("    %s", folded(left))
 		}
 	}
 	if e := finding.Example; e != nil {

@@ -46,7 +46,7 @@ const (
 	Lines
 )
 
-// maxLines is the length of the longest report, unless the user asks for more.
+// maxLines is the length of the longest report, unless the user asks for more or the first example needs more.
 const maxLines = 55
 
 // A detail limits the parts of a report.
@@ -54,16 +54,20 @@ type detail struct {
 	further  int // findings that are listed after the first
 	reasoned int // commands that have their arithmetic
 	output   int // lines that a compiler or the program printed
-	input    int // lines of an input; a longer one is left out
 }
 
-// details lists the levels of detail of a report without Verbose. The first at which it fits is used.
-var details = [...]detail{{3, 3, 30, 30}, {3, 1, 10, 30}, {0, 1, 5, 30}, {3, 0, 5, 0}, {0, 0, 1, 0}}
+// details lists the levels of detail of a report without Verbose. The first at which it fits is used, or else the last.
+var details = [...]detail{{3, 3, 30}, {3, 1, 10}, {1, 1, 10}, {0, 1, 5}, {0, 0, 1}}
 
 // Write writes parts of a report. Color carries no information of its own, so the report can be read
 // without it.
 func Write(w io.Writer, r result.Result, options TextOptions, parts ...Part) error {
-	p := &printer{options: options, width: wording.MaxWidth, detail: detail{math.MaxInt, math.MaxInt, math.MaxInt, math.MaxInt}}
+	_, err := io.WriteString(w, newPrinter(r, options).text(parts...))
+	return err
+}
+
+func newPrinter(r result.Result, options TextOptions) *printer {
+	p := &printer{options: options, width: wording.MaxWidth, detail: detail{math.MaxInt, math.MaxInt, math.MaxInt}}
 	if options.Columns > 0 {
 		p.width = max(wording.MinWidth, min(options.Columns, wording.MaxWidth))
 	}
@@ -76,8 +80,7 @@ func Write(w io.Writer, r result.Result, options TextOptions, parts ...Part) err
 			break
 		}
 	}
-	_, err := io.WriteString(w, p.text(parts...))
-	return err
+	return p
 }
 
 // printer writes one report.
@@ -91,7 +94,7 @@ type printer struct {
 }
 
 func (p *printer) text(parts ...Part) string {
-	p.Reset()
+	defer p.Reset()
 	writers := map[Part]func(){Stages: p.header, Findings: p.body, Summary: p.summary, Lines: p.allLocations}
 	for _, part := range parts {
 		writers[part]()
