@@ -82,6 +82,7 @@ func (c *console) batch(ctx *cli.Context) error {
 		if plan.Feedback != "" {
 			display.Feedback(out, plan, result.NoFeedback)
 		}
+		display.NextStep(out, plan, submissions.Layout)
 	})
 	return cmp.Or(err, classVerdict(result.Summary))
 }

@@ -67,7 +67,7 @@ func TestIntegrationOnlyALookupTableIsListedForItsVariations(t *testing.T) {
 				t.Errorf("want the table alone to be listed, and no new grade:\n%s", list)
 			}
 			const shown = "<summary><bdi>hidden/"
-			if page := read(dir, "graded/students/honest.html"); strings.Contains(before, shown) || !strings.Contains(page, shown) || strings.Contains(page, seed) {
+			if page := read(dir, "graded/students/honest.html"); strings.Contains(before, shown) || !strings.Contains(page, shown) || strings.Contains(page, seed) || strings.Contains(page, "--case hidden/") {
 				t.Error("want a hidden case on the page only with --show full, and never the seed")
 			}
 		})

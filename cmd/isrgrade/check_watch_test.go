@@ -60,13 +60,13 @@ func TestIntegrationWatchChecksAgainOnSavingAndSaysWhatChanged(t *testing.T) {
 	await, end := startWatch(t, program, "--stage", "1")
 	await("waiting until")
 	writeFile(t, dir, "leader.py", string(text))
-	await("7 more cases pass now")
+	await("9 more cases pass now")
 	await("waiting until")
 	// Many editors write a new file and put it in the old one's place.
 	if err := os.Rename(writeFile(t, dir, "leader.py.new", wrong), program); err != nil {
 		t.Fatal(err)
 	}
-	await("7 cases that passed fail")
+	await("9 cases that passed fail")
 	await("waiting until")
 	if status := end(); status != statusFailed {
 		t.Errorf("status %d, want that of the last check", status)

@@ -32,8 +32,8 @@ func (c *console) decideCommand() *cli.Command {
 			"         isrgrade decide graded ada --points 85 --note \"as agreed\"",
 		Flags: []cli.Flag{
 			toggle("accept", "settle the entries; the score stays"),
-			&cli.StringFlag{Name: "points", Usage: "set the final score to `N`"},
-			&cli.StringFlag{Name: "deduct", Usage: "subtract `N` points from the measured score"},
+			&cli.StringFlag{Name: "points", Usage: "set the final score to `N` of 100 points, even if the sheet has another maximum"},
+			&cli.StringFlag{Name: "deduct", Usage: "subtract `N` of 100 points from the measured score"},
 			&cli.StringFlag{Name: "program", Usage: "grade this `FILE` of the submission in the next batch"},
 			&cli.StringFlag{Name: "note", Usage: "the reason, as `TEXT`; the student sees it, and an empty one removes it"},
 			toggle("bonus", "allow --points above the maximum"),

@@ -102,6 +102,10 @@ func (c *console) gradesFill(ctx *cli.Context) error {
 	if err := c.print(func(out io.Writer) { display.GradeChanges(out, filling, book, sameSheet(ctx)) }); err != nil {
 		return err
 	}
+	if filling.OtherColumns != nil {
+		fmt.Fprintf(c.stderr, "warning: these results are already in the column %s. If %s is another assignment, do not upload this; give its own output folder as --results.\n",
+			report.Visible(strings.Join(filling.OtherColumns, ", ")), report.Visible(filling.Column))
+	}
 	if isOld {
 		fmt.Fprintf(c.stderr, "warning: %s was filled before. If you uploaded that file, download the sheet again and fill the new one: "+
 			"with an old download, Moodle skips corrections, and Canvas undoes later grades.\n", report.Visible(ctx.String("sheet")))

@@ -54,14 +54,23 @@ func runBatch(ctx context.Context, plan Plan, w *folder.Writer) (Report, error) 
 	return done, err
 }
 
-// selectedIDs returns the ids of the submissions that Plan.Only names.
+// selectedIDs returns the ids of the submissions that Plan.Only names. It takes the names that [Decide] takes.
 func (p Plan) selectedIDs() ([]string, error) {
-	rows := toStored(p.Entries)
-	selected, err := students.ResolveList(p.Only, append(rows, p.present()...))
-	if err == nil { // each must have something to grade
-		_, err = students.ResolveList(p.Only, rows)
+	if len(p.Only) == 0 {
+		return nil, nil
 	}
-	return ids(fromStored(selected)), err
+	facts, _ := folder.Folder(p.Out).Decisions() // the run reports an error
+	run := manifest.Run{Entries: toStored(p.Entries), Roster: p.Roster}
+	return students.SplitNames(p.Only, func(name string) (string, error) {
+		found, err := findStudents([]string{name}, run, facts, p)
+		if err != nil {
+			return "", err
+		}
+		if students.Index(run.Entries, found[0].ID) < 0 { // there is nothing to grade
+			return "", &UnknownIDError{ID: name, Known: ids(p.Entries)}
+		}
+		return found[0].ID, nil
+	})
 }
 
 // begin applies the stored commands, opens the first runner, and computes and checks the key of this run's settings.

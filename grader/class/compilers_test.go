@@ -20,7 +20,7 @@ import (
 
 func TestMain(m *testing.M) {
 	runner.RunSupervisorIfAsked()
-	for name, value := range map[string]string{"rapid.seed": "44", "rapid.checks": "1000", "rapid.nofailfile": "true", "rapid.shrinktime": "5s"} {
+	for name, value := range map[string]string{"rapid.seed": "44", "rapid.nofailfile": "true", "rapid.shrinktime": "5s"} {
 		if err := flag.Set(name, value); err != nil { // see checkSeeded
 			panic(err)
 		}

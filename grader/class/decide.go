@@ -40,6 +40,7 @@ type Decided struct {
 	Pending       bool   // the next run grades another program
 	KeepsOldFiles bool   // the student has handed in again, and the request has accepted the score of the old files
 	KeptNote      string // the earlier note that the student still sees, if the score has changed
+	Scaled        string // gives After on the scale of the grade sheets, if they have another maximum
 	// StaleSheets is as in [Summary]. It is set for the last student of a request only.
 	StaleSheets string
 }
@@ -185,8 +186,12 @@ func (s *session) addCommands(request Request, found []students.Student, m manif
 		if slices.Contains(m.Ungraded, student.ID) {
 			shown = report.Facts{}
 		}
-		decided = append(decided, describeChange(student, before.Commands[student.ID], s.facts.Commands[student.ID], m, shown))
-		decided[len(decided)-1].KeepsOldFiles = request.Override.Reviewed && s.facts.Rows.HasNewer(student.ID)
+		change := describeChange(student, before.Commands[student.ID], s.facts.Commands[student.ID], m, shown)
+		change.KeepsOldFiles = request.Override.Reviewed && s.facts.Rows.HasNewer(student.ID)
+		if example, err := s.anyResult(); err == nil && change.After != nil && request.Override.ChangesGrade() {
+			change.Scaled = s.facts.Rows.DescribeScaled(*change.After, example.MaxScore)
+		}
+		decided = append(decided, change)
 	}
 	return decided, m, nil
 }
@@ -199,7 +204,7 @@ func (s *session) recordOf(request Request, student students.Student, m manifest
 	if !request.Undo {
 		record.ClearsNote = request.ClearNote
 		program := cmp.Or(request.Override.Program, s.facts.Commands[student.ID].Override.Program)
-		record.Kind, record.Set, record.Pending = decision.Commanded, request.Override, program != m.Programs[student.ID]
+		record.Kind, record.Set, record.Pending = decision.Commanded, request.Override, m.IsPending(student.ID, program)
 	}
 	return record
 }
@@ -208,7 +213,7 @@ func describeChange(student students.Student, old, next decision.Command, m mani
 	override := m.Overrides[student.ID]
 	decided := Decided{
 		Student: student.Person(), Before: old.Over(override).Score(shown), After: next.Over(override).Score(shown),
-		IsGroup: len(student.Members) > 1, Was: old.Describe(), Does: next.Describe(), Pending: next.Override.Program != m.Programs[student.ID],
+		IsGroup: len(student.Members) > 1, Was: old.Describe(), Does: next.Describe(), Pending: m.IsPending(student.ID, next.Override.Program),
 	}
 	if note := next.Over(override).Note; note == old.Over(override).Note && !reflect.DeepEqual(decided.Before, decided.After) {
 		decided.KeptNote = note

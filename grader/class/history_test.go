@@ -5,11 +5,14 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"flag"
 	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
+	"sync"
 	"testing"
 
 	"pgregory.net/rapid"
@@ -20,18 +23,21 @@ import (
 	"isrgrade/internal/tier"
 )
 
-// checkSeeded runs a property the given number of times, with the seed that TestMain has set. Rapid takes that number from a flag
-// only, which parallel tests cannot share, so the further runs do nothing.
+// checksFlag guards the flag from which Rapid takes the number of checks when it begins.
+var checksFlag sync.Mutex
+
+// checkSeeded runs a property the given number of times, with the seed that TestMain has set. Every property of this package must use it.
 func checkSeeded(t *testing.T, checks int, property func(*rapid.T)) {
 	t.Parallel()
-	passed, hasFailed := 0, false
+	checksFlag.Lock()
+	unlock := sync.OnceFunc(checksFlag.Unlock)
+	defer unlock()
+	if err := flag.Set("rapid.checks", strconv.Itoa(checks)); err != nil {
+		t.Fatal(err)
+	}
 	rapid.Check(t, func(r *rapid.T) {
-		if passed >= checks && !hasFailed { // after a failure, Rapid needs more runs to shrink it
-			return
-		}
-		defer func() { hasFailed = hasFailed || r.Failed() }()
+		unlock()
 		property(r)
-		passed++
 	})
 }
 

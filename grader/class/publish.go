@@ -34,7 +34,7 @@ func (s *session) publish(m manifest.Run) (Report, error) {
 	if err := s.writer.WriteManifest(m); err != nil {
 		return Report{}, err
 	}
-	record := s.folder.Reports()
+	record, hadFeedback := s.folder.Reports(), pages.StoredFeedback(s.plan.Out)
 	if !record.IsCurrent(s.plan.Out, s.reportInputs(m)) {
 		var err error
 		if record, err = s.rewriteReports(m, record); err != nil {
@@ -46,6 +46,9 @@ func (s *session) publish(m manifest.Run) (Report, error) {
 		return Report{}, err
 	}
 	done := Report{Summary: record.Summary, Roster: s.plan.Roster, Left: len(s.entries) - record.Summary.Count, OtherCases: s.idsOnNewCases(), NoFeedback: noFeedback}
+	if pages.StoredFeedback(s.plan.Out) == "" {
+		done.RemovedFeedback = hadFeedback
+	}
 	return done, s.writer.MarkFinished()
 }
 

@@ -102,6 +102,8 @@ type Report struct {
 	OtherCases []string
 	// NoFeedback are the ids of the submissions that FeedbackFile leaves out.
 	NoFeedback []string
+	// RemovedFeedback is the platform of a FeedbackFile that was deleted because the reports have changed, or "".
+	RemovedFeedback Platform
 	// KeptByMerge describes each result or setting that a merge kept, because the other folders had an older one.
 	// TakenByMerge describes each decision that it changed.
 	KeptByMerge, TakenByMerge []string

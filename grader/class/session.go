@@ -72,7 +72,7 @@ func (s *session) measuredResult(entry Entry) (grader.Result, error) {
 	result = entry.withIdentity(entry.withFileName(result))
 	entry.addUploadNamesToDoubts(&result) // a doubt is a warning for the instructor
 	entry.warnOfReplacedUploads(&result)
-	return result, errors.Join(err, s.warnOfNewPrograms(entry, &result))
+	return result, errors.Join(err, s.warnOfNewPrograms(entry, &result), s.warnOfLostProgram(entry, &result))
 }
 
 // overrideOf returns the joint effect of a submission's command and override, without a program that was not graded.

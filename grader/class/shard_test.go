@@ -8,8 +8,7 @@ import (
 )
 
 func TestEverySubmissionIsInExactlyOneShard(t *testing.T) {
-	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
+	checkSeeded(t, 1000, func(t *rapid.T) {
 		id, count := rapid.String().Draw(t, "id"), rapid.IntRange(1, 50).Draw(t, "count")
 		having := 0
 		for i := range count {

@@ -18,7 +18,7 @@ import (
 //   - after "grades fill", each cell equals the final score, or the output names the student with both values and the reason;
 //   - the list names exactly the people whose final score is not the value that was last written or seen;
 //   - "grades verify" on a fresh download agrees exactly when every cell is the final score or was accepted;
-//   - following the advice of "grades verify" reaches that state;
+//   - following the advice of "grades verify" reaches that state, and accepts no changed cell whose score was never uploaded;
 //   - no grade that someone else set is replaced without --replace, except by the first fill.
 //
 // Grades change on the platform too: an assistant types one, and Canvas deducts for lateness and copies a group's grade.

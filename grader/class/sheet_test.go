@@ -237,13 +237,16 @@ func (m *platformModel) follow(r *rapid.T, section int, differences []gradebook.
 		switch {
 		case d.CanAccept && !isWaiting: // the new download had no new files
 			m.class.decide(Request{IDs: []string{d.ID}, Override: Override{Reviewed: true}})
-		case strings.Contains(d.Why, "run isrgrade batch"), strings.Contains(d.Why, "run batch"):
+		case strings.Contains(d.Why, "download the submissions again"), strings.Contains(d.Why, "run batch"):
 			m.batch(r)
 		case strings.Contains(d.Why, "the grader failed"):
 			m.class.decide(setPoints(d.ID, 5000))
-		case d.CanReplace && replace:
+		case d.IsConflict, d.CanReplace && replace:
 			m.upload(m.fill(r, m.download(section), gradebook.Options{Replace: []string{d.SheetID}}))
 		case d.PlatformMayBeRight:
+			if d.IsChanged && d.CanReplace && !slices.Contains(m.ours[d.SheetID], d.Score) {
+				r.Fatalf("the advice is to accept a cell, but the score was never uploaded: %+v", d)
+			}
 			m.verify(r, section, d.SheetID)
 		case d.CanFill:
 			m.upload(m.fill(r, m.download(section), gradebook.Options{}))

@@ -25,6 +25,8 @@ type Difference struct {
 	// PlatformMayBeRight is set if the user must choose between the cell and the results. CanReplace is set if
 	// Options.Replace would write the score.
 	PlatformMayBeRight, CanReplace bool
+	// IsConflict is set if the cell was changed on the platform, and Score was never uploaded.
+	IsConflict bool
 }
 
 // compare records the cell of a student, as it is after filling, and a difference unless it equals the final score or
@@ -50,7 +52,8 @@ func (f *filler) compare(r *row) error {
 	if d.Score = strings.Join(scores, " or "); d.Score == "" {
 		agrees = grade.AgreesWithNoScore() && !(isWaiting && grade.IsZero())
 	}
-	resubmission := f.remember(r, grade, agrees)
+	r.state = f.stateOf(r, agrees && r.written == "")
+	resubmission := f.remember(r, grade)
 	switch {
 	case r.isAccepted:
 		f.addAccepted(d, agrees && !r.Locked, resubmission != "" || len(r.results) == 0 && f.isNotDownloaded(r.at, r.Student))
@@ -60,7 +63,9 @@ func (f *filler) compare(r *row) error {
 		return nil
 	case grade.IsExcused(), isWaiting && (f.verifies || !agrees):
 	case f.verifies && len(r.results) == 0 && (f.isNotDownloaded(r.at, r.Student) || cell == needsGrading && !f.withoutProgram[r.at]):
-		d.Why = "the platform has a submission that was not graded; " + uploaded.DownloadAgain
+		d.Why = "the platform has a submission that was not graded; " + uploaded.DownloadAgain + "; if the new download lacks it too, verify with --accept " + d.SheetID
+	case f.verifies && len(r.results) == 0 && r.Reopened:
+		d.Why, d.PlatformMayBeRight = "the attempt is reopened and empty; to count an earlier attempt, give its score with decide --points", true
 	case f.verifies && len(r.results) > 0 && resubmission != "":
 		d.Why, d.CanAccept = resubmission, true
 	case agrees && f.verifies && r.Locked:
@@ -82,26 +87,5 @@ func (f *filler) addAccepted(d Difference, agrees, hasUngradedFiles bool) {
 	}
 	if !agrees || hasUngradedFiles {
 		f.filling.Accepted = append(f.filling.Accepted, d)
-	}
-}
-
-// advise says what can be done about a cell that is not the final score.
-func (f *filler) advise(d *Difference, r *row) {
-	switch scored := r.scored(); {
-	case r.why == "" && r.person.IsRepeated && r.person.Base.HasSurvived(f.grade(r.cell)):
-		d.Why = "it is as before the upload, so either you skipped that or the platform undoes it, as a late policy does"
-		d.PlatformMayBeRight, d.CanReplace = true, true
-	case r.why == "":
-		d.Why, d.CanFill = "fill this sheet, and upload it", true
-	case len(r.results) > 1:
-		d.Why += "; decide the one that counts with --points"
-	default:
-		d.PlatformMayBeRight = true
-		d.CanReplace = len(scored) == 1 && f.whySkipped(r.Student, uploaded.Scale(scored[0].Score, scored[0].MaxScore, f.sheetMax.points)) == ""
-	}
-	d.IsChanged = r.isChanged
-	if r.isChanged && r.person.Base[0].Points != nil {
-		known := r.person.Base[0]
-		d.Known = f.formatPoints(uploaded.Scale(*known.Points, known.Max, f.sheetMax.points))
 	}
 }

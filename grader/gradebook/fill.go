@@ -46,6 +46,7 @@ func (f *filler) fill() (Filling, error) {
 			text = append(append(text, f.sheet.text[copied:old.Start]...), csvCell(r.written)...)
 			copied = old.End
 		}
+		f.noteOtherColumns(r)
 		if err := f.compare(r); err != nil {
 			return Filling{}, err
 		}
@@ -67,8 +68,7 @@ func (f *filler) decide(r *row) error {
 	case f.hasPoints(r.Row, change.New):
 		f.filling.Same++
 	case r.isAccepted:
-	case !r.isReplaced && r.person.Base.IsChanged(f.grade(r.cell)):
-		r.isChanged, r.why = true, "it was changed on the platform"
+	case !r.isReplaced && rules[f.stateOf(r, false /* agrees */)].isProtected:
 	case f.verifies:
 	case f.column >= len(r.Row.Cells):
 		return &Error{f.sheet.file, r.Row.Line, "the row has no cell for the points", "use the file as the platform exported it"}
@@ -141,7 +141,7 @@ func (f *filler) changeFor(r *row) (Change, string, error) {
 // isNotDownloaded reports whether the sheet shows a submission of a student of whom the class knows none. No decision
 // settles that.
 func (f *filler) isNotDownloaded(at int, student classlist.Student) bool {
-	return student.HandedIn && !f.withoutProgram[at]
+	return student.HandedIn && !student.Reopened && !f.withoutProgram[at]
 }
 
 func (f *filler) list(entry report.Entry) { f.filling.Entries = append(f.filling.Entries, entry) }

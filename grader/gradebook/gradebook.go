@@ -114,6 +114,8 @@ type Filling struct {
 	// Accepted lists the rows that differ, and about which the platform is right.
 	Accepted []Difference
 	Count    int // the number of students in the sheet
+	// OtherColumns has the headers of the columns into which these results went before, if Column is new to them.
+	OtherColumns []string
 	// IsMoodle is set for Moodle's worksheet.
 	IsMoodle bool
 	// HasExportedNumbers is set if every grade of the sheet has the decimals of its maximum, as in a platform's export.
@@ -181,7 +183,7 @@ func (s *Sheet) process(results []result.Result, options Options, verifies bool)
 	f := filler{Options: options, verifies: verifies, sheet: s, column: at, sheetMax: sheetMax, results: map[int][]result.Result{}, noZeroReason: map[int]string{},
 		ids: map[int][]string{}, ungraded: map[int]result.Result{}, withoutProgram: map[int]bool{}}
 	f.filling = Filling{Column: s.list.Header.Text(at), Names: map[string]string{}, Late: map[string]string{}, HasStatus: s.list.Worksheet.HasStatus(), Count: len(s.list.Students)}
-	f.columnID = strings.Trim(headerID.FindString(f.filling.Column), " (|)")
+	f.columnID = columnID(f.filling.Column)
 	f.known = uploaded.Rows(options.Known).Updater()
 	f.filling.IsMoodle = s.list.ParticipantPrefix() != "" || s.list.Worksheet.MaximumColumn >= 0
 	decimals, isUniform := s.decimals(at, sheetMax)

@@ -9,10 +9,10 @@ import (
 	"isrgrade/grader/internal/admin/students"
 	"isrgrade/grader/internal/admin/uploaded"
 	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
 )
 
-// A row is one student on the way through [filler.fill]. Three values decide about the cell: the final score, what was last
-// known of the cell (base), and the cell now.
+// A row is one student on the way through [filler.fill].
 type row struct {
 	classlist.Student
 	at      int             // the index among the sheet's students
@@ -20,8 +20,8 @@ type row struct {
 	person  uploaded.Row    // with what is known from earlier sheets, and this sheet's state of the submission
 
 	cell, written string // the cell in the download, and its new text or ""
-	why           string // why the cell does not get a score, or ""
-	isChanged     bool   // on the platform
+	why           string // why the cell cannot take a score, or ""
+	state         state
 	isAccepted    bool
 	isReplaced    bool // the user asked to write the score, whatever the cell has
 }
@@ -66,29 +66,11 @@ func (r *row) scored() []result.Result {
 	return slices.DeleteFunc(slices.Clone(r.results), func(r result.Result) bool { return r.Verdict == result.JudgeError && r.GradedScore == nil })
 }
 
-// nextBase returns the base to remember for a row, given whether its cell agrees with the results.
-func (f *filler) nextBase(r *row, agrees bool) uploaded.Base {
-	base, cell := r.person.Base, f.grade(r.cell)
-	switch {
-	case r.written != "":
-		return uploaded.Base{f.grade(r.written), cell}
-	case agrees && (f.verifies || len(base) == 0 || base.IsChanged(cell)) && cell.Text == "":
-		return uploaded.Base{cell}
-	case r.isAccepted && !agrees:
-		return base.Protected(cell)
-	case len(base) > 0:
-		return base
-	case f.verifies && r.why == "": // the first fill replaces it
-		return uploaded.Base{cell}
-	}
-	return base.Protected(cell)
-}
-
 // remember records a row under each id that its student has. It returns why the graded files are out of date, or "".
-func (f *filler) remember(r *row, grade uploaded.Grade, agrees bool) (resubmission string) {
+func (f *filler) remember(r *row, grade uploaded.Grade) (resubmission string) {
 	person := f.personOf(r.Student)
-	person.Grade, person.Base = &grade, f.nextBase(r, agrees)
-	person.IsRepeated = r.person.Base.HasSurvived(f.grade(r.cell)) && (r.written != "" || r.person.IsRepeated) || r.written != "" && r.isReplaced
+	person.Grade, person.Base = &grade, f.nextBase(r)
+	person.IsRepeated = f.isRepeated(r)
 	if r.isAccepted {
 		person.Accepted = new(f.acceptance(r))
 	}
@@ -100,6 +82,21 @@ func (f *filler) remember(r *row, grade uploaded.Grade, agrees bool) (resubmissi
 	}
 	return resubmission
 }
+
+// noteOtherColumns records the other columns that have a row's score, if this column gets it for the first time.
+func (f *filler) noteOtherColumns(r *row) {
+	if r.written == "" || len(r.scored()) != 1 || len(r.person.Base) > 0 && r.person.Base[0].Points != nil || len(r.person.OtherColumns) == 0 {
+		return
+	}
+	for _, title := range f.sheet.list.Header.Texts() {
+		grade := r.person.OtherColumns[columnID(title)].Grade
+		if grade != nil && grade.Points != nil && grade.Agrees(r.scored()[0].Score, r.scored()[0].MaxScore) {
+			f.filling.OtherColumns = lists.AppendNew(f.filling.OtherColumns, title)
+		}
+	}
+}
+
+func columnID(title string) string { return strings.Trim(headerID.FindString(title), " (|)") }
 
 // rowsNamed returns the students whom the values of a flag mean.
 func (f *filler) rowsNamed(flag string, names []string) (map[int]bool, error) {

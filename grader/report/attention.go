@@ -62,7 +62,7 @@ func NeedsAttention(class Index, sheet SheetGaps) Attention {
 }
 
 // DecideCommand returns the shell command that gives flags to "isrgrade decide" for a student of the output folder out.
-func DecideCommand(out, id, flags string) string { return attention.DecideCommand(out, id, flags) }
+func DecideCommand(out, id, flags string) string { return attention.DecideCommand(out, flags, id) }
 
 // EntryKeys identifies, for each student's id, the entries that a decision can settle.
 func EntryKeys(class Index) map[string][]string { return attention.EntryKeys(class) }

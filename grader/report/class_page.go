@@ -54,12 +54,14 @@ type person struct {
 
 // concernView is one thing that the instructor should check, with the students that it affects.
 type concernView struct {
-	Title   string
-	Entries []entryView
+	Command, Undo string
+	Count         int
+	Title         string
+	Entries       []entryView
 }
 
 type entryView struct {
-	Text, Command, Undo, Href string
+	Text, Href string
 }
 
 // overrideView is a score that the instructor has changed by hand.
@@ -149,9 +151,11 @@ func concernViews(attention Attention, people []person) []concernView {
 	views := make([]concernView, len(attention))
 	for i, concern := range attention {
 		views[i].Title = strings.ToUpper(concern.Title[:1]) + concern.Title[1:]
-		for _, entry := range concern.Entries {
-			// The page does not name its folder, so that it may be moved, and is the same after a merge.
-			views[i].Entries = append(views[i].Entries, entryView{entry.Text, entry.Command("."), entry.UndoCommand("."), pages[entry.ID]})
+		views[i].Count = len(concern.Entries)
+		// The page does not name its folder, so that it may be moved, and is the same after a merge.
+		views[i].Command, views[i].Undo = concern.Commands(".")
+		for _, entry := range concern.Lines() {
+			views[i].Entries = append(views[i].Entries, entryView{entry.Text, pages[entry.ID]})
 		}
 	}
 	return views

@@ -129,6 +129,12 @@ func TestIntegrationCodeFromWindowsAndMacOS(t *testing.T) {
 			"CMakeLists.txt": "project(p C)\nadd_library(l log.c)\nadd_executable(p main.c)\ntarget_link_libraries(p l)"}, grader.CompileFailed, " log.c: In function"},
 		{map[string]string{"main.c": cMain(module), "CMakeLists.txt": "project(p C)\nadd_definitions(-DX)\nfind_package(Absent REQUIRED)"},
 			grader.Accepted, "The error was: CMake Error at CMakeLists.txt:3"},
+		{map[string]string{"src/main.c": cMain(cModule("LEO")), "src/CMakeLists.txt": "cmake_minimum_required(VERSION 99.1...99.9)\nadd_executable(p main.c)",
+			"CMakeLists.txt": "cmake_minimum_required(VERSION 2.8)\nproject(p C)\nadd_definitions(-DLEO=20)\nadd_subdirectory(src)"}, grader.Accepted, ""},
+		{map[string]string{"main.c": "#ifdef __OPTIMIZE__\n#error a flag was added\n#endif\n" + cMain(module), // a newer policy demands the extension
+			"CMakeLists.txt": "cmake_minimum_required(VERSION 3.10)\nproject(p C)\nadd_executable(p main)"}, grader.Accepted, ""},
+		{map[string]string{"main.c": cMain("#include \"config.h\"\n" + module), "CMakeLists.txt": "project(p C)\nfind_package(Absent REQUIRED)"},
+			grader.CompileFailed, "CMake Error at CMakeLists.txt:2"},
 		{map[string]string{"main.cpp": cMain("int leo(void);"), "log.c": "int class;\n" + module}, grader.CompileFailed, `extern "C"`},
 	} {
 		if _, err := exec.LookPath("cmake"); err != nil && test.files["CMakeLists.txt"] != "" {

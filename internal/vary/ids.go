@@ -2,6 +2,7 @@ package vary
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -12,7 +13,7 @@ import (
 	"isrgrade/internal/limits"
 )
 
-// shiftIDs returns what to add to each id. It draws one id at a time, and takes it if it relates to all others as the old one did.
+// shiftIDs returns what to add to each id. It moves one run of consecutive ids at a time, if they then relate to all others as before.
 func shiftIDs(random gen.Rand, numbers []limits.Number, limit int64) map[int64]int64 {
 	var ids []int64
 	for _, n := range numbers {
@@ -21,31 +22,52 @@ func shiftIDs(random gen.Rand, numbers []limits.Number, limit int64) map[int64]i
 	if ids = distinct(ids); len(ids) > maxValues {
 		return nil
 	}
+	var runs [][]int64
+	for i, id := range ids {
+		if i == 0 || id-ids[i-1] > 1 {
+			runs = append(runs, nil)
+		}
+		runs[len(runs)-1] = append(runs[len(runs)-1], id)
+	}
 	shifts := map[int64]int64{}
 	for range sweeps {
-		for _, id := range slices.Backward(ids) {
-			down, up := leeway(id, limit)
-			shift := int64(random.Between(int(down), int(up)))
-			differs := func(other int64) bool {
-				return other != id && relationOf(id+shift, other+shifts[other]) != relationOf(id, other)
+		for _, run := range slices.Backward(runs) {
+			down, up := leeway(run[0], limit)
+			for _, id := range run {
+				least, greatest := leeway(id, limit)
+				down, up = max(down, least), min(up, greatest)
 			}
-			if !slices.ContainsFunc(ids, differs) {
-				shifts[id] = shift
+			moved, shift := maps.Clone(shifts), int64(random.Between(int(down), int(up)))
+			for _, id := range run {
+				moved[id] = shift
+			}
+			if keepsRelations(run, ids, moved) {
+				shifts = moved
 			}
 		}
 	}
 	return shifts
 }
 
+func keepsRelations(run, all []int64, shifts map[int64]int64) bool {
+	for _, a := range run {
+		if slices.ContainsFunc(all, func(b int64) bool { return relationOf(a+shifts[a], b+shifts[b]) != relationOf(a, b) }) {
+			return false
+		}
+	}
+	return true
+}
+
 // A relation is what a program can find when it compares two ids, rightly or wrongly.
 type relation struct {
-	asNumbers, asText int
-	oneContainsOther  bool
+	difference       int64 // from -2 to 2, so that a program may rely on consecutive ids in both cases or in neither
+	asText           int
+	oneContainsOther bool
 }
 
 func relationOf(a, b int64) relation {
 	x, y := strconv.FormatInt(a, 10), strconv.FormatInt(b, 10)
-	return relation{cmp.Compare(a, b), cmp.Compare(x, y), strings.Contains(x, y) || strings.Contains(y, x)}
+	return relation{max(-2, min(2, a-b)), cmp.Compare(x, y), strings.Contains(x, y) || strings.Contains(y, x)}
 }
 
 // withOtherNames replaces each letter of the names by a letter, and each digit but 0 by a digit. The substitution keeps their order

@@ -85,7 +85,7 @@ func checkOrder(t *testing.T, name string, before, after []limits.Number) {
 		if a.Quantity == limits.Time || a.Quantity == limits.Offset {
 			return [2]int64{max(-2, min(2, a.Value-b.Value))}
 		}
-		return [2]int64{int64(cmp.Compare(a.Value, b.Value)), int64(cmp.Compare(strconv.FormatInt(a.Value, 10), strconv.FormatInt(b.Value, 10)))}
+		return [2]int64{max(-2, min(2, a.Value-b.Value)), int64(cmp.Compare(strconv.FormatInt(a.Value, 10), strconv.FormatInt(b.Value, 10)))}
 	}
 	for i := range before {
 		for k := range i {

@@ -23,7 +23,8 @@ import (
 // preparer holds the settings of one call of [Compile].
 type preparer struct {
 	build.Builder
-	tools *Tools
+	tools     *Tools
+	isRelease bool // C and C++ are compiled as in a release build of CMake
 }
 
 // Prepare copies and compiles a submission, using r for the build, and returns how to run it.
@@ -181,7 +182,11 @@ func (p *preparer) copyAndBuild(ctx context.Context, submission Submission, copy
 
 // buildCopy adapts the copied program in w to its compiler, builds it, and records the outcome in c.
 func (p *preparer) buildCopy(ctx context.Context, w workspace.Dir, r recipe.Recipe, c *Compiled) (err error) {
-	r, doubt := p.chooseScript(ctx, w, r)
+	r, doubt, advice := p.chooseScript(ctx, w, r)
+	if p.isRelease && r.Language.HasHeaders() {
+		r.Language.Build += " -DNDEBUG"
+		r.Language.ManualBuild += " -DNDEBUG"
+	}
 	if adapt := r.Language.Adapt; adapt != nil {
 		if r.Language, err = adapt(r.Language, &w, r.Sources[0], r.OriginalDir); err != nil {
 			return err
@@ -206,7 +211,7 @@ func (p *preparer) buildCopy(ctx context.Context, w workspace.Dir, r recipe.Reci
 		}
 	}
 	if doubt != "" {
-		c.common.addDoubt(doubt, "Remove the one that you do not mean.")
+		c.common.addDoubt(doubt, advice)
 	}
 	if err != nil {
 		return err

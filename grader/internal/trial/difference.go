@@ -152,6 +152,9 @@ func (f replyFormat) describeValues(want, got outputLine) string {
 	if want.id != "" || right.Arg == nil || right.Arg.Label == "" {
 		field += " in " + f.nameOf(want)
 	}
+	if f.inDialect(printed.Text) == f.inDialect(right.Text) { // both are cut short
+		return field + " has the wrong value"
+	}
 	return fmt.Sprintf("%s has the wrong value %s; it should be %s", field, f.inDialect(printed.Text), f.inDialect(right.Text))
 }
 
@@ -159,6 +162,9 @@ func (f replyFormat) describeValues(want, got outputLine) string {
 func (f replyFormat) inDialect(value string) string {
 	if value == "" {
 		return "nothing"
+	}
+	if value == "-" {
+		return "- (empty)"
 	}
 	return shortValue(f.model.Word(value))
 }

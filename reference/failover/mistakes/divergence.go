@@ -70,8 +70,8 @@ func leaderEndOnly() Mistake {
 				"first. If it does not have that epoch, it keeps only its earlier epochs.",
 			Shows: "Broker 6 led alone and wrote m2 in epoch 1; 7 leads with m1 of epoch 0 and names epoch 0, end 1. A " +
 				"right program prints LOG=- for broker 6; this one prints LOG=1:m2.",
-			Hint: "The follower cuts earlier if the epoch that the leader found ends earlier in its own log. Do you " +
-				"look for that end only in the leader's log?",
+			Hint: "The follower also drops its records of any epoch after the one that the leader found, even if that " +
+				"empties its log. Do you cut only at the offset that the leader names?",
 			Replaces: "TruncatesTo",
 		},
 		Apply: truncatesTo(func(_ *failover.Broker, leaderEnd failover.EpochEnd) int { return leaderEnd.End }),

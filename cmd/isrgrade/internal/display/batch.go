@@ -89,6 +89,9 @@ func BatchSummary(w io.Writer, outDir string, result class.Report) {
 	if len(summary.Attention) > 0 {
 		fmt.Fprintln(w)
 	}
+	if result.RemovedFeedback != "" {
+		fmt.Fprintf(w, "deleted the outdated %s; to write it again, run batch with --feedback %s\n", filepath.Join(outDir, class.FeedbackFile), result.RemovedFeedback)
+	}
 	if result.Uncleaned != nil { // errors from cleaning up, which affect no result
 		fmt.Fprintf(w, "not cleaned up: %s\n", report.Visible(result.Uncleaned.Error()))
 	}
@@ -132,6 +135,18 @@ func Feedback(w io.Writer, plan class.Plan, omitted []string) {
 	}
 	for _, name := range omitted {
 		fmt.Fprintf(w, "  %s\n", report.Visible(name))
+	}
+}
+
+// NextStep writes the command that puts the results of a whole download into its platform's sheet, if isrgrade knows that sheet.
+func NextStep(w io.Writer, plan class.Plan, layout string) {
+	fill := "isrgrade grades fill --results " + report.ShellWord(report.Visible(plan.Out))
+	switch {
+	case plan.Shard.Count > 1 || len(plan.Only) > 0:
+	case layout == "Canvas":
+		fmt.Fprintf(w, "Next, export the gradebook and fill it in; if it has several assignments, add --column NAME:\n  %s --sheet grades.csv --write\n", fill)
+	case layout == "Moodle":
+		fmt.Fprintf(w, "Next, download the grading worksheet and fill it in:\n  %s --sheet worksheet.csv --write\n", fill)
 	}
 }
 

@@ -19,14 +19,15 @@ func writeAttention(w io.Writer, attention report.Attention, out string) {
 	fmt.Fprintln(w, "\nNeeds your attention")
 	for _, concern := range attention {
 		fmt.Fprintf(w, "%s: %d\n", concern.Title, len(concern.Entries))
-		for _, entry := range concern.Entries {
+		for _, entry := range concern.Lines() {
 			fmt.Fprintf(w, "  %s\n", entry.Text)
-			if command := entry.Command(out); command != "" {
-				fmt.Fprintf(w, "    %s\n", command)
-			}
-			if command := entry.UndoCommand(out); command != "" {
-				fmt.Fprintf(w, "    or, to remove the decision: %s\n", command)
-			}
+		}
+		accept, undo := concern.Commands(out)
+		if accept != "" {
+			fmt.Fprintf(w, "    %s\n", accept)
+		}
+		if undo != "" {
+			fmt.Fprintf(w, "    or, to remove the decision: %s\n", undo)
 		}
 	}
 }
@@ -67,6 +68,9 @@ func Decided(w io.Writer, all []class.Decided) {
 		}
 		if decided.Was != "" && decided.Was != decided.Does {
 			notes = append(notes, "it was: "+decided.Was)
+		}
+		if decided.Scaled != "" {
+			notes = append(notes, decided.Scaled)
 		}
 		if decided.Pending {
 			notes = append(notes, "run batch to grade the other program")

@@ -47,9 +47,7 @@ func GradeChanges(out io.Writer, filling gradebook.Filling, book class.Gradebook
 	if len(differences) > 0 {
 		fmt.Fprintf(out, "%s from the results:\n", report.Plural(len(differences), "cell differs", "cells differ"))
 	}
-	for _, d := range differences {
-		writeDifference(out, d)
-	}
+	writeDifferences(out, differences, book, command)
 	writeAccepted(out, filling.Accepted)
 	writeWithoutRow(out, withoutRow)
 	writeChoice(out, differences, command)
@@ -87,6 +85,28 @@ func valuesOf(d gradebook.Difference) string {
 	return fmt.Sprintf("%s: the sheet has %s, and the results %s", d.Student, cmp.Or(d.Cell, "nothing"), cmp.Or(d.Score, "no score"))
 }
 
+// writeDifferences lists the rows that differ. Those in which both sides have changed come last, with their own command.
+func writeDifferences(out io.Writer, all []gradebook.Difference, book class.Gradebook, command SheetCommand) {
+	var conflicts strings.Builder
+	var ids []string
+	for _, d := range all {
+		if d.IsConflict {
+			writeDifference(&conflicts, d)
+			ids = append(ids, d.SheetID)
+			continue
+		}
+		writeDifference(out, d)
+		if d.CanAccept {
+			fmt.Fprintf(out, "    or, to keep the old score: %s\n", report.DecideCommand(cmp.Or(book.Folder(), unknownFolder), d.ID, "--accept"))
+		}
+	}
+	if ids != nil {
+		fmt.Fprintf(out, "Changed on both sides, so the platform's grade does not come from the final score:\n%s", &conflicts)
+		fmt.Fprintf(out, "Write the final scores, and upload that file:\n  %s\n", report.Visible(command("fill", "--replace", strings.Join(ids, ","), "--write")))
+		fmt.Fprintln(out, "To keep such a grade instead, accept that student by id when you verify.")
+	}
+}
+
 func writeDifference(out io.Writer, d gradebook.Difference) {
 	line := valuesOf(d) + "; " + d.Why
 	if d.Known != "" {
@@ -109,7 +129,7 @@ func writeChoice(out io.Writer, differences []gradebook.Difference, command Shee
 		if d.PlatformMayBeRight {
 			toAccept, hasGrade = append(toAccept, d.SheetID), hasGrade || d.IsChanged || d.Score == "" && d.Cell != ""
 		}
-		if d.CanReplace {
+		if d.CanReplace && !d.IsConflict {
 			toReplace = append(toReplace, d.SheetID)
 		}
 	}
@@ -136,12 +156,7 @@ func Verification(out io.Writer, verified gradebook.Filling, book class.Gradeboo
 	default:
 		fmt.Fprintf(out, "The sheet agrees with the final scores for its %s.\n", students)
 	}
-	for _, d := range differences {
-		writeDifference(out, d)
-		if d.CanAccept {
-			fmt.Fprintf(out, "    or, to keep the old score: %s\n", report.DecideCommand(cmp.Or(book.Folder(), unknownFolder), d.ID, "--accept"))
-		}
-	}
+	writeDifferences(out, differences, book, command)
 	for _, d := range verified.Excused {
 		fmt.Fprintln(out, report.Visible(fmt.Sprintf("Not compared: %s has %s in the sheet, and %s in the results.", d.Student, d.Cell, cmp.Or(d.Score, "no score"))))
 	}

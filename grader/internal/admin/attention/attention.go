@@ -41,7 +41,7 @@ func (e AttentionEntry) Command(out string) string {
 	if e.Stays {
 		return ""
 	}
-	return DecideCommand(out, e.ID, "--accept")
+	return DecideCommand(out, "--accept", e.ID)
 }
 
 // UndoCommand returns the shell command that removes the decision that the entry is about, or "" if there is none.
@@ -49,17 +49,7 @@ func (e AttentionEntry) UndoCommand(out string) string {
 	if !e.CanUndo {
 		return ""
 	}
-	return DecideCommand(out, e.ID, "--undo")
-}
-
-// DecideCommand returns an "isrgrade decide" command line with the given flags, for the student with the given id in
-// the output folder out.
-func DecideCommand(out, id, flags string) string {
-	words := wording.ShellWord(wording.Visible(out)) + " " + wording.ShellWord(wording.Visible(id))
-	if strings.HasPrefix(out, "-") || strings.HasPrefix(id, "-") {
-		return "isrgrade decide " + flags + " -- " + words
-	}
-	return "isrgrade decide " + words + " " + flags
+	return DecideCommand(out, "--undo", e.ID)
 }
 
 // SheetGaps holds the problems found while filling in a grade sheet from Canvas or Moodle.

@@ -3,10 +3,12 @@ package attention
 import (
 	"cmp"
 	"fmt"
+	"path"
 	"slices"
 	"strings"
 
 	"isrgrade/grader/internal/admin/decision"
+	"isrgrade/grader/internal/admin/downloadname"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
 )
@@ -83,6 +85,9 @@ func studentSections(class Index) []section {
 		})},
 		{"programs that score differently on the hidden cases than on the visible ones", where("hidden cases", func(s Summary) (string, bool) { return s.HiddenGap, s.HiddenGap != "" })},
 		{"doubts about which file counts", doubtEntries(handedIn)},
+		{"submissions of Moodle's default group", where("default group", func(s Summary) (string, bool) {
+			return "every student without a group gets these points, even one who took no part", downloadname.IsDefaultGroup(path.Base(s.Program))
+		})},
 		{"returns to files that were replaced, as in an old download", entriesOfKind(decision.KindReturn, class.Notices.Entries)},
 		{"drafts, which were never submitted in Moodle", where(decision.KeyDraft, func(s Summary) (string, bool) { return "", hasID(roster.Drafts, s.ID) })},
 		{"programs that seem to use another dialect (see --dialect)", where("another dialect", func(s Summary) (string, bool) { return s.OtherDialect, s.OtherDialect != "" })},

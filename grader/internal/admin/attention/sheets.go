@@ -115,7 +115,11 @@ func (class Index) resubmissionEntries() []entry {
 	for _, row := range class.Notices.Sheets.Rows {
 		s, found := graded[row.ID]
 		if found && !s.IsAbsent() && row.Submission.IsNewer && row.Accepted == nil && !class.isSettled(row.ID, decision.ResubmissionKey(row)) {
-			entries = append(entries, entry{row.ID, decision.ResubmissionKey(row), s.label(row.Submission.Describe() + acceptKeeps)})
+			text := row.Submission.Describe()
+			if !row.Submission.HadSameFiles {
+				text += acceptKeeps
+			}
+			entries = append(entries, entry{row.ID, decision.ResubmissionKey(row), s.label(text)})
 			delete(graded, row.ID) // a group is listed once
 		}
 	}

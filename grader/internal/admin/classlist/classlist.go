@@ -37,6 +37,7 @@ type Student struct {
 	Status    string
 	Draft     bool   // files were uploaded and never submitted
 	HandedIn  bool   // there is a draft or a submission
+	Reopened  bool   // an earlier attempt was handed in, and the new one is still empty
 	Extension string // the status, if it mentions an extension
 	Modified  string // the date of the submission's last change; "-" without a submission
 	FollowUp  bool   // the submission is newer than the grade

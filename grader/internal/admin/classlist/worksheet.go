@@ -208,6 +208,7 @@ func (w Worksheet) fillStudent(student *Student) {
 	student.Status = student.Row.Text(w.statusColumn)
 	student.Draft, student.HandedIn = isDraft(student.Status), isHandedIn(student.Status)
 	student.Modified, student.FollowUp = student.Row.Text(w.DateColumn), isFollowUp(student.Status)
+	student.Reopened = startsWith(student.Status, "reopened")
 	student.Locked = isNo(student.Row.Text(w.editableColumn))
 	if student.HandedIn {
 		student.Late = cmp.Or(student.Late, lateness(student.Status))

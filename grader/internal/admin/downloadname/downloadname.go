@@ -193,3 +193,6 @@ func IsDownloadName(name string) bool {
 	return slices.ContainsFunc([]func() *regexp.Regexp{moodleName, moodleDefaultGroup, canvasName, canvasAnonymous, blackboardName, brightspaceName, sakaiName, sakaiFile},
 		func(pattern func() *regexp.Regexp) bool { return pattern().MatchString(name) })
 }
+
+// IsDefaultGroup reports whether a name in Moodle's download is that of the group of all students who are in no other.
+func IsDefaultGroup(name string) bool { return moodleDefaultGroup().MatchString(name) }

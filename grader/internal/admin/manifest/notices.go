@@ -74,13 +74,18 @@ func (m Run) entriesWithoutEffect(facts decision.Store) []decision.Entry {
 	}
 	for _, entry := range m.Entries {
 		switch wanted := facts.Commands[entry.ID].Override.Program; {
-		case wanted != m.Programs[entry.ID]:
+		case m.IsPending(entry.ID, wanted):
 			add(decision.Entry{Kind: decision.KindPendingProgram, ID: entry.ID, Stays: true}, "run batch to grade "+cmp.Or(wanted, "the program that isrgrade chooses"))
 		case wanted != "" && entry.Choice == "":
 			add(decision.Entry{Kind: decision.KindMissingProgram, ID: entry.ID, Detail: wanted}, wanted)
 		}
 	}
 	return entries
+}
+
+// IsPending reports whether a choice of program waits for the next run; "" is isrgrade's own choice. A student without a submission has nothing to wait for.
+func (m Run) IsPending(id, program string) bool {
+	return program != m.Programs[id] && slices.ContainsFunc(m.Entries, func(s students.Student) bool { return s.ID == id && !s.IsAbsent() })
 }
 
 // ConfigName names the configuration file in a sentence.
@@ -126,7 +131,7 @@ func (m Run) Decisions(facts decision.Store) map[string]decision.Decision {
 			d.Name = m.Person(id, facts, "").Name
 		} else {
 			entry := m.Entries[at].WithSheet(inSheets)
-			d.Pending = c.Override.Program != m.Programs[id]
+			d.Pending = m.IsPending(id, c.Override.Program)
 			if joint.Program != "" && entry.Choice == "" {
 				d.Does = strings.Replace(d.Does, "graded "+joint.Program, "the submission no longer has "+joint.Program, 1)
 			}

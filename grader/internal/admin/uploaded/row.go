@@ -8,11 +8,13 @@ package uploaded
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
 
 	"isrgrade/grader/internal/admin/students"
+	"isrgrade/grader/result"
 )
 
 // A Row is one person in a grade sheet. Its ID is that of the person's submission, so the members of a group share
@@ -86,6 +88,18 @@ func (rows Rows) Students() []students.Student {
 // HasGrades reports whether any sheet was filled or verified.
 func (rows Rows) HasGrades() bool {
 	return slices.ContainsFunc(rows, func(row Row) bool { return row.Grade != nil })
+}
+
+// DescribeScaled says what a score comes to in the last sheet, or returns "" if that has the same maximum.
+func (rows Rows) DescribeScaled(score, outOf result.Points) string {
+	if len(rows) == 0 {
+		return ""
+	}
+	last := rows[len(rows)-1].Grade
+	if last == nil || last.Max == 0 || last.Max == outOf {
+		return ""
+	}
+	return fmt.Sprintf("%s of %s, which is %s of %s in the sheet", score, outOf, Scale(score, outOf, last.Max), last.Max)
 }
 
 // Updater returns a function that merges a row of a new sheet with what rows remembers about the same person. If the

@@ -20,6 +20,8 @@ type Submission struct {
 	// new files that no sheet has shown yet, so that a new date in the next sheet does not set IsNewer.
 	IsNewer    bool `json:"newer,omitempty"`
 	IsExpected bool `json:"expected,omitempty"`
+	// HadSameFiles is set if a run has found no new files since IsNewer was set, as after a draft was submitted unchanged.
+	HadSameFiles bool `json:"same_files,omitempty"`
 }
 
 // Date returns the newest date, or "" if no sheet had one.
@@ -47,7 +49,7 @@ func (s Submission) next(seen Submission) Submission {
 	}
 	if changed {
 		s.Changes++
-		s.IsNewer = !s.IsExpected
+		s.IsNewer, s.HadSameFiles = !s.IsExpected, false
 	}
 	s.FollowUp, s.IsExpected = seen.FollowUp, false
 	return s
@@ -64,20 +66,33 @@ func (rows Rows) WithNewFiles(hasNewFiles func(id string) bool) Rows {
 	return rows
 }
 
-// HasNewer reports whether Moodle has a newer submission for an id than the graded files.
+// WithDownload returns the rows once a run has read a download. [Rows.WithNewFiles] follows.
+func (rows Rows) WithDownload() Rows {
+	rows = slices.Clone(rows)
+	for i, row := range rows {
+		rows[i].Submission.HadSameFiles = row.Submission.IsNewer
+	}
+	return rows
+}
+
+// HasNewer reports whether Moodle has a newer submission for an id than the graded files, and no run has looked for it.
 func (rows Rows) HasNewer(id string) bool {
-	return slices.ContainsFunc(rows, func(row Row) bool { return row.ID == id && row.Submission.IsNewer })
+	return slices.ContainsFunc(rows, func(row Row) bool { return row.ID == id && row.Submission.IsNewer && !row.Submission.HadSameFiles })
 }
 
 // Describe returns a message that explains that the graded files are out of date, and what to do about it.
 func (s Submission) Describe() string {
+	what := "handed in again on " + s.Date()
 	switch s.Date() {
 	case "":
-		return "handed in again; " + DownloadAgain
+		what = "handed in again"
 	case NoDate:
-		return "the submission was removed; " + DownloadAgain
+		what = "the submission was removed"
 	}
-	return "handed in again on " + s.Date() + "; " + DownloadAgain
+	if s.HadSameFiles {
+		return what + "; the last run had the same files, so accept the score if its download was new, and otherwise download the submissions again"
+	}
+	return what + "; " + DownloadAgain
 }
 
 // DownloadAgain is the advice to give when the platform has a submission that the downloaded folder lacks.

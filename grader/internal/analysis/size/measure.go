@@ -25,7 +25,7 @@ type kind struct {
 
 var kinds = map[limits.Quantity]kind{
 	limits.Time:      {id: "time", ordinary: math.MaxInt16, subject: "a time"},
-	limits.Offset:    {id: "offset", ordinary: math.MaxInt8, subject: "an offset"},
+	limits.Offset:    {id: "offset", ordinary: math.MaxInt8, subject: "an offset or a number of records"},
 	limits.Epoch:     {id: "epoch", ordinary: math.MaxInt8, subject: "an epoch or a version"},
 	limits.BrokerID:  {id: "id", ordinary: 31, subject: "a broker id"},
 	limits.RequestID: {id: "request-id", ordinary: 63, subject: "a request id"},

@@ -5,9 +5,12 @@ import (
 	"fmt"
 	"math"
 	"math/bits"
+	"slices"
 	"strings"
 
+	"isrgrade/grader/result"
 	"isrgrade/internal/limits"
+	"isrgrade/reference"
 )
 
 // width returns the number of bits whose greatest value the limit is, or 0 if it is best given as a number.
@@ -29,6 +32,12 @@ func (l Limit) ID() string {
 // String completes "fails only when".
 func (l Limit) String() string {
 	kind := kinds[l.Quantity]
+	hasDuration := func(verb reference.Verb) bool {
+		return slices.ContainsFunc(verb.Args, func(arg reference.Arg) bool { return arg.Kind == reference.Millis })
+	}
+	if l.Quantity == limits.Time && slices.ContainsFunc(l.Example.Trace.Model.Grammar.Verbs, hasDuration) {
+		kind.subject += " or a deadline"
+	}
 	switch {
 	case kind.subject == "" && l.Name != "":
 		return fmt.Sprintf("there are more than %d %s commands", l.Max, l.Name)
@@ -59,8 +68,8 @@ func (l Limit) Hint(language string) string {
 	switch {
 	case l.Quantity == commands:
 		return "The input can have any length. Do you keep lines, replies or records in an array of a fixed size, or recurse for each line?"
-	case l.Quantity == limits.Waiting:
-		return "Do you keep them in an array that is too small, or use a sort that is not stable?"
+	case l.Example.Difference() != nil && l.Example.Difference().Kind == result.DifferenceOrder && kinds[l.Quantity].subject == "":
+		return "A sort that is not stable often keeps equal elements in order only in a short list. Do you rely on such a sort for the order of arrival?"
 	case kinds[l.Quantity].subject == "":
 		return "Is an array or a buffer too small for the limits of the handout?"
 	case l.Max > math.MaxInt32:

@@ -41,6 +41,8 @@ func Summarize(r result.Result, all []Finding, praise string) Summary {
 		s.Next, s.Places = completeStages(r)+"Next: "+summaryName(all[0]), firstPlaces(all)
 	case len(all) > 0:
 		s.Next, s.Places = "Fix first: "+summaryName(all[0]), firstPlaces(all)
+	case r.NextStage == "hidden":
+		s.Next = "The program passes every visible case, but not every hidden one."
 	case r.Verdict != result.Accepted:
 		s.Next = "Fix first: the failed cases of " + cmp.Or(r.NextStage, "this check")
 	case len(r.Risks) > 0 && r.IsSelection:

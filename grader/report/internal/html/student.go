@@ -198,7 +198,7 @@ func newExampleView(r result.Result, e *findings.Example) *exampleView {
 	}
 	if e.Case != nil {
 		view.Title = wording.CaseName(*e.Case) + ": " + wording.VerdictText(e.Case.Verdict)
-		if view.Command == "" && e.Case.Evidence.Replayed != "" {
+		if view.Command == "" && e.Case.Evidence.Replayed != "" && (!e.Case.Hidden || r.Command != "") { // a student's check has no hidden cases
 			view.Command = wording.ReplayCommand(r, e.Case.Evidence)
 		}
 		for _, text := range e.Case.Evidence.Diff {

@@ -13,7 +13,7 @@ import (
 // comparison writes the expected lines above the actual ones, among the right lines of the same command. It marks only a wrong field.
 func (p *printer) comparison(d result.Difference) {
 	if len(d.Before) > 0 {
-		p.side("right", faint, d.Before)
+		p.side("matches", faint, d.Before)
 	}
 	if wording.HasWrongField(d) {
 		p.fieldComparison(wording.ClipLine(d.Expected[0]), wording.ClipLine(d.Actual[0]))
@@ -22,7 +22,7 @@ func (p *printer) comparison(d result.Difference) {
 		p.side("actual", red, d.Actual)
 	}
 	if len(d.After) > 0 {
-		p.side("right", faint, d.After)
+		p.side("matches", faint, d.After)
 	}
 	if d.Rule != "" {
 		p.indented("Rule: " + wording.Visible(d.Rule))

@@ -9,6 +9,7 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
 	"sync"
@@ -208,6 +209,9 @@ func (b Builder) runBuild(ctx context.Context, w workspace.Dir, r recipe.Recipe,
 	var env []string
 	for _, role := range slices.Sorted(maps.Keys(tools)) {
 		reads, env = append(reads, tools[role].Read...), append(env, tools[role].Env...)
+	}
+	if r.Language.Name == recipe.CMakeName {
+		env = append(env, recipe.CMakeEnv(runtime.GOOS, tools)...)
 	}
 	values := Placeholders(w, r, tools)
 	if len(r.Sources) > 0 {

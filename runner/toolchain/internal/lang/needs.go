@@ -90,3 +90,8 @@ func MakeNeed() installed.Need { return simpleNeed("make", "make", "make", "gmak
 
 // CMakeNeed describes CMake.
 func CMakeNeed() installed.Need { return simpleNeed("cmake", "CMake", "cmake") }
+
+// GeneratorNeeds describes the tools with which CMake can build.
+func GeneratorNeeds() []installed.Need {
+	return []installed.Need{MakeNeed(), simpleNeed("ninja", "Ninja", "ninja"), simpleNeed("mingw32-make", "MinGW", "mingw32-make")}
+}

@@ -9,9 +9,9 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
-	"isrgrade/internal/osfile"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/installed"
 	"isrgrade/runner/toolchain/internal/lang"
@@ -27,82 +27,88 @@ const CMakeName = "CMake"
 var ErrNotInProject = errors.New("CMakeLists.txt builds no executable from the main file")
 
 var (
-	projectCommand = regexp.MustCompile(`(?im)^\W*project\s*\(`)
-	minimumVersion = regexp.MustCompile(`(?i)(cmake_minimum_required\s*\(\s*VERSION\s+)[\d.]+`)
+	minimumVersion = regexp.MustCompile(`(?i)(cmake_minimum_required\s*\(\s*VERSION\s+"?)([\d.]+)`)
+	runningVersion = regexp.MustCompile(`is\s+required\.\s+You\s+are\s+running\s+version\s+(\d+\.\d+\.\d+)`)
 	targetName     = regexp.MustCompile(`^\w[\w.+-]*$`)
-	definition     = regexp.MustCompile(`(?i:add_definitions|compile_definitions|configure_file|set\s*\(\s*CMAKE_BUILD_TYPE\s+"?(?:Rel|Min))|[\s"(;]-D\s*\w`)
 )
 
-// CMakeProject returns the folder of the CMake project around a main file in C or C++. It looks no higher than root, unless that
-// is "", and never in a home folder.
-func CMakeProject(main, root string) (project string, found bool) {
-	if l, _ := lang.OfFile(main); !l.HasHeaders() {
-		return "", false
+// TooOldCMake returns the version of CMake if its output says that the project asks for a newer one, and otherwise "".
+func TooOldCMake(output []byte) string {
+	if match := runningVersion.FindSubmatch(output); match != nil {
+		return string(match[1])
 	}
-	isInside := func(folder string) bool {
-		return (root == "" || osfile.Within(folder, root)) && !fileinfo.IsTooBroadToExpose(folder) && folder != filepath.Dir(folder)
-	}
-	for folder := filepath.Dir(main); isInside(folder); folder = filepath.Dir(folder) {
-		text := fileinfo.TextOf(filepath.Join(folder, cmakeFile))
-		if text != "" {
-			project = folder
-		}
-		if projectCommand.MatchString(text) { // otherwise it may be a subfolder of the project
-			break
-		}
-	}
-	return project, project != ""
+	return ""
 }
 
-// SetsDefinitions reports whether a CMake project may define macros, as a release build does with NDEBUG, or generate a header.
-// Its sources may then mean something else without CMake.
-func SetsDefinitions(project string) bool {
-	files := fileinfo.FilesBelow(project, fileinfo.Recursive, func(name string) bool { return name == cmakeFile || filepath.Ext(name) == ".cmake" })
-	return slices.ContainsFunc(files, func(file string) bool {
-		isOutput := fileinfo.IsOutput(fileinfo.Relative(project, file))
-		return !isOutput && definition.MatchString(withoutCMakeComments(fileinfo.TextOf(file)))
-	})
+// CMakeEnv returns the variables that make CMake use the tools that were found. On Windows its default generator needs Visual Studio.
+func CMakeEnv(goos string, tools map[string]installed.Tool) []string {
+	if goos != "windows" {
+		return nil
+	}
+	for _, generator := range [][2]string{{"ninja", "Ninja"}, {"mingw32-make", "MinGW Makefiles"}, {"make", "Unix Makefiles"}} {
+		if _, found := tools[generator[0]]; found {
+			return []string{"CMAKE_GENERATOR=" + generator[1], "CC=" + tools["cc"].Path, "CXX=" + tools["cxx"].Path}
+		}
+	}
+	return nil
 }
 
 // ByCMake returns the function that copies the folder root, for CMake to build a project in it. The products are the executables
-// that are made from the file main.
-func ByCMake(root, project, main string) CopyFunc {
+// that are made from the file main. If version is not "", the copy asks for no newer CMake than that.
+func ByCMake(root, project, main, version string) CopyFunc {
 	return func(w *workspace.Dir) (Recipe, string, error) {
 		items, err := workspace.CopyFolder(root, w.Src)
 		w.ProgramDir = filepath.Join(w.Src, fileinfo.Relative(root, project))
 		if err == nil {
-			err = prepareForCMake(*w)
+			err = prepareForCMake(*w, version)
 		}
 		main := filepath.Join(w.Src, fileinfo.Relative(root, main))
 		r := withCompilers(lang.Language{
 			Name:         CMakeName,
 			Needs:        []installed.Need{lang.CMakeNeed()},
 			Build:        "{cmake} -Wno-dev -S . -B {out}",
-			BuildEnv:     []string{"CFLAGS=-O2", "CXXFLAGS=-O2", "CCACHE_DISABLE=1"},
+			BuildEnv:     []string{"CMAKE_POLICY_VERSION_MINIMUM=3.5", "CCACHE_DISABLE=1"}, // CMake 4 refuses older projects without the first
 			Run:          "{product}",
 			FindProducts: func(w workspace.Dir) ([]string, error) { return cmakeProducts(w, main) },
 		}, []lang.Language{lang.Named("C"), lang.Named("C++")})
-		r.OptionalTools = append(r.OptionalTools, lang.MakeNeed())
+		r.OptionalTools = append(r.OptionalTools, lang.GeneratorNeeds()...)
 		r.NextBuild = func(w workspace.Dir) (string, error) { return cmakeBuild(w, main) }
 		return r, workspace.HashFolder(items), err
 	}
 }
 
-// prepareForCMake asks for a description of the targets. It also lets the project accept any version of CMake, because an IDE
-// writes its own version there, which is often newer than the one that is installed here.
-func prepareForCMake(w workspace.Dir) error {
-	file, query := filepath.Join(w.ProgramDir, cmakeFile), filepath.Join(w.Out, ".cmake/api/v1/query")
+// prepareForCMake asks for a description of the targets, and lowers each minimum version of CMake to the given one, unless that is "".
+func prepareForCMake(w workspace.Dir, version string) error {
+	query := filepath.Join(w.Out, ".cmake/api/v1/query")
 	err := os.MkdirAll(query, 0o755)
 	if err == nil {
 		err = os.WriteFile(filepath.Join(query, "codemodel-v2"), nil, 0o644)
 	}
-	if text := fileinfo.TextOf(file); err == nil && !fileinfo.IsTruncated(text) {
-		err = os.WriteFile(file, []byte(minimumVersion.ReplaceAllString(text, "${1}$${CMAKE_MAJOR_VERSION}.$${CMAKE_MINOR_VERSION}")), 0o644)
+	lower := func(command string) string {
+		if match := minimumVersion.FindStringSubmatch(command); slices.Compare(versionNumbers(match[2]), versionNumbers(version)) > 0 {
+			return match[1] + version
+		}
+		return command
+	}
+	for _, file := range cmakeFiles(w.Src) {
+		if text := fileinfo.TextOf(file); version != "" && err == nil && !fileinfo.IsTruncated(text) {
+			err = os.WriteFile(file, []byte(minimumVersion.ReplaceAllStringFunc(text, lower)), 0o644)
+		}
 	}
 	if err != nil {
 		return fmt.Errorf("preparing the copy for CMake: %w", err)
 	}
 	return nil
+}
+
+// versionNumbers returns the parts of a version, or of the first in a range such as 3.10...3.28.
+func versionNumbers(version string) (numbers []int) {
+	version, _, _ = strings.Cut(version, "...")
+	for part := range strings.SplitSeq(version, ".") {
+		n, _ := strconv.Atoi(part)
+		numbers = append(numbers, n)
+	}
+	return numbers
 }
 
 // A cmakeTarget is a target as the file API describes it. A source is relative to the project, and an artifact to the build

@@ -4,9 +4,12 @@ import (
 	"math/rand/v2"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"testing/fstest"
+
+	"isrgrade/runner/toolchain/internal/installed"
 )
 
 func cmakeFolder(t testing.TB) string {
@@ -78,4 +81,17 @@ func FuzzCMakeLists(f *testing.F) {
 		f.Add(test.text)
 	}
 	f.Fuzz(func(t *testing.T, text string) { checkSourcesExist(t, cmakeFolder(t), text) })
+}
+
+func TestOnWindowsTheGeneratorFitsTheToolsThatWereFound(t *testing.T) {
+	tools := map[string]installed.Tool{"cc": {Path: `C:\mingw\gcc.exe`}}
+	for _, step := range [][2]string{{"make", "Unix Makefiles"}, {"mingw32-make", "MinGW Makefiles"}, {"ninja", "Ninja"}} {
+		tools[step[0]] = installed.Tool{}
+		if env := CMakeEnv("windows", tools); !slices.Contains(env, "CMAKE_GENERATOR="+step[1]) || !slices.Contains(env, `CC=C:\mingw\gcc.exe`) {
+			t.Errorf("with %s, got %q", step[0], env)
+		}
+	}
+	if env := CMakeEnv("linux", tools); env != nil {
+		t.Errorf("on Linux, got %q", env)
+	}
 }

@@ -1,6 +1,7 @@
 package class
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -38,6 +39,26 @@ func (s *session) warnOfNewPrograms(entry Entry, result *grader.Result) error {
 		if !wasThere && slices.Contains(strings.Split(others, ", "), file.Name) {
 			text := file.Name + " is new, but " + result.GradedFile + " from an earlier run is still graded"
 			result.Doubts = append(result.Doubts, grader.Doubt{Kind: grader.DoubtChoice, Program: file.Name, Text: text})
+		}
+	}
+	return nil
+}
+
+// warnOfLostProgram adds a doubt if a submission has no program, but had one in an earlier run. Canvas's download has only the last
+// attempt, which may be just a report.
+func (s *session) warnOfLostProgram(entry Entry, result *grader.Result) error {
+	if result.Verdict != grader.CompileFailed || result.Language != "" || entry.isAbsent() {
+		return nil
+	}
+	for _, at := range slices.Backward(s.journal.History(entry.ID)) {
+		_, earlier, err := s.journal.Read(at)
+		if err != nil {
+			return err
+		}
+		if earlier.Score > 0 && at.Key.Content != s.journal.ByID[entry.ID].Key.Content {
+			text := fmt.Sprintf("an earlier attempt, which this download lacks, had a program with %s points; to count it, decide with --points %[1]s", earlier.Score)
+			result.Doubts = append(result.Doubts, grader.Doubt{Kind: grader.DoubtAttempt, Text: text})
+			break
 		}
 	}
 	return nil

@@ -1,0 +1,76 @@
+package recipe
+
+import (
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"isrgrade/internal/osfile"
+	"isrgrade/runner/toolchain/internal/fileinfo"
+	"isrgrade/runner/toolchain/internal/lang"
+)
+
+// This file finds a CMake project, and tells whether it takes CMake to build it.
+
+var (
+	projectCommand = regexp.MustCompile(`(?im)^\W*project\s*\(`)
+	definition     = regexp.MustCompile(`(?i:add_definitions|compile_definitions|configure_file)|[\s"(;]-D\s*\w`)
+	releaseBuild   = regexp.MustCompile(`(?i)set\s*\(\s*CMAKE_BUILD_TYPE\s+"?(?:Rel|Min)`)
+)
+
+// CMakeProject returns the folder of the CMake project around a main file in C or C++. It looks no higher than root, unless that
+// is "", and never in a home folder.
+func CMakeProject(main, root string) (project string, found bool) {
+	if l, _ := lang.OfFile(main); !l.HasHeaders() {
+		return "", false
+	}
+	isInside := func(folder string) bool {
+		return (root == "" || osfile.Within(folder, root)) && !fileinfo.IsTooBroadToExpose(folder) && folder != filepath.Dir(folder)
+	}
+	isComplete := false // otherwise it may be a subfolder of the project
+	for folder := filepath.Dir(main); isInside(folder); folder = filepath.Dir(folder) {
+		text := withoutCMakeComments(fileinfo.TextOf(filepath.Join(folder, cmakeFile)))
+		if text != "" && (!isComplete || addsSubdirectory(text, fileinfo.Relative(folder, project))) {
+			project, isComplete = folder, projectCommand.MatchString(text)
+		}
+	}
+	return project, project != ""
+}
+
+func addsSubdirectory(text, folder string) bool {
+	return slices.ContainsFunc(cmakeCommand.FindAllStringSubmatch(text, -1), func(command []string) bool {
+		added := path.Clean("/" + strings.Trim(cmakeArgument.FindString(command[2]), `"`)) // it may begin with a variable
+		return strings.EqualFold(command[1], "add_subdirectory") && strings.HasSuffix(added, "/"+filepath.ToSlash(folder))
+	})
+}
+
+// cmakeFiles returns the files in which the student has described a project.
+func cmakeFiles(project string) []string {
+	files := fileinfo.FilesBelow(project, fileinfo.Recursive, func(name string) bool { return name == cmakeFile || filepath.Ext(name) == ".cmake" })
+	return slices.DeleteFunc(files, func(file string) bool { return fileinfo.IsOutput(fileinfo.Relative(project, file)) })
+}
+
+func anyCMakeFileHas(project string, pattern *regexp.Regexp) bool {
+	return slices.ContainsFunc(cmakeFiles(project), func(file string) bool { return pattern.MatchString(withoutCMakeComments(fileinfo.TextOf(file))) })
+}
+
+// SetsDefinitions reports whether a CMake project may define macros or generate a header. Its sources may then mean something else
+// without CMake.
+func SetsDefinitions(project string) bool { return anyCMakeFileHas(project, definition) }
+
+// MayNeedNDEBUG reports whether a CMake project may be a release build, which defines NDEBUG, and has sources to which that matters.
+func MayNeedNDEBUG(project string) bool {
+	isSource := regexp.MustCompile(`(?i)\.(?:[cht](?:c|h|pp|xx|\+\+)?|inc|inl|ipp)$`).MatchString
+	return anyCMakeFileHas(project, releaseBuild) && slices.ContainsFunc(fileinfo.FilesBelow(project, fileinfo.Recursive, isSource), func(file string) bool {
+		text := fileinfo.TextOf(file)
+		return strings.Contains(text, "NDEBUG") || strings.Contains(text, "assert")
+	})
+}
+
+// IsPlainRelease reports whether a project is sure to be a release build: its CMakeLists.txt is plain, and sets the type once.
+func IsPlainRelease(project string) bool {
+	text := withoutCMakeComments(fileinfo.TextOf(filepath.Join(project, cmakeFile)))
+	return readPlainCMake(text) != nil && releaseBuild.MatchString(text) && strings.Count(text, "CMAKE_BUILD_TYPE") == 1 && !strings.Contains(text, "_FLAGS_")
+}
