@@ -113,6 +113,8 @@ func (c *console) gradesFill(ctx *cli.Context) error {
 	switch {
 	case !ctx.Bool("write"):
 		fmt.Fprintln(c.stderr, "Nothing is written yet; --write writes the filled sheet to a new file.")
+	case writeErr == nil && len(filling.Changes) == 0 && slices.ContainsFunc(filling.Differences, func(d gradebook.Difference) bool { return d.CanReplace }):
+		fmt.Fprintf(c.stderr, "Written to %s. No cell changes, so there is nothing to upload yet; choose among the commands above.\n", report.Visible(name))
 	case writeErr == nil && len(filling.Changes) == 0:
 		fmt.Fprintf(c.stderr, "Written to %s. No cell changes, so there is nothing to upload; check a fresh download with:\n  %s\n",
 			report.Visible(name), report.Visible(sheetCommand(ctx, "verify", "NEW_DOWNLOAD")))
@@ -178,7 +180,7 @@ func processSheet(ctx *cli.Context, maxArgs int, process sheetProcess) (book cla
 	}
 	filling, err = process(sheet, book.Results, book.SheetOptions(gradebook.Options{
 		Column: ctx.String("column"), Scale: ctx.Bool("scale"), Keep: ctx.Bool("keep"), ZeroMissing: ctx.Bool("zero-missing"),
-		Accept: ctx.StringSlice("accept"), Replace: ctx.StringSlice("replace"),
+		Accept: ctx.StringSlice("accept"), Replace: ctx.StringSlice("replace"), WasFilled: book.HasFilled(download),
 	}))
 	if err == nil && len(filling.Unknown) > 0 && len(filling.Names) == 0 { // some submissions have no row, and none has one
 		err = fmt.Errorf("%s: no row matches any submission, such as %s; give the sheet of this assignment", file, report.Visible(filling.Unknown[0]))

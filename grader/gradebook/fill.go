@@ -36,6 +36,7 @@ type filler struct {
 // fill copies the sheet's text, replacing the cells whose points change.
 func (f *filler) fill() (Filling, error) {
 	text, copied := []byte{}, 0 // copied is an offset in the old text
+	var rows []*row
 	for at := range f.sheet.list.Students {
 		r := f.newRow(at)
 		if err := f.decide(r); err != nil {
@@ -46,11 +47,12 @@ func (f *filler) fill() (Filling, error) {
 			text = append(append(text, f.sheet.text[copied:old.Start]...), csvCell(r.written)...)
 			copied = old.End
 		}
-		f.noteOtherColumns(r)
+		rows = append(rows, r)
 		if err := f.compare(r); err != nil {
 			return Filling{}, err
 		}
 	}
+	f.filling.OtherColumns = f.otherColumns(rows)
 	f.filling.Text = append(text, f.sheet.text[copied:]...)
 	return f.filling, nil
 }

@@ -114,7 +114,7 @@ type Filling struct {
 	// Accepted lists the rows that differ, and about which the platform is right.
 	Accepted []Difference
 	Count    int // the number of students in the sheet
-	// OtherColumns has the headers of the columns into which these results went before, if Column is new to them.
+	// OtherColumns has the headers of the columns that have had more of these results than Column has.
 	OtherColumns []string
 	// IsMoodle is set for Moodle's worksheet.
 	IsMoodle bool
@@ -142,6 +142,8 @@ type Options struct {
 	Resubmission func(report.SheetRow) string
 	// Known holds what earlier sheets have shown.
 	Known []report.SheetRow
+	// WasFilled is set if this very download was filled before.
+	WasFilled bool
 	// Accept names the students about whom the platform is right. Replace names those who get the final score, even if their
 	// cell was changed on the platform. A name is one in the sheet, or else one for which FindID, which may be nil, returns
 	// the id of a submission.

@@ -9,7 +9,6 @@ import (
 	"isrgrade/grader/internal/admin/students"
 	"isrgrade/grader/internal/admin/uploaded"
 	"isrgrade/grader/result"
-	"isrgrade/internal/lists"
 )
 
 // A row is one student on the way through [filler.fill].
@@ -83,17 +82,30 @@ func (f *filler) remember(r *row, grade uploaded.Grade) (resubmission string) {
 	return resubmission
 }
 
-// noteOtherColumns records the other columns that have a row's score, if this column gets it for the first time.
-func (f *filler) noteOtherColumns(r *row) {
-	if r.written == "" || len(r.scored()) != 1 || len(r.person.Base) > 0 && r.person.Base[0].Points != nil || len(r.person.OtherColumns) == 0 {
-		return
-	}
-	for _, title := range f.sheet.list.Header.Texts() {
-		grade := r.person.OtherColumns[columnID(title)].Grade
-		if grade != nil && grade.Points != nil && grade.Agrees(r.scored()[0].Score, r.scored()[0].MaxScore) {
-			f.filling.OtherColumns = lists.AppendNew(f.filling.OtherColumns, title)
+// otherColumns returns the headers of the columns that are known to have had more of the rows' scores than this one.
+func (f *filler) otherColumns(rows []*row) (titles []string) {
+	scores := map[string]int{} // by the id of the column
+	for _, r := range rows {
+		if r.scoreIs(r.person.Base) {
+			scores[f.columnID]++
+		}
+		for id, cell := range r.person.OtherColumns {
+			if r.scoreIs(cell.Base) {
+				scores[id]++
+			}
 		}
 	}
+	for _, title := range f.sheet.list.Header.Texts() {
+		if scores[columnID(title)] > scores[f.columnID] {
+			titles = append(titles, title)
+		}
+	}
+	return titles
+}
+
+func (r *row) scoreIs(base uploaded.Base) bool {
+	scored := r.scored()
+	return len(scored) == 1 && len(base) > 0 && base[0].Agrees(scored[0].Score, scored[0].MaxScore)
 }
 
 func columnID(title string) string { return strings.Trim(headerID.FindString(title), " (|)") }

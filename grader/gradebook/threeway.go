@@ -2,6 +2,7 @@ package gradebook
 
 import (
 	"cmp"
+	"slices"
 
 	"isrgrade/grader/internal/admin/uploaded"
 )
@@ -53,7 +54,7 @@ func (f *filler) stateOf(r *row, agrees bool) state {
 	if len(base) == 0 {
 		return noBase
 	}
-	ours := len(scored) == 1 && !base[0].Agrees(scored[0].Score, scored[0].MaxScore)
+	ours := len(scored) == 1 && !r.scoreIs(base)
 	theirs := base.IsChanged(cell) || cell.Text != ""
 	switch {
 	case ours && theirs:
@@ -69,6 +70,9 @@ func (f *filler) stateOf(r *row, agrees bool) state {
 // nextBase returns the base to remember for a row. It moves only when the two sides meet.
 func (f *filler) nextBase(r *row) uploaded.Base {
 	base, cell := r.person.Base, f.grade(r.cell)
+	if r.written != "" && f.WasFilled && !r.isReplaced && !base.Has(cell) {
+		return append(slices.Clip(base), f.grade(r.written)) // a newer download has been seen, so this file may well be discarded
+	}
 	if r.written != "" {
 		return uploaded.Base{f.grade(r.written), cell}
 	}

@@ -56,13 +56,17 @@ func Scale(score, from, to result.Points) result.Points {
 
 // A Base is what a cell holds unless somebody has changed it on the platform, like the base of a three-way merge. Its first
 // element is the grade that was last written, or last seen to agree with the results. After a write, the second is the
-// grade that it was to replace, since the upload may be skipped. A Base is empty for a person of whom nothing is known.
+// grade that it was to replace, since the upload may be skipped. A write into an outdated download only adds its grade at the end.
+// A Base is empty for a person of whom nothing is known.
 type Base []Grade
 
 // IsChanged reports whether a cell that is not the final score has a grade that was set on the platform.
 func (b Base) IsChanged(cell Grade) bool {
-	return cell.Points != nil && len(b) > 0 && !slices.ContainsFunc(b, cell.shows)
+	return cell.Points != nil && len(b) > 0 && !b.Has(cell)
 }
+
+// Has reports whether a cell shows one of the grades.
+func (b Base) Has(cell Grade) bool { return slices.ContainsFunc(b, cell.shows) }
 
 // HasSurvived reports whether the cell has the grade that the last write was to replace. Either the upload was skipped, or
 // the platform has undone it, as a late policy does.
