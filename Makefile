@@ -83,36 +83,44 @@ integration-wine: ## check programs with the Windows builds of their tools under
 race: ## run the quick tests of the concurrent packages under the race detector
 	$(GOTEST) -- -race $(QUICK) ./runner ./grader/class
 
-.PHONY: eval eval-accuracy eval-diagnosis eval-cases eval-mutants eval-programs eval-locate eval-audit eval-release
-eval: eval-accuracy eval-diagnosis eval-cases eval-mutants eval-programs eval-locate eval-audit eval-release ## run all long measurements and proofs, or one part:
-
+EVAL_PARTS := eval-accuracy eval-diagnosis eval-cases eval-mutants eval-programs eval-locate eval-audit eval-release
+.PHONY: eval $(EVAL_PARTS)
+# SEED chooses the samples, and SCALE multiplies their sizes.
 SEED ?= 1
+SCALE ?= 1
+eval: ## run all long measurements and proofs with SEED and SCALE, or one part:
+	@failed=; for part in $(EVAL_PARTS); do \
+		start=$$(date +%s); $(MAKE) $$part || failed="$$failed $$part"; echo "$$part took $$(($$(date +%s) - start)) s"; \
+	done; test -z "$$failed" || { echo "Failed. To repeat: make$$failed SEED=$(SEED) SCALE=$(SCALE)"; exit 1; }
+
 eval-accuracy: ## precision and recall of the diagnosis, with the budgets of batch and check
-	for runs in 150 400; do go run ./grader/internal/measure/eval -seed $(SEED) -runs $$runs -repeat 2 || exit 1; done
-	for track in produce kafka failover; do go run ./grader/internal/measure/eval -seed $(SEED) -track $$track || exit 1; done
+	printf '%s\n' '-runs 150' '-runs 400' '-track kafka' '-track produce' '-track failover' | \
+		xargs -L 1 -P 2 go run ./grader/internal/measure/eval -seed $(SEED) -repeat $(SCALE)
 
-EVAL := ISRGRADE_TIER=eval $(GOTEST) -- -timeout 3h
+EVAL = GOGC=400 CGO_ENABLED=0 ISRGRADE_TIER=eval ISRGRADE_SCALE=$(SCALE) RAPID_SEED=$(SEED) $(GOTEST) -- -vet=off -count=1 -timeout $(SCALE)h
+DIAGNOSIS := ./grader ./grader/diagnosis
 eval-diagnosis: ## every subset of the stages, every decoy and equivalent rewrite
-	$(EVAL) -run '^Test(Eval|PartialPrograms)' ./grader ./grader/diagnosis
+	$(EVAL) $(DIAGNOSIS)
 
+CASES := ./cases/... ./reference/...
 eval-cases: ## many seeds, planted faults, a million commands against each oracle
-	$(EVAL) -skip '^TestIntegration' ./cases/... ./reference/...
+	$(EVAL) $(CASES)
 
 eval-mutants: ## small changes of right programs that are wrong, and yet pass every built-in case
-	go run ./grader/internal/measure/mutants -seed $(SEED)
+	go run ./grader/internal/measure/mutants -seed $(SEED) -sample $$((200 * $(SCALE)))
 
-eval-programs: ## every mistake in every language, and a class of a thousand
-	$(EVAL) -run '^TestEval' -skip '^TestEvalRelease' ./cmd/... ./runner/... ./grader/class ./grader/report/...
+# It takes all other packages, so that no test is left out.
+eval-programs: ## the example programs in every language, and large or random classes
+	$(EVAL) -skip '^TestEvalRelease' $$(go list ./... | grep -vxF "$$(go list $(DIAGNOSIS) $(CASES))")
 
 eval-locate: build ## how often check finds the line and the variable of a planted fault
-	go run ./grader/internal/measure/audit -isrgrade $(BIN) locations
+	go run ./grader/internal/measure/audit -isrgrade $(BIN) -seed $(SEED) -sample $$((16 * $(SCALE))) locations
 
 eval-audit: build ## check each claim in the reports of faulty programs by running it
-	go run ./grader/internal/measure/audit -isrgrade $(BIN) claims
+	go run ./grader/internal/measure/audit -isrgrade $(BIN) -seed $(SEED) -sample $$((8 * $(SCALE))) claims
 
-SEEDS ?= 1
-eval-release: ## the JSON keys of earlier releases, and generated classes against 1.2.0 for SEEDS seeds from SEED on
-	ISRGRADE_SEED=$(SEED) ISRGRADE_SEEDS=$(SEEDS) $(EVAL) -count=1 -run '^TestEvalRelease' ./cmd/isrgrade
+eval-release: ## the JSON keys of all earlier releases
+	$(EVAL) -run '^TestEvalRelease' ./cmd/isrgrade
 
 # In this order, since each pool is chosen for what the one before leaves.
 STORED := shortest probes long rare walks
@@ -207,7 +215,8 @@ ORACLE ?= 2000
 oracle: ## replay ORACLE fresh traces (default 2000) on Kafka's own classes; needs a JDK 17 and Maven
 	ISRGRADE_ORACLE=$(ORACLE) $(GOTEST) --format standard-verbose -- -count=1 -timeout 2h -run 'KafkaItself' ./reference/kafka/oracle
 
-audit: eval ## eval, and 100,000 traces on Kafka's own classes
+audit: ## eval with SCALE=20, and 100,000 traces on Kafka's own classes; takes many hours
+	$(MAKE) eval SCALE=20
 	$(MAKE) oracle ORACLE=100000
 
 clean: ## remove what was built

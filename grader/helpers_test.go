@@ -54,11 +54,21 @@ func exact(result Result) bool { return len(result.Mistakes) > 0 && result.Mista
 // some of its faults show only in combination with a mistake.
 func TestEvalEveryUnknownFaultShowsSomewhere(t *testing.T) {
 	tier.Eval(t)
+	// While all other rules are right, these print what a right program prints.
+	exempt := map[string][]string{"isr": {
+		"level with the slowest member may join",
+		"only the furthest follower outside the ISR joins",
+		"the HW is raised before the fetch is recorded",
+		"no follower joins before the time LAG_MAX",
+		"a fetch below the leader's LEO counts only if it makes progress",
+		"STATUS lets followers rejoin before it shrinks the ISR",
+	}}
 	forEachTrack(t, func(t *testing.T, suite *Suite) {
 		traces := faults.Unseen(suite.exercise)
 		for _, fault := range faults.Of(suite.exercise) {
-			if !suite.exercise.Usual && !faults.Differ(fault.Simulator(), suite.exercise.NewPlayer(), traces) {
-				t.Errorf("%q prints what a right program prints", fault.Name)
+			shows := faults.Differ(fault.Simulator(), suite.exercise.NewPlayer(), traces)
+			if want := !slices.Contains(exempt[suite.exercise.ID], fault.Name); shows != want {
+				t.Errorf("%q changes the output: %t, want %t", fault.Name, shows, want)
 			}
 		}
 	})

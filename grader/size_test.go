@@ -74,7 +74,7 @@ func TestANarrowFieldIsNamedWithItsWidth(t *testing.T) {
 				return n.Value
 			})
 		}
-		for _, field := range slices.Sorted(maps.Keys(fields))[:tier.Rounds(1, len(fields))] {
+		for _, field := range slices.Sorted(maps.Keys(fields))[:min(len(fields), tier.Rounds(1, 100))] {
 			for width, cast := range casts {
 				got := gradeProgram(t, suite, narrowProgram{simulatedProgram(suite), func(trace *cases.Trace) *cases.Trace {
 					return limits.Replace(track, trace, func(n limits.Number) int64 {
@@ -121,7 +121,7 @@ func TestASmallArrayIsNamedWithItsSize(t *testing.T) {
 				check(array.want, crashesAbove(track, array.quantity, array.size))
 			}
 		}
-		for range tier.Rounds(0, 1) {
+		if tier.Sample(1) {
 			check("there are more than 200 commands", func(trace *cases.Trace) *cases.Trace {
 				if len(trace.Steps) > 200 {
 					return nil

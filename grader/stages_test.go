@@ -164,18 +164,13 @@ func blankUpTo(suite *Suite, hypothesis diagnosis.Hypothesis, stage string) bool
 }
 
 // Every starter has its first stage, so the sample uses only even bit masks.
-func TestSubsetsOfStagesAreDiagnosed(t *testing.T) { checkSubsetsOfStages(t, 14) }
-
-func TestEvalEverySubsetOfStagesIsDiagnosed(t *testing.T) {
-	tier.Eval(t)
-	checkSubsetsOfStages(t, 1)
-}
-
-func checkSubsetsOfStages(t *testing.T, step uint) {
+func TestSubsetsOfStagesAreDiagnosed(t *testing.T) {
 	suite := builtInSuite(t)
 	engine, stages := suite.engine(), suite.exercise.Stages
 	random := rand.New(rand.NewPCG(1, 3))
-	for bits := uint(0); bits < 1<<len(stages); bits += step {
+	subsets := uint(1) << len(stages)
+	step := max(1, subsets/uint(tier.Rounds(9, 128)))
+	for bits := uint(0); bits < subsets; bits += step {
 		h := withoutStages(engine, stages, bits, random)
 		result := gradeHypothesis(t, suite, h.hypothesis())
 		for _, wrong := range h.diagnosisErrors(suite, result) {

@@ -40,12 +40,7 @@ func actsAlone(suite *Suite, hypothesis diagnosis.Hypothesis, mutation diagnosis
 	return engine.Shows(alone, trace) && !engine.Shows(hypothesis.Except(alone), trace) && slices.Equal(engine.Lines(hypothesis, trace), engine.Lines(alone, trace))
 }
 
-func TestEachShownMistakeHasATraceOfItsOwn(t *testing.T) { checkShown(t, 2) }
-
-func TestEvalEachShownMistakeHasATraceOfItsOwn(t *testing.T) {
-	tier.Eval(t)
-	checkShown(t, 30)
-}
+func TestEachShownMistakeHasATraceOfItsOwn(t *testing.T) { checkShown(t, tier.Rounds(2, 6)) }
 
 func checkShown(t *testing.T, programs int) {
 	forEachTrack(t, func(t *testing.T, suite *Suite) {

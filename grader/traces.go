@@ -10,8 +10,8 @@ import (
 	"isrgrade/reference"
 )
 
-// ShortestTrace returns a provably shortest trace that exposes the mistake, or nil if there is none
-// within the exercise's bounds.
+// ShortestTrace returns a trace that exposes the mistake, or nil if there is none in the exercise's small models. It is proved
+// shortest within those models only; see [diagnosis.ShortestTrace].
 func ShortestTrace(ctx context.Context, exercise *gen.Exercise, mutation reference.Mutation) (*cases.Trace, error) {
 	return diagnosis.ShortestTrace(ctx, exercise, mutation)
 }

@@ -40,21 +40,14 @@ func buildEndings(t *testing.T) func(arguments ...string) Spec {
 	}
 }
 
-func TestRunsReportEveryExitCode(t *testing.T) { testExitCodes(t, false) }
-
-func TestEvalRunsReportEveryExitCode(t *testing.T) {
-	tier.Eval(t)
-	testExitCodes(t, true)
-}
-
-// testExitCodes tries some codes at each level and, with all, the others at LevelFull.
-func testExitCodes(t *testing.T, all bool) {
+// Some codes are tried at each level and, in the eval tier, the others at LevelFull.
+func TestRunsReportEveryExitCode(t *testing.T) {
 	// Codes that are special to shells, their neighbours, each single bit, and both extremes.
 	sample := []int{0, 1, 2, 3, 4, 8, 16, 32, 64, 125, 126, 127, 128, 129, 137, 255}
 	program := buildEndings(t)
 	atEachLevel(t, func(t *testing.T, r Runner) {
 		for code := range 256 {
-			if !slices.Contains(sample, code) && (!all || r.Confinement().Level != LevelFull) {
+			if !slices.Contains(sample, code) && (!tier.Large() || r.Confinement().Level != LevelFull) {
 				continue
 			}
 			o := run(t, r, program("exit", strconv.Itoa(code)), nil, Limits{})

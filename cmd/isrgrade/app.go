@@ -19,7 +19,7 @@ import (
 )
 
 // version is the release. The Makefile reads it from this line to name the archives.
-const version = "1.8.0"
+const version = "1.9.0"
 
 // console is where the command reads and writes.
 type console struct {

@@ -24,7 +24,7 @@ import (
 // and the same with --shard 1/2 -o shard-1 and --shard 2/2 -o shard-2. Both programs print
 // fixed replies. Ann's also knows that release's hidden cases of seed 8, so it loses
 // points on any others. From release 1.2.0 on, graded also has the title and the override of remembered.txtar.
-// log.txtar and sheets.txtar say how the folders with decisions and with filled sheets were made.
+// log.txtar, sheets.txtar and accepted.txtar say how the folders with decisions and with filled sheets were made.
 func TestIntegrationFoldersOfEarlierReleasesKeepTheirScores(t *testing.T) {
 	tier.Integration(t)
 	tools := t.TempDir() // without compilers, whose versions batch would ask for
@@ -37,7 +37,7 @@ func TestIntegrationFoldersOfEarlierReleasesKeepTheirScores(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	for _, release := range []string{"3f9fb77", "eb5b630", "643317a", "b450593", "2af547dd", "1115b083", "7b71d0ed", "315de13b", "4d142de6"} {
+	for _, release := range releases {
 		t.Run(release, func(t *testing.T) {
 			archive, err := txtar.ParseFile(filepath.Join("testdata", "upgrade", release+".txtar"))
 			if err != nil {

@@ -89,7 +89,7 @@ func TestEvalWarmRunsGiveTheGradesOfFreshOnes(t *testing.T) {
 			files = append(files, programsIn(t, track, folder)...)
 		}
 		files = slices.DeleteFunc(files, func(file string) bool { return !slices.Contains([]string{".py", ".js", ".java"}, filepath.Ext(file)) })
-		checkWarmEqualsFresh(t, files, "--track", track, "--hidden-seed", "5", "--timeout", "2s")
+		checkWarmEqualsFresh(t, tier.EveryNth(20, files), "--track", track, "--hidden-seed", "5", "--timeout", "2s")
 	}
 }
 

@@ -33,21 +33,17 @@ func TestIntegrationLoneCourseFileIsLocatedInTheCoursesDialect(t *testing.T) {
 }
 
 func TestIntegrationTheSummaryHasEveryLineOfTheFirstFinding(t *testing.T) {
-	tier.Integration(t)
+	tier.IntegrationAndEval(t)
 	t.Parallel()
-	testFirstFindings(t, "*/run_time_error/*.py", "*/run_time_error/*.c", "isr/wrong_answer/*.py", "isr/wrong_answer/*.c")
-}
-
-func TestEvalTheSummaryHasEveryLineOfTheFirstFinding(t *testing.T) {
-	tier.Eval(t)
-	testFirstFindings(t, "*/run_time_error/*.*", "*/wrong_answer/*.*", "*/wrong_answer/described/*.*")
-}
-
-func testFirstFindings(t *testing.T, patterns ...string) {
+	patterns := []string{"*/run_time_error/*.py", "*/run_time_error/*.c", "isr/wrong_answer/*.py", "isr/wrong_answer/*.c"}
+	if tier.Large() {
+		patterns = []string{"*/run_time_error/*.*", "*/wrong_answer/*.*", "*/wrong_answer/described/*.*"}
+	}
 	sourceLine, lines := regexp.MustCompile(`(?m)^ +(\d+) \| `), 0
 	for _, pattern := range patterns {
 		files, _ := filepath.Glob("../../submissions/" + pattern)
-		for _, file := range slices.DeleteFunc(files, func(file string) bool { return strings.Contains(file, "/course/") }) {
+		files = slices.DeleteFunc(files, func(file string) bool { return strings.Contains(file, "/course/") })
+		for _, file := range tier.EveryNth(8, files) {
 			needTools(t, file)
 			out := call(t, "check", "--track", strings.Split(file, "/")[3], strings.TrimPrefix(file, "../../")).out
 			body, summary, _ := strings.Cut(out, "\nSummary\n")

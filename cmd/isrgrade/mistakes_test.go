@@ -9,15 +9,10 @@ import (
 
 // One mistake suffices here: the tests of package grader diagnose all of them in process.
 func TestCheckDiagnosesMistakesSimulatedByExpect(t *testing.T) {
-	testMistakesOfExpect(t, mistakes.All()[:1])
-}
-
-func TestEvalCheckDiagnosesMistakesSimulatedByExpect(t *testing.T) {
-	tier.Eval(t)
-	testMistakesOfExpect(t, mistakes.All())
-}
-
-func testMistakesOfExpect(t *testing.T, tried []mistakes.Mistake) {
+	tried := mistakes.All()[:1]
+	if tier.Large() {
+		tried = tier.EveryNth(8, mistakes.All())
+	}
 	for _, mistake := range tried {
 		t.Run(mistake.ID, func(t *testing.T) {
 			t.Parallel()

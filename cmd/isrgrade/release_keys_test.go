@@ -14,8 +14,8 @@ import (
 	"isrgrade/internal/tier"
 )
 
-// keyReleases are the releases whose JSON keys scripts may read.
-var keyReleases = []string{previousCommit, "2af547dd"}
+// releases are the commits of the earlier releases; docs/contributing.md has their versions.
+var releases = []string{"3f9fb77", "eb5b630", "643317a", "b450593", "2af547dd", "1115b083", "7b71d0ed", "315de13b", "4d142de6", "356cd346"}
 
 // A keySample is a program whose result has keys that other results omit.
 type keySample struct {
@@ -55,11 +55,12 @@ func TestEvalReleaseKeepsTheJSONKeysOfEarlierReleases(t *testing.T) {
 	tier.Eval(t)
 	needsReleaseTools(t)
 	earlier := map[string]string{}
-	for _, commit := range keyReleases {
+	for _, commit := range releases {
 		earlier[commit] = buildRelease(t, commit)
 	}
 	for _, sample := range keySamples(t) {
 		t.Run(sample.name, func(t *testing.T) {
+			t.Parallel()
 			now := sample.keys(t, binary)
 			var released []string
 			for commit, isrgrade := range earlier {
@@ -89,6 +90,10 @@ func (s keySample) keys(t *testing.T, isrgrade string) []string {
 		command.Env = append(command.Env, config.LocateTimeVariable+"=1ms")
 	}
 	out, status := command.Output()
+	if isrgrade != binary && command.ProcessState.ExitCode() == statusUsage && len(s.flags) > 0 {
+		s.flags = nil // the release is older than the flag
+		return s.keys(t, isrgrade)
+	}
 	var result any
 	if err := json.Unmarshal(out, &result); err != nil {
 		t.Fatalf("%s check: %v, and no JSON result: %v", isrgrade, status, err)
@@ -117,4 +122,31 @@ func addKeyPaths(paths map[string]bool, prefix string, value any) {
 
 func withoutKeys(keys, others []string) []string {
 	return slices.DeleteFunc(slices.Clone(keys), func(key string) bool { return slices.Contains(others, key) })
+}
+
+func needsReleaseTools(t *testing.T) {
+	t.Helper()
+	for _, tool := range []string{"cc", "make", "python3", "git", "tar"} {
+		if _, err := exec.LookPath(tool); err != nil {
+			t.Skipf("the comparison needs %s: %v", tool, err)
+		}
+	}
+}
+
+func buildRelease(t *testing.T, commit string) string {
+	t.Helper()
+	dir := t.TempDir()
+	mustRunIn(t, root, "git", "archive", "-o", filepath.Join(dir, "release.tar"), commit)
+	mustRunIn(t, dir, "tar", "-xf", "release.tar")
+	mustRunIn(t, dir, "go", "build", "-trimpath", "-buildvcs=false", "-o", "isrgrade", "./cmd/isrgrade")
+	return filepath.Join(dir, "isrgrade")
+}
+
+func mustRunIn(t *testing.T, dir string, words ...string) {
+	t.Helper()
+	command := exec.CommandContext(t.Context(), words[0], words[1:]...)
+	command.Dir, command.Env = dir, append(os.Environ(), "CGO_ENABLED=0")
+	if out, err := command.CombinedOutput(); err != nil {
+		t.Fatalf("%s: %v\n%s", strings.Join(words, " "), err, out)
+	}
 }

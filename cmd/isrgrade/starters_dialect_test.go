@@ -118,7 +118,7 @@ func passesBuiltInCases(t *testing.T, track cases.Track, run func(string) string
 	if err != nil || len(all) == 0 {
 		t.Fatalf("%d cases: %v", len(all), err)
 	}
-	if !exhaustive(t) {
+	if !tier.Large() {
 		all = all[len(all)-1:] // the longest of the last stage, which needs every rule
 	}
 	for _, one := range all {
@@ -134,12 +134,7 @@ func TestThePythonStarterReadsAndPrintsItsDialect(t *testing.T) {
 }
 
 func TestIntegrationStartersReadAndPrintTheirDialect(t *testing.T) {
-	tier.Integration(t)
-	testStartersInDialects(t, starter.Languages()...)
-}
-
-func TestEvalStartersReadAndPrintTheirDialect(t *testing.T) {
-	tier.Eval(t)
+	tier.IntegrationAndEval(t)
 	testStartersInDialects(t, starter.Languages()...)
 }
 
@@ -159,7 +154,7 @@ func testStartersInDialects(t *testing.T, languages ...string) {
 	} {
 		track := trackInDialect(t, test.dialect)
 		for _, language := range languages {
-			if language != "python" && strings.HasSuffix(test.dialect, "positional.yaml") && !exhaustive(t) {
+			if language != "python" && strings.HasSuffix(test.dialect, "positional.yaml") && !tier.Large() {
 				continue
 			}
 			t.Run(filepath.Base(test.dialect)+"/"+language, func(t *testing.T) {

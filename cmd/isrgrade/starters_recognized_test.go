@@ -10,17 +10,12 @@ import (
 )
 
 // The grader only simulates the starters, so the simulations are compared with the real ones.
-func TestIntegrationTheStartersInCAreRecognized(t *testing.T) {
-	tier.Integration(t)
-	testStartersAreRecognized(t, "c")
-}
-
-func TestEvalAllStartersAreRecognized(t *testing.T) {
-	tier.Eval(t)
-	testStartersAreRecognized(t, starter.Languages()...)
-}
-
-func testStartersAreRecognized(t *testing.T, languages ...string) {
+func TestIntegrationStartersAreRecognized(t *testing.T) {
+	tier.IntegrationAndEval(t)
+	languages := []string{"c"}
+	if tier.Large() {
+		languages = tier.EveryNth(4, starter.Languages())
+	}
 	settings := [][]string{{"--dialect", "course"}}
 	for _, track := range tracks.IDs() {
 		settings = append(settings, []string{"--track", track})

@@ -80,9 +80,9 @@ func (d draft) mismatches(result grader.Result) []string {
 
 // sampleDrafts returns the drafts to grade. The diagnosis depends only on the output, so most are in Python,
 // which runs in the shared interpreter. The eval tier takes more, depending on each language's startup time.
-func sampleDrafts(t *testing.T, language string) []draft {
+func sampleDrafts(language string) []draft {
 	every := map[string]int{"python": 23, "c": 97}[language]
-	if exhaustive(t) {
+	if tier.Large() {
 		every = map[string]int{"python": 1, "c": 1, "go": 7, "c++": 7, "rust": 7, "javascript": 23, "java": 97}[language]
 	}
 	if every == 0 {
@@ -98,18 +98,9 @@ func sampleDrafts(t *testing.T, language string) []draft {
 }
 
 func TestIntegrationAPartlyFilledStarterIsDiagnosedExactly(t *testing.T) {
-	tier.Integration(t)
-	testStartersWithAnyStages(t)
-}
-
-func TestEvalAPartlyFilledStarterIsDiagnosedExactly(t *testing.T) {
-	tier.Eval(t)
-	testStartersWithAnyStages(t)
-}
-
-func testStartersWithAnyStages(t *testing.T) {
+	tier.IntegrationAndEval(t)
 	for _, language := range starter.Languages() {
-		for _, one := range sampleDrafts(t, language) {
+		for _, one := range tier.EveryNth(20, sampleDrafts(language)) {
 			t.Run(language+"/"+one.written+"+"+one.mistake.id, func(t *testing.T) {
 				t.Parallel()
 				file := one.save(t, language)

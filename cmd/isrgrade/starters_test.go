@@ -12,24 +12,15 @@ import (
 )
 
 // starterFlags selects the stage that a starter passes and the next one, or all stages in the eval tier.
-func starterFlags(t *testing.T) []string {
-	if exhaustive(t) {
+func starterFlags() []string {
+	if tier.Large() {
 		return []string{"--all"}
 	}
 	return []string{"--stage", "1-log", "--stage", "2-fetch"}
 }
 
 func TestIntegrationEachStarterPassesStageOneAndNoMore(t *testing.T) {
-	tier.Integration(t)
-	testEachStarter(t)
-}
-
-func TestEvalEachStarterPassesStageOneAndNoMore(t *testing.T) {
-	tier.Eval(t)
-	testEachStarter(t)
-}
-
-func testEachStarter(t *testing.T) {
+	tier.IntegrationAndEval(t)
 	for _, one := range starter.Sources() {
 		t.Run(one.Names[0], func(t *testing.T) {
 			t.Parallel()
@@ -43,7 +34,7 @@ func testEachStarter(t *testing.T) {
 				t.Fatalf("status %d: %s", done.status, done.errOut)
 			}
 			file := writeFile(t, t.TempDir(), save, done.out)
-			result, _ := checkJSON(t, append(starterFlags(t), file)...)
+			result, _ := checkJSON(t, append(starterFlags(), file)...)
 			if len(result.Mistakes) > 0 {
 				t.Errorf("got mistakes %+v, want none", result.Mistakes)
 			}
@@ -72,19 +63,10 @@ func casesPassedByStarter(track string, stage grader.StageResult) int {
 	return stage.Cases
 }
 
-func TestIntegrationTheStartersOfTheOtherTracksPassWhatTheirHandoutsSay(t *testing.T) {
-	tier.Integration(t)
-	testStartersOfTheOtherTracks(t)
-}
-
-func TestEvalTheStartersOfTheOtherTracksPassWhatTheirHandoutsSay(t *testing.T) {
-	tier.Eval(t)
-	testStartersOfTheOtherTracks(t)
-}
-
 // The starters in the other languages must pass the cases that the Python starter passes, and
 // no starter may get past the first stage.
-func testStartersOfTheOtherTracks(t *testing.T) {
+func TestIntegrationTheStartersOfTheOtherTracksPassWhatTheirHandoutsSay(t *testing.T) {
+	tier.IntegrationAndEval(t)
 	for _, track := range tracks.IDs()[1:] {
 		t.Run(track, func(t *testing.T) {
 			t.Parallel()
@@ -96,7 +78,7 @@ func testStartersOfTheOtherTracks(t *testing.T) {
 			}
 			checkOnlyUnstartedStagesReported(t, result)
 			for _, one := range starter.Sources() {
-				if language := one.Names[0]; language == "c" || language != "python" && exhaustive(t) {
+				if language := one.Names[0]; language == "c" || language != "python" && tier.Large() {
 					passesWhatPythonPasses(t, track, language, result)
 				}
 			}
@@ -144,7 +126,7 @@ func passesWhatPythonPasses(t *testing.T, track, language string, python grader.
 		if done.status != statusPassed || result.Verdict != grader.Accepted {
 			t.Errorf("status %d, verdict %s\n%s", done.status, result.Verdict, done.errOut)
 		}
-		if exhaustive(t) {
+		if tier.Large() {
 			whole, _ := checkJSON(t, "--track", track, "--all", file)
 			checkOnlyUnstartedStagesReported(t, whole)
 		}

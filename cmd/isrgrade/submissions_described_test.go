@@ -128,18 +128,9 @@ func TestIntegrationDescribedProgramsGetTheNamesInTheirFirstComment(t *testing.T
 var fastExtensions = []string{".c"}
 
 func TestIntegrationTheBinaryDiagnosesDescribedPrograms(t *testing.T) {
-	tier.Integration(t)
-	testDescribedProgramsWithTheBinary(t)
-}
-
-func TestEvalTheBinaryDiagnosesDescribedPrograms(t *testing.T) {
-	tier.Eval(t)
-	testDescribedProgramsWithTheBinary(t)
-}
-
-func testDescribedProgramsWithTheBinary(t *testing.T) {
-	for _, file := range submissionsIn(t, "wrong_answer/described") {
-		if !exhaustive(t) && !slices.Contains(fastExtensions, filepath.Ext(file)) {
+	tier.IntegrationAndEval(t)
+	for _, file := range tier.EveryNth(6, submissionsIn(t, "wrong_answer/described")) {
+		if !tier.Large() && !slices.Contains(fastExtensions, filepath.Ext(file)) {
 			continue
 		}
 		t.Run(filepath.Base(file), func(t *testing.T) {

@@ -11,16 +11,7 @@ import (
 const lessonLeader = "submissions/kafka/wrong_answer/described/leader-of-the-lesson.py"
 
 func TestIntegrationDescribedProgramsOfTheOtherTracksGetTheNamesInTheirFirstComment(t *testing.T) {
-	tier.Integration(t)
-	testDescribedProgramsOfTheOtherTracks(t)
-}
-
-func TestEvalDescribedProgramsOfTheOtherTracksGetTheNamesInTheirFirstComment(t *testing.T) {
-	tier.Eval(t)
-	testDescribedProgramsOfTheOtherTracks(t)
-}
-
-func testDescribedProgramsOfTheOtherTracks(t *testing.T) {
+	tier.IntegrationAndEval(t)
 	for file, track := range submissionsOfTracks(t, "wrong_answer/described") {
 		if file == lessonLeader {
 			continue

@@ -68,25 +68,16 @@ func submissionsIn(t *testing.T, folder string) []string {
 }
 
 func TestIntegrationAcceptedSubmissionsGetFullMarks(t *testing.T) {
-	tier.Integration(t)
-	testAcceptedSubmissions(t)
-}
-
-func TestEvalAcceptedSubmissionsGetFullMarks(t *testing.T) {
-	tier.Eval(t)
-	testAcceptedSubmissions(t)
-}
-
-func testAcceptedSubmissions(t *testing.T) {
+	tier.IntegrationAndEval(t)
 	files := submissionsIn(t, "accepted")
-	if exhaustive(t) {
+	if tier.Large() {
 		files = append(files, submissionsIn(t, "accepted/bases")...)
 	}
 	for _, file := range files {
 		t.Run(filepath.Base(file), func(t *testing.T) {
 			t.Parallel()
 			needTools(t, file)
-			flags, marks := acceptedProgramFlags(t, file)
+			flags, marks := acceptedProgramFlags(file)
 			result, done := checkJSON(t, append(flags, file)...)
 			if done.status != statusPassed || result.Verdict != grader.Accepted || result.Score != result.MaxScore || result.MaxScore.String() != marks {
 				t.Errorf("status %d, verdict %s, %s of %s points; want 0, accepted, %s\n%s",
@@ -96,30 +87,17 @@ func testAcceptedSubmissions(t *testing.T) {
 	}
 }
 
-// exhaustive reports whether t belongs to the eval tier. A test that is in two tiers takes a
-// sample in the lower one, and in this one grades every program with the binary on all cases.
-func exhaustive(t *testing.T) bool { return strings.HasPrefix(t.Name(), "TestEval") }
-
 // acceptedProgramFlags returns the flags that suffice to see that a language is run
 // correctly, and the points that they are worth. C starts fast enough for all cases.
-func acceptedProgramFlags(t *testing.T, file string) (flags []string, marks string) {
-	if !exhaustive(t) && filepath.Ext(file) != ".c" {
+func acceptedProgramFlags(file string) (flags []string, marks string) {
+	if !tier.Large() && filepath.Ext(file) != ".c" {
 		return []string{"--stage", "6-high-watermark"}, "15"
 	}
 	return nil, "100"
 }
 
 func TestIntegrationUnknownMistakesAreNeverClaimedForCertainAndGetAMinimalTrace(t *testing.T) {
-	tier.Integration(t)
-	testUnknownMistakes(t)
-}
-
-func TestEvalUnknownMistakesAreNeverClaimedForCertainAndGetAMinimalTrace(t *testing.T) {
-	tier.Eval(t)
-	testUnknownMistakes(t)
-}
-
-func testUnknownMistakes(t *testing.T) {
+	tier.IntegrationAndEval(t)
 	for _, file := range submissionsIn(t, "unknown") {
 		t.Run(filepath.Base(file), func(t *testing.T) {
 			t.Parallel()
@@ -141,16 +119,7 @@ func testUnknownMistakes(t *testing.T) {
 }
 
 func TestIntegrationSubmissionsGetTheVerdictOfTheirFolder(t *testing.T) {
-	tier.Integration(t)
-	testVerdictFolders(t)
-}
-
-func TestEvalSubmissionsGetTheVerdictOfTheirFolder(t *testing.T) {
-	tier.Eval(t)
-	testVerdictFolders(t)
-}
-
-func testVerdictFolders(t *testing.T) {
+	tier.IntegrationAndEval(t)
 	// One case is enough to see the verdict; every case would take minutes.
 	oneCase := []string{"--case", "6-high-watermark/lessons-worked-trace"}
 	for folder, flags := range map[string][]string{
@@ -163,7 +132,7 @@ func testVerdictFolders(t *testing.T) {
 		for _, file := range submissionsIn(t, folder) {
 			// A crash or a timeout is diagnosed with many more runs, which only C makes quickly.
 			slow := folder == "run_time_error" || folder == "time_limit_exceeded"
-			if slow && filepath.Ext(file) != ".c" && !exhaustive(t) {
+			if slow && filepath.Ext(file) != ".c" && !tier.Large() {
 				continue
 			}
 			t.Run(strings.TrimPrefix(file, "submissions/isr/"), func(t *testing.T) {
@@ -189,7 +158,7 @@ func gradeIOError(t *testing.T, file string) grader.Result {
 	const one, other = "1-log", "3-shrink"
 	flags := []string{"--stage", one, "--stage", other, file}
 	switch {
-	case exhaustive(t):
+	case tier.Large():
 		flags = []string{file}
 	case !slices.Contains(ioErrorsNeedingAProcess, filepath.Base(file)):
 		return gradeInInterpreter(t, tracks.Default, file, one, other)
@@ -199,16 +168,7 @@ func gradeIOError(t *testing.T, file string) grader.Result {
 }
 
 func TestIntegrationIOErrorsGetTheVerdictInTheirFirstLine(t *testing.T) {
-	tier.Integration(t)
-	testIOErrors(t)
-}
-
-func TestEvalIOErrorsGetTheVerdictInTheirFirstLine(t *testing.T) {
-	tier.Eval(t)
-	testIOErrors(t)
-}
-
-func testIOErrors(t *testing.T) {
+	tier.IntegrationAndEval(t)
 	for _, file := range submissionsIn(t, "accidents") {
 		t.Run(filepath.Base(file), func(t *testing.T) {
 			t.Parallel()

@@ -26,18 +26,9 @@ func submissionsOfTracks(t *testing.T, folder string) map[string]string {
 }
 
 func TestIntegrationRightProgramsOfTheOtherTracksGetFullMarks(t *testing.T) {
-	tier.Integration(t)
-	testRightProgramsOfTheOtherTracks(t)
-}
-
-func TestEvalRightProgramsOfTheOtherTracksGetFullMarks(t *testing.T) {
-	tier.Eval(t)
-	testRightProgramsOfTheOtherTracks(t)
-}
-
-func testRightProgramsOfTheOtherTracks(t *testing.T) {
+	tier.IntegrationAndEval(t)
 	for file, track := range submissionsOfTracks(t, "accepted") {
-		if filepath.Ext(file) != ".py" && !exhaustive(t) {
+		if filepath.Ext(file) != ".py" && !tier.Large() {
 			continue
 		}
 		t.Run(file, func(t *testing.T) {
@@ -55,7 +46,7 @@ func testRightProgramsOfTheOtherTracks(t *testing.T) {
 // except in the eval tier, and the built binary otherwise.
 func gradeOnAllCases(t *testing.T, track, file string) grader.Result {
 	t.Helper()
-	if filepath.Ext(file) == ".py" && !exhaustive(t) {
+	if filepath.Ext(file) == ".py" && !tier.Large() {
 		return gradeInInterpreter(t, track, file)
 	}
 	result, _ := checkJSON(t, "--track", track, file)
@@ -63,16 +54,7 @@ func gradeOnAllCases(t *testing.T, track, file string) grader.Result {
 }
 
 func TestIntegrationWrongSubmissionsAreNamedByTheirMistakeWithAShortestTrace(t *testing.T) {
-	tier.Integration(t)
-	testWrongSubmissions(t)
-}
-
-func TestEvalWrongSubmissionsAreNamedByTheirMistakeWithAShortestTrace(t *testing.T) {
-	tier.Eval(t)
-	testWrongSubmissions(t)
-}
-
-func testWrongSubmissions(t *testing.T) {
+	tier.IntegrationAndEval(t)
 	for _, track := range tracks.All() {
 		for _, file := range wrongPrograms(t, track.ID) {
 			t.Run(file, func(t *testing.T) {
@@ -107,8 +89,8 @@ func wrongPrograms(t *testing.T, track string) []string {
 	if track == tracks.Default {
 		all = append(all, submissionsIn(t, "wrong_answer/another_way")...)
 	}
-	if exhaustive(t) {
-		return all
+	if tier.Large() {
+		return tier.EveryNth(8, all)
 	}
 	for _, extension := range []string{".c", ".go", ".py"} {
 		if i := slices.IndexFunc(all, func(file string) bool { return filepath.Ext(file) == extension }); i >= 0 {
@@ -125,7 +107,7 @@ func flagsForMistake(t *testing.T, track cases.Track, id string) []string {
 	t.Helper()
 	flags := []string{"--track", track.ID}
 	for _, mistake := range track.Model.Catalogue {
-		if mistake.ID == id && !exhaustive(t) {
+		if mistake.ID == id && !tier.Large() {
 			return append(flags, "--stage", mistake.Stage)
 		}
 		if mistake.ID == id {

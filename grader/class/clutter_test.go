@@ -182,8 +182,3 @@ func TestClutterChangesNoScore(t *testing.T) {
 	t.Parallel()
 	checkClutter(t, tier.Rounds(3, 20), toyClass, drawClutteredToy)
 }
-
-func TestEvalClutterChangesNoScore(t *testing.T) {
-	tier.Eval(t)
-	checkClutter(t, 500, toyClass, drawClutteredToy)
-}

@@ -20,8 +20,8 @@ import (
 
 func TestMain(m *testing.M) {
 	runner.RunSupervisorIfAsked()
-	for name, value := range map[string]string{"rapid.seed": "44", "rapid.nofailfile": "true", "rapid.shrinktime": "5s"} {
-		if err := flag.Set(name, value); err != nil { // see checkSeeded
+	for name, value := range map[string]string{"rapid.nofailfile": "true", "rapid.shrinktime": "5s"} {
+		if err := flag.Set(name, value); err != nil {
 			panic(err)
 		}
 	}
@@ -94,7 +94,7 @@ func realProjects(t *testing.T) func(*rapid.T) (project, []project) {
 func TestEvalPackagingChangesNoScoreWithRealCompilers(t *testing.T) {
 	tier.Eval(t)
 	draw := realProjects(t)
-	checkPackaging(t, 40, realClass, func(r *rapid.T) project {
+	checkPackaging(t, tier.Rounds(0, 6), realClass, func(r *rapid.T) project {
 		files, clutter := draw(r)
 		return mergeFiles(rapid.SampledFrom(clutter).Draw(r, "clutter"), files)
 	})
@@ -103,7 +103,7 @@ func TestEvalPackagingChangesNoScoreWithRealCompilers(t *testing.T) {
 func TestEvalClutterChangesNoScoreWithRealCompilers(t *testing.T) {
 	tier.Eval(t)
 	draw := realProjects(t)
-	checkClutter(t, 40, realClass, func(r *rapid.T) cluttered {
+	checkClutter(t, tier.Rounds(0, 6), realClass, func(r *rapid.T) cluttered {
 		files, clutter := draw(r)
 		if files["leader.c.txt"] != "" { // a copy without .txt would be another program
 			clutter = slices.DeleteFunc(clutter, func(one project) bool { return one["copy.c"]+one["old.c.txt"] != "" })

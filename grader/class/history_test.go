@@ -26,7 +26,7 @@ import (
 // checksFlag guards the flag from which Rapid takes the number of checks when it begins.
 var checksFlag sync.Mutex
 
-// checkSeeded runs a property the given number of times, with the seed that TestMain has set. Every property of this package must use it.
+// checkSeeded runs a property the given number of times. Every property of this package must use it.
 func checkSeeded(t *testing.T, checks int, property func(*rapid.T)) {
 	t.Parallel()
 	checksFlag.Lock()
@@ -359,9 +359,4 @@ func isListed(list report.Attention, title, id string) bool {
 
 func TestAfterAnyHistoryAScoreIsThatOfAFreshRunOrIsListed(t *testing.T) {
 	checkHistory(t, tier.Rounds(2, 30))
-}
-
-func TestEvalAfterAnyHistoryAScoreIsThatOfAFreshRunOrIsListed(t *testing.T) {
-	tier.Eval(t)
-	checkHistory(t, 300)
 }

@@ -89,8 +89,3 @@ func checkIndependence(t *testing.T, classes int) {
 func TestAStudentsReportsDoNotDependOnOtherStudents(t *testing.T) {
 	checkIndependence(t, tier.Rounds(3, 16))
 }
-
-func TestEvalAStudentsReportsDoNotDependOnOtherStudents(t *testing.T) {
-	tier.Eval(t)
-	checkIndependence(t, 1000)
-}

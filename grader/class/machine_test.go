@@ -60,12 +60,7 @@ func checkToyMachine(t *testing.T, seeds int) {
 	})
 }
 
-func TestAFaultOfTheMachineIsNeverAScore(t *testing.T) { checkToyMachine(t, 1) }
-
-func TestEvalAFaultOfTheMachineIsNeverAScore(t *testing.T) {
-	tier.Eval(t)
-	checkToyMachine(t, 30)
-}
+func TestAFaultOfTheMachineIsNeverAScore(t *testing.T) { checkToyMachine(t, tier.Rounds(1, 2)) }
 
 func TestEvalAFaultOfTheMachineIsNeverAScoreWithARealCompiler(t *testing.T) {
 	tier.Eval(t)

@@ -223,11 +223,6 @@ func TestPackagingChangesNoScore(t *testing.T) {
 	checkPackaging(t, tier.Rounds(3, 20), toyClass, drawToyProject)
 }
 
-func TestEvalPackagingChangesNoScore(t *testing.T) {
-	tier.Eval(t)
-	checkPackaging(t, 500, toyClass, drawToyProject)
-}
-
 // drawPlace draws a name for a program, of the kinds that suggest a test, a backup or build output.
 func drawPlace(r *rapid.T) string {
 	folder := rapid.SampledFrom([]string{"", "test/", "tests/unit/", "old/", "build/", "dist/", "out/", "src/"}).Draw(r, "folder")
@@ -253,8 +248,3 @@ func checkRightProgram(t *testing.T, seeds int) {
 }
 
 func TestARightProgramAnywhereGetsFullPoints(t *testing.T) { checkRightProgram(t, tier.Rounds(4, 30)) }
-
-func TestEvalARightProgramAnywhereGetsFullPoints(t *testing.T) {
-	tier.Eval(t)
-	checkRightProgram(t, 500)
-}

@@ -12,8 +12,11 @@ import (
 	"isrgrade/reference"
 )
 
-// ShortestTrace returns a provably shortest trace that exposes a mistake, or nil if there is none
-// within the exercise's bounds. It searches only if no such trace is stored.
+// ShortestTrace returns a trace that exposes a mistake, or nil if there is none in the small models of exercise.Search.
+// It searches only if no such trace is stored.
+//
+// The search is exhaustive, which proves that those models have no shorter trace. Outside them it proves nothing: the trace
+// of hw-above-log in failover has four commands, and with a single broker, which no model has, three suffice.
 func ShortestTrace(ctx context.Context, exercise *gen.Exercise, mutation reference.Mutation) (*cases.Trace, error) {
 	if trace, err := stored.Shortest(&exercise.Track, mutation); trace != nil || err != nil {
 		return trace, err

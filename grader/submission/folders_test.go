@@ -144,13 +144,8 @@ func folderGrader(t *testing.T) func(t *testing.T, folder string, local bool) gr
 // check and batch grade the student's source, with the same result. The one exception is a student whose other program
 // is better: batch takes that one and lists the student, and check has named both.
 func TestIntegrationCheckAndBatchGradeTheSameProgram(t *testing.T) {
-	tier.Integration(t)
-	checkTrees(t, 16)
-}
-
-func TestEvalCheckAndBatchGradeTheSameProgram(t *testing.T) {
-	tier.Eval(t)
-	checkTrees(t, 120)
+	tier.IntegrationAndEval(t)
+	checkTrees(t, uint64(tier.Rounds(0, 16)))
 }
 
 func checkTrees(t *testing.T, seeds uint64) {

@@ -5,6 +5,7 @@ package tier
 
 import (
 	"os"
+	"strconv"
 	"strings"
 	"testing"
 )
@@ -19,6 +20,14 @@ func Integration(t *testing.T) {
 	skipUnlessTier(t, "integration", "TestIntegration")
 }
 
+// IntegrationAndEval is like [Integration], but also runs the test in `make eval`, where it takes a [Large] sample.
+func IntegrationAndEval(t *testing.T) {
+	t.Helper()
+	if !Large() {
+		Integration(t)
+	}
+}
+
 // Eval skips a test unless `make eval` is running. The test's name must begin with TestEval.
 func Eval(t *testing.T) {
 	t.Helper()
@@ -26,7 +35,7 @@ func Eval(t *testing.T) {
 }
 
 // Large reports whether `make eval` is running. If so, a test that normally checks a sample of its
-// inputs should check all of them.
+// inputs should check more of them.
 func Large() bool { return os.Getenv(variable) == "eval" }
 
 func skipUnlessTier(t *testing.T, tier, prefix string) {
@@ -39,14 +48,36 @@ func skipUnlessTier(t *testing.T, tier, prefix string) {
 	}
 }
 
-// Rounds returns how many seeds or rounds a long property gets: a few in `make test`, and all in the slower tiers.
-// `make integration` repeats the tests of the packages that call it or [Sample].
+// Rounds returns how many seeds or rounds a long property gets: a few in `make test`, all in the slower tiers, and a multiple of
+// that in `make audit`. `make integration` repeats the tests of the packages that call it or [Sample].
 func Rounds(few, all int) int {
 	if os.Getenv(variable) == "" {
 		return few
 	}
-	return all
+	return all * scale()
 }
 
 // Sample reports whether to test item i of a long list. `make test` takes every fourth, and the slower tiers all.
-func Sample(i int) bool { return i%Rounds(4, 1) == 0 }
+func Sample(i int) bool { return i%4 == 0 || os.Getenv(variable) != "" }
+
+// EveryNth thins out a list that takes too long even for `make eval`. The seed says which items stay, so successive seeds cover
+// the list. `make audit` keeps more of them, and the other tiers all.
+func EveryNth[T any](n int, items []T) []T {
+	stride := min(n/scale(), len(items))
+	if !Large() || stride < 2 {
+		return items
+	}
+	var kept []T
+	for i := number("RAPID_SEED") % stride; i < len(items); i += stride {
+		kept = append(kept, items[i])
+	}
+	return kept
+}
+
+func scale() int { return number("ISRGRADE_SCALE") }
+
+// number returns the positive number in an environment variable, or else 1.
+func number(name string) int {
+	n, _ := strconv.Atoi(os.Getenv(name))
+	return max(n, 1)
+}

@@ -121,7 +121,7 @@ func (p *pass) reportLimits(search *size.Search, found []size.Limit) {
 	condition.Text = strings.Join(texts, ", or when ")
 	finding := result.Finding{
 		ID: result.FaultSize, Title: title + condition.Text, Counterexample: newCounterexample(&found[0].Example, result.Reduced),
-		Text: "The program passes a similar input that is just within the limit. Hint: " + strings.Join(condition.Slips, " "),
+		Text: "The program passes a similar input that is not quite that large. Hint: " + strings.Join(condition.Slips, " "),
 	}
 	for _, r := range p.runs {
 		if r.Failed() && !r.Hidden && p.isTooLarge(r.Trace) {

@@ -67,7 +67,7 @@ func check(ctx context.Context, binary string, p program, tempDir string) (repor
 	if err != nil {
 		return r, err
 	}
-	cmd := exec.CommandContext(ctx, binary, "check", "--format", "json", "--show-fix", "--dialect", p.dialect, p.files.submission(dir))
+	cmd := exec.CommandContext(ctx, binary, "check", "--format", "json", "--show-fix", "--track", p.track, "--dialect", p.dialect, p.files.submission(dir))
 	cmd.Stderr = os.Stderr
 	out, err := cmd.Output()
 	if err != nil && cmd.ProcessState.ExitCode() != exitCaseFailed {

@@ -28,15 +28,16 @@ const (
 	claimCommand   = "command"   // a "try it yourself" command prints the line that is shown
 )
 
+func hasClaims(p program) bool {
+	return !p.isCorrect() && (p.dialect != "handout" || !strings.HasPrefix(p.name, "heldout/"))
+}
+
 // auditClaims tests the claims in the report of each faulty program, and prints the totals. Each program
 // must be a single file. In a dialect other than the handout's, only the commands are tested.
 func auditClaims(binary string, programs []program) error {
 	exercise, _ := tracks.Find(tracks.Default)
-	faulty := where(programs, func(p program) bool {
-		return !p.isCorrect() && (p.dialect != "handout" || !strings.HasPrefix(p.name, "heldout/"))
-	})
 	const workers = 1 // the search for the faulty line has a time limit, so it must not compete for the CPU
-	all, err := checkAll(binary, faulty, workers, func(r report, tempDir string) (*claimAudit, error) {
+	all, err := checkAll(binary, programs, workers, func(r report, tempDir string) (*claimAudit, error) {
 		a := &claimAudit{report: r, exercise: &exercise, tempDir: tempDir}
 		if err := a.checkCommands(binary); err != nil || a.dialect != "handout" {
 			return a, err

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/cases/tracks"
 	"isrgrade/grader"
 )
 
@@ -101,6 +102,9 @@ func printLocationTable(all []locationJudgement) {
 	printFound("  misconceptions on an existing line", misconception)
 	printFound("  missing code, counting a neighbouring line", missingCode)
 	printShare("  all faulty programs", faulty, locationJudgement.hasFaultyLine)
+	for _, track := range tracks.IDs() {
+		printShare("  in the track "+track, where(faulty, func(j locationJudgement) bool { return j.track == track }), locationJudgement.hasFaultyLine)
+	}
 	for _, evidence := range []string{grader.EvidenceEdit, grader.EvidencePartial, grader.EvidenceState, grader.EvidenceWarning} {
 		printShare("a line with the evidence "+evidence+" is faulty", areFaulty(faulty, evidence), func(is bool) bool { return is })
 	}

@@ -1,14 +1,14 @@
 // Audit runs `isrgrade check` on programs with known faults and judges its reports. It prints a line for
 // each program and then one of the tables of docs/performance.md.
 //
-//	go run ./grader/internal/measure/audit [-isrgrade bin/isrgrade] [-set SET] [-faults N] [-run REGEXP] claims|locations
+//	go run ./grader/internal/measure/audit [-isrgrade bin/isrgrade] [-set SET] [-faults N] [-run REGEXP] [-sample N [-seed N]] claims|locations
 //
 // The command "claims" tests what each report claims, on the sets early, fresh and far. It also runs the
 // "try it yourself" commands of the set heldout in the course's dialect. It exits with 1 if a claim
 // is false.
 //
 // The command "locations" counts how often a report has the faulty line, and how often each kind of line and the wrong
-// variable are right, on the set heldout or the one that -set names. It exits with 1 if a correct program fails or
+// variable are right, on the sets heldout and tracks or the one that -set names. It exits with 1 if a correct program fails or
 // gets a location, or if a faulty one passes.
 //
 // A set is a folder in programs/. The programs are model-written and model-labelled, not students' work. They
@@ -22,16 +22,28 @@ import (
 	"log"
 	"regexp"
 	"slices"
+
+	"isrgrade/cases/gen"
 )
 
+// options are the flags.
+type options struct {
+	binary, set, pattern string
+	faults, sample       int
+	seed                 uint64
+}
+
 func main() {
-	binary := flag.String("isrgrade", "bin/isrgrade", "the program to audit")
-	set := flag.String("set", "", "use only this set of programs: early, fresh, far or heldout, and for locations also tuning")
-	faults := flag.Int("faults", 1, "plant this many faults in each program")
-	pattern := flag.String("run", "", "use only the programs whose name, such as early/go/shrinks-a-copy, matches this regular expression")
+	var o options
+	flag.StringVar(&o.binary, "isrgrade", "bin/isrgrade", "the program to audit")
+	flag.StringVar(&o.set, "set", "", "use only this set of programs: early, fresh, far or heldout, and for locations also tracks or tuning")
+	flag.IntVar(&o.faults, "faults", 1, "plant this many faults in each program")
+	flag.StringVar(&o.pattern, "run", "", "use only the programs whose name, such as early/go/shrinks-a-copy, matches this regular expression")
+	flag.IntVar(&o.sample, "sample", 0, "use only this many programs, and not all")
+	flag.Uint64Var(&o.seed, "seed", 1, "the seed of the sample")
 	flag.Parse()
 	log.SetFlags(0)
-	if err := run(*binary, *set, *pattern, *faults, flag.Args()); err != nil {
+	if err := run(o, flag.Args()); err != nil {
 		log.Fatal(err)
 	}
 }
@@ -39,26 +51,27 @@ func main() {
 // A command prints one table.
 type command struct {
 	audit             func(binary string, programs []program) error
+	applies           func(program) bool // nil for all
 	sets, defaultSets []string
 }
 
-func run(binary, set, pattern string, faults int, args []string) error {
+func run(o options, args []string) error {
 	commands := map[string]command{
-		"claims":    {audit: auditClaims, sets: []string{"early", "fresh", "far", "heldout"}, defaultSets: []string{"early", "fresh", "far", "heldout"}},
-		"locations": {audit: auditLocations, sets: []string{"heldout", "tuning", "early", "fresh", "far"}, defaultSets: []string{"heldout"}},
+		"claims":    {audit: auditClaims, applies: hasClaims, sets: []string{"early", "fresh", "far", "heldout"}, defaultSets: []string{"early", "fresh", "far", "heldout"}},
+		"locations": {audit: auditLocations, sets: []string{"heldout", "tracks", "tuning", "early", "fresh", "far"}, defaultSets: []string{"heldout", "tracks"}},
 	}
 	if len(args) != 1 || commands[args[0]].audit == nil {
-		return errors.New("usage: audit [-isrgrade PATH] [-set SET] [-faults N] [-run REGEXP] claims|locations")
+		return errors.New("usage: audit [-isrgrade PATH] [-set SET] [-faults N] [-run REGEXP] [-sample N [-seed N]] claims|locations")
 	}
 	cmd := commands[args[0]]
 	sets := cmd.defaultSets
-	if set != "" {
-		if !slices.Contains(cmd.sets, set) {
+	if o.set != "" {
+		if !slices.Contains(cmd.sets, o.set) {
 			return fmt.Errorf("-set: the sets for %s are %v", args[0], cmd.sets)
 		}
-		sets = []string{set}
+		sets = []string{o.set}
 	}
-	filter, err := regexp.Compile(pattern)
+	filter, err := regexp.Compile(o.pattern)
 	if err != nil {
 		return fmt.Errorf("-run: %w", err)
 	}
@@ -67,12 +80,17 @@ func run(binary, set, pattern string, faults int, args []string) error {
 		return err
 	}
 	example := all[len(all)-1].name
-	if faults > 1 {
-		all = withSeveralFaults(all, faults)
+	if o.faults > 1 {
+		all = withSeveralFaults(all, o.faults)
 	}
-	programs := where(all, func(p program) bool { return filter.MatchString(p.name) })
+	programs := where(all, func(p program) bool { return filter.MatchString(p.name) && (cmd.applies == nil || cmd.applies(p)) })
 	if len(programs) == 0 {
 		return fmt.Errorf("no program matches %q; names look like %s", filter, example)
 	}
-	return cmd.audit(binary, programs)
+	random := gen.NewRand(o.seed, 0)
+	for o.sample > 0 && len(programs) > o.sample {
+		i := random.Below(len(programs))
+		programs = slices.Delete(programs, i, i+1)
+	}
+	return cmd.audit(o.binary, programs)
 }

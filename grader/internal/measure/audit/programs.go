@@ -14,7 +14,7 @@ import (
 )
 
 // Each folder in programs/ is a set of txtar archives. An archive holds the source files of one program,
-// optionally a file "dialect", and a file "faults/NAME" for each fault to plant in the program:
+// optionally the files "track" and "dialect", and a file "faults/NAME" for each fault to plant in the program:
 //
 //	LABEL: VALUE
 //	-old lines, which occur once in the program
@@ -47,6 +47,7 @@ type sources map[string]string
 // A program is a submission whose faulty lines are known.
 type program struct {
 	name     string // SET/ARCHIVE for an archive's own program, and SET/ARCHIVE/FAULT for one with a planted fault
+	track    string
 	dialect  string
 	files    sources
 	original sources // the files before the fault was planted
@@ -85,10 +86,12 @@ func loadPrograms(sets ...string) ([]program, error) {
 
 // parseArchive returns the archive's own program, followed by one program for each fault.
 func parseArchive(name, text string) ([]program, error) {
-	base := program{name: name, dialect: "handout", original: sources{}}
+	base := program{name: name, track: "isr", dialect: "handout", original: sources{}}
 	var faults []txtar.File
 	for _, file := range txtar.Parse([]byte(strings.ReplaceAll(text, "\r\n", "\n"))).Files {
 		switch {
+		case file.Name == "track":
+			base.track = strings.TrimSpace(string(file.Data))
 		case file.Name == "dialect":
 			base.dialect = strings.TrimSpace(string(file.Data))
 		case path.Dir(file.Name) == "faults":

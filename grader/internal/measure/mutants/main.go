@@ -3,7 +3,7 @@
 // It ends with a table of docs/performance.md. It exits with 1 if more than one wrong mutant in 1,000 survives, or if
 // the variations move more than one grade in 100 by over 1 point.
 //
-//	go run ./grader/internal/measure/mutants [-track ID [-program FILE]] [-sample N] [-traces N] [-seed N]
+//	go run ./grader/internal/measure/mutants [-tuning] [-track ID [-program FILE]] [-sample N] [-traces N] [-seed N]
 package main
 
 import (
@@ -23,6 +23,12 @@ import (
 	"isrgrade/cases/tracks"
 )
 
+// The patterns of the paths of our right programs. Never change a case because of a mutant of a held-out one.
+const (
+	heldOutPrograms = "grader/internal/measure/audit/programs/tracks/TRACK.txtar"
+	tuningPrograms  = "submissions/TRACK/accepted/*.py submissions/TRACK/accepted/bases/*.py"
+)
+
 // A program is a right program to mutate.
 type program struct {
 	exercise gen.Exercise
@@ -33,12 +39,17 @@ func main() {
 	log.SetFlags(0)
 	o := options{root: "."}
 	track := flag.String("track", "", "measure only this track")
-	path := flag.String("program", "", "mutate this trusted program, and not those in submissions/; needs -track")
+	path := flag.String("program", "", "mutate this trusted program, and not ours; needs -track")
+	tuning := flag.Bool("tuning", false, "mutate the programs with which the cases were tuned, and not the held-out ones")
 	flag.IntVar(&o.sample, "sample", 400, "try at most this many edits from each of a program's four rounds of edits")
 	flag.IntVar(&o.traces, "traces", 500, "the number of random traces")
 	flag.Uint64Var(&o.seed, "seed", 1, "the seed of the sample and of the random traces")
 	flag.Parse()
-	programs, err := findPrograms(o.root, *track, *path)
+	patterns := heldOutPrograms
+	if *tuning {
+		patterns = tuningPrograms
+	}
+	programs, err := findPrograms(o.root, patterns, *track, *path)
 	if err != nil {
 		log.Fatal(err)
 	}
@@ -55,7 +66,7 @@ func main() {
 }
 
 // findPrograms returns the right Python programs of a track, or of all tracks, or the one at path.
-func findPrograms(root, track, path string) ([]program, error) {
+func findPrograms(root, patterns, track, path string) ([]program, error) {
 	if _, known := tracks.Find(track); !known && track+path != "" {
 		return nil, errors.New("give -track one of " + strings.Join(tracks.IDs(), ", "))
 	}
@@ -67,8 +78,8 @@ func findPrograms(root, track, path string) ([]program, error) {
 		if path != "" {
 			return []program{{exercise, path}}, nil
 		}
-		for _, pattern := range []string{"*.py", "bases/*.py"} {
-			paths, _ := filepath.Glob(filepath.Join(root, "submissions", exercise.ID, "accepted", pattern)) // the patterns are valid
+		for pattern := range strings.FieldsSeq(strings.ReplaceAll(patterns, "TRACK", exercise.ID)) {
+			paths, _ := filepath.Glob(filepath.Join(root, pattern)) // the patterns are valid
 			for _, path := range paths {
 				programs = append(programs, program{exercise, path})
 			}

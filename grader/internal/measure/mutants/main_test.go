@@ -58,7 +58,7 @@ func TestStoredTracesKeepTheLimits(t *testing.T) {
 
 func TestIntegrationNoMutantOfASampleSurvives(t *testing.T) {
 	needPython(t)
-	programs, err := findPrograms(root, "", "")
+	programs, err := findPrograms(root, tuningPrograms, "", "")
 	if err != nil || len(programs) < 2*len(tracks.IDs()) {
 		t.Fatalf("got %d programs and the error %v, want two for each track", len(programs), err)
 	}

@@ -7,6 +7,8 @@ import (
 	"os"
 	"strings"
 
+	"github.com/rogpeppe/go-internal/txtar"
+
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
 	"isrgrade/grader/internal/analysis/reduce"
@@ -96,6 +98,9 @@ func load(process *python, p program, o options) ([]int, error) {
 	source, err := os.ReadFile(p.path)
 	if err != nil {
 		return nil, err
+	}
+	if files := txtar.Parse(source).Files; len(files) > 0 { // an archive of the command audit
+		source = files[0].Data
 	}
 	suite, err := p.exercise.BuiltIn()
 	if err != nil {
