@@ -2,76 +2,46 @@ package grader
 
 import "isrgrade/grader/result"
 
+// This file keeps the names that moved to package result compiling.
+
+// Deprecated: Use the types of the same names in package result.
 type (
-	// Behavior is one way in which a program departs from the correct rules and for which the catalogue has no name.
-	Behavior = result.Behavior
-	// Build describes a failed build.
-	Build = result.Build
-	// CaseResult is one case's outcome.
-	CaseResult = result.CaseResult
-	// Cause is a fault that may be behind a Behavior.
-	Cause = result.Cause
-	// Claim attributes wrong answers to a mistake in the catalogue.
-	Claim = result.Claim
-	// Class is the results of many submissions, in the order of their ids.
-	Class = result.Class
-	// Condition is a property of traces without which the program was never seen to fail.
-	Condition = result.Condition
-	// Counterexample is a small trace on which the program was seen to fail.
-	Counterexample = result.Counterexample
-	// Divergence is the first variable of a program that differs from the reference's state.
-	Divergence = result.Divergence
-	// A Doubt is an open question about a grade, such as which of a student's files should count.
-	Doubt = result.Doubt
-	// Evidence is what a person needs to understand one failed run.
-	Evidence = result.Evidence
-	// ExamResult is the size and outcome of the exam.
-	ExamResult = result.ExamResult
-	// Example is a trace that shows one fault.
-	Example = result.Example
-	// Explained counts the cases whose whole output the named mistakes reproduce.
-	Explained = result.Explained
-	// FixScope lists the ids of the stages whose visible cases pass after an edit.
-	FixScope = result.FixScope
-	// Flaky holds two different outputs of a program for the same input.
-	Flaky = result.Flaky
-	// IOError is a fault in how a program reads, prints or exits.
-	IOError = result.IOError
-	// A FirstFinding is the first finding of a report, in a form that a later check can test.
-	FirstFinding = result.FirstFinding
-	// Location is a source line at which a program is probably wrong.
-	Location = result.Location
-	// Patch deletes lines of a file, starting at Line, and inserts others in their place.
-	Patch = result.Patch
-	// Person identifies a student or a submission.
-	Person = result.Person
-	// PersonSubmissions is a student and the ids of that student's submissions.
+	Behavior          = result.Behavior
+	Build             = result.Build
+	CaseResult        = result.CaseResult
+	Cause             = result.Cause
+	Claim             = result.Claim
+	Class             = result.Class
+	Condition         = result.Condition
+	Counterexample    = result.Counterexample
+	Divergence        = result.Divergence
+	Doubt             = result.Doubt
+	Evidence          = result.Evidence
+	ExamResult        = result.ExamResult
+	Example           = result.Example
+	Explained         = result.Explained
+	FixScope          = result.FixScope
+	Flaky             = result.Flaky
+	IOError           = result.IOError
+	FirstFinding      = result.FirstFinding
+	Location          = result.Location
+	Patch             = result.Patch
+	Person            = result.Person
 	PersonSubmissions = result.PersonSubmissions
-	// Points counts hundredths of a point, so that sums are exact and every export shows the same total.
-	Points = result.Points
-	// QuotedError is a program's own error message, and the hint that quotes it.
-	QuotedError = result.QuotedError
-	// Residual describes the failures that no named mistake explains; a result holds it in the field Remaining.
-	Residual = result.Residual
-	// Result is the outcome of grading one submission.
-	Result = result.Result
-	// Risk is a reason for which the tests of an online course may reject a program, whatever its points here.
-	Risk = result.Risk
-	// RosterGaps lists the mismatches between a class's submissions and its roster.
-	RosterGaps = result.RosterGaps
-	// Rule says whether a program follows one rule of the exercise, according to the state that it printed.
-	Rule = result.Rule
-	// Show is how much a report reveals about hidden cases.
-	Show = result.Show
-	// StageResult is the outcome of one stage.
-	StageResult = result.StageResult
-	// Step is what the author of an unfinished program should write next.
-	Step = result.Step
-	// Verdict is the outcome of a case or a whole submission.
-	Verdict = result.Verdict
+	Points            = result.Points
+	QuotedError       = result.QuotedError
+	Residual          = result.Residual
+	Result            = result.Result
+	Risk              = result.Risk
+	RosterGaps        = result.RosterGaps
+	Rule              = result.Rule
+	Show              = result.Show
+	StageResult       = result.StageResult
+	Step              = result.Step
+	Verdict           = result.Verdict
 )
 
-// The constants of package result.
+// Deprecated: Use the constants of the same names in package result.
 const (
 	Accepted            = result.Accepted
 	ChangeGlobal        = result.ChangeGlobal
@@ -114,14 +84,14 @@ const (
 	WrongAnswer         = result.WrongAnswer
 )
 
-// BehaviorKey calls [result.BehaviorKey].
+// Deprecated: Use [result.BehaviorKey].
 func BehaviorKey(i int) string { return result.BehaviorKey(i) }
 
-// Shows calls [result.Shows].
+// Deprecated: Use [result.Shows].
 func Shows() []Show { return result.Shows() }
 
-// ParseShow calls [result.ParseShow].
+// Deprecated: Use [result.ParseShow].
 func ParseShow(name string) (Show, error) { return result.ParseShow(name) }
 
-// Conceal calls [result.Conceal].
+// Deprecated: Use [result.Conceal].
 func Conceal(r Result, show Show) Result { return result.Conceal(r, show) }

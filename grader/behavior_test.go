@@ -9,15 +9,16 @@ import (
 	"isrgrade/cases"
 	"isrgrade/grader/internal/analysis/reduce"
 	"isrgrade/grader/internal/measure/faults"
+	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
 	frame "isrgrade/reference"
 	reference "isrgrade/reference/isr"
 )
 
 // behaviorTexts joins the texts of all behaviors in a result.
-func behaviorTexts(result Result) string {
+func behaviorTexts(r result.Result) string {
 	var all []string
-	for _, b := range result.Behavior {
+	for _, b := range r.Behavior {
 		all = append(all, b.Rule+": "+b.Does, b.Hint)
 		for _, cause := range b.Causes {
 			all = append(all, cause.Rule+": "+cause.Does)
@@ -85,7 +86,7 @@ func randomEdits(random *rand.Rand, suite *Suite) (mutations []frame.Mutation) {
 
 // checkMinimal checks that a counterexample fails and, if it is 1-minimal, that it passes when any
 // one command is removed.
-func checkMinimal(t *testing.T, suite *Suite, mutations []frame.Mutation, example *Counterexample) {
+func checkMinimal(t *testing.T, suite *Suite, mutations []frame.Mutation, example *result.Counterexample) {
 	t.Helper()
 	trace, err := suite.exercise.Parse("counterexample", []byte(example.Trace))
 	if err != nil {
@@ -98,7 +99,7 @@ func checkMinimal(t *testing.T, suite *Suite, mutations []frame.Mutation, exampl
 		t.Errorf("%v passes\n%s", mutations, example.Trace)
 	}
 	for i := range trace.Steps {
-		if example.Minimal == OneMinimal && fails(reduce.WithoutCommands(trace, i, i+1)) {
+		if example.Minimal == result.OneMinimal && fails(reduce.WithoutCommands(trace, i, i+1)) {
 			t.Errorf("%v still fails without command %d of\n%s", mutations, i+1, example.Trace)
 		}
 	}
@@ -112,15 +113,15 @@ func TestRandomEditsGetValidTracesAndAreMostlyExplained(t *testing.T) {
 	wrong, explained := 0, 0
 	for range programs {
 		mutations := randomEdits(random, suite)
-		result := gradeProgram(t, suite, simulatedProgram(suite, mutations...))
-		if result.Verdict == Accepted {
+		r := gradeProgram(t, suite, simulatedProgram(suite, mutations...))
+		if r.Verdict == result.Accepted {
 			continue
 		}
-		if wrong++; exact(result) || len(result.Behavior) > 0 || len(result.NotBegun) > 0 {
+		if wrong++; exact(r) || len(r.Behavior) > 0 || len(r.NotBegun) > 0 {
 			explained++
 		}
-		if result.Counterexample != nil {
-			checkMinimal(t, suite, mutations, result.Counterexample)
+		if r.Counterexample != nil {
+			checkMinimal(t, suite, mutations, r.Counterexample)
 		}
 	}
 	if t.Logf("%d of %d explained", explained, wrong); 4*explained < 3*wrong {

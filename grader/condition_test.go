@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/result"
 	"isrgrade/reference/isr"
 	"isrgrade/runner"
 )
@@ -25,8 +26,8 @@ func TestACrashAndAnUnscoredFailureGetTheirCondition(t *testing.T) {
 	allLarge.Leaves = func(c *isr.Config, s *isr.State, i int, t int64) bool {
 		return slices.Min(c.Replicas) <= 127 && leaves(c, s, i, t)
 	}
-	if result := gradeProgram(t, builtInSuite(t), programOf(allLarge)); result.Verdict != Accepted || result.FailsWhen == nil || result.FailsWhen.ID != "id-above-127" {
-		t.Errorf("for the unscored trace, %s and %+v", result.Verdict, result.FailsWhen)
+	if r := gradeProgram(t, builtInSuite(t), programOf(allLarge)); r.Verdict != result.Accepted || r.FailsWhen == nil || r.FailsWhen.ID != "id-above-127" {
+		t.Errorf("for the unscored trace, %s and %+v", r.Verdict, r.FailsWhen)
 	}
 	if found := gradeProgram(t, builtInSuite(t), programOf(rulesWith(t, "never-rejoins"))).FailsWhen; found != nil {
 		t.Errorf("with a certain mistake, found %+v, want no condition", found)

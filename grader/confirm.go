@@ -76,7 +76,7 @@ func (g *Grading) doubtfulFailures(runs []trial.Run, isGrade bool) []int {
 
 // mayBeMistake reports whether a run failed by its replies alone.
 func mayBeMistake(r trial.Run) bool {
-	return r.Verdict == WrongAnswer && len(r.Replies) > 0 && !r.HasNonRuleFault()
+	return r.Verdict == result.WrongAnswer && len(r.Replies) > 0 && !r.HasNonRuleFault()
 }
 
 // sampleOfPasses returns the indices of the warm passes to repeat: the visible one of median length, and the
@@ -165,7 +165,7 @@ func limitsToRepeat(limits runner.Limits, runs []trial.Run) runner.Limits {
 // repeat. It also repeats the one trace that a program fails after it has passed every case. If that does not repeat, it
 // is left out.
 func (g *Grading) confirmExamples(ctx context.Context, e *explain.Experimenter, d Diagnosis, passed bool) (Diagnosis, error) {
-	for _, example := range d.AddTo(Result{}).Examples() {
+	for _, example := range d.AddTo(result.Result{}).Examples() {
 		c, err := g.suite.CounterexampleCase(example.Counterexample)
 		if err != nil {
 			return d, err

@@ -7,6 +7,7 @@ import (
 
 	"isrgrade/grader/internal/explain"
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
 	"isrgrade/internal/debuglog"
 	"isrgrade/runner"
 )
@@ -17,7 +18,7 @@ type Diagnosis = explain.Diagnosis
 // Diagnose runs the program on further traces. It finds out why the program failed or, if it passed, whether it is
 // wrong all the same. The argument scored is the result of [Grading.Score], which no finding changes. The error is
 // that of ctx.
-func (g *Grading) Diagnose(ctx context.Context, runs Runs, scored Result) (Diagnosis, error) {
+func (g *Grading) Diagnose(ctx context.Context, runs Runs, scored result.Result) (Diagnosis, error) {
 	d, err := g.diagnose(ctx, runs, scored)
 	if errors.Is(err, ErrUnconfirmed) { // a warm run has misled it
 		g.warm = nil
@@ -32,9 +33,9 @@ func (g *Grading) Diagnose(ctx context.Context, runs Runs, scored Result) (Diagn
 	return d, nil
 }
 
-func (g *Grading) diagnose(ctx context.Context, runs Runs, scored Result) (Diagnosis, error) {
+func (g *Grading) diagnose(ctx context.Context, runs Runs, scored result.Result) (Diagnosis, error) {
 	defer g.Close()
-	if scored.Verdict == JudgeError || scored.Verdict != Accepted && g.options.ScoreOnly {
+	if scored.Verdict == result.JudgeError || scored.Verdict != result.Accepted && g.options.ScoreOnly {
 		return Diagnosis{}, nil
 	}
 	defer debuglog.Phase(ctx, "diagnose")()
@@ -48,7 +49,7 @@ func (g *Grading) diagnose(ctx context.Context, runs Runs, scored Result) (Diagn
 		return d, err
 	}
 	g.Close()
-	return g.confirmExamples(ctx, e, d, scored.Verdict == Accepted)
+	return g.confirmExamples(ctx, e, d, scored.Verdict == result.Accepted)
 }
 
 // experimentsOn returns the function with which the analyses run the program.

@@ -5,6 +5,7 @@ import (
 	"sync"
 	"testing"
 
+	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
 	frame "isrgrade/reference"
 	reference "isrgrade/reference/isr"
@@ -18,16 +19,16 @@ func TestEveryMistakeIsNamedWithCertaintyAndShownByAShortestTrace(t *testing.T) 
 			continue
 		}
 		t.Run(mistake.ID, func(t *testing.T) {
-			result := gradedWith(t, mistake).plain
-			if len(result.Mistakes) != 1 || result.Mistakes[0].ID != mistake.ID || !result.Mistakes[0].Certain {
-				t.Fatalf("claims are %+v, want %s alone, certain", result.Mistakes, mistake.ID)
+			r := gradedWith(t, mistake).plain
+			if len(r.Mistakes) != 1 || r.Mistakes[0].ID != mistake.ID || !r.Mistakes[0].Certain {
+				t.Fatalf("claims are %+v, want %s alone, certain", r.Mistakes, mistake.ID)
 			}
-			claim := result.Mistakes[0]
+			claim := r.Mistakes[0]
 			if claim.Explains != claim.Of || claim.Of == 0 {
 				t.Errorf("explains %d of %d failed cases, want all", claim.Explains, claim.Of)
 			}
-			if result.Counterexample == nil || result.Counterexample.Minimal != Shortest {
-				t.Errorf("counterexample is %+v, want a shortest one", result.Counterexample)
+			if r.Counterexample == nil || r.Counterexample.Minimal != result.Shortest {
+				t.Errorf("counterexample is %+v, want a shortest one", r.Counterexample)
 			}
 		})
 	}
@@ -35,7 +36,7 @@ func TestEveryMistakeIsNamedWithCertaintyAndShownByAShortestTrace(t *testing.T) 
 
 // gradings holds three results for one of the lesson's mistakes: with default options, with default
 // options on the simulator, and stage by stage.
-type gradings struct{ plain, simulated, staged Result }
+type gradings struct{ plain, simulated, staged result.Result }
 
 // gradingsCache maps a mistake's id to its gradings.
 var gradingsCache sync.Map
@@ -84,9 +85,9 @@ func TestDebugPrintsDoNotHideAMistake(t *testing.T) {
 func TestARightProgramWithDebugPrintsMakesNoMistake(t *testing.T) {
 	program := programOf(reference.CorrectRules())
 	program.edit = func(_ int, output string) runner.Outcome { return printed("ready\n" + output) }
-	result := gradeProgram(t, builtInSuite(t), program)
-	if result.Verdict != WrongAnswer || len(result.Mistakes) > 0 {
-		t.Errorf("verdict %s, named %+v; want wrong_answer and none", result.Verdict, result.Mistakes)
+	r := gradeProgram(t, builtInSuite(t), program)
+	if r.Verdict != result.WrongAnswer || len(r.Mistakes) > 0 {
+		t.Errorf("verdict %s, named %+v; want wrong_answer and none", r.Verdict, r.Mistakes)
 	}
 }
 

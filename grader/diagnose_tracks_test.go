@@ -3,6 +3,7 @@ package grader
 import (
 	"testing"
 
+	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
 	"isrgrade/reference"
 	"isrgrade/reference/isr/mistakes"
@@ -23,11 +24,11 @@ func TestEveryMistakeOfEveryTrackIsNamedWithCertaintyAndShownByAShortestTrace(t 
 func checkNamedWithCertainty(t *testing.T, suite *Suite, entry int) {
 	t.Helper()
 	want := suite.exercise.Catalogue[entry].ID
-	result := gradeSimulated(t, suite, entry)
-	if len(result.Mistakes) != 1 || result.Mistakes[0].ID != want || !result.Mistakes[0].Certain {
-		t.Fatalf("claims are %+v, want %s alone, certain", result.Mistakes, want)
+	r := gradeSimulated(t, suite, entry)
+	if len(r.Mistakes) != 1 || r.Mistakes[0].ID != want || !r.Mistakes[0].Certain {
+		t.Fatalf("claims are %+v, want %s alone, certain", r.Mistakes, want)
 	}
-	if claim := result.Mistakes[0]; claim.Explains != claim.Of || claim.Of == 0 {
+	if claim := r.Mistakes[0]; claim.Explains != claim.Of || claim.Of == 0 {
 		t.Errorf("explains %d of %d failed cases, want all", claim.Explains, claim.Of)
 	}
 	stored, err := ShortestTrace(t.Context(), suite.exercise, reference.Mutation{Entry: entry})
@@ -35,14 +36,14 @@ func checkNamedWithCertainty(t *testing.T, suite *Suite, entry int) {
 		t.Fatal(err)
 	}
 	// A shorter trace may exist outside the bounds of the search that found the stored one.
-	if c := result.Mistakes[0].Counterexample; c == nil || c.Commands > len(stored.Steps) || (c.Minimal == Shortest) != (c.Commands == len(stored.Steps)) {
-		t.Errorf("counterexample is %+v, want a shortest one", result.Counterexample)
+	if c := r.Mistakes[0].Counterexample; c == nil || c.Commands > len(stored.Steps) || (c.Minimal == result.Shortest) != (c.Commands == len(stored.Steps)) {
+		t.Errorf("counterexample is %+v, want a shortest one", r.Counterexample)
 	}
 }
 
 // gradeSimulated grades a simulated program with one mistake. Results for the lesson's mistakes are
 // shared with other tests.
-func gradeSimulated(t *testing.T, suite *Suite, entry int) Result {
+func gradeSimulated(t *testing.T, suite *Suite, entry int) result.Result {
 	t.Helper()
 	if mistake, found := mistakes.ByID(suite.exercise.Catalogue[entry].ID); found && suite == builtInSuite(t) {
 		return gradedWith(t, mistake).simulated

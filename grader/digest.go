@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
 )
 
 // CasesDigest returns the hex SHA-256 of everything that determines a program's runs: the dialect, the
@@ -31,7 +32,7 @@ func (s *Suite) WeightsDigest() string {
 		fmt.Fprintf(hash, "stage %q %d\n", stage.id, stage.maxScore)
 	}
 	for _, c := range s.cases {
-		fmt.Fprintf(hash, "case %q %d\n", c.Name, Points(c.Max))
+		fmt.Fprintf(hash, "case %q %d\n", c.Name, result.Points(c.Max))
 	}
 	return hex.EncodeToString(hash.Sum(nil))
 }
@@ -51,7 +52,7 @@ func (s *Suite) FirstReleaseDigest() string {
 }
 
 // HasStages reports whether the suite has exactly these stages, each worth the same points.
-func (s *Suite) HasStages(stages []StageResult) bool {
+func (s *Suite) HasStages(stages []result.StageResult) bool {
 	if len(stages) != len(s.stages) {
 		return false
 	}

@@ -8,11 +8,12 @@ import (
 	"isrgrade/grader/internal/analysis/hints"
 	"isrgrade/grader/internal/explain"
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
 )
 
 // score returns the result of the runs, without a diagnosis. If some cases were not run, the argument
 // stopped gives the reason.
-func (s *Suite) score(program Program, runs []trial.Run, stopped string, options Options) Result {
+func (s *Suite) score(program Program, runs []trial.Run, stopped string, options Options) result.Result {
 	result := s.newResult(program, runs)
 	if result.NotRun = len(s.cases) - len(runs); result.NotRun > 0 {
 		result.NotRunBecause = stopped
@@ -50,20 +51,20 @@ func (o Options) stopReason(err error) string {
 }
 
 // CompileErrorResult returns the result of a program that does not compile: every case gets compile_error.
-func (s *Suite) CompileErrorResult(program Program, build Build) Result {
-	result := s.newResult(program, s.runsWithVerdict(CompileFailed, nil))
+func (s *Suite) CompileErrorResult(program Program, build result.Build) result.Result {
+	result := s.newResult(program, s.runsWithVerdict(result.CompileFailed, nil))
 	result.Build = &build
 	return result
 }
 
 // JudgeErrorResult returns the result of a submission that could not be graded because of a judge error.
-func (s *Suite) JudgeErrorResult(program Program, fault error) Result {
-	result := s.newResult(program, s.runsWithVerdict(JudgeError, fault))
+func (s *Suite) JudgeErrorResult(program Program, fault error) result.Result {
+	result := s.newResult(program, s.runsWithVerdict(result.JudgeError, fault))
 	result.Error = fault.Error()
 	return result
 }
 
-func (s *Suite) runsWithVerdict(verdict Verdict, fault error) []trial.Run {
+func (s *Suite) runsWithVerdict(verdict result.Verdict, fault error) []trial.Run {
 	runs := make([]trial.Run, len(s.cases))
 	for i, c := range s.cases {
 		runs[i] = trial.Run{Case: c, Verdict: verdict, JudgeErr: fault}
@@ -71,50 +72,50 @@ func (s *Suite) runsWithVerdict(verdict Verdict, fault error) []trial.Run {
 	return runs
 }
 
-func (s *Suite) newResult(program Program, runs []trial.Run) Result {
-	result := Result{
-		Schema: Schema, Track: s.exercise.ID, Program: program.Name, SHA256: program.SHA256, Language: program.Language,
-		Verdict: Accepted, Mistakes: []Claim{}, Cases: []CaseResult{}, Dialect: s.exercise.DialectName(),
+func (s *Suite) newResult(program Program, runs []trial.Run) result.Result {
+	r := result.Result{
+		Schema: result.Schema, Track: s.exercise.ID, Program: program.Name, SHA256: program.SHA256, Language: program.Language,
+		Verdict: result.Accepted, Mistakes: []result.Claim{}, Cases: []result.CaseResult{}, Dialect: s.exercise.DialectName(),
 	}
 	if s.exercise.Dialect != nil {
-		result.DialectFile = s.exercise.Dialect.File()
+		r.DialectFile = s.exercise.Dialect.File()
 	}
-	s.initStages(&result)
+	s.initStages(&r)
 	for i := range s.cases { // count hidden cases even if they were not run
 		if s.cases[i].Hidden {
-			result.HiddenCases++
+			r.HiddenCases++
 		}
 	}
 	for i := range runs {
 		c := newCaseResult(&runs[i])
-		addCase(&result, c)
-		if result.Verdict == Accepted {
-			result.Verdict = c.Verdict
+		addCase(&r, c)
+		if r.Verdict == result.Accepted {
+			r.Verdict = c.Verdict
 		}
-		if c.Verdict == JudgeError {
-			result.Verdict, result.Error = JudgeError, c.Reason
+		if c.Verdict == result.JudgeError {
+			r.Verdict, r.Error = result.JudgeError, c.Reason
 		}
 	}
-	return result
+	return r
 }
 
 // initStages adds the suite's stages to a result, with every case counted as not run.
-func (s *Suite) initStages(result *Result) {
+func (s *Suite) initStages(r *result.Result) {
 	for _, stage := range s.stages {
 		n := len(s.casesOf(stage.id))
-		result.Stages = append(result.Stages, StageResult{ID: stage.id, Title: stage.title, MaxScore: stage.maxScore, Cases: n, NotRun: n})
-		result.MaxScore += stage.maxScore
+		r.Stages = append(r.Stages, result.StageResult{ID: stage.id, Title: stage.title, MaxScore: stage.maxScore, Cases: n, NotRun: n})
+		r.MaxScore += stage.maxScore
 	}
 }
 
 // addCase adds a case that was run to the result and to its stage.
-func addCase(r *Result, c CaseResult) {
+func addCase(r *result.Result, c result.CaseResult) {
 	r.Cases, r.Score = append(r.Cases, c), r.Score+c.Score
 	for i := range r.Stages {
 		if stage := &r.Stages[i]; stage.ID == c.Stage {
 			stage.NotRun--
 			stage.Score += c.Score
-			if c.Verdict == Accepted {
+			if c.Verdict == result.Accepted {
 				stage.Passed++
 			}
 		}
@@ -140,12 +141,12 @@ func leniencies(runs []trial.Run) []string {
 
 // keepEvidence attaches evidence to the first failed case of each kind of failure, to each that a hint names and to one hidden case or, if all
 // is true, to every failed case.
-func (s *Suite) keepEvidence(result *Result, runs []trial.Run, all bool) {
+func (s *Suite) keepEvidence(r *result.Result, runs []trial.Run, all bool) {
 	first := append(trial.FirstOfEachKind(runs), hiddenFailure(runs))
 	for i := range runs {
-		hasHint := slices.ContainsFunc(result.Hints, func(hint string) bool { return strings.HasPrefix(hint, runs[i].Name+": ") })
+		hasHint := slices.ContainsFunc(r.Hints, func(hint string) bool { return strings.HasPrefix(hint, runs[i].Name+": ") })
 		if runs[i].Failed() && (all || hasHint || slices.Contains(first, i)) {
-			result.Cases[i].Evidence = s.analyzed.EvidenceOf(&runs[i])
+			r.Cases[i].Evidence = s.analyzed.EvidenceOf(&runs[i])
 		}
 	}
 }
@@ -160,14 +161,14 @@ func hiddenFailure(runs []trial.Run) int {
 	return slices.IndexFunc(runs, func(r trial.Run) bool { return r.Hidden && r.Failed() })
 }
 
-func newCaseResult(r *trial.Run) CaseResult {
-	c := CaseResult{
-		Name: r.Name, Stage: r.Stage, Hidden: r.Hidden, VariationOf: r.VariationOf, Verdict: r.Verdict, MaxScore: Points(r.Max),
+func newCaseResult(r *trial.Run) result.CaseResult {
+	c := result.CaseResult{
+		Name: r.Name, Stage: r.Stage, Hidden: r.Hidden, VariationOf: r.VariationOf, Verdict: r.Verdict, MaxScore: result.Points(r.Max),
 		WallMS: r.Outcome.Wall.Milliseconds(), CPUMS: r.Outcome.CPU.Milliseconds(), PeakRSSKB: r.Outcome.PeakRSS >> 10,
 		Reason: r.Reason(),
 	}
-	if r.Verdict == Accepted {
-		c.Score = Points(r.Max)
+	if r.Verdict == result.Accepted {
+		c.Score = result.Points(r.Max)
 		return c
 	}
 	if r.FirstDiff != nil {

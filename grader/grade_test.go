@@ -10,42 +10,43 @@ import (
 	"time"
 
 	"isrgrade/cases"
+	"isrgrade/grader/result"
 	reference "isrgrade/reference/isr"
 	"isrgrade/reference/isr/mistakes"
 	"isrgrade/runner"
 )
 
 func TestARightProgramGetsAHundredPoints(t *testing.T) {
-	result := gradeProgram(t, builtInSuite(t), programOf(reference.CorrectRules()))
-	if result.Verdict != Accepted || result.Score != totalPoints || result.MaxScore != totalPoints {
-		t.Errorf("%s, %s of %s points; want accepted, 100 of 100", result.Verdict, result.Score, result.MaxScore)
+	r := gradeProgram(t, builtInSuite(t), programOf(reference.CorrectRules()))
+	if r.Verdict != result.Accepted || r.Score != totalPoints || r.MaxScore != totalPoints {
+		t.Errorf("%s, %s of %s points; want accepted, 100 of 100", r.Verdict, r.Score, r.MaxScore)
 	}
-	if len(result.Mistakes)+len(result.Hints)+len(result.Leniencies) > 0 || result.Counterexample != nil {
-		t.Errorf("got mistakes %+v, hints %q, leniencies %q; want none", result.Mistakes, result.Hints, result.Leniencies)
+	if len(r.Mistakes)+len(r.Hints)+len(r.Leniencies) > 0 || r.Counterexample != nil {
+		t.Errorf("got mistakes %+v, hints %q, leniencies %q; want none", r.Mistakes, r.Hints, r.Leniencies)
 	}
 }
 
 func TestPointsOfCasesStagesAndTotalAgree(t *testing.T) {
 	rules := reference.CorrectRules()
 	rules.Joins = func(*reference.Config, *reference.State, int, int64) bool { return false }
-	result := gradeProgram(t, builtInSuite(t), programOf(rules))
-	var byCases, byStages, maxScore Points
-	for _, c := range result.Cases {
+	r := gradeProgram(t, builtInSuite(t), programOf(rules))
+	var byCases, byStages, maxScore result.Points
+	for _, c := range r.Cases {
 		byCases += c.Score
 	}
-	for _, stage := range result.Stages {
+	for _, stage := range r.Stages {
 		byStages += stage.Score
 		maxScore += stage.MaxScore
 	}
-	if byCases != result.Score || byStages != result.Score || maxScore != totalPoints {
-		t.Errorf("cases %s, stages %s of %s, total %s", byCases, byStages, maxScore, result.Score)
+	if byCases != r.Score || byStages != r.Score || maxScore != totalPoints {
+		t.Errorf("cases %s, stages %s of %s, total %s", byCases, byStages, maxScore, r.Score)
 	}
 }
 
 func TestStageWeightsAreThoseOfTheCases(t *testing.T) {
-	result := gradeProgram(t, builtInSuite(t), programOf(reference.CorrectRules()))
+	r := gradeProgram(t, builtInSuite(t), programOf(reference.CorrectRules()))
 	for i, stage := range theExercise().Stages {
-		if got := result.Stages[i]; got.ID != stage.ID || got.MaxScore != Points(stage.Weight)*point {
+		if got := r.Stages[i]; got.ID != stage.ID || got.MaxScore != result.Points(stage.Weight)*point {
 			t.Errorf("stage %d is %s with %s points, want %s with %d", i, got.ID, got.MaxScore, stage.ID, stage.Weight)
 		}
 	}
@@ -65,16 +66,16 @@ func endingWith(how runner.Outcome) *rulesRunner {
 func TestVerdictDependsOnHowTheRunEnded(t *testing.T) {
 	for _, test := range []struct {
 		how    runner.Outcome
-		want   Verdict
+		want   result.Verdict
 		reason string
 	}{
-		{runner.Outcome{Ending: runner.Exited}, Accepted, ""},
-		{runner.Outcome{Ending: runner.Exited, ExitCode: 3}, RunTimeError, "exit code 3"},
-		{runner.Outcome{Ending: runner.Signaled, Signal: "SIGSEGV"}, RunTimeError, "SIGSEGV"},
-		{runner.Outcome{Ending: runner.WallLimit, Wall: 20 * time.Second}, TimeLimitExceeded, "20.00 s (limit 50.00 s)"},
-		{runner.Outcome{Ending: runner.CPULimit, CPU: 2 * time.Second}, TimeLimitExceeded, "2.00 s of CPU (limit 5.00 s)"},
-		{runner.Outcome{Ending: runner.MemoryLimit, PeakRSS: 600 << 20}, MemoryLimitExceeded, "600.0 MiB of memory (limit 512.0 MiB)"},
-		{runner.Outcome{Ending: runner.OutputLimit}, OutputLimitExceeded, "more than 16.0 MiB"},
+		{runner.Outcome{Ending: runner.Exited}, result.Accepted, ""},
+		{runner.Outcome{Ending: runner.Exited, ExitCode: 3}, result.RunTimeError, "exit code 3"},
+		{runner.Outcome{Ending: runner.Signaled, Signal: "SIGSEGV"}, result.RunTimeError, "SIGSEGV"},
+		{runner.Outcome{Ending: runner.WallLimit, Wall: 20 * time.Second}, result.TimeLimitExceeded, "20.00 s (limit 50.00 s)"},
+		{runner.Outcome{Ending: runner.CPULimit, CPU: 2 * time.Second}, result.TimeLimitExceeded, "2.00 s of CPU (limit 5.00 s)"},
+		{runner.Outcome{Ending: runner.MemoryLimit, PeakRSS: 600 << 20}, result.MemoryLimitExceeded, "600.0 MiB of memory (limit 512.0 MiB)"},
+		{runner.Outcome{Ending: runner.OutputLimit}, result.OutputLimitExceeded, "more than 16.0 MiB"},
 	} {
 		t.Run(fmt.Sprint(test.want, test.reason), func(t *testing.T) {
 			result := gradeProgram(t, builtInSuite(t), endingWith(test.how))
@@ -93,12 +94,12 @@ func (brokenRunner) Run(context.Context, runner.Spec, []byte, runner.Limits) (ru
 }
 
 func TestOurOwnFaultIsNeverTheStudents(t *testing.T) {
-	result := gradeProgram(t, builtInSuite(t), brokenRunner{programOf(reference.CorrectRules())})
-	if result.Verdict != JudgeError || !strings.Contains(result.Error, "no more processes") {
-		t.Errorf("verdict %s, error %q; want judge_error with the cause", result.Verdict, result.Error)
+	r := gradeProgram(t, builtInSuite(t), brokenRunner{programOf(reference.CorrectRules())})
+	if r.Verdict != result.JudgeError || !strings.Contains(r.Error, "no more processes") {
+		t.Errorf("verdict %s, error %q; want judge_error with the cause", r.Verdict, r.Error)
 	}
-	if len(result.Mistakes) > 0 || len(result.Hints) > 0 {
-		t.Errorf("blames the student: %+v %q", result.Mistakes, result.Hints)
+	if len(r.Mistakes) > 0 || len(r.Hints) > 0 {
+		t.Errorf("blames the student: %+v %q", r.Mistakes, r.Hints)
 	}
 }
 
@@ -107,18 +108,18 @@ func TestFailFastStopsAtTheFirstFailureAndSaysSo(t *testing.T) {
 	rules := reference.CorrectRules()
 	rules.Grow = func(_, n int64) int64 { return n }
 	options := Options{Limits: runner.DefaultLimits(), FailFast: true}
-	result, err := suite.Grade(context.Background(), []runner.Runner{programOf(rules)}, Program{}, options, nil)
+	r, err := suite.Grade(context.Background(), []runner.Runner{programOf(rules)}, Program{}, options, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
 	failed := 0
-	for _, c := range result.Cases {
-		if c.Verdict != Accepted {
+	for _, c := range r.Cases {
+		if c.Verdict != result.Accepted {
 			failed++
 		}
 	}
-	if failed != 1 || result.NotRun != suite.Len()-len(result.Cases) || result.NotRun == 0 {
-		t.Errorf("%d failed, %d run, %d not run of %d", failed, len(result.Cases), result.NotRun, suite.Len())
+	if failed != 1 || r.NotRun != suite.Len()-len(r.Cases) || r.NotRun == 0 {
+		t.Errorf("%d failed, %d run, %d not run of %d", failed, len(r.Cases), r.NotRun, suite.Len())
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"isrgrade/grader/internal/analysis/warm"
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
 	"isrgrade/internal/debuglog"
 	"isrgrade/runner"
 )
@@ -15,7 +16,7 @@ import (
 // Grade runs a program on all cases of the suite, using the runners concurrently. It returns an error
 // only if ctx ends; the result then holds the cases that were run, without a diagnosis. Failures of
 // the grader itself appear in the result as judge_error.
-func (s *Suite) Grade(ctx context.Context, runners []runner.Runner, program Program, options Options, progress func()) (Result, error) {
+func (s *Suite) Grade(ctx context.Context, runners []runner.Runner, program Program, options Options, progress func()) (result.Result, error) {
 	g := s.Begin(ctx, runners, program, options)
 	result, err := g.allSteps(ctx, progress)
 	g.Close()
@@ -25,7 +26,7 @@ func (s *Suite) Grade(ctx context.Context, runners []runner.Runner, program Prog
 	return result, err
 }
 
-func (g *Grading) allSteps(ctx context.Context, progress func()) (Result, error) {
+func (g *Grading) allSteps(ctx context.Context, progress func()) (result.Result, error) {
 	runs, err := g.Run(ctx, progress)
 	if err != nil {
 		return g.Score(runs), err
@@ -35,7 +36,7 @@ func (g *Grading) allSteps(ctx context.Context, progress func()) (Result, error)
 	if err != nil {
 		return scored, err
 	}
-	if g.options.Scored != nil && scored.Verdict != Accepted && scored.Verdict != JudgeError {
+	if g.options.Scored != nil && scored.Verdict != result.Accepted && scored.Verdict != result.JudgeError {
 		g.options.Scored(scored)
 	}
 	diagnosis, err := g.Diagnose(ctx, runs, scored)
@@ -120,7 +121,7 @@ func (r Runs) TimedOut() bool {
 }
 
 // Score returns the result of the runs, without a diagnosis.
-func (g *Grading) Score(runs Runs) Result {
+func (g *Grading) Score(runs Runs) result.Result {
 	result := g.suite.score(g.program, runs.all, runs.stopped, g.options)
 	result.Confinement = g.runners[0].Confinement().Level.String()
 	return result

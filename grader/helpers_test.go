@@ -9,6 +9,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/grader/diagnosis"
 	"isrgrade/grader/internal/measure/faults"
+	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
 	"isrgrade/reference"
 )
@@ -22,7 +23,7 @@ func sameOutput(a, b diagnosis.Hypothesis) bool {
 }
 
 // gradeHypothesis grades the program of a hypothesis.
-func gradeHypothesis(t testing.TB, suite *Suite, hypothesis diagnosis.Hypothesis) Result {
+func gradeHypothesis(t testing.TB, suite *Suite, hypothesis diagnosis.Hypothesis) result.Result {
 	t.Helper()
 	return gradeProgram(t, suite, simulatedProgram(suite, hypothesis.Mutations()...))
 }
@@ -39,16 +40,16 @@ func randomHypothesis(random *rand.Rand, suite *Suite, size int) (hypothesis dia
 	return hypothesis
 }
 
-func ids(result Result) (all []string) {
-	for _, claim := range result.Mistakes {
+func ids(r result.Result) (all []string) {
+	for _, claim := range r.Mistakes {
 		all = append(all, claim.ID)
 	}
 	return all
 }
 
-func claimed(result Result, id string) bool { return slices.Contains(ids(result), id) }
+func claimed(r result.Result, id string) bool { return slices.Contains(ids(r), id) }
 
-func exact(result Result) bool { return len(result.Mistakes) > 0 && result.Mistakes[0].Exact() }
+func exact(r result.Result) bool { return len(r.Mistakes) > 0 && r.Mistakes[0].Exact() }
 
 // A fault that never changes the output is useless for measurement. The isr track is exempt because
 // some of its faults show only in combination with a mistake.

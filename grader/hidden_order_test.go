@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
 	reference "isrgrade/reference/isr"
 	"isrgrade/runner"
 )
@@ -58,11 +59,11 @@ func TestGradeRunsHiddenCasesAfterAllVisibleOnesAndTellsTheRunner(t *testing.T) 
 	}
 	w := &runLog{}
 	runners := []runner.Runner{loggingRunner{programOf(reference.CorrectRules()), w}, loggingRunner{programOf(reference.CorrectRules()), w}}
-	result, err := suite.Grade(t.Context(), runners, Program{Name: "test"}, Options{Limits: runner.DefaultLimits()}, nil)
-	if err != nil || result.Verdict != Accepted || len(result.Cases) != len(found) {
-		t.Fatalf("verdict %v of %d cases (%v)", result.Verdict, len(result.Cases), err)
+	r, err := suite.Grade(t.Context(), runners, Program{Name: "test"}, Options{Limits: runner.DefaultLimits()}, nil)
+	if err != nil || r.Verdict != result.Accepted || len(r.Cases) != len(found) {
+		t.Fatalf("verdict %v of %d cases (%v)", r.Verdict, len(r.Cases), err)
 	}
-	if result.Cases[0].Hidden != true || result.Cases[len(result.Cases)-1].Hidden {
+	if r.Cases[0].Hidden != true || r.Cases[len(r.Cases)-1].Hidden {
 		t.Error("the results are not in suite order")
 	}
 	for _, run := range w.started {

@@ -8,6 +8,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/grader/internal/analysis/hints"
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
 	reference "isrgrade/reference/isr"
 	"isrgrade/runner"
 )
@@ -152,7 +153,7 @@ func TestANoteAboutOrderShowsAVisibleLine(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	visible := trial.Run{Case: trial.NewCase(cases.Case{Name: "counterexample", Trace: trace}), Verdict: Accepted}
+	visible := trial.Run{Case: trial.NewCase(cases.Case{Name: "counterexample", Trace: trace}), Verdict: result.Accepted}
 	printed := strings.Replace(visible.Expected[0], "ISR=9,10", "ISR=10,9", 1)
 	visible.Comparison = trial.Compare(trace, visible.Expected, []byte(printed+"\n"), false)
 	hidden := visible

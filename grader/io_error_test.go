@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"isrgrade/grader/internal/analysis/hints"
+	"isrgrade/grader/result"
 	reference "isrgrade/reference/isr"
 	"isrgrade/runner"
 )
@@ -50,7 +51,7 @@ func TestDebugPrintsChangeThePointsButNotTheDiagnosis(t *testing.T) {
 		options := Options{Limits: runner.DefaultLimits(), StageByStage: true}
 		plain := gradeProgram(t, builtInSuite(t), programOf(rules))
 		noisy, err := builtInSuite(t).Grade(t.Context(), []runner.Runner{replacing(rules, `\A`, "start\n")}, Program{}, options, nil)
-		if err != nil || noisy.Score != 0 || noisy.Verdict != WrongAnswer || noisy.IOError == nil || noisy.IOError.ID != hints.DebugPrint {
+		if err != nil || noisy.Score != 0 || noisy.Verdict != result.WrongAnswer || noisy.IOError == nil || noisy.IOError.ID != hints.DebugPrint {
 			t.Fatalf("%v: got %v, %s, %+v and %v; want no points, and the hint", ids, noisy.Score, noisy.Verdict, noisy.IOError, err)
 		}
 		if len(noisy.Mistakes) != len(ids) || !reflect.DeepEqual(noisy.Mistakes, plain.Mistakes) ||

@@ -6,6 +6,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
 	"isrgrade/runner"
 )
 
@@ -39,18 +40,18 @@ func (s *Suite) Visible() *Suite {
 
 // Score returns a program's points without diagnosing it. If options.HopelessAfter is set, it gives up on a
 // program that times out in that many of its first cases.
-func (s *Suite) Score(ctx context.Context, runners []runner.Runner, program Program, options Options) (Points, error) {
+func (s *Suite) Score(ctx context.Context, runners []runner.Runner, program Program, options Options) (result.Points, error) {
 	result, err := s.Measure(ctx, runners, program, options)
 	return result.Score, err
 }
 
 // Measure is like [Suite.Score], but returns a whole result, without a diagnosis. A judge error is
 // returned as an error.
-func (s *Suite) Measure(ctx context.Context, runners []runner.Runner, program Program, options Options) (Result, error) {
+func (s *Suite) Measure(ctx context.Context, runners []runner.Runner, program Program, options Options) (result.Result, error) {
 	options.FailFast = false
 	runs, err := runAll(ctx, runners, program, s.cases, options, nil)
 	if fault := trial.FirstJudgeError(runs); fault != nil {
-		return Result{}, fault
+		return result.Result{}, fault
 	}
 	return s.score(program, runs, options.stopReason(err), options), err
 }

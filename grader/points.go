@@ -5,14 +5,15 @@ import (
 	"slices"
 
 	"isrgrade/cases"
+	"isrgrade/grader/result"
 )
 
-const point Points = 100
+const point result.Points = 100
 
 // apportion splits total by weights using the largest remainder method; ties go to the earliest part. The
 // parts sum to total, and each is within a hundredth of its exact share.
-func apportion(total Points, weights []int64) []Points {
-	parts := make([]Points, len(weights))
+func apportion(total result.Points, weights []int64) []result.Points {
+	parts := make([]result.Points, len(weights))
 	var sum int64
 	for _, weight := range weights {
 		sum += weight
@@ -22,7 +23,7 @@ func apportion(total Points, weights []int64) []Points {
 	}
 	left := total
 	for i, weight := range weights {
-		parts[i] = total * Points(weight) / Points(sum)
+		parts[i] = total * result.Points(weight) / result.Points(sum)
 		left -= parts[i]
 	}
 	for ; left > 0; left-- {
@@ -32,7 +33,7 @@ func apportion(total Points, weights []int64) []Points {
 }
 
 // largestRemainder returns the index of the part that is furthest below its exact share.
-func largestRemainder(parts []Points, weights []int64, total Points, sum int64) int {
+func largestRemainder(parts []result.Points, weights []int64, total result.Points, sum int64) int {
 	best, largest := 0, int64(math.MinInt64)
 	for i, weight := range weights {
 		if remainder := int64(total)*weight - int64(parts[i])*sum; remainder > largest {
@@ -44,7 +45,7 @@ func largestRemainder(parts []Points, weights []int64, total Points, sum int64) 
 
 // caseWeights returns the relative weights of the cases of a part, given the points of the cases before it. A variation weighs
 // what its original is worth, and any other case weighs as much as the average variation.
-func caseWeights(all []cases.Case, pointsOf map[string]Points) []int64 {
+func caseWeights(all []cases.Case, pointsOf map[string]result.Points) []int64 {
 	var variations, total int64
 	for _, c := range all {
 		if c.VariationOf != "" {

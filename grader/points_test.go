@@ -5,19 +5,20 @@ import (
 	"testing"
 
 	"isrgrade/cases"
+	"isrgrade/grader/result"
 
 	"pgregory.net/rapid"
 )
 
 func TestSharesSumToTheTotalAndAreWithinAHundredthOfExact(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		total := Points(rapid.Int64Range(0, 10_000).Draw(t, "total"))
+		total := result.Points(rapid.Int64Range(0, 10_000).Draw(t, "total"))
 		weights := rapid.SliceOfN(rapid.Int64Range(1, 100), 1, 60).Draw(t, "weights")
 		var sum int64
 		for _, weight := range weights {
 			sum += weight
 		}
-		var shared Points
+		var shared result.Points
 		for i, part := range apportion(total, weights) {
 			shared += part
 			// |part - total*weight/sum| < 1, without fractions.
@@ -33,12 +34,12 @@ func TestSharesSumToTheTotalAndAreWithinAHundredthOfExact(t *testing.T) {
 
 func TestAVariationHasItsOriginalsShare(t *testing.T) {
 	hidden := []cases.Case{{Name: "of a folder"}, {VariationOf: "a"}, {VariationOf: "b"}, {VariationOf: "free"}}
-	got := apportion(4000, caseWeights(hidden, map[string]Points{"a": 100, "b": 500}))
-	if want := []Points{1000, 500, 2500, 0}; !slices.Equal(got, want) {
+	got := apportion(4000, caseWeights(hidden, map[string]result.Points{"a": 100, "b": 500}))
+	if want := []result.Points{1000, 500, 2500, 0}; !slices.Equal(got, want) {
 		t.Errorf("got %v, want %v", got, want)
 	}
 	got = apportion(4000, caseWeights(hidden, nil))
-	if want := []Points{1000, 1000, 1000, 1000}; !slices.Equal(got, want) {
+	if want := []result.Points{1000, 1000, 1000, 1000}; !slices.Equal(got, want) {
 		t.Errorf("if no original has points, got %v, want %v", got, want)
 	}
 }

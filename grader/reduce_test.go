@@ -6,6 +6,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/grader/internal/analysis/reduce"
+	"isrgrade/grader/result"
 	reference "isrgrade/reference/isr"
 	"isrgrade/runner"
 )
@@ -28,9 +29,9 @@ func oneAtATime() reference.Rules {
 
 func TestUnknownFaultGetsAOneMinimalTrace(t *testing.T) {
 	program := programOf(oneAtATime())
-	result := gradeProgram(t, builtInSuite(t), program)
-	c := result.Counterexample
-	if c == nil || c.Minimal != OneMinimal {
+	r := gradeProgram(t, builtInSuite(t), program)
+	c := r.Counterexample
+	if c == nil || c.Minimal != result.OneMinimal {
 		t.Fatalf("counterexample is %+v, want a 1-minimal one", c)
 	}
 	trace, err := theExercise().Parse("counterexample", []byte(c.Trace))
@@ -92,11 +93,11 @@ func TestEveryReductionStepGivesAValidTrace(t *testing.T) {
 
 func TestUnfinishedReductionIsNotCalledMinimal(t *testing.T) {
 	options := Options{Limits: runner.DefaultLimits(), ExperimentRuns: 3}
-	result, err := builtInSuite(t).Grade(t.Context(), []runner.Runner{programOf(oneAtATime())}, Program{Name: "test"}, options, nil)
+	r, err := builtInSuite(t).Grade(t.Context(), []runner.Runner{programOf(oneAtATime())}, Program{Name: "test"}, options, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if c := result.Counterexample; c == nil || c.Minimal != Reduced {
+	if c := r.Counterexample; c == nil || c.Minimal != result.Reduced {
 		t.Errorf("counterexample is %+v, want one that is reduced only", c)
 	}
 }

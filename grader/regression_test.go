@@ -6,6 +6,7 @@ import (
 
 	"isrgrade/grader/diagnosis"
 	"isrgrade/grader/internal/measure/faults"
+	"isrgrade/grader/result"
 )
 
 // variantOf identifies a variant of a mistake.
@@ -102,7 +103,7 @@ func TestPreviouslyMissedCombinationsAreDiagnosed(t *testing.T) {
 }
 
 // gradeFault grades a program of the track isr with the fault of this name and some mistakes.
-func gradeFault(t *testing.T, name string, mistakes ...variantOf) Result {
+func gradeFault(t *testing.T, name string, mistakes ...variantOf) result.Result {
 	t.Helper()
 	suite, all := builtInSuite(t), faults.Of(theExercise())
 	fault := all[slices.IndexFunc(all, func(f faults.Fault) bool { return f.Name == name })]

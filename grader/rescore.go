@@ -7,39 +7,40 @@ import (
 
 	"isrgrade/grader/diagnosis"
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
 )
 
 // Rescore recomputes a result's points with this suite's weights, without running anything. The result
 // must have been graded on the same cases; an unknown case or mistake is an error.
-func (s *Suite) Rescore(result Result) (Result, error) {
+func (s *Suite) Rescore(r result.Result) (result.Result, error) {
 	byName := make(map[string]*trial.Case, len(s.cases))
 	for i := range s.cases {
 		byName[s.cases[i].Name] = &s.cases[i]
 	}
-	rescored := result
+	rescored := r
 	rescored.Score, rescored.MaxScore, rescored.Stages, rescored.Cases = 0, 0, nil, nil
 	s.initStages(&rescored)
 	var failed []*trial.Case
-	for _, c := range result.Cases {
+	for _, c := range r.Cases {
 		suiteCase, found := byName[c.Name]
 		if !found {
-			return Result{}, fmt.Errorf("rescore %s: the suite has no case %s", result.Program, c.Name)
+			return result.Result{}, fmt.Errorf("rescore %s: the suite has no case %s", r.Program, c.Name)
 		}
-		c.MaxScore, c.Score = Points(suiteCase.Max), 0
-		if c.Verdict == Accepted {
-			c.Score = Points(suiteCase.Max)
+		c.MaxScore, c.Score = result.Points(suiteCase.Max), 0
+		if c.Verdict == result.Accepted {
+			c.Score = result.Points(suiteCase.Max)
 		} else {
 			failed = append(failed, suiteCase)
 		}
 		addCase(&rescored, c)
 	}
 	var err error
-	rescored.Mistakes, err = s.recomputeCosts(result.Mistakes, failed)
+	rescored.Mistakes, err = s.recomputeCosts(r.Mistakes, failed)
 	return rescored, err
 }
 
 // recomputeCosts recomputes the points that each mistake costs, and sorts the most costly first.
-func (s *Suite) recomputeCosts(claims []Claim, failed []*trial.Case) ([]Claim, error) {
+func (s *Suite) recomputeCosts(claims []result.Claim, failed []*trial.Case) ([]result.Claim, error) {
 	engine := s.engine()
 	claims = slices.Clone(claims)
 	for i := range claims {
@@ -51,10 +52,10 @@ func (s *Suite) recomputeCosts(claims []Claim, failed []*trial.Case) ([]Claim, e
 		claims[i].Costs = 0
 		for _, c := range failed {
 			if engine.Shows(mistake, c.Trace) { // the mistake changes the output
-				claims[i].Costs += Points(c.Max)
+				claims[i].Costs += result.Points(c.Max)
 			}
 		}
 	}
-	slices.SortStableFunc(claims, func(a, b Claim) int { return cmp.Compare(b.Costs, a.Costs) })
+	slices.SortStableFunc(claims, func(a, b result.Claim) int { return cmp.Compare(b.Costs, a.Costs) })
 	return claims, nil
 }

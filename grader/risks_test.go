@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
 	"isrgrade/runner"
 )
 
@@ -39,7 +40,7 @@ func ascending(ids []string) {
 	slices.SortFunc(ids, func(a, b string) int { return number(a) - number(b) })
 }
 
-func riskIDs(risks []Risk) string {
+func riskIDs(risks []result.Risk) string {
 	var all []string
 	for _, risk := range risks {
 		all = append(all, risk.ID)
@@ -73,9 +74,9 @@ func TestStrictCheckAndUnspecifiedBehaviorHaveNoRisk(t *testing.T) {
 	for _, choice := range [][]string{nil, {"hw-not-on-append"}, {"hw-not-on-fetch"}, {"hw-only-at-status"}, {"offsets-in-32-bits"}} {
 		program := &reorderingRunner{print: ascending}
 		program.Exercise, program.ids = suite.exercise, choice
-		result, err := suite.Grade(t.Context(), []runner.Runner{program}, Program{}, Options{Strict: true}, nil)
-		if err != nil || result.Verdict != Accepted || result.Counterexample != nil || result.RunRisks != nil {
-			t.Errorf("%v: %v, %s, risks %v, counterexample %+v", choice, err, result.Verdict, result.RunRisks, result.Counterexample)
+		r, err := suite.Grade(t.Context(), []runner.Runner{program}, Program{}, Options{Strict: true}, nil)
+		if err != nil || r.Verdict != result.Accepted || r.Counterexample != nil || r.RunRisks != nil {
+			t.Errorf("%v: %v, %s, risks %v, counterexample %+v", choice, err, r.Verdict, r.RunRisks, r.Counterexample)
 		}
 	}
 }
@@ -119,7 +120,7 @@ func TestAFollowerRejoinsUnderALeaderThatIsNotTheLowestID(t *testing.T) {
 
 func TestRisksQuoteVisibleRunsOnly(t *testing.T) {
 	suite := courseSuite(t)
-	runs := suite.runsWithVerdict(WrongAnswer, nil)[:1]
+	runs := suite.runsWithVerdict(result.WrongAnswer, nil)[:1]
 	trace := *runs[0].Trace
 	trace.Config.Brokers = []int64{5, 6, 7}
 	runs[0].Trace, runs[0].Public, runs[0].CRLF = &trace, true, false
@@ -135,7 +136,7 @@ func TestRisksQuoteVisibleRunsOnly(t *testing.T) {
 
 func TestAnExitCodeAloneFailsNoTestOfTheCourse(t *testing.T) {
 	suite := courseSuite(t)
-	runs := suite.runsWithVerdict(RunTimeError, nil)[:1]
+	runs := suite.runsWithVerdict(result.RunTimeError, nil)[:1]
 	runs[0].Public = true
 	runs[0].Outcome = runner.Outcome{Ending: runner.Exited, ExitCode: 3}
 	if risks := suite.analyzed.RunRisks(runs); riskIDs(risks) != "exit-code" || !strings.Contains(risks[0].Text, "status 3") {

@@ -10,6 +10,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
 	lesson "isrgrade/cases/isr"
+	"isrgrade/grader/result"
 	reference "isrgrade/reference/isr"
 	"isrgrade/reference/isr/mistakes"
 	"isrgrade/runner"
@@ -96,7 +97,7 @@ func builtInSuite(t testing.TB) *Suite {
 	return suite
 }
 
-func gradeProgram(t testing.TB, suite *Suite, program runner.Runner) Result {
+func gradeProgram(t testing.TB, suite *Suite, program runner.Runner) result.Result {
 	t.Helper()
 	result, err := suite.Grade(context.Background(), []runner.Runner{program}, Program{Name: "test"}, Options{Limits: runner.DefaultLimits()}, nil)
 	if err != nil {

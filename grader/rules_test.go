@@ -10,6 +10,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
 	"isrgrade/reference"
 	"isrgrade/runner"
 )
@@ -28,7 +29,7 @@ func simulatedRuns(suite *Suite, all []trial.Case, edit func(string) string, mut
 
 func unchanged(output string) string { return output }
 
-func rulesIn(rules []Rule, state string) (ids []string) {
+func rulesIn(rules []result.Rule, state string) (ids []string) {
 	for _, rule := range rules {
 		if rule.State == state {
 			ids = append(ids, rule.ID)
@@ -66,10 +67,10 @@ func TestARightProgramKeepsEveryRuleWhicheverOpenPointsItChose(t *testing.T) {
 			choices = append(choices, []reference.Mutation{choice})
 		}
 		for _, choice := range choices {
-			if rules := suite.JudgeRules(simulatedRuns(suite, suite.RuleCases(), unchanged, choice...)); len(rulesIn(rules, RuleHeld)) != 15 {
-				t.Errorf("with %v, it breaks %v and %v are untested", choice, rulesIn(rules, RuleBroken), rulesIn(rules, RuleUntested))
+			if rules := suite.JudgeRules(simulatedRuns(suite, suite.RuleCases(), unchanged, choice...)); len(rulesIn(rules, result.RuleHeld)) != 15 {
+				t.Errorf("with %v, it breaks %v and %v are untested", choice, rulesIn(rules, result.RuleBroken), rulesIn(rules, result.RuleUntested))
 			}
-			if broken := rulesIn(suite.JudgeRules(simulatedRuns(suite, withStatusAfterEachCommand(t, suite, 100), unchanged, choice...)), RuleBroken); broken != nil {
+			if broken := rulesIn(suite.JudgeRules(simulatedRuns(suite, withStatusAfterEachCommand(t, suite, 100), unchanged, choice...)), result.RuleBroken); broken != nil {
 				t.Errorf("with %v, it breaks %v on random traces", choice, broken)
 			}
 		}
@@ -99,7 +100,7 @@ func TestAMistakeBreaksItsOwnRulesAndNoOthers(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if got := rulesIn(suite.JudgeRules(simulatedRuns(suite, suite.RuleCases(), unchanged, mutations...)), RuleBroken); strings.Join(got, " ") != want {
+			if got := rulesIn(suite.JudgeRules(simulatedRuns(suite, suite.RuleCases(), unchanged, mutations...)), result.RuleBroken); strings.Join(got, " ") != want {
 				t.Errorf("%s in the dialect %s breaks %v; want %s", id, suite.exercise.DialectName(), got, want)
 			}
 		}
@@ -122,10 +123,10 @@ func TestOneFaultDoesNotHideTheNextAndNeitherDoesTheFormOfAReply(t *testing.T) {
 		"debug prints":      func(output string) string { return "start\n" + strings.ReplaceAll(output, "\n", "\nleo=3 now\n") },
 	} {
 		rules := suite.JudgeRules(simulatedRuns(suite, suite.RuleCases(), edit, mutations...))
-		if got := rulesIn(rules, RuleBroken); !slices.Equal(got, []string{"stays-at-limit", "joins-at-hw", "hw-never-falls", "writable"}) {
+		if got := rulesIn(rules, result.RuleBroken); !slices.Equal(got, []string{"stays-at-limit", "joins-at-hw", "hw-never-falls", "writable"}) {
 			t.Errorf("%s: it breaks %v", name, got)
 		}
-		for _, rule := range (Result{Rules: rules}).BrokenRules() {
+		for _, rule := range (result.Result{Rules: rules}).BrokenRules() {
 			if c := rule.Counterexample; strings.Fields(c.Expected[c.Line-1])[0][2:] != regexp.MustCompile(`\d+`).FindString(c.Actual[c.Line-1]) {
 				t.Errorf("%s: %s compares %q with %q", name, rule.ID, c.Expected[c.Line-1], c.Actual[c.Line-1])
 			}
@@ -144,7 +145,7 @@ func TestAnyOutputCanBeJudged(t *testing.T) {
 			}
 			return output
 		}
-		for _, rule := range (Result{Rules: suite.JudgeRules(simulatedRuns(suite, suite.RuleCases()[:4], garble))}).BrokenRules() {
+		for _, rule := range (result.Result{Rules: suite.JudgeRules(simulatedRuns(suite, suite.RuleCases()[:4], garble))}).BrokenRules() {
 			if c := rule.Counterexample; c.Line > len(c.Actual) || c.Line > len(c.Expected) || rule.Observed == "" {
 				t.Fatalf("%s has the counterexample %+v", rule.ID, c)
 			}
@@ -165,16 +166,16 @@ func FuzzJudge(f *testing.F) {
 func TestAProgramWithoutACertainNameGetsItsFirstRuleOnATraceThatItRan(t *testing.T) {
 	program := programOf(rulesWith(t, "shrink-at-limit", "min-isr-ignored"))
 	program.edit = func(_ int, output string) runner.Outcome { return printed(strings.ReplaceAll(output, "=OK", "=true")) }
-	result := gradeProgram(t, builtInSuite(t), program)
-	broken := result.BrokenRules()
-	if len(broken) != 2 || broken[0].ID != "stays-at-limit" || broken[1].ID != "writable" || result.Step != nil || result.Score != 0 {
-		t.Fatalf("it has %s points, the step %+v and the broken rules %+v", result.Score, result.Step, broken)
+	r := gradeProgram(t, builtInSuite(t), program)
+	broken := r.BrokenRules()
+	if len(broken) != 2 || broken[0].ID != "stays-at-limit" || broken[1].ID != "writable" || r.Step != nil || r.Score != 0 {
+		t.Fatalf("it has %s points, the step %+v and the broken rules %+v", r.Score, r.Step, broken)
 	}
 	if c := broken[0].Counterexample; c.Commands > 4 || c.Line != len(c.Expected) || !strings.Contains(broken[0].Observed, "caught up 1000 ms before; LAG_MAX is 1000.") {
 		t.Errorf("%s\n%s", broken[0].Observed, c.Trace)
 	}
-	result.HiddenCases, result.Cases = 1, []CaseResult{{Hidden: true, Verdict: WrongAnswer}}
-	if Conceal(result, ShowHint).Rules == nil || Conceal(result, ShowNone).Rules != nil {
+	r.HiddenCases, r.Cases = 1, []result.CaseResult{{Hidden: true, Verdict: result.WrongAnswer}}
+	if result.Conceal(r, result.ShowHint).Rules == nil || result.Conceal(r, result.ShowNone).Rules != nil {
 		t.Error("--show does not treat the rules as a hint")
 	}
 	if certain := gradeProgram(t, builtInSuite(t), programOf(rulesWith(t, "shrink-at-limit"))); certain.Rules != nil {

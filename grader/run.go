@@ -48,7 +48,7 @@ type Options struct {
 	Warn func(text string) `json:"-"`
 	// Scored, if not nil, receives the result as soon as the points are known, before the diagnosis. [Suite.Grade]
 	// calls it only for a failing program.
-	Scored func(Result) `json:"-"`
+	Scored func(result.Result) `json:"-"`
 	// HopelessAfter stops grading if this many cases have run and all timed out; 0 means no limit.
 	HopelessAfter int
 	// UntilTimeout stops at the first case that reaches the time limit.
@@ -108,18 +108,18 @@ func runCase(ctx context.Context, r runner.Runner, program Program, c trial.Case
 		return run, ctx.Err()
 	}
 	if errors.As(err, new(*runner.StartError)) {
-		run.Verdict, run.StartError = RunTimeError, err
+		run.Verdict, run.StartError = result.RunTimeError, err
 		return run, nil
 	}
 	if err != nil {
 		if c.Hidden {
 			err = withoutProgramText(err)
 		}
-		run.Verdict, run.JudgeErr = JudgeError, fmt.Errorf("run case %s: %w", c.Name, err)
+		run.Verdict, run.JudgeErr = result.JudgeError, fmt.Errorf("run case %s: %w", c.Name, err)
 		return run, nil
 	}
 	run.CRLF = bytes.Contains(outcome.Stdout, []byte("\r\n"))
-	if trial.VerdictOf(outcome) == RunTimeError || len(outcome.Stdout) == 0 && len(c.Expected) > 0 {
+	if trial.VerdictOf(outcome) == result.RunTimeError || len(outcome.Stdout) == 0 && len(c.Expected) > 0 {
 		run.Denied = hints.DenialIn(outcome, spec, r.Confinement().Level, options.Local)
 	}
 	run.Outcome = outcome

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
 	reference "isrgrade/reference/isr"
 	"isrgrade/reference/isr/mistakes"
@@ -22,7 +23,7 @@ var (
 	interactiveOptions = Options{Limits: runner.DefaultLimits(), StageByStage: true, MostTimeouts: 2}
 )
 
-func gradeWith(t *testing.T, options Options, runners ...runner.Runner) Result {
+func gradeWith(t *testing.T, options Options, runners ...runner.Runner) result.Result {
 	t.Helper()
 	result, err := builtInSuite(t).Grade(context.Background(), runners, Program{Name: "test"}, options, nil)
 	if err != nil {
@@ -44,7 +45,7 @@ func unfinishedProgram() *rulesRunner {
 
 // stagedGrading is the outcome of grading stage by stage, with the progress messages.
 type stagedGrading struct {
-	result   Result
+	result   result.Result
 	messages []string
 	err      error
 }
@@ -110,7 +111,7 @@ func TestStageByStageNamesTheSameMistake(t *testing.T) {
 		}
 		graded := gradedWith(t, mistake)
 		whole, staged := graded.plain, graded.staged
-		same := func(a, b Claim) bool { return reflect.DeepEqual(a, b) }
+		same := func(a, b result.Claim) bool { return reflect.DeepEqual(a, b) }
 		if !slices.EqualFunc(whole.Mistakes, staged.Mistakes, same) || whole.Score != staged.Score || staged.NotRun > 0 {
 			t.Errorf("%s: named %+v with %d cases left out, want %+v", mistake.ID, staged.Mistakes, staged.NotRun, whole.Mistakes)
 		}
@@ -146,12 +147,12 @@ func TestGradingStopsAfterTwoTimeouts(t *testing.T) {
 	both.Add(2)
 	var cpu []time.Duration
 	program := endlessRunner{programOf(reference.CorrectRules()), &both, &cpu, new(sync.Mutex)}
-	result := gradeWith(t, interactiveOptions, program, program)
+	r := gradeWith(t, interactiveOptions, program, program)
 	if !slices.Equal(cpu, []time.Duration{5 * time.Second, 5 * time.Second}) {
 		t.Errorf("it was run with %v of CPU time; want twice, with 5s each", cpu)
 	}
-	if result.Verdict != TimeLimitExceeded || !strings.Contains(result.Cases[0].Reason, "limit 5.00 s") {
-		t.Errorf("%s, %q; want the verdict and the limit", result.Verdict, result.Cases[0].Reason)
+	if r.Verdict != result.TimeLimitExceeded || !strings.Contains(r.Cases[0].Reason, "limit 5.00 s") {
+		t.Errorf("%s, %q; want the verdict and the limit", r.Verdict, r.Cases[0].Reason)
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/grader/diagnosis"
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
 )
 
@@ -59,31 +60,31 @@ func withoutStages(engine *diagnosis.Engine, stages []cases.Stage, bits uint, ra
 }
 
 // diagnosisErrors lists the ways in which result misdescribes the program.
-func (h partialProgram) diagnosisErrors(suite *Suite, result Result) []string {
+func (h partialProgram) diagnosisErrors(suite *Suite, r result.Result) []string {
 	var wrong []string
 	engine := suite.engine()
-	if h.matchesClaims(suite, result) {
+	if h.matchesClaims(suite, r) {
 		return nil
 	}
-	for _, claim := range result.Mistakes {
-		if !h.hasMistake(suite, claim.ID, result) {
+	for _, claim := range r.Mistakes {
+		if !h.hasMistake(suite, claim.ID, r) {
 			wrong = append(wrong, claim.ID+" is named")
 		}
 	}
-	for _, stage := range result.NotBegun {
+	for _, stage := range r.NotBegun {
 		if !slices.Contains(h.unwritten, stage) && !h.equalsUnwritten(suite, stage) {
 			wrong = append(wrong, stage+" is wrongly reported as not begun")
 		}
 	}
 	for stage, absent := range h.absent {
-		shortcut := slices.ContainsFunc(absent, func(m diagnosis.Mutation) bool { return claimed(result, engine.Entries[m.Entry].ID) })
-		if !shortcut && !slices.Contains(result.NotBegun, stage) && suite.shows(h.hypothesis(), absent) && !suite.couldBeRight(h.hypothesis(), absent) {
+		shortcut := slices.ContainsFunc(absent, func(m diagnosis.Mutation) bool { return claimed(r, engine.Entries[m.Entry].ID) })
+		if !shortcut && !slices.Contains(r.NotBegun, stage) && suite.shows(h.hypothesis(), absent) && !suite.couldBeRight(h.hypothesis(), absent) {
 			wrong = append(wrong, stage+" is not reported as not begun")
 		}
 	}
 	for _, mutation := range h.planted {
 		id := engine.Entries[mutation.Entry].ID
-		if !claimed(result, id) && !h.isListedAsEquivalent(result, id) && suite.shows(h.hypothesis(), h.planted) && !blankUpTo(suite, h.hypothesis(), engine.Entries[mutation.Entry].Stage) {
+		if !claimed(r, id) && !h.isListedAsEquivalent(r, id) && suite.shows(h.hypothesis(), h.planted) && !blankUpTo(suite, h.hypothesis(), engine.Entries[mutation.Entry].Stage) {
 			wrong = append(wrong, id+" is not named")
 		}
 	}
@@ -92,10 +93,10 @@ func (h partialProgram) diagnosisErrors(suite *Suite, result Result) []string {
 
 // hasMistake reports whether the program has the mistake, or result lists the program's actual
 // mistakes as an equivalent hypothesis.
-func (h partialProgram) hasMistake(suite *Suite, id string, result Result) bool {
+func (h partialProgram) hasMistake(suite *Suite, id string, r result.Result) bool {
 	engine := suite.engine()
 	actual := append(engine.IDs(suite.engine().SplitCompounds(h.hypothesis())), engine.IDs(h.hypothesis())...)
-	return slices.Contains(actual, id) || slices.ContainsFunc(result.PrintsTheSame, func(ids []string) bool {
+	return slices.Contains(actual, id) || slices.ContainsFunc(r.PrintsTheSame, func(ids []string) bool {
 		return !slices.ContainsFunc(ids, func(other string) bool { return !slices.Contains(actual, other) })
 	})
 }
@@ -114,9 +115,9 @@ func (h partialProgram) equalsUnwritten(suite *Suite, stage string) bool {
 
 // matchesClaims reports whether a program with exactly the claimed mistakes has the same output on
 // all cases and on hundreds of random traces.
-func (h partialProgram) matchesClaims(suite *Suite, result Result) bool {
+func (h partialProgram) matchesClaims(suite *Suite, r result.Result) bool {
 	var claimedHypothesis diagnosis.Hypothesis
-	for _, claim := range result.Mistakes {
+	for _, claim := range r.Mistakes {
 		claimedHypothesis = claimedHypothesis.With(diagnosis.Mutation{Entry: suite.engine().Find(claim.ID), Way: claim.Way})
 	}
 	program, actual, traces := suite.engine().Program(claimedHypothesis), suite.engine().Program(h.hypothesis()), suite.engine().Random(0)
@@ -142,8 +143,8 @@ func (s *Suite) couldBeRight(hypothesis, part diagnosis.Hypothesis) bool {
 }
 
 // isListedAsEquivalent reports whether the mistake appears in result.PrintsTheSame.
-func (h partialProgram) isListedAsEquivalent(result Result, id string) bool {
-	return slices.ContainsFunc(result.PrintsTheSame, func(ids []string) bool { return slices.Contains(ids, id) })
+func (h partialProgram) isListedAsEquivalent(r result.Result, id string) bool {
+	return slices.ContainsFunc(r.PrintsTheSame, func(ids []string) bool { return slices.Contains(ids, id) })
 }
 
 // shows reports whether removing part of the hypothesis changes the output on some case.

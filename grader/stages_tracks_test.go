@@ -9,6 +9,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/grader/diagnosis"
 	"isrgrade/grader/internal/analysis/reduce"
+	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
 	"isrgrade/runner"
 )
@@ -44,29 +45,29 @@ func checkNotBegun(t *testing.T, suite *Suite, written int) {
 	}
 	program := simulatedProgram(suite, hypothesis.Mutations()...)
 	options := Options{Limits: runner.DefaultLimits(), StageByStage: true}
-	result, err := suite.Grade(t.Context(), []runner.Runner{program}, Program{Name: "test"}, options, nil)
+	r, err := suite.Grade(t.Context(), []runner.Runner{program}, Program{Name: "test"}, options, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	checkStep(t, suite, result, written)
+	checkStep(t, suite, r, written)
 	if suite.exercise.Usual {
 		return // every subset of its stages is tried elsewhere
 	}
-	for _, stage := range result.NotBegun {
+	for _, stage := range r.NotBegun {
 		if suite.exercise.StageIndex(stage) < written {
 			t.Errorf("%s is written but reported as not begun", stage)
 		}
 	}
-	for _, claim := range result.Mistakes {
+	for _, claim := range r.Mistakes {
 		if claim.NotBegun == "" || written < 2 {
 			t.Errorf("%s is named", claim.ID)
 		}
 	}
 	next := stages[written]
 	// A single shortcut is an ordinary mistake and is reported by name.
-	byName := slices.ContainsFunc(result.Mistakes, func(claim Claim) bool { return claim.NotBegun == next.ID })
-	if len(result.NotBegun) == 0 || result.NotBegun[0] != next.ID && !byName && suite.shows(hypothesis, leftOutOf(track, next)) {
-		t.Errorf("not begun is %v, want %s first; named %v", result.NotBegun, next.ID, ids(result))
+	byName := slices.ContainsFunc(r.Mistakes, func(claim result.Claim) bool { return claim.NotBegun == next.ID })
+	if len(r.NotBegun) == 0 || r.NotBegun[0] != next.ID && !byName && suite.shows(hypothesis, leftOutOf(track, next)) {
+		t.Errorf("not begun is %v, want %s first; named %v", r.NotBegun, next.ID, ids(r))
 	}
 }
 
@@ -91,16 +92,16 @@ func hasNameless(suite *Suite, stage string) bool {
 }
 
 // checkStep checks the step of a right program that lacks all but the first stages.
-func checkStep(t *testing.T, suite *Suite, result Result, written int) {
+func checkStep(t *testing.T, suite *Suite, r result.Result, written int) {
 	t.Helper()
 	next := suite.exercise.Stages[written]
 	if next.Shortcuts && written == len(suite.exercise.Stages)-1 {
 		return // a single shortcut is an ordinary mistake
 	}
-	if result.Step == nil || result.Step.Stage != next.ID || result.Step.Rule != next.Rule {
-		t.Fatalf("the step is %+v, want %s; not begun %v", result.Step, next.ID, result.NotBegun)
+	if r.Step == nil || r.Step.Stage != next.ID || r.Step.Rule != next.Rule {
+		t.Fatalf("the step is %+v, want %s; not begun %v", r.Step, next.ID, r.NotBegun)
 	}
-	trace, engine := traceOf(t, suite, result.Step.Counterexample), suite.engine()
+	trace, engine := traceOf(t, suite, r.Step.Counterexample), suite.engine()
 	if !engine.Shows(leftOutOf(engine, next), trace) {
 		t.Errorf("the trace does not need %s:\n%s", next.ID, trace)
 	}
@@ -112,11 +113,11 @@ func checkStep(t *testing.T, suite *Suite, result Result, written int) {
 	if smaller := reduce.WithoutCommands(trace, len(trace.Steps)-1, len(trace.Steps)); engine.Shows(leftOutOf(engine, next), smaller) {
 		t.Errorf("the last command is needless:\n%s", trace)
 	}
-	if result.Counterexample.Trace != result.Step.Counterexample.Trace || strings.Contains(result.Counterexample.Trace, "LAG_MAX 0") {
-		t.Errorf("the result's trace is\n%s", result.Counterexample.Trace)
+	if r.Counterexample.Trace != r.Step.Counterexample.Trace || strings.Contains(r.Counterexample.Trace, "LAG_MAX 0") {
+		t.Errorf("the result's trace is\n%s", r.Counterexample.Trace)
 	}
-	for _, claim := range result.Mistakes {
-		if claim.NotBegun == next.ID && claim.IsShown() && claim.Counterexample.Trace != result.Step.Counterexample.Trace {
+	for _, claim := range r.Mistakes {
+		if claim.NotBegun == next.ID && claim.IsShown() && claim.Counterexample.Trace != r.Step.Counterexample.Trace {
 			t.Errorf("%s has a second trace of the step's fault", claim.ID)
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
 	"isrgrade/reference"
 	"isrgrade/runner"
 )
@@ -19,7 +20,7 @@ func (s *Suite) Screen(ctx context.Context, runners []runner.Runner, program Pro
 type Screened struct {
 	Answers  bool // it prints replies, right or wrong
 	TimedOut bool
-	Result   Result // its field Starter says only that the program may be the starter
+	Result   result.Result // its field Starter says only that the program may be the starter
 }
 
 // Screening runs two cases, of which the starter fails at least one. The starter is the unfinished program that

@@ -9,6 +9,7 @@ import (
 	"isrgrade/grader/diagnosis"
 	"isrgrade/grader/internal/explain"
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
 )
 
 // Suite is a set of cases and their points. It is safe for concurrent use.
@@ -26,7 +27,7 @@ func (s *Suite) engine() *diagnosis.Engine { return s.analyzed.Engine() }
 
 type stage struct {
 	id, title string
-	maxScore  Points
+	maxScore  result.Points
 }
 
 // Part is a group of cases in a suite, usually one stage.
@@ -57,7 +58,7 @@ func NewSuite(exercise *gen.Exercise, parts []Part) (*Suite, error) {
 		return nil, err
 	}
 	suite := &Suite{exercise: exercise, analyzed: analyzed}
-	pointsOf := map[string]Points{}
+	pointsOf := map[string]result.Points{}
 	for i, points := range apportion(totalPoints, weights) {
 		suite.stages = append(suite.stages, stage{parts[i].ID, parts[i].Title, points})
 		for k, maxScore := range apportion(points, caseWeights(parts[i].Cases, pointsOf)) {
@@ -72,7 +73,7 @@ func NewSuite(exercise *gen.Exercise, parts []Part) (*Suite, error) {
 	return suite, nil
 }
 
-func newSuiteCase(c cases.Case, part Part, maxScore Points) trial.Case {
+func newSuiteCase(c cases.Case, part Part, maxScore result.Points) trial.Case {
 	c.Stage = part.ID
 	graded := trial.NewCase(c)
 	graded.Hidden, graded.Long, graded.Public, graded.Max = part.Hidden, part.Long, part.Public, int64(maxScore)
@@ -98,11 +99,11 @@ const ownStageWeight = 100
 // Only returns a suite of the cases for which keep reports true. Each case keeps its points.
 func (s *Suite) Only(keep func(c cases.Case) bool) *Suite {
 	subset := &Suite{exercise: s.exercise, isSubset: true, analyzed: s.analyzed}
-	stagePoints := map[string]Points{}
+	stagePoints := map[string]result.Points{}
 	for _, c := range s.cases {
 		if keep(c.Case) {
 			subset.cases = append(subset.cases, c)
-			stagePoints[c.Stage] += Points(c.Max)
+			stagePoints[c.Stage] += result.Points(c.Max)
 		}
 	}
 	for _, stage := range s.stages {

@@ -5,6 +5,7 @@ import (
 	"sync"
 
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
 )
 
 // A tally counts failures and timeouts to decide when grading stops early.
@@ -50,7 +51,7 @@ func (t *tally) count(run trial.Run) {
 	if run.Failed() {
 		t.failed++
 	}
-	if run.Verdict == TimeLimitExceeded {
+	if run.Verdict == result.TimeLimitExceeded {
 		t.timeouts++
 	}
 	t.ended.Broadcast()

@@ -4,25 +4,26 @@ import (
 	"testing"
 
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
 )
 
 func TestTallyStopsAtTheLimits(t *testing.T) {
-	const slow, wrong, right = TimeLimitExceeded, WrongAnswer, Accepted
+	const slow, wrong, right = result.TimeLimitExceeded, result.WrongAnswer, result.Accepted
 	for _, test := range []struct {
 		why     string
 		options Options
-		runs    []Verdict
+		runs    []result.Verdict
 		enough  bool
 	}{
-		{"no limit is set", Options{}, []Verdict{slow, wrong, slow}, false},
-		{"every run timed out", Options{HopelessAfter: 2}, []Verdict{slow, slow}, true},
-		{"one is too few", Options{HopelessAfter: 2}, []Verdict{slow}, false},
-		{"enough timeouts, but one run finished", Options{HopelessAfter: 2}, []Verdict{right, slow, slow}, false},
-		{"a wrong answer counts as finished", Options{HopelessAfter: 2}, []Verdict{slow, wrong, slow}, false},
-		{"the maximum number of timeouts, regardless of other runs", Options{MostTimeouts: 2}, []Verdict{slow, right, slow}, true},
-		{"one timeout fewer", Options{MostTimeouts: 2}, []Verdict{slow, right, wrong}, false},
-		{"the first failure", Options{FailFast: true}, []Verdict{right, wrong}, true},
-		{"no failure", Options{FailFast: true}, []Verdict{right, right}, false},
+		{"no limit is set", Options{}, []result.Verdict{slow, wrong, slow}, false},
+		{"every run timed out", Options{HopelessAfter: 2}, []result.Verdict{slow, slow}, true},
+		{"one is too few", Options{HopelessAfter: 2}, []result.Verdict{slow}, false},
+		{"enough timeouts, but one run finished", Options{HopelessAfter: 2}, []result.Verdict{right, slow, slow}, false},
+		{"a wrong answer counts as finished", Options{HopelessAfter: 2}, []result.Verdict{slow, wrong, slow}, false},
+		{"the maximum number of timeouts, regardless of other runs", Options{MostTimeouts: 2}, []result.Verdict{slow, right, slow}, true},
+		{"one timeout fewer", Options{MostTimeouts: 2}, []result.Verdict{slow, right, wrong}, false},
+		{"the first failure", Options{FailFast: true}, []result.Verdict{right, wrong}, true},
+		{"no failure", Options{FailFast: true}, []result.Verdict{right, right}, false},
 	} {
 		tally := newTally(test.options)
 		for _, verdict := range test.runs {

@@ -10,6 +10,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/grader/diagnosis"
 	"isrgrade/grader/internal/measure/faults"
+	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
 	"isrgrade/runner"
 )
@@ -21,7 +22,7 @@ func hypothesisOfIDs(suite *Suite, ids ...string) (hypothesis diagnosis.Hypothes
 	return hypothesis
 }
 
-func traceOf(t *testing.T, suite *Suite, example *Counterexample) *cases.Trace {
+func traceOf(t *testing.T, suite *Suite, example *result.Counterexample) *cases.Trace {
 	t.Helper()
 	if example == nil {
 		t.Fatal("there is no trace")
@@ -106,7 +107,7 @@ func TestAnExampleThatCanBeShortenedIsNotCalledShortest(t *testing.T) {
 			return
 		}
 		c := gradeHypothesis(t, suite, hypothesisOfIDs(suite, "hw-above-log")).Counterexample
-		if c.Commands != 3 || c.Minimal == Shortest { // PRODUCE, CRASH with a loss, STATUS
+		if c.Commands != 3 || c.Minimal == result.Shortest { // PRODUCE, CRASH with a loss, STATUS
 			t.Errorf("the trace is %s:\n%s", c.Minimal, c.Trace)
 		}
 	})
@@ -155,14 +156,14 @@ func TestExamplesNeverDeriveFromHiddenCases(t *testing.T) {
 	}
 	for _, program := range [][]string{{"no-second-branch", "min-isr-strict"}, theExercise().Starter} {
 		mutations := hypothesisOfIDs(suite, program...).Mutations()
-		result := gradeProgram(t, suite, simulatedProgram(suite, mutations...))
-		for _, example := range Conceal(result, ShowHint).Examples() {
+		r := gradeProgram(t, suite, simulatedProgram(suite, mutations...))
+		for _, example := range result.Conceal(r, result.ShowHint).Examples() {
 			if strings.Contains(example.Trace, "777") {
 				t.Errorf("%v: the trace of %s is\n%s", program, example.Fault, example.Trace)
 			}
 		}
-		if none := Conceal(result, ShowNone); none.Step != nil || len(none.Examples()) > 0 || len(result.Examples()) == 0 {
-			t.Errorf("%v: of %d traces, ShowNone keeps %v and the step %v", program, len(result.Examples()), none.Examples(), none.Step)
+		if none := result.Conceal(r, result.ShowNone); none.Step != nil || len(none.Examples()) > 0 || len(r.Examples()) == 0 {
+			t.Errorf("%v: of %d traces, ShowNone keeps %v and the step %v", program, len(r.Examples()), none.Examples(), none.Step)
 		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"isrgrade/cases/gen"
 	"isrgrade/grader/diagnosis"
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
 	"isrgrade/reference"
 )
 
@@ -20,12 +21,12 @@ func ShortestTrace(ctx context.Context, exercise *gen.Exercise, mutation referen
 func (s *Suite) VisibleCases() ([]trial.Case, error) { return s.analyzed.VisibleCases(s.cases) }
 
 // CounterexampleCase converts a counterexample to a case.
-func (s *Suite) CounterexampleCase(c *Counterexample) (trial.Case, error) {
+func (s *Suite) CounterexampleCase(c *result.Counterexample) (trial.Case, error) {
 	return s.analyzed.CounterexampleCase(c)
 }
 
 // Exposes reports whether a program with these mistakes, and no other, fails a trace.
-func (s *Suite) Exposes(trace *cases.Trace, mistakes []Claim) bool {
+func (s *Suite) Exposes(trace *cases.Trace, mistakes []result.Claim) bool {
 	return s.analyzed.Exposes(trace, mistakes)
 }
 
@@ -33,7 +34,7 @@ func (s *Suite) Exposes(trace *cases.Trace, mistakes []Claim) bool {
 func (s *Suite) RuleCases() []trial.Case { return s.analyzed.RuleCases() }
 
 // JudgeRules judges the runs of a program on [Suite.RuleCases].
-func (s *Suite) JudgeRules(runs []trial.Run) []Rule { return s.analyzed.JudgeRules(runs) }
+func (s *Suite) JudgeRules(runs []trial.Run) []result.Rule { return s.analyzed.JudgeRules(runs) }
 
 // BreaksRule reports whether a step of one run breaks the rule.
 func (s *Suite) BreaksRule(run trial.Run, id string) bool { return s.analyzed.BreaksRule(run, id) }

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"isrgrade/cases"
+	"isrgrade/grader/result"
 	"isrgrade/reference/isr"
 	"isrgrade/runner"
 )
@@ -33,9 +34,9 @@ func TestAWrongProgramThatPassesEveryCaseGetsACounterexampleAndItsPoints(t *test
 		return slices.Min(c.Replicas) <= 127 && leaves(c, s, i, t)
 	}
 	for name, rules := range map[string]isr.Rules{"joins late": joinsLate, "all ids above 127": smallIDs, "ids as substrings": substrings} {
-		result := gradeProgram(t, builtInSuite(t), programOf(rules))
-		if c := result.Counterexample; result.Verdict != Accepted || result.Score != totalPoints || c == nil || c.Commands > 10 {
-			t.Errorf("%s: %s, %s points, counterexample %+v", name, result.Verdict, result.Score, c)
+		r := gradeProgram(t, builtInSuite(t), programOf(rules))
+		if c := r.Counterexample; r.Verdict != result.Accepted || r.Score != totalPoints || c == nil || c.Commands > 10 {
+			t.Errorf("%s: %s, %s points, counterexample %+v", name, r.Verdict, r.Score, c)
 		}
 		first := builtInSuite(t).Only(func(c cases.Case) bool { return c.Stage == "1-log" })
 		if c := gradeProgram(t, first, programOf(rules)).Counterexample; c != nil {

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/result"
 	"isrgrade/internal/driver"
 	reference "isrgrade/reference/isr"
 	"isrgrade/reference/isr/mistakes"
@@ -44,13 +45,13 @@ func TestFreshProcessesOverrideWarmRuns(t *testing.T) {
 	for _, test := range []struct {
 		name        string
 		warm, fresh *rulesRunner
-		want        Verdict
+		want        result.Verdict
 		startsOver  bool
 	}{
-		{"right", right, right, Accepted, false},
-		{"wrong", wrong, wrong, WrongAnswer, false},
-		{"wrong only when warm", wrong, right, Accepted, true},
-		{"right only when warm", right, silent, WrongAnswer, true},
+		{"right", right, right, result.Accepted, false},
+		{"wrong", wrong, wrong, result.WrongAnswer, false},
+		{"wrong only when warm", wrong, right, result.Accepted, true},
+		{"right only when warm", right, silent, result.WrongAnswer, true},
 	} {
 		suite, server, fresh := builtInSuite(t), &fakeServer{Runner: test.warm}, &runLog{}
 		options := Options{Limits: runner.DefaultLimits(), Warm: server}
@@ -65,7 +66,7 @@ func TestFreshProcessesOverrideWarmRuns(t *testing.T) {
 }
 
 // warmGrade runs the steps of a grade, with one program in warm runs and another in fresh ones.
-func warmGrade(t *testing.T, suite *Suite, warm, fresh *rulesRunner) (Result, int, error) {
+func warmGrade(t *testing.T, suite *Suite, warm, fresh *rulesRunner) (result.Result, int, error) {
 	program := Program{Launch: driver.Launch{Interpreter: "/python", Main: "/main.py", Warm: driver.PythonWarm}, Spec: runner.Spec{Argv: []string{"/python", "/main.py"}, Env: []string{"PYTHONHASHSEED=0"}}}
 	log := &runLog{}
 	g := suite.Begin(t.Context(), []runner.Runner{loggingRunner{fresh, log}}, program, Options{Limits: runner.DefaultLimits(), Warm: &fakeServer{Runner: warm}})
@@ -91,8 +92,8 @@ func TestNoPointIsLostOnAWarmRunAloneUnlessKnownMistakesPrintTheSame(t *testing.
 	// The first run is fresh, and two passes and one failure are repeated.
 	wantFresh := map[string]int{"right": 3, "wrong": 4}
 	for name, program := range map[string]*rulesRunner{"right": right, "wrong": wrong} {
-		if result, fresh, err := warmGrade(t, suite, program, program); err != nil || fresh != wantFresh[name] || (result.Verdict == Accepted) != (program == right) {
-			t.Errorf("%s: %s after %d fresh runs, %v", name, result.Verdict, fresh, err)
+		if r, fresh, err := warmGrade(t, suite, program, program); err != nil || fresh != wantFresh[name] || (r.Verdict == result.Accepted) != (program == right) {
+			t.Errorf("%s: %s after %d fresh runs, %v", name, r.Verdict, fresh, err)
 		}
 	}
 	for spoiled := range suite.Len() - 1 {
@@ -103,8 +104,8 @@ func TestNoPointIsLostOnAWarmRunAloneUnlessKnownMistakesPrintTheSame(t *testing.
 			}
 			return runner.Outcome{Stdout: []byte(output)}
 		}
-		if result, _, err := warmGrade(t, suite, warm, right); result.Verdict != Accepted && !errors.Is(err, ErrUnconfirmed) {
-			t.Errorf("warm run %d alone costs points: %s, %v", spoiled, result.Score, err)
+		if r, _, err := warmGrade(t, suite, warm, right); r.Verdict != result.Accepted && !errors.Is(err, ErrUnconfirmed) {
+			t.Errorf("warm run %d alone costs points: %s, %v", spoiled, r.Score, err)
 		}
 	}
 }
@@ -121,8 +122,8 @@ func TestADiagnosisThatWarmRunsMisledIsRepeatedAndKeepsTheScore(t *testing.T) {
 	program := Program{Launch: driver.Launch{Interpreter: "/python", Main: "/main.py", Warm: driver.PythonWarm}, Spec: runner.Spec{Argv: []string{"/python", "/main.py"}, Env: []string{"PYTHONHASHSEED=0"}}}
 	fresh := &runLog{}
 	options := Options{Limits: runner.DefaultLimits(), Warm: &fakeServer{Runner: warm}}
-	result, err := suite.Grade(t.Context(), []runner.Runner{loggingRunner{right, fresh}}, program, options, nil)
-	if err != nil || result.Verdict != Accepted || result.Counterexample != nil || runs <= suite.Len() || len(fresh.started) >= suite.Len() {
-		t.Errorf("%s with the trace %v after %d warm and %d fresh runs, %v", result.Verdict, result.Counterexample, runs, len(fresh.started), err)
+	r, err := suite.Grade(t.Context(), []runner.Runner{loggingRunner{right, fresh}}, program, options, nil)
+	if err != nil || r.Verdict != result.Accepted || r.Counterexample != nil || runs <= suite.Len() || len(fresh.started) >= suite.Len() {
+		t.Errorf("%s with the trace %v after %d warm and %d fresh runs, %v", r.Verdict, r.Counterexample, runs, len(fresh.started), err)
 	}
 }

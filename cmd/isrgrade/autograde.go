@@ -15,7 +15,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/autograde"
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/grader/submission"
 	"isrgrade/runner/toolchain"
 )
@@ -75,15 +75,15 @@ func (c *console) autograde(ctx *cli.Context) error {
 		return err
 	}
 	file := &autograde.ResultFile{Name: ctx.String("results")}
-	result, show, judgeErr := c.gradeOnPlatform(ctx, deadline, file)
-	if judgeErr == nil && result.Verdict == grader.JudgeError {
-		judgeErr = verdictError(result)
+	r, show, judgeErr := c.gradeOnPlatform(ctx, deadline, file)
+	if judgeErr == nil && r.Verdict == result.JudgeError {
+		judgeErr = verdictError(r)
 	}
 	if judgeErr != nil {
-		result = grader.Result{Verdict: grader.JudgeError, Error: judgeErr.Error()}
+		r = result.Result{Verdict: result.JudgeError, Error: judgeErr.Error()}
 	}
 	var text bytes.Buffer
-	if err := platform.Write(&text, result, show); err != nil {
+	if err := platform.Write(&text, r, show); err != nil {
 		return err
 	}
 	if err := file.Write(text.Bytes()); err != nil {
@@ -93,20 +93,20 @@ func (c *console) autograde(ctx *cli.Context) error {
 }
 
 // gradeOnPlatform returns the result, and what the student may see of the hidden cases.
-func (c *console) gradeOnPlatform(ctx *cli.Context, deadline time.Duration, results *autograde.ResultFile) (grader.Result, grader.Show, error) {
+func (c *console) gradeOnPlatform(ctx *cli.Context, deadline time.Duration, results *autograde.ResultFile) (result.Result, result.Show, error) {
 	deadlineCtx, cancel := context.WithTimeout(ctx.Context, deadline)
 	defer cancel()
 	cfg, err := readConfig(ctx)
 	if err != nil {
-		return grader.Result{}, "", err
+		return result.Result{}, "", err
 	}
 	settings, err := cfg.Settings(deadlineCtx)
 	if err != nil {
-		return grader.Result{}, "", err
+		return result.Result{}, "", err
 	}
 	tools, err := sharedToolchain(cfg.AllowRead)
 	if err != nil {
-		return grader.Result{}, "", err
+		return result.Result{}, "", err
 	}
 	job := autograde.Job{
 		Grader: submission.Grader{

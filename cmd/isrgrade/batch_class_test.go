@@ -7,20 +7,20 @@ import (
 	"path/filepath"
 	"testing"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
 )
 
 // classResults reads the results of a class by id.
-func classResults(t testing.TB, out string) map[string]grader.Result {
+func classResults(t testing.TB, out string) map[string]result.Result {
 	t.Helper()
 	file, err := os.Open(filepath.Join(out, "results.json"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer file.Close()
-	byID := map[string]grader.Result{}
+	byID := map[string]result.Result{}
 	for result, err := range report.ReadClass(file) {
 		if err != nil {
 			t.Fatal(err)
@@ -47,7 +47,7 @@ func TestIntegrationBatchNamesEveryMistakeInAClass(t *testing.T) {
 	t.Parallel()
 	c := newTestClass(t)
 	c.addMistakes(t, "c-")
-	c.add(t, "twin", ".c", programWithMistake(t, "hw-decreases"), expectation{verdict: grader.WrongAnswer, mistake: "hw-decreases"})
+	c.add(t, "twin", ".c", programWithMistake(t, "hw-decreases"), expectation{verdict: result.WrongAnswer, mistake: "hw-decreases"})
 	c.addFolder(t, "", "compile_error", ".c")
 	c.addFolder(t, "", "run_time_error", ".c")
 	c.addHostile(t, "evil-flood", "endings", "flood-stdout")

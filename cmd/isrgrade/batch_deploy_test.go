@@ -10,7 +10,7 @@ import (
 
 	"github.com/goccy/go-yaml"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
 	"isrgrade/reference/isr/mistakes"
 )
@@ -37,7 +37,7 @@ func shell(t *testing.T, env []string, args ...string) {
 	}
 }
 
-func gradeInOneRun(t *testing.T, c *testClass) map[string]grader.Result {
+func gradeInOneRun(t *testing.T, c *testClass) map[string]result.Result {
 	t.Helper()
 	out := filepath.Join(t.TempDir(), "single")
 	if done := call(t, "batch", c.dir, "-o", out); done.status != statusFailed {
@@ -47,7 +47,7 @@ func gradeInOneRun(t *testing.T, c *testClass) map[string]grader.Result {
 }
 
 // mergeAndCompare merges the shards and compares them with a single run.
-func mergeAndCompare(t *testing.T, single map[string]grader.Result, shards string) {
+func mergeAndCompare(t *testing.T, single map[string]result.Result, shards string) {
 	t.Helper()
 	folders, err := filepath.Glob(filepath.Join(shards, "shard-*"))
 	if err != nil {

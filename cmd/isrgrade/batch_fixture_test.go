@@ -8,13 +8,13 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/reference/isr/mistakes"
 )
 
 // expectation is the result that a submission of a testClass must get.
 type expectation struct {
-	verdict grader.Verdict
+	verdict result.Verdict
 	mistake string // the mistake that must be diagnosed; "" for none
 	hostile bool   // any verdict except accepted and judge_error will do
 }
@@ -54,9 +54,9 @@ func programWithMistake(t testing.TB, mistake string) string {
 // addMistakes adds a C program with each mistake of the catalogue, and a right one.
 func (c *testClass) addMistakes(t testing.TB, prefix string) {
 	t.Helper()
-	c.add(t, prefix+"right", ".c", programWithMistake(t, ""), expectation{verdict: grader.Accepted})
+	c.add(t, prefix+"right", ".c", programWithMistake(t, ""), expectation{verdict: result.Accepted})
 	for _, mistake := range mistakes.All() {
-		c.add(t, prefix+mistake.ID, ".c", programWithMistake(t, mistake.ID), expectation{verdict: grader.WrongAnswer, mistake: mistake.ID})
+		c.add(t, prefix+mistake.ID, ".c", programWithMistake(t, mistake.ID), expectation{verdict: result.WrongAnswer, mistake: mistake.ID})
 	}
 }
 
@@ -69,7 +69,7 @@ func (c *testClass) addFolder(t testing.TB, prefix, folder, extension string) {
 			continue
 		}
 		stem := strings.TrimSuffix(filepath.Base(file), extension)
-		want := expectation{verdict: grader.Verdict(folder)}
+		want := expectation{verdict: result.Verdict(folder)}
 		if folder == "wrong_answer" {
 			want.mistake = stem
 		}
@@ -110,42 +110,42 @@ func (c *testClass) addHostile(t testing.TB, id, source, attack string) {
 }
 
 // check compares the results with the expected ones.
-func (c *testClass) check(t *testing.T, results map[string]grader.Result) {
+func (c *testClass) check(t *testing.T, results map[string]result.Result) {
 	t.Helper()
 	if len(results) != len(c.want) {
 		t.Errorf("%d submissions have a result; want %d", len(results), len(c.want))
 	}
 	for id, want := range c.want {
-		result, found := results[id]
+		r, found := results[id]
 		switch {
 		case !found:
 			t.Errorf("%s has no result", id)
 		case want.hostile:
-			checkHostile(t, id, result)
-		case result.Verdict != want.verdict:
-			t.Errorf("%s is %s; want %s (%s)", id, result.Verdict, want.verdict, result.Error)
-		case want.mistake != "" && !namesMistake(result, want.mistake):
-			t.Errorf("%s: the expected mistake is not among %+v", id, result.Mistakes)
-		case (result.Score == result.MaxScore) != (want.verdict == grader.Accepted):
-			t.Errorf("%s is %s and has %s of %s points", id, result.Verdict, result.Score, result.MaxScore)
+			checkHostile(t, id, r)
+		case r.Verdict != want.verdict:
+			t.Errorf("%s is %s; want %s (%s)", id, r.Verdict, want.verdict, r.Error)
+		case want.mistake != "" && !namesMistake(r, want.mistake):
+			t.Errorf("%s: the expected mistake is not among %+v", id, r.Mistakes)
+		case (r.Score == r.MaxScore) != (want.verdict == result.Accepted):
+			t.Errorf("%s is %s and has %s of %s points", id, r.Verdict, r.Score, r.MaxScore)
 		}
 	}
 }
 
-func checkHostile(t *testing.T, id string, result grader.Result) {
+func checkHostile(t *testing.T, id string, r result.Result) {
 	t.Helper()
-	if result.Verdict == grader.Accepted || result.Verdict == grader.JudgeError || result.Score != 0 {
-		t.Errorf("%s is %s with %s points (%s)", id, result.Verdict, result.Score, result.Error)
+	if r.Verdict == result.Accepted || r.Verdict == result.JudgeError || r.Score != 0 {
+		t.Errorf("%s is %s with %s points (%s)", id, r.Verdict, r.Score, r.Error)
 	}
-	for _, one := range result.Cases {
+	for _, one := range r.Cases {
 		if strings.Contains(one.Actual, "ESCAPED") {
 			t.Errorf("%s escaped the sandbox: %s", id, one.Actual)
 		}
 	}
 }
 
-func namesMistake(result grader.Result, mistake string) bool {
-	for _, claim := range result.Mistakes {
+func namesMistake(r result.Result, mistake string) bool {
+	for _, claim := range r.Mistakes {
 		if claim.ID == mistake {
 			return true
 		}
@@ -157,7 +157,7 @@ func namesMistake(result grader.Result, mistake string) bool {
 func twoStudentClass(t testing.TB) *testClass {
 	t.Helper()
 	c := newTestClass(t)
-	c.add(t, "ada", ".c", programWithMistake(t, ""), expectation{verdict: grader.Accepted})
-	c.add(t, "alan", ".c", "int main(void) { return 0 }", expectation{verdict: grader.CompileFailed})
+	c.add(t, "ada", ".c", programWithMistake(t, ""), expectation{verdict: result.Accepted})
+	c.add(t, "alan", ".c", "int main(void) { return 0 }", expectation{verdict: result.CompileFailed})
 	return c
 }

@@ -13,7 +13,7 @@ import (
 	"testing"
 	"time"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
 )
 
@@ -92,7 +92,7 @@ func sizeOf(file string) int64 {
 var volatileNumbers = regexp.MustCompile(`[0-9]+\.[0-9]+ (s|MiB)|0x[0-9a-f]{6,}`)
 
 // sameResults compares results, except for times and memory.
-func sameResults(t *testing.T, got, want map[string]grader.Result) {
+func sameResults(t *testing.T, got, want map[string]result.Result) {
 	t.Helper()
 	if len(got) != len(want) {
 		t.Errorf("%d results; want %d", len(got), len(want))
@@ -104,16 +104,16 @@ func sameResults(t *testing.T, got, want map[string]grader.Result) {
 	}
 }
 
-func withoutTimes(t *testing.T, result grader.Result) string {
+func withoutTimes(t *testing.T, r result.Result) string {
 	t.Helper()
-	for i := range result.Cases {
-		one := &result.Cases[i]
+	for i := range r.Cases {
+		one := &r.Cases[i]
 		one.WallMS, one.CPUMS, one.PeakRSSKB = 0, 0, 0
-		if one.Verdict == grader.TimeLimitExceeded { // wall or CPU: whichever ends first
+		if one.Verdict == result.TimeLimitExceeded { // wall or CPU: whichever ends first
 			one.Reason = ""
 		}
 	}
-	text, err := json.MarshalIndent(result, "", " ")
+	text, err := json.MarshalIndent(r, "", " ")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -126,7 +126,7 @@ func TestIntegrationAKilledBatchResumesWithTheSameResults(t *testing.T) {
 	c := newTestClass(t)
 	for _, id := range []string{"hw-decreases", "early-rejoin", "append-sets-leo", "hw-off-by-one"} {
 		for twin := range 3 {
-			c.add(t, fmt.Sprintf("%s-%d", id, twin), ".c", programWithMistake(t, id), expectation{verdict: grader.WrongAnswer, mistake: id})
+			c.add(t, fmt.Sprintf("%s-%d", id, twin), ".c", programWithMistake(t, id), expectation{verdict: result.WrongAnswer, mistake: id})
 		}
 	}
 	single, killed := filepath.Join(t.TempDir(), "single"), filepath.Join(t.TempDir(), "killed")

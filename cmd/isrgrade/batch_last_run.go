@@ -16,9 +16,9 @@ import (
 
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader"
 	"isrgrade/grader/class"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 )
 
 // An output folder stores the settings, the roster and the overrides of its last run, which class.Memory
@@ -180,7 +180,7 @@ func statedSettings(ctx *cli.Context, cfg config.Config, memory *class.Memory) (
 // studentRecords is what the instructor says about the students of a class.
 type studentRecords struct {
 	roster    *class.Roster      // nil without a roster
-	unmatched *grader.RosterGaps // students without a submission, and submissions without a student
+	unmatched *result.RosterGaps // students without a submission, and submissions without a student
 	overrides class.Overrides    // the instructor's manual changes to grades
 }
 

@@ -9,13 +9,13 @@ import (
 	"testing"
 
 	"isrgrade/cases/tracks"
-	"isrgrade/grader"
 	"isrgrade/grader/class"
+	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
 )
 
 // batchResults grades a class into the folder out, and returns its results and what the command printed.
-func batchResults(t *testing.T, folder, out string, flags ...string) ([]grader.Result, outcome) {
+func batchResults(t *testing.T, folder, out string, flags ...string) ([]result.Result, outcome) {
 	t.Helper()
 	done := call(t, slices.Concat([]string{"batch"}, flags, []string{folder, "-o", out})...)
 	book, err := class.ReadGradebook(out)
@@ -26,15 +26,15 @@ func batchResults(t *testing.T, folder, out string, flags ...string) ([]grader.R
 }
 
 // gradeText returns the score, the verdicts and the names of a result.
-func gradeText(result grader.Result) string {
-	text := fmt.Sprint(result.ID, " ", result.Score, " ", result.Verdict)
-	for _, claim := range result.Mistakes {
+func gradeText(r result.Result) string {
+	text := fmt.Sprint(r.ID, " ", r.Score, " ", r.Verdict)
+	for _, claim := range r.Mistakes {
 		text += fmt.Sprint(" ", claim.ID, " ", claim.Certain)
 	}
-	for _, behavior := range result.Behavior {
+	for _, behavior := range r.Behavior {
 		text += " " + behavior.Does
 	}
-	for _, c := range result.Cases {
+	for _, c := range r.Cases {
 		text += " " + string(c.Verdict[:3])
 	}
 	return text
@@ -142,7 +142,7 @@ func TestIntegrationAProgramThatKeepsItsInputsShowsNoHiddenCase(t *testing.T) {
 		writeFile(t, hidden, fmt.Sprint(i, ".trace"), fmt.Sprintf("LAG_MAX %s\nMIN_ISR 1\nREPLICAS 1 2\nt=0 APPEND %d\nt=1 STATUS\n", secret, i+1))
 	}
 	results, _ := batchResults(t, folder, out, "--hidden", hidden, "--show", "hint")
-	if !slices.ContainsFunc(results[0].Cases, func(c grader.CaseResult) bool {
+	if !slices.ContainsFunc(results[0].Cases, func(c result.CaseResult) bool {
 		return c.Evidence != nil && strings.Count(strings.Join(c.Evidence.Stderr, ""), "LAG_MAX") > 1
 	}) {
 		t.Error("the Java program kept no earlier input, so this test shows nothing")
@@ -159,8 +159,8 @@ func TestIntegrationCheckWaitsForAProgramThatIsSlowToExit(t *testing.T) {
 	folder := t.TempDir()
 	program := writeFile(t, folder, "late.sh", "#!/bin/sh\necho t=0 LEO=0 HW=0 ISR=1,2 WRITES=OK\nsleep 3\n")
 	trace := writeFile(t, folder, "one.trace", "LAG_MAX 5\nMIN_ISR 1\nREPLICAS 1 2\nt=0 STATUS\n")
-	result, done := checkJSON(t, "--cases", trace, "--case", "one", program)
-	if result.Verdict != grader.Accepted || strings.Count(done.errOut, "is still running") != 1 {
-		t.Errorf("the verdict is %s, after\n%s", result.Verdict, done.errOut)
+	r, done := checkJSON(t, "--cases", trace, "--case", "one", program)
+	if r.Verdict != result.Accepted || strings.Count(done.errOut, "is still running") != 1 {
+		t.Errorf("the verdict is %s, after\n%s", r.Verdict, done.errOut)
 	}
 }

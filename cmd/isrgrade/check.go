@@ -8,7 +8,7 @@ import (
 
 	"isrgrade/cmd/isrgrade/internal/display"
 	"isrgrade/cmd/isrgrade/internal/program"
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 )
 
 func (c *console) checkCommand() *cli.Command {
@@ -51,14 +51,14 @@ func (c *console) check(ctx *cli.Context) error {
 
 // grade builds and grades the program. It writes to live, which may be nil, what is known before the end.
 // It gives up the search for the faulty line when changed is closed.
-func (c *console) grade(ctx context.Context, settings checkSettings, changed <-chan struct{}, live *liveReport) (grader.Result, error) {
+func (c *console) grade(ctx context.Context, settings checkSettings, changed <-chan struct{}, live *liveReport) (result.Result, error) {
 	defer c.cleanup.delayExit()() // Ctrl-C waits for this function to return
 	// Copy the grader, because the runners and callbacks that are set below last for this run only.
 	g := settings.grader
 	g.EndSearch = changed
 	runners, err := c.openRunners(ctx, settings.jobs, settings.open)
 	if err != nil {
-		return grader.Result{}, err
+		return result.Result{}, err
 	}
 	defer c.closeRunners(runners)
 	if settings.warm {
@@ -72,18 +72,18 @@ func (c *console) grade(ctx context.Context, settings checkSettings, changed <-c
 		fmt.Fprintln(c.stderr, activity)
 	}
 	g.Options.Warn = g.Toolchain.Progress
-	g.Options.Scored = func(result grader.Result) {
+	g.Options.Scored = func(r result.Result) {
 		progress.Finish()
-		live.writeStages(result)
+		live.writeStages(r)
 		progress.Restart("looking for the mistake")
 	}
 
-	g.BeforeLocating = func(result grader.Result) { live.searchBegins(result, progress.Finish) }
+	g.BeforeLocating = func(r result.Result) { live.searchBegins(r, progress.Finish) }
 	defer live.searchEnds()
 	name := program.Name(settings.program)
-	result, err := g.Grade(ctx, runners, settings.program, name, progress.Step)
+	r, err := g.Grade(ctx, runners, settings.program, name, progress.Step)
 	if problem := program.NothingToRun(settings.program, err); problem != nil && settings.format.forAutograder {
 		return g.WithoutProgram(name, problem), nil
 	}
-	return result, program.WithRemedy(settings.program, err)
+	return r, program.WithRemedy(settings.program, err)
 }

@@ -7,8 +7,8 @@ import (
 
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 	"isrgrade/runner/toolchain"
 )
 
@@ -26,11 +26,11 @@ type reportFormat struct {
 	runsAll bool
 }
 
-type reportWriter func(io.Writer, grader.Result, report.TextOptions) error
+type reportWriter func(io.Writer, result.Result, report.TextOptions) error
 
 func reportFormats() []reportFormat {
-	noOptions := func(write func(io.Writer, grader.Result) error) reportWriter {
-		return func(w io.Writer, result grader.Result, _ report.TextOptions) error { return write(w, result) }
+	noOptions := func(write func(io.Writer, result.Result) error) reportWriter {
+		return func(w io.Writer, r result.Result, _ report.TextOptions) error { return write(w, r) }
 	}
 	return []reportFormat{
 		{name: "text", write: report.WriteText, forTerminal: true},
@@ -63,31 +63,31 @@ func findFormat(name string) (reportFormat, error) {
 	return reportFormat{}, usage.Errorf("--format is %q; give one of %s", name, strings.Join(formatNames(), ", "))
 }
 
-func writeHTML(w io.Writer, result grader.Result) error {
-	return report.WriteHTML(w, result, config.FindTrack)
+func writeHTML(w io.Writer, r result.Result) error {
+	return report.WriteHTML(w, r, config.FindTrack)
 }
 
-func writeGradescope(w io.Writer, result grader.Result) error {
+func writeGradescope(w io.Writer, r result.Result) error {
 	// Hidden is Gradescope's visibility setting for hidden cases.
-	return report.WriteGradescope(w, result, report.GradescopeOptions{Show: grader.ShowFull, Hidden: "hidden"})
+	return report.WriteGradescope(w, r, report.GradescopeOptions{Show: result.ShowFull, Hidden: "hidden"})
 }
 
-func writeLines(w io.Writer, result grader.Result) error {
-	result.Sources = toolchain.Sources(result.Program, result.Language, result.Sources) // a folder's source files, the likeliest main file first
-	return report.WriteLines(w, result)
+func writeLines(w io.Writer, r result.Result) error {
+	r.Sources = toolchain.Sources(r.Program, r.Language, r.Sources) // a folder's source files, the likeliest main file first
+	return report.WriteLines(w, r)
 }
 
-func writeSARIF(w io.Writer, result grader.Result) error {
-	return report.WriteSARIF(w, withRelativePaths(result))
+func writeSARIF(w io.Writer, r result.Result) error {
+	return report.WriteSARIF(w, withRelativePaths(r))
 }
 
 // withRelativePaths makes paths relative to the current directory where possible. In a GitHub Actions
 // workflow the current directory is the root of the repository.
-func withRelativePaths(result grader.Result) grader.Result {
-	result.Sources = toolchain.Sources(result.Program, result.Language, result.Sources)
-	if relative, err := filepath.Rel(config.Absolute("."), result.Program); err == nil && filepath.IsLocal(relative) {
-		result.Program = relative
+func withRelativePaths(r result.Result) result.Result {
+	r.Sources = toolchain.Sources(r.Program, r.Language, r.Sources)
+	if relative, err := filepath.Rel(config.Absolute("."), r.Program); err == nil && filepath.IsLocal(relative) {
+		r.Program = relative
 	}
-	result.Program = filepath.ToSlash(result.Program)
-	return result
+	r.Program = filepath.ToSlash(r.Program)
+	return r
 }

@@ -8,37 +8,37 @@ import (
 	"io"
 	"os"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 )
 
 // writeGitHubStep writes a result as the log of a GitHub Actions step. If the environment names files
 // for the step's summary and outputs, it also appends to those.
-func writeGitHubStep(w io.Writer, result grader.Result) error {
-	if len(result.Locations) > 0 {
-		result = withRelativePaths(result)
+func writeGitHubStep(w io.Writer, r result.Result) error {
+	if len(r.Locations) > 0 {
+		r = withRelativePaths(r)
 	}
 	// The log disables workflow commands until a random token appears. A program that could predict the
 	// token could print it, and then inject commands through its output.
-	if err := report.WriteGitHub(w, result, rand.Text()); err != nil {
+	if err := report.WriteGitHub(w, r, rand.Text()); err != nil {
 		return err
 	}
-	for variable, write := range map[string]func(io.Writer, grader.Result) error{
+	for variable, write := range map[string]func(io.Writer, result.Result) error{
 		"GITHUB_STEP_SUMMARY": report.WriteGitHubSummary, "GITHUB_OUTPUT": report.WriteGitHubOutputs,
 	} {
-		if err := appendReport(os.Getenv(variable), result, write); err != nil {
+		if err := appendReport(os.Getenv(variable), r, write); err != nil {
 			return fmt.Errorf("%s: %w", variable, err)
 		}
 	}
 	return nil
 }
 
-func appendReport(name string, result grader.Result, write func(io.Writer, grader.Result) error) error {
+func appendReport(name string, r result.Result, write func(io.Writer, result.Result) error) error {
 	if name == "" {
 		return nil
 	}
 	var text bytes.Buffer
-	if err := write(&text, result); err != nil {
+	if err := write(&text, r); err != nil {
 		return err
 	}
 	file, err := os.OpenFile(name, os.O_APPEND|os.O_CREATE|os.O_WRONLY, 0o644)

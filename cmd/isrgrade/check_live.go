@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"isrgrade/cmd/isrgrade/internal/display"
-	"isrgrade/grader"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 )
 
 // searchPatience is how long the findings wait for their source lines on a terminal.
@@ -18,16 +18,16 @@ const searchPatience = 500 * time.Millisecond
 type liveReport struct {
 	out      io.Writer
 	options  report.TextOptions
-	complete func(*grader.Result) // adds what comes from the command line
+	complete func(*result.Result) // adds what comes from the command line
 
 	hasStages bool
-	early     *grader.Result // the result whose findings were written during the search for the line, or nil
+	early     *result.Result // the result whose findings were written during the search for the line, or nil
 	timer     *time.Timer
 	written   chan struct{} // closed when the timer's function has returned
 	err       error
 }
 
-func (l *liveReport) writeStages(r grader.Result) {
+func (l *liveReport) writeStages(r result.Result) {
 	if l != nil {
 		l.complete(&r)
 		l.hasStages, l.err = true, report.WriteStages(l.out, r, l.options)
@@ -35,7 +35,7 @@ func (l *liveReport) writeStages(r grader.Result) {
 }
 
 // searchBegins writes the findings to a terminal after searchPatience, unless searchEnds is called first.
-func (l *liveReport) searchBegins(r grader.Result, clearProgress func()) {
+func (l *liveReport) searchBegins(r result.Result, clearProgress func()) {
 	if l == nil || !display.IsTerminal(l.out) {
 		return
 	}
@@ -59,7 +59,7 @@ func (l *liveReport) searchEnds() {
 }
 
 // finish writes the rest of the report.
-func (l *liveReport) finish(r grader.Result, options report.TextOptions) error {
+func (l *liveReport) finish(r result.Result, options report.TextOptions) error {
 	if !l.hasStages { // it does not compile, for example
 		l.err = report.WriteStages(l.out, r, options)
 	}

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
 )
 
@@ -17,9 +17,9 @@ func TestIntegrationAGoProgramOfAnotherTrackGetsAHint(t *testing.T) {
 	t.Parallel()
 	const file = "submissions/failover/accepted/partition.go"
 	needTools(t, file)
-	result, _ := checkJSON(t, "--track", "isr", file)
-	if result.Verdict == grader.Accepted || len(result.Hints) == 0 || !strings.Contains(result.Hints[0], "--track failover") {
-		t.Errorf("verdict %s, hints %q; want a failure, and --track failover in the first hint", result.Verdict, result.Hints)
+	r, _ := checkJSON(t, "--track", "isr", file)
+	if r.Verdict == result.Accepted || len(r.Hints) == 0 || !strings.Contains(r.Hints[0], "--track failover") {
+		t.Errorf("verdict %s, hints %q; want a failure, and --track failover in the first hint", r.Verdict, r.Hints)
 	}
 }
 

@@ -17,8 +17,8 @@ import (
 	"isrgrade/cmd/isrgrade/internal/history"
 	"isrgrade/cmd/isrgrade/internal/program"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 	"isrgrade/internal/osfile"
 	"isrgrade/reference"
 	"isrgrade/runner/toolchain"
@@ -31,7 +31,7 @@ func (c *console) checkOnce(ctx *cli.Context, settings checkSettings, changed <-
 	text := settings.text
 	var live *liveReport
 	if settings.format.forTerminal && settings.output == "" {
-		live = &liveReport{out: c.stdout, options: text, complete: func(r *grader.Result) { c.completeResult(ctx, settings, r) }}
+		live = &liveReport{out: c.stdout, options: text, complete: func(r *result.Result) { c.completeResult(ctx, settings, r) }}
 	}
 	hasHistory := settings.format.forTerminal && !settings.asBatch
 	// The result may be in another dialect, but that is not known yet.
@@ -39,36 +39,36 @@ func (c *console) checkOnce(ctx *cli.Context, settings checkSettings, changed <-
 	if hasHistory {
 		settings.grader.Options.LastFinding = past.FirstFinding()
 	}
-	result, gradeErr := c.grade(ctx.Context, settings, changed, live)
-	if gradeErr != nil && len(result.Cases) == 0 {
+	graded, gradeErr := c.grade(ctx.Context, settings, changed, live)
+	if gradeErr != nil && len(graded.Cases) == 0 {
 		return gradeErr
 	}
-	c.completeResult(ctx, settings, &result)
+	c.completeResult(ctx, settings, &graded)
 	if hasHistory {
-		text.Since = sinceLastCheck(ctx, settings, result, gradeErr == nil)
-		text.LastFindingIsGone = report.IsGone(settings.grader.Options.LastFinding, result)
+		text.Since = sinceLastCheck(ctx, settings, graded, gradeErr == nil)
+		text.LastFindingIsGone = report.IsGone(settings.grader.Options.LastFinding, graded)
 	}
 	// A check that could not run the program leaves the last finding for the next one.
-	if hasHistory && gradeErr == nil && result.Build == nil && result.Verdict != grader.JudgeError {
-		past.SaveFirstFinding(report.FirstFindingOf(result))
+	if hasHistory && gradeErr == nil && graded.Build == nil && graded.Verdict != result.JudgeError {
+		past.SaveFirstFinding(report.FirstFindingOf(graded))
 	}
 	if live == nil {
-		return cmp.Or(c.writeReport(settings, result, text), gradeErr, verdictError(result))
+		return cmp.Or(c.writeReport(settings, graded, text), gradeErr, verdictError(graded))
 	}
-	return cmp.Or(live.finish(result, text), gradeErr, verdictError(result))
+	return cmp.Or(live.finish(graded, text), gradeErr, verdictError(graded))
 }
 
 // writeReport writes the report atomically to --output, or to standard output.
-func (c *console) writeReport(settings checkSettings, result grader.Result, text report.TextOptions) error {
+func (c *console) writeReport(settings checkSettings, r result.Result, text report.TextOptions) error {
 	if settings.output == "" {
 		out := bufio.NewWriter(c.stdout)
-		if err := settings.format.write(out, result, text); err != nil {
+		if err := settings.format.write(out, r, text); err != nil {
 			return fmt.Errorf("write the report: %w", err)
 		}
 		return flush(out)
 	}
 	var content bytes.Buffer
-	if err := settings.format.write(&content, result, text); err != nil {
+	if err := settings.format.write(&content, r, text); err != nil {
 		return fmt.Errorf("write the report: %w", err)
 	}
 	defer c.cleanup.delayExit()() // Ctrl-C waits for this function to return
@@ -79,18 +79,18 @@ func (c *console) writeReport(settings checkSettings, result grader.Result, text
 }
 
 // completeResult fills in the fields of a result that come from the command line.
-func (c *console) completeResult(ctx *cli.Context, settings checkSettings, result *grader.Result) {
-	result.Command, result.Site = c.replayCommand(ctx, settings), settings.site
-	result.Seed, result.DialectFlag = settings.cases.seed, ctx.String("dialect")
+func (c *console) completeResult(ctx *cli.Context, settings checkSettings, r *result.Result) {
+	r.Command, r.Site = c.replayCommand(ctx, settings), settings.site
+	r.Seed, r.DialectFlag = settings.cases.seed, ctx.String("dialect")
 	if settings.format.forTerminal {
-		result.SaveInput = saveInput
+		r.SaveInput = saveInput
 	}
-	result.Exam = examResult(settings.cases.exam, result.Stages)
-	if result.Chosen != "" { // it says which of several programs was graded
-		result.Notes = append(result.Notes, "There are several programs: "+result.Chosen+".", "To check another: isrgrade check FILE")
+	r.Exam = examResult(settings.cases.exam, r.Stages)
+	if r.Chosen != "" { // it says which of several programs was graded
+		r.Notes = append(r.Notes, "There are several programs: "+r.Chosen+".", "To check another: isrgrade check FILE")
 	}
-	if result.Dialect == settings.cases.suite.Model().DialectName() { // the notes are void if the program was graded in another format
-		result.Notes = append(result.Notes, settings.cases.notes...)
+	if r.Dialect == settings.cases.suite.Model().DialectName() { // the notes are void if the program was graded in another format
+		r.Notes = append(r.Notes, settings.cases.notes...)
 	}
 }
 
@@ -137,22 +137,22 @@ func (c *console) replayCommand(ctx *cli.Context, settings checkSettings) string
 
 // sinceLastCheck records a result in the history, and describes how it differs from the last one. The
 // argument complete is false if the check was interrupted.
-func sinceLastCheck(ctx *cli.Context, settings checkSettings, result grader.Result, complete bool) string {
-	past := historyOf(ctx, settings, result.Track, result.Dialect)
+func sinceLastCheck(ctx *cli.Context, settings checkSettings, r result.Result, complete bool) string {
+	past := historyOf(ctx, settings, r.Track, r.Dialect)
 	before := past.Load()
 	var notRun []string
 	// The history counts skipped cases as failed. That would be wrong after an interrupt or with
 	// --fail-fast, because those cases might have passed.
-	complete = complete && !settings.grader.Options.FailFast && result.Verdict != grader.JudgeError
+	complete = complete && !settings.grader.Options.FailFast && r.Verdict != result.JudgeError
 	if complete {
-		notRun = history.Skipped(before, result)
+		notRun = history.Skipped(before, r)
 	}
-	since := history.Changes(before, result, notRun)
-	past.Save(before, result, settings.cases.names, notRun)
+	since := history.Changes(before, r, notRun)
+	past.Save(before, r, settings.cases.names, notRun)
 	if !complete {
 		return since
 	}
-	if score, known := past.SwapScore(result); known && since != "" && score != result.Score {
+	if score, known := past.SwapScore(r); known && since != "" && score != r.Score {
 		return "Last time: " + score.String() + " points. " + since
 	}
 	return since
@@ -165,7 +165,7 @@ func historyOf(ctx *cli.Context, settings checkSettings, track, dialect string) 
 
 // examResult returns a copy of size, the exam's counts of traces, states and transitions, with Passed
 // filled in. It returns nil if the exam was not run.
-func examResult(size *grader.ExamResult, stages []grader.StageResult) *grader.ExamResult {
+func examResult(size *result.ExamResult, stages []result.StageResult) *result.ExamResult {
 	for _, stage := range stages {
 		if stage.ID == config.ExamPart && size != nil {
 			exam := *size

@@ -9,6 +9,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/program"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/grader/submission"
 	"isrgrade/internal/dialect"
 )
@@ -23,7 +24,7 @@ type caseSelection struct {
 	whole   *grader.Suite      // the suite before --case and --stage were applied
 	names   map[string]bool    // the names of the cases in whole, for the history
 	seed    uint64             // the seed of the random cases; 0 if there are none
-	exam    *grader.ExamResult // the size of the exam; nil without --exam
+	exam    *result.ExamResult // the size of the exam; nil without --exam
 	notes   []string           // remarks for the top of the report
 	praise  string             // what to say if all cases pass; "" unless all built-in cases are run
 }

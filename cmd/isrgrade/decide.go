@@ -15,8 +15,8 @@ import (
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/display"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader"
 	"isrgrade/grader/class"
+	"isrgrade/grader/result"
 )
 
 func (c *console) decideCommand() *cli.Command {
@@ -121,7 +121,7 @@ func decideRequest(ctx *cli.Context, ids []string) (request class.Request, err e
 	return request, err
 }
 
-func pointsFlag(ctx *cli.Context, name string) (*grader.Points, error) {
+func pointsFlag(ctx *cli.Context, name string) (*result.Points, error) {
 	if !ctx.IsSet(name) {
 		return nil, nil
 	}

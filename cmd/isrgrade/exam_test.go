@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
 )
 
@@ -36,18 +36,18 @@ func TestIntegrationTheExamFindsARareFaultAndMinimizesItsTrace(t *testing.T) {
 	t.Parallel()
 	program := wrongInARareState(t)
 	needTools(t, program)
-	if result, _ := checkJSON(t, program); result.Verdict != grader.Accepted {
-		t.Fatalf("the built-in cases already find the fault (%s), so it is not rare", result.Verdict)
+	if r, _ := checkJSON(t, program); r.Verdict != result.Accepted {
+		t.Fatalf("the built-in cases already find the fault (%s), so it is not rare", r.Verdict)
 	}
-	result, done := checkJSON(t, "--exam", "--timeout", "60s", program)
-	if done.status != statusFailed || result.Exam == nil || result.Exam.Passed {
-		t.Fatalf("status %d, exam %+v; want it not passed", done.status, result.Exam)
+	r, done := checkJSON(t, "--exam", "--timeout", "60s", program)
+	if done.status != statusFailed || r.Exam == nil || r.Exam.Passed {
+		t.Fatalf("status %d, exam %+v; want it not passed", done.status, r.Exam)
 	}
-	if result.Exam.Transitions < 100_000 || result.Exam.States < 5_000 {
-		t.Errorf("the exam covers %d transitions of %d states", result.Exam.Transitions, result.Exam.States)
+	if r.Exam.Transitions < 100_000 || r.Exam.States < 5_000 {
+		t.Errorf("the exam covers %d transitions of %d states", r.Exam.Transitions, r.Exam.States)
 	}
 	const readable = 20
-	if c := result.Counterexample; c == nil || c.Minimal != grader.OneMinimal || c.Commands > readable {
+	if c := r.Counterexample; c == nil || c.Minimal != result.OneMinimal || c.Commands > readable {
 		t.Errorf("counterexample %+v, want a minimal one of at most %d commands", c, readable)
 	}
 }

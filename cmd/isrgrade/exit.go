@@ -7,9 +7,9 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader"
 	"isrgrade/grader/class"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 	"isrgrade/reference"
 	"isrgrade/runner/toolchain"
 )
@@ -89,23 +89,23 @@ func classError(err error) error {
 // classVerdict returns the error that determines the exit status after grading a class. A failure of the
 // grader takes precedence over failed submissions.
 func classVerdict(summary class.Summary) error {
-	if failed := summary.Verdicts[grader.JudgeError]; failed > 0 {
+	if failed := summary.Verdicts[result.JudgeError]; failed > 0 {
 		return fmt.Errorf("the grader failed on %d of %s and graded the others; run the same command to retry",
 			failed, report.Plural(summary.Count, "submission", "submissions"))
 	}
-	if summary.Verdicts[grader.Accepted] < summary.Count {
+	if summary.Verdicts[result.Accepted] < summary.Count {
 		return errNotPassed
 	}
 	return nil
 }
 
 // verdictError returns the error that sets the exit status of a check.
-func verdictError(result grader.Result) error {
-	switch result.Verdict {
-	case grader.Accepted:
+func verdictError(r result.Result) error {
+	switch r.Verdict {
+	case result.Accepted:
 		return nil
-	case grader.JudgeError:
-		return fmt.Errorf("the grader failed, not the program: %s", result.Error)
+	case result.JudgeError:
+		return fmt.Errorf("the grader failed, not the program: %s", r.Error)
 	default:
 		return errNotPassed
 	}

@@ -16,10 +16,10 @@ import (
 	"isrgrade/cmd/isrgrade/internal/display"
 	"isrgrade/cmd/isrgrade/internal/program"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader"
 	"isrgrade/grader/class"
 	"isrgrade/grader/gradebook"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 	"isrgrade/internal/inputfile"
 	"isrgrade/internal/osfile"
 )
@@ -158,7 +158,7 @@ func (c *console) gradesVerify(ctx *cli.Context) error {
 const maxSheetSize = 64 * inputfile.MiB
 
 // A sheetProcess fills or verifies a sheet.
-type sheetProcess func(*gradebook.Sheet, []grader.Result, gradebook.Options) (gradebook.Filling, error)
+type sheetProcess func(*gradebook.Sheet, []result.Result, gradebook.Options) (gradebook.Filling, error)
 
 // processSheet reads the results and the sheet that the flags name, and applies process to them.
 func processSheet(ctx *cli.Context, maxArgs int, process sheetProcess) (book class.Gradebook, download []byte, filling gradebook.Filling, err error) {

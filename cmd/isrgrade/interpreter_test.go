@@ -16,6 +16,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/cases/tracks"
 	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/runner"
 )
 
@@ -86,7 +87,7 @@ func (i *interpreter) Close() error { return nil }
 
 // gradeInInterpreter grades a Python program on some stages of a track, or on all. It uses one process,
 // since Python takes 30 ms to start. The path is absolute or relative to the repository's root.
-func gradeInInterpreter(t *testing.T, track, file string, stages ...string) grader.Result {
+func gradeInInterpreter(t *testing.T, track, file string, stages ...string) result.Result {
 	t.Helper()
 	needTools(t, file)
 	suites, err := builtInSuites()

@@ -17,7 +17,7 @@ import (
 	"testing"
 
 	"isrgrade/cmd/isrgrade/internal/config"
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/runner"
 )
 
@@ -147,10 +147,10 @@ func callInEnv(t testing.TB, env []string, input string, args ...string) outcome
 
 // checkJSON returns the result of `check --format json`. It gives the search for the line no time: that search has
 // its own tests, and takes minutes for a program that no edit fixes.
-func checkJSON(t testing.TB, args ...string) (grader.Result, outcome) {
+func checkJSON(t testing.TB, args ...string) (result.Result, outcome) {
 	t.Helper()
 	done := callInEnv(t, []string{config.LocateTimeVariable + "=1ms"}, "", append([]string{"check", "--format", "json"}, args...)...)
-	var result grader.Result
+	var result result.Result
 	if err := json.Unmarshal([]byte(done.out), &result); err != nil {
 		t.Fatalf("isrgrade check %s: status %d, no JSON result: %v\n%s", strings.Join(args, " "), done.status, err, done.errOut)
 	}

@@ -9,8 +9,8 @@ import (
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/display"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader"
 	"isrgrade/grader/class"
+	"isrgrade/grader/result"
 )
 
 func (c *console) mergeCommand() *cli.Command {
@@ -36,10 +36,10 @@ func (c *console) merge(ctx *cli.Context) error {
 	if ctx.NArg() == 0 || ctx.String("output") == "" {
 		return usage.Errorf("give the shards' folders and an output folder, as in: isrgrade merge shard-1 shard-2 -o graded")
 	}
-	var show grader.Show
+	var show result.Show
 	if text := ctx.String("show"); text != "" {
 		var err error
-		if show, err = grader.ParseShow(text); err != nil {
+		if show, err = result.ParseShow(text); err != nil {
 			return usage.Errorf("--show: %w", err)
 		}
 	}

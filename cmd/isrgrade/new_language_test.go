@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
 )
 
@@ -105,7 +105,7 @@ func TestIntegrationALanguageIsOneRow(t *testing.T) {
 		t.Fatalf("batch ended with %v; want status 1, because Dan fails\n%s", batch.ProcessState, output)
 	}
 
-	var graded struct{ Results []grader.Result }
+	var graded struct{ Results []result.Result }
 	text, err := os.ReadFile(filepath.Join(out, "results.json"))
 	if err := errors.Join(err, json.Unmarshal(text, &graded)); err != nil || len(graded.Results) != len(programs) {
 		t.Fatalf("there are %d results (%v); want %d", len(graded.Results), err, len(programs))

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"isrgrade/cases/tracks"
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
 )
 
@@ -39,7 +39,7 @@ func TestIntegrationAMistakeIsNamedDespiteAnEquivalentRewrite(t *testing.T) {
 	} {
 		t.Run(row.why, func(t *testing.T) {
 			t.Parallel()
-			graded := func(text string) grader.Result {
+			graded := func(text string) result.Result {
 				return gradeInInterpreter(t, tracks.Default, writeFile(t, t.TempDir(), "leader.py", text))
 			}
 			text, err := os.ReadFile(finished.save(t, "python"))
@@ -47,7 +47,7 @@ func TestIntegrationAMistakeIsNamedDespiteAnEquivalentRewrite(t *testing.T) {
 				t.Fatal(err)
 			}
 			right := mustReplace(t, string(text), row.rewrite.pattern, row.rewrite.replacement)
-			if verdict := graded(right).Verdict; verdict != grader.Accepted {
+			if verdict := graded(right).Verdict; verdict != result.Accepted {
 				t.Fatalf("without the mistake: %s", verdict)
 			}
 			named := graded(mustReplace(t, right, row.mistake.pattern, row.mistake.replacement)).Mistakes

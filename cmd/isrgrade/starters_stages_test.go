@@ -8,7 +8,7 @@ import (
 	"isrgrade/cases/isr"
 	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/starter"
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
 )
 
@@ -54,12 +54,12 @@ var visibleWith = map[string]string{
 }
 
 // mismatches returns the ways in which result misdiagnoses the draft.
-func (d draft) mismatches(result grader.Result) []string {
+func (d draft) mismatches(r result.Result) []string {
 	var want description
 	var wrong []string
 	for _, stage := range isr.Track().Stages {
 		if d.has(stage.ID[:1]) {
-			if slices.Contains(result.NotBegun, stage.ID) {
+			if slices.Contains(r.NotBegun, stage.ID) {
 				wrong = append(wrong, stage.ID+" is reported as not begun")
 			}
 			continue
@@ -72,10 +72,10 @@ func (d draft) mismatches(result grader.Result) []string {
 	if want.partly = append(want.partly, d.mistake.id); d.mistake.id != "" && d.has(d.mistake.showsWith) {
 		want.expect = []string{d.mistake.id}
 	}
-	if d == finished && result.Verdict != grader.Accepted || d != finished && result.Verdict != grader.WrongAnswer {
-		wrong = append(wrong, "the verdict is "+string(result.Verdict))
+	if d == finished && r.Verdict != result.Accepted || d != finished && r.Verdict != result.WrongAnswer {
+		wrong = append(wrong, "the verdict is "+string(r.Verdict))
 	}
-	return append(wrong, want.mismatches(result)...)
+	return append(wrong, want.mismatches(r)...)
 }
 
 // sampleDrafts returns the drafts to grade. The diagnosis depends only on the output, so most are in Python,
@@ -105,7 +105,7 @@ func TestIntegrationAPartlyFilledStarterIsDiagnosedExactly(t *testing.T) {
 				t.Parallel()
 				file := one.save(t, language)
 				needTools(t, file)
-				var result grader.Result
+				var result result.Result
 				if language == "python" {
 					result = gradeInInterpreter(t, tracks.Default, file)
 				} else {

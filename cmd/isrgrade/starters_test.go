@@ -7,7 +7,7 @@ import (
 
 	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/starter"
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
 )
 
@@ -56,7 +56,7 @@ func TestIntegrationEachStarterPassesStageOneAndNoMore(t *testing.T) {
 
 // casesPassedByStarter returns how many cases of the first stage an unchanged starter passes,
 // according to the handouts: all of them, except in failover, where all but one need replication.
-func casesPassedByStarter(track string, stage grader.StageResult) int {
+func casesPassedByStarter(track string, stage result.StageResult) int {
 	if track == "failover" {
 		return 1
 	}
@@ -100,31 +100,31 @@ func TestEvalAnUnchangedStarterShowsNoMistake(t *testing.T) {
 }
 
 // checkOnlyUnstartedStagesReported requires that the result of an unchanged starter names no mistake.
-func checkOnlyUnstartedStagesReported(t *testing.T, result grader.Result) {
+func checkOnlyUnstartedStagesReported(t *testing.T, r result.Result) {
 	t.Helper()
-	if len(result.Mistakes) > 0 || len(result.Likeness) > 0 || result.Remaining != nil {
-		t.Errorf("got mistakes %+v, likeness %v, residual %+v; want none", result.Mistakes, result.Likeness, result.Remaining)
+	if len(r.Mistakes) > 0 || len(r.Likeness) > 0 || r.Remaining != nil {
+		t.Errorf("got mistakes %+v, likeness %v, residual %+v; want none", r.Mistakes, r.Likeness, r.Remaining)
 	}
-	next := slices.IndexFunc(result.Stages, func(stage grader.StageResult) bool { return stage.Passed < stage.Cases })
-	if len(result.NotBegun) == 0 || result.NotBegun[0] != result.Stages[next].ID {
-		t.Errorf("NotBegun = %v, want it to start with %s", result.NotBegun, result.Stages[next].ID)
+	next := slices.IndexFunc(r.Stages, func(stage result.StageResult) bool { return stage.Passed < stage.Cases })
+	if len(r.NotBegun) == 0 || r.NotBegun[0] != r.Stages[next].ID {
+		t.Errorf("NotBegun = %v, want it to start with %s", r.NotBegun, r.Stages[next].ID)
 	}
 }
 
-func passesWhatPythonPasses(t *testing.T, track, language string, python grader.Result) {
+func passesWhatPythonPasses(t *testing.T, track, language string, python result.Result) {
 	t.Helper()
 	t.Run(language, func(t *testing.T) {
 		file := savedStarter(t, track, language)
 		needTools(t, file)
 		flags := []string{"--track", track}
 		for _, one := range python.Cases {
-			if one.Verdict == grader.Accepted {
+			if one.Verdict == result.Accepted {
 				flags = append(flags, "--case", one.Name)
 			}
 		}
-		result, done := checkJSON(t, append(flags, file)...)
-		if done.status != statusPassed || result.Verdict != grader.Accepted {
-			t.Errorf("status %d, verdict %s\n%s", done.status, result.Verdict, done.errOut)
+		r, done := checkJSON(t, append(flags, file)...)
+		if done.status != statusPassed || r.Verdict != result.Accepted {
+			t.Errorf("status %d, verdict %s\n%s", done.status, r.Verdict, done.errOut)
 		}
 		if tier.Large() {
 			whole, _ := checkJSON(t, "--track", track, "--all", file)

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"isrgrade/cases/tracks"
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
 )
 
@@ -61,24 +61,24 @@ func commentOf(file string) string {
 }
 
 // mismatches returns the ways in which result differs from the description.
-func (d description) mismatches(result grader.Result) []string {
+func (d description) mismatches(r result.Result) []string {
 	var wrong []string
-	named := idsOf(result.Mistakes)
+	named := idsOf(r.Mistakes)
 	for _, id := range d.expect {
-		if !slices.Contains(named, id) && !slices.ContainsFunc(result.PrintsTheSame, func(ids []string) bool { return slices.Contains(ids, id) }) {
+		if !slices.Contains(named, id) && !slices.ContainsFunc(r.PrintsTheSame, func(ids []string) bool { return slices.Contains(ids, id) }) {
 			wrong = append(wrong, id+" is not named")
 		}
 	}
-	for _, claim := range result.Mistakes {
+	for _, claim := range r.Mistakes {
 		switch {
-		case !slices.Contains(d.expect, claim.ID) && !slices.Contains(d.partly, claim.ID) && !d.namesEquivalent(result):
+		case !slices.Contains(d.expect, claim.ID) && !slices.Contains(d.partly, claim.ID) && !d.namesEquivalent(r):
 			wrong = append(wrong, claim.ID+" is named")
 		case claim.Certain && d.unknown:
 			wrong = append(wrong, claim.ID+" is claimed for certain")
 		}
 	}
 	for _, stage := range d.notBegun {
-		if !slices.Contains(result.NotBegun, stage) {
+		if !slices.Contains(r.NotBegun, stage) {
 			wrong = append(wrong, stage+" is not reported as not begun")
 		}
 	}
@@ -87,13 +87,13 @@ func (d description) mismatches(result grader.Result) []string {
 
 // namesEquivalent reports whether the result lists the expected mistakes as printing the same output as
 // those that it names.
-func (d description) namesEquivalent(result grader.Result) bool {
-	return slices.ContainsFunc(result.PrintsTheSame, func(ids []string) bool {
+func (d description) namesEquivalent(r result.Result) bool {
+	return slices.ContainsFunc(r.PrintsTheSame, func(ids []string) bool {
 		return !d.unknown && slices.Equal(slices.Sorted(slices.Values(ids)), slices.Sorted(slices.Values(d.expect)))
 	})
 }
 
-func idsOf(claims []grader.Claim) []string {
+func idsOf(claims []result.Claim) []string {
 	var ids []string
 	for _, claim := range claims {
 		ids = append(ids, claim.ID)
@@ -111,13 +111,13 @@ func TestIntegrationDescribedProgramsGetTheNamesInTheirFirstComment(t *testing.T
 		}
 		t.Run(filepath.Base(file), func(t *testing.T) {
 			t.Parallel()
-			result := gradeInInterpreter(t, tracks.Default, file)
-			if result.Verdict != grader.WrongAnswer {
-				t.Errorf("verdict %s, want wrong_answer", result.Verdict)
+			r := gradeInInterpreter(t, tracks.Default, file)
+			if r.Verdict != result.WrongAnswer {
+				t.Errorf("verdict %s, want wrong_answer", r.Verdict)
 			}
-			for _, mismatch := range describedBy(t, file).mismatches(result) {
-				t.Errorf("%s; named %v, certain %v, equivalent %v, likeness %v", mismatch, idsOf(result.Mistakes),
-					len(result.Mistakes) > 0 && result.Mistakes[0].Certain, result.PrintsTheSame, result.Likeness)
+			for _, mismatch := range describedBy(t, file).mismatches(r) {
+				t.Errorf("%s; named %v, certain %v, equivalent %v, likeness %v", mismatch, idsOf(r.Mistakes),
+					len(r.Mistakes) > 0 && r.Mistakes[0].Certain, r.PrintsTheSame, r.Likeness)
 			}
 		})
 	}
@@ -136,12 +136,12 @@ func TestIntegrationTheBinaryDiagnosesDescribedPrograms(t *testing.T) {
 		t.Run(filepath.Base(file), func(t *testing.T) {
 			t.Parallel()
 			needTools(t, file)
-			result, done := checkJSON(t, file)
-			if done.status != statusFailed || result.Verdict != grader.WrongAnswer {
-				t.Errorf("status %d, verdict %s; want 1, wrong_answer", done.status, result.Verdict)
+			r, done := checkJSON(t, file)
+			if done.status != statusFailed || r.Verdict != result.WrongAnswer {
+				t.Errorf("status %d, verdict %s; want 1, wrong_answer", done.status, r.Verdict)
 			}
-			for _, mismatch := range describedBy(t, file).mismatches(result) {
-				t.Errorf("%s; named %v, likeness %v", mismatch, idsOf(result.Mistakes), result.Likeness)
+			for _, mismatch := range describedBy(t, file).mismatches(r) {
+				t.Errorf("%s; named %v, likeness %v", mismatch, idsOf(r.Mistakes), r.Likeness)
 			}
 		})
 	}

@@ -3,7 +3,7 @@ package main
 import (
 	"testing"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
 )
 
@@ -18,12 +18,12 @@ func TestIntegrationDescribedProgramsOfTheOtherTracksGetTheNamesInTheirFirstComm
 		}
 		t.Run(file, func(t *testing.T) {
 			t.Parallel()
-			result := gradeOnAllCases(t, track, file)
-			if result.Verdict != grader.WrongAnswer {
-				t.Errorf("verdict %s, want wrong_answer", result.Verdict)
+			r := gradeOnAllCases(t, track, file)
+			if r.Verdict != result.WrongAnswer {
+				t.Errorf("verdict %s, want wrong_answer", r.Verdict)
 			}
-			for _, mismatch := range describedBy(t, file).mismatches(result) {
-				t.Errorf("%s; named %v, likeness %v", mismatch, idsOf(result.Mistakes), result.Likeness)
+			for _, mismatch := range describedBy(t, file).mismatches(r) {
+				t.Errorf("%s; named %v, likeness %v", mismatch, idsOf(r.Mistakes), r.Likeness)
 			}
 		})
 	}

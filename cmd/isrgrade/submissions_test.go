@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"isrgrade/cases/tracks"
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
 	"isrgrade/runner/toolchain"
 	"isrgrade/runner/toolchain/toolchaintest"
@@ -78,10 +78,10 @@ func TestIntegrationAcceptedSubmissionsGetFullMarks(t *testing.T) {
 			t.Parallel()
 			needTools(t, file)
 			flags, marks := acceptedProgramFlags(file)
-			result, done := checkJSON(t, append(flags, file)...)
-			if done.status != statusPassed || result.Verdict != grader.Accepted || result.Score != result.MaxScore || result.MaxScore.String() != marks {
+			r, done := checkJSON(t, append(flags, file)...)
+			if done.status != statusPassed || r.Verdict != result.Accepted || r.Score != r.MaxScore || r.MaxScore.String() != marks {
 				t.Errorf("status %d, verdict %s, %s of %s points; want 0, accepted, %s\n%s",
-					done.status, result.Verdict, result.Score, result.MaxScore, marks, done.errOut)
+					done.status, r.Verdict, r.Score, r.MaxScore, marks, done.errOut)
 			}
 		})
 	}
@@ -102,17 +102,17 @@ func TestIntegrationUnknownMistakesAreNeverClaimedForCertainAndGetAMinimalTrace(
 		t.Run(filepath.Base(file), func(t *testing.T) {
 			t.Parallel()
 			needTools(t, file)
-			result := gradeOnAllCases(t, tracks.Default, onDisk(t, file))
-			if result.Verdict != grader.WrongAnswer {
-				t.Errorf("verdict %s, want wrong_answer", result.Verdict)
+			r := gradeOnAllCases(t, tracks.Default, onDisk(t, file))
+			if r.Verdict != result.WrongAnswer {
+				t.Errorf("verdict %s, want wrong_answer", r.Verdict)
 			}
-			for _, claim := range result.Mistakes {
+			for _, claim := range r.Mistakes {
 				if claim.Certain {
 					t.Errorf("%s is claimed for certain", claim.ID)
 				}
 			}
-			if result.Counterexample == nil || result.Counterexample.Minimal == grader.Reduced {
-				t.Errorf("counterexample %+v, want a minimal one", result.Counterexample)
+			if r.Counterexample == nil || r.Counterexample.Minimal == result.Reduced {
+				t.Errorf("counterexample %+v, want a minimal one", r.Counterexample)
 			}
 		})
 	}
@@ -153,7 +153,7 @@ var ioErrorsNeedingAProcess = []string{"crlf.py", "flaky.py", "flaky-sometimes-r
 
 // gradeIOError grades a program on two stages, which suffices even for a fault that shows only every
 // second time. The eval tier grades all programs with the binary on all cases.
-func gradeIOError(t *testing.T, file string) grader.Result {
+func gradeIOError(t *testing.T, file string) result.Result {
 	t.Helper()
 	const one, other = "1-log", "3-shrink"
 	flags := []string{"--stage", one, "--stage", other, file}
@@ -178,17 +178,17 @@ func TestIntegrationIOErrorsGetTheVerdictInTheirFirstLine(t *testing.T) {
 			if !found {
 				t.Fatalf("the first line is %q, want # verdict: ...", first)
 			}
-			result := gradeIOError(t, onDisk(t, file))
-			if string(result.Verdict) != want {
-				t.Errorf("verdict %s, want %s", result.Verdict, want)
+			r := gradeIOError(t, onDisk(t, file))
+			if string(r.Verdict) != want {
+				t.Errorf("verdict %s, want %s", r.Verdict, want)
 			}
-			if result.Verdict == grader.Accepted && len(result.Leniencies) == 0 {
+			if r.Verdict == result.Accepted && len(r.Leniencies) == 0 {
 				t.Error("accepted without reporting a leniency")
 			}
-			if result.Verdict != grader.Accepted && len(result.Hints) == 0 && result.Flaky == nil {
+			if r.Verdict != result.Accepted && len(r.Hints) == 0 && r.Flaky == nil {
 				t.Error("no hint about what went wrong")
 			}
-			for _, claim := range result.Mistakes {
+			for _, claim := range r.Mistakes {
 				if claim.Certain {
 					t.Errorf("%s is claimed for certain; the rules are right", claim.ID)
 				}

@@ -8,7 +8,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/tracks"
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
 )
 
@@ -34,9 +34,9 @@ func TestIntegrationRightProgramsOfTheOtherTracksGetFullMarks(t *testing.T) {
 		t.Run(file, func(t *testing.T) {
 			t.Parallel()
 			needTools(t, file)
-			result := gradeOnAllCases(t, track, file)
-			if result.Verdict != grader.Accepted || result.Score != result.MaxScore {
-				t.Errorf("verdict %s, %s of %s points %s", result.Verdict, result.Score, result.MaxScore, result.Error)
+			r := gradeOnAllCases(t, track, file)
+			if r.Verdict != result.Accepted || r.Score != r.MaxScore {
+				t.Errorf("verdict %s, %s of %s points %s", r.Verdict, r.Score, r.MaxScore, r.Error)
 			}
 		})
 	}
@@ -44,7 +44,7 @@ func TestIntegrationRightProgramsOfTheOtherTracksGetFullMarks(t *testing.T) {
 
 // gradeOnAllCases grades a program on all cases. It uses the shared interpreter for Python,
 // except in the eval tier, and the built binary otherwise.
-func gradeOnAllCases(t *testing.T, track, file string) grader.Result {
+func gradeOnAllCases(t *testing.T, track, file string) result.Result {
 	t.Helper()
 	if filepath.Ext(file) == ".py" && !tier.Large() {
 		return gradeInInterpreter(t, track, file)
@@ -61,20 +61,20 @@ func TestIntegrationWrongSubmissionsAreNamedByTheirMistakeWithAShortestTrace(t *
 				t.Parallel()
 				needTools(t, file)
 				want := strings.TrimSuffix(filepath.Base(file), filepath.Ext(file))
-				result, done := checkJSON(t, append(flagsForMistake(t, track, want), onDisk(t, file))...)
-				if done.status != statusFailed || result.Verdict != grader.WrongAnswer {
-					t.Errorf("status %d, verdict %s; want 1, wrong_answer", done.status, result.Verdict)
+				r, done := checkJSON(t, append(flagsForMistake(t, track, want), onDisk(t, file))...)
+				if done.status != statusFailed || r.Verdict != result.WrongAnswer {
+					t.Errorf("status %d, verdict %s; want 1, wrong_answer", done.status, r.Verdict)
 				}
-				if len(result.Mistakes) != 1 || result.Mistakes[0].ID != want || !result.Mistakes[0].Certain {
-					t.Errorf("named %+v, want %s alone, certain", result.Mistakes, want)
+				if len(r.Mistakes) != 1 || r.Mistakes[0].ID != want || !r.Mistakes[0].Certain {
+					t.Errorf("named %+v, want %s alone, certain", r.Mistakes, want)
 				}
 				// With a single broker, which the search for shortest traces does not try, this mistake takes one command less.
-				c := result.Counterexample
-				if c == nil || c.Minimal != grader.Shortest && (want != "hw-above-log" || c.Commands != 3) {
-					t.Errorf("counterexample %+v, want one of shortest length", result.Counterexample)
+				c := r.Counterexample
+				if c == nil || c.Minimal != result.Shortest && (want != "hw-above-log" || c.Commands != 3) {
+					t.Errorf("counterexample %+v, want one of shortest length", r.Counterexample)
 				}
-				if track.ID != tracks.Default && len(result.Hints) > 0 {
-					t.Errorf("got hints %q with a certain diagnosis, want none", result.Hints)
+				if track.ID != tracks.Default && len(r.Hints) > 0 {
+					t.Errorf("got hints %q with a certain diagnosis, want none", r.Hints)
 				}
 			})
 		}

@@ -3,12 +3,12 @@ package class
 import (
 	"slices"
 
-	"isrgrade/grader"
 	"isrgrade/grader/internal/admin/decision"
 	"isrgrade/grader/internal/admin/manifest"
 	"isrgrade/grader/internal/admin/students"
 	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/internal/intake/archive"
+	"isrgrade/grader/result"
 	"isrgrade/grader/submission"
 )
 
@@ -30,7 +30,7 @@ func (p Plan) present() []students.Student {
 // override or one of the commands sets.
 func (p Plan) entriesWithAbsent(commands map[string]decision.Command) []Entry {
 	entries := slices.Clip(p.Entries)
-	add := func(entry Entry, points *grader.Points) {
+	add := func(entry Entry, points *result.Points) {
 		if points != nil && indexOfID(entries, entry.ID) < 0 {
 			entries = append(entries, entry)
 		}
@@ -80,17 +80,17 @@ func nothingHandedIn() *archive.RefusedError {
 }
 
 // absentResult returns what a run records for a student without a submission, given any other of its results.
-func absentResult(other grader.Result) grader.Result {
+func absentResult(other result.Result) result.Result {
 	build := submission.RefusedBuild(nothingHandedIn().What, nothingHandedIn().Remedy)
-	result := grader.Result{
+	r := result.Result{
 		Schema: other.Schema, Grader: other.Grader, Track: other.Track, Dialect: other.Dialect, DialectFile: other.DialectFile, Seed: other.Seed,
-		Verdict: grader.CompileFailed, MaxScore: other.MaxScore, HiddenCases: other.HiddenCases, Mistakes: []grader.Claim{}, Build: &build,
+		Verdict: result.CompileFailed, MaxScore: other.MaxScore, HiddenCases: other.HiddenCases, Mistakes: []result.Claim{}, Build: &build,
 	}
 	for _, stage := range other.Stages {
-		result.Stages = append(result.Stages, grader.StageResult{ID: stage.ID, Title: stage.Title, MaxScore: stage.MaxScore, Cases: stage.Cases})
+		r.Stages = append(r.Stages, result.StageResult{ID: stage.ID, Title: stage.Title, MaxScore: stage.MaxScore, Cases: stage.Cases})
 	}
 	for _, c := range other.Cases {
-		result.Cases = append(result.Cases, grader.CaseResult{Name: c.Name, Stage: c.Stage, Hidden: c.Hidden, Verdict: grader.CompileFailed, MaxScore: c.MaxScore})
+		r.Cases = append(r.Cases, result.CaseResult{Name: c.Name, Stage: c.Stage, Hidden: c.Hidden, Verdict: result.CompileFailed, MaxScore: c.MaxScore})
 	}
-	return result
+	return r
 }

@@ -6,12 +6,12 @@ import (
 	"fmt"
 	"slices"
 
-	"isrgrade/grader"
 	"isrgrade/grader/internal/admin/digest"
 	"isrgrade/grader/internal/admin/folder"
 	"isrgrade/grader/internal/admin/journal"
 	"isrgrade/grader/internal/admin/manifest"
 	"isrgrade/grader/internal/admin/students"
+	"isrgrade/grader/result"
 	"isrgrade/internal/lists"
 	"isrgrade/runner"
 )
@@ -193,14 +193,14 @@ func (b *batch) wrapInterrupt(ctx context.Context, err error) error {
 }
 
 // recordJob records a job's result for each of its submissions.
-func (b *batch) recordJob(j job, result grader.Result) error {
+func (b *batch) recordJob(j job, r result.Result) error {
 	for _, entry := range j.entries {
-		if err := b.update.record(entry, j.key, result); err != nil {
+		if err := b.update.record(entry, j.key, r); err != nil {
 			return err
 		}
 		b.graded++
 		if b.session.plan.Watch.Graded != nil {
-			b.session.plan.Watch.Graded(entry.withIdentity(result))
+			b.session.plan.Watch.Graded(entry.withIdentity(r))
 		}
 	}
 	return nil

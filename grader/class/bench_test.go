@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 )
 
 // BenchmarkClass grades classes of distinct programs with fakeRunner, and reports the peak
@@ -22,7 +22,7 @@ func BenchmarkClass(b *testing.B) {
 			}
 			s := newClassroom(b, files)
 			var peak uint64
-			s.plan.Watch.Graded = func(grader.Result) { peak = max(peak, liveHeap()) }
+			s.plan.Watch.Graded = func(result.Result) { peak = max(peak, liveHeap()) }
 			for b.Loop() {
 				s.plan.Regrade = true
 				s.run()
@@ -67,7 +67,7 @@ func BenchmarkDecide(b *testing.B) {
 	started := time.Now()
 	s.decide(setPoints("s000", 0))
 	everyPage := time.Since(started)
-	for points := grader.Points(1); b.Loop(); points++ {
+	for points := result.Points(1); b.Loop(); points++ {
 		s.decide(setPoints("s000", points))
 	}
 	b.ReportMetric(float64(b.Elapsed())/float64(b.N)/float64(everyPage), "of-every-page")

@@ -12,7 +12,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
@@ -128,8 +128,8 @@ func TestIntegrationABinaryCountsOnlyIfNoSourceAnswers(t *testing.T) {
 		"behind a script":            {project{"leader": binary, "leader.c": wrong, "main.py": "import os\nos.execv(os.path.dirname(__file__) + '/leader', ['leader'])"}, false},
 	} {
 		got := gradeAs(realClass(t), test.files, plainFolder(test.files))
-		listed := slices.ContainsFunc(got.Doubts, func(d grader.Doubt) bool { return strings.Contains(d.Text, "not built from source") })
-		if got.Score == 0 || (got.Verdict == grader.Accepted) != test.counts || listed != test.counts {
+		listed := slices.ContainsFunc(got.Doubts, func(d result.Doubt) bool { return strings.Contains(d.Text, "not built from source") })
+		if got.Score == 0 || (got.Verdict == result.Accepted) != test.counts || listed != test.counts {
 			t.Errorf("%s: %s gets %s, with doubts %+v", why, got.GradedFile, got.Score, got.Doubts)
 		}
 	}

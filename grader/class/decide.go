@@ -9,11 +9,11 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader"
 	"isrgrade/grader/internal/admin/decision"
 	"isrgrade/grader/internal/admin/manifest"
 	"isrgrade/grader/internal/admin/students"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 )
 
 // A Request is a decision about some students of an output folder.
@@ -32,8 +32,8 @@ func (r Request) onlyChangesNote() bool {
 
 // Decided describes what a request has done for one student.
 type Decided struct {
-	Student       grader.Person
-	Before, After *grader.Points // the final scores; nil for none
+	Student       result.Person
+	Before, After *result.Points // the final scores; nil for none
 	Was, Does     string         // the earlier and the new decision in words; "" for none
 	Replaced      string         // "points" or "deduction", if the request has replaced one by the other
 	IsGroup       bool

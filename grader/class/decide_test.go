@@ -9,11 +9,10 @@ import (
 	"testing"
 
 	"isrgrade/grader/internal/admin/folder"
-
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 )
 
-func setPoints(id string, points grader.Points) Request {
+func setPoints(id string, points result.Points) Request {
 	return Request{IDs: []string{id}, Override: Override{Points: &points}}
 }
 
@@ -46,7 +45,7 @@ func TestDecideIsRefusedDuringARun(t *testing.T) {
 	class.run()
 	var err error
 	class.plan.Regrade = true
-	class.plan.Watch.Graded = func(grader.Result) { _, err = Decide(class.plan.Out, setPoints("ada", 0), findTrack) }
+	class.plan.Watch.Graded = func(result.Result) { _, err = Decide(class.plan.Out, setPoints("ada", 0), findTrack) }
 	if class.run(); !errors.As(err, new(*BusyError)) || class.results()["ada"].Score != 10000 {
 		t.Errorf("the error is %v, and the score %s", err, class.results()["ada"].Score)
 	}
@@ -108,7 +107,7 @@ func TestADecisionRendersOnlyItsOwnPage(t *testing.T) {
 	class.run()
 	mark := strings.Repeat("x", len(class.file("students/ben.html")))
 	writeFile(t, filepath.Join(class.plan.Out, "students/ben.html"), mark)
-	class.decide(Request{IDs: []string{"ada"}, Override: Override{Deduct: new(grader.Points(100)), Note: "a day late"}})
+	class.decide(Request{IDs: []string{"ada"}, Override: Override{Deduct: new(result.Points(100)), Note: "a day late"}})
 	if !strings.Contains(class.file("students/ada.html"), "a day late") || class.file("students/ben.html") != mark {
 		t.Error("want a new page for ada, and none for ben")
 	}

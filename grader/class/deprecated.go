@@ -1,13 +1,13 @@
 package class
 
 import (
-	"isrgrade/grader"
 	"isrgrade/grader/internal/admin/decision"
 	"isrgrade/grader/internal/admin/journal"
 	"isrgrade/grader/internal/admin/statefile"
 	"isrgrade/grader/internal/admin/students"
 	"isrgrade/grader/internal/admin/uploaded"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 )
 
 // This file keeps the names of earlier releases compiling.
@@ -34,19 +34,19 @@ func (b Gradebook) RecordSheet(statuses map[string]report.Status) error {
 // RecordFill stores in the output folder the statuses and the entries of a grade sheet, and its students.
 //
 // Deprecated: Use [Gradebook.RememberPreview], which also brings the reports up to date.
-func (b Gradebook) RecordFill(sheet report.SheetGaps, named []grader.Result) error {
+func (b Gradebook) RecordFill(sheet report.SheetGaps, named []result.Result) error {
 	return b.remember(decision.Sheet{Statuses: sheet.Statuses, Entries: sheet.Entries, Rows: b.rowsWithScores(named), IsPreview: true}, nil)
 }
 
 // RecordWritten stores in the output folder that a file with the given text has the final scores of the named students.
 //
 // Deprecated: Use [Gradebook.RememberFilled].
-func (b *Gradebook) RecordWritten(file string, text []byte, command string, named []grader.Result, tracks report.Tracks) error {
+func (b *Gradebook) RecordWritten(file string, text []byte, command string, named []result.Result, tracks report.Tracks) error {
 	return b.remember(decision.Sheet{Rows: b.rowsWithScores(named), Output: statefile.HexDigest(string(text))}, tracks)
 }
 
-func (b Gradebook) rowsWithScores(named []grader.Result) (rows uploaded.Rows) {
-	points := map[string]*grader.Points{}
+func (b Gradebook) rowsWithScores(named []result.Result) (rows uploaded.Rows) {
+	points := map[string]*result.Points{}
 	for _, r := range b.Results {
 		points[r.ID] = &r.Score
 	}

@@ -5,14 +5,14 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 )
 
 // warnOfNewPrograms adds a doubt if the graded program is that of an earlier run, and another has arrived since. The student
 // may have meant to replace it, as when a second download is unpacked over the first.
-func (s *session) warnOfNewPrograms(entry Entry, result *grader.Result) error {
-	if result.Chosen == "" || result.SourceSHA256 == "" {
+func (s *session) warnOfNewPrograms(entry Entry, r *result.Result) error {
+	if r.Chosen == "" || r.SourceSHA256 == "" {
 		return nil
 	}
 	content, first := s.journal.ByID[entry.ID].Key.Content, ""
@@ -24,7 +24,7 @@ func (s *session) warnOfNewPrograms(entry Entry, result *grader.Result) error {
 		if err != nil {
 			return err
 		}
-		if earlier.SourceSHA256 != result.SourceSHA256 {
+		if earlier.SourceSHA256 != r.SourceSHA256 {
 			break
 		}
 		first = at.Key.Content
@@ -33,12 +33,12 @@ func (s *session) warnOfNewPrograms(entry Entry, result *grader.Result) error {
 	if len(before.Files) == 0 || before.Truncated {
 		return nil
 	}
-	_, others, _ := strings.Cut(result.Chosen, grader.AlsoThere)
+	_, others, _ := strings.Cut(r.Chosen, result.AlsoThere)
 	for _, file := range s.folder.Sources().Read(content).Files {
 		wasThere := slices.ContainsFunc(before.Files, func(old report.SourceFile) bool { return old.Text == file.Text })
 		if !wasThere && slices.Contains(strings.Split(others, ", "), file.Name) {
-			text := file.Name + " is new, but " + result.GradedFile + " from an earlier run is still graded"
-			result.Doubts = append(result.Doubts, grader.Doubt{Kind: grader.DoubtChoice, Program: file.Name, Text: text})
+			text := file.Name + " is new, but " + r.GradedFile + " from an earlier run is still graded"
+			r.Doubts = append(r.Doubts, result.Doubt{Kind: result.DoubtChoice, Program: file.Name, Text: text})
 		}
 	}
 	return nil
@@ -46,8 +46,8 @@ func (s *session) warnOfNewPrograms(entry Entry, result *grader.Result) error {
 
 // warnOfLostProgram adds a doubt if a submission has no program, but had one in an earlier run. Canvas's download has only the last
 // attempt, which may be just a report.
-func (s *session) warnOfLostProgram(entry Entry, result *grader.Result) error {
-	if result.Verdict != grader.CompileFailed || result.Language != "" || entry.isAbsent() {
+func (s *session) warnOfLostProgram(entry Entry, r *result.Result) error {
+	if r.Verdict != result.CompileFailed || r.Language != "" || entry.isAbsent() {
 		return nil
 	}
 	for _, at := range slices.Backward(s.journal.History(entry.ID)) {
@@ -57,7 +57,7 @@ func (s *session) warnOfLostProgram(entry Entry, result *grader.Result) error {
 		}
 		if earlier.Score > 0 && at.Key.Content != s.journal.ByID[entry.ID].Key.Content {
 			text := fmt.Sprintf("an earlier attempt, which this download lacks, had a program with %s points; to count it, decide with --points %[1]s", earlier.Score)
-			result.Doubts = append(result.Doubts, grader.Doubt{Kind: grader.DoubtAttempt, Text: text})
+			r.Doubts = append(r.Doubts, result.Doubt{Kind: result.DoubtAttempt, Text: text})
 			break
 		}
 	}

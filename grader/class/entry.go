@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"isrgrade/grader"
 	"isrgrade/grader/internal/admin/students"
 	"isrgrade/grader/internal/intake"
+	"isrgrade/grader/result"
 )
 
 // Entry is one submission in the class's folder.
@@ -45,12 +45,12 @@ func (e Entry) memberIDs() []string {
 }
 
 // withIdentity copies the submission's identity into a result.
-func (e Entry) withIdentity(result grader.Result) grader.Result {
-	result.ID, result.Name, result.Members, result.Program = e.ID, e.Name, e.memberIDs(), e.Program
-	result.Email, result.Keys = e.Email, e.Keys
-	result.Late, result.LeftOut = e.Late, e.LeftOut
-	e.recordGradedUpload(&result)
-	return result
+func (e Entry) withIdentity(r result.Result) result.Result {
+	r.ID, r.Name, r.Members, r.Program = e.ID, e.Name, e.memberIDs(), e.Program
+	r.Email, r.Keys = e.Email, e.Keys
+	r.Late, r.LeftOut = e.Late, e.LeftOut
+	e.recordGradedUpload(&r)
+	return r
 }
 
 // File is one file, folder or archive of a submission. Its field Path says where it is, and As is the

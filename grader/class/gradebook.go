@@ -12,24 +12,24 @@ import (
 	"path/filepath"
 	"slices"
 
-	"isrgrade/grader"
 	"isrgrade/grader/internal/admin/decision"
 	"isrgrade/grader/internal/admin/folder"
 	"isrgrade/grader/internal/admin/manifest"
 	"isrgrade/grader/internal/admin/students"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 )
 
 // Gradebook holds the results that a finished run wrote to its output folder.
 type Gradebook struct {
-	Results    []grader.Result
-	Roster     *grader.RosterGaps // where the roster and the submissions disagree; nil without a roster
+	Results    []result.Result
+	Roster     *result.RosterGaps // where the roster and the submissions disagree; nil without a roster
 	OtherCases []string           // set if the results mix two sets of cases; see [Report.OtherCases]
 	// Ungraded are the submissions that have no result because the run graded only a part of the class. Only
 	// the fields that identify the student are set.
-	Ungraded []grader.Result
+	Ungraded []result.Result
 	// Gone are the submissions that an earlier run graded and that are no longer in the class's folder.
-	Gone    []grader.Person
+	Gone    []result.Person
 	Notices report.Notices
 
 	out   string // the output folder; "" if the results file was copied elsewhere
@@ -56,8 +56,8 @@ func (b *Gradebook) RecheckConfig(recheck func(ConfigFile) ConfigFile) {
 }
 
 // Decisions returns the students who have a decision, each with a note that describes it.
-func (b Gradebook) Decisions() []grader.Person {
-	var all []grader.Person
+func (b Gradebook) Decisions() []result.Person {
+	var all []result.Person
 	for _, id := range decision.IDs(b.facts.Joint(b.run.Overrides)) {
 		all = append(all, b.run.Person(id, b.facts, b.facts.Describe(id, b.run.Overrides, b.Notices.ConfigFile)))
 	}
@@ -66,10 +66,10 @@ func (b Gradebook) Decisions() []grader.Person {
 
 // History returns the student whom a name means, and a line for each decision about that student, the earliest first. The
 // error is an *UnknownIDError.
-func (b Gradebook) History(name string) (grader.Person, []string, error) {
+func (b Gradebook) History(name string) (result.Person, []string, error) {
 	found, err := b.find(name)
 	if err != nil {
-		return grader.Person{}, nil, err
+		return result.Person{}, nil, err
 	}
 	student := found.Person()
 	student.Note = b.facts.Describe(student.ID, b.run.Overrides, b.Notices.ConfigFile)
@@ -88,11 +88,11 @@ func (b Gradebook) find(name string) (students.Student, error) {
 
 // HandedInNoProgram returns the students who handed in no program, such as those who only typed
 // text. Roster.Missing lists them with a note, and those who handed in nothing at all without one.
-func (b Gradebook) HandedInNoProgram() []grader.Person {
+func (b Gradebook) HandedInNoProgram() []result.Person {
 	if b.Roster == nil {
 		return nil
 	}
-	return slices.DeleteFunc(slices.Clone(b.Roster.Missing), func(p grader.Person) bool { return p.Note == "" })
+	return slices.DeleteFunc(slices.Clone(b.Roster.Missing), func(p result.Person) bool { return p.Note == "" })
 }
 
 // ReadGradebook reads an output folder, or the JSONFile in it. It refuses a folder whose last run
@@ -145,11 +145,11 @@ func readReports(path string, run manifest.Run) (Gradebook, error) {
 	}
 	for _, entry := range run.Entries {
 		if !graded[entry.ID] {
-			book.Ungraded = append(book.Ungraded, entryOf(entry).withIdentity(grader.Result{}))
+			book.Ungraded = append(book.Ungraded, entryOf(entry).withIdentity(result.Result{}))
 		}
 	}
 	for _, entry := range run.Gone {
-		book.Gone = append(book.Gone, grader.Person{ID: entry.ID, Name: entry.Name, Note: "graded earlier, but no longer in the folder of submissions"})
+		book.Gone = append(book.Gone, result.Person{ID: entry.ID, Name: entry.Name, Note: "graded earlier, but no longer in the folder of submissions"})
 	}
 	return book, nil
 }
@@ -178,7 +178,7 @@ func readResultsFile(file io.Reader) (Gradebook, error) {
 		book.Results = append(book.Results, result)
 	}
 	var rest struct {
-		Roster *grader.RosterGaps `json:"roster"`
+		Roster *result.RosterGaps `json:"roster"`
 	}
 	err := json.Unmarshal(text.Bytes(), &rest)
 	book.Roster = rest.Roster

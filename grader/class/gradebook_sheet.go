@@ -3,13 +3,13 @@ package class
 import (
 	"slices"
 
-	"isrgrade/grader"
 	"isrgrade/grader/gradebook"
 	"isrgrade/grader/internal/admin/decision"
 	"isrgrade/grader/internal/admin/manifest"
 	"isrgrade/grader/internal/admin/sheets"
 	"isrgrade/grader/internal/admin/statefile"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 )
 
 // This file connects the results of a class to the grade sheets of a learning platform.
@@ -75,6 +75,6 @@ func (b Gradebook) IsFilledFile(file string, verified gradebook.Filling) bool {
 
 // AbsentIDs returns a function that gives the id under which the output folder knows a student of a grade sheet who has
 // no submission.
-func (b Gradebook) AbsentIDs() func(grader.Result) string {
+func (b Gradebook) AbsentIDs() func(result.Result) string {
 	return sheets.AbsentID(b.run.Entries, toStored(Recall(b.out).storedRoster().missingEntries(b.run.Roster)))
 }

@@ -16,6 +16,7 @@ import (
 	"isrgrade/cases/gen"
 	lesson "isrgrade/cases/isr"
 	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/grader/submission"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
@@ -148,7 +149,7 @@ func newClassroomWith(t testing.TB, track *cases.Track, suite *grader.Suite, fil
 		s.write(name, content)
 	}
 	s.plan = Plan{
-		Title: "class", Out: filepath.Join(t.TempDir(), "out"), Show: grader.ShowFull, Jobs: 1, Tracks: findTrack,
+		Title: "class", Out: filepath.Join(t.TempDir(), "out"), Show: result.ShowFull, Jobs: 1, Tracks: findTrack,
 		Grading: submission.Grader{Suite: suite, Options: grader.Options{Limits: runner.DefaultLimits()}, Version: "test",
 			Toolchain: toolchain.Options{Tools: toolchain.NewTools("")}},
 		Open: func(context.Context) (runner.Runner, error) {
@@ -198,9 +199,9 @@ func (s *classroom) file(name string) string {
 }
 
 // results returns the results of the last run by id.
-func (s *classroom) results() map[string]grader.Result {
+func (s *classroom) results() map[string]result.Result {
 	s.t.Helper()
-	byID := map[string]grader.Result{}
+	byID := map[string]result.Result{}
 	for result, err := range readResults(s.t, s.plan.Out) {
 		if err != nil {
 			s.t.Fatal(err)

@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"isrgrade/grader/internal/admin/decision"
+	"isrgrade/grader/result"
 
 	"pgregory.net/rapid"
 
@@ -254,7 +255,7 @@ func (m *historyModel) noteEdit(id string, override Override, now visibleFacts) 
 		return
 	}
 	measured := m.last[id].score
-	changedScore := measured != "" && measured != string(grader.JudgeError) && finalScore(old.Override, measured).String() != measured
+	changedScore := measured != "" && measured != string(result.JudgeError) && finalScore(old.Override, measured).String() != measured
 	m.removed[id] = changedScore && !changes(override)
 	m.inherited[id] = m.last == nil && override != Override{} && !override.Reviewed
 	m.choseProgram[id] = m.choseProgram[id] || override.Program != old.Program
@@ -268,8 +269,8 @@ func (m *historyModel) noteEdit(id string, override Override, now visibleFacts) 
 	m.overrides[id], m.everOverridden[id] = decision, true
 }
 
-func finalScore(decision Override, measured string) grader.Points {
-	var score grader.Points
+func finalScore(decision Override, measured string) result.Points {
+	var score result.Points
 	_ = score.UnmarshalJSON([]byte(measured)) // a judge error has 0
 	switch {
 	case decision.Points != nil:
@@ -328,24 +329,24 @@ func (m *historyModel) checkStudent(r *rapid.T, list report.Attention, id string
 	if changes(command.Override) {
 		effect = command.Override
 	}
-	result, hasRow := m.class.results()[id]
-	if want := finalScore(effect, now.score); hasRow != (now.files != "" || effect.Points != nil) || hasRow && result.Score != want {
-		r.Fatalf("%s has %s points (row: %t); want %s, as in a fresh run", id, result.Score, hasRow, want)
+	res, hasRow := m.class.results()[id]
+	if want := finalScore(effect, now.score); hasRow != (now.files != "" || effect.Points != nil) || hasRow && res.Score != want {
+		r.Fatalf("%s has %s points (row: %t); want %s, as in a fresh run", id, res.Score, hasRow, want)
 	}
 	pending, accepted := now.files != "" && command.Program != m.graded[id], command.order > override.order
 	undecided := !slices.ContainsFunc(newest.seen, func(seen visibleFacts) bool { return seen.files == now.files }) && !pending
-	outdated, failed := newest.order > 0 && !newest.isAbout(now), now.score == string(grader.JudgeError) && effect.Points == nil
-	aboveMaximum := result.Score > result.MaxScore && !accepted && !override.Reviewed && command.Points == nil
+	outdated, failed := newest.order > 0 && !newest.isAbout(now), now.score == string(result.JudgeError) && effect.Points == nil
+	aboveMaximum := res.Score > res.MaxScore && !accepted && !override.Reviewed && command.Points == nil
 	for title, rule := range map[string]struct{ must, mustNot bool }{
 		"older than the submission": {outdated && !pending, newest.order == 0 || newest.quiet && !m.renamed[id] && !m.undone[id]},
 		"predate":                   {m.inherited[id] && !accepted, accepted && !m.renamed[id] || override.Reviewed || override.order == 0},
 		"were removed":              {m.removed[id], !m.everOverridden[id]},
 		"name one member":           {override.Key == memberKey && !accepted, override.Key != memberKey},
-		"above the maximum":         {aboveMaximum, result.Score <= result.MaxScore || override.Reviewed || command.Points != nil},
+		"above the maximum":         {aboveMaximum, res.Score <= res.MaxScore || override.Reviewed || command.Points != nil},
 		"wait for the next batch":   {pending, command.Program == m.graded[id]},
 		"the grader failed":         {failed, !failed},
 		"late work":                 {now.status.Late != "" && undecided, now.status.Late == ""},
-		"zeros":                     {now.score == "0" && undecided, now.score != "0" && result.Score > 0},
+		"zeros":                     {now.score == "0" && undecided, now.score != "0" && res.Score > 0},
 		"drafts":                    {now.status.Draft && undecided, !now.status.Draft},
 		"without a submission":      {now.files == "" && undecided, now.files != ""},
 	} {

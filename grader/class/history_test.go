@@ -17,9 +17,9 @@ import (
 
 	"pgregory.net/rapid"
 
-	"isrgrade/grader"
 	"isrgrade/grader/internal/admin/decision"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
 )
 
@@ -54,7 +54,7 @@ func (m *historyModel) run(r *rapid.T) {
 	if rapid.IntRange(0, 3).Draw(r, "interrupt") == 3 {
 		ctx, cancel := context.WithCancel(r.Context())
 		defer cancel()
-		plan.Watch.Graded = func(grader.Result) { cancel() }
+		plan.Watch.Graded = func(result.Result) { cancel() }
 		done, err := Run(ctx, plan)
 		if err == nil {
 			m.checkBatch(r, done)
@@ -217,7 +217,7 @@ func (m *historyModel) paste(r *rapid.T) {
 }
 
 func (m *historyModel) drawRequest(r *rapid.T, id string) Request {
-	value := new(grader.Points(rapid.SampledFrom([]int64{0, 1000, 4025, 10000, 10001}).Draw(r, "points")))
+	value := new(result.Points(rapid.SampledFrom([]int64{0, 1000, 4025, 10000, 10001}).Draw(r, "points")))
 	request := rapid.SampledFrom([]Request{
 		{Override: Override{Reviewed: true}}, {Override: Override{Points: value}}, {Override: Override{Points: value}, Bonus: true},
 		{Override: Override{Deduct: value, Note: "late"}}, {Override: Override{Program: termFiles[1]}}, {Undo: true},
@@ -233,7 +233,7 @@ func (m *historyModel) decide(r *rapid.T, id string, request Request) {
 	_, err := Decide(out, request, findTrack)
 	mustRefuse := request.Undo && old.order == 0 || changes(wanted) && changes(m.inForce.overrides[id]) ||
 		wanted.Points != nil && *wanted.Points > 10000 && !request.Bonus ||
-		wanted.Deduct != nil && !m.ungraded[id] && (m.last[id].score == "" || m.last[id].score == string(grader.JudgeError))
+		wanted.Deduct != nil && !m.ungraded[id] && (m.last[id].score == "" || m.last[id].score == string(result.JudgeError))
 	mayRefuse := changes(wanted) && m.ungraded[id] || wanted.Program != "" && (len(m.files[id]) < 2 || m.last[id].files == "")
 	if after, _ := os.ReadFile(filepath.Join(out, "state/facts.json")); errors.As(err, new(*RequestError)) && (mustRefuse || mayRefuse) && bytes.Equal(before, after) {
 		return
@@ -282,7 +282,7 @@ func (m *historyModel) withdraw(id string) {
 }
 
 func (m *historyModel) writeOverride(r *rapid.T, id string) {
-	value := new(grader.Points(rapid.SampledFrom([]int64{0, 1000, 4025, 10000, 99999999}).Draw(r, "points")))
+	value := new(result.Points(rapid.SampledFrom([]int64{0, 1000, 4025, 10000, 99999999}).Draw(r, "points")))
 	override := rapid.SampledFrom([]Override{
 		{Deduct: value}, {Reviewed: true}, {Points: value}, {Points: value, Reviewed: true}, {Note: "seen"}, {Program: termFiles[1]},
 	}).Draw(r, "override")

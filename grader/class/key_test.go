@@ -12,8 +12,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"isrgrade/grader"
 	"isrgrade/grader/internal/admin/journal"
+	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
@@ -60,7 +60,7 @@ func TestIntegrationEachPartOfTheKeyMatters(t *testing.T) {
 		{"a tool's version", func(t *testing.T, s *classroom) {
 			s.plan.Grading.Toolchain.Tools = toolchain.NewTools(folderWithTool(t, "gcc", "gcc 99.1"))
 		}, "tools"},
-		{"what is shown", func(_ *testing.T, s *classroom) { s.plan.Show = grader.ShowNone }, ""},
+		{"what is shown", func(_ *testing.T, s *classroom) { s.plan.Show = result.ShowNone }, ""},
 		{"the number of workers", func(_ *testing.T, s *classroom) { s.plan.Jobs = 3 }, ""},
 		{"the title", func(_ *testing.T, s *classroom) { s.plan.Title = "other" }, ""},
 	} {

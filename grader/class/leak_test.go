@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"isrgrade/cases"
-	"isrgrade/grader"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 )
 
 // The secrets of a hidden case are numbers and words that appear nowhere else. A LEO
@@ -62,7 +62,7 @@ func hiddenCaseFailures() map[string]string {
 }
 
 func TestNoFormatShowsAHiddenCase(t *testing.T) {
-	for _, show := range []grader.Show{grader.ShowHint, grader.ShowNone} {
+	for _, show := range []result.Show{result.ShowHint, result.ShowNone} {
 		s := newClassroom(t, hiddenCaseFailures())
 		s.write("echo.sh", script(echoDirective)) // prints the input to both outputs
 		s.write("spy.sh", script(spyDirective))
@@ -85,7 +85,7 @@ func TestNoFormatShowsAHiddenCase(t *testing.T) {
 // output, so the test looks for text that only the grader writes.
 func TestActualShowsTheProgramsOwnOutputAlone(t *testing.T) {
 	s := newClassroom(t, hiddenCaseFailures())
-	s.plan.Grading.Suite, s.plan.Show = hiddenSuite(), grader.ShowActual
+	s.plan.Grading.Suite, s.plan.Show = hiddenSuite(), result.ShowActual
 	s.run()
 	for name, text := range s.reports() {
 		for _, secret := range []string{secretName, secretTitle, "APPEND " + secretNumber, "offset 91820"} {
@@ -115,13 +115,13 @@ func TestFullShowsHiddenCasesInEveryFormat(t *testing.T) {
 // groups equal programs by it.
 func TestTheClassPageGroupsEqualOutputEvenWithConcealedCases(t *testing.T) {
 	s := newClassroom(t, map[string]string{"ada.sh": script(echoDirective), "alan.sh": script(echoDirective) + "\n"})
-	s.plan.Grading.Suite, s.plan.Show = hiddenSuite(), grader.ShowHint
+	s.plan.Grading.Suite, s.plan.Show = hiddenSuite(), result.ShowHint
 	s.run()
 	if strings.Contains(s.file(JSONFile), `"fingerprint"`) {
 		t.Error("the results still hold the fingerprint")
 	}
 	concealed := s.file(IndexFile)
-	s.plan.Show = grader.ShowFull
+	s.plan.Show = result.ShowFull
 	s.run()
 	const heading = "The same wrong output"
 	if !strings.Contains(s.file(IndexFile), heading) || !strings.Contains(concealed, heading) {
@@ -133,17 +133,17 @@ func TestTheClassPageGroupsEqualOutputEvenWithConcealedCases(t *testing.T) {
 func otherFormats(t *testing.T, s *classroom) map[string]string {
 	t.Helper()
 	found := map[string]string{}
-	for id, result := range s.results() {
-		for name, write := range map[string]func(io.Writer, grader.Result) error{
-			"text": func(w io.Writer, r grader.Result) error {
+	for id, graded := range s.results() {
+		for name, write := range map[string]func(io.Writer, result.Result) error{
+			"text": func(w io.Writer, r result.Result) error {
 				return report.WriteText(w, r, report.TextOptions{Verbose: true})
 			},
 			"json":  report.WriteJSON,
 			"junit": report.WriteJUnit,
-			"html":  func(w io.Writer, r grader.Result) error { return report.WriteHTML(w, r, findTrack) },
+			"html":  func(w io.Writer, r result.Result) error { return report.WriteHTML(w, r, findTrack) },
 		} {
 			var text bytes.Buffer
-			if err := write(&text, result); err != nil {
+			if err := write(&text, graded); err != nil {
 				t.Fatal(err)
 			}
 			found[id+" as "+name] = text.String()

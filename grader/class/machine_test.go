@@ -16,6 +16,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
@@ -91,7 +92,7 @@ func checkMachineProperty(t *testing.T, seeds, students int, kinds []map[string]
 			}
 		}
 		s := newClass(files)
-		s.plan.Show, s.plan.Grading.Options.HopelessAfter, s.plan.Grading.Options.ExperimentRuns = grader.ShowHint, 5, 20
+		s.plan.Show, s.plan.Grading.Options.HopelessAfter, s.plan.Grading.Options.ExperimentRuns = result.ShowHint, 5, 20
 		return s
 	}
 	var noOutages []*outage
@@ -107,7 +108,7 @@ func checkMachineProperty(t *testing.T, seeds, students int, kinds []map[string]
 		for i, one := range outages {
 			got, want := during[fmt.Sprint("s", i)], healthy[fmt.Sprint("s", one.kind)]
 			about := fmt.Sprintf("seed %d, s%d of kind %d, %v", seed, i, one.kind, one)
-			if got.Verdict == grader.JudgeError && one.affected > 0 {
+			if got.Verdict == result.JudgeError && one.affected > 0 {
 				checkCauseIsShown(t, s, about, got, one.fault.cause)
 			} else if got.Score != want.Score || got.Verdict != want.Verdict {
 				t.Errorf("%s: stored %s with %s (%s); want %s with %s", about, got.Verdict, got.Score, got.Error, want.Verdict, want.Score)
@@ -136,13 +137,13 @@ func outageOf(kinds []map[string]string, healthy []*outage) *rapid.Generator[*ou
 	})
 }
 
-func checkCauseIsShown(t *testing.T, s *classroom, about string, result grader.Result, cause string) {
+func checkCauseIsShown(t *testing.T, s *classroom, about string, r result.Result, cause string) {
 	t.Helper()
-	_, row, _ := strings.Cut(s.file(CSVFile), "\n"+result.ID+",")
+	_, row, _ := strings.Cut(s.file(CSVFile), "\n"+r.ID+",")
 	row, _, _ = strings.Cut(row, "\n")
-	for where, text := range map[string]string{JSONFile: result.Error, CSVFile: row, IndexFile: s.file(IndexFile)} {
+	for where, text := range map[string]string{JSONFile: r.Error, CSVFile: row, IndexFile: s.file(IndexFile)} {
 		if !strings.Contains(text, cause) {
-			t.Errorf("%s: %s does not say %q; the error is %q", about, where, cause, result.Error)
+			t.Errorf("%s: %s does not say %q; the error is %q", about, where, cause, r.Error)
 		}
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"isrgrade/grader/internal/admin/folder"
 	"isrgrade/grader/internal/admin/manifest"
 	"isrgrade/grader/internal/admin/statefile"
+	"isrgrade/grader/result"
 	"isrgrade/internal/osfile"
 )
 
@@ -98,7 +99,7 @@ func (m *Memory) storedRoster() *Roster {
 // folder has no copy of the roster, only the names that the roster gave to each submission. RestoreNames
 // copies those names into the given submissions. Like Join, it returns the students and submissions that do
 // not pair up, or nil if the last run had no roster.
-func (m *Memory) RestoreNames(entries []Entry) *grader.RosterGaps {
+func (m *Memory) RestoreNames(entries []Entry) *result.RosterGaps {
 	if m.previous.Roster == nil {
 		return nil
 	}
@@ -116,8 +117,8 @@ func (m *Memory) RestoreNames(entries []Entry) *grader.RosterGaps {
 		}
 	}
 	// Unknown lists submissions that are not in the roster, and Missing students without a submission.
-	gaps.Unknown = slices.DeleteFunc(slices.Clone(gaps.Unknown), func(person grader.Person) bool { return byID[person.ID] == nil })
-	gaps.Missing = slices.DeleteFunc(slices.Clone(gaps.Missing), func(person grader.Person) bool {
+	gaps.Unknown = slices.DeleteFunc(slices.Clone(gaps.Unknown), func(person result.Person) bool { return byID[person.ID] == nil })
+	gaps.Missing = slices.DeleteFunc(slices.Clone(gaps.Missing), func(person result.Person) bool {
 		if entry := byID[person.ID]; entry != nil {
 			entry.Name = cmp.Or(entry.Name, person.Name)
 			return true
@@ -134,7 +135,7 @@ func (m *Memory) Settings() []byte { return m.previous.Settings }
 func (m *Memory) ConfigFile() ConfigFile { return m.previous.Config }
 
 // Show returns how much the last run's reports revealed of hidden cases, or "".
-func (m *Memory) Show() grader.Show { return m.previous.Show }
+func (m *Memory) Show() result.Show { return m.previous.Show }
 
 // Site returns the web site that the last run's pages linked to.
 func (m *Memory) Site() string { return m.previous.Site }

@@ -4,11 +4,11 @@ import (
 	"errors"
 	"slices"
 
-	"isrgrade/grader"
 	"isrgrade/grader/internal/admin/folder"
 	"isrgrade/grader/internal/admin/manifest"
 	"isrgrade/grader/internal/admin/merge"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 )
 
 // Merge adds the results and decisions of other output folders to the folder out, which need not exist. These are either
@@ -18,7 +18,7 @@ import (
 // Each student keeps the result of the newest submission, and none is removed. The settings and the roster are those of the folder that was
 // graded last, except that show, unless it is "", says how much the reports reveal of hidden cases. The error is a
 // *MergeError if a shard is missing, repeated or unfinished, or if the shards were graded with different settings.
-func Merge(folders []string, out string, show grader.Show, tracks report.Tracks) (done Report, err error) {
+func Merge(folders []string, out string, show result.Show, tracks report.Tracks) (done Report, err error) {
 	var sources []*merge.Source
 	for _, path := range folders {
 		source, err := merge.Open(path, out, readFacts)

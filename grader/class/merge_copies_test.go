@@ -13,7 +13,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
 )
 
@@ -104,7 +104,7 @@ func TestADecisionIsStoredEvenIfAReportCannotBeWritten(t *testing.T) {
 	if !errors.As(err, new(*ReportsError)) || !strings.HasPrefix(err.Error(), "the decision is stored") || !strings.Contains(err.Error(), "run: isrgrade decide ") {
 		t.Fatalf("the error is %v", err)
 	}
-	if err := errors.Join(os.RemoveAll(index), Recover(class.plan.Out, findTrack)); err != nil || class.results()["ada"].Score != grader.Points(8500) {
+	if err := errors.Join(os.RemoveAll(index), Recover(class.plan.Out, findTrack)); err != nil || class.results()["ada"].Score != result.Points(8500) {
 		t.Errorf("after the remedy (%v), the results are\n%s", err, class.file(CSVFile))
 	}
 }
@@ -117,7 +117,7 @@ func TestAnOldDownloadThatIsGradedLaterIsStillOld(t *testing.T) {
 	}
 	current.run()
 	done, err := Merge(gradeInShards(t, old, 2), current.plan.Out, "", findTrack)
-	if err != nil || current.results()["ada"].Verdict != grader.Accepted || len(done.KeptByMerge) != 1 {
+	if err != nil || current.results()["ada"].Verdict != result.Accepted || len(done.KeptByMerge) != 1 {
 		t.Errorf("the merge has kept %q (%v)", done.KeptByMerge, err)
 	}
 }

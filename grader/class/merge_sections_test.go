@@ -8,7 +8,7 @@ import (
 	"slices"
 	"testing"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 )
 
 // copyOutput returns a copy of the output folder.
@@ -60,7 +60,7 @@ func TestCopiesThatGradedOneSectionEachMergeIntoTheWholeClass(t *testing.T) {
 		}
 		results := class.results()
 		all := slices.Sorted(maps.Keys(results))
-		accepted := slices.DeleteFunc(slices.Clone(all), func(id string) bool { return results[id].Verdict != grader.Accepted })
+		accepted := slices.DeleteFunc(slices.Clone(all), func(id string) bool { return results[id].Verdict != result.Accepted })
 		if len(all) != 4 || !slices.Equal(accepted, test.accepted) {
 			t.Errorf("%s: of %q, %q are accepted; want four students, and %q", test.name, all, accepted, test.accepted)
 		}

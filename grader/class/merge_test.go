@@ -11,8 +11,8 @@ import (
 	"testing"
 
 	"isrgrade/grader/internal/admin/folder"
+	"isrgrade/grader/result"
 
-	"isrgrade/grader"
 	"isrgrade/internal/tier"
 )
 
@@ -32,7 +32,7 @@ func gradeInShards(t *testing.T, s *classroom, count int) []string {
 func TestMergedShardsGiveTheReportsOfOneRun(t *testing.T) {
 	t.Parallel()
 	s := newClassroom(t, sampleClass())
-	s.plan.Roster = &grader.RosterGaps{Missing: []grader.Person{{ID: "9", Name: "Kurt"}}}
+	s.plan.Roster = &result.RosterGaps{Missing: []result.Person{{ID: "9", Name: "Kurt"}}}
 	single := s.run()
 	want := s.reports()
 	for _, count := range []int{1, 2, 5} {
@@ -99,7 +99,7 @@ func TestIntegrationInconsistentShardsAreNotMerged(t *testing.T) {
 			return append(folders[:2:2], gradeInShards(t, s, 3)[2])
 		}, "submissions"},
 		{"one was joined with another roster", func(t *testing.T, s *classroom, folders []string) []string {
-			s.plan.Roster = &grader.RosterGaps{Missing: []grader.Person{{ID: "9", Name: "Kurt"}}}
+			s.plan.Roster = &result.RosterGaps{Missing: []result.Person{{ID: "9", Name: "Kurt"}}}
 			return append(folders[:2:2], gradeInShards(t, s, 3)[2])
 		}, "rosters"},
 		{"one did not finish", func(t *testing.T, _ *classroom, folders []string) []string {
@@ -178,14 +178,14 @@ func TestShardsCannotShareAnOutputFolder(t *testing.T) {
 
 func TestMergeKeepsTheShowSettingOfTheShards(t *testing.T) {
 	s := newClassroom(t, map[string]string{"ada.sh": scriptWith("hw-decreases")})
-	s.plan.Grading.Suite, s.plan.Show = hiddenSuite(), grader.ShowNone
+	s.plan.Grading.Suite, s.plan.Show = hiddenSuite(), result.ShowNone
 	folders := gradeInShards(t, s, 2)
 	s.plan.Out = filepath.Join(t.TempDir(), "merged")
 	if _, err := Merge(folders, s.plan.Out, "", findTrack); err != nil {
 		t.Fatal(err)
 	}
 	checkNoLeak(t, s.reports())
-	if _, err := Merge(folders, s.plan.Out, grader.ShowFull, findTrack); err != nil {
+	if _, err := Merge(folders, s.plan.Out, result.ShowFull, findTrack); err != nil {
 		t.Fatal(err)
 	}
 	if !strings.Contains(s.file(JSONFile), secretNumber) {

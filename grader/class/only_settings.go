@@ -5,8 +5,8 @@ import (
 	"maps"
 	"strings"
 
-	"isrgrade/grader"
 	"isrgrade/grader/internal/admin/journal"
+	"isrgrade/grader/result"
 )
 
 // OtherSettingsError reports that Plan.Only would drop the results of other submissions, because
@@ -52,16 +52,16 @@ func (b *batch) checkUnselectedResults() error {
 // showSettings returns how much the reports reveal of hidden cases, and the exceptions for individual
 // students' pages, by submission id. A run with Plan.Only changes the setting only for the pages of the
 // selected submissions.
-func (b *batch) showSettings() (grader.Show, map[string]grader.Show) {
+func (b *batch) showSettings() (result.Show, map[string]result.Show) {
 	s := b.session
 	if len(s.plan.Only) == 0 || s.previous.Show == "" {
 		return s.plan.Show, nil
 	}
-	pages := map[string]grader.Show{}
+	pages := map[string]result.Show{}
 	maps.Copy(pages, s.previous.PageShow)
 	for _, id := range s.plan.Only {
 		pages[id] = s.plan.Show
 	}
-	maps.DeleteFunc(pages, func(_ string, show grader.Show) bool { return show == s.previous.Show })
+	maps.DeleteFunc(pages, func(_ string, show result.Show) bool { return show == s.previous.Show })
 	return s.previous.Show, pages
 }

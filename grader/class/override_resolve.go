@@ -5,11 +5,11 @@ import (
 	"fmt"
 	"slices"
 
-	"isrgrade/grader"
 	"isrgrade/grader/internal/admin/decision"
 	"isrgrade/grader/internal/admin/folder"
 	"isrgrade/grader/internal/admin/manifest"
 	"isrgrade/grader/internal/admin/students"
+	"isrgrade/grader/result"
 )
 
 // NamedOverride is an override as the instructor wrote it.
@@ -29,7 +29,7 @@ func ResolveOverrides(named []NamedOverride, entries []Entry) (Overrides, error)
 // ResolveOverrides is like the function [ResolveOverrides], but an override may also name a student who
 // has no submission: one on the roster (gaps.Missing), or one whom the output folder knows, which m describes.
 // The roster and gaps may be nil.
-func (m *Memory) ResolveOverrides(named []NamedOverride, entries []Entry, roster *Roster, gaps *grader.RosterGaps) (Overrides, error) {
+func (m *Memory) ResolveOverrides(named []NamedOverride, entries []Entry, roster *Roster, gaps *result.RosterGaps) (Overrides, error) {
 	facts, _ := folder.Folder(m.out).Decisions() // Run reports an error
 	run := manifest.Run{Entries: toStored(entries), Gone: slices.Concat(m.previous.Entries, m.previous.Gone)}
 	known := run.Known(facts, toStored(roster.missingEntries(students.WithDistinctIDs(gaps, run.Entries))))
@@ -116,7 +116,7 @@ func (m *Memory) NoteChanges(current Overrides, entries []Entry) {
 		names[entry.ID] = entry.Name
 	}
 	for _, id := range decision.IDs(m.previous.Overrides, current) {
-		who := grader.Person{ID: id, Name: names[id]}.Label()
+		who := result.Person{ID: id, Name: names[id]}.Label()
 		switch override, found := current[id]; {
 		case !found:
 			m.note("override of %s removed; it was: %s", who, m.previous.Overrides[id])

@@ -22,7 +22,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
 	"isrgrade/runner"
 )
@@ -148,7 +148,7 @@ func sevenZipOf(items []packed) []byte {
 }
 
 // gradeAs grades the files in an empty class, and returns their result.
-func gradeAs(s *classroom, files project, p packaging) grader.Result {
+func gradeAs(s *classroom, files project, p packaging) result.Result {
 	s.t.Helper()
 	p.handIn(s, files)
 	s.write(places()[p.layout](102, 1, 0, "report.pdf"), "%PDF") // some layouts need two students
@@ -166,7 +166,7 @@ func gradeAs(s *classroom, files project, p packaging) grader.Result {
 		}
 	}
 	s.t.Fatalf("no result for %+v", p)
-	return grader.Result{}
+	return result.Result{}
 }
 
 // toyClass returns an empty class with a hidden case, whose programs are simulated.
@@ -211,7 +211,7 @@ func checkPackaging(t *testing.T, seeds int, class func(testing.TB) *classroom, 
 		return example{files, drawPackaging(r, files)}
 	}, func(t *testing.T, e example) {
 		want, got := gradeAs(class(t), e.files, plainFolder(e.files)), gradeAs(class(t), e.files, e.as)
-		if got.Score != want.Score || got.Verdict != want.Verdict || got.Verdict == grader.JudgeError {
+		if got.Score != want.Score || got.Verdict != want.Verdict || got.Verdict == result.JudgeError {
 			t.Errorf("as a folder, %s gets %s (%s); as %+v, %s gets %s (%s) %v %s",
 				want.GradedFile, want.Score, want.Verdict, e.as, got.GradedFile, got.Score, got.Verdict, got.Build, got.Error)
 		}
@@ -241,7 +241,7 @@ func checkRightProgram(t *testing.T, seeds int) {
 		files[drawPlace(r)] = scriptWith()
 		return cluttered{files: files, as: drawPackaging(r, files)}
 	}, func(t *testing.T, e cluttered) {
-		if got := gradeAs(toyClass(t), e.files, e.as); got.Verdict != grader.Accepted || got.Score != got.MaxScore {
+		if got := gradeAs(toyClass(t), e.files, e.as); got.Verdict != result.Accepted || got.Score != got.MaxScore {
 			t.Errorf("as %+v, %s gets %s (%s) among %q", e.as, got.GradedFile, got.Score, got.Verdict, e.files)
 		}
 	})

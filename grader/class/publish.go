@@ -7,13 +7,13 @@ import (
 	"slices"
 	"time"
 
-	"isrgrade/grader"
 	"isrgrade/grader/internal/admin/decision"
 	"isrgrade/grader/internal/admin/manifest"
 	"isrgrade/grader/internal/admin/pages"
 	"isrgrade/grader/internal/admin/statefile"
 	"isrgrade/grader/internal/admin/students"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 )
 
 // ReportsError reports that a change is stored in an output folder, but that its reports could not be written.
@@ -87,7 +87,7 @@ func (s *session) forReports(m manifest.Run) pages.Class {
 			class.IDs = append(class.IDs, entry.ID)
 		}
 	}
-	class.Result = func(id string) (grader.Result, error) {
+	class.Result = func(id string) (result.Result, error) {
 		result, err := s.measuredResult(entries[id])
 		return s.overrideOf(entries[id]).Decided(result, decisions[id].Outdated()), err
 	}
@@ -145,7 +145,7 @@ func (s *session) currentFacts(m manifest.Run, entries []Entry) (map[string]repo
 		index.Summaries = append(index.Summaries, report.Summarize(s.overrideOf(entry).Apply(measured)))
 		all[entry.ID] = report.Facts{}
 		if !entry.isAbsent() {
-			isDraft := m.Roster != nil && slices.ContainsFunc(m.Roster.Drafts, func(p grader.Person) bool { return p.ID == entry.ID })
+			isDraft := m.Roster != nil && slices.ContainsFunc(m.Roster.Drafts, func(p result.Person) bool { return p.ID == entry.ID })
 			all[entry.ID] = report.Facts{
 				Files: s.keys[entry.ID].Content, Score: scoreText(measured), Members: memberNames(entry),
 				Status: report.Status{Late: measured.Late, Draft: isDraft},
@@ -171,9 +171,9 @@ func memberNames(entry Entry) string {
 }
 
 // scoreText returns the score of a stored result as text. A judge error has none.
-func scoreText(result grader.Result) string {
-	if result.Verdict == grader.JudgeError {
-		return string(grader.JudgeError)
+func scoreText(r result.Result) string {
+	if r.Verdict == result.JudgeError {
+		return string(result.JudgeError)
 	}
-	return result.Score.String()
+	return r.Score.String()
 }

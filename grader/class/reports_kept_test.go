@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
 	"isrgrade/runner"
 )
@@ -19,7 +19,7 @@ func TestOnlyOutdatedReportsAreRewritten(t *testing.T) {
 	first := s.run()
 	want, written := s.reports(), s.stat(CSVFile)
 	again := s.run()
-	if !os.SameFile(s.stat(CSVFile), written) || again.Summary.Mean != first.Summary.Mean || again.Summary.Verdicts[grader.Accepted] != 1 {
+	if !os.SameFile(s.stat(CSVFile), written) || again.Summary.Mean != first.Summary.Mean || again.Summary.Verdicts[result.Accepted] != 1 {
 		t.Errorf("the reports of an unchanged class were rewritten, or the summary is wrong: %+v", again.Summary)
 	}
 	for _, name := range []string{CSVFile, IndexFile, filepath.Join(PageFolder, "ada.html")} {
@@ -94,7 +94,7 @@ func TestResultsFollowSwappedFiles(t *testing.T) {
 	s.write("alan.sh", scriptWith())
 	s.run()
 	found := s.results()
-	if found["ada"].Verdict != grader.WrongAnswer || found["alan"].Verdict != grader.Accepted {
+	if found["ada"].Verdict != result.WrongAnswer || found["alan"].Verdict != result.Accepted {
 		t.Errorf("ada is %s and alan %s; want it the other way round", found["ada"].Verdict, found["alan"].Verdict)
 	}
 }
@@ -112,7 +112,7 @@ func TestCleanupErrorsAreReported(t *testing.T) {
 	}
 	s.plan.Regrade = true
 	report := s.run()
-	if !errors.Is(report.Uncleaned, closeErr) || report.Summary.Verdicts[grader.Accepted] != 1 {
+	if !errors.Is(report.Uncleaned, closeErr) || report.Summary.Verdicts[result.Accepted] != 1 {
 		t.Errorf("Uncleaned = %v, verdicts %v; want the error and one accepted submission", report.Uncleaned, report.Summary.Verdicts)
 	}
 }

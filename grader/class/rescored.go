@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader"
 	"isrgrade/grader/internal/admin/journal"
 	"isrgrade/grader/internal/admin/manifest"
+	"isrgrade/grader/result"
 )
 
 // A forgotten flag changes the settings, and with them the scores. The instructor must learn of that
@@ -17,7 +17,7 @@ import (
 // storedResult is the latest result of a submission in the journal.
 type storedResult struct {
 	key         journal.Key
-	result      grader.Result
+	result      result.Result
 	sameContent bool // the submission has not changed since
 }
 
@@ -69,21 +69,21 @@ func isSetting(part journal.Part) bool {
 }
 
 // rescoredStudents returns the submissions whose score differs from the one that they had with other settings.
-func (u *update) rescoredStudents() ([]grader.Person, error) {
+func (u *update) rescoredStudents() ([]result.Person, error) {
 	s := u.session
-	var people []grader.Person
+	var people []result.Person
 	for _, entry := range s.entries {
 		earlier, found := u.earlierScores[entry.ID]
 		if !found || !s.isGraded(entry.ID) {
 			continue
 		}
-		_, result, err := s.journal.Read(s.journal.ByID[entry.ID])
+		_, r, err := s.journal.Read(s.journal.ByID[entry.ID])
 		if err != nil {
 			return nil, err
 		}
-		if result.Score != earlier.Score {
-			note := fmt.Sprintf("%s -> %s (other %s)", earlier.Score, result.Score, strings.Join(earlier.Changed, ", "))
-			people = append(people, grader.Person{ID: entry.ID, Name: entry.Name, Note: note})
+		if r.Score != earlier.Score {
+			note := fmt.Sprintf("%s -> %s (other %s)", earlier.Score, r.Score, strings.Join(earlier.Changed, ", "))
+			people = append(people, result.Person{ID: entry.ID, Name: entry.Name, Note: note})
 		}
 	}
 	return people, nil

@@ -7,11 +7,11 @@ import (
 	"path/filepath"
 	"testing"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 )
 
-func readResults(t testing.TB, out string) iter.Seq2[grader.Result, error] {
+func readResults(t testing.TB, out string) iter.Seq2[result.Result, error] {
 	t.Helper()
 	text, err := os.ReadFile(filepath.Join(out, JSONFile))
 	if err != nil {

@@ -3,9 +3,9 @@ package class
 import (
 	"fmt"
 
-	"isrgrade/grader"
 	"isrgrade/grader/internal/admin/folder"
 	"isrgrade/grader/internal/admin/roster"
+	"isrgrade/grader/result"
 	"isrgrade/internal/inputfile"
 	"isrgrade/internal/osfile"
 )
@@ -54,7 +54,7 @@ func (r *Roster) listed() *roster.List {
 // Join adds the roster's names to the submissions, matching by id or email address, and returns the
 // students and submissions that do not pair up. A group's submission belongs to each member. If a
 // student has several submissions, all keep their grades and the instructor decides which counts.
-func (r *Roster) Join(entries []Entry) *grader.RosterGaps {
+func (r *Roster) Join(entries []Entry) *result.RosterGaps {
 	joined := toStored(entries)
 	gaps := r.list.Join(joined)
 	for i, student := range joined {
@@ -65,6 +65,6 @@ func (r *Roster) Join(entries []Entry) *grader.RosterGaps {
 }
 
 // missingEntries returns an entry without files for each student in gaps.Missing. The receiver and gaps may be nil.
-func (r *Roster) missingEntries(gaps *grader.RosterGaps) []Entry {
+func (r *Roster) missingEntries(gaps *result.RosterGaps) []Entry {
 	return fromStored(r.listed().Missing(gaps))
 }

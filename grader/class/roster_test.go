@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 )
 
 func TestARosterIsReadAsPlatformsAndSpreadsheetsWriteIt(t *testing.T) {
@@ -53,7 +53,7 @@ func TestARosterIsReadAsPlatformsAndSpreadsheetsWriteIt(t *testing.T) {
 	}
 }
 
-func labels(people []grader.Person) []string {
+func labels(people []result.Person) []string {
 	var all []string
 	for _, one := range people {
 		all = append(all, one.Label())
@@ -62,7 +62,7 @@ func labels(people []grader.Person) []string {
 }
 
 // hasSeveral reports whether exactly one student has several submissions, with this label and these ids.
-func hasSeveral(gaps *grader.RosterGaps, label string, submissions ...string) bool {
+func hasSeveral(gaps *result.RosterGaps, label string, submissions ...string) bool {
 	return len(gaps.Several) == 1 && gaps.Several[0].Label() == label && slices.Equal(gaps.Several[0].Submissions, submissions)
 }
 
@@ -244,8 +244,8 @@ func TestOlderVersionsThatWereLeftOutAreNamedInTheGradebook(t *testing.T) {
 	t.Parallel()
 	s := newClassroom(t, map[string]string{"ada_1_11_leader.sh": scriptWith("hw-decreases"), "ada_1_12_leader-1.sh": scriptWith(), "alan_2_13_leader.sh": scriptWith()})
 	s.run()
-	if result := s.results()["1"]; result.Verdict != grader.Accepted || !slices.Equal(result.LeftOut, []string{"leader.sh"}) {
-		t.Errorf("ada has %s, left out %q; want the later file graded, and the older named", result.Verdict, result.LeftOut)
+	if r := s.results()["1"]; r.Verdict != result.Accepted || !slices.Equal(r.LeftOut, []string{"leader.sh"}) {
+		t.Errorf("ada has %s, left out %q; want the later file graded, and the older named", r.Verdict, r.LeftOut)
 	}
 	if !strings.Contains(s.file(CSVFile), "older versions were left out: leader.sh") {
 		t.Error("the gradebook does not name the older version")

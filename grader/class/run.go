@@ -4,11 +4,11 @@ import (
 	"context"
 	"fmt"
 
-	"isrgrade/grader"
 	"isrgrade/grader/internal/admin/folder"
 	"isrgrade/grader/internal/admin/pages"
 	"isrgrade/grader/internal/admin/students"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 	"isrgrade/grader/submission"
 	"isrgrade/runner"
 )
@@ -20,14 +20,14 @@ type Plan struct {
 	Date    string             // the date of the run, shown on the index page; "" for none
 	Folder  string             // the folder that holds the submissions
 	Entries []Entry            // all submissions of the class, including those of other shards
-	Roster  *grader.RosterGaps // where the roster and the submissions disagree; nil without a roster
+	Roster  *result.RosterGaps // where the roster and the submissions disagree; nil without a roster
 	Grading submission.Grader
 	Track   string        // the id of the exercise
 	Tracks  report.Tracks // for drawing traces on the pages
 	Out     string        // the output folder
 	// Show says how much the reports reveal of hidden cases. If [Plan.Only] is set, it applies only to
 	// the pages of the selected submissions.
-	Show    grader.Show
+	Show    result.Show
 	Shard   Shard    // the part of the class that this machine grades
 	Only    []string // the submissions to grade, by id or unique name; empty means all
 	Regrade bool     // also grade submissions whose stored result is up to date
@@ -70,15 +70,15 @@ type Watch struct {
 	Begin func(all, toGrade int)
 	// Graded is called for each submission that is graded now, in the order in
 	// which they finish.
-	Graded func(result grader.Result)
+	Graded func(r result.Result)
 }
 
 // Change describes a submission that was graded again.
 type Change struct {
 	ID, Name      string
-	Before, After grader.Points
-	OldVerdict    grader.Verdict
-	NewVerdict    grader.Verdict
+	Before, After result.Points
+	OldVerdict    result.Verdict
+	NewVerdict    result.Verdict
 	// Why names the inputs that changed, such as "program" or "cases". It is empty if nothing changed and
 	// [Plan.Regrade] forced the new grading.
 	Why         []string
@@ -91,7 +91,7 @@ func (c Change) Moved() bool { return c.Before != c.After || c.OldVerdict != c.N
 // Report is the outcome of a run.
 type Report struct {
 	Summary Summary
-	Roster  *grader.RosterGaps // as in the plan
+	Roster  *result.RosterGaps // as in the plan
 	Changes []Change           // sorted by id
 	Graded  int                // the number of submissions that this run graded
 	Left    int                // the number of submissions left ungraded because of Plan.Only

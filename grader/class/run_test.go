@@ -12,7 +12,7 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/reference/isr/mistakes"
 	"isrgrade/runner"
 )
@@ -79,7 +79,7 @@ func TestAnInterruptedRunResumesWithTheSameReports(t *testing.T) {
 		s.plan.Out, s.plan.Jobs = filepath.Join(t.TempDir(), "out"), 2
 		ctx, cancel := context.WithCancel(context.Background())
 		graded := 0
-		s.plan.Watch.Graded = func(grader.Result) {
+		s.plan.Watch.Graded = func(result.Result) {
 			if graded++; graded > stopAfter {
 				cancel()
 			}
@@ -136,9 +136,9 @@ func TestIdenticalSubmissionsAreRunOnceAndEachHasItsRow(t *testing.T) {
 	if len(results) != 21 {
 		t.Fatalf("%d rows; want 21", len(results))
 	}
-	for id, result := range results {
-		if result.ID != id || result.Program != id+".sh" || result.Score != results["s0"].Score || result.Verdict != grader.WrongAnswer {
-			t.Errorf("%s has the row %s, %s, %s, %s", id, result.ID, result.Program, result.Score, result.Verdict)
+	for id, r := range results {
+		if r.ID != id || r.Program != id+".sh" || r.Score != results["s0"].Score || r.Verdict != result.WrongAnswer {
+			t.Errorf("%s has the row %s, %s, %s, %s", id, r.ID, r.Program, r.Score, r.Verdict)
 		}
 	}
 }
@@ -175,9 +175,9 @@ func TestAnotherRosterChangesTheReportsAndGradesNothing(t *testing.T) {
 		t.Error("without a roster, results.json mentions one")
 	}
 	before := s.runs.Load()
-	s.plan.Roster = &grader.RosterGaps{Missing: []grader.Person{{ID: "9", Name: "Kurt"}}, Unknown: []grader.Person{{ID: "alan"}}}
+	s.plan.Roster = &result.RosterGaps{Missing: []result.Person{{ID: "9", Name: "Kurt"}}, Unknown: []result.Person{{ID: "alan"}}}
 	report := s.run()
-	var written grader.Class
+	var written result.Class
 	if err := json.Unmarshal([]byte(s.file(JSONFile)), &written); err != nil {
 		t.Fatal(err)
 	}
@@ -218,7 +218,7 @@ func TestOnlyGradesWhatIsNamedAndKeepsTheOthers(t *testing.T) {
 	s.plan.Only = []string{"ada"}
 	report := s.run()
 	results := s.results()
-	if results["ada"].Verdict != grader.Accepted || results["grace"].Verdict != grader.WrongAnswer {
+	if results["ada"].Verdict != result.Accepted || results["grace"].Verdict != result.WrongAnswer {
 		t.Errorf("ada is %s, grace %s; want ada graded again and grace kept", results["ada"].Verdict, results["grace"].Verdict)
 	}
 	if _, shown := results["alan"]; shown || report.Left != 1 {
@@ -236,10 +236,10 @@ func TestAJudgeErrorFailsOneSubmissionAndIsRetriedNextTime(t *testing.T) {
 	s := newClassroom(t, map[string]string{"ada.sh": script(faultDirective), "alan.sh": scriptWith()})
 	report := s.run()
 	results := s.results()
-	if results["ada"].Verdict != grader.JudgeError || results["ada"].Error == "" || results["alan"].Verdict != grader.Accepted {
+	if results["ada"].Verdict != result.JudgeError || results["ada"].Error == "" || results["alan"].Verdict != result.Accepted {
 		t.Errorf("ada is %q (%s), alan %q", results["ada"].Verdict, results["ada"].Error, results["alan"].Verdict)
 	}
-	if report.Summary.Verdicts[grader.JudgeError] != 1 {
+	if report.Summary.Verdicts[result.JudgeError] != 1 {
 		t.Errorf("the summary has the verdicts %v; want one judge error", report.Summary.Verdicts)
 	}
 	opened := s.open.Load()
@@ -249,7 +249,7 @@ func TestAJudgeErrorFailsOneSubmissionAndIsRetriedNextTime(t *testing.T) {
 	s.plan.Open = func(context.Context) (runner.Runner, error) {
 		return &recoveringRunner{fakeRunner{runs: &s.runs, track: s.track}}, nil
 	}
-	if report = s.run(); report.Graded != 1 || s.results()["ada"].Verdict != grader.Accepted {
+	if report = s.run(); report.Graded != 1 || s.results()["ada"].Verdict != result.Accepted {
 		t.Errorf("%d were graded again, ada is %q; want her alone, accepted", report.Graded, s.results()["ada"].Verdict)
 	}
 }
@@ -265,8 +265,8 @@ func TestAMachineThatLacksAToolIsNotTheStudentsFault(t *testing.T) {
 	t.Parallel()
 	s := newClassroom(t, map[string]string{"ada.py": "print()"})
 	s.run() // no interpreter is on the search path of these tests
-	if result := s.results()["ada"]; result.Verdict != grader.JudgeError || !strings.Contains(result.Error, "Python") || strings.Contains(result.Error, "/isrgrade-submission") {
-		t.Errorf("without an interpreter ada is %q (%s)", result.Verdict, result.Error)
+	if r := s.results()["ada"]; r.Verdict != result.JudgeError || !strings.Contains(r.Error, "Python") || strings.Contains(r.Error, "/isrgrade-submission") {
+		t.Errorf("without an interpreter ada is %q (%s)", r.Verdict, r.Error)
 	}
 }
 
@@ -277,7 +277,7 @@ func TestASubmissionModifiedDuringGradingIsAJudgeError(t *testing.T) {
 		return &modifyingRunner{fakeRunner: fakeRunner{runs: &s.runs, track: s.track}, change: func() { s.write("ada.sh", scriptWith("hw-decreases")) }}, nil
 	}
 	s.run()
-	if verdict := s.results()["ada"].Verdict; verdict != grader.JudgeError {
+	if verdict := s.results()["ada"].Verdict; verdict != result.JudgeError {
 		t.Errorf("ada is %q; want a judge error", verdict)
 	}
 }

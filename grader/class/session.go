@@ -8,13 +8,13 @@ import (
 	"slices"
 	"time"
 
-	"isrgrade/grader"
 	"isrgrade/grader/internal/admin/decision"
 	"isrgrade/grader/internal/admin/folder"
 	"isrgrade/grader/internal/admin/journal"
 	"isrgrade/grader/internal/admin/manifest"
 	"isrgrade/grader/internal/admin/statefile"
 	"isrgrade/grader/internal/intake"
+	"isrgrade/grader/result"
 )
 
 // A session is a locked output folder with the students of one call of [Run], [Merge] or [Decide]. Each of these changes
@@ -67,7 +67,7 @@ func (s *session) isGraded(id string) bool { return s.journal.IsCurrent(id, s.ke
 
 // measuredResult reads the latest result of a submission from the journal, and adds the student's names and
 // file names.
-func (s *session) measuredResult(entry Entry) (grader.Result, error) {
+func (s *session) measuredResult(entry Entry) (result.Result, error) {
 	_, result, err := s.journal.Read(s.journal.ByID[entry.ID])
 	result = entry.withIdentity(entry.withFileName(result))
 	entry.addUploadNamesToDoubts(&result) // a doubt is a warning for the instructor
@@ -116,13 +116,13 @@ func (s *session) idsOnNewCases() []string {
 }
 
 // anyResult returns one of the current results.
-func (s *session) anyResult() (grader.Result, error) {
+func (s *session) anyResult() (result.Result, error) {
 	for _, entry := range s.entries {
 		if s.hasResult(entry.ID) {
 			return s.measuredResult(entry)
 		}
 	}
-	return grader.Result{}, requestError("run batch first", "%s has no result", s.plan.Out)
+	return result.Result{}, requestError("run batch first", "%s has no result", s.plan.Out)
 }
 
 // newJob returns the job for one submission. If the submission cannot be read, the key has a placeholder

@@ -10,7 +10,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 )
 
 // platformModel is a learning platform during a term, with one sheet for each of two sections. Like the real ones, Moodle
@@ -116,7 +116,7 @@ func (m *platformModel) upload(file download) {
 
 func (m *platformModel) importGrade(id, cell string) {
 	if points, err := strconv.ParseFloat(cell, 64); err == nil && m.isLate && !m.isMoodle && id == "102" && cell != m.cells[id] {
-		cell = grader.Points(max(0, points*100-1000) + 0.5).String()
+		cell = result.Points(max(0, points*100-1000) + 0.5).String()
 	}
 	m.setGrade(id, cell)
 }

@@ -12,9 +12,9 @@ import (
 
 	"pgregory.net/rapid"
 
-	"isrgrade/grader"
 	"isrgrade/grader/gradebook"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
 )
 
@@ -63,7 +63,7 @@ func (m *platformModel) merge(r *rapid.T) {
 }
 
 func (m *platformModel) decide(r *rapid.T) {
-	value := new(grader.Points(rapid.SampledFrom([]int64{0, 1000, 8000}).Draw(r, "points")))
+	value := new(result.Points(rapid.SampledFrom([]int64{0, 1000, 8000}).Draw(r, "points")))
 	request := rapid.SampledFrom([]Request{{Override: Override{Points: value}}, {Override: Override{Deduct: value}}, {Undo: true}}).Draw(r, "request")
 	request.IDs = []string{m.student(r)}
 	decided, err := Decide(m.class.plan.Out, request, findTrack)
@@ -103,12 +103,12 @@ func (m *platformModel) scores(r *rapid.T) map[string]string {
 		r.Fatal(err)
 	}
 	scores := map[string]string{}
-	for _, result := range book.Ungraded {
-		scores[result.ID] = "?"
+	for _, graded := range book.Ungraded {
+		scores[graded.ID] = "?"
 	}
-	for _, result := range book.Results {
-		if scores[result.ID] = "?"; result.Verdict != grader.JudgeError || result.PointsSet {
-			scores[result.ID] = result.Score.String()
+	for _, graded := range book.Results {
+		if scores[graded.ID] = "?"; graded.Verdict != result.JudgeError || graded.PointsSet {
+			scores[graded.ID] = graded.Score.String()
 		}
 	}
 	return scores

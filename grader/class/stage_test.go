@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 )
 
 func writeFile(t testing.TB, path, content string) {
@@ -36,17 +36,17 @@ func TestABadSubmissionFailsAloneAndIsNotAJudgeError(t *testing.T) {
 	}
 	report := s.run()
 	results := s.results()
-	for id, want := range map[string]grader.Verdict{
-		"right": grader.Accepted, "mistaken": grader.WrongAnswer,
-		"bomb": grader.CompileFailed, "text": grader.CompileFailed, "empty": grader.CompileFailed, "link": grader.CompileFailed,
-		"pipe": grader.CompileFailed, "nothing": grader.CompileFailed,
+	for id, want := range map[string]result.Verdict{
+		"right": result.Accepted, "mistaken": result.WrongAnswer,
+		"bomb": result.CompileFailed, "text": result.CompileFailed, "empty": result.CompileFailed, "link": result.CompileFailed,
+		"pipe": result.CompileFailed, "nothing": result.CompileFailed,
 	} {
-		result, found := results[id]
-		if !found || result.Verdict != want {
-			t.Errorf("%s has the verdict %q; want %q", id, result.Verdict, want)
+		r, found := results[id]
+		if !found || r.Verdict != want {
+			t.Errorf("%s has the verdict %q; want %q", id, r.Verdict, want)
 		}
-		if want == grader.CompileFailed && (result.Build == nil || result.Build.Reason == "" || result.Build.Note == "") {
-			t.Errorf("%s: the build lacks a reason or a note: %+v", id, result.Build)
+		if want == result.CompileFailed && (r.Build == nil || r.Build.Reason == "" || r.Build.Note == "") {
+			t.Errorf("%s: the build lacks a reason or a note: %+v", id, r.Build)
 		}
 	}
 	if report.Summary.Count != len(results) || len(results) != 8 {

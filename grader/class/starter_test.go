@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/runner"
 )
 
@@ -64,7 +64,7 @@ func TestAnUnchangedStarterCountsAsNoWork(t *testing.T) {
 			}
 			s.run()
 			got := s.results()["1"]
-			doubted := slices.ContainsFunc(got.Doubts, func(d grader.Doubt) bool { return strings.Contains(d.Text, test.doubt) })
+			doubted := slices.ContainsFunc(got.Doubts, func(d result.Doubt) bool { return strings.Contains(d.Text, test.doubt) })
 			if got.GradedFile != test.graded || got.Starter != test.starter || doubted != (test.doubt != "") {
 				t.Errorf("graded %q, starter %t, with doubts %+v", got.GradedFile, got.Starter, got.Doubts)
 			}

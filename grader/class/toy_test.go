@@ -7,7 +7,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/reference"
 )
 
@@ -188,7 +188,7 @@ func TestAToyClassIsDiagnosedReducedAndDrawn(t *testing.T) {
 	if claims := results["two"].Mistakes; len(claims) != 2 || claims[0].ID+claims[1].ID != "adds-onelate-alarm" || results["right"].Score != 10000 {
 		t.Errorf("right has %s, two mistakes are diagnosed as %+v", results["right"].Score, claims)
 	}
-	if c := results["unknown"].Counterexample; c == nil || c.Minimal != grader.OneMinimal || c.Commands > 3 {
+	if c := results["unknown"].Counterexample; c == nil || c.Minimal != result.OneMinimal || c.Commands > 3 {
 		t.Errorf("an unknown mistake is reduced to %+v; want ADD 2, ADD 1, ASK or less", c)
 	}
 	if page := s.file(PageFolder + "/unknown.html"); !strings.Contains(page, "<svg") {

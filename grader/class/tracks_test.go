@@ -7,7 +7,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 )
 
 // These helpers check what the generic code must provide for any track.
@@ -49,9 +49,9 @@ func examExposesAll(t *testing.T, exercise *gen.Exercise) {
 		s.write(words.ID+".sh", scriptWith(words.ID))
 	}
 	s.run()
-	for id, result := range s.results() {
-		if (result.Verdict == grader.Accepted) != (id == "right") {
-			t.Errorf("in the exam %s is %s", id, result.Verdict)
+	for id, r := range s.results() {
+		if (r.Verdict == result.Accepted) != (id == "right") {
+			t.Errorf("in the exam %s is %s", id, r.Verdict)
 		}
 	}
 }

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 )
 
 // TextAlone is the note for students who only typed text on the platform's page.
@@ -13,9 +13,9 @@ const TextAlone = "handed in text, no file"
 // TellTyped adds the students who typed text on the platform's page, instead of handing in a file, to
 // gaps.Missing, the list of students without a submission. It uses their names from the roster if there is one.
 // If there are no such students, it returns gaps unchanged, even if gaps is nil.
-func TellTyped(typed []Entry, students *Roster, gaps *grader.RosterGaps) *grader.RosterGaps {
+func TellTyped(typed []Entry, students *Roster, gaps *result.RosterGaps) *result.RosterGaps {
 	if len(typed) > 0 && gaps == nil {
-		gaps = &grader.RosterGaps{}
+		gaps = &result.RosterGaps{}
 	}
 	for _, entry := range typed {
 		for _, person := range students.listed().AuthorsOf(toStored([]Entry{entry})[0]) {

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 
-	"isrgrade/grader"
 	"isrgrade/grader/internal/admin/decision"
 	"isrgrade/grader/internal/admin/folder"
 	"isrgrade/grader/internal/admin/journal"
@@ -13,6 +12,7 @@ import (
 	"isrgrade/grader/internal/admin/students"
 	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 )
 
 // An update adds results to a session, for a [batch] or a merge. It keeps track of what they change.
@@ -59,25 +59,25 @@ func (u *update) adoptCommands() error {
 }
 
 // record adds a result to the journal. If it replaces an earlier one, record notes the change.
-func (u *update) record(entry Entry, key journal.Key, result grader.Result) error {
+func (u *update) record(entry Entry, key journal.Key, r result.Result) error {
 	s := u.session
-	result = entry.withIdentity(result)
+	r = entry.withIdentity(r)
 	if before, found := s.journal.ByID[entry.ID]; found {
 		oldKey, old, err := s.journal.Read(before)
 		if err != nil {
 			return err
 		}
 		if old.Program == "" || entry.isAbsent() { // one of them only holds the points of a student without a submission
-			return s.journal.Add(entry.ID, key, result)
+			return s.journal.Add(entry.ID, key, r)
 		}
 		changed := u.diffKeys(key, oldKey)
 		u.changes = append(u.changes, Change{
-			ID: entry.ID, Name: entry.Name, Before: old.Score, After: result.Score,
-			OldVerdict: old.Verdict, NewVerdict: result.Verdict, Why: journal.PartNames(changed),
+			ID: entry.ID, Name: entry.Name, Before: old.Score, After: r.Score,
+			OldVerdict: old.Verdict, NewVerdict: r.Verdict, Why: journal.PartNames(changed),
 			OnlyWeights: slices.Equal(changed, []journal.Part{journal.Weights}),
 		})
 	}
-	return s.journal.Add(entry.ID, key, result)
+	return s.journal.Add(entry.ID, key, r)
 }
 
 // renameFiles updates the stored facts if a submission's files are the same but now have another digest. The

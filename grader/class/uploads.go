@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"isrgrade/grader/internal/admin/students"
+	"isrgrade/grader/result"
 
-	"isrgrade/grader"
 	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/internal/intake/archive"
 	"isrgrade/grader/report"
@@ -62,7 +62,7 @@ func (e Entry) digest() (string, error) { return intake.Digest(e.uploads(), e.ch
 
 // matchesOldDigest reports whether content is the digest that an earlier release would have
 // computed for the submission's files. If so, the submission has not changed since that release graded it.
-func (e Entry) matchesOldDigest(content string, stored grader.Result) bool {
+func (e Entry) matchesOldDigest(content string, stored result.Result) bool {
 	if unnamed, err := intake.DigestWithoutFolderNames(e.uploads(), e.choice()); err == nil && unnamed == content {
 		return true
 	}
@@ -119,18 +119,18 @@ func (e Entry) singleFileName() string {
 }
 
 // recordGradedUpload records in a result which of several uploads was graded.
-func (e Entry) recordGradedUpload(result *grader.Result) {
+func (e Entry) recordGradedUpload(r *result.Result) {
 	if len(e.Files) < 2 {
 		return
 	}
 	graded := e.Files[len(e.Files)-1]
-	if at := result.GradedUpload - 1; at >= 0 && at < len(e.Files) { // GradedUpload counts from 1
+	if at := r.GradedUpload - 1; at >= 0 && at < len(e.Files) { // GradedUpload counts from 1
 		graded = e.Files[at]
-		result.Program = graded.Item
+		r.Program = graded.Item
 	}
 	for _, file := range e.Files {
 		if file.Attempt != graded.Attempt {
-			result.LeftOut = append(slices.Clip(result.LeftOut), file.Item)
+			r.LeftOut = append(slices.Clip(r.LeftOut), file.Item)
 		}
 	}
 }
@@ -138,40 +138,40 @@ func (e Entry) recordGradedUpload(result *grader.Result) {
 // addUploadNamesToDoubts puts the file names of the student's uploads into the doubts (warnings for the
 // instructor) about earlier attempts. A stored result has only the numbers of the uploads, because
 // identical submissions share it.
-func (e Entry) addUploadNamesToDoubts(result *grader.Result) {
-	for i, doubt := range result.Doubts {
+func (e Entry) addUploadNamesToDoubts(r *result.Result) {
+	for i, doubt := range r.Doubts {
 		isOwn := func(file File) bool { return file.Item == doubt.Program }
 		switch {
 		case doubt.Upload > 0 && doubt.Upload <= len(e.Files):
 			doubt.Program = e.Files[doubt.Upload-1].Item
 			doubt.Text += ": " + doubt.Program
-		case doubt.Kind == grader.DoubtAttempt && !slices.ContainsFunc(e.Files, isOwn): // release 1.2.0 stored a name
-			doubt = grader.Doubt{Kind: doubt.Kind, Text: "an earlier attempt has another program"}
+		case doubt.Kind == result.DoubtAttempt && !slices.ContainsFunc(e.Files, isOwn): // release 1.2.0 stored a name
+			doubt = result.Doubt{Kind: doubt.Kind, Text: "an earlier attempt has another program"}
 		}
-		result.Doubts[i] = doubt
+		r.Doubts[i] = doubt
 	}
 }
 
 // warnOfReplacedUploads warns the instructor if a submission earns nothing, and its latest upload replaced a
 // file that may be a program.
-func (e Entry) warnOfReplacedUploads(result *grader.Result) {
+func (e Entry) warnOfReplacedUploads(r *result.Result) {
 	replaced := slices.DeleteFunc(slices.Clone(e.LeftOut), intake.IsDocument)
-	if len(replaced) > 0 && (result.Score == 0 || result.Starter) && result.Verdict != grader.JudgeError {
+	if len(replaced) > 0 && (r.Score == 0 || r.Starter) && r.Verdict != result.JudgeError {
 		lack := "gets no points"
-		if result.Starter { // it prints what the unchanged starter prints
+		if r.Starter { // it prints what the unchanged starter prints
 			lack = "shows no work"
 		}
 		text := "the latest upload " + lack + ", and replaced " + strings.Join(replaced, ", ") + "; to grade that, remove the later file from the folder"
-		result.Doubts = append(result.Doubts, grader.Doubt{Kind: grader.DoubtAttempt, Text: text})
+		r.Doubts = append(r.Doubts, result.Doubt{Kind: result.DoubtAttempt, Text: text})
 	}
 }
 
 // withFileName returns a result under the name that the student gave a file that was handed in alone.
-func (e Entry) withFileName(result grader.Result) grader.Result {
-	if single := e.singleFileName(); single != "" && result.GradedFile != "" {
-		return report.RenameFile(result, result.GradedFile, single)
+func (e Entry) withFileName(r result.Result) result.Result {
+	if single := e.singleFileName(); single != "" && r.GradedFile != "" {
+		return report.RenameFile(r, r.GradedFile, single)
 	}
-	return result
+	return r
 }
 
 // namedSource returns the stored source of a submission with the name that the student gave the file.

@@ -6,17 +6,17 @@ import (
 	"fmt"
 	"sync"
 
-	"isrgrade/grader"
 	"isrgrade/grader/internal/admin/sources"
 	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/internal/intake/archive"
+	"isrgrade/grader/result"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
 )
 
 type finishedJob struct {
 	job    job
-	result grader.Result
+	result result.Result
 }
 
 // runWorkers grades the jobs (one program each) with a pool of workers, and records each result as its job
@@ -63,14 +63,14 @@ type worker struct {
 func (w *worker) work(ctx context.Context, queue <-chan job, results chan<- finishedJob) {
 	defer w.closeRunner()
 	for j := range queue {
-		result := w.grade(ctx, j)
+		r := w.grade(ctx, j)
 		if ctx.Err() != nil {
 			return
 		}
-		if result.Verdict == grader.JudgeError { // the runner may be broken
+		if r.Verdict == result.JudgeError { // the runner may be broken
 			w.closeRunner()
 		}
-		results <- finishedJob{j, result}
+		results <- finishedJob{j, r}
 	}
 }
 
@@ -89,7 +89,7 @@ func (w *worker) noteCleanup(what string, err error) {
 }
 
 // grade grades one job, and turns any error into a result.
-func (w *worker) grade(ctx context.Context, j job) grader.Result {
+func (w *worker) grade(ctx context.Context, j job) result.Result {
 	grading := w.plan.Grading
 	result, err := w.tryToGrade(ctx, j)
 	name := j.entries[0].Program
@@ -107,16 +107,16 @@ func (w *worker) grade(ctx context.Context, j job) grader.Result {
 	}
 }
 
-func (w *worker) tryToGrade(ctx context.Context, j job) (grader.Result, error) {
+func (w *worker) tryToGrade(ctx context.Context, j job) (result.Result, error) {
 	entry := j.entries[0]
 	if j.refused != nil {
-		return grader.Result{}, j.refused
+		return result.Result{}, j.refused
 	}
 	if j.readErr != nil {
-		return grader.Result{}, j.readErr
+		return result.Result{}, j.readErr
 	}
 	if err := w.openRunner(ctx); err != nil {
-		return grader.Result{}, err
+		return result.Result{}, err
 	}
 	grading := w.plan.Grading
 	grading.MissingIsZero = true // a submission without a program gets no points, instead of a judge error
@@ -125,20 +125,20 @@ func (w *worker) tryToGrade(ctx context.Context, j job) (grader.Result, error) {
 		err := w.openRunner(ctx)
 		return w.runner, err
 	}
-	var result grader.Result
+	var r result.Result
 	err, cleanupErr := entry.withUnpackedCopy(func(staged intake.Staged) (err error) {
-		result, err = grading.GradeConfirmed(ctx, []runner.Runner{w.runner}, staged, "the submission", nil /* progress */)
-		result.SourceSHA256 = sources.Digest(staged.PathsOf(result.GradedFile)...)
+		r, err = grading.GradeConfirmed(ctx, []runner.Runner{w.runner}, staged, "the submission", nil /* progress */)
+		r.SourceSHA256 = sources.Digest(staged.PathsOf(r.GradedFile)...)
 		return err
 	})
 	w.noteCleanup("remove the folder of "+entry.Program, cleanupErr)
 	if err != nil {
-		return grader.Result{}, err
+		return result.Result{}, err
 	}
 	if content, err := entry.digest(); err != nil || content != j.key.Content { // the digest taken before grading
-		return grader.Result{}, errors.Join(errChanged, err)
+		return result.Result{}, errors.Join(errChanged, err)
 	}
-	return result, nil
+	return r, nil
 }
 
 func (w *worker) openRunner(ctx context.Context) error {

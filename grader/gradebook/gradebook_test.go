@@ -13,7 +13,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 )
 
 // These Canvas and Moodle downloads contain awkward input: a byte order mark, CRLF, quotes,
@@ -31,11 +31,11 @@ const (
 		"\"Participant 502\",Hilda,HILDA@example.org,-,-,100.00,\n"
 )
 
-func resultOf(id string, score grader.Points) grader.Result {
-	return grader.Result{ID: id, Name: "name of " + id, Verdict: grader.WrongAnswer, Score: score, MaxScore: 10000}
+func resultOf(id string, score result.Points) result.Result {
+	return result.Result{ID: id, Name: "name of " + id, Verdict: result.WrongAnswer, Score: score, MaxScore: 10000}
 }
 
-func fill(t *testing.T, text, column string, scale bool, results ...grader.Result) Filling {
+func fill(t *testing.T, text, column string, scale bool, results ...result.Result) Filling {
 	t.Helper()
 	sheet, err := Read("sheet.csv", []byte(text))
 	if err != nil {
@@ -65,18 +65,18 @@ func TestOnlyTheCellsOfTheColumnChange(t *testing.T) {
 func TestStudentsAreFoundByIDThenLoginThenAddress(t *testing.T) {
 	for _, test := range []struct {
 		why, sheet string
-		result     grader.Result
+		result     result.Result
 		line       int // of the row that gets the points; 0 for none
 	}{
 		{"the platform's id", canvasSheet, resultOf("501", 100), 3},
 		{"another id of the same student", canvasSheet, resultOf("s502", 100), 5},
 		{"the login", canvasSheet, resultOf("ADA", 100), 3},
-		{"an id before a login: the results of a class that GitHub named", canvasSheet, grader.Result{ID: "emmy", Keys: []string{"emmy", "501"}, MaxScore: 10000, Score: 1}, 3},
+		{"an id before a login: the results of a class that GitHub named", canvasSheet, result.Result{ID: "emmy", Keys: []string{"emmy", "501"}, MaxScore: 10000, Score: 1}, 3},
 		{"Moodle's participant", moodleSheet, resultOf("501", 100), 2},
-		{"the address, in any case", moodleSheet, grader.Result{ID: "x", Email: "hilda@EXAMPLE.org", MaxScore: 10000, Score: 1}, 3},
-		{"never a name", moodleSheet, grader.Result{ID: "x", Name: "Ada Lovelace", MaxScore: 10000}, 0},
+		{"the address, in any case", moodleSheet, result.Result{ID: "x", Email: "hilda@EXAMPLE.org", MaxScore: 10000, Score: 1}, 3},
+		{"never a name", moodleSheet, result.Result{ID: "x", Name: "Ada Lovelace", MaxScore: 10000}, 0},
 		{"a prefix of an id does not match", canvasSheet, resultOf("50", 100), 0},
-		{"an empty id does not match", canvasSheet, grader.Result{MaxScore: 10000}, 0},
+		{"an empty id does not match", canvasSheet, result.Result{MaxScore: 10000}, 0},
 	} {
 		filling := fill(t, test.sheet, map[bool]string{true: "Grade", false: "Replication (123)"}[test.sheet == moodleSheet], false, test.result)
 		switch {
@@ -100,14 +100,14 @@ func TestEveryMemberOfAGroupGetsItsPoints(t *testing.T) {
 // A judge error must not become a zero, text in a cell must not be overwritten, and Fill must
 // not choose between two submissions.
 func TestUncertainScoresAreReportedAndNotFilled(t *testing.T) {
-	faulty := grader.Result{ID: "501", Verdict: grader.JudgeError, MaxScore: 10000}
+	faulty := result.Result{ID: "501", Verdict: result.JudgeError, MaxScore: 10000}
 	for _, test := range []struct {
 		why, wantWhy string
-		results      []grader.Result
+		results      []result.Result
 	}{
-		{"a judge error", "grader failed", []grader.Result{faulty}},
-		{"two submissions", "s501", []grader.Result{resultOf("501", 100), resultOf("s501", 200)}},
-		{"a word in the cell", "EX", []grader.Result{resultOf("503", 100)}},
+		{"a judge error", "grader failed", []result.Result{faulty}},
+		{"two submissions", "s501", []result.Result{resultOf("501", 100), resultOf("s501", 200)}},
+		{"a word in the cell", "EX", []result.Result{resultOf("503", 100)}},
 	} {
 		filling := fill(t, canvasSheet, "Replication (123)", false, test.results...)
 		if string(filling.Text) != canvasSheet || len(filling.Unsure) != 1 || !strings.Contains(filling.Unsure[0].Why, test.wantWhy) {
@@ -130,7 +130,7 @@ func isRefusedOrConverted(t *testing.T, ten string) {
 		t.Fatal(err)
 	}
 	var wrong *Error
-	if _, err := sheet.Fill([]grader.Result{resultOf("501", 8750)}, "", false); !errors.As(err, &wrong) || !strings.Contains(err.Error(), "--scale") {
+	if _, err := sheet.Fill([]result.Result{resultOf("501", 8750)}, "", false); !errors.As(err, &wrong) || !strings.Contains(err.Error(), "--scale") {
 		t.Errorf("the error is %v; want one that names --scale", err)
 	}
 	// 87.5 of 100 are 8.75 of 10, written as the sheet writes numbers.
@@ -155,7 +155,7 @@ func TestASheetThatCannotBeFilledIsOneClearError(t *testing.T) {
 	} {
 		sheet, err := Read("sheet.csv", []byte(test.text))
 		if err == nil {
-			_, err = sheet.Fill([]grader.Result{resultOf("7", 100), resultOf("501", 100)}, test.column, false)
+			_, err = sheet.Fill([]result.Result{resultOf("7", 100), resultOf("501", 100)}, test.column, false)
 		}
 		var wrong *Error
 		if !errors.As(err, &wrong) || !strings.Contains(err.Error(), test.want) {
@@ -198,10 +198,10 @@ func TestFillingChangesNothingElseOfAnySheet(t *testing.T) {
 		word := rapid.StringMatching(`[a-z "=;é\n]{0,5}`)
 		records := [][]string{{"ID", word.Draw(t, "header") + "x", "Grade", "more"}}
 		count := rapid.IntRange(0, 5).Draw(t, "rows")
-		var results []grader.Result
+		var results []result.Result
 		for i := range count {
 			records = append(records, []string{fmt.Sprint(i + 1), word.Draw(t, "cell"), rapid.SampledFrom([]string{"", "1", "99.5"}).Draw(t, "grade"), word.Draw(t, "last")})
-			results = append(results, resultOf(fmt.Sprint(i+1), grader.Points(rapid.IntRange(0, 10000).Draw(t, "score"))))
+			results = append(results, resultOf(fmt.Sprint(i+1), result.Points(rapid.IntRange(0, 10000).Draw(t, "score"))))
 		}
 		var text bytes.Buffer
 		w := csv.NewWriter(&text)

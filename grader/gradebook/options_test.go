@@ -5,10 +5,10 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 )
 
-func fillWith(t *testing.T, text string, options Options, results ...grader.Result) Filling {
+func fillWith(t *testing.T, text string, options Options, results ...result.Result) Filling {
 	t.Helper()
 	sheet, err := Read("sheet.csv", []byte(text))
 	if err != nil {
@@ -21,8 +21,8 @@ func fillWith(t *testing.T, text string, options Options, results ...grader.Resu
 	return filling
 }
 
-func fromMoodle(name, id string, score grader.Points) grader.Result {
-	return grader.Result{ID: id, Name: name, Program: name + "_" + id + "_assignsubmission_file", Score: score, MaxScore: 10000}
+func fromMoodle(name, id string, score result.Points) result.Result {
+	return result.Result{ID: id, Name: name, Program: name + "_" + id + "_assignsubmission_file", Score: score, MaxScore: 10000}
 }
 
 // In each sheet, @ marks where the grade belongs.
@@ -45,7 +45,7 @@ func TestAWorksheetIsFilledInAnyLanguage(t *testing.T) {
 func TestCellsThatMoodleWouldSkipAreListed(t *testing.T) {
 	for _, test := range []struct {
 		sheet, why string
-		score      grader.Points
+		score      result.Points
 	}{
 		{"Identifier,Full name,Grade,Maximum grade,Grade can be changed\nParticipant 5,Ann Ash,,100.00,No\n", "locked", 100},
 		{"A,B,C,D,E,F\nOsallistuja5,Ann Ash,,100,workflow,Ei\n", "locked", 100},
@@ -69,7 +69,7 @@ func TestAnExactTitleWinsOverOneInAnotherCase(t *testing.T) {
 }
 
 func TestOverriddenPointsAreFilledAfterAJudgeError(t *testing.T) {
-	one := grader.Result{ID: "7", Verdict: grader.JudgeError, Score: 8500, MaxScore: 10000, GradedScore: new(grader.Points), PointsSet: true}
+	one := result.Result{ID: "7", Verdict: result.JudgeError, Score: 8500, MaxScore: 10000, GradedScore: new(result.Points), PointsSet: true}
 	if got := string(fillWith(t, "ID,Grade\n7,\n", Options{}, one).Text); got != "ID,Grade\n7,85\n" {
 		t.Errorf("the sheet is %q; want 85", got)
 	}
@@ -78,7 +78,7 @@ func TestOverriddenPointsAreFilledAfterAJudgeError(t *testing.T) {
 func TestOnlyStudentsWhoHandedInNothingGetAZero(t *testing.T) {
 	const moodle = "Identifier,Full name,Status,Grade,Maximum grade\nParticipant 1,Ann Ash,No submission,,100\nParticipant 2,Bo Birch,No submission,,100\nParticipant 3,Cy Dale,No submission,,100\n"
 	const canvas = "Student,ID,SIS User ID,HW (1)\n\"Ash, Ann\",1,,\n\"Birch, Bo\",2,,\n"
-	type results = []grader.Result
+	type results = []result.Result
 	for _, test := range []struct {
 		why, sheet string
 		results    results
@@ -89,8 +89,8 @@ func TestOnlyStudentsWhoHandedInNothingGetAZero(t *testing.T) {
 		{"a student who left the course", moodle, results{fromMoodle("Di Elm", "9", 100)}, Options{}, []string{"Ann Ash", "Bo Birch", "Cy Dale"}},
 		{"one student's name and another's id", moodle, results{fromMoodle("Ann Ash", "2", 100)}, Options{}, []string{"Cy Dale"}},
 		{"a file that may belong to any student", moodle, results{{ID: "homework", Program: "homework.c"}}, Options{}, nil},
-		{"a judge error", moodle, results{{ID: "1", Verdict: grader.JudgeError}}, Options{}, []string{"Bo Birch", "Cy Dale"}},
-		{"typed text", moodle, nil, Options{NoProgram: []grader.Person{{ID: "2", Note: "text"}}}, []string{"Ann Ash", "Cy Dale"}},
+		{"a judge error", moodle, results{{ID: "1", Verdict: result.JudgeError}}, Options{}, []string{"Bo Birch", "Cy Dale"}},
+		{"typed text", moodle, nil, Options{NoProgram: []result.Person{{ID: "2", Note: "text"}}}, []string{"Ann Ash", "Cy Dale"}},
 		{"not graded yet", moodle, nil, Options{Ungraded: results{fromMoodle("Bo Birch", "2", 0)}}, []string{"Ann Ash", "Cy Dale"}},
 		{"submitted after the download", strings.Replace(moodle, "No submission", "Submitted for grading - 1 day late", 1), nil, Options{}, []string{"Bo Birch", "Cy Dale"}},
 		{"graded by hand, or excused", strings.Replace(strings.Replace(moodle, ",,", ",80,", 1), ",,", ",EX,", 1), nil, Options{}, []string{"Cy Dale"}},

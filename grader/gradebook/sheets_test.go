@@ -6,13 +6,13 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 )
 
 func TestConvertedPointsAreRoundedToTheNearestHundredth(t *testing.T) {
 	sheet := "ID,Grade,Maximum Grade\n7,,3\n"
 	for _, test := range []struct {
-		score grader.Points // of 100
+		score result.Points // of 100
 		want  string        // of 3
 	}{
 		{5000, "1.5"},
@@ -33,7 +33,7 @@ func TestASheetWithALargerMaximumIsRefused(t *testing.T) {
 		t.Fatal(err)
 	}
 	var wrong *Error
-	if _, err := sheet.Fill([]grader.Result{resultOf("7", 100)}, "Grade", false); !errors.As(err, &wrong) || !strings.Contains(err.Error(), "--scale") {
+	if _, err := sheet.Fill([]result.Result{resultOf("7", 100)}, "Grade", false); !errors.As(err, &wrong) || !strings.Contains(err.Error(), "--scale") {
 		t.Errorf("the error is %v; want one that names --scale", err)
 	}
 }
@@ -45,7 +45,7 @@ func TestADuplicateColumnIsAnError(t *testing.T) {
 			t.Fatal(err)
 		}
 		var wrong *Error
-		if _, err := sheet.Fill([]grader.Result{resultOf("7", 100)}, column, false); !errors.As(err, &wrong) || !strings.Contains(err.Error(), want) {
+		if _, err := sheet.Fill([]result.Result{resultOf("7", 100)}, column, false); !errors.As(err, &wrong) || !strings.Contains(err.Error(), want) {
 			t.Errorf("column %q: the error is %v; want one with %q", column, err, want)
 		}
 	}
@@ -106,7 +106,7 @@ func TestEqualPointsKeepTheirFormatting(t *testing.T) {
 // Some exports combine the rows of two sheets, which leaves id cells empty.
 func TestAnEmptyKeyMatchesNoStudent(t *testing.T) {
 	sheet := "ID,Email,Grade\n,ada@example.org,\n,emmy@example.org,\n"
-	filling := fill(t, sheet, "Grade", false, grader.Result{Score: 100, MaxScore: 10000}, resultOf("x", 100))
+	filling := fill(t, sheet, "Grade", false, result.Result{Score: 100, MaxScore: 10000}, resultOf("x", 100))
 	if len(filling.Changes) > 0 || !slices.Equal(filling.Missing, []string{"ada@example.org", "emmy@example.org"}) {
 		t.Errorf("changed %+v, missing %q; want nothing changed and both missing", filling.Changes, filling.Missing)
 	}
@@ -124,7 +124,7 @@ func TestTheMaximumIsFoundBelowManualPosting(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := read.Fill([]grader.Result{resultOf("501", 8750)}, "Replication (123)", false); err == nil || !strings.Contains(err.Error(), "at most 20 points") {
+	if _, err := read.Fill([]result.Result{resultOf("501", 8750)}, "Replication (123)", false); err == nil || !strings.Contains(err.Error(), "at most 20 points") {
 		t.Errorf("with a maximum of 20 the error is %v", err)
 	}
 }

@@ -7,24 +7,24 @@ import (
 	"github.com/goccy/go-yaml"
 	"pgregory.net/rapid"
 
-	"isrgrade/grader"
 	"isrgrade/grader/internal/wording"
+	"isrgrade/grader/result"
 )
 
-func attentionOf(result grader.Result) Attention {
-	return NeedsAttention(Index{Summaries: []Summary{Summarize(result)}}, SheetGaps{})
+func attentionOf(r result.Result) Attention {
+	return NeedsAttention(Index{Summaries: []Summary{Summarize(r)}}, SheetGaps{})
 }
 
 func TestEachZeroIsListedWithItsCause(t *testing.T) {
-	wrong := grader.CaseResult{Name: "first", Verdict: grader.WrongAnswer, Line: 2, Expected: "OK", Actual: "ok\x1b"}
-	hidden := grader.CaseResult{Name: "secret", Hidden: true, Verdict: grader.WrongAnswer, Line: 1, Expected: "secret", Actual: "secret"}
-	crash := grader.CaseResult{Verdict: grader.RunTimeError}
-	for want, result := range map[string]grader.Result{
-		"a.c:3: error: expected ';'":                  {Verdict: grader.CompileFailed, Build: &grader.Build{Output: "In main:\na.c:3: error: expected ';'\n"}},
-		"No module named 'absent'":                    {Verdict: grader.RunTimeError, Cases: []grader.CaseResult{crash}, QuotedError: &grader.QuotedError{Message: "No module named 'absent'"}},
-		`line 2 of first is "ok␛", expected "OK"`:     {Verdict: grader.WrongAnswer, Cases: []grader.CaseResult{hidden, wrong}},
-		"Ann (7): wrong answer":                       {Verdict: grader.WrongAnswer, Cases: []grader.CaseResult{hidden}},
-		"time limit exceeded; used more than 1 s CPU": {Verdict: grader.TimeLimitExceeded, Cases: []grader.CaseResult{{Verdict: grader.TimeLimitExceeded, Reason: "used more than 1 s CPU"}}},
+	wrong := result.CaseResult{Name: "first", Verdict: result.WrongAnswer, Line: 2, Expected: "OK", Actual: "ok\x1b"}
+	hidden := result.CaseResult{Name: "secret", Hidden: true, Verdict: result.WrongAnswer, Line: 1, Expected: "secret", Actual: "secret"}
+	crash := result.CaseResult{Verdict: result.RunTimeError}
+	for want, result := range map[string]result.Result{
+		"a.c:3: error: expected ';'":                  {Verdict: result.CompileFailed, Build: &result.Build{Output: "In main:\na.c:3: error: expected ';'\n"}},
+		"No module named 'absent'":                    {Verdict: result.RunTimeError, Cases: []result.CaseResult{crash}, QuotedError: &result.QuotedError{Message: "No module named 'absent'"}},
+		`line 2 of first is "ok␛", expected "OK"`:     {Verdict: result.WrongAnswer, Cases: []result.CaseResult{hidden, wrong}},
+		"Ann (7): wrong answer":                       {Verdict: result.WrongAnswer, Cases: []result.CaseResult{hidden}},
+		"time limit exceeded; used more than 1 s CPU": {Verdict: result.TimeLimitExceeded, Cases: []result.CaseResult{{Verdict: result.TimeLimitExceeded, Reason: "used more than 1 s CPU"}}},
 	} {
 		result.ID, result.Name = "7", "Ann"
 		got := attentionOf(result)
@@ -35,7 +35,7 @@ func TestEachZeroIsListedWithItsCause(t *testing.T) {
 }
 
 func TestWithResultsAlonePointsSettleAnEntryButADeductionDoesNot(t *testing.T) {
-	result := grader.Result{ID: "7", Verdict: grader.WrongAnswer, GradedScore: new(grader.Points), Doubts: []grader.Doubt{{Text: "which?"}}}
+	result := result.Result{ID: "7", Verdict: result.WrongAnswer, GradedScore: new(result.Points), Doubts: []result.Doubt{{Text: "which?"}}}
 	if got := attentionOf(result); len(got) != 2 {
 		t.Errorf("after a deduction the list is %+v; want the zero and the doubt", got)
 	}
@@ -49,7 +49,7 @@ func TestAnOverrideLineReadsBackAndIsSafeToPrint(t *testing.T) {
 	text := rapid.StringOfN(rapid.OneOf(rapid.Rune(), rapid.RuneFrom([]rune("\"'\\\n\x1b\u202e\u2028\u0085 #:{}[],&*!<u0"))), 1, 12, -1)
 	rapid.Check(t, func(t *rapid.T) {
 		id := text.Draw(t, "id")
-		entry := attentionOf(grader.Result{ID: id, Score: 1, MaxScore: 1, Doubts: []grader.Doubt{{Program: text.Draw(t, "program")}}})[0].Entries[0]
+		entry := attentionOf(result.Result{ID: id, Score: 1, MaxScore: 1, Doubts: []result.Doubt{{Program: text.Draw(t, "program")}}})[0].Entries[0]
 		var got struct{ Overrides map[string]map[string]string }
 		if err := yaml.Unmarshal([]byte("overrides:\n  "+entry.Override+"\n"), &got); err != nil || got.Overrides[id]["reviewed"] != "true" {
 			t.Fatalf("%q reads as %q (%v)", entry.Override, got.Overrides, err)

@@ -6,22 +6,22 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 )
 
-func withBehavior() grader.Result {
-	result := wrongAnswer()
-	result.Mistakes, result.NextStage = nil, "3-shrink"
-	result.Behavior = []grader.Behavior{{
-		Rule: "last-fetch", Does: "it forgot", Should: "It should remember.", Causes: []grader.Cause{{Rule: "caught-up", Does: "it ignored"}},
+func withBehavior() result.Result {
+	r := wrongAnswer()
+	r.Mistakes, r.NextStage = nil, "3-shrink"
+	r.Behavior = []result.Behavior{{
+		Rule: "last-fetch", Does: "it forgot", Should: "It should remember.", Causes: []result.Cause{{Rule: "caught-up", Does: "it ignored"}},
 	}}
-	return result
+	return r
 }
 
 func TestBehaviorsAppearWhereMistakesDo(t *testing.T) {
-	for name, write := range map[string]func(io.Writer, grader.Result) error{
-		"text":    func(w io.Writer, r grader.Result) error { return report.WriteText(w, r, report.TextOptions{}) },
+	for name, write := range map[string]func(io.Writer, result.Result) error{
+		"text":    func(w io.Writer, r result.Result) error { return report.WriteText(w, r, report.TextOptions{}) },
 		"summary": report.WriteGitHubSummary, "TAP": report.WriteTAP, "JUnit": report.WriteJUnit, "SARIF": report.WriteSARIF, "JSON": report.WriteJSON,
 		"HTML": writeHTML,
 	} {

@@ -9,9 +9,9 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report"
 	"isrgrade/grader/report/browsertest"
+	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
 )
 
@@ -241,9 +241,9 @@ func alarmsNameTheCause(t *testing.T, b browsertest.Tab) {
 	if got := browsertest.Value[string](t, b, `document.querySelector(".alarm pre:last-child").textContent`); strings.TrimSpace(got) != strings.TrimSpace(compileError().Build.Output) {
 		t.Errorf("the page says %q", got)
 	}
-	result := accepted()
-	result.Verdict, result.Error = grader.JudgeError, "the disk is full"
-	b.Open(t, studentPage(t, result))
+	r := accepted()
+	r.Verdict, r.Error = result.JudgeError, "the disk is full"
+	b.Open(t, studentPage(t, r))
 	if got := browsertest.Value[string](t, b, `document.querySelector(".alarm").textContent`); !strings.Contains(got, "failed, not the program") || !strings.Contains(got, "the disk is full") {
 		t.Errorf("the page says %q", got)
 	}

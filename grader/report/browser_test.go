@@ -7,8 +7,8 @@ import (
 	"path/filepath"
 	"testing"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 )
 
 // page writes a page to a file and returns its URL.
@@ -28,8 +28,8 @@ func page(t *testing.T, write func(io.Writer) error) string {
 	return (&url.URL{Scheme: "file", Path: name}).String()
 }
 
-func studentPage(t *testing.T, result grader.Result) string {
-	return page(t, func(w io.Writer) error { return writeHTML(w, result) })
+func studentPage(t *testing.T, r result.Result) string {
+	return page(t, func(w io.Writer) error { return writeHTML(w, r) })
 }
 
 func indexPage(t *testing.T, class []report.Summary) string {

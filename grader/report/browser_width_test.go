@@ -13,9 +13,9 @@ import (
 	"isrgrade/cases"
 	lesson "isrgrade/cases/isr"
 	"isrgrade/cases/tracks"
-	"isrgrade/grader"
 	"isrgrade/grader/report"
 	"isrgrade/grader/report/browsertest"
+	"isrgrade/grader/result"
 	"isrgrade/reference/isr/mistakes"
 )
 
@@ -39,27 +39,27 @@ func wideClass() []report.Summary {
 			class[i].Name, class[i].ID = wideNames[i], strings.Repeat("participant-", i)+class[i].ID
 		}
 	}
-	class[0].Mistakes, class[0].Verdict = nil, grader.WrongAnswer
+	class[0].Mistakes, class[0].Verdict = nil, result.WrongAnswer
 	for _, mistake := range mistakes.All()[:12] {
 		class[0].Mistakes = append(class[0].Mistakes, report.ClaimedMistake{ID: mistake.ID, Title: mistake.Title})
 	}
-	class[1].Verdict, class[1].Score, class[1].CPUMS = grader.MemoryLimitExceeded, 9999, 1_234_567
+	class[1].Verdict, class[1].Score, class[1].CPUMS = result.MemoryLimitExceeded, 9999, 1_234_567
 	class[2].Name, class[2].ID = "", strings.Repeat("אב", 40)
 	class[3].CPUMS, class[3].PeakRSSKB = 900_000, 5_000_000
 	return class
 }
 
 // wideStudent returns a result with long text in every part of the page.
-func wideStudent(t *testing.T) grader.Result {
+func wideStudent(t *testing.T) result.Result {
 	t.Helper()
-	result := resultWithMistake(t, "hw-over-all-replicas", workedTrace)
-	result.Name, result.ID = wideNames[0], wideNames[2]
-	result.Stages[0].ID, result.Stages[0].Title = "6-high-watermark", "the HW jumps, stays, never goes back"
-	result.Stages[0].Cases, result.Stages[0].NotRun = 11, 4
+	r := resultWithMistake(t, "hw-over-all-replicas", workedTrace)
+	r.Name, r.ID = wideNames[0], wideNames[2]
+	r.Stages[0].ID, r.Stages[0].Title = "6-high-watermark", "the HW jumps, stays, never goes back"
+	r.Stages[0].Cases, r.Stages[0].NotRun = 11, 4
 	for _, mistake := range mistakes.All()[:6] {
-		result.Mistakes = append(result.Mistakes, grader.Claim{ID: mistake.ID, Title: mistake.Title, Explains: 1, Of: 2, Does: mistake.Does, Hint: mistake.Hint})
+		r.Mistakes = append(r.Mistakes, result.Claim{ID: mistake.ID, Title: mistake.Title, Explains: 1, Of: 2, Does: mistake.Does, Hint: mistake.Hint})
 	}
-	return result
+	return r
 }
 
 // tooWide lists the elements that overflow their container. The picture is exempt, because its
@@ -171,7 +171,7 @@ const tallRows = `[...document.querySelectorAll("#submissions tbody tr")]
 func studentsHaveOneLine(t *testing.T, b browsertest.Tab) {
 	for _, track := range tracks.All() {
 		model := withStagesOf(track)[0]
-		model.Name, model.Verdict, model.Late, model.GradedFile = "Katherine Lindqvist", grader.MemoryLimitExceeded, "2 days", "src/leader.py"
+		model.Name, model.Verdict, model.Late, model.GradedFile = "Katherine Lindqvist", result.MemoryLimitExceeded, "2 days", "src/leader.py"
 		var class []report.Summary
 		for i, mistake := range track.Catalogue {
 			model.ID, model.Mistakes = fmt.Sprint(i), []report.ClaimedMistake{{ID: mistake.ID, Title: mistake.Title}}

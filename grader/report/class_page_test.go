@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 )
 
 func indexText(t *testing.T, index Index) string {
@@ -19,11 +19,11 @@ func indexText(t *testing.T, index Index) string {
 func TestTheClassPageOpensWithWhatNeedsAttention(t *testing.T) {
 	page := indexText(t, Index{
 		Summaries: []Summary{
-			{ID: "unbuilt", Verdict: grader.CompileFailed}, {ID: "unjudged", Verdict: grader.JudgeError},
-			{ID: "lucky", Verdict: grader.Accepted, FailsUnscored: true}, {ID: "foreign", Verdict: grader.WrongAnswer, OtherDialect: "course"},
-			{ID: "ordinary", Verdict: grader.WrongAnswer},
+			{ID: "unbuilt", Verdict: result.CompileFailed}, {ID: "unjudged", Verdict: result.JudgeError},
+			{ID: "lucky", Verdict: result.Accepted, FailsUnscored: true}, {ID: "foreign", Verdict: result.WrongAnswer, OtherDialect: "course"},
+			{ID: "ordinary", Verdict: result.WrongAnswer},
 		},
-		Roster: &grader.RosterGaps{Missing: []grader.Person{{ID: "absent"}}, Unknown: []grader.Person{{ID: "stranger"}}},
+		Roster: &result.RosterGaps{Missing: []result.Person{{ID: "absent"}}, Unknown: []result.Person{{ID: "stranger"}}},
 	})
 	sections := strings.Split(page, "<h2>")
 	if !strings.HasPrefix(sections[1], "Needs your attention") || !strings.HasPrefix(sections[2], "Submissions") {

@@ -5,18 +5,18 @@ import (
 	"slices"
 	"testing"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 )
 
 // wrongSummary returns the summary of a wrong submission with the given fingerprint.
 func wrongSummary(fingerprint string, mistakes ...ClaimedMistake) Summary {
-	return Summary{Verdict: grader.WrongAnswer, Fingerprint: fingerprint, Mistakes: mistakes, MaxScore: 10000}
+	return Summary{Verdict: result.WrongAnswer, Fingerprint: fingerprint, Mistakes: mistakes, MaxScore: 10000}
 }
 
 func TestClassClustersOnlyUnexplainedFailures(t *testing.T) {
 	certain, likely := ClaimedMistake{ID: "m", Certain: true}, ClaimedMistake{ID: "m"}
-	accepted := Summary{Verdict: grader.Accepted, Fingerprint: "ok"}
-	broken := Summary{Verdict: grader.CompileFailed}
+	accepted := Summary{Verdict: result.Accepted, Fingerprint: "ok"}
+	broken := Summary{Verdict: result.CompileFailed}
 	clusters := unexplainedClusters([]Summary{
 		wrongSummary("a"), wrongSummary("b"), wrongSummary("a", likely), wrongSummary("c", certain), wrongSummary("c", certain),
 		accepted, accepted, broken, broken, wrongSummary("d"), wrongSummary("d"), wrongSummary("d"),
@@ -40,7 +40,7 @@ func TestClassSortsMistakesByFrequency(t *testing.T) {
 
 func TestClassLevelsOfPoints(t *testing.T) {
 	for _, row := range []struct {
-		score, maxScore grader.Points
+		score, maxScore result.Points
 		want            int
 	}{
 		{0, 1500, noPoints}, {1, 1500, underHalf}, {749, 1500, underHalf}, {750, 1500, halfOrMore}, {1499, 1500, halfOrMore}, {1500, 1500, allPoints},

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 )
 
 func TestClassroom50ScoresAreIntegersThatSumToTheTotal(t *testing.T) {
@@ -14,14 +14,14 @@ func TestClassroom50ScoresAreIntegersThatSumToTheTotal(t *testing.T) {
 		Score int64
 		Max   int64 `json:"max-score"`
 	}
-	result := grader.Result{Verdict: grader.WrongAnswer, Stages: []grader.StageResult{
+	r := result.Result{Verdict: result.WrongAnswer, Stages: []result.StageResult{
 		{ID: "1-log", Score: 1250, MaxScore: 1250, Passed: 2, Cases: 2},
 		{ID: "2-fetch", Score: 2917, MaxScore: 8750, Passed: 1, Cases: 3},
 	}}
-	for verdict, want := range map[grader.Verdict]scores{grader.WrongAnswer: {4167, 10000}, grader.JudgeError: {}} {
-		result.Verdict = verdict
+	for verdict, want := range map[result.Verdict]scores{result.WrongAnswer: {4167, 10000}, result.JudgeError: {}} {
+		r.Verdict = verdict
 		text := render(t, func(w *strings.Builder) error {
-			return report.WriteClassroom50(w, result, report.Classroom50Submission{})
+			return report.WriteClassroom50(w, r, report.Classroom50Submission{})
 		})
 		var got struct {
 			scores

@@ -14,8 +14,8 @@ import (
 	"github.com/owenrumney/go-sarif/v3/pkg/report/v210/sarif"
 	"github.com/xeipuuv/gojsonschema"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 )
 
 // consumers is the folder of third-party tools that validate the formats. `make consumers` fetches
@@ -23,10 +23,10 @@ import (
 const consumers = "../../out/consumers"
 
 // consumerInputs returns the results that each consumer is tested on.
-func consumerInputs() map[string]grader.Result {
+func consumerInputs() map[string]result.Result {
 	faulty := compileError()
-	faulty.Verdict, faulty.Error, faulty.Build = grader.JudgeError, "no memory", nil
-	return map[string]grader.Result{"odd": edgeCaseResult(), "accepted": accepted(), "wrong": wrongAnswer(), "unbuilt": compileError(), "faulty": faulty, "hostile": hostile("]]>\x00\n# \\ ok 1 \u202e")}
+	faulty.Verdict, faulty.Error, faulty.Build = result.JudgeError, "no memory", nil
+	return map[string]result.Result{"odd": edgeCaseResult(), "accepted": accepted(), "wrong": wrongAnswer(), "unbuilt": compileError(), "faulty": faulty, "hostile": hostile("]]>\x00\n# \\ ok 1 \u202e")}
 }
 
 func TestJUnitIsValidByTheSchemaOfJenkins(t *testing.T) {
@@ -108,9 +108,9 @@ func TestSARIFHasTheMistakesHelp(t *testing.T) {
 	}
 }
 
-func sarifRunOf(t *testing.T, result grader.Result) *sarif.Run {
+func sarifRunOf(t *testing.T, r result.Result) *sarif.Run {
 	t.Helper()
-	log, err := sarif.FromString(render(t, func(w *strings.Builder) error { return report.WriteSARIF(w, result) }))
+	log, err := sarif.FromString(render(t, func(w *strings.Builder) error { return report.WriteSARIF(w, r) }))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -155,9 +155,9 @@ func TestSARIFHasEachRuleOnce(t *testing.T) {
 }
 
 func TestTAPDistinguishesJudgeErrorsFromFailures(t *testing.T) {
-	result := wrongAnswer()
-	result.Cases[1].Verdict = grader.JudgeError
-	text := render(t, func(w *strings.Builder) error { return report.WriteTAP(w, result) })
+	r := wrongAnswer()
+	r.Cases[1].Verdict = result.JudgeError
+	text := render(t, func(w *strings.Builder) error { return report.WriteTAP(w, r) })
 	if strings.Count(text, "\n  severity: error\n") != 1 || strings.Count(text, "\n  severity: fail\n") != 1 {
 		t.Errorf("want one severity of each kind in\n%s", text)
 	}
@@ -168,14 +168,14 @@ func TestTAPIsReadByPerlsHarness(t *testing.T) {
 	if err != nil {
 		t.Skip("no prove to read TAP")
 	}
-	for name, result := range consumerInputs() {
-		text := render(t, func(w *strings.Builder) error { return report.WriteTAP13(w, result) })
+	for name, r := range consumerInputs() {
+		text := render(t, func(w *strings.Builder) error { return report.WriteTAP13(w, r) })
 		file := filepath.Join(t.TempDir(), "result.tap")
 		if err := os.WriteFile(file, []byte(text), 0o644); err != nil {
 			t.Fatal(err)
 		}
 		out, err := exec.Command(prove, "--exec", "cat", file).CombinedOutput()
-		if passed := err == nil; passed != (result.Verdict == grader.Accepted) || strings.Contains(string(out), "arse error") {
+		if passed := err == nil; passed != (r.Verdict == result.Accepted) || strings.Contains(string(out), "arse error") {
 			t.Errorf("%s: prove says %v:\n%s\n%s", name, err, out, text)
 		}
 	}
@@ -186,11 +186,11 @@ func TestTAPIsReadByAParserOfVersion14(t *testing.T) {
 	if _, err := os.Stat(tapParser); err != nil {
 		t.Skip("no tap-parser; `make consumers` fetches it")
 	}
-	for name, result := range consumerInputs() {
+	for name, r := range consumerInputs() {
 		command := exec.Command(tapParser, "--strict", "--omit-version")
-		command.Stdin = strings.NewReader(render(t, func(w *strings.Builder) error { return report.WriteTAP(w, result) }))
+		command.Stdin = strings.NewReader(render(t, func(w *strings.Builder) error { return report.WriteTAP(w, r) }))
 		out, err := command.CombinedOutput()
-		if passed := err == nil; passed != (result.Verdict == grader.Accepted) || strings.Contains(string(out), "tapError: '") {
+		if passed := err == nil; passed != (r.Verdict == result.Accepted) || strings.Contains(string(out), "tapError: '") {
 			t.Errorf("%s: tap-parser says %v:\n%s", name, err, out)
 		}
 	}
@@ -199,11 +199,11 @@ func TestTAPIsReadByAParserOfVersion14(t *testing.T) {
 func TestLinesUseCompilerAndStackTraceLocations(t *testing.T) {
 	crashed := wrongAnswer()
 	crashed.Program, crashed.Mistakes = "work/leader.py", nil
-	crashed.Cases[1].Verdict, crashed.Cases[1].Reason = grader.RunTimeError, "exit code 1"
+	crashed.Cases[1].Verdict, crashed.Cases[1].Reason = result.RunTimeError, "exit code 1"
 	crashed.Cases[1].Evidence.Stderr = []string{`  File "/tmp/x/leader.py", line 12, in <module>`, `  File "/etc/passwd", line 3, in f`, "KeyError: 6"}
 	for _, test := range []struct {
 		why    string
-		result grader.Result
+		result result.Result
 		want   string
 	}{
 		{"the compiler's first line", compileError(), "leader.c:3: does not compile: leader.c:3:5: error:"},

@@ -7,13 +7,13 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 )
 
 var stageIDs = []string{"1-log", "3-shrink", "6-high-watermark"}
 
-func csvOf(t *testing.T, results ...grader.Result) string {
+func csvOf(t *testing.T, results ...result.Result) string {
 	return render(t, func(w *strings.Builder) error { return report.WriteCSV(w, stageIDs, sequence(results...)) })
 }
 
@@ -63,9 +63,9 @@ func TestCSVNeutralisesFormulas(t *testing.T) {
 }
 
 func TestCSVMarksLikelyMistakes(t *testing.T) {
-	result := wrongAnswer()
-	result.Mistakes = append(result.Mistakes, grader.Claim{ID: "hw-decreases"})
-	rows := csvRows(t, csvOf(t, result))
+	r := wrongAnswer()
+	r.Mistakes = append(r.Mistakes, result.Claim{ID: "hw-decreases"})
+	rows := csvRows(t, csvOf(t, r))
 	if got := rows[1][slices.Index(rows[0], "mistakes")]; got != "shrink-at-limit;hw-decreases?" {
 		t.Errorf("mistakes is %q", got)
 	}

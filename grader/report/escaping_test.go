@@ -16,31 +16,31 @@ import (
 	"github.com/goccy/go-yaml"
 	"golang.org/x/net/html"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 )
 
 // formats lists all formats that can contain text from a submission. Each check parses the output
 // as a consumer would and verifies that the text was escaped.
 var formats = map[string]struct {
-	write func(io.Writer, grader.Result) error
+	write func(io.Writer, result.Result) error
 	check func(*testing.T, string)
 }{
 	"text": {writeWholeText, func(*testing.T, string) {}}, // a terminal has no markup other than control characters
 	"json": {report.WriteJSON, checkJSON},
-	"class json": {func(w io.Writer, r grader.Result) error {
+	"class json": {func(w io.Writer, r result.Result) error {
 		return report.WriteClassJSON(w, hostileRoster(r), sequence(r, r))
 	}, checkJSON},
-	"gradescope": {func(w io.Writer, r grader.Result) error {
-		return report.WriteGradescope(w, r, report.GradescopeOptions{Show: grader.ShowFull, Hidden: "hidden"})
+	"gradescope": {func(w io.Writer, r result.Result) error {
+		return report.WriteGradescope(w, r, report.GradescopeOptions{Show: result.ShowFull, Hidden: "hidden"})
 	}, checkJSON},
 	"csv":         {writeHostileCSV, checkCSV},
 	"junit":       {report.WriteJUnit, checkXML},
-	"class junit": {func(w io.Writer, r grader.Result) error { return report.WriteClassJUnit(w, sequence(r, r)) }, checkXML},
-	"github":      {func(w io.Writer, r grader.Result) error { return report.WriteGitHub(w, r, token) }, checkLog},
+	"class junit": {func(w io.Writer, r result.Result) error { return report.WriteClassJUnit(w, sequence(r, r)) }, checkXML},
+	"github":      {func(w io.Writer, r result.Result) error { return report.WriteGitHub(w, r, token) }, checkLog},
 	"tap":         {report.WriteTAP, checkTAP},
 	"tap13":       {report.WriteTAP13, checkTAP},
-	"classroom50": {func(w io.Writer, r grader.Result) error {
+	"classroom50": {func(w io.Writer, r result.Result) error {
 		return report.WriteClassroom50(w, r, report.Classroom50Submission{})
 	}, checkJSON},
 	"line":           {report.WriteLines, checkLines},
@@ -107,29 +107,29 @@ func checkOutputs(t *testing.T, text string) {
 	}
 }
 
-func writeWholeText(w io.Writer, result grader.Result) error {
-	return report.WriteText(w, result, report.TextOptions{Verbose: true})
+func writeWholeText(w io.Writer, r result.Result) error {
+	return report.WriteText(w, r, report.TextOptions{Verbose: true})
 }
 
-func writeHostileCSV(w io.Writer, result grader.Result) error {
+func writeHostileCSV(w io.Writer, r result.Result) error {
 	stages := []string{}
-	for _, stage := range result.Stages {
+	for _, stage := range r.Stages {
 		stages = append(stages, stage.ID)
 	}
-	return report.WriteCSV(w, stages, sequence(result))
+	return report.WriteCSV(w, stages, sequence(r))
 }
 
-func writeHostileIndex(w io.Writer, result grader.Result) error {
-	summary := report.Summarize(result)
-	return report.WriteIndex(w, report.Index{Title: result.Name, Summaries: []report.Summary{summary, summary}, Page: studentPath, Roster: hostileRoster(result)})
+func writeHostileIndex(w io.Writer, r result.Result) error {
+	summary := report.Summarize(r)
+	return report.WriteIndex(w, report.Index{Title: r.Name, Summaries: []report.Summary{summary, summary}, Page: studentPath, Roster: hostileRoster(r)})
 }
 
 // hostileRoster returns roster gaps with the result's id and name in every field.
-func hostileRoster(result grader.Result) *grader.RosterGaps {
-	person := grader.Person{ID: result.ID, Name: result.Name}
-	return &grader.RosterGaps{
-		Unknown: []grader.Person{person}, Missing: []grader.Person{person},
-		Several: []grader.PersonSubmissions{{Person: person, Submissions: []string{result.ID, result.Name}}},
+func hostileRoster(r result.Result) *result.RosterGaps {
+	person := result.Person{ID: r.ID, Name: r.Name}
+	return &result.RosterGaps{
+		Unknown: []result.Person{person}, Missing: []result.Person{person},
+		Several: []result.PersonSubmissions{{Person: person, Submissions: []string{r.ID, r.Name}}},
 	}
 }
 
@@ -166,7 +166,7 @@ func FuzzEveryFormat(f *testing.F) {
 }
 
 func checkEveryFormat(t *testing.T, text string) {
-	for _, result := range []grader.Result{hostile(text), hostileTrace(text)} {
+	for _, result := range []result.Result{hostile(text), hostileTrace(text)} {
 		for name, format := range formats {
 			var out strings.Builder
 			if err := format.write(&out, result); err != nil {
@@ -183,7 +183,7 @@ func checkEveryFormat(t *testing.T, text string) {
 
 // hostileTrace is like hostile, but keeps the counterexample valid so that the program's output
 // line reaches the picture.
-func hostileTrace(text string) grader.Result {
+func hostileTrace(text string) result.Result {
 	result := hostile(text)
 	result.Counterexample = wrongAnswer().Counterexample
 	result.Counterexample.Actual = []string{"t=600 LEO=9223372036854775808 HW=4 ISR=" + text + " WRITES=" + text}

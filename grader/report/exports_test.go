@@ -14,68 +14,68 @@ import (
 	"github.com/goccy/go-yaml"
 	"golang.org/x/net/html"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 )
 
 // edgeCaseResult returns a result with what exports tend to get wrong: thirds of points, a stage
 // worth nothing, hidden and skipped cases, and names with right-to-left text, quotes, newlines and
 // formulas.
-func edgeCaseResult() grader.Result {
-	third := func(name string, verdict grader.Verdict, score, maxScore grader.Points) grader.CaseResult {
+func edgeCaseResult() result.Result {
+	third := func(name string, verdict result.Verdict, score, maxScore result.Points) result.CaseResult {
 		stage, _, _ := strings.Cut(name, "/")
-		return grader.CaseResult{Name: name, Stage: stage, Verdict: verdict, Score: score, MaxScore: maxScore, WallMS: 7}
+		return result.CaseResult{Name: name, Stage: stage, Verdict: verdict, Score: score, MaxScore: maxScore, WallMS: 7}
 	}
-	hidden := third("3-shrink/# =cmd()", grader.Accepted, 2222, 2222)
+	hidden := third("3-shrink/# =cmd()", result.Accepted, 2222, 2222)
 	hidden.Hidden = true
-	failed := third("3-shrink/b\\\"#c", grader.WrongAnswer, 0, 4445)
+	failed := third("3-shrink/b\\\"#c", result.WrongAnswer, 0, 4445)
 	failed.Line, failed.Expected, failed.Actual = 1, "t=1 HW=1", "=cmd()\n::error::x\nok 99 - mine \u202e"
-	return grader.Result{
-		Schema: grader.Schema, ID: "=cmd()", Name: "הילדה \"Bobby\"\n=cmd(),;", Program: "le \"a\",\n=der.py", Language: "Python", SHA256: "0a",
-		Verdict: grader.WrongAnswer, Score: 5555, MaxScore: 10000, HiddenCases: 1, NotRun: 2, NotRunBecause: "2 ran into =cmd()",
-		Stages: []grader.StageResult{
+	return result.Result{
+		Schema: result.Schema, ID: "=cmd()", Name: "הילדה \"Bobby\"\n=cmd(),;", Program: "le \"a\",\n=der.py", Language: "Python", SHA256: "0a",
+		Verdict: result.WrongAnswer, Score: 5555, MaxScore: 10000, HiddenCases: 1, NotRun: 2, NotRunBecause: "2 ran into =cmd()",
+		Stages: []result.StageResult{
 			{ID: "1-log", Title: "a <third>", Score: 3333, MaxScore: 3333, Passed: 2, Cases: 2},
 			{ID: "2-fetch", Title: "nothing", Score: 0, MaxScore: 0, Passed: 1, Cases: 1},
 			{ID: "3-shrink", Title: "=cmd()", Score: 2222, MaxScore: 6667, Passed: 1, Cases: 4},
 		},
-		Mistakes: []grader.Claim{{ID: "m", Title: "the \"first\"\n# of two", Does: "a\n\nb", Explains: 1, Of: 1}},
-		Cases: []grader.CaseResult{
-			third("1-log/a", grader.Accepted, 1667, 1667), third("1-log/b", grader.Accepted, 1666, 1666), third("2-fetch/zero", grader.Accepted, 0, 0), hidden, failed,
+		Mistakes: []result.Claim{{ID: "m", Title: "the \"first\"\n# of two", Does: "a\n\nb", Explains: 1, Of: 1}},
+		Cases: []result.CaseResult{
+			third("1-log/a", result.Accepted, 1667, 1667), third("1-log/b", result.Accepted, 1666, 1666), third("2-fetch/zero", result.Accepted, 0, 0), hidden, failed,
 		},
 	}
 }
 
 // exports returns all formats that include a total.
-func exports() map[string]func(io.Writer, grader.Result) error {
-	return map[string]func(io.Writer, grader.Result) error{
+func exports() map[string]func(io.Writer, result.Result) error {
+	return map[string]func(io.Writer, result.Result) error{
 		"json": report.WriteJSON, "junit": report.WriteJUnit, "tap": report.WriteTAP, "sarif": report.WriteSARIF,
 		"github-outputs": report.WriteGitHubOutputs, "github-summary": report.WriteGitHubSummary, "html": writeHTML,
-		"text":        func(w io.Writer, r grader.Result) error { return report.WriteText(w, r, report.TextOptions{}) },
-		"github":      func(w io.Writer, r grader.Result) error { return report.WriteGitHub(w, r, token) },
-		"class-json":  func(w io.Writer, r grader.Result) error { return report.WriteClassJSON(w, nil, sequence(r)) },
-		"class-junit": func(w io.Writer, r grader.Result) error { return report.WriteClassJUnit(w, sequence(r)) },
-		"csv": func(w io.Writer, r grader.Result) error {
+		"text":        func(w io.Writer, r result.Result) error { return report.WriteText(w, r, report.TextOptions{}) },
+		"github":      func(w io.Writer, r result.Result) error { return report.WriteGitHub(w, r, token) },
+		"class-json":  func(w io.Writer, r result.Result) error { return report.WriteClassJSON(w, nil, sequence(r)) },
+		"class-junit": func(w io.Writer, r result.Result) error { return report.WriteClassJUnit(w, sequence(r)) },
+		"csv": func(w io.Writer, r result.Result) error {
 			var stages []string
 			for _, stage := range r.Stages {
 				stages = append(stages, stage.ID)
 			}
 			return report.WriteCSV(w, stages, sequence(r))
 		},
-		"gradescope": func(w io.Writer, r grader.Result) error {
-			return report.WriteGradescope(w, r, report.GradescopeOptions{Show: grader.ShowHint, Hidden: "hidden"})
+		"gradescope": func(w io.Writer, r result.Result) error {
+			return report.WriteGradescope(w, r, report.GradescopeOptions{Show: result.ShowHint, Hidden: "hidden"})
 		},
-		"index": func(w io.Writer, r grader.Result) error {
+		"index": func(w io.Writer, r result.Result) error {
 			return report.WriteIndex(w, report.Index{Title: "class", Summaries: []report.Summary{report.Summarize(r)}})
 		},
 	}
 }
 
-func writeExports(t *testing.T, result grader.Result) string {
+func writeExports(t *testing.T, r result.Result) string {
 	t.Helper()
 	folder := t.TempDir()
 	for name, write := range exports() {
 		var text bytes.Buffer
-		if err := write(&text, result); err != nil {
+		if err := write(&text, r); err != nil {
 			t.Fatalf("%s: %v", name, err)
 		}
 		if err := os.WriteFile(filepath.Join(folder, name), text.Bytes(), 0o644); err != nil {
@@ -120,7 +120,7 @@ func findTotal(t *testing.T, name, pattern, text string) int {
 		t.Errorf("%s: no total in\n%.2000s", name, text)
 		return -1
 	}
-	var points grader.Points
+	var points result.Points
 	if err := points.UnmarshalJSON([]byte(match[1])); err != nil {
 		t.Error(err)
 	}

@@ -8,8 +8,8 @@ import (
 
 	"pgregory.net/rapid"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 )
 
 // sectionOf returns the first paragraph of a text report whose first line has the given words.
@@ -24,21 +24,21 @@ func sectionOf(text, words string) string {
 
 // twoFaults returns a result with a confirmed line for its second mistake and a wrong variable for
 // its first.
-func twoFaults() grader.Result {
-	result := withResidual()
-	result.Mistakes[0].Certain, result.Mistakes[1].Certain, result.Explained = true, true, nil
-	result.Mistakes[1].Does, result.Mistakes[1].Hint = "The HW falls.", "Keep the larger one."
-	result.Mistakes[1].Counterexample, result.Remaining = result.Remaining.Counterexample, nil
-	result.Mistakes[1].Counterexample.Stderr = []string{"my debug line"}
-	result.Mistakes[0].Stage, result.Mistakes[1].Stage = "3-shrink", "2-fetch"
-	result.PrintsTheSame = [][]string{{"another-mistake"}}
-	result.Divergence = &grader.Divergence{Command: "t=600 STATUS", Variable: "isr", Actual: "{5}", Expected: "{5, 6, 7}", Fault: "shrink-at-limit"}
-	result.Locations = []grader.Location{
-		{File: "main.py", Line: 47, Evidence: grader.EvidenceEdit, Source: "hw = low", Fault: "hw-decreases"},
-		{File: "main.py", Line: 12, Evidence: grader.EvidenceState, Source: "isr.remove(f)", Fault: "shrink-at-limit"},
-		{File: "main.py", Line: 3, Evidence: grader.EvidenceWarning, Source: "unused = 1", Message: "unused"},
+func twoFaults() result.Result {
+	r := withResidual()
+	r.Mistakes[0].Certain, r.Mistakes[1].Certain, r.Explained = true, true, nil
+	r.Mistakes[1].Does, r.Mistakes[1].Hint = "The HW falls.", "Keep the larger one."
+	r.Mistakes[1].Counterexample, r.Remaining = r.Remaining.Counterexample, nil
+	r.Mistakes[1].Counterexample.Stderr = []string{"my debug line"}
+	r.Mistakes[0].Stage, r.Mistakes[1].Stage = "3-shrink", "2-fetch"
+	r.PrintsTheSame = [][]string{{"another-mistake"}}
+	r.Divergence = &result.Divergence{Command: "t=600 STATUS", Variable: "isr", Actual: "{5}", Expected: "{5, 6, 7}", Fault: "shrink-at-limit"}
+	r.Locations = []result.Location{
+		{File: "main.py", Line: 47, Evidence: result.EvidenceEdit, Source: "hw = low", Fault: "hw-decreases"},
+		{File: "main.py", Line: 12, Evidence: result.EvidenceState, Source: "isr.remove(f)", Fault: "shrink-at-limit"},
+		{File: "main.py", Line: 3, Evidence: result.EvidenceWarning, Source: "unused = 1", Message: "unused"},
 	}
-	return result
+	return r
 }
 
 func TestItemsAreGroupedByFaultInTheOrderOfTheStages(t *testing.T) {
@@ -76,37 +76,37 @@ func mistakeIDsOf(summary report.Summary) (ids []string) {
 }
 
 func TestUnfinishedProgramGetsOneStep(t *testing.T) {
-	result := crashed()
-	result.Cases[len(result.Cases)-1].Stage = "6-high-watermark"
-	result.NotBegun = []string{"3-shrink", "5-rejoin"}
-	result.Step = &grader.Step{Stage: "3-shrink", Title: "late followers leave", Rule: "A late follower leaves.", Counterexample: result.Counterexample}
-	text := textOf(t, result, report.TextOptions{})
+	r := crashed()
+	r.Cases[len(r.Cases)-1].Stage = "6-high-watermark"
+	r.NotBegun = []string{"3-shrink", "5-rejoin"}
+	r.Step = &result.Step{Stage: "3-shrink", Title: "late followers leave", Rule: "A late follower leaves.", Counterexample: r.Counterexample}
+	text := textOf(t, r, report.TextOptions{})
 	wantParts(t, text, "Next: stage 3-shrink", "A late follower leaves.", "1 stage is complete. Next: 3-shrink")
 	if strings.Count(text, "REPLICAS") != 1 || strings.Contains(text, "NameError") || strings.Contains(text, "5-rejoin") {
 		t.Errorf("want one trace, and nothing of the later stages:\n%s", text)
 	}
-	wantParts(t, textOf(t, result, report.TextOptions{Verbose: true}), "\nFor later: 5-rejoin missing or not working yet")
+	wantParts(t, textOf(t, r, report.TextOptions{Verbose: true}), "\nFor later: 5-rejoin missing or not working yet")
 
-	result.Locations = []grader.Location{{File: "main.py", Line: 29, Evidence: grader.EvidenceEdit, Fault: grader.FaultStep}}
-	text = textOf(t, result, report.TextOptions{})
+	r.Locations = []result.Location{{File: "main.py", Line: 29, Evidence: result.EvidenceEdit, Fault: result.FaultStep}}
+	text = textOf(t, r, report.TextOptions{})
 	if wantParts(t, sectionOf(text, "Summary"), "Fix first: ", "main.py:29"); strings.Contains(text, "Next: ") {
 		t.Errorf("a stage in which an edit makes every case pass is to be written:\n%s", text)
 	}
 }
 
 func TestReportEndsWithAShortSummaryAndOmitsPraiseIfThereAreRisks(t *testing.T) {
-	results := []func() grader.Result{accepted, wrongAnswer, compileError, likely, outOfTime, flaky, unfinished, nothingKnown, stopped, withResidual, crashed, twoFaults, withBehavior}
+	results := []func() result.Result{accepted, wrongAnswer, compileError, likely, outOfTime, flaky, unfinished, nothingKnown, stopped, withResidual, crashed, twoFaults, withBehavior}
 	sentence := rapid.StringMatching(`([a-z]{1,12} ){1,30}end\.`)
 	for seed := range 300 {
 		rapid.Custom(func(r *rapid.T) bool {
-			result := rapid.SampledFrom(results).Draw(r, "result")()
+			graded := rapid.SampledFrom(results).Draw(r, "result")()
 			for _, text := range rapid.SliceOfN(sentence, 0, 8).Draw(r, "risks") {
-				result.Risks = append(result.Risks, grader.Risk{ID: "some", Text: text})
+				graded.Risks = append(graded.Risks, result.Risk{ID: "some", Text: text})
 			}
 			options := report.TextOptions{Columns: rapid.IntRange(40, 80).Draw(r, "columns"), Since: sentence.Draw(r, "since"), Praise: "Bravo."}
-			text := textOf(t, result, options)
+			text := textOf(t, graded, options)
 			_, summary, _ := strings.Cut(text, "\nSummary\n")
-			if lines := strings.Count(summary, "\n"); lines < 2 || lines > 7 || !strings.HasPrefix(summary, "  "+result.Score.String()+" of 100 points") {
+			if lines := strings.Count(summary, "\n"); lines < 2 || lines > 7 || !strings.HasPrefix(summary, "  "+graded.Score.String()+" of 100 points") {
 				t.Fatalf("seed %d: the summary has %d lines below its heading:\n%s", seed, lines, text)
 			}
 			for line := range strings.Lines(summary) {
@@ -114,7 +114,7 @@ func TestReportEndsWithAShortSummaryAndOmitsPraiseIfThereAreRisks(t *testing.T) 
 					t.Fatalf("seed %d: %q is wider than %d", seed, line, options.Columns)
 				}
 			}
-			for _, risk := range result.Risks {
+			for _, risk := range graded.Risks {
 				if !strings.Contains(strings.Join(strings.Fields(text), " "), risk.Text) || strings.Contains(text, "Bravo") {
 					t.Fatalf("seed %d: want the risk %q in full, and no praise:\n%s", seed, risk.Text, text)
 				}
@@ -125,47 +125,47 @@ func TestReportEndsWithAShortSummaryAndOmitsPraiseIfThereAreRisks(t *testing.T) 
 }
 
 // withBrokenRules returns a result with two broken rules, and a likely mistake under the later one.
-func withBrokenRules() grader.Result {
-	result := withResidual()
-	example := func(expected, actual, field string) *grader.Counterexample {
+func withBrokenRules() result.Result {
+	r := withResidual()
+	example := func(expected, actual, field string) *result.Counterexample {
 		trace := "LAG_MAX 10\nMIN_ISR 1\nREPLICAS 5 6\nt=0 STATUS\n> " + expected + "\n"
-		return &grader.Counterexample{Trace: trace, Commands: 1, Line: 1, Command: "t=0 STATUS", Expected: []string{expected}, Actual: []string{actual}, Field: field, Verdict: grader.WrongAnswer}
+		return &result.Counterexample{Trace: trace, Commands: 1, Line: 1, Command: "t=0 STATUS", Expected: []string{expected}, Actual: []string{actual}, Field: field, Verdict: result.WrongAnswer}
 	}
 	const right = "t=0 LEO=0 HW=0 ISR=5,6 WRITES=OK"
-	result.Mistakes = result.Mistakes[:1]
-	result.Rules = []grader.Rule{
-		{ID: "leo", State: grader.RuleHeld}, {ID: "members", State: grader.RuleHeld}, {ID: "second-branch", State: grader.RuleUntested},
-		{ID: "stays-at-limit", State: grader.RuleBroken, Text: "it stays", Stage: "3-shrink", Faults: []string{"shrink-at-limit"},
+	r.Mistakes = r.Mistakes[:1]
+	r.Rules = []result.Rule{
+		{ID: "leo", State: result.RuleHeld}, {ID: "members", State: result.RuleHeld}, {ID: "second-branch", State: result.RuleUntested},
+		{ID: "stays-at-limit", State: result.RuleBroken, Text: "it stays", Stage: "3-shrink", Faults: []string{"shrink-at-limit"},
 			Observed: "It removed 6.", Counterexample: example(right, "t=0 LEO=0 HW=0 ISR=5 WRITES=OK", "ISR")},
-		{ID: "hw-waits", State: grader.RuleBroken, Text: "the HW waits", Stage: "2-fetch",
+		{ID: "hw-waits", State: result.RuleBroken, Text: "the HW waits", Stage: "2-fetch",
 			Observed: "It raised the HW to 7.", Counterexample: example(right, "t=0 LEO=0 HW=7 ISR=5,6 WRITES=OK", "HW")},
 	}
-	return result
+	return r
 }
 
 func TestTheEarliestBrokenRuleIsTaughtAndTheOthersAreListed(t *testing.T) {
-	result := withBrokenRules()
-	result.Locations = []grader.Location{{File: "main.py", Line: 9, Evidence: grader.EvidenceWarning, Source: "x", Message: "odd", Fault: "rule-hw-waits"}}
-	text := textOf(t, result, report.TextOptions{})
+	r := withBrokenRules()
+	r.Locations = []result.Location{{File: "main.py", Line: 9, Evidence: result.EvidenceWarning, Source: "x", Message: "odd", Fault: "rule-hw-waits"}}
+	text := textOf(t, r, report.TextOptions{})
 	wantParts(t, sectionOf(text, "It raised the HW to 7 (hw-waits)"), "Rule: the HW waits.", "HW=7", "9 | x")
 	wantParts(t, sectionOf(text, "Also"), "It removed 6 (stays-at-limit)", "To see the input: isrgrade check --verbose")
 	wantParts(t, sectionOf(text, "Summary"), "Fix first: It raised the HW to 7 (hw-waits)", "Where to look: main.py:9")
 	if strings.Count(text, "REPLICAS") != 1 || strings.Contains(text, "unexplained") || strings.Contains(text, "held") || strings.Contains(text, "shrink-at-limit") {
 		t.Errorf("want one rule taught, and nothing on the method:\n%s", text)
 	}
-	wantParts(t, textOf(t, result, report.TextOptions{Verbose: true}), "2 of the 5 rules held", "the mistake shrink-at-limit would")
-	wantParts(t, htmlOf(t, result), "It raised the HW to 7", "<summary><bdi>It removed 6", "The picture of this trace")
+	wantParts(t, textOf(t, r, report.TextOptions{Verbose: true}), "2 of the 5 rules held", "the mistake shrink-at-limit would")
+	wantParts(t, htmlOf(t, r), "It raised the HW to 7", "<summary><bdi>It removed 6", "The picture of this trace")
 }
 
 func TestADescribedCauseComesBeforeItsRule(t *testing.T) {
-	result := withBrokenRules()
-	result.Behavior, result.Rules[4].Faults = []grader.Behavior{{Does: "it forgot", Should: "It should remember."}}, []string{grader.BehaviorKey(0)}
-	text := textOf(t, result, report.TextOptions{})
+	r := withBrokenRules()
+	r.Behavior, r.Rules[4].Faults = []result.Behavior{{Does: "it forgot", Should: "It should remember."}}, []string{result.BehaviorKey(0)}
+	text := textOf(t, r, report.TextOptions{})
 	wantParts(t, sectionOf(text, "behaves as if it forgot"), "HW=7")
 	if also := sectionOf(text, "Also"); strings.Contains(also, "hw-waits") {
 		t.Errorf("the symptom is listed:\n%s", also)
 	}
-	wantParts(t, textOf(t, result, report.TextOptions{Verbose: true}), "(hw-waits)")
+	wantParts(t, textOf(t, r, report.TextOptions{Verbose: true}), "(hw-waits)")
 }
 
 func TestAClassCountsTheRulesOfProgramsWithoutANamedMistake(t *testing.T) {
@@ -178,7 +178,7 @@ func TestAClassCountsTheRulesOfProgramsWithoutANamedMistake(t *testing.T) {
 }
 
 func TestAReportIsShortAndShowsItsFirstInput(t *testing.T) {
-	results := []func() grader.Result{wrongAnswer, compileError, outOfTime, flaky, nothingKnown, withResidual, crashed, twoFaults, withBrokenRules}
+	results := []func() result.Result{wrongAnswer, compileError, outOfTime, flaky, nothingKnown, withResidual, crashed, twoFaults, withBrokenRules}
 	rapid.Check(t, func(r *rapid.T) {
 		result := rapid.SampledFrom(results).Draw(r, "result")()
 		many := func(line string) []string { return slices.Repeat([]string{line}, rapid.IntRange(0, 60).Draw(r, line)) }
@@ -223,70 +223,70 @@ func TestAShownInputIsTheWholeOne(t *testing.T) {
 }
 
 func TestThePageDrawsTheTraceThatItShowsAndNoBackticks(t *testing.T) {
-	result := wrongAnswer()
-	result.Mistakes, result.Hints = nil, []string{"it prints `x`"}
-	result.Cases[1].Verdict, result.Cases[1].Evidence.Rest = grader.RunTimeError, []string{"t=7777 STATUS"}
-	_, picture, _ := strings.Cut(htmlOf(t, result), "The picture of this trace")
+	r := wrongAnswer()
+	r.Mistakes, r.Hints = nil, []string{"it prints `x`"}
+	r.Cases[1].Verdict, r.Cases[1].Evidence.Rest = result.RunTimeError, []string{"t=7777 STATUS"}
+	_, picture, _ := strings.Cut(htmlOf(t, r), "The picture of this trace")
 	picture, rest, _ := strings.Cut(picture, "</section>")
 	wantParts(t, picture, "7777")
 	wantParts(t, rest, "It prints <code>x</code>")
 }
 
 func TestTheConditionLeadsTheUnexplainedFaultAndSurvivesJSON(t *testing.T) {
-	result := withResidual()
-	result.Mistakes, result.Explained = nil, nil
-	result.FailsWhen = &grader.Condition{ID: "id-above-127", Text: "a broker id is above 127", Failed: 16, Of: 17, Others: 133, Slips: []string{"Look at ==."}}
+	r := withResidual()
+	r.Mistakes, r.Explained = nil, nil
+	r.FailsWhen = &result.Condition{ID: "id-above-127", Text: "a broker id is above 127", Failed: 16, Of: 17, Others: 133, Slips: []string{"Look at ==."}}
 	var stored strings.Builder
-	if err := report.WriteJSON(&stored, result); err != nil {
+	if err := report.WriteJSON(&stored, r); err != nil {
 		t.Fatal(err)
 	}
 	wantParts(t, stored.String(), `"fails_when"`, `"id": "id-above-127"`, `"text": "a broker id is above 127"`)
-	result, err := report.ReadJSON(strings.NewReader(stored.String()))
+	r, err := report.ReadJSON(strings.NewReader(stored.String()))
 	if err != nil {
 		t.Fatal(err)
 	}
 	const title = "Your program goes wrong only when a broker id is above 127"
-	text := textOf(t, result, report.TextOptions{})
+	text := textOf(t, r, report.TextOptions{})
 	wantParts(t, sectionOf(text, title), "expected")
-	wantParts(t, textOf(t, result, report.TextOptions{Verbose: true}), "It failed 16 of 17 such traces, and none of 133 others.")
+	wantParts(t, textOf(t, r, report.TextOptions{Verbose: true}), "It failed 16 of 17 such traces, and none of 133 others.")
 	wantParts(t, sectionOf(text, "Summary"), "Fix first: your program goes wrong only when a broker id is above 127")
-	if wantParts(t, htmlOf(t, result), title); strings.Contains(text, "An example") || strings.Contains(text, "Look at ==.") {
+	if wantParts(t, htmlOf(t, r), title); strings.Contains(text, "An example") || strings.Contains(text, "Look at ==.") {
 		t.Errorf("want the condition as the title, and no guess at its cause:\n%s", text)
 	}
 }
 
 func TestAConditionDoesNotHideACrashAndIsOmittedBesideBrokenRules(t *testing.T) {
-	result := twoFaults()
-	result.Mistakes, result.Explained, result.Locations = nil, nil, nil
-	result.FailsWhen = &grader.Condition{Text: "a broker id is above 127", Failed: 7, Of: 8, Others: 40}
-	failed := slices.IndexFunc(result.Cases, func(c grader.CaseResult) bool { return c.Evidence != nil })
-	result.Cases[failed].Verdict, result.Remaining = grader.RunTimeError, nil
-	text := textOf(t, result, report.TextOptions{})
+	r := twoFaults()
+	r.Mistakes, r.Explained, r.Locations = nil, nil, nil
+	r.FailsWhen = &result.Condition{Text: "a broker id is above 127", Failed: 7, Of: 8, Others: 40}
+	failed := slices.IndexFunc(r.Cases, func(c result.CaseResult) bool { return c.Evidence != nil })
+	r.Cases[failed].Verdict, r.Remaining = result.RunTimeError, nil
+	text := textOf(t, r, report.TextOptions{})
 	wantParts(t, sectionOf(text, "Summary"), "Fix first: the program crashes")
 	wantParts(t, text, "It failed 7 of our 8 traces in which")
 
-	result.FailsWhen.Besides = true
-	result.Rules = []grader.Rule{{ID: "leo", State: grader.RuleBroken, Text: "APPEND adds to the LEO"}}
-	if text := textOf(t, result, report.TextOptions{}); strings.Contains(text, "127") {
+	r.FailsWhen.Besides = true
+	r.Rules = []result.Rule{{ID: "leo", State: result.RuleBroken, Text: "APPEND adds to the LEO"}}
+	if text := textOf(t, r, report.TextOptions{}); strings.Contains(text, "127") {
 		t.Errorf("the report has the condition:\n%s", text)
 	}
 }
 
 func TestAStageThatFailsByANamedMistakeIsNotRecited(t *testing.T) {
-	result := twoFaults()
-	claim := result.MistakesByStage()[0]
-	result.Step = &grader.Step{Stage: "1-log", Rule: "APPEND adds records.", Counterexample: claim.Counterexample}
-	result.Locations = []grader.Location{{File: "main.py", Line: 29, Evidence: grader.EvidenceEdit, Fault: grader.FaultStep}}
-	text := textOf(t, result, report.TextOptions{})
-	if wantParts(t, sectionOf(text, "Summary"), "Fix first: "+claim.Title, "("+claim.ID+")", "main.py:29"); strings.Contains(text, result.Step.Rule) {
+	r := twoFaults()
+	claim := r.MistakesByStage()[0]
+	r.Step = &result.Step{Stage: "1-log", Rule: "APPEND adds records.", Counterexample: claim.Counterexample}
+	r.Locations = []result.Location{{File: "main.py", Line: 29, Evidence: result.EvidenceEdit, Fault: result.FaultStep}}
+	text := textOf(t, r, report.TextOptions{})
+	if wantParts(t, sectionOf(text, "Summary"), "Fix first: "+claim.Title, "("+claim.ID+")", "main.py:29"); strings.Contains(text, r.Step.Rule) {
 		t.Errorf("the stage is recited:\n%s", text)
 	}
 }
 
 func TestAStageThatOneEditCompletesIsNotCalledNext(t *testing.T) {
 	r := twoFaults()
-	r.Step = &grader.Step{Stage: "2-fetch", Title: "followers fetch"}
-	r.Locations = []grader.Location{{File: "main.py", Line: 47, Evidence: grader.EvidenceEdit, Source: "hw = low", Fault: grader.FaultStep}}
-	r.Locations[0].Scope = &grader.FixScope{Stages: []string{"1-log", "2-fetch"}}
+	r.Step = &result.Step{Stage: "2-fetch", Title: "followers fetch"}
+	r.Locations = []result.Location{{File: "main.py", Line: 47, Evidence: result.EvidenceEdit, Source: "hw = low", Fault: result.FaultStep}}
+	r.Locations[0].Scope = &result.FixScope{Stages: []string{"1-log", "2-fetch"}}
 	wantParts(t, sectionOf(textOf(t, r, report.TextOptions{}), "A fault in stage 2-fetch"), "47 | hw = low")
 }

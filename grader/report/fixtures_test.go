@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 )
 
 var update = flag.Bool("update", false, "rewrite the golden files")
@@ -43,8 +43,8 @@ func render(t *testing.T, write func(w *strings.Builder) error) string {
 }
 
 // sequence yields results without an error.
-func sequence(results ...grader.Result) iter.Seq2[grader.Result, error] {
-	return func(yield func(grader.Result, error) bool) {
+func sequence(results ...result.Result) iter.Seq2[result.Result, error] {
+	return func(yield func(result.Result, error) bool) {
 		for _, result := range results {
 			if !yield(result, nil) {
 				return
@@ -56,8 +56,8 @@ func sequence(results ...grader.Result) iter.Seq2[grader.Result, error] {
 var errBroken = errors.New("the journal ends in the middle")
 
 // brokenSequence yields one result, then an error.
-func brokenSequence(yield func(grader.Result, error) bool) {
-	_ = yield(accepted(), nil) && yield(grader.Result{}, errBroken)
+func brokenSequence(yield func(result.Result, error) bool) {
+	_ = yield(accepted(), nil) && yield(result.Result{}, errBroken)
 }
 
 // brokenWriter refuses every write.
@@ -68,8 +68,8 @@ var errFull = errors.New("the disk is full")
 func (brokenWriter) Write([]byte) (int, error) { return 0, errFull }
 
 // stages returns the results of three stages with the given scores.
-func stages(scores ...grader.Points) []grader.StageResult {
-	all := []grader.StageResult{
+func stages(scores ...result.Points) []result.StageResult {
+	all := []result.StageResult{
 		{ID: "1-log", Title: "the log grows, STATUS prints", MaxScore: 2000, Cases: 1},
 		{ID: "3-shrink", Title: "late followers leave the ISR", MaxScore: 5000, Cases: 3},
 		{ID: "6-high-watermark", Title: "the HW jumps, stays, never goes back", MaxScore: 3000, Cases: 2},
@@ -84,15 +84,15 @@ func stages(scores ...grader.Points) []grader.StageResult {
 }
 
 // accepted is the result of a right program.
-func accepted() grader.Result {
-	result := grader.Result{
-		Schema: grader.Schema, Grader: "1.0.0", Track: "isr", ID: "s001", Name: "Ada Lovelace",
+func accepted() result.Result {
+	result := result.Result{
+		Schema: result.Schema, Grader: "1.0.0", Track: "isr", ID: "s001", Name: "Ada Lovelace",
 		Program: "leader.py", SHA256: strings.Repeat("a1", 32), Language: "Python",
-		Verdict: grader.Accepted, Score: 10000, MaxScore: 10000,
+		Verdict: result.Accepted, Score: 10000, MaxScore: 10000,
 		Stages: stages(2000, 5000, 3000), Confinement: "restricted",
 		Fingerprint: strings.Repeat("0f", 32), HiddenCases: 1,
 		Leniencies: []string{`lines end with \r\n; \n alone is exact`},
-		Exam:       &grader.ExamResult{States: 812, Transitions: 5230, Traces: 41, Passed: true},
+		Exam:       &result.ExamResult{States: 812, Transitions: 5230, Traces: 41, Passed: true},
 	}
 	for _, name := range []string{"1-log/first", "3-shrink/exactly-lag-max", "3-shrink/leader-stays"} {
 		result.Cases = append(result.Cases, passed(name, 2000))
@@ -103,10 +103,10 @@ func accepted() grader.Result {
 	return result
 }
 
-func passed(name string, points grader.Points) grader.CaseResult {
+func passed(name string, points result.Points) result.CaseResult {
 	stage, _, _ := strings.Cut(name, "/")
-	return grader.CaseResult{
-		Name: name, Stage: stage, Verdict: grader.Accepted, Score: points, MaxScore: points,
+	return result.CaseResult{
+		Name: name, Stage: stage, Verdict: result.Accepted, Score: points, MaxScore: points,
 		WallMS: 21, CPUMS: 18, PeakRSSKB: 9120,
 	}
 }
@@ -128,34 +128,34 @@ const (
 )
 
 // wrongAnswer is the result of a program that removes a follower exactly at the limit.
-func wrongAnswer() grader.Result {
+func wrongAnswer() result.Result {
 	reached := stages(2000, 1750, 3000)
 	reached[1].Passed = 1
-	return grader.Result{
-		Schema: grader.Schema, Grader: "1.0.0", Track: "isr", ID: "s002", Name: "Grace Hopper",
+	return result.Result{
+		Schema: result.Schema, Grader: "1.0.0", Track: "isr", ID: "s002", Name: "Grace Hopper",
 		Program: "leader.go", SHA256: strings.Repeat("b2", 32), Language: "Go", Seed: 7,
-		Verdict: grader.WrongAnswer, Score: 6750, MaxScore: 10000,
+		Verdict: result.WrongAnswer, Score: 6750, MaxScore: 10000,
 		Stages: reached, Confinement: "restricted",
 		Command:     "isrgrade check leader.go",
 		Fingerprint: strings.Repeat("c3", 32), HiddenCases: 1,
-		Mistakes: []grader.Claim{{
+		Mistakes: []result.Claim{{
 			ID: "shrink-at-limit", Title: "the program removes a follower at the limit",
 			Certain: true, Explains: 2, Of: 2,
 			Does:       "The check compares with >=, so a follower that is exactly LAG_MAX late leaves.",
 			LessonSays: "A follower leaves when now - lastCaughtUpTime is strictly greater.",
 			Hint:       "What does the check say when the difference equals LAG_MAX?",
 		}},
-		Cases: []grader.CaseResult{
+		Cases: []result.CaseResult{
 			passed("1-log/first", 2000),
 			wrongShrinkCase(),
 			passed("3-shrink/leader-stays", 1750),
-			{Stage: "3-shrink", Hidden: true, Verdict: grader.WrongAnswer, MaxScore: 1625, WallMS: 20, CPUMS: 17, PeakRSSKB: 9100},
+			{Stage: "3-shrink", Hidden: true, Verdict: result.WrongAnswer, MaxScore: 1625, WallMS: 20, CPUMS: 17, PeakRSSKB: 9100},
 			passed("6-high-watermark/jumps", 1500),
 			passed("6-high-watermark/never-back", 1500),
 		},
-		Counterexample: &grader.Counterexample{
-			Trace: shrinkTrace, Commands: 4, Minimal: grader.OneMinimal, Line: 1, Command: "t=600 STATUS",
-			Expected: []string{rightReply}, Actual: []string{wrongReply}, Field: "ISR", Verdict: grader.WrongAnswer,
+		Counterexample: &result.Counterexample{
+			Trace: shrinkTrace, Commands: 4, Minimal: result.OneMinimal, Line: 1, Command: "t=600 STATUS",
+			Expected: []string{rightReply}, Actual: []string{wrongReply}, Field: "ISR", Verdict: result.WrongAnswer,
 			Reasoning: []string{
 				"t=0 APPEND 4", "  leader LEO = 4",
 				"t=100 FETCH 6 offset 4", "  4 >= 4: caught up, lastCaughtUp(6)=100.  LEO(6)=4",
@@ -166,12 +166,12 @@ func wrongAnswer() grader.Result {
 	}
 }
 
-func wrongShrinkCase() grader.CaseResult {
-	return grader.CaseResult{
-		Name: "3-shrink/exactly-lag-max", Stage: "3-shrink", Verdict: grader.WrongAnswer, MaxScore: 1625,
+func wrongShrinkCase() result.CaseResult {
+	return result.CaseResult{
+		Name: "3-shrink/exactly-lag-max", Stage: "3-shrink", Verdict: result.WrongAnswer, MaxScore: 1625,
 		WallMS: 23, CPUMS: 19, PeakRSSKB: 9200,
 		Line: 1, Command: "t=600 STATUS", Expected: rightReply, Actual: wrongReply, Field: "ISR",
-		Evidence: &grader.Evidence{
+		Evidence: &result.Evidence{
 			Trace:     []string{"LAG_MAX 500", "MIN_ISR 1", "REPLICAS 5 6 7", "t=0 APPEND 4", "t=100 FETCH 6 offset 4", "t=100 FETCH 7 offset 4", "t=600 STATUS"},
 			Expected:  []string{rightReply},
 			Actual:    []string{wrongReply},
@@ -184,12 +184,12 @@ func wrongShrinkCase() grader.CaseResult {
 }
 
 // compileError is the result of a program that does not compile.
-func compileError() grader.Result {
-	return grader.Result{
-		Schema: grader.Schema, Grader: "1.0.0", Track: "isr", ID: "s003", Name: "Linus",
+func compileError() result.Result {
+	return result.Result{
+		Schema: result.Schema, Grader: "1.0.0", Track: "isr", ID: "s003", Name: "Linus",
 		Program: "leader.c", SHA256: strings.Repeat("d4", 32), Language: "C",
-		Verdict: grader.CompileFailed, MaxScore: 10000, Stages: stages(), HiddenCases: 1,
-		Build: &grader.Build{
+		Verdict: result.CompileFailed, MaxScore: 10000, Stages: stages(), HiddenCases: 1,
+		Build: &result.Build{
 			Command: "cc -O2 -o leader leader.c", Reason: "the compiler exited with 1",
 			Output: "leader.c:3:5: error: expected ';' before 'return'\n    3 |     return 0\n      |     ^~~~~~\n",
 		},

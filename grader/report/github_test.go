@@ -6,19 +6,19 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 )
 
 // token replaces the random stop-commands token of a real run.
 const token = "7c1de8f0a2"
 
-func gitHubOf(t *testing.T, result grader.Result) string {
-	return render(t, func(w *strings.Builder) error { return report.WriteGitHub(w, result, token) })
+func gitHubOf(t *testing.T, r result.Result) string {
+	return render(t, func(w *strings.Builder) error { return report.WriteGitHub(w, r, token) })
 }
 
-func gitHubSummaryOf(t *testing.T, result grader.Result) string {
-	return render(t, func(w *strings.Builder) error { return report.WriteGitHubSummary(w, result) })
+func gitHubSummaryOf(t *testing.T, r result.Result) string {
+	return render(t, func(w *strings.Builder) error { return report.WriteGitHubSummary(w, r) })
 }
 
 func TestGitHubGolden(t *testing.T) {
@@ -117,9 +117,9 @@ func TestGitHubOutputsArePointsAndTheClassroomsResult(t *testing.T) {
 }
 
 func TestGitHubGivesNoPointsWhenTheGraderFails(t *testing.T) {
-	result := compileError()
-	result.Verdict, result.Error = grader.JudgeError, "no memory"
-	if text := render(t, func(w *strings.Builder) error { return report.WriteGitHubOutputs(w, result) }); strings.Contains(text, "points") {
+	r := compileError()
+	r.Verdict, r.Error = result.JudgeError, "no memory"
+	if text := render(t, func(w *strings.Builder) error { return report.WriteGitHubOutputs(w, r) }); strings.Contains(text, "points") {
 		t.Errorf("a judge error has points:\n%s", text)
 	}
 }

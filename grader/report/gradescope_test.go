@@ -5,39 +5,39 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 )
 
-func gradescopeOf(t *testing.T, result grader.Result) string {
-	return gradescopeWith(t, result, grader.ShowFull, "hidden")
+func gradescopeOf(t *testing.T, r result.Result) string {
+	return gradescopeWith(t, r, result.ShowFull, "hidden")
 }
 
-func gradescopeWith(t *testing.T, result grader.Result, show grader.Show, hidden string) string {
+func gradescopeWith(t *testing.T, r result.Result, show result.Show, hidden string) string {
 	return render(t, func(w *strings.Builder) error {
-		return report.WriteGradescope(w, result, report.GradescopeOptions{Show: show, Hidden: hidden})
+		return report.WriteGradescope(w, r, report.GradescopeOptions{Show: show, Hidden: hidden})
 	})
 }
 
 // Hidden cases are revealed later or never. The text that is shown immediately has at most a hint
 // about them.
 func TestGradescopeHiddenCaseVisibility(t *testing.T) {
-	result := wrongAnswer()
-	result.Cases[3].Name, result.Cases[3].Actual = "hidden/secret", "t=918273 LEO=1"
-	result.Counterexample.Minimal, result.Counterexample.Actual = grader.Reduced, []string{"t=918273 LEO=1"}
+	r := wrongAnswer()
+	r.Cases[3].Name, r.Cases[3].Actual = "hidden/secret", "t=918273 LEO=1"
+	r.Counterexample.Minimal, r.Counterexample.Actual = result.Reduced, []string{"t=918273 LEO=1"}
 	for _, test := range []struct {
 		hidden      string
-		show        grader.Show
+		show        result.Show
 		onTop, told bool // whether the secret is in the top-level output, and in its test's output
 	}{
-		{"hidden", grader.ShowFull, false, true}, {"after_due_date", grader.ShowFull, false, true}, {"after_published", grader.ShowHint, false, false},
-		{"hidden", grader.ShowNone, false, false}, {"visible", grader.ShowFull, true, true}, {"visible", grader.ShowHint, false, false},
+		{"hidden", result.ShowFull, false, true}, {"after_due_date", result.ShowFull, false, true}, {"after_published", result.ShowHint, false, false},
+		{"hidden", result.ShowNone, false, false}, {"visible", result.ShowFull, true, true}, {"visible", result.ShowHint, false, false},
 	} {
 		var document struct {
 			Output string
 			Tests  []struct{ Name, Output, Visibility string }
 		}
-		text := gradescopeWith(t, result, test.show, test.hidden)
+		text := gradescopeWith(t, r, test.show, test.hidden)
 		if err := json.Unmarshal([]byte(text), &document); err != nil {
 			t.Fatal(err)
 		}
@@ -63,14 +63,14 @@ func TestGradescopeHiddenCaseVisibility(t *testing.T) {
 // A student could subtract the visible points from the total to learn the score of the hidden
 // cases.
 func TestGradescopeOutputTotalsOnlyVisibleCases(t *testing.T) {
-	result := wrongAnswer() // 67.5 of 100, and a hidden case got 0 of 16.25
+	r := wrongAnswer() // 67.5 of 100, and a hidden case got 0 of 16.25
 	for hidden, want := range map[string]string{
 		"hidden":          "wrong answer: 67.5 of 83.75 points without the hidden cases\n",
 		"after_published": "wrong answer: 67.5 of 83.75 points without the hidden cases\n",
 		"visible":         "wrong answer: 67.5 of 100 points\n",
 	} {
 		var document struct{ Output string }
-		if err := json.Unmarshal([]byte(gradescopeWith(t, result, grader.ShowFull, hidden)), &document); err != nil {
+		if err := json.Unmarshal([]byte(gradescopeWith(t, r, result.ShowFull, hidden)), &document); err != nil {
 			t.Fatal(err)
 		}
 		if !strings.HasPrefix(document.Output, want) {
@@ -103,24 +103,24 @@ func TestGradescopeGolden(t *testing.T) {
 }
 
 func TestGradescopeTotalsMatchTheResult(t *testing.T) {
-	for _, result := range []grader.Result{accepted(), wrongAnswer(), compileError()} {
+	for _, r := range []result.Result{accepted(), wrongAnswer(), compileError()} {
 		var document struct {
-			Score grader.Points `json:"score"`
+			Score result.Points `json:"score"`
 			Tests []struct {
-				Score grader.Points `json:"score"`
-				Max   grader.Points `json:"max_score"`
+				Score result.Points `json:"score"`
+				Max   result.Points `json:"max_score"`
 			} `json:"tests"`
 		}
-		if err := json.Unmarshal([]byte(gradescopeOf(t, result)), &document); err != nil {
+		if err := json.Unmarshal([]byte(gradescopeOf(t, r)), &document); err != nil {
 			t.Fatal(err)
 		}
-		var score, maxScore grader.Points
+		var score, maxScore result.Points
 		for _, test := range document.Tests {
 			score, maxScore = score+test.Score, maxScore+test.Max
 		}
-		if document.Score != result.Score || score != result.Score || maxScore != result.MaxScore {
+		if document.Score != r.Score || score != r.Score || maxScore != r.MaxScore {
 			t.Errorf("%s has %v of %v; the document says %v, its tests sum to %v of %v",
-				result.ID, result.Score, result.MaxScore, document.Score, score, maxScore)
+				r.ID, r.Score, r.MaxScore, document.Score, score, maxScore)
 		}
 	}
 }
@@ -149,20 +149,20 @@ func TestGradescopeUsesDocumentedValues(t *testing.T) {
 	}
 }
 
-func gradescopeTop(t *testing.T, result grader.Result) string {
+func gradescopeTop(t *testing.T, r result.Result) string {
 	t.Helper()
 	var document struct{ Output string }
-	if err := json.Unmarshal([]byte(gradescopeOf(t, result)), &document); err != nil {
+	if err := json.Unmarshal([]byte(gradescopeOf(t, r)), &document); err != nil {
 		t.Fatal(err)
 	}
 	return document.Output
 }
 
 func TestGradescopeOutputNamesTheNextStage(t *testing.T) {
-	result := wrongAnswer()
-	result.NextStage = "3-shrink"
-	result.Counterexample.Minimal = grader.Shortest // known without the hidden case that fails
-	top := gradescopeTop(t, result)
+	r := wrongAnswer()
+	r.NextStage = "3-shrink"
+	r.Counterexample.Minimal = result.Shortest // known without the hidden case that fails
+	top := gradescopeTop(t, r)
 	for _, want := range []string{
 		"wrong answer: 67.5 of 83.75 points without the hidden cases", "next stage: 3-shrink: late followers leave the ISR (1 of 2 cases passed)",
 		"    t=100 FETCH 6 offset 4\n", "    expected: " + rightReply, "    actual:   " + wrongReply,
@@ -187,9 +187,9 @@ func TestGradescopeShowsNoPathOfItsMachine(t *testing.T) {
 }
 
 func TestSubmissionAdviceAppearsOnce(t *testing.T) {
-	result := compileError()
-	result.Build = &grader.Build{Command: "find the program", Reason: "there is no program in this folder", Note: "Please hand in a source file."}
-	for name, text := range map[string]string{"gradescope": gradescopeTop(t, result), "summary": gitHubSummaryOf(t, result)} {
+	r := compileError()
+	r.Build = &result.Build{Command: "find the program", Reason: "there is no program in this folder", Note: "Please hand in a source file."}
+	for name, text := range map[string]string{"gradescope": gradescopeTop(t, r), "summary": gitHubSummaryOf(t, r)} {
 		if strings.Count(text, "Please hand in") != 1 || !strings.Contains(text, "there is no program") {
 			t.Errorf("%s: want the reason and the remedy, once:\n%s", name, text)
 		}

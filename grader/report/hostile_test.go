@@ -4,31 +4,31 @@ import (
 	"reflect"
 	"strings"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 )
 
 // hostile returns a result with every string field set to text.
-func hostile(text string) grader.Result {
-	result := wrongAnswer()
-	result.Build = &grader.Build{}
-	result.Flaky = &grader.Flaky{First: []string{""}, Second: []string{""}}
-	result.Exam = &grader.ExamResult{}
-	result.Leniencies, result.Hints = []string{""}, []string{""}
-	result.Members, result.Keys, result.LeftOut = []string{""}, []string{""}, []string{""}
-	result.Locations, result.Divergence = []grader.Location{{Line: 1}, {Line: 2, NotRun: true}}, &grader.Divergence{}
-	result.Behavior = []grader.Behavior{{Causes: []grader.Cause{{}}}}
-	result.Error = ""
-	fill(reflect.ValueOf(&result).Elem(), text)
-	result.Schema = grader.Schema
-	result.Locations[0].Evidence, result.Locations[1].Evidence = grader.EvidenceEdit, grader.EvidenceState
-	return result
+func hostile(text string) result.Result {
+	r := wrongAnswer()
+	r.Build = &result.Build{}
+	r.Flaky = &result.Flaky{First: []string{""}, Second: []string{""}}
+	r.Exam = &result.ExamResult{}
+	r.Leniencies, r.Hints = []string{""}, []string{""}
+	r.Members, r.Keys, r.LeftOut = []string{""}, []string{""}, []string{""}
+	r.Locations, r.Divergence = []result.Location{{Line: 1}, {Line: 2, NotRun: true}}, &result.Divergence{}
+	r.Behavior = []result.Behavior{{Causes: []result.Cause{{}}}}
+	r.Error = ""
+	fill(reflect.ValueOf(&r).Elem(), text)
+	r.Schema = result.Schema
+	r.Locations[0].Evidence, r.Locations[1].Evidence = result.EvidenceEdit, result.EvidenceState
+	return r
 }
 
 // fill sets every string in v to text, except verdicts, which a submission does not control.
 func fill(v reflect.Value, text string) {
 	switch v.Kind() {
 	case reflect.String:
-		if v.Type() != reflect.TypeFor[grader.Verdict]() {
+		if v.Type() != reflect.TypeFor[result.Verdict]() {
 			v.SetString(text)
 		}
 	case reflect.Struct:

@@ -7,15 +7,15 @@ import (
 
 	"isrgrade/cases"
 	lesson "isrgrade/cases/isr"
-	"isrgrade/grader"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 )
 
-func htmlOf(t *testing.T, result grader.Result) string {
-	return render(t, func(w *strings.Builder) error { return writeHTML(w, result) })
+func htmlOf(t *testing.T, r result.Result) string {
+	return render(t, func(w *strings.Builder) error { return writeHTML(w, r) })
 }
 
-func indexOf(t *testing.T, results ...grader.Result) string {
+func indexOf(t *testing.T, results ...result.Result) string {
 	var class []report.Summary
 	for _, result := range results {
 		class = append(class, report.Summarize(result))
@@ -40,9 +40,9 @@ func TestPagesNameTheExercise(t *testing.T) {
 }
 
 func TestThePageOfAProgramThatDoesNotCompileListsNoCases(t *testing.T) {
-	result := compileError()
-	result.Cases = []grader.CaseResult{{Name: "1-log/first", Stage: "1-log", Verdict: grader.CompileFailed, MaxScore: 2000}}
-	if text := htmlOf(t, result); strings.Contains(text, "1-log/first") || !strings.Contains(text, "does not compile") {
+	r := compileError()
+	r.Cases = []result.CaseResult{{Name: "1-log/first", Stage: "1-log", Verdict: result.CompileFailed, MaxScore: 2000}}
+	if text := htmlOf(t, r); strings.Contains(text, "1-log/first") || !strings.Contains(text, "does not compile") {
 		t.Error("the page lists cases that were not run, or not why")
 	}
 }
@@ -98,17 +98,17 @@ func TestStudentPageDrawsTheFirstFailureWithoutACounterexample(t *testing.T) {
 }
 
 func TestStudentPageHasWhatTheClassTableLeavesOut(t *testing.T) {
-	result := accepted()
-	result.Language, result.GradedFile, result.Late = "Go", "src/leader.go", "2 days"
-	result.Cases = []grader.CaseResult{
-		{Name: "first", Verdict: grader.Accepted, CPUMS: 30, PeakRSSKB: 2048},
-		{Name: "second", Verdict: grader.Accepted, CPUMS: 12, PeakRSSKB: 1024},
-		{Name: "third", Verdict: grader.Accepted, CPUMS: 700, PeakRSSKB: 9216, Hidden: true},
+	r := accepted()
+	r.Language, r.GradedFile, r.Late = "Go", "src/leader.go", "2 days"
+	r.Cases = []result.CaseResult{
+		{Name: "first", Verdict: result.Accepted, CPUMS: 30, PeakRSSKB: 2048},
+		{Name: "second", Verdict: result.Accepted, CPUMS: 12, PeakRSSKB: 1024},
+		{Name: "third", Verdict: result.Accepted, CPUMS: 700, PeakRSSKB: 9216, Hidden: true},
 	}
 	all := [2]string{"742 ms", "9.0 MiB"}
 	public := [2]string{"42 ms, without the hidden cases", "2.0 MiB, without the hidden cases"}
-	for show, used := range map[grader.Show][2]string{grader.ShowFull: all, grader.ShowActual: all, grader.ShowHint: public, grader.ShowNone: public} {
-		text := htmlOf(t, grader.Conceal(result, show))
+	for show, used := range map[result.Show][2]string{result.ShowFull: all, result.ShowActual: all, result.ShowHint: public, result.ShowNone: public} {
+		text := htmlOf(t, result.Conceal(r, show))
 		for name, value := range map[string]string{
 			"Language": "Go", "Graded file": "src/leader.go", "Late": "2 days", "Total CPU time": used[0], "Peak memory": used[1],
 		} {
@@ -196,8 +196,8 @@ func BenchmarkStudentPage(b *testing.B) {
 }
 
 // writeHTML writes a student's page for the lesson's track.
-func writeHTML(w io.Writer, result grader.Result) error {
-	return report.WriteHTML(w, result, func(string) (cases.Track, bool) { return lesson.Track(), true })
+func writeHTML(w io.Writer, r result.Result) error {
+	return report.WriteHTML(w, r, func(string) (cases.Track, bool) { return lesson.Track(), true })
 }
 
 // With a site, the counterexample links to its playground with the mistakes enabled. Without one,
@@ -219,19 +219,19 @@ func TestCounterexampleLeadsIntoThePlayground(t *testing.T) {
 
 func TestReportsMentionTheDiagnosisDeadline(t *testing.T) {
 	const message = "the search for the mistake ran out of time"
-	for format, of := range map[string]func(grader.Result) string{
-		"text": func(result grader.Result) string {
-			return strings.Join(strings.Fields(textOf(t, result, report.TextOptions{})), " ")
+	for format, of := range map[string]func(result.Result) string{
+		"text": func(r result.Result) string {
+			return strings.Join(strings.Fields(textOf(t, r, report.TextOptions{})), " ")
 		},
-		"HTML": func(result grader.Result) string { return htmlOf(t, result) },
-		"CSV":  func(result grader.Result) string { return csvOf(t, result) },
+		"HTML": func(r result.Result) string { return htmlOf(t, r) },
+		"CSV":  func(r result.Result) string { return csvOf(t, r) },
 	} {
-		result := wrongAnswer()
-		if strings.Contains(of(result), message) {
+		r := wrongAnswer()
+		if strings.Contains(of(r), message) {
 			t.Errorf("%s: the deadline is mentioned although it was not reached", format)
 		}
-		result.EndedByClock = true
-		if !strings.Contains(of(result), message) {
+		r.EndedByClock = true
+		if !strings.Contains(of(r), message) {
 			t.Errorf("%s: the deadline is not mentioned", format)
 		}
 	}

@@ -8,15 +8,15 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 )
 
-func jsonOf(t *testing.T, result grader.Result) string {
-	return render(t, func(w *strings.Builder) error { return report.WriteJSON(w, result) })
+func jsonOf(t *testing.T, r result.Result) string {
+	return render(t, func(w *strings.Builder) error { return report.WriteJSON(w, r) })
 }
 
-func classJSONOf(t *testing.T, results ...grader.Result) string {
+func classJSONOf(t *testing.T, results ...result.Result) string {
 	return render(t, func(w *strings.Builder) error { return report.WriteClassJSON(w, nil, sequence(results...)) })
 }
 
@@ -26,7 +26,7 @@ func TestJSONGolden(t *testing.T) {
 }
 
 func TestJSONReadsBackAsItWasWritten(t *testing.T) {
-	for _, result := range []grader.Result{accepted(), wrongAnswer(), compileError()} {
+	for _, result := range []result.Result{accepted(), wrongAnswer(), compileError()} {
 		first := jsonOf(t, result)
 		read, err := report.ReadJSON(strings.NewReader(first))
 		if err != nil {
@@ -42,11 +42,11 @@ func TestJSONReadsBackAsItWasWritten(t *testing.T) {
 }
 
 func TestClassReadsBackInItsOrder(t *testing.T) {
-	for _, results := range [][]grader.Result{{}, {accepted()}, {accepted(), wrongAnswer(), compileError()}} {
+	for _, results := range [][]result.Result{{}, {accepted()}, {accepted(), wrongAnswer(), compileError()}} {
 		text := classJSONOf(t, results...)
-		var class grader.Class
-		if err := json.Unmarshal([]byte(text), &class); err != nil || class.Schema != grader.ClassSchema {
-			t.Fatalf("no class of schema %s: %v", grader.ClassSchema, err)
+		var class result.Class
+		if err := json.Unmarshal([]byte(text), &class); err != nil || class.Schema != result.ClassSchema {
+			t.Fatalf("no class of schema %s: %v", result.ClassSchema, err)
 		}
 		var ids []string
 		for result, err := range report.ReadClass(strings.NewReader(text)) {
@@ -67,15 +67,15 @@ func TestClassReadsBackInItsOrder(t *testing.T) {
 }
 
 func TestReadJSONRejectsOtherDocuments(t *testing.T) {
-	result := jsonOf(t, accepted())
+	r := jsonOf(t, accepted())
 	for _, row := range []struct{ why, text string }{
-		{"another schema", strings.Replace(result, grader.Schema, "isrgrade/2", 1)},
-		{"no schema", strings.Replace(result, `"schema"`, `"scheme"`, 1)},
+		{"another schema", strings.Replace(r, result.Schema, "isrgrade/2", 1)},
+		{"no schema", strings.Replace(r, `"schema"`, `"scheme"`, 1)},
 		{"a class is no result", classJSONOf(t, accepted())},
-		{"cut off", result[:len(result)/2]},
+		{"cut off", r[:len(r)/2]},
 		{"empty", ""},
-		{"two documents", result + result},
-		{"a third decimal of a point", strings.Replace(result, `"score": 100`, `"score": 99.995`, 1)},
+		{"two documents", r + r},
+		{"a third decimal of a point", strings.Replace(r, `"score": 100`, `"score": 99.995`, 1)},
 	} {
 		if _, err := report.ReadJSON(strings.NewReader(row.text)); err == nil {
 			t.Errorf("%s is read without an error", row.why)
@@ -86,7 +86,7 @@ func TestReadJSONRejectsOtherDocuments(t *testing.T) {
 func TestReadClassRejectsOtherDocuments(t *testing.T) {
 	class := classJSONOf(t, accepted(), compileError())
 	for _, row := range []struct{ why, text string }{
-		{"another schema of the class", strings.Replace(class, grader.ClassSchema, "isrgrade-class/2", 1)},
+		{"another schema of the class", strings.Replace(class, result.ClassSchema, "isrgrade-class/2", 1)},
 		{"another schema of a result", strings.Replace(class, `"isrgrade/1"`, `"isrgrade/0"`, 1)},
 		{"a result is no class", jsonOf(t, accepted())},
 		{"cut off between results", class[:strings.LastIndex(class, `{`+"\n"+`      "schema"`)]},
@@ -103,12 +103,12 @@ func TestReadClassRejectsOtherDocuments(t *testing.T) {
 func TestAnotherSchemaIsNamedInTheError(t *testing.T) {
 	_, err := report.ReadJSON(strings.NewReader(`{"schema": "isrgrade/9"}`))
 	var schema *report.SchemaError
-	if !errors.As(err, &schema) || schema.Found != "isrgrade/9" || schema.Want != grader.Schema {
+	if !errors.As(err, &schema) || schema.Found != "isrgrade/9" || schema.Want != result.Schema {
 		t.Errorf("the error is %v", err)
 	}
 }
 
-func lastError(results func(func(grader.Result, error) bool)) (last error) {
+func lastError(results func(func(result.Result, error) bool)) (last error) {
 	for _, err := range results {
 		last = err
 	}

@@ -5,15 +5,15 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 )
 
-func junitOf(t *testing.T, result grader.Result) string {
-	return render(t, func(w *strings.Builder) error { return report.WriteJUnit(w, result) })
+func junitOf(t *testing.T, r result.Result) string {
+	return render(t, func(w *strings.Builder) error { return report.WriteJUnit(w, r) })
 }
 
-func classJUnitOf(t *testing.T, results ...grader.Result) string {
+func classJUnitOf(t *testing.T, results ...result.Result) string {
 	return render(t, func(w *strings.Builder) error { return report.WriteClassJUnit(w, sequence(results...)) })
 }
 
@@ -86,18 +86,18 @@ func TestJUnitSaysThatCasesWereSkippedAndWhy(t *testing.T) {
 }
 
 func TestJUnitReportsAJudgeErrorAsAnError(t *testing.T) {
-	result := accepted()
-	result.Verdict, result.Error, result.Cases = grader.JudgeError, "no space left", nil
-	suites := readJUnit(t, junitOf(t, result))
+	r := accepted()
+	r.Verdict, r.Error, r.Cases = result.JudgeError, "no space left", nil
+	suites := readJUnit(t, junitOf(t, r))
 	if suites[0].Errors != 1 || suites[0].Failures != 0 || suites[0].Cases[0].Error == nil {
 		t.Errorf("got %+v", suites[0])
 	}
 }
 
 func TestJUnitReportsAnUnjudgedCaseAsAnError(t *testing.T) {
-	result := wrongAnswer()
-	result.Cases[1].Verdict, result.Cases[1].Reason = grader.JudgeError, "no process could be started"
-	suite := readJUnit(t, junitOf(t, result))[2]
+	r := wrongAnswer()
+	r.Cases[1].Verdict, r.Cases[1].Reason = result.JudgeError, "no process could be started"
+	suite := readJUnit(t, junitOf(t, r))[2]
 	if suite.Errors != 1 || suite.Failures != 1 || suite.Cases[0].Failure != nil || suite.Cases[0].Error == nil {
 		t.Errorf("want one judge error and one failure; got %+v", suite)
 	}
@@ -111,8 +111,8 @@ func TestJUnitCallsAFailedBuildAFailure(t *testing.T) {
 }
 
 func TestJUnitDoesNotSayThatAMissingSubmissionFailedToCompile(t *testing.T) {
-	absent := grader.Result{ID: "ed", Verdict: grader.CompileFailed, PointsSet: true, Build: &grader.Build{Reason: "the points are set by the instructor"}}
-	absent.Cases = []grader.CaseResult{{Name: "1-log/empty-log", Verdict: grader.CompileFailed}}
+	absent := result.Result{ID: "ed", Verdict: result.CompileFailed, PointsSet: true, Build: &result.Build{Reason: "the points are set by the instructor"}}
+	absent.Cases = []result.CaseResult{{Name: "1-log/empty-log", Verdict: result.CompileFailed}}
 	if text := classJUnitOf(t, absent); strings.Contains(text, "compile") || !strings.Contains(text, "no submission") {
 		t.Errorf("got\n%s", text)
 	}

@@ -7,20 +7,20 @@ import (
 	"testing"
 
 	"isrgrade/cases"
-	"isrgrade/grader"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 )
 
-func withLocations() grader.Result {
-	result := wrongAnswer()
-	result.Program, result.HiddenCases = "hw/leader.py", 0
-	result.Divergence = &grader.Divergence{Command: "t=1 FETCH 6 offset 0", Variable: "followers[6].last_fetch_time", Actual: "0", Expected: "1"}
-	result.Locations = []grader.Location{
-		{File: "leader.py", Line: 2, Evidence: grader.EvidenceEdit, Source: "\tif a < b:"},
-		{File: "log.py", Line: 44, Evidence: grader.EvidenceWarning, Source: "follower.last_fetch_time = now", Message: "unused"},
-		{File: "leader.py", Line: 3, Evidence: grader.EvidenceState, Source: "three"},
+func withLocations() result.Result {
+	r := wrongAnswer()
+	r.Program, r.HiddenCases = "hw/leader.py", 0
+	r.Divergence = &result.Divergence{Command: "t=1 FETCH 6 offset 0", Variable: "followers[6].last_fetch_time", Actual: "0", Expected: "1"}
+	r.Locations = []result.Location{
+		{File: "leader.py", Line: 2, Evidence: result.EvidenceEdit, Source: "\tif a < b:"},
+		{File: "log.py", Line: 44, Evidence: result.EvidenceWarning, Source: "follower.last_fetch_time = now", Message: "unused"},
+		{File: "leader.py", Line: 3, Evidence: result.EvidenceState, Source: "three"},
 	}
-	return result
+	return r
 }
 
 func wantParts(t *testing.T, got string, parts ...string) {
@@ -53,31 +53,31 @@ func TestTextShowsLocations(t *testing.T) {
 }
 
 func TestAnEditIsNamedWithItsKindAndItsCases(t *testing.T) {
-	result := withLocations()
-	scope := &grader.FixScope{Stages: []string{"3-shrink"}}
-	result.Locations = []grader.Location{
-		{File: "leader.py", Line: 2, Evidence: grader.EvidenceEdit, Change: grader.ChangeMove, Joint: true, Scope: scope},
-		{File: "leader.py", Line: 7, Evidence: grader.EvidenceEdit, Change: grader.ChangeRemove, Joint: true, Scope: scope},
+	r := withLocations()
+	scope := &result.FixScope{Stages: []string{"3-shrink"}}
+	r.Locations = []result.Location{
+		{File: "leader.py", Line: 2, Evidence: result.EvidenceEdit, Change: result.ChangeMove, Joint: true, Scope: scope},
+		{File: "leader.py", Line: 7, Evidence: result.EvidenceEdit, Change: result.ChangeRemove, Joint: true, Scope: scope},
 	}
-	wantParts(t, render(t, func(w *strings.Builder) error { return report.WriteLines(w, result) }),
+	wantParts(t, render(t, func(w *strings.Builder) error { return report.WriteLines(w, r) }),
 		"Moving a statement on line 2, together with the change on line 7, makes every case of 3-shrink pass.",
 		"Removing a statement on line 7, together with the change on line 2, makes")
 }
 
 func TestAnEditThatLeavesFaultsClaimsNoCase(t *testing.T) {
-	result := withLocations()
-	result.Rules = []grader.Rule{{ID: "leo", State: grader.RuleBroken}}
+	r := withLocations()
+	r.Rules = []result.Rule{{ID: "leo", State: result.RuleBroken}}
 	for fault, want := range map[string]string{
 		"rule-leo": "the example of leo", "early-rejoin": "the example of early-rejoin", "": "one mistake",
 	} {
-		result.Locations[0].Fault, result.Locations[0].Scope = fault, &grader.FixScope{}
-		wantParts(t, render(t, func(w *strings.Builder) error { return report.WriteLines(w, result) }),
+		r.Locations[0].Fault, r.Locations[0].Scope = fault, &result.FixScope{}
+		wantParts(t, render(t, func(w *strings.Builder) error { return report.WriteLines(w, r) }),
 			"Changing line 2 fixes "+want+"; other mistakes remain.")
 	}
-	write := func(w *strings.Builder) error { return report.WriteText(w, result, report.TextOptions{}) }
-	result.Rules, result.Locations[0].Fault = nil, "shrink-at-limit"
+	write := func(w *strings.Builder) error { return report.WriteText(w, r, report.TextOptions{}) }
+	r.Rules, r.Locations[0].Fault = nil, "shrink-at-limit"
 	wantParts(t, render(t, write), "Changing line 2 fixes this example; other mistakes remain:")
-	result.Locations[0].Evidence, result.Locations[0].Fixed, result.Locations[0].Failed = grader.EvidencePartial, 21, 25
+	r.Locations[0].Evidence, r.Locations[0].Fixed, r.Locations[0].Failed = result.EvidencePartial, 21, 25
 	wantParts(t, render(t, write), "Changing line 2 fixes 21 of the 25 failing cases, so the fault may be there:")
 }
 
@@ -93,12 +93,12 @@ func TestTheLineThatSetsAVariableIsOnlyInJSON(t *testing.T) {
 }
 
 func TestCrashIsDistinguishedFromLoop(t *testing.T) {
-	for verdict, want := range map[grader.Verdict]string{
-		grader.RunTimeError: "The program crashed on line 2", grader.TimeLimitExceeded: "does not leave the loop on line 2, or in a call there",
+	for verdict, want := range map[result.Verdict]string{
+		result.RunTimeError: "The program crashed on line 2", result.TimeLimitExceeded: "does not leave the loop on line 2, or in a call there",
 	} {
-		result := withLocations()
-		result.Locations[0].Evidence, result.Cases = grader.EvidenceCrash, []grader.CaseResult{{Name: "a", Verdict: verdict}}
-		wantParts(t, render(t, func(w *strings.Builder) error { return report.WriteLines(w, result) }), want)
+		r := withLocations()
+		r.Locations[0].Evidence, r.Cases = result.EvidenceCrash, []result.CaseResult{{Name: "a", Verdict: verdict}}
+		wantParts(t, render(t, func(w *strings.Builder) error { return report.WriteLines(w, r) }), want)
 	}
 }
 

@@ -6,15 +6,15 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 )
 
-func rosterGaps() *grader.RosterGaps {
-	return &grader.RosterGaps{
-		Unknown: []grader.Person{{ID: "s009", Name: "Mal Lory"}},
-		Missing: []grader.Person{{ID: "s004", Name: "Alan Turing"}, {ID: "s005"}},
-		Several: []grader.PersonSubmissions{{Person: grader.Person{ID: "7", Name: "Kurt Gödel"}, Submissions: []string{"kurt", "s007"}}},
+func rosterGaps() *result.RosterGaps {
+	return &result.RosterGaps{
+		Unknown: []result.Person{{ID: "s009", Name: "Mal Lory"}},
+		Missing: []result.Person{{ID: "s004", Name: "Alan Turing"}, {ID: "s005"}},
+		Several: []result.PersonSubmissions{{Person: result.Person{ID: "7", Name: "Kurt Gödel"}, Submissions: []string{"kurt", "s007"}}},
 	}
 }
 
@@ -22,7 +22,7 @@ func TestAClassWithARosterReadsBack(t *testing.T) {
 	text := render(t, func(w *strings.Builder) error {
 		return report.WriteClassJSON(w, rosterGaps(), sequence(accepted(), compileError()))
 	})
-	var class grader.Class
+	var class result.Class
 	if err := json.Unmarshal([]byte(text), &class); err != nil || !reflect.DeepEqual(class.Roster, rosterGaps()) || len(class.Results) != 2 {
 		t.Errorf("the roster reads back as %+v (%v)", class.Roster, err)
 	}
@@ -42,7 +42,7 @@ func TestAClassWithARosterReadsBack(t *testing.T) {
 }
 
 func TestARosterWithoutGapsHasEmptyLists(t *testing.T) {
-	text := render(t, func(w *strings.Builder) error { return report.WriteClassJSON(w, &grader.RosterGaps{}, sequence()) })
+	text := render(t, func(w *strings.Builder) error { return report.WriteClassJSON(w, &result.RosterGaps{}, sequence()) })
 	for _, list := range []string{`"unknown": []`, `"missing": []`, `"several": []`} {
 		if !strings.Contains(text, list) {
 			t.Errorf("the class lacks %s:\n%s", list, text)
@@ -64,7 +64,7 @@ func TestIndexListsRosterMismatches(t *testing.T) {
 			t.Errorf("the page lacks %q", words)
 		}
 	}
-	index.Roster = &grader.RosterGaps{}
+	index.Roster = &result.RosterGaps{}
 	if strings.Contains(page(), "without a submission") {
 		t.Error("the page mentions the roster although it has no gaps")
 	}

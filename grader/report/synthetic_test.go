@@ -9,8 +9,8 @@ import (
 
 	"isrgrade/cases"
 	lesson "isrgrade/cases/isr"
-	"isrgrade/grader"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 	reference "isrgrade/reference/isr"
 	"isrgrade/reference/isr/mistakes"
 )
@@ -27,7 +27,7 @@ func outputOf(t *testing.T, trace *cases.Trace, ids ...string) []string {
 
 // resultWithMistake returns the result of a program with one mistake and the given trace as its
 // counterexample.
-func resultWithMistake(t *testing.T, id, text string) grader.Result {
+func resultWithMistake(t *testing.T, id, text string) result.Result {
 	t.Helper()
 	track := lesson.Track()
 	trace, err := track.Parse("test", []byte(text))
@@ -46,15 +46,15 @@ func resultWithMistake(t *testing.T, id, text string) grader.Result {
 	if line == len(expected) {
 		t.Fatalf("the trace does not show %s", id)
 	}
-	result := wrongAnswer()
-	result.Mistakes = []grader.Claim{{ID: id, Title: mistake.Title, Certain: true, Explains: 2, Of: 2, Does: mistake.Does, LessonSays: mistake.LessonSays, Hint: mistake.Hint}}
-	result.Counterexample = &grader.Counterexample{
-		Trace: trace.WithReplies().String(), Commands: len(trace.Steps), Minimal: grader.Shortest, Line: line + 1,
+	r := wrongAnswer()
+	r.Mistakes = []result.Claim{{ID: id, Title: mistake.Title, Certain: true, Explains: 2, Of: 2, Does: mistake.Does, LessonSays: mistake.LessonSays, Hint: mistake.Hint}}
+	r.Counterexample = &result.Counterexample{
+		Trace: trace.WithReplies().String(), Commands: len(trace.Steps), Minimal: result.Shortest, Line: line + 1,
 		Command:  "t=" + strings.TrimPrefix(strings.Fields(expected[line])[0], "t=") + " STATUS",
-		Expected: expected, Actual: actual, Field: firstField(expected[line], actual[line]), Verdict: grader.WrongAnswer,
+		Expected: expected, Actual: actual, Field: firstField(expected[line], actual[line]), Verdict: result.WrongAnswer,
 		Reasoning: reasoningOf(trace),
 	}
-	return result
+	return r
 }
 
 func firstField(expected, actual string) string {
@@ -128,25 +128,25 @@ func syntheticStudent(random *rand.Rand, catalogue []mistakes.Mistake, i int) re
 	reached := 7
 	switch dice := random.IntN(100); {
 	case dice < 4:
-		submission.Verdict, submission.Note, submission.PeakRSSKB, submission.CPUMS, submission.Fingerprint, reached = grader.CompileFailed, "does not compile: the compiler exited with 1", 0, 0, "", 0
+		submission.Verdict, submission.Note, submission.PeakRSSKB, submission.CPUMS, submission.Fingerprint, reached = result.CompileFailed, "does not compile: the compiler exited with 1", 0, 0, "", 0
 	case dice < 8:
-		submission.Verdict, submission.CPUMS, reached = grader.TimeLimitExceeded, submission.CPUMS*20, random.IntN(3)
+		submission.Verdict, submission.CPUMS, reached = result.TimeLimitExceeded, submission.CPUMS*20, random.IntN(3)
 	case dice < 13:
-		submission.Verdict, submission.Fingerprint, reached = grader.WrongAnswer, fmt.Sprintf("%064x", 0xabc0+random.IntN(2)), random.IntN(5)
+		submission.Verdict, submission.Fingerprint, reached = result.WrongAnswer, fmt.Sprintf("%064x", 0xabc0+random.IntN(2)), random.IntN(5)
 	case dice < 65:
-		submission.Verdict, reached = grader.WrongAnswer, 2+random.IntN(5)
+		submission.Verdict, reached = result.WrongAnswer, 2+random.IntN(5)
 		mistake := catalogue[int(float64(len(catalogue))*random.Float64()*random.Float64()*random.Float64())]
 		submission.Mistakes = append(submission.Mistakes, report.ClaimedMistake{ID: mistake.ID, Title: mistake.Title, Certain: random.IntN(5) > 0})
 	default:
-		submission.Verdict = grader.Accepted
+		submission.Verdict = result.Accepted
 	}
 	for k, stage := range lesson.Track().Stages {
-		maxScore := grader.Points(stage.Weight * 100)
+		maxScore := result.Points(stage.Weight * 100)
 		score := maxScore
 		if k == reached {
-			score = maxScore * grader.Points(random.IntN(4)) / 4
+			score = maxScore * result.Points(random.IntN(4)) / 4
 		} else if k > reached {
-			score = maxScore * grader.Points(random.IntN(2)) / 2
+			score = maxScore * result.Points(random.IntN(2)) / 2
 		}
 		if reached == 0 {
 			score = 0

@@ -5,13 +5,13 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 )
 
 // The golden files have no colour, because the tests do not write to a terminal.
 func TestTextGolden(t *testing.T) {
-	for name, result := range map[string]grader.Result{
+	for name, result := range map[string]result.Result{
 		"accepted":         accepted(),
 		"wrong-answer":     wrongAnswer(),
 		"compile-error":    compileError(),
@@ -35,13 +35,13 @@ func TestTextGolden(t *testing.T) {
 	})
 }
 
-func textOf(t *testing.T, result grader.Result, options report.TextOptions) string {
+func textOf(t *testing.T, r result.Result, options report.TextOptions) string {
 	t.Helper()
-	return render(t, func(w *strings.Builder) error { return report.WriteText(w, result, options) })
+	return render(t, func(w *strings.Builder) error { return report.WriteText(w, r, options) })
 }
 
 // likely returns the result of a program that crashes in some cases, so that no claim is certain.
-func likely() grader.Result {
+func likely() result.Result {
 	result := wrongAnswer()
 	result.Counterexample = nil
 	result.Mistakes[0].Certain = false
@@ -50,7 +50,7 @@ func likely() grader.Result {
 }
 
 // unfinished returns the result of a program with a mistake and missing later stages.
-func unfinished() grader.Result {
+func unfinished() result.Result {
 	result := likely()
 	result.Hints = nil
 	result.NotBegun = []string{"5-rejoin", "7-min-isr"}
@@ -58,52 +58,52 @@ func unfinished() grader.Result {
 }
 
 // withResidual returns the result of a program with named mistakes and an unexplained fault.
-func withResidual() grader.Result {
-	result := wrongAnswer()
-	result.Mistakes[0].Certain = false
-	smallest := *result.Counterexample
-	smallest.Mistake, result.Counterexample = result.Mistakes[0].ID, &smallest
-	result.Mistakes = append(result.Mistakes, grader.Claim{ID: "hw-decreases", Title: "the program moves the HW backwards", Explains: 1, Of: 2})
-	result.Explained = &grader.Explained{Cases: 4, Of: 6}
-	result.Likeness = []string{"late-by-half-more"}
-	result.Remaining = &grader.Residual{
+func withResidual() result.Result {
+	r := wrongAnswer()
+	r.Mistakes[0].Certain = false
+	smallest := *r.Counterexample
+	smallest.Mistake, r.Counterexample = r.Mistakes[0].ID, &smallest
+	r.Mistakes = append(r.Mistakes, result.Claim{ID: "hw-decreases", Title: "the program moves the HW backwards", Explains: 1, Of: 2})
+	r.Explained = &result.Explained{Cases: 4, Of: 6}
+	r.Likeness = []string{"late-by-half-more"}
+	r.Remaining = &result.Residual{
 		Cases: 2, Field: "ISR", Times: 1, Direction: "too many", After: "FETCH",
-		Counterexample: &grader.Counterexample{
-			Trace: "LAG_MAX 100\nMIN_ISR 1\nREPLICAS 5 6\nt=101 STATUS\n> t=101 LEO=0 HW=0 ISR=5 WRITES=OK\n", Commands: 1, Minimal: grader.OneMinimal,
-			Line: 1, Command: "t=101 STATUS", Field: "ISR", Verdict: grader.WrongAnswer,
+		Counterexample: &result.Counterexample{
+			Trace: "LAG_MAX 100\nMIN_ISR 1\nREPLICAS 5 6\nt=101 STATUS\n> t=101 LEO=0 HW=0 ISR=5 WRITES=OK\n", Commands: 1, Minimal: result.OneMinimal,
+			Line: 1, Command: "t=101 STATUS", Field: "ISR", Verdict: result.WrongAnswer,
 			Expected: []string{"t=101 LEO=0 HW=0 ISR=5 WRITES=OK"}, Actual: []string{"t=101 LEO=0 HW=0 ISR=5,6 WRITES=OK"},
 			Reasoning: []string{"t=101 STATUS", "  101 - 0 = 101 > 100: broker 6 leaves the ISR"},
 		},
 	}
-	return result
+	return r
 }
 
-func outOfTime() grader.Result {
-	result := wrongAnswer()
-	result.Verdict, result.Mistakes, result.Counterexample = grader.TimeLimitExceeded, nil, nil
-	result.Cases[3].Verdict = grader.TimeLimitExceeded
-	c := &result.Cases[1]
-	c.Verdict = grader.TimeLimitExceeded
+func outOfTime() result.Result {
+	r := wrongAnswer()
+	r.Verdict, r.Mistakes, r.Counterexample = result.TimeLimitExceeded, nil, nil
+	r.Cases[3].Verdict = result.TimeLimitExceeded
+	c := &r.Cases[1]
+	c.Verdict = result.TimeLimitExceeded
 	c.Reason = "still running after 10.00 s (limit 10.00 s), having used 0.02 s of CPU"
 	c.Actual, c.Field = "", "missing line"
 	c.Evidence.Actual, c.Evidence.Diff = nil, nil
-	return result
+	return r
 }
 
-func flaky() grader.Result {
-	result := likely()
-	result.Flaky = &grader.Flaky{Case: "3-shrink/exactly-lag-max", First: []string{wrongReply}, Second: []string{rightReply}}
-	return result
+func flaky() result.Result {
+	r := likely()
+	r.Flaky = &result.Flaky{Case: "3-shrink/exactly-lag-max", First: []string{wrongReply}, Second: []string{rightReply}}
+	return r
 }
 
-func nothingKnown() grader.Result {
+func nothingKnown() result.Result {
 	result := wrongAnswer()
 	result.Mistakes = nil
 	return result
 }
 
 // stopped returns a result that --fail-fast ended, with a leniency that --strict refused.
-func stopped() grader.Result {
+func stopped() result.Result {
 	result := nothingKnown()
 	result.Counterexample = nil
 	result.NotRun, result.NotRunBecause = 61, "of the first failure (--fail-fast)"
@@ -115,15 +115,15 @@ func stopped() grader.Result {
 }
 
 // crashed returns the result of a program that fails one stage and crashes in a later one.
-func crashed() grader.Result {
-	result := nothingKnown()
-	crash := result.Cases[1]
-	crash.Name, crash.Verdict, crash.Reason = "6-high-watermark/jumps", grader.RunTimeError, "ended with exit code 1"
-	crash.Evidence = &grader.Evidence{Trace: []string{"t=600 STATUS"}, Stderr: []string{"NameError: name 'hw' is not defined"}}
-	result.Cases, result.NextStage = append(result.Cases, crash), "3-shrink"
-	result.Hints = []string{"6-high-watermark/jumps: the program's last words on standard error were: NameError: name 'hw' is not defined"}
-	result.QuotedError = &grader.QuotedError{Message: crash.Evidence.Stderr[0], Hint: result.Hints[0]}
-	return result
+func crashed() result.Result {
+	r := nothingKnown()
+	crash := r.Cases[1]
+	crash.Name, crash.Verdict, crash.Reason = "6-high-watermark/jumps", result.RunTimeError, "ended with exit code 1"
+	crash.Evidence = &result.Evidence{Trace: []string{"t=600 STATUS"}, Stderr: []string{"NameError: name 'hw' is not defined"}}
+	r.Cases, r.NextStage = append(r.Cases, crash), "3-shrink"
+	r.Hints = []string{"6-high-watermark/jumps: the program's last words on standard error were: NameError: name 'hw' is not defined"}
+	r.QuotedError = &result.QuotedError{Message: crash.Evidence.Stderr[0], Hint: r.Hints[0]}
+	return r
 }
 
 func TestCrashIsShownFirstWithoutRules(t *testing.T) {
@@ -163,11 +163,11 @@ func TestATraceIsSaidToShowAMistakeOnlyIfItDoes(t *testing.T) {
 		minimal string
 		shows   bool
 	}{
-		{true, grader.OneMinimal, true}, // nothing else goes wrong
-		{true, grader.Shortest, true},
-		{false, grader.Shortest, true}, // searched for the mistake
-		{false, grader.OneMinimal, false},
-		{false, grader.Reduced, false},
+		{true, result.OneMinimal, true}, // nothing else goes wrong
+		{true, result.Shortest, true},
+		{false, result.Shortest, true}, // searched for the mistake
+		{false, result.OneMinimal, false},
+		{false, result.Reduced, false},
 	} {
 		result := withResidual()
 		smallest := *result.Counterexample
@@ -202,22 +202,22 @@ func TestCrashHintAccompaniesStderr(t *testing.T) {
 // Consecutive passed or skipped stages share a row, so that a report of one mistake fits a small
 // terminal.
 func TestPassedOrSkippedStagesShareARow(t *testing.T) {
-	result, one := nothingKnown(), wrongAnswer()
-	row := func(id string, passed, cases, notRun int) grader.StageResult {
-		return grader.StageResult{ID: id, Score: grader.Points(100 * passed), MaxScore: grader.Points(100 * cases), Passed: passed, Cases: cases, NotRun: notRun}
+	r, one := nothingKnown(), wrongAnswer()
+	row := func(id string, passed, cases, notRun int) result.StageResult {
+		return result.StageResult{ID: id, Score: result.Points(100 * passed), MaxScore: result.Points(100 * cases), Passed: passed, Cases: cases, NotRun: notRun}
 	}
-	result.Stages = []grader.StageResult{
+	r.Stages = []result.StageResult{
 		row("1-log", 2, 2, 0), row("2-fetch", 3, 3, 0), row("3-shrink", 1, 4, 0), row("4-caught-up", 0, 5, 0), row("5-rejoin", 6, 6, 0), row("6-high-watermark", 0, 7, 7), row("7-min-isr", 0, 8, 8),
 	}
-	one.Stages = result.Stages
+	one.Stages = r.Stages
 	for _, row := range []struct {
-		result  *grader.Result
+		result  *result.Result
 		options report.TextOptions
 		rows    []string
 	}{
 		{&one, report.TextOptions{}, []string{"1-log to 2-fetch", "3-shrink", "4-caught-up", "5-rejoin", "6-high-watermark to 7-min-isr"}},
-		{&result, report.TextOptions{}, []string{"1-log to 2-fetch", "3-shrink", "4-caught-up", "5-rejoin", "6-high-watermark to 7-min-isr"}},
-		{&result, report.TextOptions{Verbose: true}, []string{"1-log", "2-fetch", "3-shrink", "4-caught-up", "5-rejoin", "6-high-watermark", "7-min-isr"}},
+		{&r, report.TextOptions{}, []string{"1-log to 2-fetch", "3-shrink", "4-caught-up", "5-rejoin", "6-high-watermark to 7-min-isr"}},
+		{&r, report.TextOptions{Verbose: true}, []string{"1-log", "2-fetch", "3-shrink", "4-caught-up", "5-rejoin", "6-high-watermark", "7-min-isr"}},
 	} {
 		var got []string
 		for line := range strings.Lines(textOf(t, *row.result, row.options)) {
@@ -229,7 +229,7 @@ func TestPassedOrSkippedStagesShareARow(t *testing.T) {
 			t.Errorf("%+v: rows %q, want %q", row.options, got, row.rows)
 		}
 	}
-	text := textOf(t, result, report.TextOptions{})
+	text := textOf(t, r, report.TextOptions{})
 	for _, sum := range []string{"5 of 5      5 of 5 cases", "0 of 15     not run"} { // of two and three cases; of seven and eight
 		if !strings.Contains(text, sum) {
 			t.Errorf("no row says %q:\n%s", sum, text)
@@ -250,13 +250,13 @@ func TestAResemblanceIsNotPrinted(t *testing.T) {
 
 // A case that the named mistakes explain would be a misleading example of the residual.
 func TestResidualShowsOnlyItsOwnExample(t *testing.T) {
-	result := withResidual()
-	result.Remaining.Counterexample = nil
-	failed := slices.IndexFunc(result.Cases, func(c grader.CaseResult) bool { return c.Evidence != nil })
-	name := result.Cases[failed].Name
+	r := withResidual()
+	r.Remaining.Counterexample = nil
+	failed := slices.IndexFunc(r.Cases, func(c result.CaseResult) bool { return c.Evidence != nil })
+	name := r.Cases[failed].Name
 	for _, example := range []string{"", name} {
-		result.Remaining.Example = example
-		if shown := strings.Contains(sectionOf(textOf(t, result, report.TextOptions{Verbose: true}), "prints a wrong"), " "+name+": "); shown != (example != "") {
+		r.Remaining.Example = example
+		if shown := strings.Contains(sectionOf(textOf(t, r, report.TextOptions{Verbose: true}), "prints a wrong"), " "+name+": "); shown != (example != "") {
 			t.Errorf("example %q: %s is shown: %v", example, name, shown)
 		}
 	}

@@ -4,31 +4,31 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 )
 
 // halfWritten returns a result in which two stages are not begun. If certain is true, the mistakes
 // explain all failures.
-func halfWritten(certain bool, mistakes ...grader.Claim) grader.Result {
-	result := wrongAnswer()
-	result.NotBegun = []string{"4-caught-up", "5-rejoin"}
-	result.Mistakes = append(mistakes,
-		grader.Claim{ID: "no-second-branch", Does: "Only the very end counts.", NotBegun: "4-caught-up"},
-		grader.Claim{ID: "never-rejoins", Does: "Nobody returns.", NotBegun: "5-rejoin"})
-	for i := range result.Mistakes {
-		result.Mistakes[i].Certain = certain
+func halfWritten(certain bool, mistakes ...result.Claim) result.Result {
+	r := wrongAnswer()
+	r.NotBegun = []string{"4-caught-up", "5-rejoin"}
+	r.Mistakes = append(mistakes,
+		result.Claim{ID: "no-second-branch", Does: "Only the very end counts.", NotBegun: "4-caught-up"},
+		result.Claim{ID: "never-rejoins", Does: "Nobody returns.", NotBegun: "5-rejoin"})
+	for i := range r.Mistakes {
+		r.Mistakes[i].Certain = certain
 	}
-	return result
+	return r
 }
 
 // The report of an unfinished program describes the mistakes in the written stages or, if there are
 // none, the next stage. It does not describe every missing rule.
 func TestOnlyTheNextMissingStageIsDescribed(t *testing.T) {
-	written := grader.Claim{ID: "shrink-at-limit", Does: "The check compares with >=."}
+	written := result.Claim{ID: "shrink-at-limit", Does: "The check compares with >=."}
 	for _, row := range []struct {
 		reason   string
-		result   grader.Result
+		result   result.Result
 		says     []string
 		conceals []string
 	}{

@@ -6,17 +6,17 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 )
 
 // classWriters are the class formats that are written as a stream.
-var classWriters = map[string]func(io.Writer, iter.Seq2[grader.Result, error]) error{
-	"json": func(w io.Writer, results iter.Seq2[grader.Result, error]) error {
+var classWriters = map[string]func(io.Writer, iter.Seq2[result.Result, error]) error{
+	"json": func(w io.Writer, results iter.Seq2[result.Result, error]) error {
 		return report.WriteClassJSON(w, nil, results)
 	},
 	"junit": report.WriteClassJUnit,
-	"csv": func(w io.Writer, results iter.Seq2[grader.Result, error]) error {
+	"csv": func(w io.Writer, results iter.Seq2[result.Result, error]) error {
 		return report.WriteCSV(w, stageIDs, results)
 	},
 }
@@ -24,8 +24,8 @@ var classWriters = map[string]func(io.Writer, iter.Seq2[grader.Result, error]) e
 func TestClassWritersStreamResults(t *testing.T) {
 	for _, name := range []string{"json", "junit"} {
 		var out strings.Builder
-		results := func(yield func(grader.Result, error) bool) {
-			for _, result := range []grader.Result{accepted(), wrongAnswer(), compileError()} {
+		results := func(yield func(result.Result, error) bool) {
+			for _, result := range []result.Result{accepted(), wrongAnswer(), compileError()} {
 				if !yield(result, nil) {
 					return
 				}

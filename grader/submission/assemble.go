@@ -8,6 +8,7 @@ import (
 
 	"isrgrade/grader"
 	"isrgrade/grader/internal/intake"
+	"isrgrade/grader/result"
 	"isrgrade/runner/toolchain"
 )
 
@@ -16,14 +17,14 @@ type findings struct {
 	choice    intake.Choice
 	prepared  toolchain.Prepared
 	dialect   dialectFinding
-	scored    grader.Result
+	scored    result.Result
 	diagnosis grader.Diagnosis
 	mismatch  mismatch
 	located   located
 }
 
 // assembleRuns returns the result as far as it follows from running the cases and the diagnosis.
-func (p *pipeline) assembleRuns(found findings) grader.Result {
+func (p *pipeline) assembleRuns(found findings) result.Result {
 	r := found.diagnosis.AddTo(found.scored)
 	r.OtherDialect, r.Notes = found.dialect.name, found.dialect.notes
 	return r
@@ -31,7 +32,7 @@ func (p *pipeline) assembleRuns(found findings) grader.Result {
 
 // assemble returns the result. With the other functions in this file, it is the only code of this package that sets
 // the notes and the hints.
-func (p *pipeline) assemble(found findings) grader.Result {
+func (p *pipeline) assemble(found findings) result.Result {
 	r := p.assembleRuns(found)
 	r.Hints = slices.Clone(r.Hints)
 	if cause := found.mismatch.cause; cause != nil {
@@ -42,7 +43,7 @@ func (p *pipeline) assemble(found findings) grader.Result {
 		r.LeadWith(*cause)
 	}
 	if hint := startHintOf(r, p.Local); hint != "" {
-		r.Hints, r.IOError = append(r.Hints, hint), &grader.IOError{ID: "cannot-start", Title: "the program cannot start", Hint: hint}
+		r.Hints, r.IOError = append(r.Hints, hint), &result.IOError{ID: "cannot-start", Title: "the program cannot start", Hint: hint}
 	}
 	if p.Local {
 		r.Compile, r.Run = found.prepared.ByHand.Build, found.prepared.ByHand.Run
@@ -56,17 +57,17 @@ func (p *pipeline) assemble(found findings) grader.Result {
 }
 
 // withChoice records which of the programs in a submission was graded, and which others there are.
-func (p *pipeline) withChoice(r grader.Result, choice intake.Choice, prepared toolchain.Prepared) grader.Result {
+func (p *pipeline) withChoice(r result.Result, choice intake.Choice, prepared toolchain.Prepared) result.Result {
 	if !p.Local { // the submission was handed in, so an instructor will read the result
 		r.GradedFile, r.GradedUpload, r.Doubts = choice.Name, choice.Upload+1, slices.Clone(choice.Doubts) // uploads count from 1
 	}
-	if choice.Own && r.Verdict == grader.Accepted { // no other file can be better
+	if choice.Own && r.Verdict == result.Accepted { // no other file can be better
 		r.Doubts = nil
 	}
 	r.Notes, r.Duplicates = slices.Concat(r.Notes, p.staged.Notes), prepared.Duplicates
 	for _, text := range prepared.Duplicates {
 		if !p.Local {
-			r.Doubts = append(r.Doubts, grader.Doubt{Kind: grader.DoubtUnused, Text: text})
+			r.Doubts = append(r.Doubts, result.Doubt{Kind: result.DoubtUnused, Text: text})
 		}
 	}
 	switch {
@@ -84,10 +85,10 @@ func (p *pipeline) withChoice(r grader.Result, choice intake.Choice, prepared to
 	}
 	const maxNamed = 8
 	r.Sources = []string{path.Clean(choice.Name)}
-	r.Chosen = "graded " + graded + grader.AlsoThere + strings.Join(others[:min(len(others), maxNamed)], ", ")
+	r.Chosen = "graded " + graded + result.AlsoThere + strings.Join(others[:min(len(others), maxNamed)], ", ")
 	r.Hints = slices.Concat([]string{r.Chosen}, r.Hints)
 	if scores := choice.ProductScores; len(scores) > 1 && slices.Min(scores) != slices.Max(scores) {
-		r.Doubts = append(r.Doubts, grader.Doubt{Kind: grader.DoubtChoice, Text: "its build makes programs that score differently: " + r.Chosen})
+		r.Doubts = append(r.Doubts, result.Doubt{Kind: result.DoubtChoice, Text: "its build makes programs that score differently: " + r.Chosen})
 	}
 	return r
 }

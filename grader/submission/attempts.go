@@ -5,6 +5,7 @@ import (
 	"errors"
 
 	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/runner"
 )
 
@@ -21,17 +22,17 @@ var attempts = [...]attempt{{newRunner: true}, {fresh: true}, {fresh: true}, {fr
 
 // outcome is what an attempt has achieved.
 type outcome struct {
-	result grader.Result
+	result result.Result
 	scored bool // the cases were run to their end
 	warm   bool // the score is not confirmed, and warm runs may be the reason
 }
 
-func unscored(result grader.Result, err error) (outcome, error) { return outcome{result: result}, err }
+func unscored(r result.Result, err error) (outcome, error) { return outcome{result: r}, err }
 
 const regradedNote = "The program was graded again, because a first result could not be repeated. Either the machine had a fault, or the program behaves randomly."
 
 // grade goes through the attempts until a score stands. This is the only place in which a program is graded again.
-func (p *pipeline) grade(ctx context.Context) (grader.Result, error) {
+func (p *pipeline) grade(ctx context.Context) (result.Result, error) {
 	var latest, lastScored outcome
 	var notes []string
 	var err error
@@ -53,7 +54,7 @@ func (p *pipeline) grade(ctx context.Context) (grader.Result, error) {
 			}
 			continue
 		}
-		if err != nil || latest.result.Verdict != grader.JudgeError || !try.newRunner || !p.replaceRunners(ctx) {
+		if err != nil || latest.result.Verdict != result.JudgeError || !try.newRunner || !p.replaceRunners(ctx) {
 			break
 		}
 	}

@@ -16,6 +16,7 @@ import (
 
 	lesson "isrgrade/cases/isr"
 	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
@@ -88,14 +89,14 @@ func TestAGradingEndsAndAProgramThatPassesKeepsItsPoints(t *testing.T) {
 			return misbehave(ways[r.runs%len(ways)], r.runs, spec, input)
 		}
 		g.NewRunner = func(context.Context) (runner.Runner, error) { return r, nil }
-		var announced []grader.Points
-		g.Options.Scored = func(result grader.Result) { announced = append(announced, result.Score) }
-		result, err := g.Grade(t.Context(), []runner.Runner{r}, rapid.SampledFrom([]toolchain.Submission{one, two}).Draw(rt, "files"), "ada", nil)
-		if errors.Is(err, grader.ErrUnconfirmed) || len(announced) > 0 && (err != nil || !slices.Equal(announced, []grader.Points{result.Score})) {
-			rt.Fatalf("announced %v, and returned %s with the error %v", announced, result.Score, err)
+		var announced []result.Points
+		g.Options.Scored = func(graded result.Result) { announced = append(announced, graded.Score) }
+		graded, err := g.Grade(t.Context(), []runner.Runner{r}, rapid.SampledFrom([]toolchain.Submission{one, two}).Draw(rt, "files"), "ada", nil)
+		if errors.Is(err, grader.ErrUnconfirmed) || len(announced) > 0 && (err != nil || !slices.Equal(announced, []result.Points{graded.Score})) {
+			rt.Fatalf("announced %v, and returned %s with the error %v", announced, graded.Score, err)
 		}
-		if passes && (err != nil || result.Verdict != grader.Accepted || result.Score != result.MaxScore) {
-			rt.Fatalf("%s with %s points, %v; want full points", result.Verdict, result.Score, err)
+		if passes && (err != nil || graded.Verdict != result.Accepted || graded.Score != graded.MaxScore) {
+			rt.Fatalf("%s with %s points, %v; want full points", graded.Verdict, graded.Score, err)
 		}
 	})
 }

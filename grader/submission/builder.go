@@ -10,6 +10,7 @@ import (
 
 	"isrgrade/grader"
 	"isrgrade/grader/internal/intake"
+	"isrgrade/grader/result"
 	"isrgrade/internal/debuglog"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
@@ -138,7 +139,7 @@ func (b *builder) screen(ctx context.Context, c intake.Candidate, program grader
 	measured, err := suite.Measure(ctx, b.runners, program, options)
 	trial := intake.Trial{Answers: true, IsStarter: measured.Starter, Fails: runProblem(measured, program.Folder) != ""}
 	if score {
-		trial.Score, trial.Right = measured.Score, measured.Verdict == grader.Accepted
+		trial.Score, trial.Right = measured.Score, measured.Verdict == result.Accepted
 	}
 	return trial, err
 }

@@ -8,19 +8,19 @@ import (
 	"regexp"
 	"strings"
 
-	"isrgrade/grader"
 	"isrgrade/grader/internal/intake"
+	"isrgrade/grader/result"
 	"isrgrade/runner/toolchain"
 )
 
 // withReview adds doubts, which ask the instructor whether another program should have been graded. It runs
 // those programs, on hidden cases too, so it comes last: nothing that the student sees can then depend on these
 // runs.
-func (p *pipeline) withReview(ctx context.Context, result grader.Result, choice intake.Choice) grader.Result {
-	if p.Local || result.Verdict == grader.JudgeError || ctx.Err() != nil {
-		return result
+func (p *pipeline) withReview(ctx context.Context, r result.Result, choice intake.Choice) result.Result {
+	if p.Local || r.Verdict == result.JudgeError || ctx.Err() != nil {
+		return r
 	}
-	if result.HiddenCases == 0 || result.Score == result.MaxScore {
+	if r.HiddenCases == 0 || r.Score == r.MaxScore {
 		choice.Rivals = nil
 	}
 	for _, alternative := range choice.Rivals {
@@ -28,29 +28,29 @@ func (p *pipeline) withReview(ctx context.Context, result grader.Result, choice 
 		switch {
 		case err != nil:
 			text := alternative.Name + " could not be scored on the hidden cases, because the grader failed"
-			result.Doubts = append(result.Doubts, grader.Doubt{Kind: grader.DoubtUnused, Program: alternative.Name, Text: text})
-		case !measured.Starter && measured.Score > result.Score:
-			text := fmt.Sprintf("graded %s, with %s points on all cases; %s has %s", choice.Name, result.Score, alternative.Name, measured.Score)
-			result.Doubts = append(result.Doubts, grader.Doubt{Kind: grader.DoubtChoice, Program: alternative.Name, Text: text})
+			r.Doubts = append(r.Doubts, result.Doubt{Kind: result.DoubtUnused, Program: alternative.Name, Text: text})
+		case !measured.Starter && measured.Score > r.Score:
+			text := fmt.Sprintf("graded %s, with %s points on all cases; %s has %s", choice.Name, r.Score, alternative.Name, measured.Score)
+			r.Doubts = append(r.Doubts, result.Doubt{Kind: result.DoubtChoice, Program: alternative.Name, Text: text})
 		}
 	}
-	if result.Score > 0 && !result.Starter {
-		return result
+	if r.Score > 0 && !r.Starter {
+		return r
 	}
 	earlier, err := p.staged.EarlierAttempts(ctx, &p.builder)
 	if err != nil {
-		earlier = []grader.Doubt{{Kind: grader.DoubtUnused, Text: "an earlier attempt could not be tried, because the grader failed"}}
+		earlier = []result.Doubt{{Kind: result.DoubtUnused, Text: "an earlier attempt could not be tried, because the grader failed"}}
 	}
-	result.Doubts = append(result.Doubts, earlier...)
-	return result
+	r.Doubts = append(r.Doubts, earlier...)
+	return r
 }
 
 // measure scores a further program on all cases. One that does not build has no points.
-func (p *pipeline) measure(ctx context.Context, c intake.Candidate) (grader.Result, error) {
+func (p *pipeline) measure(ctx context.Context, c intake.Candidate) (result.Result, error) {
 	best, err := intake.Staged{Candidates: []intake.Candidate{c}}.Choose(ctx, &p.builder) // picks its best product
 	built := p.build(ctx, best.Candidate)
 	if err != nil || built.err != nil {
-		return grader.Result{}, err
+		return result.Result{}, err
 	}
 	options := p.Options
 	options.UntilTimeout = true
@@ -74,14 +74,14 @@ func buildProblem(err error) string {
 }
 
 // runProblem returns one line on how a program that prints no reply ended, or "" if it ended normally.
-func runProblem(measured grader.Result, folder string) string {
+func runProblem(measured result.Result, folder string) string {
 	if measured = withoutFolder(measured, folder); measured.QuotedError != nil {
 		return fmt.Sprintf("it crashes: %.300s", measured.QuotedError.Message)
 	}
 	for _, c := range measured.Cases {
 		switch c.Verdict {
-		case grader.Accepted, grader.WrongAnswer:
-		case grader.RunTimeError:
+		case result.Accepted, result.WrongAnswer:
+		case result.RunTimeError:
 			return "it " + c.Reason
 		default: // the reason has measurements, which differ from run to run
 			return strings.ReplaceAll(string(c.Verdict), "_", " ")

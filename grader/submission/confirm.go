@@ -7,6 +7,7 @@ import (
 
 	"isrgrade/grader"
 	"isrgrade/grader/internal/intake"
+	"isrgrade/grader/result"
 )
 
 // confirm applies the rule of [grader.Grading.Confirm]. If a grade is at stake, the choice of the program must
@@ -83,25 +84,25 @@ func (b *builder) confirmChoice(ctx context.Context, staged intake.Staged, first
 }
 
 // failedBuild returns the result of a program that could not be built. If a grade is at stake, the build must fail twice.
-func (p *pipeline) failedBuild(ctx context.Context, choice intake.Choice, built builtProgram, try attempt) (grader.Result, error) {
-	result, err := p.buildFailureResult(ctx, p.runners[0], built)
-	if err != nil || result.Verdict == grader.JudgeError {
-		return p.withChoice(result, choice, built.Prepared), err
+func (p *pipeline) failedBuild(ctx context.Context, choice intake.Choice, built builtProgram, try attempt) (result.Result, error) {
+	r, err := p.buildFailureResult(ctx, p.runners[0], built)
+	if err != nil || r.Verdict == result.JudgeError {
+		return p.withChoice(r, choice, built.Prepared), err
 	}
 	if p.Options.IsGrade && !try.unconfirmed {
 		second := p.secondBuilder()
 		defer second.close()
 		if err := second.confirmChoice(ctx, p.staged, choice); errors.Is(err, grader.ErrUnconfirmed) {
-			return result, err
+			return r, err
 		} else if err != nil {
 			return p.machineFaultResult(built.program, err)
 		}
 		if second.build(ctx, choice.Candidate).err == nil {
-			return result, grader.ErrUnconfirmed
+			return r, grader.ErrUnconfirmed
 		}
 	}
 	if err := p.checkSilentPrograms(ctx); err != nil {
 		return p.machineFaultResult(built.program, err)
 	}
-	return p.withReview(ctx, p.withChoice(result, choice, built.Prepared), choice), ctx.Err()
+	return p.withReview(ctx, p.withChoice(r, choice, built.Prepared), choice), ctx.Err()
 }

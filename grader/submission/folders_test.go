@@ -13,7 +13,7 @@ import (
 	"testing"
 
 	"isrgrade/cases"
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
@@ -121,7 +121,7 @@ func writeTree(t *testing.T, files map[string]string) string {
 }
 
 // folderGrader returns a function that grades a folder as check does, if local is true, or as batch does.
-func folderGrader(t *testing.T) func(t *testing.T, folder string, local bool) grader.Result {
+func folderGrader(t *testing.T) func(t *testing.T, folder string, local bool) result.Result {
 	for _, tool := range []string{"gcc", "g++", "python3"} {
 		if _, err := exec.LookPath(tool); err != nil {
 			t.Skip(err)
@@ -131,7 +131,7 @@ func folderGrader(t *testing.T) func(t *testing.T, folder string, local bool) gr
 	g.Suite = g.Suite.Only(func(c cases.Case) bool { return strings.HasSuffix(c.Name, "appends-add-up") })
 	g.Toolchain.Tools, g.Options.ScoreOnly = toolchain.NewTools(os.Getenv("PATH")), true
 	runners := []runner.Runner{openRunner(t)}
-	return func(t *testing.T, folder string, local bool) grader.Result {
+	return func(t *testing.T, folder string, local bool) result.Result {
 		g.Local = local
 		result, err := g.Grade(t.Context(), runners, toolchain.Submission{Path: folder}, "ada", nil)
 		if err != nil {
@@ -158,13 +158,13 @@ func checkTrees(t *testing.T, seeds uint64) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	verdicts := map[string]grader.Verdict{rightLEO: grader.Accepted, wrongLEO: grader.WrongAnswer, brokenLEO: grader.CompileFailed}
+	verdicts := map[string]result.Verdict{rightLEO: result.Accepted, wrongLEO: result.WrongAnswer, brokenLEO: result.CompileFailed}
 	for seed := range seeds {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			tree := drawTree(rand.New(rand.NewPCG(seed, 68)), string(binary))
 			folder := writeTree(t, tree.files)
 			check, batch := grade(t, folder, true), grade(t, folder, false)
-			if tree.twins != nil && check.Verdict != grader.CompileFailed {
+			if tree.twins != nil && check.Verdict != result.CompileFailed {
 				said := fmt.Sprint(check.Duplicates)
 				if !strings.Contains(said, tree.twins[0]) || !strings.Contains(said, tree.twins[1]) || len(batch.Doubts) == 0 {
 					t.Errorf("check says %s and batch lists %v; want both of %v", said, batch.Doubts, tree.twins)
@@ -175,7 +175,7 @@ func checkTrees(t *testing.T, seeds uint64) {
 			if check.Sources != nil && check.Sources[0] != tree.main {
 				t.Errorf("check graded %s, want %s", check.Sources[0], tree.main)
 			}
-			rivalMayWin := check.Verdict == grader.CompileFailed || check.Verdict == grader.WrongAnswer && tree.hasRightRival
+			rivalMayWin := check.Verdict == result.CompileFailed || check.Verdict == result.WrongAnswer && tree.hasRightRival
 			if rivalMayWin && strings.HasSuffix(batch.GradedFile, ".py") && batch.GradedFile != tree.main {
 				if len(batch.Doubts) == 0 || !strings.Contains(check.Chosen, batch.GradedFile) {
 					t.Errorf("batch graded %s and lists %v, and check says %q", batch.GradedFile, batch.Doubts, check.Chosen)
@@ -222,9 +222,9 @@ func TestIntegrationAProgramMayMixCAndCPlusPlus(t *testing.T) {
 		"src/a.cc": {"src/a.cc": cMain(`extern "C" int leo();`), "b.c": onlyC, "a.c": cModule(wrongLEO), "CMakeLists.txt": "add_executable(x b.c src/a.cc)"},
 	} {
 		folder := writeTree(t, files)
-		for _, result := range []grader.Result{grade(t, folder, true), grade(t, folder, false), grade(t, filepath.Join(folder, main), true)} {
-			if result.Verdict != grader.Accepted || len(result.Doubts)+len(result.Duplicates) > 0 {
-				t.Errorf("%s: %s, with %v; %+v", main, result.Verdict, result.Notes, result.Build)
+		for _, r := range []result.Result{grade(t, folder, true), grade(t, folder, false), grade(t, filepath.Join(folder, main), true)} {
+			if r.Verdict != result.Accepted || len(r.Doubts)+len(r.Duplicates) > 0 {
+				t.Errorf("%s: %s, with %v; %+v", main, r.Verdict, r.Notes, r.Build)
 			}
 		}
 	}

@@ -3,13 +3,13 @@ package submission
 import (
 	"strings"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 )
 
 // startHintOf returns a hint if the program could not start because of how it was built or packaged, or "".
-func startHintOf(result grader.Result, local bool) string {
-	for _, c := range result.Cases {
-		if c.Verdict != grader.RunTimeError || c.Evidence == nil {
+func startHintOf(r result.Result, local bool) string {
+	for _, c := range r.Cases {
+		if c.Verdict != result.RunTimeError || c.Evidence == nil {
 			continue
 		}
 		if hint := startHint(strings.Join(c.Evidence.Stderr, "\n"), local); hint != "" {

@@ -10,10 +10,10 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader"
 	"isrgrade/grader/internal/analysis/locate"
 	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
 	"isrgrade/internal/debuglog"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
@@ -24,23 +24,23 @@ const maxLocations = 3
 
 // located is the outcome of the search for the faulty line.
 type located struct {
-	locations  []grader.Location // their files are relative to the build folder
-	divergence *grader.Divergence
+	locations  []result.Location // their files are relative to the build folder
+	divergence *result.Divergence
 	note       string
 }
 
 // locate finds the source lines at which the program is probably wrong. It does nothing unless the program failed
 // a visible case, or one of the extra traces that are run after it passes every case.
-func (g Grader) locate(ctx context.Context, runners []runner.Runner, prepared toolchain.Prepared, result grader.Result, other otherExercise) (located, error) {
-	failedUnscored := result.Verdict == grader.Accepted && result.Counterexample != nil
-	if !g.Locate || prepared.Folder == "" || result.Verdict == grader.JudgeError || !failedVisibleCase(result) && !failedUnscored {
+func (g Grader) locate(ctx context.Context, runners []runner.Runner, prepared toolchain.Prepared, r result.Result, other otherExercise) (located, error) {
+	failedUnscored := r.Verdict == result.Accepted && r.Counterexample != nil
+	if !g.Locate || prepared.Folder == "" || r.Verdict == result.JudgeError || !failedVisibleCase(r) && !failedUnscored {
 		return located{}, nil
 	}
 	if g.Options.Tell != nil {
 		g.Options.Tell("looking for the line") // report progress
 	}
 	if g.BeforeLocating != nil {
-		g.BeforeLocating(result)
+		g.BeforeLocating(r)
 	}
 	defer debuglog.Phase(ctx, "locate")()
 	wait := cmp.Or(g.LocateWait, locate.Backstop(g.LocateTime))
@@ -53,7 +53,7 @@ func (g Grader) locate(ctx context.Context, runners []runner.Runner, prepared to
 		case <-budget.Done():
 		}
 	}()
-	search := g.findLines(budget, runners, prepared, result, other)
+	search := g.findLines(budget, runners, prepared, r, other)
 	found := located{bestLocations(search.Locations, g.ShowFix), search.Divergence, search.Note}
 	if search.OutOfTime || budget.Err() != nil {
 		debuglog.Fallback(ctx, "locate", "out of time")
@@ -63,53 +63,53 @@ func (g Grader) locate(ctx context.Context, runners []runner.Runner, prepared to
 		found.note = "" // an interrupted search did not fail
 	case errors.Is(budget.Err(), context.Canceled):
 		found.note = "The search for the line was ended early, because the program has changed."
-	case slices.ContainsFunc(found.locations, grader.Location.IsEdit):
+	case slices.ContainsFunc(found.locations, result.Location.IsEdit):
 	case search.OutOfTime || budget.Err() != nil:
 		found.note = locate.OutOfTime(wait)
-	case search.OutOfCPU && (g.LocateTime != 0 || !namesFault(result)): // the short budget is for reports that need no line
-		found.note = locate.OutOfCPU(g.editBudget(result))
+	case search.OutOfCPU && (g.LocateTime != 0 || !namesFault(r)): // the short budget is for reports that need no line
+		found.note = locate.OutOfCPU(g.editBudget(r))
 	}
 	return found, ctx.Err()
 }
 
 // findLines returns the lines of a crash, of the compiler's warnings and of edits.
-func (g Grader) findLines(ctx context.Context, runners []runner.Runner, prepared toolchain.Prepared, result grader.Result, other otherExercise) locate.Findings {
-	result.Locations = g.crashLocations(ctx, runners[0], prepared, result)
+func (g Grader) findLines(ctx context.Context, runners []runner.Runner, prepared toolchain.Prepared, r result.Result, other otherExercise) locate.Findings {
+	r.Locations = g.crashLocations(ctx, runners[0], prepared, r)
 	if other != "" {
-		return locate.Findings{Locations: result.Locations}
+		return locate.Findings{Locations: r.Locations}
 	}
-	result.Locations = append(result.Locations, g.warningLocations(ctx, runners[0], prepared, result)...)
-	found := g.editLocations(ctx, runners, prepared, result)
+	r.Locations = append(r.Locations, g.warningLocations(ctx, runners[0], prepared, r)...)
+	found := g.editLocations(ctx, runners, prepared, r)
 	// Once every case passes, a compiler warning would only distract, unless it is on the line after the edit.
-	fixes := slices.DeleteFunc(slices.Clone(found.Locations), func(l grader.Location) bool { return !l.FixesAll() })
-	others := slices.DeleteFunc(result.Locations, func(location grader.Location) bool {
-		isOnLineBefore := func(edit grader.Location) bool { return edit.File == location.File && edit.Line+1 == location.Line }
-		return location.Evidence == grader.EvidenceWarning && len(fixes) > 0 && !slices.ContainsFunc(fixes, isOnLineBefore)
+	fixes := slices.DeleteFunc(slices.Clone(found.Locations), func(l result.Location) bool { return !l.FixesAll() })
+	others := slices.DeleteFunc(r.Locations, func(location result.Location) bool {
+		isOnLineBefore := func(edit result.Location) bool { return edit.File == location.File && edit.Line+1 == location.Line }
+		return location.Evidence == result.EvidenceWarning && len(fixes) > 0 && !slices.ContainsFunc(fixes, isOnLineBefore)
 	})
 	found.Locations = append(others, found.Locations...)
 	return found
 }
 
 // namesFault reports whether the report names a mistake, a rule or a fault of input and output, so that the student has a lead without the line.
-func namesFault(result grader.Result) bool {
-	return result.IOError != nil && result.Verdict != grader.RunTimeError || len(result.BrokenRules())+len(result.Behavior) > 0 || slices.ContainsFunc(result.Mistakes, grader.Claim.IsShown)
+func namesFault(r result.Result) bool {
+	return r.IOError != nil && r.Verdict != result.RunTimeError || len(r.BrokenRules())+len(r.Behavior) > 0 || slices.ContainsFunc(r.Mistakes, result.Claim.IsShown)
 }
 
-func failedVisibleCase(result grader.Result) bool {
-	return slices.ContainsFunc(result.Cases, func(c grader.CaseResult) bool { return !c.Hidden && c.Verdict != grader.Accepted })
+func failedVisibleCase(r result.Result) bool {
+	return slices.ContainsFunc(r.Cases, func(c result.CaseResult) bool { return !c.Hidden && c.Verdict != result.Accepted })
 }
 
 // faultExamples returns the traces that show the diagnosed faults, also as cases. For an unfinished program it returns only
 // that of the stage to write next (result.Step). If a hidden case failed, a trace or a key might reveal that case.
 // It then returns only those of broken rules, which are the same for every program.
-func (g Grader) faultExamples(result grader.Result) (examples []grader.Example, traces []trial.Case) {
-	for _, example := range result.Examples() {
+func (g Grader) faultExamples(r result.Result) (examples []result.Example, traces []trial.Case) {
+	for _, example := range r.Examples() {
 		trace, err := g.Suite.CounterexampleCase(example.Counterexample)
-		if err != nil || result.Step != nil && example.Fault != grader.FaultStep || result.FailedHiddenCase() && example.Of.Rule == "" {
+		if err != nil || r.Step != nil && example.Fault != result.FaultStep || r.FailedHiddenCase() && example.Of.Rule == "" {
 			continue
 		}
-		if result.Step != nil {
-			trace.Stage = result.Step.Stage
+		if r.Step != nil {
+			trace.Stage = r.Step.Stage
 		}
 		examples, traces = append(examples, example), append(traces, trace)
 	}
@@ -119,16 +119,16 @@ func (g Grader) faultExamples(result grader.Result) (examples []grader.Example, 
 // bestLocations returns the locations with the strongest evidence, each line once. A NotRun location, an
 // assignment that the program skipped, is only a guess. It is dropped if an edit of the source is known to fix
 // all stages (it has no Scope) or the same fault.
-func bestLocations(locations []grader.Location, showFix bool) []grader.Location {
+func bestLocations(locations []result.Location, showFix bool) []result.Location {
 	fixed := func(fault string) bool {
-		return slices.ContainsFunc(locations, func(location grader.Location) bool {
-			return location.Evidence == grader.EvidenceEdit && (location.Scope == nil || location.Fault == fault || fault == "")
+		return slices.ContainsFunc(locations, func(location result.Location) bool {
+			return location.Evidence == result.EvidenceEdit && (location.Scope == nil || location.Fault == fault || fault == "")
 		})
 	}
-	var best []grader.Location
-	for _, evidence := range []string{grader.EvidenceEdit, grader.EvidenceCrash, grader.EvidencePartial, grader.EvidenceState, grader.EvidenceWarning} {
+	var best []result.Location
+	for _, evidence := range []string{result.EvidenceEdit, result.EvidenceCrash, result.EvidencePartial, result.EvidenceState, result.EvidenceWarning} {
 		for _, location := range locations {
-			sameLine := func(other grader.Location) bool { return other.File == location.File && other.Line == location.Line }
+			sameLine := func(other result.Location) bool { return other.File == location.File && other.Line == location.Line }
 			if location.Evidence != evidence || location.NotRun && fixed(location.Fault) || slices.ContainsFunc(best, sameLine) {
 				continue
 			}
@@ -143,8 +143,8 @@ func bestLocations(locations []grader.Location, showFix bool) []grader.Location 
 
 // relativeToSubmission makes the files of locations relative to the submission instead of
 // the build folder. It drops a location in a file that the build generated.
-func relativeToSubmission(locations []grader.Location, prepared toolchain.Prepared, part intake.Part) []grader.Location {
-	var kept []grader.Location
+func relativeToSubmission(locations []result.Location, prepared toolchain.Prepared, part intake.Part) []result.Location {
+	var kept []result.Location
 	for _, location := range locations {
 		copied, err := filepath.Rel(prepared.Root, filepath.Join(prepared.Folder, location.File))
 		if location.File = originalFile(part.Path, filepath.ToSlash(copied)); err == nil && location.File != "" {

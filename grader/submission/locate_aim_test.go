@@ -6,6 +6,7 @@ import (
 
 	lesson "isrgrade/cases/isr"
 	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
 	"isrgrade/runner"
 )
@@ -72,7 +73,7 @@ for stamp, word, *rest in rows[3:]:
         print(f"t={now} LEO={leo} HW={hw} ISR={','.join(isr)} WRITES={writes}")
 `
 	edits := editsOf(gradeAndLocate(t, "python3", "leader.py", source))
-	isNotTheLoop := func(l grader.Location) bool { return l.Line != 15 } // it checks only one follower, which is a fault too
+	isNotTheLoop := func(l result.Location) bool { return l.Line != 15 } // it checks only one follower, which is a fault too
 	if len(edits) == 0 || edits[0].Line != 16 || edits[0].Change != "" || slices.ContainsFunc(edits[1:], isNotTheLoop) {
 		t.Errorf("got %+v, want a change on line 16, and no right line", edits)
 	}
@@ -94,7 +95,7 @@ for line in sys.stdin:
 	}
 }
 
-func gradeAndLocate(t *testing.T, tool, name, source string) grader.Result {
+func gradeAndLocate(t *testing.T, tool, name, source string) result.Result {
 	t.Helper()
 	needTools(t, tool)
 	r := openRunner(t)

@@ -7,9 +7,9 @@ import (
 	"strings"
 	"time"
 
-	"isrgrade/grader"
 	"isrgrade/grader/internal/analysis/locate"
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
 	"isrgrade/internal/debuglog"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
@@ -22,38 +22,38 @@ const maxCrashedCases = 5
 // as for overflow, and returns the line at which a check fails. Otherwise, if a visible case crashed, it
 // returns the line that the stack trace names. If none crashed, it looks for the line of an endless loop.
 // In an unfinished program it looks only at the stage to write next, which is result.Step.
-func (g Grader) crashLocations(ctx context.Context, r runner.Runner, prepared toolchain.Prepared, result grader.Result) []grader.Location {
+func (g Grader) crashLocations(ctx context.Context, r runner.Runner, prepared toolchain.Prepared, graded result.Result) []result.Location {
 	defer debuglog.Phase(ctx, "locate crash or loop")()
 	rerun, fault := g.newRerun(r, prepared), ""
-	if step := result.Step; step != nil {
-		result.Counterexample = step.Counterexample
-		result.Cases = slices.DeleteFunc(slices.Clone(result.Cases), func(caseResult grader.CaseResult) bool { return !caseResult.Hidden && caseResult.Stage != step.Stage })
+	if step := graded.Step; step != nil {
+		graded.Counterexample = step.Counterexample
+		graded.Cases = slices.DeleteFunc(slices.Clone(graded.Cases), func(caseResult result.CaseResult) bool { return !caseResult.Hidden && caseResult.Stage != step.Stage })
 	}
-	if rerun.Input, fault = g.smallestFailingInput(result); rerun.Input != nil {
+	if rerun.Input, fault = g.smallestFailingInput(graded); rerun.Input != nil {
 		if location, found := rerun.CheckedCrash(ctx); found {
 			location.Fault = fault
-			return []grader.Location{location}
+			return []result.Location{location}
 		}
 	}
 	find := g.loopLocation
-	if result.CrashedVisibly() { // in a case that is not hidden
+	if graded.CrashedVisibly() { // in a case that is not hidden
 		find = g.crashLocation
 	}
-	location, found := find(ctx, rerun, result)
+	location, found := find(ctx, rerun, graded)
 	if !found {
 		return nil
 	}
-	location.Fault = grader.FaultCrash
-	if c := result.Counterexample; result.Step != nil && c != nil && c.Verdict != grader.WrongAnswer {
-		location.Fault = grader.FaultStep
+	location.Fault = result.FaultCrash
+	if c := graded.Counterexample; graded.Step != nil && c != nil && c.Verdict != result.WrongAnswer {
+		location.Fault = result.FaultStep
 	}
-	return []grader.Location{location}
+	return []result.Location{location}
 }
 
 // warningLocations returns the lines of the compiler's warnings that suggest a fault. It returns none for an
 // unfinished program, since a warning cannot be tied to the stage to write next.
-func (g Grader) warningLocations(ctx context.Context, r runner.Runner, prepared toolchain.Prepared, result grader.Result) []grader.Location {
-	if result.Step != nil {
+func (g Grader) warningLocations(ctx context.Context, r runner.Runner, prepared toolchain.Prepared, graded result.Result) []result.Location {
+	if graded.Step != nil {
 		return nil
 	}
 	defer debuglog.Phase(ctx, "locate warnings")()
@@ -67,13 +67,13 @@ func (g Grader) newRerun(r runner.Runner, prepared toolchain.Prepared) locate.Re
 // smallestFailingInput returns the input of the counterexample, and the key of its fault. If there is no
 // suitable one, or it may derive from a hidden case, it returns the input of the first visible case with a wrong
 // answer or a crash. It returns nil if there is no such case either.
-func (g Grader) smallestFailingInput(result grader.Result) (input []byte, fault string) {
-	isWrongOrCrashed := func(verdict grader.Verdict) bool {
-		return verdict == grader.WrongAnswer || verdict == grader.RunTimeError
+func (g Grader) smallestFailingInput(r result.Result) (input []byte, fault string) {
+	isWrongOrCrashed := func(verdict result.Verdict) bool {
+		return verdict == result.WrongAnswer || verdict == result.RunTimeError
 	}
-	if example := result.Counterexample; example != nil && isWrongOrCrashed(example.Verdict) && !result.FailedHiddenCase() {
+	if example := r.Counterexample; example != nil && isWrongOrCrashed(example.Verdict) && !r.FailedHiddenCase() {
 		if caseResult, err := g.Suite.CounterexampleCase(example); err == nil {
-			for _, other := range result.Examples() {
+			for _, other := range r.Examples() {
 				if other.Trace == example.Trace {
 					fault = other.Fault
 				}
@@ -81,7 +81,7 @@ func (g Grader) smallestFailingInput(result grader.Result) (input []byte, fault 
 			return caseResult.Input, fault
 		}
 	}
-	for _, caseResult := range result.Cases {
+	for _, caseResult := range r.Cases {
 		if !caseResult.Hidden && isWrongOrCrashed(caseResult.Verdict) && caseResult.Evidence != nil {
 			return g.inputOf(caseResult), ""
 		}
@@ -92,13 +92,13 @@ func (g Grader) smallestFailingInput(result grader.Result) (input []byte, fault 
 // crashLocation returns the line at which the program crashes. It runs the crashed cases again to get the
 // whole stack trace: the result keeps only the last lines of standard error, but most runtimes print the
 // innermost frame first. It makes at most one debug build.
-func (g Grader) crashLocation(ctx context.Context, rerun locate.Rerun, result grader.Result) (grader.Location, bool) {
-	crashed := slices.DeleteFunc(slices.Clone(result.Cases), func(caseResult grader.CaseResult) bool {
-		return caseResult.Hidden || caseResult.Verdict != grader.RunTimeError || caseResult.Evidence == nil
+func (g Grader) crashLocation(ctx context.Context, rerun locate.Rerun, r result.Result) (result.Location, bool) {
+	crashed := slices.DeleteFunc(slices.Clone(r.Cases), func(caseResult result.CaseResult) bool {
+		return caseResult.Hidden || caseResult.Verdict != result.RunTimeError || caseResult.Evidence == nil
 	})
-	if result.Verdict == grader.Accepted { // it crashed on an unscored trace, which is in rerun.Input
+	if r.Verdict == result.Accepted { // it crashed on an unscored trace, which is in rerun.Input
 		trace := strings.Split(strings.TrimSuffix(string(rerun.Input), "\n"), "\n")
-		crashed = []grader.CaseResult{{Evidence: &grader.Evidence{Trace: trace}}}
+		crashed = []result.CaseResult{{Evidence: &result.Evidence{Trace: trace}}}
 	}
 	for _, caseResult := range crashed[:min(len(crashed), maxCrashedCases)] {
 		if rerun.Input = g.inputOf(caseResult); rerun.Input != nil {
@@ -114,30 +114,30 @@ func (g Grader) crashLocation(ctx context.Context, rerun locate.Rerun, result gr
 			return location, true
 		}
 	}
-	return grader.Location{}, false
+	return result.Location{}, false
 }
 
 // loopLocation returns a line of the endless loop in the first visible case that timed out while using the
 // CPU. It skips cases in which the program slept or was blocked, because rerunning one would only wait for
 // the time limit again.
-func (g Grader) loopLocation(ctx context.Context, rerun locate.Rerun, result grader.Result) (grader.Location, bool) {
+func (g Grader) loopLocation(ctx context.Context, rerun locate.Rerun, r result.Result) (result.Location, bool) {
 	minCPU := rerun.Limits.CPU / 5 // a program that used less was mostly waiting
-	for _, caseResult := range result.Cases {
+	for _, caseResult := range r.Cases {
 		isUnmeasured := runtime.GOOS == "windows" && caseResult.CPUMS == 0 // as under Wine
 		waited := time.Duration(caseResult.CPUMS)*time.Millisecond < minCPU && !isUnmeasured
-		if caseResult.Hidden || caseResult.Verdict != grader.TimeLimitExceeded || waited {
+		if caseResult.Hidden || caseResult.Verdict != result.TimeLimitExceeded || waited {
 			continue
 		}
 		if rerun.Input = g.inputOf(caseResult); rerun.Input != nil {
 			return rerun.Loop(ctx)
 		}
 	}
-	return grader.Location{}, false
+	return result.Location{}, false
 }
 
 // inputOf returns the input of a visible case that failed, or nil. The evidence lacks it if the
 // trace is long, or if the program failed after its last reply, such as at the end of the input.
-func (g Grader) inputOf(caseResult grader.CaseResult) []byte {
+func (g Grader) inputOf(caseResult result.CaseResult) []byte {
 	if caseResult.Evidence != nil && len(caseResult.Evidence.Trace) > 0 {
 		return []byte(strings.Join(caseResult.Evidence.Trace, "\n") + "\n")
 	}

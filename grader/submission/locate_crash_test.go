@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/internal/driver"
 	"isrgrade/internal/tier"
 	"isrgrade/runner"
@@ -17,8 +17,8 @@ import (
 )
 
 // failedOnce returns a result whose only case has the given verdict and a high CPU time.
-func failedOnce(verdict grader.Verdict) grader.Result {
-	return grader.Result{Cases: []grader.CaseResult{{Verdict: verdict, CPUMS: 5000, Evidence: &grader.Evidence{Trace: []string{"input"}}}}}
+func failedOnce(verdict result.Verdict) result.Result {
+	return result.Result{Cases: []result.CaseResult{{Verdict: verdict, CPUMS: 5000, Evidence: &result.Evidence{Trace: []string{"input"}}}}}
 }
 
 // The lines that may be reported contain the word HERE. Each endless loop calls a function with a
@@ -28,12 +28,12 @@ func TestIntegrationCrashesAndLoopsAreLocated(t *testing.T) {
 	if runtime.GOOS != "linux" {
 		t.Skip("debug builds need Linux")
 	}
-	const crash, loop = grader.RunTimeError, grader.TimeLimitExceeded
+	const crash, loop = result.RunTimeError, result.TimeLimitExceeded
 	const step = "\n  for (int i = 0; i < 3; i++) n *= 3;\n  return n;\n}\n"
 	const endless = "\n  while (n < 1) { // HERE\n    n = step(n); // HERE\n  }\n"
 	for _, test := range []struct {
 		name, tool string
-		verdict    grader.Verdict
+		verdict    result.Verdict
 		source     string
 	}{
 		{"abort.c", "cc", crash, "#include <assert.h>\nint main(int n, char **v) {\n  assert(n == 9); // HERE\n  return 0;\n}\n"},
@@ -76,7 +76,7 @@ func TestIntegrationADebugBuildLinksWithClang(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer prepared.Close()
-	if got := (Grader{}).crashLocations(t.Context(), r, prepared, failedOnce(grader.RunTimeError)); len(got) != 1 || got[0].Line != 4 {
+	if got := (Grader{}).crashLocations(t.Context(), r, prepared, failedOnce(result.RunTimeError)); len(got) != 1 || got[0].Line != 4 {
 		t.Errorf("got %+v, want line 4", got)
 	}
 }
@@ -93,7 +93,7 @@ func TestIntegrationAGoLoopIsLocated(t *testing.T) {
 		t.Fatalf("%v: %s", err, output)
 	}
 	prepared := toolchain.Prepared{Language: "Go", Folder: folder, Spec: runner.Spec{Argv: []string{program}, Read: []string{folder}}}
-	if got := (Grader{}).crashLocations(t.Context(), openRunner(t), prepared, failedOnce(grader.TimeLimitExceeded)); len(got) != 1 || got[0].Line != 7 {
+	if got := (Grader{}).crashLocations(t.Context(), openRunner(t), prepared, failedOnce(result.TimeLimitExceeded)); len(got) != 1 || got[0].Line != 7 {
 		t.Errorf("got %+v, want line 7", got)
 	}
 }
@@ -120,12 +120,12 @@ func openRunner(t *testing.T) runner.Runner {
 func TestLoopSearchNeedsAVisibleCPUBoundCase(t *testing.T) {
 	g, _ := newGrader(t)
 	prepared := toolchain.Prepared{Language: "Python", Folder: os.TempDir(), Launch: driver.Launch{Interpreter: "python3", Main: "main.py"}, Spec: runner.Spec{Argv: []string{"python3", "main.py"}}}
-	computed := failedOnce(grader.TimeLimitExceeded).Cases[0]
+	computed := failedOnce(result.TimeLimitExceeded).Cases[0]
 	hidden, waited := computed, computed
 	hidden.Hidden, waited.CPUMS = true, 10
-	for want, cases := range [][]grader.CaseResult{{hidden, waited}, {computed, computed}} {
+	for want, cases := range [][]result.CaseResult{{hidden, waited}, {computed, computed}} {
 		r := &fakeRunner{run: func(runner.Spec, []byte) (runner.Outcome, error) { return runner.Outcome{}, nil }}
-		if g.crashLocations(t.Context(), r, prepared, grader.Result{Cases: cases}); r.runs != want {
+		if g.crashLocations(t.Context(), r, prepared, result.Result{Cases: cases}); r.runs != want {
 			t.Errorf("%d runs, want %d", r.runs, want)
 		}
 	}
@@ -136,7 +136,7 @@ func TestLoopSearchNeedsAVisibleCPUBoundCase(t *testing.T) {
 func TestACaseWithoutATraceIsRunOnItsInput(t *testing.T) {
 	g, _ := newGrader(t)
 	const name = "1-log/empty-log"
-	got := g.inputOf(grader.CaseResult{Name: name, Evidence: &grader.Evidence{}})
+	got := g.inputOf(result.CaseResult{Name: name, Evidence: &result.Evidence{}})
 	if outcome, err := runCorrectly(runner.Spec{}, got); err != nil || !strings.HasPrefix(string(outcome.Stdout), "t=0 LEO=0 HW=0 ") {
 		t.Errorf("got the input %.200q, %v", got, err)
 	}

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"time"
 
-	"isrgrade/grader"
 	"isrgrade/grader/internal/analysis/locate"
 	"isrgrade/grader/internal/analysis/warm"
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
 	"isrgrade/internal/debuglog"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
@@ -17,47 +17,47 @@ import (
 
 // editLocations searches for the line at which a small change removes one of the first findings and, in Python, for the first
 // variable that holds a wrong value. It edits the lines of result.Locations first.
-func (g Grader) editLocations(ctx context.Context, runners []runner.Runner, prepared toolchain.Prepared, result grader.Result) locate.Findings {
+func (g Grader) editLocations(ctx context.Context, runners []runner.Runner, prepared toolchain.Prepared, r result.Result) locate.Findings {
 	if syntax, _ := prepared.EditableSources(); syntax == nil && !prepared.HasEditSearch() {
 		return locate.Findings{}
 	}
-	goal, ok := g.editGoal(ctx, result)
+	goal, ok := g.editGoal(ctx, r)
 	if !ok {
 		return locate.Findings{}
 	}
 	if prepared.HasEditSearch() {
 		return locate.Python{Spec: prepared.Spec, Launch: prepared.Launch, Folder: prepared.Folder, Goal: goal}.Search(ctx, runners[0])
 	}
-	search := locate.TextSearch{Program: prepared, Goal: goal, Suspects: result.Locations}
+	search := locate.TextSearch{Program: prepared, Goal: goal, Suspects: r.Locations}
 	search.Hosts = warm.Hosts{Open: g.Options.OpenWarm, Max: len(runners), Level: runners[0].Confinement().Level}
-	examples, _ := g.faultExamples(result)
+	examples, _ := g.faultExamples(r)
 	for _, target := range goal.Targets {
 		search.Field = cmp.Or(search.Field, examples[target.Case].Field)
 	}
-	if result.FailsWhen != nil && !result.FailedHiddenCase() {
-		search.Words = result.FailsWhen.Words // keywords of the lines that may cause failures under that condition
+	if r.FailsWhen != nil && !r.FailedHiddenCase() {
+		search.Words = r.FailsWhen.Words // keywords of the lines that may cause failures under that condition
 	}
 	return search.Search(ctx, runners)
 }
 
 // topicOf returns the ids that say what the fault of an example is about.
-func topicOf(example grader.Example, result grader.Result) locate.Topic {
+func topicOf(example result.Example, r result.Result) locate.Topic {
 	ids := locate.Topic{example.Fault}
-	if result.FailedHiddenCase() {
+	if r.FailedHiddenCase() {
 		return ids
 	}
-	for _, rule := range result.Rules {
+	for _, rule := range r.Rules {
 		if rule.ID == example.Of.Rule {
 			ids = append(ids, rule.Faults...)
 		}
 	}
-	for _, claim := range result.Mistakes {
+	for _, claim := range r.Mistakes {
 		if claim.Counterexample != nil && claim.Counterexample.Trace == example.Trace {
 			ids = append(ids, claim.ID)
 		}
 	}
-	for i, behavior := range result.Behavior {
-		if slices.Contains(ids, grader.BehaviorKey(i)) {
+	for i, behavior := range r.Behavior {
+		if slices.Contains(ids, result.BehaviorKey(i)) {
 			ids = append(ids, behavior.Rule)
 		}
 	}
@@ -66,12 +66,12 @@ func topicOf(example grader.Example, result grader.Result) locate.Topic {
 
 // editGoal returns what an edited program must achieve. It reports false if no small edit can be expected to
 // help.
-func (g Grader) editGoal(ctx context.Context, result grader.Result) (locate.Goal, bool) {
-	atLimit := result.Verdict == grader.TimeLimitExceeded || result.Verdict == grader.MemoryLimitExceeded
-	if atLimit && passedNoCase(result) {
+func (g Grader) editGoal(ctx context.Context, r result.Result) (locate.Goal, bool) {
+	atLimit := r.Verdict == result.TimeLimitExceeded || r.Verdict == result.MemoryLimitExceeded
+	if atLimit && passedNoCase(r) {
 		return locate.Goal{}, false // if the program never ends, nor would most of the edited copies
 	}
-	if len(result.NotBegun) > 1 && slices.Contains(result.NotBegun, result.NextStage) || result.OtherDialect != "" {
+	if len(r.NotBegun) > 1 && slices.Contains(r.NotBegun, r.NextStage) || r.OtherDialect != "" {
 		debuglog.Fallback(ctx, "search for an edit", "the next stage and others are not begun, or the program is in another dialect")
 		return locate.Goal{}, false
 	}
@@ -83,16 +83,16 @@ func (g Grader) editGoal(ctx context.Context, result grader.Result) (locate.Goal
 	}
 	// The exam is too long to run for each edit. If it has failed, its reduced trace is among the examples.
 	visible = slices.DeleteFunc(visible, func(c trial.Case) bool { return c.Long })
-	examples, traces := g.faultExamples(result)
+	examples, traces := g.faultExamples(r)
 	goal := locate.Goal{
-		Suite: suite, Limits: g.Options.Limits, Strict: g.Options.Strict, AllowEdits: g.AllowEdits, CPU: g.editBudget(result),
-		Cases: append(traces, visible...), Stages: stagesInProgress(result, g.Suite.Len() < suite.Len()),
+		Suite: suite, Limits: g.Options.Limits, Strict: g.Options.Strict, AllowEdits: g.AllowEdits, CPU: g.editBudget(r),
+		Cases: append(traces, visible...), Stages: stagesInProgress(r, g.Suite.Len() < suite.Len()),
 	}
 	for i, c := range goal.Cases {
-		at := slices.IndexFunc(result.Cases, func(other grader.CaseResult) bool { return !other.Hidden && other.Name == c.Name })
+		at := slices.IndexFunc(r.Cases, func(other result.CaseResult) bool { return !other.Hidden && other.Name == c.Name })
 		switch {
 		case at < 0:
-		case result.Cases[at].Verdict != grader.Accepted:
+		case r.Cases[at].Verdict != result.Accepted:
 			goal.Failed = append(goal.Failed, i)
 		case goal.Stages == nil || slices.Contains(goal.Stages, c.Stage): // a case of a stage that is not written passes only by luck
 			goal.Passed = append(goal.Passed, i)
@@ -100,17 +100,17 @@ func (g Grader) editGoal(ctx context.Context, result grader.Result) (locate.Goal
 	}
 	for i, example := range examples {
 		goal.Faults = append(goal.Faults, example.Fault)
-		causesRule := slices.ContainsFunc(result.Rules, func(rule grader.Rule) bool { return slices.Contains(rule.Faults, example.Fault) })
+		causesRule := slices.ContainsFunc(r.Rules, func(rule result.Rule) bool { return slices.Contains(rule.Faults, example.Fault) })
 		if !causesRule && len(goal.Targets) < maxTargets { // the rule's trace serves for its causes
-			goal.Targets = append(goal.Targets, targetOf(i, example, goal, result))
+			goal.Targets = append(goal.Targets, targetOf(i, example, goal, r))
 		}
 	}
 	return goal, true
 }
 
 // editBudget returns the CPU time for trying edits.
-func (g Grader) editBudget(result grader.Result) time.Duration {
-	if g.LocateTime == 0 && namesFault(result) {
+func (g Grader) editBudget(r result.Result) time.Duration {
+	if g.LocateTime == 0 && namesFault(r) {
 		return locate.ShortBudget
 	}
 	return cmp.Or(g.LocateTime, locate.Budget)
@@ -122,16 +122,16 @@ const maxTargets = 3
 // targetOf returns the target for the example that is the case with the given index. It lets an edit count although
 // the program's other faults remain, if the finding can be tested apart from them. That is so for a broken rule, and for
 // one of several mistakes that together explain all of the output.
-func targetOf(index int, example grader.Example, goal locate.Goal, result grader.Result) locate.Target {
-	target := locate.Target{Case: index, Topic: topicOf(example, result)}
-	if result.IsExact() && len(result.Mistakes)+len(result.Behavior) == 1 && !result.FailedHiddenCase() { // there is no other fault
+func targetOf(index int, example result.Example, goal locate.Goal, r result.Result) locate.Target {
+	target := locate.Target{Case: index, Topic: topicOf(example, r)}
+	if r.IsExact() && len(r.Mistakes)+len(r.Behavior) == 1 && !r.FailedHiddenCase() { // there is no other fault
 		return target
 	}
 	if target.Rule = example.Of.Rule; target.Rule != "" {
 		return target
 	}
-	others := slices.DeleteFunc(slices.Clone(result.Mistakes), func(claim grader.Claim) bool { return claim.ID == example.Fault })
-	if !result.IsExact() || len(result.Behavior) > 0 || len(others) == len(result.Mistakes) {
+	others := slices.DeleteFunc(slices.Clone(r.Mistakes), func(claim result.Claim) bool { return claim.ID == example.Fault })
+	if !r.IsExact() || len(r.Behavior) > 0 || len(others) == len(r.Mistakes) {
 		return target
 	}
 	for i, c := range goal.Cases {
@@ -146,11 +146,11 @@ func targetOf(index int, example grader.Example, goal locate.Goal, result grader
 // through that of result.Step or, if earlier, up to a stage that is not begun and follows a failed one. If that
 // includes every stage of the track, it returns nil. The argument partOfSuite says that the result covers only a
 // selection of the cases.
-func stagesInProgress(result grader.Result, partOfSuite bool) []string {
+func stagesInProgress(r result.Result, partOfSuite bool) []string {
 	var stages []string
-	for _, stage := range result.Stages {
-		afterStep := result.Step != nil && slices.Contains(stages, result.Step.Stage)
-		if afterStep || slices.Contains(result.NotBegun, stage.ID) && slices.Contains(stages, result.NextStage) {
+	for _, stage := range r.Stages {
+		afterStep := r.Step != nil && slices.Contains(stages, r.Step.Stage)
+		if afterStep || slices.Contains(r.NotBegun, stage.ID) && slices.Contains(stages, r.NextStage) {
 			return stages
 		}
 		stages = append(stages, stage.ID)

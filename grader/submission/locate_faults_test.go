@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
@@ -38,16 +38,16 @@ func lineOf(t *testing.T, source, text string) int {
 
 // locateWithTraces locates the faults of a program whose mistakes have the given traces, which also
 // serve as their ids.
-func locateWithTraces(t *testing.T, source string, step *grader.Step, traces ...string) grader.Result {
+func locateWithTraces(t *testing.T, source string, step *result.Step, traces ...string) result.Result {
 	t.Helper()
 	return locateAtLevel(t, runner.LevelAuto, "course", fileSubmission(t, "leader.py", source), "", withTraces(step, traces...))
 }
 
-func withTraces(step *grader.Step, traces ...string) func(*Grader, *grader.Result) {
-	return func(_ *Grader, result *grader.Result) {
-		result.Step, result.Stages = step, []grader.StageResult{{ID: "1-log"}, {ID: "2-fetch"}, {ID: "3-shrink"}, {ID: "4-caught-up"}}
+func withTraces(step *result.Step, traces ...string) func(*Grader, *result.Result) {
+	return func(_ *Grader, r *result.Result) {
+		r.Step, r.Stages = step, []result.StageResult{{ID: "1-log"}, {ID: "2-fetch"}, {ID: "3-shrink"}, {ID: "4-caught-up"}}
 		for _, trace := range traces {
-			result.Mistakes = append(result.Mistakes, grader.Claim{ID: trace, Counterexample: &grader.Counterexample{Trace: trace}})
+			r.Mistakes = append(r.Mistakes, result.Claim{ID: trace, Counterexample: &result.Counterexample{Trace: trace}})
 		}
 	}
 }
@@ -55,13 +55,13 @@ func withTraces(step *grader.Step, traces ...string) func(*Grader, *grader.Resul
 func TestIntegrationEachEditOfAPairBelongsToItsOwnFault(t *testing.T) {
 	tier.Integration(t)
 	source := withMistake(t, "> lag_max", ">= lag_max", "offset >= hw", "offset > hw")
-	result := locateAtLevel(t, runner.LevelAuto, "course", fileSubmission(t, "leader.py", source), "", withTraces(nil, lagsExactly, joinsAtHW))
+	r := locateAtLevel(t, runner.LevelAuto, "course", fileSubmission(t, "leader.py", source), "", withTraces(nil, lagsExactly, joinsAtHW))
 	want := map[int]string{lineOf(t, source, ">= lag_max"): lagsExactly, lineOf(t, source, "offset > hw"): joinsAtHW}
-	edits := editsOf(result)
-	if len(edits) != 2 || slices.ContainsFunc(edits, func(l grader.Location) bool { return l.Fault != want[l.Line] }) {
+	edits := editsOf(r)
+	if len(edits) != 2 || slices.ContainsFunc(edits, func(l result.Location) bool { return l.Fault != want[l.Line] }) {
 		t.Errorf("got %+v, want the lines and faults %v", edits, want)
 	}
-	if d := result.Divergence; d == nil || d.Fault != lagsExactly || d.Command != "STATUS 5" {
+	if d := r.Divergence; d == nil || d.Fault != lagsExactly || d.Command != "STATUS 5" {
 		t.Errorf("got %+v, want the ISR after STATUS 5 of the first trace", d)
 	}
 }
@@ -69,11 +69,11 @@ func TestIntegrationEachEditOfAPairBelongsToItsOwnFault(t *testing.T) {
 func TestIntegrationOnlyTheLinesOfTheNextStepAreSought(t *testing.T) {
 	tier.Integration(t)
 	source := withMistake(t, "> lag_max", ">= lag_max", "offset >= hw", "offset > hw", secondBranch, "")
-	result := locateWithTraces(t, source, &grader.Step{Stage: "3-shrink", Counterexample: &grader.Counterexample{Trace: lagsExactly}}, keepsUpLate)
+	r := locateWithTraces(t, source, &result.Step{Stage: "3-shrink", Counterexample: &result.Counterexample{Trace: lagsExactly}}, keepsUpLate)
 	line := lineOf(t, source, ">= lag_max")
-	if len(result.Locations) == 0 || result.Locations[0].Line != line || result.Divergence == nil || result.Divergence.Fault != grader.FaultStep ||
-		slices.ContainsFunc(result.Locations, func(l grader.Location) bool { return l.Fault != grader.FaultStep || l.Joint }) {
-		t.Errorf("got %+v and %+v, want line %d and nothing of another fault", result.Locations, result.Divergence, line)
+	if len(r.Locations) == 0 || r.Locations[0].Line != line || r.Divergence == nil || r.Divergence.Fault != result.FaultStep ||
+		slices.ContainsFunc(r.Locations, func(l result.Location) bool { return l.Fault != result.FaultStep || l.Joint }) {
+		t.Errorf("got %+v and %+v, want line %d and nothing of another fault", r.Locations, r.Divergence, line)
 	}
 }
 
@@ -83,7 +83,7 @@ func TestIntegrationANeedlessStatementIsRemovedNotDisabled(t *testing.T) {
 	for _, body := range []string{"return", "f[\"leo\"] = 0\n        return"} {
 		source := withMistake(t, "    if offset >= leo:", "    "+guard+"\n        "+body+"\n    if offset >= leo:")
 		edits := editsOf(locateInSource(t, "course", source))
-		if len(edits) == 0 || slices.ContainsFunc(edits, func(l grader.Location) bool { return l.Change != grader.ChangeRemove }) ||
+		if len(edits) == 0 || slices.ContainsFunc(edits, func(l result.Location) bool { return l.Change != result.ChangeRemove }) ||
 			body == "return" && edits[0].Line != lineOf(t, source, guard) {
 			t.Errorf("%s: got %+v, want only removals, of the whole if where it has one statement", body, edits)
 		}
@@ -94,9 +94,9 @@ func TestIntegrationANeedlessStatementIsRemovedNotDisabled(t *testing.T) {
 func TestIntegrationNoEditOffsetsAnotherFault(t *testing.T) {
 	tier.Integration(t)
 	source := withMistake(t, "leo={leo}", "leo={sorted([leo, hw + lag_max * 1])[:1].pop() ** 1}", "t={now}", "t={now + 1}")
-	result := locateWithTraces(t, source, &grader.Step{Stage: "1-log"})
-	if slices.ContainsFunc(editsOf(result), func(l grader.Location) bool { return strings.Contains(l.Source, "lag_max = ") }) {
-		t.Errorf("got %+v, want no edit of the line that reads LAG_MAX", result.Locations)
+	r := locateWithTraces(t, source, &result.Step{Stage: "1-log"})
+	if slices.ContainsFunc(editsOf(r), func(l result.Location) bool { return strings.Contains(l.Source, "lag_max = ") }) {
+		t.Errorf("got %+v, want no edit of the line that reads LAG_MAX", r.Locations)
 	}
 }
 
@@ -158,12 +158,12 @@ func TestIntegrationUnusedCodeIsNotShown(t *testing.T) {
 	}
 	defer prepared.Close()
 	for _, test := range []struct {
-		result grader.Result
+		result result.Result
 		want   []int
 	}{
-		{grader.Result{}, []int{4}},
-		{grader.Result{Mistakes: []grader.Claim{{ID: "never-shrinks"}}}, []int{4}},
-		{grader.Result{Step: &grader.Step{}}, nil},
+		{result.Result{}, []int{4}},
+		{result.Result{Mistakes: []result.Claim{{ID: "never-shrinks"}}}, []int{4}},
+		{result.Result{Step: &result.Step{}}, nil},
 	} {
 		var lines []int
 		for _, location := range g.warningLocations(t.Context(), r, prepared, test.result) {
@@ -181,9 +181,9 @@ func TestACrashOfALaterStageIsNotLocated(t *testing.T) {
 	r := &fakeRunner{run: func(runner.Spec, []byte) (runner.Outcome, error) {
 		return runner.Outcome{Stderr: []byte("\t./main.go:1\n")}, nil
 	}}
-	crashed := grader.CaseResult{Stage: "3-shrink", Verdict: grader.RunTimeError, Evidence: &grader.Evidence{Trace: []string{"input"}}}
+	crashed := result.CaseResult{Stage: "3-shrink", Verdict: result.RunTimeError, Evidence: &result.Evidence{Trace: []string{"input"}}}
 	for stage, want := range map[string]int{"2-fetch": 0, "3-shrink": 1} {
-		result := grader.Result{Step: &grader.Step{Stage: stage}, Cases: []grader.CaseResult{crashed}}
+		result := result.Result{Step: &result.Step{Stage: stage}, Cases: []result.CaseResult{crashed}}
 		if got := g.crashLocations(t.Context(), r, prepared, result); len(got) != want {
 			t.Errorf("the step is %s: got %+v, want %d lines", stage, got, want)
 		}
@@ -192,16 +192,16 @@ func TestACrashOfALaterStageIsNotLocated(t *testing.T) {
 
 func TestNoFaultIsNamedAfterAHiddenFailure(t *testing.T) {
 	g, _ := newGrader(t)
-	result := grader.Result{Counterexample: &grader.Counterexample{Trace: "LAG_MAX 1\nMIN_ISR 1\nREPLICAS 1 2\nt=0 STATUS\n"}}
+	r := result.Result{Counterexample: &result.Counterexample{Trace: "LAG_MAX 1\nMIN_ISR 1\nREPLICAS 1 2\nt=0 STATUS\n"}}
 	for hidden, want := range map[bool]int{false: 1, true: 0} {
-		result.Cases = []grader.CaseResult{{Hidden: hidden, Verdict: grader.WrongAnswer}}
-		if faults, traces := g.faultExamples(result); len(faults) != want || len(traces) != want {
+		r.Cases = []result.CaseResult{{Hidden: hidden, Verdict: result.WrongAnswer}}
+		if faults, traces := g.faultExamples(r); len(faults) != want || len(traces) != want {
 			t.Errorf("hidden = %v: got %v, want %d faults", hidden, faults, want)
 		}
 	}
-	result.Cases = []grader.CaseResult{{Hidden: true, Verdict: grader.WrongAnswer}}
-	result.Rules = []grader.Rule{{ID: "leo", State: grader.RuleBroken, Counterexample: &grader.Counterexample{Trace: "LAG_MAX 2\nMIN_ISR 1\nREPLICAS 1 2\nt=0 STATUS\n"}}}
-	if faults, _ := g.faultExamples(result); len(faults) != 1 || faults[0].Fault != "rule-leo" {
+	r.Cases = []result.CaseResult{{Hidden: true, Verdict: result.WrongAnswer}}
+	r.Rules = []result.Rule{{ID: "leo", State: result.RuleBroken, Counterexample: &result.Counterexample{Trace: "LAG_MAX 2\nMIN_ISR 1\nREPLICAS 1 2\nt=0 STATUS\n"}}}
+	if faults, _ := g.faultExamples(r); len(faults) != 1 || faults[0].Fault != "rule-leo" {
 		t.Errorf("got %v, want only the rule, whose trace is not hidden", faults)
 	}
 }

@@ -15,6 +15,7 @@ import (
 	"isrgrade/cases"
 	lesson "isrgrade/cases/isr"
 	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/internal/debuglog"
 	"isrgrade/internal/dialect"
 	"isrgrade/internal/tier"
@@ -24,19 +25,19 @@ import (
 
 // locateInSource locates the fault in a Python program, given a fake failed result. Grading the
 // program would cost more than the search.
-func locateInSource(t *testing.T, dialectName, source string) grader.Result {
+func locateInSource(t *testing.T, dialectName, source string) result.Result {
 	t.Helper()
 	return locateInSubmission(t, dialectName, fileSubmission(t, "leader.py", source))
 }
 
-func locateInSubmission(t *testing.T, dialectName string, submission toolchain.Submission) grader.Result {
+func locateInSubmission(t *testing.T, dialectName string, submission toolchain.Submission) result.Result {
 	t.Helper()
 	return locateAtLevel(t, runner.LevelAuto, dialectName, submission, "")
 }
 
 // locateAtLevel runs the Python code startup, if any, before the driver. The adjust functions
 // modify the grader and the result before the search.
-func locateAtLevel(t *testing.T, level runner.Level, dialectName string, submission toolchain.Submission, startup string, adjust ...func(*Grader, *grader.Result)) grader.Result {
+func locateAtLevel(t *testing.T, level runner.Level, dialectName string, submission toolchain.Submission, startup string, adjust ...func(*Grader, *result.Result)) result.Result {
 	t.Helper()
 	if _, err := exec.LookPath("python3"); err != nil {
 		t.Skip("python3 is not installed")
@@ -65,7 +66,7 @@ func locateAtLevel(t *testing.T, level runner.Level, dialectName string, submiss
 		prepared.Spec.Env = append(prepared.Spec.Env, "PYTHONPATH="+writeTempFile(t, "sitecustomize.py", startup))
 	}
 	g := Grader{Suite: suite, Options: grader.Options{Limits: runner.DefaultLimits()}}
-	result := grader.Result{Track: "isr", Verdict: grader.WrongAnswer, Cases: []grader.CaseResult{{Verdict: grader.WrongAnswer}}}
+	result := result.Result{Track: "isr", Verdict: result.WrongAnswer, Cases: []result.CaseResult{{Verdict: result.WrongAnswer}}}
 	for _, change := range adjust {
 		change(&g, &result)
 	}
@@ -103,17 +104,17 @@ func TestIntegrationLocatePythonFindsThePlantedLine(t *testing.T) {
 	} {
 		source := sources[slip.dialect]
 		planted, line := plant(t, source, slip.right, slip.wrong)
-		result := locateInSource(t, slip.dialect, planted)
-		want := grader.Location{
-			File: "leader.py", Line: line, Evidence: grader.EvidenceEdit, Subject: slip.subject,
+		r := locateInSource(t, slip.dialect, planted)
+		want := result.Location{
+			File: "leader.py", Line: line, Evidence: result.EvidenceEdit, Subject: slip.subject,
 			Source: strings.Split(planted, "\n")[line-1], Fix: strings.Split(source, "\n")[line-1],
 		}
-		want.Patch = &grader.Patch{Line: line, Delete: 1, Insert: []string{want.Fix}}
-		if !slices.ContainsFunc(result.Locations, func(l grader.Location) bool { return reflect.DeepEqual(l, want) }) {
-			t.Errorf("%s: got %+v, want %+v among them", slip.wrong, result.Locations, want)
+		want.Patch = &result.Patch{Line: line, Delete: 1, Insert: []string{want.Fix}}
+		if !slices.ContainsFunc(r.Locations, func(l result.Location) bool { return reflect.DeepEqual(l, want) }) {
+			t.Errorf("%s: got %+v, want %+v among them", slip.wrong, r.Locations, want)
 		}
-		if result.Divergence == nil || !strings.HasSuffix(result.Divergence.Variable, slip.variable) {
-			t.Errorf("%s: got the divergence %+v, want one of %s", slip.wrong, result.Divergence, slip.variable)
+		if r.Divergence == nil || !strings.HasSuffix(r.Divergence.Variable, slip.variable) {
+			t.Errorf("%s: got the divergence %+v, want one of %s", slip.wrong, r.Divergence, slip.variable)
 		}
 	}
 }
@@ -125,12 +126,12 @@ func TestIntegrationLocatePythonLeavesFilesAloneWithoutASandbox(t *testing.T) {
 	source := readSubmission(t, "course/accepted/main.py")
 	planted, line := plant(t, fmt.Sprintf("if False: open(%q, 'w')\n%s", notes, source), "if offset >= hw:", "if offset > hw:")
 	const refuseLimits = "import resource\ndef refuse(*_): raise ValueError('not allowed')\nresource.setrlimit = refuse"
-	result := locateAtLevel(t, runner.LevelNone, "course", fileSubmission(t, "leader.py", planted), refuseLimits)
+	r := locateAtLevel(t, runner.LevelNone, "course", fileSubmission(t, "leader.py", planted), refuseLimits)
 	if text, err := os.ReadFile(notes); err != nil || string(text) != "mine" {
 		t.Errorf("the file has %q, %v", text, err)
 	}
-	if !slices.ContainsFunc(result.Locations, func(l grader.Location) bool { return l.Line == line }) || result.SearchNote != "" {
-		t.Errorf("got %+v and the note %q, want line %d", result.Locations, result.SearchNote, line)
+	if !slices.ContainsFunc(r.Locations, func(l result.Location) bool { return l.Line == line }) || r.SearchNote != "" {
+		t.Errorf("got %+v and the note %q, want line %d", r.Locations, r.SearchNote, line)
 	}
 }
 
@@ -138,9 +139,9 @@ func TestIntegrationLocatePythonWaitsForASlowLibrary(t *testing.T) {
 	tier.Integration(t)
 	library := writeTempFile(t, "slow.py", "import time\nend = time.process_time() + 0.3\nwhile time.process_time() < end: pass")
 	planted, line := plant(t, "import slow\n"+readSubmission(t, "course/accepted/main.py"), "if offset >= hw:", "if offset > hw:")
-	result := locateAtLevel(t, runner.LevelNone, "course", fileSubmission(t, "leader.py", planted), fmt.Sprintf("import sys\nsys.path.append(%q)\nimport os\ndel os.fork", library))
-	if !slices.ContainsFunc(result.Locations, func(l grader.Location) bool { return l.Line == line }) {
-		t.Errorf("got %+v and the note %q, want line %d", result.Locations, result.SearchNote, line)
+	r := locateAtLevel(t, runner.LevelNone, "course", fileSubmission(t, "leader.py", planted), fmt.Sprintf("import sys\nsys.path.append(%q)\nimport os\ndel os.fork", library))
+	if !slices.ContainsFunc(r.Locations, func(l result.Location) bool { return l.Line == line }) {
+		t.Errorf("got %+v and the note %q, want line %d", r.Locations, r.SearchNote, line)
 	}
 }
 
@@ -199,8 +200,8 @@ func TestIntegrationLocatePythonFindsTheVariableOfMissingCode(t *testing.T) {
 	}
 }
 
-func editsOf(result grader.Result) []grader.Location {
-	return slices.DeleteFunc(slices.Clone(result.Locations), func(l grader.Location) bool { return l.Evidence != grader.EvidenceEdit })
+func editsOf(r result.Result) []result.Location {
+	return slices.DeleteFunc(slices.Clone(r.Locations), func(l result.Location) bool { return l.Evidence != result.EvidenceEdit })
 }
 
 func TestIntegrationLocatePythonFindsTwoFaults(t *testing.T) {
@@ -218,11 +219,11 @@ func TestIntegrationLocatePythonFixesTheSelectedStage(t *testing.T) {
 	tier.Integration(t)
 	source, _ := plant(t, readSubmission(t, "course/accepted/main.py"), "if offset >= hw:", "if ():")
 	source, line := plant(t, source, "> lag_max", ">= lag_max")
-	edits := editsOf(locateAtLevel(t, runner.LevelAuto, "course", fileSubmission(t, "leader.py", source), "", func(g *Grader, result *grader.Result) {
+	edits := editsOf(locateAtLevel(t, runner.LevelAuto, "course", fileSubmission(t, "leader.py", source), "", func(g *Grader, r *result.Result) {
 		g.Whole, g.Suite = g.Suite, g.Suite.Only(func(c cases.Case) bool { return c.Stage == "3-shrink" })
-		result.Stages = []grader.StageResult{{ID: "3-shrink"}}
+		r.Stages = []result.StageResult{{ID: "3-shrink"}}
 	}))
-	if len(edits) == 0 || edits[0].Line != line || !reflect.DeepEqual(edits[0].Scope, &grader.FixScope{Stages: []string{"3-shrink"}}) {
+	if len(edits) == 0 || edits[0].Line != line || !reflect.DeepEqual(edits[0].Scope, &result.FixScope{Stages: []string{"3-shrink"}}) {
 		t.Errorf("got %+v, want a fix of 3-shrink on line %d", edits, line)
 	}
 }
@@ -232,8 +233,8 @@ func TestIntegrationLocatePythonNamesTheLineThatWroteTheValue(t *testing.T) {
 	tier.Integration(t)
 	const right = "follower.last_fetch_time = now"
 	source, line := plant(t, readSubmission(t, "isr/accepted/leader.py"), right, right+"\n        vars(follower)['last_fetch_time'] += offset")
-	result := locateInSource(t, "handout", source)
-	wrote := slices.DeleteFunc(result.Locations, func(l grader.Location) bool { return l.Evidence != grader.EvidenceState })
+	r := locateInSource(t, "handout", source)
+	wrote := slices.DeleteFunc(r.Locations, func(l result.Location) bool { return l.Evidence != result.EvidenceState })
 	if len(wrote) != 1 || wrote[0].Line != line+1 || wrote[0].NotRun {
 		t.Errorf("got %+v, want only line %d", wrote, line+1)
 	}

@@ -14,6 +14,7 @@ import (
 	lesson "isrgrade/cases/isr"
 	"isrgrade/grader"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 	"isrgrade/internal/debuglog"
 	"isrgrade/internal/driver"
 	"isrgrade/runner"
@@ -21,13 +22,13 @@ import (
 )
 
 func TestBestLocations(t *testing.T) {
-	edit := grader.Location{File: "a", Line: 1, Evidence: grader.EvidenceEdit, Fix: "x"}
-	crash := grader.Location{File: "a", Line: 2, Evidence: grader.EvidenceCrash}
-	state := func(line int) grader.Location {
-		return grader.Location{File: "a", Line: line, Evidence: grader.EvidenceState}
+	edit := result.Location{File: "a", Line: 1, Evidence: result.EvidenceEdit, Fix: "x"}
+	crash := result.Location{File: "a", Line: 2, Evidence: result.EvidenceCrash}
+	state := func(line int) result.Location {
+		return result.Location{File: "a", Line: line, Evidence: result.EvidenceState}
 	}
-	all := []grader.Location{state(1), state(4), state(3), crash, edit}
-	if got, want := bestLocations(all, true), []grader.Location{edit, crash, state(4)}; !slices.Equal(got, want) {
+	all := []result.Location{state(1), state(4), state(3), crash, edit}
+	if got, want := bestLocations(all, true), []result.Location{edit, crash, state(4)}; !slices.Equal(got, want) {
 		t.Errorf("got %v, want %v", got, want)
 	}
 	if got := bestLocations(all, false); got[0].Fix != "" {
@@ -41,16 +42,16 @@ func TestOnlyVisibleCrashesAreLocated(t *testing.T) {
 	runners := []runner.Runner{&fakeRunner{run: func(runner.Spec, []byte) (runner.Outcome, error) {
 		return runner.Outcome{Stderr: []byte("\t./main.go:1\n\t./main.go:2\n")}, nil
 	}}}
-	evidence := &grader.Evidence{Trace: []string{"input"}, Stderr: []string{"\t./main.go:2"}}
+	evidence := &result.Evidence{Trace: []string{"input"}, Stderr: []string{"\t./main.go:2"}}
 	for _, test := range []struct {
-		one  grader.CaseResult
-		want []grader.Location
+		one  result.CaseResult
+		want []result.Location
 	}{
-		{grader.CaseResult{Verdict: grader.RunTimeError, Evidence: evidence}, []grader.Location{{File: "main.go", Line: 1, Evidence: "crash", Source: "one", Fault: grader.FaultCrash}}},
-		{grader.CaseResult{Verdict: grader.RunTimeError, Evidence: evidence, Hidden: true}, nil},
-		{grader.CaseResult{Verdict: grader.WrongAnswer, Evidence: evidence}, nil},
+		{result.CaseResult{Verdict: result.RunTimeError, Evidence: evidence}, []result.Location{{File: "main.go", Line: 1, Evidence: "crash", Source: "one", Fault: result.FaultCrash}}},
+		{result.CaseResult{Verdict: result.RunTimeError, Evidence: evidence, Hidden: true}, nil},
+		{result.CaseResult{Verdict: result.WrongAnswer, Evidence: evidence}, nil},
 	} {
-		result := grader.Result{Verdict: grader.WrongAnswer, Cases: []grader.CaseResult{{Verdict: grader.WrongAnswer}, test.one}}
+		result := result.Result{Verdict: result.WrongAnswer, Cases: []result.CaseResult{{Verdict: result.WrongAnswer}, test.one}}
 		if err := g.addLocations(t.Context(), runners, prepared, &result); err != nil || !slices.Equal(result.Locations, test.want) {
 			t.Errorf("%+v: got %v, %v; want %v", test.one, result.Locations, err, test.want)
 		}
@@ -61,9 +62,9 @@ func TestResultIsReportedBeforeTheSearchRuns(t *testing.T) {
 	g, _ := newGrader(t)
 	r := &fakeRunner{run: func(runner.Spec, []byte) (runner.Outcome, error) { return runner.Outcome{}, nil }}
 	var runsBefore []int
-	g.BeforeLocating = func(grader.Result) { runsBefore = append(runsBefore, r.runs) }
-	crashed := grader.CaseResult{Verdict: grader.RunTimeError, Evidence: &grader.Evidence{Trace: []string{"input"}}}
-	result := grader.Result{Verdict: grader.RunTimeError, Cases: []grader.CaseResult{crashed}}
+	g.BeforeLocating = func(result.Result) { runsBefore = append(runsBefore, r.runs) }
+	crashed := result.CaseResult{Verdict: result.RunTimeError, Evidence: &result.Evidence{Trace: []string{"input"}}}
+	result := result.Result{Verdict: result.RunTimeError, Cases: []result.CaseResult{crashed}}
 	err := g.addLocations(t.Context(), []runner.Runner{r}, toolchain.Prepared{Folder: t.TempDir()}, &result)
 	if err != nil || !slices.Equal(runsBefore, []int{0}) || r.runs == 0 {
 		t.Errorf("BeforeLocating was called after %v of %d runs, error %v", runsBefore, r.runs, err)
@@ -84,8 +85,8 @@ func TestTheSearchEndsWhenTheUserHasWaitedAndSaysSo(t *testing.T) {
 	g, _ := newGrader(t)
 	g.LocateWait = time.Millisecond
 	for _, language := range []string{"Python", "Go"} {
-		crashed := grader.CaseResult{Verdict: grader.RunTimeError, Evidence: &grader.Evidence{Trace: []string{"input"}}}
-		result := grader.Result{Track: "isr", Verdict: grader.RunTimeError, Cases: []grader.CaseResult{crashed}}
+		crashed := result.CaseResult{Verdict: result.RunTimeError, Evidence: &result.Evidence{Trace: []string{"input"}}}
+		result := result.Result{Track: "isr", Verdict: result.RunTimeError, Cases: []result.CaseResult{crashed}}
 		prepared := toolchain.Prepared{Folder: t.TempDir(), Language: language, Spec: runner.Spec{Argv: []string{"/python", "main.py"}}}
 		err := g.addLocations(t.Context(), []runner.Runner{blockingRunner{}}, prepared, &result)
 		var text strings.Builder
@@ -113,7 +114,7 @@ func TestANamedFaultLimitsTheCPUTimeOfTheSearchAndNotItsWallTime(t *testing.T) {
 	g, _ := newGrader(t)
 	prepared := toolchain.Prepared{Folder: t.TempDir(), Language: "Python", Launch: driver.Launch{Interpreter: "/python", Main: "main.py"}}
 	for _, g.LocateTime = range []time.Duration{0, time.Hour} {
-		result := grader.Result{Track: "isr", Cases: []grader.CaseResult{{Verdict: grader.WrongAnswer}}, Mistakes: []grader.Claim{{ID: "never-shrinks"}}}
+		result := result.Result{Track: "isr", Cases: []result.CaseResult{{Verdict: result.WrongAnswer}}, Mistakes: []result.Claim{{ID: "never-shrinks"}}}
 		r, began := &deadlineRunner{}, time.Now()
 		err := g.addLocations(t.Context(), []runner.Runner{r}, prepared, &result)
 		goal, _ := g.editGoal(t.Context(), result)
@@ -132,7 +133,7 @@ func TestABrokenDriverIsReportedAndLogged(t *testing.T) {
 		return runner.Outcome{ExitCode: 1, Stderr: []byte("NameError: oops\n")}, nil
 	}}
 	var log strings.Builder
-	result := grader.Result{Track: "isr"}
+	result := result.Result{Track: "isr"}
 	prepared := toolchain.Prepared{Language: "Python", Launch: driver.Launch{Interpreter: "/python", Main: "main.py"}, Spec: runner.Spec{Argv: []string{"/python", "main.py"}}}
 	g.addEdits(debuglog.NewContext(t.Context(), &log), r, prepared, &result)
 	if !strings.Contains(result.SearchNote, "--debug") || !strings.Contains(log.String(), "NameError: oops") {
@@ -160,30 +161,30 @@ func TestOriginalFile(t *testing.T) {
 }
 
 func TestALineThatDidNotRunIsShownOnlyWithoutAFix(t *testing.T) {
-	idle, fix := grader.Location{Line: 19, Evidence: grader.EvidenceState, NotRun: true}, grader.Location{Line: 21, Evidence: grader.EvidenceEdit}
-	if got := bestLocations([]grader.Location{idle, fix}, false); len(got) != 1 || got[0].Line != fix.Line {
+	idle, fix := result.Location{Line: 19, Evidence: result.EvidenceState, NotRun: true}, result.Location{Line: 21, Evidence: result.EvidenceEdit}
+	if got := bestLocations([]result.Location{idle, fix}, false); len(got) != 1 || got[0].Line != fix.Line {
 		t.Errorf("with a fix: %+v", got)
 	}
-	if got := bestLocations([]grader.Location{idle}, false); len(got) != 1 {
+	if got := bestLocations([]result.Location{idle}, false); len(got) != 1 {
 		t.Errorf("alone: %+v", got)
 	}
 }
 
-func (l located) addTo(result *grader.Result) {
-	result.Locations, result.Divergence, result.SearchNote = l.locations, l.divergence, l.note
+func (l located) addTo(r *result.Result) {
+	r.Locations, r.Divergence, r.SearchNote = l.locations, l.divergence, l.note
 }
 
 // addEdits replaces the locations of a result with what the search for an edit finds.
-func (g Grader) addEdits(ctx context.Context, r runner.Runner, prepared toolchain.Prepared, result *grader.Result) {
-	found := g.editLocations(ctx, []runner.Runner{r}, prepared, *result)
-	located{found.Locations, found.Divergence, found.Note}.addTo(result)
+func (g Grader) addEdits(ctx context.Context, r runner.Runner, prepared toolchain.Prepared, graded *result.Result) {
+	found := g.editLocations(ctx, []runner.Runner{r}, prepared, *graded)
+	located{found.Locations, found.Divergence, found.Note}.addTo(graded)
 }
 
 // addLocations adds what the step locate finds to a result.
-func (g Grader) addLocations(ctx context.Context, runners []runner.Runner, prepared toolchain.Prepared, result *grader.Result) error {
+func (g Grader) addLocations(ctx context.Context, runners []runner.Runner, prepared toolchain.Prepared, r *result.Result) error {
 	g.Locate = true
-	found, err := g.locate(ctx, runners, prepared, *result, "")
-	found.addTo(result)
+	found, err := g.locate(ctx, runners, prepared, *r, "")
+	found.addTo(r)
 	return err
 }
 
@@ -199,7 +200,7 @@ func TestTheSearchForAnEditLeavesOutTheExam(t *testing.T) {
 	if g.Suite, err = grader.NewSuite(&exercise, parts); err != nil {
 		t.Fatal(err)
 	}
-	goal, _ := g.editGoal(t.Context(), grader.Result{Track: "isr"})
+	goal, _ := g.editGoal(t.Context(), result.Result{Track: "isr"})
 	count := map[string]int{}
 	for _, c := range goal.Cases {
 		count[c.Stage]++

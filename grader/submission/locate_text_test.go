@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/internal/debuglog"
 	"isrgrade/internal/tier"
 	"isrgrade/runner"
@@ -56,7 +56,7 @@ func TestIntegrationDormantCodeIsNeverRunWithoutASandbox(t *testing.T) {
 				t.Fatal(err)
 			}
 			defer prepared.Close()
-			result := grader.Result{Track: "isr"}
+			result := result.Result{Track: "isr"}
 			g.addEdits(t.Context(), r, prepared, &result)
 			if _, err := os.Stat(victim); err == nil {
 				t.Error("an edited program has written the file")
@@ -95,13 +95,13 @@ func TestIntegrationAnEditIsFoundInEachLanguage(t *testing.T) {
 			}
 			defer prepared.Close()
 			// The warning puts the line first, which keeps the test short.
-			result := grader.Result{Track: "isr", Locations: []grader.Location{{File: test.name, Line: line, Evidence: grader.EvidenceWarning}}}
+			graded := result.Result{Track: "isr", Locations: []result.Location{{File: test.name, Line: line, Evidence: result.EvidenceWarning}}}
 			ctx, cancel := context.WithTimeout(t.Context(), 5*time.Minute) // the budget, which a busy machine needs
 			defer cancel()
-			g.addEdits(debuglog.NewContext(ctx, t.Output()), r, prepared, &result)
+			g.addEdits(debuglog.NewContext(ctx, t.Output()), r, prepared, &graded)
 			want := strings.Split(right, "\n")[line-1]
-			if got := result.Locations; len(got) != 1 || got[0].Evidence != grader.EvidenceEdit || got[0].Line != line || got[0].Fix != want {
-				t.Errorf("got %+v and the note %q, want line %d to become %q", got, result.SearchNote, line, want)
+			if got := graded.Locations; len(got) != 1 || got[0].Evidence != result.EvidenceEdit || got[0].Line != line || got[0].Fix != want {
+				t.Errorf("got %+v and the note %q, want line %d to become %q", got, graded.SearchNote, line, want)
 			}
 		})
 	}
@@ -117,14 +117,14 @@ func TestIntegrationEditsNeedAHarmlessProgramThatEnds(t *testing.T) {
 	}
 	defer prepared.Close()
 	for _, test := range []struct {
-		result grader.Result
+		result result.Result
 		noted  bool
 	}{
-		{grader.Result{Track: "isr"}, true},
-		{grader.Result{Track: "isr", Verdict: grader.MemoryLimitExceeded}, false},
-		{grader.Result{Track: "isr", Step: &grader.Step{}}, true},
-		{grader.Result{Track: "isr", Behavior: []grader.Behavior{{}}}, true},
-		{grader.Result{Track: "isr", Mistakes: []grader.Claim{{Certain: true}}}, true},
+		{result.Result{Track: "isr"}, true},
+		{result.Result{Track: "isr", Verdict: result.MemoryLimitExceeded}, false},
+		{result.Result{Track: "isr", Step: &result.Step{}}, true},
+		{result.Result{Track: "isr", Behavior: []result.Behavior{{}}}, true},
+		{result.Result{Track: "isr", Mistakes: []result.Claim{{Certain: true}}}, true},
 	} {
 		g.addEdits(t.Context(), blockingRunner{}, prepared, &test.result) // a run would never end
 		if strings.Contains(test.result.SearchNote, "sandbox") != test.noted {
@@ -138,8 +138,8 @@ func TestANewSaveEndsTheSearch(t *testing.T) {
 	saved := make(chan struct{})
 	close(saved)
 	g.EndSearch = saved
-	crashed := grader.CaseResult{Verdict: grader.RunTimeError, Evidence: &grader.Evidence{Trace: []string{"input"}}}
-	result := grader.Result{Verdict: grader.RunTimeError, Cases: []grader.CaseResult{crashed}}
+	crashed := result.CaseResult{Verdict: result.RunTimeError, Evidence: &result.Evidence{Trace: []string{"input"}}}
+	result := result.Result{Verdict: result.RunTimeError, Cases: []result.CaseResult{crashed}}
 	err := g.addLocations(t.Context(), []runner.Runner{blockingRunner{}}, toolchain.Prepared{Folder: t.TempDir()}, &result)
 	if err != nil || !strings.Contains(result.SearchNote, "the program has changed") {
 		t.Errorf("the note is %q, and the error %v", result.SearchNote, err)

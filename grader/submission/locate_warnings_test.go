@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
@@ -39,8 +39,8 @@ func TestIntegrationWarningsAndOverflowsAreLocated(t *testing.T) {
 				t.Fatal(err)
 			}
 			defer prepared.Close()
-			right, wrong := failedOnce(grader.Accepted), failedOnce(grader.WrongAnswer)
-			for _, result := range []*grader.Result{&right, &wrong} {
+			right, wrong := failedOnce(result.Accepted), failedOnce(result.WrongAnswer)
+			for _, result := range []*result.Result{&right, &wrong} {
 				if err := g.addLocations(t.Context(), []runner.Runner{r}, prepared, result); err != nil {
 					t.Fatal(err)
 				}

@@ -14,6 +14,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/grader"
 	"isrgrade/grader/internal/analysis/hints"
+	"isrgrade/grader/result"
 	"isrgrade/internal/dialect"
 	"isrgrade/internal/inputfile"
 	"isrgrade/reference"
@@ -42,7 +43,7 @@ type OtherTrack struct {
 // A mismatch explains a failure by what the program is for, rather than by its rules.
 type mismatch struct {
 	notes    []string
-	cause    *grader.IOError // the fault to fix first
+	cause    *result.IOError // the fault to fix first
 	onlyHint bool            // the cause makes the other hints pointless
 	other    otherExercise   // "" unless the program was written for another exercise, which no edit fixes
 }
@@ -60,38 +61,38 @@ const (
 
 // notedCause returns a mismatch with notes that give the evidence, and a cause whose hint says what to do.
 func notedCause(other otherExercise, title, hint string, notes ...string) mismatch {
-	return mismatch{notes: notes, cause: &grader.IOError{ID: string(other), Title: title, Hint: hint}, other: other}
+	return mismatch{notes: notes, cause: &result.IOError{ID: string(other), Title: title, Hint: hint}, other: other}
 }
 
 // explainMismatch checks whether a program fails because it is empty or silent, or because it was written for another
 // dialect, another track, or another lesson of the course "Build Kafka".
-func (g Grader) explainMismatch(ctx context.Context, runners []runner.Runner, program grader.Program, path string, result grader.Result) (mismatch, error) {
-	if result.Verdict == grader.Accepted || hasIOError(result, hints.DoesNotExit) || hasIOError(result, hints.DebugPrint) && result.PassedNothing() {
+func (g Grader) explainMismatch(ctx context.Context, runners []runner.Runner, program grader.Program, path string, r result.Result) (mismatch, error) {
+	if r.Verdict == result.Accepted || hasIOError(r, hints.DoesNotExit) || hasIOError(r, hints.DebugPrint) && r.PassedNothing() {
 		return mismatch{}, nil // it was written for this track, and further runs would fail for the same reason
 	}
 	source := sourceOf(path)
-	g.Options = g.retryOptions(result.Verdict == grader.TimeLimitExceeded)
-	if hint := source.emptyFileHint(); hint != "" && result.PassedNothing() && !printsAnything(result) {
-		return mismatch{cause: &grader.IOError{ID: "empty-file", Title: "the file has no code", Hint: hint}, onlyHint: true}, nil
+	g.Options = g.retryOptions(r.Verdict == result.TimeLimitExceeded)
+	if hint := source.emptyFileHint(); hint != "" && r.PassedNothing() && !printsAnything(r) {
+		return mismatch{cause: &result.IOError{ID: "empty-file", Title: "the file has no code", Hint: hint}, onlyHint: true}, nil
 	}
-	found := g.otherLesson(ctx, runners[0], program, source, result)
+	found := g.otherLesson(ctx, runners[0], program, source, r)
 	if found.cause != nil {
 		return found, ctx.Err()
 	}
-	if result.OtherDialect != "" { // a note already gives the evidence
-		hint := fmt.Sprintf("Read and print the format of the dialect %s, or check the program with --dialect %s", result.Dialect, result.OtherDialect)
-		return notedCause(forOtherDialect, "the program uses the format of the dialect "+result.OtherDialect, hint, found.notes...), ctx.Err()
+	if r.OtherDialect != "" { // a note already gives the evidence
+		hint := fmt.Sprintf("Read and print the format of the dialect %s, or check the program with --dialect %s", r.Dialect, r.OtherDialect)
+		return notedCause(forOtherDialect, "the program uses the format of the dialect "+r.OtherDialect, hint, found.notes...), ctx.Err()
 	}
-	found.cause = g.explainSilence(ctx, runners[0], program, result)
+	found.cause = g.explainSilence(ctx, runners[0], program, r)
 	switch {
-	case !result.PassedNothing():
+	case !r.PassedNothing():
 		other, err := g.otherTrackOf(ctx, runners, program, &source)
 		if other != nil {
 			found = other.mismatch("It has all the commands of that track, and passes its first cases", found.notes)
-			found.notes = append(found.notes, fmt.Sprintf("The program seems to be for the track %[1]s, but was graded on the track %[2]s. To check it there, add --track %[1]s.", other.ID, result.Track))
+			found.notes = append(found.notes, fmt.Sprintf("The program seems to be for the track %[1]s, but was graded on the track %[2]s. To check it there, add --track %[1]s.", other.ID, r.Track))
 		}
 		return found, err
-	case len(result.Notes) == 0: // otherwise it was found to use this track's other dialect
+	case len(r.Notes) == 0: // otherwise it was found to use this track's other dialect
 		other, err := g.otherTrackOf(ctx, runners, program, nil)
 		if other != nil {
 			found = other.mismatch(other.Hint, found.notes)
@@ -180,12 +181,12 @@ func (g Grader) otherTrackOf(ctx context.Context, runners []runner.Runner, progr
 
 // otherLesson finds out whether a program passes no case because it was written for another course, edition or
 // lesson than the one on replication in "Build Kafka". If not, it returns the zero value.
-func (g Grader) otherLesson(ctx context.Context, r runner.Runner, program grader.Program, source sourceFile, result grader.Result) mismatch {
+func (g Grader) otherLesson(ctx context.Context, r runner.Runner, program grader.Program, source sourceFile, graded result.Result) mismatch {
 	const (
 		scopeNote = "isrgrade checks the lesson on replication only."
 		advice    = `Check your program for the lesson on replication of "Build Kafka" instead; isrgrade starter writes one to begin with`
 	)
-	if !passedNoCase(result) {
+	if !passedNoCase(graded) {
 		return mismatch{}
 	}
 	model := g.Suite.Model()
@@ -202,7 +203,7 @@ func (g Grader) otherLesson(ctx context.Context, r runner.Runner, program grader
 		note := "The program reads " + dialect.OlderEditionWord + ". " + dialect.OlderEdition
 		return notedCause(forOtherEdition, "the program is for an older edition of the course", advice, note)
 	}
-	if result.Dialect != dialect.Course || result.OtherDialect != "" {
+	if graded.Dialect != dialect.Course || graded.OtherDialect != "" {
 		return mismatch{}
 	}
 	if lesson := g.lessonPassed(ctx, r, program, source.courseFolder); lesson != "" {
@@ -242,6 +243,6 @@ func (g Grader) lessonPassed(ctx context.Context, r runner.Runner, program grade
 	return ""
 }
 
-func printsAnything(result grader.Result) bool {
-	return slices.ContainsFunc(result.Cases, func(c grader.CaseResult) bool { return c.Actual != "" })
+func printsAnything(r result.Result) bool {
+	return slices.ContainsFunc(r.Cases, func(c result.CaseResult) bool { return c.Actual != "" })
 }

@@ -5,6 +5,7 @@ import (
 
 	"isrgrade/grader"
 	"isrgrade/grader/internal/intake"
+	"isrgrade/grader/result"
 )
 
 // A pipeline takes one submission from its files to its result.
@@ -41,7 +42,7 @@ func (p *pipeline) steps(ctx context.Context, try attempt) (outcome, error) {
 		return outcome{result: result, scored: true, warm: ran.RanWarm(ran.runs)}, err
 	}
 	found.scored = ran.Score(ran.runs)
-	if p.Options.Scored != nil && found.scored.Verdict != grader.JudgeError {
+	if p.Options.Scored != nil && found.scored.Verdict != result.JudgeError {
 		p.Options.Scored(p.assemble(found))
 	}
 
@@ -123,7 +124,7 @@ func (p *pipeline) run(ctx context.Context, choice intake.Choice, built builtPro
 }
 
 // stopped returns the outcome of a program whose runs ended with an error.
-func (p *pipeline) stopped(ran execution, found findings, built builtProgram, err error) (grader.Result, error) {
+func (p *pipeline) stopped(ran execution, found findings, built builtProgram, err error) (result.Result, error) {
 	if isMachineFault(err) {
 		return p.machineFaultResult(built.program, err)
 	}

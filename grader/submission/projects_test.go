@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
 )
 
@@ -76,9 +76,9 @@ func TestIntegrationAProjectGetsTheScoreOfWhatCMakeBuilds(t *testing.T) {
 			}
 			want := withCMake(t, filepath.Join(out, "p"), true).Verdict
 			if _, isShared := files["lib/b.c"]; isShared { // the sandbox hides its library from the executable
-				want = map[string]grader.Verdict{rightLEO: grader.Accepted, wrongLEO: grader.WrongAnswer}[leos[0]]
+				want = map[string]result.Verdict{rightLEO: result.Accepted, wrongLEO: result.WrongAnswer}[leos[0]]
 			}
-			for _, got := range []grader.Result{withCMake(t, folder, false), withCMake(t, filepath.Join(folder, "main.c"), true)} {
+			for _, got := range []result.Result{withCMake(t, folder, false), withCMake(t, filepath.Join(folder, "main.c"), true)} {
 				if got.Verdict != want || len(got.Doubts) > 0 {
 					t.Errorf("%s: %s with the doubts %v, want %s; %+v", commands, got.Verdict, got.Doubts, want, got.Build)
 				}
@@ -112,30 +112,30 @@ func TestIntegrationCodeFromWindowsAndMacOS(t *testing.T) {
 	module := cModule(rightLEO)
 	for _, test := range []struct {
 		files   map[string]string
-		verdict grader.Verdict
+		verdict result.Verdict
 		says    string
 	}{
-		{map[string]string{"main.c": cMain(`#include "log.h"`), "Log.h": module}, grader.Accepted, "log.h was read as Log.h"},
-		{map[string]string{"src/main.c": cMain(`#include "..\Inc\log.h"`), "inc/log.h": module}, grader.Accepted, "read as ../inc/log.h"},
-		{map[string]string{"main.c": cMain(`#include <kafka\LOG.h>`), "include/kafka/log.h": module}, grader.Accepted, "read as kafka/log.h"},
-		{map[string]string{"main.c": cMain(`#include "log.h"`), "Log.h": module, "Makefile": "main:\n"}, grader.Accepted, "read as Log.h"},
-		{map[string]string{"main.c": cMain(`#include "log.h"`), "a/Log.h": module, "b/LOG.h": module}, grader.CompileFailed, ""},
-		{map[string]string{"main.c": cMain("#include \"search.h\"\n" + module), "Search.h": "syntax error"}, grader.Accepted, ""},
-		{map[string]string{"main.cpp": cMain("int leo(void);"), "log.c": module}, grader.Accepted, ""},
-		{map[string]string{"main.c": cMain(`int leo(void) { int n; sscanf_s("20", "%d", &n); return n; }`)}, grader.CompileFailed, "has sscanf_s: use sscanf"},
+		{map[string]string{"main.c": cMain(`#include "log.h"`), "Log.h": module}, result.Accepted, "log.h was read as Log.h"},
+		{map[string]string{"src/main.c": cMain(`#include "..\Inc\log.h"`), "inc/log.h": module}, result.Accepted, "read as ../inc/log.h"},
+		{map[string]string{"main.c": cMain(`#include <kafka\LOG.h>`), "include/kafka/log.h": module}, result.Accepted, "read as kafka/log.h"},
+		{map[string]string{"main.c": cMain(`#include "log.h"`), "Log.h": module, "Makefile": "main:\n"}, result.Accepted, "read as Log.h"},
+		{map[string]string{"main.c": cMain(`#include "log.h"`), "a/Log.h": module, "b/LOG.h": module}, result.CompileFailed, ""},
+		{map[string]string{"main.c": cMain("#include \"search.h\"\n" + module), "Search.h": "syntax error"}, result.Accepted, ""},
+		{map[string]string{"main.cpp": cMain("int leo(void);"), "log.c": module}, result.Accepted, ""},
+		{map[string]string{"main.c": cMain(`int leo(void) { int n; sscanf_s("20", "%d", &n); return n; }`)}, result.CompileFailed, "has sscanf_s: use sscanf"},
 		{map[string]string{"main.c": cMain("int leo(void);"), "log.c": cModule("LEO"),
-			"CMakeLists.txt": "cmake_minimum_required(VERSION 99.1)\nproject(p C)\nadd_definitions(-DLEO=20)\nadd_executable(p main.c log.c)"}, grader.Accepted, ""},
+			"CMakeLists.txt": "cmake_minimum_required(VERSION 99.1)\nproject(p C)\nadd_definitions(-DLEO=20)\nadd_executable(p main.c log.c)"}, result.Accepted, ""},
 		{map[string]string{"main.c": cMain("int leo(void);"), "log.c": cModule(brokenLEO),
-			"CMakeLists.txt": "project(p C)\nadd_library(l log.c)\nadd_executable(p main.c)\ntarget_link_libraries(p l)"}, grader.CompileFailed, " log.c: In function"},
+			"CMakeLists.txt": "project(p C)\nadd_library(l log.c)\nadd_executable(p main.c)\ntarget_link_libraries(p l)"}, result.CompileFailed, " log.c: In function"},
 		{map[string]string{"main.c": cMain(module), "CMakeLists.txt": "project(p C)\nadd_definitions(-DX)\nfind_package(Absent REQUIRED)"},
-			grader.Accepted, "The error was: CMake Error at CMakeLists.txt:3"},
+			result.Accepted, "The error was: CMake Error at CMakeLists.txt:3"},
 		{map[string]string{"src/main.c": cMain(cModule("LEO")), "src/CMakeLists.txt": "cmake_minimum_required(VERSION 99.1...99.9)\nadd_executable(p main.c)",
-			"CMakeLists.txt": "cmake_minimum_required(VERSION 2.8)\nproject(p C)\nadd_definitions(-DLEO=20)\nadd_subdirectory(src)"}, grader.Accepted, ""},
+			"CMakeLists.txt": "cmake_minimum_required(VERSION 2.8)\nproject(p C)\nadd_definitions(-DLEO=20)\nadd_subdirectory(src)"}, result.Accepted, ""},
 		{map[string]string{"main.c": "#ifdef __OPTIMIZE__\n#error a flag was added\n#endif\n" + cMain(module), // a newer policy demands the extension
-			"CMakeLists.txt": "cmake_minimum_required(VERSION 3.10)\nproject(p C)\nadd_executable(p main)"}, grader.Accepted, ""},
+			"CMakeLists.txt": "cmake_minimum_required(VERSION 3.10)\nproject(p C)\nadd_executable(p main)"}, result.Accepted, ""},
 		{map[string]string{"main.c": cMain("#include \"config.h\"\n" + module), "CMakeLists.txt": "project(p C)\nfind_package(Absent REQUIRED)"},
-			grader.CompileFailed, "CMake Error at CMakeLists.txt:2"},
-		{map[string]string{"main.cpp": cMain("int leo(void);"), "log.c": "int class;\n" + module}, grader.CompileFailed, `extern "C"`},
+			result.CompileFailed, "CMake Error at CMakeLists.txt:2"},
+		{map[string]string{"main.cpp": cMain("int leo(void);"), "log.c": "int class;\n" + module}, result.CompileFailed, `extern "C"`},
 	} {
 		if _, err := exec.LookPath("cmake"); err != nil && test.files["CMakeLists.txt"] != "" {
 			continue
@@ -154,7 +154,7 @@ func TestIntegrationMethodsOfTwoClassesAreNoDuplicates(t *testing.T) {
 		"Log.cpp":       "struct Log { int end(); };\nint Log::end() { return " + rightLEO + "; }\n",
 		"debug/Run.cpp": "struct Run { int end(); };\nint Run::end() { return 0; }\n",
 	}), false)
-	if got.Verdict != grader.Accepted || len(got.Doubts) > 0 {
+	if got.Verdict != result.Accepted || len(got.Doubts) > 0 {
 		t.Errorf("%s, with the doubts %v", got.Verdict, got.Doubts)
 	}
 }

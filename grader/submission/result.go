@@ -9,13 +9,14 @@ import (
 	"strings"
 
 	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/internal/dialect"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
 )
 
 // buildFailureResult returns the result of a submission that could not be built or has nothing to run.
-func (g Grader) buildFailureResult(ctx context.Context, r runner.Runner, built builtProgram) (grader.Result, error) {
+func (g Grader) buildFailureResult(ctx context.Context, r runner.Runner, built builtProgram) (result.Result, error) {
 	var compile *toolchain.CompileError
 	var usage *toolchain.UsageError
 	if !errors.As(built.err, &compile) && (!errors.As(built.err, &usage) || usage.Machine) { // not the student's fault
@@ -40,46 +41,46 @@ func isMachineFault(err error) bool { return errors.As(err, new(*toolchain.Machi
 
 // machineFaultResult returns a result with the verdict judge_error if err is a fault of the machine,
 // such as a missing compiler. It returns any other err as an error.
-func (g Grader) machineFaultResult(program grader.Program, err error) (grader.Result, error) {
+func (g Grader) machineFaultResult(program grader.Program, err error) (result.Result, error) {
 	if machine := (*toolchain.MachineError)(nil); errors.As(err, &machine) {
 		return g.withVersionAndSeed(g.Suite.JudgeErrorResult(program, machine)), nil
 	}
-	return grader.Result{}, fmt.Errorf("prepare %s: %w", program.Name, err)
+	return result.Result{}, fmt.Errorf("prepare %s: %w", program.Name, err)
 }
 
 // WithoutProgram returns the result, with the verdict compile_error, for a submission that has nothing to
 // run.
-func (g Grader) WithoutProgram(name string, problem *toolchain.UsageError) grader.Result {
+func (g Grader) WithoutProgram(name string, problem *toolchain.UsageError) result.Result {
 	reason := problem.What
 	if problem.Inside != "" {
 		reason = fmt.Sprintf("%q %s", problem.Inside, problem.What)
 	}
-	build := grader.Build{Command: "find the program", Reason: reason, Note: "Please " + problem.Remedy + "."}
+	build := result.Build{Command: "find the program", Reason: reason, Note: "Please " + problem.Remedy + "."}
 	return g.withVersionAndSeed(g.Suite.CompileErrorResult(grader.Program{Name: name}, build))
 }
 
 // Refused returns the result, with the verdict compile_error, for a submission that is unsafe to open.
-func (g Grader) Refused(name, reason, remedy string) grader.Result {
+func (g Grader) Refused(name, reason, remedy string) result.Result {
 	return g.withVersionAndSeed(g.Suite.CompileErrorResult(grader.Program{Name: name}, RefusedBuild(reason, remedy)))
 }
 
 // RefusedBuild returns the failed build in the result of [Grader.Refused].
-func RefusedBuild(reason, remedy string) grader.Build {
-	return grader.Build{Command: "open what was handed in", Reason: reason, Note: "Please " + remedy + "."}
+func RefusedBuild(reason, remedy string) result.Build {
+	return result.Build{Command: "open what was handed in", Reason: reason, Note: "Please " + remedy + "."}
 }
 
 // Faulty returns the result, with the verdict judge_error, for a submission that could not be graded
 // because of an internal error.
-func (g Grader) Faulty(name string, fault error) grader.Result {
+func (g Grader) Faulty(name string, fault error) result.Result {
 	return g.withVersionAndSeed(g.Suite.JudgeErrorResult(grader.Program{Name: name}, fault))
 }
 
-func (g Grader) withVersionAndSeed(result grader.Result) grader.Result {
-	result.Grader, result.Seed = g.Version, g.Seed
-	return result
+func (g Grader) withVersionAndSeed(r result.Result) result.Result {
+	r.Grader, r.Seed = g.Version, g.Seed
+	return r
 }
 
-func failedBuild(err *toolchain.CompileError, inCourse bool) grader.Build {
+func failedBuild(err *toolchain.CompileError, inCourse bool) result.Build {
 	note := err.Note()
 	if inCourse {
 		note = strings.TrimSpace(err.CourseNote() + " " + note)
@@ -87,44 +88,44 @@ func failedBuild(err *toolchain.CompileError, inCourse bool) grader.Build {
 	if err.Version != "" {
 		note = strings.TrimSpace("The tool was " + err.Version + ". " + note)
 	}
-	return grader.Build{Command: strings.Join(err.Command, " "), Reason: err.Reason(), Output: string(err.Output), Note: note}
+	return result.Build{Command: strings.Join(err.Command, " "), Reason: err.Reason(), Output: string(err.Output), Note: note}
 }
 
 // courseRisks returns the risks of a program that is in a folder of the course "Build Kafka". A risk is a reason
 // why the course may reject the program although it passes here. Only one track has a lesson in the course.
-func (g Grader) courseRisks(result grader.Result, prepared toolchain.Prepared) []grader.Risk {
+func (g Grader) courseRisks(r result.Result, prepared toolchain.Prepared) []result.Risk {
 	if !prepared.InCourse || !dialect.HasCourse(g.Suite.Track()) {
 		return nil
 	}
 	all := slices.Clone(prepared.Risks)
-	if result.Dialect != dialect.Course {
-		all = append(all, grader.Risk{ID: "dialect", Text: fmt.Sprintf("It was checked in the dialect %s, not in the course's.", result.Dialect)})
+	if r.Dialect != dialect.Course {
+		all = append(all, result.Risk{ID: "dialect", Text: fmt.Sprintf("It was checked in the dialect %s, not in the course's.", r.Dialect)})
 	}
-	return append(all, result.RunRisks...) // those that showed when the program ran
+	return append(all, r.RunRisks...) // those that showed when the program ran
 }
 
 // longNote returns a note if a program in C or C++ has 32-bit offsets on a system where long has only that many bits.
-func longNote(result grader.Result, system string) []string {
-	wraps := slices.ContainsFunc(result.Mistakes, func(c grader.Claim) bool { return c.IsShown() && c.ID == "offsets-in-32-bits" })
-	if system != "windows" || !wraps || result.Language != "C" && result.Language != "C++" {
+func longNote(r result.Result, system string) []string {
+	wraps := slices.ContainsFunc(r.Mistakes, func(c result.Claim) bool { return c.IsShown() && c.ID == "offsets-in-32-bits" })
+	if system != "windows" || !wraps || r.Language != "C" && r.Language != "C++" {
 		return nil
 	}
 	return []string{"On Windows, long has 32 bits, and so have the results of atol, strtol and stol. For 64 bits, use long long."}
 }
 
 // lineEndNote returns a warning if the program ends its lines with \r\n, unless result.Risks already has one.
-func lineEndNote(result grader.Result) []string {
-	if at := slices.IndexFunc(result.RunRisks, func(r grader.Risk) bool { return r.ID == "crlf" }); at >= 0 && result.Risks == nil {
-		return []string{result.RunRisks[at].Text}
+func lineEndNote(graded result.Result) []string {
+	if at := slices.IndexFunc(graded.RunRisks, func(r result.Risk) bool { return r.ID == "crlf" }); at >= 0 && graded.Risks == nil {
+		return []string{graded.RunRisks[at].Text}
 	}
 	return nil
 }
 
 // withoutFolder removes the path of the build folder, which differs from run to run, from the
 // program's error messages.
-func withoutFolder(result grader.Result, folder string) grader.Result {
+func withoutFolder(r result.Result, folder string) result.Result {
 	if folder == "" {
-		return result
+		return r
 	}
 	relative := strings.NewReplacer(folder+string(filepath.Separator), "", "file:///"+filepath.ToSlash(folder)+"/", "").Replace // the URL is that of Windows
 	makeRelative := func(lines []string) {
@@ -132,27 +133,27 @@ func withoutFolder(result grader.Result, folder string) grader.Result {
 			lines[i] = relative(line)
 		}
 	}
-	makeRelative(result.Hints)
-	if e := result.IOError; e != nil {
-		result.IOError = &grader.IOError{ID: e.ID, Title: e.Title, Hint: relative(e.Hint)}
+	makeRelative(r.Hints)
+	if e := r.IOError; e != nil {
+		r.IOError = &result.IOError{ID: e.ID, Title: e.Title, Hint: relative(e.Hint)}
 	}
-	if e := result.QuotedError; e != nil {
-		result.QuotedError = &grader.QuotedError{Message: relative(e.Message), Hint: relative(e.Hint)}
+	if e := r.QuotedError; e != nil {
+		r.QuotedError = &result.QuotedError{Message: relative(e.Message), Hint: relative(e.Hint)}
 	}
-	for _, c := range result.Cases {
+	for _, c := range r.Cases {
 		if c.Evidence != nil {
 			makeRelative(c.Evidence.Stderr)
 		}
 	}
-	for _, example := range counterexamples(result) {
+	for _, example := range counterexamples(r) {
 		makeRelative(example.Stderr)
 	}
-	return result
+	return r
 }
 
-// counterexamples returns all that a result holds. [grader.Result.Examples] has only one for each fault.
-func counterexamples(r grader.Result) []*grader.Counterexample {
-	all := []*grader.Counterexample{r.Counterexample}
+// counterexamples returns all that a result holds. [result.Result.Examples] has only one for each fault.
+func counterexamples(r result.Result) []*result.Counterexample {
+	all := []*result.Counterexample{r.Counterexample}
 	if r.Step != nil {
 		all = append(all, r.Step.Counterexample)
 	}
@@ -171,5 +172,5 @@ func counterexamples(r grader.Result) []*grader.Counterexample {
 	for _, finding := range r.Findings {
 		all = append(all, finding.Counterexample)
 	}
-	return slices.DeleteFunc(all, func(c *grader.Counterexample) bool { return c == nil })
+	return slices.DeleteFunc(all, func(c *result.Counterexample) bool { return c == nil })
 }

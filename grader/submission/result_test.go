@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 )
 
 // fillStderr gives every pointer and list below v one element, and every list of standard error the line.
@@ -32,7 +32,7 @@ func fillStderr(v reflect.Value, line string) {
 
 func TestNoStandardErrorInAResultNamesTheBuildFolder(t *testing.T) {
 	folder := filepath.Join(t.TempDir(), "build-4458")
-	var result grader.Result
+	var result result.Result
 	fillStderr(reflect.ValueOf(&result).Elem(), "at "+filepath.Join(folder, "leader.js"))
 	text, err := json.Marshal(withoutFolder(result, folder))
 	if err != nil || strings.Contains(string(text), "build-4458") || !strings.Contains(string(text), `"at leader.js"`) {

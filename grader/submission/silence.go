@@ -9,15 +9,16 @@ import (
 	"isrgrade/grader"
 	"isrgrade/grader/internal/analysis/hints"
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
 	"isrgrade/runner"
 )
 
 // explainSilence extends the hint about a program that prints nothing with whether it reads its input.
-func (g Grader) explainSilence(ctx context.Context, r runner.Runner, program grader.Program, result grader.Result) *grader.IOError {
-	if !hasIOError(result, hints.NoOutput) {
+func (g Grader) explainSilence(ctx context.Context, r runner.Runner, program grader.Program, graded result.Result) *result.IOError {
+	if !hasIOError(graded, hints.NoOutput) {
 		return nil
 	}
-	ioError := *result.IOError
+	ioError := *graded.IOError
 	if read, known := g.readsInput(ctx, r, program); known && read {
 		ioError.Hint += ". It does read standard input"
 	} else if known {
@@ -26,8 +27,8 @@ func (g Grader) explainSilence(ctx context.Context, r runner.Runner, program gra
 	return &ioError
 }
 
-func hasIOError(result grader.Result, id string) bool {
-	return result.IOError != nil && result.IOError.ID == id
+func hasIOError(r result.Result, id string) bool {
+	return r.IOError != nil && r.IOError.ID == id
 }
 
 // pipeSize is how many bytes a pipe holds on every system.
@@ -55,7 +56,7 @@ func (g Grader) readsInput(ctx context.Context, r runner.Runner, program grader.
 	limits := g.Options.Limits
 	limits.Wall = limits.CPU
 	outcome, err := r.Run(ctx, program.Spec, nil, limits)
-	if err != nil || trial.VerdictOf(outcome) != grader.Accepted || outcome.StdoutBytes > 0 {
+	if err != nil || trial.VerdictOf(outcome) != result.Accepted || outcome.StdoutBytes > 0 {
 		return false, false
 	}
 	left, err := io.ReadAll(io.LimitReader(reader, pipeSize))

@@ -15,6 +15,7 @@ import (
 	"isrgrade/grader"
 	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/internal/intake/archive"
+	"isrgrade/grader/result"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
 )
@@ -54,7 +55,7 @@ type Grader struct {
 	// EndSearch, if not nil, ends that search when it is closed. Close it when the program has changed.
 	EndSearch <-chan struct{}
 	// BeforeLocating, if not nil, receives the result before that search.
-	BeforeLocating func(grader.Result)
+	BeforeLocating func(result.Result)
 	// NewRunner, if not nil, replaces the runners after a judge error, for one more try. The caller closes what it returns.
 	NewRunner func(context.Context) (runner.Runner, error)
 	// MissingIsZero makes a submission with nothing to run a compile_error instead of an error.
@@ -72,7 +73,7 @@ type Grader struct {
 // archives. A program that does
 // not compile yields a result, not an error. A returned error is a *toolchain.UsageError, an internal
 // error, or the error of ctx; in the last case the result holds the cases that were run.
-func (g Grader) Grade(ctx context.Context, runners []runner.Runner, submission toolchain.Submission, name string, progress func()) (grader.Result, error) {
+func (g Grader) Grade(ctx context.Context, runners []runner.Runner, submission toolchain.Submission, name string, progress func()) (result.Result, error) {
 	g.Toolchain = g.toolchainOptions(ctx, submission)
 	resolved, err := filepath.EvalSymlinks(submission.Path)
 	if g.Local || submission.Path == "" || err != nil { // Prepare reports a bad path
@@ -80,7 +81,7 @@ func (g Grader) Grade(ctx context.Context, runners []runner.Runner, submission t
 	}
 	scratch, err := toolchain.NewTempFolder(g.Toolchain.BuildRoot, "submission")
 	if err != nil {
-		return grader.Result{}, fmt.Errorf("make a folder for the submission: %w", err)
+		return result.Result{}, fmt.Errorf("make a folder for the submission: %w", err)
 	}
 	defer func() { _ = scratch.Remove() }() // if this fails, a later build removes the leftover files
 	resolved, _ = filepath.Abs(resolved)    // cannot fail: EvalSymlinks has just resolved the path
@@ -89,7 +90,7 @@ func (g Grader) Grade(ctx context.Context, runners []runner.Runner, submission t
 		return g.Refused(name, refused.What, refused.Remedy), nil
 	}
 	if err != nil {
-		return grader.Result{}, err
+		return result.Result{}, err
 	}
 	for i := range staged.Candidates {
 		staged.Candidates[i].Submission.Args = submission.Args
@@ -103,7 +104,7 @@ func (g Grader) Grade(ctx context.Context, runners []runner.Runner, submission t
 
 // GradeStaged is like [Grader.Grade], for a submission that package intake has already unpacked and
 // searched for programs.
-func (g Grader) GradeStaged(ctx context.Context, runners []runner.Runner, staged intake.Staged, name string, progress func()) (grader.Result, error) {
+func (g Grader) GradeStaged(ctx context.Context, runners []runner.Runner, staged intake.Staged, name string, progress func()) (result.Result, error) {
 	g.Toolchain, g.Options.Local = g.toolchainOptions(ctx, staged.Candidates[0].Submission), g.Local
 	p := pipeline{builder: builder{Grader: g, runners: runners, name: name}, staged: staged, progress: progress}
 	return p.grade(ctx)
@@ -112,7 +113,7 @@ func (g Grader) GradeStaged(ctx context.Context, runners []runner.Runner, staged
 func (g Grader) runsAllCases() bool { return g.Whole == nil || g.Whole.Len() == g.Suite.Len() }
 
 // GradeConfirmed is like [Grader.GradeStaged], for a grade that is stored: it rules out a fault of the machine.
-func (g Grader) GradeConfirmed(ctx context.Context, runners []runner.Runner, staged intake.Staged, name string, progress func()) (grader.Result, error) {
+func (g Grader) GradeConfirmed(ctx context.Context, runners []runner.Runner, staged intake.Staged, name string, progress func()) (result.Result, error) {
 	g.Options.IsGrade = true
 	return g.GradeStaged(ctx, runners, staged, name, progress)
 }
@@ -132,7 +133,7 @@ func (g Grader) toolchainOptions(ctx context.Context, submission toolchain.Submi
 }
 
 // passedNoCase reports whether the program ran, passed no case, and makes no known mistake.
-func passedNoCase(result grader.Result) bool {
-	return result.Verdict != grader.JudgeError && len(result.Mistakes)+len(result.Behavior) == 0 &&
-		!slices.ContainsFunc(result.Cases, func(c grader.CaseResult) bool { return c.Verdict == grader.Accepted })
+func passedNoCase(r result.Result) bool {
+	return r.Verdict != result.JudgeError && len(r.Mistakes)+len(r.Behavior) == 0 &&
+		!slices.ContainsFunc(r.Cases, func(c result.CaseResult) bool { return c.Verdict == result.Accepted })
 }

@@ -15,6 +15,7 @@ import (
 	"isrgrade/cases/failover"
 	lesson "isrgrade/cases/isr"
 	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
 )
@@ -91,25 +92,25 @@ func fileSubmission(t *testing.T, name, text string) toolchain.Submission {
 	return toolchain.Submission{Path: filepath.Join(writeTempFile(t, name, text), name)}
 }
 
-func checkVerdictAndMetadata(t *testing.T, result grader.Result, verdict grader.Verdict) {
+func checkVerdictAndMetadata(t *testing.T, r result.Result, verdict result.Verdict) {
 	t.Helper()
-	if result.Verdict != verdict || result.Program != "ada" || result.Grader != "1.2.3" || result.Seed != 7 {
+	if r.Verdict != verdict || r.Program != "ada" || r.Grader != "1.2.3" || r.Seed != 7 {
 		t.Errorf("verdict %s of %q by %q with seed %d; want %s of ada by 1.2.3 with seed 7",
-			result.Verdict, result.Program, result.Grader, result.Seed, verdict)
+			r.Verdict, r.Program, r.Grader, r.Seed, verdict)
 	}
 }
 
 func TestCorrectProgramGetsFullPointsAndMetadata(t *testing.T) {
 	g, builds := newGrader(t)
 	r := &fakeRunner{run: runCorrectly}
-	result, err := g.Grade(t.Context(), []runner.Runner{r}, fileSubmission(t, "leader.sh", "#!/bin/sh\n"), "ada", nil)
+	graded, err := g.Grade(t.Context(), []runner.Runner{r}, fileSubmission(t, "leader.sh", "#!/bin/sh\n"), "ada", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	checkVerdictAndMetadata(t, result, grader.Accepted)
+	checkVerdictAndMetadata(t, graded, result.Accepted)
 	const sum = "a8076d3d28d21e02012b20eaf7dbf75409a6277134439025f282e368e3305abf" // printf '#!/bin/sh\n' | sha256sum
-	if result.Score != 10000 || result.SHA256 != sum || result.Language == "" || r.runs != g.Suite.Len() {
-		t.Errorf("%s points, %q, %q after %d runs", result.Score, result.SHA256, result.Language, r.runs)
+	if graded.Score != 10000 || graded.SHA256 != sum || graded.Language == "" || r.runs != g.Suite.Len() {
+		t.Errorf("%s points, %q, %q after %d runs", graded.Score, graded.SHA256, graded.Language, r.runs)
 	}
 	if left, _ := os.ReadDir(builds); len(left) > 0 {
 		t.Errorf("the build folder is left behind: %v", left)
@@ -123,9 +124,9 @@ func TestARightProgramRunsTheCasesOnceAndNothingElseRuns(t *testing.T) {
 		t.Fatal(err)
 	}
 	r := &fakeRunner{run: runCorrectly}
-	result, err := g.Grade(t.Context(), []runner.Runner{r}, toolchain.Submission{Path: folder}, "ada", nil)
-	if err != nil || result.GradedFile != "leader.sh" || result.Verdict != grader.Accepted || r.runs != g.Suite.Len() {
-		t.Errorf("%s is %s after %d runs (%v); want %d runs", result.GradedFile, result.Verdict, r.runs, err, g.Suite.Len())
+	graded, err := g.Grade(t.Context(), []runner.Runner{r}, toolchain.Submission{Path: folder}, "ada", nil)
+	if err != nil || graded.GradedFile != "leader.sh" || graded.Verdict != result.Accepted || r.runs != g.Suite.Len() {
+		t.Errorf("%s is %s after %d runs (%v); want %d runs", graded.GradedFile, graded.Verdict, r.runs, err, g.Suite.Len())
 	}
 }
 
@@ -143,9 +144,9 @@ func TestACompilerThatRejectsEverythingIsBlamedEachTime(t *testing.T) {
 	g, _ := newGrader(t)
 	r := rejecting(".c", "cannot execute cc1\n")
 	for i, want := range []int{4, 8} { // the build and the sample, each with a version query
-		result, err := g.Grade(t.Context(), []runner.Runner{r}, fileSubmission(t, "leader.c", "thing\n"), "ada", nil)
-		if checkVerdictAndMetadata(t, result, grader.JudgeError); err != nil || !strings.Contains(result.Error, "cannot execute cc1") || r.runs != want {
-			t.Errorf("submission %d: %v, %q after %d runs", i+1, err, result.Error, r.runs)
+		graded, err := g.Grade(t.Context(), []runner.Runner{r}, fileSubmission(t, "leader.c", "thing\n"), "ada", nil)
+		if checkVerdictAndMetadata(t, graded, result.JudgeError); err != nil || !strings.Contains(graded.Error, "cannot execute cc1") || r.runs != want {
+			t.Errorf("submission %d: %v, %q after %d runs", i+1, err, graded.Error, r.runs)
 		}
 	}
 }
@@ -153,16 +154,16 @@ func TestACompilerThatRejectsEverythingIsBlamedEachTime(t *testing.T) {
 func TestCompileErrorResultHasTheCompilersOutput(t *testing.T) {
 	g, _ := newGrader(t)
 	r := rejecting("leader.c", "leader.c:1: no such thing\n")
-	result, err := g.Grade(t.Context(), []runner.Runner{r}, fileSubmission(t, "leader.c", "thing\n"), "ada", nil)
+	graded, err := g.Grade(t.Context(), []runner.Runner{r}, fileSubmission(t, "leader.c", "thing\n"), "ada", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	checkVerdictAndMetadata(t, result, grader.CompileFailed)
-	if result.Build == nil || !strings.Contains(result.Build.Output, "leader.c:1: no such thing") || !strings.Contains(result.Build.Reason, "exit code 1") {
-		t.Errorf("the build is %+v; want the compiler's output and its exit code", result.Build)
+	checkVerdictAndMetadata(t, graded, result.CompileFailed)
+	if graded.Build == nil || !strings.Contains(graded.Build.Output, "leader.c:1: no such thing") || !strings.Contains(graded.Build.Reason, "exit code 1") {
+		t.Errorf("the build is %+v; want the compiler's output and its exit code", graded.Build)
 	}
-	if result.Language != "C" || result.SHA256 == "" || result.Score != 0 || len(result.Cases) != g.Suite.Len() {
-		t.Errorf("%q, %q, %s points in %d cases; want C, its digest, none in all", result.Language, result.SHA256, result.Score, len(result.Cases))
+	if graded.Language != "C" || graded.SHA256 == "" || graded.Score != 0 || len(graded.Cases) != g.Suite.Len() {
+		t.Errorf("%q, %q, %s points in %d cases; want C, its digest, none in all", graded.Language, graded.SHA256, graded.Score, len(graded.Cases))
 	}
 }
 
@@ -263,13 +264,13 @@ func TestBuildFolderIsRemovedFromErrorOutput(t *testing.T) {
 		self := spec.Argv[len(spec.Argv)-1]
 		return runner.Outcome{Ending: runner.Exited, ExitCode: 1, Stderr: []byte(self + ": line 3: oh no\n")}, nil
 	}}
-	result, err := g.Grade(t.Context(), []runner.Runner{r}, fileSubmission(t, "leader.sh", "#!/bin/sh\n"), "ada", nil)
+	graded, err := g.Grade(t.Context(), []runner.Runner{r}, fileSubmission(t, "leader.sh", "#!/bin/sh\n"), "ada", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	checkVerdictAndMetadata(t, result, grader.RunTimeError)
-	text := fmt.Sprintf("%q", result.Hints)
-	for _, c := range result.Cases {
+	checkVerdictAndMetadata(t, graded, result.RunTimeError)
+	text := fmt.Sprintf("%q", graded.Hints)
+	for _, c := range graded.Cases {
 		if c.Evidence != nil {
 			text += fmt.Sprintf(" %q", c.Evidence.Stderr)
 		}
@@ -282,13 +283,13 @@ func TestBuildFolderIsRemovedFromErrorOutput(t *testing.T) {
 func TestRunnerErrorIsAJudgeError(t *testing.T) {
 	g, _ := newGrader(t)
 	r := &fakeRunner{run: func(runner.Spec, []byte) (runner.Outcome, error) { return runner.Outcome{}, errors.New("no memory") }}
-	result, err := g.Grade(t.Context(), []runner.Runner{r}, fileSubmission(t, "leader.sh", "#!/bin/sh\n"), "ada", nil)
+	graded, err := g.Grade(t.Context(), []runner.Runner{r}, fileSubmission(t, "leader.sh", "#!/bin/sh\n"), "ada", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	checkVerdictAndMetadata(t, result, grader.JudgeError)
-	if !strings.Contains(result.Error, "no memory") {
-		t.Errorf("the result says %q", result.Error)
+	checkVerdictAndMetadata(t, graded, result.JudgeError)
+	if !strings.Contains(graded.Error, "no memory") {
+		t.Errorf("the result says %q", graded.Error)
 	}
 }
 
@@ -316,20 +317,20 @@ func TestUngradableSubmissionsStillGetAResult(t *testing.T) {
 	inside := g.WithoutProgram("ada", &toolchain.UsageError{Subject: "/srv/ada/src/data", Inside: "src/data", What: "is a link", Remedy: "remove it"})
 	refused := g.Refused("ada", "the archive is too large", "hand in the program alone")
 	for _, test := range []struct {
-		result              grader.Result
+		result              result.Result
 		reason, how, remedy string
 	}{
 		{result: none, reason: "there is no program", how: "find the program", remedy: "Please hand one in."},
 		{result: inside, reason: `"src/data" is a link`, how: "find the program", remedy: "Please remove it."},
 		{result: refused, reason: "the archive is too large", how: "open what was handed in", remedy: "Please hand in the program alone."},
 	} {
-		checkVerdictAndMetadata(t, test.result, grader.CompileFailed)
+		checkVerdictAndMetadata(t, test.result, result.CompileFailed)
 		if b := test.result.Build; b == nil || b.Reason != test.reason || b.Command != test.how || b.Note != test.remedy {
 			t.Errorf("the build is %+v; want %q when trying to %s, and %q", b, test.reason, test.how, test.remedy)
 		}
 	}
 	faulty := g.Faulty("ada", errors.New("the disk is full"))
-	checkVerdictAndMetadata(t, faulty, grader.JudgeError)
+	checkVerdictAndMetadata(t, faulty, result.JudgeError)
 	if faulty.Error != "the disk is full" || len(faulty.Cases) != g.Suite.Len() {
 		t.Errorf("the judge error is %q, with %d cases", faulty.Error, len(faulty.Cases))
 	}

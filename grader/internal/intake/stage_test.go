@@ -14,8 +14,8 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader"
 	"isrgrade/grader/internal/intake/archive"
+	"isrgrade/grader/result"
 	"isrgrade/runner/toolchain"
 )
 
@@ -177,7 +177,7 @@ func TestFilesThatTheProgramNeedsKeepTheirNames(t *testing.T) {
 func TestAnEarlierAttemptsProgramIsOffered(t *testing.T) {
 	const earlier = "41-62 - Jo - Mar 1, 2026 930 AM - a.py"
 	staged, err := stageFiles(t, files{earlier: "", "41-62 - Jo - Mar 2, 2026 930 AM - plot.py": ""}, "")
-	if got, _ := staged.EarlierAttempts(t.Context(), new(commentTester)); err != nil || len(got) != 1 || got[0].Kind != grader.DoubtAttempt || got[0].Upload != 1 {
+	if got, _ := staged.EarlierAttempts(t.Context(), new(commentTester)); err != nil || len(got) != 1 || got[0].Kind != result.DoubtAttempt || got[0].Upload != 1 {
 		t.Errorf("the doubts are %+v (%v)", got, err)
 	}
 }
@@ -266,18 +266,18 @@ func (trials productTester) Try(_ context.Context, c Candidate, _ bool) (Trial, 
 
 func TestChoosePicksTheBestProductOfABuild(t *testing.T) {
 	silent, starter := Trial{}, Trial{Answers: true, IsStarter: true, Score: 10}
-	scoring := func(points grader.Points) Trial { return Trial{Answers: true, Score: points} }
+	scoring := func(points result.Points) Trial { return Trial{Answers: true, Score: points} }
 	for why, test := range map[string]struct {
 		products productTester
 		want     string
-		scores   []grader.Points
+		scores   []result.Points
 	}{
-		"the highest score":       {productTester{scoring(70), silent, scoring(100)}, "c", []grader.Points{70, 100}},
-		"the first of equals":     {productTester{silent, scoring(70), scoring(70)}, "b", []grader.Points{70, 70}},
-		"any work before starter": {productTester{starter, scoring(0)}, "b", []grader.Points{0}},
+		"the highest score":       {productTester{scoring(70), silent, scoring(100)}, "c", []result.Points{70, 100}},
+		"the first of equals":     {productTester{silent, scoring(70), scoring(70)}, "b", []result.Points{70, 70}},
+		"any work before starter": {productTester{starter, scoring(0)}, "b", []result.Points{0}},
 		"starter before silence":  {productTester{silent, starter}, "b", nil},
 		"the default if none":     {productTester{silent, silent}, "", nil},
-		"only nine are run":       {append(make(productTester, 8), scoring(1), scoring(2)), "i", []grader.Points{1}},
+		"only nine are run":       {append(make(productTester, 8), scoring(1), scoring(2)), "i", []result.Points{1}},
 	} {
 		choice, err := InPlace(toolchain.Submission{Path: "Main.java"}).Choose(t.Context(), test.products)
 		if err != nil || choice.Product != test.want || !slices.Equal(choice.ProductScores, test.scores) {

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 )
 
 func TestBuildNoteQuotesTheCause(t *testing.T) {
@@ -28,7 +28,7 @@ func TestBuildNoteQuotesTheCause(t *testing.T) {
 		"make: clang: No such file":    "clang a.c\nmake: clang: No such file or directory\nmake: *** [Makefile:2: main] Error 127",
 		"collect2":                     collect,
 	} {
-		if got := BuildNote(&grader.Build{Output: output}); !strings.Contains(got, want) {
+		if got := BuildNote(&result.Build{Output: output}); !strings.Contains(got, want) {
 			t.Errorf("got %q; want %q", got, want)
 		}
 	}

@@ -12,7 +12,7 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/grader/submission"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
@@ -41,10 +41,10 @@ type Job struct {
 // other files. At those levels, if this process runs as root, it permanently switches to an unprivileged
 // user before it builds anything. If it cannot switch and there are hidden cases, Grade returns an
 // error.
-func (j Job) Grade(ctx context.Context) (grader.Result, error) {
+func (j Job) Grade(ctx context.Context) (result.Result, error) {
 	level, err := availableLevel(ctx, j.Level)
 	if err != nil {
-		return grader.Result{}, fmt.Errorf("set up the confinement: %w", err)
+		return result.Result{}, fmt.Errorf("set up the confinement: %w", err)
 	}
 	if level >= runner.LevelRestricted {
 		return j.grade(ctx, level)
@@ -59,14 +59,14 @@ func (j Job) Grade(ctx context.Context) (grader.Result, error) {
 	case errors.Is(err, errCannotSwitch) && !hasHidden:
 		return j.grade(ctx, level)
 	case err != nil && hasHidden:
-		return grader.Result{}, fmt.Errorf("hidden cases are refused at the confinement level %s, where a submission could read them: %w", level, err)
+		return result.Result{}, fmt.Errorf("hidden cases are refused at the confinement level %s, where a submission could read them: %w", level, err)
 	case err != nil:
-		return grader.Result{}, err
+		return result.Result{}, err
 	}
 	j.Folder = filepath.Join(home, copyName)
 	j.Grader.Toolchain.CacheRoot = filepath.Join(home, "cache")
 	if err := os.Setenv("XDG_CACHE_HOME", j.Grader.Toolchain.CacheRoot); err != nil { // for the driver of Java's warm runs
-		return grader.Result{}, err
+		return result.Result{}, err
 	}
 	result, err := j.grade(ctx, level)
 	if err != nil {
@@ -86,14 +86,14 @@ func availableLevel(ctx context.Context, wanted runner.Level) (runner.Level, err
 	return level, sandbox.Close()
 }
 
-func (j Job) grade(ctx context.Context, level runner.Level) (grader.Result, error) {
+func (j Job) grade(ctx context.Context, level runner.Level) (result.Result, error) {
 	path, err := programPath(j.Folder)
 	if err != nil {
-		return grader.Result{}, err
+		return result.Result{}, err
 	}
 	sandbox, err := runner.Open(ctx, runner.Options{Level: level})
 	if err != nil {
-		return grader.Result{}, fmt.Errorf("set up the confinement: %w", err)
+		return result.Result{}, fmt.Errorf("set up the confinement: %w", err)
 	}
 	// A failure to close is harmless, because the platform discards its container after grading.
 	defer func() { _ = sandbox.Close() }()
@@ -115,20 +115,20 @@ func (j Job) grade(ctx context.Context, level runner.Level) (grader.Result, erro
 }
 
 // atDeadline completes a result that the deadline cut short.
-func atDeadline(result grader.Result) (grader.Result, error) {
+func atDeadline(r result.Result) (result.Result, error) {
 	switch {
-	case len(result.Stages) == 0: // the build did not finish
+	case len(r.Stages) == 0: // the build did not finish
 		// A build that is too slow is stopped by its own time limit. Reaching the deadline first is
 		// therefore not the student's fault, and gives an error instead of a grade.
-		return result, errors.New("the deadline passed before the program was built; give a longer --deadline")
-	case result.NotRun == 0: // all cases ran, so only the diagnosis was cut short
-		result.EndedByClock = true
-		return result, nil
-	case result.Verdict == grader.Accepted:
-		result.Verdict = grader.TimeLimitExceeded
+		return r, errors.New("the deadline passed before the program was built; give a longer --deadline")
+	case r.NotRun == 0: // all cases ran, so only the diagnosis was cut short
+		r.EndedByClock = true
+		return r, nil
+	case r.Verdict == result.Accepted:
+		r.Verdict = result.TimeLimitExceeded
 	}
-	result.NotRunBecause = "the time for grading one submission ran out"
-	return result, nil
+	r.NotRunBecause = "the time for grading one submission ran out"
+	return r, nil
 }
 
 // programPath returns the path of the folder's only entry, ignoring dot files. If there is not exactly one

@@ -5,24 +5,24 @@ import (
 	"testing"
 	"time"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 )
 
 func TestTheDeadlineKeepsThePointsOfTheCasesThatRan(t *testing.T) {
 	for _, test := range []struct {
 		notRun          int
-		verdict, wanted grader.Verdict
+		verdict, wanted result.Verdict
 	}{
-		{0, grader.Accepted, grader.Accepted},
-		{3, grader.Accepted, grader.TimeLimitExceeded},
-		{3, grader.WrongAnswer, grader.WrongAnswer},
+		{0, result.Accepted, result.Accepted},
+		{3, result.Accepted, result.TimeLimitExceeded},
+		{3, result.WrongAnswer, result.WrongAnswer},
 	} {
-		got, err := atDeadline(grader.Result{Stages: make([]grader.StageResult, 1), Score: 4000, NotRun: test.notRun, Verdict: test.verdict})
+		got, err := atDeadline(result.Result{Stages: make([]result.StageResult, 1), Score: 4000, NotRun: test.notRun, Verdict: test.verdict})
 		if err != nil || got.Score != 4000 || got.Verdict != test.wanted {
 			t.Errorf("%+v: %s with %s points, %v", test, got.Verdict, got.Score, err)
 		}
 	}
-	if _, err := atDeadline(grader.Result{}); err == nil {
+	if _, err := atDeadline(result.Result{}); err == nil {
 		t.Error("a program that was never built got a grade")
 	}
 }

@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 )
 
 // The default time limits for grading leave a margin below those of the platforms. By default Gradescope
@@ -26,7 +26,7 @@ const (
 type Platform struct {
 	Deadline time.Duration
 	// Write writes the result file. A result with the verdict judge_error scores zero.
-	Write func(w io.Writer, result grader.Result, show grader.Show) error
+	Write func(w io.Writer, r result.Result, show result.Show) error
 }
 
 // FindPlatform returns the named platform. The argument visibility is one of [Visibilities]. The argument
@@ -37,23 +37,23 @@ func FindPlatform(name, visibility string, log io.Writer) (Platform, error) {
 	}
 	switch name {
 	case "gradescope":
-		write := func(w io.Writer, result grader.Result, show grader.Show) error {
-			if result.Verdict == grader.JudgeError {
-				return report.WriteGradescopeFault(w, result.Error)
+		write := func(w io.Writer, r result.Result, show result.Show) error {
+			if r.Verdict == result.JudgeError {
+				return report.WriteGradescopeFault(w, r.Error)
 			}
-			return report.WriteGradescope(w, result, report.GradescopeOptions{Show: show, Hidden: visibility})
+			return report.WriteGradescope(w, r, report.GradescopeOptions{Show: show, Hidden: visibility})
 		}
 		return Platform{Deadline: GradescopeDeadline, Write: write}, nil
 	case "classroom50":
 		submitted, err := classroom50Submission(os.Getenv, time.Now())
-		write := func(w io.Writer, result grader.Result, show grader.Show) error {
-			if result.Verdict != grader.JudgeError { // the job's log is where a student reads what failed
+		write := func(w io.Writer, r result.Result, show result.Show) error {
+			if r.Verdict != result.JudgeError { // the job's log is where a student reads what failed
 				// The random token stops injected workflow commands.
-				if err := report.WriteGitHub(log, grader.Conceal(result, show), rand.Text()); err != nil {
+				if err := report.WriteGitHub(log, result.Conceal(r, show), rand.Text()); err != nil {
 					return err
 				}
 			}
-			return report.WriteClassroom50(w, result, submitted)
+			return report.WriteClassroom50(w, r, submitted)
 		}
 		return Platform{Deadline: Classroom50Deadline, Write: write}, usage.Wrap(err)
 	}

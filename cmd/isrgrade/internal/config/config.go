@@ -12,7 +12,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
 	"isrgrade/cases/tracks"
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/internal/dialect"
 	"isrgrade/internal/yamlfile"
 	"isrgrade/runner"
@@ -98,7 +98,7 @@ const (
 // Defaults of grading.yaml.
 const (
 	DefaultSeed = 1
-	DefaultShow = grader.ShowHint
+	DefaultShow = result.ShowHint
 	// These are the default weights of the random cases, the exam and the hidden cases. The weights of a
 	// track's stages add up to 100.
 	randomWeight = 25

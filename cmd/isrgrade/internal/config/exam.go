@@ -7,12 +7,13 @@ import (
 	"isrgrade/cases/gen"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader"
+	"isrgrade/grader/result"
 )
 
 // Exam generates the exam of a track: long cases that test every transition of a bounded model. It returns
 // the cases as a grader.Part (one group of cases in a suite), and an ExamResult that holds the numbers of
 // traces, states and transitions.
-func Exam(ctx context.Context, track *gen.Exercise) (grader.Part, *grader.ExamResult, error) {
+func Exam(ctx context.Context, track *gen.Exercise) (grader.Part, *result.ExamResult, error) {
 	if len(track.Exam) == 0 {
 		return grader.Part{}, nil, usage.Errorf("the track %s has no exam", track.ID)
 	}
@@ -25,7 +26,7 @@ func Exam(ctx context.Context, track *gen.Exercise) (grader.Part, *grader.ExamRe
 	if err != nil {
 		return grader.Part{}, nil, fmt.Errorf("make the exam: %w", err)
 	}
-	size := &grader.ExamResult{Traces: len(exam.Cases)}
+	size := &result.ExamResult{Traces: len(exam.Cases)}
 	for _, model := range exam.Worlds { // statistics of each bounded model
 		size.States += model.States
 		size.Transitions += model.Covered // those that the traces take

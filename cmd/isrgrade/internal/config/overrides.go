@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader"
 	"isrgrade/grader/class"
+	"isrgrade/grader/result"
 	"isrgrade/internal/yamlfile"
 )
 
@@ -103,15 +103,15 @@ func readOverride(entry yamlfile.Value) (override class.Override, line int, err 
 var pointsPattern = regexp.MustCompile(`^\d{1,6}(\.\d{1,2})?$`)
 
 // ParsePoints parses the points of a decision. Its error continues a sentence that names them.
-func ParsePoints(text string) (*grader.Points, error) {
+func ParsePoints(text string) (*result.Points, error) {
 	if !pointsPattern.MatchString(text) {
 		return nil, fmt.Errorf("%q; give a number from 0 with at most two decimals, as in 12.5", text)
 	}
-	points := new(grader.Points)
+	points := new(result.Points)
 	return points, points.UnmarshalJSON([]byte(text))
 }
 
-func parsePoints(field yamlfile.Value) (*grader.Points, error) {
+func parsePoints(field yamlfile.Value) (*result.Points, error) {
 	points, err := ParsePoints(field.Text)
 	if err != nil {
 		return nil, fmt.Errorf("has %s %w", field.Key, err)

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader"
 	"isrgrade/grader/class"
+	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
 	"isrgrade/internal/yamlfile"
 )
@@ -90,7 +90,7 @@ func TestPrintedOverridesReadBackTheSame(t *testing.T) {
 		return string(text)
 	}
 	for range tier.Rounds(20, 200) {
-		points := grader.Points(random.IntN(20000))
+		points := result.Points(random.IntN(20000))
 		want := class.NamedOverride{Name: word(), Override: class.Override{Deduct: &points, Program: word(), Note: word()}}
 		cfg := Default(&defaultTrack().Track)
 		cfg.Overrides = Overrides{want}

@@ -13,6 +13,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/internal/yamlfile"
 	"isrgrade/runner"
 )
@@ -40,7 +41,7 @@ type Settings struct {
 	Notes    []string      // for the user: settings without effect, and the [Remarks] on the cases
 	Warnings []string      // likely mistakes in the user's cases; see [Warnings]
 	Options  grader.Options
-	Show     grader.Show
+	Show     result.Show
 	Confine  runner.Level
 	Jobs     int
 	Seed     uint64 // seed of the random cases; 0 if there are none
@@ -96,7 +97,7 @@ func (c *Config) Validate() (Settings, error) {
 		settings.Seed = c.Suites.Random.Seed
 	}
 	var err error
-	if settings.Show, err = grader.ParseShow(c.Show); err != nil {
+	if settings.Show, err = result.ParseShow(c.Show); err != nil {
 		return settings, c.errorAt("show", "it sets what students see of hidden cases", "%v", err)
 	}
 	if settings.Confine, err = runner.ParseLevel(c.Confine); err != nil {
@@ -132,7 +133,7 @@ func (c *Config) weights() (map[string]int64, error) {
 			return nil, c.errorAt(path, "there are "+strings.Join(known, ", "), "the suite has no such part")
 		}
 		text := string(c.Weights[id])
-		var hundredths grader.Points
+		var hundredths result.Points
 		if err := hundredths.UnmarshalJSON([]byte(text)); err != nil || strings.Trim(text, ".") == "" || hundredths > maxWeight {
 			return nil, c.errorAt(path, "give a number from 0 to 1000000 with at most two decimals, as in 12.5", "the weight is %q", text)
 		}

@@ -9,9 +9,9 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader"
 	"isrgrade/grader/class"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 )
 
 // Submissions writes how many submissions were found in the folder of a class, and what was skipped.
@@ -41,10 +41,10 @@ func Submissions(w io.Writer, folder string, found class.Class) {
 }
 
 // verdicts returns the verdicts in the order in which a summary lists them.
-func verdicts() []grader.Verdict {
-	return []grader.Verdict{
-		grader.Accepted, grader.WrongAnswer, grader.TimeLimitExceeded, grader.RunTimeError, grader.MemoryLimitExceeded,
-		grader.OutputLimitExceeded, grader.CompileFailed, grader.JudgeError,
+func verdicts() []result.Verdict {
+	return []result.Verdict{
+		result.Accepted, result.WrongAnswer, result.TimeLimitExceeded, result.RunTimeError, result.MemoryLimitExceeded,
+		result.OutputLimitExceeded, result.CompileFailed, result.JudgeError,
 	}
 }
 
@@ -52,19 +52,19 @@ func verdicts() []grader.Verdict {
 const topMistakes = 5
 
 // BatchSummary writes a summary of a graded class, whose reports are in outDir.
-func BatchSummary(w io.Writer, outDir string, result class.Report) {
-	writeChanges(w, result.Changes)
-	writeKept(w, result)
-	writeMerge(w, result)
-	summary := result.Summary
+func BatchSummary(w io.Writer, outDir string, r class.Report) {
+	writeChanges(w, r.Changes)
+	writeKept(w, r)
+	writeMerge(w, r)
+	summary := r.Summary
 	fmt.Fprint(w, report.Plural(summary.Count, "submission", "submissions"))
-	if result.Left > 0 { // not graded because of --only
-		fmt.Fprintf(w, " (%d others have no current result and were left out)", result.Left)
+	if r.Left > 0 { // not graded because of --only
+		fmt.Fprintf(w, " (%d others have no current result and were left out)", r.Left)
 	}
 	fmt.Fprintln(w)
 	for _, verdict := range verdicts() {
 		count := summary.Verdicts[verdict]
-		if verdict == grader.CompileFailed {
+		if verdict == result.CompileFailed {
 			count -= summary.Absent
 		}
 		if count > 0 {
@@ -89,11 +89,11 @@ func BatchSummary(w io.Writer, outDir string, result class.Report) {
 	if len(summary.Attention) > 0 {
 		fmt.Fprintln(w)
 	}
-	if result.RemovedFeedback != "" {
-		fmt.Fprintf(w, "deleted the outdated %s; to write it again, run batch with --feedback %s\n", filepath.Join(outDir, class.FeedbackFile), result.RemovedFeedback)
+	if r.RemovedFeedback != "" {
+		fmt.Fprintf(w, "deleted the outdated %s; to write it again, run batch with --feedback %s\n", filepath.Join(outDir, class.FeedbackFile), r.RemovedFeedback)
 	}
-	if result.Uncleaned != nil { // errors from cleaning up, which affect no result
-		fmt.Fprintf(w, "not cleaned up: %s\n", report.Visible(result.Uncleaned.Error()))
+	if r.Uncleaned != nil { // errors from cleaning up, which affect no result
+		fmt.Fprintf(w, "not cleaned up: %s\n", report.Visible(r.Uncleaned.Error()))
 	}
 	fmt.Fprintf(w, "reports: %s, %s, %s, %s\n", filepath.Join(outDir, class.IndexFile), filepath.Join(outDir, class.CSVFile),
 		filepath.Join(outDir, class.JSONFile), filepath.Join(outDir, class.JUnitFile))

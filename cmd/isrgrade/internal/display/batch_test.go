@@ -4,14 +4,14 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader"
 	"isrgrade/grader/class"
+	"isrgrade/grader/result"
 )
 
 // If only the weights changed, no program was run again, and the heading must say so.
 func TestChangedWeightsAreNotReportedAsARegrade(t *testing.T) {
 	change := func(why ...string) class.Change {
-		return class.Change{ID: "ada", Before: 100, After: 200, OldVerdict: grader.WrongAnswer, NewVerdict: grader.WrongAnswer, Why: why,
+		return class.Change{ID: "ada", Before: 100, After: 200, OldVerdict: result.WrongAnswer, NewVerdict: result.WrongAnswer, Why: why,
 			OnlyWeights: len(why) == 1 && why[0] == "weights"}
 	}
 	for _, test := range []struct {

@@ -6,9 +6,9 @@ import (
 	"io"
 	"strings"
 
-	"isrgrade/grader"
 	"isrgrade/grader/class"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 )
 
 // writeAttention lists what the instructor should look at in the output folder out before releasing grades.
@@ -47,7 +47,7 @@ func Decisions(w io.Writer, book class.Gradebook) {
 }
 
 // History writes a student's decisions, and then the present one, which is the student's note.
-func History(w io.Writer, student grader.Person, lines []string) {
+func History(w io.Writer, student result.Person, lines []string) {
 	now := cmp.Or(student.Note, "no decision")
 	student.Note = ""
 	fmt.Fprintln(w, report.Visible(student.Label()))
@@ -89,7 +89,7 @@ func Decided(w io.Writer, all []class.Decided) {
 	}
 }
 
-func scoreOrNone(score *grader.Points) string {
+func scoreOrNone(score *result.Points) string {
 	if score == nil {
 		return "no score"
 	}

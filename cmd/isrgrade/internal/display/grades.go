@@ -7,10 +7,10 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader"
 	"isrgrade/grader/class"
 	"isrgrade/grader/gradebook"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 )
 
 // A SheetCommand returns "grades fill" or "grades verify" for the same sheet, with further flags.
@@ -53,7 +53,7 @@ func GradeChanges(out io.Writer, filling gradebook.Filling, book class.Gradebook
 	writeChoice(out, differences, command)
 	var unstored report.SheetGaps
 	for _, student := range book.Ungraded { // a shard's own list omits the other shards
-		unstored.Ungraded = append(unstored.Ungraded, grader.Person{ID: student.ID, Name: student.Name})
+		unstored.Ungraded = append(unstored.Ungraded, result.Person{ID: student.ID, Name: student.Name})
 	}
 	writeAttention(out, report.NeedsAttention(book.Index(), unstored), cmp.Or(book.Folder(), unknownFolder))
 }

@@ -7,9 +7,9 @@ import (
 
 	"github.com/schollz/progressbar/v3"
 
-	"isrgrade/grader"
 	"isrgrade/grader/class"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 )
 
 // BatchProgress shows the progress of a class: a bar on a terminal, occasional lines elsewhere.
@@ -57,15 +57,15 @@ func (p *BatchProgress) start(total, toGrade int) {
 	}
 }
 
-func (p *BatchProgress) advance(result grader.Result) {
+func (p *BatchProgress) advance(r result.Result) {
 	p.done++
-	if result.Verdict == grader.JudgeError {
+	if r.Verdict == result.JudgeError {
 		p.clear()
-		fmt.Fprintf(p.out, "the grader failed on %s: %s\n", report.Visible(result.ID), report.Visible(result.Error))
+		fmt.Fprintf(p.out, "the grader failed on %s: %s\n", report.Visible(r.ID), report.Visible(r.Error))
 	}
-	if result.Chosen != "" { // says which of several programs was graded
+	if r.Chosen != "" { // says which of several programs was graded
 		p.clear()
-		fmt.Fprintf(p.out, "note: %s: %s\n", report.Visible(result.ID), report.Visible(result.Chosen))
+		fmt.Fprintf(p.out, "note: %s: %s\n", report.Visible(r.ID), report.Visible(r.Chosen))
 	}
 	if p.bar != nil {
 		_ = p.bar.Add(1) // failing to draw the bar is harmless

@@ -17,8 +17,8 @@ import (
 	"strings"
 
 	"isrgrade/cmd/isrgrade/internal/config"
-	"isrgrade/grader"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 	"isrgrade/internal/osfile"
 	"isrgrade/runner/toolchain"
 )
@@ -57,13 +57,13 @@ func (f File) Load() map[string]bool {
 // Save updates before, the map that Load returned, with the outcomes in result, and writes it. The cases in
 // notRun are recorded as failed. Cases that are not inSuite are dropped, unless they are optional. Save
 // ignores errors, since at worst the next check shows no comparison.
-func (f File) Save(before map[string]bool, result grader.Result, inSuite map[string]bool, notRun []string) {
+func (f File) Save(before map[string]bool, r result.Result, inSuite map[string]bool, notRun []string) {
 	if f == "" {
 		return
 	}
 	maps.DeleteFunc(before, func(name string, _ bool) bool { return !inSuite[name] && !isOptional(name) })
-	for _, c := range result.Cases {
-		before[c.Name] = c.Verdict == grader.Accepted
+	for _, c := range r.Cases {
+		before[c.Name] = c.Verdict == result.Accepted
 	}
 	for _, name := range notRun {
 		before[name] = false
@@ -77,35 +77,35 @@ func (f File) Save(before map[string]bool, result grader.Result, inSuite map[str
 
 // SwapScore records the score of a result, and returns the last one that was recorded for the same stages.
 // Scores have a file of their own, because the history file holds nothing but cases.
-func (f File) SwapScore(result grader.Result) (last grader.Points, known bool) {
+func (f File) SwapScore(r result.Result) (last result.Points, known bool) {
 	if f == "" {
 		return 0, false
 	}
-	path, scores := string(f)+".scores", map[string]grader.Points{}
+	path, scores := string(f)+".scores", map[string]result.Points{}
 	var stages string // identifies the stages, since only scores for the same stages are comparable
-	for _, stage := range result.Stages {
+	for _, stage := range r.Stages {
 		stages += fmt.Sprintf("%s %d %s;", stage.ID, stage.Cases, stage.MaxScore)
 	}
 	if text, err := os.ReadFile(path); err != nil || json.Unmarshal(text, &scores) != nil {
 		clear(scores)
 	}
 	last, known = scores[stages]
-	if text, err := json.Marshal(map[string]grader.Points{stages: result.Score}); err == nil && result.Build == nil { // Build is set if compiling failed
+	if text, err := json.Marshal(map[string]result.Points{stages: r.Score}); err == nil && r.Build == nil { // Build is set if compiling failed
 		_ = osfile.WriteFile(path, text, 0o600) // at worst, the next check shows no comparison
 	}
 	return last, known
 }
 
 // FirstFinding returns the first finding of the last check, or the zero value.
-func (f File) FirstFinding() (finding grader.FirstFinding) {
+func (f File) FirstFinding() (finding result.FirstFinding) {
 	if text, err := os.ReadFile(f.findingPath()); f == "" || err != nil || json.Unmarshal(text, &finding) != nil {
-		return grader.FirstFinding{}
+		return result.FirstFinding{}
 	}
 	return finding
 }
 
 // SaveFirstFinding records the first finding of a check. Like Save, it ignores errors.
-func (f File) SaveFirstFinding(finding grader.FirstFinding) {
+func (f File) SaveFirstFinding(finding result.FirstFinding) {
 	if text, err := json.Marshal(finding); f != "" && err == nil {
 		_ = osfile.WriteFile(f.findingPath(), text, 0o600)
 	}
@@ -121,12 +121,12 @@ func isOptional(name string) bool {
 // Skipped returns the cases that result did not run and that are to be recorded as failed. It leaves out
 // those that passed earlier, since that check may merely have run more cases. But if a case that did run
 // has regressed, it returns them all.
-func Skipped(before map[string]bool, result grader.Result) []string {
-	regressed := func(c grader.CaseResult) bool { return before[c.Name] && c.Verdict != grader.Accepted }
-	if slices.ContainsFunc(result.Cases, regressed) {
-		return result.NotRunNames
+func Skipped(before map[string]bool, r result.Result) []string {
+	regressed := func(c result.CaseResult) bool { return before[c.Name] && c.Verdict != result.Accepted }
+	if slices.ContainsFunc(r.Cases, regressed) {
+		return r.NotRunNames
 	}
-	return slices.DeleteFunc(slices.Clone(result.NotRunNames), func(name string) bool { return before[name] })
+	return slices.DeleteFunc(slices.Clone(r.NotRunNames), func(name string) bool { return before[name] })
 }
 
 // maxNamed is how many lost cases (those that passed last time and fail now) are listed by name.
@@ -136,15 +136,15 @@ const maxNamed = 2
 // argument before holds those outcomes, as returned by [File.Load]. The cases in notRun count as failed,
 // as they do in the score. If the program does not compile, all cases that passed earlier are reported as
 // lost, but the history still records them as passed.
-func Changes(before map[string]bool, result grader.Result, notRun []string) string {
-	if result.Build != nil { // compiling failed
+func Changes(before map[string]bool, r result.Result, notRun []string) string {
+	if r.Build != nil { // compiling failed
 		return describeBuildFailure(before)
 	}
 	gained := 0
 	var lost []string
-	for _, c := range result.Cases {
+	for _, c := range r.Cases {
 		passedBefore, known := before[c.Name]
-		passes := c.Verdict == grader.Accepted
+		passes := c.Verdict == result.Accepted
 		if known && passes && !passedBefore {
 			gained++
 		} else if !passes && passedBefore {

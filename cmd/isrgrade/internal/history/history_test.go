@@ -6,34 +6,34 @@ import (
 	"path/filepath"
 	"testing"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/runner/toolchain"
 )
 
 func TestChanges(t *testing.T) {
-	ran := func(verdicts ...grader.Verdict) grader.Result {
-		var result grader.Result
+	ran := func(verdicts ...result.Verdict) result.Result {
+		var r result.Result
 		for i, verdict := range verdicts {
-			result.Cases = append(result.Cases, grader.CaseResult{Name: string(rune('a' + i)), Verdict: verdict})
+			r.Cases = append(r.Cases, result.CaseResult{Name: string(rune('a' + i)), Verdict: verdict})
 		}
-		return result
+		return r
 	}
-	const passed, failed = grader.Accepted, grader.WrongAnswer
+	const passed, failed = result.Accepted, result.WrongAnswer
 	for _, test := range []struct {
 		why    string
 		before map[string]bool
-		now    grader.Result
+		now    result.Result
 		want   string
 	}{
 		{"the first time", map[string]bool{}, ran(passed, failed), ""},
 		{"nothing", map[string]bool{"a": true, "b": false}, ran(passed, failed), ""},
 		{"two more", map[string]bool{"a": false, "b": false}, ran(passed, passed), "2 more cases pass now."},
 		{"some lost", map[string]bool{"a": false, "b": true}, ran(passed, failed), "1 more case passes now, and 1 case that passed fails (b)."},
-		{"many lost", map[string]bool{"a": true, "b": true, "c": true, "d": true}, ran(failed, failed, failed, grader.TimeLimitExceeded), "4 cases that passed fail (a, b, …)."},
-		{"it no longer compiles", map[string]bool{"a": true, "b": true, "c": false}, grader.Result{Build: &grader.Build{}}, "2 cases that passed fail: it no longer compiles."},
-		{"cases that were given up", map[string]bool{"a": true, "b": true}, grader.Result{Cases: ran(failed).Cases, NotRunNames: []string{"b", "c"}}, "2 cases that passed fail (a, b)."},
-		{"the last check had --all", map[string]bool{"a": false, "b": true}, grader.Result{Cases: ran(failed).Cases, NotRunNames: []string{"b", "c"}}, ""},
-		{"it never compiled", map[string]bool{}, grader.Result{Build: &grader.Build{}}, ""},
+		{"many lost", map[string]bool{"a": true, "b": true, "c": true, "d": true}, ran(failed, failed, failed, result.TimeLimitExceeded), "4 cases that passed fail (a, b, …)."},
+		{"it no longer compiles", map[string]bool{"a": true, "b": true, "c": false}, result.Result{Build: &result.Build{}}, "2 cases that passed fail: it no longer compiles."},
+		{"cases that were given up", map[string]bool{"a": true, "b": true}, result.Result{Cases: ran(failed).Cases, NotRunNames: []string{"b", "c"}}, "2 cases that passed fail (a, b)."},
+		{"the last check had --all", map[string]bool{"a": false, "b": true}, result.Result{Cases: ran(failed).Cases, NotRunNames: []string{"b", "c"}}, ""},
+		{"it never compiled", map[string]bool{}, result.Result{Build: &result.Build{}}, ""},
 		{"a case that was not run before", map[string]bool{"a": true}, ran(passed, passed), ""},
 		{"a case that is not run now", map[string]bool{"a": true, "b": true}, ran(passed), ""},
 	} {
@@ -46,7 +46,7 @@ func TestChanges(t *testing.T) {
 // Cases that the suite no longer has would be counted as lost for ever.
 func TestSaveDropsCasesThatLeftTheSuite(t *testing.T) {
 	m := File(filepath.Join(t.TempDir(), "checks", "memory.json"))
-	ran := grader.Result{Cases: []grader.CaseResult{{Name: "1-log/a", Verdict: grader.Accepted}}}
+	ran := result.Result{Cases: []result.CaseResult{{Name: "1-log/a", Verdict: result.Accepted}}}
 	before := map[string]bool{"1-log/a": false, "1-log/gone": true, "2-fetch/not-run": true, "exam/1": true, "random/1": false}
 	m.Save(before, ran, map[string]bool{"1-log/a": true, "2-fetch/not-run": true}, nil)
 	want := map[string]bool{"1-log/a": true, "2-fetch/not-run": true, "exam/1": true, "random/1": false}

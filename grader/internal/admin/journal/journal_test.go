@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/internal/osfile"
 )
 
@@ -25,8 +25,8 @@ func openTestJournal(t *testing.T, path string) *Journal {
 	return j
 }
 
-func testResult(id string, verdict grader.Verdict) grader.Result {
-	return grader.Result{Schema: grader.Schema, ID: id, Program: id + ".py", Verdict: verdict, Score: 4250, MaxScore: 10000, Mistakes: []grader.Claim{}, Cases: []grader.CaseResult{}}
+func testResult(id string, verdict result.Verdict) result.Result {
+	return result.Result{Schema: result.Schema, ID: id, Program: id + ".py", Verdict: verdict, Score: 4250, MaxScore: 10000, Mistakes: []result.Claim{}, Cases: []result.CaseResult{}}
 }
 
 // journalOf writes a journal of two lines and returns its path and text.
@@ -34,7 +34,7 @@ func journalOf(t *testing.T) (path, text string) {
 	t.Helper()
 	path = filepath.Join(t.TempDir(), journalFile)
 	j := openTestJournal(t, path)
-	if err := errors.Join(j.Add("ada", Key{Content: "1"}, testResult("ada", grader.Accepted)), j.Add("alan", Key{Content: "2"}, testResult("alan", grader.WrongAnswer)), j.Close()); err != nil {
+	if err := errors.Join(j.Add("ada", Key{Content: "1"}, testResult("ada", result.Accepted)), j.Add("alan", Key{Content: "2"}, testResult("alan", result.WrongAnswer)), j.Close()); err != nil {
 		t.Fatal(err)
 	}
 	written, err := os.ReadFile(path)
@@ -47,9 +47,9 @@ func journalOf(t *testing.T) (path, text string) {
 func TestAJournalReturnsWhatWasRecorded(t *testing.T) {
 	path, _ := journalOf(t)
 	j := openTestJournal(t, path)
-	key, result, err := j.Read(j.ByID["ada"])
-	if err != nil || key != (Key{Content: "1"}) || result.Score != 4250 || result.Verdict != grader.Accepted {
-		t.Errorf("At = %+v, %+v, %v", key, result, err)
+	key, r, err := j.Read(j.ByID["ada"])
+	if err != nil || key != (Key{Content: "1"}) || r.Score != 4250 || r.Verdict != result.Accepted {
+		t.Errorf("At = %+v, %+v, %v", key, r, err)
 	}
 	if !j.IsCurrent("ada", Key{Content: "1"}) || j.IsCurrent("ada", Key{Content: "2"}) || j.IsCurrent("grace", Key{Content: "1"}) {
 		t.Error("IsCurrent must be true only for the recorded id and key")
@@ -71,7 +71,7 @@ func TestATornLastLineIsDroppedAndTheRestKept(t *testing.T) {
 		if len(j.ByID) != 1 || j.size != int64(first) {
 			t.Fatalf("cut after %d bytes: %d lines are left, %d bytes; want 1, %d", length, len(j.ByID), j.size, first)
 		}
-		if err := errors.Join(j.Add("alan", Key{Content: "2"}, testResult("alan", grader.WrongAnswer)), j.Close()); err != nil {
+		if err := errors.Join(j.Add("alan", Key{Content: "2"}, testResult("alan", result.WrongAnswer)), j.Close()); err != nil {
 			t.Fatal(err)
 		}
 		if again, err := os.ReadFile(path); err != nil || string(again) != text {
@@ -147,7 +147,7 @@ func TestAnInvalidLineIsNotReportedAfterRegrading(t *testing.T) {
 		t.Fatal(err)
 	}
 	j := openTestJournal(t, path)
-	if err := errors.Join(j.Add("ada", Key{Content: "1"}, testResult("ada", grader.Accepted)), j.Close()); err != nil {
+	if err := errors.Join(j.Add("ada", Key{Content: "1"}, testResult("ada", result.Accepted)), j.Close()); err != nil {
 		t.Fatal(err)
 	}
 	if again := openTestJournal(t, path); len(again.Invalid) != 0 || !again.IsCurrent("ada", Key{Content: "1"}) {
@@ -177,7 +177,7 @@ func TestAResultCountsOnlyWhenItsLineIsOnTheDisk(t *testing.T) {
 		}
 		return full
 	}
-	if err := j.Add("emmy", Key{Content: "3"}, testResult("emmy", grader.Accepted)); !errors.Is(err, full) || synced != 1 {
+	if err := j.Add("emmy", Key{Content: "3"}, testResult("emmy", result.Accepted)); !errors.Is(err, full) || synced != 1 {
 		t.Errorf("Add returned %v after %d syncs; want the disk's error after one", err, synced)
 	}
 	if j.IsCurrent("emmy", Key{Content: "3"}) {
@@ -199,7 +199,7 @@ func TestTwoRunsCannotShareAJournal(t *testing.T) {
 func TestAJudgeErrorIsRecordedButNeverCurrent(t *testing.T) {
 	path := filepath.Join(t.TempDir(), journalFile)
 	j := openTestJournal(t, path)
-	if err := j.Add("ada", Key{}, testResult("ada", grader.JudgeError)); err != nil {
+	if err := j.Add("ada", Key{}, testResult("ada", result.JudgeError)); err != nil {
 		t.Fatal(err)
 	}
 	if _, reusable := j.ByRunDigest[(Key{}).RunDigest()]; reusable || j.IsCurrent("ada", Key{}) {
@@ -210,7 +210,7 @@ func TestAJudgeErrorIsRecordedButNeverCurrent(t *testing.T) {
 func TestALaterLineCountsInsteadOfAnEarlierOne(t *testing.T) {
 	path, _ := journalOf(t)
 	j := openTestJournal(t, path)
-	if err := errors.Join(j.Add("ada", Key{Content: "3"}, testResult("ada", grader.WrongAnswer)), j.Close()); err != nil {
+	if err := errors.Join(j.Add("ada", Key{Content: "3"}, testResult("ada", result.WrongAnswer)), j.Close()); err != nil {
 		t.Fatal(err)
 	}
 	again := openTestJournal(t, path)

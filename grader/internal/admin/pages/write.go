@@ -11,7 +11,6 @@ import (
 	"path"
 	"path/filepath"
 
-	"isrgrade/grader"
 	"isrgrade/grader/internal/admin/manifest"
 	"isrgrade/grader/internal/admin/statefile"
 	"isrgrade/grader/report"
@@ -56,7 +55,7 @@ func Write(class Class, last Record) (Record, error) {
 		for _, id := range class.IDs {
 			r, err := class.Result(id)
 			fingerprints[id] = r.Fingerprint
-			if !yield(grader.Conceal(r, class.Run.Show), err) {
+			if !yield(result.Conceal(r, class.Run.Show), err) {
 				return
 			}
 		}
@@ -165,7 +164,7 @@ func (w writer) render(page io.Writer, r result.Result) error {
 		if err != nil {
 			return err
 		}
-		r = grader.Conceal(full, show)
+		r = result.Conceal(full, show)
 	}
 	r.Site = w.Run.Site // the web site that the page links to
 	return w.page(page, r, w.Source(r.ID))

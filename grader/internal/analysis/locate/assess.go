@@ -5,8 +5,8 @@ import (
 	"context"
 	"slices"
 
-	"isrgrade/grader"
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
 )
 
 // A level says how much an edited program achieves. The report's sentence claims exactly that.
@@ -143,9 +143,9 @@ func (a *assessment) judgeRules(ctx context.Context, edits []edit, exact bool) *
 	verdicts.kept = a.Suite.KeptSteps(runs)
 	for _, rule := range a.Suite.JudgeRules(runs) {
 		switch rule.State {
-		case grader.RuleHeld:
+		case result.RuleHeld:
 			verdicts.held[rule.ID] = true
-		case grader.RuleBroken:
+		case result.RuleBroken:
 			verdicts.broken[rule.ID] = true
 		}
 	}

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader"
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
 	"isrgrade/internal/sourceline"
 )
 
@@ -16,7 +16,7 @@ type edit struct {
 	Line     int // the line to report, from 1
 	From, To int
 	Text     string
-	Change   string // the kind of edit, such as grader.ChangeRemove
+	Change   string // the kind of edit, such as result.ChangeRemove
 	Note     string // describes a change that is not on the reported line
 }
 
@@ -69,15 +69,15 @@ func (s sources) overlap(a, b edit) bool {
 }
 
 // location describes an edit for the report.
-func (s sources) location(e edit) grader.Location {
+func (s sources) location(e edit) result.Location {
 	text := s[e.File]
 	start, end := s.wholeLines(e)
-	patch := &grader.Patch{Line: strings.Count(text[:start], "\n") + 1, Delete: strings.Count(text[start:end], "\n"), Insert: []string{}}
+	patch := &result.Patch{Line: strings.Count(text[:start], "\n") + 1, Delete: strings.Count(text[start:end], "\n"), Insert: []string{}}
 	for line := range strings.Lines(text[start:e.From] + e.Text + text[e.To:end]) {
 		patch.Insert = append(patch.Insert, strings.TrimRight(line, "\r\n"))
 	}
 	source := trial.Shortened(strings.TrimRight(strings.Split(text, "\n")[e.Line-1], "\r"))
-	location := grader.Location{File: e.File, Line: e.Line, Evidence: grader.EvidenceEdit, Change: e.Change, Source: source, Patch: patch}
+	location := result.Location{File: e.File, Line: e.Line, Evidence: result.EvidenceEdit, Change: e.Change, Source: source, Patch: patch}
 	if e.Change == "" {
 		location.Subject = subjectOf(text[start:end], strings.Join(patch.Insert, "\n"))
 	}

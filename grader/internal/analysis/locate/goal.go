@@ -6,6 +6,7 @@ import (
 
 	"isrgrade/grader"
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
 	"isrgrade/runner"
 )
 
@@ -18,7 +19,7 @@ type Goal struct {
 	// AllowEdits is the user's consent to edits of a program that a guard refuses. Any other program stays guarded.
 	AllowEdits bool
 	// Cases lists the traces on which edits are tried. The program can read them, so none may be hidden. Each of the
-	// first shows the fault with the key Faults[i]; see [grader.Example].
+	// first shows the fault with the key Faults[i]; see [result.Example].
 	Cases  []trial.Case
 	Faults []string
 	// Targets are the findings that the search aims at, the most important first. Without any, it aims at a failing case.
@@ -43,8 +44,8 @@ type Target struct {
 // Findings is what a search observed by running a program and edited copies of it. The zero value means that nothing
 // was found. Files are relative to the program's folder.
 type Findings struct {
-	Locations  []grader.Location
-	Divergence *grader.Divergence // a wrong variable, or nil
+	Locations  []result.Location
+	Divergence *result.Divergence // a wrong variable, or nil
 	Note       string             // why edits were not tried, for the report
 	// The search was ended by the deadline, or by its CPU time.
 	OutOfTime, OutOfCPU bool

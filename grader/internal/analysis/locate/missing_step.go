@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 )
 
 // A program that omits a step at one command can make up for it at the next, if two right statements there change places.
@@ -17,7 +17,7 @@ func (s *search) fixingEdits(ctx context.Context, round int, base []edit, target
 	return func(yield func(edit, error) bool) {
 		for e, err := range s.source.fixingEdits(ctx, round, base, targets, accept) {
 			hides := false
-			if err == nil && e.Change == grader.ChangeMove {
+			if err == nil && e.Change == result.ChangeMove {
 				hides, err = s.hidesMissingStep(ctx, e)
 			}
 			if !hides && !yield(e, err) {

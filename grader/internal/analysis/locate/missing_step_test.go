@@ -6,8 +6,8 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/isr"
-	"isrgrade/grader"
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
 )
 
 func TestAMoveElsewhereDoesNotMendAMissingStep(t *testing.T) {
@@ -33,12 +33,12 @@ void onFetch(int id) {
 		line          int
 		reported      bool
 	}{
-		{"hw-not-on-append", grader.ChangeMove, 9, false},
-		{"hw-not-on-append", grader.ChangeMove, 3, true},
-		{"hw-not-on-append", grader.ChangeIndent, 9, true},
-		{"hw-not-on-fetch", grader.ChangeMove, 3, false},
-		{"hw-not-on-fetch", grader.ChangeMove, 9, true},
-		{"rejoin-by-old-leo", grader.ChangeMove, 9, true},
+		{"hw-not-on-append", result.ChangeMove, 9, false},
+		{"hw-not-on-append", result.ChangeMove, 3, true},
+		{"hw-not-on-append", result.ChangeIndent, 9, true},
+		{"hw-not-on-fetch", result.ChangeMove, 3, false},
+		{"hw-not-on-fetch", result.ChangeMove, 9, true},
+		{"rejoin-by-old-leo", result.ChangeMove, 9, true},
 	} {
 		goal := Goal{Cases: slices.Repeat([]trial.Case{trial.NewCase(cases.Case{Trace: trace})}, 2), Targets: []Target{{Topic: Topic{test.fault}}}}
 		edits := []edit{{ID: 1, File: "a", Line: test.line, Change: test.change}}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"slices"
 
-	"isrgrade/grader"
 	"isrgrade/grader/result"
 )
 
@@ -39,7 +38,7 @@ func (s *search) tryAsPartial(ctx context.Context, c candidate) error {
 	}
 	switch {
 	case err != nil || t.fixed < needed || slices.ContainsFunc(s.partial.deletions, disables):
-	case c.edits[0].Change == grader.ChangeRemove:
+	case c.edits[0].Change == result.ChangeRemove:
 		s.partial.deletions = append(s.partial.deletions, t)
 	default:
 		s.partial.best = t // a suspicion is not worth the build for an exact run
@@ -73,7 +72,7 @@ func (s *search) countFailures(ctx context.Context, c candidate, traces []int, m
 	return failed, err
 }
 
-func (s *search) partialLocations() []grader.Location {
+func (s *search) partialLocations() []result.Location {
 	best := s.partial.best
 	if best.edits == nil {
 		return nil
@@ -81,5 +80,5 @@ func (s *search) partialLocations() []grader.Location {
 	location := s.files.location(best.edits[0])
 	location.Evidence, location.Fault = result.EvidencePartial, s.faultOf(s.Targets[best.target].Case)
 	location.Fixed, location.Failed = best.fixed, len(s.Failed)
-	return []grader.Location{location}
+	return []result.Location{location}
 }

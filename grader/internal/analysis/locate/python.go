@@ -10,7 +10,7 @@ import (
 	"strings"
 	"sync"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/internal/debuglog"
 	"isrgrade/internal/driver"
 	"isrgrade/runner"
@@ -59,7 +59,7 @@ func (p Python) Search(ctx context.Context, r runner.Runner) Findings {
 }
 
 // runDriver returns the lines of the edits that were found, and the driver's answer. It logs the driver's standard error.
-func (p Python) runDriver(ctx context.Context, r runner.Runner) ([]grader.Location, []byte, error) {
+func (p Python) runDriver(ctx context.Context, r runner.Runner) ([]result.Location, []byte, error) {
 	budget := timeLeft(ctx)
 	ctx, cancel := context.WithTimeout(ctx, budget)
 	defer cancel()
@@ -91,7 +91,7 @@ func (p Python) runDriver(ctx context.Context, r runner.Runner) ([]grader.Locati
 
 // runWithSocket runs the driver with a socket as its standard input. It sends the request over the socket, and
 // then searches for a fix, with the driver as the source of edits.
-func (p Python) runWithSocket(ctx context.Context, r runner.Runner, spec runner.Spec, request []byte, limits runner.Limits) (edits []grader.Location, outcome runner.Outcome, err error) {
+func (p Python) runWithSocket(ctx context.Context, r runner.Runner, spec runner.Spec, request []byte, limits runner.Limits) (edits []result.Location, outcome runner.Outcome, err error) {
 	ours, theirs, err := driver.SocketPair()
 	if err != nil {
 		return nil, runner.Outcome{}, err

@@ -9,8 +9,8 @@ import (
 	"unicode"
 
 	"isrgrade/cases"
-	"isrgrade/grader"
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
 	"isrgrade/internal/sourceline"
 )
 
@@ -71,7 +71,7 @@ func (p Python) readAnswer(text []byte) (Findings, error) {
 		return Findings{}, errors.New("the driver's answer names no command of a case")
 	}
 	trace := p.Cases[answer.Trace].Trace
-	found.Divergence = &grader.Divergence{
+	found.Divergence = &result.Divergence{
 		Command: trace.Text(state.Command), Repeats: countRepeats(trace, state.Command),
 		Variable: state.Variable, Actual: state.Actual, Expected: state.Expected,
 	}
@@ -79,10 +79,10 @@ func (p Python) readAnswer(text []byte) (Findings, error) {
 		found.Divergence.Fault = p.Faults[answer.Trace]
 	}
 	for _, line := range state.Lines[:min(len(state.Lines), maxPythonLines)] {
-		location := grader.Location{Evidence: grader.EvidenceState, NotRun: state.NotRun, Fault: found.Divergence.Fault}
+		location := result.Location{Evidence: result.EvidenceState, NotRun: state.NotRun, Fault: found.Divergence.Fault}
 		found.Locations = append(found.Locations, p.locationOf(line, location))
 	}
-	if slices.ContainsFunc(found.Locations, func(l grader.Location) bool { return l.File == "" }) ||
+	if slices.ContainsFunc(found.Locations, func(l result.Location) bool { return l.File == "" }) ||
 		slices.ContainsFunc([]string{state.Variable, state.Actual, state.Expected}, isUnprintable) {
 		return Findings{}, errors.New("the driver's answer names no line of the program, or has text that cannot be shown")
 	}
@@ -102,7 +102,7 @@ func countRepeats(trace *cases.Trace, command int) int {
 
 // locationOf fills in a location's file and line. The file stays empty if the program has no such
 // line.
-func (p Python) locationOf(at pythonLine, location grader.Location) grader.Location {
+func (p Python) locationOf(at pythonLine, location result.Location) result.Location {
 	name := sourceline.RelativeName(p.Folder, at.File)
 	if lines := sourceline.ReadLines(p.Folder, name); at.Line >= 1 && at.Line <= len(lines) {
 		location.File, location.Line = name, at.Line

@@ -12,7 +12,6 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader"
 	"isrgrade/grader/result"
 	"isrgrade/internal/sourceline"
 )
@@ -50,7 +49,7 @@ type pythonReply struct {
 
 // search returns the lines that it finds. It then tells the driver where to look for a wrong variable, and judges
 // outputs until the socket is closed.
-func (p *pythonSource) search(ctx context.Context, goal Goal) ([]grader.Location, error) {
+func (p *pythonSource) search(ctx context.Context, goal Goal) ([]result.Location, error) {
 	s := &search{Goal: goal, source: p, files: p.files}
 	locations, err := s.find(ctx)
 	if err != nil && !errors.Is(err, context.DeadlineExceeded) {
@@ -94,7 +93,7 @@ func (p *pythonSource) validate(e *edit) error {
 	switch {
 	case e.From < 0 || e.From > e.To || e.To > len(text) || e.Line < 1 || e.Line > strings.Count(text, "\n"):
 		return errors.New("the driver's edit is on no line of the program")
-	case !slices.Contains([]string{"", grader.ChangeMove, grader.ChangeRemove, grader.ChangeIndent, grader.ChangeGlobal, result.ChangeUnwrap}, e.Change):
+	case !slices.Contains([]string{"", result.ChangeMove, result.ChangeRemove, result.ChangeIndent, result.ChangeGlobal, result.ChangeUnwrap}, e.Change):
 		return errors.New("the driver's edit has an unknown kind of change")
 	case hasControl(strings.NewReplacer("\r\n", "", "\n", "").Replace(e.Text)) || e.Note != "" && isUnprintable(e.Note):
 		return errors.New("the driver's edit has text that cannot be shown")

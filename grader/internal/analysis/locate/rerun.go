@@ -7,8 +7,8 @@ import (
 	"slices"
 	"time"
 
-	"isrgrade/grader"
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
 	"isrgrade/internal/debuglog"
 	"isrgrade/internal/sourceline"
 	"isrgrade/runner"
@@ -31,23 +31,23 @@ type Rerun struct {
 
 // Crash returns the line that the program's stack trace names. It also reports whether a
 // signal killed the program, in which case DebugCrash may know more.
-func (r Rerun) Crash(ctx context.Context) (location grader.Location, found, signaled bool) {
+func (r Rerun) Crash(ctx context.Context) (location result.Location, found, signaled bool) {
 	outcome := r.run(ctx, r.Program.Spec)
 	location, found = r.CrashIn(string(outcome.Stderr))
 	return location, found, outcome.Ending == runner.Signaled
 }
 
 // CrashIn returns the innermost line of the program's own files in a stack trace.
-func (r Rerun) CrashIn(stderr string) (grader.Location, bool) {
-	return r.firstOwnFrame(grader.EvidenceCrash, r.Program.Stack(stderr)...)
+func (r Rerun) CrashIn(stderr string) (result.Location, bool) {
+	return r.firstOwnFrame(result.EvidenceCrash, r.Program.Stack(stderr)...)
 }
 
 // DebugCrash returns the line at which a debug build of the program crashes.
-func (r Rerun) DebugCrash(ctx context.Context) (location grader.Location, found bool) {
+func (r Rerun) DebugCrash(ctx context.Context) (location result.Location, found bool) {
 	r.inScratch(ctx, "debug build", func(scratch string) error {
 		spec, err := r.Program.DebugBuild(ctx, r.Runner, scratch)
 		if err == nil {
-			location, found = r.firstOwnFrame(grader.EvidenceCrash, sourceline.NativeStack(string(r.run(ctx, spec).Stderr))...)
+			location, found = r.firstOwnFrame(result.EvidenceCrash, sourceline.NativeStack(string(r.run(ctx, spec).Stderr))...)
 		}
 		return err
 	})
@@ -56,7 +56,7 @@ func (r Rerun) DebugCrash(ctx context.Context) (location grader.Location, found 
 
 // CheckedCrash returns the line at which the program stops when it is built with checks that
 // the graded build lacks, such as those for overflow in Rust.
-func (r Rerun) CheckedCrash(ctx context.Context) (location grader.Location, found bool) {
+func (r Rerun) CheckedCrash(ctx context.Context) (location result.Location, found bool) {
 	r.inScratch(ctx, "checked build", func(scratch string) error {
 		spec, message, err := r.Program.CheckedBuild(ctx, r.Runner, scratch)
 		if err == nil {
@@ -70,10 +70,10 @@ func (r Rerun) CheckedCrash(ctx context.Context) (location grader.Location, foun
 }
 
 // Loop returns a line of the loop that the program does not leave.
-func (r Rerun) Loop(ctx context.Context) (location grader.Location, found bool) {
+func (r Rerun) Loop(ctx context.Context) (location result.Location, found bool) {
 	find := r.Program.LoopFinder()
 	if find == nil {
-		return grader.Location{}, false
+		return result.Location{}, false
 	}
 	r.Limits.CPU, r.Limits.Wall, r.Limits.Patience = loopCPULimit, 0, 0 // 0 selects the defaults
 	r.inScratch(ctx, "search for the loop", func(scratch string) (err error) {
@@ -84,18 +84,18 @@ func (r Rerun) Loop(ctx context.Context) (location grader.Location, found bool) 
 			spec, err = r.Program.DebugBuild(ctx, r.Runner, scratch)
 			return spec, err == nil
 		}
-		location, found = r.firstOwnFrame(grader.EvidenceCrash, find(program)...)
+		location, found = r.firstOwnFrame(result.EvidenceCrash, find(program)...)
 		return err
 	})
 	return location, found
 }
 
 // Warnings returns the lines with a compiler warning that suggests a fault, the strongest first.
-func (r Rerun) Warnings(ctx context.Context) (locations []grader.Location) {
+func (r Rerun) Warnings(ctx context.Context) (locations []result.Location) {
 	r.inScratch(ctx, "compiler warnings", func(scratch string) error {
 		warnings, err := r.Program.Warnings(ctx, r.Runner, scratch)
 		for _, warning := range warnings {
-			if location, found := r.firstOwnFrame(grader.EvidenceWarning, warning.Frame); found {
+			if location, found := r.firstOwnFrame(result.EvidenceWarning, warning.Frame); found {
 				location.Message = trial.Shortened(warning.Message)
 				locations = append(locations, location)
 			}
@@ -105,9 +105,9 @@ func (r Rerun) Warnings(ctx context.Context) (locations []grader.Location) {
 	return locations
 }
 
-func (r Rerun) firstOwnFrame(evidence string, frames ...sourceline.Frame) (grader.Location, bool) {
+func (r Rerun) firstOwnFrame(evidence string, frames ...sourceline.Frame) (result.Location, bool) {
 	line, found := sourceline.FirstProgramLine(r.Program.Folder, frames...)
-	return grader.Location{File: line.File, Line: line.Number, Evidence: evidence, Source: line.Text}, found
+	return result.Location{File: line.File, Line: line.Number, Evidence: evidence, Source: line.Text}, found
 }
 
 // inScratch calls do with a temporary folder, and logs any error under the name step.

@@ -5,8 +5,8 @@ import (
 	"iter"
 	"slices"
 
-	"isrgrade/grader"
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
 )
 
 // This file is generate-and-validate program repair, limited to two edits. It tries each small edit of the source on the
@@ -59,7 +59,7 @@ type pairSearch struct {
 }
 
 // find runs the search, and returns the lines that it has found before any error.
-func (s *search) find(ctx context.Context) ([]grader.Location, error) {
+func (s *search) find(ctx context.Context) ([]result.Location, error) {
 	s.all, s.searched = s.traces(), map[pairSearch]bool{}
 	traces := s.targetCases()
 	if traces == nil {
@@ -107,7 +107,7 @@ func (s *search) run(ctx context.Context) error {
 			return nil
 		}
 	}
-	if s.best.level == passesStages && slices.Index(s.Faults, grader.FaultStep) == 0 { // the later stages are not written
+	if s.best.level == passesStages && slices.Index(s.Faults, result.FaultStep) == 0 { // the later stages are not written
 		return nil
 	}
 	return s.tryPairs(ctx, rounds-2) // the last round has more edits than all others together
@@ -228,7 +228,7 @@ func (s *search) withoutDeletion(c candidate) candidate {
 	disables := func(deletion candidate) bool {
 		return s.files.overlap(deletion.edits[0], last) && compare(c, deletion) <= 0
 	}
-	if slices.ContainsFunc(c.edits, func(e edit) bool { return e.Change == grader.ChangeRemove }) {
+	if slices.ContainsFunc(c.edits, func(e edit) bool { return e.Change == result.ChangeRemove }) {
 		s.deletions = append(s.deletions, candidate{edits: []edit{last}, level: c.level, held: c.held, target: c.target})
 	} else if !slices.ContainsFunc(s.deletions, disables) {
 		return c
@@ -255,11 +255,11 @@ func (s *search) findSecondFault(ctx context.Context, pair *candidate) error {
 	return nil
 }
 
-func (s *search) locations() []grader.Location {
+func (s *search) locations() []result.Location {
 	if s.best.edits == nil {
 		return s.partialLocations()
 	}
-	var locations []grader.Location
+	var locations []result.Location
 	for i, e := range s.best.edits {
 		location := s.files.location(e)
 		location.Joint, location.Fault = len(s.best.edits) > 1, s.best.secondFault
@@ -268,9 +268,9 @@ func (s *search) locations() []grader.Location {
 		}
 		switch s.best.level {
 		case passesStages:
-			location.Scope = &grader.FixScope{Stages: s.Stages}
+			location.Scope = &result.FixScope{Stages: s.Stages}
 		case removesFinding:
-			location.Scope = &grader.FixScope{Stages: []string{}}
+			location.Scope = &result.FixScope{Stages: []string{}}
 		}
 		locations = append(locations, location)
 	}

@@ -13,8 +13,8 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/isr"
-	"isrgrade/grader"
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
 )
 
 // fakeSource has one round of edits. An edit's id is its line, and a program is named by its ids, as "[1 2]".
@@ -71,7 +71,7 @@ func TestSearch(t *testing.T) {
 	for line := 1; line <= 5; line++ {
 		edits = append(edits, edit{ID: line, File: "a", Line: line, From: 2 * (line - 1), To: 2 * line})
 	}
-	edits[3].To, edits[3].Change = 10, grader.ChangeRemove
+	edits[3].To, edits[3].Change = 10, result.ChangeRemove
 	for _, test := range []struct {
 		name          string
 		failing       map[string][]int
@@ -129,7 +129,7 @@ func TestLaterFindingsAndPartialFixes(t *testing.T) {
 		{"less than half", "", append(from(10, 19), 1), ""},
 		{"nearly all, but one broken", "", from(19, 20), ""},
 		{"all but the examples", "", from(0, 1), ""},
-		{"a deletion", grader.ChangeRemove, from(11, 19), ""},
+		{"a deletion", result.ChangeRemove, from(11, 19), ""},
 	} {
 		goal := Goal{
 			Cases: slices.Repeat([]trial.Case{trial.NewCase(cases.Case{Trace: trace})}, 23), Faults: []string{"first", "second"},
@@ -150,7 +150,7 @@ func TestLaterFindingsAndPartialFixes(t *testing.T) {
 
 func TestAnEditBecomesAPatchOfWholeLines(t *testing.T) {
 	files := sources{"a": "one\r\ntwo\r\nthree\n"}
-	for e, want := range map[edit]grader.Patch{
+	for e, want := range map[edit]result.Patch{
 		{From: 6, To: 7, Text: "W"}:   {Line: 2, Delete: 1, Insert: []string{"tWo"}},
 		{From: 5, To: 10}:             {Line: 2, Delete: 1, Insert: []string{}},
 		{From: 5, To: 5, Text: "x\n"}: {Line: 2, Delete: 1, Insert: []string{"x", "two"}},

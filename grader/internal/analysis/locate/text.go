@@ -9,8 +9,8 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader"
 	"isrgrade/grader/internal/analysis/warm"
+	"isrgrade/grader/result"
 	"isrgrade/internal/debuglog"
 	"isrgrade/internal/sourceedit"
 	"isrgrade/runner"
@@ -26,7 +26,7 @@ type TextSearch struct {
 	Goal
 	Hosts warm.Hosts // for warm runs; the zero value allows none
 	// Suspects lists the lines that other evidence points to. They are edited first.
-	Suspects []grader.Location
+	Suspects []result.Location
 	Field    string // the field of the first wrong reply, or ""
 	// Words are keywords of the lines that are related to the condition under which the program fails.
 	Words []string
@@ -123,7 +123,7 @@ func (t *textSource) order() []pass {
 		return slices.ContainsFunc(f.lines[max(0, line-2):min(line+1, len(f.lines))], related.MatchString)
 	}
 	suspected := func(f textFile, line int) bool { // a warning can be on the line after the fault
-		return slices.ContainsFunc(t.Suspects, func(l grader.Location) bool { return l.File == f.name && (l.Line == line || l.Line == line+1) })
+		return slices.ContainsFunc(t.Suspects, func(l result.Location) bool { return l.File == f.name && (l.Line == line || l.Line == line+1) })
 	}
 	return []pass{
 		{0, fixing, anywhere}, {0, upTo(sourceedit.RankUnlikely), suspected},

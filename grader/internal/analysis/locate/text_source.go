@@ -10,9 +10,9 @@ import (
 	"sync/atomic"
 	"time"
 
-	"isrgrade/grader"
 	"isrgrade/grader/internal/analysis/warm"
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
 	"isrgrade/internal/sourceedit"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
@@ -150,11 +150,11 @@ func (t *textSource) fixingEdits(ctx context.Context, round int, base []edit, ta
 func (t *textSource) withRemovals(ctx context.Context, base, accepted []edit, targets []int, accept func(run) bool) ([]edit, error) {
 	var removals []edit
 	for _, rule := range t.rules {
-		if rule.Change != grader.ChangeRemove {
+		if rule.Change != result.ChangeRemove {
 			continue
 		}
 		for _, removal := range t.editsByRule(ctx, rule) {
-			disables := func(e edit) bool { return e.Change != grader.ChangeRemove && t.files.overlap(e, removal) }
+			disables := func(e edit) bool { return e.Change != result.ChangeRemove && t.files.overlap(e, removal) }
 			if slices.ContainsFunc(accepted, disables) && (len(base) == 0 || !t.files.overlap(base[0], removal)) {
 				removals = append(removals, removal)
 			}

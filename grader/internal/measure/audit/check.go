@@ -11,7 +11,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 )
 
 const exitCaseFailed = 1
@@ -19,18 +19,18 @@ const exitCaseFailed = 1
 // A report is what `isrgrade check` says about a program.
 type report struct {
 	program
-	result grader.Result
+	result result.Result
 	cpu    time.Duration // the CPU time of the check
 }
 
 // hasFaultyLine reports whether the text report shows one of the program's faulty lines.
 func (r report) hasFaultyLine() bool {
-	return slices.ContainsFunc(r.result.Locations, func(at grader.Location) bool {
-		return at.Evidence != grader.EvidenceState && r.isFaulty(at)
+	return slices.ContainsFunc(r.result.Locations, func(at result.Location) bool {
+		return at.Evidence != result.EvidenceState && r.isFaulty(at)
 	})
 }
 
-func (p program) isFaulty(at grader.Location) bool {
+func (p program) isFaulty(at result.Location) bool {
 	return at.File == p.faultyFile && slices.Contains(p.faultyLines, at.Line)
 }
 

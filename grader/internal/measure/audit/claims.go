@@ -9,7 +9,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
 	"isrgrade/cases/tracks"
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 )
 
 // The kinds of claim that a report can make.
@@ -113,7 +113,7 @@ func (a *claimAudit) run() (err error) {
 	switch {
 	case len(a.result.Behavior) > 0:
 		a.record(claimAccount, a.predicts(a.result))
-	case slices.ContainsFunc(a.result.Mistakes, func(c grader.Claim) bool { return c.Certain }):
+	case slices.ContainsFunc(a.result.Mistakes, func(c result.Claim) bool { return c.Certain }):
 		a.record(claimName, a.predicts(a.result))
 	}
 	if a.hasFaultyLine() {
@@ -123,9 +123,9 @@ func (a *claimAudit) run() (err error) {
 }
 
 // build builds the program after applying the patches.
-func (a *claimAudit) build(patches ...*grader.Patch) (process, error) {
+func (a *claimAudit) build(patches ...*result.Patch) (process, error) {
 	// Patch from the bottom up, so that the line numbers of the remaining patches stay valid.
-	slices.SortFunc(patches, func(a, b *grader.Patch) int { return b.Line - a.Line })
+	slices.SortFunc(patches, func(a, b *result.Patch) int { return b.Line - a.Line })
 	lines := strings.Split(a.files[a.faultyFile], "\n")
 	for _, patch := range patches {
 		lines = slices.Replace(lines, patch.Line-1, patch.Line-1+patch.Delete, patch.Insert...)
@@ -133,7 +133,7 @@ func (a *claimAudit) build(patches ...*grader.Patch) (process, error) {
 	return build(a.tempDir, a.faultyFile, strings.Join(lines, "\n"))
 }
 
-func (a *claimAudit) checkCounterexample(example *grader.Counterexample) error {
+func (a *claimAudit) checkCounterexample(example *result.Counterexample) error {
 	if example == nil {
 		return nil
 	}
@@ -142,7 +142,7 @@ func (a *claimAudit) checkCounterexample(example *grader.Counterexample) error {
 		return err
 	}
 	a.record(claimTrace, !a.process.passes(trace))
-	if example.Minimal != grader.OneMinimal { // the report does not claim that every command is needed
+	if example.Minimal != result.OneMinimal { // the report does not claim that every command is needed
 		return nil
 	}
 	minimal := true
@@ -172,8 +172,8 @@ func (a *claimAudit) checkFaults() error {
 			if err != nil {
 				return err
 			}
-			isRule := slices.ContainsFunc(a.result.Rules, func(rule grader.Rule) bool { return rule.Key() == at.Fault })
-			a.record(claimFault, fixed.passes(trace) || isRule && (at.Joint || at.Evidence == grader.EvidencePartial || a.keepsRules(fixed, at.Fault)))
+			isRule := slices.ContainsFunc(a.result.Rules, func(rule result.Rule) bool { return rule.Key() == at.Fault })
+			a.record(claimFault, fixed.passes(trace) || isRule && (at.Joint || at.Evidence == result.EvidencePartial || a.keepsRules(fixed, at.Fault)))
 		}
 	}
 	return nil
@@ -181,16 +181,16 @@ func (a *claimAudit) checkFaults() error {
 
 // checkFixes applies each patch, and runs the cases that it should fix: all, or those of the stages in its
 // Scope. Patches that are marked Joint work only together, and are applied together.
-func (a *claimAudit) checkFixes(locations []grader.Location) error {
+func (a *claimAudit) checkFixes(locations []result.Location) error {
 	builtIn, err := a.exercise.BuiltIn()
 	if err != nil {
 		return err
 	}
 	for _, at := range locations {
-		if at.Patch == nil || at.Evidence == grader.EvidencePartial { // it claims no particular case
+		if at.Patch == nil || at.Evidence == result.EvidencePartial { // it claims no particular case
 			continue
 		}
-		var patches []*grader.Patch
+		var patches []*result.Patch
 		for _, other := range locations {
 			if other.Patch == at.Patch || at.Joint && other.Joint {
 				patches = append(patches, other.Patch)

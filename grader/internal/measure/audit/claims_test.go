@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"isrgrade/cases/tracks"
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
 )
 
@@ -63,14 +63,14 @@ func TestIntegrationFalseClaimsAreRefuted(t *testing.T) {
 	const header = "LAG_MAX 10\nMIN_ISR 1\nREPLICAS 1 2\n"
 	const falls = "t=1 APPEND 2\nt=2 FETCH 2 offset 2\nt=3 FETCH 2 offset 1\nt=4 STATUS\n"
 	for _, trace := range []string{header + "t=0 STATUS\n", header + "t=0 STATUS\n" + falls, header + falls} {
-		if err := a.checkCounterexample(&grader.Counterexample{Trace: trace, Minimal: grader.OneMinimal}); err != nil {
+		if err := a.checkCounterexample(&result.Counterexample{Trace: trace, Minimal: result.OneMinimal}); err != nil {
 			t.Fatal(err)
 		}
 	}
 	if want := []string{"trace", "minimal"}; !slices.Equal(a.refuted, want) {
 		t.Errorf("refuted %v, want %v", a.refuted, want)
 	}
-	if a.predicts(grader.Result{}) || !a.predicts(grader.Result{Mistakes: []grader.Claim{{ID: "hw-decreases"}}}) {
+	if a.predicts(result.Result{}) || !a.predicts(result.Result{Mistakes: []result.Claim{{ID: "hw-decreases"}}}) {
 		t.Error("want the output to be predicted with hw-decreases, and only with it")
 	}
 	// On the last trace two mistakes print a wrong HW, but not the same one.
@@ -83,17 +83,17 @@ func TestIntegrationFalseClaimsAreRefuted(t *testing.T) {
 		{"hw-is-leader-leo", "t=0 APPEND 1\nt=0 STATUS\n", false},
 		{"hw-is-leader-leo", "t=0 APPEND 1\n" + falls, false},
 	} {
-		claim := grader.Claim{ID: test.id, Counterexample: &grader.Counterexample{Trace: header + test.trace}}
+		claim := result.Claim{ID: test.id, Counterexample: &result.Counterexample{Trace: header + test.trace}}
 		if a.makesMistake(claim) != test.want {
 			t.Errorf("%+v: got the opposite", test)
 		}
 	}
-	a.result.Rules = []grader.Rule{{ID: "leo", State: grader.RuleHeld}, {ID: "hw-never-falls", State: grader.RuleBroken}}
+	a.result.Rules = []result.Rule{{ID: "leo", State: result.RuleHeld}, {ID: "hw-never-falls", State: result.RuleBroken}}
 	if !a.keepsRules(a.process, "") || a.keepsRules(a.process, "rule-hw-never-falls") {
 		t.Error("want the program to keep the rule leo, and to break hw-never-falls")
 	}
 	a.refuted = nil
-	if err := a.checkFixes([]grader.Location{{Patch: &grader.Patch{Line: 1, Insert: []string{"# no fix"}}}}); err != nil || len(a.refuted) != 1 {
+	if err := a.checkFixes([]result.Location{{Patch: &result.Patch{Line: 1, Insert: []string{"# no fix"}}}}); err != nil || len(a.refuted) != 1 {
 		t.Errorf("a comment as the fix: refuted %v, error %v", a.refuted, err)
 	}
 }

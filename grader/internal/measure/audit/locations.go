@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"isrgrade/cases/tracks"
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 )
 
 // auditLocations prints how often isrgrade reports the faulty line, and how often the lines and the variable that
@@ -21,7 +21,7 @@ func auditLocations(binary string, programs []program) error {
 	printLocationTable(all)
 	for _, j := range all {
 		switch {
-		case j.isCorrect() != (j.result.Verdict == grader.Accepted):
+		case j.isCorrect() != (j.result.Verdict == result.Accepted):
 			err = errors.Join(err, fmt.Errorf("%s has the verdict %s", j.name, j.result.Verdict))
 		case j.isCorrect() && j.hasLocation():
 			err = errors.Join(err, fmt.Errorf("%s was given a location", j.name))
@@ -105,7 +105,7 @@ func printLocationTable(all []locationJudgement) {
 	for _, track := range tracks.IDs() {
 		printShare("  in the track "+track, where(faulty, func(j locationJudgement) bool { return j.track == track }), locationJudgement.hasFaultyLine)
 	}
-	for _, evidence := range []string{grader.EvidenceEdit, grader.EvidencePartial, grader.EvidenceState, grader.EvidenceWarning} {
+	for _, evidence := range []string{result.EvidenceEdit, result.EvidencePartial, result.EvidenceState, result.EvidenceWarning} {
 		printShare("a line with the evidence "+evidence+" is faulty", areFaulty(faulty, evidence), func(is bool) bool { return is })
 	}
 	printShare("a wrong variable is reported", faulty, locationJudgement.hasVariable)
@@ -121,7 +121,7 @@ func printLocationTable(all []locationJudgement) {
 func areFaulty(all []locationJudgement, evidence string) []bool {
 	var faulty []bool
 	for _, j := range all {
-		for _, at := range where(j.result.Locations, func(at grader.Location) bool { return at.Evidence == evidence }) {
+		for _, at := range where(j.result.Locations, func(at result.Location) bool { return at.Evidence == evidence }) {
 			faulty = append(faulty, j.isFaulty(at))
 		}
 	}

@@ -8,8 +8,8 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
-	"isrgrade/grader"
 	"isrgrade/grader/internal/measure/faults"
+	"isrgrade/grader/result"
 	"isrgrade/reference"
 )
 
@@ -26,7 +26,7 @@ const (
 
 // makesMistake reports whether the program's first wrong reply on the claim's trace is also the first wrong reply
 // of the reference with this mistake alone.
-func (a *claimAudit) makesMistake(claim grader.Claim) bool {
+func (a *claimAudit) makesMistake(claim result.Claim) bool {
 	if claim.Counterexample == nil {
 		return false
 	}
@@ -49,7 +49,7 @@ func (a *claimAudit) makesMistake(claim grader.Claim) bool {
 // the same as the program on new traces. A result does not list equivalent rewrites (correct ways to write
 // a rule that change the output only together with a mistake), so predicts also tries adding up to two of
 // them.
-func (a *claimAudit) predicts(result grader.Result) bool {
+func (a *claimAudit) predicts(r result.Result) bool {
 	const count = 15
 	traces := append(faults.Random(a.exercise, shortSeed, count, shortCommands), faults.Random(a.exercise, longSeed, count, longCommands)...)
 	outputs := make([][]string, len(traces))
@@ -68,8 +68,8 @@ func (a *claimAudit) predicts(result grader.Result) bool {
 			rewrites = append(rewrites, reference.Mutation{Entry: len(a.exercise.Catalogue) + i})
 		}
 	}
-	hypotheses := [][]reference.Mutation{a.mutations(result.Mistakes...)}
-	for _, behavior := range result.Behavior {
+	hypotheses := [][]reference.Mutation{a.mutations(r.Mistakes...)}
+	for _, behavior := range r.Behavior {
 		hypotheses = extend(hypotheses, a.edits(behavior.Does))
 	}
 	withOneRewrite := extend(hypotheses, rewrites)
@@ -85,7 +85,7 @@ func (a *claimAudit) failsOnlyUnderCondition() bool {
 	if at >= 0 {
 		holds = a.exercise.Conditions[at].Holds
 	}
-	shown := where(a.result.Mistakes, func(claim grader.Claim) bool { return claim.IsShown() })
+	shown := where(a.result.Mistakes, func(claim result.Claim) bool { return claim.IsShown() })
 	simulator := a.exercise.NewPlayer(a.mutations(shown...)...)
 	fails := func(trace *cases.Trace) bool {
 		got, ok := a.process.output(trace)
@@ -130,7 +130,7 @@ func beyondSize(id string) func(*cases.Trace) bool {
 }
 
 // mutations returns the mutation of each named mistake.
-func (a *claimAudit) mutations(claims ...grader.Claim) []reference.Mutation {
+func (a *claimAudit) mutations(claims ...result.Claim) []reference.Mutation {
 	var all []reference.Mutation
 	for _, claim := range claims {
 		all = append(all, reference.Mutation{Entry: a.exercise.Find(claim.ID), Variant: claim.Way})

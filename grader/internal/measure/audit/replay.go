@@ -10,7 +10,7 @@ import (
 	"regexp"
 	"strings"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 )
 
 //go:embed print_variable.py
@@ -20,7 +20,7 @@ var printVariable string
 // in them after d.Command, and if it is a number, the value d.Expected in the original. isrgrade's report does not say on which trace d was found, so replay tries every
 // occurrence of the command in the traces. The second result is false if no comparison was possible,
 // because the command does not occur or the variable cannot be read from both programs.
-func replay(p program, tempDir string, d grader.Divergence, traces ...string) (differs, decided bool, err error) {
+func replay(p program, tempDir string, d result.Divergence, traces ...string) (differs, decided bool, err error) {
 	faulty, errFaulty := p.files.write(tempDir)
 	original, errOriginal := p.original.write(tempDir)
 	if err := errors.Join(errFaulty, errOriginal); err != nil {

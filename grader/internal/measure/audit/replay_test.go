@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
 )
 
@@ -36,7 +36,7 @@ func TestIntegrationReplay(t *testing.T) {
 		{"tuples/times-swapped", fetch, "log.peers[6].seen", true, true},
 	} {
 		p := programs[slices.IndexFunc(programs, func(p program) bool { return p.name == "tuning/"+test.program })]
-		differs, decided, err := replay(p, t.TempDir(), grader.Divergence{Command: test.command, Variable: test.variable}, trace)
+		differs, decided, err := replay(p, t.TempDir(), result.Divergence{Command: test.command, Variable: test.variable}, trace)
 		if err != nil || differs != test.differs || decided != test.decided {
 			t.Errorf("%+v: got %t, %t, %v", test, differs, decided, err)
 		}

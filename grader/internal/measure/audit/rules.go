@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"isrgrade/cases/gen"
-	"isrgrade/grader"
+	"isrgrade/grader/result"
 )
 
 // checkRules tests that the program prints what the trace of each broken rule shows, and so breaks it, and that it
@@ -38,8 +38,8 @@ func (a *claimAudit) keepsRules(p process, key string) bool {
 	hasStep := func(id string) bool {
 		return slices.ContainsFunc(steps, func(step gen.Step) bool { return step.Rule == id })
 	}
-	return !slices.ContainsFunc(a.result.Rules, func(rule grader.Rule) bool {
+	return !slices.ContainsFunc(a.result.Rules, func(rule result.Rule) bool {
 		breaks := func(step gen.Step) bool { return step.Rule == rule.ID && !slices.ContainsFunc(step.Needs, hasStep) }
-		return (rule.State == grader.RuleHeld || rule.Key() == key) && slices.ContainsFunc(steps, breaks)
+		return (rule.State == result.RuleHeld || rule.Key() == key) && slices.ContainsFunc(steps, breaks)
 	})
 }

@@ -14,6 +14,7 @@ import (
 	"isrgrade/cases/gen"
 	"isrgrade/grader"
 	"isrgrade/grader/internal/measure/faults"
+	"isrgrade/grader/result"
 	"isrgrade/reference"
 	"isrgrade/runner"
 )
@@ -98,25 +99,25 @@ func cpuTime() time.Duration {
 // measure grades a program with the fault and the mistakes, and adds the outcome to row.
 func (ev *evaluator) measure(ctx context.Context, row *tally, fault faults.Fault, mistakes []reference.Mutation) error {
 	program, before := &timedRunner{Runner: faults.Runner{Exercise: ev.exercise, Simulator: fault.Simulator(mistakes...)}}, cpuTime()
-	result, err := ev.suite.Grade(ctx, []runner.Runner{program}, grader.Program{}, ev.options, nil)
-	if err != nil || result.Verdict == grader.Accepted {
+	r, err := ev.suite.Grade(ctx, []runner.Runner{program}, grader.Program{}, ev.options, nil)
+	if err != nil || r.Verdict == result.Accepted {
 		return err
 	}
-	if result.Error != "" {
-		return fmt.Errorf("grade %s: %s", fault.Name, result.Error)
+	if r.Error != "" {
+		return fmt.Errorf("grade %s: %s", fault.Name, r.Error)
 	}
 	row.programs++
 	row.cpu = append(row.cpu, cpuTime()-before-program.used)
-	if ev.isExact(program.Simulator, result) {
+	if ev.isExact(program.Simulator, r) {
 		row.exact++
 		return nil
 	}
-	ev.countNames(row, fault, mistakes, result)
+	ev.countNames(row, fault, mistakes, r)
 	for _, mistake := range ev.visibleMistakes(fault, mistakes, ev.graded) {
 		metadata := ev.exercise.Metadata(mistake.Entry)
-		unnamed := func(id string) bool { return !isNamed(result, id) }
+		unnamed := func(id string) bool { return !isNamed(r, id) }
 		row.visible++
-		if isNamed(result, metadata.ID) || len(metadata.Parts) > 0 && !slices.ContainsFunc(metadata.Parts, unnamed) { // a compound mistake may be named by its parts
+		if isNamed(r, metadata.ID) || len(metadata.Parts) > 0 && !slices.ContainsFunc(metadata.Parts, unnamed) { // a compound mistake may be named by its parts
 			row.visibleNamed++
 		} else {
 			ev.logf(fault, mistakes, "%s is not named", metadata.ID)
@@ -127,14 +128,14 @@ func (ev *evaluator) measure(ctx context.Context, row *tally, fault faults.Fault
 
 // countNames adds the mistakes that the result names to the counts for precision and for false certain
 // names.
-func (ev *evaluator) countNames(row *tally, fault faults.Fault, mistakes []reference.Mutation, result grader.Result) {
+func (ev *evaluator) countNames(row *tally, fault faults.Fault, mistakes []reference.Mutation, r result.Result) {
 	planted := slices.Clone(fault.Includes) // the named mistakes that the fault contains
 	for _, mistake := range ev.visibleMistakes(fault, mistakes, ev.unseen) {
 		metadata := ev.exercise.Metadata(mistake.Entry)
 		planted = append(append(planted, metadata.ID), metadata.Parts...)
 	}
 	falseCertain := 0
-	for _, claim := range result.Mistakes {
+	for _, claim := range r.Mistakes {
 		row.named++
 		if slices.Contains(planted, claim.ID) {
 			row.namedCorrectly++
@@ -143,7 +144,7 @@ func (ev *evaluator) countNames(row *tally, fault faults.Fault, mistakes []refer
 		if claim.Certain {
 			falseCertain = 1
 		}
-		ev.logf(fault, mistakes, "%s is named, certain: %t, explained: %v, behaviors: %d", claim.ID, claim.Certain, result.Explained, len(result.Behavior))
+		ev.logf(fault, mistakes, "%s is named, certain: %t, explained: %v, behaviors: %d", claim.ID, claim.Certain, r.Explained, len(r.Behavior))
 	}
 	row.falseCertain += falseCertain
 }
@@ -165,12 +166,12 @@ func (ev *evaluator) visibleMistakes(fault faults.Fault, mistakes []reference.Mu
 // really prints the same as the program on traces that the diagnosis never saw. A result's list of mistakes
 // omits equivalent rewrites (correct variants of a rule) and wholly unimplemented stages, so the comparison
 // also tries adding up to two of those.
-func (ev *evaluator) isExact(program reference.Simulator, result grader.Result) bool {
-	if len(result.Mistakes) == 0 && len(result.NotBegun) == 0 || len(result.Mistakes) > 0 && !result.Mistakes[0].Exact() {
+func (ev *evaluator) isExact(program reference.Simulator, r result.Result) bool {
+	if len(r.Mistakes) == 0 && len(r.NotBegun) == 0 || len(r.Mistakes) > 0 && !r.Mistakes[0].Exact() {
 		return false
 	}
 	var named, omitted []reference.Mutation
-	for _, claim := range result.Mistakes {
+	for _, claim := range r.Mistakes {
 		named = append(named, reference.Mutation{Entry: ev.exercise.Find(claim.ID), Variant: claim.Way})
 	}
 	for i, metadata := range ev.exercise.Nameless { // these entries follow those of the catalogue
@@ -188,8 +189,8 @@ func (ev *evaluator) isExact(program reference.Simulator, result grader.Result) 
 	return found
 }
 
-func isNamed(result grader.Result, id string) bool {
-	return slices.ContainsFunc(result.Mistakes, func(claim grader.Claim) bool { return claim.ID == id })
+func isNamed(r result.Result, id string) bool {
+	return slices.ContainsFunc(r.Mistakes, func(claim result.Claim) bool { return claim.ID == id })
 }
 
 func (ev *evaluator) logf(fault faults.Fault, mistakes []reference.Mutation, format string, args ...any) {

@@ -7,8 +7,8 @@ import (
 
 	"pgregory.net/rapid"
 
-	"isrgrade/grader"
 	"isrgrade/grader/internal/wording"
+	"isrgrade/grader/result"
 )
 
 func TestLinesFitIntoEightyColumns(t *testing.T) {
@@ -72,7 +72,7 @@ func TestFieldComparisonMarksDifferingFields(t *testing.T) {
 
 func TestBarIsFullOrEmptyOnlyAtTheExtremes(t *testing.T) {
 	for _, test := range []struct {
-		part grader.Points
+		part result.Points
 		want string
 	}{
 		{0, "[....................]"}, {1, "[#...................]"}, {750, "[##########..........]"},
