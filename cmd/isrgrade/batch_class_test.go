@@ -67,7 +67,7 @@ func TestIntegrationBatchNamesEveryMistakeInAClass(t *testing.T) {
 // It is graded twice: undisturbed, and killed ten times.
 func TestEvalALargeClassGetsTheSameResultsDespiteKills(t *testing.T) {
 	tier.Eval(t)
-	size := min(1000, tier.Rounds(0, 150))
+	size := min(1000, 150*tier.Scale())
 	c := newTestClass(t)
 	for _, file := range []string{"leader.py", "leader.js", "leader.go"} {
 		needTools(t, file)

@@ -54,7 +54,7 @@ func Rounds(few, all int) int {
 	if os.Getenv(variable) == "" {
 		return few
 	}
-	return all * scale()
+	return all * Scale()
 }
 
 // Sample reports whether to test item i of a long list. `make test` takes every fourth, and the slower tiers all.
@@ -63,7 +63,7 @@ func Sample(i int) bool { return i%4 == 0 || os.Getenv(variable) != "" }
 // EveryNth thins out a list that takes too long even for `make eval`. The seed says which items stay, so successive seeds cover
 // the list. `make audit` keeps more of them, and the other tiers all.
 func EveryNth[T any](n int, items []T) []T {
-	stride := min(n/scale(), len(items))
+	stride := min(n/Scale(), len(items))
 	if !Large() || stride < 2 {
 		return items
 	}
@@ -74,7 +74,8 @@ func EveryNth[T any](n int, items []T) []T {
 	return kept
 }
 
-func scale() int { return number("ISRGRADE_SCALE") }
+// Scale returns the factor by which `make audit` raises the size of a sample. It is 1 in the other tiers.
+func Scale() int { return number("ISRGRADE_SCALE") }
 
 // number returns the positive number in an environment variable, or else 1.
 func number(name string) int {
