@@ -15,6 +15,11 @@ func (s *Search) allExact(exact ScoredHypothesis) []ScoredHypothesis {
 		subsets = append(subsets, withoutDecoy.subsetsWithout(2)...)
 		scored := s.Score(withoutDecoy)
 		all = append(all, s.exactPairExtensions(&scored)...)
+		// A decoy may equal a mistake plus a rewrite, of which neither improves the fit alone.
+		sieve := s.sieveAround(&scored)
+		for rewritten := range s.extensions(withoutDecoy, func(entry int) bool { return s.Entries[entry].isRewrite() }) {
+			all = append(all, sieve.keepExact(s.extensionsFrom(rewritten, nonDecoys))...)
+		}
 	}
 	for _, rest := range subsets { // drop one or two mutations and add one
 		all = append(all, s.exactExtensions(rest, nonDecoys, decoys)...)
