@@ -94,7 +94,7 @@ eval: ## run all long measurements and proofs with SEED and SCALE, or one part:
 	done; test -z "$$failed" || { echo "Failed. To repeat: make$$failed SEED=$(SEED) SCALE=$(SCALE)"; exit 1; }
 
 eval-accuracy: ## precision and recall of the diagnosis, with the budgets of batch and check
-	printf '%s\n' '-runs 150' '-runs 400' '-track kafka' '-track produce' '-track failover' | \
+	printf '%s\n' '-runs 150' '-track kafka' '-track produce' '-track failover' '-runs 400 -parts heldout' | \
 		xargs -L 1 -P 2 go run ./grader/internal/measure/eval -seed $(SEED) -repeat $(SCALE)
 
 EVAL = GOGC=400 CGO_ENABLED=0 ISRGRADE_TIER=eval ISRGRADE_SCALE=$(SCALE) RAPID_SEED=$(SEED) $(GOTEST) -- -vet=off -count=1 -timeout $(SCALE)h

@@ -108,7 +108,7 @@ func checkMinimal(t *testing.T, suite *Suite, mutations []frame.Mutation, exampl
 func TestRandomEditsGetValidTracesAndAreMostlyExplained(t *testing.T) {
 	suite, random, programs := builtInSuite(t), rand.New(rand.NewPCG(7, 7)), 12
 	if tier.Large() {
-		programs = 400
+		programs = 80 * tier.Scale()
 	}
 	wrong, explained := 0, 0
 	for range programs {

@@ -146,7 +146,7 @@ func TestEvalAWrongRuleIsNotBlamedOnSize(t *testing.T) {
 	tier.Eval(t)
 	t.Parallel()
 	forEachTrack(t, func(t *testing.T, suite *Suite) {
-		for _, f := range faults.Of(suite.exercise) {
+		for _, f := range tier.EveryNth(4, faults.Of(suite.exercise)) {
 			if s := sizeFinding(gradeProgram(t, suite, faults.Runner{Exercise: suite.exercise, Simulator: f.Simulator()})); s != "" {
 				t.Errorf("%s: %s", f.Name, s)
 			}

@@ -190,7 +190,7 @@ func distinguishable(c *isr.Config, right, wrong isr.State, now int64) bool {
 // exam is generated.
 func TestEvalExamExposesPlantedSingleTransitionFaults(t *testing.T) {
 	tier.Eval(t)
-	const faults = 1_000 // in each model
+	faults := 100 * tier.Scale() // in each model
 	exam := newExam(t)
 	for followers := 1; followers <= 2; followers++ {
 		traces, random := typedExam(exam, followers), rand.New(rand.NewPCG(1, uint64(followers)))

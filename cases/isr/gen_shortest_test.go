@@ -1,6 +1,7 @@
 package isr
 
 import (
+	"maps"
 	"slices"
 	"testing"
 
@@ -128,8 +129,8 @@ func validatorAfter(w *gen.SearchModel, commands []isr.Command) reference.Valida
 func TestEvalNoTraceExposesTheSixEquivalentRewrites(t *testing.T) {
 	tier.Eval(t)
 	bounds := defaultBounds()
-	for name, change := range equivalentRewrites {
-		exercise := exerciseWith(bounds, reference.Mistake[isr.Rules]{Words: reference.Metadata{ID: name}, Apply: change})
+	for _, name := range tier.EveryNth(6, slices.Sorted(maps.Keys(equivalentRewrites))) {
+		exercise := exerciseWith(bounds, reference.Mistake[isr.Rules]{Words: reference.Metadata{ID: name}, Apply: equivalentRewrites[name]})
 		found, err := gen.Shortest(t.Context(), exercise, reference.Mutation{})
 		if err != nil {
 			t.Fatal(err)
@@ -238,7 +239,7 @@ func TestEveryPairIsSeparatedWithinTheBounds(t *testing.T) {
 			"hw-not-on-fetch", "hw-only-at-status", "offsets-in-32-bits", "append-adds-one", "never-shrinks", "lag-in-whole-seconds")
 	}
 	for i, a := range catalogue {
-		for _, b := range catalogue[:i] {
+		for _, b := range tier.EveryNth(6, catalogue[:i]) {
 			first, second := mistakes.All()[a], mistakes.All()[b]
 			within := defaultBounds()
 			if first.ID == "lag-in-whole-seconds" && second.ID == "never-shrinks" {

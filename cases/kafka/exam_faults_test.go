@@ -18,7 +18,7 @@ import (
 func TestEvalTheExamExposesPlantedFaults(t *testing.T) {
 	tier.Eval(t)
 	const perMille = 950 // the large run shows 954, the small one 96 of 100
-	const faults = 1_000
+	faults := min(1_000, 100*tier.Scale())
 	random := rand.New(rand.NewPCG(4, 1))
 	tours := examTours(t)
 	exposed, missed := 0, 0

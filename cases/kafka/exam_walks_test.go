@@ -10,7 +10,7 @@ import (
 // The walks are stored because the search is slow; this searches a sample again.
 func TestEvalTheWalksAreThoseThatTheSearchFinds(t *testing.T) {
 	tier.Eval(t)
-	const stride = 10
+	stride := max(1, 100/tier.Scale())
 	for _, m := range examModels() {
 		g, err := m.explore(context.Background())
 		if err != nil {

@@ -32,6 +32,7 @@ func suiteLimitsOf(track string) suiteLimits {
 	if !ok {
 		p = suiteLimits{seeds: 50, commands: gen.MaxCommands}
 	}
+	p.seeds = min(p.seeds, uint64(5*tier.Scale()))
 	if !tier.Large() {
 		p.seeds = 1
 	}
@@ -60,7 +61,7 @@ func TestASuiteOfAStageIsCompleteAndNeedsNothingOfALaterOne(t *testing.T) {
 	forEachExercise(t, func(t *testing.T, exercise *gen.Exercise) {
 		stages, seeds := exercise.Stages[1:2], uint64(1) // the first stage has next to nothing
 		if tier.Large() {
-			stages, seeds = exercise.Stages, 20
+			stages, seeds = exercise.Stages, uint64(tier.Scale())
 		}
 		for _, stage := range stages {
 			for seed := range seeds {

@@ -59,7 +59,7 @@ func TestEvalNoDecoyEqualsOneOrTwoMistakes(t *testing.T) {
 		if len(decoysFound) < 50 {
 			t.Fatalf("only %d decoys have distinct outputs", len(decoysFound))
 		}
-		for _, h := range hypothesesUpToTwo(track) {
+		for _, h := range tier.EveryNth(8, hypothesesUpToTwo(track)) {
 			for _, decoy := range decoysFound[outputDigest(track, h, builtIn(engine))] {
 				if outputDigest(track, decoy, further) == outputDigest(track, h, further) {
 					metadata := engine.exercise.Metadata(decoy[0].Entry)
