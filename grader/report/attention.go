@@ -55,6 +55,9 @@ const (
 	KindMissingProgram  = decision.KindMissingProgram
 )
 
+// UploadTitle is the title of the concern that asks for "grades fill".
+const UploadTitle = attention.UploadTitle
+
 // NeedsAttention returns what the instructor should check in a class. The argument sheet is the zero
 // value, except for a grade sheet that the class has not stored.
 func NeedsAttention(class Index, sheet SheetGaps) Attention {

@@ -55,7 +55,11 @@ func GradeChanges(out io.Writer, filling gradebook.Filling, book class.Gradebook
 	for _, student := range book.Ungraded { // a shard's own list omits the other shards
 		unstored.Ungraded = append(unstored.Ungraded, result.Person{ID: student.ID, Name: student.Name})
 	}
-	writeAttention(out, report.NeedsAttention(book.Index(), unstored), cmp.Or(book.Folder(), unknownFolder))
+	list := report.NeedsAttention(book.Index(), unstored)
+	if len(differences) > 0 { // they have their own advice, and another plain fill would only list them again
+		list = slices.DeleteFunc(list, func(concern report.Concern) bool { return concern.Title == report.UploadTitle })
+	}
+	writeAttention(out, list, cmp.Or(book.Folder(), unknownFolder))
 }
 
 // unknownFolder is the placeholder in a printed command when a results file was copied away from its output folder.

@@ -78,7 +78,7 @@ func NeedsAttention(class Index, sheet SheetGaps) Attention {
 		return append(entriesOfKind(kind, class.Notices.Sheets.SheetEntries), textEntries(texts)...)
 	}
 	sections := slices.Concat([]section{
-		{"grades to upload or verify", textEntries(class.StaleSheets())},
+		{UploadTitle, textEntries(class.StaleSheets())},
 		{"submissions that are newer in Moodle than the graded files", class.resubmissionEntries()},
 		{"settings to check", textEntries(class.Notices.Settings)},
 		{"the settings changed, and with them scores; to confirm, run batch again with these settings", combinedEntry(class.Notices.Rescored)},

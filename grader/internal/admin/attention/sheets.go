@@ -13,6 +13,9 @@ import (
 
 // This file computes the entries that come from the grade sheets of a learning platform.
 
+// UploadTitle is the heading of [Index.StaleSheets].
+const UploadTitle = "grades to upload or verify"
+
 // Scores returns the final scores of the class.
 func (class Index) Scores() []uploaded.Score {
 	var scores []uploaded.Score
