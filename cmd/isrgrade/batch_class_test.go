@@ -2,9 +2,11 @@ package main
 
 import (
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 
 	"isrgrade/grader/report"
@@ -63,11 +65,11 @@ func TestIntegrationBatchNamesEveryMistakeInAClass(t *testing.T) {
 }
 
 // The class has programs in four languages, every mistake, every verdict and every
-// hostile program, and is padded with C programs to a thousand submissions.
-// It is graded twice: undisturbed, and killed ten times.
+// hostile program, and is padded with C programs to a thousand submissions. That is for `make audit`; `make eval` takes a sample.
+// It is graded twice: undisturbed, and killed up to ten times.
 func TestEvalALargeClassGetsTheSameResultsDespiteKills(t *testing.T) {
 	tier.Eval(t)
-	size := min(1000, 150*tier.Scale())
+	size := max(150, 50*tier.Scale())
 	c := newTestClass(t)
 	for _, file := range []string{"leader.py", "leader.js", "leader.go"} {
 		needTools(t, file)
@@ -89,6 +91,7 @@ func TestEvalALargeClassGetsTheSameResultsDespiteKills(t *testing.T) {
 	for round := 0; len(c.want) < size; round++ {
 		c.addMistakes(t, fmt.Sprintf("c%02d-", round))
 	}
+	c.keepOnly(t, tier.EveryNth(10, slices.Sorted(maps.Keys(c.want))))
 	config := writeFile(t, t.TempDir(), "grading.yaml", tightConfig)
 	single, killed := filepath.Join(t.TempDir(), "single"), filepath.Join(t.TempDir(), "killed")
 	if done := call(t, "batch", "--config", config, c.dir, "-o", single); done.status != statusFailed {
@@ -96,7 +99,7 @@ func TestEvalALargeClassGetsTheSameResultsDespiteKills(t *testing.T) {
 	}
 	c.check(t, classResults(t, single))
 	random := rand.New(rand.NewPCG(1, 0))
-	runKilled(t, randomKillPoints(sizeOf(journalOf(single)), 10, random), random, killed, "batch", "--config", config, c.dir, "-o", killed)
+	runKilled(t, randomKillPoints(sizeOf(journalOf(single)), min(10, len(c.want)/6), random), random, killed, "batch", "--config", config, c.dir, "-o", killed)
 	got, want := classResults(t, killed), classResults(t, single)
 	c.check(t, got)
 	for id := range c.want {

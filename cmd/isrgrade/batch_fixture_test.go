@@ -5,6 +5,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -160,4 +161,23 @@ func twoStudentClass(t testing.TB) *testClass {
 	c.add(t, "ada", ".c", programWithMistake(t, ""), expectation{verdict: result.Accepted})
 	c.add(t, "alan", ".c", "int main(void) { return 0 }", expectation{verdict: result.CompileFailed})
 	return c
+}
+
+// keepOnly removes all other submissions.
+func (c *testClass) keepOnly(t testing.TB, ids []string) {
+	t.Helper()
+	entries, err := os.ReadDir(c.dir)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, entry := range entries {
+		id := strings.TrimSuffix(entry.Name(), filepath.Ext(entry.Name()))
+		if slices.Contains(ids, id) {
+			continue
+		}
+		delete(c.want, id)
+		if err := os.RemoveAll(filepath.Join(c.dir, entry.Name())); err != nil {
+			t.Fatal(err)
+		}
+	}
 }

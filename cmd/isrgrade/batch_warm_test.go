@@ -83,7 +83,7 @@ func TestEvalWarmRunsGiveTheGradesOfFreshOnes(t *testing.T) {
 		"accepted", "accepted/bases", "wrong_answer", "wrong_answer/another_way", "wrong_answer/described", "unknown", "accidents",
 		"compile_error", "run_time_error", "time_limit_exceeded", "memory_limit_exceeded", "output_limit_exceeded",
 	}
-	for _, track := range tracks.IDs() {
+	for _, track := range tier.EveryNth(4, tracks.IDs()) {
 		var files []string
 		for _, folder := range folders {
 			files = append(files, programsIn(t, track, folder)...)

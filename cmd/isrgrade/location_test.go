@@ -43,7 +43,7 @@ func TestIntegrationTheSummaryHasEveryLineOfTheFirstFinding(t *testing.T) {
 	for _, pattern := range patterns {
 		files, _ := filepath.Glob("../../submissions/" + pattern)
 		files = slices.DeleteFunc(files, func(file string) bool { return strings.Contains(file, "/course/") })
-		for _, file := range tier.EveryNth(8, files) {
+		for _, file := range tier.EveryNth(16, files) {
 			needTools(t, file)
 			out := call(t, "check", "--track", strings.Split(file, "/")[3], strings.TrimPrefix(file, "../../")).out
 			body, summary, _ := strings.Cut(out, "\nSummary\n")

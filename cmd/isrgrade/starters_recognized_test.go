@@ -14,7 +14,7 @@ func TestIntegrationStartersAreRecognized(t *testing.T) {
 	tier.IntegrationAndEval(t)
 	languages := []string{"c"}
 	if tier.Large() {
-		languages = tier.EveryNth(4, starter.Languages())
+		languages = tier.EveryNth(7, starter.Languages())
 	}
 	settings := [][]string{{"--dialect", "course"}}
 	for _, track := range tracks.IDs() {

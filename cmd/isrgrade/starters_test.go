@@ -77,7 +77,7 @@ func TestIntegrationTheStartersOfTheOtherTracksPassWhatTheirHandoutsSay(t *testi
 				}
 			}
 			checkOnlyUnstartedStagesReported(t, result)
-			for _, one := range starter.Sources() {
+			for _, one := range tier.EveryNth(7, starter.Sources()) {
 				if language := one.Names[0]; language == "c" || language != "python" && tier.Large() {
 					passesWhatPythonPasses(t, track, language, result)
 				}

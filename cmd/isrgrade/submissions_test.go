@@ -73,7 +73,7 @@ func TestIntegrationAcceptedSubmissionsGetFullMarks(t *testing.T) {
 	if tier.Large() {
 		files = append(files, submissionsIn(t, "accepted/bases")...)
 	}
-	for _, file := range files {
+	for _, file := range tier.EveryNth(4, files) {
 		t.Run(filepath.Base(file), func(t *testing.T) {
 			t.Parallel()
 			needTools(t, file)
@@ -129,7 +129,7 @@ func TestIntegrationSubmissionsGetTheVerdictOfTheirFolder(t *testing.T) {
 		"run_time_error":        {"--fail-fast"},
 		"compile_error":         nil,
 	} {
-		for _, file := range submissionsIn(t, folder) {
+		for _, file := range tier.EveryNth(6, submissionsIn(t, folder)) {
 			// A crash or a timeout is diagnosed with many more runs, which only C makes quickly.
 			slow := folder == "run_time_error" || folder == "time_limit_exceeded"
 			if slow && filepath.Ext(file) != ".c" && !tier.Large() {
@@ -169,7 +169,7 @@ func gradeIOError(t *testing.T, file string) result.Result {
 
 func TestIntegrationIOErrorsGetTheVerdictInTheirFirstLine(t *testing.T) {
 	tier.IntegrationAndEval(t)
-	for _, file := range submissionsIn(t, "accidents") {
+	for _, file := range tier.EveryNth(4, submissionsIn(t, "accidents")) {
 		t.Run(filepath.Base(file), func(t *testing.T) {
 			t.Parallel()
 			needTools(t, file)

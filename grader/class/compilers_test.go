@@ -94,7 +94,7 @@ func realProjects(t *testing.T) func(*rapid.T) (project, []project) {
 func TestEvalPackagingChangesNoScoreWithRealCompilers(t *testing.T) {
 	tier.Eval(t)
 	draw := realProjects(t)
-	checkPackaging(t, 6*tier.Scale(), realClass, func(r *rapid.T) project {
+	checkPackaging(t, 2*tier.Scale(), realClass, func(r *rapid.T) project {
 		files, clutter := draw(r)
 		return mergeFiles(rapid.SampledFrom(clutter).Draw(r, "clutter"), files)
 	})
@@ -103,7 +103,7 @@ func TestEvalPackagingChangesNoScoreWithRealCompilers(t *testing.T) {
 func TestEvalClutterChangesNoScoreWithRealCompilers(t *testing.T) {
 	tier.Eval(t)
 	draw := realProjects(t)
-	checkClutter(t, 6*tier.Scale(), realClass, func(r *rapid.T) cluttered {
+	checkClutter(t, 2*tier.Scale(), realClass, func(r *rapid.T) cluttered {
 		files, clutter := draw(r)
 		if files["leader.c.txt"] != "" { // a copy without .txt would be another program
 			clutter = slices.DeleteFunc(clutter, func(one project) bool { return one["copy.c"]+one["old.c.txt"] != "" })

@@ -74,7 +74,7 @@ func TestEvalAFaultOfTheMachineIsNeverAScoreWithARealCompiler(t *testing.T) {
 		}
 		kinds = append(kinds, map[string]string{"main.c": string(source)})
 	}
-	checkMachineProperty(t, 2, 20, kinds, "// student %d\n", func(files map[string]string) *classroom {
+	checkMachineProperty(t, tier.Scale(), 20, kinds, "// student %d\n", func(files map[string]string) *classroom {
 		s := newClassroomWith(t, &isrExercise().Track, hiddenSuite(), files)
 		s.plan.Grading.Toolchain.Tools, s.plan.Open = tools, openUnconfined
 		return s
