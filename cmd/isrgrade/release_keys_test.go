@@ -51,6 +51,20 @@ func keySamples(t *testing.T) []keySample {
 	}
 }
 
+// supersededKeys returns the optional keys that releases up to 1.1.0 write for a sample only because they explain it less well.
+// Other programs still get these keys, except "remaining.from", which no release has written since.
+func supersededKeys(commit, sample string) []string {
+	if slices.Index(releases, commit) > slices.Index(releases, "643317a") {
+		return nil
+	}
+	return map[string][]string{
+		"two equal fields": {"likeness"},
+		"lost offset": {
+			"remaining", "remaining.cases", "remaining.direction", "remaining.example", "remaining.field", "remaining.from", "remaining.times",
+		},
+	}[sample]
+}
+
 func TestEvalReleaseKeepsTheJSONKeysOfEarlierReleases(t *testing.T) {
 	tier.Eval(t)
 	needsReleaseTools(t)
@@ -66,7 +80,7 @@ func TestEvalReleaseKeepsTheJSONKeysOfEarlierReleases(t *testing.T) {
 			for commit, isrgrade := range earlier {
 				before := sample.keys(t, isrgrade)
 				released = append(released, before...)
-				if lost := withoutKeys(before, now); len(lost) > 0 {
+				if lost := withoutKeys(before, slices.Concat(now, supersededKeys(commit, sample.name))); len(lost) > 0 {
 					t.Errorf("release %s writes %q, and this one does not", commit, lost)
 				}
 			}
@@ -74,6 +88,17 @@ func TestEvalReleaseKeepsTheJSONKeysOfEarlierReleases(t *testing.T) {
 				t.Errorf("no earlier release writes %q for this program", unseen)
 			}
 		})
+	}
+}
+
+// The releases explain this program differently, so only one key can be compared.
+func TestEvalReleaseKeepsTheKeyLikeness(t *testing.T) {
+	tier.Eval(t)
+	needsReleaseTools(t)
+	source := strings.Replace(sourceOf(t, "submissions/isr/accepted/leader.c"), "> lag_max)", "> lag_max * 3 + 7)", 1)
+	keys := keySample{file: "leader.c", source: source}.keys(t, binary)
+	if !slices.Contains(keys, "likeness") {
+		t.Errorf("got the keys %q, want likeness among them", keys)
 	}
 }
 
