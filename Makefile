@@ -107,7 +107,7 @@ eval-cases: ## many seeds, planted faults, a million commands against each oracl
 	$(EVAL) $(CASES)
 
 eval-mutants: ## small changes of right programs that are wrong, and yet pass every built-in case
-	go run ./grader/internal/measure/mutants -seed $(SEED) -sample $$((200 * $(SCALE)))
+	go run ./grader/internal/measure/mutants -seed $(SEED) -sample $$((400 * $(SCALE)))
 
 # It takes all other packages, so that no test is left out.
 eval-programs: ## the example programs in every language, and large or random classes

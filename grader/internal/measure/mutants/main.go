@@ -1,7 +1,7 @@
 // Mutants measures the built-in cases and their variations against wrong programs that are not in our catalogue. It makes small
 // edits to right Python programs, and prints the survivors: wrong mutants that pass all the cases, or all the variations.
 // It ends with a table of docs/performance.md. It exits with 1 if more than one wrong mutant in 1,000 survives, or if
-// the variations move more than one grade in 100 by over 1 point.
+// the variations move significantly more than one grade in 100 by over 1 point.
 //
 //	go run ./grader/internal/measure/mutants [-tuning] [-track ID [-program FILE]] [-sample N] [-traces N] [-seed N]
 package main
@@ -12,6 +12,7 @@ import (
 	"fmt"
 	"io"
 	"log"
+	"math"
 	"os"
 	"path/filepath"
 	"runtime"
@@ -60,7 +61,9 @@ func main() {
 	if 1000*max(total.survivors, total.variedSurvivors) > total.wrong {
 		log.Fatal("more than one wrong mutant in 1,000 survives")
 	}
-	if 100*total.fair < 99*total.scored {
+	// Only a sample is graded, so allow two standard deviations of a Poisson count.
+	allowed := float64(total.scored) / 100
+	if float64(total.scored-total.fair) > allowed+2*math.Sqrt(allowed) {
 		log.Fatal("the variations move more than one grade in 100 by over 1 point")
 	}
 }
