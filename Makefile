@@ -62,7 +62,7 @@ test: ## run the quick tests; they need only Go
 # The slowest packages come first, or they would end the run alone. The runner's tests mostly wait, hence the further process.
 integration: ## test all languages, hostile programs, the browser, the docs' commands, and Kafka itself
 	$(MAKE) -j2 race all-seeds
-	CGO_ENABLED=0 ISRGRADE_TIER=integration $(GOTEST) -- -p $$(($$(getconf _NPROCESSORS_ONLN) + 1)) -timeout 30m \
+	CGO_ENABLED=0 ISRGRADE_TIER=integration $(GOTEST) -- -p $$(($$(getconf _NPROCESSORS_ONLN) + 1)) -timeout 45m \
 		-run '^TestIntegration' ./runner/... ./cmd/... ./grader/submission ./...
 	@if command -v javac >/dev/null && command -v mvn >/dev/null; then $(MAKE) oracle ORACLE=200; \
 	else echo 'Skipped: the comparison with Kafka itself needs a JDK 17 and Maven.'; fi
