@@ -56,7 +56,8 @@ func GradeChanges(out io.Writer, filling gradebook.Filling, book class.Gradebook
 		unstored.Ungraded = append(unstored.Ungraded, result.Person{ID: student.ID, Name: student.Name})
 	}
 	list := report.NeedsAttention(book.Index(), unstored)
-	if len(differences) > 0 { // they have their own advice, and another plain fill would only list them again
+	// A conflict has its own command, and another plain fill would only list it again.
+	if slices.ContainsFunc(differences, func(d gradebook.Difference) bool { return d.IsConflict }) {
 		list = slices.DeleteFunc(list, func(concern report.Concern) bool { return concern.Title == report.UploadTitle })
 	}
 	writeAttention(out, list, cmp.Or(book.Folder(), unknownFolder))
