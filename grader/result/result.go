@@ -21,6 +21,9 @@ type Result struct {
 	DialectFlag string `json:"-"`
 	// OtherDialect names another dialect if the program seems to have been written for that one instead.
 	OtherDialect string `json:"other_dialect,omitempty"`
+	// OtherTrack names another track if the program passes every case, but also answers that track's commands.
+	// One of the Notes says so too.
+	OtherTrack string `json:"-"`
 	// Notes are shown before the rest of the report.
 	Notes []string `json:"notes,omitempty"`
 	// Compile and Run are the commands with which the user runs the program by hand, if known.

@@ -48,6 +48,7 @@ func (p *pipeline) assemble(found findings) result.Result {
 	if p.Local {
 		r.Compile, r.Run = found.prepared.ByHand.Build, found.prepared.ByHand.Run
 	}
+	r.OtherTrack = found.mismatch.alsoTrack
 	r.IsSelection = !p.runsAllCases()
 	r.Risks = p.courseRisks(r, found.prepared)
 	r.Notes = slices.Concat(r.Notes, found.mismatch.notes, found.prepared.Notes, lineEndNote(r), longNote(r, runtime.GOOS))

@@ -33,19 +33,15 @@ type OtherDialect struct {
 	Notes []string
 }
 
-// OtherTrack is a track that a program may have been written for.
-type OtherTrack struct {
-	ID    string
-	Suite *grader.Suite
-	Hint  string // the hint to show if the program passes Suite
-}
-
-// A mismatch explains a failure by what the program is for, rather than by its rules.
+// A mismatch explains a failure by what the program is for, rather than by its rules. It can also say that a program
+// which passes is for another track.
 type mismatch struct {
 	notes    []string
 	cause    *result.IOError // the fault to fix first
 	onlyHint bool            // the cause makes the other hints pointless
 	other    otherExercise   // "" unless the program was written for another exercise, which no edit fixes
+
+	alsoTrack string // the track whose commands a passing program answers too, or ""
 }
 
 // An otherExercise says in what respect a program was written for another exercise. It is the id of the cause.
@@ -67,7 +63,10 @@ func notedCause(other otherExercise, title, hint string, notes ...string) mismat
 // explainMismatch checks whether a program fails because it is empty or silent, or because it was written for another
 // dialect, another track, or another lesson of the course "Build Kafka".
 func (g Grader) explainMismatch(ctx context.Context, runners []runner.Runner, program grader.Program, path string, r result.Result) (mismatch, error) {
-	if r.Verdict == result.Accepted || hasIOError(r, hints.DoesNotExit) || hasIOError(r, hints.DebugPrint) && r.PassedNothing() {
+	if r.Verdict == result.Accepted {
+		return g.furtherTrack(ctx, runners[0], program)
+	}
+	if hasIOError(r, hints.DoesNotExit) || hasIOError(r, hints.DebugPrint) && r.PassedNothing() {
 		return mismatch{}, nil // it was written for this track, and further runs would fail for the same reason
 	}
 	source := sourceOf(path)
@@ -86,10 +85,10 @@ func (g Grader) explainMismatch(ctx context.Context, runners []runner.Runner, pr
 	found.cause = g.explainSilence(ctx, runners[0], program, r)
 	switch {
 	case !r.PassedNothing():
-		other, err := g.otherTrackOf(ctx, runners, program, &source)
+		other, err := g.otherTrackOf(ctx, runners, program, new(allSourcesOf(program)))
 		if other != nil {
 			found = other.mismatch("It has all the commands of that track, and passes its first cases", found.notes)
-			found.notes = append(found.notes, fmt.Sprintf("The program seems to be for the track %[1]s, but was graded on the track %[2]s. To check it there, add --track %[1]s.", other.ID, r.Track))
+			found.notes = append(found.notes, other.note(r.Track))
 		}
 		return found, err
 	case len(r.Notes) == 0: // otherwise it was found to use this track's other dialect
@@ -100,10 +99,6 @@ func (g Grader) explainMismatch(ctx context.Context, runners []runner.Runner, pr
 		return found, err
 	}
 	return found, ctx.Err()
-}
-
-func (t *OtherTrack) mismatch(hint string, notes []string) mismatch {
-	return notedCause(forOtherTrack, "the program is for the track "+t.ID, hint, notes...)
 }
 
 // retryOptions returns the options for trying a program in another dialect, track or lesson. One that has timed
@@ -153,32 +148,6 @@ func (d usedDialect) finding(first *grader.Suite) dialectFinding {
 	return dialectFinding{name, []string{fmt.Sprintf("The program uses the format of the dialect %s, but was graded in the dialect %s.", name, first.Model().DialectName())}}
 }
 
-// otherTrackOf returns another track whose cases the program passes, or nil. If source is not nil, it tries only
-// the tracks that have further commands, all of which the source mentions. A program for such a track passes
-// some cases of this one, so its output alone cannot reveal that.
-func (g Grader) otherTrackOf(ctx context.Context, runners []runner.Runner, program grader.Program, source *sourceFile) (*OtherTrack, error) {
-	if g.Elsewhere == nil || source != nil && (g.OtherCommands == nil || !slices.ContainsFunc(g.OtherCommands(), source.mentions)) {
-		return nil, nil // avoid loading the other tracks' cases
-	}
-	others, err := g.Elsewhere()
-	if err != nil {
-		return nil, err
-	}
-	for _, other := range others {
-		if source != nil && !source.hasCommandsOf(other.Suite.Model(), g.Suite.Model()) {
-			continue
-		}
-		passes, err := other.Suite.Passes(ctx, runners, program, g.Options)
-		if err != nil {
-			return nil, fmt.Errorf("try %s on another track: %w", program.Name, err)
-		}
-		if passes {
-			return &other, nil
-		}
-	}
-	return nil, nil
-}
-
 // otherLesson finds out whether a program passes no case because it was written for another course, edition or
 // lesson than the one on replication in "Build Kafka". If not, it returns the zero value.
 func (g Grader) otherLesson(ctx context.Context, r runner.Runner, program grader.Program, source sourceFile, graded result.Result) mismatch {
@@ -191,7 +160,7 @@ func (g Grader) otherLesson(ctx context.Context, r runner.Runner, program grader
 	}
 	model := g.Suite.Model()
 	replyingCommand := model.Grammar.Verbs[slices.IndexFunc(model.Grammar.Verbs, func(v reference.Verb) bool { return v.Speaks })].Name
-	isForThisLesson := source.mentions(replyingCommand) || anySourceMentions(program, replyingCommand) || source.mentions(model.Word(reference.LabelISR))
+	isForThisLesson := source.mentions(replyingCommand) || allSourcesOf(program).mentions(replyingCommand) || source.mentions(model.Word(reference.LabelISR))
 	if course, _, _ := toolchain.ReadCourse(source.courseFolder); source.courseFolder != "" && course.IsOther() {
 		if isForThisLesson {
 			return mismatch{notes: []string{course.OtherNote()}}

@@ -51,29 +51,24 @@ func sourceOf(path string) sourceFile {
 
 func (s sourceFile) mentions(word string) bool { return bytes.Contains(s.text, []byte(word)) }
 
-// anySourceMentions reports whether a word occurs in one of the source files in a program's folder.
-func anySourceMentions(program grader.Program, word string) bool {
+// allSourcesOf returns the first source files in a program's folder as one text, which has no name.
+func allSourcesOf(program grader.Program) (all sourceFile) {
 	const maxFiles = 20
 	if program.Folder == "" {
-		return false
+		return all
 	}
 	names := toolchain.Sources(program.Folder, program.Language, nil)
-	return slices.ContainsFunc(names[:min(len(names), maxFiles)], func(name string) bool {
-		return strings.Contains(strings.Join(sourceline.ReadLines(program.Folder, name), ""), word)
-	})
+	for _, name := range names[:min(len(names), maxFiles)] {
+		all.text = append(all.text, strings.Join(sourceline.ReadLines(program.Folder, name), "\n")...)
+	}
+	return all
 }
 
 // hasCommandsOf reports whether the source mentions every command of the first model, and the first model
 // has a command that the second lacks. Each model describes one track.
 func (s sourceFile) hasCommandsOf(model, other *reference.Model) bool {
-	hasExtra := false
-	for _, verb := range model.Grammar.Verbs {
-		if !s.mentions(verb.Name) {
-			return false
-		}
-		hasExtra = hasExtra || !slices.ContainsFunc(other.Grammar.Verbs, func(v reference.Verb) bool { return v.Name == verb.Name })
-	}
-	return hasExtra
+	isMissing := func(verb reference.Verb) bool { return !s.mentions(verb.Name) }
+	return !slices.ContainsFunc(model.Grammar.Verbs, isMissing) && len(extraCommands(model, other)) > 0
 }
 
 // usesFieldNamesOf reports whether the source spells the output fields as the first model does and not as the

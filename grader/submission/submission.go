@@ -35,7 +35,7 @@ type Grader struct {
 	// Elsewhere returns the other tracks.
 	Elsewhere func() ([]OtherTrack, error)
 	// OtherCommands returns the commands that only other tracks have. A program whose source
-	// contains one is tried on those tracks even if it passes some cases.
+	// contains one is tried on those tracks even if it passes some or all cases.
 	OtherCommands func() []string
 	// OtherDialect returns the dialect to try if a program passes nothing.
 	OtherDialect func() (OtherDialect, error)

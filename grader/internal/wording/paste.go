@@ -7,6 +7,15 @@ import (
 	"isrgrade/reference"
 )
 
+// Exercise names the exercise on which a result was graded, as the first line of a report does. It returns "" for a
+// result without a track.
+func Exercise(result result.Result) string {
+	if result.Track == "" {
+		return ""
+	}
+	return "exercise " + Visible(result.Track)
+}
+
 // UsesOtherDialect reports whether a result was graded in a dialect (a format of input and output) other than
 // the one that the handout describes.
 func UsesOtherDialect(result result.Result) bool {

@@ -2,6 +2,7 @@ package findings
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -45,6 +46,8 @@ func Summarize(r result.Result, all []Finding, praise string) Summary {
 		s.Next = "The program passes every visible case, but not every hidden one."
 	case r.Verdict != result.Accepted:
 		s.Next = "Fix first: the failed cases of " + cmp.Or(r.NextStage, "this check")
+	case r.OtherTrack != "":
+		s.Next = fmt.Sprintf("Every case of the exercise %s passed, but the program has commands of %[2]s. To check those, add --track %[2]s.", r.Track, r.OtherTrack)
 	case len(r.Risks) > 0 && r.IsSelection:
 		s.Next = "Every case that was run passed, but the course may still reject the program."
 	case len(r.Risks) > 0:

@@ -106,7 +106,8 @@ func plainLine(text string) string {
 func disarmCommand(text string) string { return strings.ReplaceAll(text, "##[", "## [") }
 
 func logLines(result result.Result) []string {
-	lines := []string{fmt.Sprintf("%s: %s, %s of %s points", wording.DisplayName(result), wording.VerdictText(result.Verdict), result.Score, result.MaxScore)}
+	outcome := fmt.Sprintf("%s: %s, %s of %s points", wording.DisplayName(result), wording.VerdictText(result.Verdict), result.Score, result.MaxScore)
+	lines := []string{wording.JoinWith(" in the ", outcome, wording.Exercise(result))}
 	for _, stage := range result.Stages {
 		lines = append(lines, fmt.Sprintf("  %-18s %6s of %-6s %d of %s",
 			stage.ID, stage.Score, stage.MaxScore, stage.Passed, wording.Plural(stage.Cases, "case", "cases")))

@@ -41,6 +41,7 @@ func summaryLine(text string) string { return wording.Clip(wording.VisibleLines(
 // gitHubSummary is the data for summary.md.
 type gitHubSummary struct {
 	Name, Verdict string
+	Exercise      string
 	Result        result.Result
 	Notes         []string
 	Claims        []gitHubClaim // the named mistakes
@@ -58,7 +59,7 @@ type gitHubClaim struct {
 type gitHubFailure struct{ Name, Title, Text string }
 
 func newSummary(result result.Result) gitHubSummary {
-	summary := gitHubSummary{Name: wording.DisplayName(result), Verdict: wording.VerdictText(result.Verdict), Result: result}
+	summary := gitHubSummary{Name: wording.DisplayName(result), Verdict: wording.VerdictText(result.Verdict), Exercise: wording.Exercise(result), Result: result}
 	withoutBuild := result
 	withoutBuild.Build = nil // the build has its own section
 	summary.Notes = runNotes(withoutBuild)

@@ -141,10 +141,7 @@ const fullConfinement = "full"
 // header writes what is known as soon as the cases have run.
 func (p *printer) header() {
 	result := p.result
-	about := wording.Plural(len(result.Cases), "case", "cases")
-	if result.Language != "" {
-		about = result.Language + ", " + about
-	}
+	about := wording.JoinWith(", ", result.Language, wording.Exercise(result), wording.Plural(len(result.Cases), "case", "cases"))
 	if wording.UsesOtherDialect(result) {
 		about += ", dialect " + wording.Visible(result.Dialect)
 	}
