@@ -47,7 +47,8 @@ func newApp(c *console) *cli.App {
 		Name:    "isrgrade",
 		Usage:   "grade programs that act as the leader of one Kafka partition",
 		Version: version,
-		Description: "To start an exercise and check your program:\n\n" +
+		Description: "To read an exercise, start it and check your program:\n\n" +
+			"   isrgrade handout\n" +
 			"   isrgrade starter python -o leader.py\n" +
 			"   isrgrade check leader.py\n\n" +
 			"For help on a command: isrgrade COMMAND --help\n\n" +
@@ -68,7 +69,7 @@ func newApp(c *console) *cli.App {
 			return nil
 		},
 		Commands: slices.Concat(
-			commandsFor("For students", c.checkCommand(), c.starterCommand(), c.explainCommand(), c.mistakesCommand()),
+			commandsFor("For students", c.checkCommand(), c.handoutCommand(), c.starterCommand(), c.explainCommand(), c.mistakesCommand()),
 			commandsFor("For instructors", c.initCommand(), c.batchCommand(), c.decideCommand(), c.gradesCommand(), c.exportCommand(), c.mergeCommand(), c.autogradeCommand()),
 			commandsFor("For authors of cases", c.genCommand(), c.casesCommand(), c.expectCommand()),
 			commandsFor("For everyone", c.doctorCommand(), c.completionCommand(), c.manCommand(), c.versionCommand()),

@@ -36,6 +36,7 @@ var blockingArgs = map[string][]string{
 	"cases":              {""},
 	"cases matrix":       {"--cases /dev/stdin"},
 	"mistakes":           {""},
+	"handout":            {"", "--dialect /dev/stdin -o handout.html"},
 	"starter":            {"python"},
 	"export":             {""},
 	"export gradescope":  {"--config /dev/stdin"},

@@ -12,6 +12,8 @@ import (
 
 	"github.com/urfave/cli/v2"
 	"golang.org/x/term"
+
+	"isrgrade/cmd/isrgrade/internal/usage"
 )
 
 // columns returns $COLUMNS or the terminal's width, or 0 if neither is known.
@@ -85,4 +87,20 @@ func (c *console) writeNewFile(name string, text []byte, mode fs.FileMode) error
 		_ = os.Remove(name) // the first error says more
 	}
 	return err
+}
+
+// saveNewOutput writes the file that --output names. It never overwrites, because the file may be a
+// student's work.
+func (c *console) saveNewOutput(output string, text []byte) error {
+	if err := usage.CheckOutputFolder(output); err != nil {
+		return err
+	}
+	err := c.writeNewFile(output, text, 0o644)
+	if errors.Is(err, fs.ErrExist) {
+		return usage.Errorf("%s already exists and was not changed; give another name, or remove it first", output)
+	}
+	if err != nil {
+		return usage.CannotWrite("--output "+output, err)
+	}
+	return nil
 }

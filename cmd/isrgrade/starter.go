@@ -3,9 +3,7 @@ package main
 import (
 	"cmp"
 	"embed"
-	"errors"
 	"fmt"
-	"io/fs"
 	"path/filepath"
 	"strings"
 
@@ -27,7 +25,7 @@ func (c *console) starterCommand() *cli.Command {
 		Name:      "starter",
 		Usage:     "print or save a program to start from",
 		ArgsUsage: "LANGUAGE",
-		Description: "A starter already reads the commands and prints replies. You add the rules.\n\n" +
+		Description: "A starter already reads the commands and prints replies. You add the rules, which `isrgrade handout` prints.\n\n" +
 			"Languages: " + starterNames() + "\n\n" +
 			"Example: isrgrade starter python -o leader.py",
 		Flags: []cli.Flag{
@@ -53,19 +51,25 @@ func (c *console) starter(ctx *cli.Context) error {
 	language := strings.ToLower(ctx.Args().First())
 	source, found := starter.Find(language)
 	if !found {
-		return usage.Errorf("there is no starter in %q; there are %s. The nearest is %s, and any other language works too: see docs/%s.md",
-			language, starterNames(), starter.Nearest(language), track.ID)
+		return usage.Errorf("there is no starter in %q; there are %s. The nearest is %s, and any other language works too: see `%s`",
+			language, starterNames(), starter.Nearest(language), readHandoutCommand(ctx))
 	}
 	name, text, err := source.InDialect(starters, track.Track)
 	if err != nil {
 		return err
 	}
 	if output := ctx.String("output"); output != "" {
-		return c.saveStarter(output, checkStarterCommand(ctx, track.Track, output), text)
+		if err := c.saveNewOutput(output, text); err != nil {
+			return err
+		}
+		fmt.Fprintf(c.stderr, "To read the exercise: %s\n", readHandoutCommand(ctx))
+		fmt.Fprintf(c.stderr, "%s is written. Next: %s\n", output, checkStarterCommand(ctx, track.Track, output))
+		return nil
 	}
 	if _, err := c.stdout.Write(text); err != nil {
 		return fmt.Errorf("write the starter: %w", err)
 	}
+	fmt.Fprintf(c.stderr, "To read the exercise: %s\n", readHandoutCommand(ctx))
 	fmt.Fprintf(c.stderr, "Save it as %s, then: %s\n", name, checkStarterCommand(ctx, track.Track, name))
 	return nil
 }
@@ -81,20 +85,4 @@ func checkStarterCommand(ctx *cli.Context, track cases.Track, file string) strin
 		words = append(words, "--dialect", report.ShellWord(dialect))
 	}
 	return strings.Join(append(words, report.ShellWord(file)), " ")
-}
-
-// saveStarter writes a new file. It never overwrites: the student may have edited the file.
-func (c *console) saveStarter(output, nextCommand string, text []byte) error {
-	if err := usage.CheckOutputFolder(output); err != nil {
-		return err
-	}
-	err := c.writeNewFile(output, text, 0o644)
-	if errors.Is(err, fs.ErrExist) {
-		return usage.Errorf("%s already exists and was not changed; give another name, or remove it first", output)
-	}
-	if err != nil {
-		return usage.CannotWrite("--output "+output, err)
-	}
-	fmt.Fprintf(c.stderr, "%s is written. Next: %s\n", output, nextCommand)
-	return nil
 }

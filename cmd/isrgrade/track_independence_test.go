@@ -34,7 +34,7 @@ func mayContainKeywords(name string) bool {
 	case "reference/":
 		return true
 	case "cmd/isrgrade/internal/":
-		return base == "starter" // adapts the starters of isr
+		return base == "starter" || base == "handout" // they adapt the starters and the handout of isr to a dialect
 	case "cases/":
 		return !slices.Contains([]string{"gen", "play", "tracks", "tracktest"}, base)
 	default:

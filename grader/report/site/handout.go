@@ -35,6 +35,26 @@ func (w *writer) handout(markdown []byte) (template.HTML, error) {
 	return template.HTML(page.String()), nil
 }
 
+// SinglePage converts a handout to a page that needs no other file. The handout's first line must be its
+// title. The argument style is the reports' style sheet.
+func SinglePage(markdown []byte, style string) ([]byte, error) {
+	var w writer // it has no tracks, so all links to other documents become plain text
+	body, err := w.handout(markdown)
+	if err != nil {
+		return nil, err
+	}
+	layout, err := template.ParseFS(pages, "page/single.html")
+	if err != nil {
+		return nil, fmt.Errorf("read the page's template: %w", err)
+	}
+	title, _, _ := strings.Cut(strings.TrimPrefix(string(markdown), "# "), "\n")
+	var page bytes.Buffer
+	if err := layout.Execute(&page, map[string]any{"Title": title, "Style": template.CSS(style), "Body": body}); err != nil {
+		return nil, fmt.Errorf("write the page: %w", err)
+	}
+	return page.Bytes(), nil
+}
+
 // pageOf returns the site's page for a document of the repository, or "".
 func (w *writer) pageOf(document string) string {
 	for _, track := range w.tracks {

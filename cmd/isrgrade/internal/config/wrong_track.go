@@ -27,7 +27,7 @@ func OtherTracks(checkedID string) ([]submission.OtherTrack, error) {
 		others = append(others, submission.OtherTrack{
 			ID: exercise.ID, Suite: suite.SmokeTest(),
 			Hint: fmt.Sprintf("the program answers the commands of the track %s (%s), and nothing of the track %s yet. If you are just starting it, "+
-				"docs/%s.md says what to write first; to check the program as it is, add --track %s", exercise.ID, exercise.Title, checkedID, checkedID, exercise.ID),
+				"`isrgrade handout --track %s` says what to write first; to check the program as it is, add --track %s", exercise.ID, exercise.Title, checkedID, checkedID, exercise.ID),
 		})
 	}
 	return others, nil

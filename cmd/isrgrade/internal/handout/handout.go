@@ -1,21 +1,108 @@
-// Package handout prepares the text of an exercise for a student who has only the executable.
+// Package handout prepares the text of an exercise for a student who has only the executable. It takes the
+// track's document from docs/, replaces the links into the repository, and rewrites the passages that
+// depend on the dialect (the format of input and output).
 package handout
 
 import (
+	"fmt"
 	"regexp"
+	"strings"
 
 	"isrgrade/cases"
+	"isrgrade/cases/tracks"
 	"isrgrade/docs"
+	"isrgrade/grader/report"
+	"isrgrade/grader/report/site"
+	"isrgrade/internal/dialect"
 )
 
-// relativeLink matches a Markdown link to another file. Its group is the link's text.
-var relativeLink = regexp.MustCompile(`\[([^\]]*)\]\([^)#:][^):]*\)`)
+var (
+	// documentLink matches a link to another document. Its groups are the link's text and the document's
+	// name without ".md".
+	documentLink = regexp.MustCompile(`\[([^\]]*)\]\(([^():]*)\.md(?:#[^()]*)?\)`)
+	// picture matches a paragraph that consists of a picture.
+	picture = regexp.MustCompile(`(?m)^\n!\[.*\)\n`)
+	// heading matches the start of a heading. It suits only documents without example traces, because a
+	// comment in a trace begins in the same way.
+	heading = regexp.MustCompile(`(?m)^#+ `)
+	// command matches the start of a command line that takes --track and --dialect.
+	command = regexp.MustCompile("(?m)(?:^    |`)isrgrade (?:starter|check|cases|explain|expect|mistakes) ")
+)
 
-// Markdown returns the text of a track's exercise. It begins with a heading of the first level.
+// Markdown returns the text of a track's exercise, in the track's dialect. The text begins with a heading
+// of the first level, and links to nothing outside itself.
 func Markdown(track *cases.Track) ([]byte, error) {
-	text, err := docs.Handout(track.ID)
+	source, err := docs.Handout(track.ID)
 	if err != nil {
 		return nil, err
 	}
-	return relativeLink.ReplaceAll(text, []byte("$1")), nil
+	text := string(source)
+	if dialect.Of(track.Model) != nil {
+		if text, err = inDialect(text, track); err != nil {
+			return nil, fmt.Errorf("write the handout in the dialect %s: %w", track.DialectName(), err)
+		}
+	}
+	if text, err = withAppendices(text, track.ID); err != nil {
+		return nil, err
+	}
+	text = documentLink.ReplaceAllStringFunc(text, func(link string) string {
+		groups := documentLink.FindStringSubmatch(link)
+		return replaceLink(groups[1], groups[2], track.ID)
+	})
+	return []byte(text), nil
+}
+
+// withAppendices appends the documents named TRACK-*.md to which a handout links, and makes each link
+// point to the appended section. Their pictures are left out, because those are separate files.
+func withAppendices(text, trackID string) (string, error) {
+	for _, link := range documentLink.FindAllStringSubmatch(text, -1) {
+		label, name := link[1], link[2]
+		if !strings.HasPrefix(name, trackID+"-") {
+			continue
+		}
+		source, err := docs.Handout(name)
+		if err != nil {
+			return "", err
+		}
+		title, _, _ := strings.Cut(strings.TrimPrefix(string(source), "# "), "\n")
+		anchor := strings.ReplaceAll(strings.ToLower(title), " ", "-")
+		text = strings.Replace(text, link[0], "["+label+"](#"+anchor+")", 1)
+		appendix := picture.ReplaceAllString(string(source), "")
+		text += "\n" + heading.ReplaceAllString(appendix, "#$0")
+	}
+	return text, nil
+}
+
+// replaceLink returns the text that stands for a link to the named document. It names the command that
+// gives the document's content, if there is one.
+func replaceLink(label, document, trackID string) string {
+	_, isTrack := tracks.Find(document)
+	switch {
+	case isTrack && document != trackID:
+		// The flag is needed even for the default track, since the student's folder may select another one.
+		return label + " (`isrgrade handout --track " + document + "`)"
+	case document == "site":
+		return label + " (`isrgrade export site FOLDER`)"
+	default:
+		return label
+	}
+}
+
+// WithFlags adds flags to the isrgrade commands that a handout shows. The flags must be quoted for a shell.
+func WithFlags(markdown []byte, flags []string) []byte {
+	if len(flags) == 0 {
+		return markdown
+	}
+	return command.ReplaceAllFunc(markdown, func(start []byte) []byte {
+		return fmt.Appendf(nil, "%s%s ", start, strings.Join(flags, " "))
+	})
+}
+
+// HTML converts the result of [Markdown] to a page that needs no other file.
+func HTML(markdown []byte) ([]byte, error) {
+	style, err := report.Style()
+	if err != nil {
+		return nil, err
+	}
+	return site.SinglePage(markdown, style)
 }
