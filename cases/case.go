@@ -38,7 +38,7 @@ const (
 func checkSize(files fs.FS) error {
 	var total int64
 	return fs.WalkDir(files, ".", func(name string, entry fs.DirEntry, err error) error {
-		if err != nil || !isTraceFile(name, entry) || OriginalOf(files, name) != "" {
+		if err != nil || !IsCaseFile(name, entry) || OriginalOf(files, name) != "" {
 			return err
 		}
 		info, err := entry.Info()
@@ -62,7 +62,7 @@ func (t *Track) load(files fs.FS, root string) ([]Case, error) {
 	)
 	leftovers := map[string][]string{} // by the name of their case
 	err := fs.WalkDir(files, ".", func(name string, entry fs.DirEntry, err error) error {
-		if err != nil || !isTraceFile(name, entry) {
+		if err != nil || !IsCaseFile(name, entry) {
 			return err
 		}
 		if original := OriginalOf(files, name); original != "" {
@@ -98,9 +98,9 @@ func (t *Track) load(files fs.FS, root string) ([]Case, error) {
 	return found, nil
 }
 
-// isTraceFile reports whether an entry is a regular file that is neither hidden, nor Markdown, nor a
-// README.
-func isTraceFile(name string, entry fs.DirEntry) bool {
+// IsCaseFile reports whether [Track.Load] takes an entry of a folder for a case or its replies. That is so for a
+// regular file that is neither hidden, nor Markdown, nor a README.
+func IsCaseFile(name string, entry fs.DirEntry) bool {
 	base := strings.ToLower(path.Base(name))
 	stem, _, _ := strings.Cut(base, ".")
 	extension := path.Ext(base)

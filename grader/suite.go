@@ -115,5 +115,12 @@ func (s *Suite) Only(keep func(c cases.Case) bool) *Suite {
 	return subset
 }
 
+// Stages returns the parts of the suite with their points and numbers of cases, as in a result in which nothing has run.
+func (s *Suite) Stages() []result.StageResult {
+	var r result.Result
+	s.initStages(&r)
+	return r.Stages
+}
+
 // Len returns the number of cases.
 func (s *Suite) Len() int { return len(s.cases) }

@@ -110,12 +110,12 @@ var mayImport = map[string][]string{
 	"cmd/isrgrade/starters/produce/go":         {},
 
 	"cmd/isrgrade/internal/autograde": {"grader/result", commandLib + "usage", "grader", "grader/report", "grader/submission", "internal/osfile", "runner", "runner/toolchain"},
-	"cmd/isrgrade/internal/config":    {"grader/result", "internal/vary", "cases", "cases/gen", "cases/tracks", commandLib + "usage", "grader", "grader/class", "grader/submission", "internal/dialect", "internal/limits", "internal/yamlfile", "reference", "runner", "runner/toolchain"},
+	"cmd/isrgrade/internal/config":    {"grader/result", "internal/vary", "cases", "cases/gen", "cases/tracks", commandLib + "usage", "grader", "grader/class", "grader/submission", "internal/dialect", "internal/limits", "internal/osfile", "internal/yamlfile", "reference", "runner", "runner/toolchain"},
 	"cmd/isrgrade/internal/display":   {"grader/result", "cases", "cases/gen", "grader", "grader/class", "grader/diagnosis", "grader/gradebook", "grader/report", "reference", "runner", "runner/toolchain"},
-	"cmd/isrgrade/internal/export":    {"grader/result", "cases", "cases/gen", "cases/play", "cases/tracks", commandLib + "config", commandLib + "usage", "docs", "grader", "grader/diagnosis", "grader/report", "grader/report/site", "internal/osfile", "internal/playground", "reference", "runner"},
+	"cmd/isrgrade/internal/export":    {"grader/result", "cases", "cases/gen", "cases/play", "cases/tracks", commandLib + "config", commandLib + "handout", commandLib + "usage", "docs", "grader", "grader/diagnosis", "grader/report", "grader/report/site", "internal/osfile", "internal/playground", "reference", "runner"},
 	"cmd/isrgrade/internal/handout":   {"cases", "cases/tracks", "docs", "grader/report", "grader/report/site", "internal/dialect"},
 	"cmd/isrgrade/internal/history":   {"grader/result", commandLib + "config", commandLib + "program", commandLib + "usage", "grader", "grader/report", "internal/osfile", "internal/toolfolder", "runner/toolchain"},
-	"cmd/isrgrade/internal/program":   {commandLib + "usage", "grader/report", "internal/dialect", "runner/toolchain"},
+	"cmd/isrgrade/internal/program":   {commandLib + "config", commandLib + "usage", "grader/report", "internal/dialect", "internal/osfile", "runner/toolchain"},
 	"cmd/isrgrade/internal/starter":   {"cases", commandLib + "usage", "internal/dialect"},
 	"cmd/isrgrade/internal/usage":     {},
 

@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"os"
 	"slices"
 	"strings"
 	"time"
@@ -17,7 +16,6 @@ import (
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/result"
 	"isrgrade/grader/submission"
-	"isrgrade/runner/toolchain"
 )
 
 func (c *console) autogradeCommand() *cli.Command {
@@ -96,7 +94,7 @@ func (c *console) autograde(ctx *cli.Context) error {
 func (c *console) gradeOnPlatform(ctx *cli.Context, deadline time.Duration, results *autograde.ResultFile) (result.Result, result.Show, error) {
 	deadlineCtx, cancel := context.WithTimeout(ctx.Context, deadline)
 	defer cancel()
-	cfg, err := readConfig(ctx)
+	cfg, err := readConfig(ctx, configSources{})
 	if err != nil {
 		return result.Result{}, "", err
 	}
@@ -125,15 +123,4 @@ func (c *console) gradeOnPlatform(ctx *cli.Context, deadline time.Duration, resu
 	defer c.cleanup.delayExit()() // Ctrl-C waits for this function to return
 	result, err := job.Grade(deadlineCtx)
 	return result, settings.Show, err
-}
-
-// sharedToolchain returns the build options for grading other people's submissions. All submissions share
-// the compilers and interpreters that are found on the grader's PATH.
-func sharedToolchain(allowed []string) (toolchain.Options, error) {
-	for _, path := range allowed { // report a bad path once, instead of failing every submission
-		if _, err := os.Stat(path); err != nil {
-			return toolchain.Options{}, usage.Errorf("--allow-read: %w; name a file or folder that exists", err)
-		}
-	}
-	return toolchain.Options{Tools: toolchain.NewTools(os.Getenv("PATH")), AllowRead: allowed}, nil
 }

@@ -45,10 +45,11 @@ func (c *console) batch(ctx *cli.Context) error {
 	if err := memory.CheckRelease(); err != nil {
 		return usage.Wrap(err)
 	}
-	cfg, err := batchConfig(ctx, memory)
+	cfg, err := readConfig(ctx, configSources{memory: memory})
 	if err != nil {
 		return err
 	}
+	cfg.MakePathsAbsolute()
 	if ctx.Bool("print-config") {
 		return printConfig(ctx, cfg, memory, c.stdout)
 	}
@@ -103,7 +104,7 @@ func (c *console) batchPlan(ctx *cli.Context, cfg config.Config, memory *class.M
 	}
 	store := &config.CaseStore{Out: ctx.String("output")}
 	cfg.Suites.Store = store
-	settings, grading, err := classGrader(ctx, cfg, found.Entries)
+	settings, grading, err := classGrader(ctx.Context, cfg, found.Entries)
 	if err != nil {
 		return class.Plan{}, err
 	}
@@ -126,12 +127,14 @@ func (c *console) batchPlan(ctx *cli.Context, cfg config.Config, memory *class.M
 	if err != nil {
 		return class.Plan{}, err
 	}
+	notes, err := settingsNotes(ctx, cfg, memory, stated)
+	if err != nil {
+		return class.Plan{}, err
+	}
 	memory.NoteSuite(grading.Suite) // adds a note if the hidden cases of the last run are missing
 	display.Submissions(c.stderr, folder, found)
 	fmt.Fprintf(c.stderr, "exercise: %s (%s)\n", cfg.Track, grading.Suite.Track().Title)
-	for _, note := range slices.Concat(memory.Notes, store.Notes, settings.Notes, cfg.Suites.Hidden.Advice()) {
-		fmt.Fprintf(c.stderr, "note: %s\n", report.Visible(note))
-	}
+	c.printNotes(slices.Concat(notes, memory.Notes, store.Notes, settings.Notes, cfg.Suites.Hidden.Advice()))
 	if !ctx.IsSet("title") {
 		cfg.Title = cmp.Or(cfg.Title, memory.Title())
 	}

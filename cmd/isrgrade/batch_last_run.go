@@ -78,12 +78,13 @@ func lastConfig(out string, memory *class.Memory) (config.Config, error) {
 	return cfg, err
 }
 
-// batchConfig returns the configuration that the command line gives, or else that of the last run.
-func batchConfig(ctx *cli.Context, memory *class.Memory) (config.Config, error) {
-	if hasGradingFlags(ctx) || memory.Settings() == nil {
-		return readConfig(ctx)
-	}
-	out := ctx.String("output")
+// keepsLastSettings reports whether a run takes its settings from the output folder.
+func keepsLastSettings(ctx *cli.Context, memory *class.Memory) bool {
+	return !hasGradingFlags(ctx) && memory.Settings() != nil
+}
+
+// rememberedConfig is like lastConfig, but returns settings that can be used on this machine.
+func rememberedConfig(out string, memory *class.Memory) (config.Config, error) {
 	cfg, err := lastConfig(out, memory)
 	if err != nil {
 		return cfg, err
@@ -93,15 +94,36 @@ func batchConfig(ctx *cli.Context, memory *class.Memory) (config.Config, error) 
 	}
 	// Drop the paths that do not exist here: another machine may have graded a shard and stored them.
 	cfg.AllowRead = slices.DeleteFunc(cfg.AllowRead, func(path string) bool { _, err := os.Stat(path); return err != nil })
-	applyFlags(ctx, &cfg)
-	if _, err := cfg.Validate(); err != nil {
-		return cfg, err
-	}
+	return cfg, nil
+}
+
+// settingsNotes returns what the instructor should know about the settings of a run before it begins: those that it keeps
+// from the last run, a new hidden seed, and a grading.yaml that it does not read.
+func settingsNotes(ctx *cli.Context, cfg config.Config, memory *class.Memory, stated class.Stated) ([]string, error) {
+	var notes []string
+	out := report.ShellWord(ctx.String("output"))
 	kept, err := keptSettings(ctx, cfg)
-	if len(kept) > 0 {
-		memory.Notes = append(memory.Notes, fmt.Sprintf("keeping the settings of the last run (%s); isrgrade batch --print-config -o %s shows them", strings.Join(kept, ", "), report.ShellWord(out)))
+	if len(kept) > 0 && keepsLastSettings(ctx, memory) {
+		notes = append(notes, fmt.Sprintf("keeping the settings of the last run (%s); isrgrade batch --print-config -o %s shows them", strings.Join(kept, ", "), out))
 	}
-	return cfg, err
+	if stated.ChangesSeed() {
+		notes = append(notes, fmt.Sprintf("the hidden seed differs from that of the last run in %s, so the hidden cases differ, and scores may change", out))
+	}
+	if unread := unreadByBatch(ctx, cfg, memory); unread != "" {
+		notes = append(notes, unread)
+	}
+	return notes, err
+}
+
+// unreadByBatch is like [unreadConfig], for a run that may have its settings from the output folder.
+func unreadByBatch(ctx *cli.Context, cfg config.Config, memory *class.Memory) string {
+	if keepsLastSettings(ctx, memory) && sameFile(memory.ConfigFile().Path, configName) {
+		return "" // an earlier run read the file; a later edit of it is listed as a change
+	}
+	if ctx.String("config") == "" {
+		cfg.Overrides = memory.Overrides()
+	}
+	return unreadConfig(ctx, cfg)
 }
 
 // keptSettings describes the settings that are neither defaults nor given by flags.
@@ -145,6 +167,7 @@ func printConfig(ctx *cli.Context, cfg config.Config, memory *class.Memory, w io
 	if !ctx.IsSet("roster") {
 		cfg.Roster = cmp.Or(cfg.Roster, memory.RosterFile())
 	}
+	cfg.Roster = config.Absolute(cfg.Roster)
 	if ctx.String("config") == "" {
 		cfg.Overrides = memory.Overrides()
 	}
@@ -165,6 +188,8 @@ func statedSettings(ctx *cli.Context, cfg config.Config, memory *class.Memory) (
 	stated := class.Stated{Named: namedByFlags(ctx), File: config.Recheck(memory.ConfigFile())}
 	if ctx.String("config") != "" {
 		stated.Named, stated.File = append(stated.Named, cfg.Named()...), cfg.File()
+	} else { // with --config, the instructor has chosen another file on purpose, and a note is enough
+		stated.Unread = unreadByBatch(ctx, cfg, memory)
 	}
 	if ctx.IsSet("only") { // --show then applies to single pages
 		cfg.Show = cmp.Or(string(memory.Show()), cfg.Show)

@@ -14,7 +14,7 @@ import (
 
 // lookupTable returns a Python program that knows only the answers of the built-in cases.
 func lookupTable(t *testing.T, track, dialect string) (source string, cases int) {
-	exercise, err := config.OpenTrack(track, dialect, "")
+	exercise, err := (&config.Config{Track: track, Dialect: dialect}).Exercise()
 	if err != nil {
 		t.Fatal(err)
 	}

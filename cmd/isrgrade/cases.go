@@ -1,7 +1,6 @@
 package main
 
 import (
-	"fmt"
 	"io"
 
 	"github.com/urfave/cli/v2"
@@ -13,7 +12,6 @@ import (
 	"isrgrade/cmd/isrgrade/internal/display"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader"
-	"isrgrade/grader/report"
 )
 
 func (c *console) casesCommand() *cli.Command {
@@ -32,19 +30,18 @@ func (c *console) casesCommand() *cli.Command {
 	}
 }
 
-// casesOf returns the track and the cases that --cases names, or the built-in ones. It prints any remarks on them.
-func (c *console) casesOf(ctx *cli.Context) (gen.Exercise, []cases.Case, error) {
-	track, err := localTrackOf(ctx)
+// casesOf returns the track and its visible cases: those that --cases or isrgrade.yaml names, or the built-in ones. It
+// prints any remarks on the cases of --cases.
+func (c *console) casesOf(ctx *cli.Context) (*gen.Exercise, []cases.Case, error) {
+	cfg, track, err := readExercise(ctx, configSources{near: "."})
 	if err != nil {
-		return track, nil, err
+		return nil, nil, err
 	}
-	found, err := config.LoadCases(&track.Track, ctx.String("cases"))
-	if err != nil {
-		return track, nil, err
+	found, err := cfg.Suites.Visible(ctx.Context, track)
+	if err != nil || !ctx.IsSet("cases") {
+		return track, found, err
 	}
-	for _, remark := range config.Remarks(&track.Track, grader.StageParts(&track.Track, found)) {
-		fmt.Fprintf(c.stderr, "note: %s\n", report.Visible(remark))
-	}
+	c.printNotes(config.Remarks(&track.Track, grader.StageParts(&track.Track, found)))
 	return track, found, nil
 }
 

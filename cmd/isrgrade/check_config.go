@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 
@@ -10,45 +11,35 @@ import (
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
-	"isrgrade/grader/submission"
-	"isrgrade/runner"
-	"isrgrade/runner/toolchain"
 )
 
-// classGrading holds the settings that "check --config" takes from a class's grading.yaml.
-type classGrading struct {
-	cases   caseSelection
-	grader  submission.Grader
-	confine runner.Level
-	jobs    int
-}
-
-// readClassGrading returns how "batch --config" would grade the program in a class of one.
-func readClassGrading(ctx *cli.Context, program toolchain.Submission) (classGrading, error) {
+// gradeAsBatch sets the cases, the grader and the runners with which "batch --config" would grade the program in a class
+// of one. Warnings about the sandbox go to log.
+func (s *checkSettings) gradeAsBatch(ctx *cli.Context, log io.Writer) error {
 	if ctx.Bool("exam") {
-		return classGrading{}, usage.Errorf("--exam is not part of a class's score; give either --exam or --config")
-	}
-	cfg, err := readConfig(ctx)
-	if err != nil {
-		return classGrading{}, err
+		return usage.Errorf("--exam is not part of a class's score; give either --exam or --config")
 	}
 	var entries []class.Entry
-	if program.Path != "" {
-		if _, err := os.Stat(program.Path); err != nil { // a mistyped path is a usage error, not a score of zero
-			return classGrading{}, usage.Errorf("read the submission: %w", err)
+	if s.program.Path != "" {
+		if _, err := os.Stat(s.program.Path); err != nil { // a mistyped path is a usage error, not a score of zero
+			return usage.Errorf("read the submission: %w", err)
 		}
-		path := config.Absolute(program.Path)
+		path := config.Absolute(s.program.Path)
 		entries = []class.Entry{{Files: []class.File{{Path: path, As: filepath.Base(path)}}}} // As is the submitted name
 	}
-	settings, grader, err := classGrader(ctx, cfg, entries)
+	settings, grader, err := classGrader(ctx.Context, s.config, entries)
 	if err != nil {
-		return classGrading{}, err
+		return err
 	}
-	selection := caseSelection{trackID: cfg.Track, whole: settings.Suite, seed: settings.Seed, notes: settings.Notes}
-	if len(cfg.Overrides) > 0 {
-		selection.notes = append(selection.notes, fmt.Sprintf("The overrides in %s are not applied here: this is the score before any override.", ctx.String("config")))
+	s.grader = grader
+	s.grader.MissingIsZero = true          // a submission with nothing to run scores 0
+	s.grader.Options.EvidenceForAll = true // keep the details of every failed case
+	s.open, s.jobs = newClassOpener(settings.Confine, log), settings.Jobs
+	s.cases = caseSelection{trackID: s.config.Track, whole: settings.Suite, seed: settings.Seed, notes: settings.Notes}
+	if len(s.config.Overrides) > 0 {
+		s.cases.notes = append(s.cases.notes, fmt.Sprintf("The overrides in %s are not applied here: this is the score before any override.", ctx.String("config")))
 	}
-	track, _ := config.FindTrack(cfg.Track)
-	selection.suite, err = narrowSuite(ctx, settings.Suite, &track, settings.Parts)
-	return classGrading{cases: selection, grader: grader, confine: settings.Confine, jobs: settings.Jobs}, err
+	track, _ := config.FindTrack(s.config.Track)
+	s.cases.suite, err = narrowSuite(ctx, s.config, settings.Suite, &track, settings.Parts)
+	return err
 }

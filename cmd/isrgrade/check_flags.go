@@ -80,11 +80,18 @@ func parseCheckFlags(ctx *cli.Context) (flags parsedCheckFlags, err error) {
 	if timeout := ctx.Duration("timeout"); timeout < config.MinTimeout {
 		return flags, usage.Errorf("--timeout is %v; give %v or more, as in --timeout 10s", timeout, config.MinTimeout)
 	}
+	if ctx.Int("random") < 0 {
+		return flags, errRandomCount(ctx)
+	}
 	if flags.locateTime, err = config.LocateTime(); err != nil {
 		return flags, err
 	}
 	flags.locateWait, err = config.LocateWait()
 	return flags, err
+}
+
+func errRandomCount(ctx *cli.Context) error {
+	return usage.Errorf("--random is %d; give the number of random cases, 1 or more, as in --random 20 --seed 7", ctx.Int("random"))
 }
 
 // selectsCases reports whether --case or --stage is given.

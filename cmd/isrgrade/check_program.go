@@ -3,6 +3,7 @@ package main
 import (
 	"github.com/urfave/cli/v2"
 
+	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/program"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/runner/toolchain"
@@ -12,7 +13,7 @@ import (
 func (c *console) programToCheck(ctx *cli.Context) (toolchain.Submission, error) {
 	args := ctx.Args().Slice()
 	if len(args) == 0 {
-		folder, err := program.CurrentCourse()
+		folder, err := program.CurrentFolder()
 		return toolchain.Submission{Path: folder}, err
 	}
 	if c.isCommandLine(ctx) {
@@ -37,12 +38,12 @@ func (c *console) isCommandLine(ctx *cli.Context) bool {
 }
 
 // courseOf returns the course folder that contains a submission, or "". It returns an error if the
-// folder belongs to a course other than "Build Kafka", unless the user chose an input and output format
-// with --dialect.
-func courseOf(ctx *cli.Context, submitted toolchain.Submission) (string, error) {
+// folder belongs to a course other than "Build Kafka", unless the settings name a dialect (a format of
+// input and output).
+func courseOf(cfg config.Config, submitted toolchain.Submission) (string, error) {
 	folder := program.CourseFolder(submitted)
 	course, _, _ := toolchain.ReadCourse(folder) // an invalid manifest is reported later, by the build
-	if folder != "" && course.IsOther() && !ctx.IsSet("dialect") {
+	if folder != "" && course.IsOther() && cfg.Dialect == "" {
 		return "", usage.Errorf("%s", course.OtherNote())
 	}
 	return folder, nil

@@ -21,7 +21,6 @@ import (
 	"isrgrade/grader/result"
 	"isrgrade/internal/osfile"
 	"isrgrade/reference"
-	"isrgrade/runner/toolchain"
 )
 
 // checkOnce checks the program and writes the report. The diagnosis takes seconds, so a text report on
@@ -35,7 +34,7 @@ func (c *console) checkOnce(ctx *cli.Context, settings checkSettings, changed <-
 	}
 	hasHistory := settings.format.forTerminal && !settings.asBatch
 	// The result may be in another dialect, but that is not known yet.
-	past := historyOf(ctx, settings, settings.cases.trackID, settings.cases.suite.Model().DialectName())
+	past := historyOf(settings, settings.cases.trackID, settings.cases.suite.Model().DialectName())
 	if hasHistory {
 		settings.grader.Options.LastFinding = past.FirstFinding()
 	}
@@ -45,7 +44,7 @@ func (c *console) checkOnce(ctx *cli.Context, settings checkSettings, changed <-
 	}
 	c.completeResult(ctx, settings, &graded)
 	if hasHistory {
-		text.Since = sinceLastCheck(ctx, settings, graded, gradeErr == nil)
+		text.Since = sinceLastCheck(settings, graded, gradeErr == nil)
 		text.LastFindingIsGone = report.IsGone(settings.grader.Options.LastFinding, graded)
 	}
 	// A check that could not run the program leaves the last finding for the next one.
@@ -81,7 +80,7 @@ func (c *console) writeReport(settings checkSettings, r result.Result, text repo
 // completeResult fills in the fields of a result that come from the command line.
 func (c *console) completeResult(ctx *cli.Context, settings checkSettings, r *result.Result) {
 	r.Command, r.Site = c.replayCommand(ctx, settings), settings.site
-	r.Seed, r.DialectFlag = settings.cases.seed, ctx.String("dialect")
+	r.Seed, r.DialectFlag = settings.cases.seed, settings.config.Dialect
 	if settings.format.forTerminal {
 		r.SaveInput = saveInput
 	}
@@ -106,7 +105,7 @@ func saveInput(input string) string {
 // replayCommand returns the command line that repeats this check. Reports add --case to it to
 // replay one case.
 func (c *console) replayCommand(ctx *cli.Context, settings checkSettings) string {
-	words := append([]string{"isrgrade", "check"}, trackArgs(settings.cases.trackID)...)
+	words := append([]string{"isrgrade", "check"}, trackArgs(settings.config)...)
 	for _, name := range []string{"config", "dialect", "cases"} {
 		if value := ctx.String(name); value != "" {
 			words = append(words, "--"+name, report.ShellWord(value))
@@ -115,7 +114,7 @@ func (c *console) replayCommand(ctx *cli.Context, settings checkSettings) string
 	for _, path := range ctx.StringSlice("allow-read") {
 		words = append(words, "--allow-read", report.ShellWord(path))
 	}
-	if count := ctx.Int("random"); count > 0 {
+	if count := settings.config.Suites.Random.Count; count > 0 && (ctx.IsSet("random") || ctx.IsSet("seed")) {
 		words = append(words, "--random", strconv.Itoa(count), "--seed", strconv.FormatUint(settings.cases.seed, 10))
 	}
 	if ctx.IsSet("timeout") {
@@ -130,15 +129,15 @@ func (c *console) replayCommand(ctx *cli.Context, settings checkSettings) string
 		words = append(words, "--")
 	}
 	if ctx.NArg() == 0 {
-		words = append(words, report.ShellWord(cmp.Or(settings.course, toolchain.CourseAround("."))))
+		words = append(words, report.ShellWord(settings.program.Path))
 	}
 	return strings.Join(append(words, program.ShellWords(ctx.Args().Slice())...), " ")
 }
 
 // sinceLastCheck records a result in the history, and describes how it differs from the last one. The
 // argument complete is false if the check was interrupted.
-func sinceLastCheck(ctx *cli.Context, settings checkSettings, r result.Result, complete bool) string {
-	past := historyOf(ctx, settings, r.Track, r.Dialect)
+func sinceLastCheck(settings checkSettings, r result.Result, complete bool) string {
+	past := historyOf(settings, r.Track, r.Dialect)
 	before := past.Load()
 	var notRun []string
 	// The history counts skipped cases as failed. That would be wrong after an interrupt or with
@@ -158,9 +157,9 @@ func sinceLastCheck(ctx *cli.Context, settings checkSettings, r result.Result, c
 	return since
 }
 
-func historyOf(ctx *cli.Context, settings checkSettings, track, dialect string) history.File {
+func historyOf(settings checkSettings, track, dialect string) history.File {
 	key := track + strings.TrimPrefix(dialect, reference.Handout) // the default format adds nothing
-	return history.FileOf(settings.program, key, ctx.String("cases"))
+	return history.FileOf(settings.program, key, settings.config.Suites.Cases)
 }
 
 // examResult returns a copy of size, the exam's counts of traces, states and transitions, with Passed

@@ -1,6 +1,8 @@
 package main
 
 import (
+	"cmp"
+
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cmd/isrgrade/internal/config"
@@ -15,6 +17,7 @@ import (
 // changes it afterwards.
 type checkSettings struct {
 	program toolchain.Submission
+	config  config.Config
 	course  string // the program's folder of the course "Build Kafka"; "" if it has none, or with --config
 	asBatch bool   // whether --config is given, so that the score must equal that of the batch command
 	cases   caseSelection
@@ -30,31 +33,23 @@ type checkSettings struct {
 	site   string // the address of the site that HTML reports link to, or ""
 }
 
-// newCheckSettings computes the settings from the flags, the file of --config and the program's dialect.
+// newCheckSettings computes the settings from the flags, a settings file and the program's dialect.
 func (c *console) newCheckSettings(ctx *cli.Context, program toolchain.Submission) (checkSettings, error) {
 	flags, err := parseCheckFlags(ctx)
 	if err != nil {
 		return checkSettings{}, err
 	}
 	s := checkSettings{program: program, asBatch: ctx.String("config") != "", format: flags.format, output: ctx.String("output")}
+	if s.config, err = readConfig(ctx, configSources{near: cmp.Or(program.Path, ".")}); err != nil {
+		return s, err
+	}
 	if s.asBatch {
-		class, err := readClassGrading(ctx, program)
-		if err != nil {
-			return s, err
-		}
-		s.cases, s.grader = class.cases, class.grader
-		s.grader.MissingIsZero = true          // a submission with nothing to run scores 0
-		s.grader.Options.EvidenceForAll = true // keep the details of every failed case
-		s.open, s.jobs = newClassOpener(class.confine, c.stderr), class.jobs
+		err = s.gradeAsBatch(ctx, c.stderr)
 	} else {
-		if s.course, err = courseOf(ctx, program); err != nil {
-			return s, err
-		}
-		if s.cases, err = selectCases(ctx, s.course); err != nil {
-			return s, err
-		}
-		s.grader = localGrader(ctx, s)
-		s.open, s.jobs = newOpener(flags.confine), ctx.Int("jobs")
+		err = s.gradeLocally(ctx, flags.confine)
+	}
+	if err != nil {
+		return s, err
 	}
 
 	s.warm = !ctx.Bool("fresh") && (s.asBatch || !flags.format.runsAll) // a local check confirms too little for a grade
@@ -79,17 +74,39 @@ func (c *console) newCheckSettings(ctx *cli.Context, program toolchain.Submissio
 	return s, err
 }
 
+// gradeLocally sets the cases, the grader and the runners for users who check their own program.
+func (s *checkSettings) gradeLocally(ctx *cli.Context, confine runner.Level) (err error) {
+	if s.course, err = courseOf(s.config, s.program); err != nil {
+		return err
+	}
+	s.config.DefaultDialect = config.DialectOfFolder(s.course)
+	if err := chooseRandomSeed(ctx, &s.config); err != nil {
+		return err
+	}
+	track, err := s.config.Exercise()
+	if err != nil {
+		return err
+	}
+	if s.cases, err = selectCases(ctx, s.config, track, s.course); err != nil {
+		return err
+	}
+	options, err := localOptions(ctx, s.config, s.format)
+	s.grader = localGrader(ctx, *s, options)
+	s.open, s.jobs = newOpener(confine), ctx.Int("jobs")
+	return err
+}
+
 // localGrader returns the Grader for users who check their own program ("local"). Its three functions let
 // it recognize a program that was written for another dialect (format of input and output) or track.
-func localGrader(ctx *cli.Context, s checkSettings) submission.Grader {
+func localGrader(ctx *cli.Context, s checkSettings, options grader.Options) submission.Grader {
 	g := submission.Grader{
-		Version: version, Local: true, Options: localOptions(ctx, s.format),
+		Version: version, Local: true, Options: options,
 		Toolchain:     toolchain.Options{AllowRead: ctx.StringSlice("allow-read")},
 		OtherDialect:  func() (submission.OtherDialect, error) { return otherDialect(ctx, s) },
 		OtherCommands: func() []string { return config.OtherCommands(s.cases.trackID) },
 		Elsewhere:     func() ([]submission.OtherTrack, error) { return config.OtherTracks(s.cases.trackID) },
 	}
-	if ctx.IsSet("track") { // a program that passes some cases of that track is checked there
+	if namesTrack(ctx, s.config) { // a program that passes some cases of that track is checked there
 		g.OtherCommands = nil
 	}
 	return g
@@ -99,15 +116,15 @@ func localGrader(ctx *cli.Context, s checkSettings) submission.Grader {
 // --all is given. A program that never ends would take minutes to fail every case.
 const maxTimeouts = 2
 
-func localOptions(ctx *cli.Context, format reportFormat) grader.Options {
-	limits := runner.DefaultLimits()
-	limits.CPU = ctx.Duration("timeout")
-	limits.Wall = runner.WallFor(limits.CPU)
-	options := grader.Options{Limits: limits, Strict: ctx.Bool("strict"), EvidenceForAll: ctx.Bool("verbose")}
+func localOptions(ctx *cli.Context, cfg config.Config, format reportFormat) (grader.Options, error) {
+	configured, err := cfg.Validate()
+	options := grader.Options{Limits: configured.Options.Limits, Strict: cfg.Strict, EvidenceForAll: ctx.Bool("verbose")}
 	if !ctx.Bool("all") && !format.runsAll {
 		options.MostTimeouts = maxTimeouts
-		options.Limits.Patience = runner.PatienceFor(limits.CPU) // give up early on a program that blocks
-		options.StageByStage = !selectsCases(ctx)                // may skip later stages, unless the user named what to run
+		options.Limits.Patience = runner.PatienceFor(options.Limits.CPU) // give up early on a program that blocks
+		// The check may skip later stages, unless the user named what to run. In a students' folder it does not, because
+		// an unfinished program may pass some of their cases, and the instructor's grade counts those.
+		options.StageByStage = !selectsCases(ctx) && cfg.PublicFile() == ""
 	}
-	return options
+	return options, err
 }

@@ -1,6 +1,9 @@
 package main
 
 import (
+	"slices"
+	"strings"
+
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cases"
@@ -29,29 +32,25 @@ type caseSelection struct {
 	praise  string             // what to say if all cases pass; "" unless all built-in cases are run
 }
 
-// selectCases returns the cases that the flags select. The argument course is the program's folder of the
-// course "Build Kafka", or "" if it has none.
-func selectCases(ctx *cli.Context, course string) (caseSelection, error) {
-	track, err := trackIn(ctx, config.DialectOfFolder(course))
-	if err != nil {
-		return caseSelection{}, err
+// chooseRandomSeed gives the random cases of a local check a new seed, unless a flag or a settings file has fixed one.
+func chooseRandomSeed(ctx *cli.Context, cfg *config.Config) error {
+	random := &cfg.Suites.Random
+	switch {
+	case random.Count == 0 && ctx.IsSet("seed"):
+		return errRandomCount(ctx)
+	case random.Count == 0:
+		random.Seed = 0
+	case !slices.ContainsFunc(cfg.Named(), func(path string) bool { return strings.HasPrefix(path, "suites.random.") }):
+		random.Seed = seedOf(ctx)
 	}
-	count := ctx.Int("random")
-	if count < 0 || ctx.IsSet("seed") && count == 0 {
-		return caseSelection{}, usage.Errorf("--random is %d; give the number of random cases, 1 or more, as in --random 20 --seed 7", count)
-	}
-	var seed uint64
-	if count > 0 {
-		seed = seedOf(ctx)
-	}
-	return selectCasesOf(ctx, &track, course, seed)
+	return nil
 }
 
-// selectCasesOf is like selectCases, for a given track and seed.
-func selectCasesOf(ctx *cli.Context, track *gen.Exercise, course string, seed uint64) (caseSelection, error) {
-	s := caseSelection{trackID: track.ID, seed: seed}
-	sources := config.Suites{Cases: ctx.String("cases"), Random: config.Random{Count: ctx.Int("random"), Seed: seed}}
-	parts, err := sources.Parts(ctx.Context, track)
+// selectCases returns the cases of a local check: those of the configuration, as the flags extend and narrow them. The
+// argument course is the program's folder of the course "Build Kafka", or "" if it has none.
+func selectCases(ctx *cli.Context, cfg config.Config, track *gen.Exercise, course string) (caseSelection, error) {
+	s := caseSelection{trackID: track.ID, seed: cfg.Suites.Random.Seed}
+	parts, err := cfg.Parts(ctx.Context, track)
 	if err != nil {
 		return s, err
 	}
@@ -62,7 +61,7 @@ func selectCasesOf(ctx *cli.Context, track *gen.Exercise, course string, seed ui
 		}
 		parts = append(parts, exam)
 	}
-	builtIn := !ctx.IsSet("cases")
+	builtIn := cfg.Suites.Cases == ""
 	if builtIn && config.DialectOfFolder(course) == dialect.Course && track.DialectName() == dialect.Course {
 		tests := grader.Part{ID: courseTestsID, Title: courseTestsTitle, Public: true} // Public: always run and compared strictly; worth no points
 		tests.Cases, s.notes = dialect.CourseTests(&track.Track, course)
@@ -71,39 +70,43 @@ func selectCasesOf(ctx *cli.Context, track *gen.Exercise, course string, seed ui
 	if s.whole, err = config.NewSuite(track, parts); err != nil {
 		return s, err
 	}
-	if !builtIn {
+	if !builtIn && ctx.IsSet("cases") { // the remarks are for the author of the cases, not for students who got them
 		s.notes = config.Remarks(&track.Track, parts)
-	} else if !selectsCases(ctx) {
+	}
+	if builtIn && !selectsCases(ctx) {
 		s.praise = track.Praise
 	}
+	if note := cfg.PublicNote(); note != "" {
+		s.notes = append(s.notes, note)
+	}
 	s.names = config.CaseNames(parts)
-	s.suite, err = narrowSuite(ctx, s.whole, &track.Track, parts)
+	s.suite, err = narrowSuite(ctx, cfg, s.whole, &track.Track, parts)
 	return s, err
 }
 
 // narrowSuite returns the cases that --case and --stage select from whole. The argument parts holds
 // the groups of cases that whole was built from.
-func narrowSuite(ctx *cli.Context, whole *grader.Suite, track *cases.Track, parts []grader.Part) (*grader.Suite, error) {
+func narrowSuite(ctx *cli.Context, cfg config.Config, whole *grader.Suite, track *cases.Track, parts []grader.Part) (*grader.Suite, error) {
 	suite, err := config.Filter(whole, track, parts, ctx.StringSlice("case"), ctx.StringSlice("stage"))
 	if err == nil && selectsCases(ctx) && suite.Len() == 0 {
-		return nil, usage.Errorf("--stage selects no case: the cases in %s are not sorted into stages", ctx.String("cases"))
+		return nil, usage.Errorf("--stage selects no case: the cases in %s are not sorted into stages", cfg.Suites.Cases)
 	}
 	return suite, err
 }
 
 // otherDialect returns the selected cases in the built-in dialect (format of input and output) that the
 // check does not use: the handout's or the course's. A program that answers in that dialect is graded in
-// it, unless --dialect or the manifest of a course folder has fixed the dialect.
+// it, unless the settings or the manifest of a course folder has fixed the dialect.
 func otherDialect(ctx *cli.Context, s checkSettings) (submission.OtherDialect, error) {
 	track, found := config.InOtherDialect(s.cases.trackID, s.cases.suite.Model())
 	if !found {
 		return submission.OtherDialect{}, nil
 	}
-	other, err := selectCasesOf(ctx, &track, s.course, s.cases.seed)
+	other, err := selectCases(ctx, s.config, &track, s.course)
 	if err != nil { // the other dialect may lack a case that --case names
 		suite, err := config.BuiltInSuite(&track)
 		return submission.OtherDialect{Suite: suite}, err
 	}
-	maySwitch := !ctx.IsSet("dialect") && !program.IsEntryPoint(s.program, s.course)
+	maySwitch := s.config.Dialect == "" && !program.IsEntryPoint(s.program, s.course)
 	return submission.OtherDialect{Suite: other.suite, Whole: other.whole, Notes: other.notes, Switch: maySwitch}, nil
 }

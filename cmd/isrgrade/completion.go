@@ -8,6 +8,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/tracks"
+	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/usage"
 )
 
@@ -62,6 +63,10 @@ func fixedWords(words ...string) func() []string { return func() []string { retu
 func (c *console) trackWords(list func(*cases.Track) []string) func() []string {
 	return func() []string {
 		id := tracks.Default
+		if name := config.PublicFileFor("."); name != "" {
+			cfg, _ := config.LoadPublic(name, "") // an invalid file gives no track, and so no words
+			id = cfg.Track
+		}
 		for i, word := range c.args {
 			if value, joined := strings.CutPrefix(word, "--track="); joined {
 				id = value

@@ -35,19 +35,19 @@ func (c *console) expectCommand() *cli.Command {
 }
 
 func (c *console) expect(ctx *cli.Context) error {
-	track, err := trackOf(ctx)
+	cfg, err := readConfig(ctx, configSources{near: "."})
 	if err != nil {
 		return err
 	}
 	// Look up the mistakes in the track's full catalogue, ignoring --dialect. A dialect (a variant of the
 	// exercise with its own format) may accept some mistakes as correct, and its catalogue omits those.
-	handout, _ := tracks.Find(track.ID) // the track in its default format, that of the handout
+	handout, _ := tracks.Find(cfg.Track) // the track in its default format, that of the handout
 	mutations, err := handout.ParseMutations(ctx.StringSlice("mistake")...)
 	if err != nil {
 		return err
 	}
 	out := bufio.NewWriterSize(c.stdout, outputBufferSize)
-	err = c.readTrace(ctx, func(trace *traceStream) error {
+	err = c.readTrace(ctx, cfg, func(trace *traceStream) error {
 		printer := replyPrinter{trace: trace, out: out, warnings: c.stderr, inline: ctx.Bool("inline")}
 		return printer.print(handout.NewPlayer(mutations...))
 	})

@@ -41,19 +41,19 @@ func (c *console) explainCommand() *cli.Command {
 }
 
 func (c *console) explain(ctx *cli.Context) error {
-	track, err := localTrackOf(ctx)
+	cfg, track, err := readExercise(ctx, configSources{near: "."})
 	if err != nil {
 		return err
 	}
 	name := ctx.Args().First()
 	if name == "" && c.readsTerminal() {
-		return usage.Errorf("explain takes %s, or a trace file; give - to type a trace", explainableKinds(&track))
+		return usage.Errorf("explain takes %s, or a trace file; give - to type a trace", explainableKinds(track))
 	}
 	out := bufio.NewWriterSize(c.stdout, outputBufferSize)
 	if ctx.NArg() == 1 && name != "" && name != "-" && !isFile(traceFile(name)) {
-		err = explainName(ctx, out, &track, name)
+		err = explainName(ctx, out, cfg, track, name)
 	} else {
-		err = c.readTrace(ctx, func(trace *traceStream) error {
+		err = c.readTrace(ctx, cfg, func(trace *traceStream) error {
 			explainer := display.NewExplainer(out, trace.track.Model, trace.header)
 			for trace.Next() {
 				explainer.Step(trace.Step())
@@ -70,7 +70,11 @@ func (c *console) explain(ctx *cli.Context) error {
 // explainName explains the stage, mistake or case of that name. Reports print names without their track.
 // So if exactly one other track has the name, that track is used, unless the user chose a track or a
 // dialect (a format of input and output).
-func explainName(ctx *cli.Context, out io.Writer, track *gen.Exercise, name string) error {
+func explainName(ctx *cli.Context, out io.Writer, cfg config.Config, track *gen.Exercise, name string) error {
+	if found, ok := findCase(ctx, cfg, name); ok {
+		display.Trace(out, found.Trace)
+		return nil
+	}
 	if write := findExplanation(ctx, track, name); write != nil {
 		return write(out)
 	}
@@ -82,7 +86,7 @@ func explainName(ctx *cli.Context, out io.Writer, track *gen.Exercise, name stri
 		}
 	}
 	switch {
-	case len(others) == 1 && !ctx.IsSet("track") && !ctx.IsSet("dialect"):
+	case len(others) == 1 && !namesTrack(ctx, cfg) && cfg.Dialect == "":
 		return write(out)
 	case len(others) > 0:
 		return usage.Errorf("the track %s has no %q; choose a track that has it (%s), as in: isrgrade explain --track %s %s",

@@ -14,18 +14,22 @@ import (
 func (c *console) exportCommand() *cli.Command {
 	return &cli.Command{
 		Name:  "export",
-		Usage: "write an autograder, a web site, or test files",
+		Usage: "write a students' folder, an autograder, a site or test files",
 		Description: "An exported autograder includes a copy of this executable. The platforms run " +
 			"linux/amd64. If you work on another system, use --binary to name an isrgrade built for " +
 			"linux/amd64.\n\n" +
-			"Example: isrgrade export gradescope autograder.zip\n" +
-			"         isrgrade export github template-repository\n" +
-			"         isrgrade export classroom50 autograder\n" +
+			"Example: isrgrade export student --config grading.yaml assignment.zip\n" +
+			"         isrgrade export gradescope --config grading.yaml autograder.zip\n" +
+			"         isrgrade export github --config grading.yaml template-repository\n" +
+			"         isrgrade export classroom50 --config grading.yaml autograder\n" +
 			"         isrgrade export site public",
-		BashComplete: c.completer(fixedWords("gradescope", "github", "classroom50", "site", "tests"), nil),
-		Subcommands:  []*cli.Command{c.exportGradescopeCommand(), c.exportGitHubCommand(), c.exportClassroom50Command(), c.exportSiteCommand(), c.exportTestsCommand()},
+		BashComplete: c.completer(fixedWords("student", "gradescope", "github", "classroom50", "site", "tests"), nil),
+		Subcommands: []*cli.Command{
+			c.exportStudentCommand(), c.exportGradescopeCommand(), c.exportGitHubCommand(), c.exportClassroom50Command(),
+			c.exportSiteCommand(), c.exportTestsCommand(),
+		},
 		Action: func(*cli.Context) error {
-			return usage.Errorf("give gradescope, github, classroom50, site or tests, and optionally a folder, as in: isrgrade export gradescope autograder")
+			return usage.Errorf("give student, gradescope, github, classroom50, site or tests, and optionally a folder, as in: isrgrade export gradescope autograder")
 		},
 	}
 }
@@ -53,7 +57,7 @@ func (c *console) exportSiteCommand() *cli.Command {
 			if err := export.Write(destination, files); err != nil {
 				return err
 			}
-			fmt.Fprintf(c.stderr, "Written to %s; open index.html in it.\n", destination)
+			fmt.Fprintf(c.stderr, "Written to %s, for all exercises; open index.html in it.\n", destination)
 			return nil
 		},
 	}
@@ -83,7 +87,7 @@ func (c *console) exportTestsCommand() *cli.Command {
 			if len(found) == 1 {
 				verb = "is"
 			}
-			fmt.Fprintf(c.stderr, "%s in the dialect %s %s written to %s.\n", report.Plural(len(found), "test", "tests"), track.DialectName(), verb, destination)
+			fmt.Fprintf(c.stderr, "%s of the exercise %s in the dialect %s %s written to %s.\n", report.Plural(len(found), "test", "tests"), track.ID, track.DialectName(), verb, destination)
 			return nil
 		},
 	}

@@ -2,7 +2,7 @@ package main
 
 import (
 	"fmt"
-	"strings"
+	"slices"
 
 	"github.com/urfave/cli/v2"
 
@@ -11,14 +11,14 @@ import (
 	"isrgrade/cmd/isrgrade/internal/usage"
 )
 
+const seeREADME = "see its README.md for the next steps"
+
 func (c *console) exportGradescopeCommand() *cli.Command {
 	return &cli.Command{
 		Name: "gradescope", Usage: "write an autograder for Gradescope", ArgsUsage: "[DIR|FILE.zip]",
-		Description: "Example: isrgrade export gradescope autograder.zip\n" +
-			"         isrgrade export gradescope --config grading.yaml \\\n" +
-			"             --config grading.yaml autograder.zip",
-		Flags:  append(suiteFlags(), configFlag(), binaryFlag(), deadlineFlag(), visibilityFlag()),
-		Action: c.exportGradescope,
+		Description: "Example: isrgrade export gradescope --config grading.yaml autograder.zip",
+		Flags:       append(suiteFlags(), configFlag(), binaryFlag(), deadlineFlag(), visibilityFlag()),
+		Action:      c.exportGradescope,
 	}
 }
 
@@ -31,11 +31,11 @@ func (c *console) exportGradescope(ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	cfg, err := readConfig(ctx)
+	assignment, err := readAssignment(ctx)
 	if err != nil {
 		return err
 	}
-	configFiles, err := export.ConfigFiles(ctx.Context, cfg, c.stderr)
+	configFiles, err := assignment.GradingFiles()
 	if err != nil {
 		return err
 	}
@@ -47,26 +47,27 @@ func (c *console) exportGradescope(ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	return c.writeWithREADME(ctx, "isrgrade-gradescope", append(files, binary))
+	assignment.Notes = append(assignment.Notes, assignment.ConfinementNotes()...)
+	return c.writeExport(ctx, "isrgrade-gradescope", assignment, append(files, binary), seeREADME)
 }
 
 func (c *console) exportGitHubCommand() *cli.Command {
 	return &cli.Command{
 		Name: "github", Usage: "write a GitHub Actions workflow", ArgsUsage: "[DIR|FILE.zip]",
 		Description: "If DIR is a Git repository, the files are added to it. Existing files are never " +
-			"overwritten.\n\n" +
-			"Example: isrgrade export github template-repository",
-		Flags:  []cli.Flag{trackFlag(), dialectFlag(), binaryFlag()},
+			"overwritten. Students can read the repository, so the hidden cases of --config are left out.\n\n" +
+			"Example: isrgrade export github --config grading.yaml template-repository",
+		Flags:  []cli.Flag{configFlag(), trackFlag(), dialectFlag(), binaryFlag()},
 		Action: c.exportGitHub,
 	}
 }
 
 func (c *console) exportGitHub(ctx *cli.Context) error {
-	exercise, err := trackOf(ctx)
+	_, public, err := publicAssignment(ctx)
 	if err != nil {
 		return err
 	}
-	files, err := export.GitHub(&exercise.Track)
+	files, err := export.GitHub(public, ctx.String("config") != "")
 	if err != nil {
 		return err
 	}
@@ -75,25 +76,20 @@ func (c *console) exportGitHub(ctx *cli.Context) error {
 		return err
 	}
 	files = append(files, binary)
-	dir := ctx.Args().First()
-	if ctx.NArg() != 1 || !export.IsRepository(dir) {
-		return c.writeWithREADME(ctx, "isrgrade-github", files)
+	if !isRepositoryExport(ctx) {
+		return c.writeExport(ctx, "isrgrade-github", public, files, seeREADME)
 	}
-	defer c.cleanup.delayExit()() // Ctrl-C waits for this function to return
-	names, err := export.WriteIntoRepository(dir, files)
-	if err != nil {
-		return err
-	}
-	fmt.Fprintf(c.stderr, "Written to the repository %s; commit %s.\n", dir, strings.Join(names, " and "))
-	return nil
+	// The README only says how to copy the other files, and the repository has its own.
+	return c.addToRepository(ctx, public, slices.DeleteFunc(files, func(file export.File) bool { return file.Name == "README.md" }))
 }
 
 func (c *console) exportClassroom50Command() *cli.Command {
 	return &cli.Command{
 		Name: "classroom50", Usage: "write an autograder for Classroom 50", ArgsUsage: "[DIR|FILE.zip]",
-		Description: "Example: isrgrade export classroom50 --config grading.yaml autograder",
-		Flags:       append(suiteFlags(), configFlag(), binaryFlag(), deadlineFlag()),
-		Action:      c.exportClassroom50,
+		Description: "Classroom 50 publishes an autograder's files, so the hidden cases of --config are left out.\n\n" +
+			"Example: isrgrade export classroom50 --config grading.yaml autograder",
+		Flags:  append(suiteFlags(), configFlag(), binaryFlag(), deadlineFlag()),
+		Action: c.exportClassroom50,
 	}
 }
 
@@ -102,14 +98,14 @@ func (c *console) exportClassroom50(ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	cfg, err := readConfig(ctx)
+	if ctx.String("hidden") != "" || ctx.IsSet("hidden-seed") {
+		return usage.Errorf("Classroom 50 publishes an autograder's files, so students could read the hidden cases; omit --hidden and --hidden-seed, and use them in `isrgrade batch`")
+	}
+	_, public, err := publicAssignment(ctx)
 	if err != nil {
 		return err
 	}
-	if cfg.HasHidden() {
-		return usage.Errorf("Classroom 50 publishes an autograder's files, so students could read the hidden cases; export without them, and use them in `isrgrade batch`")
-	}
-	configFiles, err := export.ConfigFiles(ctx.Context, cfg, c.stderr)
+	configFiles, err := public.GradingFiles()
 	if err != nil {
 		return err
 	}
@@ -121,22 +117,8 @@ func (c *console) exportClassroom50(ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	return c.writeWithREADME(ctx, "isrgrade-classroom50", files)
-}
-
-// writeWithREADME writes files into a new folder or a zip, and refers the user to the README.md among
-// them.
-func (c *console) writeWithREADME(ctx *cli.Context, defaultDestination string, files []export.File) error {
-	destination, err := exportDestination(ctx, defaultDestination)
-	if err != nil {
-		return err
-	}
-	defer c.cleanup.delayExit()()
-	if err := export.Write(destination, files); err != nil {
-		return err
-	}
-	fmt.Fprintf(c.stderr, "Written to %s; see its README.md for the next steps.\n", destination)
-	return nil
+	public.Notes = append(public.Notes, public.ConfinementNotes()...)
+	return c.writeExport(ctx, "isrgrade-classroom50", public, files, seeREADME)
 }
 
 func binaryFlag() cli.Flag {

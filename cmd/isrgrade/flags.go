@@ -8,11 +8,9 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"isrgrade/cases/gen"
 	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/reference"
 	"isrgrade/runner"
 )
 
@@ -89,24 +87,11 @@ func dialectFlag() cli.Flag {
 	return &cli.StringFlag{Name: "dialect", Usage: "format of input and output: handout, course, or a `FILE` that describes one"}
 }
 
-// trackOf returns the track that --track and --dialect select.
-func trackOf(ctx *cli.Context) (gen.Exercise, error) { return trackIn(ctx, reference.Handout) }
-
-// localTrackOf is like trackOf, but inside a folder of the course "Build Kafka" the dialect (the format
-// of input and output) defaults to that of the course. Commands for students use it.
-func localTrackOf(ctx *cli.Context) (gen.Exercise, error) {
-	return trackIn(ctx, config.DialectOfFolder("."))
-}
-
-// trackIn is like trackOf, but without --dialect it uses defaultDialect, if the track supports dialects.
-func trackIn(ctx *cli.Context, defaultDialect string) (gen.Exercise, error) {
-	return config.OpenTrack(ctx.String("track"), ctx.String("dialect"), defaultDialect)
-}
-
-// trackArgs returns the flag that selects a track on a command line, or nil for the default track.
-func trackArgs(id string) []string {
-	if id == tracks.Default {
+// trackArgs returns the flag that selects the configured track on a command line. It returns nil if the command gets
+// that track without a flag.
+func trackArgs(cfg config.Config) []string {
+	if cfg.Track == cfg.TrackWithoutFlag() {
 		return nil
 	}
-	return []string{"--track", id}
+	return []string{"--track", cfg.Track}
 }

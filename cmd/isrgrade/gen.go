@@ -59,7 +59,7 @@ func (c *console) gen(ctx *cli.Context) error {
 	if ctx.String("output") == "" {
 		return usage.Errorf("gen needs --output: the folder for the trace files, as in isrgrade gen -o my-traces")
 	}
-	track, err := trackOf(ctx)
+	_, track, err := readExercise(ctx, configSources{})
 	if err != nil {
 		return err
 	}
@@ -71,7 +71,7 @@ func (c *console) gen(ctx *cli.Context) error {
 	if ctx.Bool("vary") {
 		generate = c.genVariations
 	}
-	err = generate(ctx, &track, options)
+	err = generate(ctx, track, options)
 	if !ctx.IsSet("seed") && (err == nil || errors.Is(err, errNotPassed)) {
 		fmt.Fprintf(c.stderr, "to get these cases again, add --seed %d to the same command\n", options.Seed)
 	}
@@ -101,9 +101,7 @@ func (c *console) genVariations(ctx *cli.Context, track *gen.Exercise, options g
 	for _, name := range unchanged {
 		fmt.Fprintf(c.stderr, "  could not vary %s, so it is written with the same input\n", report.Visible(name))
 	}
-	for _, note := range config.Remarks(&track.Track, grader.StageParts(&track.Track, originals)) {
-		fmt.Fprintf(c.stderr, "note: %s\n", report.Visible(note))
-	}
+	c.printNotes(config.Remarks(&track.Track, grader.StageParts(&track.Track, originals)))
 	return nil
 }
 

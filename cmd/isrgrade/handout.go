@@ -39,7 +39,7 @@ func (c *console) handout(ctx *cli.Context) error {
 	if ctx.NArg() > 0 {
 		return usage.Errorf("handout takes no argument, but got %q; choose the exercise with --track ID, and a file with -o FILE", argument)
 	}
-	track, err := localTrackOf(ctx)
+	_, track, err := readExercise(ctx, configSources{near: "."})
 	if err != nil {
 		return err
 	}

@@ -8,11 +8,14 @@ import (
 	"io/fs"
 	"math"
 	"math/big"
+	"os"
 
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cases/tracks"
+	"isrgrade/cmd/isrgrade/internal/export"
 	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/grader/class"
 	"isrgrade/grader/report"
 	"isrgrade/internal/dialect"
 )
@@ -49,7 +52,7 @@ func (c *console) initConfig(ctx *cli.Context) error {
 	if ctx.NArg() > 0 {
 		return usage.Errorf("init takes no argument, but %q is given; run it in the assignment's folder, and name the exercise with --track", ctx.Args().First())
 	}
-	track, err := trackOf(ctx)
+	_, track, err := readExercise(ctx, configSources{})
 	if err != nil {
 		return err
 	}
@@ -58,18 +61,34 @@ func (c *console) initConfig(ctx *cli.Context) error {
 		return fmt.Errorf("draw a seed: %w", err)
 	}
 	text := fmt.Appendf(nil, configTemplate, track.Title, track.ID, dialectLine(ctx.String("dialect")), seed)
-	err = c.writeNewFile(configName, text, 0o660) // a team may share the seed through its group
+	err = c.writeNewFile(configName, text, export.SecretMode)
 	if errors.Is(err, fs.ErrExist) {
 		return usage.Errorf("%s already exists and was not changed; for another assignment, run isrgrade init in a new folder", configName)
 	}
 	if err != nil {
 		return usage.CannotWrite(configName, err)
 	}
+	c.printNotes(append(repositoryWarning(configName), lostSettingsNotes()...))
 	return c.print(func(out io.Writer) {
 		fmt.Fprintf(out, "%s is written, for the exercise %s (%s). Keep it secret.\n", configName, track.ID, track.Title)
-		fmt.Fprintf(out, "Next, download the submissions and grade them:\n  isrgrade batch --config %s submissions.zip -o graded\n", configName)
+		fmt.Fprintf(out, "Next, write the folder for your students:\n  isrgrade export student --config %s assignment.zip\n", configName)
+		fmt.Fprintf(out, "Later, download the submissions and grade them:\n  isrgrade batch --config %s submissions.zip -o graded\n", configName)
 		fmt.Fprintln(out, "To return a page to each student, add --feedback canvas or --feedback moodle.")
 	})
+}
+
+// lostSettingsNotes returns a note for each output folder in the current folder. The instructor may have run init because
+// the grading.yaml of that folder is lost, and the new seed would then change its grades.
+func lostSettingsNotes() []string {
+	var notes []string
+	entries, _ := os.ReadDir(".") // without a listing there is nothing to point out
+	for _, entry := range entries {
+		if entry.IsDir() && class.Recall(entry.Name()).Settings() != nil {
+			notes = append(notes, fmt.Sprintf("%s was graded without this new seed. If its settings file is lost, get it back with: %s",
+				entry.Name(), restoreCommand(entry.Name(), configName)))
+		}
+	}
+	return notes
 }
 
 func dialectLine(value string) string {

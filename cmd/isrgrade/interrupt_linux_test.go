@@ -39,6 +39,7 @@ var blockingArgs = map[string][]string{
 	"handout":            {"", "--dialect /dev/stdin -o handout.html"},
 	"starter":            {"python"},
 	"export":             {""},
+	"export student":     {"--config /dev/stdin"},
 	"export gradescope":  {"--config /dev/stdin"},
 	"export github":      {"--dialect /dev/stdin"},
 	"export classroom50": {"--config /dev/stdin"},

@@ -46,7 +46,7 @@ func (c *console) matrix(ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	table, err := matrixTable(ctx, &track, found)
+	table, err := matrixTable(ctx, track, found)
 	if err != nil {
 		return err
 	}
@@ -63,7 +63,7 @@ func (c *console) matrix(ctx *cli.Context) error {
 	if err := c.print(func(out io.Writer) { fmt.Fprint(out, body) }); err != nil {
 		return err
 	}
-	for _, note := range matrixNotes(&track, found, table) {
+	for _, note := range matrixNotes(track, found, table) {
 		fmt.Fprint(c.stderr, report.Wrapped(report.Visible(note), ""))
 	}
 	if err := c.print(func(out io.Writer) { fmt.Fprint(out, summary) }); err != nil {

@@ -29,7 +29,7 @@ func (c *console) mistakesCommand() *cli.Command {
 }
 
 func showMistakes(ctx *cli.Context, out io.Writer) error {
-	track, err := localTrackOf(ctx)
+	_, track, err := readExercise(ctx, configSources{near: "."})
 	if err != nil {
 		return err
 	}
@@ -38,7 +38,7 @@ func showMistakes(ctx *cli.Context, out io.Writer) error {
 		display.Mistakes(out, &track.Track)
 		return nil
 	case 1:
-		return showMistake(ctx.Context, out, &track, ctx.Args().First())
+		return showMistake(ctx.Context, out, track, ctx.Args().First())
 	default:
 		return usage.Errorf("%d ids given; give one, or none to list all", ctx.NArg())
 	}

@@ -14,6 +14,7 @@ import (
 	"golang.org/x/term"
 
 	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/grader/report"
 )
 
 // columns returns $COLUMNS or the terminal's width, or 0 if neither is known.
@@ -52,6 +53,13 @@ func (c *console) buffered(write func(*cli.Context, io.Writer) error) cli.Action
 			return err
 		}
 		return flush(out)
+	}
+}
+
+// printNotes prints remarks to standard error. A remark may quote a user's file, so its control characters are replaced.
+func (c *console) printNotes(notes []string) {
+	for _, note := range notes {
+		fmt.Fprintf(c.stderr, "note: %s\n", report.Visible(note))
 	}
 }
 

@@ -44,17 +44,11 @@ func (c *console) starter(ctx *cli.Context) error {
 	if ctx.NArg() != 1 {
 		return usage.Errorf("give one language: %s", starterNames())
 	}
-	track, err := localTrackOf(ctx)
+	cfg, track, err := readExercise(ctx, configSources{near: "."})
 	if err != nil {
 		return err
 	}
-	language := strings.ToLower(ctx.Args().First())
-	source, found := starter.Find(language)
-	if !found {
-		return usage.Errorf("there is no starter in %q; there are %s. The nearest is %s, and any other language works too: see `%s`",
-			language, starterNames(), starter.Nearest(language), readHandoutCommand(ctx))
-	}
-	name, text, err := source.InDialect(starters, track.Track)
+	name, text, err := starterIn(ctx, ctx.Args().First(), &track.Track)
 	if err != nil {
 		return err
 	}
@@ -63,25 +57,39 @@ func (c *console) starter(ctx *cli.Context) error {
 			return err
 		}
 		fmt.Fprintf(c.stderr, "To read the exercise: %s\n", readHandoutCommand(ctx))
-		fmt.Fprintf(c.stderr, "%s is written. Next: %s\n", output, checkStarterCommand(ctx, track.Track, output))
+		fmt.Fprintf(c.stderr, "%s is written. Next: %s\n", output, checkStarterCommand(ctx, cfg, track.Track, output))
 		return nil
 	}
 	if _, err := c.stdout.Write(text); err != nil {
 		return fmt.Errorf("write the starter: %w", err)
 	}
 	fmt.Fprintf(c.stderr, "To read the exercise: %s\n", readHandoutCommand(ctx))
-	fmt.Fprintf(c.stderr, "Save it as %s, then: %s\n", name, checkStarterCommand(ctx, track.Track, name))
+	fmt.Fprintf(c.stderr, "Save it as %s, then: %s\n", name, checkStarterCommand(ctx, cfg, track.Track, name))
 	return nil
 }
 
+// starterIn returns the file name and the text of a track's starter in a language.
+func starterIn(ctx *cli.Context, language string, track *cases.Track) (name string, text []byte, err error) {
+	language = strings.ToLower(language)
+	source, found := starter.Find(language)
+	if !found {
+		return "", nil, usage.Errorf("there is no starter in %q; there are %s. The nearest is %s, and any other language works too: see `%s`",
+			language, starterNames(), starter.Nearest(language), readHandoutCommand(ctx))
+	}
+	return source.InDialect(starters, *track)
+}
+
 // checkStarterCommand returns the command that checks a starter once it is saved in the given file. The
-// command includes --dialect unless the starter's dialect (its format of input and output) is the default
-// both in the current directory and in the file's folder.
-func checkStarterCommand(ctx *cli.Context, track cases.Track, file string) string {
-	words := append([]string{"isrgrade", "check"}, trackArgs(track.ID)...)
-	defaultHere := config.DialectOfFolder(".")
-	dialect := cmp.Or(ctx.String("dialect"), defaultHere)
-	if track.Dialects != nil && (dialect != defaultHere || dialect != config.DialectOfFolder(filepath.Dir(file))) {
+// command includes --dialect unless check finds the starter's dialect (its format of input and output) by itself: in
+// isrgrade.yaml, or as the default both in the current directory and in the file's folder.
+func checkStarterCommand(ctx *cli.Context, cfg config.Config, track cases.Track, file string) string {
+	words := append([]string{"isrgrade", "check"}, trackArgs(cfg)...)
+	dialect := cmp.Or(cfg.Dialect, cfg.DefaultDialect)
+	isFound := dialect == cfg.DefaultDialect && dialect == config.DialectOfFolder(filepath.Dir(file))
+	if cfg.PublicFile() != "" {
+		isFound = !ctx.IsSet("dialect")
+	}
+	if track.Dialects != nil && !isFound {
 		words = append(words, "--dialect", report.ShellWord(dialect))
 	}
 	return strings.Join(append(words, report.ShellWord(file)), " ")

@@ -11,39 +11,37 @@ import (
 	"github.com/urfave/cli/v2"
 	"golang.org/x/term"
 
+	"isrgrade/cases"
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/runner/toolchain"
 )
 
 // readTrace calls consume with the trace that the command-line argument names: a file, a
-// built-in case, or standard input if the argument is missing or "-".
-func (c *console) readTrace(ctx *cli.Context, consume func(*traceStream) error) error {
+// visible case, or standard input if the argument is missing or "-".
+func (c *console) readTrace(ctx *cli.Context, cfg config.Config, consume func(*traceStream) error) error {
 	if ctx.NArg() > 1 {
 		return usage.Errorf("%d traces given; give one, or none to read standard input", ctx.NArg())
-	}
-	if _, err := trackOf(ctx); err != nil { // report bad flags before waiting for input
-		return err
 	}
 	name := ctx.Args().First()
 	if name == "" || name == "-" {
 		if c.readsTerminal() {
 			fmt.Fprintln(c.stderr, "type a trace, and end it with Ctrl-D (on Windows: Ctrl-Z, Enter)")
 		}
-		return c.streamTrace(ctx, "standard input", c.stdin, consume)
+		return c.streamTrace(cfg, "standard input", c.stdin, consume)
 	}
 	name = traceFile(name)
 	file, err := os.Open(name)
 	if errors.Is(err, fs.ErrNotExist) {
-		if text, found := builtInCase(ctx, name); found {
-			return c.streamTrace(ctx, name, strings.NewReader(text), consume)
+		if found, ok := findCase(ctx, cfg, name); ok {
+			return c.streamTrace(cfg, name, strings.NewReader(found.Trace.String()), consume)
 		}
 	}
 	if err != nil {
 		return usage.CannotRead("trace", err)
 	}
 	defer file.Close()
-	return c.streamTrace(ctx, name, file, consume)
+	return c.streamTrace(cfg, name, file, consume)
 }
 
 func (c *console) readsTerminal() bool {
@@ -72,19 +70,19 @@ func isFile(path string) bool {
 	return err == nil && !info.IsDir()
 }
 
-// builtInCase returns the trace of the named built-in case.
-func builtInCase(ctx *cli.Context, name string) (text string, found bool) {
-	track, err := localTrackOf(ctx)
+// findCase returns the visible case of that name. It reports false if there is none, or if the cases cannot be read.
+func findCase(ctx *cli.Context, cfg config.Config, name string) (cases.Case, bool) {
+	track, err := cfg.Exercise()
 	if err != nil {
-		return "", false
+		return cases.Case{}, false
 	}
-	builtIn, err := track.BuiltIn()
+	visible, err := cfg.Suites.Visible(ctx.Context, track)
 	if err != nil {
-		return "", false
+		return cases.Case{}, false
 	}
-	chosen, err := config.ChooseCases(&track.Track, builtIn, []string{name})
+	chosen, err := config.ChooseCases(&track.Track, visible, []string{name})
 	if err != nil {
-		return "", false
+		return cases.Case{}, false
 	}
-	return chosen[0].Trace.String(), true
+	return chosen[0], true
 }

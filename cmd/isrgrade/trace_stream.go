@@ -8,8 +8,6 @@ import (
 	"os"
 	"slices"
 
-	"github.com/urfave/cli/v2"
-
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
 	"isrgrade/cases/tracks"
@@ -23,8 +21,8 @@ import (
 // traceStream reads the commands of a trace one by one, so that the trace may have any length.
 type traceStream struct {
 	*cases.Reader
-	name   string       // of the file, for messages
-	track  gen.Exercise // in the trace's dialect (its format)
+	name   string        // of the file, for messages
+	track  *gen.Exercise // in the trace's dialect (its format)
 	header *reference.Config
 
 	// Some dialects let a trace omit a header line, and programs may assume different defaults for it.
@@ -38,14 +36,15 @@ type traceStream struct {
 const sniffLength = 64 << 10
 
 // streamTrace reads the header of the trace in text and then calls consume, which reads the commands with
-// [traceStream.Next]. Without --dialect, the dialect is recognized from the text. Errors mention name.
-func (c *console) streamTrace(ctx *cli.Context, name string, text io.Reader, consume func(*traceStream) error) error {
+// [traceStream.Next]. Unless the settings name a dialect, it is recognized from the text. Errors mention name.
+func (c *console) streamTrace(cfg config.Config, name string, text io.Reader, consume func(*traceStream) error) error {
 	buffered := bufio.NewReaderSize(wintext.Reader(text), sniffLength)
 	start, _ := buffered.Peek(sniffLength)                        // any read error recurs when the trace is parsed
 	if bytes.HasPrefix(start, []byte(dialect.OlderEditionWord)) { // an unsupported edition of the course "Build Kafka"
 		return usage.Errorf("%s:1: the trace begins with %s. %s", name, dialect.OlderEditionWord, dialect.OlderEdition)
 	}
-	track, err := trackIn(ctx, config.RecognizeDialect(ctx.String("track"), start))
+	cfg.DefaultDialect = config.RecognizeDialect(cfg.Track, start)
+	track, err := cfg.Exercise()
 	if err != nil {
 		return err
 	}

@@ -1,6 +1,6 @@
-// Package config decides what is graded and how. It reads grading.yaml, opens a track in a dialect (a
-// format of input and output), and builds the suite from built-in, user-supplied, random and hidden
-// cases.
+// Package config decides what is graded and how. It reads an instructor's grading.yaml and the isrgrade.yaml of
+// a students' folder, opens a track in a dialect (a format of input and output), and builds the suite from
+// built-in, user-supplied, random and hidden cases.
 package config
 
 import (
@@ -12,6 +12,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
 	"isrgrade/cases/tracks"
+	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/result"
 	"isrgrade/internal/dialect"
 	"isrgrade/internal/yamlfile"
@@ -22,9 +23,12 @@ import (
 // and parsed later, so that an error can name the line.
 type Config struct {
 	Track string `yaml:"track"`
-	// Dialect is the name of a built-in dialect or the path of a dialect file. If it is empty, the
-	// dialect that most submissions use is chosen.
+	// Dialect is the name of a built-in dialect or the path of a dialect file. If it is empty,
+	// DefaultDialect applies.
 	Dialect string `yaml:"dialect,omitempty"`
+	// DefaultDialect is the built-in dialect that a command has guessed from its input, such as a course folder. A
+	// track without dialects ignores it.
+	DefaultDialect string `yaml:"-"`
 	// Weights maps the id of each part of the suite (a stage, or the random or hidden cases) to its
 	// relative weight in the score.
 	Weights   map[string]weight `yaml:"weights"`
@@ -43,7 +47,8 @@ type Config struct {
 	Roster    string    `yaml:"roster,omitempty"`
 	Overrides Overrides `yaml:"overrides,omitempty"`
 
-	file yamlfile.File
+	file     yamlfile.File
+	isPublic bool // whether file is the isrgrade.yaml of a students' folder
 }
 
 // weight is the relative weight of a part of the suite, kept as the text that the file contains.
@@ -131,13 +136,26 @@ func Default(track *cases.Track) Config {
 func (c *Config) Exercise() (*gen.Exercise, error) {
 	exercise, found := tracks.Find(c.Track)
 	if !found {
-		return nil, c.errorAt("track", "there are "+strings.Join(tracks.IDs(), ", "), "no track is called %q", c.Track)
+		return nil, c.locate("track", c.Track, fmt.Errorf("no track is called %q; there are %s", c.Track, strings.Join(tracks.IDs(), ", ")))
+	}
+	name := c.Dialect
+	if name == "" && exercise.Dialects != nil {
+		name = c.DefaultDialect
 	}
 	var err error
-	if exercise.Track, err = dialect.Open(exercise.Track, c.Dialect); err != nil {
-		return nil, c.errorAt("dialect", "docs/course.md describes dialects", "%v", err)
+	if exercise.Track, err = dialect.Open(exercise.Track, name); err != nil {
+		return nil, c.locate("dialect", c.Dialect, err)
 	}
 	return &exercise, nil
+}
+
+// locate returns a usage error about the value of a top-level key. It names the line of the file only if the value came
+// from there, and not from a flag.
+func (c *Config) locate(key, value string, err error) error {
+	if written := c.file.Root().Get(key).Text; written != "" && (value == written || value == c.resolve(written)) {
+		err = fmt.Errorf("%s: %w", c.Where(key), err)
+	}
+	return usage.Wrap(err)
 }
 
 // Print writes the configuration in the form that Load reads.

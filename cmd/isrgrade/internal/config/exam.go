@@ -32,7 +32,7 @@ func Exam(ctx context.Context, track *gen.Exercise) (grader.Part, *result.ExamRe
 		size.Transitions += model.Covered // those that the traces take
 	}
 	return grader.Part{
-		// Long keeps these cases out of the diagnosis.
-		ID: ExamPart, Title: "every small situation", Weight: examWeight, Cases: withPrefix(ExamPart, exam.Cases), Long: true,
+		// Configured weights are in hundredths. Long keeps these cases out of the diagnosis.
+		ID: ExamPart, Title: "every small situation", Weight: 100 * examWeight, Cases: withPrefix(ExamPart, exam.Cases), Long: true,
 	}, size, nil
 }

@@ -12,6 +12,17 @@ import (
 // MinTimeout is the smallest time limit accepted. No interpreter can even start in less time.
 const MinTimeout = 10 * time.Millisecond
 
+// SetCPU sets the limit on CPU time. The limit on wall time follows it, unless the user has chosen one. A wall time
+// that is the default, or that follows from the old CPU time, does not count as chosen, because --print-config writes it.
+func (l *Limits) SetCPU(cpu time.Duration) {
+	oldCPU, _ := time.ParseDuration(l.CPU)
+	wall, _ := time.ParseDuration(l.Wall) // an invalid time stays, and is reported later
+	if wall == runner.DefaultLimits().Wall || wall == runner.WallFor(oldCPU) {
+		l.Wall = runner.WallFor(cpu).String()
+	}
+	l.CPU = cpu.String()
+}
+
 // limits parses and validates the section "limits" of the configuration.
 func (c *Config) limits() (runner.Limits, error) {
 	var limits runner.Limits

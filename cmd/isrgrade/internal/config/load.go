@@ -21,6 +21,11 @@ func Load(name, track string) (Config, error) {
 	if err != nil {
 		return Config{}, err
 	}
+	return load(file, track)
+}
+
+// load is like [Load], for a file that has been read.
+func load(file yamlfile.File, track string) (Config, error) {
 	var trackOnly struct {
 		Track string `yaml:"track"`
 	}
@@ -32,6 +37,7 @@ func Load(name, track string) (Config, error) {
 	}
 	cfg = Default(&exercise.Track)
 	err = cfg.parse(file)
+	cfg.Track = exercise.ID // the argument takes precedence over the file
 	return cfg, err
 }
 
@@ -95,9 +101,18 @@ func (c *Config) errorAt(path, advice, format string, args ...any) error {
 // came from the file, the key is preceded by the file name and line number.
 func (c *Config) Where(path string) string { return c.file.Where(path) }
 
-// Absolute returns the absolute form of path, or path itself if that fails.
+// MakePathsAbsolute makes the paths of the cases and the dialect file absolute, so that the configuration works from any
+// folder once it is printed or stored.
+func (c *Config) MakePathsAbsolute() {
+	c.Suites.Cases, c.Suites.Hidden.Dir = Absolute(c.Suites.Cases), Absolute(c.Suites.Hidden.Dir)
+	if c.DialectFile() != "" {
+		c.Dialect = Absolute(c.Dialect)
+	}
+}
+
+// Absolute returns the absolute form of path, or path itself if it is empty or that fails.
 func Absolute(path string) string {
-	if full, err := filepath.Abs(path); err == nil {
+	if full, err := filepath.Abs(path); err == nil && path != "" {
 		return full
 	}
 	return path

@@ -53,15 +53,11 @@ func (c *Config) Settings(ctx context.Context) (Settings, error) {
 	if err != nil {
 		return settings, err
 	}
-	weights, err := c.weights()
-	if err != nil {
-		return settings, err
-	}
 	exercise, err := c.Exercise()
 	if err != nil {
 		return settings, err
 	}
-	if settings.Parts, err = c.weightedParts(ctx, exercise, weights); err != nil {
+	if settings.Parts, err = c.Parts(ctx, exercise); err != nil {
 		return settings, err
 	}
 	if settings.Suite, err = NewSuite(exercise, settings.Parts); err != nil {

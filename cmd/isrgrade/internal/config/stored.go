@@ -2,15 +2,19 @@ package config
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/sha256"
 	"fmt"
+	"maps"
 	"os"
+	"reflect"
 	"strconv"
 	"strings"
 
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
 	"isrgrade/internal/yamlfile"
+	"isrgrade/reference"
 	"isrgrade/runner"
 )
 
@@ -105,3 +109,29 @@ func Recheck(last class.ConfigFile) class.ConfigFile {
 }
 
 func digest(file yamlfile.File) string { return fmt.Sprintf("%x", sha256.Sum256(file.Text)) }
+
+// DifferentKeys returns the keys that affect grades and whose values differ between the settings of a run and those of
+// a file. It names no values, because one may be a secret seed.
+func DifferentKeys(run, file Config) []string {
+	run.MakePathsAbsolute()
+	var keys []string
+	for _, setting := range []struct {
+		key    string
+		differ bool
+	}{
+		{"track", run.Track != file.Track},
+		{"dialect", cmp.Or(run.Dialect, reference.Handout) != cmp.Or(file.Dialect, reference.Handout)},
+		{"weights", run.Track == file.Track && !maps.Equal(run.Weights, file.Weights)},
+		{"suites.cases", run.Suites.Cases != file.Suites.Cases},
+		{"suites.random", run.Suites.Random != file.Suites.Random},
+		{"suites.hidden", !reflect.DeepEqual(run.Suites.Hidden, file.Suites.Hidden)},
+		{"strict", run.Strict != file.Strict},
+		{"limits", run.Limits != file.Limits},
+		{"overrides", len(run.Overrides) < len(file.Overrides)},
+	} {
+		if setting.differ {
+			keys = append(keys, setting.key)
+		}
+	}
+	return keys
+}

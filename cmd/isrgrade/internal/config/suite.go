@@ -15,10 +15,14 @@ import (
 	"isrgrade/internal/inputfile"
 )
 
-// weightedParts returns the parts of the suite that grading.yaml describes, with their configured
+// Parts returns the parts of the suite that the configuration describes, with their configured
 // weights. A part is a group of cases: a stage, the random cases or the hidden cases.
-func (c *Config) weightedParts(ctx context.Context, exercise *gen.Exercise, weights map[string]int64) ([]grader.Part, error) {
-	parts, err := c.Suites.Parts(ctx, exercise)
+func (c *Config) Parts(ctx context.Context, exercise *gen.Exercise) ([]grader.Part, error) {
+	weights, err := c.weights()
+	if err != nil {
+		return nil, err
+	}
+	parts, err := c.Suites.parts(ctx, exercise)
 	if err != nil {
 		return nil, err
 	}
@@ -35,9 +39,9 @@ func (c *Config) weightedParts(ctx context.Context, exercise *gen.Exercise, weig
 	return parts, nil
 }
 
-// Parts returns the parts of a suite with their default weights: the stages of the built-in
+// parts returns the parts of a suite, whose weights the caller sets: the stages of the built-in
 // cases or of a folder, then the random cases, then the hidden ones.
-func (s *Suites) Parts(ctx context.Context, exercise *gen.Exercise) ([]grader.Part, error) {
+func (s *Suites) parts(ctx context.Context, exercise *gen.Exercise) ([]grader.Part, error) {
 	found, err := s.Store.load(&exercise.Track, s.Cases)
 	if err != nil {
 		return nil, err
@@ -51,6 +55,16 @@ func (s *Suites) Parts(ctx context.Context, exercise *gen.Exercise) ([]grader.Pa
 		return nil, err
 	}
 	return append(grader.StageParts(&exercise.Track, found), random, hidden), nil
+}
+
+// Visible returns the cases that students may see: the built-in ones or those of the folder, and the random ones.
+func (s *Suites) Visible(ctx context.Context, exercise *gen.Exercise) ([]cases.Case, error) {
+	found, err := LoadCases(&exercise.Track, s.Cases)
+	if err != nil {
+		return nil, err
+	}
+	random, err := s.Random.part(ctx, exercise, nil)
+	return append(slices.Clip(found), random.Cases...), err
 }
 
 // NewSuite builds a suite from parts. Any problem with them is a usage error.
@@ -107,7 +121,7 @@ func BuiltInSuite(exercise *gen.Exercise) (*grader.Suite, error) {
 }
 
 func (r *Random) part(ctx context.Context, exercise *gen.Exercise, store *CaseStore) (grader.Part, error) {
-	part := grader.Part{ID: RandomPart, Title: fmt.Sprintf("random cases of seed %d", r.Seed), Weight: randomWeight}
+	part := grader.Part{ID: RandomPart, Title: fmt.Sprintf("random cases of seed %d", r.Seed)}
 	if r.Count == 0 {
 		return part, nil
 	}
@@ -118,7 +132,7 @@ func (r *Random) part(ctx context.Context, exercise *gen.Exercise, store *CaseSt
 
 // part returns the cases of the folder, followed by those of the seed.
 func (h *Hidden) part(ctx context.Context, exercise *gen.Exercise, store *CaseStore, visible []cases.Case) (grader.Part, error) {
-	part := grader.Part{ID: HiddenPart, Title: "hidden cases", Weight: hiddenWeight, Hidden: true}
+	part := grader.Part{ID: HiddenPart, Title: "hidden cases", Hidden: true}
 	if h.Dir != "" {
 		found, err := store.load(&exercise.Track, h.Dir)
 		if err != nil {

@@ -2,32 +2,14 @@ package config
 
 import (
 	"cmp"
-	"strings"
 
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
 	"isrgrade/cases/tracks"
-	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/internal/dialect"
 	"isrgrade/reference"
 	"isrgrade/runner/toolchain"
 )
-
-// OpenTrack returns a track set up for a dialect, which is a format of input and output. An empty id
-// selects the default track. If dialectName is empty, OpenTrack uses the dialect in the argument fallback.
-// A track that supports no dialects ignores fallback and uses the format of its handout.
-func OpenTrack(id, dialectName, fallback string) (gen.Exercise, error) {
-	exercise, found := tracks.Find(cmp.Or(id, tracks.Default))
-	if !found {
-		return exercise, usage.Errorf("no track is called %q; there are %s", id, strings.Join(tracks.IDs(), ", "))
-	}
-	if exercise.Dialects == nil {
-		fallback = reference.Handout
-	}
-	var err error
-	exercise.Track, err = dialect.Open(exercise.Track, cmp.Or(dialectName, fallback))
-	return exercise, usage.Wrap(err)
-}
 
 // FindTrack returns the track with this id, or the default track for "".
 func FindTrack(id string) (cases.Track, bool) {
@@ -38,8 +20,11 @@ func FindTrack(id string) (cases.Track, bool) {
 // DialectOfFolder returns the name of the default dialect for a folder. That is dialect.Course in or
 // below a folder of the course "Build Kafka", and reference.Handout anywhere else.
 func DialectOfFolder(folder string) string {
+	if folder == "" {
+		return reference.Handout
+	}
 	courseFolder := toolchain.CourseAround(folder)
-	if course, _, _ := toolchain.ReadCourse(courseFolder); folder != "" && courseFolder != "" && !course.IsOther() {
+	if course, _, _ := toolchain.ReadCourse(courseFolder); courseFolder != "" && !course.IsOther() {
 		return dialect.Course
 	}
 	return reference.Handout

@@ -1,4 +1,4 @@
-// Package export builds and writes the files that isrgrade hands out: autograders for
+// Package export builds and writes the files that isrgrade hands out: the students' folder, autograders for
 // Gradescope, GitHub and Classroom 50, the web site, and cases as test files.
 package export
 
@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/internal/lists"
 	"isrgrade/internal/osfile"
 )
 
@@ -23,7 +24,17 @@ type File struct {
 	Name string // slash-separated path within the export
 	Data []byte
 	Mode fs.FileMode
+
+	// isShared marks the public settings and their files. Two exports into one repository may both write them.
+	isShared bool
 }
+
+// SecretMode is the mode of a file that reveals hidden cases. It closes the file to other users, but lets a team share
+// it through its group if the umask allows that.
+const SecretMode fs.FileMode = 0o660
+
+// IsSecret reports whether the file reveals hidden cases.
+func (f File) IsSecret() bool { return f.Mode == SecretMode }
 
 // plainFile returns a File that is not executable.
 func plainFile(name string, data []byte) File { return File{Name: name, Data: data, Mode: 0o644} }
@@ -68,7 +79,11 @@ func writeZip(name string, files []File) error {
 	if err != nil {
 		return fmt.Errorf("write the export: %w", err)
 	}
-	return writeFile(name, plainFile(name, data))
+	archive := plainFile(name, data)
+	if slices.ContainsFunc(files, File.IsSecret) {
+		archive.Mode = SecretMode
+	}
+	return writeFile(name, archive)
 }
 
 func zipFiles(files []File) ([]byte, error) {
@@ -96,23 +111,32 @@ func IsRepository(dir string) bool {
 	return err == nil
 }
 
-// WriteIntoRepository adds files to a repository and returns their names. It writes nothing
-// if one of them exists. README.md is left out: it only says how to copy the other files,
-// and the repository has its own.
+// WriteIntoRepository adds files to a repository, and returns what to commit. It writes nothing if one of the files
+// exists, unless that is a file of the public settings with the same content.
 func WriteIntoRepository(dir string, files []File) ([]string, error) {
-	files = slices.DeleteFunc(files, func(file File) bool { return file.Name == "README.md" })
 	var names, existing []string
 	for _, file := range files {
-		names = append(names, file.Name)
-		if _, err := os.Lstat(filepath.Join(dir, filepath.FromSlash(file.Name))); err == nil {
-			existing = append(existing, file.Name)
+		name := file.Name
+		if strings.HasPrefix(name, exportedCases+"/") { // there may be hundreds
+			name = exportedCases + "/"
+		}
+		names = lists.AppendNew(names, name)
+		if conflicts(filepath.Join(dir, filepath.FromSlash(file.Name)), file) {
+			existing = lists.AppendNew(existing, name)
 		}
 	}
 	if len(existing) > 0 {
 		return nil, usage.Errorf("%s has %s already; nothing was written. Remove or rename the existing files, or give a new folder", dir, strings.Join(existing, " and "))
 	}
-	if err := writeFiles(dir, files); err != nil {
-		return nil, err
+	return names, writeFiles(dir, files)
+}
+
+// conflicts reports whether something at path is in the way of a file.
+func conflicts(path string, file File) bool {
+	info, err := os.Lstat(path)
+	if err != nil || !file.isShared || !info.Mode().IsRegular() {
+		return err == nil
 	}
-	return names, nil
+	present, err := os.ReadFile(path)
+	return err != nil || !bytes.Equal(present, file.Data)
 }

@@ -9,8 +9,6 @@ import (
 	"slices"
 	"strings"
 	"time"
-
-	"isrgrade/cases"
 )
 
 //go:embed templates
@@ -50,23 +48,25 @@ func fillIn(files []File, pairs ...string) {
 
 func wholeSeconds(d time.Duration) string { return fmt.Sprintf("%.0f", d.Seconds()) }
 
-// GitHub returns the files of a GitHub Actions workflow, without the executable.
-func GitHub(track *cases.Track) ([]File, error) {
+// GitHub returns the files of a GitHub Actions workflow, without the executable. If withSettings is set, they include the
+// assignment's isrgrade.yaml, which the workflow's check finds in the root of the repository.
+func GitHub(a Assignment, withSettings bool) ([]File, error) {
 	files, err := templateFiles("templates/github")
+	if err != nil {
+		return nil, err
+	}
 	// The workflow always passes --dialect, so that a student cannot choose another format of input and
 	// output.
-	dialectName, dialectFiles := dialectExport(track.Model)
-	fillIn(files, "check --format github", "check --track "+track.ID+" --format github --dialect "+dialectName)
-	for i := range files {
-		if dialectFiles != nil && files[i].Name == "README.md" {
-			files[i].Data = fmt.Appendf(files[i].Data, "\nCopy and commit `%s` too: the workflow reads the format of traces from it.\n", dialectName)
-		}
+	dialectName, settingsFiles := dialectExport(a.Track().Model)
+	fillIn(files, "check --format github", "check --track "+a.Track().ID+" --format github --dialect "+dialectName)
+	if withSettings {
+		settingsFiles, err = a.PublicFiles()
 	}
-	return append(files, dialectFiles...), err
+	return append(files, settingsFiles...), err
 }
 
 // Gradescope returns the files of a Gradescope autograder, without the executable.
-// configFiles are those that ConfigFiles returns.
+// configFiles are those that [Assignment.GradingFiles] returns.
 func Gradescope(configFiles []File, visibility string, deadline time.Duration) ([]File, error) {
 	files, err := templateFiles("templates/gradescope")
 	fillIn(files, "HIDDEN_VISIBILITY", visibility, "DEADLINE_SECONDS", wholeSeconds(deadline))

@@ -8,24 +8,36 @@ import (
 	"runtime"
 	"strings"
 
+	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/report"
 	"isrgrade/internal/dialect"
+	"isrgrade/internal/osfile"
 	"isrgrade/runner/toolchain"
 )
 
 // A course folder is the folder that a student gets from an online course such as "Build Kafka". It has a
 // manifest, the program, and the tests of each lesson. Course.IsOther reports a course other than that one.
 
-// CurrentCourse returns the course folder that contains the current directory. If there is none, the
+// CurrentFolder returns the folder that a check without arguments is about: the nearest course folder or students' folder
+// (one with an isrgrade.yaml) that contains the current directory.
+func CurrentFolder() (string, error) {
+	course, file := toolchain.CourseAround("."), config.PublicFileAround(".")
+	if file != "" && (course == "" || osfile.Within(config.Absolute(file), config.Absolute(course))) {
+		return filepath.Dir(file), nil
+	}
+	return currentCourse()
+}
+
+// currentCourse returns the course folder that contains the current directory. If there is none, the
 // error names the course folders directly below it.
-func CurrentCourse() (string, error) {
+func currentCourse() (string, error) {
 	if folder := toolchain.CourseAround("."); folder != "" {
 		return folder, nil
 	}
 	switch below := coursesBelow(); len(below) {
 	case 0:
-		return "", usage.Errorf("no program given, and this is not a course folder (it has no %s); name the program, as in: isrgrade check leader.py", toolchain.CourseManifest)
+		return "", usage.Errorf("no program given, and this is not a course folder (it has no %s or %s); name the program, as in: isrgrade check leader.py", toolchain.CourseManifest, config.PublicName)
 	case 1:
 		then := " &&"
 		if runtime.GOOS == "windows" { // PowerShell 5 has no &&
@@ -37,12 +49,17 @@ func CurrentCourse() (string, error) {
 	}
 }
 
-// coursesBelow returns the course folders in the current directory, quoted for a shell.
+func isStudentsFolder(folder string) bool {
+	_, err := os.Stat(filepath.Join(folder, config.PublicName))
+	return err == nil
+}
+
+// coursesBelow returns the course folders and students' folders in the current directory, quoted for a shell.
 func coursesBelow() []string {
 	var found []string
 	entries, _ := os.ReadDir(".") // an unreadable folder has nothing to suggest
 	for _, entry := range entries {
-		if course, exists, _ := toolchain.ReadCourse(entry.Name()); exists && !course.IsOther() {
+		if course, exists, _ := toolchain.ReadCourse(entry.Name()); exists && !course.IsOther() || isStudentsFolder(entry.Name()) {
 			found = append(found, report.Visible(report.ShellWord(entry.Name())))
 		}
 	}
@@ -68,7 +85,7 @@ func ResolveLesson(arg string) (string, error) {
 	if _, err := os.Lstat(arg); !isLesson || err == nil {
 		return arg, nil
 	}
-	folder, err := CurrentCourse()
+	folder, err := currentCourse()
 	if err != nil && len(coursesBelow()) == 0 {
 		return arg, nil // the build reports the missing file
 	}

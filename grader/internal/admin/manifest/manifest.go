@@ -16,7 +16,7 @@ import (
 // Raise SchemaNumber whenever an older release would lose something that this one stores.
 const (
 	SchemaPrefix = "isrgrade-run/"
-	SchemaNumber = 4
+	SchemaNumber = 5
 )
 
 // Run describes a run. It has enough information to write the reports from the journal (the file
@@ -55,6 +55,7 @@ type Run struct {
 	Named         []string                `json:"named,omitempty"`    // as in [Stated]
 	Dropped       map[string]string       `json:"dropped,omitempty"`  // see [DroppedSettings]
 	Config        ConfigFile              `json:"config,omitzero"`
+	UnreadConfig  string                  `json:"unread_config,omitempty"`  // see [Stated.Unread]
 	Warnings      []string                `json:"warnings,omitempty"`       // problems with the cases
 	EarlierScores map[string]EarlierScore `json:"earlier_scores,omitempty"` // scores before the settings changed, by id
 	Rescored      []result.Person         `json:"rescored,omitempty"`       // students whose score that change affected

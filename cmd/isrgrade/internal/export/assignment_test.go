@@ -1,7 +1,6 @@
 package export
 
 import (
-	"io"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -19,7 +18,11 @@ func TestAnExportHasNothingAboutTheClass(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	files, err := ConfigFiles(t.Context(), cfg, io.Discard)
+	assignment, err := NewAssignment(t.Context(), cfg)
+	if err != nil {
+		t.Fatal(err)
+	}
+	files, err := assignment.GradingFiles()
 	if err != nil || len(files) != 1 {
 		t.Fatalf("got %d files, %v; want grading.yaml alone", len(files), err)
 	}

@@ -1,0 +1,47 @@
+package main
+
+import (
+	"github.com/urfave/cli/v2"
+
+	"isrgrade/cases/tracks"
+	"isrgrade/cmd/isrgrade/internal/export"
+	"isrgrade/cmd/isrgrade/internal/starter"
+)
+
+func (c *console) exportStudentCommand() *cli.Command {
+	return &cli.Command{
+		Name: "student", Usage: "write the folder that you hand out to students", ArgsUsage: "[DIR|FILE.zip]",
+		Description: "The folder has the exercise's text and the public settings, so that a student's isrgrade check " +
+			"uses your cases, weights and limits. It has no hidden case or seed, and nothing about your class. " +
+			"If DIR is a Git repository, the files are added to it. Existing files are never overwritten.\n\n" +
+			"Example: isrgrade export student --config grading.yaml assignment.zip\n" +
+			"         isrgrade export student --track produce --language java assignment",
+		Flags: []cli.Flag{
+			configFlag(), trackFlag(), dialectFlag(),
+			&cli.StringFlag{Name: "language", Usage: "add the starter in this `LANGUAGE`: " + starterNames()},
+		},
+		BashComplete: c.completer(nil, map[string]func() []string{"language": starter.Languages, "track": tracks.IDs}),
+		Action:       c.exportStudent,
+	}
+}
+
+func (c *console) exportStudent(ctx *cli.Context) error {
+	graded, public, err := publicAssignment(ctx)
+	if err != nil {
+		return err
+	}
+	folder := export.StudentFolder{Graded: graded, Public: public, Version: version}
+	if ctx.IsSet("language") {
+		if folder.Starter.Name, folder.Starter.Data, err = starterIn(ctx, ctx.String("language"), public.Track()); err != nil {
+			return err
+		}
+	}
+	files, err := folder.Files()
+	if err != nil {
+		return err
+	}
+	if isRepositoryExport(ctx) {
+		return c.addToRepository(ctx, public, files)
+	}
+	return c.writeExport(ctx, "isrgrade-student", public, files, "hand it out to your students")
+}

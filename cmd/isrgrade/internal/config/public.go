@@ -1,0 +1,189 @@
+package config
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"isrgrade/cases/tracks"
+	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/internal/inputfile"
+	"isrgrade/internal/osfile"
+	"isrgrade/internal/yamlfile"
+	"isrgrade/reference"
+	"isrgrade/runner/toolchain"
+)
+
+// "isrgrade export student" writes the public part of an assignment's settings to isrgrade.yaml, and the commands for
+// students read that file without being asked to. An instructor may run them on a folder that a student has handed in, so
+// the file is not trusted: it cannot weaken the sandbox, or make isrgrade read anything outside its folder.
+
+// PublicName is the name of the settings file in a students' folder.
+const PublicName = "isrgrade.yaml"
+
+// publicConfig is the content of isrgrade.yaml. Its fields are those of [Config] that students may know and set.
+type publicConfig struct {
+	Track   string            `yaml:"track"`
+	Dialect string            `yaml:"dialect"`
+	Weights map[string]weight `yaml:"weights"`
+	Suites  struct {
+		Cases  string `yaml:"cases,omitempty"`
+		Random Random `yaml:"random,omitempty"`
+	} `yaml:"suites,omitempty"`
+	Strict bool   `yaml:"strict"`
+	Limits Limits `yaml:"limits"`
+}
+
+const publicKeys = "this file can have only track, dialect, weights, strict, limits, suites.cases and suites.random"
+
+// PublicFileAround returns the isrgrade.yaml in the nearest folder that is or contains path, or "". The result is
+// relative if path is.
+func PublicFileAround(path string) string {
+	start := Absolute(path)
+	for folder := start; ; folder = filepath.Dir(folder) {
+		if _, err := os.Lstat(filepath.Join(folder, PublicName)); err == nil {
+			up, _ := filepath.Rel(start, folder) // it cannot fail, because folder contains start
+			return filepath.Join(path, up, PublicName)
+		}
+		if folder == filepath.Dir(folder) {
+			return ""
+		}
+	}
+}
+
+// PublicFileFor returns the isrgrade.yaml that applies to a program or folder, or "" if there is none or path is empty.
+// For a program that is neither in a students' folder nor in a course folder, that is the file of the current directory.
+func PublicFileFor(path string) string {
+	if path == "" {
+		return ""
+	}
+	if name := PublicFileAround(path); name != "" || toolchain.CourseAround(path) != "" {
+		return name
+	}
+	return PublicFileAround(".")
+}
+
+// LoadPublic is like [Load], for an isrgrade.yaml. If the argument track names another track than the file does, the
+// weights, the dialect and the cases of the file are left out, because they fit only its own track.
+func LoadPublic(name, track string) (Config, error) {
+	file, err := readPublic(name)
+	if err != nil {
+		return Config{}, usage.Wrap(err)
+	}
+	cfg, err := load(file, "")
+	if err != nil {
+		return cfg, err
+	}
+	cfg.isPublic = true
+	if err := errors.Join(cfg.checkInside("dialect", cfg.DialectFile()), cfg.checkInside("suites.cases", cfg.Suites.Cases)); err != nil {
+		return cfg, err
+	}
+	if track == "" || track == cfg.Track {
+		return cfg, nil
+	}
+	other, err := Load("", track)
+	cfg.Track, cfg.Weights, cfg.Dialect, cfg.Suites.Cases = other.Track, other.Weights, "", ""
+	return cfg, err
+}
+
+// readPublic reads an isrgrade.yaml, and checks that it has only public keys.
+func readPublic(name string) (yamlfile.File, error) {
+	if info, err := os.Lstat(name); err == nil && !info.Mode().IsRegular() { // a link could lead to grading.yaml, and a pipe would block
+		return yamlfile.File{}, fmt.Errorf("%s is not a regular file; restore it from the folder that was handed out", name)
+	}
+	text, err := inputfile.Read(name, maxConfigSize)
+	if err != nil {
+		return yamlfile.File{}, fmt.Errorf("read the settings: %w", err)
+	}
+	file, err := yamlfile.New(name, text, publicKeys)
+	if err != nil {
+		return file, err
+	}
+	return file, file.Decode(new(publicConfig))
+}
+
+// checkInside returns an error unless the file or folder that a key names is in the folder of the settings file, along
+// with everything that its links lead to.
+func (c *Config) checkInside(key, path string) error {
+	if path == "" {
+		return nil
+	}
+	written := c.file.Root()
+	for part := range strings.SplitSeq(key, ".") {
+		written = written.Get(part)
+	}
+	folder := osfile.RealPath(filepath.Dir(c.file.Name))
+	isInside := !filepath.IsAbs(written.Text)
+	// An error of the walk is ignored here, because it recurs when the path is read.
+	_ = filepath.WalkDir(osfile.RealPath(path), func(name string, entry fs.DirEntry, _ error) error {
+		isSpecial := entry != nil && entry.Type()&(fs.ModeNamedPipe|fs.ModeDevice|fs.ModeSocket) != 0
+		if isSpecial || !osfile.Within(osfile.RealPath(name), folder) {
+			isInside = false
+			return fs.SkipAll
+		}
+		return nil
+	})
+	if !isInside {
+		return c.errorAt(key, "give a relative path to ordinary files inside that folder", "%q leaves the folder of %s", written.Text, PublicName)
+	}
+	return nil
+}
+
+// PublicFile returns the isrgrade.yaml that the configuration was loaded from, or "" if it has another source.
+func (c *Config) PublicFile() string {
+	if !c.isPublic {
+		return ""
+	}
+	return c.file.Name
+}
+
+// TrackWithoutFlag returns the track that the configuration would have without the flag --track.
+func (c *Config) TrackWithoutFlag() string {
+	return cmp.Or(c.file.Root().Get("track").Text, tracks.Default)
+}
+
+// PublicNote returns the sentence that tells the reader of a report which isrgrade.yaml was used, or "" if none was.
+func (c *Config) PublicNote() string {
+	switch {
+	case !c.isPublic:
+		return ""
+	case c.Track != c.TrackWithoutFlag():
+		return fmt.Sprintf("%s is for the exercise %s, so its weights, dialect and cases are not used.", c.file.Name, c.TrackWithoutFlag())
+	}
+	return fmt.Sprintf("The settings are from %s.", c.file.Name)
+}
+
+// WithoutHidden returns the configuration without its hidden cases, for files that students can read. It fails if the
+// rest would give those cases away.
+func (c Config) WithoutHidden() (Config, error) {
+	hidden, random := c.Suites.Hidden, c.Suites.Random
+	if hidden.Seed != nil && random.Count > 0 && random.Seed == *hidden.Seed {
+		return c, c.errorAt("suites.random.seed", "give the random cases another seed", "students get this seed, and it is also the hidden one")
+	}
+	if hidden.Dir != "" && c.Suites.Cases != "" && osfile.Within(osfile.RealPath(hidden.Dir), osfile.RealPath(c.Suites.Cases)) {
+		return c, c.errorAt("suites.hidden.dir", "move them to a folder of their own", "the hidden cases are inside the folder of the visible ones, which students get")
+	}
+	c.Suites.Hidden, c.Show = Hidden{}, string(DefaultShow)
+	return c, nil
+}
+
+// PublicText returns the text of an isrgrade.yaml with the public part of the configuration. The paths in the
+// configuration must already be relative to that file. Of the weights, only those of the parts in ids are written.
+func (c *Config) PublicText(ids []string) ([]byte, error) {
+	// The dialect is always named, so that a check does not switch to one that the instructor does not grade.
+	public := publicConfig{Track: c.Track, Dialect: cmp.Or(c.Dialect, reference.Handout), Weights: map[string]weight{}, Strict: c.Strict, Limits: c.Limits}
+	for _, id := range ids {
+		public.Weights[id] = c.Weights[id]
+	}
+	public.Suites.Cases = c.Suites.Cases
+	if c.Suites.Random.Count > 0 {
+		public.Suites.Random = c.Suites.Random
+	}
+	text, err := yamlfile.Marshal(public)
+	const heading = "# The settings of this assignment, which isrgrade check reads. Changing them does not change your grade.\n"
+	return append([]byte(heading), text...), err
+}

@@ -1,0 +1,183 @@
+package export
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"isrgrade/cases"
+	"isrgrade/cmd/isrgrade/internal/config"
+	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/grader/report"
+	"isrgrade/grader/result"
+	"isrgrade/internal/inputfile"
+	"isrgrade/reference"
+	"isrgrade/runner"
+)
+
+// The names of the files and folders inside an export.
+const (
+	exportedConfig  = "grading.yaml"
+	exportedDialect = "isrgrade-dialect.yaml"
+	exportedCases   = "cases"
+	exportedHidden  = "hidden"
+)
+
+// An Assignment is a configuration that is ready to be exported. Its cases have been read, so that an error shows now, and
+// not on a platform or on a student's machine.
+type Assignment struct {
+	Notes []string // remarks for the instructor
+
+	config   config.Config
+	settings config.Settings
+}
+
+// NewAssignment returns the assignment of a configuration. It leaves out what is about one class or one machine.
+func NewAssignment(ctx context.Context, cfg config.Config) (Assignment, error) {
+	settings, err := cfg.Settings(ctx)
+	a := Assignment{Notes: settings.Notes, config: cfg.WithoutClass(), settings: settings}
+	if len(cfg.Overrides) > 0 {
+		a.Notes = append(a.Notes, "the overrides are left out of the export; only batch applies them.")
+	}
+	a.config.AllowRead, a.config.Locate, a.config.Site = nil, false, "" // paths of this machine, and settings of batch
+	return a, err
+}
+
+// WithoutHidden returns the assignment without its hidden cases, for an export that students can read.
+func (a Assignment) WithoutHidden(ctx context.Context) (Assignment, error) {
+	if !a.config.HasHidden() {
+		return a, nil
+	}
+	var err error
+	if a.config, err = a.config.WithoutHidden(); err != nil {
+		return a, err
+	}
+	a.Notes = append(slices.Clip(a.Notes), "the hidden cases are left out, because students can read this export; isrgrade batch grades with them.")
+	if !slices.ContainsFunc(a.settings.Suite.Visible().Stages(), func(stage result.StageResult) bool { return stage.MaxScore > 0 }) {
+		a.config.Weights = config.Default(a.Track()).Weights
+		a.Notes = append(a.Notes, "only the hidden cases are worth points, so the export gives the visible ones their default weights.")
+	}
+	a.settings, err = a.config.Settings(ctx)
+	return a, err
+}
+
+// Track returns the assignment's track, in its dialect.
+func (a Assignment) Track() *cases.Track { return a.settings.Suite.Track() }
+
+// String names the exercise for a message, and its dialect unless that is the handout's.
+func (a Assignment) String() string {
+	track := a.Track()
+	if track.Dialect == nil {
+		return "the exercise " + track.ID
+	}
+	return "the exercise " + track.ID + " in the dialect " + report.Visible(track.DialectName())
+}
+
+// ConfinementNotes returns a warning if an autograder may be unable to offer the configured sandbox.
+func (a Assignment) ConfinementNotes() []string {
+	if a.settings.Confine < runner.LevelRestricted {
+		return nil
+	}
+	return []string{fmt.Sprintf("the configuration requires the confinement level %s. If the platform does not allow it, nothing is graded; "+
+		"set confine: auto to use the strongest level available.", a.settings.Confine)}
+}
+
+// GradingFiles returns the grading.yaml of an autograder, and the cases and the dialect file that it refers to.
+func (a Assignment) GradingFiles() ([]File, error) {
+	cfg, files, err := a.copyFiles()
+	if err != nil {
+		return nil, err
+	}
+	var text bytes.Buffer
+	err = cfg.Print(&text)
+	file := plainFile(exportedConfig, text.Bytes())
+	if cfg.Suites.Hidden.Seed != nil {
+		file.Mode = SecretMode
+	}
+	return append(files, file), err
+}
+
+// PublicFiles returns an isrgrade.yaml, and the cases and the dialect file that it refers to. The assignment must come
+// from [Assignment.WithoutHidden].
+func (a Assignment) PublicFiles() ([]File, error) {
+	cfg, files, err := a.copyFiles()
+	if err != nil {
+		return nil, err
+	}
+	var ids []string
+	for _, stage := range a.settings.Suite.Stages() {
+		ids = append(ids, stage.ID)
+	}
+	text, err := cfg.PublicText(ids)
+	files = append(files, plainFile(config.PublicName, text))
+	for i := range files {
+		files[i].isShared = true
+	}
+	return files, err
+}
+
+// copyFiles returns copies of the cases and the dialect file, and a configuration that refers to these copies.
+func (a Assignment) copyFiles() (config.Config, []File, error) {
+	cfg := a.config
+	caseFiles, err := traceFiles(cfg.Suites.Cases, exportedCases)
+	if err != nil {
+		return cfg, nil, err
+	}
+	hiddenFiles, err := traceFiles(cfg.Suites.Hidden.Dir, exportedHidden)
+	if err != nil {
+		return cfg, nil, err
+	}
+	for i := range hiddenFiles {
+		hiddenFiles[i].Mode = SecretMode
+	}
+	dialectName, dialectFiles := dialectExport(a.Track().Model)
+	if len(caseFiles) > 0 {
+		cfg.Suites.Cases = exportedCases
+	}
+	if len(hiddenFiles) > 0 {
+		cfg.Suites.Hidden.Dir = exportedHidden
+	}
+	if len(dialectFiles) > 0 {
+		cfg.Dialect = dialectName
+	}
+	return cfg, slices.Concat(caseFiles, hiddenFiles, dialectFiles), nil
+}
+
+// traceFiles reads the cases in dir, a folder or a single file, and names them as files of exportDir. It returns nil if
+// dir is "". Other files of the folder, such as the author's notes, are left out.
+func traceFiles(dir, exportDir string) ([]File, error) {
+	if dir == "" {
+		return nil, nil
+	}
+	folder, root := os.DirFS(dir), "."
+	if info, err := os.Stat(dir); err == nil && !info.IsDir() {
+		folder, root = os.DirFS(filepath.Dir(dir)), filepath.Base(dir)
+	}
+	var files []File
+	err := fs.WalkDir(folder, root, func(name string, entry fs.DirEntry, err error) error {
+		if err != nil || !cases.IsCaseFile(name, entry) || name != root && cases.OriginalOf(folder, name) != "" {
+			return err
+		}
+		text, err := inputfile.ReadFS(folder, name, cases.MaxFileSize)
+		files = append(files, plainFile(exportDir+"/"+name, text))
+		return err
+	})
+	if err != nil {
+		return nil, usage.Errorf("%s: cannot read the cases: %w", report.Visible(dir), err)
+	}
+	return files, nil
+}
+
+// dialectExport returns the value that --dialect must have inside an export to select the dialect
+// (format of input and output) of model. For a dialect that is not built in, it also returns the file
+// that defines it.
+func dialectExport(model *reference.Model) (value string, files []File) {
+	if model.Dialect == nil || model.Dialect.File() == "" {
+		return model.DialectName(), nil
+	}
+	return exportedDialect, []File{plainFile(exportedDialect, []byte(model.Dialect.File()))}
+}

@@ -1,0 +1,73 @@
+package export
+
+import (
+	"bytes"
+	"fmt"
+	"text/template"
+
+	"isrgrade/cmd/isrgrade/internal/config"
+	"isrgrade/cmd/isrgrade/internal/handout"
+	"isrgrade/grader/result"
+)
+
+// StudentFolder describes the folder that an instructor hands out.
+type StudentFolder struct {
+	Graded Assignment // as the instructor grades it
+	Public Assignment // without its hidden cases
+	// Version is the release of isrgrade that students should install. Another may have other built-in cases.
+	Version string
+	// Starter is the program that students begin with. Its Name is empty if they choose a language themselves.
+	Starter File
+}
+
+// readmeData is the input of the template for the README.md of a [StudentFolder].
+type readmeData struct {
+	config.Config
+	Version, Starter string
+	Stages           []result.StageResult     // the visible parts, with the points that a student's check gives them
+	InGrade          map[string]result.Points // the points of each part in the instructor's grade, by its id
+	Hidden           *result.StageResult      // nil without hidden cases
+	OnlyVariations   bool                     // whether each hidden case is a variation of a visible one
+}
+
+// Files returns the files of the folder.
+func (s StudentFolder) Files() ([]File, error) {
+	files, err := s.Public.PublicFiles()
+	if err != nil {
+		return nil, err
+	}
+	readme, err := s.readme()
+	if err != nil {
+		return nil, fmt.Errorf("write the README: %w", err)
+	}
+	files = append(files, plainFile("README.md", readme))
+	if s.Starter.Name != "" {
+		files = append(files, plainFile(s.Starter.Name, s.Starter.Data))
+	}
+	return files, nil
+}
+
+// readme returns the steps for a student and the points of this assignment, followed by the handout.
+func (s StudentFolder) readme() ([]byte, error) {
+	hidden := s.Graded.config.Suites.Hidden
+	data := readmeData{
+		Config: s.Public.config, Version: s.Version, Starter: s.Starter.Name, Stages: s.Public.settings.Suite.Stages(),
+		InGrade: map[string]result.Points{}, OnlyVariations: hidden.Vary && hidden.Dir == "",
+	}
+	for _, stage := range s.Graded.settings.Suite.Stages() {
+		data.InGrade[stage.ID] = stage.MaxScore
+		if stage.ID == config.HiddenPart {
+			data.Hidden = &stage
+		}
+	}
+	page, err := template.ParseFS(templates, "templates/student/README.md")
+	if err != nil {
+		return nil, err
+	}
+	var text bytes.Buffer
+	if err := page.Execute(&text, data); err != nil {
+		return nil, err
+	}
+	exercise, err := handout.Markdown(s.Public.Track())
+	return append(text.Bytes(), exercise...), err
+}

@@ -1,0 +1,37 @@
+package main
+
+import (
+	"fmt"
+	"os"
+	"strings"
+
+	"github.com/urfave/cli/v2"
+
+	"isrgrade/cmd/isrgrade/internal/config"
+)
+
+// unreadConfig returns a warning if the current folder has a grading.yaml that --config does not name, and whose settings
+// would give other grades than cfg does. Otherwise it returns "". The commands batch and export do not read that file by
+// themselves, because that would change what released command lines mean.
+func unreadConfig(ctx *cli.Context, cfg config.Config) string {
+	if info, err := os.Stat(configName); err != nil || !info.Mode().IsRegular() || sameFile(ctx.String("config"), configName) {
+		return ""
+	}
+	const advice = "to use it, give --config " + configName
+	unread, err := config.Load(configName, "")
+	if err != nil {
+		return fmt.Sprintf("%s in the current folder is not used; %s", configName, advice)
+	}
+	keys := config.DifferentKeys(cfg, unread)
+	if len(keys) == 0 {
+		return ""
+	}
+	return fmt.Sprintf("%s in the current folder is not used, and has other settings (%s); %s", configName, strings.Join(keys, ", "), advice)
+}
+
+// sameFile reports whether two paths name the same existing file.
+func sameFile(a, b string) bool {
+	infoA, errA := os.Stat(a)
+	infoB, errB := os.Stat(b)
+	return errA == nil && errB == nil && os.SameFile(infoA, infoB)
+}
