@@ -71,7 +71,7 @@ func TestIntegrationStoredCasesReadBackUnchanged(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			parts, err := cfg.Suites.Parts(t.Context(), exercise)
+			parts, err := cfg.Parts(t.Context(), exercise)
 			if err != nil {
 				t.Fatal(err)
 			}

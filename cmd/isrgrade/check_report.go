@@ -21,6 +21,7 @@ import (
 	"isrgrade/grader/result"
 	"isrgrade/internal/osfile"
 	"isrgrade/reference"
+	"isrgrade/runner/toolchain"
 )
 
 // checkOnce checks the program and writes the report. The diagnosis takes seconds, so a text report on
@@ -83,6 +84,9 @@ func (c *console) completeResult(ctx *cli.Context, settings checkSettings, r *re
 	r.Seed, r.DialectFlag = settings.cases.seed, settings.config.Dialect
 	if settings.format.forTerminal {
 		r.SaveInput = saveInput
+	}
+	if settings.format.forTerminal && ctx.NArg() == 0 && settings.course == "" { // the report names the main file, and not "."
+		r.Sources = toolchain.Sources(r.Program, r.Language, r.Sources)
 	}
 	r.Exam = examResult(settings.cases.exam, r.Stages)
 	if r.Chosen != "" { // it says which of several programs was graded

@@ -68,11 +68,14 @@ func EveryNth[T any](n int, items []T) []T {
 		return items
 	}
 	var kept []T
-	for i := number("RAPID_SEED") % stride; i < len(items); i += stride {
+	for i := Seed() % stride; i < len(items); i += stride {
 		kept = append(kept, items[i])
 	}
 	return kept
 }
+
+// Seed returns the number that chooses a test's samples. The Makefile sets it.
+func Seed() int { return number("RAPID_SEED") }
 
 // Scale returns the factor by which `make audit` raises the size of a sample. It is 1 in the other tiers.
 func Scale() int { return number("ISRGRADE_SCALE") }

@@ -25,6 +25,10 @@ import (
 // PublicName is the name of the settings file in a students' folder.
 const PublicName = "isrgrade.yaml"
 
+// InstructorsCases is the title that students see for the part with the cases that belong to no stage. Its usual title calls
+// them the user's own.
+const InstructorsCases = "cases of this assignment"
+
 // publicConfig is the content of isrgrade.yaml. Its fields are those of [Config] that students may know and set.
 type publicConfig struct {
 	Track   string            `yaml:"track"`

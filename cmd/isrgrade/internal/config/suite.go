@@ -29,6 +29,9 @@ func (c *Config) Parts(ctx context.Context, exercise *gen.Exercise) ([]grader.Pa
 	total := int64(0)
 	for i := range parts {
 		parts[i].Weight = weights[parts[i].ID]
+		if parts[i].ID == cases.OwnStage && c.isPublic {
+			parts[i].Title = InstructorsCases
+		}
 		if len(parts[i].Cases) > 0 {
 			total += parts[i].Weight
 		}

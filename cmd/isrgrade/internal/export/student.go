@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"text/template"
 
+	"isrgrade/cases"
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/handout"
 	"isrgrade/grader/result"
@@ -53,6 +54,11 @@ func (s StudentFolder) readme() ([]byte, error) {
 	data := readmeData{
 		Config: s.Public.config, Version: s.Version, Starter: s.Starter.Name, Stages: s.Public.settings.Suite.Stages(),
 		InGrade: map[string]result.Points{}, OnlyVariations: hidden.Vary && hidden.Dir == "",
+	}
+	for i := range data.Stages {
+		if data.Stages[i].ID == cases.OwnStage {
+			data.Stages[i].Title = config.InstructorsCases
+		}
 	}
 	for _, stage := range s.Graded.settings.Suite.Stages() {
 		data.InGrade[stage.ID] = stage.MaxScore

@@ -43,9 +43,9 @@ func currentCourse() (string, error) {
 		if runtime.GOOS == "windows" { // PowerShell 5 has no &&
 			then = ";"
 		}
-		return "", usage.Errorf("this is not a course folder, but %s is; run: cd %s%s isrgrade check", below[0], report.ShellWord(below[0]), then)
+		return "", usage.Errorf("no program given, but the folder %s has an exercise; run: cd %s%s isrgrade check", below[0], report.ShellWord(below[0]), then)
 	default:
-		return "", usage.Errorf("this is not a course folder, but %d folders in it are, such as %s and %s; name one, as in: isrgrade check %[2]s", len(below), below[0], below[1])
+		return "", usage.Errorf("no program given, but %d folders here have an exercise, such as %s and %s; name one, as in: isrgrade check %[2]s", len(below), below[0], below[1])
 	}
 }
 

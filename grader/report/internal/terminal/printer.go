@@ -157,9 +157,9 @@ func (p *printer) header() {
 	}
 }
 
-// chosenFile returns the path of the program that was chosen among several in a folder, or "".
+// chosenFile returns the path of the main file of a program that is a folder, or "" if the result does not name it.
 func chosenFile(result result.Result) string {
-	if result.Chosen == "" || len(result.Sources) == 0 {
+	if len(result.Sources) == 0 {
 		return ""
 	}
 	return filepath.Join(result.Program, result.Sources[0])
