@@ -30,7 +30,7 @@ func (c *console) batchCommand() *cli.Command {
 			"Gradescope, GitHub Classroom and Classroom 50 are recognized. " +
 			"If a run is interrupted, run the same command again to continue. Without --config, --timeout or a flag " +
 			"for the exercise and its cases, a run keeps the settings of the last one.\n\n" +
-			"Example: isrgrade batch submissions -o graded\n" +
+			"Example: isrgrade batch --config grading.yaml submissions -o graded\n" +
 			"         isrgrade batch --roster class.csv --config grading.yaml \\\n" +
 			"             --show hint submissions -o graded\n\n" +
 			"Exit status: 0 if every submission passed, 1 if some failed, 2 for wrong usage, 3 if the " +

@@ -17,8 +17,8 @@ func (c *console) checkCommand() *cli.Command {
 		Usage:     "test one program and explain what is wrong",
 		ArgsUsage: "[PROGRAM] [-- ARG...]",
 		Description: "Runs PROGRAM on the test cases and explains what fails. PROGRAM is a source file, an " +
-			"executable or a project folder. Inside a folder of the course \"Build Kafka\" you can " +
-			"leave it out.\n\n" +
+			"executable or a project folder. You can leave it out inside your assignment's folder, which has an " +
+			"isrgrade.yaml, or inside a folder of the course \"Build Kafka\".\n\n" +
 			"Arguments for your program go after --. To start the program with a command of your own, " +
 			"leave out PROGRAM and put the whole command after --.\n\n" +
 			"Example: isrgrade check\n" +
