@@ -1,6 +1,6 @@
 # Grades a class as an Indexed Job, one shard a pod, and keeps the shards on a volume
-# that all pods share. Three things are yours to set, each marked below: the image,
-# the number of pods, the volumes.
+# that all pods share. Four things are yours to set, each marked below: the image,
+# the number of pods, the volumes, and the Secret with grading.yaml.
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -16,7 +16,7 @@ spec:
       automountServiceAccountToken: false # submissions have no business with the cluster
       securityContext:
         runAsNonRoot: true
-        runAsUser: 1000
+        runAsUser: 1000 # owns the shards; merge them as this user
         fsGroup: 1000
         seccompProfile:
           type: RuntimeDefault
@@ -27,12 +27,14 @@ spec:
           command: ["/bin/sh", "-c"]
           args:
             - |
-              isrgrade batch --jobs 2 -o "$OUT/shard-$JOB_COMPLETION_INDEX" "$CLASS" || status=$?
+              isrgrade batch --config "$CONFIG" --jobs 2 -o "$OUT/shard-$JOB_COMPLETION_INDEX" "$CLASS" || status=$?
               # 1 says that some submissions are wrong, which is no failure of the pod.
               [ "${status:-0}" -le 1 ]
           env:
             - name: JOB_COMPLETIONS
               value: "4" # as completions above: Kubernetes tells a pod its index alone
+            - name: CONFIG
+              value: /settings/grading.yaml
             - name: CLASS
               value: /class
             - name: OUT
@@ -47,10 +49,13 @@ spec:
             requests: {cpu: "2", memory: 4Gi}
             limits: {cpu: "2", memory: 4Gi}
           volumeMounts:
+            - {name: settings, mountPath: /settings, readOnly: true}
             - {name: class, mountPath: /class, readOnly: true}
             - {name: graded, mountPath: /graded}
             - {name: scratch, mountPath: /tmp}
       volumes:
+        - name: settings # kubectl create secret generic isrgrade-settings --from-file=grading.yaml
+          secret: {secretName: isrgrade-settings, defaultMode: 288} # 0440: the pod's group can read it
         - name: class # the unpacked submissions
           persistentVolumeClaim: {claimName: isrgrade-class, readOnly: true}
         - name: graded # ReadWriteMany, since pods run on several nodes

@@ -1,11 +1,12 @@
 #!/bin/bash
 # Grades a class as a Slurm job array, one shard a task:
 #
-#     sbatch --array=0-3 slurm-array.sh CLASS OUT [FLAG...]
+#     sbatch --array=0-3 slurm-array.sh CLASS OUT --config grading.yaml [FLAG...]
 #
 # CLASS is the folder with the submissions, OUT a folder that all nodes share; the
-# flags are those of `isrgrade batch`. isrgrade finds its shard by the variables
-# that Slurm sets. A task that is requeued goes on where it was, and so does one
+# flags are those of `isrgrade batch`, which reads grading.yaml only if --config
+# names it. isrgrade finds its shard by the variables that Slurm sets.
+# A task that is requeued goes on where it was, and so does one
 # that is submitted again with the same OUT, as in --array=2.
 #
 #SBATCH --job-name=isrgrade

@@ -37,10 +37,10 @@ func shell(t *testing.T, env []string, args ...string) {
 	}
 }
 
-func gradeInOneRun(t *testing.T, c *testClass) map[string]result.Result {
+func gradeInOneRun(t *testing.T, c *testClass, flags ...string) map[string]result.Result {
 	t.Helper()
 	out := filepath.Join(t.TempDir(), "single")
-	if done := call(t, "batch", c.dir, "-o", out); done.status != statusFailed {
+	if done := call(t, append([]string{"batch", c.dir, "-o", out}, flags...)...); done.status != statusFailed {
 		t.Fatalf("batch: status %d\n%s", done.status, done.errOut)
 	}
 	return classResults(t, out)
@@ -60,24 +60,49 @@ func mergeAndCompare(t *testing.T, single map[string]result.Result, shards strin
 	sameResults(t, classResults(t, merged), single)
 }
 
+func TestThePodsReadTheirSettingsFromASecret(t *testing.T) {
+	text, err := os.ReadFile(filepath.Join(root, "deploy", "kubernetes-job.yaml"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for key, want := range map[string]string{
+		"containers[0].env[1].name":               "CONFIG",
+		"containers[0].env[1].value":              "/settings/grading.yaml",
+		"containers[0].volumeMounts[0].mountPath": "/settings",
+		"containers[0].volumeMounts[0].name":      "settings",
+		"volumes[0].name":                         "settings",
+		"volumes[0].secret.secretName":            "isrgrade-settings", // as in deploy/README.md
+	} {
+		path, err := yaml.PathString("$.spec.template.spec." + key)
+		if err != nil {
+			t.Fatal(err)
+		}
+		var got string
+		if err := path.Read(bytes.NewReader(text), &got); err != nil || got != want {
+			t.Errorf("%s is %q, want %q (%v)", key, got, want, err)
+		}
+	}
+}
+
 func TestIntegrationDeployScriptsGradeTheWholeClassInShards(t *testing.T) {
 	tier.Integration(t)
 	t.Parallel()
 	c := smallClass(t, 6)
-	single := gradeInOneRun(t, c)
+	config := writeFile(t, t.TempDir(), "grading.yaml", "suites:\n  hidden:\n    seed: 7\n    count: 2\n")
+	single := gradeInOneRun(t, c, "--config", config)
 	t.Run("the pods of the Kubernetes job", func(t *testing.T) {
 		t.Parallel()
-		mergeAndCompare(t, single, gradeAsKubernetesPods(t, c))
+		mergeAndCompare(t, single, gradeAsKubernetesPods(t, c, config))
 	})
 	t.Run("the tasks of the Slurm array", func(t *testing.T) {
 		t.Parallel()
-		mergeAndCompare(t, single, gradeAsSlurmTasks(t, c))
+		mergeAndCompare(t, single, gradeAsSlurmTasks(t, c, config))
 	})
 }
 
 // gradeAsKubernetesPods runs each pod's command locally, with the variables that Kubernetes
 // and the manifest set. It returns the folder of shards.
-func gradeAsKubernetesPods(t *testing.T, c *testClass) string {
+func gradeAsKubernetesPods(t *testing.T, c *testClass, config string) string {
 	t.Helper()
 	text, err := os.ReadFile(filepath.Join(root, "deploy", "kubernetes-job.yaml"))
 	if err != nil {
@@ -111,19 +136,19 @@ func gradeAsKubernetesPods(t *testing.T, c *testClass) string {
 		for _, variable := range container.Env {
 			env = append(env, variable.Name+"="+variable.Value)
 		}
-		env = append(env, "JOB_COMPLETION_INDEX="+strconv.Itoa(pod), "CLASS="+c.dir, "OUT="+out, "HOME="+os.Getenv("HOME"))
+		env = append(env, "JOB_COMPLETION_INDEX="+strconv.Itoa(pod), "CONFIG="+config, "CLASS="+c.dir, "OUT="+out, "HOME="+os.Getenv("HOME"))
 		shell(t, env, append(container.Command, container.Args...)...)
 	}
 	return out
 }
 
 // gradeAsSlurmTasks returns the folder of shards.
-func gradeAsSlurmTasks(t *testing.T, c *testClass) string {
+func gradeAsSlurmTasks(t *testing.T, c *testClass, config string) string {
 	t.Helper()
 	out := t.TempDir()
 	for task := range 3 {
 		env := []string{"SLURM_ARRAY_TASK_ID=" + strconv.Itoa(task), "SLURM_ARRAY_TASK_COUNT=3", "SLURM_ARRAY_TASK_MIN=0"}
-		shell(t, env, "bash", filepath.Join(root, "deploy", "slurm-array.sh"), c.dir, out)
+		shell(t, env, "bash", filepath.Join(root, "deploy", "slurm-array.sh"), c.dir, out, "--config", config)
 	}
 	return out
 }
