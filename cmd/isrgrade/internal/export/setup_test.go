@@ -13,7 +13,7 @@ ln() { echo "ln $*"; }
 chmod() { :; }
 `
 
-func TestSetupInstallsTheNewestJDKAndGo(t *testing.T) {
+func TestSetupInstallsCMakeAndTheNewestJDKAndGo(t *testing.T) {
 	if _, err := exec.LookPath("bash"); err != nil {
 		t.Skip("needs bash to run setup.sh")
 	}
@@ -25,7 +25,7 @@ func TestSetupInstallsTheNewestJDKAndGo(t *testing.T) {
 		"golang-1.9-go golang-1.22-go golang-1.18-go openjdk-21-jdk-headless openjdk-11-jdk-headless openjdk-17-jdk-headless": {
 			" golang-1.22-go\n", " openjdk-21-jdk-headless\n", " /usr/lib/go-1.22/bin/go /usr/local/bin/go\n",
 		},
-		"openjdk-11-jdk-headless": {" golang-go\n", " default-jdk-headless\n"},
+		"openjdk-11-jdk-headless": {" golang-go\n", " default-jdk-headless\n", " cmake "},
 	} {
 		text := "PACKAGES='" + packages + "'\n" + fakeApt + strings.ReplaceAll(string(script), "/autograder/source/isrgrade", "true")
 		out, err := exec.Command("bash", "-c", text).CombinedOutput()

@@ -9,7 +9,7 @@ add() { apt-get install -y --no-install-recommends "$@"; }
 # newest prints the package with the highest version among those whose names match.
 newest() { apt-cache search --names-only "$1" | cut -d ' ' -f 1 | sort -V | tail -n 1; }
 
-add python3 nodejs gcc g++ make rustc
+add python3 nodejs gcc g++ make cmake rustc
 
 # The defaults of Ubuntu 22.04, JDK 11 and Go 1.18, reject much of what students write today.
 jdk=$(newest '^openjdk-(17|21|25)-jdk-headless$')
