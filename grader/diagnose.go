@@ -35,13 +35,17 @@ func (g *Grading) Diagnose(ctx context.Context, runs Runs, scored result.Result)
 
 func (g *Grading) diagnose(ctx context.Context, runs Runs, scored result.Result) (Diagnosis, error) {
 	defer g.Close()
+	suite := g.suite
+	if g.options.DiagnoseVisibleOnly && scored.Verdict != result.JudgeError {
+		suite, runs.all, scored = suite.Visible(), trial.Filter(runs.all, trial.IsVisible), result.WithoutHiddenCases(scored)
+	}
 	if scored.Verdict == result.JudgeError || scored.Verdict != result.Accepted && g.options.ScoreOnly {
 		return Diagnosis{}, nil
 	}
 	defer debuglog.Phase(ctx, "diagnose")()
 	e := explain.NewExperimenter(g.experimentsOn(g.warm.Wrap(g.runners)), g.options.Limits, g.options.ExperimentRuns, g.options.ExperimentTime)
 	d, err := explain.Explain(ctx, explain.Input{
-		Exercise: g.suite.analyzed, Cases: g.suite.cases, IsSubset: g.suite.isSubset,
+		Exercise: g.suite.analyzed, Cases: suite.cases, IsSubset: g.suite.isSubset,
 		Runs: runs.all, Scored: scored, FailFast: g.options.FailFast, Experimenter: e, Tell: g.options.announce,
 		LastFinding: g.options.LastFinding,
 	})

@@ -25,9 +25,13 @@ func (s *Suite) score(program Program, runs []trial.Run, stopped string, options
 	}
 	result.NextStage = trial.FirstFailedStage(runs)
 	result.Fingerprint, result.Starter = fingerprint(runs), s.isStarter(runs)
-	explain.SetHints(&result, hints.For(runs, program.Folder))
-	result.Leniencies = leniencies(runs)
-	result.RunRisks = s.analyzed.RunRisks(runs) // what the online course's own tests may reject
+	diagnosed := runs
+	if options.DiagnoseVisibleOnly {
+		diagnosed, result.DiagnosedVisibleOnly = trial.Filter(runs, trial.IsVisible), true
+	}
+	explain.SetHints(&result, hints.For(diagnosed, program.Folder))
+	result.Leniencies = leniencies(diagnosed)
+	result.RunRisks = s.analyzed.RunRisks(diagnosed) // what the online course's own tests may reject
 	result.PrintsCRLF = slices.ContainsFunc(runs, func(r trial.Run) bool { return r.CRLF && !r.Hidden })
 	s.keepEvidence(&result, runs, options.EvidenceForAll)
 	for i, c := range result.Cases {
@@ -103,7 +107,7 @@ func (s *Suite) newResult(program Program, runs []trial.Run) result.Result {
 func (s *Suite) initStages(r *result.Result) {
 	for _, stage := range s.stages {
 		n := len(s.casesOf(stage.id))
-		r.Stages = append(r.Stages, result.StageResult{ID: stage.id, Title: stage.title, MaxScore: stage.maxScore, Cases: n, NotRun: n})
+		r.Stages = append(r.Stages, result.StageResult{ID: stage.id, Title: stage.title, MaxScore: stage.maxScore, Cases: n, NotRun: n, Hidden: stage.hidden})
 		r.MaxScore += stage.maxScore
 	}
 }

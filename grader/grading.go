@@ -62,6 +62,12 @@ func (s *Suite) Begin(ctx context.Context, runners []runner.Runner, program Prog
 		program.Launch.IsGrade = options.IsGrade
 		g.warm = warm.NewSession(ctx, hosts, program.Launch, program.Spec, options.Limits)
 	}
+	// A warm process ends at each change between visible and hidden cases, so it would serve only one case of a pair.
+	if options.PairVariations && slices.ContainsFunc(s.cases, isVariation) {
+		for i := range s.cases {
+			g.warm.Exclude(s.cases[i].Input)
+		}
+	}
 	return g
 }
 

@@ -53,6 +53,13 @@ type Options struct {
 	HopelessAfter int
 	// UntilTimeout stops at the first case that reaches the time limit.
 	UntilTimeout bool `json:"-"`
+	// PairVariations runs each hidden variation directly after its original, so that a deadline costs both alike.
+	// The result is the same as without it, unless grading is cut short. The cases then get no warm runs and
+	// use one runner at a time, so set it only if there is a deadline.
+	PairVariations bool `json:"-"`
+	// DiagnoseVisibleOnly derives the hints and the diagnosis from the visible cases alone, so that they say
+	// nothing about the hidden ones. It does not change the points.
+	DiagnoseVisibleOnly bool `json:"-"`
 	// ExperimentRuns and ExperimentTime limit the extra runs that diagnose a failed program; 0 means
 	// 400 runs and five minutes. The findings depend on timing only if ExperimentTime is reached
 	// first, which sets Result.EndedByClock.
@@ -149,17 +156,15 @@ func runAll(ctx context.Context, runners []runner.Runner, program Program, all [
 	return runs, err
 }
 
-// runWithTally is like runAll, but adds to the failures and timeouts already counted in tally. Hidden cases
-// start only after all visible ones have ended, so that a program cannot leak hidden input through a
-// visible case.
+// runWithTally is like runAll, but adds to the failures and timeouts already counted in tally.
 func runWithTally(ctx context.Context, runners []runner.Runner, program Program, all []trial.Case, tally *tally, progress func()) ([]trial.Run, error) {
 	if tally.options.FailFast {
 		runners = runners[:1]
 	}
 	runs := make([]*trial.Run, len(all))
-	for _, hidden := range []bool{false, true} {
+	for _, indices := range waves(all, tally.options) {
 		wave := wave{runners: runners, program: program, cases: all, tally: tally, runs: runs}
-		if err := wave.run(ctx, hidden, progress); err != nil {
+		if err := wave.run(ctx, indices, progress); err != nil {
 			return withoutNil(runs), err
 		}
 	}
@@ -175,16 +180,14 @@ type wave struct {
 	runs    []*trial.Run // the run of each case; nil if it was not run
 }
 
-// run runs either the hidden or the visible cases.
-func (w *wave) run(ctx context.Context, hidden bool, progress func()) error {
-	next := make(chan int, len(w.cases))
-	for i := range w.cases {
-		if w.cases[i].Hidden == hidden {
-			next <- i
-		}
+// run runs the cases with the given indices.
+func (w *wave) run(ctx context.Context, indices []int, progress func()) error {
+	next := make(chan int, len(indices))
+	for _, i := range indices {
+		next <- i
 	}
 	close(next)
-	finished := make(chan struct{}, len(w.cases))
+	finished := make(chan struct{}, len(indices))
 	group, groupCtx := errgroup.WithContext(ctx)
 	for _, r := range w.runners {
 		group.Go(func() error { return w.work(groupCtx, r, next, finished) })

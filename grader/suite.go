@@ -28,6 +28,7 @@ func (s *Suite) engine() *diagnosis.Engine { return s.analyzed.Engine() }
 type stage struct {
 	id, title string
 	maxScore  result.Points
+	hidden    bool
 }
 
 // Part is a group of cases in a suite, usually one stage.
@@ -60,7 +61,7 @@ func NewSuite(exercise *gen.Exercise, parts []Part) (*Suite, error) {
 	suite := &Suite{exercise: exercise, analyzed: analyzed}
 	pointsOf := map[string]result.Points{}
 	for i, points := range apportion(totalPoints, weights) {
-		suite.stages = append(suite.stages, stage{parts[i].ID, parts[i].Title, points})
+		suite.stages = append(suite.stages, stage{parts[i].ID, parts[i].Title, points, parts[i].Hidden})
 		for k, maxScore := range apportion(points, caseWeights(parts[i].Cases, pointsOf)) {
 			c := parts[i].Cases[k]
 			if _, seen := pointsOf[c.Name]; seen {

@@ -79,6 +79,37 @@ func TestGradescopeOutputTotalsOnlyVisibleCases(t *testing.T) {
 	}
 }
 
+func TestGradescopeShowsTheTraceOfAHiddenCaseInsteadOfACommand(t *testing.T) {
+	r := wrongAnswer()
+	r.Command = ""
+	r.Cases[3].Evidence = &result.Evidence{Trace: []string{"LAG_MAX 7654"}, Rest: []string{"t=9 STATUS"}, Replayed: "--case hidden/corner"}
+	for _, show := range result.Shows() {
+		text := gradescopeWith(t, r, show, "after_published")
+		if hasTrace := strings.Contains(text, `LAG_MAX 7654\n    t=9 STATUS`); hasTrace != (show == result.ShowFull) || strings.Contains(text, "--case hidden/") {
+			t.Errorf("%s: want the trace only with full, and never a command:\n%s", show, text)
+		}
+	}
+}
+
+func TestGradescopeCountsHiddenCasesThatWereNotRunInAHiddenTest(t *testing.T) {
+	r := accepted()
+	r.Verdict, r.HiddenCases, r.NotRun, r.NotRunBecause = result.TimeLimitExceeded, 3, 3, "time ran out"
+	r.Stages = append(r.Stages, result.StageResult{ID: "hidden", Hidden: true, Cases: 3, NotRun: 3, MaxScore: 5000})
+	var document struct {
+		Output string
+		Tests  []struct{ Output, Visibility string }
+	}
+	if err := json.Unmarshal([]byte(gradescopeOf(t, r)), &document); err != nil {
+		t.Fatal(err)
+	}
+	if !strings.HasPrefix(document.Output, "accepted") || strings.Contains(document.Output, "not run") {
+		t.Errorf("the text above the tests speaks of hidden cases:\n%s", document.Output)
+	}
+	if last := document.Tests[len(document.Tests)-1]; last.Visibility != "hidden" || last.Output != "3 cases were not run because time ran out" {
+		t.Errorf("the last test is %+v", last)
+	}
+}
+
 // A judge error must not become the student's grade, or reveal details of the grading machine.
 func TestGradescopeGivesNoPointsWhenTheGraderFails(t *testing.T) {
 	text := render(t, func(w *strings.Builder) error {

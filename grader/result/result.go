@@ -149,6 +149,8 @@ type Result struct {
 	Fingerprint string `json:"fingerprint,omitempty"`
 	// HiddenCases counts the cases that are graded but not shown.
 	HiddenCases int `json:"hidden_cases"`
+	// DiagnosedVisibleOnly reports that the hints and the diagnosis derive from the visible cases alone.
+	DiagnosedVisibleOnly bool `json:"-"`
 	// NotRun counts the skipped cases, NotRunBecause is the reason, and NotRunNames names the visible ones.
 	NotRun        int      `json:"not_run,omitempty"`
 	NotRunBecause string   `json:"not_run_because,omitempty"`
@@ -179,6 +181,8 @@ type StageResult struct {
 	Cases    int    `json:"cases"`
 	// NotRun is how many of Cases were skipped. They count as failed.
 	NotRun int `json:"not_run,omitempty"`
+	// Hidden reports that the stage consists of hidden cases.
+	Hidden bool `json:"-"`
 }
 
 // Claim attributes wrong answers to a mistake in the catalogue.

@@ -43,8 +43,8 @@ const hiddenCaseError = "the grader failed in a hidden case"
 // fingerprint, a hash of all output.
 //
 // The named mistakes and the hints are derived from all cases, but never name a hidden case. ShowNone removes
-// them if any hidden case failed, since they might be based on that case. The traces in result.Step, result.Mistakes,
-// result.Findings and result.Behavior never derive from a hidden case.
+// them if any hidden case failed, since they might be based on that case, unless result.DiagnosedVisibleOnly is set.
+// The traces in result.Step, result.Mistakes, result.Findings and result.Behavior never derive from a hidden case.
 func Conceal(result Result, show Show) Result {
 	if show == ShowFull || result.HiddenCases == 0 {
 		return result
@@ -62,7 +62,7 @@ func Conceal(result Result, show Show) Result {
 	if show != ShowActual {
 		result.Fingerprint = "" // the hash includes the output of hidden cases
 	}
-	if !failed {
+	if !failed || result.DiagnosedVisibleOnly {
 		return result
 	}
 	// A counterexample may derive from a hidden case, unless it is the example of a named mistake.
@@ -86,6 +86,51 @@ func Conceal(result Result, show Show) Result {
 		result.EndedByClock = false // whether the diagnosis ran out of time could leak data
 	}
 	return result
+}
+
+// WithoutHiddenCases returns a copy of the result whose cases, stages, points, counts and verdict are those of the
+// visible cases. HiddenCases keeps its value. The hints and the diagnosis are unchanged, so they still depend on the
+// hidden cases unless r.DiagnosedVisibleOnly is set.
+func WithoutHiddenCases(r Result) Result {
+	if r.HiddenCases == 0 {
+		return r
+	}
+	all := r
+	r.Cases = slices.DeleteFunc(slices.Clone(all.Cases), func(c CaseResult) bool { return c.Hidden })
+	r.Stages, r.Score, r.MaxScore, r.NotRun, r.Fingerprint = nil, 0, 0, 0, ""
+	for _, stage := range all.Stages {
+		if stage.Hidden {
+			continue
+		}
+		stage = withoutHiddenCasesOf(stage, all.Cases)
+		r.Stages = append(r.Stages, stage)
+		r.Score, r.MaxScore, r.NotRun = r.Score+stage.Score, r.MaxScore+stage.MaxScore, r.NotRun+stage.NotRun
+	}
+	failed := slices.IndexFunc(r.Cases, func(c CaseResult) bool { return c.Verdict != Accepted })
+	switch {
+	case r.Verdict == JudgeError || r.Verdict == CompileFailed: // no case is the reason
+	case failed >= 0:
+		r.Verdict, r.NextStage = r.Cases[failed].Verdict, r.Cases[failed].Stage
+	case r.NotRun > 0: // grading ran out of time
+		r.Verdict, r.NextStage = TimeLimitExceeded, ""
+	default:
+		r.Verdict, r.NextStage = Accepted, ""
+	}
+	return r
+}
+
+// withoutHiddenCasesOf subtracts from a stage those of the cases that are hidden and belong to it.
+func withoutHiddenCasesOf(stage StageResult, cases []CaseResult) StageResult {
+	for _, c := range cases {
+		if !c.Hidden || c.Stage != stage.ID {
+			continue
+		}
+		stage.Score, stage.MaxScore, stage.Cases = stage.Score-c.Score, stage.MaxScore-c.MaxScore, stage.Cases-1
+		if c.Verdict == Accepted {
+			stage.Passed--
+		}
+	}
+	return stage
 }
 
 // concealFaultKeys removes the references to faults, since the key of a mistake is its name.

@@ -49,7 +49,11 @@ func (p *pipeline) steps(ctx context.Context, try attempt) (outcome, error) {
 	// The score stands. From here on, a fault of ours only shortens the report.
 	found.diagnosis, err = ran.Diagnose(ctx, ran.runs, found.scored)
 	if err == nil {
-		found.mismatch, err = ran.grader.explainMismatch(ctx, p.runners, built.program, choice.Submission.Path, p.assembleRuns(found))
+		diagnosed := p.assembleRuns(found)
+		if p.Options.DiagnoseVisibleOnly {
+			diagnosed = result.WithoutHiddenCases(diagnosed)
+		}
+		found.mismatch, err = ran.grader.explainMismatch(ctx, p.runners, built.program, choice.Submission.Path, diagnosed)
 	}
 	if err == nil {
 		found.located, err = ran.grader.locate(ctx, p.runners, built.Prepared, p.assemble(found), found.mismatch.other)

@@ -25,6 +25,9 @@ func (x *Exercise) EvidenceOf(r *trial.Run) *result.Evidence {
 		e.Replayed = "--track " + x.exercise.ID + " " + e.Replayed
 	}
 	if r.FirstDiff == nil {
+		if r.Hidden && !r.Long { // a student cannot look up its input
+			e.Trace = inputUpTo(r.Trace, len(r.Trace.Steps)-1)
+		}
 		return e
 	}
 	command := r.CommandOf(r.FirstDiff.Line)

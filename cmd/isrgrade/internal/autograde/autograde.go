@@ -32,6 +32,8 @@ type Job struct {
 	// SeedInArguments reports whether the seed of the hidden cases was given on the command line, which
 	// every user of the machine can read.
 	SeedInArguments bool
+	// ShowsHidden is [Platform.ShowsHidden]. Unless it is set, the hidden cases have no part in the diagnosis.
+	ShowsHidden bool
 }
 
 // Grade grades the submission. If the deadline of ctx passes, the cases that were run count and the
@@ -102,6 +104,10 @@ func (j Job) grade(ctx context.Context, level runner.Level) (result.Result, erro
 	// others.
 	limits := &j.Grader.Options.Limits
 	limits.Patience = runner.PatienceFor(cmp.Or(limits.CPU, runner.DefaultLimits().CPU))
+
+	j.Grader.Options.PairVariations = true
+	j.Grader.Options.DiagnoseVisibleOnly = !j.ShowsHidden
+	j.Grader.Options.EvidenceForAll = true // a platform shows each failed case on its own
 
 	name := filepath.Base(path)
 	result, err := j.Grader.Grade(ctx, []runner.Runner{sandbox}, toolchain.Submission{Path: path}, name, nil)

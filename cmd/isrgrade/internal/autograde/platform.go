@@ -25,6 +25,8 @@ const (
 // Platform holds what differs between the grading platforms, Gradescope and Classroom 50.
 type Platform struct {
 	Deadline time.Duration
+	// ShowsHidden reports whether students see at once which hidden cases have failed.
+	ShowsHidden bool
 	// Write writes the result file. A result with the verdict judge_error scores zero.
 	Write func(w io.Writer, r result.Result, show result.Show) error
 }
@@ -43,7 +45,7 @@ func FindPlatform(name, visibility string, log io.Writer) (Platform, error) {
 			}
 			return report.WriteGradescope(w, r, report.GradescopeOptions{Show: show, Hidden: visibility})
 		}
-		return Platform{Deadline: GradescopeDeadline, Write: write}, nil
+		return Platform{Deadline: GradescopeDeadline, ShowsHidden: visibility == "visible", Write: write}, nil
 	case "classroom50":
 		submitted, err := classroom50Submission(os.Getenv, time.Now())
 		write := func(w io.Writer, r result.Result, show result.Show) error {
@@ -55,7 +57,7 @@ func FindPlatform(name, visibility string, log io.Writer) (Platform, error) {
 			}
 			return report.WriteClassroom50(w, r, submitted)
 		}
-		return Platform{Deadline: Classroom50Deadline, Write: write}, usage.Wrap(err)
+		return Platform{Deadline: Classroom50Deadline, ShowsHidden: true, Write: write}, usage.Wrap(err)
 	}
 	return Platform{}, usage.Errorf("--platform is %q; give gradescope or classroom50", name)
 }

@@ -95,6 +95,16 @@ func (s *Session) Served(input []byte) bool {
 	return s.served[string(input)]
 }
 
+// Exclude gives an input only fresh processes. Call it before the input is run.
+func (s *Session) Exclude(input []byte) {
+	if s == nil {
+		return
+	}
+	s.mutex.Lock()
+	defer s.mutex.Unlock()
+	s.served[string(input)] = false
+}
+
 // EndSecretRuns ends the servers that have seen a secret input. Later secret runs get fresh processes.
 func (s *Session) EndSecretRuns() {
 	if s == nil {

@@ -146,6 +146,22 @@ func TestAServerSeesOnlySecretInputsOrNone(t *testing.T) {
 	}
 }
 
+func TestExcludedInputsStartNoServer(t *testing.T) {
+	f, spec := newFakeHost(), pythonSpec("/python", "/main.py")
+	session := NewSession(t.Context(), Hosts{First: f}, pythonLaunch(spec), spec, runner.Limits{})
+	session.Exclude([]byte("a"))
+	session.Exclude([]byte("b"))
+	for _, input := range []string{"a", "b", "c"} {
+		if _, err := session.Wrap([]runner.Runner{f})[0].Run(t.Context(), spec, []byte(input), runner.Limits{}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	session.Close()
+	if !slices.Equal(f.freshRuns, []string{"a", "b"}) {
+		t.Errorf("fresh runs: %v, want a and b", f.freshRuns)
+	}
+}
+
 func TestOtherCommandsHaveNoSession(t *testing.T) {
 	file := pythonSpec("/python", "/main.py")
 	for _, test := range []struct {

@@ -25,8 +25,10 @@ type diagnosis struct {
 func diagnoses(result result.Result) []diagnosis {
 	var all []diagnosis
 	for _, claim := range wording.ShownMistakes(result) {
-		summary := fmt.Sprintf("%s: %s (%s), explains %d of %s",
-			wording.Certainty(claim), claim.Title, claim.ID, claim.Explains, wording.Plural(claim.Of, "failed case", "failed cases"))
+		summary := fmt.Sprintf("%s: %s (%s)", wording.Certainty(claim), claim.Title, claim.ID)
+		if claim.Of > 0 { // the counts may be concealed
+			summary += fmt.Sprintf(", explains %d of %s", claim.Explains, wording.Plural(claim.Of, "failed case", "failed cases"))
+		}
 		all = append(all, diagnosis{
 			kind: "mistake", rule: claim.ID, title: claim.Title, description: claim.Does,
 			summary: summary, message: summary, details: joinLines(claim.Does, claim.LessonSays, claim.Hint),
@@ -91,7 +93,8 @@ func failureLines(result result.Result, c result.CaseResult) []string {
 		lines = append(lines, "command:  "+c.Command)
 	}
 	lines = append(lines, comparisonLines("", difference)...)
-	if c.Evidence != nil && c.Evidence.Replayed != "" { // the flags that select this case
+	// Replayed has the flags that select this case. Only the command that graded the program knows a hidden one.
+	if c.Evidence != nil && c.Evidence.Replayed != "" && (!c.Hidden || result.Command != "") {
 		lines = append(lines, "replay:   "+wording.ReplayCommand(result, c.Evidence))
 	}
 	return lines

@@ -19,20 +19,37 @@ import (
 //
 // Hidden cases get the visibility options.Hidden. Gradescope hides the total from students while any
 // scored test is hidden. Students see the text above the tests immediately, so unless hidden cases are
-// visible too, that text reveals at most a hint about the hidden cases. Students never see what
+// visible too, that text is about the visible cases alone; see [shownAtOnce]. Students never see what
 // Gradescope's script run_autograder prints.
 func WriteGradescope(w io.Writer, r result.Result, options GradescopeOptions) error {
-	top := result.Conceal(r, options.Show) // the result for the text above the tests
-	if options.Hidden != gradescopeVisible && options.Show != result.ShowNone {
-		top = result.Conceal(r, result.ShowHint)
-	}
-	top = wording.MapStrings(withoutFolder(top), wording.VisibleLines)
+	top := wording.MapStrings(withoutFolder(shownAtOnce(r, options)), wording.VisibleLines)
 	r = wording.MapStrings(withoutFolder(result.Conceal(r, options.Show)), wording.VisibleLines)
-	used := wording.UsageOf(r.Cases)
+	used := wording.UsageOf(top.Cases)
 	return writeGradescope(w, gradescope{
-		Score: &r.Score, Output: gradescopeOutput(top, options.Hidden),
+		Score: &r.Score, Output: gradescopeOutput(top, r.MaxScore),
 		ExecutionTime: json.Number(seconds(used.WallMS)), Tests: gradescopeTests(r, options.Hidden),
 	})
+}
+
+// shownAtOnce returns the result for the text above the tests. While the hidden cases are not shown, they are left
+// out of its verdict, points and counts. If they have had a part in the diagnosis, it keeps at most a hint about them.
+func shownAtOnce(r result.Result, options GradescopeOptions) result.Result {
+	if options.Hidden == gradescopeVisible {
+		return result.Conceal(r, options.Show)
+	}
+	if r.DiagnosedVisibleOnly || r.HiddenCases == 0 {
+		return result.WithoutHiddenCases(r)
+	}
+	show := result.ShowHint
+	if options.Show == result.ShowNone {
+		show = result.ShowNone
+	}
+	r = result.WithoutHiddenCases(result.Conceal(r, show))
+	r.Mistakes = slices.Clone(r.Mistakes)
+	for i := range r.Mistakes {
+		r.Mistakes[i].Explains, r.Mistakes[i].Of = 0, 0
+	}
+	return r
 }
 
 // WriteGradescopeFault writes results.json after the grader itself has failed. The file has a message
@@ -91,7 +108,7 @@ type gradescopeTest struct {
 }
 
 // gradescopeTests returns one test per case, numbered "2.3" for the third case of the second stage. A
-// stage in which no case was run, for example after a failed build, becomes a single test.
+// stage in which no case was run becomes a single test, and so do the hidden cases that were not run.
 func gradescopeTests(result result.Result, hidden string) []gradescopeTest {
 	tests := []gradescopeTest{}
 	for i, stage := range result.Stages {
@@ -106,8 +123,13 @@ func gradescopeTests(result result.Result, hidden string) []gradescopeTest {
 				tests = append(tests, test)
 			}
 		}
-		if number == 0 {
-			tests = append(tests, gradescopeStage(stage, strconv.Itoa(i+1)))
+		// The text above the tests counts only the visible cases that were not run.
+		if number == 0 || stage.Hidden && stage.NotRun > 0 {
+			test := gradescopeNotRun(result, stage, strconv.Itoa(i+1))
+			if stage.Hidden {
+				test.Visibility = hidden
+			}
+			tests = append(tests, test)
 		}
 	}
 	return tests
@@ -120,16 +142,43 @@ func gradescopeCase(r result.Result, c result.CaseResult, number string) gradesc
 		return test
 	}
 	test.Status = "failed"
-	test.Output = wording.FailureTitle(c) + "\n" + strings.Join(failureLines(r, c), "\n")
+	test.Output = wording.FailureTitle(c) + "\n" + strings.Join(slices.Concat(failureLines(r, c), hiddenCaseLines(c)), "\n")
 	return test
 }
 
-func gradescopeStage(stage result.StageResult, number string) gradescopeTest {
+// hiddenCaseLines returns the input of a hidden case and the reasons for the right answer, unless they are concealed. A
+// student has no other way to see them.
+func hiddenCaseLines(c result.CaseResult) []string {
+	if !c.Hidden || c.Evidence == nil {
+		return nil
+	}
+	return slices.Concat(section("trace:", slices.Concat(c.Evidence.Trace, c.Evidence.Rest)), section("explanation:", c.Evidence.Reasoning))
+}
+
+// section returns a heading and its indented lines, or nothing if there are no lines.
+func section(heading string, lines []string) []string {
+	if len(lines) == 0 {
+		return nil
+	}
+	return []string{"", heading, "    " + strings.Join(lines, "\n    ")}
+}
+
+// gradescopeNotRun returns the test that stands for the cases of a stage that were not run.
+func gradescopeNotRun(r result.Result, stage result.StageResult, number string) gradescopeTest {
+	score, maxScore := stage.Score, stage.MaxScore
+	for _, c := range r.Cases {
+		if c.Stage == stage.ID {
+			score, maxScore = score-c.Score, maxScore-c.MaxScore
+		}
+	}
 	test := textTest(wording.StageName(stage), number, stage.ID)
-	test.Score, test.MaxScore = &stage.Score, &stage.MaxScore
-	if stage.Score < stage.MaxScore {
-		test.Status = "failed"
-		test.Output = "No case of this stage was run."
+	test.Score, test.MaxScore = &score, &maxScore
+	if score < maxScore {
+		test.Status, test.Output = "failed", "No case of this stage was run."
+	}
+	if stage.Hidden && stage.NotRun > 0 {
+		r.NotRun = stage.NotRun
+		test.Status, test.Output = "failed", wording.NotRunText(r)
 	}
 	return test
 }
@@ -141,13 +190,12 @@ func textTest(name, number, stage string) gradescopeTest {
 	}
 }
 
-// gradescopeOutput returns the text above the tests: score, diagnosis and counterexample.
-func gradescopeOutput(result result.Result, hidden string) string {
+// gradescopeOutput returns the text above the tests: score, diagnosis and counterexample. The argument
+// total is the maximum score of all cases, including the hidden ones.
+func gradescopeOutput(result result.Result, total result.Points) string {
 	unit := " points"
-	if hidden != gradescopeVisible {
-		if shown, subtracted := withoutHiddenCases(result); subtracted {
-			result, unit = shown, " points without the hidden cases"
-		}
+	if result.MaxScore < total {
+		unit = " points without the hidden cases"
 	}
 	parts := []string{fmt.Sprintf("%s: %s of %s", wording.VerdictText(result.Verdict), result.Score, result.MaxScore) + unit}
 	parts = append(parts, nextStageText(result))
@@ -160,26 +208,6 @@ func gradescopeOutput(result result.Result, hidden string) string {
 	result.Build = nil // already shown above
 	parts = append(parts, smallestTraceText(result), wording.Note(result), wording.HiddenText(result), wording.ConfinementText(result))
 	return strings.Join(wording.NonEmpty(parts...), "\n\n") + "\n"
-}
-
-// withoutHiddenCases subtracts the hidden cases from the points and counts, and reports whether there were
-// any. Without this subtraction, students could work out the hidden results from the total.
-func withoutHiddenCases(r result.Result) (result.Result, bool) {
-	r.Stages = slices.Clone(r.Stages)
-	found := false
-	for _, c := range r.Cases {
-		at := slices.IndexFunc(r.Stages, func(stage result.StageResult) bool { return stage.ID == c.Stage })
-		if !c.Hidden || at < 0 {
-			continue
-		}
-		found = true
-		r.Score, r.MaxScore = r.Score-c.Score, r.MaxScore-c.MaxScore
-		r.Stages[at].Cases--
-		if c.Verdict == result.Accepted {
-			r.Stages[at].Passed--
-		}
-	}
-	return r, found
 }
 
 // nextStageText names the stage to work on, or returns "".

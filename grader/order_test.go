@@ -1,0 +1,153 @@
+package grader
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+
+	"pgregory.net/rapid"
+
+	"isrgrade/cases"
+	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/report"
+	"isrgrade/grader/result"
+	"isrgrade/internal/tier"
+	reference "isrgrade/reference/isr"
+	"isrgrade/runner"
+)
+
+// pairs is the number of visible cases in a pairedSuite, and of their variations.
+const pairs = 7
+
+// pairedSuite returns a small suite with visible cases, then one hidden case of its own, and then a variation of each
+// visible case. Other built-in cases stand in for the variations, so that all inputs differ.
+func pairedSuite(t *testing.T) *Suite {
+	t.Helper()
+	found, err := theExercise().BuiltIn()
+	if err != nil {
+		t.Fatal(err)
+	}
+	found = trial.Filter(found, func(c cases.Case) bool { return len(c.Trace.Steps) < 12 })
+	visible, hidden := found[:pairs], found[pairs:2*pairs+1]
+	for i, original := range visible {
+		hidden[i+1].VariationOf = original.Name
+	}
+	suite, err := NewSuite(theExercise(), append(StageParts(&theExercise().Track, visible), Part{ID: "hidden", Weight: 50, Hidden: true, Cases: hidden}))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return suite
+}
+
+// scriptedRunner ends the nth case of a suite in the nth way, and answers any other input correctly.
+type scriptedRunner struct {
+	*rulesRunner
+	suite *Suite
+	ways  []string
+}
+
+func (r scriptedRunner) Run(ctx context.Context, spec runner.Spec, input []byte, limits runner.Limits) (runner.Outcome, error) {
+	outcome, err := r.rulesRunner.Run(ctx, spec, input, limits)
+	at := slices.IndexFunc(r.suite.cases, func(c trial.Case) bool { return bytes.Equal(c.Input, input) })
+	if at < 0 {
+		return outcome, err
+	}
+	switch r.ways[at] {
+	case "wrong":
+		outcome.Stdout = bytes.Replace(outcome.Stdout, []byte("HW="), []byte("HW=1"), 1)
+	case "noisy":
+		outcome.Stdout = append([]byte("debug\n"), outcome.Stdout...)
+	case "crashes":
+		outcome.ExitCode = 1
+	case "hangs":
+		outcome = runner.Outcome{Ending: runner.CPULimit}
+	}
+	return outcome, err
+}
+
+// drawWays draws how a program ends count cases. It often ends all of them in the same way.
+func drawWays(t *rapid.T, count int) []string {
+	all := rapid.SampledFrom([]string{"right", "hangs", "wrong", "crashes", "noisy"})
+	return rapid.SliceOfN(rapid.SampledFrom(rapid.SliceOfN(all, 1, 3).Draw(t, "possible")), count, count).Draw(t, "ways")
+}
+
+func gradeWays(t rapid.TB, suite *Suite, ways []string, options Options) result.Result {
+	options.Limits = runner.DefaultLimits()
+	program := scriptedRunner{programOf(reference.CorrectRules()), suite, ways}
+	r, err := suite.Grade(context.Background(), []runner.Runner{program}, Program{Name: "test"}, options, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return r
+}
+
+func TestAVariationRunsDirectlyAfterItsOriginal(t *testing.T) {
+	// The cases 0 to 6 are visible, 7 is the instructor's own, and 8 to 14 are the variations.
+	want := [][]int{{0, 1, 2}, {8, 9, 10}, {3}, {11}, {4}, {12}, {5}, {13}, {6}, {14, 7}}
+	if got := waves(pairedSuite(t).cases, Options{PairVariations: true, HopelessAfter: 3}); !reflect.DeepEqual(got, want) {
+		t.Errorf("the order is %v, want %v", got, want)
+	}
+}
+
+func TestPairingVariationsDoesNotChangeTheResult(t *testing.T) {
+	suite := pairedSuite(t)
+	rapid.Check(t, func(t *rapid.T) {
+		ways := slices.Concat(drawWays(t, pairs), drawWays(t, pairs+1))
+		options := Options{ScoreOnly: true, ExperimentRuns: 1, HopelessAfter: rapid.IntRange(0, pairs+2).Draw(t, "hopeless after")}
+		want := gradeWays(t, suite, ways, options)
+		options.PairVariations = true
+		if got := gradeWays(t, suite, ways, options); !reflect.DeepEqual(got, want) {
+			t.Fatalf("with pairs:\n%+v\nwithout:\n%+v", got, want)
+		}
+	})
+}
+
+// seenOnGradescope returns what a student sees while the hidden cases are not shown.
+func seenOnGradescope(t *testing.T, r result.Result, show result.Show) string {
+	var text bytes.Buffer
+	if err := report.WriteGradescope(&text, r, report.GradescopeOptions{Show: show, Hidden: "after_published"}); err != nil {
+		t.Fatal(err)
+	}
+	var document struct {
+		Output string
+		Tests  []json.RawMessage
+	}
+	if err := json.Unmarshal(text.Bytes(), &document); err != nil {
+		t.Fatal(err)
+	}
+	seen := document.Output
+	for _, test := range document.Tests {
+		if !strings.Contains(string(test), `"after_published"`) {
+			seen += string(test)
+		}
+	}
+	return seen
+}
+
+func TestWhatGradescopeShowsAtOnceDoesNotDependOnHiddenCases(t *testing.T) {
+	suite := pairedSuite(t)
+	options := Options{PairVariations: true, DiagnoseVisibleOnly: true, EvidenceForAll: true, HopelessAfter: 5, ExperimentRuns: 5}
+	programs := rapid.Custom(func(t *rapid.T) []string { return slices.Concat(drawWays(t, pairs), drawWays(t, pairs+1)) })
+	for seed := range tier.Rounds(15, 100) {
+		ways := programs.Example(seed)
+		passing := gradeWays(t, suite, slices.Concat(ways[:pairs], slices.Repeat([]string{"right"}, pairs+1)), options)
+		other := gradeWays(t, suite, ways, options)
+		for _, show := range result.Shows() {
+			if got, want := seenOnGradescope(t, other, show), seenOnGradescope(t, passing, show); got != want {
+				t.Fatalf("%v, %s: a student sees\n%s\nand, if every hidden case passes,\n%s", ways, show, got, want)
+			}
+		}
+	}
+}
+
+func TestAHiddenCaseHasItsTraceEvenIfNoLineIsWrong(t *testing.T) {
+	suite := pairedSuite(t)
+	run := trial.Run{Case: suite.cases[pairs], Verdict: result.RunTimeError}
+	if got := strings.Join(suite.analyzed.EvidenceOf(&run).Trace, "\n") + "\n"; got != string(run.Input) {
+		t.Errorf("the trace is %q, want %q", got, run.Input)
+	}
+}
