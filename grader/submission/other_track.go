@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/reference"
 	"isrgrade/runner"
 )
@@ -42,9 +43,9 @@ func (g Grader) otherTracks(source *sourceFile) ([]OtherTrack, error) {
 	}), err
 }
 
-// otherTrackOf returns another track whose cases a failing program passes, or nil. If source is not nil, it tries only
-// the tracks that have further commands, all of which the source mentions. A program for such a track passes
-// some cases of this one, so its output alone cannot reveal that.
+// otherTrackOf returns another track whose first cases a failing program passes, or answers as that track's starter
+// does, or else nil. If source is not nil, it tries only the tracks that have further commands, all of which the source
+// mentions. A program for such a track passes some cases of this one, so its output alone cannot reveal that.
 func (g Grader) otherTrackOf(ctx context.Context, runners []runner.Runner, program grader.Program, source *sourceFile) (*OtherTrack, error) {
 	others, err := g.otherTracks(source)
 	if err != nil {
@@ -54,11 +55,11 @@ func (g Grader) otherTrackOf(ctx context.Context, runners []runner.Runner, progr
 		if source != nil && !source.hasCommandsOf(other.Suite.Model(), g.Suite.Model()) {
 			continue
 		}
-		passes, err := other.Suite.Passes(ctx, runners, program, g.Options)
+		screened, err := other.Suite.Screening(ctx, runners, program, g.Options)
 		if err != nil {
 			return nil, fmt.Errorf("try %s on another track: %w", program.Name, err)
 		}
-		if passes {
+		if screened.Answers && (screened.Result.Verdict == result.Accepted || screened.Result.Starter) {
 			return &other, nil
 		}
 	}
