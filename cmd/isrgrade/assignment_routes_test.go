@@ -40,11 +40,28 @@ type randomAssignment struct {
 	weights map[string]int64 // by the id of a part
 }
 
+// crashOnSomeInputs makes the Python program that follows it fail on about a third of all inputs.
+const crashOnSomeInputs = `import io, sys
+text = sys.stdin.read()
+if text.count("\n") %% 3 == %d:
+    sys.exit(1)
+sys.stdin = io.TextIOWrapper(io.BytesIO(text.encode()))
+`
+
+// randomProgram returns a wrong Python program for a track. Only the eval tier takes one with a wrong rule, because every
+// route diagnoses such a program, which takes far longer than to grade it.
+func randomProgram(t *testing.T, track string, random *rand.Rand) string {
+	programs, prefix := programsIn(t, track, "accepted"), fmt.Sprintf(crashOnSomeInputs, random.IntN(3))
+	if tier.Large() {
+		programs, prefix = slices.Concat(programsIn(t, track, "wrong_answer"), programsIn(t, track, "wrong_answer/described")), ""
+	}
+	programs = slices.DeleteFunc(programs, func(file string) bool { return path.Ext(file) != ".py" })
+	return prefix + strings.Replace(sourceOf(t, programs[random.IntN(len(programs))]), "from __future__ import annotations", "", 1)
+}
+
 func newRandomAssignment(t *testing.T, track cases.Track, random *rand.Rand) randomAssignment {
 	a := randomAssignment{T: t, dir: t.TempDir(), program: "leader.py", weights: map[string]int64{}}
-	programs := slices.Concat(programsIn(t, track.ID, "wrong_answer"), programsIn(t, track.ID, "wrong_answer/described"))
-	programs = slices.DeleteFunc(programs, func(file string) bool { return path.Ext(file) != ".py" })
-	a.source = sourceOf(t, programs[random.IntN(len(programs))])
+	a.source = randomProgram(t, track.ID, random)
 	settings := fmt.Sprintf("track: %s\nstrict: %t\nlimits: {cpu: %ds}\noverrides:\n  %s: {reviewed: true}\nweights:\n",
 		track.ID, random.IntN(2) == 0, 5+random.IntN(5), secretStudent)
 	for _, id := range append(stageIDs(&track), cases.OwnStage, config.RandomPart, config.HiddenPart) {
@@ -204,6 +221,7 @@ func TestIntegrationAnAssignmentGivesTheSamePointsOnEveryRoute(t *testing.T) {
 				t.Parallel()
 				a := newRandomAssignment(t, track, rand.New(rand.NewPCG(uint64(tier.Seed()), uint64(100*round+i))))
 				home := a.publicRoutes()
+				t.Logf("the students' folder gives %s points", home.Score)
 				passedAtHome := a.checkPoints("the students' folder", home)
 				// The settings in a submission must not count.
 				a.write("class/ada/"+config.PublicName, "track: isr\nweights: {1-log: 1000}\nconfine: none\n")

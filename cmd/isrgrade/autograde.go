@@ -73,7 +73,7 @@ func (c *console) autograde(ctx *cli.Context) error {
 		return err
 	}
 	file := &autograde.ResultFile{Name: ctx.String("results")}
-	r, show, judgeErr := c.gradeOnPlatform(ctx, deadline, file)
+	r, show, judgeErr := c.gradeOnPlatform(ctx, platform, deadline, file)
 	if judgeErr == nil && r.Verdict == result.JudgeError {
 		judgeErr = verdictError(r)
 	}
@@ -91,7 +91,7 @@ func (c *console) autograde(ctx *cli.Context) error {
 }
 
 // gradeOnPlatform returns the result, and what the student may see of the hidden cases.
-func (c *console) gradeOnPlatform(ctx *cli.Context, deadline time.Duration, results *autograde.ResultFile) (result.Result, result.Show, error) {
+func (c *console) gradeOnPlatform(ctx *cli.Context, platform autograde.Platform, deadline time.Duration, results *autograde.ResultFile) (result.Result, result.Show, error) {
 	deadlineCtx, cancel := context.WithTimeout(ctx.Context, deadline)
 	defer cancel()
 	cfg, err := readConfig(ctx, configSources{})
@@ -113,6 +113,7 @@ func (c *console) gradeOnPlatform(ctx *cli.Context, deadline time.Duration, resu
 			OtherDialect: config.OtherDialect(settings.Track, settings.Suite), // to recognize a program that uses the other format
 		},
 		Level: settings.Confine, Folder: ctx.Args().First(), Results: results, SeedInArguments: ctx.IsSet("hidden-seed"),
+		ShowsHidden: platform.ShowsHidden,
 	}
 	if !ctx.Bool("fresh") {
 		job.Grader.Options.OpenWarm = warmOpener(deadlineCtx, settings.Confine)
