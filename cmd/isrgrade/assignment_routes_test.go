@@ -68,7 +68,10 @@ func newRandomAssignment(t *testing.T, track cases.Track, random *rand.Rand) ran
 		a.weights[id] = 1 + random.Int64N(60)
 		settings += fmt.Sprintf("  %s: %d\n", id, a.weights[id])
 	}
-	settings += fmt.Sprintf("suites:\n  random: {count: %d, seed: %d}\n", random.IntN(3), random.IntN(100))
+	settings += "suites:\n"
+	if track.ID == tracks.Default || tier.Large() { // in the other tracks, each route would take seconds to generate them
+		settings += fmt.Sprintf("  random: {count: %d, seed: %d}\n", random.IntN(3), random.IntN(100))
+	}
 	builtIn, _ := track.BuiltIn()
 	if !tier.Large() || random.IntN(3) > 0 { // a few cases keep the test quick
 		settings += "  cases: mine\n"

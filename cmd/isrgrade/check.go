@@ -85,5 +85,8 @@ func (c *console) grade(ctx context.Context, settings checkSettings, changed <-c
 	if problem := program.NothingToRun(settings.program, err); problem != nil && settings.format.forAutograder {
 		return g.WithoutProgram(name, problem), nil
 	}
+	if settings.config.PublicFile() != "" {
+		err = program.WithStarterAdvice(err)
+	}
 	return r, program.WithRemedy(settings.program, err)
 }

@@ -89,7 +89,7 @@ func selectCases(ctx *cli.Context, cfg config.Config, track *gen.Exercise, cours
 func narrowSuite(ctx *cli.Context, cfg config.Config, whole *grader.Suite, track *cases.Track, parts []grader.Part) (*grader.Suite, error) {
 	suite, err := config.Filter(whole, track, parts, ctx.StringSlice("case"), ctx.StringSlice("stage"))
 	if err == nil && selectsCases(ctx) && suite.Len() == 0 {
-		return nil, usage.Errorf("--stage selects no case: the cases in %s are not sorted into stages", cfg.Suites.Cases)
+		return nil, usage.Errorf("--stage selects no case: %s has no folder for that stage; `isrgrade cases` lists the cases", cfg.Suites.Cases)
 	}
 	return suite, err
 }

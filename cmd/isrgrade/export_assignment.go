@@ -9,7 +9,6 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cmd/isrgrade/internal/export"
-	"isrgrade/internal/lists"
 	"isrgrade/internal/osfile"
 )
 
@@ -72,10 +71,9 @@ func (c *console) addToRepository(ctx *cli.Context, assignment export.Assignment
 		return err
 	}
 	notes := assignment.Notes
-	for _, secret := range lists.AppendNew([]string{filepath.Join(dir, configName)}, ctx.String("config")) {
-		if isFile(secret) && osfile.Within(osfile.RealPath(secret), osfile.RealPath(dir)) {
+	for _, secret := range assignment.Secrets(ctx.String("config"), filepath.Join(dir, configName)) {
+		if osfile.Within(secret, osfile.RealPath(dir)) {
 			notes = append(notes, repositoryWarning(secret)...)
-			break
 		}
 	}
 	c.printNotes(notes)

@@ -2,11 +2,13 @@ package main
 
 import (
 	"fmt"
+	"path/filepath"
 	"slices"
 
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cmd/isrgrade/internal/autograde"
+	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/export"
 	"isrgrade/cmd/isrgrade/internal/usage"
 )
@@ -79,8 +81,29 @@ func (c *console) exportGitHub(ctx *cli.Context) error {
 	if !isRepositoryExport(ctx) {
 		return c.writeExport(ctx, "isrgrade-github", public, files, seeREADME)
 	}
+	if err := checkSameExercise(ctx.Args().First(), public); err != nil {
+		return err
+	}
 	// The README only says how to copy the other files, and the repository has its own.
 	return c.addToRepository(ctx, public, slices.DeleteFunc(files, func(file export.File) bool { return file.Name == "README.md" }))
+}
+
+// checkSameExercise returns an error if a repository is a students' folder for another exercise than the assignment's. The
+// workflow names its exercise with flags, which would override the repository's isrgrade.yaml.
+func checkSameExercise(repository string, assignment export.Assignment) error {
+	name := filepath.Join(repository, config.PublicName)
+	if !isFile(name) {
+		return nil
+	}
+	cfg, err := config.LoadPublic(name, "")
+	if err != nil {
+		return err
+	}
+	track, err := cfg.Exercise()
+	if err == nil && !assignment.IsFor(&track.Track) {
+		return usage.Errorf("%s names another exercise or dialect, but the workflow would check %s; give the --config that the folder was exported with", name, assignment)
+	}
+	return err
 }
 
 func (c *console) exportClassroom50Command() *cli.Command {

@@ -77,14 +77,14 @@ func (c *console) initConfig(ctx *cli.Context) error {
 	})
 }
 
-// lostSettingsNotes returns a note for each output folder in the current folder. The instructor may have run init because
+// lostSettingsNotes returns a note for each output folder in the current folder that has a hidden seed. The instructor may have run init because
 // the grading.yaml of that folder is lost, and the new seed would then change its grades.
 func lostSettingsNotes() []string {
 	var notes []string
 	entries, _ := os.ReadDir(".") // without a listing there is nothing to point out
 	for _, entry := range entries {
-		if entry.IsDir() && class.Recall(entry.Name()).Settings() != nil {
-			notes = append(notes, fmt.Sprintf("%s was graded without this new seed. If its settings file is lost, get it back with: %s",
+		if last, err := lastConfig(entry.Name(), class.Recall(entry.Name())); err == nil && last.Suites.Hidden.Seed != nil {
+			notes = append(notes, fmt.Sprintf("%s was graded with another seed. If its settings file is lost, get it back with: %s",
 				entry.Name(), restoreCommand(entry.Name(), configName)))
 		}
 	}

@@ -44,7 +44,13 @@ func (c *console) starter(ctx *cli.Context) error {
 	if ctx.NArg() != 1 {
 		return usage.Errorf("give one language: %s", starterNames())
 	}
-	cfg, track, err := readExercise(ctx, configSources{near: "."})
+	// The check of the saved file will use the isrgrade.yaml of that file's folder, so the starter must fit it.
+	cfg, err := readConfig(ctx, configSources{near: filepath.Dir(ctx.String("output"))})
+	if err != nil {
+		return err
+	}
+	cfg.DefaultDialect = config.DialectOfFolder(".")
+	track, err := cfg.Exercise()
 	if err != nil {
 		return err
 	}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
+	"path"
 	"path/filepath"
 	"strings"
 
@@ -75,6 +76,9 @@ func findCase(ctx *cli.Context, cfg config.Config, name string) (cases.Case, boo
 	track, err := cfg.Exercise()
 	if err != nil {
 		return cases.Case{}, false
+	}
+	if !strings.HasPrefix(path.Base(name), "seed-") { // only random cases have such names, and they take seconds to generate
+		cfg.Suites.Random.Count = 0
 	}
 	visible, err := cfg.Suites.Visible(ctx.Context, track)
 	if err != nil {

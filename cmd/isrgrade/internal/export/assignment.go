@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"reflect"
 	"slices"
 
 	"isrgrade/cases"
@@ -15,6 +16,8 @@ import (
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 	"isrgrade/internal/inputfile"
+	"isrgrade/internal/lists"
+	"isrgrade/internal/osfile"
 	"isrgrade/reference"
 	"isrgrade/runner"
 )
@@ -34,12 +37,14 @@ type Assignment struct {
 
 	config   config.Config
 	settings config.Settings
+	// hiddenDir is the instructor's folder of hidden cases, or "". Unlike config, it outlasts [Assignment.WithoutHidden].
+	hiddenDir string
 }
 
 // NewAssignment returns the assignment of a configuration. It leaves out what is about one class or one machine.
 func NewAssignment(ctx context.Context, cfg config.Config) (Assignment, error) {
 	settings, err := cfg.Settings(ctx)
-	a := Assignment{Notes: settings.Notes, config: cfg.WithoutClass(), settings: settings}
+	a := Assignment{Notes: settings.Notes, config: cfg.WithoutClass(), settings: settings, hiddenDir: cfg.Suites.Hidden.Dir}
 	if len(cfg.Overrides) > 0 {
 		a.Notes = append(a.Notes, "the overrides are left out of the export; only batch applies them.")
 	}
@@ -68,6 +73,13 @@ func (a Assignment) WithoutHidden(ctx context.Context) (Assignment, error) {
 // Track returns the assignment's track, in its dialect.
 func (a Assignment) Track() *cases.Track { return a.settings.Suite.Track() }
 
+// IsFor reports whether the assignment has this track and dialect. A copy of a dialect file counts as the same dialect.
+func (a Assignment) IsFor(track *cases.Track) bool {
+	name, files := dialectExport(track.Model)
+	ownName, ownFiles := dialectExport(a.Track().Model)
+	return track.ID == a.Track().ID && name == ownName && reflect.DeepEqual(files, ownFiles)
+}
+
 // String names the exercise for a message, and its dialect unless that is the handout's.
 func (a Assignment) String() string {
 	track := a.Track()
@@ -75,6 +87,17 @@ func (a Assignment) String() string {
 		return "the exercise " + track.ID
 	}
 	return "the exercise " + track.ID + " in the dialect " + report.Visible(track.DialectName())
+}
+
+// Secrets returns the real paths of the folder of hidden cases and of the given settings files, as far as they exist.
+func (a Assignment) Secrets(settingsFiles ...string) []string {
+	var paths []string
+	for _, path := range append(settingsFiles, a.hiddenDir) {
+		if _, err := os.Stat(path); err == nil {
+			paths = lists.AppendNew(paths, osfile.RealPath(path))
+		}
+	}
+	return paths
 }
 
 // ConfinementNotes returns a warning if an autograder may be unable to offer the configured sandbox.

@@ -46,3 +46,14 @@ func WithRemedy(submission toolchain.Submission, err error) error {
 	copied.Remedy = remedy
 	return &copied
 }
+
+// WithStarterAdvice tells a student how to begin, if err says that the students' folder has no program yet.
+func WithStarterAdvice(err error) error {
+	problem, ok := errors.AsType[*toolchain.UsageError](err)
+	if !ok || !strings.HasPrefix(problem.What, "there is no program in this folder") {
+		return err
+	}
+	copied := *problem
+	copied.Remedy = "write one, or begin with a starter, as in: isrgrade starter python -o leader.py"
+	return &copied
+}
