@@ -44,7 +44,7 @@ func (g *Grading) Confirm(ctx context.Context, runs Runs, rebuild Rebuild) (Runs
 			return runs, err
 		}
 	}
-	confirmed := Runs{slices.Clone(runs.all), runs.stopped}
+	confirmed := Runs{slices.Clone(runs.all), runs.stopped, runs.edited}
 	for _, indices := range [][]int{g.sampleOfPasses(runs.all, rebuild != nil && len(failures) > 0), failures} {
 		if err := g.repeat(ctx, program, confirmed.all, indices); err != nil {
 			return runs, err

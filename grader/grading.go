@@ -83,6 +83,7 @@ func (g *Grading) Close() { g.warm.Close() }
 type Runs struct {
 	all     []trial.Run
 	stopped string // why some cases were not run
+	edited  *result.EditedCases
 }
 
 // Run runs the cases. It returns an error only if ctx ends, together with the runs so far.
@@ -100,11 +101,12 @@ func (g *Grading) RunWhileRight(ctx context.Context) (Runs, error) {
 func (g *Grading) run(ctx context.Context, options Options, progress func()) (Runs, error) {
 	defer debuglog.Phase(ctx, "run the cases")()
 	all, stopped, err := g.suite.runSuite(ctx, g.warm.Wrap(g.runners), g.program, options, progress)
+	edited := g.runEdited(ctx, all) // now, so that they share the warm process of the hidden cases
 	g.warm.EndSecretRuns()
 	if err != nil {
 		err = fmt.Errorf("grade %s: %w", g.program.Name, err)
 	}
-	return Runs{all, stopped}, err
+	return Runs{all, stopped, edited}, err
 }
 
 // AllPassed reports whether no case failed.
@@ -129,6 +131,7 @@ func (r Runs) TimedOut() bool {
 // Score returns the result of the runs, without a diagnosis.
 func (g *Grading) Score(runs Runs) result.Result {
 	result := g.suite.score(g.program, runs.all, runs.stopped, g.options)
+	result.Edited = runs.edited
 	result.Confinement = g.runners[0].Confinement().Level.String()
 	return result
 }

@@ -20,6 +20,9 @@ type Suite struct {
 	cases    []trial.Case
 	isSubset bool // set if the suite was returned by [Suite.Only]
 
+	// edited returns the cases of [Suite.WithEditedCases]. It is nil for other suites, and for a subset.
+	edited func() []cases.Case
+
 	analyzed *explain.Exercise // shared with the suites that [Suite.Only] returns
 }
 

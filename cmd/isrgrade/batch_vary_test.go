@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -25,7 +26,32 @@ func lookupTable(t *testing.T, track, dialect string) (source string, cases int)
 	return "import sys\nprint({" + source + "}.get(sys.stdin.read(), ''), end='')\n", len(all)
 }
 
-func TestIntegrationOnlyALookupTableIsListedForItsVariations(t *testing.T) {
+// sequenceTable returns a Python program that behaves as a table that is keyed on the sequence of commands, and copies numbers
+// from its input. It answers an input only if its words, apart from numbers and names, are those of a built-in case
+// other than the last, which it fails on purpose.
+func sequenceTable(t *testing.T, track, dialect, right string) string {
+	exercise, err := (&config.Config{Track: track, Dialect: dialect}).Exercise()
+	if err != nil {
+		t.Fatal(err)
+	}
+	all, _ := exercise.BuiltIn()
+	var inputs, verbs []string
+	for _, c := range all[:len(all)-1] {
+		inputs = append(inputs, strconv.Quote(string(c.Trace.Input())))
+	}
+	for _, verb := range exercise.Grammar.Verbs {
+		verbs = append(verbs, exercise.Word(verb.Name))
+	}
+	return fmt.Sprintf(`import io, re, sys
+text = sys.stdin.read()
+key = lambda text: re.findall(r"\b(?:%s)\b", text)
+if key(text) not in map(key, [%s]):
+    sys.exit()
+sys.stdin = io.TextIOWrapper(io.BytesIO(text.encode()))
+%s`, strings.Join(verbs, "|"), strings.Join(inputs, ",\n"), strings.Replace(right, "from __future__ import annotations", "", 1))
+}
+
+func TestIntegrationOnlyLookupTablesAreListed(t *testing.T) {
 	tier.Integration(t)
 	t.Parallel()
 	needTools(t, "leader.py")
@@ -51,6 +77,7 @@ func TestIntegrationOnlyALookupTableIsListedForItsVariations(t *testing.T) {
 			writeFile(t, class, "right.py", right)
 			writeFile(t, class, "honest.py", strings.ReplaceAll(right, " >= ", " > "))
 			writeFile(t, class, "table.py", table)
+			writeFile(t, class, "sequence.py", sequenceTable(t, c.track, c.dialect, right))
 			const seed = "8675309123456"
 			runCommand(t, dir, "isrgrade init --track "+c.track+" --dialect "+c.dialect)
 			writeFile(t, dir, configName, regexp.MustCompile(`seed: \d+`).ReplaceAllString(read(dir, configName), "seed: "+seed))
@@ -63,8 +90,16 @@ func TestIntegrationOnlyALookupTableIsListedForItsVariations(t *testing.T) {
 
 			checkContains(t, read(dir, "graded/results.csv"), "accepted,100,100", "honest.py,Python,wrong_answer")
 			checkContains(t, read(dir, "list"), fmt.Sprintf("table: passes %d visible cases, but fails", cases))
-			if list := read(dir, "list"); strings.Count(list, "with other numbers") != 1 || strings.Contains(list, "graded again") {
+			list := strings.Join(strings.Fields(read(dir, "list")), " ")
+			if strings.Count(list, "with other numbers") != 1 || strings.Contains(list, "graded again") {
 				t.Errorf("want the table alone to be listed, and no new grade:\n%s", list)
+			}
+			listed := regexp.MustCompile(`(\w+): passes \d+ cases, but fails 20 of 20 of them when a command is left out or repeated`).FindAllStringSubmatch(list, -1)
+			if len(listed) != 2 || listed[0][1] != "sequence" || listed[1][1] != "table" || strings.Contains(list, "honest:") || strings.Contains(list, "right:") {
+				t.Errorf("want both tables to be listed for their edited cases, and nobody else:\n%s", list)
+			}
+			if strings.Contains(read(dir, "graded/students/sequence.html"), "left out or repeated") {
+				t.Error("a student's page has the outcome of the edited cases")
 			}
 			const shown = "<summary><bdi>hidden/"
 			if page := read(dir, "graded/students/honest.html"); strings.Contains(before, shown) || !strings.Contains(page, shown) || strings.Contains(page, seed) || strings.Contains(page, "--case hidden/") {

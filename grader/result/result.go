@@ -149,6 +149,8 @@ type Result struct {
 	Fingerprint string `json:"fingerprint,omitempty"`
 	// HiddenCases counts the cases that are graded but not shown.
 	HiddenCases int `json:"hidden_cases"`
+	// Edited is set if the program ran edited cases. It is for the instructor, and no report for a student shows it.
+	Edited *EditedCases `json:"edited_cases,omitempty"`
 	// DiagnosedVisibleOnly reports that the hints and the diagnosis derive from the visible cases alone.
 	DiagnosedVisibleOnly bool `json:"-"`
 	// NotRun counts the skipped cases, NotRunBecause is the reason, and NotRunNames names the visible ones.

@@ -7,6 +7,8 @@
 // is accepted only if the trace still exposes the same mistakes of the catalogue.
 //
 // A variation depends only on the seed and on the name and input of its original.
+//
+// The package also makes edited cases, which have another sequence of commands; see edit.go.
 package vary
 
 import (
@@ -33,12 +35,7 @@ const (
 // Cases returns a variation of each case, with the name and stage of the original. A case that cannot be varied keeps
 // its input; see [Unchanged]. The error is that of ctx.
 func Cases(ctx context.Context, track *cases.Track, originals []cases.Case, seed uint64) ([]cases.Case, error) {
-	var mutants []reference.Simulator
-	for entry := range track.Catalogue {
-		for variant := range track.Ways[entry] {
-			mutants = append(mutants, track.NewPlayer(reference.Mutation{Entry: entry, Variant: variant}))
-		}
-	}
+	mutants := mutantsOf(track)
 	var all []cases.Case
 	for _, c := range originals {
 		v := varier{Rand: randomFor(seed, c.Name), track: track, mutants: mutants, original: c.Trace}
@@ -50,6 +47,17 @@ func Cases(ctx context.Context, track *cases.Track, originals []cases.Case, seed
 		all = append(all, cases.Case{Name: c.Name, Stage: c.Stage, Trace: withComments(trace, c)})
 	}
 	return all, nil
+}
+
+// mutantsOf returns a simulator for each variant of each mistake in a track's catalogue.
+func mutantsOf(track *cases.Track) []reference.Simulator {
+	var mutants []reference.Simulator
+	for entry := range track.Catalogue {
+		for variant := range track.Ways[entry] {
+			mutants = append(mutants, track.NewPlayer(reference.Mutation{Entry: entry, Variant: variant}))
+		}
+	}
+	return mutants
 }
 
 // Unchanged returns the names of the cases whose variation has the same input.

@@ -15,6 +15,21 @@ import (
 // the grader tried.
 const UnscoredText = "The program passes the scored cases and keeps its points, but it is wrong on a further, unscored trace."
 
+// EditedCasesText describes a program that fails most of its edited cases, and returns "" for any other. It states only
+// the fact, because memorized answers are just one possible cause.
+func EditedCasesText(r result.Result) string {
+	if !r.Edited.FailsMost() {
+		return ""
+	}
+	passed := 0
+	for _, c := range r.Cases {
+		if !c.Hidden && c.Verdict == result.Accepted {
+			passed++
+		}
+	}
+	return fmt.Sprintf("passes %d cases, but fails %d of %d of them when a command is left out or repeated", passed, r.Edited.Failed, r.Edited.Run)
+}
+
 // FailsUnscored reports whether the program passes every case but fails an unscored trace.
 func FailsUnscored(r result.Result) bool {
 	return r.Verdict == result.Accepted && r.Counterexample != nil

@@ -63,6 +63,9 @@ func (c *Config) Settings(ctx context.Context) (Settings, error) {
 	if settings.Suite, err = NewSuite(exercise, settings.Parts); err != nil {
 		return settings, err
 	}
+	if seed := c.Suites.Hidden.Seed; seed != nil {
+		settings.Suite = settings.Suite.WithEditedCases(*seed)
+	}
 	settings.Warnings = Warnings(&exercise.Track, settings.Parts)
 	settings.Notes = slices.Concat(c.ineffectiveSettings(settings, Default(&exercise.Track)), Remarks(&exercise.Track, settings.Parts))
 	return settings, nil

@@ -29,6 +29,7 @@ type Summary struct {
 	PeakRSSKB             int64  // highest peak memory of any case, in KiB
 	HiddenCases           int
 	HiddenGap             string // see [HiddenGap]
+	EditedCases           string // see [wording.EditedCasesText]
 	Confinement           string // the sandbox level
 	Note                  string // remarks for the column "note" of the results
 	Cause                 string // why the program scored zero; "" if it did not

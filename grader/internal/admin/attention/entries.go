@@ -83,6 +83,7 @@ func studentSections(class Index) []section {
 		{"programs that show no work", where("no work", func(s Summary) (string, bool) {
 			return "it prints what the starter prints, and has " + s.Score.String() + " points", s.Starter
 		})},
+		{"programs that fail their cases after a small edit; this costs no points, so read the program", where("edited cases", func(s Summary) (string, bool) { return s.EditedCases, s.EditedCases != "" })},
 		{"programs that score differently on the hidden cases than on the visible ones", where("hidden cases", func(s Summary) (string, bool) { return s.HiddenGap, s.HiddenGap != "" })},
 		{"doubts about which file counts", doubtEntries(handedIn)},
 		{"submissions of Moodle's default group", where("default group", func(s Summary) (string, bool) {
@@ -94,7 +95,9 @@ func studentSections(class Index) []section {
 		{"graded on other cases than the kept results (--regrade uses the same cases for all)", where("other cases", func(s Summary) (string, bool) {
 			return "", slices.Contains(class.OtherCases, s.ID)
 		})},
-		{"programs that pass every case and fail a further trace", where("fails a further trace", func(s Summary) (string, bool) { return "", s.FailsUnscored })},
+		{"programs that pass every case and fail a further trace", where("fails a further trace", func(s Summary) (string, bool) {
+			return "", s.FailsUnscored && s.EditedCases == "" // the entry about edited cases says more
+		})},
 		{"programs that crash or answer differently from run to run, so that the score depends on chance", where("flaky", func(s Summary) (string, bool) { return "", s.Flaky })},
 		{"decisions that differ between the merged folder and a shard or copy; that of the merged folder applies", entriesOfKind(decision.KindConflict, class.Notices.Entries)},
 		{"overrides above the maximum", aboveMaximumEntries(class.Summaries)},

@@ -53,8 +53,11 @@ func HiddenGap(r result.Result) string {
 	gap := visible.score + hidden.score - expected
 	isFar := ofPassed.cases+ofFailed.cases > 0 && max(gap, -gap) > maxGap
 	count := func(n int) string { return wording.Plural(n, "visible case", "visible cases") }
+	// Hidden cases that are not variations may fairly give another score. Of those, only the extreme is listed, and only if the
+	// edited cases have not shown the cause.
+	isExtreme := visible.passed == visible.cases && hidden.passed == 0 && !r.Edited.FailsMost()
 	switch {
-	case !isFar && (visible.passed < visible.cases || hidden.passed > 0):
+	case !isFar && !isExtreme:
 		return ""
 	case gap <= 0 && ofPassed.passed < ofPassed.cases:
 		return fmt.Sprintf("passes %s, but fails %d of them with other numbers", count(visible.passed), ofPassed.cases-ofPassed.passed)

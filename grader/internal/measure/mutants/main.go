@@ -1,7 +1,8 @@
 // Mutants measures the built-in cases and their variations against wrong programs that are not in our catalogue. It makes small
 // edits to right Python programs, and prints the survivors: wrong mutants that pass all the cases, or all the variations.
-// It ends with a table of docs/performance.md. It exits with 1 if more than one wrong mutant in 1,000 survives, or if
-// the variations move significantly more than one grade in 100 by over 1 point.
+// It ends with a table of docs/performance.md. It exits with 1 if more than one wrong mutant in 1,000 survives, if
+// the variations move significantly more than one grade in 100 by over 1 point, or if one graded mutant in 100 is listed
+// for failing most of its edited cases.
 //
 //	go run ./grader/internal/measure/mutants [-tuning] [-track ID [-program FILE]] [-sample N] [-traces N] [-seed N]
 package main
@@ -65,6 +66,9 @@ func main() {
 	allowed := float64(total.scored) / 100
 	if float64(total.scored-total.fair) > allowed+2*math.Sqrt(allowed) {
 		log.Fatal("the variations move more than one grade in 100 by over 1 point")
+	}
+	if 100*total.listed >= total.scored {
+		log.Fatal("one graded mutant in 100 or more is listed for its edited cases")
 	}
 }
 

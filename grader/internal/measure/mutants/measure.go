@@ -12,6 +12,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
 	"isrgrade/grader/internal/analysis/reduce"
+	"isrgrade/grader/result"
 	"isrgrade/internal/vary"
 	"isrgrade/reference"
 )
@@ -29,15 +30,16 @@ type tally struct {
 	survivors       int    // of the built-in cases
 	variedSurvivors int    // of their variations
 	scored, fair    int    // the wrong mutants that were graded, and those whose grade is within 1 point of their visible score
+	listed          int    // the graded ones that fail most of their edited cases
 	report          string // the edit and a shrunk trace of each survivor
 }
 
-const tableHead = `| track | program | wrong mutants | survivors of the cases | survivors of the variations | graded within 1 point |
-|---|---|---|---|---|---|
+const tableHead = `| track | program | wrong mutants | survivors of the cases | survivors of the variations | graded within 1 point | listed for edited cases |
+|---|---|---|---|---|---|---|
 `
 
 func (t tally) row(track, program string) string {
-	return fmt.Sprintf("| %s | %s | %d | %d | %d | %d of %d |\n", track, program, t.wrong, t.survivors, t.variedSurvivors, t.fair, t.scored)
+	return fmt.Sprintf("| %s | %s | %d | %d | %d | %d of %d | %d |\n", track, program, t.wrong, t.survivors, t.variedSurvivors, t.fair, t.scored, t.listed)
 }
 
 func (t *tally) add(other tally) {
@@ -46,6 +48,7 @@ func (t *tally) add(other tally) {
 	t.variedSurvivors += other.variedSurvivors
 	t.scored += other.scored
 	t.fair += other.fair
+	t.listed += other.listed
 }
 
 // tallyOf counts one wrong mutant.
@@ -54,7 +57,7 @@ func tallyOf(m mutant, a answer) tally {
 	count := func(holds bool) int { return int(reference.Bit(holds)) }
 	return tally{
 		wrong: 1, survivors: count(a.PassesCases), variedSurvivors: count(a.PassesVariations),
-		scored: count(m.Score), fair: count(m.Score && math.Abs(a.Gain)*hiddenShare <= 1),
+		scored: count(m.Score), fair: count(m.Score && math.Abs(a.Gain)*hiddenShare <= 1), listed: count(a.Edited.FailsMost()),
 	}
 }
 
@@ -115,7 +118,16 @@ func load(process *python, p program, o options) ([]int, error) {
 	for i := range o.traces {
 		random = append(random, testOf(randomTrace(track, gen.NewRand(o.seed, uint64(i)))))
 	}
-	a, err := process.ask(map[string]any{"source": string(source), "cases": testsOf(track, suite), "variations": testsOf(track, variations), "random": random})
+	edited := []test{} // not nil, which Python would get as None
+	for _, c := range vary.Edited(track, suite, o.seed) {
+		t := testOf(c.Trace)
+		t.Name = c.Name
+		edited = append(edited, t)
+	}
+	a, err := process.ask(map[string]any{
+		"source": string(source), "cases": testsOf(track, suite), "variations": testsOf(track, variations), "random": random,
+		"edited": edited, "maxEdited": result.MaxEditedCases,
+	})
 	if err == nil && a.Verdict != equivalent {
 		err = fmt.Errorf("%s is not right: its verdict is %q\n%s", p.path, a.Verdict, a.Input)
 	}

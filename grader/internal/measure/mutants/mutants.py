@@ -69,9 +69,13 @@ def first_failed(code: CodeType, traces: list[Trace]) -> Trace | None:
     return None
 
 
-def points(code: CodeType, traces: list[Trace]) -> float:
+def passes_quickly(code: CodeType, trace: Trace) -> bool:
     """Uses a shorter time limit, because an endless loop may reach it in every case."""
-    return float(sum(t["points"] for t in traces if passes(code, t, 0.02 + len(t["input"]) / 1e5)))
+    return passes(code, trace, 0.02 + len(trace["input"]) / 1e5)
+
+
+def points(traces: list[Trace]) -> float:
+    return float(sum(t["points"] for t in traces))
 
 
 class Program:
@@ -79,6 +83,8 @@ class Program:
         self.source: bytes = request["source"].encode()
         self.cases: list[Trace] = request["cases"]
         self.variations: list[Trace] = request["variations"]
+        self.edited: list[Trace] = request["edited"]
+        self.max_edited: int = request["maxEdited"]
         self.random: list[Trace] = request["random"]
         every_line = set(range(self.source.count(b"\n") + 2))
         editor = Editor("main.py", {"main.py": self.source}, every_line)
@@ -102,7 +108,17 @@ class Program:
             "edit": self.describe(edits),
             "passesCases": not case,
             "passesVariations": not variation,
-            "gain": points(code, self.variations) - points(code, self.cases) if score else 0,
+            **(self.grade(code) if score else {}),
+        }
+
+    def grade(self, code: CodeType) -> dict[str, object]:
+        """Runs all cases and variations, and the edited cases that batch would choose."""
+        passed = [t for t in self.cases if passes_quickly(code, t)]
+        names = {t["name"] for t in passed}
+        edited = [t for t in self.edited if t["name"] in names][: self.max_edited]
+        return {
+            "gain": points([t for t in self.variations if passes_quickly(code, t)]) - points(passed),
+            "edited": {"run": len(edited), "failed": sum(not passes_quickly(code, t) for t in edited)},
         }
 
     def describe(self, edits: list[Edit]) -> str:

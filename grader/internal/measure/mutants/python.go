@@ -11,6 +11,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/grader"
+	"isrgrade/grader/result"
 )
 
 // The verdicts on a mutant. A mutant that does not compile has none of these.
@@ -21,6 +22,7 @@ const (
 
 // A test is a trace with its right output.
 type test struct {
+	Name   string  `json:"name"` // of the case, or of the one that it was edited from
 	Input  string  `json:"input"`
 	Output string  `json:"output"`
 	Points float64 `json:"points"` // of 100; 0 for a trace that is no case
@@ -35,6 +37,7 @@ func testsOf(track *cases.Track, suite []cases.Case) []test {
 	for _, stage := range grader.StageParts(track, suite) {
 		for _, c := range stage.Cases {
 			t := testOf(c.Trace)
+			t.Name = c.Name
 			t.Points = float64(stage.Weight) / float64(len(stage.Cases))
 			tests = append(tests, t)
 		}
@@ -56,7 +59,8 @@ type answer struct {
 	Input                         string // a trace that it fails
 	PassesCases, PassesVariations bool
 	Gain                          float64 // its score on the variations, less that on the cases
-	Rounds                        []int   // in the first answer, the number of edits in each round
+	Edited                        result.EditedCases
+	Rounds                        []int // in the first answer, the number of edits in each round
 }
 
 // python is a process that runs mutants.py. It is not confined, so the program must be trusted.

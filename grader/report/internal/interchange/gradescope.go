@@ -27,7 +27,7 @@ func WriteGradescope(w io.Writer, r result.Result, options GradescopeOptions) er
 	used := wording.UsageOf(top.Cases)
 	return writeGradescope(w, gradescope{
 		Score: &r.Score, Output: gradescopeOutput(top, r.MaxScore),
-		ExecutionTime: json.Number(seconds(used.WallMS)), Tests: gradescopeTests(r, options.Hidden),
+		ExecutionTime: json.Number(seconds(used.WallMS)), Tests: append(gradescopeTests(r, options.Hidden), editedCasesTest(r)...),
 	})
 }
 
@@ -133,6 +133,18 @@ func gradescopeTests(result result.Result, hidden string) []gradescopeTest {
 		}
 	}
 	return tests
+}
+
+// editedCasesTest returns a test that only instructors see, if the program fails most of its edited cases. It has no points.
+func editedCasesTest(r result.Result) []gradescopeTest {
+	text := wording.EditedCasesText(r)
+	if text == "" {
+		return nil
+	}
+	test := textTest("edited cases", strconv.Itoa(len(r.Stages)+1), "edited-cases")
+	test.Status, test.Visibility = "failed", "hidden"
+	test.Output = "The program " + text + ". This costs no points, and students never see this test. Read the program."
+	return []gradescopeTest{test}
 }
 
 func gradescopeCase(r result.Result, c result.CaseResult, number string) gradescopeTest {

@@ -1,0 +1,64 @@
+package grader
+
+import (
+	"context"
+	"slices"
+	"sync"
+
+	"isrgrade/cases"
+	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
+	"isrgrade/internal/vary"
+)
+
+// A program that has memorized the answers of the visible cases can pass their hidden variations too, by copying numbers
+// from its input. It fails an edited case, in which one command is left out and another is repeated. This file runs such
+// cases. They give no points, and only the instructor learns the outcome.
+
+// WithEditedCases returns a suite that also runs each program on edited copies of the visible cases that it passes, and
+// records the outcome in [result.Result.Edited]. The seed chooses the edits, and must be kept from students.
+func (s *Suite) WithEditedCases(seed uint64) *Suite {
+	var originals []cases.Case
+	for _, c := range s.Visible().cases {
+		originals = append(originals, c.Case)
+	}
+	extended := *s
+	extended.edited = sync.OnceValue(func() []cases.Case { return vary.Edited(s.Track(), originals, seed) })
+	return &extended
+}
+
+// runEdited runs the edited cases of the visible cases that passed in runs. It returns nil if the suite has none, or too few
+// to tell anything, or if ctx ends.
+func (g *Grading) runEdited(ctx context.Context, runs []trial.Run) *result.EditedCases {
+	if g.suite.edited == nil || len(runs) < g.suite.Len() {
+		return nil
+	}
+	var edited []trial.Case
+	for _, c := range g.suite.edited() {
+		passed := slices.ContainsFunc(runs, func(r trial.Run) bool { return r.Name == c.Name && !r.Failed() })
+		if passed && len(edited) < result.MaxEditedCases {
+			secret := trial.NewCase(c)
+			secret.Hidden = true // a student who learned the edits could memorize them too
+			edited = append(edited, secret)
+		}
+	}
+	if len(edited) < result.MinEditedCases {
+		return nil
+	}
+	outcome := g.countEdited(ctx, edited)
+	// A warm run may fail where a fresh process does not. An input that is run again gets a fresh process.
+	if outcome.FailsMost() && slices.ContainsFunc(edited, func(c trial.Case) bool { return g.warm.Served(c.Input) }) {
+		outcome = g.countEdited(ctx, edited)
+	}
+	return outcome
+}
+
+// countEdited runs the cases, and counts those that the program fails. It leaves out those on which the grader failed.
+func (g *Grading) countEdited(ctx context.Context, edited []trial.Case) *result.EditedCases {
+	runs, err := runAll(ctx, g.warm.Wrap(g.runners), g.program, edited, g.options.withoutEarlyStop(), nil)
+	if err != nil {
+		return nil
+	}
+	runs = slices.DeleteFunc(runs, func(r trial.Run) bool { return r.Verdict == result.JudgeError })
+	return &result.EditedCases{Run: len(runs), Failed: trial.CountFailures(runs)}
+}
