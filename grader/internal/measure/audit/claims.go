@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -78,18 +79,38 @@ type claimAudit struct {
 	process  process // the faulty program, built
 
 	confirmed, refuted []string // the kinds of the claims that proved true, and false
+	refutations        string   // each false claim with its counterexample, for printing
 }
 
 func (a *claimAudit) String() string {
-	return fmt.Sprintf("%-50s true: %-45s false: %s", a.name, strings.Join(a.confirmed, " "), strings.Join(a.refuted, " "))
+	return fmt.Sprintf("%-50s true: %-45s false: %s%s", a.name, strings.Join(a.confirmed, " "), strings.Join(a.refuted, " "), a.refutations)
 }
 
-func (a *claimAudit) record(kind string, holds bool) {
-	if holds {
+// record notes the outcome of testing a claim of the given kind. The argument claim says what the report claims. The argument
+// counterexample is the input or command that shows the claim to be false, or "" if the claim holds.
+func (a *claimAudit) record(kind, claim, counterexample string) {
+	if counterexample == "" {
 		a.confirmed = append(a.confirmed, kind)
-	} else {
-		a.refuted = append(a.refuted, kind)
+		return
 	}
+	a.refuted = append(a.refuted, kind)
+	a.refutations += fmt.Sprintf("\n  false %s: %s\n      %s", kind, claim, strings.ReplaceAll(strings.TrimSpace(counterexample), "\n", "\n      "))
+}
+
+// unless returns the counterexample, or "" if the claim holds.
+func unless(holds bool, counterexample string) string {
+	if holds {
+		return ""
+	}
+	return counterexample
+}
+
+// firstWhere returns the first trace that refutes a claim, with its right replies, or "" if none does.
+func firstWhere(traces []*cases.Trace, refutes func(*cases.Trace) bool) string {
+	if at := slices.IndexFunc(traces, refutes); at >= 0 {
+		return traces[at].WithReplies().String()
+	}
+	return ""
 }
 
 func (a *claimAudit) run() (err error) {
@@ -101,23 +122,24 @@ func (a *claimAudit) run() (err error) {
 	}
 	for _, claim := range a.result.Mistakes {
 		if claim.Shown != nil && *claim.Shown {
-			a.record(claimShown, a.makesMistake(claim))
+			example := cmp.Or(claim.Counterexample, &result.Counterexample{Trace: "(the report has no trace)"})
+			a.record(claimShown, "the program makes the mistake "+claim.ID+" on this trace", unless(a.makesMistake(claim), example.Trace))
 		}
 	}
 	if err := errors.Join(a.checkRules(), a.checkFaults()); err != nil {
 		return err
 	}
 	if a.result.FailsWhen != nil {
-		a.record(claimCondition, a.failsOnlyUnderCondition())
+		a.record(claimCondition, "the program fails when, and only when, "+a.result.FailsWhen.Text, a.refuteCondition())
 	}
 	switch {
 	case len(a.result.Behavior) > 0:
-		a.record(claimAccount, a.predicts(a.result))
+		a.record(claimAccount, "the described faults predict the output", a.refutePrediction(a.result))
 	case slices.ContainsFunc(a.result.Mistakes, func(c result.Claim) bool { return c.Certain }):
-		a.record(claimName, a.predicts(a.result))
+		a.record(claimName, "the named mistakes predict the output", a.refutePrediction(a.result))
 	}
 	if a.hasFaultyLine() {
-		a.record(claimLine, true)
+		a.confirmed = append(a.confirmed, claimLine)
 	}
 	return a.checkFixes(a.result.Locations)
 }
@@ -141,18 +163,18 @@ func (a *claimAudit) checkCounterexample(example *result.Counterexample) error {
 	if err != nil {
 		return err
 	}
-	a.record(claimTrace, !a.process.passes(trace))
+	a.record(claimTrace, "the program fails this trace", unless(!a.process.passes(trace), example.Trace))
 	if example.Minimal != result.OneMinimal { // the report does not claim that every command is needed
 		return nil
 	}
-	minimal := true
+	var valid []*cases.Trace
 	for i := range trace.Steps {
 		shorter := cases.NewTrace(trace.Model, trace.Config, slices.Delete(trace.Commands(), i, i+1))
 		if _, err := a.exercise.Parse("shorter", shorter.Input()); err == nil { // an invalid trace proves nothing
-			minimal = minimal && a.process.passes(shorter)
+			valid = append(valid, shorter)
 		}
 	}
-	a.record(claimMinimal, minimal)
+	a.record(claimMinimal, "the program passes its trace without any one command", firstWhere(valid, a.process.fails))
 	return nil
 }
 
@@ -173,7 +195,8 @@ func (a *claimAudit) checkFaults() error {
 				return err
 			}
 			isRule := slices.ContainsFunc(a.result.Rules, func(rule result.Rule) bool { return rule.Key() == at.Fault })
-			a.record(claimFault, fixed.passes(trace) || isRule && (at.Joint || at.Evidence == result.EvidencePartial || a.keepsRules(fixed, at.Fault)))
+			holds := fixed.passes(trace) || isRule && (at.Joint || at.Evidence == result.EvidencePartial || a.refuteRules(fixed, at.Fault) == "")
+			a.record(claimFault, fmt.Sprintf("the change on line %d fixes %s", at.Line, at.Fault), unless(holds, example.Trace))
 		}
 	}
 	return nil
@@ -200,10 +223,17 @@ func (a *claimAudit) checkFixes(locations []result.Location) error {
 		if err != nil {
 			return err
 		}
-		passes := !slices.ContainsFunc(builtIn, func(c cases.Case) bool {
-			return (at.Scope == nil || slices.Contains(at.Scope.Stages, c.Stage)) && !fixed.passes(c.Trace)
-		})
-		a.record(claimFix, passes && (at.Scope == nil || a.keepsRules(fixed, "")))
+		var inScope []*cases.Trace
+		for _, c := range builtIn {
+			if at.Scope == nil || slices.Contains(at.Scope.Stages, c.Stage) {
+				inScope = append(inScope, c.Trace)
+			}
+		}
+		counterexample := firstWhere(inScope, fixed.fails)
+		if counterexample == "" && at.Scope != nil {
+			counterexample = a.refuteRules(fixed, "")
+		}
+		a.record(claimFix, fmt.Sprintf("the change on line %d makes the cases pass, and breaks no rule", at.Line), counterexample)
 	}
 	return nil
 }

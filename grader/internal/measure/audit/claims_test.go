@@ -70,7 +70,10 @@ func TestIntegrationFalseClaimsAreRefuted(t *testing.T) {
 	if want := []string{"trace", "minimal"}; !slices.Equal(a.refuted, want) {
 		t.Errorf("refuted %v, want %v", a.refuted, want)
 	}
-	if a.predicts(result.Result{}) || !a.predicts(result.Result{Mistakes: []result.Claim{{ID: "hw-decreases"}}}) {
+	if printed := a.String(); !strings.Contains(printed, "false trace: the program fails this trace\n      LAG_MAX 10") || !strings.Contains(printed, "t=3 FETCH 2 offset 1") {
+		t.Errorf("want each false claim with its counterexample:\n%s", printed)
+	}
+	if a.refutePrediction(result.Result{}) == "" || a.refutePrediction(result.Result{Mistakes: []result.Claim{{ID: "hw-decreases"}}}) != "" {
 		t.Error("want the output to be predicted with hw-decreases, and only with it")
 	}
 	// On the last trace two mistakes print a wrong HW, but not the same one.
@@ -89,7 +92,7 @@ func TestIntegrationFalseClaimsAreRefuted(t *testing.T) {
 		}
 	}
 	a.result.Rules = []result.Rule{{ID: "leo", State: result.RuleHeld}, {ID: "hw-never-falls", State: result.RuleBroken}}
-	if !a.keepsRules(a.process, "") || a.keepsRules(a.process, "rule-hw-never-falls") {
+	if a.refuteRules(a.process, "") != "" || a.refuteRules(a.process, "rule-hw-never-falls") == "" {
 		t.Error("want the program to keep the rule leo, and to break hw-never-falls")
 	}
 	a.refuted = nil

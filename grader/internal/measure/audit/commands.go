@@ -76,7 +76,7 @@ func (a *claimAudit) checkCommands(binary string) error {
 		return fmt.Errorf("%s check: %w", binary, err)
 	}
 	for _, command := range shownCommands(string(out)) {
-		a.record(claimCommand, command.holds(dir))
+		a.record(claimCommand, "this command prints "+strings.Join(command.actual, " "), unless(command.holds(dir), command.text))
 	}
 	return nil
 }

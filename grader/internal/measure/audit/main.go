@@ -4,8 +4,8 @@
 //	go run ./grader/internal/measure/audit [-isrgrade bin/isrgrade] [-set SET] [-faults N] [-run REGEXP] [-sample N [-seed N]] claims|locations
 //
 // The command "claims" tests what each report claims, on the sets early, fresh and far. It also runs the
-// "try it yourself" commands of the set heldout in the course's dialect. It exits with 1 if a claim
-// is false.
+// "try it yourself" commands of the set heldout in the course's dialect. It prints each false claim with a
+// counterexample, and exits with 1 if there is one.
 //
 // The command "locations" counts how often a report has the faulty line, and how often each kind of line and the wrong
 // variable are right, on the sets heldout and tracks or the one that -set names. It exits with 1 if a correct program fails or

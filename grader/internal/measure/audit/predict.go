@@ -45,21 +45,21 @@ func (a *claimAudit) makesMistake(claim result.Claim) bool {
 	return false
 }
 
-// predicts reports whether the reference, changed as the result's mistakes and behaviors describe, prints
-// the same as the program on new traces. A result does not list equivalent rewrites (correct ways to write
-// a rule that change the output only together with a mistake), so predicts also tries adding up to two of
+// refutePrediction returns a new trace on which the reference, changed as the result's mistakes and behaviors describe,
+// prints something else than the program, or "" if there is none. A result does not list equivalent rewrites (correct ways to write
+// a rule that change the output only together with a mistake), so it also tries adding up to two of
 // them.
-func (a *claimAudit) predicts(r result.Result) bool {
+func (a *claimAudit) refutePrediction(r result.Result) string {
 	const count = 15
 	traces := append(faults.Random(a.exercise, shortSeed, count, shortCommands), faults.Random(a.exercise, longSeed, count, longCommands)...)
-	outputs := make([][]string, len(traces))
-	for i, trace := range traces {
-		outputs[i], _ = a.process.output(trace) // a crash shows as missing output
+	outputs := map[*cases.Trace][]string{}
+	for _, trace := range traces {
+		outputs[trace], _ = a.process.output(trace) // a crash shows as missing output
 	}
-	matches := func(hypothesis []reference.Mutation) bool {
+	refute := func(hypothesis []reference.Mutation) string {
 		simulator := a.exercise.NewPlayer(hypothesis...)
-		return slices.EqualFunc(traces, outputs, func(trace *cases.Trace, got []string) bool {
-			return slices.Equal(got, wordsOf(trace.RepliesOf(simulator)))
+		return firstWhere(traces, func(trace *cases.Trace) bool {
+			return !slices.Equal(outputs[trace], wordsOf(trace.RepliesOf(simulator)))
 		})
 	}
 	var rewrites []reference.Mutation
@@ -73,12 +73,20 @@ func (a *claimAudit) predicts(r result.Result) bool {
 		hypotheses = extend(hypotheses, a.edits(behavior.Does))
 	}
 	withOneRewrite := extend(hypotheses, rewrites)
-	return slices.ContainsFunc(slices.Concat(hypotheses, withOneRewrite, extend(withOneRewrite, rewrites)), matches)
+	for _, hypothesis := range slices.Concat(hypotheses, withOneRewrite, extend(withOneRewrite, rewrites)) {
+		if refute(hypothesis) == "" {
+			return ""
+		}
+	}
+	if len(hypotheses) == 0 {
+		return "(no edit of the reference has the report's description)"
+	}
+	return refute(hypotheses[0])
 }
 
-// failsOnlyUnderCondition reports whether the program prints what its shown mistakes predict on new traces
-// that do not meet the report's condition, and something else on one that does.
-func (a *claimAudit) failsOnlyUnderCondition() bool {
+// refuteCondition tests that the program prints what its shown mistakes predict on new traces that do not meet the
+// report's condition, and something else on one that does. It returns a counterexample, or "" if the claim holds.
+func (a *claimAudit) refuteCondition() string {
 	const count, maxPerSide = 300, 60
 	at := slices.IndexFunc(a.exercise.Conditions, func(c gen.Condition) bool { return c.ID == a.result.FailsWhen.ID })
 	holds := beyondSize(a.result.FailsWhen.ID)
@@ -100,11 +108,16 @@ func (a *claimAudit) failsOnlyUnderCondition() bool {
 		tooLongForFloat := regexp.MustCompile(`\d{16}`)
 		traces = where(traces, func(trace *cases.Trace) bool { return !tooLongForFloat.Match(trace.Output()) })
 	}
-	failsOnSide := func(meets bool) bool {
+	firstFailure := func(meets bool) string {
 		side := where(traces, func(trace *cases.Trace) bool { return holds(trace) == meets })
-		return slices.ContainsFunc(side[:min(len(side), maxPerSide)], fails)
+		return firstWhere(side[:min(len(side), maxPerSide)], fails)
 	}
-	return !failsOnSide(false) && (at < 0 || failsOnSide(true)) // few of these traces are large, but the finding's own is audited
+	// A condition about size is not in the list, and few of these traces are large enough to meet it. The report's own trace
+	// shows that the program fails then, and is audited separately.
+	if at >= 0 && firstFailure(true) == "" {
+		return "(it passes every new trace that meets the condition)"
+	}
+	return firstFailure(false)
 }
 
 // beyondSize returns a test for the size that an id such as "time-over-31-bits" or "brokers-above-8" names. It does not tell the

@@ -83,3 +83,5 @@ func (p process) passes(trace *cases.Trace) bool {
 	words, ok := p.output(trace)
 	return ok && slices.Equal(words, strings.Fields(string(trace.Output())))
 }
+
+func (p process) fails(trace *cases.Trace) bool { return !p.passes(trace) }

@@ -3,6 +3,7 @@ package main
 import (
 	"slices"
 
+	"isrgrade/cases"
 	"isrgrade/cases/gen"
 	"isrgrade/grader/result"
 )
@@ -20,26 +21,32 @@ func (a *claimAudit) checkRules() error {
 		breaks := func(step gen.Step) bool {
 			return step.Rule == rule.ID && step.Broken == rule.Observed && lines[step.Line] == example.Actual[example.Line-1]
 		}
-		a.record(claimRule, slices.ContainsFunc(a.exercise.Judge.Steps(trace, lines), breaks))
+		holds := slices.ContainsFunc(a.exercise.Judge.Steps(trace, lines), breaks)
+		a.record(claimRule, "the program breaks the rule "+rule.ID+" on this trace", unless(holds, example.Trace))
 	}
 	if a.result.Rules != nil {
-		a.record(claimHeld, a.keepsRules(a.process, ""))
+		a.record(claimHeld, "the program keeps the rules that held", a.refuteRules(a.process, ""))
 	}
 	return nil
 }
 
-// keepsRules reports whether a program breaks neither the rules that held in the report, nor the one with the given key.
-func (a *claimAudit) keepsRules(p process, key string) bool {
-	var steps []gen.Step
-	for _, trace := range a.exercise.Judge.Traces(&a.exercise.Track) {
+// refuteRules returns a trace on which a program breaks a rule that held in the report, or the rule with the given key. It
+// returns "" if there is none.
+func (a *claimAudit) refuteRules(p process, key string) string {
+	traces := a.exercise.Judge.Traces(&a.exercise.Track)
+	brokenSteps, isBroken := map[*cases.Trace][]gen.Step{}, map[string]bool{}
+	for _, trace := range traces {
 		lines, _ := p.lines(trace) // the replies before a crash count
-		steps = append(steps, where(a.exercise.Judge.Steps(trace, lines), func(step gen.Step) bool { return step.Broken != "" })...)
+		brokenSteps[trace] = where(a.exercise.Judge.Steps(trace, lines), func(step gen.Step) bool { return step.Broken != "" })
+		for _, step := range brokenSteps[trace] {
+			isBroken[step.Rule] = true
+		}
 	}
-	hasStep := func(id string) bool {
-		return slices.ContainsFunc(steps, func(step gen.Step) bool { return step.Rule == id })
+	refutes := func(step gen.Step) bool {
+		mustHold := func(rule result.Rule) bool {
+			return rule.ID == step.Rule && (rule.State == result.RuleHeld || rule.Key() == key)
+		}
+		return slices.ContainsFunc(a.result.Rules, mustHold) && !slices.ContainsFunc(step.Needs, func(id string) bool { return isBroken[id] })
 	}
-	return !slices.ContainsFunc(a.result.Rules, func(rule result.Rule) bool {
-		breaks := func(step gen.Step) bool { return step.Rule == rule.ID && !slices.ContainsFunc(step.Needs, hasStep) }
-		return (rule.State == result.RuleHeld || rule.Key() == key) && slices.ContainsFunc(steps, breaks)
-	})
+	return firstWhere(traces, func(trace *cases.Trace) bool { return slices.ContainsFunc(brokenSteps[trace], refutes) })
 }
