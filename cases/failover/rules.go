@@ -25,9 +25,9 @@ const (
 		"leader finds its largest epoch that is at most e, counting its current epoch even without records (or takes e if " +
 		"there is none), and that epoch's end: the offset of its first record of a later epoch, or else its LEO. If that " +
 		"epoch is below e or the end is below the follower's LEO, nothing is copied and the leader does not count the " +
-		"fetch. Instead the follower cuts its log at that end, or at its own first record of an epoch after the one found " +
-		`if that comes first. A CRASH with "lost n" cuts the last n records off the broker's log, and every cut lowers ` +
-		"the broker's HW to its LEO if it was above."
+		"fetch. Instead the follower cuts off its records of epochs after the one found; if it has records of the epoch " +
+		`found, it also cuts off those at or above that end. A CRASH with "lost n" cuts the last n records off the ` +
+		"broker's log, and every cut lowers the broker's HW to its LEO if it was above."
 
 	ruleLoss = `CRASH and RESTART with "lost n" cut the last n records off the broker's log, and lower its HW to its LEO if it ` +
 		"was above. RESTART does nothing else: the broker stays up and in the ISR, and the leader does not notice. When a " +

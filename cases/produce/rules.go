@@ -36,8 +36,8 @@ const (
 		"each in order of arrival. Timeouts go in the order of the deadlines, consumers and producers mixed."
 
 	ruleResign = "RESIGN answers every waiting request with ERROR=NOT_LEADER_OR_FOLLOWER: first the consumers, with their offset " +
-		"and RECORDS=0, then the producers, with their base offset. A later CONSUME gets that answer at once, and a later " +
-		"PRODUCE writes nothing and gets that error with OFFSET=-1. With acks 0 it gets a line with its id instead, such " +
-		`as "t=950 CLOSED=9". FETCH changes nothing, and STATUS removes no follower and prints a line such as "t=960 ` +
-		`LEO=9 HW=9 ISR=- WRITES=NOT_LEADER_OR_FOLLOWER".`
+		"and RECORDS=0, then the producers, with their base offset, each in order of arrival. A later CONSUME gets that " +
+		"answer at once, and a later PRODUCE writes nothing and gets that error with OFFSET=-1. With acks 0 it gets a " +
+		`line with its id instead, such as "t=950 CLOSED=9". FETCH changes nothing, and STATUS removes no follower and ` +
+		`prints a line such as "t=960 LEO=9 HW=9 ISR=- WRITES=NOT_LEADER_OR_FOLLOWER".`
 )

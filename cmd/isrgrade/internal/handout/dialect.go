@@ -26,7 +26,7 @@ type passage struct{ template, from, until string }
 func passages() []passage {
 	return []passage{
 		{"format", "## In five minutes", "\n\n"},
-		{"cases", "about seventy small traces", " and shows"},
+		{"cases", "dozens of traces, most of them small,", " and shows"},
 		{"input", "One trace on standard input", "## Limits"},
 		{"limits", "| a broker id |", "| the number of commands |"},
 		{"near", " The cases come near", "\n"},
