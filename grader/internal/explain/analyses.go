@@ -27,7 +27,7 @@ var analyses = []*analysis{
 	causesOfRules,       // if a rule is broken
 
 	// For a program that fails a case or an unscored trace:
-	failureCondition, // if a failure is unexplained, unless the program is unfinished
+	failureCondition, // if a failure is unexplained, unless the program is unfinished or a mistake is only likely
 	distinctNumbers,  // if a finding has a trace; after all searches, so that its runs change none
 	examplesOfRules,  // if a rule is broken
 

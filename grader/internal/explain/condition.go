@@ -15,7 +15,7 @@ var failureCondition = &analysis{
 	name: "condition",
 	doc:  "looks for a condition on the input that all unexplained failures meet",
 	when: func(p *pass) bool {
-		return p.isWrong() && !p.exact && p.Step == nil || p.passed() && p.Counterexample != nil && !p.onlySize
+		return p.isWrong() && !p.exact && p.Step == nil && !p.hasLikelyMistake() || p.passed() && p.Counterexample != nil && !p.onlySize
 	},
 	run: func(ctx context.Context, p *pass) (err error) {
 		if p.passed() {
@@ -25,6 +25,13 @@ var failureCondition = &analysis{
 		p.FailsWhen, err = p.findCondition(ctx, p.shownFaults(), slices.Concat(p.runs, p.probeRuns))
 		return err
 	},
+}
+
+// hasLikelyMistake reports whether the report names a mistake that is not certain. A condition would then be about the
+// failures that this mistake does not predict. If the name is slightly wrong, such failures occur wherever the mistake
+// shows, too rarely for a few dozen experiments to find them, and so no condition can be trusted.
+func (p *pass) hasLikelyMistake() bool {
+	return slices.ContainsFunc(p.Mistakes, func(claim result.Claim) bool { return claim.IsShown() && !claim.Certain })
 }
 
 // findCondition looks for a [result.Condition] on the input, such as "a broker id is large", that all unexplained

@@ -62,6 +62,17 @@ func TestConditionIgnoresFailuresOfNamedMistakes(t *testing.T) {
 	}
 }
 
+func TestNoConditionIsClaimedBesideALikelyMistake(t *testing.T) {
+	t.Parallel()
+	p := newPass(inputOf(t, programOf(wrongWhen(rulesWith("hw-decreases"), largeID)), 100))
+	for certain, want := range map[bool]bool{true: true, false: false} {
+		p.Mistakes = []result.Claim{{ID: "hw-decreases", Shown: new(true), Certain: certain}}
+		if got := failureCondition.when(p); got != want {
+			t.Errorf("beside a mistake with certain = %t, the search for a condition runs: %t", certain, got)
+		}
+	}
+}
+
 func TestNoConditionIsClaimedWithoutTheRunsToConfirmIt(t *testing.T) {
 	t.Parallel()
 	for _, budget := range []int{1, 20, 31} {
