@@ -110,13 +110,63 @@ func firstKind(want, got []outputLine) string {
 	if n := reordered(want, got); n > 0 && orderCost+cost[n][n] <= cost[0][0] {
 		return result.DifferenceOrder
 	}
-	switch cost[0][0] {
-	case cost[1][1] + costOfPair(want[0], got[0]):
-		return result.DifferenceValue
-	case cost[1][0] + gapCost:
-		return result.DifferenceMissing
+	// The cheapest alignment may call a line missing although the program prints it, with other values, a little later.
+	mayBeMissing, mayBeExtra := !isMatched(want, got), !isMatched(got, want)
+	kind, least := result.DifferenceValue, cost[1][1]+costOfPair(want[0], got[0])
+	if mayBeMissing && cost[1][0]+gapCost < least {
+		kind, least = result.DifferenceMissing, cost[1][0]+gapCost
 	}
-	return result.DifferenceExtra
+	if mayBeExtra && cost[0][1]+gapCost < least {
+		kind = result.DifferenceExtra
+	}
+	if kind != result.DifferenceValue || costOfPair(want[0], got[0]) < impossibleCost {
+		return kind
+	}
+	switch { // the first lines are not versions of each other
+	case mayBeMissing:
+		return result.DifferenceMissing
+	case mayBeExtra:
+		return result.DifferenceExtra
+	}
+	return result.DifferenceOrder
+}
+
+// hasSubjectOf reports whether two lines are the same kind of reply about the same request or broker.
+func (l outputLine) hasSubjectOf(other outputLine) bool {
+	return l.reply != nil && other.reply != nil && l.name == other.name && l.id == other.id
+}
+
+// isVersionOf reports whether two lines have the same subject and time, so that a reader takes one for the other.
+func (l outputLine) isVersionOf(other outputLine) bool {
+	return l.hasSubjectOf(other) && l.time() == other.time()
+}
+
+// isMatched reports whether the other output has a version of the first line for each one that lines has.
+func isMatched(lines, other []outputLine) bool {
+	first := lines[0]
+	if first.reply == nil || len(other) == maxAligned && other[maxAligned-1].time() == first.time() { // not all versions can be counted
+		return false
+	}
+	return countLines(other, first.isVersionOf) >= countLines(lines, first.isVersionOf)
+}
+
+func countLines(lines []outputLine, matches func(outputLine) bool) int {
+	count := 0
+	for _, line := range lines {
+		if matches(line) {
+			count++
+		}
+	}
+	return count
+}
+
+// outOfOrder returns how many first lines of each output show a wrong order.
+func outOfOrder(want, got []outputLine) int {
+	if count := reordered(want, got); count > 0 {
+		return count
+	}
+	// Some values differ too.
+	return 1 + max(slices.IndexFunc(got, want[0].isVersionOf), slices.IndexFunc(want, got[0].isVersionOf))
 }
 
 // reordered returns the least number of first lines that are the same in both outputs apart from their order, or 0.

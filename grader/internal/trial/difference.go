@@ -38,13 +38,13 @@ func (r *Run) DifferenceAt(expected, printed int) *result.Difference {
 	case result.DifferenceExtra:
 		what, command = "there is an extra line", r.commandOfExtra(expected, got[0])
 		if got[0].reply != nil {
-			what = format.nameOf(got[0]) + " is extra"
+			what = format.describeExtra(want, got)
 		}
 		want, got = nil, got[:1]
 	case result.DifferenceOrder:
 		what, d.Rule = "the lines are in the wrong order", r.Trace.Model.Grammar.Order
-		count := reordered(want, got)
-		want, got = want[:count], got[:count]
+		count := outOfOrder(want, got)
+		want, got = want[:min(count, len(want))], got[:min(count, len(got))]
 	default:
 		what = format.describeValues(want[0], got[0])
 		want, got = want[:1], got[:1]
@@ -101,23 +101,62 @@ func (r *Run) commandOfExtra(expected int, line outputLine) int {
 	return last
 }
 
-// when returns the beginning of a sentence on a line of a command. It adds the time only to tell commands apart.
+// when returns the beginning of a sentence on a line of a command.
 func (r *Run) when(command int, line outputLine) string {
 	if command < 0 {
 		return ""
 	}
-	this := r.Trace.Steps[command].Command
-	name := r.Trace.Model.Word(r.Trace.Model.Grammar.Verbs[this.Verb].Name)
-	for i, step := range r.Trace.Steps {
-		if i != command && step.Command.Verb == this.Verb {
-			name += fmt.Sprintf(" at t=%d", this.Time)
-			break
-		}
-	}
+	this, name := r.Trace.Steps[command].Command, r.commandName(command)
 	if time := line.time(); time >= 0 && time < this.Time { // it is the time of a deadline
 		return "before " + name + ", "
 	}
 	return "after " + name + ", "
+}
+
+// commandName names a command by its verb. It adds the time, and then the position among the commands of that time, only
+// to tell commands apart.
+func (r *Run) commandName(command int) string {
+	this := r.Trace.Steps[command].Command
+	sameVerb, sameTime, position := 0, 0, 0
+	for i, step := range r.Trace.Steps {
+		if step.Command.Verb != this.Verb {
+			continue
+		}
+		sameVerb++
+		if step.Command.Time == this.Time {
+			sameTime++
+		}
+		if i == command {
+			position = sameTime
+		}
+	}
+	name := r.Trace.Model.Word(r.Trace.Model.Grammar.Verbs[this.Verb].Name)
+	switch {
+	case sameTime > 1:
+		return fmt.Sprintf("the %s %s at t=%d", ordinal(position), name, this.Time)
+	case sameVerb > 1:
+		return fmt.Sprintf("%s at t=%d", name, this.Time)
+	}
+	return name
+}
+
+func ordinal(n int) string {
+	suffix := "th"
+	if last := n % 10; 1 <= last && last <= 3 && n%100/10 != 1 {
+		suffix = []string{"st", "nd", "rd"}[last-1]
+	}
+	return strconv.Itoa(n) + suffix
+}
+
+// describeExtra says what is wrong with the first printed line, a reply that is not expected at its place.
+func (f replyFormat) describeExtra(want, got []outputLine) string {
+	line := got[0]
+	if line.id != "" && countLines(want, line.hasSubjectOf) == 1 && countLines(got, line.hasSubjectOf) == 1 && len(got) < maxAligned {
+		if due := want[slices.IndexFunc(want, line.hasSubjectOf)].time(); due > line.time() {
+			return fmt.Sprintf("%s should not be printed yet; it is due at t=%d", f.nameOf(line), due)
+		}
+	}
+	return f.nameOf(line) + " should not be printed here"
 }
 
 // nameOf names a reply by its command, if it has one, and by the request or broker that it is about.
@@ -152,7 +191,10 @@ func (f replyFormat) describeValues(want, got outputLine) string {
 	if want.id != "" || right.Arg == nil || right.Arg.Label == "" {
 		field += " in " + f.nameOf(want)
 	}
-	if f.inDialect(printed.Text) == f.inDialect(right.Text) { // both are cut short
+	switch {
+	case printed.Text == "":
+		return fmt.Sprintf("%s is left blank; it should be %s", field, f.inDialect(right.Text))
+	case f.inDialect(printed.Text) == f.inDialect(right.Text): // both are cut short
 		return field + " has the wrong value"
 	}
 	return fmt.Sprintf("%s has the wrong value %s; it should be %s", field, f.inDialect(printed.Text), f.inDialect(right.Text))
@@ -161,7 +203,7 @@ func (f replyFormat) describeValues(want, got outputLine) string {
 // inDialect returns a value as the program prints it.
 func (f replyFormat) inDialect(value string) string {
 	if value == "" {
-		return "nothing"
+		return "blank"
 	}
 	if value == "-" {
 		return "- (empty)"

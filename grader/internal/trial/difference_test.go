@@ -47,12 +47,55 @@ t=9 STATUS
 		"before STATUS, the answer to CONSUME 3 is missing":                                        {first, second, status},
 		"after STATUS, the answer to STATUS is missing":                                            {first, second, third},
 		"after APPEND, the lines are in the wrong order":                                           {second, first, third, status},
-		"after APPEND, the answer to CONSUME 2 is extra":                                           {first, second, second, third, status},
-		"after CONSUME at t=1, the line CLOSED=3 is extra":                                         {"t=1 CLOSED=3", first, second, third, status},
+		"after APPEND, the answer to CONSUME 2 should not be printed here":                         {first, second, second, third, status},
+		"after CONSUME at t=1, the line CLOSED=3 should not be printed here":                       {"t=1 CLOSED=3", first, second, third, status},
 		"after APPEND, there is an extra line":                                                     {"debug", first, second, third, status},
 		"after STATUS, HW has the wrong value 0; it should be 2":                                   {first, second, third, "t=9 LEO=2 HW=0 ISR=5 WRITES=OK"},
 		"after STATUS, the answer to STATUS has the wrong form":                                    {first, second, third, "t=9 leo=2"},
 		"before STATUS, the time in the answer to CONSUME 3 has the wrong value 9; it should be 7": {first, second, "t=9" + third[3:], status},
+	} {
+		if got := differenceOf(NewCase(cases.Case{Trace: trace}), lines...); got == nil || got.Text != want {
+			t.Errorf("got %+v, want %q", got, want)
+		}
+	}
+}
+
+func TestAFieldWithoutAValueIsCalledBlank(t *testing.T) {
+	track, _ := tracks.Find("isr")
+	trace, err := track.Parse("trace", []byte("LAG_MAX 9\nMIN_ISR 1\nREPLICAS 5\nt=0 STATUS\n"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	got := differenceOf(NewCase(cases.Case{Trace: trace}), "t=0 LEO=0 HW=0 ISR= WRITES=OK")
+	if want := "after STATUS, ISR is left blank; it should be 5"; got == nil || got.Text != want {
+		t.Errorf("got %+v, want %q", got, want)
+	}
+}
+
+func TestALineThatIsPrintedWithOtherValuesIsNotCalledMissing(t *testing.T) {
+	track, _ := tracks.Find("produce")
+	trace, err := track.Parse("trace", []byte(`LAG_MAX 200
+MIN_ISR 1
+REPLICAS 5 6
+t=10 STATUS
+t=10 PRODUCE 1 acks all records 1 timeout 900
+t=10 STATUS
+t=600 STATUS
+`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	const (
+		first  = "t=10 LEO=0 HW=0 ISR=5,6 WRITES=OK"
+		second = "t=10 LEO=1 HW=0 ISR=5,6 WRITES=OK"
+		answer = "t=600 PRODUCE=1 ERROR=NONE OFFSET=0"
+		last   = "t=600 LEO=1 HW=1 ISR=5 WRITES=OK"
+	)
+	for want, lines := range map[string][]string{
+		"after the 2nd STATUS at t=10, the answer to PRODUCE 1 should not be printed yet; it is due at t=600": {first, "t=10" + answer[5:], "t=10" + last[5:], last},
+		"after the 2nd STATUS at t=10, the answer to STATUS is missing":                                       {first, answer, last},
+		"after the 1st STATUS at t=10, the answer to STATUS is missing":                                       {second, answer, last},
+		"after STATUS at t=600, the lines are in the wrong order":                                             {first, second, "t=600 LEO=1 HW=0 ISR=5 WRITES=OK", answer},
 	} {
 		if got := differenceOf(NewCase(cases.Case{Trace: trace}), lines...); got == nil || got.Text != want {
 			t.Errorf("got %+v, want %q", got, want)
