@@ -84,7 +84,42 @@ var (
 func (s source) readsArguments(r *trial.Run) (string, bool) {
 	stderr := string(r.Outcome.Stderr)
 	return "the program reads the arguments of its command line; " + readStandardInput,
-		usageLine.MatchString(stderr) || missingElement.MatchString(stderr) && commandLine.MatchString(s.lineOfCrash(stderr))
+		usageLine.MatchString(stderr) || missingElement.MatchString(stderr) && commandLine.MatchString(s.lineOfCrash(stderr)) || s.indexesJavaArguments(stderr)
+}
+
+var (
+	emptyArrayInMain = regexp.MustCompile(`ArrayIndexOutOfBoundsException: (?:Index \d+ out of bounds for length 0|0)\s+at \S+\.main\(`)
+	indexedName      = regexp.MustCompile(`(\w+)\s*\[`)
+)
+
+// indexesJavaArguments reports whether a Java program failed in main, on a line that indexes the parameter of main.
+func (s source) indexesJavaArguments(stderr string) bool {
+	if !emptyArrayInMain.MatchString(stderr) {
+		return false
+	}
+	var names []string
+	for _, match := range indexedName.FindAllStringSubmatch(s.lineOfCrash(stderr), -1) {
+		names = append(names, match[1])
+	}
+	parameter := `\bmain\s*\(\s*(?:final\s+)?String[\s\[\].]+(?:` + strings.Join(names, "|") + `)[\s\[\]]*\)`
+	return len(names) > 0 && s.contains(regexp.MustCompile(parameter), ".java")
+}
+
+// newReader matches a line of Java up to the end of an expression that puts a buffer on standard input.
+const newReader = `^[^/*\n]*\bnew\s+[\w.]*(?:Scanner|InputStreamReader)\s*\(\s*System\.in\b`
+
+// severalReaders matches two such expressions, or a Scanner that is made to read a single line.
+var severalReaders = regexp.MustCompile(`(?m)` + newReader + `(?:(?s:.*)` + newReader + `|\s*\)\s*\.nextLine\()`)
+
+// opensSecondReader detects a Java program that finds its input used up by an earlier Scanner. Such a program works when the
+// lines are typed one by one.
+func (s source) opensSecondReader(r *trial.Run) (string, bool) {
+	if _, ranOut := readsPastTheEnd(r); !ranOut && !isSilent(r) {
+		return "", false
+	}
+	const text = "the program creates more than one Scanner or reader on System.in. The first one that reads takes a whole block of the input, " +
+		"so the next one misses those lines. Create one Scanner, and use it everywhere"
+	return text, s.contains(severalReaders, ".java")
 }
 
 // lineOfCrash returns the source line at which the program crashed, or "". Without the source it returns

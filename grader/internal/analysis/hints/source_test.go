@@ -40,6 +40,7 @@ func TestArgumentsAreBlamedOnlyIfTheFailingLineUsesThem(t *testing.T) {
 		"a.py":   "  File \"a.py\", line 3\n    n = args[1]\nIndexError: list index out of range",
 		"a.go":   "panic: runtime error: index out of range [1] with length 1\n\t./a.go:3 +0x1d",
 		"A.java": "Index 0 out of bounds for length 0\n\tat A.f(A.java:3)",
+		"B.java": "java.lang.ArrayIndexOutOfBoundsException: Index 0 out of bounds for length 0\n\tat B.main(B.java:3)",
 	}
 	for _, test := range []struct {
 		name, text string
@@ -51,6 +52,9 @@ func TestArgumentsAreBlamedOnlyIfTheFailingLineUsesThem(t *testing.T) {
 		{"a.go", "\n\nf(os.Args[1])", true},
 		{"a.go", "debug := len(os.Args) > 1\nvar a []int\nf(a[1])", false},
 		{"A.java", "static void main(String[] a) {}\nvoid f(String[] a) {\ng(a[0]);", false},
+		{"B.java", "static void main(String[] args) {\n\nread(args[0]);", true},
+		{"B.java", "static void main(final String argv[]) {\n\nread(argv[0]);", true},
+		{"B.java", "static void main(String[] args) {\nint[] ids = {};\nread(ids[0]);", false},
 	} {
 		run := trial.Run{Outcome: runner.Outcome{Stderr: []byte(stderr[test.name])}}
 		if _, got := sourceOf(t, test.name, test.text).readsArguments(&run); got != test.want {
@@ -76,6 +80,30 @@ func TestCloseIsBlamedOnlyIfASilentProgramListensOnStdin(t *testing.T) {
 		run := trial.Run{Verdict: result.WrongAnswer, Outcome: runner.Outcome{StdoutBytes: test.printed}}
 		if _, got := sourceOf(t, "a.js", test.text).waitsForClose(&run); got != test.want {
 			t.Errorf("%q, %d bytes printed: got %v", test.text, test.printed, got)
+		}
+	}
+}
+
+func TestASecondScannerIsBlamedOnlyIfTheInputSeemsEmpty(t *testing.T) {
+	const one = "Scanner in = new Scanner(System.in);\n"
+	silent := trial.Run{Verdict: result.WrongAnswer}
+	prints := trial.Run{Verdict: result.WrongAnswer, Outcome: runner.Outcome{StdoutBytes: 1}}
+	ranOut := trial.Run{Verdict: result.RunTimeError, Outcome: runner.Outcome{Stderr: []byte("java.util.NoSuchElementException: No line found")}}
+	for _, test := range []struct {
+		text string
+		run  trial.Run
+		want bool
+	}{
+		{one + one, silent, true},
+		{one + "var r = new BufferedReader(new InputStreamReader(System.in));", silent, true},
+		{"return new Scanner(System.in).nextLine();", ranOut, true},
+		{one + one, prints, false},
+		{one, ranOut, false},
+		{one + "// " + one, silent, false},
+		{one + "Scanner words = new Scanner(line);", silent, false},
+	} {
+		if _, got := sourceOf(t, "A.java", test.text).opensSecondReader(&test.run); got != test.want {
+			t.Errorf("%q, %s: got %v", test.text, test.run.Verdict, got)
 		}
 	}
 }
