@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -16,6 +17,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/report"
 	"isrgrade/internal/debuglog"
+	"isrgrade/reference"
 )
 
 // version is the release. The Makefile reads it from this line to name the archives.
@@ -29,6 +31,8 @@ type console struct {
 	args   []string  // the command line, as reordered by flagsFirst
 
 	cleanup cleanup
+	// helpErr is set by helpNotFound, which the cli package does not let return an error.
+	helpErr error
 }
 
 // run executes one command line and returns the exit status.
@@ -36,6 +40,7 @@ func (c *console) run(ctx context.Context, args []string) int {
 	app := newApp(c)
 	c.args = flagsFirst(app, args)
 	err := app.RunContext(ctx, c.args)
+	err = cmp.Or(err, c.helpErr)
 	if err != nil && !errors.Is(err, errNotPassed) {
 		fmt.Fprintf(c.stderr, "isrgrade: %s\n", errorMessage(ctx, err))
 	}
@@ -75,6 +80,7 @@ func newApp(c *console) *cli.App {
 			commandsFor("For everyone", c.doctorCommand(), c.completionCommand(), c.manCommand(), c.versionCommand()),
 		),
 		Action:               c.noCommand,
+		CommandNotFound:      c.helpNotFound,
 		EnableBashCompletion: true,
 		Reader:               c.stdin,
 		Writer:               c.stdout,
@@ -106,13 +112,39 @@ func (c *console) noCommand(ctx *cli.Context) error {
 	if _, err := os.Stat(name); err == nil {
 		return usage.Errorf("%q is not a command; to check a program: isrgrade check %s", name, report.ShellWord(name))
 	}
-	var names []string
 	for _, command := range ctx.App.VisibleCommands() {
-		names = append(names, command.Name)
 		if findFlag(command.Flags, name) != nil {
 			return usage.Errorf("%q is a flag, not a command: isrgrade %s --%s", name, command.Name, name)
 		}
 	}
-	// cli.SuggestCommand returns a complete sentence.
-	return usage.Errorf("%q is not a command; the commands are %s. %s", name, strings.Join(names, ", "), cli.SuggestCommand(ctx.App.Commands, name))
+	return unknownCommand(ctx.Command, name)
+}
+
+// helpNotFound is called for a word that names no command where the cli package looks for a help topic. That includes
+// the word after a command that has only subcommands.
+func (c *console) helpNotFound(ctx *cli.Context, name string) {
+	if command := ctx.Command; len(command.Subcommands) > 0 && command.ArgsUsage == "" {
+		c.helpErr = unknownCommand(command, name)
+		return
+	}
+	// The word is an argument, as in "isrgrade check leader.py --help".
+	c.helpErr = cli.ShowCommandHelp(ctx.Lineage()[1], ctx.Command.Name)
+}
+
+// commandNames returns the subcommands that the help of a command lists.
+func commandNames(parent *cli.Command) []string {
+	var names []string
+	for _, command := range parent.VisibleCommands() {
+		if command.Name != "help" { // the cli package adds it
+			names = append(names, command.Name)
+		}
+	}
+	return names
+}
+
+// unknownCommand returns the error for a name that is not among the subcommands of parent.
+func unknownCommand(parent *cli.Command, name string) error {
+	names := commandNames(parent)
+	return usage.Errorf("%q is not a command of %s%s; the commands are %s", name, parent.HelpName,
+		usage.DidYouMean(reference.Nearest(name, names)), strings.Join(names, ", "))
 }

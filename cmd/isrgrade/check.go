@@ -64,7 +64,7 @@ func (c *console) grade(ctx context.Context, settings checkSettings, changed <-c
 	if settings.warm {
 		g.Options.OpenWarm = warmOpener(ctx, runners[0].Confinement().Level)
 	}
-	progress := display.NewProgressLine(c.stderr, g.Suite.Len())
+	progress := c.progressLine(settings, g.Suite.Len())
 	defer progress.Finish()
 	g.Options.Tell = progress.Set                  // called with each phase of grading
 	g.Toolchain.Progress = func(activity string) { // prints a whole line, which also appears in redirected output
@@ -89,4 +89,13 @@ func (c *console) grade(ctx context.Context, settings checkSettings, changed <-c
 		err = program.WithStarterAdvice(err)
 	}
 	return r, program.WithRemedy(settings.program, err)
+}
+
+// progressLine returns nil if the report goes into a pipe. A reader such as less or tee writes to the terminal at times of
+// its own, so the progress text could not be erased first.
+func (c *console) progressLine(settings checkSettings, cases int) *display.ProgressLine {
+	if settings.output == "" && display.IsPipe(c.stdout) {
+		return nil
+	}
+	return display.NewProgressLine(c.stderr, cases)
 }

@@ -28,8 +28,9 @@ func (c *console) exportCommand() *cli.Command {
 			c.exportStudentCommand(), c.exportGradescopeCommand(), c.exportGitHubCommand(), c.exportClassroom50Command(),
 			c.exportSiteCommand(), c.exportTestsCommand(),
 		},
-		Action: func(*cli.Context) error {
-			return usage.Errorf("give student, gradescope, github, classroom50, site or tests, and optionally a folder, as in: isrgrade export gradescope autograder")
+		Action: func(ctx *cli.Context) error {
+			return usage.Errorf("give student, gradescope, github, classroom50, site or tests%s, and optionally a folder, as in: isrgrade export gradescope autograder",
+				usage.DidYouMean(reference.Nearest(ctx.Args().First(), commandNames(ctx.Command))))
 		},
 	}
 }

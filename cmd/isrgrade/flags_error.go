@@ -11,6 +11,7 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/reference"
 )
 
 // explainUsageErrors makes [console.usageError] handle the flag errors of the commands and their
@@ -37,7 +38,7 @@ func (c *console) usageError(ctx *cli.Context, err error, _ bool) error {
 			advice += " without a leading zero, which makes it an octal number"
 		}
 	case nil:
-		advice = suggestFlag(command.Flags, name)
+		advice = suggestFlag(command.VisibleFlags(), name)
 		if name != "" && command.Name == "check" {
 			programAdvice = "; flags for your program go after --, as in: isrgrade check leader.py -- --fast"
 		}
@@ -116,18 +117,20 @@ func findFlag(known []cli.Flag, name string) cli.Flag {
 
 // suggestFlag returns a suggestion for a misspelled or abbreviated flag, or "".
 func suggestFlag(known []cli.Flag, name string) string {
-	if name == "" {
+	if len(name) < 2 {
 		return ""
 	}
-	for _, candidate := range known { // cli.SuggestFlag does not match prefixes
-		for _, full := range candidate.Names() {
-			if len(name) > 1 && strings.HasPrefix(full, name) {
-				return "; did you mean --" + full + "?"
-			}
-		}
+	var names []string
+	for _, candidate := range known {
+		names = append(names, candidate.Names()...)
 	}
-	if suggestion := cli.SuggestFlag(known, name, true /* hideHelp */); suggestion != "" {
-		return "; did you mean " + suggestion + "?"
+	names = slices.DeleteFunc(names, func(full string) bool { return len(full) == 1 })
+	nearest := reference.Nearest(name, names)
+	if i := slices.IndexFunc(names, func(full string) bool { return strings.HasPrefix(full, name) }); i >= 0 {
+		nearest = names[i]
 	}
-	return ""
+	if nearest == "" {
+		return ""
+	}
+	return "; did you mean --" + nearest + "?"
 }

@@ -34,6 +34,23 @@ func TestADumbTerminalGetsNoProgressLine(t *testing.T) {
 	}
 }
 
+func TestAPipedReportGetsNoProgressLine(t *testing.T) {
+	t.Setenv("TERM", "xterm")
+	reader, pipe, err := os.Pipe()
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer reader.Close()
+	defer pipe.Close()
+	c := &console{stdout: pipe, stderr: openTerminal(t)}
+	if c.progressLine(checkSettings{}, 1) != nil {
+		t.Error("progress is drawn beside a piped report")
+	}
+	if c.progressLine(checkSettings{output: "report.txt"}, 1) == nil {
+		t.Error("no progress is drawn, although the report goes to a file")
+	}
+}
+
 func TestExplainOnATerminalPrintsUsage(t *testing.T) {
 	var out strings.Builder
 	c := &console{stdin: openTerminal(t), stdout: &out, stderr: &out}

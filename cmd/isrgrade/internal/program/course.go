@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"runtime"
+	"slices"
 	"strings"
 
 	"isrgrade/cmd/isrgrade/internal/config"
@@ -37,6 +38,9 @@ func currentCourse() (string, error) {
 	}
 	switch below := coursesBelow(); len(below) {
 	case 0:
+		if slices.ContainsFunc(toolchain.Programs("."), isAtTop) {
+			return "", usage.Errorf("no program given; to check the one in this folder, run: isrgrade check .")
+		}
 		return "", usage.Errorf("no program given, and this is not a course folder (it has no %s or %s); name the program, as in: isrgrade check leader.py", toolchain.CourseManifest, config.PublicName)
 	case 1:
 		then := " &&"
@@ -47,6 +51,11 @@ func currentCourse() (string, error) {
 	default:
 		return "", usage.Errorf("no program given, but %d folders here have an exercise, such as %s and %s; name one, as in: isrgrade check %[2]s", len(below), below[0], below[1])
 	}
+}
+
+// isAtTop reports whether a program belongs to the folder in which it was found, rather than to some project below it.
+func isAtTop(p toolchain.Program) bool {
+	return p.Own || !strings.Contains(p.Name, "/") || strings.HasPrefix(p.Name, "src/")
 }
 
 func isStudentsFolder(folder string) bool {
