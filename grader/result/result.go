@@ -361,3 +361,6 @@ func (r *Result) PassedNothing() bool {
 func (r *Result) LeadWith(fault IOError) {
 	r.Hints, r.IOError = slices.Concat([]string{fault.Hint}, r.Hints), &fault
 }
+
+// SearchOutOfTime begins the [Result.SearchNote] of a search that used all of its time.
+const SearchOutOfTime = "The search for the line ran out of time"

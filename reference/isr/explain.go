@@ -96,7 +96,11 @@ func (tr transition) explainHW() []string {
 	leos := tr.mapISR(func(i int) int64 { return tr.after.Replicas[i].LEO })
 	smallest := slices.Min(leos)
 	minimum := fmt.Sprintf("min(%s) = %d", joinNumbers(leos), smallest)
-	whose := "brokers " + joinNumbers(tr.mapISR(func(i int) int64 { return tr.config.Replicas[i] }))
+	members := tr.mapISR(func(i int) int64 { return tr.config.Replicas[i] })
+	whose := "brokers " + joinNumbers(members)
+	if len(members) == 1 { // "brokers 128" would read as a count
+		whose = "only broker " + joinNumbers(members)
+	}
 	switch {
 	case smallest < tr.after.HW:
 		return []string{fmt.Sprintf("%s (%s), but the HW never decreases: it stays %d", minimum, whose, tr.after.HW)}

@@ -125,11 +125,11 @@ func reasonsForOtherCommands() []explainTest {
 		},
 		{
 			"the leader alone raises the HW", leaderAlone(), appendRecords(700, 3),
-			[]string{"leader LEO = 7", "HW = min(7) = 7 (brokers 5), was 4"},
+			[]string{"leader LEO = 7", "HW = min(7) = 7 (only broker 5), was 4"},
 		},
 		{
 			"one in sync of two: a follower outside the ISR is not checked again", leaderAlone(), status(700),
-			[]string{"HW = min(4) = 4 (brokers 5)", "1 in sync < MIN_ISR 2: writes are refused"},
+			[]string{"HW = min(4) = 4 (only broker 5)", "1 in sync < MIN_ISR 2: writes are refused"},
 		},
 		{
 			"exactly at the limit is still in sync", inSync(), status(620),

@@ -11,7 +11,7 @@ import (
 // leads, and which requests are waiting.
 func view(c *Config, s *State) reference.View {
 	v := isr.Machine().View(c, &s.State)
-	leader := reference.Fact{Name: "leader", Value: "yes"}
+	leader := reference.Fact{Name: "leader", Value: "active"}
 	if s.Resigned {
 		leader.Value = "resigned"
 		for i := range v.Brokers {
@@ -28,11 +28,12 @@ func describeWaiting(s *State) []string {
 	lines := make([]string, len(s.Producers)+len(s.Consumers))
 	for i := range s.Producers {
 		p := &s.Producers[i] // p.Need is the HW that it waits for
-		lines[s.arrivalRank(p.Arrival)] = fmt.Sprintf("PRODUCE %d: until HW %d, or t=%d", p.ID, p.Need, p.Deadline)
+		lines[s.arrivalRank(p.Arrival)] = fmt.Sprintf("PRODUCE %d, until the HW is %d or until t=%d", p.ID, p.Need, p.Deadline)
 	}
 	for i := range s.Consumers {
 		consumer := &s.Consumers[i]
-		lines[s.arrivalRank(consumer.Arrival)] = fmt.Sprintf("CONSUME %d: until HW %d, or t=%d", consumer.ID, consumer.Offset+consumer.Min, consumer.Deadline)
+		need := uint64(consumer.Offset) + uint64(consumer.Min) // the sum may exceed an int64
+		lines[s.arrivalRank(consumer.Arrival)] = fmt.Sprintf("CONSUME %d, until the HW is %d or until t=%d", consumer.ID, need, consumer.Deadline)
 	}
 	return lines
 }

@@ -1,6 +1,9 @@
 package wording
 
 import (
+	"path"
+	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -41,7 +44,24 @@ func checkArguments(result result.Result) string {
 	if rest, found := strings.CutPrefix(result.Command, check); found {
 		return rest
 	}
-	return DialectFlag(result) + programWord(result.Program)
+	return DialectFlag(result) + programWord(studentsPath(result))
+}
+
+// archivePrefix matches the beginning of a path up to the last archive in it.
+var archivePrefix = regexp.MustCompile(`(?i)^.*\.(?:zip|tar|tgz|gz|bz2|xz)/`)
+
+// studentsPath returns the path of the graded program on the student's machine. The result's Program is of no use there, since
+// a learning platform or the instructor has named it.
+func studentsPath(result result.Result) string {
+	if result.GradedFile == "" {
+		return result.Program
+	}
+	file := archivePrefix.ReplaceAllString(result.GradedFile, "")
+	// A project is graded under the name of its manifest, such as Makefile or Cargo.toml, but check takes its folder.
+	if slices.Contains([]string{"", ".txt", ".toml", ".mod", ".json", ".xml", ".gradle", ".kts", ".yaml", ".yml"}, path.Ext(file)) {
+		return path.Dir(file)
+	}
+	return file
 }
 
 // TrackFlag returns "--track ID " if the command that produced the result had that flag first, and

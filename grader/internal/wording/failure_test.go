@@ -22,3 +22,15 @@ func TestReplayCommandNamesTheTrackOnce(t *testing.T) {
 		}
 	}
 }
+
+func TestReplayCommandNamesWhatTheStudentHas(t *testing.T) {
+	for graded, want := range map[string]string{
+		"leader.c": "leader.c", "code.zip/src/leader.c": "src/leader.c", "all.ZIP/hw.tar.gz/Main.java": "Main.java",
+		"Makefile": ".", "code.zip/hw/Cargo.toml": "hw", "my leader.py": "'my leader.py'",
+	} {
+		r := result.Result{Program: "lovelaceada_12_345_upload", GradedFile: graded}
+		if got := ReplayCommand(r, &result.Evidence{Replayed: "--case a"}); got != "isrgrade check --case a "+want {
+			t.Errorf("%s: got %q, want it to name %s", graded, got, want)
+		}
+	}
+}

@@ -156,3 +156,12 @@ func excerpt(line int, source string) []string {
 	}
 	return lines
 }
+
+// SearchNote returns the note on the search for the line, or "". Only a verbose report says that the search ran out of
+// time, because a longer search rarely finds a line.
+func SearchNote(r result.Result, verbose bool) string {
+	if !verbose && strings.HasPrefix(r.SearchNote, result.SearchOutOfTime) {
+		return ""
+	}
+	return r.SearchNote
+}

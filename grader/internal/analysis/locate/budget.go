@@ -6,6 +6,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"isrgrade/grader/result"
 	"isrgrade/runner"
 )
 
@@ -29,12 +30,12 @@ func Backstop(budget time.Duration) time.Duration { return 15 * max(budget, Budg
 
 // OutOfTime returns the note for the user when a search has ended after the given wall time. It fits one line.
 func OutOfTime(limit time.Duration) string {
-	return withAdvice(fmt.Sprintf("The search for the line ran out of time after %g s", limit.Seconds()), limit)
+	return withAdvice(fmt.Sprintf("%s after %g s", result.SearchOutOfTime, limit.Seconds()), limit)
 }
 
 // OutOfCPU is like [OutOfTime] for a budget of CPU time.
 func OutOfCPU(budget time.Duration) string {
-	return withAdvice("The search for the line ran out of time on the CPU", budget)
+	return withAdvice(result.SearchOutOfTime+" on the CPU", budget)
 }
 
 func withAdvice(note string, budget time.Duration) string {

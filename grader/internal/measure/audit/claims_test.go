@@ -26,7 +26,8 @@ func TestACommandMustPrintTheShownLine(t *testing.T) {
 	for shown, want := range map[string]bool{
 		"    actual    a   b\n":                             true,
 		"    actual    c b\n":                               false,
-		"    actual    c\n    actual    d\n":                true,
+		"    actual    …d\n":                                true,
+		"    actual    d\n":                                 false,
 		"    expected  e f\n    actual    (no such line)\n": true,
 		"    expected  c d\n    actual    (no such line)\n": false,
 		"  ended with exit code 1\n":                        false,

@@ -32,7 +32,7 @@ func shownCommands(report string) []shownCommand {
 			next = shownCommand{}
 		case line == "":
 			next = shownCommand{}
-		case strings.HasPrefix(line, "actual  "): // a long line takes several rows
+		case strings.HasPrefix(line, "actual  "):
 			next.actual = append(next.actual, strings.Fields(line)[1:]...)
 		case strings.HasPrefix(line, "ended with "):
 			next.crashes = true
@@ -52,7 +52,12 @@ func (c shownCommand) holds(dir string) bool {
 	cmd.Dir, cmd.WaitDelay = dir, runTimeout
 	out, err := cmd.Output()
 	prints := func(words []string) bool {
-		return slices.ContainsFunc(slices.Collect(strings.Lines(string(out))), func(line string) bool { return slices.Equal(words, strings.Fields(line)) })
+		shown := strings.Join(words, " ")
+		return slices.ContainsFunc(slices.Collect(strings.Lines(string(out))), func(line string) bool {
+			line = strings.Join(strings.Fields(line), " ")
+			part := strings.Trim(shown, "…") // the report cuts a long line
+			return line == shown || part != shown && strings.Contains(line, part)
+		})
 	}
 	switch {
 	case c.crashes && err == nil:

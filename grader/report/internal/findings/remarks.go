@@ -23,7 +23,7 @@ func (b builder) remarks() (all []string) {
 	if b.detailed {
 		all = slices.Concat(all, b.certainty(), []string{b.heldRulesNote(), b.laterStagesNote()})
 	}
-	all = append(all, b.noPointsNote(), b.SearchNote, wording.WallClockLimitText(b.Result), b.examNote())
+	all = append(all, b.noPointsNote(), wording.SearchNote(b.Result, b.detailed), wording.WallClockLimitText(b.Result), b.examNote())
 	// A wrong program has more urgent faults than a deviation that was accepted. The risks cover those that matter.
 	if len(b.Leniencies) > 0 && (b.detailed || b.Verdict == result.Accepted && len(b.Risks) == 0) {
 		label := "Accepted, but not exact (--strict would not accept it): "

@@ -1,6 +1,7 @@
 package terminal
 
 import (
+	"math"
 	"strings"
 	"unicode/utf8"
 
@@ -36,40 +37,100 @@ func (p *printer) side(label string, paint *color.Color, lines []string) {
 	}
 }
 
-// fieldComparison breaks long lines between fields.
+// fieldComparison writes two versions of a line, and marks where they differ.
 func (p *printer) fieldComparison(expected, actual string) {
-	for _, row := range alignedRows(expected, actual, p.width-len("    expected  ")) {
-		p.line("    expected  %s", green.Sprint(row.expected))
-		p.line("    actual    %s", red.Sprint(row.actual))
-		if row.marks != "" {
-			p.line("              %s", row.marks)
-		}
+	columns := p.width - len("    expected  ")
+	if p.options.Verbose {
+		columns = math.MaxInt
+	}
+	row := alignedRow(expected, wording.VisibleBlanks(actual), columns)
+	p.line("    expected  %s", green.Sprint(row.expected))
+	p.line("    actual    %s", red.Sprint(row.actual))
+	if row.marks != "" {
+		p.line("              %s", row.marks)
 	}
 }
 
-// row is a section of the expected line and the same section of the actual line, short enough to fit the
-// terminal. Its marks field has a ^ under each character of a field that differs.
+// row is the expected line and the actual line. Its marks field has a ^ under each character of a field that differs.
 type row struct{ expected, actual, marks string }
 
-// alignedRows pads the fields of two lines so that they line up, splits the lines into rows no wider than
-// the given number of columns, and marks the fields that differ. If the lines have different numbers of
+// alignedRow pads the fields of two lines so that they line up, and marks the fields that differ. Of lines that are wider than
+// the given number of columns, it keeps the part around the first difference. If the lines have different numbers of
 // fields, it marks everything from the first differing character.
-func alignedRows(expected, actual string, columns int) []row {
-	wanted, got := strings.Split(expected, " "), strings.Split(wording.VisibleBlanks(actual), " ")
+func alignedRow(expected, actual string, columns int) row {
+	wanted, got := strings.Split(expected, " "), strings.Split(actual, " ")
 	if len(wanted) != len(got) {
-		return []row{unalignedRow(expected, wording.VisibleBlanks(actual))}
+		return unalignedRow(expected, actual)
 	}
-	var rows []row
-	var current row
+	var whole row
 	for i := range wanted {
-		width := max(utf8.RuneCountInString(wanted[i]), utf8.RuneCountInString(got[i]))
-		if current.expected != "" && utf8.RuneCountInString(current.expected)+1+width > columns {
-			rows = append(rows, current.trimmed())
-			current = row{}
-		}
-		current.add(wanted[i], got[i], width)
+		whole.add(wanted[i], got[i], max(utf8.RuneCountInString(wanted[i]), utf8.RuneCountInString(got[i])))
 	}
-	return append(rows, current.trimmed())
+	if utf8.RuneCountInString(whole.expected) > columns {
+		whole = whole.excerpt(columns)
+	}
+	return whole.trimmed()
+}
+
+// excerpt cuts a row, whose three lines are equally long, to about the given number of columns around the first difference. It
+// cuts only after a space or a comma, so that no number looks shorter than it is.
+func (r *row) excerpt(columns int) row {
+	wanted, got := []rune(r.expected), []rune(r.actual)
+	same := commonLength(wanted, got)
+	needed := max(endOfValue(wanted, same), endOfValue(got, same))
+	room := columns - utf8.RuneCountInString("……")
+	from := 0
+	for at := 1; at <= same && needed-from > room; at++ {
+		if isCut(wanted, at) {
+			from = at
+		}
+	}
+	cut := func(line []rune) string {
+		to := min(len(line), max(needed, from+room))
+		for !isCut(line, to) {
+			to--
+		}
+		text := string(line[from:to])
+		if from > 0 {
+			text = "…" + text
+		}
+		if strings.TrimSpace(string(line[to:])) != "" {
+			text += "…"
+		}
+		return text
+	}
+	part := row{expected: cut(wanted), actual: cut(got)}
+	start := same // of the first values that differ
+	for !isCut(wanted, start) {
+		start--
+	}
+	width := func(line []rune) int {
+		return utf8.RuneCountInString(strings.TrimRight(string(line[start:endOfValue(line, same)]), " ,"))
+	}
+	part.marks = strings.Repeat(" ", min(from, 1)+start-from) + strings.Repeat("^", max(width(wanted), width(got)))
+	return part
+}
+
+// isCut reports whether a line may be cut before the given position.
+func isCut(line []rune, at int) bool {
+	return at == 0 || at == len(line) || line[at-1] == ' ' || line[at-1] == ','
+}
+
+// endOfValue returns the first position after the given one at which a line may be cut.
+func endOfValue(line []rune, at int) int {
+	at = min(at+1, len(line))
+	for !isCut(line, at) {
+		at++
+	}
+	return at
+}
+
+func commonLength(a, b []rune) int {
+	same := 0
+	for same < min(len(a), len(b)) && a[same] == b[same] {
+		same++
+	}
+	return same
 }
 
 func (r *row) add(wanted, got string, width int) {
@@ -94,10 +155,7 @@ func padded(text string, width int) string {
 }
 
 func unalignedRow(expected, actual string) row {
-	wanted, got := []rune(expected), []rune(actual)
-	same := 0
-	for same < min(len(wanted), len(got)) && wanted[same] == got[same] {
-		same++
-	}
+	got := []rune(actual)
+	same := commonLength([]rune(expected), got)
 	return row{expected, actual, strings.Repeat(" ", same) + strings.Repeat("^", max(1, len(got)-same))}
 }

@@ -130,7 +130,7 @@ func (p *printer) allLocations() {
 	for _, location := range wording.ShownLocations(p.result) {
 		p.locationNotes(wording.LocationNotes(p.result, location, false /* aboveExample */))
 	}
-	p.paragraphs(wording.NonEmpty(p.result.SearchNote))
+	p.paragraphs(wording.NonEmpty(wording.SearchNote(p.result, p.options.Verbose)))
 }
 
 func (p *printer) locationNotes(notes []wording.LocationNote) {

@@ -1,6 +1,7 @@
 package terminal
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"unicode/utf8"
@@ -50,14 +51,20 @@ func TestFieldComparisonMarksDifferingFields(t *testing.T) {
 				"                     ^^^\n",
 		},
 		{
-			"a long line is broken between fields, never inside one",
+			"a long line is cut between fields",
 			"t=9223372036854775807 LEO=9223372036854775807 HW=9223372036854775807 ISR=1,2 WRITES=OK",
 			"t=9223372036854775807 LEO=9223372036854775807 HW=1 ISR=1,2 WRITES=OK",
-			"    expected  t=9223372036854775807 LEO=9223372036854775807\n" +
-				"    actual    t=9223372036854775807 LEO=9223372036854775807\n" +
-				"    expected  HW=9223372036854775807 ISR=1,2 WRITES=OK\n" +
-				"    actual    HW=1                   ISR=1,2 WRITES=OK\n" +
-				"              ^^^^^^^^^^^^^^^^^^^^^^\n",
+			"    expected  …LEO=9223372036854775807 HW=9223372036854775807 ISR=1,2 WRITES=OK\n" +
+				"    actual    …LEO=9223372036854775807 HW=1                   ISR=1,2 WRITES=OK\n" +
+				"                                       ^^^^^^^^^^^^^^^^^^^^^^\n",
+		},
+		{
+			"a long list is cut between entries",
+			"t=0 ISR=1000000001,1000000002,1000000003,1000000004,1000000005,1000000006 WRITES=OK",
+			"t=0 ISR=1000000001,1000000002,1000000003,1000000004,1000000005,100000000 WRITES=OK",
+			"    expected  …1000000002,1000000003,1000000004,1000000005,1000000006 WRITES=OK\n" +
+				"    actual    …1000000002,1000000003,1000000004,1000000005,100000000  WRITES=OK\n" +
+				"                                                           ^^^^^^^^^^\n",
 		},
 	} {
 		t.Run(test.reason, func(t *testing.T) {
@@ -68,6 +75,20 @@ func TestFieldComparisonMarksDifferingFields(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestAnExcerptOfTwoLinesShowsThatTheyDiffer(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		field := rapid.StringMatching(`[Aé]=([12]{1,19},){0,9}[12]{0,19}`)
+		wanted := rapid.SliceOfN(field, 1, 6).Draw(t, "fields")
+		got := slices.Clone(wanted)
+		got[rapid.IntRange(0, len(got)-1).Draw(t, "wrong")] = field.Draw(t, "value")
+		row := alignedRow(strings.Join(wanted, " "), strings.Join(got, " "), 66)
+		shown := strings.Join(strings.Fields(strings.Trim(row.actual, "…")), " ")
+		if (row.expected == row.actual) != slices.Equal(wanted, got) || utf8.RuneCountInString(row.actual) > 66 || !strings.Contains(strings.Join(got, " "), shown) {
+			t.Fatalf("got %q", row)
+		}
+	})
 }
 
 func TestBarIsFullOrEmptyOnlyAtTheExtremes(t *testing.T) {
