@@ -226,3 +226,13 @@ func TestSubmissionAdviceAppearsOnce(t *testing.T) {
 		}
 	}
 }
+
+func TestGradescopeSaysTheVerdictOfAHiddenCaseOnce(t *testing.T) {
+	r := wrongAnswer()
+	r.Cases[3] = result.CaseResult{Stage: r.Cases[3].Stage, Hidden: true, Verdict: result.RunTimeError, Reason: "ended with exit code 1"}
+	for _, show := range result.Shows() {
+		if text := gradescopeWith(t, r, show, "after_published"); strings.Count(text, "run time error") != 1 {
+			t.Errorf("%s: want the verdict once:\n%s", show, text)
+		}
+	}
+}

@@ -57,7 +57,7 @@ func caseCause(c result.CaseResult, r result.Result) string {
 	case crashed && c.Evidence != nil && len(c.Evidence.Stderr) > 0:
 		return "crashes: " + c.Evidence.Stderr[len(c.Evidence.Stderr)-1]
 	}
-	return wording.JoinNonEmpty(wording.VerdictText(c.Verdict), c.Reason)
+	return wording.JoinNonEmpty(wording.VerdictText(c.Verdict), wording.CaseReason(c))
 }
 
 func quotedOr(line, absent string) string {

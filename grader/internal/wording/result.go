@@ -40,6 +40,14 @@ func VerdictText(verdict result.Verdict) string {
 	return strings.ReplaceAll(string(verdict), "_", " ")
 }
 
+// CaseReason returns what the reason of a case adds to its verdict. The reason of a concealed case only repeats the verdict.
+func CaseReason(c result.CaseResult) string {
+	if c.Reason == VerdictText(c.Verdict) {
+		return ""
+	}
+	return c.Reason
+}
+
 // NoSubmission is shown instead of the verdict of a student who has points but no submission.
 const NoSubmission = "no submission"
 

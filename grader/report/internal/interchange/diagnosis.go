@@ -84,10 +84,7 @@ func failureText(result result.Result, c result.CaseResult) string {
 }
 
 func failureLines(result result.Result, c result.CaseResult) []string {
-	var lines []string
-	if c.Reason != "" {
-		lines = append(lines, c.Reason)
-	}
+	lines := wording.NonEmpty(wording.CaseReason(c))
 	difference := wording.DifferenceOfCase(c)
 	if c.Command != "" && difference.Kind != extra {
 		lines = append(lines, "command:  "+c.Command)

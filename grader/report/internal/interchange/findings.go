@@ -77,7 +77,7 @@ func findings(r result.Result) []finding {
 }
 
 func failureParts(c result.CaseResult) []string {
-	parts := wording.NonEmpty(c.Reason)
+	parts := wording.NonEmpty(wording.CaseReason(c))
 	if d := wording.DifferenceOfCase(c); len(d.Expected)+len(d.Actual) > 0 {
 		parts = append(parts, "expected "+strings.Join(wording.ShownLines(d.Expected), " | "), "found "+strings.Join(wording.ShownLines(d.Actual), " | "))
 	}

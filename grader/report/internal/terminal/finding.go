@@ -68,7 +68,7 @@ func (p *printer) failedCases(written []findings.Finding) {
 }
 
 func outcomeOf(c result.CaseResult) string {
-	return wording.JoinWith("; ", wording.VerdictText(c.Verdict), c.Reason)
+	return wording.JoinWith("; ", wording.VerdictText(c.Verdict), wording.CaseReason(c))
 }
 
 // isLongTrace reports whether a failed case is a trace of the exam, which is too long to print. The
