@@ -150,12 +150,13 @@ func checkProgram(in string, student students.Student, program string) error {
 		defer remove()
 	}
 	defer found.Remove()
-	at := indexOfID(found.Entries, student.ID)
-	if at < 0 {
-		return nil
+	err := entryOf(student).checkNotReplaced(program)
+	if at := indexOfID(found.Entries, student.ID); at >= 0 {
+		entry := found.Entries[at]
+		entry.Choice = program
+		err = cmp.Or(entry.checkNotReplaced(program), entry.CheckChoice())
 	}
-	found.Entries[at].Choice = program
-	if err := found.Entries[at].CheckChoice(); err != nil {
+	if err != nil {
 		return requestError("nothing is decided", "%s: %v", student.Person().Label(), err)
 	}
 	return nil

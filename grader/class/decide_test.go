@@ -112,3 +112,28 @@ func TestADecisionRendersOnlyItsOwnPage(t *testing.T) {
 		t.Error("want a new page for ada, and none for ben")
 	}
 }
+
+func TestAReplacedUploadCannotBeChosen(t *testing.T) {
+	t.Parallel()
+	const later = "colecy_103_9004_leader-1.sh"
+	class := newClassroom(t, map[string]string{"colecy_103_9003_leader.sh": scriptWith(), later: scriptWith("shrink-at-limit")})
+	class.plan.Grading.Options.ScoreOnly = true
+	class.run()
+	choose := func(program string) error {
+		_, err := Decide(class.plan.Out, Request{IDs: []string{"103"}, Override: Override{Program: program}}, findTrack)
+		return err
+	}
+	if err := choose("leader.sh"); !errors.As(err, new(*RequestError)) || !strings.Contains(err.Error(), later) {
+		t.Errorf("the earlier upload: got %v; want a refusal that names the later one", err)
+	}
+	if err := choose(later); err != nil {
+		t.Errorf("the later upload: %v", err)
+	}
+	if err := os.Remove(filepath.Join(class.dir, later)); err != nil {
+		t.Fatal(err)
+	}
+	err := choose("leader.sh")
+	if class.run(); err != nil || class.results()["103"].Score != 10000 {
+		t.Errorf("without the later upload: got %v and %s points; want 100", err, class.results()["103"].Score)
+	}
+}

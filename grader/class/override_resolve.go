@@ -106,7 +106,7 @@ func (m *Memory) setChoice(override Override, id string, entries []Entry) error 
 	if m.previous.Overrides[m.previous.OverrideID(students.Student{ID: entries[at].ID, Keys: entries[at].Keys})].Program == override.Program {
 		return nil
 	}
-	return err
+	return cmp.Or(entries[at].checkNotReplaced(override.Program), err)
 }
 
 // NoteChanges adds a note for each override that was added, changed or removed since the last run.

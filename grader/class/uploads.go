@@ -3,6 +3,8 @@ package class
 import (
 	"errors"
 	"fmt"
+	"path"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -103,8 +105,25 @@ func (e Entry) CheckChoice() error {
 	}
 	if single := e.singleFileName(); single != "" && len(missing.Programs) > 0 {
 		missing.Programs = []string{single}
+		if slices.Contains(e.LeftOut, single) { // checkNotReplaced refuses that name
+			missing.Programs = []string{e.Files[0].As}
+		}
 	}
 	return missing
+}
+
+// checkNotReplaced returns an error if a new choice names an upload that a later version has replaced. That version is graded
+// under the same name, so the choice would seem to work. A choice that is older than the later version rightly passes on to it.
+func (e Entry) checkNotReplaced(choice string) error {
+	name, _, _ := strings.Cut(path.Clean(filepath.ToSlash(choice)), "/")
+	if !slices.Contains(e.LeftOut, name) {
+		return nil
+	}
+	remedy := "to grade it, remove its later versions from the folder of submissions and run batch"
+	if latest := intake.LatestVersion(e.uploads(), name); latest.Item != "" {
+		remedy += fmt.Sprintf("; to choose the latest version, name %q", latest.Item)
+	}
+	return fmt.Errorf("%q is an earlier upload, which is left out; %s", name, remedy)
 }
 
 // A file that is handed in alone is graded and stored under a neutral name, so that identical

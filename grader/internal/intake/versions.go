@@ -42,6 +42,16 @@ func withoutReplaced(uploads []Upload) (kept []Upload, replaced []string) {
 	return kept, replaced
 }
 
+// LatestVersion returns the upload that has replaced the dropped upload with the given name. The uploads are those that were kept.
+func LatestVersion(uploads []Upload, replaced string) Upload {
+	for _, upload := range slices.Backward(uploads) {
+		if withoutVersion(upload.As) == withoutVersion(replaced) {
+			return upload
+		}
+	}
+	return Upload{}
+}
+
 // isArchiveWithoutSources reports whether an upload is an archive that holds neither a source file nor
 // another archive, or that cannot be opened.
 func isArchiveWithoutSources(upload Upload) bool {
