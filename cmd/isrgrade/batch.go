@@ -8,7 +8,6 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/urfave/cli/v2"
@@ -80,9 +79,6 @@ func (c *console) batch(ctx *cli.Context) error {
 	}
 	err = c.print(func(out io.Writer) {
 		display.BatchSummary(out, plan.Out, result)
-		if plan.Feedback != "" {
-			display.Feedback(out, plan, result.NoFeedback)
-		}
 		display.NextStep(out, plan, submissions.Layout)
 	})
 	return cmp.Or(err, classVerdict(result.Summary))
@@ -146,7 +142,7 @@ func (c *console) batchPlan(ctx *cli.Context, cfg config.Config, memory *class.M
 		Skipped: config.Leftovers(settings.Parts),
 		Shard:   shard, Only: ctx.StringSlice("only"), Regrade: ctx.Bool("regrade"), Jobs: settings.Jobs,
 		Open: newClassOpener(settings.Confine, c.stderr), ToolsMemory: cacheFile("tools.json"), // caches the compilers' versions
-		Out: ctx.String("output"), Show: settings.Show, Feedback: class.Platform(strings.ToLower(ctx.String("feedback"))),
+		Out: ctx.String("output"), Show: settings.Show, Feedback: feedbackPlatform(ctx, memory, found),
 		Settings: stored, SettingsKept: !hasGradingFlags(ctx), Stated: stated,
 	}, nil
 }

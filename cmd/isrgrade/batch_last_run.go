@@ -174,6 +174,14 @@ func printConfig(ctx *cli.Context, cfg config.Config, memory *class.Memory, w io
 	return cfg.Print(w)
 }
 
+// feedbackPlatform returns the platform that --feedback names or, without that flag, that of the last run.
+func feedbackPlatform(ctx *cli.Context, memory *class.Memory, found class.Class) class.Platform {
+	if ctx.IsSet("feedback") {
+		return class.Platform(strings.ToLower(ctx.String("feedback")))
+	}
+	return memory.Feedback(found.Entries)
+}
+
 // settingsToStore returns the storedSettings of this run, as JSON.
 func settingsToStore(cfg config.Config) ([]byte, error) {
 	text, err := cfg.Stored()

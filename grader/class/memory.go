@@ -12,6 +12,7 @@ import (
 	"isrgrade/grader"
 	"isrgrade/grader/internal/admin/folder"
 	"isrgrade/grader/internal/admin/manifest"
+	"isrgrade/grader/internal/admin/pages"
 	"isrgrade/grader/internal/admin/statefile"
 	"isrgrade/grader/result"
 	"isrgrade/internal/osfile"
@@ -139,6 +140,16 @@ func (m *Memory) Show() result.Show { return m.previous.Show }
 
 // Site returns the web site that the last run's pages linked to.
 func (m *Memory) Site() string { return m.previous.Site }
+
+// Feedback returns the platform for which the last run wrote FeedbackFile. It returns "" if there is none, or if the names of
+// the given submissions lack that platform's ids.
+func (m *Memory) Feedback(entries []Entry) Platform {
+	platform := pages.RememberedFeedback(m.out, m.previous)
+	if pages.CheckFeedback(platform, toStored(entries), "") != nil {
+		return ""
+	}
+	return platform
+}
 
 // NoteSuite adds a note if the last run had hidden cases and suite has none. That usually means that
 // the user forgot the flags of the last run.

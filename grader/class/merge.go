@@ -1,12 +1,14 @@
 package class
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 
 	"isrgrade/grader/internal/admin/folder"
 	"isrgrade/grader/internal/admin/manifest"
 	"isrgrade/grader/internal/admin/merge"
+	"isrgrade/grader/internal/admin/pages"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 )
@@ -74,6 +76,8 @@ func (u *update) commitMerge(merged *merge.Merger) (done Report, err error) {
 	s.facts, s.inShards, s.arrived = merged.Facts, merged.InShards, merged.Arrived
 	s.plan.Entries, s.plan.Roster, s.plan.Students = fromStored(m.Entries), m.Roster, Recall(merged.Settings.Path).storedRoster()
 	s.plan.Overrides, s.plan.SettingsKept, s.key, s.firstReleaseSuite = m.Overrides, merged.Settings.Path == s.plan.Out, m.Key, m.FirstSuite
+	s.plan.Feedback = cmp.Or(Platform(m.Feedback), pages.RememberedFeedback(s.plan.Out, s.previous))
+	m.Feedback = string(s.plan.Feedback)
 	s.selectShard()
 	if err := u.adoptCommands(); err != nil {
 		return Report{}, err

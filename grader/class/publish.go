@@ -35,6 +35,11 @@ func (s *session) publish(m manifest.Run) (Report, error) {
 		return Report{}, err
 	}
 	record, hadFeedback := s.folder.Reports(), pages.StoredFeedback(s.plan.Out)
+	if s.plan.Feedback == "" { // otherwise it is replaced
+		if err := pages.RemoveFeedback(s.plan.Out); err != nil {
+			return Report{}, err
+		}
+	}
 	if !record.IsCurrent(s.plan.Out, s.reportInputs(m)) {
 		var err error
 		if record, err = s.rewriteReports(m, record); err != nil {
@@ -46,7 +51,8 @@ func (s *session) publish(m manifest.Run) (Report, error) {
 		return Report{}, err
 	}
 	done := Report{Summary: record.Summary, Roster: s.plan.Roster, Left: len(s.entries) - record.Summary.Count, OtherCases: s.idsOnNewCases(), NoFeedback: noFeedback}
-	if pages.StoredFeedback(s.plan.Out) == "" {
+	done.Feedback = s.plan.Feedback
+	if done.Feedback == "" {
 		done.RemovedFeedback = hadFeedback
 	}
 	return done, s.writer.MarkFinished()
@@ -56,11 +62,6 @@ func (s *session) publish(m manifest.Run) (Report, error) {
 func (s *session) rewriteReports(m manifest.Run, last pages.Record) (_ pages.Record, err error) {
 	if s.facts, err = s.factsAfter(m, s.entries); err != nil {
 		return pages.Record{}, err
-	}
-	if s.plan.Feedback == "" { // otherwise it is replaced
-		if err := pages.RemoveFeedback(s.plan.Out); err != nil {
-			return pages.Record{}, err
-		}
 	}
 	// If the process is killed below, a page may be newer than the record says.
 	if err := s.writer.WriteReports(pages.Record{}); err != nil {
@@ -103,7 +104,7 @@ func (s *session) forReports(m manifest.Run) pages.Class {
 
 // reportInputs hashes the inputs of the reports: the description of the run, the log and the current results.
 func (s *session) reportInputs(m manifest.Run) string {
-	m.Schema, m.Date, m.Time, m.Settings, m.Named = "", "", time.Time{}, nil, nil // none of them is a reason to rewrite the reports
+	m.Schema, m.Date, m.Time, m.Settings, m.Named, m.Feedback = "", "", time.Time{}, nil, nil, "" // none of them is a reason to rewrite the reports
 	inputs := []any{pages.Version, m, s.facts.Log, s.facts.Statuses, s.facts.SheetEntries, s.facts.Rows}
 	for _, entry := range s.entries {
 		// A stored result is identified by the digest of its inputs and by its offset in the journal.

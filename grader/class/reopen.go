@@ -36,7 +36,7 @@ func reopen(w *folder.Writer, tracks report.Tracks) (*session, manifest.Run, err
 		return nil, m, err
 	}
 	s := storedSession(w.Folder, m, w.Journal)
-	s.writer, s.plan.Tracks, s.plan.Feedback, s.previous = w, tracks, pages.StoredFeedback(out), m
+	s.writer, s.plan.Tracks, s.plan.Feedback, s.previous = w, tracks, pages.RememberedFeedback(out, m), m
 	s.plan.Students = Recall(out).storedRoster()
 	if s.facts, err = readFacts(s.folder, m, w.Journal); err != nil {
 		return nil, m, err

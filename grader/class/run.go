@@ -100,9 +100,11 @@ type Report struct {
 	// of isrgrade produced on different cases were kept. It then lists the ids of the submissions that were
 	// graded on this run's cases. Otherwise it is nil.
 	OtherCases []string
+	// Feedback is the platform for which FeedbackFile was written, or "".
+	Feedback Platform
 	// NoFeedback are the ids of the submissions that FeedbackFile leaves out.
 	NoFeedback []string
-	// RemovedFeedback is the platform of a FeedbackFile that was deleted because the reports have changed, or "".
+	// RemovedFeedback is the platform of a FeedbackFile that was deleted because this run writes none, or "".
 	RemovedFeedback Platform
 	// KeptByMerge describes each result or setting that a merge kept, because the other folders had an older one.
 	// TakenByMerge describes each decision that it changed.

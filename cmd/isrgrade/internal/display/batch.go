@@ -90,13 +90,16 @@ func BatchSummary(w io.Writer, outDir string, r class.Report) {
 		fmt.Fprintln(w)
 	}
 	if r.RemovedFeedback != "" {
-		fmt.Fprintf(w, "deleted the outdated %s; to write it again, run batch with --feedback %s\n", filepath.Join(outDir, class.FeedbackFile), r.RemovedFeedback)
+		fmt.Fprintf(w, "deleted %s; to write it again, run batch with --feedback %s\n", filepath.Join(outDir, class.FeedbackFile), r.RemovedFeedback)
 	}
 	if r.Uncleaned != nil { // errors from cleaning up, which affect no result
 		fmt.Fprintf(w, "not cleaned up: %s\n", report.Visible(r.Uncleaned.Error()))
 	}
 	fmt.Fprintf(w, "reports: %s, %s, %s, %s\n", filepath.Join(outDir, class.IndexFile), filepath.Join(outDir, class.CSVFile),
 		filepath.Join(outDir, class.JSONFile), filepath.Join(outDir, class.JUnitFile))
+	if r.Feedback != "" {
+		writeFeedback(w, outDir, r.Feedback, r.NoFeedback)
+	}
 }
 
 // writeMerge writes what a merge has taken from the other folders, and what it has kept.
@@ -127,9 +130,9 @@ func writeKept(w io.Writer, result class.Report) {
 	}
 }
 
-// Feedback writes the path of the feedback archive and lists the submissions that were left out of it.
-func Feedback(w io.Writer, plan class.Plan, omitted []string) {
-	fmt.Fprintf(w, "feedback for %s: %s\n", plan.Feedback, filepath.Join(plan.Out, class.FeedbackFile))
+// writeFeedback writes the path of the feedback archive and lists the submissions that were left out of it.
+func writeFeedback(w io.Writer, outDir string, platform class.Platform, omitted []string) {
+	fmt.Fprintf(w, "feedback for %s: %s\n", platform, filepath.Join(outDir, class.FeedbackFile))
 	if len(omitted) > 0 {
 		fmt.Fprintf(w, "left out, because they have no grade or no platform id: %d\n", len(omitted))
 	}

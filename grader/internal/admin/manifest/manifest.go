@@ -33,6 +33,8 @@ type Run struct {
 	Key     journal.Key        `json:"key"`              // digests of the run's settings; Content is empty
 	Entries []students.Student `json:"entries"`          // all submissions of the class, sorted by id
 	Roster  *result.RosterGaps `json:"roster,omitempty"` // where the roster and the submissions disagree
+	// Feedback is the platform for which the pages are also written into a zip file, or "".
+	Feedback string `json:"feedback,omitempty"`
 	// FirstSuite is the digest of the cases (Key.Suite) as the first release 1.0.0 computed it.
 	FirstSuite string `json:"first_suite,omitempty"`
 	// PageShow replaces Show for the pages of individual submissions. It is indexed by submission id.

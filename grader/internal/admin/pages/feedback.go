@@ -107,6 +107,15 @@ func WriteFeedback(out string, p Platform, run manifest.Run, isGraded func(id st
 	return omitted, err
 }
 
+// RememberedFeedback returns the platform for which the run in the output folder out wrote feedback, or "". Releases up to
+// 1.9.0 did not store it, so their FeedbackFile tells.
+func RememberedFeedback(out string, run manifest.Run) Platform {
+	if run.Feedback != "" {
+		return Platform(run.Feedback)
+	}
+	return StoredFeedback(out)
+}
+
 // StoredFeedback returns the platform for which the FeedbackFile in out was written, or "" if there is no such file.
 func StoredFeedback(out string) Platform {
 	zipped, err := zip.OpenReader(filepath.Join(out, FeedbackFile))
