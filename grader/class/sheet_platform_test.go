@@ -10,6 +10,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"isrgrade/grader/gradebook"
 	"isrgrade/grader/result"
 )
 
@@ -18,14 +19,21 @@ import (
 //   - after "grades fill", each cell equals the final score, or the output names the student with both values and the reason;
 //   - the list names exactly the people whose final score is not the value that was last written or seen;
 //   - "grades verify" on a fresh download agrees exactly when every cell is the final score or was accepted;
-//   - following the advice of "grades verify" reaches that state, and accepts no changed cell whose score was never uploaded;
-//   - no grade that someone else set is replaced without --replace, except by the first fill.
+//   - following the advice of "grades verify" reaches that state, and accepts no changed cell whose score was never uploaded,
+//     unless that cell was accepted before;
+//   - no grade that someone else set is replaced without --replace, except by the first fill;
+//   - a reopened attempt gets no zero, in any language;
+//   - an accepted grade whose score has moved is named as such, and can be accepted again;
+//   - "grades verify" warns of two deductions only for a late student who has one of the instructor's, and always if Canvas has
+//     taken its own from the final score.
 //
 // Grades change on the platform too: an assistant types one, and Canvas deducts for lateness and copies a group's grade.
 type platformModel struct {
-	t        *testing.T
-	class    *classroom
-	isMoodle bool
+	t          *testing.T
+	class      *classroom
+	isMoodle   bool
+	words      moodleWords
+	isReopened bool // Di's attempt is reopened until she hands in
 
 	clock              int
 	cells              map[string]string // the platform's gradebook, by student
@@ -41,7 +49,23 @@ type platformModel struct {
 	isLate, inGroup bool                 // Canvas deducts 10 points from Ben's grade, and copies Ada's to Cy
 	ours            map[string][]string  // every cell that a fill has written, or that a sheet showed with the final score
 	accepted        map[string][2]string // the cell and the score that were accepted
+	lastAccepted    map[string][2]string // the same, for as long as the sheets show that cell
 }
+
+// moodleWords are the statuses of one of Moodle's language packs.
+type moodleWords struct{ none, submitted, reopened, followUp string }
+
+var platformLanguages = []moodleWords{
+	{"No submission", "Submitted for grading", "Reopened", "Graded - resubmitted"},
+	{"Keine Abgabe", "Zur Bewertung abgegeben", "Erneut geöffnet", "Bewertet - Folgeabgabe empfangen"},
+	{"Sin entrega", "Enviado para calificar", "Reabierto", "Calificado - envío de seguimiento recibido"},
+}
+
+func (m *platformModel) hasEmptyAttempt(id string) bool {
+	return m.isMoodle && m.isReopened && id == "104" && m.handedAt[id] == 0
+}
+
+func (m *platformModel) hasLatePolicy(id string) bool { return m.isLate && !m.isMoodle && id == "102" }
 
 // A download is the sheet of a section at one time.
 type download struct {
@@ -66,12 +90,15 @@ func (m *platformModel) download(section int) download {
 		text = "Identifier,Full name,Status,Maximum Grade,Grade can be changed,Last modified (submission),Grade\n"
 	}
 	for _, id := range platformSections[section] {
-		status, date := "No submission", "-"
+		status, date := m.words.none, "-"
+		if m.hasEmptyAttempt(id) {
+			status = m.words.reopened
+		}
 		if m.handedAt[id] > 0 {
-			status, date = "Submitted for grading", fmt.Sprint("day ", m.handedAt[id])
+			status, date = m.words.submitted, fmt.Sprint("day ", m.handedAt[id])
 		}
 		if m.cells[id] != "" && m.handedAt[id] > m.gradedAt[id] {
-			status += " - Graded - resubmitted"
+			status += " - " + m.words.followUp
 		}
 		if m.isMoodle {
 			editable := map[bool]string{false: "Yes", true: "No"}[m.locked[id]]
@@ -115,7 +142,7 @@ func (m *platformModel) upload(file download) {
 }
 
 func (m *platformModel) importGrade(id, cell string) {
-	if points, err := strconv.ParseFloat(cell, 64); err == nil && m.isLate && !m.isMoodle && id == "102" && cell != m.cells[id] {
+	if points, err := strconv.ParseFloat(cell, 64); err == nil && m.hasLatePolicy(id) && cell != m.cells[id] {
 		cell = result.Points(max(0, points*100-1000) + 0.5).String()
 	}
 	m.setGrade(id, cell)
@@ -125,4 +152,35 @@ func (m *platformModel) importGrade(id, cell string) {
 func (m *platformModel) handIn(id, program string) {
 	m.handedAt[id], m.isUnseen[id] = m.now(), true
 	m.waiting[id] = program + fmt.Sprintln("# version", m.clock)
+}
+
+// checkAcceptedBefore checks the differences of a sheet with the given cells.
+func (m *platformModel) checkAcceptedBefore(r *rapid.T, differences []gradebook.Difference, cells map[string]string) {
+	for id, cell := range cells {
+		if m.lastAccepted[id][0] != cell {
+			delete(m.lastAccepted, id)
+		}
+	}
+	for _, d := range differences {
+		last, found := m.lastAccepted[d.SheetID]
+		hasMoved := found && last[1] != d.Score
+		if d.WasAccepted && !(hasMoved && d.PlatformMayBeRight) || d.IsChanged && hasMoved && !d.WasAccepted {
+			r.Fatalf("the cell and the score that were last accepted are %q, and the row is %+v", last, d)
+		}
+	}
+}
+
+func (m *platformModel) checkTwoDeductions(r *rapid.T, book Gradebook, rows []gradebook.Difference) {
+	for _, d := range rows {
+		var want result.Points
+		isSure := true
+		at := slices.IndexFunc(book.Results, func(graded result.Result) bool { return graded.ID == d.ID })
+		if deduct := book.facts.Commands[d.ID].Override.Deduct; deduct != nil && at >= 0 && m.hasLatePolicy(d.ID) {
+			want = *deduct
+			isSure = d.IsChanged && d.Cell == (book.Results[at].Score-1000).String()
+		}
+		if d.LateDeduction != want && (isSure || d.LateDeduction != 0) {
+			r.Fatalf("want a warning of the deduction %s: %+v", want, d)
+		}
+	}
 }

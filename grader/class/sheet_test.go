@@ -22,6 +22,9 @@ import (
 func (m *platformModel) plan(r *rapid.T) Plan {
 	for id, program := range m.waiting {
 		name := fmt.Sprintf("%s_%s_9%[2]s_leader.sh", strings.ToLower(strings.ReplaceAll(platformStudents[id], " ", "")), id)
+		if m.hasLatePolicy(id) {
+			name = strings.Replace(name, "_", "_LATE_", 1)
+		}
 		if m.isMoodle {
 			name = fmt.Sprintf("%s_%s_assignsubmission_file/leader.sh", platformStudents[id], id)
 		}
@@ -152,6 +155,9 @@ func (m *platformModel) fill(r *rapid.T, file download, options gradebook.Option
 		if isOthers && cell != before[id] && !slices.Contains(options.Replace, id) {
 			r.Fatalf("the grade %s of %s was set on the platform, and is replaced by %s", before[id], id, cell)
 		}
+		if m.hasEmptyAttempt(id) && scores[id] == "" && cell != before[id] {
+			r.Fatalf("the attempt of %s is reopened, and gets %s", id, cell)
+		}
 		if cell != before[id] {
 			m.ours[id] = append(m.ours[id], cell, before[id]) // the upload may be skipped
 		}
@@ -164,6 +170,7 @@ func (m *platformModel) fill(r *rapid.T, file download, options gradebook.Option
 			r.Fatalf("%s has %q in the file and %q in the results; the differences are %v", id, cell, score, filling.Differences)
 		}
 	}
+	m.checkAcceptedBefore(r, filling.Differences, file.cells())
 	maps.Copy(m.remembered, file.cells())
 	m.checkList(r, report.NeedsAttention(book.Index(), report.SheetGaps{}))
 	m.filled = append(m.filled, file)
@@ -184,6 +191,7 @@ func (m *platformModel) verify(r *rapid.T, section int, accept ...string) []grad
 		_, isWaiting := m.waiting[id]
 		if slices.Contains(accept, id) {
 			m.accepted[id] = [2]string{cell, strings.Trim(scores[id], "?")}
+			m.lastAccepted[id] = m.accepted[id]
 		}
 		if _, isKnown := m.remembered[id]; !isKnown { // the first fill may replace it
 			m.ours[id] = append(m.ours[id], cell)
@@ -197,7 +205,7 @@ func (m *platformModel) verify(r *rapid.T, section int, accept ...string) []grad
 			delete(m.accepted, id)
 		case m.locked[id] && cell != "EX" && at < 0:
 			r.Fatalf("%s is locked, and is not named", id)
-		case m.locked[id]:
+		case m.locked[id], m.hasEmptyAttempt(id) && scores[id] == "" && at >= 0:
 		case at < 0 && !hasScore(cell, scores[id]):
 			r.Fatalf("%s has %q on the platform and %q in the results, and is not named", id, cell, scores[id])
 		case at >= 0 && hasScore(cell, scores[id]) && !(m.isMoodle && strings.Contains(differences[at].Why, "download the submissions again")):
@@ -207,9 +215,33 @@ func (m *platformModel) verify(r *rapid.T, section int, accept ...string) []grad
 		}
 		delete(m.isUnseen, id)
 	}
+	m.checkAcceptedBefore(r, differences, file.cells())
+	m.checkTwoDeductions(r, book, slices.Concat(differences, verified.Accepted))
 	maps.Copy(m.remembered, file.cells())
 	m.checkList(r, report.NeedsAttention(book.Index(), report.SheetGaps{}))
 	return differences
+}
+
+// deductAndAccept uploads a deduction for Ben, who may be late, accepts what the platform makes of it, and moves the score.
+// Random steps would seldom come in this order.
+func (m *platformModel) deductAndAccept(r *rapid.T) {
+	const id, section = "102", 1
+	if m.scores(r)[id] == "?" {
+		return
+	}
+	deduct := func(points result.Points) {
+		_, err := Decide(m.class.plan.Out, Request{IDs: []string{id}, Override: Override{Deduct: &points}}, findTrack)
+		if err != nil && !errors.As(err, new(*RequestError)) { // the grader may have failed
+			r.Fatal(err)
+		}
+	}
+	deduct(500)
+	m.upload(m.fill(r, m.download(section), gradebook.Options{}))
+	m.verify(r, section)
+	m.verify(r, section, id)
+	deduct(0)
+	m.fill(r, m.download(section), gradebook.Options{})
+	m.verify(r, section)
 }
 
 // followAdvice does what "grades verify" says, until both sections agree.
@@ -241,10 +273,10 @@ func (m *platformModel) follow(r *rapid.T, section int, differences []gradebook.
 			m.batch(r)
 		case strings.Contains(d.Why, "the grader failed"):
 			m.class.decide(setPoints(d.ID, 5000))
-		case d.IsConflict, d.CanReplace && replace:
+		case d.IsConflict && !d.WasAccepted, d.CanReplace && replace:
 			m.upload(m.fill(r, m.download(section), gradebook.Options{Replace: []string{d.SheetID}}))
 		case d.PlatformMayBeRight:
-			if d.IsChanged && d.CanReplace && !slices.Contains(m.ours[d.SheetID], d.Score) {
+			if d.IsChanged && d.CanReplace && !d.WasAccepted && !slices.Contains(m.ours[d.SheetID], d.Score) {
 				r.Fatalf("the advice is to accept a cell, but the score was never uploaded: %+v", d)
 			}
 			m.verify(r, section, d.SheetID)
@@ -291,6 +323,7 @@ func TestVerifyAgreesExactlyWhenThePlatformHasTheFinalScores(t *testing.T) {
 			t: t, class: newClassroom(t, nil), isMoodle: rapid.Bool().Draw(r, "Moodle"), cells: map[string]string{}, locked: map[string]bool{},
 			gradedAt: map[string]int{}, handedAt: map[string]int{}, waiting: map[string]string{}, isUnseen: map[string]bool{}, remembered: map[string]string{},
 			isLate: rapid.Bool().Draw(r, "late policy"), inGroup: rapid.Bool().Draw(r, "group"), ours: map[string][]string{}, accepted: map[string][2]string{},
+			words: rapid.SampledFrom(platformLanguages).Draw(r, "language"), isReopened: rapid.Bool().Draw(r, "reopened"), lastAccepted: map[string][2]string{},
 		}
 		m.class.plan.Grading.Options.ScoreOnly = true
 		section := func() int { return rapid.IntRange(0, 1).Draw(r, "section") }
@@ -314,6 +347,7 @@ func TestVerifyAgreesExactlyWhenThePlatformHasTheFinalScores(t *testing.T) {
 			func() { m.locked[m.student(r)] = m.isMoodle },
 			func() { m.setGrade(m.student(r), rapid.SampledFrom([]string{"EX", "55", "N/A"}).Draw(r, "by hand")) },
 			func() { m.followAdvice(r) },
+			func() { m.deductAndAccept(r) },
 		}
 		for range 20 {
 			steps[rapid.IntRange(0, len(steps)-1).Draw(r, "step")]()

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"isrgrade/grader/internal/admin/uploaded"
+	"isrgrade/grader/result"
 )
 
 // A Difference is a student whose cell in the filled or verified sheet is not the final score.
@@ -27,6 +28,11 @@ type Difference struct {
 	PlatformMayBeRight, CanReplace bool
 	// IsConflict is set if the cell was changed on the platform, and Score was never uploaded.
 	IsConflict bool
+	// WasAccepted is set if this cell was accepted for another score. The platform may then be right even in a conflict.
+	WasAccepted bool
+	// LateDeduction is the instructor's deduction from a late student whose cell is lower still, so that the lateness may have
+	// cost points twice. It is 0 for any other student.
+	LateDeduction result.Points
 }
 
 // compare records the cell of a student, as it is after filling, and a difference unless it equals the final score or
@@ -53,6 +59,7 @@ func (f *filler) compare(r *row) error {
 		agrees = grade.AgreesWithNoScore() && !(isWaiting && grade.IsZero())
 	}
 	r.state = f.stateOf(r, agrees && r.written == "")
+	d.LateDeduction = f.lateDeduction(r, grade)
 	resubmission := f.remember(r, grade)
 	switch {
 	case r.isAccepted:

@@ -96,6 +96,10 @@ func (f *filler) changeFor(r *row) (Change, string, error) {
 		f.identify(at, waiting.ID)
 		return change, noCurrentResult, nil
 	}
+	if len(results) == 0 && student.IsTest { // it is not missing, and gets no zero
+		f.identify(at, f.absentID(student))
+		return change, noSubmission, nil
+	}
 	if len(results) == 0 {
 		if student.HandedIn {
 			person.Note = fmt.Sprintf("the status is %q", student.Status)
@@ -108,7 +112,7 @@ func (f *filler) changeFor(r *row) (Change, string, error) {
 			}
 		}
 		f.listMissing(r, person)
-		return change, "there is no submission", nil
+		return change, noSubmission, nil
 	}
 	if results[0].Program == "" && results[0].PointsSet && len(f.results[at]) == 1 && f.isNotDownloaded(at, student) && !r.isAccepted {
 		person.Note = fmt.Sprintf("you set %s points, but the status is %q; %s", results[0].Score, student.Status, uploaded.DownloadAgain)
@@ -204,6 +208,8 @@ func (f *filler) score(result result.Result) (result.Points, error) {
 	}
 }
 
+const noSubmission = "there is no submission"
+
 // These reasons for leaving a cell unchanged include their remedy.
 const (
 	graderFailed    = "the grader failed, not the program: grade it again"
@@ -244,7 +250,10 @@ func (f *filler) whySkipped(student classlist.Student, score result.Points) stri
 	return ""
 }
 
-// whyNoZero returns why a student without a result must not get 0, or "".
+const useEnglish = "download the worksheet with Moodle's language set to English"
+
+// whyNoZero returns why a student without a result must not get 0, or "". In Moodle's worksheet, only a status that is known
+// to mean "no submission" allows a zero, since any other may stand for work that the download lacks.
 func (f *filler) whyNoZero(at int, student classlist.Student) string {
 	switch before := student.Row.Text(f.column); {
 	case f.hasPoints(student.Row, "0"):
@@ -253,6 +262,10 @@ func (f *filler) whyNoZero(at int, student classlist.Student) string {
 		return fmt.Sprintf("the sheet says %q", before)
 	case student.HandedIn || student.Extension != "":
 		return fmt.Sprintf("the status is %q", cmp.Or(student.Status, student.Extension))
+	case f.sheet.list.IsWorksheet() && !student.NoSubmission && student.Status != "":
+		return fmt.Sprintf("isrgrade does not know the status %q; %s", student.Status, useEnglish)
+	case f.sheet.list.IsWorksheet() && !student.NoSubmission:
+		return "the row has no status that isrgrade can read; " + useEnglish
 	}
 	return cmp.Or(f.noZeroReason[at], f.noZeroForAll, f.whySkipped(student, 0))
 }

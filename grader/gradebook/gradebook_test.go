@@ -57,7 +57,7 @@ func TestOnlyTheCellsOfTheColumnChange(t *testing.T) {
 	if filling.Same != 1 || len(filling.Changes) != 1 || filling.Changes[0] != (Change{3, "501", "name of 501", "", "87.5"}) {
 		t.Errorf("Changes = %+v, Same = %d; want one of each", filling.Changes, filling.Same)
 	}
-	if !slices.Equal(filling.Unknown, []string{"name of 777 (777)"}) || !slices.Equal(filling.Missing, []string{"Excused (503)", "Student, Test (999)"}) {
+	if !slices.Equal(filling.Unknown, []string{"name of 777 (777)"}) || !slices.Equal(filling.Missing, []string{"Excused (503)"}) {
 		t.Errorf("unmatched: %q and %q; want 777, and those without a submission", filling.Unknown, filling.Missing)
 	}
 }

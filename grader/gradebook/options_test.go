@@ -94,6 +94,9 @@ func TestOnlyStudentsWhoHandedInNothingGetAZero(t *testing.T) {
 		{"not graded yet", moodle, nil, Options{Ungraded: results{fromMoodle("Bo Birch", "2", 0)}}, []string{"Ann Ash", "Cy Dale"}},
 		{"submitted after the download", strings.Replace(moodle, "No submission", "Submitted for grading - 1 day late", 1), nil, Options{}, []string{"Bo Birch", "Cy Dale"}},
 		{"graded by hand, or excused", strings.Replace(strings.Replace(moodle, ",,", ",80,", 1), ",,", ",EX,", 1), nil, Options{}, []string{"Cy Dale"}},
+		{"Canvas's test student", canvas + "\"Student, Test\",3,,\n", nil, Options{}, []string{"Ash, Ann", "Birch, Bo"}},
+		{"a real student of that name", canvas + "\"Student, Test\",3,S3,\n", nil, Options{}, []string{"Ash, Ann", "Birch, Bo", "Student, Test"}},
+		{"numbered ids, but no worksheet", "ID,Name,Grade\nstudent1,Ann Ash,\n", nil, Options{}, []string{"Ann Ash"}},
 		{"a Canvas group", canvas, results{{ID: "1", Program: "team_a_1_9_a.c", Score: 100}}, Options{}, nil},
 	} {
 		test.options.ZeroMissing = true

@@ -74,3 +74,35 @@ func TestAStudentInTwoSectionsIsNotFilled(t *testing.T) {
 		t.Errorf("changed %+v, left %+v; want Bo filled and Ann left", filling.Changes, filling.Unsure)
 	}
 }
+
+// Bo's status is in a language that isrgrade does not know, so only Ann can get a zero.
+func TestOnlyAStatusThatMeansNoSubmissionAllowsAZero(t *testing.T) {
+	for why, statuses := range map[string][]string{
+		"": {
+			"No submission", "Keine Abgabe", "Sin entrega", "Pas de travail remis", "Não submetido", "No s'ha tramès", "Нет ответа на задание",
+			"No submission - Assignment is overdue by: 3 days", "No submission - ", "No s’ha tramès – 3 dies", "No submission\nAssignment is overdue by: 3 days",
+		},
+		"no zero: the status is": {
+			"Reopened", "Erneut geöffnet", "Reabierto", "Rouvert", "Riaperto", "Reaberta", "Heropend", "Возобновлено", "Kladwerk (nog niet ingestuurd)",
+			"S'ha tramès per qualificar", "Opdracht ingestuurd om te beoordelen", "Sin entrega - Plazo ampliado hasta: 2 de marzo de 2026",
+		},
+		"language set to English": {"", "Palautettu", "No submission needed"},
+	} {
+		for _, status := range statuses {
+			for _, header := range []string{englishHeader, unknownHeader} {
+				sheet := header + "Participant 5,Ann Ash,\"" + status + "\",,,100\nParticipant 6,Bo Birch,Palautettu,,,100\n"
+				filling := fillWith(t, sheet, Options{ZeroMissing: true})
+				if hasZero := len(filling.Changes) == 1; hasZero != (why == "") || !strings.Contains(filling.Missing[0], why) {
+					t.Errorf("%q gives %+v and %q; want the reason %q", sheet, filling.Changes, filling.Missing[0], why)
+				}
+			}
+		}
+	}
+}
+
+func TestTheStatusIsFoundByItsTitleAfterTheColumnsWereMoved(t *testing.T) {
+	const sheet = "ID,Bewertung,Bestwertung,Status\nTeilnehmer/in5,,100,Keine Abgabe\nTeilnehmer/in6,,100,Erneut geöffnet\n"
+	if got, want := fillWith(t, sheet, Options{ZeroMissing: true}).Text, strings.Replace(sheet, ",,", ",0,", 1); string(got) != want {
+		t.Errorf("the sheet is %q; want %q", got, want)
+	}
+}

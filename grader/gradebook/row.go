@@ -72,6 +72,8 @@ func (f *filler) remember(r *row, grade uploaded.Grade) (resubmission string) {
 	person.IsRepeated = f.isRepeated(r)
 	if r.isAccepted {
 		person.Accepted = new(f.acceptance(r))
+	} else if r.person.LastAccepted.IsAbout(grade) {
+		person.LastAccepted = r.person.LastAccepted
 	}
 	for _, person.ID = range f.ids[r.at] {
 		f.filling.Rows = append(f.filling.Rows, person)

@@ -3,8 +3,10 @@ package gradebook
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"isrgrade/grader/internal/admin/uploaded"
+	"isrgrade/grader/result"
 )
 
 // This file has the three-way rule. It compares our final score and the platform's cell with their base, which is the grade that was
@@ -114,8 +116,43 @@ func (f *filler) advise(d *Difference, r *row) {
 		d.PlatformMayBeRight, d.CanReplace = true, canWrite
 	}
 	d.IsChanged = rule.isProtected && r.why == ""
-	if d.IsChanged && r.person.Base[0].Points != nil {
+	if earlier := f.earlierAcceptance(r); earlier != "" && (d.IsConflict || d.PlatformMayBeRight) {
+		d.WasAccepted, d.PlatformMayBeRight = true, true
+		d.Why = strings.TrimPrefix(r.why+"; "+earlier, "; ")
+	} else if d.IsChanged && r.person.Base[0].Points != nil {
 		known := r.person.Base[0]
 		d.Known = f.formatPoints(uploaded.Scale(*known.Points, known.Max, f.sheetMax.points))
 	}
+}
+
+// earlierAcceptance says for which other score the cell of a row was accepted, or returns "" if it was not.
+func (f *filler) earlierAcceptance(r *row) string {
+	last, now := r.person.LastAccepted, f.acceptance(r)
+	if !last.IsAbout(now.Cell) || slices.Equal(last.Scores, now.Scores) {
+		return ""
+	}
+	var scores []string
+	for _, score := range last.Scores {
+		if len(r.results) > 0 {
+			score = uploaded.Scale(score, r.results[0].MaxScore, f.sheetMax.points)
+		}
+		scores = append(scores, f.formatPoints(score))
+	}
+	return "the cell was accepted when the results had " + cmp.Or(strings.Join(scores, " or "), "no score")
+}
+
+// lateDeduction returns the instructor's deduction if the work is late and the platform has lowered the grade too, as a late
+// policy does. Otherwise it returns 0.
+func (f *filler) lateDeduction(r *row, cell uploaded.Grade) result.Points {
+	scored := r.scored()
+	if len(scored) != 1 || cell.Points == nil || !r.isAccepted && rules[r.state].remedy == fillIt {
+		return 0
+	}
+	one := scored[0]
+	isLate := one.Late != "" || f.filling.Late[one.ID] != ""
+	isLower := *cell.Points < uploaded.Scale(one.Score, one.MaxScore, f.sheetMax.points) && !cell.Agrees(one.Score, one.MaxScore)
+	if !isLate || !isLower || one.PointsSet || one.GradedScore == nil {
+		return 0
+	}
+	return *one.GradedScore - one.Score
 }

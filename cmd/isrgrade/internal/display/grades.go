@@ -48,7 +48,7 @@ func GradeChanges(out io.Writer, filling gradebook.Filling, book class.Gradebook
 		fmt.Fprintf(out, "%s from the results:\n", report.Plural(len(differences), "cell differs", "cells differ"))
 	}
 	writeDifferences(out, differences, book, command)
-	writeAccepted(out, filling.Accepted)
+	writeAccepted(out, filling.Accepted, book)
 	writeWithoutRow(out, withoutRow)
 	writeChoice(out, differences, command)
 	var unstored report.SheetGaps
@@ -90,39 +90,72 @@ func valuesOf(d gradebook.Difference) string {
 	return fmt.Sprintf("%s: the sheet has %s, and the results %s", d.Student, cmp.Or(d.Cell, "nothing"), cmp.Or(d.Score, "no score"))
 }
 
-// writeDifferences lists the rows that differ. Those in which both sides have changed come last, with their own command.
+// writeDifferences lists the rows that differ. Those in which both sides have changed come last, with their own commands.
 func writeDifferences(out io.Writer, all []gradebook.Difference, book class.Gradebook, command SheetCommand) {
-	var conflicts strings.Builder
-	var ids []string
+	var conflicts, acceptedBefore []gradebook.Difference
 	for _, d := range all {
-		if d.IsConflict {
-			writeDifference(&conflicts, d)
-			ids = append(ids, d.SheetID)
-			continue
-		}
-		writeDifference(out, d)
-		if d.CanAccept {
-			fmt.Fprintf(out, "    or, to keep the old score: %s\n", report.DecideCommand(cmp.Or(book.Folder(), unknownFolder), d.ID, "--accept"))
+		switch {
+		case d.WasAccepted:
+			acceptedBefore = append(acceptedBefore, d)
+		case d.IsConflict:
+			conflicts = append(conflicts, d)
+		default:
+			writeDifference(out, d, book)
 		}
 	}
-	if ids != nil {
-		fmt.Fprintf(out, "Changed on both sides, so the platform's grade does not come from the final score:\n%s", &conflicts)
-		fmt.Fprintf(out, "Write the final scores, and upload that file:\n  %s\n", report.Visible(command("fill", "--replace", strings.Join(ids, ","), "--write")))
+	if conflicts != nil {
+		fmt.Fprintln(out, "Changed on both sides, so the platform's grade does not come from the final score:")
+		ids, _ := writeGroup(out, conflicts, book)
+		fmt.Fprintf(out, "Write the final scores, and upload that file:\n  %s\n", report.Visible(command("fill", "--replace", ids, "--write")))
 		fmt.Fprintln(out, "To keep such a grade instead, accept that student by id when you verify.")
+	}
+	if acceptedBefore != nil {
+		fmt.Fprintln(out, "Accepted before, but the final score has changed since:")
+		ids, replaceable := writeGroup(out, acceptedBefore, book)
+		fmt.Fprintf(out, "To keep these grades, accept them again:\n  %s\n", report.Visible(command("verify", "--accept", ids)))
+		if replaceable != "" {
+			fmt.Fprintf(out, "If the new scores count, write them, and upload that file:\n  %s\n", report.Visible(command("fill", "--replace", replaceable, "--write")))
+		}
 	}
 }
 
-func writeDifference(out io.Writer, d gradebook.Difference) {
+// writeGroup lists some rows. It returns the ids of all, and of those whose cell can be replaced, each as the value of a flag.
+func writeGroup(out io.Writer, group []gradebook.Difference, book class.Gradebook) (all, replaceable string) {
+	var ids, toReplace []string
+	for _, d := range group {
+		writeDifference(out, d, book)
+		ids = append(ids, d.SheetID)
+		if d.CanReplace {
+			toReplace = append(toReplace, d.SheetID)
+		}
+	}
+	return strings.Join(ids, ","), strings.Join(toReplace, ",")
+}
+
+func writeDifference(out io.Writer, d gradebook.Difference, book class.Gradebook) {
 	line := valuesOf(d) + "; " + d.Why
 	if d.Known != "" {
 		line += " from " + d.Known
 	}
 	fmt.Fprintf(out, "  %s\n", report.Visible(line))
+	if d.CanAccept {
+		fmt.Fprintf(out, "    or, to keep the old score: %s\n", report.DecideCommand(cmp.Or(book.Folder(), unknownFolder), d.ID, "--accept"))
+	}
+	warnOfTwoDeductions(out, d, book)
 }
 
-func writeAccepted(out io.Writer, all []gradebook.Difference) {
+func warnOfTwoDeductions(out io.Writer, d gradebook.Difference, book class.Gradebook) {
+	if d.LateDeduction <= 0 {
+		return
+	}
+	fmt.Fprintf(out, "    warning: the work is late, and the results already have your deduction of %s; with a late policy, the student loses points twice\n", d.LateDeduction)
+	fmt.Fprintf(out, "    to remove your deduction: %s\n", report.DecideCommand(cmp.Or(book.Folder(), unknownFolder), d.ID, "--deduct 0"))
+}
+
+func writeAccepted(out io.Writer, all []gradebook.Difference, book class.Gradebook) {
 	for _, d := range all {
 		fmt.Fprintf(out, "Accepted: %s.\n", report.Visible(strings.TrimSuffix(valuesOf(d)+"; "+d.Why, "; ")))
+		warnOfTwoDeductions(out, d, book)
 	}
 }
 
@@ -131,6 +164,9 @@ func writeChoice(out io.Writer, differences []gradebook.Difference, command Shee
 	var toAccept, toReplace []string
 	hasGrade := false
 	for _, d := range differences {
+		if d.WasAccepted { // writeDifferences has given its commands
+			continue
+		}
 		if d.PlatformMayBeRight {
 			toAccept, hasGrade = append(toAccept, d.SheetID), hasGrade || d.IsChanged || d.Score == "" && d.Cell != ""
 		}
@@ -165,7 +201,7 @@ func Verification(out io.Writer, verified gradebook.Filling, book class.Gradeboo
 	for _, d := range verified.Excused {
 		fmt.Fprintln(out, report.Visible(fmt.Sprintf("Not compared: %s has %s in the sheet, and %s in the results.", d.Student, d.Cell, cmp.Or(d.Score, "no score"))))
 	}
-	writeAccepted(out, verified.Accepted)
+	writeAccepted(out, verified.Accepted, book)
 	writeWithoutRow(out, withoutRow)
 	writeChoice(out, differences, command)
 	if slices.ContainsFunc(differences, func(d gradebook.Difference) bool { return d.CanFill }) {

@@ -33,15 +33,17 @@ type Student struct {
 	Keys             []string // ids, logins and email addresses
 	Name, Email      string
 	Identifier, Late string // the cells in the columns titled "Identifier" and "Late"
+	IsTest           bool   // the account that Canvas adds when an instructor opens the Student View
 	// The remaining fields come from Moodle's grading worksheet.
-	Status    string
-	Draft     bool   // files were uploaded and never submitted
-	HandedIn  bool   // there is a draft or a submission
-	Reopened  bool   // an earlier attempt was handed in, and the new one is still empty
-	Extension string // the status, if it mentions an extension
-	Modified  string // the date of the submission's last change; "-" without a submission
-	FollowUp  bool   // the submission is newer than the grade
-	Locked    bool   // the grade cannot be changed
+	Status       string
+	NoSubmission bool   // the status is known to say that nothing was handed in
+	Draft        bool   // files were uploaded and never submitted
+	HandedIn     bool   // there is a draft or a submission
+	Reopened     bool   // an earlier attempt was handed in, and the new one is still empty
+	Extension    string // the status, if it mentions an extension
+	Modified     string // the date of the submission's last change; "-" without a submission
+	FollowUp     bool   // the submission is newer than the grade
+	Locked       bool   // the grade cannot be changed
 
 	parsedName personName // Name, parsed
 }
@@ -116,6 +118,7 @@ func (l *List) add(row table.Row) *Problem {
 	student := Student{Row: row, Identifier: row.Text(c.identifier), Late: row.Text(c.late)}
 	student.Name = cmp.Or(row.Text(c.name), strings.TrimSpace(row.Text(c.firstName)+" "+row.Text(c.lastName)))
 	student.parsedName = parseName(student.Name)
+	student.IsTest = l.isTestStudent(student)
 	l.Worksheet.fillStudent(&student)
 	for _, column := range c.keys { // the columns of ids, logins and email addresses
 		text := row.Text(column.index)
@@ -140,6 +143,14 @@ func (l *List) add(row table.Row) *Problem {
 	}
 	l.Students = append(l.Students, student)
 	return nil
+}
+
+// isTestStudent recognizes Canvas's test student. Unlike a real student of that name, it has no id in the school's system.
+func (l *List) isTestStudent(student Student) bool {
+	c := l.columns
+	isCanvas := c.hasCanvasIDs() || NormalizeTitle(l.Header.Text(c.name)) == "student"
+	hasSchoolID := slices.ContainsFunc(c.keysTitled("sis user id"), func(key keyColumn) bool { return student.Row.Text(key.index) != "" })
+	return isCanvas && !hasSchoolID && slices.Contains([]string{"student, test", "test student"}, NormalizeTitle(student.Name))
 }
 
 // findParticipants recognizes Moodle's grading worksheet in any language: a column of

@@ -29,6 +29,13 @@ type Worksheet struct {
 // HasStatus reports whether there is a status column, which marks uploads that were never submitted.
 func (w Worksheet) HasStatus() bool { return w.statusColumn >= 0 }
 
+// IsWorksheet reports whether the list is Moodle's grading worksheet, whether or not its status can be read. Other tables
+// may have one of the three signs, such as ids like "student7".
+func (l *List) IsWorksheet() bool {
+	hasParticipants, hasMaximum := l.participantPrefix != "", l.Worksheet.MaximumColumn >= 0
+	return hasParticipants && hasMaximum || l.Worksheet.HasStatus() && (hasParticipants || hasMaximum)
+}
+
 // participantWord returns the text before the number in an id like "Participant 501", or "" for any other text.
 func participantWord(text string) string {
 	word := strings.TrimRight(text, "0123456789")
@@ -70,7 +77,7 @@ func (l *List) findWorksheet() {
 		}
 		l.findByPosition(&w, rows)
 	}
-	if at := find("status"); at >= 0 && w.statusColumn < 0 && find("identifier") >= 0 {
+	if at := find("status"); at >= 0 && w.statusColumn < 0 && (find("identifier") >= 0 || anyCell(l.participantRows(), at, isKnownStatus)) {
 		w.statusColumn = at
 	}
 	l.Worksheet = w
@@ -117,7 +124,7 @@ func (l *List) findByPosition(w *Worksheet, rows []table.Row) {
 		}
 	}
 	for at := 1; at < w.GradeColumn && w.statusColumn < 0; at++ {
-		if at != l.columns.name && !slices.Contains(l.columns.groups, at) && anyCell(rows, at, isHandedIn) {
+		if at != l.columns.name && !slices.Contains(l.columns.groups, at) && anyCell(rows, at, isKnownStatus) {
 			w.statusColumn = at
 		}
 	}
@@ -135,7 +142,10 @@ func (l *List) findByPosition(w *Worksheet, rows []table.Row) {
 // findForeignStatus finds the status column in an unknown language: every cell starts with words, and
 // some cell mentions lateness.
 func (w *Worksheet) findForeignStatus(rows []table.Row) {
-	for at := 1; at < w.GradeColumn && w.foreignStatusColumn < 0 && !anyCell(rows, w.statusColumn, isSubmitted); at++ {
+	if anyCell(rows, w.statusColumn, func(status string) bool { return stateOf(status) == submitted }) {
+		return
+	}
+	for at := 1; at < w.GradeColumn && w.foreignStatusColumn < 0; at++ {
 		isOther := func(text string) bool {
 			state, _, _ := strings.Cut(text, statusSeparator)
 			return state == "" || strings.ContainsAny(state, "0123456789")
@@ -206,9 +216,10 @@ func ParseNumber(text string) (float64, bool) {
 // fillStudent fills in the fields of a student that come from the worksheet's columns.
 func (w Worksheet) fillStudent(student *Student) {
 	student.Status = student.Row.Text(w.statusColumn)
-	student.Draft, student.HandedIn = isDraft(student.Status), isHandedIn(student.Status)
+	state := stateOf(student.Status)
+	student.NoSubmission, student.Draft, student.Reopened = state == noSubmission, state == draft, state == reopened
+	student.HandedIn = state == draft || state == submitted || state == reopened
 	student.Modified, student.FollowUp = student.Row.Text(w.DateColumn), isFollowUp(student.Status)
-	student.Reopened = startsWith(student.Status, "reopened")
 	student.Locked = isNo(student.Row.Text(w.editableColumn))
 	if student.HandedIn {
 		student.Late = cmp.Or(student.Late, lateness(student.Status))
@@ -218,9 +229,6 @@ func (w Worksheet) fillStudent(student *Student) {
 		student.Extension = status
 	}
 }
-
-// statusSeparator joins the parts of a status in every language.
-const statusSeparator = " - "
 
 var (
 	// durationPattern matches a number with a unit. deadlinePattern matches a year or the colon in a time
@@ -249,31 +257,4 @@ func isNo(text string) bool {
 		"no", "nein", "non", "não", "nee", "nej", "nei", "ei", "nie", "ne", "nem", "nu", "ez", "hayır", "không", "tidak",
 		"нет", "ні", "не", "όχι", "いいえ", "否", "아니오", "아니요", "لا", "לא",
 	}, NormalizeTitle(text))
-}
-
-func isDraft(status string) bool {
-	return startsWith(status, "draft", "entwurf", "brouillon", "borrador", "bozza", "esborrany", "rascunho", "trabalho em curso",
-		"concept", "versión preliminar", "zirriborroa", "черновик")
-}
-
-// isFollowUp reports whether a status says that the submission is newer than the grade. In other languages, only the
-// date shows that.
-func isFollowUp(status string) bool {
-	return slices.ContainsFunc(strings.Split(status, statusSeparator), func(part string) bool {
-		return startsWith(part, "follow up submission received", "resubmitted", "folgeabgabe empfangen", "travail supplémentaire reçu",
-			"envío posterior recibido", "resubmetida", "opvolgingsinzending ontvangen")
-	})
-}
-
-func isHandedIn(status string) bool { return isDraft(status) || isSubmitted(status) }
-
-func isSubmitted(status string) bool {
-	return startsWith(status, "submitted", "reopened", "zur bewertung abgegeben", "remis", "enviado", "consegnato", "submetido", "ingestuurd")
-}
-
-// startsWith reports whether a status starts with one of the phrases. Moodle appends whether the
-// submission is late or graded.
-func startsWith(status string, phrases ...string) bool {
-	status = NormalizeTitle(status) + " "
-	return slices.ContainsFunc(phrases, func(phrase string) bool { return strings.HasPrefix(status, phrase+" ") })
 }

@@ -39,7 +39,9 @@ func (r *List) Join(entries []students.Student) *result.RosterGaps {
 	for i, ids := range submissionIDs {
 		switch len(ids) {
 		case 0:
-			gaps.Missing = append(gaps.Missing, r.person(i))
+			if !r.list.Students[i].IsTest {
+				gaps.Missing = append(gaps.Missing, r.person(i))
+			}
 		case 1:
 		default:
 			gaps.Several = append(gaps.Several, result.PersonSubmissions{Person: r.person(i), Submissions: ids})

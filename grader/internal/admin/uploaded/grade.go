@@ -93,5 +93,8 @@ type Acceptance struct {
 
 // Covers reports whether a, which may be nil, was given for the row as it is now.
 func (a *Acceptance) Covers(now Acceptance) bool {
-	return a != nil && now.Cell.shows(a.Cell) && slices.Equal(a.Scores, now.Scores) && a.Status == now.Status
+	return a.IsAbout(now.Cell) && slices.Equal(a.Scores, now.Scores) && a.Status == now.Status
 }
+
+// IsAbout reports whether a, which may be nil, was given for a cell with this content.
+func (a *Acceptance) IsAbout(cell Grade) bool { return a != nil && cell.shows(a.Cell) }

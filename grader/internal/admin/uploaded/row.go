@@ -26,7 +26,9 @@ type Row struct {
 	// IsRepeated is set if the last write was to replace a grade that had survived or undone an earlier one.
 	IsRepeated bool        `json:"repeated,omitempty"`
 	Accepted   *Acceptance `json:"accepted,omitempty"`
-	Submission Submission  `json:"submission,omitzero"`
+	// LastAccepted is the latest acceptance of the present cell, even if the score or the submission has changed since.
+	LastAccepted *Acceptance `json:"last_accepted,omitempty"`
+	Submission   Submission  `json:"submission,omitzero"`
 	// Column is the platform's id of the column that the fields above describe, or "" if the sheet gives none.
 	Column       string          `json:"column,omitempty"`
 	OtherColumns map[string]Cell `json:"other_columns,omitempty"` // by id
@@ -34,10 +36,11 @@ type Row struct {
 
 // A Cell is what is remembered of a column other than the last one. Its fields are those of [Row].
 type Cell struct {
-	Grade      *Grade      `json:"grade,omitempty"`
-	Base       Base        `json:"base,omitempty"`
-	IsRepeated bool        `json:"repeated,omitempty"`
-	Accepted   *Acceptance `json:"accepted,omitempty"`
+	Grade        *Grade      `json:"grade,omitempty"`
+	Base         Base        `json:"base,omitempty"`
+	IsRepeated   bool        `json:"repeated,omitempty"`
+	Accepted     *Acceptance `json:"accepted,omitempty"`
+	LastAccepted *Acceptance `json:"last_accepted,omitempty"`
 }
 
 // inColumn returns the row as it is known in a column. A column without an id is taken for the last one.
@@ -46,12 +49,13 @@ func (r Row) inColumn(column string) Row {
 		r.Column = cmp.Or(column, r.Column)
 		return r
 	}
-	cells := map[string]Cell{r.Column: {r.Grade, r.Base, r.IsRepeated, r.Accepted}}
+	cells := map[string]Cell{r.Column: {r.Grade, r.Base, r.IsRepeated, r.Accepted, r.LastAccepted}}
 	maps.Copy(cells, r.OtherColumns)
 	cell := cells[column]
 	delete(cells, column)
 	r.Column, r.OtherColumns = column, cells
 	r.Grade, r.Base, r.IsRepeated, r.Accepted = cell.Grade, cell.Base, cell.IsRepeated, cell.Accepted
+	r.LastAccepted = cell.LastAccepted
 	return r
 }
 
@@ -127,11 +131,13 @@ func (rows Rows) Updater() func(Row) Row {
 			row.OtherColumns = old.OtherColumns
 		}
 		row.Submission = old.Submission.next(row.Submission)
+		old.LastAccepted = cmp.Or(old.Accepted, old.LastAccepted)
 		if row.Submission.Changes != old.Submission.Changes {
 			old.Accepted = nil
 		}
 		if row.Grade == nil {
 			row.Grade, row.Base, row.IsRepeated, row.Accepted = old.Grade, old.Base, old.IsRepeated, old.Accepted
+			row.LastAccepted = old.LastAccepted
 		}
 		return row
 	}

@@ -1,0 +1,106 @@
+package classlist
+
+import (
+	"slices"
+	"strings"
+	"sync"
+)
+
+// This file reads the column Status of Moodle's grading worksheet.
+
+// statusSeparator joins the parts of a status in every language. The first part is the state of the submission, and the
+// others say whether it is late, graded or has an extension.
+const statusSeparator = " - "
+
+// A state is the meaning of the first part of a status.
+type state int
+
+const (
+	unknownState state = iota
+	noSubmission
+	draft
+	submitted
+	reopened
+)
+
+// statusWords has the words of one language, from the file assign.php of Moodle's language pack. A "|" separates the
+// texts of several versions of a pack, and "" stands for a text that is not known.
+type statusWords struct {
+	language string // Moodle's code
+	// none is the string submissionstatus_. It allows a zero, so it is complete and must match exactly.
+	none string
+	// These are the first words of submissionstatus_draft, submissionstatus_submitted and submissionstatus_reopened.
+	draft, submitted, reopened string
+	// followUp is the second part of gradedfollowupsubmit.
+	followUp string
+}
+
+func moodleLanguages() []statusWords {
+	return []statusWords{
+		{"en", "No submission", "Draft", "Submitted", "Reopened", "follow up submission received|resubmitted"},
+		{"ca", "No s'ha tramès|No s'ha tramés|No hi ha tramesa", "Esborrany", "S'ha tramès|S'ha tramés", "Reoberta", ""},
+		{"de", "Keine Abgabe", "Entwurf", "Zur Bewertung abgegeben", "Erneut geöffnet", "Folgeabgabe empfangen"},
+		{"es", "Sin entrega", "Borrador", "Enviado", "Reabierto", "envío de seguimiento recibido|envío posterior recibido"},
+		{"eu", "Ez dago bidalketarik", "Zirriborroa", "Kalifikatzeko bidalia", "Berrirekita", ""},
+		{"fr", "Pas de travail remis", "Brouillon", "Remis", "Rouvert", "travail supplémentaire reçu"},
+		{"gl", "Sen entrega|Nova entrega", "Versión preliminar", "Entregado para cualificacións", "Reaberto", ""},
+		{"id", "Belum mengajukan tugas", "Draf", "Terkirim dan siap dinilai", "Dibuka kembali", ""},
+		{"it", "Consegna mancante", "Bozza", "Consegnato", "Riaperto", ""},
+		{"lt", "Nėra darbų", "Juodraštis", "Pateikta vertinimui", "Vėl atidarytas", "pakartotinai pateikta"},
+		{"nl", "Geen ingestuurde opdracht", "Kladwerk", "Opdracht ingestuurd", "Heropend", "opvolgingsinzending ontvangen"},
+		{"pt", "Não submetido", "Trabalho em curso|Em curso", "Submetido", "Reaberta", "resubmetida"},
+		{"pt_br", "Nenhum envio", "Rascunho", "Enviado", "Reaberto", ""},
+		{"ru", "Нет ответа на задание", "Черновик", "Отправлено для оценивания", "Возобновлено", "получен исправленный ответ"},
+		{"sv", "Ingen inlämning", "Utkast", "Inlämnad för betygssättning", "Återöppnad", ""},
+	}
+}
+
+// knownPhrases holds the normalized words of all languages.
+type knownPhrases struct{ none, draft, submitted, reopened, followUp []string }
+
+var phrases = sync.OnceValue(func() (all knownPhrases) {
+	add := func(list *[]string, texts string) {
+		if texts != "" {
+			*list = append(*list, strings.Split(NormalizeTitle(texts), "|")...)
+		}
+	}
+	for _, words := range moodleLanguages() {
+		add(&all.none, words.none)
+		add(&all.draft, words.draft)
+		add(&all.submitted, words.submitted)
+		add(&all.reopened, words.reopened)
+		add(&all.followUp, words.followUp)
+	}
+	return all
+})
+
+func stateOf(status string) state {
+	status = strings.NewReplacer("’", "'", "–", "-", "—", "-").Replace(status) // an editor may have corrected the punctuation
+	first, _, _ := strings.Cut(status+" ", statusSeparator)
+	first, _, _ = strings.Cut(first, "\n") // old versions of Moodle put each part on a line
+	switch known := phrases(); {
+	case slices.Contains(known.none, NormalizeTitle(first)):
+		return noSubmission
+	case startsWith(first, known.draft):
+		return draft
+	case startsWith(first, known.submitted):
+		return submitted
+	case startsWith(first, known.reopened):
+		return reopened
+	}
+	return unknownState
+}
+
+func isKnownStatus(status string) bool { return stateOf(status) != unknownState }
+
+// isFollowUp reports whether a status says that the submission is newer than the grade. In other languages, only the
+// date shows that.
+func isFollowUp(status string) bool {
+	return slices.ContainsFunc(strings.Split(status, statusSeparator), func(part string) bool { return startsWith(part, phrases().followUp) })
+}
+
+// startsWith reports whether the first words of a text are one of the normalized phrases.
+func startsWith(text string, phrases []string) bool {
+	text = NormalizeTitle(text) + " "
+	return slices.ContainsFunc(phrases, func(phrase string) bool { return strings.HasPrefix(text, phrase+" ") })
+}
