@@ -18,16 +18,18 @@ type axis struct {
 	basis  [][]int64 // each vector has a shift for each point, and satisfies all equations so far
 }
 
-// shiftAxis returns what to add to each value of the numbers.
-func shiftAxis(random gen.Rand, numbers []limits.Number, limit int64, keepHeader bool) map[int64]int64 {
-	sums, points := limits.Sums(numbers), []int64{0}
+// pointsOf returns 0, the sums and their terms, in ascending order.
+func pointsOf(sums [][3]int64) []int64 {
+	points := []int64{0}
 	for _, sum := range sums {
 		points = append(points, sum[:]...)
 	}
-	a := axis{points: distinct(points)}
-	if len(a.points) > maxValues {
-		return nil
-	}
+	return distinct(points)
+}
+
+// newAxis returns the axis of the numbers, given their [limits.Sums] and the points of those.
+func newAxis(numbers []limits.Number, sums [][3]int64, points []int64, limit int64, keepHeader bool) *axis {
+	a := &axis{points: points}
 	for i, point := range a.points {
 		if i == 0 || point-a.points[i-1] > 1 {
 			a.basis = append(a.basis, make([]int64, len(a.points)))
@@ -44,12 +46,14 @@ func shiftAxis(random gen.Rand, numbers []limits.Number, limit int64, keepHeader
 			a.require(n.Value, 0, 0)
 		}
 	}
+	required := map[[3]int64]bool{}
 	for _, sum := range sums {
-		if sum[2] > 0 {
+		if sum[2] > 0 && !required[sum] {
+			required[sum] = true
 			a.require(sum[0], sum[1], sum[2])
 		}
 	}
-	return a.walk(random, limit)
+	return a
 }
 
 func distinct(values []int64) []int64 { return slices.Compact(slices.Sorted(slices.Values(values))) }
@@ -92,9 +96,10 @@ const sweeps = 3
 // walk takes random steps along the vectors of the basis, and returns the shift of each point.
 func (a *axis) walk(random gen.Rand, limit int64) map[int64]int64 {
 	shifts := make([]int64, len(a.points))
+	basis := slices.Clone(a.basis)
 	for range sweeps {
-		gen.Shuffle(random, a.basis)
-		for _, vector := range a.basis {
+		gen.Shuffle(random, basis)
+		for _, vector := range basis {
 			back, forth := a.maxStep(shifts, vector, -1, limit), a.maxStep(shifts, vector, +1, limit)
 			addMultiple(shifts, vector, int64(random.Between(-int(back), int(forth))))
 		}
@@ -114,7 +119,7 @@ func (a *axis) maxStep(shifts, vector []int64, sign, limit int64) int64 {
 			step = min(step, room/(sign*rate))
 		}
 	}
-	for i := 1; i < len(a.points); i++ {
+	for i := 1; i < len(a.points) && step > 0; i++ {
 		gap := a.points[i] + shifts[i] - a.points[i-1] - shifts[i-1]
 		restrict(gap-2, vector[i-1]-vector[i])
 		if vector[i] != 0 {

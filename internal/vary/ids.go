@@ -2,7 +2,6 @@ package vary
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -15,11 +14,8 @@ import (
 
 // shiftIDs returns what to add to each id. It moves one run of consecutive ids at a time, if they then relate to all others as before.
 func shiftIDs(random gen.Rand, numbers []limits.Number, limit int64) map[int64]int64 {
-	var ids []int64
-	for _, n := range numbers {
-		ids = append(ids, n.Value)
-	}
-	if ids = distinct(ids); len(ids) > maxValues {
+	ids := valuesOf(numbers)
+	if len(ids) > maxIDs {
 		return nil
 	}
 	var runs [][]int64
@@ -30,6 +26,11 @@ func shiftIDs(random gen.Rand, numbers []limits.Number, limit int64) map[int64]i
 		runs[len(runs)-1] = append(runs[len(runs)-1], id)
 	}
 	shifts := map[int64]int64{}
+	move := func(run []int64, shift int64) {
+		for _, id := range run {
+			shifts[id] = shift
+		}
+	}
 	for range sweeps {
 		for _, run := range slices.Backward(runs) {
 			down, up := leeway(run[0], limit)
@@ -37,12 +38,10 @@ func shiftIDs(random gen.Rand, numbers []limits.Number, limit int64) map[int64]i
 				least, greatest := leeway(id, limit)
 				down, up = max(down, least), min(up, greatest)
 			}
-			moved, shift := maps.Clone(shifts), int64(random.Between(int(down), int(up)))
-			for _, id := range run {
-				moved[id] = shift
-			}
-			if keepsRelations(run, ids, moved) {
-				shifts = moved
+			before, shift := shifts[run[0]], int64(random.Between(int(down), int(up)))
+			move(run, shift)
+			if shift != before && !keepsRelations(run, ids, shifts) {
+				move(run, before)
 			}
 		}
 	}

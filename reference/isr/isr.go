@@ -58,14 +58,10 @@ type State struct {
 	HW       int64 // the high watermark
 	Replicas []Replica
 	Appended []Batch // past APPENDs; only some wrong rules record them
-	Noted    int64   // scratch space, like Replica.Noted
-	savedHW  int64   // the HW between the steps SaveHW and RestoreHW of one command
-}
-
-// Batch is what one APPEND added to the log.
-type Batch struct {
-	End  int64 // the leader's LEO after the APPEND
-	Time int64 // ms
+	// hasShrunk is set if a batch of Appended ends before an earlier one, as can happen with a wrong rule for the LEO.
+	hasShrunk bool
+	Noted     int64 // scratch space, like Replica.Noted
+	savedHW   int64 // the HW between the steps SaveHW and RestoreHW of one command
 }
 
 // LeaderLEO is the leader's log end offset, in records.
@@ -84,7 +80,7 @@ func (s *State) ISRSize() int {
 
 // Clone returns a deep copy of s.
 func (s *State) Clone() State {
-	return State{HW: s.HW, Noted: s.Noted, Replicas: append([]Replica(nil), s.Replicas...), Appended: append([]Batch(nil), s.Appended...)}
+	return State{HW: s.HW, Noted: s.Noted, Replicas: append([]Replica(nil), s.Replicas...), Appended: append([]Batch(nil), s.Appended...), hasShrunk: s.hasShrunk}
 }
 
 // Reply is what STATUS prints.

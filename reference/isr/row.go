@@ -89,6 +89,6 @@ func setRow(_ *Config, s *State, row []int64) {
 	}
 	s.Appended = s.Appended[:0]
 	for ; len(row) > 0; row = row[batchLen:] {
-		s.Appended = append(s.Appended, Batch{End: row[0], Time: row[1]})
+		s.noteBatch(row[0], row[1])
 	}
 }

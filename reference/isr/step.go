@@ -93,7 +93,7 @@ func (r *Rules) performExtra(action Action, c *Config, s *State, command *Comman
 	case RestoreHW:
 		s.HW = s.savedHW
 	case NoteAppend:
-		s.Appended = append(s.Appended, Batch{s.LeaderLEO(), command.Time})
+		s.noteBatch(s.LeaderLEO(), command.Time)
 	case NoteTime:
 		s.Noted = command.Time
 	case NoteISRSize:

@@ -137,12 +137,8 @@ func lagByRecordAge() Mistake {
 		Apply: func(r *isr.Rules) {
 			r.Steps.Append = steplist.Append(r.Steps.Append, isr.NoteAppend) // records the APPEND in s.Appended
 			r.Leaves = func(c *isr.Config, s *isr.State, replica int, t int64) bool {
-				for _, batch := range s.Appended {
-					if batch.End > s.Replicas[replica].LEO {
-						return t-batch.Time > c.LagMax
-					}
-				}
-				return false
+				batch, found := s.FirstBatchAfter(s.Replicas[replica].LEO)
+				return found && t-batch.Time > c.LagMax
 			}
 		},
 	}
