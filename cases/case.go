@@ -22,6 +22,7 @@ type Case struct {
 	IsLoaded    bool   // it comes from [Track.Load], and so is the user's
 	LacksOutput bool   // it is a NAME.in without its replies
 	Leftovers   string // the paths of an editor's copies of its files, which were skipped, separated by ", "
+	Links       string // the paths of the symbolic links that were skipped in the folder that was loaded, separated by ", "
 }
 
 const (
@@ -57,7 +58,7 @@ func checkSize(files fs.FS) error {
 // load reads every case in a folder. root is the folder's name in error messages.
 func (t *Track) load(files fs.FS, root string) ([]Case, error) {
 	var (
-		found    []Case
+		read     []*caseFile
 		problems Problems
 	)
 	leftovers := map[string][]string{} // by the name of their case
@@ -69,30 +70,35 @@ func (t *Track) load(files fs.FS, root string) ([]Case, error) {
 			leftovers[withoutExtension(original)] = append(leftovers[withoutExtension(original)], path.Join(root, name))
 			return nil
 		}
-		if slices.Contains(outputExtensions[:], path.Ext(name)) {
+		if isOutput(name) {
 			return checkHasInput(files, name)
 		}
-		c, err := t.loadCase(files, root, name)
-		if caseProblems := (Problems)(nil); errors.As(err, &caseProblems) {
-			problems, err = append(problems, caseProblems...), nil
+		file, err := t.readCase(files, root, name)
+		if syntax, invalid := errors.AsType[Problems](err); invalid {
+			problems, err = append(problems, syntax...), nil
+		} else if err == nil {
+			problems = append(problems, file.wrongReplies()...)
 		}
-		if len(problems) >= maxProblems {
+		read = append(read, file)
+		if len(problems) >= maxProblems && slices.Contains(read, nil) { // advice on wrong replies needs all files
 			return fs.SkipAll
 		}
-		found = append(found, c)
 		return err
 	})
 	if err != nil {
 		return nil, fmt.Errorf("read the cases in %s: %w", root, err)
 	}
-	if err := problems.orNil(); err != nil {
-		return nil, err
+	if len(problems) > 0 {
+		return nil, t.withAdvice(problems, read)
+	}
+	var found []Case
+	for _, file := range read {
+		c := t.caseOf(file)
+		c.Leftovers = strings.Join(leftovers[c.Name], ", ")
+		found = append(found, c)
 	}
 	if err := checkNames(found); err != nil {
 		return nil, err
-	}
-	for i := range found {
-		found[i].Leftovers = strings.Join(leftovers[found[i].Name], ", ")
 	}
 	sortNumbered(found)
 	return found, nil
@@ -101,33 +107,64 @@ func (t *Track) load(files fs.FS, root string) ([]Case, error) {
 // IsCaseFile reports whether [Track.Load] takes an entry of a folder for a case or its replies. That is so for a
 // regular file that is neither hidden, nor Markdown, nor a README.
 func IsCaseFile(name string, entry fs.DirEntry) bool {
+	return entry.Type().IsRegular() && isCaseName(name)
+}
+
+func isCaseName(name string) bool {
 	base := strings.ToLower(path.Base(name))
 	stem, _, _ := strings.Cut(base, ".")
 	extension := path.Ext(base)
 	readme := stem == "readme" && extension != ".trace" && extension != inputExtension
-	return entry.Type().IsRegular() && stem != "" && extension != ".md" && !readme
+	return stem != "" && extension != ".md" && !readme
 }
 
-func (t *Track) loadCase(files fs.FS, root, name string) (Case, error) {
+// A caseFile is a valid trace with the replies that its author gives, which may be wrong.
+type caseFile struct {
+	name    string // within its folder
+	path    string // for messages
+	trace   *Trace
+	outputs []outputFile
+}
+
+func (t *Track) readCase(files fs.FS, root, name string) (*caseFile, error) {
 	text, err := inputfile.ReadFS(files, name, MaxFileSize)
 	if err != nil {
-		return Case{}, fmt.Errorf("read the case: %w", err)
+		return nil, fmt.Errorf("read the case: %w", err)
 	}
-	file := path.Join(root, name)
-	trace, err := t.Parse(file, text)
-	if err != nil {
-		return Case{}, err
+	file := &caseFile{name: name, path: path.Join(root, name)}
+	if file.trace, err = t.Parse(file.path, text); err != nil {
+		return nil, err
 	}
-	given := trace
-	if trace, err = withOutputFile(trace, files, root, name); err != nil {
-		return Case{}, err
+	file.outputs, err = t.readOutputs(files, root, name)
+	return file, err
+}
+
+// wrongReplies compares the given replies with those of the correct program.
+func (f *caseFile) wrongReplies() Problems {
+	expected := f.trace.Expected()
+	for _, output := range f.outputs {
+		if wrong := compareReplies(output.path, &Step{Replies: output.lines}, slices.Concat(expected...)); wrong != nil {
+			return wrong
+		}
 	}
-	hasReplies := trace != given || slices.ContainsFunc(trace.Steps, func(step Step) bool { return len(step.Replies) > 0 })
-	if err := checkReplies(file, trace); err != nil {
-		return Case{}, err
+	if len(f.outputs) > 0 { // they replace any replies in the input
+		return nil
 	}
-	stem := withoutExtension(name)
-	return Case{Name: stem, Stage: t.stageOf(stem), Trace: trace, LacksOutput: path.Ext(name) == inputExtension && !hasReplies}, nil
+	var problems Problems
+	for i := range f.trace.Steps {
+		problems = append(problems, f.trace.Steps[i].CheckReplies(f.path, expected[i])...)
+	}
+	return problems
+}
+
+// caseOf returns the case of a file whose replies are right.
+func (t *Track) caseOf(file *caseFile) Case {
+	trace, stem := file.trace, withoutExtension(file.name)
+	if len(file.outputs) > 0 {
+		trace = trace.WithReplies()
+	}
+	hasReplies := len(file.outputs) > 0 || slices.ContainsFunc(trace.Steps, func(step Step) bool { return len(step.Replies) > 0 })
+	return Case{Name: stem, Stage: t.stageOf(stem), Trace: trace, LacksOutput: path.Ext(file.name) == inputExtension && !hasReplies}
 }
 
 func withoutExtension(name string) string { return strings.TrimSuffix(name, path.Ext(name)) }
@@ -150,16 +187,6 @@ func checkNames(found []Case) error {
 		seen[c.Name] = true
 	}
 	return nil
-}
-
-// checkReplies compares the replies in a file with the replies of the correct program.
-func checkReplies(file string, trace *Trace) error {
-	expected := trace.Expected()
-	var problems Problems
-	for i := range trace.Steps {
-		problems = append(problems, trace.Steps[i].CheckReplies(file, expected[i])...)
-	}
-	return problems.orNil()
 }
 
 // compareReplies returns the first difference between the replies (output lines) that the file gives

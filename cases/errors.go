@@ -22,13 +22,36 @@ func (e *SyntaxError) Error() string {
 // never empty.
 type Problems []*SyntaxError
 
-// maxProblems is the maximum number of problems that are reported at once.
-const maxProblems = 10
+const (
+	// maxShown is the maximum number of problems that a message describes. It counts the others.
+	maxShown = 10
+	// maxProblems is the number of problems after which no more are looked for, since a stream may have no end.
+	maxProblems = 1000
+)
+
+// Shown returns the first few problems, and a line that says how many more there are, or "" if there are none.
+func (p Problems) Shown() (first Problems, more string) {
+	switch rest := len(p) - maxShown; {
+	case rest <= 0:
+		return p, ""
+	case rest == 1:
+		more = "and 1 more error"
+	case len(p) >= maxProblems:
+		more = fmt.Sprintf("and at least %d more errors", rest)
+	default:
+		more = fmt.Sprintf("and %d more errors", rest)
+	}
+	return p[:maxShown], more
+}
 
 func (p Problems) Error() string {
-	lines := make([]string, len(p))
-	for i, problem := range p {
-		lines[i] = problem.Error()
+	first, more := p.Shown()
+	var lines []string
+	for _, problem := range first {
+		lines = append(lines, problem.Error())
+	}
+	if more != "" {
+		lines = append(lines, more)
 	}
 	return strings.Join(lines, "\n")
 }

@@ -20,22 +20,32 @@ const inputExtension = ".in"
 
 var outputExtensions = [...]string{".out", ".ans"}
 
+func isOutput(name string) bool { return slices.Contains(outputExtensions[:], path.Ext(name)) }
+
+// inputOf returns the name of the input that belongs to the output of a pair.
+func inputOf(output string) string { return withoutExtension(output) + inputExtension }
+
 // checkHasInput refuses the output of a pair that lacks its input.
 func checkHasInput(files fs.FS, name string) error {
-	input := withoutExtension(name) + inputExtension
-	if _, err := fs.Stat(files, input); err != nil {
-		return fmt.Errorf("%s has no %s; add that file, or remove %s", name, path.Base(input), path.Base(name))
+	if _, err := fs.Lstat(files, inputOf(name)); err != nil {
+		return fmt.Errorf("%s has no %s; add that file, or remove %s", name, path.Base(inputOf(name)), path.Base(name))
 	}
 	return nil
 }
 
-// withOutputFile checks the output files of a pair against the reference, and returns the
-// trace with its replies. A trace without an output file is returned unchanged.
-func withOutputFile(trace *Trace, files fs.FS, root, name string) (*Trace, error) {
+// An outputFile holds the replies of a pair.
+type outputFile struct {
+	path  string // for messages
+	lines []string
+}
+
+// readOutputs returns the output files of an input, if it is one of a pair.
+func (t *Track) readOutputs(files fs.FS, root, name string) ([]outputFile, error) {
 	stem, isInput := strings.CutSuffix(name, inputExtension)
 	if !isInput {
-		return trace, nil
+		return nil, nil
 	}
+	var outputs []outputFile
 	for _, extension := range outputExtensions {
 		text, err := inputfile.ReadFS(files, stem+extension, MaxFileSize)
 		if errors.Is(err, fs.ErrNotExist) {
@@ -44,16 +54,13 @@ func withOutputFile(trace *Trace, files fs.FS, root, name string) (*Trace, error
 		if err != nil {
 			return nil, fmt.Errorf("read the case: %w", err)
 		}
-		given := Step{Replies: outputLines(string(wintext.Bytes(text)))}
-		for i, line := range given.Replies {
-			given.Replies[i] = trace.Model.InDialect(line) // convert to the output format in use, such as a course's
+		lines := outputLines(string(wintext.Bytes(text)))
+		for i, line := range lines {
+			lines[i] = t.InDialect(line) // convert to the output format in use, such as a course's
 		}
-		if wrong := compareReplies(path.Join(root, stem+extension), &given, slices.Concat(trace.Expected()...)); wrong != nil {
-			return nil, wrong
-		}
-		trace = trace.WithReplies()
+		outputs = append(outputs, outputFile{path.Join(root, stem+extension), lines})
 	}
-	return trace, nil
+	return outputs, nil
 }
 
 // outputLines splits a file into lines, without blanks at the end of a line or empty lines at the end.

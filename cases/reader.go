@@ -14,7 +14,7 @@ import (
 
 // Reader reads a trace file one [Step] at a time, in bounded memory. A step is a command with its
 // comments and its replies, the lines of expected output that begin with ">". After the first
-// problem the reader returns no more steps, but reads on to report up to ten problems.
+// problem the reader returns no more steps, but reads on to find further problems.
 type Reader struct {
 	model       *reference.Model
 	validator   reference.Validator

@@ -149,8 +149,8 @@ func TestAllProblemsOfATraceAreReportedAtOnce(t *testing.T) {
 		t.Errorf("problems are reported on lines %s, want [6 8 9]:\n%v", got, err)
 	}
 	many := testHeader + strings.Repeat("t=0 SIT\n", 50)
-	if _, err := track().Parse("bad.trace", []byte(many)); strings.Count(err.Error(), "\n") != 9 {
-		t.Errorf("of 50 problems these are reported:\n%v\nwant ten", err)
+	if _, err := track().Parse("bad.trace", []byte(many)); strings.Count(err.Error(), "\n") != 10 || !strings.HasSuffix(err.Error(), "\nand 40 more errors") {
+		t.Errorf("of 50 problems these are reported:\n%v\nwant ten, and a count of the others", err)
 	}
 }
 
@@ -180,7 +180,7 @@ func TestWrongRepliesAreReported(t *testing.T) {
 		track := track()
 		track.Files = fstest.MapFS{"bad.trace": {Data: []byte(testHeader + "t=0 ASK\n" + row.replies)}}
 		_, err := track.BuiltIn()
-		if err == nil || !strings.HasSuffix(err.Error(), row.wantText) {
+		if err == nil || !strings.Contains(err.Error(), row.wantText+"\nThe rules of a track are fixed") {
 			t.Errorf("%s: the error is %v, want %s", row.reason, err, row.wantText)
 		}
 	}

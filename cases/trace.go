@@ -143,15 +143,22 @@ func (t *Trace) Expected() [][]string { return t.RepliesOf(t.Model.NewPlayer()) 
 func (t *Trace) RepliesOf(simulator reference.Simulator) [][]string {
 	replies := make([][]string, len(t.Steps))
 	reference.Play(simulator, &t.Config, t.Commands(), func(i int, reply *reference.Reply) bool {
-		if len(reply.Lines) > 0 {
-			replies[i] = t.Model.Grammar.Lines(&t.Config, reply)
-		}
-		for k, line := range replies[i] {
-			replies[i][k] = t.Model.InDialect(line)
-		}
+		replies[i] = t.linesOf(reply)
 		return true
 	})
 	return replies
+}
+
+// linesOf returns the text of a reply, or nil if it has no lines.
+func (t *Trace) linesOf(reply *reference.Reply) []string {
+	if len(reply.Lines) == 0 {
+		return nil
+	}
+	lines := t.Model.Grammar.Lines(&t.Config, reply)
+	for i, line := range lines {
+		lines[i] = t.Model.InDialect(line)
+	}
+	return lines
 }
 
 // Output returns the complete output of a correct program.

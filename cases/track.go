@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"isrgrade/reference"
 )
@@ -105,10 +106,14 @@ func (t *Track) Load(name string) ([]Case, error) {
 		return nil, fmt.Errorf("read the cases: %w", err)
 	}
 	if !info.IsDir() {
-		c, err := t.loadCase(os.DirFS(filepath.Dir(name)), filepath.Dir(name), filepath.Base(name))
+		file, err := t.readCase(os.DirFS(filepath.Dir(name)), filepath.Dir(name), filepath.Base(name))
 		if err != nil {
 			return nil, err
 		}
+		if wrong := file.wrongReplies(); wrong != nil {
+			return nil, t.withAdvice(wrong, []*caseFile{file})
+		}
+		c := t.caseOf(file)
 		c.IsLoaded = true
 		return []Case{c}, nil
 	}
@@ -116,11 +121,19 @@ func (t *Track) Load(name string) ([]Case, error) {
 		return nil, fmt.Errorf("read the cases in %s: %w", name, err)
 	}
 	found, err := t.load(os.DirFS(name), name)
-	if err == nil && len(found) == 0 {
+	if err != nil {
+		return nil, err
+	}
+	links := skippedLinks(os.DirFS(name), name)
+	if len(found) == 0 && len(links) > 0 {
+		return nil, fmt.Errorf("%s: no trace file in this folder, and symbolic links such as %s are skipped; replace them with copies", name, links[0])
+	}
+	if len(found) == 0 {
 		return nil, fmt.Errorf("%s: no trace file in this folder; add one, or generate some with `isrgrade gen -o %s`", name, name)
 	}
+	list := strings.Join(links, ", ")
 	for i := range found {
-		found[i].IsLoaded = true
+		found[i].IsLoaded, found[i].Links = true, list
 	}
-	return found, err
+	return found, nil
 }

@@ -1,6 +1,7 @@
 package isr_test
 
 import (
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -71,7 +72,8 @@ func TestLoadRejectsAWrongReply(t *testing.T) {
 	file := filepath.Join(folder, "wrong.trace")
 	for _, name := range []string{folder, file} {
 		found, err := track.Load(name)
-		checkSyntaxError(t, err, file, 7, `the reference says "t=1 LEO=4 HW=0 ISR=5,6,7 WRITES=OK"`)
+		problems, _ := errors.AsType[cases.Problems](err) // without the lines of advice
+		checkSyntaxError(t, problems, file, 7, `the reference says "t=1 LEO=4 HW=0 ISR=5,6,7 WRITES=OK"`)
 		if found != nil {
 			t.Errorf("Load returned a case with a wrong reply")
 		}
@@ -98,8 +100,17 @@ func TestLoadReportsUpToTenProblemsWithTheirFiles(t *testing.T) {
 	for i := range 12 {
 		files[fmt.Sprintf("e%d.trace", i)] = badReply
 	}
-	if _, err = track.Load(writeFiles(t, files)); strings.Count(err.Error(), "\n") != 9 {
-		t.Errorf("want 10 of the 15 problems reported:\n%v", err)
+	if _, err = track.Load(writeFiles(t, files)); strings.Count(err.Error(), "\n") != 10 || !strings.HasSuffix(err.Error(), "\nand 5 more errors") {
+		t.Errorf("want 10 of the 15 problems reported, and the others counted:\n%v", err)
+	}
+}
+
+func TestParseCountsTheProblemsThatItDoesNotShow(t *testing.T) {
+	for lines, want := range map[int]string{10: "", 11: "and 1 more error", 25: "and 15 more errors", 5000: "and at least 990 more errors"} {
+		_, err := track.Parse("a", []byte("LAG_MAX 5\nMIN_ISR 1\nREPLICAS 1\n"+strings.Repeat("t=1 NOTHING\n", lines)))
+		if got := strings.Join(strings.Split(err.Error(), "\n")[10:], "\n"); got != want {
+			t.Errorf("%d wrong lines: the tenth error is followed by %q, want %q", lines, got, want)
+		}
 	}
 }
 

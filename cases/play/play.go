@@ -95,9 +95,13 @@ func problemsOf(err error) []Problem {
 	if !errors.As(err, &all) {
 		return []Problem{{0, err.Error()}}
 	}
-	problems := make([]Problem, len(all))
-	for i, problem := range all {
-		problems[i] = Problem{problem.Line, problem.What + "; " + problem.Want}
+	first, more := all.Shown()
+	var problems []Problem
+	for _, problem := range first {
+		problems = append(problems, Problem{problem.Line, problem.What + "; " + problem.Want})
+	}
+	if more != "" {
+		problems = append(problems, Problem{0, more})
 	}
 	return problems
 }

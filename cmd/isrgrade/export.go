@@ -67,7 +67,7 @@ func (c *console) exportSiteCommand() *cli.Command {
 func (c *console) exportTestsCommand() *cli.Command {
 	return &cli.Command{
 		Name: "tests", Usage: "write cases as 1.in, 1.out, 2.in, ...", ArgsUsage: "[DIR|FILE.zip]",
-		Description: "In a course folder, the course's own test script can run these files.\n\n" +
+		Description: "In a course folder, the course's own test script can run these files. The file index.md gives the case and the stage of each number.\n\n" +
 			"Example: isrgrade export tests --dialect course tests/99-isrgrade\n" +
 			"         isrgrade export tests --cases my-traces tests",
 		Flags: []cli.Flag{casesFlag(), trackFlag(), dialectFlag()},
@@ -81,7 +81,7 @@ func (c *console) exportTestsCommand() *cli.Command {
 				return err
 			}
 			defer c.cleanup.delayExit()()
-			if err := export.Write(destination, export.PairFiles(found)); err != nil {
+			if err := export.Write(destination, append(export.PairFiles(found), export.PairIndex(found))); err != nil {
 				return err
 			}
 			verb := "are"

@@ -45,7 +45,7 @@ func (c *console) genCommand() *cli.Command {
 			&cli.IntFlag{Name: "commands", Usage: "at most this `NUMBER` of commands per trace", DefaultText: strconv.Itoa(gen.MaxCommands)},
 			trackFlag(), dialectFlag(),
 			&cli.StringFlag{Name: "output", Aliases: []string{"o"}, Usage: "write the cases to `DIR`"},
-			toggle("pairs", "write 1.in, 1.out, 2.in, ... for another judge; always on in a dialect other than handout"),
+			toggle("pairs", "write 1.in, 1.out, 2.in, ... for another judge; always on if --dialect is not handout"),
 		},
 		BashComplete: c.completer(nil, map[string]func() []string{"stage": c.trackWords(stageIDs), "mistakes": c.trackWords(mistakeIDs), "track": tracks.IDs}),
 		Action:       c.gen,
@@ -78,8 +78,18 @@ func (c *console) gen(ctx *cli.Context) error {
 	return err
 }
 
-func (c *console) genVariations(ctx *cli.Context, track *gen.Exercise, options gen.Options) error {
-	originals, err := config.LoadCases(&track.Track, ctx.String("cases"))
+// casesToVary returns the cases, and the track in the dialect of their variations. That is the dialect of the cases unless
+// --dialect names one.
+func casesToVary(ctx *cli.Context, track *cases.Track) ([]cases.Case, *cases.Track, error) {
+	if ctx.String("dialect") == "" {
+		return config.LoadAsWritten(track, ctx.String("cases"))
+	}
+	found, err := config.LoadCases(track, ctx.String("cases"))
+	return found, track, err
+}
+
+func (c *console) genVariations(ctx *cli.Context, exercise *gen.Exercise, options gen.Options) error {
+	originals, track, err := casesToVary(ctx, &exercise.Track)
 	if err != nil {
 		return err
 	}
@@ -89,11 +99,11 @@ func (c *console) genVariations(ctx *cli.Context, track *gen.Exercise, options g
 	if len(originals) == 0 {
 		return usage.Errorf("--stage selects no case: none is in the folder %s or in that of an earlier stage; omit --stage", options.Stage)
 	}
-	variations, err := vary.Cases(ctx.Context, &track.Track, originals, options.Seed)
+	variations, err := vary.Cases(ctx.Context, track, originals, options.Seed)
 	if err != nil {
 		return err
 	}
-	if err := c.writeCases(ctx, track, variations); err != nil {
+	if err := c.writeCases(ctx, exercise, variations); err != nil {
 		return err
 	}
 	unchanged := vary.Unchanged(originals, variations)
@@ -101,7 +111,11 @@ func (c *console) genVariations(ctx *cli.Context, track *gen.Exercise, options g
 	for _, name := range unchanged {
 		fmt.Fprintf(c.stderr, "  could not vary %s, so it is written with the same input\n", report.Visible(name))
 	}
-	c.printNotes(config.Remarks(&track.Track, grader.StageParts(&track.Track, originals)))
+	if track != &exercise.Track {
+		c.printNotes([]string{"The variations are in the dialect " + track.DialectName() + ", like their originals."})
+	}
+	c.printNotes(config.KeptValues(track, originals, variations))
+	c.printNotes(config.Remarks(track, grader.StageParts(track, originals)))
 	return nil
 }
 

@@ -79,18 +79,35 @@ func NewSuite(exercise *gen.Exercise, parts []grader.Part) (*grader.Suite, error
 // LoadCases reads the cases in dir, or the built-in ones if dir is empty. Cases written in the dialect
 // (format of input and output) of the course "Build Kafka" are converted to the dialect that track uses.
 func LoadCases(track *cases.Track, dir string) ([]cases.Case, error) {
+	found, written, err := LoadAsWritten(track, dir)
+	if written == track {
+		return found, err
+	}
+	for i := range found {
+		found[i].Trace.Model, found[i].Trace.Config.Absent = track.Model, nil // Absent: the header lines that the file omitted
+		found[i].Trace = found[i].Trace.WithReplies()
+	}
+	return found, err
+}
+
+// LoadAsWritten is like [LoadCases], but does not convert the cases. It also returns the track in their dialect, which is
+// track itself unless only the course's dialect can read them.
+func LoadAsWritten(track *cases.Track, dir string) ([]cases.Case, *cases.Track, error) {
 	if dir == "" {
-		return track.BuiltIn()
+		found, err := track.BuiltIn()
+		return found, track, err
 	}
 	found, err := track.Load(dir)
 	syntaxErr, malformed := errors.AsType[*cases.SyntaxError](err)
 	if malformed && track.DialectName() != dialect.Course && RecognizeDialect(track.ID, readRegularFile(syntaxErr.File)) == dialect.Course {
+		handout, _ := FindTrack(track.ID) // the track in its default dialect
+		course, _ := InOtherDialect(track.ID, handout.Model)
 		// If that fails too, keep the first error if the user chose a dialect. Otherwise report the new one.
-		if converted, courseErr := loadCourseCases(track, dir); courseErr == nil || track.Dialect == nil {
-			found, err = converted, courseErr
+		if found, err := course.Load(dir); err == nil || track.Dialect == nil {
+			return found, &course.Track, usage.Wrap(err)
 		}
 	}
-	return found, usage.Wrap(err)
+	return found, track, usage.Wrap(err)
 }
 
 // readRegularFile returns the text of a case file, or nil for a pipe, which cannot be read again.
@@ -100,18 +117,6 @@ func readRegularFile(name string) []byte {
 	}
 	text, _ := inputfile.Read(name, cases.MaxFileSize)
 	return text
-}
-
-// loadCourseCases reads cases in the course's dialect and converts them to the dialect that track uses.
-func loadCourseCases(track *cases.Track, dir string) ([]cases.Case, error) {
-	handout, _ := FindTrack(track.ID) // the track in its default dialect
-	course, _ := InOtherDialect(track.ID, handout.Model)
-	found, err := course.Load(dir)
-	for i := range found {
-		found[i].Trace.Model, found[i].Trace.Config.Absent = track.Model, nil // Absent: the header lines that the file omitted
-		found[i].Trace = found[i].Trace.WithReplies()
-	}
-	return found, err
 }
 
 // BuiltInSuite returns the suite of an exercise's built-in cases.

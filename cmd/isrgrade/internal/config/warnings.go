@@ -12,6 +12,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/grader"
 	"isrgrade/internal/limits"
+	"isrgrade/internal/vary"
 )
 
 // Remarks returns all that a command says about the user's cases: the files that were skipped, and the [Warnings].
@@ -20,7 +21,46 @@ func Remarks(track *cases.Track, parts []grader.Part) []string {
 	if skipped := Leftovers(parts); skipped != "" {
 		notes = append(notes, "Skipped as an editor's copy of a case: "+skipped+".")
 	}
-	return append(notes, Warnings(track, parts)...)
+	return slices.Concat(notes, skippedLinks(parts), Warnings(track, parts))
+}
+
+// skippedLinks returns a note on the symbolic links in the folders of cases, if there are any.
+func skippedLinks(parts []grader.Part) []string {
+	var folders []string // the links of each folder, which all its cases carry
+	for _, c := range casesIn(parts) {
+		if c.Links != "" && !slices.Contains(folders, c.Links) {
+			folders = append(folders, c.Links)
+		}
+	}
+	if len(folders) == 0 {
+		return nil
+	}
+	links := strings.Split(strings.Join(folders, ", "), ", ")
+	return []string{"Skipped as a symbolic link: " + someNames(links) + ". To use such a case, replace the link with a copy."}
+}
+
+// KeptValues returns notes that name the variations which have other input than their originals, but the same times or
+// the same offsets.
+func KeptValues(track *cases.Track, originals, variations []cases.Case) []string {
+	unchanged := map[string]bool{}
+	for _, name := range vary.Unchanged(originals, variations) {
+		unchanged[name] = true
+	}
+	var notes []string
+	note := func(quantity limits.Quantity, plural string) {
+		var names []string
+		for i, c := range originals {
+			if !unchanged[c.Name] && vary.Kept(track, c.Trace, variations[i].Trace, quantity) {
+				names = append(names, c.Name)
+			}
+		}
+		if len(names) > 0 {
+			notes = append(notes, fmt.Sprintf("The %s could not be varied in %s.", plural, someNames(names)))
+		}
+	}
+	note(limits.Time, "times")
+	note(limits.Offset, "offsets")
+	return notes
 }
 
 // Leftovers names the files that were skipped as an editor's copies of cases, or returns "".

@@ -182,7 +182,7 @@ func traceFiles(dir, exportDir string) ([]File, error) {
 	}
 	var files []File
 	err := fs.WalkDir(folder, root, func(name string, entry fs.DirEntry, err error) error {
-		if err != nil || !cases.IsCaseFile(name, entry) || name != root && cases.OriginalOf(folder, name) != "" {
+		if err != nil || !cases.IsCaseFile(name, entry) || cases.HasLinkedInput(folder, name) || name != root && cases.OriginalOf(folder, name) != "" {
 			return err
 		}
 		text, err := inputfile.ReadFS(folder, name, cases.MaxFileSize)

@@ -3,6 +3,7 @@ package export
 import (
 	"bytes"
 	"context"
+	"fmt"
 	"os"
 	"path/filepath"
 	"strconv"
@@ -10,6 +11,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/grader/report"
 	"isrgrade/internal/osfile"
 )
 
@@ -21,6 +23,17 @@ func PairFiles(suite []cases.Case) []File {
 		files = append(files, plainFile(number+".in", c.Trace.Input()), plainFile(number+".out", c.Trace.Output()))
 	}
 	return files
+}
+
+// PairIndex returns a table of the case and the stage of each number in [PairFiles]. It is Markdown, because neither
+// --cases nor the course's script takes such a file for a test.
+func PairIndex(suite []cases.Case) File {
+	escape := strings.NewReplacer(`\`, `\\`, "|", `\|`, "<", `\<`, "[", `\[`, "*", `\*`, "`", "\\`", "\n", " ")
+	text := []byte("| test | case | stage |\n|---|---|---|\n")
+	for i, c := range suite {
+		text = fmt.Appendf(text, "| %d | %s | %s |\n", i+1, escape.Replace(report.Visible(c.Name)), c.Stage)
+	}
+	return plainFile("index.md", text)
 }
 
 // SuiteFiles returns one trace file for each case. If the argument pairs is true, it returns the files of

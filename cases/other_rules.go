@@ -1,0 +1,89 @@
+package cases
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"isrgrade/reference"
+)
+
+// withAdvice returns the problems of some files as an error. A nil file is one that could not be parsed. If there is none,
+// all problems are wrong replies. Their author may have a solution with other rules, and the error says what to do then.
+func (t *Track) withAdvice(problems Problems, files []*caseFile) error {
+	if slices.Contains(files, nil) {
+		return problems.orNil()
+	}
+	advice := []string{"The rules of a track are fixed, because every explanation rests on them; `isrgrade handout --track " + t.ID +
+		"` states them. If these replies come from a solution with other rules, change that solution or leave out these cases."}
+	allowed, named := t.mistakesBehind(files)
+	switch {
+	case len(allowed) > 0:
+		advice = append(advice, reproduces(allowed)+" The dialect allows that, so no case may depend on it; leave out these cases.")
+	case len(named) > 0:
+		advice = append(advice, reproduces(named)+" `isrgrade mistakes --track "+t.ID+" "+named[0]+"` describes it.")
+		if t.Dialects != nil {
+			advice = append(advice, "To accept programs with either rule, list it under open.allow in a dialect file (see docs/course.md), "+
+				"and leave out the cases that depend on it.")
+		}
+	}
+	return fmt.Errorf("%w\n%s", problems.orNil(), strings.Join(advice, "\n"))
+}
+
+// reproduces returns a sentence on the mistakes with these ids. It is about the first, and mentions the others.
+func reproduces(ids []string) string {
+	const maxOthers = 3
+	sentence := "The mistake " + ids[0] + " reproduces all the replies in the given cases"
+	others := ids[1:]
+	if len(others) > maxOthers {
+		others = append(slices.Clip(others[:maxOthers]), fmt.Sprintf("%d more", len(others)-maxOthers))
+	}
+	switch len(others) {
+	case 0:
+		return sentence + "."
+	case 1:
+		return sentence + " (as does " + others[0] + ")."
+	default:
+		return sentence + " (as do " + joinWords(others, "and") + ")."
+	}
+}
+
+// mistakesBehind returns the ids of the mistakes that each reproduce all given replies: those that the dialect allows,
+// and those of the catalogue.
+func (t *Track) mistakesBehind(files []*caseFile) (allowed, named []string) {
+	add := func(ids []string, mutation reference.Mutation) []string {
+		id, mutant := t.Metadata(mutation.Entry).ID, t.NewPlayer(mutation)
+		if slices.Contains(ids, id) || slices.ContainsFunc(files, func(f *caseFile) bool { return !f.isReproducedBy(mutant) }) {
+			return ids
+		}
+		return append(ids, id)
+	}
+	if t.Open != nil {
+		for _, choice := range t.Open.Choices {
+			allowed = add(allowed, choice)
+		}
+	}
+	for entry := range t.Catalogue {
+		for variant := range t.Ways[entry] {
+			named = add(named, reference.Mutation{Entry: entry, Variant: variant})
+		}
+	}
+	return allowed, named
+}
+
+// isReproducedBy reports whether a simulated program prints the given replies. It stops at the first difference, since
+// most of the mistakes soon differ on a long trace.
+func (f *caseFile) isReproducedBy(simulator reference.Simulator) bool {
+	same, printed := true, 0
+	reference.Play(simulator, &f.trace.Config, f.trace.Commands(), func(i int, reply *reference.Reply) bool {
+		lines := f.trace.linesOf(reply)
+		same = len(f.outputs) > 0 || f.trace.Steps[i].CheckReplies(f.path, lines) == nil
+		for _, output := range f.outputs {
+			rest := output.lines[printed:]
+			same = same && slices.Equal(lines, rest[:min(len(lines), len(rest))])
+		}
+		printed += len(lines)
+		return same
+	})
+	return same && !slices.ContainsFunc(f.outputs, func(output outputFile) bool { return len(output.lines) > printed })
+}
