@@ -20,6 +20,7 @@ const (
 	claimShown     = "shown"     // the program makes a mistake on the trace that is given for that mistake
 	claimFault     = "fault"     // a patch alone fixes the trace of its fault, or makes its rule hold
 	claimCondition = "condition" // the program fails only under the reported condition
+	claimSize      = "size"      // the size that is named is enough to make the program fail, and nothing smaller does
 	claimAccount   = "account"   // the faults that are described without a name predict the program's output
 	claimName      = "name"      // the mistakes that are called certain predict the program's output
 	claimLine      = "line"      // a reported line is one of the known faulty lines; other lines are not judged
@@ -36,9 +37,9 @@ func hasClaims(p program) bool {
 // auditClaims tests the claims in the report of each faulty program, and prints the totals. Each program
 // must be a single file. In a dialect other than the handout's, only the commands are tested.
 func auditClaims(binary string, programs []program) error {
-	exercise, _ := tracks.Find(tracks.Default)
 	const workers = 1 // the search for the faulty line has a time limit, so it must not compete for the CPU
 	all, err := checkAll(binary, programs, workers, func(r report, tempDir string) (*claimAudit, error) {
+		exercise, _ := tracks.Find(r.track)
 		a := &claimAudit{report: r, exercise: &exercise, tempDir: tempDir}
 		if err := a.checkCommands(binary); err != nil || a.dialect != "handout" {
 			return a, err
@@ -126,7 +127,7 @@ func (a *claimAudit) run() (err error) {
 			a.record(claimShown, "the program makes the mistake "+claim.ID+" on this trace", unless(a.makesMistake(claim), example.Trace))
 		}
 	}
-	if err := errors.Join(a.checkRules(), a.checkFaults()); err != nil {
+	if err := errors.Join(a.checkRules(), a.checkFaults(), a.checkSize()); err != nil {
 		return err
 	}
 	if a.result.FailsWhen != nil {

@@ -74,7 +74,7 @@ func (a *claimAudit) checkCommands(binary string) error {
 	if err != nil {
 		return err
 	}
-	cmd := exec.Command(binary, "check", "--dialect", a.dialect, a.files.submission(dir))
+	cmd := exec.Command(binary, "check", "--track", a.track, "--dialect", a.dialect, a.files.submission(dir))
 	cmd.Env = append(os.Environ(), "ISRGRADE_LOCATE_TIME=1ms") // no command depends on the search for the line
 	out, err := cmd.Output()
 	if err != nil && cmd.ProcessState.ExitCode() != exitCaseFailed {

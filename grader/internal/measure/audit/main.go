@@ -3,7 +3,7 @@
 //
 //	go run ./grader/internal/measure/audit [-isrgrade bin/isrgrade] [-set SET] [-faults N] [-run REGEXP] [-sample N [-seed N]] claims|locations
 //
-// The command "claims" tests what each report claims, on the sets early, fresh and far. It also runs the
+// The command "claims" tests what each report claims, on the sets early, fresh, far and narrow. It also runs the
 // "try it yourself" commands of the set heldout in the course's dialect. It prints each false claim with a
 // counterexample, and exits with 1 if there is one.
 //
@@ -12,7 +12,8 @@
 // gets a location, or if a faulty one passes.
 //
 // A set is a folder in programs/. The programs are model-written and model-labelled, not students' work. They
-// were written without reading the code that they measure. Tune that code only on the set "tuning".
+// were written without reading the code that they measure. Tune that code only on the set "tuning". The exception is
+// the set "narrow", which was written together with the analysis of size.
 package main
 
 import (
@@ -36,7 +37,7 @@ type options struct {
 func main() {
 	var o options
 	flag.StringVar(&o.binary, "isrgrade", "bin/isrgrade", "the program to audit")
-	flag.StringVar(&o.set, "set", "", "use only this set of programs: early, fresh, far or heldout, and for locations also tracks or tuning")
+	flag.StringVar(&o.set, "set", "", "use only this set of programs: early, fresh, far or heldout, for claims also narrow, and for locations also tracks or tuning")
 	flag.IntVar(&o.faults, "faults", 1, "plant this many faults in each program")
 	flag.StringVar(&o.pattern, "run", "", "use only the programs whose name, such as early/go/shrinks-a-copy, matches this regular expression")
 	flag.IntVar(&o.sample, "sample", 0, "use only this many programs, and not all")
@@ -57,7 +58,7 @@ type command struct {
 
 func run(o options, args []string) error {
 	commands := map[string]command{
-		"claims":    {audit: auditClaims, applies: hasClaims, sets: []string{"early", "fresh", "far", "heldout"}, defaultSets: []string{"early", "fresh", "far", "heldout"}},
+		"claims":    {audit: auditClaims, applies: hasClaims, sets: []string{"early", "fresh", "far", "narrow", "heldout"}, defaultSets: []string{"early", "fresh", "far", "narrow", "heldout"}},
 		"locations": {audit: auditLocations, sets: []string{"heldout", "tracks", "tuning", "early", "fresh", "far"}, defaultSets: []string{"heldout", "tracks"}},
 	}
 	if len(args) != 1 || commands[args[0]].audit == nil {

@@ -3,7 +3,6 @@ package main
 import (
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"isrgrade/cases"
@@ -89,7 +88,7 @@ func (a *claimAudit) refutePrediction(r result.Result) string {
 func (a *claimAudit) refuteCondition() string {
 	const count, maxPerSide = 300, 60
 	at := slices.IndexFunc(a.exercise.Conditions, func(c gen.Condition) bool { return c.ID == a.result.FailsWhen.ID })
-	holds := beyondSize(a.result.FailsWhen.ID)
+	holds := beyondSize(a.track, a.result.FailsWhen.ID)
 	if at >= 0 {
 		holds = a.exercise.Conditions[at].Holds
 	}
@@ -118,28 +117,6 @@ func (a *claimAudit) refuteCondition() string {
 		return "(it passes every new trace that meets the condition)"
 	}
 	return firstFailure(false)
-}
-
-// beyondSize returns a test for the size that an id such as "time-over-31-bits" or "brokers-above-8" names. It does not tell the
-// fields of numbers apart.
-func beyondSize(id string) func(*cases.Trace) bool {
-	digits := regexp.MustCompile(`\d+`)
-	limit, _ := strconv.Atoi(digits.FindString(id))
-	if strings.HasSuffix(id, "-bits") {
-		limit = 1<<limit - 1
-	}
-	return func(trace *cases.Trace) bool {
-		switch kind, _, _ := strings.Cut(id, "-"); kind {
-		case "brokers":
-			return len(trace.Config.Brokers) > limit
-		case "commands":
-			return len(trace.Steps) > limit
-		}
-		return slices.ContainsFunc(digits.FindAllString(trace.WithReplies().String(), -1), func(word string) bool {
-			n, _ := strconv.Atoi(word)
-			return n > limit
-		})
-	}
 }
 
 // mutations returns the mutation of each named mistake.

@@ -25,6 +25,8 @@ import (
 // The labels "class" and "variables" set the fields of [program] with those names. Any other label only
 // describes the fault to a reader.
 //
+// Instead of source files, an archive may have a file "base" that names the archive whose source files it uses, as in tracks/kafka.
+//
 // A faulty line ends with faultMark, and optionally with what is wrong. The archive's own program is correct
 // unless it has such lines too.
 //
@@ -94,6 +96,16 @@ func parseArchive(name, text string) ([]program, error) {
 			base.track = strings.TrimSpace(string(file.Data))
 		case file.Name == "dialect":
 			base.dialect = strings.TrimSpace(string(file.Data))
+		case file.Name == "base":
+			other, err := archives.ReadFile(path.Join("programs", strings.TrimSpace(string(file.Data))+".txtar"))
+			if err != nil {
+				return nil, err
+			}
+			programs, err := parseArchive(name, string(other))
+			if err != nil {
+				return nil, err
+			}
+			base.original = programs[0].original
 		case path.Dir(file.Name) == "faults":
 			faults = append(faults, file)
 		default:
