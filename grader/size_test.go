@@ -132,6 +132,89 @@ func TestASmallArrayIsNamedWithItsSize(t *testing.T) {
 	})
 }
 
+func TestAShortBufferIsNamedAsTheLengthOfALine(t *testing.T) {
+	t.Parallel()
+	forEachTrack(t, func(t *testing.T, suite *Suite) {
+		lengths := map[string][]int{"isr": {79, 39, 63}, "produce": {63, 79, 49}, "kafka": {79, 63}, "failover": {31}}[suite.exercise.ID]
+		for _, length := range lengths[:min(len(lengths), tier.Rounds(1, 3))] {
+			got := gradeProgram(t, suite, narrowProgram{simulatedProgram(suite), func(trace *cases.Trace) *cases.Trace {
+				if slices.ContainsFunc(strings.Split(string(trace.Input()), "\n"), func(line string) bool { return len(line) > length }) {
+					return nil
+				}
+				return trace
+			}})
+			if want := fmt.Sprintf("the program fails only when a line of the input has more than %d characters", length); sizeFinding(got) != want {
+				t.Errorf("got %s points and %q, want %q", got.Score, sizeFinding(got), want)
+			}
+		}
+	})
+}
+
+func TestALimitOfAnyValueIsFoundExactly(t *testing.T) {
+	t.Parallel()
+	forEachTrack(t, func(t *testing.T, suite *Suite) {
+		track := suite.exercise.ID
+		for _, limit := range []int64{123_456_789_012, 86_400_000, 999_999_999_999_999 / 7}[:tier.Rounds(1, 3)] {
+			got := gradeProgram(t, suite, narrowProgram{simulatedProgram(suite), crashesAbove(track, limits.Time, limit)})
+			if title := sizeFinding(got); !strings.HasPrefix(title, "the program fails only when") || !strings.HasSuffix(title, fmt.Sprint(" is above ", limit)) {
+				t.Errorf("a limit of %d: got %q", limit, title)
+			}
+		}
+	})
+}
+
+func TestTwoSizesThatAreNeededTogetherAreBothNamed(t *testing.T) {
+	t.Parallel()
+	suite := builtInSuite(t)
+	got := gradeProgram(t, suite, narrowProgram{simulatedProgram(suite), func(trace *cases.Trace) *cases.Trace {
+		if len(trace.Config.Brokers) > 5 {
+			return crashesAbove("isr", limits.BrokerID, 2_147_483_000)(trace)
+		}
+		return trace
+	}})
+	if want := "the program fails only when a broker id is large and there are many brokers"; sizeFinding(got) != want {
+		t.Errorf("got %q, want %q", sizeFinding(got), want)
+	}
+}
+
+func TestASumThatOverflowsIsNamed(t *testing.T) {
+	t.Parallel()
+	forEachTrack(t, func(t *testing.T, suite *Suite) {
+		if suite.exercise.ID != "produce" {
+			return
+		}
+		got := gradeProgram(t, suite, narrowProgram{simulatedProgram(suite), func(trace *cases.Trace) *cases.Trace {
+			if slices.ContainsFunc(limits.Numbers("produce", trace, limits.Offset), func(n limits.Number) bool { return n.Base+n.Value < 0 }) {
+				return nil
+			}
+			return trace
+		}})
+		if want := "the program fails only when the sum of `offset` and `min` in CONSUME needs more than 63 bits"; sizeFinding(got) != want {
+			t.Errorf("got %q, want %q", sizeFinding(got), want)
+		}
+	})
+}
+
+func TestACapIsFoundBesideAWrongRule(t *testing.T) {
+	t.Parallel()
+	suite := builtInSuite(t)
+	mistake, _ := suite.exercise.ParseMutations("hw-decreases")
+	got := gradeProgram(t, suite, narrowProgram{simulatedProgram(suite, mistake...), func(trace *cases.Trace) *cases.Trace {
+		return limits.Replace("isr", trace, func(n limits.Number) int64 {
+			if n.Quantity == limits.Offset && n.Sum == "" {
+				return min(n.Value, 999_999_999)
+			}
+			return n.Value
+		})
+	}})
+	if want := "the program has a fault that shows only when `offset` in FETCH is above 999999999"; sizeFinding(got) != want {
+		t.Errorf("got %q, want %q", sizeFinding(got), want)
+	}
+	if got.Counterexample == nil || regexp.MustCompile(`\d{6}`).MatchString(got.Counterexample.Trace) {
+		t.Errorf("got the first example %+v, want one with ordinary numbers", got.Counterexample)
+	}
+}
+
 func TestASizeBesideAMistakeIsNotCalledTheOnlyFault(t *testing.T) {
 	t.Parallel()
 	suite := builtInSuite(t)

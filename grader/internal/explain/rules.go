@@ -36,7 +36,7 @@ func (p *pass) judgeProgram(ctx context.Context) ([]result.Rule, error) {
 	if err != nil {
 		return nil, err
 	}
-	rules := p.JudgeRules(runs)
+	rules := p.JudgeRules(p.withinSize(runs))
 	last := p.lastStage()
 	for i, rule := range rules {
 		if rule.State == result.RuleBroken && p.exercise.StageIndex(rule.Stage) > last {

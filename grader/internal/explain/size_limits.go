@@ -34,39 +34,26 @@ var sizeLimits = &analysis{
 
 const (
 	maxLimits = 3   // a program may be too narrow for times, for offsets and for ids
-	sizeRuns  = 300 // for each limit
+	sizeRuns  = 300 // to shrink the example of a limit, and again to test the limit
 )
+
+// renewBudget gives the search new runs, but no more time.
+func (p *pass) renewBudget(search *size.Search) *Experimenter {
+	e := NewExperimenter(p.run, p.Limits, sizeRuns, 0)
+	e.Settings, e.deadline, search.Experimenter = p.Settings, p.deadline, e
+	return e
+}
 
 func (p *pass) findLimits(ctx context.Context, search *size.Search) ([]size.Limit, error) {
 	var found []size.Limit
 	for range maxLimits {
-		failing, hasOtherFaults := largeFailure(search, found)
-		if failing == nil || slices.ContainsFunc(search.Runs, trial.TimedOut) {
+		if slices.ContainsFunc(search.Runs, trial.TimedOut) {
 			break
 		}
-		e := NewExperimenter(p.run, p.Limits, sizeRuns, time.Until(p.deadline))
-		e.Settings, search.Experimenter = p.Settings, e
-		candidates, err := search.Limits(ctx, *failing, hasOtherFaults || p.IsSubset)
-		p.expired = p.expired || e.expired
+		candidates, err := p.nextLimits(ctx, search, found)
+		p.expired = p.expired || time.Now().After(p.deadline)
 		if err != nil || len(candidates) == 0 {
 			return found, err
-		}
-		// The long traces tell apart sizes that grow together in a case, such as the commands and the waiting requests.
-		if len(found) == 0 && !p.passed() && p.coversAllRules() {
-			long, err := p.Unscored()
-			if err != nil {
-				return nil, err
-			}
-			runs, err := e.tryCases(ctx, trial.Filter(long, func(c trial.Case) bool { return p.exercise.Open.Fair(c.Trace) }))
-			if err != nil {
-				return nil, err
-			}
-			search.Runs = append(search.Runs, runs...)
-		}
-		for _, limit := range candidates {
-			if err := search.TryWithin(ctx, limit); err != nil {
-				return nil, err
-			}
 		}
 		best := search.Best(candidates)
 		isCovered := func(l size.Limit) bool {
@@ -79,9 +66,46 @@ func (p *pass) findLimits(ctx context.Context, search *size.Search) ([]size.Limi
 	return found, nil
 }
 
+// nextLimits returns the limits that may explain a failure which is within those found so far.
+func (p *pass) nextLimits(ctx context.Context, search *size.Search, found []size.Limit) ([]size.Limit, error) {
+	p.renewBudget(search)
+	failing, hasOtherFaults, err := largeFailure(ctx, search, found)
+	if err != nil || failing == nil {
+		return nil, err
+	}
+	first := len(search.Runs)
+	smallest, err := search.Shrink(ctx, *failing, hasOtherFaults || p.IsSubset)
+	if err != nil || slices.ContainsFunc(search.Runs, trial.TimedOut) {
+		return nil, err
+	}
+	e := p.renewBudget(search)
+	candidates, err := search.Limits(ctx, smallest, search.Runs[first:])
+	if err != nil || len(candidates) == 0 {
+		return nil, err
+	}
+	// The long traces tell apart sizes that grow together in a case, such as the commands and the waiting requests.
+	if len(found) == 0 && !p.passed() && p.coversAllRules() && !e.Spent() {
+		long, err := p.Unscored()
+		if err != nil {
+			return nil, err
+		}
+		runs, err := e.tryCases(ctx, trial.Filter(long, func(c trial.Case) bool { return p.exercise.Open.Fair(c.Trace) }))
+		if err != nil {
+			return nil, err
+		}
+		search.Runs = append(search.Runs, runs...)
+	}
+	for _, limit := range candidates {
+		if err := search.TryWithin(ctx, limit); err != nil {
+			return nil, err
+		}
+	}
+	return candidates, nil
+}
+
 // largeFailure returns the next run to shrink, or nil. If the program fails ordinary traces too, that must be a crash or a run with a
-// wide number, and of a kind of failure that no ordinary trace has.
-func largeFailure(search *size.Search, found []size.Limit) (failing *trial.Run, failsOrdinary bool) {
+// wide number, of a kind of failure that no ordinary trace has, or else a case that the program passes with ordinary numbers.
+func largeFailure(ctx context.Context, search *size.Search, found []size.Limit) (failing *trial.Run, failsOrdinary bool, err error) {
 	failures := trial.Filter(search.Runs, func(r trial.Run) bool { return r.Failed() && !search.Exceeds(r.Trace, found...) })
 	ordinary := map[string]bool{}
 	for _, r := range failures {
@@ -89,15 +113,21 @@ func largeFailure(search *size.Search, found []size.Limit) (failing *trial.Run, 
 			ordinary[r.FailureKind()], ordinary[string(r.Verdict)] = true, true
 		}
 	}
-	return shortestRun(failures, func(r trial.Run) bool {
+	failing = shortestRun(failures, func(r trial.Run) bool {
 		if r.Verdict == result.RunTimeError {
 			return !ordinary[string(r.Verdict)]
 		}
 		return isReducible(r) && (len(ordinary) == 0 || search.IsWide(r) && (!ordinary[r.FailureKind()] || hints.RoundsNumbers([]trial.Run{r})))
-	}), len(ordinary) > 0
+	})
+	if failing == nil {
+		failures = trial.Filter(failures, func(r trial.Run) bool { return r.Stage != "" && isReducible(r) })
+		slices.SortStableFunc(failures, func(a, b trial.Run) int { return len(a.Input) - len(b.Input) })
+		failing, err = search.FirstDueToValues(ctx, failures)
+	}
+	return failing, len(ordinary) > 0, err
 }
 
-// reportLimits adds one finding for all limits. Beside another fault, it trusts only the width of a type and the cause of a crash.
+// reportLimits adds one finding for all limits. Beside another fault, it trusts a count only as the cause of a crash.
 func (p *pass) reportLimits(search *size.Search, found []size.Limit) {
 	failed, passed := search.Count(found...)
 	title, isOnlyFault := "the program fails only when ", failed == trial.CountFailures(search.Runs)
@@ -105,7 +135,7 @@ func (p *pass) reportLimits(search *size.Search, found []size.Limit) {
 		title = "the program has a fault that shows only when "
 	}
 	if !isOnlyFault {
-		found = trial.Filter(found, func(l size.Limit) bool { return l.IsWidth() || l.Example.EndedBadly() })
+		found = trial.Filter(found, func(l size.Limit) bool { return !l.IsCount() || l.Example.EndedBadly() })
 	}
 	if len(found) == 0 {
 		return
@@ -121,7 +151,7 @@ func (p *pass) reportLimits(search *size.Search, found []size.Limit) {
 	condition.Text = strings.Join(texts, ", or when ")
 	finding := result.Finding{
 		ID: result.FaultSize, Title: title + condition.Text, Counterexample: newCounterexample(&found[0].Example, result.Reduced),
-		Text: "The program passes a similar input that is not quite that large. Hint: " + strings.Join(condition.Slips, " "),
+		Text: p.translate(found[0].Evidence()) + " Hint: " + strings.Join(condition.Slips, " "),
 	}
 	for _, r := range p.runs {
 		if r.Failed() && !r.Hidden && p.isTooLarge(r.Trace) {

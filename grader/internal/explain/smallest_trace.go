@@ -1,9 +1,11 @@
 package explain
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
+	"isrgrade/grader/internal/analysis/size"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
 )
@@ -22,7 +24,9 @@ var smallestTrace = &analysis{
 // reduceSmallest reduces the smallest failing case of the first failed stage. It returns nil if there is no
 // such case, for example because the program only times out.
 func (p *pass) reduceSmallest(ctx context.Context, runs []trial.Run) (*result.Counterexample, error) {
-	smallest := smallestFailure(runs)
+	// A fault that shows with ordinary numbers is easier to understand, so it comes first.
+	ordinary := trial.Filter(runs, func(r trial.Run) bool { return r.Failed() && !size.HasLargeValue(p.exercise.ID, r.Trace) })
+	smallest := cmp.Or(smallestFailure(ordinary), smallestFailure(runs))
 	if smallest == nil {
 		return nil, nil
 	}

@@ -252,7 +252,7 @@ func (r *Reducer) lower(ctx context.Context, n Number) (bool, error) {
 		candidate := floor + (value-1-floor)/2
 		if !progress && floor == n.Min {
 			candidate = floor
-		} else if value > MaxExact {
+		} else if value > maxExact {
 			if candidate = nextLandmark(floor, value); candidate == value {
 				break
 			}

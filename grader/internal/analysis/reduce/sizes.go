@@ -12,13 +12,13 @@ import (
 // The ordinary reductions are too slow for a trace that must stay long, and cannot lower large numbers that depend on each other.
 // This file has the reductions that find such a size in a few runs.
 
-// MaxExact is the greatest number that is lowered by bisection. It is a little below 2^31, so that adding a duration does not overflow.
-const MaxExact = 2_000_000_000
+// maxExact is the greatest single number that is lowered by bisection. It is a little below 2^31, so that adding a duration does not overflow.
+const maxExact = 2_000_000_000
 
 // nextLandmark returns the next value to try for a large number, from floor on, or the number itself if none is left. Bisection would
 // end at an arbitrary value, because overflow and rounding spoil only some values. So there are several in each range of bits.
 func nextLandmark(floor, value int64) int64 {
-	for _, landmark := range []int64{1 << 15, MaxExact, 1 << 31, 3 << 30, 1<<32 + value%(1<<32), 1<<52 + 1<<31 + 1, 1<<53 + 1, 1<<53 + 3} {
+	for _, landmark := range []int64{1 << 15, maxExact, 1 << 31, 3 << 30, 1<<32 + value%(1<<32), 1<<52 + 1<<31 + 1, 1<<53 + 1, 1<<53 + 3} {
 		if landmark >= floor {
 			return min(landmark, value)
 		}
@@ -69,12 +69,46 @@ func (r *Reducer) lowerGroups(ctx context.Context) (bool, error) {
 	for _, quantity := range []limits.Quantity{limits.BrokerID, limits.RequestID, limits.Epoch, limits.Name, limits.Time, limits.Offset} {
 		for lowered := r.Sizes; lowered; {
 			var err error
-			if lowered, err = r.lower(ctx, Greatest(&r.Exercise.Track, r.best.Trace, quantity)); err != nil {
+			if lowered, err = r.lowerExactly(ctx, Greatest(&r.Exercise.Track, r.best.Trace, quantity)); err != nil {
 				return false, err
 			}
 		}
 	}
 	return r.best.Trace != before, nil
+}
+
+// typeLimits holds the least values that the usual types of numbers cannot store. Rounding spoils only some values, so a
+// floating-point type has two.
+var typeLimits = [...]int64{1 << 7, 1 << 8, 1 << 15, 1 << 16, 1<<24 + 1, 1<<24 + 3, 1 << 31, 3 << 30, 1 << 32, 1<<53 + 1, 1<<53 + 3}
+
+// lowerExactly finds the smallest value of n at which the program still fails, however large that is. It tries the limits
+// of the types first, in ascending order, because above such a limit only some values may fail. Then it bisects.
+func (r *Reducer) lowerExactly(ctx context.Context, n Number) (bool, error) {
+	start := n.Get(r.best.Trace)
+	passes, fails := n.Min-1, start
+	try := func(value int64) error {
+		if value <= passes || value >= fails {
+			return nil
+		}
+		lowered, err := r.try(ctx, n.With(r.best.Trace, value))
+		if lowered {
+			fails = value
+		} else {
+			passes = value
+		}
+		return err
+	}
+	for _, value := range slices.Concat([]int64{n.Min}, typeLimits[:]) {
+		if err := try(value); err != nil {
+			return false, err
+		}
+	}
+	// A value that is already the smallest, as in each round after the first, then takes one run.
+	err := try(fails - 1)
+	for err == nil && fails-passes > 1 && !r.Experimenter.Spent() {
+		err = try(passes + (fails-passes)/2)
+	}
+	return fails < start, err
 }
 
 // Greatest is the greatest value of a quantity in a trace. Lowering it narrows the widest gap between two values: all those above

@@ -1,10 +1,14 @@
 package size
 
 import (
+	"cmp"
+	"maps"
 	"math"
+	"slices"
 	"strings"
 
 	"isrgrade/cases"
+	"isrgrade/grader/internal/trial"
 	"isrgrade/internal/limits"
 )
 
@@ -18,8 +22,9 @@ const (
 type kind struct {
 	id string
 	// ordinary is the greatest size that a short example of a wrong rule may need. Only a greater one is a finding.
-	ordinary int64
+	ordinary uint64
 	// subject names a number, whatever field it is in. It is "" for a size that is counted, which has a format instead.
+	// The argument of the format is a count, as in "9" or "more than 8".
 	subject, format string
 }
 
@@ -29,17 +34,26 @@ var kinds = map[limits.Quantity]kind{
 	limits.Epoch:     {id: "epoch", ordinary: math.MaxInt8, subject: "an epoch or a version"},
 	limits.BrokerID:  {id: "id", ordinary: 31, subject: "a broker id"},
 	limits.RequestID: {id: "request-id", ordinary: 63, subject: "a request id"},
-	limits.Brokers:   {id: "brokers", ordinary: 4, format: "there are more than %d brokers"},
-	limits.Waiting:   {id: "waiting", ordinary: 4, format: "more than %d requests wait"},
-	limits.Name:      {id: "name", ordinary: 5, format: "a name has more than %d characters"},
-	lineLength:       {id: "line", ordinary: 45, format: "a line of the input has more than %d characters"},
-	commands:         {id: "commands", ordinary: 15, format: "there are more than %d commands"},
+	limits.Brokers:   {id: "brokers", ordinary: 4, format: "there are %s brokers"},
+	limits.Waiting:   {id: "waiting", ordinary: 4, format: "%s requests wait"},
+	limits.Name:      {id: "name", ordinary: 5, format: "a name has %s characters"},
+	lineLength:       {id: "line", ordinary: 45, format: "a line of the input has %s characters"},
+	commands:         {id: "commands", ordinary: 15, format: "there are %s commands"},
 }
 
+// values lists the quantities that can be lowered without removing a command or a broker.
+var values = [...]limits.Quantity{limits.BrokerID, limits.RequestID, limits.Epoch, limits.Name, limits.Time, limits.Offset}
+
 // sizes holds the greatest value of each field in a trace. A field without a name stands for all fields of its quantity.
-type sizes map[limits.Field]int64
+// The values are unsigned, because the sum of two numbers may need 64 bits.
+type sizes map[limits.Field]uint64
 
 func whole(quantity limits.Quantity) limits.Field { return limits.Field{Quantity: quantity} }
+
+// hasLargeValue reports whether a number or a name is above the ordinary.
+func (s sizes) hasLargeValue() bool {
+	return slices.ContainsFunc(values[:], func(q limits.Quantity) bool { return s[whole(q)] > kinds[q].ordinary })
+}
 
 // fieldOf joins a field with the sum that it leads to, because the runs do not show which of the two is too large.
 func fieldOf(n limits.Number) limits.Field {
@@ -49,29 +63,56 @@ func fieldOf(n limits.Number) limits.Field {
 	return n.Field
 }
 
+const sumPrefix = "the sum of "
+
+// sumOf returns the field for a sum that a program may form, although the rules do not require it.
+func sumOf(first, second limits.Number) limits.Field {
+	name, _, _ := strings.Cut(first.Name, " in ") // the second name says which command it is
+	return limits.Field{Name: sumPrefix + name + " and " + second.Name, Quantity: second.Quantity}
+}
+
+func isSum(field limits.Field) bool { return strings.HasPrefix(field.Name, sumPrefix) }
+
 func sizesOf(track string, trace *cases.Trace) sizes {
-	s, limited := sizes{whole(commands): int64(len(trace.Steps))}, limits.Of(track)
-	raise := func(field limits.Field, value int64) { s[field] = max(s[field], value) }
+	s, limited := sizes{whole(commands): uint64(len(trace.Steps))}, limits.Of(track)
+	raise := func(field limits.Field, value uint64) { s[field] = max(s[field], value) }
+	var previous, duration limits.Number
 	limits.Replace(track, trace, func(n limits.Number) int64 {
 		kind, known := kinds[n.Quantity]
 		if !known || limited[n.Quantity] == 0 {
 			return n.Value
 		}
-		size := n.Value
-		if n.Sum != "" {
-			size += min(n.Base, math.MaxInt64-n.Value)
+		size := uint64(n.Value)
+		switch {
+		case n.Sum != "":
+			size += uint64(n.Base)
+		case n.Base > 0:
+			raise(sumOf(previous, n), size+uint64(n.Base))
+		case n.Quantity == limits.Time && n.InHeader:
+			duration = n
+		case n.Quantity == limits.Time && duration.InHeader:
+			raise(sumOf(n, duration), size+uint64(duration.Value))
 		}
 		raise(whole(n.Quantity), size)
 		if kind.subject != "" && n.Name != kind.subject {
 			raise(fieldOf(n), size)
 		}
+		previous = n
 		return n.Value
 	})
 	for _, command := range trace.Commands() {
 		s[limits.Field{Name: trace.Model.Grammar.Verbs[command.Verb].Name, Quantity: commands}]++
 	}
 	for line := range strings.Lines(string(trace.Input())) {
-		raise(whole(lineLength), int64(len(line)-1))
+		raise(whole(lineLength), uint64(len(line)-1))
 	}
 	return s
+}
+
+// fields returns the fields of some quantities in a fixed order.
+func (s sizes) fields(quantities ...limits.Quantity) []limits.Field {
+	all := slices.SortedFunc(maps.Keys(s), func(a, b limits.Field) int {
+		return cmp.Or(cmp.Compare(a.Quantity, b.Quantity), cmp.Compare(a.Name, b.Name))
+	})
+	return trial.Filter(all, func(f limits.Field) bool { return slices.Contains(quantities, f.Quantity) })
 }

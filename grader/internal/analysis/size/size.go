@@ -1,8 +1,9 @@
 // Package size finds out whether a program fails only on large input, such as a number of more than 31 bits or more than 8 brokers.
 //
-// It shrinks a failing trace. Each size of the result that is still above the ordinary is a hypothesis: the program fails only beyond
-// the limit just below it. A hypothesis counts only if the program passes a like trace at that limit. Of those that count, the
-// best is the one that covers the most failures of all runs, and then the fewest passes.
+// It shrinks a failing trace until every size is ordinary that the failure does not need. Each size that is still large is a hypothesis:
+// the program fails only beyond the limit just below it. A hypothesis counts only if the program passes a similar trace at that limit.
+// If the failure needs several quantities, the hypothesis is the length of a line, or else all of them together. Of the
+// hypotheses that count, the best is the one that covers the most failures of all runs, and then the fewest passes.
 package size
 
 import (
@@ -11,8 +12,6 @@ import (
 	"maps"
 	"math"
 	"slices"
-	"strconv"
-	"strings"
 
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
@@ -25,12 +24,22 @@ import (
 // A Limit is a size beyond which a program fails.
 type Limit struct {
 	limits.Field // without a name, it is any field of the quantity
-	Max          int64
+	Max          uint64
+	With         []Limit   // the limits of other quantities that a trace must also exceed
 	Example      trial.Run // a small run beyond the limit
+
+	passed         *cases.Trace // a trace like the example's, which the program passes
+	failing, below uint64       // the sizes of the example and of that trace
 }
 
-// IsWidth reports whether the limit is that of a 32-bit integer or of a floating-point number.
+// IsWidth reports whether the limit is as large as that of a 32-bit integer.
 func (l Limit) IsWidth() bool { return l.Max >= math.MaxInt32 }
+
+// IsCount reports whether the limit is on the number of brokers, of commands or of waiting requests. A wrong rule also
+// needs some of those to show.
+func (l Limit) IsCount() bool {
+	return l.Quantity != lineLength && !slices.Contains(values[:], l.Quantity)
+}
 
 // A Search looks for the limits of one program. As an experimenter, it adds each run to Runs.
 type Search struct {
@@ -38,6 +47,7 @@ type Search struct {
 	trial.Experimenter
 	Runs  []trial.Run // the evidence; no run derives from a hidden case
 	cache map[*cases.Trace]sizes
+	shows func(*trial.Run) bool // reports whether a run has the failure that is being examined
 }
 
 // Try implements [trial.Experimenter].
@@ -45,6 +55,18 @@ func (s *Search) Try(ctx context.Context, hidden bool, traces ...*cases.Trace) (
 	runs, err := s.Experimenter.Try(ctx, hidden, traces...)
 	s.Runs = append(s.Runs, runs...)
 	return runs, err
+}
+
+// run runs the program on one trace. It returns nil if the trace is nil or unfair, or if the budget is spent.
+func (s *Search) run(ctx context.Context, trace *cases.Trace) (*trial.Run, error) {
+	if trace == nil || s.Spent() || !s.Exercise.Open.Fair(trace) {
+		return nil, nil
+	}
+	runs, err := s.Try(ctx, trial.Visible, trace)
+	if err != nil {
+		return nil, err
+	}
+	return &runs[0], nil
 }
 
 func (s *Search) sizes(trace *cases.Trace) sizes {
@@ -59,9 +81,9 @@ func (s *Search) sizes(trace *cases.Trace) sizes {
 
 // IsLarge reports whether some size of a run is above the ordinary. The length of a line alone is not, in a track whose lines are long.
 func (s *Search) IsLarge(run trial.Run) bool {
-	const longLine = 60
+	const longLine = 47
 	for field, size := range s.sizes(run.Trace) {
-		if size > kinds[field.Quantity].ordinary && (field.Quantity != lineLength || size > longLine) {
+		if size > kinds[field.Quantity].ordinary && !isSum(field) && (field.Quantity != lineLength || size > longLine) {
 			return true
 		}
 	}
@@ -73,9 +95,16 @@ func (s *Search) IsWide(run trial.Run) bool {
 	return slices.Max(slices.Collect(maps.Values(s.sizes(run.Trace)))) > math.MaxInt32
 }
 
+// HasLargeValue reports whether a number or a name in a trace is above the ordinary.
+func HasLargeValue(track string, trace *cases.Trace) bool {
+	return sizesOf(track, trace).hasLargeValue()
+}
+
 // Exceeds reports whether a trace is beyond one of the limits.
 func (s *Search) Exceeds(trace *cases.Trace, all ...Limit) bool {
-	return slices.ContainsFunc(all, func(l Limit) bool { return s.sizes(trace)[l.Field] > l.Max })
+	return slices.ContainsFunc(all, func(l Limit) bool {
+		return s.sizes(trace)[l.Field] > l.Max && !slices.ContainsFunc(l.With, func(other Limit) bool { return !s.Exceeds(trace, other) })
+	})
 }
 
 // Count returns the numbers of failed and of passed runs beyond the limits.
@@ -85,13 +114,22 @@ func (s *Search) Count(all ...Limit) (failed, passed int) {
 	return failed, len(beyond) - failed
 }
 
-// Best returns the limit that fits the evidence best. In a tie it prefers a field to a whole quantity.
+// Best returns the limit that fits the evidence best. A sum must cover more failures than the others. In a tie, Best
+// prefers a field to a whole quantity.
 func (s *Search) Best(all []Limit) Limit {
 	return slices.MinFunc(all, func(a, b Limit) int {
 		failedA, passedA := s.Count(a)
 		failedB, passedB := s.Count(b)
-		return cmp.Or(failedB-failedA, passedA-passedB, cmp.Compare(numberField(b), numberField(a)))
+		return cmp.Or(failedB-failedA, terms(a)-terms(b), passedA-passedB, cmp.Compare(numberField(b), numberField(a)))
 	})
+}
+
+// terms returns how many numbers the limit is about.
+func terms(l Limit) int {
+	if isSum(l.Field) {
+		return 2
+	}
+	return 1
 }
 
 // numberField returns the name of the field if the limit is that of a number, and otherwise "".
@@ -102,66 +140,90 @@ func numberField(l Limit) string {
 	return l.Name
 }
 
-// TryWithin lowers the numbers of each failed case to well below a limit, and runs it again. If it still fails, that
-// limit is not the only one.
+// TryWithin looks for failures within a limit, which show that it is not the only one. It lowers the numbers of each failed case
+// to the limit, and raises those of some passed cases to it.
 func (s *Search) TryWithin(ctx context.Context, l Limit) error {
 	for _, run := range s.Runs {
+		if s.Spent() {
+			break
+		}
 		if !run.Failed() || run.Stage == "" || kinds[l.Quantity].subject == "" || !s.Exceeds(run.Trace, l) {
 			continue
 		}
-		trace := s.lowered(run.Trace, l.Quantity, l.Max/2)
-		if l.Name != "" {
-			trace = reduce.Repaired(limits.Replace(s.Exercise.ID, run.Trace, func(n limits.Number) int64 {
-				if fieldOf(n) == l.Field {
-					return min(n.Value, l.Max/4)
-				}
-				return n.Value
-			}))
+		if _, err := s.run(ctx, s.within(run.Trace, l)); err != nil {
+			return err
 		}
-		if trace != nil && s.Exercise.Open.Fair(trace) {
-			if _, err := s.Try(ctx, trial.Visible, trace); err != nil {
-				return err
-			}
+	}
+	return s.tryScaled(ctx, l)
+}
+
+// within returns a version of a trace that does not exceed the limit on a number, or nil.
+func (s *Search) within(trace *cases.Trace, l Limit) *cases.Trace {
+	switch {
+	case l.Name == "":
+		return s.lowered(trace, l.Quantity, l.Max)
+	case isSum(l.Field):
+		return s.lowered(trace, l.Quantity, l.Max/2)
+	}
+	return reduce.Repaired(limits.Replace(s.Exercise.ID, trace, func(n limits.Number) int64 {
+		switch {
+		case fieldOf(n) != l.Field:
+			return n.Value
+		case n.Sum != "":
+			return min(n.Value, int64(l.Max/4)) // the sum must stay within the limit too
+		}
+		return min(n.Value, int64(l.Max))
+	}))
+}
+
+// tryScaled multiplies the times or the offsets of some passed cases until they almost reach a limit, and runs them again. A program
+// that adds two such numbers fails then, although neither is beyond the limit.
+func (s *Search) tryScaled(ctx context.Context, l Limit) error {
+	const maxCases = 12
+	if l.Name != "" || l.Quantity != limits.Time && l.Quantity != limits.Offset {
+		return nil
+	}
+	passed := trial.Filter(s.Runs, func(r trial.Run) bool { return r.Stage != "" && !r.Failed() && !s.sizes(r.Trace).hasLargeValue() })
+	for i := 0; i < len(passed) && !s.Spent(); i += 1 + len(passed)/maxCases {
+		factor := int64(l.Max / max(1, s.sizes(passed[i].Trace)[l.Field]))
+		if _, err := s.run(ctx, s.changed(passed[i].Trace, l.Quantity, func(value int64) int64 { return value * max(1, factor) })); err != nil {
+			return err
 		}
 	}
 	return nil
 }
 
-// Limits shrinks a failed run, and returns the limits that the program was seen to pass at and to fail beyond. An overflow
-// can show in many ways, so any failure counts, unless the program may have other faults.
-func (s *Search) Limits(ctx context.Context, failing trial.Run, hasOtherFaults bool) ([]Limit, error) {
-	wanted := func(r *trial.Run) bool {
+// FirstDueToValues returns the first of some failed runs that the program passes when its numbers and names are ordinary, or nil.
+func (s *Search) FirstDueToValues(ctx context.Context, failures []trial.Run) (*trial.Run, error) {
+	const maxTries = 12
+	failures = trial.Filter(failures, func(r trial.Run) bool { return s.sizes(r.Trace).hasLargeValue() })
+	for i, failure := range failures[:min(len(failures), maxTries)] {
+		trace := failure.Trace
+		for _, quantity := range values {
+			trace = cmp.Or(s.lowered(trace, quantity, kinds[quantity].ordinary), trace)
+		}
+		if trace == failure.Trace {
+			continue
+		}
+		run, err := s.run(ctx, trace)
+		if err != nil || run != nil && !run.Failed() {
+			return &failures[i], err
+		}
+	}
+	return nil, nil
+}
+
+// Shrink returns the smallest run that it finds with the failure of the given one. An overflow can show in many ways, so
+// any failure counts, unless the program may have other faults.
+func (s *Search) Shrink(ctx context.Context, failing trial.Run, hasOtherFaults bool) (trial.Run, error) {
+	s.shows = func(r *trial.Run) bool {
 		if hasOtherFaults {
 			return r.Verdict == failing.Verdict && (r.EndedBadly() || slices.Equal(wrongFields(r), wrongFields(&failing)))
 		}
 		return r.Verdict == result.WrongAnswer || r.Verdict == result.RunTimeError
 	}
-	first := len(s.Runs)
-	smallest, _, err := reduce.Reducer{Exercise: s.Exercise, Experimenter: s, Sizes: true, Wanted: wanted}.Reduce(ctx, failing)
-	shrunk, sizes := s.Runs[first:], s.sizes(smallest.Trace)
-	fields := slices.SortedFunc(maps.Keys(sizes), func(a, b limits.Field) int {
-		return cmp.Or(cmp.Compare(a.Quantity, b.Quantity), cmp.Compare(a.Name, b.Name))
-	})
-	var found []Limit
-	for _, field := range fields {
-		kind, limit := kinds[field.Quantity], Limit{Field: field, Example: smallest}
-		if err != nil || sizes[field] <= kind.ordinary {
-			continue
-		}
-		if kind.subject == "" {
-			limit.Max = s.countLimit(field, sizes[field], shrunk)
-		} else {
-			limit.Max, err = s.numberLimit(ctx, field, smallest.Trace)
-		}
-		if limit.Max >= kind.ordinary {
-			found = append(found, limit)
-		}
-	}
-	// A large number also makes its line long.
-	if slices.ContainsFunc(found, Limit.IsWidth) {
-		found = trial.Filter(found, Limit.IsWidth)
-	}
-	return found, err
+	smallest, _, err := reduce.Reducer{Exercise: s.Exercise, Experimenter: s, Sizes: true, Wanted: s.shows}.Reduce(ctx, failing)
+	return smallest, err
 }
 
 func wrongFields(r *trial.Run) []string {
@@ -171,80 +233,19 @@ func wrongFields(r *trial.Run) []string {
 	return trial.DifferingFields(r.FirstDiff.Expected, r.FirstDiff.Actual)
 }
 
-// countLimit returns the size just below the given one, if the program has passed one of the shrunk runs with that size. Otherwise it
-// returns 0. A wrong rule also needs some size to show, but unlike a full array it leaves most of the larger cases alone.
-func (s *Search) countLimit(field limits.Field, size int64, shrunk []trial.Run) int64 {
-	larger := trial.Filter(s.Runs, func(r trial.Run) bool { return r.Stage != "" && s.sizes(r.Trace)[field] >= size })
-	passesBelow := slices.ContainsFunc(shrunk, func(r trial.Run) bool { return !r.Failed() && s.sizes(r.Trace)[field] == size-1 })
-	isArray := field.Name == "" || isRound(size) || isRound(size-1) // otherwise the commands of this kind only stand for something else
-	if !passesBelow || !isArray || 2*trial.CountFailures(larger) < len(larger) {
-		return 0
-	}
-	return size - 1
-}
-
-// numberLimit returns the limit below the value of a field to which the trace must be lowered for the program to pass, or 0.
-func (s *Search) numberLimit(ctx context.Context, field limits.Field, trace *cases.Trace) (int64, error) {
-	for _, limit := range limitsBelow(field.Quantity, s.sizes(trace)[field]) {
-		lowered := s.lowered(trace, field.Quantity, limit)
-		// With its numbers in another order, the lowered trace might merely avoid a wrong rule.
-		if lowered == nil || !s.Exercise.Open.Fair(lowered) || !slices.Equal(s.ranks(trace, field.Quantity), s.ranks(lowered, field.Quantity)) {
-			continue
-		}
-		if runs, err := s.Try(ctx, trial.Visible, lowered); err != nil || !runs[0].Failed() {
-			return limit, err
-		}
-	}
-	return 0, nil
-}
-
-// ranks returns the order of the values of a quantity and of their sums.
-func (s *Search) ranks(trace *cases.Trace, quantity limits.Quantity) []int {
-	var points []int64
-	for _, sum := range limits.Sums(limits.Numbers(s.Exercise.ID, trace, quantity)) {
-		points = append(points, sum[0])
-	}
-	sorted, ranks := slices.Sorted(slices.Values(points)), make([]int, len(points))
-	for i, point := range points {
-		ranks[i], _ = slices.BinarySearch(sorted, point)
-	}
-	return ranks
-}
-
-// limitsBelow returns the limits that could make a value the least that fails. A little below the width of a type, a program may fail
-// because it adds to the value. A smaller limit of a time or an offset must be a round number, since any other comes from a rule.
-func limitsBelow(quantity limits.Quantity, value int64) []int64 {
-	if value > reduce.MaxExact {
-		return trial.Filter([]int64{1<<53 - 1, 9e15, math.MaxInt32, reduce.MaxExact}, func(limit int64) bool { return limit < value })
-	}
-	if isRound(value) || isRound(value-1) {
-		return []int64{value - 1}
-	}
-	if quantity != limits.BrokerID && quantity != limits.RequestID {
-		return nil
-	}
-	const spread = 10 // the failure may need several ids beyond the limit
-	for least := value; least > value-spread; least-- {
-		if isRound(least) {
-			return []int64{least - 1}
-		}
-	}
-	return []int64{value - 1}
-}
-
-// isRound reports whether a positive number is a power of 2 or of 10.
-func isRound(n int64) bool {
-	return n&(n-1) == 0 || strings.TrimRight(strconv.FormatInt(n, 10), "0") == "1"
-}
-
 // lowered returns the trace with no value of the quantity above the limit, or nil.
-func (s *Search) lowered(trace *cases.Trace, quantity limits.Quantity, limit int64) *cases.Trace {
-	for trace != nil && s.sizes(trace)[whole(quantity)] > limit {
-		n, excess := reduce.Greatest(&s.Exercise.Track, trace, quantity), s.sizes(trace)[whole(quantity)]-limit
-		if n.Get(trace) == n.Min {
+func (s *Search) lowered(trace *cases.Trace, quantity limits.Quantity, limit uint64) *cases.Trace {
+	for trace != nil {
+		size := sizesOf(s.Exercise.ID, trace)[whole(quantity)]
+		if size <= limit {
+			break
+		}
+		n := reduce.Greatest(&s.Exercise.Track, trace, quantity)
+		room := uint64(n.Get(trace) - n.Min)
+		if room == 0 {
 			return nil
 		}
-		trace = n.With(trace, max(n.Min, n.Get(trace)-excess))
+		trace = n.With(trace, n.Get(trace)-int64(min(room, size-limit)))
 	}
 	return trace
 }

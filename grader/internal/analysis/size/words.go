@@ -18,19 +18,30 @@ func (l Limit) width() int {
 	if l.Max < math.MaxInt16 || l.Max&(l.Max+1) != 0 {
 		return 0
 	}
-	return bits.Len64(uint64(l.Max))
+	return bits.Len64(l.Max)
 }
 
 // ID identifies the limit, as in "time-over-31-bits".
 func (l Limit) ID() string {
-	if l.width() > 0 {
-		return fmt.Sprintf("%s-over-%d-bits", kinds[l.Quantity].id, l.width())
+	id := kinds[l.Quantity].id
+	if isSum(l.Field) {
+		id += "-sum"
 	}
-	return fmt.Sprintf("%s-above-%d", kinds[l.Quantity].id, l.Max)
+	switch {
+	case len(l.With) > 0:
+		for _, other := range l.With {
+			id += "-and-" + kinds[other.Quantity].id
+		}
+		return id
+	case l.width() > 0:
+		return fmt.Sprintf("%s-over-%d-bits", id, l.width())
+	}
+	return fmt.Sprintf("%s-above-%d", id, l.Max)
 }
 
-// String completes "fails only when".
-func (l Limit) String() string {
+// clause says how large the field is. It uses the first argument for a number, as in "is above 8", and the second for a
+// size that is counted, as in "more than 8".
+func (l Limit) clause(predicate, count string) string {
 	kind := kinds[l.Quantity]
 	hasDuration := func(verb reference.Verb) bool {
 		return slices.ContainsFunc(verb.Args, func(arg reference.Arg) bool { return arg.Kind == reference.Millis })
@@ -39,14 +50,40 @@ func (l Limit) String() string {
 		kind.subject += " or a deadline"
 	}
 	switch {
-	case kind.subject == "" && l.Name != "":
-		return fmt.Sprintf("there are more than %d %s commands", l.Max, l.Name)
-	case kind.subject == "":
-		return fmt.Sprintf(kind.format, l.Max)
-	case l.width() > 0:
-		return fmt.Sprintf("%s needs more than %d bits", cmp.Or(l.Name, kind.subject), l.width())
+	case kind.subject != "":
+		return cmp.Or(l.Name, kind.subject) + " " + predicate
+	case l.Name != "":
+		return fmt.Sprintf("there are %s %s commands", count, l.Name)
 	}
-	return fmt.Sprintf("%s is above %d", cmp.Or(l.Name, kind.subject), l.Max)
+	return fmt.Sprintf(kind.format, count)
+}
+
+// String completes "fails only when". For quantities that are needed together it gives no numbers, because more of one may make
+// up for less of another.
+func (l Limit) String() string {
+	count := fmt.Sprintf("more than %d", l.Max)
+	switch {
+	case len(l.With) > 0:
+		text := l.clause("is large", "many")
+		for _, other := range l.With {
+			text += " and " + other.clause("is large", "many")
+		}
+		return text
+	case l.width() > 0:
+		return l.clause(fmt.Sprintf("needs more than %d bits", l.width()), count)
+	}
+	return l.clause(fmt.Sprintf("is above %d", l.Max), count)
+}
+
+// Evidence says in whole sentences how large the example is, and which smaller input the program passes.
+func (l Limit) Evidence() string {
+	var sizes, changes []string
+	for _, part := range append([]Limit{l}, l.With...) {
+		failing := fmt.Sprint(part.failing)
+		sizes = append(sizes, part.clause("is "+failing, failing))
+		changes = append(changes, fmt.Sprintf("%d instead of %d", part.below, part.failing))
+	}
+	return "In this example, " + strings.Join(sizes, ", and ") + ". With " + strings.Join(changes, ", or with ") + ", the program passes."
 }
 
 // wideTypes says how to store an integer of 64 bits in each language.
@@ -61,22 +98,46 @@ var objectComparisons = map[string]string{"Java": "`==` or `!=` on two `Integer`
 
 // Hint names the usual causes in a language.
 func (l Limit) Hint(language string) string {
+	isCounted := kinds[l.Quantity].subject == ""
+	switch {
+	case len(l.With) > 0:
+		return "Is an array, a buffer or a type too small for the limits of the handout?"
+	case l.Quantity == commands:
+		return "The input can have any length. Do you keep lines, replies or records in an array of a fixed size, or recurse for each line?"
+	case l.Quantity == lineLength:
+		return "Is the buffer into which you read a line too short, or one in which you build a reply?"
+	case isCounted && l.Example.Difference() != nil && l.Example.Difference().Kind == result.DifferenceOrder:
+		return "A sort that is not stable often keeps equal elements in order only in a short list. Do you rely on such a sort for the order of arrival?"
+	case isCounted:
+		return "Is an array or a buffer too small for the limits of the handout?"
+	case (l.Max == math.MaxInt8 || l.Max == 1<<8) && objectComparisons[language] != "":
+		return "Do you compare such numbers with " + objectComparisons[language] + "? That compares the objects, and not their values."
+	}
+	return l.numberHint(language)
+}
+
+// numberHint names the usual causes of a limit on a number.
+func (l Limit) numberHint(language string) string {
 	use := "Use a 64-bit integer."
 	if name, known := wideTypes[language]; known {
 		use = "For 64-bit integers, use " + name + "."
 	}
-	switch {
-	case l.Quantity == commands:
-		return "The input can have any length. Do you keep lines, replies or records in an array of a fixed size, or recurse for each line?"
-	case l.Example.Difference() != nil && l.Example.Difference().Kind == result.DifferenceOrder && kinds[l.Quantity].subject == "":
-		return "A sort that is not stable often keeps equal elements in order only in a short list. Do you rely on such a sort for the order of arrival?"
-	case kinds[l.Quantity].subject == "":
-		return "Is an array or a buffer too small for the limits of the handout?"
-	case l.Max > math.MaxInt32:
-		return "Do you keep it in a floating-point number, which loses the last digits, or start a minimum at too small a constant? " + use
-	case (l.Max == math.MaxInt8 || l.Max == 1<<8) && objectComparisons[language] != "":
-		return "Do you compare such numbers with " + objectComparisons[language] + "? That compares the objects, and not their values."
-	case l.Quantity == limits.BrokerID || l.Quantity == limits.RequestID:
+	isID := l.Quantity == limits.BrokerID || l.Quantity == limits.RequestID
+	isTypeLimit := l.width() > 0 || l.Max == math.MaxInt8 || l.Max == math.MaxUint8
+	switch width := l.width(); {
+	case l.Max == math.MaxInt64:
+		return "Each number fits into a signed 64-bit integer, but their sum does not. Do you add them? Subtract instead: `c - a >= b` means the same as `c >= a + b`."
+	case !isTypeLimit && isID:
+		return "Do you use an id as an index into an array, or keep its digits in too short a buffer?"
+	case !isTypeLimit:
+		return "Does a constant in your program set this limit, such as the start value of a minimum or the size of an array? If not, does a sum or a product overflow?"
+	case width == 24 || width == 53:
+		return "Do you keep it in a floating-point number, which loses the last digits? " + use
+	case width > 32:
+		return "Does a sum or a product of such numbers overflow, or do you start a minimum at too small a constant?"
+	case isSum(l.Field):
+		return "Do you keep these numbers or their sum in too small a type? " + use
+	case isID:
 		return "Do you use an id as an index into an array, or keep it in too small a type? " + use
 	}
 	return "Do you read it into too small a type, or start a minimum at too small a constant? " + use
