@@ -100,7 +100,10 @@ func (a *claimAudit) refuteCondition() string {
 	}
 	// The grader tests conditions only on the traces that gen.PlainTraces makes. Random ones are an independent
 	// check, but lack the largest numbers.
-	traces := slices.Concat(faults.Random(a.exercise, conditionSeed, count, shortCommands), gen.PlainTraces(a.exercise, plainSeed, count))
+	traces := faults.Random(a.exercise, conditionSeed, count, shortCommands)
+	if len(a.exercise.Conditions) > 0 { // the other tracks have no plain traces, and only conditions about size
+		traces = append(traces, gen.PlainTraces(a.exercise, plainSeed, count)...)
+	}
 	if a.result.FailsWhen.Besides {
 		// The program has a second fault, which the report describes separately: it rounds large numbers to a
 		// float64.
