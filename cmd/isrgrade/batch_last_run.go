@@ -9,6 +9,7 @@ import (
 	"io/fs"
 	"maps"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -196,7 +197,11 @@ func statedSettings(ctx *cli.Context, cfg config.Config, memory *class.Memory) (
 	stated := class.Stated{Named: namedByFlags(ctx), File: config.Recheck(memory.ConfigFile())}
 	if ctx.String("config") != "" {
 		stated.Named, stated.File = append(stated.Named, cfg.Named()...), cfg.File()
-	} else { // with --config, the instructor has chosen another file on purpose, and a note is enough
+	}
+	// If the instructor has chosen another settings file, now or for the run whose settings are kept, a note is enough.
+	lastFile := memory.ConfigFile().Path
+	keepsOtherFile := keepsLastSettings(ctx, memory) && lastFile != "" && filepath.Base(lastFile) != configName
+	if ctx.String("config") == "" && !keepsOtherFile {
 		stated.Unread = unreadByBatch(ctx, cfg, memory)
 	}
 	if ctx.IsSet("only") { // --show then applies to single pages
