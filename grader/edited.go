@@ -27,6 +27,12 @@ func (s *Suite) WithEditedCases(seed uint64) *Suite {
 	return &extended
 }
 
+// HasEnoughEditedCases reports whether a right program would run so many edited cases that their outcome counts. It makes the
+// edits if no program has needed them yet.
+func (s *Suite) HasEnoughEditedCases() bool {
+	return s.edited != nil && len(s.edited()) >= result.MinEditedCases
+}
+
 // runEdited runs the edited cases of the visible cases that passed in runs. It returns nil if the suite has none, or too few
 // to tell anything, or if ctx ends.
 func (g *Grading) runEdited(ctx context.Context, runs []trial.Run) *result.EditedCases {

@@ -150,7 +150,11 @@ func (c *console) genForCatalogue(ctx *cli.Context, track *gen.Exercise, options
 func (c *console) writeCases(ctx *cli.Context, track *gen.Exercise, all []cases.Case) error {
 	defer c.cleanup.delayExit()()                        // Ctrl-C waits for this function to return
 	asPairs := ctx.Bool("pairs") || track.Dialect != nil // N.in and N.out instead of trace files
-	return export.WriteSuite(ctx.Context, ctx.String("output"), export.SuiteFiles(all, asPairs), &track.Track)
+	files := export.SuiteFiles(all, asPairs)
+	if asPairs && ctx.Bool("vary") { // the numbers do not say which case each pair varies
+		files = append(files, export.PairIndex(all))
+	}
+	return export.WriteSuite(ctx.Context, ctx.String("output"), files, &track.Track)
 }
 
 func genOptions(ctx *cli.Context, track *cases.Track) (gen.Options, error) {

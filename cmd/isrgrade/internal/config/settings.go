@@ -3,6 +3,7 @@ package config
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"maps"
 	"os"
 	"runtime"
@@ -68,6 +69,10 @@ func (c *Config) Settings(ctx context.Context) (Settings, error) {
 	}
 	settings.Warnings = Warnings(&exercise.Track, settings.Parts)
 	settings.Notes = slices.Concat(c.ineffectiveSettings(settings, Default(&exercise.Track)), Remarks(&exercise.Track, settings.Parts))
+	if c.Suites.Hidden.Seed != nil && c.Suites.Cases != "" && !settings.Suite.HasEnoughEditedCases() { // the built-in cases are enough
+		settings.Notes = append(settings.Notes, fmt.Sprintf("Fewer than %d of the visible cases can be edited, so no program is tried on edited cases; "+
+			"add short cases to notice memorized answers.", result.MinEditedCases))
+	}
 	return settings, nil
 }
 

@@ -190,7 +190,7 @@ func unfairCases(track *cases.Track, all []cases.Case) []string {
 	if failed, _ := AllowedMistakes(track, all); len(failed) > 0 {
 		why = "They fail these mistakes, which the dialect allows: " + strings.Join(failed, ", ")
 	}
-	return []string{fmt.Sprintf("A right program may fail %d of the given cases: %s. %s. isrgrade gen --dialect writes fair ones.", len(names), someNames(names), why)}
+	return []string{fmt.Sprintf("A right program may fail %d of the given cases: %s. %s. Without --vary, isrgrade gen --dialect writes fair ones.", len(names), someNames(names), why)}
 }
 
 // AllowedMistakes returns the ids of the mistakes that the dialect allows: those that one of the cases fails, and the others.
