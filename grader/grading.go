@@ -6,10 +6,10 @@ import (
 	"fmt"
 	"slices"
 
-	"isrgrade/grader/internal/analysis/warm"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
 	"isrgrade/internal/debuglog"
+	"isrgrade/internal/driver/warm"
 	"isrgrade/runner"
 )
 

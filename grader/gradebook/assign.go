@@ -4,14 +4,14 @@ import (
 	"iter"
 	"slices"
 
-	"isrgrade/grader/internal/admin/classlist"
+	"isrgrade/grader/internal/gradesheet"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 )
 
 // assign finds the students of each submission: one, or the members of a group.
 func (f *filler) assign(results []result.Result) {
-	var class []classlist.Submission
+	var class []gradesheet.Submission
 	for _, result := range slices.Concat(results, f.Ungraded) {
 		class = append(class, authors(result)...)
 	}
@@ -31,7 +31,7 @@ func (f *filler) assign(results []result.Result) {
 		}
 	}
 	for i, result := range slices.Concat(f.NoProgram, f.Gone) { // students who handed in something, such as text
-		for _, at := range f.sheet.list.PossibleAuthors(classlist.Submission{ID: result.ID, Name: result.Name}) {
+		for _, at := range f.sheet.list.PossibleAuthors(gradesheet.Submission{ID: result.ID, Name: result.Name}) {
 			f.noZeroReason[at], f.withoutProgram[at] = "may be "+result.Label(), f.withoutProgram[at] || i < len(f.NoProgram)
 		}
 	}
@@ -39,8 +39,8 @@ func (f *filler) assign(results []result.Result) {
 
 // matches yields each author of a submission, together with the rows of the sheet that match the
 // author.
-func matches(matcher classlist.Matcher, result result.Result) iter.Seq2[classlist.Submission, classlist.Match] {
-	return func(yield func(classlist.Submission, classlist.Match) bool) {
+func matches(matcher gradesheet.Matcher, result result.Result) iter.Seq2[gradesheet.Submission, gradesheet.Match] {
+	return func(yield func(gradesheet.Submission, gradesheet.Match) bool) {
 		// Prefer the sheet's Group column to the result's list of members. That list came from the
 		// roster at grading time, so the sheet is more recent.
 		if match := matcher.Match(wholeSubmission(result)); match.ByGroupName {
@@ -57,7 +57,7 @@ func matches(matcher classlist.Matcher, result result.Result) iter.Seq2[classlis
 
 // exemptFromZero marks every student to whom a submission may belong, so that Options.ZeroMissing does not
 // treat them as having handed in nothing. The argument what names the kind of submission in messages.
-func (f *filler) exemptFromZero(r result.Result, person classlist.Submission, match classlist.Match, what string) {
+func (f *filler) exemptFromZero(r result.Result, person gradesheet.Submission, match gradesheet.Match, what string) {
 	if !f.ZeroMissing {
 		return
 	}
@@ -79,24 +79,24 @@ func (f *filler) exemptFromZero(r result.Result, person classlist.Submission, ma
 }
 
 // wholeSubmission describes a submission as a unit, without regard to the members of its group.
-func wholeSubmission(result result.Result) classlist.Submission {
-	return classlist.Submission{ID: result.ID, Name: result.Name, Email: result.Email, RosterKeys: result.Keys, DownloadName: result.Program}
+func wholeSubmission(result result.Result) gradesheet.Submission {
+	return gradesheet.Submission{ID: result.ID, Name: result.Name, Email: result.Email, RosterKeys: result.Keys, DownloadName: result.Program}
 }
 
 // authors returns the author of a submission, or each member of its group.
-func authors(result result.Result) []classlist.Submission {
+func authors(result result.Result) []gradesheet.Submission {
 	if len(result.Members) == 0 {
-		return []classlist.Submission{wholeSubmission(result)}
+		return []gradesheet.Submission{wholeSubmission(result)}
 	}
-	var members []classlist.Submission
+	var members []gradesheet.Submission
 	for _, id := range result.Members {
-		members = append(members, classlist.Submission{ID: id, DownloadName: result.Program, IsGroupMember: true})
+		members = append(members, gradesheet.Submission{ID: id, DownloadName: result.Program, IsGroupMember: true})
 	}
 	return members
 }
 
 // assignTo gives a result to the students that its author matched, and notes what the instructor should know.
-func (f *filler) assignTo(r result.Result, id string, match classlist.Match) {
+func (f *filler) assignTo(r result.Result, id string, match gradesheet.Match) {
 	label := result.Person{ID: id, Name: r.Name, Note: match.Note}.Label()
 	switch {
 	case len(match.Students) == 0:

@@ -3,8 +3,8 @@ package gradebook
 import (
 	"strings"
 
-	"isrgrade/grader/internal/admin/classlist"
 	"isrgrade/grader/internal/admin/uploaded"
+	"isrgrade/grader/internal/gradesheet"
 	"isrgrade/grader/result"
 	"isrgrade/grader/table"
 )
@@ -16,7 +16,7 @@ func isBlank(cell string) bool { return cell == "" || cell == "-" }
 
 // parsePoints parses a number with a decimal point or comma.
 func parsePoints(text string) (result.Points, bool) {
-	value, ok := classlist.ParseNumber(text)
+	value, ok := gradesheet.ParseNumber(text)
 	return result.Points(value*100 + 0.5), ok // Points counts hundredths
 }
 

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"isrgrade/grader/internal/admin/classlist"
+	"isrgrade/grader/internal/gradesheet"
 	"isrgrade/grader/result"
 	"isrgrade/grader/table"
 )
@@ -25,7 +25,7 @@ var (
 // takesPoints reports whether a column is meant for points.
 func (s *Sheet) takesPoints(at int) bool {
 	header := s.list.Header.Text(at)
-	return canvasHeader.MatchString(header) || headerMaximum.MatchString(header) || classlist.NormalizeTitle(header) == "grade" || at == s.list.Worksheet.GradeColumn
+	return canvasHeader.MatchString(header) || headerMaximum.MatchString(header) || gradesheet.NormalizeTitle(header) == "grade" || at == s.list.Worksheet.GradeColumn
 }
 
 // findColumn returns the index of the column to fill: the one with the given name or, if name is "", the only
@@ -68,10 +68,10 @@ func bestMatches(headers []string, name string) []string {
 	withoutNumber := func(header string) string { return canvasHeader.ReplaceAllString(header, "$1") }
 	for _, differs := range []func(string) bool{
 		func(header string) bool { return header != name },
-		func(header string) bool { return classlist.NormalizeTitle(header) != classlist.NormalizeTitle(name) },
+		func(header string) bool { return gradesheet.NormalizeTitle(header) != gradesheet.NormalizeTitle(name) },
 		func(header string) bool { return withoutNumber(header) != name },
 		func(header string) bool {
-			return classlist.NormalizeTitle(withoutNumber(header)) != classlist.NormalizeTitle(name)
+			return gradesheet.NormalizeTitle(withoutNumber(header)) != gradesheet.NormalizeTitle(name)
 		},
 	} {
 		if fit := slices.DeleteFunc(slices.Clone(headers), differs); len(fit) > 0 {

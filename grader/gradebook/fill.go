@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/internal/admin/classlist"
 	"isrgrade/grader/internal/admin/uploaded"
+	"isrgrade/grader/internal/gradesheet"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 )
@@ -146,7 +146,7 @@ func (f *filler) changeFor(r *row) (Change, string, error) {
 
 // isNotDownloaded reports whether the sheet shows a submission of a student of whom the class knows none. No decision
 // settles that.
-func (f *filler) isNotDownloaded(at int, student classlist.Student) bool {
+func (f *filler) isNotDownloaded(at int, student gradesheet.Student) bool {
 	return student.HandedIn && !student.Reopened && !f.withoutProgram[at]
 }
 
@@ -158,7 +158,7 @@ func (f *filler) identify(at int, id string) {
 	f.filling.Students = append(f.filling.Students, identity(id, f.sheet.list.Students[at]))
 }
 
-func identity(id string, student classlist.Student) result.Result {
+func identity(id string, student gradesheet.Student) result.Result {
 	return result.Result{ID: id, Name: student.Name, Email: student.Email, Keys: student.Keys}
 }
 
@@ -236,7 +236,7 @@ func (f *filler) whyNotFilled(r *row) string {
 
 // whySkipped returns why Moodle's import would silently ignore a score, or "". See
 // process_import_grades in mod/assign/feedback/offline/locallib.php.
-func (f *filler) whySkipped(student classlist.Student, score result.Points) string {
+func (f *filler) whySkipped(student gradesheet.Student, score result.Points) string {
 	switch worksheet := f.sheet.list.Worksheet; { // a column index is -1 if the column is absent
 	case f.column != worksheet.GradeColumn:
 		return ""
@@ -254,7 +254,7 @@ const useEnglish = "download the worksheet with Moodle's language set to English
 
 // whyNoZero returns why a student without a result must not get 0, or "". In Moodle's worksheet, only a status that is known
 // to mean "no submission" allows a zero, since any other may stand for work that the download lacks.
-func (f *filler) whyNoZero(at int, student classlist.Student) string {
+func (f *filler) whyNoZero(at int, student gradesheet.Student) string {
 	switch before := student.Row.Text(f.column); {
 	case f.hasPoints(student.Row, "0"):
 		return ""

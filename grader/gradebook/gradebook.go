@@ -18,8 +18,8 @@ import (
 	"fmt"
 	"strings"
 
-	"isrgrade/grader/internal/admin/classlist"
 	"isrgrade/grader/internal/admin/uploaded"
+	"isrgrade/grader/internal/gradesheet"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 	"isrgrade/internal/inputfile"
@@ -29,7 +29,7 @@ import (
 type Sheet struct {
 	file string // for errors
 	text []byte
-	list *classlist.List
+	list *gradesheet.List
 }
 
 // Error describes a problem with a sheet or with the options, and how to correct it.
@@ -51,14 +51,14 @@ func (e *Error) Error() string {
 // commas, semicolons or tabs. The file argument is used only in errors, which are of type *Error.
 func Read(file string, text []byte) (*Sheet, error) {
 	const useCSV = "use the CSV file as the platform exported it, or save it as CSV UTF-8"
-	if format := classlist.WorkbookFormat(text); format != "" {
+	if format := gradesheet.WorkbookFormat(text); format != "" {
 		return nil, &Error{file, 0, "this is " + format, useCSV}
 	}
 	if at := inputfile.IndexNonText(text); at >= 0 {
 		line := 1 + bytes.Count(text[:at], []byte("\n"))
 		return nil, &Error{file, line, "this is not UTF-8 text", useCSV}
 	}
-	list, problem := classlist.FromCSV(text)
+	list, problem := gradesheet.FromCSV(text)
 	if problem != nil {
 		return nil, &Error{file, problem.Line, problem.What, problem.Remedy}
 	}

@@ -5,15 +5,15 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/internal/admin/classlist"
 	"isrgrade/grader/internal/admin/students"
 	"isrgrade/grader/internal/admin/uploaded"
+	"isrgrade/grader/internal/gradesheet"
 	"isrgrade/grader/result"
 )
 
 // A row is one student on the way through [filler.fill].
 type row struct {
-	classlist.Student
+	gradesheet.Student
 	at      int             // the index among the sheet's students
 	results []result.Result // those that count
 	person  uploaded.Row    // with what is known from earlier sheets, and this sheet's state of the submission
@@ -40,7 +40,7 @@ func (f *filler) newRow(at int) *row {
 }
 
 // personOf returns what the sheet says about a student, apart from the grade.
-func (f *filler) personOf(student classlist.Student) uploaded.Row {
+func (f *filler) personOf(student gradesheet.Student) uploaded.Row {
 	person := uploaded.Row{Student: students.Student{Name: student.Name, Email: student.Email, Keys: student.Keys}}
 	person.Column = f.columnID
 	person.Submission.FollowUp = student.FollowUp
@@ -168,7 +168,7 @@ func (f *filler) idsOf(at int) []string {
 	return f.ids[at]
 }
 
-func (f *filler) absentID(student classlist.Student) string {
+func (f *filler) absentID(student gradesheet.Student) string {
 	if f.AbsentID == nil {
 		return student.Keys[0]
 	}

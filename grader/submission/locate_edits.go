@@ -7,10 +7,10 @@ import (
 	"time"
 
 	"isrgrade/grader/internal/analysis/locate"
-	"isrgrade/grader/internal/analysis/warm"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
 	"isrgrade/internal/debuglog"
+	"isrgrade/internal/driver/warm"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
 )

@@ -25,7 +25,7 @@ var nodeDriver string
 
 // A WarmStart prepares a server that runs a program many times without restarting the language's
 // runtime. It returns the server's command, or nil if the server cannot run this program. Package
-// grader/internal/analysis/warm describes the server's protocol.
+// internal/driver/warm describes the server's protocol.
 type WarmStart func(Launch, runner.Spec) ServerCommand
 
 // A ServerCommand returns the specification of the server process that the runner host is to run. The

@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"strings"
 
-	"isrgrade/grader/internal/admin/downloadname"
+	"isrgrade/grader/internal/intake/downloadname"
 )
 
 // receiptName matches the first line of a receipt, the text file that Blackboard adds for each attempt:

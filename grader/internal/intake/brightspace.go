@@ -1,6 +1,6 @@
 package intake
 
-import "isrgrade/grader/internal/admin/downloadname"
+import "isrgrade/grader/internal/intake/downloadname"
 
 // readBrightspace reads a Brightspace download, which has a folder or a file for each attempt, and
 // an index.html.

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strconv"
 
-	"isrgrade/grader/internal/admin/downloadname"
+	"isrgrade/grader/internal/intake/downloadname"
 )
 
 // readAnonymousCanvas reads the download of an assignment that is graded anonymously.

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/internal/admin/downloadname"
+	"isrgrade/grader/internal/intake/downloadname"
 )
 
 // layout describes how one platform names and arranges the files of its export. The read function

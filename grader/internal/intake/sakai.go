@@ -11,7 +11,7 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
-	"isrgrade/grader/internal/admin/downloadname"
+	"isrgrade/grader/internal/intake/downloadname"
 )
 
 // In a student's folder, Sakai makes at most two subfolders, one for the submission and one for the

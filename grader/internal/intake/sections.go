@@ -9,8 +9,8 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/internal/admin/downloadname"
 	"isrgrade/grader/internal/intake/archive"
+	"isrgrade/grader/internal/intake/downloadname"
 )
 
 // A large course is often downloaded section by section. This file reads a folder of such downloads as one

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"isrgrade/grader/internal/admin/decision"
-	"isrgrade/grader/internal/admin/downloadname"
+	"isrgrade/grader/internal/intake/downloadname"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
 )

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/internal/admin/classlist"
 	"isrgrade/grader/internal/admin/students"
+	"isrgrade/grader/internal/gradesheet"
 	"isrgrade/grader/result"
 	"isrgrade/internal/lists"
 )
@@ -15,7 +15,7 @@ import (
 // students and submissions that do not pair up. A group's submission belongs to each member. If a
 // student has several submissions, all keep their grades and the instructor decides which counts.
 func (r *List) Join(entries []students.Student) *result.RosterGaps {
-	var class []classlist.Submission
+	var class []gradesheet.Submission
 	for _, entry := range entries {
 		for _, author := range authors(entry) {
 			class = append(class, query(entry, author))
@@ -60,14 +60,14 @@ func lateText(cell string) string {
 }
 
 // query returns what is needed to look up one author of the submission in the roster.
-func query(e students.Student, author students.Member) classlist.Submission {
-	return classlist.Submission{ID: author.ID, Name: author.Name, Email: author.Email, DownloadName: e.Program, IsGroupMember: len(e.Members) > 0}
+func query(e students.Student, author students.Member) gradesheet.Submission {
+	return gradesheet.Submission{ID: author.ID, Name: author.Name, Email: author.Email, DownloadName: e.Program, IsGroupMember: len(e.Members) > 0}
 }
 
 // fillNames fills in a submission's names from the roster and, for a Moodle group, its members. It returns
 // the roster indices of the authors that it found, the authors that it did not find, and the reason
 // they were not found, if known.
-func (r *List) fillNames(matcher classlist.Matcher, entry *students.Student) (known []int, unknown []students.Member, why string) {
+func (r *List) fillNames(matcher gradesheet.Matcher, entry *students.Student) (known []int, unknown []students.Member, why string) {
 	var people []students.Member
 	group := false
 	for _, author := range authors(*entry) {

@@ -8,12 +8,12 @@ import (
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/transform"
 
-	"isrgrade/grader/internal/admin/classlist"
+	"isrgrade/grader/internal/gradesheet"
 	"isrgrade/internal/inputfile"
 )
 
 // A List holds the students of a roster.
-type List struct{ list *classlist.List }
+type List struct{ list *gradesheet.List }
 
 // RosterError describes a mistake in a roster and how to correct it.
 type RosterError struct {
@@ -29,17 +29,17 @@ func (e *RosterError) Error() string {
 
 // Parse reads the content of a roster's file. Errors in it are *RosterError.
 func Parse(file string, content []byte) (*List, error) {
-	var list *classlist.List
-	var problem *classlist.Problem
-	switch format := classlist.WorkbookFormat(content); format {
+	var list *gradesheet.List
+	var problem *gradesheet.Problem
+	switch format := gradesheet.WorkbookFormat(content); format {
 	case "": // not a workbook
 		text, err := rosterText(file, content)
 		if err != nil {
 			return nil, err
 		}
-		list, problem = classlist.FromCSV(text)
-	case classlist.XLSX:
-		list, problem = classlist.FromXLSX(content)
+		list, problem = gradesheet.FromCSV(text)
+	case gradesheet.XLSX:
+		list, problem = gradesheet.FromXLSX(content)
 	default:
 		return nil, &RosterError{file, 1, "this is " + format, `save it as "CSV UTF-8" or .xlsx`}
 	}

@@ -9,9 +9,9 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/internal/analysis/warm"
 	"isrgrade/grader/result"
 	"isrgrade/internal/debuglog"
+	"isrgrade/internal/driver/warm"
 	"isrgrade/internal/sourceedit"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"

@@ -10,9 +10,9 @@ import (
 	"sync/atomic"
 	"time"
 
-	"isrgrade/grader/internal/analysis/warm"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
+	"isrgrade/internal/driver/warm"
 	"isrgrade/internal/sourceedit"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"

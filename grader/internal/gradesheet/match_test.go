@@ -1,4 +1,4 @@
-package classlist
+package gradesheet
 
 import (
 	"fmt"

@@ -1,4 +1,4 @@
-package classlist
+package gradesheet
 
 import (
 	"cmp"
@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/internal/admin/downloadname"
+	"isrgrade/grader/internal/intake/downloadname"
 )
 
 // Submission is what is known about the author of a submission.

@@ -1,6 +1,6 @@
-// Package classlist finds the students in a roster or a grade sheet, and decides
+// Package gradesheet finds the students in a roster or a grade sheet, and decides
 // which of them a submission belongs to.
-package classlist
+package gradesheet
 
 import (
 	"bytes"
