@@ -16,13 +16,22 @@ type Case struct {
 	Name  string // unique within a suite; for example "3-shrink/exactly-lag-max"
 	Stage string // a Stage's ID
 	Trace *Trace
-	// VariationOf is the name of the visible case that a hidden one repeats with other numbers, or "".
+	// VariationOf is set for a hidden case that was made by changing the numbers of a visible case. It is the name of that
+	// visible case. For all other cases it is "".
 	VariationOf string
 
-	IsLoaded    bool   // it comes from [Track.Load], and so is the user's
-	LacksOutput bool   // it is a NAME.in without its replies
-	Leftovers   string // the paths of an editor's copies of its files, which were skipped, separated by ", "
-	Links       string // the paths of the symbolic links that were skipped in the folder that was loaded, separated by ", "
+	// IsLoaded reports whether [Track.Load] read the case from the user's files. It is false for built-in and generated
+	// cases.
+	IsLoaded bool
+	// LacksOutput reports whether the case is a file NAME.in that has no expected output, either in the file itself or in
+	// NAME.out or NAME.ans.
+	LacksOutput bool
+	// Leftovers lists the backup copies of the case's files, such as NAME.in~, that were skipped when the case was loaded.
+	// The paths are separated by ", ".
+	Leftovers string
+	// Links lists the symbolic links that were skipped anywhere in the folder from which the case was loaded. The paths are
+	// separated by ", ".
+	Links string
 }
 
 const (
@@ -35,7 +44,8 @@ const (
 	maxFolderSize = 64 * inputfile.MiB
 )
 
-// checkSize refuses a folder whose cases are too large together, before any is read.
+// checkSize returns an error if the case files in a folder are together larger than maxFolderSize. It looks only at their
+// sizes, so that such a folder is refused before any file is read.
 func checkSize(files fs.FS) error {
 	var total int64
 	return fs.WalkDir(files, ".", func(name string, entry fs.DirEntry, err error) error {
@@ -61,7 +71,7 @@ func (t *Track) load(files fs.FS, root string) ([]Case, error) {
 		read     []*caseFile
 		problems Problems
 	)
-	leftovers := map[string][]string{} // by the name of their case
+	leftovers := map[string][]string{} // the paths of skipped backup copies, by the name of the case
 	err := fs.WalkDir(files, ".", func(name string, entry fs.DirEntry, err error) error {
 		if err != nil || !IsCaseFile(name, entry) {
 			return err
@@ -80,7 +90,9 @@ func (t *Track) load(files fs.FS, root string) ([]Case, error) {
 			problems = append(problems, file.wrongReplies()...)
 		}
 		read = append(read, file)
-		if len(problems) >= maxProblems && slices.Contains(read, nil) { // advice on wrong replies needs all files
+		// Stop at the limit on problems only if some file could not be parsed (a nil entry of read). Otherwise all problems
+		// are wrong replies, and withAdvice needs every file to find the mistake that explains them.
+		if len(problems) >= maxProblems && slices.Contains(read, nil) {
 			return fs.SkipAll
 		}
 		return err
@@ -104,8 +116,8 @@ func (t *Track) load(files fs.FS, root string) ([]Case, error) {
 	return found, nil
 }
 
-// IsCaseFile reports whether [Track.Load] takes an entry of a folder for a case or its replies. That is so for a
-// regular file that is neither hidden, nor Markdown, nor a README.
+// IsCaseFile reports whether [Track.Load] treats an entry of a folder as a case or as a case's expected output. It does so
+// for every regular file except hidden files, Markdown files and READMEs.
 func IsCaseFile(name string, entry fs.DirEntry) bool {
 	return entry.Type().IsRegular() && isCaseName(name)
 }
@@ -118,10 +130,11 @@ func isCaseName(name string) bool {
 	return stem != "" && extension != ".md" && !readme
 }
 
-// A caseFile is a valid trace with the replies that its author gives, which may be wrong.
+// A caseFile is a parsed case file, together with the expected replies that its author wrote. The trace is valid, but the
+// replies have not been checked yet and may be wrong.
 type caseFile struct {
-	name    string // within its folder
-	path    string // for messages
+	name    string // the path relative to the folder that is being loaded
+	path    string // the path that error messages show
 	trace   *Trace
 	outputs []outputFile
 }
@@ -139,7 +152,8 @@ func (t *Track) readCase(files fs.FS, root, name string) (*caseFile, error) {
 	return file, err
 }
 
-// wrongReplies compares the given replies with those of the correct program.
+// wrongReplies compares the replies that the case's author wrote with those of the correct program, and returns the
+// differences.
 func (f *caseFile) wrongReplies() Problems {
 	expected := f.trace.Expected()
 	for _, output := range f.outputs {
@@ -147,7 +161,8 @@ func (f *caseFile) wrongReplies() Problems {
 			return wrong
 		}
 	}
-	if len(f.outputs) > 0 { // they replace any replies in the input
+	// If the case has a separate output file, any replies in the input file are ignored.
+	if len(f.outputs) > 0 {
 		return nil
 	}
 	var problems Problems
@@ -157,7 +172,7 @@ func (f *caseFile) wrongReplies() Problems {
 	return problems
 }
 
-// caseOf returns the case of a file whose replies are right.
+// caseOf converts a file to a Case. The caller must have checked the file's replies with wrongReplies.
 func (t *Track) caseOf(file *caseFile) Case {
 	trace, stem := file.trace, withoutExtension(file.name)
 	if len(file.outputs) > 0 {
@@ -169,7 +184,8 @@ func (t *Track) caseOf(file *caseFile) Case {
 
 func withoutExtension(name string) string { return strings.TrimSuffix(name, path.Ext(name)) }
 
-// stageOf returns the stage that a case's top folder names. Other cases are the user's own.
+// stageOf returns the stage of the case with the given name, which is the first folder in that name, as in
+// "3-shrink/exactly-lag-max". If that is not the id of a stage, it returns OwnStage.
 func (t *Track) stageOf(name string) string {
 	folder, _, _ := strings.Cut(name, "/")
 	if t.StageIndex(folder) >= 0 {

@@ -10,7 +10,9 @@ import (
 // readCommand reads "t=100 VERB ...".
 func (r *Reader) readCommand(line []byte) {
 	words := r.split(tightened(line))
-	if len(words) < 2 { // as in "t= VERB", which lacks the time
+	// Removing the space after "=" has joined "t= VERB" into one word. Split the original line, so that the error is about
+	// the missing time.
+	if len(words) < 2 {
 		words = r.split(line)
 	}
 	label, timeText, found := bytes.Cut(words[0], []byte("="))
@@ -154,6 +156,6 @@ func (r *Reader) validate(command *reference.Command) bool {
 		r.fail(advice, "%s", problem.What)
 		return false
 	}
-	r.validator.Take(command) // remember it, to check later commands
+	r.validator.Take(command) // the validator records the command, because the validity of later ones depends on it
 	return true
 }

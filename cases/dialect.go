@@ -94,10 +94,12 @@ func (r *Reader) inHandoutForm(line []byte) []byte {
 	return line
 }
 
-// commentInDialect returns the index of the "#" that begins a line's comment, or -1. A dialect may use
-// "#" in its own lines, so the comment begins after the first prefix that is a line of the dialect.
+// commentInDialect returns the index of the "#" that begins a line's comment, or -1 if there is no comment. A dialect may
+// use "#" within its own lines, so the comment begins at the first "#" that follows a complete line of the dialect. If there
+// is no such "#" and the whole line is not in the dialect either, the comment begins at the first "#".
 func (r *Reader) commentInDialect(line []byte) int {
-	const maxMarks = 64 // bounds the time for a line that consists of "#"
+	// Each "#" costs an attempt to parse the line, so only the first maxMarks of them are tried.
+	const maxMarks = 64
 	first, marks := bytes.IndexByte(line, '#'), 0
 	for i := first; i < len(line) && marks < maxMarks; i++ {
 		if line[i] != '#' {

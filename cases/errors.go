@@ -23,7 +23,8 @@ func (e *SyntaxError) Error() string {
 type Problems []*SyntaxError
 
 const (
-	// maxShown is the maximum number of problems that a message describes. It counts the others.
+	// maxShown is the maximum number of problems that an error message describes. Of any further problems it gives only the
+	// count.
 	maxShown = 10
 	// maxProblems is the number of problems after which no more are looked for, since a stream may have no end.
 	maxProblems = 1000
@@ -56,7 +57,7 @@ func (p Problems) Error() string {
 	return strings.Join(lines, "\n")
 }
 
-// Unwrap returns the single errors, for errors.As.
+// Unwrap returns each problem as an error of its own, so that errors.As can find a *SyntaxError.
 func (p Problems) Unwrap() []error {
 	all := make([]error, len(p))
 	for i, problem := range p {

@@ -22,10 +22,10 @@ var outputExtensions = [...]string{".out", ".ans"}
 
 func isOutput(name string) bool { return slices.Contains(outputExtensions[:], path.Ext(name)) }
 
-// inputOf returns the name of the input that belongs to the output of a pair.
+// inputOf returns NAME.in for the name of an output file, NAME.out or NAME.ans.
 func inputOf(output string) string { return withoutExtension(output) + inputExtension }
 
-// checkHasInput refuses the output of a pair that lacks its input.
+// checkHasInput returns an error if the output file with the given name, NAME.out or NAME.ans, has no NAME.in beside it.
 func checkHasInput(files fs.FS, name string) error {
 	if _, err := fs.Lstat(files, inputOf(name)); err != nil {
 		return fmt.Errorf("%s has no %s; add that file, or remove %s", name, path.Base(inputOf(name)), path.Base(name))
@@ -33,13 +33,14 @@ func checkHasInput(files fs.FS, name string) error {
 	return nil
 }
 
-// An outputFile holds the replies of a pair.
+// An outputFile is a file NAME.out or NAME.ans, which holds the expected output for the input NAME.in.
 type outputFile struct {
-	path  string // for messages
+	path  string // the path that error messages show
 	lines []string
 }
 
-// readOutputs returns the output files of an input, if it is one of a pair.
+// readOutputs reads NAME.out and NAME.ans, where they exist, for an input file NAME.in. For a file with any other extension
+// it returns nil.
 func (t *Track) readOutputs(files fs.FS, root, name string) ([]outputFile, error) {
 	stem, isInput := strings.CutSuffix(name, inputExtension)
 	if !isInput {
@@ -72,8 +73,8 @@ func outputLines(text string) []string {
 	return lines
 }
 
-// sortNumbered sorts the cases numerically, so that 2 comes before 10, if all their names are
-// numbers. Such names are usual for pairs of files.
+// sortNumbered sorts the cases numerically, so that 2 comes before 10, if all their names are numbers. Cases that consist of
+// an input and an output file are often named like that: 1.in, 2.in and so on.
 func sortNumbered(found []Case) {
 	numbers := map[string]int{}
 	for _, c := range found {

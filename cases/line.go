@@ -38,6 +38,7 @@ func (r *Reader) cutComment(line []byte) (text, comment []byte) {
 	return withSpaces(line[:start]), line[start+1:]
 }
 
+// withSpaces trims the blanks around text, and replaces tabs and no-break spaces within it by ordinary spaces.
 func withSpaces(text []byte) []byte {
 	text = bytes.Trim(text, blanks)
 	if !bytes.ContainsAny(text, "\t\u00a0") { // the usual case needs no copy
@@ -46,7 +47,7 @@ func withSpaces(text []byte) []byte {
 	return bytes.Map(normalizeSpace, text)
 }
 
-// tightened removes the spaces beside "=" and ",", which would split a word.
+// tightened removes the spaces before and after each "=" and ",", so that "t = 5" and "5, 6" are each read as one word.
 func tightened(text []byte) []byte {
 	for _, loose := range [...]string{" =", "= ", " ,", ", "} {
 		if bytes.Contains(text, []byte(loose)) { // the usual case needs no copy
@@ -57,8 +58,9 @@ func tightened(text []byte) []byte {
 	return text
 }
 
-// keepComment keeps the comment of a line, if it has one, for the next command. A comment after a reply
-// belongs to that reply's command.
+// keepComment saves a line's comment, if there is one. text is the part of the line before the comment. The comment is
+// attached to the next command that is read, unless the line is a reply: then it is attached to the command that prints the
+// reply.
 func (r *Reader) keepComment(text, comment []byte) {
 	if comment == nil || !r.checkComment(comment) {
 		return
@@ -86,7 +88,9 @@ func (r *Reader) checkCharacters(line []byte) bool {
 		if c < ' ' || c > '~' {
 			character, _ := utf8.DecodeRune(line[i:])
 			r.failUnparsed("use printable ASCII", "the line contains %q", character)
-			r.headersRead = min(r.headersRead+1, len(r.model.Grammar.Header)) // it may have been a header line
+			// If the header is not complete, count the rejected line as a header line, so that the next line is not reported
+			// as out of place.
+			r.headersRead = min(r.headersRead+1, len(r.model.Grammar.Header))
 			return false
 		}
 	}

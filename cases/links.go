@@ -5,11 +5,12 @@ import (
 	"path"
 )
 
-// skippedLinks returns the paths of the symbolic links in a folder that would be read if they were files or folders.
-// The output of a pair is not among them if its input is there, because it is read or skipped with that input.
+// skippedLinks returns the paths of the symbolic links in a folder that [Track.Load] skips, but would have read if they were
+// regular files or folders. A link NAME.out or NAME.ans is not listed if NAME.in exists, because an output file is read
+// whenever its input is, even through a link.
 func skippedLinks(files fs.FS, root string) []string {
 	var links []string
-	// The folder has just been loaded, which reports any part of it that cannot be read.
+	// Errors are ignored here, because the caller has just loaded the folder and would have failed on any unreadable part.
 	_ = fs.WalkDir(files, ".", func(name string, _ fs.DirEntry, err error) error {
 		if err != nil || !isLink(files, name) || !isCaseName(name) {
 			return nil
@@ -22,8 +23,9 @@ func skippedLinks(files fs.FS, root string) []string {
 	return links
 }
 
-// HasLinkedInput reports whether name is the output of a pair whose input is a symbolic link. [Track.Load] skips such a
-// pair, so a copy of the folder must leave out its output too.
+// HasLinkedInput reports whether name is an output file, NAME.out or NAME.ans, whose input NAME.in is a symbolic link.
+// [Track.Load] skips both files. Code that copies the folder without its links must omit the output file too, because an
+// output without an input is an error.
 func HasLinkedInput(files fs.FS, name string) bool {
 	return isOutput(name) && isLink(files, inputOf(name))
 }

@@ -28,7 +28,7 @@ type OpenPoints struct {
 	// Omit names the header lines that some cases leave out, to test that programs apply the
 	// defaults.
 	Omit []string
-	// Skip names the hand-written cases that are about an open point.
+	// Skip names hand-written cases to drop, because they test behaviour that the dialect leaves unspecified.
 	Skip []string
 }
 
@@ -57,7 +57,7 @@ func (o *OpenPoints) Fair(trace *Trace) bool {
 		return true
 	}
 	return o.Adapt(trace) == trace && !slices.ContainsFunc(o.Choices, func(choice reference.Mutation) bool {
-		return !sameReplies(trace.Expected(), trace.RepliesOf(trace.Model.NewPlayer(choice))) // a simulator with that rule
+		return !sameReplies(trace.Expected(), trace.RepliesOf(trace.Model.NewPlayer(choice))) // NewPlayer simulates a program that follows the alternative rule
 	})
 }
 
@@ -125,8 +125,8 @@ func (o *OpenPoints) tooLarge(trace *Trace) bool {
 	return slices.Max(numbers) > o.MaxNumber
 }
 
-// withSortedBrokers reassigns the ids in ascending order. It drops the steps' comments,
-// which may name the old ids.
+// withSortedBrokers returns a copy of the trace whose header lists the broker ids in ascending order. Commands refer to
+// brokers by position, so this renames the brokers. The steps' comments are dropped, because they may mention the old ids.
 func withSortedBrokers(trace *Trace) *Trace {
 	config := trace.Config
 	config.Brokers = slices.Sorted(slices.Values(config.Brokers))
@@ -135,7 +135,8 @@ func withSortedBrokers(trace *Trace) *Trace {
 	return sorted
 }
 
-// startedAtZero prepends a command at t=0 that prints (Speaks) and has no arguments.
+// startedAtZero returns a copy of the trace with an additional first command at t=0. It uses a command that prints a reply
+// and takes no arguments, such as STATUS.
 func startedAtZero(trace *Trace) *Trace {
 	verb := slices.IndexFunc(trace.Model.Grammar.Verbs, func(v reference.Verb) bool { return v.Speaks && len(v.Args) == 0 })
 	started := *trace
@@ -143,7 +144,8 @@ func startedAtZero(trace *Trace) *Trace {
 	return &started
 }
 
-// withReplacements adds the cases of t.FairFiles, which replace those that depend on a choice.
+// withReplacements appends the cases of t.FairFiles to all, if the dialect accepts alternative rules (t.Open.Choices). These
+// cases take the place of the hand-written ones that a program with such a rule would fail.
 func (t *Track) withReplacements(all []Case) ([]Case, error) {
 	if t.FairFiles == nil || len(t.Open.Choices) == 0 {
 		return all, nil
@@ -152,7 +154,9 @@ func (t *Track) withReplacements(all []Case) ([]Case, error) {
 	return append(all, replacements...), err
 }
 
-// fairCases adapts the hand-written cases and their replacements, and drops those that remain unfair.
+// fairCases returns the hand-written cases for a dialect that leaves some behaviour unspecified (t.Open). It adds the
+// replacement cases, and adapts each trace with [OpenPoints.Adapt]. It drops the cases that still depend on unspecified
+// behaviour, and those that t.Open.Skip names.
 func (t *Track) fairCases(all []Case) ([]Case, error) {
 	all, err := t.withReplacements(all)
 	if err != nil {

@@ -8,8 +8,10 @@ import (
 	"isrgrade/reference"
 )
 
-// withAdvice returns the problems of some files as an error. A nil file is one that could not be parsed. If there is none,
-// all problems are wrong replies. Their author may have a solution with other rules, and the error says what to do then.
+// withAdvice turns the problems found in the given case files into an error. A nil element of files stands for a file that
+// could not be parsed. If every file was parsed, all problems are expected replies that differ from the reference's. The
+// author may then have produced the replies with a solution that follows other rules, so the error adds advice for that
+// situation, and names any mistake that reproduces the replies.
 func (t *Track) withAdvice(problems Problems, files []*caseFile) error {
 	if slices.Contains(files, nil) {
 		return problems.orNil()
@@ -30,7 +32,8 @@ func (t *Track) withAdvice(problems Problems, files []*caseFile) error {
 	return fmt.Errorf("%w\n%s", problems.orNil(), strings.Join(advice, "\n"))
 }
 
-// reproduces returns a sentence on the mistakes with these ids. It is about the first, and mentions the others.
+// reproduces returns a sentence which says that the mistake ids[0] reproduces all the replies in the user's cases. Any
+// further ids are mentioned in parentheses.
 func reproduces(ids []string) string {
 	const maxOthers = 3
 	sentence := "The mistake " + ids[0] + " reproduces all the replies in the given cases"
@@ -48,8 +51,9 @@ func reproduces(ids []string) string {
 	}
 }
 
-// mistakesBehind returns the ids of the mistakes that each reproduce all given replies: those that the dialect allows,
-// and those of the catalogue.
+// mistakesBehind returns the ids of the mistakes with which a program would print exactly the expected replies in all the
+// files. allowed lists such mistakes among the alternative rules that the dialect accepts, and named lists those in the
+// catalogue.
 func (t *Track) mistakesBehind(files []*caseFile) (allowed, named []string) {
 	add := func(ids []string, mutation reference.Mutation) []string {
 		id, mutant := t.Metadata(mutation.Entry).ID, t.NewPlayer(mutation)
@@ -71,8 +75,8 @@ func (t *Track) mistakesBehind(files []*caseFile) (allowed, named []string) {
 	return allowed, named
 }
 
-// isReproducedBy reports whether a simulated program prints the given replies. It stops at the first difference, since
-// most of the mistakes soon differ on a long trace.
+// isReproducedBy reports whether a simulated program prints the expected replies that the file's author wrote. It stops at
+// the first difference, which saves time on a long trace, because most wrong programs differ early.
 func (f *caseFile) isReproducedBy(simulator reference.Simulator) bool {
 	same, printed := true, 0
 	reference.Play(simulator, &f.trace.Config, f.trace.Commands(), func(i int, reply *reference.Reply) bool {

@@ -21,7 +21,7 @@ type Reader struct {
 	file        string
 	in          *bufio.Reader
 	line        int    // the number of the current line, from 1
-	lookahead   []byte // a line that was read ahead
+	lookahead   []byte // a line that was read too early, and that nextLine returns next
 	config      reference.Config
 	headersRead int      // how many header lines were read
 	intro       []string // the comments before and within the header
@@ -176,8 +176,9 @@ func (r *Reader) nextLine() (line []byte, more bool) {
 	return line, true
 }
 
-// checkEncoding records one problem for a file whose first character has a zero byte, so that the user does not get an
-// error for every line.
+// checkEncoding reports whether the first line of a file looks like text. A zero in its first two bytes means that the file
+// is binary, or is UTF-16 without a byte order mark. checkEncoding then records a single problem, so that the user does not
+// get an error for every line.
 func (r *Reader) checkEncoding(first []byte) bool {
 	if bytes.IndexByte(first[:min(2, len(first))], 0) < 0 {
 		return true

@@ -33,10 +33,11 @@ func (r *Reader) readReply(line []byte) {
 		r.fail("write it after the >, or delete the line", "the reply is empty")
 		return
 	}
-	r.next.Replies = append(r.next.Replies, r.model.InDialect(string(reply))) // in the output format in use
+	r.next.Replies = append(r.next.Replies, r.model.InDialect(string(reply))) // converted to the dialect, if one is in use
 }
 
-// explainUnmarkedReply replaces the last problem by its real cause, if the line is a reply without its ">".
+// explainUnmarkedReply is called for a line that could not be read as a command. If the line is a reply whose leading ">"
+// was forgotten, it rewords the problem that was just recorded to say so.
 func (r *Reader) explainUnmarkedReply(line string) {
 	handout, translated := r.model.ReadReply(line)
 	if !translated {

@@ -21,8 +21,8 @@ type Track struct {
 	Praise string // shown when a program passes every case
 	*reference.Model
 	Stages []Stage
-	// Starter describes the unfinished program that students begin with: it lists the ids of the
-	// mistakes and unimplemented stages with which the reference prints the same. It may be nil.
+	// Starter describes the unfinished program that students begin with. It lists the ids of mistakes and of unimplemented
+	// stages. The reference, changed in all these ways, prints the same as that program. Starter may be nil.
 	Starter []string
 	Files   fs.FS // the hand-written cases, in one folder for each stage
 	// Probes are extra traces for diagnosing a failed program; nil for none.

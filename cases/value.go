@@ -66,7 +66,7 @@ func (r *Reader) parseScalar(arg *reference.Arg, word []byte) (int64, bool) {
 		return r.parseName(word)
 	default:
 		n, ok := parseNumber(word)
-		return n, ok && n >= arg.Least // its minimum
+		return n, ok && n >= arg.Least // Least is the argument's minimum value
 	}
 }
 
@@ -128,7 +128,7 @@ func (r *Reader) parseBrokers(verb *reference.Verb, arg *reference.Arg, word []b
 // adviceFor returns the part of an error message that tells the user how to correct an invalid
 // argument.
 func adviceFor(arg *reference.Arg, example string) string {
-	if arg.Want != "" { // the argument has advice of its own
+	if arg.Want != "" { // the grammar gives specific advice for this argument
 		return arg.Want
 	}
 	asInExample := `, as in "` + example + `"`

@@ -17,7 +17,8 @@ type candidate struct {
 	selected    bool         // whether the trace is in the suite
 }
 
-// Candidate returns one of the traces from which Suite chooses, without replies.
+// Candidate returns the random trace with the given index, without replies. It is one of the traces from which [Suite]
+// chooses its cases for these options.
 func Candidate(exercise *Exercise, options Options, index int) (*cases.Trace, error) {
 	if err := options.check(exercise); err != nil {
 		return nil, err
@@ -25,7 +26,7 @@ func Candidate(exercise *Exercise, options Options, index int) (*cases.Trace, er
 	return newGenerator(exercise, options.withDefaults(&exercise.Track)).trace(index), nil
 }
 
-// generator generates the candidates of an exercise.
+// generator generates the random traces (candidates) from which the cases of a suite are chosen.
 type generator struct {
 	exercise *Exercise
 	options  Options
@@ -63,7 +64,7 @@ func (g generator) trace(number int) *cases.Trace {
 	return cases.NewTrace(g.exercise.Model, c.config, c.commands)
 }
 
-// batchSize is the number of candidates by which a pool grows at a time.
+// batchSize is the number of random traces that [candidatePool.grow] generates in one call.
 const batchSize = 200
 
 // candidatePool holds the candidates that have been generated so far, in order of their numbers.

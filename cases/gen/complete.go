@@ -8,20 +8,22 @@ import (
 	"isrgrade/reference"
 )
 
-// maxCompletionStates bounds the states that all searches for one suite visit together. It matters if the options
-// restrict the random traces so much that they miss many mistakes.
+// maxCompletionStates limits the total number of states that a [completion] visits while it searches for traces to add to
+// one suite. The limit is relevant when the options restrict the random traces so much that they miss many mistakes, because
+// each missed mistake needs a search.
 const maxCompletionStates = 200_000
 
-// completion searches for short traces that tell apart two programs which print the same on all the selected random traces.
+// completion completes a suite of random traces. When two simulated programs, such as the correct one and one with a
+// mistake, print the same on all of these traces, it searches for a short trace on which they differ.
 type completion struct {
 	generator
 	programs   *programs
 	statesLeft int
 }
 
-// complete adds a trace to s for each pair of programs that s does not separate, if the search finds
-// one and Options.Count leaves room. It returns the ids of the pairs of mistakes that no trace of the
-// stage separates.
+// complete looks at each pair of simulated programs that print the same on all the traces selected in s. It searches for a
+// trace on which they differ, and adds it to s unless the suite already has Options.Count traces. It returns the ids of the
+// pairs of mistakes for which an exhaustive search found no such trace within the limits of the stage.
 func complete(ctx context.Context, pool *candidatePool, s *selection) (inseparable map[[2]string]bool, err error) {
 	c := completion{pool.generator, pool.programs, maxCompletionStates}
 	inseparable = map[[2]string]bool{}
@@ -32,7 +34,9 @@ func complete(ctx context.Context, pool *candidatePool, s *selection) (inseparab
 				continue
 			}
 			full := c.options.Count > 0 && len(s.traces) >= c.options.Count
-			if full && a == correctProgram { // the suite stays incomplete, whatever a search finds
+			// No trace can be added and a mistake is not exposed, so the suite is incomplete whatever further searches would
+			// find.
+			if full && a == correctProgram {
 				return inseparable, nil
 			}
 			trace, exhausted, err := c.search(ctx, a, b)
@@ -67,9 +71,10 @@ func (c *completion) id(program int) string {
 	return c.exercise.Catalogue[c.mutations(program)[0].Entry].ID
 }
 
-// search returns a trace that suits the options and on which the programs a and b print different output, or nil. It sets
-// exhausted if it searched every model completely and found no difference. That includes the models that Options.Followers excludes.
-// The models are searched one after another, so that a large one does not use up c.statesLeft before a small one is finished.
+// search returns a trace that suits the options and on which the programs a and b print different output, or nil if it finds
+// none. It tries the bounded models of Exercise.Search one after another, so that a large model does not use up c.statesLeft
+// before a small one is finished. exhausted is true if every model was searched completely without finding a difference. To
+// establish that, search also visits the models whose number of followers Options.Followers rules out.
 func (c *completion) search(ctx context.Context, a, b int) (trace *cases.Trace, exhausted bool, err error) {
 	exhausted = true
 	for _, model := range slices.Concat(withExtremeDelays(c.exercise.Search), c.exercise.Search) {
@@ -91,8 +96,8 @@ func (c *completion) search(ctx context.Context, a, b int) (trace *cases.Trace, 
 	return nil, exhausted, nil
 }
 
-// withExtremeDelays returns the models with only their shortest and longest delay. These have far
-// fewer states, and suffice unless a mistake is about an exact time.
+// withExtremeDelays returns copies of the search models in which the delay between two commands is either 0 or the maximum.
+// The copies have far fewer states, and are enough to expose any mistake that does not depend on an exact time.
 func withExtremeDelays(models []SearchModel) []SearchModel {
 	coarse := slices.Clone(models)
 	for i, model := range models {
@@ -109,7 +114,9 @@ func withExtremeDelays(models []SearchModel) []SearchModel {
 // still separate the programs a and b. If no attempt does, vary uses the original trace. It returns nil if that cannot be
 // used either, for example because the dialect does not allow it.
 func (c *completion) vary(trace *cases.Trace, a, b, number int) *candidate {
-	const attempts, firstStream = 20, 1 << 62 // so high that no random candidate uses the same random sequence
+	// Random candidates use low stream numbers (see [NewRand]). firstStream is far above them, so that vary gets different
+	// random numbers.
+	const attempts, firstStream = 20, 1 << 62
 	random := NewRand(c.options.Seed, firstStream+uint64(number))
 	for range attempts {
 		if varied := c.separating(scaled(trace, random), a, b); varied != nil {
@@ -119,7 +126,8 @@ func (c *completion) vary(trace *cases.Trace, a, b, number int) *candidate {
 	return c.separating(trace, a, b)
 }
 
-// separating returns the trace as a candidate if it suits the options and separates the programs a and b.
+// separating converts the trace to a candidate for the suite. It returns nil if the dialect, the stage or the limit on
+// commands does not allow the trace, or if the programs a and b print the same on it.
 func (c *completion) separating(trace *cases.Trace, a, b int) *candidate {
 	if trace = c.exercise.Open.Adapt(trace); trace == nil || c.exercise.NewLedger().Begin(&trace.Config) != nil {
 		return nil
@@ -161,7 +169,9 @@ func scaled(trace *cases.Trace, random Rand) *cases.Trace {
 			next++
 		}
 	}
-	factors[reference.Count] = sizeFactor // set only now, because counts in the header are numbers of replicas, and must not be scaled
+	// In a command, a count is a number of records and is scaled like an offset. Its factor is set only after the header has
+	// been scaled, because a count there is a number of replicas and must not change.
+	factors[reference.Count] = sizeFactor
 	commands := trace.Commands()
 	for i := range commands {
 		commands[i].Time *= timeFactor

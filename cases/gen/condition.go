@@ -19,11 +19,11 @@ type Condition struct {
 
 // Slip is a programming error that often causes failures under a condition.
 type Slip struct {
-	Text      string   // a sentence
+	Text      string   // describes the error to the student
 	Languages []string // the languages in which it can happen; nil for all
 }
 
-// SlipsIn returns the usual causes in a language.
+// SlipsIn returns the texts of the condition's usual causes (c.Slips) that can occur in the given programming language.
 func (c *Condition) SlipsIn(language string) []string {
 	var texts []string
 	for _, slip := range c.Slips {
@@ -34,7 +34,7 @@ func (c *Condition) SlipsIn(language string) []string {
 	return texts
 }
 
-// PlainCommands is the maximum number of commands in a plain trace.
+// PlainCommands is the maximum number of commands in a trace that [PlainTraces] returns.
 const PlainCommands = 24
 
 // PlainTraces returns count plain traces: short ones with mostly ordinary numbers, on which conditions

@@ -67,7 +67,8 @@ func (d *Draft) Full() bool {
 // Count returns the number of commands so far.
 func (d *Draft) Count() int { return len(d.commands) }
 
-// ReleaseLastSlot releases the slot that is reserved for the last command.
+// ReleaseLastSlot allows the trace to grow to its full Limit. Until it is called, Add keeps room for one more command, so
+// that a generator can always end the trace with a command that prints the state.
 func (d *Draft) ReleaseLastSlot() { d.lastSlotReleased = true }
 
 // Add appends a command and reports whether it did. It rejects the command if the trace is full, if

@@ -37,8 +37,9 @@ type TourStats struct {
 // a few runs of a program, and small enough that each run takes well under a second.
 const examTraceLength = 50_000
 
-// A tour that exceeds these limits is assumed never to end. That can happen if it still has to
-// expose a fault but can no longer reach a state in which the fault would affect a reply.
+// The generation of a model's exam traces (a tour) fails if it exceeds these limits, because it would probably never end.
+// That can happen if the tour still has to expose a simulated fault, but can no longer reach a state in which the fault
+// would affect a reply.
 const maxExamTraces, maxExamCommands = 1_000, 5_000_000
 
 // NewExam generates the exam. It fails if the context ends, or if one of the track's

@@ -20,14 +20,15 @@ const (
 	baseTime   = 1000
 )
 
-// A deadline or an id may be reference.Missing, which has a code of its own.
+// A deadline or a request id may have the value reference.Missing. That value is stored as the byte 0, and the codes of all
+// real values begin at 1.
 const (
 	codeOfMissing = 0
 	firstCode     = 1 // the code of a deadline that has passed, or of the lowest id
 )
 
 const (
-	// defaultNumCodes is the number of codes of a field that does not declare it.
+	// defaultNumCodes is the number of values that a field can have in an encoded state, if the field does not declare it.
 	defaultNumCodes = 128
 	// typicalStateSize is the initial capacity of a buffer for one encoded state. It is a constant so that the buffer can stay on the stack.
 	typicalStateSize = 128
@@ -37,7 +38,7 @@ const (
 // outOfBounds.
 func (m *boundedModel) save(now int64) stateID {
 	var validatorFits, simulatorFits bool
-	m.rows[validatorPart], validatorFits = m.validator.Row(m.rows[validatorPart][:0]) // a row has a limited size
+	m.rows[validatorPart], validatorFits = m.validator.Row(m.rows[validatorPart][:0]) // Row reports false if the state is too large for a row
 	m.rows[simulatorPart], simulatorFits = m.simulator.Row(m.rows[simulatorPart][:0])
 	if !validatorFits || !simulatorFits || len(m.rows[validatorPart])+len(m.rows[simulatorPart]) != m.stateSize {
 		return outOfBounds
@@ -70,7 +71,8 @@ func (m *boundedModel) load(s stateID) {
 	m.simulator.SetRow(m.rows[simulatorPart])
 }
 
-// anchor returns the value of the anchor in m.rows, or 0 if the model has none.
+// anchor returns the value in m.rows of the field from which offsets are measured (see ExamModel.Anchor), or 0 if the model
+// has no such field.
 func (m *boundedModel) anchor() int64 {
 	if m.Anchor == NoAnchor {
 		return 0
@@ -82,7 +84,7 @@ func (m *boundedModel) isRelativeOffset(f *reference.Field) bool {
 	return m.Anchor != NoAnchor && f.Kind == reference.FieldOffset
 }
 
-// numCodes returns how many different codes a field has.
+// numCodes returns how many different values (codes) the byte that stores the field can have in an encoded state.
 func (m *boundedModel) numCodes(f *reference.Field) int64 {
 	switch {
 	case f.Base > 0: // the field declares its number of values
@@ -94,8 +96,8 @@ func (m *boundedModel) numCodes(f *reference.Field) int64 {
 	}
 }
 
-// encodeField returns the code of a value in m.rows, and reports whether the value is within the
-// model's bounds.
+// encodeField returns the byte (code) that stores a field's value in an encoded state, and reports whether the value is
+// within the model's bounds. The value must come from m.rows, because offsets and ids are encoded relative to that state.
 func (m *boundedModel) encodeField(f *reference.Field, value, now int64) (code uint8, ok bool) {
 	maxCode := m.numCodes(f) - 1
 	switch {

@@ -24,7 +24,8 @@ type faultCoverage struct {
 	needed           int // how many more faults the exam must expose
 }
 
-// newFaultCoverage requires perMille thousandths of the observable faults to be exposed.
+// newFaultCoverage returns a faultCoverage in which no fault is exposed yet. Of the faults that some trace can expose, the
+// exam must expose perMille thousandths.
 func newFaultCoverage(pairs *pairAutomaton, perMille int) *faultCoverage {
 	g, numCorruptions := pairs.graph, len(pairs.corruptions)
 	c := &faultCoverage{

@@ -134,7 +134,7 @@ func (m *boundedModel) simulateMove(s stateID, move int) moveResult {
 	m.load(s)
 	command := m.command(move, baseTime, baseOffset)
 	m.ids = distinctIDs(m.ids, m.fields[:], m.rows[:])
-	unusedID := int64(len(m.ids)) // loaded ids count from 0
+	unusedID := int64(len(m.ids)) // load has numbered the state's request ids from 0, so this id is free
 	for id := range argsOfKind(m.verbs, &command, reference.ID) {
 		*id = unusedID
 		unusedID++

@@ -37,7 +37,7 @@ const (
 	separated pairID = -2 // the two states reply differently
 )
 
-// inseparable is the distance of a pair whose states give the same replies to all inputs.
+// inseparable is the value of pairAutomaton.distance for a pair whose two states give the same replies to all inputs.
 const inseparable = 0
 
 // corruptibleField is a field of the simulator's state that has more than one value. In an encoded
@@ -100,8 +100,8 @@ func (f corruptibleField) corruptionIndex(delta int) int {
 	return index
 }
 
-// addCorrupted adds the pair of s and its corruption. It returns none if the corrupted code would
-// be out of range.
+// addCorrupted adds the pair of the correct state s and the wrong state that results from applying c to s. It returns the
+// pair's id, or none if c would take the field outside its range.
 func (a *pairAutomaton) addCorrupted(s stateID, c corruption) pairID {
 	codes := append(make([]uint8, 0, typicalStateSize), a.graph.codes(s)...)
 	code := int(codes[c.field.position]) + c.delta

@@ -17,7 +17,8 @@ type Exercise struct {
 	// of commands that the track defines. The index selects the first scene, and the others are
 	// chosen at random. The same draft and index always produce the same trace.
 	Write func(draft *Draft, options Options, index int) (description string)
-	// Judge checks replies rule by rule; nil if the track has none.
+	// Judge checks a program's replies against each rule separately, to tell a student which rules the program keeps. It is
+	// nil if the track does not support that.
 	Judge *Judge
 	// Conditions lists properties of a trace, such as large numbers, on which a program's failures
 	// may depend; nil for none. WritePlain is like Write, but generates the short traces on which

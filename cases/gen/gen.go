@@ -48,15 +48,17 @@ type Options struct {
 	// Mistakes holds the catalogue indices of the mistakes to expose. nil means all
 	// mistakes up to and including Stage.
 	Mistakes []int
-	// Variants, if not nil, holds for each element of Mistakes the variant that the Result is about. The traces are always
-	// chosen for variant 0.
+	// Variants, if not nil, selects a variant (one of the ways to make a mistake) for each element of Mistakes. The Result
+	// then reports which of these variants the suite exposes and tells apart. The choice of traces is not affected: they are
+	// always chosen to expose variant 0.
 	Variants []int
 	// Followers is the number of followers in every trace, from 1 to Exercise.MostFollowers. If it
 	// is 0, the number varies from trace to trace.
 	Followers int
 	// Commands is the maximum number of commands per trace. 0 means MaxCommands.
 	Commands int
-	// RandomOnly omits the search for what the random traces miss.
+	// RandomOnly restricts the suite to random traces. Otherwise Suite also searches for traces for the mistakes that the
+	// random ones do not expose or tell apart.
 	RandomOnly bool
 }
 

@@ -2,23 +2,25 @@ package gen
 
 import "isrgrade/cases"
 
-// A Judge checks a program's replies against one rule at a time. Each reply is judged from the program's own previous reply,
-// and not from the correct one, so that one error does not hide the next.
+// A Judge checks a program's replies against one rule at a time, so that a report can tell the student which rules the
+// program keeps. Each reply is checked against what should follow from the program's own previous reply, rather than from
+// the correct previous reply. An earlier error therefore does not affect the verdict on later replies.
 type Judge struct {
 	Rules []Rule
-	// Traces returns short traces that are aimed at the rules. In them, each command is followed by a reply.
+	// Traces returns the short traces on which a program is judged. They are written to test the rules, and make the program
+	// print its state after every command.
 	Traces func(track *cases.Track) []*cases.Trace
-	// Steps judges the lines that a program printed for such a trace. It ignores lines that are not replies.
+	// Steps checks the lines that a program printed for a trace like those of Traces. It ignores lines that are not replies.
 	// A badly formatted reply is still judged, provided that its values can be read.
 	Steps func(trace *cases.Trace, lines []string) []Step
 }
 
-// A Rule is one rule of an exercise that replies can be judged by.
+// A Rule is one rule of an exercise, against which a [Judge] checks a program's replies.
 type Rule struct {
 	ID    string
 	Text  string // a statement in lower case, such as "the leader is never removed"
-	Field string // the label of the reply's field that it is about
-	Stage string // the stage that introduces it
+	Field string // the label of the field of a reply that the rule determines, such as "HW"
+	Stage string // the id of the stage that introduces the rule
 	// QuotesPrevious is set if the message in Step.Broken refers to the previous reply. When the grader reduces the trace that
 	// shows the broken rule, it then keeps that reply.
 	QuotesPrevious bool
@@ -31,10 +33,12 @@ type Step struct {
 	Reply int    // the index of the expected reply
 	Line  int    // the index of the printed line
 	Stage string // the earliest stage whose cases can show this violation; used only if Broken is set
-	// Broken is a sentence on what the program did, or "" if it kept the rule.
+	// Broken is a sentence for the student that says how the program broke the rule, or "" if it kept the rule.
 	Broken string
-	// Differs reports whether the program printed another value for Rule.Field than a right program does in this reply.
+	// Differs reports whether, in this reply, the program's value for Rule.Field differs from a correct program's. It is set
+	// only if Broken is.
 	Differs bool
-	// Needs lists other rules whose violation could cause the same reply. The step counts only if those rules were tested and held.
+	// Needs lists the ids of other rules whose violation could cause the same reply. The grader ignores this Step unless
+	// each of those rules was tested and never broken.
 	Needs []string
 }

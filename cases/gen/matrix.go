@@ -29,7 +29,9 @@ func Matrix(model *reference.Model, suite []cases.Case) Table {
 // A StageTable is the mutation matrix of the cases and the mistakes up to a stage.
 type StageTable struct {
 	Table
-	Inseparable []Pair   // the pairs of Unseparated that no trace of the stage can distinguish, as a complete search has shown; there may be more
+	// Inseparable lists the pairs in Unseparated for which an exhaustive search found no trace of the stage that
+	// distinguishes them. The searches stop at the first pair that is not proved inseparable, so the list may be incomplete.
+	Inseparable []Pair
 	NeedLater   []string // the names of the cases that need a rule or a command of a later stage
 }
 
@@ -39,7 +41,7 @@ func (t StageTable) Complete() bool {
 	return len(t.Unexposed)+len(t.NeedLater) == 0 && len(t.Inseparable) == len(t.Unseparated)
 }
 
-// StageMatrix is like [Matrix] for a stage. It leaves out the cases of later stages.
+// StageMatrix is like [Matrix], but includes only the cases and the mistakes of the given stage and the earlier ones.
 func StageMatrix(ctx context.Context, exercise *Exercise, stage string, suite []cases.Case) (StageTable, error) {
 	suite = slices.DeleteFunc(slices.Clone(suite), func(c cases.Case) bool { return isLater(&exercise.Track, c.Stage, stage) })
 	options := Options{Stage: stage}.withDefaults(&exercise.Track)

@@ -24,8 +24,10 @@ type search struct {
 	codec      stateCodec
 	laterVerbs []int
 	validator  reference.Validator
-	programs   []reference.Simulator // a and b; then, if other programs must pass the trace, the correct program and those
-	replies    []reference.Reply     // the last reply of each program
+	// programs begins with a and b. If further programs must pass the trace, the correct program comes next, followed by
+	// those further programs.
+	programs []reference.Simulator
+	replies  []reference.Reply // the last reply of each program
 
 	nodes    []searchNode // in order of discovery
 	frontier int          // the index of the first node that has not been expanded
@@ -114,7 +116,7 @@ func (s *search) load(i int) {
 	if !s.codec.hasIDs {
 		return
 	}
-	unusedID := int64(len(distinctIDs(nil, s.codec.fields, s.loaded))) // decoded ids count from 0
+	unusedID := int64(len(distinctIDs(nil, s.codec.fields, s.loaded))) // decode numbers the request ids from 0, so this id is free
 	for c := range s.commands {
 		for id := range argsOfKind(s.verbs, &s.commands[c], reference.ID) {
 			*id = unusedID

@@ -79,8 +79,8 @@ func (s *selection) removeRedundant() {
 	}
 }
 
-// addExtra adds one more candidate, for the mistake that the fewest selected traces expose. It
-// returns false if no unselected candidate exposes any mistake.
+// addExtra adds a candidate to a suite that has fewer traces than the user asked for. It picks a candidate that exposes the
+// mistake which the fewest selected traces expose so far. It returns false if no unselected candidate exposes any mistake.
 func (s *selection) addExtra(candidates []*candidate) bool {
 	mistakes := indices(s.numMistakes)
 	slices.SortStableFunc(mistakes, func(a, b int) int { return s.exposures[a] - s.exposures[b] })

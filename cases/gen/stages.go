@@ -54,7 +54,8 @@ type stageLimits struct {
 	alternativeRules []reference.Mutation
 }
 
-// tolerated returns the mutations that a trace must not expose.
+// tolerated returns the changes to the rules with which a program must still pass a generated trace: the omission of a later
+// stage's rule, and the alternative rules that the dialect accepts.
 func (l stageLimits) tolerated() []reference.Mutation {
 	return slices.Concat(l.laterRules, l.alternativeRules)
 }

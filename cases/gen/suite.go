@@ -52,7 +52,8 @@ func Suite(ctx context.Context, exercise *Exercise, options Options) (Result, er
 	return result, nil
 }
 
-// withVariants returns a model in which the chosen variants take the place of their mistakes.
+// withVariants returns a copy of the model in which each mistake in options.Mistakes is simulated by, and named after, the
+// variant that options.Variants selects for it.
 func withVariants(model *reference.Model, options Options) *reference.Model {
 	changed, variants := *model, map[int]int{}
 	changed.Catalogue = slices.Clone(model.Catalogue)
@@ -106,7 +107,9 @@ func newCases(exercise *Exercise, options Options, selected []*candidate, random
 	for i, c := range selected {
 		trace := cases.NewTrace(exercise.Model, c.config, c.commands).WithReplies()
 		place := fmt.Sprintf("trace %d of %d", i+1, random)
-		if i >= random { // numbered separately, so that adding these traces does not change the "trace i of N" of the random ones
+		// The traces found by search are numbered separately, so that they do not change the N in the "trace i of N" of the
+		// random traces.
+		if i >= random {
 			place = fmt.Sprintf("additional trace %d", i+1-random)
 		}
 		trace.Intro = describe(&exercise.Track, options, c, place, exposedBefore)

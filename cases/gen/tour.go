@@ -34,7 +34,7 @@ type tour struct {
 	idleSteps int    // the number of steps since a fault was last exposed
 
 	stronglyConnected bool    // whether every node has a path back to the start
-	distanceToWork    []int32 // for each node, a lower bound on the steps to anything uncovered
+	distanceToWork    []int32 // for each node, a lower bound on the steps to an untaken step or an untested fault
 	outcomeScores     []int32 // the score of each entry of pairs.next
 	stepScores        []int32 // the score of each step from the current node
 

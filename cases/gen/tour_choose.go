@@ -14,8 +14,8 @@ import (
 // noStep means that no suitable step exists.
 const noStep = -1
 
-// maxIdleSteps is the number of steps in a row that may expose no fault before the tour stops being
-// greedy, so that no pending fault is put off forever.
+// maxIdleSteps limits how long the tour puts off pending faults. After this many steps in a row that expose no fault, it
+// stops taking the step with the best score and follows a shortest path that exposes a pending fault.
 const maxIdleSteps = 20
 
 // chooseStep returns the next step, or noStep. It uses the first strategy that applies:

@@ -143,7 +143,7 @@ func (d *Desk) quiz(track *cases.Track, req *request) (*Quiz, error) {
 // reply serves a "quiz" request, for the next question, or a "judge" request, for the verdict on an answer.
 func (q *Quiz) reply(req *request) (any, error) {
 	if req.Op == "quiz" {
-		response := quizResponse{Of: min(Questions, len(q.items))} // the usual number, unless there are too few
+		response := quizResponse{Of: min(Questions, len(q.items))} // fewer than Questions if the traces yield too few
 		if next, more := q.Next(req.Answers); more {
 			response.Question = &next
 		} else {

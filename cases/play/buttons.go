@@ -95,7 +95,8 @@ func (b *buttonBuilder) group(name string, broker int) Group {
 	return group
 }
 
-// maxTries bounds the search for a number that the trace has not used.
+// maxTries is the largest number that validLine tries for the placeholder {unused}, which stands for a number that the trace
+// has not used.
 const maxTries = 200
 
 // validLine fills in the placeholders in a button's command (see cases.Button), and reports whether

@@ -63,7 +63,8 @@ func (q *Quiz) Judge(answers []Answered) (Judged, bool) {
 	return judged, true
 }
 
-// reasoning explains every command of the question.
+// reasoning returns each command of the question, followed by indented lines that explain what a correct program does for
+// it.
 func (item *quizItem) reasoning(model *reference.Model) []string {
 	var lines []string
 	simulator := model.NewPlayer()

@@ -39,7 +39,7 @@ type Problem struct {
 
 // Step is one command and its results.
 type Step struct {
-	Line    int      `json:"line"` // the line of the command or its last reply, from 1
+	Line    int      `json:"line"` // the number, from 1, of the command's last reply line, or of its own line if it has no reply
 	Command string   `json:"command"`
 	Time    int64    `json:"time"`  // ms
 	Notes   []string `json:"notes"` // the comments before the command

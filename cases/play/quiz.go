@@ -182,16 +182,19 @@ func (item *quizItem) cost(candidates []int) int {
 	return cost
 }
 
-// A quiz begins gently. Its first question has at most firstCommands commands, and each later one may have
-// moreCommands more. The first easyQuestions have no number that largeNumber matches.
+// These constants make a quiz begin with easy questions. The first question should have at most firstCommands commands, and
+// the limit grows by moreCommands with each question. The first easyQuestions questions should have no number of five or
+// more digits (see largeNumber).
 const firstCommands, moreCommands, easyQuestions = 6, 3, 4
 
 var largeNumber = regexp.MustCompile(`\d{5}`)
 
-// tooHardPenalty exceeds the cost of any question.
+// tooHardPenalty is added to the cost of a question that is too hard for its place in the quiz. It exceeds the ordinary cost
+// of any question, so such a question is asked only if no easier one is left.
 const tooHardPenalty = 1 << 24
 
-// penalty returns the extra cost of a question that is too hard after so many answers, or 0.
+// penalty returns tooHardPenalty if the question is too long, or has too large numbers, for a user who has answered the
+// given number of questions so far. Otherwise it returns 0.
 func (item *quizItem) penalty(answered int) int {
 	if item.step >= firstCommands+moreCommands*answered || item.hasLargeNumber && answered < easyQuestions {
 		return tooHardPenalty
