@@ -105,7 +105,8 @@ type tour struct {
 	reply    reference.Reply
 }
 
-// unreachable exceeds the distance between any two states.
+// unreachable is the value of tour.distance for a state from which no untaken transition can be reached. It is larger than
+// the distance between any two states of a model.
 const unreachable = 64
 
 func (m *boundedModel) tour(ctx context.Context) (*tour, error) {
@@ -197,8 +198,8 @@ func (t *tour) nextEdge() int {
 	return approach
 }
 
-// updateDistances raises the distance of a state that has no untaken transition left,
-// and propagates the change to its predecessors.
+// updateDistances recomputes t.distance, the distance to the nearest untaken transition, for a state that has no untaken
+// transition of its own left. If the distance grows, the states that lead to this one are updated in turn.
 func (t *tour) updateDistances(state int32) {
 	for changed := []int32{state}; len(changed) > 0; {
 		state, changed = changed[len(changed)-1], changed[:len(changed)-1]

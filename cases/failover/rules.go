@@ -1,6 +1,7 @@
 package failover
 
-// The rule of each stage, for students who have no handout. ELR stands for eligible leader replicas.
+// These texts are the values of [cases.Stage.Rule]. Each tells a student who has no handout what a program must do to pass
+// one stage. ELR stands for eligible leader replicas.
 const (
 	ruleCopies = "The first of REPLICAS leads in epoch 0, every broker is up and in the ISR, and every log is empty. PRODUCE " +
 		"appends its record to the leader's log and raises the leader's HW to the smallest LEO in the ISR, as far as the " +

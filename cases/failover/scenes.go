@@ -40,7 +40,8 @@ func allScenes() []scene {
 	}
 }
 
-// scenesFor returns the scenes that the stage and the number of followers allow. 0 means any number.
+// scenesFor returns the scenes that are possible at the script's stage with the given number of followers. If followers is
+// 0, the number of followers rules out no scene.
 func (s *script) scenesFor(followers int) []scene {
 	return slices.DeleteFunc(allScenes(), func(sc scene) bool {
 		return sc.minStage > s.stage || followers > 0 && sc.minBrokers > followers+1
@@ -212,7 +213,8 @@ func divergentEpochs(s *script) {
 	}
 }
 
-// lastMember returns the live member that would be elected last.
+// lastMember returns the index of the last broker in REPLICAS that is up and in the ISR. If one leader after another dies,
+// this broker is elected last.
 func (s *script) lastMember() int {
 	last := s.state.Leader
 	for i := range s.state.Brokers {

@@ -75,7 +75,8 @@ func (s *script) newConfig(first scene, followers int) failover.Config {
 	if first.needsMinISR1 {
 		config.MinISR = 1
 	}
-	// The ids are arbitrary. Shuffling more than five for a smaller partition would change the bytes of a seed.
+	// The ids are arbitrary. The list is cut to five unless more are needed, because shuffling a longer list would use more
+	// random numbers, and so change the traces that existing seeds produce.
 	ids := []int64{3, 5, 6, 7, 9, 0, 12, 21, 130, 1001}[:max(5, brokers)]
 	if s.OneIn(2) {
 		gen.Shuffle(s.rand, ids)

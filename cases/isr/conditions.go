@@ -21,13 +21,15 @@ func condition(id, text string, holds func(*cases.Trace) bool, sourceWords []str
 	return gen.Condition{ID: id, Text: text, Holds: holds, Words: sourceWords, Slips: causes}
 }
 
-// cause returns a usual cause of failure, which applies to the given languages or else to all. Reports
-// print the first one that applies as a hint if it is a question, so causes of one language come first there.
+// cause returns a programming error that often causes failures under a condition. It applies to the given languages, or to
+// all if none is given. A report takes the first cause that applies to the student's language, and prints it as a hint if it
+// is phrased as a question. Among such questions, those for a particular language must therefore be listed before the
+// general one.
 func cause(text string, languages ...string) gen.Slip {
 	return gen.Slip{Text: text, Languages: languages}
 }
 
-// asText begins the causes about numbers that are compared as text.
+// asText is the first sentence of the hints for programs that compare numbers as strings.
 const asText = `As text, "10" comes before "9". `
 
 func numberConditions() []gen.Condition {
@@ -93,8 +95,9 @@ func followerConditions() []gen.Condition {
 	}
 }
 
-// eventConditions say "should" of what a right program does, because the trace under the heading may show the
-// program failing to do it.
+// eventConditions returns the conditions on what happens during a trace, such as a follower leaving the ISR. Their texts say
+// that something "should" happen, because they describe a correct program. The example trace that a report shows with the
+// condition may be one in which the student's program fails to do it.
 func eventConditions() []gen.Condition {
 	hwWords, isrWords := []string{"hw", "watermark"}, []string{"isr", "sync"}
 	hwNotStored := []gen.Slip{
@@ -120,14 +123,15 @@ func eventConditions() []gen.Condition {
 	}
 }
 
-// An event is a command with the correct states around it.
+// An event is one command of a trace, with the state of a correct program before and after it.
 type event struct {
 	isr.Command
 	config        *isr.Config
 	before, after *isr.State
 }
 
-// ever returns a test for the traces in which some event passes the given test.
+// ever turns a predicate on events into a predicate on traces. The result runs the correct rules on a trace, and reports
+// whether test holds for at least one of its commands.
 func ever(test func(event) bool) func(*cases.Trace) bool {
 	return func(trace *cases.Trace) bool {
 		rules, config := isr.CorrectRules(), isr.ReadConfig(&trace.Config)
@@ -141,8 +145,8 @@ func ever(test func(event) bool) func(*cases.Trace) bool {
 	}
 }
 
-// digitsDiffer reports whether some offset has fewer digits than the leader's LEO. The initial 0 does not count: no
-// trace shows it, and it sorts first as text too.
+// digitsDiffer reports whether the HW or some replica's LEO has fewer digits than the leader's LEO. Comparing such offsets
+// as strings can give the wrong order. An offset of 0 is ignored, because it is the smallest as a string too.
 func digitsDiffer(e event) bool {
 	isShorter := func(n int64) bool {
 		return n > 0 && len(strconv.FormatInt(n, 10)) < len(strconv.FormatInt(e.after.LeaderLEO(), 10))
@@ -152,8 +156,8 @@ func digitsDiffer(e event) bool {
 
 func isMember(r isr.Replica) bool { return r.InISR }
 
-// outsiderBeforeMember reports whether a replica outside the ISR is listed before a member. That is
-// so unless the members fill the first places.
+// outsiderBeforeMember reports whether the header lists a replica outside the ISR before a member of the ISR. If the ISR has
+// n members, that is so exactly when some member is not among the first n replicas.
 func outsiderBeforeMember(e event) bool {
 	return slices.ContainsFunc(e.after.Replicas[e.after.ISRSize():], isMember)
 }

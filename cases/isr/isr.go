@@ -40,10 +40,9 @@ func Track() cases.Track {
 	}
 }
 
-// stages returns the stages in their order; the weights sum to 100. Example names a case, and Verbs the
-// new commands. LeftOut lists the mistakes that a program makes until it implements the stage.
-// Shortcuts means that it may make any subset of them, rather than all or none.
-// A title is part of the digest of the cases, so rewording it would make stored grades look out of date.
+// stages returns the track's stages in order. Their weights sum to 100, and [cases.Stage] explains the fields. The titles
+// are part of the hash that identifies the cases in stored results, so rewording a title would make those results look out
+// of date.
 func stages() []cases.Stage {
 	return []cases.Stage{
 		{

@@ -37,26 +37,33 @@ func judgedRules() []gen.Rule {
 	}
 }
 
-// A stepJudge judges the replies to one trace in turn.
+// A stepJudge checks a program's replies to one trace against the rules, one reply at a time; see [gen.Judge]. It divides
+// the trace into steps. A step is either a single STATUS, or another command and the STATUS that follows it.
 type stepJudge struct {
 	config isr.Config
-	// right is the state of a right program. The followers' offsets and times in it follow from the input alone.
+	// right is the state of a correct program after the current step. Its offsets and times for the followers depend only on
+	// the input, so they are also valid for a program whose ISR or HW has gone wrong.
 	right     isr.State
-	reachedAt []int64 // when each replica last fetched at the leader's LEO
-	command   isr.Command
-	time      int64 // of the STATUS that ends the step
-	// The program's reply to this step and to the one before, and a right program's to this one.
+	reachedAt []int64     // when each replica last fetched at the leader's LEO
+	command   isr.Command // the first command of the current step
+	time      int64       // the time of the STATUS that ends the current step
+	// before and now are the judged program's replies to the previous and the current step. wanted is a correct program's
+	// reply to the current step.
 	before, now, wanted reply
-	index               int  // of the reply
-	otherLog            bool // the program's LEO was wrong, so it has reason to judge the followers differently
-	steps               []gen.Step
+	// index is the position of the current reply among the program's replies, from 0.
+	index int
+	// otherLog is set once the program has printed a wrong LEO. Its ISR and HW may then be wrong for that reason alone, so
+	// the rules on when followers leave or join, and on how far the HW rises, are no longer checked.
+	otherLog bool
+	steps    []gen.Step
 }
 
-// judgeSteps stops at the first command that no STATUS follows, and at the first reply that is missing.
+// judgeSteps implements [gen.Judge.Steps]: it checks the lines that a program printed for the trace against the rules. It
+// stops at the first command that is not directly followed by STATUS, and at the first STATUS whose reply is missing.
 func judgeSteps(trace *cases.Trace, lines []string) []gen.Step {
 	config, rules, commands := isr.ReadConfig(&trace.Config), isr.CorrectRules(), isr.AllFromGeneric(trace.Commands())
 	printed, wanted := readReplies(trace.Model, lines), readReplies(trace.Model, slices.Concat(trace.Expected()...))
-	if len(printed) > len(wanted) { // they cannot be matched with the commands
+	if len(printed) > len(wanted) { // with surplus replies, it is unknown which reply belongs to which STATUS
 		return nil
 	}
 	j := stepJudge{config: config, right: rules.Begin(&config), reachedAt: make([]int64, len(config.Replicas))}
@@ -84,7 +91,9 @@ func judgeSteps(trace *cases.Trace, lines []string) []gen.Step {
 	return j.steps
 }
 
-// add records a step if it breaks its rule, or if it is a test of the rule: one that a wrong program could fail.
+// add records the result of checking the current reply against step.Rule. broken says whether the reply breaks the rule, and
+// format and args then describe how. isTest says whether the situation tests the rule, which means that a wrong program
+// could have broken it here. If neither is true, nothing is recorded.
 func (j *stepJudge) add(step gen.Step, isTest, broken bool, format string, args ...any) {
 	if broken {
 		rule := judgedRules()[slices.IndexFunc(judgedRules(), func(rule gen.Rule) bool { return rule.ID == step.Rule })]
@@ -97,7 +106,8 @@ func (j *stepJudge) add(step gen.Step, isTest, broken bool, format string, args 
 	}
 }
 
-// both returns a number of the last two replies, if it is clear in both.
+// both returns the number with the given label, such as "HW", from the program's previous and current reply. ok is false
+// unless the number could be read in both replies.
 func (j *stepJudge) both(label string) (before, now int64, ok bool) {
 	before, okBefore := j.before.numbers[label]
 	now, okNow := j.now.numbers[label]
@@ -116,7 +126,7 @@ func (j *stepJudge) judgeLEO() {
 	}
 }
 
-// stranger returns an id that is no replica's, or that is repeated.
+// stranger returns the first id in the reply's ISR that does not belong to a replica, or that is listed twice.
 func (j *stepJudge) stranger(r reply) (id int64, found bool) {
 	for i, id := range r.isr {
 		if !slices.Contains(j.config.Replicas, id) || slices.Contains(r.isr[:i], id) {
@@ -154,11 +164,15 @@ func (j *stepJudge) judgeISR() {
 	}
 }
 
-// ages returns how long ago a follower was caught up, by both branches of the rule and by the first alone.
+// ages returns how many ms ago a follower was last caught up. age follows the whole caught-up rule. byFirstBranch counts
+// only fetches at the leader's current LEO, and so ignores the rule's second branch, which also credits a fetch that reaches
+// the LEO that the leader had at the follower's previous fetch.
 func (j *stepJudge) ages(follower int) (age, byFirstBranch int64) {
 	return j.time - j.right.Replicas[follower].LastCaughtUpTime, j.time - j.reachedAt[follower]
 }
 
+// judgeMember checks the rules for a follower that was in the ISR in the program's previous reply. stays says whether it is
+// still there in the current reply.
 func (j *stepJudge) judgeMember(follower int, stays bool) {
 	id, limit, state := j.config.Replicas[follower], j.config.LagMax, j.right.Replicas[follower]
 	age, byFirstBranch := j.ages(follower)
@@ -182,11 +196,15 @@ func (j *stepJudge) judgeMember(follower int, stays bool) {
 	}
 }
 
+// judgeOutsider checks the rules for a follower that was outside the ISR in the program's previous reply. joins says whether
+// it is in the ISR in the current reply.
 func (j *stepJudge) judgeOutsider(follower int, joins bool) {
 	id, limit, offset := j.config.Replicas[follower], j.config.LagMax, j.command.Offset
 	age, byFirstBranch := j.ages(follower)
 	hw, hasHW := j.before.numbers[labelHW]
-	// STATUS at once removes a follower that the program takes to be late, which would hide that it joined.
+	// A program that wrongly considers the follower late would let it join and remove it again at STATUS, before printing
+	// the ISR. The follower's absence therefore says something about joining only if the program keeps the rules in
+	// seenOnlyIf.
 	seenOnlyIf := []string{"stays-in-time"}
 	if byFirstBranch >= limit {
 		seenOnlyIf = append(seenOnlyIf, "second-branch")
@@ -243,7 +261,8 @@ func (j *stepJudge) judgeWrites() {
 		does = "accepts"
 	}
 	stage := ""
-	if size == len(j.config.Replicas) { // the first stage has no other ISR
+	// The cases of the first stage always have all replicas in the ISR, so they can already show this violation.
+	if size == len(j.config.Replicas) {
 		stage = "1-log"
 	}
 	j.add(gen.Step{Rule: "writable", Stage: stage}, size < j.config.MinISR, *j.now.writable != (size >= j.config.MinISR),

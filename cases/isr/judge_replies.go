@@ -12,9 +12,10 @@ import (
 // The labels of a reply's fields, in the handout's format.
 const labelTime, labelLEO, labelHW, labelISR, labelWrites = "t", "LEO", "HW", "ISR", "WRITES"
 
-// reply holds the values of a printed line, by label. A value that is not clear is absent.
+// reply holds the values that were read from one line of a program's output. A value that is missing or cannot be parsed is
+// left out: it has no entry in numbers, hasISR is false, or writable is nil.
 type reply struct {
-	line     int // its index in the output
+	line     int // the index of the line in the program's output
 	numbers  map[string]int64
 	isr      []int64
 	hasISR   bool
@@ -28,22 +29,26 @@ var (
 	idPattern     = regexp.MustCompile(`-?\d+`)
 )
 
-// readReplies returns the lines that are meant as replies.
+// readReplies parses the lines of a program's output that look like replies to STATUS, even badly formatted ones. It skips
+// all other lines, such as debugging output.
 func readReplies(model *reference.Model, lines []string) []reply {
 	var replies []reply
 	for i, line := range lines {
 		values := fieldsOf(line, model.Word)
-		if handout, ok := model.ReadReply(strings.TrimSpace(line)); ok { // a dialect's replies need not have labels
+		// A dialect may print values without labels, so a line that is valid in the dialect is read from its translation to
+		// the handout's format.
+		if handout, ok := model.ReadReply(strings.TrimSpace(line)); ok {
 			values = fieldsOf(handout, func(label string) string { return label })
 		}
-		if len(values) >= 4 { // of five
+		if len(values) >= 4 { // a reply has five fields, of which one may be missing
 			replies = append(replies, newReply(i, values, model))
 		}
 	}
 	return replies
 }
 
-// fieldsOf returns the text after each label in a line. The argument word gives a label's name in the line.
+// fieldsOf splits a line such as "t=5 LEO=2" into the text of each field, keyed by the field's label in the handout. word
+// translates such a label to the one that the line uses, which may be a dialect's.
 func fieldsOf(line string, word func(string) string) map[string]string {
 	values, matches := map[string]string{}, labelPattern.FindAllStringSubmatchIndex(line, -1)
 	for i, match := range matches {
@@ -88,7 +93,8 @@ func newReply(line int, values map[string]string, model *reference.Model) reply 
 	return r
 }
 
-// differs reports whether a field of two replies differs. The order of the ISR does not count.
+// differs reports whether two replies have different values for the field with the given label. The order of the ids in the
+// ISR is ignored.
 func (r reply) differs(other reply, label string) bool {
 	switch label {
 	case labelISR:

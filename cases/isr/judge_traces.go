@@ -6,8 +6,9 @@ import (
 	"isrgrade/reference/isr" // the track's rules
 )
 
-// ruleTraces returns traces that are aimed at the rules, the simplest first. Each begins with a STATUS, and has one
-// after every command. Followers are given by their position.
+// ruleTraces implements [gen.Judge.Traces]. It returns hand-written traces that test the rules of judgedRules, the simplest
+// first. Each trace begins with a STATUS, and has another after every APPEND and FETCH. LAG_MAX is always 10. The helper
+// fetch takes a follower's index in the list of replicas, not its id.
 func ruleTraces(track *cases.Track) []*cases.Trace {
 	add := func(t, records int64) isr.Command { return isr.Command{Kind: isr.Append, Time: t, Records: records} }
 	fetch := func(t int64, follower int, offset int64) isr.Command {
@@ -31,13 +32,14 @@ func ruleTraces(track *cases.Track) []*cases.Trace {
 		// The HW follows the slowest member, and never falls.
 		trace(1, three, add(1, 4), fetch(2, 1, 4), fetch(3, 2, 2), fetch(4, 2, 4), add(5, 3), fetch(6, 2, 7), fetch(7, 1, 5), fetch(8, 1, 7)),
 		trace(1, two, add(1, 4), fetch(2, 1, 4), fetch(3, 1, 2), add(4, 1), fetch(5, 1, 1), fetch(6, 1, 5)),
-		// Followers are just in time, at the limit, and late.
+		// STATUS comes when a follower's lag is just below LAG_MAX, exactly LAG_MAX, and above it.
 		trace(2, []int64{5, 6}, add(1, 2), fetch(3, 1, 2), wait(12), wait(13), wait(14)),
 		trace(2, three, fetch(4, 1, 0), wait(10), wait(11), fetch(13, 1, 0), wait(20), wait(23), wait(24)),
 		// A follower is always one fetch behind, or falls further behind.
 		trace(1, two, add(1, 2), fetch(4, 1, 0), add(5, 2), fetch(8, 1, 2), wait(11), add(11, 2), fetch(12, 1, 4), wait(17), wait(19)),
 		trace(1, two, add(1, 5), fetch(2, 1, 1), fetch(6, 1, 2), fetch(9, 1, 3), fetch(12, 1, 4), fetch(14, 1, 4)),
-		// A follower rejoins at the LEO, at the HW, and not below it. One that rejoins late leaves again.
+		// A follower rejoins the ISR by fetching at the leader's LEO or at the HW, but not by fetching below the HW. If it
+		// is still late when it rejoins, the next STATUS removes it again.
 		trace(1, two, add(1, 3), wait(11), fetch(12, 1, 3), add(13, 1), wait(23), fetch(24, 1, 4)),
 		trace(1, three, add(1, 2), fetch(5, 1, 2), wait(11), fetch(12, 2, 0), add(13, 3), fetch(14, 2, 2)),
 		trace(1, three, add(1, 2), fetch(9, 2, 2), wait(11), fetch(12, 1, 1), add(13, 4), fetch(14, 1, 3), fetch(15, 2, 6)),

@@ -18,7 +18,7 @@ func Exercise() gen.Exercise {
 		Search: bounds.models(), Bounds: bounds.String(),
 		Exam: []gen.ExamModel{
 			newExamModel(1, 1000), // one follower; all faults must be exposed
-			newExamModel(2, 980),  // two followers; 98% of them
+			newExamModel(2, 980),  // two followers; 98% of the faults must be exposed
 		},
 	}
 }
@@ -161,7 +161,7 @@ func newExamModel(followers, faultsPerMille int) gen.ExamModel {
 	}
 }
 
-// The indices of the first moves that movesFor returns.
+// These are the indices of the two APPEND commands in the list that movesFor returns.
 const moveAppendOne, moveAppendTwo = 0, 1
 
 // movesFor lists the commands that the exam tries in every state. Their offsets are distances
@@ -179,7 +179,8 @@ func movesFor(followers int) []reference.Command {
 	return append(moves, isr.ToGeneric(isr.Command{Kind: isr.Status}))
 }
 
-// rotatedIDs rotates the ids by the trace's number, so that the leader's id varies.
+// rotatedIDs returns the broker ids for the exam trace with the given number. It rotates the list of replicaIDs by that
+// number, so that the leader's id varies from trace to trace.
 func rotatedIDs(followers, number int) []int64 {
 	ids := replicaIDs(followers)
 	first := number % len(ids)

@@ -11,9 +11,9 @@ func playgroundExamples() []string {
 	}
 }
 
-// buttons returns the playground's buttons. The words in braces are filled in from the current state.
-// Looks marks the command that prints the state, and ByItself the one that a follower sends
-// automatically as time passes. That fetch starts where the leader's log ended at the previous one.
+// buttons returns the playground's buttons; [cases.Button] explains the fields and the placeholders in braces. The fetch
+// that a follower sends automatically (ByItself) asks for the offset at which the leader's log ended at that follower's
+// previous fetch.
 func buttons() []cases.Button {
 	return []cases.Button{
 		{Label: "append 1", Line: "APPEND 1"},

@@ -17,7 +17,7 @@ type sizeSet struct {
 
 func sizeSets() []sizeSet {
 	return []sizeSet{
-		{"", func(int64) []int64 { return []int64{1, 1, 1, 2, 3} }}, // ordinary sizes get no phrase
+		{"", func(int64) []int64 { return []int64{1, 1, 1, 2, 3} }}, // ordinary sizes add nothing to the trace's description
 		{"", func(int64) []int64 { return []int64{1, 2, 4, 7, 40} }},
 		{", with records in the thousands", func(lagMax int64) []int64 {
 			return []int64{1, 1000, 2500, max(1, lagMax), lagMax + 1, lagMax/2 + 1}

@@ -1,6 +1,7 @@
 package isr
 
-// The rule of each stage, for students who have no handout.
+// These texts are the values of [cases.Stage.Rule]. Each tells a student who has no handout what a program must do to pass
+// one stage.
 const (
 	ruleLog = "APPEND adds its number of records to the leader's LEO (log end offset), which starts at 0. At the start the HW " +
 		"(high watermark) is 0, and every broker of REPLICAS is in the ISR; the first one is the leader. STATUS prints " +

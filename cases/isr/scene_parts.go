@@ -58,14 +58,16 @@ func (s *script) randomCommand() {
 	}
 }
 
-// boundaryOffset returns an offset at or next to the boundary of some rule.
+// boundaryOffset returns a random offset for the follower to fetch from. It is equal or next to a value with which the rules
+// compare offsets, such as the HW or the leader's LEO, because that is where wrong programs differ from correct ones.
 func (s *script) boundaryOffset(follower int) int64 {
 	f := s.replica(follower)
 	boundary := gen.Pick(s.random, []int64{0, f.LEO, f.LastFetchLeaderLEO, f.LastFetchLeaderLEO, s.hw(), s.hw(), s.leo(), s.leo()})
 	return boundary + gen.Pick(s.random, []int64{0, 0, 0, -1, 1})
 }
 
-// boundaryWait returns a wait that usually takes some follower's lag to a boundary.
+// boundaryWait returns a random time to wait, in ms. Usually it takes some follower's lag exactly to LAG_MAX or 1.5 *
+// LAG_MAX, or 1 ms beyond.
 func (s *script) boundaryWait() int64 {
 	for _, follower := range s.atMostOneFollower() {
 		if !s.OneIn(3) {

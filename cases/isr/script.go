@@ -42,12 +42,12 @@ func generateTrace(draft *gen.Draft, options gen.Options, index int) string {
 
 func (s *script) wait(ms int64) { s.now += max(0, ms) }
 
-// append grows the log by one of the script's sizes.
+// append sends an APPEND whose number of records is drawn from s.sizes.
 func (s *script) append() {
 	s.add(isr.Command{Kind: isr.Append, Time: s.now, Records: gen.Pick(s.random, s.sizes)})
 }
 
-// fetch fetches from the valid offset that is nearest to offset.
+// fetch sends a FETCH by the follower. It first clamps offset to the valid range, from 0 to the leader's LEO.
 func (s *script) fetch(follower int, offset int64) {
 	offset = min(max(0, offset), s.leo())
 	s.add(isr.Command{Kind: isr.Fetch, Time: s.now, Follower: follower, Offset: offset})

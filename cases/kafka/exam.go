@@ -33,7 +33,7 @@ func examModels() []examModel {
 	eachOutcome := []kafka.Answer{kafka.OK, kafka.IneligibleReplica, kafka.InvalidUpdateVersion, kafka.UnknownServerError}
 	okOrRefusal := []kafka.Answer{kafka.OK, kafka.IneligibleReplica}
 	okOrRetry := []kafka.Answer{kafka.OK, kafka.UnknownServerError}
-	fine, coarse := []int64{0, modelLagMax, pastLagMax}, []int64{0, pastLagMax} // delays
+	fine, coarse := []int64{0, modelLagMax, pastLagMax}, []int64{0, pastLagMax} // two choices for the delays between commands
 	return []examModel{
 		{name: "one-follower", followers: 1, minISR: 1, maxBehind: 2, answers: eachOutcome, delays: fine},
 		{name: "min-isr", followers: 1, minISR: 3, maxBehind: 2, answers: okOrRefusal, delays: coarse},
@@ -105,7 +105,7 @@ func (m *examModel) moves(s *kafka.State) []kafka.Command {
 	}
 	moves = append(moves, kafka.Command{Kind: kafka.Check})
 	if !m.emptyLog {
-		moves = append(moves, appendCommands(1)...) // of one record
+		moves = append(moves, appendCommands(1)...) // each appends one record
 	}
 	for follower := 1; follower <= m.followers; follower++ {
 		moves = append(moves, m.fetchMoves(s, follower)...)

@@ -31,12 +31,14 @@ type candidate struct {
 	masked  int           // the number of faults that were overwritten before they caused one
 }
 
-// potential estimates how good a candidate's extensions will be. The beam keeps those with the most.
+// potential estimates how many faults the candidate's walk could expose if it were extended. The beam search keeps the
+// candidates with the highest potential for its next round.
 func (c *candidate) potential() int {
 	return pointsPerExposed*c.exposed + pointsPerLatent*countFaults(c.latent)
 }
 
-// score rates a candidate as a finished walk. The search returns the one with the highest.
+// score rates a candidate's walk as it is, without further moves. The beam search returns the candidate with the highest
+// score.
 func (c *candidate) score() int { return pointsPerExposed*c.exposed - penaltyPerMove*len(c.walk) }
 
 // candidateKey identifies the candidates that the search treats as duplicates.
@@ -131,8 +133,9 @@ func (p *planner) extend(parent *candidate, move int) *candidate {
 	return child
 }
 
-// simulate returns the effect of a given walk on the faulty states. It stops at a move that the state
-// reached does not have, so the result's walk may be shorter than w.
+// simulate runs the walk w on the correct state and the given faulty states, and returns the outcome as a candidate. A move
+// is an index into the list of commands that are possible in the current state. If an index is beyond that list, simulate
+// stops there, so the result's walk may be shorter than w.
 func (p *planner) simulate(w walk, faulty ...faultyState) *candidate {
 	c := &candidate{correct: p.start, latent: faulty}
 	for _, move := range w {

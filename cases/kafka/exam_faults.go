@@ -40,7 +40,7 @@ func allFaults(followers int) []fault {
 var faultDeltas = []int64{-2, -1, 1, 2}
 
 var corruptions = []corruption{
-	// What the leader remembers of a follower.
+	// Corruptions of what the leader has recorded about a follower.
 	corruptFollower(func(f *kafka.Follower, delta int64) { f.LEO += delta }),
 	corruptFollower(func(f *kafka.Follower, _ int64) { f.LEO = kafka.Unknown }),
 	corruptFollower(func(f *kafka.Follower, delta int64) { f.LastCaughtUpTime += delta }),
@@ -48,7 +48,7 @@ var corruptions = []corruption{
 	corruptFollower(func(f *kafka.Follower, delta int64) { f.LastFetchLeaderLEO += delta }),
 	corruptFollower(func(f *kafka.Follower, delta int64) { f.BrokerEpoch += delta }),
 
-	// The partition. The operator ^= adds the follower to a set, or removes it.
+	// Corruptions of the partition's state. The operator ^= adds the follower to a set, or removes it if it is a member.
 	func(s *kafka.State, f fault) { s.HW += f.delta },
 	func(s *kafka.State, f fault) { s.Start += f.delta }, // the offset at which the leader epoch began
 	func(s *kafka.State, f fault) { s.Epoch += f.delta },
@@ -56,25 +56,25 @@ var corruptions = []corruption{
 	func(s *kafka.State, f fault) { s.ISR ^= kafka.SetOf(f.follower) },
 	func(s *kafka.State, f fault) { s.Replicas ^= kafka.SetOf(f.follower) },
 
-	// The proposed change of the ISR, and its request to the controller.
+	// Corruptions of the proposed change of the ISR, and of the request that asks the controller for it.
 	func(s *kafka.State, _ fault) { s.Pending = kafka.Change{} },
 	setPending(kafka.Expand),
 	setPending(kafka.Shrink),
-	func(s *kafka.State, _ fault) { s.Request.Open = false },                 // forget that it is unanswered
-	func(s *kafka.State, _ fault) { s.Request.Current = !s.Request.Current }, // whether LEADER has cancelled it
+	func(s *kafka.State, _ fault) { s.Request.Open = false },                 // forget that the request is unanswered
+	func(s *kafka.State, _ fault) { s.Request.Current = !s.Request.Current }, // invert whether a LEADER has cancelled the request
 	func(s *kafka.State, f fault) { s.Request.ISR ^= kafka.SetOf(f.follower) },
 	func(s *kafka.State, f fault) { s.Request.Version += f.delta },
 
-	// The appends that wait for an acknowledgement.
+	// Corruptions of the appends that wait for an acknowledgement.
 	func(s *kafka.State, _ fault) { s.Waiting = dropLast(s.Waiting) },
 	shiftWaitingOffsets,
 
-	// The list of leader epochs.
+	// Corruptions of the list of leader epochs.
 	func(s *kafka.State, _ fault) { s.Epochs = dropLast(s.Epochs) },
 	shiftLastEpochStart,
 	dropPreviousEpoch,
 
-	// The follower's entry in the cluster metadata.
+	// Corruptions of the follower's entry in the cluster metadata.
 	rotateHealth,
 	func(s *kafka.State, f fault) { s.Metadata[f.follower].Epoch += f.delta },
 }

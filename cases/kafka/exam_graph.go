@@ -62,10 +62,10 @@ func (m *examModel) successors(from timedState) []timedState {
 	return next
 }
 
-// stateKey returns the key of a state, and reports whether the state is within the model's bounds.
-// It is not if the HW or a follower is more than m.maxBehind records behind the LEO. States with equal
-// keys have corresponding moves in the same order. The key omits the partition's version, because no
-// rule compares it with the version in an unanswered request to the controller.
+// stateKey returns the key that identifies a state in the graph, and reports whether the state is within the model's bounds.
+// A state is out of bounds if the HW or a follower is more than m.maxBehind records behind the LEO. For states with equal
+// keys, m.moves lists corresponding commands in the same order. The key omits the partition's version, because no rule
+// compares it with the version in an unanswered request to the controller.
 func (m *examModel) stateKey(t timedState) (key string, inBounds bool) {
 	const separator = math.MinInt64
 	s := &t.state
@@ -111,7 +111,7 @@ func epochGap(s *kafka.State) int64 {
 	return min(s.Epoch-previous.Epoch, 2)
 }
 
-// followerKey returns a follower's part of the key.
+// followerKey returns the numbers that describe one follower in the key that stateKey builds.
 func (m *examModel) followerKey(s *kafka.State, follower int, now int64) []int64 {
 	f, metadata := s.Followers[follower], s.Metadata[follower]
 	if !s.Replicas.Has(follower) {

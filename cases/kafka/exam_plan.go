@@ -17,14 +17,17 @@ import (
 
 const (
 	maxWalksPerState = 4
-	// The first search uses a narrower beam, because it has the most faulty states to simulate.
+	// These are the widths of the beam search for a state's first walk and for its later ones. The first is narrower,
+	// because that search has the most faulty states to simulate.
 	firstBeamWidth = 10
 	laterBeamWidth = 30
-	// An additional walk must expose more than this share of the faults, in thousandths.
+	// A state gets a further walk only if that walk newly exposes more than this share of the detectable faults, in
+	// thousandths.
 	minGainPerMille = 5
 )
 
-// planner holds what the searches for one state's walks have in common.
+// planner searches for the walks of one state of the exam, which are short sequences of commands that reveal whether a
+// program is really in that state.
 type planner struct {
 	model  *examModel
 	config *kafka.Config

@@ -47,7 +47,8 @@ func (m *examModel) tour(ctx context.Context) (*tour, error) {
 		return nil, err
 	}
 	t := &tour{model: m, config: m.config(), graph: g, walks: walks, rand: gen.NewRand(0, 0)} // a fixed seed
-	t.coverage = g.NewCoverage(func(to int32) int { return len(walks[to]) })                  // how often to test each move
+	// Each move must be tested once for each walk of the state that it leads to.
+	t.coverage = g.NewCoverage(func(to int32) int { return len(walks[to]) })
 	for !t.coverage.Done() {
 		if err := ctx.Err(); err != nil {
 			return nil, err
@@ -103,8 +104,8 @@ func (t *tour) testMove(move int) {
 	t.sendWalk(t.walks[t.node][timesTested])
 }
 
-// sendWalk appends the moves of a walk to the trace, skipping any that the current state lacks. If
-// the walk ends outside the graph, the tour returns to the start state.
+// sendWalk appends the commands of a walk to the trace. It skips a move whose index is beyond the current state's list of
+// moves. If the walk ends in a state outside the graph, the tour returns to the start state.
 func (t *tour) sendWalk(w walk) {
 	for _, move := range w {
 		if moves := t.model.moves(&t.current.state); move < len(moves) {

@@ -68,8 +68,9 @@ func (p *planner) firstWrongReply(faulty kafka.State, exchanges []exchange) (ind
 	return 0, false
 }
 
-// bestWitness shrinks the witness of each faulty state, and returns the one with the best score,
-// which rewards exposing many of the states in few moves.
+// bestWitness is the fallback for when the beam search finds no walk. It shortens each faulty state's witness, the walk that
+// random testing found to expose the state, and simulates it on all the faulty states. It returns the outcome with the best
+// score, which rewards exposing many faults in few moves.
 func (p *planner) bestWitness(faulty []faultyState) *candidate {
 	best := &candidate{}
 	for _, s := range faulty {

@@ -10,8 +10,8 @@ const (
 	modelLagMax = 1 // LAG_MAX in all models, in ms
 	// The rules compare ages only with LAG_MAX, so all ages from pastLagMax on are equivalent.
 	pastLagMax = modelLagMax + 1
-	// firstEpoch is the first leader epoch of a trace. One unused epoch lies between it and epoch 0,
-	// that of the records with which the log starts.
+	// firstEpoch is the leader epoch that the first LEADER command of a trace sets. The records with which the log starts
+	// have epoch 0, so the value 2 leaves one epoch in between that has no records.
 	firstEpoch   = 2
 	firstVersion = 1 // the first version of the partition's state
 )
@@ -44,7 +44,8 @@ func modelBrokers(followers int) []kafka.Broker {
 	return brokers
 }
 
-// leaderCommand returns a LEADER command. Last, the epoch of a follower's last record, applies only to FETCH.
+// leaderCommand returns a LEADER command. It sets the field Last to kafka.Unknown, because that field, the epoch of a
+// follower's last record, is used only by FETCH.
 func leaderCommand(epoch, version int64, replicas, isr kafka.Set) kafka.Command {
 	return kafka.Command{Kind: kafka.Lead, Epoch: epoch, Version: version, Replicas: replicas, ISR: isr, Last: kafka.Unknown}
 }
@@ -54,7 +55,7 @@ func brokerCommand(follower int, brokerEpoch int64, health kafka.Health) kafka.C
 	return kafka.Command{Kind: kafka.Register, Broker: follower, BrokerEpoch: brokerEpoch, Health: health}
 }
 
-// brokerCommands returns a BROKER command for each health.
+// brokerCommands returns three BROKER commands, which report the follower as alive, as fenced and as shutting down.
 func brokerCommands(follower int, brokerEpoch int64) []kafka.Command {
 	return []kafka.Command{
 		brokerCommand(follower, brokerEpoch, kafka.Alive),

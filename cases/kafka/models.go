@@ -37,7 +37,7 @@ func searchModels() []gen.SearchModel {
 	okOnly := []kafka.Answer{kafka.OK}
 	okOrRetry := []kafka.Answer{kafka.OK, kafka.UnknownServerError}
 	eachOutcome := []kafka.Answer{kafka.OK, kafka.IneligibleReplica, kafka.InvalidUpdateVersion, kafka.UnknownServerError}
-	fine, coarse := []int64{0, modelLagMax, pastLagMax}, []int64{0, pastLagMax} // delays
+	fine, coarse := []int64{0, modelLagMax, pastLagMax}, []int64{0, pastLagMax} // two choices for the delays between commands
 	var models []gen.SearchModel
 	for _, m := range []searchModel{
 		// One LEADER and the answer OK, with each MIN_ISR.
@@ -125,7 +125,8 @@ func (m *searchModel) fetches(s *kafka.State, follower int) []kafka.Command {
 	return commands
 }
 
-// metadataUpdates returns the BROKER commands for a follower, which may restart once.
+// metadataUpdates returns the BROKER commands that the search tries for a follower. Its broker epoch may rise by at most one
+// above that in the header, which stands for one restart.
 func (m *searchModel) metadataUpdates(s *kafka.State, follower int) []kafka.Command {
 	maxEpoch := modelBrokers(m.followers)[follower].Epoch + 1
 	var commands []kafka.Command

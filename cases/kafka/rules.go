@@ -1,6 +1,7 @@
 package kafka
 
-// The rule of each stage, for students who have no handout.
+// These texts are the values of [cases.Stage.Rule]. Each tells a student who has no handout what a program must do to pass
+// one stage.
 const (
 	ruleLog = "LEADER sets the leader epoch, the version, the replicas and the ISR; in this stage the leader is the only " +
 		"replica. APPEND adds its records to the LEO, and the HW rises to the LEO. With acks 1, answer at once with the " +

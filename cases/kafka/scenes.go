@@ -57,7 +57,8 @@ func fetchAtBoundaries(s *script) {
 	s.status()
 }
 
-// boundaryOffset returns an offset at or next to the boundary of some rule.
+// boundaryOffset returns a random offset for the follower to fetch from. It is equal or next to a value with which the rules
+// compare offsets, such as the HW or the leader's LEO, because that is where wrong programs differ from correct ones.
 func (s *script) boundaryOffset(follower int) int64 {
 	f := s.state.Followers[follower]
 	boundary := gen.Pick(s.rand, []int64{0, f.LEO, f.LastFetchLeaderLEO, f.LastFetchLeaderLEO, s.state.HW, s.state.HW, s.epochStart(), s.state.LEO, s.state.LEO})

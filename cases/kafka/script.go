@@ -149,7 +149,7 @@ func (s *script) append() {
 	s.appendWith(s.stage >= stageAcks && !s.OneIn(3))
 }
 
-// The arguments of appendWith.
+// acksAll and acksOne name the two values of appendWith's argument, which selects "acks all" or "acks 1".
 const acksAll, acksOne = true, false
 
 func (s *script) appendWith(all bool) {
@@ -202,7 +202,7 @@ func (s *script) sendLeader(epoch, version int64, replicas, isr kafka.Set) {
 	s.add(leaderCommand(epoch, max(0, version), replicas, isr))
 }
 
-// followers returns the followers' indices in random order. The next two methods return only those
+// followers returns the followers' indices in random order. The methods members and outsiders do the same for the followers
 // inside and outside the ISR.
 func (s *script) followers() []int { return s.shuffled(s.state.Replicas) }
 

@@ -3,7 +3,7 @@ package produce
 import (
 	"isrgrade/cases/gen"
 	"isrgrade/reference"
-	"isrgrade/reference/isr"     // the two tracks have the same header
+	"isrgrade/reference/isr"     // for isr.Header: this track's traces have the same header as those of isr
 	"isrgrade/reference/produce" // the track's rules
 )
 
@@ -91,8 +91,9 @@ func (m *boundedModel) relativeMoves() []reference.Command {
 	return all
 }
 
-// allows reports whether a move stays within the model's limits on waiting requests and
-// on the distance behind the leader's LEO.
+// allows reports whether the exam may send a command (move) in the state s. The command must not exceed the model's limits
+// on waiting requests, or leave any offset in the state more than m.maxLogLength records behind the leader's LEO. No FETCH
+// is allowed after the leader has resigned.
 func (m *boundedModel) allows(s *produce.State, move *reference.Command) bool {
 	switch command := produce.FromGeneric(move); command.Kind {
 	case produce.Append:
@@ -124,10 +125,10 @@ func lowestOffset(s *produce.State) int64 {
 	return lowest
 }
 
-// faultsPerMille returns the share of faults, in thousandths, that the exam must expose. A fault is a
-// wrong value in one field of a program's state after one transition. The share is 0 for the
-// largest model and for the model that cannot return to its start state; there the exam only takes
-// every transition.
+// faultsPerMille returns the share of faults, in thousandths, that the exam must expose. A fault is a wrong value in one
+// field of a program's state after one transition. The share is 0 for the largest model, which has two waiting consumers,
+// and for the model in which the leader resigns, which cannot return to its start state. In these two models the exam only
+// takes every transition.
 func (m *boundedModel) faultsPerMille() int {
 	if m.maxConsumers > 1 || m.resigns {
 		return 0

@@ -40,7 +40,7 @@ func boundedModels() []boundedModel {
 			records: []int64{1, 2}, immediateAcks: zeroAndOne, timeouts: []int64{0, 1, 2, longTimeout}, maxProducers: 2,
 		},
 		{
-			name:     "least", // tests MIN_ISR
+			name:     "least", // this model tests MIN_ISR
 			replicas: 2, minISR: 2, maxLogLength: 2, delays: allDelays,
 			records: []int64{1, 2}, immediateAcks: zeroAndOne, timeouts: []int64{1, longTimeout}, maxProducers: 2,
 		},
@@ -57,7 +57,7 @@ func boundedModels() []boundedModel {
 			consumes: []consumeArgs{{0, 1}, {1, 0}, {1, 1}, {1, longTimeout}, {2, 1}, {2, longTimeout}}, maxConsumers: 1,
 		},
 		{
-			name:     "both", // producers and consumers
+			name:     "both", // in this model, both producers and consumers wait
 			replicas: 2, minISR: 1, maxLogLength: 2, delays: []int64{0, 2}, records: []int64{1, 2}, timeouts: []int64{longTimeout}, maxProducers: 2,
 			consumes: []consumeArgs{{1, longTimeout}, {2, longTimeout}}, maxConsumers: 2,
 		},

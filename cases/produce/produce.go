@@ -30,8 +30,7 @@ func Track() cases.Track {
 	}
 }
 
-// stages returns the stages in their order; the weights sum to 100. Example names a case, and Verbs the
-// new commands. LeftOut lists the mistakes that a program makes until it implements the stage.
+// stages returns the track's stages in order. Their weights sum to 100, and [cases.Stage] explains the fields.
 func stages() []cases.Stage {
 	return []cases.Stage{
 		{

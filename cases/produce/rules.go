@@ -1,6 +1,7 @@
 package produce
 
-// The rule of each stage, for students who have no handout.
+// These texts are the values of [cases.Stage.Rule]. Each tells a student who has no handout what a program must do to pass
+// one stage.
 const (
 	ruleAnswers = "APPEND, FETCH and STATUS work as in the track isr. PRODUCE adds its records to the leader's log and raises the " +
 		"HW; the LEO before that is the request's base offset. With acks 1, answer at once with the request's id and the " +

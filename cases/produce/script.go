@@ -3,7 +3,7 @@ package produce
 import (
 	"isrgrade/cases/gen"
 	"isrgrade/reference"
-	"isrgrade/reference/isr"     // the two tracks have the same header
+	"isrgrade/reference/isr"     // for isr.Header: this track's traces have the same header as those of isr
 	"isrgrade/reference/produce" // the track's rules
 )
 
@@ -131,7 +131,7 @@ func (s *script) sendConsume(offset, minRecords, wait int64) {
 	s.add(produce.Command{Kind: produce.Consume, ID: s.nextID(), Offset: offset, Min: max(0, minRecords), Timeout: wait})
 }
 
-// fetch fetches from the valid offset that is nearest to offset.
+// fetch sends a FETCH by the follower. It first clamps offset to the valid range, from 0 to the leader's LEO.
 func (s *script) fetch(follower int, offset int64) {
 	offset = min(max(0, offset), s.leo())
 	s.add(produce.Command{Kind: produce.Fetch, Follower: follower, Offset: offset})
