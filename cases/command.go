@@ -9,7 +9,7 @@ import (
 
 // readCommand reads "t=100 VERB ...".
 func (r *Reader) readCommand(line []byte) {
-	words := r.split(tightened(line))
+	words := r.split(trimAroundSeparators(line))
 	// Removing the space after "=" has joined "t= VERB" into one word. Split the original line, so that the error is about
 	// the missing time.
 	if len(words) < 2 {

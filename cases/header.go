@@ -19,7 +19,7 @@ func (r *Reader) readHeader(line []byte) {
 	r.headersRead++
 	r.intro = append(r.intro, r.takeComments()...)
 	problemsBefore := len(r.problems)
-	r.readHeaderArgs(want, tightened(bytes.TrimSpace(rest)))
+	r.readHeaderArgs(want, trimAroundSeparators(bytes.TrimSpace(rest)))
 	r.syntaxOnly = r.syntaxOnly || len(r.problems) > problemsBefore
 	if r.headersRead == len(r.model.Grammar.Header) && !r.syntaxOnly {
 		r.beginValidator()

@@ -47,8 +47,8 @@ func withSpaces(text []byte) []byte {
 	return bytes.Map(normalizeSpace, text)
 }
 
-// tightened removes the spaces before and after each "=" and ",", so that "t = 5" and "5, 6" are each read as one word.
-func tightened(text []byte) []byte {
+// trimAroundSeparators removes the spaces before and after each "=" and ",", so that "t = 5" and "5, 6" are each read as one word.
+func trimAroundSeparators(text []byte) []byte {
 	for _, loose := range [...]string{" =", "= ", " ,", ", "} {
 		if bytes.Contains(text, []byte(loose)) { // the usual case needs no copy
 			text = bytes.Join(bytes.Fields(text), []byte(" "))

@@ -56,7 +56,7 @@ func (s *Step) CheckReplies(file string, expected []string) Problems {
 		return nil
 	}
 	for i := range min(len(s.Replies), len(expected)) {
-		if s.Replies[i] != expected[i] && slices.EqualFunc(bytes.Fields(tightened([]byte(s.Replies[i]))), bytes.Fields(tightened([]byte(expected[i]))), bytes.EqualFold) {
+		if s.Replies[i] != expected[i] && slices.EqualFunc(bytes.Fields(trimAroundSeparators([]byte(s.Replies[i]))), bytes.Fields(trimAroundSeparators([]byte(expected[i]))), bytes.EqualFold) {
 			s.Replies[i] = expected[i]
 		}
 	}

@@ -52,10 +52,10 @@ type stepJudge struct {
 	before, now, wanted reply
 	// index is the position of the current reply among the program's replies, from 0.
 	index int
-	// otherLog is set once the program has printed a wrong LEO. Its ISR and HW may then be wrong for that reason alone, so
+	// hadWrongLEO is set once the program has printed a wrong LEO. Its ISR and HW may then be wrong for that reason alone, so
 	// the rules on when followers leave or join, and on how far the HW rises, are no longer checked.
-	otherLog bool
-	steps    []gen.Step
+	hadWrongLEO bool
+	steps       []gen.Step
 }
 
 // judgeSteps implements [gen.Judge.Steps]: it checks the lines that a program printed for the trace against the rules. It
@@ -106,17 +106,17 @@ func (j *stepJudge) add(step gen.Step, isTest, broken bool, format string, args 
 	}
 }
 
-// both returns the number with the given label, such as "HW", from the program's previous and current reply. ok is false
+// lastTwoValues returns the number with the given label, such as "HW", from the program's previous and current reply. ok is false
 // unless the number could be read in both replies.
-func (j *stepJudge) both(label string) (before, now int64, ok bool) {
+func (j *stepJudge) lastTwoValues(label string) (before, now int64, ok bool) {
 	before, okBefore := j.before.numbers[label]
 	now, okNow := j.now.numbers[label]
 	return before, now, okBefore && okNow
 }
 
 func (j *stepJudge) judgeLEO() {
-	before, now, ok := j.both(labelLEO)
-	j.otherLog = j.otherLog || ok && now != j.right.LeaderLEO()
+	before, now, ok := j.lastTwoValues(labelLEO)
+	j.hadWrongLEO = j.hadWrongLEO || ok && now != j.right.LeaderLEO()
 	switch {
 	case !ok:
 	case j.command.Kind == isr.Append:
@@ -126,8 +126,8 @@ func (j *stepJudge) judgeLEO() {
 	}
 }
 
-// stranger returns the first id in the reply's ISR that does not belong to a replica, or that is listed twice.
-func (j *stepJudge) stranger(r reply) (id int64, found bool) {
+// invalidID returns the first id in the reply's ISR that does not belong to a replica, or that is listed twice.
+func (j *stepJudge) invalidID(r reply) (id int64, found bool) {
 	for i, id := range r.isr {
 		if !slices.Contains(j.config.Replicas, id) || slices.Contains(r.isr[:i], id) {
 			return id, true
@@ -140,11 +140,11 @@ func (j *stepJudge) judgeISR() {
 	if !j.now.hasISR {
 		return
 	}
-	stranger, found := j.stranger(j.now)
-	if slices.Contains(j.config.Replicas, stranger) {
-		j.add(gen.Step{Rule: "members"}, true, found, "Your program lists broker %d more than once.", stranger)
+	invalid, found := j.invalidID(j.now)
+	if slices.Contains(j.config.Replicas, invalid) {
+		j.add(gen.Step{Rule: "members"}, true, found, "Your program lists broker %d more than once.", invalid)
 	} else {
-		j.add(gen.Step{Rule: "members"}, true, found, "Your program lists %d, which is not among the replicas.", stranger)
+		j.add(gen.Step{Rule: "members"}, true, found, "Your program lists %d, which is not among the replicas.", invalid)
 	}
 	isStart := j.index == 0 && j.command.Kind == isr.Status && j.command.Time == 0
 	for replica, id := range j.config.Replicas {
@@ -155,7 +155,7 @@ func (j *stepJudge) judgeISR() {
 		case !j.before.hasISR, replica == isr.Leader && !was:
 		case replica == isr.Leader:
 			j.add(gen.Step{Rule: "leader-stays"}, j.time > j.config.LagMax, !is, "Your program removed broker %d, which is the leader.", id)
-		case j.otherLog:
+		case j.hadWrongLEO:
 		case was:
 			j.judgeMember(replica, is)
 		default:
@@ -227,11 +227,11 @@ func (j *stepJudge) judgeOutsider(follower int, joins bool) {
 }
 
 func (j *stepJudge) judgeHW() {
-	before, now, ok := j.both(labelHW)
+	before, now, ok := j.lastTwoValues(labelHW)
 	if !ok {
 		return
 	}
-	_, hasStranger := j.stranger(j.now)
+	_, hasInvalidID := j.invalidID(j.now)
 	slowest, lowest := j.config.Replicas[isr.Leader], j.right.LeaderLEO()
 	for replica, id := range j.config.Replicas {
 		if leo := j.right.Replicas[replica].LEO; slices.Contains(j.now.isr, id) && leo < lowest {
@@ -239,7 +239,7 @@ func (j *stepJudge) judgeHW() {
 		}
 	}
 	j.add(gen.Step{Rule: "hw-never-falls"}, lowest < before, now < before, "Your program's HW fell from %d to %d.", before, now)
-	if now < before || j.otherLog || !j.now.hasISR || hasStranger || len(j.now.isr) == 0 {
+	if now < before || j.hadWrongLEO || !j.now.hasISR || hasInvalidID || len(j.now.isr) == 0 {
 		return
 	}
 	stage := ""
@@ -253,7 +253,7 @@ func (j *stepJudge) judgeHW() {
 }
 
 func (j *stepJudge) judgeWrites() {
-	if _, hasStranger := j.stranger(j.now); j.now.writable == nil || !j.now.hasISR || hasStranger {
+	if _, hasInvalidID := j.invalidID(j.now); j.now.writable == nil || !j.now.hasISR || hasInvalidID {
 		return
 	}
 	size, does := len(j.now.isr), "refuses"
