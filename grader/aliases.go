@@ -2,7 +2,7 @@ package grader
 
 import "isrgrade/grader/result"
 
-// This file keeps the names that moved to package result compiling.
+// These names have moved to package result. The aliases in this file keep code that uses the old names compiling.
 
 // Deprecated: Use the types of the same names in package result.
 type (

@@ -16,28 +16,35 @@ import (
 	"isrgrade/runner"
 )
 
-// A run can mislead for two reasons: it was warm, or the machine had a fault. Neither makes a program print exactly
-// what known mistakes print. So one rule covers both: any other failure counts only if it repeats in a fresh process,
-// after a sample of the passes has. A fault of the machine that lasts from a failure to its repetition fails that
-// sample too.
+// This file confirms a program's runs before they are scored. A run can mislead for two reasons: the machine had a fault, or
+// the run was warm (it reused a running Python interpreter or JVM instead of starting a fresh process). Neither cause makes a
+// program print exactly what mistakes of the catalogue print, so a failure with such output is trusted. Any other failure
+// counts only if it happens again in a fresh process.
+//
+// A sample of the passed cases is rerun before the failures. If a fault of the machine lasts long enough to make a case fail
+// twice, it makes that sample fail too, and so is noticed.
 
-// ErrUnconfirmed reports that the run of a case did not repeat in a fresh process. The program must be graded again,
-// without warm runs.
+// ErrUnconfirmed reports that a case gave a different result when it was run again in a fresh process. The program must then
+// be graded again without warm runs, that is, without reusing an interpreter or JVM between cases.
 var ErrUnconfirmed = errors.New("a run did not repeat in a fresh process")
 
 // A Rebuild builds the program again, since a fault of the machine may have spoiled its first build.
 type Rebuild func(context.Context) (Program, error)
 
-// Confirm repeats the doubtful runs, and returns the runs with fresh ones in place of the warm ones that it
-// repeated. The argument rebuild is nil if no grade is at stake. Then only warm runs are doubted, and of their
-// failures only those that a report shows.
+// Confirm reruns the doubtful failures and a sample of the passed cases in fresh processes, and returns [ErrUnconfirmed] if
+// one gives a different result. Otherwise it returns the runs, in which each warm run that it repeated is replaced by the
+// fresh one. (A warm run reuses a running interpreter or JVM.)
+//
+// The argument rebuild is nil if the result will not be stored as a grade. Confirm then reruns only warm runs and, of the
+// failed ones, only the first and those that a report shows.
 func (g *Grading) Confirm(ctx context.Context, runs Runs, rebuild Rebuild) (Runs, error) {
 	if trial.FirstJudgeError(runs.all) != nil {
 		return runs, nil
 	}
 	defer debuglog.Phase(ctx, "confirm")()
 	program, failures := g.program, g.doubtfulFailures(runs.all, rebuild != nil)
-	// A spoiled build does not print well-formed replies and exit normally.
+	// Building is slow, so build again only if a damaged build could have caused some failure. A damaged build would not print
+	// well-formed replies and exit normally.
 	if rebuild != nil && slices.ContainsFunc(failures, func(i int) bool { return !mayBeMistake(runs.all[i]) }) {
 		var err error
 		if program, err = rebuild(ctx); err != nil {
@@ -53,8 +60,9 @@ func (g *Grading) Confirm(ctx context.Context, runs Runs, rebuild Rebuild) (Runs
 	return confirmed, nil
 }
 
-// doubtfulFailures returns the indices of the failures to repeat. The first warm one is a sample of those that known
-// mistakes reproduce.
+// doubtfulFailures returns the indices of the failed runs that Confirm must repeat. For a grade it considers all failures, and
+// otherwise only the warm ones that a report shows. It leaves out the failures whose output mistakes of the catalogue
+// reproduce exactly. The first warm failure is always included, as a spot check of the warm runs.
 func (g *Grading) doubtfulFailures(runs []trial.Run, isGrade bool) []int {
 	var failures []int
 	shown := trial.FirstOfEachKind(runs)
@@ -74,13 +82,16 @@ func (g *Grading) doubtfulFailures(runs []trial.Run, isGrade bool) []int {
 	})
 }
 
-// mayBeMistake reports whether a run failed by its replies alone.
+// mayBeMistake reports whether a wrong rule could explain a failed run: the program exited normally and printed only
+// well-formed replies, but not the expected ones.
 func mayBeMistake(r trial.Run) bool {
 	return r.Verdict == result.WrongAnswer && len(r.Replies) > 0 && !r.HasNonRuleFault()
 }
 
-// sampleOfPasses returns the indices of the warm passes to repeat: the visible one of median length, and the
-// longest, which is a hidden one if there is any. If required is set, it falls back on passes that were not warm.
+// sampleOfPasses chooses up to two passed cases to rerun in a fresh process, and returns their indices. Among the passed warm
+// runs, it takes the visible case of median length, and the longest hidden case (or the longest visible one, if none is
+// hidden). If required is set and no visible case passed in a warm run, the cases that passed in fresh processes take the
+// place of the visible ones.
 func (g *Grading) sampleOfPasses(runs []trial.Run, required bool) []int {
 	var visible, hidden, fresh []int
 	for i := range runs {
@@ -112,7 +123,8 @@ func (g *Grading) sampleOfPasses(runs []trial.Run, required bool) []int {
 	return slices.Compact(sample)
 }
 
-// repeat runs some of the cases again in fresh processes. It replaces their warm runs.
+// repeat reruns the cases with the given indices in fresh processes, and returns [ErrUnconfirmed] if one gives a different
+// result. Where the first run of a case was warm, it overwrites that element of runs with the fresh run.
 func (g *Grading) repeat(ctx context.Context, program Program, runs []trial.Run, indices []int) error {
 	var again []trial.Case
 	for _, i := range indices {
@@ -139,14 +151,16 @@ func (g *Grading) repeat(ctx context.Context, program Program, runs []trial.Run,
 	return nil
 }
 
-// repeatsWarmRun reports whether a fresh run printed the lines of a warm one, and stayed so far within the limits
-// that other warm runs cannot have passed only because they were spared the start.
+// repeatsWarmRun reports whether a run in a fresh process printed the given lines, which a warm run of the same case printed,
+// and stayed well within the limits. The margin matters because a warm run does not pay for starting the interpreter: if this
+// case comes close to a limit, other cases that passed warm might exceed it in a fresh process.
 func (g *Grading) repeatsWarmRun(fresh trial.Run, lines []string) bool {
 	return slices.Equal(fresh.Lines, lines) && g.warm.WellWithinLimits(fresh.Outcome)
 }
 
-// limitsToRepeat keeps an endless loop from using up its time twice. A case gets ten times the CPU time of
-// the slowest case that ended, and at least a second.
+// limitsToRepeat returns the limits for rerunning cases. If a case has timed out, it lowers the time limits, so that an
+// endless loop does not use up the full time twice. The new CPU limit is at least a second, and for each case that did not
+// time out it covers that case's wall time and ten times its CPU time. A limit is never raised.
 func limitsToRepeat(limits runner.Limits, runs []trial.Run) runner.Limits {
 	if !slices.ContainsFunc(runs, trial.TimedOut) {
 		return limits
@@ -161,9 +175,12 @@ func limitsToRepeat(limits runner.Limits, runs []trial.Run) runner.Limits {
 	return limits
 }
 
-// confirmExamples repeats the traces of a diagnosis that were run warm, and returns [ErrUnconfirmed] if one does not
-// repeat. It also repeats the one trace that a program fails after it has passed every case. If that does not repeat, it
-// is left out.
+// confirmExamples checks the example traces of a diagnosis before a report shows them. It reruns in a fresh process each
+// example that had a warm run, and returns [ErrUnconfirmed] if the result differs.
+//
+// The argument passed says that the program passed every case, so that an example is the only sign of a fault. The example is
+// then rerun even if it was not warm. If its result differs, the diagnosis is discarded, and the program is reported as flaky
+// unless the machine may be to blame.
 func (g *Grading) confirmExamples(ctx context.Context, e *explain.Experimenter, d Diagnosis, passed bool) (Diagnosis, error) {
 	for _, example := range d.AddTo(result.Result{}).Examples() {
 		c, err := g.suite.CounterexampleCase(example.Counterexample)
@@ -186,7 +203,8 @@ func (g *Grading) confirmExamples(ctx context.Context, e *explain.Experimenter, 
 		if wasWarm {
 			return d, ErrUnconfirmed
 		}
-		if first == nil || !mayBeMistake(*first) || fresh.Failed() && !mayBeMistake(*fresh) { // the machine may be at fault
+		// A crash or malformed output that happens only once may be the machine's fault, so report nothing.
+		if first == nil || !mayBeMistake(*first) || fresh.Failed() && !mayBeMistake(*fresh) {
 			return Diagnosis{}, nil
 		}
 		return Diagnosis{Flaky: explain.NewFlaky(result.UnscoredTrace, first, fresh)}, nil

@@ -15,12 +15,13 @@ import (
 // Diagnosis is what further runs revealed about a program. Its method AddTo adds it to a result of [Grading.Score].
 type Diagnosis = explain.Diagnosis
 
-// Diagnose runs the program on further traces. It finds out why the program failed or, if it passed, whether it is
-// wrong all the same. The argument scored is the result of [Grading.Score], which no finding changes. The error is
-// that of ctx.
+// Diagnose runs the program on further traces. It finds out why the program failed or, if it passed every case, whether it is
+// wrong all the same. The argument scored is the result of [Grading.Score]; the diagnosis never changes its points. Diagnose
+// returns an error only if ctx ends. It records any other failure in the diagnosis's field Error.
 func (g *Grading) Diagnose(ctx context.Context, runs Runs, scored result.Result) (Diagnosis, error) {
 	d, err := g.diagnose(ctx, runs, scored)
-	if errors.Is(err, ErrUnconfirmed) { // a warm run has misled it
+	// If an example trace gave another result in a fresh process than in a warm run, start over with fresh processes only.
+	if errors.Is(err, ErrUnconfirmed) {
 		g.warm = nil
 		d, err = g.diagnose(ctx, runs, scored)
 	}
@@ -56,7 +57,8 @@ func (g *Grading) diagnose(ctx context.Context, runs Runs, scored result.Result)
 	return g.confirmExamples(ctx, e, d, scored.Verdict == result.Accepted)
 }
 
-// experimentsOn returns the function with which the analyses run the program.
+// experimentsOn returns the function that the analyses of package explain call to run the program on further traces. That
+// function uses the given runners.
 func (g *Grading) experimentsOn(runners []runner.Runner) explain.RunFunc {
 	return func(ctx context.Context, all []trial.Case, settings explain.Settings) ([]trial.Run, error) {
 		options := g.options

@@ -15,8 +15,9 @@ import (
 // from its input. It fails an edited case, in which one command is left out and another is repeated. This file runs such
 // cases. They give no points, and only the instructor learns the outcome.
 
-// WithEditedCases returns a suite that also runs each program on edited copies of the visible cases that it passes, and
-// records the outcome in [result.Result.Edited]. The seed chooses the edits, and must be kept from students.
+// WithEditedCases returns a suite that also detects programs that have memorized the answers. It runs each program on edited
+// copies of the visible cases that the program passes, and records the outcome in [result.Result.Edited]. The seed chooses the
+// edits, and must be kept from students.
 func (s *Suite) WithEditedCases(seed uint64) *Suite {
 	var originals []cases.Case
 	for _, c := range s.Visible().cases {
@@ -33,8 +34,8 @@ func (s *Suite) HasEnoughEditedCases() bool {
 	return s.edited != nil && len(s.edited()) >= result.MinEditedCases
 }
 
-// runEdited runs the edited cases of the visible cases that passed in runs. It returns nil if the suite has none, or too few
-// to tell anything, or if ctx ends.
+// runEdited runs the edited copies of the visible cases that passed in runs, and counts the failures. It returns nil if the
+// suite has no edited cases, if some case was skipped, if too few cases passed for the count to mean anything, or if ctx ends.
 func (g *Grading) runEdited(ctx context.Context, runs []trial.Run) *result.EditedCases {
 	if g.suite.edited == nil || len(runs) < g.suite.Len() {
 		return nil
@@ -52,14 +53,16 @@ func (g *Grading) runEdited(ctx context.Context, runs []trial.Run) *result.Edite
 		return nil
 	}
 	outcome := g.countEdited(ctx, edited)
-	// A warm run may fail where a fresh process does not. An input that is run again gets a fresh process.
+	// A warm run (one that reuses an interpreter or JVM) may fail where a fresh process would pass, so count again before the
+	// program is suspected. This second count uses fresh processes, because an input gets at most one warm run.
 	if outcome.FailsMost() && slices.ContainsFunc(edited, func(c trial.Case) bool { return g.warm.Served(c.Input) }) {
 		outcome = g.countEdited(ctx, edited)
 	}
 	return outcome
 }
 
-// countEdited runs the cases, and counts those that the program fails. It leaves out those on which the grader failed.
+// countEdited runs the edited cases, and counts those that the program fails. It ignores runs that end in a judge error, and
+// returns nil if ctx ends.
 func (g *Grading) countEdited(ctx context.Context, edited []trial.Case) *result.EditedCases {
 	runs, err := runAll(ctx, g.warm.Wrap(g.runners), g.program, edited, g.options.withoutEarlyStop(), nil)
 	if err != nil {

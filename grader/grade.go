@@ -35,7 +35,7 @@ func (s *Suite) score(program Program, runs []trial.Run, stopped string, options
 	result.PrintsCRLF = slices.ContainsFunc(runs, func(r trial.Run) bool { return r.CRLF && !r.Hidden })
 	s.keepEvidence(&result, runs, options.EvidenceForAll)
 	for i, c := range result.Cases {
-		result.Cases[i].Field = s.exercise.Word(c.Field) // as the dialect names it
+		result.Cases[i].Field = s.exercise.Word(c.Field) // translate the field's name into the dialect
 	}
 	return result
 }
@@ -143,8 +143,9 @@ func leniencies(runs []trial.Run) []string {
 	return texts
 }
 
-// keepEvidence attaches evidence to the first failed case of each kind of failure, to each that a hint names and to one hidden case or, if all
-// is true, to every failed case.
+// keepEvidence attaches [result.Evidence], the input and output that a report shows, to some of the failed cases in r: the
+// first case of each kind of failure, each case that a hint names, and one hidden case. If all is true, it attaches evidence
+// to every failed case.
 func (s *Suite) keepEvidence(r *result.Result, runs []trial.Run, all bool) {
 	first := append(trial.FirstOfEachKind(runs), hiddenFailure(runs))
 	for i := range runs {
@@ -155,8 +156,9 @@ func (s *Suite) keepEvidence(r *result.Result, runs []trial.Run, all bool) {
 	}
 }
 
-// hiddenFailure returns the index of the failed hidden case to show to a student who complains, or -1. It prefers one that the
-// student cannot know from a visible case.
+// hiddenFailure returns the index of a failed hidden case, or -1. Its evidence is kept so that it can be shown to a student
+// who disputes the grade. It prefers a case that tells the student something new, that is, one that is not just a variation of
+// a visible case that failed in the same way.
 func hiddenFailure(runs []trial.Run) int {
 	repeats := trial.RepeatsOriginal(runs)
 	if at := slices.IndexFunc(runs, func(r trial.Run) bool { return r.Hidden && r.Failed() && !repeats(r) }); at >= 0 {

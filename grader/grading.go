@@ -47,13 +47,14 @@ func (g *Grading) allSteps(ctx context.Context, progress func()) (result.Result,
 // [Grading.Run], [Grading.Confirm], [Grading.Score] and [Grading.Diagnose].
 type Grading struct {
 	suite   *Suite
-	runners []runner.Runner // they start a fresh process for each run
+	runners []runner.Runner // these runners start a fresh process for each run
 	program Program
 	options Options
-	warm    *warm.Session // nil without warm runs
+	// warm provides the warm runs, which reuse one interpreter or JVM for many cases. It is nil if they are disabled.
+	warm *warm.Session
 }
 
-// Begin begins to grade a program. The caller closes the Grading.
+// Begin returns a Grading of the program on this suite. It runs no case yet. The caller must close the Grading.
 func (s *Suite) Begin(ctx context.Context, runners []runner.Runner, program Program, options Options) *Grading {
 	options.slowExit = new(slowExit)
 	g := &Grading{suite: s, runners: runners, program: program, options: options}
@@ -62,7 +63,8 @@ func (s *Suite) Begin(ctx context.Context, runners []runner.Runner, program Prog
 		program.Launch.IsGrade = options.IsGrade
 		g.warm = warm.NewSession(ctx, hosts, program.Launch, program.Spec, options.Limits)
 	}
-	// A warm process ends at each change between visible and hidden cases, so it would serve only one case of a pair.
+	// PairVariations alternates between visible and hidden cases. A warm process (an interpreter or JVM that is reused) must
+	// be restarted at each such change and would save nothing, so run all cases in fresh processes.
 	if options.PairVariations && slices.ContainsFunc(s.cases, isVariation) {
 		for i := range s.cases {
 			g.warm.Exclude(s.cases[i].Input)
@@ -71,12 +73,12 @@ func (s *Suite) Begin(ctx context.Context, runners []runner.Runner, program Prog
 	return g
 }
 
-// RanWarm reports whether one of the runs was warm.
+// RanWarm reports whether one of the runs was warm, that is, reused a running interpreter or JVM.
 func (g *Grading) RanWarm(runs Runs) bool {
 	return slices.ContainsFunc(runs.all, func(run trial.Run) bool { return g.warm.Served(run.Input) })
 }
 
-// Close ends the processes of the warm runs.
+// Close ends the interpreters or JVMs that were kept running for warm runs.
 func (g *Grading) Close() { g.warm.Close() }
 
 // Runs holds the runs of a program on the cases.
@@ -91,17 +93,20 @@ func (g *Grading) Run(ctx context.Context, progress func()) (Runs, error) {
 	return g.run(ctx, g.options, progress)
 }
 
-// RunWhileRight is like Run, but may stop at the first failure.
+// RunWhileRight is like [Grading.Run], for a caller that needs the runs only if every case passes. It stops at the first
+// failure if there is just one runner, or if Options.FailFast is set.
 func (g *Grading) RunWhileRight(ctx context.Context) (Runs, error) {
 	options := g.options
-	options.FailFast = options.FailFast || len(g.runners) == 1 // it would leave further runners idle
+	// FailFast uses only one runner. With several runners, run all cases in parallel instead.
+	options.FailFast = options.FailFast || len(g.runners) == 1
 	return g.run(ctx, options, nil)
 }
 
 func (g *Grading) run(ctx context.Context, options Options, progress func()) (Runs, error) {
 	defer debuglog.Phase(ctx, "run the cases")()
 	all, stopped, err := g.suite.runSuite(ctx, g.warm.Wrap(g.runners), g.program, options, progress)
-	edited := g.runEdited(ctx, all) // now, so that they share the warm process of the hidden cases
+	// Run the edited cases now. They are secret too, and so can use the warm process of the hidden cases before it is ended.
+	edited := g.runEdited(ctx, all)
 	g.warm.EndSecretRuns()
 	if err != nil {
 		err = fmt.Errorf("grade %s: %w", g.program.Name, err)
@@ -112,7 +117,7 @@ func (g *Grading) run(ctx context.Context, options Options, progress func()) (Ru
 // AllPassed reports whether no case failed.
 func (r Runs) AllPassed() bool { return trial.CountFailures(r.all) == 0 }
 
-// NonePassed reports whether every case failed, and not because the grader did.
+// NonePassed reports whether every case that was run failed, and none of them with a judge error.
 func (r Runs) NonePassed() bool {
 	return trial.CountFailures(r.all) == len(r.all) && trial.FirstJudgeError(r.all) == nil
 }

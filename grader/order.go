@@ -31,9 +31,9 @@ func waves(all []trial.Case, options Options) [][]int {
 	return groups
 }
 
-// paired returns the order with each variation moved behind its original. The first cases, whose number is fixed,
-// keep their places and are followed by their variations. They decide whether a program is hopeless, and
-// that decision must not depend on the order.
+// paired returns the order, a list of indices into all, with each hidden variation moved directly behind the visible case that
+// it varies. The first cases (fixed says how many) keep their places, and their variations follow them as a group. Grading
+// gives up if all of those first cases time out (see Options.HopelessAfter), and pairing must not change that outcome.
 func paired(all []trial.Case, order []int, fixed int) []int {
 	variations := map[string][]int{} // by the name of the original
 	for _, i := range order {

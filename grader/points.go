@@ -43,8 +43,9 @@ func largestRemainder(parts []result.Points, weights []int64, total result.Point
 	return best
 }
 
-// caseWeights returns the relative weights of the cases of a part, given the points of the cases before it. A variation weighs
-// what its original is worth, and any other case weighs as much as the average variation.
+// caseWeights returns the relative weights of the cases of one [Part]. The map pointsOf holds the points of the cases of
+// earlier parts, by name. A variation (a hidden copy of a case, with other numbers) is weighted by the points of its original.
+// Any other case weighs as much as the average variation, so all cases weigh the same in a part without variations.
 func caseWeights(all []cases.Case, pointsOf map[string]result.Points) []int64 {
 	var variations, total int64
 	for _, c := range all {

@@ -26,8 +26,8 @@ type Program struct {
 	Language string
 	Spec     runner.Spec
 	Folder   string // the source folder, which is read to confirm some hints; may be empty
-	// Launch describes how the program is started; copy it from toolchain.Prepared. Options.Warm has no
-	// effect without it.
+	// Launch describes how the program is started; copy it from toolchain.Prepared. Without it, the program gets no warm runs
+	// (see Options.Warm).
 	Launch driver.Launch `json:"-"`
 }
 
@@ -53,9 +53,9 @@ type Options struct {
 	HopelessAfter int
 	// UntilTimeout stops at the first case that reaches the time limit.
 	UntilTimeout bool `json:"-"`
-	// PairVariations runs each hidden variation directly after its original, so that a deadline costs both alike.
-	// The result is the same as without it, unless grading is cut short. The cases then get no warm runs and
-	// use one runner at a time, so set it only if there is a deadline.
+	// PairVariations runs each hidden variation directly after the visible case that it varies. If a deadline cuts grading
+	// short, the program then loses visible and hidden cases in equal measure; otherwise the result is unaffected. Pairing is
+	// slow, because the cases get no warm runs and use one runner at a time, so set it only if there is a deadline.
 	PairVariations bool `json:"-"`
 	// DiagnoseVisibleOnly derives the hints and the diagnosis from the visible cases alone, so that they say
 	// nothing about the hidden ones. It does not change the points.
@@ -65,22 +65,24 @@ type Options struct {
 	// first, which sets Result.EndedByClock.
 	ExperimentRuns int
 	ExperimentTime time.Duration
-	// EvidenceForAll keeps the evidence of every failed case, not only of the
-	// first of each kind.
+	// EvidenceForAll keeps the evidence (input and output) of every failed case. Normally it is kept only for a few, such as
+	// the first case of each kind of failure.
 	EvidenceForAll bool
 	// ScoreOnly skips the diagnosis of a program that fails a case.
 	ScoreOnly bool `json:"-"`
 	// Local marks the program as the user's own, so hints may name files on this machine.
 	Local bool `json:"-"`
-	// Warm and OpenWarm enable warm runs, in which one Python interpreter or JVM is kept running for many cases. Each
-	// such process needs a runner of its own, without a [runner.Gate] in common with the ordinary ones. Warm is the
-	// first, and OpenWarm opens more, which grading closes. Either may be nil.
+	// Warm and OpenWarm enable warm runs, in which one Python interpreter or JVM is kept running for many cases. Each such
+	// process needs a runner of its own, which must not share a [runner.Gate] with the ordinary runners. Warm is the runner
+	// for the first process. OpenWarm opens a runner for each further process, and grading closes those runners. Either may be
+	// nil.
 	Warm     runner.Runner                 `json:"-"`
 	OpenWarm func() (runner.Runner, error) `json:"-"`
-	// IsGrade says that the result is stored or handed out. A program whose output may depend on what its runtime
-	// draws at its start then gets no warm runs.
+	// IsGrade says that the result is stored or handed out as a grade. A program then gets no warm runs if its output may
+	// depend on a random choice that the runtime makes once at startup, such as the iteration order of Java's Set.of.
 	IsGrade bool `json:"-"`
-	// LastFinding is the first finding of an earlier check, if there was one. The diagnosis runs its trace again.
+	// LastFinding is the first finding in the report of the previous check, if there was one. The diagnosis runs its trace
+	// again, so that the new report can say whether that fault is fixed.
 	LastFinding result.FirstFinding `json:"-"`
 
 	slowExit *slowExit
@@ -88,7 +90,7 @@ type Options struct {
 	skipDebugPrints bool
 }
 
-// WithoutWarmRuns returns the options with a fresh process for each run.
+// WithoutWarmRuns returns a copy of the options in which every run starts a fresh process; see the field Warm.
 func (o Options) WithoutWarmRuns() Options {
 	o.Warm, o.OpenWarm = nil, nil
 	return o
@@ -139,7 +141,8 @@ func runCase(ctx context.Context, r runner.Runner, program Program, c trial.Case
 }
 
 func runProgram(ctx context.Context, r runner.Runner, spec runner.Spec, c trial.Case, options Options) (runner.Outcome, error) {
-	// Only an interactive check sets both of these shortcuts for slow programs.
+	// MostTimeouts and Patience are both set only in an interactive check, where a user is waiting. Only there may a program
+	// be stopped early because it has answered but does not exit.
 	if options.MostTimeouts > 0 && options.Limits.Patience > 0 {
 		return options.slowExit.run(ctx, r, spec, c.Input, len(c.Expected), options)
 	}
@@ -151,7 +154,8 @@ func runProgram(ctx context.Context, r runner.Runner, spec runner.Spec, c trial.
 func runAll(ctx context.Context, runners []runner.Runner, program Program, all []trial.Case, options Options, progress func()) ([]trial.Run, error) {
 	runs, err := runWithTally(ctx, runners, program, all, newTally(options), progress)
 	if at := slices.IndexFunc(runs, trial.TimedOut); at >= 0 && options.UntilTimeout {
-		runs = runs[:at+1] // how many later cases have run depends on the number of runners
+		// Drop the runs after the first timeout, since their number depends on the number of runners.
+		runs = runs[:at+1]
 	}
 	return runs, err
 }
@@ -227,9 +231,9 @@ func withoutNil(runs []*trial.Run) []trial.Run {
 	return kept
 }
 
-// withoutProgramText shortens an error of the runner to what a student may read about a hidden case. A
-// program could encode its input in the name of a file or process, or in a measured number, so the message
-// ends before the first path, quotation or digit. The system's own reason is kept. The debug log has the rest.
+// withoutProgramText shortens an error of the runner to what a student may read about a hidden case. A program could encode
+// its input in the name of a file or process, or in a measured number, so the message is cut before the first path, quotation
+// or digit. The text of a system error (an errno) at its end is kept. The debug log has the whole message.
 func withoutProgramText(err error) error {
 	text := err.Error()
 	at := strings.IndexAny(text, `/\"0123456789`)
@@ -241,8 +245,9 @@ func withoutProgramText(err error) error {
 	if errors.As(err, &reason) {
 		return fmt.Errorf("%s: %w", kept, reason)
 	}
-	const maxErrno = 133                           // the highest on Linux
-	for reason = 1; reason <= maxErrno; reason++ { // the sandbox's supervisor reports its errors as text
+	const maxErrno = 133 // the highest on Linux
+	// The sandbox's supervisor reports its errors as text, so look for the message of each errno at the end of the text.
+	for reason = 1; reason <= maxErrno; reason++ {
 		if strings.HasSuffix(text, ": "+reason.Error()) {
 			return fmt.Errorf("%s: %w", kept, reason)
 		}

@@ -8,19 +8,23 @@ import (
 	"isrgrade/runner"
 )
 
-// While a user waits, a program that has printed all its replies is stopped if it does not exit soon. It may only be
-// slow to exit, though, which costs no points in a class. So the first such run is repeated with more time.
+// In an interactive check, a program that has printed all its replies is stopped if it does not exit soon, to save the user's
+// time. But the program may only be slow to exit, and would then lose no points when a class is graded. To find out, this file
+// repeats the first such run with more time.
 
-// slowExitTime is how long the program may then go on, unless the CPU limit is high.
+// slowExitTime is how long a program that has printed all its replies gets to exit when its run is repeated. It gets twice the
+// CPU limit if that is longer, but always less than the wall-clock limit.
 const slowExitTime = 10 * time.Second
 
-// slowExit holds what is known about how one program exits. It is safe for concurrent use.
+// slowExit records whether a program that was stopped after its last reply has been rerun with more time (tried), and whether
+// it then exited by itself (exits). It is safe for concurrent use.
 type slowExit struct {
 	mutex        sync.Mutex
 	tried, exits bool
 }
 
-// run runs the program. The argument lines is the number of lines that it should print.
+// run runs the program on one input, for which it should print the given number of lines. If the program prints them but does
+// not exit soon, run stops it, unless a rerun with more time has shown that it does exit in the end.
 func (s *slowExit) run(ctx context.Context, r runner.Runner, spec runner.Spec, input []byte, lines int, options Options) (runner.Outcome, error) {
 	limits := options.Limits
 	if s.isKnownToExit() {
@@ -35,13 +39,14 @@ func (s *slowExit) run(ctx context.Context, r runner.Runner, spec runner.Spec, i
 	if patient, tried, err := s.tryOnce(ctx, r, spec, input, limits, options.Warn); tried {
 		return patient, err
 	}
-	if s.isKnownToExit() { // another runner has found that out meanwhile
+	if s.isKnownToExit() { // a concurrent run has meanwhile shown that the program does exit
 		return s.run(ctx, r, spec, input, lines, options)
 	}
 	return outcome, nil
 }
 
-// tryOnce repeats a run with more time, unless one has been repeated. Other runs wait for the outcome.
+// tryOnce gives more time to a program that answered but did not exit, and records whether it then exits. Only the first call
+// reruns the program; the others wait for that run and return tried == false.
 func (s *slowExit) tryOnce(ctx context.Context, r runner.Runner, spec runner.Spec, input []byte, limits runner.Limits, warn func(string)) (_ runner.Outcome, tried bool, _ error) {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
@@ -49,7 +54,8 @@ func (s *slowExit) tryOnce(ctx context.Context, r runner.Runner, spec runner.Spe
 		return runner.Outcome{}, false, nil
 	}
 	limits.Patience = 0
-	limits.Linger = min(max(2*limits.CPU, slowExitTime), limits.Wall*9/10) // a run that reaches Wall is repeated
+	// Stay below the wall-clock limit, because the runner would repeat a run that reaches it.
+	limits.Linger = min(max(2*limits.CPU, slowExitTime), limits.Wall*9/10)
 	if warn != nil {
 		warn("The program has answered, but is still running. Waiting up to " + limits.Linger.String() + " for it to exit.")
 	}

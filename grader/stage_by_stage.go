@@ -34,7 +34,8 @@ func (s *Suite) runSuite(ctx context.Context, runners []runner.Runner, program P
 		if err != nil || tally.shouldStop() {
 			return runs, options.stopReason(err), err
 		}
-		clean, _ := trial.WithoutDebugPrints(runs) // debug prints say nothing about how far the program is
+		// Ignore debug prints: they fail a case, but do not mean that its stage is unimplemented.
+		clean, _ := trial.WithoutDebugPrints(runs)
 		if failed := failedStages(clean); stopped == "" && len(failed) >= maxFailedStages && !s.knownMistakesExplain(clean) {
 			stopped = fmt.Sprintf("%s and %s failed in every case; --all runs everything", failed[0], failed[1])
 		}

@@ -10,21 +10,23 @@ import (
 	"isrgrade/runner"
 )
 
-// Screen returns two fields of [Suite.Screening]: Answers and Result.Starter.
+// Screen is a short form of [Suite.Screening]. It reports whether the program prints replies, and whether it may be the
+// starter, the unfinished program that students are given.
 func (s *Suite) Screen(ctx context.Context, runners []runner.Runner, program Program, options Options) (answers, likeStarter bool, err error) {
 	screened, err := s.Screening(ctx, runners, program, options)
 	return screened.Answers, screened.Result.Starter, err
 }
 
-// Screened is what two cases show of a program.
+// Screened is the outcome of [Suite.Screening], a quick test of a program on two cases.
 type Screened struct {
-	Answers  bool // it prints replies, right or wrong
+	Answers  bool // the program prints replies, right or wrong
 	TimedOut bool
-	Result   result.Result // its field Starter says only that the program may be the starter
+	// Result covers only the two cases, so its field Starter means only that the program may be the starter.
+	Result result.Result
 }
 
-// Screening runs two cases, of which the starter fails at least one. The starter is the unfinished program that
-// students are given.
+// Screening is a quick test of whether a program prints replies at all, and whether it may be the starter, the unfinished
+// program that students are given. It runs two cases, chosen if possible so that the starter fails at least one.
 func (s *Suite) Screening(ctx context.Context, runners []runner.Runner, program Program, options Options) (Screened, error) {
 	screening, starter := s.SmokeTest().cases, s.newStarter()
 	fails := func(c trial.Case) bool {
@@ -67,7 +69,7 @@ func (s *Suite) isStarter(runs []trial.Run) bool {
 		lines := slices.Concat(runs[i].Trace.RepliesOf(starter)...)
 		wrong = wrong || !slices.Equal(lines, runs[i].Expected)
 		if !slices.EqualFunc(lines, runs[i].Replies, func(line, printed string) bool {
-			reply, _ := s.exercise.ReadReply(line) // translates it into the format of Replies
+			reply, _ := s.exercise.ReadReply(line) // translate the line into the handout's format, which Run.Replies uses
 			return reply == printed
 		}) {
 			return false

@@ -23,7 +23,9 @@ type Suite struct {
 	// edited returns the cases of [Suite.WithEditedCases]. It is nil for other suites, and for a subset.
 	edited func() []cases.Case
 
-	analyzed *explain.Exercise // shared with the suites that [Suite.Only] returns
+	// analyzed is the exercise together with the engine and caches that package explain needs to diagnose its programs. It is
+	// shared with the suites that [Suite.Only] returns.
+	analyzed *explain.Exercise
 }
 
 func (s *Suite) engine() *diagnosis.Engine { return s.analyzed.Engine() }
@@ -49,8 +51,9 @@ type Part struct {
 
 const totalPoints = 100 * point
 
-// NewSuite returns a suite for the exercise. It divides 100 points among the parts by weight, and each
-// part's points evenly among its cases, except that variations share theirs as their originals do. Parts without cases are dropped.
+// NewSuite returns a suite for the exercise. It divides 100 points among the parts by weight, and each part's points evenly
+// among its cases. Variations (hidden copies of cases, with other numbers) are an exception: they are weighted by the points
+// of their originals. Parts without cases are dropped.
 func NewSuite(exercise *gen.Exercise, parts []Part) (*Suite, error) {
 	parts = slices.DeleteFunc(slices.Clone(parts), func(part Part) bool { return len(part.Cases) == 0 })
 	weights := make([]int64, len(parts))
@@ -97,7 +100,8 @@ func StageParts(track *cases.Track, found []cases.Case) []Part {
 	return append(parts, Part{ID: cases.OwnStage, Title: "cases of your own", Weight: ownStageWeight, Cases: byStage[cases.OwnStage]})
 }
 
-// ownStageWeight is the weight of the cases that belong to no stage. The stages' weights sum to 100.
+// ownStageWeight is the weight of the user's own cases that belong to no stage. It equals the sum of the weights of a track's
+// stages.
 const ownStageWeight = 100
 
 // Only returns a suite of the cases for which keep reports true. Each case keeps its points.

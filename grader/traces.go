@@ -11,8 +11,9 @@ import (
 	"isrgrade/reference"
 )
 
-// ShortestTrace returns a trace that exposes the mistake, or nil if there is none in the exercise's small models. It is proved
-// shortest within those models only; see [diagnosis.ShortestTrace].
+// ShortestTrace returns a trace that exposes the mistake, or nil if there is none in the exercise's bounded models, which are
+// small enough to be searched exhaustively. The trace is proved shortest only within those models; see
+// [diagnosis.ShortestTrace].
 func ShortestTrace(ctx context.Context, exercise *gen.Exercise, mutation reference.Mutation) (*cases.Trace, error) {
 	return diagnosis.ShortestTrace(ctx, exercise, mutation)
 }
@@ -30,14 +31,16 @@ func (s *Suite) Exposes(trace *cases.Trace, mistakes []result.Claim) bool {
 	return s.analyzed.Exposes(trace, mistakes)
 }
 
-// RuleCases returns the traces by which the rules are judged, or nil if the track has no judge.
+// RuleCases returns the traces on which a program's replies are checked against one rule at a time, to tell the student which
+// rules the program keeps. It returns nil if the track has no such check.
 func (s *Suite) RuleCases() []trial.Case { return s.analyzed.RuleCases() }
 
-// JudgeRules judges the runs of a program on [Suite.RuleCases].
+// JudgeRules reports for each rule whether the program keeps it, given the program's runs on [Suite.RuleCases].
 func (s *Suite) JudgeRules(runs []trial.Run) []result.Rule { return s.analyzed.JudgeRules(runs) }
 
-// BreaksRule reports whether a step of one run breaks the rule.
+// BreaksRule reports whether some reply in the run breaks the rule with the given id.
 func (s *Suite) BreaksRule(run trial.Run, id string) bool { return s.analyzed.BreaksRule(run, id) }
 
-// KeptSteps counts, by the id of a rule, the replies that keep it in runs on [Suite.RuleCases].
+// KeptSteps returns, for the id of each rule, the number of replies that obey that rule. The runs must be those of
+// [Suite.RuleCases].
 func (s *Suite) KeptSteps(runs []trial.Run) map[string]int { return s.analyzed.KeptSteps(runs) }

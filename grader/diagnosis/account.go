@@ -30,7 +30,7 @@ const (
 	rankedRuns     = 24 // the number of runs used to rank the choices for the first mutation
 	firstMutations = 24 // how many of the best choices are tried with every second mutation
 	accountRounds  = 4  // how often search and experiments alternate
-	freshTraces    = 8  // random traces that an account must predict
+	freshTraces    = 8  // the number of new random traces on which an account is tested
 	maxAccounts    = 200
 )
 
@@ -78,8 +78,8 @@ func (t *Track) accountMutations(withMistakes bool) []Mutation {
 
 func (t *Track) editCount(h Hypothesis) int { return len(h) - len(t.WithoutDecoys(h)) }
 
-// tryWith returns h plus one mutation, and whether they are compatible. Two edits may change the same
-// rule.
+// tryWith returns h with one mutation added. It reports false if the mutation is incompatible with h, or if h already has the
+// maximum number of mutations or edits. Unlike other mutations, two edits are compatible even if they change the same rule.
 func (t *Track) tryWith(h Hypothesis, mutation Mutation) (Hypothesis, bool) {
 	isEdit := t.Entries[mutation.Entry].Edit
 	clashes := func(m Mutation) bool {

@@ -15,7 +15,8 @@ func (s *Search) allExact(exact ScoredHypothesis) []ScoredHypothesis {
 		subsets = append(subsets, withoutDecoy.subsetsWithout(2)...)
 		scored := s.Score(withoutDecoy)
 		all = append(all, s.exactPairExtensions(&scored)...)
-		// A decoy may equal a mistake plus a rewrite, of which neither improves the fit alone.
+		// A decoy may have the same output as a mistake together with an equivalent rewrite. Hill climbing misses such a pair
+		// if neither improves the fit alone, so try every rewrite with every other mutation.
 		sieve := s.sieveAround(&scored)
 		for rewritten := range s.extensions(withoutDecoy, func(entry int) bool { return s.Entries[entry].isRewrite() }) {
 			all = append(all, sieve.keepExact(s.extensionsFrom(rewritten, nonDecoys))...)

@@ -34,7 +34,8 @@ func (s *Session) Approximate(ctx context.Context) (Verdict, error) {
 		}
 	}
 	named := slices.DeleteFunc(s.engine.nameable(s.best), func(m Mutation) bool { return !s.confirms(m) })
-	return Verdict{Named: s.engine.withRewrites(s.best, named), Likeness: s.best}, nil // s.best only resembles the program
+	// No hypothesis reproduces every run, so the best one is reported only as resembling the program.
+	return Verdict{Named: s.engine.withRewrites(s.best, named), Likeness: s.best}, nil
 }
 
 // testCandidates runs the program on traces chosen to test the candidates, which are mutations in the best

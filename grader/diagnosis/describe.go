@@ -36,7 +36,8 @@ func (s *Session) Restate(verdict Verdict) *Account {
 	if !verdict.Certain || len(faults) != 1 || !s.engine.Entries[faults[0].Entry].IsUnwrittenStage() {
 		return nil
 	}
-	// Find the single edits that reproduce every run. One must describe what the program does, not its code.
+	// Find the edits that reproduce every run on their own. At least one of them must be described by its effect on the
+	// program's behavior, and not as a change to the code.
 	hypotheses := s.search.newSieve().completions(correctProgram(), s.engine.accountMutations(editsOnly))
 	describesEffect := func(h Hypothesis) bool { return s.engine.edit(h[0]).Effect }
 	if !slices.ContainsFunc(hypotheses, describesEffect) {
@@ -62,8 +63,9 @@ func (e *Engine) editPrior(h Hypothesis) int {
 	return sum
 }
 
-// countDoubtfulMistakes counts the mistakes of a hypothesis that some other hypothesis lacks. An edit with the
-// same output as a mistake counts as that mistake.
+// countDoubtfulMistakes counts the mistakes of h that are missing from at least one hypothesis in all. The hypotheses fit the
+// runs equally well, so the program may not make such a mistake. A mistake is not missing from a hypothesis that has another
+// mutation with the same output, such as an edit.
 func (s *Session) countDoubtfulMistakes(h Hypothesis, all []Hypothesis) int {
 	doubtful := 0
 	for _, name := range s.engine.Named(h) {

@@ -63,7 +63,7 @@ func (s *Search) estimate(base *ScoredHypothesis, h Hypothesis, cached []*effect
 // not scored yet.
 func (e *effects) fitWith(mutation int) *fit {
 	if mutation >= len(e.fits) {
-		const ahead = 128 // mutations are requested in ascending order
+		const ahead = 128 // grow by more than needed, since mutations are requested in ascending order
 		e.fits = padNotScored(e.fits, mutation+ahead)
 	}
 	return &e.fits[mutation]

@@ -38,7 +38,7 @@ func (e *Engine) simulate(hypotheses []Hypothesis, traces []*cases.Trace) *Answe
 	return e.Answers(&e.outputs, hypotheses, traces)
 }
 
-// The random traces that experiments are chosen from.
+// These constants define the random traces from which experiments are chosen.
 const (
 	randomSeed     = 20_117
 	randomTraces   = 3_000

@@ -65,7 +65,8 @@ func (p *prediction) compare(alternative Program, unreliable string, evidence *E
 	at, other := divergence(alternative, p.run.Trace, p.lines)
 	switch {
 	case at == noDivergence || at > p.matched || at == len(p.run.Printed) && p.run.Cut:
-		// The two never differ, or the run went wrong or was cut short before they do.
+		// This run is no evidence: the two hypotheses predict the same output, or the program departed from both or was cut
+		// short before the line at which they differ.
 	case at < p.matched:
 		evidence.For++
 	default:

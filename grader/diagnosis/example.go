@@ -12,11 +12,13 @@ import (
 	"isrgrade/reference"
 )
 
-// ShortestTrace returns a trace that exposes a mistake, or nil if there is none in the small models of exercise.Search.
-// It searches only if no such trace is stored.
+// ShortestTrace returns a trace that exposes a mistake, or nil if there is none in the bounded models of exercise.Search,
+// which are small enough to be searched exhaustively. It uses the trace that is stored in the repository if there is one, and
+// searches otherwise.
 //
-// The search is exhaustive, which proves that those models have no shorter trace. Outside them it proves nothing: the trace
-// of hw-above-log in failover has four commands, and with a single broker, which no model has, three suffice.
+// The trace is the shortest in those models, but a shorter one may exist outside them. For example, the trace of the mistake
+// hw-above-log in the track failover has four commands. With a single broker three would suffice, but no model has just one
+// broker.
 func ShortestTrace(ctx context.Context, exercise *gen.Exercise, mutation reference.Mutation) (*cases.Trace, error) {
 	if trace, err := stored.Shortest(&exercise.Track, mutation); trace != nil || err != nil {
 		return trace, err
@@ -28,8 +30,9 @@ func ShortestTrace(ctx context.Context, exercise *gen.Exercise, mutation referen
 	return found.Trace, nil
 }
 
-// WithDistinctNumbers returns the version of a mistake's trace that is shown to people. It has the same commands, but
-// times and offsets that differ from each other as far as the mistake allows.
+// WithDistinctNumbers returns the version of a mistake's trace that is shown to people. It has the same commands, but its
+// times and offsets are made to differ from each other, as far as the trace then still exposes the mistake. A reader can thus
+// tell where each number in a reply comes from.
 func WithDistinctNumbers(exercise *gen.Exercise, mutation reference.Mutation, trace *cases.Trace) *cases.Trace {
 	mutants := []reference.Simulator{exercise.NewPlayer(mutation)}
 	return reduce.WithDistinctNumbers(exercise, trace, mutants, func(*cases.Trace) bool { return true }).WithReplies()

@@ -104,7 +104,8 @@ type experiment struct {
 	interfering int
 }
 
-// experiment simulates a trace. If the candidate does not show on it, it goes on only if scoreFully is set.
+// experiment simulates the hypotheses on a trace, and returns what running the program on it could reveal. If the candidate
+// (the mutation under test) does not change the output there, it skips the other simulations unless scoreFully is set.
 func (p *simulators) experiment(trace *cases.Trace, scoreFully bool) experiment {
 	x := experiment{trace: trace}
 	lines := linesOf(p.full, trace)
@@ -149,8 +150,9 @@ func chooseExperiments(possible []experiment, alternatives, count int) []*cases.
 	return chosen
 }
 
-// score rates the experiment. separated counts, for each alternative, the chosen traces that distinguish
-// it.
+// score rates how useful the experiment would be; higher is better. The slice separated counts, for each alternative
+// hypothesis, the traces already chosen that distinguish it. The argument mustShow says whether it is the turn of a trace on
+// which the mutation under test changes the output, or of one on which it does not.
 func (x *experiment) score(separated []int, mustShow bool) int {
 	score := -interferenceCost*x.interfering - len(x.trace.Steps)/commandsPerPoint
 	if x.shows == mustShow {

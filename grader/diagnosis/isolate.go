@@ -9,20 +9,21 @@ import (
 	"isrgrade/reference"
 )
 
-// An Isolation is a predicate on traces. It selects those that show one fault of a program that may have
-// several, so that each fault gets an example of its own. It only simulates, and is not safe for
-// concurrent use.
+// An Isolation is a test of traces, for a program that may have several faults. A trace passes if it shows one particular
+// fault and none of the others, so that each fault can get an example of its own. An Isolation only simulates hypotheses and
+// never runs the student's program. It is not safe for concurrent use.
 type Isolation struct {
 	engine     *Engine
 	fault      Hypothesis
 	simulators [4]reference.Simulator // a correct program, the fault, the whole program, and its other faults
-	// overlap accepts a reply that the other faults change too, as long as they alone do not produce it. It also
-	// accepts wrong replies before that one.
+	// overlap relaxes the test. A reply then counts as showing the fault even if the other faults change it too, as long as
+	// they alone would not produce the same reply. Earlier replies of the trace may be wrong as well.
 	overlap bool
 }
 
-// Isolate returns the test for traces on which the whole hypothesis prints the same wrong output as the
-// fault alone, while the other faults print the correct output.
+// Isolate returns the Isolation of one fault of a program. The hypothesis whole has all of the program's faults, and others
+// has all but this one. A trace passes if, at its last command, whole prints the same wrong reply as fault alone, while others
+// prints the correct one.
 func (e *Engine) Isolate(fault, whole, others Hypothesis) Isolation {
 	test := Isolation{engine: e, fault: fault}
 	for i, h := range []Hypothesis{nil, fault, whole, others} {
@@ -31,20 +32,21 @@ func (e *Engine) Isolate(fault, whole, others Hypothesis) Isolation {
 	return test
 }
 
-// Contribution returns the test for traces on which the whole hypothesis prints a wrong output, and would
-// print another without the given mutation.
+// Contribution is a weaker form of [Engine.Isolate]. A trace passes if the hypothesis whole prints a wrong reply to which the
+// mutation contributes, that is, a reply that would be different without the mutation.
 func (e *Engine) Contribution(mutation Mutation, whole Hypothesis) Isolation {
-	// The reply to look for is that of the whole program, so it takes the place of the fault.
+	// The wrong reply to look for is that of the whole hypothesis, so pass whole as the argument fault too.
 	test := e.Isolate(whole, whole, whole.Without(slices.Index(whole, mutation)))
 	test.overlap = true
 	return test
 }
 
-// Lines returns what the program should print for a trace that passes the test.
+// Lines returns the wrong output that the student's program is predicted to print for a trace that passes the test.
 func (t Isolation) Lines(trace *cases.Trace) []string { return t.engine.Lines(t.fault, trace) }
 
-// scan returns the index of the first command whose reply shows the fault, or -1. It also reports whether
-// no earlier reply is wrong, or, with overlap, just whether there is such a command.
+// scan returns the index of the first command whose reply shows the isolated fault, or -1. The result first reports whether
+// all earlier replies are correct. If t.overlap is set, earlier replies do not matter, and first is true whenever such a
+// command exists.
 func (t Isolation) scan(trace *cases.Trace) (at int, first bool) {
 	var replies [len(t.simulators)]reference.Reply
 	for _, simulator := range t.simulators {
@@ -64,13 +66,15 @@ func (t Isolation) scan(trace *cases.Trace) (at int, first bool) {
 	return -1, false
 }
 
-// Holds reports whether a trace passes the test, and shows the fault at its last command.
+// Holds reports whether a trace passes the test: the reply to its last command is the first to show the isolated fault, and no
+// other fault shows earlier. An Isolation from [Engine.Contribution] allows earlier wrong replies.
 func (t Isolation) Holds(trace *cases.Trace) bool {
 	at, first := t.scan(trace)
 	return first && at == len(trace.Steps)-1
 }
 
-// maxPrefix limits the commands of a prefix that is worth shrinking.
+// maxPrefix is the most commands that [Isolation.PrefixShowingFault] returns. A longer prefix is not worth shrinking into an
+// example.
 const maxPrefix = 50
 
 // PrefixShowingFault returns the trace up to the first reply that shows the fault, with all header lines. It returns
@@ -85,11 +89,12 @@ func (t Isolation) PrefixShowingFault(trace *cases.Trace) *cases.Trace {
 	return prefix
 }
 
-// maxShrunk limits the traces that a search shrinks to get rid of another fault.
+// maxShrunk limits how many traces [Isolation.Search] shrinks. It shrinks a trace in which another fault shows before the
+// isolated one, to remove the commands that trigger that other fault.
 const maxShrunk = 20
 
-// Search yields traces that pass the test. It takes them from variations of the example, which may be nil,
-// from the known traces and from random ones. It uses only one batch of random traces unless thorough is set.
+// Search yields traces that show the isolated fault; see [Isolation.Holds]. It tries variations of the example (which may be
+// nil), then the known traces, and then random traces. It uses only one batch of random traces unless thorough is set.
 func (t Isolation) Search(example *cases.Trace, known []*cases.Trace, thorough bool) iter.Seq[*cases.Trace] {
 	showsLast := func(trace *cases.Trace) bool {
 		at, _ := t.scan(trace)

@@ -25,7 +25,7 @@ func NewTrack(track *cases.Track) *Track {
 			Unlisted:  metadata.Unlisted,        // is a decoy
 			Edit:      metadata.Describe != nil, // is a decoy with a description
 			Spelling:  metadata.Spelling,        // is another correct way to write a rule
-			Often:     metadata.Often,           // prior
+			Often:     metadata.Often,           // the entry's prior
 			Parts:     metadata.Parts,           // the mistakes that it consists of
 		})
 		for k := range entries {

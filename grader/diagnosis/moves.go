@@ -123,7 +123,9 @@ func (s *Search) anyPairMove(*ScoredHypothesis) []ScoredHypothesis {
 func (s *Search) tabuMove(stuck *ScoredHypothesis) []ScoredHypothesis {
 	var results []ScoredHypothesis
 	for i, mutation := range stuck.Set {
-		other := *s // the copy shares the cached losses, but ranks the candidates anew
+		// Search with a copy of s. It shares the cached losses, but needs its own cache of successors, since the ban changes
+		// them.
+		other := *s
 		other.banned, other.successorCache, other.shared, other.sharedFor = Hypothesis{mutation}, map[successorKey][]Hypothesis{}, nil, nil
 		results = append(results, other.improve(other.climb(other.Score(stuck.Without(i))), other.exchangeMove(dropOne, nonDecoys)))
 	}

@@ -41,7 +41,7 @@ func (h *ScoredHypothesis) Explains(i int) bool { return h.fits[i].divergence ==
 // Exact reports whether the hypothesis reproduces every run.
 func (h *ScoredHypothesis) Exact() bool { return h.Explained == len(h.fits) }
 
-// penalty is the loss that one unit of complexity costs.
+// penalty returns the loss that is added for each unit of a hypothesis's complexity, so that simpler hypotheses are preferred.
 func penalty() int { return tuning.wordLoss / 2 }
 
 // compareLoss compares two hypotheses and returns a negative number if a is preferred. An exact
@@ -95,12 +95,12 @@ type Search struct {
 
 	fitCaches          map[identity]*fitCache
 	effects            map[effectsKey]*effects
-	successorCache     map[successorKey][]Hypothesis // see successors
+	successorCache     map[successorKey][]Hypothesis // caches the results of successors
 	successorCacheRuns int                           // len(Runs) when successorCache was computed
-	scattered          []int                         // see scatteredRuns
-	firstIndex         []int                         // see mutationIndex
+	scattered          []int                         // caches the result of scatteredRuns
+	firstIndex         []int                         // for each entry, the mutationIndex of its first variant
 
-	shared    Program    // see sharedProgram
+	shared    Program    // the simulator that sharedProgram reuses
 	sharedFor Hypothesis // the hypothesis that shared simulates
 }
 

@@ -38,7 +38,7 @@ func (e *Engine) NewSession(subject Subject, runs []Run) *Session {
 func (s *Session) Explain(ctx context.Context) (verdict Verdict, found bool, err error) {
 	for {
 		best := s.search.Best()
-		s.best = best[0].Set // the hypothesis without its score
+		s.best = best[0].Set // Set is the hypothesis itself, without its score
 		if !best[0].Exact() || s.engine.HasDecoy(s.best) && s.subject.Spent() {
 			return Verdict{}, false, nil
 		}
@@ -53,7 +53,9 @@ func (s *Session) Explain(ctx context.Context) (verdict Verdict, found bool, err
 		case s.engine.HasDecoy(hypotheses[0]):
 			return s.engine.verdictWithDecoy(hypotheses), true, nil
 		default:
-			noisy := slices.ContainsFunc(s.search.Runs, func(run Run) bool { return run.Noisy }) // a crash, for example
+			// A run is noisy if it has a problem that no wrong rule explains, such as a crash. The verdict is then not
+			// certain.
+			noisy := slices.ContainsFunc(s.search.Runs, func(run Run) bool { return run.Noisy })
 			sameOutput := s.engine.withOtherMistakes(hypotheses)
 			return Verdict{Named: hypotheses[0], Certain: !noisy, Same: sameOutput}, true, nil
 		}

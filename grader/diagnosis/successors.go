@@ -17,7 +17,7 @@ type successorKey struct {
 	pool
 }
 
-// A candidate is a hypothesis that competes in the rounds.
+// A candidate is a hypothesis that competes in the rounds of successive halving; see the top of this file.
 type candidate struct {
 	Hypothesis
 	loss int32 // summed over the runs of the rounds so far
@@ -58,7 +58,9 @@ func (s *Search) successiveHalving(base *ScoredHypothesis, all []candidate) []Hy
 	return best
 }
 
-// playRound scores the candidates on more runs, and keeps the best ones and those that tie with the first.
+// playRound is one round of successive halving. It adds each candidate's estimated loss on the given runs, and returns the
+// best candidates, as many as kept says. Further candidates survive if they tie with the best one, up to tuning.maxTies in
+// all.
 func (s *Search) playRound(base *ScoredHypothesis, all []candidate, runs []int, kept int) []candidate {
 	effects := s.effectsOn(base, runs)
 	for k := range all {

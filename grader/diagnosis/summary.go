@@ -40,8 +40,9 @@ func (e *Engine) Summarize(v Verdict) Summary {
 	return s
 }
 
-// worthNaming reports whether a student can act on a mistake. Mistakes cannot be distinguished while
-// the first stage is missing, and cannot be fixed in a stage that is not written yet.
+// worthNaming reports whether a mistake should be reported, because the student can act on it. No mistake is reported while
+// the first stage is unimplemented, since mistakes cannot be told apart then. A mistake in a stage that is not written yet may
+// be left out too, since there is no code to fix.
 func (e *Engine) worthNaming(named Hypothesis, mutation Mutation, certain bool, notBegun []string) bool {
 	entry := e.Entries[mutation.Entry]
 	switch {
@@ -94,10 +95,10 @@ func (e *Engine) isBegunUpTo(named Hypothesis, stage string) bool {
 	})
 }
 
-// notBegun returns the ids of the stages whose rule the program lacks. A stage that is marked Shortcuts is
-// an exception: leaving out one or two of its rules is an ordinary mistake. It counts as not begun
-// only if its missing rules and the other missing stages number at least three together, or if it or an
-// earlier stage is entirely unimplemented.
+// notBegun returns the ids of the stages that the program has not begun, because it lacks their rules. A stage that is marked
+// Shortcuts is an exception, since leaving out one or two of its rules is an ordinary mistake. Such a stage counts as not
+// begun in only two situations: it or an earlier stage is entirely unimplemented, or the number of its missing rules plus the
+// number of missing ordinary stages is at least three.
 func (e *Engine) notBegun(named Hypothesis) []string {
 	missing := map[string]int{}
 	for _, mutation := range named {

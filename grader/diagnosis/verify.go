@@ -91,7 +91,8 @@ func (s *Session) refuteAlternatives(ctx context.Context, hypotheses []Hypothesi
 func (s *Search) Alternatives(h Hypothesis) []Hypothesis {
 	return s.ExactAlternatives(h, func(other Hypothesis) bool {
 		added := s.Entries[other.FirstNotIn(h).Entry]
-		// A rewrite or a decoy changes the names only if it takes the place of another mutation.
+		// Rewrites and decoys are never named, so adding one changes the named mistakes only if it takes the place of another
+		// mutation.
 		switch {
 		case added.isRewrite():
 			return len(other) == len(h)

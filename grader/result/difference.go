@@ -10,7 +10,8 @@ type Difference struct {
 	// Expected and Actual hold the lines that Text is about. Either may be empty.
 	Expected []string `json:"expected"`
 	Actual   []string `json:"actual"`
-	// Before and After hold the nearest other lines of the same command, as far as the program has them right.
+	// Before and After give context. They hold up to three lines that the same command prints before and after the difference,
+	// as far as the program printed them correctly.
 	Before []string `json:"before,omitempty"`
 	After  []string `json:"after,omitempty"`
 	// Rule says in which order the lines must come. It is set only for DifferenceOrder.

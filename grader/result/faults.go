@@ -27,7 +27,7 @@ type Fault struct {
 	Behavior int    // the position in [Result.Behavior], counting from 1
 }
 
-// Key returns the fault as JSON has it.
+// Key returns the string that identifies the fault in a result's JSON, for example in [Location.Fault].
 func (f Fault) Key() string {
 	switch {
 	case f.Rule != "":
@@ -50,19 +50,22 @@ type Step struct {
 	Counterexample *Counterexample `json:"counterexample,omitempty"`
 }
 
-// Finding is a fault that an analysis describes in its own words. Reports print it without knowing the analysis.
+// Finding is a fault that one of the analyses in package explain has found, and describes in its own words. Reports print all
+// findings alike, so a new analysis needs no code in the reports.
 type Finding struct {
 	ID    string `json:"id"`    // the key of the fault
 	Title string `json:"title"` // what the program does, in lower case
 	Text  string `json:"text,omitempty"`
-	// Counterexample is a trace that shows the fault, or nil. The search for the line tries its edits on it.
+	// Counterexample is a trace that shows the fault, or nil. The search for the faulty line looks for an edit of the source
+	// that makes the program pass this trace.
 	Counterexample *Counterexample `json:"counterexample,omitempty"`
 	// File and Line are set if the analysis itself knows where to look. File is as in [Location].
 	File string `json:"file,omitempty"`
 	Line int    `json:"line,omitempty"`
 }
 
-// A FirstFinding is the first finding of a report, in a form that a later check can test.
+// A FirstFinding is the first finding of a report, together with the trace that showed it. The next check runs that trace
+// again, to tell the student whether the fault is fixed.
 type FirstFinding struct {
 	Heading string `json:"heading"`
 	Input   string `json:"input"`             // the trace that showed it
@@ -80,23 +83,26 @@ type IOError struct {
 // DebugPrint is the id of the IOError of a program that prints other lines among its replies.
 const DebugPrint = "debug-print"
 
-// RepeatsBroker ends the hint on a reply that lists a broker twice. Hints have no id, so reports recognize it by this.
+// RepeatsBroker is the last part of the hint about a reply that lists a broker twice. Hints have no id, so reports recognize
+// that hint by this text.
 const RepeatsBroker = " names the same broker twice"
 
 // Condition is a property of traces without which the program was never seen to fail.
 type Condition struct {
 	ID   string `json:"id"`
 	Text string `json:"text"` // completes "Your program goes wrong only when"
-	// Of counts the new traces that meet the condition and were run, and Failed those that the program failed.
-	// Others counts the traces that do not meet it and were run. The program passed all of these.
+	// These fields are the evidence for the condition. Of counts the traces that meet the condition and were run to test it,
+	// and Failed counts those among them that the program failed. Others counts the traces that were run and do not meet the
+	// condition; the program passed all of these.
 	Failed int `json:"failed"`
 	Of     int `json:"of"`
 	Others int `json:"others"`
 	// Besides reports that the program has other faults too, whose failures were not counted.
 	Besides bool `json:"besides,omitempty"`
-	// Slips describes the usual causes in the program's language, one sentence each.
+	// Slips describes programming errors that usually cause such failures in the program's language, one sentence each.
 	Slips []string `json:"slips,omitempty"`
-	// Words are lower-case keywords of the source lines that are likely to hold such a cause.
+	// Words are lower-case keywords of the source lines that are likely to hold one of the errors in Slips. They guide the
+	// search for the faulty line.
 	Words []string `json:"-"`
 }
 
@@ -129,13 +135,13 @@ func (r Result) MistakesByStage() []Claim {
 
 // Example is a trace that shows one fault.
 type Example struct {
-	Fault string // the key of Of
+	Fault string // the result of Of.Key()
 	*Counterexample
 	Of Fault
 }
 
-// Examples returns the trace of each fault that has one, in the order in which a report lists them. No fault
-// and no trace occurs twice. Of the broken rules that one fault causes, only the first counts.
+// Examples returns the example trace of each fault that has one, in the order in which a report lists them. No fault and no
+// trace occurs twice. If one mistake or behavior breaks several rules, only the first of those rules is included.
 func (r Result) Examples() []Example {
 	var all []Example
 	add := func(fault Fault, c *Counterexample) {

@@ -29,11 +29,12 @@ type Location struct {
 	Subject string `json:"subject,omitempty"`
 	// Patch is the complete edit. Patch and Fix are set only if the user asked to see fixes.
 	Patch *Patch `json:"patch,omitempty"`
-	// Joint reports that the cases pass only together with the other Joint edit in the result.
+	// Joint reports that this edit is one of a pair: the cases pass only if the other location with Joint set is edited too.
 	Joint bool `json:"joint,omitempty"`
-	// Scope is set unless the edit makes every visible case pass.
+	// Scope says what the edit achieves if it fixes only a part of the program. It is nil if every visible case then passes.
 	Scope *FixScope `json:"scope,omitempty"`
-	// With EvidencePartial, the program fails as many cases as Failed, and the edit fixes as many as Fixed.
+	// Fixed and Failed are set for EvidencePartial. Failed is the number of cases that the program fails, and Fixed is how
+	// many of them pass after the edit.
 	Fixed  int `json:"fixed,omitempty"`
 	Failed int `json:"failed,omitempty"`
 }
@@ -41,7 +42,8 @@ type Location struct {
 // IsEdit reports whether a change of the line was tried, and helped.
 func (l Location) IsEdit() bool { return l.Evidence == EvidenceEdit || l.Evidence == EvidencePartial }
 
-// FixesAll reports whether the edit, with the other Joint one, makes every visible case pass.
+// FixesAll reports whether the edit makes every visible case pass, either alone or, if Joint is set, together with its
+// partner.
 func (l Location) FixesAll() bool { return l.Evidence == EvidenceEdit && l.Scope == nil }
 
 // Patch deletes lines of a file, starting at Line, and inserts others in their place.
@@ -52,8 +54,8 @@ type Patch struct {
 	Insert []string `json:"insert"`
 }
 
-// FixScope lists the ids of the stages whose visible cases pass after an edit. It lists none if the edit only
-// removes the fault [Location.Fault] and breaks no rule that held.
+// FixScope lists the ids of the stages whose visible cases pass after an edit. The list is empty for an edit that is known
+// only to remove the fault [Location.Fault], without breaking a rule that the program kept before.
 type FixScope struct {
 	Stages []string `json:"stages"`
 }
@@ -83,7 +85,7 @@ const (
 const (
 	EvidenceEdit    = "edit"    // a small change of the line was seen to help; see Location.Scope
 	EvidenceCrash   = "crash"   // the program crashed or looped there
-	EvidencePartial = "partial" // a small change of the line fixes half of the failing cases, and breaks none
+	EvidencePartial = "partial" // a small change of the line fixes at least half of the failing cases, and breaks none
 	EvidenceState   = "state"   // the line writes the first wrong variable
 	EvidenceWarning = "warning" // the compiler warns of the line
 )

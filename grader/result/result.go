@@ -1,4 +1,5 @@
-// Package result has the data of a graded submission, its JSON, and what --show hides of it. It runs nothing.
+// Package result defines the outcome of grading a submission and its JSON form. It also removes the details of hidden cases
+// that the flag --show withholds. It runs no program.
 package result
 
 import "slices"
@@ -6,8 +7,8 @@ import "slices"
 // Schema names the format of a Result.
 const Schema = "isrgrade/1"
 
-// Result is the outcome of grading one submission. Reports only format it. It is deterministic apart
-// from the time and memory of its cases.
+// Result is the outcome of grading one submission. It holds everything that a report prints; reports only format it. It is
+// deterministic apart from the time and memory that its cases used.
 type Result struct {
 	Schema string `json:"schema"`
 	Grader string `json:"grader,omitempty"` // version of isrgrade
@@ -56,7 +57,8 @@ type Result struct {
 	GradedUpload int `json:"graded_upload,omitempty"`
 	// Starter reports that the graded program prints what the starter prints, and so shows no work.
 	Starter bool `json:"starter,omitempty"`
-	// Duplicates has a sentence for each doubt about the files that make up the program. Notes repeats them.
+	// Duplicates has a sentence for each doubt about whether the right files were built, for example because one file was used
+	// in place of another that could do the same job. The same sentences appear in Notes.
 	Duplicates []string `json:"-"`
 	// Doubts lists open questions about which file should be graded, for the instructor to decide.
 	Doubts []Doubt `json:"doubts,omitempty"`
@@ -91,20 +93,23 @@ type Result struct {
 	// for a program in a course folder.
 	Risks    []Risk  `json:"risks,omitempty"`
 	Mistakes []Claim `json:"mistakes"`
-	// Rules is set if the certain names do not explain everything, in a track whose rules can be judged one by one.
+	// Rules says which rules of the exercise the program keeps and which it breaks. It is set only if the track can check its
+	// rules one by one, and the mistakes that are named with certainty do not explain all of the output.
 	Rules []Rule `json:"rules,omitempty"`
 	// Behavior describes what the program does beyond the named mistakes, if that is known exactly.
 	Behavior []Behavior `json:"behavior,omitempty"`
 	// Findings are the faults that no other field describes.
 	Findings []Finding `json:"findings,omitempty"`
-	// TooLarge names the failed visible cases that are beyond the size of the finding [FaultSize].
+	// TooLarge is set if the program fails once its input exceeds some size (the finding [FaultSize]). It names the failed
+	// visible cases that exceed that size.
 	TooLarge []string `json:"too_large,omitempty"`
-	// LastFindingIsGone reports that the trace of the [FirstFinding] of an earlier check no longer shows its fault.
+	// LastFindingIsGone reports that the program no longer shows the fault that the previous check reported first, when it is
+	// run on the trace of that [FirstFinding].
 	LastFindingIsGone bool `json:"-"`
 	// Locations are at most three source lines to look at, best first.
 	Locations  []Location  `json:"locations,omitempty"`
 	Divergence *Divergence `json:"divergence,omitempty"` // the program's first wrong variable
-	// SearchNote explains why the search for locations was partly skipped or ended early.
+	// SearchNote explains why the search for the faulty source lines (Locations) was partly skipped or ended early.
 	SearchNote string `json:"search_note,omitempty"`
 	// NotBegun lists the stages that appear to be entirely unimplemented.
 	NotBegun []string `json:"not_begun,omitempty"`
@@ -128,8 +133,8 @@ type Result struct {
 	Build *Build `json:"build,omitempty"`
 	// Leniencies lists, once each, the deviations from the exact format that were accepted.
 	Leniencies []string `json:"leniencies,omitempty"`
-	// RunRisks holds the risks that the runs show in the course's dialect. Package submission adds them to
-	// Risks if the program is in a course folder.
+	// RunRisks lists the reasons, seen in the program's runs, for which the online course's own tests may reject it. Package
+	// submission adds them to Risks if the program is in a course folder.
 	RunRisks []Risk `json:"-"`
 	// PrintsCRLF is set when a visible case had \r\n line ends.
 	PrintsCRLF bool `json:"-"`
@@ -149,7 +154,8 @@ type Result struct {
 	Fingerprint string `json:"fingerprint,omitempty"`
 	// HiddenCases counts the cases that are graded but not shown.
 	HiddenCases int `json:"hidden_cases"`
-	// Edited is set if the program ran edited cases. It is for the instructor, and no report for a student shows it.
+	// Edited is the outcome of the edited cases, which detect a program that has memorized the answers. It is nil if none were
+	// run. It is for the instructor, and no report for a student shows it.
 	Edited *EditedCases `json:"edited_cases,omitempty"`
 	// DiagnosedVisibleOnly reports that the hints and the diagnosis derive from the visible cases alone.
 	DiagnosedVisibleOnly bool `json:"-"`
@@ -157,7 +163,8 @@ type Result struct {
 	NotRun        int      `json:"not_run,omitempty"`
 	NotRunBecause string   `json:"not_run_because,omitempty"`
 	NotRunNames   []string `json:"-"`
-	// IsSelection is set if the user chose only some of the cases. NotRun does not count the others.
+	// IsSelection is set if the user chose to run only some of the cases. NotRun does not count the cases that were not
+	// chosen.
 	IsSelection bool `json:"-"`
 	// EndedByClock is set if the diagnosis reached its time limit before it had used up its budget of runs.
 	// Grading the program again may then find more.
@@ -206,10 +213,10 @@ type Claim struct {
 	// Explains counts the failed cases that trigger the mistake. The field Of counts all failed cases.
 	Explains int `json:"explains"`
 	Of       int `json:"of"`
-	// Costs is the sum of the points of those cases.
+	// Costs is the sum of the points of the failed cases that trigger the mistake.
 	Costs Points `json:"costs"`
-	// Stage is the stage whose rule it concerns, and Fields are those of a reply that are wrong on its shortest trace,
-	// separated by commas.
+	// Stage is the stage whose rule the mistake breaks. Fields names the fields of the reply that are wrong on the mistake's
+	// shortest trace, separated by commas.
 	Stage  string `json:"stage,omitempty"`
 	Fields string `json:"fields,omitempty"`
 	// Way is the variant of the mistake, counting from 0.
@@ -258,7 +265,8 @@ type CaseResult struct {
 	Expected string `json:"expected"` // "" when the line is extra
 	Actual   string `json:"actual"`   // "" when the line is missing
 	Field    string `json:"field,omitempty"`
-	// Difference is nil unless the verdict is WrongAnswer, and in results of releases up to 1.7.0.
+	// Difference describes the first difference in words. It is nil unless the verdict is WrongAnswer. Results of releases up
+	// to 1.7.0 do not have it.
 	Difference *Difference `json:"difference,omitempty"`
 	// Reason describes an abnormal end of the run, with the measured value and the limit.
 	Reason string `json:"reason,omitempty"`
@@ -276,7 +284,8 @@ type Evidence struct {
 	Stderr    []string `json:"stderr,omitempty"`   // the last lines of standard error
 	Diff      []string `json:"diff,omitempty"`     // a diff of the whole output, with " ", "-" and "+" lines
 	Replayed  string   `json:"replayed,omitempty"` // arguments of check that run just this case
-	Changes   []int    `json:"changes,omitempty"`  // as in [Counterexample]
+	// Changes holds the positions, from 1, of the commands whose reasoning a report always shows; see [Counterexample].
+	Changes []int `json:"changes,omitempty"`
 }
 
 // Counterexample is a small trace on which the program was seen to fail.
@@ -293,21 +302,22 @@ type Counterexample struct {
 	Verdict   Verdict  `json:"verdict"`
 	Reasoning []string `json:"reasoning"`        // the reference's explanation of each command
 	Stderr    []string `json:"stderr,omitempty"` // the last lines of standard error on this trace, at most ten
-	// Difference is as in [CaseResult].
+	// Difference describes in words where the output first differs. It is nil unless the verdict is WrongAnswer.
 	Difference *Difference `json:"difference,omitempty"`
-	// Changes holds the positions, from 1, of the commands that change the ISR, the leader, the epoch or the HW,
-	// leave a request waiting or, unlike in [Evidence], are about one broker. A report always shows their reasoning.
+	// Changes holds the positions, from 1, of the commands whose reasoning a report always shows. These are the commands that
+	// change the ISR, the leader, the epoch or the high watermark, that leave a request waiting, or that are about one broker.
+	// The field of the same name in [Evidence] omits the last kind.
 	Changes []int `json:"changes,omitempty"`
 }
 
-// How small a counterexample is known to be.
+// The values of Counterexample.Minimal, which say how small a counterexample is known to be.
 const (
 	Shortest   = "shortest"    // a search within bounds found no shorter trace that shows this mistake
 	OneMinimal = "one-minimal" // the program passes if any one command is removed
 	Reduced    = "reduced"     // smaller than the failing case, but a still smaller one may fail
 )
 
-// UnscoredTrace is the value of Flaky.Case for a trace that is no case.
+// UnscoredTrace is the value of Flaky.Case if the input was not a case, but one of the extra traces that are worth no points.
 const UnscoredTrace = "an unscored trace"
 
 // Flaky holds two different outputs of a program for the same input.
@@ -357,10 +367,10 @@ func (r *Result) PassedNothing() bool {
 		!slices.ContainsFunc(r.Cases, func(c CaseResult) bool { return c.Verdict == Accepted })
 }
 
-// LeadWith makes a fault the result's IOError, and puts its hint before the others.
+// LeadWith sets r.IOError to the fault, and puts the fault's hint at the front of r.Hints.
 func (r *Result) LeadWith(fault IOError) {
 	r.Hints, r.IOError = slices.Concat([]string{fault.Hint}, r.Hints), &fault
 }
 
-// SearchOutOfTime begins the [Result.SearchNote] of a search that used all of its time.
+// SearchOutOfTime is how Result.SearchNote begins if the search for the faulty line used up its time.
 const SearchOutOfTime = "The search for the line ran out of time"

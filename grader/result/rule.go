@@ -15,7 +15,8 @@ type Rule struct {
 	Stage          string          `json:"stage,omitempty"`    // the earliest stage in which the program was seen to break it
 	Observed       string          `json:"observed,omitempty"` // what the program did at the wrong line of Counterexample
 	Counterexample *Counterexample `json:"counterexample,omitempty"`
-	// Example is Counterexample without the replies that only the judge needs, or nil if all are needed.
+	// Example is a shorter form of Counterexample, without the replies that are needed only to check the rule. It is nil if no
+	// reply can be left out.
 	Example *Counterexample `json:"example,omitempty"`
 	// Faults are the keys of the named mistakes and behaviors that break this rule on the same trace.
 	Faults []string `json:"faults,omitempty"`
@@ -25,7 +26,7 @@ type Rule struct {
 const (
 	RuleHeld     = "held"
 	RuleBroken   = "broken"
-	RuleUntested = "untested" // too few steps tested it
+	RuleUntested = "untested" // too few of the program's replies put the rule to the test
 )
 
 // Key returns the key of the rule as a fault; see [Example].

@@ -108,7 +108,7 @@ func WithoutHiddenCases(r Result) Result {
 	}
 	failed := slices.IndexFunc(r.Cases, func(c CaseResult) bool { return c.Verdict != Accepted })
 	switch {
-	case r.Verdict == JudgeError || r.Verdict == CompileFailed: // no case is the reason
+	case r.Verdict == JudgeError || r.Verdict == CompileFailed: // these verdicts are about the whole submission, so keep them
 	case failed >= 0:
 		r.Verdict, r.NextStage = r.Cases[failed].Verdict, r.Cases[failed].Stage
 	case r.NotRun > 0: // grading ran out of time
@@ -119,7 +119,8 @@ func WithoutHiddenCases(r Result) Result {
 	return r
 }
 
-// withoutHiddenCasesOf subtracts from a stage those of the cases that are hidden and belong to it.
+// withoutHiddenCasesOf returns the stage with the points and counts of its hidden cases subtracted. The argument cases may
+// include those of other stages.
 func withoutHiddenCasesOf(stage StageResult, cases []CaseResult) StageResult {
 	for _, c := range cases {
 		if !c.Hidden || c.Stage != stage.ID {
@@ -133,7 +134,8 @@ func withoutHiddenCasesOf(stage StageResult, cases []CaseResult) StageResult {
 	return stage
 }
 
-// concealFaultKeys removes the references to faults, since the key of a mistake is its name.
+// concealFaultKeys clears the field Fault in the locations and the divergence. That field can hold the id of a mistake, which
+// would reveal the diagnosis.
 func concealFaultKeys(result *Result) {
 	result.Locations = slices.Clone(result.Locations)
 	for i := range result.Locations {

@@ -23,15 +23,15 @@ type findings struct {
 	located   located
 }
 
-// assembleRuns returns the result as far as it follows from running the cases and the diagnosis.
+// assembleRuns returns a partial result, with only the score, the diagnosis and the notes about the program's dialect.
 func (p *pipeline) assembleRuns(found findings) result.Result {
 	r := found.diagnosis.AddTo(found.scored)
 	r.OtherDialect, r.Notes = found.dialect.name, found.dialect.notes
 	return r
 }
 
-// assemble returns the result. With the other functions in this file, it is the only code of this package that sets
-// the notes and the hints.
+// assemble combines what the steps of the pipeline have found into the result. The notes and hints of the steps are merged
+// here and in the other functions of this file, and not by the steps themselves.
 func (p *pipeline) assemble(found findings) result.Result {
 	r := p.assembleRuns(found)
 	r.Hints = slices.Clone(r.Hints)
@@ -78,7 +78,10 @@ func (p *pipeline) withChoice(r result.Result, choice intake.Choice, prepared to
 		r.Notes = slices.Concat(r.Notes, []string{"The graded program, " + choice.Name + ", prints what the starter prints."}, choice.Problems)
 	}
 	graded, others := choice.Name, choice.Others
-	if choice.Product != "" && (prepared.Source == "" || len(others) == 0) { // no sources tell the products apart
+	// Normally the graded program and the others are named as the choice names them. If one of several products of a build
+	// (executables or main classes) was chosen, and it has no known source file or there are no other names, name the build's
+	// main file and its unused sources instead.
+	if choice.Product != "" && (prepared.Source == "" || len(others) == 0) {
 		graded, others = prepared.Main, slices.Concat(prepared.Unused, others)
 	}
 	if len(others) == 0 {

@@ -11,16 +11,18 @@ import (
 
 // An attempt is one pass through [pipeline.steps].
 type attempt struct {
-	fresh       bool // there are no warm runs
-	unconfirmed bool // the score stands without being confirmed
-	newRunner   bool // a judge error leads to the next attempt, since the runner may be broken
+	fresh       bool // start a fresh process for each run, instead of reusing an interpreter or JVM
+	unconfirmed bool // accept the score without repeating any run or build
+	newRunner   bool // after a judge error, try again with a new runner, since the old one may be broken
 }
 
-// attempts lists the attempts in order. Warm runs can spoil the first, and one temporary fault of the machine two in a
-// row. Only a program that behaves randomly spoils more.
+// attempts lists the attempts to grade a submission, in order. The next one is made if a result could not be confirmed. The
+// first attempt may fail because of warm runs, which reuse an interpreter or JVM, and one temporary fault of the machine can
+// make two attempts in a row fail. Only a program that behaves randomly fails more, so the fourth attempt accepts whatever
+// score it measures.
 var attempts = [...]attempt{{newRunner: true}, {fresh: true}, {fresh: true}, {fresh: true, unconfirmed: true}}
 
-// outcome is what an attempt has achieved.
+// An outcome is the result of one attempt, and how far that attempt got.
 type outcome struct {
 	result result.Result
 	scored bool // the cases were run to their end
@@ -31,7 +33,8 @@ func unscored(r result.Result, err error) (outcome, error) { return outcome{resu
 
 const regradedNote = "The program was graded again, because a first result could not be repeated. Either the machine had a fault, or the program behaves randomly."
 
-// grade goes through the attempts until a score stands. This is the only place in which a program is graded again.
+// grade makes one attempt after another until it has a confirmed score, or has made the last attempt. This is the only place
+// in which a submission is graded again.
 func (p *pipeline) grade(ctx context.Context) (result.Result, error) {
 	var latest, lastScored outcome
 	var notes []string
@@ -62,7 +65,7 @@ func (p *pipeline) grade(ctx context.Context) (result.Result, error) {
 	return latest.result, err
 }
 
-// replaceRunners reports whether it could open a new runner.
+// replaceRunners replaces the pipeline's runners with a single new one, and reports whether that succeeded.
 func (p *pipeline) replaceRunners(ctx context.Context) bool {
 	if p.NewRunner == nil {
 		return false

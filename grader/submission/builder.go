@@ -34,10 +34,12 @@ type builder struct {
 
 	latest        *toolchain.Compiled
 	latestProgram *toolchain.Program // the program of the latest build
-	// silentPrograms holds, for each language, a program that printed no reply. Its build has been removed.
+	// silentPrograms holds, for each language, one candidate that printed no reply. [pipeline.checkSilentPrograms] later tests
+	// whether that language's tools work on this machine. The files of these builds may already be deleted.
 	silentPrograms []toolchain.Prepared
 
-	first   string   // the name of the likeliest candidate; any other is dropped at its first timeout
+	// first is the name of the likeliest candidate. To save time, the trial of any other candidate ends at its first timeout.
+	first   string
 	hanging []string // the candidates that reached the time limit without a reply
 }
 
@@ -103,7 +105,8 @@ func (b *builder) Try(ctx context.Context, c intake.Candidate, score bool) (inta
 	return trial, nil
 }
 
-// cpuToHangAgain is the CPU limit of a candidate that has already reached the full one without a reply.
+// cpuToHangAgain is the reduced CPU limit for trying a candidate again after it has once reached the full time limit without
+// printing a reply. It will probably hang again, so the full limit would only waste time.
 const cpuToHangAgain = time.Second
 
 // screen finds out whether a program prints replies in the suite's dialect (its input and output format) or in

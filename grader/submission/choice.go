@@ -45,9 +45,11 @@ func (p *pipeline) withReview(ctx context.Context, r result.Result, choice intak
 	return r
 }
 
-// measure scores a further program on all cases. One that does not build has no points.
+// measure scores a candidate other than the graded one on all cases, including the hidden ones, until its first timeout. A
+// candidate that does not build gets no points.
 func (p *pipeline) measure(ctx context.Context, c intake.Candidate) (result.Result, error) {
-	best, err := intake.Staged{Candidates: []intake.Candidate{c}}.Choose(ctx, &p.builder) // picks its best product
+	// If the candidate's build makes several executables or main classes, choose the best of them.
+	best, err := intake.Staged{Candidates: []intake.Candidate{c}}.Choose(ctx, &p.builder)
 	built := p.build(ctx, best.Candidate)
 	if err != nil || built.err != nil {
 		return result.Result{}, err
@@ -60,7 +62,8 @@ func (p *pipeline) measure(ctx context.Context, c intake.Candidate) (result.Resu
 // errorLine matches the line in which a compiler or an interpreter states an error.
 var errorLine = regexp.MustCompile(`(?m)^.*(?:\berror\b.*:|Error:|undefined reference|multiple definition|\.go:\d+:\d+:).*`)
 
-// buildProblem returns one line on why a program could not be built.
+// buildProblem returns a one-line explanation of why a program could not be built, or "" if err is neither a compile error nor
+// a usage error.
 func buildProblem(err error) string {
 	if compile, ok := errors.AsType[*toolchain.CompileError](err); ok {
 		output := strings.TrimSpace(string(compile.Output))
@@ -83,7 +86,7 @@ func runProblem(measured result.Result, folder string) string {
 		case result.Accepted, result.WrongAnswer:
 		case result.RunTimeError:
 			return "it " + c.Reason
-		default: // the reason has measurements, which differ from run to run
+		default: // use the verdict, because c.Reason has times and sizes that differ from run to run
 			return strings.ReplaceAll(string(c.Verdict), "_", " ")
 		}
 	}

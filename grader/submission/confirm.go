@@ -10,8 +10,9 @@ import (
 	"isrgrade/grader/result"
 )
 
-// confirm applies the rule of [grader.Grading.Confirm]. If a grade is at stake, the choice of the program must
-// repeat too.
+// confirm checks that the runs were not distorted by a fault of the machine or by reusing an interpreter; see
+// [grader.Grading.Confirm]. If the result is a grade and some case failed, it also repeats the choice among the submission's
+// programs, which must pick the same program again.
 func (p *pipeline) confirm(ctx context.Context, choice intake.Choice, ran execution, try attempt) (grader.Runs, error) {
 	if !ran.runs.AllPassed() {
 		if err := p.checkSilentPrograms(ctx); err != nil {
@@ -40,13 +41,14 @@ func (p *pipeline) confirm(ctx context.Context, choice intake.Choice, ran execut
 	})
 }
 
-// secondBuilder returns a builder that shares no build with the pipeline's.
+// secondBuilder returns a new builder, for confirming a result. It builds everything again instead of reusing the pipeline's
+// build, which a fault of the machine may have damaged.
 func (p *pipeline) secondBuilder() *builder {
 	return &builder{Grader: p.Grader, runners: p.runners, name: p.name, hanging: p.hanging}
 }
 
-// checkSilentPrograms tests the tools of the programs that printed no reply, since a fault of the machine may have
-// silenced a better program than the one that was chosen.
+// checkSilentPrograms checks that the compilers and interpreters of the candidates that printed no reply work on this machine.
+// If one is broken, a better program than the chosen one may have been passed over.
 func (p *pipeline) checkSilentPrograms(ctx context.Context) error {
 	if p.Local {
 		return nil
@@ -59,8 +61,9 @@ func (p *pipeline) checkSilentPrograms(ctx context.Context) error {
 	return nil
 }
 
-// confirmChoice chooses again. A broken compiler may have kept a better program in another language from being chosen,
-// so it first tests the tools of each language.
+// confirmChoice repeats the choice among the submission's programs, and returns [grader.ErrUnconfirmed] if it differs from the
+// first choice. A broken compiler may have kept a better program in another language from being chosen, so it first tests the
+// tools of each language.
 func (b *builder) confirmChoice(ctx context.Context, staged intake.Staged, first intake.Choice) error {
 	checked := map[string]bool{}
 	for _, candidate := range staged.Candidates {
@@ -83,7 +86,8 @@ func (b *builder) confirmChoice(ctx context.Context, staged intake.Staged, first
 	return nil
 }
 
-// failedBuild returns the result of a program that could not be built. If a grade is at stake, the build must fail twice.
+// failedBuild returns the result of a program that could not be built. If the result is a grade, it chooses and builds the
+// program a second time, and returns [grader.ErrUnconfirmed] if the choice differs or that build succeeds.
 func (p *pipeline) failedBuild(ctx context.Context, choice intake.Choice, built builtProgram, try attempt) (result.Result, error) {
 	r, err := p.buildFailureResult(ctx, p.runners[0], built)
 	if err != nil || r.Verdict == result.JudgeError {

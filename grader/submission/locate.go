@@ -66,13 +66,15 @@ func (g Grader) locate(ctx context.Context, runners []runner.Runner, prepared to
 	case slices.ContainsFunc(found.locations, result.Location.IsEdit):
 	case search.OutOfTime || budget.Err() != nil:
 		found.note = locate.OutOfTime(wait)
-	case search.OutOfCPU && (g.LocateTime != 0 || !namesFault(r)): // the short budget is for reports that need no line
+	// The default budget is short on purpose if the report already names a fault, so running out of it needs no note then.
+	case search.OutOfCPU && (g.LocateTime != 0 || !namesFault(r)):
 		found.note = locate.OutOfCPU(g.editBudget(r))
 	}
 	return found, ctx.Err()
 }
 
-// findLines returns the lines of a crash, of the compiler's warnings and of edits.
+// findLines collects the suspect source lines from three sources: where the program crashes or loops, where the compiler
+// warns, and where a small edit makes cases pass. For a program that was written for another exercise it uses only the first.
 func (g Grader) findLines(ctx context.Context, runners []runner.Runner, prepared toolchain.Prepared, r result.Result, other otherExercise) locate.Findings {
 	r.Locations = g.crashLocations(ctx, runners[0], prepared, r)
 	if other != "" {
@@ -80,7 +82,8 @@ func (g Grader) findLines(ctx context.Context, runners []runner.Runner, prepared
 	}
 	r.Locations = append(r.Locations, g.warningLocations(ctx, runners[0], prepared, r)...)
 	found := g.editLocations(ctx, runners, prepared, r)
-	// Once every case passes, a compiler warning would only distract, unless it is on the line after the edit.
+	// If an edit makes every visible case pass, drop the compiler's warnings, which would only distract. Keep a warning that
+	// is on the line directly after such an edit.
 	fixes := slices.DeleteFunc(slices.Clone(found.Locations), func(l result.Location) bool { return !l.FixesAll() })
 	others := slices.DeleteFunc(r.Locations, func(location result.Location) bool {
 		isOnLineBefore := func(edit result.Location) bool { return edit.File == location.File && edit.Line+1 == location.Line }
@@ -99,9 +102,10 @@ func failedVisibleCase(r result.Result) bool {
 	return slices.ContainsFunc(r.Cases, func(c result.CaseResult) bool { return !c.Hidden && c.Verdict != result.Accepted })
 }
 
-// faultExamples returns the traces that show the diagnosed faults, also as cases. For an unfinished program it returns only
-// that of the stage to write next (result.Step). If a hidden case failed, a trace or a key might reveal that case.
-// It then returns only those of broken rules, which are the same for every program.
+// faultExamples returns the examples of the diagnosed faults, and the trace of each example as a case that can be run. For an
+// unfinished program it returns only the example of the stage to write next (r.Step). If a hidden case failed, an example's
+// trace or the key of its fault might reveal something about that case. It then returns only the examples of broken rules,
+// which come from traces that are the same for every program.
 func (g Grader) faultExamples(r result.Result) (examples []result.Example, traces []trial.Case) {
 	for _, example := range r.Examples() {
 		trace, err := g.Suite.CounterexampleCase(example.Counterexample)

@@ -36,7 +36,7 @@ func (g Grader) crashLocations(ctx context.Context, r runner.Runner, prepared to
 		}
 	}
 	find := g.loopLocation
-	if graded.CrashedVisibly() { // in a case that is not hidden
+	if graded.CrashedVisibly() {
 		find = g.crashLocation
 	}
 	location, found := find(ctx, rerun, graded)
@@ -123,7 +123,7 @@ func (g Grader) crashLocation(ctx context.Context, rerun locate.Rerun, r result.
 func (g Grader) loopLocation(ctx context.Context, rerun locate.Rerun, r result.Result) (result.Location, bool) {
 	minCPU := rerun.Limits.CPU / 5 // a program that used less was mostly waiting
 	for _, caseResult := range r.Cases {
-		isUnmeasured := runtime.GOOS == "windows" && caseResult.CPUMS == 0 // as under Wine
+		isUnmeasured := runtime.GOOS == "windows" && caseResult.CPUMS == 0 // Wine, for example, reports no CPU time
 		waited := time.Duration(caseResult.CPUMS)*time.Millisecond < minCPU && !isUnmeasured
 		if caseResult.Hidden || caseResult.Verdict != result.TimeLimitExceeded || waited {
 			continue
@@ -135,8 +135,9 @@ func (g Grader) loopLocation(ctx context.Context, rerun locate.Rerun, r result.R
 	return result.Location{}, false
 }
 
-// inputOf returns the input of a visible case that failed, or nil. The evidence lacks it if the
-// trace is long, or if the program failed after its last reply, such as at the end of the input.
+// inputOf returns the input of a visible case that failed, or nil. It takes the input from the case's evidence if it can, and
+// otherwise from the suite. The evidence lacks the input if the trace is long, or if the program failed after its last reply,
+// such as at the end of the input.
 func (g Grader) inputOf(caseResult result.CaseResult) []byte {
 	if caseResult.Evidence != nil && len(caseResult.Evidence.Trace) > 0 {
 		return []byte(strings.Join(caseResult.Evidence.Trace, "\n") + "\n")

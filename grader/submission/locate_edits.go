@@ -15,8 +15,9 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// editLocations searches for the line at which a small change removes one of the first findings and, in Python, for the first
-// variable that holds a wrong value. It edits the lines of result.Locations first.
+// editLocations searches for a source line at which a small edit fixes one of the first faults in the report. In Python it
+// also searches for the first variable that holds a wrong value. In other languages, the lines that are already suspected
+// (r.Locations) are edited first.
 func (g Grader) editLocations(ctx context.Context, runners []runner.Runner, prepared toolchain.Prepared, r result.Result) locate.Findings {
 	if syntax, _ := prepared.EditableSources(); syntax == nil && !prepared.HasEditSearch() {
 		return locate.Findings{}
@@ -35,12 +36,15 @@ func (g Grader) editLocations(ctx context.Context, runners []runner.Runner, prep
 		search.Field = cmp.Or(search.Field, examples[target.Case].Field)
 	}
 	if r.FailsWhen != nil && !r.FailedHiddenCase() {
-		search.Words = r.FailsWhen.Words // keywords of the lines that may cause failures under that condition
+		// The program fails only under a known condition. Pass on the keywords of the lines that usually cause such failures.
+		search.Words = r.FailsWhen.Words
 	}
 	return search.Search(ctx, runners)
 }
 
-// topicOf returns the ids that say what the fault of an example is about.
+// topicOf returns the key of an example's fault, followed by the ids of the related mistakes and rules. The search for an edit
+// uses them to guess which source lines matter. If a hidden case failed, it returns only the key, since the rest of the
+// diagnosis may derive from that case.
 func topicOf(example result.Example, r result.Result) locate.Topic {
 	ids := locate.Topic{example.Fault}
 	if r.FailedHiddenCase() {
@@ -69,7 +73,7 @@ func topicOf(example result.Example, r result.Result) locate.Topic {
 func (g Grader) editGoal(ctx context.Context, r result.Result) (locate.Goal, bool) {
 	atLimit := r.Verdict == result.TimeLimitExceeded || r.Verdict == result.MemoryLimitExceeded
 	if atLimit && passedNoCase(r) {
-		return locate.Goal{}, false // if the program never ends, nor would most of the edited copies
+		return locate.Goal{}, false // if the program always reaches a limit, so would most of its edited copies
 	}
 	if len(r.NotBegun) > 1 && slices.Contains(r.NotBegun, r.NextStage) || r.OtherDialect != "" {
 		debuglog.Fallback(ctx, "search for an edit", "the next stage and others are not begun, or the program is in another dialect")
@@ -81,7 +85,8 @@ func (g Grader) editGoal(ctx context.Context, r result.Result) (locate.Goal, boo
 		debuglog.Fallback(ctx, "search for an edit", err)
 		return locate.Goal{}, false // the grade is valid without a location
 	}
-	// The exam is too long to run for each edit. If it has failed, its reduced trace is among the examples.
+	// Long cases, such as those of the exam, take too much time to run for each edit. If the program failed the exam, a
+	// shortened form of the failing trace is among the examples below.
 	visible = slices.DeleteFunc(visible, func(c trial.Case) bool { return c.Long })
 	examples, traces := g.faultExamples(r)
 	goal := locate.Goal{
@@ -101,7 +106,8 @@ func (g Grader) editGoal(ctx context.Context, r result.Result) (locate.Goal, boo
 	for i, example := range examples {
 		goal.Faults = append(goal.Faults, example.Fault)
 		causesRule := slices.ContainsFunc(r.Rules, func(rule result.Rule) bool { return slices.Contains(rule.Faults, example.Fault) })
-		if !causesRule && len(goal.Targets) < maxTargets { // the rule's trace serves for its causes
+		// A mistake or behavior that breaks a rule needs no target of its own, because the broken rule's example covers it.
+		if !causesRule && len(goal.Targets) < maxTargets {
 			goal.Targets = append(goal.Targets, targetOf(i, example, goal, r))
 		}
 	}
@@ -116,12 +122,13 @@ func (g Grader) editBudget(r result.Result) time.Duration {
 	return cmp.Or(g.LocateTime, locate.Budget)
 }
 
-// maxTargets is how many findings the search aims at. Each costs a further run of every edit.
+// maxTargets is how many of the report's faults the search for an edit tries to fix. Each of them costs one more run of every
+// edited program.
 const maxTargets = 3
 
-// targetOf returns the target for the example that is the case with the given index. It lets an edit count although
-// the program's other faults remain, if the finding can be tested apart from them. That is so for a broken rule, and for
-// one of several mistakes that together explain all of the output.
+// targetOf returns what an edit must achieve to count as a fix for the fault of an example, whose trace is goal.Cases[index].
+// If the fault can be tested separately from the program's other faults, the target accepts an edit even though those remain.
+// That is possible for a broken rule, and for one of several mistakes that together explain all of the output.
 func targetOf(index int, example result.Example, goal locate.Goal, r result.Result) locate.Target {
 	target := locate.Target{Case: index, Topic: topicOf(example, r)}
 	if r.IsExact() && len(r.Mistakes)+len(r.Behavior) == 1 && !r.FailedHiddenCase() { // there is no other fault
@@ -142,10 +149,10 @@ func targetOf(index int, example result.Example, goal locate.Goal, r result.Resu
 	return target
 }
 
-// stagesInProgress returns the ids of the stages that the student is working on. They run from the first stage
-// through that of result.Step or, if earlier, up to a stage that is not begun and follows a failed one. If that
-// includes every stage of the track, it returns nil. The argument partOfSuite says that the result covers only a
-// selection of the cases.
+// stagesInProgress returns the ids of the stages that the student has worked on. The list begins with the first stage and ends
+// with the stage to write next (r.Step). It ends earlier if, after the first failed stage, it meets a stage that is not begun.
+// If nothing ends the list, stagesInProgress returns nil, which means all stages. If partOfSuite is set, r covers only a
+// selection of the cases, and it returns the stages of that selection instead of nil.
 func stagesInProgress(r result.Result, partOfSuite bool) []string {
 	var stages []string
 	for _, stage := range r.Stages {

@@ -33,8 +33,8 @@ type OtherDialect struct {
 	Notes []string
 }
 
-// A mismatch explains a failure by what the program is for, rather than by its rules. It can also say that a program
-// which passes is for another track.
+// A mismatch explains a failure that is not due to a wrong rule: the program is empty or silent, or was written for another
+// dialect, track or lesson. For a program that passes, it can say that the program also implements another track.
 type mismatch struct {
 	notes    []string
 	cause    *result.IOError // the fault to fix first
@@ -44,7 +44,8 @@ type mismatch struct {
 	alsoTrack string // the track whose commands a passing program answers too, or ""
 }
 
-// An otherExercise says in what respect a program was written for another exercise. It is the id of the cause.
+// An otherExercise says what else a program was written for: another course, edition, lesson, dialect or track. Its value is
+// also the ID of the [result.IOError] that reports this.
 type otherExercise string
 
 const (
@@ -55,7 +56,8 @@ const (
 	forOtherTrack   otherExercise = "other-track"
 )
 
-// notedCause returns a mismatch with notes that give the evidence, and a cause whose hint says what to do.
+// notedCause returns the mismatch for a program that was written for another exercise. The title and the hint become its
+// cause, which tells the student what to do, and the notes give the evidence.
 func notedCause(other otherExercise, title, hint string, notes ...string) mismatch {
 	return mismatch{notes: notes, cause: &result.IOError{ID: string(other), Title: title, Hint: hint}, other: other}
 }
@@ -67,7 +69,7 @@ func (g Grader) explainMismatch(ctx context.Context, runners []runner.Runner, pr
 		return g.furtherTrack(ctx, runners[0], program)
 	}
 	if hasIOError(r, hints.DoesNotExit) || hasIOError(r, hints.DebugPrint) && r.PassedNothing() {
-		return mismatch{}, nil // it was written for this track, and further runs would fail for the same reason
+		return mismatch{}, nil // the program is for this track, and further runs would fail for the same reason
 	}
 	source := sourceOf(path)
 	g.Options = g.retryOptions(r.Verdict == result.TimeLimitExceeded)
@@ -91,7 +93,7 @@ func (g Grader) explainMismatch(ctx context.Context, runners []runner.Runner, pr
 			found.notes = append(found.notes, other.note(r.Track))
 		}
 		return found, err
-	case len(r.Notes) == 0: // otherwise it was found to use this track's other dialect
+	case len(r.Notes) == 0: // a note would mean that the program is already known to use this track's other dialect
 		other, err := g.otherTrackOf(ctx, runners, program, nil)
 		if other != nil {
 			found = other.mismatch(other.Hint, found.notes)
@@ -118,7 +120,8 @@ type usedDialect struct {
 	likeStarter bool // the program may be the starter
 }
 
-// otherDialectOf returns the second dialect if the program prints replies in it, or if its source has its names.
+// otherDialectOf returns the alternative dialect (Grader.OtherDialect) if the program prints replies in it, or if its source
+// spells the output fields as that dialect does. Otherwise it returns the zero value.
 func (g Grader) otherDialectOf(ctx context.Context, runners []runner.Runner, program grader.Program, options grader.Options, source sourceFile) (usedDialect, error) {
 	if g.OtherDialect == nil {
 		return usedDialect{}, nil
@@ -134,9 +137,9 @@ func (g Grader) otherDialectOf(ctx context.Context, runners []runner.Runner, pro
 	return usedDialect{other, likeStarter}, nil
 }
 
-// dialectFinding is what a result says about a program that uses the second dialect.
+// dialectFinding is what a result says about a program that uses the alternative dialect (Grader.OtherDialect).
 type dialectFinding struct {
-	name  string // that dialect, unless the program was graded in it
+	name  string // the name of the program's dialect; "" if the program was graded again in it
 	notes []string
 }
 
@@ -167,7 +170,8 @@ func (g Grader) otherLesson(ctx context.Context, r runner.Runner, program grader
 		}
 		return notedCause(forOtherCourse, "the program is for another course", advice, course.OtherNote())
 	}
-	// A program for this edition may have a constant with the older edition's word as its name.
+	// The older edition's word alone proves nothing, since a program for this edition may use it as the name of a constant. So
+	// also require that the source lacks the first keyword of this edition's header.
 	if source.mentions(dialect.OlderEditionWord) && !source.mentions(model.Grammar.Header[0].Name) {
 		note := "The program reads " + dialect.OlderEditionWord + ". " + dialect.OlderEdition
 		return notedCause(forOtherEdition, "the program is for an older edition of the course", advice, note)

@@ -43,9 +43,11 @@ func (g Grader) otherTracks(source *sourceFile) ([]OtherTrack, error) {
 	}), err
 }
 
-// otherTrackOf returns another track whose first cases a failing program passes, or answers as that track's starter
-// does, or else nil. If source is not nil, it tries only the tracks that have further commands, all of which the source
-// mentions. A program for such a track passes some cases of this one, so its output alone cannot reveal that.
+// otherTrackOf returns the track that a failing program was written for, or nil. It runs the program on two cases of each
+// other track, and picks a track if the program passes them, or prints what that track's starter prints.
+//
+// Pass a source for a program that passes some cases of the graded track, and so may be for a track that extends it. Only
+// those tracks are then tried that have additional commands, and all of whose commands the source mentions.
 func (g Grader) otherTrackOf(ctx context.Context, runners []runner.Runner, program grader.Program, source *sourceFile) (*OtherTrack, error) {
 	others, err := g.otherTracks(source)
 	if err != nil {
@@ -66,8 +68,9 @@ func (g Grader) otherTrackOf(ctx context.Context, runners []runner.Runner, progr
 	return nil, nil
 }
 
-// furtherTrack finds out whether a program that passes every case was written for a track that adds commands to this
-// one. The program may be unfinished or wrong there, so one reply of a kind that this track lacks is enough.
+// furtherTrack finds out whether a program that passes every case was written for a track that adds commands to the graded
+// one. The program may be unfinished or wrong on that other track, so it need not pass any case there. It is enough that it
+// prints one reply of a kind that only the other track has.
 func (g Grader) furtherTrack(ctx context.Context, r runner.Runner, program grader.Program) (mismatch, error) {
 	source, model := allSourcesOf(program), g.Suite.Model()
 	others, err := g.otherTracks(&source)
@@ -90,7 +93,7 @@ func (g Grader) printsReplyOf(ctx context.Context, r runner.Runner, program grad
 	if err != nil || len(first) == 0 {
 		return false
 	}
-	// A right program need not end on input that its own track never has.
+	// Even a correct program may hang on another track's input, so use the limits for a program that has already timed out.
 	outcome, err := r.Run(ctx, program.Spec, first[0].Input, g.retryOptions(true /* timedOut */).Limits)
 	if err != nil {
 		return false

@@ -15,11 +15,13 @@ type pipeline struct {
 	progress func()
 }
 
-// steps is the whole way of a submission: choose, build, run, confirm, score, diagnose, locate. Besides the errors
-// of [Grader.Grade], it returns [grader.ErrUnconfirmed] if the score does not stand.
+// steps makes one attempt to grade the submission: choose, build, run, confirm, score, diagnose, locate. Besides the errors of
+// [Grader.Grade], it returns [grader.ErrUnconfirmed] if a step gave another result when it was repeated. The caller must then
+// start over.
 func (p *pipeline) steps(ctx context.Context, try attempt) (outcome, error) {
 	choice, ran, err := p.chooseProgram(ctx)
-	defer func() { ran.close() }() // the warm processes are running even after an error
+	// Close even after an error, since interpreters or JVMs that were started for warm runs may still be running.
+	defer func() { ran.close() }()
 	if err != nil {
 		return unscored(p.machineFaultResult(grader.Program{Name: p.name}, err))
 	}
@@ -46,7 +48,7 @@ func (p *pipeline) steps(ctx context.Context, try attempt) (outcome, error) {
 		p.Options.Scored(p.assemble(found))
 	}
 
-	// The score stands. From here on, a fault of ours only shortens the report.
+	// The score is now final. If one of the following steps fails, the report only loses that step's findings.
 	found.diagnosis, err = ran.Diagnose(ctx, ran.runs, found.scored)
 	if err == nil {
 		diagnosed := p.assembleRuns(found)
@@ -65,8 +67,9 @@ func (p *pipeline) steps(ctx context.Context, try attempt) (outcome, error) {
 	return outcome{result: result, scored: true}, ctx.Err()
 }
 
-// chooseProgram chooses the program to grade. If the first one is fully right, the others need not be tried. It then
-// also returns the runs that have shown this.
+// chooseProgram chooses which of the submission's programs to grade. As a shortcut, it may first run the likeliest program on
+// all cases: if that passes them all, the others need not be tried. It then also returns those runs, so that the caller need
+// not repeat them. Otherwise the returned execution is the zero value.
 func (p *pipeline) chooseProgram(ctx context.Context) (intake.Choice, execution, error) {
 	if first := p.staged.Candidates[0]; !p.Local && p.runsAllCases() && p.staged.FirstMaySuffice() {
 		if built := p.build(ctx, first); built.err == nil && len(p.Products(ctx, first)) == 0 {
@@ -81,10 +84,10 @@ func (p *pipeline) chooseProgram(ctx context.Context) (intake.Choice, execution,
 	return choice, execution{}, err
 }
 
-// execution is a program that has run the cases.
+// An execution holds the runs of a program on the cases, together with the [grader.Grading] that takes the further steps.
 type execution struct {
 	*grader.Grading
-	grader  Grader // with the suite that was run
+	grader  Grader // the settings; their Suite is that of the other dialect if grading switched to it
 	runs    grader.Runs
 	dialect dialectFinding
 	err     error // why the runs ended early
@@ -100,7 +103,9 @@ func (e execution) close() {
 	}
 }
 
-// run runs the cases. If none passes, it tests the machine and tries the other dialect.
+// run runs the program on the cases. If none passes, it checks that the language's tools work on this machine. If the program
+// also printed no reply, it checks whether the program uses the other dialect, and runs that dialect's cases instead if
+// OtherDialect.Switch says so.
 func (p *pipeline) run(ctx context.Context, choice intake.Choice, built builtProgram) (ran execution, err error) {
 	ran = p.begin(ctx, built)
 	if ran.runs, err = ran.Run(ctx, p.progress); err != nil || !ran.runs.NonePassed() {

@@ -101,10 +101,11 @@ func (g Grader) courseRisks(r result.Result, prepared toolchain.Prepared) []resu
 	if r.Dialect != dialect.Course {
 		all = append(all, result.Risk{ID: "dialect", Text: fmt.Sprintf("It was checked in the dialect %s, not in the course's.", r.Dialect)})
 	}
-	return append(all, r.RunRisks...) // those that showed when the program ran
+	return append(all, r.RunRisks...) // RunRisks are the risks that were seen in the program's runs
 }
 
-// longNote returns a note if a program in C or C++ has 32-bit offsets on a system where long has only that many bits.
+// longNote returns a note about the type long, which has only 32 bits on Windows. It does so if a program in C or C++ is
+// graded on Windows and makes the mistake offsets-in-32-bits. The argument system is a value of runtime.GOOS.
 func longNote(r result.Result, system string) []string {
 	wraps := slices.ContainsFunc(r.Mistakes, func(c result.Claim) bool { return c.IsShown() && c.ID == "offsets-in-32-bits" })
 	if system != "windows" || !wraps || r.Language != "C" && r.Language != "C++" {
@@ -127,7 +128,8 @@ func withoutFolder(r result.Result, folder string) result.Result {
 	if folder == "" {
 		return r
 	}
-	relative := strings.NewReplacer(folder+string(filepath.Separator), "", "file:///"+filepath.ToSlash(folder)+"/", "").Replace // the URL is that of Windows
+	// On Windows, the folder may also appear as a file URL, which has forward slashes.
+	relative := strings.NewReplacer(folder+string(filepath.Separator), "", "file:///"+filepath.ToSlash(folder)+"/", "").Replace
 	makeRelative := func(lines []string) {
 		for i, line := range lines {
 			lines[i] = relative(line)
@@ -151,7 +153,8 @@ func withoutFolder(r result.Result, folder string) result.Result {
 	return r
 }
 
-// counterexamples returns all that a result holds. [result.Result.Examples] has only one for each fault.
+// counterexamples returns every counterexample in a result. In contrast, [result.Result.Examples] returns only one for each
+// fault.
 func counterexamples(r result.Result) []*result.Counterexample {
 	all := []*result.Counterexample{r.Counterexample}
 	if r.Step != nil {

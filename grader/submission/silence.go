@@ -13,7 +13,8 @@ import (
 	"isrgrade/runner"
 )
 
-// explainSilence extends the hint about a program that prints nothing with whether it reads its input.
+// explainSilence is for a program that prints nothing. It returns a copy of the result's IOError whose hint also says whether
+// the program reads its input, if that can be found out. It returns nil for any other program.
 func (g Grader) explainSilence(ctx context.Context, r runner.Runner, program grader.Program, graded result.Result) *result.IOError {
 	if !hasIOError(graded, hints.NoOutput) {
 		return nil
@@ -31,7 +32,7 @@ func hasIOError(r result.Result, id string) bool {
 	return r.IOError != nil && r.IOError.ID == id
 }
 
-// pipeSize is how many bytes a pipe holds on every system.
+// pipeSize is the number of bytes that can be written to a pipe without blocking, on every supported system.
 const pipeSize = 4096
 
 // readsInput runs the program on the shortest visible case that has a reply, and reports whether it read any of

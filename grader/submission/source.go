@@ -14,7 +14,8 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// sourceFile is the single source file of a submission, or the zero value.
+// sourceFile is the source text of a submission, which is searched for words to guess what the program was written for. The
+// zero value means that there is no single source file to read.
 type sourceFile struct {
 	name         string
 	text         []byte
@@ -51,7 +52,8 @@ func sourceOf(path string) sourceFile {
 
 func (s sourceFile) mentions(word string) bool { return bytes.Contains(s.text, []byte(word)) }
 
-// allSourcesOf returns the first source files in a program's folder as one text, which has no name.
+// allSourcesOf returns the text of up to 20 source files in a program's folder, concatenated into one sourceFile without a
+// name.
 func allSourcesOf(program grader.Program) (all sourceFile) {
 	const maxFiles = 20
 	if program.Folder == "" {

@@ -43,20 +43,22 @@ type Grader struct {
 	// Locate enables the search for the faulty source lines. ShowFix keeps the corrected lines in the
 	// result.
 	Locate, ShowFix bool
-	// AllowEdits lets that search run edited copies of a program that may reach files, processes or the network, even
-	// without a sandbox. Set it only for the user's own program.
+	// AllowEdits lets the search for the faulty lines run edited copies of a program that may reach files, processes or the
+	// network, even without a sandbox. Set it only for the user's own program.
 	AllowEdits bool
-	// LocateTime is the CPU time, on each processor, in which that search tries edits. Zero means 20 seconds, or five if
-	// a mistake or a rule is named.
+	// LocateTime is the CPU time, on each processor, that the search for the faulty lines may spend on trying edits. Zero
+	// means 20 seconds, or five if the report already names a fault.
 	LocateTime time.Duration
-	// LocateWait limits the wall time of the search, for a user who is waiting. Zero sets only a distant backstop, so
-	// that the lines do not depend on the load of the machine.
+	// LocateWait limits the wall time of the search for the faulty lines, for a user who is waiting. Zero means a very
+	// generous limit, so that the lines that are found do not depend on the load of the machine.
 	LocateWait time.Duration
-	// EndSearch, if not nil, ends that search when it is closed. Close it when the program has changed.
+	// EndSearch, if not nil, ends the search for the faulty lines when it is closed. Close it when the program's source has
+	// changed.
 	EndSearch <-chan struct{}
-	// BeforeLocating, if not nil, receives the result before that search.
+	// BeforeLocating, if not nil, receives the result just before the search for the faulty lines begins.
 	BeforeLocating func(result.Result)
-	// NewRunner, if not nil, replaces the runners after a judge error, for one more try. The caller closes what it returns.
+	// NewRunner, if not nil, opens a new runner after a judge error, since the old runners may be broken. The submission is
+	// then graded once more with it. The caller must close the runners that NewRunner returns.
 	NewRunner func(context.Context) (runner.Runner, error)
 	// MissingIsZero makes a submission with nothing to run a compile_error instead of an error.
 	MissingIsZero bool
@@ -112,7 +114,8 @@ func (g Grader) GradeStaged(ctx context.Context, runners []runner.Runner, staged
 
 func (g Grader) runsAllCases() bool { return g.Whole == nil || g.Whole.Len() == g.Suite.Len() }
 
-// GradeConfirmed is like [Grader.GradeStaged], for a grade that is stored: it rules out a fault of the machine.
+// GradeConfirmed is like [Grader.GradeStaged], for a grade that is stored. To rule out a temporary fault of the machine, it
+// repeats a failed build and the doubtful failed cases, and starts over if the outcome differs.
 func (g Grader) GradeConfirmed(ctx context.Context, runners []runner.Runner, staged intake.Staged, name string, progress func()) (result.Result, error) {
 	g.Options.IsGrade = true
 	return g.GradeStaged(ctx, runners, staged, name, progress)
@@ -132,7 +135,8 @@ func (g Grader) toolchainOptions(ctx context.Context, submission toolchain.Submi
 	return options
 }
 
-// passedNoCase reports whether the program ran, passed no case, and makes no known mistake.
+// passedNoCase reports whether the program passed no case, and the diagnosis found neither a named mistake nor a
+// [result.Behavior]. It reports false after a judge error.
 func passedNoCase(r result.Result) bool {
 	return r.Verdict != result.JudgeError && len(r.Mistakes)+len(r.Behavior) == 0 &&
 		!slices.ContainsFunc(r.Cases, func(c result.CaseResult) bool { return c.Verdict == result.Accepted })

@@ -7,15 +7,16 @@ import (
 	"isrgrade/reference"
 )
 
-// maxAligned limits the lines of each output that are aligned. One command prints fewer.
+// maxAligned limits how many lines of the expected and of the printed output are aligned with each other. It is more than any
+// one command prints.
 const maxAligned = 120
 
-// An outputLine is a line of the right or of the printed output.
+// An outputLine is a line of the expected or the printed output, parsed so that the two outputs can be aligned.
 type outputLine struct {
-	text    string // normalized
+	text    string // the line after normalization, such as the removal of trailing blanks
 	printed string
 	reply   *reference.Fitted // nil if the line is no reply
-	name    string            // of the kind of reply
+	name    string            // the name of the kind of reply, as in the grammar
 	id      string            // the request or broker that the reply is about, or ""
 }
 
@@ -51,8 +52,11 @@ func wrongValues(want, got outputLine) []int {
 	return positions
 }
 
-// The costs of an alignment. Pairing two unequal lines, or reordering some, is cheaper than calling one line missing and
-// another extra.
+// These are the costs in the edit distance between the expected and the printed output. A missing or extra line costs gapCost.
+// Pairing two unequal replies about the same request or broker costs pairCost, plus valueCost for each wrong value. Pairing
+// lines that are only loosely related costs looseCost, and unrelated ones impossibleCost. A block of reordered lines costs
+// orderCost. The values make it cheaper to pair related lines, or to reorder some, than to call one line missing and another
+// extra.
 const (
 	gapCost        = 100
 	pairCost       = 100
@@ -62,7 +66,8 @@ const (
 	impossibleCost = 3 * gapCost
 )
 
-// costOfPair returns the cost of taking a printed line for the program's version of an expected one.
+// costOfPair returns the cost of aligning a printed line with an expected one, that is, of assuming that the program meant to
+// print want when it printed got.
 func costOfPair(want, got outputLine) int {
 	switch {
 	case want.text == got.text:
@@ -80,7 +85,7 @@ func costOfPair(want, got outputLine) int {
 	switch {
 	case want.id == got.id:
 		return pairCost + valueCost*wrong
-	case wrong == 1: // only the id
+	case wrong == 1: // the lines differ only in the request or broker that they are about
 		return looseCost
 	}
 	return impossibleCost
@@ -110,7 +115,9 @@ func firstKind(want, got []outputLine) string {
 	if n := reordered(want, got); n > 0 && orderCost+cost[n][n] <= cost[0][0] {
 		return result.DifferenceOrder
 	}
-	// The cheapest alignment may call a line missing although the program prints it, with other values, a little later.
+	// The cheapest alignment may call a line missing although the program prints it a little later, with other values. That
+	// would mislead, so a line counts as missing or extra only if the other output has too few lines with its subject and
+	// time.
 	mayBeMissing, mayBeExtra := !isMatched(want, got), !isMatched(got, want)
 	kind, least := result.DifferenceValue, cost[1][1]+costOfPair(want[0], got[0])
 	if mayBeMissing && cost[1][0]+gapCost < least {
@@ -122,7 +129,8 @@ func firstKind(want, got []outputLine) string {
 	if kind != result.DifferenceValue || costOfPair(want[0], got[0]) < impossibleCost {
 		return kind
 	}
-	switch { // the first lines are not versions of each other
+	// The two first lines are unrelated, so their difference cannot be called a wrong value.
+	switch {
 	case mayBeMissing:
 		return result.DifferenceMissing
 	case mayBeExtra:
@@ -136,15 +144,18 @@ func (l outputLine) hasSubjectOf(other outputLine) bool {
 	return l.reply != nil && other.reply != nil && l.name == other.name && l.id == other.id
 }
 
-// isVersionOf reports whether two lines have the same subject and time, so that a reader takes one for the other.
+// isVersionOf reports whether two lines are the same kind of reply, about the same request or broker, at the same time. A
+// reader would regard them as the same line, even if other values differ.
 func (l outputLine) isVersionOf(other outputLine) bool {
 	return l.hasSubjectOf(other) && l.time() == other.time()
 }
 
-// isMatched reports whether the other output has a version of the first line for each one that lines has.
+// isMatched reports whether lines[0] has a counterpart in the other output. It counts the replies with the same subject and
+// time as lines[0] (see [outputLine.isVersionOf]), and requires other to have at least as many as lines has.
 func isMatched(lines, other []outputLine) bool {
 	first := lines[0]
-	if first.reply == nil || len(other) == maxAligned && other[maxAligned-1].time() == first.time() { // not all versions can be counted
+	// If other was cut off at maxAligned among the lines with this time, the count would be incomplete.
+	if first.reply == nil || len(other) == maxAligned && other[maxAligned-1].time() == first.time() {
 		return false
 	}
 	return countLines(other, first.isVersionOf) >= countLines(lines, first.isVersionOf)
@@ -160,16 +171,19 @@ func countLines(lines []outputLine, matches func(outputLine) bool) int {
 	return count
 }
 
-// outOfOrder returns how many first lines of each output show a wrong order.
+// outOfOrder is for outputs whose first lines are in the wrong order. It returns how many lines from the start of each output
+// a report must show to make that visible.
 func outOfOrder(want, got []outputLine) int {
 	if count := reordered(want, got); count > 0 {
 		return count
 	}
-	// Some values differ too.
+	// The outputs differ in values as well as in order. Include enough lines that the first line of each output has its
+	// counterpart in the other.
 	return 1 + max(slices.IndexFunc(got, want[0].isVersionOf), slices.IndexFunc(want, got[0].isVersionOf))
 }
 
-// reordered returns the least number of first lines that are the same in both outputs apart from their order, or 0.
+// reordered returns the smallest n for which the first n lines of both outputs are the same apart from their order, or 0 if
+// there is no such n.
 func reordered(want, got []outputLine) int {
 	var wanted, printed []string
 	for i := range min(len(want), len(got)) {

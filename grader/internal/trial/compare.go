@@ -26,7 +26,8 @@ func otherOrder(field, order string) Leniency {
 	return Leniency("the " + field + " is not in " + order)
 }
 
-// Difference is the first wrong line of output, by position. [Run.Difference] aligns the outputs.
+// Difference is the first wrong line of output, found by comparing the lines position by position. In contrast,
+// [Run.Difference] first aligns the outputs, and so recognizes a missing or extra line in the middle.
 type Difference struct {
 	Line     int    // index in the output, from 0
 	Expected string // "" when the line is extra
@@ -34,7 +35,7 @@ type Difference struct {
 	Field    string // the name of a reply's field, "t" for its time, or one of the constants below
 }
 
-// IsInField reports whether the lines are replies of one kind that differ in a field.
+// IsInField reports whether the expected and the actual line are the same kind of reply, and differ in the value of a field.
 func (d *Difference) IsInField() bool {
 	return !slices.Contains([]string{FieldFormat, FieldOtherReply, FieldMissing, fieldExtra, fieldLineEnd}, d.Field)
 }

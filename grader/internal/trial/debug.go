@@ -26,8 +26,9 @@ type Debug struct {
 	Proven bool
 }
 
-// Judge compares the output of the run, whose Outcome is set, and sets its verdict. If the output has lines
-// that may be debug prints, it also judges the other lines, for [WithoutDebugPrints].
+// Judge compares the program's output with the expected output, and sets r.Comparison and r.Verdict. The caller must have set
+// r.Outcome. If the output has lines that may be debug prints, Judge also judges the output without them, and keeps that
+// second result for [WithoutDebugPrints].
 func (r *Run) Judge(output []byte, strict bool) {
 	r.judge(output, strict)
 	if len(r.Replies) == len(r.Lines) {
@@ -47,8 +48,9 @@ func (r *Run) judge(output []byte, strict bool) {
 	}
 }
 
-// WithoutDebugPrints returns the runs as they would be if the program had no debug prints. It returns them
-// unchanged, and false, unless a run proves that it has some. Points never come from these runs.
+// WithoutDebugPrints returns the runs as they would be if the program had no debug prints, and true. If no run proves that the
+// program has debug prints (see Debug.Proven), it returns the runs unchanged, and false. The cleaned runs serve only to
+// explain failures; points are never computed from them.
 func WithoutDebugPrints(runs []Run) ([]Run, bool) {
 	cleaned := make([]Run, len(runs))
 	for i := range runs {
@@ -71,7 +73,8 @@ func (r *Run) WithoutDebugPrints() Run {
 // SplitDebugPrints returns the output without the lines that may be debug prints. Malformed replies stay.
 // If there are too few replies, the lines that have most of a reply's labels stay too.
 func (c *Case) SplitDebugPrints(output []byte) (rest []byte, debug Debug) {
-	if len(output) > maxDebugOutput || bytes.Count(output, []byte("\n")) > 10*maxLines(len(c.Expected)) { // a flood
+	// Do not search a flood of output for debug prints.
+	if len(output) > maxDebugOutput || bytes.Count(output, []byte("\n")) > 10*maxLines(len(c.Expected)) {
 		return output, debug
 	}
 	lines := slices.Collect(strings.Lines(string(output)))
@@ -104,13 +107,15 @@ func (c *Case) IsReply(line string) bool {
 // wordPattern matches the words of a line, without its numbers and punctuation.
 var wordPattern = regexp.MustCompile(`[A-Za-z_]+`)
 
-// MeantAsReply reports whether a line begins as replies do and has all the field labels of one.
+// MeantAsReply reports whether a line of output looks like an attempt at a reply, even a malformed one. Its first word must be
+// that of the case's first expected line, and it must contain all the field labels of some kind of reply.
 func (c *Case) MeantAsReply(line string) bool {
 	begins := len(c.Expected) == 0 || wordPattern.FindString(line) == wordPattern.FindString(c.Expected[0])
 	return begins && c.replyLikeness(line) == 1
 }
 
-// replyLikeness returns the largest share of a reply's field labels that the line has, ignoring case.
+// replyLikeness returns how much a line resembles a reply, from 0 to 1. For each kind of reply it computes the fraction of the
+// field labels that occur in the line, ignoring case, and it returns the highest fraction.
 func (c *Case) replyLikeness(line string) (share float64) {
 	model, words := c.Trace.Model, wordPattern.FindAllString(strings.ToLower(line[:min(len(line), maxQuotedBytes)]), -1)
 	for _, shape := range model.Grammar.Replies { // each kind of reply

@@ -19,8 +19,9 @@ func (r *Run) Difference() *result.Difference {
 	return r.DifferenceAt(r.FirstDiff.Line, r.FirstDiff.Line)
 }
 
-// DifferenceAt aligns the outputs from the expected and the printed line with the given indices on. It returns nil if
-// those lines are the same once they are normalized.
+// DifferenceAt describes how the outputs differ, starting at r.Expected[expected] and r.Lines[printed]. It aligns the lines
+// from there on, to tell a missing, extra or reordered line from a wrong value. It returns nil if the two starting lines are
+// the same once they are normalized.
 func (r *Run) DifferenceAt(expected, printed int) *result.Difference {
 	format := replyFormat{r.Trace.Model, r.Trace.Config.Brokers}
 	want := format.outputLines(r.Expected[expected:], r.Expected[expected:])
@@ -57,7 +58,8 @@ func (r *Run) DifferenceAt(expected, printed int) *result.Difference {
 	return d
 }
 
-// rightLines returns the first few lines of a command that both outputs have, going from the given indices in one direction.
+// rightLines returns up to three correctly printed lines of a command, as context for a difference. It starts at the given
+// indices into the expected and the printed output, and moves backward (direction -1) or forward (+1) while the lines match.
 func (r *Run) rightLines(command, expected, printed, direction int) []string {
 	const maxLines = 3
 	var lines []string
@@ -84,12 +86,13 @@ func (l outputLine) time() int64 {
 	if l.reply == nil {
 		return -1
 	}
-	time, _ := strconv.ParseInt(l.reply.Values[0].Text, 10, 64) // it fits the grammar
+	time, _ := strconv.ParseInt(l.reply.Values[0].Text, 10, 64) // cannot fail: the reply was parsed by the grammar
 	return time
 }
 
-// commandOfExtra returns the command by the end of which a line was printed that comes before the given expected one.
-// That is the last command with the line's time, or else the first with a later time.
+// commandOfExtra returns the index of the command to which a report attributes an extra line, which the program printed just
+// before r.Expected[expected]. It considers the commands from that of the previous expected line to that of this one. Among
+// them it picks the last command with the extra line's time, or else the first with a later time.
 func (r *Run) commandOfExtra(expected int, line outputLine) int {
 	first, last := 0, r.CommandOf(expected)
 	if expected > 0 {
@@ -101,20 +104,22 @@ func (r *Run) commandOfExtra(expected int, line outputLine) int {
 	return last
 }
 
-// when returns the beginning of a sentence on a line of a command.
+// when returns the words that begin the description of a difference, and say at which command the line belongs: "after
+// COMMAND, " or "before COMMAND, ".
 func (r *Run) when(command int, line outputLine) string {
 	if command < 0 {
 		return ""
 	}
 	this, name := r.Trace.Steps[command].Command, r.commandName(command)
-	if time := line.time(); time >= 0 && time < this.Time { // it is the time of a deadline
+	// A line with an earlier time than its command is about a deadline that expired before the command.
+	if time := line.time(); time >= 0 && time < this.Time {
 		return "before " + name + ", "
 	}
 	return "after " + name + ", "
 }
 
-// commandName names a command by its verb. It adds the time, and then the position among the commands of that time, only
-// to tell commands apart.
+// commandName returns the name of a command for use in a sentence. That is its verb, if no other command of the trace has the
+// same verb. Otherwise it adds the time and, if that is still ambiguous, an ordinal, as in "the 2nd FETCH at t=5".
 func (r *Run) commandName(command int) string {
 	this := r.Trace.Steps[command].Command
 	sameVerb, sameTime, position := 0, 0, 0
@@ -159,7 +164,8 @@ func (f replyFormat) describeExtra(want, got []outputLine) string {
 	return f.nameOf(line) + " should not be printed here"
 }
 
-// nameOf names a reply by its command, if it has one, and by the request or broker that it is about.
+// nameOf returns the name of an output line for use in a sentence, such as "the answer to" followed by a command. The name
+// includes the request or broker that the line is about, if any.
 func (f replyFormat) nameOf(line outputLine) string {
 	if line.reply == nil {
 		return "a line"
@@ -194,13 +200,14 @@ func (f replyFormat) describeValues(want, got outputLine) string {
 	switch {
 	case printed.Text == "":
 		return fmt.Sprintf("%s is left blank; it should be %s", field, f.inDialect(right.Text))
-	case f.inDialect(printed.Text) == f.inDialect(right.Text): // both are cut short
+	case f.inDialect(printed.Text) == f.inDialect(right.Text): // the values differ only in the part that shortValue cuts off
 		return field + " has the wrong value"
 	}
 	return fmt.Sprintf("%s has the wrong value %s; it should be %s", field, f.inDialect(printed.Text), f.inDialect(right.Text))
 }
 
-// inDialect returns a value as the program prints it.
+// inDialect returns a value for use in a sentence: translated into the dialect and shortened, or described in words if it is
+// empty.
 func (f replyFormat) inDialect(value string) string {
 	if value == "" {
 		return "blank"
@@ -211,7 +218,8 @@ func (f replyFormat) inDialect(value string) string {
 	return shortValue(f.model.Word(value))
 }
 
-// shortValue keeps a sentence short. The value fits the grammar, so it is ASCII.
+// shortValue truncates a long value, so that a sentence that quotes it stays short. It may cut at any byte, because a value
+// that the grammar accepts is ASCII.
 func shortValue(value string) string {
 	const maxBytes = 40
 	if len(value) <= maxBytes {

@@ -55,8 +55,9 @@ func FirstOfEachKind(runs []Run) []int {
 	return first
 }
 
-// RepeatsOriginal returns a function that reports whether a run is of a variation, and went as that of its original among
-// the given runs did: it passed too, or it failed in the same way at the same line.
+// RepeatsOriginal returns a predicate for the runs that add no information. It reports whether a run is of a variation (a copy
+// of a case with other numbers) and had the same outcome as the original case has in runs: both passed, or both failed in the
+// same way at the same line.
 func RepeatsOriginal(runs []Run) func(Run) bool {
 	byName := map[string]*Run{}
 	for i := range runs {

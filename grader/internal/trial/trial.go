@@ -17,7 +17,7 @@ import (
 type Case struct {
 	cases.Case
 	Hidden   bool
-	Long     bool  // too long to help a diagnosis
+	Long     bool  // the case is too long to be used in the diagnosis
 	Public   bool  // a course's own test: always run, and compared strictly
 	Max      int64 // the points for passing, in hundredths of a point
 	Input    []byte
@@ -58,7 +58,7 @@ type Run struct {
 	Case
 	Comparison
 	Verdict    result.Verdict
-	Outcome    runner.Outcome // its Stdout is dropped after the comparison
+	Outcome    runner.Outcome // Outcome.Stdout is dropped after the comparison
 	Limits     runner.Limits
 	JudgeErr   error   // set when Verdict is JudgeError
 	StartError error   // set when the program could not be started
@@ -74,7 +74,8 @@ type Denial struct {
 	OwnProgram bool   // the program is the user's own, so the user can change the sandbox
 }
 
-// Visible is the value of a parameter named hidden for traces that do not derive from a hidden case.
+// Visible is a readable name for false, to pass as the argument hidden of functions such as [Experimenter.Try]. It says that
+// the traces do not derive from a hidden case.
 const Visible = false
 
 // Experimenter runs a program on further traces, within a budget.
