@@ -3,6 +3,9 @@
 //
 // There is no parser. An edit is a pattern and its replacement, outside comments and strings, and the
 // compiler rejects the edits that make no sense.
+//
+// The edits of each language are in language_rules.go, and its [Allowlist] is in language_allowlists.go. A row of
+// the toolchain's table of languages selects them by calling a function such as [Java]. Both are optional.
 package sourceedit
 
 import (

@@ -46,7 +46,7 @@ func rustDiagnostics(linker string) Diagnostics {
 	// Without -O, rustc would switch on the code under debug_assertions, which the graded build never runs.
 	rustc := "{rustc} {standard} -C debug-assertions=off --crate-name program" + linker + " -o {program} {main}"
 	return Diagnostics{
-		EditSyntax:             rustEdits(),
+		EditSyntax:             sourceedit.Rust(),
 		QuickBuildReplacements: []string{" -O ", " -C debug-assertions=off -C strip=debuginfo -A warnings "},
 		ParseStack:             sourceline.RustStack,
 		FindLoop:               sourceline.NativeLoop,
@@ -69,7 +69,7 @@ func rustDiagnostics(linker string) Diagnostics {
 // imported package, such as printf, because they take seconds.
 func goDiagnostics() Diagnostics {
 	return Diagnostics{
-		EditSyntax:             goEdits(),
+		EditSyntax:             sourceedit.Go(),
 		QuickBuildReplacements: []string{" build ", " build -gcflags=-N -ldflags=-s "},
 		ParseStack:             sourceline.GoStack,
 		FindLoop:               sourceline.GoLoop,
@@ -80,7 +80,7 @@ func goDiagnostics() Diagnostics {
 
 func javaDiagnostics() Diagnostics {
 	return Diagnostics{
-		EditSyntax:   javaEdits(),
+		EditSyntax:   sourceedit.Java(),
 		ParseStack:   sourceline.JavaStack,
 		FindLoop:     sourceline.JavaLoop,
 		WarningBuild: javac + " -J-Duser.language=en -Xprefer:source -Xlint -d {out} {sources}",

@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"isrgrade/internal/driver"
+	"isrgrade/internal/sourceedit"
 	"isrgrade/internal/sourceline"
 	"isrgrade/runner/toolchain/internal/installed"
 )
@@ -68,7 +69,7 @@ func interpretedLanguages() []Language {
 			WarmStart:        driver.NodeWarm,
 			WarmNote:         driver.NodeWarmNote,
 			References:       nodeReferences(javaScriptFiles),
-			Diagnostics:      Diagnostics{ParseStack: sourceline.NodeStack, FindLoop: sourceline.NodeLoop, EditSyntax: javaScriptEdits()},
+			Diagnostics:      Diagnostics{ParseStack: sourceline.NodeStack, FindLoop: sourceline.NodeLoop, EditSyntax: sourceedit.JavaScript()},
 		},
 		{
 			Name:             "Ruby",
@@ -97,7 +98,7 @@ func nativeLanguages() []Language {
 			Needs:             []installed.Need{CCNeed()},
 			Build:             "{cc} -O2 -pthread -o {program} {sources} {standard}",
 			Standards:         cStandards(),
-			Diagnostics:       cDiagnostics("{cc}", "{cc} -pthread -o {program} {sources} {standard}", cEdits()),
+			Diagnostics:       cDiagnostics("{cc}", "{cc} -pthread -o {program} {sources} {standard}", sourceedit.C()),
 			BuildEnv:          []string{"CCACHE_DISABLE=1"},
 			Run:               "{program}",
 			CompileTogether:   true,
@@ -116,7 +117,7 @@ func nativeLanguages() []Language {
 			Needs:             []installed.Need{simpleNeed("cxx", "a C++ compiler such as g++", "g++", "c++", "clang++")},
 			Build:             "{cxx} {standard} -O2 -pthread -o {program} {sources}",
 			Standards:         cxxStandards(),
-			Diagnostics:       cDiagnostics("{cxx}", "{cxx} {standard} -pthread -o {program} {sources}", cxxEdits()),
+			Diagnostics:       cDiagnostics("{cxx}", "{cxx} {standard} -pthread -o {program} {sources}", sourceedit.CXX()),
 			BuildEnv:          []string{"CCACHE_DISABLE=1"},
 			Run:               "{program}",
 			CompileTogether:   true,

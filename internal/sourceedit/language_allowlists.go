@@ -1,20 +1,18 @@
-package lang
+package sourceedit
 
 import (
 	"strings"
-
-	"isrgrade/internal/sourceedit"
 )
 
 // This file says, for each language, which programs only read standard input, compute and print. Only those are edited
-// where there is no sandbox. [sourceedit.Allowlist] explains the fields.
+// where there is no sandbox. [Allowlist] explains the fields.
 
 // oneOf returns a pattern for any of the patterns in a list, which are separated by white space.
 func oneOf(list string) string { return "(?:" + strings.Join(strings.Fields(list), "|") + ")" }
 
 func words(list string) string { return `\b` + oneOf(list) + `\b` }
 
-func javaScriptAllowlist() sourceedit.Allowlist {
+func javaScriptAllowlist() Allowlist {
 	quoted := func(pattern string) string { return "[\"'`]" + pattern + "[\"'`]" }
 	var (
 		fs       = quoted(`(?:node:)?fs`)
@@ -25,7 +23,7 @@ func javaScriptAllowlist() sourceedit.Allowlist {
 		fsNames  = `\{(?:\s*` + oneOf(`readFileSync readSync writeFileSync writeSync`) + `\s*,?)+\s*\}`
 		ioMember = oneOf(`stdin stdout stderr exit exitCode argv env nextTick hrtime on once`)
 	)
-	return sourceedit.Allowlist{
+	return Allowlist{
 		Guarded: []string{
 			`\brequire\b(?:\s*\(\s*#+\s*\))?`, `\bimport\b(?:[^;#()]*#+)?`, `\bfrom\s*#+`, `\b(?:fs|process|module)\b(?:\.\w+)?`,
 			words(`readFileSync readSync writeFileSync writeSync eval Function globalThis global Reflect WebAssembly WebSocket EventSource localStorage`),
@@ -45,9 +43,9 @@ func javaScriptAllowlist() sourceedit.Allowlist {
 	}
 }
 
-func javaAllowlist() sourceedit.Allowlist {
+func javaAllowlist() Allowlist {
 	const opensFiles = `(?:PrintWriter|PrintStream|Formatter)` // if they get a string
-	return sourceedit.Allowlist{
+	return Allowlist{
 		Guarded: []string{
 			`\b(?:java|javax|sun|jdk)(?:\s*\.\s*[a-z]\w*)+`, `\bSystem\b(?:\s*\.\s*\w+)?`,
 			`\b(?:new|extends)\s+(?:\w+\s*\.\s*)*` + opensFiles + `\b`, `\b` + opensFiles + `\s*::\s*new\b`,
@@ -65,11 +63,11 @@ func javaAllowlist() sourceedit.Allowlist {
 	}
 }
 
-func goAllowlist() sourceedit.Allowlist {
+func goAllowlist() Allowlist {
 	packages := `"` + oneOf(`bufio bytes cmp container/\w+ errors fmt io io/ioutil iter log maps math math/\w+ os regexp slices sort strconv strings
 		sync sync/atomic time unicode unicode/utf8`) + `"`
 	const endOfImport = `[ \t\r]*(?:;|$)`
-	return sourceedit.Allowlist{
+	return Allowlist{
 		Guarded: []string{
 			`\bimport\b(?:[^\n;#(]*#+)?`, `(?m)^[ \t]*(?:[\w.]+[ \t]+)?#+` + endOfImport, // in a list of imports
 			`\b(?:os|ioutil)\b(?:\.\w+)?`, `\b(?:exec|syscall|unsafe|net|http)\.`,
@@ -82,8 +80,8 @@ func goAllowlist() sourceedit.Allowlist {
 	}
 }
 
-func rustAllowlist() sourceedit.Allowlist {
-	return sourceedit.Allowlist{
+func rustAllowlist() Allowlist {
+	return Allowlist{
 		Guarded: []string{
 			`\bstd\b(?:\s*::\s*\w+)?`, `\b(?:fs|net|os|env|process)\s*(?:::\s*\w*|\bas\b)`,
 			words(`unsafe extern asm global_asm include`), `#\s*\[\s*path\b`,
@@ -97,7 +95,7 @@ func rustAllowlist() sourceedit.Allowlist {
 }
 
 // cAllowlist is for C and C++. A function of the C library needs no header, so every call is guarded too.
-func cAllowlist() sourceedit.Allowlist {
+func cAllowlist() Allowlist {
 	const (
 		cHeaders   = `assert ctype errno float inttypes limits math stdarg stdbool stddef stdint stdio stdlib string time`
 		cxxHeaders = `algorithm array bitset charconv chrono compare concepts deque exception format functional initializer_list iomanip ios iosfwd iostream
@@ -117,7 +115,7 @@ func cAllowlist() sourceedit.Allowlist {
 			binary_search distance next prev begin end size back_inserter sto(?:i|l|ll|ul|ull|d) to_string from_chars string string_view
 			[io]?stringstream pair tuple vector \w+_error invalid_argument out_of_range visit format print println setw exchange`
 	)
-	return sourceedit.Allowlist{
+	return Allowlist{
 		Guarded: []string{
 			`#[ \t]*(?:include\w*|import|embed)\b[ \t]*(?:<[^>\n]*>|#+)?`, `#[ \t]*pragma[ \t]+\w+`, `\w[ \t]*##[ \t]*\w`,
 			words(`system popen f(?:re|d)?open\w* tmpfile unlink \w*fstream \w*filebuf filesystem asm __asm\w* syscall`), `\b(?:remove|rename)\b`,

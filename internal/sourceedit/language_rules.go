@@ -1,6 +1,4 @@
-package lang
-
-import "isrgrade/internal/sourceedit"
+package sourceedit
 
 // This file lists the small edits that fix each language's common slips. The search for the faulty line tries
 // them one by one, those with a lower Rank first. A rule replaces a match of Find with each template in With.
@@ -26,26 +24,27 @@ const characterClass = `\[(?:\\.|[^\]\\\n])*\]`
 
 // shadowing returns the rule that turns a declaration in a block into an assignment. The argument matches
 // what precedes the name.
-func shadowing(declaration string) sourceedit.Rule {
-	return sourceedit.Rule{Find: `(\n[ \t]+|[{;:] +)` + declaration + ` +(\w+ *=[^=])`, With: []string{"$1$2"}, Shadows: true}
+func shadowing(declaration string) Rule {
+	return Rule{Find: `(\n[ \t]+|[{;:] +)` + declaration + ` +(\w+ *=[^=])`, With: []string{"$1$2"}, Shadows: true}
 }
 
 // missingBreak returns the rule that adds a break to the last statement before a case.
-func missingBreak() sourceedit.Rule {
+func missingBreak() Rule {
 	const statement = `(?:=[^\n;]*|\)|\+\+);`
-	return sourceedit.Rule{Find: `((?:` + statement + `)(?:\s*\})*)(\s*\n\s*(?:case\b[^\n]*|default *):)`, With: []string{"$1 break;$2"}}
+	return Rule{Find: `((?:` + statement + `)(?:\s*\})*)(\s*\n\s*(?:case\b[^\n]*|default *):)`, With: []string{"$1 break;$2"}}
 }
 
 // widerLimit returns the rule that replaces the largest 32-bit integer, as a literal or by one of its names.
-func widerLimit(names, with string) sourceedit.Rule {
-	return sourceedit.Rule{Find: `\b(?:2147483647|0x7[fF]{7}|` + names + `)\b`, With: []string{with}, Widens: true}
+func widerLimit(names, with string) Rule {
+	return Rule{Find: `\b(?:2147483647|0x7[fF]{7}|` + names + `)\b`, With: []string{with}, Widens: true}
 }
 
-func javaScriptEdits() *sourceedit.Syntax {
-	return &sourceedit.Syntax{
+// JavaScript returns the edits and the allowlist of JavaScript.
+func JavaScript() *Syntax {
+	return &Syntax{
 		Allowlist: javaScriptAllowlist(),
 		Literals:  `'(?:\\.|[^'\\\n])*'|(?s:` + "`(?:\\\\.|[^`\\\\])*`" + `)|` + regexpLiteral,
-		Rules: []sourceedit.Rule{
+		Rules: []Rule{
 			shadowing(`(?:let|const|var)`), missingBreak(),
 			{Find: `(\bfor *\((?:\w+ +)?\w+ +)in\b`, With: []string{"${1}of"}},                    // for-in to for-of
 			{Find: `\b(OPERAND) +in +(OPERAND)`, With: []string{"$2.includes($1)", "$2.has($1)"}}, // "in" to a test for membership
@@ -75,8 +74,9 @@ func javaScriptEdits() *sourceedit.Syntax {
 	}
 }
 
-func javaEdits() *sourceedit.Syntax {
-	return &sourceedit.Syntax{Literals: charLiteral, Allowlist: javaAllowlist(), Rules: []sourceedit.Rule{
+// Java returns the edits and the allowlist of Java.
+func Java() *Syntax {
+	return &Syntax{Literals: charLiteral, Allowlist: javaAllowlist(), Rules: []Rule{
 		shadowing(`(?:int|long|boolean|var|[A-Z]\w*(?:@[^\n=]*@)?)`), missingBreak(),
 		// The fields of the main class are usually static on purpose, so those of a deeper class come first.
 		{Find: `(\n(?: {5,}|\t\t+)(?:\w+ +)?)static +([^\n(=;]+[=;])`, With: []string{"$1$2"}},
@@ -99,8 +99,9 @@ func javaEdits() *sourceedit.Syntax {
 	}}
 }
 
-func goEdits() *sourceedit.Syntax {
-	return &sourceedit.Syntax{Literals: charLiteral + "|`[^`]*`", Allowlist: goAllowlist(), Rules: []sourceedit.Rule{
+// Go returns the edits and the allowlist of Go.
+func Go() *Syntax {
+	return &Syntax{Literals: charLiteral + "|`[^`]*`", Allowlist: goAllowlist(), Rules: []Rule{
 		{Find: `(\n[ \t]+)(\w+(?:, *\w+)*) *:=`, With: []string{"$1$2 ="}, Shadows: true}, // := to =
 		{Find: `(\nfunc \(\w+ +)(\w+\))`, With: []string{"$1*$2"}},                        // use a pointer receiver
 		// Refer to an element instead of copying it.
@@ -116,9 +117,12 @@ func goEdits() *sourceedit.Syntax {
 	}}
 }
 
+// C returns the edits and the allowlist of C.
+func C() *Syntax { return cEdits() }
+
 // cEdits returns the edits of C, and the extra ones.
-func cEdits(extra ...sourceedit.Rule) *sourceedit.Syntax {
-	return &sourceedit.Syntax{Literals: charLiteral + "|" + cxxRawString, Allowlist: cAllowlist(), Rules: append(extra, []sourceedit.Rule{
+func cEdits(extra ...Rule) *Syntax {
+	return &Syntax{Literals: charLiteral + "|" + cxxRawString, Allowlist: cAllowlist(), Rules: append(extra, []Rule{
 		shadowing(`(?:(?:unsigned|long|int|bool|auto|ll|\w+_t) *)+`), missingBreak(),
 		{Find: `(\n[ \t]+)static +`, With: []string{"$1"}}, // drop static from a local variable
 		// Use wider, signed types.
@@ -130,19 +134,21 @@ func cEdits(extra ...sourceedit.Rule) *sourceedit.Syntax {
 	}...)}
 }
 
-func cxxEdits() *sourceedit.Syntax {
+// CXX returns the edits and the allowlist of C++.
+func CXX() *Syntax {
 	return cEdits(
 		// Declare a reference instead of a copy.
-		sourceedit.Rule{Find: `((?:\n[ \t]+|\bfor *\( *)(?:auto|[A-Z]\w*)) +((?:\w+|\[[\w, ]+\]) *(?::|= *OPERAND;))`, With: []string{"$1& $2"}},
-		sourceedit.Rule{Find: `\bnumeric_limits@int@`, With: []string{"numeric_limits<long long>"}, Widens: true},
+		Rule{Find: `((?:\n[ \t]+|\bfor *\( *)(?:auto|[A-Z]\w*)) +((?:\w+|\[[\w, ]+\]) *(?::|= *OPERAND;))`, With: []string{"$1& $2"}},
+		Rule{Find: `\bnumeric_limits@int@`, With: []string{"numeric_limits<long long>"}, Widens: true},
 		// Pass by reference.
-		sourceedit.Rule{Find: `([(,] *(?:[A-Z]\w*|[\w:]+@[^\n()]*@)) +(\w+ *[,)])`, With: []string{"$1& $2"}},
-		sourceedit.Rule{Find: `([(,] *(?:long long|long|int|ll|int64_t)) +(\w+ *[,)])`, With: []string{"$1& $2"}, Rank: 3},
+		Rule{Find: `([(,] *(?:[A-Z]\w*|[\w:]+@[^\n()]*@)) +(\w+ *[,)])`, With: []string{"$1& $2"}},
+		Rule{Find: `([(,] *(?:long long|long|int|ll|int64_t)) +(\w+ *[,)])`, With: []string{"$1& $2"}, Rank: 3},
 	)
 }
 
-func rustEdits() *sourceedit.Syntax {
-	return &sourceedit.Syntax{Literals: charLiteral + "|" + rustRawString, Allowlist: rustAllowlist(), Rules: []sourceedit.Rule{
+// Rust returns the edits and the allowlist of Rust.
+func Rust() *Syntax {
+	return &Syntax{Literals: charLiteral + "|" + rustRawString, Allowlist: rustAllowlist(), Rules: []Rule{
 		{Find: `(\n[ \t]+)let +(?:mut +)?(\w+)(?:: *\w+)?( *=[^=])`, With: []string{"$1$2$3"}, Shadows: true}, // assign instead of declaring again
 		// Change an element, not a copy of it.
 		{Find: `\blet +mut +(\w+ *= *)([\w.]+\[[^\]\n]+\])(?:\.clone\(\))?;`, With: []string{"let $1&mut $2;"}},

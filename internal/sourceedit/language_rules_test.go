@@ -1,18 +1,21 @@
-package lang
+package sourceedit
 
 import (
 	"context"
 	"slices"
 	"strings"
 	"testing"
-
-	"isrgrade/internal/sourceedit"
 )
+
+// syntaxes returns the syntax of each language, by the language's name.
+func syntaxes() map[string]*Syntax {
+	return map[string]*Syntax{"C": C(), "C++": CXX(), "Go": Go(), "Java": Java(), "JavaScript": JavaScript(), "Rust": Rust()}
+}
 
 // editedTexts returns every edited form of a source, with its white space normalized.
 func editedTexts(language, source string) (texts []string) {
 	source += "\n"
-	syntax := Named(language).Diagnostics.EditSyntax
+	syntax := syntaxes()[language]
 	file := syntax.Parse(source)
 	for _, rule := range syntax.AllRules() {
 		for edit := range file.Edits(context.Background(), rule) {
@@ -88,15 +91,15 @@ func TestEditsFixCommonMistakes(t *testing.T) {
 }
 
 func TestEditsAreMadeOneByOneUntilTheContextEnds(t *testing.T) {
-	file := Named("C").Diagnostics.EditSyntax.Parse("int table[] = {" + strings.Repeat("1,", 10000) + "};\n")
+	file := C().Parse("int table[] = {" + strings.Repeat("1,", 10000) + "};\n")
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
-	var got []sourceedit.Edit
-	for edit := range file.Edits(ctx, sourceedit.Rule{Find: `1,`, With: []string{"0,"}}) {
+	var got []Edit
+	for edit := range file.Edits(ctx, Rule{Find: `1,`, With: []string{"0,"}}) {
 		got = append(got, edit)
 		cancel()
 	}
-	if want := []sourceedit.Edit{{From: 15, To: 16, Text: "0"}}; !slices.Equal(got, want) {
+	if want := []Edit{{From: 15, To: 16, Text: "0"}}; !slices.Equal(got, want) {
 		t.Errorf("got %d edits, want only %v", len(got), want)
 	}
 }

@@ -1,9 +1,6 @@
-package lang
+package sourceedit
 
 import (
-	"io/fs"
-	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 )
@@ -98,7 +95,7 @@ func TestAllowlists(t *testing.T) {
 			use std as s; => std
 			extern "C" { fn unlink(); } => extern`,
 	} {
-		guard := Named(language).Diagnostics.EditSyntax.Guard()
+		guard := syntaxes()[language].Guard()
 		for line := range strings.Lines(strings.TrimSpace(sources)) {
 			source, want := strings.TrimSpace(line), ""
 			if at := strings.LastIndex(source, " => "); at >= 0 {
@@ -108,27 +105,5 @@ func TestAllowlists(t *testing.T) {
 				t.Errorf("%s: %s: refused %q, want %q", language, source, use.Word, want)
 			}
 		}
-	}
-}
-
-func TestMostExampleSubmissionsAreAllowed(t *testing.T) {
-	allowed, all := 0, 0
-	err := filepath.WalkDir("../../../../submissions", func(file string, _ fs.DirEntry, err error) error {
-		l, _ := OfFile(file)
-		if err != nil || l.Diagnostics.EditSyntax == nil {
-			return err
-		}
-		source, err := os.ReadFile(file)
-		all++
-		if use, found := l.Diagnostics.EditSyntax.Guard().FirstUse(map[string]string{file: string(source)}); found {
-			t.Logf("%+v", use)
-		} else {
-			allowed++
-		}
-		return err
-	})
-	t.Logf("%d of %d are allowed", allowed, all)
-	if err != nil || all == 0 || 10*allowed < 9*all {
-		t.Errorf("want nine in ten; %v", err)
 	}
 }

@@ -1,0 +1,44 @@
+package lang
+
+import (
+	"io/fs"
+	"os"
+	"path/filepath"
+	"reflect"
+	"testing"
+
+	"isrgrade/internal/sourceedit"
+)
+
+func TestEachLanguageHasItsOwnEdits(t *testing.T) {
+	for name, want := range map[string]*sourceedit.Syntax{
+		"C": sourceedit.C(), "C++": sourceedit.CXX(), "Go": sourceedit.Go(),
+		"Java": sourceedit.Java(), "JavaScript": sourceedit.JavaScript(), "Rust": sourceedit.Rust(),
+	} {
+		if !reflect.DeepEqual(Named(name).Diagnostics.EditSyntax, want) {
+			t.Errorf("the row of %s does not have that language's edits", name)
+		}
+	}
+}
+
+func TestMostExampleSubmissionsAreAllowed(t *testing.T) {
+	allowed, all := 0, 0
+	err := filepath.WalkDir("../../../../submissions", func(file string, _ fs.DirEntry, err error) error {
+		l, _ := OfFile(file)
+		if err != nil || l.Diagnostics.EditSyntax == nil {
+			return err
+		}
+		source, err := os.ReadFile(file)
+		all++
+		if use, found := l.Diagnostics.EditSyntax.Guard().FirstUse(map[string]string{file: string(source)}); found {
+			t.Logf("%+v", use)
+		} else {
+			allowed++
+		}
+		return err
+	})
+	t.Logf("%d of %d are allowed", allowed, all)
+	if err != nil || all == 0 || 10*allowed < 9*all {
+		t.Errorf("want nine in ten; %v", err)
+	}
+}
