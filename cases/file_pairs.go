@@ -11,7 +11,6 @@ import (
 	"strings"
 
 	"isrgrade/internal/inputfile"
-	"isrgrade/internal/wintext"
 )
 
 // A case may be a pair of files: NAME.in is the input, NAME.out or NAME.ans the output.
@@ -55,7 +54,7 @@ func (t *Track) readOutputs(files fs.FS, root, name string) ([]outputFile, error
 		if err != nil {
 			return nil, fmt.Errorf("read the case: %w", err)
 		}
-		lines := outputLines(string(wintext.Bytes(text)))
+		lines := outputLines(string(inputfile.Bytes(text)))
 		for i, line := range lines {
 			lines[i] = t.InDialect(line) // convert to the output format in use, such as a course's
 		}

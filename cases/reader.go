@@ -8,7 +8,6 @@ import (
 	"io"
 
 	"isrgrade/internal/inputfile"
-	"isrgrade/internal/wintext"
 	"isrgrade/reference"
 )
 
@@ -48,7 +47,7 @@ type Reader struct {
 func NewReader(model *reference.Model, file string, in io.Reader) *Reader {
 	return &Reader{
 		model: model, validator: model.NewLedger(), file: file,
-		in: bufio.NewReader(wintext.Reader(in)), next: &Step{}, step: &Step{},
+		in: bufio.NewReader(inputfile.Reader(in)), next: &Step{}, step: &Step{},
 	}
 }
 

@@ -9,7 +9,6 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/internal/inputfile"
-	"isrgrade/internal/wintext"
 	"isrgrade/reference"
 )
 
@@ -108,7 +107,7 @@ func Recognize(track cases.Track, start []byte) string {
 	if err != nil {
 		return reference.Handout
 	}
-	for line := range strings.Lines(strings.ToUpper(string(wintext.Bytes(start)))) {
+	for line := range strings.Lines(strings.ToUpper(string(inputfile.Bytes(start)))) {
 		line, _, _ = strings.Cut(line, "#")
 		line = strings.Join(strings.Fields(line), " ")
 		for _, command := range Of(course.Model).Commands {

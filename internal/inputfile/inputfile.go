@@ -1,5 +1,6 @@
 // Package inputfile reads a file that a user names, in bounded memory. The file may be huge,
-// a device such as /dev/zero, or a pipe, as in --config <(command).
+// a device such as /dev/zero, or a pipe, as in --config <(command). The package also checks that
+// the contents are text, and converts UTF-16 to UTF-8.
 package inputfile
 
 import (

@@ -1,6 +1,4 @@
-// Package wintext decodes the files that Windows PowerShell writes when output is redirected with ">".
-// They are in UTF-16 with a byte order mark.
-package wintext
+package inputfile
 
 import (
 	"io"
@@ -8,6 +6,9 @@ import (
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/transform"
 )
+
+// This file decodes the files that Windows PowerShell writes when output is redirected with ">".
+// They are in UTF-16 with a byte order mark.
 
 // Reader returns a reader of the text in r. If the text begins with a byte order mark, the reader
 // removes the mark and converts the text to UTF-8.
