@@ -54,7 +54,7 @@ func (t *Track) readOutputs(files fs.FS, root, name string) ([]outputFile, error
 		if err != nil {
 			return nil, fmt.Errorf("read the case: %w", err)
 		}
-		lines := outputLines(string(inputfile.Bytes(text)))
+		lines := outputLines(string(inputfile.Decode(text)))
 		for i, line := range lines {
 			lines[i] = t.InDialect(line) // convert to the output format in use, such as a course's
 		}

@@ -47,7 +47,7 @@ type Reader struct {
 func NewReader(model *reference.Model, file string, in io.Reader) *Reader {
 	return &Reader{
 		model: model, validator: model.NewLedger(), file: file,
-		in: bufio.NewReader(inputfile.Reader(in)), next: &Step{}, step: &Step{},
+		in: bufio.NewReader(inputfile.DecodingReader(in)), next: &Step{}, step: &Step{},
 	}
 }
 

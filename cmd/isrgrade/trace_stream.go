@@ -38,7 +38,7 @@ const sniffLength = 64 << 10
 // streamTrace reads the header of the trace in text and then calls consume, which reads the commands with
 // [traceStream.Next]. Unless the settings name a dialect, it is recognized from the text. Errors mention name.
 func (c *console) streamTrace(cfg config.Config, name string, text io.Reader, consume func(*traceStream) error) error {
-	buffered := bufio.NewReaderSize(inputfile.Reader(text), sniffLength)
+	buffered := bufio.NewReaderSize(inputfile.DecodingReader(text), sniffLength)
 	start, _ := buffered.Peek(sniffLength)                        // any read error recurs when the trace is parsed
 	if bytes.HasPrefix(start, []byte(dialect.OlderEditionWord)) { // an unsupported edition of the course "Build Kafka"
 		return usage.Errorf("%s:1: the trace begins with %s. %s", name, dialect.OlderEditionWord, dialect.OlderEdition)

@@ -107,7 +107,7 @@ func Recognize(track cases.Track, start []byte) string {
 	if err != nil {
 		return reference.Handout
 	}
-	for line := range strings.Lines(strings.ToUpper(string(inputfile.Bytes(start)))) {
+	for line := range strings.Lines(strings.ToUpper(string(inputfile.Decode(start)))) {
 		line, _, _ = strings.Cut(line, "#")
 		line = strings.Join(strings.Fields(line), " ")
 		for _, command := range Of(course.Model).Commands {

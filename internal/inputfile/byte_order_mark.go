@@ -10,14 +10,14 @@ import (
 // This file decodes the files that Windows PowerShell writes when output is redirected with ">".
 // They are in UTF-16 with a byte order mark.
 
-// Reader returns a reader of the text in r. If the text begins with a byte order mark, the reader
+// DecodingReader returns a reader of the text in r. If the text begins with a byte order mark, the reader
 // removes the mark and converts the text to UTF-8.
-func Reader(r io.Reader) io.Reader {
+func DecodingReader(r io.Reader) io.Reader {
 	return transform.NewReader(r, unicode.BOMOverride(transform.Nop))
 }
 
-// Bytes is like [Reader], but for text in memory.
-func Bytes(text []byte) []byte {
+// Decode is like [DecodingReader], but for text in memory.
+func Decode(text []byte) []byte {
 	decoded, _, err := transform.Bytes(unicode.BOMOverride(transform.Nop), text)
 	if err != nil {
 		return text
