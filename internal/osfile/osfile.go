@@ -1,5 +1,6 @@
 // Package osfile has the file operations that differ between Unix and Windows:
-// atomic writes, advisory locks, and opening a file without following a link.
+// atomic writes, advisory locks, and opening a file without following a link. It also
+// recognizes the folders that tools generate beside a program; see [Tree].
 package osfile
 
 import (

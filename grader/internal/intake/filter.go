@@ -9,13 +9,13 @@ import (
 	"strings"
 
 	"isrgrade/grader/internal/intake/archive"
-	"isrgrade/internal/toolfolder"
+	"isrgrade/internal/osfile"
 )
 
 // fileFilter excludes the files that editors and build tools generate from a folder or an archive, so that
 // they do not count against the size limits.
 type fileFilter struct {
-	tree toolfolder.Tree
+	tree osfile.Tree
 	// tooLarge is set if the submission is too large even without the generated files. The filter then
 	// also excludes optional folders, such as node_modules, which a program may or may not need.
 	tooLarge bool
@@ -27,7 +27,7 @@ func (f *fileFilter) skipsFolder(name string) bool {
 	if f.tree.IsGenerated(name) {
 		return true
 	}
-	skipped := f.tooLarge && toolfolder.IsOptional(path.Base(name))
+	skipped := f.tooLarge && osfile.IsOptional(path.Base(name))
 	if skipped && !slices.Contains(f.dropped, name) {
 		f.dropped = append(f.dropped, name)
 	}
@@ -47,7 +47,7 @@ func (f *fileFilter) skips(item archive.Item) bool {
 // inOptionalFolder reports whether a path is or is inside an optional folder. No program needs the
 // links that tools put there, such as those in node_modules/.bin.
 func inOptionalFolder(name string) bool {
-	return slices.ContainsFunc(strings.Split(name, "/"), toolfolder.IsOptional)
+	return slices.ContainsFunc(strings.Split(name, "/"), osfile.IsOptional)
 }
 
 // wellWithinLimits reports whether the counts are at most three quarters of the limits. The margin is
@@ -59,14 +59,14 @@ func wellWithinLimits(items int, bytes int64) bool {
 }
 
 // treeOf returns the files of an archive as a tree. An archive need not list its folders.
-func treeOf(items []archive.Item) toolfolder.Tree {
+func treeOf(items []archive.Item) osfile.Tree {
 	exists, entries := map[string]bool{}, map[string][]string{}
 	for _, item := range items {
 		for name := item.Name; name != "." && !exists[name]; name = path.Dir(name) {
 			exists[name], entries[path.Dir(name)] = true, append(entries[path.Dir(name)], path.Base(name))
 		}
 	}
-	return toolfolder.Tree{Exists: func(name string) bool { return exists[name] }, List: func(folder string) []string { return entries[folder] }}
+	return osfile.Tree{Exists: func(name string) bool { return exists[name] }, List: func(folder string) []string { return entries[folder] }}
 }
 
 // archiveFilter returns the filter for an archive with the given items.
@@ -84,7 +84,7 @@ func archiveFilter(items []archive.Item) *fileFilter {
 
 // folderFilter returns the filter for the folder root.
 func folderFilter(root string) *fileFilter {
-	f := &fileFilter{tree: toolfolder.OnDisk(root)}
+	f := &fileFilter{tree: osfile.OnDisk(root)}
 	count, bytes := 0, int64(0)
 	errTooLarge := errors.New("too large")
 	err := f.walk(root, func(_ string, entry fs.DirEntry) error {

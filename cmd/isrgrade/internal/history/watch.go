@@ -15,7 +15,7 @@ import (
 
 	"isrgrade/cmd/isrgrade/internal/program"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/internal/toolfolder"
+	"isrgrade/internal/osfile"
 	"isrgrade/runner/toolchain"
 )
 
@@ -135,7 +135,7 @@ func (w *watchedFiles) addVersions(found map[string]fileVersion, folder string, 
 			if info, err := os.Stat(name); err == nil && !info.IsDir() {
 				found[name] = fileVersion{info.Size(), info.ModTime().UnixNano()}
 			}
-		case recursive && !toolfolder.IsOptional(entry.Name()) && !toolfolder.OnDisk(folder).IsGenerated(entry.Name()):
+		case recursive && !osfile.IsOptional(entry.Name()) && !osfile.OnDisk(folder).IsGenerated(entry.Name()):
 			// The folders that tools create, such as node_modules, are too large to poll.
 			w.addVersions(found, name, recursive)
 		}

@@ -1,6 +1,4 @@
-// Package toolfolder recognizes the folders that version control, editors and build tools leave
-// beside a program.
-package toolfolder
+package osfile
 
 import (
 	"os"
@@ -9,6 +7,8 @@ import (
 	"slices"
 	"strings"
 )
+
+// This file recognizes the folders that version control, editors and build tools leave beside a program.
 
 // Tree gives access to the files of a folder or an archive, by slash-separated paths.
 type Tree struct {

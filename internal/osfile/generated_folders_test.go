@@ -1,4 +1,4 @@
-package toolfolder
+package osfile
 
 import (
 	"slices"
