@@ -16,8 +16,8 @@ type Tree struct {
 	List   func(folder string) []string // the names directly in a folder
 }
 
-// OnDisk returns the Tree of a folder.
-func OnDisk(root string) Tree {
+// TreeOnDisk returns the Tree of a folder.
+func TreeOnDisk(root string) Tree {
 	return Tree{
 		Exists: func(name string) bool {
 			_, err := os.Lstat(filepath.Join(root, name))
@@ -62,7 +62,7 @@ func (t Tree) IsGenerated(name string) bool {
 // isCMakeOutput reports whether a path is a build folder of CMake. The cache alone does not tell, because
 // CMake can also be run among the sources.
 func (t Tree) isCMakeOutput(name string) bool {
-	return IsOptional(path.Base(name)) && t.Exists(path.Join(name, "CMakeCache.txt")) && !t.Exists(path.Join(name, "CMakeLists.txt"))
+	return IsOptionalFolder(path.Base(name)) && t.Exists(path.Join(name, "CMakeCache.txt")) && !t.Exists(path.Join(name, "CMakeLists.txt"))
 }
 
 // venvMarker is the file that marks a virtual environment of Python. "python -m venv ." makes one in the
@@ -91,8 +91,8 @@ func isPythonFolder(base string) bool {
 	return strings.HasPrefix(base, "python") || strings.HasPrefix(base, "pypy") || base == "site" || base == "site-packages"
 }
 
-// IsOptional reports whether a folder with this name usually holds build output or downloaded
+// IsOptionalFolder reports whether a folder with this name usually holds build output or downloaded
 // dependencies. Unlike the folders that [IsGenerated] recognizes, such a folder may be needed by the program.
-func IsOptional(base string) bool {
+func IsOptionalFolder(base string) bool {
 	return slices.Contains([]string{"node_modules", "build", "dist", "out", "obj", "target", "venv", "env"}, base) || strings.HasPrefix(base, "cmake-build-")
 }

@@ -27,7 +27,7 @@ func (f *fileFilter) skipsFolder(name string) bool {
 	if f.tree.IsGenerated(name) {
 		return true
 	}
-	skipped := f.tooLarge && osfile.IsOptional(path.Base(name))
+	skipped := f.tooLarge && osfile.IsOptionalFolder(path.Base(name))
 	if skipped && !slices.Contains(f.dropped, name) {
 		f.dropped = append(f.dropped, name)
 	}
@@ -47,7 +47,7 @@ func (f *fileFilter) skips(item archive.Item) bool {
 // inOptionalFolder reports whether a path is or is inside an optional folder. No program needs the
 // links that tools put there, such as those in node_modules/.bin.
 func inOptionalFolder(name string) bool {
-	return slices.ContainsFunc(strings.Split(name, "/"), osfile.IsOptional)
+	return slices.ContainsFunc(strings.Split(name, "/"), osfile.IsOptionalFolder)
 }
 
 // wellWithinLimits reports whether the counts are at most three quarters of the limits. The margin is
@@ -84,7 +84,7 @@ func archiveFilter(items []archive.Item) *fileFilter {
 
 // folderFilter returns the filter for the folder root.
 func folderFilter(root string) *fileFilter {
-	f := &fileFilter{tree: osfile.OnDisk(root)}
+	f := &fileFilter{tree: osfile.TreeOnDisk(root)}
 	count, bytes := 0, int64(0)
 	errTooLarge := errors.New("too large")
 	err := f.walk(root, func(_ string, entry fs.DirEntry) error {

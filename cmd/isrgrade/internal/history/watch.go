@@ -135,7 +135,7 @@ func (w *watchedFiles) addVersions(found map[string]fileVersion, folder string, 
 			if info, err := os.Stat(name); err == nil && !info.IsDir() {
 				found[name] = fileVersion{info.Size(), info.ModTime().UnixNano()}
 			}
-		case recursive && !osfile.IsOptional(entry.Name()) && !osfile.OnDisk(folder).IsGenerated(entry.Name()):
+		case recursive && !osfile.IsOptionalFolder(entry.Name()) && !osfile.TreeOnDisk(folder).IsGenerated(entry.Name()):
 			// The folders that tools create, such as node_modules, are too large to poll.
 			w.addVersions(found, name, recursive)
 		}

@@ -40,7 +40,7 @@ func IsTest(name string) bool { return testWord.MatchString(name) }
 
 // IsOutput reports whether a path is in a folder that usually holds build output.
 func IsOutput(name string) bool {
-	return slices.ContainsFunc(strings.Split(path.Dir(name), "/"), osfile.IsOptional)
+	return slices.ContainsFunc(strings.Split(path.Dir(name), "/"), osfile.IsOptionalFolder)
 }
 
 // IsAside reports whether a path is a test, a backup or build output, and so probably no part of the solution.

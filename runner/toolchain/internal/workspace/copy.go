@@ -138,7 +138,7 @@ func (c *copier) skips(folder, name string) bool {
 	inside := path.Join(folder, name)
 	// Skip isrgrade's own temporary folders, since the system's temporary folder may be inside the
 	// submission.
-	return tempfolder.IsOurs(name) || slices.Contains(c.omit, inside) || osfile.OnDisk(c.from.Name()).IsGenerated(inside)
+	return tempfolder.IsOurs(name) || slices.Contains(c.omit, inside) || osfile.TreeOnDisk(c.from.Name()).IsGenerated(inside)
 }
 
 func (c *copier) copyEntry(name string, kind fs.FileMode, depth int) error {
