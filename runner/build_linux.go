@@ -4,7 +4,7 @@ import (
 	"math"
 	"strings"
 
-	"isrgrade/runner/internal/diskusage"
+	"isrgrade/runner/internal/tempfolder"
 )
 
 // This file limits what a compiler writes to disk. It runs in the supervisor, the process that watches a
@@ -18,7 +18,7 @@ const maxBuildEntries = 1 << 18
 // folders, they are on disk at every confinement level, may already hold files, and outlive the run.
 type buildFolders struct {
 	paths  []string
-	before diskusage.Usage // the disk usage at the start of the run
+	before tempfolder.Usage // the disk usage at the start of the run
 }
 
 // newBuildFolders returns the folders of config.Spec.Write. It omits a folder that is inside another,
@@ -44,7 +44,7 @@ func (b buildFolders) contains(path string) bool {
 }
 
 // grewTooMuch reports whether the folders have grown by more than the limits allow.
-func (b buildFolders) grewTooMuch(now diskusage.Usage, limits Limits) bool {
+func (b buildFolders) grewTooMuch(now tempfolder.Usage, limits Limits) bool {
 	return now.Bytes-b.before.Bytes > limits.Scratch || now.Entries-b.before.Entries > maxBuildEntries
 }
 

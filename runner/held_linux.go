@@ -5,8 +5,8 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"isrgrade/runner/internal/diskusage"
 	"isrgrade/runner/internal/processtree"
+	"isrgrade/runner/internal/tempfolder"
 )
 
 // heldResources measures the resources of the program that appear neither in its resident memory nor
@@ -59,7 +59,7 @@ func (s *supervisor) tmpfsBytes() (int64, error) {
 	}
 	var sum int64
 	for _, folder := range s.config.Writable {
-		used, _, err := diskusage.FileSystem(folder)
+		used, _, err := tempfolder.FileSystem(folder)
 		if err != nil {
 			return 0, err
 		}

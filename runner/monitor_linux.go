@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"os"
 
-	"isrgrade/runner/internal/diskusage"
 	"isrgrade/runner/internal/processtree"
+	"isrgrade/runner/internal/tempfolder"
 )
 
 // monitor runs tasks on an unrestricted thread of the supervisor, the process that manages a sandbox.
@@ -62,10 +62,10 @@ func (m *monitor) killAll() error {
 
 // diskUsage returns the total disk usage of folders. It stops measuring a folder once it has seen more
 // than maxEntries entries there.
-func (m *monitor) diskUsage(maxEntries int, folders ...string) (sum diskusage.Usage, err error) {
+func (m *monitor) diskUsage(maxEntries int, folders ...string) (sum tempfolder.Usage, err error) {
 	err = m.runUnrestricted(func() error {
 		for _, folder := range folders {
-			used, err := diskusage.Measure(folder, maxEntries)
+			used, err := tempfolder.Measure(folder, maxEntries)
 			if err != nil {
 				return err
 			}

@@ -8,7 +8,6 @@ import (
 	"path/filepath"
 	"time"
 
-	"isrgrade/runner/internal/removal"
 	"isrgrade/runner/internal/tempfolder"
 )
 
@@ -43,7 +42,7 @@ func (p *plainRunner) Run(ctx context.Context, spec Spec, input []byte, limits L
 	if err := os.Mkdir(scratch, 0o700); err != nil {
 		return Outcome{}, fmt.Errorf("make a scratch folder: %w", err)
 	}
-	defer func() { err = errors.Join(err, removal.All(scratch)) }()
+	defer func() { err = errors.Join(err, tempfolder.All(scratch)) }()
 	files, err := newStdio(spec, input)
 	if err != nil {
 		return Outcome{}, err

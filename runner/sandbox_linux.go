@@ -12,8 +12,8 @@ import (
 	"slices"
 	"time"
 
-	"isrgrade/runner/internal/removal"
 	"isrgrade/runner/internal/restrict"
+	"isrgrade/runner/internal/tempfolder"
 
 	"golang.org/x/sys/unix"
 )
@@ -212,5 +212,5 @@ func (s *sandbox) close() error {
 	if s.scratchParent == "" {
 		return err
 	}
-	return errors.Join(err, removal.All(s.scratchParent))
+	return errors.Join(err, tempfolder.All(s.scratchParent))
 }

@@ -9,8 +9,8 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"isrgrade/runner/internal/diskusage"
 	"isrgrade/runner/internal/restrict"
+	"isrgrade/runner/internal/tempfolder"
 )
 
 // supervisor is the main loop of the process that manages a sandbox. It starts programs one at a time
@@ -21,7 +21,7 @@ type supervisor struct {
 	monitor         *monitor
 	argv            []string
 	env             []string
-	scratchSnapshot diskusage.Snapshot // detects changes to the temporary folders
+	scratchSnapshot tempfolder.Snapshot // detects changes to the temporary folders
 	buildFolders    buildFolders
 	pidCounter      pidCounter
 	taskCounter     taskCounter
@@ -30,7 +30,7 @@ type supervisor struct {
 }
 
 func newSupervisor(config sandboxConfig, m *monitor, pids pidCounter) (*supervisor, error) {
-	snapshot, err := diskusage.NewSnapshot(config.Writable)
+	snapshot, err := tempfolder.NewSnapshot(config.Writable)
 	if err != nil {
 		return nil, err
 	}

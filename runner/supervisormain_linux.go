@@ -11,8 +11,8 @@ import (
 	"sync"
 	"syscall"
 
-	"isrgrade/runner/internal/removal"
 	"isrgrade/runner/internal/restrict"
+	"isrgrade/runner/internal/tempfolder"
 	"isrgrade/runner/internal/view"
 
 	"golang.org/x/sys/unix"
@@ -47,7 +47,7 @@ func supervisorMain() error {
 		if err := makeScratch(config); err != nil {
 			return err
 		}
-		defer func() { _ = removal.All(config.ScratchParent) }()
+		defer func() { _ = tempfolder.All(config.ScratchParent) }()
 	}
 	pids := pidCounter{}
 	if config.Level == LevelFull {
@@ -71,7 +71,7 @@ func makeScratch(config sandboxConfig) error {
 		return fmt.Errorf("make a scratch folder: %w", err)
 	}
 	if err := os.Mkdir(config.Scratch, 0o700); err != nil {
-		return errors.Join(fmt.Errorf("make a scratch folder: %w", err), removal.All(config.ScratchParent))
+		return errors.Join(fmt.Errorf("make a scratch folder: %w", err), tempfolder.All(config.ScratchParent))
 	}
 	return nil
 }

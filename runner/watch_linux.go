@@ -8,8 +8,8 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"isrgrade/runner/internal/diskusage"
 	"isrgrade/runner/internal/processtree"
+	"isrgrade/runner/internal/tempfolder"
 )
 
 const (
@@ -180,7 +180,7 @@ func (s *supervisor) checkScratch(unlinked int64) (Ending, error) {
 		return withinLimits, err
 	}
 	for _, folder := range s.config.Writable {
-		_, full, err := diskusage.FileSystem(folder)
+		_, full, err := tempfolder.FileSystem(folder)
 		if err != nil {
 			return withinLimits, err
 		}

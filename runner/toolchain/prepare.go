@@ -10,7 +10,7 @@ import (
 
 	"isrgrade/internal/debuglog"
 	"isrgrade/runner"
-	"isrgrade/runner/internal/removal"
+	"isrgrade/runner/internal/tempfolder"
 	"isrgrade/runner/toolchain/internal/build"
 	"isrgrade/runner/toolchain/internal/course"
 	"isrgrade/runner/toolchain/internal/failure"
@@ -176,7 +176,7 @@ func (p *preparer) copyAndBuild(ctx context.Context, submission Submission, copy
 		_ = w.Temp.Remove()
 		return Compiled{common: c.common, inputs: c.inputs, err: failure.WithSubject(submission.Path, err)}
 	}
-	_ = removal.All(w.Cache)
+	_ = tempfolder.All(w.Cache)
 	return c
 }
 

@@ -8,8 +8,6 @@ import (
 	"time"
 
 	"golang.org/x/sys/unix"
-
-	"isrgrade/runner/internal/removal"
 )
 
 // lockGracePeriod is the age up to which an unlocked folder is kept, provided that the pid in its name is in
@@ -27,7 +25,7 @@ func removeIfAbandoned(path string, pid int) {
 		return // the folder is in use, or belongs to another user
 	}
 	defer held.Close()
-	_ = removal.All(path)
+	_ = All(path)
 }
 
 // isRunning reports whether a pid is in use. If a folder was created in another container, the pid in its

@@ -7,8 +7,6 @@ import (
 	"unicode"
 
 	"golang.org/x/sys/windows"
-
-	"isrgrade/runner/internal/removal"
 )
 
 // lock does nothing on Windows, where a folder that is held open cannot be removed. Instead, a folder
@@ -20,7 +18,7 @@ func unlock(*os.File) error { return nil }
 
 func removeIfAbandoned(path string, pid int) {
 	if !isRunning(pid) {
-		_ = removal.All(path)
+		_ = All(path)
 	}
 }
 

@@ -1,7 +1,4 @@
-// Package removal removes folders that untrusted programs wrote to. It handles missing
-// permissions, and nesting beyond the limits on path length and descriptors. It follows no link
-// and enters no mount.
-package removal
+package tempfolder
 
 import (
 	"errors"

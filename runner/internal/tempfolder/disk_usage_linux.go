@@ -1,5 +1,4 @@
-// Package diskusage inspects the folders that untrusted programs write to.
-package diskusage
+package tempfolder
 
 import (
 	"errors"

@@ -1,6 +1,6 @@
 //go:build unix
 
-package removal
+package tempfolder
 
 import (
 	"os"
