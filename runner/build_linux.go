@@ -18,7 +18,7 @@ const maxBuildEntries = 1 << 18
 // folders, they are on disk at every confinement level, may already hold files, and outlive the run.
 type buildFolders struct {
 	paths  []string
-	before tempfolder.Usage // the disk usage at the start of the run
+	before tempfolder.DiskUsage // the disk usage at the start of the run
 }
 
 // newBuildFolders returns the folders of config.Spec.Write. It omits a folder that is inside another,
@@ -44,7 +44,7 @@ func (b buildFolders) contains(path string) bool {
 }
 
 // grewTooMuch reports whether the folders have grown by more than the limits allow.
-func (b buildFolders) grewTooMuch(now tempfolder.Usage, limits Limits) bool {
+func (b buildFolders) grewTooMuch(now tempfolder.DiskUsage, limits Limits) bool {
 	return now.Bytes-b.before.Bytes > limits.Scratch || now.Entries-b.before.Entries > maxBuildEntries
 }
 

@@ -59,7 +59,7 @@ func (s *supervisor) tmpfsBytes() (int64, error) {
 	}
 	var sum int64
 	for _, folder := range s.config.Writable {
-		used, _, err := tempfolder.FileSystem(folder)
+		used, _, err := tempfolder.FileSystemUsage(folder)
 		if err != nil {
 			return 0, err
 		}

@@ -62,7 +62,7 @@ func (m *monitor) killAll() error {
 
 // diskUsage returns the total disk usage of folders. It stops measuring a folder once it has seen more
 // than maxEntries entries there.
-func (m *monitor) diskUsage(maxEntries int, folders ...string) (sum tempfolder.Usage, err error) {
+func (m *monitor) diskUsage(maxEntries int, folders ...string) (sum tempfolder.DiskUsage, err error) {
 	err = m.runUnrestricted(func() error {
 		for _, folder := range folders {
 			used, err := tempfolder.Measure(folder, maxEntries)

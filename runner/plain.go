@@ -42,7 +42,7 @@ func (p *plainRunner) Run(ctx context.Context, spec Spec, input []byte, limits L
 	if err := os.Mkdir(scratch, 0o700); err != nil {
 		return Outcome{}, fmt.Errorf("make a scratch folder: %w", err)
 	}
-	defer func() { err = errors.Join(err, tempfolder.All(scratch)) }()
+	defer func() { err = errors.Join(err, tempfolder.RemoveAll(scratch)) }()
 	files, err := newStdio(spec, input)
 	if err != nil {
 		return Outcome{}, err

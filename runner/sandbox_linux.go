@@ -212,5 +212,5 @@ func (s *sandbox) close() error {
 	if s.scratchParent == "" {
 		return err
 	}
-	return errors.Join(err, tempfolder.All(s.scratchParent))
+	return errors.Join(err, tempfolder.RemoveAll(s.scratchParent))
 }

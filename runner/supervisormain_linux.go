@@ -47,7 +47,7 @@ func supervisorMain() error {
 		if err := makeScratch(config); err != nil {
 			return err
 		}
-		defer func() { _ = tempfolder.All(config.ScratchParent) }()
+		defer func() { _ = tempfolder.RemoveAll(config.ScratchParent) }()
 	}
 	pids := pidCounter{}
 	if config.Level == LevelFull {
@@ -71,7 +71,7 @@ func makeScratch(config sandboxConfig) error {
 		return fmt.Errorf("make a scratch folder: %w", err)
 	}
 	if err := os.Mkdir(config.Scratch, 0o700); err != nil {
-		return errors.Join(fmt.Errorf("make a scratch folder: %w", err), tempfolder.All(config.ScratchParent))
+		return errors.Join(fmt.Errorf("make a scratch folder: %w", err), tempfolder.RemoveAll(config.ScratchParent))
 	}
 	return nil
 }

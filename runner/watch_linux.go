@@ -180,7 +180,7 @@ func (s *supervisor) checkScratch(unlinked int64) (Ending, error) {
 		return withinLimits, err
 	}
 	for _, folder := range s.config.Writable {
-		_, full, err := tempfolder.FileSystem(folder)
+		_, full, err := tempfolder.FileSystemUsage(folder)
 		if err != nil {
 			return withinLimits, err
 		}

@@ -176,7 +176,7 @@ func (p *preparer) copyAndBuild(ctx context.Context, submission Submission, copy
 		_ = w.Temp.Remove()
 		return Compiled{common: c.common, inputs: c.inputs, err: failure.WithSubject(submission.Path, err)}
 	}
-	_ = tempfolder.All(w.Cache)
+	_ = tempfolder.RemoveAll(w.Cache)
 	return c
 }
 

@@ -11,8 +11,8 @@ import (
 // maxDepth limits the nesting of folders, because Measure keeps one descriptor open for each level.
 const maxDepth = 400
 
-// Usage is the size of a folder.
-type Usage struct {
+// DiskUsage is the size of a folder.
+type DiskUsage struct {
 	Bytes   int64
 	Entries int
 }
@@ -20,20 +20,20 @@ type Usage struct {
 // Measure returns the disk usage of a folder, which a program may be changing meanwhile. An entry that
 // disappears counts as empty. The walk stops once it has seen more than maxEntries entries. Nesting
 // deeper than maxDepth is reported as more than maxEntries entries.
-func Measure(folder string, maxEntries int) (Usage, error) {
+func Measure(folder string, maxEntries int) (DiskUsage, error) {
 	// O_NOATIME keeps the folder's access time unchanged. Otherwise a [Snapshot] would take this
 	// measurement for a change made by the program.
 	fd, err := unix.Open(folder, unix.O_RDONLY|unix.O_DIRECTORY|unix.O_NOFOLLOW|unix.O_CLOEXEC|unix.O_NOATIME, 0)
 	if errors.Is(err, unix.ENOENT) || errors.Is(err, unix.ENOTDIR) || errors.Is(err, unix.ELOOP) {
-		return Usage{Entries: 1}, nil // a program removed it, or put something in its place
+		return DiskUsage{Entries: 1}, nil // a program removed it, or put something in its place
 	}
 	if errors.Is(err, unix.EACCES) {
 		fd, err = openUnreadable(unix.AT_FDCWD, folder)
 	}
 	if err != nil {
-		return Usage{}, fmt.Errorf("open %s: %w", folder, err)
+		return DiskUsage{}, fmt.Errorf("open %s: %w", folder, err)
 	}
-	w := usageWalk{limit: maxEntries, used: Usage{Entries: 1}}
+	w := usageWalk{limit: maxEntries, used: DiskUsage{Entries: 1}}
 	w.walk(fd, 0)
 	return w.used, nil
 }
@@ -41,7 +41,7 @@ func Measure(folder string, maxEntries int) (Usage, error) {
 // usageWalk opens each folder relative to its parent, so that no link can lead outside.
 type usageWalk struct {
 	limit int
-	used  Usage
+	used  DiskUsage
 }
 
 func (w *usageWalk) walk(fd, depth int) {
@@ -93,9 +93,9 @@ func openUnreadable(parent int, name string) (int, error) {
 	return unix.Open(path, unix.O_RDONLY|unix.O_DIRECTORY|unix.O_CLOEXEC, 0)
 }
 
-// FileSystem returns the bytes in use on the file system of path, and whether it has run out of
+// FileSystemUsage returns the bytes in use on the file system of path, and whether it has run out of
 // blocks or inodes.
-func FileSystem(path string) (used int64, full bool, err error) {
+func FileSystemUsage(path string) (used int64, full bool, err error) {
 	var stat unix.Statfs_t
 	err = unix.Statfs(path, &stat)
 	for errors.Is(err, unix.EINTR) {

@@ -8,9 +8,9 @@ import (
 	"strconv"
 )
 
-// All removes the folder at path with its contents, or any file or link that has replaced the folder.
+// RemoveAll removes the folder at path with its contents, or any file or link that has replaced the folder.
 // It is not an error if path does not exist.
-func All(path string) error {
+func RemoveAll(path string) error {
 	info, err := os.Lstat(path)
 	if errors.Is(err, os.ErrNotExist) {
 		return nil

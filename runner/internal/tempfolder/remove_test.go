@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-func TestAllRemovesWhateverAProgramBuilt(t *testing.T) {
+func TestRemoveAllRemovesWhateverAProgramBuilt(t *testing.T) {
 	outside := filepath.Join(t.TempDir(), "outside")
 	folder := filepath.Join(t.TempDir(), "scratch")
 	for _, dir := range []string{outside, folder} {
@@ -21,7 +21,7 @@ func TestAllRemovesWhateverAProgramBuilt(t *testing.T) {
 		os.WriteFile(kept, nil, 0o644),
 		os.Symlink(outside, filepath.Join(folder, "link")),
 		os.Symlink(".", filepath.Join(folder, "loop")),
-		os.WriteFile(filepath.Join(folder, "moved-up-1"), nil, 0o644), // collides with a name that All uses
+		os.WriteFile(filepath.Join(folder, "moved-up-1"), nil, 0o644), // collides with a name that RemoveAll uses
 		os.MkdirAll(filepath.Join(folder, "closed", "inner"), 0o755),
 		os.Chmod(filepath.Join(folder, "closed", "inner"), 0),
 		os.Chmod(filepath.Join(folder, "closed"), 0),
@@ -30,7 +30,7 @@ func TestAllRemovesWhateverAProgramBuilt(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := All(folder); err != nil {
+	if err := RemoveAll(folder); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := os.Lstat(folder); !errors.Is(err, os.ErrNotExist) {
@@ -39,7 +39,7 @@ func TestAllRemovesWhateverAProgramBuilt(t *testing.T) {
 	if _, err := os.Stat(kept); err != nil {
 		t.Errorf("a link was followed: %v", err)
 	}
-	if err := All(folder); err != nil {
+	if err := RemoveAll(folder); err != nil {
 		t.Errorf("removing a missing folder: %v, want no error", err)
 	}
 }
@@ -80,7 +80,7 @@ func TestLinkInPlaceOfAFolderIsRemovedAndNotFollowed(t *testing.T) {
 	if err := Empty(link); err == nil {
 		t.Error("a link was emptied")
 	}
-	if err := All(link); err != nil {
+	if err := RemoveAll(link); err != nil {
 		t.Error(err)
 	}
 	if _, err := os.Stat(kept); err != nil {

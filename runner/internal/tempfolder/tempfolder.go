@@ -2,7 +2,7 @@
 // process holds a lock on each folder that it uses, so a folder that is still locked is not removed. The
 // folders of other users are never removed.
 //
-// Untrusted programs write to these folders. [All] therefore handles missing permissions, and nesting beyond
+// Untrusted programs write to these folders. [RemoveAll] therefore handles missing permissions, and nesting beyond
 // the limits on path length and descriptors. It follows no link and enters no mount. On Linux, the package
 // also measures a folder's disk usage, and detects whether a program changed the folder.
 package tempfolder
@@ -39,14 +39,14 @@ func Make(parent, kind string) (*Folder, error) {
 		f.lock, err = lock(f.Path)
 	}
 	if err != nil {
-		return nil, errors.Join(fmt.Errorf("lock a folder for temporary files: %w", err), All(path))
+		return nil, errors.Join(fmt.Errorf("lock a folder for temporary files: %w", err), RemoveAll(path))
 	}
 	return f, nil
 }
 
 // Remove removes the folder and all its content.
 func (f *Folder) Remove() error {
-	return errors.Join(All(f.Path), unlock(f.lock))
+	return errors.Join(RemoveAll(f.Path), unlock(f.lock))
 }
 
 // RemoveLeftovers removes the folders in parent whose process has exited. It ignores errors.

@@ -25,7 +25,7 @@ func removeIfAbandoned(path string, pid int) {
 		return // the folder is in use, or belongs to another user
 	}
 	defer held.Close()
-	_ = All(path)
+	_ = RemoveAll(path)
 }
 
 // isRunning reports whether a pid is in use. If a folder was created in another container, the pid in its

@@ -18,7 +18,7 @@ func unlock(*os.File) error { return nil }
 
 func removeIfAbandoned(path string, pid int) {
 	if !isRunning(pid) {
-		_ = All(path)
+		_ = RemoveAll(path)
 	}
 }
 
