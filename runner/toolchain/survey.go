@@ -9,7 +9,6 @@ import (
 	"isrgrade/runner/toolchain/internal/installed"
 	"isrgrade/runner/toolchain/internal/lang"
 	"isrgrade/runner/toolchain/internal/recipe"
-	"isrgrade/runner/toolchain/internal/toolcache"
 )
 
 // Finding says whether the tools of one language are installed. [Tools.Survey] returns one for each
@@ -23,22 +22,22 @@ type Finding struct {
 }
 
 // FoundTool is a compiler or interpreter: its Name, its real Path, and the first line of its Version.
-type FoundTool = toolcache.FoundTool
+type FoundTool = installed.FoundTool
 
 // VersionCache caches the versions of tools between runs of isrgrade, so that [Tools.Survey] need not start every
 // compiler and interpreter. [Prepare] always asks the tools themselves.
-type VersionCache toolcache.Versions
+type VersionCache installed.Versions
 
 // OpenVersionCache reads the cache in file, or returns an empty one if it cannot. If file is "", the
 // cache is never saved.
 func OpenVersionCache(file string) *VersionCache {
-	return (*VersionCache)(toolcache.OpenVersions(file))
+	return (*VersionCache)(installed.OpenVersions(file))
 }
 
 // Save writes the cache if it has changed.
 func (m *VersionCache) Save() error { return m.versions().Save() }
 
-func (m *VersionCache) versions() *toolcache.Versions { return (*toolcache.Versions)(m) }
+func (m *VersionCache) versions() *installed.Versions { return (*installed.Versions)(m) }
 
 // Survey looks for the tools of every language, and for make and CMake. It runs each tool to learn its version,
 // unless the version is already in cache.

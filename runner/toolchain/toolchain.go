@@ -6,8 +6,7 @@
 //
 //	programs   finds and ranks the programs of a folder
 //	course     has the rules and risks of a folder of the course "Build Kafka"
-//	build      runs a compiler in the sandbox
-//	toolcache  keeps the tools' versions and Go's compiled library
+//	build      runs a compiler in the sandbox, and caches Go's compiled library
 //	recipe     recognizes a program, and prepares its copy
 //	lang       has the table of languages
 //

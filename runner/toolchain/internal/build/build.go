@@ -1,4 +1,5 @@
 // Package build compiles the copy of a program in the sandbox, with the machine's tools, and describes how that failed.
+// It also caches Go's compiled standard library between builds.
 package build
 
 import (
@@ -24,7 +25,6 @@ import (
 	"isrgrade/runner/toolchain/internal/installed"
 	"isrgrade/runner/toolchain/internal/lang"
 	"isrgrade/runner/toolchain/internal/recipe"
-	"isrgrade/runner/toolchain/internal/toolcache"
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
@@ -191,10 +191,10 @@ func (b Builder) withObjectsOfC(ctx context.Context, w workspace.Dir, r recipe.R
 	return linked, nil
 }
 
-func (b Builder) goLibrary(compiler installed.Tool) toolcache.GoLibrary {
+func (b Builder) goLibrary(compiler installed.Tool) GoLibrary {
 	limits := DefaultLimits()
 	limits.Wall, limits.CPU = 10*time.Minute, 5*time.Minute // the library takes minutes on a busy machine
-	return toolcache.GoLibrary{
+	return GoLibrary{
 		Lock: b.GoLibraryLock, CacheRoot: b.CacheRoot, Compiler: compiler, Progress: b.Progress,
 		Build: func(ctx context.Context, w workspace.Dir, r recipe.Recipe, caches []string) error {
 			_, err := b.runBuild(ctx, w, r, map[string]installed.Tool{"go": compiler}, caches, limits)

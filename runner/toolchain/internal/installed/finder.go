@@ -1,5 +1,5 @@
 // Package installed finds the compilers and interpreters of this machine, and the files and
-// environment variables that they need in order to run confined.
+// environment variables that they need in order to run confined. It also caches their versions between runs.
 package installed
 
 import (

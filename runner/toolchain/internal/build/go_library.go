@@ -1,4 +1,4 @@
-package toolcache
+package build
 
 import (
 	"bytes"

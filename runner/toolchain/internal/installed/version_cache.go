@@ -1,6 +1,4 @@
-// Package toolcache keeps what is slow to learn from the machine's tools between runs: their versions, and Go's compiled
-// standard library.
-package toolcache
+package installed
 
 import (
 	"encoding/json"
@@ -12,7 +10,6 @@ import (
 
 	"isrgrade/internal/osfile"
 	"isrgrade/runner/toolchain/internal/fileinfo"
-	"isrgrade/runner/toolchain/internal/installed"
 )
 
 // FoundTool is a compiler or interpreter, with its real path and the first line of its version.
@@ -63,7 +60,7 @@ func (m *Versions) Save() error {
 // Get returns the cached path and version of the first candidate, where the candidates are the
 // executables that may be the tool that n describes. It reports false if nothing is cached or the
 // executable has changed.
-func (m *Versions) Get(n installed.Need, candidates []string) (FoundTool, bool) {
+func (m *Versions) Get(n Need, candidates []string) (FoundTool, bool) {
 	if len(candidates) == 0 {
 		return FoundTool{}, false
 	}
@@ -76,7 +73,7 @@ func (m *Versions) Get(n installed.Need, candidates []string) (FoundTool, bool) 
 
 // Put caches the path and version of the first candidate. It does not cache a script or a wrapper that
 // starts another program, because the version can then change while the file stays the same.
-func (m *Versions) Put(n installed.Need, candidates []string, found FoundTool) {
+func (m *Versions) Put(n Need, candidates []string, found FoundTool) {
 	if len(candidates) == 0 || found.Version == "" {
 		return
 	}
@@ -91,7 +88,7 @@ func (m *Versions) Put(n installed.Need, candidates []string, found FoundTool) {
 
 // toolKey returns the cache key of the executable candidate, and its path with links resolved. The key is ""
 // if the candidate may be a wrapper: a script, or a link to a program of another name.
-func toolKey(n installed.Need, candidate string) (key, resolved string) {
+func toolKey(n Need, candidate string) (key, resolved string) {
 	resolved, err := filepath.EvalSymlinks(candidate)
 	if err != nil || !strings.Contains(filepath.Base(resolved), filepath.Base(candidate)) || isScript(resolved) {
 		return "", resolved
