@@ -26,18 +26,18 @@ type FoundTool = installed.FoundTool
 
 // VersionCache caches the versions of tools between runs of isrgrade, so that [Tools.Survey] need not start every
 // compiler and interpreter. [Prepare] always asks the tools themselves.
-type VersionCache installed.Versions
+type VersionCache installed.VersionCache
 
 // OpenVersionCache reads the cache in file, or returns an empty one if it cannot. If file is "", the
 // cache is never saved.
 func OpenVersionCache(file string) *VersionCache {
-	return (*VersionCache)(installed.OpenVersions(file))
+	return (*VersionCache)(installed.OpenVersionCache(file))
 }
 
 // Save writes the cache if it has changed.
 func (m *VersionCache) Save() error { return m.versions().Save() }
 
-func (m *VersionCache) versions() *installed.Versions { return (*installed.Versions)(m) }
+func (m *VersionCache) versions() *installed.VersionCache { return (*installed.VersionCache)(m) }
 
 // Survey looks for the tools of every language, and for make and CMake. It runs each tool to learn its version,
 // unless the version is already in cache.

@@ -191,10 +191,10 @@ func (b Builder) withObjectsOfC(ctx context.Context, w workspace.Dir, r recipe.R
 	return linked, nil
 }
 
-func (b Builder) goLibrary(compiler installed.Tool) GoLibrary {
+func (b Builder) goLibrary(compiler installed.Tool) goLibrary {
 	limits := DefaultLimits()
 	limits.Wall, limits.CPU = 10*time.Minute, 5*time.Minute // the library takes minutes on a busy machine
-	return GoLibrary{
+	return goLibrary{
 		Lock: b.GoLibraryLock, CacheRoot: b.CacheRoot, Compiler: compiler, Progress: b.Progress,
 		Build: func(ctx context.Context, w workspace.Dir, r recipe.Recipe, caches []string) error {
 			_, err := b.runBuild(ctx, w, r, map[string]installed.Tool{"go": compiler}, caches, limits)

@@ -30,8 +30,8 @@ import (
 // cache of each build. The shared caches are built from trusted source and are read-only, so one submission
 // cannot poison another.
 
-// GoLibrary provides Go's compiled standard library to one build.
-type GoLibrary struct {
+// goLibrary provides Go's compiled standard library to one build.
+type goLibrary struct {
 	Lock      *sync.Mutex // held while a layer is compiled, so that it is compiled once
 	CacheRoot string      // "" means the user's cache folder
 	Compiler  installed.Tool
@@ -86,7 +86,7 @@ func (l goLayer) importingProgram() string {
 // Seed links the shared caches into the build's cache, and returns the folders that the build must
 // be able to read. If they cannot be stored, the build still works but takes longer. For go vet, which
 // analyzes every imported package, a further layer caches the results of that analysis.
-func (g GoLibrary) Seed(ctx context.Context, w workspace.Dir, l lang.Language) ([]string, error) {
+func (g goLibrary) Seed(ctx context.Context, w workspace.Dir, l lang.Language) ([]string, error) {
 	root := workspace.CacheFolder(g.CacheRoot)
 	if root == "" {
 		debuglog.Fallback(ctx, "Go's compiled library", "there is no cache folder")
@@ -117,7 +117,7 @@ func (g GoLibrary) Seed(ctx context.Context, w workspace.Dir, l lang.Language) (
 
 // ensureSharedCache compiles a layer on top of the caches in base into the folder shared, unless that
 // already exists. It reports false if the folder cannot be created.
-func (g GoLibrary) ensureSharedCache(ctx context.Context, layer goLayer, base []string, shared string) (exists bool, err error) {
+func (g goLibrary) ensureSharedCache(ctx context.Context, layer goLayer, base []string, shared string) (exists bool, err error) {
 	g.Lock.Lock()
 	defer g.Lock.Unlock()
 	if _, err := os.Stat(shared); err == nil {
@@ -147,7 +147,7 @@ func (g GoLibrary) ensureSharedCache(ctx context.Context, layer goLayer, base []
 }
 
 // compileLayer compiles a layer into w's cache, reusing the caches in base.
-func (g GoLibrary) compileLayer(ctx context.Context, layer goLayer, base []string, w workspace.Dir) error {
+func (g goLibrary) compileLayer(ctx context.Context, layer goLayer, base []string, w workspace.Dir) error {
 	if err := os.WriteFile(filepath.Join(w.Src, "main.go"), []byte(layer.importingProgram()), 0o644); err != nil {
 		return fmt.Errorf("writing the source for the Go cache: %w", err)
 	}

@@ -19,20 +19,20 @@ type FoundTool struct {
 	Version string
 }
 
-// Versions caches the versions of tools between runs of isrgrade, so that grading a class again need not
+// VersionCache caches the versions of tools between runs of isrgrade, so that grading a class again need not
 // start every compiler and interpreter. The cache is used only by Survey, which lists the installed
 // tools. Prepare always asks the tools themselves.
-type Versions struct {
+type VersionCache struct {
 	file    string
 	mu      sync.Mutex           // guards the fields below
 	tools   map[string]FoundTool // keyed by the result of toolKey
 	changed bool
 }
 
-// OpenVersions reads the cache in file, or returns an empty one if it cannot. If file is "", the
+// OpenVersionCache reads the cache in file, or returns an empty one if it cannot. If file is "", the
 // cache is never saved.
-func OpenVersions(file string) *Versions {
-	cache := &Versions{file: file, tools: map[string]FoundTool{}}
+func OpenVersionCache(file string) *VersionCache {
+	cache := &VersionCache{file: file, tools: map[string]FoundTool{}}
 	if text, err := os.ReadFile(file); err == nil && json.Unmarshal(text, &cache.tools) != nil {
 		cache.tools = map[string]FoundTool{} // discard a corrupt cache
 	}
@@ -40,7 +40,7 @@ func OpenVersions(file string) *Versions {
 }
 
 // Save writes the cache if it has changed.
-func (m *Versions) Save() error {
+func (m *VersionCache) Save() error {
 	if m.file == "" || !m.changed {
 		return nil
 	}
@@ -60,7 +60,7 @@ func (m *Versions) Save() error {
 // Get returns the cached path and version of the first candidate, where the candidates are the
 // executables that may be the tool that n describes. It reports false if nothing is cached or the
 // executable has changed.
-func (m *Versions) Get(n Need, candidates []string) (FoundTool, bool) {
+func (m *VersionCache) Get(n Need, candidates []string) (FoundTool, bool) {
 	if len(candidates) == 0 {
 		return FoundTool{}, false
 	}
@@ -73,7 +73,7 @@ func (m *Versions) Get(n Need, candidates []string) (FoundTool, bool) {
 
 // Put caches the path and version of the first candidate. It does not cache a script or a wrapper that
 // starts another program, because the version can then change while the file stays the same.
-func (m *Versions) Put(n Need, candidates []string, found FoundTool) {
+func (m *VersionCache) Put(n Need, candidates []string, found FoundTool) {
 	if len(candidates) == 0 || found.Version == "" {
 		return
 	}
