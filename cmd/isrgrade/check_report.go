@@ -14,7 +14,6 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cmd/isrgrade/internal/config"
-	"isrgrade/cmd/isrgrade/internal/history"
 	"isrgrade/cmd/isrgrade/internal/program"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/report"
@@ -148,9 +147,9 @@ func sinceLastCheck(settings checkSettings, r result.Result, complete bool) stri
 	// --fail-fast, because those cases might have passed.
 	complete = complete && !settings.grader.Options.FailFast && r.Verdict != result.JudgeError
 	if complete {
-		notRun = history.Skipped(before, r)
+		notRun = program.Skipped(before, r)
 	}
-	since := history.Changes(before, r, notRun)
+	since := program.Changes(before, r, notRun)
 	past.Save(before, r, settings.cases.names, notRun)
 	if !complete {
 		return since
@@ -161,9 +160,9 @@ func sinceLastCheck(settings checkSettings, r result.Result, complete bool) stri
 	return since
 }
 
-func historyOf(settings checkSettings, track, dialect string) history.File {
+func historyOf(settings checkSettings, track, dialect string) program.File {
 	key := track + strings.TrimPrefix(dialect, reference.Handout) // the default format adds nothing
-	return history.FileOf(settings.program, key, settings.config.Suites.Cases)
+	return program.FileOf(settings.program, key, settings.config.Suites.Cases)
 }
 
 // examResult returns a copy of size, the exam's counts of traces, states and transitions, with Passed

@@ -7,14 +7,13 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"isrgrade/cmd/isrgrade/internal/history"
 	"isrgrade/cmd/isrgrade/internal/program"
 )
 
 // watch checks a program each time it is saved. An interrupt is the normal way to stop, so
 // the exit status is that of the last check.
 func (c *console) watch(ctx *cli.Context, settings checkSettings) error {
-	saved, err := history.Watch(ctx.Context, settings.program)
+	saved, err := program.Watch(ctx.Context, settings.program)
 	if err != nil {
 		return err
 	}

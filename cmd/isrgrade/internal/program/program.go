@@ -1,5 +1,6 @@
 // Package program interprets the program named on the command line of "isrgrade check", and explains what
-// to do when it cannot be run.
+// to do when it cannot be run. For repeated checks of one program, it reports what changed since the last
+// check, and watches the program's files for --watch.
 package program
 
 import (

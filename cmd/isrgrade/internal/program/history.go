@@ -1,9 +1,4 @@
-// Package history supports repeated checks of one program. It reports what changed since the
-// last check, and watches the program's files for --watch.
-//
-// The history is one file per program in the user's cache folder. The file is safe to delete; the next
-// check then just shows no comparison.
-package history
+package program
 
 import (
 	"crypto/sha256"
@@ -22,6 +17,9 @@ import (
 	"isrgrade/internal/osfile"
 	"isrgrade/runner/toolchain"
 )
+
+// The history is one file per program in the user's cache folder. The file is safe to delete; the next
+// check then just shows no comparison.
 
 // File is the path of one program's history, or "" if there is no cache folder. It holds a
 // JSON object that maps each case's name to whether it passed.

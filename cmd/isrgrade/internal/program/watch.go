@@ -1,4 +1,4 @@
-package history
+package program
 
 import (
 	"context"
@@ -13,7 +13,6 @@ import (
 
 	"github.com/fsnotify/fsnotify"
 
-	"isrgrade/cmd/isrgrade/internal/program"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/internal/osfile"
 	"isrgrade/runner/toolchain"
@@ -41,7 +40,7 @@ func Watch(ctx context.Context, submission toolchain.Submission) (<-chan error, 
 		}
 	}
 	if len(watcher.WatchList()) == 0 {
-		return nil, errors.Join(usage.Errorf("--watch: %s names no file or folder to watch", program.Name(submission)), watcher.Close())
+		return nil, errors.Join(usage.Errorf("--watch: %s names no file or folder to watch", Name(submission)), watcher.Close())
 	}
 	saved := make(chan error, 1)
 	go watched.run(ctx, watched.versions(), saved)
