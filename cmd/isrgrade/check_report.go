@@ -147,9 +147,9 @@ func sinceLastCheck(settings checkSettings, r result.Result, complete bool) stri
 	// --fail-fast, because those cases might have passed.
 	complete = complete && !settings.grader.Options.FailFast && r.Verdict != result.JudgeError
 	if complete {
-		notRun = program.Skipped(before, r)
+		notRun = program.SkippedCases(before, r)
 	}
-	since := program.Changes(before, r, notRun)
+	since := program.DescribeChanges(before, r, notRun)
 	past.Save(before, r, settings.cases.names, notRun)
 	if !complete {
 		return since
@@ -160,9 +160,9 @@ func sinceLastCheck(settings checkSettings, r result.Result, complete bool) stri
 	return since
 }
 
-func historyOf(settings checkSettings, track, dialect string) program.File {
+func historyOf(settings checkSettings, track, dialect string) program.History {
 	key := track + strings.TrimPrefix(dialect, reference.Handout) // the default format adds nothing
-	return program.FileOf(settings.program, key, settings.config.Suites.Cases)
+	return program.HistoryOf(settings.program, key, settings.config.Suites.Cases)
 }
 
 // examResult returns a copy of size, the exam's counts of traces, states and transitions, with Passed

@@ -21,13 +21,13 @@ import (
 // The history is one file per program in the user's cache folder. The file is safe to delete; the next
 // check then just shows no comparison.
 
-// File is the path of one program's history, or "" if there is no cache folder. It holds a
+// History is the path of one program's history, or "" if there is no cache folder. It holds a
 // JSON object that maps each case's name to whether it passed.
-type File string
+type History string
 
-// FileOf returns the history file for a program, a track and a folder of cases. The way the file name is
+// HistoryOf returns the history file for a program, a track and a folder of cases. The way the file name is
 // computed must not change between releases, or users would lose their history.
-func FileOf(submission toolchain.Submission, track, casesFolder string) File {
+func HistoryOf(submission toolchain.Submission, track, casesFolder string) History {
 	folder, err := os.UserCacheDir()
 	if err != nil {
 		return ""
@@ -39,13 +39,13 @@ func FileOf(submission toolchain.Submission, track, casesFolder string) File {
 		}
 	}
 	sum := sha256.Sum256([]byte(strings.Join(append(words, track), "\x00")))
-	return File(filepath.Join(folder, "isrgrade", "checks", hex.EncodeToString(sum[:16])+".json"))
+	return History(filepath.Join(folder, "isrgrade", "checks", hex.EncodeToString(sum[:16])+".json"))
 }
 
 // Load returns which cases passed last time. A missing or damaged file counts as empty.
-func (f File) Load() map[string]bool {
+func (h History) Load() map[string]bool {
 	passed := map[string]bool{}
-	text, err := os.ReadFile(string(f))
+	text, err := os.ReadFile(string(h))
 	if err != nil || json.Unmarshal(text, &passed) != nil {
 		return map[string]bool{}
 	}
@@ -55,8 +55,8 @@ func (f File) Load() map[string]bool {
 // Save updates before, the map that Load returned, with the outcomes in result, and writes it. The cases in
 // notRun are recorded as failed. Cases that are not inSuite are dropped, unless they are optional. Save
 // ignores errors, since at worst the next check shows no comparison.
-func (f File) Save(before map[string]bool, r result.Result, inSuite map[string]bool, notRun []string) {
-	if f == "" {
+func (h History) Save(before map[string]bool, r result.Result, inSuite map[string]bool, notRun []string) {
+	if h == "" {
 		return
 	}
 	maps.DeleteFunc(before, func(name string, _ bool) bool { return !inSuite[name] && !isOptional(name) })
@@ -67,19 +67,19 @@ func (f File) Save(before map[string]bool, r result.Result, inSuite map[string]b
 		before[name] = false
 	}
 	text, err := json.Marshal(before)
-	if err != nil || os.MkdirAll(filepath.Dir(string(f)), 0o700) != nil {
+	if err != nil || os.MkdirAll(filepath.Dir(string(h)), 0o700) != nil {
 		return
 	}
-	_ = osfile.WriteFile(string(f), text, 0o600)
+	_ = osfile.WriteFile(string(h), text, 0o600)
 }
 
 // SwapScore records the score of a result, and returns the last one that was recorded for the same stages.
 // Scores have a file of their own, because the history file holds nothing but cases.
-func (f File) SwapScore(r result.Result) (last result.Points, known bool) {
-	if f == "" {
+func (h History) SwapScore(r result.Result) (last result.Points, known bool) {
+	if h == "" {
 		return 0, false
 	}
-	path, scores := string(f)+".scores", map[string]result.Points{}
+	path, scores := string(h)+".scores", map[string]result.Points{}
 	var stages string // identifies the stages, since only scores for the same stages are comparable
 	for _, stage := range r.Stages {
 		stages += fmt.Sprintf("%s %d %s;", stage.ID, stage.Cases, stage.MaxScore)
@@ -95,31 +95,31 @@ func (f File) SwapScore(r result.Result) (last result.Points, known bool) {
 }
 
 // FirstFinding returns the first finding of the last check, or the zero value.
-func (f File) FirstFinding() (finding result.FirstFinding) {
-	if text, err := os.ReadFile(f.findingPath()); f == "" || err != nil || json.Unmarshal(text, &finding) != nil {
+func (h History) FirstFinding() (finding result.FirstFinding) {
+	if text, err := os.ReadFile(h.findingPath()); h == "" || err != nil || json.Unmarshal(text, &finding) != nil {
 		return result.FirstFinding{}
 	}
 	return finding
 }
 
 // SaveFirstFinding records the first finding of a check. Like Save, it ignores errors.
-func (f File) SaveFirstFinding(finding result.FirstFinding) {
-	if text, err := json.Marshal(finding); f != "" && err == nil {
-		_ = osfile.WriteFile(f.findingPath(), text, 0o600)
+func (h History) SaveFirstFinding(finding result.FirstFinding) {
+	if text, err := json.Marshal(finding); h != "" && err == nil {
+		_ = osfile.WriteFile(h.findingPath(), text, 0o600)
 	}
 }
 
-func (f File) findingPath() string { return string(f) + ".finding" }
+func (h History) findingPath() string { return string(h) + ".finding" }
 
 // isOptional reports whether a case is in the suite only when a flag asks for it.
 func isOptional(name string) bool {
 	return strings.HasPrefix(name, config.ExamPart+"/") || strings.HasPrefix(name, config.RandomPart+"/")
 }
 
-// Skipped returns the cases that result did not run and that are to be recorded as failed. It leaves out
+// SkippedCases returns the cases that result did not run and that are to be recorded as failed. It leaves out
 // those that passed earlier, since that check may merely have run more cases. But if a case that did run
 // has regressed, it returns them all.
-func Skipped(before map[string]bool, r result.Result) []string {
+func SkippedCases(before map[string]bool, r result.Result) []string {
 	regressed := func(c result.CaseResult) bool { return before[c.Name] && c.Verdict != result.Accepted }
 	if slices.ContainsFunc(r.Cases, regressed) {
 		return r.NotRunNames
@@ -130,11 +130,11 @@ func Skipped(before map[string]bool, r result.Result) []string {
 // maxNamed is how many lost cases (those that passed last time and fail now) are listed by name.
 const maxNamed = 2
 
-// Changes describes how result differs from the earlier outcomes, or returns "" if it does not. The
-// argument before holds those outcomes, as returned by [File.Load]. The cases in notRun count as failed,
+// DescribeChanges describes how result differs from the earlier outcomes, or returns "" if it does not. The
+// argument before holds those outcomes, as returned by [History.Load]. The cases in notRun count as failed,
 // as they do in the score. If the program does not compile, all cases that passed earlier are reported as
 // lost, but the history still records them as passed.
-func Changes(before map[string]bool, r result.Result, notRun []string) string {
+func DescribeChanges(before map[string]bool, r result.Result, notRun []string) string {
 	if r.Build != nil { // compiling failed
 		return describeBuildFailure(before)
 	}
@@ -170,7 +170,7 @@ func Changes(before map[string]bool, r result.Result, notRun []string) string {
 	return strings.Join(changes, ", and ") + "."
 }
 
-// describeBuildFailure returns the text of Changes for a program that no longer compiles. It counts the
+// describeBuildFailure returns the text of DescribeChanges for a program that no longer compiles. It counts the
 // cases that passed earlier, and returns "" if there are none.
 func describeBuildFailure(before map[string]bool) string {
 	lost := 0

@@ -37,7 +37,7 @@ func TestChanges(t *testing.T) {
 		{"a case that was not run before", map[string]bool{"a": true}, ran(passed, passed), ""},
 		{"a case that is not run now", map[string]bool{"a": true, "b": true}, ran(passed), ""},
 	} {
-		if got := Changes(test.before, test.now, Skipped(test.before, test.now)); got != test.want {
+		if got := DescribeChanges(test.before, test.now, SkippedCases(test.before, test.now)); got != test.want {
 			t.Errorf("%s: %q, want %q", test.why, got, test.want)
 		}
 	}
@@ -45,7 +45,7 @@ func TestChanges(t *testing.T) {
 
 // Cases that the suite no longer has would be counted as lost for ever.
 func TestSaveDropsCasesThatLeftTheSuite(t *testing.T) {
-	m := File(filepath.Join(t.TempDir(), "checks", "memory.json"))
+	m := History(filepath.Join(t.TempDir(), "checks", "memory.json"))
 	ran := result.Result{Cases: []result.CaseResult{{Name: "1-log/a", Verdict: result.Accepted}}}
 	before := map[string]bool{"1-log/a": false, "1-log/gone": true, "2-fetch/not-run": true, "exam/1": true, "random/1": false}
 	m.Save(before, ran, map[string]bool{"1-log/a": true, "2-fetch/not-run": true}, nil)
@@ -58,7 +58,7 @@ func TestSaveDropsCasesThatLeftTheSuite(t *testing.T) {
 // Cases of two tracks have the same names.
 func TestEachTrackHasItsOwnHistory(t *testing.T) {
 	program := toolchain.Submission{Path: "leader.py"}
-	if FileOf(program, "isr", "") == FileOf(program, "kafka", "") {
+	if HistoryOf(program, "isr", "") == HistoryOf(program, "kafka", "") {
 		t.Error("isr and kafka share a history file")
 	}
 }
@@ -69,10 +69,10 @@ func TestADamagedHistoryCountsAsEmpty(t *testing.T) {
 	if err := os.WriteFile(file, []byte(`{"a": 3`), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if known := File(file).Load(); len(known) > 0 {
+	if known := History(file).Load(); len(known) > 0 {
 		t.Errorf("loaded %v from a corrupt file", known)
 	}
-	if known := File("").Load(); len(known) > 0 {
+	if known := History("").Load(); len(known) > 0 {
 		t.Errorf("loaded %v without a file", known)
 	}
 }
