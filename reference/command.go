@@ -9,12 +9,12 @@ import (
 type Config struct {
 	Numbers []int64 // the values in the header's lines, in order, except for the broker ids
 	Brokers []int64 // broker ids, distinct
-	// Lives holds the epoch (a version number) of each broker, if the header attaches one to each id. For example,
-	// "5@50 6@60" gives the broker epochs 50 and 60.
+	// Lives holds the epoch (a version number) of each broker, in the order of Brokers, if the track's header attaches
+	// one to each id. For example, "5@50 6@60" gives the broker epochs 50 and 60.
 	Lives []int64
 	Names *NameTable // the words that the commands use as names, such as those of records
-	// Absent names the optional header lines that are omitted when the trace is written, provided
-	// that they have their default value.
+	// Absent names the header lines that the trace omits. A [Dialect] can make a header line optional and give it a
+	// default value. When the trace is written, a line that is listed here is omitted only if it has that value.
 	Absent []string
 }
 
@@ -24,10 +24,11 @@ const Missing int64 = math.MinInt64
 // MaxArgs is the maximum number of values in a command.
 const MaxArgs = 6
 
-// Command is one line of a trace. It has a fixed size because it is copied often.
+// Command is one command line of a trace, in the generic form that all tracks share. Args is an array and not a slice
+// because commands are copied often, and copying an array needs no allocation.
 type Command struct {
 	Verb int   // index in Grammar.Verbs
-	Time int64 // ms, never less than that of the command before
+	Time int64 // in ms; never less than the time of the previous command
 	Args [MaxArgs]int64
 }
 
@@ -64,7 +65,7 @@ func (t *NameTable) Word(number int64) string {
 // its index in Config.Brokers plus one. The first broker is in the lowest bits.
 const (
 	bitsPerBroker = 4
-	// MaxPacked is the maximum number of brokers in a track that uses such lists.
+	// MaxPacked is the maximum number of brokers in a track whose commands contain lists of brokers.
 	MaxPacked = 1<<bitsPerBroker - 1
 )
 

@@ -6,18 +6,18 @@ import "slices"
 // lines to and from the handout format, which is the default format that [Grammar] describes. A
 // parameter or result named handout holds text in that default format.
 type Dialect interface {
-	// Name returns "course", or the name declared in a dialect file.
+	// Name returns the dialect's name: "course" for the built-in dialect, or the name declared in a dialect file.
 	Name() string
 	// File returns the text of the dialect's file, or "" for a built-in dialect.
 	File() string
-	// WriteHeader translates the lines of a header into the dialect. The second argument names
-	// optional lines, each of which is omitted if the line has its default value.
+	// WriteHeader translates the lines of a header into the dialect. It omits each optional line that is named in
+	// absent and has its default value.
 	WriteHeader(lines, absent []string) []string
 	// WriteLine translates a command or a reply into the dialect. It returns any other line
 	// unchanged.
 	WriteLine(line string) string
-	// ReadHeader translates a header line into the handout format. The second argument names the
-	// header lines that were already read. They are not recognized a second time.
+	// ReadHeader translates a header line into the handout format. seen names the header lines that were already read,
+	// which ReadHeader does not recognize a second time.
 	ReadHeader(line string, seen []string) (handout string, ok bool)
 	// DefaultHeader returns the named header line with its default value, if that line is optional.
 	DefaultHeader(name string) (handout string, ok bool)
@@ -76,7 +76,8 @@ func (m *Model) ReadReply(line string) (handout string, ok bool) {
 func (m *Model) Allowing(ids []string) *Model {
 	allowing := *m
 	allowing.Catalogue, allowing.Nameless, allowing.Ways, allowing.Altered = nil, nil, nil, nil
-	// Ways and Altered hold counts of variants. They have one element for each entry, named or not.
+	// Ways and Altered hold counts of variants. Both have one element for each entry of Catalogue and of Nameless, so
+	// this loop visits all entries.
 	var kept, allowed []int
 	for entry := range m.Ways {
 		if entry < len(m.Catalogue) && slices.Contains(ids, m.Catalogue[entry].ID) {
@@ -106,7 +107,8 @@ func (m *Model) Allowing(ids []string) *Model {
 		}
 		return mutations
 	}
-	// NewPlayer creates a simulator with mutations, and Remake replaces those of an existing one.
+	// The copy numbers its entries differently from m. The functions that take mutations (NewPlayer creates a
+	// simulator, and Remake changes an existing one) must therefore translate the numbers back before they call m.
 	allowing.NewPlayer = func(mutations ...Mutation) Simulator { return m.NewPlayer(renumbered(mutations)...) }
 	allowing.Remake = func(sim Simulator, mutations ...Mutation) { m.Remake(sim, renumbered(mutations)...) }
 	return &allowing

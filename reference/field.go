@@ -8,20 +8,21 @@ type Field struct {
 	Name   string // the name used in replies or in the exercise: "LEO", "lastCaughtUpTime"
 	Broker int    // the broker that the field belongs to: an index in Config.Brokers, or OfPartition
 	Kind   FieldKind
-	// Base is the number of values that the field takes in a bounded model.
+	// Base is the number of values that the field takes in a bounded model (see [Field]).
 	Base int
-	// Capped says what a search does with a value that is outside the range set by Base. If Capped
-	// is set, the search uses the largest value in the range instead; otherwise it skips the state.
-	// Fields of kind FieldAge and FieldDeadline are always capped.
+	// Capped says what a search for test traces does if the field has a value outside the range that Base sets. If
+	// Capped is set, the search uses the largest value in the range instead; otherwise it skips the state. Fields of
+	// kind FieldAge and FieldDeadline are always capped.
 	Capped bool
-	Shown  bool // replies print the field, so a wrong value is visible at once
+	Shown  bool // whether replies print the field, so that a wrong value is visible at once
 }
 
 // OfPartition is the value of Field.Broker for a field that belongs to the whole partition.
 const OfPartition = -1
 
-// FieldKind declares how the rules use a field, and thus which of its values a search may treat as
-// equivalent. If the rules use a field in another way than declared, a search may miss states.
+// FieldKind declares how the rules use a field. The searches for test traces use it to treat some of the field's values
+// as equivalent, which keeps the number of states small. If the rules use a field in another way than declared, a
+// search may miss states.
 type FieldKind uint8
 
 // The kinds of fields.
@@ -32,10 +33,10 @@ const (
 	FieldEpoch                     // an epoch; only its distance from the newest epoch matters
 	FieldID                        // an id, or Missing; only its order relative to other ids matters
 	FieldFlag                      // 0 or 1
-	FieldSmall                     // one of Base values, no two of them equivalent
+	FieldSmall                     // a small integer with Field.Base possible values, all of which count as different
 )
 
-// Bit returns 1 for true and 0 for false, as rows and replies store them.
+// Bit returns 1 for true and 0 for false. A reply and a flattened state (see [Field]) store a bool in this form.
 func Bit(set bool) int64 {
 	if set {
 		return 1

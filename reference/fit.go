@@ -56,7 +56,8 @@ func fitWords(values []FittedValue, fields []Arg, words []string) ([]FittedValue
 	return values, len(words) == 0
 }
 
-// fitWord is like fitWords for the fields of a single word.
+// fitWord parses one word of a reply line, which holds one field or several fields joined by separators, and appends
+// the results to values. It returns false if the word does not match the fields.
 func fitWord(values []FittedValue, fields []Arg, word string) ([]FittedValue, bool) {
 	for i := range fields {
 		field, text := &fields[i], word
@@ -104,7 +105,7 @@ var kindNames = map[Kind]string{
 
 // fits reports whether text is a well-formed value of the field.
 func (a *Arg) fits(text string) bool {
-	if a.Empty != "" && text == a.Empty { // how an empty list or a missing value is printed
+	if a.Empty != "" && text == a.Empty { // a.Empty is how a reply prints an empty list or a missing value
 		return true
 	}
 	switch a.Kind {
@@ -133,7 +134,8 @@ func (a *Arg) fitsList(text string) bool {
 	return true
 }
 
-// isNumber reports whether text is a whole number. One beyond 64 bits has the right form, and a wrong value.
+// isNumber reports whether text is a whole number, with an optional sign. It accepts a number that does not fit in 64
+// bits, so that printing such a number counts as a wrong value and not as a malformed line.
 func isNumber(text string) bool {
 	if text != "" && (text[0] == '-' || text[0] == '+') {
 		text = text[1:]

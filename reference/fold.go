@@ -3,7 +3,8 @@ package reference
 // maxColumns is the preferred maximum width of a line of an explanation.
 const maxColumns = 78
 
-// Fold formats a reason and its effect on one line, or on two if they do not fit.
+// Fold formats one step of the explanation of a command as "reason: effect". If that is wider than maxColumns, it
+// returns two lines, with the effect indented on the second.
 func Fold(reason, effect string) []string {
 	line := reason + ": " + effect
 	if len(line) <= maxColumns {

@@ -3,18 +3,17 @@
 // package imports none of them, and the packages that work on any track use only its
 // types.
 //
-// Input and output are generic data ([Config], [Command], [Reply]) described by a [Grammar], so all
-// tracks share the code that parses, prints and compares traces, and that reduces a failing trace to a smaller
-// one that still fails. The rules are not
-// generic: a track defines a [Machine] over its own types for configuration, state and rules.
-// [NewModel] wraps that in a [Model], which has no type parameters.
+// Input and output are generic data ([Config], [Command], [Reply]) described by a [Grammar], so all tracks share the
+// code that parses, prints and compares traces, and that reduces a failing trace to a smaller one that still fails. The
+// rules are not generic: a track defines a [Machine] over its own types for configuration, state and rules. [NewModel]
+// wraps that in a [Model], which has no type parameters.
 //
 // Invariants:
 //   - Nothing here uses a clock, a file or randomness. The same input always produces
 //     the same replies.
-//   - A state can be flattened into a []int64, called a row, which searches store and compare. The
-//     row includes everything that the rules can observe, so Machine.SetRow restores a state that
-//     behaves identically.
+//   - A state can be flattened into a []int64, called a row, which the searches for test traces store and compare.
+//     Machine.SetRow restores from a row a state that behaves identically. The exception is extra state that only some
+//     wrong rules keep, which a row may omit.
 //   - Whether a trace is valid does not depend on the program that runs it. A track's input
 //     validator, its [Validator], looks only at the trace and never at a program's output.
 package reference
@@ -22,9 +21,10 @@ package reference
 // Grammar describes the syntax of a track's traces and replies.
 type Grammar struct {
 	Header  []HeaderLine // the lines that begin every trace, in order
-	Verbs   []Verb       // Command.Verb is an index into this
-	Replies []Shape      // Line.Shape is an index into this
-	// Order tells a student in which order the lines of one command come. It is "" if no command prints several.
+	Verbs   []Verb       // the kinds of commands; Command.Verb is an index into this list
+	Replies []Shape      // the kinds of reply lines; Line.Shape is an index into this list
+	// Order is a text that tells a student in which order to print the lines of one command's reply. A report shows it
+	// if a program prints them in the wrong order. It is "" if no command prints more than one line.
 	Order string
 }
 
@@ -39,11 +39,10 @@ type HeaderLine struct {
 type Verb struct {
 	Name string
 	Args []Arg // Command.Args[i] is the value of Args[i]
-	// Speaks is set if the command can print a reply. A search for a trace that tells two programs apart
-	// compares their output only after such commands. A search for a trace that tells two programs apart compares their output
-	// only after such commands.
+	// Speaks is set if the command can print a reply. A search for a trace that tells two programs apart compares their
+	// output only after such commands.
 	Speaks bool
-	// MostLines is the maximum number of lines in its reply, or 0 for no limit.
+	// MostLines is the maximum number of lines that the command prints, or 0 for no limit.
 	MostLines int
 	Example   string // a valid command with its time, shown in error messages
 }
@@ -63,7 +62,8 @@ type Arg struct {
 	// kind Keyword consists of its label only.
 	Label string
 	Kind  Kind
-	// Placeholder is the value's name in a dialect file; "" in a track without dialects.
+	// Placeholder is the name by which a dialect file (see [Dialect]) refers to the value, as in {offset}. It is "" in
+	// a track without dialects.
 	Placeholder string
 	// Least is the minimum valid value. Reducing a failing trace never makes the value smaller than this.
 	Least int64

@@ -23,11 +23,11 @@ type Machine[C, S, R any] struct {
 	// Fields describes the numbers in a row, which is a state flattened into a []int64 so that the
 	// searches for test traces can store and compare it. A row may omit unused fields at its end.
 	Fields func(c *C) []Field
-	// Row appends the state's numbers to row. It returns false if the state needs more numbers than
-	// Fields describes, for example because too many requests are waiting. Searches skip such
-	// states.
+	// Row flattens the state into numbers, as Fields describes, and appends them to row. It returns false if the state
+	// needs more numbers than Fields describes, for example because too many requests are waiting. The searches for
+	// test traces skip such states.
 	Row func(c *C, s *S, row []int64) ([]int64, bool)
-	// SetRow is the inverse of Row. It overwrites s, which Begin must have created.
+	// SetRow is the inverse of Row: it overwrites s with the state that row describes. s must come from Begin.
 	SetRow func(c *C, s *S, row []int64)
 
 	// View returns the state for display.
@@ -51,9 +51,10 @@ type Simulator interface {
 	Explain(command *Command) []string
 	// Clone returns an independent simulator in the same state.
 	Clone() Simulator
-	// Row appends the state's numbers to row; see Machine.Row.
+	// Row flattens the state into numbers and appends them to row, so that the caller can store or compare the state.
+	// It returns false if the state is too large for that; see Machine.Row.
 	Row(row []int64) ([]int64, bool)
-	// SetRow loads the state that a row describes.
+	// SetRow restores a state from the numbers that Row produced.
 	SetRow(row []int64)
 }
 

@@ -4,21 +4,23 @@ import "slices"
 
 // Metadata holds the texts and other metadata of one entry in a track's catalogue of mistakes.
 type Metadata struct {
-	ID     string // in kebab-case; an id never changes
-	Title  string // a short sentence that begins "the program"; before changing it, see cases/gen/titles.go
-	Topic  string // the part of the exercise that it belongs to
+	ID string // in kebab-case; an id never changes
+	// Title is a short sentence, which usually begins "the program". Generated traces quote titles and must not change,
+	// so add the old title to cases/gen/titles.txt if you change one.
+	Title  string
+	Topic  string // the part of the exercise that the mistake belongs to
 	Stage  string // the id of the stage that introduces the rule that this mistake breaks
 	Lesson bool   // whether the course lesson on which the exercise is based mentions this mistake
 	Seen   string // where the mistake has occurred, printed after "seen in"; may be empty
-	Often  int    // an estimate of how common the mistake is, relative to the other entries
+	Often  int    // the prior: an estimate of how common the mistake is, relative to the other entries
 
-	Does string // what the program does; it begins "The program"
-	// OtherWays describes what the program does in each of Mistake.Variants. An empty string means
-	// that the description of the main form, Does, applies.
+	Does string // a description of the mistake, which begins "The program"
+	// OtherWays holds a description for each element of Mistake.Variants, in the same order. Where an element is empty
+	// or missing, the description of the mistake's main form, in the field Does, applies.
 	OtherWays  []string
 	Tempting   string // why the mistake looks right to a student
 	LessonSays string // the correct rule, as the lesson or another source states it
-	Shows      string // how the mistake shows in a trace
+	Shows      string // an example: a short trace, with the right output and the output under this mistake
 	// Hint is a hint that does not reveal the solution. Every question in it is a yes/no question,
 	// and "yes" means that the student has found the fault.
 	Hint string
@@ -42,14 +44,15 @@ type Metadata struct {
 	// Spelling marks a nameless entry as an equivalent rewrite: a correct way to write a rule that
 	// changes the output only in combination with a mistake. Only tests use its ID.
 	Spelling bool
-	// Describe returns what a report prints about one variant of a decoy. It is nil if reports never mention the decoy.
+	// Describe returns the text that a report prints about one variant of a decoy, when it says what a program does
+	// without naming a mistake. It is nil if reports never mention the entry's variants.
 	Describe func(variant int) Edit `json:"-"`
 }
 
 // Edit describes a small change to a track's rules, such as a wrong operator. A report uses it to say
 // what a program does when no named mistake matches.
 type Edit struct {
-	Rule   string // the id of the rule that it changes
+	Rule   string // the id of the rule that the edit changes, such as "caught-up"
 	Does   string // a clause that completes the sentence "The program behaves exactly as if ..."
 	Should string // a sentence that says what the program should do instead
 	// Prior ranks edits that produce the same output. A higher value is more likely, and the lowest
@@ -58,7 +61,8 @@ type Edit struct {
 	// Effect is set if Edit.Does describes what the program does rather than how its code is
 	// written, as in "it never removed a follower".
 	Effect bool
-	// MayBeCopy is set if this behavior can also come from accidentally updating a copy of the state instead of the original.
+	// MayBeCopy is set if a program also behaves as the edit describes when it accidentally updates a copy of its state
+	// instead of the original.
 	MayBeCopy bool
 }
 
@@ -75,7 +79,8 @@ type Mistake[R any] struct {
 	Altered []func(rules *R)
 }
 
-// Except returns a copy of a list of variants, without the variants at the given indices.
+// Except returns a copy of a list of variants (functions that change the rules), without those at the given indices.
+// The catalogues use it to drop generated decoys that behave like a correct program or a named mistake.
 func Except[R any](variants []func(rules *R), indices ...int) []func(rules *R) {
 	var kept []func(rules *R)
 	for i, variant := range variants {
@@ -86,7 +91,8 @@ func Except[R any](variants []func(rules *R), indices ...int) []func(rules *R) {
 	return kept
 }
 
-// DescribeVariant describes what the program does in the variant with this number.
+// DescribeVariant describes what a program does if it has the given variant of the mistake. Variant 0 is the main form,
+// and variant i is Mistake.Variants[i-1].
 func (m *Metadata) DescribeVariant(variant int) string {
 	if variant > 0 && variant <= len(m.OtherWays) && m.OtherWays[variant-1] != "" {
 		return m.OtherWays[variant-1]

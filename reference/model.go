@@ -24,13 +24,14 @@ type Model struct {
 	// Remake replaces the mistakes of a simulator that NewPlayer returned, which is much cheaper
 	// than creating a new one. Call the simulator's Begin method afterwards.
 	Remake func(sim Simulator, mutations ...Mutation)
-	// Ways holds the number of variants of each entry, counting the main form in Mistake.Apply.
+	// Ways holds the number of variants of each entry, including the main form, Mistake.Apply. It is indexed by
+	// Mutation.Entry.
 	Ways []int
 	// Nameless describes the entries that are never reported as a mistake; see Metadata.Nameless. The
 	// Mutation.Entry of Nameless[i] is len(Catalogue)+i.
 	Nameless []Metadata
-	// Altered holds, for each entry, the number of versions with different constants (see
-	// Mistake.Altered). It is indexed by Mutation.Entry.
+	// Altered holds the length of Mistake.Altered for each entry: the number of versions of the mistake in which a
+	// constant is changed too. It is indexed by Mutation.Entry.
 	Altered []int
 	// Fields describes the numbers into which Simulator.Row flattens a state, for the given header.
 	Fields func(config *Config) []Field
@@ -42,7 +43,7 @@ type Model struct {
 	// The program's output is untrusted, so the message must not quote it.
 	Broken func(commands []Command, printed []string) []string
 
-	modifiedRules []string // see NewModel
+	modifiedRules []string // the rules that several mistakes can change at once; see NewModel
 }
 
 // NewModel builds a model from the parts of a track. modifiedRules names the fields of R that
@@ -53,7 +54,7 @@ func NewModel[C, S, R any](
 ) *Model {
 	model := &Model{Grammar: grammar, NewLedger: newValidator, modifiedRules: modifiedRules}
 	for _, mistake := range catalogue {
-		if mistake.Nameless { // mistake.Words is its Metadata
+		if mistake.Nameless {
 			model.Nameless = append(model.Nameless, mistake.Words)
 		} else {
 			model.Catalogue = append(model.Catalogue, mistake.Words)
@@ -62,7 +63,7 @@ func NewModel[C, S, R any](
 		model.Altered = append(model.Altered, len(mistake.Altered))
 	}
 	model.NewPlayer = func(mutations ...Mutation) Simulator {
-		p := &simulator[C, S, R]{machine: &machine, rules: machine.Right()} // the correct rules
+		p := &simulator[C, S, R]{machine: &machine, rules: machine.Right()}
 		applyAll(&p.rules, catalogue, mutations)
 		return p
 	}
@@ -81,7 +82,8 @@ func NewModel[C, S, R any](
 	return model
 }
 
-// applyAll applies the mutations in catalogue order, those that wrap a rule last.
+// applyAll applies the mutations to rules in catalogue order, except that those that wrap a rule come last. A mutation
+// that replaces a rule would otherwise discard the wrapper around it.
 func applyAll[R any](rules *R, catalogue []Mistake[R], mutations []Mutation) {
 	rank := func(mutation Mutation) int {
 		if catalogue[mutation.Entry].Bends {
@@ -96,7 +98,8 @@ func applyAll[R any](rules *R, catalogue []Mistake[R], mutations []Mutation) {
 	}
 }
 
-// apply applies a variant. They are numbered in this order: Apply, Variants, Altered.
+// apply changes rules according to one variant of the mistake. Variant 0 is m.Apply. The next numbers select the
+// elements of m.Variants, and then those of m.Altered.
 func (m *Mistake[R]) apply(variant int, rules *R) {
 	switch {
 	case variant == 0:
@@ -136,7 +139,8 @@ func (m *Model) Compatible(a, b int) bool {
 	return a != b && (first.Replaces != second.Replaces || first.Bends || second.Bends || slices.Contains(m.modifiedRules, first.Replaces))
 }
 
-// Metadata returns the description of an entry, which may be nameless.
+// Metadata returns the description of the entry with this number, from Catalogue or from Nameless. The entries are
+// numbered as in Mutation.Entry.
 func (m *Model) Metadata(entry int) *Metadata {
 	if entry < len(m.Catalogue) {
 		return &m.Catalogue[entry]

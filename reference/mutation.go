@@ -59,7 +59,7 @@ func NameOf(id string, variant int) string {
 	return id + "/" + strconv.Itoa(variant)
 }
 
-// nearestID returns the id that was probably meant, or "".
+// nearestID returns the id in the catalogue that a user who typed an unknown id probably meant, or "".
 func (m *Model) nearestID(id string) string {
 	var ids []string
 	for i := range m.Catalogue {

@@ -15,7 +15,8 @@ const (
 	boostPrefix    = 4
 )
 
-// minSubstring is the minimum length that typed text needs in order to match as a part of a name.
+// minSubstring is the minimum length of the user's text for which [Nearest] suggests a name just because the name
+// contains that text.
 const minSubstring = 3
 
 // Nearest suggests a correction for a name that the user mistyped. It returns the first element of

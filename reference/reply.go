@@ -23,7 +23,8 @@ func (r *Reply) Reset() { r.Lines = r.Lines[:0] }
 // initialValuesCap is the initial capacity of Line.Values.
 const initialValuesCap = 12
 
-// Print starts a new line. The result is valid until the next Print.
+// Print adds a line without values to the reply and returns it, so that the caller can add the values. shape is an
+// index in Grammar.Replies. The returned pointer is valid until the next Print.
 func (r *Reply) Print(shape int, time int64) *Line {
 	if n := len(r.Lines); n < cap(r.Lines) {
 		r.Lines = r.Lines[:n+1]

@@ -2,7 +2,8 @@ package reference
 
 import "strconv"
 
-// AppendHeader appends the header's lines, each with its line end. If the Arg after a list of brokers has a Joint, each id is written with that separator and the broker's epoch, as in "5@50 6@60".
+// AppendHeader appends the header's lines, each with its line end. If the Arg that follows a list of brokers has a
+// Joint (a separator), each broker's id is followed by that separator and the broker's epoch, as in "5@50 6@60".
 func (g *Grammar) AppendHeader(text []byte, c *Config) []byte {
 	nextNumber := 0
 	for i := range g.Header {
@@ -13,7 +14,8 @@ func (g *Grammar) AppendHeader(text []byte, c *Config) []byte {
 			case arg.Kind == Brokers:
 				text = appendHeaderBrokers(text, c, brokerSeparator(g.Header[i].Args[k:]))
 			case k > 0 && arg.Joint != "" && g.Header[i].Args[k-1].Kind == Brokers:
-				// The previous case has already written this value after each broker id.
+				// This Arg is the epoch that is attached to each broker id, as in 6@60. The case above has already
+				// written it together with the list of brokers.
 			default:
 				text = appendLabel(text, arg, ' ')
 				text = appendScalar(text, c, arg, c.Numbers[nextNumber])
@@ -25,7 +27,8 @@ func (g *Grammar) AppendHeader(text []byte, c *Config) []byte {
 	return text
 }
 
-// brokerSeparator returns the separator before the number attached to each broker, or "".
+// brokerSeparator returns the separator between a broker's id and its epoch in a header line, such as the "@" in 6@60,
+// or "" if the line has no epochs. args[0] is the line's list of brokers.
 func brokerSeparator(args []Arg) string {
 	if len(args) > 1 {
 		return args[1].Joint
@@ -84,7 +87,7 @@ func (g *Grammar) AppendLine(text []byte, c *Config, line *Line) []byte {
 	return text
 }
 
-// typicalLineSize is enough for most lines of a reply.
+// typicalLineSize is an initial buffer size, in bytes, that is enough for most lines of a reply.
 const typicalLineSize = 96
 
 // Lines returns a reply as text, line by line.
@@ -97,7 +100,8 @@ func (g *Grammar) Lines(c *Config, reply *Reply) []string {
 	return lines
 }
 
-// appendValue appends the first value of a line, and returns the rest of the values.
+// appendValue appends the text of one field of a reply line. It takes the field's value from the start of values, and
+// also returns the values that are left for the following fields.
 func appendValue(text []byte, c *Config, field *Arg, values []int64) ([]byte, []int64) {
 	if field.Kind == Keyword {
 		return append(text, field.Label...), values
@@ -111,7 +115,7 @@ func appendValue(text []byte, c *Config, field *Arg, values []int64) ([]byte, []
 	case field.Kind == Custom:
 		return field.Form.Append(text, c, list), rest
 	case len(list) == 0:
-		return append(text, field.Empty...), rest // such as "-" or "none"
+		return append(text, field.Empty...), rest // the text for an empty list, such as "-" or "none"
 	}
 	for i, value := range list {
 		if i > 0 {

@@ -27,7 +27,7 @@ const (
 // BrokerView is the state of one broker, prepared for display.
 type BrokerView struct {
 	Leads, InISR, Down bool
-	Also               string // extra status: "eligible", "fenced"; "" for none
+	Also               string // a further status of the broker, such as "eligible" or "fenced", or ""
 	LEO                int64  // the broker's log end offset, or Missing if the track does not know it
 	HW                 int64  // the broker's own high watermark, or Missing if it has none
 	// Log holds the records in the broker's log. It is nil if the track only counts records and
@@ -40,5 +40,5 @@ type BrokerView struct {
 type Entry struct {
 	Name  string
 	Epoch int64  // the epoch of the leader that wrote the record
-	Fate  string // "acknowledged", "lost"; "" for neither
+	Fate  string // what has happened to the record: "acknowledged", "lost", or "" for neither
 }

@@ -16,8 +16,9 @@ func (s *State) noteBatch(end, time int64) {
 	s.Appended = append(s.Appended, Batch{end, time})
 }
 
-// FirstBatchAfter returns the first batch of Appended that ends after an offset. It uses binary search where it can,
-// because a scan at every STATUS would make the time of a long trace grow with the square of its length.
+// FirstBatchAfter returns the first element of s.Appended that ends after offset. For a follower whose LEO is offset,
+// that is the oldest APPEND that it has not fully fetched. It uses binary search if s.Appended is sorted, because a
+// scan at every STATUS would make the time for a long trace grow with the square of its length.
 func (s *State) FirstBatchAfter(offset int64) (batch Batch, found bool) {
 	var i int
 	if s.hasShrunk {

@@ -20,8 +20,8 @@ func Explain(c *Config, s *State, command Command) []string {
 	return lines
 }
 
-// transition is one action, which is one step of a command such as raising the HW, with the states
-// before and after it.
+// transition holds what is needed to explain one step of a command, such as raising the HW: the command, and the states
+// before and after that step.
 type transition struct {
 	config        *Config
 	before, after *State
@@ -91,14 +91,15 @@ func (tr transition) explainLeavesOrStays(follower int) string {
 	return fmt.Sprintf("%d - %d = %d > %d: broker %d leaves the ISR", now, caughtUp, now-caughtUp, limit, id)
 }
 
-// explainHW explains the HW when it rises or is kept from decreasing, and always at STATUS.
+// explainHW explains how the HW was computed. At APPEND and FETCH it returns nothing, unless the HW rose or is above
+// the smallest LEO in the ISR.
 func (tr transition) explainHW() []string {
 	leos := tr.mapISR(func(i int) int64 { return tr.after.Replicas[i].LEO })
 	smallest := slices.Min(leos)
 	minimum := fmt.Sprintf("min(%s) = %d", joinNumbers(leos), smallest)
 	members := tr.mapISR(func(i int) int64 { return tr.config.Replicas[i] })
 	whose := "brokers " + joinNumbers(members)
-	if len(members) == 1 { // "brokers 128" would read as a count
+	if len(members) == 1 { // a single id, as in "brokers 128", would read as a number of brokers
 		whose = "only broker " + joinNumbers(members)
 	}
 	switch {
@@ -113,7 +114,7 @@ func (tr transition) explainHW() []string {
 	}
 }
 
-// mapISR returns one number for each in-sync replica.
+// mapISR calls number with the index of each replica that is in the ISR after the step, and returns the results.
 func (tr transition) mapISR(number func(replica int) int64) []int64 {
 	var numbers []int64
 	for i := range tr.after.Replicas {

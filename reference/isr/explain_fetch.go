@@ -17,8 +17,8 @@ type FetchReason struct {
 	PreviousTime   int64 // the time of the previous fetch
 }
 
-// Lines returns the explanation of the fetch. It begins with the follower's new LEO, which is the
-// offset. [reference.Fold] joins a reason and its effect, on two lines if one is too long.
+// Lines returns the explanation of the fetch: which branch of the caught-up rule applies, if any, and the resulting
+// lastCaughtUpTime. The text calls the fetch offset the follower's LEO, because the fetch sets the LEO to it.
 func (r FetchReason) Lines() []string {
 	if r.Offset >= r.LEO {
 		return []string{fmt.Sprintf("broker %d: LEO %d >= leader's %d, caught up at t=%d", r.Broker, r.Offset, r.LEO, r.CaughtUp)}
@@ -36,7 +36,8 @@ func (r FetchReason) Lines() []string {
 	}
 }
 
-// origin says where the number in Previous comes from.
+// origin returns the phrase of the explanation that says where r.Previous comes from: it is the leader's LEO at the
+// follower's previous fetch, or the initial value if there was no such fetch.
 func (r FetchReason) origin() string {
 	if r.First {
 		return fmt.Sprintf("no previous fetch (default %d)", r.Previous)

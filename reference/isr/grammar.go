@@ -25,9 +25,9 @@ const (
 // numberForm describes a valid number in error messages.
 const numberForm = "from 0 to 2^63-1, digits alone, no leading zero"
 
-// Grammar returns the syntax of traces and replies, as specified in the sections "The input" and
-// "The output" of the exercise. In an Arg, Least is the minimum value, Want describes a valid value
-// in error messages, and Placeholder names the value in the files that define other text formats.
+// Grammar returns the syntax of traces and replies, as docs/isr.md specifies it. In an Arg, Least is the minimum value,
+// Want describes a valid value in error messages, and Placeholder is the value's name in dialect files, which define
+// other text formats.
 func Grammar() reference.Grammar {
 	return reference.Grammar{
 		Header: []reference.HeaderLine{
@@ -49,7 +49,8 @@ func Grammar() reference.Grammar {
 				{Placeholder: "follower", Kind: reference.Broker, Want: wantFollower},
 				{Placeholder: "offset", Label: "offset", Kind: reference.Offset, Want: wantOffset},
 			}},
-			{Name: "STATUS", Example: "t=130 STATUS", Speaks: true, MostLines: 1}, // the only verb that prints
+			// STATUS is the only command that prints (Speaks), and it prints one line.
+			{Name: "STATUS", Example: "t=130 STATUS", Speaks: true, MostLines: 1},
 		},
 		Replies: []reference.Shape{{Name: "STATUS", Fields: []reference.Arg{
 			{Placeholder: "leo", Label: "LEO", Kind: reference.Offset},

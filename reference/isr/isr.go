@@ -1,12 +1,21 @@
-// Package isr is the reference implementation of the leader of one Kafka partition, as defined by
-// the course lesson "Replication, the ISR and the High Watermark". It tracks each follower's log
-// end offset (LEO) and lastCaughtUpTime, the in-sync replicas (ISR), the high watermark (HW), and
-// whether writes are accepted. Where today's Kafka differs from the lesson, this package follows
+// Package isr is the reference solution of the isr track. To learn the exercise, first read
+// submissions/isr/accepted/leader.py, a plain leader of under a hundred lines that prints the same replies. The same
+// folder has a slightly longer one in Go, leader.go, and docs/isr.md states the rules.
+//
+// This package is much longer than a plain leader because it must also simulate wrong programs. isrgrade names a
+// student's mistake by finding wrong rules that reproduce the program's output, and it generates cases by searching for
+// traces on which wrong rules and correct rules print different replies. The reference is therefore built from
+// replaceable rules. A mistake (see package isr/mistakes) replaces one rule and keeps the rest, so it takes only a few
+// lines to write and can be combined with other mistakes.
+//
+// The leader is that of one Kafka partition, as defined by the course lesson "Replication, the ISR and the High
+// Watermark". It tracks each follower's log end offset (LEO) and lastCaughtUpTime, the in-sync replicas (ISR), the high
+// watermark (HW), and whether writes are accepted. Where today's Kafka differs from the lesson, this package follows
 // the lesson.
 //
-// [Rules] holds one small function for each rule, and a list of the steps that each command
-// performs. [Rules.Step] only calls those functions in the listed order. [CheckInvariants] checks
-// the invariants.
+// [Rules] holds one small function for each rule, and a list of the steps that each command performs. [CorrectRules]
+// returns the correct ones. [Rules.Step] only calls those functions in the listed order. [CheckInvariants] checks the
+// invariants.
 //
 // The package is deterministic: it does no I/O and uses no clock or randomness.
 package isr
@@ -44,12 +53,12 @@ type Command struct {
 // uses LEO and InISR only.
 type Replica struct {
 	LEO                int64 // log end offset: the offset that the replica's next record will get
-	LastCaughtUpTime   int64 // ms
-	LastFetchTime      int64 // ms
+	LastCaughtUpTime   int64 // the latest time, in ms, at which the replica is known to have had all of the leader's records
+	LastFetchTime      int64 // the time of the replica's latest fetch, in ms
 	LastFetchLeaderLEO int64 // the leader's LEO at this replica's latest fetch
 	InISR              bool
-	Fetched            bool  // whether it has ever fetched; the correct rules do not read this
-	Credited           bool  // whether it was ever caught up; only a mistake sets and reads this
+	Fetched            bool  // whether the replica has ever fetched; the correct rules do not read this
+	Credited           bool  // whether a fetch ever showed the replica to be caught up; only a mistake uses this
 	Noted              int64 // scratch space in which some wrong rules keep extra state
 }
 
@@ -58,10 +67,11 @@ type State struct {
 	HW       int64 // the high watermark
 	Replicas []Replica
 	Appended []Batch // past APPENDs; only some wrong rules record them
-	// hasShrunk is set if a batch of Appended ends before an earlier one, as can happen with a wrong rule for the LEO.
+	// hasShrunk is set if Appended is not sorted by Batch.End, because a wrong rule has lowered the leader's LEO.
+	// FirstBatchAfter cannot use binary search then.
 	hasShrunk bool
-	Noted     int64 // scratch space, like Replica.Noted
-	savedHW   int64 // the HW between the steps SaveHW and RestoreHW of one command
+	Noted     int64 // scratch space in which some wrong rules keep extra state
+	savedHW   int64 // the HW that the step SaveHW stored, for the step RestoreHW of the same command
 }
 
 // LeaderLEO is the leader's log end offset, in records.

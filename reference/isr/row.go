@@ -14,16 +14,16 @@ const (
 	ageValues    = 4
 )
 
-// maxBatches is the number of entries of State.Appended that fit in a row. Only mistakes that depend
-// on when records were appended store such entries, one per APPEND.
+// maxBatches is the number of elements of State.Appended that fit in a row (a flattened state). Only mistakes that
+// depend on when records were appended store such elements, one per APPEND.
 const maxBatches = 8
 
-// RowLEO is the index of the leader's LEO in a row.
+// RowLEO is the index of the leader's LEO in a row, the []int64 into which a State is flattened.
 const RowLEO = 1
 
-// fields describes the numbers in a row. The leader's own timestamps are included because some
-// mistakes read them. In a Field, Base is the number of values in the bounded model, Capped means
-// that a search clamps a value outside that range, and Shown means that STATUS prints the field.
+// fields describes the numbers in a row, the []int64 into which the searches for test traces flatten a State. The
+// leader's own timestamps are included because some mistakes read them. [reference.Field] explains Base, Capped and
+// Shown.
 func fields(c *Config) []reference.Field {
 	all := []reference.Field{
 		{Name: "HW", Broker: reference.OfPartition, Kind: reference.FieldOffset, Base: offsetValues, Shown: true},
@@ -40,8 +40,9 @@ func fields(c *Config) []reference.Field {
 	return all
 }
 
-// replicaFields describes the part of a row that belongs to replica i. The bounded model measures
-// all offsets from the leader's LEO, so each of the leader's fields has only one value there.
+// replicaFields describes the numbers that replica i contributes to a row (a flattened state). The searches measure all
+// offsets from the leader's LEO, and the correct rules change none of the leader's other fields. Each field of the
+// leader therefore has only one possible value (Base is 1).
 func replicaFields(i int) []reference.Field {
 	fields := []reference.Field{
 		{Name: "LEO", Broker: i, Kind: reference.FieldOffset, Base: offsetValues},
@@ -60,7 +61,8 @@ func replicaFields(i int) []reference.Field {
 	return fields
 }
 
-// appendRow appends the numbers of s to row. It returns false if s does not fit in a row.
+// appendRow flattens s into the numbers that fields describes, and appends them to row. It returns false if s has
+// recorded more than maxBatches APPENDs.
 func appendRow(_ *Config, s *State, row []int64) ([]int64, bool) {
 	row = append(row, s.HW)
 	for i := range s.Replicas {

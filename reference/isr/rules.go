@@ -3,12 +3,13 @@ package isr
 // Rules holds one function for each rule of the exercise. [CorrectRules] returns the correct rules,
 // and a mistake replaces one field.
 //
-// Each function sees the state as the preceding steps left it. Only Start, Remember and
-// Admit modify it.
+// Each function sees the state as the preceding steps of the command left it. Under the correct rules, only Start,
+// Remember and Admit modify the state.
 type Rules struct {
 	// Start initializes a zeroed state.
 	Start func(c *Config, s *State)
-	// Represent returns an offset as the program's integer type stores it.
+	// Represent returns an offset as the simulated program's integer type stores it. The correct rule returns the
+	// offset unchanged, whereas a mistake cuts it to 32 bits.
 	Represent func(offset int64) int64
 	// Grow returns the leader's LEO after n records were appended at leo.
 	Grow func(leo, n int64) int64
@@ -30,13 +31,15 @@ type Rules struct {
 	// Expels reports whether a follower leaves the ISR right after its own fetch. Only the step
 	// ExpelFetcher calls it, and the correct rules do not use that step.
 	Expels func(c *Config, s *State, follower int, t int64) bool
-	// HighWatermark returns the offset below which all relevant replicas have the data.
+	// HighWatermark returns the candidate for the new HW, which Advance then combines with the old HW. Under the
+	// correct rules, the candidate is the smallest LEO in the ISR.
 	HighWatermark func(c *Config, s *State, t int64) int64
 	// Advance returns the new HW, given the old one and the result of HighWatermark.
 	Advance func(hw, candidate int64) int64
 	// ReportedHW returns the HW as STATUS prints it.
 	ReportedHW func(hw int64) int64
-	// JudgedISR returns the ISR size that decides the WRITES field of STATUS.
+	// JudgedISR returns the size of the ISR that STATUS passes to AcceptsWrites. The correct rule returns the current
+	// size, whereas some wrong rules return an outdated one.
 	JudgedISR func(s *State) int
 	// AcceptsWrites reports whether an ISR of this size accepts acks=all writes.
 	AcceptsWrites func(c *Config, isrSize int) bool
@@ -46,8 +49,8 @@ type Rules struct {
 	// Intercept returns the command to execute in place of the given one. Only the step
 	// InterceptCommand calls it, and the correct rules do not use that step.
 	Intercept func(s *State, command Command) Command
-	// Edited is private to package internal/edits, which generates small changes to these rules and
-	// keeps their shared state here. It is nil until one of them needs it.
+	// Edited is reserved for package internal/edits, which generates small changes to these rules. All such changes to
+	// one Rules value share an interpreter, which that package stores here. Edited is nil until a change needs it.
 	Edited any
 }
 
@@ -83,7 +86,7 @@ const (
 	GrowIfAllowed          // like GrowLog, but only if writes are accepted
 	JoinByOffset           // like JoinFetcher, but uses the fetch offset as the follower's LEO
 	ShrinkOrJoin           // calls Leaves for ISR members, and Joins and Admit for the other followers
-	RaiseHWUnlessIgnored   // like RaiseHW, unless the follower's Replica.Noted marks the fetch as ignored
+	RaiseHWUnlessIgnored   // like RaiseHW, unless a wrong rule ignored this fetch and so set Replica.Noted
 	RaiseHWIfAlone         // like RaiseHW, but only if the ISR has one member
 	CommitIfAlone          // sets the HW to the leader's LEO if the ISR has one member
 	RaiseHWIfMember        // like RaiseHW, but only if the fetching follower is in the ISR
@@ -95,8 +98,8 @@ const (
 	RestoreHW              // sets the HW back to its value at SaveHW
 )
 
-// CorrectRules returns the correct rules, as the course lesson on replication states them. Comments
-// below cite that lesson and the exercise by the titles of their sections.
+// CorrectRules returns the correct rules, as the course lesson on replication and the exercise's handout, docs/isr.md,
+// state them.
 func CorrectRules() Rules {
 	return Rules{
 		Start:         startAllInSync,
@@ -122,7 +125,8 @@ func CorrectRules() Rules {
 	}
 }
 
-// Every replica starts in the ISR and every number at 0 (exercise, "The state").
+// startAllInSync puts every replica into the ISR. Every number starts at 0, as it already is in the zeroed state
+// (docs/isr.md, "What to remember").
 func startAllInSync(_ *Config, s *State) {
 	for i := range s.Replicas {
 		s.Replicas[i].InISR = true
@@ -148,7 +152,8 @@ func caughtUpNowOrAtPreviousFetch(s *State, follower int, t, offset int64) int64
 	return f.LastCaughtUpTime
 }
 
-// A follower asking for offset 7 has records 0 to 6 (lesson, "Followers are consumers").
+// leoIsFetchOffset takes the fetch offset as the follower's LEO: a follower that asks for offset 7 has records 0 to 6
+// (the course lesson, section "Followers are consumers").
 func leoIsFetchOffset(_ *State, _ int, offset int64) int64 { return offset }
 
 func rememberFetch(s *State, follower int, t, _ int64) {
@@ -157,24 +162,26 @@ func rememberFetch(s *State, follower int, t, _ int64) {
 	f.LastFetchTime = t
 }
 
-// A follower that has reached the HW joins the ISR even if it was last caught up more than LAG_MAX
-// ago (lesson, "Expanding").
+// atOrAboveHW lets a follower join the ISR once it has reached the HW, even if it was last caught up more than LAG_MAX
+// ago (the course lesson, section "Expanding").
 func atOrAboveHW(_ *Config, s *State, follower int, _ int64) bool {
 	return s.Replicas[follower].LEO >= s.HW
 }
 
 func addToISR(r *Replica, _ int64) { r.InISR = true }
 
-// The comparison is strict, and the leader is never removed (lesson, "Shrinking").
+// followerLaterThanLagMax removes a follower from the ISR if it was last caught up strictly more than LAG_MAX ago. The
+// leader is never removed (the course lesson, section "Shrinking").
 func followerLaterThanLagMax(c *Config, s *State, replica int, t int64) bool {
 	return replica != Leader && t-s.Replicas[replica].LastCaughtUpTime > c.LagMax
 }
 
-// Only "a periodic check removes a follower" (lesson).
+// neverExpels never removes a follower from the ISR at its own fetch. In the course lesson, only "a periodic check
+// removes a follower", and STATUS runs that check.
 func neverExpels(*Config, *State, int, int64) bool { return false }
 
-// The HW is "the smallest LEO among the ISR members (the leader's LEO included)"
-// (lesson).
+// smallestLEOInISR returns the candidate for the HW, which the course lesson defines as "the smallest LEO among the ISR
+// members (the leader's LEO included)".
 func smallestLEOInISR(_ *Config, s *State, _ int64) int64 {
 	smallest := s.LeaderLEO()
 	for i := range s.Replicas {
@@ -185,10 +192,12 @@ func smallestLEOInISR(_ *Config, s *State, _ int64) int64 {
 	return smallest
 }
 
-// The HW "only ever increases" (lesson).
+// neverDecrease keeps the old HW if the candidate is lower, because the course lesson says that the HW "only ever
+// increases".
 func neverDecrease(hw, candidate int64) int64 { return max(hw, candidate) }
 
 func reportUnchanged(hw int64) int64 { return hw }
 
-// Writes are accepted while the ISR has at least MIN_ISR members (lesson, "Durability knobs").
+// atLeastMinISR accepts writes while the ISR has at least MIN_ISR members (the course lesson, section "Durability
+// knobs").
 func atLeastMinISR(c *Config, isrSize int) bool { return isrSize >= c.MinISR }

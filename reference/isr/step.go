@@ -77,8 +77,8 @@ func (r *Rules) growLog(s *State, records int64) {
 	leader.LEO = r.Represent(r.Grow(leader.LEO, records))
 }
 
-// performExtra executes the steps that only wrong rules use. The Note steps record something that
-// such a rule reads later. State.Noted and Replica.Noted are scratch fields for that purpose.
+// performExtra executes the steps that the correct rules do not use. The steps whose names begin with Note record a
+// value that a wrong rule reads later, for example in the scratch field State.Noted.
 func (r *Rules) performExtra(action Action, c *Config, s *State, command *Command) {
 	fetcher := &s.Replicas[command.Follower]
 	switch action {
@@ -159,10 +159,10 @@ func markCaughtUpIfAtLogEnd(s *State, t int64) {
 	}
 }
 
-// provesCaughtUp reports whether this fetch shows the follower to be caught up, according to
-// r.CaughtUp. To find out, it temporarily sets LastCaughtUpTime to an impossible value and tests
-// whether the rule replaces it. At a follower's first fetch it disables the rule's second branch,
-// which refers to the previous fetch.
+// provesCaughtUp reports whether the FETCH in command shows the follower to be caught up, according to r.CaughtUp. That
+// rule only returns a time, so provesCaughtUp temporarily sets LastCaughtUpTime to an impossible value and tests
+// whether the rule replaces it. At a follower's first fetch it also sets LastFetchLeaderLEO out of reach, so that the
+// rule cannot count the follower as caught up at a previous fetch that never happened.
 func (r *Rules) provesCaughtUp(s *State, command *Command) bool {
 	const never = math.MinInt64
 	fetcher := &s.Replicas[command.Follower]

@@ -38,7 +38,7 @@ func (command Command) AppendText(line []byte, c *Config) []byte {
 // Text returns the command as a trace writes it, without a line end.
 func (command Command) Text(c *Config) string { return string(command.AppendText(nil, c)) }
 
-// The two words that end a reply.
+// The two values of the WRITES field, which ends a reply.
 const (
 	writesOK        = "OK"
 	writesNotEnough = "NOT_ENOUGH_REPLICAS"

@@ -29,7 +29,7 @@ func Machine() reference.Machine[Config, State, Rules] {
 	}
 }
 
-// ReadConfig returns the typed form of a header.
+// ReadConfig converts a trace's header from the generic form that all tracks share to the form that the rules use.
 func ReadConfig(config *reference.Config) Config {
 	return Config{
 		LagMax:   config.Numbers[numberLagMax],
@@ -44,8 +44,8 @@ func FromGeneric(command *reference.Command) (typed Command) {
 	return typed
 }
 
-// read converts a generic command into c, which must be zero. It works in place because copying the
-// result would add about a tenth to the time that executing a command takes.
+// read converts a generic command and stores the result in c, which must be the zero value. It does not return a
+// Command, because copying that would make the execution of a command about a tenth slower.
 func (c *Command) read(command *reference.Command) {
 	c.Time = command.Time
 	switch command.Verb {
@@ -58,7 +58,7 @@ func (c *Command) read(command *reference.Command) {
 	}
 }
 
-// Header is the inverse of ReadConfig.
+// Header converts a typed header to the generic form that all tracks share. It is the inverse of ReadConfig.
 func Header(c Config) reference.Config {
 	return reference.Config{Numbers: []int64{c.LagMax, int64(c.MinISR)}, Brokers: c.Replicas}
 }

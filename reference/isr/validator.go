@@ -11,7 +11,8 @@ import (
 // problems that it returns, What describes the error and Want what would be valid.
 func NewValidator() reference.Validator { return &validator{} }
 
-// LEOOf returns the leader's LEO, in records, from a validator created by NewValidator.
+// LEOOf returns the leader's LEO after the commands that the input validator v has taken so far. It returns 0 if v was
+// not created by NewValidator.
 func LEOOf(v reference.Validator) int64 {
 	if concrete, ok := v.(*validator); ok {
 		return concrete.leo

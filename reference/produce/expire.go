@@ -36,7 +36,8 @@ func (p *Producer) timer() Timer { return Timer{p.Deadline, p.Arrival} }
 
 func (consumer *Consumer) timer() Timer { return Timer{consumer.Deadline, consumer.Arrival} }
 
-// nextProducer returns the index of the producer that expires first by t, or -1.
+// nextProducer returns the index of the waiting producer to time out next, among those whose deadline has passed at
+// time t. It returns -1 if there is none.
 func (r *Rules) nextProducer(s *State, t int64) int {
 	next := -1
 	for i := range s.Producers {
@@ -51,7 +52,8 @@ func (r *Rules) nextProducer(s *State, t int64) int {
 	return next
 }
 
-// nextConsumer returns the index of the consumer that expires first by t, or -1.
+// nextConsumer returns the index of the waiting consumer to time out next, among those whose deadline has passed at
+// time t. It returns -1 if there is none.
 func (r *Rules) nextConsumer(s *State, t int64) int {
 	next := -1
 	for i := range s.Consumers {
@@ -66,8 +68,8 @@ func (r *Rules) nextConsumer(s *State, t int64) int {
 	return next
 }
 
-// expireProducer answers waiting producer i with a timeout error. p.Base is the offset of its first
-// record. Only mistakes change the state in AfterTimeout, or let the producer keep waiting.
+// expireProducer answers waiting producer i with a timeout error, and removes it from the waiting list. Under the
+// correct rules, AfterTimeout does nothing and StaysAfterTimeout returns false; both exist for mistakes to replace.
 func (r *Rules) expireProducer(e *execution, i int) {
 	p := e.state.Producers[i]
 	e.answerProducer(r.ExpiryTime(p.Deadline, e.command.Time), p.ID,
@@ -80,13 +82,14 @@ func (r *Rules) expireProducer(e *execution, i int) {
 	e.state.Producers = slices.Delete(e.state.Producers, i, i+1)
 }
 
-// expireConsumer answers waiting consumer i with the records that are available.
+// expireConsumer answers waiting consumer i, whose deadline has passed, with the records that are available, and
+// removes it from the waiting list.
 func (r *Rules) expireConsumer(e *execution, i int) {
 	consumer := e.state.Consumers[i]
 	available := r.Served(r.Readable(e.state), &consumer) // the number of records below the HW
 	records, answered := r.AtEndOfWait(available)
 	if answered {
-		e.answerConsumer(r.ExpiryTime(consumer.Deadline, e.command.Time), &consumer, None, records) // None is the error code
+		e.answerConsumer(r.ExpiryTime(consumer.Deadline, e.command.Time), &consumer, None, records) // None means no error
 	}
 	e.state.Consumers = slices.Delete(e.state.Consumers, i, i+1)
 }

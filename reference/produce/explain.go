@@ -33,7 +33,7 @@ func Explain(c *Config, s *State, command Command) []string {
 type explainer struct {
 	*execution
 	before       State    // the state before the current action
-	firstNewLine int      // how many lines were printed before the action
+	firstNewLine int      // the number of lines in the reply before the current action
 	isrLines     []string // the lines that isr.Explain returns for the command
 	lines        []string
 }
@@ -70,7 +70,7 @@ func (x *explainer) explain(action Action) {
 		x.explainRefusal()
 	case GrowLog, CreditCaughtUp:
 		x.lines = append(x.lines, x.isrLines...)
-	case ShrinkISR: // omit the last line, about WRITES, which the Print case adds
+	case ShrinkISR: // the last of isrLines explains WRITES, and is left to the case Print below
 		x.lines = append(x.lines, x.isrLines[:len(x.isrLines)-1]...)
 	case Print:
 		x.add("%s", strings.Replace(x.isrLines[len(x.isrLines)-1], "writes are refused", "only acks all is refused", 1))

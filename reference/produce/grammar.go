@@ -41,7 +41,7 @@ const (
 // The fields of an answer to a request, as indices in reference.Line.Values.
 const (
 	fieldID      = 0
-	fieldOffset  = 2 // PRODUCE and CONSUME; the error comes before it
+	fieldOffset  = 2 // in the answers to PRODUCE and CONSUME; index 1 is the error
 	fieldRecords = 3 // CONSUME
 )
 
@@ -128,7 +128,8 @@ func closedLine() reference.Shape {
 	return reference.Shape{Name: "CLOSED", Example: "t=950 CLOSED=9", Fields: []reference.Arg{{Label: "CLOSED", Kind: reference.ID}}}
 }
 
-// errorField lists the names of the Error constants, in the same order.
+// errorField describes the ERROR field of an answer. Its words must be in the order of the constants of type [Error],
+// because a reply stores the index of the word.
 func errorField() reference.Arg {
 	return reference.Arg{Label: "ERROR", Kind: reference.Choice, Words: []string{
 		"NONE", "NOT_ENOUGH_REPLICAS", "NOT_ENOUGH_REPLICAS_AFTER_APPEND", "REQUEST_TIMED_OUT", "NOT_LEADER_OR_FOLLOWER",

@@ -88,7 +88,8 @@ type invariant struct {
 	holds func(tr transition) bool
 }
 
-// A producer waits until the HW reaches its Need, and a consumer until it can read Min records.
+// invariants lists what must hold after every command. In these checks, a producer's Need is the HW that it waits for,
+// and a consumer's Min is the number of readable records that it waits for.
 var invariants = []invariant{
 	{"only a waiting request or the new request gets an answer", func(tr transition) bool {
 		return !slices.ContainsFunc(tr.answeredIDs(), func(id int64) bool {

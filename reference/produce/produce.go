@@ -42,8 +42,8 @@ type Acks uint8
 // The three values of acks.
 const (
 	AcksNone Acks = iota // 0: the producer does not wait
-	AcksOne              // 1: the leader has the records
-	AcksAll              // all: every member of the ISR has them
+	AcksOne              // 1: the producer is answered once the leader has the records
+	AcksAll              // all: the producer is answered once every member of the ISR has the records
 )
 
 // Command is one line of a trace.
@@ -62,25 +62,27 @@ type Command struct {
 // Producer is a PRODUCE request with acks=all that is waiting for the HW to pass its records.
 type Producer struct {
 	ID       int64
-	Base     int64 // the offset of its first record, which the answer reports
+	Base     int64 // the offset of the request's first record, which the answer reports
 	Records  int64
-	Need     int64 // the HW that it waits for
+	Need     int64 // the HW that the request waits for
 	Deadline int64 // ms
-	Arrival  int64 // its position in the order in which producers and consumers began to wait
+	Arrival  int64 // the request's position in the order in which producers and consumers began to wait
 
-	Members  []bool // the ISR at its arrival; set only by a mistake
-	TimedOut bool   // it timed out but is still waiting; set only by a mistake
+	Members  []bool // for each replica, whether it was in the ISR when the request arrived; only a mistake sets this
+	TimedOut bool   // whether the request has timed out but is still waiting; only a mistake sets this
 }
 
-// Consumer is a waiting request for more records than were readable when it arrived.
+// Consumer is a CONSUME request that is waiting because fewer than Min records were readable when it arrived.
 type Consumer struct {
 	ID       int64
 	Offset   int64
-	Min      int64 // records
+	Min      int64 // the number of readable records that the request waits for
 	Deadline int64 // ms
-	Arrival  int64 // as in Producer
+	Arrival  int64 // the request's position in the order in which producers and consumers began to wait
 
-	Readable int64 // the offset up to which it could read at its arrival, or Unset; set only by a mistake
+	// Readable is the offset up to which the consumer could read when it arrived. It starts as Unset, and only a
+	// mistake stores that offset and uses it.
+	Readable int64
 }
 
 // Unset is the value of Consumer.Readable until a rule sets it.

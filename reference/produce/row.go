@@ -16,16 +16,16 @@ const (
 	deadlineValues = 5
 )
 
-// RowLEO is the index of the leader's LEO in a row.
+// RowLEO is the index of the leader's LEO in a row, the []int64 into which a State is flattened.
 const RowLEO = 2
 
-// maxWaiting is the number of waiting producers that a row can hold, and also the number of waiting
+// maxWaiting is the number of waiting producers that a row (a flattened state) can hold. A row can hold as many waiting
 // consumers.
 const maxWaiting = 2
 
-// fields describes the numbers in a row. In a Field, Base is the number of values in the bounded
-// model, which is 1 for the fields that only mistakes set. Capped means that a search clamps a value
-// outside that range, and Shown that STATUS prints the field. FieldSmall is a plain small integer.
+// fields describes the numbers in a row, the []int64 into which the searches for test traces flatten a State.
+// [reference.Field] explains Base, Capped and Shown. Base is 1 for the fields that only mistakes use, so that the
+// searches do not vary them.
 func fields(c *Config) []reference.Field {
 	all := []reference.Field{
 		{Name: "HW", Broker: reference.OfPartition, Kind: reference.FieldOffset, Base: offsetValues, Shown: true},
@@ -88,8 +88,9 @@ func appendRow(_ *Config, s *State, row []int64) ([]int64, bool) {
 		f := &s.Replicas[i]
 		row = append(row, f.LEO, f.LastFetchLeaderLEO, f.LastCaughtUpTime, f.LastFetchTime, reference.Bit(f.InISR))
 	}
-	// The slots follow producerFields and consumerFields. An empty slot has Missing as its id and
-	// deadline, the leader's LEO as its offsets, and 0 elsewhere.
+	// The row has maxWaiting slots for producers and as many for consumers, with the numbers in the order of
+	// producerFields and consumerFields. An unused slot has Missing as its id and deadline, the leader's LEO as its
+	// offsets, and 0 elsewhere.
 	leo := s.LeaderLEO()
 	for i := range maxWaiting {
 		if i >= len(s.Producers) {
@@ -114,7 +115,7 @@ func appendRow(_ *Config, s *State, row []int64) ([]int64, bool) {
 	return row, true
 }
 
-// arrivalRank returns the number of waiting requests that arrived earlier.
+// arrivalRank returns the number of waiting requests that arrived before the request whose Arrival is arrival.
 func (s *State) arrivalRank(arrival int64) int64 {
 	rank := int64(0)
 	for i := range s.Producers {
@@ -137,7 +138,7 @@ func setRow(_ *Config, s *State, row []int64) {
 		row = row[followerLen:]
 	}
 	s.Producers, s.Consumers = s.Producers[:0], s.Consumers[:0]
-	s.Arrivals = 2 * maxWaiting // larger than every rank that a row can hold
+	s.Arrivals = 2 * maxWaiting // a new request must get a larger Arrival than all those that the row restores
 	for range maxWaiting {
 		if row[0] != reference.Missing {
 			s.Producers = append(s.Producers, Producer{

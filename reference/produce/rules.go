@@ -14,9 +14,10 @@ type Rules struct {
 
 	// TurnsAway reports whether this broker rejects requests because it no longer leads.
 	TurnsAway func(s *State) bool
-	// Closes reports whether a rejected acks 0 request has its connection closed.
+	// Closes reports whether the broker closes the connection (prints a CLOSED line) when it rejects a request with
+	// acks 0 because it no longer leads.
 	Closes func() bool
-	// Refuses reports whether a request with these acks must not be appended.
+	// Refuses reports whether a PRODUCE with these acks is refused with NOT_ENOUGH_REPLICAS instead of being appended.
 	Refuses func(c *Config, s *State, acks Acks) bool
 	// AfterRefusal modifies the state after a request for n records was refused.
 	AfterRefusal func(s *State, n int64)
@@ -35,7 +36,8 @@ type Rules struct {
 	// does not have to wait because the HW passes its records as soon as they are appended.
 	ErrorAtOnce func(c *Config, s *State) Error
 
-	// Looks reports whether to check the waiting requests now, given whether the HW has just risen.
+	// Looks reports whether to check now if any waiting requests can be answered. rose says whether the HW has risen
+	// during the current command.
 	Looks func(rose bool) bool
 	// Reached reports whether a producer can stop waiting. It is first called when the producer
 	// arrives.
@@ -43,14 +45,16 @@ type Rules struct {
 	// ProducersTurn chooses which waiting producers to answer now, and in which order. It appends
 	// their indices to order. ready[i] is the result of Reached for producer i.
 	ProducersTurn func(order []int, ready []bool) []int
-	// ErrorAtHW returns the error for a producer that has waited for the HW.
+	// ErrorAtHW returns the error code, which may be NONE, for a producer that had to wait and whose records the HW has
+	// now passed.
 	ErrorAtHW func(c *Config, s *State) Error
 	// AfterAppendError modifies the state when p is answered with an error although the HW has
 	// passed its records.
 	AfterAppendError func(s *State, p *Producer)
 
-	// These functions return the OFFSET field of a producer's answer, given the result of Base.
-	// There is one function for each way in which a request can end.
+	// These functions return the OFFSET field of a producer's answer, given the result of Base. There is one for each
+	// way in which an appended request can end: with success, with NOT_ENOUGH_REPLICAS_AFTER_APPEND, with a timeout, or
+	// at RESIGN.
 	OffsetOnSuccess, OffsetAfterAppend, OffsetAtTimeout, OffsetAtResign func(base int64) int64
 
 	// Due reports whether the deadline has passed at time t.
@@ -79,7 +83,8 @@ type Rules struct {
 	// It returns the RECORDS field of the answer, and whether the consumer is answered at all.
 	AtEndOfWait func(records int64) (int64, bool)
 
-	// AtResign returns what happens to waiting consumers or producers at RESIGN.
+	// AtResign returns what RESIGN does with the waiting consumers, if toConsumer is set, or else with the waiting
+	// producers.
 	AtResign func(toConsumer bool) ResignOutcome
 
 	// Steps is what each command does, in order.
@@ -89,14 +94,14 @@ type Rules struct {
 // Timer is the deadline of a waiting request.
 type Timer struct {
 	Deadline int64 // ms
-	Arrival  int64 // its position in the order in which requests began to wait
+	Arrival  int64 // the request's position in the order in which requests began to wait
 }
 
 // ResignOutcome is what happens to a waiting request when its leader resigns.
 type ResignOutcome struct {
-	Waits  bool  // it keeps waiting
-	Silent bool  // it is dropped without an answer
-	Error  Error // otherwise, the error in its answer
+	Waits  bool  // whether the request keeps waiting
+	Silent bool  // whether the request is dropped without an answer
+	Error  Error // the error in the request's answer, if neither Waits nor Silent is set
 }
 
 // Steps lists, for each command, the actions that it performs, in order. The lists Before and After
@@ -114,7 +119,7 @@ type Action uint8
 const (
 	Expire                Action = iota + 1 // answers the requests whose deadline has passed
 	GrowLog                                 // calls Lesson.Grow and, for a PRODUCE, Base, Need and Deadline
-	CreditCaughtUp                          // calls Lesson.CaughtUp
+	CreditCaughtUp                          // calls Lesson.CaughtUp to update the follower's lastCaughtUpTime
 	RecordFetch                             // calls Lesson.FollowerLEO and Lesson.Remember
 	JoinFetcher                             // calls Lesson.Joins and Lesson.Admit
 	ShrinkISR                               // calls Lesson.Leaves for every member of the ISR

@@ -139,12 +139,14 @@ func (r *Rules) growLog(e *execution) {
 func (r *Rules) printResigned(e *execution) bool {
 	s := e.state
 	if s.Resigned {
-		e.reply.Print(lineStatus, e.command.Time).With(s.LeaderLEO(), s.HW).WithList().With(writesNotLeader) // an empty ISR
+		// WithList without arguments prints an empty ISR.
+		e.reply.Print(lineStatus, e.command.Time).With(s.LeaderLEO(), s.HW).WithList().With(writesNotLeader)
 	}
 	return s.Resigned
 }
 
-// print prints the STATUS line. The ISR is a list, so its size precedes its members.
+// print prints the STATUS line. A reply stores a list as its length followed by its elements, so the size of the ISR is
+// added before its members.
 func (r *Rules) print(e *execution) {
 	s, size := e.state, e.state.ISRSize()
 	line := e.reply.Print(lineStatus, e.command.Time).With(s.LeaderLEO(), r.Lesson.ReportedHW(s.HW), int64(size))

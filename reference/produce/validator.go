@@ -19,8 +19,8 @@ type Validator struct {
 	state  State
 	reply  reference.Reply     // receives the output of each step, which is discarded
 	used   reference.NumberSet // the request ids seen so far
-	nextID int64               // larger than every id so far
-	minID  int64               // all ids below this one count as used; see SetRow
+	nextID int64               // larger than every request id so far
+	minID  int64               // all request ids below this one count as used; see SetRow
 }
 
 // NextID returns an unused request id.
@@ -29,7 +29,7 @@ func (v *Validator) NextID() int64 { return v.nextID }
 // State returns the correct leader's state. The caller must not modify it.
 func (v *Validator) State() *State { return &v.state }
 
-// Config returns the header.
+// Config returns the header of the trace that is being validated.
 func (v *Validator) Config() *Config { return &v.config }
 
 // Begin starts a new trace, or returns what is wrong with its header.
@@ -147,8 +147,8 @@ func (v *Validator) Fields() []reference.Field {
 	return append(fields(&v.config), reference.Field{Name: "next request", Broker: reference.OfPartition, Kind: reference.FieldID})
 }
 
-// Row appends the validator's state to numbers, so that a search can store it. It returns false if
-// the state cannot be stored because too many requests are waiting.
+// Row flattens the validator's state and appends it to numbers, so that a search for test traces can store it. It
+// returns false if the state cannot be stored because too many requests are waiting.
 func (v *Validator) Row(numbers []int64) ([]int64, bool) {
 	numbers, fits := appendRow(&v.config, &v.state, numbers)
 	return append(numbers, v.nextID), fits

@@ -6,10 +6,10 @@ import "slices"
 // the high watermark (HW) has risen far enough. Kafka calls these lists the purgatory. Timeouts are
 // in expire.go.
 //
-// Every decision is left to a function of [Rules], so that a mistake can replace it. Readable
-// returns the offset up to which consumers may read, Served how many records one gets, and Enough
-// whether it can stop waiting. Reached says the same of a producer. Looks says whether to check the
-// waiting requests at all, and ConsumersTurn and ProducersTurn choose which to answer, in order.
+// Every decision is left to a function of [Rules], so that a mistake can replace it. Readable returns the offset up to
+// which consumers may read, and Served returns how many records a consumer gets. Enough reports whether a consumer can
+// stop waiting, and Reached whether a producer can. Looks reports whether to check the waiting requests at all.
+// ConsumersTurn and ProducersTurn choose which requests to answer, and in which order.
 
 // rejectIfNotLeader rejects the request if this broker no longer leads, and reports whether it
 // did.

@@ -45,7 +45,8 @@ func shiftCaughtUpOffset(delta int64) mutator {
 	}
 }
 
-// shiftJoinHW shifts the HW only while the rule for joining the ISR reads it.
+// shiftJoinHW returns a change with which the rule for joining the ISR sees a HW that is off by delta. All other rules
+// see the true HW.
 func shiftJoinHW(delta int64) mutator {
 	return wrapJoins(func(joins condition, c *isr.Config, s *isr.State, follower int, t int64) bool {
 		s.HW += delta

@@ -143,7 +143,7 @@ func anyProgressCounts() Mistake {
 					return offset > f.LEO || offset >= f.LastFetchLeaderLEO
 				}, previousFetchTime)
 			},
-			func(r *isr.Rules) { // only progress counts, not even a fetch at the end of the log
+			func(r *isr.Rules) { // in this variant, a fetch without progress never counts, even at the end of the log
 				r.CaughtUp = func(s *isr.State, follower int, t, offset int64) int64 {
 					f := &s.Replicas[follower]
 					if offset > f.LEO {
@@ -243,7 +243,7 @@ func clockStartsAtFirstFetch() Mistake {
 		Replaces: "CaughtUp", Bends: true,
 		Apply: firstFetchIsCaughtUp,
 		Variants: []func(*isr.Rules){
-			func(r *isr.Rules) { // and a follower is not checked before its first fetch
+			func(r *isr.Rules) { // in this variant, STATUS also never removes a follower before its first fetch
 				firstFetchIsCaughtUp(r)
 				leaves := r.Leaves
 				r.Leaves = func(c *isr.Config, s *isr.State, replica int, t int64) bool {

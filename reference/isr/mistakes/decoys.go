@@ -19,7 +19,8 @@ type mutator = func(*isr.Rules)
 // catalogueEntry is a mistake in the generic form that [reference.NewModel] takes.
 type catalogueEntry = reference.Mistake[isr.Rules]
 
-// editDecoys returns the decoys that have a description.
+// editDecoys returns the decoys that package edits generates. Each has a description, which a report can print to say
+// what a program does.
 func editDecoys() []catalogueEntry {
 	var entries []catalogueEntry
 	for _, group := range edits.Groups() {
@@ -30,7 +31,8 @@ func editDecoys() []catalogueEntry {
 	return entries
 }
 
-// decoys returns the decoys that have no description, in up to two entries per field of isr.Rules.
+// decoys returns the decoys that have no description, and that reports therefore never mention. A field of isr.Rules
+// has up to two entries: one whose variants replace the rule, and one whose variants wrap it.
 func decoys() []catalogueEntry {
 	return []catalogueEntry{
 		replacingDecoy("CaughtUp", wrongCaughtUpRules()),
@@ -66,7 +68,7 @@ func replacingDecoy(field string, variants []mutator) catalogueEntry {
 // combined with a mistake that replaces that rule.
 func wrappingDecoy(field string, variants []mutator) catalogueEntry {
 	entry := replacingDecoy(field, variants)
-	entry.Bends = true // it wraps the rule
+	entry.Bends = true
 	return entry
 }
 
@@ -80,7 +82,8 @@ var topicOf = map[string]Topic{
 	"AcceptsWrites": StartAndMinISR, "JudgedISR": StartAndMinISR, "Start": StartAndMinISR,
 }
 
-// variantPer returns one variant for each option. The variant calls apply with that option.
+// variantPer returns one variant (a function that changes the rules) for each element of options. The variant calls
+// apply with the rules and that element.
 func variantPer[T any](options []T, apply func(r *isr.Rules, option T)) []mutator {
 	variants := make([]mutator, len(options))
 	for i, option := range options {
@@ -89,7 +92,8 @@ func variantPer[T any](options []T, apply func(r *isr.Rules, option T)) []mutato
 	return variants
 }
 
-// threshold computes an offset that the offset of follower f can be compared with.
+// threshold computes an offset that a decoy uses in place of the correct one, for example as the offset that follower f
+// must reach to join the ISR.
 type threshold func(s *isr.State, f *isr.Replica) int64
 
 // thresholds returns thresholds that the correct rules do not use: the LEOs of other followers,

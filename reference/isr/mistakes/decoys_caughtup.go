@@ -65,7 +65,7 @@ func conditionalCaughtUpRules() []mutator {
 	return variants
 }
 
-// wrongLastFetchLEOs returns decoys that store a different offset as lastFetchLeaderLEO.
+// wrongLastFetchLEOs returns decoys that store another offset than the leader's LEO in lastFetchLeaderLEO.
 func wrongLastFetchLEOs() []mutator {
 	return variantPer(thresholds(), func(r *isr.Rules, wrongOffset threshold) {
 		r.Remember = func(s *isr.State, follower int, t, _ int64) {

@@ -25,7 +25,7 @@ func withNegations(all []condition) []condition {
 	return all
 }
 
-// replicaConditions test the replica's offsets and its position in the replica list.
+// replicaConditions returns the conditions that test a replica's offsets or its position in REPLICAS.
 func replicaConditions() []condition {
 	all := []condition{
 		func(_ *isr.Config, s *isr.State, i int, _ int64) bool { return s.Replicas[i].Fetched },
@@ -57,7 +57,8 @@ func furtherBehindThan(records ...int64) []condition {
 	return all
 }
 
-// partitionConditions test the log and the ISR.
+// partitionConditions returns the conditions that test the partition as a whole: the leader's log, the HW, the size of
+// the ISR, and the LEOs of the other followers.
 func partitionConditions() []condition {
 	return []condition{
 		func(_ *isr.Config, s *isr.State, _ int, _ int64) bool { return s.LeaderLEO() > 0 },
@@ -88,7 +89,7 @@ type timestamp func(f *isr.Replica) int64
 func lastCaughtUpTime(f *isr.Replica) int64 { return f.LastCaughtUpTime }
 func lastFetchTime(f *isr.Replica) int64    { return f.LastFetchTime }
 
-// timeConditions test the replica's timestamps and the current time.
+// timeConditions returns the conditions that test a replica's timestamps or the current time.
 func timeConditions() []condition {
 	all := []condition{
 		func(_ *isr.Config, s *isr.State, i int, t int64) bool { return t > s.Replicas[i].LastFetchTime },
@@ -104,11 +105,12 @@ func timeConditions() []condition {
 	return all
 }
 
-// fetchCondition tests a fetch before it is recorded.
+// fetchCondition is a condition that a decoy adds to one of the rules of FETCH. It tests a fetch from offset at time t
+// against the state as that rule sees it.
 type fetchCondition func(s *isr.State, follower int, t, offset int64) bool
 
-// fetchConditions test the follower and its fetch offset. None uses the configuration,
-// which the rules for a fetch do not receive.
+// fetchConditions returns the conditions on a fetch, each also in negated form. None of them tests LAG_MAX or MIN_ISR,
+// because the rules that they are added to do not receive the header.
 func fetchConditions() []fetchCondition {
 	all := []fetchCondition{
 		func(s *isr.State, follower int, _, _ int64) bool { return s.Replicas[follower].InISR },

@@ -12,8 +12,8 @@ import (
 // and Replica.Noted, to which each decoy gives its own meaning. A "check" is the step of STATUS that
 // removes late followers.
 
-// delayedRemovals returns decoys that remove a follower only after it was late in several checks in
-// a row, or that skip a check that comes too soon after the previous one.
+// delayedRemovals returns decoys that remove a follower only after it was late at several STATUS commands in a row, or
+// that remove no follower at a STATUS that comes too soon after the previous check for late followers.
 func delayedRemovals() []mutator {
 	var variants []mutator
 	for _, inARow := range []int64{2, 3} {
@@ -39,9 +39,9 @@ func delayedRemovals() []mutator {
 	return variants
 }
 
-// staleCheckTimes returns decoys that run the check with the time of an earlier command: the last
-// APPEND or FETCH, the last STATUS, or the last command of any kind. The step NoteTime stores that
-// time in State.Noted.
+// staleCheckTimes returns decoys in which STATUS decides which followers are late by the time of an earlier command
+// instead of its own: the last APPEND or FETCH, the last STATUS, or the last command of any kind. The step NoteTime
+// stores that time in State.Noted.
 func staleCheckTimes() []mutator {
 	noteTime := func(steps []isr.Action) []isr.Action { return steplist.Append(steps, isr.NoteTime) }
 	atUpdates := func(r *isr.Rules) { r.Steps.Append, r.Steps.Fetch = noteTime(r.Steps.Append), noteTime(r.Steps.Fetch) }
@@ -57,8 +57,8 @@ func staleCheckTimes() []mutator {
 	})
 }
 
-// removeIfSilent removes followers that have not fetched since the previous check. Replica.Noted
-// says whether they have.
+// removeIfSilent is a decoy in which STATUS removes the followers that have not fetched since the previous STATUS. It
+// records in the scratch field Replica.Noted whether a follower has fetched.
 func removeIfSilent(r *isr.Rules) {
 	const fetched, silent = 1, 0
 	remember := r.Remember
@@ -106,8 +106,9 @@ func joinsAfterCooldown() []mutator {
 	})
 }
 
-// heldInARow reports whether a condition has held the given number of times in a row,
-// counting in f.Noted. If reset is set, the count restarts after each success.
+// heldInARow reports whether a condition on follower f has now held at least the given number of times in a row. holds
+// is the condition's current value, and the scratch field f.Noted keeps the count. If reset is set, the count restarts
+// whenever heldInARow returns true.
 func heldInARow(f *isr.Replica, holds bool, times int64, reset bool) bool {
 	count := &f.Noted
 	if !holds {
@@ -124,18 +125,23 @@ func heldInARow(f *isr.Replica, holds bool, times int64, reset bool) bool {
 
 // ignoredFetches returns decoys that discard some fetches as stale or invalid.
 func ignoredFetches() []mutator {
-	variants := []mutator{staleFetchesIgnored, func(r *isr.Rules) { // an ignored fetch does not raise the HW either
+	variants := []mutator{staleFetchesIgnored, func(r *isr.Rules) { // in this variant, an ignored fetch also skips raising the HW
 		staleFetchesIgnored(r)
 		r.Steps.Fetch = steplist.Replace(r.Steps.Fetch, isr.RaiseHW, isr.RaiseHWUnlessIgnored)
 	}}
 	ignoreIf := []func(s *isr.State, f *isr.Replica, offset int64) bool{
-		func(_ *isr.State, f *isr.Replica, offset int64) bool { return f.Fetched && offset == f.LEO }, // repeats the last fetch
-		func(_ *isr.State, f *isr.Replica, offset int64) bool { return f.Fetched && offset <= f.LEO }, // no progress since then
-		func(_ *isr.State, f *isr.Replica, offset int64) bool { return offset <= f.LEO },              // no progress, or a first fetch from 0
-		func(_ *isr.State, f *isr.Replica, offset int64) bool { return offset == f.LEO },              // a repeat, or a first fetch from 0
-		func(_ *isr.State, f *isr.Replica, offset int64) bool { return f.InISR && offset == f.LEO },   // the same, for ISR members only
-		func(s *isr.State, _ *isr.Replica, offset int64) bool { return offset < s.HW },                // below the HW
-		func(_ *isr.State, f *isr.Replica, _ int64) bool { return !f.InISR },                          // from outside the ISR
+		// Ignore a fetch that repeats the offset of the follower's last fetch.
+		func(_ *isr.State, f *isr.Replica, offset int64) bool { return f.Fetched && offset == f.LEO },
+		// Ignore a fetch whose offset is not above that of the follower's last fetch.
+		func(_ *isr.State, f *isr.Replica, offset int64) bool { return f.Fetched && offset <= f.LEO },
+		// Ignore a fetch whose offset is not above the follower's LEO. That includes a first fetch from offset 0.
+		func(_ *isr.State, f *isr.Replica, offset int64) bool { return offset <= f.LEO },
+		// Ignore a fetch whose offset equals the follower's LEO. That includes a first fetch from offset 0.
+		func(_ *isr.State, f *isr.Replica, offset int64) bool { return offset == f.LEO },
+		// Ignore a fetch whose offset equals the follower's LEO, but only if the follower is in the ISR.
+		func(_ *isr.State, f *isr.Replica, offset int64) bool { return f.InISR && offset == f.LEO },
+		func(s *isr.State, _ *isr.Replica, offset int64) bool { return offset < s.HW },
+		func(_ *isr.State, f *isr.Replica, _ int64) bool { return !f.InISR },
 	}
 	return append(variants, variantPer(ignoreIf, ignoreFetches)...)
 }
@@ -149,9 +155,9 @@ func staleFetchesIgnored(r *isr.Rules) {
 	r.FollowerLEO = followerLEO
 }
 
-// ignoreFetches makes the rules skip every fetch for which ignored returns true. It calls ignored in
-// CaughtUp, the first step of a fetch, and stores the result in Replica.Noted for the later steps.
-// Of these, Remember stores lastFetchLeaderLEO and lastFetchTime.
+// ignoreFetches makes the rules skip every fetch for which ignored returns true. It calls ignored in Rules.CaughtUp,
+// the first rule that a FETCH runs, and stores the result in the scratch field Replica.Noted. The later rules
+// (FollowerLEO, Remember and Joins) read that field, and change nothing if the fetch is skipped.
 func ignoreFetches(r *isr.Rules, ignored func(s *isr.State, f *isr.Replica, offset int64) bool) {
 	caughtUp, followerLEO, remember, joins := r.CaughtUp, r.FollowerLEO, r.Remember, r.Joins
 	const accepted, skipped = 0, 1
@@ -193,7 +199,8 @@ func hwAtBatchEnd(r *isr.Rules) {
 	})(r)
 }
 
-// hwOneUpdateLate delays the high watermark by one update. State.Noted holds the pending value.
+// hwOneUpdateLate is a decoy in which each update of the high watermark uses the value that the previous update
+// computed. The scratch field State.Noted holds that value.
 func hwOneUpdateLate(r *isr.Rules) {
 	highWatermark := r.HighWatermark
 	r.HighWatermark = func(c *isr.Config, s *isr.State, t int64) int64 {
@@ -203,10 +210,9 @@ func hwOneUpdateLate(r *isr.Rules) {
 	}
 }
 
-// staleISRSizes returns decoys that compute the WRITES field from an outdated size of the ISR: its
-// size at the last APPEND, its size before this check, or the smallest size that it had after any
-// check. Rules.JudgedISR returns the size that is used, and the step NoteISRSize stores the current
-// size in State.Noted.
+// staleISRSizes returns decoys that compute the WRITES field from an outdated size of the ISR: its size at the last
+// APPEND, its size before this STATUS removed late followers, or the smallest size that it had at any STATUS.
+// Rules.JudgedISR returns the size that is used, and the step NoteISRSize stores the current size in State.Noted.
 func staleISRSizes() []mutator {
 	useNotedSize := func(r *isr.Rules) {
 		r.JudgedISR = func(s *isr.State) int {

@@ -47,10 +47,9 @@ func wrongLagLimits() []mutator {
 	return variants
 }
 
-// markCaughtUpIfAtLogEnd makes the check set lastCaughtUpTime to the current time for every follower
-// that has the leader's LEO. It does so only after deciding whether the follower leaves. In the
-// other order, this decoy would imitate the mistake equal-leo-exempt, and the diagnosis could no
-// longer name that mistake.
+// markCaughtUpIfAtLogEnd is a decoy in which STATUS sets lastCaughtUpTime to the current time for every follower in the
+// ISR that has the leader's LEO. It does so only after deciding whether the follower leaves. If it did so first, it
+// would behave like the mistake equal-leo-exempt, and the diagnosis could no longer name that mistake.
 func markCaughtUpIfAtLogEnd(leaves condition, c *isr.Config, s *isr.State, i int, t int64) bool {
 	late := leaves(c, s, i, t)
 	if i != isr.Leader && recordsBehind(s, i) == 0 {
@@ -92,13 +91,13 @@ func wrongLagClocks() []mutator {
 		lagByStopwatch,
 		func(r *isr.Rules) { r.Leaves = lateBySharedClock(maxCaughtUpTime) },
 		func(r *isr.Rules) { r.Leaves = lateBySharedClock(minCaughtUpTime) },
-		func(r *isr.Rules) { // expiry is rounded up to a multiple of half the limit
+		func(r *isr.Rules) { // a follower only becomes late at a time that is a multiple of LAG_MAX/2
 			r.Leaves = func(c *isr.Config, s *isr.State, i int, t int64) bool {
 				half := max(c.LagMax/2, 1)
 				return i != isr.Leader && t/half > (s.Replicas[i].LastCaughtUpTime+c.LagMax)/half
 			}
 		},
-		func(r *isr.Rules) { // lag counts from the last APPEND at the earliest
+		func(r *isr.Rules) { // lag counts from the last APPEND, if that is later than lastCaughtUpTime
 			r.Steps.Append = steplist.InsertAfter(r.Steps.Append, isr.GrowLog, isr.NoteTime) // stores the time in s.Noted
 			r.Leaves = func(c *isr.Config, s *isr.State, i int, t int64) bool {
 				f := &s.Replicas[i]
@@ -108,7 +107,8 @@ func wrongLagClocks() []mutator {
 	}
 }
 
-// lateBySharedClock uses one lastCaughtUpTime for all followers.
+// lateBySharedClock returns a Leaves rule that measures the lag of all followers from the same time, which clock
+// returns, instead of from each follower's own lastCaughtUpTime.
 func lateBySharedClock(clock func(s *isr.State) int64) condition {
 	return func(c *isr.Config, s *isr.State, i int, t int64) bool {
 		return i != isr.Leader && t-clock(s) > c.LagMax
@@ -196,10 +196,10 @@ func conditionalRemovals() []mutator {
 	return append(variants, wrapLeaves(unlessPrecededByLate), wrapLeaves(allIfAnyIsLate), wrapLeaves(onlyIfAnotherStays), wrapLeaves(markCaughtUpIfAtLogEnd))
 }
 
-// extraRemovals returns decoys that also remove a follower that is not late but meets some other
-// condition. Although they wrap the rule, they are listed as replacing it, so they cannot be
-// combined with a mistake that replaces the rule. Combined with a mistake that never removes a
-// follower, they would hide that mistake.
+// extraRemovals returns decoys that also remove a follower that is not late but meets some other condition. Although
+// they wrap Rules.Leaves, the function decoys lists them as replacing it, so that the diagnosis does not combine them
+// with a mistake that replaces that rule. Otherwise they would supply the removals that a mistake such as never-shrinks
+// omits, and so hide that mistake.
 func extraRemovals() []mutator {
 	var variants []mutator
 	for _, holds := range append(conditions(), furtherBehindThan(5, 100, 1000, 4000)...) {
@@ -218,7 +218,7 @@ func wrapLeaves(wrapper func(leaves condition, c *isr.Config, s *isr.State, i in
 	}
 }
 
-// unlessPrecededByLate spares a late follower if one that precedes it in REPLICAS is at least as
+// unlessPrecededByLate keeps a late follower in the ISR if another follower that precedes it in REPLICAS is at least as
 // late.
 func unlessPrecededByLate(leaves condition, c *isr.Config, s *isr.State, i int, t int64) bool {
 	for k := range i {
@@ -260,7 +260,8 @@ func wrongJoinThresholds() []mutator {
 	return append(variants, joinUnlessLate)
 }
 
-// joinUnlessLate admits any follower that the check would not remove.
+// joinUnlessLate is a decoy that lets a fetching follower join the ISR, whatever its LEO, unless a STATUS at that time
+// would remove it as late.
 func joinUnlessLate(r *isr.Rules) {
 	r.Joins = func(c *isr.Config, s *isr.State, i int, t int64) bool { return !r.Leaves(c, s, i, t) }
 }
@@ -277,8 +278,9 @@ func conditionalJoins() []mutator {
 	return variants
 }
 
-// extraJoins returns decoys that also admit a follower that fails the rule for joining but meets
-// some other condition. Like extraRemovals, they are listed as replacing the rule.
+// extraJoins returns decoys that also admit a follower that fails the rule for joining but meets some other condition.
+// Although they wrap Rules.Joins, the function decoys lists them as replacing it, so that the diagnosis does not
+// combine them with a mistake that replaces that rule; see extraRemovals.
 func extraJoins() []mutator {
 	var variants []mutator
 	for _, holds := range conditions() {

@@ -24,7 +24,7 @@ func wrongHWStatistics() []mutator {
 		func(leos []int64) int64 { return leos[min(1, len(leos)-1)] }, // second smallest
 		func(leos []int64) int64 { return leos[len(leos)/2] },         // upper median
 		func(leos []int64) int64 { return leos[(len(leos)-1)/2] },     // lower median
-		func(leos []int64) (mean int64) { // each term is rounded down
+		func(leos []int64) (mean int64) { // the mean, with each LEO divided and rounded down before it is added
 			for _, leo := range leos {
 				mean += leo / int64(len(leos))
 			}
@@ -81,7 +81,7 @@ func conditionalHWs() []mutator {
 		variants = append(variants, wrapWatermark(func(_ *isr.Config, s *isr.State, hw int64) int64 { return min(hw, bound(s)) }))
 		variants = append(variants, wrapWatermark(func(_ *isr.Config, s *isr.State, hw int64) int64 { return max(hw, bound(s)) }))
 	}
-	const unusedTime = 0 // these conditions test only the log and the ISR
+	const unusedTime = 0 // the conditions take a time, but partitionConditions never read it
 	for _, holds := range withNegations(partitionConditions()) {
 		variants = append(variants, wrapWatermark(func(c *isr.Config, s *isr.State, hw int64) int64 {
 			if holds(c, s, isr.Leader, unusedTime) {

@@ -6,11 +6,9 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// highWatermark returns the mistakes about the high watermark (HW). After every command, the correct
-// rules raise it to the smallest log end offset (LEO) among the in-sync replicas (ISR). This file
-// holds those that compute another value; see also highwatermark_*.go. In an entry (see [Mistake]),
-// Lesson means that the course lesson mentions the mistake, Seen estimates how common it is, and
-// Replaces names the field of isr.Rules that Apply sets.
+// highWatermark returns the mistakes about the high watermark (HW). After every command, the correct rules raise it to
+// the smallest log end offset (LEO) among the in-sync replicas (ISR). This file defines the mistakes that use another
+// formula for the HW, and the files highwatermark_*.go define the rest. [Mistake] explains the fields of an entry.
 func highWatermark() []Mistake {
 	return []Mistake{
 		hwOverAllReplicas(),

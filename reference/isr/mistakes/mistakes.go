@@ -22,19 +22,21 @@ import (
 // isrgrade/reference, to which [Model] converts this one. This type is kept because its fields are
 // public API.
 type Mistake struct {
-	ID    string // in kebab-case; an id never changes
-	Title string // a short sentence that begins "the program"; before changing it, see cases/gen/titles.go
+	ID string // in kebab-case; an id never changes
+	// Title is a short sentence, which usually begins "the program". Generated traces quote titles and must not change,
+	// so add the old title to cases/gen/titles.txt if you change one.
+	Title string
 	Topic Topic
-	// Stage is the id of the stage of cases at which the broken rule is taught.
+	// Stage is the id of the exercise's stage that introduces the rule that this mistake breaks.
 	Stage string
 	// Lesson is set if the course lesson behind the exercise mentions this mistake.
 	Lesson bool
 	Seen   Seen
 
-	Does       string // what the program does; it begins "The program"
+	Does       string // a description of the mistake, which begins "The program"
 	Tempting   string // why the mistake looks right to a student
-	LessonSays string // what the lesson says instead
-	Shows      string // how the mistake shows in a trace
+	LessonSays string // the correct rule, as the course lesson states it
+	Shows      string // an example: a short trace, with the right output and the output under this mistake
 	Hint       string // a hint that does not reveal the solution
 
 	// Replaces names the field of isr.Rules that Apply changes.
@@ -55,7 +57,7 @@ type Mistake struct {
 	// AllVariants sets it.
 	Way int
 
-	applyOrder int // position in the order in which mistakes are applied
+	applyOrder int // when several mistakes are combined, Apply applies them in increasing order of this number
 }
 
 // AllVariants returns a copy of the mistake for each of its variants, the main form first.
@@ -69,10 +71,10 @@ func (m Mistake) AllVariants() []Mistake {
 	return all
 }
 
-// Seen estimates how common a mistake is. It holds two counts of sightings, in implementations and
-// in notes. Their sources are not recorded, so they are not evidence and no output shows them. The
-// diagnosis uses the field Implementations to rank hypotheses that match a program's output equally
-// well. The field Notes is unused.
+// Seen estimates how common a mistake is. It counts how often the mistake was found in people's implementations and in
+// their notes. The sources of the counts are not recorded, so they are not evidence and no output shows them. The
+// diagnosis uses the field Implementations to rank hypotheses that match a program's output equally well. The field
+// Notes is unused.
 type Seen struct{ Implementations, Notes int }
 
 // String formats both counts for debugging. It returns "" if both are zero.
@@ -108,7 +110,7 @@ func All() []Mistake {
 	return all
 }
 
-// ByID finds an entry.
+// ByID returns the mistake with this id, and reports whether the catalogue has one.
 func ByID(id string) (Mistake, bool) {
 	all := All()
 	i := slices.IndexFunc(all, func(m Mistake) bool { return m.ID == id })
@@ -136,7 +138,8 @@ func Compatible(a, b Mistake) bool {
 	return a.ID != b.ID && (a.Replaces != b.Replaces || a.Bends || b.Bends || a.Replaces == stepsField)
 }
 
-// stepsField names the only field of the rules that mistakes modify instead of replacing.
+// stepsField names the field of isr.Rules that lists the steps of each command. Mistakes edit those lists instead of
+// replacing them, so this is the only field that any number of mistakes can change together.
 const stepsField = "Steps"
 
 // IDs joins the ids of the mistakes for a message.

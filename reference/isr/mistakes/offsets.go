@@ -112,7 +112,7 @@ func followerLEONeverBack() Mistake {
 		Replaces: "FollowerLEO", Bends: true,
 		Apply: keepLargestOffset,
 		Variants: []func(*isr.Rules){
-			func(r *isr.Rules) { // the caught-up rule sees the largest offset too
+			func(r *isr.Rules) { // in this variant, the caught-up rule also uses the largest offset so far
 				original := r.CaughtUp
 				r.CaughtUp = func(s *isr.State, follower int, t, offset int64) int64 {
 					return original(s, follower, t, max(offset, s.Replicas[follower].LEO))
@@ -144,8 +144,8 @@ func sentIsReceived() Mistake {
 		Replaces: "FollowerLEO",
 		Apply: func(r *isr.Rules) {
 			r.FollowerLEO = func(s *isr.State, follower int, offset int64) int64 {
-				// The offset can exceed the leader's LEO only if another mistake has made that LEO
-				// too small.
+				// The follower gets the leader's LEO. The fetch offset is larger than that only if another mistake has
+				// made the leader's LEO too small, and the follower then gets the offset.
 				return max(offset, s.LeaderLEO())
 			}
 		},

@@ -9,11 +9,10 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// rewrites returns the equivalent rewrites: other correct ways to write the rules. Each relies on an
-// invariant of a correct program, so it changes the output only if a mistake breaks that invariant.
-// The diagnosis combines them with mistakes, and never reports them. In an entry's metadata (the
-// field Words), Spelling marks a rewrite, and Bends one that wraps the rule in field instead of
-// replacing it.
+// rewrites returns the equivalent rewrites: other correct ways to write the rules. Each relies on an invariant of a
+// correct program, so it changes the output only if a mistake breaks that invariant. The diagnosis combines them with
+// mistakes, and never reports them. In an entry's metadata (the field Words), Spelling marks the entry as a rewrite,
+// and Bends says that it wraps the existing rule instead of replacing it.
 func rewrites() []catalogueEntry {
 	const wrapping, replacing = true, false
 	rewrite := func(id, field string, wraps bool, apply mutator) catalogueEntry {
@@ -56,8 +55,8 @@ func caughtUpByLEO(r *isr.Rules) {
 	r.Remember = func(s *isr.State, i int, t, _ int64) { remember(s, i, t, s.Replicas[i].LEO) }
 }
 
-// noPreviousFetchAtFirst treats lastFetchLeaderLEO as absent, not 0, before the first
-// fetch.
+// noPreviousFetchAtFirst models a program in which lastFetchLeaderLEO is absent, not 0, before a follower's first
+// fetch. The second branch of the caught-up rule then cannot apply to that fetch.
 func noPreviousFetchAtFirst(r *isr.Rules) {
 	caughtUp := r.CaughtUp
 	r.CaughtUp = func(s *isr.State, i int, t, offset int64) int64 {
@@ -78,7 +77,8 @@ func joinByOffset(r *isr.Rules) {
 	}
 }
 
-// leaderCountsWhenAlone computes the HW from the leader's LEO only if no follower is in the ISR.
+// leaderCountsWhenAlone models a program that computes the HW from the followers in the ISR alone, and uses the
+// leader's LEO only if the ISR has no follower.
 func leaderCountsWhenAlone(r *isr.Rules) {
 	r.HighWatermark = func(_ *isr.Config, s *isr.State, _ int64) int64 {
 		if leo, found := smallestFollowerLEO(s, func(r *isr.Replica) bool { return r.InISR }); found {
@@ -88,7 +88,8 @@ func leaderCountsWhenAlone(r *isr.Rules) {
 	}
 }
 
-// replaceFinalRaise replaces a final RaiseHW, if there is one, with action.
+// replaceFinalRaise returns the steps of a command with the last step replaced by action, if that step is RaiseHW.
+// Otherwise, as when a mistake has removed RaiseHW, it returns the steps unchanged.
 func replaceFinalRaise(steps []isr.Action, action isr.Action) []isr.Action {
 	end := len(steps) - 1
 	if end < 0 || steps[end] != isr.RaiseHW {

@@ -275,8 +275,9 @@ func leaderFetchesByAppend(r *isr.Rules) {
 	r.Steps.Append = steplist.InsertAfter(r.Steps.Append, isr.GrowLog, isr.MarkLeaderCaughtUp)
 }
 
-// leaderCheckedToo applies the rule for removing followers to the leader as well. That rule exempts
-// the replica at the leader's index, so it is given a copy of the leader at another index.
+// leaderCheckedToo makes STATUS remove the leader from the ISR if it is late, like a follower. The wrapped Rules.Leaves
+// never removes the replica at the index isr.Leader. To get its answer for the leader, leaderCheckedToo temporarily
+// appends a copy of the leader to the replicas, and asks about the copy.
 func leaderCheckedToo(r *isr.Rules) {
 	leaves := r.Leaves
 	r.Leaves = func(c *isr.Config, s *isr.State, replica int, t int64) bool {
@@ -364,7 +365,7 @@ func lateByHalfMore() Mistake {
 		Replaces: "Leaves",
 		Apply: func(r *isr.Rules) {
 			r.Leaves = func(c *isr.Config, s *isr.State, replica int, t int64) bool {
-				// Written so that nothing overflows for ages near 2^63.
+				// This tests age > 1.5 * LAG_MAX, in a form that cannot overflow for large values.
 				age := t - s.Replicas[replica].LastCaughtUpTime
 				return replica != isr.Leader && age-c.LagMax > c.LagMax/2
 			}

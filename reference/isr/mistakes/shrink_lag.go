@@ -32,7 +32,7 @@ func checkAtFetchOnly() Mistake {
 				r.Steps.Status = steplist.Without(r.Steps.Status, isr.ShrinkISR)
 				r.Steps.Fetch = steplist.Prepend(r.Steps.Fetch, isr.ShrinkISR, isr.RaiseHW)
 			},
-			func(r *isr.Rules) { // checks only the follower that fetched
+			func(r *isr.Rules) { // in this variant, a FETCH can remove only the follower that fetched
 				r.Steps.Status = steplist.Without(r.Steps.Status, isr.ShrinkISR)
 				r.Steps.Fetch = steplist.Append(r.Steps.Fetch, isr.ExpelFetcher, isr.RaiseHW)
 				r.Expels = func(c *isr.Config, s *isr.State, follower int, t int64) bool {
@@ -63,12 +63,12 @@ func lagInWholeSeconds() Mistake {
 			}
 		},
 		Variants: []func(*isr.Rules){
-			func(r *isr.Rules) { // the timestamps are rounded down too
+			func(r *isr.Rules) { // each timestamp is rounded down to whole seconds before the subtraction
 				r.Leaves = func(c *isr.Config, s *isr.State, replica int, t int64) bool {
 					return replica != isr.Leader && t/millisPerSecond-s.Replicas[replica].LastCaughtUpTime/millisPerSecond > c.LagMax/millisPerSecond
 				}
 			},
-			func(r *isr.Rules) { // LAG_MAX is rounded up; written so that nothing overflows
+			func(r *isr.Rules) { // LAG_MAX is rounded up to whole seconds, in a way that cannot overflow
 				r.Leaves = func(c *isr.Config, s *isr.State, replica int, t int64) bool {
 					age := t - s.Replicas[replica].LastCaughtUpTime
 					return replica != isr.Leader && age > 0 && (age-1)/millisPerSecond*millisPerSecond >= c.LagMax

@@ -60,7 +60,7 @@ func afterAppendAtOnce() Mistake {
 				"has nothing yet. A right program lets it wait; this one prints ERROR=NOT_ENOUGH_REPLICAS_AFTER_APPEND.",
 			Hint: "Until the HW reaches base + n, the size of the ISR does not matter to a waiting producer. Do you " +
 				"test the size before the HW?",
-			Replaces: "Reached", // whether a producer can stop waiting
+			Replaces: "Reached", // the rule that decides whether a producer can stop waiting
 		},
 		Apply: apply, Variants: []func(*produce.Rules){ifHWRose},
 	}
@@ -190,7 +190,7 @@ func hwFrozenBelowMinISR() Mistake {
 				"this one prints LEO=1 HW=0.",
 			Hint: "The HW rises to the smallest LEO in the ISR, even with fewer than MIN_ISR members. Does your code " +
 				"for the HW test MIN_ISR?",
-			Replaces: "Lesson", // the rules of the isr track
+			Replaces: "Lesson", // the field of produce.Rules that holds the rules of the isr track
 		},
 		Apply: func(r *produce.Rules) {
 			original := r.Lesson.HighWatermark

@@ -28,7 +28,7 @@ func acksZeroAnswered() Mistake {
 			Shows: "PRODUCE 1 acks 0 at t=0. A right program prints nothing; this one prints " +
 				"t=0 PRODUCE=1 ERROR=NONE OFFSET=0.",
 			Hint:     "A PRODUCE with acks 0 gets no answer. Do you print one anyway?",
-			Replaces: "Answered", // whether a request with these acks ever gets an answer
+			Replaces: "Answered", // the rule that decides, from a request's acks, whether it ever gets an answer
 		},
 		Apply: func(r *produce.Rules) { r.Answered = func(produce.Acks) bool { return true } },
 	}
@@ -66,7 +66,7 @@ func offsetIsLast() Mistake {
 			Shows: "PRODUCE 1 acks 1 records 3 into an empty log at t=0. A right program prints " +
 				"t=0 PRODUCE=1 ERROR=NONE OFFSET=0; this one prints OFFSET=2.",
 			Hint:     "OFFSET is where the first record of the request is in the log. Do you print the offset of the last one?",
-			Replaces: "Base", // the offset to report for n records appended at leo
+			Replaces: "Base", // the rule that computes the OFFSET to report for n records appended at offset leo
 		},
 		Apply: func(r *produce.Rules) { r.Base = func(leo, n int64) int64 { return leo + n - 1 } },
 	}

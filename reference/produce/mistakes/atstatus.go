@@ -95,7 +95,7 @@ func acksAllEveryReplica() Mistake {
 				"program prints t=501 PRODUCE=1 ERROR=NONE OFFSET=0; this one waits forever.",
 			Hint: "A producer with acks all waits for the HW, not for all replicas. Do you also wait for followers " +
 				"that have left the ISR?",
-			Replaces: "Reached", // whether a producer can stop waiting
+			Replaces: "Reached", // the rule that decides whether a producer can stop waiting
 		},
 		Apply: apply, Variants: []func(*produce.Rules){ifHWRose},
 	}
@@ -103,7 +103,7 @@ func acksAllEveryReplica() Mistake {
 
 func acksAllISRAtArrival() Mistake {
 	apply, ifHWRose := answeredWhen(func(_ *produce.Config, s *produce.State, p *produce.Producer) bool {
-		if p.Members == nil { // the first call is at its arrival
+		if p.Members == nil { // Rules.Reached is first called when the producer arrives
 			p.Members = isrFlags(s)
 		}
 		return countReplicas(s, func(i int) bool { return p.Members[i] && s.Replicas[i].LEO < p.Need }) == 0

@@ -17,7 +17,8 @@ func moveBeforeOrDrop(steps []produce.Action, action, mark produce.Action) []pro
 	return steplist.InsertBefore(steplist.Without(steps, action), mark, action)
 }
 
-// editEachCommand edits the steps of each command.
+// editEachCommand replaces the list of steps of each of the six commands with the result of edit. It leaves
+// Steps.Before and Steps.After unchanged.
 func editEachCommand(steps *produce.Steps, edit func([]produce.Action) []produce.Action) {
 	for _, list := range []*[]produce.Action{
 		&steps.Append, &steps.Fetch, &steps.Status, &steps.Produce, &steps.Consume, &steps.Resign,
@@ -26,9 +27,9 @@ func editEachCommand(steps *produce.Steps, edit func([]produce.Action) []produce
 	}
 }
 
-// checkOnlyIfHWRose changes the rules to check waiting requests only after the HW has risen, as
-// Kafka does. Rules.Looks decides whether to check them. This does not affect the output of a
-// correct program, but it does affect the output of some mistakes.
+// checkOnlyIfHWRose changes the rules so that waiting requests are checked only after the HW has risen, as in Kafka.
+// That does not change the output of a correct program. It does change the output of some mistakes, which therefore
+// have a variant that includes it.
 func checkOnlyIfHWRose(r *produce.Rules) { r.Looks = func(rose bool) bool { return rose } }
 
 // compose returns one function that applies all the given changes to the rules, in order.

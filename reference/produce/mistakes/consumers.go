@@ -25,7 +25,7 @@ func consumers() []Mistake {
 	}
 }
 
-// available returns the number of records between a consumer's offset and the offset readable.
+// available returns the number of records that a consumer can read if it may read up to the offset readable.
 func available(readable int64, consumer *produce.Consumer) int64 { return readable - consumer.Offset }
 
 func consumeToLEO() Mistake {
@@ -39,7 +39,7 @@ func consumeToLEO() Mistake {
 			Shows: "APPEND 3 at t=0, no fetch, CONSUME 1 offset 0 min 1 wait 100 at t=10. A right program lets it wait; " +
 				"this one prints t=10 CONSUME=1 ERROR=NONE OFFSET=0 RECORDS=3.",
 			Hint:     "A consumer reads below the HW, never up to the LEO. Do you compute RECORDS from the LEO?",
-			Replaces: "Readable", // the offset up to which consumers read
+			Replaces: "Readable", // the rule that returns the offset up to which consumers read
 		},
 		Apply: func(r *produce.Rules) { r.Readable = (*produce.State).LeaderLEO },
 		Variants: []func(*produce.Rules){
@@ -69,7 +69,7 @@ func consumeMinIgnored() Mistake {
 			Shows: "CONSUME 1 offset 0 min 1 wait 100 at t=0, with an empty log. A right program lets it wait; this one prints " +
 				"t=0 CONSUME=1 ERROR=NONE OFFSET=0 RECORDS=0.",
 			Hint:     "A consumer waits if fewer than min records are there, unless its wait is 0. Do you always answer at once?",
-			Replaces: "Enough", // whether a consumer can stop waiting
+			Replaces: "Enough", // the rule that decides whether a consumer can stop waiting
 		},
 		Apply: func(r *produce.Rules) {
 			r.Enough = func(*produce.State, int64, *produce.Consumer) bool { return true }
@@ -168,11 +168,11 @@ func consumeFrozen() Mistake {
 			Shows: "CONSUME 1 offset 0 min 1 wait 100 at t=0, then APPEND 1, and broker 6 fetches it at t=10. A right program " +
 				"prints RECORDS=1; this one prints t=10 CONSUME=1 ERROR=NONE OFFSET=0 RECORDS=0.",
 			Hint:     "A consumer gets the records that are there when it is answered. Do you compute RECORDS already when it arrives?",
-			Replaces: "Served", // the number of records that a consumer gets
+			Replaces: "Served", // the rule that returns the number of records that a consumer gets
 		},
 		Apply: func(r *produce.Rules) {
 			r.Served = func(readable int64, consumer *produce.Consumer) int64 {
-				if consumer.Readable == produce.Unset { // the first call is at its arrival
+				if consumer.Readable == produce.Unset { // Rules.Served is first called when the consumer arrives
 					consumer.Readable = readable
 				}
 				return available(consumer.Readable, consumer)
@@ -193,7 +193,7 @@ func consumeLateEmpty() Mistake {
 				"t=120 CONSUME=1 ERROR=NONE OFFSET=0 RECORDS=1; this one prints RECORDS=0.",
 			Hint: "At its deadline a consumer gets what there is below the HW, even if that is less than min. Do you " +
 				"always print RECORDS=0 there?",
-			Replaces: "AtEndOfWait", // at the deadline: the number of records, and whether to answer
+			Replaces: "AtEndOfWait", // the rule that decides whether, and with how many records, a consumer is answered at its deadline
 		},
 		Apply: func(r *produce.Rules) { r.AtEndOfWait = func(int64) (int64, bool) { return 0, true } },
 	}
@@ -248,7 +248,7 @@ func consumeInLine() Mistake {
 				"program prints t=10 CONSUME=2 ERROR=NONE OFFSET=0 RECORDS=1; this one prints nothing.",
 			Hint: "A consumer that wants many records does not delay one that wants few. Does your loop stop at the " +
 				"first one that must wait?",
-			Replaces: "ConsumersTurn", // which waiting consumers to answer, in order
+			Replaces: "ConsumersTurn", // the rule that chooses which waiting consumers to answer, and in which order
 		},
 		Apply: apply, Variants: []func(*produce.Rules){compose(apply, checkOnlyIfHWRose)},
 	}

@@ -30,7 +30,7 @@ func replacingDecoy(field string, variants []mutator) Mistake {
 // combined with a mistake that replaces that rule.
 func wrappingDecoy(field string, variants []mutator) Mistake {
 	entry := replacingDecoy(field, variants)
-	entry.Bends = true // it wraps the rule
+	entry.Bends = true
 	return entry
 }
 
@@ -52,9 +52,9 @@ func decoys() []Mistake {
 	}, timeDecoys(), consumerDecoys(), []Mistake{replacingDecoy(stepsField, reference.Except(wrongStepOrders(), 2, 11, 12, 13, 17, 18, 23))})
 }
 
-// isrMistakes returns the isr track's mistakes for use as decoys in this track. It omits the ones
-// listed below, and those that change isr.Rules.Steps, which this track does not use. It adds one
-// that doubles LAG_MAX.
+// isrMistakes returns the isr track's mistakes for use as decoys in this track, and one more decoy that doubles
+// LAG_MAX. It skips the mistakes in the list omitted, and those that change isr.Rules.Steps, which this track does not
+// use.
 func isrMistakes() []mutator {
 	omitted := []string{
 		"never-shrinks", "lag-in-time-and-records/2", "lag-by-record-age", "never-caught-up-exempt",
@@ -78,7 +78,7 @@ func isrMistakes() []mutator {
 	})
 }
 
-// wrongBaseOffsets returns decoys for the offset reported for n records appended at leo.
+// wrongBaseOffsets returns decoys that report a wrong OFFSET for a request whose n records were appended at offset leo.
 func wrongBaseOffsets() []mutator {
 	var variants []mutator
 	for _, base := range []func(leo, n int64) int64{
@@ -112,7 +112,7 @@ func wrongRequiredOffsets() []mutator {
 // sizeBound computes a number that the size of the ISR can be compared with.
 type sizeBound func(c *produce.Config) int
 
-// sizeBounds holds the correct bound, MIN_ISR, and then wrong ones.
+// sizeBounds holds the numbers that decoys compare the size of the ISR with. The first is the correct one, MIN_ISR.
 var sizeBounds = []sizeBound{
 	func(c *produce.Config) int { return c.MinISR },
 	func(c *produce.Config) int { return c.MinISR - 1 },
@@ -133,7 +133,7 @@ func wrongRefusals() []mutator {
 	for i, bound := range sizeBounds {
 		for _, minAcks := range []produce.Acks{produce.AcksNone, produce.AcksOne, produce.AcksAll} {
 			if i == 0 && minAcks == produce.AcksAll {
-				continue // the correct rule
+				continue // this combination is the correct rule, not a decoy
 			}
 			variants = append(variants, func(r *produce.Rules) {
 				r.Refuses = func(c *produce.Config, s *produce.State, acks produce.Acks) bool {
@@ -158,8 +158,10 @@ func wrongImmediateErrors() []mutator {
 	return variants
 }
 
-// wrongErrorsAtHW returns decoys for the error of a request that has waited. With the correct bound,
-// errorsAfterAppend holds the correct error and that of a catalogued mistake, so those are skipped.
+// wrongErrorsAtHW returns decoys that give a request that has waited for the HW an error if the ISR is smaller than
+// some bound. They combine each of sizeBounds with each of three errors. Two combinations with the correct bound,
+// sizeBounds[0], are skipped: NOT_ENOUGH_REPLICAS_AFTER_APPEND is the correct rule, and NOT_ENOUGH_REPLICAS is the
+// mistake after-append-before-name.
 func wrongErrorsAtHW() []mutator {
 	var variants []mutator
 	for i, bound := range sizeBounds {

@@ -26,7 +26,7 @@ func extraWaitConditions() []mutator {
 		func(c *produce.Config, s *produce.State, _ *produce.Producer) bool { return s.ISRSize() >= c.MinISR },
 		func(c *produce.Config, s *produce.State, _ *produce.Producer) bool { return s.ISRSize() < c.MinISR },
 		func(_ *produce.Config, s *produce.State, _ *produce.Producer) bool { return s.HW == s.LeaderLEO() },
-		func(_ *produce.Config, s *produce.State, p *produce.Producer) bool { return s.HW > p.Base }, // past its first record
+		func(_ *produce.Config, s *produce.State, p *produce.Producer) bool { return s.HW > p.Base }, // the HW has passed the first record
 	} {
 		for _, useAnd := range []bool{true, false} {
 			variants = append(variants, func(r *produce.Rules) {
@@ -112,7 +112,8 @@ func timeDecoys() []Mistake {
 // offsetRule is the type of the rules that compute the OFFSET field of a producer's answer.
 type offsetRule = func(base int64) int64
 
-// wrongOffsets returns two decoys for the rule that field selects.
+// wrongOffsets returns two decoys for one of the rules that compute the OFFSET in a producer's answer: one always
+// reports 0, and one reports an offset that is one too high. field selects the rule.
 func wrongOffsets(field func(*produce.Rules) *offsetRule) []mutator {
 	return []mutator{
 		func(r *produce.Rules) { *field(r) = func(int64) int64 { return 0 } },
@@ -162,9 +163,9 @@ func wrongTimeoutErrors() []mutator {
 	return variants
 }
 
-// consumerDecoys returns the decoys for RESIGN and for consumers: up to which offset they read
-// (Readable), when they stop waiting (Enough), how many records they get (Served), and how many at
-// their deadline, and whether they are answered then (AtEndOfWait).
+// consumerDecoys returns the decoys for consumers and for RESIGN. The decoys for consumers replace four rules: up to
+// which offset a consumer reads (Readable), when it stops waiting (Enough), how many records it gets (Served), and how
+// it is answered at its deadline (AtEndOfWait).
 func consumerDecoys() []Mistake {
 	var readLimits, enough, served []mutator
 	for _, limit := range []func(s *produce.State) int64{

@@ -38,7 +38,8 @@ func minISRUnchecked() Mistake {
 		},
 		Apply: apply,
 		Variants: []func(*produce.Rules){
-			compose(apply, func(r *produce.Rules) { r.ErrorAtOnce = r.ErrorAtHW }), // checks the ISR after the append instead
+			// In this variant, the program tests the size of the ISR after the append instead of before it.
+			compose(apply, func(r *produce.Rules) { r.ErrorAtOnce = r.ErrorAtHW }),
 		},
 	}
 }

@@ -40,7 +40,8 @@ func All() []Mistake {
 	return slices.Concat(answers(), waiting(), atStatus(), minISR(), afterAppend(), timeouts(), consumers(), resigning())
 }
 
-// stepsField names the only field of the rules that mistakes modify instead of replacing.
+// stepsField names the field of produce.Rules that lists the steps of each command. Mistakes edit those lists instead
+// of replacing them, so this is the only field that any number of mistakes can change together.
 const stepsField = "Steps"
 
 // Model returns the model of the produce track, which combines the leader's state machine with this

@@ -125,7 +125,7 @@ func resignAccepts() Mistake {
 				"ERROR=NOT_LEADER_OR_FOLLOWER OFFSET=-1; this one prints ERROR=NONE OFFSET=0.",
 			Hint: "After RESIGN, every PRODUCE and CONSUME is rejected, and nothing is written. Do you still handle " +
 				"them as before RESIGN?",
-			Replaces: "TurnsAway", // whether requests are rejected because the broker no longer leads
+			Replaces: "TurnsAway", // the rule that decides whether requests are rejected because the broker no longer leads
 		},
 		Apply: apply,
 		Variants: []func(*produce.Rules){
@@ -145,7 +145,7 @@ func resignClosesNothing() Mistake {
 			Shows: "RESIGN at t=0, PRODUCE 1 acks 0 at t=10. A right program prints t=10 CLOSED=1; this one prints nothing " +
 				"at t=10.",
 			Hint:     "After RESIGN, a PRODUCE with acks 0 gets a line CLOSED=id. Is that line missing from your output?",
-			Replaces: "Closes", // whether a rejected acks 0 request has its connection closed
+			Replaces: "Closes", // the rule that decides whether a rejected acks 0 request has its connection closed
 		},
 		Apply: func(r *produce.Rules) { r.Closes = func() bool { return false } },
 	}

@@ -47,7 +47,8 @@ func zeroExpiresAtOnce(r *produce.Rules) {
 	}
 }
 
-// pastDeadline is a deadline earlier than all others.
+// pastDeadline is the deadline that zeroExpiresAtOnce gives to a request with a timeout of 0. It is earlier than all
+// real deadlines.
 const pastDeadline = -1
 
 func noTimeout() Mistake {
@@ -167,7 +168,7 @@ func timeoutByArrival() Mistake {
 				"prints t=50 PRODUCE=2 first; this one begins with t=100 PRODUCE=1 ERROR=REQUEST_TIMED_OUT OFFSET=0.",
 			Hint: "Answer requests that time out in the order of their deadlines, and equal ones in order of arrival. " +
 				"Do you use only the order of arrival?",
-			Replaces: "Earlier", // which of two requests expires first
+			Replaces: "Earlier", // the rule that decides which of two requests expires first
 		},
 		Apply: func(r *produce.Rules) {
 			r.Earlier = func(a, b produce.Timer) bool { return a.Arrival < b.Arrival }

@@ -5,11 +5,10 @@ import (
 	"isrgrade/reference/produce"
 )
 
-// unwrittenStages returns entries that model programs in which a stage of the exercise is not
-// written yet, such as the starter programs. Each entry's metadata (Words) has the id of its stage,
-// and is marked Nameless so that it is never reported as a mistake. A program that began as a
-// solution of the isr track lacks the same stages in a different way, which some of the named
-// mistakes describe.
+// unwrittenStages returns entries that model programs in which a stage of the exercise is not written yet, such as the
+// starter programs. Each entry's metadata (Words) has the id of its stage, and is marked Nameless so that it is never
+// reported as a mistake. A student may instead begin with a solution of the isr track. Such a program behaves
+// differently where a stage is missing, and some of the named mistakes describe that behaviour.
 func unwrittenStages() []Mistake {
 	unwritten := func(stage string, apply func(*produce.Rules), variants ...func(*produce.Rules)) Mistake {
 		return Mistake{

@@ -44,7 +44,7 @@ type assignment struct {
 	target variable
 	op     assignOp
 	value  term
-	when   placement // where in a FETCH it runs; changed only by moveEdit
+	when   placement // at which point of a FETCH the assignment runs; only moveEdit changes this
 }
 
 // perform evaluates the value in env. It stores the result in the leader's state or in follower,
@@ -54,13 +54,15 @@ func (a assignment) perform(env *scope, follower *isr.Replica) {
 	*target = a.op.combine(*target, env.eval(a.value))
 }
 
-// infinitive describes the assignment in a phrase that completes "It should ...".
+// infinitive describes the assignment for the sentence of a report that says what the program should do. The phrase
+// completes "It should ...", as in "store the fetch offset in the follower's LEO".
 func (a assignment) infinitive() string {
 	formats := [...]string{opSet: "store %s in %s", opAdd: "add %s to %s", opRaise: "raise %[2]s to %[1]s", opLower: "lower %[2]s to %[1]s"}
 	return fmt.Sprintf(formats[a.op], a.value, a.target)
 }
 
-// pastTense describes the assignment in a phrase that completes "it ...".
+// pastTense describes the assignment for the sentence of a report that says what the program did. The phrase completes
+// "it ...", as in "stored the HW in the follower's LEO".
 func (a assignment) pastTense() string {
 	formats := [...]string{opSet: "stored %s in %s", opAdd: "added %s to %s", opRaise: "raised %[2]s to %[1]s", opLower: "lowered %[2]s to %[1]s"}
 	return fmt.Sprintf(formats[a.op], a.value, a.target)
@@ -82,7 +84,7 @@ const (
 	storeLastFetchLEO
 	storeLastFetchTime
 
-	storeLeaderLEO // in an APPEND
+	storeLeaderLEO // the assignment that grows the leader's log at an APPEND
 	numAssignmentSites
 )
 
@@ -97,9 +99,9 @@ var correctAssignments = [numAssignmentSites]assignment{
 }
 
 var assignmentSites = [numAssignmentSites]struct {
-	rule  string // the value of reference.Edit.Rule
+	rule  string // the id of the rule that the site belongs to, for reference.Edit.Rule
 	field string // the field of isr.Rules that makes the assignment
-	where string // names the site in a description
+	where string // the phrase by which a report refers to the site
 }{
 	storeInFirstBranch:   {rule: ruleCaughtUp, field: "CaughtUp", where: "in the first branch of the caught-up rule"},
 	storeInSecondBranch:  {rule: ruleCaughtUp, field: "CaughtUp", where: "in the second branch of the caught-up rule"},
@@ -196,7 +198,8 @@ func mutateAssignment(site assignmentSite) []assignment {
 	case storeLeaderLEO: // an APPEND involves no follower
 		targets, values = nil, []variable{now, leaderLEO}
 	}
-	// Times never decrease, so opSet in place of opRaise matters only together with a wrong value.
+	// Replacing opRaise with opSet alone would change nothing, because the correct times never decrease. That
+	// replacement is therefore generated only here, together with each wrong value.
 	for _, v := range values {
 		mutate(func(a *assignment) { a.value = termOf(v) })
 		if correct.op == opRaise {

@@ -84,7 +84,7 @@ type comparisonSite int
 
 const (
 	firstBranchTest  comparisonSite = iota // is a fetching follower caught up now?
-	secondBranchTest                       // if not, was it caught up at its previous fetch?
+	secondBranchTest                       // was a fetching follower that is behind now caught up at its previous fetch?
 	joinTest                               // does a fetching follower rejoin the ISR?
 	shrinkTest                             // does STATUS remove a follower from the ISR?
 	writesTest                             // are writes accepted?
@@ -100,9 +100,10 @@ var correctComparisons = [numComparisonSites]comparison{
 }
 
 var comparisonSites = [numComparisonSites]struct {
-	rule  string // the value of reference.Edit.Rule
+	rule  string // the id of the rule that the site belongs to, for reference.Edit.Rule
 	field string // the field of isr.Rules that makes the comparison
-	// These say what happens if the comparison holds. They complete "it ..." and "It should ...".
+	// pastTense and infinitive describe what the leader does if the comparison holds. In a report, they complete the
+	// sentences "it ..." (what the program did) and "It should ...".
 	pastTense, infinitive string
 }{
 	firstBranchTest:  {rule: ruleCaughtUp, field: "CaughtUp", pastTense: "took the first branch of the caught-up rule", infinitive: "take it"},
@@ -184,7 +185,7 @@ func mutateComparison(site comparisonSite) []comparison {
 
 	operands := []variable{zero, now, leaderLEO, highWatermark, followerLEO, lastCaughtUpTime, lastFetchTime, lastFetchLeaderLEO}
 	switch site {
-	case writesTest: // this rule sees only the header and the size of the ISR
+	case writesTest: // Rules.AcceptsWrites receives only the header and the size of the ISR
 		for _, bound := range []term{termOf(replicaCount), termOf(lagMax), constant(2), constant(3), {variable: minISR, plus: 2}} {
 			mutate(func(c *comparison) { c.right = bound })
 		}

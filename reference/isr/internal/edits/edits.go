@@ -64,14 +64,15 @@ type Group struct {
 	// Wraps is set if the edits wrap the current rule instead of replacing it. The current rule may
 	// be one that a mistake has installed.
 	Wraps bool
-	// Variants has one function per edit, which applies it.
+	// Variants has one function for each edit of the group. Calling the function applies the edit to the rules.
 	Variants []func(*isr.Rules)
 	// Describe returns the description of the edit with the given index in Variants.
 	Describe func(variant int) reference.Edit
 }
 
-// Groups returns all edits, grouped by the field that they change. Edits from several groups must
-// be applied in the order of the groups.
+// Groups returns all edits, grouped by the field of isr.Rules that they change. The groups that replace a rule come
+// before those that wrap one. Edits from several groups must be applied in that order, because replacing a rule
+// discards its wrappers.
 func Groups() []Group {
 	replacing := slices.Concat(comparisonEdits(), assignmentEdits(), moveEdits(), []edit{swapEdit()}, watermarkEdits())
 	wrapping := slices.Concat(sideEffectEdits(), startEdits(), inputEdits(), stepEdits(), sharingEdits(), removalEdits(), partialLoopEdits())

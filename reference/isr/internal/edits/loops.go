@@ -50,8 +50,8 @@ func partialLoopEdits() []edit {
 	return edits
 }
 
-// edit returns an edit that applies change to the named field of isr.Rules, and also records the
-// order of joins if l depends on it.
+// edit returns an edit that applies change to the named field of isr.Rules. If the loop l visits the ISR in the order
+// in which followers joined it, the edit also makes the rules record that order.
 func (l partialLoop) edit(field string, description reference.Edit, change func(*isr.Rules)) edit {
 	return explicitEdit{field, description, func(r *isr.Rules) {
 		if l.list == isrInJoinOrder {
@@ -104,8 +104,8 @@ func (l partialLoop) visits(s *isr.State, follower int) bool {
 	return [...]bool{onlyFirst: isFirst, onlyLast: isLast, allButFirst: !isFirst, allButLast: !isLast}[l.part]
 }
 
-// useForHW hides the followers that the loop skips from the HW's minimum, by giving them the
-// leader's LEO while it is computed.
+// useForHW changes the rules so that the HW is computed only from the followers that the loop l visits. While the
+// original rule runs, each skipped follower is given the leader's LEO, so that it cannot lower the minimum.
 func (l partialLoop) useForHW(r *isr.Rules) {
 	original := r.HighWatermark
 	r.HighWatermark = func(c *isr.Config, s *isr.State, t int64) int64 {

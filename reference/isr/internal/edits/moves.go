@@ -89,15 +89,16 @@ func (p placement) prior() int {
 	return priorPossible
 }
 
-// moveEdit gives some of the three assignments, identified by sites, another placement, or removes
-// them.
+// moveEdit moves or removes some of the three assignments that end a FETCH: those to the follower's LEO,
+// lastFetchLeaderLEO and lastFetchTime. sites says which assignments it changes, and when says where they run instead.
 type moveEdit struct {
 	sites  []assignmentSite
 	when   placement
 	remove bool
 }
 
-// field names the field of isr.Rules that makes the last of the assignments.
+// field names the field of isr.Rules that the edit is listed under. If the edit moves assignments that different fields
+// make, it is the field that makes the last assignment.
 func (e moveEdit) field() string { return assignmentSites[e.sites[len(e.sites)-1]].field }
 
 func (e moveEdit) apply(r *isr.Rules) {
@@ -132,7 +133,8 @@ func (e moveEdit) describe() reference.Edit {
 	return d
 }
 
-// moveEdits returns the edits for every non-empty subset of the three assignments.
+// moveEdits returns the edits that move or remove the three assignments that end a FETCH, for every non-empty subset of
+// those assignments.
 func moveEdits() []edit {
 	var edits []edit
 	for _, sites := range [][]assignmentSite{

@@ -20,8 +20,8 @@ type program struct {
 	comparisons [numComparisonSites]comparison
 	assignments [numAssignmentSites]assignment
 
-	// These are set if the simulated program swaps the time of an APPEND or FETCH with its last
-	// argument.
+	// swapsAppend and swapsFetch are set if the simulated program confuses two numbers when it parses a command: the
+	// time and the number of records of an APPEND, or the time and the offset of a FETCH.
 	swapsAppend, swapsFetch bool
 
 	// The remaining fields describe the command that is being executed.
@@ -41,7 +41,7 @@ const (
 
 // programOf returns the program that belongs to r, and creates it if there is none yet.
 func programOf(r *isr.Rules) *program {
-	p, found := r.Edited.(*program) // this field is reserved for the program
+	p, found := r.Edited.(*program)
 	if !found {
 		p = &program{comparisons: correctComparisons, assignments: correctAssignments}
 		r.Edited = p
@@ -82,9 +82,9 @@ func (p *program) interceptCommands(r *isr.Rules) {
 	}
 }
 
-// beginCommand returns the command as the program parses it. It also saves what later rules need
-// but do not receive as arguments, and performs the assignments that an edit has moved before the
-// caught-up rule.
+// beginCommand runs before the rules at each APPEND and FETCH. It returns the command as the simulated program parses
+// it, which may be with two numbers swapped. It also saves in p what later rules need but do not receive as arguments,
+// and performs the assignments that an edit has moved before the caught-up rule.
 func (p *program) beginCommand(s *isr.State, command isr.Command) isr.Command {
 	switch {
 	case command.Kind == isr.Append && p.swapsAppend:
@@ -118,8 +118,9 @@ func (p *program) chooseBranch(env *scope) branch {
 	return neitherBranch
 }
 
-// recordFetch performs one of the assignments that follow the caught-up rule. Each of them reads
-// the values that the follower had before any of them ran, so their order does not matter.
+// recordFetch performs one of the three assignments that follow the caught-up rule in a FETCH, unless an edit has moved
+// it to a place that this FETCH does not reach. The assignment reads the follower's values from before the FETCH, so
+// the order of the three does not matter. The exception is lastCaughtUpTime, which it reads as currently stored.
 func (p *program) recordFetch(s *isr.State, follower int, offset int64, site assignmentSite) {
 	f := &s.Replicas[follower]
 	p.oldFollower.LastCaughtUpTime = f.LastCaughtUpTime

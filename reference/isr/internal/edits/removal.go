@@ -94,8 +94,8 @@ func recordJoinOrder(r *isr.Rules) {
 	}
 }
 
-// compareJoinOrder orders followers a and b by their latest join, as stored by recordJoinOrder, and
-// otherwise by their position in REPLICAS.
+// compareJoinOrder orders followers a and b by when they last rejoined the ISR, as recordJoinOrder stores it. Followers
+// without a recorded join come first, in the order of REPLICAS.
 func compareJoinOrder(s *isr.State, a, b int) int {
 	return cmp.Or(cmp.Compare(s.Replicas[a].Noted, s.Replicas[b].Noted), cmp.Compare(a, b))
 }

@@ -11,7 +11,7 @@ import (
 // follower's LEO or timestamps when it adds the follower to the ISR or removes it. The correct rules
 // change only the ISR.
 type sideEffectEdit struct {
-	onJoin      bool // whether the assignments happen when a follower joins, or when it leaves
+	onJoin      bool // true if the assignments happen when a follower joins, false if when it leaves
 	assignments []assignment
 }
 
@@ -47,7 +47,7 @@ func (e sideEffectEdit) describe() reference.Edit {
 		rule, event = ruleJoin, "rejoins"
 	}
 	effect := e.assignments[0].pastTense()
-	if len(e.assignments) > 1 { // only resetAll in sideEffectEdits has several
+	if len(e.assignments) > 1 { // the only edit with several assignments sets all variables to 0; see sideEffectEdits
 		effect = "set all of its numbers to 0"
 	}
 	return reference.Edit{

@@ -40,8 +40,8 @@ func initialValueEdit(target variable, value term) edit {
 	})
 }
 
-// initialISREdit returns an edit that leaves only the replicas for which keep returns true in the
-// initial ISR. members names them in the description.
+// initialISREdit returns an edit with which the ISR starts with only the replicas for which keep returns true. members
+// is the phrase by which a report refers to these replicas.
 func initialISREdit(members string, keep func(c *isr.Config, replica int) bool) edit {
 	does := members + " started in the ISR"
 	description := reference.Edit{Rule: ruleStart, Does: does, Should: "Every replica should start in it.", Prior: priorPossible}

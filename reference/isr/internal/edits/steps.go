@@ -13,8 +13,8 @@ import (
 // CreditCaughtUp (update lastCaughtUpTime), RecordFetch, JoinFetcher and RaiseHW, and those of
 // STATUS are ShrinkISR, RaiseHW and Print.
 
-// stepEdit returns an edit that changes the lists of steps. The first three arguments become the
-// fields of the same names in its description.
+// stepEdit returns an edit that changes which steps the commands perform. rule, does and should become the fields Rule,
+// Does and Should of the edit's description, a [reference.Edit].
 func stepEdit(rule, does, should string, change func(s *isr.Steps)) explicitEdit {
 	description := reference.Edit{Rule: rule, Does: does, Should: should, Prior: priorPlausible}
 	return explicitEdit{rulesField: "Steps", description: description, change: func(r *isr.Rules) { change(&r.Steps) }}
@@ -51,10 +51,10 @@ func stepEdits() []edit {
 	)
 }
 
-// lostFetchEdits returns the edits that model a program whose FETCH updates only a copy of the
-// follower's state. In the second one, the program uses the copy to decide whether the follower
-// joins the ISR before it loses the update. In their descriptions, MayBeCopy makes a report suggest
-// that cause, and Effect marks a text that describes behaviour rather than code.
+// lostFetchEdits returns two edits that model a program whose FETCH updates only a copy of the follower's state, so
+// that the update is lost. In the second edit, the program still uses the copy to decide whether the follower joins the
+// ISR. In their descriptions, MayBeCopy makes a report suggest a copy as the cause, and Effect marks a text that
+// describes behaviour rather than code.
 func lostFetchEdits() []edit {
 	const should = "It should update the follower's LEO and its times."
 	storesNothing := stepEdit(ruleFetch, "a FETCH stored nothing about the follower", should, func(s *isr.Steps) {
@@ -69,9 +69,9 @@ func lostFetchEdits() []edit {
 	return []edit{storesNothing, onlyJoins}
 }
 
-// misplacedShrinkEdits returns the edits that remove late followers at APPEND or FETCH, although
-// only STATUS should. They do nothing if a mistake has already removed that step from STATUS,
-// because they would hide that mistake.
+// misplacedShrinkEdits returns the edits that remove late followers at APPEND or FETCH, although only STATUS should
+// remove them. These edits do nothing if they are combined with a mistake that has taken the step ShrinkISR out of
+// STATUS, because they would keep the diagnosis from recognizing that mistake.
 func misplacedShrinkEdits() []edit {
 	shrinkEdit := func(does string, change func(s *isr.Steps)) edit {
 		return stepEdit(ruleShrink, does, "It should remove them at STATUS, and nowhere else.", func(s *isr.Steps) {

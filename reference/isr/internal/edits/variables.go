@@ -94,7 +94,8 @@ func (t term) String() string {
 	return fmt.Sprintf("%s plus %d", t.variable, t.plus)
 }
 
-// scope holds the values that variables refer to. Each rule sets only the fields that it knows.
+// scope holds the values that variables refer to while a comparison or an assignment is evaluated. A rule sets only the
+// fields for which it has a value; for example, only the rule for APPEND sets recordCount.
 type scope struct {
 	config   *isr.Config
 	state    *isr.State

@@ -62,7 +62,7 @@ const (
 	pickLast // models a loop that assigns each value without comparing it
 )
 
-// prefers reports whether value replaces the one that was chosen so far.
+// prefers reports whether a loop over the replicas takes value in place of chosen, the value that it has chosen so far.
 func (a aggregate) prefers(value, chosen int64) bool {
 	return a == pickSmallest && value < chosen || a == pickLargest && value > chosen || a == pickLast
 }
@@ -75,7 +75,9 @@ func (a aggregate) String() string {
 type watermarkEdit struct {
 	pick     aggregate
 	replicas replicaSet
-	value    term // the variable to read from each follower (the leader gives its LEO), and a constant to add to the result
+	// value holds the variable to read from each follower, and a constant to add to the chosen value. The leader always
+	// contributes its LEO.
+	value term
 }
 
 func (watermarkEdit) field() string { return "HighWatermark" }
@@ -132,7 +134,7 @@ func watermarkEdits() []edit {
 	leo := termOf(followerLEO)
 	for replicas := isrMembers; replicas <= isrMembersWithRecords; replicas++ {
 		edits = append(edits, watermarkEdit{pickLargest, replicas, leo})
-		if replicas != isrMembers { // that would be the correct formula
+		if replicas != isrMembers { // the smallest LEO of the ISR's members is the correct formula, not an edit
 			edits = append(edits, watermarkEdit{pickSmallest, replicas, leo})
 		}
 	}
