@@ -13,7 +13,7 @@ import (
 // such as storing the HW instead of the fetch offset in the follower's LEO. For each of
 // correctAssignments it generates the versions with another value, another target or another
 // operator. The operands are defined in variables.go: a term is a variable plus a constant.
-// program.go interprets the edited rules.
+// interpreter.go interprets the edited rules.
 
 // assignOp is how an assignment combines the target's old value with the new value.
 type assignOp uint8
@@ -121,7 +121,7 @@ type assignmentEdit struct {
 func (e assignmentEdit) field() string { return assignmentSites[e.site].field }
 
 func (e assignmentEdit) apply(r *isr.Rules) {
-	p := programOf(r)
+	p := interpreterOf(r)
 	p.assignments[e.site] = e.wrong
 	p.install(r, e.field())
 }

@@ -13,7 +13,7 @@ import (
 // comparisons, which correctComparisons lists. For each of them it generates the versions with
 // another operator (relational operator replacement, in the terms of mutation testing), with a bound
 // that is off by one, or with another operand. The operands are defined in variables.go, and
-// program.go interprets the edited rules.
+// interpreter.go interprets the edited rules.
 
 // operator is a relational operator. The operators never and always ignore their operands.
 type operator uint8
@@ -122,7 +122,7 @@ type comparisonEdit struct {
 func (e comparisonEdit) field() string { return comparisonSites[e.site].field }
 
 func (e comparisonEdit) apply(r *isr.Rules) {
-	p := programOf(r)
+	p := interpreterOf(r)
 	p.comparisons[e.site] = e.wrong
 	p.install(r, e.field())
 }

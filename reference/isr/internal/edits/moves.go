@@ -10,7 +10,7 @@ import (
 
 // This file generates the edits (small changes to the correct rules) that put correct assignments in
 // the wrong place. Every FETCH should first apply the caught-up rule, an if statement with two
-// branches that updates lastCaughtUpTime (see program.go), and then store the follower's LEO,
+// branches that updates lastCaughtUpTime (see interpreter.go), and then store the follower's LEO,
 // lastFetchLeaderLEO and lastFetchTime. These edits move one or more of the three assignments before
 // or into the if statement, put them under another condition, or remove them.
 
@@ -48,7 +48,7 @@ func (p placement) appliesAfter(b branch, follower *isr.Replica, offset int64) b
 		return b != secondBranch
 	case exceptInFirstBranch:
 		return b != firstBranch
-	case beforeCaughtUpRule: // program.beginCommand has already performed the assignment
+	case beforeCaughtUpRule: // interpreter.beginCommand has already performed the assignment
 		return false
 	case ifInISR:
 		return follower.InISR
@@ -102,7 +102,7 @@ type moveEdit struct {
 func (e moveEdit) field() string { return assignmentSites[e.sites[len(e.sites)-1]].field }
 
 func (e moveEdit) apply(r *isr.Rules) {
-	p := programOf(r)
+	p := interpreterOf(r)
 	for _, site := range e.sites {
 		p.assignments[site].when = e.when
 		if e.remove {

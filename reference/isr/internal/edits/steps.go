@@ -98,16 +98,16 @@ func misplacedShrinkEdits() []edit {
 // inputEdits returns the edits that model a program that swaps two numbers when it parses a command:
 // the time and the last argument. They add the step isr.InterceptCommand, which does the swap.
 func inputEdits() []edit {
-	inputEdit := func(rule, does string, enable func(*program)) edit {
+	inputEdit := func(rule, does string, enable func(*interpreter)) edit {
 		description := reference.Edit{Rule: rule, Does: does, Should: "It should read the time first.", Prior: priorCommon}
 		return explicitEdit{rulesField: "Steps", description: description, change: func(r *isr.Rules) {
-			p := programOf(r)
+			p := interpreterOf(r)
 			enable(p)
 			p.interceptCommands(r)
 		}}
 	}
 	return []edit{
-		inputEdit(ruleAppend, "it swapped the time and the number of records of an APPEND", func(p *program) { p.swapsAppend = true }),
-		inputEdit(ruleFetch, "it swapped the time and the offset of a FETCH", func(p *program) { p.swapsFetch = true }),
+		inputEdit(ruleAppend, "it swapped the time and the number of records of an APPEND", func(p *interpreter) { p.swapsAppend = true }),
+		inputEdit(ruleFetch, "it swapped the time and the offset of a FETCH", func(p *interpreter) { p.swapsFetch = true }),
 	}
 }

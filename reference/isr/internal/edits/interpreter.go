@@ -5,10 +5,10 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// program is an interpreter for the rules of the isr track. It holds their comparisons and
+// interpreter executes the rules of the isr track. It holds their comparisons and
 // assignments as data, starting from the correct ones. An edit, which models a small slip by a
 // student, overwrites one of them, and then installs the method that interprets it in place of the
-// original function in isr.Rules. All edits of one isr.Rules value share one program, so that two
+// original function in isr.Rules. All edits of one isr.Rules value share one interpreter, so that two
 // edits can change the same rule.
 //
 // A FETCH is interpreted as follows. The if statement is known as the caught-up rule.
@@ -16,7 +16,7 @@ import (
 //	if offset >= leader's LEO:            raise lastCaughtUpTime to now
 //	else if offset >= lastFetchLeaderLEO: raise lastCaughtUpTime to lastFetchTime
 //	follower's LEO = offset; lastFetchLeaderLEO = leader's LEO; lastFetchTime = now
-type program struct {
+type interpreter struct {
 	comparisons [numComparisonSites]comparison
 	assignments [numAssignmentSites]assignment
 
@@ -39,18 +39,18 @@ const (
 	neitherBranch
 )
 
-// programOf returns the program that belongs to r, and creates it if there is none yet.
-func programOf(r *isr.Rules) *program {
-	p, found := r.Edited.(*program)
+// interpreterOf returns the interpreter that belongs to r, and creates it if there is none yet.
+func interpreterOf(r *isr.Rules) *interpreter {
+	p, found := r.Edited.(*interpreter)
 	if !found {
-		p = &program{comparisons: correctComparisons, assignments: correctAssignments}
+		p = &interpreter{comparisons: correctComparisons, assignments: correctAssignments}
 		r.Edited = p
 	}
 	return p
 }
 
 // install sets the named field of r to the method of p that interprets that rule.
-func (p *program) install(r *isr.Rules, field string) {
+func (p *interpreter) install(r *isr.Rules, field string) {
 	switch field {
 	case "CaughtUp":
 		r.CaughtUp = p.caughtUp
@@ -74,7 +74,7 @@ func (p *program) install(r *isr.Rules, field string) {
 
 // interceptCommands arranges for p.beginCommand to be called on each APPEND and FETCH before any
 // rule runs.
-func (p *program) interceptCommands(r *isr.Rules) {
+func (p *interpreter) interceptCommands(r *isr.Rules) {
 	if r.Intercept == nil {
 		r.Intercept = p.beginCommand
 		r.Steps.Append = steplist.Prepend(r.Steps.Append, isr.InterceptCommand)
@@ -85,7 +85,7 @@ func (p *program) interceptCommands(r *isr.Rules) {
 // beginCommand runs before the rules at each APPEND and FETCH. It returns the command as the simulated program parses
 // it, which may be with two numbers swapped. It also saves in p what later rules need but do not receive as arguments,
 // and performs the assignments that an edit has moved before the caught-up rule.
-func (p *program) beginCommand(s *isr.State, command isr.Command) isr.Command {
+func (p *interpreter) beginCommand(s *isr.State, command isr.Command) isr.Command {
 	switch {
 	case command.Kind == isr.Append && p.swapsAppend:
 		command.Time, command.Records = command.Records, command.Time
@@ -108,7 +108,7 @@ func (p *program) beginCommand(s *isr.State, command isr.Command) isr.Command {
 	return command
 }
 
-func (p *program) chooseBranch(env *scope) branch {
+func (p *interpreter) chooseBranch(env *scope) branch {
 	switch {
 	case p.comparisons[firstBranchTest].holds(env):
 		return firstBranch
@@ -121,7 +121,7 @@ func (p *program) chooseBranch(env *scope) branch {
 // recordFetch performs one of the three assignments that follow the caught-up rule in a FETCH, unless an edit has moved
 // it to a place that this FETCH does not reach. The assignment reads the follower's values from before the FETCH, so
 // the order of the three does not matter. The exception is lastCaughtUpTime, which it reads as currently stored.
-func (p *program) recordFetch(s *isr.State, follower int, offset int64, site assignmentSite) {
+func (p *interpreter) recordFetch(s *isr.State, follower int, offset int64, site assignmentSite) {
 	f := &s.Replicas[follower]
 	p.oldFollower.LastCaughtUpTime = f.LastCaughtUpTime
 	if a := p.assignments[site]; a.when.appliesAfter(p.branch, &p.oldFollower, offset) {
@@ -131,7 +131,7 @@ func (p *program) recordFetch(s *isr.State, follower int, offset int64, site ass
 
 // Each of the following methods implements the field of isr.Rules that has the same name.
 
-func (p *program) caughtUp(s *isr.State, follower int, t, offset int64) int64 {
+func (p *interpreter) caughtUp(s *isr.State, follower int, t, offset int64) int64 {
 	f := &s.Replicas[follower]
 	env := scope{state: s, follower: f, now: t, fetchOffset: offset}
 	p.branch = p.chooseBranch(&env)
@@ -140,32 +140,32 @@ func (p *program) caughtUp(s *isr.State, follower int, t, offset int64) int64 {
 	return f.LastCaughtUpTime
 }
 
-func (p *program) followerLEO(s *isr.State, follower int, offset int64) int64 {
+func (p *interpreter) followerLEO(s *isr.State, follower int, offset int64) int64 {
 	p.recordFetch(s, follower, offset, storeFollowerLEO)
 	return s.Replicas[follower].LEO
 }
 
-func (p *program) remember(s *isr.State, follower int, _, offset int64) {
+func (p *interpreter) remember(s *isr.State, follower int, _, offset int64) {
 	p.recordFetch(s, follower, offset, storeLastFetchLEO)
 	p.recordFetch(s, follower, offset, storeLastFetchTime)
 }
 
-func (p *program) grow(leo, n int64) int64 {
+func (p *interpreter) grow(leo, n int64) int64 {
 	s := isr.State{Replicas: []isr.Replica{isr.Leader: {LEO: leo}}}
 	p.assignments[storeLeaderLEO].perform(&scope{state: &s, now: p.now, recordCount: n}, nil)
 	return s.LeaderLEO()
 }
 
-func (p *program) joins(c *isr.Config, s *isr.State, follower int, t int64) bool {
+func (p *interpreter) joins(c *isr.Config, s *isr.State, follower int, t int64) bool {
 	env := scope{config: c, state: s, follower: &s.Replicas[follower], now: t}
 	return p.comparisons[joinTest].holds(&env)
 }
 
-func (p *program) leaves(c *isr.Config, s *isr.State, replica int, t int64) bool {
+func (p *interpreter) leaves(c *isr.Config, s *isr.State, replica int, t int64) bool {
 	env := scope{config: c, state: s, follower: &s.Replicas[replica], now: t}
 	return replica != isr.Leader && p.comparisons[shrinkTest].holds(&env)
 }
 
-func (p *program) acceptsWrites(c *isr.Config, size int) bool {
+func (p *interpreter) acceptsWrites(c *isr.Config, size int) bool {
 	return p.comparisons[writesTest].holds(&scope{config: c, isrSize: int64(size)})
 }
