@@ -51,7 +51,7 @@ func (p *pipeline) assemble(found findings) result.Result {
 	r.OtherTrack = found.mismatch.alsoTrack
 	r.IsSelection = !p.runsAllCases()
 	r.Risks = p.courseRisks(r, found.prepared)
-	r.Notes = slices.Concat(r.Notes, found.mismatch.notes, found.prepared.Notes, lineEndNote(r), longNote(r, runtime.GOOS))
+	r.Notes = slices.Concat(r.Notes, found.mismatch.notes, found.prepared.Notes, lineEndNote(r), longTypeNote(r, runtime.GOOS))
 	r.Locations = relativeToSubmission(found.located.locations, found.prepared, found.choice.Part)
 	r.Divergence, r.SearchNote = found.located.divergence, found.located.note
 	return p.withChoice(p.withVersionAndSeed(withoutFolder(r, found.prepared.Folder)), found.choice, found.prepared)

@@ -105,9 +105,9 @@ func (b *builder) Try(ctx context.Context, c intake.Candidate, score bool) (inta
 	return trial, nil
 }
 
-// cpuToHangAgain is the reduced CPU limit for trying a candidate again after it has once reached the full time limit without
+// cpuLimitAfterHang is the reduced CPU limit for trying a candidate again after it has once reached the full time limit without
 // printing a reply. It will probably hang again, so the full limit would only waste time.
-const cpuToHangAgain = time.Second
+const cpuLimitAfterHang = time.Second
 
 // screen finds out whether a program prints replies in the suite's dialect (its input and output format) or in
 // the alternative one, and whether it is the starter. If score is true, it also computes the program's
@@ -116,8 +116,8 @@ func (b *builder) screen(ctx context.Context, c intake.Candidate, program grader
 	name, options := path.Join(c.Name, c.Product), b.Options
 	options.UntilTimeout = c.Name != b.first || b.Local && !score
 	if slices.Contains(b.hanging, name) {
-		options.Limits.CPU = min(options.Limits.CPU, cpuToHangAgain)
-		options.Limits.Wall = min(options.Limits.Wall, runner.WallFor(cpuToHangAgain))
+		options.Limits.CPU = min(options.Limits.CPU, cpuLimitAfterHang)
+		options.Limits.Wall = min(options.Limits.Wall, runner.WallFor(cpuLimitAfterHang))
 	}
 	suite := cmp.Or(b.Whole, b.Suite).Visible()
 	screened, err := suite.Screening(ctx, b.runners, program, options)

@@ -13,10 +13,10 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// withReview adds doubts, which ask the instructor whether another program should have been graded. It runs
+// withAlternativeDoubts adds doubts, which ask the instructor whether another program should have been graded. It runs
 // those programs, on hidden cases too, so it comes last: nothing that the student sees can then depend on these
 // runs.
-func (p *pipeline) withReview(ctx context.Context, r result.Result, choice intake.Choice) result.Result {
+func (p *pipeline) withAlternativeDoubts(ctx context.Context, r result.Result, choice intake.Choice) result.Result {
 	if p.Local || r.Verdict == result.JudgeError || ctx.Err() != nil {
 		return r
 	}

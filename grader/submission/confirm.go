@@ -108,5 +108,5 @@ func (p *pipeline) failedBuild(ctx context.Context, choice intake.Choice, built 
 	if err := p.checkSilentPrograms(ctx); err != nil {
 		return p.machineFaultResult(built.program, err)
 	}
-	return p.withReview(ctx, p.withChoice(r, choice, built.Prepared), choice), ctx.Err()
+	return p.withAlternativeDoubts(ctx, p.withChoice(r, choice, built.Prepared), choice), ctx.Err()
 }

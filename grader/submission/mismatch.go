@@ -56,9 +56,9 @@ const (
 	forOtherTrack   otherExercise = "other-track"
 )
 
-// notedCause returns the mismatch for a program that was written for another exercise. The title and the hint become its
+// otherExerciseMismatch returns the mismatch for a program that was written for another exercise. The title and the hint become its
 // cause, which tells the student what to do, and the notes give the evidence.
-func notedCause(other otherExercise, title, hint string, notes ...string) mismatch {
+func otherExerciseMismatch(other otherExercise, title, hint string, notes ...string) mismatch {
 	return mismatch{notes: notes, cause: &result.IOError{ID: string(other), Title: title, Hint: hint}, other: other}
 }
 
@@ -66,7 +66,7 @@ func notedCause(other otherExercise, title, hint string, notes ...string) mismat
 // dialect, another track, or another lesson of the course "Build Kafka".
 func (g Grader) explainMismatch(ctx context.Context, runners []runner.Runner, program grader.Program, path string, r result.Result) (mismatch, error) {
 	if r.Verdict == result.Accepted {
-		return g.furtherTrack(ctx, runners[0], program)
+		return g.extendingTrack(ctx, runners[0], program)
 	}
 	if hasIOError(r, hints.DoesNotExit) || hasIOError(r, hints.DebugPrint) && r.PassedNothing() {
 		return mismatch{}, nil // the program is for this track, and further runs would fail for the same reason
@@ -82,7 +82,7 @@ func (g Grader) explainMismatch(ctx context.Context, runners []runner.Runner, pr
 	}
 	if r.OtherDialect != "" { // a note already gives the evidence
 		hint := fmt.Sprintf("Read and print the format of the dialect %s, or check the program with --dialect %s", r.Dialect, r.OtherDialect)
-		return notedCause(forOtherDialect, "the program uses the format of the dialect "+r.OtherDialect, hint, found.notes...), ctx.Err()
+		return otherExerciseMismatch(forOtherDialect, "the program uses the format of the dialect "+r.OtherDialect, hint, found.notes...), ctx.Err()
 	}
 	found.cause = g.explainSilence(ctx, runners[0], program, r)
 	switch {
@@ -168,26 +168,26 @@ func (g Grader) otherLesson(ctx context.Context, r runner.Runner, program grader
 		if isForThisLesson {
 			return mismatch{notes: []string{course.OtherNote()}}
 		}
-		return notedCause(forOtherCourse, "the program is for another course", advice, course.OtherNote())
+		return otherExerciseMismatch(forOtherCourse, "the program is for another course", advice, course.OtherNote())
 	}
 	// The older edition's word alone proves nothing, since a program for this edition may use it as the name of a constant. So
 	// also require that the source lacks the first keyword of this edition's header.
 	if source.mentions(dialect.OlderEditionWord) && !source.mentions(model.Grammar.Header[0].Name) {
 		note := "The program reads " + dialect.OlderEditionWord + ". " + dialect.OlderEdition
-		return notedCause(forOtherEdition, "the program is for an older edition of the course", advice, note)
+		return otherExerciseMismatch(forOtherEdition, "the program is for an older edition of the course", advice, note)
 	}
 	if graded.Dialect != dialect.Course || graded.OtherDialect != "" {
 		return mismatch{}
 	}
 	if lesson := g.lessonPassed(ctx, r, program, source.courseFolder); lesson != "" {
 		note := fmt.Sprintf("The program is for another lesson: it passes the first test in tests/%s. %s", lesson, scopeNote)
-		return notedCause(forOtherLesson, "the program is for another lesson", advice, note)
+		return otherExerciseMismatch(forOtherLesson, "the program is for another lesson", advice, note)
 	}
 	if source.name == "" || isForThisLesson {
 		return mismatch{}
 	}
 	note := fmt.Sprintf("The program seems to be for another lesson: it has no command %s. %s", replyingCommand, scopeNote)
-	return notedCause(forOtherLesson, "the program has no command "+replyingCommand+", so it seems to be for another lesson", advice, note)
+	return otherExerciseMismatch(forOtherLesson, "the program has no command "+replyingCommand+", so it seems to be for another lesson", advice, note)
 }
 
 // lessonPassed runs the program on the first test of each other lesson in a course folder. It returns the name

@@ -23,7 +23,7 @@ type OtherTrack struct {
 }
 
 func (t *OtherTrack) mismatch(hint string, notes []string) mismatch {
-	return notedCause(forOtherTrack, "the program is for the track "+t.ID, hint, notes...)
+	return otherExerciseMismatch(forOtherTrack, "the program is for the track "+t.ID, hint, notes...)
 }
 
 func (t *OtherTrack) note(gradedID string) string {
@@ -68,10 +68,10 @@ func (g Grader) otherTrackOf(ctx context.Context, runners []runner.Runner, progr
 	return nil, nil
 }
 
-// furtherTrack finds out whether a program that passes every case was written for a track that adds commands to the graded
+// extendingTrack finds out whether a program that passes every case was written for a track that adds commands to the graded
 // one. The program may be unfinished or wrong on that other track, so it need not pass any case there. It is enough that it
 // prints one reply of a kind that only the other track has.
-func (g Grader) furtherTrack(ctx context.Context, r runner.Runner, program grader.Program) (mismatch, error) {
+func (g Grader) extendingTrack(ctx context.Context, r runner.Runner, program grader.Program) (mismatch, error) {
 	source, model := allSourcesOf(program), g.Suite.Model()
 	others, err := g.otherTracks(&source)
 	if err != nil {

@@ -60,7 +60,7 @@ func (p *pipeline) steps(ctx context.Context, try attempt) (outcome, error) {
 	if err == nil {
 		found.located, err = ran.grader.locate(ctx, p.runners, built.Prepared, p.assemble(found), found.mismatch.other)
 	}
-	result := p.withReview(ctx, p.assemble(found), choice)
+	result := p.withAlternativeDoubts(ctx, p.assemble(found), choice)
 	if err != nil && ctx.Err() == nil {
 		result.Error = err.Error()
 	}

@@ -104,9 +104,9 @@ func (g Grader) courseRisks(r result.Result, prepared toolchain.Prepared) []resu
 	return append(all, r.RunRisks...) // RunRisks are the risks that were seen in the program's runs
 }
 
-// longNote returns a note about the type long, which has only 32 bits on Windows. It does so if a program in C or C++ is
+// longTypeNote returns a note about the type long, which has only 32 bits on Windows. It does so if a program in C or C++ is
 // graded on Windows and makes the mistake offsets-in-32-bits. The argument system is a value of runtime.GOOS.
-func longNote(r result.Result, system string) []string {
+func longTypeNote(r result.Result, system string) []string {
 	wraps := slices.ContainsFunc(r.Mistakes, func(c result.Claim) bool { return c.IsShown() && c.ID == "offsets-in-32-bits" })
 	if system != "windows" || !wraps || r.Language != "C" && r.Language != "C++" {
 		return nil

@@ -91,9 +91,9 @@ func costOfPair(want, got outputLine) int {
 	return impossibleCost
 }
 
-// firstKind returns the kind of the first difference in the cheapest alignment of two outputs, whose first lines differ.
+// firstDifferenceKind returns the kind of the first difference in the cheapest alignment of two outputs, whose first lines differ.
 // It computes their edit distance.
-func firstKind(want, got []outputLine) string {
+func firstDifferenceKind(want, got []outputLine) string {
 	switch {
 	case len(got) == 0:
 		return result.DifferenceMissing
@@ -118,7 +118,7 @@ func firstKind(want, got []outputLine) string {
 	// The cheapest alignment may call a line missing although the program prints it a little later, with other values. That
 	// would mislead, so a line counts as missing or extra only if the other output has too few lines with its subject and
 	// time.
-	mayBeMissing, mayBeExtra := !isMatched(want, got), !isMatched(got, want)
+	mayBeMissing, mayBeExtra := !hasCounterpart(want, got), !hasCounterpart(got, want)
 	kind, least := result.DifferenceValue, cost[1][1]+costOfPair(want[0], got[0])
 	if mayBeMissing && cost[1][0]+gapCost < least {
 		kind, least = result.DifferenceMissing, cost[1][0]+gapCost
@@ -150,9 +150,9 @@ func (l outputLine) isVersionOf(other outputLine) bool {
 	return l.hasSubjectOf(other) && l.time() == other.time()
 }
 
-// isMatched reports whether lines[0] has a counterpart in the other output. It counts the replies with the same subject and
+// hasCounterpart reports whether lines[0] has a counterpart in the other output. It counts the replies with the same subject and
 // time as lines[0] (see [outputLine.isVersionOf]), and requires other to have at least as many as lines has.
-func isMatched(lines, other []outputLine) bool {
+func hasCounterpart(lines, other []outputLine) bool {
 	first := lines[0]
 	// If other was cut off at maxAligned among the lines with this time, the count would be incomplete.
 	if first.reply == nil || len(other) == maxAligned && other[maxAligned-1].time() == first.time() {

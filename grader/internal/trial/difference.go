@@ -29,7 +29,7 @@ func (r *Run) DifferenceAt(expected, printed int) *result.Difference {
 	if len(want)+len(got) == 0 || len(want) > 0 && len(got) > 0 && want[0].text == got[0].text {
 		return nil
 	}
-	d := &result.Difference{Kind: firstKind(want, got)}
+	d := &result.Difference{Kind: firstDifferenceKind(want, got)}
 	command := r.CommandOf(expected)
 	var what string
 	switch d.Kind {
