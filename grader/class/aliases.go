@@ -7,9 +7,7 @@ import (
 	"isrgrade/grader/internal/admin/manifest"
 	"isrgrade/grader/internal/admin/merge"
 	"isrgrade/grader/internal/admin/pages"
-	"isrgrade/grader/internal/admin/roster"
 	"isrgrade/grader/internal/admin/students"
-	"isrgrade/grader/internal/admin/taskarray"
 )
 
 type (
@@ -48,10 +46,10 @@ type (
 	Platform = pages.Platform
 	// Summary holds the statistics of a class.
 	Summary = pages.Summary
-	// RosterError describes a mistake in a roster and how to correct it.
-	RosterError = roster.RosterError
 	// Member is one student of a group.
 	Member = students.Member
+	// RosterError describes a mistake in a roster and how to correct it.
+	RosterError = students.RosterError
 	// UnknownIDError reports that a name matches no student, or several.
 	UnknownIDError = students.UnknownIDError
 )
@@ -79,16 +77,4 @@ func ParseShard(text string) (Shard, error) { return manifest.ParseShard(text) }
 // nil. Reusing them keeps grades stable even if a new release would generate different cases.
 func StoredCases(out, origin string, track *cases.Track) ([]cases.Case, error) {
 	return folder.Folder(out).Cases(origin, track)
-}
-
-// ShardFromEnvironment returns the shard (the part of the class to grade) of a Slurm array task or of a pod
-// in a Kubernetes Indexed Job, and the variable that selected it. Elsewhere it returns the whole class and "".
-func ShardFromEnvironment(lookUp func(string) (string, bool)) (Shard, string, error) {
-	return taskarray.ShardFromEnvironment(lookUp)
-}
-
-// ShardOfTask is like [ShardFromEnvironment], but a Slurm task that is resubmitted alone continues the shard in its output
-// folder out. The string result is then out.
-func ShardOfTask(lookUp func(string) (string, bool), out string) (Shard, string, error) {
-	return taskarray.ShardOfTask(lookUp, out)
 }

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"slices"
 
-	"isrgrade/grader/internal/admin/digest"
 	"isrgrade/grader/internal/admin/folder"
 	"isrgrade/grader/internal/admin/journal"
 	"isrgrade/grader/internal/admin/manifest"
@@ -89,7 +88,7 @@ func (b *batch) begin(ctx context.Context) error {
 	if b.firstRunner, err = s.plan.Open(ctx); err != nil {
 		return fmt.Errorf("set up the confinement: %w", err)
 	}
-	if s.key, err = digest.Settings(ctx, s.plan.Grading, b.firstRunner.Confinement().Level.String(), s.plan.ToolsMemory); err != nil {
+	if s.key, err = settingsKey(ctx, s.plan.Grading, b.firstRunner.Confinement().Level.String(), s.plan.ToolsMemory); err != nil {
 		return err
 	}
 	s.firstReleaseSuite = s.plan.Grading.Suite.FirstReleaseDigest()

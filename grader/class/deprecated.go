@@ -3,7 +3,6 @@ package class
 import (
 	"isrgrade/grader/internal/admin/decision"
 	"isrgrade/grader/internal/admin/journal"
-	"isrgrade/grader/internal/admin/statefile"
 	"isrgrade/grader/internal/admin/students"
 	"isrgrade/grader/internal/admin/uploaded"
 	"isrgrade/grader/report"
@@ -42,7 +41,7 @@ func (b Gradebook) RecordFill(sheet report.SheetGaps, named []result.Result) err
 //
 // Deprecated: Use [Gradebook.RememberFilled].
 func (b *Gradebook) RecordWritten(file string, text []byte, command string, named []result.Result, tracks report.Tracks) error {
-	return b.remember(decision.Sheet{Rows: b.rowsWithScores(named), Output: statefile.HexDigest(string(text))}, tracks)
+	return b.remember(decision.Sheet{Rows: b.rowsWithScores(named), Output: journal.HexDigest(string(text))}, tracks)
 }
 
 func (b Gradebook) rowsWithScores(named []result.Result) (rows uploaded.Rows) {

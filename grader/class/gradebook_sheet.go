@@ -5,9 +5,8 @@ import (
 
 	"isrgrade/grader/gradebook"
 	"isrgrade/grader/internal/admin/decision"
+	"isrgrade/grader/internal/admin/folder"
 	"isrgrade/grader/internal/admin/manifest"
-	"isrgrade/grader/internal/admin/sheets"
-	"isrgrade/grader/internal/admin/statefile"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 )
@@ -17,7 +16,7 @@ import (
 // SheetOptions returns the options with what the class knows about the students of a sheet.
 func (b Gradebook) SheetOptions(options gradebook.Options) gradebook.Options {
 	options.Ungraded, options.NoProgram, options.Gone, options.AbsentID = b.Ungraded, b.HandedInNoProgram(), b.Gone, b.AbsentIDs()
-	options.Resubmission = sheets.Resubmission(b.facts.Rows, b.Notices.Decisions)
+	options.Resubmission = resubmissionFunc(b.facts.Rows, b.Notices.Decisions)
 	options.Known = b.facts.Rows
 	options.FindID = func(name string) (string, error) {
 		student, err := b.find(name)
@@ -29,18 +28,18 @@ func (b Gradebook) SheetOptions(options gradebook.Options) gradebook.Options {
 // RememberPreview stores in the output folder what a sheet says about the students, but not its grades, since nobody will
 // upload them. Like the two methods below, it brings the reports up to date, and b even if it fails.
 func (b *Gradebook) RememberPreview(filling gradebook.Filling, tracks report.Tracks) error {
-	return b.remember(sheets.Previewed(filling), tracks)
+	return b.remember(previewedSheet(filling), tracks)
 }
 
 // RememberFilled stores in the output folder that a download was filled and written to a file. From then on, the class lists
 // everyone whose final score is not the grade in that file.
 func (b *Gradebook) RememberFilled(download []byte, filling gradebook.Filling, tracks report.Tracks) error {
-	return b.remember(sheets.Filled(download, filling), tracks)
+	return b.remember(filledSheet(download, filling), tracks)
 }
 
 // RememberVerified stores in the output folder the grades that a download from the platform has.
 func (b *Gradebook) RememberVerified(verified gradebook.Filling, tracks report.Tracks) error {
-	return b.remember(sheets.Verified(verified), tracks)
+	return b.remember(verifiedSheet(verified), tracks)
 }
 
 func (b *Gradebook) remember(sheet decision.Sheet, tracks report.Tracks) error {
@@ -59,22 +58,22 @@ func (b *Gradebook) remember(sheet decision.Sheet, tracks report.Tracks) error {
 
 // HasFilled reports whether a download with this content was filled and written before.
 func (b Gradebook) HasFilled(download []byte) bool {
-	return slices.Contains(b.facts.Downloads, sheets.Digest(download))
+	return slices.Contains(b.facts.Downloads, sheetDigest(download))
 }
 
 // HasWritten reports whether a file has the content of a filled sheet that the output folder remembers.
 func (b Gradebook) HasWritten(file string) bool {
-	text, err := statefile.Read(file)
-	return err == nil && slices.Contains(b.facts.Outputs, sheets.Digest(text))
+	text, err := folder.ReadRegularFile(file)
+	return err == nil && slices.Contains(b.facts.Outputs, sheetDigest(text))
 }
 
 // IsFilledFile reports whether a verified sheet is a file that was filled from this output folder, and no download.
 func (b Gradebook) IsFilledFile(file string, verified gradebook.Filling) bool {
-	return sheets.IsOutput(b.facts.Sheets, file, verified.Text, verified.HasExportedNumbers)
+	return isFilledOutput(b.facts.Sheets, file, verified.Text, verified.HasExportedNumbers)
 }
 
 // AbsentIDs returns a function that gives the id under which the output folder knows a student of a grade sheet who has
 // no submission.
 func (b Gradebook) AbsentIDs() func(result.Result) string {
-	return sheets.AbsentID(b.run.Entries, toStored(Recall(b.out).storedRoster().missingEntries(b.run.Roster)))
+	return absentIDFunc(b.run.Entries, toStored(Recall(b.out).storedRoster().missingEntries(b.run.Roster)))
 }

@@ -13,7 +13,6 @@ import (
 	"isrgrade/grader/internal/admin/folder"
 	"isrgrade/grader/internal/admin/manifest"
 	"isrgrade/grader/internal/admin/pages"
-	"isrgrade/grader/internal/admin/statefile"
 	"isrgrade/grader/result"
 	"isrgrade/internal/osfile"
 )
@@ -84,7 +83,7 @@ func (m *Memory) Roster(file string) (*Roster, error) {
 		return nil, nil
 	}
 	m.note("using the copy of the roster %s in %s", filepath.Base(m.roster.File), m.out)
-	if now, err := statefile.Read(m.roster.File); err == nil && !bytes.Equal(now, m.roster.Content) {
+	if now, err := folder.ReadRegularFile(m.roster.File); err == nil && !bytes.Equal(now, m.roster.Content) {
 		m.note("%s has changed since; give it with --roster to use it", m.roster.File)
 	}
 	return parseRoster(m.roster.File, m.roster.Content)

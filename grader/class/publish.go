@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"isrgrade/grader/internal/admin/decision"
+	"isrgrade/grader/internal/admin/journal"
 	"isrgrade/grader/internal/admin/manifest"
 	"isrgrade/grader/internal/admin/pages"
-	"isrgrade/grader/internal/admin/statefile"
 	"isrgrade/grader/internal/admin/students"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
@@ -116,7 +116,7 @@ func (s *session) reportInputs(m manifest.Run) string {
 
 func digestOf(values ...any) string {
 	text, _ := json.Marshal(values) // they are all stored as JSON
-	return statefile.HexDigest(string(text))
+	return journal.HexDigest(string(text))
 }
 
 // factsAfter returns what to store once the reports of the run that m describes are written. The

@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"isrgrade/grader/internal/admin/folder"
-	"isrgrade/grader/internal/admin/roster"
+	"isrgrade/grader/internal/admin/students"
 	"isrgrade/grader/result"
 	"isrgrade/internal/inputfile"
 	"isrgrade/internal/osfile"
@@ -12,7 +12,7 @@ import (
 
 // Roster is a list of students, as learning platforms export it.
 type Roster struct {
-	list   *roster.List
+	list   *students.Roster
 	source *folder.Roster // the file, for the copy in the output folder
 }
 
@@ -36,7 +36,7 @@ func ReadRoster(file string) (*Roster, error) {
 }
 
 func parseRoster(file string, content []byte) (*Roster, error) {
-	list, err := roster.Parse(file, content)
+	list, err := students.ParseRoster(file, content)
 	if err != nil {
 		return nil, err
 	}
@@ -44,7 +44,7 @@ func parseRoster(file string, content []byte) (*Roster, error) {
 }
 
 // listed returns the roster's list, or nil if r is nil.
-func (r *Roster) listed() *roster.List {
+func (r *Roster) listed() *students.Roster {
 	if r == nil {
 		return nil
 	}

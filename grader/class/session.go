@@ -12,7 +12,6 @@ import (
 	"isrgrade/grader/internal/admin/folder"
 	"isrgrade/grader/internal/admin/journal"
 	"isrgrade/grader/internal/admin/manifest"
-	"isrgrade/grader/internal/admin/statefile"
 	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/result"
 )
@@ -140,7 +139,7 @@ func newJob(settings journal.Key, entry Entry) job {
 	default:
 		// Unreadable submissions can share this placeholder: they get a judge error, which is never
 		// reused.
-		j.key.Content, j.readErr = statefile.HexDigest("unreadable"), err
+		j.key.Content, j.readErr = journal.HexDigest("unreadable"), err
 	}
 	return j
 }

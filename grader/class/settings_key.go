@@ -1,5 +1,4 @@
-// Package digest hashes what all results of a run depend on: the cases, the options, the tools and isrgrade itself.
-package digest
+package class
 
 import (
 	"context"
@@ -14,16 +13,17 @@ import (
 
 	"isrgrade/grader"
 	"isrgrade/grader/internal/admin/journal"
-	"isrgrade/grader/internal/admin/statefile"
 	"isrgrade/grader/submission"
 	"isrgrade/runner/toolchain"
 )
 
-// Settings returns the key that all submissions of a run share. Its Content field, which differs for each
+// This file hashes what all results of a run depend on: the cases, the options, the tools and isrgrade itself.
+
+// settingsKey returns the key that all submissions of a run share. Its Content field, which differs for each
 // submission, is empty. The level is that of the confinement, and versionCache is the path of the file that
 // caches the versions of compilers.
-func Settings(ctx context.Context, grading submission.Grader, level, versionCache string) (journal.Key, error) {
-	options, err := Options(grading.Options, level, grading.Locate, grading.Toolchain.AllowRead...)
+func settingsKey(ctx context.Context, grading submission.Grader, level, versionCache string) (journal.Key, error) {
+	options, err := optionsDigest(grading.Options, level, grading.Locate, grading.Toolchain.AllowRead...)
 	if err != nil {
 		return journal.Key{}, err
 	}
@@ -36,13 +36,13 @@ func Settings(ctx context.Context, grading submission.Grader, level, versionCach
 		return journal.Key{}, err
 	}
 	// The seed identifies the random cases.
-	suite := statefile.HexDigest(fmt.Sprintf("%s %d", grading.Suite.CasesDigest(), grading.Seed))
+	suite := journal.HexDigest(fmt.Sprintf("%s %d", grading.Suite.CasesDigest(), grading.Seed))
 	return journal.Key{Suite: suite, Weights: grading.Suite.WeightsDigest(), Options: options, Grader: self, Tools: tools}, nil
 }
 
-// Options hashes all options, so that a new field is included automatically. The locate argument is
+// optionsDigest hashes all options, so that a new field is included automatically. The locate argument is
 // set if faulty lines are searched for, and allowRead lists further paths that programs may read.
-func Options(options grader.Options, level string, locate bool, allowRead ...string) (string, error) {
+func optionsDigest(options grader.Options, level string, locate bool, allowRead ...string) (string, error) {
 	text, err := json.Marshal(struct {
 		Options   grader.Options
 		Level     string
@@ -52,7 +52,7 @@ func Options(options grader.Options, level string, locate bool, allowRead ...str
 	if err != nil {
 		return "", fmt.Errorf("digest the options: %w", err)
 	}
-	return statefile.HexDigest(string(text)), nil
+	return journal.HexDigest(string(text)), nil
 }
 
 // executableDigest hashes the grader's own file, once for all runs of the process.
@@ -90,5 +90,5 @@ func toolsDigest(ctx context.Context, tools *toolchain.Tools, cache *toolchain.V
 			fmt.Fprintf(&text, "%q %q %q\n", finding.Language, tool.Name, tool.Version)
 		}
 	}
-	return statefile.HexDigest(text.String()), nil
+	return journal.HexDigest(text.String()), nil
 }

@@ -1,6 +1,4 @@
-// Package sources reads the source files of a submission, to show them on the student's page
-// and to find identical programs.
-package sources
+package class
 
 import (
 	"io/fs"
@@ -9,9 +7,11 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/internal/admin/statefile"
+	"isrgrade/grader/internal/admin/journal"
 	"isrgrade/runner/toolchain"
 )
+
+// This file hashes the source files of a submission, to find identical programs.
 
 // commentsOf returns the comment syntax of a file. It reports false if the file is not source code.
 func commentsOf(file string) (toolchain.Comments, bool) {
@@ -28,15 +28,15 @@ func isUncompared(file string) bool {
 	return slices.Contains([]string{".bash", ".cjs", ".lua", ".php"}, strings.ToLower(filepath.Ext(file)))
 }
 
-// maxCompared limits the source bytes that are hashed for one submission.
-const maxCompared = 4 << 20
+// maxComparedBytes limits the source bytes that are hashed for one submission.
+const maxComparedBytes = 4 << 20
 
-// Digest returns the hex SHA-256 of the sources in some files and folders, ignoring comments, white
+// sourceDigest returns the hex SHA-256 of the sources in some files and folders, ignoring comments, white
 // space and file names. It returns "" if there are no readable sources. The digest points the
 // instructor to similar programs and affects no grade.
-func Digest(paths ...string) string {
+func sourceDigest(paths ...string) string {
 	var digests []string
-	left := int64(maxCompared)
+	left := int64(maxComparedBytes)
 	visit := func(path string, entry fs.DirEntry, err error) error {
 		comments, isSource := commentsOf(path)
 		if err != nil || !isSource || isUncompared(path) || !entry.Type().IsRegular() {
@@ -47,8 +47,8 @@ func Digest(paths ...string) string {
 		}
 		text, err := os.ReadFile(path)
 		left -= int64(len(text))
-		if code := strip(string(text), comments); err == nil && code != "" {
-			digests = append(digests, statefile.HexDigest(code))
+		if code := stripSource(string(text), comments); err == nil && code != "" {
+			digests = append(digests, journal.HexDigest(code))
 		}
 		return nil
 	}
@@ -59,13 +59,13 @@ func Digest(paths ...string) string {
 		return ""
 	}
 	slices.Sort(digests)
-	return statefile.HexDigest(strings.Join(digests, " "))
+	return journal.HexDigest(strings.Join(digests, " "))
 }
 
-// strip removes comments, white space and a byte order mark. It leaves quoted strings unchanged. A
+// stripSource removes comments, white space and a byte order mark. It leaves quoted strings unchanged. A
 // string is taken to end at the end of its line at the latest, because an apostrophe does not always
 // start a string.
-func strip(source string, comments toolchain.Comments) string {
+func stripSource(source string, comments toolchain.Comments) string {
 	var code strings.Builder
 	source = strings.TrimPrefix(source, "\ufeff")
 	startsWith := func(marker string) bool { return marker != "" && strings.HasPrefix(source, marker) }

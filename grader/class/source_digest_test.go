@@ -1,16 +1,14 @@
-package sources
+package class
 
 import (
 	"crypto/sha256"
-	"errors"
 	"fmt"
-	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 )
 
-func TestDigestIgnoresCommentsAndWhiteSpace(t *testing.T) {
+func TestSourceDigestIgnoresCommentsAndWhiteSpace(t *testing.T) {
 	for _, test := range []struct {
 		why, extension, one, other string
 		same                       bool
@@ -31,14 +29,14 @@ func TestDigestIgnoresCommentsAndWhiteSpace(t *testing.T) {
 		folder := t.TempDir()
 		makeFile(t, filepath.Join(folder, "one"+test.extension), test.one)
 		makeFile(t, filepath.Join(folder, "other"+test.extension), test.other)
-		one, other := Digest(filepath.Join(folder, "one"+test.extension)), Digest(filepath.Join(folder, "other"+test.extension))
+		one, other := sourceDigest(filepath.Join(folder, "one"+test.extension)), sourceDigest(filepath.Join(folder, "other"+test.extension))
 		if one == "" || (one == other) != test.same {
 			t.Errorf("%s: the digests are %q and %q; the same: want %t", test.why, one, other, test.same)
 		}
 	}
 }
 
-func TestDigestIgnoresFileNames(t *testing.T) {
+func TestSourceDigestIgnoresFileNames(t *testing.T) {
 	root := t.TempDir()
 	makeFile(t, filepath.Join(root, "ada/leader.c"), "int main(){return f();}")
 	makeFile(t, filepath.Join(root, "ada/log.h"), "int f();")
@@ -46,16 +44,16 @@ func TestDigestIgnoresFileNames(t *testing.T) {
 	makeFile(t, filepath.Join(root, "alan/src/b.c"), "int main(){return f();}")
 	makeFile(t, filepath.Join(root, "alan/notes.txt"), "mine")
 	makeFile(t, filepath.Join(root, "text/notes.txt"), "mine")
-	if ada, alan := Digest(filepath.Join(root, "ada")), Digest(filepath.Join(root, "alan")); ada == "" || ada != alan {
+	if ada, alan := sourceDigest(filepath.Join(root, "ada")), sourceDigest(filepath.Join(root, "alan")); ada == "" || ada != alan {
 		t.Errorf("the digests are %q and %q; want the same", ada, alan)
 	}
-	if none := Digest(filepath.Join(root, "text")); none != "" {
+	if none := sourceDigest(filepath.Join(root, "text")); none != "" {
 		t.Errorf("without a source the digest is %q; want none", none)
 	}
 }
 
 // Digests are stored, so what they cover must not change.
-func TestDigestsCoverTheSameExtensionsAsStoredOnes(t *testing.T) {
+func TestSourceDigestsCoverTheSameExtensionsAsStoredOnes(t *testing.T) {
 	sum := func(text string) string { return fmt.Sprintf("%x", sha256.Sum256([]byte(text))) }
 	for extensions, want := range map[string]string{
 		".c .h .cc .cpp .cxx .hpp .cs .go .java .js .kt .mjs .rs .swift .ts .H": sum(sum("a#bd")),
@@ -65,29 +63,22 @@ func TestDigestsCoverTheSameExtensionsAsStoredOnes(t *testing.T) {
 		for extension := range strings.FieldsSeq(extensions) {
 			file := filepath.Join(t.TempDir(), "main"+extension)
 			makeFile(t, file, "a #b /* x */ // c\nd\n")
-			if got := Digest(file); got != want {
+			if got := sourceDigest(file); got != want {
 				t.Errorf("%s has the digest %q; want %q", extension, got, want)
 			}
 		}
 	}
 }
 
-func FuzzStrip(f *testing.F) {
+func FuzzStripSource(f *testing.F) {
 	f.Add("a '\\")
 	f.Add("/*")
 	f.Fuzz(func(t *testing.T, source string) {
 		for _, file := range []string{"a.c", "a.py", "a.lua", "a.php"} {
 			comments, _ := commentsOf(file)
-			if bare := strip(source, comments); len(bare) > len(source) {
+			if bare := stripSource(source, comments); len(bare) > len(source) {
 				t.Fatalf("%q became longer: %q", source, bare)
 			}
 		}
 	})
-}
-
-func makeFile(t *testing.T, path, text string) {
-	t.Helper()
-	if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o755), os.WriteFile(path, []byte(text), 0o644)); err != nil {
-		t.Fatal(err)
-	}
 }

@@ -1,4 +1,4 @@
-package sources
+package class
 
 import (
 	"bytes"
@@ -13,16 +13,18 @@ import (
 	"isrgrade/internal/osfile"
 )
 
+// This file reads the source files of a submission, to show them on the student's page.
+
 // Limits on the amount of source code that one student's page shows.
 const (
-	maxFiles = 40
-	MaxBytes = 128 << 10
+	maxSourceFiles = 40
+	maxSourceBytes = 128 << 10
 )
 
-// Read adds to source the text of one part of a submission: a file, or the source files in a folder or an
-// unpacked archive. Their names start with part.Label, such as "code.zip". Read does not follow links.
-func Read(source *report.Source, part intake.Part) {
-	root, left := part.Path, MaxBytes
+// readSource adds to source the text of one part of a submission: a file, or the source files in a folder or an
+// unpacked archive. Their names start with part.Label, such as "code.zip". It does not follow links.
+func readSource(source *report.Source, part intake.Part) {
+	root, left := part.Path, maxSourceBytes
 	for _, file := range source.Files {
 		left -= len(file.Text)
 	}
@@ -32,9 +34,9 @@ func Read(source *report.Source, part intake.Part) {
 			return nil
 		case path != root && entry.IsDir() && isThirdParty(entry.Name()):
 			return fs.SkipDir
-		case !entry.Type().IsRegular() || path != root && !isSource(entry.Name()):
+		case !entry.Type().IsRegular() || path != root && !isSourceFile(entry.Name()):
 			return nil
-		case left == 0 || len(source.Files) == maxFiles:
+		case left == 0 || len(source.Files) == maxSourceFiles:
 			source.Truncated = true
 			return fs.SkipAll
 		}
@@ -60,7 +62,7 @@ func isThirdParty(folder string) bool {
 	return strings.HasPrefix(folder, ".") || slices.Contains([]string{"node_modules", "vendor", "target", "venv", "obj", "__MACOSX"}, folder)
 }
 
-func isSource(name string) bool {
+func isSourceFile(name string) bool {
 	_, known := commentsOf(name)
 	return !strings.HasPrefix(name, ".") && (known || strings.EqualFold(name, "Makefile"))
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 
-	"isrgrade/grader/internal/admin/sources"
 	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/internal/intake/archive"
 	"isrgrade/grader/report"
@@ -38,7 +37,7 @@ func (e Entry) source(content string) (source report.Source, ok bool) {
 	}
 	err, _ := e.withUnpackedCopy(func(staged intake.Staged) error {
 		for _, part := range staged.Parts {
-			sources.Read(&source, part)
+			readSource(&source, part)
 		}
 		return nil
 	})

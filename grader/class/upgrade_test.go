@@ -18,8 +18,6 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/grader/internal/admin/journal"
-	"isrgrade/grader/internal/admin/sources"
-	"isrgrade/grader/internal/admin/statefile"
 	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/internal/intake/archive"
 	"isrgrade/grader/report"
@@ -45,7 +43,7 @@ func TestARefusedSubmissionKeepsItsStoredKeyWhateverTheWording(t *testing.T) {
 		archive.TooManyBytes: "a.py: more than 256 MiB were handed in; hand in the program alone",
 	} {
 		refused := &archive.RefusedError{Subject: "a.py", What: "reworded", Reason: reason}
-		if intake.RefusalDigest(refused) != statefile.HexDigest(stored) {
+		if intake.RefusalDigest(refused) != journal.HexDigest(stored) {
 			t.Errorf("the digest is not that of %q", stored)
 		}
 	}
@@ -57,7 +55,7 @@ func TestARefusedSubmissionKeepsItsStoredKeyWhateverTheWording(t *testing.T) {
 		t.Fatal(err)
 	}
 	got := newJob(journal.Key{}, Entry{Files: []File{{Path: link, As: "ada.py"}}}).key.Content
-	if stored := "program.py: program.py is a link; put the file itself there"; got != statefile.HexDigest(stored) {
+	if stored := "program.py: program.py is a link; put the file itself there"; got != journal.HexDigest(stored) {
 		t.Errorf("the content of a link is not the digest of %q", stored)
 	}
 }
@@ -66,7 +64,7 @@ func TestOnlyFirstReleaseRecordsMayLackAChecksum(t *testing.T) {
 	t.Parallel()
 	const first = `{"id":"ada","key":{"content":"c","suite":"s","grader":"g"},"result":{"schema":"isrgrade/1","verdict":"accepted"}}` + "\n"
 	later := strings.NewReplacer(`"suite"`, `"weights":"w","suite"`, `"verdict"`, `"track":"isr","verdict"`).Replace(first)
-	otherWithChecksum := string(statefile.WithChecksum([]byte(strings.Replace(strings.TrimSpace(later), "ada", "alan", 1)))) + "\n"
+	otherWithChecksum := string(journal.WithChecksum([]byte(strings.Replace(strings.TrimSpace(later), "ada", "alan", 1)))) + "\n"
 	for name, test := range map[string]struct {
 		text   string
 		counts bool
@@ -122,7 +120,7 @@ func TestStoredCasesArePrivateAndEditsAreRefused(t *testing.T) {
 	}); err != nil {
 		t.Fatal(err)
 	}
-	track, path := &isrExercise().Track, filepath.Join(out, "state/cases", statefile.HexDigest("seed 7")+".json")
+	track, path := &isrExercise().Track, filepath.Join(out, "state/cases", journal.HexDigest("seed 7")+".json")
 	if got, err := StoredCases(out, "seed 7", track); err != nil || len(got) != 1 || got[0].Name != want.Name || string(got[0].Trace.Input()) != string(want.Trace.Input()) {
 		t.Errorf("read back %v, %v", got, err)
 	}
@@ -134,14 +132,14 @@ func TestStoredCasesArePrivateAndEditsAreRefused(t *testing.T) {
 	}
 	text, _ := os.ReadFile(path)
 	writeFile(t, path, strings.Replace(string(text), "t=", "t=0", 1))
-	if _, err := StoredCases(out, "seed 7", track); !errors.Is(err, statefile.ErrChecksum) {
+	if _, err := StoredCases(out, "seed 7", track); !errors.Is(err, journal.ErrChecksum) {
 		t.Errorf("an edited file: got %v; want ErrChecksum", err)
 	}
 }
 
 func TestAPageShowsTheSourceAsBoundedText(t *testing.T) {
 	t.Parallel()
-	s := newClassroom(t, map[string]string{"ada.sh": scriptWith() + "# </pre><script>\x1b\u202e\n" + strings.Repeat("#\n", sources.MaxBytes) + "# the end\n"})
+	s := newClassroom(t, map[string]string{"ada.sh": scriptWith() + "# </pre><script>\x1b\u202e\n" + strings.Repeat("#\n", maxSourceBytes) + "# the end\n"})
 	s.run()
 	page := s.file("students/ada.html")
 	if !strings.Contains(page, "&lt;/pre&gt;&lt;script&gt;") || strings.ContainsAny(page, "\x1b\u202e") {
@@ -166,7 +164,7 @@ func TestTheSourceOfAFolderIsItsOwnFiles(t *testing.T) {
 		t.Skipf("needs symbolic links: %v", err)
 	}
 	var got report.Source
-	if sources.Read(&got, intake.Part{Path: folder}); len(got.Files) != 1 || got.Files[0].Name != "main.py" {
+	if readSource(&got, intake.Part{Path: folder}); len(got.Files) != 1 || got.Files[0].Name != "main.py" {
 		t.Errorf("the source is %+v; want main.py alone", got)
 	}
 }

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"sync"
 
-	"isrgrade/grader/internal/admin/sources"
 	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/internal/intake/archive"
 	"isrgrade/grader/result"
@@ -128,7 +127,7 @@ func (w *worker) tryToGrade(ctx context.Context, j job) (result.Result, error) {
 	var r result.Result
 	err, cleanupErr := entry.withUnpackedCopy(func(staged intake.Staged) (err error) {
 		r, err = grading.GradeConfirmed(ctx, []runner.Runner{w.runner}, staged, "the submission", nil /* progress */)
-		r.SourceSHA256 = sources.Digest(staged.PathsOf(r.GradedFile)...)
+		r.SourceSHA256 = sourceDigest(staged.PathsOf(r.GradedFile)...)
 		return err
 	})
 	w.noteCleanup("remove the folder of "+entry.Program, cleanupErr)

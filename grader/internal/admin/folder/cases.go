@@ -9,7 +9,7 @@ import (
 	"syscall"
 
 	"isrgrade/cases"
-	"isrgrade/grader/internal/admin/statefile"
+	"isrgrade/grader/internal/admin/journal"
 )
 
 // CaseSet holds cases that were loaded or generated together.
@@ -34,7 +34,7 @@ type storedCase struct {
 const casesFolder = "cases"
 
 func casesFile(origin string) string {
-	return filepath.Join(casesFolder, statefile.HexDigest(origin)+".json")
+	return filepath.Join(casesFolder, journal.HexDigest(origin)+".json")
 }
 
 // Cases returns the cases that an earlier run stored under the given
@@ -51,7 +51,7 @@ func (f Folder) Cases(origin string, track *cases.Track) ([]cases.Case, error) {
 
 func readCases(path string, track *cases.Track) ([]cases.Case, error) {
 	var file caseFile
-	if err := statefile.ReadJSON(path, &file); err != nil {
+	if err := readJSON(path, &file); err != nil {
 		return nil, err
 	}
 	var found []cases.Case
@@ -72,7 +72,7 @@ func (w *Writer) WriteCases(sets []CaseSet) error {
 		for _, c := range set.Cases {
 			file.Cases = append(file.Cases, storedCase{c.Name, c.Stage, c.Trace.String()})
 		}
-		if err := statefile.WriteJSON(w.path(casesFile(set.Origin)), file); err != nil {
+		if err := writeJSON(w.path(casesFile(set.Origin)), file); err != nil {
 			return err
 		}
 	}
@@ -86,9 +86,9 @@ func (w *Writer) CopyInputs(from Folder) error {
 		return fmt.Errorf("copy the stored cases: %w", err)
 	}
 	for _, file := range found {
-		if err := statefile.Copy(from.path(casesFolder, file.Name()), w.path(casesFolder, file.Name())); err != nil {
+		if err := copyFile(from.path(casesFolder, file.Name()), w.path(casesFolder, file.Name())); err != nil {
 			return err
 		}
 	}
-	return statefile.Copy(from.path(rosterFile), w.path(rosterFile))
+	return copyFile(from.path(rosterFile), w.path(rosterFile))
 }

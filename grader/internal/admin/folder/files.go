@@ -11,9 +11,9 @@ import (
 	"strings"
 
 	"isrgrade/grader/internal/admin/decision"
+	"isrgrade/grader/internal/admin/journal"
 	"isrgrade/grader/internal/admin/manifest"
 	"isrgrade/grader/internal/admin/pages"
-	"isrgrade/grader/internal/admin/statefile"
 	"isrgrade/grader/internal/admin/students"
 	"isrgrade/grader/report"
 	"isrgrade/internal/osfile"
@@ -44,7 +44,7 @@ func (w *Writer) WriteManifest(m manifest.Run) error {
 // Manifest reads the description of the last run. The error is fs.ErrNotExist if there is
 // none.
 func (f Folder) Manifest() (manifest.Run, error) {
-	text, err := statefile.Read(f.path(manifestFile))
+	text, err := ReadRegularFile(f.path(manifestFile))
 	if err != nil {
 		return manifest.Run{}, fmt.Errorf("read the run's manifest: %w", err)
 	}
@@ -67,7 +67,7 @@ func (f Folder) Manifest() (manifest.Run, error) {
 // is nil, and [UpgradeFacts] completes it.
 func (f Folder) Decisions() (decision.Store, error) {
 	var stored storedFacts
-	if err := statefile.ReadJSON(f.path(factsFile), &stored); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	if err := readJSON(f.path(factsFile), &stored); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return decision.Store{}.Clone(), fmt.Errorf("read %s: %w; restore the file, or remove it and lose every decision that is not an override", f.path(factsFile), err)
 	}
 	return stored.upgraded(), nil
@@ -82,7 +82,7 @@ func (w *Writer) WriteDecisions(store decision.Store) error {
 			return err
 		}
 	}
-	if err := statefile.WriteJSON(w.path(factsFile), store); err != nil {
+	if err := writeJSON(w.path(factsFile), store); err != nil {
 		return err
 	}
 	return osfile.SyncFolder(w.path())
@@ -97,7 +97,7 @@ type Roster struct {
 // Roster reads the copy of the roster. It returns the zero value if there is none.
 func (f Folder) Roster() (Roster, error) {
 	var roster Roster
-	if err := statefile.ReadJSON(f.path(rosterFile), &roster); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	if err := readJSON(f.path(rosterFile), &roster); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return roster, fmt.Errorf("read %s: %w", f.path(rosterFile), err)
 	}
 	return roster, nil
@@ -106,7 +106,7 @@ func (f Folder) Roster() (Roster, error) {
 // WriteRoster stores a copy of the roster, or removes the copy if roster is nil.
 func (w *Writer) WriteRoster(roster *Roster) error {
 	if roster != nil {
-		return statefile.WriteJSON(w.path(rosterFile), roster)
+		return writeJSON(w.path(rosterFile), roster)
 	}
 	if err := osfile.RemoveIfExists(w.path(rosterFile)); err != nil {
 		return fmt.Errorf("remove the stored roster: %w", err)
@@ -130,7 +130,7 @@ func (w *Writer) WriteReports(record pages.Record) error {
 	if err != nil {
 		return fmt.Errorf("write the report index: %w", err)
 	}
-	return statefile.Write(w.path(reportsFile), append(text, '\n'))
+	return writeFile(w.path(reportsFile), append(text, '\n'))
 }
 
 // Sources returns the source code that the folder stores for the students' pages. It is stored because a merge has no
@@ -142,7 +142,7 @@ type Sources string
 
 // path hashes the digest again, because it is read from the journal, which could have been edited to hold an unsafe path.
 func (s Sources) path(content string) string {
-	return filepath.Join(string(s), statefile.HexDigest(content)+".json")
+	return filepath.Join(string(s), journal.HexDigest(content)+".json")
 }
 
 // Has reports whether the source code is stored.
@@ -154,7 +154,7 @@ func (s Sources) Has(content string) bool {
 // Read returns the source code, or the zero value if it cannot be read.
 func (s Sources) Read(content string) report.Source {
 	var source report.Source
-	if err := statefile.ReadJSON(s.path(content), &source); err != nil {
+	if err := readJSON(s.path(content), &source); err != nil {
 		return report.Source{}
 	}
 	return source
@@ -162,10 +162,10 @@ func (s Sources) Read(content string) report.Source {
 
 // Write stores source code.
 func (s Sources) Write(content string, source report.Source) error {
-	return statefile.WriteJSON(s.path(content), source)
+	return writeJSON(s.path(content), source)
 }
 
 // CopyFrom copies source code, if the other folder has it.
 func (s Sources) CopyFrom(other Sources, content string) error {
-	return statefile.Copy(other.path(content), s.path(content))
+	return copyFile(other.path(content), s.path(content))
 }

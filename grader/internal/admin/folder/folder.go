@@ -9,7 +9,6 @@ import (
 	"os"
 	"path/filepath"
 
-	"isrgrade/grader/internal/admin/statefile"
 	"isrgrade/internal/osfile"
 )
 
@@ -86,7 +85,7 @@ const (
 )
 
 // Set sets a mark.
-func (w *Writer) Set(m Mark) error { return statefile.Write(w.path(string(m)), []byte("\n")) }
+func (w *Writer) Set(m Mark) error { return writeFile(w.path(string(m)), []byte("\n")) }
 
 // Has reports whether the folder has a mark.
 func (f Folder) Has(m Mark) bool {

@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"isrgrade/grader/internal/admin/decision"
-	"isrgrade/grader/internal/admin/statefile"
+	"isrgrade/grader/internal/admin/journal"
 	"isrgrade/grader/internal/admin/students"
 )
 
@@ -18,7 +18,7 @@ func folderWith(t *testing.T, files map[string]string) Folder {
 	t.Helper()
 	f := Folder(t.TempDir())
 	for name, text := range files {
-		if err := statefile.Write(filepath.Join(string(f), name), []byte(text)); err != nil {
+		if err := writeFile(filepath.Join(string(f), name), []byte(text)); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -128,7 +128,7 @@ func TestDecisionsOfEarlierReleasesOpenWhole(t *testing.T) {
 		{"release 1.5.0 had no log", `"commands": ` + given, "5 points deducted", 1, false},
 		{"its undo left only the merged command", `"merged_commands": ` + given, "", 1, false},
 	} {
-		f := folderWith(t, map[string]string{"state/facts.json": string(statefile.WithChecksum([]byte(`{"shown": {}, ` + test.facts + "}")))})
+		f := folderWith(t, map[string]string{"state/facts.json": string(journal.WithChecksum([]byte(`{"shown": {}, ` + test.facts + "}")))})
 		for _, when := range []string{"as it was", "after it was written again"} {
 			store, err := f.Decisions()
 			if got := store.Describe("ada", nil, ""); err != nil || got != test.want || len(store.DescribeHistory("ada")) != test.history || (len(store.Conflicts["ada"]) > 0) != test.isListed {

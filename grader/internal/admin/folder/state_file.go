@@ -1,13 +1,6 @@
-// Package statefile reads and writes the private files in which the grading of a class keeps its state
-// between runs.
-//
-// Records end with a checksum, which detects damage and edits by hand. It is not a signature:
-// anyone who can write to the output folder can compute one.
-package statefile
+package folder
 
 import (
-	"crypto/sha256"
-	"encoding/hex"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -16,46 +9,49 @@ import (
 	"os"
 	"path/filepath"
 
+	"isrgrade/grader/internal/admin/journal"
 	"isrgrade/internal/osfile"
 )
 
-// WriteJSON stores an object with a checksum in a file, as [Write] does.
-func WriteJSON(path string, object any) error {
+// This file reads and writes the private files in which the grading of a class keeps its state between runs.
+
+// writeJSON stores an object with a checksum in a file, as [writeFile] does.
+func writeJSON(path string, object any) error {
 	text, err := json.Marshal(object)
 	if err != nil {
 		return fmt.Errorf("write %s: %w", path, err)
 	}
-	return Write(path, append(WithChecksum(text), '\n'))
+	return writeFile(path, append(journal.WithChecksum(text), '\n'))
 }
 
-// ReadJSON reads what WriteJSON wrote.
-func ReadJSON(path string, object any) error {
-	text, err := Read(path)
+// readJSON reads what writeJSON wrote.
+func readJSON(path string, object any) error {
+	text, err := ReadRegularFile(path)
 	if err != nil {
 		return err
 	}
-	if !HasChecksum(text) {
-		return ErrChecksum
+	if !journal.HasChecksum(text) {
+		return journal.ErrChecksum
 	}
 	return json.Unmarshal(text, object)
 }
 
-// Copy copies a state file, if it exists.
-func Copy(from, to string) error {
-	text, err := Read(from)
+// copyFile copies a state file, if it exists.
+func copyFile(from, to string) error {
+	text, err := ReadRegularFile(from)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
 	if err != nil {
 		return fmt.Errorf("copy %s: %w", from, err)
 	}
-	return Write(to, text)
+	return writeFile(to, text)
 }
 
-// Write writes text to a file that only its owner can read, and the group if that can write to its folder. It does nothing if
+// writeFile writes text to a file that only its owner can read, and the group if that can write to its folder. It does nothing if
 // the file already has this content.
-func Write(path string, text []byte) error {
-	if before, err := Read(path); err == nil && string(before) == string(text) {
+func writeFile(path string, text []byte) error {
+	if before, err := ReadRegularFile(path); err == nil && string(before) == string(text) {
 		return nil
 	}
 	dir := filepath.Dir(path)
@@ -69,9 +65,9 @@ func Write(path string, text []byte) error {
 	return nil
 }
 
-// Read returns the content of a regular file. It refuses symbolic links and named pipes, which could redirect or
+// ReadRegularFile returns the content of a regular file. It refuses symbolic links and named pipes, which could redirect or
 // block the read.
-func Read(path string) ([]byte, error) {
+func ReadRegularFile(path string) ([]byte, error) {
 	file, err := osfile.OpenNoFollow(path)
 	if err != nil {
 		return nil, err
@@ -81,10 +77,4 @@ func Read(path string) ([]byte, error) {
 		return nil, errors.Join(fmt.Errorf("%s is not a regular file", path), err)
 	}
 	return io.ReadAll(file)
-}
-
-// HexDigest returns the hex SHA-256 of text.
-func HexDigest(text string) string {
-	sum := sha256.Sum256([]byte(text))
-	return hex.EncodeToString(sum[:])
 }

@@ -1,4 +1,4 @@
-package statefile
+package journal
 
 import (
 	"bytes"
@@ -6,6 +6,9 @@ import (
 	"encoding/hex"
 	"errors"
 )
+
+// The journal's records, and the JSON files beside it, end with a checksum, which detects damage and edits by hand.
+// It is not a signature: anyone who can write to the output folder can compute one.
 
 // ErrChecksum reports that a record does not match its checksum.
 var ErrChecksum = errors.New("it was changed after it was written")
@@ -32,4 +35,10 @@ func HasChecksum(line []byte) bool {
 func checksumOf(body []byte) []byte {
 	sum := sha256.Sum256(body)
 	return []byte(checksumBegin + hex.EncodeToString(sum[:]) + checksumEnd)
+}
+
+// HexDigest returns the hex SHA-256 of text.
+func HexDigest(text string) string {
+	sum := sha256.Sum256([]byte(text))
+	return hex.EncodeToString(sum[:])
 }

@@ -14,7 +14,6 @@ import (
 	"path/filepath"
 	"slices"
 
-	"isrgrade/grader/internal/admin/statefile"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 	"isrgrade/internal/osfile"
@@ -158,7 +157,7 @@ func (j *Journal) load() error {
 		summary, err := parseRecord(line)
 		anyChecksum = anyChecksum || err == nil
 		// Lines without a checksum are valid only at the start of the file, where the first release wrote them.
-		if errors.Is(err, statefile.ErrChecksum) && !anyChecksum && isFirstReleaseRecord(line) {
+		if errors.Is(err, ErrChecksum) && !anyChecksum && isFirstReleaseRecord(line) {
 			err = nil
 		}
 		end := offset + int64(len(line))
@@ -168,7 +167,7 @@ func (j *Journal) load() error {
 			j.reject(torn...)
 			j.index(summary, Position{Offset: offset, length: len(line), noChecksum: !anyChecksum})
 			torn, j.size = nil, end
-		case errors.Is(err, statefile.ErrChecksum): // complete, but edited
+		case errors.Is(err, ErrChecksum): // complete, but edited
 			j.reject(append(torn, invalid)...)
 			torn, j.size = nil, end
 		default:
@@ -197,7 +196,7 @@ type recordSummary struct {
 var errNoRecord = errors.New("it has no id or no verdict")
 
 // parseRecord parses a line. If only its checksum is wrong, it returns the record together with
-// statefile.ErrChecksum.
+// ErrChecksum.
 func parseRecord(line []byte) (recordSummary, error) {
 	var fields struct {
 		ID     string `json:"id"`
@@ -213,8 +212,8 @@ func parseRecord(line []byte) (recordSummary, error) {
 		return recordSummary{}, errNoRecord
 	}
 	found := recordSummary{fields.ID, fields.Key, fields.Result.Verdict == result.JudgeError}
-	if !statefile.HasChecksum(line) {
-		return found, statefile.ErrChecksum
+	if !HasChecksum(line) {
+		return found, ErrChecksum
 	}
 	return found, nil
 }
@@ -243,7 +242,7 @@ func (j *Journal) Add(id string, key Key, r result.Result) error {
 	if err != nil {
 		return fmt.Errorf("record %s: %w", id, err)
 	}
-	return j.append(recordSummary{id, key, r.Verdict == result.JudgeError}, append(statefile.WithChecksum(line), '\n'))
+	return j.append(recordSummary{id, key, r.Verdict == result.JudgeError}, append(WithChecksum(line), '\n'))
 }
 
 func (j *Journal) append(summary recordSummary, line []byte) error {

@@ -10,7 +10,6 @@ import (
 	"isrgrade/grader/internal/admin/decision"
 	"isrgrade/grader/internal/admin/folder"
 	"isrgrade/grader/internal/admin/manifest"
-	"isrgrade/grader/internal/admin/roster"
 	"isrgrade/grader/internal/admin/students"
 	"isrgrade/grader/internal/intake"
 )
@@ -67,9 +66,9 @@ func (m *Merger) Add(class Class) error {
 
 // present returns the submissions, and the students of the roster who have none.
 func (m *Merger) present() []students.Student {
-	var list *roster.List
+	var list *students.Roster
 	if stored, err := folder.Folder(m.Settings.Path).Roster(); err == nil && stored.File != "" {
-		list, _ = roster.Parse(stored.File, stored.Content) // without it, the students only lack their other ids
+		list, _ = students.ParseRoster(stored.File, stored.Content) // without it, the students only lack their other ids
 	}
 	return append(slices.DeleteFunc(slices.Clone(m.Run.Entries), students.Student.IsAbsent), list.Missing(m.Run.Roster)...)
 }

@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"strings"
 
-	"isrgrade/grader/internal/admin/statefile"
+	"isrgrade/grader/internal/admin/journal"
 	"isrgrade/grader/internal/admin/students"
 )
 
@@ -27,7 +27,7 @@ func pageNames(rows []students.Student) map[string]string {
 }
 
 // uniqueSuffix returns an ending for a page's name that no other id has.
-func uniqueSuffix(id string) string { return "~~" + statefile.HexDigest(id)[:16] + ".html" }
+func uniqueSuffix(id string) string { return "~~" + journal.HexDigest(id)[:16] + ".html" }
 
 // An escaped id longer than maxPageName is cut to shortPageName bytes, to stay within the limits of file
 // systems.

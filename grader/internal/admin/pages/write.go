@@ -11,8 +11,8 @@ import (
 	"path"
 	"path/filepath"
 
+	"isrgrade/grader/internal/admin/journal"
 	"isrgrade/grader/internal/admin/manifest"
-	"isrgrade/grader/internal/admin/statefile"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 	"isrgrade/internal/osfile"
@@ -141,7 +141,7 @@ func (w writer) writePages(results resultSeq) ([]report.Summary, error) {
 		}
 		summaries = append(summaries, report.Summarize(r))
 		name := filepath.Join(PageFolder, w.names[r.ID])
-		w.digests[r.ID] = statefile.HexDigest(fmt.Sprintf("%q", []any{Version, w.Inputs(r.ID), name, w.Run.Site, w.Run.Show, w.Run.PageShow[r.ID]}))
+		w.digests[r.ID] = journal.HexDigest(fmt.Sprintf("%q", []any{Version, w.Inputs(r.ID), name, w.Run.Site, w.Run.Show, w.Run.PageShow[r.ID]}))
 		if w.digests[r.ID] == w.last.Pages[r.ID] && w.last.hasFile(w.Out, name) {
 			continue
 		}

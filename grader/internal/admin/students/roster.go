@@ -1,5 +1,4 @@
-// Package roster reads the list of the enrolled students, and pairs them with the submissions. It does no I/O.
-package roster
+package students
 
 import (
 	"bytes"
@@ -12,8 +11,8 @@ import (
 	"isrgrade/internal/inputfile"
 )
 
-// A List holds the students of a roster.
-type List struct{ list *gradesheet.List }
+// A Roster holds the students of a roster.
+type Roster struct{ list *gradesheet.List }
 
 // RosterError describes a mistake in a roster and how to correct it.
 type RosterError struct {
@@ -27,8 +26,8 @@ func (e *RosterError) Error() string {
 	return fmt.Sprintf("%s:%d: %s; %s", e.File, e.Line, e.What, e.Want)
 }
 
-// Parse reads the content of a roster's file. Errors in it are *RosterError.
-func Parse(file string, content []byte) (*List, error) {
+// ParseRoster reads the content of a roster's file. Errors in it are *RosterError.
+func ParseRoster(file string, content []byte) (*Roster, error) {
 	var list *gradesheet.List
 	var problem *gradesheet.Problem
 	switch format := gradesheet.WorkbookFormat(content); format {
@@ -46,7 +45,7 @@ func Parse(file string, content []byte) (*List, error) {
 	if problem != nil {
 		return nil, &RosterError{file, problem.Line, problem.What, problem.Remedy}
 	}
-	return &List{list}, nil
+	return &Roster{list}, nil
 }
 
 // rosterText decodes UTF-8, or UTF-16 with a byte order mark. It returns a *RosterError for any other

@@ -1,11 +1,10 @@
-package roster
+package students
 
 import (
 	"cmp"
 	"slices"
 	"strings"
 
-	"isrgrade/grader/internal/admin/students"
 	"isrgrade/grader/internal/gradesheet"
 	"isrgrade/grader/result"
 	"isrgrade/internal/lists"
@@ -14,11 +13,11 @@ import (
 // Join adds the roster's names to the submissions, matching by id or email address, and returns the
 // students and submissions that do not pair up. A group's submission belongs to each member. If a
 // student has several submissions, all keep their grades and the instructor decides which counts.
-func (r *List) Join(entries []students.Student) *result.RosterGaps {
+func (r *Roster) Join(entries []Student) *result.RosterGaps {
 	var class []gradesheet.Submission
 	for _, entry := range entries {
 		for _, author := range authors(entry) {
-			class = append(class, query(entry, author))
+			class = append(class, rosterQuery(entry, author))
 		}
 	}
 	matcher := r.list.Matcher(class)
@@ -59,19 +58,19 @@ func lateText(cell string) string {
 	return cell
 }
 
-// query returns what is needed to look up one author of the submission in the roster.
-func query(e students.Student, author students.Member) gradesheet.Submission {
+// rosterQuery returns what is needed to look up one author of the submission in the roster.
+func rosterQuery(e Student, author Member) gradesheet.Submission {
 	return gradesheet.Submission{ID: author.ID, Name: author.Name, Email: author.Email, DownloadName: e.Program, IsGroupMember: len(e.Members) > 0}
 }
 
 // fillNames fills in a submission's names from the roster and, for a Moodle group, its members. It returns
 // the roster indices of the authors that it found, the authors that it did not find, and the reason
 // they were not found, if known.
-func (r *List) fillNames(matcher gradesheet.Matcher, entry *students.Student) (known []int, unknown []students.Member, why string) {
-	var people []students.Member
+func (r *Roster) fillNames(matcher gradesheet.Matcher, entry *Student) (known []int, unknown []Member, why string) {
+	var people []Member
 	group := false
 	for _, author := range authors(*entry) {
-		match := matcher.Match(query(*entry, author))
+		match := matcher.Match(rosterQuery(*entry, author))
 		if len(match.Students) == 0 {
 			people, unknown, why = append(people, author), append(unknown, author), match.Note
 			continue
@@ -83,7 +82,7 @@ func (r *List) fillNames(matcher gradesheet.Matcher, entry *students.Student) (k
 			student, person := r.list.Students[at], r.person(at)
 			entry.Late = cmp.Or(entry.Late, lateText(student.Late))
 			entry.Keys = lists.AppendNew(entry.Keys, student.Keys...) // ids, logins and email addresses
-			people = append(people, students.Member{ID: person.ID, Name: cmp.Or(person.Name, author.Name), Email: student.Email})
+			people = append(people, Member{ID: person.ID, Name: cmp.Or(person.Name, author.Name), Email: student.Email})
 		}
 	}
 	if group {
@@ -94,42 +93,42 @@ func (r *List) fillNames(matcher gradesheet.Matcher, entry *students.Student) (k
 	case len(entry.Members) == 0:
 		entry.Name = people[0].Name
 	default:
-		entry.Name = students.JoinNames(people)
+		entry.Name = JoinNames(people)
 	}
 	return known, unknown, why
 }
 
 // unknownName returns the platform's name for the student or, for a group, the names of the
 // members who are not in the roster.
-func unknownName(entry students.Student, unknown []students.Member) string {
+func unknownName(entry Student, unknown []Member) string {
 	if len(entry.Members) == 0 {
 		return entry.Name
 	}
-	return students.JoinNames(unknown)
+	return JoinNames(unknown)
 }
 
 // person describes the student with the given roster index for reports. It falls back on the identifier
 // column, because GitHub Classroom puts the name there and leaves the name column empty.
-func (r *List) person(at int) result.Person {
+func (r *Roster) person(at int) result.Person {
 	student := r.list.Students[at]
 	return result.Person{ID: student.Keys[0], Name: cmp.Or(student.Name, student.Identifier)}
 }
 
 // Missing returns an entry without files for each student in gaps.Missing, which lists those on the
 // roster who handed in nothing. The receiver and gaps may be nil.
-func (r *List) Missing(gaps *result.RosterGaps) []students.Student {
+func (r *Roster) Missing(gaps *result.RosterGaps) []Student {
 	if gaps == nil {
 		return nil
 	}
 	rosterIndex := map[string]int{} // indices in the roster, by student id
 	if r != nil {
 		for at := range r.list.Students {
-			rosterIndex[students.OtherID(r.person(at).ID)], rosterIndex[r.person(at).ID] = at, at
+			rosterIndex[OtherID(r.person(at).ID)], rosterIndex[r.person(at).ID] = at, at
 		}
 	}
-	var entries []students.Student
+	var entries []Student
 	for _, person := range gaps.Missing {
-		entry := students.Student{ID: person.ID, Name: person.Name}
+		entry := Student{ID: person.ID, Name: person.Name}
 		if at, found := rosterIndex[person.ID]; found {
 			entry.Email, entry.Keys = r.list.Students[at].Email, r.list.Students[at].Keys // Keys are the student's other ids
 		}
@@ -140,7 +139,7 @@ func (r *List) Missing(gaps *result.RosterGaps) []students.Student {
 
 // AuthorsOf returns the students who handed in an entry, with their ids and names from the roster if it
 // lists them. The receiver may be nil.
-func (r *List) AuthorsOf(entry students.Student) []result.Person {
+func (r *Roster) AuthorsOf(entry Student) []result.Person {
 	var people []result.Person
 	if r != nil {
 		known, _, _ := r.fillNames(r.list.Matcher(nil), &entry) // the indices of the authors in the roster
@@ -155,9 +154,9 @@ func (r *List) AuthorsOf(entry students.Student) []result.Person {
 }
 
 // authors returns the members of the group, or else the single student.
-func authors(e students.Student) []students.Member {
+func authors(e Student) []Member {
 	if len(e.Members) > 0 {
 		return e.Members
 	}
-	return []students.Member{{ID: e.ID, Name: e.Name, Email: e.Email}}
+	return []Member{{ID: e.ID, Name: e.Name, Email: e.Email}}
 }

@@ -1,5 +1,6 @@
 // Package students identifies the students of a class. It finds the student whom a name on the command line refers to,
-// and recognizes a student whose id has changed between two runs. It does no I/O.
+// recognizes a student whose id has changed between two runs, and pairs the students of a roster with the submissions.
+// It does no I/O.
 package students
 
 import (
