@@ -23,7 +23,7 @@ type batch struct {
 	firstRunner   runner.Runner
 	graded        int // the number of submissions that this run graded
 	cleanupErrors []error
-	returns       map[string]manifest.Return // by id
+	rollbacks     map[string]manifest.Rollback // by id
 
 	keptCount        int            // the number of results of another build of isrgrade, which are not regraded
 	keptSettingsDiff []journal.Part // how their settings differ from this run's
@@ -37,7 +37,7 @@ func runBatch(ctx context.Context, plan Plan, w *folder.Writer) (Report, error) 
 	if err != nil {
 		return Report{}, err
 	}
-	b := &batch{session: opened.session, update: opened, returns: map[string]manifest.Return{}}
+	b := &batch{session: opened.session, update: opened, rollbacks: map[string]manifest.Rollback{}}
 	defer b.close()
 	if err := b.begin(ctx); err != nil {
 		return Report{}, err
@@ -127,7 +127,7 @@ func (b *batch) manifest() manifest.Run {
 	}
 	return manifest.Run{
 		Time: s.stamp.Time, Title: s.plan.Title, Site: s.plan.Site, Date: s.plan.Date, Folder: s.plan.Folder,
-		Shard: s.plan.Shard, Entries: toStored(s.plan.Entries), Roster: s.plan.Roster, Gone: b.update.gone, Returns: b.returns,
+		Shard: s.plan.Shard, Entries: toStored(s.plan.Entries), Roster: s.plan.Roster, Gone: b.update.gone, Rollbacks: b.rollbacks,
 		Key: s.key, FirstSuite: s.firstReleaseSuite, Settings: s.plan.Settings, EarlierScores: b.update.earlierScores,
 		Show: show, PageShow: pageShow, HiddenCases: hiddenCases(s.plan.Grading.Suite), Warnings: b.caseWarnings(),
 		Overrides: s.plan.Overrides, MergedOverrides: s.previous.MergedOverrides, Programs: s.facts.Programs(),

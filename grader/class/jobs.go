@@ -42,7 +42,7 @@ func (b *batch) planJobs(ctx context.Context) (toGrade, reused []job, err error)
 			return nil, nil, err
 		}
 		s.keys[entry.ID] = j.key
-		b.recordReturn(entry, j.key.Content)
+		b.recordRollback(entry, j.key.Content)
 		if !s.journal.Had(entry.ID, j.key.Content) && b.isSelected(entry.ID) && !entry.isAbsent() {
 			s.arrived[entry.ID] = b.downloadTime(entry)
 		}

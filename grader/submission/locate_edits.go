@@ -42,11 +42,11 @@ func (g Grader) editLocations(ctx context.Context, runners []runner.Runner, prep
 	return search.Search(ctx, runners)
 }
 
-// topicOf returns the key of an example's fault, followed by the ids of the related mistakes and rules. The search for an edit
+// faultIDsOf returns the key of an example's fault, followed by the ids of the related mistakes and rules. The search for an edit
 // uses them to guess which source lines matter. If a hidden case failed, it returns only the key, since the rest of the
 // diagnosis may derive from that case.
-func topicOf(example result.Example, r result.Result) locate.Topic {
-	ids := locate.Topic{example.Fault}
+func faultIDsOf(example result.Example, r result.Result) locate.FaultIDs {
+	ids := locate.FaultIDs{example.Fault}
 	if r.FailedHiddenCase() {
 		return ids
 	}
@@ -130,7 +130,7 @@ const maxTargets = 3
 // If the fault can be tested separately from the program's other faults, the target accepts an edit even though those remain.
 // That is possible for a broken rule, and for one of several mistakes that together explain all of the output.
 func targetOf(index int, example result.Example, goal locate.Goal, r result.Result) locate.Target {
-	target := locate.Target{Case: index, Topic: topicOf(example, r)}
+	target := locate.Target{Case: index, FaultIDs: faultIDsOf(example, r)}
 	if r.IsExact() && len(r.Mistakes)+len(r.Behavior) == 1 && !r.FailedHiddenCase() { // there is no other fault
 		return target
 	}

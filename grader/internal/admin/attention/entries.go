@@ -89,7 +89,7 @@ func studentSections(class Index) []section {
 		{"submissions of Moodle's default group", where("default group", func(s Summary) (string, bool) {
 			return "every student without a group gets these points, even one who took no part", downloadname.IsDefaultGroup(path.Base(s.Program))
 		})},
-		{"returns to files that were replaced, as in an old download", entriesOfKind(decision.KindReturn, class.Notices.Entries)},
+		{"returns to files that were replaced, as in an old download", entriesOfKind(decision.KindRollback, class.Notices.Entries)},
 		{"drafts, which were never submitted in Moodle", where(decision.KeyDraft, func(s Summary) (string, bool) { return "", hasID(roster.Drafts, s.ID) })},
 		{"programs that seem to use another dialect (see --dialect)", where("another dialect", func(s Summary) (string, bool) { return s.OtherDialect, s.OtherDialect != "" })},
 		{"graded on other cases than the kept results (--regrade uses the same cases for all)", where("other cases", func(s Summary) (string, bool) {

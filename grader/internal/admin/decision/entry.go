@@ -24,7 +24,7 @@ const (
 	KindPendingProgram  EntryKind = "pending program"
 	KindMissingProgram  EntryKind = "missing program"
 
-	KindReturn       EntryKind = "return"
+	KindRollback     EntryKind = "return"
 	KindConflict     EntryKind = "conflict"
 	KindOutdated     EntryKind = "outdated"
 	KindOneMember    EntryKind = "one member"

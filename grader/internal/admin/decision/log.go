@@ -62,8 +62,8 @@ const (
 	ScoreRestored Kind = "score restored"
 )
 
-// Present is what follows from a log. Its maps are indexed by student id.
-type Present struct {
+// State is what follows from a log. Its maps are indexed by student id.
+type State struct {
 	Commands  map[string]Command
 	Overrides map[string]Written
 	Removed   Overrides             // removed overrides that had changed a score, while they are listed
@@ -79,109 +79,109 @@ type Written struct {
 }
 
 // Fold returns the present decisions of a log.
-func Fold(log []Record) Present {
-	p := Present{map[string]Command{}, map[string]Written{}, Overrides{}, map[string][]Record{}, map[string][]Conflict{}}
+func Fold(log []Record) State {
+	s := State{map[string]Command{}, map[string]Written{}, Overrides{}, map[string][]Record{}, map[string][]Conflict{}}
 	for _, r := range log {
-		p.apply(r)
+		s.apply(r)
 	}
-	return p
+	return s
 }
 
-func (p Present) apply(r Record) {
+func (s State) apply(r Record) {
 	id := r.Student.ID
 	switch r.Kind {
 	case Commanded:
-		p.command(r)
+		s.command(r)
 	case Undone:
-		p.undo(r)
+		s.undo(r)
 	case Merged:
-		p.merge(r)
+		s.merge(r)
 	case Overridden, OverrideFacts:
-		delete(p.Overrides, cmp.Or(r.FormerID, id))
+		delete(s.Overrides, cmp.Or(r.FormerID, id))
 		if r.Set != (Override{}) {
-			p.Overrides[id] = Written{r.Set, r.Facts, r.FromFirstRun}
+			s.Overrides[id] = Written{r.Set, r.Facts, r.FromFirstRun}
 		}
 	case Moved:
-		if c, found := p.Commands[r.FormerID]; found && !p.Commands[id].Exists() {
-			delete(p.Commands, r.FormerID)
+		if c, found := s.Commands[r.FormerID]; found && !s.Commands[id].Exists() {
+			delete(s.Commands, r.FormerID)
 			c.Student.ID = id
-			p.Commands[id] = c
+			s.Commands[id] = c
 		}
 	case CommandFacts:
-		if c, found := p.Commands[id]; found {
+		if c, found := s.Commands[id]; found {
 			c.Facts, c.OverrideChanged, c.Pending = r.Facts, r.OverrideChanged, r.Pending
-			p.Commands[id] = c
+			s.Commands[id] = c
 		}
 	case ScoreRestored:
-		delete(p.Removed, id)
+		delete(s.Removed, id)
 		if r.Set != (Override{}) {
-			p.Removed[id] = r.Set
+			s.Removed[id] = r.Set
 		}
 	}
 	if r.FormerID != "" && r.FormerID != id {
-		p.History[id] = slices.Concat(p.History[r.FormerID], p.History[id])
-		p.Conflicts[id] = slices.Concat(p.Conflicts[r.FormerID], p.Conflicts[id])
-		delete(p.History, r.FormerID)
-		delete(p.Conflicts, r.FormerID)
+		s.History[id] = slices.Concat(s.History[r.FormerID], s.History[id])
+		s.Conflicts[id] = slices.Concat(s.Conflicts[r.FormerID], s.Conflicts[id])
+		delete(s.History, r.FormerID)
+		delete(s.Conflicts, r.FormerID)
 	}
 	if r.Kind == Commanded || r.Kind == Overridden || r.Kind == Undone {
-		p.History[id] = append(p.History[id], r)
-		delete(p.Conflicts, id)
+		s.History[id] = append(s.History[id], r)
+		delete(s.Conflicts, id)
 	}
 }
 
 // command applies a command. That also settles the entry about a removed override, until the command is undone.
-func (p Present) command(r Record) {
+func (s State) command(r Record) {
 	id := r.Student.ID
-	c := p.Commands[id].with(r)
-	if removed, found := p.Removed[id]; found {
+	c := s.Commands[id].with(r)
+	if removed, found := s.Removed[id]; found {
 		c.removed = &removed
 	}
-	delete(p.Removed, id)
-	p.Commands[id] = c
+	delete(s.Removed, id)
+	s.Commands[id] = c
 }
 
-func (p Present) undo(r Record) {
+func (s State) undo(r Record) {
 	id := r.Student.ID
-	c := p.Commands[id]
-	delete(p.Commands, id)
+	c := s.Commands[id]
+	delete(s.Commands, id)
 	if c.removed != nil && !r.AcceptedOverride.ChangesGrade() {
-		p.Removed[id] = *c.removed
+		s.Removed[id] = *c.removed
 	}
 }
 
-func (p Present) merge(r Record) {
+func (s State) merge(r Record) {
 	id := r.Student.ID
-	p.History[id], p.Conflicts[id] = append(p.History[id], r.Copied...), r.Conflicts
+	s.History[id], s.Conflicts[id] = append(s.History[id], r.Copied...), r.Conflicts
 	if r.Replaces {
-		p.undo(r)
+		s.undo(r)
 	}
 	if r.Replaces && r.Set != (Override{}) {
-		p.command(r)
+		s.command(r)
 	}
 }
 
 // Joint returns the joint effects of the commands and the given overrides.
-func (p Present) Joint(overrides Overrides) Overrides {
+func (s State) Joint(overrides Overrides) Overrides {
 	all := Overrides{}
 	maps.Copy(all, overrides)
-	for id, c := range p.Commands {
+	for id, c := range s.Commands {
 		all[id] = c.Over(overrides[id])
 	}
 	return all
 }
 
 // Has reports whether a student has a decision, or had an override that is still listed.
-func (p Present) Has(id string) bool {
-	_, removed := p.Removed[id]
-	_, overridden := p.Overrides[id]
-	return removed || overridden || p.Commands[id].Exists()
+func (s State) Has(id string) bool {
+	_, removed := s.Removed[id]
+	_, overridden := s.Overrides[id]
+	return removed || overridden || s.Commands[id].Exists()
 }
 
 // Programs returns the programs that the commands ask for, by id.
-func (p Present) Programs() map[string]string {
+func (s State) Programs() map[string]string {
 	all := map[string]string{}
-	for id, c := range p.Commands {
+	for id, c := range s.Commands {
 		if c.Override.Program != "" {
 			all[id] = c.Override.Program
 		}
@@ -190,9 +190,9 @@ func (p Present) Programs() map[string]string {
 }
 
 // DescribeHistory returns a line for each decision about a student, the earliest first.
-func (p Present) DescribeHistory(id string) []string {
+func (s State) DescribeHistory(id string) []string {
 	var lines []string
-	for _, r := range slices.SortedStableFunc(slices.Values(p.History[id]), func(a, b Record) int { return a.Time.Compare(b.Time) }) {
+	for _, r := range slices.SortedStableFunc(slices.Values(s.History[id]), func(a, b Record) int { return a.Time.Compare(b.Time) }) {
 		// An undo without a time was made up by an upgrade, and the merged folder records an override once more itself.
 		if !(r.Kind == Undone && r.Time.IsZero()) && !(r.Kind == Overridden && r.From != "") {
 			lines = append(lines, r.String())
@@ -201,7 +201,7 @@ func (p Present) DescribeHistory(id string) []string {
 	return lines
 }
 
-// String describes a record of [Present.History] in one line.
+// String describes a record of [State.History] in one line.
 func (r Record) String() string {
 	when := "at an unknown time"
 	if !r.Time.IsZero() {

@@ -182,16 +182,16 @@ func (o Override) asOverride() string {
 }
 
 // DescribeConflicts returns a student's decision beside those that merges did not take, or "" if there are none.
-func (p Present) DescribeConflicts(id string, override Override) string {
-	if len(p.Conflicts[id]) == 0 {
+func (s State) DescribeConflicts(id string, override Override) string {
+	if len(s.Conflicts[id]) == 0 {
 		return ""
 	}
-	text := p.Commands[id].inWords()
-	if override != (Override{}) && !p.Commands[id].Override.ChangesGrade() {
+	text := s.Commands[id].inWords()
+	if override != (Override{}) && !s.Commands[id].Override.ChangesGrade() {
 		text = override.asOverride()
 	}
 	text += " here"
-	for _, c := range p.Conflicts[id] {
+	for _, c := range s.Conflicts[id] {
 		text += ", but " + c.Does + " in " + c.From
 	}
 	return text

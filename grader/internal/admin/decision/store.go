@@ -17,8 +17,8 @@ type Store struct {
 	Shown   map[string]Facts `json:"shown"` // an interrupted run shows nothing, and so leaves it unchanged
 	Arrived Arrivals         `json:"arrived,omitempty"`
 	Log     []Record         `json:"log,omitempty"`
-	// Present is the fold of Log.
-	Present `json:"-"`
+	// State is the fold of Log.
+	State `json:"-"`
 
 	Sheets
 }
@@ -29,7 +29,7 @@ type Arrivals map[string]time.Time
 
 // Clone returns a store to which records can be added without a change to s.
 func (s Store) Clone() Store {
-	s.Log, s.Present = slices.Clip(s.Log), Fold(s.Log)
+	s.Log, s.State = slices.Clip(s.Log), Fold(s.Log)
 	return s
 }
 

@@ -48,9 +48,9 @@ type Run struct {
 	// Bases is no longer written. It is read to upgrade a folder of release 1.2.0 or 1.3.0.
 	Bases map[string]OverrideBasis `json:"override_bases,omitempty"`
 	// Gone lists the submissions that an earlier run graded and that are no longer in the class's folder.
-	Gone        []students.Student `json:"gone,omitempty"`
-	Returns     map[string]Return  `json:"returns,omitempty"` // by id
-	HiddenCases int                `json:"hidden_cases,omitempty"`
+	Gone        []students.Student  `json:"gone,omitempty"`
+	Rollbacks   map[string]Rollback `json:"returns,omitempty"` // by id
+	HiddenCases int                 `json:"hidden_cases,omitempty"`
 
 	Settings      []byte                  `json:"settings,omitempty"` // the caller's encoding of the grading options
 	Values        map[string]string       `json:"values,omitempty"`   // as in [Stated]

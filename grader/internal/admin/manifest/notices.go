@@ -17,7 +17,7 @@ import (
 // Index returns the input of the list "Needs your attention" for a run. The caller adds the results and the decisions.
 func (m Run) Index(facts decision.Store, otherCases []string) attention.Index {
 	notices := attention.Notices{
-		Warnings: m.Warnings, Rescored: m.Rescored, Settings: m.SettingsToCheck(), Entries: append(m.entriesWithoutEffect(facts), m.returnEntries()...),
+		Warnings: m.Warnings, Rescored: m.Rescored, Settings: m.SettingsToCheck(), Entries: append(m.entriesWithoutEffect(facts), m.rollbackEntries()...),
 		Sheets: facts.Sheets, Members: map[string][]students.Member{}, UnusedOverrides: m.unusedOverrides(facts), InSeveralSections: m.inThisShard(m.inSeveralSections()),
 	}
 	switch {

@@ -20,8 +20,8 @@ type version struct {
 	since    time.Time // when they were downloaded, or found gone; zero in the folder of an earlier release
 	key      journal.Key
 	hasScore bool
-	record   manifest.Return // the zero value for none
-	wentBack bool            // the files had been replaced, and nobody has accepted their return
+	record   manifest.Rollback // the zero value for none
+	wentBack bool              // the files had been replaced, and nobody has accepted their return
 }
 
 // notGraded stands for the digest of files that a folder has never graded.
@@ -32,7 +32,7 @@ func (f *Source) versionOf(id string, entries map[string]students.Student) versi
 	if entry, found := entries[id]; found && !entry.IsAbsent() {
 		at, isStored := f.Journal.ByID[id]
 		v.files, v.key = cmp.Or(at.Key.Content, notGraded), at.Key
-		v.wentBack = f.Run.HasOpenReturn(id, f.Facts)
+		v.wentBack = f.Run.HasOpenRollback(id, f.Facts)
 		v.hasScore = isStored && !at.IsJudgeError && !slices.Contains(f.Run.Ungraded, id)
 	}
 	return v
@@ -58,7 +58,7 @@ func (m *Merger) addResults(class Class, theirs manifest.Run) {
 	ourEntries, theirEntries := byID(ours.Entries), byID(theirs.Entries)
 	// A folder that has dropped some of our students was graded on another section, so what we dropped was not withdrawn.
 	isOtherSection := slices.ContainsFunc(theirs.Gone, func(s students.Student) bool { return !ourEntries[s.ID].IsAbsent() })
-	seen, returns := map[string]bool{}, map[string]manifest.Return{}
+	seen, rollbacks := map[string]bool{}, map[string]manifest.Rollback{}
 	for _, student := range slices.Concat(ours.Entries, theirs.Entries) {
 		id := student.ID
 		if seen[id] {
@@ -67,10 +67,10 @@ func (m *Merger) addResults(class Class, theirs manifest.Run) {
 		seen[id] = true
 		holder := class.holderOf(id)
 		own, other := m.HolderOf(id).versionOf(id, ourEntries), holder.versionOf(id, theirEntries)
-		own.record, other.record = ours.Returns[id], theirs.Returns[id]
+		own.record, other.record = ours.Rollbacks[id], theirs.Rollbacks[id]
 		takes := isOtherSection && own.files == "" && other.files != "" || m.prefersTheirs(id, own, other, holder, theyAreLater)
-		if r, found := mergeReturns(own, other, takes); found {
-			returns[id] = r
+		if r, found := mergeRollbacks(own, other, takes); found {
+			rollbacks[id] = r
 		}
 		if takes != theyAreLater {
 			m.Run = m.Run.WithStudent(id, earlier)
@@ -83,7 +83,7 @@ func (m *Merger) addResults(class Class, theirs manifest.Run) {
 			m.Kept = append(m.Kept, describeKept(student, own, other, name))
 		}
 	}
-	m.Run.Returns = returns
+	m.Run.Rollbacks = rollbacks
 }
 
 // prefersTheirs reports whether the other folder's version of a student replaces this one's. The journals show which files
@@ -111,9 +111,9 @@ func (m *Merger) prefersTheirs(id string, own, other version, holder *Source, th
 	return theyAreLater
 }
 
-// mergeReturns returns the record of the version that counts. If the merge reverts a return, that is listed too, since the
+// mergeRollbacks returns the record of the version that counts. If the merge reverts a return, that is listed too, since the
 // student may really have handed in the old files again.
-func mergeReturns(own, other version, takes bool) (manifest.Return, bool) {
+func mergeRollbacks(own, other version, takes bool) (manifest.Rollback, bool) {
 	winner, loser := own, other
 	if takes {
 		winner, loser = other, own
@@ -123,7 +123,7 @@ func mergeReturns(own, other version, takes bool) (manifest.Return, bool) {
 	case winner.files == loser.files && loser.record.Time.After(r.Time):
 		r = loser.record
 	case loser.wentBack && loser.record.Newer == winner.files:
-		r = manifest.Return{Files: winner.files, Newer: winner.files, Time: loser.record.Time, Reverted: true}
+		r = manifest.Rollback{Files: winner.files, Newer: winner.files, Time: loser.record.Time, Reverted: true}
 	}
 	return r, r.Files != ""
 }

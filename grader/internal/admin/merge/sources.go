@@ -120,13 +120,13 @@ func (c Class) holderOf(id string) *Source {
 func (c Class) run() manifest.Run {
 	whole := c[0].Run
 	whole.Entries, whole.PageShow, whole.Gone = slices.Clone(whole.Entries), map[string]result.Show{}, nil
-	whole.Returns = map[string]manifest.Return{}
+	whole.Rollbacks = map[string]manifest.Rollback{}
 	for _, shard := range c {
 		whole.Date = max(whole.Date, shard.Run.Date)
 		if shard.Run.Time.After(whole.Time) {
 			whole.Time = shard.Run.Time
 		}
-		maps.Copy(whole.Returns, shard.Run.Returns)
+		maps.Copy(whole.Rollbacks, shard.Run.Rollbacks)
 		maps.Copy(whole.PageShow, shard.Run.PageShow)
 		whole.Gone = append(whole.Gone, shard.Run.Gone...)
 	}

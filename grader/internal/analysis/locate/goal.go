@@ -36,7 +36,7 @@ type Goal struct {
 // A Target is a finding whose trace an edit must fix. With Rule or Unaffected, the edit counts although other faults remain.
 type Target struct {
 	Case       int // the index of its trace
-	Topic      Topic
+	FaultIDs   FaultIDs
 	Rule       string // the id of the broken rule that must hold
 	Unaffected []int  // the cases that must pass: those that the program's other faults do not affect
 }

@@ -31,7 +31,7 @@ func (s *search) fixingEdits(ctx context.Context, round int, base []edit, target
 func (s *search) hidesMissingStep(ctx context.Context, e edit) (bool, error) {
 	for _, target := range s.Targets {
 		for _, command := range []string{"append", "fetch"} { // no later command can make up for one that replies
-			if !target.Topic.matches("-not-on-"+command+"$") || s.files.isInBlock(e, command) {
+			if !target.FaultIDs.matches("-not-on-"+command+"$") || s.files.isInBlock(e, command) {
 				continue
 			}
 			rejected, err := s.source.firstRejected(ctx, []edit{e}, quickRun, []int{target.Case}, s.removesFinding)

@@ -40,7 +40,7 @@ void onFetch(int id) {
 		{"hw-not-on-fetch", result.ChangeMove, 9, true},
 		{"rejoin-by-old-leo", result.ChangeMove, 9, true},
 	} {
-		goal := Goal{Cases: slices.Repeat([]trial.Case{trial.NewCase(cases.Case{Trace: trace})}, 2), Targets: []Target{{Topic: Topic{test.fault}}}}
+		goal := Goal{Cases: slices.Repeat([]trial.Case{trial.NewCase(cases.Case{Trace: trace})}, 2), Targets: []Target{{FaultIDs: FaultIDs{test.fault}}}}
 		edits := []edit{{ID: 1, File: "a", Line: test.line, Change: test.change}}
 		s := &search{Goal: goal, source: fakeSource{edits, map[string][]int{"[1]": nil}, "", trace.Output()}, files: sources{"a": source}}
 		if locations, err := s.find(t.Context()); err != nil || (len(locations) > 0) != test.reported {

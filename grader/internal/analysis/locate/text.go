@@ -32,11 +32,11 @@ type TextSearch struct {
 	Words []string
 }
 
-// A Topic lists the ids of the rule and the mistakes of a finding.
-type Topic []string
+// FaultIDs lists the ids of the rule and the mistakes of a finding.
+type FaultIDs []string
 
-func (t Topic) matches(pattern string) bool {
-	return slices.ContainsFunc(t, regexp.MustCompile(pattern).MatchString)
+func (ids FaultIDs) matches(pattern string) bool {
+	return slices.ContainsFunc(ids, regexp.MustCompile(pattern).MatchString)
 }
 
 // Search returns what it finds before the deadline of ctx, using all runners at once.
@@ -110,13 +110,13 @@ func (t *textSource) order() []pass {
 	related := relatedWords(t.Field, t.Words...)
 	anywhere := func(textFile, int) bool { return true }
 	fixing := func(r sourceedit.Rule) bool {
-		return r.Fixes != "" && slices.ContainsFunc(t.Targets, func(target Target) bool { return target.Topic.matches(r.Fixes) })
+		return r.Fixes != "" && slices.ContainsFunc(t.Targets, func(target Target) bool { return target.FaultIDs.matches(r.Fixes) })
 	}
 	var words []*regexp.Regexp
 	for _, target := range t.Targets {
-		words = append(words, topicWords(target.Topic))
+		words = append(words, faultWords(target.FaultIDs))
 	}
-	onTopic := func(f textFile, line int) bool {
+	hasFaultWord := func(f textFile, line int) bool {
 		return slices.ContainsFunc(words, func(w *regexp.Regexp) bool { return w != nil && w.MatchString(f.lines[line-1]) })
 	}
 	near := func(f textFile, line int) bool {
@@ -127,9 +127,9 @@ func (t *textSource) order() []pass {
 	}
 	return []pass{
 		{0, fixing, anywhere}, {0, upTo(sourceedit.RankUnlikely), suspected},
-		{0, func(r sourceedit.Rule) bool { return r.Rank == sourceedit.RankLikely }, onTopic},
+		{0, func(r sourceedit.Rule) bool { return r.Rank == sourceedit.RankLikely }, hasFaultWord},
 		{0, upTo(sourceedit.RankTypical), near}, {0, upTo(sourceedit.RankTypical), anywhere},
-		{1, upTo(sourceedit.RankLikely), near}, {1, upTo(sourceedit.RankPossible), onTopic}, {1, upTo(sourceedit.RankLikely), anywhere},
+		{1, upTo(sourceedit.RankLikely), near}, {1, upTo(sourceedit.RankPossible), hasFaultWord}, {1, upTo(sourceedit.RankLikely), anywhere},
 		{2, upTo(sourceedit.RankPossible), near}, {2, upTo(sourceedit.RankPossible), anywhere},
 		{3, upTo(sourceedit.RankUnlikely), near}, {3, upTo(sourceedit.RankUnlikely), anywhere},
 	}
@@ -174,9 +174,9 @@ func (t *textSource) editsByRule(ctx context.Context, rule sourceedit.Rule) iter
 	}
 }
 
-// topicWords returns a pattern for the identifiers that are usually on the very line of a rule or a mistake, or nil.
-func topicWords(topic Topic) *regexp.Regexp {
-	for _, row := range []struct{ topic, words string }{
+// faultWords returns a pattern for the identifiers that are usually on the very line of a rule or a mistake, or nil.
+func faultWords(ids FaultIDs) *regexp.Regexp {
+	for _, row := range []struct{ id, words string }{
 		{"join", "hw|water"},
 		{"branch|caught-up|-counts", "caught|fetch|prev"},
 		{"hw-|watermark", "hw|water|low|small|min[^_i]"},
@@ -184,7 +184,7 @@ func topicWords(topic Topic) *regexp.Regexp {
 		{"shrink|lag-|late-|stays|leaves|exempt", "lag"},
 		{"leo|append|offset", "leo|end"},
 	} {
-		if topic.matches(row.topic) {
+		if ids.matches(row.id) {
 			return regexp.MustCompile("(?i)" + row.words)
 		}
 	}

@@ -4,8 +4,8 @@ import (
 	"isrgrade/grader/internal/admin/manifest"
 )
 
-// recordReturn notes whether a submission, whose digest is now content, has gone back to files that were replaced.
-func (b *batch) recordReturn(entry Entry, content string) {
+// recordRollback notes whether a submission, whose digest is now content, has gone back to files that were replaced.
+func (b *batch) recordRollback(entry Entry, content string) {
 	s := b.session
 	step := manifest.Step{ID: entry.ID, To: content, SameFiles: s.facts.Shown[entry.ID].Files == content, Time: s.stamp.Time}
 	if entry.isAbsent() || !step.SameFiles && !b.isSelected(entry.ID) { // these files are not graded
@@ -17,7 +17,7 @@ func (b *batch) recordReturn(entry Entry, content string) {
 			step.From = at.Key.Content
 		}
 	}
-	if r, found := s.previous.ReturnAfter(step, s.facts, s.journal); found {
-		b.returns[entry.ID] = r
+	if r, found := s.previous.RollbackAfter(step, s.facts, s.journal); found {
+		b.rollbacks[entry.ID] = r
 	}
 }

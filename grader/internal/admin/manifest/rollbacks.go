@@ -8,10 +8,10 @@ import (
 	"isrgrade/grader/internal/admin/journal"
 )
 
-// A Return records that a submission went back to files that later ones had replaced. Usually someone has graded an old
+// A Rollback records that a submission went back to files that later ones had replaced. Usually someone has graded an old
 // download, but the student may also have handed in the old files again, so the instructor decides. It is stored because the
 // journal cannot tell it from an undone choice of a program, which also changes the digest.
-type Return struct {
+type Rollback struct {
 	Files string    `json:"files"` // the digest of the files that are graded; the record ends when they change
 	Newer string    `json:"newer"` // the digest of the files that had replaced the old ones
 	Time  time.Time `json:"time"`  // of the run that found it
@@ -19,14 +19,14 @@ type Return struct {
 	Reverted bool `json:"reverted,omitempty"`
 }
 
-func (r Return) entry(id string) decision.Entry {
-	return decision.Entry{Kind: decision.KindReturn, ID: id, Detail: r.Time.Format(time.RFC3339Nano)}
+func (r Rollback) entry(id string) decision.Entry {
+	return decision.Entry{Kind: decision.KindRollback, ID: id, Detail: r.Time.Format(time.RFC3339Nano)}
 }
 
-func (m Run) returnEntries() []decision.Entry {
+func (m Run) rollbackEntries() []decision.Entry {
 	var entries []decision.Entry
 	for _, student := range m.Entries {
-		r, found := m.Returns[student.ID]
+		r, found := m.Rollbacks[student.ID]
 		if !found {
 			continue
 		}
@@ -41,9 +41,9 @@ func (m Run) returnEntries() []decision.Entry {
 	return entries
 }
 
-// HasOpenReturn reports whether a student's older files are graded, and no decision has accepted that.
-func (m Run) HasOpenReturn(id string, facts decision.Store) bool {
-	r, found := m.Returns[id]
+// HasOpenRollback reports whether a student's older files are graded, and no decision has accepted that.
+func (m Run) HasOpenRollback(id string, facts decision.Store) bool {
+	r, found := m.Rollbacks[id]
 	return found && !r.Reverted && !slices.Contains(m.Decisions(facts)[id].Evaluate().Settled, r.entry(id).Key())
 }
 
@@ -55,19 +55,19 @@ type Step struct {
 	Time      time.Time
 }
 
-// ReturnAfter returns the record that a submission has in the run after m, if any.
-func (m Run) ReturnAfter(step Step, facts decision.Store, results *journal.Journal) (Return, bool) {
-	last, found := m.Returns[step.ID]
+// RollbackAfter returns the record that a submission has in the run after m, if any.
+func (m Run) RollbackAfter(step Step, facts decision.Store, results *journal.Journal) (Rollback, bool) {
+	last, found := m.Rollbacks[step.ID]
 	if found && (last.Files == step.To || last.Files == step.From && step.SameFiles) {
 		last.Files = step.To
 		return last, true
 	}
-	next := Return{Files: step.To, Newer: step.From, Time: step.Time}
+	next := Rollback{Files: step.To, Newer: step.From, Time: step.Time}
 	switch {
-	case m.HasOpenReturn(step.ID, facts): // going on to the newer files corrects the return
+	case m.HasOpenRollback(step.ID, facts): // going on to the newer files corrects the return
 		next.Newer = last.Newer
 	case step.SameFiles:
-		return Return{}, false
+		return Rollback{}, false
 	case found && !last.Reverted && last.Newer == step.To: // the accepted return has made these files the old ones
 		return next, true
 	}

@@ -9,7 +9,7 @@ import (
 	"isrgrade/grader/result"
 )
 
-func listsReturn(done Report) bool {
+func listsRollback(done Report) bool {
 	return slices.ContainsFunc(done.Summary.Attention, func(c report.Concern) bool {
 		return strings.HasPrefix(c.Title, "returns to files that were replaced") && c.Entries[0].ID == "ada"
 	})
@@ -22,13 +22,13 @@ func afterResubmission(t *testing.T) *classroom {
 	class := newClassroom(t, oldDownload)
 	class.plan.Grading.Options.ScoreOnly = true
 	class.run()
-	class.checkReturn("the resubmission", class.runOn(newDownload), false, result.Accepted)
+	class.checkRollback("the resubmission", class.runOn(newDownload), false, result.Accepted)
 	return class
 }
 
-func (s *classroom) checkReturn(after string, done Report, listed bool, verdict result.Verdict) {
+func (s *classroom) checkRollback(after string, done Report, listed bool, verdict result.Verdict) {
 	s.t.Helper()
-	if got := s.results()["ada"].Verdict; got != verdict || listsReturn(done) != listed {
+	if got := s.results()["ada"].Verdict; got != verdict || listsRollback(done) != listed {
 		s.t.Fatalf("after %s, the verdict is %s and the list %v; want %s, and listed: %t", after, got, done.Summary.Attention, verdict, listed)
 	}
 }
@@ -54,13 +54,13 @@ var acceptAda = Request{IDs: []string{"ada"}, Override: Override{Reviewed: true}
 func TestAReturnToReplacedFilesIsListedUntilItIsCorrectedOrAccepted(t *testing.T) {
 	t.Parallel()
 	class := afterResubmission(t)
-	class.checkReturn("the old download", class.runOn(oldDownload), true, result.WrongAnswer)
-	class.checkReturn("another run", class.run(), true, result.WrongAnswer)
-	class.checkReturn("the correction", class.runOn(newDownload), false, result.Accepted)
-	class.checkReturn("the old download again", class.runOn(oldDownload), true, result.WrongAnswer)
+	class.checkRollback("the old download", class.runOn(oldDownload), true, result.WrongAnswer)
+	class.checkRollback("another run", class.run(), true, result.WrongAnswer)
+	class.checkRollback("the correction", class.runOn(newDownload), false, result.Accepted)
+	class.checkRollback("the old download again", class.runOn(oldDownload), true, result.WrongAnswer)
 	class.mustDecide(acceptAda)
-	class.checkReturn("accepting", class.run(), false, result.WrongAnswer)
-	class.checkReturn("the files that the accepted ones replaced", class.runOn(newDownload), true, result.Accepted)
+	class.checkRollback("accepting", class.run(), false, result.WrongAnswer)
+	class.checkRollback("the files that the accepted ones replaced", class.runOn(newDownload), true, result.Accepted)
 }
 
 func TestAMergeRevertsAReturnAndListsIt(t *testing.T) {
@@ -72,10 +72,10 @@ func TestAMergeRevertsAReturnAndListsIt(t *testing.T) {
 	for _, folders := range [][2]string{{current, back}, {back, current}} {
 		class.plan.Out = folders[0]
 		class.plan.Out = class.copyOutput()
-		class.checkReturn("the merge", class.mustMerge(folders[1]), true, result.Accepted)
-		class.checkReturn("the same merge", class.mustMerge(folders[1]), true, result.Accepted)
+		class.checkRollback("the merge", class.mustMerge(folders[1]), true, result.Accepted)
+		class.checkRollback("the same merge", class.mustMerge(folders[1]), true, result.Accepted)
 		class.mustDecide(acceptAda)
-		class.checkReturn("accepting", class.mustMerge(folders[1]), false, result.Accepted)
+		class.checkRollback("accepting", class.mustMerge(folders[1]), false, result.Accepted)
 	}
 }
 
@@ -86,9 +86,9 @@ func TestAMergeTakesAnAcceptedReturn(t *testing.T) {
 	class.runOn(oldDownload)
 	class.mustDecide(acceptAda)
 	back := class.plan.Out
-	class.checkReturn("merging a stale copy", class.mustMerge(stale), false, result.WrongAnswer)
+	class.checkRollback("merging a stale copy", class.mustMerge(stale), false, result.WrongAnswer)
 	class.plan.Out = other
-	class.checkReturn("merging into a stale copy", class.mustMerge(back), false, result.WrongAnswer)
+	class.checkRollback("merging into a stale copy", class.mustMerge(back), false, result.WrongAnswer)
 }
 
 func TestUndoingTheChoiceOfAProgramIsNoReturn(t *testing.T) {
@@ -97,9 +97,9 @@ func TestUndoingTheChoiceOfAProgramIsNoReturn(t *testing.T) {
 	class.plan.Grading.Options.ScoreOnly = true
 	class.run()
 	class.mustDecide(Request{IDs: []string{"ada"}, Override: Override{Program: "two.sh"}})
-	class.checkReturn("the choice", class.run(), false, result.WrongAnswer)
+	class.checkRollback("the choice", class.run(), false, result.WrongAnswer)
 	class.mustDecide(Request{IDs: []string{"ada"}, Undo: true})
-	if done := class.run(); listsReturn(done) {
+	if done := class.run(); listsRollback(done) {
 		t.Errorf("the list is %v", done.Summary.Attention)
 	}
 }
