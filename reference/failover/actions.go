@@ -5,7 +5,7 @@ package failover
 type Steps struct {
 	Produce []Action // for a PRODUCE that is accepted
 	Fetch   []Action // for a FETCH while there is a leader
-	Diverge []Action // replaces the actions after CompareLogs if the logs diverge
+	Diverge []Action // for a FETCH whose logs diverge; these run instead of the actions after CompareLogs
 	Down    []Action // for CRASH and STOP
 	Up      []Action // for START
 	Restart []Action
@@ -14,23 +14,24 @@ type Steps struct {
 	Vacate  []Action // for when the leader is gone and no other is elected
 }
 
-// An Action is one step of a command. In the comments below, "the broker" is the one that the command names,
-// and the names in parentheses are the fields of [Rules] that the action uses. The ELR (eligible leader
-// replicas) holds brokers that have left the ISR but are still safe to elect. Some actions are used only by
-// mistakes.
+// An Action is one step of a command. Some actions are not part of the correct rules, and are used only by mistakes.
+//
+// In the comments on the constants, "the broker" is the one that the command names, and the names in parentheses are
+// the fields of [Rules] that the action uses. The ELR (eligible leader replicas) holds brokers that have left the ISR
+// but are still safe to elect.
 type Action uint8
 
-// The actions on logs.
+// The actions that change logs and high watermarks.
 const (
-	AppendRecord      Action = iota + 1 // append the record to the leader's log; its request waits
-	AcknowledgeAll                      // answer every waiting request
-	RaiseHW                             // raise the HW and answer the requests below it (MovesHW, Counts)
-	CompareLogs                         // check whether the logs diverge (EndOf, Diverges)
+	AppendRecord      Action = iota + 1 // append the record to the leader's log, and add the PRODUCE to State.Waiting
+	AcknowledgeAll                      // acknowledge every waiting PRODUCE, whatever the HW is
+	RaiseHW                             // raise the leader's HW and acknowledge the records below it (MovesHW, Counts)
+	CompareLogs                         // check whether the broker's log diverges from the leader's (EndOf, Diverges)
 	TellHW                              // put the leader's HW into the fetch reply
-	CountFetch                          // note the broker's LEO at the leader (KnownAfterFetch)
+	CountFetch                          // update the broker's LEO as the leader knows it (KnownAfterFetch)
 	CopyRecords                         // copy new records to the broker (CopiedEpoch, FollowerHW)
 	Truncate                            // truncate the broker's diverging log (TruncatesTo, HWAfterCut)
-	AskAgain                            // continue the fetch from the broker's new LEO
+	AskAgain                            // after a truncation, set the fetch offset to the broker's new LEO
 	TruncateToHW                        // truncate the broker's log to its HW, unless it is the leader
 	TruncateFollowers                   // truncate the log of every live follower to that follower's HW
 	LoseTail                            // remove the records that the broker lost in a crash (HWAfterCut)
@@ -43,8 +44,8 @@ const (
 	ReadHW                                          // restore the broker's HW from disk (HWOnStart)
 	JoinISR                                         // add the broker to the ISR if it qualifies (Joins)
 	LeaveISR                                        // remove the broker from the ISR (LeavesISR)
-	LeaveByRestart                                  // remove it from ISR and ELR (LeavesOnRestart, Unclean)
-	ForfeitEligibility                              // remove it from the ELR if it crashed (Unclean)
+	LeaveByRestart                                  // at RESTART, remove the broker from the ISR and ELR (LeavesOnRestart, Unclean)
+	ForfeitEligibility                              // remove the broker from the ELR if it went down by a crash (Unclean)
 	ForceJoinISR                                    // add the broker to the ISR unconditionally
 )
 
@@ -58,19 +59,21 @@ const (
 	ResetISR                                             // make the leader the only member of the ISR
 	FillISR                                              // make the ISR consist of all live brokers
 	ForgetFollowers                                      // mark every follower's LEO as unknown
-	DropRequests                                         // discard the waiting requests without answering
+	DropRequests                                         // discard the waiting PRODUCE requests without answering them
 	UpdateLost                                           // update the list of lost records (LostTo)
 )
 
-// Choice is one way to find a leader.
+// Choice is one source of a candidate in an election. An election tries the choices in Steps.Elect in order, until one
+// of them yields a broker.
 type Choice uint8
 
-// The ways to find a leader.
+// The sources of a candidate. The ELR (eligible leader replicas) holds brokers that have left the ISR but are still
+// safe to elect. The last leader is the broker that led when the ISR became empty (State.Last).
 const (
 	FromISR         Choice = iota + 1 // a live member of the ISR (MemberToLead)
 	FromELR                           // if the ISR is empty, the first live member of the ELR
 	LastLeader                        // if the ISR and the ELR are empty, the last leader (LastToLead)
-	LastLeaderFirst                   // if the ISR is empty, the last leader, whatever the ELR holds
+	LastLeaderFirst                   // if the ISR is empty, the last leader, even if the ELR is not empty
 	AnyAlive                          // the first broker of REPLICAS that is up
 )
 

@@ -190,7 +190,7 @@ func (x *explainer) members(s *State, belongs func(*Broker) bool) string {
 		}
 	}
 	if ids == nil {
-		return none // "-"
+		return none // none is the text "-"
 	}
 	return strings.Join(ids, ",")
 }

@@ -2,9 +2,10 @@ package failover
 
 import "fmt"
 
-// This file continues explain.go. It explains crashes, starts and elections, and their effects on the HW, the
-// ISR and the eligible leader replicas (ELR), which have left the ISR but are still safe to elect. x.before
-// and x.after are the states around the command, and x.broker returns the broker that the command names.
+// This file continues explain.go. It explains to a student what crashes, starts and elections do to the high watermark
+// (HW), the ISR and the eligible leader replicas (ELR), which have left the ISR but are still safe to elect. In all
+// methods, x.before and x.after are the states before and after the command, and x.broker returns the broker that the
+// command names.
 
 func (x *explainer) explainDown() {
 	before, id := x.broker(x.before), x.id(x.command.Broker)
@@ -32,7 +33,7 @@ func (x *explainer) explainDown() {
 // explainLostTail explains which records a crash removed from the log.
 func (x *explainer) explainLostTail() {
 	before, after := x.broker(x.before), x.broker(x.after)
-	lost := before.Log[before.LEO()-x.command.Lost:] // Lost is a number of records
+	lost := before.Log[before.LEO()-x.command.Lost:] // command.Lost is the number of records that the broker loses
 	if len(lost) == 0 {
 		return
 	}
@@ -53,7 +54,7 @@ func (x *explainer) recordsOf(log Log) string {
 func (x *explainer) explainUp() {
 	b, id := x.broker(x.before), x.id(x.command.Broker)
 	x.addLine("broker %d is up again, with LEO %d and HW %d from its disk", id, b.LEO(), b.HW)
-	if x.config.ELR && b.Eligible && !b.Clean { // Clean: it had shut down cleanly
+	if x.config.ELR && b.Eligible && !b.Clean { // b.Clean is false if the broker went down by a CRASH
 		x.addLine("it went down by a CRASH, not a STOP: it leaves the ELR")
 	}
 	if !x.before.HasLeader() {
@@ -206,7 +207,9 @@ func (x *explainer) explainWaiting() {
 	}
 }
 
-// explainMembers explains the new ISR and ELR, as they are before any election.
+// explainMembers explains the ISR and the eligible leader replicas (ELR) just after the broker that the command names
+// has joined or left the ISR. If the command also causes an election, it shows both lists as they were before that
+// election.
 func (x *explainer) explainMembers() {
 	size := x.isrSizeAfterChange()
 	switch {
@@ -218,14 +221,17 @@ func (x *explainer) explainMembers() {
 	default:
 		x.addLine("ISR size %d < MIN_ISR %d: the ELR is not emptied", size, x.config.MinISR)
 	}
-	if size == 0 { // a member of the ISR after the command was then elected from the ELR
+	// The ISR became empty. If it has a member after the command, that broker was elected from the ELR, so it is listed
+	// here as still being in the ELR.
+	if size == 0 {
 		x.explainLists(func(*Broker) bool { return false }, func(b *Broker) bool { return b.InISR || b.Eligible })
 		return
 	}
 	x.explainLists(inISR, inELR)
 }
 
-// explainLists lists the ISR and, with ELR on, the ELR. The functions select from the brokers after the command.
+// explainLists adds a line that lists the ISR and, if they are enabled, the eligible leader replicas (ELR). It builds
+// the two lists by applying isMember and isEligible to each broker in the state after the command.
 func (x *explainer) explainLists(isMember, isEligible func(*Broker) bool) {
 	if !x.config.ELR {
 		x.addLine("the ISR is now %s", x.members(x.after, isMember))
@@ -274,7 +280,7 @@ func (x *explainer) knownLEOs() string {
 		b := &x.after.Brokers[i]
 		switch {
 		case i == x.after.Leader || !b.InISR:
-		case b.Known == Unknown: // Known is its LEO as the leader knows it
+		case b.Known == Unknown: // the follower has not yet fetched from this leader
 			text += fmt.Sprintf(", %d unknown", x.id(i))
 		default:
 			text += fmt.Sprintf(", %d has %d", x.id(i), b.Known)

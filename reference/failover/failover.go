@@ -15,10 +15,12 @@ import (
 	"isrgrade/reference"
 )
 
-// Nobody is the broker index that means no leader, or no last known leader.
+// Nobody takes the place of a broker index where there is no such broker, for example in State.Leader while the
+// partition has no leader.
 const Nobody = -1
 
-// preferredLeader is the index of the first broker of the REPLICAS header line.
+// preferredLeader is the index of the preferred leader, the broker that the REPLICAS header line lists first. That
+// broker leads when the trace begins, and ELECT preferred tries to elect it.
 const preferredLeader = 0
 
 // Unknown stands for a follower's log end offset (LEO) while a new leader has not yet had a fetch from
@@ -29,8 +31,10 @@ const Unknown = -1
 type Config struct {
 	MinISR   int     // min.insync.replicas, from 1 to len(Replicas)
 	Replicas []int64 // broker ids, distinct; the first is the preferred leader
-	ELR      bool    // whether a broker that left the ISR can stay an eligible leader replica (ELR, KIP-966)
-	Names    *reference.NameTable
+	// ELR enables Kafka's eligible leader replicas (KIP-966): a list of brokers that have left the ISR but are still
+	// safe to elect.
+	ELR   bool
+	Names *reference.NameTable
 }
 
 // A Record identifies a record by the index of its name in Config.Names.
@@ -73,14 +77,14 @@ type Log []Entry
 // Broker is the state of one broker, including what the leader knows about it.
 type Broker struct {
 	Log      Log
-	HW       int // this broker's high watermark; that of the leader is the HW of the partition
-	Known    int // this broker's LEO as the leader knows it, or Unknown
+	HW       int // this broker's own high watermark; the leader's is the high watermark of the partition
+	Known    int // this broker's log end offset as the leader last learned it from a fetch, or Unknown
 	Up       bool
 	Clean    bool // whether the broker shut down cleanly; meaningful only while it is down
 	InISR    bool
-	Eligible bool // whether the broker is in the ELR
-	// Mixed reports whether the epochs in Log may be out of order. That happens only in a mutant, which
-	// has wrong rules.
+	Eligible bool // whether the broker is an eligible leader replica (ELR): outside the ISR, but safe to elect
+	// Mixed is set once a record is appended whose epoch is lower than that of the record before it. The log can then
+	// no longer be searched by epoch with a binary search. That happens only in a mutant, which has wrong rules.
 	Mixed bool
 }
 
@@ -105,7 +109,8 @@ func inISR(b *Broker) bool { return b.InISR }
 
 func inELR(b *Broker) bool { return b.Eligible }
 
-// A Request is a PRODUCE that will be answered when the high watermark passes its offset.
+// A Request is a PRODUCE command whose record the leader has written but not yet acknowledged. It is answered when the
+// high watermark passes the record's offset.
 type Request struct {
 	Offset int
 	Record Record
@@ -116,16 +121,16 @@ type State struct {
 	Brokers []Broker  // in the order of Config.Replicas
 	Leader  int       // index in Brokers, or Nobody
 	Epoch   int       // the leader epoch
-	Last    int       // the broker that was the leader when the ISR became empty, or Nobody
+	Last    int       // the last known leader: the broker that led when the ISR became empty, or Nobody
 	Start   int       // the offset in the leader's log at which the current epoch began
-	Waiting []Request // the requests that are not yet answered
-	// NoneBelow is a lower bound on the offsets in Waiting. It saves a scan of that list when no
-	// request can be answered.
+	Waiting []Request // the PRODUCE requests that are not yet answered
+	// NoneBelow is a lower bound on the offsets of the requests in Waiting. While the high watermark is not above it,
+	// no request can be answered, and so the list need not be scanned.
 	NoneBelow int
 	// Acknowledged lists the records whose PRODUCE succeeded, in the order in which they were answered.
 	Acknowledged []Record
-	// Lost lists the acknowledged records that some new leader lacked, in the same order as
-	// Acknowledged.
+	// Lost lists the acknowledged records that were missing from a broker's log when that broker became leader. They
+	// are in the same order as in Acknowledged.
 	Lost []Record
 	// LossExcused reports whether a crash has lost records or an operator has asked for an unclean
 	// election. After either event, losing an acknowledged record violates no invariant. The rules do
@@ -203,8 +208,8 @@ func copyBrokers(to, from []Broker) []Broker {
 	return to
 }
 
-// Begin returns the state before the first command: the first of REPLICAS leads, and
-// every broker is up, in the ISR and has an empty log.
+// Begin returns the state before the first command: the first broker of the REPLICAS header line leads, and every
+// broker is up, is in the ISR and has an empty log.
 func Begin(c *Config) State {
 	s := State{Brokers: make([]Broker, len(c.Replicas)), Last: Nobody}
 	for i := range s.Brokers {

@@ -47,8 +47,8 @@ func Grammar() reference.Grammar {
 
 const order = "Records are answered in the order of their offsets. STATUS prints the partition, and then each broker in the order of REPLICAS."
 
-// header returns the lines that begin a trace. Least is an argument's minimum, and Want the advice for an
-// invalid value. ELR enables Kafka's eligible leader replicas.
+// header describes the lines that begin a trace. In each argument, Least is the minimum value, and Want is the advice
+// to print if the value is invalid. The line ELR enables or disables Kafka's eligible leader replicas.
 func header() []reference.HeaderLine {
 	return []reference.HeaderLine{
 		{Name: "MIN_ISR", Example: "MIN_ISR 2", Args: []reference.Arg{
@@ -63,7 +63,7 @@ func header() []reference.HeaderLine {
 	}
 }
 
-// verbs returns the commands. Speaks marks those that can print a reply.
+// verbs describes the syntax of each command. The field Speaks is true for the commands that can print a reply.
 func verbs() []reference.Verb {
 	broker := reference.Arg{Kind: reference.Broker, Want: "name a broker of REPLICAS"}
 	lost := reference.Arg{Label: "lost", Kind: reference.Count, Want: wantLost}
@@ -83,7 +83,8 @@ func verbs() []reference.Verb {
 	}
 }
 
-// Advice for invalid commands, which the parser and the validator share.
+// These texts tell the author of a trace how to correct an invalid command. Both the parser and the input validator
+// print them.
 const (
 	wantLost   = "lost must be from 0 to the number of records that the broker has, as in CRASH 5 lost 1"
 	wantRecord = "give each record a unique name of letters and digits, as in PRODUCE m1"
@@ -111,7 +112,8 @@ func replies() []reference.Shape {
 			{Label: "BROKER", Kind: reference.Broker},
 			{Label: "STATE", Kind: reference.Choice, Words: []string{"DOWN", "UP"}},
 			{Label: "HW", Kind: reference.Offset},
-			{Label: "LOG", Kind: reference.Custom, Form: &reference.Form{Append: appendLog, Fits: isLog}}, // how to write and recognize a log
+			// LOG has a format of its own, which appendLog writes and isLog recognizes.
+			{Label: "LOG", Kind: reference.Custom, Form: &reference.Form{Append: appendLog, Fits: isLog}},
 		}},
 	}
 }

@@ -29,11 +29,13 @@ type invariant struct {
 // support this one.
 const PromiseOfAcks = "no acknowledged record is lost without a lost above 0 or an ELECT unclean"
 
-// In the invariants, the ELR (eligible leader replicas) holds brokers that have left the ISR but are still
-// safe to elect, and Last is the broker that led when the ISR became empty.
+// invariants lists the conditions that hold after every command under the correct rules. The ELR (eligible leader
+// replicas) holds brokers that have left the ISR but are still safe to elect, and State.Last is the broker that led
+// when the ISR became empty.
 var invariants = []invariant{
 	{PromiseOfAcks, func(_ *Config, _, after *State) bool {
-		return after.LossExcused || len(after.Lost) == 0 // LossExcused: one of the two has happened
+		// LossExcused is set once a crash has lost records or an operator has asked for an unclean election.
+		return after.LossExcused || len(after.Lost) == 0
 	}},
 	{"the leader is up and in the ISR", func(_ *Config, _, after *State) bool {
 		return !after.HasLeader() || after.Brokers[after.Leader].IsLiveMember()
@@ -120,9 +122,9 @@ func followersCatchUp(c *Config, _, after *State) bool {
 	return true
 }
 
-// catchesUp reports whether a follower ends up in the ISR, with the leader's log and high watermark
-// (HW), if it keeps fetching. The follower gets one fetch for each epoch that it may have to truncate,
-// one to copy the records, one to tell the leader its new offset, and two to learn the HW.
+// catchesUp reports whether a follower ends up in the ISR, with the leader's log and high watermark (HW), if it keeps
+// fetching. It simulates as many fetches as the follower can need: one for each epoch in its log, which it may have to
+// truncate, one to copy the leader's records, one to tell the leader its new offset, and two to learn the HW.
 func catchesUp(c *Config, from *State, broker int) bool {
 	rules, state := CorrectRules(), from.Clone()
 	var reply reference.Reply

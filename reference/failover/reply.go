@@ -7,8 +7,9 @@ import (
 	"isrgrade/reference"
 )
 
-// A printed line is a list of numbers: Print begins a line of the given kind, and With appends the values of
-// its fields, in the order of grammar.go. A list is its length followed by its elements.
+// This file builds the replies. A line of a reply is stored as numbers: reply.Print begins a line of the given kind,
+// and With appends the values of its fields, in the order in which the function replies in grammar.go declares them. A
+// field that is a list is stored as its length followed by its elements.
 
 // Error is the error code in the answer to a PRODUCE.
 type Error int64
@@ -20,7 +21,7 @@ const (
 	LeaderNotAvailable
 )
 
-// NoOffset is the offset of a record that was refused.
+// NoOffset is the offset that the answer to a PRODUCE prints if the record was refused.
 const NoOffset = -1
 
 // answer prints the reply to a PRODUCE.
@@ -34,8 +35,9 @@ func (e *execution) printStatus() {
 	s := e.state
 	line := e.reply.Print(shapePartition, e.command.Time).With(indexOrMissing(s.Leader), int64(s.Epoch))
 	printBrokers(line, s, s.ISRSize(), inISR)
-	printBrokers(line, s, s.ELRSize(), inELR)             // the eligible leader replicas
-	line.With(indexOrMissing(s.Last), int64(len(s.Lost))) // Last led when the ISR became empty
+	printBrokers(line, s, s.ELRSize(), inELR)
+	// LAST is the broker that led when the ISR became empty. The list LOST follows, beginning with its length.
+	line.With(indexOrMissing(s.Last), int64(len(s.Lost)))
 	for _, record := range s.Lost {
 		line.With(int64(record))
 	}
@@ -48,7 +50,8 @@ func (e *execution) printBroker(i int) {
 	b := &e.state.Brokers[i]
 	line := e.reply.Print(shapeBroker, e.command.Time)
 	line.With(int64(i), reference.Bit(b.Up), int64(b.HW))
-	line.With(int64(2 * len(b.Log))) // each entry is two numbers
+	// The log is a list, which begins with its length. Each entry takes two numbers: its epoch and its record.
+	line.With(int64(2 * len(b.Log)))
 	for _, entry := range b.Log {
 		line.With(int64(entry.Epoch), int64(entry.Record))
 	}
@@ -72,7 +75,8 @@ func indexOrMissing(broker int) int64 {
 	return int64(broker)
 }
 
-// appendLog formats (epoch, record) pairs grouped by epoch, as in "0:m1,m2;1:m4".
+// appendLog appends to line the text of a log as STATUS prints it, with the records grouped by epoch, as in
+// "0:m1,m2;1:m4". pairs holds two numbers for each entry of the log: its epoch and its record.
 func appendLog(line []byte, c *reference.Config, pairs []int64) []byte {
 	if len(pairs) == 0 {
 		return append(line, none...)

@@ -2,8 +2,8 @@ package failover
 
 import "isrgrade/reference"
 
-// This file converts a State to and from a row: a flat list of small integers that the exhaustive
-// searches use to store and compare states.
+// This file converts a State to and from a row: a flat list of small integers, in which form the searches for test
+// traces store and compare states.
 //
 // STATUS prints absolute epochs, offsets and record names, so a search cannot treat states that differ
 // only by a shift of those numbers as equal. A row therefore stores each value exactly. An absent
@@ -11,27 +11,28 @@ import "isrgrade/reference"
 // are stored plus 1.
 
 const (
-	maxRecords = 3  // the most records in a log, in a list and in total; a larger state cannot be encoded
-	maxEpochs  = 30 // the highest epoch that can be encoded
+	maxRecords = 3  // a row can encode at most this many records, whether in one log, in one list or in the whole state
+	maxEpochs  = 30 // the highest epoch that a record in a log may have, if the state is to be encoded as a row
 )
 
-// The number of different values that each kind of field can take in a bounded model, which is the
-// finite set of states that a search explores.
+// An exhaustive search for test traces explores a bounded model: a small version of the track, in which each number of
+// a row takes only a few values. These constants say how many values each kind of number takes.
 const (
 	flagValues    = 2
 	epochValues   = 8
 	offsetValues  = maxRecords + 1
 	recordValues  = maxRecords + 1
-	entryValues   = 1 + epochValues*maxRecords  // absent, or an epoch and a record
-	requestValues = 1 + offsetValues*maxRecords // absent, or an offset and a record
+	entryValues   = 1 + epochValues*maxRecords  // a slot of a log is either empty, or holds an epoch and a record
+	requestValues = 1 + offsetValues*maxRecords // a slot of State.Waiting is either empty, or holds an offset and a record
 )
 
-// Whether STATUS prints a field.
+// shown and hidden are the values of the argument isShown of fieldList.add, which says whether STATUS prints a field.
 const shown, hidden = true, false
 
 type fieldList []reference.Field
 
-// add describes one number, which belongs to a broker or to the partition and has that many possible values.
+// add appends the description of one number of a row. broker is the index of the broker that the number belongs to, or
+// reference.OfPartition, and values is how many different values the number can take.
 func (l *fieldList) add(name string, broker, values int, isShown bool) {
 	*l = append(*l, reference.Field{Name: name, Broker: broker, Kind: reference.FieldSmall, Base: values, Shown: isShown})
 }
@@ -92,7 +93,8 @@ func (w *rowWriter) list(n int, code func(i int) int) {
 	}
 }
 
-// pair encodes a record and its epoch or offset, given as position, in a single positive number.
+// pair encodes a record and a second number, position, as a single positive number. position is the record's epoch for
+// an entry of a log, and the record's offset for a waiting request.
 func (w *rowWriter) pair(position int, record Record) int {
 	w.fits = w.fits && record < maxRecords && position <= maxEpochs
 	return 1 + position*maxRecords + int(record)
@@ -102,19 +104,22 @@ func (w *rowWriter) records(records []Record) {
 	w.list(len(records), func(i int) int { return 1 + int(records[i]) })
 }
 
-// row appends the encoding of a state to numbers. It reports false if the state has too many records or
-// epochs to be encoded. Broker.Clean (it shut down cleanly) is stored only where it affects behaviour: for a broker that is
-// down, when the header says "ELR on".
+// row appends the encoding of a state to numbers. It reports false if the state has too many records or epochs to be
+// encoded. Whether a broker shut down cleanly (Broker.Clean) is stored only where it affects later commands: for a
+// broker that is down, in a trace whose header says "ELR on".
 func row(c *Config, s *State, numbers []int64) ([]int64, bool) {
 	w := rowWriter{row: numbers, fits: true}
-	w.add(s.Leader+1, s.Epoch, s.Last+1, s.Start) // Last is the last leader, Start the epoch start
+	// Leader and Last (the last known leader) can be Nobody, which is -1, so they are stored plus 1.
+	w.add(s.Leader+1, s.Epoch, s.Last+1, s.Start)
 	w.list(len(s.Waiting), func(i int) int { return w.pair(s.Waiting[i].Offset, s.Waiting[i].Record) })
 	w.records(s.Acknowledged)
 	w.records(s.Lost)
 	for i := range s.Brokers {
 		b := &s.Brokers[i]
 		w.list(len(b.Log), func(k int) int { return w.pair(int(b.Log[k].Epoch), b.Log[k].Record) })
-		w.add(b.HW, b.Known+1) // Known is its LEO as the leader knows it
+		// Known, the broker's log end offset as the leader knows it, can be Unknown, which is -1, so it is stored plus
+		// 1.
+		w.add(b.HW, b.Known+1)
 		w.flag(b.Up)
 		w.flag(b.InISR)
 		w.flag(b.Eligible)
@@ -134,8 +139,8 @@ func (r *rowReader) number() int {
 
 func (r *rowReader) flag() bool { return r.number() == 1 }
 
-// list reads a list that rowWriter.list wrote. For each element it calls the given function with the
-// stored number minus 1.
+// list reads a list that rowWriter.list wrote. A slot that holds 0 is empty. For every other slot, list calls visit
+// with the stored number minus 1, which undoes the 1 that the writer added.
 func (r *rowReader) list(visit func(code int)) {
 	for range maxRecords {
 		if code := r.number(); code > 0 {
@@ -149,11 +154,12 @@ func (r *rowReader) records(records []Record) []Record {
 	return records
 }
 
-// setRow is the inverse of row.
+// setRow overwrites s with the state that numbers encodes. It is the inverse of the function row.
 func setRow(_ *Config, s *State, numbers []int64) {
 	r := rowReader{numbers}
 	s.Leader, s.Epoch, s.Last, s.Start = r.number()-1, r.number(), r.number()-1, r.number()
-	s.Waiting, s.NoneBelow = s.Waiting[:0], 0 // NoneBelow is a cached lower bound on the waiting offsets
+	// A row does not store NoneBelow, a lower bound on the offsets of the waiting requests, because 0 is always valid.
+	s.Waiting, s.NoneBelow = s.Waiting[:0], 0
 	r.list(func(code int) {
 		s.Waiting = append(s.Waiting, Request{code / maxRecords, Record(code % maxRecords)})
 	})
@@ -165,14 +171,15 @@ func setRow(_ *Config, s *State, numbers []int64) {
 }
 
 func (r *rowReader) broker(b *Broker) {
-	b.Log, b.Mixed = b.Log[:0], false // Mixed: the epochs in Log are out of order
+	// A row does not store Mixed. Append sets it again if the epochs in the log are out of order.
+	b.Log, b.Mixed = b.Log[:0], false
 	r.list(func(code int) { b.Append(Entry{int32(code / maxRecords), Record(code % maxRecords)}) })
 	b.HW, b.Known = r.number(), r.number()-1
 	b.Up, b.InISR, b.Eligible, b.Clean = r.flag(), r.flag(), r.flag(), r.flag()
 }
 
-// Key returns a string that identifies a state. Two states have the same key exactly if they behave the
-// same under all later commands. The state must be small enough to be encoded as a row.
+// Key returns a string that identifies a state, for use as a map key. Two states with the same key behave the same
+// under all later commands. The state must be small enough to be encoded as a row (see row.go).
 func Key(c *Config, s *State) string {
 	var key []byte
 	numbers, _ := row(c, s, nil)

@@ -8,7 +8,7 @@ package failover
 // in-sync replicas, and ELR the eligible leader replicas, which have left the ISR but are still safe to
 // elect.
 type Rules struct {
-	// Writing and the high watermark.
+	// The following rules govern writes, fetches and the high watermark.
 
 	// AcceptsWrites reports whether the leader accepts a PRODUCE when the ISR has this size.
 	AcceptsWrites func(c *Config, isrSize int) bool
@@ -20,61 +20,65 @@ type Rules struct {
 	// CopiedEpoch returns the epoch that a follower stores with a record that it copies from the
 	// leader. The argument current is the partition's current leader epoch.
 	CopiedEpoch func(record Entry, current int) int32
-	// KnownAfterFetch returns the LEO that the leader remembers for a follower that has fetched from
-	// offset.
+	// KnownAfterFetch returns the LEO that the leader remembers for a follower after that follower has fetched from the
+	// given offset.
 	KnownAfterFetch func(offset, leaderLEO int) int
-	// FollowerHW returns a follower's HW after a fetch, given its previous HW, the HW in
-	// the reply and its LEO after copying.
+	// FollowerHW returns a follower's HW after a fetch, given the follower's previous HW, the HW in the leader's reply,
+	// and the follower's LEO after it has copied the fetched records.
 	FollowerHW func(hw, replyHW, leo int) int
 
-	// Membership of the ISR and the ELR.
+	// The following rules decide which brokers are in the ISR and the ELR, and how a broker starts.
 
-	// LeavesISR reports whether a member that goes down leaves the ISR.
+	// LeavesISR reports whether a member of the ISR leaves the ISR when it goes down.
 	LeavesISR func(c *Config, s *State) bool
 	// LeavesOnRestart reports whether a RESTART removes a member from the ISR.
 	LeavesOnRestart func(c *Config) bool
-	// Joins reports whether a fetch from offset adds a broker to the ISR.
+	// Joins reports whether a follower outside the ISR joins it by fetching from the given offset.
 	Joins func(s *State, offset int) bool
 	// StaysEligible reports whether a broker is in the ELR after an ISR change.
 	StaysEligible func(c *Config, m Membership) bool
-	// Unclean reports whether a starting broker loses its place in the ELR, given whether
-	// it shut down cleanly.
+	// Unclean reports whether a broker's last shutdown counts as unclean, in which case the broker loses its place in
+	// the ELR when it starts again. The argument clean is true if the broker went down by a STOP command.
 	Unclean func(clean bool) bool
-	// HWOnStart returns the HW with which a broker starts.
+	// HWOnStart returns the HW with which a broker starts, given the HW that it had while it was down.
 	HWOnStart func(hw int) int
 
-	// Elections.
+	// The following rules govern elections.
 
-	// MemberToLead returns the live ISR member to elect, or Nobody.
+	// MemberToLead chooses the new leader among the ISR members that are up. It returns the broker's index, or Nobody.
 	MemberToLead func(c *Config, s *State) int
-	// LastToLead returns the last known leader if it may lead, or Nobody.
+	// LastToLead returns the index of the last known leader (State.Last) if that broker may be elected, and otherwise
+	// Nobody.
 	LastToLead func(s *State) int
 	// StaysEligibleAsLeader reports whether a leader elected from the ELR stays in it.
 	StaysEligibleAsLeader func() bool
-	// NextEpoch returns the epoch after a change.
+	// NextEpoch returns the leader epoch after the given kind of change to the leader or the ISR.
 	NextEpoch func(epoch int, change Change) int
 	// LeaderHW returns a new leader's HW.
 	LeaderHW func(b *Broker) int
-	// LostTo returns the new State.Lost after an election: the acknowledged records that a new leader lacked.
+	// LostTo returns the new value of State.Lost after the given broker has become leader. That value lists the
+	// acknowledged records that this leader or an earlier one lacked when it was elected.
 	LostTo func(s *State, leader *Broker) []Record
-	// PreferredMayLead reports whether ELECT preferred may elect the broker.
+	// PreferredMayLead reports whether the command ELECT preferred may elect b, the first broker of the REPLICAS header
+	// line.
 	PreferredMayLead func(b *Broker) bool
-	// UncleanMayLead reports whether ELECT unclean may elect a broker.
+	// UncleanMayLead reports whether the command ELECT unclean holds an election in this state.
 	UncleanMayLead func(s *State) bool
 	// ISRAfterUnclean reports whether broker b is in the ISR after ELECT unclean. The argument elected
 	// is true if b is the new leader.
 	ISRAfterUnclean func(b *Broker, elected bool) bool
 
-	// Truncation.
+	// The following rules govern how a follower truncates a log that differs from the leader's.
 
 	// EndOf returns the leader's answer to a follower whose last record has the given epoch. The answer
 	// is the largest epoch that the leader knows and that is not above the given one, with the offset
 	// at which that epoch ends in the leader's log.
 	EndOf func(s *State, leader *Broker, epoch int32) EpochEnd
-	// Diverges reports whether a follower's log diverges from the leader's log, given the follower's
-	// request and the leader's answer.
+	// Diverges reports whether a follower's log diverges from the leader's log. followerEnd holds the epoch of the
+	// follower's last record and the follower's LEO, and leaderEnd is what EndOf returns for that epoch.
 	Diverges func(followerEnd, leaderEnd EpochEnd) bool
-	// TruncatesTo returns the LEO to which a follower truncates a diverging log.
+	// TruncatesTo returns the LEO to which follower b truncates its log if that log diverges from the leader's.
+	// leaderEnd is the leader's answer, as EndOf returns it.
 	TruncatesTo func(b *Broker, leaderEnd EpochEnd) int
 	// HWAfterCut returns the HW of a broker whose log was truncated to leo.
 	HWAfterCut func(hw, leo int) int
@@ -91,7 +95,7 @@ type Membership struct {
 	Before, After       int  // the size of the ISR before and after the change
 }
 
-// Change is an event that may increment the epoch.
+// Change is an event that may increment the leader epoch; Rules.NextEpoch decides whether it does.
 type Change uint8
 
 // The kinds of [Change].

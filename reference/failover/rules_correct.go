@@ -13,7 +13,8 @@ import (
 // only while the ISR has at least MIN_ISR members (Partition.maybeIncrementLeaderHW, KAFKA-15583).
 func hasMinISR(c *Config, isrSize int) bool { return isrSize >= c.MinISR }
 
-// countsForHW implements Rules.Counts. The HW is the smallest LEO in the ISR.
+// countsForHW implements Rules.Counts. The HW waits only for the members of the ISR, so it rises to the smallest LEO
+// among them.
 func countsForHW(b *Broker) bool { return b.InISR }
 
 // originalEpoch implements Rules.CopiedEpoch. A copied record keeps the epoch of the leader that wrote
@@ -43,11 +44,11 @@ func reachedHWAndEpochStart(s *State, offset int) bool {
 	return offset >= s.Brokers[s.Leader].HW && offset >= s.Start
 }
 
-// staysEligible implements Rules.StaysEligible. While the ISR has at least MIN_ISR members, the ELR is
-// empty. While the ISR is smaller, the ELR keeps its brokers and gains those that leave the ISR
-// (maybePopulateTargetElr).
+// staysEligible implements Rules.StaysEligible. While the ISR has at least MIN_ISR members, the list of eligible leader
+// replicas (ELR) is empty. While the ISR is smaller, the ELR keeps its brokers and gains those that leave the ISR. The
+// exceptions are a broker that joins the ISR, and one that restarts after an unclean shutdown (maybePopulateTargetElr).
 func staysEligible(c *Config, m Membership) bool {
-	if m.After >= c.MinISR { // After is the new size of the ISR
+	if m.After >= c.MinISR { // m.After is the size of the ISR after the change
 		return false
 	}
 	return (m.WasMember || m.WasEligible) && !m.IsMember && !m.Unclean
@@ -61,8 +62,8 @@ func wasUnclean(clean bool) bool { return !clean }
 // model writes every change of the HW to disk immediately.
 func checkpointedHW(hw int) int { return hw }
 
-// firstLiveMember implements Rules.MemberToLead. The first live ISR member in REPLICAS leads
-// (electAnyLeader).
+// firstLiveMember implements Rules.MemberToLead. The new leader is the first broker of the REPLICAS header line that is
+// up and in the ISR (electAnyLeader).
 func firstLiveMember(_ *Config, s *State) int { return s.First((*Broker).IsLiveMember) }
 
 // preferredMayLead implements Rules.PreferredMayLead. A preferred election must not lose records, so the
@@ -115,8 +116,8 @@ func uncleanMayLead(s *State) bool { return !s.HasLeader() }
 // leader (PartitionChangeBuilder.tryElection).
 func isrAfterUnclean(_ *Broker, elected bool) bool { return elected }
 
-// leaderEpochEnd implements Rules.EndOf. The leader answers from the epochs in its log. It also knows
-// its current epoch, even if that epoch has no record yet (Partition.readRecords,
+// leaderEpochEnd implements Rules.EndOf. The leader looks up the follower's epoch among the epochs of the records in
+// its own log. It also knows its current epoch, even if that epoch has no record yet (Partition.readRecords,
 // LeaderEpochFileCache.endOffsetFor).
 func leaderEpochEnd(s *State, leader *Broker, epoch int32) EpochEnd {
 	end := leader.EndOf(epoch)
@@ -136,7 +137,8 @@ func (b *Broker) EndOf(epoch int32) EpochEnd {
 	return end
 }
 
-// firstAfter returns the offset of the first record of a later epoch, or the LEO.
+// firstAfter returns the offset of the first record whose epoch is greater than the given one. If the log has no such
+// record, it returns the log end offset.
 func (b *Broker) firstAfter(epoch int32) int {
 	if !b.Mixed { // the epochs in the log are in order
 		return sort.Search(b.LEO(), func(offset int) bool { return b.Log[offset].Epoch > epoch })
@@ -147,15 +149,15 @@ func (b *Broker) firstAfter(epoch int32) int {
 	return b.LEO()
 }
 
-// logsDiverge implements Rules.Diverges. The logs diverge if the leader does not know the follower's
-// last epoch, or if that epoch ends earlier in the leader's log (Partition.readRecords).
+// logsDiverge implements Rules.Diverges. The logs diverge if the leader does not know the epoch of the follower's last
+// record, or if that epoch ends earlier in the leader's log than in the follower's (Partition.readRecords).
 func logsDiverge(followerEnd, leaderEnd EpochEnd) bool {
 	return leaderEnd.Epoch < followerEnd.Epoch || leaderEnd.End < followerEnd.End
 }
 
-// truncationOffset implements Rules.TruncatesTo. The follower looks up the epoch that the leader named
-// in its own log. If the follower has that epoch, it truncates to the smaller of the two end offsets.
-// Otherwise it truncates to the end of its latest earlier epoch
+// truncationOffset implements Rules.TruncatesTo. The leader's answer, leaderEnd, names an epoch and the offset at which
+// that epoch ends in the leader's log. If the follower also has records of that epoch, it truncates to the smaller of
+// the leader's end offset and its own. Otherwise it truncates to the end of the latest earlier epoch in its own log
 // (AbstractFetcherThread.getOffsetTruncationState, KIP-279).
 func truncationOffset(b *Broker, leaderEnd EpochEnd) int {
 	ownEnd := b.EndOf(leaderEnd.Epoch)

@@ -73,7 +73,8 @@ func (e *execution) electPreferred() {
 	}
 }
 
-// electUnclean elects the first broker that is up, even if it is outside the ISR.
+// electUnclean carries out the command ELECT unclean. If the partition has no leader, it elects the first broker that
+// is up, even if that broker is outside the ISR.
 func (e *execution) electUnclean() {
 	s := e.state
 	elected := s.First((*Broker).IsUp)
@@ -82,7 +83,9 @@ func (e *execution) electUnclean() {
 	}
 	e.changeISR(func(i int, b *Broker) bool { return e.rules.ISRAfterUnclean(b, i == elected) })
 	for i := range s.Brokers {
-		s.Brokers[i].Eligible = false // no broker outside the ISR is safe to elect any more
+		// The new leader may lack committed records, so having been in sync with an earlier leader no longer makes a
+		// broker eligible.
+		s.Brokers[i].Eligible = false
 	}
 	e.setLeader(elected)
 }
@@ -104,8 +107,9 @@ func (e *execution) perform(actions []Action) {
 	}
 }
 
-// act performs one action. It relies on the Action constants being declared in three groups: actions on
-// logs, on ISR membership, and on the leadership.
+// act performs one action. It relies on the order of the Action constants, which are declared in three groups: the
+// actions on logs end with LoseTail, the actions on ISR membership end with ForceJoinISR, and the actions of elections
+// come last.
 func (e *execution) act(action Action) {
 	switch {
 	case action <= LoseTail:

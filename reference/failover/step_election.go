@@ -14,7 +14,7 @@ func (e *execution) actOnLeader(action Action) {
 		if !e.state.HasLeader() {
 			e.elect()
 		}
-	case ReinstatePreferred: // used only by mistakes, as is the next
+	case ReinstatePreferred: // only mistakes use this action and ReinstateKeepingISR
 		if e.preferredIsNotLeader() {
 			e.install(preferredLeader)
 		}
@@ -33,7 +33,8 @@ func (e *execution) actOnLeader(action Action) {
 	case DropRequests:
 		e.state.Waiting = e.state.Waiting[:0]
 	case UpdateLost:
-		e.state.Lost = e.rules.LostTo(e.state, e.leader()) // adds the acknowledged records that the leader lacks
+		// LostTo extends the list by the acknowledged records that the new leader lacks.
+		e.state.Lost = e.rules.LostTo(e.state, e.leader())
 	}
 }
 
@@ -52,7 +53,8 @@ func (e *execution) elect() {
 	e.dropLeader()
 }
 
-// candidate returns the first broker that one of the choices in Steps.Elect yields, or Nobody.
+// candidate returns the index of the broker to elect. It tries the sources of a candidate that Steps.Elect lists, in
+// order, and returns Nobody if none of them yields a broker.
 func (e *execution) candidate() int {
 	for _, choice := range e.rules.Steps.Elect {
 		if candidate := e.choose(choice); candidate != Nobody {
@@ -93,20 +95,22 @@ func (e *execution) install(candidate int) {
 
 func (e *execution) setLeader(broker int) {
 	e.state.Leader = broker
-	e.perform(e.rules.Steps.Lead) // the actions of a new leader
+	e.perform(e.rules.Steps.Lead)
 }
 
 func (e *execution) beginEpoch() {
 	s, leader := e.state, e.leader()
 	s.Epoch = e.rules.NextEpoch(s.Epoch, NewLeader)
-	s.Last = Nobody        // the last known leader is kept only while there is no leader
-	s.Start = leader.LEO() // the offset at which the epoch begins
+	// The last known leader, s.Last, is remembered only while the partition has no leader.
+	s.Last = Nobody
+	s.Start = leader.LEO() // the new epoch begins at the end of the new leader's log
 	leader.HW = e.rules.LeaderHW(leader)
 }
 
 func (e *execution) forgetFollowers() {
 	for i := range e.state.Brokers {
-		e.state.Brokers[i].Known = Unknown // its LEO as the leader knows it
+		// A new leader does not know a follower's log end offset until that follower fetches.
+		e.state.Brokers[i].Known = Unknown
 	}
 }
 
@@ -121,5 +125,5 @@ func (e *execution) dropLeader() {
 	}
 	s.Leader, s.Start = Nobody, 0
 	s.Epoch = e.rules.NextEpoch(s.Epoch, NoLeader)
-	e.perform(e.rules.Steps.Vacate) // the actions for when no broker leads
+	e.perform(e.rules.Steps.Vacate)
 }

@@ -2,9 +2,8 @@ package failover
 
 import "slices"
 
-// This file implements the actions that change logs and high watermarks. e.broker() is the broker that the
-// command names, and Broker.Known is a follower's LEO as the leader knows it. State.Waiting holds the PRODUCE
-// requests that wait for the HW; none has an offset below State.NoneBelow.
+// This file implements the actions that change logs and high watermarks (HW). In all of them, e.broker() is the broker
+// that the command names, and Broker.Known is a follower's log end offset (LEO) as the leader knows it.
 
 func (e *execution) actOnLogs(action Action) {
 	switch action {
@@ -23,7 +22,7 @@ func (e *execution) actOnLogs(action Action) {
 	case Truncate:
 		b := e.broker()
 		e.truncate(b, e.rules.TruncatesTo(b, e.leaderEnd()))
-	case AskAgain: // continue the fetch after a truncation
+	case AskAgain: // after a truncation, the fetch continues from the new end of the follower's log
 		e.offset = e.broker().LEO()
 	case TruncateToHW:
 		if e.command.Broker != e.state.Leader {
@@ -31,9 +30,11 @@ func (e *execution) actOnLogs(action Action) {
 		}
 	case TruncateFollowers:
 		e.truncateFollowers()
-	case LoseTail: // a crash removes the last command.Lost records
+	case LoseTail: // a crash removes command.Lost records from the end of the broker's log
 		b := e.broker()
-		e.truncate(b, max(0, b.LEO()-e.command.Lost)) // in a mutant, the log may be shorter than Lost
+		// The trace is valid for the correct rules, but under wrong rules the log may have fewer than command.Lost
+		// records.
+		e.truncate(b, max(0, b.LEO()-e.command.Lost))
 	}
 }
 
@@ -44,7 +45,8 @@ func (e *execution) appendRecord() {
 	leader.Append(Entry{int32(e.state.Epoch), e.command.Record})
 }
 
-// raiseHW raises the leader's HW to smallestLEO, and answers the waiting requests that are below it.
+// raiseHW raises the leader's high watermark (HW) to the offset that smallestLEO returns, and acknowledges the waiting
+// PRODUCE requests whose records are below the new HW.
 func (e *execution) raiseHW() {
 	if !e.state.HasLeader() || !e.rules.MovesHW(e.config, e.state.ISRSize()) {
 		return
@@ -64,7 +66,7 @@ func (e *execution) smallestLEO() (leo int, known bool) {
 	leo = e.leader().LEO()
 	for i := range e.state.Brokers {
 		b := &e.state.Brokers[i]
-		if i == e.state.Leader || !e.rules.Counts(b) { // Counts: the HW waits for b
+		if i == e.state.Leader || !e.rules.Counts(b) { // skip the leader, and the followers that the HW does not wait for
 			continue
 		}
 		if b.Known == Unknown {
@@ -75,7 +77,7 @@ func (e *execution) smallestLEO() (leo int, known bool) {
 	return leo, true
 }
 
-// acknowledgeBelow answers, in order, the requests whose records are below offset.
+// acknowledgeBelow acknowledges, in order, the waiting PRODUCE requests whose records are below the given offset.
 func (e *execution) acknowledgeBelow(offset int) {
 	if offset <= e.state.NoneBelow {
 		return

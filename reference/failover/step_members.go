@@ -1,8 +1,8 @@
 package failover
 
-// This file implements the actions that start and stop brokers and change the ISR. e.broker() is the broker
-// that the command names. Broker.Eligible marks the eligible leader replicas (ELR), which have left the ISR
-// but are still safe to elect. A shutdown is clean if it loses no records, which only STOP guarantees.
+// This file implements the actions that start and stop brokers and change the ISR. In all of them, e.broker() is the
+// broker that the command names. Broker.Eligible marks the eligible leader replicas (ELR), which have left the ISR but
+// are still safe to elect. Only STOP is a clean shutdown; CRASH and RESTART are unclean even if they lose no records.
 
 func (e *execution) actOnMembers(action Action) {
 	switch action {
@@ -11,7 +11,7 @@ func (e *execution) actOnMembers(action Action) {
 		b.Up, b.Clean = false, e.command.Kind == Stop
 	case ComeUp:
 		e.broker().Up = true
-	case ReadHW: // from disk
+	case ReadHW: // a starting broker reads its high watermark from disk
 		b := e.broker()
 		b.HW = e.rules.HWOnStart(b.HW)
 	case JoinISR:
@@ -20,7 +20,9 @@ func (e *execution) actOnMembers(action Action) {
 		}
 	case LeaveISR:
 		if e.broker().InISR && e.rules.LeavesISR(e.config, e.state) {
-			const unclean = false // a crash is noticed only when the broker starts again
+			// The controller learns that a shutdown was unclean only when the broker starts again. Until then, even a
+			// broker that crashed can be in the ELR.
+			const unclean = false
 			e.leaveISR(unclean)
 		}
 	case LeaveByRestart:
@@ -36,7 +38,8 @@ func (e *execution) actOnMembers(action Action) {
 	}
 }
 
-// leaveByRestart handles a RESTART, which is never a clean shutdown.
+// leaveByRestart updates the ISR and the ELR for the broker that a RESTART command names. A RESTART is never a clean
+// shutdown, so with the correct rules and the ELR enabled, the broker ends up in neither list.
 func (e *execution) leaveByRestart() {
 	const clean = false
 	b, unclean := e.broker(), e.rules.Unclean(clean)

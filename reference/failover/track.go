@@ -15,8 +15,9 @@ func Machine() reference.Machine[Config, State, Rules] {
 		Step: func(c *Config, s *State, rules *Rules, command *reference.Command, reply *reference.Reply) {
 			rules.Step(c, s, fromGeneric(command), reply)
 		},
-		Clone:  (*State).Clone,
-		Fields: fields, // Fields, Row and SetRow encode a state as numbers, for searches
+		Clone: (*State).Clone,
+		// Fields, Row and SetRow flatten a state into numbers, which the searches for test traces store and compare.
+		Fields: fields,
 		Row:    row,
 		SetRow: setRow,
 		View:   view,
@@ -34,18 +35,19 @@ func ReadConfig(config *reference.Config) Config {
 	return Config{
 		MinISR:   int(config.Numbers[numberMinISR]),
 		Replicas: config.Brokers,
-		ELR:      config.Numbers[numberELR] == 1, // whether eligible leader replicas are "on"
+		ELR:      config.Numbers[numberELR] == 1, // 1 stands for the header line "ELR on"
 		Names:    config.Names,
 	}
 }
 
-// kinds maps a verb to its kind of command. The argument of ELECT decides between its two kinds.
+// kinds maps a verb, which is a command's index in Grammar().Verbs, to the command's Kind. ELECT has two kinds; it maps
+// to ElectPreferred here, and fromGeneric changes that if the argument is "unclean".
 var kinds = [...]Kind{
 	verbProduce: Produce, verbFetch: Fetch, verbCrash: Crash, verbStop: Stop,
 	verbStart: Start, verbRestart: Restart, verbElect: ElectPreferred, verbStatus: Status,
 }
 
-// fromGeneric is the inverse of [ToGeneric].
+// fromGeneric converts a command from the form that all tracks share to a Command. It is the inverse of [ToGeneric].
 func fromGeneric(command *reference.Command) Command {
 	c := Command{Kind: kinds[command.Verb], Time: command.Time}
 	switch c.Kind {

@@ -7,7 +7,8 @@ import (
 	"isrgrade/reference"
 )
 
-// The validator reports a Problem with What is wrong and, as Want, advice on what to write instead.
+// This file implements the input validator. It reports an invalid header or command as a reference.Problem, in which
+// the field What says what is wrong, and the field Want advises what to write instead.
 
 // NewValidator returns an input validator, which checks that each command of a trace is allowed at that
 // point. The validator simulates the correct rules, because a command's validity depends on which
@@ -18,7 +19,7 @@ type validator struct {
 	rules    Rules
 	config   Config
 	state    State
-	produced reference.NumberSet // the record names used so far, by their indices
+	produced reference.NumberSet // the names of the records produced so far, as indices in Config.Names
 	reply    reference.Reply
 }
 
@@ -91,8 +92,9 @@ func (v *validator) checkDown(command *reference.Command) *reference.Problem {
 	}
 }
 
-// checkFollower requires the broker to be a live follower. ability completes the advice "only a
-// follower ...".
+// checkFollower returns a problem unless the broker that the command names is up and is not the leader. The argument
+// ability says what the command does, and completes the advice "only a follower ...", as in "only a follower fetches
+// from the leader".
 func (v *validator) checkFollower(command *reference.Command, ability string) *reference.Problem {
 	if int(command.Args[argBroker]) == v.state.Leader {
 		_, id := v.broker(command)
@@ -124,7 +126,8 @@ func (v *validator) Take(command *reference.Command) {
 	v.rules.Step(&v.config, &v.state, fromGeneric(command), &v.reply)
 }
 
-// Fields describes the numbers that Row appends. Base is how many values a number can take.
+// Fields describes the numbers into which Row flattens the validator's state. The last of them is the bit set of the
+// record names used so far, which has one bit for each of maxRecords names.
 func (v *validator) Fields() []reference.Field {
 	return append(fields(&v.config), reference.Field{
 		Name: "produced", Broker: reference.OfPartition, Kind: reference.FieldSmall, Base: 1 << maxRecords,
@@ -136,7 +139,7 @@ func (v *validator) Fields() []reference.Field {
 // if the state is too large to be encoded.
 func (v *validator) Row(numbers []int64) ([]int64, bool) {
 	numbers, fits := row(&v.config, &v.state, numbers)
-	produced := int64(v.produced[0]) // the first 64-bit word of the set
+	produced := int64(v.produced[0]) // the first 64-bit word of the bit set; a state that needs more words does not fit
 	return append(numbers, produced), fits && produced>>maxRecords == 0 && len(v.produced) <= 1
 }
 

@@ -8,8 +8,8 @@ import (
 	"isrgrade/reference"
 )
 
-// view returns the state for display: named values (facts) of the partition, and an entry for each broker,
-// which shows its log and marks the records that are acknowledged or lost.
+// view returns the state for display in reports and the playground. It has named values of the whole partition, and an
+// entry for each broker, which shows the broker's log and marks the records that are acknowledged or lost.
 func view(c *Config, s *State) reference.View {
 	v := reference.View{Facts: []reference.Fact{
 		{Name: "EPOCH", Value: fmt.Sprint(s.Epoch)},
@@ -32,7 +32,8 @@ func brokerView(c *Config, s *State, i int) reference.BrokerView {
 		LEO: int64(b.LEO()), HW: int64(b.HW), Log: []reference.Entry{},
 	}
 	if b.Eligible {
-		v.Also = "eligible" // an extra status: outside the ISR, but safe to elect
+		// An eligible leader replica is outside the ISR, but still safe to elect.
+		v.Also = "eligible"
 	}
 	for _, entry := range b.Log {
 		v.Log = append(v.Log, reference.Entry{

@@ -37,7 +37,7 @@ type Outcome uint8
 // The outcomes of an answer.
 const (
 	Commit Outcome = iota + 1 // the proposed ISR becomes the ISR
-	Undo                      // the change is dropped
+	Undo                      // the proposed change is dropped, and the ISR stays as it is
 	Stay                      // the change stays pending until the next LEADER command
 	Retry                     // the change stays pending, and the same request is sent again
 )

@@ -30,9 +30,8 @@ func Explain(c *Config, s *State, command Command) []string {
 	return lines
 }
 
-// An explainer holds what is needed to explain one action of a command: the states just before and just
-// after the action. In a State, Pending is a change of the ISR that waits for the controller, and Start is
-// the offset at which the leader epoch began.
+// An explainer holds what is needed to explain one action of a command, chiefly the states just before and just after
+// that action.
 type explainer struct {
 	config        *Config
 	before, after *State
@@ -111,13 +110,15 @@ func (x explainer) explainBroker() []string {
 }
 
 func (x explainer) explainRefused() []string {
-	if len(x.execution.reply.Appended) == 0 { // at this point only a refusal can be in the reply
+	// No action has acknowledged an append yet, so an answer in the reply can only be this APPEND's refusal.
+	if len(x.execution.reply.Appended) == 0 {
 		return nil
 	}
 	return linef("%s: acks all is refused, not written", x.minISRText())
 }
 
-// minISRText compares the size of the ISR with MIN_ISR, or with the number of replicas if that is smaller.
+// minISRText returns a text such as "ISR size 1 < MIN_ISR 2". If the number of replicas is smaller than MIN_ISR, the
+// text compares the size of the ISR with that number instead.
 func (x explainer) minISRText() string {
 	size, needed := x.after.ISR.Size(), effectiveMinISR(x.config, x.after)
 	relation := ">="
@@ -143,7 +144,7 @@ func (x explainer) explainFetchError() []string {
 		}
 		return linef("broker %d is not a replica: the fetch is refused", x.id(fetch.Broker))
 	case Diverging:
-		found := endOfEpoch(s, fetch.Last) // Last is the epoch of the follower's last record
+		found := endOfEpoch(s, fetch.Last) // fetch.Last is the leader epoch of the follower's last record
 		if found.Epoch < fetch.Last {
 			return linef("the leader has no epoch %d; its epoch %d ends at offset %d: the logs diverge", fetch.Last, found.Epoch, found.Offset)
 		}
@@ -227,7 +228,7 @@ func (x explainer) explainLag(follower int) string {
 
 func (x explainer) explainAnswer() []string {
 	pending := x.pendingText()
-	if !x.before.Request.Current { // the requested change is no longer pending
+	if !x.before.Request.Current { // a LEADER command has cancelled the requested change
 		return linef("a LEADER came between the request and this answer: the answer is ignored")
 	}
 	switch outcomeOf(x.command.Answer) {
@@ -242,9 +243,9 @@ func (x explainer) explainAnswer() []string {
 	}
 }
 
-// explainHW explains the high watermark (HW) if it has risen. It also explains an HW that has not
-// moved, if the ISR is smaller than MIN_ISR or if a follower that is outside the ISR, or is to leave it, may be holding
-// the HW back.
+// explainHW explains why the high watermark (HW) has risen. If the HW has not moved, it explains that only in two
+// situations that may surprise a student. One is that the ISR is smaller than MIN_ISR. The other is that the HW also
+// waits for a follower that is outside the ISR, or whose removal from the ISR is pending.
 func (x explainer) explainHW() []string {
 	s := x.after
 	if x.after.HW == x.before.HW && belowMinISR(x.execution.rules, x.config, s) {
@@ -257,15 +258,18 @@ func (x explainer) explainHW() []string {
 		return linef("HW rises from %d to %d, the smallest LEO (%s)", x.before.HW, s.HW, leos)
 	case smallest == s.LEO || len(notes) == 0:
 		return nil
-	case smallest > s.HW: // only a FETCH can leave the HW below its limit
+	// The HW could rise but did not. That happens only at a FETCH that leaves the follower's LEO unchanged, because
+	// such a fetch does not recompute the HW.
+	case smallest > s.HW:
 		return linef("HW stays %d: this fetch does not change the follower's LEO", s.HW)
 	default:
-		return reference.Fold(fmt.Sprintf("HW stays %d (LEOs: %s)", s.HW, leos), strings.Join(notes, ", ")) // on one line, or two if needed
+		return reference.Fold(fmt.Sprintf("HW stays %d (LEOs: %s)", s.HW, leos), strings.Join(notes, ", "))
 	}
 }
 
-// limitingLEOs lists the log end offsets (LEOs) that limit the HW, and whose they are. For each follower that
-// limits the HW without being in the ISR, or while its removal is pending, it also returns a phrase that says why that follower counts.
+// limitingLEOs returns, as leos, a text that lists the log end offsets (LEOs) that limit the HW, such as "leader 5 has
+// 4, 6 has 2". Some followers limit the HW although they are outside the ISR or their removal is pending. For each of
+// these followers, notes has a phrase that says why it counts.
 func (x explainer) limitingLEOs() (leos string, notes []string) {
 	s, rules := x.after, x.execution.rules
 	maximal := maximalISR(s) // the ISR and any follower whose joining is pending

@@ -19,23 +19,23 @@ const (
 	verbStatus
 )
 
-// The arguments of the commands, as indices in [reference.Command.Args]. A comment names the command to
-// which that argument and the following ones belong.
+// The arguments of the commands, as indices in [reference.Command.Args]. Each constant's comment names the commands
+// that have the argument.
 const (
 	argEpoch    = 0 // LEADER
-	argVersion  = 1
-	argReplicas = 2
-	argISR      = 3
+	argVersion  = 1 // LEADER
+	argReplicas = 2 // LEADER
+	argISR      = 3 // LEADER
 
 	argBroker      = 0 // BROKER, FETCH
-	argBrokerEpoch = 1
+	argBrokerEpoch = 1 // BROKER, FETCH
 	argHealth      = 2 // BROKER
 	argOffset      = 2 // FETCH
-	argKnownEpoch  = 3 // the leader epoch that the follower knows
-	argLastEpoch   = 4 // the epoch of the follower's last record
+	argKnownEpoch  = 3 // FETCH: the leader epoch that the follower knows
+	argLastEpoch   = 4 // FETCH: the leader epoch of the follower's last record
 
 	argRecords = 0 // APPEND
-	argAcks    = 1
+	argAcks    = 1 // APPEND
 
 	argAnswer = 0 // ANSWER
 )
@@ -66,8 +66,9 @@ func Grammar() reference.Grammar {
 
 const order = "A request to the controller comes first, then the answers to APPEND by ascending offset, and then the answer to the FETCH."
 
-// header returns the lines that begin a trace. Least is an argument's minimum, Want the advice for an invalid
-// value, and Joint the character that attaches it to the previous argument, as in 5@50.
+// header describes the lines that begin a trace. In each argument, Least is the minimum value, Want is the advice to
+// print if the value is invalid, and Joint is the character that attaches the value to the previous one, such as the @
+// in 5@50.
 func header() []reference.HeaderLine {
 	return []reference.HeaderLine{
 		{Name: "LAG_MAX", Example: "LAG_MAX 500", Args: []reference.Arg{{Kind: reference.Millis}}},
@@ -82,13 +83,14 @@ func header() []reference.HeaderLine {
 	}
 }
 
-// Advice for invalid commands, which the parser and the validator share.
+// These texts tell the author of a trace how to correct an invalid command. Both the parser and the input validator
+// print them.
 const (
 	wantLeader   = "name the assignment, as in LEADER epoch 1 version 1 replicas 5,6,7 isr 5,6"
 	wantFollower = "name a follower: an id from BROKERS other than the first"
 )
 
-// verbs returns the commands. Speaks marks those that can print a reply.
+// verbs describes the syntax of each command. The field Speaks is true for the commands that can print a reply.
 func verbs() []reference.Verb {
 	broker := []reference.Arg{{Kind: reference.Broker, Want: wantFollower}, {Kind: reference.Epoch, Joint: "@"}}
 	return []reference.Verb{
@@ -138,7 +140,8 @@ func replies() []reference.Shape {
 		}},
 		lineStatus: {Name: "STATUS", Fields: []reference.Arg{
 			{Label: "LEO", Kind: reference.Offset}, hw, isr,
-			{Label: "PENDING", Kind: reference.Custom, Form: &reference.Form{Append: appendPending, Fits: isPendingText}}, // how to write and recognize it
+			// PENDING has a format of its own, which appendPending writes and isPendingText recognizes.
+			{Label: "PENDING", Kind: reference.Custom, Form: &reference.Form{Append: appendPending, Fits: isPendingText}},
 			version, {Label: "WRITES", Kind: reference.Choice, Words: []string{writesOK, writesNotEnough}},
 		}},
 	}
@@ -170,7 +173,7 @@ func appendPending(line []byte, c *reference.Config, values []int64) []byte {
 
 const (
 	pendingNone  = "none"
-	pendingSigns = " +-" // indexed by ChangeKind
+	pendingSigns = " +-" // the sign that STATUS prints before the brokers of a pending change, indexed by ChangeKind
 )
 
 // isPendingText reports whether text has the form that appendPending writes.

@@ -30,9 +30,11 @@ type invariant struct {
 	holds func(t *transition) bool
 }
 
-// In the invariants, Pending is a change of the ISR that waits for the controller, and Request the message
-// that asks for it. A request is Open until it is answered, and Current unless LEADER has cancelled the
-// change. Version counts the controller's changes to the partition.
+// invariants lists the conditions that hold after every command under the correct rules.
+//
+// In a State, Pending is a change of the ISR that the leader has proposed and the controller has not yet decided, and
+// Request is the message that asks the controller for that change. A request is Open until it is answered, and Current
+// unless a LEADER command has cancelled the change.
 var invariants = []invariant{
 	{"the HW never moves backwards", func(t *transition) bool { return t.after.HW >= t.before.HW }},
 	{"the HW is never above the leader's LEO", func(t *transition) bool { return t.after.HW <= t.after.LEO }},
@@ -70,7 +72,7 @@ var invariants = []invariant{
 	}},
 	{"only appends with acks all that the HW has not passed are waiting", func(t *transition) bool {
 		for _, produced := range t.after.Waiting {
-			if !produced.All || produced.Last < t.after.HW { // Last is the offset of its last record
+			if !produced.All || produced.Last < t.after.HW { // produced.Last is the offset of the append's last record
 				return false
 			}
 		}
@@ -86,7 +88,8 @@ func epochsAscend(t *transition) bool {
 			return false
 		}
 	}
-	return len(epochs) > 0 && epochs[len(epochs)-1] == EpochStart{t.after.Epoch, t.after.Start} // the last entry is the current epoch
+	// The list must also end with the current leader epoch and that epoch's first offset.
+	return len(epochs) > 0 && epochs[len(epochs)-1] == EpochStart{t.after.Epoch, t.after.Start}
 }
 
 func pendingMatchesISR(t *transition) bool {

@@ -1,7 +1,7 @@
-// Package kafka models the leader of one partition in Apache Kafka 4.4.0. It covers changes of the
-// in-sync replicas (ISR) that wait for the controller, acknowledgements that wait for the high
-// watermark (HW), min.insync.replicas, broker epochs and leader epochs. docs/kafka.md lists the
-// differences from the simplified leader of the first exercise.
+// Package kafka models the leader of one partition in Apache Kafka 4.4.0. It covers changes of the in-sync replicas
+// (ISR) that wait for the controller, acknowledgements that wait for the high watermark (HW), min.insync.replicas,
+// broker epochs and leader epochs. docs/kafka.md specifies the rules, and lists the differences from the simplified
+// leader of the isr track.
 //
 // The model is deterministic and does no I/O. [Rules] holds one function per rule and
 // the steps of each command; the implementations cite the Kafka methods they model. The
@@ -14,25 +14,25 @@ import (
 	"isrgrade/reference"
 )
 
-// Leader is the index in Config.Brokers of the broker that the model simulates. It is always listed
-// first.
+// Leader is the index in Config.Brokers of the broker that the model simulates, which leads the partition. A trace's
+// header always lists that broker first.
 const Leader = 0
 
-// Unknown stands for a value that the leader has not learned yet: a follower's log end offset (LEO) or
-// broker epoch before its first fetch, or the version before the first LEADER command. It is less than
+// Unknown stands for a value that the leader has not learned yet: a follower's log end offset (LEO) or broker epoch
+// before the follower's first fetch, or the partition's version before the first LEADER command. Unknown is less than
 // every known value.
 const Unknown = -1
 
 // MaxBrokers is how many brokers a trace may name.
 const MaxBrokers = reference.MaxPacked
 
-// Config is a trace's header.
+// Config holds the values of a trace's header, the lines that come before the first command.
 type Config struct {
 	LagMax  int64    // replica.lag.time.max.ms, >= 0
 	MinISR  int64    // min.insync.replicas, >= 1
-	Brokers []Broker // every broker in the trace, the leader first; all are alive at the start
-	Log     int64    // the number of records in the log at the start; all have leader epoch 0
-	HW      int64    // the high watermark at the start, from 0 to Log
+	Brokers []Broker // every broker in the trace, the leader first; all are alive when the trace begins
+	Log     int64    // the initial number of records in the leader's log; all have leader epoch 0
+	HW      int64    // the initial high watermark, from 0 to Config.Log
 }
 
 // Broker is a broker's entry in the cluster metadata.
@@ -100,12 +100,12 @@ type State struct {
 	HW       int64 // the high watermark
 	Epoch    int64 // leader epoch; 0 before the first LEADER
 	Start    int64 // the offset at which the current leader epoch began
-	Version  int64 // partition epoch, or Unknown before the first LEADER
+	Version  int64 // the version of the partition's state (Kafka's partition epoch), or Unknown before the first LEADER
 	Replicas Set
 	ISR      Set          // the ISR as the controller last committed it, without the pending change
 	Pending  Change       // the change of the ISR that waits for the controller
 	Request  Request      // the latest request to the controller
-	Epochs   []EpochStart // where each leader epoch began; both epochs and offsets ascend
+	Epochs   []EpochStart // the first offset of each leader epoch, sorted; both the epochs and the offsets increase
 	Waiting  []Produced   // the appends that are not yet answered, oldest first
 	// Followers and Metadata are indexed like Config.Brokers. The leader's own
 	// entry in Followers is unused.
@@ -116,8 +116,8 @@ type State struct {
 // Follower is what the leader remembers of one follower. It corresponds to Kafka's class ReplicaState.
 type Follower struct {
 	LEO                int64 // the follower's log end offset, or Unknown
-	LastCaughtUpTime   int64 // in milliseconds; 0 means never
-	LastFetchTime      int64 // in milliseconds
+	LastCaughtUpTime   int64 // the latest time at which the follower counted as caught up, in milliseconds; 0 means never
+	LastFetchTime      int64 // the time of the follower's latest fetch, in milliseconds
 	LastFetchLeaderLEO int64 // the leader's LEO at the time of the follower's latest fetch
 	BrokerEpoch        int64 // the broker epoch in the follower's latest fetch, or Unknown
 }
@@ -143,7 +143,7 @@ const (
 // is unanswered; otherwise the other fields have no meaning.
 type Request struct {
 	Open    bool
-	Current bool // whether the requested change is still pending, as opposed to cancelled by LEADER
+	Current bool // true while the requested change is pending; false once a LEADER command has cancelled it
 	ISR     Set  // the proposed ISR
 	Version int64
 }
@@ -151,7 +151,8 @@ type Request struct {
 // EpochStart is the offset at which a leader epoch begins.
 type EpochStart struct{ Epoch, Offset int64 }
 
-// Produced is an append that was written and is not yet answered.
+// Produced describes the records that one APPEND command wrote. The leader keeps it in State.Waiting until it
+// acknowledges the append.
 type Produced struct {
 	First, Last int64 // the offsets of its first and last records
 	All         bool  // true for acks=all, false for acks=1
@@ -167,8 +168,8 @@ func (s *State) Clone() State {
 
 // A Reply holds what one command prints. Its slices are reused for the next command.
 type Reply struct {
-	Time     int64     // in milliseconds
-	Asked    []Request // the requests sent to the controller; at most one with the correct rules
+	Time     int64     // the time of the command, in milliseconds
+	Asked    []Request // the requests sent to the controller; the correct rules send at most one per command
 	Appended []Appended
 	Fetched  []Fetched // one element after a FETCH, otherwise empty
 	Status   []Line    // one element after a STATUS, otherwise empty
@@ -184,8 +185,10 @@ type Appended struct {
 type Fetched struct {
 	Broker int
 	Error  FetchError
-	HW     int64      // the high watermark; set only if Error is Served
-	Found  EpochStart // if Error is Diverging: the epoch that the leader found, and where it ends
+	HW     int64 // the high watermark; set only if Error is Served
+	// Found is set only if Error is Diverging. It holds the leader epoch that the reply prints, and the offset at which
+	// that epoch ends (not begins) in the leader's log; see Rules.EpochEnd.
+	Found EpochStart
 }
 
 // Line is what STATUS prints.

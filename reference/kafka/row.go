@@ -2,18 +2,19 @@ package kafka
 
 import "isrgrade/reference"
 
-// This file converts a State to and from a row: a flat list of integers that the exhaustive searches
-// use to store and compare states. fields names the numbers in the order in which row writes them. A
-// field's Base is the number of values that it can take.
+// This file converts a State to and from a row: a flat list of integers, in which form the searches for test traces
+// store and compare states. The function fields describes the numbers of a row, in the order in which the function row
+// writes them.
 
-// A search explores a bounded model, in which each field takes only a few values. These constants are
-// the numbers of values.
+// An exhaustive search for test traces explores a bounded model: a small version of the track, in which each number of
+// a row takes only a few values. These constants say how many values each kind of number takes. They become the Base of
+// a [reference.Field].
 const (
-	offsetValues = 3 // 0, 1 or 2 records behind the end of the leader's log
-	ageValues    = 4 // from 0 to just past LAG_MAX, in steps of LAG_MAX/2
+	offsetValues = 3 // an offset is 0, 1 or 2 records behind the end of the leader's log
+	ageValues    = 4 // the age of a timestamp goes from 0 to just past LAG_MAX, in steps of LAG_MAX/2
 	epochValues  = 2
 	flagValues   = 2
-	enumValues   = 3 // of ChangeKind and of Health
+	enumValues   = 3 // ChangeKind and Health have three values each
 )
 
 // A row holds at most this many elements of State.Epochs (where each leader epoch began) and State.Waiting
@@ -23,14 +24,17 @@ const (
 	waitingSlots = 2
 )
 
-// The flag that begins each slot. An unused slot is filled with fixed placeholders.
+// A row has a fixed number of slots for the elements of State.Epochs and of State.Waiting. Each slot begins with one of
+// these flags, which says whether it holds an element. The rest of an unused slot is filled with placeholders, so that
+// equal states have equal rows.
 const slotUnused, slotUsed = 0, 1
 
 // fields describes each number in a row. The partition's own values come first, then the slots for
 // State.Epochs and State.Waiting, then the values of each broker.
 func fields(c *Config) []reference.Field {
 	leo := offsetField("LEO")
-	leo.Base = 1 // all other offsets are measured from it
+	// All other offsets are measured from the leader's log end offset, so this field needs only one value.
+	leo.Base = 1
 	partition := []reference.Field{
 		shown(leo), shown(offsetField("HW")), offsetField("start"), epochField("leader epoch"), epochField("VERSION"),
 		enumField("PENDING"), flagField("request"), flagField("request is current"), epochField("request's version"),
@@ -94,8 +98,8 @@ func row(c *Config, s *State, row []int64) ([]int64, bool) {
 	if len(s.Epochs) > epochSlots || len(s.Waiting) > waitingSlots {
 		return row, false
 	}
-	row = append(row, s.LEO, s.HW, s.Start, s.Epoch, s.Version, int64(s.Pending.Kind), // Start is where the leader epoch began
-		reference.Bit(s.Request.Open), reference.Bit(s.Request.Current), s.Request.Version) // Open: unanswered; Current: not cancelled
+	row = append(row, s.LEO, s.HW, s.Start, s.Epoch, s.Version, int64(s.Pending.Kind),
+		reference.Bit(s.Request.Open), reference.Bit(s.Request.Current), s.Request.Version)
 	for i := range epochSlots {
 		if i < len(s.Epochs) {
 			row = append(row, slotUsed, s.Epochs[i].Epoch, s.Epochs[i].Offset)
@@ -143,7 +147,7 @@ func (r *rowReader) next() int64 {
 
 func (r *rowReader) flag() bool { return r.next() == 1 }
 
-// setRow is the inverse of row.
+// setRow overwrites s with the state that the given row encodes. It is the inverse of the function row.
 func setRow(c *Config, s *State, row []int64) {
 	r := rowReader(row)
 	s.LEO, s.HW, s.Start, s.Epoch, s.Version = r.next(), r.next(), r.next(), r.next(), r.next()

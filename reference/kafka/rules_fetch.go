@@ -1,10 +1,10 @@
 package kafka
 
-// This file implements the correct rules for the FETCH command. The comments cite the Kafka source file
-// and method that each rule models. A broker epoch increases when a broker restarts, and a leader epoch at
-// each election.
+// This file implements the correct rules for the FETCH command. Each comment cites, in parentheses, the Kafka source
+// file and method that the rule models. A FETCH carries two epochs: the follower's broker epoch, which increases when
+// that broker restarts, and the leader epoch, which increases at each election.
 
-// requestedOffset implements Rules.Believes. The leader takes the offset as it was sent.
+// requestedOffset implements Rules.Believes. The leader uses the offset of a FETCH exactly as the follower sent it.
 func requestedOffset(_ *State, offset int64) int64 { return offset }
 
 // leaderEpochError implements Rules.WrongEpoch. A fetch is served only if it carries the current leader
@@ -20,8 +20,9 @@ func leaderEpochError(s *State, epoch int64) FetchError {
 	}
 }
 
-// logsDiverge implements Rules.Diverges. The logs diverge if the leader does not know the follower's
-// last epoch, or if that epoch ended before the fetch offset (Partition.scala, readRecords).
+// logsDiverge implements Rules.Diverges. lastEpoch is the leader epoch of the follower's last record. The two logs
+// diverge if the leader does not know that epoch, or if in the leader's log that epoch ends before the fetch offset
+// (Partition.scala, readRecords).
 func logsDiverge(r *Rules, s *State, lastEpoch, offset int64) bool {
 	found := r.EpochEnd(s, lastEpoch)
 	return found.Epoch < lastEpoch || found.Offset < offset
@@ -32,7 +33,7 @@ func logsDiverge(r *Rules, s *State, lastEpoch, offset int64) bool {
 // else at the leader's LEO (LeaderEpochFileCache.java, endOffsetFor).
 func endOfEpoch(s *State, lastEpoch int64) EpochStart {
 	found := lastEpoch
-	for _, entry := range s.Epochs { // each epoch with its first offset
+	for _, entry := range s.Epochs { // entry.Offset is the first offset of entry.Epoch
 		if entry.Epoch > lastEpoch {
 			return EpochStart{found, entry.Offset}
 		}
@@ -41,8 +42,8 @@ func endOfEpoch(s *State, lastEpoch int64) EpochStart {
 	return EpochStart{found, s.LEO}
 }
 
-// reportFoundEpoch implements Rules.Names. A DIVERGING reply names the epoch that the leader found, not
-// the one that the follower sent (Partition.scala, readRecords).
+// reportFoundEpoch implements Rules.Names. A DIVERGING reply prints the epoch that the leader found in its own log (see
+// endOfEpoch), not the epoch that the follower sent (Partition.scala, readRecords).
 func reportFoundEpoch(found EpochStart, _ int64) EpochStart { return found }
 
 // isStaleBrokerEpoch implements Rules.OldLife. A fetch whose broker epoch is older than the one in the
@@ -53,10 +54,10 @@ func isStaleBrokerEpoch(s *State, broker int, epoch int64) bool {
 	return metadata.Health != Fenced && epoch < metadata.Epoch
 }
 
-// caughtUpTime implements Rules.CaughtUpTime. It returns the follower's new lastCaughtUpTime. A follower
-// that asks for the leader's LEO is caught up now. One that has reached the LEO that the leader had at
-// the previous fetch was caught up at the time of that fetch. Without this second case, a leader that is
-// written to constantly would drop every follower (Replica.java, updateFetchStateOrThrow).
+// caughtUpTime implements Rules.CaughtUpTime. It returns the follower's new lastCaughtUpTime. A follower that asks for
+// the leader's log end offset (LEO) is caught up now. A follower that has only reached the LEO that the leader had at
+// the follower's previous fetch counts as caught up at the time of that fetch. Without this second case, a leader that
+// receives writes constantly would drop every follower from the ISR (Replica.java, updateFetchStateOrThrow).
 func caughtUpTime(s *State, follower int, t, offset int64) int64 {
 	f := &s.Followers[follower]
 	if offset >= s.LEO {

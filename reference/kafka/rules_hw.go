@@ -1,8 +1,7 @@
 package kafka
 
-// This file implements the correct rules for min.insync.replicas and the high watermark (HW). The
-// comments cite the Kafka source file and method that each rule models. State.Pending is a change of the ISR
-// that waits for the controller.
+// This file implements the correct rules for min.insync.replicas and the high watermark (HW). Each comment cites, in
+// parentheses, the Kafka source file and method that the rule models.
 
 // effectiveMinISR implements Rules.MinISR. The effective min.insync.replicas is at most the number of
 // replicas (Partition.scala, effectiveMinIsr).
@@ -35,9 +34,9 @@ func isCaughtUpAndEligible(r *Rules, c *Config, s *State, follower int, t int64)
 	return r.IsCaughtUp(c, s, follower, t) && r.Eligible(s, follower)
 }
 
-// hwLimit returns the offset to which the HW could rise. That is the smallest log end offset (LEO)
-// among the leader, the maximal ISR and the other followers that the HW waits for. An unknown LEO is
-// less than any other (Partition.scala, maybeIncrementLeaderHW).
+// hwLimit returns the offset to which the HW could rise. That is the smallest log end offset (LEO) among the leader,
+// the replicas that Rules.MaximalISR returns, and the other followers for which Rules.WaitsFor is true. An unknown LEO
+// is less than any other, so it keeps the HW from rising (Partition.scala, maybeIncrementLeaderHW).
 func (r *Rules) hwLimit(c *Config, s *State, t int64) int64 {
 	smallest, maximal := s.LEO, r.MaximalISR(s)
 	for follower := range s.Replicas.followers() {

@@ -13,7 +13,7 @@ func nothingPending(s *State) bool { return s.Pending.Kind == NoChange }
 // may have committed those (Partition.scala, isFollowerInSync).
 func reachedHWAndEpochStart(_ *Config, s *State, follower int, _ int64) bool {
 	leo := s.Followers[follower].LEO
-	return leo >= s.HW && leo >= s.Start // Start is where the leader epoch began
+	return leo >= s.HW && leo >= s.Start // s.Start is the offset at which the current leader epoch began
 }
 
 // isEligible implements Rules.Eligible. To join, a follower must be alive and must have fetched with the
@@ -30,8 +30,8 @@ func isCaughtUp(c *Config, s *State, follower int, t int64) bool {
 	return f.LEO == s.LEO || t-f.LastCaughtUpTime <= c.LagMax
 }
 
-// allLateMembers implements Rules.Leaving. A single request removes all members that are not caught up
-// (Partition.scala, maybeShrinkIsr).
+// allLateMembers implements Rules.Leaving. late holds the ISR members that are not caught up, and the leader asks the
+// controller to remove all of them in a single request (Partition.scala, maybeShrinkIsr).
 func allLateMembers(_ *Config, late Set) Set { return late }
 
 // hasCancelledRequest implements Rules.Blocked. It reports whether a request to the controller is still
@@ -40,16 +40,17 @@ func allLateMembers(_ *Config, late Set) Set { return late }
 // OperationNotAttemptedException).
 func hasCancelledRequest(s *State) bool { return s.Request.Open && !s.Request.Current }
 
-// setPending implements Rules.Propose. A proposal leaves the committed ISR unchanged (Partition.scala,
-// prepareIsrExpand and prepareIsrShrink).
+// setPending implements Rules.Propose. It only records the proposed change; the ISR itself stays as it is until the
+// controller accepts the change (Partition.scala, prepareIsrExpand and prepareIsrShrink).
 func setPending(s *State, change Change) { s.Pending = change }
 
-// isAnswerVoid implements Rules.Void. An answer is ignored if its request is no longer Current,
-// that is, if LEADER has cancelled the change (Partition.scala, submitAlterPartition).
+// isAnswerVoid implements Rules.Void. The controller's answer is ignored if a LEADER command has cancelled the
+// requested change, which clears Request.Current (Partition.scala, submitAlterPartition).
 func isAnswerVoid(s *State, _ Answer) bool { return !s.Request.Current }
 
-// outcomeOf implements Rules.OutcomeOf. The kind of error decides whether the change is undone,
-// requested again or left pending (Partition.scala, handleAlterPartitionError).
+// outcomeOf implements Rules.OutcomeOf. The answer OK commits the pending change of the ISR. After any other answer,
+// the kind of error decides whether the change is undone, requested again or left pending (Partition.scala,
+// handleAlterPartitionError).
 func outcomeOf(answer Answer) Outcome {
 	switch answer {
 	case OK:
@@ -67,6 +68,6 @@ func outcomeOf(answer Answer) Outcome {
 // (ReplicationControlManager.java, alterPartition; Partition.scala, handleAlterPartitionUpdate).
 func nextVersion(version int64) int64 { return version + 1 }
 
-// isCommit implements Rules.RaisesAfter. The HW is recomputed when the controller accepts, but not when
-// it refuses (Partition.scala, handleAlterPartitionUpdate: maybeIncrementLeaderHW).
+// isCommit implements Rules.RaisesAfter. The HW is recomputed when the controller accepts a change of the ISR, but not
+// when it answers with an error (Partition.scala, handleAlterPartitionUpdate: maybeIncrementLeaderHW).
 func isCommit(outcome Outcome) bool { return outcome == Commit }

@@ -1,29 +1,32 @@
 package kafka
 
-// This file implements the correct rules for the commands LEADER, BROKER and APPEND. The comments cite
-// the Kafka source file and method that each rule models. The version, Kafka's partition epoch, counts the
-// controller's changes to the partition.
+// This file implements the correct rules for the commands LEADER, BROKER and APPEND. Each comment cites, in
+// parentheses, the Kafka source file and method that the rule models.
 
-// isSameOrNewerVersion implements Rules.Applies. A LEADER command with an older version is ignored, but
-// one with an equal version is applied (Partition.scala, makeLeader: partitionEpoch).
+// isSameOrNewerVersion implements Rules.Applies. The version, which Kafka calls the partition epoch, counts the
+// controller's changes to the partition. A LEADER command with an older version than the leader's is ignored, but one
+// with an equal version is applied (Partition.scala, makeLeader: partitionEpoch).
 func isSameOrNewerVersion(s *State, version int64) bool { return version >= s.Version }
 
-// listedReplicas implements Rules.ReplicasAfter. Followers that are no longer listed are forgotten
-// (Partition.scala, updateAssignmentAndIsr: removedReplicas).
+// listedReplicas implements Rules.ReplicasAfter. The replicas are exactly those that the LEADER command lists, so the
+// leader forgets any follower that the command omits (Partition.scala, updateAssignmentAndIsr: removedReplicas).
 func listedReplicas(_ *State, listed Set) Set { return listed }
 
-// alwaysCancels implements Rules.Cancels. LEADER commits the ISR that it names, which cancels any
-// pending change (Partition.scala, updateAssignmentAndIsr: CommittedPartitionState).
+// alwaysCancels implements Rules.Cancels. The ISR in a LEADER command is already committed by the controller, so the
+// command cancels any change of the ISR that the leader has proposed (Partition.scala, updateAssignmentAndIsr:
+// CommittedPartitionState).
 func alwaysCancels(*State, int64) bool { return true }
 
 // isNewerEpoch implements Rules.Resets. The followers' state is reset only when a new leader epoch
 // begins (Partition.scala, makeLeader: isNewLeaderEpoch).
 func isNewerEpoch(s *State, epoch int64) bool { return epoch > s.Epoch }
 
-// resetFollower implements Rules.Reset. At a new leader epoch, ISR members count as caught up now, and other
-// followers as never caught up (time 0). A leader that is re-elected keeps the followers' LEOs and broker
-// epochs (Replica.java, resetReplicaState). LastFetchLeaderLEO could have any value: it only lets the next
-// fetch raise LastCaughtUpTime to LastFetchTime, and here the two are equal.
+// resetFollower implements Rules.Reset. At a new leader epoch, ISR members count as caught up now, and other followers
+// as never caught up (time 0). A leader that is re-elected keeps the followers' log end offsets and broker epochs
+// (Replica.java, resetReplicaState).
+//
+// The value given to LastFetchLeaderLEO does not affect any reply. That field only decides whether the next fetch
+// raises LastCaughtUpTime to LastFetchTime, and after a reset LastFetchTime is never the later of the two.
 func resetFollower(r *Rules, s *State, follower int, t int64) {
 	f := &s.Followers[follower]
 	caughtUp := int64(0)
@@ -37,9 +40,9 @@ func resetFollower(r *Rules, s *State, follower int, t int64) {
 	f.LastCaughtUpTime, f.LastFetchTime, f.LastFetchLeaderLEO = caughtUp, caughtUp, s.LEO
 }
 
-// appendEpoch implements Rules.EpochsAfter. Before the new epoch is added to the list, any epoch that
-// began at or after the LEO is removed, because it has no records (LeaderEpochFileCache.java, assign:
-// maybeTruncateNonMonotonicEntries).
+// appendEpoch implements Rules.EpochsAfter. Before the new epoch is added to the list in State.Epochs, any epoch that
+// began at or after the leader's log end offset is removed, because it has no records (LeaderEpochFileCache.java,
+// assign: maybeTruncateNonMonotonicEntries).
 func appendEpoch(s *State, epoch int64) []EpochStart {
 	kept := s.Epochs
 	for len(kept) > 0 && kept[len(kept)-1].Offset >= s.LEO {

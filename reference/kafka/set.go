@@ -5,7 +5,7 @@ import (
 	"math/bits"
 )
 
-// Set is a set of brokers, by their index in Config.Brokers.
+// Set is a bit set of brokers. Bit i stands for the broker at index i in Config.Brokers.
 type Set uint64
 
 // SetOf returns the set of the given indices.
@@ -23,7 +23,7 @@ func (s Set) Has(broker int) bool { return s>>broker&1 == 1 }
 // With returns s with broker added.
 func (s Set) With(broker int) Set { return s | 1<<broker }
 
-// Without returns s with the others removed.
+// Without returns the brokers of s that are not in the set others.
 func (s Set) Without(others Set) Set { return s &^ others }
 
 // Size counts the brokers in the set.

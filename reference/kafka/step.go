@@ -3,7 +3,7 @@ package kafka
 // Begin returns the state before the first command, when only the log and the brokers'
 // metadata are known.
 func (r *Rules) Begin(c *Config) State {
-	s := State{LEO: c.Log, HW: c.HW, Version: Unknown, Followers: make([]Follower, len(c.Brokers))} // c.Log is the initial length of the log
+	s := State{LEO: c.Log, HW: c.HW, Version: Unknown, Followers: make([]Follower, len(c.Brokers))}
 	s.Metadata = append(s.Metadata, c.Brokers...)
 	if c.Log > 0 {
 		s.Epochs = []EpochStart{{Epoch: 0, Offset: 0}}
@@ -11,7 +11,7 @@ func (r *Rules) Begin(c *Config) State {
 	return s
 }
 
-// Step applies one command to s and fills reply, reusing its slices.
+// Step applies one command to s, and replaces the contents of reply with the command's output.
 func (r *Rules) Step(c *Config, s *State, command Command, reply *Reply) {
 	reply.Reset()
 	reply.Time = command.Time
@@ -89,7 +89,7 @@ func (e *execution) perform(action Action) bool { return actions[action](e) }
 
 func (e *execution) raiseHW() bool {
 	s := e.state
-	if !e.rules.HWStands(e.rules, e.config, s) { // HWStands: the HW is frozen
+	if !e.rules.HWStands(e.rules, e.config, s) { // unless the HW must stay where it is
 		s.HW = max(s.HW, e.rules.hwLimit(e.config, s, e.command.Time))
 	}
 	return true

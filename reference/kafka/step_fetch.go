@@ -1,14 +1,17 @@
 package kafka
 
-// This file implements the actions of the commands FETCH, CHECK and ANSWER. Each action returns false
-// to skip the remaining actions of its command. The leader only proposes changes of the ISR: FETCH a join,
-// and CHECK a removal. The change is pending until ANSWER brings the controller's decision.
+// This file implements the actions of the commands FETCH, CHECK and ANSWER. An action returns false to skip the
+// remaining actions of its command.
+//
+// The leader cannot change the ISR by itself. At a FETCH it may propose that the follower joins, and at a CHECK that
+// followers leave. The proposed change is pending until an ANSWER command brings the controller's decision.
 
 // checkFetch validates a FETCH, applying the checks in the same order as Kafka. If it refuses the
 // fetch, it replies with the error and ends the command, so that no state changes.
 func (e *execution) checkFetch() bool {
 	e.fetchErr = e.fetchError()
-	if e.fetchErr == Served || e.fetchErr == Diverging && e.rules.CountsDiverging { // CountsDiverging is set only by a mistake
+	// The correct rules stop after a diverging fetch. Only a mistake sets CountsDiverging, and so continues.
+	if e.fetchErr == Served || e.fetchErr == Diverging && e.rules.CountsDiverging {
 		return true
 	}
 	e.answerFetch()
@@ -17,11 +20,12 @@ func (e *execution) checkFetch() bool {
 
 func (e *execution) fetchError() FetchError {
 	s, command := e.state, e.command
-	lastEpoch := command.Last // of the follower's last record
+	lastEpoch := command.Last // the leader epoch of the follower's last record
 	if wrong := e.rules.WrongEpoch(s, command.Epoch); wrong != Served {
 		return wrong
 	}
-	offset := e.rules.Believes(s, command.Offset) // the offset to act on; only mistakes change it
+	// With the correct rules, offset equals command.Offset. Only wrong rules change it.
+	offset := e.rules.Believes(s, command.Offset)
 	switch {
 	case !s.Replicas.Has(command.Broker):
 		return e.rules.Stranger // the error for a broker that is not a replica
@@ -29,7 +33,7 @@ func (e *execution) fetchError() FetchError {
 		return Diverging
 	case offset > s.LEO:
 		return OutOfRange
-	case e.rules.OldLife(s, command.Broker, command.BrokerEpoch): // sent before the follower restarted
+	case e.rules.OldLife(s, command.Broker, command.BrokerEpoch): // the fetch was sent before the follower restarted
 		return NotLeaderOrFollower
 	default:
 		return Served
@@ -42,7 +46,8 @@ func (e *execution) answerFetch() bool {
 	case Served:
 		answer.HW = e.rules.ReportedHW(e.hwBefore, e.state.HW)
 	case Diverging:
-		// Names returns the epoch and end offset that the reply prints.
+		// EpochEnd looks up the epoch of the follower's last record in the leader's log, and Names turns the result
+		// into the epoch and end offset that the reply prints.
 		answer.Found = e.rules.Names(e.rules.EpochEnd(e.state, e.command.Last), e.command.Last)
 	}
 	e.reply.Fetched = append(e.reply.Fetched, answer)
@@ -65,8 +70,8 @@ func (e *execution) recordFetch() bool {
 	return true
 }
 
-// proposeJoin proposes to add the follower if the ISR may expand now, the follower's metadata makes it
-// eligible, and it has reached the required offset.
+// proposeJoin asks the controller to add the fetching follower to the ISR. It does so only if the ISR may expand now,
+// the follower is not a member yet, its metadata allows it to join, and it has fetched enough records.
 func (e *execution) proposeJoin() bool {
 	s, follower := e.state, e.command.Broker
 	if !e.rules.Expands(s) || s.ISR.Has(follower) || !e.rules.Eligible(s, follower) ||
@@ -86,7 +91,7 @@ func (e *execution) raiseHWIfMoved() bool {
 
 func (e *execution) proposeShrink() bool {
 	s, late := e.state, Set(0)
-	if !e.rules.Shrinks(s) { // whether a removal may be proposed now
+	if !e.rules.Shrinks(s) { // no removal from the ISR may be proposed now
 		return true
 	}
 	for follower := range s.ISR.followers() {
@@ -102,14 +107,16 @@ func (e *execution) proposeShrink() bool {
 	return true
 }
 
-// propose asks the controller to change the ISR to the given set. It does nothing if an older request
-// is still unanswered.
+// propose records change as pending, and sends the controller a request for isr, the ISR that results from the change.
+// It does nothing if an older request is still unanswered.
 func (e *execution) propose(change Change, isr Set) {
 	if e.rules.Blocked(e.state) {
 		return
 	}
 	e.rules.Propose(e.state, change)
-	e.sendRequest(Request{Open: true, Current: true, ISR: isr, Version: e.state.Version}) // unanswered, not cancelled
+	// The new request is Open, which means unanswered, and Current, which means that no LEADER command has cancelled
+	// it.
+	e.sendRequest(Request{Open: true, Current: true, ISR: isr, Version: e.state.Version})
 }
 
 func (e *execution) sendRequest(request Request) {
@@ -122,7 +129,9 @@ func (e *execution) sendRequest(request Request) {
 func (e *execution) takeAnswer() bool {
 	s, request := e.state, e.state.Request
 	if !request.Open {
-		return false // a mutant may never have sent the request that this ANSWER responds to
+		// No request is unanswered. That happens only in a mutant, whose wrong rules did not send the request to which
+		// the trace's ANSWER responds.
+		return false
 	}
 	tooLate := e.rules.Void(s, e.command.Answer)
 	s.Request = Request{}

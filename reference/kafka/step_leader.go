@@ -1,8 +1,8 @@
 package kafka
 
-// This file implements the actions of the commands LEADER, BROKER and APPEND. Each action returns false
-// to skip the remaining actions of its command. LEADER brings the controller's list of replicas, ISR and
-// leader epoch, and BROKER a broker's new metadata.
+// This file implements the actions of the commands LEADER, BROKER and APPEND. An action returns false to skip the
+// remaining actions of its command. With LEADER, the controller tells the leader the partition's replicas, ISR and
+// leader epoch. With BROKER, it tells the leader a broker's new metadata.
 
 func (e *execution) takeReplicas() bool {
 	s := e.state
@@ -17,7 +17,8 @@ func (e *execution) takeReplicas() bool {
 	return true
 }
 
-// cancelChange drops the change of the ISR that waits for the controller, whose answer will then be ignored.
+// cancelChange drops the pending change of the ISR when a LEADER command arrives. If the request for that change is
+// still unanswered, the controller's answer will be ignored.
 func (e *execution) cancelChange() bool {
 	if e.rules.Cancels(e.state, e.command.Epoch) {
 		e.state.Pending = Change{}
@@ -34,7 +35,8 @@ func (e *execution) beginEpoch() bool {
 		}
 	}
 	if epoch > s.Epoch {
-		s.Epochs, s.Start = e.rules.EpochsAfter(s, epoch), s.LEO // Start is the offset at which the epoch begins
+		// The new leader epoch begins at the current end of the log.
+		s.Epochs, s.Start = e.rules.EpochsAfter(s, epoch), s.LEO
 	}
 	return true
 }
@@ -52,14 +54,15 @@ func (e *execution) takeBroker() bool {
 }
 
 func (e *execution) refuseAppend() bool {
-	if !e.rules.Refuses(e.rules, e.config, e.state, e.command.All) { // All means acks=all
+	if !e.rules.Refuses(e.rules, e.config, e.state, e.command.All) { // command.All is true for acks=all
 		return true
 	}
 	e.reply.Appended = append(e.reply.Appended, Appended{Refused: true})
 	return false
 }
 
-// writeLog appends the records, and lets the append wait for its acknowledgement.
+// writeLog appends the records of an APPEND command to the log, and adds the append to those that wait for an
+// acknowledgement.
 func (e *execution) writeLog() bool {
 	s := e.state
 	s.Waiting = append(s.Waiting, Produced{First: s.LEO, Last: s.LEO + e.command.Records - 1, All: e.command.All})

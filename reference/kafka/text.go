@@ -20,5 +20,5 @@ func (change Change) Text(c *Config) string {
 	if change.Kind == NoChange {
 		return pendingNone
 	}
-	return string(pendingSigns[change.Kind]) + change.Brokers.Text(c) // "+" or "-", then the ids
+	return string(pendingSigns[change.Kind]) + change.Brokers.Text(c)
 }

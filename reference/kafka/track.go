@@ -10,12 +10,13 @@ import (
 // Machine returns this track's state machine in the form that package reference uses for all tracks.
 func Machine() reference.Machine[Config, State, Rules] {
 	return reference.Machine[Config, State, Rules]{
-		Read:   readConfig,
-		Right:  CorrectRules,
-		Begin:  func(c *Config, rules *Rules) State { return rules.Begin(c) },
-		Step:   step,
-		Clone:  (*State).Clone,
-		Fields: fields, // Fields, Row and SetRow encode a state as numbers, for searches
+		Read:  readConfig,
+		Right: CorrectRules,
+		Begin: func(c *Config, rules *Rules) State { return rules.Begin(c) },
+		Step:  step,
+		Clone: (*State).Clone,
+		// Fields, Row and SetRow flatten a state into numbers, which the searches for test traces store and compare.
+		Fields: fields,
 		Row:    row,
 		SetRow: setRow,
 		View:   view,
@@ -28,7 +29,8 @@ func Machine() reference.Machine[Config, State, Rules] {
 	}
 }
 
-// readConfig is the inverse of [Config.ToGeneric]. config.Lives holds the broker epochs.
+// readConfig converts a header from the form that all tracks share to a Config. It is the inverse of
+// [Config.ToGeneric]. The shared form keeps the broker epochs in its field Lives.
 func readConfig(config *reference.Config) Config {
 	c := Config{
 		LagMax: config.Numbers[numberLagMax], MinISR: config.Numbers[numberMinISR],
@@ -40,10 +42,11 @@ func readConfig(config *reference.Config) Config {
 	return c
 }
 
-// fromGeneric is the inverse of [ToGeneric].
+// fromGeneric converts a command from the form that all tracks share to a Command. It is the inverse of [ToGeneric].
 func fromGeneric(command *reference.Command) Command {
 	args := &command.Args
-	c := Command{Time: command.Time, Last: Unknown} // Last is the epoch of a fetching follower's last record
+	// Last, the leader epoch of the follower's last record, stays Unknown unless the command is a FETCH that gives it.
+	c := Command{Time: command.Time, Last: Unknown}
 	switch command.Verb {
 	case verbLeader:
 		c.Kind, c.Epoch, c.Version = Lead, args[argEpoch], args[argVersion]
@@ -117,8 +120,8 @@ func (c *Config) ToGeneric() *reference.Config {
 	return config
 }
 
-// step executes a command, and converts its output to the lines of Grammar().Replies. Print begins a line of
-// the given kind, and With appends the values of its fields.
+// step executes a command, and appends its output to reply in the form that all tracks share. reply.Print begins a line
+// of one of the kinds in Grammar().Replies, and With and WithList append the values of the line's fields.
 func step(c *Config, s *State, rules *Rules, command *reference.Command, reply *reference.Reply) {
 	var output Reply
 	rules.Step(c, s, fromGeneric(command), &output)
@@ -137,7 +140,9 @@ func step(c *Config, s *State, rules *Rules, command *reference.Command, reply *
 }
 
 func printStatus(reply *reference.Reply, time int64, c *Config, line Line) {
-	pending := append([]int64{int64(line.Pending.Kind)}, line.Pending.Brokers.sortedByID(c)...) // as appendPending reads it
+	// The PENDING field holds the kind of change followed by the brokers, which is the order that appendPending
+	// expects.
+	pending := append([]int64{int64(line.Pending.Kind)}, line.Pending.Brokers.sortedByID(c)...)
 	reply.Print(lineStatus, time).With(line.LEO, line.HW).WithList(line.ISR.sortedByID(c)...).
 		WithList(pending...).With(line.Version, reference.Bit(!line.WritesOK))
 }
@@ -162,7 +167,7 @@ func printFetched(reply *reference.Reply, time int64, fetched Fetched) {
 	}
 }
 
-// sortedByID returns the indices in s, sorted by broker id.
+// sortedByID returns the brokers of s as indices in Config.Brokers, ordered by ascending broker id.
 func (s Set) sortedByID(c *Config) []int64 {
 	var brokers []int64
 	for broker := range s.Each() {

@@ -7,7 +7,8 @@ import (
 	"isrgrade/reference"
 )
 
-// The validator reports a Problem with What is wrong and, as Want, advice on what to write instead.
+// This file implements the input validator. It reports an invalid header or command as a reference.Problem, in which
+// the field What says what is wrong, and the field Want advises what to write instead.
 
 // NewValidator returns an input validator, which checks that each command of a trace is allowed at that
 // point. The validator simulates the correct rules, because a command's validity depends on the
@@ -49,13 +50,13 @@ func (v *validator) Check(generic *reference.Command) *reference.Problem {
 	switch command.Kind {
 	case Lead:
 		return v.checkLeader(command)
-	case Register: // BROKER
+	case Register: // the BROKER command
 		return v.checkBroker(command)
 	case Append:
 		return v.checkAppend(command)
 	case Fetch:
 		return v.checkFetch(command)
-	case Respond: // ANSWER
+	case Respond: // the ANSWER command
 		return v.checkAnswer()
 	default:
 		return nil
@@ -164,7 +165,8 @@ func (v *validator) Take(command *reference.Command) {
 	v.rules.Step(&v.config, &v.state, fromGeneric(command), &v.reply)
 }
 
-// Fields, Row and SetRow encode the state as a list of numbers, for searches (see row.go).
+// Fields describes the numbers into which Row flattens the validator's state, and from which SetRow restores it. The
+// searches for test traces store and compare states in that form (see row.go).
 func (v *validator) Fields() []reference.Field { return fields(&v.config) }
 
 func (v *validator) Row(values []int64) ([]int64, bool) { return row(&v.config, &v.state, values) }

@@ -8,8 +8,8 @@ import (
 	"isrgrade/reference"
 )
 
-// view returns the leader's state for display, as named values (facts). Pending is a change of the ISR that
-// waits for the controller, and Request the message that asks for it.
+// view returns the leader's state for display in reports and the playground: named values of the partition, an entry
+// for each broker, and the appends that wait for an acknowledgement.
 func view(c *Config, s *State) reference.View {
 	v := reference.View{Facts: []reference.Fact{
 		numberFact("HW", s.HW), numberFact("leader epoch", s.Epoch), numberFact("began at", s.Start), numberFact("version", s.Version),
@@ -29,7 +29,7 @@ func (request Request) state() string {
 	switch {
 	case !request.Open:
 		return "none"
-	case request.Current: // LEADER has not cancelled its change
+	case request.Current: // no LEADER command has cancelled the requested change
 		return "unanswered"
 	default:
 		return "unanswered, and void"
@@ -46,7 +46,7 @@ func epochsText(epochs []EpochStart) string {
 
 func brokerView(s *State, broker int) reference.BrokerView {
 	v := reference.BrokerView{
-		Leads: broker == Leader && s.Replicas.Has(Leader), InISR: s.ISR.Has(broker), Also: brokerStatus(s, broker), // Also is an extra status
+		Leads: broker == Leader && s.Replicas.Has(Leader), InISR: s.ISR.Has(broker), Also: brokerStatus(s, broker),
 		LEO: s.LEO, HW: s.HW, Facts: []reference.Fact{numberFact("broker epoch", s.Metadata[broker].Epoch)},
 	}
 	if broker == Leader {
@@ -63,7 +63,8 @@ func brokerView(s *State, broker int) reference.BrokerView {
 	return v
 }
 
-// brokerStatus describes a broker's status apart from its ISR membership.
+// brokerStatus returns a short note to display beside a broker, such as "fenced" or "not a replica", or "" if there is
+// nothing to note. Whether the broker is in the ISR is displayed separately.
 func brokerStatus(s *State, broker int) string {
 	switch health := s.Metadata[broker].Health; {
 	case !s.Replicas.Has(Leader):
@@ -95,5 +96,6 @@ func timeFact(name string, ms int64) reference.Fact {
 	if ms == 0 {
 		return reference.Fact{Name: name, Value: "never"}
 	}
-	return reference.Fact{Name: name, Value: strconv.FormatInt(ms, 10), Past: true} // a past time, shown with its age
+	// The flag Past makes the display also show how long ago the time was.
+	return reference.Fact{Name: name, Value: strconv.FormatInt(ms, 10), Past: true}
 }

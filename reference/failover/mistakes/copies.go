@@ -5,9 +5,8 @@ import (
 	"isrgrade/reference/internal/steplist"
 )
 
-// Words holds a mistake's texts for the student, and Apply changes the rule that Replaces names. In Shows, an
-// example of the mistake, 5, 6 and 7 are brokers, and m1 and m2 are records. r.Steps lists the actions of each
-// command or event.
+// This file defines the mistakes about how followers copy records, and how the high watermarks (HW) of the leader and
+// the followers move. The comment on Mistake explains the fields of an entry.
 
 // copies returns the mistakes about replicating records and moving the high watermark.
 func copies() []Mistake {
@@ -77,7 +76,8 @@ func hwOverAllReplicas() Mistake {
 			Replaces: "Counts",
 		},
 		Apply: func(r *rules) {
-			r.Counts = func(*failover.Broker) bool { return true } // whether the HW waits for the broker
+			// The rule Counts decides whether a follower's LEO limits the HW.
+			r.Counts = func(*failover.Broker) bool { return true }
 		},
 	}
 }

@@ -11,15 +11,15 @@ import (
 // with a different bound or a different order of steps. Decoys are never reported. The diagnosis uses
 // them to tell a mistake in the catalogue from a rule that only resembles that mistake.
 //
-// Some generated variants behave exactly like the correct rules or like a mistake in the catalogue.
-// Such a variant would explain a program's output as well as the real mistake does, and so the
-// diagnosis could not name the mistake. The calls to reference.Except remove these variants by index.
+// The variants of a decoy are generated in loops, and some of them behave exactly like the correct rules or like a
+// named mistake. Such a variant would explain a program's output as well as the named mistake does, and so the
+// diagnosis could not name the mistake. The calls to reference.Except remove these variants by their index.
 
 // A mutation changes the correct rules into wrong ones.
 type mutation = func(*rules)
 
-// decoy returns a catalogue entry whose variants are wrong versions of one rule. replaces names that rule's
-// field in [failover.Rules]. Nameless and Unlisted together mark the entry as a decoy.
+// decoy returns a catalogue entry whose variants are wrong versions of one rule. The argument replaces is the name of
+// that rule's field in [failover.Rules]. The flags Nameless and Unlisted together mark the entry as a decoy.
 func decoy(replaces string, variants ...mutation) Mistake {
 	return Mistake{Words: metadata{Replaces: replaces, Nameless: true, Unlisted: true}, Apply: variants[0], Variants: variants[1:]}
 }
@@ -37,18 +37,20 @@ func decoys() []Mistake {
 		decoy("HWOnStart", func(r *rules) { r.HWOnStart = func(hw int) int { return max(0, hw-1) } }),
 		decoy("LeavesISR", leavingVariants()...),
 		decoy("LeavesOnRestart", func(r *rules) { r.LeavesOnRestart = func(*failover.Config) bool { return true } },
-			func(r *rules) { r.LeavesOnRestart = func(c *failover.Config) bool { return !c.ELR } }), // ELR: eligible leader replicas are enabled
+			// c.ELR is true if eligible leader replicas are enabled, so this variant is the opposite of the correct
+			// rule.
+			func(r *rules) { r.LeavesOnRestart = func(c *failover.Config) bool { return !c.ELR } }),
 		decoy("Joins", reference.Except(joinVariants(), 0, 7, 8)...),
 	}, electionDecoys(), truncationDecoys(), []Mistake{
 		decoy("Steps", reference.Except(stepVariants(), 1, 3, 8, 9, 10, 13, 15, 19, 21, 23, 27)...),
 	})
 }
 
-// A sizeRule reports whether the ISR is large enough for some purpose.
+// A sizeRule reports whether the ISR is large enough. It is the type of the rules AcceptsWrites and MovesHW.
 type sizeRule = func(c *failover.Config, isrSize int) bool
 
-// minSizeVariants returns rules that require a wrong size of the ISR. field selects the rule that they
-// replace.
+// minSizeVariants returns wrong rules that compare the size of the ISR with some other minimum than MIN_ISR. The
+// function field returns a pointer to the rule that they replace.
 func minSizeVariants(field func(*rules) *sizeRule) []mutation {
 	var variants []mutation
 	for _, bound := range []func(c *failover.Config) int{
@@ -68,8 +70,8 @@ func minSizeVariants(field func(*rules) *sizeRule) []mutation {
 	return variants
 }
 
-// hwMemberVariants returns wrong rules for which followers limit the HW. b.Known is a follower's LEO as the
-// leader knows it, and b.Eligible marks a broker outside the ISR that is still safe to elect.
+// hwMemberVariants returns wrong rules for which followers limit the high watermark. In them, b.Known is follower b's
+// log end offset as the leader knows it, and b.Eligible is true if b is outside the ISR but still safe to elect.
 func hwMemberVariants() []mutation {
 	var variants []mutation
 	for _, counts := range []func(b *failover.Broker) bool{
@@ -132,8 +134,8 @@ func leavingVariants() []mutation {
 	return variants
 }
 
-// joinVariants returns variants of the rule for joining the ISR. They differ in the offset that a
-// follower must reach, and in whether it must also reach s.Start, where the leader's epoch began.
+// joinVariants returns wrong rules for when a follower joins the ISR. They differ in the offset that the follower must
+// reach, and in whether the follower must also reach s.Start, the offset at which the leader's epoch began.
 func joinVariants() []mutation {
 	var variants []mutation
 	for i, required := range []func(s *failover.State) int{

@@ -8,10 +8,10 @@ import (
 	"isrgrade/reference/internal/steplist"
 )
 
-// This file defines the decoys for elections, truncation, the order of actions and the eligible leader
-// replicas (ELR), which have left the ISR but are still safe to elect. A decoy is a wrong rule that is never
-// reported; it keeps a similar mistake from being named wrongly. decoy takes the name of a rule and its wrong
-// variants. reference.Except drops, by index, those that behave like the correct rule or like a mistake.
+// This file defines the decoys for elections, truncation, the order of actions and the eligible leader replicas (ELR),
+// which have left the ISR but are still safe to elect. A decoy is a wrong rule that is never reported. If a decoy
+// matches a program better than a similar named mistake does, the diagnosis does not blame that mistake. See decoys.go
+// for the function decoy, and for why reference.Except drops some variants.
 
 func electionDecoys() []Mistake {
 	return []Mistake{
@@ -30,18 +30,19 @@ func electionDecoys() []Mistake {
 			r.ISRAfterUnclean = func(b *failover.Broker, _ bool) bool { return b.Up }
 		}),
 		decoy("StaysEligible", eligibilityVariants()...),
-		decoy("Unclean", func(r *rules) { r.Unclean = func(bool) bool { return true } }, // whether a shutdown counts as unclean
+		// Unclean decides whether a broker's shutdown counts as unclean, which costs it its place in the ELR.
+		decoy("Unclean", func(r *rules) { r.Unclean = func(bool) bool { return true } },
 			func(r *rules) { r.Unclean = func(clean bool) bool { return clean } }),
 	}
 }
 
-// electionVariants returns wrong rules for electing a leader. They choose among the live ISR members by
-// position in REPLICAS, by HW, by log length or by id. better reports whether broker a beats the earlier
-// broker b.
+// electionVariants returns wrong rules for electing a leader. They choose among the ISR members that are up by position
+// in REPLICAS, by high watermark, by log length or by id. Each function better reports whether broker a is a better
+// choice than broker b, which comes earlier in REPLICAS.
 func electionVariants() []mutation {
 	var variants []mutation
 	for _, better := range []func(s *failover.State, a, b int) bool{
-		func(*failover.State, int, int) bool { return true }, // the last in REPLICAS
+		func(*failover.State, int, int) bool { return true }, // this elects the candidate that comes last in REPLICAS
 		func(s *failover.State, a, b int) bool {
 			return distanceFromOldLeader(s, a) < distanceFromOldLeader(s, b)
 		},
@@ -119,8 +120,8 @@ func lossVariants() []mutation {
 	})
 }
 
-// inOrderOfLoss returns all lost records, ordered so that the newly lost ones follow those that were
-// lost earlier.
+// inOrderOfLoss returns the lost records in the order in which they were lost: first those in before, which were lost
+// earlier, and then the remaining records of all.
 func inOrderOfLoss(before, all []failover.Record) []failover.Record {
 	inOrder := slices.Clone(before)
 	for _, record := range all {
@@ -156,8 +157,8 @@ func lostWhere(s *failover.State, isLost func(brokers []failover.Broker, has fun
 	return all
 }
 
-// eligibilityVariants returns wrong rules for whether a broker is in the ELR after a change of the ISR.
-// m.Before and m.After are the sizes of the ISR.
+// eligibilityVariants returns wrong rules for whether a broker is an eligible leader replica (ELR) after a change of
+// the ISR. m.Before and m.After are the sizes of the ISR before and after that change.
 func eligibilityVariants() []mutation {
 	var variants []mutation
 	left := func(m failover.Membership) bool { return m.WasMember && !m.IsMember }
@@ -198,15 +199,17 @@ func truncationDecoys() []Mistake {
 	}
 }
 
-// epochEndVariants returns rules that find the right epoch, but a wrong end offset.
+// epochEndVariants returns wrong versions of the rule EndOf, which looks up the epoch of a follower's last record in
+// the leader's log. They all find the right epoch, but return a wrong offset for its end.
 func epochEndVariants() []mutation {
-	correctRule := failover.CorrectRules().EndOf // where an epoch ends in the leader's log
+	correctRule := failover.CorrectRules().EndOf
 	var variants []mutation
 	for _, end := range []func(s *failover.State, leader *failover.Broker, end int) int{
 		func(_ *failover.State, _ *failover.Broker, end int) int { return max(0, end-1) },
 		func(_ *failover.State, leader *failover.Broker, end int) int { return min(end+1, leader.LEO()) },
 		func(_ *failover.State, leader *failover.Broker, end int) int { return min(end, leader.HW) },
-		func(s *failover.State, _ *failover.Broker, end int) int { return min(end, s.Start) }, // the start of the leader's epoch
+		// s.Start is the offset at which the leader's current epoch began.
+		func(s *failover.State, _ *failover.Broker, end int) int { return min(end, s.Start) },
 	} {
 		variants = append(variants, func(r *rules) {
 			r.EndOf = func(s *failover.State, leader *failover.Broker, epoch int32) failover.EpochEnd {

@@ -2,10 +2,12 @@ package mistakes
 
 import "isrgrade/reference/failover"
 
-// Words holds a mistake's texts for the student, and Apply changes the rule that Replaces names. In Shows, an
-// example of the mistake, 5, 6 and 7 are brokers, and m1 and m2 are records. LOG=0:m1 is a log with m1 in
-// epoch 0, and LOG=- an empty one. In the rules, followerEnd is the epoch of the follower's last record with
-// its LEO, and leaderEnd is where that epoch, or the latest one before it, ends in the leader's log.
+// This file defines the mistakes about a follower whose log diverges from the leader's. The comment on Mistake explains
+// the fields of an entry.
+//
+// In the rules, followerEnd holds the epoch of the follower's last record and the follower's log end offset. leaderEnd
+// holds the greatest epoch of the leader that is not above the follower's, and the offset at which that epoch ends in
+// the leader's log.
 
 // divergence returns the mistakes about detecting and handling diverging logs.
 func divergence() []Mistake {
@@ -101,7 +103,8 @@ func divergenceCountsAsFetch() Mistake {
 	}
 }
 
-// copiedLogs returns the mistakes about a log's state after a copy or a truncation.
+// copiedLogs returns the mistakes that leave a broker in a wrong state after it has copied records or truncated its
+// log.
 func copiedLogs() []Mistake { return []Mistake{recordsRestamped(), hwAboveLog()} }
 
 func recordsRestamped() Mistake {

@@ -5,9 +5,9 @@ import (
 	"isrgrade/reference/internal/steplist"
 )
 
-// Words holds a mistake's texts for the student, and Apply changes the rule that Replaces names. In Shows, an
-// example of the mistake, 5, 6 and 7 are brokers, and m1 and m2 are records. REPLICAS lists the brokers in
-// order of preference. r.Steps.Elect lists the ways to find a leader, and r.Steps.Up the actions of START.
+// This file defines the mistakes in choosing a new leader. The right choice is the first broker of the REPLICAS header
+// line that is up and in the ISR. r.Steps.Elect lists where an election looks for a candidate, and r.Steps.Up lists the
+// actions of START. The comment on Mistake explains the fields of an entry.
 
 // candidates returns the mistakes about which broker is elected.
 func candidates() []Mistake {
@@ -104,13 +104,15 @@ func longestLogOfAll() Mistake {
 	}
 }
 
-// longestLog returns the candidate with the longest log, or the first of several that tie.
+// longestLog returns the index of the broker with the longest log among those for which isCandidate is true. If several
+// tie, it returns the one that comes first in REPLICAS.
 func longestLog(s *failover.State, isCandidate func(*failover.Broker) bool) int {
 	return bestBroker(s, isCandidate, func(a, b int) bool { return s.Brokers[a].LEO() > s.Brokers[b].LEO() })
 }
 
-// bestBroker returns the index of the best candidate, or [failover.Nobody] if there is none. better
-// reports whether broker a beats broker b, which comes earlier in REPLICAS.
+// bestBroker returns the index of the best broker among those for which isCandidate is true, or [failover.Nobody] if
+// there is none. The function better reports whether broker a is a better choice than broker b, which comes earlier in
+// REPLICAS.
 func bestBroker(s *failover.State, isCandidate func(*failover.Broker) bool, better func(a, b int) bool) int {
 	best := failover.Nobody
 	for i := range s.Brokers {

@@ -5,10 +5,11 @@ import (
 	"isrgrade/reference/internal/steplist"
 )
 
-// Words holds a mistake's texts for the student, and Apply changes the rule that Replaces names. In Shows, an
-// example of the mistake, 5, 6 and 7 are brokers, and m1 and m2 are records. "-" means none. A Membership is
-// one broker's part in a change of the ISR, whose size goes from Before to After. r.Steps.Elect lists the ways
-// to find a leader.
+// This file defines the mistakes about the eligible leader replicas (ELR) and the last known leader, which matter only
+// in traces with "ELR on". The comment on Mistake explains the fields of an entry.
+//
+// The rule StaysEligible is called for each broker when a broker joins or leaves the ISR. Its argument m describes that
+// broker, and m.Before and m.After are the sizes of the ISR before and after the change.
 
 // eligible returns the mistakes about which brokers are in the ELR. The ELR (eligible leader replicas)
 // holds the brokers that have left the ISR but are still safe to elect.
@@ -85,7 +86,9 @@ func elrSurvivesCrash() Mistake {
 			Replaces: "Unclean",
 		},
 		Apply: func(r *rules) {
-			r.Unclean = func(bool) bool { return false } // whether a shutdown counts as unclean
+			// The rule Unclean decides whether a broker's shutdown counts as unclean, which costs it its place in the
+			// ELR.
+			r.Unclean = func(bool) bool { return false }
 		},
 	}
 }
@@ -155,7 +158,8 @@ func restartStaysInISR() Mistake {
 	}
 }
 
-// lastLeader returns the mistakes about electing the last known leader.
+// lastLeader returns the mistakes about electing the last known leader, which is the broker that led when the ISR
+// became empty.
 func lastLeader() []Mistake {
 	return []Mistake{lastLeaderNotElected(), lastLeaderThoughDead(), lastLeaderBeforeELR()}
 }
@@ -196,7 +200,8 @@ func lastLeaderThoughDead() Mistake {
 			Replaces: "LastToLead",
 		},
 		Apply: func(r *rules) {
-			r.LastToLead = func(s *failover.State) int { return s.Last } // the broker that led when the ISR became empty
+			// s.Last is the broker that led when the ISR became empty. The correct rule also checks that it is up.
+			r.LastToLead = func(s *failover.State) int { return s.Last }
 		},
 	}
 }

@@ -2,8 +2,8 @@ package mistakes
 
 import "isrgrade/reference/failover"
 
-// Words holds a mistake's texts for the student, and Apply changes the rule that Replaces names. In Shows, an
-// example of the mistake, 5, 6 and 7 are brokers, and m1 and m2 are records.
+// This file defines wrong versions of the rule NextEpoch. In the correct rule, the leader epoch increases at each
+// change of leader, and at no other time. The comment on Mistake explains the fields of an entry.
 
 // epochs returns the mistakes about when the leader epoch increases.
 func epochs() []Mistake {

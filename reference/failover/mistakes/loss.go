@@ -2,9 +2,9 @@ package mistakes
 
 import "isrgrade/reference/failover"
 
-// Words holds a mistake's texts for the student, and Apply changes the rule that Replaces names. In Shows, an
-// example of the mistake, 5, 6 and 7 are brokers, and m1 and m2 are records. LOST lists the acknowledged
-// records that a new leader lacked; the rule LostTo computes it at an election.
+// This file defines the mistakes about the ELECT command, and about the field LOST of STATUS. That field lists the
+// acknowledged records that a broker lacked when it became leader, and the rule LostTo updates it at each election. The
+// comment on Mistake explains the fields of an entry.
 
 // loss returns the mistakes about which records are reported as lost.
 func loss() []Mistake { return []Mistake{lostCountsUnacknowledged(), lostForgiven()} }

@@ -5,10 +5,9 @@ import (
 	"isrgrade/reference/internal/steplist"
 )
 
-// Words holds a mistake's texts for the student, and Apply changes the rule that Replaces names. In Shows, an
-// example of the mistake, 5, 6 and 7 are brokers, and m1 and m2 are records. The ELR (eligible leader
-// replicas) is an optional list of brokers that left the ISR but are safe to elect. r.Steps lists the actions
-// of each command: Down for CRASH and STOP, and Up for START.
+// This file defines the mistakes about the ISR and the high watermark when a broker goes down or comes back.
+// r.Steps.Down lists the actions of CRASH and STOP, and r.Steps.Up lists those of START. The comment on Mistake
+// explains the fields of an entry.
 
 // members returns the mistakes about brokers that go down and come back.
 func members() []Mistake {

@@ -2,10 +2,9 @@ package mistakes
 
 import "isrgrade/reference/failover"
 
-// Words holds a mistake's texts for the student, and Apply changes the rule that Replaces names. In Shows, an
-// example of the mistake, 5, 6 and 7 are brokers, and m1 and m2 are records.
+// This file defines the mistakes of the stage 7-min-isr. The comment on Mistake explains the fields of an entry.
 
-// minISR returns the mistakes that show when MIN_ISR, Kafka's min.insync.replicas, is above 1.
+// minISR returns the mistakes that belong to the stage in which MIN_ISR, Kafka's min.insync.replicas, is above 1.
 func minISR() []Mistake {
 	return []Mistake{hwBelowMinISR(), minISRUnchecked(), rejoinAtHWOnly()}
 }

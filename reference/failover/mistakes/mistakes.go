@@ -18,7 +18,12 @@ import (
 	"isrgrade/reference/failover"
 )
 
-// Mistake is one entry of the catalogue.
+// Mistake is one entry of the catalogue. Its field Words holds the texts for the student. The function Apply makes the
+// mistake, by changing the field of [failover.Rules] that Replaces names. Many mistakes edit the field Steps, which
+// lists the actions of each command or event; see [failover.Steps].
+//
+// The text Shows gives an example of the mistake. In it, 5, 6 and 7 are brokers, m1 and m2 are records, "LOG=0:m1" is a
+// log that holds m1 with epoch 0, and "-" stands for an empty list or for no broker.
 type Mistake = reference.Mistake[failover.Rules]
 
 type (
@@ -26,7 +31,7 @@ type (
 	rules    = failover.Rules
 )
 
-// The topics, in the order of the catalogue.
+// The topics under which the catalogue groups its mistakes, in the order of the catalogue.
 const (
 	Copies     = "Copies and the high watermark"
 	Members    = "Members of the ISR"
@@ -47,11 +52,15 @@ func All() []Mistake {
 	)
 }
 
-// Model returns the track's model: its grammar, input validator, rules and catalogue. Besides the mistakes,
-// the diagnosis gets rules that imitate an unfinished program, and decoys (wrong rules that it never reports).
+// Model returns the track's model: its grammar, input validator, rules and catalogue. Besides the named mistakes, the
+// catalogue has two kinds of entries that the diagnosis uses but never reports as mistakes: rules that imitate an
+// unfinished program (unwritten.go), and decoys (decoys.go).
 func Model() *reference.Model {
-	const stepsField = "Steps" // mistakes modify this field in part, so several of them can be combined
+	// Mistakes edit the lists of actions in Rules.Steps instead of replacing them, so several mistakes that change this
+	// field can be combined.
+	const stepsField = "Steps"
 	model := reference.NewModel(failover.Grammar(), failover.NewValidator, failover.Machine(), slices.Concat(All(), unwrittenStages(), decoys()), stepsField)
-	model.Broken = failover.BrokenPromise // explains output that violates the main invariant
+	// Broken tells the student if the program's output reports a lost record where no record may be lost.
+	model.Broken = failover.BrokenPromise
 	return model
 }

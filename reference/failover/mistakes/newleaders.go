@@ -5,9 +5,9 @@ import (
 	"isrgrade/reference/internal/steplist"
 )
 
-// Words holds a mistake's texts for the student, and Apply changes the rule that Replaces names. In Shows, an
-// example of the mistake, 5, 6 and 7 are brokers, and m1 and m2 are records. r.Steps.Lead lists the actions
-// for when a broker becomes leader, and Vacate those for when none does.
+// This file defines the mistakes about what happens right after an election. r.Steps.Lead lists the actions for when a
+// broker becomes leader, and r.Steps.Vacate lists the actions for when the partition is left without a leader. The
+// comment on Mistake explains the fields of an entry.
 
 // newLeaders returns the mistakes about the state with which a new leader begins.
 func newLeaders() []Mistake {

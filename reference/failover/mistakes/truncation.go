@@ -5,10 +5,11 @@ import (
 	"isrgrade/reference/internal/steplist"
 )
 
-// Words holds a mistake's texts for the student, and Apply changes the rule that Replaces names. In Shows, an
-// example of the mistake, 5, 6 and 7 are brokers, and m1 and m2 are records. LOG=0:m1 is a log with m1 in
-// epoch 0, and LOG=- an empty one. r.Steps lists the actions of each command or event: Up for START, Lead for
-// a new leader, and Diverge for a fetch whose log differs from the leader's.
+// This file defines the mistakes about when and where a follower truncates its log. The comment on Mistake explains the
+// fields of an entry.
+//
+// Of the lists of actions in r.Steps, Up is for START, Lead is for a broker that becomes leader, and Diverge is for a
+// fetch by a follower whose log diverges from the leader's.
 
 // truncationToHW returns the mistakes in which a follower truncates its log to its high watermark, or
 // does not truncate at all.
@@ -99,8 +100,8 @@ func noTruncation() Mistake {
 	}
 }
 
-// truncationOffsets returns the remaining mistakes about truncation. In most of them, a follower
-// whose log diverges from the leader's log truncates to the wrong offset.
+// truncationOffsets returns the mistakes about truncation that truncationToHW does not cover. In most of them, a
+// follower whose log diverges from the leader's log truncates to the wrong offset.
 func truncationOffsets() []Mistake {
 	return []Mistake{
 		truncateToLeaderLEO(), truncateToHWOnDivergence(), truncateEverything(),
@@ -125,7 +126,8 @@ func truncateToLeaderLEO() Mistake {
 			Replaces: "EndOf",
 		},
 		Apply: func(r *rules) {
-			r.EndOf = func(_ *failover.State, leader *failover.Broker, epoch int32) failover.EpochEnd { // where the epoch ends in the leader's log
+			// The rule EndOf returns the offset at which the follower's last epoch ends in the leader's log.
+			r.EndOf = func(_ *failover.State, leader *failover.Broker, epoch int32) failover.EpochEnd {
 				return failover.EpochEnd{Epoch: epoch, End: leader.LEO()}
 			}
 		},
@@ -194,7 +196,8 @@ func truncateWholeEpoch() Mistake {
 			Replaces: "TruncatesTo",
 		},
 		Apply: truncatesTo(func(b *failover.Broker, _ failover.EpochEnd) int {
-			return b.EndOf(b.Log[b.LEO()-1].Epoch - 1).End // the end of the epoch before its last
+			// The follower's last epoch begins where all earlier epochs end.
+			return b.EndOf(b.Log[b.LEO()-1].Epoch - 1).End
 		}),
 	}
 }

@@ -5,10 +5,12 @@ import (
 	"isrgrade/reference/internal/steplist"
 )
 
-// unwrittenStages returns mutations that imitate a program in which the student has not yet written one
-// stage of the exercise, as in the starter programs. Each removes the rules that its stage introduces.
-// They are Nameless: never reported as mistakes. r.Steps lists the actions of each command or event:
-// Down for CRASH and STOP, Up for START, and Lead for a new leader.
+// unwrittenStages returns catalogue entries that each imitate a program in which the student has not yet written one
+// stage of the exercise, as in the starter programs. Each entry removes the rules that its stage introduces. The
+// entries are marked Nameless, so the diagnosis never reports them as mistakes.
+//
+// Of the lists of actions in r.Steps, Down is for CRASH and STOP, Up is for START, and Lead is for a broker that
+// becomes leader.
 func unwrittenStages() []Mistake {
 	unwritten := func(stage string, apply func(*failover.Rules)) Mistake {
 		return Mistake{Words: metadata{ID: stage, Stage: stage, Replaces: "Steps", Nameless: true}, Apply: apply}
@@ -31,7 +33,8 @@ func unwrittenStages() []Mistake {
 			r.PreferredMayLead = func(*failover.Broker) bool { return false }
 			r.UncleanMayLead = func(*failover.State) bool { return false }
 		}),
-		unwritten("8-elr", func(r *failover.Rules) { // ignores eligible leader replicas, as under "ELR off"
+		// A program without this stage ignores the eligible leader replicas, as if every header said "ELR off".
+		unwritten("8-elr", func(r *failover.Rules) {
 			r.LeavesISR = func(_ *failover.Config, s *failover.State) bool { return s.ISRSize() > 1 }
 			r.LeavesOnRestart = func(*failover.Config) bool { return false }
 			r.StaysEligible = func(*failover.Config, failover.Membership) bool { return false }

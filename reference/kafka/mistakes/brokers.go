@@ -2,11 +2,10 @@ package mistakes
 
 import "isrgrade/reference/kafka"
 
-// Words holds a mistake's texts for the student, where LessonSays tells what Kafka does instead. Apply changes
-// the rule that Replaces names. Shows abbreviates a trace: "LEADER 5,6" lists the replicas, of which 5 leads;
-// "+250" waits 250 ms; "FETCH 6 0" is a fetch by broker 6 from offset 0; "6@-1" gives a broker epoch one below
-// the current one. A broker epoch rises at each restart. The rule Eligible says whether the metadata lets a
-// follower join the ISR, and OldLife whether a fetch is refused as sent before a restart.
+// This file defines the mistakes about a broker's health and its broker epoch, which increases at each restart. Most of
+// them change one of two rules: Eligible, which decides whether a follower's metadata lets it join the ISR, and
+// OldLife, which refuses a fetch that was sent before the follower restarted. The comment on Mistake explains the
+// fields of an entry.
 
 // brokers returns the mistakes about broker metadata.
 func brokers() []Mistake {

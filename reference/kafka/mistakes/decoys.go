@@ -9,20 +9,21 @@ import (
 // with a different bound or a different order of steps. Decoys are never reported. The diagnosis uses
 // them to tell a mistake in the catalogue from a rule that only resembles that mistake.
 //
-// Some generated variants behave exactly like the correct rules or like a mistake in the catalogue.
-// Such a variant would explain a program's output as well as the real mistake does, and so the
-// diagnosis could not name the mistake. The calls to reference.Except remove these variants by index.
+// The variants of a decoy are generated in loops, and some of them behave exactly like the correct rules or like a
+// named mistake. Such a variant would explain a program's output as well as the named mistake does, and so the
+// diagnosis could not name the mistake. The calls to reference.Except remove these variants by their index.
 
 // A mutation changes the correct rules into wrong ones.
 type mutation = func(*kafka.Rules)
 
-// decoy returns a catalogue entry whose variants are wrong versions of one rule. replaces names that rule's
-// field in [kafka.Rules]. Nameless and Unlisted together mark the entry as a decoy.
+// decoy returns a catalogue entry whose variants are wrong versions of one rule. The argument replaces is the name of
+// that rule's field in [kafka.Rules]. The flags Nameless and Unlisted together mark the entry as a decoy.
 func decoy(replaces string, variants ...mutation) Mistake {
 	return Mistake{Words: metadata{Replaces: replaces, Nameless: true, Unlisted: true}, Apply: variants[0], Variants: variants[1:]}
 }
 
-// wrappingDecoy is like decoy, for variants that wrap the existing rule instead of replacing it.
+// wrappingDecoy is like decoy, but for variants that call the existing rule and alter its result, instead of replacing
+// it. Such a decoy can be combined with a mistake that replaces the same rule.
 func wrappingDecoy(wraps string, variants ...mutation) Mistake {
 	entry := decoy(wraps, variants...)
 	entry.Bends = true
@@ -35,14 +36,17 @@ func decoys() []Mistake {
 		wrappingDecoy("CaughtUpTime", caughtUpTimeGuards()...),
 		decoy("FetchTime", reference.Except(fetchTimeVariants(), 3)...),
 		decoy("LEOAfter", followerLEOVariants()...),
-		decoy("Believes", reference.Except(fetchOffsetVariants(), 2)...), // the offset that a fetch is taken to have
+		// Believes returns the offset that the leader uses for a fetch.
+		decoy("Believes", reference.Except(fetchOffsetVariants(), 2)...),
 		decoy("IsCaughtUp", reference.Except(isCaughtUpVariants(), 5, 11, 14, 15, 17)...),
-		decoy("Reached", reference.Except(joinOffsetVariants(), 0, 1, 2, 11, 12, 19, 21, 23, 24, 29, 30, 31)...), // enough records to join
+		// Reached decides whether a follower has fetched enough records to join the ISR.
+		decoy("Reached", reference.Except(joinOffsetVariants(), 0, 1, 2, 11, 12, 19, 21, 23, 24, 29, 30, 31)...),
 		decoy("Eligible", reference.Except(eligibilityVariants(), 2, 16, 17, 18, 19)...),
 		decoy("Leaving", leavingVariants()...),
 		decoy("OutcomeOf", reference.Except(outcomeVariants(), 17, 20, 22)...),
 		decoy("TakeMetadata", reference.Except(metadataUpdateVariants(), 3, 5)...),
-		decoy("OldLife", reference.Except(brokerEpochCheckVariants(), 0, 4)...), // a fetch from before a restart
+		// OldLife decides whether a fetch is refused because it was sent before the follower restarted.
+		decoy("OldLife", reference.Except(brokerEpochCheckVariants(), 0, 4)...),
 		decoy("Reset", reference.Except(resetVariants(), 3)...),
 		decoy("Refuses", refusalVariants()...),
 		decoy("Answered", acknowledgementVariants()...),
@@ -53,17 +57,20 @@ func decoys() []Mistake {
 		decoy("WrongEpoch", reference.Except(epochErrorVariants(), 2, 5, 10)...),
 		decoy("Diverges", divergenceVariants()...),
 		decoy("EpochEnd", epochEndVariants()...),
-		decoy("Stranger", nonReplicaErrorVariants()...), // the error for a non-replica
+		// Stranger is the error for a fetch by a broker that is not a replica.
+		decoy("Stranger", nonReplicaErrorVariants()...),
 		decoy("ReportedHW", reportedHWVariants()...),
 		decoy("VersionAfter", func(r *kafka.Rules) { r.VersionAfter = func(version int64) int64 { return version + 2 } }),
 		decoy(stepsField, reference.Except(stepVariants(), 0, 2, 10, 12, 13, 18, 22, 23, 24, 25, 26, 28, 31)...),
 	}
 }
 
-// A threshold computes an offset that a decoy requires a follower to reach.
+// A threshold returns an offset that follower f must reach under a decoy, for example to count as caught up or to join
+// the ISR.
 type threshold func(s *kafka.State, f *kafka.Follower) int64
 
-// The indices of the basic thresholds in the result of thresholds.
+// These constants are the indices of the first six elements in the slice that thresholds returns. Each is named after
+// the offset that its threshold computes.
 const (
 	atPreviousLeaderLEO = iota // the leader's log end offset (LEO) at the follower's previous fetch
 	atHW
@@ -73,7 +80,8 @@ const (
 	atHalfLeaderLEO
 )
 
-// thresholds returns the basic thresholds, followed by some of them shifted by a few records.
+// thresholds returns the offsets with which the decoys compare a follower's progress. The first six are plain values,
+// such as the HW. The rest are the first four of these again, each shifted by -2, -1 and +1 records.
 func thresholds() []threshold {
 	all := []threshold{
 		atPreviousLeaderLEO: func(_ *kafka.State, f *kafka.Follower) int64 { return f.LastFetchLeaderLEO },
@@ -91,9 +99,9 @@ func thresholds() []threshold {
 	return all
 }
 
-// caughtUpTimeVariants returns wrong rules for lastCaughtUpTime. In the correct rule, a follower that
-// reaches the offset at which the leader's log ended at its previous fetch was caught up at the time of
-// that fetch. The variants require a different offset, or use the current time.
+// caughtUpTimeVariants returns wrong rules for lastCaughtUpTime. In the correct rule, a follower that is behind the
+// leader counts as caught up at the time of its previous fetch, if it has reached the offset at which the leader's log
+// ended then. The variants require a different offset, or use the time of the current fetch, or both.
 func caughtUpTimeVariants() []mutation {
 	var variants []mutation
 	for kind, required := range thresholds() {
@@ -128,7 +136,8 @@ func caughtUpTimeGuards() []mutation {
 		func(s *kafka.State, i int, _ int64) bool { return s.Followers[i].LEO != kafka.Unknown },
 		func(s *kafka.State, i int, offset int64) bool { return offset > s.Followers[i].LEO },
 		func(s *kafka.State, _ int, offset int64) bool { return offset >= s.HW },
-		func(s *kafka.State, _ int, _ int64) bool { return s.Pending.Kind == kafka.NoChange }, // no ISR change awaits the controller
+		// This condition holds while no change of the ISR waits for the controller.
+		func(s *kafka.State, _ int, _ int64) bool { return s.Pending.Kind == kafka.NoChange },
 		func(s *kafka.State, i int, _ int64) bool { return s.Metadata[i].Health == kafka.Alive },
 	} {
 		variants = append(variants, func(r *kafka.Rules) {
@@ -144,8 +153,7 @@ func caughtUpTimeGuards() []mutation {
 	return variants
 }
 
-// fetchTimeVariants returns wrong rules in which only some fetches of follower i update its
-// lastFetchTime.
+// fetchTimeVariants returns wrong rules in which only some of a follower's fetches, or none, update its lastFetchTime.
 func fetchTimeVariants() []mutation {
 	var variants []mutation
 	for _, counts := range []func(s *kafka.State, i int, offset int64) bool{
@@ -166,7 +174,8 @@ func fetchTimeVariants() []mutation {
 	return variants
 }
 
-// followerLEOVariants returns wrong rules for the follower's LEO after a fetch, given its old LEO.
+// followerLEOVariants returns wrong rules for the log end offset (LEO) that the leader stores for a follower after a
+// fetch. In each formula, old is the LEO that was stored before, and offset is the offset of the fetch.
 func followerLEOVariants() []mutation {
 	var variants []mutation
 	for _, leo := range []func(s *kafka.State, old, offset int64) int64{
@@ -216,7 +225,9 @@ func isCaughtUpVariants() []mutation {
 	for _, limit := range limits {
 		for kind, required := range thresholds() {
 			if kind == atPreviousLeaderLEO || kind == atOwnLEO || kind == atLeaderLEO {
-				continue // these three unshifted thresholds get no variant; the leader's LEO is used below
+				// These three thresholds are used only in their shifted forms. The rules further down compare with the
+				// leader's exact LEO.
+				continue
 			}
 			add(func(c *kafka.Config, s *kafka.State, f *kafka.Follower, now int64) bool {
 				return f.LEO >= required(s, f) || now-f.LastCaughtUpTime <= limit(c.LagMax)

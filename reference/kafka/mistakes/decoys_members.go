@@ -2,14 +2,13 @@ package mistakes
 
 import "isrgrade/reference/kafka"
 
-// This file defines the decoys for joining and leaving the ISR, for broker metadata and for the controller's
-// answers. A decoy is a wrong rule that is never reported; it keeps a similar mistake from being named
-// wrongly. A mutation is a function that changes the rules. A broker epoch rises each time that a broker
-// restarts.
+// This file defines the decoys for joining and leaving the ISR, for broker metadata and for the controller's answers. A
+// decoy is a wrong rule that is never reported. If a decoy matches a program better than a similar named mistake does,
+// the diagnosis does not blame that mistake. The function decoys in decoys.go adds them to the catalogue.
 
-// joinOffsetVariants returns variants of Reached, the rule for whether a follower has enough records to join
-// the ISR. They differ in the required offset, and in whether it must also reach s.Start, where the leader
-// epoch began.
+// joinOffsetVariants returns wrong versions of the rule Reached, which decides whether a follower has fetched enough
+// records to join the ISR. They differ in the offset that the follower must reach, and in whether the follower must
+// also reach s.Start, the offset at which the leader epoch began.
 func joinOffsetVariants() []mutation {
 	var variants []mutation
 	for kind, required := range thresholds() {
@@ -69,8 +68,9 @@ func eligibilityVariants() []mutation {
 	return variants
 }
 
-// leavingVariants returns wrong rules for which followers CHECK removes: only the last late one, all
-// late ones but the first, or every follower.
+// leavingVariants returns wrong rules for which followers CHECK removes from the ISR, given the set late of the members
+// that are not caught up. They remove only the last member of that set, all of its members but the first, or every
+// follower.
 func leavingVariants() []mutation {
 	return []mutation{
 		func(r *kafka.Rules) {
@@ -84,7 +84,7 @@ func leavingVariants() []mutation {
 		},
 		func(r *kafka.Rules) {
 			r.Leaving = func(_ *kafka.Config, late kafka.Set) kafka.Set {
-				if first := late & -late; late != first { // first is the lowest set bit
+				if first := late & -late; late != first { // late & -late keeps only the broker with the lowest index
 					return late.Without(first)
 				}
 				return late
@@ -102,8 +102,8 @@ func leavingVariants() []mutation {
 	}
 }
 
-// outcomeVariants returns wrong rules for the effect of the controller's answer. Each changes the effect
-// of one answer, or gives all errors the same effect.
+// outcomeVariants returns wrong rules for what the controller's answer does to the pending change of the ISR. Each rule
+// changes the effect of one answer, or gives all errors the same effect.
 func outcomeVariants() []mutation {
 	correct := kafka.CorrectRules().OutcomeOf
 	var variants []mutation
@@ -162,8 +162,9 @@ func metadataUpdateVariants() []mutation {
 	return variants
 }
 
-// brokerEpochCheckVariants returns wrong variants of OldLife, the rule that refuses a fetch from before the
-// follower's restart. They go by its health or broker epoch.
+// brokerEpochCheckVariants returns wrong versions of the rule OldLife, which refuses a fetch that was sent before the
+// follower restarted. They differ in how they compare the fetch's broker epoch with the one in the metadata, and in how
+// the follower's health affects the decision.
 func brokerEpochCheckVariants() []mutation {
 	var variants []mutation
 	for _, refused := range []func(broker kafka.Broker, epoch int64) bool{

@@ -7,12 +7,12 @@ import (
 	"isrgrade/reference/kafka"
 )
 
-// This file defines the decoys for appends, the HW, leader epochs and the order of actions. A decoy is a wrong
-// rule that is never reported; it keeps a similar mistake from being named wrongly. A mutation is a function
-// that changes the rules. State.Pending is a change of the ISR that waits for the controller.
+// This file defines the decoys for appends, the high watermark (HW), leader epochs and the order of actions. A decoy is
+// a wrong rule that is never reported. If a decoy matches a program better than a similar named mistake does, the
+// diagnosis does not blame that mistake. The function decoys in decoys.go adds them to the catalogue.
 
-// refusalVariants returns wrong rules for when an APPEND is refused. Most add a reason to the correct
-// one.
+// refusalVariants returns wrong rules for when an APPEND is refused. Most of them refuse whenever the correct rule
+// does, and also in one other situation. The last two refuse too rarely.
 func refusalVariants() []mutation {
 	var variants []mutation
 	correct := kafka.CorrectRules().Refuses
@@ -48,8 +48,8 @@ func refusalVariants() []mutation {
 	})
 }
 
-// acknowledgementVariants returns wrong rules for when an append p is acknowledged. p.First and p.Last are its
-// offsets, and p.All means acks=all.
+// acknowledgementVariants returns wrong rules for when an append p is acknowledged. p.First and p.Last are the offsets
+// of the append's first and last records, and p.All is true for acks=all.
 func acknowledgementVariants() []mutation {
 	var variants []mutation
 	for _, answered := range []func(s *kafka.State, p kafka.Produced) bool{
@@ -207,8 +207,9 @@ func epochErrorVariants() []mutation {
 	return variants
 }
 
-// divergenceVariants returns wrong rules for whether a follower's log diverges. lastEpoch is the epoch
-// of its last record. found is the leader's latest epoch not above that one, and the offset at which it ends.
+// divergenceVariants returns wrong rules for whether a follower's log diverges from the leader's. In each of them,
+// lastEpoch is the leader epoch of the follower's last record. found holds the greatest epoch in the leader's log that
+// is not above lastEpoch, and the offset at which that epoch ends.
 func divergenceVariants() []mutation {
 	var variants []mutation
 	for _, diverges := range []func(s *kafka.State, found kafka.EpochStart, lastEpoch, offset int64) bool{
@@ -237,7 +238,8 @@ func divergenceVariants() []mutation {
 	return variants
 }
 
-// epochEndVariants returns rules that find the right epoch, but a wrong end offset.
+// epochEndVariants returns wrong versions of the rule EpochEnd, which looks up the epoch of a follower's last record in
+// the leader's log. They all find the right epoch, but return a wrong offset for its end.
 func epochEndVariants() []mutation {
 	correct := kafka.CorrectRules().EpochEnd
 	var variants []mutation
@@ -276,7 +278,8 @@ func epochEndVariants() []mutation {
 func nonReplicaErrorVariants() []mutation {
 	var variants []mutation
 	for _, err := range []kafka.FetchError{kafka.Served, kafka.FencedEpoch, kafka.OutOfRange} {
-		variants = append(variants, func(r *kafka.Rules) { r.Stranger = err }) // the error for a fetch by a non-replica
+		// The rule Stranger is the error for a fetch by a broker that is not a replica.
+		variants = append(variants, func(r *kafka.Rules) { r.Stranger = err })
 	}
 	return variants
 }

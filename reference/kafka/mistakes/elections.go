@@ -5,11 +5,8 @@ import (
 	"isrgrade/reference/kafka"
 )
 
-// Words holds a mistake's texts for the student, where LessonSays tells what Kafka does instead. Apply changes
-// the rule that Replaces names. Shows abbreviates a trace: "LEADER 5,6" lists the replicas, of which 5 leads;
-// "+250" waits 250 ms; "FETCH 6 0" is a fetch by broker 6 from offset 0; "epoch+1" and "version+1" are
-// relative to the current values. The version counts the controller's changes to the partition. A change of
-// the ISR is pending from the leader's request (ALTER_PARTITION) until the controller's ANSWER.
+// This file defines the mistakes about the LEADER command, with which the controller tells the leader the partition's
+// replicas, ISR, leader epoch and version. The comment on Mistake explains the fields of an entry.
 
 // elections returns the mistakes in handling the LEADER command.
 func elections() []Mistake {
@@ -36,7 +33,8 @@ func joinIgnoresEpochStart() Mistake {
 			Replaces: "Reached",
 		},
 		Apply: func(r *kafka.Rules) {
-			r.Reached = func(_ *kafka.Config, s *kafka.State, follower int, _ int64) bool { // enough records to join
+			// The rule Reached decides whether a follower has fetched enough records to join the ISR.
+			r.Reached = func(_ *kafka.Config, s *kafka.State, follower int, _ int64) bool {
 				return s.Followers[follower].LEO >= s.HW
 			}
 		},
@@ -168,7 +166,8 @@ func reelectionNoReset() Mistake {
 			Replaces: "Resets",
 		},
 		Apply: func(r *kafka.Rules) {
-			r.Resets = func(s *kafka.State, _ int64) bool { return s.Version == kafka.Unknown } // only at the first LEADER
+			// The version is Unknown only until the first LEADER, so no later LEADER resets the followers.
+			r.Resets = func(s *kafka.State, _ int64) bool { return s.Version == kafka.Unknown }
 		},
 	}
 }
@@ -236,7 +235,8 @@ func lateAnswerCounts() Mistake {
 				"proposed ISR anyway?",
 			Replaces: "Void",
 		},
-		// Void reports whether an answer is ignored. A request is Current unless LEADER has cancelled its change.
+		// The rule Void decides whether the controller's answer is ignored. The main form of this mistake ignores no
+		// answer. The variant ignores an error, but not an OK, that arrives after LEADER has cancelled the change.
 		Apply: func(r *kafka.Rules) { r.Void = func(*kafka.State, kafka.Answer) bool { return false } },
 		Variants: []func(*kafka.Rules){func(r *kafka.Rules) {
 			r.Void = func(s *kafka.State, answer kafka.Answer) bool { return !s.Request.Current && answer != kafka.OK }

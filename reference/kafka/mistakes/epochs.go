@@ -2,11 +2,9 @@ package mistakes
 
 import "isrgrade/reference/kafka"
 
-// Words holds a mistake's texts for the student, where LessonSays tells what Kafka does instead. Apply changes
-// the rule that Replaces names. Shows abbreviates a trace: "LEADER 5,6" lists the replicas, of which 5 leads;
-// "+250" waits 250 ms; "FETCH 6 0" is a fetch by broker 6 from offset 0. "epoch-1" (the leader epoch that the
-// follower knows), "last-1" (the epoch of its last record), "version+1" and "7@+1" (its broker epoch) are
-// relative to the leader's current values.
+// This file defines the mistakes about the leader epochs in a FETCH: the epoch that the follower believes to be
+// current, and the epoch of the follower's last record, from which the leader detects a diverging log. The comment on
+// Mistake explains the fields of an entry.
 
 // leaderEpochs returns the mistakes in checking a fetch's leader epoch and sender.
 func leaderEpochs() []Mistake {
@@ -105,7 +103,8 @@ func strangerServedAsUnknownReplica() Mistake {
 			Hint:     "A broker that is not a replica gets UNKNOWN_LEADER_EPOCH. Do you print NOT_LEADER_OR_FOLLOWER for it?",
 			Replaces: "Stranger",
 		},
-		Apply: func(r *kafka.Rules) { r.Stranger = kafka.NotLeaderOrFollower }, // the error for a broker that is not a replica
+		// The rule Stranger is the error for a fetch by a broker that is not a replica.
+		Apply: func(r *kafka.Rules) { r.Stranger = kafka.NotLeaderOrFollower },
 	}
 }
 
@@ -174,7 +173,8 @@ func divergingEndIsLEO() Mistake {
 		},
 		Apply: func(r *kafka.Rules) {
 			r.EpochEnd = func(s *kafka.State, lastEpoch int64) kafka.EpochStart {
-				return kafka.EpochStart{Epoch: lastEpoch, Offset: s.LEO} // here Offset is where the epoch ends
+				// In the result of EpochEnd, Offset is the end of the epoch and not its start.
+				return kafka.EpochStart{Epoch: lastEpoch, Offset: s.LEO}
 			}
 		},
 		Variants: []func(*kafka.Rules){func(r *kafka.Rules) {
@@ -203,7 +203,7 @@ func divergingEchoesEpoch() Mistake {
 			Replaces: "Names",
 		},
 		Apply: func(r *kafka.Rules) {
-			// Names returns the epoch and end offset that a DIVERGING reply prints.
+			// The rule Names returns the epoch and end offset that a DIVERGING reply prints.
 			r.Names = func(found kafka.EpochStart, lastEpoch int64) kafka.EpochStart {
 				return kafka.EpochStart{Epoch: lastEpoch, Offset: found.Offset}
 			}

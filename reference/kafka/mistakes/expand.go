@@ -5,11 +5,9 @@ import (
 	"isrgrade/reference/kafka"
 )
 
-// Words holds a mistake's texts for the student, where LessonSays tells what Kafka does instead. Apply changes
-// the rule that Replaces names. Shows abbreviates a trace: "LEADER 5,6" lists the replicas, of which 5 leads;
-// "+250" waits 250 ms; "FETCH 6 0" is a fetch by broker 6 from offset 0. A change of the ISR is pending from
-// the leader's request (ALTER_PARTITION) until the controller's ANSWER. An outsider is a follower outside the
-// ISR. The rule Reached says whether it has enough records to join.
+// This file defines the mistakes about followers that join the ISR. A join is pending from the leader's request
+// (ALTER_PARTITION) until the controller's ANSWER. Several mistakes change the rule Reached, which decides whether a
+// follower has fetched enough records to join. The comment on Mistake explains the fields of an entry.
 
 // expand returns the mistakes about when a follower joins the ISR.
 func expand() []Mistake {
@@ -101,7 +99,8 @@ func joinWhilePending() Mistake {
 				"a change is pending?",
 			Replaces: "Expands",
 		},
-		Apply: func(r *kafka.Rules) { r.Expands = func(*kafka.State) bool { return true } }, // whether a join may be proposed now
+		// The rule Expands decides whether the leader may now propose adding a follower to the ISR.
+		Apply: func(r *kafka.Rules) { r.Expands = func(*kafka.State) bool { return true } },
 	}
 }
 
@@ -153,7 +152,8 @@ func hwOfCommittedISR() Mistake {
 				"the smallest LEO?",
 			Replaces: "MaximalISR",
 		},
-		Apply: func(r *kafka.Rules) { r.MaximalISR = func(s *kafka.State) kafka.Set { return s.ISR } }, // the replicas that limit the HW
+		// The rule MaximalISR returns the replicas whose LEOs limit the HW.
+		Apply: func(r *kafka.Rules) { r.MaximalISR = func(s *kafka.State) kafka.Set { return s.ISR } },
 	}
 }
 
@@ -196,7 +196,8 @@ func acksAllByLEOs() Mistake {
 			Replaces: "Answered",
 		},
 		Apply: func(r *kafka.Rules) {
-			r.Answered = func(s *kafka.State, p kafka.Produced) bool { return !p.All || allMembersHave(s, p.Last) } // All means acks=all
+			// p.All is true for an append with acks=all, and p.Last is the offset of the append's last record.
+			r.Answered = func(s *kafka.State, p kafka.Produced) bool { return !p.All || allMembersHave(s, p.Last) }
 		},
 	}
 }

@@ -5,12 +5,10 @@ import (
 	"isrgrade/reference/kafka"
 )
 
-// Words holds a mistake's texts for the student, where LessonSays tells what Kafka does instead. Apply changes
-// the rule that Replaces names. Shows abbreviates a trace: "LEADER 5,6" lists the replicas, of which 5 leads;
-// "+250" waits 250 ms; "FETCH 6 0" is a fetch by broker 6 from offset 0. In the rules, p is an append: p.All
-// means acks=all, and p.Last is its last offset.
+// This file defines the mistakes of the first three stages, which cover APPEND, FETCH and acks=all. The comment on
+// Mistake explains the fields of an entry.
 
-// log returns the mistakes of stage 1-log. fetch and acks return those of the next two stages.
+// log returns the mistakes of the stage 1-log, in which the leader has no followers yet.
 func log() []Mistake {
 	return []Mistake{hwNotAtAppend()}
 }
@@ -56,7 +54,8 @@ func beyondEndIsEnd() Mistake {
 			Replaces: "Believes",
 		},
 		Apply: func(r *kafka.Rules) {
-			r.Believes = func(s *kafka.State, offset int64) int64 { return min(offset, s.LEO) } // the offset that the leader acts on
+			// The rule Believes returns the offset that the leader uses for a fetch.
+			r.Believes = func(s *kafka.State, offset int64) int64 { return min(offset, s.LEO) }
 		},
 	}
 }

@@ -2,10 +2,8 @@ package mistakes
 
 import "isrgrade/reference/kafka"
 
-// Words holds a mistake's texts for the student, where LessonSays tells what Kafka does instead. Apply changes
-// the rule that Replaces names. Shows abbreviates a trace: "LEADER 5,6" lists the replicas, of which 5 leads;
-// "+250" waits 250 ms; "FETCH 6 0" is a fetch by broker 6 from offset 0. A change of the ISR is pending from
-// the leader's request (ALTER_PARTITION) until the controller's ANSWER.
+// This file defines the mistakes about min.insync.replicas, which a trace's header calls MIN_ISR. The comment on
+// Mistake explains the fields of an entry.
 
 // minISR returns the mistakes about min.insync.replicas.
 func minISR() []Mistake {
@@ -31,7 +29,8 @@ func hwBelowMinISR() Mistake {
 			Replaces: "HWStands",
 		},
 		Apply: func(r *kafka.Rules) {
-			r.HWStands = func(*kafka.Rules, *kafka.Config, *kafka.State) bool { return false } // whether the HW is frozen
+			// The rule HWStands decides whether the HW must stay where it is, regardless of the LEOs.
+			r.HWStands = func(*kafka.Rules, *kafka.Config, *kafka.State) bool { return false }
 		},
 	}
 }
@@ -76,7 +75,8 @@ func minISROfMaximal() Mistake {
 			Replaces: "InSync",
 		},
 		Apply: func(r *kafka.Rules) {
-			r.InSync = func(s *kafka.State) int64 { // the number that min ISR is compared with
+			// The rule InSync returns the number of replicas that is compared with MIN_ISR.
+			r.InSync = func(s *kafka.State) int64 {
 				if s.Pending.Kind == kafka.Expand {
 					return (s.ISR | s.Pending.Brokers).Size()
 				}

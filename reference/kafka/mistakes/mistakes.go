@@ -17,7 +17,15 @@ import (
 	"isrgrade/reference/kafka"
 )
 
-// Mistake is one entry of the catalogue.
+// Mistake is one entry of the catalogue. Its field Words holds the texts for the student; in this track, the text
+// LessonSays states what Kafka does instead of the mistake. The function Apply makes the mistake, by changing the field
+// of [kafka.Rules] that Replaces names.
+//
+// The text Shows gives an example as an abbreviated trace. "LEADER 5,6" lists the replicas, of which broker 5 leads.
+// "+250" lets 250 ms pass before the command. "FETCH 6 0" is a fetch by broker 6 from offset 0. Signed numbers
+// elsewhere are relative to the leader's current values: "6@-1" is broker 6 with a broker epoch one below the current
+// one, and likewise "version+1", "epoch-1" (a leader epoch) and "last-1" (the leader epoch of the follower's last
+// record).
 type Mistake = reference.Mistake[kafka.Rules]
 
 // metadata holds the texts of a mistake, and the name of the rule that it replaces.
@@ -35,12 +43,13 @@ const (
 	topicEpochs    = "Epochs"
 )
 
-// stepsField names the field of kafka.Rules that lists the actions of each command. It is the only
-// field that mistakes modify in part; they replace any other field as a whole.
+// stepsField names the field of kafka.Rules that lists the actions of each command. Mistakes edit those lists instead
+// of replacing them, so several mistakes that change this field can be combined.
 const stepsField = "Steps"
 
-// Model returns the track's model: its grammar, input validator, rules and catalogue. Besides the mistakes,
-// the diagnosis gets rules that imitate an unfinished program, and decoys (wrong rules that it never reports).
+// Model returns the track's model: its grammar, input validator, rules and catalogue. Besides the named mistakes, the
+// catalogue has two kinds of entries that the diagnosis uses but never reports as mistakes: rules that imitate an
+// unfinished program (unwritten.go), and decoys (decoys.go).
 func Model() *reference.Model {
 	return reference.NewModel(kafka.Grammar(), kafka.NewValidator, kafka.Machine(), slices.Concat(All(), unwrittenStages(), decoys()), stepsField)
 }

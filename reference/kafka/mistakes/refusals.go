@@ -6,11 +6,10 @@ import (
 	"isrgrade/reference/kafka"
 )
 
-// Words holds a mistake's texts for the student, where LessonSays tells what Kafka does instead. Apply changes
-// the rule that Replaces names. Shows abbreviates a trace: "LEADER 5,6" lists the replicas, of which 5 leads;
-// "+250" waits 250 ms; "FETCH 6 0" is a fetch by broker 6 from offset 0. A change of the ISR is pending from
-// the leader's request (ALTER_PARTITION) until the controller's ANSWER. The answer's outcome is to Commit or
-// Undo the change, to Retry the request, or to let the change Stay pending.
+// This file defines the mistakes about the errors with which the controller can answer a request to change the ISR.
+// Most of them change the rule OutcomeOf, which maps an answer to its effect on the requested change: the leader
+// commits the change (kafka.Commit), drops it (Undo), requests it again (Retry), or leaves it pending (Stay). The
+// comment on Mistake explains the fields of an entry.
 
 // refusals returns the mistakes in handling the controller's errors.
 func refusals() []Mistake {
@@ -128,7 +127,8 @@ func hwAtRefusal() Mistake {
 	}
 }
 
-// withOutcome returns a rule that maps each of the given answers to outcome, and leaves the others to correct.
+// withOutcome returns a wrong version of the rule OutcomeOf. It maps each of the given answers of the controller to
+// outcome, and passes every other answer to the function correct.
 func withOutcome(correct func(kafka.Answer) kafka.Outcome, outcome kafka.Outcome, answers ...kafka.Answer) func(kafka.Answer) kafka.Outcome {
 	return func(answer kafka.Answer) kafka.Outcome {
 		if slices.Contains(answers, answer) {

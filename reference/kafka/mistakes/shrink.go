@@ -2,11 +2,12 @@ package mistakes
 
 import "isrgrade/reference/kafka"
 
-// Words holds a mistake's texts for the student, where LessonSays tells what Kafka does instead. Apply changes
-// the rule that Replaces names. Shows abbreviates a trace: "LEADER 5,6" lists the replicas, of which 5 leads;
-// "+250" waits 250 ms; "FETCH 6 0" is a fetch by broker 6 from offset 0. CHECK proposes to remove late
-// followers from the ISR. The caught-up rule has two branches: a follower is caught up now if it asks for the
-// leader's LEO, and was caught up at its previous fetch if it has reached the leader's LEO of that time.
+// This file defines the mistakes about CHECK, which proposes to remove from the ISR the followers that are not caught
+// up. The comment on Mistake explains the fields of an entry.
+//
+// Some names refer to the two branches of the rule for lastCaughtUpTime. In the first branch, a follower that asks for
+// the leader's log end offset (LEO) is caught up now. In the second, a follower that has reached the LEO that the
+// leader had at the follower's previous fetch was caught up at the time of that fetch.
 
 // shrink returns the mistakes about when a follower is caught up, and when CHECK removes it.
 func shrink() []Mistake {
@@ -198,7 +199,8 @@ func checkWhilePending() Mistake {
 			Hint:     "CHECK proposes a change only if nothing is pending. Does your CHECK send a request while a change is pending?",
 			Replaces: "Shrinks",
 		},
-		Apply: func(r *kafka.Rules) { r.Shrinks = func(*kafka.State) bool { return true } }, // whether a removal may be proposed now
+		// The rule Shrinks decides whether CHECK may now propose removing followers from the ISR.
+		Apply: func(r *kafka.Rules) { r.Shrinks = func(*kafka.State) bool { return true } },
 	}
 }
 

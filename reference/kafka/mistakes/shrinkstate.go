@@ -2,10 +2,9 @@ package mistakes
 
 import "isrgrade/reference/kafka"
 
-// Words holds a mistake's texts for the student, where LessonSays tells what Kafka does instead. Apply changes
-// the rule that Replaces names. Shows abbreviates a trace: "LEADER 5,6" lists the replicas, of which 5 leads;
-// "+250" waits 250 ms; "FETCH 6 0" is a fetch by broker 6 from offset 0. A change of the ISR is pending from
-// the leader's request (ALTER_PARTITION) until the controller's ANSWER.
+// This file continues shrink.go with more mistakes of the stage 4-shrink. In their texts, a change of the ISR is
+// "pending" from the leader's request (ALTER_PARTITION) until the controller's ANSWER. The comment on Mistake explains
+// the fields of an entry.
 
 // shrinkState returns the mistakes of stage 4-shrink that concern the leader's stored state, such as
 // the initial values for each follower and the ISR change that is waiting for the controller.
@@ -108,7 +107,8 @@ func hwOfProposedISR() Mistake {
 			Replaces: "MaximalISR",
 		},
 		Apply: func(r *kafka.Rules) {
-			r.MaximalISR = func(s *kafka.State) kafka.Set { // the replicas that limit the HW
+			// The rule MaximalISR returns the replicas whose LEOs limit the HW.
+			r.MaximalISR = func(s *kafka.State) kafka.Set {
 				if s.Pending.Kind == kafka.Expand {
 					return s.ISR | s.Pending.Brokers
 				}
@@ -132,7 +132,8 @@ func hwNotAtAnswer() Mistake {
 			Hint:     "ANSWER OK changes the ISR and then raises the HW. Does your ANSWER leave the HW unchanged?",
 			Replaces: "RaisesAfter",
 		},
-		Apply: func(r *kafka.Rules) { r.RaisesAfter = func(kafka.Outcome) bool { return false } }, // whether an answer recomputes the HW
+		// The rule RaisesAfter decides whether the leader recomputes the HW after the controller's answer.
+		Apply: func(r *kafka.Rules) { r.RaisesAfter = func(kafka.Outcome) bool { return false } },
 	}
 }
 

@@ -5,9 +5,10 @@ import (
 	"isrgrade/reference/kafka"
 )
 
-// unwrittenStages returns mutations that imitate a program in which the student has not yet written one stage
-// of the exercise, as in the starter programs. They are Nameless: never reported as mistakes. Stage 7 needs
-// none, because a program that lacks it behaves like one with some mistakes from the catalogue.
+// unwrittenStages returns catalogue entries that each imitate a program in which the student has not yet written one
+// stage of the exercise, as in the starter programs. The entries are marked Nameless, so the diagnosis never reports
+// them as mistakes. Stage 7 needs no entry, because a program that lacks that stage behaves like one that makes several
+// of the named mistakes.
 func unwrittenStages() []Mistake {
 	unwritten := func(stage string, apply func(*kafka.Rules)) Mistake {
 		return Mistake{Words: metadata{ID: stage, Stage: stage, Replaces: stepsField, Nameless: true}, Apply: apply}
@@ -15,13 +16,15 @@ func unwrittenStages() []Mistake {
 	return []Mistake{
 		unwritten("2-fetch", leaderAlone),
 		unwritten("3-acks", func(r *kafka.Rules) {
-			r.Answered = func(_ *kafka.State, p kafka.Produced) bool { return !p.All } // acks=all is never answered
+			// An append with acks=all is never acknowledged.
+			r.Answered = func(_ *kafka.State, p kafka.Produced) bool { return !p.All }
 		}),
 		unwritten("4-shrink", func(r *kafka.Rules) { r.Steps.Check = nil }),
 		unwritten("5-expand", func(r *kafka.Rules) { r.Steps.Fetch = steplist.Without(r.Steps.Fetch, kafka.ProposeJoin) }),
 		unwritten("6-min-isr", func(r *kafka.Rules) {
 			r.Refuses = func(*kafka.Rules, *kafka.Config, *kafka.State, bool) bool { return false }
-			r.HWStands = func(*kafka.Rules, *kafka.Config, *kafka.State) bool { return false } // the HW is never frozen
+			// The HW keeps rising even if the ISR is smaller than MIN_ISR.
+			r.HWStands = func(*kafka.Rules, *kafka.Config, *kafka.State) bool { return false }
 		}),
 		unwritten("8-epochs", func(r *kafka.Rules) {
 			r.Applies = func(*kafka.State, int64) bool { return true } // no LEADER is ignored as outdated

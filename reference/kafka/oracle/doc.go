@@ -7,6 +7,6 @@
 // file MANIFEST records the Kafka version, the random seed, and the hashes of the jars and of
 // Oracle.java.
 //
-// Oracle.java writes every record to a real log, so a case whose log exceeds a million records is not
-// replayed and has no stored reply. The handout names those cases.
+// Oracle.java writes every record to a real log, so a case whose log exceeds a million records is not replayed and has
+// no stored reply. The handout, docs/kafka.md, names those cases.
 package oracle
