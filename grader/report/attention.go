@@ -16,9 +16,10 @@ type (
 	StageScore = attention.StageScore
 	// ClaimedMistake is a mistake that the diagnosis found in a submission: a [result.Claim] without its explanations.
 	ClaimedMistake = attention.ClaimedMistake
-	// Index is the input for the page of a class.
+	// Index holds the data from which [WriteIndex] writes the page of a class, including a [Summary] of each submission.
 	Index = attention.Index
-	// Notices holds what the instructor should know about a run, apart from its results.
+	// Notices holds what the instructor should know about a run of batch apart from the students' results, such as warnings
+	// about the settings or the cases.
 	Notices = attention.Notices
 	// Attention lists what an instructor should check before releasing grades.
 	Attention = attention.Attention
@@ -32,11 +33,13 @@ type (
 	SheetRow = uploaded.Row
 	// Status is what a learning platform says about a submission.
 	Status = decision.Status
-	// Facts are what the instructor can see of one student after a run.
+	// Facts are what the instructor can see of one student after a run of batch, and so the basis of a [Decision].
 	Facts = decision.Facts
-	// A Decision is what the instructor has decided about a student, by command or with an override.
+	// A Decision is what the instructor has decided about a student's grade, with "isrgrade decide" or with an override in
+	// grading.yaml.
 	Decision = decision.Decision
-	// An Outcome is what a decision means today.
+	// An Outcome is the result of evaluating a [Decision] against the student's current [Facts], which may have changed since
+	// the decision was made.
 	Outcome = decision.Outcome
 	// An Entry is a line of the list "Needs your attention" that comes from a decision or a grade sheet, and not from a result.
 	Entry = decision.Entry
@@ -55,22 +58,26 @@ const (
 	KindMissingProgram  = decision.KindMissingProgram
 )
 
-// UploadTitle is the title of the concern that asks for "grades fill".
+// UploadTitle is the title of the [Concern] that warns that the learning platform may lack some students' final scores, and
+// asks the instructor to run "isrgrade grades fill".
 const UploadTitle = attention.UploadTitle
 
-// NeedsAttention returns what the instructor should check in a class. The argument sheet is the zero
-// value, except for a grade sheet that the class has not stored.
+// NeedsAttention returns the list "Needs your attention": what the instructor should check in a class. To include the
+// problems of a grade sheet that is not yet stored in class.Notices, pass them as sheet; otherwise pass the zero value.
 func NeedsAttention(class Index, sheet SheetGaps) Attention {
 	return attention.NeedsAttention(class, sheet)
 }
 
-// DecideCommand returns the shell command that gives flags to "isrgrade decide" for a student of the output folder out.
+// DecideCommand returns the shell command "isrgrade decide" for the student with the given id in the output folder out. The
+// argument flags is appended to the command as it is.
 func DecideCommand(out, id, flags string) string { return attention.DecideCommand(out, flags, id) }
 
-// EntryKeys identifies, for each student's id, the entries that a decision can settle.
+// EntryKeys returns, by student id, the keys of the student's entries in the list "Needs your attention" that a decision made
+// now would settle.
 func EntryKeys(class Index) map[string][]string { return attention.EntryKeys(class) }
 
-// Advice explains how to use the lines for grading.yaml.
+// Advice returns a sentence that tells the instructor how to settle an entry of the list "Needs your attention" with an
+// override in the settings file configFile. The argument out is the output folder.
 //
 // Deprecated: Use [AttentionEntry.Command].
 func Advice(configFile, out string) string {

@@ -25,7 +25,7 @@ type distributionView struct {
 type barSegment struct {
 	Level, Name string // the CSS class of the score level, and its name
 	Count       int
-	X, Width    int // out of barWidth
+	X, Width    int // the left edge and width of the segment; the whole bar is barWidth wide
 }
 
 // Dimensions of the histogram, in viewBox units.
@@ -33,7 +33,7 @@ const (
 	binWidth     = 60
 	binHeight    = 140
 	binMargin    = 4
-	minBarHeight = 2 // of a bin that is not empty
+	minBarHeight = 2 // keeps the bar of a bin with few submissions visible
 )
 
 func binViews(bins [numBins]int) []binView {
@@ -68,7 +68,8 @@ func distributionViews(all []stageDistribution, students int) []distributionView
 			x := before * barWidth / students
 			before += count
 			views[i].Parts = append(views[i].Parts, barSegment{
-				Level: "h" + strconv.Itoa(level), Name: levelNames[level], Count: count, X: x, Width: before*barWidth/students - x, // style.css colors h0 to h3
+				// Level becomes one of the CSS classes h0 to h3, to which style.css gives colors.
+				Level: "h" + strconv.Itoa(level), Name: levelNames[level], Count: count, X: x, Width: before*barWidth/students - x,
 			})
 		}
 	}

@@ -7,7 +7,7 @@ import (
 
 // duplicateGroup is a group of submissions that are the same program.
 type duplicateGroup struct {
-	Members   []int // indexes into the class
+	Members   []int // indexes into the slice of the class's summaries
 	SameBytes bool  // whether even their comments and whitespace are identical
 }
 

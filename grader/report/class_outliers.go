@@ -48,7 +48,7 @@ func outliers(class []Summary, use func(Summary) int64) []outlier {
 func byLanguage(class []Summary) map[string][]int {
 	members := map[string][]int{}
 	for i, submission := range class {
-		if submission.PeakRSSKB > 0 { // it used memory, so it ran
+		if submission.PeakRSSKB > 0 { // a submission that never ran has no peak memory
 			members[submission.Language] = append(members[submission.Language], i)
 		}
 	}

@@ -34,12 +34,12 @@ type indexView struct {
 	Bins             []binView
 	Stages           []distributionView
 	Mistakes         []countView
-	Clusters         []countView // groups with the same unexplained output
+	Clusters         []countView // groups of submissions with the same wrong output, which the diagnosis cannot explain
 	Copies           []duplicatesView
 	Date             string
 	CPU, Memory      []outlierView
 	FirstRows        []rowView   // the rows that are rendered on load
-	LaterRows        [][]rowView // the other rows, in chunks
+	LaterRows        [][]rowView // the remaining rows, which the page's script adds in chunks of chunkRows
 	MinSampleSize    int
 	Attention        []concernView
 	HasCommands      bool
@@ -74,14 +74,16 @@ type overrideView struct {
 
 // countView is a group of submissions, drawn as a bar.
 type countView struct {
-	ID, Title       string
-	Count           int
-	Members, Likely []person // for a mistake: where it is certain, and where only likely
-	Percent         int      // Count as a percentage of the largest count
+	ID, Title string
+	Count     int
+	// Members are the submissions in the group. For a mistake, Members are those for which the diagnosis is certain, and
+	// Likely those for which it calls the mistake only "likely".
+	Members, Likely []person
+	Percent         int // Count as a percentage of the largest count
 }
 
 type duplicatesView struct {
-	What    string // how alike they are, in words
+	What    string // how alike the submissions are, such as "identical"
 	Members []person
 }
 
@@ -95,7 +97,7 @@ type rowView struct {
 	Verdict  string
 	Passed   bool
 	Score    result.Points
-	Adjusted string // shown below the score
+	Adjusted string // a remark below a score that the instructor changed; see adjustment
 	IsLate   bool
 	Cells    []stageCell
 	Mistakes []string
@@ -127,7 +129,7 @@ func newIndexView(frame html.Frame, index Index) indexView {
 		Memory: outlierViews(class, people, minExtraKiB, func(s Summary) int64 { return s.PeakRSSKB },
 			func(kib int64) string { return html.Megabytes(kib) + " MiB" }),
 	}
-	if len(class) > 0 { // a class has one track
+	if len(class) > 0 { // all submissions of a class are graded on the same track
 		view.Exercise = class[0].Track
 	}
 	attention := NeedsAttention(index, SheetGaps{})
@@ -152,7 +154,8 @@ func concernViews(attention Attention, people []person) []concernView {
 	for i, concern := range attention {
 		views[i].Title = strings.ToUpper(concern.Title[:1]) + concern.Title[1:]
 		views[i].Count = len(concern.Entries)
-		// The page does not name its folder, so that it may be moved, and is the same after a merge.
+		// The commands call the output folder ".", and the page says to run them there. They therefore stay valid if the
+		// folder is moved, and the page does not depend on the folder into which results were merged.
 		views[i].Command, views[i].Undo = concern.Commands(".")
 		for _, entry := range concern.Lines() {
 			views[i].Entries = append(views[i].Entries, entryView{entry.Text, pages[entry.ID]})
@@ -171,7 +174,8 @@ func overrideViews(class []Summary, people []person) []overrideView {
 	return views
 }
 
-// peopleOf returns a person for each element of class, which is index.Summaries with visible strings.
+// peopleOf returns the name, id and link of each submission. The argument class is a copy of index.Summaries whose strings
+// have been made safe to print by [Visible]. The links are computed from the unchanged summaries in index.
 func peopleOf(class []Summary, index Index) []person {
 	people := make([]person, len(class))
 	uses := map[string]int{}
@@ -188,7 +192,8 @@ func peopleOf(class []Summary, index Index) []person {
 	return people
 }
 
-// foldName removes differences in case and spacing, by which a reader cannot tell two students apart.
+// foldName normalizes the case and spacing of a name. Names that differ only in these look alike to a reader, so they count
+// as the same name when the page decides whether to show ids.
 func foldName(name string) string { return strings.ToLower(strings.Join(strings.Fields(name), " ")) }
 
 // href escapes a path as a relative URL.
@@ -251,7 +256,8 @@ func pick(people []person, chosen []int) []person {
 // between runs.
 const minExtraCPUMS = 250
 
-const minExtraKiB = 0 // memory needs no such margin
+// minExtraKiB is the counterpart of minExtraCPUMS for peak memory. It is 0, because memory needs no margin for noise.
+const minExtraKiB = 0
 
 func outlierViews(class []Summary, people []person, minExtra int64, use func(Summary) int64, unit func(int64) string) []outlierView {
 	var views []outlierView
@@ -276,10 +282,11 @@ func rowViews(class []Summary, people []person, stages []distributionView) []row
 	return rows
 }
 
-// adjustment says that a score is not the measured one, or returns "".
+// adjustment returns the remark that the table shows below a score that the instructor has changed, such as "measured 80". It
+// returns "" for an unchanged score.
 func adjustment(s Summary) string {
 	switch {
-	case s.PointsSet && (s.IsAbsent() || s.Verdict == result.JudgeError): // nothing was measured
+	case s.PointsSet && (s.IsAbsent() || s.Verdict == result.JudgeError): // there is no measured score to show
 		return "set by hand"
 	case s.GradedScore != nil && *s.GradedScore != s.Score:
 		return "measured " + s.GradedScore.String()

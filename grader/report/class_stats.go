@@ -50,7 +50,8 @@ func byVerdict(class []Summary) []group {
 	return byFrequency(groups)
 }
 
-// byMistake groups the submissions by diagnosis, most frequent first: by named mistake, described fault and broken rule.
+// byMistake groups the submissions by what the diagnosis found, largest group first. There is a group for each named mistake,
+// each behavior (a fault with a description but no name) and each broken rule. A submission can be in several groups.
 func byMistake(class []Summary) []group {
 	groups := groupsByKey{}
 	for i, submission := range class {
@@ -73,7 +74,8 @@ func unexplainedClusters(class []Summary) []group {
 	groups := groupsByKey{}
 	for i, submission := range class {
 		if submission.Verdict != result.Accepted && submission.Fingerprint != "" && !isExplained(submission) {
-			groups.add(submission.Fingerprint, submission.Fingerprint, wording.VerdictText(submission.Verdict), i, true) // a hash of its output
+			// The Fingerprint is a hash of everything that the submission printed.
+			groups.add(submission.Fingerprint, submission.Fingerprint, wording.VerdictText(submission.Verdict), i, true)
 		}
 	}
 	maps.DeleteFunc(groups, func(_ string, g *group) bool { return len(g.Members) < 2 })
@@ -97,8 +99,7 @@ type stageDistribution struct {
 	Counts    [numLevels]int
 }
 
-// The score levels divide submissions by their share of a stage's points. The last constant is their
-// number.
+// A score level says what share of a stage's points a submission earned. numLevels is the number of levels.
 const (
 	noPoints = iota
 	underHalf
@@ -144,11 +145,12 @@ const (
 	numBins    = 100/binPercent + 1
 )
 
-// scoreBins counts the submissions in each bin.
+// scoreBins counts the submissions in each bin of the histogram of total scores.
 func scoreBins(class []Summary) [numBins]int {
 	var bins [numBins]int
 	for _, submission := range class {
-		bins[html.Percent(min(submission.Score, submission.MaxScore), submission.MaxScore)/binPercent]++ // an override may exceed the maximum
+		// The score is capped, because the instructor may have set one above the maximum.
+		bins[html.Percent(min(submission.Score, submission.MaxScore), submission.MaxScore)/binPercent]++
 	}
 	return bins
 }

@@ -38,7 +38,8 @@ func WriteHTMLWithSource(w io.Writer, result result.Result, tracks Tracks, sourc
 // A PageWriter writes a page as [WriteHTMLWithSource] does. It is not safe for concurrent use.
 type PageWriter func(w io.Writer, result result.Result, source Source) error
 
-// NewPageWriter returns a function that is quicker than [WriteHTMLWithSource] for many pages.
+// NewPageWriter returns a function that writes the page of a submission. For many pages it is quicker than
+// [WriteHTMLWithSource], because it loads each dialect only once.
 func NewPageWriter(tracks Tracks) PageWriter {
 	dialects := &html.Dialects{Tracks: html.Tracks(tracks)}
 	return func(w io.Writer, result result.Result, source Source) error {

@@ -84,7 +84,8 @@ func readClassHead(decoder *json.Decoder) error {
 	return expectToken(decoder, json.Delim('['))
 }
 
-// readClassEnd skips the keys after the results.
+// readClassEnd reads the rest of a class's JSON document after its last result. It ignores any further keys, such as
+// "roster", and checks that the document is complete.
 func readClassEnd(decoder *json.Decoder) error {
 	if err := expectToken(decoder, json.Delim(']')); err != nil {
 		return err
@@ -122,7 +123,8 @@ func expectEnd(decoder *json.Decoder) error {
 	return nil
 }
 
-// unexpectedEOF converts io.EOF, which inside a document means that it is truncated.
+// unexpectedEOF converts io.EOF to io.ErrUnexpectedEOF, because the end of the input inside a document means that the
+// document is truncated. It returns other errors unchanged.
 func unexpectedEOF(err error) error {
 	if errors.Is(err, io.EOF) {
 		return io.ErrUnexpectedEOF

@@ -8,9 +8,10 @@ import (
 	"isrgrade/grader/result"
 )
 
-// RenameFile returns a copy of the result of a single-file program, with the file's old name replaced. The
-// old name must not occur in the result with another meaning. If it has no extension, it may be an ordinary
-// word, so messages are left as they are.
+// RenameFile returns a copy of the result of a single-file program in which the file is called name instead of old. It serves
+// to show a file under the name that the student gave it. RenameFile replaces old in every string of the result, so old must
+// not occur there with another meaning. A name without an extension could be an ordinary word, so in that case only
+// GradedFile and the Locations are changed.
 func RenameFile(result result.Result, old, name string) result.Result {
 	hasExtension := len(filepath.Ext(old)) > len(".")
 	renamed := wording.MapStrings(result, func(text string) string {

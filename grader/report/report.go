@@ -32,7 +32,8 @@ func WriteText(w io.Writer, result result.Result, options TextOptions) error {
 	return terminal.Write(w, result, terminal.TextOptions(options), terminal.Stages, terminal.Findings, terminal.Summary)
 }
 
-// WriteStages writes the first part of WriteText's report. It needs no diagnosis.
+// WriteStages writes the first part of [WriteText]'s report: the heading and the table of points per stage. It can be called
+// before the diagnosis has run.
 func WriteStages(w io.Writer, result result.Result, options TextOptions) error {
 	return terminal.Write(w, result, terminal.TextOptions(options), terminal.Stages)
 }
@@ -42,13 +43,15 @@ func WriteFindings(w io.Writer, result result.Result, options TextOptions) error
 	return terminal.Write(w, result, terminal.TextOptions(options), terminal.Findings, terminal.Summary)
 }
 
-// WriteBeforeSearch and [WriteAfterSearch] together take the place of [WriteFindings] for a user who is waiting. This one writes the findings of
-// a result whose faulty line is still being searched for.
+// WriteBeforeSearch writes the findings of the result early, which is graded and diagnosed, but for which the search for the
+// faulty source line is still running. A waiting user can read them in the meantime. Call [WriteAfterSearch] when the search
+// has ended; the two calls together replace [WriteFindings].
 func WriteBeforeSearch(w io.Writer, early result.Result, options TextOptions) error {
 	return terminal.Write(w, early, terminal.TextOptions(options), terminal.Findings)
 }
 
-// WriteAfterSearch writes what the final result adds to the early one, and the summary.
+// WriteAfterSearch ends a report that [WriteBeforeSearch] began with the result early. It writes what the search for the
+// faulty source line has added in the result final, and then the summary.
 func WriteAfterSearch(w io.Writer, early, final result.Result, options TextOptions) error {
 	return terminal.WriteAfterSearch(w, early, final, terminal.TextOptions(options))
 }
@@ -60,11 +63,13 @@ func WriteLocations(w io.Writer, result result.Result, options TextOptions) erro
 	return terminal.Write(w, result, terminal.TextOptions(options), terminal.Lines)
 }
 
-// FirstFindingOf returns the first finding of a report, for the option LastFinding of the next check. It is the zero value if
-// there is none that has a trace.
+// FirstFindingOf returns the finding that the report of r lists first, with the trace that shows it. The next check can pass
+// it as the grader's option LastFinding, to learn whether the student has fixed it. FirstFindingOf returns the zero value if
+// there is no finding, or if the first one has no trace or only names the stage to write next.
 func FirstFindingOf(r result.Result) result.FirstFinding { return findings.FirstFindingOf(r) }
 
-// IsGone reports whether a result that was graded with the option LastFinding no longer has that finding.
+// IsGone reports whether the student has fixed last, the first finding of the previous check. The result r must have been
+// graded with last as the grader's option LastFinding.
 func IsGone(last result.FirstFinding, r result.Result) bool { return findings.IsGone(last, r) }
 
 // WriteMatrixText lists the cases that expose each mistake, the mistakes that no case exposes, and the

@@ -19,7 +19,7 @@ func causeOfZero(r result.Result) string {
 	switch {
 	case r.Verdict == result.JudgeError:
 		return wording.Clip(r.Error, maxCause)
-	case r.Score == 0 && wording.GradedScore(r) > 0 && !r.PointsSet: // GradedScore precedes any override
+	case r.Score == 0 && wording.GradedScore(r) > 0 && !r.PointsSet: // GradedScore is the score before the instructor's override
 		return "a deduction takes all of its " + wording.GradedScore(r).String() + " points"
 	case wording.GradedScore(r) > 0 || r.Verdict == result.Accepted:
 		return ""
@@ -36,8 +36,9 @@ func causeOfZero(r result.Result) string {
 	return wording.Clip(wording.JoinNonEmpty(append([]string{caseCause(failed[at], r)}, r.Notes...)...), maxCause)
 }
 
-// caseCause describes a failed case by the program's own error message, or else by a hint on that case,
-// or else by its first wrong line or its end.
+// caseCause says in one line why a case failed. It uses the first of these that exists: the error message with which the
+// program crashed, a hint about this case, the first wrong output line, the last line on standard error after a crash, and
+// the verdict.
 func caseCause(c result.CaseResult, r result.Result) string {
 	crashed := c.Verdict == result.RunTimeError
 	if crashed && r.QuotedError != nil {

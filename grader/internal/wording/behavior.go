@@ -25,7 +25,7 @@ func BehaviorRules(all []result.Behavior) []string {
 // value that one rule stores wrongly may affect the output only through a rule of a later stage.
 func KnownNextStage(result result.Result) string {
 	if result.Step != nil {
-		return result.Step.Stage // the program is unfinished, and this stage comes next
+		return result.Step.Stage // Step is set for an unfinished program, and names the stage to write next
 	}
 	unnamed := len(result.Behavior) > 0 || result.Remaining != nil // Remaining describes unexplained failures
 	if unnamed && !slices.Contains(result.NotBegun, result.NextStage) {

@@ -9,15 +9,17 @@ import (
 )
 
 var (
-	// linkerError matches what a linker says without the word "error". Rust quotes it in an indented note.
+	// linkerError matches the error messages of linkers, which often lack the word "error". It matches anywhere in a line,
+	// because Rust's compiler quotes the linker in an indented note.
 	linkerError = regexp.MustCompile(`(?i)multiple definition of|undefined (reference to|symbol)|duplicate symbol|cannot find -l`)
-	// noCause matches quoted source, context, warnings, and the lines that only say that a step failed.
+	// noCause matches the lines of a build's output that do not say why the build failed: quoted source, context such as "In
+	// function 'main':", warnings, notes, and lines that only say that a step failed.
 	noCause = regexp.MustCompile(`(?i)^\s|^\d+ \||^# |:$|(^|: )(warning|note)\b|ld returned \d+ exit|linker command failed|linking with .* failed|` +
 		`\*\*\* \[.*\] Error|aborting due to|could not compile|had compilation errors`)
 
 	errorMessage = regexp.MustCompile(`(?i)error(\[\w+\]| \w+\d)?[:\]]|syntax error`)
 	filePosition = regexp.MustCompile(`^\S+:\d+:| line \d+`)
-	toolMessage  = regexp.MustCompile(`^\S+: `) // from make or the shell
+	toolMessage  = regexp.MustCompile(`^\S+: `) // a message that begins with a tool's name, such as "make: ..."
 )
 
 // BuildNote explains a failed build in one line, quoting the compiler if it printed anything.
@@ -38,7 +40,9 @@ func causeIn(output string) string {
 	}
 	for _, line := range lines {
 		if at := linkerError.FindStringIndex(line); at != nil && at[0] > MaxExcerpt/2 {
-			return line[at[0]:] // the names of files would leave no space for the cause
+			// The line begins with long file names. Drop them, or the caller would cut off the cause when it shortens the
+			// line.
+			return line[at[0]:]
 		} else if at != nil {
 			return line
 		}

@@ -38,12 +38,15 @@ func ShownMistakes(r result.Result) []result.Claim {
 func CounterexampleEffect(r result.Result) string {
 	c, mistakes := r.Counterexample, r.Mistakes
 	switch {
-	// The program is unfinished, or the trace may show a mistake that the report leaves out.
+	// Do not claim that the trace shows the reported mistake if the program is unfinished, or if the trace might show one of
+	// the diagnosed mistakes that the report leaves out (see ShownMistakes).
 	case r.Step != nil, c.Mistake == "" && len(ShownMistakes(r)) < len(mistakes):
 		return "goes wrong"
 	case c.Mistake != "" && (len(mistakes) == 0 || c.Mistake != mistakes[0].ID):
 		return "shows " + c.Mistake
-	// The only fault is one without a name (a Behavior), or the trace belongs to the named mistakes.
+	// The trace must show the reported fault in two situations: the program's only fault is one Behavior (a fault without a
+	// name), or it has only named mistakes, and either they reproduce its output exactly or the trace is a mistake's shortest
+	// example.
 	case len(r.Behavior) == 1 && len(mistakes) == 0,
 		len(r.Behavior) == 0 && len(mistakes) > 0 && (mistakes[0].Exact() || c.Minimal == result.Shortest):
 		return "shows it"

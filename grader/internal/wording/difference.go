@@ -2,8 +2,9 @@ package wording
 
 import "isrgrade/grader/result"
 
-// DifferenceOfCase returns the difference of a failed case. If its outputs were not aligned, it returns one without
-// a text, which compares the lines at the first position that differs.
+// DifferenceOfCase returns where the output of a failed case first differs from the expected output. That is c.Difference,
+// which the grader finds by aligning the two outputs. If it is nil, as after a crash or in the result of an older release,
+// DifferenceOfCase returns a Difference without Text that holds the first pair of lines that differ.
 func DifferenceOfCase(c result.CaseResult) result.Difference {
 	return orByPosition(c.Difference, c.Expected, c.Actual)
 }
@@ -20,12 +21,14 @@ func orByPosition(aligned *result.Difference, expected, actual string) result.Di
 	return result.Difference{Kind: result.DifferenceValue, Expected: NonEmpty(expected), Actual: NonEmpty(actual)}
 }
 
-// HasWrongField reports whether a difference is between two versions of one line, so that marks help to compare them.
+// HasWrongField reports whether a difference consists of one expected line and the program's wrong version of that line, as
+// opposed to missing, extra or reordered lines. Only then can a report mark the parts of the line that differ.
 func HasWrongField(d result.Difference) bool {
 	return d.Kind == result.DifferenceValue && len(d.Expected) == 1 && len(d.Actual) == 1
 }
 
-// ShownLines returns one side of a difference with visible blanks, or else a remark that it has no line.
+// ShownLines prepares the expected or the actual lines of a difference for printing. It makes stray spaces and control
+// characters visible, and keeps only the first few lines. If there are no lines, it returns the placeholder "(no such line)".
 func ShownLines(lines []string) []string {
 	const maxLines = 6
 	if len(lines) == 0 {

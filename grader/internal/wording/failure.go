@@ -10,8 +10,9 @@ import (
 	"isrgrade/grader/result"
 )
 
-// FailureTitle summarizes a failed case: its verdict and what differs. If the
-// outputs were not aligned, it has the form "wrong answer, line 1, ISR".
+// FailureTitle summarizes a failed case in one line: its verdict, followed by the sentence that describes the difference. If
+// the case has no such sentence (c.Difference is nil), the title names the output line and the field instead, as in "wrong
+// answer, line 1, ISR".
 func FailureTitle(c result.CaseResult) string {
 	title := VerdictText(c.Verdict)
 	if c.Difference != nil {
@@ -28,7 +29,9 @@ func FailureTitle(c result.CaseResult) string {
 
 // ReplayCommand returns the "isrgrade check" command that runs one failed case again.
 func ReplayCommand(result result.Result, evidence *result.Evidence) string {
-	rest := strings.TrimPrefix(checkArguments(result), TrackFlag(result)) // evidence.Replayed, the flags that select the case, includes it
+	// evidence.Replayed holds the flags that select the case. They already include --track, so remove that flag from the
+	// rest.
+	rest := strings.TrimPrefix(checkArguments(result), TrackFlag(result))
 	return check + evidence.Replayed + " " + rest
 }
 
@@ -50,14 +53,15 @@ func checkArguments(result result.Result) string {
 // archivePrefix matches the beginning of a path up to the last archive in it.
 var archivePrefix = regexp.MustCompile(`(?i)^.*\.(?:zip|tar|tgz|gz|bz2|xz)/`)
 
-// studentsPath returns the path of the graded program on the student's machine. The result's Program is of no use there, since
-// a learning platform or the instructor has named it.
+// studentsPath returns the path of the graded program on the student's own machine, for a command that the student can run.
+// It prefers result.GradedFile to result.Program, which is a path that a learning platform or the instructor chose.
 func studentsPath(result result.Result) string {
 	if result.GradedFile == "" {
 		return result.Program
 	}
 	file := archivePrefix.ReplaceAllString(result.GradedFile, "")
-	// A project is graded under the name of its manifest, such as Makefile or Cargo.toml, but check takes its folder.
+	// For a project, GradedFile names the build file, such as Makefile or Cargo.toml. The command check needs the project's
+	// folder instead.
 	if slices.Contains([]string{"", ".txt", ".toml", ".mod", ".json", ".xml", ".gradle", ".kts", ".yaml", ".yml"}, path.Ext(file)) {
 		return path.Dir(file)
 	}

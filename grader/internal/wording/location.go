@@ -11,7 +11,8 @@ import (
 	"isrgrade/grader/result"
 )
 
-// The headings above source lines: those at which a change was seen to help, and all others.
+// The headings under which a report lists source lines. ConfirmedTitle is for a line at which a trial edit was seen to remove
+// a fault (see [IsConfirmed]). SuspectedTitle is for a line with weaker evidence, such as a compiler warning.
 const (
 	ConfirmedTitle = "Where it is wrong"
 	SuspectedTitle = "Where to look"
@@ -20,13 +21,14 @@ const (
 // IsConfirmed reports whether a change of the line was seen to remove a fault.
 func IsConfirmed(location result.Location) bool { return location.Evidence == result.EvidenceEdit }
 
-// ShownLocations returns the locations that a report shows. The line that sets a wrong variable is only in JSON, because
-// it usually computes the right thing from values that are already wrong.
+// ShownLocations returns the suspected source lines that a report shows. It leaves out a line whose only evidence is that it
+// assigns the first variable with a wrong value ([result.EvidenceState]). Such a line is usually correct, and only computes
+// with values that are already wrong, so it appears only in the JSON.
 func ShownLocations(r result.Result) []result.Location {
 	return slices.DeleteFunc(slices.Clone(r.Locations), func(l result.Location) bool { return l.Evidence == result.EvidenceState })
 }
 
-// MaxExcerpt limits a quoted line or value, in bytes.
+// MaxExcerpt is the length, in bytes, at which reports cut off a source line, message or value that they quote.
 const MaxExcerpt = 200
 
 // LocationNote is a sentence about where the program is wrong, with the lines that it quotes.
@@ -35,8 +37,9 @@ type LocationNote struct {
 	Excerpt []string
 }
 
-// LocationNotes returns the note that describes a location, and one with its fix if that is to be shown. The argument
-// aboveExample says that the example of the location's fault follows.
+// LocationNotes returns the text that a report prints about one suspected source line. The first note describes the line and
+// quotes it. If the location has a Fix, a second note quotes the corrected line. Set aboveExample if the report prints the
+// example of the location's fault right after the notes; they then call it "this example".
 func LocationNotes(r result.Result, location result.Location, aboveExample bool) []LocationNote {
 	text := LocationText(r, location)
 	if aboveExample {
@@ -52,11 +55,13 @@ func LocationNotes(r result.Result, location result.Location, aboveExample bool)
 	return notes
 }
 
-// DivergenceText describes the first variable that has a wrong value.
+// DivergenceText returns two sentences on the first variable of the student's program that gets a wrong value: after which
+// command that happens, and what the value should be.
 func DivergenceText(d result.Divergence) string {
 	short := func(text string) string { return Clip(Visible(text), MaxExcerpt) }
 	command := "`" + short(d.Command) + "`"
-	if d.Repeats == 1 { // the number of earlier commands with the same text
+	// Repeats counts the earlier commands with the same text. If there are any, say which occurrence is meant.
+	if d.Repeats == 1 {
 		command = "the second " + command
 	} else if d.Repeats > 1 {
 		command = fmt.Sprintf("%s number %d", command, d.Repeats+1)
@@ -64,7 +69,9 @@ func DivergenceText(d result.Divergence) string {
 	return fmt.Sprintf("After %s, %s is %s. It should be %s.", command, short(d.Variable), short(d.Actual), short(d.Expected))
 }
 
-// LocationText describes one of [ShownLocations], without a final period, for where no example is beside it.
+// LocationText returns a sentence, without a final period, that says why a source line is suspected. The location must be one
+// of [ShownLocations]. The sentence refers to the fault's example by name, so it suits formats that do not print the example
+// next to it.
 func LocationText(r result.Result, location result.Location) string {
 	return locationText(r, location, "the example of "+Visible(strings.TrimPrefix(location.Fault, "rule-")))
 }
@@ -80,7 +87,9 @@ func locationText(r result.Result, location result.Location, example string) str
 		return "A compiler warning on " + line + " may point to the fault (" + Clip(Visible(location.Message), MaxExcerpt) + ")"
 	case location.Evidence == result.EvidenceCrash && location.Message != "":
 		return "On a failing trace, a debug build stops on " + line + " (" + Clip(Visible(location.Message), MaxExcerpt) + ")"
-	case location.Evidence == result.EvidenceCrash && r.CrashedVisibly(): // in a case that is not hidden
+	// EvidenceCrash stands for both a crash and an endless loop. The verdicts of the visible runs tell which of the two it
+	// was.
+	case location.Evidence == result.EvidenceCrash && r.CrashedVisibly():
 		return "The program crashed on " + line
 	default:
 		return "The program does not leave the loop on " + line + ", or in a call there"
@@ -95,7 +104,8 @@ func lineText(result result.Result, location result.Location) string {
 	return line
 }
 
-// changeText says what kind of change was tried, but not what the line became.
+// changeText returns the start of a sentence that says what kind of edit was tried on a source line, such as "Changing a
+// comparison on line 12". It does not reveal the corrected line.
 func changeText(r result.Result, location result.Location) string {
 	change := cmp.Or(map[string]string{
 		result.ChangeMove:         "Moving a statement on %s",
@@ -115,12 +125,13 @@ func changeText(r result.Result, location result.Location) string {
 	return fmt.Sprintf(change, lineText(r, location))
 }
 
-// editText describes a location that was found by trying small changes to the source. It says what kind
-// of change helped and what was seen then.
+// editText describes a source line at which a small trial edit removed a fault. It says what kind of edit that was, and what
+// the edit achieved, such as making every case pass. The argument example is the phrase for the fault's example trace.
 func editText(r result.Result, location result.Location, example string) string {
 	text := changeText(r, location)
 	for _, other := range r.Locations {
-		if location.Joint && other.Joint && (other.File != location.File || other.Line != location.Line) { // both edits are needed
+		// Two locations with Joint set are a pair of edits that help only together, so name the other line too.
+		if location.Joint && other.Joint && (other.File != location.File || other.Line != location.Line) {
 			text += ", together with the change on " + lineText(r, other) + ","
 		}
 	}
@@ -130,7 +141,9 @@ func editText(r result.Result, location result.Location, example string) string 
 	}
 	switch {
 	case location.Scope != nil && len(location.Scope.Stages) == 0:
-		if location.Fault == "" { // the fault is concealed, and so is its example
+		// Fault is empty if it is unknown, or if result.Conceal has removed the diagnosis. There is then no example to refer
+		// to.
+		if location.Fault == "" {
 			example = "one mistake"
 		}
 		return text + " fixes " + example + "; other mistakes remain"
@@ -157,8 +170,8 @@ func excerpt(line int, source string) []string {
 	return lines
 }
 
-// SearchNote returns the note on the search for the line, or "". Only a verbose report says that the search ran out of
-// time, because a longer search rarely finds a line.
+// SearchNote returns the note on why the search for the faulty source line was skipped or ended early, or "". A note that the
+// search ran out of time is returned only if verbose is set, because more time would rarely have found a line.
 func SearchNote(r result.Result, verbose bool) string {
 	if !verbose && strings.HasPrefix(r.SearchNote, result.SearchOutOfTime) {
 		return ""

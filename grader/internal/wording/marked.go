@@ -21,7 +21,9 @@ type LinePart struct {
 	Wrong bool
 }
 
-// MarkDifference returns the two sides of a difference. It marks only a wrong field.
+// MarkDifference returns the expected and the actual lines of a difference, ready for display. If the difference is one line
+// with a wrong value (see [HasWrongField]), the parts that differ are marked. Missing, extra and reordered lines get no
+// marks.
 func MarkDifference(d result.Difference) (expected, actual []MarkedLine) {
 	if HasWrongField(d) {
 		right, wrong := MarkLines(d.Expected[0], d.Actual[0])
@@ -41,8 +43,8 @@ func unmarked(lines []string) []MarkedLine {
 	return all
 }
 
-// MarkLines marks the words in which two lines differ. If their numbers of words differ, it
-// marks everything from the first differing character.
+// MarkLines compares an expected and an actual line word by word, and returns both with the differing words marked. If the
+// lines have different numbers of words, or only one each, it marks everything from the first differing character.
 func MarkLines(expected, actual string) (MarkedLine, MarkedLine) {
 	expected, actual = VisibleBlanks(expected), VisibleBlanks(actual)
 	if expected == "" || actual == "" {
@@ -63,7 +65,8 @@ func wholeLine(line, absent string) MarkedLine {
 	return partsOf("", line)
 }
 
-// partsOf returns a line with a matching start and a differing end. Either may be empty.
+// partsOf returns a line that consists of the unmarked text same, followed by the text different, which is marked as wrong.
+// Either may be empty.
 func partsOf(same, different string) MarkedLine {
 	var line MarkedLine
 	line.add(same, false)
@@ -82,7 +85,8 @@ func markWords(words, others []string) MarkedLine {
 	return line
 }
 
-// add appends text, merging adjacent matching parts.
+// add appends text to the line, marked if wrong is true. Unmarked text that follows an unmarked part is merged into that
+// part.
 func (m *MarkedLine) add(text string, wrong bool) {
 	last := len(m.Parts) - 1
 	switch {

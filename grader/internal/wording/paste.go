@@ -28,7 +28,7 @@ func DialectFlag(result result.Result) string {
 	switch {
 	case !UsesOtherDialect(result):
 		return ""
-	case result.DialectFlag != "": // as the user typed it
+	case result.DialectFlag != "": // DialectFlag is the flag's value as the user typed it
 		return "--dialect " + ShellWord(result.DialectFlag) + " "
 	case result.DialectFile != "":
 		return "--dialect " + ShellWord(result.Dialect+".yaml") + " "
@@ -37,10 +37,10 @@ func DialectFlag(result result.Result) string {
 	}
 }
 
-// PasteCommand returns a shell command that the student can paste to run the program on input. If it is
-// not known how to run the program, the command saves the input to a file instead. That is of use only in a
-// dialect other than the handout's, and PasteCommand otherwise returns "". For a long input, the command
-// reads a file, and is "" if none can be saved.
+// PasteCommand returns a shell command that the student can paste to run the program on input, or "" if there is no useful
+// one. A short input is part of the command. A long input is saved to a file with result.SaveInput, and the command reads
+// that file; if it cannot be saved, there is no command. If it is unknown how to run the program (result.Run is empty), there
+// is a command only for a short input in a dialect other than the handout's, and it just writes the input to trace.txt.
 func PasteCommand(result result.Result, input []string) string {
 	const maxLength = 500
 	if command := inlineCommand(result, input); len(command) <= maxLength {

@@ -13,7 +13,8 @@ func usesPowerShell() bool { return runtime.GOOS == "windows" && os.Getenv("MSYS
 // powerShellWord quotes a word, if necessary, so that PowerShell passes it to a program unchanged.
 func powerShellWord(word string) string {
 	const plain = `abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_./\=:+`
-	split := strings.HasPrefix(word, "-") && strings.ContainsAny(word, ".:") // PowerShell splits -a.b in two
+	// PowerShell would split an unquoted word such as -a.b into two arguments.
+	split := strings.HasPrefix(word, "-") && strings.ContainsAny(word, ".:")
 	if word != "" && strings.Trim(word, plain) == "" && !split {
 		return word
 	}

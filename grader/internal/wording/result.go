@@ -15,8 +15,9 @@ import (
 // the grader tried.
 const UnscoredText = "The program passes the scored cases and keeps its points, but it is wrong on a further, unscored trace."
 
-// EditedCasesText describes a program that fails most of its edited cases, and returns "" for any other. It states only
-// the fact, because memorized answers are just one possible cause.
+// EditedCasesText describes a program that passes cases but fails most of them once they are slightly edited (see
+// [result.EditedCases]). It returns "" for any other program. The text accuses the student of nothing, because memorized
+// answers are only one possible cause.
 func EditedCasesText(r result.Result) string {
 	if !r.Edited.FailsMost() {
 		return ""
@@ -40,7 +41,8 @@ func VerdictText(verdict result.Verdict) string {
 	return strings.ReplaceAll(string(verdict), "_", " ")
 }
 
-// CaseReason returns what the reason of a case adds to its verdict. The reason of a concealed case only repeats the verdict.
+// CaseReason returns c.Reason, the description of how the case's run ended abnormally, or "" if that would only repeat the
+// verdict. It repeats the verdict for a hidden case whose details [result.Conceal] has removed.
 func CaseReason(c result.CaseResult) string {
 	if c.Reason == VerdictText(c.Verdict) {
 		return ""
@@ -51,7 +53,7 @@ func CaseReason(c result.CaseResult) string {
 // NoSubmission is shown instead of the verdict of a student who has points but no submission.
 const NoSubmission = "no submission"
 
-// IsAbsent reports whether a result only holds the points that the instructor set for a student without a submission.
+// IsAbsent reports whether r stands for a student who handed in nothing, but to whom the instructor has given points by hand.
 func IsAbsent(r result.Result) bool { return r.Build != nil && r.Program == "" && r.PointsSet }
 
 // CaseName returns the display name of a case. A hidden case may have no name.
@@ -114,7 +116,8 @@ func FailedCases(r result.Result) []result.CaseResult {
 	return slices.DeleteFunc(slices.Clone(r.Cases), func(c result.CaseResult) bool { return c.Verdict == result.Accepted })
 }
 
-// Note returns the remarks for a gradebook as one line.
+// Note returns the remarks about a result, such as a failed build, skipped cases and hints, as one line separated by
+// semicolons. It is used where there is no room for a report, as in the column "note" of the CSV gradebook.
 func Note(result result.Result) string {
 	if IsAbsent(result) {
 		return NoSubmission + ": " + result.Build.Reason
@@ -152,7 +155,8 @@ func StageProgress(stage result.StageResult) (part, whole result.Points) {
 	return stage.Score, stage.MaxScore
 }
 
-// WithNotRun appends the number of the stage's cases that were not run, if any.
+// WithNotRun returns text followed by the number of the stage's cases that were not run, as in "3 of 5, 2 not run". If all
+// were run, it returns text unchanged.
 func WithNotRun(text string, stage result.StageResult) string {
 	if stage.NotRun == 0 {
 		return text

@@ -41,7 +41,7 @@ func NonEmpty(texts ...string) []string {
 	return kept
 }
 
-// maxLineRunes is far longer than any correct output line.
+// maxLineRunes is the length at which [ClipLine] cuts a line of a program's output. It is far longer than any correct line.
 const maxLineRunes = 300
 
 // ClipLine truncates an output line that would fill the terminal.
@@ -61,7 +61,7 @@ func LineAt(lines []string, line int) string {
 	return lines[line-1]
 }
 
-// Clip truncates text to a number of bytes and appends how many were dropped.
+// Clip truncates text that is longer than maxBytes bytes, and then appends a remark on how many bytes were dropped.
 func Clip(text string, maxBytes int) string {
 	if len(text) <= maxBytes {
 		return text

@@ -70,8 +70,8 @@ func chromium() string {
 	return ""
 }
 
-// CheckQuiet fails the test if any page has written to the console, as a script error, a
-// policy violation or an injected script would.
+// CheckQuiet fails the test if any page in the tab has written to the browser's console. A script error, a violation of the
+// Content-Security-Policy and a script that a test tried to inject would all show up there.
 func (b Tab) CheckQuiet(t *testing.T) {
 	t.Helper()
 	const end = "the test ends here"

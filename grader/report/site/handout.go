@@ -38,7 +38,7 @@ func (w *writer) handout(markdown []byte) (template.HTML, error) {
 // SinglePage converts a handout to a page that needs no other file. The handout's first line must be its
 // title. The argument style is the reports' style sheet.
 func SinglePage(markdown []byte, style string) ([]byte, error) {
-	var w writer // it has no tracks, so all links to other documents become plain text
+	var w writer // a writer without tracks turns all links to other documents into plain text
 	body, err := w.handout(markdown)
 	if err != nil {
 		return nil, err

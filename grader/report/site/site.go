@@ -82,7 +82,7 @@ func FilesWithProgram(tracks []Track, style string, program []byte) ([]File, err
 	return w.files, w.err
 }
 
-// writer collects the files and keeps the first error.
+// writer collects the files of the site as they are generated, and keeps the first error.
 type writer struct {
 	templates *template.Template
 	tracks    []Track
@@ -130,7 +130,8 @@ func summaries(tracks []Track) []trackSummary {
 	return all
 }
 
-// page adds the file name, made from a template. The track may be "". If fill is not nil, it completes the data.
+// page executes the template templateName, and adds the result to the site as the file with the given name. The argument
+// track is the id of the page's track, or "". If fill is not nil, it is called first to add the page's own data.
 func (w *writer) page(name, templateName, title, track string, fill func(*pageData)) {
 	data := pageData{Title: title, Track: track, Links: w.links(name, track), Tracks: summaries(w.tracks)}
 	if fill != nil {
@@ -205,8 +206,8 @@ type topic struct {
 	Entries []entry
 }
 
-// entry is a mistake. Its texts say what the program does, why that is tempting, what is right (LessonSays), and
-// when the mistake shows.
+// entry is one mistake on a track's page of common mistakes. Its texts say what a program with the mistake does (Does), why
+// that is tempting (Tempting), what is right (LessonSays), and on which inputs the mistake shows (Shows).
 type entry struct {
 	ID, Title, Does, Tempting, LessonSays, Shows, Hint string
 	Shortest                                           *exampleView

@@ -48,7 +48,8 @@ func main() {
 	fmt.Fprintf(table, "%s, seed %d, %d runs\t%s\n", *track, *seed, *runs, heading)
 	var total tally
 	for part := range strings.SplitSeq(*parts, ",") {
-		// The names of the parts differ in length, so each gets its own random stream.
+		// Each part gets its own random stream. The length of the part's name selects the stream, which works because the
+		// three names differ in length.
 		row, err := ev.measurePart(part, rand.New(rand.NewPCG(*seed, uint64(len(part)))), *repeat)
 		if err != nil {
 			log.Fatal(err)
@@ -73,7 +74,8 @@ func (ev *evaluator) measurePart(part string, random *rand.Rand, repeat int) (*t
 	minMistakes, maxMistakes := 0, 3
 	switch part {
 	case "mistakes":
-		all, minMistakes, maxMistakes, repeat = []faults.Fault{faults.None(ev.exercise)}, 1, 5, 50*repeat // 50 programs for each number of mistakes
+		// With repeat = 1, the row has 50 programs with one mistake, 50 with two, and so on up to five.
+		all, minMistakes, maxMistakes, repeat = []faults.Fault{faults.None(ev.exercise)}, 1, 5, 50*repeat
 	case "tuning", "heldout":
 		for _, fault := range faults.Of(ev.exercise) {
 			if fault.HeldOut == (part == "heldout") {

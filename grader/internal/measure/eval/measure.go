@@ -23,8 +23,8 @@ import (
 // mistakes, which the diagnosis should name. Programs that pass every case are not counted.
 type tally struct {
 	programs int
-	// exact counts the programs that were diagnosed exactly, as defined by [evaluator.isExact]. They are left out
-	// of the counts below.
+	// exact counts the programs that were diagnosed exactly, as defined by [evaluator.isExact]. These programs are left out
+	// of the counts for precision, recall and falseCertain.
 	exact int
 	// named counts the mistakes that the diagnosis named, and namedCorrectly counts how many of them were really
 	// planted. Their ratio is the precision.
@@ -58,8 +58,8 @@ type evaluator struct {
 	exercise *gen.Exercise
 	suite    *grader.Suite
 	options  grader.Options
-	graded   []*cases.Trace // the traces of the suite
-	unseen   []*cases.Trace // traces that no diagnosis uses
+	graded   []*cases.Trace // the inputs of the cases on which the programs are graded
+	unseen   []*cases.Trace // random traces that the diagnosis never runs, for checking its answers
 	verbose  bool
 }
 
@@ -96,7 +96,8 @@ func cpuTime() time.Duration {
 	return time.Duration(usage.Utime.Nano() + usage.Stime.Nano())
 }
 
-// measure grades a program with the fault and the mistakes, and adds the outcome to row.
+// measure grades a simulated program that has the given fault (a wrong rule outside the catalogue) and the given mistakes of
+// the catalogue. It adds the outcome to row, unless the program passes every case.
 func (ev *evaluator) measure(ctx context.Context, row *tally, fault faults.Fault, mistakes []reference.Mutation) error {
 	program, before := &timedRunner{Runner: faults.Runner{Exercise: ev.exercise, Simulator: fault.Simulator(mistakes...)}}, cpuTime()
 	r, err := ev.suite.Grade(ctx, []runner.Runner{program}, grader.Program{}, ev.options, nil)
@@ -117,7 +118,9 @@ func (ev *evaluator) measure(ctx context.Context, row *tally, fault faults.Fault
 		metadata := ev.exercise.Metadata(mistake.Entry)
 		unnamed := func(id string) bool { return !isNamed(r, id) }
 		row.visible++
-		if isNamed(r, metadata.ID) || len(metadata.Parts) > 0 && !slices.ContainsFunc(metadata.Parts, unnamed) { // a compound mistake may be named by its parts
+		// A mistake that consists of several others (its Parts) also counts as named if the diagnosis names all of those
+		// parts.
+		if isNamed(r, metadata.ID) || len(metadata.Parts) > 0 && !slices.ContainsFunc(metadata.Parts, unnamed) {
 			row.visibleNamed++
 		} else {
 			ev.logf(fault, mistakes, "%s is not named", metadata.ID)
@@ -126,10 +129,12 @@ func (ev *evaluator) measure(ctx context.Context, row *tally, fault faults.Fault
 	return nil
 }
 
-// countNames adds the mistakes that the result names to the counts for precision and for false certain
-// names.
+// countNames compares the mistakes that the diagnosis named in r with those that were planted in the program. It updates the
+// row's counts for precision, and its count of programs with a wrong name that was called "certain".
 func (ev *evaluator) countNames(row *tally, fault faults.Fault, mistakes []reference.Mutation, r result.Result) {
-	planted := slices.Clone(fault.Includes) // the named mistakes that the fault contains
+	// planted collects the ids that the diagnosis may rightly name. It starts with the catalogue's mistakes that are part of
+	// the fault, the program's wrong rule from outside the catalogue.
+	planted := slices.Clone(fault.Includes)
 	for _, mistake := range ev.visibleMistakes(fault, mistakes, ev.unseen) {
 		metadata := ev.exercise.Metadata(mistake.Entry)
 		planted = append(append(planted, metadata.ID), metadata.Parts...)
@@ -174,7 +179,9 @@ func (ev *evaluator) isExact(program reference.Simulator, r result.Result) bool 
 	for _, claim := range r.Mistakes {
 		named = append(named, reference.Mutation{Entry: ev.exercise.Find(claim.ID), Variant: claim.Way})
 	}
-	for i, metadata := range ev.exercise.Nameless { // these entries follow those of the catalogue
+	// Nameless lists the rule changes that have no name. A Mutation numbers them after the catalogue's mistakes, so their
+	// indices start at len(Catalogue).
+	for i, metadata := range ev.exercise.Nameless {
 		if isDecoy := metadata.Unlisted; !isDecoy {
 			omitted = append(omitted, reference.Mutation{Entry: len(ev.exercise.Catalogue) + i})
 		}

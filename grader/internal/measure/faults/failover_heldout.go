@@ -55,7 +55,8 @@ func heldOutFailoverLeaderFaults() []failoverFault {
 		}},
 		{name: "only the last of the lost records is reported", rule: "LostTo", apply: func(r *failover.Rules) {
 			correct := r.LostTo
-			r.LostTo = func(s *failover.State, leader *failover.Broker) []failover.Record { // all lost records, once leader is elected
+			// LostTo returns all records that count as lost once the given broker has been elected leader.
+			r.LostTo = func(s *failover.State, leader *failover.Broker) []failover.Record {
 				lost := correct(s, leader)
 				return slices.Clone(lost[max(0, len(lost)-1):])
 			}
@@ -113,7 +114,8 @@ func heldOutFailoverReplicationFaults() []failoverFault {
 			}
 		}},
 		{name: "the HW ignores ISR members whose log is empty", rule: "Counts", apply: func(r *failover.Rules) {
-			r.Counts = func(b *failover.Broker) bool { return b.InISR && b.LEO() > 0 } // whether the HW waits for b
+			// Counts reports whether the HW must wait for broker b.
+			r.Counts = func(b *failover.Broker) bool { return b.InISR && b.LEO() > 0 }
 		}},
 	}
 }

@@ -24,7 +24,8 @@ func failoverWriteFaults() []failoverFault {
 		acceptsWritesIf("writes need more than MIN_ISR members", func(c *failover.Config, isrSize int) bool { return isrSize > c.MinISR }),
 		acceptsWritesIf("writes need a majority of the replicas in the ISR", func(c *failover.Config, isrSize int) bool { return 2*isrSize > len(c.Replicas) }),
 		{name: "the HW waits for every live broker", rule: "Counts", apply: func(r *failover.Rules) {
-			r.Counts = func(b *failover.Broker) bool { return b.Up } // whether the HW waits for b
+			// Counts reports whether the HW must wait for broker b.
+			r.Counts = func(b *failover.Broker) bool { return b.Up }
 		}},
 		{name: "the leader takes a follower's LEO to be its fetch offset plus one", rule: "KnownAfterFetch", apply: func(r *failover.Rules) {
 			r.KnownAfterFetch = func(offset, leaderLEO int) int { return min(offset+1, leaderLEO) }
@@ -57,11 +58,12 @@ func failoverMembershipFaults() []failoverFault {
 		}},
 		{name: "only the broker that last left the ISR stays eligible to lead", rule: "StaysEligible", apply: func(r *failover.Rules) {
 			r.StaysEligible = func(c *failover.Config, m failover.Membership) bool {
-				return m.After < c.MinISR && m.WasMember && !m.IsMember && !m.Unclean // After is the new size of the ISR
+				return m.After < c.MinISR && m.WasMember && !m.IsMember && !m.Unclean // m.After is the size of the ISR after the change
 			}
 		}},
 		{name: "a clean STOP is treated like a CRASH", rule: "Unclean", apply: func(r *failover.Rules) {
-			r.Unclean = func(bool) bool { return true } // whether a shutdown counts as unclean
+			// The rule Unclean reports whether a broker's shutdown counts as unclean.
+			r.Unclean = func(bool) bool { return true }
 		}},
 		{name: "a fetch raises the HW before the follower joins", rule: "Steps", apply: func(r *failover.Rules) {
 			r.Steps.Fetch = []failover.Action{
@@ -98,8 +100,9 @@ func failoverElectionFaults() []failoverFault {
 			r.LeaderHW = func(*failover.Broker) int { return 0 }
 		}},
 		{name: "a record is lost only if no live broker has it", rule: "LostTo", apply: func(r *failover.Rules) {
-			r.LostTo = func(s *failover.State, _ *failover.Broker) []failover.Record { // all lost records after an election
-				lost := s.Lost[:0:0] // empty, and appending does not change s.Lost
+			// LostTo returns all records that count as lost after an election.
+			r.LostTo = func(s *failover.State, _ *failover.Broker) []failover.Record {
+				lost := s.Lost[:0:0] // an empty slice without capacity, so that appending leaves s.Lost unchanged
 				for _, record := range s.Acknowledged {
 					onLiveBroker := s.First(func(b *failover.Broker) bool { return b.Up && b.Log.Records().Has(record) }) != failover.Nobody
 					if slices.Contains(s.Lost, record) || !onLiveBroker {

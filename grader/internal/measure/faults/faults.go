@@ -26,7 +26,7 @@ type Fault struct {
 	HeldOut bool
 
 	rule  string           // the name of the rule that the fault replaces
-	model *reference.Model // the track's model, with the fault in place of that rule
+	model *reference.Model // the track's model, in which the fault replaces the correct rule
 }
 
 // None returns a Fault that changes no rule, for programs that have only mistakes of the catalogue.
@@ -34,11 +34,11 @@ func None(exercise *gen.Exercise) Fault { return Fault{Name: "no fault", model: 
 
 // Simulator returns a simulated program that has the fault and also the given mistakes of the catalogue.
 func (f Fault) Simulator(mistakes ...reference.Mutation) reference.Simulator {
-	return f.model.NewPlayer(mistakes...) // a player is a simulator
+	return f.model.NewPlayer(mistakes...)
 }
 
-// Draw returns count random mistakes of the catalogue, in catalogue order. One program can have them all
-// together with the fault.
+// Draw returns count random mistakes of the catalogue, in catalogue order. One program can have all of them and the fault f
+// at once: the mistakes are compatible with each other, and none replaces the rule that f replaces.
 func (f Fault) Draw(random *rand.Rand, exercise *gen.Exercise, count int) []reference.Mutation {
 	var mistakes []reference.Mutation
 	for len(mistakes) < count {

@@ -65,14 +65,16 @@ func joinsIf(name string, condition func(c *config, s *state, f *isr.Replica, no
 	}}
 }
 
-// hwIs returns a fault in how the candidate is computed: the offset to which the HW may rise.
+// hwIs returns a fault in which compute replaces the rule for the candidate HW, the offset to which the high watermark may
+// rise.
 func hwIs(name string, compute func(c *config, s *state) int64) isrFault {
 	return isrFault{name: name, rule: "HighWatermark", apply: func(r *isr.Rules) {
 		r.HighWatermark = func(c *config, s *state, _ int64) int64 { return compute(c, s) }
 	}}
 }
 
-// hwAdvancesTo returns a fault in how the new HW follows from the old one and the candidate.
+// hwAdvancesTo returns a fault in which advance computes the new high watermark. Its arguments are the old HW and the
+// candidate, the offset to which the HW may rise.
 func hwAdvancesTo(name string, advance func(hw, candidate int64) int64) isrFault {
 	return isrFault{name: name, rule: "Advance", apply: func(r *isr.Rules) { r.Advance = advance }}
 }
@@ -84,7 +86,8 @@ func followerLEOIs(name string, leo func(s *state, f *isr.Replica, offset int64)
 	}}
 }
 
-// recordsFetchBy returns a fault in how a fetch sets LastFetchTime and LastFetchLeaderLEO.
+// recordsFetchBy returns a fault in what the leader remembers of a follower's fetch. The function record replaces the rule
+// that sets the follower's LastFetchTime and LastFetchLeaderLEO.
 func recordsFetchBy(name string, record func(s *state, f *isr.Replica, now, offset int64)) isrFault {
 	return isrFault{name: name, rule: "Remember", apply: func(r *isr.Rules) {
 		r.Remember = func(s *state, i int, now, offset int64) { record(s, &s.Replicas[i], now, offset) }
@@ -96,7 +99,8 @@ func acceptsWritesIf(name string, condition func(c *config, isrSize int) bool) i
 	return isrFault{name: name, rule: "AcceptsWrites", apply: func(r *isr.Rules) { r.AcceptsWrites = condition }}
 }
 
-// withSteps returns a fault in the lists of actions that the commands perform.
+// withSteps returns a fault that changes which actions a command performs, or their order. The function edit changes the
+// correct lists of actions, of which there is one for each command.
 func withSteps(name string, edit func(*isr.Steps)) isrFault {
 	return isrFault{name: name, rule: "Steps", apply: func(r *isr.Rules) { edit(&r.Steps) }}
 }

@@ -8,10 +8,10 @@ import (
 
 // tuningISRFaults returns the isr track's faults that may be used to tune the diagnosis.
 //
-// A fault is a wrong rule that is not in the catalogue of mistakes. A constructor such as [joinsIf] (see
-// isr_constructors.go) takes a description and the wrong rule, and including names a mistake that is part of
-// the fault. A follower's lag is the time since it was last caught up; it is late if that exceeds the limit
-// LagMax. Replica 0 is the leader.
+// A fault is a wrong rule that is not in the catalogue of mistakes. A constructor such as [joinsIf] (see isr_constructors.go)
+// takes a description and the wrong rule. The method [definition.including] records that a mistake of the catalogue is part
+// of the fault. A follower's lag is the time since it was last caught up, and the follower is late if its lag exceeds LagMax.
+// Replica 0 is the leader.
 func tuningISRFaults() []isrFault {
 	return slices.Concat(
 		caughtUpFaults(), caughtUpTimeFaults(), leaveFaults(), joinFaults(), watermarkFaults(), advanceFaults(), fetchStateFaults(), writeAndStepFaults(),
@@ -40,9 +40,10 @@ func caughtUpFaults() []isrFault {
 	}
 }
 
-// caughtUpTimeFaults change the rule that has two branches. In the first, a fetch at the leader's LEO is
-// credited with its own time. In the second, a fetch that reaches the leader's LEO as of the previous fetch
-// is credited with the time of that fetch.
+// caughtUpTimeFaults returns faults in the rule that updates a follower's last caught-up time when it fetches. The correct
+// rule has two branches, to which the faults' names refer. In the first, the follower fetches at the leader's LEO, and is
+// caught up as of now. In the second, it reaches only the LEO that the leader had at the follower's previous fetch, and is
+// caught up as of that previous fetch.
 func caughtUpTimeFaults() []isrFault {
 	return []isrFault{
 		caughtUpTimeIs("the second branch credits the middle of both fetches", func(s *state, f *isr.Replica, now, offset, correct int64) int64 {
@@ -183,7 +184,8 @@ func joinFaults() []isrFault {
 			return f.LEO >= s.HW && s.HW == s.LeaderLEO()
 		}),
 		{name: "joining forgets the previous fetch", rule: "Admit", apply: func(r *isr.Rules) {
-			r.Admit = func(f *isr.Replica, _ int64) { f.InISR, f.LastFetchLeaderLEO, f.LastFetchTime = true, 0, 0 } // Admit puts f into the ISR
+			// Admit is the rule that puts the follower f into the ISR.
+			r.Admit = func(f *isr.Replica, _ int64) { f.InISR, f.LastFetchLeaderLEO, f.LastFetchTime = true, 0, 0 }
 		}},
 		{name: "joining resets the caught-up time", rule: "Admit", apply: func(r *isr.Rules) {
 			r.Admit = func(f *isr.Replica, _ int64) { f.InISR, f.LastCaughtUpTime = true, 0 }
@@ -307,7 +309,8 @@ func writeAndStepFaults() []isrFault {
 			return isrSize >= c.MinISR && (isrSize > 1 || len(c.Replicas) == 1)
 		}),
 		{name: "large appends lose a record", rule: "Grow", apply: func(r *isr.Rules) {
-			r.Grow = func(leo, n int64) int64 { // the leader's LEO after it appends n records
+			// Grow returns the leader's LEO after it appends n records.
+			r.Grow = func(leo, n int64) int64 {
 				if n > 3 {
 					return leo + n - 1
 				}

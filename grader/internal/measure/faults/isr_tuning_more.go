@@ -9,10 +9,10 @@ import (
 // This file continues the list of [tuningISRFaults]. Its faults were written without looking at the
 // diagnosis's decoys (its unnamed wrong rules).
 //
-// A fault is a wrong rule that is not in the catalogue of mistakes. A constructor such as [joinsIf] (see
-// isr_constructors.go) takes a description and the wrong rule, and the method [isrFault.including] names a
-// mistake that is part of the fault. A follower's lag is the time since it was last caught up; it is late if that exceeds the limit
-// LagMax. Replica 0 is the leader.
+// A fault is a wrong rule that is not in the catalogue of mistakes. A constructor such as [joinsIf] (see isr_constructors.go)
+// takes a description and the wrong rule. The method [definition.including] records that a mistake of the catalogue is part
+// of the fault. A follower's lag is the time since it was last caught up, and the follower is late if its lag exceeds LagMax.
+// Replica 0 is the leader.
 
 func moreMembershipFaults() []isrFault {
 	return []isrFault{
@@ -95,7 +95,8 @@ func moreOffsetAndWriteFaults() []isrFault {
 			return isrSize >= c.MinISR && 2*isrSize >= len(c.Replicas)
 		}),
 		{name: "an append of one record adds two", rule: "Grow", apply: func(r *isr.Rules) {
-			r.Grow = func(leo, n int64) int64 { // the leader's LEO after it appends n records
+			// Grow returns the leader's LEO after it appends n records.
+			r.Grow = func(leo, n int64) int64 {
 				if n == 1 {
 					return leo + 2
 				}

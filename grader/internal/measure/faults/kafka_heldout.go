@@ -39,7 +39,8 @@ func heldOutKafkaMembershipFaults() []kafkaFault {
 			}
 		}},
 		{name: "a follower needs the whole log to join a leader that is alone in the ISR", rule: "Reached", apply: func(r *kafka.Rules) {
-			correct := r.Reached // whether follower i has enough records to join the ISR
+			// Reached reports whether follower i has enough records to join the ISR.
+			correct := r.Reached
 			r.Reached = func(c *kafka.Config, s *kafka.State, i int, now int64) bool {
 				return correct(c, s, i, now) && (s.ISR.Size() > 1 || s.Followers[i].LEO >= s.LEO)
 			}
@@ -55,7 +56,7 @@ func heldOutKafkaMembershipFaults() []kafkaFault {
 		{name: "CHECK keeps the first follower if all of several are late", rule: "Leaving", apply: func(r *kafka.Rules) {
 			r.Leaving = func(c *kafka.Config, late kafka.Set) kafka.Set {
 				if late.Size() == int64(len(c.Brokers)-1) && late.Size() > 1 {
-					return late & (late - 1) // clears the lowest bit of the set
+					return late & (late - 1) // removes the first follower from the set by clearing its lowest bit
 				}
 				return late
 			}
@@ -66,7 +67,8 @@ func heldOutKafkaMembershipFaults() []kafkaFault {
 func heldOutKafkaOtherFaults() []kafkaFault {
 	return []kafkaFault{
 		{name: "the HW waits for all replicas while it is more than three records behind", rule: "MaximalISR", apply: func(r *kafka.Rules) {
-			correct := r.MaximalISR // the replicas whose LEOs limit the HW
+			// MaximalISR returns the replicas whose LEOs limit the HW.
+			correct := r.MaximalISR
 			r.MaximalISR = func(s *kafka.State) kafka.Set {
 				if s.LEO-s.HW > 3 {
 					return s.Replicas
@@ -85,7 +87,8 @@ func heldOutKafkaOtherFaults() []kafkaFault {
 			}
 		}},
 		{name: "the HW does not move while a shrink is pending", rule: "HWStands", apply: func(r *kafka.Rules) {
-			correct := r.HWStands // whether the HW is frozen
+			// HWStands reports whether the HW must stay where it is.
+			correct := r.HWStands
 			r.HWStands = func(r *kafka.Rules, c *kafka.Config, s *kafka.State) bool {
 				return correct(r, c, s) || s.Pending.Kind == kafka.Shrink
 			}
@@ -100,7 +103,7 @@ func heldOutKafkaOtherFaults() []kafkaFault {
 			}
 		}},
 		{name: "a DIVERGING reply names an epoch at most one below the follower's", rule: "Names", apply: func(r *kafka.Rules) {
-			// Names returns the epoch and end offset that the reply prints.
+			// The rule Names returns the epoch and the end offset that a DIVERGING reply prints.
 			r.Names = func(found kafka.EpochStart, lastEpoch int64) kafka.EpochStart {
 				return kafka.EpochStart{Epoch: max(found.Epoch, lastEpoch-1), Offset: found.Offset}
 			}

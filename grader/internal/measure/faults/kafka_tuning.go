@@ -79,7 +79,8 @@ func kafkaISRFaults() []kafkaFault {
 			}
 		}},
 		{name: "a change is retried after INVALID_REQUEST", rule: "OutcomeOf", apply: func(r *kafka.Rules) {
-			correct := r.OutcomeOf // what the controller's answer does to the pending change
+			// OutcomeOf returns what the controller's answer does to the pending change of the ISR.
+			correct := r.OutcomeOf
 			r.OutcomeOf = func(answer kafka.Answer) kafka.Outcome {
 				if answer == kafka.InvalidRequest {
 					return kafka.Retry
@@ -99,7 +100,7 @@ func kafkaISRFaults() []kafkaFault {
 		{name: "a new epoch does not reset the followers outside the ISR", rule: "Reset", apply: func(r *kafka.Rules) {
 			correct := r.Reset
 			r.Reset = func(r *kafka.Rules, s *kafka.State, i int, now int64) {
-				if s.ISR.Has(i) || s.Version == kafka.Unknown { // Unknown before the first LEADER command
+				if s.ISR.Has(i) || s.Version == kafka.Unknown { // s.Version is Unknown before the first LEADER command
 					correct(r, s, i, now)
 				}
 			}
@@ -108,7 +109,8 @@ func kafkaISRFaults() []kafkaFault {
 			r.Steps.Status = []kafka.Action{kafka.ProposeShrink, kafka.Print}
 		}},
 		{name: "BROKER raises the HW", rule: "Steps", apply: func(r *kafka.Rules) {
-			r.Steps.Register = []kafka.Action{kafka.TakeBroker, kafka.RaiseHW, kafka.AnswerAppends} // the actions of BROKER
+			// Steps.Register lists the actions that the command BROKER performs.
+			r.Steps.Register = []kafka.Action{kafka.TakeBroker, kafka.RaiseHW, kafka.AnswerAppends}
 		}},
 	}
 }
@@ -122,7 +124,8 @@ func kafkaWatermarkFaults() []kafkaFault {
 			r.WaitsFor = func(r *kafka.Rules, _ *kafka.Config, s *kafka.State, i int, _ int64) bool { return r.Eligible(s, i) }
 		}},
 		{name: "the leader does not count towards min ISR", rule: "InSync", apply: func(r *kafka.Rules) {
-			r.InSync = func(s *kafka.State) int64 { return s.ISR.Size() - 1 } // the number that min ISR is compared with
+			// InSync returns the number of in-sync replicas that is compared with min ISR.
+			r.InSync = func(s *kafka.State) int64 { return s.ISR.Size() - 1 }
 		}},
 		{name: "min ISR is capped at the number of followers", rule: "MinISR", apply: func(r *kafka.Rules) {
 			r.MinISR = func(c *kafka.Config, s *kafka.State) int64 { return min(c.MinISR, max(1, s.Replicas.Size()-1)) }
@@ -165,7 +168,7 @@ func kafkaEpochFaults() []kafkaFault {
 		{name: "an earlier epoch ends one offset too soon", rule: "EpochEnd", apply: func(r *kafka.Rules) {
 			correct := r.EpochEnd
 			r.EpochEnd = func(s *kafka.State, lastEpoch int64) kafka.EpochStart {
-				end := correct(s, lastEpoch) // despite its type, Offset is where the epoch ends
+				end := correct(s, lastEpoch) // the type is EpochStart, but end.Offset is where the epoch ends
 				if end.Offset < s.LEO {
 					end.Offset = max(0, end.Offset-1)
 				}

@@ -44,7 +44,7 @@ func heldOutProducerFaults() []produceFault {
 			}
 		}},
 		{name: "only every second waiting producer is answered", rule: "ProducersTurn", apply: func(r *produce.Rules) {
-			// ProducersTurn appends to order the indices of the waiting producers to answer now.
+			// ProducersTurn appends the indices of the producers to answer now to the slice order.
 			r.ProducersTurn = func(order []int, ready []bool) []int {
 				for i := 0; i < len(ready); i += 2 {
 					if ready[i] {
@@ -85,7 +85,8 @@ func heldOutConsumerFaults() []produceFault {
 			}
 		}},
 		{name: "a consumer at the end of the log waits for a record even if min is 0", rule: "Enough", apply: func(r *produce.Rules) {
-			r.Enough = func(s *produce.State, readable int64, c *produce.Consumer) bool { // whether c can stop waiting
+			// Enough reports whether so many records are readable that the consumer c can stop waiting.
+			r.Enough = func(s *produce.State, readable int64, c *produce.Consumer) bool {
 				return readable-c.Offset >= c.Min && (readable < s.LeaderLEO() || readable-c.Offset > 0)
 			}
 		}},
@@ -98,8 +99,8 @@ func heldOutConsumerFaults() []produceFault {
 	}
 }
 
-// heldOutProduceReplicationFaults are faults in the isr track's rules, which the field Lesson holds, and in
-// the steps of a command.
+// heldOutProduceReplicationFaults returns faults in replication, and in the actions that a command performs. The produce
+// track takes its rules of replication from the isr track, and keeps them in the field Lesson of [produce.Rules].
 func heldOutProduceReplicationFaults() []produceFault {
 	return []produceFault{
 		{name: "to join, a follower must also reach the leader's LEO at its last fetch", rule: "Lesson", apply: func(r *produce.Rules) {

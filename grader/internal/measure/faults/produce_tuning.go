@@ -21,7 +21,8 @@ func tuningProduceFaults() []produceFault {
 func producerFaults() []produceFault {
 	return []produceFault{
 		{name: "offsets begin at 1", rule: "Base", apply: func(r *produce.Rules) {
-			r.Base = func(leo, _ int64) int64 { return leo + 1 } // the offset reported for an append
+			// Base returns the offset that the reply to a producer reports for the appended records.
+			r.Base = func(leo, _ int64) int64 { return leo + 1 }
 		}},
 		{name: "acks all needs a majority of the replicas in sync", rule: "Refuses", apply: func(r *produce.Rules) {
 			r.Refuses = func(c *produce.Config, s *produce.State, acks produce.Acks) bool {
@@ -45,7 +46,8 @@ func producerFaults() []produceFault {
 			}
 		}},
 		{name: "at most two producers are answered per command", rule: "ProducersTurn", apply: func(r *produce.Rules) {
-			correct := r.ProducersTurn // appends to order the indices of the producers to answer now
+			// ProducersTurn appends the indices of the producers to answer now to the slice order.
+			correct := r.ProducersTurn
 			r.ProducersTurn = func(order []int, ready []bool) []int {
 				order = correct(order, ready)
 				return order[:min(2, len(order))]
@@ -59,7 +61,8 @@ func producerFaults() []produceFault {
 			}
 		}},
 		{name: "an ISR of exactly MIN_ISR is too small after the append", rule: "ErrorAtHW", apply: func(r *produce.Rules) {
-			r.ErrorAtHW = func(c *produce.Config, s *produce.State) produce.Error { // the result once the HW has passed the request
+			// ErrorAtHW returns the error code for a waiting producer once the HW has reached the end of its records.
+			r.ErrorAtHW = func(c *produce.Config, s *produce.State) produce.Error {
 				if s.ISRSize() <= c.MinISR {
 					return produce.NotEnoughReplicasAfterAppend
 				}
@@ -164,8 +167,8 @@ func consumerFaults() []produceFault {
 	}
 }
 
-// produceReplicationFaults are faults in the isr track's rules, which the field Lesson holds, and in the
-// actions that a command performs.
+// produceReplicationFaults returns faults in replication, and in the actions that a command performs. The produce track takes
+// its rules of replication from the isr track, and keeps them in the field Lesson of [produce.Rules].
 func produceReplicationFaults() []produceFault {
 	inISRRules := func(name string, edit func(*isr.Rules)) produceFault {
 		return produceFault{name: name, rule: "Lesson", apply: func(r *produce.Rules) { edit(&r.Lesson) }}

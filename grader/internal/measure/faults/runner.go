@@ -16,7 +16,7 @@ type Runner struct {
 	Simulator reference.Simulator
 }
 
-// Run answers one trace.
+// Run parses input as a trace, and returns the simulator's replies as the standard output of a program that exited normally.
 func (r Runner) Run(_ context.Context, _ runner.Spec, input []byte, _ runner.Limits) (runner.Outcome, error) {
 	trace, err := r.Exercise.Parse("input", input)
 	if err != nil {

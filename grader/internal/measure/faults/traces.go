@@ -10,7 +10,8 @@ import (
 func Random(exercise *gen.Exercise, seed uint64, count, commands int) []*cases.Trace {
 	traces := make([]*cases.Trace, count)
 	for i := range traces {
-		traces[i], _ = gen.Candidate(exercise, gen.Options{Seed: seed, Commands: commands}, i) // the options are valid
+		// Candidate fails only for invalid options, and these are valid.
+		traces[i], _ = gen.Candidate(exercise, gen.Options{Seed: seed, Commands: commands}, i)
 	}
 	return traces
 }

@@ -44,11 +44,13 @@ func Of(exercise *gen.Exercise) []Fault {
 	}
 }
 
-// isrCatalogue converts the isr track's catalogue, which has a type of its own, to that of the other tracks.
+// isrCatalogue returns the isr track's catalogue of mistakes as [reference.Mistake] values, which [newFaults] needs. The
+// other tracks already use that type, but isr has a type of its own.
 func isrCatalogue() []reference.Mistake[isr.Rules] {
 	var catalogue []reference.Mistake[isr.Rules]
 	for _, m := range isrmistakes.All() {
-		metadata := reference.Metadata{ID: m.ID, Replaces: m.Replaces, Bends: m.Bends} // Bends: it wraps the rule
+		// Bends means that the mistake calls the right rule and alters its result, instead of replacing the rule.
+		metadata := reference.Metadata{ID: m.ID, Replaces: m.Replaces, Bends: m.Bends}
 		catalogue = append(catalogue, reference.Mistake[isr.Rules]{Words: metadata, Apply: m.Apply, Variants: m.Variants})
 	}
 	return catalogue
@@ -63,7 +65,8 @@ func newFaults[Config, State, Rules any](
 	var all []Fault
 	for i, d := range slices.Concat(tuning, heldOut) {
 		faulty := machine
-		faulty.Right = func() Rules { // Right returns the rules to start from
+		// A machine's Right function returns the rules to which mistakes are applied. These are normally the correct rules.
+		faulty.Right = func() Rules {
 			rules := machine.Right()
 			d.apply(&rules)
 			return rules

@@ -1,8 +1,9 @@
-// Mutants measures the built-in cases and their variations against wrong programs that are not in our catalogue. It makes small
-// edits to right Python programs, and prints the survivors: wrong mutants that pass all the cases, or all the variations.
-// It ends with a table of docs/performance.md. It exits with 1 if more than one wrong mutant in 1,000 survives, if
-// the variations move significantly more than one grade in 100 by over 1 point, or if one graded mutant in 100 is listed
-// for failing most of its edited cases.
+// Mutants measures how well the built-in cases, and their variations with other numbers, catch wrong programs that are not in
+// our catalogue. It makes small edits to correct Python programs; each edited program is a mutant. It prints the survivors,
+// which are wrong mutants that pass all cases or all variations, and then the table for docs/performance.md. The exit status
+// is 1 if more than one wrong mutant in 1,000 survives, or if using the variations as hidden cases changes significantly more
+// than one grade in 100 by over 1 point. It is also 1 if at least one graded mutant in 100 would be suspected of memorizing
+// its answers (see result.EditedCases).
 //
 //	go run ./grader/internal/measure/mutants [-tuning] [-track ID [-program FILE]] [-sample N] [-traces N] [-seed N]
 package main
@@ -25,7 +26,9 @@ import (
 	"isrgrade/cases/tracks"
 )
 
-// The patterns of the paths of our right programs. Never change a case because of a mutant of a held-out one.
+// These glob patterns match the correct programs to mutate. TRACK stands for the id of a track. The tuning programs may be
+// used to improve the cases. Never change a case because of a mutant of a held-out program, or the measurement would no
+// longer be fair.
 const (
 	heldOutPrograms = "grader/internal/measure/audit/programs/tracks/TRACK.txtar"
 	tuningPrograms  = "submissions/TRACK/accepted/*.py submissions/TRACK/accepted/bases/*.py"
@@ -62,7 +65,8 @@ func main() {
 	if 1000*max(total.survivors, total.variedSurvivors) > total.wrong {
 		log.Fatal("more than one wrong mutant in 1,000 survives")
 	}
-	// Only a sample is graded, so allow two standard deviations of a Poisson count.
+	// One grade in 100 may change by over 1 point. Only a sample of the mutants is graded, so the count of changed grades
+	// varies by chance. Allow it to exceed the limit by two standard deviations of a Poisson distribution.
 	allowed := float64(total.scored) / 100
 	if float64(total.scored-total.fair) > allowed+2*math.Sqrt(allowed) {
 		log.Fatal("the variations move more than one grade in 100 by over 1 point")
@@ -72,7 +76,8 @@ func main() {
 	}
 }
 
-// findPrograms returns the right Python programs of a track, or of all tracks, or the one at path.
+// findPrograms returns the correct Python programs to mutate. If path is set, that is the only one. Otherwise they are the
+// files that match patterns, for the given track or, if track is "", for all tracks.
 func findPrograms(root, patterns, track, path string) ([]program, error) {
 	if _, known := tracks.Find(track); !known && track+path != "" {
 		return nil, errors.New("give -track one of " + strings.Join(tracks.IDs(), ", "))
@@ -86,7 +91,7 @@ func findPrograms(root, patterns, track, path string) ([]program, error) {
 			return []program{{exercise, path}}, nil
 		}
 		for pattern := range strings.FieldsSeq(strings.ReplaceAll(patterns, "TRACK", exercise.ID)) {
-			paths, _ := filepath.Glob(filepath.Join(root, pattern)) // the patterns are valid
+			paths, _ := filepath.Glob(filepath.Join(root, pattern)) // Glob fails only for a malformed pattern
 			for _, path := range paths {
 				programs = append(programs, program{exercise, path})
 			}
@@ -98,7 +103,8 @@ func findPrograms(root, patterns, track, path string) ([]program, error) {
 	return programs, nil
 }
 
-// measureAll prints the survivors and the table, and returns the sum of its rows.
+// measureAll measures the mutants of every program. It prints the survivors (wrong mutants that the cases or their variations
+// miss) and a table with one row per program, and returns the sum of the rows.
 func measureAll(out io.Writer, programs []program, o options) (tally, error) {
 	tallies := make([]tally, len(programs))
 	var group errgroup.Group

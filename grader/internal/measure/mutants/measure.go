@@ -18,20 +18,25 @@ import (
 )
 
 type options struct {
-	root   string // of the repository
+	root   string // the root folder of the repository
 	sample int
 	traces int
 	seed   uint64
 }
 
-// A tally counts the mutants of a program.
+// A tally counts the wrong mutants of one program, or of several. It is one row of the table that the command prints.
 type tally struct {
-	wrong           int    // the survivors included
-	survivors       int    // of the built-in cases
-	variedSurvivors int    // of their variations
-	scored, fair    int    // the wrong mutants that were graded, and those whose grade is within 1 point of their visible score
-	listed          int    // the graded ones that fail most of their edited cases
-	report          string // the edit and a shrunk trace of each survivor
+	wrong           int // mutants that fail some trace, including the survivors
+	survivors       int // wrong mutants that pass all built-in cases
+	variedSurvivors int // wrong mutants that pass the variations of all built-in cases
+	// scored counts the wrong mutants that were graded in full; see scoreEvery. fair counts the graded mutants whose grade
+	// changes by at most 1 point if the variations are added as hidden cases.
+	scored, fair int
+	// listed counts the graded mutants that fail most of their edited cases (see [result.EditedCases]). An instructor would
+	// be told that such a program may have memorized its answers.
+	listed int
+	// report is the text to print about the survivors: for each, its edit and a short trace that it fails.
+	report string
 }
 
 const tableHead = `| track | program | wrong mutants | survivors of the cases | survivors of the variations | graded within 1 point | listed for edited cases |
@@ -51,8 +56,9 @@ func (t *tally) add(other tally) {
 	t.listed += other.listed
 }
 
-// tallyOf counts one wrong mutant.
+// tallyOf returns the tally of a single wrong mutant m, given the answer of mutants.py about it.
 func tallyOf(m mutant, a answer) tally {
+	// Hidden cases give a third of the points, so the grade changes by a third of a.Gain.
 	const hiddenShare = 1.0 / 3
 	count := func(holds bool) int { return int(reference.Bit(holds)) }
 	return tally{
@@ -61,7 +67,8 @@ func tallyOf(m mutant, a answer) tally {
 	}
 }
 
-// scoreEvery says which mutants are graded. That takes every case, whereas most mutants fail the first.
+// One mutant in scoreEvery is graded in full. Grading all would be slow: a grade needs a run of every case, whereas most
+// mutants are found to be wrong by the first case that is run.
 const scoreEvery = 8
 
 func measure(p program, o options) (tally, error) {
@@ -96,13 +103,17 @@ func measure(p program, o options) (tally, error) {
 	return t, nil
 }
 
-// load gives the process the program and the traces, and returns the number of edits in each round.
+// load sends the program's source and all traces to the process that runs mutants.py, and checks that the unedited program
+// passes them. That script divides the possible edits of the program into groups, called rounds. load returns the number of
+// edits in each round.
 func load(process *python, p program, o options) ([]int, error) {
 	source, err := os.ReadFile(p.path)
 	if err != nil {
 		return nil, err
 	}
-	if files := txtar.Parse(source).Files; len(files) > 0 { // an archive of the command audit
+	// The held-out programs are stored in txtar archives, which belong to the command measure/audit. The archive's first file
+	// is the program.
+	if files := txtar.Parse(source).Files; len(files) > 0 {
 		source = files[0].Data
 	}
 	suite, err := p.exercise.BuiltIn()
@@ -118,7 +129,7 @@ func load(process *python, p program, o options) ([]int, error) {
 	for i := range o.traces {
 		random = append(random, testOf(randomTrace(track, gen.NewRand(o.seed, uint64(i)))))
 	}
-	edited := []test{} // not nil, which Python would get as None
+	edited := []test{} // a nil slice would reach Python as None, not as an empty list
 	for _, c := range vary.Edited(track, suite, o.seed) {
 		t := testOf(c.Trace)
 		t.Name = c.Name
@@ -134,7 +145,9 @@ func load(process *python, p program, o options) ([]int, error) {
 	return a.Rounds, err
 }
 
-// sample chooses from each round separately. The last round has by far the most edits, and the crudest.
+// sample chooses the mutants to try, at random. The possible edits come in groups, called rounds, and rounds holds the size
+// of each. sample takes at most o.sample edits from each round. A single sample of all edits would consist mostly of the last
+// round, which has by far the most edits, and the crudest.
 func sample(rounds []int, o options) []mutant {
 	var chosen []mutant
 	random := gen.NewRand(o.seed, 0)
@@ -150,7 +163,8 @@ func sample(rounds []int, o options) []mutant {
 	return chosen
 }
 
-// shrink returns a small trace that the survivor fails, given one that it fails.
+// shrink returns a small trace that a surviving mutant fails. It starts from input, the text of a trace that the mutant is
+// known to fail.
 func shrink(process *python, exercise *gen.Exercise, survivor mutant, input string) (*cases.Trace, error) {
 	trace, err := exercise.Parse("a random trace", []byte(input))
 	if err != nil {

@@ -14,18 +14,19 @@ import (
 	"isrgrade/grader/result"
 )
 
-// The verdicts on a mutant. A mutant that does not compile has none of these.
+// The verdicts that mutants.py gives a mutant. A mutant that does not compile gets a third verdict, "invalid", and is not
+// counted.
 const (
-	wrong      = "wrong"      // it fails a built-in case, a variation or a random trace
-	equivalent = "equivalent" // it fails no trace
+	wrong      = "wrong"      // the mutant fails a built-in case, a variation or a random trace
+	equivalent = "equivalent" // the mutant passes every trace that was tried
 )
 
-// A test is a trace with its right output.
+// A test is a trace with its expected output, in the form in which it is sent to mutants.py.
 type test struct {
-	Name   string  `json:"name"` // of the case, or of the one that it was edited from
+	Name   string  `json:"name"` // the case's name; for an edited case, the name of its original
 	Input  string  `json:"input"`
 	Output string  `json:"output"`
-	Points float64 `json:"points"` // of 100; 0 for a trace that is no case
+	Points float64 `json:"points"` // the case's share of the 100 points; 0 for a random or edited trace
 }
 
 func testOf(trace *cases.Trace) test {
@@ -45,25 +46,30 @@ func testsOf(track *cases.Track, suite []cases.Case) []test {
 	return tests
 }
 
-// A mutant is the program with one edit.
+// A mutant is the program with one edit, and also the request to mutants.py to run it. That script keeps the possible edits
+// in groups, called rounds. Round is the index of a group, and Edit is an index within that group.
 type mutant struct {
 	Round int   `json:"round"`
 	Edit  int   `json:"edit"`
-	Trace *test `json:"trace"` // if not nil, it takes the place of the cases, and no random trace is run
-	Score bool  `json:"score"` // whether to run all cases and variations, even after a failure
+	Trace *test `json:"trace"` // if not nil, the mutant is run on this trace only
+	Score bool  `json:"score"` // whether to grade the mutant, which runs all cases and variations
 }
 
+// An answer is what mutants.py reports about one mutant.
 type answer struct {
 	Verdict                       string
-	Edit                          string // describes a wrong mutant
-	Input                         string // a trace that it fails
+	Edit                          string // for a wrong mutant, the edited line and the change
+	Input                         string // for a wrong mutant, a trace that it fails
 	PassesCases, PassesVariations bool
-	Gain                          float64 // its score on the variations, less that on the cases
+	Gain                          float64 // for a graded mutant, its score on the variations minus its score on the cases
 	Edited                        result.EditedCases
-	Rounds                        []int // in the first answer, the number of edits in each round
+	// Rounds is set only in the script's first answer, which is about the unedited program. It holds the number of possible
+	// edits in each round (group of edits).
+	Rounds []int
 }
 
-// python is a process that runs mutants.py. It is not confined, so the program must be trusted.
+// python is a process that runs mutants.py. The mutants run inside that process without a sandbox, so the program that is
+// mutated must be trusted.
 type python struct {
 	command *exec.Cmd
 	in      io.WriteCloser
@@ -95,5 +101,5 @@ func (p *python) ask(question any) (answer, error) {
 
 func (p *python) stop() {
 	_ = p.in.Close()
-	_ = p.command.Wait() // ask has reported any failure
+	_ = p.command.Wait() // if the process failed while it was needed, ask has already returned an error
 }

@@ -10,19 +10,20 @@ import (
 	"isrgrade/reference"
 )
 
-// A drawer draws one random trace. It shares no code with gen's scripts, so that it does not share their habits
-// either: it proposes any command, and keeps those that the input validator accepts.
+// A drawer generates one random trace. It proposes arbitrary commands, and keeps those that the track's input validator
+// accepts. It deliberately does not use the trace generator of package gen, so that it can produce traces that gen would
+// never produce.
 type drawer struct {
 	gen.Rand
 	limits    limits.Limits
 	config    reference.Config
 	validator reference.Validator
 	now       int64
-	unit      int64   // a usual duration
-	records   int64   // a usual number of records
-	deadlines []int64 // times at which a rule may begin to apply
-	// rarity is the n in "one value in n is unusual". Unusual values mostly lead to refusals, so a trace
-	// reaches deep states only if it has few of them.
+	unit      int64   // this trace's typical duration in ms, which is also its LAG_MAX
+	records   int64   // this trace's typical number of records in an append
+	deadlines []int64 // times at which a timeout or LAG_MAX may expire
+	// rarity says how seldom a command gets an unusual value, such as a wrong epoch: one time in rarity. The leader mostly
+	// refuses such commands, so a trace needs to have few of them to reach states that take many accepted commands.
 	rarity int
 }
 
@@ -43,7 +44,8 @@ func (d *drawer) draw(track *cases.Track) *cases.Trace {
 	d.now = pick(d, 0, 0, d.magnitude(limits.Time)/2)
 	propose := d.begin(track.ID)
 	d.validator.Begin(&d.config)
-	// Each trace favours other commands, as in swarm testing.
+	// Give each kind of command a random weight for this trace, so that different traces stress different commands (as in
+	// swarm testing). A verb occurs in the list as often as its weight says.
 	var verbs []string
 	for _, verb := range track.Grammar.Verbs {
 		verbs = append(verbs, slices.Repeat([]string{verb.Name}, pick(d, 1, 2, 6)*weight(verb.Name))...)
@@ -63,7 +65,8 @@ func (d *drawer) draw(track *cases.Track) *cases.Trace {
 	return cases.NewTrace(track.Model, d.config, commands)
 }
 
-// weight favours the commands without which little happens or little is seen.
+// weight returns how often a kind of command is proposed, relative to the others. It favours the commands that a trace needs
+// in order to make progress, such as FETCH, or to print its state (STATUS).
 func weight(verb string) int {
 	return max(1, map[string]int{"FETCH": 4, "STATUS": 2, "ANSWER": 2, "START": 2}[verb])
 }
@@ -75,18 +78,20 @@ func (d *drawer) unusual() bool { return d.OneIn(d.rarity) }
 // upTo returns a number from 0 to n.
 func (d *drawer) upTo(n int64) int64 { return int64(d.Below(int(min(n, math.MaxInt64-1)) + 1)) }
 
-// magnitude returns a number that is small, or near a boundary of an integer type, or near the limit.
+// magnitude returns a random value for a quantity such as a time or an offset. It first picks an upper bound, so that small
+// values, values beyond 32 or 53 bits, and values up to the handout's limit all occur.
 func (d *drawer) magnitude(quantity limits.Quantity) int64 {
 	bound := pick[int64](d, 3, 12, 12, 40, 300, 5000, 1<<36, 1<<58, math.MaxInt64)
 	return d.upTo(min(bound, d.limits[quantity]))
 }
 
-// near returns one of the values or a neighbour of it, but no negative number.
+// near picks one of the values, and sometimes adds or subtracts 1. The result is never negative.
 func (d *drawer) near(values ...int64) int64 {
 	return max(0, pick(d, values...)+pick[int64](d, 0, 0, 0, -1, 1))
 }
 
-// duration returns a duration, and remembers when it ends if it begins now.
+// duration returns a random timeout in ms for a command at the current time. It adds the time at which the timeout expires to
+// d.deadlines, so that a later command can be placed at that time.
 func (d *drawer) duration() int64 {
 	ms := pick(d, 0, d.unit, d.upTo(d.unit), d.upTo(4*d.unit+9), d.magnitude(limits.Time), max(0, d.deadline()-d.now))
 	d.deadlines = append(d.deadlines, d.now+ms)
@@ -100,7 +105,8 @@ func (d *drawer) deadline() int64 {
 	return pick(d, d.deadlines[max(0, len(d.deadlines)-8):]...)
 }
 
-// wait lets time pass, often up to a deadline or to the end of LAG_MAX, which is the unit.
+// wait advances the clock after a command. The step is usually small, but sometimes the clock jumps to within 1 ms of a
+// recent deadline, to test the rules at their boundaries. The time LAG_MAX (d.unit) after each command counts as a deadline.
 func (d *drawer) wait() {
 	d.deadlines = append(d.deadlines, d.now+d.unit)
 	next := d.now + pick(d, 0, 0, 1, d.upTo(d.unit/8+2))

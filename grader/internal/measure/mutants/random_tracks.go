@@ -9,7 +9,8 @@ import (
 	"isrgrade/reference/produce"
 )
 
-// begin draws the header. It returns a function that proposes a command, which may be invalid.
+// begin chooses a random header for a trace of the given track, and stores it in d.config. It returns a function that
+// proposes a random command with a given verb. The caller must check the command, which may be invalid.
 func (d *drawer) begin(track string) func(verb string) reference.Command {
 	ids := d.brokerIDs()
 	switch track {
@@ -22,7 +23,8 @@ func (d *drawer) begin(track string) func(verb string) reference.Command {
 		return func(verb string) reference.Command { return failover.ToGeneric(d.failoverCommand(verb)) }
 	}
 	d.config = isr.Header(isr.Config{LagMax: d.unit, MinISR: d.minISR(len(ids)), Replicas: ids})
-	// The commands of isr are the first three of produce.
+	// The remaining tracks are isr and produce. The three commands of isr are also the first three of produce, so
+	// produceCommand serves both.
 	leos := []int64{0}
 	return func(verb string) reference.Command {
 		leo, hw := isr.LEOOf(d.validator), int64(0)
@@ -52,7 +54,8 @@ func (d *drawer) produceCommand(verb string, fetchOffset, hw int64) produce.Comm
 		c.Offset = pick(d, 0, hw, d.near(hw), d.upTo(hw))
 		c.Min = pick(d, 0, d.count(), d.near(hw-c.Offset), d.near(hw-c.Offset+d.count()), d.magnitude(limits.Offset))
 	case "RESIGN":
-		if d.OneIn(6) { // little happens after it
+		// Little can happen once the leader has resigned, so most proposals of RESIGN become STATUS.
+		if d.OneIn(6) {
 			c.Kind = produce.Resign
 		}
 	}
@@ -135,7 +138,8 @@ func (d *drawer) kafkaFetch(s *kafka.State, broker int) kafka.Command {
 	return c
 }
 
-// subset returns the leader and other brokers, of which it leaves out one in n.
+// subset returns a random set of brokers. It always includes the leader, and leaves out each other broker with probability
+// 1/n.
 func (d *drawer) subset(n int) kafka.Set {
 	var set kafka.Set
 	for broker := range d.config.Brokers {

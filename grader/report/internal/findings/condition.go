@@ -9,12 +9,14 @@ import (
 	"isrgrade/grader/result"
 )
 
-// withCondition reports the condition under which the program fails, such as "a broker id is large". The condition becomes
-// the title of the finding for the unexplained failures, or else of a new finding. If the program crashes, the crash is the
-// better lead, and the condition is added to it as a sentence.
+// withCondition adds b.FailsWhen to the findings. That is a condition, such as "a broker id is large", that holds for every
+// trace on which the program failed. The condition becomes the title of the finding for the unexplained failures. If there is
+// no such finding but the program crashes, the condition is added to the crash's finding as a sentence, because the crash
+// tells the student more. If there is neither, the condition gets a new finding.
 func (b builder) withCondition(all []Finding) []Finding {
 	c := b.FailsWhen
-	// Beside a broken rule, the student could not tell which failures the condition leaves out.
+	// c.Besides means that the program has other faults too, whose failures the condition does not cover. If the report also
+	// lists a broken rule, omit the condition: the student could not tell which failures it is about.
 	if c == nil || c.Besides && len(b.BrokenRules()) > 0 {
 		return all
 	}
@@ -41,8 +43,9 @@ func (b builder) withCondition(all []Finding) []Finding {
 	return b.ledByCondition(all, at)
 }
 
-// causeHint returns the hint for a condition, or nil. The hint is the first usual cause in the program's language, if that
-// is a question. A track words a cause as a question only where the condition points to it; the others are too uncertain.
+// causeHint returns a hint on what usually causes failures under the condition c, or nil. c.Slips lists the usual causes in
+// the program's language, and only the first is considered. It is used only if it is worded as a question. By convention, a
+// track words a cause as a question if the condition clearly points to it; other causes are too uncertain to show.
 func causeHint(c *result.Condition) []string {
 	if len(c.Slips) == 0 || !strings.HasSuffix(c.Slips[0], "?") {
 		return nil
@@ -50,9 +53,11 @@ func causeHint(c *result.Condition) []string {
 	return []string{"Hint: " + c.Slips[0]}
 }
 
-// ledByCondition moves a condition that covers every failure before the other findings, except for those that keep the
-// program from being judged. The broken rules on one field of the reply become a list under the condition. A rule on
-// another field stays a separate finding, because in the list it would read as a consequence of the first.
+// ledByCondition reorders the findings when all[at] states a condition that covers every failure, such as "goes wrong only
+// when a broker id is large". That finding moves to the front, but stays behind leading findings about a failure of the
+// grader, flaky output, a crash or an I/O error. Unless the report is detailed, it also absorbs findings of broken rules, as
+// a list of Items. It absorbs only the rules that concern the same field of the reply as the first one, because a rule about
+// another field would read like a consequence of the first.
 func (b builder) ledByCondition(all []Finding, at int) []Finding {
 	condition, field := all[at], ""
 	all = slices.Delete(all, at, at+1)

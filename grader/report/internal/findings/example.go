@@ -12,14 +12,15 @@ import (
 
 // Example is one run that shows a fault, on a small trace or on a case.
 type Example struct {
-	// Input is the whole input. A program may print a line because of a later command, so a part need not give
-	// the same output.
+	// Input holds all lines of the run's input, including those after the wrong reply. A program may read ahead and print a
+	// line because of a later command, so a shortened input might not reproduce the fault.
 	Input []string
-	// Wrong is the index in Input of the command with the wrong reply, or -1. Reasons holds, by the same indices, the
-	// reference's reasoning up to that command.
+	// Wrong is the index in Input of the command with the wrong reply, or -1. Reasons maps the index of a command in Input to
+	// the reference's explanation of what that command does. It has no entries for the commands after the wrong one.
 	Wrong   int
 	Reasons map[int][]string
-	// Important holds the indices of the commands whose reasoning a report must not leave out.
+	// Important holds the indices in Input of the commands whose Reasons a report should keep when it has to shorten the
+	// example, such as the wrong command and those that change the ISR.
 	Important []int
 
 	// Line is the number of the wrong output line, from 1. It is 0 if there is no line to compare.
@@ -30,11 +31,13 @@ type Example struct {
 	Case *result.CaseResult
 }
 
-// Sentence says what differs. It is "" if the outputs were not aligned.
+// Sentence returns the capitalized sentence that says how the output differs from the expected one, or "" if the example's
+// Difference has no Text.
 func (e *Example) Sentence() string { return capitalized(e.Text) }
 
-// exampleOfTrace converts a counterexample. It returns nil if there is none, or if its wrong line is right in all the given
-// fields.
+// exampleOfTrace converts a counterexample to an Example. It returns nil if c is nil. The optional fields name the fields of
+// a reply, such as "HW", that the fault to be shown makes wrong. If none of them is wrong in the counterexample's first wrong
+// line, the trace shows some other fault, and exampleOfTrace returns nil too.
 func exampleOfTrace(c *result.Counterexample, fields ...string) *Example {
 	if c == nil {
 		return nil
@@ -47,7 +50,7 @@ func exampleOfTrace(c *result.Counterexample, fields ...string) *Example {
 	}
 	e := &Example{Wrong: -1, Line: c.Line, Difference: wording.DifferenceOfTrace(c), Stderr: c.Stderr}
 	replies := 0
-	// answered collects the commands that have a reply.
+	// answered collects the indices in e.Input of the commands that have a reply. In a trace file, a reply begins with ">".
 	var answered []int
 	for line := range strings.Lines(c.Trace) {
 		switch {
@@ -64,7 +67,8 @@ func exampleOfTrace(c *result.Counterexample, fields ...string) *Example {
 	if e.Step > 0 {
 		e.Wrong = header + e.Step - 1
 	}
-	// After an earlier wrong reply, the reference's reasoning would not match this program's state.
+	// Add the reference's explanations only if the program's replies had the right values up to the line in question. After
+	// an earlier wrong reply, the program's state differs from the one that the explanations describe.
 	if before := c.Line - 1; e.Wrong >= 0 && before <= len(c.Actual) && slices.EqualFunc(c.Expected[:before], c.Actual[:before], haveSameValues) {
 		e.setReasons(c.Reasoning, len(e.Input)-1, header, c.Changes)
 		maps.DeleteFunc(e.Reasons, func(i int, _ []string) bool { return !slices.Contains(e.Important, i) && slices.Contains(answered, i) })
@@ -76,19 +80,22 @@ func haveSameValues(expected, actual string) bool {
 	return len(trial.DifferingFields(expected, actual)) == 0
 }
 
-// ExampleOfCase returns the example of a failed case that has evidence, or nil if c is nil.
+// ExampleOfCase converts a failed case to an Example. It returns nil if c is nil. Otherwise c.Evidence must be set.
 func ExampleOfCase(c *result.CaseResult) *Example {
 	if c == nil {
 		return nil
 	}
 	evidence := c.Evidence
 	e := &Example{Input: slices.Concat(evidence.Trace, evidence.Rest), Wrong: -1, Stderr: evidence.Stderr, Case: c}
-	// A crash may have lost replies that were still in a buffer, so no line is compared.
+	// A program that crashes may lose replies that were still in its output buffer. A missing line then means nothing, so the
+	// example compares no lines.
 	if c.Verdict == result.RunTimeError {
 		return e
 	}
 	e.Line, e.Difference = c.Line, wording.DifferenceOfCase(*c)
-	// The evidence ends with the wrong command, unless a later one may have ended the run.
+	// Find the command with the wrong reply. It is usually the last line of evidence.Trace, but the trace goes on if a later
+	// command may have ended the run. evidence.Reasoning always ends with the wrong command, so take the last input line that
+	// it quotes.
 	for i, line := range evidence.Trace {
 		if slices.Contains(evidence.Reasoning, line) {
 			e.Wrong = i
@@ -98,9 +105,10 @@ func ExampleOfCase(c *result.CaseResult) *Example {
 	return e
 }
 
-// setReasons keeps the reasons of the commands up to the wrong one. The argument reasoning lists commands, each
-// followed by its indented reasons, and ends with the command at the index last. The input has the given number of header
-// lines, and changes is as in [result.Counterexample].
+// setReasons fills in e.Reasons, for the commands up to e.Wrong, and e.Important. The argument reasoning is the reference's
+// explanation: each command is followed by indented lines that explain it, and the final command is e.Input[last]. The
+// argument header is the number of lines in e.Input before the first command. The argument changes holds the positions, from
+// 1, of the important commands; see [result.Counterexample].
 func (e *Example) setReasons(reasoning []string, last, header int, changes []int) {
 	e.Reasons, e.Important = map[int][]string{}, []int{e.Wrong}
 	for _, step := range changes {

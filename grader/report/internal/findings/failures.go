@@ -53,19 +53,22 @@ func (b builder) flaky() []Finding {
 	}}
 }
 
-// hasIOError reports whether the result has an I/O error that does more than quote the message of a crash.
+// hasIOError reports whether the result has an I/O error (a fault in how the program reads, prints or exits) that needs a
+// finding of its own. It needs none if its hint only quotes the error message of a crash, which is reported anyway.
 func (b builder) hasIOError() bool {
 	return b.IOError != nil && (b.QuotedError == nil || b.QuotedError.Hint != b.IOError.Hint || b.abnormalCase() == nil)
 }
 
-// isSaidByRule reports whether a hint only repeats a broken rule, whose trace is shorter. That happens only when a broker
-// is listed twice.
+// isSaidByRule reports whether a hint says the same as one of the broken rules. The report then prefers the rule, whose
+// example is shorter. The only such hint is the one about a reply that lists a broker twice, which also breaks the rule
+// "members".
 func (b builder) isSaidByRule(hint string) bool {
 	isMembers := func(rule result.Rule) bool { return rule.ID == "members" }
 	return strings.HasSuffix(hint, result.RepeatsBroker) && slices.ContainsFunc(b.BrokenRules(), isMembers)
 }
 
-// ioErrorIsIn reports whether the I/O error was seen in a case.
+// ioErrorIsIn reports whether the result's I/O error was seen in the case c. The error's hint begins with the name of its
+// case.
 func (b builder) ioErrorIsIn(c result.CaseResult) bool {
 	return b.hasIOError() && strings.HasPrefix(b.IOError.Hint, c.Name+": ")
 }
@@ -83,7 +86,8 @@ func (b builder) ioError() []Finding {
 	return []Finding{finding}
 }
 
-// withoutCase removes the name of the visible case with which a hint begins.
+// withoutCase removes the prefix "NAME: " from a hint if NAME is the name of a visible case. Otherwise it returns the hint
+// unchanged.
 func (b builder) withoutCase(hint string) string {
 	name, text, _ := strings.Cut(hint, ": ")
 	if slices.ContainsFunc(b.Cases, func(c result.CaseResult) bool { return c.Name == name && !c.Hidden }) {
@@ -92,8 +96,8 @@ func (b builder) withoutCase(hint string) string {
 	return hint
 }
 
-// abnormalCase returns the first case in which the program crashed, or else one in which it reached a
-// limit. For an unfinished program, it considers only the stage to work on.
+// abnormalCase returns the first case in which the program crashed, or else the first in which it reached a limit, or nil. If
+// the program is unfinished, it considers only the cases of the stage that the student should write next.
 func (b builder) abnormalCase() *result.CaseResult {
 	inCurrentStage := func(c result.CaseResult) bool { return b.Step == nil || c.Stage == b.Step.Stage }
 	if crash := b.failedCase(func(c result.CaseResult) bool { return inCurrentStage(c) && c.Verdict == result.RunTimeError }); crash != nil {
@@ -117,7 +121,8 @@ func (b builder) crash() []Finding {
 	return []Finding{{Title: title, Example: ExampleOfCase(c), keys: []string{result.FaultCrash}, stage: c.Stage}}
 }
 
-// otherHints returns a finding for each hint that no other finding has.
+// otherHints returns a finding for each of the result's Hints that the report does not already show elsewhere, for example as
+// the I/O error or as the message of a crash.
 func (b builder) otherHints() (all []Finding) {
 	crash := b.abnormalCase()
 	for _, hint := range b.Hints {

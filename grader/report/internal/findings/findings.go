@@ -1,6 +1,6 @@
-// Package findings arranges a result as a list of findings, in the order in which to fix them. A finding is one fault
-// with all that belongs to it. The terminal report and the student's page both print this list, and decide
-// nothing about its order or its words.
+// Package findings arranges a result as a list of findings, in the order in which the student should fix them. A finding is
+// one fault together with its example, its hint and its suspected source lines. The terminal report and the student's HTML
+// page both print this list, so this package alone decides the order and the wording of the findings.
 package findings
 
 import (
@@ -13,13 +13,14 @@ import (
 	"isrgrade/grader/result"
 )
 
-// Finding describes one fault. A format prints its heading, and then the fields from Lines to Items in this order.
+// Finding describes one fault. A report prints [Finding.Heading], followed by Lines, Outputs, Example, Text and Items, in
+// this order.
 type Finding struct {
 	// Title says what the program was seen to do.
 	Title string
 	// Name is the id of a named mistake or of a broken rule.
 	Name string
-	// Likely is set if the diagnosis is not certain of the name.
+	// Likely is set if the diagnosis calls the mistake in Name only "likely", and not "certain".
 	Likely bool
 	// Alarm is set for a failed build, a failure of the grader and flaky output, which a format should highlight.
 	Alarm bool
@@ -32,14 +33,17 @@ type Finding struct {
 	// Items is a list that follows the paragraphs.
 	Items []string
 
-	// Places names the files and lines, for a format that has no room for Lines.
+	// Places is a short form of Lines, such as "Where it is wrong: leader.py:12". It is used where there is no room to quote
+	// the source, as in the summary.
 	Places []string
 
 	// short replaces Title in the summary, if it is set.
 	short string
-	// isNext is set if the finding is a stage to write, and not a fault to fix.
+	// isNext is set if the finding tells the author of an unfinished program which stage to write next, instead of describing
+	// a fault.
 	isNext bool
-	// keys identifies the faults whose source lines belong to the finding; see [result.Location.Fault].
+	// keys lists the keys (see [result.Fault.Key]) of the faults that the finding covers. A suspected source line is shown
+	// under the finding whose keys include the line's [result.Location.Fault].
 	keys []string
 	// stage is the id of the stage that the finding is about, or "".
 	stage string
@@ -48,7 +52,8 @@ type Finding struct {
 // Heading returns the title, followed by the name.
 func (f Finding) Heading() string { return f.withName(capitalized(f.Title)) }
 
-// Difference returns the sentence on what differs in the example, or "" if there is none or the title is that sentence.
+// Difference returns the sentence that says how the output in the finding's example is wrong. It returns "" if there is no
+// such sentence, or if the finding's title already is that sentence.
 func (f Finding) Difference() string {
 	if f.Example == nil || f.Example.Text == f.Title {
 		return ""
@@ -85,8 +90,10 @@ type Report struct {
 	Remarks  []string
 }
 
-// Of returns the report of a result, whose strings must already be safe to print. If detailed is set, it also
-// has the findings of later stages and the symptoms of other findings, and says how the findings were made.
+// Of returns the findings and remarks for a result. It escapes nothing, so a caller that prints them must first make the
+// result's strings safe to print. By default, Of leaves out the findings about stages that the student has not reached, and
+// those that are only symptoms of another finding. If detailed is set, as for --verbose, it includes them, and also says what
+// evidence the findings rest on.
 func Of(r result.Result, detailed bool) Report {
 	b := builder{Result: r, detailed: detailed}.withoutBegunStep()
 	if wording.IsAbsent(r) {
@@ -106,14 +113,16 @@ func Of(r result.Result, detailed bool) Report {
 	return Report{b.withLines(all), b.remarks()}
 }
 
-// builder builds the findings of one result. Each method returns those of one kind.
+// builder builds the findings of one result. Methods such as crash and flaky each return the findings of one kind, and [Of]
+// puts them in order.
 type builder struct {
 	result.Result
 	detailed bool
 }
 
-// withoutLaterStages removes the findings of the stages after the one that is to be written next, or after the one in which
-// the program crashes.
+// withoutLaterStages removes the findings about stages that the student need not think about yet: the stages after the one
+// that an unfinished program should get next, or after the one in which the program crashes. It keeps such a finding if an
+// edit of the source was found that helps against it.
 func (b builder) withoutLaterStages(all []Finding) []Finding {
 	at := indexOf(all, result.FaultStep, result.FaultCrash)
 	if at < 0 || all[at].stage == "" {
@@ -124,8 +133,9 @@ func (b builder) withoutLaterStages(all []Finding) []Finding {
 	return slices.DeleteFunc(all, func(f Finding) bool { return f.stage > last && !b.hasEdit(f.keys...) })
 }
 
-// reported returns the findings that analyses have described in their own words: either that on size, which matters least,
-// or the others.
+// reported converts the elements of Result.Findings, which the analyses of package explain have worded themselves. If onSize
+// is true, it converts only the finding that the program fails on large inputs, and otherwise all the rest. The two are
+// separate because the finding on size matters least, and comes last in a report.
 func (b builder) reported(onSize bool) (all []Finding) {
 	for _, f := range b.Findings {
 		if (f.ID == result.FaultSize) != onSize {
@@ -144,7 +154,8 @@ func (b builder) reported(onSize bool) (all []Finding) {
 	return all
 }
 
-// trace returns the trace of a fault, or nil. It leaves out a trace whose wrong line is right in all the given fields.
+// trace returns the example of the fault with the given key, or nil if there is none. If fields of the reply are given, it
+// also returns nil unless the example is wrong in one of them; see [exampleOfTrace].
 func (b builder) trace(fault string, fields ...string) *Example {
 	for _, example := range b.Examples() {
 		if example.Fault == fault {
@@ -154,7 +165,8 @@ func (b builder) trace(fault string, fields ...string) *Example {
 	return nil
 }
 
-// failedCase returns the first failed case that has evidence and matches, or nil.
+// failedCase returns the first failed case that has Evidence and for which matches returns true, or nil. It skips judge
+// errors, and the cases that are too large for the program (b.TooLarge), which the finding on size already explains.
 func (b builder) failedCase(matches func(result.CaseResult) bool) *result.CaseResult {
 	for i, c := range b.Cases {
 		isExplained := slices.Contains(b.TooLarge, cmp.Or(c.VariationOf, c.Name))

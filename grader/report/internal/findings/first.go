@@ -7,8 +7,9 @@ import (
 	"isrgrade/grader/result"
 )
 
-// FirstFindingOf returns the first finding of a result in the form that a later check can test. It is the zero value if that
-// finding has no trace, or is only the next stage, which is no fault that could be gone.
+// FirstFindingOf returns the first finding of a result with the trace that shows it, so that the next check can run that
+// trace again and tell whether the fault is fixed. It returns the zero value if there is no finding, or if the first one has
+// no trace or only names the stage to write next.
 func FirstFindingOf(r result.Result) result.FirstFinding {
 	all := Of(r, false /* detailed */).Findings
 	if len(all) == 0 || all[0].Example == nil || all[0].isNext {
@@ -17,7 +18,8 @@ func FirstFindingOf(r result.Result) result.FirstFinding {
 	first := all[0]
 	saved := result.FirstFinding{Heading: first.Heading(), Input: strings.Join(first.Example.Input, "\n") + "\n", Crashed: first.is(result.FaultCrash)}
 	for _, rule := range r.BrokenRules() {
-		// A later check can judge the rule only on the full trace, which has a reply after each command.
+		// If the finding is a broken rule, save the rule's full counterexample instead of the shortened example that the
+		// report shows. The next check needs a reply after each command to decide whether the rule now holds.
 		if slices.Index(first.keys, rule.Key()) == 0 && rule.Counterexample != nil {
 			saved.Input, saved.Rule = rule.Counterexample.Trace, rule.ID
 		}
@@ -25,7 +27,9 @@ func FirstFindingOf(r result.Result) result.FirstFinding {
 	return saved
 }
 
-// IsGone reports whether the first finding of an earlier check is gone: its trace no longer shows it, and no other does.
+// IsGone reports whether the student has fixed last, the first finding of the previous check. That requires that the program
+// no longer shows the fault on the saved trace (r.LastFindingIsGone), and that r does not report the same finding for another
+// trace.
 func IsGone(last result.FirstFinding, r result.Result) bool {
 	isSame := func(f Finding) bool { return f.Heading() == last.Heading || last.Rule != "" && f.Name == last.Rule }
 	return r.LastFindingIsGone && !slices.ContainsFunc(Of(r, true /* detailed */).Findings, isSame)

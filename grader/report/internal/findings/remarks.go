@@ -24,7 +24,9 @@ func (b builder) remarks() (all []string) {
 		all = slices.Concat(all, b.certainty(), []string{b.heldRulesNote(), b.laterStagesNote()})
 	}
 	all = append(all, b.noPointsNote(), wording.SearchNote(b.Result, b.detailed), wording.WallClockLimitText(b.Result), b.examNote())
-	// A wrong program has more urgent faults than a deviation that was accepted. The risks cover those that matter.
+	// Leniencies are deviations from the exact output format that the grader accepted. Unless the report is detailed, mention
+	// them only if the program passes and has no Risks. A failing program has more urgent faults, and the Risks already name
+	// the deviations for which the online course may reject a program.
 	if len(b.Leniencies) > 0 && (b.detailed || b.Verdict == result.Accepted && len(b.Risks) == 0) {
 		label := "Accepted, but not exact (--strict would not accept it): "
 		if b.Dialect == dialect.Course {
@@ -35,7 +37,8 @@ func (b builder) remarks() (all []string) {
 	return wording.NonEmpty(all...)
 }
 
-// certainty says how well the named and the described faults explain the output.
+// certainty returns the remarks of a detailed report on how sure the diagnosis is: whether the reported faults reproduce all
+// of the program's output, and whether other mistakes fit that output too.
 func (b builder) certainty() []string {
 	claims, unshown := b.splitClaims()
 	const same = "your program prints exactly what a program with these faults prints."
@@ -57,7 +60,8 @@ func (b builder) certainty() []string {
 	return all
 }
 
-// heldRulesNote counts the rules that are not broken, or returns "" if none were judged.
+// heldRulesNote returns a sentence on how many of the exercise's rules the program keeps, or "" if its replies were not
+// checked rule by rule.
 func (b builder) heldRulesNote() string {
 	count := map[string]int{}
 	for _, rule := range b.Rules {

@@ -9,9 +9,10 @@ import (
 	"isrgrade/grader/result"
 )
 
-// wrongRules returns the named mistakes, the described behaviors and the broken rules, and lists each fault only once. If
-// the mistakes and behaviors reproduce all of the output, they replace the rules that they break. Otherwise the names of
-// the mistakes are guesses, and each mistake is replaced by the first rule that it breaks.
+// wrongRules returns the findings about the rules of the exercise. A result can describe one fault twice: as a cause (a named
+// mistake, or a behavior, which has no name) and as a rule that this cause breaks. wrongRules reports only one of the two. If
+// the causes reproduce all of the program's output, it reports the causes. Otherwise the named mistakes are only guesses, and
+// it reports the first rule that each one breaks instead. A detailed report lists every broken rule.
 func (b builder) wrongRules() []Finding {
 	var causes, rules []Finding
 	claims, _ := b.splitClaims()
@@ -34,7 +35,9 @@ func (b builder) wrongRules() []Finding {
 	return append(rules, causes...)
 }
 
-// causesFirst returns the causes in the order of the rules that they break, and then the rules without a cause.
+// causesFirst orders the findings when the causes, which are the named mistakes and the behaviors, reproduce all of the
+// program's output. First come the causes that break a rule, in the order of those rules, and then the other causes. Last
+// come the broken rules that no cause accounts for or, in a detailed report, all broken rules.
 func (b builder) causesFirst(causes []Finding) []Finding {
 	var ordered, rules []Finding
 	for _, rule := range b.BrokenRules() {
@@ -72,7 +75,8 @@ func (b builder) rule(rule result.Rule) Finding {
 func (b builder) mistake(claim result.Claim) Finding {
 	finding := Finding{Title: claim.Title, Name: claim.ID, Likely: !claim.Certain, keys: []string{claim.ID}, stage: claim.Stage}
 	finding.Example = b.trace(claim.ID, wording.NonEmpty(strings.Split(claim.Fields, ",")...)...)
-	// The hint would send the student to code that is right.
+	// If the real fault is a misuse of the language, the program only behaves like one with this mistake. Say so, and omit
+	// the mistake's hint, which would send the student to code that is correct.
 	if rest, found := strings.CutPrefix(claim.Title, "the program "); found && b.isFixedByLanguage() && !b.detailed {
 		finding.Title = "the program behaves like one that " + rest
 		return finding
@@ -91,7 +95,8 @@ func labeled(label, text string) string {
 	return label + text
 }
 
-// behaviors returns the faults that are described, but have no name.
+// behaviors returns a finding for each [result.Behavior]: a fault that the diagnosis can describe, but that has no name in
+// the catalogue.
 func (b builder) behaviors() (all []Finding) {
 	for i, behavior := range b.Behavior {
 		key := result.BehaviorKey(i)
@@ -111,7 +116,8 @@ func (b builder) behaviors() (all []Finding) {
 
 const keepsPoints = "It passes the scored cases, and keeps its points."
 
-// withUnexplained adds a finding for the failures that the others do not explain, if there are any.
+// withUnexplained takes the findings so far, others, and appends a finding for the failures that they do not explain. It
+// returns others without a new finding if there are no such failures, or if it has nothing useful to say about them.
 func (b builder) withUnexplained(others []Finding) []Finding {
 	finding := Finding{Title: "the program prints a wrong line", Example: b.trace(result.FaultUnexplained), keys: []string{result.FaultUnexplained}}
 	hasNamed := slices.ContainsFunc(others, func(f Finding) bool { return f.Name != "" }) || len(b.Behavior) > 0
@@ -123,7 +129,8 @@ func (b builder) withUnexplained(others []Finding) []Finding {
 	case b.Verdict == result.Accepted || b.Step != nil || b.Flaky != nil || len(b.BrokenRules()) > 0:
 		return others
 	case b.hasEdit(result.FaultUnexplained) && indexOf(others, result.FaultCrash) >= 0 && finding.Example != nil:
-		// The edit's line must not be blamed for the crash.
+		// The program crashes, and an edit was found for its unexplained wrong answers. Without a finding of their own, the
+		// edit's source line would be listed under the crash, as if it caused that.
 		return append(others, finding)
 	case (!hasNamed || b.Remaining == nil) && slices.ContainsFunc(others, func(f Finding) bool { return f.Example != nil }):
 		return others
@@ -138,16 +145,19 @@ func (b builder) withUnexplained(others []Finding) []Finding {
 		finding.Example = ExampleOfCase(b.failedCase(isExample))
 	}
 	switch {
-	// The I/O error explains the failures, and lacks only an example.
+	// No mistake is named, and the I/O error (a fault in reading, printing or exiting) explains the failures. Give the
+	// example to the first finding instead of adding a new one.
 	case !hasNamed && b.hasIOError() && len(others) > 0:
 		others[0].Example, others[0].keys = finding.Example, append(finding.keys, others[0].keys...)
 		return others
 	case finding.Example != nil && finding.Example.Text != "":
 		finding.Title = finding.Example.Text
-	// Beside another finding, "a wrong HW" without an example gives the student nothing to go on.
+	// Without an example or a source line, a title such as "the program prints a wrong HW" is of no use to the student. Leave
+	// it out if there are other findings.
 	case finding.Example == nil && len(others) > 0 && !b.detailed && !b.hasEdit(result.FaultUnexplained):
 		return others
-	// A phrase with spaces, such as "the kind of reply", does not name a field.
+	// Remaining.Field is either the name of a field, such as "HW", or a phrase, such as "the kind of reply". Only a name fits
+	// into this title.
 	case b.Remaining != nil && !strings.Contains(b.Remaining.Field, " "):
 		finding.Title = "the program prints a wrong " + b.Remaining.Field
 	case finding.Example == nil && b.Remaining == nil:

@@ -6,7 +6,8 @@ import (
 	"isrgrade/grader/result"
 )
 
-// sizeFinding completes the finding that the program fails beyond some size, which the given trace shows.
+// sizeFinding adjusts the finding that the program fails once its input exceeds some size. The argument trace is the
+// counterexample from which finding.Example was made, or nil.
 func (b builder) sizeFinding(finding Finding, trace *result.Counterexample) Finding {
 	if b.Verdict == result.Accepted {
 		finding.Text = append(finding.Text, keepsPoints)
@@ -15,17 +16,22 @@ func (b builder) sizeFinding(finding Finding, trace *result.Counterexample) Find
 		return finding
 	}
 	const manyCommands = 12
-	if trace.Commands > manyCommands { // what matters is their number
+	// In a long trace, the fault comes from the number of commands and not from any one of them, so no command's explanation
+	// has to be shown.
+	if trace.Commands > manyCommands {
 		finding.Example.Important = nil
 	}
-	if trace.Verdict == result.RunTimeError { // replies that were still in a buffer may be lost, so no line is compared
+	// A program that crashes may lose replies that were still in its output buffer, so the example compares no lines.
+	if trace.Verdict == result.RunTimeError {
 		finding.Example.Line, finding.Example.Reasons, finding.Example.Text = 0, nil, "the program crashes on this input"
 		finding.keys = append(finding.keys, result.FaultCrash)
 	}
 	return finding
 }
 
-// failsOnlyBySize reports whether the finding on size covers every failure. It then states the condition itself.
+// failsOnlyBySize reports whether the size of the input explains every failure of the program. The finding on size then
+// already says when the program fails, so the report needs no finding for the condition b.FailsWhen or for unexplained
+// failures.
 func (b builder) failsOnlyBySize() bool {
 	return b.FailsWhen != nil && !b.FailsWhen.Besides && slices.ContainsFunc(b.Findings, func(f result.Finding) bool { return f.ID == result.FaultSize })
 }

@@ -7,7 +7,8 @@ import (
 	"isrgrade/grader/result"
 )
 
-// nextStage returns the one step that an unfinished program should take next.
+// nextStage returns, for an unfinished program, a single finding that names the stage to write next. If that stage turns out
+// to be written but faulty, the finding describes the fault instead. nextStage returns nil if the program is not unfinished.
 func (b builder) nextStage() []Finding {
 	if b.Step == nil {
 		return nil
@@ -33,13 +34,15 @@ func (b builder) nextStage() []Finding {
 	return []Finding{finding}
 }
 
-// isStepWritten reports whether an edit fixes cases of the stage that seemed to be missing.
+// isStepWritten reports whether the student has in fact written the stage b.Step, which the diagnosis took to be missing.
+// That is assumed if a small edit of the source fixes the stage's example or its cases. b.Step must not be nil.
 func (b builder) isStepWritten() bool {
 	fixesStage := func(l result.Location) bool { return l.Scope != nil && slices.Contains(l.Scope.Stages, b.Step.Stage) }
 	return b.hasEdit(result.FaultStep) || slices.ContainsFunc(b.Locations, fixesStage)
 }
 
-// claimOfStep returns the mistake that the trace of the next stage shows, or nil.
+// claimOfStep returns the named mistake that has the same example trace as b.Step, the stage that an unfinished program
+// should get next. It returns nil if there is none.
 func (b builder) claimOfStep() *result.Claim {
 	if b.Step == nil || b.Step.Counterexample == nil {
 		return nil
@@ -53,9 +56,10 @@ func (b builder) claimOfStep() *result.Claim {
 	return nil
 }
 
-// withoutBegunStep replaces the next stage by a fault if the student has already written that stage. That is so if an edit
-// makes its cases pass, or if they fail because of a named mistake. In the second case the stage is kept if later stages
-// crash, since the crash would otherwise come first.
+// withoutBegunStep clears b.Step, the stage to write next, if the student has in fact written that stage, so that the report
+// describes a fault instead. The stage counts as written if an edit of the source makes every visible case pass. It also
+// counts as written if a named mistake explains its failure, unless the program crashes or reaches a limit in some case:
+// without b.Step, the report would begin with that crash, which may be in a stage that is not written yet.
 func (b builder) withoutBegunStep() builder {
 	if b.Step == nil {
 		return b
@@ -89,8 +93,8 @@ func (b builder) withoutBegunStep() builder {
 // if its whole stage is reported as not begun.
 func (b builder) splitClaims() (claims []result.Claim, unshown int) {
 	all := b.MistakesByStage()
-	// The first claim that only means that a stage is not begun is kept if there is no other, because the student may
-	// have written code for that stage without noticing that it has no effect.
+	// The claims that only mean "this stage is not begun" are sorted last. Drop them, but keep the first if the list would
+	// otherwise be empty: the student may have written code for that stage without noticing that it has no effect.
 	if i := slices.IndexFunc(all, func(c result.Claim) bool { return c.StandsFor(b.NotBegun) }); i >= 0 {
 		all = all[:max(i, 1)]
 	}

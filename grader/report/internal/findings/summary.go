@@ -14,7 +14,7 @@ import (
 type Summary struct {
 	// Next says what to fix first, or that nothing is left to fix.
 	Next string
-	// Places names the source lines of that finding, or else those of a later one.
+	// Places names the source lines of the finding to fix first. If it has none, Places names those of a later finding.
 	Places []string
 	// Risks lists the reasons why the course "Build Kafka" may reject the program.
 	Risks []string
@@ -28,7 +28,8 @@ func Summarize(r result.Result, all []Finding, praise string) Summary {
 	var s Summary
 	for _, risk := range r.Risks {
 		if risk.ID == result.RiskCourseTest && r.Score < r.MaxScore {
-			// The program fails ordinary cases too, so this risk would tell the student nothing new.
+			// This risk says that the program fails one of the online course's own tests. That is no news to a student whose
+			// program also fails our cases.
 			continue
 		}
 		s.Risks = append(s.Risks, "Risk: "+risk.Text)
@@ -60,7 +61,8 @@ func Summarize(r result.Result, all []Finding, praise string) Summary {
 	return s
 }
 
-// completeStages returns a sentence on the stages before the first that fails, or "".
+// completeStages returns a sentence such as "2 stages are complete. ", which counts the stages before the first one that
+// fails. It returns "" if the first stage fails, or none does.
 func completeStages(r result.Result) string {
 	complete := slices.IndexFunc(r.Stages, func(stage result.StageResult) bool { return stage.Passed < stage.Cases })
 	if complete < 1 {
@@ -69,7 +71,8 @@ func completeStages(r result.Result) string {
 	return wording.Plural(complete, "stage is", "stages are") + " complete. "
 }
 
-// summaryName returns a finding as the summary names it.
+// summaryName returns the words for a finding that follow "Fix first:" or "Next:" in the summary: its title, shortened if
+// possible, and the id of its mistake or rule.
 func summaryName(f Finding) string {
 	title := cmp.Or(f.short, f.Title)
 	if rest, found := strings.CutPrefix(title, "Your "); found {
@@ -78,8 +81,9 @@ func summaryName(f Finding) string {
 	return f.withName(title)
 }
 
-// firstPlaces returns the places of the first finding that has any. Those of a later finding get other words,
-// because a heading such as "Where it is wrong" would seem to belong to the sentence above it.
+// firstPlaces returns the source lines for the summary: the Places of the first finding that has any. If that is not the
+// finding to fix first, they are reworded as "Fix later: ...". Their usual heading, such as "Where it is wrong", would seem
+// to refer to the summary's sentence about the first finding.
 func firstPlaces(all []Finding) []string {
 	at := slices.IndexFunc(all, func(f Finding) bool { return len(f.Places) > 0 })
 	if at <= 0 {

@@ -90,13 +90,14 @@ func hashSource(text string) string {
 	return "'sha256-" + base64.StdEncoding.EncodeToString(sum[:]) + "'"
 }
 
-// span is a part of a sentence.
+// span is a part of a sentence that is either plain text or code.
 type span struct {
 	Text   string
 	IsCode bool
 }
 
-// splitCode splits a sentence at the backticks that enclose code. If they do not pair up, it is one span.
+// splitCode splits a sentence into plain text and code, which is enclosed in backticks. If the number of backticks is odd, it
+// returns the whole sentence as plain text.
 func splitCode(text string) []span {
 	if strings.Count(text, "`")%2 == 1 {
 		return []span{{Text: text}}

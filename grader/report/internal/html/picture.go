@@ -13,7 +13,8 @@ import (
 	"isrgrade/internal/dialect"
 )
 
-// newPicture draws an example. It returns nil if there is none, or if it cannot be parsed.
+// newPicture lays out the timeline of an example's input. It returns nil if e is nil, if the result's track or dialect is
+// unknown, or if the input is not a valid trace with at least one command.
 func newPicture(result result.Result, e *findings.Example, tracks *Dialects) *picture.Picture {
 	if e == nil {
 		return nil
@@ -33,13 +34,15 @@ func newPicture(result result.Result, e *findings.Example, tracks *Dialects) *pi
 	return new(picture.Draw(scene))
 }
 
-// Dialects opens each dialect of a track once, since that takes longer than the rest of a page.
+// Dialects is a cache of tracks, each loaded in a dialect (a format of input and output). It is shared between the pages of a
+// class, because loading a dialect takes longer than writing the rest of a page.
 type Dialects struct {
 	Tracks Tracks
 	opened map[[3]string]*cases.Track
 }
 
-// of returns the track of a result in its dialect, or nil if either is unknown.
+// of returns the result's track, loaded in the dialect that the result was graded in. It returns nil if the track is unknown
+// or the dialect cannot be loaded.
 func (d *Dialects) of(result result.Result) *cases.Track {
 	key := [3]string{result.Track, result.Dialect, result.DialectFile}
 	if track, known := d.opened[key]; known {

@@ -39,25 +39,26 @@ type studentPage struct {
 
 type fact struct{ Name, Value string }
 
-// stageBar is a stage with the length of its bar, 0 to 100.
+// stageBar is the result of a stage, with the data for its progress bar. Percent is the filled part of the bar, from 0 to
+// 100.
 type stageBar struct {
 	result.StageResult
 	Percent   int64
 	CasesText string
 }
 
-// findingView is one fault. The first is shown in full, and the others are folded.
+// findingView is a finding prepared for the template. The page shows the first finding in full, and collapses the others.
 type findingView struct {
 	findings.Finding
 	Run     *exampleView
-	Picture *picture.Picture // of the example; only the first finding with one has it
+	Picture *picture.Picture // the example's timeline; set only for the first finding that has an example
 }
 
 type exampleView struct {
 	*findings.Example
-	Title            string // of a case
+	Title            string // the case's name and verdict; "" if the example is not a case
 	Lines            []traceLine
-	Heading          string // says what differs
+	Heading          string // says how the output differs from the expected one
 	Expected, Actual []wording.MarkedLine
 	DiffLines        []diffLine
 	Command          string // a shell command that repeats the run, or ""
@@ -67,7 +68,7 @@ type exampleView struct {
 type traceLine struct {
 	Text    string
 	Reasons []string
-	IsWrong bool // its reply is
+	IsWrong bool // whether this is the command with the wrong reply
 }
 
 type diffLine struct{ Kind, Text string }
@@ -98,7 +99,8 @@ func newStudentPage(frame Frame, raw result.Result, tracks *Dialects) studentPag
 	for _, finding := range report.Findings {
 		page.Findings = append(page.Findings, findingView{Finding: finding, Run: newExampleView(r, finding.Example)})
 	}
-	for i, finding := range findings.Of(raw, detailed).Findings { // the picture escapes text by itself
+	// Draw the picture from the raw result instead of the escaped copy r, because package picture escapes text by itself.
+	for i, finding := range findings.Of(raw, detailed).Findings {
 		if i < len(page.Findings) && finding.Example != nil {
 			page.Findings[i].Picture = newPicture(raw, finding.Example, tracks)
 			break
@@ -116,8 +118,8 @@ func newStudentPage(frame Frame, raw result.Result, tracks *Dialects) studentPag
 	if track, found := tracks.Tracks(r.Track); found {
 		page.Exercise = track.Title
 	}
-	if r.Build != nil { // the build failed
-		return page // no case was run, so the table would show only zeros
+	if r.Build != nil {
+		return page // the build failed and no case was run, so the table of cases would show only zeros
 	}
 	for _, c := range r.Cases {
 		page.Rows = append(page.Rows, caseRow{c, wording.CaseName(c), wording.VerdictText(c.Verdict), c.Verdict == result.Accepted, measurements(c)})
@@ -198,7 +200,9 @@ func newExampleView(r result.Result, e *findings.Example) *exampleView {
 	}
 	if e.Case != nil {
 		view.Title = wording.CaseName(*e.Case) + ": " + wording.VerdictText(e.Case.Verdict)
-		if view.Command == "" && e.Case.Evidence.Replayed != "" && (!e.Case.Hidden || r.Command != "") { // a student's check has no hidden cases
+		// A hidden case can be replayed only with r.Command, the command that graded the program. A plain "isrgrade check" on
+		// the student's machine does not have the hidden cases.
+		if view.Command == "" && e.Case.Evidence.Replayed != "" && (!e.Case.Hidden || r.Command != "") {
 			view.Command = wording.ReplayCommand(r, e.Case.Evidence)
 		}
 		for _, text := range e.Case.Evidence.Diff {

@@ -8,14 +8,14 @@ import (
 	"isrgrade/grader/result"
 )
 
-// A diagnosis is one diagnosed fault, in the form that all formats in this package use. The fault is
-// either a named mistake from the catalogue or a behavior: a deviation from the rules that has a
-// description but no name. A broken rule has the same form.
+// A diagnosis is one diagnosed fault, in the form that all formats in this package use. The fault is a named mistake from the
+// catalogue, a behavior (a wrong rule that has a description but no name), a broken rule of the exercise, or a
+// [result.Finding].
 type diagnosis struct {
 	kind    string // "mistake", "behavior", "rule" or "finding"
 	rule    string // the rule id under which SARIF reports the fault
 	summary string // one line
-	details string // several lines
+	details string // further explanation, which may have several lines
 	message string // a one-line text for formats that do not show the details
 	// title and description are the short and the full description of the SARIF rule.
 	title, description string
@@ -26,7 +26,7 @@ func diagnoses(result result.Result) []diagnosis {
 	var all []diagnosis
 	for _, claim := range wording.ShownMistakes(result) {
 		summary := fmt.Sprintf("%s: %s (%s)", wording.Certainty(claim), claim.Title, claim.ID)
-		if claim.Of > 0 { // the counts may be concealed
+		if claim.Of > 0 { // the counts are 0 if they were removed so as not to reveal hidden cases
 			summary += fmt.Sprintf(", explains %d of %s", claim.Explains, wording.Plural(claim.Of, "failed case", "failed cases"))
 		}
 		all = append(all, diagnosis{
@@ -90,14 +90,16 @@ func failureLines(result result.Result, c result.CaseResult) []string {
 		lines = append(lines, "command:  "+c.Command)
 	}
 	lines = append(lines, comparisonLines("", difference)...)
-	// Replayed has the flags that select this case. Only the command that graded the program knows a hidden one.
+	// Evidence.Replayed holds the flags with which check runs just this case. A hidden case can be replayed only with
+	// result.Command, the command that graded the program, because a plain check does not have the hidden cases.
 	if c.Evidence != nil && c.Evidence.Replayed != "" && (!c.Hidden || result.Command != "") {
 		lines = append(lines, "replay:   "+wording.ReplayCommand(result, c.Evidence))
 	}
 	return lines
 }
 
-// extra is the kind of difference whose command is not that of the expected line at its position.
+// extra is the kind of difference in which the program printed a line too many. [failureLines] omits CaseResult.Command for
+// it: that is the command of the line expected at this position, which need not be the command that caused the extra line.
 const extra = result.DifferenceExtra
 
 // comparisonLines returns the expected and the actual lines of a difference, or nothing if it has neither.

@@ -12,7 +12,7 @@ import (
 // scanning tool.
 type finding struct {
 	position
-	rule    string // a mistake's id, a verdict, or the rule of a location
+	rule    string // the SARIF rule id: a diagnosis's rule, a verdict, or an id with locationRulePrefix
 	message string
 	// discriminator tells apart findings that have the same rule and file. It is the stage of a failed case, the
 	// index of a location in Result.Locations, or "" for any other finding.
@@ -23,7 +23,8 @@ type finding struct {
 // fault. The rest of the id is the kind of evidence against the line, such as result.EvidenceCrash.
 const locationRulePrefix = "location-"
 
-// locationFindings returns a finding for each suspected source line, and one for the variable with a wrong value.
+// locationFindings returns a finding for each suspected source line. If the grader found the first variable of the program
+// that gets a wrong value (r.Divergence), there is a finding for that too.
 func locationFindings(r result.Result) []finding {
 	var all []finding
 	for i, location := range wording.ShownLocations(r) {
@@ -68,7 +69,7 @@ func findings(r result.Result) []finding {
 	}
 	for _, c := range firstFailures(r) {
 		if c.Verdict == result.JudgeError {
-			continue // a failure of the grader has no place in the program's source
+			continue // a judge error is the grader's fault, so it has no source location
 		}
 		parts := append([]string{wording.CaseName(c) + ": " + wording.FailureTitle(c)}, failureParts(c)...)
 		all = append(all, finding{casePosition(r, c), string(c.Verdict), strings.Join(parts, "; "), c.Stage})

@@ -11,7 +11,7 @@ import (
 	"isrgrade/grader/result"
 )
 
-// maxAnnotations is the number of errors that GitHub shows for one step.
+// maxAnnotations is the maximum number of error annotations that GitHub shows for one step of a workflow.
 const maxAnnotations = 10
 
 // Size limits of an annotation, in bytes. An annotation is a message that GitHub displays with a workflow

@@ -61,7 +61,7 @@ type gitHubFailure struct{ Name, Title, Text string }
 func newSummary(result result.Result) gitHubSummary {
 	summary := gitHubSummary{Name: wording.DisplayName(result), Verdict: wording.VerdictText(result.Verdict), Exercise: wording.Exercise(result), Result: result}
 	withoutBuild := result
-	withoutBuild.Build = nil // the build has its own section
+	withoutBuild.Build = nil // a failed build has its own section in the summary, so keep it out of the notes
 	summary.Notes = runNotes(withoutBuild)
 	for _, claim := range wording.ShownMistakes(result) {
 		summary.Claims = append(summary.Claims, gitHubClaim{claim, wording.Certainty(claim)})

@@ -31,8 +31,10 @@ func WriteGradescope(w io.Writer, r result.Result, options GradescopeOptions) er
 	})
 }
 
-// shownAtOnce returns the result for the text above the tests. While the hidden cases are not shown, they are left
-// out of its verdict, points and counts. If they have had a part in the diagnosis, it keeps at most a hint about them.
+// shownAtOnce returns the result from which the text above Gradescope's list of tests is written. Students see that text
+// immediately. Unless options.Hidden makes the hidden cases visible, they are therefore left out of the verdict, the points
+// and the counts. If the diagnosis also drew on hidden cases, the result is concealed at least as strictly as by
+// [result.ShowHint], and no longer says how many failed cases each mistake explains.
 func shownAtOnce(r result.Result, options GradescopeOptions) result.Result {
 	if options.Hidden == gradescopeVisible {
 		return result.Conceal(r, options.Show)
@@ -123,7 +125,8 @@ func gradescopeTests(result result.Result, hidden string) []gradescopeTest {
 				tests = append(tests, test)
 			}
 		}
-		// The text above the tests counts only the visible cases that were not run.
+		// Add one test for the stage if none of its cases was run. Do the same for a hidden stage in which some cases were
+		// not run, because the text above the tests mentions only the visible cases that were not run.
 		if number == 0 || stage.Hidden && stage.NotRun > 0 {
 			test := gradescopeNotRun(result, stage, strconv.Itoa(i+1))
 			if stage.Hidden {
@@ -135,7 +138,9 @@ func gradescopeTests(result result.Result, hidden string) []gradescopeTest {
 	return tests
 }
 
-// editedCasesTest returns a test that only instructors see, if the program fails most of its edited cases. It has no points.
+// editedCasesTest returns a test that warns the instructor that the program may have memorized its answers, because it fails
+// most of its edited cases (see [result.EditedCases]). Otherwise it returns nil. The test has no points, and students never
+// see it.
 func editedCasesTest(r result.Result) []gradescopeTest {
 	text := wording.EditedCasesText(r)
 	if text == "" {
@@ -158,8 +163,9 @@ func gradescopeCase(r result.Result, c result.CaseResult, number string) gradesc
 	return test
 }
 
-// hiddenCaseLines returns the input of a hidden case and the reasons for the right answer, unless they are concealed. A
-// student has no other way to see them.
+// hiddenCaseLines returns the input of a failed hidden case and the reference's explanation of the right answer, unless they
+// have been concealed. They are printed for hidden cases only, because a student can run a visible case with check to see
+// them.
 func hiddenCaseLines(c result.CaseResult) []string {
 	if !c.Hidden || c.Evidence == nil {
 		return nil
@@ -217,7 +223,7 @@ func gradescopeOutput(result result.Result, total result.Points) string {
 	for _, d := range diagnoses(result) {
 		parts = append(parts, d.summary+"\n"+d.details)
 	}
-	result.Build = nil // already shown above
+	result.Build = nil // the failed build is already in parts, so keep wording.Note from repeating it
 	parts = append(parts, smallestTraceText(result), wording.Note(result), wording.HiddenText(result), wording.ConfinementText(result))
 	return strings.Join(wording.NonEmpty(parts...), "\n\n") + "\n"
 }

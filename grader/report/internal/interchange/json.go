@@ -59,7 +59,8 @@ func escapeInvisible(text []byte) []byte {
 	escaped := make([]byte, 0, len(text))
 	for _, r := range string(text) {
 		switch {
-		case r == '\n' || ' ' <= r && r <= '~': // nearly all of a class's megabytes
+		// A fast path for printable ASCII, which makes up nearly all of the megabytes of JSON for a class.
+		case r == '\n' || ' ' <= r && r <= '~':
 			escaped = append(escaped, byte(r))
 		case wording.IsVisible(r):
 			escaped = utf8.AppendRune(escaped, r)

@@ -30,9 +30,9 @@ func locationPosition(result result.Result, location result.Location) position {
 	}
 }
 
-// likeliestPosition returns the source line most likely to cause a wrong answer: one at which an edit fixes the
-// program. If several mistakes were diagnosed, it falls back to
-// [mainPosition], since it is unknown which mistake a location belongs to.
+// likeliestPosition returns the source line most likely to cause a wrong answer: the first line at which a trial edit removed
+// a fault. It falls back to [mainPosition] if there is no such line. It also does so if several mistakes were diagnosed,
+// because the line might belong to a different mistake than the one being reported.
 func likeliestPosition(result result.Result) position {
 	at := slices.IndexFunc(result.Locations, wording.IsConfirmed)
 	if at < 0 || len(result.Mistakes) > 1 {

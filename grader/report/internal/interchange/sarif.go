@@ -43,7 +43,7 @@ func withoutAbsoluteFolder(result result.Result) result.Result {
 	}
 	result = withoutFolder(result)
 	if len(result.Sources) > 0 { // the program is a folder
-		result.Program = "." // the folder is the project
+		result.Program = "." // paths in the report are relative to that folder
 	}
 	return result
 }
@@ -52,7 +52,8 @@ func withoutAbsoluteFolder(result result.Result) result.Result {
 // leaves out the line number and the message, because those can change while the fault remains.
 func fingerprintsOf(f finding) sarifFingerprints {
 	sum := sha256.Sum256([]byte(f.rule + "\x00" + f.discriminator + "\x00" + f.file))
-	return sarifFingerprints{fmt.Sprintf("%x:1", sum[:8])} // GitHub's form: a hash and the number of its occurrence
+	// GitHub writes such a fingerprint as "HASH:N", where N numbers the occurrences of the same hash.
+	return sarifFingerprints{fmt.Sprintf("%x:1", sum[:8])}
 }
 
 type sarifLog struct {

@@ -19,9 +19,11 @@ type divergence struct {
 	Expected, Actual []wording.MarkedLine
 	Offsets          []wrongOffset // wrong offsets, drawn in the lane of the broker concerned
 	Members          []wrongMember
-	Badge            string // label for the first wrong field that is neither an offset nor the ISR
+	Badge            string // the label NAME=VALUE of the first wrong field that is neither an offset nor the ISR
 	BadgeX           int
-	Right            int // x coordinate up to which a picture that does not fit is scrolled at first
+	// Right is the x coordinate that must be in view when the page opens. A picture that is wider than the screen is scrolled
+	// that far.
+	Right int
 }
 
 // wrongOffset is a wrong offset that the program printed. Its label is drawn on a badge, an opaque box
@@ -48,7 +50,8 @@ const (
 	textDescent  = 6 // the distance from the baseline to the bottom of a box
 
 	memberBadgeWidth = 84
-	// maxLabelsInView keeps a long label from pushing the wrong reply itself off a phone's screen.
+	// maxLabelsInView is how many pixels to the right of the wrong reply the picture is initially scrolled at most, to show
+	// the labels of wrong values. Without a limit, a long label could push the wrong reply itself off a phone's screen.
 	maxLabelsInView = 200
 )
 
@@ -76,7 +79,8 @@ func newWrongLine(scene Scene, steps []step) wrongLine {
 	expected, _ := scene.Trace.Model.ReadReply(scene.Expected)
 	reported, right := trial.FieldValues(actual), trial.FieldValues(expected)
 	for _, name := range trial.FieldNames(expected) {
-		if value, found := reported[name]; found && name != "t" && value != right[name] { // t is the time
+		// The field t is the reply's timestamp, which the picture does not mark.
+		if value, found := reported[name]; found && name != "t" && value != right[name] {
 			line.fields = append(line.fields, wrongField{name, right[name], value})
 		}
 	}
@@ -100,9 +104,9 @@ func laneOf(scene Scene, steps []step) int {
 	return 0
 }
 
-// brokerOfLine returns the index of the broker that an output line names, or else of the leader. line.Values
-// holds the values of all fields in a row: none for a keyword, the length and then the members for a list, and
-// one for any other field.
+// brokerOfLine returns the index of the broker that an output line names, or else the index of the leader. To find the
+// broker's field, it has to step through line.Values, a flat list of the values of all fields. A keyword takes up no element
+// there, a list takes up one for its length and one for each member, and any other field takes up one.
 func brokerOfLine(scene Scene, line *reference.Line, after reference.View) int {
 	values := line.Values
 	for _, field := range scene.Trace.Model.Grammar.Replies[line.Shape].Fields {
@@ -119,7 +123,8 @@ func brokerOfLine(scene Scene, line *reference.Line, after reference.View) int {
 	return max(0, slices.IndexFunc(after.Brokers, func(b reference.BrokerView) bool { return b.Leads }))
 }
 
-// offsets returns the wrong offsets, which the vertical scale must include.
+// offsets returns the wrong LEO and HW values that the program printed. The picture marks them, so its vertical scale must
+// include them.
 func (l wrongLine) offsets() []int64 {
 	var all []int64
 	for _, field := range l.fields {
@@ -138,7 +143,7 @@ func (f wrongField) offset() (int64, bool) {
 	return offset, err == nil
 }
 
-// Limits on the program's text in the picture.
+// The lengths at which the picture cuts off text that the program printed: a whole output line, and a wrong value in a label.
 const (
 	maxLineBytes  = 200
 	maxBadgeBytes = 24
@@ -194,7 +199,8 @@ func (p *Picture) newWrongOffset(name string, offset int64, y int) wrongOffset {
 	}}
 }
 
-// spreadBadges stacks a lane's badges without overlap, higher offsets on top.
+// spreadBadges moves the badges (the boxed labels of wrong offsets) up or down so that they do not overlap and stay in their
+// lane, whose top edge is at the y coordinate top. Higher offsets end up above lower ones.
 func (p *Picture) spreadBadges(top int) {
 	badges := p.Divergence.Offsets
 	slices.SortStableFunc(badges, func(a, b wrongOffset) int { return a.Y - b.Y })

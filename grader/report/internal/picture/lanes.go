@@ -30,7 +30,7 @@ func (l *lane) draw(broker int, p *Picture, views []reference.View, scale offset
 	switch {
 	case len(leads) == 0:
 		l.Role = "follower"
-	case leads[0] == span{leftMargin, p.Right}: // it leads from start to end
+	case leads[0] == span{leftMargin, p.Right}: // the broker is the leader throughout the picture
 		l.Role = "leader"
 	default:
 		l.Leads = leads
@@ -48,7 +48,8 @@ func (p *Picture) stateX(i int) int {
 	return p.Columns[i-1].X
 }
 
-// spans returns the intervals in which a condition holds.
+// spans returns the horizontal intervals of the picture in which holds is true of the state. The argument views holds the
+// state before the first drawn command and after each one.
 func (p *Picture) spans(views []reference.View, holds func(*reference.View) bool) []span {
 	var all []span
 	since := -1 // the x at which the current interval began; -1 outside one
@@ -82,7 +83,8 @@ func (l *lane) plot(p *Picture, views []reference.View, scale offsetScale, offse
 }
 
 func (l *lane) y(scale offsetScale, offset int64) int {
-	return l.Bottom - lanePadding - scale.scaled(offset, laneHeight-2*lanePadding-digitWidth) // leaves space for a label on top
+	// The scale is digitWidth shorter than the padded lane, to leave space for a label above the highest point.
+	return l.Bottom - lanePadding - scale.scaled(offset, laneHeight-2*lanePadding-digitWidth)
 }
 
 // addMarks adds a point, labeled with the broker's log end offset (LEO), for each command that names the

@@ -28,7 +28,8 @@ const (
 	maxColumns        = 80
 )
 
-// Scene is a trace with the first difference between expected and actual output.
+// Scene is the input of [Draw]: a trace, and the first line in which a program's output on it differs from the expected
+// output.
 type Scene struct {
 	Trace            *cases.Trace
 	Line             int // 1-based number of the first output line that differs; 0 for none
@@ -130,7 +131,8 @@ func (p *Picture) addTime(col column, ms int64, same bool) {
 	p.Times = append(p.Times, tick{From: col.From, To: col.To, X: col.X, Text: strconv.FormatInt(ms, 10)})
 }
 
-// placeText positions what is below the lanes: the final logs and the state panel.
+// placeText lays out the parts of the picture below the brokers' lanes: each broker's log at the end of the trace, and the
+// panel that describes the state in words.
 func (p *Picture) placeText(brokers []int64, last reference.View) {
 	y := p.StatusY + statusHeight/2 + lineHeight
 	y = p.placeLogs(brokers, last, y)

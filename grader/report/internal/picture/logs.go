@@ -12,7 +12,7 @@ type logRow struct {
 	Label   string
 	Y       int // top of the boxes
 	Records []recordBox
-	HWX     int // position of the high watermark; 0 for none
+	HWX     int // x coordinate of the high watermark's marker; 0 for none
 	Omitted int // number of earlier records that are not drawn
 }
 
@@ -20,7 +20,7 @@ type recordBox struct {
 	X, Width int
 	Name     string
 	Epoch    string // a label such as "epoch 1" on the first box of each leader epoch, else ""
-	Color    int    // the epoch modulo epochColors
+	Color    int    // selects the box's color: the record's epoch modulo epochColors
 	Fate     string // what happened to the record: "acknowledged", "lost" or ""
 	Sign     string // a symbol that shows Fate without relying on color
 }

@@ -25,7 +25,8 @@ type Picture struct {
 	Divergence    *divergence // the first wrong output line; nil if there is none
 }
 
-// tick is a time on the axis with the columns that it spans.
+// tick is the label of one time on the time axis. Consecutive commands with the same time share a label, which spans their
+// columns, from the x coordinate From to To.
 type tick struct {
 	From, To, X int
 	Text        string
@@ -37,7 +38,7 @@ type lane struct {
 	Role        string // "leader" or "follower"; "" if the role changes
 	Top, Bottom int
 	InISR, Down []span
-	Leads       []span // when the broker is the leader; set only if Role is ""
+	Leads       []span // the intervals in which the broker is the leader; set only if Role is ""
 	LEO, HW     stepLine
 	Marks       []mark
 }
@@ -47,7 +48,8 @@ type span struct{ From, To int }
 
 func (s span) Width() int { return s.To - s.From }
 
-// stepLine holds the corners of a step plot.
+// stepLine holds the corners of a step plot: a line that shows an offset over time, and runs horizontally between its
+// changes.
 type stepLine []corner
 
 type corner struct{ X, Y int }
@@ -74,8 +76,8 @@ type mark struct {
 
 // column is the vertical strip of the picture that belongs to one command.
 type column struct {
-	X        int // its middle, where the state changes
-	From, To int // its left and right edges
+	X        int // the column's middle, where the command's change of state is drawn
+	From, To int // the column's left and right edges
 	Command  string
 	State    []string // the state after the command, in words
 	Status   string   // a status constant (see below), or "" if the command has no reply
@@ -87,7 +89,7 @@ type column struct {
 const (
 	statusEqual   = "equal"
 	statusDiffers = "differs"
-	statusLater   = "later" // after the first difference nothing is compared
+	statusLater   = "later" // the reply follows the first wrong one, and is not compared
 )
 
 func (l lane) Height() int { return l.Bottom - l.Top }

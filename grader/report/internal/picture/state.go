@@ -56,7 +56,8 @@ func brokerStatus(broker *reference.BrokerView) string {
 	return strings.Join(append(words, membership), ", ")
 }
 
-// joinFacts formats facts as a sentence, adding the age of each past timestamp.
+// joinFacts formats facts, which are named values of the state, as one sentence. A fact that is a time in the past is
+// followed by how many milliseconds before now it was.
 func joinFacts(facts []reference.Fact, now int64) string {
 	var words []string
 	for _, fact := range facts {

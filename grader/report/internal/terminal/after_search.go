@@ -9,14 +9,16 @@ import (
 	"isrgrade/grader/result"
 )
 
-// WriteAfterSearch ends a report whose findings were written from the result early, before the search for the line. It writes
-// what the search has added, and the summary.
+// WriteAfterSearch ends a report that is written in two parts. The first part showed the findings of the result early, while
+// the search for the faulty source line was still running. WriteAfterSearch writes what that search has added in the final
+// result r, and then the summary.
 func WriteAfterSearch(w io.Writer, early, r result.Result, options TextOptions) error {
 	written, p := newPrinter(early, options), newPrinter(r, options)
 	hasLines := false
 	for i, finding := range p.report.Findings {
 		hasLines = hasLines || len(finding.Lines) > 0
-		// The search may show that another finding is the one to fix first.
+		// The search for the faulty line may have moved a different finding to the front. If the first part of the report did
+		// not show its example, write that finding in full.
 		if i == 0 && finding.Example != nil && !written.shows(finding.Example) {
 			p.finding(finding)
 			continue

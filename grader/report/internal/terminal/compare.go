@@ -11,7 +11,9 @@ import (
 	"isrgrade/grader/result"
 )
 
-// comparison writes the expected lines above the actual ones, among the right lines of the same command. It marks only a wrong field.
+// comparison writes the expected lines of a difference above the actual ones. For context, it surrounds them with the lines
+// of the same command's reply that the program printed correctly. If the difference is one line with a wrong value, it also
+// marks the wrong fields.
 func (p *printer) comparison(d result.Difference) {
 	if len(d.Before) > 0 {
 		p.side("matches", faint, d.Before)
@@ -51,12 +53,13 @@ func (p *printer) fieldComparison(expected, actual string) {
 	}
 }
 
-// row is the expected line and the actual line. Its marks field has a ^ under each character of a field that differs.
+// row holds three lines that are printed one above the other: the expected line, the actual line, and marks, which has a ^
+// under each character of a field that differs.
 type row struct{ expected, actual, marks string }
 
-// alignedRow pads the fields of two lines so that they line up, and marks the fields that differ. Of lines that are wider than
-// the given number of columns, it keeps the part around the first difference. If the lines have different numbers of
-// fields, it marks everything from the first differing character.
+// alignedRow pads the fields of two lines so that they line up, and marks the fields that differ. If the lines are wider than
+// the given number of columns, it keeps only the part around the first difference. If they have different numbers of fields,
+// it does neither, and marks everything from the first differing character.
 func alignedRow(expected, actual string, columns int) row {
 	wanted, got := strings.Split(expected, " "), strings.Split(actual, " ")
 	if len(wanted) != len(got) {
@@ -100,7 +103,8 @@ func (r *row) excerpt(columns int) row {
 		return text
 	}
 	part := row{expected: cut(wanted), actual: cut(got)}
-	start := same // of the first values that differ
+	// start becomes the position at which the first differing value begins in both lines.
+	start := same
 	for !isCut(wanted, start) {
 		start--
 	}
@@ -111,12 +115,13 @@ func (r *row) excerpt(columns int) row {
 	return part
 }
 
-// isCut reports whether a line may be cut before the given position.
+// isCut reports whether a line may be cut before the position at without splitting a value. That is so at either end of the
+// line, and after a space or a comma.
 func isCut(line []rune, at int) bool {
 	return at == 0 || at == len(line) || line[at-1] == ' ' || line[at-1] == ','
 }
 
-// endOfValue returns the first position after the given one at which a line may be cut.
+// endOfValue returns where the value that contains the position at ends, including the space or comma after it.
 func endOfValue(line []rune, at int) int {
 	at = min(at+1, len(line))
 	for !isCut(line, at) {

@@ -9,8 +9,8 @@ import (
 	"isrgrade/grader/report/internal/findings"
 )
 
-// example writes a run: the input with its arithmetic, what differs, and the end of standard error. The sentence on
-// the difference may be "".
+// example writes the run that shows a fault: its input with the reference's explanations, the expected and the actual output,
+// and the last lines of standard error. The argument sentence says in words how the output differs, and may be "".
 func (p *printer) example(e *findings.Example, sentence string) {
 	p.input(e)
 	if sentence != "" {
@@ -27,7 +27,8 @@ func (p *printer) example(e *findings.Example, sentence string) {
 	}
 }
 
-// The most lines that a report without Verbose has of an input, and of the notes on one command.
+// Unless the report is verbose, it leaves out the middle of an input of more than maxInputLines lines, and the middle of a
+// command's explanation of more than maxNoteLines lines.
 const maxInputLines, maxNoteLines = 25, 12
 
 // fold returns the range of lines to leave out from the middle of a text that has more than limit lines.
@@ -42,8 +43,8 @@ func folded(lines int) string {
 	return "… " + wording.Plural(lines, "more line", "more lines") + "; --verbose shows all"
 }
 
-// input writes the input, without the middle of a long one. The arithmetic of a command is beside it if that fits, and otherwise
-// under it.
+// input writes the input of an example, and leaves out the middle of a long one. Some commands get the reference's
+// explanation of what they do. It is printed beside the command if it fits there, and otherwise below it.
 func (p *printer) input(e *findings.Example) {
 	reasoned := p.reasoned(e)
 	column := 0
@@ -80,8 +81,10 @@ func (p *printer) input(e *findings.Example) {
 	}
 }
 
-// reasoned returns the commands whose arithmetic is written: the important ones, and the latest others if there is room.
-// Much of a whole case has no part in the fault, so the least detail keeps only its wrong command.
+// reasoned returns the indices in e.Input of the commands that are printed with the reference's explanation. These are the
+// wrong command, those in e.Important, and the latest of the others until there are p.detail.reasoned in all. If that limit
+// is 0 and the example is a whole case, only the wrong command is explained, because most commands of a case have nothing to
+// do with the fault.
 func (p *printer) reasoned(e *findings.Example) []int {
 	all := slices.Sorted(maps.Keys(e.Reasons))
 	for i := 0; i < len(all) && len(all) > p.detail.reasoned; {
@@ -94,7 +97,8 @@ func (p *printer) reasoned(e *findings.Example) []int {
 	return all
 }
 
-// howToRun writes one way to repeat a run: a check of its case, or else a shell command with the input.
+// howToRun writes a command with which the student can repeat the example's run. If possible, that is an "isrgrade check" of
+// the example's case. Otherwise it is a shell command that feeds the input to the program.
 func (p *printer) howToRun(e *findings.Example) {
 	if e.Case != nil && e.Case.Evidence.Replayed != "" && p.result.Command != "" {
 		p.line("  %s", faint.Sprint("Replay: "+wording.Visible(wording.ReplayCommand(p.result, e.Case.Evidence))))

@@ -10,7 +10,8 @@ import (
 	"isrgrade/grader/result"
 )
 
-// body writes the notes, the first finding in full, the further ones, and the failed cases that the options ask for.
+// body writes the middle part of a report: the result's notes, the first finding in full, a short list of the other findings,
+// the failed cases that the options ask for, and the remarks. A verbose report has every finding in full.
 func (p *printer) body() {
 	p.paragraphs(p.result.Notes)
 	full := p.inFull()
@@ -35,7 +36,8 @@ func (p *printer) body() {
 	p.paragraphs(p.report.Remarks)
 }
 
-// inFull returns the findings that are written with their examples.
+// inFull returns the findings that the report writes in full, with their examples: all of them if it is verbose, and
+// otherwise only the first.
 func (p *printer) inFull() []findings.Finding {
 	if p.options.Verbose {
 		return p.report.Findings
@@ -49,7 +51,8 @@ func (p *printer) showsFix() bool {
 
 func (p *printer) verboseCommand() string { return wording.Visible(wording.VerboseCommand(p.result)) }
 
-// failedCases writes the failed cases that the options ask for.
+// failedCases writes the failed cases that have evidence: all of them with the option Verbose, and the first hidden one with
+// FirstHidden. It skips a case that was already shown as the example of one of the findings in written.
 func (p *printer) failedCases(written []findings.Finding) {
 	wantHidden := p.options.FirstHidden
 	for i, c := range p.result.Cases {
@@ -105,8 +108,9 @@ func (p *printer) finding(finding findings.Finding) {
 	}
 }
 
-// further writes the heading of a finding, in two lines at most, what differs, and its places.
-// A fix that the user asked for is written in full.
+// further writes the short form of a finding, for the list of findings after the first. That form has the heading, cut to two
+// lines, the sentence on how the output differs, and the numbers of the suspected source lines. If the user asked to see
+// fixes, the source lines are quoted with their fixes instead.
 func (p *printer) further(finding findings.Finding) {
 	lines := wording.Lines(wording.WrapTo(p.width, "  - ", "    ", wording.Visible(finding.Heading())))
 	if len(lines) > 2 {
@@ -125,7 +129,7 @@ func (p *printer) further(finding findings.Finding) {
 	}
 }
 
-// allLocations writes only the source lines.
+// allLocations writes all suspected source lines, without the findings that they belong to.
 func (p *printer) allLocations() {
 	for _, location := range wording.ShownLocations(p.result) {
 		p.locationNotes(wording.LocationNotes(p.result, location, false /* aboveExample */))

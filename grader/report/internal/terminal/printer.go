@@ -20,13 +20,13 @@ import (
 type TextOptions struct {
 	// Verbose shows every finding in full, every failed case, whole inputs and line diffs.
 	Verbose bool
-	// FirstHidden always shows the first failed hidden case.
+	// FirstHidden makes the report show the first failed hidden case even without Verbose.
 	FirstHidden bool
 	// Columns is the width of the terminal. Zero and values above 80 mean 80.
 	Columns int
 	// Since says in whole sentences what changed since the previous check; "" for nothing.
 	Since string
-	// LastFindingIsGone says that the first finding of the previous check is gone.
+	// LastFindingIsGone makes the summary say that the fault that the previous check reported first is gone.
 	LastFindingIsGone bool
 	// Praise is a sentence about a program that passed everything; "" for none.
 	Praise string
@@ -37,8 +37,8 @@ type TextOptions struct {
 // Part is one part of a report.
 type Part int
 
-// The parts of a report, in order. Lines is the source lines of all findings, for a caller that wants
-// nothing else.
+// The parts of a report. A whole report consists of Stages, Findings and Summary, in this order. Lines is not part of it: it
+// lists only the suspected source lines, for a caller that wants nothing else.
 const (
 	Stages Part = iota
 	Findings
@@ -46,17 +46,19 @@ const (
 	Lines
 )
 
-// maxLines is the length of the longest report, unless the user asks for more or the first example needs more.
+// maxLines is the number of lines into which a report should fit. A report is longer only if the user asks for more, or if it
+// does not fit even at the lowest level in details.
 const maxLines = 55
 
-// A detail limits the parts of a report.
+// A detail is a level of detail: a set of limits that keep a report short.
 type detail struct {
-	further  int // findings that are listed after the first
-	reasoned int // commands that have their arithmetic
-	output   int // lines that a compiler or the program printed
+	further  int // how many findings are listed after the first
+	reasoned int // how many commands of an example get an explanation; see printer.reasoned
+	output   int // how many lines are quoted from a compiler's or the program's output
 }
 
-// details lists the levels of detail of a report without Verbose. The first at which it fits is used, or else the last.
+// details lists the levels of detail for a report that is not verbose, from the most to the least detailed. A report uses the
+// first level at which it fits into maxLines, or else the last.
 var details = [...]detail{{3, 3, 30}, {3, 1, 10}, {1, 1, 10}, {0, 1, 5}, {0, 0, 1}}
 
 // Write writes parts of a report. Color carries no information of its own, so the report can be read
@@ -73,7 +75,8 @@ func newPrinter(r result.Result, options TextOptions) *printer {
 	}
 	p.result = wording.MapStrings(r, wording.VisibleLines) // a program's text must not control the terminal
 	p.report = findings.Of(p.result, options.Verbose)
-	isUnlimited := options.FirstHidden || p.showsFix() // what the user has asked for must not be cut
+	// If the user asked for a hidden case or for fixes, keep the most detailed level even if the report exceeds maxLines.
+	isUnlimited := options.FirstHidden || p.showsFix()
 	for i := 0; i < len(details) && !options.Verbose; i++ {
 		p.detail = details[i]
 		if isUnlimited || strings.Count(p.text(Stages, Findings, Summary), "\n") <= maxLines {
@@ -89,7 +92,7 @@ type printer struct {
 	options TextOptions
 	result  result.Result
 	report  findings.Report
-	width   int // of the report, in columns
+	width   int // the width of the report, in columns
 	detail  detail
 }
 
@@ -121,7 +124,7 @@ func (p *printer) paragraphs(texts []string) {
 	}
 }
 
-// clipped ends a line with an ellipsis, within the width.
+// clipped appends an ellipsis to a line, and shortens the line if the result would be wider than the report.
 func (p *printer) clipped(line string) string {
 	runes := []rune(strings.TrimSuffix(line, "…"))
 	return string(runes[:min(len(runes), p.width-1)]) + "…"
@@ -138,7 +141,8 @@ func (p *printer) title(format string, args ...any) {
 // fullConfinement is the usual level of the sandbox. The report mentions this level only with --verbose.
 const fullConfinement = "full"
 
-// header writes what is known as soon as the cases have run.
+// header writes the first part of a report: the program's name, the sandbox level and the table of points per stage. None of
+// it depends on the diagnosis, so it can be written as soon as the cases have run.
 func (p *printer) header() {
 	result := p.result
 	about := wording.JoinWith(", ", result.Language, wording.Exercise(result), wording.Plural(len(result.Cases), "case", "cases"))

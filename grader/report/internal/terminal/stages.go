@@ -8,7 +8,8 @@ import (
 	"isrgrade/grader/result"
 )
 
-// A narrow terminal gets a shorter bar, or none if less than minBarWidth is left.
+// The limits on the width of a stage's progress bar. A narrow terminal gets a bar shorter than maxBarWidth, or none if fewer
+// than minBarWidth columns are left for it.
 const (
 	maxBarWidth = 20
 	minBarWidth = 4
@@ -27,8 +28,8 @@ func bar(part, whole result.Points, width int) string {
 	return "[" + strings.Repeat("#", filled) + strings.Repeat(".", width-filled) + "]"
 }
 
-// columnWidths returns the widths of the id column and of the bar, which is 0 if no bar
-// fits.
+// columnWidths returns two widths for the table of stages: that of the column of stage ids, and that of the progress bars.
+// The latter is 0 if there is no room for bars.
 func (p *printer) columnWidths(rows []result.StageResult) (idWidth, barWidth int) {
 	longest := 0
 	idWidth = minIDWidth

@@ -13,12 +13,15 @@ import (
 // maxSummaryLines limits the lines of a summary below its heading, so that they fit any terminal.
 const maxSummaryLines = 7
 
-// summary writes the score, what to do next, the line to look at, and the risks: reasons why the course "Build
-// Kafka" may reject the program. If the risks do not fit, they are first listed in full.
+// summary writes the end of a report: the score, what to do next, the source line to look at, and the risks, which are
+// reasons why the course "Build Kafka" may reject the program. If the risks have to be shortened to fit into the summary,
+// their full text is written above it.
 func (p *printer) summary() {
 	s := findings.Summarize(p.result, p.report.Findings, p.options.Praise)
 	head := slices.Concat(p.score(), []string{s.Next}, s.Places)
-	if len(p.result.Duplicates) > 0 { // the score may be that of the wrong file
+	// Duplicates holds doubts about whether the right files were built. Show the first right after the score, which may be
+	// that of the wrong file.
+	if len(p.result.Duplicates) > 0 {
 		head = slices.Insert(head, len(p.score()), p.result.Duplicates[0]+".")
 	}
 	items := p.fit(slices.Concat(head, s.Risks))
@@ -43,8 +46,9 @@ func (p *printer) summary() {
 	}
 }
 
-// score returns the score and what changed since the previous check. They are two items at most, so that [printer.fit]
-// never has to leave out anything but risks.
+// score returns the first items of the summary: the score, and what changed since the previous check. It joins them into at
+// most two items. That leaves room for the other essential items, so that [printer.fit] never has to drop anything but the
+// risks at the end.
 func (p *printer) score() []string {
 	if p.result.Verdict == result.JudgeError {
 		return nil
@@ -65,8 +69,9 @@ func (p *printer) wrap(item string) []string {
 	return wording.Lines(wording.WrapTo(p.width, "  ", "    ", wording.Visible(item)))
 }
 
-// fit wraps items into at most maxSummaryLines lines. It shortens the longest ones first, and replaces
-// the items that do not fit by their number.
+// fit wraps each item of the summary, and returns the lines of each, at most maxSummaryLines in all. If there are more items
+// than lines, it replaces the last ones, which are risks, with a line that counts them. It then cuts lines off the longest
+// items until everything fits.
 func (p *printer) fit(items []string) [][]string {
 	limit := maxSummaryLines
 	if p.options.SpareLine {
