@@ -189,7 +189,7 @@ func TestASumThatOverflowsIsNamed(t *testing.T) {
 			}
 			return trace
 		}})
-		if want := "the program fails only when the sum of `offset` and `min` in CONSUME needs more than 63 bits"; sizeFinding(got) != want {
+		if want := "the program fails only when the sum of `offset` and `min` in CONSUME is too large for a signed 64-bit integer"; sizeFinding(got) != want {
 			t.Errorf("got %q, want %q", sizeFinding(got), want)
 		}
 	})

@@ -58,7 +58,7 @@ func (s sizes) hasLargeValue() bool {
 // fieldOf joins a field with the sum that it leads to, because the runs do not show which of the two is too large.
 func fieldOf(n limits.Number) limits.Field {
 	if n.Sum != "" {
-		n.Name += " or " + n.Sum
+		n.Name += ", or " + n.Sum + ","
 	}
 	return n.Field
 }

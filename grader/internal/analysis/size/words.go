@@ -69,6 +69,8 @@ func (l Limit) String() string {
 			text += " and " + other.clause("is large", "many")
 		}
 		return text
+	case l.Max == math.MaxInt64: // "63 bits" would puzzle a student who uses the 64-bit integers that the handout asks for
+		return l.clause("is too large for a signed 64-bit integer", count)
 	case l.width() > 0:
 		return l.clause(fmt.Sprintf("needs more than %d bits", l.width()), count)
 	}
@@ -81,9 +83,9 @@ func (l Limit) Evidence() string {
 	for _, part := range append([]Limit{l}, l.With...) {
 		failing := fmt.Sprint(part.failing)
 		sizes = append(sizes, part.clause("is "+failing, failing))
-		changes = append(changes, fmt.Sprintf("%d instead of %d", part.below, part.failing))
+		changes = append(changes, fmt.Sprintf("from %d to %d", part.failing, part.below))
 	}
-	return "In this example, " + strings.Join(sizes, ", and ") + ". With " + strings.Join(changes, ", or with ") + ", the program passes."
+	return "In this example, " + strings.Join(sizes, ", and ") + ". The program passes if the input is changed to lower that " + strings.Join(changes, ", or ") + "."
 }
 
 // wideTypes says how to store an integer of 64 bits in each language.
@@ -126,7 +128,7 @@ func (l Limit) numberHint(language string) string {
 	isTypeLimit := l.width() > 0 || l.Max == math.MaxInt8 || l.Max == math.MaxUint8
 	switch width := l.width(); {
 	case l.Max == math.MaxInt64:
-		return "Each number fits into a signed 64-bit integer, but their sum does not. Do you add them? Subtract instead: `c - a >= b` means the same as `c >= a + b`."
+		return "Each number fits, but their sum overflows. Do you compare something with that sum? Move one of the two numbers to the other side of the comparison, and subtract it there."
 	case !isTypeLimit && isID:
 		return "Do you use an id as an index into an array, or keep its digits in too short a buffer?"
 	case !isTypeLimit:
