@@ -68,10 +68,10 @@ func main() {
 	// One grade in 100 may change by over 1 point. Only a sample of the mutants is graded, so the count of changed grades
 	// varies by chance. Allow it to exceed the limit by two standard deviations of a Poisson distribution.
 	allowed := float64(total.scored) / 100
-	if float64(total.scored-total.fair) > allowed+2*math.Sqrt(allowed) {
+	if float64(total.scored-total.withinOnePoint) > allowed+2*math.Sqrt(allowed) {
 		log.Fatal("the variations move more than one grade in 100 by over 1 point")
 	}
-	if 100*total.listed >= total.scored {
+	if 100*total.failsEdited >= total.scored {
 		log.Fatal("one graded mutant in 100 or more is listed for its edited cases")
 	}
 }

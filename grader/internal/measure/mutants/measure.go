@@ -29,12 +29,12 @@ type tally struct {
 	wrong           int // mutants that fail some trace, including the survivors
 	survivors       int // wrong mutants that pass all built-in cases
 	variedSurvivors int // wrong mutants that pass the variations of all built-in cases
-	// scored counts the wrong mutants that were graded in full; see scoreEvery. fair counts the graded mutants whose grade
+	// scored counts the wrong mutants that were graded in full; see scoreEvery. withinOnePoint counts the graded mutants whose grade
 	// changes by at most 1 point if the variations are added as hidden cases.
-	scored, fair int
-	// listed counts the graded mutants that fail most of their edited cases (see [result.EditedCases]). An instructor would
+	scored, withinOnePoint int
+	// failsEdited counts the graded mutants that fail most of their edited cases (see [result.EditedCases]). An instructor would
 	// be told that such a program may have memorized its answers.
-	listed int
+	failsEdited int
 	// report is the text to print about the survivors: for each, its edit and a short trace that it fails.
 	report string
 }
@@ -44,7 +44,7 @@ const tableHead = `| track | program | wrong mutants | survivors of the cases | 
 `
 
 func (t tally) row(track, program string) string {
-	return fmt.Sprintf("| %s | %s | %d | %d | %d | %d of %d | %d |\n", track, program, t.wrong, t.survivors, t.variedSurvivors, t.fair, t.scored, t.listed)
+	return fmt.Sprintf("| %s | %s | %d | %d | %d | %d of %d | %d |\n", track, program, t.wrong, t.survivors, t.variedSurvivors, t.withinOnePoint, t.scored, t.failsEdited)
 }
 
 func (t *tally) add(other tally) {
@@ -52,8 +52,8 @@ func (t *tally) add(other tally) {
 	t.survivors += other.survivors
 	t.variedSurvivors += other.variedSurvivors
 	t.scored += other.scored
-	t.fair += other.fair
-	t.listed += other.listed
+	t.withinOnePoint += other.withinOnePoint
+	t.failsEdited += other.failsEdited
 }
 
 // tallyOf returns the tally of a single wrong mutant m, given the answer of mutants.py about it.
@@ -63,7 +63,7 @@ func tallyOf(m mutant, a answer) tally {
 	count := func(holds bool) int { return int(reference.Bit(holds)) }
 	return tally{
 		wrong: 1, survivors: count(a.PassesCases), variedSurvivors: count(a.PassesVariations),
-		scored: count(m.Score), fair: count(m.Score && math.Abs(a.Gain)*hiddenShare <= 1), listed: count(a.Edited.FailsMost()),
+		scored: count(m.Score), withinOnePoint: count(m.Score && math.Abs(a.Gain)*hiddenShare <= 1), failsEdited: count(a.Edited.FailsMost()),
 	}
 }
 

@@ -10,10 +10,10 @@ import (
 	"isrgrade/reference"
 )
 
-// A drawer generates one random trace. It proposes arbitrary commands, and keeps those that the track's input validator
+// A generator generates one random trace. It proposes arbitrary commands, and keeps those that the track's input validator
 // accepts. It deliberately does not use the trace generator of package gen, so that it can produce traces that gen would
 // never produce.
-type drawer struct {
+type generator struct {
 	gen.Rand
 	limits    limits.Limits
 	config    reference.Config
@@ -30,39 +30,39 @@ type drawer struct {
 // randomTrace returns a valid trace within the limits of the handout.
 func randomTrace(track *cases.Track, random gen.Rand) *cases.Trace {
 	for {
-		d := &drawer{Rand: random, limits: limits.Of(track.ID), validator: track.NewLedger()}
-		trace := d.draw(track)
+		g := &generator{Rand: random, limits: limits.Of(track.ID), validator: track.NewLedger()}
+		trace := g.draw(track)
 		if limits.Exceeded(track.ID, trace) == nil {
 			return trace
 		}
 	}
 }
 
-func (d *drawer) draw(track *cases.Track) *cases.Trace {
-	d.unit, d.records = d.magnitude(limits.Time)/8, max(1, d.magnitude(limits.Offset)/16)
-	d.rarity = pick(d, 3, 8, 30)
-	d.now = pick(d, 0, 0, d.magnitude(limits.Time)/2)
-	propose := d.begin(track.ID)
-	d.validator.Begin(&d.config)
+func (g *generator) draw(track *cases.Track) *cases.Trace {
+	g.unit, g.records = g.magnitude(limits.Time)/8, max(1, g.magnitude(limits.Offset)/16)
+	g.rarity = pick(g, 3, 8, 30)
+	g.now = pick(g, 0, 0, g.magnitude(limits.Time)/2)
+	propose := g.begin(track.ID)
+	g.validator.Begin(&g.config)
 	// Give each kind of command a random weight for this trace, so that different traces stress different commands (as in
 	// swarm testing). A verb occurs in the list as often as its weight says.
 	var verbs []string
 	for _, verb := range track.Grammar.Verbs {
-		verbs = append(verbs, slices.Repeat([]string{verb.Name}, pick(d, 1, 2, 6)*weight(verb.Name))...)
+		verbs = append(verbs, slices.Repeat([]string{verb.Name}, pick(g, 1, 2, 6)*weight(verb.Name))...)
 	}
 	var commands []reference.Command
-	length := 1 + d.Below(pick(d, 12, 50, 50, 100))
+	length := 1 + g.Below(pick(g, 12, 50, 50, 100))
 	for tries := 0; len(commands) < length && tries < 10*length; tries++ {
-		command := propose(gen.Pick(d.Rand, verbs))
-		command.Time = d.now
-		if d.validator.Check(&command) != nil {
+		command := propose(gen.Pick(g.Rand, verbs))
+		command.Time = g.now
+		if g.validator.Check(&command) != nil {
 			continue
 		}
-		d.validator.Take(&command)
+		g.validator.Take(&command)
 		commands = append(commands, command)
-		d.wait()
+		g.wait()
 	}
-	return cases.NewTrace(track.Model, d.config, commands)
+	return cases.NewTrace(track.Model, g.config, commands)
 }
 
 // weight returns how often a kind of command is proposed, relative to the others. It favours the commands that a trace needs
@@ -71,67 +71,67 @@ func weight(verb string) int {
 	return max(1, map[string]int{"FETCH": 4, "STATUS": 2, "ANSWER": 2, "START": 2}[verb])
 }
 
-func pick[T any](d *drawer, from ...T) T { return gen.Pick(d.Rand, from) }
+func pick[T any](g *generator, from ...T) T { return gen.Pick(g.Rand, from) }
 
-func (d *drawer) unusual() bool { return d.OneIn(d.rarity) }
+func (g *generator) unusual() bool { return g.OneIn(g.rarity) }
 
 // upTo returns a number from 0 to n.
-func (d *drawer) upTo(n int64) int64 { return int64(d.Below(int(min(n, math.MaxInt64-1)) + 1)) }
+func (g *generator) upTo(n int64) int64 { return int64(g.Below(int(min(n, math.MaxInt64-1)) + 1)) }
 
 // magnitude returns a random value for a quantity such as a time or an offset. It first picks an upper bound, so that small
 // values, values beyond 32 or 53 bits, and values up to the handout's limit all occur.
-func (d *drawer) magnitude(quantity limits.Quantity) int64 {
-	bound := pick[int64](d, 3, 12, 12, 40, 300, 5000, 1<<36, 1<<58, math.MaxInt64)
-	return d.upTo(min(bound, d.limits[quantity]))
+func (g *generator) magnitude(quantity limits.Quantity) int64 {
+	bound := pick[int64](g, 3, 12, 12, 40, 300, 5000, 1<<36, 1<<58, math.MaxInt64)
+	return g.upTo(min(bound, g.limits[quantity]))
 }
 
 // near picks one of the values, and sometimes adds or subtracts 1. The result is never negative.
-func (d *drawer) near(values ...int64) int64 {
-	return max(0, pick(d, values...)+pick[int64](d, 0, 0, 0, -1, 1))
+func (g *generator) near(values ...int64) int64 {
+	return max(0, pick(g, values...)+pick[int64](g, 0, 0, 0, -1, 1))
 }
 
 // duration returns a random timeout in ms for a command at the current time. It adds the time at which the timeout expires to
-// d.deadlines, so that a later command can be placed at that time.
-func (d *drawer) duration() int64 {
-	ms := pick(d, 0, d.unit, d.upTo(d.unit), d.upTo(4*d.unit+9), d.magnitude(limits.Time), max(0, d.deadline()-d.now))
-	d.deadlines = append(d.deadlines, d.now+ms)
+// g.deadlines, so that a later command can be placed at that time.
+func (g *generator) duration() int64 {
+	ms := pick(g, 0, g.unit, g.upTo(g.unit), g.upTo(4*g.unit+9), g.magnitude(limits.Time), max(0, g.deadline()-g.now))
+	g.deadlines = append(g.deadlines, g.now+ms)
 	return ms
 }
 
-func (d *drawer) deadline() int64 {
-	if len(d.deadlines) == 0 {
-		return d.now
+func (g *generator) deadline() int64 {
+	if len(g.deadlines) == 0 {
+		return g.now
 	}
-	return pick(d, d.deadlines[max(0, len(d.deadlines)-8):]...)
+	return pick(g, g.deadlines[max(0, len(g.deadlines)-8):]...)
 }
 
 // wait advances the clock after a command. The step is usually small, but sometimes the clock jumps to within 1 ms of a
-// recent deadline, to test the rules at their boundaries. The time LAG_MAX (d.unit) after each command counts as a deadline.
-func (d *drawer) wait() {
-	d.deadlines = append(d.deadlines, d.now+d.unit)
-	next := d.now + pick(d, 0, 0, 1, d.upTo(d.unit/8+2))
-	if d.OneIn(6) {
-		next = max(d.now, d.near(d.deadline()))
+// recent deadline, to test the rules at their boundaries. The time LAG_MAX (g.unit) after each command counts as a deadline.
+func (g *generator) wait() {
+	g.deadlines = append(g.deadlines, g.now+g.unit)
+	next := g.now + pick(g, 0, 0, 1, g.upTo(g.unit/8+2))
+	if g.OneIn(6) {
+		next = max(g.now, g.near(g.deadline()))
 	}
-	if next <= d.limits[limits.Time] {
-		d.now = next
+	if next <= g.limits[limits.Time] {
+		g.now = next
 	}
 }
 
 // count returns a number of records to append.
-func (d *drawer) count() int64 { return pick(d, 1, 1, 2, d.records, 1+d.upTo(d.records)) }
+func (g *generator) count() int64 { return pick(g, 1, 1, 2, g.records, 1+g.upTo(g.records)) }
 
-func (d *drawer) brokerIDs() []int64 {
+func (g *generator) brokerIDs() []int64 {
 	var ids []int64
-	count := pick(d, 1, 2, 2, 2, 3, 3, 3, 4, 4, 5, d.Between(1, int(d.limits[limits.Brokers])))
+	count := pick(g, 1, 2, 2, 2, 3, 3, 3, 4, 4, 5, g.Between(1, int(g.limits[limits.Brokers])))
 	for len(ids) < count {
-		if id := d.magnitude(limits.BrokerID); !slices.Contains(ids, id) {
+		if id := g.magnitude(limits.BrokerID); !slices.Contains(ids, id) {
 			ids = append(ids, id)
 		}
 	}
 	return ids
 }
 
-func (d *drawer) broker() int { return d.Below(len(d.config.Brokers)) }
+func (g *generator) broker() int { return g.Below(len(g.config.Brokers)) }
 
-func (d *drawer) minISR(brokers int) int { return d.Between(1, pick(d, brokers, min(2, brokers))) }
+func (g *generator) minISR(brokers int) int { return g.Between(1, pick(g, brokers, min(2, brokers))) }

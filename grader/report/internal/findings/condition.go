@@ -40,7 +40,7 @@ func (b builder) withCondition(all []Finding) []Finding {
 		finding.Title, finding.short = "apart from its other faults, "+finding.Title, "what goes wrong when "+c.Text
 		return all
 	}
-	return b.ledByCondition(all, at)
+	return b.conditionFirst(all, at)
 }
 
 // causeHint returns a hint on what usually causes failures under the condition c, or nil. c.Slips lists the usual causes in
@@ -53,12 +53,12 @@ func causeHint(c *result.Condition) []string {
 	return []string{"Hint: " + c.Slips[0]}
 }
 
-// ledByCondition reorders the findings when all[at] states a condition that covers every failure, such as "goes wrong only
+// conditionFirst reorders the findings when all[at] states a condition that covers every failure, such as "goes wrong only
 // when a broker id is large". That finding moves to the front, but stays behind leading findings about a failure of the
 // grader, flaky output, a crash or an I/O error. Unless the report is detailed, it also absorbs findings of broken rules, as
 // a list of Items. It absorbs only the rules that concern the same field of the reply as the first one, because a rule about
 // another field would read like a consequence of the first.
-func (b builder) ledByCondition(all []Finding, at int) []Finding {
+func (b builder) conditionFirst(all []Finding, at int) []Finding {
 	condition, field := all[at], ""
 	all = slices.Delete(all, at, at+1)
 	for _, rule := range b.BrokenRules() {

@@ -95,20 +95,20 @@ type Report struct {
 // those that are only symptoms of another finding. If detailed is set, as for --verbose, it includes them, and also says what
 // evidence the findings rest on.
 func Of(r result.Result, detailed bool) Report {
-	b := builder{Result: r, detailed: detailed}.withoutBegunStep()
+	b := builder{Result: r, detailed: detailed}.withoutWrittenStep()
 	if wording.IsAbsent(r) {
 		return Report{Findings: []Finding{{Title: r.Build.Reason, Text: []string{r.Build.Note}}}}
 	}
 	if r.Build != nil {
 		return Report{[]Finding{buildFailure(*r.Build)}, b.remarks()}
 	}
-	all := slices.Concat(b.judgeError(), b.ioError(), b.flaky(), b.nextStage(), b.crash(), b.otherHints(), b.wrongRules(), b.reported(false))
+	all := slices.Concat(b.judgeError(), b.ioError(), b.flaky(), b.nextStage(), b.crash(), b.otherHints(), b.wrongRules(), b.analysisFindings(false))
 	if !b.failsOnlyBySize() {
 		all = b.withCondition(b.withUnexplained(all))
 	}
-	all = append(all, b.reported(true)...)
+	all = append(all, b.analysisFindings(true)...)
 	if !detailed {
-		all = b.oneForEachEdit(b.withoutLaterStages(all))
+		all = b.withoutSymptoms(b.withoutLaterStages(all))
 	}
 	return Report{b.withLines(all), b.remarks()}
 }
@@ -133,10 +133,10 @@ func (b builder) withoutLaterStages(all []Finding) []Finding {
 	return slices.DeleteFunc(all, func(f Finding) bool { return f.stage > last && !b.hasEdit(f.keys...) })
 }
 
-// reported converts the elements of Result.Findings, which the analyses of package explain have worded themselves. If onSize
+// analysisFindings converts the elements of Result.Findings, which the analyses of package explain have worded themselves. If onSize
 // is true, it converts only the finding that the program fails on large inputs, and otherwise all the rest. The two are
 // separate because the finding on size matters least, and comes last in a report.
-func (b builder) reported(onSize bool) (all []Finding) {
+func (b builder) analysisFindings(onSize bool) (all []Finding) {
 	for _, f := range b.Findings {
 		if (f.ID == result.FaultSize) != onSize {
 			continue

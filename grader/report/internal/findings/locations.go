@@ -21,19 +21,19 @@ func (b builder) completeFix() []result.Location {
 	return slices.DeleteFunc(slices.Clone(b.Locations), func(l result.Location) bool { return !l.FixesAll() })
 }
 
-// isFixedByLanguage reports whether a single edit makes every visible case pass, and that edit corrects a misuse of the
+// isLanguageMisuse reports whether a single edit makes every visible case pass, and that edit corrects a misuse of the
 // programming language rather than a misunderstood rule of the exercise. Examples are a missing global declaration, and a
 // loop that modifies a copy of each element.
-func (b builder) isFixedByLanguage() bool {
+func (b builder) isLanguageMisuse() bool {
 	edits := b.completeFix()
 	return len(edits) == 1 && (edits[0].Change == result.ChangeGlobal || edits[0].Subject == result.SubjectLoop || edits[0].Subject == result.SubjectDeclaration)
 }
 
-// oneForEachEdit removes the findings that are only symptoms. If one edit of the source, or a pair, makes every visible case
+// withoutSymptoms removes the findings that are only symptoms. If one edit of the source, or a pair, makes every visible case
 // pass, the program has just that many faults, so only one finding is kept for each edit. Nothing is removed if a hidden case
 // fails, because edits are not tried on hidden cases. Findings with Alarm set always stay. So does a finding about debug
 // prints, because the search for the edits ignores those lines of output.
-func (b builder) oneForEachEdit(all []Finding) []Finding {
+func (b builder) withoutSymptoms(all []Finding) []Finding {
 	edits := b.completeFix()
 	if len(edits) == 0 || b.FailedHiddenCase() {
 		return all
@@ -46,11 +46,11 @@ func (b builder) oneForEachEdit(all []Finding) []Finding {
 	}
 	var faults []Finding
 	for i, f := range all {
-		isApart := f.Alarm || f.is(result.DebugPrint)
-		if !isApart && len(kept) < len(edits) {
+		alwaysKept := f.Alarm || f.is(result.DebugPrint)
+		if !alwaysKept && len(kept) < len(edits) {
 			kept[i] = true
 		}
-		if isApart || kept[i] {
+		if alwaysKept || kept[i] {
 			faults = append(faults, f)
 		}
 	}
@@ -92,11 +92,11 @@ func (b builder) withLines(all []Finding) []Finding {
 	return all
 }
 
-// onlyMendsRule reports whether the only known effect of the edit at l is that the program keeps a rule that it broke before.
+// onlyFixesRule reports whether the only known effect of the edit at l is that the program keeps a rule that it broke before.
 // Such an edit is weak evidence, since it makes no stage pass.
-func (b builder) onlyMendsRule(l result.Location) bool {
-	isMended := func(rule result.Rule) bool { return rule.Key() == l.Fault }
-	return l.Scope != nil && len(l.Scope.Stages) == 0 && slices.ContainsFunc(b.Rules, isMended)
+func (b builder) onlyFixesRule(l result.Location) bool {
+	isFixed := func(rule result.Rule) bool { return rule.Key() == l.Fault }
+	return l.Scope != nil && len(l.Scope.Stages) == 0 && slices.ContainsFunc(b.Rules, isFixed)
 }
 
 func (b builder) addLines(finding *Finding, locations []result.Location, isFirst bool) {
@@ -113,7 +113,7 @@ func (b builder) addLines(finding *Finding, locations []result.Location, isFirst
 		finding.Lines = append(finding.Lines, wording.LocationNotes(b.Result, l, isFirst && isShown && finding.Example != nil)...)
 		// In a finding other than the first, an edit that only makes a rule hold does not count as confirmed. The edit might
 		// damage a correct line, and the fault of an earlier finding could hide that damage.
-		confirmed := wording.IsConfirmed(l) && (isFirst || !b.onlyMendsRule(l))
+		confirmed := wording.IsConfirmed(l) && (isFirst || !b.onlyFixesRule(l))
 		places[confirmed] = append(places[confirmed], l.File+":"+strconv.Itoa(l.Line))
 	}
 	finding.Places = wording.NonEmpty(

@@ -77,7 +77,7 @@ func (b builder) mistake(claim result.Claim) Finding {
 	finding.Example = b.trace(claim.ID, wording.NonEmpty(strings.Split(claim.Fields, ",")...)...)
 	// If the real fault is a misuse of the language, the program only behaves like one with this mistake. Say so, and omit
 	// the mistake's hint, which would send the student to code that is correct.
-	if rest, found := strings.CutPrefix(claim.Title, "the program "); found && b.isFixedByLanguage() && !b.detailed {
+	if rest, found := strings.CutPrefix(claim.Title, "the program "); found && b.isLanguageMisuse() && !b.detailed {
 		finding.Title = "the program behaves like one that " + rest
 		return finding
 	}

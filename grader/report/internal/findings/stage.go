@@ -56,11 +56,11 @@ func (b builder) claimOfStep() *result.Claim {
 	return nil
 }
 
-// withoutBegunStep clears b.Step, the stage to write next, if the student has in fact written that stage, so that the report
+// withoutWrittenStep clears b.Step, the stage to write next, if the student has in fact written that stage, so that the report
 // describes a fault instead. The stage counts as written if an edit of the source makes every visible case pass. It also
 // counts as written if a named mistake explains its failure, unless the program crashes or reaches a limit in some case:
 // without b.Step, the report would begin with that crash, which may be in a stage that is not written yet.
-func (b builder) withoutBegunStep() builder {
+func (b builder) withoutWrittenStep() builder {
 	if b.Step == nil {
 		return b
 	}

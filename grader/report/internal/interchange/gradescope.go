@@ -19,10 +19,10 @@ import (
 //
 // Hidden cases get the visibility options.Hidden. Gradescope hides the total from students while any
 // scored test is hidden. Students see the text above the tests immediately, so unless hidden cases are
-// visible too, that text is about the visible cases alone; see [shownAtOnce]. Students never see what
+// visible too, that text is about the visible cases alone; see [resultAboveTests]. Students never see what
 // Gradescope's script run_autograder prints.
 func WriteGradescope(w io.Writer, r result.Result, options GradescopeOptions) error {
-	top := wording.MapStrings(withoutFolder(shownAtOnce(r, options)), wording.VisibleLines)
+	top := wording.MapStrings(withoutFolder(resultAboveTests(r, options)), wording.VisibleLines)
 	r = wording.MapStrings(withoutFolder(result.Conceal(r, options.Show)), wording.VisibleLines)
 	used := wording.UsageOf(top.Cases)
 	return writeGradescope(w, gradescope{
@@ -31,11 +31,11 @@ func WriteGradescope(w io.Writer, r result.Result, options GradescopeOptions) er
 	})
 }
 
-// shownAtOnce returns the result from which the text above Gradescope's list of tests is written. Students see that text
+// resultAboveTests returns the result from which the text above Gradescope's list of tests is written. Students see that text
 // immediately. Unless options.Hidden makes the hidden cases visible, they are therefore left out of the verdict, the points
 // and the counts. If the diagnosis also drew on hidden cases, the result is concealed at least as strictly as by
 // [result.ShowHint], and no longer says how many failed cases each mistake explains.
-func shownAtOnce(r result.Result, options GradescopeOptions) result.Result {
+func resultAboveTests(r result.Result, options GradescopeOptions) result.Result {
 	if options.Hidden == gradescopeVisible {
 		return result.Conceal(r, options.Show)
 	}

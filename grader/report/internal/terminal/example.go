@@ -46,9 +46,9 @@ func folded(lines int) string {
 // input writes the input of an example, and leaves out the middle of a long one. Some commands get the reference's
 // explanation of what they do. It is printed beside the command if it fits there, and otherwise below it.
 func (p *printer) input(e *findings.Example) {
-	reasoned := p.reasoned(e)
+	explained := p.explained(e)
 	column := 0
-	for _, i := range reasoned {
+	for _, i := range explained {
 		column = max(column, len(e.Input[i])+len("   "))
 	}
 	from, to := p.fold(len(e.Input), maxInputLines)
@@ -63,7 +63,7 @@ func (p *printer) input(e *findings.Example) {
 			skipped = 0
 		}
 		var reasons []string
-		if slices.Contains(reasoned, i) {
+		if slices.Contains(explained, i) {
 			reasons = e.Reasons[i]
 		}
 		if from, to := p.fold(len(reasons), maxNoteLines); from < to {
@@ -81,14 +81,14 @@ func (p *printer) input(e *findings.Example) {
 	}
 }
 
-// reasoned returns the indices in e.Input of the commands that are printed with the reference's explanation. These are the
-// wrong command, those in e.Important, and the latest of the others until there are p.detail.reasoned in all. If that limit
+// explained returns the indices in e.Input of the commands that are printed with the reference's explanation. These are the
+// wrong command, those in e.Important, and the latest of the others until there are p.detail.explained in all. If that limit
 // is 0 and the example is a whole case, only the wrong command is explained, because most commands of a case have nothing to
 // do with the fault.
-func (p *printer) reasoned(e *findings.Example) []int {
+func (p *printer) explained(e *findings.Example) []int {
 	all := slices.Sorted(maps.Keys(e.Reasons))
-	for i := 0; i < len(all) && len(all) > p.detail.reasoned; {
-		if all[i] == e.Wrong || slices.Contains(e.Important, all[i]) && (e.Case == nil || p.detail.reasoned > 0) {
+	for i := 0; i < len(all) && len(all) > p.detail.explained; {
+		if all[i] == e.Wrong || slices.Contains(e.Important, all[i]) && (e.Case == nil || p.detail.explained > 0) {
 			i++
 		} else {
 			all = slices.Delete(all, i, i+1)

@@ -52,9 +52,9 @@ const maxLines = 55
 
 // A detail is a level of detail: a set of limits that keep a report short.
 type detail struct {
-	further  int // how many findings are listed after the first
-	reasoned int // how many commands of an example get an explanation; see printer.reasoned
-	output   int // how many lines are quoted from a compiler's or the program's output
+	further   int // how many findings are listed after the first
+	explained int // how many commands of an example get an explanation; see printer.explained
+	output    int // how many lines are quoted from a compiler's or the program's output
 }
 
 // details lists the levels of detail for a report that is not verbose, from the most to the least detailed. A report uses the
