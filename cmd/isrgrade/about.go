@@ -7,7 +7,8 @@ import (
 	"github.com/urfave/cli/v2"
 )
 
-// commit is set by the Makefile with -ldflags=-X, since Go's VCS stamping can be turned off.
+// commit is the Git commit that the executable was built from, or "". The Makefile sets it with -ldflags=-X, because the go
+// command's own record of the commit (-buildvcs) can be turned off.
 var commit string
 
 // versionLine returns the version and, if the linker or the go command recorded it, the commit.

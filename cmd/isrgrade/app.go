@@ -23,7 +23,7 @@ import (
 // version is the release. The Makefile reads it from this line to name the archives.
 const version = "1.9.0"
 
-// console is where the command reads and writes.
+// console holds the standard streams and the state of one run of isrgrade. The commands are its methods.
 type console struct {
 	stdin  io.Reader
 	stdout io.Writer // standard output: results, traces and reports
@@ -31,7 +31,8 @@ type console struct {
 	args   []string  // the command line, as reordered by flagsFirst
 
 	cleanup cleanup
-	// helpErr is set by helpNotFound, which the cli package does not let return an error.
+	// helpErr is the error of helpNotFound. That callback of the cli package has no return value, so it leaves its error
+	// here for the method run.
 	helpErr error
 }
 
@@ -120,14 +121,15 @@ func (c *console) noCommand(ctx *cli.Context) error {
 	return unknownCommand(ctx.Command, name)
 }
 
-// helpNotFound is called for a word that names no command where the cli package looks for a help topic. That includes
-// the word after a command that has only subcommands.
+// helpNotFound is the CommandNotFound callback. The cli package calls it when it looks for the help of a subcommand called
+// name and finds none. That happens for an argument that is given together with --help, and for an unknown word after a
+// command that has subcommands but no action of its own, as in "isrgrade grades foo".
 func (c *console) helpNotFound(ctx *cli.Context, name string) {
 	if command := ctx.Command; len(command.Subcommands) > 0 && command.ArgsUsage == "" {
 		c.helpErr = unknownCommand(command, name)
 		return
 	}
-	// The word is an argument, as in "isrgrade check leader.py --help".
+	// The command takes arguments and name is one of them, as in "isrgrade check leader.py --help". Show the command's help.
 	c.helpErr = cli.ShowCommandHelp(ctx.Lineage()[1], ctx.Command.Name)
 }
 
@@ -135,7 +137,7 @@ func (c *console) helpNotFound(ctx *cli.Context, name string) {
 func commandNames(parent *cli.Command) []string {
 	var names []string
 	for _, command := range parent.VisibleCommands() {
-		if command.Name != "help" { // the cli package adds it
+		if command.Name != "help" { // the cli package adds a subcommand "help" by itself
 			names = append(names, command.Name)
 		}
 	}

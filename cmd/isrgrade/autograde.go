@@ -109,8 +109,10 @@ func (c *console) gradeOnPlatform(ctx *cli.Context, platform autograde.Platform,
 	job := autograde.Job{
 		Grader: submission.Grader{
 			Suite: settings.Suite, Options: settings.Options, Seed: settings.Seed, Version: version,
-			Toolchain:    tools,
-			OtherDialect: config.OtherDialect(settings.Track, settings.Suite), // to recognize a program that uses the other format
+			Toolchain: tools,
+			// OtherDialect lets the grader recognize a program that was written for the other built-in format of input and
+			// output.
+			OtherDialect: config.OtherDialect(settings.Track, settings.Suite),
 		},
 		Level: settings.Confine, Folder: ctx.Args().First(), Results: results, SeedInArguments: ctx.IsSet("hidden-seed"),
 		ShowsHidden: platform.ShowsHidden,

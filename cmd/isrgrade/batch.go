@@ -127,7 +127,7 @@ func (c *console) batchPlan(ctx *cli.Context, cfg config.Config, memory *class.M
 	if err != nil {
 		return class.Plan{}, err
 	}
-	memory.NoteSuite(grading.Suite) // adds a note if the hidden cases of the last run are missing
+	memory.NoteSuite(grading.Suite) // adds to memory.Notes if the last run had hidden cases and this run has none
 	display.Submissions(c.stderr, folder, found)
 	fmt.Fprintf(c.stderr, "exercise: %s (%s)\n", cfg.Track, grading.Suite.Track().Title)
 	c.printNotes(slices.Concat(notes, memory.Notes, store.Notes, settings.Notes, cfg.Suites.Hidden.Advice()))
@@ -141,7 +141,8 @@ func (c *console) batchPlan(ctx *cli.Context, cfg config.Config, memory *class.M
 		Track: cfg.Track, Tracks: config.FindTrack, Cases: store.Sets, Grading: grading, Warnings: settings.Warnings,
 		Skipped: config.Leftovers(settings.Parts),
 		Shard:   shard, Only: ctx.StringSlice("only"), Regrade: ctx.Bool("regrade"), Jobs: settings.Jobs,
-		Open: newClassOpener(settings.Confine, c.stderr), ToolsMemory: cacheFile("tools.json"), // caches the compilers' versions
+		// ToolsMemory is the file that caches the versions of compilers and interpreters between runs.
+		Open: newClassOpener(settings.Confine, c.stderr), ToolsMemory: cacheFile("tools.json"),
 		Out: ctx.String("output"), Show: settings.Show, Feedback: feedbackPlatform(ctx, memory, found),
 		Settings: stored, SettingsKept: !hasGradingFlags(ctx), Stated: stated,
 	}, nil
@@ -184,7 +185,8 @@ func checkNotEmpty(folder string, found class.Class) error {
 	case len(found.Entries) > 0:
 		return nil
 	case len(found.Typed) > 0: // the students typed text into the platform instead of uploading files
-		example := class.TellTyped(found.Typed[:1], nil, nil).Missing[0].Label() // how reports name the first of them
+		// The message gives the first of these students as an example, under the label that the reports would use.
+		example := class.TellTyped(found.Typed[:1], nil, nil).Missing[0].Label()
 		return usage.Errorf("no student in %s handed in a file that can be graded (%s); let the assignment take file uploads", folder, report.Visible(example))
 	default:
 		return usage.Errorf("there is no submission in %s; put each there as a file, a folder or an archive", folder)

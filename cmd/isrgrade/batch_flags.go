@@ -42,7 +42,9 @@ func batchFlags() []cli.Flag {
 	)
 }
 
-// suiteFlags returns those flags of the batch command that control what is graded and shown, without categories.
+// suiteFlags returns the flags that autograde and the exports of autograders share with batch: --show, and the flags that
+// say how to grade (see settingFlag.replacesAll). They are returned without the categories that batch's help sorts them
+// into.
 func suiteFlags() []cli.Flag {
 	return slices.DeleteFunc(flagsFor("", batchFlags()...), func(flag cli.Flag) bool {
 		name := flag.Names()[0]

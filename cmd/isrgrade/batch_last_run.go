@@ -29,17 +29,19 @@ import (
 type storedSettings struct {
 	Track  string `json:"track"`
 	Config string `json:"config"` // in the format of grading.yaml
-	// Release 1.3.0 stored these outside Config.
+	// Release 1.3.0 stored the next two settings here, and not in Config. They are read only to open its output folders.
 	Locate    bool     `json:"locate,omitempty"`
 	AllowRead []string `json:"allow_read,omitempty"`
 }
 
-// A settingFlag is a flag of the batch command that names settings of grading.yaml.
+// A settingFlag is a flag of the batch command that corresponds to settings of grading.yaml. The field paths holds the
+// dotted keys of those settings, such as "limits.cpu".
 type settingFlag struct {
 	name  string
 	paths []string
-	// replacesAll is set if the flag says how to grade, and so replaces the settings of the last run. Any other
-	// flag changes just its own setting.
+	// replacesAll is set for a flag that says how to grade, such as --track. A run with such a flag starts from the
+	// defaults, and not from the settings that the last run stored. Any other flag changes only its own setting, and keeps
+	// the other stored ones.
 	replacesAll bool
 }
 
@@ -61,7 +63,8 @@ func settingFlags() []settingFlag {
 	}
 }
 
-// hasGradingFlags reports whether the command line replaces the settings of the last run.
+// hasGradingFlags reports whether the command line has --config or a flag that says how to grade. Such a run of batch does
+// not reuse the settings that the last run stored in the output folder.
 func hasGradingFlags(ctx *cli.Context) bool {
 	return ctx.String("config") != "" ||
 		slices.ContainsFunc(settingFlags(), func(flag settingFlag) bool { return flag.replacesAll && ctx.IsSet(flag.name) })
@@ -84,7 +87,8 @@ func keepsLastSettings(ctx *cli.Context, memory *class.Memory) bool {
 	return !hasGradingFlags(ctx) && memory.Settings() != nil
 }
 
-// rememberedConfig is like lastConfig, but returns settings that can be used on this machine.
+// rememberedConfig is like lastConfig, but checks the stored paths against this machine, so that a new run can use the
+// settings. It fails if the dialect file is gone, and drops the paths of allow-read that do not exist.
 func rememberedConfig(out string, memory *class.Memory) (config.Config, error) {
 	cfg, err := lastConfig(out, memory)
 	if err != nil {
@@ -98,8 +102,9 @@ func rememberedConfig(out string, memory *class.Memory) (config.Config, error) {
 	return cfg, nil
 }
 
-// settingsNotes returns what the instructor should know about the settings of a run before it begins: those that it keeps
-// from the last run, a new hidden seed, and a grading.yaml that it does not read.
+// settingsNotes returns the notes that batch prints about its settings before it grades. They say which settings are kept
+// from the last run, that the hidden seed has changed, or that the current folder has a grading.yaml that this run does not
+// read.
 func settingsNotes(ctx *cli.Context, cfg config.Config, memory *class.Memory, stated class.Stated) ([]string, error) {
 	var notes []string
 	out := report.ShellWord(ctx.String("output"))
@@ -116,10 +121,13 @@ func settingsNotes(ctx *cli.Context, cfg config.Config, memory *class.Memory, st
 	return notes, err
 }
 
-// unreadByBatch is like [unreadConfig], for a run that may have its settings from the output folder.
+// unreadByBatch is like [unreadConfig]: it returns a warning about a grading.yaml in the current folder that the run does
+// not read, or "". It also takes into account that batch may reuse the settings and overrides that are stored in the output
+// folder.
 func unreadByBatch(ctx *cli.Context, cfg config.Config, memory *class.Memory) string {
 	if keepsLastSettings(ctx, memory) && sameFile(memory.ConfigFile().Path, configName) {
-		return "" // an earlier run read the file; a later edit of it is listed as a change
+		// The stored settings came from this very file. If it has been edited since, the reports say so separately.
+		return ""
 	}
 	if ctx.String("config") == "" {
 		cfg.Overrides = memory.Overrides()
@@ -127,11 +135,14 @@ func unreadByBatch(ctx *cli.Context, cfg config.Config, memory *class.Memory) st
 	return unreadConfig(ctx, cfg)
 }
 
-// keptSettings describes the settings that are neither defaults nor given by flags.
+// keptSettings lists the settings of cfg that differ from the defaults although no flag gives them. In a run that reuses the
+// stored settings, these are the ones that it keeps from the last run. Each is listed by its dotted key.
 func keptSettings(ctx *cli.Context, cfg config.Config) ([]string, error) {
 	defaults, _ := config.Load("", "") // it cannot fail without a file
 	defaultValues, _ := defaults.Values()
-	if cfg.Track != defaults.Track { // its weights are no news
+	// For another track than the default one, list the track itself, but compare the other settings with that track's
+	// defaults. Otherwise its stages' weights would be listed too.
+	if cfg.Track != defaults.Track {
 		ofTrack, _ := config.Load("", cfg.Track)
 		defaultValues, _ = ofTrack.Values()
 		delete(defaultValues, "track")
@@ -141,9 +152,9 @@ func keptSettings(ctx *cli.Context, cfg config.Config) ([]string, error) {
 	for _, path := range slices.Sorted(maps.Keys(values)) {
 		switch {
 		case values[path] == defaultValues[path] || slices.Contains(namedByFlags(ctx), path):
-		case path == "allow-read": // it weakens the sandbox
+		case path == "allow-read": // show the paths too, because they weaken the sandbox
 			kept = append(kept, path+" "+values[path])
-		default: // the value may be a secret seed
+		default: // show only the key, because the value may be a secret seed
 			kept = append(kept, path)
 		}
 	}
@@ -160,7 +171,8 @@ func namedByFlags(ctx *cli.Context) []string {
 	return paths
 }
 
-// printConfig prints the configuration, with all that the output folder would add to it in a run.
+// printConfig implements --print-config. It prints the settings that a run would use, including the title, the roster and
+// the overrides that the run would take from the output folder.
 func printConfig(ctx *cli.Context, cfg config.Config, memory *class.Memory, w io.Writer) error {
 	if !ctx.IsSet("title") {
 		cfg.Title = cmp.Or(cfg.Title, memory.Title())
@@ -192,30 +204,35 @@ func settingsToStore(cfg config.Config) ([]byte, error) {
 	return json.Marshal(storedSettings{Track: cfg.Track, Config: text})
 }
 
-// statedSettings returns the settings of this run and of the last, and which of them this run names.
+// statedSettings returns the settings of this run and of the last one, and the keys that this run sets explicitly, with a
+// flag or in the file of --config. Package class compares them, to warn of settings that this run has dropped by accident.
 func statedSettings(ctx *cli.Context, cfg config.Config, memory *class.Memory) (class.Stated, error) {
 	stated := class.Stated{Named: namedByFlags(ctx), File: config.Recheck(memory.ConfigFile())}
 	if ctx.String("config") != "" {
 		stated.Named, stated.File = append(stated.Named, cfg.Named()...), cfg.File()
 	}
-	// If the instructor has chosen another settings file, now or for the run whose settings are kept, a note is enough.
+	// stated.Unread stores the warning about an unread grading.yaml in the output folder. Leave it empty if the instructor
+	// chose a settings file deliberately, either now with --config or in the run whose settings are reused. The note that
+	// settingsNotes returns is enough then.
 	lastFile := memory.ConfigFile().Path
 	keepsOtherFile := keepsLastSettings(ctx, memory) && lastFile != "" && filepath.Base(lastFile) != configName
 	if ctx.String("config") == "" && !keepsOtherFile {
 		stated.Unread = unreadByBatch(ctx, cfg, memory)
 	}
-	if ctx.IsSet("only") { // --show then applies to single pages
+	// With --only, --show applies just to the pages of the selected submissions. The setting for the class stays as it was.
+	if ctx.IsSet("only") {
 		cfg.Show = cmp.Or(string(memory.Show()), cfg.Show)
 	}
 	if last, err := lastConfig(ctx.String("output"), memory); err == nil {
-		stated.LastValues, _ = last.Values() // without them, nothing counts as dropped
+		// The error is ignored: without the last run's values, no setting is reported as dropped.
+		stated.LastValues, _ = last.Values()
 	}
 	var err error
 	stated.Values, err = cfg.Values()
 	return stated, err
 }
 
-// studentRecords is what the instructor says about the students of a class.
+// studentRecords holds the instructor's roster and overrides, matched with the submissions of a class.
 type studentRecords struct {
 	roster    *class.Roster      // nil without a roster
 	unmatched *result.RosterGaps // students without a submission, and submissions without a student
@@ -236,7 +253,9 @@ func matchStudents(ctx *cli.Context, cfg config.Config, memory *class.Memory, fo
 		if s.roster != nil {
 			s.unmatched = s.roster.Join(found.Entries) // also gives the submissions their students' names
 		} else {
-			s.unmatched = memory.RestoreNames(found.Entries) // uses the names that the last run stored
+			// There is no roster file. Older releases stored only the names that a roster gave to the submissions, so reuse
+			// those.
+			s.unmatched = memory.RestoreNames(found.Entries)
 		}
 	}
 	s.unmatched = class.TellTyped(found.Typed, s.roster, s.unmatched) // adds those who typed text instead of uploading files

@@ -49,8 +49,8 @@ func (c *console) check(ctx *cli.Context) error {
 	return c.checkOnce(ctx, settings, nil)
 }
 
-// grade builds and grades the program. It writes to live, which may be nil, what is known before the end.
-// It gives up the search for the faulty line when changed is closed.
+// grade builds and grades the program. If live is not nil, grade writes the parts of the report to it as they become known.
+// Under --watch, the channel changed is closed when the program is saved again, which ends the search for the faulty line.
 func (c *console) grade(ctx context.Context, settings checkSettings, changed <-chan struct{}, live *liveReport) (result.Result, error) {
 	defer c.cleanup.delayExit()() // Ctrl-C waits for this function to return
 	// Copy the grader, because the runners and callbacks that are set below last for this run only.
@@ -66,8 +66,9 @@ func (c *console) grade(ctx context.Context, settings checkSettings, changed <-c
 	}
 	progress := c.progressLine(settings, g.Suite.Len())
 	defer progress.Finish()
-	g.Options.Tell = progress.Set                  // called with each phase of grading
-	g.Toolchain.Progress = func(activity string) { // prints a whole line, which also appears in redirected output
+	g.Options.Tell = progress.Set // called with each phase of grading
+	// Unlike the progress line, these messages are ordinary lines, so they also appear if standard error is redirected.
+	g.Toolchain.Progress = func(activity string) {
 		progress.Finish()
 		fmt.Fprintln(c.stderr, activity)
 	}
@@ -91,8 +92,9 @@ func (c *console) grade(ctx context.Context, settings checkSettings, changed <-c
 	return r, program.WithRemedy(settings.program, err)
 }
 
-// progressLine returns nil if the report goes into a pipe. A reader such as less or tee writes to the terminal at times of
-// its own, so the progress text could not be erased first.
+// progressLine returns the line on standard error that shows the progress of a check, or nil if the report goes into a pipe.
+// The pipe's reader, such as less or tee, writes to the same terminal at unpredictable times, so the progress line could not
+// be erased before the report appears.
 func (c *console) progressLine(settings checkSettings, cases int) *display.ProgressLine {
 	if settings.output == "" && display.IsPipe(c.stdout) {
 		return nil

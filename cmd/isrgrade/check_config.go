@@ -13,8 +13,8 @@ import (
 	"isrgrade/grader/class"
 )
 
-// gradeAsBatch sets the cases, the grader and the runners with which "batch --config" would grade the program in a class
-// of one. Warnings about the sandbox go to log.
+// gradeAsBatch fills in s for "check --config". It sets the cases, the grader and the runners that "batch --config" would
+// use if the program were the only submission of a class. Warnings about the sandbox go to log.
 func (s *checkSettings) gradeAsBatch(ctx *cli.Context, log io.Writer) error {
 	if ctx.Bool("exam") {
 		return usage.Errorf("--exam is not part of a class's score; give either --exam or --config")
@@ -25,7 +25,7 @@ func (s *checkSettings) gradeAsBatch(ctx *cli.Context, log io.Writer) error {
 			return usage.Errorf("read the submission: %w", err)
 		}
 		path := config.Absolute(s.program.Path)
-		entries = []class.Entry{{Files: []class.File{{Path: path, As: filepath.Base(path)}}}} // As is the submitted name
+		entries = []class.Entry{{Files: []class.File{{Path: path, As: filepath.Base(path)}}}} // File.As is the submitted name
 	}
 	settings, grader, err := classGrader(ctx.Context, s.config, entries)
 	if err != nil {

@@ -50,9 +50,11 @@ func checkFlags() []cli.Flag {
 
 // parsedCheckFlags holds the inputs of the check command that need parsing.
 type parsedCheckFlags struct {
-	format     reportFormat
-	confine    runner.Level
-	locateTime time.Duration // from the environment; 0 for the default
+	format  reportFormat
+	confine runner.Level
+	// locateTime and locateWait limit the CPU time and the wall time of the search for the faulty line. Both come from
+	// environment variables. A locateTime of 0 selects the default.
+	locateTime time.Duration
 	locateWait time.Duration
 }
 

@@ -68,12 +68,14 @@ func writeHTML(w io.Writer, r result.Result) error {
 }
 
 func writeGradescope(w io.Writer, r result.Result) error {
-	// Hidden is Gradescope's visibility setting for hidden cases.
+	// The option Hidden is the visibility that Gradescope gives to hidden cases. With "hidden", students never see them.
 	return report.WriteGradescope(w, r, report.GradescopeOptions{Show: result.ShowFull, Hidden: "hidden"})
 }
 
 func writeLines(w io.Writer, r result.Result) error {
-	r.Sources = toolchain.Sources(r.Program, r.Language, r.Sources) // a folder's source files, the likeliest main file first
+	// If the program is a folder, the report must still point to a file. List its source files, the likeliest main file
+	// first.
+	r.Sources = toolchain.Sources(r.Program, r.Language, r.Sources)
 	return report.WriteLines(w, r)
 }
 

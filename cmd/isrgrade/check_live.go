@@ -11,20 +11,22 @@ import (
 	"isrgrade/grader/result"
 )
 
-// searchPatience is how long the findings wait for their source lines on a terminal.
+// searchPatience is how long check holds back its findings while it searches for the faulty line. After that, it prints them
+// to a terminal and keeps searching.
 const searchPatience = 500 * time.Millisecond
 
 // A liveReport writes the text report of a check part by part, as each becomes known. A nil liveReport writes nothing.
 type liveReport struct {
 	out      io.Writer
 	options  report.TextOptions
-	complete func(*result.Result) // adds what comes from the command line
+	complete func(*result.Result) // fills in the result's fields that come from the command line
 
 	hasStages bool
-	early     *result.Result // the result whose findings were written during the search for the line, or nil
-	timer     *time.Timer
-	written   chan struct{} // closed when the timer's function has returned
-	err       error
+	// early is the result whose findings were written while the search for the faulty line was still running, or nil.
+	early   *result.Result
+	timer   *time.Timer
+	written chan struct{} // closed when the timer's function has returned
+	err     error
 }
 
 func (l *liveReport) writeStages(r result.Result) {
@@ -34,7 +36,8 @@ func (l *liveReport) writeStages(r result.Result) {
 	}
 }
 
-// searchBegins writes the findings to a terminal after searchPatience, unless searchEnds is called first.
+// searchBegins is called when the search for the faulty line begins. If the report goes to a terminal, it starts a timer
+// that writes the findings of r after searchPatience, unless searchEnds is called first.
 func (l *liveReport) searchBegins(r result.Result, clearProgress func()) {
 	if l == nil || !display.IsTerminal(l.out) {
 		return
@@ -60,7 +63,7 @@ func (l *liveReport) searchEnds() {
 
 // finish writes the rest of the report.
 func (l *liveReport) finish(r result.Result, options report.TextOptions) error {
-	if !l.hasStages { // it does not compile, for example
+	if !l.hasStages { // no case was scored, for example because the program does not compile
 		l.err = report.WriteStages(l.out, r, options)
 	}
 	if l.early != nil {

@@ -42,7 +42,8 @@ func (c *console) isCommandLine(ctx *cli.Context) bool {
 // input and output).
 func courseOf(cfg config.Config, submitted toolchain.Submission) (string, error) {
 	folder := program.CourseFolder(submitted)
-	course, _, _ := toolchain.ReadCourse(folder) // an invalid manifest is reported later, by the build
+	// The error is ignored here, because the build reports an invalid manifest.
+	course, _, _ := toolchain.ReadCourse(folder)
 	if folder != "" && course.IsOther() && cfg.Dialect == "" {
 		return "", usage.Errorf("%s", course.OtherNote())
 	}

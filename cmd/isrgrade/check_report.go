@@ -33,7 +33,8 @@ func (c *console) checkOnce(ctx *cli.Context, settings checkSettings, changed <-
 		live = &liveReport{out: c.stdout, options: text, complete: func(r *result.Result) { c.completeResult(ctx, settings, r) }}
 	}
 	hasHistory := settings.format.forTerminal && !settings.asBatch
-	// The result may be in another dialect, but that is not known yet.
+	// Load the history for the dialect of the selected cases. Grading may switch to the other dialect, but the last finding
+	// is needed before grading begins.
 	past := historyOf(settings, settings.cases.trackID, settings.cases.suite.Model().DialectName())
 	if hasHistory {
 		settings.grader.Options.LastFinding = past.FirstFinding()
@@ -47,7 +48,8 @@ func (c *console) checkOnce(ctx *cli.Context, settings checkSettings, changed <-
 		text.Since = sinceLastCheck(settings, graded, gradeErr == nil)
 		text.LastFindingIsGone = report.IsGone(settings.grader.Options.LastFinding, graded)
 	}
-	// A check that could not run the program leaves the last finding for the next one.
+	// Store this check's first finding, so that the next check can say whether it is fixed. If the program did not compile,
+	// or the check was interrupted or failed, keep the finding that is already stored.
 	if hasHistory && gradeErr == nil && graded.Build == nil && graded.Verdict != result.JudgeError {
 		past.SaveFirstFinding(report.FirstFindingOf(graded))
 	}
@@ -84,19 +86,23 @@ func (c *console) completeResult(ctx *cli.Context, settings checkSettings, r *re
 	if settings.format.forTerminal {
 		r.SaveInput = saveInput
 	}
-	if settings.format.forTerminal && ctx.NArg() == 0 && settings.course == "" { // the report names the main file, and not "."
+	// If no program was named on the command line, the program is a folder such as ".". List its source files, so that the
+	// report can name the main file instead.
+	if settings.format.forTerminal && ctx.NArg() == 0 && settings.course == "" {
 		r.Sources = toolchain.Sources(r.Program, r.Language, r.Sources)
 	}
 	r.Exam = examResult(settings.cases.exam, r.Stages)
-	if r.Chosen != "" { // it says which of several programs was graded
+	if r.Chosen != "" { // Chosen says which of several programs was graded
 		r.Notes = append(r.Notes, "There are several programs: "+r.Chosen+".", "To check another: isrgrade check FILE")
 	}
-	if r.Dialect == settings.cases.suite.Model().DialectName() { // the notes are void if the program was graded in another format
+	// The notes are about the selected cases. They do not apply if grading has switched to the other dialect and its cases.
+	if r.Dialect == settings.cases.suite.Model().DialectName() {
 		r.Notes = append(r.Notes, settings.cases.notes...)
 	}
 }
 
-// saveInput stores an input in the user's cache, and returns the file's path, or "" if it cannot.
+// saveInput writes a program's input to a file in the user's cache folder, so that a report can refer to that file. It
+// returns the file's path, or "" if the file cannot be written.
 func saveInput(input string) string {
 	file := cacheFile(fmt.Sprintf("inputs/%.4x.txt", sha256.Sum256([]byte(input))))
 	if file == "" || os.MkdirAll(filepath.Dir(file), 0o700) != nil || osfile.WriteFile(file, []byte(input), 0o600) != nil {
@@ -137,8 +143,8 @@ func (c *console) replayCommand(ctx *cli.Context, settings checkSettings) string
 	return strings.Join(append(words, program.ShellWords(ctx.Args().Slice())...), " ")
 }
 
-// sinceLastCheck records a result in the history, and describes how it differs from the last one. The
-// argument complete is false if the check was interrupted.
+// sinceLastCheck records a result in the program's history, and returns the text that tells the user what has changed since
+// the last check, or "". The argument complete is false if the check was interrupted.
 func sinceLastCheck(settings checkSettings, r result.Result, complete bool) string {
 	past := historyOf(settings, r.Track, r.Dialect)
 	before := past.Load()
@@ -161,7 +167,8 @@ func sinceLastCheck(settings checkSettings, r result.Result, complete bool) stri
 }
 
 func historyOf(settings checkSettings, track, dialect string) program.History {
-	key := track + strings.TrimPrefix(dialect, reference.Handout) // the default format adds nothing
+	// The key of the default dialect is just the track's id. For any other dialect, its name is appended.
+	key := track + strings.TrimPrefix(dialect, reference.Handout)
 	return program.HistoryOf(settings.program, key, settings.config.Suites.Cases)
 }
 

@@ -52,12 +52,15 @@ func (c *console) newCheckSettings(ctx *cli.Context, program toolchain.Submissio
 		return s, err
 	}
 
-	s.warm = !ctx.Bool("fresh") && (s.asBatch || !flags.format.runsAll) // a local check confirms too little for a grade
+	// Warm runs are used unless --fresh is given. A local check also does without them if its report may serve as a grade,
+	// because it repeats fewer of the warm results in a fresh process than batch does.
+	s.warm = !ctx.Bool("fresh") && (s.asBatch || !flags.format.runsAll)
 	s.grader.Suite, s.grader.Whole = s.cases.suite, s.cases.whole
-	s.grader.Locate, s.grader.ShowFix = true, ctx.Bool("show-fix") // Locate: search for the faulty line
+	s.grader.Locate, s.grader.ShowFix = true, ctx.Bool("show-fix") // Locate enables the search for the faulty line
 	s.grader.LocateTime, s.grader.LocateWait = flags.locateTime, flags.locateWait
 	s.grader.AllowEdits = ctx.Bool("allow-edits")
-	// Do not try the other tracks: failing a few selected cases is no sign of a wrong --track.
+	// The grader normally tries a failing program on the other tracks, in case --track is wrong. Turn that off if --case or
+	// --stage is given, because failing a few selected cases is no sign of a wrong track.
 	if selectsCases(ctx) {
 		s.grader.OtherCommands, s.grader.Elsewhere = nil, nil
 	}
@@ -96,8 +99,9 @@ func (s *checkSettings) gradeLocally(ctx *cli.Context, confine runner.Level) (er
 	return err
 }
 
-// localGrader returns the Grader for users who check their own program ("local"). Its three functions let
-// it recognize a program that was written for another dialect (format of input and output) or track.
+// localGrader returns the Grader for a local check, in which users check their own program. The fields OtherDialect,
+// OtherCommands and Elsewhere let it recognize a program that was written for another dialect (format of input and output)
+// or another track.
 func localGrader(ctx *cli.Context, s checkSettings, options grader.Options) submission.Grader {
 	g := submission.Grader{
 		Version: version, Local: true, Options: options,
@@ -106,7 +110,9 @@ func localGrader(ctx *cli.Context, s checkSettings, options grader.Options) subm
 		OtherCommands: func() []string { return config.OtherCommands(s.cases.trackID) },
 		Elsewhere:     func() ([]submission.OtherTrack, error) { return config.OtherTracks(s.cases.trackID) },
 	}
-	if namesTrack(ctx, s.config) { // a program that passes some cases of that track is checked there
+	// With OtherCommands, a program whose source has commands of another track is tried on that track even if it passes
+	// cases here. That is not wanted if the track was chosen explicitly.
+	if namesTrack(ctx, s.config) {
 		g.OtherCommands = nil
 	}
 	return g
@@ -122,8 +128,9 @@ func localOptions(ctx *cli.Context, cfg config.Config, format reportFormat) (gra
 	if !ctx.Bool("all") && !format.runsAll {
 		options.MostTimeouts = maxTimeouts
 		options.Limits.Patience = runner.PatienceFor(options.Limits.CPU) // give up early on a program that blocks
-		// The check may skip later stages, unless the user named what to run. In a students' folder it does not, because
-		// an unfinished program may pass some of their cases, and the instructor's grade counts those.
+		// StageByStage skips the later stages once two stages have failed completely. It is off if the user named the cases
+		// or stages to run. It is also off in a students' folder (one with an isrgrade.yaml), because an unfinished program
+		// may pass some cases of the later stages, and the instructor's grade counts those.
 		options.StageByStage = !selectsCases(ctx) && cfg.PublicFile() == ""
 	}
 	return options, err

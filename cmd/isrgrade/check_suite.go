@@ -46,8 +46,9 @@ func chooseRandomSeed(ctx *cli.Context, cfg *config.Config) error {
 	return nil
 }
 
-// selectCases returns the cases of a local check: those of the configuration, as the flags extend and narrow them. The
-// argument course is the program's folder of the course "Build Kafka", or "" if it has none.
+// selectCases returns the cases of a check without --config. They are the configured cases, plus the exam and the course's
+// own tests where those apply, narrowed by --case and --stage. The argument course is the folder of the course "Build Kafka"
+// that contains the program, or "" if there is none.
 func selectCases(ctx *cli.Context, cfg config.Config, track *gen.Exercise, course string) (caseSelection, error) {
 	s := caseSelection{trackID: track.ID, seed: cfg.Suites.Random.Seed}
 	parts, err := cfg.Parts(ctx.Context, track)
@@ -63,14 +64,16 @@ func selectCases(ctx *cli.Context, cfg config.Config, track *gen.Exercise, cours
 	}
 	builtIn := cfg.Suites.Cases == ""
 	if builtIn && config.DialectOfFolder(course) == dialect.Course && track.DialectName() == dialect.Course {
-		tests := grader.Part{ID: courseTestsID, Title: courseTestsTitle, Public: true} // Public: always run and compared strictly; worth no points
+		// A Public part is always run and is compared strictly. This one has no weight, so it is worth no points.
+		tests := grader.Part{ID: courseTestsID, Title: courseTestsTitle, Public: true}
 		tests.Cases, s.notes = dialect.CourseTests(&track.Track, course)
 		parts = append(parts, tests)
 	}
 	if s.whole, err = config.NewSuite(track, parts); err != nil {
 		return s, err
 	}
-	if !builtIn && ctx.IsSet("cases") { // the remarks are for the author of the cases, not for students who got them
+	// Remarks on the cases are for their author, who names them with --cases. Students get them through isrgrade.yaml.
+	if !builtIn && ctx.IsSet("cases") {
 		s.notes = config.Remarks(&track.Track, parts)
 	}
 	if builtIn && !selectsCases(ctx) {
@@ -103,7 +106,9 @@ func otherDialect(ctx *cli.Context, s checkSettings) (submission.OtherDialect, e
 		return submission.OtherDialect{}, nil
 	}
 	other, err := selectCases(ctx, s.config, &track, s.course)
-	if err != nil { // the other dialect may lack a case that --case names
+	// The selection can fail because the other dialect lacks a case that --case names. Its built-in cases still let the
+	// grader recognize a program that uses that dialect, but grading does not switch to it.
+	if err != nil {
 		suite, err := config.BuiltInSuite(&track)
 		return submission.OtherDialect{Suite: suite}, err
 	}

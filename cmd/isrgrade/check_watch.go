@@ -24,7 +24,7 @@ func (c *console) watch(ctx *cli.Context, settings checkSettings) error {
 		changed := make(chan struct{})
 		go func() {
 			defer close(changed)
-			watchErr, watching = <-saved // an interrupt closes saved
+			watchErr, watching = <-saved // an interrupt closes the channel, which makes watching false
 		}()
 		checkErr := c.checkOnce(ctx, settings, changed)
 		if ctx.Err() != nil {

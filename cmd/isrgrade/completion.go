@@ -33,9 +33,10 @@ compdef _isrgrade isrgrade
 `
 )
 
-// completer returns a function that prints shell completions, one per line. After a flag that is a key of
-// flagValues, these are the flag's values; for any other flag or the start of one, the matching flags; and
-// otherwise the positional arguments, which args lists. Either argument may be nil.
+// completer returns a function that prints shell completions, one per line. What it prints depends on the last word typed.
+// After a flag that is a key of flagValues, it prints the values of that flag. After any other word that begins with a dash,
+// it prints the flags that match the word. Otherwise it prints the possible positional arguments, which args returns. Both
+// args and flagValues may be nil.
 func (c *console) completer(args func() []string, flagValues map[string]func() []string) cli.BashCompleteFunc {
 	return func(ctx *cli.Context) {
 		list, last := args, ""
@@ -55,16 +56,18 @@ func (c *console) completer(args func() []string, flagValues map[string]func() [
 	}
 }
 
-// fixedWords returns a list for [console.completer] that is always the same.
+// fixedWords returns a function for [console.completer] that always offers the given words.
 func fixedWords(words ...string) func() []string { return func() []string { return words } }
 
-// trackWords returns a list for [console.completer] that depends on the track. The flags of an incomplete
-// command line are not parsed, so it looks for --track in the raw arguments.
+// trackWords returns a function for [console.completer] that offers the words that list returns for the selected track, such
+// as its stages. The flags of an incomplete command line are not parsed, so the function looks for --track in the raw
+// arguments. Without that flag, it uses the track of isrgrade.yaml, or else the default track.
 func (c *console) trackWords(list func(*cases.Track) []string) func() []string {
 	return func() []string {
 		id := tracks.Default
 		if name := config.PublicFileFor("."); name != "" {
-			cfg, _ := config.LoadPublic(name, "") // an invalid file gives no track, and so no words
+			// The error is ignored, because a completion cannot report it. If cfg then has no track, nothing is offered.
+			cfg, _ := config.LoadPublic(name, "")
 			id = cfg.Track
 		}
 		for i, word := range c.args {
@@ -96,7 +99,7 @@ func mistakeIDs(track *cases.Track) (ids []string) {
 }
 
 func caseNames(track *cases.Track) (names []string) {
-	builtIn, _ := track.BuiltIn() // the names are only suggestions
+	builtIn, _ := track.BuiltIn() // after an error, there are just no names to offer
 	for _, c := range builtIn {
 		names = append(names, c.Name)
 	}

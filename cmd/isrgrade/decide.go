@@ -45,7 +45,8 @@ func (c *console) decideCommand() *cli.Command {
 
 func (c *console) decide(ctx *cli.Context) error {
 	args := ctx.Args().Slice()
-	if at := slices.Index(args, "--"); at > 0 && at < len(args)-1 { // the flag parser removes it only before OUT
+	// Remove a "--" that follows the output folder. The flag parser drops a "--" only if it precedes all arguments.
+	if at := slices.Index(args, "--"); at > 0 && at < len(args)-1 {
 		args = slices.Delete(args, at, at+1)
 	}
 	if len(args) == 0 || len(args) == 1 && len(ctx.LocalFlagNames()) > 0 {
@@ -132,7 +133,9 @@ func pointsFlag(ctx *cli.Context, name string) (*result.Points, error) {
 	return points, nil
 }
 
-// readGradebook reads an output folder, or the file of results in it, as it stands now.
+// readGradebook reads the results from path, which is an output folder or the results.json in it. It first rewrites the
+// reports if a decide command was interrupted there. It also checks whether the settings file has changed since the last
+// run.
 func readGradebook(path string) (class.Gradebook, error) {
 	out := path
 	if info, err := os.Stat(path); err == nil && !info.IsDir() {

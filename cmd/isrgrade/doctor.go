@@ -29,7 +29,8 @@ func (c *console) doctorCommand() *cli.Command {
 func (c *console) doctor(ctx *cli.Context) error {
 	defer c.cleanup.delayExit()() // Ctrl-C waits for this function to return
 	tools := toolchain.NewTools(os.Getenv("PATH"))
-	languages, err := tools.Survey(ctx.Context, toolchain.OpenVersionCache("")) // "": no cache file, so every tool is asked
+	// The empty name means that there is no cache file, so every tool is asked for its version again.
+	languages, err := tools.Survey(ctx.Context, toolchain.OpenVersionCache(""))
 	if err != nil {
 		return fmt.Errorf("look for languages: %w", err)
 	}

@@ -74,7 +74,7 @@ func classError(err error) error {
 	switch {
 	case is[*class.InterruptedError](err):
 		return fmt.Errorf("%w; nothing is lost; run the same command to continue", err)
-	case isUnknown && len(unknown.Near) == 0: // the error suggests no submission itself, so suggest one of the known ids
+	case isUnknown && len(unknown.Near) == 0: // the error has no suggestion of its own, so add the most similar known id
 		return usage.Errorf("%w%s", err, usage.DidYouMean(report.Visible(reference.Nearest(unknown.ID, unknown.Known))))
 	case isUnknown, is[*class.BusyError](err), is[*class.ShardError](err), is[*class.OtherClassError](err),
 		is[*class.OutputError](err), is[*class.OtherSettingsError](err), is[*class.OtherTrackError](err),

@@ -57,7 +57,8 @@ func (c *console) expect(ctx *cli.Context) error {
 	return flush(out)
 }
 
-// maxWrongReplies is the number of wrong replies in a trace that get a warning.
+// maxWrongReplies limits the warnings about a trace file that states wrong replies. After this many warnings, the replies of
+// the remaining commands are not checked.
 const maxWrongReplies = 10
 
 // replyPrinter prints the replies to a trace, command by command.
@@ -65,7 +66,7 @@ type replyPrinter struct {
 	trace    *traceStream
 	out      io.Writer
 	warnings io.Writer
-	inline   bool // whether to print the trace too
+	inline   bool // whether to print the trace's header, commands and comments along with the replies
 }
 
 func (p *replyPrinter) print(simulator reference.Simulator) error {

@@ -118,7 +118,9 @@ func findExplanation(ctx *cli.Context, track *gen.Exercise, name string) func(io
 		stage := cases.Stage{ID: courseTestsID, Title: courseTestsTitle, Rule: "These tests give no points here, and need no rule beyond those of the other stages."}
 		return func(out io.Writer) error { display.Stage(out, stage, found); return nil }
 	}
-	fullTrack, _ := tracks.Find(track.ID) // the full catalogue; a dialect omits the mistakes that it accepts as correct
+	// Look for the mistake in the track's default dialect. Another dialect's catalogue omits the mistakes that it accepts as
+	// correct.
+	fullTrack, _ := tracks.Find(track.ID)
 	if _, err := fullTrack.ParseMutations(name); err == nil {
 		return func(out io.Writer) error { return showMistake(ctx.Context, out, track, name) }
 	}
@@ -129,7 +131,7 @@ func explainableNames(track *cases.Track) []string {
 	return slices.Concat(stageIDs(track), mistakeIDs(track), caseNames(track))
 }
 
-// explainableKinds lists the kinds of names that explain takes.
+// explainableKinds returns a phrase for error messages that lists the kinds of names that the explain command takes.
 func explainableKinds(track *gen.Exercise) string {
 	kinds := "a stage (such as " + track.Stages[1].ID + "), a mistake or a case as a report names it"
 	if track.DialectName() == dialect.Course {

@@ -14,7 +14,8 @@ import (
 
 // This file has the steps that the exports of an assignment share: the students' folder and the three autograders.
 
-// readAssignment returns the assignment that the settings of an export describe.
+// readAssignment reads the settings of an export command, from its flags and --config, and returns the assignment that they
+// describe.
 func readAssignment(ctx *cli.Context) (export.Assignment, error) {
 	cfg, err := readConfig(ctx, configSources{})
 	if err != nil {
@@ -27,8 +28,8 @@ func readAssignment(ctx *cli.Context) (export.Assignment, error) {
 	return assignment, err
 }
 
-// publicAssignment is like readAssignment, for an export that students can read. It also returns the assignment without
-// its hidden cases.
+// publicAssignment is like readAssignment, for an export that students can read. It returns the assignment twice: graded is
+// the whole assignment, as the instructor grades it, and public lacks the hidden cases.
 func publicAssignment(ctx *cli.Context) (graded, public export.Assignment, err error) {
 	if graded, err = readAssignment(ctx); err != nil {
 		return graded, public, err

@@ -84,12 +84,13 @@ func (c *console) exportGitHub(ctx *cli.Context) error {
 	if err := checkSameExercise(ctx.Args().First(), public); err != nil {
 		return err
 	}
-	// The README only says how to copy the other files, and the repository has its own.
+	// Leave out the export's README.md. It only explains how to copy the other files into a repository, and the repository
+	// has a README of its own.
 	return c.addToRepository(ctx, public, slices.DeleteFunc(files, func(file export.File) bool { return file.Name == "README.md" }))
 }
 
-// checkSameExercise returns an error if a repository is a students' folder for another exercise than the assignment's. The
-// workflow names its exercise with flags, which would override the repository's isrgrade.yaml.
+// checkSameExercise returns an error if the repository has an isrgrade.yaml that names another track or dialect than the
+// assignment does. The exported workflow passes --track and --dialect, which would silently override that file.
 func checkSameExercise(repository string, assignment export.Assignment) error {
 	name := filepath.Join(repository, config.PublicName)
 	if !isFile(name) {

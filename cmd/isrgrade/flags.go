@@ -87,8 +87,8 @@ func dialectFlag() cli.Flag {
 	return &cli.StringFlag{Name: "dialect", Usage: "format of input and output: handout, course, or a `FILE` that describes one"}
 }
 
-// trackArgs returns the flag that selects the configured track on a command line. It returns nil if the command gets
-// that track without a flag.
+// trackArgs returns the words "--track ID" for a command line that isrgrade prints for the user to run. It returns nil if
+// they are not needed, because the configured track is the one of the settings file or, if no file names one, the default.
 func trackArgs(cfg config.Config) []string {
 	if cfg.Track == cfg.TrackWithoutFlag() {
 		return nil

@@ -44,20 +44,21 @@ func (c *console) usageError(ctx *cli.Context, err error, _ bool) error {
 		}
 	}
 	message := err.Error()
-	if len(name) > 1 { // package flag writes one dash; the help writes two
+	if len(name) > 1 { // the parser's message writes the flag as -name, but the help writes --name
 		message = strings.Replace(message, " -"+name, " --"+name, 1)
 	}
 	return usage.Errorf("%s%s; see `%s --help`%s", message, advice, command.HelpName, programAdvice)
 }
 
-// warnOfOctal warns of each number whose leading zero changes its value. The value stays as it is,
-// because a class's cases may depend on it.
+// warnOfOctal warns of each numeric flag whose leading zero changes its value: the flag parser reads --seed 010 as the octal
+// number 8. The value is not corrected, because a class may already have been graded with the cases of that seed.
 func (c *console) warnOfOctal(ctx *cli.Context) error {
 	for name, value := range c.typedFlags(ctx.Command) {
 		switch findFlag(ctx.Command.Flags, name).(type) {
 		case *cli.IntFlag, *cli.Uint64Flag:
 			number, _ := strconv.ParseUint(value, 8, 64)
-			if hasLeadingZero(value) && number > 7 && ctx.Command.Name != "autograde" { // students may see its log
+			// autograde never warns, because students may see its log and the number may be the hidden seed.
+			if hasLeadingZero(value) && number > 7 && ctx.Command.Name != "autograde" {
 				fmt.Fprintf(c.stderr, "warning: --%s %s begins with 0, so it is read as an octal number: %d; write --%[1]s %[3]d for the same result\n", name, value, number)
 			}
 		}
@@ -88,8 +89,9 @@ func (c *console) typedFlags(command *cli.Command) iter.Seq2[string, string] {
 	}
 }
 
-// firstBadFlag returns the first flag of the command that is unknown or has an invalid value, or "".
-// The flag parser's errors are plain text, so the arguments are parsed again.
+// firstBadFlag finds the flag that the flag parser has rejected. It returns the first flag of the command that is unknown or
+// has an invalid value or, if there is none, the last flag. The parser's errors are plain text, so the arguments are parsed
+// again.
 func (c *console) firstBadFlag(command *cli.Command) (name, value string) {
 	set := flag.NewFlagSet("", flag.ContinueOnError)
 	for _, candidate := range command.Flags {
@@ -102,7 +104,7 @@ func (c *console) firstBadFlag(command *cli.Command) (name, value string) {
 		}
 		last = name
 	}
-	return last, "" // it lacks its value
+	return last, "" // all flags are valid, so the error must be that the last one lacks its value
 }
 
 // findFlag returns the flag with this name or alias, or nil.

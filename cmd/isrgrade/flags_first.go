@@ -19,7 +19,7 @@ func flagsFirst(app *cli.App, args []string) []string {
 		commandAt++
 	}
 	global, rest := slices.Clone(args[:commandAt]), args[commandAt:]
-	var names []string // of the command and its subcommands
+	var names []string // the names of the command and its subcommands
 	command := &cli.Command{Subcommands: app.Commands}
 	for ; len(rest) > 0; rest = rest[1:] {
 		if isGlobal(app, rest[0]) {

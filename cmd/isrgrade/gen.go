@@ -78,8 +78,9 @@ func (c *console) gen(ctx *cli.Context) error {
 	return err
 }
 
-// casesToVary returns the cases, and the track in the dialect of their variations. That is the dialect of the cases unless
-// --dialect names one.
+// casesToVary loads the cases of which "gen --vary" writes variations. It also returns the track in the dialect that the
+// variations are to be written in. That is the dialect that --dialect names or, without that flag, the one that the cases
+// are written in.
 func casesToVary(ctx *cli.Context, track *cases.Track) ([]cases.Case, *cases.Track, error) {
 	if ctx.String("dialect") == "" {
 		return config.LoadAsWritten(track, ctx.String("cases"))
@@ -149,9 +150,10 @@ func (c *console) genForCatalogue(ctx *cli.Context, track *gen.Exercise, options
 
 func (c *console) writeCases(ctx *cli.Context, track *gen.Exercise, all []cases.Case) error {
 	defer c.cleanup.delayExit()()                        // Ctrl-C waits for this function to return
-	asPairs := ctx.Bool("pairs") || track.Dialect != nil // N.in and N.out instead of trace files
+	asPairs := ctx.Bool("pairs") || track.Dialect != nil // whether to write N.in and N.out instead of trace files
 	files := export.SuiteFiles(all, asPairs)
-	if asPairs && ctx.Bool("vary") { // the numbers do not say which case each pair varies
+	// Pairs are named only by number, so add an index that says which case each of them is a variation of.
+	if asPairs && ctx.Bool("vary") {
 		files = append(files, export.PairIndex(all))
 	}
 	return export.WriteSuite(ctx.Context, ctx.String("output"), files, &track.Track)

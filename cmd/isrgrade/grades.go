@@ -157,7 +157,8 @@ func (c *console) gradesVerify(ctx *cli.Context) error {
 
 const maxSheetSize = 64 * inputfile.MiB
 
-// A sheetProcess fills or verifies a sheet.
+// A sheetProcess is the method of [gradebook.Sheet] that a subcommand of "grades" applies to a grade sheet: FillWith or
+// Verify.
 type sheetProcess func(*gradebook.Sheet, []result.Result, gradebook.Options) (gradebook.Filling, error)
 
 // processSheet reads the results and the sheet that the flags name, and applies process to them.
@@ -182,13 +183,17 @@ func processSheet(ctx *cli.Context, maxArgs int, process sheetProcess) (book cla
 		Column: ctx.String("column"), Scale: ctx.Bool("scale"), Keep: ctx.Bool("keep"), ZeroMissing: ctx.Bool("zero-missing"),
 		Accept: ctx.StringSlice("accept"), Replace: ctx.StringSlice("replace"), WasFilled: book.HasFilled(download),
 	}))
-	if err == nil && len(filling.Unknown) > 0 && len(filling.Names) == 0 { // some submissions have no row, and none has one
+	// Unknown lists the submissions without a row in the sheet, and Names has those with one. If no submission has a row,
+	// the sheet is probably that of another assignment.
+	if err == nil && len(filling.Unknown) > 0 && len(filling.Names) == 0 {
 		err = fmt.Errorf("%s: no row matches any submission, such as %s; give the sheet of this assignment", file, report.Visible(filling.Unknown[0]))
 	}
 	return book, download, filling, usage.Wrap(err)
 }
 
-// noteIfForgotten says that the output folder could not store a sheet. The command's own output is right all the same.
+// noteIfForgotten prints a note if err is not nil. The error comes from recording in the output folder that a grade sheet
+// was previewed, filled or verified. It does not fail the command, because what the command prints and writes is still
+// correct.
 func (c *console) noteIfForgotten(err error) {
 	if is[*class.ReportsError](err) {
 		fmt.Fprintf(c.stderr, "note: %s\n", report.Visible(err.Error()))
@@ -197,7 +202,8 @@ func (c *console) noteIfForgotten(err error) {
 	}
 }
 
-// filledName returns the name of the output file.
+// filledName returns the name of the file that "grades fill --write" writes: the command's argument, or else the sheet's
+// name with "-filled" before the extension.
 func filledName(ctx *cli.Context) string {
 	if name := ctx.Args().First(); name != "" {
 		return name
@@ -207,7 +213,8 @@ func filledName(ctx *cli.Context) string {
 	return strings.TrimSuffix(sheet, extension) + "-filled" + extension
 }
 
-// writeFilled atomically writes the filled sheet. It replaces no file but one that was filled from the same output folder.
+// writeFilled atomically writes the filled sheet. It replaces an existing file only if "grades fill" wrote that file from
+// the same output folder, and nobody has edited it since.
 func writeFilled(name string, book class.Gradebook, text []byte) error {
 	if _, err := os.Lstat(name); !errors.Is(err, fs.ErrNotExist) && !book.HasWritten(name) {
 		return usage.Errorf("%s already exists, and is not as grades fill wrote it from this output folder; give another name for the filled sheet", name)
@@ -225,7 +232,8 @@ func sameSheet(ctx *cli.Context) display.SheetCommand {
 	}
 }
 
-// sheetCommand returns a subcommand of "grades" for a sheet, with the results, the column and the scale of this command.
+// sheetCommand returns the command line of "grades fill" or "grades verify", as name says, for a message that suggests the
+// next step. The line has the given sheet and flags, and repeats --results, --column and --scale of the running command.
 func sheetCommand(ctx *cli.Context, name, sheet string, flags ...string) string {
 	words := []string{"isrgrade", "grades", name, "--results", ctx.String("results"), "--sheet", sheet}
 	if column := ctx.String("column"); column != "" {

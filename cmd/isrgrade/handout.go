@@ -47,8 +47,9 @@ func (c *console) handout(ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	// The commands in the text must select the same exercise as this one did. The handouts of the other
-	// tracks have --track in their commands already, and those tracks have no dialects.
+	// The sample commands in the handout must select the same exercise as this command did, so they get its --track and
+	// --dialect. Only the default track needs that: the other tracks have no dialects, and their handouts already include
+	// --track.
 	if track.Usual {
 		text = handout.WithFlags(text, exerciseFlags(ctx))
 	}
@@ -74,8 +75,8 @@ func (c *console) saveHandout(output string, text []byte) (err error) {
 	return nil
 }
 
-// exerciseFlags returns --track and --dialect as far as the command line has them, quoted for a shell. With
-// these flags, another command in the same folder selects the same exercise.
+// exerciseFlags returns those of the flags --track and --dialect that the user gave, with their values quoted for a shell.
+// With these flags, another command in the same folder selects the same exercise.
 func exerciseFlags(ctx *cli.Context) []string {
 	var words []string
 	for _, name := range []string{"track", "dialect"} {

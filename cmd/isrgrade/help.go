@@ -11,8 +11,9 @@ import (
 	"isrgrade/grader/report"
 )
 
-// printHelp prints help that fits 80 columns. It replaces the line wrapping of the cli package, which
-// breaks examples apart and misaligns flags, and its lists of categories, which are alphabetical.
+// printHelp replaces the help printer of the cli package. It wraps the help to 80 columns itself, because the package's
+// wrapping breaks examples apart and misaligns flags. It also lists the categories of commands and flags in the order of
+// their definition, where the package would sort them alphabetically.
 func printHelp(w io.Writer, template string, data any) {
 	if _, isApp := data.(*cli.App); isApp { // subcommands have no categories
 		template = strings.Replace(template, `{{template "visibleCommandCategoryTemplate" .}}`, `{{commands .VisibleCommands}}`, 1)
@@ -29,7 +30,8 @@ func commandsFor(category string, commands ...*cli.Command) []*cli.Command {
 	return commands
 }
 
-// flagsFor puts flags into a category. Every type of flag has the field, but no method sets it.
+// flagsFor puts flags into a category, which is a heading in the help. It uses reflection, because every flag type of the
+// cli package has a field Category but no method to set it.
 func flagsFor(category string, flags ...cli.Flag) []cli.Flag {
 	for _, flag := range flags {
 		reflect.ValueOf(flag).Elem().FieldByName("Category").SetString(category)

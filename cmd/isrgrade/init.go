@@ -77,11 +77,12 @@ func (c *console) initConfig(ctx *cli.Context) error {
 	})
 }
 
-// lostSettingsNotes returns a note for each output folder in the current folder that has a hidden seed. The instructor may have run init because
-// the grading.yaml of that folder is lost, and the new seed would then change its grades.
+// lostSettingsNotes returns a note for each output folder in the current folder that was graded with a hidden seed. The
+// instructor may be running init because the grading.yaml for that folder is lost. The new file has another seed, which
+// would change the grades, so the note says how to restore the old file.
 func lostSettingsNotes() []string {
 	var notes []string
-	entries, _ := os.ReadDir(".") // without a listing there is nothing to point out
+	entries, _ := os.ReadDir(".") // if the folder cannot be read, there are just no notes
 	for _, entry := range entries {
 		if last, err := lastConfig(entry.Name(), class.Recall(entry.Name())); err == nil && last.Suites.Hidden.Seed != nil {
 			notes = append(notes, fmt.Sprintf("%s was graded with another seed. If its settings file is lost, get it back with: %s",

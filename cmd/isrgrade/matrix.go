@@ -87,7 +87,9 @@ func matrixTable(ctx *cli.Context, track *gen.Exercise, found []cases.Case) (gen
 	return gen.StageMatrix(ctx.Context, track, stages[0], found)
 }
 
-// matrixNotes returns what the table does not say.
+// matrixNotes returns the notes that are printed with the matrix. They name the mistakes that go untested because the
+// dialect allows them, the pairs of mistakes that no trace of the stage tells apart, and the cases that need a rule of a
+// later stage.
 func matrixNotes(track *gen.Exercise, found []cases.Case, table gen.StageTable) []string {
 	var notes []string
 	if _, passed := config.AllowedMistakes(&track.Track, found); len(passed) > 0 {

@@ -28,7 +28,7 @@ func (c *console) columns() int {
 	}
 	width, _, err := term.GetSize(int(file.Fd()))
 	if err != nil {
-		return 0 // no terminal
+		return 0 // standard output is not a terminal
 	}
 	return width
 }
@@ -92,7 +92,7 @@ func (c *console) writeNewFile(name string, text []byte, mode fs.FileMode) error
 	}
 	_, err = file.Write(text)
 	if err = errors.Join(err, file.Close()); err != nil {
-		_ = os.Remove(name) // the first error says more
+		_ = os.Remove(name) // if this fails too, the error of the write is still the one to report
 	}
 	return err
 }

@@ -17,7 +17,8 @@ type runnerOpener func(context.Context) (runner.Runner, error)
 
 // newOpener returns a runnerOpener for a level of confinement.
 func newOpener(level runner.Level) runnerOpener {
-	gate := new(runner.Gate) // lets a runner repeat a timed-out run while the others wait
+	// The runners share a gate, with which one of them can pause the others while it repeats a run that timed out.
+	gate := new(runner.Gate)
 	return func(ctx context.Context) (runner.Runner, error) {
 		return runner.Open(ctx, runner.Options{Level: level, Gate: gate})
 	}
@@ -79,8 +80,9 @@ func (c *console) closeRunners(runners []runner.Runner) {
 	}
 }
 
-// warmOpener returns a value for grader.Options.OpenWarm. Its runners share no gate with the ordinary ones, because
-// a warm process runs for as long as the grading does.
+// warmOpener returns a value for grader.Options.OpenWarm, which opens the runner for an interpreter that is kept running for
+// many cases. Such a runner must not share the [runner.Gate] of the ordinary runners. A runner that repeats a timed-out run
+// waits at the gate until the others are idle, and the interpreter runs until grading ends.
 func warmOpener(ctx context.Context, level runner.Level) func() (runner.Runner, error) {
 	return func() (runner.Runner, error) { return runner.Open(ctx, runner.Options{Level: level}) }
 }

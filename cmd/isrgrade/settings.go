@@ -21,7 +21,8 @@ import (
 // configSources says where a command finds its settings if --config is not given. With the zero value, the command
 // has only the defaults and its flags.
 type configSources struct {
-	// near is set by the commands for students. They read the isrgrade.yaml that belongs to this file or folder.
+	// near is a file or folder, and is set by the commands for students. Their settings come from the isrgrade.yaml that
+	// [config.PublicFileFor] finds for it. If near is in a course folder, that also sets the default dialect.
 	near string
 	// memory is set by batch. It holds the settings of the last run in the output folder.
 	memory *class.Memory
@@ -71,7 +72,8 @@ func howToRestore(ctx *cli.Context, memory *class.Memory) string {
 	return "to write the file again with the settings of the last run: " + restoreCommand(ctx.String("output"), ctx.String("config"))
 }
 
-// restoreCommand returns the command line that writes the settings of the output folder out to a file.
+// restoreCommand returns the command line that recreates a lost settings file from the settings that are stored in an output
+// folder. The argument out is that folder.
 func restoreCommand(out, file string) string {
 	return fmt.Sprintf("isrgrade batch --print-config -o %s > %s", report.ShellWord(out), report.ShellWord(file))
 }
@@ -105,7 +107,7 @@ func applyFlags(ctx *cli.Context, cfg *config.Config) {
 	if ctx.IsSet("allow-read") {
 		cfg.AllowRead = nil
 		for _, path := range ctx.StringSlice("allow-read") {
-			if path != "" { // "" forgets the paths of the last run
+			if path != "" { // --allow-read "" only clears the paths of the last run
 				cfg.AllowRead = append(cfg.AllowRead, config.Absolute(path))
 			}
 		}

@@ -11,8 +11,9 @@ import (
 )
 
 // unreadConfig returns a warning if the current folder has a grading.yaml that --config does not name, and whose settings
-// would give other grades than cfg does. Otherwise it returns "". The commands batch and export do not read that file by
-// themselves, because that would change what released command lines mean.
+// would give other grades than cfg does. Otherwise it returns "". The commands batch and export read that file only if
+// --config names it. Earlier releases did the same, so reading it automatically would change the results of existing command
+// lines.
 func unreadConfig(ctx *cli.Context, cfg config.Config) string {
 	if info, err := os.Stat(configName); err != nil || !info.Mode().IsRegular() || sameFile(ctx.String("config"), configName) {
 		return ""

@@ -44,7 +44,8 @@ func (c *console) starter(ctx *cli.Context) error {
 	if ctx.NArg() != 1 {
 		return usage.Errorf("give one language: %s", starterNames())
 	}
-	// The check of the saved file will use the isrgrade.yaml of that file's folder, so the starter must fit it.
+	// A later check of the saved starter will use the isrgrade.yaml of the folder that the starter is saved in. Read the
+	// same settings here, so that the starter has the same track and dialect.
 	cfg, err := readConfig(ctx, configSources{near: filepath.Dir(ctx.String("output"))})
 	if err != nil {
 		return err
@@ -85,9 +86,9 @@ func starterIn(ctx *cli.Context, language string, track *cases.Track) (name stri
 	return source.InDialect(starters, *track)
 }
 
-// checkStarterCommand returns the command that checks a starter once it is saved in the given file. The
-// command includes --dialect unless check finds the starter's dialect (its format of input and output) by itself: in
-// isrgrade.yaml, or as the default both in the current directory and in the file's folder.
+// checkStarterCommand returns the command that checks a starter once it is saved in the given file. The command includes
+// --dialect only if check would not choose the starter's dialect (its format of input and output) by itself. It does choose
+// it if the dialect comes from isrgrade.yaml, or is the default both in the current directory and in the file's folder.
 func checkStarterCommand(ctx *cli.Context, cfg config.Config, track cases.Track, file string) string {
 	words := append([]string{"isrgrade", "check"}, trackArgs(cfg)...)
 	dialect := cmp.Or(cfg.Dialect, cfg.DefaultDialect)

@@ -53,7 +53,8 @@ func (c *console) readsTerminal() bool {
 // traceFile returns the file that name stands for, or name if there is none. Reports name the tests
 // of the course "Build Kafka" without ".in", and relative to the course folder.
 func traceFile(name string) string {
-	if filepath.Dir(name) == "." { // a bare name may be that of a stage or a case
+	// A name without a folder is not looked up among the course's tests, because it may be the name of a stage or a case.
+	if filepath.Dir(name) == "." {
 		return name
 	}
 	inCourse := filepath.Join(toolchain.CourseAround("."), name)
@@ -65,7 +66,7 @@ func traceFile(name string) string {
 	return name
 }
 
-// isFile reports whether path exists and is not a folder. It may be a pipe.
+// isFile reports whether path exists and is not a folder. A pipe therefore counts as a file.
 func isFile(path string) bool {
 	info, err := os.Stat(path)
 	return err == nil && !info.IsDir()
@@ -77,7 +78,8 @@ func findCase(ctx *cli.Context, cfg config.Config, name string) (cases.Case, boo
 	if err != nil {
 		return cases.Case{}, false
 	}
-	if !strings.HasPrefix(path.Base(name), "seed-") { // only random cases have such names, and they take seconds to generate
+	// Generating the random cases takes seconds. Their names begin with "seed-", so skip them for any other name.
+	if !strings.HasPrefix(path.Base(name), "seed-") {
 		cfg.Suites.Random.Count = 0
 	}
 	visible, err := cfg.Suites.Visible(ctx.Context, track)

@@ -21,13 +21,13 @@ import (
 // traceStream reads the commands of a trace one by one, so that the trace may have any length.
 type traceStream struct {
 	*cases.Reader
-	name   string        // of the file, for messages
-	track  *gen.Exercise // in the trace's dialect (its format)
+	name   string        // what messages call the trace, such as its file's name
+	track  *gen.Exercise // the track, in the dialect (the format) of the trace
 	header *reference.Config
 
-	// Some dialects let a trace omit a header line, and programs may assume different defaults for it.
-	// simulators runs the correct rules once for each permitted default, starting with the one in header.
-	// It is empty if no line is missing.
+	// Some dialects let a trace omit a header line, and correct programs may assume different defaults for it. To find out
+	// whether that affects the replies, the trace is run on several simulators of the correct rules, one for each permitted
+	// default. The first has the default that is in header. The slice is empty if there is no other default to try.
 	simulators       []reference.Simulator
 	dependsOnDefault bool // whether the simulators have given different replies
 }
@@ -49,7 +49,7 @@ func (c *console) streamTrace(cfg config.Config, name string, text io.Reader, co
 		return err
 	}
 	stream := &traceStream{Reader: cases.NewReader(track.Model, name, buffered), name: name, track: track}
-	start = bytes.Clone(start) // reading overwrites the buffer
+	start = bytes.Clone(start) // start points into the reader's buffer, which further reading overwrites
 	err = stream.read(consume)
 	if is[*cases.SyntaxError](err) && len(start) < sniffLength {
 		err = suggestTrack(err, start, track.ID)
@@ -83,7 +83,8 @@ func (s *traceStream) read(consume func(*traceStream) error) (err error) {
 	if s.header, err = s.Header(); err != nil {
 		return err
 	}
-	if others := s.track.Open.OtherDefaults(s.track.Model, s.header); len(others) > 0 { // the header with the other permitted defaults
+	// Each element of others is a copy of the header with another permitted default for a line that the trace omits.
+	if others := s.track.Open.OtherDefaults(s.track.Model, s.header); len(others) > 0 {
 		for _, header := range append([]reference.Config{*s.header}, others...) {
 			simulator := s.track.NewPlayer()
 			simulator.Begin(&header)

@@ -25,14 +25,16 @@ type Job struct {
 	// Folder holds what the student handed in. A single file in it is graded as the program, and several
 	// files are graded together as a project.
 	Folder string
-	// Results is where the caller writes the result afterwards.
+	// Results is the file that the caller writes the result to afterwards. If Grade drops privileges, it opens the file
+	// first.
 	Results *ResultFile
 	// Secrets are the files and folders that reveal hidden cases.
 	Secrets []string
 	// SeedInArguments reports whether the seed of the hidden cases was given on the command line, which
 	// every user of the machine can read.
 	SeedInArguments bool
-	// ShowsHidden is [Platform.ShowsHidden]. Unless it is set, the hidden cases have no part in the diagnosis.
+	// ShowsHidden reports whether students see at once which hidden cases have failed; see [Platform.ShowsHidden]. If they
+	// do not, the diagnosis uses only the visible cases, so that its hints reveal nothing about the hidden ones.
 	ShowsHidden bool
 }
 
@@ -67,7 +69,9 @@ func (j Job) Grade(ctx context.Context) (result.Result, error) {
 	}
 	j.Folder = filepath.Join(home, copyName)
 	j.Grader.Toolchain.CacheRoot = filepath.Join(home, "cache")
-	if err := os.Setenv("XDG_CACHE_HOME", j.Grader.Toolchain.CacheRoot); err != nil { // for the driver of Java's warm runs
+	// Warm runs of Java compile a driver into the user's cache folder. Point that folder to a place that the new user can
+	// write to.
+	if err := os.Setenv("XDG_CACHE_HOME", j.Grader.Toolchain.CacheRoot); err != nil {
 		return result.Result{}, err
 	}
 	result, err := j.grade(ctx, level)

@@ -50,7 +50,8 @@ func FindPlatform(name, visibility string, log io.Writer) (Platform, error) {
 		submitted, err := classroom50Submission(os.Getenv, time.Now())
 		write := func(w io.Writer, r result.Result, show result.Show) error {
 			if r.Verdict != result.JudgeError { // the job's log is where a student reads what failed
-				// The random token stops injected workflow commands.
+				// The log disables GitHub's workflow commands until this token appears. The token is random, so that a
+				// program cannot print it and then inject commands through its output.
 				if err := report.WriteGitHub(log, result.Conceal(r, show), rand.Text()); err != nil {
 					return err
 				}

@@ -11,7 +11,7 @@ import (
 
 const (
 	nobody   = 65534        // the conventional user and group that own no file
-	copyName = "submission" // name of the submission's copy in that user's temporary folder
+	copyName = "submission" // the name of the submission's copy in the temporary folder of the user nobody
 )
 
 // errCannotSwitch means that the process still runs as the user that started it.
@@ -53,7 +53,8 @@ func (j Job) dropPrivileges() (home string, err error) {
 			return home, fmt.Errorf("the user %d can read %s; let root own it, with no access for others", nobody, name)
 		}
 	}
-	return home, os.Chdir(home) // tools fail in a directory that they cannot enter
+	// Leave the current directory, which the new user may be unable to enter. Compilers and other tools would fail there.
+	return home, os.Chdir(home)
 }
 
 // chownTree makes the user "nobody" the owner of a folder and its contents.

@@ -20,7 +20,7 @@ import (
 // *CaseStore saves nothing and always loads or generates the cases anew.
 type CaseStore struct {
 	Out   string          // the output folder
-	Sets  []class.CaseSet // the cases to store
+	Sets  []class.CaseSet // the cases that this run should save in the output folder
 	Notes []string        // remarks to show to the user
 }
 
@@ -52,7 +52,8 @@ func (s *CaseStore) generate(ctx context.Context, exercise *gen.Exercise, part s
 	})
 }
 
-// vary returns a hidden variation of each case, using the saved copy if the cases are the same as then.
+// vary returns a hidden variation of each of the originals. It reuses the variations that an earlier run saved, provided
+// that they were made from the same seed and from originals with the same names and inputs.
 func (s *CaseStore) vary(ctx context.Context, track *cases.Track, originals []cases.Case, seed uint64) ([]cases.Case, error) {
 	hash := sha256.New()
 	for _, c := range originals {

@@ -92,7 +92,8 @@ func Filter(suite *grader.Suite, track *cases.Track, parts []grader.Part, caseNa
 		return suite, err
 	}
 	return suite.Only(func(c cases.Case) bool {
-		extra := c.Stage == RandomPart || c.Stage == ExamPart // --random and --exam add to the chosen stages
+		// --stage keeps the random cases and the exam, because the user has asked for them too.
+		extra := c.Stage == RandomPart || c.Stage == ExamPart
 		return slices.Contains(stages, c.Stage) || extra && len(stages) > 0 ||
 			slices.ContainsFunc(chosen, func(named cases.Case) bool { return named.Name == c.Name })
 	}), nil

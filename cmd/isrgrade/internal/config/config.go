@@ -61,7 +61,7 @@ func (w weight) MarshalYAML() ([]byte, error) { return []byte(w), nil }
 
 // Suites lists the sources of cases.
 type Suites struct {
-	Cases  string `yaml:"cases,omitempty"` // a folder instead of the built-in cases
+	Cases  string `yaml:"cases,omitempty"` // a folder of cases to use instead of the built-in ones
 	Random Random `yaml:"random,omitempty"`
 	Hidden Hidden `yaml:"hidden,omitempty"`
 
@@ -79,7 +79,7 @@ type Hidden struct {
 	Dir   string  `yaml:"dir,omitempty"`
 	Seed  *uint64 `yaml:"seed,omitempty"`
 	Count int     `yaml:"count,omitempty"` // number of cases to generate; 0 means as many as needed
-	Vary  bool    `yaml:"vary,omitempty"`  // the seed makes a variation of each visible case
+	Vary  bool    `yaml:"vary,omitempty"`  // whether the seed's cases are variations of the visible ones
 }
 
 // Limits are the resource limits of one run.
@@ -116,7 +116,7 @@ func Default(track *cases.Track) Config {
 	limits := runner.DefaultLimits()
 	cfg := Config{
 		Track: track.ID,
-		// OwnStage stands for the cases outside any stage.
+		// OwnStage is the part for the user's own cases that are not in the folder of any stage.
 		Weights: map[string]weight{cases.OwnStage: "100", RandomPart: weightOf(randomWeight), HiddenPart: weightOf(hiddenWeight)},
 		Show:    string(DefaultShow),
 		Limits: Limits{
@@ -149,8 +149,8 @@ func (c *Config) Exercise() (*gen.Exercise, error) {
 	return &exercise, nil
 }
 
-// locate returns a usage error about the value of a top-level key. It names the line of the file only if the value came
-// from there, and not from a flag.
+// locate turns err, which is about the value of a top-level key such as "track", into a usage error. It adds the key's place
+// in the settings file only if the value came from that file, and not from a flag.
 func (c *Config) locate(key, value string, err error) error {
 	if written := c.file.Root().Get(key).Text; written != "" && (value == written || value == c.resolve(written)) {
 		err = fmt.Errorf("%s: %w", c.Where(key), err)

@@ -27,12 +27,13 @@ func Exam(ctx context.Context, track *gen.Exercise) (grader.Part, *result.ExamRe
 		return grader.Part{}, nil, fmt.Errorf("make the exam: %w", err)
 	}
 	size := &result.ExamResult{Traces: len(exam.Cases)}
-	for _, model := range exam.Worlds { // statistics of each bounded model
+	for _, model := range exam.Worlds { // Worlds has the statistics of each bounded model
 		size.States += model.States
-		size.Transitions += model.Covered // those that the traces take
+		size.Transitions += model.Covered // Covered counts the transitions that the exam's traces take
 	}
 	return grader.Part{
-		// Configured weights are in hundredths. Long keeps these cases out of the diagnosis.
+		// The weight is multiplied by 100, because the weights of the other parts are in hundredths. Long keeps the exam's
+		// cases out of the diagnosis.
 		ID: ExamPart, Title: "every small situation", Weight: 100 * examWeight, Cases: withPrefix(ExamPart, exam.Cases), Long: true,
 	}, size, nil
 }

@@ -12,8 +12,9 @@ import (
 // MinTimeout is the smallest time limit accepted. No interpreter can even start in less time.
 const MinTimeout = 10 * time.Millisecond
 
-// SetCPU sets the limit on CPU time. The limit on wall time follows it, unless the user has chosen one. A wall time
-// that is the default, or that follows from the old CPU time, does not count as chosen, because --print-config writes it.
+// SetCPU sets the limit on CPU time, and adjusts the limit on wall time to match, unless the user has chosen a wall time. A
+// wall time does not count as chosen if it is the default, or the one that matches the old CPU time. The reason is that
+// --print-config writes such values into a settings file without the user choosing them.
 func (l *Limits) SetCPU(cpu time.Duration) {
 	oldCPU, _ := time.ParseDuration(l.CPU)
 	wall, _ := time.ParseDuration(l.Wall) // an invalid time stays, and is reported later

@@ -37,11 +37,12 @@ func load(file yamlfile.File, track string) (Config, error) {
 	}
 	cfg = Default(&exercise.Track)
 	err = cfg.parse(file)
-	cfg.Track = exercise.ID // the argument takes precedence over the file
+	cfg.Track = exercise.ID // the argument track takes precedence over the track in the file
 	return cfg, err
 }
 
-const maxConfigSize = 64 << 10 // the defaults, printed, take about 1 KiB
+// maxConfigSize is the size limit for a settings file. A file with all the default settings has about 1 KiB.
+const maxConfigSize = 64 << 10
 
 // readYAML reads grading.yaml. It returns an empty file for an empty name.
 func readYAML(name string) (yamlfile.File, error) {

@@ -102,7 +102,8 @@ func readOverride(entry yamlfile.Value) (override class.Override, line int, err 
 
 var pointsPattern = regexp.MustCompile(`^\d{1,6}(\.\d{1,2})?$`)
 
-// ParsePoints parses the points of a decision. Its error continues a sentence that names them.
+// ParsePoints parses a number of points that the instructor gives in a decision or an override. The text of its error begins
+// with the quoted value, so the caller must put the start of the sentence before it, as in "--points is ".
 func ParsePoints(text string) (*result.Points, error) {
 	if !pointsPattern.MatchString(text) {
 		return nil, fmt.Errorf("%q; give a number from 0 with at most two decimals, as in 12.5", text)
@@ -119,7 +120,8 @@ func parsePoints(field yamlfile.Value) (*result.Points, error) {
 	return points, nil
 }
 
-// parseText returns the text of a field. A note may be empty, but not a list or a table.
+// parseText returns the text of the field "program" or "note" of an override. Neither may be a list or a table, and only the
+// note may be empty.
 func parseText(field yamlfile.Value) (string, error) {
 	if strings.TrimSpace(field.Text) == "" && (field.Key == "program" || field.Kind == yamlfile.Table || field.Kind == yamlfile.List) {
 		return "", fmt.Errorf("has no text after %s; give text, in double quotes", field.Key)

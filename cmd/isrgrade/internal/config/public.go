@@ -25,8 +25,8 @@ import (
 // PublicName is the name of the settings file in a students' folder.
 const PublicName = "isrgrade.yaml"
 
-// InstructorsCases is the title that students see for the part with the cases that belong to no stage. Its usual title calls
-// them the user's own.
+// InstructorsCases is the title that students see for the part of a suite with the cases that belong to no stage. The usual
+// title of that part calls them the user's own cases, which is wrong if the instructor wrote them.
 const InstructorsCases = "cases of this assignment"
 
 // publicConfig is the content of isrgrade.yaml. Its fields are those of [Config] that students may know and set.
@@ -96,7 +96,8 @@ func LoadPublic(name, track string) (Config, error) {
 
 // readPublic reads an isrgrade.yaml, and checks that it has only public keys.
 func readPublic(name string) (yamlfile.File, error) {
-	if info, err := os.Lstat(name); err == nil && !info.Mode().IsRegular() { // a link could lead to grading.yaml, and a pipe would block
+	// Only a regular file is read. A symbolic link could point to the secret grading.yaml, and reading a pipe would block.
+	if info, err := os.Lstat(name); err == nil && !info.Mode().IsRegular() {
 		return yamlfile.File{}, fmt.Errorf("%s is not a regular file; restore it from the folder that was handed out", name)
 	}
 	text, err := inputfile.Read(name, maxConfigSize)
@@ -110,8 +111,9 @@ func readPublic(name string) (yamlfile.File, error) {
 	return file, file.Decode(new(publicConfig))
 }
 
-// checkInside returns an error unless the file or folder that a key names is in the folder of the settings file, along
-// with everything that its links lead to.
+// checkInside makes sure that an untrusted isrgrade.yaml refers to nothing outside its own folder. The argument path is the
+// resolved value of the given key. It is an error if the file gives an absolute path, if path or a symbolic link below it
+// leads out of the folder, or if there is a pipe, device or socket among the files.
 func (c *Config) checkInside(key, path string) error {
 	if path == "" {
 		return nil
@@ -162,7 +164,8 @@ func (c *Config) PublicNote() string {
 }
 
 // WithoutHidden returns the configuration without its hidden cases, for files that students can read. It fails if the
-// rest would give those cases away.
+// remaining settings would reveal those cases: if the random cases have the hidden seed, or if the folder of the hidden
+// cases is inside that of the visible ones.
 func (c Config) WithoutHidden() (Config, error) {
 	hidden, random := c.Suites.Hidden, c.Suites.Random
 	if hidden.Seed != nil && random.Count > 0 && random.Seed == *hidden.Seed {
@@ -178,7 +181,8 @@ func (c Config) WithoutHidden() (Config, error) {
 // PublicText returns the text of an isrgrade.yaml with the public part of the configuration. The paths in the
 // configuration must already be relative to that file. Of the weights, only those of the parts in ids are written.
 func (c *Config) PublicText(ids []string) ([]byte, error) {
-	// The dialect is always named, so that a check does not switch to one that the instructor does not grade.
+	// Name the dialect even if it is the default. Otherwise a student's check could switch to the other built-in dialect,
+	// and accept a program that the instructor's grading rejects.
 	public := publicConfig{Track: c.Track, Dialect: cmp.Or(c.Dialect, reference.Handout), Weights: map[string]weight{}, Strict: c.Strict, Limits: c.Limits}
 	for _, id := range ids {
 		public.Weights[id] = c.Weights[id]

@@ -39,7 +39,7 @@ type Settings struct {
 	Track    string
 	Suite    *grader.Suite
 	Parts    []grader.Part // the groups of cases that Suite was built from
-	Notes    []string      // for the user: settings without effect, and the [Remarks] on the cases
+	Notes    []string      // notes for the user on settings without effect, and the [Remarks] on the cases
 	Warnings []string      // likely mistakes in the user's cases; see [Warnings]
 	Options  grader.Options
 	Show     result.Show
@@ -69,7 +69,9 @@ func (c *Config) Settings(ctx context.Context) (Settings, error) {
 	}
 	settings.Warnings = Warnings(&exercise.Track, settings.Parts)
 	settings.Notes = slices.Concat(c.ineffectiveSettings(settings, Default(&exercise.Track)), Remarks(&exercise.Track, settings.Parts))
-	if c.Suites.Hidden.Seed != nil && c.Suites.Cases != "" && !settings.Suite.HasEnoughEditedCases() { // the built-in cases are enough
+	// With a hidden seed, programs are also tried on edited copies of the visible cases, to detect memorized answers. Warn
+	// if too few of the user's cases can be edited. The built-in cases always suffice.
+	if c.Suites.Hidden.Seed != nil && c.Suites.Cases != "" && !settings.Suite.HasEnoughEditedCases() {
 		settings.Notes = append(settings.Notes, fmt.Sprintf("Fewer than %d of the visible cases can be edited, so no program is tried on edited cases; "+
 			"add short cases to notice memorized answers.", result.MinEditedCases))
 	}
@@ -125,7 +127,7 @@ func (c *Config) weights() (map[string]int64, error) {
 	if err != nil {
 		return nil, err
 	}
-	known := []string{cases.OwnStage, RandomPart, HiddenPart} // OwnStage: cases outside any stage
+	known := []string{cases.OwnStage, RandomPart, HiddenPart} // OwnStage is the part for the cases outside any stage
 	for _, stage := range exercise.Stages {
 		known = append(known, stage.ID)
 	}
@@ -148,8 +150,10 @@ func (c *Config) weights() (map[string]int64, error) {
 
 // The environment variables that limit the search for the faulty line.
 const (
-	LocateTimeVariable = "ISRGRADE_LOCATE_TIME" // its CPU time, and in check also its wall time
-	LocateWaitVariable = "ISRGRADE_LOCATE_WAIT" // its wall time in check, if the other variable is not set
+	// LocateTimeVariable limits the CPU time of the search. In the check command, it also limits the wall time.
+	LocateTimeVariable = "ISRGRADE_LOCATE_TIME"
+	// LocateWaitVariable limits the wall time of the search in the check command, unless LocateTimeVariable is set.
+	LocateWaitVariable = "ISRGRADE_LOCATE_WAIT"
 )
 
 const defaultLocateWait = 20 * time.Second
@@ -157,7 +161,8 @@ const defaultLocateWait = 20 * time.Second
 // LocateTime returns the value of LocateTimeVariable, or 0 if it is not set.
 func LocateTime() (time.Duration, error) { return durationIn(LocateTimeVariable) }
 
-// LocateWait returns the wall time for which check searches.
+// LocateWait returns how long the check command may search for the faulty line, in wall time. That is the value of
+// LocateTimeVariable, or else that of LocateWaitVariable, or else defaultLocateWait.
 func LocateWait() (time.Duration, error) {
 	if budget, err := LocateTime(); budget != 0 || err != nil {
 		return budget, err

@@ -27,8 +27,9 @@ func (c Config) Stored() (string, error) {
 	return text.String(), err
 }
 
-// withoutMachine resets jobs, which depends on the machine, and the confinement: a run that once went without a
-// sandbox must not leave later submissions without one.
+// withoutMachine resets the two settings that a run of batch must not inherit from an earlier one. The number of jobs
+// depends on the machine. The confinement is reset so that turning the sandbox off for one run does not turn it off for
+// later runs too.
 func (c Config) withoutMachine() Config {
 	c.Jobs, c.Confine = 0, runner.LevelAuto.String()
 	return c
@@ -45,10 +46,11 @@ func LoadStored(name, track, text string) (Config, error) {
 		return cfg, usage.Wrap(err)
 	}
 	err = cfg.parse(file)
-	return cfg.withoutMachine(), err // release 1.3.0 stored the confinement
+	return cfg.withoutMachine(), err // release 1.3.0 also stored the confinement, which must not be inherited
 }
 
-// Values returns the stored settings that have a value, as YAML, by their dotted paths.
+// Values returns the settings that [Config.Stored] would store, as a map from a dotted key, such as "limits.cpu", to its
+// value in YAML syntax. Settings without a value are absent.
 func (c Config) Values() (map[string]string, error) {
 	text, err := c.Stored()
 	if err != nil {
@@ -57,7 +59,7 @@ func (c Config) Values() (map[string]string, error) {
 	values := map[string]string{}
 	walk(yamlfile.File{Text: []byte(text)}.Root(), "", func(path string, value yamlfile.Value) {
 		values[path] = value.Text
-		if strings.ContainsAny(value.Text, "/\\ ") { // a path or an address
+		if strings.ContainsAny(value.Text, "/\\ ") { // quote a file path or a URL
 			values[path] = strconv.Quote(value.Text)
 		}
 	})
@@ -71,14 +73,17 @@ func (c Config) Values() (map[string]string, error) {
 	return values, nil
 }
 
-// Named returns the dotted paths of the settings that the file names. An empty table names all that it could hold.
+// Named returns the dotted keys, such as "limits.cpu", of the settings that are written in the settings file, as opposed to
+// those that have their defaults. For an empty table, it returns the table's own key, which stands for all the settings in
+// that table.
 func (c Config) Named() []string {
 	var paths []string
 	walk(c.file.Root(), "", func(path string, _ yamlfile.Value) { paths = append(paths, path) })
 	return paths
 }
 
-// walk visits the values below a table that hold no others, except the overrides.
+// walk calls visit for each leaf of a YAML table, that is, for each value that has no entries of its own. It passes the
+// leaf's dotted key, after prefix. The section "overrides" is skipped.
 func walk(table yamlfile.Value, prefix string, visit func(path string, value yamlfile.Value)) {
 	for _, entry := range table.Entries() {
 		switch {
@@ -98,7 +103,8 @@ func (c Config) File() class.ConfigFile {
 	return class.ConfigFile{Path: Absolute(c.file.Name), Digest: digest(c.file)}
 }
 
-// Recheck returns the file with Changed set if its content differs now. A file that is gone has not changed.
+// Recheck reads again the settings file that an earlier run used, and returns last with Changed set if the file's content
+// differs now. A file that no longer exists counts as unchanged.
 func Recheck(last class.ConfigFile) class.ConfigFile {
 	last.Changed = false
 	if info, err := os.Stat(last.Path); err == nil && info.Mode().IsRegular() { // a pipe cannot be read again

@@ -84,7 +84,8 @@ func LoadCases(track *cases.Track, dir string) ([]cases.Case, error) {
 		return found, err
 	}
 	for i := range found {
-		found[i].Trace.Model, found[i].Trace.Config.Absent = track.Model, nil // Absent: the header lines that the file omitted
+		// Convert the case to the track's dialect. Clearing Absent restores the header lines that the file omitted.
+		found[i].Trace.Model, found[i].Trace.Config.Absent = track.Model, nil
 		found[i].Trace = found[i].Trace.WithReplies()
 	}
 	return found, err
@@ -102,7 +103,9 @@ func LoadAsWritten(track *cases.Track, dir string) ([]cases.Case, *cases.Track, 
 	if malformed && track.DialectName() != dialect.Course && RecognizeDialect(track.ID, readRegularFile(syntaxErr.File)) == dialect.Course {
 		handout, _ := FindTrack(track.ID) // the track in its default dialect
 		course, _ := InOtherDialect(track.ID, handout.Model)
-		// If that fails too, keep the first error if the user chose a dialect. Otherwise report the new one.
+		// The cases seem to be in the course's dialect, so load them in it. If that fails too, report this second error,
+		// unless the track is in a dialect other than the handout's. The user chose that dialect, so the first error is the
+		// relevant one.
 		if found, err := course.Load(dir); err == nil || track.Dialect == nil {
 			return found, &course.Track, usage.Wrap(err)
 		}
@@ -138,7 +141,8 @@ func (r *Random) part(ctx context.Context, exercise *gen.Exercise, store *CaseSt
 	return part, err
 }
 
-// part returns the cases of the folder, followed by those of the seed.
+// part returns the hidden part of a suite: the cases in the folder h.Dir, followed by the cases that are made from h.Seed.
+// If h.Vary is set, the latter are variations of the cases in visible.
 func (h *Hidden) part(ctx context.Context, exercise *gen.Exercise, store *CaseStore, visible []cases.Case) (grader.Part, error) {
 	part := grader.Part{ID: HiddenPart, Title: "hidden cases", Hidden: true}
 	if h.Dir != "" {
@@ -160,7 +164,9 @@ func (h *Hidden) part(ctx context.Context, exercise *gen.Exercise, store *CaseSt
 	}
 	taken := CaseNames([]grader.Part{part})
 	for _, c := range seeded {
-		for taken[c.Name] { // the folder may hold cases that "isrgrade gen" wrote with the same seed
+		// Keep the names unique. The folder h.Dir may hold cases that "isrgrade gen" wrote with the same seed, and so the
+		// same names.
+		for taken[c.Name] {
 			c.Name += "-generated"
 		}
 		part.Cases = append(part.Cases, c)
@@ -168,10 +174,12 @@ func (h *Hidden) part(ctx context.Context, exercise *gen.Exercise, store *CaseSt
 	return part, err
 }
 
-// publicSeed is the hidden seed that the manual of releases up to 1.8.0 gave for pasting.
+// publicSeed is the hidden seed that the manual used as its example up to release 1.8.0. Instructors may have copied it, and
+// students can look it up.
 const publicSeed = 20260131
 
-// Advice returns the notes on a seed that makes grades less fair than they could be.
+// Advice returns notes for the instructor if the settings of the hidden cases make grades less fair: if there is a seed
+// without vary, or if the seed is publicly known.
 func (h *Hidden) Advice() []string {
 	var notes []string
 	if h.Seed != nil && !h.Vary {

@@ -35,7 +35,8 @@ func (c *Config) ineffectiveSettings(settings Settings, defaults Config) []strin
 	return notes
 }
 
-// emptyKeys returns a note for each key that has no value. The word null says that this is meant.
+// emptyKeys returns a note for each key of the settings file that has nothing after its colon. A key with an explicit null
+// gets no note, because the user has left it empty on purpose.
 func (c *Config) emptyKeys() []string {
 	var notes []string
 	walk(c.file.Root(), "", func(path string, value yamlfile.Value) {

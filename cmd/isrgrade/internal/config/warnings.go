@@ -15,7 +15,8 @@ import (
 	"isrgrade/internal/vary"
 )
 
-// Remarks returns all that a command says about the user's cases: the files that were skipped, and the [Warnings].
+// Remarks returns the notes that a command prints about cases that the user has written. They name the backup copies and
+// symbolic links that were skipped when the cases were loaded, and include the [Warnings].
 func Remarks(track *cases.Track, parts []grader.Part) []string {
 	var notes []string
 	if skipped := Leftovers(parts); skipped != "" {
@@ -26,7 +27,8 @@ func Remarks(track *cases.Track, parts []grader.Part) []string {
 
 // skippedLinks returns a note on the symbolic links in the folders of cases, if there are any.
 func skippedLinks(parts []grader.Part) []string {
-	var folders []string // the links of each folder, which all its cases carry
+	// Each case lists all the links of the folder that it was loaded from, so keep only one copy of each list.
+	var folders []string
 	for _, c := range casesIn(parts) {
 		if c.Links != "" && !slices.Contains(folders, c.Links) {
 			folders = append(folders, c.Links)
@@ -39,8 +41,8 @@ func skippedLinks(parts []grader.Part) []string {
 	return []string{"Skipped as a symbolic link: " + someNames(links) + ". To use such a case, replace the link with a copy."}
 }
 
-// KeptValues returns notes that name the variations which have other input than their originals, but the same times or
-// the same offsets.
+// KeptValues returns notes for "gen --vary" on the cases that were varied only in part: their input has changed, but their
+// times or their offsets are still those of the original. variations[i] must be the variation of originals[i].
 func KeptValues(track *cases.Track, originals, variations []cases.Case) []string {
 	unchanged := map[string]bool{}
 	for _, name := range vary.Unchanged(originals, variations) {
@@ -63,7 +65,8 @@ func KeptValues(track *cases.Track, originals, variations []cases.Case) []string
 	return notes
 }
 
-// Leftovers names the files that were skipped as an editor's copies of cases, or returns "".
+// Leftovers returns, for a message, a list of the backup copies of case files, such as a.trace~, that were skipped when the
+// cases were loaded. It returns "" if there are none.
 func Leftovers(parts []grader.Part) string {
 	var files []string
 	for _, c := range casesIn(parts) {
@@ -81,7 +84,8 @@ func Warnings(track *cases.Track, parts []grader.Part) []string {
 	for _, part := range parts {
 		warnings = append(warnings, misspeltStages(track, part)...)
 	}
-	all := slices.DeleteFunc(casesIn(parts), isVariation) // a warning about the original is enough
+	// Skip the hidden variations, because they would only repeat the warnings about their originals.
+	all := slices.DeleteFunc(casesIn(parts), isVariation)
 	loaded := slices.DeleteFunc(slices.Clone(all), func(c cases.Case) bool { return !c.IsLoaded })
 	return slices.Concat(warnings, withoutReply(all), notVaried(parts), withoutOutputFile(loaded), sameInputs(loaded), unfairCases(track, loaded), BeyondLimits(track, loaded))
 }
@@ -121,7 +125,7 @@ func namesWhere(all []cases.Case, applies func(cases.Case) bool) []string {
 	return names
 }
 
-// someNames lists names for a message, with a count in place of those after the tenth.
+// someNames joins names for a message. It lists at most ten of them, followed by the number of the rest.
 func someNames(names []string) string {
 	const maxNamed = 10
 	if len(names) > maxNamed {
@@ -180,7 +184,8 @@ func BeyondLimits(track *cases.Track, all []cases.Case) []string {
 		len(names), someNames(names), strings.Join(slices.Compact(exceeded), "; "))}
 }
 
-// unfairCases warns of the cases that depend on what the dialect leaves open.
+// unfairCases warns of the cases that a correct program may fail, because their expected output depends on behavior that the
+// dialect leaves unspecified.
 func unfairCases(track *cases.Track, all []cases.Case) []string {
 	names := namesWhere(all, func(c cases.Case) bool { return !track.Open.Fair(c.Trace) })
 	if len(names) == 0 {
@@ -193,7 +198,8 @@ func unfairCases(track *cases.Track, all []cases.Case) []string {
 	return []string{fmt.Sprintf("A right program may fail %d of the given cases: %s. %s. Without --vary, isrgrade gen --dialect writes fair ones.", len(names), someNames(names), why)}
 }
 
-// AllowedMistakes returns the ids of the mistakes that the dialect allows: those that one of the cases fails, and the others.
+// AllowedMistakes returns the ids of the catalogue's mistakes that the track's dialect accepts as correct. A mistake is in
+// failed if a program that makes it would nevertheless fail one of the given cases, and in passed otherwise.
 func AllowedMistakes(track *cases.Track, all []cases.Case) (failed, passed []string) {
 	if track.Open == nil {
 		return nil, nil

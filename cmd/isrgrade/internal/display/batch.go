@@ -16,7 +16,7 @@ import (
 
 // Submissions writes how many submissions were found in the folder of a class, and what was skipped.
 func Submissions(w io.Writer, folder string, found class.Class) {
-	for _, output := range found.Outputs { // output folders of "isrgrade batch"
+	for _, output := range found.Outputs { // Outputs are output folders of "isrgrade batch" among the submissions
 		fmt.Fprintf(w, "skipped %s: it is the output of an earlier run\n", report.Visible(output))
 	}
 	if found.Folder != folder {
@@ -58,7 +58,7 @@ func BatchSummary(w io.Writer, outDir string, r class.Report) {
 	writeMerge(w, r)
 	summary := r.Summary
 	fmt.Fprint(w, report.Plural(summary.Count, "submission", "submissions"))
-	if r.Left > 0 { // not graded because of --only
+	if r.Left > 0 { // Left counts the submissions that were not graded because of --only
 		fmt.Fprintf(w, " (%d others have no current result and were left out)", r.Left)
 	}
 	fmt.Fprintln(w)
@@ -102,7 +102,8 @@ func BatchSummary(w io.Writer, outDir string, r class.Report) {
 	}
 }
 
-// writeMerge writes what a merge has taken from the other folders, and what it has kept.
+// writeMerge writes the outcome of "isrgrade merge". It lists the decisions that the merge has changed, and the results and
+// settings that it has kept because the other folders had older ones.
 func writeMerge(w io.Writer, result class.Report) {
 	if len(result.TakenByMerge) > 0 {
 		fmt.Fprintln(w, "changed by the merge")
@@ -125,7 +126,7 @@ func writeKept(w io.Writer, result class.Report) {
 		return
 	}
 	fmt.Fprintf(w, "kept %s of another build of isrgrade; --regrade grades again and lists old and new scores\n", report.Plural(kept.Count, "result", "results"))
-	if len(kept.Differs) > 0 { // the settings that have changed
+	if len(kept.Differs) > 0 { // Differs names the settings that have changed since those results were stored
 		fmt.Fprintf(w, "  these have changed since, but the kept results do not reflect it: %s\n", strings.Join(kept.Differs, ", "))
 	}
 }
@@ -141,7 +142,8 @@ func writeFeedback(w io.Writer, outDir string, platform class.Platform, omitted 
 	}
 }
 
-// NextStep writes the command that puts the results of a whole download into its platform's sheet, if isrgrade knows that sheet.
+// NextStep suggests the "grades fill" command that puts the results into the platform's grade sheet. It writes nothing if
+// only a part of the class was graded, or if the layout of the download is neither that of Canvas nor that of Moodle.
 func NextStep(w io.Writer, plan class.Plan, layout string) {
 	fill := "isrgrade grades fill --results " + report.ShellWord(report.Visible(plan.Out))
 	switch {

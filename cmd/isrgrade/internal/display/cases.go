@@ -27,7 +27,7 @@ func Cases(out io.Writer, found []cases.Case) {
 // Generated writes how many mistakes a generated suite exposes, and how many pairs of mistakes it tells
 // apart.
 func Generated(w io.Writer, dir string, seed uint64, result gen.Result) {
-	mistakes, unexposed := len(result.Aim), len(result.Survivors) // Aim: the mistakes that the suite should expose
+	mistakes, unexposed := len(result.Aim), len(result.Survivors) // Aim has the mistakes that the suite should expose
 	// Two mistakes that no trace exposes both print what a correct program prints, so they look alike too.
 	alike := len(result.Unseparated) + pairs(unexposed)
 	fmt.Fprintf(w, "seed %d: %s in %s, chosen from %d\n", seed,

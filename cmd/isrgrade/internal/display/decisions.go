@@ -32,7 +32,8 @@ func writeAttention(w io.Writer, attention report.Attention, out string) {
 	}
 }
 
-// Decisions lists the decisions of an output folder, and its open entries.
+// Decisions lists the instructor's decisions in an output folder, followed by the entries of the list "Needs your attention"
+// that are still open.
 func Decisions(w io.Writer, book class.Gradebook) {
 	decisions := book.Decisions()
 	fmt.Fprintln(w, report.Plural(len(decisions), "decision", "decisions"))
@@ -46,7 +47,8 @@ func Decisions(w io.Writer, book class.Gradebook) {
 	}
 }
 
-// History writes a student's decisions, and then the present one, which is the student's note.
+// History writes the decisions about one student. The argument lines describes the decisions that were made, the earliest
+// first, and student.Note describes the one that is in effect now, as [class.Gradebook.History] returns them.
 func History(w io.Writer, student result.Person, lines []string) {
 	now := cmp.Or(student.Note, "no decision")
 	student.Note = ""
@@ -56,7 +58,7 @@ func History(w io.Writer, student result.Person, lines []string) {
 	}
 }
 
-// Decided writes the old and the new score of each student that was decided.
+// Decided writes what "isrgrade decide" has done: for each student, the old and the new score, with remarks on the decision.
 func Decided(w io.Writer, all []class.Decided) {
 	for _, decided := range all {
 		notes := []string{cmp.Or(decided.Does, "undone")}

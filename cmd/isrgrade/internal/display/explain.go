@@ -17,7 +17,7 @@ type Explainer struct {
 	out       io.Writer
 	model     *reference.Model
 	config    *reference.Config
-	simulator reference.Simulator // of the correct rules
+	simulator reference.Simulator // runs the correct rules
 	reply     reference.Reply
 }
 

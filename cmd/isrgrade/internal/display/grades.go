@@ -13,7 +13,8 @@ import (
 	"isrgrade/grader/result"
 )
 
-// A SheetCommand returns "grades fill" or "grades verify" for the same sheet, with further flags.
+// A SheetCommand returns a command line to suggest to the user: "isrgrade grades NAME" for the results and the sheet of the
+// running command, followed by the given flags. The name is "fill" or "verify".
 type SheetCommand func(name string, flags ...string) string
 
 // GradeChanges lists the cells of a grade sheet that change, and what needs attention. The filling says
@@ -52,11 +53,15 @@ func GradeChanges(out io.Writer, filling gradebook.Filling, book class.Gradebook
 	writeWithoutRow(out, withoutRow)
 	writeChoice(out, differences, command)
 	var unstored report.SheetGaps
-	for _, student := range book.Ungraded { // a shard's own list omits the other shards
+	// Pass on all submissions that have no result. If the output folder is that of a shard, its stored list lacks the
+	// submissions of the other shards.
+	for _, student := range book.Ungraded {
 		unstored.Ungraded = append(unstored.Ungraded, result.Person{ID: student.ID, Name: student.Name})
 	}
 	list := report.NeedsAttention(book.Index(), unstored)
-	// A conflict has its own command, and another plain fill would only list it again.
+	// A conflict is a cell that was changed on the platform while its final score was never uploaded. writeDifferences has
+	// printed the command that resolves it. Drop the general advice to run "grades fill", which would only list the conflict
+	// again.
 	if slices.ContainsFunc(differences, func(d gradebook.Difference) bool { return d.IsConflict }) {
 		list = slices.DeleteFunc(list, func(concern report.Concern) bool { return concern.Title == report.UploadTitle })
 	}
@@ -66,7 +71,8 @@ func GradeChanges(out io.Writer, filling gradebook.Filling, book class.Gradebook
 // unknownFolder is the placeholder in a printed command when a results file was copied away from its output folder.
 const unknownFolder = "OUTPUT_FOLDER"
 
-// inSheet separates the differences of the students who have a row from the others.
+// inSheet splits all into the differences of students who have a row in the grade sheet, and those of students who have
+// none.
 func inSheet(all []gradebook.Difference) (differences, withoutRow []gradebook.Difference) {
 	for _, d := range all {
 		if d.NoRow {
@@ -90,7 +96,9 @@ func valuesOf(d gradebook.Difference) string {
 	return fmt.Sprintf("%s: the sheet has %s, and the results %s", d.Student, cmp.Or(d.Cell, "nothing"), cmp.Or(d.Score, "no score"))
 }
 
-// writeDifferences lists the rows that differ. Those in which both sides have changed come last, with their own commands.
+// writeDifferences lists the rows of a grade sheet whose cell is not the final score. Two groups come last, each with the
+// commands that resolve it: the rows in which both the platform's grade and the final score have changed, and the rows whose
+// grade the instructor accepted before the final score changed.
 func writeDifferences(out io.Writer, all []gradebook.Difference, book class.Gradebook, command SheetCommand) {
 	var conflicts, acceptedBefore []gradebook.Difference
 	for _, d := range all {
@@ -119,7 +127,8 @@ func writeDifferences(out io.Writer, all []gradebook.Difference, book class.Grad
 	}
 }
 
-// writeGroup lists some rows. It returns the ids of all, and of those whose cell can be replaced, each as the value of a flag.
+// writeGroup lists a group of rows that differ from the final scores. It returns two comma-separated lists of students' ids,
+// for use with --accept and --replace: those of all the rows, and those of the rows whose cell --replace would overwrite.
 func writeGroup(out io.Writer, group []gradebook.Difference, book class.Gradebook) (all, replaceable string) {
 	var ids, toReplace []string
 	for _, d := range group {
@@ -159,12 +168,14 @@ func writeAccepted(out io.Writer, all []gradebook.Difference, book class.Gradebo
 	}
 }
 
-// writeChoice writes the two commands for the rows about which only the user knows whether the platform is right.
+// writeChoice handles the rows for which only the instructor can know whether the platform's grade or the final score is
+// right. It writes two commands to choose from: one accepts the platform's grades, and the other replaces them with the
+// final scores.
 func writeChoice(out io.Writer, differences []gradebook.Difference, command SheetCommand) {
 	var toAccept, toReplace []string
 	hasGrade := false
 	for _, d := range differences {
-		if d.WasAccepted { // writeDifferences has given its commands
+		if d.WasAccepted { // writeDifferences has already printed the commands for this row
 			continue
 		}
 		if d.PlatformMayBeRight {
@@ -214,7 +225,8 @@ func Verification(out io.Writer, verified gradebook.Filling, book class.Gradeboo
 	return len(differences) == 0
 }
 
-// writeUnseen says what a sheet that agrees does not prove.
+// writeUnseen is called if a grade sheet agrees with the final scores. It reminds the instructor of what the sheet cannot
+// show: whether students can see their grades and, on Canvas, whether work was handed in after the download.
 func writeUnseen(out io.Writer, verified gradebook.Filling) {
 	if !verified.IsMoodle {
 		fmt.Fprintln(out, "This sheet does not show work that was handed in after your download; to be sure, download the submissions again.")

@@ -26,7 +26,7 @@ func Mistakes(out io.Writer, track *cases.Track) {
 			fmt.Fprintln(out, bold(topic))
 		}
 		mark := " "
-		if mistake.Lesson { // the course lesson behind the exercise mentions it
+		if mistake.Lesson { // the course lesson that the exercise is based on mentions this mistake
 			mark, anyMarked = "*", true
 		}
 		fmt.Fprint(out, report.Hanging(fmt.Sprintf("%s %-*s ", mark, idWidth, mistake.ID), mistake.Title))

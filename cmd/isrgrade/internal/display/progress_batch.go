@@ -63,7 +63,7 @@ func (p *BatchProgress) advance(r result.Result) {
 		p.clear()
 		fmt.Fprintf(p.out, "the grader failed on %s: %s\n", report.Visible(r.ID), report.Visible(r.Error))
 	}
-	if r.Chosen != "" { // says which of several programs was graded
+	if r.Chosen != "" { // Chosen says which of several programs was graded
 		p.clear()
 		fmt.Fprintf(p.out, "note: %s: %s\n", report.Visible(r.ID), report.Visible(r.Chosen))
 	}

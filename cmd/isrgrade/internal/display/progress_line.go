@@ -69,7 +69,8 @@ func IsTerminal(w io.Writer) bool {
 	return isFile && term.IsTerminal(int(file.Fd()))
 }
 
-// IsPipe reports whether another process reads what is written to w. Some shells connect commands with sockets.
+// IsPipe reports whether w is a pipe to another process. A socket counts too, because some shells build their pipelines from
+// sockets.
 func IsPipe(w io.Writer) bool {
 	file, isFile := w.(*os.File)
 	if !isFile {

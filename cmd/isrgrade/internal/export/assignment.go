@@ -30,25 +30,27 @@ const (
 	exportedHidden  = "hidden"
 )
 
-// An Assignment is a configuration that is ready to be exported. Its cases have been read, so that an error shows now, and
-// not on a platform or on a student's machine.
+// An Assignment is a configuration that is ready to be exported. Its cases have already been loaded, so that the instructor
+// sees any error in them at the time of the export, and not later on a platform or on a student's machine.
 type Assignment struct {
 	Notes []string // remarks for the instructor
 
 	config   config.Config
 	settings config.Settings
-	// hiddenDir is the instructor's folder of hidden cases, or "". Unlike config, it outlasts [Assignment.WithoutHidden].
+	// hiddenDir is the instructor's folder of hidden cases, or "". [Assignment.WithoutHidden] removes that folder from
+	// config, but keeps this field, so that [Assignment.Secrets] can still return it.
 	hiddenDir string
 }
 
-// NewAssignment returns the assignment of a configuration. It leaves out what is about one class or one machine.
+// NewAssignment returns the assignment of a configuration. It leaves out the settings that belong to one class (title,
+// roster and overrides), to this machine (allow-read), or only to the batch command (locate and site).
 func NewAssignment(ctx context.Context, cfg config.Config) (Assignment, error) {
 	settings, err := cfg.Settings(ctx)
 	a := Assignment{Notes: settings.Notes, config: cfg.WithoutClass(), settings: settings, hiddenDir: cfg.Suites.Hidden.Dir}
 	if len(cfg.Overrides) > 0 {
 		a.Notes = append(a.Notes, "the overrides are left out of the export; only batch applies them.")
 	}
-	a.config.AllowRead, a.config.Locate, a.config.Site = nil, false, "" // paths of this machine, and settings of batch
+	a.config.AllowRead, a.config.Locate, a.config.Site = nil, false, ""
 	return a, err
 }
 
@@ -89,7 +91,8 @@ func (a Assignment) String() string {
 	return "the exercise " + track.ID + " in the dialect " + report.Visible(track.DialectName())
 }
 
-// Secrets returns the real paths of the folder of hidden cases and of the given settings files, as far as they exist.
+// Secrets returns the paths that students must not read: the given settings files and the folder of hidden cases. It omits
+// those that do not exist, and resolves symbolic links.
 func (a Assignment) Secrets(settingsFiles ...string) []string {
 	var paths []string
 	for _, path := range append(settingsFiles, a.hiddenDir) {

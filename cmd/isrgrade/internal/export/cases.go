@@ -25,8 +25,8 @@ func PairFiles(suite []cases.Case) []File {
 	return files
 }
 
-// PairIndex returns a table of the case and the stage of each number in [PairFiles]. It is Markdown, because neither
-// --cases nor the course's script takes such a file for a test.
+// PairIndex returns the file index.md, a table that gives the case and the stage for each number in [PairFiles]. The file is
+// Markdown so that it can lie among the tests: neither --cases nor the course's test script mistakes a .md file for a test.
 func PairIndex(suite []cases.Case) File {
 	escape := strings.NewReplacer(`\`, `\\`, "|", `\|`, "<", `\<`, "[", `\[`, "*", `\*`, "`", "\\`", "\n", " ")
 	text := []byte("| test | case | stage |\n|---|---|---|\n")
@@ -79,8 +79,9 @@ func WriteSuite(ctx context.Context, dir string, files []File, track *cases.Trac
 	return nil
 }
 
-// checkOverwrite refuses a folder that holds other files, because two suites in one folder
-// would be read as one. Only a stage may join other stages. It also refuses to replace a file with different content.
+// checkOverwrite returns an error if dir holds other files than the given ones, because two suites in one folder would be
+// read as one. As an exception, files that go into a stage's folder may be added beside the folders of other stages and
+// beside dot files. It also returns an error if one of the files exists with different content.
 func checkOverwrite(dir string, files []File, track *cases.Track) error {
 	written, isStage := map[string]bool{}, false
 	for _, file := range files {

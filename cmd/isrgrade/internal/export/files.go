@@ -25,7 +25,8 @@ type File struct {
 	Data []byte
 	Mode fs.FileMode
 
-	// isShared marks the public settings and their files. Two exports into one repository may both write them.
+	// isShared marks isrgrade.yaml and the cases and dialect file that it refers to. Both "export student" and "export
+	// github" write these, possibly into the same repository, so an existing file with the same content is not a conflict.
 	isShared bool
 }
 
@@ -111,13 +112,14 @@ func IsRepository(dir string) bool {
 	return err == nil
 }
 
-// WriteIntoRepository adds files to a repository, and returns what to commit. It writes nothing if one of the files
-// exists, unless that is a file of the public settings with the same content.
+// WriteIntoRepository adds files to the Git repository dir, and returns the paths that the user should commit. If one of the
+// files already exists, it writes nothing and returns an error. As an exception, isrgrade.yaml and the files that it refers
+// to may exist with the same content.
 func WriteIntoRepository(dir string, files []File) ([]string, error) {
 	var names, existing []string
 	for _, file := range files {
 		name := file.Name
-		if strings.HasPrefix(name, exportedCases+"/") { // there may be hundreds
+		if strings.HasPrefix(name, exportedCases+"/") { // there may be hundreds of cases, so list only their folder
 			name = exportedCases + "/"
 		}
 		names = lists.AppendNew(names, name)
@@ -131,7 +133,8 @@ func WriteIntoRepository(dir string, files []File) ([]string, error) {
 	return names, writeFiles(dir, files)
 }
 
-// conflicts reports whether something at path is in the way of a file.
+// conflicts reports whether writing file to path would overwrite something. A regular file with the same content does not
+// count if file.isShared is set.
 func conflicts(path string, file File) bool {
 	info, err := os.Lstat(path)
 	if err != nil || !file.isShared || !info.Mode().IsRegular() {

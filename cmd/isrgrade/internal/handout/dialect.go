@@ -12,8 +12,9 @@ import (
 	"isrgrade/internal/dialect"
 )
 
-// Only the track isr has dialects, so this file and its template are written for docs/isr.md. The rules in
-// that document keep their names for the lines, such as STATUS, and a table gives the format for each name.
+// This file rewrites a handout for a dialect. Only the track isr has dialects, so the code and dialect.tmpl are written for
+// docs/isr.md. The rewritten rules still call each kind of line by the handout's name, such as STATUS. An added table shows
+// how the dialect writes each of these lines.
 
 //go:embed dialect.tmpl
 var passageTemplates string
@@ -53,7 +54,8 @@ func inDialect(text string, track *cases.Track) (string, error) {
 	}
 	text = traceBlock.ReplaceAllStringFunc(text, func(block string) string { return translateTrace(block, data.Dialect) })
 	if data.IsCourse {
-		// The course expects the file main.py. The first pair keeps a column of comments aligned.
+		// The course expects the file main.py. The first replacement pads the shorter name with spaces, to keep the comments
+		// after the handout's sample commands aligned.
 		text = strings.NewReplacer("leader.py  ", "main.py    ", "leader.py", "main.py").Replace(text)
 	}
 	name, err := existingCase(track)

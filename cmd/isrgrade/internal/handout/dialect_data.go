@@ -40,7 +40,8 @@ func newTemplateData(track *cases.Track) (*templateData, error) {
 			data.Optional = append(data.Optional, optionalLine{line.Name, value, isOpen, least})
 		}
 	}
-	// The dialect's model keeps only the id of an allowed mistake, so the title comes from the plain track.
+	// The dialect's model keeps only the id of a mistake that it allows, so look up the title in the track's default
+	// dialect.
 	plain, found := tracks.Find(track.ID)
 	if !found {
 		return nil, fmt.Errorf("there is no track %s", track.ID)
@@ -87,7 +88,7 @@ func (t *templateData) Table() string {
 	return table.String()
 }
 
-// format returns a template as a dialect file has it, such as "STATUS {t}".
+// format returns the template of a line in the notation of a dialect file, such as "STATUS {t}".
 func format(template *dialect.Template) string {
 	text := template.Literals[0]
 	for i, value := range template.Values {
@@ -109,8 +110,8 @@ func (t *templateData) Value(name string) (dialect.Value, error) {
 	return dialect.Value{}, fmt.Errorf("no line has the value {%s}", name)
 }
 
-// Limit returns the upper limit of a number: the dialect's if that is below the handout's, and otherwise
-// the handout's as it is written there.
+// Limit returns the text for the upper limit of a number in the input. The argument handout is the limit in the original
+// handout, and written is how the handout writes it. Limit returns written, unless the dialect has a lower limit.
 func (t *templateData) Limit(handout int64, written string) string {
 	if t.Open.MaxNumber == 0 || t.Open.MaxNumber >= handout {
 		return written
@@ -123,7 +124,7 @@ func (t *templateData) Fits32Bits() bool {
 	return t.Open.MaxNumber != 0 && t.Open.MaxNumber <= math.MaxInt32/2
 }
 
-// LeavesOpen reports whether the section on what the dialect leaves open has anything to say.
+// LeavesOpen reports whether the dialect leaves any behavior unspecified, so that the handout needs a section that lists it.
 func (t *templateData) LeavesOpen() bool {
 	return t.Open.Ascending || t.Open.StartAtZero || len(t.Open.MinDefaults) > 0 || len(t.Allowed) > 0
 }

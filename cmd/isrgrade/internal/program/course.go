@@ -17,8 +17,9 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// A course folder is the folder that a student gets from an online course such as "Build Kafka". It has a
-// manifest, the program, and the tests of each lesson. Course.IsOther reports a course other than that one.
+// A course folder is the folder that a student gets from an online course such as "Build Kafka". It has a manifest, the
+// program, and the tests of each lesson. Course.IsOther reports whether the folder is from a course other than "Build
+// Kafka".
 
 // CurrentFolder returns the folder that a check without arguments is about: the nearest course folder or students' folder
 // (one with an isrgrade.yaml) that contains the current directory.
@@ -96,7 +97,8 @@ func ResolveLesson(arg string) (string, error) {
 	}
 	folder, err := currentCourse()
 	if err != nil && len(coursesBelow()) == 0 {
-		return arg, nil // the build reports the missing file
+		// There is no course folder here, so arg is just the name of a missing file. The build reports that.
+		return arg, nil
 	}
 	if course, _, _ := toolchain.ReadCourse(folder); err != nil || course.IsOther() {
 		return folder, err

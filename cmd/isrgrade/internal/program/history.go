@@ -52,9 +52,9 @@ func (h History) Load() map[string]bool {
 	return passed
 }
 
-// Save updates before, the map that Load returned, with the outcomes in result, and writes it. The cases in
-// notRun are recorded as failed. Cases that are not inSuite are dropped, unless they are optional. Save
-// ignores errors, since at worst the next check shows no comparison.
+// Save updates before, the map that Load returned, with the outcomes in r, and writes it. The cases in notRun are recorded
+// as failed. Earlier cases that are not in inSuite are dropped, except random cases and those of the exam, which only some
+// checks run. Save ignores errors, since at worst the next check shows no comparison.
 func (h History) Save(before map[string]bool, r result.Result, inSuite map[string]bool, notRun []string) {
 	if h == "" {
 		return
@@ -73,8 +73,9 @@ func (h History) Save(before map[string]bool, r result.Result, inSuite map[strin
 	_ = osfile.WriteFile(string(h), text, 0o600)
 }
 
-// SwapScore records the score of a result, and returns the last one that was recorded for the same stages.
-// Scores have a file of their own, because the history file holds nothing but cases.
+// SwapScore records the score of r, and returns the score that was recorded before. The result known is false if there was
+// none, or if it was for other stages or cases. The score is kept in a separate file, because the history file can hold only
+// the outcomes of cases.
 func (h History) SwapScore(r result.Result) (last result.Points, known bool) {
 	if h == "" {
 		return 0, false
@@ -116,9 +117,9 @@ func isOptional(name string) bool {
 	return strings.HasPrefix(name, config.ExamPart+"/") || strings.HasPrefix(name, config.RandomPart+"/")
 }
 
-// SkippedCases returns the cases that result did not run and that are to be recorded as failed. It leaves out
-// those that passed earlier, since that check may merely have run more cases. But if a case that did run
-// has regressed, it returns them all.
+// SkippedCases returns the cases that the check with the result r has skipped, and that the history should record as failed.
+// A skipped case that passed earlier is left out, because the earlier check may merely have run more cases. But if a case
+// that passed earlier was run and now fails, the program has become worse, and all skipped cases are returned.
 func SkippedCases(before map[string]bool, r result.Result) []string {
 	regressed := func(c result.CaseResult) bool { return before[c.Name] && c.Verdict != result.Accepted }
 	if slices.ContainsFunc(r.Cases, regressed) {
@@ -130,10 +131,10 @@ func SkippedCases(before map[string]bool, r result.Result) []string {
 // maxNamed is how many lost cases (those that passed last time and fail now) are listed by name.
 const maxNamed = 2
 
-// DescribeChanges describes how result differs from the earlier outcomes, or returns "" if it does not. The
-// argument before holds those outcomes, as returned by [History.Load]. The cases in notRun count as failed,
-// as they do in the score. If the program does not compile, all cases that passed earlier are reported as
-// lost, but the history still records them as passed.
+// DescribeChanges describes how r differs from the earlier outcomes, or returns "" if it does not. The argument before holds
+// those outcomes, as returned by [History.Load]. The cases in notRun count as failed, as they do in the score. If the
+// program does not compile, all cases that passed earlier are reported as failing, but the history still records them as
+// passed.
 func DescribeChanges(before map[string]bool, r result.Result, notRun []string) string {
 	if r.Build != nil { // compiling failed
 		return describeBuildFailure(before)

@@ -30,7 +30,7 @@ func Name(submission toolchain.Submission) string {
 // it returns nil.
 func NothingToRun(submission toolchain.Submission, err error) *toolchain.UsageError {
 	problem, ok := errors.AsType[*toolchain.UsageError](err)
-	if !ok || problem.Machine || submission.Command != nil { // Machine: this machine is at fault, not the submission
+	if !ok || problem.Machine || submission.Command != nil { // Machine is set if this machine is at fault
 		return nil
 	}
 	if _, err := os.Stat(submission.Path); err != nil {

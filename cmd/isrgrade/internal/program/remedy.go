@@ -39,7 +39,7 @@ func remedyFor(path string) string {
 func WithRemedy(submission toolchain.Submission, err error) error {
 	var problem *toolchain.UsageError
 	remedy := remedyFor(submission.Path)
-	if !errors.As(err, &problem) || problem.Machine || remedy == "" { // Machine: this machine is at fault, not the file
+	if !errors.As(err, &problem) || problem.Machine || remedy == "" { // Machine is set if this machine is at fault
 		return err
 	}
 	copied := *problem

@@ -96,7 +96,8 @@ func (w *watchedFiles) isAffectedBy(event fsnotify.Event) bool {
 	case strings.HasPrefix(base, ".") || strings.HasSuffix(base, "~") || strings.HasSuffix(base, ".swp"):
 		return false // an editor's temporary file
 	}
-	for file := range w.files { // the program may import the sources beside it
+	// A watched source file may import other source files in its folder, so a change of those counts too.
+	for file := range w.files {
 		if filepath.Dir(file) == filepath.Dir(name) && toolchain.IsSource(file) && toolchain.IsSource(name) {
 			return true
 		}
@@ -109,7 +110,8 @@ func (w *watchedFiles) isAffectedBy(event fsnotify.Event) bool {
 	return false
 }
 
-// fileVersion tells the versions of a file apart without reading it.
+// fileVersion is the size and the modification time of a file. Polling compares them to notice a change without reading the
+// file.
 type fileVersion struct{ size, modified int64 }
 
 // versions returns the current version of each watched file.
@@ -135,7 +137,7 @@ func (w *watchedFiles) addVersions(found map[string]fileVersion, folder string, 
 				found[name] = fileVersion{info.Size(), info.ModTime().UnixNano()}
 			}
 		case recursive && !osfile.IsOptionalFolder(entry.Name()) && !osfile.TreeOnDisk(folder).IsGenerated(entry.Name()):
-			// The folders that tools create, such as node_modules, are too large to poll.
+			// Descend, except into folders that tools create, such as node_modules, which are too large to poll.
 			w.addVersions(found, name, recursive)
 		}
 	}

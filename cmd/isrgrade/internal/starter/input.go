@@ -37,7 +37,7 @@ type lineKind struct {
 	List     bool           // whether the value is a list, whose length varies
 	Tail     int            // number of words after the list
 	Optional bool           // whether a trace may omit this header line
-	Default  int64          // its value if it is omitted
+	Default  int64          // the value to assume if a trace omits this header line
 
 	name        string
 	words       []string // the line's words, with valueMarker in place of each value
@@ -58,7 +58,9 @@ func newInputSyntax(d *dialect.Dialect) (inputSyntax, error) {
 		l := newLineKind(&kind.Template, in.Delimiters)
 		l.Default, l.Optional = d.Defaults[kind.Values[0].Name]
 		if l.name == "MIN_ISR" {
-			l.Default = min(l.Default, math.MaxInt32) // the Java starter stores it in an int; no ISR is that large
+			// The Java starter stores this value in an int. Capping it changes no reply, because no ISR has that many
+			// members.
+			l.Default = min(l.Default, math.MaxInt32)
 		}
 		in.Header = append(in.Header, l)
 	}
@@ -114,7 +116,8 @@ func (in *inputSyntax) chooseTests() error {
 			return err
 		}
 	}
-	// Going backward, next holds the kinds of line that can appear in place of an omitted header line.
+	// Go through the header lines from last to first. For each line l, next holds the kinds of line that the starter could
+	// read instead of l if a trace omits l.
 	next := append(commands, &lineKind{name: "the end of the input"})
 	for _, l := range slices.Backward(in.Header) {
 		if !l.Optional {
@@ -139,7 +142,7 @@ func (l *lineKind) distinguish(others []*lineKind) error {
 		switch i := l.firstDifference(other); {
 		case i >= 0:
 			l.keywords = append(l.keywords, i)
-		case len(other.words) > len(l.words), len(other.words) < len(l.words) && !other.List: // never as many words as l
+		case len(other.words) > len(l.words), len(other.words) < len(l.words) && !other.List: // the number of words tells other from l
 			l.checkLength = true
 		default:
 			return unsupported("no keyword distinguishes %s from %s; begin each with a word of its own", l.name, other.name)
@@ -178,7 +181,8 @@ func (l *lineKind) differsAt(i int, other *lineKind) bool {
 	case i < len(other.words):
 		possible = other.words[i : i+1]
 	}
-	if strings.Trim(word, "0123456789") == "" && slices.Contains(possible, valueMarker) { // a value may equal this keyword
+	// The keyword is a number, and other can have a value at position i. That value might be the same number.
+	if strings.Trim(word, "0123456789") == "" && slices.Contains(possible, valueMarker) {
 		return false
 	}
 	return !slices.Contains(possible, word)

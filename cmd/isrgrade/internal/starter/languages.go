@@ -8,7 +8,9 @@ import (
 // language describes the syntax of a programming language, as far as is needed to generate the code with
 // which a starter reads commands and prints replies.
 type language struct {
-	passages []passage // the parts of the starter's source to replace, each as {name of the template, first text, last text}
+	// passages are the parts of the starter's source that are replaced for a dialect. Each is written as {name of the
+	// template, text with which the part begins, text with which it ends}.
+	passages []passage
 
 	escape     func(string) string // escapes text for use inside a string literal
 	lengthTest string              // Sprintf format of the test for the number of words

@@ -96,8 +96,8 @@ func Nearest(language string) string {
 		return near
 	}
 	const (
-		minScore                   = 0.8    // of the Jaro-Winkler similarity; identical words score 1
-		boostThreshold, prefixSize = 0.7, 4 // its standard parameters
+		minScore                   = 0.8    // the Jaro-Winkler similarity to exceed; identical words score 1
+		boostThreshold, prefixSize = 0.7, 4 // the standard parameters of Jaro-Winkler
 	)
 	best, bestScore := "python", minScore
 	for _, source := range Sources() {
