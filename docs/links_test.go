@@ -75,3 +75,19 @@ func TestTheReadmeAsksForTheGoVersionOfTheModule(t *testing.T) {
 		t.Errorf("README.md asks for %q, and go.mod for another version", asked)
 	}
 }
+
+// A map that names a file which has moved sends a maintainer to the wrong place.
+func TestThePathsInTheMapExist(t *testing.T) {
+	path := regexp.MustCompile("`((?:cases|cmd|grader|internal|reference|runner|script)/[^` ]+)`")
+	for _, document := range []string{"architecture.md", "contributing.md"} {
+		for _, found := range path.FindAllStringSubmatch(read(t, document), -1) {
+			name := strings.Replace(found[1], "TRACK", "isr", 1)
+			if strings.HasPrefix(name, "script/") {
+				name = "cmd/isrgrade/testdata/" + name
+			}
+			if _, err := os.Stat(filepath.Join("..", name)); err != nil {
+				t.Errorf("%s names %s: %v", document, found[1], err)
+			}
+		}
+	}
+}
