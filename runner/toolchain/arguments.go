@@ -43,7 +43,8 @@ func withArguments(spec runner.Spec, words []string) (runner.Spec, []string) {
 	return spec, linked
 }
 
-// withLinks makes the paths below folder available to a program by their relative names.
+// withLinks lets the program in spec open the given paths by their names relative to folder, although it runs in an empty
+// working directory. It links the first element of each relative name, and ignores paths outside folder.
 func withLinks(spec runner.Spec, folder string, paths []string) runner.Spec {
 	var targets []string
 	for _, path := range paths {

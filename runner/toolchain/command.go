@@ -125,7 +125,8 @@ func (p *preparer) withShebangInterpreter(ctx context.Context, spec runner.Spec,
 		return runner.Spec{}, err
 	}
 	if found.Path == "" {
-		_, known := lang.InterpretedBy(filepath.Base(line[0])) // a known interpreter that is missing is the machine's fault
+		// If the missing interpreter is that of a supported language, the machine is at fault and not the submission.
+		_, known := lang.InterpretedBy(filepath.Base(line[0]))
 		return runner.Spec{}, &failure.UsageError{Subject: subject, What: "its first line asks for " + line[0] + ", which is not installed",
 			Remedy: "install it, or name an interpreter on PATH, as in #!/usr/bin/env python3", Machine: known}
 	}
@@ -142,7 +143,8 @@ func (p *preparer) withShebangInterpreter(ctx context.Context, spec runner.Spec,
 // its own file becomes readable, because its folder may hold the user's private files.
 func (p *preparer) findInterpreter(ctx context.Context, wanted string) (installed.Tool, error) {
 	name := path.Base(wanted)
-	// A known tool has a probe, a command that asks it where it is installed.
+	// A tool counts as known if the table of languages has a probe for it, a command that asks the tool where it is
+	// installed.
 	if lang.NeedNamed(name).Probe.Parse != nil {
 		if found, err := p.tools.findNamed(ctx, name); err != nil || found.Path != "" {
 			return found, err

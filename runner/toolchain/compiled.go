@@ -28,7 +28,9 @@ type Compiled struct {
 	submission Submission
 	build      *buildState // nil for a command, and after an error
 	products   products
-	inputs     *buildInputs // nil if they cannot be changed
+	// inputs records the sources and flags that the compiler was given, so that a failed build can be retried with other
+	// sources. It is nil if no retry is allowed, as for a program in a folder of the course "Build Kafka".
+	inputs *buildInputs
 }
 
 // buildState holds what is needed to run a program that was built, or to compile it again.
@@ -39,11 +41,14 @@ type buildState struct {
 	tools    map[string]installed.Tool // keyed by role, the placeholder of a tool in commands, such as "cc" for {cc}
 }
 
-// products describes the executables or classes that a build made. It is the zero value for a language
-// whose build makes only one.
+// products describes the executables or main classes that a build made. It is the zero value for a language such as C,
+// whose build always makes a single program at a fixed path.
 type products struct {
-	names []string // the default first; executables are relative to the root of the build folder
-	// noDefault is the error to report if the caller chooses no product, because none has a usual name.
+	// names lists the products, the likeliest first. An executable is named by its path relative to the root of the build
+	// folder.
+	names []string
+	// noDefault is set if there are several products and none has a usual name, such as main. It is the error to report if
+	// the caller does not choose a product.
 	noDefault error
 }
 
@@ -56,9 +61,9 @@ func (c Compiled) Products() []string {
 	return slices.Clone(c.products.names)
 }
 
-// Prepare returns how to run one of the [Compiled.Products]. For any other name, such as "", it takes the
-// only product or the one with a usual name, such as main. The errors are those of the function [Prepare],
-// and include the error of the build. All results share one build folder, so closing one closes all.
+// Prepare returns how to run product, which is one of the [Compiled.Products]. Given any other name, such as "", it
+// chooses the only product, or else the product with a usual name such as main. It returns the same errors as the function
+// [Prepare], including the error of a failed build. All results share one build folder, so closing one closes all.
 func (c Compiled) Prepare(ctx context.Context, product string) (Prepared, error) {
 	prepared, err := c.common, c.err
 	if err == nil && c.build != nil {
@@ -76,7 +81,7 @@ func (c Compiled) Close() error {
 	return c.build.dir.Temp.Remove()
 }
 
-// prepareOrClose is like Prepare, but leaves nothing to close after an error.
+// prepareOrClose is like [Compiled.Prepare], but removes the build folder if there is an error.
 func (c Compiled) prepareOrClose(ctx context.Context, product string) (Prepared, error) {
 	prepared, err := c.Prepare(ctx, product)
 	if err != nil {
@@ -85,8 +90,8 @@ func (c Compiled) prepareOrClose(ctx context.Context, product string) (Prepared,
 	return prepared, err
 }
 
-// prepareProduct returns how to run a product. If the caller chose it among several, the result names it in
-// Main and the others in Unused.
+// prepareProduct returns how to run one product (an executable or main class) of the build. If the caller chose it among
+// several, the result's Main names that product, and its Unused lists the other products.
 func (c Compiled) prepareProduct(ctx context.Context, product string) (Prepared, error) {
 	prepared := c.common
 	switch names := c.products.names; {
@@ -107,7 +112,7 @@ func (c Compiled) prepareProduct(ctx context.Context, product string) (Prepared,
 	if err != nil {
 		return prepared, err
 	}
-	prepared.ByHand = manualCommands(w, r, spec, args).forThisSystem(p.tools) // the commands for use without isrgrade
+	prepared.ByHand = manualCommands(w, r, spec, args).forThisSystem(p.tools)
 	command := spec.Argv
 	spec, argumentFiles := withArguments(spec, args)
 	if len(r.Sources) > 0 {
@@ -124,7 +129,8 @@ func (c Compiled) prepareProduct(ctx context.Context, product string) (Prepared,
 	return prepared, nil
 }
 
-// findProducts lists what the build made. If the user named a class or executable, it lists only that.
+// findProducts lists the executables or main classes that the build made. If one of them has the name of the main file
+// that was asked for (Recipe.RequestedProduct), only that product is listed.
 func (b *buildState) findProducts() (products, error) {
 	if b.recipe.Language.FindProducts == nil {
 		return products{}, nil
@@ -148,8 +154,8 @@ func (b *buildState) findProducts() (products, error) {
 	return products{names: names, noDefault: err}, nil
 }
 
-// runSpec returns the language's command that runs a product of the build. Errors name the subject, the
-// submission's path.
+// runSpec returns the command that runs a product (an executable or main class) of the build, with the environment and the
+// readable paths that it needs. The argument subject is the submission's path, for error messages.
 func (b *buildState) runSpec(ctx context.Context, product, subject string) (runner.Spec, error) {
 	p, w, l := &b.preparer, b.dir, b.recipe.Language
 	values := build.Placeholders(w, b.recipe, b.tools)
@@ -189,8 +195,9 @@ func noExecError() error {
 	}
 }
 
-// splitArgv splits argv into its parts: an optional wrapper, then the language's command, then numArgs
-// arguments of the program.
+// splitArgv splits a program's full command line argv into the parts of a [driver.Launch]. argv consists of an optional
+// wrapper (see withLinksTo), then command, which starts the interpreter, and then the program's numArgs arguments. The
+// result is the zero Launch for an executable.
 func splitArgv(l lang.Language, command, argv []string, numArgs int) driver.Launch {
 	last, end := len(command)-1, len(argv)-numArgs
 	if last == 0 { // an executable, which has no interpreter

@@ -34,7 +34,8 @@ func CourseFolder(path string) (folder string, found bool) { return course.Folde
 // CourseAround returns the nearest course folder that holds path, or "". The result is relative if path is.
 func CourseAround(path string) string { return course.Around(path) }
 
-// buildsAlone reports whether the main file of r builds in an empty folder.
+// buildsAlone reports whether the file main still builds with the recipe r when it is copied, without any other file, into
+// an empty folder. This matters because the online grader of the course "Build Kafka" takes only one file.
 func (p *preparer) buildsAlone(ctx context.Context, main string, r recipe.Recipe) bool {
 	w, err := p.NewDir(ctx)
 	if err != nil {

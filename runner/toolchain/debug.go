@@ -16,9 +16,9 @@ import (
 	"isrgrade/runner/toolchain/internal/lang"
 )
 
-// diagnostics returns the techniques that the program's language offers for finding the line of a fault,
-// such as reading stack traces. A project with its own build tool, such as Cargo, has no ParseStack in its
-// build settings, and gets only the techniques that need no recompilation.
+// diagnostics returns the techniques that the program's language offers for finding the line of a fault, such as reading
+// stack traces. A project that is built by its own tool, such as Cargo, gets only the techniques that need no
+// recompilation. Such a project is recognized by the missing ParseStack in the Language of its recipe.
 func (p Prepared) diagnostics() lang.Diagnostics {
 	if p.build != nil && p.build.recipe.Language.Diagnostics.ParseStack != nil {
 		return p.build.recipe.Language.Diagnostics
@@ -38,8 +38,9 @@ func (p Prepared) Stack(stderr string) []sourceline.Frame {
 // LoopFinder returns the function that finds the program's endless loop, or nil.
 func (p Prepared) LoopFinder() sourceline.LoopFinder { return p.diagnostics().FindLoop }
 
-// HasEditSearch reports whether the program's language supports searching for a fix by trying small
-// edits to the source.
+// HasEditSearch reports whether the search for a small edit that fixes the program can run inside the language's
+// interpreter, as it does for Python. For the languages whose sources are edited as text and rebuilt, see
+// [Prepared.EditableSources].
 func (p Prepared) HasEditSearch() bool { return p.diagnostics().EditsInInterpreter }
 
 // HasDebugBuild reports whether [Prepared.DebugBuild] is supported. It is supported on Linux, for C,
@@ -64,7 +65,8 @@ func (p Prepared) DebugBuild(ctx context.Context, r runner.Runner, out string) (
 	for _, command := range p.diagnostics().DebugBuild {
 		_, err := p.build.buildInto(ctx, r, out, command)
 		if failed := (*CompileError)(nil); errors.As(err, &failed) && strings.Contains(string(failed.Output), "libclang_rt") {
-			// Clang links a runtime that is not needed and may not be installed. Gcc rejects this flag.
+			// Clang links its sanitizer runtime, libclang_rt, which this build does not need and which may not be
+			// installed. The flag that omits the runtime is added only on this retry, because gcc rejects it.
 			_, err = p.build.buildInto(ctx, r, out, command+" -fno-sanitize-link-runtime")
 		}
 		if err != nil {
@@ -96,7 +98,7 @@ func (p Prepared) Warnings(ctx context.Context, r runner.Runner, out string) ([]
 	}
 	built, err := p.build.buildInto(ctx, r, out, d.WarningBuild)
 	if failed := (*CompileError)(nil); errors.As(err, &failed) {
-		built.Output = failed.Output // it may have warned before it failed
+		built.Output = failed.Output // the compiler may have printed warnings before it failed
 	}
 	return d.Warnings.Find(string(built.Output)), err
 }

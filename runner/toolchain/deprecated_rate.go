@@ -35,9 +35,9 @@ const (
 // rated.
 const maxRated = 9
 
-// bestRated calls rate with the indexes up to count. It returns the first index with the highest rating,
-// or -1 if all are rated [Unrelated]. A *CompileError or *UsageError rules out one program, and any other
-// error ends the search.
+// bestRated rates the candidates 0 to count-1, but at most maxRated of them, by calling rate with each index. It returns
+// the first index with the highest rating, or -1 if all are rated [Unrelated]. A *CompileError or *UsageError from rate
+// only rules out that candidate; any other error is returned at once.
 func bestRated(count int, rate func(int) (Rating, error)) (int, error) {
 	best, bestRating := -1, Unrelated
 	for i := range min(count, maxRated) {
@@ -52,9 +52,10 @@ func bestRated(count int, rate func(int) (Rating, error)) (int, error) {
 	return best, nil
 }
 
-// prepareBestProgram prepares the program of a folder that has the highest rating. It prepares the first
-// one if all are rated [Unrelated], or if the default program does not compile. The student should then
-// see that compile error, rather than a grade for what may be an older version of the solution.
+// prepareBestProgram prepares the program of a folder to which Options.Rate gives the highest rating. It prepares the
+// first program of the folder instead if all are rated [Unrelated], or if the default program (see [Program]) does not
+// compile. In the latter case the student should see the compile error, rather than a grade for what may be an older
+// version of the solution.
 func prepareBestProgram(ctx context.Context, r runner.Runner, submission Submission, options Options) (Prepared, error) {
 	var found []Program
 	if folder, err := filepath.Abs(submission.Path); err == nil && submission.Program == nil && fileinfo.IsFolder(submission.Path) {
@@ -107,7 +108,8 @@ func prepareBestProduct(ctx context.Context, r runner.Runner, submission Submiss
 	switch {
 	case err != nil:
 		compiled.err = err
-	// Take the best product or, if none was rated well, the default one, if there is any.
+	// Take the product with the highest rating. If all were rated Unrelated, take the first product, provided that it has
+	// a usual name such as main.
 	case len(products) > 0 && (best >= 0 || compiled.products.noDefault == nil):
 		return compiled.prepareOrClose(ctx, products[max(best, 0)])
 	}

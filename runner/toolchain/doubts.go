@@ -16,10 +16,16 @@ import (
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
-// This file settles a doubt about which files make up a program or, if it cannot, reports the doubt.
+// This file handles submissions in which it is unclear which files make up the program: CMake projects, packages with both
+// JavaScript and TypeScript sources, and C or C++ programs with several versions of a file. If the question cannot be
+// settled, the result gets a doubt, a sentence in Prepared.Duplicates that warns that the wrong files may have been
+// graded.
 
-// withCMake lets CMake build the project around a main file, if the build without CMake has failed or is in doubt. It returns
-// that first build if CMake is missing or fails. The project must be in the folder root, unless root is "".
+// withCMake decides whether a C or C++ program in a CMake project must be built again, this time by CMake, and returns the
+// build to use. The argument first is the direct build, in which isrgrade called the compiler itself. CMake is tried if
+// that build failed, if another file could replace one that it used, or if the project may define macros. If CMake is
+// missing or fails too, withCMake usually returns first, with a warning that CMakeLists.txt was not applied. The project
+// is looked for in the folders above the file main, but no higher than root, unless root is "".
 func (p *preparer) withCMake(ctx context.Context, submission Submission, main, root string, first Compiled) Compiled {
 	project, found := recipe.CMakeProject(main, root)
 	failed := build.Rejection(first.err)
@@ -27,7 +33,9 @@ func (p *preparer) withCMake(ctx context.Context, submission Submission, main, r
 		return first
 	}
 	lacksNDEBUG := !p.isRelease && recipe.MayNeedNDEBUG(project)
-	if lacksNDEBUG && recipe.IsPlainRelease(project) { // a direct build can be edited in the search for the line
+	// A simple release build needs no CMake: compile it directly again, with NDEBUG defined. That is preferable, because
+	// the search for the faulty line can edit and rebuild only a program that was compiled directly.
+	if lacksNDEBUG && recipe.IsPlainRelease(project) {
 		_ = first.Close() // if this fails, a later build removes the leftover files
 		release := *p
 		release.isRelease = true
@@ -40,8 +48,8 @@ func (p *preparer) withCMake(ctx context.Context, submission Submission, main, r
 	second := p.buildByCMake(ctx, submission, cmp.Or(root, project), project, main)
 	problem, _ := errors.AsType[*CompileError](second.err)
 	usage, _ := errors.AsType[*failure.UsageError](second.err)
-	// If the sources compile in neither build, the errors of the student's own build are the ones to show. So they are if a header
-	// is missing, which CMake may have been meant to generate.
+	// If both builds fail, show CMake's errors in two cases. If CMake got as far as compiling, its errors are those that
+	// the student sees too. If the direct build missed a header, CMake may have been meant to generate that header.
 	hasBetterErrors := failed != nil && !first.inputs.isDeclared && problem != nil && (slices.Contains(problem.Command, "--build") || missingHeader.Match(failed.Output))
 	reason := "CMake could not build the project"
 	switch {
@@ -53,7 +61,9 @@ func (p *preparer) withCMake(ctx context.Context, submission Submission, main, r
 	case usage != nil && usage.Machine:
 		reason = "CMake is not installed"
 	}
-	if failed != nil && first.inputs.isDeclared && !setsDefinitions { // CMake would compile the same sources
+	// The direct build failed with the very sources that CMakeLists.txt names, so CMake would do no better, and no warning
+	// is needed.
+	if failed != nil && first.inputs.isDeclared && !setsDefinitions {
 		return first
 	}
 	doubt, advice := "CMakeLists.txt was not applied, because "+reason, "It may choose other sources or define macros."
@@ -69,8 +79,9 @@ func (p *preparer) withCMake(ctx context.Context, submission Submission, main, r
 
 var missingHeader = regexp.MustCompile(`fatal error: .*(?:No such file|file not found)`)
 
-// buildByCMake builds a project as it is, or else with the installed version of CMake as its minimum. An IDE writes its own version there,
-// which is often newer.
+// buildByCMake builds a project with CMake. If the project requires a newer CMake than the installed one, it tries again
+// with that requirement lowered in the copy. An IDE writes its own version of CMake into cmake_minimum_required, and that
+// version is often newer than this machine's.
 func (p *preparer) buildByCMake(ctx context.Context, submission Submission, root, project, main string) Compiled {
 	built := p.copyAndBuild(ctx, submission, recipe.ByCMake(root, project, main, ""))
 	if failed := build.Rejection(built.err); failed != nil && recipe.TooOldCMake(failed.Output) != "" {
@@ -81,8 +92,9 @@ func (p *preparer) buildByCMake(ctx context.Context, submission Submission, root
 
 const removeOne = "Remove the one that you do not mean."
 
-// chooseScript prefers the TypeScript sources of a package, because the JavaScript from tsc may be stale. It also returns a
-// doubt and advice if the program in the other language may be the one that is meant.
+// chooseScript chooses between the JavaScript and the TypeScript version of a Node.js program. It prefers TypeScript if
+// this machine can run it, because the JavaScript that tsc generated may be out of date. If the student may have meant the
+// file that was not chosen, it also returns a warning (doubt) and advice on what to do.
 func (p *preparer) chooseScript(ctx context.Context, w workspace.Dir, r recipe.Recipe) (chosen recipe.Recipe, doubt, advice string) {
 	runsTypeScript := func() bool {
 		_, err := p.tools.finder.Resolve(ctx, "", "", lang.TypeScript().Needs)
@@ -105,7 +117,8 @@ func (p *preparer) chooseScript(ctx context.Context, w workspace.Dir, r recipe.R
 	return r, "", ""
 }
 
-// addRivals records the modules and headers that could replace those of the program. A backup raises no doubt.
+// addRivals warns of C or C++ sources and headers that the build left out, although they could replace a file that it
+// used. Files that are named like a backup or a test cause no warning, but still set p.hasRivals.
 func (p *Prepared) addRivals(rivals []recipe.Rival) {
 	const maxNamed = 3
 	p.hasRivals = len(rivals) > 0

@@ -23,9 +23,9 @@ import (
 // This file supports the search for a faulty line. That search makes small edits to a copy of the program,
 // such as changing < to <=, rebuilds it, and sees whether it then passes.
 
-// EditableSources returns the syntax of the program's language, which has the patterns for such edits, and the
-// source files to edit, relative to p.Folder and with the main file first. The syntax is nil if the language
-// has no patterns, or if the program has a build tool of its own, such as make.
+// EditableSources returns what the search for a faulty line needs: the syntax of the program's language, which has the
+// patterns for small edits, and the source files to edit, relative to p.Folder and with the main file first. The syntax is
+// nil if the language has no such patterns, or if the program has a build tool of its own, such as make.
 func (p Prepared) EditableSources() (*sourceedit.Syntax, []string) {
 	syntax := p.diagnostics().EditSyntax
 	if syntax == nil {
@@ -46,13 +46,16 @@ func (p Prepared) EditableSources() (*sourceedit.Syntax, []string) {
 	return syntax, files
 }
 
-// UsedSources returns the text of every source that is or may be a part of the program, by its name relative to
-// p.Folder. Unlike [Prepared.EditableSources], it includes libraries and leaves out tests. It reports false if a
-// source cannot be read in full.
+// UsedSources returns the text of every source that is or may be a part of the program, by its name relative to p.Folder.
+// Without a sandbox, the search for a faulty line first checks these texts for code that may be unsafe to edit and run.
+// Unlike [Prepared.EditableSources], UsedSources includes libraries and leaves out tests. It reports false if a source is
+// too large to be read in full.
 func (p Prepared) UsedSources() (map[string]string, bool) {
 	w, r := p.build.dir, p.build.recipe
 	files := r.SourcePaths(w)
-	if fileinfo.IsFolder(files[0]) { // a package of a Go module, which can import only what the allowlist has
+	// For a Go module, the recipe names the folder of the main package. The module's other packages need not be read,
+	// because the caller's safety check rejects every import that is not on its allowlist.
+	if fileinfo.IsFolder(files[0]) {
 		files = fileinfo.FilesBelow(files[0], !fileinfo.Recursive, func(name string) bool { return !strings.HasSuffix(name, "_test.go") })
 	}
 	headers, _ := refs.Headers(w.Src, r.SourcePaths(w))
@@ -62,7 +65,7 @@ func (p Prepared) UsedSources() (map[string]string, bool) {
 	texts := map[string]string{}
 	for _, file := range append(files, headers...) {
 		if !r.Language.MatchesFile(file) && !(r.Language.HasHeaders() && lang.OfSource(file).HasHeaders()) {
-			continue // data
+			continue // a data file, not source code
 		}
 		text := fileinfo.TextOf(file)
 		if len(text) >= fileinfo.MaxSourceText {
@@ -73,14 +76,15 @@ func (p Prepared) UsedSources() (map[string]string, bool) {
 	return texts, true
 }
 
-// A Copy is a copy of a program, whose sources can be replaced. It is for one goroutine at a time.
+// A Copy is a copy of a program in a build folder of its own, in which the search for a faulty line can replace sources
+// and rebuild. It is not safe for concurrent use.
 type Copy struct {
 	Spec   runner.Spec // how to run the latest build
 	Launch driver.Launch
 	buildState
 }
 
-// Copy copies the program into a new build folder. The program must have sources to edit.
+// Copy copies the program into a new build folder. Call it only if [Prepared.EditableSources] returns a syntax.
 func (p Prepared) Copy(ctx context.Context) (*Copy, error) {
 	old := p.build.dir
 	w, err := p.build.preparer.NewDir(ctx)
@@ -91,7 +95,8 @@ func (p Prepared) Copy(ctx context.Context) (*Copy, error) {
 		return nil, errors.Join(publicError(err), w.Temp.Remove())
 	}
 	if _, err := os.Stat(filepath.Join(old.Src, "node_modules")); err == nil {
-		// If this fails, a copy that imports an npm package fails every case, so the search just finds no fix.
+		// If the link cannot be created, a copy that imports an npm package fails every case. The only effect is that the
+		// search for a faulty line finds no fix.
 		_ = os.Symlink(filepath.Join(old.Src, "node_modules"), filepath.Join(w.Src, "node_modules"))
 	}
 	relocate := func(words []string) []string {
@@ -130,7 +135,7 @@ func (c *Copy) Build(ctx context.Context, r runner.Runner, files map[string]stri
 	return publicError(err)
 }
 
-// Optimizes reports whether the usual build optimizes, so that a quick build would be faster.
+// Optimizes reports whether the program's usual build optimizes, so that [Copy.Build] is faster when quick is set.
 func (c *Copy) Optimizes() bool { return c.recipe.Language.Diagnostics.QuickBuildReplacements != nil }
 
 // Close removes the copy.

@@ -32,7 +32,8 @@ func manualCommands(w workspace.Dir, r recipe.Recipe, spec runner.Spec, args []s
 	var sources []string
 	for _, source := range r.Sources {
 		original := filepath.Join(folder, source)
-		if !fileinfo.IsFile(original) { // the source is a Go package, or its copy was renamed
+		// There is no such original file if the source is a Go package, or if its copy was renamed for the compiler.
+		if !fileinfo.IsFile(original) {
 			return ShellCommands{}
 		}
 		sources = append(sources, fileinfo.AsArgument(original))

@@ -23,8 +23,9 @@ import (
 // preparer holds the settings of one call of [Compile].
 type preparer struct {
 	build.Builder
-	tools     *Tools
-	isRelease bool // C and C++ are compiled as in a release build of CMake
+	tools *Tools
+	// isRelease makes C and C++ compile with NDEBUG defined, as they do in a release build of CMake.
+	isRelease bool
 }
 
 // Prepare copies and compiles a submission, using r for the build, and returns how to run it.
@@ -92,7 +93,9 @@ func (p *preparer) compilePath(ctx context.Context, submission Submission) Compi
 	}
 	if !info.IsDir() {
 		compiled := p.compileFile(ctx, submission, absolute)
-		if !p.Local { // the files around it are not part of the submission
+		// When a student's single file is graded, the files around it, such as CMakeLists.txt, are not part of the
+		// submission.
+		if !p.Local {
 			return compiled
 		}
 		return p.withCMake(ctx, submission, absolute, "", compiled)
@@ -110,7 +113,8 @@ func (p *preparer) compilePath(ctx context.Context, submission Submission) Compi
 			return programs.Program(*submission.Program).CopyTo(w, submission.Path, programs.SourceChoice{})
 		}
 	case isCourse:
-		if entry, ok := course.EntryBesideManifest(courseFolder); ok && p.Local { // treat the folder as its main file
+		// In the user's own course folder, compile the entry point as if the user had named that file.
+		if entry, ok := course.EntryBesideManifest(courseFolder); ok && p.Local {
 			submission.Path = entry
 			return p.compilePath(ctx, submission)
 		}
@@ -152,14 +156,17 @@ func (p *preparer) compileFile(ctx context.Context, submission Submission, file 
 	return compiled
 }
 
-// copyAndBuild builds one program in a new build folder, which it removes after an error.
+// copyAndBuild creates a build folder, calls copyTo to copy a program into it, and builds that program. It removes the
+// folder if a step fails.
 func (p *preparer) copyAndBuild(ctx context.Context, submission Submission, copyTo recipe.CopyFunc) Compiled {
 	w, err := p.NewDir(ctx)
 	if err != nil {
 		return Compiled{err: err}
 	}
 	r, digest, err := copyTo(&w)
-	if program := submission.Program; err == nil && program != nil && !program.Prebuilt { // it must not use binaries that were handed in
+	// Remove the output of the student's earlier builds from the copy, so that the program is built from its current
+	// sources.
+	if program := submission.Program; err == nil && program != nil && !program.Prebuilt {
 		err = programs.RemoveBuildOutput(w.Src)
 	}
 	c := Compiled{submission: submission, inputs: inputsOf(w, r)}
@@ -204,7 +211,9 @@ func (p *preparer) buildCopy(ctx context.Context, w workspace.Dir, r recipe.Reci
 		c.common.Main, c.common.Unused = r.Sources[0], r.UnusedSources
 	}
 	c.build, err = p.build(ctx, w, r, c.submission.Path, &c.common)
-	if build.Rejection(err) != nil { // only now, because "string.h" may mean the system's header and not String.h
+	// If the build failed, correct the #include lines that work only on Windows or macOS, and build again. This is not
+	// done before the first build, because "string.h" may mean the system's header and not the student's String.h.
+	if build.Rejection(err) != nil {
 		if corrected, _ := r.CorrectIncludes(w); len(corrected) > 0 {
 			r, c.common.Notes = r.WithHeaders(&w), append(notes, corrected...)
 			c.build, err = p.build(ctx, w, r, c.submission.Path, &c.common)
@@ -221,7 +230,8 @@ func (p *preparer) buildCopy(ctx context.Context, w workspace.Dir, r recipe.Reci
 	return err
 }
 
-// build compiles the program in w, and adds the statistics and the risks of that to prepared.
+// build compiles the program in the build folder w. It stores in prepared the build's statistics, and the reasons that it
+// found why the course "Build Kafka" may reject the program.
 func (p *preparer) build(ctx context.Context, w workspace.Dir, r recipe.Recipe, subject string, prepared *Prepared) (*buildState, error) {
 	built, err := p.Build(ctx, w, r, subject)
 	prepared.Build, prepared.Risks = Build(built.Stats), built.Risks

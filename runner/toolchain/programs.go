@@ -9,11 +9,12 @@ import (
 )
 
 // Program is one of the programs in a folder. Its field Name is the main file or the project's manifest, as a
-// slash-separated path relative to the folder. The other fields say what speaks for and against it:
+// slash-separated path relative to the folder. The other fields show how likely it is to be the solution:
 //
 //   - Default is set for the program that [Prepare] chooses by file names and manifests alone.
 //   - Minor is set for a file that is probably a test, a module or a part of a project.
-//   - Own is set for a project, and for a source named main or leader, at the top of the folder.
+//   - Own is set for what is probably the student's own solution: a project, or a source named main or leader, at the
+//     top of the folder.
 //   - TestOrBackup is set if the path says that it is a test, a copy or build output.
 //   - Prebuilt is set for a binary, and for a program that may use the binaries and object files in its folder.
 type Program programs.Program
@@ -22,8 +23,9 @@ type Program programs.Program
 // it is a program. It runs nothing.
 func Programs(folder string) []Program { return convert[Program](programs.Find(folder)) }
 
-// Fallbacks lists what else could be run in a folder, besides the programs that [Programs] has found: backups such as
-// leader.c.bak, other executable files, and versions that use the output of an earlier build. All are marked Minor.
+// Fallbacks lists what else could be run in a folder, besides found, the result of [Programs]: backups such as
+// leader.c.bak, other executable files, and variants of the programs that may use the output of an earlier build
+// (Prebuilt). All are marked Minor, that is, unlikely to be the solution.
 func Fallbacks(folder string, found []Program) []Program {
 	return convert[Program](programs.Fallbacks(folder, convert[programs.Program](found)))
 }
@@ -44,8 +46,8 @@ func (p Program) Compare(other Program) int {
 // HasMainName reports whether p is a project, or has a usual name for a main file, such as main.py.
 func (p Program) HasMainName() bool { return programs.Program(p).HasMainName() }
 
-// Paths returns the files and folders that make up a program that [Programs] has found in folder. They are a
-// project's folder, or a main file and what it uses.
+// Paths returns the files and folders that make up a program that [Programs] has found in folder. For a project, that is
+// the project's folder. Otherwise it is the main file and the files that it uses.
 func (p Program) Paths(folder string) []string { return programs.Program(p).Paths(folder) }
 
 // Sources lists a folder's source files, for reports that must point to a file. The names are

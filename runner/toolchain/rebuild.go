@@ -16,9 +16,11 @@ import (
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
-// rebuild tries other sets of sources for a program whose first build has failed. In C and C++ it begins with the
-// modules and headers of all folders, and then adds those in the other of the two languages. Then it builds the main file with the sources that it uses, twice without those
-// that the compiler rejects, and at last alone. If all fail, it returns the build with the most sources.
+// rebuild retries a failed build with other sets of sources, because isrgrade may have guessed wrongly which files belong
+// to the program. For C and C++, it first adds the modules (sources without a main function) of all folders. If the linker
+// then still lacks a definition, it also looks for modules in the other of the two languages. After that, in any language,
+// it leaves sources out; see buildWithFewerSources. If every attempt fails, it returns the failed build with the most
+// sources.
 func (p *preparer) rebuild(ctx context.Context, submission Submission, failed Compiled) Compiled {
 	program := programs.Program{Name: submission.Program.Name}
 	if main := path.Join(path.Dir(program.Name), "main.go"); path.Base(program.Name) == "go.mod" && fileinfo.IsFile(filepath.Join(submission.Path, main)) {
@@ -28,7 +30,9 @@ func (p *preparer) rebuild(ctx context.Context, submission Submission, failed Co
 	if !l.CompileTogether || build.Rejection(failed.err) == nil || failed.inputs == nil {
 		return failed
 	}
-	if failed.inputs.isDeclared && !build.LacksDefinition(failed.err) { // the errors are those of the student's own build
+	// If CMakeLists.txt names the sources, the student's own build has the same errors, so they are reported as they are.
+	// Only a missing definition is worth a retry.
+	if failed.inputs.isDeclared && !build.LacksDefinition(failed.err) {
 		return failed
 	}
 	builds := []Compiled{failed}
@@ -53,7 +57,9 @@ func (p *preparer) rebuild(ctx context.Context, submission Submission, failed Co
 		if build.Rejection(mixed.err) == nil {
 			return mixed
 		}
-		if !build.LacksDefinition(mixed.err) || len(mixed.inputs.sources) > len(failed.inputs.sources) { // it has a module in the other language
+		// Report the errors of the mixed build if it found a module in the other language, which shows in different errors
+		// or in more sources.
+		if !build.LacksDefinition(mixed.err) || len(mixed.inputs.sources) > len(failed.inputs.sources) {
 			failed = mixed
 		}
 	}
@@ -63,7 +69,9 @@ func (p *preparer) rebuild(ctx context.Context, submission Submission, failed Co
 	return failed
 }
 
-// buildWithFewerSources leaves out the sources that the compiler rejects, and reports whether a build then succeeds.
+// buildWithFewerSources calls try to build the file main with the sources that it uses. After each failure it leaves out
+// the sources that the compiler's errors name, and in the last round it builds main alone. It gives up if the errors are
+// in code that the program needs. It reports whether a build succeeded.
 func buildWithFewerSources(try func(programs.SourceChoice) Compiled, main string) (Compiled, bool) {
 	const maxRebuilds = 4
 	var choose programs.SourceChoice
@@ -91,11 +99,11 @@ func buildWithFewerSources(try func(programs.SourceChoice) Compiled, main string
 	return Compiled{}, false
 }
 
-// buildInputs is what a compiler was given.
+// buildInputs records the sources and flags that the compiler was given in one attempt to build a program.
 type buildInputs struct {
-	folder         string   // where it ran, relative to the submission
-	sources, flags []string // relative to that folder
-	isDeclared     bool     // the project names the sources
+	folder         string   // the compiler's working directory, relative to the submission
+	sources, flags []string // the sources and the flags for include folders; their paths are relative to folder
+	isDeclared     bool     // set if the sources are those that CMakeLists.txt names
 }
 
 func (a buildInputs) equals(b buildInputs) bool {
@@ -103,7 +111,8 @@ func (a buildInputs) equals(b buildInputs) bool {
 	return a.folder == b.folder && slices.Equal(a.flags, b.flags) && slices.Equal(sorted(a.sources), sorted(b.sources))
 }
 
-// notesAfter returns a note on the sources that a failed build had and a does not, if there are any.
+// notesAfter returns a note for the student that names the sources which the failed build had, and which the successful
+// build with the inputs a left out. It returns nil if none was left out.
 func (a buildInputs) notesAfter(failed buildInputs) []string {
 	leftOut := slices.DeleteFunc(slices.Clone(failed.sources), func(name string) bool {
 		return slices.Contains(a.sources, fileinfo.Relative(a.folder, path.Join(failed.folder, name)))
@@ -118,7 +127,9 @@ func (a buildInputs) notesAfter(failed buildInputs) []string {
 	return []string{fmt.Sprintf("The sources do not build together. The program was built from %s only, and %s %s not used.", strings.Join(a.sources, ", "), strings.Join(leftOut, ", "), verb)}
 }
 
-// inputsOf returns nil for the program of a course folder, which must build as it does in the course.
+// inputsOf returns the compiler's inputs for the recipe r in the build folder w. It returns nil for the program in a
+// folder of the course "Build Kafka", which must be built as the course builds it, and so is never retried with other
+// sources.
 func inputsOf(w workspace.Dir, r recipe.Recipe) *buildInputs {
 	if r.IsCourseEntryPoint {
 		return nil
@@ -126,7 +137,8 @@ func inputsOf(w workspace.Dir, r recipe.Recipe) *buildInputs {
 	return &buildInputs{fileinfo.Relative(w.Src, w.ProgramDir), r.Sources, r.IncludeFlags("."), r.IsDeclared}
 }
 
-// buildUnlessTried is like copyAndBuild, but repeats the error of an earlier build that had the same inputs.
+// buildUnlessTried is like copyAndBuild, but does not run the compiler if one of the earlier builds had the same sources
+// and flags. It then returns the error of that earlier build.
 func (p *preparer) buildUnlessTried(ctx context.Context, submission Submission, earlier []Compiled, copyTo recipe.CopyFunc) Compiled {
 	at := -1
 	compiled := p.copyAndBuild(ctx, submission, func(w *workspace.Dir) (recipe.Recipe, string, error) {
@@ -143,7 +155,8 @@ func (p *preparer) buildUnlessTried(ctx context.Context, submission Submission, 
 	return compiled
 }
 
-// recordUnusedSources adds to the error of a build that failed to link the sources of the folder that it left out.
+// recordUnusedSources improves the error of a build whose linker lacked a definition. It stores in CompileError.Unused the
+// C and C++ sources of folder that the build left out, since one of them may have the definition.
 func (c Compiled) recordUnusedSources(folder string) {
 	problem := build.Rejection(c.err)
 	if problem == nil || c.inputs == nil || len(c.inputs.sources) == 0 || !build.LacksDefinition(c.err) {

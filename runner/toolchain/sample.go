@@ -18,8 +18,8 @@ import (
 	"isrgrade/runner/toolchain/internal/recipe"
 )
 
-// This file tells a broken machine from a broken program. It builds and runs a sample, a small program that
-// is known to work.
+// This file finds out whether a failure is the fault of the machine or of the student's program. To do so, it builds and
+// runs a sample, a small program that is known to work.
 
 // SmokeTest builds and runs a small sample program in the named language, as it would a submission,
 // and returns an error if that fails. It returns nil for a name that Tools.Survey reports but that is
@@ -36,8 +36,8 @@ func (p Prepared) CheckMachine(ctx context.Context, r runner.Runner, options Opt
 	return checkMachine(ctx, r, p.languages, options, limits)
 }
 
-// CheckMachine is like [Prepared.CheckMachine] for a program that is not prepared. It goes by the
-// program's name.
+// CheckMachine is like [Prepared.CheckMachine] for a program that has not been built. It infers the language from the
+// program's file name, and returns nil if that name has no known language.
 func (p Program) CheckMachine(ctx context.Context, r runner.Runner, options Options, limits runner.Limits) error {
 	l, known := lang.OfFile(p.Name)
 	if strings.HasSuffix(strings.ToLower(p.Name), "makefile") {
@@ -53,7 +53,8 @@ func checkMachine(ctx context.Context, r runner.Runner, languages []string, opti
 	// Give the sample at least the default time limits. Otherwise a submission could overload the
 	// machine until the sample times out, and its own failure would be blamed on the machine.
 	defaults := runner.DefaultLimits()
-	limits.CPU, limits.Wall, limits.Patience = max(limits.CPU, defaults.CPU), max(limits.Wall, defaults.Wall), 0 // no shortened first attempt
+	// Patience is set to 0, so that even the first attempt gets the full time.
+	limits.CPU, limits.Wall, limits.Patience = max(limits.CPU, defaults.CPU), max(limits.Wall, defaults.Wall), 0
 	for _, name := range languages {
 		var err error
 		switch {
@@ -64,8 +65,9 @@ func checkMachine(ctx context.Context, r runner.Runner, languages []string, opti
 		default:
 			err = runSample(ctx, r, name, options, limits)
 		}
-		// A *UsageError means that a tool is not installed, or that the sample Makefile built nothing, as
-		// it should. A Makefile may not actually compile every language that has sources in its folder.
+		// A *UsageError does not show that the machine is broken. The sample Makefile always causes one, because it builds
+		// no executable. It may also mean that a compiler is not installed, and a student's Makefile need not use the
+		// compiler of every language that has sources in its folder.
 		if err != nil && !errors.As(err, new(*UsageError)) {
 			return err
 		}
@@ -73,13 +75,14 @@ func checkMachine(ctx context.Context, r runner.Runner, languages []string, opti
 	return checkSpace(options.BuildRoot)
 }
 
-// checkShell replaces the sample for a script or an executable. It reports a machine that kills,
-// stops or cannot start even the shell. The program's own runs report any other error of the runner.
+// checkShell checks the machine for a script or an executable, for which there is no sample program. It runs an empty
+// shell command, and returns a *MachineError if even that cannot start, is killed or reaches a limit. It ignores other
+// errors of the runner, because the runs of the student's program report them.
 func checkShell(ctx context.Context, r runner.Runner, limits runner.Limits) error {
 	if runtime.GOOS == "windows" {
 		return nil
 	}
-	const name, cannotExecute = "the shell", 126 // exit codes from 126 up mean that it could not start
+	const name, cannotExecute = "the shell", 126 // an exit code of 126 or more means that the shell could not start
 	o, err := r.Run(ctx, runner.Spec{Argv: []string{"/bin/sh", "-c", ":"}}, nil, limits)
 	switch {
 	case errors.As(err, new(*runner.StartError)):
@@ -90,10 +93,12 @@ func checkShell(ctx context.Context, r runner.Runner, limits runner.Limits) erro
 	return ctx.Err()
 }
 
-// minFreeSpace is the space that the build of an ordinary submission may need. A sample needs far less.
+// minFreeSpace is the disk space, in bytes, that the build of an ordinary submission may need. It is checked separately,
+// because the sample program needs far less and so may build on a nearly full disk.
 const minFreeSpace = 8 << 20
 
-// checkSpace writes a file where builds are made. Unlike the file system's figures, that respects quotas.
+// checkSpace returns a *MachineError unless a file of minFreeSpace bytes can be written where build folders are made. It
+// writes a real file, because the free space that the file system reports ignores quotas.
 func checkSpace(buildRoot string) error {
 	folder, err := NewTempFolder(buildRoot, "space")
 	if err == nil {

@@ -18,7 +18,7 @@ type Finding struct {
 	Found    bool
 	Tools    []FoundTool // in the order of use
 	Missing  string      // what is missing and what to do; empty when Found
-	Note     string      // what does not work with these tools, if anything
+	Note     string      // why this version of the runtime cannot be reused for many runs; usually empty
 }
 
 // FoundTool is a compiler or interpreter: its Name, its real Path, and the first line of its Version.
@@ -47,7 +47,8 @@ func (t *Tools) Survey(ctx context.Context, cache *VersionCache) ([]Finding, err
 		lang.Language{Name: recipe.CMakeName, Needs: []installed.Need{lang.CMakeNeed()}})
 	findings := make([]Finding, len(rows))
 	group, ctx := errgroup.WithContext(ctx)
-	for i, l := range rows { // in parallel, because each search mostly waits for a tool to run
+	// Look for the languages' tools in parallel, because each lookup mostly waits for a tool to run.
+	for i, l := range rows {
 		group.Go(func() (err error) {
 			findings[i], err = t.survey(ctx, cache, l)
 			return err

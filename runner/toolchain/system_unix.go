@@ -7,7 +7,7 @@ import (
 	"isrgrade/runner/toolchain/internal/fileinfo"
 )
 
-// forThisSystem adapts commands to the user's shell; they are written for Unix.
+// forThisSystem adapts the commands to the user's shell. They are written for Unix, so nothing changes here.
 func (c ShellCommands) forThisSystem(*Tools) ShellCommands { return c }
 
 // withLinksTo wraps spec in a shell command that creates links to targets in the program's working

@@ -7,8 +7,8 @@ import (
 	"isrgrade/runner"
 )
 
-// forThisSystem adapts commands to the user's shell. PowerShell and Git Bash both take
-// forward slashes.
+// forThisSystem adapts the commands, which are written for Unix, to Windows. It uses the Windows names of the tools, and
+// writes paths with forward slashes, which both PowerShell and Git Bash accept.
 func (c ShellCommands) forThisSystem(tools *Tools) ShellCommands {
 	names := map[string]string{"python3": "python", "cc": "gcc", "c++": "g++"}
 	if len(tools.finder.OnPath("py")) > 0 { // prefer py: python may only open the Microsoft Store

@@ -2,7 +2,8 @@
 // command) into a runner.Spec. It detects the language, copies the sources and compiles them once.
 //
 // A caller takes three steps. [Programs] finds the programs in a folder, [Program.Compare] orders them for the caller's
-// choice, and [Prepare] builds the chosen one. Each job has an internal package, and each of these imports only later ones:
+// choice, and [Prepare] builds the chosen one. The work is done by these internal packages, none of which imports one
+// that is listed above it:
 //
 //	programs   finds and ranks the programs of a folder
 //	course     has the rules and risks of a folder of the course "Build Kafka"
@@ -10,16 +11,16 @@
 //	recipe     recognizes a program, and prepares its copy
 //	lang       has the table of languages
 //
-// Students' code and compilers always run confined, through a runner.Runner. The machine's own tools
-// are also run outside the sandbox, but only to learn where they are installed (see [Tools]). A file
-// such as .python-version may select a tool's version only if the submission is the user's own.
+// Students' code and compilers always run confined, through a runner.Runner. The machine's own tools are also run outside
+// the sandbox, but only to ask about the tool itself, such as its location and version (see [Tools]). A file such as
+// .python-version may select a tool's version only if the submission is the user's own.
 //
 // The package guarantees that:
 //   - nothing is written to the student's folder;
 //   - no link out of a submission is followed, and only files, folders and links are read;
 //   - a *CompileError is the program's fault, a *UsageError is the caller's (or a tool is missing),
 //     a *MachineError means that a tool is broken, and any other error is internal;
-//   - no decision depends on the text of an error message.
+//   - a caller can tell these errors apart by their type, without reading their text.
 package toolchain
 
 import (
@@ -71,8 +72,8 @@ type Options struct {
 	//
 	// Deprecated: Choose among [Programs] and [Compiled.Products] instead.
 	Rate func(context.Context, runner.Spec) (Rating, error)
-	// Progress, if not nil, is called when a slow one-time step begins. Calls that
-	// share Tools do not overlap.
+	// Progress, if not nil, is called with a message for the user when a slow one-time step begins, such as compiling Go's
+	// standard library. Builds that share the same Tools never call it concurrently.
 	Progress func(doing string)
 }
 
@@ -95,24 +96,26 @@ type Prepared struct {
 	// part of the program, such as other versions. Both are empty if there are no unused sources.
 	Main   string
 	Unused []string
-	// Source is the file that has the main class, relative to Root, if the program runs a class.
+	// Source is the source file that declares the main class, relative to Root. It is empty unless the program is started
+	// by the name of a class, as in Java.
 	Source string
-	// Duplicates has a sentence for each file that was used in place of another that could do its job, if nothing in the
-	// submission says which of the two counts, and for a build file that could not be applied. The score may then be that of
-	// the wrong program. Notes repeats each with advice.
+	// Duplicates holds warnings that the score may be that of the wrong program. It has a sentence for each file that was
+	// used although another file could take its place, if nothing in the submission says which of the two is meant. It
+	// also has a sentence if CMakeLists.txt could not be applied. Notes repeats each sentence with advice.
 	Duplicates []string
 	// Notes explain how the build differs from the one that the submission asks for.
 	Notes []string
-	// InCourse reports that the program is in a folder of the course "Build Kafka". Risks then lists what the
-	// course may reject in its files and its build. Both are also set with a *CompileError.
+	// InCourse reports that the program is in a folder of the course "Build Kafka". Risks then lists the reasons why the
+	// course may reject the program. Both fields are set even if Prepare returns a *CompileError.
 	InCourse bool
 	Risks    []Risk
 	Build    Build
 	// ByHand holds the commands that build and run the program without isrgrade.
 	ByHand ShellCommands
 
-	hasRivals bool        // another module or header, even a backup, could replace one of the program
-	languages []string    // the languages whose tools build and run it
+	// hasRivals is set if a C or C++ file that the build left out, even a backup, could replace a file that it used.
+	hasRivals bool
+	languages []string    // the languages whose tools build and run the program; CheckMachine tests each
 	build     *buildState // nil for a command
 }
 

@@ -16,8 +16,8 @@ import (
 // safe for concurrent use.
 type Tools struct {
 	finder         *installed.Finder
-	cleanedParents sync.Map   // the folders from which leftovers were removed
-	goCacheMu      sync.Mutex // held while Go's library is compiled, so that it is compiled once
+	cleanedParents sync.Map   // the set of folders that removeLeftovers has already cleaned
+	goCacheMu      sync.Mutex // held while Go's standard library is compiled, so that it is compiled once
 }
 
 // NewTools returns the tools on path, a list of folders as in the variable PATH.

@@ -15,9 +15,9 @@ import (
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
-// This file reads from a compiler's errors which sources are at fault.
+// This file parses the output of a failed build, to find out what kind of error it is and which sources caused it.
 
-// missingSymbol matches the message of a linker that lacks a definition.
+// missingSymbol matches the message that a linker prints when it finds no definition of a name.
 var missingSymbol = regexp.MustCompile(`undefined reference to|[Uu]ndefined symbol`)
 
 // LacksDefinition reports whether err says that the linker found no definition of a name.
@@ -25,7 +25,8 @@ func LacksDefinition(err error) bool {
 	return Rejection(err) != nil && missingSymbol.Match(Rejection(err).Output)
 }
 
-// Rejection returns err if it says that a compiler rejected a program, and not that it reached a limit.
+// Rejection returns the *CompileError in err if the compiler exited by itself, that is, if it rejected the program. It
+// returns nil for any other error, including that of a compiler that was killed or reached a limit.
 func Rejection(err error) *CompileError {
 	if failed, ok := errors.AsType[*CompileError](err); ok && failed.Outcome.Ending == runner.Exited {
 		return failed
@@ -33,10 +34,11 @@ func Rejection(err error) *CompileError {
 	return nil
 }
 
-// errorLine matches a line in which a compiler or a linker states an error. Indented lines only explain one.
+// errorLine matches a line in which a compiler or a linker states an error. It skips indented lines, which only explain
+// the error above them.
 var errorLine = regexp.MustCompile(`(?m)^(?:\S.*)?(?:\berror\b|undefined reference|multiple definition|\.go[:)]).*`)
 
-// Blamed returns the sources that the errors name.
+// Blamed returns those of the given sources whose names appear in the error lines of e's output.
 func Blamed(e *CompileError, sources []string) []string {
 	lines := strings.Join(errorLine.FindAllString(string(e.Output), -1), "\n")
 	return slices.DeleteFunc(slices.Clone(sources), func(name string) bool {
@@ -45,11 +47,14 @@ func Blamed(e *CompileError, sources []string) []string {
 	})
 }
 
-// clash matches the errors that arise only from building sources together.
+// clash matches the errors that depend on which sources are built together, such as a name that is defined twice or not at
+// all.
 var clash = regexp.MustCompile(`multiple definition|redeclared|already declared|duplicate|conflicting|already contains|found packages|undefined reference to|[Uu]ndefined symbol`)
 
-// IsInMainOrItsModule reports whether the errors are the student's to fix, whatever else is left out: they are in none of
-// the other sources, or in one whose header or class the file main names.
+// IsInMainOrItsModule reports whether the errors of e are in code that the program needs, so that leaving out sources
+// cannot help. The argument blamed lists the sources, apart from the file main, that the errors name. The result is true
+// if blamed is empty, or if main refers to the header or class of a blamed source. It is always false for errors such as a
+// duplicate or missing definition, which a different set of sources may cure.
 func IsInMainOrItsModule(e *CompileError, blamed []string, main string) bool {
 	text := fileinfo.TextOf(main)
 	isNamed := func(source string) bool {

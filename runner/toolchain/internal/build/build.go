@@ -1,5 +1,5 @@
-// Package build compiles the copy of a program in the sandbox, with the machine's tools, and describes how that failed.
-// It also caches Go's compiled standard library between builds.
+// Package build compiles the copy of a program in the sandbox, using the machine's tools, and describes the failure if the
+// program does not compile. It also caches Go's compiled standard library between builds.
 package build
 
 import (
@@ -28,11 +28,12 @@ import (
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
-// A Builder holds the settings of a build. toolchain.Options documents those of the same name.
+// A Builder holds the settings of a build. The fields from AllowRead on are documented at toolchain.Options.
 type Builder struct {
-	Runner        runner.Runner
-	Finder        *installed.Finder
-	GoLibraryLock *sync.Mutex // shared by all builders with the same tools
+	Runner runner.Runner
+	Finder *installed.Finder
+	// GoLibraryLock is held while Go's standard library is compiled. All builders with the same Finder share it.
+	GoLibraryLock *sync.Mutex
 
 	AllowRead            []string
 	BuildRoot, CacheRoot string
@@ -58,8 +59,8 @@ type Stats struct {
 	Output  []byte // warnings, as the compiler wrote them
 }
 
-// Build compiles the program that r describes in the build folder w, if its language has a build command. Errors name the
-// subject, the submission's path.
+// Build compiles the program that r describes in the build folder w, if its language has a build command. The argument
+// subject is the submission's path, for error messages.
 func (b Builder) Build(ctx context.Context, w workspace.Dir, r recipe.Recipe, subject string) (built Result, err error) {
 	tools, err := b.Finder.Resolve(ctx, subject, r.Language.Name, r.Language.Needs)
 	if err != nil {
@@ -152,8 +153,9 @@ func (b Builder) Compile(ctx context.Context, w workspace.Dir, r recipe.Recipe, 
 	return b.runBuild(ctx, w, r, tools, sharedCaches, b.buildLimits())
 }
 
-// compileMixed builds a program in C and C++. If that fails, it compiles every source as C++, as "g++ main.cpp log.c" does, and
-// as a header without extern "C" requires. The error is that of the first attempt.
+// compileMixed builds a program that has both C and C++ sources. It first compiles the C sources as C. If that build
+// fails, it compiles every source as C++, as "g++ main.cpp log.c" does; a program whose headers lack extern "C" links only
+// in that way. If both attempts fail, it returns the error of the first.
 func (b Builder) compileMixed(ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]installed.Tool) (stats Stats, err error) {
 	linked, err := b.withObjectsOfC(ctx, w, r, tools)
 	if err == nil {
@@ -171,8 +173,9 @@ func (b Builder) compileMixed(ctx context.Context, w workspace.Dir, r recipe.Rec
 	return Stats{}, err
 }
 
-// withObjectsOfC compiles the C sources of a program in C++, and returns the recipe that links their objects instead. One
-// command cannot do both, because Clang refuses a standard of C++ for a file in C.
+// withObjectsOfC compiles the C sources of a C++ program to object files, and returns a recipe that links those object
+// files in place of the C sources. A single command cannot compile both languages, because Clang rejects a flag such as
+// -std=gnu++20 for a C file.
 func (b Builder) withObjectsOfC(ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]installed.Tool) (recipe.Recipe, error) {
 	c, linked := r, r
 	linked.Sources = nil
@@ -193,7 +196,7 @@ func (b Builder) withObjectsOfC(ctx context.Context, w workspace.Dir, r recipe.R
 
 func (b Builder) goLibrary(compiler installed.Tool) goLibrary {
 	limits := DefaultLimits()
-	limits.Wall, limits.CPU = 10*time.Minute, 5*time.Minute // the library takes minutes on a busy machine
+	limits.Wall, limits.CPU = 10*time.Minute, 5*time.Minute // compiling Go's standard library takes minutes on a busy machine
 	return goLibrary{
 		Lock: b.GoLibraryLock, CacheRoot: b.CacheRoot, Compiler: compiler, Progress: b.Progress,
 		Build: func(ctx context.Context, w workspace.Dir, r recipe.Recipe, caches []string) error {
@@ -226,7 +229,9 @@ func (b Builder) runBuild(ctx context.Context, w workspace.Dir, r recipe.Recipe,
 	if err != nil {
 		return Stats{}, fmt.Errorf("building a program in %s: %w", r.Language.Name, err)
 	}
-	if spec.Dir != "" { // on Windows, no shell has redirected stdout to stderr
+	// The compiler's messages are read from Stderr. On Windows, no shell has redirected stdout to stderr (see
+	// commandInFolder), so join the two here.
+	if spec.Dir != "" {
 		outcome.Stderr = append(outcome.Stdout[max(0, int64(len(outcome.Stdout))-limits.Stderr):], outcome.Stderr...)
 	}
 	if outcome.Ending != runner.Exited || outcome.ExitCode != 0 {

@@ -45,11 +45,12 @@ var networkPhrases = []string{
 	"network is unreachable", "connection refused",
 }
 
-// microsoftFunction matches a function of Microsoft's C library where a compiler or linker quotes its name. The group is the name
-// without _s.
+// microsoftFunction matches the quoted name of a function that only Microsoft's C library has, such as 'scanf_s', in the
+// output of a compiler or linker. Group 1 is the name without the suffix _s.
 var microsoftFunction = regexp.MustCompile("['‘`\"]_?(v?[sf]?scanf|v?[sf]?n?printf|strn?cpy|strn?cat|strtok|strnlen|fopen|freopen|gets|memcpy|memmove|qsort)_s['’\"]")
 
-// Note returns a hint if the build failed for lack of a network, of Microsoft's library or perhaps of a source, or "".
+// Note returns a hint on why the build failed, or "". There are hints for a build that needs the network, for a call of a
+// function that only Microsoft's C library has, and for a source that the build left out. Remark is appended.
 func (e *CompileError) Note() string { return strings.TrimSpace(e.cause() + " " + e.Remark) }
 
 func (e *CompileError) cause() string {

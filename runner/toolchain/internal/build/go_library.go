@@ -44,7 +44,7 @@ type goLibrary struct {
 type goLayer struct {
 	packages []string // import paths, which must all exist in Go 1.18
 	notice   string   // the message that the user sees while the layer is compiled; may be empty
-	command  string   // if not empty, fills the cache in place of go build
+	command  string   // the command that fills the layer's cache, such as go vet; "" means go build
 }
 
 // goLayersOf returns the layers for the program in the folder src. The first holds the packages that
@@ -83,9 +83,9 @@ func (l goLayer) importingProgram() string {
 	return "package main\n\nimport _ \"" + strings.Join(l.packages, "\"\nimport _ \"") + "\"\n\nfunc main() {}\n"
 }
 
-// Seed links the shared caches into the build's cache, and returns the folders that the build must
-// be able to read. If they cannot be stored, the build still works but takes longer. For go vet, which
-// analyzes every imported package, a further layer caches the results of that analysis.
+// Seed links the shared caches of Go's compiled standard library into the build's private cache, and returns the folders
+// that the build must be able to read. If the shared caches cannot be created, the build still works but takes longer. For
+// go vet, which analyzes every imported package, a further layer caches the results of that analysis.
 func (g goLibrary) Seed(ctx context.Context, w workspace.Dir, l lang.Language) ([]string, error) {
 	root := workspace.CacheFolder(g.CacheRoot)
 	if root == "" {
@@ -98,7 +98,8 @@ func (g goLibrary) Seed(ctx context.Context, w workspace.Dir, l lang.Language) (
 		layers = append(layers, goLayer{packages: layers[0].packages, command: l.Build})
 	}
 	for _, layer := range layers {
-		// ProbeOutput has the compiler's version and location.
+		// The cache key includes ProbeOutput, which has the compiler's version and location, so each compiler gets its own
+		// caches.
 		key := sha256.Sum256([]byte(g.Compiler.ProbeOutput + strings.Join(lang.GoBuildEnv(), " ") + layer.importingProgram() + layer.command))
 		shared := filepath.Join(root, "go-"+hex.EncodeToString(key[:8]))
 		// Each later layer is compiled on top of the first layer only, so that its content does not

@@ -39,7 +39,8 @@ func shownPlaceholders(r recipe.Recipe, tools map[string]installed.Tool) map[str
 	return values
 }
 
-// Expand splits a command at spaces and replaces its placeholders.
+// Expand splits a command at spaces and replaces its placeholders with their values. The word {sources} becomes one
+// argument for each of the sources.
 func Expand(words string, values map[string]string, sources []string) []string {
 	var expanded []string
 	for _, word := range strings.Fields(words) {

@@ -27,7 +27,9 @@ func (b Builder) compileInAnyStandard(ctx context.Context, w workspace.Dir, r re
 	if len(s.Defaults) == 0 {
 		s.Defaults = []string{""}
 	}
-	var firstErr, err error // the first error of a standard that the compiler knows is the most useful
+	// If every standard fails, report the error of the first standard that the compiler supports. For an unsupported
+	// standard, the error is only about the flag.
+	var firstErr, err error
 	for _, standard := range s.Defaults {
 		if built.Stats, err = b.Compile(ctx, w, r.WithStandard(standard, noExtraFlags), tools); Rejection(err) == nil {
 			return r.WithStandard(standard, noExtraFlags), err
@@ -65,7 +67,9 @@ func (b Builder) compileForCourse(ctx context.Context, w workspace.Dir, r recipe
 		}
 		return newer, err
 	}
-	w.Out = w.Cache // write elsewhere, so as not to overwrite the program that was built
+	// The program built with the older standard. Check that the newer standard accepts it too, and write that output to
+	// another folder, so as not to overwrite the program.
+	w.Out = w.Cache
 	if _, err := b.Compile(ctx, w, r.WithStandard(s.HostedFlags[at], s.CheckOnlyFlag), tools); Rejection(err) != nil {
 		built.Risks = append(built.Risks, risk.Risk{ID: "hosted-standard", Text: "It does not build as " + s.HostedStandardName + ", which the hosted grader uses."})
 	}
@@ -78,7 +82,8 @@ func (b Builder) hasStandard(ctx context.Context, l lang.Language, tools map[str
 		return true
 	}
 	compiler := tools[l.CompilerRole()]
-	// The finder caches only Tool values, so the compiler stands for yes and the zero Tool for no.
+	// Finder.Cached stores only Tool values, so the answer is encoded as a Tool: the compiler if it supports the standard,
+	// and the zero Tool if it does not.
 	found, _ := b.Finder.Cached("standard "+compiler.Path+" "+standard, func() (installed.Tool, error) {
 		if _, _, err := installed.RunUnconfined(ctx, "/", compiler.Path, strings.Fields(standard+" "+l.Standards.StandardProbeArgs), compiler.Env...); err != nil {
 			return installed.Tool{}, ctx.Err()

@@ -71,7 +71,8 @@ func Copy(w workspace.Dir, folder string) (recipe.Recipe, string, error) {
 		return recipe.Recipe{}, "", err
 	}
 	r.OriginalDir = folder
-	if usedBy := r.Language.Module.UsedBy; usedBy != nil && usedBy(w.Src, course.Entrypoint) { // as with go.mod
+	// A Go entry point that imports a package of its own module must be built in module mode.
+	if usedBy := r.Language.Module.UsedBy; usedBy != nil && usedBy(w.Src, course.Entrypoint) {
 		r.Language = r.Language.InModule()
 	}
 	return r, workspace.HashFolder(items), failure.WithSubject(folder, checkCopiedEntryPoint(w, r))
@@ -116,7 +117,8 @@ func courseMaterial(folder string, course Course) []string {
 	})
 }
 
-// checkCopiedEntryPoint checks the copy of an entry point and converts its encoding.
+// checkCopiedEntryPoint returns an error if the course's entry point (the main file) is missing from the copy in w, or is
+// in UTF-16. Otherwise it converts the file to the encoding that the compiler expects.
 func checkCopiedEntryPoint(w workspace.Dir, r recipe.Recipe) error {
 	head, err := fileinfo.HeadOf(filepath.Join(w.Src, r.Sources[0]))
 	if err != nil {
@@ -138,7 +140,8 @@ func RecognizeEntryPoint(w workspace.Dir, file string) (r recipe.Recipe, ok bool
 	if r, err = course.buildRecipe(); err == nil {
 		return r, true, checkCopiedEntryPoint(w, r)
 	}
-	// The file may be recognizable without the manifest.
+	// The manifest names a language that isrgrade cannot build. If the file's extension or first bytes show how to run it
+	// anyway, ignore the manifest.
 	head, _ := fileinfo.HeadOf(filepath.Join(w.Src, course.Entrypoint))
 	if _, known := lang.OfFile(file); known || fileinfo.IsProgram(head) {
 		return recipe.Recipe{}, false, nil

@@ -1,5 +1,5 @@
-// Package course knows the folders of the course "Build Kafka": their manifest, how the course builds the program in
-// one, and the reasons why it may reject a program that works here.
+// Package course handles the folders of the online course "Build Kafka". It reads their manifest, builds their program as
+// the course does, and finds the reasons why the course may reject a program that works with isrgrade.
 package course
 
 import (
@@ -34,8 +34,8 @@ type Course struct {
 	Entrypoint string // the main file, as a clean slash-separated path relative to the folder
 }
 
-// IsOther reports whether the manifest belongs to a course other than "Build Kafka". All courses of
-// that web site use the same manifest file.
+// IsOther reports whether the manifest belongs to a course other than "Build Kafka". The web site that offers that course
+// uses the same name for the manifest in all its courses.
 func (c Course) IsOther() bool { return c.Name != "" && c.Name != "build-kafka" }
 
 // OtherNote returns a one-line note for a student of another course.
@@ -68,7 +68,8 @@ func Read(folder string) (course Course, found bool, err error) {
 	return course, true, nil
 }
 
-// readManifest reads at most maxManifestSize+1 bytes.
+// readManifest returns the content of a manifest file. It reads at most maxManifestSize+1 bytes, which is enough for the
+// caller to see that a file is too large.
 func readManifest(name string) ([]byte, error) {
 	// The file may have been replaced by a pipe or a link since it was checked.
 	file, err := osfile.OpenNoFollow(name)
@@ -121,7 +122,7 @@ func checkEntrypoint(folder, name string) error {
 	return nil
 }
 
-// badManifest returns the error for an invalid manifest. Inside is its path relative to the submission.
+// badManifest returns the error for an invalid manifest in folder.
 func badManifest(folder, what, remedy string) error {
 	return &failure.UsageError{Subject: filepath.Join(folder, ManifestName), Inside: ManifestName, What: what, Remedy: remedy}
 }

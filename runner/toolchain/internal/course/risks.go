@@ -15,21 +15,23 @@ import (
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
-// The course "Build Kafka" grades one file of a student's folder, the entry point that its manifest names.
-// This file finds the reasons why a program that works here may fail there: it is another file, or it needs
-// further files or libraries.
+// The course "Build Kafka" grades one file of a student's folder, the entry point that its manifest names. This file finds
+// risks, the reasons why a program that passes with isrgrade may fail in the course: the checked file is not the entry
+// point, or the program needs further files or libraries.
 
-// Check describes how a program differs from the entry point alone.
+// Check collects the reasons why the course "Build Kafka", which grades only the entry point named in its manifest, may
+// reject a program. The zero value stands for a program that is not in a course folder.
 type Check struct {
 	InCourse       bool
 	entryPointRisk string   // why the program is not the entry point, or ""
 	main           string   // the path of the main file; "" if it is not known
-	otherFiles     []string // the other files that it uses, relative to the main file
+	otherFiles     []string // the other files that the program uses, relative to the main file's folder
 	libraries      []string
 }
 
-// Examine examines the program that r describes, which is copied to the build folder w but not yet
-// built. It looks for a course folder above the submission only if the submission is the user's own (local).
+// Examine finds the reasons why the course may reject the program that r describes, which has been copied to the build
+// folder w but not yet built. The argument path is the submission's path. Examine looks for a course folder above that
+// path only if local is set, which means that the submission is the user's own.
 func Examine(w workspace.Dir, r recipe.Recipe, path string, local bool) Check {
 	if !r.IsCourseEntryPoint && !local {
 		return Check{}
@@ -53,7 +55,8 @@ func Examine(w workspace.Dir, r recipe.Recipe, path string, local bool) Check {
 	return check
 }
 
-// ExamineCommand examines a command that the user runs in a course folder of their own.
+// ExamineCommand is like [Examine] for an explicit command line that is run in a course folder. It finds nothing unless
+// local is set, which means that the folder is the user's own.
 func ExamineCommand(command []string, local bool) Check {
 	course, entry, found := enclosingCourse(".")
 	if !found || !local {
@@ -62,7 +65,9 @@ func ExamineCommand(command []string, local bool) Check {
 	check := Check{InCourse: true}
 	if slices.ContainsFunc(command, func(word string) bool { return sameFile(word, entry) }) {
 		check.findDependencies(entry, refs.Anywhere)
-	} else if _, err := course.buildRecipe(); err == nil { // only for a language that isrgrade can build
+	} else if _, err := course.buildRecipe(); err == nil {
+		// The command does not name the entry point. Warn of that only if isrgrade could build the entry point itself. In
+		// other languages, the command may well run an executable that was built from the entry point.
 		check.entryPointRisk = course.entryPointWarning("this command")
 	}
 	return check
@@ -76,8 +81,8 @@ func enclosingCourse(path string) (course Course, entry string, found bool) {
 		return Course{}, "", false
 	}
 	course, _, _ = Read(folder)
-	entry, _ = filepath.Abs(filepath.Join(folder, course.Entrypoint)) // cannot fail: Around did the same
-	return course, entry, !course.IsOther()                           // IsOther: a course other than "Build Kafka"
+	entry, _ = filepath.Abs(filepath.Join(folder, course.Entrypoint)) // cannot fail, since filepath.Abs succeeded in Around
+	return course, entry, !course.IsOther()
 }
 
 // entryPointWarning returns a sentence saying that the course grades a file other than the one that was
@@ -105,13 +110,13 @@ func (check *Check) findDependencies(main, searchRoot string) {
 	code := l.WithoutComments(fileinfo.TextOf(main))
 	check.main = main
 	check.addFiles(refs.LoadedBy(main, code, searchRoot))
-	// A name that matches one of the program's own files or folders is no library.
+	// An imported name that matches one of the program's own files or folders is not a library.
 	check.libraries = slices.DeleteFunc(l.Libraries(code), func(name string) bool {
 		return slices.ContainsFunc(check.otherFiles, func(file string) bool {
 			return slices.Contains(strings.Split(strings.TrimSuffix(file, filepath.Ext(file)), "/"), name)
 		})
 	})
-	// Nor is a package of the program's own Go module.
+	// A package of the program's own Go module counts as another file of the program, not as a library.
 	if root, found := l.ModuleAbove(filepath.Dir(main)); found && searchRoot != refs.Anywhere {
 		for _, name := range lang.ModulePackages(root, code) {
 			check.otherFiles = append(check.otherFiles, name)
@@ -128,9 +133,11 @@ func (check *Check) addFiles(paths []string) {
 	}
 }
 
-// ConfirmOtherFiles asks the compiler whether a program that it has built needs other files. The text can mislead:
-// an #include may be disabled, and Java finds classes without any import. Most programs name no other file,
-// and are not compiled again. The function buildsAlone reports whether a main file builds in an empty folder.
+// ConfirmOtherFiles corrects the list of other files that a compiled program needs, after the program has been built. The
+// list came from the source text, which can mislead: an #include may be disabled, and Java finds classes without any
+// import. ConfirmOtherFiles therefore adds the sources whose declarations the program uses, and then clears the list if
+// buildsAlone reports that the main file builds in an empty folder. Most programs use no other file, and so are not
+// compiled again.
 func (check *Check) ConfirmOtherFiles(r recipe.Recipe, buildsAlone func(main string) bool) {
 	if check.main == "" || len(r.Sources) == 0 || strings.Contains(r.Language.Run, "{main}") {
 		return // an interpreter loads files only when the program runs
@@ -143,7 +150,8 @@ func (check *Check) ConfirmOtherFiles(r recipe.Recipe, buildsAlone func(main str
 	}
 }
 
-// Risks returns the risks of the check, followed by those that the build found. Outside a course folder there are none.
+// Risks returns the reasons why the course may reject the program: those recorded in check, followed by ofBuild, which
+// were found while compiling. It returns nil for a program that is not in a course folder.
 func (check Check) Risks(ofBuild []risk.Risk) []risk.Risk {
 	if !check.InCourse {
 		return nil
@@ -161,7 +169,7 @@ func (check Check) Risks(ofBuild []risk.Risk) []risk.Risk {
 	return append(risks, ofBuild...)
 }
 
-// firstAndCount returns the first name, and counts the others.
+// firstAndCount formats a list of names for a message, as in `"a.py" and 2 more`.
 func firstAndCount(names []string) string {
 	if len(names) == 1 {
 		return fmt.Sprintf("%.60q", names[0])

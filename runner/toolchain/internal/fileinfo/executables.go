@@ -32,7 +32,7 @@ func ExecutablesBelow(folder string) (map[string]time.Time, error) {
 		if err != nil || !IsExecutable(info) {
 			return err
 		}
-		if head, err := headIn(root, path); err == nil && IsProgram(head) { // by its first bytes
+		if head, err := headIn(root, path); err == nil && IsProgram(head) {
 			found[path] = info.ModTime()
 		}
 		return nil

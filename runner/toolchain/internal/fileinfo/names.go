@@ -9,7 +9,7 @@ import (
 	"isrgrade/internal/osfile"
 )
 
-// This file has all the patterns by which a slash-separated path is taken for a backup, a test or build output.
+// These patterns recognize a backup or a test by its slash-separated path.
 var (
 	backupWord = regexp.MustCompile(`(?:^|[^A-Za-z])(?i:old|bak|backups?|copy|kopie|copie|copia|orig|tempCodeRunnerFile)(?:[^A-Za-z]|$)` +
 		`|[a-z](?:Old|Backup|Copy)\d*\.|\(\d+\)\.`)
@@ -18,7 +18,7 @@ var (
 	testWord     = regexp.MustCompile(`(?i:(?:^|[^a-z])tests?(?:[^a-z]|$))|[a-z]Tests?\.|(?:^|/)Test[A-Z]`)
 )
 
-// IsBackup reports whether a path is one that people, file managers and editors give to a copy.
+// IsBackup reports whether a path is named like a backup copy, as leader_old.c, "leader (1).c" and leader.c.bak are.
 func IsBackup(name string) bool {
 	return backupWord.MatchString(name) || backupSuffix.MatchString(name)
 }
@@ -46,7 +46,9 @@ func IsOutput(name string) bool {
 // IsAside reports whether a path is a test, a backup or build output, and so probably no part of the solution.
 func IsAside(name string) bool { return IsTest(name) || IsBackup(name) || IsOutput(name) }
 
-// ComparePenalties orders two files by what speaks against each. A penalty outweighs all later ones together.
+// ComparePenalties ranks two candidates, such as files, by their penalties. The slices a and b have one element for each
+// possible drawback, the most serious first, which is true if the candidate has that drawback. The first difference
+// decides. The result is -1 if a is better, 1 if b is better, and 0 if they are equal.
 func ComparePenalties(a, b []bool) int {
 	for i := range a {
 		if a[i] && !b[i] {

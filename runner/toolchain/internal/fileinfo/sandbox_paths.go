@@ -45,7 +45,7 @@ func InstallationPaths(path string) []string {
 // linkChain returns path, each link that it leads through, and the file at the end.
 func linkChain(path string) []string {
 	chain := []string{path}
-	resolved, err := filepath.EvalSymlinks(path) // also rules out a cycle
+	resolved, err := filepath.EvalSymlinks(path) // this fails for a cycle of links
 	if err != nil {
 		return chain
 	}

@@ -21,8 +21,9 @@ func IsExecutable(info os.FileInfo) bool {
 	return info.Mode().IsRegular() && info.Mode().Perm()&0o111 != 0
 }
 
-// CanExecuteIn reports whether programs in a writable folder can be executed. If it cannot write a file to
-// try, it returns true, so that the caller reports the real error instead.
+// CanExecuteIn reports whether programs in a writable folder can be executed, which they cannot on a file system that is
+// mounted noexec. It tests that with a temporary file. If it cannot write the file, it returns true, so that the caller
+// goes on and reports the real error.
 func CanExecuteIn(folder string) bool {
 	probe := filepath.Join(folder, ".executable")
 	defer os.Remove(probe)

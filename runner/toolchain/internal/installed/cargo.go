@@ -14,7 +14,7 @@ import (
 // LinkCargoCache links the user's Cargo downloads into home, the build's CARGO_HOME, and returns
 // the folders that must be readable.
 func LinkCargoCache(home string) ([]string, error) {
-	userHome, _ := os.UserHomeDir() // without a home folder, no cache is found below
+	userHome, _ := os.UserHomeDir() // if this fails, the path is relative and the loop below skips it
 	userCargo := cmp.Or(os.Getenv("CARGO_HOME"), filepath.Join(userHome, ".cargo"))
 	var reads []string
 	for _, name := range []string{"registry/index", "registry/cache", "git/db"} {

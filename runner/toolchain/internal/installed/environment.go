@@ -69,7 +69,8 @@ func probeEnvironment(user []string) []string {
 	libraryEnv, _ := libraryEnvironment(nil)
 	return slices.Concat(env, libraryEnv, []string{
 		PathVariable("PATH", AbsolutePaths(os.Getenv("PATH"))),
-		"GOTOOLCHAIN=local", "GOFLAGS=", "RUSTUP_AUTO_INSTALL=0", "MISE_NOT_FOUND_AUTO_INSTALL=0", // never download
+		// These variables keep Go, rustup and mise from downloading tools.
+		"GOTOOLCHAIN=local", "GOFLAGS=", "RUSTUP_AUTO_INSTALL=0", "MISE_NOT_FOUND_AUTO_INSTALL=0",
 	})
 }
 
@@ -77,7 +78,8 @@ func probeEnvironment(user []string) []string {
 // Read, the paths that a confined program may read. It runs no program.
 func (t Tool) WithEnvironment() Tool {
 	env, folders := libraryEnvironment(t.Properties())
-	for _, variable := range os.Environ() { // keep those that point into the installation, such as PYTHONHOME
+	// Pass on the user's variables whose values are paths inside the tool's installation, such as PYTHONHOME.
+	for _, variable := range os.Environ() {
 		name, value, _ := strings.Cut(variable, "=")
 		paths := filepath.SplitList(value)
 		if len(paths) > 0 && !isSetByRunner(name) && !slices.Contains(libraryVariables(), name) && !slices.ContainsFunc(paths, t.isOutside) {

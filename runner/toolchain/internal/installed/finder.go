@@ -32,7 +32,7 @@ type Finder struct {
 	// probeDir is the working directory in which tools are probed. Version managers such as pyenv choose a
 	// tool's version by that directory.
 	probeDir   string
-	projectDir string // the user's own folder, if tools may be found in it
+	projectDir string // the user's project, which is searched for tools too; "" unless UseProject was called
 
 	mu      sync.Mutex
 	lookups map[string]*lookup
@@ -48,16 +48,17 @@ func NewFinder(path string) *Finder {
 // Tool is a compiler or interpreter that was found.
 type Tool struct {
 	Path string   // the absolute path of the real executable, not of a version manager's wrapper
-	Read []string // what a confined program must be able to read to use it
-	Env  []string // the variables that it needs
-	// ProbeOutput is what the tool printed when it was probed. It differs between versions of the
-	// tool.
+	Read []string // the paths that a confined program must be able to read to use the tool
+	Env  []string // the environment variables that the tool needs, as NAME=value
+	// ProbeOutput is what the tool printed when it was asked where it is installed (see [Probe]). It differs between
+	// versions of the tool.
 	ProbeOutput string
-	// ProbeFailure is set only if Path is empty. It says why the probe of the best candidate failed.
+	// ProbeFailure is set only if Path is empty. If an executable with the tool's name exists but failed when it was asked
+	// where it is installed, ProbeFailure says how it failed.
 	ProbeFailure string
 }
 
-// Properties returns the lines of the form name=value in the probe's output.
+// Properties parses the lines of the form name=value in t.ProbeOutput, and returns the values by name.
 func (t Tool) Properties() map[string]string {
 	properties := map[string]string{}
 	for line := range strings.Lines(t.ProbeOutput) {
@@ -89,15 +90,16 @@ func (f *Finder) Resolve(ctx context.Context, subject, name string, needs []Need
 	return resolved, nil
 }
 
-// lookup is the result of one search. Concurrent callers wait for it.
+// lookup is an entry of the Finder's cache. Its mutex is held during the search for the tool, so that concurrent callers
+// wait for the result instead of searching too.
 type lookup struct {
 	mu    sync.Mutex
 	found bool
 	tool  Tool
 }
 
-// Cached returns the tool that is cached under key. If there is none, it calls find, and caches
-// the result if that found something. A tool that did not answer may do so the next time.
+// Cached returns the tool that is cached under key. If there is none, it calls find and caches the result. An error or an
+// empty result is not cached, because a tool that failed to answer once may work the next time.
 func (f *Finder) Cached(key string, find func() (Tool, error)) (Tool, error) {
 	f.mu.Lock()
 	if f.lookups[key] == nil {
@@ -117,8 +119,8 @@ func (f *Finder) Cached(key string, find func() (Tool, error)) (Tool, error) {
 	return found, err
 }
 
-// Find returns the tool that satisfies n. If there is none, the result's Path is empty. The map resolved
-// holds the tools already found, by role, since n may be looked for beside one of them.
+// Find returns the tool that satisfies n. If there is none, the result's Path is empty. The map resolved holds the tools
+// already found, by role, because n.SameFolderAs may ask for a search in the folder of one of them.
 func (f *Finder) Find(ctx context.Context, n Need, resolved map[string]Tool) (Tool, error) {
 	return f.Cached("role "+n.Role, func() (Tool, error) {
 		if n.FindInProject != nil && f.projectDir != "" {
@@ -134,9 +136,12 @@ func (f *Finder) Find(ctx context.Context, n Need, resolved map[string]Tool) (To
 	})
 }
 
-// FindCommand resolves the command with exactly this name, using the probe of n.
+// FindCommand finds the command with exactly this name on the search path, and uses n.Probe to ask it where it is
+// installed. If there is no such command, the result's Path is empty.
 func (f *Finder) FindCommand(ctx context.Context, name string, n Need) (Tool, error) {
-	if name == "py" { // keep the Windows launcher: it takes flags, such as -3, that Python lacks
+	// Do not let the probe replace py, the Windows launcher, with the path of Python itself. The launcher takes flags,
+	// such as -3, that Python lacks.
+	if name == "py" {
 		n.Probe = Probe{}
 	}
 	return f.Cached("name "+name, func() (Tool, error) { return f.firstWorking(ctx, n, f.OnPath(name)) })
@@ -156,12 +161,15 @@ func toolAt(ctx context.Context, n Need, path string) Tool {
 	return Tool{Path: resolved, Read: []string{resolved}}
 }
 
-// firstWorking returns the first candidate whose probe succeeds.
+// firstWorking returns the tool for the first of the candidates, which are paths of executables, that answers n.Probe. If
+// none does, the result's Path is empty.
 func (f *Finder) firstWorking(ctx context.Context, n Need, candidates []string) (Tool, error) {
 	var notFound Tool
 	for _, candidate := range candidates {
 		found, err := f.probe(ctx, f.probeDir, n.Probe, candidate)
-		if err != nil && f.probeDir != "/" { // the folder may ask for a version that is not installed
+		// A file in the user's project, such as .python-version, may ask for a version that is not installed. Try again
+		// outside the project.
+		if err != nil && f.probeDir != "/" {
 			debuglog.Fallback(ctx, candidate+" in "+f.probeDir, err)
 			found, err = f.probe(ctx, "/", n.Probe, candidate)
 		}
@@ -170,7 +178,9 @@ func (f *Finder) firstWorking(ctx context.Context, n Need, candidates []string) 
 		}
 		if err != nil {
 			debuglog.Fallback(ctx, candidate, err)
-			if !isShim(candidate) { // a version manager's wrapper may exist without its tool
+			// The failure of a version manager's wrapper (a shim) does not count as a broken tool, because a shim may
+			// exist although its tool is not installed.
+			if !isShim(candidate) {
 				notFound.ProbeFailure = cmp.Or(notFound.ProbeFailure, err.Error())
 			}
 			continue
@@ -209,7 +219,8 @@ func findExecutables(folders []string, name string) []string {
 	return paths
 }
 
-// probe runs the probe on one candidate, in the folder dir.
+// probe runs the executable candidate in the folder dir, with the arguments of p, to learn the tool's real path and the
+// folders of its installation.
 func (f *Finder) probe(ctx context.Context, dir string, p Probe, candidate string) (Tool, error) {
 	if p.Parse == nil { // the tool has no probe
 		candidate = f.resolveShim(ctx, candidate)

@@ -16,9 +16,9 @@ type Need struct {
 	Candidates   []string // names on the search path, the best first
 	SameFolderAs string   // the Role of an earlier tool whose folder is searched first
 	Probe        Probe    // how to ask the tool where it is installed; optional
-	Install      string   // what to install when there is no candidate
-	Version      []string // arguments that make it print its version
-	ConfigFiles  []string // files and folders outside its installation that it reads
+	Install      string   // what the user is told to install if the tool is not found
+	Version      []string // the arguments that make the tool print its version
+	ConfigFiles  []string // files and folders that the tool reads outside its installation
 	// Bundled is set if Candidates names another program that ships with the tool. For example, esbuild
 	// is found through tsx.
 	Bundled bool
@@ -32,7 +32,7 @@ type Need struct {
 	FindFallback  func() string
 }
 
-// HasName reports whether name is one of the candidates, ignoring versions.
+// HasName reports whether name is one of n.Candidates. It ignores a version at the end of a name, as in python3.11.
 func (n Need) HasName(name string) bool {
 	return slices.ContainsFunc(n.Candidates, func(candidate string) bool {
 		return withoutVersion(candidate) == withoutVersion(name)
@@ -55,9 +55,8 @@ func (n Need) Remedy() string {
 	return remedy
 }
 
-// Probe is a command that makes a candidate print where it is installed. This is needed because the
-// file on the search path may be only a wrapper, which is slow or needs files that a confined program
-// cannot see.
+// Probe is a command that makes a tool print where it is installed. This is needed because the file on the search path may
+// be only a wrapper, which is slow or needs files that a confined program cannot see.
 type Probe struct {
 	Args     []string
 	OnStderr bool // the output is on standard error
@@ -107,9 +106,9 @@ func ParseJavaHome(output []byte) (string, []string, error) {
 	return "", nil, errNoPath
 }
 
-// linkedFolders returns the other folders that links in folder lead to.
+// linkedFolders returns the folders that contain the targets of the symbolic links in folder, apart from folder itself.
 func linkedFolders(folder string) []string {
-	entries, _ := filepath.Glob(filepath.Join(folder, "*")) // after an error there are none
+	entries, _ := filepath.Glob(filepath.Join(folder, "*"))
 	var others []string
 	for _, entry := range entries {
 		target, err := filepath.EvalSymlinks(entry)

@@ -57,9 +57,8 @@ func (m *VersionCache) Save() error {
 	return nil
 }
 
-// Get returns the cached path and version of the first candidate, where the candidates are the
-// executables that may be the tool that n describes. It reports false if nothing is cached or the
-// executable has changed.
+// Get returns the cached path and version of the tool that n describes. The candidates are the executables that may be
+// that tool, and only the first is looked up. Get reports false if nothing is cached or the executable has changed.
 func (m *VersionCache) Get(n Need, candidates []string) (FoundTool, bool) {
 	if len(candidates) == 0 {
 		return FoundTool{}, false
@@ -71,8 +70,9 @@ func (m *VersionCache) Get(n Need, candidates []string) (FoundTool, bool) {
 	return found, known && key != ""
 }
 
-// Put caches the path and version of the first candidate. It does not cache a script or a wrapper that
-// starts another program, because the version can then change while the file stays the same.
+// Put caches found, the path and version of the tool that n describes, under the first of the candidate executables. It
+// does not cache a script or a wrapper that starts another program, because the version can then change while the file
+// stays the same.
 func (m *VersionCache) Put(n Need, candidates []string, found FoundTool) {
 	if len(candidates) == 0 || found.Version == "" {
 		return

@@ -60,8 +60,9 @@ func miseFiles(folder string) (files []string) {
 	return files
 }
 
-// onlyNamesVersions reports whether a configuration of mise is just a table of tools with plain versions.
-// Many other settings run code, and mise trusts every file when it detects CI.
+// onlyNamesVersions reports whether text, a configuration file of the version manager mise, has nothing but a table of
+// tools with plain version numbers. Any other file is unsafe: many settings make mise run code, and when mise detects CI
+// it trusts every file without asking.
 func onlyNamesVersions(text string) bool {
 	const version = `["']\w[\w+-]*(\.[\w+-]+)*["']`
 	validLine := regexp.MustCompile(`^\s*(\[tools\]|[\w-]+\s*=\s*(` + version + `|\[(\s*` + version + `\s*,?)*\s*\]))?\s*(#.*)?$`)

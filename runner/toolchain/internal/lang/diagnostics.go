@@ -20,12 +20,12 @@ func cDiagnostics(compiler, compile string, edits *sourceedit.Syntax) Diagnostic
 		QuickBuildReplacements: []string{" -O2 ", " -O0 -w "}, // old flags, new flags
 		ParseStack:             sourceline.NativeStack,
 		FindLoop:               sourceline.NativeLoop,
-		// On an error the sanitizers execute a trap instruction, so they need neither a runtime
-		// library nor shadow memory.
+		// With -fsanitize-undefined-trap-on-error, a failed check executes a trap instruction. The sanitizers then need
+		// neither a runtime library nor shadow memory.
 		DebugBuild: []string{compiler + compileSupport,
 			compile + " -O0 -g -fsanitize-coverage=trace-pc -fsanitize=bounds,return -fsanitize-undefined-trap-on-error {out}/support.o"},
-		// Gcc warns of uninitialized variables and of array bounds only when it optimizes. Without the macro, an
-		// old MinGW warns of %lld.
+		// The flag -O2 is needed because gcc warns of uninitialized variables and of array bounds only when it optimizes.
+		// The macro __USE_MINGW_ANSI_STDIO keeps an old MinGW from warning of the format %lld.
 		WarningBuild: compile + " -O2 -Wall -Wextra -D__USE_MINGW_ANSI_STDIO=1",
 		Warnings: sourceline.Warnings{
 			Read: sourceline.CWarnings,
@@ -35,15 +35,16 @@ func cDiagnostics(compiler, compile string, edits *sourceedit.Syntax) Diagnostic
 				" bool-operation logical-not-parentheses int-in-bool-context address string-compare self-assign self-assign-field" +
 				" dangling-else implicit-fallthrough sizeof-pointer-memaccess sizeof-pointer-div sizeof-array-argument" +
 				" memset-transposed-args array-bounds overflow constant-conversion int-conversion format",
-			// The last alternative matches the warning about a printf format for long long with an
-			// argument of type int64_t, or the reverse.
+			// These warnings are ignored. The last alternative of the pattern matches the warning about a printf format
+			// for long long with an argument of type int64_t, or the reverse.
 			Harmless: `&&.+ within .+\|\||unnecessary parentheses|type .+\blong\b.+ has type .+\blong\b`,
 		},
 	}
 }
 
 func rustDiagnostics(linker string) Diagnostics {
-	// Without -O, rustc would switch on the code under debug_assertions, which the graded build never runs.
+	// These builds omit -O, which would make rustc enable the code under debug_assertions. The graded build never runs
+	// that code, so it is disabled explicitly.
 	rustc := "{rustc} {standard} -C debug-assertions=off --crate-name program" + linker + " -o {program} {main}"
 	return Diagnostics{
 		EditSyntax:             sourceedit.Rust(),

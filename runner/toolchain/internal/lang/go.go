@@ -15,7 +15,7 @@ func GoBuildEnv() []string {
 	return []string{
 		"CGO_ENABLED=0", "GOCACHE={cache}", "GOPATH={out}/gopath", "GOENV=off", "GOWORK=off",
 		"GOPROXY=off", "GOSUMDB=off", "GOTOOLCHAIN=local", "GOTELEMETRY=off",
-		// Stack traces need no DWARF.
+		// Leave out the DWARF debug information, which Go does not need for stack traces.
 		"GOFLAGS=-buildvcs=false -gcflags=all=-dwarf=false -ldflags=-w",
 	}
 }

@@ -29,11 +29,11 @@ func javaToUTF8(source []byte) []byte {
 	return text
 }
 
-// maxJavaSource is the size above which a source is not converted.
+// maxJavaSource is the size in bytes above which javaToUTF8 does not convert a source from Latin-1.
 const maxJavaSource = 4 << 20
 
-// javaCommentOrLiteral matches what may hide or fake a declaration: comments, text
-// blocks, strings and character literals.
+// javaCommentOrLiteral matches Java's comments, text blocks, strings and character literals. They are removed before a
+// source is searched for declarations, because they may contain text that looks like one.
 var javaCommentOrLiteral = sync.OnceValue(func() *regexp.Regexp {
 	return regexp.MustCompile(`(?s)//[^\n]*|/\*.*?\*/|""".*?"""|"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'`)
 })

@@ -70,7 +70,7 @@ func hasMain(content []byte) bool {
 	r.skip(2) // minor version
 	major := r.u2()
 	texts := r.readConstants()
-	r.skip(6)          // access, this, super
+	r.skip(6)          // the fields access_flags, this_class and super_class
 	r.skip(2 * r.u2()) // interfaces
 	r.readMembers(nil) // fields
 	found := false
@@ -142,7 +142,7 @@ func (r *classReader) readMembers(visit func(access, name, descriptor int)) {
 	for n := r.u2(); n > 0 && !r.failed; n-- {
 		access, name, descriptor := r.u2(), r.u2(), r.u2()
 		for attributes := r.u2(); attributes > 0 && !r.failed; attributes-- {
-			r.skip(2) // the name
+			r.skip(2) // the attribute's name
 			r.skip(r.u4())
 		}
 		if visit != nil {

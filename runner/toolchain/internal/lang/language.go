@@ -40,7 +40,7 @@ type Language struct {
 	// Comments is the comment syntax. Without it, programs that differ only in their comments are not
 	// recognized as copies.
 	Comments Comments
-	Headers  []string // extensions of the headers that count as source code, although they are no programs
+	Headers  []string // extensions of header files, which count as source code but cannot be a program
 
 	// Building and running.
 
@@ -73,9 +73,10 @@ type Language struct {
 
 	CompileTogether     bool     // all sources are passed to the build, not only the main file
 	SourcesInSubfolders bool     // sources may be in subfolders
-	MainStems           []string // names of a main file without extension, besides CommonMainStems
+	MainStems           []string // usual names of a main file, without extension, in addition to CommonMainStems
 	UniqueMainPattern   string   // a regular expression for the main function, if only one file may have one
-	// RepeatableMainPattern is like UniqueMainPattern, if several files may have a main function.
+	// RepeatableMainPattern takes the place of UniqueMainPattern in a language, such as Java, in which several files of
+	// one program may have a main function.
 	RepeatableMainPattern string
 	// Secondary is set if the language's files, such as shell scripts, often only accompany a program in
 	// another language. The function [Secondary] lists these languages.
@@ -97,9 +98,13 @@ type Language struct {
 
 	// Grading.
 
-	WarmStart   driver.WarmStart            // runs a program many times in one process of its runtime
-	WarmNote    func(version string) string // says why a version of the runtime cannot do that; optional
-	Diagnostics Diagnostics                 // ways to find the line at which a program is wrong
+	// WarmStart, if not nil, starts a server that runs a program many times in one process of its runtime, which saves the
+	// runtime's start-up time.
+	WarmStart driver.WarmStart
+	// WarmNote, if not nil, returns a note for the user if the given version of the runtime cannot use WarmStart.
+	WarmNote func(version string) string
+	// Diagnostics holds the techniques for finding the line at which a program is wrong.
+	Diagnostics Diagnostics
 }
 
 // Comments is the comment syntax of a language. Each field is empty if the language has no such comment.
@@ -117,8 +122,8 @@ func hashComments() Comments { return Comments{Line: []string{"#"}} }
 type Standards struct {
 	// Defaults lists the standards to try, in order, for a program that is not in a course folder.
 	Defaults []string
-	// ScriptFlags is the standard that the course's test script, run_tests.sh, uses. ScriptNote is
-	// shown to the student if the program builds only with another standard.
+	// ScriptFlags selects the standard that run_tests.sh, the local test script of the course "Build Kafka", uses.
+	// ScriptNote is shown to the student if the program builds only with another standard.
 	ScriptFlags, ScriptNote string
 	// HostedFlags lists the standards for a program in a course folder that does not build with ScriptFlags.
 	// The first one that the compiler supports is used.
@@ -150,8 +155,9 @@ type Diagnostics struct {
 	// EditsInInterpreter enables the search for a small edit that fixes the program, run inside the
 	// interpreter. Only Python has it.
 	EditsInInterpreter bool
-	// EditSyntax enables the same search by patterns in the source text. QuickBuildReplacements holds pairs
-	// of a part of Build and its replacement, which make the builds of that search faster.
+	// EditSyntax enables the search for a small edit that fixes the program, done by matching patterns in the source text
+	// and rebuilding. QuickBuildReplacements makes those rebuilds faster. It holds pairs of a substring of Language.Build
+	// and its replacement, as for strings.NewReplacer.
 	EditSyntax             *sourceedit.Syntax
 	QuickBuildReplacements []string
 	// DebugBuild lists the commands that compile {program} with line tables and link in

@@ -7,7 +7,8 @@ import (
 	"strings"
 )
 
-// This file tells the standard library of a language from the libraries that a user installs.
+// This file finds the third-party libraries that a source imports, by comparing its imports with the standard library of
+// its language.
 
 // pythonStandardModules lists the public modules of Python 3.14, which the online grader of the course
 // "Build Kafka" runs.
@@ -46,7 +47,7 @@ func (l Language) Libraries(code string) []string {
 		code = regexp.MustCompile(`\b(?:import|export)\s+type\b[^'"=]*['"][^'"]*['"]`).ReplaceAllString(code, "") // drop imports of types
 		const statement = `(?m)(?:(?:^|[^.\w'"])(?:require|import)\s*\(|(?:^|;)\s*(?:import|(?:import|export)\b[\w\s{},*$]*\bfrom))`
 		names = withoutWords(firstGroups(statement+`\s*['"]((?:@[\w.-]+/)?\w[\w.-]*)['"/]`, code), nodeStandardModules)
-	case "go": // only the paths of other people's modules begin with a host name
+	case "go": // an import path outside Go's standard library begins with a host name
 		imports := strings.Join(firstGroups(`(?m)^import\s*(\([^)]*\)|.*)`, code), "\n")
 		names = firstGroups(`"([\w-]+\.[^"]+)"`, imports)
 	case "rust":
@@ -54,7 +55,7 @@ func (l Language) Libraries(code string) []string {
 		declared := firstGroups(`(?:\bmod\s|\bas\s|::|[{,])\s*(\w+)`, code)
 		used := firstGroups(`\b(?:use|extern\s+crate)\s+([a-z]\w*)\s*(?:::|;)`, code)
 		names = withoutWords(used, "std core alloc crate self super "+strings.Join(declared, " "))
-	case "c", "cpp": // a library keeps its headers in a folder of its own
+	case "c", "cpp": // a third-party library is recognized by the folder in an include, as in <boost/any.hpp>
 		names = withoutWords(firstGroups(`(?m)^\s*#\s*include\s*<(\w+)/`, code), systemHeaderFolders)
 	}
 	slices.Sort(names)
@@ -80,11 +81,13 @@ const backquotedLiteral = "`(?s:\\\\.|[^`\\\\])*`"
 // rustLiteral matches a character, a raw string or a string of Rust. The strings may have several lines.
 const rustLiteral = `'\\?.'|(?s:r#+".*?"#+|"(?:\\.|[^"\\])*")`
 
-// optionalPythonImport matches imports that need not succeed: those in a try statement or for type checkers.
+// optionalPythonImport matches Python imports that need not succeed at run time: those in a try statement, and those under
+// "if TYPE_CHECKING", which only type checkers read.
 const optionalPythonImport = `\b(?:try|if [\w.]*TYPE_CHECKING):(?:\s*(?:import|from) .*\n[ \t]+)*\s*(?:import|from) .*`
 
-// WithoutComments returns a source without its comments. In Python it also drops docstrings and optional
-// imports, and in JavaScript, TypeScript and Go the strings that may quote an import.
+// WithoutComments returns a source without its comments, so that it can be searched for imports. In Python it also drops
+// docstrings and imports that need not succeed. In JavaScript, TypeScript and Go it also empties the string literals that
+// contain quotation marks, because their text may look like an import.
 func (l Language) WithoutComments(source string) string {
 	if l.References.IsShellScript { // in a shell script, # often starts no comment, as in $#
 		return source
@@ -113,8 +116,9 @@ func (l Language) WithoutComments(source string) string {
 	return regexp.MustCompile(literal).ReplaceAllStringFunc(code, emptiedIfItQuotes)
 }
 
-// emptiedIfItQuotes returns an empty string literal in place of one that has quotation marks inside. An import in
-// a string has them, and the name of a module does not.
+// emptiedIfItQuotes returns an empty string literal in place of a literal that has quotation marks inside, and returns
+// other literals unchanged. This removes text that only looks like an import, such as "require('x')", and keeps the module
+// names of real imports, which contain no quotation marks.
 func emptiedIfItQuotes(literal string) string {
 	if strings.ContainsAny(literal[1:len(literal)-1], `"'`) {
 		return `""`

@@ -80,10 +80,10 @@ func OfProgram(head []byte) Language {
 	return Language{Name: "executable", Run: "{main}", ManualRun: "{./main}"}
 }
 
-// NeedNamed returns the description of the tool with that name. It skips the descriptions of bundled tools,
-// such as esbuild, which list their host's name (tsx) only to be found through it.
-// For an unknown tool, the description has no Probe (the command that asks a tool
-// where it is installed), so the tool is never run outside the sandbox.
+// NeedNamed returns the description of the tool with that name, from the table of languages. It skips bundled tools: the
+// description of esbuild lists the name tsx, but only because esbuild is found through tsx. For an unknown tool, the
+// description has no Probe (the command that asks a tool where it is installed), so the tool is never run outside the
+// sandbox.
 func NeedNamed(name string) installed.Need {
 	for _, l := range All() {
 		for _, n := range l.Needs {

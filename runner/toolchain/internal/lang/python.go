@@ -43,7 +43,9 @@ func asPythonModule(l Language, w *workspace.Dir, source, origin string) (Langua
 	main := filepath.Join(w.ProgramDir, source)
 	text := fileinfo.TextOf(main)
 	root, needed := pythonPackageRoot(main, text)
-	if !osfile.Within(root, w.Src) { // the copied folder is itself the package, but has lost its name
+	// If the package's root is outside the copy, the copied folder is itself the package. Copying has dropped the folder's
+	// name, so move the files into a subfolder that has it.
+	if !osfile.Within(root, w.Src) {
 		origin, _ := filepath.Abs(origin) // on error, the package gets a default name below
 		name := filepath.Base(origin)
 		if !importsOwnPackage(text, w.ProgramDir, name) {
@@ -80,8 +82,8 @@ var pythonImport = sync.OnceValue(func() *regexp.Regexp {
 	return regexp.MustCompile(`(?m)(?:^|[;:])[ \t]*(?:from[ \t]+([\p{L}\p{N}_.]+)[ \t]+)?import[ \t]+(\([^)]*\)|(?:\\\r?\n|[^\n#;])+)`)
 })
 
-// pythonImports calls add with the files that a Python source may import. It tries every prefix of each
-// dotted name as a module and as a package.
+// pythonImports calls add with the files that a Python source may import. It tries every prefix of a dotted name as a
+// module and as a package: for a.b, the files are a.py, a/__init__.py, a/b.py and a/b/__init__.py.
 func pythonImports(file, text string, add func(dir string, names ...string)) {
 	for _, match := range pythonImport().FindAllStringSubmatch(text, -1) {
 		from := strings.TrimLeft(match[1], ".")

@@ -27,7 +27,7 @@ type References struct {
 	UsesNodeModules  bool     // a name without a leading dot is a package in node_modules
 	ConfigFiles      []string // configuration files, in the main file's folder or above, to copy too
 	LoadsFromWorkDir bool     // a program may load files by a path relative to the working directory
-	IncludeVariable  string   // the variable that lists the folders of headers
+	IncludeVariable  string   // the environment variable that lists the folders of headers, such as CPATH
 
 	// The remaining fields are used when a single file does not compile on its own.
 
@@ -42,7 +42,7 @@ type References struct {
 // Module describes a manifest that lets a file import other folders, as go.mod does.
 type Module struct {
 	Manifest string
-	BuildEnv []string                   // replaces Language.BuildEnv
+	BuildEnv []string                   // replaces Language.BuildEnv for a program in a module
 	Files    func(root string) []string // lists the files of the module in root
 	// UsedBy reports whether a file, relative to root, imports from that module.
 	UsedBy func(root, file string) bool
@@ -90,7 +90,9 @@ func moduleImports(file, text string, add func(dir string, names ...string)) {
 	statement := regexp.MustCompile(start + `(?:pub\b\s*(?:\([^)]*\)\s*)?)?(?:mod|use|require)\s+(?:r#)?([\w:]+)(\s*\{)?`)
 	for _, match := range statement.FindAllStringSubmatch(text, -1) {
 		name := strings.ReplaceAll(match[1], "::", "/")
-		if isInline := match[2] != "" && !strings.Contains(name, "/"); isInline { // the files of its own modules are in its folder
+		// An inline Rust module, mod name { ... }, may declare submodules. Their files are in a folder with the module's
+		// name.
+		if isInline := match[2] != "" && !strings.Contains(name, "/"); isInline {
 			addRustFolder(filepath.Join(filepath.Dir(file), name), add)
 			addRustFolder(filepath.Join(filepath.Dir(file), fileinfo.Stem(file), name), add)
 		}

@@ -46,8 +46,8 @@ func MoveMainFirst(names []string, stemOf func(string) string) bool {
 	return ok || len(names) == 1
 }
 
-// HasMain reports whether the source text has a main function. It is always true for a language that
-// needs none.
+// HasMain reports whether the source text has a main function. It is always true in a language, such as Python, whose
+// programs need no main function.
 func (l Language) HasMain(text string) bool {
 	main := cmp.Or(l.UniqueMainPattern, l.RepeatableMainPattern)
 	return main == "" || MatchesMain(regexp.MustCompile(main), text)
@@ -94,7 +94,8 @@ var testFramework = sync.OnceValue(func() *regexp.Regexp {
 		`|#\s*include\s*[<"](?:gtest/|catch2/|criterion/|CUnit/|cmocka\.h))`)
 })
 
-// IsTest reports whether a source uses a test framework, which is not available to builds.
+// IsTest reports whether a source imports a test framework, such as JUnit. Such a source cannot be compiled, because the
+// frameworks are not available in the sandbox.
 func IsTest(text string) bool { return testFramework().MatchString(text) }
 
 // IsImportedModule reports whether the named source is probably a module of a larger program, although it
@@ -122,7 +123,7 @@ func IsLoaded(name string, texts map[string]string) bool {
 	return false
 }
 
-// Mentions reports whether a word occurs in a text, and not just as a part of another.
+// Mentions reports whether word occurs in text as a whole identifier, and not just as a part of a longer one.
 func Mentions(text, word string) bool {
 	isSeparator := func(r rune) bool { return r != '_' && !unicode.IsLetter(r) && !unicode.IsDigit(r) }
 	return slices.Contains(strings.FieldsFunc(text, isSeparator), word)
@@ -132,7 +133,7 @@ func Mentions(text, word string) bool {
 func Mixed() Language {
 	l := Named("C++")
 	l.Extensions = append(slices.Clip(l.Extensions), ".c")
-	l.ManualRun = "" // no single command builds it
+	l.ManualRun = "" // show no manual commands, since the C and C++ sources are compiled separately
 	return l
 }
 

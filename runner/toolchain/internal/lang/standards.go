@@ -10,7 +10,8 @@ import (
 // tried in order. The course "Build Kafka" compiles with ScriptFlags in its local script run_tests.sh (none for C
 // and Rust), and with the first supported HostedFlags in its hosted grader.
 
-// cStandards returns the flags for C, which differ only in whether the math library is linked.
+// cStandards returns the Standards of C. They select no version of the language, and differ only in whether the math
+// library is linked: the course's script run_tests.sh omits -lm, and all other builds pass it.
 func cStandards() Standards {
 	return Standards{
 		Defaults: []string{"-lm"}, HostedFlags: []string{"-lm"},
@@ -26,7 +27,8 @@ func cxxStandards() Standards {
 		ScriptFlags: "-std=c++17", HostedFlags: []string{"-std=gnu++2b", "-std=gnu++2a"}, HostedStandardName: "C++23",
 		ScriptNote:     "run_tests.sh cannot build it as C++17; the hosted grader uses C++23.",
 		CompatWarnings: "-Wc++2a-compat", CheckOnlyFlag: "-fsyntax-only", StandardProbeArgs: "-fsyntax-only -x c++ -",
-		NewKeywords: `(?:^|[^.>\w])(?:concept|requires|co_\w+|consteval|constinit|char8_t|u8"|` + // keywords, then names in std
+		// The first line has new keywords, and the second has new names in the namespace std.
+		NewKeywords: `(?:^|[^.>\w])(?:concept|requires|co_\w+|consteval|constinit|char8_t|u8"|` +
 			`span|ranges|views|numbers|expected|identity|format|print|println|lerp|midpoint|barrier|latch)\b`,
 	}
 }
@@ -41,9 +43,9 @@ func rustStandards() Standards {
 	}
 }
 
-// MayFailWithNewer reports whether a program that has compiled might still fail with the newer standard of the
-// course's online grader. That is possible if the compiler printed any output, or if the file uses a
-// name in NewKeywords. Most programs do neither, and so are compiled only once.
+// MayFailWithNewer reports whether a program that compiled with ScriptFlags might still fail with the newer standard of
+// the course's online grader. That is possible if the compiler printed any output, which may come from CompatWarnings, or
+// if the file uses a name in NewKeywords. For most programs neither holds, and so they are compiled only once.
 func (s Standards) MayFailWithNewer(output []byte, file string) bool {
 	code := CComment.ReplaceAllString(fileinfo.TextOf(file), "")
 	return s.HostedStandardName != "" && (len(output) > 0 || s.NewKeywords != "" && regexp.MustCompile(s.NewKeywords).MatchString(code))

@@ -19,7 +19,9 @@ func All() []Language { return slices.Clone(table()) }
 // table builds the rows only once, because every file of a submission is looked up in them.
 var table = sync.OnceValue(func() []Language {
 	rows := slices.Concat(Primary(), Secondary())
-	for i, l := range rows { // a build appends to these, which must then be copied
+	// Builds append to BuildEnv and RunEnv. Clip the slices, so that append copies them instead of writing to the shared
+	// table.
+	for i, l := range rows {
 		rows[i].BuildEnv, rows[i].RunEnv = slices.Clip(l.BuildEnv), slices.Clip(l.RunEnv)
 	}
 	return rows
@@ -132,8 +134,9 @@ func nativeLanguages() []Language {
 	}
 }
 
-// rustLinker returns the tools that rustc needs on a system, and its flag for the linker. On Windows it finds the
-// linker of its toolchain by itself: Microsoft's, or the gcc that comes with rustup.
+// rustLinker returns the tools that a Rust build needs on the operating system named system, and the flag that tells rustc
+// which linker to use. On Windows there is no such flag, because rustc finds the linker by itself: Microsoft's, or the gcc
+// that comes with rustup.
 func rustLinker(system string) (needs []installed.Need, flag string) {
 	if system == "windows" {
 		return []installed.Need{RustcNeed()}, ""
@@ -175,8 +178,8 @@ func goLanguage() Language {
 		Comments:   cComments(),
 		Needs:      []installed.Need{goNeed()},
 		Build:      "{go} build -trimpath -o {program} {sources}",
-		// Loose files need no module. With modules on, go would look for a go.mod in every parent
-		// folder.
+		// Turn modules off for sources that have no go.mod. Otherwise the go command would look for a go.mod in every
+		// parent folder.
 		BuildEnv:          append(GoBuildEnv(), "GO111MODULE=off"),
 		Run:               "{program}",
 		CompileTogether:   true,
@@ -200,7 +203,8 @@ const cMainPattern = `^\s*(?:(?:int|void|auto|signed)\s+)?main\s*\([^)]*(?:\)\s*
 const jvmFlags = " -Xshare:auto -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Xmx256m "
 
 const javac = "{javac} -J-Xshare:auto -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -J-XX:-UsePerfData -encoding UTF-8 -proc:none" +
-	" -J-Dfile.encoding=UTF-8 -J-Dsun.stderr.encoding=UTF-8 -J-Dstderr.encoding=UTF-8" // for its messages, in Java 17 and later
+	// The encoding properties make javac print its messages in UTF-8, in Java 17 and later.
+	" -J-Dfile.encoding=UTF-8 -J-Dsun.stderr.encoding=UTF-8 -J-Dstderr.encoding=UTF-8"
 
 func jvmLanguages() []Language {
 	return []Language{

@@ -109,7 +109,7 @@ func esbuildOfProject(folder string) string {
 
 // esbuildOfNpx returns the esbuild of a tsx that npx has downloaded, or "".
 func esbuildOfNpx() string {
-	home, _ := os.UserHomeDir() // without a home folder, no cache is found below
+	home, _ := os.UserHomeDir() // if this fails, the path is relative and the loop below rejects it
 	defaultCache := filepath.Join(home, ".npm")
 	if runtime.GOOS == "windows" {
 		defaultCache = filepath.Join(os.Getenv("LOCALAPPDATA"), "npm-cache")

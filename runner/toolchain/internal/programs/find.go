@@ -29,7 +29,8 @@ type Program struct {
 	Default bool
 	// Minor is set for a file that is probably a test, a module or a part of a project.
 	Minor bool
-	// Own is set for a project, and for a source named main or leader, at the top of the folder.
+	// Own is set for a program that is probably the student's own solution: a project, or a source named main or leader,
+	// that is at the top of the folder (see ranked).
 	Own bool
 	// TestOrBackup is set if the program's path says that it is a test, a copy or build output.
 	TestOrBackup bool
@@ -44,9 +45,9 @@ type Program struct {
 
 // Bounds of the search for programs.
 const (
-	maxSources      = 300     // files considered
-	maxBackups      = 16      // files such as leader.c.bak
-	maxSearchedText = 4 << 20 // total bytes read from those files
+	maxSources      = 300     // source files that are considered
+	maxBackups      = 16      // backup files, such as leader.c.bak, that are considered
+	maxSearchedText = 4 << 20 // total bytes that are read from the source files
 )
 
 // Find lists the programs in a folder, the likeliest first. For a file it returns that file, if
@@ -70,7 +71,9 @@ func Find(folder string) []Program {
 	}
 	for i, program := range s.programs {
 		s.programs[i].Prebuilt = isBinary(filepath.Join(folder, program.Name))
-		s.programs[i].Minor = program.Minor || isGenerated(program.Name, s.sources, true /* usesTSC */) // it may be a copy
+		// A file that tsc may have generated is marked Minor even if there is no tsconfig.json. It is removed from the
+		// list, below, only if there is better evidence that it is generated.
+		s.programs[i].Minor = program.Minor || isGenerated(program.Name, s.sources, true /* usesTSC */)
 	}
 	isCopy := func(p Program) bool {
 		project, found := fileinfo.FindUpward(filepath.Dir(filepath.Join(folder, p.Name)), "tsconfig.json")
@@ -83,13 +86,13 @@ func Find(folder string) []Program {
 type programSearch struct {
 	root         string
 	programs     []Program
-	emptySources []Program         // the empty sources, which count only if there is nothing else
-	backups      []Program         // files such as leader.c.bak that have an entry point
-	skipped      []string          // the folders of libraries and courses, whose files are no programs of their own
+	emptySources []Program         // empty source files, which are returned only if there is no other program
+	backups      []Program         // files such as leader.c.bak that could be a main file
+	skipped      []string          // library and course folders, whose files are not listed as separate programs
 	sources      []string          // relative to root
 	texts        map[string]string // the content of each source
 	textLeft     int               // how many more bytes may be read
-	visited      int               // files and folders
+	visited      int               // how many files and folders have been visited
 }
 
 // searchFolder finds the projects, sources and backups in a folder.
@@ -103,7 +106,8 @@ func searchFolder(folder string) *programSearch {
 // AllSources returns the sources of a folder that may belong to a program, relative to the folder.
 func AllSources(folder string) []string { return searchFolder(folder).sources }
 
-// executables returns the sorted names of the executable files outside the skipped folders.
+// executables returns the sorted names of the executable files below s.root, except those in library and course folders
+// (s.skipped).
 func (s *programSearch) executables() []string {
 	found, _ := fileinfo.ExecutablesBelow(s.root) // Prepare reports a folder that it cannot read
 	return slices.DeleteFunc(slices.Sorted(maps.Keys(found)), func(name string) bool {
@@ -111,8 +115,9 @@ func (s *programSearch) executables() []string {
 	})
 }
 
-// isOldBuild reports whether a file is a binary in a build folder, and the submission has sources from which
-// it may have been built. They may have changed since.
+// isOldBuild reports whether a file is probably left from an earlier build: it is a binary in a folder for build output,
+// and the submission has sources in a compiled language. Such a binary is not graded, because the sources may have changed
+// since it was built.
 func (s *programSearch) isOldBuild(name string) bool {
 	isIDEFolder := func(folder string) bool {
 		return slices.Contains([]string{"bin", "debug", "release"}, strings.ToLower(folder))
@@ -184,13 +189,15 @@ func (s *programSearch) visitFolder(name string) error {
 	return nil
 }
 
-// isTestOrOutput reports whether a path is among tests or build output.
+// isTestOrOutput reports whether a path is named like a test, or is in a folder for build output.
 func isTestOrOutput(name string) bool { return fileinfo.IsTest(name) || fileinfo.IsOutput(name) }
 
 // addSources adds each source that may be a main file.
 func (s *programSearch) addSources() {
 	for _, name := range s.sources {
-		if s.textLeft > 0 && !isTestOrOutput(name) { // imports in tests do not make a file a module
+		// Leave tests and build output out of s.texts. A file that another file in s.texts imports is taken for a module,
+		// but a test may well import the main file.
+		if s.textLeft > 0 && !isTestOrOutput(name) {
 			file := filepath.Join(s.root, name)
 			s.texts[name] = lang.WithIncludedFiles(file, fileinfo.TextOf(file))
 			s.textLeft -= len(s.texts[name])
@@ -272,7 +279,8 @@ func (s *programSearch) addDefault() {
 		return lang.Mentions(fileinfo.TextOf(filepath.Join(w.ProgramDir, name)), "main")
 	}
 	hasProgram := slices.ContainsFunc(s.programs, func(p Program) bool { return !p.Minor && !fileinfo.IsAside(p.Name) })
-	if r.Language.HasHeaders() && hasProgram && !slices.ContainsFunc(r.Sources, mentionsMain) { // they are its modules
+	// C or C++ sources that never mention main are only modules of a program that has already been found.
+	if r.Language.HasHeaders() && hasProgram && !slices.ContainsFunc(r.Sources, mentionsMain) {
 		return
 	}
 	name, _ := filepath.Rel(s.root, filepath.Join(w.ProgramDir, r.MainFile(w.ProgramDir)))

@@ -53,7 +53,8 @@ func isBinary(file string) bool {
 	}
 	head, _ := fileinfo.HeadOf(file)
 	kind := fileinfo.KindOf(head)
-	return (kind == fileinfo.NativeFile || kind == fileinfo.ForeignFile) && slices.Contains(head, 0) // text may begin with "MZ" too
+	// Also require a zero byte, because a text file may begin with "MZ", as a Windows executable does.
+	return (kind == fileinfo.NativeFile || kind == fileinfo.ForeignFile) && slices.Contains(head, 0)
 }
 
 // buildOutput returns the files that an earlier build left in a folder with a Makefile or compiled
@@ -67,7 +68,8 @@ func buildOutput(folder string) (files []string) {
 		case isCompiled(name) || strings.HasSuffix(strings.ToLower(name), "makefile"):
 			hasSources = hasSources || fileinfo.HasContent(file)
 		case slices.Contains([]string{".o", ".obj", ".a", ".class", ".gch", ".pch"}, extension), isBinary(file),
-			extension == ".d" && fileinfo.IsFile(strings.TrimSuffix(file, ".d")+".o"): // a dependency file, with paths of the student's machine
+			// A .d file beside an object file is make's list of dependencies, and has paths of the student's machine.
+			extension == ".d" && fileinfo.IsFile(strings.TrimSuffix(file, ".d")+".o"):
 			files = append(files, file)
 		}
 	}
@@ -77,7 +79,8 @@ func buildOutput(folder string) (files []string) {
 	return files
 }
 
-// RemoveBuildOutput keeps a build from reusing files that may be older than the sources.
+// RemoveBuildOutput deletes the object files, binaries and other output of earlier builds from the folder copied, the copy
+// of a submission. This keeps the build from reusing files that may be older than the sources.
 func RemoveBuildOutput(copied string) error {
 	for _, file := range buildOutput(copied) {
 		if err := os.Remove(file); err != nil {

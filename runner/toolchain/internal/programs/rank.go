@@ -10,8 +10,9 @@ import (
 	"isrgrade/runner/toolchain/internal/lang"
 )
 
-// Compare orders programs by their names and contents, the likeliest solution first. It is the only such order:
-// it decides a tie, which programs are tried if there are too many, and whose errors are shown if none answers.
+// Compare orders programs by their names and contents, the likeliest solution first. Every choice among the programs of a
+// submission uses this order. It decides between programs that do equally well, which programs are tried if there are too
+// many, and whose errors are shown if no program prints replies.
 func (p Program) Compare(other Program) int {
 	return fileinfo.ComparePenalties(p.penalties(), other.penalties())
 }
@@ -27,8 +28,9 @@ func (p Program) HasMainName() bool {
 	return hasUsualName || p.projectDir != "" || !isSource
 }
 
-// ranked sets the fields TestOrBackup and Own, and sorts the programs. The top of a folder is the deepest folder
-// that has all other programs in it, so that the folder of an unpacked archive, or src, makes no difference.
+// ranked sets the fields TestOrBackup and Own, and sorts the programs, the likeliest solution first. Own requires a
+// program to be in the top folder, which is the deepest folder that contains all programs apart from tests and backups. An
+// enclosing folder, such as src or that of an unpacked archive, therefore makes no difference.
 func ranked(programs []Program) []Program {
 	top := ""
 	for i, p := range programs {

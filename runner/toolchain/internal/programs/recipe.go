@@ -34,8 +34,10 @@ func (p Program) CopyTo(w *workspace.Dir, folder string, choose SourceChoice) (r
 		r, err = p.recipeOfMain(*w, choose)
 	}
 	r.OriginalDir = folder
-	if len(choose.Rejected) > 0 { // the copy lacks them, but they may be the modules that the student means
-		r.SearchedDir, _ = filepath.Abs(folder) // it has just been copied
+	// The rejected sources were removed from the copy, but the student may have meant them to be used. Let Recipe.Rivals
+	// look for them in the original folder.
+	if len(choose.Rejected) > 0 {
+		r.SearchedDir, _ = filepath.Abs(folder) // cannot fail, since the folder has just been copied
 	}
 	if err == nil {
 		r, err = r.ConvertAndRename(*w)
@@ -43,20 +45,23 @@ func (p Program) CopyTo(w *workspace.Dir, folder string, choose SourceChoice) (r
 	return r.WithHeaders(w), workspace.HashFolder(items), err
 }
 
-// SourceChoice says with which sources a main file is built. The zero value takes those that its project names, or else
-// those that it uses.
+// SourceChoice selects the sources that are compiled together with a main file. The zero value selects the sources that
+// CMakeLists.txt names or, if it names none, the sources whose declarations the main file uses. The fields select other
+// sets, with which a failed build is retried. A module is a source without a main function.
 type SourceChoice struct {
-	Undeclared bool     // ignore what the project names
+	Undeclared bool     // ignore the sources that CMakeLists.txt names
 	Mixed      bool     // look for modules in both C and C++
-	AllModules bool     // also those that it does not seem to use
-	Rejected   []string // not these, which are relative to the submission
-	Alone      bool     // none
+	AllModules bool     // also compile the modules that the main file does not seem to use
+	Rejected   []string // sources to leave out, relative to the submission
+	Alone      bool     // compile the main file without any other source
 }
 
-// recipeOfMain returns the recipe for the program's main file in the copy w. A backup takes the place of its original.
+// recipeOfMain returns the recipe for the program's main file in the copy w. If that file is a backup such as
+// leader.c.bak, it is first renamed to leader.c, replacing any file of that name.
 func (p Program) recipeOfMain(w workspace.Dir, choose SourceChoice) (recipe.Recipe, error) {
 	main := filepath.Join(w.Src, fileinfo.WithoutBackupSuffix(p.Name))
-	if os.Rename(filepath.Join(w.Src, p.Name), main) != nil { // a folder has that name, so let the build fail
+	// The rename fails if a folder has the new name. Keep the backup's name then, and let the build fail.
+	if os.Rename(filepath.Join(w.Src, p.Name), main) != nil {
 		main = filepath.Join(w.Src, p.Name)
 	}
 	from := recipe.FromMain
@@ -79,8 +84,9 @@ func (p Program) recipeOfMain(w workspace.Dir, choose SourceChoice) (recipe.Reci
 				return recipe.Recipe{}, fmt.Errorf("removing a source from the copy: %w", err)
 			}
 		}
-		// A source may have been taken for a module by mistake, so its neighbor can replace it. An older version
-		// must not, or a student with a syntax error would get the score of that version.
+		// Choose the sources again, now that the rejected ones are gone. A rejected source may have been chosen by
+		// mistake, so another source in the same folder may replace it. A backup or a source in another folder must not,
+		// because it may be an older version, and a student with a syntax error would then get the score of that version.
 		used := r.Sources
 		r = from(main, w.Src)
 		r.Sources = slices.DeleteFunc(r.Sources, func(name string) bool {

@@ -16,8 +16,8 @@ import (
 	"isrgrade/runner/toolchain/internal/refs"
 )
 
-// Sources lists a folder's source files, the likeliest main file of the named language first. The files in preferred
-// come before the language's others.
+// Sources lists a folder's source files and headers, relative to the folder. Files of the named language come first. Among
+// those, the files listed in preferred come first, followed by the likeliest main file.
 func Sources(folder, languageName string, preferred []string) []string {
 	all := lang.All()
 	penalties := map[string][]bool{}
@@ -46,8 +46,8 @@ func Sources(folder, languageName string, preferred []string) []string {
 	return names
 }
 
-// Paths returns the files and folders that make up a program that [Find] has found in folder. They are a
-// project's folder, or a main file and what it uses.
+// Paths returns the files and folders that make up a program that [Find] has found in folder. For a project, that is the
+// project's folder. Otherwise it is the main file and the files that it uses.
 func (p Program) Paths(folder string) []string {
 	switch {
 	case !fileinfo.IsFolder(folder):
@@ -61,7 +61,7 @@ func (p Program) Paths(folder string) []string {
 	}
 	l, _ := lang.OfFile(main)
 	if module, found := l.ModuleAbove(filepath.Dir(main)); found && osfile.Within(module, folder) {
-		return []string{module} // it may import any of its packages
+		return []string{module} // the main file may import any package of its Go module
 	}
 	var sources []string
 	for _, source := range recipe.FromMain(main, folder).Sources {
@@ -79,7 +79,8 @@ func isToolFolder(name string) bool {
 	return strings.HasPrefix(name, ".") || slices.Contains([]string{"node_modules", "vendor", "venv", "target", "__pycache__"}, name)
 }
 
-// sourcePenalties returns what speaks against a file being the main file.
+// sourcePenalties returns the reasons why a file is unlikely to be the main file, the strongest first, for
+// [fileinfo.ComparePenalties].
 func sourcePenalties(name string, isHeader, inLanguage bool, preferred []string) []bool {
 	_, hasMainName := lang.PickMain([]string{name}, []string{"index", "__main__"}, fileinfo.Stem)
 	isPreferred := slices.ContainsFunc(preferred, func(other string) bool { return sourceline.HasPathSuffix(name, other) })

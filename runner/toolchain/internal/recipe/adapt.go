@@ -46,7 +46,7 @@ func (r Recipe) ConvertAndRename(w workspace.Dir) (Recipe, error) {
 	return r, nil
 }
 
-// The modification times, in Unix seconds, that make sees.
+// These are the modification times, in Unix seconds, that [Recipe.ResetTimes] gives to the copied files before make runs.
 const (
 	otherFileTime = 1_000_000_000
 	sourceTime    = otherFileTime + 3600
@@ -76,8 +76,9 @@ func (r Recipe) ResetTimes(w workspace.Dir) error {
 
 const sanitizerNote = "The program was built without -fsanitize=%s: that reserves terabytes of memory, which the memory limit rules out."
 
-// WithoutSanitizers removes from the copy of a Makefile or CMakeLists.txt the sanitizers that cannot start under the
-// memory limit. It returns a note if there were any.
+// WithoutSanitizers edits the copy of a Makefile or CMakeLists.txt to remove the sanitizers, such as -fsanitize=address,
+// that reserve so much memory that a program cannot start under the memory limit. If it removed any, it returns a note for
+// the student.
 func (r Recipe) WithoutSanitizers(w workspace.Dir, level runner.Level) (Recipe, []string, error) {
 	names := map[string][]string{MakefileName: makefileNames(), CMakeName: {cmakeFile}}[r.Language.Name]
 	if runtime.GOOS != "linux" || level == runner.LevelNone {
@@ -122,14 +123,16 @@ func dropSanitizers(text string) (changed, dropped string) {
 	return changed, dropped
 }
 
-// CorrectIncludes corrects the includes in the copy that work only on Windows or macOS, and returns a note on each. The program
-// of a course folder is left alone, because it must build as it does in the course.
+// CorrectIncludes rewrites the #include lines in the copy that work only on Windows or macOS, because they have
+// backslashes or the wrong letter case. It returns a note for the student on each. The program in a folder of the course
+// "Build Kafka" is left alone, because it must be built as the course builds it.
 func (r Recipe) CorrectIncludes(w workspace.Dir) ([]string, error) {
 	if r.IsCourseEntryPoint || !r.Language.HasHeaders() && len(r.MakeLanguages) == 0 {
 		return nil, nil
 	}
 	const maxFiles = 300
-	copied, err := os.OpenRoot(w.Src) // a build has run, and may have left links
+	// Use an os.Root, because an untrusted build has already run in the copy and may have left links that lead out of it.
+	copied, err := os.OpenRoot(w.Src)
 	if err != nil {
 		return nil, fmt.Errorf("reading the copy: %w", err)
 	}

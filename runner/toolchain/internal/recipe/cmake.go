@@ -13,13 +13,15 @@ import (
 	"isrgrade/runner/toolchain/internal/lang"
 )
 
-// This file reads from a plain CMakeLists.txt which sources make up an executable. It is plain if its only commands are
-// cmake_minimum_required, project, set and add_executable. Only CMake can tell what any other means; see cmake_build.go.
+// This file parses simple CMakeLists.txt files, to learn without running CMake which sources make up an executable. Such a
+// file is called plain: its only commands are cmake_minimum_required, project, set and add_executable. A project with any
+// other command can be understood only by CMake itself; see cmake_build.go.
 
 const cmakeFile = "CMakeLists.txt"
 
-// RecognizeCMake recognizes a folder whose plain CMakeLists.txt names the sources of an executable. Of several, it takes the one
-// with a usual name for a main file, or else the first that is no test.
+// RecognizeCMake recognizes a folder whose CMakeLists.txt is simple enough for [readPlainCMake], and names the sources of
+// an executable. If there are several executables, it ignores tests and backups, and takes the executable whose main file
+// has a usual name, such as main.c, or else the first.
 func RecognizeCMake(folder string) (Recipe, bool, error) {
 	all := cmakeExecutables(folder)
 	var mains []string
@@ -36,8 +38,9 @@ func RecognizeCMake(folder string) (Recipe, bool, error) {
 	return Recipe{Language: lang.OfCSources(sources), Sources: sources, IsDeclared: true}, true, nil
 }
 
-// DeclaredSources returns the sources with which a plain CMakeLists.txt in or above the folder of a main file builds it, the main
-// file first. It looks no higher than root, and returns nil if no such file says.
+// DeclaredSources returns the sources that a CMakeLists.txt lists for the executable of the file main, with main first. It
+// looks in main's folder and above, but no higher than root. It returns nil if no CMakeLists.txt there lists main and is
+// simple enough for [readPlainCMake].
 func DeclaredSources(main, root string) []string {
 	for folder := filepath.Dir(main); osfile.Within(folder, root); folder = filepath.Dir(folder) {
 		for _, sources := range cmakeExecutables(folder) {
@@ -56,8 +59,9 @@ func DeclaredSources(main, root string) []string {
 	return nil
 }
 
-// cmakeExecutables returns the sources of each executable that can be read, relative to folder and with the main file first.
-// It leaves out those that build one main file from different sources, because the project does not say which counts.
+// cmakeExecutables returns the sources of each executable in the folder's CMakeLists.txt, relative to folder and with the
+// main file first. It leaves out an executable whose sources cannot be determined. It also leaves out executables that
+// have the same main file but different sources, because the project does not say which of them is the solution.
 func cmakeExecutables(folder string) [][]string {
 	if !fileinfo.IsFile(filepath.Join(folder, cmakeFile)) {
 		return nil
@@ -73,10 +77,11 @@ func cmakeExecutables(folder string) [][]string {
 	})
 }
 
-// existingSources returns the sources among a target's files, with the main file first. It returns nil if one is unknown,
-// missing or outside the folder, or if none has a main function.
+// existingSources returns the C and C++ sources among files, the arguments of an add_executable command, with the main
+// file first. It returns nil if an argument has an unknown variable, if a source is missing or outside the folder, or if
+// no source has a main function.
 func existingSources(folder string, files []string) []string {
-	root, err := os.OpenRoot(folder) // it follows no link out of the folder
+	root, err := os.OpenRoot(folder) // an os.Root follows no link out of the folder
 	if err != nil {
 		return nil
 	}
@@ -105,7 +110,8 @@ func existingSources(folder string, files []string) []string {
 	return slices.Concat(sources[at:at+1], sources[:at], sources[at+1:])
 }
 
-// unknownValue stands for whatever cannot be read as text. No file name has it.
+// unknownValue replaces a CMake variable or expression whose value cannot be determined without running CMake. It is a NUL
+// byte, which no file name can contain.
 const unknownValue = "\x00"
 
 var (
@@ -115,7 +121,9 @@ var (
 	cmakeVariable = regexp.MustCompile(`\$\{\w+\}`)
 )
 
-// readPlainCMake returns the arguments of each add_executable after the name, or nil if the text is not plain.
+// readPlainCMake parses the text of a CMakeLists.txt, and returns the arguments of each add_executable command, without
+// the executable's name. It returns nil unless the file is plain, that is, has no commands other than
+// cmake_minimum_required, project, set and add_executable.
 func readPlainCMake(text string) (executables [][]string) {
 	variables := cmakeVariables{}
 	for _, name := range []string{"CMAKE_SOURCE_DIR", "CMAKE_CURRENT_SOURCE_DIR", "CMAKE_CURRENT_LIST_DIR", "PROJECT_SOURCE_DIR"} {
@@ -143,12 +151,13 @@ func readPlainCMake(text string) (executables [][]string) {
 
 func withoutCMakeComments(text string) string { return cmakeComment.ReplaceAllString(text, "$1") }
 
-// cmakeVariables holds the list that each variable was set to.
+// cmakeVariables maps the name of each CMake variable to its value, which in CMake is a list of strings.
 type cmakeVariables map[string][]string
 
 // expand splits the arguments of a command, and replaces the variables in them.
 func (v cmakeVariables) expand(text string) []string {
-	const maxLength = 1 << 16 // a variable may double with each command
+	// Limit the expanded text, because a hostile file could double the length of a variable with each set command.
+	const maxLength = 1 << 16
 	var all []string
 	length := 0
 	for _, argument := range cmakeArgument.FindAllString(text, -1) {

@@ -18,7 +18,8 @@ import (
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
-// This file lets CMake itself build a project, and asks its file API what it has built.
+// This file builds a project by running CMake. It learns the project's targets and executables from CMake's file API, the
+// JSON files that CMake writes into the build folder on request.
 
 // CMakeName is the Prepared.Language of a program that CMake builds.
 const CMakeName = "CMake"
@@ -32,7 +33,8 @@ var (
 	targetName     = regexp.MustCompile(`^\w[\w.+-]*$`)
 )
 
-// TooOldCMake returns the version of CMake if its output says that the project asks for a newer one, and otherwise "".
+// TooOldCMake returns the version of the installed CMake if output, from a failed run of CMake, says that the project
+// requires a newer version. Otherwise it returns "".
 func TooOldCMake(output []byte) string {
 	if match := runningVersion.FindSubmatch(output); match != nil {
 		return string(match[1])
@@ -40,7 +42,8 @@ func TooOldCMake(output []byte) string {
 	return ""
 }
 
-// CMakeEnv returns the variables that make CMake use the tools that were found. On Windows its default generator needs Visual Studio.
+// CMakeEnv returns the environment variables that make CMake use the given build tool and compilers. They are needed only
+// on Windows, where CMake's default generator requires Visual Studio.
 func CMakeEnv(goos string, tools map[string]installed.Tool) []string {
 	if goos != "windows" {
 		return nil
@@ -53,8 +56,9 @@ func CMakeEnv(goos string, tools map[string]installed.Tool) []string {
 	return nil
 }
 
-// ByCMake returns the function that copies the folder root, for CMake to build a project in it. The products are the executables
-// that are made from the file main. If version is not "", the copy asks for no newer CMake than that.
+// ByCMake returns a function that copies the folder root, and whose recipe builds with CMake the project in the folder
+// project, which is root or below it. Only the executables that are made from the file main are built. If version is not
+// "", any higher cmake_minimum_required in the copy is lowered to it.
 func ByCMake(root, project, main, version string) CopyFunc {
 	return func(w *workspace.Dir) (Recipe, string, error) {
 		items, err := workspace.CopyFolder(root, w.Src)
@@ -64,10 +68,11 @@ func ByCMake(root, project, main, version string) CopyFunc {
 		}
 		main := filepath.Join(w.Src, fileinfo.Relative(root, main))
 		r := withCompilers(lang.Language{
-			Name:         CMakeName,
-			Needs:        []installed.Need{lang.CMakeNeed()},
-			Build:        "{cmake} -Wno-dev -S . -B {out}",
-			BuildEnv:     []string{"CMAKE_POLICY_VERSION_MINIMUM=3.5", "CCACHE_DISABLE=1"}, // CMake 4 refuses older projects without the first
+			Name:  CMakeName,
+			Needs: []installed.Need{lang.CMakeNeed()},
+			Build: "{cmake} -Wno-dev -S . -B {out}",
+			// Without CMAKE_POLICY_VERSION_MINIMUM, CMake 4 refuses projects that were written for old versions of CMake.
+			BuildEnv:     []string{"CMAKE_POLICY_VERSION_MINIMUM=3.5", "CCACHE_DISABLE=1"},
 			Run:          "{product}",
 			FindProducts: func(w workspace.Dir) ([]string, error) { return cmakeProducts(w, main) },
 		}, []lang.Language{lang.Named("C"), lang.Named("C++")})
@@ -77,7 +82,8 @@ func ByCMake(root, project, main, version string) CopyFunc {
 	}
 }
 
-// prepareForCMake asks for a description of the targets, and lowers each minimum version of CMake to the given one, unless that is "".
+// prepareForCMake writes the query file that makes CMake describe the project's targets through its file API. Unless
+// version is "", it also lowers every higher cmake_minimum_required in the copy to that version.
 func prepareForCMake(w workspace.Dir, version string) error {
 	query := filepath.Join(w.Out, ".cmake/api/v1/query")
 	err := os.MkdirAll(query, 0o755)
@@ -101,7 +107,8 @@ func prepareForCMake(w workspace.Dir, version string) error {
 	return nil
 }
 
-// versionNumbers returns the parts of a version, or of the first in a range such as 3.10...3.28.
+// versionNumbers returns the numbers of a version, such as 3 and 10 for "3.10". For a range such as "3.10...3.28", it
+// returns the numbers of the lower bound.
 func versionNumbers(version string) (numbers []int) {
 	version, _, _ = strings.Cut(version, "...")
 	for part := range strings.SplitSeq(version, ".") {
@@ -111,15 +118,17 @@ func versionNumbers(version string) (numbers []int) {
 	return numbers
 }
 
-// A cmakeTarget is a target as the file API describes it. A source is relative to the project, and an artifact to the build
-// folder, unless it is outside.
+// A cmakeTarget is a build target, as CMake's file API describes it. The paths in Sources are relative to the project. The
+// paths in Artifacts, the files that the target builds, are relative to CMake's output folder. A path outside those
+// folders is absolute.
 type cmakeTarget struct {
 	Name, Type         string
 	Sources, Artifacts []struct{ Path string }
 }
 
-// cmakeBuild returns the command that builds the executables of the file main in a configured project. Other targets need not
-// build here: they may be tests, or libraries for Windows.
+// cmakeBuild returns the command that builds the executables made from the file main, after CMake has configured the
+// project. The other targets are not built, because they may fail on this machine: they may be tests, or libraries for
+// Windows.
 func cmakeBuild(w workspace.Dir, main string) (string, error) {
 	var names []string
 	for _, target := range executablesOf(w, main) {
@@ -133,7 +142,9 @@ func cmakeBuild(w workspace.Dir, main string) (string, error) {
 
 // cmakeProducts returns the executables that CMake has built from the file main.
 func cmakeProducts(w workspace.Dir, main string) ([]string, error) {
-	built, err := fileinfo.ExecutablesBelow(w.Root) // the description is untrusted, and could name any file
+	// Accept only executables that really are in the build folder. CMake's description of the targets is controlled by the
+	// submission, and could name any file.
+	built, err := fileinfo.ExecutablesBelow(w.Root)
 	if isListingError(err) {
 		return nil, err
 	}
@@ -150,7 +161,8 @@ func cmakeProducts(w workspace.Dir, main string) ([]string, error) {
 	return productPaths(w.Root, products)
 }
 
-// executablesOf returns the executables that have the file main as a source. If only a library has it, it returns them all.
+// executablesOf returns the project's executable targets that have the file main as a source. If main is a source only of
+// other targets, such as a library, it returns all executable targets.
 func executablesOf(w workspace.Dir, main string) []cmakeTarget {
 	hasMain := func(target cmakeTarget) bool {
 		return slices.ContainsFunc(target.Sources, func(source struct{ Path string }) bool { return filepath.Join(w.ProgramDir, source.Path) == main })

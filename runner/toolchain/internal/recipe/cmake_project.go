@@ -12,7 +12,8 @@ import (
 	"isrgrade/runner/toolchain/internal/lang"
 )
 
-// This file finds a CMake project, and tells whether it takes CMake to build it.
+// This file finds the CMake project that a source belongs to, and checks for settings, such as macro definitions, that
+// would be lost if the sources were compiled without CMake.
 
 var (
 	projectCommand = regexp.MustCompile(`(?im)^\W*project\s*\(`)
@@ -29,7 +30,9 @@ func CMakeProject(main, root string) (project string, found bool) {
 	isInside := func(folder string) bool {
 		return (root == "" || osfile.Within(folder, root)) && !fileinfo.IsTooBroadToExpose(folder) && folder != filepath.Dir(folder)
 	}
-	isComplete := false // otherwise it may be a subfolder of the project
+	// isComplete is set if the CMakeLists.txt found so far has a project command. If it has none, it may be only a part of
+	// a project further up.
+	isComplete := false
 	for folder := filepath.Dir(main); isInside(folder); folder = filepath.Dir(folder) {
 		text := withoutCMakeComments(fileinfo.TextOf(filepath.Join(folder, cmakeFile)))
 		if text != "" && (!isComplete || addsSubdirectory(text, fileinfo.Relative(folder, project))) {
@@ -46,7 +49,7 @@ func addsSubdirectory(text, folder string) bool {
 	})
 }
 
-// cmakeFiles returns the files in which the student has described a project.
+// cmakeFiles returns a project's CMakeLists.txt and *.cmake files, without those in folders for build output.
 func cmakeFiles(project string) []string {
 	files := fileinfo.FilesBelow(project, fileinfo.Recursive, func(name string) bool { return name == cmakeFile || filepath.Ext(name) == ".cmake" })
 	return slices.DeleteFunc(files, func(file string) bool { return fileinfo.IsOutput(fileinfo.Relative(project, file)) })
@@ -56,11 +59,12 @@ func anyCMakeFileHas(project string, pattern *regexp.Regexp) bool {
 	return slices.ContainsFunc(cmakeFiles(project), func(file string) bool { return pattern.MatchString(withoutCMakeComments(fileinfo.TextOf(file))) })
 }
 
-// SetsDefinitions reports whether a CMake project may define macros or generate a header. Its sources may then mean something else
-// without CMake.
+// SetsDefinitions reports whether a CMake project may define macros or generate a header. Compiling its sources without
+// CMake may then give a different program.
 func SetsDefinitions(project string) bool { return anyCMakeFileHas(project, definition) }
 
-// MayNeedNDEBUG reports whether a CMake project may be a release build, which defines NDEBUG, and has sources to which that matters.
+// MayNeedNDEBUG reports whether a CMake project may behave differently if it is compiled without the macro NDEBUG. That is
+// the case if it may select a release build, which defines NDEBUG, and a source mentions NDEBUG or assert.
 func MayNeedNDEBUG(project string) bool {
 	isSource := regexp.MustCompile(`(?i)\.(?:[cht](?:c|h|pp|xx|\+\+)?|inc|inl|ipp)$`).MatchString
 	return anyCMakeFileHas(project, releaseBuild) && slices.ContainsFunc(fileinfo.FilesBelow(project, fileinfo.Recursive, isSource), func(file string) bool {
@@ -69,7 +73,9 @@ func MayNeedNDEBUG(project string) bool {
 	})
 }
 
-// IsPlainRelease reports whether a project is sure to be a release build: its CMakeLists.txt is plain, and sets the type once.
+// IsPlainRelease reports whether a project is certainly a release build with CMake's default flags. That is the case if
+// its CMakeLists.txt is simple enough for [readPlainCMake], sets CMAKE_BUILD_TYPE just once, to a release type, and has no
+// variable such as CMAKE_C_FLAGS_RELEASE.
 func IsPlainRelease(project string) bool {
 	text := withoutCMakeComments(fileinfo.TextOf(filepath.Join(project, cmakeFile)))
 	return readPlainCMake(text) != nil && releaseBuild.MatchString(text) && strings.Count(text, "CMAKE_BUILD_TYPE") == 1 && !strings.Contains(text, "_FLAGS_")

@@ -34,9 +34,9 @@ func CopyFolder(w *workspace.Dir, path string) (Recipe, string, error) {
 	return r, workspace.HashFolder(items), err
 }
 
-// WithReferences extends the copy of a single source file with the files that it imports or otherwise
-// refers to, and returns the new recipe and digest. If there are no such files, it returns r and the
-// digest sum unchanged. Use it only for trusted files: a hostile one could name another student's.
+// WithReferences extends the copy of a single source file with the files that it imports or otherwise refers to, and
+// returns the new recipe and digest. If there are no such files, the copy and the digest stay as they are. Use it only for
+// the user's own files, because a hostile file could refer to another student's submission.
 func WithReferences(w *workspace.Dir, r Recipe, digest, file string) (Recipe, string, error) {
 	found := refs.Referenced(file, refs.Anywhere)
 	if found.NodeModules != "" {
@@ -54,9 +54,9 @@ func WithReferences(w *workspace.Dir, r Recipe, digest, file string) (Recipe, st
 	return r.recopy(w, found.Paths, []string{file})
 }
 
-// WithSiblings helps with a trusted file that does not compile alone. It returns a function that
-// copies the file together with its project, or with the nearby sources that it uses. It reports false
-// if there is no such project or source.
+// WithSiblings is used when a single file of the user's own does not compile alone. It returns a function that copies the
+// file together with its project, or with the nearby sources that it uses. It reports false if there is no such project or
+// source.
 func WithSiblings(file string, l lang.Language) (CopyFunc, bool) {
 	dir, manifest := filepath.Dir(file), l.References.ProjectManifest
 	if root, ok := fileinfo.FindUpward(dir, manifest); ok && manifest != "" && !fileinfo.IsTooBroadToExpose(root) && osfile.Within(file, filepath.Join(root, "src")) {
@@ -87,7 +87,8 @@ func WithSiblings(file string, l lang.Language) (CopyFunc, bool) {
 	if root, ok := l.ModuleAbove(dir); ok {
 		l = l.InModule()
 		paths = append(append(paths, l.Module.Files(root)...), filepath.Join(root, l.Module.Manifest))
-	} else if len(fileinfo.MinimalPaths(paths)) == len(fileinfo.MinimalPaths(refs.Referenced(file, refs.Anywhere).Paths)) { // the first build had them all
+	} else if len(fileinfo.MinimalPaths(paths)) == len(fileinfo.MinimalPaths(refs.Referenced(file, refs.Anywhere).Paths)) {
+		// The failed build already had all these files, so a second build would fail in the same way.
 		return nil, false
 	}
 	return func(w *workspace.Dir) (Recipe, string, error) {

@@ -63,7 +63,8 @@ func checkExecutable(file, subject string) error {
 	return nil
 }
 
-// FromMain returns the recipe of a main file: with the sources that its project names or, if there are none, as [FromUses] does.
+// FromMain returns the recipe that builds a main file with the sources that a CMakeLists.txt in or below root lists for it
+// (see [DeclaredSources]). If there is no such list, it returns the result of [FromUses].
 func FromMain(file, root string) Recipe {
 	if sources := DeclaredSources(file, root); sources != nil {
 		return Recipe{Language: lang.OfCSources(sources), IsDeclared: true}.withSources(sources)
@@ -71,16 +72,17 @@ func FromMain(file, root string) Recipe {
 	return FromUses(file, root)
 }
 
-// FromMixedUses is like [FromUses] for a main file in C or C++, whose modules may be in either language.
+// FromMixedUses is like [FromUses] for a main file in C or C++, but looks for the sources that it uses in both languages.
 func FromMixedUses(file, root string) Recipe {
 	sources := refs.UsedSources(root, file, lang.Mixed())
 	return Recipe{Language: lang.OfCSources(sources)}.withSources(sources)
 }
 
-// FromUses returns the recipe of a main file, with the sources below root that it uses.
+// FromUses returns the recipe that builds a main file with the sources below root whose declarations it uses.
 func FromUses(file, root string) Recipe {
 	l, known := lang.OfFile(file)
-	// A shebang takes precedence here too.
+	// If the file's extension is unknown or that of a secondary language, such as Bash, a shebang decides how the file is
+	// run.
 	if head, _ := fileinfo.HeadOf(file); (l.Secondary || !known) && fileinfo.IsProgram(head) {
 		l = lang.OfProgram(head)
 	}
@@ -137,7 +139,8 @@ func (r Recipe) SourcePaths(w workspace.Dir) []string {
 	return paths
 }
 
-// IncludeFlags returns the compiler's flags for r.IncludeFolders, if the program's folder has the given path.
+// IncludeFlags returns the compiler flags, such as -I, for r.IncludeFolders. Each folder is prefixed with programDir, the
+// path of the program's folder as the compiler sees it.
 func (r Recipe) IncludeFlags(programDir string) []string {
 	var flags []string
 	for _, folder := range r.IncludeFolders {

@@ -102,8 +102,9 @@ func startScriptFile(script string) string {
 	return words[1]
 }
 
-// OtherScript returns the file, relative to w.Src, that could be the program in the other of JavaScript and TypeScript, or "".
-// It also reports whether package.json names that file.
+// OtherScript looks for a second version of the program: a TypeScript file if r runs JavaScript, or a JavaScript file if r
+// runs TypeScript. It returns that file relative to w.Src, or "" if there is none. It also reports whether package.json
+// names that file as the program.
 func (r Recipe) OtherScript(w workspace.Dir) (other string, isNamed bool) {
 	extension, isScript := map[string]string{"JavaScript": ".ts", lang.TypeScript().Name: ".js"}[r.Language.Name]
 	if !isScript || r.IsCourseEntryPoint {

@@ -24,19 +24,20 @@ type Recipe struct {
 	OptionalTools      []installed.Need     // tools that the build may use if they are installed
 	UnusedSources      []string             // sources that are not part of the program, such as other versions
 	OriginalDir        string               // the folder that workspace.Dir.Src is a copy of
-	SearchedDir        string               // the user's folder in which modules were looked for, if the copy lacks some of them
-	RequestedProduct   string               // the class or executable that the user named, if any
+	SearchedDir        string               // the original folder in which Rivals looks for unused sources; "" means the copy
+	RequestedProduct   string               // the name of the class or executable to run, if the main file is known
 	NodeModules        string               // a node_modules folder outside the copy
 	ReadPaths          []string             // paths outside the copy that the build and the program may read
 	BuildReadPaths     []string             // paths outside the copy that only the build may read
 	TypeScriptRecipe   *Recipe              // the same program from its TypeScript sources, if it has them
-	MakeLanguages      []string             // the languages that its Makefile or CMake compiles
+	MakeLanguages      []string             // the languages that the project's Makefile or CMake may compile
 	IsCourseEntryPoint bool                 // set if the program is the main file of a "Build Kafka" course folder
-	IsDeclared         bool                 // set if the project names the sources, so that no others may replace them
-	Standard           string               // the flags for the language version with which it was built
+	IsDeclared         bool                 // set if CMakeLists.txt names the sources, so that no others may replace them
+	Standard           string               // the flags for the language version with which the program was built
 	IncludeFolders     []refs.IncludeFolder // relative to workspace.Dir.ProgramDir
 	HiddenFlags        []string             // extra compiler flags that error messages do not show
-	// NextBuild returns the command that follows Language.Build, if that only configures the build. It may be nil.
+	// NextBuild is set for a build in two steps, such as CMake's, in which Language.Build only configures the project. It
+	// is called after that step, and returns the command that compiles.
 	NextBuild func(w workspace.Dir) (string, error)
 }
 
@@ -80,8 +81,8 @@ func noProgramError(folder, subject string) error {
 	}
 }
 
-// sourcesRecognizer recognizes a folder with sources in one language, or in several if only one of them
-// has a file with a usual main name.
+// sourcesRecognizer returns a Recognizer for a folder with sources in one of the given languages. If the folder has
+// sources in several of them, exactly one language must have a file with a usual name for a main file, such as main.py.
 func sourcesRecognizer(languages []lang.Language) Recognizer {
 	return func(folder string) (Recipe, bool, error) { return recognizeSources(folder, languages) }
 }
@@ -190,8 +191,8 @@ func withoutTests(folder string, sources []string) []string {
 	return kept
 }
 
-// recognizeTopLevelExecutable is like recognizeExecutable, but ignores a folder whose executables are all in subfolders,
-// where they may lie beside the sources.
+// recognizeTopLevelExecutable is like recognizeExecutable, but ignores a folder whose executables are all in subfolders.
+// Such a subfolder may also hold the sources, which are preferred to an executable.
 func recognizeTopLevelExecutable(folder string) (Recipe, bool, error) {
 	if !slices.ContainsFunc(fileinfo.NamesIn(folder), func(name string) bool { return fileinfo.IsProgramFile(filepath.Join(folder, name)) }) {
 		return Recipe{}, false, nil

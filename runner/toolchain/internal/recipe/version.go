@@ -79,7 +79,8 @@ func unusedSources(all, kept []string, texts map[string]string) []string {
 	return unused
 }
 
-// A Rival is a file that the build left out, although it could replace one that the build used.
+// A Rival is a pair of C or C++ files that can replace each other, of which the build used one and left out the other.
+// Either both are headers that match the same #include, or both are sources that define the same name.
 type Rival struct {
 	Used, Unused string // relative to the submission
 	IsBackup     bool   // the name of Unused marks it as a backup or a test
@@ -92,15 +93,15 @@ func (r Rival) String() string {
 	return r.Used + " was built, and " + r.Unused + " was not, although it defines the same functions"
 }
 
-// Rivals returns the headers and modules that could replace those of a program in C or C++. No module can if the project
-// names its sources.
+// Rivals returns the headers and sources that the build of a C or C++ program left out, although they could replace a file
+// that it used. If CMakeLists.txt names the sources, their choice is settled, and only headers are returned.
 func (r Recipe) Rivals(w workspace.Dir) []Rival {
 	if r.IsCourseEntryPoint || !r.Language.HasHeaders() {
 		return nil
 	}
 	root, sources := w.Src, r.SourcePaths(w)
 	if r.SearchedDir != "" {
-		original, _ := filepath.Abs(r.OriginalDir) // the copy has just been made from it
+		original, _ := filepath.Abs(r.OriginalDir) // cannot fail, since the folder has just been copied
 		root = r.SearchedDir
 		for i, source := range sources {
 			sources[i] = filepath.Join(original, fileinfo.Relative(w.Src, source))

@@ -10,9 +10,10 @@ import (
 	"isrgrade/runner/toolchain/internal/lang"
 )
 
-// UsedSources returns file and the nearby sources that declare the names it uses, directly or
-// indirectly. It is a breadth-first search from each identifier to a source that declares it. In C and C++, whose
-// modules may be anywhere, it searches the folder root, and otherwise the file's packages.
+// UsedSources returns file and the nearby sources that declare the names it uses, directly or indirectly. It is a
+// breadth-first search from each identifier to a source that declares it. In C and C++, whose sources may be in any
+// folder, it searches all of root. In other languages it ignores root, and starts from the folder that packageRoot
+// returns.
 func UsedSources(root, file string, l lang.Language) []string {
 	if !l.HasHeaders() {
 		root = packageRoot(file, l)
@@ -39,7 +40,9 @@ func UsedSources(root, file string, l lang.Language) []string {
 			}
 		}
 	}
-	if l.References.FolderIsPackage && len(sources) > 1 { // take the whole package, for its init functions
+	// If a Go file needs any other source, take its whole package except unused backups. Nothing refers to an init
+	// function by name, so the loop above misses the files that have only those.
+	if l.References.FolderIsPackage && len(sources) > 1 {
 		others := slices.DeleteFunc(sourcesAround(root, file, l), func(source string) bool {
 			return !isUsed(source) && fileinfo.IsBackup(filepath.Base(source))
 		})
@@ -48,8 +51,9 @@ func UsedSources(root, file string, l lang.Language) []string {
 	return sources
 }
 
-// Modules returns the sources below root that may belong to the main file, although it does not seem to use them.
-// Tests and backups do not count, nor does a source with the name of one in used.
+// Modules returns the further sources below root that may belong to a program, although the program does not seem to use
+// them. The argument used lists the sources already chosen, the main file first. Tests and backups are left out, and so is
+// a source with the same file name as one already chosen.
 func Modules(root string, used []string, l lang.Language) []string {
 	all := slices.Clone(used)
 	for _, source := range byLikelihood(root, used[0], sourcesAround(root, used[0], l)) {
@@ -61,15 +65,17 @@ func Modules(root string, used []string, l lang.Language) []string {
 	return all[len(used):]
 }
 
-// byLikelihood sorts sources or headers below root, so that of two versions of a module the one that the main file
-// means comes first. It drops a backup whose original is there, since that must not make up for a fault.
+// byLikelihood sorts files, which are sources or headers below root, by how likely each is to belong to the program of the
+// file main. If a file exists in two versions, the version that the student probably means thus comes first. A backup or
+// test is dropped if a regular file has the same name, so that an old version cannot hide an error in the current one.
 func byLikelihood(root, main string, files []string) []string {
 	included := Referenced(main, root).WithoutMain()
 	hasHeader := map[string]bool{} // by stem
 	for _, header := range fileinfo.FilesBelow(root, fileinfo.Recursive, lang.IsHeader) {
 		hasHeader[fileinfo.Stem(filepath.Base(header))] = true
 	}
-	// The main file may itself be in a backup, whose files are then the right ones.
+	// Judge a file by its path relative to the main file. If the main file is itself in a backup folder, the other files
+	// in that folder belong to it, and must not count as backups.
 	isAside := func(file string) bool { return fileinfo.IsAside(fileinfo.Relative(filepath.Dir(main), file)) }
 	penalties, originals := map[string][]bool{}, map[string]bool{}
 	for _, file := range files {
@@ -99,9 +105,9 @@ func packageRoot(file string, l lang.Language) string {
 	return root
 }
 
-// sourcesAround lists the sources below root that may be compiled together with file. It keeps the maxReferenced
-// shallowest. It excludes tests, files that file already includes, duplicates such as "x (1).c", and sources with a
-// main function that would clash with the one in file.
+// sourcesAround lists the sources below root that may be compiled together with file. If there are more than
+// maxReferenced, it keeps those that are least deeply nested. It excludes tests, files that file already includes,
+// duplicates such as "x (1).c", and sources with a main function that would clash with the one in file.
 func sourcesAround(root, file string, l lang.Language) []string {
 	included := Referenced(file, Anywhere).Paths
 	recursive := !l.References.FolderIsPackage
@@ -114,12 +120,13 @@ func sourcesAround(root, file string, l lang.Language) []string {
 	})
 }
 
-// Duplicates returns pairs of a module among the used sources and an unused source below root that could take its place: both
-// define a name that another of the used sources mentions.
+// Duplicates finds the sources below root that the build left out, although they could replace one of the used sources. It
+// returns pairs of the used source and the unused source. Two sources form a pair if their texts differ and both define a
+// name that another used source mentions.
 func Duplicates(root string, used []string, l lang.Language) [][2]string {
 	main := used[max(0, slices.IndexFunc(used, func(source string) bool { return l.HasMain(fileinfo.TextOf(source)) }))]
 	declaration, modules := regexp.MustCompile(l.References.DeclarationPattern), map[qualifiedName]string{}
-	users, identifier := map[string]int{}, regexp.MustCompile(`\w+`) // how many of the used sources mention a name
+	users, identifier := map[string]int{}, regexp.MustCompile(`\w+`) // users counts the used sources that mention each name
 	for _, source := range used {
 		for _, name := range slices.Compact(slices.Sorted(slices.Values(identifier.FindAllString(withoutComments(source), -1)))) {
 			users[name]++

@@ -13,7 +13,7 @@ import (
 	"isrgrade/runner/toolchain/internal/lang"
 )
 
-// An IncludeFolder is a folder in which a compiler must look for headers.
+// An IncludeFolder is a folder in which a compiler must look for headers, with the flag that passes it: -I or -iquote.
 type IncludeFolder struct{ Flag, Path string }
 
 // maxIncludeFolders keeps the compiler's command line short.
@@ -21,8 +21,8 @@ const maxIncludeFolders = 64
 
 var includeLine = regexp.MustCompile(`(?m)^[ \t\x{feff}]*#[ \t]*include[ \t]*(["<])([^">\n]+)`)
 
-// systemHeader matches the headers of the C library whose names a student may also use. In <time.h> the system's
-// is meant, even if the submission has a "time.h".
+// systemHeader matches the names of C library headers that a student may also give to a header of their own. In angle
+// brackets, as in <time.h>, such a name means the system's header, even if the submission has a file time.h.
 var systemHeader = regexp.MustCompile(`^(?:assert|ctype|errno|inttypes|limits|math|signal|std\w+|strings?|time|unistd|sys/\w+)\.h$`)
 
 // Headers returns the headers below root that sources in C or C++ include, directly or indirectly, and the
@@ -39,7 +39,8 @@ func Headers(root string, sources []string) (headers []string, folders []Include
 	return headers, folders[:min(len(folders), maxIncludeFolders)]
 }
 
-// CompetingHeaders returns pairs of a header that [Headers] has chosen for an include, and a different one that fits it too.
+// CompetingHeaders finds the #include lines that match several headers below root. It returns pairs of the header that
+// [Headers] chose, and another matching header whose text differs.
 func CompetingHeaders(root string, sources []string) (pairs [][2]string) {
 	all := fileinfo.FilesBelow(root, fileinfo.Recursive, lang.IsHeader)
 	for _, include := range includes(root, sources) {
@@ -55,7 +56,7 @@ func CompetingHeaders(root string, sources []string) (pairs [][2]string) {
 // An include is a name in an #include line, and the header that is taken for it.
 type include struct {
 	name, header string
-	folder       IncludeFolder // zero if the header is found from the file that includes it
+	folder       IncludeFolder // zero if the header is found relative to the including file, and so needs no flag
 }
 
 // includes returns the distinct includes of the sources and of their headers that name a file below root.
@@ -75,8 +76,9 @@ func includes(root string, sources []string) (found []include) {
 	return found
 }
 
-// resolveInclude finds the header that a file includes by name, after the given bracket. Unless it is beside the file, it is the
-// first of all headers that fits.
+// resolveInclude finds the header for an #include line in file. The argument name is the included name, and bracket is the
+// character before it, " or <. A name in quotes is first looked up relative to file. Otherwise the result is the first
+// header in all whose path ends with name.
 func resolveInclude(root, file, bracket, name string, all []string) (include, bool) {
 	flag := "-I"
 	if bracket == `"` {
@@ -95,15 +97,17 @@ func resolveInclude(root, file, bracket, name string, all []string) (include, bo
 	return include{}, false
 }
 
-// folderOf returns the folder from which a header has the given name, and reports whether root has such a folder.
+// folderOf returns the include folder with which "#include name" finds header: for the header a/b/c.h and the name b/c.h,
+// that is a. It reports false if the header's path does not end with name, or if the folder is outside root.
 func folderOf(header, name, root string) (string, bool) {
 	folder, ok := strings.CutSuffix(header, string(filepath.Separator)+filepath.Clean(name))
 	return folder, ok && osfile.Within(folder, root)
 }
 
-// WithPortableIncludes returns the text of a file with the includes corrected that only Windows or macOS can resolve, because
-// they have backslashes or another letter case. It corrects those that just one of all files below root fits, and returns the old
-// and the new name of each.
+// WithPortableIncludes returns the text of file, after correcting the #include lines that work only on Windows or macOS
+// because they have backslashes or the wrong letter case. The argument all lists the sources and headers below root. An
+// include is corrected only if exactly one of those files matches it. Each element of changes holds the old and the new
+// name of an include.
 func WithPortableIncludes(root, file string, all []string) (text string, changes [][2]string) {
 	text = includeLine.ReplaceAllStringFunc(fileinfo.TextOf(file), func(line string) string {
 		match := includeLine.FindStringSubmatch(line)
@@ -121,7 +125,8 @@ func WithPortableIncludes(root, file string, all []string) (text string, changes
 		if len(fits) != 1 {
 			return line
 		}
-		// Keep as many elements as the name had, so that the same include folders apply.
+		// Correct only the spelling of each path element, and add no folders to the name, so that the same include folders
+		// still find the header.
 		elements, actual := strings.Split(slashed, "/"), strings.Split(filepath.ToSlash(fits[0]), "/")
 		for i := 1; i <= len(elements) && elements[len(elements)-i] != ".."; i++ {
 			elements[len(elements)-i] = actual[len(actual)-i]

@@ -14,7 +14,7 @@ import (
 	"isrgrade/runner/toolchain/internal/lang"
 )
 
-// Limits of a search.
+// These constants limit the search for the files that a program refers to.
 const (
 	maxReferenced = 1000   // files found
 	maxLookups    = 50_000 // paths tried
@@ -44,14 +44,16 @@ type Search struct {
 	lookups     int      // the number of paths tried
 }
 
-// Anywhere is the boundary of a search that may leave every folder.
+// Anywhere can be passed as the argument boundary of [Referenced] or [LoadedBy], so that the search is not restricted to
+// one folder.
 const Anywhere = ""
 
 // WithoutMain returns the files and folders that were found, without the main file.
 func (s *Search) WithoutMain() []string { return s.Paths[1:] }
 
-// Referenced finds the files in the folder boundary that the file main, an absolute path, refers to. Names
-// are also resolved in the given folders.
+// Referenced finds the files that the file main, an absolute path, refers to directly or indirectly. It ignores files
+// outside the folder boundary, unless that is [Anywhere]. A name is looked up beside the file that mentions it, beside
+// main, and in the given folders.
 func Referenced(main, boundary string, folders ...string) *Search {
 	s := newSearch(main, boundary, folders)
 	s.scanAll()
@@ -84,7 +86,8 @@ func newSearch(main, boundary string, folders []string) *Search {
 func NamedInArguments(dir string, known, arguments []string) []string {
 	s := &Search{boundary: dir, Paths: known}
 	for _, argument := range arguments {
-		for _, part := range lang.WordPattern().FindAllString(argument, -1) { // as in -cp a:b, -m leader and --config=x
+		// An argument may hold several paths or a module name, as in -cp a:b, -m leader and --config=x.
+		for _, part := range lang.WordPattern().FindAllString(argument, -1) {
 			if filepath.IsLocal(part) {
 				s.add(dir, part)
 				s.addOperand(dir, part)
@@ -172,7 +175,7 @@ func (s *Search) scanCommands(dir, text string) {
 		words := lang.WordPattern().FindAllString(line, -1)
 		startsInterpreter := slices.ContainsFunc(words, func(word string) bool { return slices.Contains(interpreters, word) })
 		for _, word := range words {
-			_, rest, _ := strings.Cut(word, "/") // as in $dir/leader.py
+			_, rest, _ := strings.Cut(word, "/") // also try the word without its first element, as for $dir/leader.py
 			if s.add(dir, word, rest); startsInterpreter {
 				s.addOperand(dir, word)
 				s.addOperand(dir, rest)

@@ -178,7 +178,7 @@ func (c *copier) copyLink(name string) error {
 
 // copyFile copies the file name to the path target in the target folder.
 func (c *copier) copyFile(name, target string) error {
-	// Do not block if the file was replaced by a pipe.
+	// O_NONBLOCK keeps the call from blocking if the file has been replaced by a named pipe since it was listed.
 	in, err := c.from.OpenFile(name, os.O_RDONLY|syscall.O_NONBLOCK, 0)
 	if err != nil {
 		return failure.Unreadable(c.pathOf(target), err)
@@ -228,7 +228,8 @@ func (c *copier) tooBigError() error {
 
 func (c *copier) pathOf(name string) string { return filepath.Join(c.subject, name) }
 
-// refuse returns the error for the entry name. Inside is its path relative to the submission.
+// refuse returns the *UsageError for a file or folder that cannot be copied. The argument name is its path relative to the
+// submission, or "." for the submission as a whole.
 func (c *copier) refuse(name, what, remedy string) error {
 	inside := name
 	if name == "." {

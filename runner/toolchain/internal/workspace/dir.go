@@ -92,7 +92,8 @@ func (w Dir) CheckIntact() error {
 // CheckNoLink returns a *UsageError unless folder, an absolute path, is a folder and has no link in
 // its path.
 func CheckNoLink(folder string) error {
-	// Comparing folder with its resolved path would fail for a short name of Windows.
+	// Check each element of the path in turn. Comparing folder with the result of filepath.EvalSymlinks would be simpler,
+	// but on Windows that function also expands short names such as RUNNER~1, which would then look like links.
 	for each := folder; isRealFolder(each); each = filepath.Dir(each) {
 		if each == filepath.Dir(each) {
 			return nil
@@ -110,7 +111,9 @@ func isRealFolder(path string) bool {
 // CheckPathsStayInside returns a *UsageError if an argument names a path in the build folder that is
 // missing or is a link to the outside.
 func (w Dir) CheckPathsStayInside(argv []string) error {
-	root, _ := filepath.EvalSymlinks(w.Root) // it may be a short name of Windows; after an error, no path is inside
+	// Resolve the root as the arguments are resolved below, because on Windows it may contain a short name such as
+	// RUNNER~1. If that fails, root is empty and every path in the build folder is rejected.
+	root, _ := filepath.EvalSymlinks(w.Root)
 	for _, word := range argv {
 		if !filepath.IsAbs(word) || !osfile.Within(word, w.Root) {
 			continue
