@@ -35,7 +35,7 @@ func (r *autoRunner) Run(ctx context.Context, spec Spec, input []byte, limits Li
 		return Outcome{}, errors.Join(err, chooseErr)
 	}
 	if r.chosen.Confinement().Level == strongest.confinement.Level {
-		return Outcome{}, err // the level was not the cause
+		return Outcome{}, err // LevelFull works on this machine, so the run failed for another reason
 	}
 	return r.chosen.Run(ctx, spec, input, limits)
 }

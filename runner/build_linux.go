@@ -55,8 +55,8 @@ func (s *supervisor) recordBuildUsage() (err error) {
 	return err
 }
 
-// checkBuild returns ScratchLimit if the build has written more than Limits.Scratch allows. The argument is
-// the size of the deleted files that are still open.
+// checkBuild returns ScratchLimit if a compiler has added more to the folders of Spec.Write than Limits.Scratch allows.
+// The argument unlinked is the size in bytes of the deleted files that are still open, which count too.
 func (s *supervisor) checkBuild(unlinked int64) (Ending, error) {
 	if len(s.buildFolders.paths) == 0 {
 		return withinLimits, nil

@@ -92,8 +92,8 @@ func (s *sandbox) canRun(spec Spec, limits Limits) bool {
 	return err == nil && slices.EqualFunc(s.pathInfos, now, os.SameFile)
 }
 
-// withoutTimes clears the limits that only decide when a run is stopped for its time: the two timeouts, the
-// shorter timeout of a first attempt (Patience), and the expected number of lines.
+// withoutTimes returns l without the fields that decide when a run is stopped for taking too long. These may differ
+// between the runs of one sandbox, so canRun ignores them.
 func (l Limits) withoutTimes() Limits {
 	l.CPU, l.Wall, l.Patience, l.Lines, l.Linger = 0, 0, 0, 0, 0
 	return l
@@ -119,7 +119,7 @@ func withTargets(paths []string) []string {
 	return slices.Compact(all)
 }
 
-// statPaths returns the file behind each path that spec gives access to.
+// statPaths returns the os.FileInfo of each path in spec.Read and spec.Write.
 func statPaths(spec Spec) ([]os.FileInfo, error) {
 	var all []os.FileInfo
 	for _, path := range append(slices.Clone(spec.Read), spec.Write...) {

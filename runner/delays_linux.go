@@ -62,8 +62,9 @@ func (s *supervisor) stopAtWallLimit(p *program) error {
 	return err
 }
 
-// hangsAfterOutput reports whether the program has printed the expected number of lines (Limits.Lines) but
-// does not exit. The time that it waited for a CPU does not count, so that a busy machine does not fail it.
+// hangsAfterOutput reports whether the program has printed the expected number of lines (Limits.Lines) and has then
+// kept running for too long. The time that the program waited for a CPU does not count, so that it is not stopped
+// merely because the machine is busy.
 func (p *program) hangsAfterOutput(limits Limits, stdoutSize int64) bool {
 	read := func(output []byte, offset int64) (int, error) { return unix.Pread(p.stdout, output, offset) }
 	return p.lingering.hasLingeredTooLong(limits, time.Since(p.started)-p.delays.sum, stdoutSize, read)

@@ -50,7 +50,7 @@ type runReport struct {
 	PeakRSS int64         // bytes; 0 when unknown
 }
 
-// outputSizes are the bytes written to the two output files.
+// outputSizes holds the number of bytes that a program has written to standard output and to standard error.
 type outputSizes struct{ stdout, stderr int64 }
 
 func (o outputSizes) longest() int64 { return max(o.stdout, o.stderr) }
@@ -66,8 +66,9 @@ func classifyEnding(r runReport, written outputSizes, limits Limits) Ending {
 		return OutputLimit
 	case r.PeakRSS > limits.Memory:
 		return MemoryLimit
-	// The kernel's CPU accounting may differ from r.CPU, so SIGXCPU counts too. After little CPU time, that
-	// signal cannot have come from the limit.
+	// The kernel sends SIGXCPU when a process reaches its rlimit on CPU time. The kernel's count may differ from r.CPU,
+	// so that signal also means CPULimit. If the program used no more than half of its CPU time, however, the signal
+	// cannot have come from the limit.
 	case r.CPU > limits.CPU, killedBy(r.Status, sigXCPU) && r.CPU > limits.CPU/2:
 		return CPULimit
 	case r.Wall > limits.Wall:
@@ -84,7 +85,7 @@ func killedBy(status waitStatus, sig syscall.Signal) bool {
 	return status.Signaled() && status.Signal() == sig
 }
 
-// newOutcome combines a report with the program's output.
+// newOutcome builds the Outcome of a finished run from its measurements and the files that captured its output.
 func newOutcome(r runReport, out outputs, limits Limits) (Outcome, error) {
 	written, err := out.sizes()
 	if err != nil {
@@ -93,7 +94,8 @@ func newOutcome(r runReport, out outputs, limits Limits) (Outcome, error) {
 	o := Outcome{
 		Ending: classifyEnding(r, written, limits), Wall: r.Wall, CPU: r.CPU, Waited: r.Waited, PeakRSS: r.PeakRSS,
 		StdoutBytes: written.stdout, StderrBytes: written.stderr,
-		// A run is stopped before its time is up only if it hung after printing its expected lines.
+		// The runner reports WallLimit before Limits.Wall has passed in one situation only: the program printed the
+		// expected number of lines and then did not exit.
 		Lingered: limits.Lines > 0 && r.Stopped == WallLimit && r.Wall < limits.Wall,
 	}
 	switch o.Ending {

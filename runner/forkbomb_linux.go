@@ -52,7 +52,7 @@ func parseTasks(line []byte) (int, error) {
 func (s *supervisor) pauseIfForking(p *program) error {
 	tasks, err := s.taskCounter.count()
 	p.justResumed = false
-	if err != nil || tasks-p.tasksBefore <= maxNewTasks || p.reaped { // reaped: its main process has exited
+	if err != nil || tasks-p.tasksBefore <= maxNewTasks || p.reaped { // p.reaped means that the program's main process has exited
 		return err
 	}
 	p.paused = true
@@ -71,7 +71,8 @@ func (s *supervisor) resume(p *program) error {
 	return nil
 }
 
-// fewProcesses is enough for a compiler and its subprocesses.
+// fewProcesses is the number of processes that a program may have before lowerPriority lowers its priority. It is
+// enough for a compiler and its subprocesses.
 const fewProcesses = 4
 
 const maxNice = 19 // the lowest priority
@@ -95,7 +96,7 @@ func (s *supervisor) lowerPriority(p *program, processes int) error {
 func (s *supervisor) signalAll(p *program, sig unix.Signal) {
 	if s.config.Level == LevelFull {
 		_ = unix.Kill(-1, sig)
-	} else if !p.reaped { // otherwise the pid may have been reused
+	} else if !p.reaped { // once the main process has been reaped, its pid may belong to another process
 		_ = unix.Kill(-p.pid, sig)
 	}
 }
@@ -115,4 +116,5 @@ func reduceLatency() {
 	}, 0)
 }
 
+// shortSlice is the scheduler time slice that reduceLatency requests.
 const shortSlice = 100 * time.Microsecond

@@ -13,10 +13,12 @@ import (
 	"time"
 )
 
-// sampleInterval is the pause before each call of ps. Most programs end before the first call.
+// sampleInterval is the pause before each call of the ps command, with which [groupWatch] measures a running program.
+// Most programs end before the first call.
 const sampleInterval = 100 * time.Millisecond
 
-// maxPSFailures is how many calls of ps may fail in a row. One failure is normal: the program has just ended.
+// maxPSFailures is the number of consecutive failures of the ps command at which [groupWatch] gives up. A single
+// failure is normal, because ps finds no process if the program has just ended.
 const maxPSFailures = 5
 
 // groupWatch measures a running process group by calling ps. This is needed on macOS, whose kernel
@@ -26,9 +28,9 @@ const maxPSFailures = 5
 type groupWatch struct {
 	psPath     string
 	leader     int // the pid of the group's leader
-	failures   int // calls of ps in a row that listed no process
+	failures   int // the number of consecutive calls of ps that listed no process
 	lastSample time.Time
-	cpu        map[string]time.Duration // by process ID, including processes that have ended
+	cpu        map[string]time.Duration // the CPU time of each process by its ID, including processes that have ended
 	peakRSS    int64
 }
 
@@ -75,7 +77,8 @@ func (w *groupWatch) add(table string) (processes int) {
 		processes++
 		kib, _ := strconv.ParseInt(fields[1], 10, 64) // 0 if ps has no value
 		resident += kib * kibibyte
-		w.cpu[fields[0]] = max(w.cpu[fields[0]], parseCPUTime(fields[2])) // a zombie may show 0
+		// Keep the largest CPU time seen, because ps may show 0 for a process that has become a zombie.
+		w.cpu[fields[0]] = max(w.cpu[fields[0]], parseCPUTime(fields[2]))
 	}
 	w.peakRSS = max(w.peakRSS, resident)
 	return processes

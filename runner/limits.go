@@ -27,7 +27,8 @@ type Limits struct {
 	// printed them, and then neither prints nor exits for a few seconds, is stopped as if it had reached
 	// Wall. It might still have exited in time, so do not set Lines for a grade.
 	Lines int `json:"-"`
-	// Linger, if not 0, is how long such a program may go on.
+	// Linger is how long a program may keep running, without further output, after it has printed the number of lines
+	// in Lines. If Linger is 0, that time is 40% of CPU, and at least one second.
 	Linger time.Duration `json:"-"`
 	// Memory limits the resident memory of all the program's processes together, in bytes.
 	Memory int64

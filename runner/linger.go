@@ -6,20 +6,21 @@ import (
 	"time"
 )
 
-// lingerFor returns how long a program may go on after it has printed the expected number of lines,
-// Limits.Lines. It grows with the CPU limit, so that a user who allows a program more time is also more
-// patient here.
+// lingerFor returns the default for Limits.Linger: how long a program may keep running after it has printed the
+// expected number of lines. The time grows with the CPU limit, because a user who raises that limit expects programs to
+// be slow.
 func lingerFor(cpu time.Duration) time.Duration { return max(2*cpu/5, time.Second) }
 
 // lingerDetector detects a program that has printed all its lines, but does not exit.
 type lingerDetector struct {
 	size    int64         // the size of standard output at the last check
-	since   time.Duration // when that size was first seen
-	counted bool          // the lines of that output were counted
+	since   time.Duration // the time since the start of the run at which that size was first seen
+	counted bool          // the output's lines have been counted at this size, and need not be counted again
 }
 
-// hasLingeredTooLong reports whether the run should be stopped. The argument now is the time since its start, size
-// is the size of its standard output, and read reads that output like [io.ReaderAt].
+// hasLingeredTooLong reports whether a program should be stopped because it has printed Limits.Lines lines and has
+// since been silent for longer than Limits.Linger. The argument now is the time since the start of the run, size is the
+// current size of the program's standard output, and read reads that output like [io.ReaderAt].
 func (l *lingerDetector) hasLingeredTooLong(limits Limits, now time.Duration, size int64, read func([]byte, int64) (int, error)) bool {
 	if size != l.size {
 		*l = lingerDetector{size: size, since: now}
@@ -29,6 +30,7 @@ func (l *lingerDetector) hasLingeredTooLong(limits Limits, now time.Duration, si
 	}
 	l.counted = true
 	output := make([]byte, min(size, limits.Stdout))
-	_, _ = read(output, 0) // after an error too few lines are found, and the other limits apply
+	// A read error can be ignored: too few lines are then counted, and the program runs until another limit stops it.
+	_, _ = read(output, 0)
 	return bytes.Count(output, []byte("\n")) >= limits.Lines
 }

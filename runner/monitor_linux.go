@@ -26,7 +26,8 @@ func newMonitor(level Level) *monitor {
 	return m
 }
 
-// work runs tasks on the calling thread until it receives a value from ended, which it returns.
+// work runs the tasks that runUnrestricted sends, on the calling thread. It returns when it receives a value from the
+// channel ended, and returns that value.
 func (m *monitor) work(ended <-chan error) error {
 	for {
 		select {

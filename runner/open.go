@@ -32,7 +32,8 @@ func Open(ctx context.Context, options Options) (Runner, error) {
 	if err != nil {
 		return nil, err
 	}
-	if options.Level != LevelAuto || runtime.GOOS != "linux" { // otherwise the level is chosen on first use
+	// With LevelAuto on Linux, the level is chosen and logged only when the Runner is first used.
+	if options.Level != LevelAuto || runtime.GOOS != "linux" {
 		logLevel(ctx, opened.Confinement())
 	}
 	return &retryRunner{Runner: opened, gate: cmp.Or(options.Gate, &Gate{})}, nil

@@ -64,7 +64,7 @@ func tryLevel(ctx context.Context, options Options, level Level) error {
 		return &LandlockError{Have: abi, Want: restrict.MinimumABI}
 	}
 	r := &confinedRunner{options: options, confinement: Confinement{Level: level}}
-	// An unusual exit code shows that the shell really ran.
+	// The unusual exit code 7 shows that the shell really ran, and did not fail in some other way.
 	o, err := r.Run(ctx, Spec{Argv: []string{"/bin/sh", "-c", "exit 7"}}, nil, Limits{})
 	err = errors.Join(err, r.Close())
 	if err == nil && (o.Ending != Exited || o.ExitCode != 7) {

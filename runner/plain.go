@@ -55,8 +55,9 @@ func (p *plainRunner) Run(ctx context.Context, spec Spec, input []byte, limits L
 	return newOutcome(r, files.outputs, limits)
 }
 
-// waitForEnd waits until a program exits or exceeds a limit. It checks the time and the output itself, and
-// calls check for the other limits. Both return withinLimits if no limit is exceeded.
+// waitForEnd waits until a program exits or exceeds a limit, and returns the exceeded limit, or withinLimits if the
+// program exited. It checks the wall-clock time and the output itself. For the other limits it periodically calls
+// check, which must return withinLimits as long as none is exceeded.
 func waitForEnd(ctx context.Context, exited <-chan error, out outputs, limits Limits, check func() (Ending, error)) (Ending, error) {
 	started, lingering := time.Now(), lingerDetector{}
 	wall := time.NewTimer(limits.Wall)

@@ -20,7 +20,9 @@ func (p *plainRunner) supervise(ctx context.Context, spec Spec, scratch string, 
 	limited := p.confinement.Level == LevelLimits
 	maxProcesses := 0
 	if limited {
-		maxProcesses = limits.Processes + 1 // one more, so that exceeding the limit is detected
+		// Windows refuses to start a process beyond the job's maximum. Allow one extra process, so that the runner can
+		// see that the program has exceeded Limits.Processes and report it.
+		maxProcesses = limits.Processes + 1
 	}
 	j, err := jobobject.New(maxProcesses)
 	if err != nil {

@@ -22,7 +22,8 @@ import (
 // supervisorName is the argv[0] by which RunSupervisorIfAsked recognizes a supervisor.
 const supervisorName = "isrgrade-confined-helper"
 
-// The descriptors that a supervisor inherits.
+// The numbers of the file descriptors that a supervisor inherits: its socket to the grader, and the file that holds its
+// sandboxConfig.
 const (
 	supervisorSocket = 3
 	supervisorConfig = 4
@@ -46,7 +47,8 @@ type sandboxConfig struct {
 	ScratchParent string `json:"Cleared"`
 }
 
-// reply is a supervisor's answer. At most one of Fault and StartErrno is set.
+// reply is the message that a supervisor sends to the grader when it is ready, after each run, or when it fails. At
+// most one of Fault and StartErrno is set.
 type reply struct {
 	Report     runReport
 	Fault      string        // the error message if the sandbox itself failed
@@ -69,7 +71,8 @@ func sendReply(socket int, r reply) error {
 	if err != nil {
 		return fmt.Errorf("encode a reply: %w", err)
 	}
-	if _, err := unix.Write(socket, data); err != nil { // seccomp denies sendmsg to this thread
+	// Use write, because the seccomp filter denies sendmsg to the thread that starts programs.
+	if _, err := unix.Write(socket, data); err != nil {
 		return fmt.Errorf("send a reply: %w", err)
 	}
 	return nil
@@ -91,15 +94,15 @@ func parseReply(data []byte) (reply, error) {
 
 var errSupervisorGone = errors.New("the sandbox supervisor has ended")
 
-// timeLimits is the body of a request. The time limits can differ for each run because the supervisor,
-// not the kernel, enforces them.
+// timeLimits is the body of the grader's request for a run. Its fields are those of [Limits]. They can differ for each
+// run because the supervisor, not the kernel, enforces them.
 type timeLimits struct {
 	CPU, Wall time.Duration
 	Lines     int // the expected lines of output, after which a program must exit soon
 	Linger    time.Duration
 }
 
-const timeLimitsSize = 4 * 8 // bytes, encoded
+const timeLimitsSize = 4 * 8 // the size in bytes of an encoded timeLimits
 
 func (l timeLimits) encode() []byte {
 	data := binary.NativeEndian.AppendUint64(nil, uint64(l.CPU))

@@ -64,7 +64,9 @@ type retryRunner struct {
 }
 
 func (r *retryRunner) Run(ctx context.Context, spec Spec, input []byte, limits Limits) (Outcome, error) {
-	if spec.Stdin != nil { // an interactive run may last very long, so it must not hold the gate
+	// A run with its own Stdin is interactive and may last very long. It does not take the gate's lock, because it
+	// would hold up every run that must be repeated alone.
+	if spec.Stdin != nil {
 		return runLogged(ctx, r.Runner, spec, input, limits)
 	}
 	runWith := func(limits Limits) func() (Outcome, error) {
@@ -75,9 +77,12 @@ func (r *retryRunner) Run(ctx context.Context, spec Spec, input []byte, limits L
 	if isTransient(err) {
 		return r.classify(spec)(r.retryStart(ctx, runWith(limits)))
 	}
+	// conclusive reports whether the first attempt timed out because the program blocks, as an earlier run has shown,
+	// and not because it had to wait for a CPU.
 	conclusive := func() bool { return first.timedOutIdle() && !first.wasDelayed() && r.gate.knownToBlock(spec) }
-	// A timeout stands if the program hung after printing its output (Lingered), if it is known to block, or
-	// if it computed for the full wall-clock limit.
+	// Return the first attempt unless it is a timeout that a busy machine may have caused. The machine is not to blame
+	// if the program hung after printing its output (Lingered), if it is known to block and was hardly kept waiting for
+	// a CPU, or if it kept computing for the full wall-clock limit.
 	if err != nil || first.Ending != WallLimit || first.Lingered || conclusive() || !first.timedOutIdle() && limits.Patience == 0 {
 		return first, err
 	}
@@ -89,9 +94,9 @@ func (r *retryRunner) Run(ctx context.Context, spec Spec, input []byte, limits L
 	}))
 }
 
-// classify returns a function that classifies the result of a run that was made alone. If the run timed
-// out with little CPU time, the function either returns a *BusyError, because the program was starved
-// of CPU, or records that the program blocks.
+// classify returns a function that handles the result of a run that was repeated while no other run was in progress. If
+// that run timed out with little CPU time, the function finds out why. If the program mostly waited for a CPU, the
+// function returns a *BusyError. Otherwise the program itself blocks, which the function records in the gate.
 func (r *retryRunner) classify(spec Spec) func(Outcome, error) (Outcome, error) {
 	return func(o Outcome, err error) (Outcome, error) {
 		switch {
@@ -105,11 +110,13 @@ func (r *retryRunner) classify(spec Spec) func(Outcome, error) (Outcome, error) 
 	}
 }
 
-// retryPauses are the delays between attempts to start a run. Their total, three seconds, is more
-// than it takes to kill a program that is over a limit.
+// retryPauses are the delays between attempts to start a run when the machine is short of resources. The shortage may
+// come from another student's program, such as a fork bomb. The delays add up to three seconds, which is more than it
+// takes to kill such a program.
 var retryPauses = []time.Duration{50 * time.Millisecond, 150 * time.Millisecond, 500 * time.Millisecond, 800 * time.Millisecond, 1500 * time.Millisecond}
 
-// retryStart repeats a run alone while it fails with a transient error.
+// retryStart repeats a run that could not start for lack of resources, until it starts or retryPauses is used up. No
+// other run is in progress during an attempt.
 func (r *retryRunner) retryStart(ctx context.Context, run func() (Outcome, error)) (o Outcome, err error) {
 	for _, pause := range retryPauses {
 		select {

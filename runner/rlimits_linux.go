@@ -44,8 +44,9 @@ func rlimits(limits Limits, countProcesses bool) []rlimit {
 	return all
 }
 
-// dataSize bounds what one process can allocate between two polls. It is far above
-// Limits.Memory because runtimes reserve more than they use.
+// dataSize returns the value for RLIMIT_DATA, which bounds what one process can allocate before the supervisor next
+// measures the program's memory. It is far above Limits.Memory because language runtimes reserve more memory than they
+// use.
 func dataSize(limits Limits) uint64 { return uint64(2*limits.Memory + 1024*mebibyte) }
 
 func applyRlimits(all []rlimit) error {

@@ -33,10 +33,10 @@ type sandbox struct {
 	requested     Spec // the caller's Spec, before links were resolved
 	config        sandboxConfig
 	scratchParent string        // the parent of the scratch folder on disk; empty at LevelFull
-	pathInfos     []os.FileInfo // the files behind the Spec's paths when the sandbox started
+	pathInfos     []os.FileInfo // the results of statPaths when the sandbox started; see canRun
 	process       *supervisorProcess
 	conn          *net.UnixConn
-	mustClose     bool // the supervisor must not run anything more
+	mustClose     bool // the sandbox cannot be reused, and must be closed after the current run
 	// groupToKill is the ID of the program's process group if the supervisor failed before it
 	// confirmed that the program was gone. The close method then kills that group. Otherwise it is 0.
 	groupToKill  int
@@ -64,7 +64,7 @@ func temporaryFolders(spec Spec) []string {
 	return slices.DeleteFunc(folders, func(folder string) bool { return slices.Contains(requested, folder) })
 }
 
-// tempDir returns the temporary folder with links resolved.
+// tempDir returns options.TempDir, or else the system's temporary folder, with symbolic links resolved.
 func tempDir(options Options) string {
 	dir := cmp.Or(options.TempDir, os.TempDir())
 	if real, err := filepath.EvalSymlinks(dir); err == nil {
@@ -149,9 +149,9 @@ func (s *sandbox) run(ctx context.Context, files stdio) (runReport, error) {
 	return answer.Report, nil
 }
 
-// awaitFinalReply waits for the supervisor's final reply. The argument verdict is the preliminary reply,
-// which said that the program has exceeded a limit. If the supervisor dies or times out, awaitFinalReply
-// returns the preliminary reply instead.
+// awaitFinalReply waits for the supervisor's final reply to a run, after a preliminary reply has said that the program
+// exceeded a limit and is being killed. If the supervisor dies or does not answer in time, awaitFinalReply returns the
+// preliminary reply instead, and marks the sandbox to be closed.
 func (s *sandbox) awaitFinalReply(ctx context.Context, preliminary reply) (reply, error) {
 	answer, err := s.receive(ctx, gracePeriod)
 	if err == nil || ctx.Err() != nil {
@@ -207,7 +207,7 @@ func (s *sandbox) close() error {
 		err = s.process.wait(s.exitTimeout())
 	}
 	if s.groupToKill != 0 {
-		_ = unix.Kill(-s.groupToKill, unix.SIGKILL) // fails with ESRCH if no process was left
+		_ = unix.Kill(-s.groupToKill, unix.SIGKILL) // the error is ignored: it is ESRCH if no process was left
 	}
 	if s.scratchParent == "" {
 		return err

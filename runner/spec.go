@@ -45,10 +45,12 @@ func (s Spec) clone() Spec {
 	return s
 }
 
-// errInternal is ERROR_INTERNAL_ERROR of Windows, with which about one start in 1,500 fails under Wine.
+// errInternal is the Windows error ERROR_INTERNAL_ERROR. Under Wine, about one in 1,500 attempts to start a process
+// fails with it.
 const errInternal = syscall.Errno(1359)
 
-// shortages are the errors for a lack of processes, memory or descriptors, and others that are the machine's and soon pass.
+// shortages are the temporary errors from starting a process that are not the program's fault: too few processes,
+// memory or file descriptors, and Wine's sporadic internal error.
 var shortages = []error{syscall.EAGAIN, syscall.ENOMEM, syscall.EMFILE, syscall.ENFILE, errInternal}
 
 // startFailed wraps an error from starting command. The result is a *StartError unless the machine was

@@ -10,7 +10,8 @@ import (
 // code, which Signal translates to the signal that the same fault raises on Unix.
 type waitStatus uint32
 
-// No exception corresponds to these signals.
+// On Unix, these signals report that the rlimit on CPU time or on file size was exceeded. Windows has no equivalent, so
+// they get values that waitStatus.Signal never returns.
 const (
 	sigXCPU syscall.Signal = -1
 	sigXFSZ syscall.Signal = -2
@@ -28,7 +29,7 @@ func (s waitStatus) Signal() syscall.Signal {
 		return syscall.SIGFPE
 	case windows.STATUS_ILLEGAL_INSTRUCTION, windows.STATUS_PRIVILEGED_INSTRUCTION:
 		return syscall.SIGILL
-	case windows.STATUS_STACK_BUFFER_OVERRUN, windows.STATUS_HEAP_CORRUPTION: // abort() raises the former
+	case windows.STATUS_STACK_BUFFER_OVERRUN, windows.STATUS_HEAP_CORRUPTION: // abort() raises STATUS_STACK_BUFFER_OVERRUN
 		return syscall.SIGABRT
 	}
 	return 0

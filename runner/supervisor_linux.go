@@ -143,7 +143,7 @@ type program struct {
 	pid, pidfd     int
 	stdout, stderr int
 	started        time.Time
-	cpuBefore      time.Duration // the CPU time used by earlier runs
+	cpuBefore      time.Duration // the CPU time of the supervisor's earlier runs, which is subtracted from its total
 	reaped         bool          // the main process has exited and was waited for
 	delays         delayTracker
 	lingering      lingerDetector // detects a program that has printed its output but does not exit
@@ -151,8 +151,8 @@ type program struct {
 	// last resumed.
 	tasksBefore     int
 	paused          bool // the program is paused with SIGSTOP, so that its processes can be counted
-	justResumed     bool // it was paused at the last poll, because new processes or threads had appeared
-	priorityLowered bool // its scheduling priority was lowered
+	justResumed     bool // the last poll paused and resumed the program, because new processes or threads had appeared
+	priorityLowered bool // the program's scheduling priority has been lowered; see lowerPriority
 	report          runReport
 }
 
@@ -184,8 +184,9 @@ func (s *supervisor) start(files []int) (*program, error) {
 	return p, nil
 }
 
-// attributes returns process attributes that put the program in a new process group. It also gets a
-// new session, except at LevelRestricted, where setsid is denied; see restrict.Rules.SetpgidKey.
+// attributes returns the process attributes with which a program is started. They put the program in a new process
+// group, normally by giving it a new session. At LevelRestricted, the seccomp filter denies setsid, so the group is
+// created by setpgid with the secret value that the filter accepts; see restrict.Rules.SetpgidKey.
 func (s *supervisor) attributes(pidfd *int) *syscall.SysProcAttr {
 	attributes := &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL, PidFD: pidfd}
 	if s.config.Level == LevelRestricted {

@@ -34,10 +34,9 @@ func RunSupervisorIfAsked() {
 	syscall.Exit(0)
 }
 
-// supervisorMain sets up the sandbox and serves requests until the grader exits or closes the socket. One
-// thread drops its privileges and starts the programs. The calling thread keeps them and acts as the
-// monitor, which measures and kills processes for the other. Only LevelFull, the strongest confinement, uses
-// namespaces.
+// supervisorMain sets up the sandbox and serves requests until the grader exits or closes the socket. The work is split
+// between two threads. A new thread drops its privileges and starts the programs. The calling thread keeps its
+// privileges and acts as the [monitor], which measures and kills processes on behalf of the restricted thread.
 func supervisorMain() error {
 	config, err := readConfig(supervisorConfig)
 	if err != nil {
@@ -167,11 +166,12 @@ func dieWithGrader(level Level) error {
 	return nil
 }
 
-// spareThreads is more than the supervisor ever needs in addition to its initial threads.
+// spareThreads is the number of threads that makeThreads creates in advance. It is more than the supervisor ever needs
+// in addition to its initial threads.
 const spareThreads = 6
 
-// makeThreads makes the Go runtime create threads in advance. A program may fill the process
-// table, and the runtime crashes if it then cannot create one.
+// makeThreads makes the Go runtime create n threads in advance. An untrusted program may use up the allowed number of
+// processes and threads, and the supervisor's runtime would crash if it then needed a new thread.
 func makeThreads(n int) {
 	var ready sync.WaitGroup
 	all := make(chan struct{})

@@ -18,7 +18,8 @@ type LevelReport struct {
 	NotEnforced []string // the protections that the level lacks on this machine
 }
 
-// Fact is one setting of the machine, for display.
+// Fact is the name and value of a setting of the machine that affects confinement, such as the kernel's version. It is
+// meant to be shown to the user.
 type Fact struct{ Name, Value string }
 
 // Survey tries every level of confinement and reports which ones work on this machine. It takes about

@@ -12,7 +12,7 @@ import (
 // advice on how to change it.
 type obstacle struct {
 	file   string
-	value  string // the blocking value; "" if the file's presence is enough
+	value  string // the file's content when it prevents namespaces; "" if the file's mere presence does
 	remedy string
 }
 

@@ -9,7 +9,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// killPause is the time that killed processes get to die.
+// killPause is how long to wait after killing processes, before checking whether they are gone.
 const killPause = time.Millisecond
 
 // killAndReap kills and reaps every process of the program. The supervisor, the process that runs this code,
@@ -80,9 +80,10 @@ func (s *supervisor) killAll(p *program) error {
 	case LevelFull:
 		return nil
 	case LevelRestricted:
-		// At this level the remaining child cannot have left the process group, so the group's ID
-		// cannot have been reused even if its leader was reaped. A signal to a group also reaches
-		// children that are just being forked.
+		// signalAll does not signal the process group once its leader has been reaped, because the group's ID may have
+		// been reused. At this level no process can leave the group, so the supervisor's remaining child is still in it
+		// and keeps the ID in use. Signaling the group is therefore safe, and it also reaches children that are just
+		// being forked.
 		_ = unix.Kill(-p.pid, unix.SIGKILL)
 	}
 	return s.monitor.killAll()

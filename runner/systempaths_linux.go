@@ -25,8 +25,8 @@ func publicProcFiles() []string {
 	}
 }
 
-// deviceFiles returns the devices that every program may read and write. /dev/zero is excluded:
-// a shared mapping of it is memory that no process is charged for.
+// deviceFiles returns the devices that every program may read and write. /dev/zero is excluded, because a shared
+// mapping of it is memory that counts toward no process, and so would escape the memory limit.
 func deviceFiles() []string {
 	return []string{"/dev/null", "/dev/full", "/dev/random", "/dev/urandom"}
 }

@@ -16,7 +16,8 @@ const (
 	// firstPollAfter is the delay before the first poll, a check of the program's resource use against
 	// the limits. Most programs finish sooner and are never polled.
 	firstPollAfter = 4 * time.Millisecond
-	// nextPollAfter is the usual pause between polls. It bounds what a program can consume unnoticed.
+	// nextPollAfter is the usual pause between two checks of the program's resource use. It bounds how far a program
+	// can exceed a limit before that is noticed.
 	nextPollAfter = 10 * time.Millisecond
 	// forkingPollAfter is the shorter pause that applies while the program is starting many processes.
 	forkingPollAfter = 2 * time.Millisecond
@@ -59,7 +60,7 @@ func (s *supervisor) watch(p *program) error {
 			return err
 		}
 		poll = time.Now().Add(max(nextPollAfter, pollPauseFactor*(after-before)))
-		if p.justResumed { // it was paused because it forked quickly
+		if p.justResumed { // the program is starting processes quickly, so check it again sooner
 			poll = time.Now().Add(forkingPollAfter)
 		}
 	}
@@ -121,7 +122,7 @@ func (s *supervisor) checkLimits(p *program) (Ending, error) {
 	switch {
 	case written.longest() > limits.Stdout:
 		return OutputLimit, nil
-	case usage.Tasks > limits.Processes: // checked before memory, which many processes inflate
+	case usage.Tasks > limits.Processes: // checked before memory, so that a fork bomb is not reported as MemoryLimit
 		return ProcessLimit, nil
 	}
 	if err := s.lowerPriority(p, len(usage.PIDs)); err != nil {
@@ -167,9 +168,10 @@ func (s *supervisor) measureProcesses(p *program) (processtree.Usage, error) {
 	return usage, s.pollDelays(p, usage.PIDs)
 }
 
-// checkScratch returns ScratchLimit if the scratch space is used up. At LevelFull, the strongest
-// confinement, that space is a tmpfs. Otherwise it walks the folder, which is usually empty, and adds the
-// bytes of unlinked open files.
+// checkScratch returns ScratchLimit if the program has used up the space in its temporary (scratch) folders. At
+// LevelFull, the strongest confinement, each folder is a tmpfs of limited size, so checkScratch asks whether one is
+// full. At other levels it measures the folder on disk, which is usually empty, and adds unlinked, the size in bytes of
+// the deleted files that are still open.
 func (s *supervisor) checkScratch(unlinked int64) (Ending, error) {
 	if s.config.Level != LevelFull {
 		used, err := s.monitor.diskUsage(maxScratchEntries, s.config.Scratch)

@@ -18,7 +18,8 @@ import (
 // Kafka". In this file, "the lesson" is that course's lesson on replication.
 const Course = "course"
 
-// HasCourse reports whether a track implements the lesson's exercise, and so offers the course's dialect.
+// HasCourse reports whether a track offers the built-in dialect [Course], because it implements the exercise of the
+// course "Build Kafka".
 func HasCourse(track *cases.Track) bool {
 	if track.Dialects == nil {
 		return false
@@ -27,8 +28,8 @@ func HasCourse(track *cases.Track) bool {
 	return err == nil
 }
 
-// LessonSuffix is the end of the name of the folder that holds the lesson's tests. The name begins with
-// a number, which changes between editions of the course.
+// LessonSuffix is the end of the name of the folder in which the course "Build Kafka" keeps the tests of its lesson on
+// replication. The name begins with a number, which changes between editions of the course.
 const LessonSuffix = "-replication"
 
 // OlderEditionWord is the first word of the test inputs in an older edition of the course. OlderEdition
@@ -38,9 +39,10 @@ const (
 	OlderEdition     = "That belongs to an older edition of the course, whose lesson on replication is a different exercise. isrgrade checks the current edition only."
 )
 
-// CourseTests returns the lesson's tests from a student's course folder. If the reference cannot read a
-// test, or gives a different answer, a correct program might fail that test. CourseTests therefore
-// omits the test and returns a note about it.
+// CourseTests returns the tests of the lesson on replication from a student's folder of the course "Build Kafka". If
+// the reference cannot read a test or gives a different answer, or if the answer depends on a default that the lesson
+// does not specify, a correct program might fail that test. CourseTests therefore omits the test and returns a note
+// about it.
 func CourseTests(track *cases.Track, folder string) (found []cases.Case, notes []string) {
 	var olderEdition, mismatched []string
 	for _, input := range lessonInputs(folder) {
@@ -80,7 +82,8 @@ func describeMismatch(err error) string {
 	}
 }
 
-// lessonInputs lists the input files of the lesson's tests, relative to the course folder.
+// lessonInputs lists the input files of the tests of the course's lesson on replication. The paths are relative to
+// folder, the student's course folder.
 func lessonInputs(folder string) []string {
 	var inputs []string
 	lessons, _ := os.ReadDir(filepath.Join(folder, "tests")) // if the folder is missing, there are simply no tests

@@ -26,9 +26,11 @@ type Dialect struct {
 	name           string
 	file           string // the text of the dialect's file; "" if it is built in
 	ignoreLineEnds bool
-	defaultLines   map[string]string // the default header lines in the handout's format, by name
-	words          map[string]string // maps the handout's keywords to those of the dialect
-	quotePattern   *regexp.Regexp    // matches the parts of a sentence that [Dialect.Prose] translates
+	// defaultLines maps the name of each optional header line to the line that is assumed if a trace omits it. The
+	// lines are in the handout's format.
+	defaultLines map[string]string
+	words        map[string]string // maps the handout's keywords to those of the dialect
+	quotePattern *regexp.Regexp    // matches the parts of a sentence that [Dialect.Prose] translates
 }
 
 // A Line describes one kind of line. It pairs the dialect's template with the handout's template.
@@ -71,7 +73,8 @@ func (d *Dialect) WriteLine(line string) string {
 	return line
 }
 
-// toDialect translates a line by the first of kinds whose handout template matches it.
+// toDialect translates a line from the handout's format into the dialect. It uses the first element of kinds whose
+// handout template matches the line, and reports false if there is none.
 func toDialect(kinds []Line, line string) (string, bool) {
 	for i := range kinds {
 		if text, ok := kinds[i].handout.translate(line, &kinds[i].Template); ok {

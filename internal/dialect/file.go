@@ -58,7 +58,8 @@ func Parse(track cases.Track, name string, text []byte) (cases.Track, error) {
 	}
 	d := &Dialect{file: string(text), Defaults: f.Defaults, ignoreLineEnds: f.IgnoreLineEnds}
 	d.name = cmp.Or(f.Name, strings.TrimSuffix(filepath.Base(name), filepath.Ext(name)))
-	if IsName(d.name) { // a file must not take a built-in name, which other packages test for
+	// Other packages recognize the built-in dialects by name, so a user's dialect must not have such a name.
+	if IsName(d.name) {
 		d.name = "custom-" + d.name
 	}
 	if err := f.readTemplates(d, &track.Grammar); err != nil {
@@ -200,7 +201,8 @@ func (f *file) dialectValues(handout []Value) []Value {
 	return values
 }
 
-// checkDistinct rejects templates that make a line ambiguous.
+// checkDistinct rejects templates with which a line of input could be read in two ways: as either of two commands, or
+// as an optional header line and as a line that may follow it.
 func (f *file) checkDistinct(d *Dialect, grammar *reference.Grammar) error {
 	for _, verb := range grammar.Verbs {
 		written := d.WriteLine(verb.Example)

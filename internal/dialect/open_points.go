@@ -61,7 +61,8 @@ func (f *file) openPoints(d *Dialect, track *cases.Track) (*cases.OpenPoints, er
 	if err := checkKeys(f, "open.min_defaults", f.Open.MinDefaults, optional); err != nil {
 		return nil, err
 	}
-	// For these values the default is unspecified: a program may assume any from the minimum up.
+	// For the header values under open.min_defaults, the dialect does not specify the default. If the header line is
+	// absent, a correct program may assume any value at or above the given minimum.
 	for name, minimum := range f.Open.MinDefaults {
 		open.MinDefaults[slices.Index(headerNumbers(&track.Grammar), name)] = minimum
 	}

@@ -32,13 +32,17 @@ func (d *Dialect) compileQuotePattern() {
 		for i, value := range reply.handout.Values[1:] { // the first value is the time
 			label := reply.handout.label(i + 1)
 			fields = append(fields, label+"=(?:"+value.regexpSource()+")")
-			if value.Words == nil { // a number: its bare label, such as HW, is also a Kafka term and is not translated
+			// The label of a numeric field, such as HW, is also an ordinary Kafka term. It is therefore translated only
+			// together with a value, and not by itself.
+			if value.Words == nil {
 				continue
 			}
 			names = append(names, label)
 			for word := range value.Words {
-				if strings.Contains(word, "_") { // NOT_ENOUGH_REPLICAS is surely a quotation, but OK may be plain English
-					names = append(names, word+" ") // matches only before a space
+				// Translate a reply's word by itself only if it has an underscore. NOT_ENOUGH_REPLICAS is surely a
+				// quotation, but OK may be plain English.
+				if strings.Contains(word, "_") {
+					names = append(names, word+" ") // the word is translated only if a space follows it
 				}
 			}
 		}

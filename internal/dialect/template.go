@@ -20,7 +20,7 @@ type Template struct {
 	Values   []Value
 
 	pattern *regexp.Regexp
-	typed   *regexp.Regexp // like pattern, but for any letter case and any number of spaces
+	typed   *regexp.Regexp // matches the same lines as pattern, but in any letter case and with any number of spaces
 }
 
 // A Value is a placeholder in a template. It stands for a number, a list of numbers, or one word from a
@@ -110,7 +110,8 @@ func (t *Template) translate(line string, to *Template) (string, bool) {
 	return t.translateMatch(t.pattern.FindStringSubmatch(line), to)
 }
 
-// translateTyped is like translate, for a line of input that a person may have typed.
+// translateTyped is like translate, but ignores letter case and repeated spaces, because a person may have typed the
+// line.
 func (t *Template) translateTyped(line string, to *Template) (string, bool) {
 	return t.translateMatch(t.typed.FindStringSubmatch(line), to)
 }
@@ -127,7 +128,9 @@ func (t *Template) translateMatch(match []string, to *Template) (string, bool) {
 	return out.String() + to.Literals[len(to.Values)], true
 }
 
-// translate rewrites the text of a value with the separator or the words of the value to.
+// translate converts text, the content of placeholder v in some line, to the form of the corresponding placeholder in
+// another template, which is the argument to. It replaces the separator of a list, or a word from a fixed set. A single
+// number stays unchanged.
 func (v Value) translate(text string, to Value) string {
 	if v.Separator != "" {
 		return strings.ReplaceAll(singleSpaced(text), singleSpaced(v.Separator), to.Separator)

@@ -71,8 +71,9 @@ func (d *Dialect) apply(track cases.Track, open *cases.OpenPoints, allowed []str
 	for i := range model.Catalogue {
 		d.translateMetadata(&model.Catalogue[i])
 	}
-	// Allowing moved those mistakes to the end of Nameless, the mutations that are never reported. Record
-	// each in open, the dialect's unspecified behaviour, as a choice that a correct program may make.
+	// track.Allowing moved the allowed mistakes from the catalogue to the end of model.Nameless, the list of mutations
+	// that are never reported. Record each of them in open.Choices, the alternative rules that a correct program may
+	// follow in this dialect.
 	numEntries := len(model.Catalogue) + len(model.Nameless)
 	for entry := numEntries - len(allowed); entry < numEntries; entry++ {
 		open.Choices = append(open.Choices, reference.Mutation{Entry: entry})
@@ -90,7 +91,8 @@ func (d *Dialect) apply(track cases.Track, open *cases.OpenPoints, allowed []str
 // translateMetadata translates the texts of a mistake in place.
 func (d *Dialect) translateMetadata(m *reference.Metadata) {
 	texts := []*string{&m.Title, &m.Does, &m.Tempting, &m.LessonSays, &m.Shows, &m.Hint}
-	m.OtherWays = slices.Clone(m.OtherWays) // the descriptions of its variants, shared with the original model
+	// OtherWays describes the variants of the mistake. Copy it first, because the untranslated model shares the slice.
+	m.OtherWays = slices.Clone(m.OtherWays)
 	for i := range m.OtherWays {
 		texts = append(texts, &m.OtherWays[i])
 	}
@@ -111,7 +113,8 @@ func Recognize(track cases.Track, start []byte) string {
 		line, _, _ = strings.Cut(line, "#")
 		line = strings.Join(strings.Fields(line), " ")
 		for _, command := range Of(course.Model).Commands {
-			handoutPrefix, coursePrefix := strings.ToUpper(command.handout.Literals[0]), strings.ToUpper(command.Literals[0]) // the text before the first value
+			// Recognize a command by the fixed text that precedes its first value.
+			handoutPrefix, coursePrefix := strings.ToUpper(command.handout.Literals[0]), strings.ToUpper(command.Literals[0])
 			switch {
 			case strings.HasPrefix(line, handoutPrefix):
 				return reference.Handout

@@ -13,10 +13,12 @@ type Launch struct {
 	Flags       []string // the interpreter's flags
 	Main        string   // the main file, module or class
 	Args        []string // the program's arguments
-	// Warm starts a server that reuses one runtime for many runs. It is nil if the language has no such
-	// server.
+	// Warm prepares a server for warm runs: a long-lived interpreter or JVM that runs the program on many inputs. It is
+	// nil if the language has no such server.
 	Warm WarmStart
-	// IsGrade makes the server refuse a program that may depend on what the runtime draws at its start.
+	// IsGrade is set if the result will be stored or handed out as a grade. The server for warm runs then refuses a
+	// program whose output may depend on a random choice that the runtime makes once at startup, such as the iteration
+	// order of Java's Set.of. All runs in one server would share that choice, unlike runs in fresh processes.
 	IsGrade bool
 }
 

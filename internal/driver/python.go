@@ -36,7 +36,9 @@ func Python(interpreter string, modules ...Module) []string {
 	return append(argv, "--")
 }
 
-// stdinLoader reads modules from standard input, and no byte more. Its argument is their size.
+// stdinLoader is the source of the Python module that [PythonFromStdin] starts. It reads a JSON list of modules from
+// standard input, loads them, and calls the main function of the last one. Its argument is the size of that list in
+// bytes. It reads exactly that much, so that the rest of the input is left for the loaded modules.
 const stdinLoader = `import json, os, sys
 def main():
     size, data = int(sys.argv.pop(1)), b""
@@ -47,8 +49,9 @@ def main():
         exec(compile(each["Source"], each["Name"], "exec"), vars(module))
     module.main()`
 
-// PythonFromStdin is like [Python], for modules that exceed the 32 KiB of a command line on Windows. The command's
-// standard input must begin with the returned bytes.
+// PythonFromStdin is like [Python], but passes the modules through standard input. It is for modules that are too large
+// for a command line, which Windows limits to 32 KiB. The caller must put the returned input at the start of the
+// command's standard input.
 func PythonFromStdin(interpreter string, modules ...Module) (argv []string, input []byte) {
 	input, _ = json.Marshal(modules) // cannot fail for strings
 	return append(Python(interpreter, Module{"isrgrade_load", stdinLoader}), strconv.Itoa(len(input))), input

@@ -18,6 +18,6 @@ func SocketPair() (ours, theirs *os.File, err error) {
 	}
 	syscall.CloseOnExec(pair[0])
 	syscall.CloseOnExec(pair[1])
-	_ = syscall.SetNonblock(pair[0], true) // otherwise SetDeadline fails
+	_ = syscall.SetNonblock(pair[0], true) // os.File supports deadlines only on a non-blocking descriptor
 	return os.NewFile(uintptr(pair[0]), "socket"), os.NewFile(uintptr(pair[1]), "socket"), nil
 }

@@ -28,9 +28,9 @@ var nodeDriver string
 // internal/driver/warm describes the server's protocol.
 type WarmStart func(Launch, runner.Spec) ServerCommand
 
-// A ServerCommand returns the specification of the server process that the runner host is to run. The
-// argument folders is a list separated by colons. The server checks that each run of the program leaves
-// these folders unchanged.
+// A ServerCommand returns the runner.Spec that starts a server for warm runs. The argument host is the runner in which
+// the server will run; it may also be used to compile the server. The argument folders lists, separated by colons, the
+// writable folders that each run of the program must leave unchanged, so that no run sees the files of an earlier one.
 type ServerCommand func(ctx context.Context, host runner.Runner, folders string) (runner.Spec, error)
 
 // PythonWarm is the [WarmStart] for Python scripts. Its server forks a child process for each run.
@@ -48,7 +48,8 @@ func PythonWarm(l Launch, spec runner.Spec) ServerCommand {
 	}
 }
 
-// NodeWarm is the [WarmStart] for JavaScript. Its server gives each run its own context, which cannot write files.
+// NodeWarm is the [WarmStart] for JavaScript. Its server runs the program in a new JavaScript context for each input.
+// Such a context cannot write files, so the server needs no list of folders to check.
 func NodeWarm(l Launch, spec runner.Spec) ServerCommand {
 	if l.Wrapper != nil || len(l.Flags) > 0 || !slices.Contains([]string{".js", ".cjs"}, filepath.Ext(l.Main)) {
 		return nil
@@ -60,13 +61,15 @@ func NodeWarm(l Launch, spec runner.Spec) ServerCommand {
 	}
 }
 
-// NodeWarmNote says that a version of Node.js, such as "v18.19.0", is too old for [NodeWarm], or returns "".
+// NodeWarmNote returns a note for the user if the given version of Node.js, such as "v18.19.0", is too old for
+// [NodeWarm]. Otherwise it returns "".
 func NodeWarmNote(version string) string {
 	var major, minor int
 	if _, err := fmt.Sscanf(version, "v%d.%d", &major, &minor); err != nil {
 		return ""
 	}
-	if major > 22 || major == 22 && minor >= 8 || major == 20 && minor >= 18 { // these have vm.constants.DONT_CONTEXTIFY
+	// The server, driver.cjs, needs vm.constants.DONT_CONTEXTIFY, which these versions have.
+	if major > 22 || major == 22 && minor >= 8 || major == 20 && minor >= 18 {
 		return ""
 	}
 	return "this Node.js is too old for warm runs, so grading is slower; they need 20.18 or 22.8"
@@ -84,7 +87,8 @@ func JavaWarm(l Launch, spec runner.Spec) ServerCommand {
 		if l.IsGrade {
 			launch.Flags = slices.Insert(launch.Flags, 0, "-Disrgrade.grade=true")
 		}
-		server.Argv, server.Read = launch.Argv(), append(slices.Clip(spec.Read), classes) // Read: the paths that the sandbox may read
+		// The sandbox must also let the server read its own compiled classes.
+		server.Argv, server.Read = launch.Argv(), append(slices.Clip(spec.Read), classes)
 		return server, err
 	}
 }

@@ -1,6 +1,7 @@
-// Package limits holds the limits that each handout promises for a program's input, and measures a trace
-// against them. The parser accepts more. The tests check that the built-in cases come near every limit, and
-// that no case, exam or seed exceeds one.
+// Package limits holds the limits that each track's handout (the exercise's specification in docs/) promises for a
+// program's input, such as the largest offset. It also finds and replaces the numbers in a trace, and compares them
+// with these limits. The parser of traces does not enforce the limits. Instead, the tests check that the built-in cases
+// come near every limit, and that no built-in or generated case exceeds one.
 package limits
 
 import (
@@ -11,7 +12,8 @@ import (
 	"isrgrade/cases"
 )
 
-// A Quantity is something that a handout limits. Its value begins a row of the handout's table "Limits".
+// A Quantity is a kind of value in a program's input for which a handout gives a maximum, such as a time or an offset.
+// The string is the text with which the quantity's row begins in the handout's table "Limits".
 type Quantity string
 
 // The quantities.
@@ -27,8 +29,8 @@ const (
 	Waiting   Quantity = "the number of waiting requests"
 )
 
-// Limits holds the greatest value of each quantity that has one. Time also limits durations, Offset numbers
-// of records, and Epoch versions and broker epochs.
+// Limits maps each quantity that a track limits to its greatest allowed value. Some quantities cover related values
+// too: Time covers durations, Offset covers numbers of records, and Epoch covers version numbers and broker epochs.
 type Limits map[Quantity]int64
 
 // Of returns the limits of a track.
@@ -41,12 +43,15 @@ func Of(track string) Limits {
 		limits[MinISR], limits[Epoch], limits[Waiting] = 20, 1e9, 100
 	case "failover":
 		limits[Time], limits[Name], limits[Waiting] = 1e15, 20, 100
-		delete(limits, Offset) // each record takes a command
+		// In this track each record is appended by a command of its own, so offsets are bounded by the length of the
+		// trace and need no limit.
+		delete(limits, Offset)
 	}
 	return limits
 }
 
-// Exceeded returns the limits that a valid trace exceeds, each as in "the number of brokers is above 10".
+// Exceeded returns a message for each of the track's limits that a valid trace exceeds, such as "the number of brokers
+// is above 10".
 func Exceeded(track string, trace *cases.Trace) []string {
 	m := fieldMaxima{}
 	m.add(track, trace)
@@ -67,7 +72,7 @@ func (m fieldMaxima) exceeded(limits Limits) []string {
 	return slices.Compact(all)
 }
 
-// add measures a valid trace of the track.
+// add raises the maxima in m to the values that occur in a valid trace of the track.
 func (m fieldMaxima) add(track string, trace *cases.Trace) {
 	Replace(track, trace, func(n Number) int64 {
 		m[n.Field] = max(m[n.Field], n.Value)

@@ -5,7 +5,7 @@ import (
 	"isrgrade/reference"
 )
 
-// Names returns the names in a trace, such as those of records.
+// Names returns the arguments of a trace's commands that are names rather than numbers, such as the names of records.
 func Names(trace *cases.Trace) []string {
 	var names []string
 	Rename(trace, func(name string) string {
@@ -15,7 +15,8 @@ func Names(trace *cases.Trace) []string {
 	return names
 }
 
-// Rename is like [Replace] for the names in a trace.
+// Rename returns a copy of a trace, without comments and replies, in which each name (see [Names]) is replaced by what
+// rename returns for it.
 func Rename(trace *cases.Trace, rename func(string) string) *cases.Trace {
 	config, commands := trace.Config, trace.Commands()
 	config.Names = &reference.NameTable{}

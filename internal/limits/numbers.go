@@ -13,9 +13,10 @@ import (
 	"isrgrade/reference/produce"
 )
 
-// A Field is a place in the input.
+// A Field identifies where in a program's input a number occurs, such as one argument of one kind of command, or a
+// header line.
 type Field struct {
-	Name     string // for a message, as in "`offset` in FETCH"
+	Name     string // describes the field in messages, as in "`offset` in FETCH"
 	Quantity Quantity
 }
 
@@ -24,14 +25,16 @@ type Number struct {
 	Field
 	Value    int64
 	InHeader bool
-	// Base is what the rules add the value to, or 0. For a timeout it is the time of the command, and for a number of
-	// records it is the offset at which they begin.
+	// Base is the number to which a correct program adds Value, or 0 if there is none. For a timeout, Base is the time
+	// of the command. For a number of records, it is the offset of the first record.
 	Base int64
-	// Sum names Base plus Value if a program has to store that, as in "the deadline". Otherwise it is "".
+	// Sum is the name, for messages, of the result of Base + Value, such as "the deadline". It is "" if a program need
+	// not store that result.
 	Sum string
 }
 
-// Numbers returns the numbers of a valid trace that are of one quantity.
+// Numbers returns all the numbers of the given quantity in a valid trace, such as all its times. Those of the header
+// come first.
 func Numbers(track string, trace *cases.Trace, quantity Quantity) []Number {
 	var all []Number
 	Replace(track, trace, func(n Number) int64 {
@@ -43,8 +46,10 @@ func Numbers(track string, trace *cases.Trace, quantity Quantity) []Number {
 	return all
 }
 
-// Sums returns the sums that the rules form of some [Numbers], each followed by its two terms.
-// A duration in the header is added to every time.
+// Sums returns the additions that a correct program makes with the given numbers, which come from one call of
+// [Numbers]. Each addition is a triple {x + y, x, y}. Every number is added to 0, so that it appears itself, and to its
+// Base. If the first number is a duration from the header, it is also added to the time of every command. Sums that
+// overflow int64 are omitted.
 func Sums(numbers []Number) [][3]int64 {
 	var sums [][3]int64
 	add := func(x, y int64) {
@@ -62,9 +67,11 @@ func Sums(numbers []Number) [][3]int64 {
 	return sums
 }
 
-// Replace returns a copy of a valid trace, without comments and replies, in which each number is what replace returns
-// for it. The copy may be invalid. The function also gets the numbers that follow from the rest of the trace, such as the
-// number of waiting requests or the id by which a command refers to a broker; what it returns for those is ignored.
+// Replace calls replace for each number in a valid trace, and returns a copy of the trace with the results in place of
+// the numbers. The copy has no comments or replies, and may be invalid.
+//
+// The function replace is also called for derived numbers, which cannot be changed on their own: for example the number
+// of waiting requests, or the id by which a command refers to a broker of the header. Its result for these is ignored.
 func Replace(track string, trace *cases.Trace, replace func(Number) int64) *cases.Trace {
 	r := replacer{trace, replace}
 	config, commands := r.header(), trace.Commands()
@@ -120,7 +127,8 @@ func (r replacer) list(field Field, values []int64) []int64 {
 	return replaced
 }
 
-// command replaces the numbers of a command, given the leader's LEO before it.
+// command returns the command with its numbers replaced. The argument leo is the leader's log end offset before the
+// command, which is the Base of a number of appended records.
 func (r replacer) command(command reference.Command, leo int64) reference.Command {
 	duration, count := Number{Base: command.Time, Sum: "the deadline"}, Number{Base: leo, Sum: "the LEO"}
 	command.Time = r.replace(Number{Field: Field{string(Time), Time}, Value: command.Time})
@@ -143,14 +151,17 @@ func (r replacer) command(command reference.Command, leo int64) reference.Comman
 			n.Field, n.Value = field, value
 			command.Args[i] = r.replace(n)
 		}
-		if arg.Kind == reference.Offset { // a consumer counts records from its own offset
+		// In a command with an offset, such as a consumer's request, a later number of records counts from that offset
+		// and not from the leader's LEO.
+		if arg.Kind == reference.Offset {
 			count = Number{Base: value}
 		}
 	}
 	return command
 }
 
-// describe returns the quantity of a kind of value, or "" if it has none, and what to call such a value if it has no label.
+// describe returns the quantity whose limit applies to an argument of the given kind, or "" if there is none. The noun
+// names such an argument in messages if the argument has no label.
 func describe(kind reference.Kind) (quantity Quantity, noun string) {
 	switch kind {
 	case reference.Millis:
@@ -169,8 +180,9 @@ func describe(kind reference.Kind) (quantity Quantity, noun string) {
 	return "", ""
 }
 
-// stateOf returns the leader's LEO, in the tracks that append many records at once, and the number of requests that wait
-// for an answer from a right program.
+// stateOf returns two values from the state that the input validator has reached in a trace: the leader's log end
+// offset (LEO), and the number of requests that a correct program has not answered yet. The LEO is 0 for the track
+// failover, whose commands do not append many records at once.
 func stateOf(track string, validator reference.Validator) (leo int64, waiting int) {
 	switch track {
 	case "isr":

@@ -24,7 +24,8 @@ func TreeOnDisk(root string) Tree {
 			return err == nil
 		},
 		List: func(folder string) (names []string) {
-			entries, _ := os.ReadDir(filepath.Join(root, folder)) // whoever copies the folder reports the error
+			// An unreadable folder counts as empty here. The code that copies the folder reports the error.
+			entries, _ := os.ReadDir(filepath.Join(root, folder))
 			for _, entry := range entries {
 				names = append(names, entry.Name())
 			}
@@ -43,7 +44,8 @@ func (t Tree) IsGenerated(name string) bool {
 	}, base) {
 		return true
 	}
-	if t.Exists(path.Join(name, venvMarker)) { // a Python virtual environment, unless it also holds a program
+	// A Python virtual environment counts as generated, unless its folder also holds files of a program.
+	if t.Exists(path.Join(name, venvMarker)) {
 		return !slices.ContainsFunc(t.List(name), func(inner string) bool { return inner[0] != '.' && !t.inVenv(name, inner) })
 	}
 	if t.isVenvPart(name) || t.isCMakeOutput(name) {
@@ -59,8 +61,8 @@ func (t Tree) IsGenerated(name string) bool {
 	return slices.ContainsFunc(markers, func(marker string) bool { return t.Exists(path.Join(name, marker)) })
 }
 
-// isCMakeOutput reports whether a path is a build folder of CMake. The cache alone does not tell, because
-// CMake can also be run among the sources.
+// isCMakeOutput reports whether a path is a build folder of CMake. A file CMakeCache.txt in the folder is not enough to
+// tell, because CMake also writes that file when it is run in the folder of the sources.
 func (t Tree) isCMakeOutput(name string) bool {
 	return IsOptionalFolder(path.Base(name)) && t.Exists(path.Join(name, "CMakeCache.txt")) && !t.Exists(path.Join(name, "CMakeLists.txt"))
 }
@@ -69,7 +71,8 @@ func (t Tree) isCMakeOutput(name string) bool {
 // program's own folder. The environment's files must then be told apart from the program's.
 const venvMarker = "pyvenv.cfg"
 
-// inVenv reports whether an entry of a virtual environment's folder belongs wholly to the environment.
+// inVenv reports whether entry, a name directly in the folder of a Python virtual environment, belongs entirely to that
+// environment and so holds none of the program's files.
 func (t Tree) inVenv(folder, entry string) bool {
 	if entry != "lib" && entry != "include" {
 		return slices.Contains([]string{venvMarker, "CACHEDIR.TAG", "bin", "lib64", "share", "etc", "man", "Scripts", "Lib", "Include"}, entry)

@@ -8,15 +8,17 @@ import (
 	"syscall"
 )
 
-// umask is read at the start, because reading it briefly changes it for all threads.
+// umask is the process's umask. It is read once at startup, because the only way to read it is to set it, which briefly
+// affects all threads.
 var umask = func() int {
 	mask := syscall.Umask(0o077)
 	syscall.Umask(mask)
 	return mask
 }()
 
-// SharedGroup returns the group of a folder, and whether it is meant to share what is written there: the folder is setgid, and
-// the umask withholds nothing from the group.
+// SharedGroup reports whether the files written in dir are meant to be shared with the folder's Unix group, and if so
+// returns the group's ID. That is the case if the folder has the setgid bit and the umask withholds no permission from
+// the group.
 func SharedGroup(dir string) (int, bool) {
 	info, err := os.Stat(dir)
 	if err != nil || info.Mode()&fs.ModeSetgid == 0 || umask&0o070 != 0 {
@@ -25,7 +27,8 @@ func SharedGroup(dir string) (int, bool) {
 	return int(info.Sys().(*syscall.Stat_t).Gid), true
 }
 
-// Share gives a file or folder to a group, with the permissions of its owner. It does not follow a link.
+// Share assigns a file or folder to a Unix group, and gives the group the same permissions as the owner. A folder also
+// gets the setgid bit. Share does nothing to a symbolic link.
 func Share(path string, group int) error {
 	info, err := os.Lstat(path)
 	if err != nil || !info.IsDir() && !info.Mode().IsRegular() {
@@ -33,7 +36,7 @@ func Share(path string, group int) error {
 	}
 	if int(info.Sys().(*syscall.Stat_t).Gid) != group {
 		if err := os.Lchown(path, -1, group); err != nil {
-			return err // the permissions would go to another group
+			return err // do not change the mode, since the permissions would go to the wrong group
 		}
 	}
 	mode := info.Mode() | info.Mode()&0o700>>3

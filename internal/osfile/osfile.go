@@ -15,7 +15,8 @@ var ErrLocked = errors.New("the file is locked")
 // LockMode is the kind of a lock.
 type LockMode int
 
-// Many processes can hold a shared lock at once, or one an exclusive lock.
+// The lock modes. Many processes can hold a Shared lock on a file at once, whereas an Exclusive lock excludes all other
+// locks.
 const (
 	Shared LockMode = iota
 	Exclusive

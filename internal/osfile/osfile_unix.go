@@ -31,8 +31,9 @@ func Replace(name string, perm os.FileMode, write func(io.Writer) error) error {
 	return pending.CloseAtomicallyReplace()
 }
 
-// beside puts the temporary file into the folder of its destination. In the system's temporary folder, a killed process would
-// leave it for others to read, and it would not get the group of a setgid folder.
+// beside returns the option that makes renameio create its temporary file in the same folder as the destination file
+// name. The system's temporary folder is unsuitable for two reasons: a killed process would leave the file there for
+// others to read, and the file would not inherit the group of a destination folder with the setgid bit.
 func beside(name string) renameio.Option { return renameio.WithTempDir(filepath.Dir(name)) }
 
 // OpenNoFollow opens a file for reading. It fails with ELOOP on a symbolic link, and

@@ -33,7 +33,7 @@ func Replace(name string, _ os.FileMode, write func(io.Writer) error) error {
 	}
 	// Close the file first, because Windows cannot rename an open file.
 	if err = errors.Join(err, temp.Close()); err == nil {
-		err = robustio.Rename(temp.Name(), name) // it retries, since a virus scanner may have either file open
+		err = robustio.Rename(temp.Name(), name) // robustio retries, since a virus scanner may have either file open
 	}
 	if err != nil {
 		_ = os.Remove(temp.Name())

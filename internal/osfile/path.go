@@ -6,7 +6,8 @@ import (
 	"path/filepath"
 )
 
-// RealPath returns the absolute path, with links resolved in the part that exists.
+// RealPath returns the absolute form of path, with symbolic links resolved. The path need not exist: links are resolved
+// in its longest existing prefix, and the rest is appended unchanged.
 func RealPath(path string) string {
 	full, err := filepath.Abs(path)
 	if err != nil {
@@ -33,14 +34,14 @@ func RealParentPath(path string) string {
 	return filepath.Join(RealPath(filepath.Dir(full)), filepath.Base(full))
 }
 
-// AbsPath returns the absolute path, or the given one if there is none.
+// AbsPath is like [filepath.Abs], but returns file unchanged if the absolute path cannot be determined.
 func AbsPath(file string) string {
 	full, _ := filepath.Abs(file)
 	return cmp.Or(full, file)
 }
 
-// ModeIn returns the mode for a new file or folder in dir: perm, and the owner's permissions for the group too if the group can
-// write to dir. The umask still applies.
+// ModeIn returns the mode with which to create a file or folder in dir. This is normally perm. If dir is writable by
+// its group, the group also gets the permissions that perm gives to the owner. The umask still applies.
 func ModeIn(dir string, perm os.FileMode) os.FileMode {
 	if info, err := os.Stat(dir); err == nil && info.Mode()&0o020 != 0 {
 		return perm | perm&0o700>>3

@@ -16,9 +16,9 @@ func RemoveIfExists(path string) error {
 	return nil
 }
 
-// RemoveLeftovers removes from a folder the temporary files that a killed [WriteFile] or [Replace] has left, if isOwn
-// returns true for the name of their destination. Such a file is named with a dot, that name, and a number. A file that
-// cannot be removed does no harm, so there is no error.
+// RemoveLeftovers removes from a folder the temporary files that [WriteFile] or [Replace] left behind because the
+// process was killed. The temporary file for a destination NAME is called ".NAME" followed by digits, and is removed
+// only if isOwn(NAME) is true. Errors are ignored, because a leftover file does no harm.
 func RemoveLeftovers(folder string, isOwn func(name string) bool) {
 	files, _ := os.ReadDir(folder)
 	for _, file := range files {

@@ -20,7 +20,8 @@ import (
 	"isrgrade"
 )
 
-// ErrNoGo reports that the playground must be built and no suitable Go is installed.
+// ErrNoGo reports that the playground is not embedded in this binary, and that no suitable Go toolchain is installed to
+// build it.
 var ErrNoGo = errors.New("this isrgrade needs Go to build the site's playground")
 
 const remedy = "put Go 1.26 or later on the PATH, or use an isrgrade from `make install` or from a release archive"

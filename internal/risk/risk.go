@@ -1,4 +1,5 @@
-// Package risk has the one type that the toolchain and the result share.
+// Package risk defines [Risk], a reason for which the course "Build Kafka" may reject a program. The type has its own
+// package so that runner/toolchain, which finds the risks, and grader/result, which stores them, can share it.
 package risk
 
 // Risk is a reason for which the course "Build Kafka" may reject a program. docs/course.md lists the ids.

@@ -7,35 +7,44 @@ import (
 	"strings"
 )
 
-// An Allowlist recognizes the programs that plainly cannot reach a file, a process or the network. It guards against
-// accidents, and a hostile program can get past it.
+// An Allowlist recognizes, from their source text, the programs that evidently cannot access files, other processes or
+// the network. Without a sandbox, only such programs are edited and run, because an edit could make any other program
+// do damage. The check prevents accidents; a hostile program can get past it.
 //
-// All fields are regular expressions. They see comments as spaces and, except for Allowed, a string as "#".
+// All fields are lists of regular expressions. They are matched against the source with each byte of a comment replaced
+// by a space. Except for Allowed, they also see each byte of a string literal as "#".
 type Allowlist struct {
-	// Guarded matches every way to the outside: imports, modules that have harmless members too, and built-in names.
+	// Guarded matches the code through which a program could access files, processes or the network: imports, built-in
+	// names, and uses of modules such as os, even if the module also has harmless members. A program is refused if it
+	// has such a match outside the matches of Allowed.
 	Guarded []string
-	// Names matches, in its first group, further names that are guarded unless the program defines them.
+	// Names matches, in its first group, further names that are treated like a match of Guarded unless the program
+	// defines them itself. An example is fetch, which is a network function of JavaScript but also a likely name for a
+	// student's function.
 	Names []string
-	// Definitions matches, in its first group, a name that the program defines, or a list of names with initializers.
+	// Definitions finds the names that the program defines itself, which are exempt from Names. Its first group matches
+	// either one name, or a list of variables that may have initializers.
 	Definitions []string
-	// Allowed matches the harmless uses. A guarded word must be wholly inside one.
+	// Allowed matches the harmless uses of guarded code, such as os.Stdin. A match of Guarded or Names is accepted only
+	// if it lies entirely inside a match of Allowed.
 	Allowed []string
 }
 
-// A Use is a guarded word that is not allowed.
+// A Use is a place in a program's source that the [Allowlist] refuses, because the code there (Word) could access
+// files, processes or the network.
 type Use struct {
 	File string
 	Line int
 	Word string
 }
 
-// A Guard applies a language's allowlist.
+// A Guard checks programs against a language's [Allowlist], whose patterns it holds in compiled form.
 type Guard struct {
 	syntax                               Syntax
 	guarded, names, definitions, allowed []*regexp.Regexp
 }
 
-// Guard compiles the allowlist.
+// Guard compiles the patterns of s.Allowlist, and returns the Guard that checks programs against them.
 func (s Syntax) Guard() Guard {
 	compile := func(patterns []string) (compiled []*regexp.Regexp) {
 		for _, pattern := range patterns {
@@ -47,8 +56,8 @@ func (s Syntax) Guard() Guard {
 	return Guard{s, compile(a.Guarded), compile(a.Names), compile(a.Definitions), compile(a.Allowed)}
 }
 
-// FirstUse returns the first word that is not allowed in a program, whose sources are given by name. It reports false
-// if there is none.
+// FirstUse returns the first place in a program that the allowlist refuses, or false if it accepts the whole program.
+// The argument sources maps the name of each file to its text.
 func (g Guard) FirstUse(sources map[string]string) (Use, bool) {
 	codes, defined := map[string]string{}, map[string]bool{}
 	declarator := regexp.MustCompile(expand(`(\w+)\s*(?:\(BALANCED\)|\{[^{}]*\}|=ARGUMENT)?`))
@@ -75,8 +84,9 @@ func (g Guard) FirstUse(sources map[string]string) (Use, bool) {
 	return Use{}, false
 }
 
-// code hides the comments and strings of a source. It shows a template literal of JavaScript in full if its
-// expressions are nested too deeply to be told from its text.
+// code returns the source with its comments replaced by spaces and its strings by "#", which is the form that the
+// allowlist's patterns are matched against. A JavaScript template literal can hold code in ${...}. If that code has
+// braces or backquotes of its own, its end cannot be found, so the rest of its line is left visible to be checked.
 func (g Guard) code(source string) string {
 	const shebang = `\A#!/.*`
 	code := []byte(g.syntax.hide(source, shebang))
@@ -88,7 +98,8 @@ func (g Guard) code(source string) string {
 	return string(code)
 }
 
-// withStrings returns code with the strings of its source restored.
+// withStrings takes the result of [Guard.code], and puts back the text of the string literals from the original source.
+// The comments stay blank.
 func withStrings(code, source string) string {
 	text := []byte(code)
 	for i := range text {
@@ -103,8 +114,9 @@ type span struct{ start, end int }
 
 func (s span) isInside(other span) bool { return other.start <= s.start && s.end <= other.end }
 
-// spans returns the positions of a group in all matches of the patterns. With a group other than 0, the search resumes
-// after the group, so that the text around one name can also be around the next.
+// spans returns the position of the given capture group in every match of the patterns in text; group 0 is the whole
+// match. For any other group, the next search starts at the end of the group and not of the match. The context that a
+// pattern matches after one name can then also serve as the context before the next name.
 func spans(patterns []*regexp.Regexp, text string, group int) []span {
 	var found []span
 	for _, pattern := range patterns {

@@ -4,10 +4,11 @@ import (
 	"strings"
 )
 
-// This file says, for each language, which programs only read standard input, compute and print. Only those are edited
-// where there is no sandbox. [Allowlist] explains the fields.
+// This file holds the [Allowlist] of each language, which recognizes the programs that only read standard input,
+// compute and print. To find a faulty line, the grader edits a program and runs it. Without a sandbox, it does so only
+// for programs that the allowlist accepts.
 
-// oneOf returns a pattern for any of the patterns in a list, which are separated by white space.
+// oneOf returns a regular expression that matches any of the alternatives in list, which are separated by white space.
 func oneOf(list string) string { return "(?:" + strings.Join(strings.Fields(list), "|") + ")" }
 
 func words(list string) string { return `\b` + oneOf(list) + `\b` }
@@ -37,14 +38,15 @@ func javaScriptAllowlist() Allowlist {
 			`\bimport\s*` + oneOf(`fs \*\s*as\s+fs `+fsNames) + `\s*from\s*` + fs,
 			`\b(?:fs\s*\.|require\(\s*` + fs + `\s*\)\s*\.)?` + fsCall,
 			`\bprocess\.` + ioMember + `\b`, `\bmodule\.exports\b`, `\brequire\.main\s*===?\s*module\b`,
-			`\bfetch\s*(?::|\([\w\s,]*\)\s*\{)`, // a key or a method
-			`[\w)\]]\.process\b|\bprocess\s*\(`, // the program's own function: the module cannot be called
+			`\bfetch\s*(?::|\([\w\s,]*\)\s*\{)`, // fetch as the key of an object or the name of a method
+			`[\w)\]]\.process\b|\bprocess\s*\(`, // a member or function named process; Node's process object cannot be called
 		},
 	}
 }
 
 func javaAllowlist() Allowlist {
-	const opensFiles = `(?:PrintWriter|PrintStream|Formatter)` // if they get a string
+	// The constructors of these classes open a file if their argument is a string.
+	const opensFiles = `(?:PrintWriter|PrintStream|Formatter)`
 	return Allowlist{
 		Guarded: []string{
 			`\b(?:java|javax|sun|jdk)(?:\s*\.\s*[a-z]\w*)+`, `\bSystem\b(?:\s*\.\s*\w+)?`,
@@ -69,7 +71,8 @@ func goAllowlist() Allowlist {
 	const endOfImport = `[ \t\r]*(?:;|$)`
 	return Allowlist{
 		Guarded: []string{
-			`\bimport\b(?:[^\n;#(]*#+)?`, `(?m)^[ \t]*(?:[\w.]+[ \t]+)?#+` + endOfImport, // in a list of imports
+			// The second pattern matches a line in a parenthesized list of imports.
+			`\bimport\b(?:[^\n;#(]*#+)?`, `(?m)^[ \t]*(?:[\w.]+[ \t]+)?#+` + endOfImport,
 			`\b(?:os|ioutil)\b(?:\.\w+)?`, `\b(?:exec|syscall|unsafe|net|http)\.`,
 		},
 		Allowed: []string{
@@ -94,7 +97,9 @@ func rustAllowlist() Allowlist {
 	}
 }
 
-// cAllowlist is for C and C++. A function of the C library needs no header, so every call is guarded too.
+// cAllowlist returns the allowlist of C and C++. Checking the #include lines is not enough, because a C program can
+// call a library function without its header. So every called function must be either defined by the program or listed
+// here as harmless.
 func cAllowlist() Allowlist {
 	const (
 		cHeaders   = `assert ctype errno float inttypes limits math stdarg stdbool stddef stdint stdio stdlib string time`
@@ -103,9 +108,11 @@ func cAllowlist() Allowlist {
 			tuple type_traits unordered_map unordered_set utility variant vector bits/stdc\+\+\.h strings\.h sys/types\.h unistd\.h`
 		keywords = `if for while switch return sizeof else do case catch throw new delete operator decltype noexcept constexpr defined static_assert
 			_Static_assert alignof alignas typeof mutable const and or not void bool char short int long unsigned signed float double auto \w+_t`
-		// The name of a variable, and how it begins: leo(n, 0), leo{} or leo = other.
+		// declarator matches a variable's name and its optional initializer, as in leo(n, 0), leo{} or leo = other.
 		declarator = `\w+\s*(?:\(BALANCED\)|\{[^{}]*\}|=ARGUMENT)?\s*`
-		// What precedes variables that look like calls. The first name after a plain type may be that of a library's function.
+		// declaration matches the start of a declaration whose variables may look like calls, as in vector<int> leo(n).
+		// After a type that is not a template, it also consumes the first declarator, which therefore does not count as
+		// defined: int name(...) could be the prototype of a library function.
 		declaration = `(?:(?:const|static)\s+)*(?:[\w:]+\s*<[\w:,<>*+ \t]*>\s*|(?:std::)?(?:\w*string\w*|(?:(?:long|int|ll|bool|\w+_t) *)+)\s+` + declarator + `,\s*)`
 		cFunctions  = `v?(?:s|sn|f)?printf [sf]?scanf f?gets f?puts f?getc f?putc getchar putchar ungetc getline getdelim fread fwrite fflush feof ferror
 			setvbuf setbuf perror str[a-z]+ strtok_[rs] mem[a-z]+ ato(?:i|l|ll|f) [mc]alloc realloc free exit _Exit abort assert qsort bsearch l*abs
@@ -122,10 +129,10 @@ func cAllowlist() Allowlist {
 		},
 		Names: []string{`(?:^|\n|[^\w.>\s]|[^-]>|\b(?:return|else|do|case))\s*\b([A-Za-z_]\w*)\s*\(`, `#[ \t]*define[^\n]*[\w)][ \t]+([A-Za-z_]\w*)[ \t]*\(`},
 		Definitions: []string{
-			`\b(\w+)\s*\(BALANCED\)\s*(?:const|noexcept|override|\s)*(?:\{|:\s*\w+\s*[({]|->[^;{}()]*\{|=\s*(?:0|default)\s*;)`, // a function
+			`\b(\w+)\s*\(BALANCED\)\s*(?:const|noexcept|override|\s)*(?:\{|:\s*\w+\s*[({]|->[^;{}()]*\{|=\s*(?:0|default)\s*;)`, // the definition of a function
 			`\b(?:define|struct|class|using)\s+(\w+)`,
-			`(?:[\w>][ \t]+|[\w>][ \t]*[*&]+[ \t]*|\(\*|\}\s*)([A-Za-z_]\w*)\s*[=;,){\[]`, // a variable
-			`[\w>][ \t]+(?:\w+[ \t]*(?:=[^,;\n]*)?,[ \t]*)+([A-Za-z_]\w*)\s*[=;,]`,        // a further one
+			`(?:[\w>][ \t]+|[\w>][ \t]*[*&]+[ \t]*|\(\*|\}\s*)([A-Za-z_]\w*)\s*[=;,){\[]`, // the declaration of a variable or parameter
+			`[\w>][ \t]+(?:\w+[ \t]*(?:=[^,;\n]*)?,[ \t]*)+([A-Za-z_]\w*)\s*[=;,]`,        // a later variable in the same declaration
 			`(?:^|[;{}\n])\s*` + declaration + `((?:` + declarator + `,\s*)*` + declarator + `);`,
 		},
 		Allowed: []string{
@@ -133,7 +140,8 @@ func cAllowlist() Allowlist {
 			`#[ \t]*pragma[ \t]+(?:once|GCC|region|endregion)\b`,
 			words(keywords+" "+cFunctions+" "+cxxFunctions) + `\s*\(`, `\bios(?:_base)?::sync_with_stdio\(`, `>::(?:min|max|lowest)\(`,
 			`\b(?:read\(\s*(?:0|STDIN_FILENO)|write\(\s*(?:1|2|STD(?:OUT|ERR)_FILENO))\s*,`,
-			`(?:\.|->)remove\(|\bremove\(\s*[\w.>-]*\bbegin\(`, // of a container
+			// This is remove on a container, as opposed to the C function that deletes a file.
+			`(?:\.|->)remove\(|\bremove\(\s*[\w.>-]*\bbegin\(`,
 		},
 	}
 }

@@ -1,40 +1,44 @@
 package sourceedit
 
-// This file lists the small edits that fix each language's common slips. The search for the faulty line tries
-// them one by one, those with a lower Rank first. A rule replaces a match of Find with each template in With.
-// In Find, # stands for the text of a string, @ for an angle bracket of type arguments, OPERAND for a name with
-// any fields, calls and indexes, ARGUMENT for one argument, and BALANCED for text with balanced parentheses.
-// Shadows limits a rule to names that an enclosing block declares too. Widens marks a fix for 32-bit overflow.
-// Literals matches the literals other than plain strings in double quotes.
+// This file lists the small edits that fix each language's common slips. To find the faulty line of a wrong program,
+// the grader tries them one by one, those with a lower Rank first.
+//
+// A rule replaces a match of Find with each template in With; [Rule] and [Syntax] describe the other fields. In Find, #
+// stands for a byte of a string literal, @ for an angle bracket of type arguments, OPERAND for a name with any fields,
+// calls and indexes, ARGUMENT for one argument of a call, and BALANCED for text with balanced parentheses.
 
 // charLiteral matches a character literal, but not a lifetime of Rust.
 const charLiteral = `'(?:\\[^\n][^'\n]*|[^'\\\n])'`
 
-// The patterns of raw strings. A regular expression cannot repeat the opening delimiter, so in C++ one that has a
-// delimiter ends at any delimiter, and in Rust there is one alternative for each number of #, up to three.
+// These patterns match the raw string literals of C++ and Rust. Such a literal ends with the delimiter that opened it,
+// which Go's regular expressions cannot express because they lack backreferences. The C++ pattern therefore accepts any
+// closing delimiter, and the Rust pattern has one alternative for each number of # signs, up to three.
 const (
 	cxxRawString  = `\b(?:u8|[uUL])?R"(?s:\(.*?\)|[^\s()\\]{1,16}\(.*?\)[^\s()\\"]{1,16})"`
 	rustRawString = `\b[bc]?r(?s:"[^"]*"|#".*?"#|##".*?"##|###".*?"###)`
 )
 
-// regexpLiteral matches a regular expression of JavaScript, in whose character classes a slash needs no escape.
+// regexpLiteral matches a regular expression literal of JavaScript, such as /a[/]b/. As in that example, a slash inside
+// a character class does not end the literal.
 const regexpLiteral = `(?:\b(?:return|case|typeof|else)\s*|\B)/(?:\\.|` + characterClass + `|[^\s/*\\\[])(?:\\.|` + characterClass + `|[^/\\\n\[])*/`
 
 const characterClass = `\[(?:\\.|[^\]\\\n])*\]`
 
-// shadowing returns the rule that turns a declaration in a block into an assignment. The argument matches
-// what precedes the name.
+// shadowing returns the rule that fixes an accidentally shadowed variable, by turning a declaration such as "int hw =
+// 0" into an assignment. The argument is a pattern for the type or keyword that precedes the variable's name.
 func shadowing(declaration string) Rule {
 	return Rule{Find: `(\n[ \t]+|[{;:] +)` + declaration + ` +(\w+ *=[^=])`, With: []string{"$1$2"}, Shadows: true}
 }
 
-// missingBreak returns the rule that adds a break to the last statement before a case.
+// missingBreak returns the rule that fixes an accidental fall-through in a switch, by adding a break before the next
+// case label.
 func missingBreak() Rule {
 	const statement = `(?:=[^\n;]*|\)|\+\+);`
 	return Rule{Find: `((?:` + statement + `)(?:\s*\})*)(\s*\n\s*(?:case\b[^\n]*|default *):)`, With: []string{"$1 break;$2"}}
 }
 
-// widerLimit returns the rule that replaces the largest 32-bit integer, as a literal or by one of its names.
+// widerLimit returns the rule that replaces the largest 32-bit integer with a larger value, the text in with. The rule
+// matches that integer as a decimal or hexadecimal literal, or as the pattern names, such as INT_MAX.
 func widerLimit(names, with string) Rule {
 	return Rule{Find: `\b(?:2147483647|0x7[fF]{7}|` + names + `)\b`, With: []string{with}, Widens: true}
 }
@@ -59,11 +63,13 @@ func JavaScript() *Syntax {
 			{Find: ` *(?:\| *0|>>>? *0)\b|~~`, With: []string{""}},                                 // drop a cast to 32 bits
 			widerLimit(`2 *\*\* *31(?: *- *1)?`, "Infinity"),
 			{Find: `\|\|`, With: []string{"??"}, Rank: 1},
-			// Compare with null in place of a test of truth, which 0 fails too.
+			// Replace a test for truthiness with a comparison with null, because the former also treats the number 0 as
+			// missing.
 			{Find: `((?:\bif *\(|&&) *)(OPERAND)( *[)&])`, With: []string{"$1$2 != null$3"}, Rank: 1},
 			{Find: `([ (])!(OPERAND)( *[)&|])`, With: []string{"$1$2 == null$3"}, Rank: 1},
-			{Find: `([=!]=)=( *\d)`, With: []string{"$1$2"}, Rank: 1}, // a BigInt is never === a number
-			{Find: `([=!]=)=`, With: []string{"$1"}, Rank: 2},         // === to ==
+			// Change === to == before a number, because a BigInt is never strictly equal to a Number.
+			{Find: `([=!]=)=( *\d)`, With: []string{"$1$2"}, Rank: 1},
+			{Find: `([=!]=)=`, With: []string{"$1"}, Rank: 2}, // change any === to ==
 			// Convert strings to numbers.
 			{Find: `([=(,:] *)(\w+\[\w+\])( *[;,)\n])`, With: []string{"${1}Number($2)$3"}, Rank: 1},
 			{Find: `(\.(?:slice|split|keys)\(BALANCED\))`, With: []string{"$1.map(Number)"}, Rank: 1},
@@ -78,7 +84,8 @@ func JavaScript() *Syntax {
 func Java() *Syntax {
 	return &Syntax{Literals: charLiteral, Allowlist: javaAllowlist(), Rules: []Rule{
 		shadowing(`(?:int|long|boolean|var|[A-Z]\w*(?:@[^\n=]*@)?)`), missingBreak(),
-		// The fields of the main class are usually static on purpose, so those of a deeper class come first.
+		// Remove static from a field. The fields of the main class are usually static on purpose, so the first rule,
+		// which is tried earlier, matches only the more deeply indented fields of nested classes.
 		{Find: `(\n(?: {5,}|\t\t+)(?:\w+ +)?)static +([^\n(=;]+[=;])`, With: []string{"$1$2"}},
 		{Find: `\bstatic +([^\n(=;]+[=;])`, With: []string{"$1"}, Rank: 2},
 		// Compare objects with equals.
@@ -86,7 +93,7 @@ func Java() *Syntax {
 		{Find: `\b([A-Za-z]OPERAND|[a-z](?:\.OPERAND|\[\w+\])?) *!= *([A-Za-z]\w*(?:\.OPERAND)?|#+)`, With: []string{"!java.util.Objects.equals($1, $2)"}},
 		{Find: `\.remove\((OPERAND)\)`, With: []string{".remove(Integer.valueOf($1))"}}, // remove by value, not by index
 		{Find: `(\n[ \t]*)(\w+)( *= *\w+;)`, With: []string{"${1}this.$2$3"}, Rank: 3},  // x = x to this.x = x
-		// Copy a list.
+		// Copy a list before iterating over it or assigning it, instead of sharing it.
 		{Find: `(\bfor *\([^:;\n]+: *|= *)([a-z][\w.]*(?:\(\))?)(\) *\{|;)`, With: []string{"${1}new java.util.ArrayList<>($2)$3"}, Rank: 3},
 		{Find: `\bHash(Set|Map)@@`, With: []string{"Tree$1<>"}, Rank: 2}, // iterate in sorted order
 		// Use wider types.
@@ -112,7 +119,8 @@ func Go() *Syntax {
 		// Use wider types.
 		{Find: `\b(?:u?int(?:8|16|32)|uint(?:64)?|float32)\b`, With: []string{"int64", "int"}, Rank: 1},
 		widerLimit(`1 *<< *31 *- *1`, "9223372036854775807"),
-		{Find: `\bMaxInt32\b`, With: []string{"MaxInt64"}, Widens: true}, // math must stay in use
+		// Replace the constant by name and not with a literal, because an unused import of math would not compile.
+		{Find: `\bMaxInt32\b`, With: []string{"MaxInt64"}, Widens: true},
 		{Find: `(\bParseInt\(ARGUMENT, *10, *)(?:8|16|32)`, With: []string{"${1}64"}},
 	}}
 }
@@ -120,7 +128,7 @@ func Go() *Syntax {
 // C returns the edits and the allowlist of C.
 func C() *Syntax { return cEdits() }
 
-// cEdits returns the edits of C, and the extra ones.
+// cEdits returns the edits and the allowlist that C and C++ share, with the given extra rules added.
 func cEdits(extra ...Rule) *Syntax {
 	return &Syntax{Literals: charLiteral + "|" + cxxRawString, Allowlist: cAllowlist(), Rules: append(extra, []Rule{
 		shadowing(`(?:(?:unsigned|long|int|bool|auto|ll|\w+_t) *)+`), missingBreak(),
@@ -154,7 +162,8 @@ func Rust() *Syntax {
 		{Find: `\blet +mut +(\w+ *= *)([\w.]+\[[^\]\n]+\])(?:\.clone\(\))?;`, With: []string{"let $1&mut $2;"}},
 		{Find: `\blet +mut +(\w+ *= *)\*?([\w.]+)(?:\.get(?:_mut)?\((BALANCED)\)(?:\.\w+\(\))+|\[(&\w+)\](?:\.clone\(\))?);`, With: []string{"let $1$2.get_mut($3$4).unwrap();"}},
 		{Find: `\bfor +mut +(\w+ +in +[\w.]+?)(?:\.(?:clone|iter|cloned|copied)\(\))+`, With: []string{"for $1.iter_mut()"}},
-		{Find: `\.(?:take_while|skip_while)\(`, With: []string{".filter("}}, // do not stop at the first mismatch
+		// Filter all elements instead of stopping at the first mismatch.
+		{Find: `\.(?:take_while|skip_while)\(`, With: []string{".filter("}},
 		// Exclude or include the end of a range.
 		{Find: `\.\.=`, With: []string{".."}, Rank: 1},
 		{Find: `(\w)\.\.(\w)`, With: []string{"$1..=$2"}, Rank: 2},

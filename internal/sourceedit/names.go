@@ -6,17 +6,22 @@ import (
 	"strings"
 )
 
-// A missing condition cannot be made of the text that a rule matches. A template can therefore have <offset> and <hw>,
-// which stand for the program's own names of a fetch's offset and of the high watermark.
+// Some edits add a condition that the program lacks, such as "offset >= hw". The variables of that condition do not
+// occur in the text that the rule matches. A replacement template can therefore contain the placeholders <offset> and
+// <hw>, which stand for the program's own names for the offset of a fetch and for the high watermark.
 
 const (
-	owner     = `(?:\w+(?:\.|->))*`
+	// owner matches the qualifier before a field's name, such as "this." or "state->". It may be empty.
+	owner = `(?:\w+(?:\.|->))*`
+	// watermark matches a name that probably means the high watermark, such as hw or highWatermark.
 	watermark = `\w*(?i:hw|water)\w*`
-	// nameReach is how many bytes before an edit a local name is sought.
+	// nameReach is the number of bytes before an edit in which withNames looks for the variable that holds the offset.
 	nameReach = 800
 )
 
-// withNames returns a template with each plausible choice of names for an edit at the given position.
+// withNames fills in the placeholders <offset> and <hw> of a replacement template, for an edit at position at in code.
+// It guesses the program's names for these variables, and returns one template for each plausible choice, or nil if it
+// finds no names. A template without <hw> is returned unchanged.
 func withNames(template, code string, at int) []string {
 	if !strings.Contains(template, "<hw>") {
 		return []string{template}
@@ -30,7 +35,8 @@ func withNames(template, code string, at int) []string {
 		template = strings.ReplaceAll(template, "<offset>", offsets[len(offsets)-1][1])
 	}
 	names := []string{assigned[1] + assigned[2]}
-	// The next mention, often a call that raises the watermark, shows how its owner is reached from here.
+	// The high watermark may need another qualifier here than where it is assigned, such as "leader." in place of
+	// "this.". So first try the qualifier of its next mention after the edit, which is often a call that raises it.
 	if next := regexp.MustCompile(`(` + owner + `)` + watermark).FindStringSubmatch(code[at:]); next != nil {
 		names = slices.Insert(names, 0, next[1]+assigned[2])
 	}
@@ -41,8 +47,10 @@ func withNames(template, code string, at int) []string {
 	return templates
 }
 
-// withWords returns a template with <word> replaced by each string constant of the source that is a word in capitals,
-// provided that the matched text is one too.
+// withWords fills in the placeholder <word> of a replacement template. It returns one template for each string literal
+// in the source that is a word in capitals, such as "NOT_LEADER". The argument matched is the text that the rule
+// matched: a string literal with one character on either side. If that literal is not a word in capitals, withWords
+// returns nil. A template without <word> is returned unchanged.
 func withWords(template, source, matched string) []string {
 	if !strings.Contains(template, "<word>") {
 		return []string{template}

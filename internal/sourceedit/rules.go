@@ -9,13 +9,13 @@ import "slices"
 
 // The values of [Rule.Rank]: how likely it is that an edit fixes a program.
 const (
-	RankTypical = iota // a slip that the syntax of the language invites
+	RankTypical = iota // the edit fixes a slip that the syntax of the language invites
 	RankLikely
 	RankPossible
 	RankUnlikely
 )
 
-// sharedRules returns the edits of every language.
+// sharedRules returns the edits that are tried in all languages.
 func sharedRules() []Rule {
 	const (
 		// A statement on one line that is neither a declaration nor a part of a longer statement.
@@ -82,15 +82,16 @@ func conditionRules() []Rule {
 			With: []string{"${1}if ($3 > $2) { $2 = $3; }$4"}},
 		{Rank: RankUnlikely, Fixes: "early-rejoin|no-early-join", Find: before + `(` + joins + `)` + after, With: []string{"${1}if (<offset> >= <hw>) { $2; }$3"}},
 		{Rank: RankUnlikely, Fixes: "rejoin-at-leader-leo|joins-at-hw", Find: `(?:>=|==) *OPERAND([^\n;]*\s*` + joins + `)`, With: []string{">= <hw>$1"}},
-		// This comes before the change to !=, which has the same effect but leaves a condition that does nothing.
+		// Remove an if that guards an assignment with a comparison. This rule comes before the one that changes the
+		// comparison to !=, which would fix the program too, but would suggest a useless condition to the student.
 		{Rank: RankUnlikely, Fixes: "leo-never-back", Change: "unwrap",
 			Find: `\bif *\(?OPERAND *[<>]=? *OPERAND\)?\s*(?:\{\s*` + assign + `\s*\}|` + assign + `)`, With: []string{"$1$2"}},
 	}
 }
 
 func operatorRules() []Rule {
-	// operator replaces a binary operator, given as a regular expression, with each of the others.
-	// The pattern includes the neighbors, so that < does not match a part of << or <=.
+	// operator returns a rule that replaces the binary operator old, a regular expression, with each operator in
+	// others. The pattern includes the characters on both sides, so that < does not match a part of << or <=.
 	operator := func(rank int, old string, others ...string) Rule {
 		rule := Rule{Rank: rank, Find: `([\w)\]#]\s*)` + old + `(\s*[\w(#*]|\s+[-!&])`}
 		for _, text := range others {
@@ -113,7 +114,8 @@ func operatorRules() []Rule {
 		operator(RankPossible, "!==?", "=="),
 		operator(RankLikely, "&&", "||"),
 		operator(RankLikely, `\|\|`, "&&"),
-		// Change + to -, except on lines with strings. Then change -, += and the like.
+		// Change + to -, except on lines with string literals, where + probably concatenates. The rules that follow
+		// change - to +, and exchange the assignment operators =, += and -=.
 		{Rank: RankPossible, Find: `(\n[^\n#]*[\w)\]] *)\+( *[\w(][^\n#]*\n)`, With: []string{"$1-$2"}},
 		operator(RankPossible, "-", "+"),
 		operator(RankPossible, `[-+]=`, "="),

@@ -18,27 +18,34 @@ import (
 
 // A Rule describes one kind of edit.
 type Rule struct {
-	// Find is a regular expression. It sees comments as spaces, the text of a string as "#", and the angle
-	// brackets of type arguments as "@". It may use the abbreviations in [expand]. A line starts after \n.
+	// Find is a regular expression for the code to edit. It is matched against a masked copy of the source, in which
+	// each byte of a comment is a space, each byte of a string literal is "#", and the angle brackets of type arguments
+	// are "@". It may use the abbreviations in [expand]. To match the start of a line, use \n; the first line is
+	// preceded by one too.
 	Find string
 	// With lists the replacements of the match, as templates for [regexp.Regexp.Expand]; see also [withNames] and [withWords].
 	With []string
 	// Rank says how likely the edit is to help, from 0 for an error typical of the language to 3 for unlikely.
 	Rank int
-	// Fixes, if set, is a regular expression for the keys of the faults against which the edit is tried first.
+	// Fixes, if not empty, is a regular expression for the ids of the mistakes and rules that this edit typically
+	// fixes. If one of the program's findings has such an id, the edit is tried first.
 	Fixes string
-	// Change is the kind of an edit to a whole statement, as a result names it: remove, move or unwrap.
+	// Change is set for an edit of whole statements, and says what the edit does in the words of the grader's result:
+	// "remove", "move" or "unwrap" (drop the if around a statement). It is empty for other edits.
 	Change string
 	// Shadows is set if the edit fixes a declaration that shadows a variable. Group 2 of Find must start
 	// with the declared name. The edit is made only if an enclosing block has that name too.
 	Shadows bool
-	// Widens is set if the edit only avoids an overflow, and so matters only for numbers above 31 bits.
+	// Widens is set if the edit only fixes an overflow of 32-bit integers. Such an edit is tried only if the failing
+	// traces have large numbers.
 	Widens bool
 }
 
-// Syntax describes a language.
+// Syntax holds what this package needs to know about one programming language.
 type Syntax struct {
-	// Literals is a regular expression for the literals other than plain strings in double quotes.
+	// Literals is a regular expression for the language's literals whose content must not be edited, such as character
+	// literals and raw strings. It need not match ordinary strings in double quotes, which are recognized in all
+	// languages.
 	Literals string
 	// Rules lists the language's own edits. Those that all languages share are added to them.
 	Rules []Rule
@@ -59,13 +66,14 @@ type Edit struct {
 	Text     string
 }
 
-// A File is a source to edit.
+// A File is the text of a source file, prepared for finding edits in it.
 type File struct {
-	// Both begin with an added \n, so that a pattern can match the first line like any other.
+	// source is the file's text, and code is its masked copy, against which [Rule.Find] is matched. Both begin with an
+	// added \n, so that a pattern can match the first line like any other.
 	source, code string
 }
 
-// Parse prepares a source, which must end with \n.
+// Parse prepares the text of a source file for [File.Edits]. The text must end with \n.
 func (s Syntax) Parse(source string) File { return File{"\n" + source, s.mask("\n" + source)} }
 
 // expand replaces the abbreviations in a pattern: BALANCED is text with balanced parentheses, OPERAND is a
@@ -79,7 +87,7 @@ func expand(pattern string) string {
 	).Replace(pattern)
 }
 
-// Edits yields the edits of one rule as it finds them. It stops when ctx ends.
+// Edits yields each edit that the rule can make in the file, one at a time. It stops when ctx is done.
 func (f File) Edits(ctx context.Context, rule Rule) iter.Seq[Edit] {
 	return func(yield func(Edit) bool) {
 		pattern := regexp.MustCompile(expand(rule.Find))
@@ -127,8 +135,9 @@ func overlappingMatches(ctx context.Context, pattern *regexp.Regexp, code string
 // group returns the text of a match's nth group.
 func group(code string, match []int, n int) string { return code[match[2*n]:match[2*n+1]] }
 
-// inScope reports whether the first name in declared is already in scope, that is, whether it occurs in
-// before, the preceding code, outside the blocks that have ended.
+// inScope reports whether a declaration shadows a variable. The argument declared begins with the declared name, and
+// before is all the code that precedes the declaration. The name counts as already in scope if it occurs in that code
+// outside the blocks that have been closed.
 func inScope(before, declared string) bool {
 	closedBlock := regexp.MustCompile(`(?:\([^(){}]*\)[^(){};\n]*)?\{[^{}]*\}`)
 	for closedBlock.MatchString(before) {
@@ -138,7 +147,8 @@ func inScope(before, declared string) bool {
 	return regexp.MustCompile(`(?:^|[^\w.])` + name + `\b`).MatchString(before)
 }
 
-// difference returns the edit that replaces a part of f.source, without the bytes that stay the same at either end.
+// difference returns the edit that replaces f.source[from:to] with text. It trims the prefix and the suffix that the
+// old and the new text have in common, so that the edit covers only what changes.
 func (f File) difference(from, to int, text string) Edit {
 	for from < to && text != "" && f.source[from] == text[0] {
 		from, text = from+1, text[1:]
@@ -146,22 +156,26 @@ func (f File) difference(from, to int, text string) Edit {
 	for from < to && text != "" && f.source[to-1] == text[len(text)-1] {
 		to, text = to-1, text[:len(text)-1]
 	}
-	return Edit{max(0, from-1), max(0, to-1), text} // f.source has one more byte at its start
+	return Edit{max(0, from-1), max(0, to-1), text} // subtract 1 for the \n that Parse added at the start of f.source
 }
 
-// mask hides what is not to be edited, as [Rule.Find] describes. Every byte keeps its position.
+// mask returns the copy of source that [Rule.Find] is matched against. It blanks out comments, imports and similar
+// directives, replaces strings with "#", and replaces the angle brackets of type arguments with "@". Every byte keeps
+// its position, so a match in the copy is also a range of the source.
 func (s Syntax) mask(source string) string {
 	const directive = `(?m:^[ \t]*(?:#[ \t]*(?:include|pragma|!?\[)|#!|(?:import|package|using|use) ).*)`
 	typeArguments := regexp.MustCompile(`[\w:]<(?:[\w:,.<>\[\]'?* ]|&\w)*>`)
 	return typeArguments.ReplaceAllStringFunc(s.hide(source, directive), strings.NewReplacer("<", "@", ">", "@").Replace)
 }
 
-// hide turns strings into "#", and comments and the matches of the pattern directive into spaces.
+// hide returns source with each byte of a string literal replaced by "#". Comments, and the matches of the regular
+// expression directive, are replaced by spaces. Line breaks are kept.
 func (s Syntax) hide(source, directive string) string {
 	const (
 		comment      = `//.*|(?s:/\*.*?\*/)`
 		doubleQuoted = `(?s:""".*?"""|"(?:\\.|[^"\\])*")`
-		// A slash after an operand is matched here, so that it cannot begin a regular expression of JavaScript.
+		// division matches a slash that follows an operand. It is matched only to be skipped, so that the slash is not
+		// mistaken for the start of a JavaScript regular expression literal.
 		division = `(?:[\w)\]]|\+\+|--)(?:\s*/\s*[^\s/*"'\x60]\w*)+`
 	)
 	hidden := regexp.MustCompile(comment + "|" + directive + "|" + s.Literals + "|" + doubleQuoted + "|" + division)

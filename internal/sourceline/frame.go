@@ -19,7 +19,7 @@ import (
 	"sync"
 )
 
-// Limits on the work that hostile output can cause.
+// These limits bound the work that a hostile program can cause through its output or its files.
 const (
 	maxFrames        = 100
 	maxFileSize      = 1 << 20

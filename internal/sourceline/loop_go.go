@@ -19,7 +19,9 @@ func GoLoop(p Program) []Frame {
 	const quitSoon = `(sleep 0.06; kill -QUIT $$) & exec "$@"` // runs the program, and sends it SIGQUIT after 60 ms
 	spec := p.Spec
 	spec.Argv = slices.Concat([]string{"/bin/sh", "-c", quitSoon, "sh"}, spec.Argv)
-	spec.Env = append(slices.Clone(spec.Env), "GOMAXPROCS=1") // the dump omits stacks running on other threads
+	// Use one thread, because the stack dump that SIGQUIT prints omits the goroutines that are running on other
+	// threads.
+	spec.Env = append(slices.Clone(spec.Env), "GOMAXPROCS=1")
 	mainGoroutine := regexp.MustCompile(`(?m)^goroutine 1 .*\n(?:.+\n)+`)
 	var common []Frame
 	for range goSamples {

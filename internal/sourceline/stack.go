@@ -32,7 +32,7 @@ func JavaStack(stderr string) []Frame {
 		frames = append(frames, framesMatching(`(?m)^\tat ([^\s/(]+\([^\s/():]+\.java):(\d+)\)`, exception)...)
 	}
 	for i, frame := range frames {
-		method, base, _ := strings.Cut(frame.File, "(") // as in pkg.Class.method(Class.java
+		method, base, _ := strings.Cut(frame.File, "(") // frame.File has the form "pkg.Class.method(Class.java" here
 		class := path.Dir(strings.ReplaceAll(method, ".", "/"))
 		frames[i].File = path.Join(path.Dir(class), base)
 	}
@@ -59,7 +59,8 @@ func NodeStack(stderr string) []Frame {
 	return frames
 }
 
-// driveInURL matches the start of the path in file:///C:/main.mjs.
+// driveInURL matches the slash and the Windows drive letter that begin the path of a URL such as file:///C:/main.mjs.
+// The slash must be removed to get a valid file name.
 var driveInURL = regexp.MustCompile(`^/([A-Za-z]:/)`)
 
 // RustStack parses the location in a Rust panic message. It also accepts the format from before Rust
@@ -71,5 +72,6 @@ func RustStack(stderr string) []Frame {
 // Mentions returns every FILE:LINE in text, in order. Most compilers and interpreters use
 // that form.
 func Mentions(text string) []Frame {
-	return framesMatching(`(?:\*\*\* \[)?([^\s"():]+):(\d+)`, text) // make prints "*** [Makefile:4: all]"
+	// The optional prefix skips the "*** [" with which make begins a location, as in "*** [Makefile:4: all]".
+	return framesMatching(`(?:\*\*\* \[)?([^\s"():]+):(\d+)`, text)
 }

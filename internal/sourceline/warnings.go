@@ -90,7 +90,8 @@ func RustcWarnings(output string) []Warning {
 func VetWarnings(output string) []Warning {
 	var packages map[string]map[string][]struct{ Posn, Message string }
 	_, report, _ := strings.Cut("\n"+output, "\n{")
-	_ = json.NewDecoder(strings.NewReader("{" + report)).Decode(&packages) // ignore analyzers that failed
+	// The error is ignored, so that an analyzer that failed does not hide the findings of the others.
+	_ = json.NewDecoder(strings.NewReader("{" + report)).Decode(&packages)
 	var warnings []Warning
 	for _, analyzers := range packages {
 		for analyzer, findings := range analyzers {

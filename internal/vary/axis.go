@@ -7,18 +7,25 @@ import (
 	"isrgrade/internal/limits"
 )
 
-// The rules only add and compare times, and likewise offsets. So all values of such a quantity, and the sums that the rules
-// form of them, are put on one axis as points. The points may move as long as they keep their order, neighbors that differ
-// by 1 stay together, and each sum stays the sum of its terms. The last two conditions are linear equations. The variation is a
-// random walk along a basis of their solutions.
+// This file varies the times of a trace, or its offsets, without changing the decisions of a correct program.
+//
+// A correct program only adds and compares such values. So all values of the quantity, and the sums that the program
+// computes from them, are treated as points on a number line, the axis. The points may be shifted under three
+// conditions: they keep their order, points that differ by 1 still do, and each sum remains the sum of its terms. The
+// last two conditions are linear equations in the shifts. The code computes a basis of their solutions, and takes
+// random steps along the basis vectors, each small enough to keep the order.
 
-// An axis holds the points of one quantity.
+// An axis holds the values of one quantity in a trace (its times or its offsets) as points on a number line, together
+// with the ways in which they may be shifted.
 type axis struct {
-	points []int64   // in ascending order
-	basis  [][]int64 // each vector has a shift for each point, and satisfies all equations so far
+	points []int64 // in ascending order
+	// basis spans the allowed shifts. Each vector has one shift for each point, and satisfies all the equations that
+	// require has added.
+	basis [][]int64
 }
 
-// pointsOf returns 0, the sums and their terms, in ascending order.
+// pointsOf returns the points of an axis, given the result of [limits.Sums]: 0, the sums and their terms, in ascending
+// order and without duplicates.
 func pointsOf(sums [][3]int64) []int64 {
 	points := []int64{0}
 	for _, sum := range sums {
@@ -27,7 +34,9 @@ func pointsOf(sums [][3]int64) []int64 {
 	return distinct(points)
 }
 
-// newAxis returns the axis of the numbers, given their [limits.Sums] and the points of those.
+// newAxis returns the axis for the numbers of one quantity in a trace. The argument sums is [limits.Sums] of the
+// numbers, points is pointsOf(sums), and limit is the greatest value that the handout allows. If keepHeader is set, the
+// values in the trace's header cannot move.
 func newAxis(numbers []limits.Number, sums [][3]int64, points []int64, limit int64, keepHeader bool) *axis {
 	a := &axis{points: points}
 	for i, point := range a.points {
@@ -58,8 +67,9 @@ func newAxis(numbers []limits.Number, sums [][3]int64, points []int64, limit int
 
 func distinct(values []int64) []int64 { return slices.Compact(slices.Sorted(slices.Values(values))) }
 
-// require adds the equation that the point sum moves as far as the points x and y together. The point 0 never moves.
-// It is one step of Gaussian elimination, with Euclid's algorithm in place of division.
+// require restricts a.basis to the shifts in which the point sum moves as far as the points x and y together. The point
+// 0 never moves, so require(p, 0, 0) fixes the point p. The method is one step of Gaussian elimination, with Euclid's
+// algorithm in place of division so that the vectors remain integers.
 func (a *axis) require(sum, x, y int64) {
 	i, j, k := a.index(sum), a.index(x), a.index(y)
 	residual := func(vector []int64) int64 { return vector[i] - vector[j] - vector[k] }
@@ -90,10 +100,12 @@ func addMultiple(to, vector []int64, factor int64) {
 	}
 }
 
-// sweeps is how often a walk tries each direction. A value that moves makes room for its neighbors.
+// sweeps is the number of passes in which each movable value, or group of values, gets a random shift. More than one
+// pass is useful because a value that has moved makes room for its neighbors.
 const sweeps = 3
 
-// walk takes random steps along the vectors of the basis, and returns the shift of each point.
+// walk chooses a random shift for each point of the axis, by taking random steps along the vectors of a.basis. It
+// returns the shifts keyed by the original value of the point.
 func (a *axis) walk(random gen.Rand, limit int64) map[int64]int64 {
 	shifts := make([]int64, len(a.points))
 	basis := slices.Clone(a.basis)
@@ -111,7 +123,8 @@ func (a *axis) walk(random gen.Rand, limit int64) map[int64]int64 {
 	return byPoint
 }
 
-// maxStep returns how many times a vector with the given sign can be added to the shifts.
+// maxStep returns how many times vector can be added to shifts (if sign is +1) or subtracted from them (if sign is -1),
+// before two points come closer than 2 or a point leaves the range that [leeway] allows.
 func (a *axis) maxStep(shifts, vector []int64, sign, limit int64) int64 {
 	step := int64(maxShift)
 	restrict := func(room, rate int64) {
@@ -131,11 +144,14 @@ func (a *axis) maxStep(shifts, vector []int64, sign, limit int64) int64 {
 	return step
 }
 
-// maxShift is small beside 2^31, so that a number that overflows wraps around to much the same value as before.
+// maxShift is the largest amount by which a value may change. It is small compared with 2^31, so that a value that
+// overflows a 32-bit integer in a wrong program wraps around to about the same number as in the original case.
 const maxShift = 10_000
 
-// leeway returns the least and the greatest shift of a value. The value keeps its number of digits, and its side of the limit
-// and of the bounds of the integer types. Zero stays, and so does a value above 2^53, because each of those is rounded in its own way.
+// leeway returns the range by which a value may be shifted, from down (at most 0) to up (at least 0). The shifted value
+// has the same number of digits. It also stays on the same side of the handout's limit and of the bounds of the common
+// integer types, so that it causes the same overflows. A value that equals one of these bounds cannot move. Neither can
+// 0, or a value above 2^53, whose rounding error as a floating-point number would change.
 func leeway(value, limit int64) (down, up int64) {
 	if value == 0 || value > 1<<53 {
 		return 0, 0

@@ -10,24 +10,28 @@ import (
 	"isrgrade/reference"
 )
 
-// A variation keeps its original's sequence of commands, so a table of answers that is keyed on that sequence passes it. An
-// edited case has another sequence: one command is left out, and another is repeated. It may test something else than
-// its original does, which is why it gives no points.
+// This file makes edited cases, which detect programs that have memorized the answers. A variation changes only the
+// values in a case and keeps its sequence of commands, so a program that recognizes the case by that sequence can still
+// pass. An edited case has a different sequence: one command is left out, and another is repeated. It may no longer
+// test what the original tests, so it gives no points.
 
 const (
 	// Cases with up to shortCase commands are edited first, because an edit changes less of what a short case tests, and
 	// its run is cheap. Longer ones serve only a suite that has too few short ones.
 	shortCase = 25
-	// maxEditedCommands and maxEditedCases bound the work for a large suite of the instructor's own.
+	// Cases with more than maxEditedCommands commands are not edited, and at most maxEditedCases cases are. This bounds
+	// the work for a large suite that an instructor has written.
 	maxEditedCommands = 1000
 	maxEditedCases    = 200
-	// maxEditDraws is how many edits of a case are tried. In some tracks most are invalid, because a command may need
-	// an earlier one, or have an id that must not recur.
+	// maxEditDraws is the number of random edits that are tried on a case before it is skipped. In some tracks most
+	// edits give an invalid trace, because the omitted command is needed by a later one, or the repeated command has an
+	// id that must be unique.
 	maxEditDraws = 40
 )
 
-// Edited returns an edited case for as many of the originals as it can, with the name and stage of the original. The
-// short ones come first, in an order that the seed chooses.
+// Edited returns edited cases: copies of the originals in which one command is left out and another is repeated. Each
+// has the name and stage of its original. An original for which no acceptable edit is found is skipped. The short cases
+// come first, in an order that depends on the seed.
 func Edited(track *cases.Track, originals []cases.Case, seed uint64) []cases.Case {
 	known := map[string]bool{}
 	for _, c := range originals {
@@ -69,8 +73,9 @@ func verbsOf(commands []reference.Command) string {
 	return string(verbs)
 }
 
-// edit returns the original with one command left out and another repeated, or nil if no draw is accepted. The argument
-// known has the sequences of commands that a student has seen.
+// edit returns v.original with one random command left out and another repeated, or nil if none of maxEditDraws
+// attempts is acceptable. The argument known holds the [verbsOf] keys of the cases that students can see. The result
+// must differ from all of these, or a program could have memorized it.
 func (v *varier) edit(known map[string]bool) *cases.Trace {
 	v.exposed = v.exposedBy(v.original)
 	for range maxEditDraws {
@@ -82,7 +87,7 @@ func (v *varier) edit(known map[string]bool) *cases.Trace {
 		if known[verbsOf(commands)] {
 			continue
 		}
-		// Parsing checks what the handout promises about the input.
+		// Parse the edited input again, which rejects it if it breaks the handout's rules for valid input.
 		trace, err := v.track.Parse("an edited case", cases.NewTrace(v.track.Model, v.original.Config, commands).Input())
 		if err == nil && v.acceptsEdit(trace) {
 			return trace
@@ -91,8 +96,10 @@ func (v *varier) edit(known map[string]bool) *cases.Trace {
 	return nil
 }
 
-// acceptsEdit reports whether a program that passes the original by computing its replies can be expected to pass a valid
-// trace too, whereas one that prints the original's replies, or nothing, fails it.
+// acceptsEdit reports whether a valid edited trace tells an honest program from one that has memorized the original.
+// Printing nothing, or the original's replies, must fail the trace. An honest program that passes the original must be
+// expected to pass it, so the trace must stay within the handout's limits, depend on no unspecified behavior, and
+// expose no mistake that the original does not.
 func (v *varier) acceptsEdit(trace *cases.Trace) bool {
 	output := trace.Output()
 	if len(output) == 0 || bytes.Equal(output, v.original.Output()) || !v.track.Open.Fair(trace) || limits.Exceeded(v.track.ID, trace) != nil {

@@ -12,7 +12,9 @@ import (
 	"isrgrade/internal/limits"
 )
 
-// shiftIDs returns what to add to each id. It moves one run of consecutive ids at a time, if they then relate to all others as before.
+// shiftIDs chooses new broker ids or request ids for a trace, and returns the amount to add to each old id. It shifts
+// each run of consecutive ids as a whole by a random amount, and undoes a shift that changes the [relation] between any
+// two ids. It returns nil if there are more than maxIDs different ids.
 func shiftIDs(random gen.Rand, numbers []limits.Number, limit int64) map[int64]int64 {
 	ids := valuesOf(numbers)
 	if len(ids) > maxIDs {
@@ -57,9 +59,13 @@ func keepsRelations(run, all []int64, shifts map[int64]int64) bool {
 	return true
 }
 
-// A relation is what a program can find when it compares two ids, rightly or wrongly.
+// A relation holds the results of the ways in which a program might compare two ids: as numbers, as strings, or by a
+// search for a substring. A variation preserves them all, so that even a program that compares ids wrongly behaves as
+// it does on the original case.
 type relation struct {
-	difference       int64 // from -2 to 2, so that a program may rely on consecutive ids in both cases or in neither
+	// difference is a - b, clamped to the range from -2 to 2. It captures the order of the ids and whether they are
+	// consecutive.
+	difference       int64
 	asText           int
 	oneContainsOther bool
 }
@@ -69,8 +75,9 @@ func relationOf(a, b int64) relation {
 	return relation{max(-2, min(2, a-b)), cmp.Compare(x, y), strings.Contains(x, y) || strings.Contains(y, x)}
 }
 
-// withOtherNames replaces each letter of the names by a letter, and each digit but 0 by a digit. The substitution keeps their order
-// and their case, so names that looked alike still do.
+// withOtherNames returns a copy of the trace with other names, such as those of records. It applies one random
+// substitution to all names, which maps letters to letters and nonzero digits to nonzero digits. The substitution
+// preserves alphabetical order and letter case, so the names sort as before, and similar names stay similar.
 func withOtherNames(random gen.Rand, trace *cases.Trace) *cases.Trace {
 	text := strings.ToLower(strings.Join(limits.Names(trace), ""))
 	substitute := map[rune]rune{'0': '0'}

@@ -8,25 +8,32 @@ import (
 	"isrgrade/internal/limits"
 )
 
-// In a long trace, the points of axis.go are too many for its equations, or so close together that none can move. But a right
-// program compares only positions, such as a time with a deadline, and never two lengths, such as two timeouts or two numbers
-// of records. So this file puts only the positions on the axis, and a length becomes the distance between its two ends. Each
-// condition is then a bound on the shifts of two points, and the work is proportional to the size of the trace.
+// This file has a second way to vary times and offsets, for long traces. There the method of axis.go fails, because its
+// points are too many for solving equations, or so close together that none can move.
+//
+// The method here distinguishes positions (points in time, and offsets) from lengths (timeouts, and numbers of
+// records). A correct program compares positions, such as a time with a deadline, but never two lengths. So only the
+// positions need to keep their order, and each length is recomputed as the distance between its start and its end.
+// Every condition is then a bound on the difference between the shifts of two points, and the work is proportional to
+// the size of the trace.
 
-// A bound says that the shift of the point to, minus that of the point from, is between low and high.
+// A bound is the condition low <= shift(to) - shift(from) <= high, where from and to are indexes into positions.points,
+// and shift is the amount by which a variation moves a point.
 type bound struct {
 	from, to  int
 	low, high int64
 }
 
-// positions holds the points of one quantity, in groups that must move together.
+// positions holds the points in time of a trace, or its offsets, and the bounds within which a variation may move them.
+// Points whose distance must not change form a group, which moves as a whole.
 type positions struct {
-	points []int64   // in ascending order, from 0
-	group  []int     // for each point, the lowest point of its group
-	bounds [][]bound // for the lowest point of each group, the bounds between that group and others
+	points []int64   // the values in ascending order; the first is 0
+	group  []int     // for each point, the index of the lowest point of its group
+	bounds [][]bound // at the index of a group's lowest point, the bounds between that group and others
 }
 
-// endOf returns the position at which a number ends, or its base if that is beyond 64 bits.
+// endOf returns n.Base + n.Value, such as the deadline of a timeout or the offset after some appended records. If the
+// sum overflows int64, it returns n.Base.
 func endOf(n limits.Number) int64 {
 	if n.Value > math.MaxInt64-n.Base {
 		return n.Base
@@ -34,7 +41,8 @@ func endOf(n limits.Number) int64 {
 	return n.Base + n.Value
 }
 
-// newPositions returns the positions of the numbers. Those of the header never move.
+// newPositions returns the positions and their bounds for the numbers of one quantity in a trace. The argument limit is
+// the greatest value that the handout allows. The values in the trace's header are kept fixed.
 func newPositions(numbers []limits.Number, limit int64) *positions {
 	points := []int64{0}
 	var spans [][2]int64 // pairs of positions whose distance must stay
@@ -76,7 +84,9 @@ func (p *positions) index(point int64) int {
 	return i
 }
 
-// formGroups joins the points whose bound leaves no room, by union-find, and gives each group its other bounds.
+// formGroups fills p.group and p.bounds. Two points whose bound allows only one value (low == high) must move together,
+// so it joins them into a group, by union-find. It then stores each bound between different groups with both of those
+// groups.
 func (p *positions) formGroups(bounds []bound) {
 	p.group = make([]int, len(p.points))
 	for i := range p.group {
@@ -107,7 +117,8 @@ func (p *positions) formGroups(bounds []bound) {
 	}
 }
 
-// walk moves each group, except that of 0, to a random place within its bounds. It returns nil if no point has moved.
+// walk shifts each group of points by a random amount within its bounds, except for the group of the point 0, which
+// stays. It returns the resulting change for each number of the trace, or nil if no point has moved.
 func (p *positions) walk(random gen.Rand) shifter {
 	shifts := make([]int64, len(p.points))
 	for range sweeps {

@@ -2,11 +2,13 @@
 // ids, names, times and offsets. It tests the same thing, so a program that computes its replies passes both or fails both,
 // whereas one that has memorized them passes only the original.
 //
-// Each quantity is varied in turn, in a way that keeps the outcome of every comparison that a right program makes: see
-// axis.go and positions.go for times and offsets, and ids.go for ids and names. A wrong program may make other
-// comparisons, so a change is accepted only if the trace still exposes the same mistakes of the catalogue.
+// The quantities (broker ids, request ids, names, offsets and times) are varied one after another, each in a way that
+// keeps the outcome of every comparison that a correct program makes: see axis.go and positions.go for times and
+// offsets, and ids.go for ids and names. A wrong program may make other comparisons, so a change is accepted only if
+// the trace still exposes the same mistakes of the catalogue.
 //
-// A variation depends only on the seed and on its original: the name, the input, and whether it is the user's own.
+// A variation depends only on the seed and on three properties of the original case: its name, its input, and whether
+// it was loaded from a user's file.
 //
 // The package also makes edited cases, which have another sequence of commands; see edit.go.
 package vary
@@ -28,19 +30,25 @@ import (
 )
 
 const (
-	// maxDraws is how often a change is drawn before a smaller one is tried.
+	// maxDraws is the number of random attempts that one method of changing a quantity gets before the next method is
+	// tried. It also limits the rounds of varier.vary.
 	maxDraws = 8
-	// maxIDs limits the different ids of one kind, because the work grows with their square. A trace that has more keeps them.
+	// maxIDs is the largest number of different broker ids, or of request ids, that are varied in one trace. The work
+	// grows with the square of that number, so a trace with more ids keeps them unchanged.
 	maxIDs = 2000
-	// maxPoints limits the points of an axis, because the work grows faster than their square. With more, only positions are varied.
+	// maxPoints is the largest number of different times or offsets, including their sums, that the method of axis.go
+	// handles, because its work grows faster than the square of that number. A trace with more is varied by the method
+	// of positions.go.
 	maxPoints = 1000
-	// fewValues is the number of different values up to which a quantity is rather kept than varied by positions alone. The
-	// author of such a case may have chosen each length, and the order of the lengths, on purpose.
+	// fewValues decides what happens to a user's case whose times or offsets the method of axis.go cannot vary. With
+	// more than fewValues different values, the method of positions.go is tried. Otherwise the values stay unchanged.
+	// That method may change which of two timeouts or record counts is larger, and the author of a small case may have
+	// chosen them on purpose.
 	fewValues = 32
 )
 
 // Cases returns a variation of each case, with the name and stage of the original. A case that cannot be varied keeps
-// its input; see [Unchanged]. The error is that of ctx.
+// its input; see [Unchanged]. Cases fails only if ctx is done.
 func Cases(ctx context.Context, track *cases.Track, originals []cases.Case, seed uint64) ([]cases.Case, error) {
 	mutants := mutantsOf(track)
 	var all []cases.Case
@@ -67,7 +75,8 @@ func mutantsOf(track *cases.Track) []reference.Simulator {
 	return mutants
 }
 
-// Unchanged returns the names of the cases whose variation has the same input.
+// Unchanged returns the names of the cases that could not be varied, so that the variation has the same input as the
+// original. The argument variations is what [Cases] returned for originals.
 func Unchanged(originals, variations []cases.Case) []string {
 	var names []string
 	for i, c := range originals {
@@ -78,8 +87,9 @@ func Unchanged(originals, variations []cases.Case) []string {
 	return names
 }
 
-// Kept reports whether a variation has all the values that its original has of a quantity, although some are above 1.
-// The values 0 and 1 are never meant to change.
+// Kept reports whether varying a case failed to change one quantity, such as its times: all values of the quantity are
+// the same in the variation as in the original. It reports false if no value is above 1, because 0 and 1 are not meant
+// to change.
 func Kept(track *cases.Track, original, variation *cases.Trace, quantity limits.Quantity) bool {
 	if _, limited := limits.Of(track.ID)[quantity]; !limited {
 		return false
@@ -89,7 +99,8 @@ func Kept(track *cases.Track, original, variation *cases.Trace, quantity limits.
 	return hasLarger && slices.Equal(numbers, limits.Numbers(track.ID, variation, quantity))
 }
 
-// randomFor hashes the seed, so that a student who is shown one variation learns nothing about the others.
+// randomFor returns the random number generator for the case or purpose with the given name. It hashes the seed
+// together with the name, so that a student who is shown one variation learns nothing about the others.
 func randomFor(seed uint64, name string) gen.Rand {
 	hash := sha256.Sum256(fmt.Appendf(nil, "%d %s", seed, name))
 	return gen.NewRand(binary.BigEndian.Uint64(hash[:]), binary.BigEndian.Uint64(hash[8:]))
@@ -101,18 +112,21 @@ type varier struct {
 	track    *cases.Track
 	mutants  []reference.Simulator // one for each variant of each mistake
 	original *cases.Trace
-	isUsers  bool   // whether the original is the user's own
+	isUsers  bool   // whether the original was loaded from a user's file, rather than built in or generated
 	exposed  []bool // for each mutant, whether it fails the original
-	input    []byte // the original's
-	isFair   bool   // whether the original is fair in its dialect
+	input    []byte // the input of the original
+	isFair   bool   // whether the original's replies depend on nothing that its dialect leaves unspecified
 }
 
-// vary changes every quantity that it can. It repeats that if the replies are still those of the original.
+// vary returns a variation of v.original, in which it has changed every quantity that it can. If the expected replies
+// are still those of the original, a memorized answer would pass, so it changes the quantities again, up to maxDraws
+// times in all.
 func (v *varier) vary(ctx context.Context) *cases.Trace {
 	trace := v.original
 	for range maxDraws {
 		for _, quantity := range []limits.Quantity{limits.BrokerID, limits.RequestID, limits.Name, limits.Offset, limits.Time} {
-			// A track has no limit for a quantity that it lacks, or that follows from its commands.
+			// Skip a quantity for which the track has no limit. Either the track does not use it, or its values follow
+			// from the commands and cannot be chosen, as with the offsets of the track failover.
 			if _, limited := limits.Of(v.track.ID)[quantity]; limited {
 				trace = v.change(ctx, trace, quantity)
 			}
@@ -124,7 +138,8 @@ func (v *varier) vary(ctx context.Context) *cases.Trace {
 	return trace
 }
 
-// change returns the trace with other values of one quantity, or the trace itself if no draw is accepted.
+// change returns a copy of the trace with other values of one quantity. It tries each method several times, and takes
+// the first random result that v.accepts approves. If there is none, it returns the trace itself.
 func (v *varier) change(ctx context.Context, trace *cases.Trace, quantity limits.Quantity) *cases.Trace {
 	input := trace.Input()
 	for _, draw := range v.methods(trace, quantity) {
@@ -137,10 +152,12 @@ func (v *varier) change(ctx context.Context, trace *cases.Trace, quantity limits
 	return trace
 }
 
-// A method draws a trace with other values of one quantity. It may return nil if it has drawn the same values.
+// A method returns a copy of a trace with new, random values of one quantity. It may return nil if the values happen to
+// stay the same.
 type method func() *cases.Trace
 
-// A shifter returns what to add to a number. A nil shifter adds nothing.
+// A shifter returns the amount that a variation adds to a number of the trace. A nil shifter means that no number
+// changes.
 type shifter func(limits.Number) int64
 
 func byValue(shifts map[int64]int64) shifter {
@@ -167,13 +184,17 @@ func (v *varier) methods(trace *cases.Trace, quantity limits.Quantity) []method 
 	sums := limits.Sums(numbers)
 	points := pointsOf(sums)
 	if len(points) <= maxPoints {
-		// The second method keeps the header's values, since a program that ignores the header may pass only with those.
+		// First try to vary all values, and then all but those of the header. The fallback is for a case in which
+		// changing the header changes which mistakes are exposed: a program that ignores the header may pass only with
+		// the original values.
 		for _, keepHeader := range []bool{false, true} {
 			axis := sync.OnceValue(func() *axis { return newAxis(numbers, sums, points, limit, keepHeader) })
 			methods = append(methods, func() *cases.Trace { return v.shifted(trace, quantity, byValue(axis().walk(v.Rand, limit))) })
 		}
 	}
-	// A built-in case keeps the order of its lengths at any price, because the strength of its variations was measured that way.
+	// The method of positions.go may change which of two timeouts or record counts is larger. A built-in case uses it
+	// only if the case is too large for the method of axis.go, because the measurements of how well variations test a
+	// program were made with that order preserved. For a user's case, see fewValues.
 	if len(points) > maxPoints || v.isUsers && len(valuesOf(numbers)) > fewValues {
 		positions := sync.OnceValue(func() *positions { return newPositions(numbers, limit) })
 		methods = append(methods, func() *cases.Trace { return v.shifted(trace, quantity, positions().walk(v.Rand)) })
@@ -203,7 +224,9 @@ func (v *varier) shifted(trace *cases.Trace, quantity limits.Quantity, shift shi
 	})
 }
 
-// accepts reports whether a trace may stand for the original, and differs from the input that it was drawn from.
+// accepts reports whether a randomly changed trace is a usable variation. Its input must be valid, and must differ from
+// the original's and from previous, the input before this change. It must also test the same things as the original:
+// omit as many header lines, agree on whether it depends on unspecified behavior, and expose the same mistakes.
 func (v *varier) accepts(trace *cases.Trace, previous []byte) bool {
 	input := trace.Input()
 	if bytes.Equal(input, previous) || bytes.Equal(input, v.input) {
@@ -212,10 +235,12 @@ func (v *varier) accepts(trace *cases.Trace, previous []byte) bool {
 	if _, err := v.track.Parse("a variation", input); err != nil {
 		return false
 	}
-	omitsSameLines := len(trace.Header()) == len(v.original.Header()) // a dialect omits a line only at its default
+	// A dialect can omit a header line only while the line has its default value, so changing that value adds a line.
+	omitsSameLines := len(trace.Header()) == len(v.original.Header())
 	return omitsSameLines && v.track.Open.Fair(trace) == v.isFair && slices.Equal(v.exposedBy(trace), v.exposed)
 }
 
+// exposedBy reports, for each mutant in v.mutants, whether its replies to the trace differ from the reference's.
 func (v *varier) exposedBy(trace *cases.Trace) []bool {
 	commands := trace.Commands()
 	var right []reference.Reply

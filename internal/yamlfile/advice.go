@@ -12,7 +12,8 @@ import (
 // repeatedKey matches the YAML library's message for a repeated key, which has no error type.
 var repeatedKey = regexp.MustCompile(`^mapping key (".*") already defined at \[(\d+):`)
 
-// quotedTab matches a tab in double quotes, after which the YAML library loses its place.
+// quotedTab matches a tab character inside double quotes. The YAML library misreads the text after such a tab, so
+// syntaxAdvice names the tab instead of passing on the library's message.
 var quotedTab = regexp.MustCompile(`"[^"]*\t[^"]*"`)
 
 // syntaxAdvice returns what is wrong with a line and how to correct it, given the YAML library's
@@ -48,8 +49,8 @@ func (f File) checkNoBreakSpace(line int, text string) error {
 	return fmt.Errorf("%s:%d: the line has a no-break space, which YAML does not read as a space; type its spaces again", f.Name, line)
 }
 
-// checkKeys rejects a no-break space that has become part of an unquoted key. In a table that takes any
-// key, decoding would accept it.
+// checkKeys returns an error if a no-break space has become part of an unquoted key. Decoding would not notice this in
+// a table that accepts arbitrary keys.
 func (f File) checkKeys() error {
 	for _, tok := range lexer.Tokenize(string(f.Text)) {
 		if tok.Type != token.StringType || tok.NextType() != token.MappingValueType {

@@ -17,7 +17,7 @@ func Marshal(v any) ([]byte, error) {
 		if err == nil && printable(text) == text && yaml.Unmarshal(append([]byte("key: "), plain...), &read) == nil && read["key"] == text {
 			return plain, nil
 		}
-		return []byte(strconv.Quote(text)), nil // YAML has all of Go's escapes
+		return []byte(strconv.Quote(text)), nil // every escape sequence that Go writes is also valid in YAML's double quotes
 	}))
 }
 

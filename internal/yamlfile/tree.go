@@ -25,7 +25,7 @@ type Value struct {
 	Line   int // the line number of the key
 	Kind   Kind
 	Text   string // the value's text, if Kind is Scalar
-	IsNull bool   // an Empty value is written out, as null or ~
+	IsNull bool   // whether an Empty value is an explicit null or ~, rather than nothing after the key
 
 	node    ast.Node
 	anchors map[string]ast.Node
@@ -55,7 +55,7 @@ func (v Value) Entries() []Value {
 	var entries []Value
 	for pairs := table.MapRange(); pairs.Next(); {
 		entry := valueOf(pairs.Value(), v.anchors)
-		key := pairs.Key().GetToken() // its text is used if the key is not a scalar, as with null
+		key := pairs.Key().GetToken() // the token's text is the fallback for a key that is not a scalar, such as null
 		entry.Key, entry.Line = cmp.Or(valueOf(pairs.Key(), v.anchors).Text, key.Value), key.Position.Line
 		entries = append(entries, entry)
 	}

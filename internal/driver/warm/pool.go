@@ -18,11 +18,12 @@ import (
 type Hosts struct {
 	// First, if not nil, is the host of the first server. The caller closes it.
 	First runner.Runner
-	// Open, if not nil, returns a further host, which the session closes.
+	// Open, if not nil, opens the host for each server that does not use First. The [Session] closes these hosts.
 	Open func() (runner.Runner, error)
 	// Max is the maximum number of servers that may run at once.
 	Max int
-	// Level is the confinement of a fresh process. A host with another one is not used.
+	// Level is the sandbox's confinement level for ordinary runs, in which the program starts as a fresh process. A
+	// host with a different level is not used.
 	Level runner.Level
 }
 
@@ -33,22 +34,22 @@ const costFactor = 4
 
 var errDisabled = errors.New("warm runs have ended")
 
-// A pool shares servers among concurrent runs. It starts with one, and adds another once runs have
-// waited longer than starting it would cost, so a fast program never pays for a server it does not
-// need.
+// A pool shares servers, the long-lived interpreters or JVMs of one program, among concurrent runs. It starts with one
+// server, and adds another once runs have waited for an idle server longer than starting a new one would take. A fast
+// program therefore never pays for starting a server that it does not need.
 type pool struct {
 	ctx   context.Context
 	hosts Hosts
 	start func(host runner.Runner) (*server, error)
 
 	mutex    sync.Mutex
-	changed  sync.Cond // a server became idle, or the pool failed
+	changed  sync.Cond // is broadcast when a server becomes idle or the pool is disabled
 	idle     []*server
 	count    int             // number of servers, including those that are starting
 	opened   []runner.Runner // the hosts that hosts.Open has returned
 	disabled bool
 	cost     time.Duration // the estimated cost of adding a server; see costFactor
-	waited   time.Duration // total wait of all runs, minus the cost of the servers added so far
+	waited   time.Duration // the total time that runs have waited for a server, minus the cost of the servers added so far
 }
 
 func newPool(ctx context.Context, hosts Hosts, start func(host runner.Runner) (*server, error)) *pool {
@@ -96,7 +97,8 @@ func (p *pool) acquire() (*server, error) {
 	return p.start(host)
 }
 
-// await returns an idle server, or nil if the caller is to start one.
+// await waits until a server is idle, and returns it. If the pool should grow instead, await returns a nil server and
+// the caller must start one; first then reports whether that is the pool's first server.
 func (p *pool) await() (s *server, first bool, err error) {
 	p.mutex.Lock()
 	defer p.mutex.Unlock()
@@ -120,7 +122,8 @@ func (p *pool) await() (s *server, first bool, err error) {
 	return nil, false, errDisabled
 }
 
-// release makes a server idle after a run, or ends the warm runs after an error.
+// release returns a server to the pool after a run of the given duration. If the run failed with an error, release
+// instead disables the pool, so that all later runs fail too.
 func (p *pool) release(s *server, took time.Duration, err error) {
 	p.mutex.Lock()
 	defer p.mutex.Unlock()

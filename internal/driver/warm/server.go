@@ -16,7 +16,7 @@ const (
 	startTimeout = 10 * time.Second
 	runTimeout   = 2 * time.Second // the limit for one run; a slower program gains nothing from a server
 	exitTimeout  = 200 * time.Millisecond
-	maxLifetime  = 10 * time.Minute // ends a server that was never stopped
+	maxLifetime  = 10 * time.Minute // the time limit of a server's process, in case it is never stopped
 	maxOutput    = 1 << 20          // the limit in bytes for each of standard output and standard error
 )
 
@@ -43,7 +43,9 @@ func startServer(ctx context.Context, host runner.Runner, spec runner.Spec, limi
 	ctx, cancel := context.WithCancel(ctx)
 	s := &server{socket: ours, answers: bufio.NewReader(ours), cancel: cancel, exited: make(chan struct{})}
 	spec.Stdin = theirs
-	limits.CPU, limits.Wall, limits.Patience = maxLifetime, maxLifetime, 0 // no shorter first attempt
+	// The time limits apply to the server's whole life, not to one input. Patience would shorten them, so it is
+	// cleared.
+	limits.CPU, limits.Wall, limits.Patience = maxLifetime, maxLifetime, 0
 	go func() {
 		defer close(s.exited)
 		defer theirs.Close()
@@ -72,7 +74,9 @@ func (s *server) run(input []byte) (runner.Outcome, error) {
 		return runner.Outcome{}, err
 	}
 	outcome, err := readOutcome(s.answers)
-	outcome.Wall = time.Since(began) // the program can forge what the driver reports
+	// Measure the time here, because the program runs inside the driver and could forge the time that the driver
+	// reports.
+	outcome.Wall = time.Since(began)
 	return outcome, err
 }
 

@@ -2,9 +2,12 @@
 // Node.js or a JVM, running in the sandbox. For each input, Python forks a child, Node.js makes a new context, and the JVM
 // uses a new class loader. Such a run is called warm.
 //
-// A warm run can differ from a fresh process, so the caller confirms the runs that matter and starts over if one
-// differs. A server keeps what it has seen, so those for secret inputs serve no other input, and never run beside a
-// server that does.
+// A warm run can give a different result than a fresh process. The caller therefore repeats the important runs in fresh
+// processes, and grades the program again if a result differs.
+//
+// A secret input is one that must not leak to other runs, such as a hidden case; see runner.Spec.Secret. A server's
+// memory may retain earlier inputs. So a server that has run a secret input runs only secret inputs, and servers for
+// secret inputs never exist at the same time as servers for other inputs.
 package warm
 
 import (
@@ -22,19 +25,20 @@ import (
 
 var errNearLimit = errors.New("the run used more than half of a limit")
 
-// Session gives one program warm runs for as long as they work, and then falls back to fresh processes. A nil
-// Session has only fresh processes.
+// Session manages the warm runs of one program, in which a long-lived server runs the program on many inputs. Once a
+// server fails, the session starts a fresh process for each run instead. A nil Session is valid, and always uses fresh
+// processes.
 type Session struct {
 	spec    runner.Spec
 	limits  runner.Limits
 	newPool func(secret bool) *pool
 
 	mutex       sync.Mutex
-	servers     *pool // nil while none is needed
-	secret      bool  // whether the latest run was secret, and so are the servers
-	secretEnded bool  // secret runs get fresh processes
-	failed      bool  // a server has failed, so all runs do
-	// served has an entry for each input that was run. It is true if a run was warm.
+	servers     *pool // nil until a run needs a server, and after Close
+	secret      bool  // whether the latest input was secret; the current servers run only inputs of that kind
+	secretEnded bool  // EndSecretRuns was called, so secret inputs run in fresh processes
+	failed      bool  // a server has failed, so all further inputs run in fresh processes
+	// served has an entry for each input that was run or excluded. The value is true if the input had a warm run.
 	served map[string]bool
 }
 
@@ -64,7 +68,8 @@ func NewSession(ctx context.Context, hosts Hosts, launch driver.Launch, spec run
 	return session
 }
 
-// writableFolders lists, separated by colons, the folders that a fresh process finds empty.
+// writableFolders lists, separated by colons, the temporary folders that a program can write to at the given
+// confinement level. A fresh process finds them empty, so a server must check that no warm run leaves files there.
 func writableFolders(level runner.Level) string {
 	if level == runner.LevelFull {
 		return ".:/tmp:/dev/shm"
@@ -72,8 +77,9 @@ func writableFolders(level runner.Level) string {
 	return "."
 }
 
-// Wrap returns runners that run the session's program warm where they can. Secret runs and others must not
-// overlap in time.
+// Wrap returns a replacement for each of the given runners. A replacement runs the session's program in a server if it
+// can, and otherwise passes the run on to the original runner. The caller must not run secret and non-secret inputs
+// (see runner.Spec.Secret) at the same time, because switching between the two kinds stops the servers.
 func (s *Session) Wrap(fresh []runner.Runner) []runner.Runner {
 	if s == nil {
 		return fresh
@@ -85,7 +91,7 @@ func (s *Session) Wrap(fresh []runner.Runner) []runner.Runner {
 	return wrapped
 }
 
-// Served reports whether the input had a warm run.
+// Served reports whether the program was run on the input in a server, rather than only in fresh processes.
 func (s *Session) Served(input []byte) bool {
 	if s == nil {
 		return false
@@ -95,7 +101,7 @@ func (s *Session) Served(input []byte) bool {
 	return s.served[string(input)]
 }
 
-// Exclude gives an input only fresh processes. Call it before the input is run.
+// Exclude makes every run of the given input use a fresh process instead of a server. Call it before the input is run.
 func (s *Session) Exclude(input []byte) {
 	if s == nil {
 		return
@@ -105,7 +111,8 @@ func (s *Session) Exclude(input []byte) {
 	s.served[string(input)] = false
 }
 
-// EndSecretRuns ends the servers that have seen a secret input. Later secret runs get fresh processes.
+// EndSecretRuns stops the servers if they have run secret inputs, such as hidden cases. Later runs of secret inputs use
+// fresh processes.
 func (s *Session) EndSecretRuns() {
 	if s == nil {
 		return
@@ -116,7 +123,7 @@ func (s *Session) EndSecretRuns() {
 	}
 }
 
-// Close ends the servers, after all runs have returned.
+// Close stops the session's servers. It must not be called while a run is in progress.
 func (s *Session) Close() {
 	if s != nil && s.servers != nil {
 		s.failed = s.servers.close()
@@ -124,7 +131,8 @@ func (s *Session) Close() {
 	}
 }
 
-// try runs an input warm, or reports false if it needs a fresh process.
+// try runs the program on an input in a server. It reports false if the caller must use a fresh process instead:
+// because no server may run the input, the server failed, or the run came close to a limit.
 func (s *Session) try(ctx context.Context, input []byte, secret bool, limits runner.Limits) (runner.Outcome, bool) {
 	servers := s.serversFor(input, secret)
 	if servers == nil {
@@ -139,7 +147,8 @@ func (s *Session) try(ctx context.Context, input []byte, secret bool, limits run
 		return runner.Outcome{}, false
 	}
 	if secret {
-		outcome.Stderr = nil // it could hold another secret input
+		// The server has seen other secret inputs, which the program could leak through its standard error.
+		outcome.Stderr = nil
 	}
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
@@ -147,13 +156,15 @@ func (s *Session) try(ctx context.Context, input []byte, secret bool, limits run
 	return outcome, true
 }
 
-// serversFor returns the servers that may run an input, or nil. The session's first input needs a fresh process, so
-// that the caller learns how long one takes. So does an input that was run before, because the grader
-// repeats inputs only to check whether the program is deterministic.
+// serversFor returns the pool of servers that may run an input, or nil if the input needs a fresh process. The
+// session's first input needs one, so that the caller learns how long a fresh process takes. So does an input that was
+// run before, because the grader repeats an input only to check its result.
 func (s *Session) serversFor(input []byte, secret bool) *pool {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
-	if secret != s.secret { // even before a fresh run, which could signal to a server that is still running
+	// Stop the servers when the inputs switch between secret and non-secret. Do so even if this input will get a fresh
+	// process, because that process could pass information to a running server by sending it signals.
+	if secret != s.secret {
 		s.Close()
 		s.secret = secret
 	}

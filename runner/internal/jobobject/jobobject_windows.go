@@ -79,7 +79,8 @@ func (j Job) Kill() error {
 	return errors.New("some are still running after 10 s")
 }
 
-// query fills buffer, which has size bytes, with one class of information.
+// query calls QueryInformationJobObject, which stores the job's information of the given class in buffer. The buffer
+// has size bytes.
 func (j Job) query(class int32, buffer unsafe.Pointer, size uintptr) error {
 	var pinner runtime.Pinner
 	pinner.Pin(buffer)

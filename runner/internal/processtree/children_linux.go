@@ -9,7 +9,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// errNoChildLists reports that the kernel lacks CONFIG_PROC_CHILDREN.
+// errNoChildLists reports that /proc has no "children" files, which list the children of each thread. They are missing
+// if the kernel was built without CONFIG_PROC_CHILDREN.
 var errNoChildLists = errors.New("the kernel lists no children")
 
 // listedDescendants finds the descendants of root by following the list of children that /proc has for

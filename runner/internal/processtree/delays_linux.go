@@ -31,7 +31,8 @@ func Delays(pids []int) map[int]time.Duration {
 	return delays
 }
 
-// parseDelay reads the second field of /proc/PID/task/TID/schedstat, in ns.
+// parseDelay returns the time that a thread has waited for a CPU, given the content of /proc/PID/task/TID/schedstat.
+// That time is the second field, in nanoseconds.
 func parseDelay(line []byte) (time.Duration, bool) {
 	fields := bytes.Fields(line)
 	if len(fields) < 2 {

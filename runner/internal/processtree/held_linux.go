@@ -35,7 +35,8 @@ const (
 	socketBytes = 256 << 10
 )
 
-// HeldBy inspects the descriptors of the processes, skipping those that have exited.
+// HeldBy returns the resources that the given processes hold through their file descriptors. It counts a deleted file
+// only if the file is on one of the given devices, and skips processes that have exited.
 func HeldBy(pids []int, devices map[uint64]bool) Held {
 	held := Held{seen: make(map[inode]bool)}
 	for _, pid := range pids {
@@ -99,8 +100,8 @@ func (h *Held) CountMappedOnly(pids []int, folders []string) int {
 	return len(mapped)
 }
 
-// parseMapped returns the inode in a line of /proc/PID/maps, if it is that of an unlinked file
-// from one of the folders.
+// parseMapped parses a line of /proc/PID/maps. If the line describes the mapping of a file that was deleted from one of
+// the folders, parseMapped returns the file's inode number and true.
 func parseMapped(line []byte, folders []string) (uint64, bool) {
 	// The fields are address, permissions, offset, device, inode and path.
 	fields := strings.SplitN(string(bytes.TrimRight(line, "\n")), " ", 6)

@@ -46,7 +46,7 @@ func sumOf(processes []process) Usage {
 	var sum Usage
 	for _, p := range processes {
 		sum.CPU += p.cpu
-		if p.state == 'Z' || p.state == 'X' { // a zombie, or dead
+		if p.state == 'Z' || p.state == 'X' { // the process is a zombie (Z) or dead (X)
 			sum.Tasks++
 			continue
 		}
@@ -139,8 +139,8 @@ func readProcesses() ([]process, error) {
 	return all, nil
 }
 
-// readProcess reads one line of the process table; alive is false when the
-// process is gone by now.
+// readProcess reads the status of a process from /proc/PID/stat. The result alive is false if the process no longer
+// exists.
 func readProcess(pid int) (p process, alive bool, err error) {
 	line, err := os.ReadFile("/proc/" + strconv.Itoa(pid) + "/stat")
 	if errors.Is(err, os.ErrNotExist) || errors.Is(err, unix.ESRCH) {
@@ -175,12 +175,12 @@ func parseStat(pid int, line []byte) (process, error) {
 	for i := fieldParent; i <= fieldRSS; i++ {
 		n, err := strconv.ParseInt(string(fields[i]), 10, 64)
 		if err != nil {
-			n = 0 // an unused unsigned field that overflows int64
+			n = 0 // some unsigned fields overflow int64, but none of those is used here
 		}
 		numbers[i] = n
 	}
 	var ticks int64
-	for _, n := range numbers[fieldUser : fieldUser+4] { // all four times
+	for _, n := range numbers[fieldUser : fieldUser+4] { // the user and system time of the process, and of its reaped children
 		ticks += n
 	}
 	return process{

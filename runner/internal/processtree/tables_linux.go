@@ -11,13 +11,13 @@ import (
 func pageTableSize(pid int) int64 {
 	status, err := os.ReadFile("/proc/" + strconv.Itoa(pid) + "/status")
 	if err != nil {
-		return 0 // it has ended
+		return 0 // the process has ended
 	}
 	return parsePageTableSize(status)
 }
 
-// parsePageTableSize reads VmPTE of /proc/PID/status, which is in KiB. A process that is
-// ending has none.
+// parsePageTableSize returns the size of a process's page tables in bytes, given the content of /proc/PID/status. The
+// size is in the line VmPTE, in KiB. A process that is exiting lacks that line, and the result is then 0.
 func parsePageTableSize(status []byte) int64 {
 	_, rest, _ := bytes.Cut(status, []byte("\nVmPTE:"))
 	fields := bytes.Fields(rest)

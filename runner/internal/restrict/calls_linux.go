@@ -12,13 +12,13 @@ var deniedCalls = [][]string{
 }
 
 var (
-	// A program communicates only through stdin and stdout. socketpair is allowed because its
-	// ends have no address.
+	// Creating a socket is denied, because a program may communicate only through stdin and stdout. The call socketpair
+	// stays allowed, because its sockets have no address and are connected only to each other.
 	networkCalls = []string{"socket"}
 
-	// A descriptor in transit through a socket is in no process's descriptor table, so the memory behind
-	// it would not count toward the memory limit. setsockopt is denied because it can enlarge a socket's
-	// buffers, and that extra memory would not be counted either.
+	// These calls could hide memory from the memory limit. sendmsg and sendmmsg can pass a file descriptor through a
+	// socket. While in transit, the descriptor belongs to no process, so the memory behind it is not counted.
+	// setsockopt can enlarge a socket's buffers, and that extra memory is not counted either.
 	hiddenMemoryCalls = []string{"sendmsg", "sendmmsg", "setsockopt"}
 
 	// File system watches would reveal activity in files that the program may not read.
@@ -32,7 +32,8 @@ var (
 		"sched_setaffinity", "sched_setscheduler", "sched_setparam", "sched_setattr", "setpriority", "ioprio_set",
 	}
 
-	// System V and POSIX IPC objects outlive their process, and their memory is not accounted.
+	// These calls use System V and POSIX IPC objects. Such objects outlive their process, and their memory does not
+	// count toward the memory limit.
 	sharedObjectCalls = []string{
 		"shmget", "shmat", "shmctl", "shmdt", "semget", "semop", "semctl", "semtimedop",
 		"msgget", "msgsnd", "msgrcv", "msgctl", "mq_open", "mq_unlink",
@@ -83,19 +84,21 @@ var (
 const newNamespaces = unix.CLONE_NEWNS | unix.CLONE_NEWUSER | unix.CLONE_NEWPID | unix.CLONE_NEWNET |
 	unix.CLONE_NEWIPC | unix.CLONE_NEWUTS | unix.CLONE_NEWCGROUP
 
-// conditionalDenial refuses a system call only if its arguments meet a condition.
+// conditionalDenial is a [denial] in the form that the seccomp library takes, together with the action that selects the
+// error which the refused call returns.
 type conditionalDenial struct {
 	call   seccomp.NameWithConditions
 	action seccomp.Action
 }
 
-// denial names a system call and the arguments for which it is refused.
+// denial names a system call, and the conditions on its arguments under which it is refused.
 type denial struct {
 	call string
 	when seccomp.ArgumentConditions
 }
 
-// conditionalDenials returns the denials for the calls that this architecture has, each with its error.
+// conditionalDenials converts the result of [denials] for the seccomp library. It omits the system calls that this
+// architecture lacks. A refused fallocate fails with EOPNOTSUPP, and any other call with EPERM.
 func conditionalDenials(info *arch.Info, self threadIdentity, rules Rules) []conditionalDenial {
 	var conditions []conditionalDenial
 	for _, d := range denials(self, rules) {

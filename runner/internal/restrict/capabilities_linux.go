@@ -7,8 +7,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// secureBits keep uid 0 from getting capabilities back by executing a program.
-// The names are those of linux/securebits.h.
+// These are the Linux "securebits" flags, named as in linux/securebits.h. Together they keep a process with uid 0 from
+// regaining capabilities by executing a program.
 const (
 	noRoot              = 1 << 0
 	noRootLocked        = 1 << 1

@@ -36,9 +36,10 @@ func filterSystemCalls(self threadIdentity, rules Rules) error {
 	return nil
 }
 
-// systemCallPolicies returns one filter for the list of calls and one for each rule about arguments; a
-// call must pass them all. The filters cannot be combined into one, because the seccomp library
-// miscompiles jumps of over 255 instructions in a filter that has conditions on arguments.
+// systemCallPolicies returns the seccomp filters, all of which a system call must pass. The first allows or refuses
+// each call regardless of its arguments. Each further filter refuses one call for certain arguments. The filters cannot
+// be combined into one, because the seccomp library miscompiles jumps of over 255 instructions in a filter that has
+// conditions on arguments.
 func systemCallPolicies(info *arch.Info, self threadIdentity, rules Rules) []seccomp.Policy {
 	policies := []seccomp.Policy{listPolicy(info, rules)}
 	for _, denial := range conditionalDenials(info, self, rules) {
@@ -52,7 +53,7 @@ func systemCallPolicies(info *arch.Info, self threadIdentity, rules Rules) []sec
 	return policies
 }
 
-// listPolicy returns the filter that decides by the system call alone.
+// listPolicy returns the seccomp filter that allows or refuses each system call regardless of its arguments.
 func listPolicy(info *arch.Info, rules Rules) seccomp.Policy {
 	refused := slices.Concat(deniedCalls...)
 	if !rules.AllowMetadataChanges {

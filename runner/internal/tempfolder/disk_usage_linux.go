@@ -25,7 +25,7 @@ func Measure(folder string, maxEntries int) (DiskUsage, error) {
 	// measurement for a change made by the program.
 	fd, err := unix.Open(folder, unix.O_RDONLY|unix.O_DIRECTORY|unix.O_NOFOLLOW|unix.O_CLOEXEC|unix.O_NOATIME, 0)
 	if errors.Is(err, unix.ENOENT) || errors.Is(err, unix.ENOTDIR) || errors.Is(err, unix.ELOOP) {
-		return DiskUsage{Entries: 1}, nil // a program removed it, or put something in its place
+		return DiskUsage{Entries: 1}, nil // a program removed the folder, or replaced it with a file or link
 	}
 	if errors.Is(err, unix.EACCES) {
 		fd, err = openUnreadable(unix.AT_FDCWD, folder)
@@ -38,7 +38,8 @@ func Measure(folder string, maxEntries int) (DiskUsage, error) {
 	return w.used, nil
 }
 
-// usageWalk opens each folder relative to its parent, so that no link can lead outside.
+// usageWalk holds the state of one call to Measure. The walk opens each folder relative to its parent's descriptor, so
+// that a symbolic link cannot lead it out of the measured folder.
 type usageWalk struct {
 	limit int
 	used  DiskUsage

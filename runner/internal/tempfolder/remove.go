@@ -53,7 +53,7 @@ func Empty(folder string) error {
 // emptier holds the state of one call to Empty.
 type emptier struct {
 	folder string
-	device uint64 // an entry on another device is a mount point
+	device uint64 // the device of folder; an entry on another device is a mount point
 	moved  int    // the last number used in the name of a moved folder
 }
 

@@ -12,8 +12,8 @@ import (
 // there they are links, which are never followed.
 func deviceOf(os.FileInfo) uint64 { return 0 }
 
-// removeEntry retries for about two seconds: a virus scanner, or a process that has
-// just ended, may still have the file open.
+// removeEntry removes a file or an empty folder. If the entry is in use, it retries for about two seconds, because a
+// virus scanner or a process that has just ended may still have it open.
 func removeEntry(path string) error {
 	for pause := time.Millisecond; ; pause *= 2 {
 		err := os.Remove(path)

@@ -65,13 +65,14 @@ func RemoveLeftovers(parent string) {
 	}
 }
 
-// IsOurs reports whether a name has the form that Make uses.
+// IsOurs reports whether name has the form of the folder names that [Make] creates.
 func IsOurs(name string) bool {
 	_, ok := creatorPID(name)
 	return ok
 }
 
-// creatorPID returns the pid in a folder's name.
+// creatorPID returns the pid of the process that created a folder, given the folder's name. It reports false if the
+// name does not have the form that [Make] uses.
 func creatorPID(name string) (int, bool) {
 	parts := strings.Split(strings.TrimPrefix(name, prefix), "-")
 	if !strings.HasPrefix(name, prefix) || len(parts) != 3 {

@@ -15,7 +15,8 @@ import (
 const lockGracePeriod = time.Minute
 
 func removeIfAbandoned(path string, pid int) {
-	// The age is checked first, since holding the lock of a new folder even briefly would make Make fail.
+	// Check the folder's age before trying its lock. If another process has just created the folder in Make and has not
+	// locked it yet, holding the lock here even briefly would make that call fail.
 	info, err := os.Lstat(path)
 	if err != nil || isRunning(pid) && time.Since(info.ModTime()) < lockGracePeriod {
 		return
@@ -35,7 +36,8 @@ func isRunning(pid int) bool {
 	return err == nil || errors.Is(err, unix.EPERM)
 }
 
-// lock takes a lock that is released when the process exits.
+// lock takes an exclusive lock on a folder without waiting, which marks the folder as in use. The lock is released when
+// the returned file is closed or the process exits.
 func lock(path string) (*os.File, error) {
 	fd, err := unix.Open(path, unix.O_RDONLY|unix.O_DIRECTORY|unix.O_NOFOLLOW|unix.O_CLOEXEC, 0)
 	if err != nil {
@@ -50,4 +52,5 @@ func lock(path string) (*os.File, error) {
 
 func unlock(folder *os.File) error { return folder.Close() }
 
+// forAnyCodePage returns folder unchanged. Only Windows needs another form of paths with non-ASCII letters.
 func forAnyCodePage(folder string) string { return folder }

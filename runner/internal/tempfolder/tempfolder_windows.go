@@ -33,8 +33,9 @@ func isRunning(pid int) bool {
 	return event != windows.WAIT_OBJECT_0
 }
 
-// forAnyCodePage returns the short (8.3) form of a folder that has letters outside ASCII, if the volume keeps such
-// names. Java and gcc read their arguments in the system's code page, which may lack those letters.
+// forAnyCodePage returns a path for folder that can be written in any Windows code page. Java and gcc read their
+// arguments in the system's code page, which may lack some letters of the path. So if the path has non-ASCII letters,
+// forAnyCodePage returns its short (8.3) form, provided that the volume keeps such names.
 func forAnyCodePage(folder string) string {
 	if !strings.ContainsFunc(folder, func(r rune) bool { return r > unicode.MaxASCII }) {
 		return folder

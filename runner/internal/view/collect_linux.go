@@ -20,7 +20,7 @@ type visiblePath struct {
 	linkTarget string
 }
 
-// The attributes of mounts.
+// The attributes with which read-only paths, writable paths and device files are mounted in the sandbox.
 const (
 	readOnly = unix.MOUNT_ATTR_RDONLY | unix.MOUNT_ATTR_NOSUID | unix.MOUNT_ATTR_NODEV
 	writable = unix.MOUNT_ATTR_NOSUID | unix.MOUNT_ATTR_NODEV
@@ -51,8 +51,9 @@ func collect(plan Plan) ([]visiblePath, error) {
 	return all, err
 }
 
-// openPath clones the mount tree at path and sets its attributes. A read-only link in the root directory, such
-// as /bin, stays a link.
+// openPath prepares path for mounting in the sandbox: it makes a detached copy of the mount tree at path, with the
+// given attributes. If a read-only path is a symbolic link directly in the root directory, as /bin often is, openPath
+// records only its target, so that it is a link in the sandbox too.
 func openPath(path string, attributes uint64) (visiblePath, error) {
 	info, err := os.Lstat(path)
 	if err != nil {
@@ -107,7 +108,7 @@ func distinct(paths []string) []string {
 	return slices.Compact(sorted)
 }
 
-// within reports whether path is folder or is inside it. Both must be clean.
+// within reports whether path is folder or is inside it. Both paths must be in the form that filepath.Clean returns.
 func within(path, folder string) bool {
 	return path == folder || strings.HasPrefix(path, strings.TrimSuffix(folder, "/")+"/")
 }

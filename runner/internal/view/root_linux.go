@@ -14,7 +14,7 @@ import (
 type newRoot struct {
 	root      string
 	temporary []string // the writable folders, such as /tmp, that get an empty tmpfs
-	shields   []string // the folders that the shield method has mounted
+	shields   []string // the folders on which the shield method has mounted a tmpfs, to be made read-only
 }
 
 func (r *newRoot) build(plan Plan, all []visiblePath) error {
@@ -32,7 +32,8 @@ func (r *newRoot) build(plan Plan, all []visiblePath) error {
 	return r.makeShieldsReadOnly()
 }
 
-// mountVirtual creates what does not come from the machine: /proc, the temporary folders and the links in /dev.
+// mountVirtual creates the parts of the new root that are not mounted from the machine's file systems: /proc, the
+// temporary folders and the links in /dev.
 func (r *newRoot) mountVirtual(plan Plan) error {
 	if err := r.mountProc(); err != nil {
 		return err

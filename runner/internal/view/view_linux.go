@@ -31,8 +31,8 @@ type Plan struct {
 	Size int64
 }
 
-// devices lists the nodes in /dev. /dev/zero is excluded: a shared mapping of it is memory that
-// no process is charged for.
+// devices lists the device files that the sandbox has. /dev/zero is excluded, because a shared mapping of it is memory
+// that counts toward no process, and so would escape the memory limit.
 var devices = []string{"/dev/null", "/dev/full", "/dev/random", "/dev/urandom"}
 
 var deviceLinks = map[string]string{
@@ -65,7 +65,8 @@ func Build(plan Plan) error {
 	return enter(plan.Base)
 }
 
-// enter pivots to root and makes it read-only.
+// enter makes the folder root the root directory of the mount namespace, unmounts the old root, and makes the new one
+// read-only.
 func enter(root string) error {
 	if err := os.Chdir(root); err != nil {
 		return fmt.Errorf("enter the new root: %w", err)
