@@ -42,7 +42,7 @@ func (p *preparer) withCMake(ctx context.Context, submission Submission, main, r
 		return release.compilePath(ctx, submission)
 	}
 	setsDefinitions := lacksNDEBUG || recipe.SetsDefinitions(project)
-	if failed == nil && !first.common.hasRivals && !setsDefinitions {
+	if failed == nil && !first.common.hasAlternatives && !setsDefinitions {
 		return first
 	}
 	second := p.buildByCMake(ctx, submission, cmp.Or(root, project), project, main)
@@ -50,7 +50,7 @@ func (p *preparer) withCMake(ctx context.Context, submission Submission, main, r
 	usage, _ := errors.AsType[*failure.UsageError](second.err)
 	// If both builds fail, show CMake's errors in two cases. If CMake got as far as compiling, its errors are those that
 	// the student sees too. If the direct build missed a header, CMake may have been meant to generate that header.
-	hasBetterErrors := failed != nil && !first.inputs.isDeclared && problem != nil && (slices.Contains(problem.Command, "--build") || missingHeader.Match(failed.Output))
+	hasBetterErrors := failed != nil && !first.inputs.isListedByCMake && problem != nil && (slices.Contains(problem.Command, "--build") || missingHeader.Match(failed.Output))
 	reason := "CMake could not build the project"
 	switch {
 	case errors.Is(second.err, recipe.ErrNotInProject):
@@ -63,7 +63,7 @@ func (p *preparer) withCMake(ctx context.Context, submission Submission, main, r
 	}
 	// The direct build failed with the very sources that CMakeLists.txt names, so CMake would do no better, and no warning
 	// is needed.
-	if failed != nil && first.inputs.isDeclared && !setsDefinitions {
+	if failed != nil && first.inputs.isListedByCMake && !setsDefinitions {
 		return first
 	}
 	doubt, advice := "CMakeLists.txt was not applied, because "+reason, "It may choose other sources or define macros."
@@ -117,14 +117,14 @@ func (p *preparer) chooseScript(ctx context.Context, w workspace.Dir, r recipe.R
 	return r, "", ""
 }
 
-// addRivals warns of C or C++ sources and headers that the build left out, although they could replace a file that it
-// used. Files that are named like a backup or a test cause no warning, but still set p.hasRivals.
-func (p *Prepared) addRivals(rivals []recipe.Rival) {
+// addAlternatives warns of C or C++ sources and headers that the build left out, although they could replace a file that it
+// used. Files that are named like a backup or a test cause no warning, but still set p.hasAlternatives.
+func (p *Prepared) addAlternatives(alternatives []recipe.Alternative) {
 	const maxNamed = 3
-	p.hasRivals = len(rivals) > 0
-	rivals = slices.DeleteFunc(rivals, func(r recipe.Rival) bool { return r.IsBackup })
-	for _, rival := range rivals[:min(len(rivals), maxNamed)] {
-		p.addDoubt(rival.String(), removeOne)
+	p.hasAlternatives = len(alternatives) > 0
+	alternatives = slices.DeleteFunc(alternatives, func(r recipe.Alternative) bool { return r.IsBackup })
+	for _, alternative := range alternatives[:min(len(alternatives), maxNamed)] {
+		p.addDoubt(alternative.String(), removeOne)
 	}
 }
 

@@ -225,7 +225,7 @@ func (p *preparer) buildCopy(ctx context.Context, w workspace.Dir, r recipe.Reci
 	if err != nil {
 		return err
 	}
-	c.common.addRivals(r.Rivals(w))
+	c.common.addAlternatives(r.Alternatives(w))
 	c.products, err = c.build.findProducts()
 	return err
 }

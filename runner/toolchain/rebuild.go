@@ -32,12 +32,12 @@ func (p *preparer) rebuild(ctx context.Context, submission Submission, failed Co
 	}
 	// If CMakeLists.txt names the sources, the student's own build has the same errors, so they are reported as they are.
 	// Only a missing definition is worth a retry.
-	if failed.inputs.isDeclared && !build.LacksDefinition(failed.err) {
+	if failed.inputs.isListedByCMake && !build.LacksDefinition(failed.err) {
 		return failed
 	}
 	builds := []Compiled{failed}
 	try := func(choose programs.SourceChoice) Compiled {
-		choose.Undeclared = true
+		choose.IgnoreCMake = true
 		compiled := p.buildUnlessTried(ctx, submission, builds, func(w *workspace.Dir) (recipe.Recipe, string, error) {
 			return program.CopyTo(w, submission.Path, choose)
 		})
@@ -101,9 +101,9 @@ func buildWithFewerSources(try func(programs.SourceChoice) Compiled, main string
 
 // buildInputs records the sources and flags that the compiler was given in one attempt to build a program.
 type buildInputs struct {
-	folder         string   // the compiler's working directory, relative to the submission
-	sources, flags []string // the sources and the flags for include folders; their paths are relative to folder
-	isDeclared     bool     // set if the sources are those that CMakeLists.txt names
+	folder          string   // the compiler's working directory, relative to the submission
+	sources, flags  []string // the sources and the flags for include folders; their paths are relative to folder
+	isListedByCMake bool     // set if the sources are those that CMakeLists.txt names
 }
 
 func (a buildInputs) equals(b buildInputs) bool {
@@ -134,7 +134,7 @@ func inputsOf(w workspace.Dir, r recipe.Recipe) *buildInputs {
 	if r.IsCourseEntryPoint {
 		return nil
 	}
-	return &buildInputs{fileinfo.Relative(w.Src, w.ProgramDir), r.Sources, r.IncludeFlags("."), r.IsDeclared}
+	return &buildInputs{fileinfo.Relative(w.Src, w.ProgramDir), r.Sources, r.IncludeFlags("."), r.IsListedByCMake}
 }
 
 // buildUnlessTried is like copyAndBuild, but does not run the compiler if one of the earlier builds had the same sources

@@ -113,10 +113,10 @@ type Prepared struct {
 	// ByHand holds the commands that build and run the program without isrgrade.
 	ByHand ShellCommands
 
-	// hasRivals is set if a C or C++ file that the build left out, even a backup, could replace a file that it used.
-	hasRivals bool
-	languages []string    // the languages whose tools build and run the program; CheckMachine tests each
-	build     *buildState // nil for a command
+	// hasAlternatives is set if a C or C++ file that the build left out, even a backup, could replace a file that it used.
+	hasAlternatives bool
+	languages       []string    // the languages whose tools build and run the program; CheckMachine tests each
+	build           *buildState // nil for a command
 }
 
 // Build summarizes a successful build: its Steps, which are 0 if there was nothing to compile or check, its Wall and CPU

@@ -43,8 +43,8 @@ func IsOutput(name string) bool {
 	return slices.ContainsFunc(strings.Split(path.Dir(name), "/"), osfile.IsOptionalFolder)
 }
 
-// IsAside reports whether a path is a test, a backup or build output, and so probably no part of the solution.
-func IsAside(name string) bool { return IsTest(name) || IsBackup(name) || IsOutput(name) }
+// IsTestBackupOrOutput reports whether a path is a test, a backup or build output, and so probably no part of the solution.
+func IsTestBackupOrOutput(name string) bool { return IsTest(name) || IsBackup(name) || IsOutput(name) }
 
 // ComparePenalties ranks two candidates, such as files, by their penalties. The slices a and b have one element for each
 // possible drawback, the most serious first, which is true if the candidate has that drawback. The first difference

@@ -270,7 +270,7 @@ func (s *programSearch) addDefault() {
 	}
 	isSpareModule := func(name string) bool { return fileinfo.IsBackup(name) && !slices.Contains(mains, name) }
 	mayBeOriginal := func(name string) bool {
-		return r.Language.MatchesFile(name) && !fileinfo.IsAside(name) && filepath.Join(s.root, path.Dir(name)) != filepath.Clean(w.ProgramDir)
+		return r.Language.MatchesFile(name) && !fileinfo.IsTestBackupOrOutput(name) && filepath.Join(s.root, path.Dir(name)) != filepath.Clean(w.ProgramDir)
 	}
 	if r.Language.HasHeaders() && len(mains) == 1 && slices.ContainsFunc(r.Sources, isSpareModule) && slices.ContainsFunc(s.sources, mayBeOriginal) {
 		return
@@ -278,7 +278,7 @@ func (s *programSearch) addDefault() {
 	mentionsMain := func(name string) bool {
 		return lang.Mentions(fileinfo.TextOf(filepath.Join(w.ProgramDir, name)), "main")
 	}
-	hasProgram := slices.ContainsFunc(s.programs, func(p Program) bool { return !p.Minor && !fileinfo.IsAside(p.Name) })
+	hasProgram := slices.ContainsFunc(s.programs, func(p Program) bool { return !p.Minor && !fileinfo.IsTestBackupOrOutput(p.Name) })
 	// C or C++ sources that never mention main are only modules of a program that has already been found.
 	if r.Language.HasHeaders() && hasProgram && !slices.ContainsFunc(r.Sources, mentionsMain) {
 		return

@@ -25,7 +25,7 @@ func isGenerated(name string, sources []string, usesTSC bool) bool {
 			return path.Dir(source) == path.Dir(name) && path.Ext(source) == extension
 		case path.Ext(source) == ".ts" && slices.Contains([]string{".js", ".mjs", ".cjs"}, extension):
 			isOutput := fileinfo.IsOutput(name) || path.Base(path.Dir(name)) == "lib"
-			return fileinfo.Stem(source) == stem && (usesTSC && path.Dir(source) == path.Dir(name) || isOutput && !fileinfo.IsAside(source))
+			return fileinfo.Stem(source) == stem && (usesTSC && path.Dir(source) == path.Dir(name) || isOutput && !fileinfo.IsTestBackupOrOutput(source))
 		}
 		at := setuptoolsOutput.FindStringIndex(name)
 		return at != nil && !setuptoolsOutput.MatchString(source) && strings.HasSuffix("/"+source, "/"+name[at[1]:])

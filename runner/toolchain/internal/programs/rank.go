@@ -34,7 +34,7 @@ func (p Program) HasMainName() bool {
 func ranked(programs []Program) []Program {
 	top := ""
 	for i, p := range programs {
-		programs[i].TestOrBackup = fileinfo.IsAside(p.Name)
+		programs[i].TestOrBackup = fileinfo.IsTestBackupOrOutput(p.Name)
 		if programs[i].TestOrBackup {
 			continue
 		}

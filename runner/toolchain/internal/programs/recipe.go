@@ -34,7 +34,7 @@ func (p Program) CopyTo(w *workspace.Dir, folder string, choose SourceChoice) (r
 		r, err = p.recipeOfMain(*w, choose)
 	}
 	r.OriginalDir = folder
-	// The rejected sources were removed from the copy, but the student may have meant them to be used. Let Recipe.Rivals
+	// The rejected sources were removed from the copy, but the student may have meant them to be used. Let Recipe.Alternatives
 	// look for them in the original folder.
 	if len(choose.Rejected) > 0 {
 		r.SearchedDir, _ = filepath.Abs(folder) // cannot fail, since the folder has just been copied
@@ -49,11 +49,11 @@ func (p Program) CopyTo(w *workspace.Dir, folder string, choose SourceChoice) (r
 // CMakeLists.txt names or, if it names none, the sources whose declarations the main file uses. The fields select other
 // sets, with which a failed build is retried. A module is a source without a main function.
 type SourceChoice struct {
-	Undeclared bool     // ignore the sources that CMakeLists.txt names
-	Mixed      bool     // look for modules in both C and C++
-	AllModules bool     // also compile the modules that the main file does not seem to use
-	Rejected   []string // sources to leave out, relative to the submission
-	Alone      bool     // compile the main file without any other source
+	IgnoreCMake bool     // ignore the sources that CMakeLists.txt names
+	Mixed       bool     // look for modules in both C and C++
+	AllModules  bool     // also compile the modules that the main file does not seem to use
+	Rejected    []string // sources to leave out, relative to the submission
+	Alone       bool     // compile the main file without any other source
 }
 
 // recipeOfMain returns the recipe for the program's main file in the copy w. If that file is a backup such as
@@ -65,13 +65,13 @@ func (p Program) recipeOfMain(w workspace.Dir, choose SourceChoice) (recipe.Reci
 		main = filepath.Join(w.Src, p.Name)
 	}
 	from := recipe.FromMain
-	if choose.Undeclared {
-		from = recipe.FromUses
+	if choose.IgnoreCMake {
+		from = recipe.FromUsedSources
 	}
 	r := from(main, w.Src)
 	switch {
 	case choose.Mixed:
-		r = recipe.FromMixedUses(main, w.Src)
+		r = recipe.FromUsedCAndCXXSources(main, w.Src)
 	case choose.Alone:
 		r.Sources = r.Sources[:1]
 	case choose.AllModules:
@@ -91,7 +91,7 @@ func (p Program) recipeOfMain(w workspace.Dir, choose SourceChoice) (recipe.Reci
 		r = from(main, w.Src)
 		r.Sources = slices.DeleteFunc(r.Sources, func(name string) bool {
 			isNeighbor := func(rejected string) bool { return path.Dir(rejected) == path.Join(path.Dir(p.Name), path.Dir(name)) }
-			return !slices.Contains(used, name) && (fileinfo.IsAside(name) || !slices.ContainsFunc(choose.Rejected, isNeighbor))
+			return !slices.Contains(used, name) && (fileinfo.IsTestBackupOrOutput(name) || !slices.ContainsFunc(choose.Rejected, isNeighbor))
 		})
 	}
 	r.Language.RenameAll = r.Language.RequiredFileName != nil

@@ -52,11 +52,11 @@ func (p Program) Paths(folder string) []string {
 	switch {
 	case !fileinfo.IsFolder(folder):
 		return []string{folder}
-	case p.projectDir != "" && recipe.DeclaredSources(filepath.Join(folder, p.Name), folder) == nil:
+	case p.projectDir != "" && recipe.SourcesListedByCMake(filepath.Join(folder, p.Name), folder) == nil:
 		return []string{filepath.Join(folder, p.projectDir)}
 	}
 	main := filepath.Join(folder, p.Name)
-	if project, found := recipe.CMakeProject(main, folder); found && recipe.DeclaredSources(main, folder) == nil {
+	if project, found := recipe.CMakeProject(main, folder); found && recipe.SourcesListedByCMake(main, folder) == nil {
 		return []string{project}
 	}
 	l, _ := lang.OfFile(main)

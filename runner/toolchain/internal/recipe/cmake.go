@@ -26,7 +26,7 @@ func RecognizeCMake(folder string) (Recipe, bool, error) {
 	all := cmakeExecutables(folder)
 	var mains []string
 	for _, sources := range all {
-		if !fileinfo.IsAside(sources[0]) {
+		if !fileinfo.IsTestBackupOrOutput(sources[0]) {
 			mains = append(mains, sources[0])
 		}
 	}
@@ -35,13 +35,13 @@ func RecognizeCMake(folder string) (Recipe, bool, error) {
 	}
 	lang.MoveMainFirst(mains, fileinfo.Stem)
 	sources := all[slices.IndexFunc(all, func(sources []string) bool { return sources[0] == mains[0] })]
-	return Recipe{Language: lang.OfCSources(sources), Sources: sources, IsDeclared: true}, true, nil
+	return Recipe{Language: lang.OfCSources(sources), Sources: sources, IsListedByCMake: true}, true, nil
 }
 
-// DeclaredSources returns the sources that a CMakeLists.txt lists for the executable of the file main, with main first. It
+// SourcesListedByCMake returns the sources that a CMakeLists.txt lists for the executable of the file main, with main first. It
 // looks in main's folder and above, but no higher than root. It returns nil if no CMakeLists.txt there lists main and is
 // simple enough for [readPlainCMake].
-func DeclaredSources(main, root string) []string {
+func SourcesListedByCMake(main, root string) []string {
 	for folder := filepath.Dir(main); osfile.Within(folder, root); folder = filepath.Dir(folder) {
 		for _, sources := range cmakeExecutables(folder) {
 			if filepath.Join(folder, sources[0]) != main {

@@ -28,7 +28,7 @@ func CopyFolder(w *workspace.Dir, path string) (Recipe, string, error) {
 		return Recipe{}, "", err
 	}
 	r, err := Recognize(w, path)
-	if r.OriginalDir = path; r.IsDeclared {
+	if r.OriginalDir = path; r.IsListedByCMake {
 		r = r.WithHeaders(w)
 	}
 	return r, workspace.HashFolder(items), err
@@ -72,7 +72,7 @@ func WithSiblings(file string, l lang.Language) (CopyFunc, bool) {
 	if project, ok := CMakeProject(file, ""); ok {
 		dir = project
 	}
-	declared := DeclaredSources(file, dir)
+	declared := SourcesListedByCMake(file, dir)
 	sources := declared
 	if declared == nil {
 		sources = refs.UsedSources(dir, file, l)
@@ -93,7 +93,7 @@ func WithSiblings(file string, l lang.Language) (CopyFunc, bool) {
 	}
 	return func(w *workspace.Dir) (Recipe, string, error) {
 		r, digest, err := Recipe{Language: l}.recopy(w, paths, sources)
-		r.IsDeclared, r.SearchedDir = declared != nil, dir
+		r.IsListedByCMake, r.SearchedDir = declared != nil, dir
 		return r, digest, err
 	}, true
 }

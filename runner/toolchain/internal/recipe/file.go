@@ -64,22 +64,22 @@ func checkExecutable(file, subject string) error {
 }
 
 // FromMain returns the recipe that builds a main file with the sources that a CMakeLists.txt in or below root lists for it
-// (see [DeclaredSources]). If there is no such list, it returns the result of [FromUses].
+// (see [SourcesListedByCMake]). If there is no such list, it returns the result of [FromUsedSources].
 func FromMain(file, root string) Recipe {
-	if sources := DeclaredSources(file, root); sources != nil {
-		return Recipe{Language: lang.OfCSources(sources), IsDeclared: true}.withSources(sources)
+	if sources := SourcesListedByCMake(file, root); sources != nil {
+		return Recipe{Language: lang.OfCSources(sources), IsListedByCMake: true}.withSources(sources)
 	}
-	return FromUses(file, root)
+	return FromUsedSources(file, root)
 }
 
-// FromMixedUses is like [FromUses] for a main file in C or C++, but looks for the sources that it uses in both languages.
-func FromMixedUses(file, root string) Recipe {
+// FromUsedCAndCXXSources is like [FromUsedSources] for a main file in C or C++, but looks for the sources that it uses in both languages.
+func FromUsedCAndCXXSources(file, root string) Recipe {
 	sources := refs.UsedSources(root, file, lang.Mixed())
 	return Recipe{Language: lang.OfCSources(sources)}.withSources(sources)
 }
 
-// FromUses returns the recipe that builds a main file with the sources below root whose declarations it uses.
-func FromUses(file, root string) Recipe {
+// FromUsedSources returns the recipe that builds a main file with the sources below root whose declarations it uses.
+func FromUsedSources(file, root string) Recipe {
 	l, known := lang.OfFile(file)
 	// If the file's extension is unknown or that of a secondary language, such as Bash, a shebang decides how the file is
 	// run.

@@ -24,7 +24,7 @@ type Recipe struct {
 	OptionalTools      []installed.Need     // tools that the build may use if they are installed
 	UnusedSources      []string             // sources that are not part of the program, such as other versions
 	OriginalDir        string               // the folder that workspace.Dir.Src is a copy of
-	SearchedDir        string               // the original folder in which Rivals looks for unused sources; "" means the copy
+	SearchedDir        string               // the original folder in which Alternatives looks for unused sources; "" means the copy
 	RequestedProduct   string               // the name of the class or executable to run, if the main file is known
 	NodeModules        string               // a node_modules folder outside the copy
 	ReadPaths          []string             // paths outside the copy that the build and the program may read
@@ -32,7 +32,7 @@ type Recipe struct {
 	TypeScriptRecipe   *Recipe              // the same program from its TypeScript sources, if it has them
 	MakeLanguages      []string             // the languages that the project's Makefile or CMake may compile
 	IsCourseEntryPoint bool                 // set if the program is the main file of a "Build Kafka" course folder
-	IsDeclared         bool                 // set if CMakeLists.txt names the sources, so that no others may replace them
+	IsListedByCMake    bool                 // set if CMakeLists.txt names the sources, so that no others may replace them
 	Standard           string               // the flags for the language version with which the program was built
 	IncludeFolders     []refs.IncludeFolder // relative to workspace.Dir.ProgramDir
 	HiddenFlags        []string             // extra compiler flags that error messages do not show

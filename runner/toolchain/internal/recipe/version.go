@@ -79,23 +79,23 @@ func unusedSources(all, kept []string, texts map[string]string) []string {
 	return unused
 }
 
-// A Rival is a pair of C or C++ files that can replace each other, of which the build used one and left out the other.
+// An Alternative is a pair of C or C++ files that can replace each other, of which the build used one and left out the other.
 // Either both are headers that match the same #include, or both are sources that define the same name.
-type Rival struct {
+type Alternative struct {
 	Used, Unused string // relative to the submission
 	IsBackup     bool   // the name of Unused marks it as a backup or a test
 }
 
-func (r Rival) String() string {
+func (r Alternative) String() string {
 	if lang.IsHeader(r.Used) {
 		return r.Used + " was included, and " + r.Unused + " was not, although it fits the same #include"
 	}
 	return r.Used + " was built, and " + r.Unused + " was not, although it defines the same functions"
 }
 
-// Rivals returns the headers and sources that the build of a C or C++ program left out, although they could replace a file
+// Alternatives returns the headers and sources that the build of a C or C++ program left out, although they could replace a file
 // that it used. If CMakeLists.txt names the sources, their choice is settled, and only headers are returned.
-func (r Recipe) Rivals(w workspace.Dir) []Rival {
+func (r Recipe) Alternatives(w workspace.Dir) []Alternative {
 	if r.IsCourseEntryPoint || !r.Language.HasHeaders() {
 		return nil
 	}
@@ -108,13 +108,13 @@ func (r Recipe) Rivals(w workspace.Dir) []Rival {
 		}
 	}
 	pairs := refs.CompetingHeaders(root, sources)
-	if !r.IsDeclared && len(sources) > 1 {
+	if !r.IsListedByCMake && len(sources) > 1 {
 		pairs = append(refs.Duplicates(root, sources, lang.Mixed()), pairs...)
 	}
-	var rivals []Rival
+	var alternatives []Alternative
 	for _, pair := range pairs {
-		isBackup := fileinfo.IsAside(fileinfo.Relative(filepath.Dir(sources[0]), pair[1]))
-		rivals = append(rivals, Rival{fileinfo.Relative(root, pair[0]), fileinfo.Relative(root, pair[1]), isBackup})
+		isBackup := fileinfo.IsTestBackupOrOutput(fileinfo.Relative(filepath.Dir(sources[0]), pair[1]))
+		alternatives = append(alternatives, Alternative{fileinfo.Relative(root, pair[0]), fileinfo.Relative(root, pair[1]), isBackup})
 	}
-	return rivals
+	return alternatives
 }

@@ -58,7 +58,7 @@ func Modules(root string, used []string, l lang.Language) []string {
 	all := slices.Clone(used)
 	for _, source := range byLikelihood(root, used[0], sourcesAround(root, used[0], l)) {
 		isNamesake := func(other string) bool { return filepath.Base(other) == filepath.Base(source) }
-		if !slices.ContainsFunc(all, isNamesake) && !fileinfo.IsAside(fileinfo.Relative(filepath.Dir(used[0]), source)) {
+		if !slices.ContainsFunc(all, isNamesake) && !fileinfo.IsTestBackupOrOutput(fileinfo.Relative(filepath.Dir(used[0]), source)) {
 			all = append(all, source)
 		}
 	}
@@ -76,22 +76,24 @@ func byLikelihood(root, main string, files []string) []string {
 	}
 	// Judge a file by its path relative to the main file. If the main file is itself in a backup folder, the other files
 	// in that folder belong to it, and must not count as backups.
-	isAside := func(file string) bool { return fileinfo.IsAside(fileinfo.Relative(filepath.Dir(main), file)) }
+	isTestBackupOrOutput := func(file string) bool {
+		return fileinfo.IsTestBackupOrOutput(fileinfo.Relative(filepath.Dir(main), file))
+	}
 	penalties, originals := map[string][]bool{}, map[string]bool{}
 	for _, file := range files {
 		fromMain := fileinfo.Relative(filepath.Dir(main), file)
 		stem := strings.TrimSuffix(file, filepath.Ext(file))
 		folder, _, inFolder := strings.Cut(strings.TrimLeft(fromMain, "./"), "/")
 		penalties[file] = []bool{
-			isAside(file),
+			isTestBackupOrOutput(file),
 			!slices.ContainsFunc(included, func(header string) bool { return strings.HasPrefix(header, stem+".") }),
 			strings.HasPrefix(fromMain, "../"),
 			!hasHeader[filepath.Base(stem)],
 			inFolder && !slices.Contains([]string{"src", "lib", "include", "inc"}, folder),
 		}
-		originals[filepath.Base(file)] = originals[filepath.Base(file)] || !isAside(file)
+		originals[filepath.Base(file)] = originals[filepath.Base(file)] || !isTestBackupOrOutput(file)
 	}
-	files = slices.DeleteFunc(slices.Clone(files), func(file string) bool { return isAside(file) && originals[filepath.Base(file)] })
+	files = slices.DeleteFunc(slices.Clone(files), func(file string) bool { return isTestBackupOrOutput(file) && originals[filepath.Base(file)] })
 	slices.SortStableFunc(files, func(a, b string) int { return fileinfo.ComparePenalties(penalties[a], penalties[b]) })
 	return files
 }
