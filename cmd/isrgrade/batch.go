@@ -139,7 +139,7 @@ func (c *console) batchPlan(ctx *cli.Context, cfg config.Config, memory *class.M
 		Folder: config.Absolute(found.Folder), Entries: found.Entries,
 		Students: students.roster, Roster: students.unmatched, Overrides: students.overrides,
 		Track: cfg.Track, Tracks: config.FindTrack, Cases: store.Sets, Grading: grading, Warnings: settings.Warnings,
-		Skipped: config.Leftovers(settings.Parts),
+		Skipped: config.SkippedBackups(settings.Parts),
 		Shard:   shard, Only: ctx.StringSlice("only"), Regrade: ctx.Bool("regrade"), Jobs: settings.Jobs,
 		// ToolsMemory is the file that caches the versions of compilers and interpreters between runs.
 		Open: newClassOpener(settings.Confine, c.stderr), ToolsMemory: cacheFile("tools.json"),

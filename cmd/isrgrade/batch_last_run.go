@@ -87,9 +87,9 @@ func keepsLastSettings(ctx *cli.Context, memory *class.Memory) bool {
 	return !hasGradingFlags(ctx) && memory.Settings() != nil
 }
 
-// rememberedConfig is like lastConfig, but checks the stored paths against this machine, so that a new run can use the
+// reusableLastConfig is like lastConfig, but checks the stored paths against this machine, so that a new run can use the
 // settings. It fails if the dialect file is gone, and drops the paths of allow-read that do not exist.
-func rememberedConfig(out string, memory *class.Memory) (config.Config, error) {
+func reusableLastConfig(out string, memory *class.Memory) (config.Config, error) {
 	cfg, err := lastConfig(out, memory)
 	if err != nil {
 		return cfg, err

@@ -115,7 +115,7 @@ func (c *console) genVariations(ctx *cli.Context, exercise *gen.Exercise, option
 	if track != &exercise.Track {
 		c.printNotes([]string{"The variations are in the dialect " + track.DialectName() + ", like their originals."})
 	}
-	c.printNotes(config.KeptValues(track, originals, variations))
+	c.printNotes(config.PartlyVariedNotes(track, originals, variations))
 	c.printNotes(config.Remarks(track, grader.StageParts(track, originals)))
 	return nil
 }

@@ -95,9 +95,9 @@ func (c *console) gradesFill(ctx *cli.Context) error {
 		writeErr = writeFilled(name, book, filling.Text)
 	}
 	if ctx.Bool("write") && writeErr == nil {
-		c.noteIfForgotten(book.RememberFilled(download, filling, config.FindTrack))
+		c.noteIfNotStored(book.RememberFilled(download, filling, config.FindTrack))
 	} else {
-		c.noteIfForgotten(book.RememberPreview(filling, config.FindTrack))
+		c.noteIfNotStored(book.RememberPreview(filling, config.FindTrack))
 	}
 	if err := c.print(func(out io.Writer) { display.GradeChanges(out, filling, book, sameSheet(ctx)) }); err != nil {
 		return err
@@ -138,7 +138,7 @@ func (c *console) gradesVerify(ctx *cli.Context) error {
 		return usage.Errorf("--accept is stored in the output folder, and %s is not in one; give that folder as --results", ctx.String("results"))
 	}
 	defer c.cleanup.delayExit()() // Ctrl-C waits for this function to return
-	c.noteIfForgotten(book.RememberVerified(verified, config.FindTrack))
+	c.noteIfNotStored(book.RememberVerified(verified, config.FindTrack))
 	err = c.print(func(out io.Writer) { agrees = display.Verification(out, verified, book, sameSheet(ctx)) })
 	switch {
 	case book.HasFilled(download) && slices.ContainsFunc(verified.Differences, func(d gradebook.Difference) bool { return d.CanFill }):
@@ -191,10 +191,10 @@ func processSheet(ctx *cli.Context, maxArgs int, process sheetProcess) (book cla
 	return book, download, filling, usage.Wrap(err)
 }
 
-// noteIfForgotten prints a note if err is not nil. The error comes from recording in the output folder that a grade sheet
+// noteIfNotStored prints a note if err is not nil. The error comes from recording in the output folder that a grade sheet
 // was previewed, filled or verified. It does not fail the command, because what the command prints and writes is still
 // correct.
-func (c *console) noteIfForgotten(err error) {
+func (c *console) noteIfNotStored(err error) {
 	if is[*class.ReportsError](err) {
 		fmt.Fprintf(c.stderr, "note: %s\n", report.Visible(err.Error()))
 	} else if err != nil {

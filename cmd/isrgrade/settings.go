@@ -55,7 +55,7 @@ func readConfigFile(ctx *cli.Context, from configSources) (config.Config, error)
 		return cfg, err
 	}
 	if from.memory != nil && keepsLastSettings(ctx, from.memory) {
-		return rememberedConfig(ctx.String("output"), from.memory)
+		return reusableLastConfig(ctx.String("output"), from.memory)
 	}
 	if name := config.PublicFileFor(from.near); name != "" {
 		return config.LoadPublic(name, track)

@@ -136,7 +136,7 @@ func Default(track *cases.Track) Config {
 func (c *Config) Exercise() (*gen.Exercise, error) {
 	exercise, found := tracks.Find(c.Track)
 	if !found {
-		return nil, c.locate("track", c.Track, fmt.Errorf("no track is called %q; there are %s", c.Track, strings.Join(tracks.IDs(), ", ")))
+		return nil, c.valueError("track", c.Track, fmt.Errorf("no track is called %q; there are %s", c.Track, strings.Join(tracks.IDs(), ", ")))
 	}
 	name := c.Dialect
 	if name == "" && exercise.Dialects != nil {
@@ -144,14 +144,14 @@ func (c *Config) Exercise() (*gen.Exercise, error) {
 	}
 	var err error
 	if exercise.Track, err = dialect.Open(exercise.Track, name); err != nil {
-		return nil, c.locate("dialect", c.Dialect, err)
+		return nil, c.valueError("dialect", c.Dialect, err)
 	}
 	return &exercise, nil
 }
 
-// locate turns err, which is about the value of a top-level key such as "track", into a usage error. It adds the key's place
+// valueError turns err, which is about the value of a top-level key such as "track", into a usage error. It adds the key's place
 // in the settings file only if the value came from that file, and not from a flag.
-func (c *Config) locate(key, value string, err error) error {
+func (c *Config) valueError(key, value string, err error) error {
 	if written := c.file.Root().Get(key).Text; written != "" && (value == written || value == c.resolve(written)) {
 		err = fmt.Errorf("%s: %w", c.Where(key), err)
 	}

@@ -19,7 +19,7 @@ import (
 // symbolic links that were skipped when the cases were loaded, and include the [Warnings].
 func Remarks(track *cases.Track, parts []grader.Part) []string {
 	var notes []string
-	if skipped := Leftovers(parts); skipped != "" {
+	if skipped := SkippedBackups(parts); skipped != "" {
 		notes = append(notes, "Skipped as an editor's copy of a case: "+skipped+".")
 	}
 	return slices.Concat(notes, skippedLinks(parts), Warnings(track, parts))
@@ -41,9 +41,9 @@ func skippedLinks(parts []grader.Part) []string {
 	return []string{"Skipped as a symbolic link: " + someNames(links) + ". To use such a case, replace the link with a copy."}
 }
 
-// KeptValues returns notes for "gen --vary" on the cases that were varied only in part: their input has changed, but their
+// PartlyVariedNotes returns notes for "gen --vary" on the cases that were varied only in part: their input has changed, but their
 // times or their offsets are still those of the original. variations[i] must be the variation of originals[i].
-func KeptValues(track *cases.Track, originals, variations []cases.Case) []string {
+func PartlyVariedNotes(track *cases.Track, originals, variations []cases.Case) []string {
 	unchanged := map[string]bool{}
 	for _, name := range vary.Unchanged(originals, variations) {
 		unchanged[name] = true
@@ -65,9 +65,9 @@ func KeptValues(track *cases.Track, originals, variations []cases.Case) []string
 	return notes
 }
 
-// Leftovers returns, for a message, a list of the backup copies of case files, such as a.trace~, that were skipped when the
+// SkippedBackups returns, for a message, a list of the backup copies of case files, such as a.trace~, that were skipped when the
 // cases were loaded. It returns "" if there are none.
-func Leftovers(parts []grader.Part) string {
+func SkippedBackups(parts []grader.Part) string {
 	var files []string
 	for _, c := range casesIn(parts) {
 		if c.Leftovers != "" {

@@ -44,7 +44,7 @@ func GradeChanges(out io.Writer, filling gradebook.Filling, book class.Gradebook
 			fmt.Fprintf(out, "  %s: %s, not %s\n", cellLabel(change), report.Visible(change.Old), change.New)
 		}
 	}
-	differences, withoutRow := inSheet(filling.Differences)
+	differences, withoutRow := splitByRow(filling.Differences)
 	if len(differences) > 0 {
 		fmt.Fprintf(out, "%s from the results:\n", report.Plural(len(differences), "cell differs", "cells differ"))
 	}
@@ -71,9 +71,9 @@ func GradeChanges(out io.Writer, filling gradebook.Filling, book class.Gradebook
 // unknownFolder is the placeholder in a printed command when a results file was copied away from its output folder.
 const unknownFolder = "OUTPUT_FOLDER"
 
-// inSheet splits all into the differences of students who have a row in the grade sheet, and those of students who have
+// splitByRow splits all into the differences of students who have a row in the grade sheet, and those of students who have
 // none.
-func inSheet(all []gradebook.Difference) (differences, withoutRow []gradebook.Difference) {
+func splitByRow(all []gradebook.Difference) (differences, withoutRow []gradebook.Difference) {
 	for _, d := range all {
 		if d.NoRow {
 			withoutRow = append(withoutRow, d)
@@ -198,7 +198,7 @@ func writeChoice(out io.Writer, differences []gradebook.Difference, command Shee
 
 // Verification writes how a sheet compares with the results in book, and reports whether every row agrees.
 func Verification(out io.Writer, verified gradebook.Filling, book class.Gradebook, command SheetCommand) (agrees bool) {
-	differences, withoutRow := inSheet(verified.Differences)
+	differences, withoutRow := splitByRow(verified.Differences)
 	students := report.Plural(verified.Count, "student", "students")
 	switch {
 	case len(differences) > 0:
@@ -220,14 +220,14 @@ func Verification(out io.Writer, verified gradebook.Filling, book class.Gradeboo
 		fmt.Fprintln(out, "Then upload the filled sheet, download the sheet again, and verify that.")
 	}
 	if len(differences) == 0 {
-		writeUnseen(out, verified)
+		writeCaveats(out, verified)
 	}
 	return len(differences) == 0
 }
 
-// writeUnseen is called if a grade sheet agrees with the final scores. It reminds the instructor of what the sheet cannot
+// writeCaveats is called if a grade sheet agrees with the final scores. It reminds the instructor of what the sheet cannot
 // show: whether students can see their grades and, on Canvas, whether work was handed in after the download.
-func writeUnseen(out io.Writer, verified gradebook.Filling) {
+func writeCaveats(out io.Writer, verified gradebook.Filling) {
 	if !verified.IsMoodle {
 		fmt.Fprintln(out, "This sheet does not show work that was handed in after your download; to be sure, download the submissions again.")
 	}
