@@ -66,10 +66,10 @@ func (g *Grading) Confirm(ctx context.Context, runs Runs, rebuild Rebuild) (Runs
 func (g *Grading) doubtfulFailures(runs []trial.Run, isGrade bool) []int {
 	var failures []int
 	shown := trial.FirstOfEachKind(runs)
-	sample := slices.IndexFunc(runs, func(r trial.Run) bool { return r.Failed() && g.warm.Served(r.Input) })
+	sample := slices.IndexFunc(runs, func(r trial.Run) bool { return r.Failed() && g.warm.RanWarm(r.Input) })
 	for i := range runs {
 		isShown := g.options.EvidenceForAll || slices.Contains(shown, i) || i == sample
-		if runs[i].Failed() && (isGrade || isShown && g.warm.Served(runs[i].Input)) {
+		if runs[i].Failed() && (isGrade || isShown && g.warm.RanWarm(runs[i].Input)) {
 			failures = append(failures, i)
 		}
 	}
@@ -97,7 +97,7 @@ func (g *Grading) sampleOfPasses(runs []trial.Run, required bool) []int {
 	for i := range runs {
 		switch {
 		case runs[i].Failed():
-		case !g.warm.Served(runs[i].Input):
+		case !g.warm.RanWarm(runs[i].Input):
 			fresh = append(fresh, i)
 		case runs[i].Hidden:
 			hidden = append(hidden, i)
@@ -138,7 +138,7 @@ func (g *Grading) repeat(ctx context.Context, program Program, runs []trial.Run,
 	}
 	for k, fresh := range repeated {
 		first := &runs[indices[k]]
-		wasWarm := g.warm.Served(first.Input)
+		wasWarm := g.warm.RanWarm(first.Input)
 		if fresh.Verdict != first.Verdict || wasWarm && !g.repeatsWarmRun(fresh, first.Lines) {
 			debuglog.Fallback(ctx, "a result", fmt.Sprintf("%s does not repeat in a fresh process", first.Name))
 			return ErrUnconfirmed
@@ -187,7 +187,7 @@ func (g *Grading) confirmExamples(ctx context.Context, e *explain.Experimenter, 
 		if err != nil {
 			return d, err
 		}
-		wasWarm := g.warm.Served(c.Input)
+		wasWarm := g.warm.RanWarm(c.Input)
 		if !wasWarm && !passed {
 			continue
 		}

@@ -75,7 +75,7 @@ func (s *Suite) Begin(ctx context.Context, runners []runner.Runner, program Prog
 
 // RanWarm reports whether one of the runs was warm, that is, reused a running interpreter or JVM.
 func (g *Grading) RanWarm(runs Runs) bool {
-	return slices.ContainsFunc(runs.all, func(run trial.Run) bool { return g.warm.Served(run.Input) })
+	return slices.ContainsFunc(runs.all, func(run trial.Run) bool { return g.warm.RanWarm(run.Input) })
 }
 
 // Close ends the interpreters or JVMs that were kept running for warm runs.

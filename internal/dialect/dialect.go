@@ -101,7 +101,7 @@ func inputToHandout(kinds []Line, line string, except []string) (string, bool) {
 		return text, true
 	}
 	for i := range kinds {
-		if text, ok := kinds[i].translateTyped(line, &kinds[i].handout); ok && !slices.Contains(except, kinds[i].Name) {
+		if text, ok := kinds[i].translateLenient(line, &kinds[i].handout); ok && !slices.Contains(except, kinds[i].Name) {
 			return text, true
 		}
 	}

@@ -19,8 +19,8 @@ type Template struct {
 	Literals []string
 	Values   []Value
 
-	pattern *regexp.Regexp
-	typed   *regexp.Regexp // matches the same lines as pattern, but in any letter case and with any number of spaces
+	pattern        *regexp.Regexp
+	lenientPattern *regexp.Regexp // matches the same lines as pattern, but in any letter case and with any number of spaces
 }
 
 // A Value is a placeholder in a template. It stands for a number, a list of numbers, or one word from a
@@ -63,7 +63,7 @@ func newTemplate(name, text string, values []Value) (Template, *templateError) {
 		}
 	}
 	t.pattern = regexp.MustCompile("^" + t.regexpSource() + "$")
-	t.typed = regexp.MustCompile("(?i)^" + regexp.MustCompile(" +").ReplaceAllString(t.regexpSource(), " +") + "$")
+	t.lenientPattern = regexp.MustCompile("(?i)^" + regexp.MustCompile(" +").ReplaceAllString(t.regexpSource(), " +") + "$")
 	return t, nil
 }
 
@@ -110,10 +110,10 @@ func (t *Template) translate(line string, to *Template) (string, bool) {
 	return t.translateMatch(t.pattern.FindStringSubmatch(line), to)
 }
 
-// translateTyped is like translate, but ignores letter case and repeated spaces, because a person may have typed the
+// translateLenient is like translate, but ignores letter case and repeated spaces, because a person may have typed the
 // line.
-func (t *Template) translateTyped(line string, to *Template) (string, bool) {
-	return t.translateMatch(t.typed.FindStringSubmatch(line), to)
+func (t *Template) translateLenient(line string, to *Template) (string, bool) {
+	return t.translateMatch(t.lenientPattern.FindStringSubmatch(line), to)
 }
 
 func (t *Template) translateMatch(match []string, to *Template) (string, bool) {

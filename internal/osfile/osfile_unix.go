@@ -14,13 +14,13 @@ import (
 
 // WriteFile replaces a file atomically. An existing file keeps its permissions.
 func WriteFile(name string, data []byte, perm os.FileMode) error {
-	return renameio.WriteFile(name, data, perm, beside(name))
+	return renameio.WriteFile(name, data, perm, tempFileBeside(name))
 }
 
 // Replace atomically replaces a file with the output of the write function. If that function fails, the
 // file is left unchanged.
 func Replace(name string, perm os.FileMode, write func(io.Writer) error) error {
-	pending, err := renameio.NewPendingFile(name, renameio.WithPermissions(perm), beside(name))
+	pending, err := renameio.NewPendingFile(name, renameio.WithPermissions(perm), tempFileBeside(name))
 	if err != nil {
 		return err
 	}
@@ -31,10 +31,10 @@ func Replace(name string, perm os.FileMode, write func(io.Writer) error) error {
 	return pending.CloseAtomicallyReplace()
 }
 
-// beside returns the option that makes renameio create its temporary file in the same folder as the destination file
+// tempFileBeside returns the option that makes renameio create its temporary file in the same folder as the destination file
 // name. The system's temporary folder is unsuitable for two reasons: a killed process would leave the file there for
 // others to read, and the file would not inherit the group of a destination folder with the setgid bit.
-func beside(name string) renameio.Option { return renameio.WithTempDir(filepath.Dir(name)) }
+func tempFileBeside(name string) renameio.Option { return renameio.WithTempDir(filepath.Dir(name)) }
 
 // OpenNoFollow opens a file for reading. It fails with ELOOP on a symbolic link, and
 // does not wait for the writer of a pipe.

@@ -15,8 +15,8 @@ const (
 	owner = `(?:\w+(?:\.|->))*`
 	// watermark matches a name that probably means the high watermark, such as hw or highWatermark.
 	watermark = `\w*(?i:hw|water)\w*`
-	// nameReach is the number of bytes before an edit in which withNames looks for the variable that holds the offset.
-	nameReach = 800
+	// offsetSearchBytes is the number of bytes before an edit in which withNames looks for the variable that holds the offset.
+	offsetSearchBytes = 800
 )
 
 // withNames fills in the placeholders <offset> and <hw> of a replacement template, for an edit at position at in code.
@@ -26,7 +26,7 @@ func withNames(template, code string, at int) []string {
 	if !strings.Contains(template, "<hw>") {
 		return []string{template}
 	}
-	offsets := regexp.MustCompile(`[^\w.>]((?i:(?:fetch_?)?off(?:set)?))\b`).FindAllStringSubmatch(code[max(0, at-nameReach):at], -1)
+	offsets := regexp.MustCompile(`[^\w.>]((?i:(?:fetch_?)?off(?:set)?))\b`).FindAllStringSubmatch(code[max(0, at-offsetSearchBytes):at], -1)
 	assigned := regexp.MustCompile(`(` + owner + `)(` + watermark + `) *= *[A-Za-z]`).FindStringSubmatch(code)
 	if assigned == nil || offsets == nil && strings.Contains(template, "<offset>") {
 		return nil

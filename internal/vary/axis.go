@@ -46,7 +46,7 @@ func newAxis(numbers []limits.Number, sums [][3]int64, points []int64, limit int
 		a.basis[len(a.basis)-1][i] = 1
 	}
 	for _, point := range a.points {
-		if down, up := leeway(point, limit); down == up {
+		if down, up := shiftRange(point, limit); down == up {
 			a.require(point, 0, 0)
 		}
 	}
@@ -124,7 +124,7 @@ func (a *axis) walk(random gen.Rand, limit int64) map[int64]int64 {
 }
 
 // maxStep returns how many times vector can be added to shifts (if sign is +1) or subtracted from them (if sign is -1),
-// before two points come closer than 2 or a point leaves the range that [leeway] allows.
+// before two points come closer than 2 or a point leaves the range that [shiftRange] allows.
 func (a *axis) maxStep(shifts, vector []int64, sign, limit int64) int64 {
 	step := int64(maxShift)
 	restrict := func(room, rate int64) {
@@ -136,7 +136,7 @@ func (a *axis) maxStep(shifts, vector []int64, sign, limit int64) int64 {
 		gap := a.points[i] + shifts[i] - a.points[i-1] - shifts[i-1]
 		restrict(gap-2, vector[i-1]-vector[i])
 		if vector[i] != 0 {
-			down, up := leeway(a.points[i], limit)
+			down, up := shiftRange(a.points[i], limit)
 			restrict(up-shifts[i], vector[i])
 			restrict(shifts[i]-down, -vector[i])
 		}
@@ -148,11 +148,11 @@ func (a *axis) maxStep(shifts, vector []int64, sign, limit int64) int64 {
 // overflows a 32-bit integer in a wrong program wraps around to about the same number as in the original case.
 const maxShift = 10_000
 
-// leeway returns the range by which a value may be shifted, from down (at most 0) to up (at least 0). The shifted value
+// shiftRange returns the range by which a value may be shifted, from down (at most 0) to up (at least 0). The shifted value
 // has the same number of digits. It also stays on the same side of the handout's limit and of the bounds of the common
 // integer types, so that it causes the same overflows. A value that equals one of these bounds cannot move. Neither can
 // 0, or a value above 2^53, whose rounding error as a floating-point number would change.
-func leeway(value, limit int64) (down, up int64) {
+func shiftRange(value, limit int64) (down, up int64) {
 	if value == 0 || value > 1<<53 {
 		return 0, 0
 	}

@@ -35,9 +35,9 @@ func shiftIDs(random gen.Rand, numbers []limits.Number, limit int64) map[int64]i
 	}
 	for range sweeps {
 		for _, run := range slices.Backward(runs) {
-			down, up := leeway(run[0], limit)
+			down, up := shiftRange(run[0], limit)
 			for _, id := range run {
-				least, greatest := leeway(id, limit)
+				least, greatest := shiftRange(id, limit)
 				down, up = max(down, least), min(up, greatest)
 			}
 			before, shift := shifts[run[0]], int64(random.Between(int(down), int(up)))

@@ -63,12 +63,12 @@ func newPositions(numbers []limits.Number, limit int64) *positions {
 	}
 	for _, n := range numbers {
 		if n.Base != 0 {
-			down, up := leeway(n.Value, limit)
+			down, up := shiftRange(n.Value, limit)
 			bounds = append(bounds, bound{p.index(n.Base), p.index(endOf(n)), down, up})
 		}
 	}
 	for i := 1; i < len(p.points); i++ {
-		down, up := leeway(p.points[i], limit)
+		down, up := shiftRange(p.points[i], limit)
 		neighbors := bound{from: i - 1, to: i}
 		if gap := p.points[i] - p.points[i-1]; gap > 1 {
 			neighbors.low, neighbors.high = max(2-gap, -2*maxShift), 2*maxShift

@@ -48,7 +48,7 @@ func TestALongCaseGetsOtherTimesAndOffsets(t *testing.T) {
 		track, originals := longCase(t, id, rounds)
 		variations := varied(t, track, originals, 1)
 		before, after := originals[0].Trace, variations[0].Trace
-		if Kept(track, before, after, limits.Time) || Kept(track, before, after, limits.Offset) || !Kept(track, before, before, limits.Time) {
+		if QuantityUnchanged(track, before, after, limits.Time) || QuantityUnchanged(track, before, after, limits.Offset) || !QuantityUnchanged(track, before, before, limits.Time) {
 			t.Errorf("%s: the times or offsets are kept", id)
 		}
 		if outline(id, before) != outline(id, after) {

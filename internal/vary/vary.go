@@ -53,7 +53,7 @@ func Cases(ctx context.Context, track *cases.Track, originals []cases.Case, seed
 	mutants := mutantsOf(track)
 	var all []cases.Case
 	for _, c := range originals {
-		v := varier{Rand: randomFor(seed, c.Name), track: track, mutants: mutants, original: c.Trace, isUsers: c.IsLoaded}
+		v := varier{Rand: randomFor(seed, c.Name), track: track, mutants: mutants, original: c.Trace, isUserCase: c.IsLoaded}
 		v.exposed, v.input, v.isFair = v.exposedBy(c.Trace), c.Trace.Input(), track.Open.Fair(c.Trace)
 		trace := v.vary(ctx)
 		if ctx.Err() != nil {
@@ -87,10 +87,10 @@ func Unchanged(originals, variations []cases.Case) []string {
 	return names
 }
 
-// Kept reports whether varying a case failed to change one quantity, such as its times: all values of the quantity are
+// QuantityUnchanged reports whether varying a case failed to change one quantity, such as its times: all values of the quantity are
 // the same in the variation as in the original. It reports false if no value is above 1, because 0 and 1 are not meant
 // to change.
-func Kept(track *cases.Track, original, variation *cases.Trace, quantity limits.Quantity) bool {
+func QuantityUnchanged(track *cases.Track, original, variation *cases.Trace, quantity limits.Quantity) bool {
 	if _, limited := limits.Of(track.ID)[quantity]; !limited {
 		return false
 	}
@@ -109,13 +109,13 @@ func randomFor(seed uint64, name string) gen.Rand {
 // A varier varies one trace.
 type varier struct {
 	gen.Rand
-	track    *cases.Track
-	mutants  []reference.Simulator // one for each variant of each mistake
-	original *cases.Trace
-	isUsers  bool   // whether the original was loaded from a user's file, rather than built in or generated
-	exposed  []bool // for each mutant, whether it fails the original
-	input    []byte // the input of the original
-	isFair   bool   // whether the original's replies depend on nothing that its dialect leaves unspecified
+	track      *cases.Track
+	mutants    []reference.Simulator // one for each variant of each mistake
+	original   *cases.Trace
+	isUserCase bool   // whether the original was loaded from a user's file, rather than built in or generated
+	exposed    []bool // for each mutant, whether it fails the original
+	input      []byte // the input of the original
+	isFair     bool   // whether the original's replies depend on nothing that its dialect leaves unspecified
 }
 
 // vary returns a variation of v.original, in which it has changed every quantity that it can. If the expected replies
@@ -195,7 +195,7 @@ func (v *varier) methods(trace *cases.Trace, quantity limits.Quantity) []method 
 	// The method of positions.go may change which of two timeouts or record counts is larger. A built-in case uses it
 	// only if the case is too large for the method of axis.go, because the measurements of how well variations test a
 	// program were made with that order preserved. For a user's case, see fewValues.
-	if len(points) > maxPoints || v.isUsers && len(valuesOf(numbers)) > fewValues {
+	if len(points) > maxPoints || v.isUserCase && len(valuesOf(numbers)) > fewValues {
 		positions := sync.OnceValue(func() *positions { return newPositions(numbers, limit) })
 		methods = append(methods, func() *cases.Trace { return v.shifted(trace, quantity, positions().walk(v.Rand)) })
 	}

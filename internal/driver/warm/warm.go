@@ -38,8 +38,8 @@ type Session struct {
 	secret      bool  // whether the latest input was secret; the current servers run only inputs of that kind
 	secretEnded bool  // EndSecretRuns was called, so secret inputs run in fresh processes
 	failed      bool  // a server has failed, so all further inputs run in fresh processes
-	// served has an entry for each input that was run or excluded. The value is true if the input had a warm run.
-	served map[string]bool
+	// ranWarm has an entry for each input that was run or excluded. The value is true if the input had a warm run.
+	ranWarm map[string]bool
 }
 
 // NewSession returns a session whose servers will run in hosts, or nil if the program cannot be
@@ -53,7 +53,7 @@ func NewSession(ctx context.Context, hosts Hosts, launch driver.Launch, spec run
 		debuglog.Fallback(ctx, "warm runs", "they need `python FILE`, `node FILE` or `java -cp FOLDER CLASS`, on Linux or macOS")
 		return nil
 	}
-	session := &Session{spec: spec, limits: limits, served: map[string]bool{}}
+	session := &Session{spec: spec, limits: limits, ranWarm: map[string]bool{}}
 	session.newPool = func(secret bool) *pool {
 		return newPool(ctx, hosts, func(host runner.Runner) (*server, error) {
 			defer debuglog.Phase(ctx, "start warm driver")()
@@ -91,14 +91,14 @@ func (s *Session) Wrap(fresh []runner.Runner) []runner.Runner {
 	return wrapped
 }
 
-// Served reports whether the program was run on the input in a server, rather than only in fresh processes.
-func (s *Session) Served(input []byte) bool {
+// RanWarm reports whether the program was run on the input in a server, rather than only in fresh processes.
+func (s *Session) RanWarm(input []byte) bool {
 	if s == nil {
 		return false
 	}
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
-	return s.served[string(input)]
+	return s.ranWarm[string(input)]
 }
 
 // Exclude makes every run of the given input use a fresh process instead of a server. Call it before the input is run.
@@ -108,7 +108,7 @@ func (s *Session) Exclude(input []byte) {
 	}
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
-	s.served[string(input)] = false
+	s.ranWarm[string(input)] = false
 }
 
 // EndSecretRuns stops the servers if they have run secret inputs, such as hidden cases. Later runs of secret inputs use
@@ -152,7 +152,7 @@ func (s *Session) try(ctx context.Context, input []byte, secret bool, limits run
 	}
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
-	s.served[string(input)] = true
+	s.ranWarm[string(input)] = true
 	return outcome, true
 }
 
@@ -168,9 +168,9 @@ func (s *Session) serversFor(input []byte, secret bool) *pool {
 		s.Close()
 		s.secret = secret
 	}
-	wasWarm, seen := s.served[string(input)]
-	s.served[string(input)] = wasWarm
-	if seen || len(s.served) == 1 || s.failed || secret && s.secretEnded {
+	wasWarm, seen := s.ranWarm[string(input)]
+	s.ranWarm[string(input)] = wasWarm
+	if seen || len(s.ranWarm) == 1 || s.failed || secret && s.secretEnded {
 		return nil
 	}
 	if s.servers == nil {

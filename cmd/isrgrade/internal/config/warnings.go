@@ -52,7 +52,7 @@ func PartlyVariedNotes(track *cases.Track, originals, variations []cases.Case) [
 	note := func(quantity limits.Quantity, plural string) {
 		var names []string
 		for i, c := range originals {
-			if !unchanged[c.Name] && vary.Kept(track, c.Trace, variations[i].Trace, quantity) {
+			if !unchanged[c.Name] && vary.QuantityUnchanged(track, c.Trace, variations[i].Trace, quantity) {
 				names = append(names, c.Name)
 			}
 		}
