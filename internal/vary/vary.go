@@ -40,10 +40,10 @@ const (
 	// handles, because its work grows faster than the square of that number. A trace with more is varied by the method
 	// of positions.go.
 	maxPoints = 1000
-	// fewValues decides what happens to a user's case whose times or offsets the method of axis.go cannot vary. With
-	// more than fewValues different values, the method of positions.go is tried. Otherwise the values stay unchanged.
-	// That method may change which of two timeouts or record counts is larger, and the author of a small case may have
-	// chosen them on purpose.
+	// fewValues decides what happens to a user's case whose times or offsets the method of axis.go cannot vary. If the
+	// case has more than fewValues different values, the method of positions.go is tried, which may change which of two
+	// timeouts or record counts is larger. A smaller case keeps its values, because its author may have chosen them on
+	// purpose.
 	fewValues = 32
 )
 
