@@ -61,7 +61,11 @@ func (p process) lines(trace *cases.Trace) ([]string, bool) {
 // output is like lines, but returns words.
 func (p process) output(trace *cases.Trace) ([]string, bool) {
 	lines, ok := p.lines(trace)
-	return sortISRs(strings.Fields(strings.Join(lines, " ")), trace.Config.Brokers), ok
+	order := trace.Config.Brokers
+	if len(trace.Config.Lives) > 0 { // the track with broker epochs prints ids in ascending order
+		order = slices.Sorted(slices.Values(order))
+	}
+	return sortISRs(strings.Fields(strings.Join(lines, " ")), order), ok
 }
 
 // sortISRs sorts the ids in each word "ISR=..." into the order of brokers. The handout accepts any order.

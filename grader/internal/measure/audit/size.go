@@ -43,7 +43,7 @@ func beyondSize(track, id string) func(*cases.Trace) bool {
 		}
 		numbers := limits.Numbers(track, trace, quantityOfID[kind])
 		return slices.ContainsFunc(numbers, func(n limits.Number) bool {
-			if isSum && n.Quantity == limits.Time { // the header begins with LAG_MAX
+			if isSum && n.Quantity == limits.Time { // the first time is the duration in the header
 				n.Base = numbers[0].Value
 			}
 			return uint64(n.Value)+uint64(n.Base) > limit
