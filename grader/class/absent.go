@@ -12,22 +12,23 @@ import (
 	"isrgrade/grader/submission"
 )
 
-// This file handles students without a submission: those who never had one ("absent"), and those whose
-// submission has left the class's folder ("gone"). An [Override], the instructor's manual correction of a
-// grade, or a command may still name them.
+// This file handles students without a submission: those who never had one ("absent"), and those whose submission has left the
+// class's folder ("gone"). The instructor can still give them points, with an [Override] in the configuration file or with
+// "isrgrade decide".
 
 // isAbsent reports whether the entry is a placeholder for a student who has no submission, but gets points
 // from an override.
 func (e Entry) isAbsent() bool { return e.Program == "" && len(e.Files) == 0 }
 
-// present returns the submissions, and the students of the roster who have none.
+// present returns the students who belong to the class in this run: one for each submission, and then the students on the
+// roster who have no submission.
 func (p Plan) present() []students.Student {
 	submissions := slices.DeleteFunc(slices.Clone(p.Entries), Entry.isAbsent)
 	return toStored(append(submissions, p.Students.missingEntries(p.Roster)...))
 }
 
-// entriesWithAbsent returns the plan's entries, and one for each student without a submission whose points an
-// override or one of the commands sets.
+// entriesWithAbsent returns the plan's entries, and a placeholder entry for each student who has no submission but whose
+// points the instructor has set. The points come from an override, or from one of the given "isrgrade decide" commands.
 func (p Plan) entriesWithAbsent(commands map[string]decision.Command) []Entry {
 	entries := slices.Clip(p.Entries)
 	add := func(entry Entry, points *result.Points) {
@@ -39,7 +40,9 @@ func (p Plan) entriesWithAbsent(commands map[string]decision.Command) []Entry {
 		add(entry, p.Overrides[entry.ID].Points)
 	}
 	for _, c := range commands {
-		if p.Shard.Count <= 1 { // all shards must have the same entries
+		// A shard ignores the commands here, because the other shards may not have them, and all shards of a class must have
+		// the same entries.
+		if p.Shard.Count <= 1 {
 			add(entryOf(c.Student), c.Override.Points)
 		}
 	}
@@ -49,8 +52,9 @@ func (p Plan) entriesWithAbsent(commands map[string]decision.Command) []Entry {
 	return entries
 }
 
-// withDecidedRows is for a session that cannot grade. It gives a row to exactly those students without a submission
-// whose points are set, and returns m with these rows.
+// withDecidedRows updates the placeholder entries in a session that runs no programs, such as that of [Decide] or [Merge]. A
+// student without a submission has such an entry, and thus a row in the reports, exactly while the instructor has set points
+// for that student. withDecidedRows records a result for each new placeholder, and returns m with the updated entries.
 func (s *session) withDecidedRows(m manifest.Run) (manifest.Run, error) {
 	s.plan.Entries = slices.DeleteFunc(slices.Clone(s.plan.Entries), func(e Entry) bool { return e.isAbsent() && m.Overrides[e.ID].Points == nil })
 	s.plan.Entries = s.plan.entriesWithAbsent(s.facts.Commands)
@@ -79,7 +83,8 @@ func nothingHandedIn() *archive.RefusedError {
 	return &archive.RefusedError{What: "nothing was handed in", Remedy: "tell your instructor if that is wrong"}
 }
 
-// absentResult returns what a run records for a student without a submission, given any other of its results.
+// absentResult returns the result that a run records for a student without a submission: a compile error with no points. It
+// copies the track, the stages and the cases from other, which may be any result of the same run.
 func absentResult(other result.Result) result.Result {
 	build := submission.RefusedBuild(nothingHandedIn().What, nothingHandedIn().Remedy)
 	r := result.Result{

@@ -19,13 +19,14 @@ type (
 	BusyError = folder.BusyError
 	// CaseSet holds cases that were loaded or generated together.
 	CaseSet = folder.CaseSet
-	// NewerError reports that an output folder was written by a newer release, which may have stored what this one would lose.
+	// NewerError reports that an output folder was written by a newer release. This release refuses to open the folder,
+	// because it might erase data that it does not know.
 	NewerError = folder.NewerError
 	// OutputError reports that an output folder cannot be made or written to.
 	OutputError = folder.OutputError
 	// ConfigFile identifies a configuration file as a run read it.
 	ConfigFile = manifest.ConfigFile
-	// OtherClassError reports that an output folder holds the gradebook of another class, which would be lost.
+	// OtherClassError reports that an output folder holds the gradebook of another class, which this run would overwrite.
 	OtherClassError = manifest.OtherClassError
 	// OtherTrackError reports that an output folder holds the results of another exercise.
 	OtherTrackError = manifest.OtherTrackError
@@ -33,7 +34,8 @@ type (
 	ShardError = manifest.ShardError
 	// Shard is one of Count parts into which a class is split, so that several machines can grade it.
 	Shard = manifest.Shard
-	// Stated describes the settings of a run, so that the reports can list those that it dropped by accident.
+	// Stated lists the value of each setting of a run, and which settings the user gave explicitly. The reports use it to warn
+	// of settings that changed only because the user forgot a flag.
 	Stated = manifest.Stated
 	// MergeError reports why output folders cannot be merged.
 	MergeError = merge.MergeError
@@ -54,7 +56,7 @@ type (
 	UnknownIDError = students.UnknownIDError
 )
 
-// The reports in an output folder.
+// These are the names of the report files in an output folder, and of the subfolder with the students' pages.
 const (
 	JSONFile     = pages.JSONFile
 	CSVFile      = pages.CSVFile
@@ -64,7 +66,7 @@ const (
 	FeedbackFile = pages.FeedbackFile
 )
 
-// The platforms that take feedback.
+// These are the learning platforms for which a run can write FeedbackFile, a zip archive of feedback to upload.
 const (
 	Moodle = pages.Moodle
 	Canvas = pages.Canvas

@@ -18,16 +18,19 @@ import (
 // A batch is the state of one call of [Run].
 type batch struct {
 	session *session
-	update  *update // of the same session
-	// firstRunner is opened early to learn the level of confinement. The first worker takes it over.
+	update  *update // records this run's results in session
+	// firstRunner is opened before grading starts, because the key of the run's settings includes the sandbox's level of
+	// confinement. The first worker then takes the runner over.
 	firstRunner   runner.Runner
 	graded        int // the number of submissions that this run graded
 	cleanupErrors []error
-	rollbacks     map[string]manifest.Rollback // by id
+	rollbacks     map[string]manifest.Rollback // the submissions that went back to older files, by id
 
-	keptCount        int            // the number of results of another build of isrgrade, which are not regraded
-	keptSettingsDiff []journal.Part // how their settings differ from this run's
-	reweighted       []job          // kept results that get this run's weights
+	// keptCount is the number of "kept" results: those that another build of isrgrade produced, and that this run does not
+	// regrade (see kept.go). The fields below describe the same results.
+	keptCount        int
+	keptSettingsDiff []journal.Part // the settings in which kept results differ from this run
+	reweighted       []job          // the kept results to rescore with this run's case weights
 	otherStagesID    string         // the id of a kept result whose stages are not this run's
 }
 
@@ -53,26 +56,28 @@ func runBatch(ctx context.Context, plan Plan, w *folder.Writer) (Report, error) 
 	return done, err
 }
 
-// selectedIDs returns the ids of the submissions that Plan.Only names. It takes the names that [Decide] takes.
+// selectedIDs resolves the names in Plan.Only to the ids of submissions. A student can be named in the same ways as for
+// [Decide], for example by id, name or email address.
 func (p Plan) selectedIDs() ([]string, error) {
 	if len(p.Only) == 0 {
 		return nil, nil
 	}
-	facts, _ := folder.Folder(p.Out).Decisions() // the run reports an error
+	facts, _ := folder.Folder(p.Out).Decisions() // if this fails, the run reports the error when it opens the folder
 	run := manifest.Run{Entries: toStored(p.Entries), Roster: p.Roster}
 	return students.SplitNames(p.Only, func(name string) (string, error) {
 		found, err := findStudents([]string{name}, run, facts, p)
 		if err != nil {
 			return "", err
 		}
-		if students.Index(run.Entries, found[0].ID) < 0 { // there is nothing to grade
+		if students.Index(run.Entries, found[0].ID) < 0 { // the student is known, but has no submission to grade
 			return "", &UnknownIDError{ID: name, Known: ids(p.Entries)}
 		}
 		return found[0].ID, nil
 	})
 }
 
-// begin applies the stored commands, opens the first runner, and computes and checks the key of this run's settings.
+// begin prepares the run. It applies the decisions that "isrgrade decide" has stored, opens the first runner, and computes the
+// key (the digests) of this run's settings. It refuses a run with Plan.Only that would drop the results of other submissions.
 func (b *batch) begin(ctx context.Context) error {
 	s := b.session
 	if err := b.update.adoptCommands(); err != nil {
@@ -102,7 +107,8 @@ func (b *batch) store() error {
 	if err := s.writer.Set(folder.Unfinished); err != nil {
 		return err
 	}
-	if err := s.journal.AddChecksums(); err != nil { // the first release wrote none
+	// The journal lines that the first release wrote have no checksums.
+	if err := s.journal.AddChecksums(); err != nil {
 		return err
 	}
 	if err := s.writer.WriteCases(s.plan.Cases); err != nil {
@@ -111,7 +117,9 @@ func (b *batch) store() error {
 	if err := s.writer.WriteRoster(s.plan.Students.stored()); err != nil {
 		return err
 	}
-	if err := s.writer.WriteDecisions(s.facts); err != nil { // they may have been computed from the manifest that is now replaced
+	// Older releases did not store s.facts, so readFacts may have computed them from the old manifest. Store them before that
+	// manifest is replaced.
+	if err := s.writer.WriteDecisions(s.facts); err != nil {
 		return err
 	}
 	return s.writer.WriteManifest(b.manifest())
@@ -122,7 +130,9 @@ func (b *batch) manifest() manifest.Run {
 	s := b.session
 	show, pageShow := b.showSettings()
 	named := s.plan.Stated.Named
-	if s.plan.SettingsKept { // a merge must see that an earlier run named them
+	// This run reuses the stored settings, so those that the user gave explicitly in an earlier run still count as explicit.
+	// Otherwise a later merge would report them as changed by accident.
+	if s.plan.SettingsKept {
 		named = lists.AppendNew(slices.Clone(s.previous.Named), named...)
 	}
 	return manifest.Run{
@@ -221,7 +231,8 @@ func (b *batch) reuse(j job, stored journal.Position) error {
 	return b.update.record(j.entries[0], j.key, result)
 }
 
-// choosePrograms sets [Entry.Choice] as the commands say. A program that is gone must not stop the class.
+// choosePrograms sets [Entry.Choice] for each submission whose program the instructor has chosen with "isrgrade decide". It
+// ignores the choice of a program that is no longer in the submission, so that the class is still graded.
 func (b *batch) choosePrograms() {
 	s := b.session
 	s.plan.Entries = slices.Clone(s.plan.Entries)

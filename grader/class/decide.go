@@ -18,11 +18,12 @@ import (
 
 // A Request is a decision about some students of an output folder.
 type Request struct {
-	IDs []string // anything that [Plan.Only] takes, or students without a submission
-	// Override has the parts to set. The others keep their values, except that Points and Deduct replace each other.
+	IDs []string // the students, named as in [Plan.Only]; they need not have a submission
+	// Override holds the parts of the decision to set: points or a deduction, a program, a note. A part that it leaves empty
+	// keeps its earlier value, except that Points and Deduct replace each other.
 	Override  Override
-	Undo      bool // remove the decision instead
-	ClearNote bool // remove the note
+	Undo      bool // remove the students' decisions, instead of setting Override
+	ClearNote bool // remove the note of each student's decision
 	Bonus     bool // allow points above the maximum
 }
 
@@ -33,15 +34,16 @@ func (r Request) onlyChangesNote() bool {
 // Decided describes what a request has done for one student.
 type Decided struct {
 	Student       result.Person
-	Before, After *result.Points // the final scores; nil for none
+	Before, After *result.Points // the final score before and after the request; nil for no score
 	Was, Does     string         // the earlier and the new decision in words; "" for none
 	Replaced      string         // "points" or "deduction", if the request has replaced one by the other
 	IsGroup       bool
-	Pending       bool   // the next run grades another program
+	Pending       bool   // the decision chooses a program that only the next run will grade
 	KeepsOldFiles bool   // the student has handed in again, and the request has accepted the score of the old files
 	KeptNote      string // the earlier note that the student still sees, if the score has changed
-	Scaled        string // gives After on the scale of the grade sheets, if they have another maximum
-	// StaleSheets is as in [Summary]. It is set for the last student of a request only.
+	Scaled        string // a text that converts After to the grade sheet's maximum; "" if that is the same
+	// StaleSheets is the warning that some grades still need to be uploaded to the learning platform, or "". It concerns the
+	// whole class, so it is set only for the last student of a request.
 	StaleSheets string
 }
 
@@ -80,7 +82,8 @@ func Decide(out string, request Request, tracks report.Tracks) ([]Decided, error
 	return decided, err
 }
 
-// findStudents returns the students of the run m that the names mean, each once. The plan is that of the run.
+// findStudents resolves names, such as ids or email addresses, to the students of a run, and omits duplicates. Both m and plan
+// describe that run, and facts holds its stored decisions.
 func findStudents(names []string, m manifest.Run, facts decision.Store, plan Plan) ([]students.Student, error) {
 	known := m.Known(facts, toStored(plan.Students.missingEntries(m.Roster)))
 	var found []students.Student
@@ -139,7 +142,9 @@ func (s *session) checkRequest(request Request, student students.Student, m mani
 	return err
 }
 
-// checkProgram checks that a submission has the program. If the submissions have moved, the next run checks it.
+// checkProgram checks that the student's submission contains the program that the instructor has chosen. The argument in is
+// the folder or archive with the class's submissions. If the submission is no longer there, the choice is accepted, and the
+// next run checks it.
 func checkProgram(in string, student students.Student, program string) error {
 	var found Class
 	if info, err := os.Stat(in); err == nil && info.IsDir() {
@@ -162,8 +167,10 @@ func checkProgram(in string, student students.Student, program string) error {
 	return nil
 }
 
-// addCommands adds the request to the log, and returns m with the rows that it gives to students without a submission.
-// A command is about the facts that the reports show once it applies, so it is first added without any, on a copy.
+// addCommands adds a record of the request to the decision log for each student in found. It returns what changed, and m with
+// a placeholder entry for each student who now has points but no submission. Each record includes the facts (files, score,
+// warnings) that the reports show of the student once the decision applies. To find those facts, addCommands first applies the
+// request to a copy of the log.
 func (s *session) addCommands(request Request, found []students.Student, m manifest.Run) ([]Decided, manifest.Run, error) {
 	before := s.facts
 	s.facts = before.Clone()
@@ -199,7 +206,8 @@ func (s *session) addCommands(request Request, found []students.Student, m manif
 
 func (s *session) recordOf(request Request, student students.Student, m manifest.Run, facts report.Facts) decision.Record {
 	record := decision.Record{Kind: decision.Undone, Student: student.Identity(), Facts: facts, Stamp: s.stamp, AcceptedOverride: m.Overrides[student.ID]}
-	if request.onlyChangesNote() { // that settles no entry
+	// Changing only the note must not remove anything from the list "Needs your attention", so the new facts are not recorded.
+	if request.onlyChangesNote() {
 		return s.facts.Commands[student.ID].WithNote(request.Override.Note, s.stamp)
 	}
 	if !request.Undo {

@@ -30,7 +30,8 @@ func (b Gradebook) RecordSheet(statuses map[string]report.Status) error {
 	return b.RecordFill(report.SheetGaps{Statuses: statuses}, nil)
 }
 
-// RecordFill stores in the output folder the statuses and the entries of a grade sheet, and its students.
+// RecordFill stores in the output folder what a grade sheet has shown: the status of each submission, the warnings for the
+// instructor, and the sheet's students, who are given in named.
 //
 // Deprecated: Use [Gradebook.RememberPreview], which also brings the reports up to date.
 func (b Gradebook) RecordFill(sheet report.SheetGaps, named []result.Result) error {
@@ -55,7 +56,8 @@ func (b Gradebook) rowsWithScores(named []result.Result) (rows uploaded.Rows) {
 	return rows
 }
 
-// LastFill returns what the grade sheets have shown, as far as no run has changed it.
+// LastFill returns the statuses of submissions, and the warnings for the instructor, that the output folder still remembers
+// from earlier grade sheets.
 //
 // Deprecated: [Gradebook.Index] includes it.
 func (b Gradebook) LastFill() report.SheetGaps {

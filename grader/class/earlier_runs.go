@@ -9,14 +9,17 @@ import (
 	"isrgrade/grader/result"
 )
 
-// warnOfNewPrograms adds a doubt if the graded program is that of an earlier run, and another has arrived since. The student
-// may have meant to replace it, as when a second download is unpacked over the first.
+// warnOfNewPrograms adds a doubt (a warning for the instructor) to r if an earlier run already graded the same program, and
+// the submission has since gained another program that was not chosen. The student may have meant the new program to replace
+// the old one, as when a second download is unpacked over the first.
 func (s *session) warnOfNewPrograms(entry Entry, r *result.Result) error {
 	if r.Chosen == "" || r.SourceSHA256 == "" {
 		return nil
 	}
 	content, first := s.journal.ByID[entry.ID].Key.Content, ""
-	for _, at := range slices.Backward(s.journal.History(entry.ID)) { // finds the first files that had this program
+	// Go back through the student's results while they are for the same program. first ends up as the digest of the earliest
+	// such version of the submission.
+	for _, at := range slices.Backward(s.journal.History(entry.ID)) {
 		if at.Key.Content == content || at.IsJudgeError {
 			continue
 		}
@@ -44,8 +47,8 @@ func (s *session) warnOfNewPrograms(entry Entry, r *result.Result) error {
 	return nil
 }
 
-// warnOfLostProgram adds a doubt if a submission has no program, but had one in an earlier run. Canvas's download has only the last
-// attempt, which may be just a report.
+// warnOfLostProgram adds a doubt (a warning for the instructor) to r if a submission has no program, but earned points in an
+// earlier run. Canvas's download has only the student's last attempt, which may be just a written report.
 func (s *session) warnOfLostProgram(entry Entry, r *result.Result) error {
 	if r.Verdict != result.CompileFailed || r.Language != "" || entry.isAbsent() {
 		return nil

@@ -24,8 +24,10 @@ type Entry struct {
 	// Choice names the program that the instructor wants graded; "" lets isrgrade choose.
 	Choice string
 
-	sharedID     string // the student's id, if ID also has a section's name because the student is in several
-	whyNoProgram string // why there is nothing to grade; "" if the student only typed text
+	// sharedID is set if the student has different submissions in several sections of the class. ID then starts with the
+	// section's name, as in "tue/501", and sharedID is the plain id, "501".
+	sharedID     string
+	whyNoProgram string // for an entry of Class.Typed, why there is nothing to grade; "" if the student only typed text
 
 	// storedFileName is the saved result of singleFileName. It is used by [Merge], which has no access
 	// to the submitted files, so that Files is nil.
@@ -35,7 +37,8 @@ type Entry struct {
 // PlatformSaysLate is the value of Entry.Late for a submission that the platform marks as late.
 const PlatformSaysLate = "late"
 
-// memberIDs returns the id of each member, or else the address or name.
+// memberIDs returns the id of each member of the group. For a member without an id, it uses the email address or else the
+// name.
 func (e Entry) memberIDs() []string {
 	var ids []string
 	for _, member := range e.Members {

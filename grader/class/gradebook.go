@@ -37,7 +37,7 @@ type Gradebook struct {
 	facts decision.Store
 }
 
-// Index returns the class for [report.NeedsAttention].
+// Index returns the summaries of the results and the notices about the class, in the form that [report.NeedsAttention] takes.
 func (b Gradebook) Index() report.Index {
 	index := report.Index{Roster: cmp.Or(b.run.Index(b.facts, nil).Roster, b.Roster), OtherCases: b.OtherCases, Notices: b.Notices}
 	for _, result := range b.Results {
@@ -49,7 +49,8 @@ func (b Gradebook) Index() report.Index {
 // Folder returns the output folder, or "" if the results file was copied elsewhere.
 func (b Gradebook) Folder() string { return b.out }
 
-// RecheckConfig lists the configuration file if recheck finds that it has changed since the last run.
+// RecheckConfig calls recheck to find out whether the configuration file has changed since the last run. If it has, the file
+// is added to the settings that b.Notices asks the instructor to check.
 func (b *Gradebook) RecheckConfig(recheck func(ConfigFile) ConfigFile) {
 	b.run.Config = recheck(b.run.Config)
 	b.Notices.Settings = b.run.SettingsToCheck()
@@ -64,8 +65,8 @@ func (b Gradebook) Decisions() []result.Person {
 	return all
 }
 
-// History returns the student whom a name means, and a line for each decision about that student, the earliest first. The
-// error is an *UnknownIDError.
+// History looks up a student by id, name or email address. It returns the student, and a line of text for each decision about
+// that student, the earliest first. Any error is an *UnknownIDError.
 func (b Gradebook) History(name string) (result.Person, []string, error) {
 	found, err := b.find(name)
 	if err != nil {
@@ -76,7 +77,7 @@ func (b Gradebook) History(name string) (result.Person, []string, error) {
 	return student, b.facts.DescribeHistory(student.ID), nil
 }
 
-// find returns the student whom a name means, as [Decide] does.
+// find looks up a student by id, name or email address, in the same way as [Decide].
 func (b Gradebook) find(name string) (students.Student, error) {
 	plan := Plan{Entries: fromStored(b.run.Entries), Roster: b.run.Roster, Students: Recall(b.out).storedRoster()}
 	found, err := findStudents([]string{name}, b.run, b.facts, plan)
@@ -86,8 +87,8 @@ func (b Gradebook) find(name string) (students.Student, error) {
 	return found[0], nil
 }
 
-// HandedInNoProgram returns the students who handed in no program, such as those who only typed
-// text. Roster.Missing lists them with a note, and those who handed in nothing at all without one.
+// HandedInNoProgram returns the students who handed in something, but no program, such as those who only typed text. They are
+// the students in Roster.Missing who have a note; those without a note handed in nothing at all.
 func (b Gradebook) HandedInNoProgram() []result.Person {
 	if b.Roster == nil {
 		return nil
@@ -108,7 +109,7 @@ func ReadGradebook(path string) (Gradebook, error) {
 	} else if errors.As(err, new(*BusyError)) && !out.Has(folder.Unfinished) {
 		return Gradebook{}, err
 	}
-	run, manifestErr := out.Manifest() // it is missing if the results file was copied elsewhere
+	run, manifestErr := out.Manifest() // the manifest is missing if the results file was copied elsewhere
 	book, err := readReports(path, run)
 	notWrittenYet := manifestErr == nil && errors.Is(err, fs.ErrNotExist) && filepath.Base(path) == JSONFile
 	switch {
@@ -128,7 +129,8 @@ func ReadGradebook(path string) (Gradebook, error) {
 	return book, err
 }
 
-// readReports reads a file of results, and adds the submissions of its run that have none.
+// readReports reads the results file (JSONFile) at path. From the description of the run that wrote the file, it adds the
+// submissions that have no result, and those that have left the class's folder.
 func readReports(path string, run manifest.Run) (Gradebook, error) {
 	file, err := os.Open(path)
 	if err != nil {
@@ -154,7 +156,9 @@ func readReports(path string, run manifest.Run) (Gradebook, error) {
 	return book, nil
 }
 
-// storedFacts returns the facts of a folder's last run, which m describes.
+// storedFacts returns the instructor's decisions in the output folder out, and what the reports of its last run showed of each
+// student. m describes that run. storedFacts opens the journal only for a folder that has overrides and was written by an old
+// release; see readFacts.
 func storedFacts(out string, m manifest.Run) (decision.Store, error) {
 	facts, err := folder.Folder(out).Decisions()
 	if err != nil || facts.Shown != nil || len(m.Overrides) == 0 {

@@ -13,7 +13,8 @@ import (
 
 // This file connects the results of a class to the grade sheets of a learning platform.
 
-// SheetOptions returns the options with what the class knows about the students of a sheet.
+// SheetOptions completes the options for filling or verifying a grade sheet with what the output folder knows: which students
+// have no result, what earlier sheets have shown, and how to look up a student by name.
 func (b Gradebook) SheetOptions(options gradebook.Options) gradebook.Options {
 	options.Ungraded, options.NoProgram, options.Gone, options.AbsentID = b.Ungraded, b.HandedInNoProgram(), b.Gone, b.AbsentIDs()
 	options.Resubmission = resubmissionFunc(b.facts.Rows, b.Notices.Decisions)
@@ -25,19 +26,22 @@ func (b Gradebook) SheetOptions(options gradebook.Options) gradebook.Options {
 	return options
 }
 
-// RememberPreview stores in the output folder what a sheet says about the students, but not its grades, since nobody will
-// upload them. Like the two methods below, it brings the reports up to date, and b even if it fails.
+// RememberPreview is for a sheet that was filled only as a preview. It stores in the output folder what the sheet says about
+// the students, but not the filled grades, since nobody will upload them. Like [Gradebook.RememberFilled] and
+// [Gradebook.RememberVerified], it also rewrites the reports, and it updates b even if writing to the folder fails.
 func (b *Gradebook) RememberPreview(filling gradebook.Filling, tracks report.Tracks) error {
 	return b.remember(previewedSheet(filling), tracks)
 }
 
-// RememberFilled stores in the output folder that a download was filled and written to a file. From then on, the class lists
-// everyone whose final score is not the grade in that file.
+// RememberFilled stores in the output folder that a grade sheet was filled and written to a file. The argument download is the
+// sheet's content before filling. From then on, the reports list every student whose final score differs from the grade in
+// that file.
 func (b *Gradebook) RememberFilled(download []byte, filling gradebook.Filling, tracks report.Tracks) error {
 	return b.remember(filledSheet(download, filling), tracks)
 }
 
-// RememberVerified stores in the output folder the grades that a download from the platform has.
+// RememberVerified stores in the output folder which grades the platform has, as shown by a grade sheet that was downloaded
+// and checked with [gradebook.Sheet.Verify].
 func (b *Gradebook) RememberVerified(verified gradebook.Filling, tracks report.Tracks) error {
 	return b.remember(verifiedSheet(verified), tracks)
 }
@@ -50,13 +54,14 @@ func (b *Gradebook) remember(sheet decision.Sheet, tracks report.Tracks) error {
 		return nil
 	}
 	_, err := edit(b.out, tracks, func(s *session, m manifest.Run) (manifest.Run, error) {
-		s.facts.Sheets = s.facts.With(sheet, scores) // another command may have changed them since b was read
+		// Apply the sheet to the stored state again, because another command may have changed that state since b was read.
+		s.facts.Sheets = s.facts.With(sheet, scores)
 		return m, nil
 	})
 	return err
 }
 
-// HasFilled reports whether a download with this content was filled and written before.
+// HasFilled reports whether a downloaded grade sheet with exactly this content was filled and written to a file before.
 func (b Gradebook) HasFilled(download []byte) bool {
 	return slices.Contains(b.facts.Downloads, sheetDigest(download))
 }
@@ -67,7 +72,8 @@ func (b Gradebook) HasWritten(file string) bool {
 	return err == nil && slices.Contains(b.facts.Outputs, sheetDigest(text))
 }
 
-// IsFilledFile reports whether a verified sheet is a file that was filled from this output folder, and no download.
+// IsFilledFile reports whether the file that was verified is one that "grades fill" wrote from this output folder, rather than
+// a new download from the platform. Such a file does not show which grades the platform has.
 func (b Gradebook) IsFilledFile(file string, verified gradebook.Filling) bool {
 	return isFilledOutput(b.facts.Sheets, file, verified.Text, verified.HasExportedNumbers)
 }

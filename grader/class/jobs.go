@@ -17,7 +17,7 @@ import (
 
 // job is one program to grade, with all submissions that are identical to it.
 type job struct {
-	key     journal.Key // digests of everything that the result depends on; Content is that of the files
+	key     journal.Key // digests of everything that the result depends on; Content is the digest of the submitted files
 	entries []Entry
 	// At most one of these errors is set: refused if the submission is unsafe to read, or readErr if
 	// reading it failed.
@@ -64,16 +64,18 @@ func (b *batch) planJobs(ctx context.Context) (toGrade, reused []job, err error)
 	return toGrade, reused, b.checkKeptStages()
 }
 
-// downloadTime returns when the newest file of a submission was written. An old download that is graded late then still
-// counts as old in a merge.
+// downloadTime estimates when a submission was downloaded: it returns the modification time of the submission's newest file,
+// or of the archive that holds the class. [Merge] compares these times to find a student's newest submission. The time of the
+// run would not do, because an old download may be graded after a newer one.
 func (b *batch) downloadTime(entry Entry) time.Time {
 	s := b.session
-	if info, err := os.Stat(s.plan.Folder); err == nil && !info.IsDir() { // the files were just unpacked from it
+	if info, err := os.Stat(s.plan.Folder); err == nil && !info.IsDir() { // the class is an archive, and its files were only just unpacked
 		return info.ModTime().UTC()
 	}
 	var newest time.Time
 	for _, file := range entry.Files {
-		_ = filepath.WalkDir(file.Path, func(_ string, found fs.DirEntry, err error) error { // grading reports the errors
+		// Errors are ignored here, because they are reported when the submission is graded.
+		_ = filepath.WalkDir(file.Path, func(_ string, found fs.DirEntry, err error) error {
 			if err != nil || found.IsDir() {
 				return nil
 			}

@@ -46,7 +46,8 @@ func (b *batch) keepOldResult(j *job) (bool, error) {
 	if err != nil || key.Content != j.key.Content && !j.entries[0].matchesOldDigest(key.Content, result) {
 		return false, err
 	}
-	// Releases never change case weights, so a difference in the weights alone comes from the user.
+	// Releases never change case weights, so if the cases are the same and only their weights differ, the user has changed the
+	// weights. That change applies to kept results too.
 	if key.Suite == s.key.Suite && key.Weights != s.key.Weights && b.isSelected(id) {
 		key.Weights = s.key.Weights
 		b.reweighted = append(b.reweighted, job{key: key, entries: j.entries}) // to be rescored without running
@@ -78,7 +79,8 @@ func (u *update) diffKeys(a, b journal.Key) []journal.Part {
 	return u.session.upgradeKey(a).Diff(u.session.upgradeKey(b))
 }
 
-// caseWarnings returns the problems with the cases. One is that kept results may include a case that is now skipped.
+// caseWarnings returns the warnings about the cases, for the instructor. These are Plan.Warnings, and one more if results kept
+// from another build of isrgrade may include cases that this release skips (Plan.Skipped).
 func (b *batch) caseWarnings() []string {
 	s := b.session
 	if s.plan.Skipped == "" || !slices.Contains(b.keptSettingsDiff, journal.Suite) {

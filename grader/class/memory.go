@@ -110,7 +110,7 @@ func (m *Memory) RestoreNames(entries []Entry) *result.RosterGaps {
 	for _, stored := range m.previous.Entries {
 		if entry := byID[stored.ID]; entry != nil {
 			entry.Aliases = append(entry.Aliases, entry.Name)
-			entry.Name, entry.Keys, entry.Members = stored.Name, stored.Keys, stored.Members // Keys are the roster's ids
+			entry.Name, entry.Keys, entry.Members = stored.Name, stored.Keys, stored.Members // Keys are the student's ids in the roster
 			if entry.Program == stored.Program {                                             // the same upload as in the last run
 				entry.Late = cmp.Or(entry.Late, stored.Late)
 			}
@@ -140,8 +140,8 @@ func (m *Memory) Show() result.Show { return m.previous.Show }
 // Site returns the web site that the last run's pages linked to.
 func (m *Memory) Site() string { return m.previous.Site }
 
-// Feedback returns the platform for which the last run wrote FeedbackFile. It returns "" if there is none, or if the names of
-// the given submissions lack that platform's ids.
+// Feedback returns the platform for which the last run wrote FeedbackFile. It returns "" if that run wrote none, or if the
+// file cannot be written for the given submissions, because their file names lack that platform's ids.
 func (m *Memory) Feedback(entries []Entry) Platform {
 	platform := pages.RememberedFeedback(m.out, m.previous)
 	if pages.CheckFeedback(platform, toStored(entries), "") != nil {

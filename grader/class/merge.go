@@ -17,9 +17,10 @@ import (
 // all shards of a class, or copies of a whole output folder. Shards give the same reports as a single run on the whole
 // class would.
 //
-// Each student keeps the result of the newest submission, and none is removed. The settings and the roster are those of the folder that was
-// graded last, except that show, unless it is "", says how much the reports reveal of hidden cases. The error is a
-// *MergeError if a shard is missing, repeated or unfinished, or if the shards were graded with different settings.
+// Each student keeps the result of the newest submission, and no student is removed. The settings and the roster are those of
+// the folder that was graded last. If show is not "", it replaces that folder's setting for how much the reports reveal of
+// hidden cases. The error is a *MergeError if a shard is missing, repeated or unfinished, or if the shards were graded with
+// different settings.
 func Merge(folders []string, out string, show result.Show, tracks report.Tracks) (done Report, err error) {
 	var sources []*merge.Source
 	for _, path := range folders {
@@ -85,7 +86,9 @@ func (u *update) commitMerge(merged *merge.Merger) (done Report, err error) {
 	if err := errors.Join(s.writer.Set(folder.Deciding), s.writer.Set(folder.Unfinished)); err != nil {
 		return Report{}, err
 	}
-	if s.previous.Values != nil { // the shards' folders may be new, and know nothing of earlier settings
+	// Find the settings that changed by accident by comparing with this folder's last run. The shards may have been graded
+	// into new folders, which know nothing of earlier settings.
+	if s.previous.Values != nil {
 		m.Dropped = manifest.DroppedSettings(s.previous, Stated{Values: m.Values, Named: m.Named})
 	}
 	for _, entry := range s.entries {
@@ -98,7 +101,7 @@ func (u *update) commitMerge(merged *merge.Merger) (done Report, err error) {
 			return Report{}, err
 		}
 	}
-	m.Ungraded = nil // finish finds them anew
+	m.Ungraded = nil // u.finish recomputes this list
 	if m, err = s.withDecidedRows(m); err != nil {
 		return Report{}, err
 	}
@@ -117,11 +120,13 @@ func (u *update) takeResult(entry Entry, from *merge.Source) error {
 	if !found || slices.Contains(from.Run.Ungraded, entry.ID) {
 		return nil
 	}
-	// A result with other settings, or of another program, is stored but does not count until a batch grades it again.
+	// A result is not current if it was graded with other settings than the merged ones, or if the merged override chooses
+	// another program. It is still copied, but the submission counts as ungraded until a batch grades it again.
 	if at.Key.CountsIn(s.key) && (entry.isAbsent() || s.plan.Overrides[entry.ID].Program == from.Run.Overrides[entry.ID].Program) {
 		s.keys[entry.ID] = at.Key
 	}
-	// Either folder may be new, so both are asked what the reports need to warn of a change.
+	// The reports warn when a score has changed with the settings, and need the earlier score for that. Either folder may be
+	// new and lack that score, so look in the output folder first, and then in the source folder.
 	if err := errors.Join(u.renameFiles(entry, at.Key.Content, at.Key.Content), u.recordEarlierScore(entry, at.Key)); err != nil || from.Path == s.plan.Out {
 		return err
 	}

@@ -30,7 +30,7 @@ func (b *batch) checkUnselectedResults() error {
 	s := b.session
 	refusal := &OtherSettingsError{Out: s.plan.Out}
 	for _, entry := range s.entries {
-		at, graded := s.journal.ByID[entry.ID] // summarizes the stored result; s.key has this run's digests
+		at, graded := s.journal.ByID[entry.ID] // at has the digests of the stored result, and s.key those of this run
 		if !graded || at.GraderDigest != s.key.Grader || at.SettingsDigest == s.key.Digest() || b.isSelected(entry.ID) {
 			continue
 		}

@@ -35,7 +35,9 @@ func (u *update) checkOutput() (err error) {
 	u.gone = manifest.MergeGone(entries, s.previous.Gone, gone)
 	var labels []string
 	for _, r := range gone {
-		if s.facts.Commands[r.ID].Override.Points == nil { // otherwise the row stays, and is listed
+		// A student whose points were set with "isrgrade decide" is not reported here. That student keeps a row in the
+		// reports, and appears on the list "Needs your attention".
+		if s.facts.Commands[r.ID].Override.Points == nil {
 			labels = append(labels, r.Person().Label())
 		}
 	}

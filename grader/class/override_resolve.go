@@ -26,18 +26,19 @@ func ResolveOverrides(named []NamedOverride, entries []Entry) (Overrides, error)
 	return new(Memory).ResolveOverrides(named, entries, nil, nil)
 }
 
-// ResolveOverrides is like the function [ResolveOverrides], but an override may also name a student who
-// has no submission: one on the roster (gaps.Missing), or one whom the output folder knows, which m describes.
-// The roster and gaps may be nil.
+// ResolveOverrides is like the function [ResolveOverrides], but an override may also name a student who has no submission: one
+// on the roster (gaps.Missing), or one whom the output folder remembers from earlier runs. The roster and gaps may be nil.
 func (m *Memory) ResolveOverrides(named []NamedOverride, entries []Entry, roster *Roster, gaps *result.RosterGaps) (Overrides, error) {
-	facts, _ := folder.Folder(m.out).Decisions() // Run reports an error
+	facts, _ := folder.Folder(m.out).Decisions() // if this fails, Run reports the error later
 	run := manifest.Run{Entries: toStored(entries), Gone: slices.Concat(m.previous.Entries, m.previous.Gone)}
 	known := run.Known(facts, toStored(roster.missingEntries(students.WithDistinctIDs(gaps, run.Entries))))
 	all, first := Overrides{}, map[string]NamedOverride{}
 	for _, override := range named {
 		student, err := students.Resolve(override.Name, known)
 		id := student.ID
-		if last, found := m.idOfKey(override.Name); err != nil && found { // the file or the student is gone, but the line was right
+		// The name was valid in the last run, but the file or student that it named has since disappeared. Keep the id that it
+		// meant then, instead of reporting an error.
+		if last, found := m.idOfKey(override.Name); err != nil && found {
 			id, err = last, nil
 		}
 		if err != nil {
@@ -55,7 +56,8 @@ func (m *Memory) ResolveOverrides(named []NamedOverride, entries []Entry, roster
 	return all, nil
 }
 
-// idOfKey returns the id that a key of an override meant in the last run.
+// idOfKey returns the id of the student whose override was written under the given name (its key in the configuration file) in
+// the last run.
 func (m *Memory) idOfKey(key string) (string, bool) {
 	for _, id := range decision.IDs(m.previous.Overrides) {
 		if cmp.Or(m.previous.Overrides[id].Key, id) == key {

@@ -18,8 +18,10 @@ import (
 
 // ReportsError reports that a change is stored in an output folder, but that its reports could not be written.
 type ReportsError struct {
-	Out            string
-	stored, remedy string // what is stored, with its verb, and how to get the reports
+	Out string
+	// stored and remedy are parts of the message. stored is its beginning, such as "the results are", and remedy says how to
+	// get the reports written.
+	stored, remedy string
 	Err            error
 }
 
@@ -29,13 +31,14 @@ func (e *ReportsError) Error() string {
 
 func (e *ReportsError) Unwrap() error { return e.Err }
 
-// publish stores m, the description of the run, and derives and writes every report from the state.
+// publish stores m, the description of the run, and writes the reports and the feedback archive from the session's results and
+// decisions. It skips the reports if they are up to date. Finally it marks the output folder as finished.
 func (s *session) publish(m manifest.Run) (Report, error) {
 	if err := s.writer.WriteManifest(m); err != nil {
 		return Report{}, err
 	}
 	record, hadFeedback := s.folder.Reports(), pages.StoredFeedback(s.plan.Out)
-	if s.plan.Feedback == "" { // otherwise it is replaced
+	if s.plan.Feedback == "" { // this run writes no feedback archive, so remove the old one
 		if err := pages.RemoveFeedback(s.plan.Out); err != nil {
 			return Report{}, err
 		}
@@ -58,12 +61,15 @@ func (s *session) publish(m manifest.Run) (Report, error) {
 	return done, s.writer.MarkFinished()
 }
 
-// rewriteReports writes the reports, and then the facts that they show.
+// rewriteReports writes the reports, and then stores what they show of each student, since the instructor's next decision will
+// refer to that. The argument last describes the existing reports, so that unchanged pages can be skipped; the result
+// describes the new ones.
 func (s *session) rewriteReports(m manifest.Run, last pages.Record) (_ pages.Record, err error) {
 	if s.facts, err = s.factsAfter(m, s.entries); err != nil {
 		return pages.Record{}, err
 	}
-	// If the process is killed below, a page may be newer than the record says.
+	// Clear the stored record of the reports first. If the process were killed while writing pages, the old record would no
+	// longer describe them, and the next run could wrongly skip a page.
 	if err := s.writer.WriteReports(pages.Record{}); err != nil {
 		return pages.Record{}, err
 	}
@@ -78,7 +84,7 @@ func (s *session) rewriteReports(m manifest.Run, last pages.Record) (_ pages.Rec
 	return record, s.writer.WriteReports(record)
 }
 
-// forReports returns the class with its decisions applied.
+// forReports returns the input for writing the reports: the class's results, with the instructor's decisions applied.
 func (s *session) forReports(m manifest.Run) pages.Class {
 	class := pages.Class{Out: s.plan.Out, Run: m, Tracks: s.plan.Tracks, Index: m.Index(s.facts, s.idsOnNewCases())}
 	decisions, entries := m.Decisions(s.facts), map[string]Entry{}
@@ -92,7 +98,8 @@ func (s *session) forReports(m manifest.Run) pages.Class {
 		result, err := s.measuredResult(entries[id])
 		return s.overrideOf(entries[id]).Decided(result, decisions[id].Outdated()), err
 	}
-	class.Source = func(id string) report.Source { // it is stored without the student's name for a single file
+	// A file that was handed in alone is stored under a neutral name, so restore the name that the student gave it.
+	class.Source = func(id string) report.Source {
 		return namedSource(s.folder.Sources().Read(s.keys[id].Content), entries[id].singleFileName())
 	}
 	class.Inputs = func(id string) string {
@@ -102,9 +109,11 @@ func (s *session) forReports(m manifest.Run) pages.Class {
 	return class
 }
 
-// reportInputs hashes the inputs of the reports: the description of the run, the log and the current results.
+// reportInputs hashes everything that the reports depend on: the description of the run, the decision log, what grade sheets
+// have shown, and the current results. The reports are rewritten when this digest changes.
 func (s *session) reportInputs(m manifest.Run) string {
-	m.Schema, m.Date, m.Time, m.Settings, m.Named, m.Feedback = "", "", time.Time{}, nil, nil, "" // none of them is a reason to rewrite the reports
+	// A change in these fields alone is no reason to rewrite the reports.
+	m.Schema, m.Date, m.Time, m.Settings, m.Named, m.Feedback = "", "", time.Time{}, nil, nil, ""
 	inputs := []any{pages.Version, m, s.facts.Log, s.facts.Statuses, s.facts.SheetEntries, s.facts.Rows}
 	for _, entry := range s.entries {
 		// A stored result is identified by the digest of its inputs and by its offset in the journal.
@@ -115,12 +124,13 @@ func (s *session) reportInputs(m manifest.Run) string {
 }
 
 func digestOf(values ...any) string {
-	text, _ := json.Marshal(values) // they are all stored as JSON
+	text, _ := json.Marshal(values) // cannot fail: the output folder stores the same values as JSON
 	return journal.HexDigest(string(text))
 }
 
-// factsAfter returns what to store once the reports of the run that m describes are written. The
-// result is valid only for the given submissions.
+// factsAfter returns the decision store as it will be once the reports of the run m are written, that is, with the facts
+// (files, score, warnings) that those reports show of each student. It computes these facts only for the given submissions, so
+// the result is valid only for them.
 func (s *session) factsAfter(m manifest.Run, entries []Entry) (decision.Store, error) {
 	shown, err := s.currentFacts(m, entries)
 	formerID := func(id string) string { return s.previous.FormerID(id, m.Entries) }
@@ -130,8 +140,9 @@ func (s *session) factsAfter(m manifest.Run, entries []Entry) (decision.Store, e
 	}), err
 }
 
-// currentFacts returns the facts of the given submissions in the run that m describes, and of the students
-// without one. Submissions without a current result have only entries.
+// currentFacts returns, by student id, what the reports of the run m show of the given submissions, and of the students who
+// have a decision but no submission. For a submission without a current result, only Facts.Entries is set, which identifies
+// the student's entries on the list "Needs your attention".
 func (s *session) currentFacts(m manifest.Run, entries []Entry) (map[string]report.Facts, error) {
 	all := map[string]report.Facts{}
 	index := m.Index(s.facts, s.idsOnNewCases())
@@ -171,7 +182,7 @@ func memberNames(entry Entry) string {
 	return students.JoinNames(slices.SortedFunc(slices.Values(entry.Members), func(a, b Member) int { return cmp.Compare(a.Name, b.Name) }))
 }
 
-// scoreText returns the score of a stored result as text. A judge error has none.
+// scoreText returns the score of a stored result as text, or "judge_error" if the grader failed and there is no score.
 func scoreText(r result.Result) string {
 	if r.Verdict == result.JudgeError {
 		return string(result.JudgeError)

@@ -28,7 +28,8 @@ func storedSession(out folder.Folder, m manifest.Run, results *journal.Journal) 
 	return s
 }
 
-// reopen returns the last run of a locked output folder.
+// reopen returns a session for changing the decisions of a locked output folder, and the description of that folder's last
+// run. It fails if that run is unfinished.
 func reopen(w *folder.Writer, tracks report.Tracks) (*session, manifest.Run, error) {
 	out := string(w.Folder)
 	m, err := finishedRun(out, w.Journal)
@@ -45,7 +46,8 @@ func reopen(w *folder.Writer, tracks report.Tracks) (*session, manifest.Run, err
 	return s, m, err
 }
 
-// finishedRun returns the description of a folder's last run, if all its results are there.
+// finishedRun returns the description of the last run in the output folder out. It returns an error if that run is unfinished,
+// or if one of its results was lost through damage to the journal.
 func finishedRun(out string, results *journal.Journal) (manifest.Run, error) {
 	const remedy = "run the same batch or merge command again, and let it finish"
 	if folder.Folder(out).Has(folder.Unfinished) {
@@ -55,7 +57,9 @@ func finishedRun(out string, results *journal.Journal) (manifest.Run, error) {
 	if err != nil {
 		return m, err
 	}
-	if m.Values == nil { // an early release may not have stored what --only left out
+	// A manifest without Values is from an early release, which may not have recorded the submissions that --only left
+	// ungraded. Find them by comparing the manifest with the results file.
+	if m.Values == nil {
 		book, _ := readReports(filepath.Join(out, JSONFile), m)
 		for _, result := range book.Ungraded {
 			if m.Shard.Has(result.ID) {
@@ -82,8 +86,9 @@ func Recover(out string, tracks report.Tracks) error {
 	return err
 }
 
-// edit locks an output folder, lets change alter the decisions and facts of its last run, stores them, and rewrites the
-// reports. If tracks is nil, it leaves the reports to the next command.
+// edit locks an output folder, and calls change, which may alter the session's decisions and the description of the last run.
+// It then stores the changes and rewrites the reports. If tracks is nil, it stores only the decisions, and the next command
+// rewrites the reports.
 func edit(out string, tracks report.Tracks, change func(*session, manifest.Run) (manifest.Run, error)) (done Report, err error) {
 	if _, err := folder.Folder(out).Manifest(); errors.Is(err, fs.ErrNotExist) && !folder.Folder(out).Has(folder.Unfinished) {
 		return Report{}, requestError("give the folder that isrgrade batch -o wrote", "%s is not an output folder", out)
@@ -99,7 +104,8 @@ func edit(out string, tracks report.Tracks, change func(*session, manifest.Run) 
 		if tracks == nil {
 			return w.WriteDecisions(s.facts)
 		}
-		// Writing the log commits the change. From the mark on, [Recover] can do the rest.
+		// The change takes effect when WriteDecisions stores it. Set the Deciding mark first, so that [Recover] knows to
+		// rewrite the reports if the process is interrupted before they are written.
 		if err := w.Set(folder.Deciding); err != nil {
 			return err
 		}
@@ -114,8 +120,9 @@ func edit(out string, tracks report.Tracks, change func(*session, manifest.Run) 
 	return done, err
 }
 
-// readFacts reads the decisions and facts of the output folder whose last run m describes. Releases up to 1.3.0 stored no
-// facts, so those are computed from the results.
+// readFacts reads an output folder's decisions, and the facts (files, score, warnings) that its reports last showed of each
+// student. m describes the folder's last run. Releases up to 1.3.0 stored no facts, so for their folders readFacts computes
+// the facts from the results.
 func readFacts(out folder.Folder, m manifest.Run, results *journal.Journal) (decision.Store, error) {
 	store, err := out.Decisions()
 	if err != nil || store.Shown != nil {

@@ -21,7 +21,8 @@ type storedResult struct {
 	sameContent bool // the submission has not changed since
 }
 
-// lastResult returns the stored result of a submission whose digest is now content, or nil.
+// lastResult returns the latest stored result of a submission, or nil if there is none. The argument content is the digest of
+// the submission's present files.
 func (u *update) lastResult(entry Entry, content string) (*storedResult, error) {
 	s := u.session
 	at, found := s.journal.ByID[entry.ID]
@@ -37,14 +38,16 @@ func (u *update) lastResult(entry Entry, content string) (*storedResult, error) 
 	return &storedResult{key, result, same}, nil
 }
 
-// recordEarlierScore records the score of a submission that is about to get a result with the given key, if
-// its settings differ from those of the stored result.
+// recordEarlierScore is called before a submission gets a result with the given key. If the files are unchanged but the
+// settings differ from those of the stored result, it saves the stored score, so that the reports can warn that the new
+// settings changed it.
 func (u *update) recordEarlierScore(entry Entry, key journal.Key) error {
 	s := u.session
 	earlier, pending := s.previous.EarlierScores[entry.ID]
 	pending = pending && earlier.Content == key.Content
-	// A finished run has listed the change. If the user now states the same settings for the whole class
-	// again, that confirms them and the earlier score is dropped. Otherwise it is carried over.
+	// pending means that the last run saved an earlier score for these files. If that run finished, its reports warned of the
+	// change. If the user now gives the settings again for the whole class, that confirms them, and the earlier score is
+	// dropped. Otherwise it is carried over.
 	if pending && (u.lastRunInterrupted || s.plan.SettingsKept || len(s.plan.Only) > 0) {
 		u.earlierScores[entry.ID] = earlier
 	}

@@ -4,14 +4,15 @@ import (
 	"isrgrade/grader/internal/admin/manifest"
 )
 
-// recordRollback notes whether a submission, whose digest is now content, has gone back to files that were replaced.
+// recordRollback adds a submission to b.rollbacks if it has gone back to files that newer ones had replaced, which usually
+// means that an old download is being graded. The argument content is the digest of the submission's present files.
 func (b *batch) recordRollback(entry Entry, content string) {
 	s := b.session
 	step := manifest.Step{ID: entry.ID, To: content, SameFiles: s.facts.Shown[entry.ID].Files == content, Time: s.stamp.Time}
-	if entry.isAbsent() || !step.SameFiles && !b.isSelected(entry.ID) { // these files are not graded
+	if entry.isAbsent() || !step.SameFiles && !b.isSelected(entry.ID) { // there are no files, or --only leaves the new files ungraded
 		return
 	}
-	nothing, _ := Entry{}.digest() // that of a student who only has points
+	nothing, _ := Entry{}.digest() // the digest recorded for a student who has points but no submission
 	for _, at := range s.journal.History(entry.ID) {
 		if !at.IsJudgeError && at.Key.Content != nothing {
 			step.From = at.Key.Content

@@ -43,7 +43,7 @@ func parseRoster(file string, content []byte) (*Roster, error) {
 	return &Roster{list, &folder.Roster{File: osfile.AbsPath(file), Content: content}}, nil
 }
 
-// listed returns the roster's list, or nil if r is nil.
+// listed returns the parsed roster, or nil if r is nil.
 func (r *Roster) listed() *students.Roster {
 	if r == nil {
 		return nil

@@ -40,10 +40,11 @@ type Plan struct {
 	// SettingsKept is set if this run reuses the stored settings, because the user gave none.
 	Settings     []byte
 	SettingsKept bool
-	Stated       Stated // the settings one by one
+	Stated       Stated // the value of each setting, and which ones the user gave explicitly
 	// Warnings are problems with the cases, for the list of things that the instructor should check.
 	Warnings []string
-	// Skipped names the files among the cases that this release skips, and that earlier ones read as cases.
+	// Skipped names the files in a folder of cases that this release ignores, but that earlier releases graded as cases. It is
+	// text for the warning that results kept from such a release may still include those cases.
 	Skipped string
 	// Cases are saved in the output folder, so that later runs can read them with [StoredCases].
 	Cases []CaseSet
@@ -106,8 +107,8 @@ type Report struct {
 	NoFeedback []string
 	// RemovedFeedback is the platform of a FeedbackFile that was deleted because this run writes none, or "".
 	RemovedFeedback Platform
-	// KeptByMerge describes each result or setting that a merge kept, because the other folders had an older one.
-	// TakenByMerge describes each decision that it changed.
+	// Only [Merge] sets these two lists of messages. KeptByMerge describes each result or setting that the output folder kept,
+	// because the merged folders had an older one. TakenByMerge describes each decision that the merge changed.
 	KeptByMerge, TakenByMerge []string
 	Uncleaned                 error // cleanup errors, which affect no result
 }

@@ -16,27 +16,28 @@ import (
 	"isrgrade/grader/result"
 )
 
-// A session is a locked output folder with the students of one call of [Run], [Merge] or [Decide]. Each of these changes
-// its part of the state, and then calls [session.publish].
+// A session holds a locked output folder and the class's students during one call of [Run], [Merge] or [Decide]. Each of these
+// functions changes the results or the decisions in the session, and then calls [session.publish] to write the reports.
 //
-// Each result is stored with a key, the digests of the submission and of the settings that it was graded with. The result
-// is up to date while that key equals the one in keys.
+// Each result is stored with a key, the digests of the submission and of the settings that it was graded with. The result is
+// up to date while that key equals the submission's key in the field keys.
 type session struct {
 	plan     Plan
 	folder   folder.Folder
 	writer   *folder.Writer   // nil if the session only reads
 	journal  *journal.Journal // the stored results
 	previous manifest.Run     // describes the last run in the output folder
-	facts    decision.Store   // the decisions, and what the last run showed
-	stamp    decision.Stamp   // of the records that the session adds to the log
+	facts    decision.Store   // the instructor's decisions, and what the last reports showed of each student
+	stamp    decision.Stamp   // the time and user for the records that the session adds to the decision log
 
 	entries           []Entry                // the submissions of the plan's shard
 	key               journal.Key            // identifies the settings; Content is empty
-	keys              map[string]journal.Key // by submission id
+	keys              map[string]journal.Key // the key that each submission's result must have to be current, by id
 	firstReleaseSuite string                 // the digest of the cases as the first release of isrgrade computed it
-	// inShards holds the overrides of the other folders. It is nil unless this is a merge.
+	// inShards holds, by student id, the overrides in the folders that are being merged into this one. It is nil unless this
+	// is a merge.
 	inShards map[string]decision.Written
-	arrived  decision.Arrivals // as in decision.Run
+	arrived  decision.Arrivals // when each student's files were downloaded, where that is known
 }
 
 func newSession(plan Plan, results *journal.Journal) *session {
@@ -74,7 +75,9 @@ func (s *session) measuredResult(entry Entry) (result.Result, error) {
 	return result, errors.Join(err, s.warnOfNewPrograms(entry, &result), s.warnOfLostProgram(entry, &result))
 }
 
-// overrideOf returns the joint effect of a submission's command and override, without a program that was not graded.
+// overrideOf returns the combined effect of the instructor's two kinds of decision about a submission: the "isrgrade decide"
+// command and the override in the configuration file. If they choose a program that was not the one graded, the returned
+// Program is "".
 func (s *session) overrideOf(entry Entry) Override {
 	override := s.facts.Commands[entry.ID].Over(s.plan.Overrides[entry.ID])
 	if entry.Choice != override.Program && !entry.isAbsent() {
@@ -114,7 +117,8 @@ func (s *session) idsOnNewCases() []string {
 	return ids
 }
 
-// anyResult returns one of the current results.
+// anyResult returns the first current result of the class. Callers use it for what all results share, such as the maximum
+// score and the list of cases.
 func (s *session) anyResult() (result.Result, error) {
 	for _, entry := range s.entries {
 		if s.hasResult(entry.ID) {

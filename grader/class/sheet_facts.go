@@ -12,10 +12,12 @@ import (
 	"isrgrade/grader/result"
 )
 
-// This file connects what an output folder knows to the grade sheets of a learning platform, in both directions.
-// It does no I/O.
+// This file converts between what an output folder stores about grade sheets and the types of package gradebook. It builds the
+// callbacks of [gradebook.Options], and turns a [gradebook.Filling] into the data to store. It does no I/O.
 
-// resubmissionFunc returns the function for [gradebook.Options.Resubmission].
+// resubmissionFunc returns the function for [gradebook.Options.Resubmission], given the rows of earlier grade sheets. That
+// function returns a warning if the platform has a newer submission than the graded one, unless the instructor has accepted
+// the score of the old files.
 func resubmissionFunc(rows uploaded.Rows, decisions map[string]decision.Decision) func(uploaded.Row) string {
 	update := rows.Updater()
 	return func(row uploaded.Row) string {
@@ -40,7 +42,8 @@ func absentIDFunc(entries, missing []students.Student) func(result.Result) strin
 	}
 }
 
-// verifiedSheet returns the entries and rows of a sheet, and what it says about each submission. Only Moodle's says anything.
+// verifiedSheet returns what the output folder stores of a grade sheet that was verified: the warnings for the instructor, the
+// students' rows, and whether each submission is late or a draft. Only Moodle's worksheet has that last information.
 func verifiedSheet(filling gradebook.Filling) decision.Sheet {
 	sheet := decision.Sheet{Entries: filling.Entries, Rows: filling.Rows, Statuses: map[string]decision.Status{}}
 	if !filling.HasStatus && len(filling.Late) == 0 {
@@ -72,8 +75,9 @@ func namedSheetDigest(file string, text []byte) string {
 	return journal.HexDigest(filepath.Base(file) + "\n" + string(text))
 }
 
-// isFilledOutput reports whether a file is one that was filled, and so no download. A platform's export can have the very bytes
-// that were uploaded, so a file that may be one counts only under the name that it was written with.
+// isFilledOutput reports whether a file with the given name and text is a sheet that "grades fill" wrote, rather than a
+// download from the platform. After an upload, the platform's export can have exactly the same bytes as the filled sheet. So
+// if mayBeExport is set, because the text is formatted like an export, the file's name must match as well.
 func isFilledOutput(known decision.Sheets, file string, text []byte, mayBeExport bool) bool {
 	if slices.Contains(known.Outputs, namedSheetDigest(file, text)) {
 		return true

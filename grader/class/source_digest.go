@@ -16,7 +16,9 @@ import (
 // commentsOf returns the comment syntax of a file. It reports false if the file is not source code.
 func commentsOf(file string) (toolchain.Comments, bool) {
 	extension := strings.ToLower(filepath.Ext(file))
-	if extension == ".swift" { // isrgrade cannot run Swift, but digests in existing output folders include such files
+	// isrgrade cannot run Swift, so the toolchain has no comment syntax for it. The digests in existing output folders include
+	// Swift files, however, so treat them like C.
+	if extension == ".swift" {
 		extension = ".c"
 	}
 	return toolchain.CommentsOf(extension)

@@ -15,7 +15,8 @@ import (
 	"isrgrade/grader/result"
 )
 
-// An update adds results to a session, for a [batch] or a merge. It keeps track of what they change.
+// An update adds results to a session's journal, during [Run] or [Merge]. It keeps track of how they differ from the results
+// that they replace, for the reports.
 type update struct {
 	session            *session
 	lastRunInterrupted bool
@@ -24,18 +25,20 @@ type update struct {
 	changes            []Change                         // submissions that were graded again
 }
 
-// openUpdate reads the last run of the plan's output folder, and checks that the plan fits it.
+// openUpdate starts an update of the plan's output folder. It reads the folder's last run, and checks that this was for the
+// same class, shard and track as the plan.
 func openUpdate(w *folder.Writer, plan Plan) (*update, error) {
 	u := &update{session: newSession(plan, w.Journal), earlierScores: map[string]manifest.EarlierScore{}, lastRunInterrupted: w.Has(folder.Unfinished)}
 	u.session.writer = w
 	return u, u.checkOutput()
 }
 
-// ConflictError reports that an override would change a grade that a command has changed.
+// ConflictError reports that an override in the configuration file would change a grade that the instructor has already
+// changed with "isrgrade decide".
 type ConflictError struct {
 	Out, ID  string
 	Key      string // the name under which the override was written
-	Decision string // what the command does
+	Decision string // what the "isrgrade decide" command does, in words
 }
 
 func (e *ConflictError) Error() string {
@@ -43,8 +46,9 @@ func (e *ConflictError) Error() string {
 		e.Key, report.Visible(e.Decision), report.ShellWord(e.Out), report.ShellWord(report.Visible(e.ID)))
 }
 
-// adoptCommands moves the stored commands and rows to the ids that their students have in this run, and checks the
-// commands against the overrides.
+// adoptCommands moves the stored "isrgrade decide" commands and grade sheet rows to the ids that their students have in this
+// run. An id changes when, for example, a student from the roster first hands something in. adoptCommands returns a
+// *ConflictError if a command and an override both change one student's grade.
 func (u *update) adoptCommands() error {
 	s := u.session
 	present := s.plan.present()
@@ -67,7 +71,9 @@ func (u *update) record(entry Entry, key journal.Key, r result.Result) error {
 		if err != nil {
 			return err
 		}
-		if old.Program == "" || entry.isAbsent() { // one of them only holds the points of a student without a submission
+		// If the old or the new result is only the placeholder for a student without a submission, nothing was graded again,
+		// so there is no change to report.
+		if old.Program == "" || entry.isAbsent() {
 			return s.journal.Add(entry.ID, key, r)
 		}
 		changed := u.diffKeys(key, oldKey)
@@ -80,8 +86,10 @@ func (u *update) record(entry Entry, key journal.Key, r result.Result) error {
 	return s.journal.Add(entry.ID, key, r)
 }
 
-// renameFiles updates the stored facts if a submission's files are the same but now have another digest. The
-// digest also depends on the release, and on the program that a decision chooses.
+// renameFiles handles a submission whose files are unchanged but have a new digest, which happens because the digest also
+// depends on the release and on the instructor's choice of program. It stores the new digest with the student's decisions, so
+// that the submission does not look as if it had been handed in again. content is the digest of the files as this release
+// computes it, and digest is the one in the key of the current result.
 func (u *update) renameFiles(entry Entry, content, digest string) error {
 	s := u.session
 	old := s.facts.Shown[entry.ID].Files
@@ -99,14 +107,17 @@ func (u *update) renameFiles(entry Entry, content, digest string) error {
 	return nil
 }
 
-// differsOnlyInChoice reports whether a submission has the given digest with the last run's choice of program.
+// differsOnlyInChoice reports whether the instructor's choice of program is all that has changed in a submission since the
+// last run, when it had the given digest.
 func (u *update) differsOnlyInChoice(entry Entry, digest string) bool {
 	s := u.session
 	at := students.Index(s.previous.Entries, entry.ID)
 	if at < 0 || s.previous.Entries[at].Choice == entry.Choice {
 		return false
 	}
-	if s.inShards != nil { // a merge has no files, but the shard has compared them
+	// A merge cannot read the submitted files. The run that graded the other folder has compared them, and if they were
+	// unchanged, it stored their new digest with the student's override.
+	if s.inShards != nil {
 		return s.inShards[entry.ID].Facts.Files == s.keys[entry.ID].Content
 	}
 	entry.Choice = s.previous.Entries[at].Choice

@@ -72,7 +72,8 @@ func (e Entry) matchesOldDigest(content string, stored result.Result) bool {
 	if refused, ok := errors.AsType[*archive.RefusedError](err); ok {
 		old, err = intake.RefusalDigest(refused), nil
 	}
-	return err == nil && old == content && e.choice() == "" && stored.GradedFile == "" // only releases up to 1.1.0 left it empty
+	// OldDigest applies only to results of releases up to 1.1.0, which are those with an empty GradedFile.
+	return err == nil && old == content && e.choice() == "" && stored.GradedFile == ""
 }
 
 // errChanged reports that a submission's files changed between being hashed and being graded.
@@ -105,15 +106,18 @@ func (e Entry) CheckChoice() error {
 	}
 	if single := e.singleFileName(); single != "" && len(missing.Programs) > 0 {
 		missing.Programs = []string{single}
-		if slices.Contains(e.LeftOut, single) { // checkNotReplaced refuses that name
+		// Suggest the name with its version number, because checkNotReplaced refuses the name of a replaced upload.
+		if slices.Contains(e.LeftOut, single) {
 			missing.Programs = []string{e.Files[0].As}
 		}
 	}
 	return missing
 }
 
-// checkNotReplaced returns an error if a new choice names an upload that a later version has replaced. That version is graded
-// under the same name, so the choice would seem to work. A choice that is older than the later version rightly passes on to it.
+// checkNotReplaced returns an error if the instructor chooses an upload, such as leader.py, that a later version, such as
+// leader-1.py, has replaced. The later version is graded under the original name, so the choice would seem to work while
+// another file is graded. Only new choices are checked: a choice made before the later version arrived should apply to that
+// version.
 func (e Entry) checkNotReplaced(choice string) error {
 	name, _, _ := strings.Cut(path.Clean(filepath.ToSlash(choice)), "/")
 	if !slices.Contains(e.LeftOut, name) {
@@ -164,7 +168,9 @@ func (e Entry) addUploadNamesToDoubts(r *result.Result) {
 		case doubt.Upload > 0 && doubt.Upload <= len(e.Files):
 			doubt.Program = e.Files[doubt.Upload-1].Item
 			doubt.Text += ": " + doubt.Program
-		case doubt.Kind == result.DoubtAttempt && !slices.ContainsFunc(e.Files, isOwn): // release 1.2.0 stored a name
+		// Release 1.2.0 stored the upload's name instead of its number. This name is from another student's identical
+		// submission, so drop it.
+		case doubt.Kind == result.DoubtAttempt && !slices.ContainsFunc(e.Files, isOwn):
 			doubt = result.Doubt{Kind: doubt.Kind, Text: "an earlier attempt has another program"}
 		}
 		r.Doubts[i] = doubt
@@ -185,7 +191,8 @@ func (e Entry) warnOfReplacedUploads(r *result.Result) {
 	}
 }
 
-// withFileName returns a result under the name that the student gave a file that was handed in alone.
+// withFileName replaces the neutral file name in a stored result with the name that the student gave the file. It changes only
+// the result of a file that was handed in alone.
 func (e Entry) withFileName(r result.Result) result.Result {
 	if single := e.singleFileName(); single != "" && r.GradedFile != "" {
 		return report.RenameFile(r, r.GradedFile, single)

@@ -134,7 +134,7 @@ func (w *worker) tryToGrade(ctx context.Context, j job) (result.Result, error) {
 	if err != nil {
 		return result.Result{}, err
 	}
-	if content, err := entry.digest(); err != nil || content != j.key.Content { // the digest taken before grading
+	if content, err := entry.digest(); err != nil || content != j.key.Content { // j.key.Content is the digest from before grading
 		return result.Result{}, errors.Join(errChanged, err)
 	}
 	return r, nil

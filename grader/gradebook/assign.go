@@ -9,7 +9,8 @@ import (
 	"isrgrade/grader/result"
 )
 
-// assign finds the students of each submission: one, or the members of a group.
+// assign finds the sheet's students to whom each submission belongs: one student, or the members of a group. It also notes
+// which students may have handed in something that has no result, so that they get no zero.
 func (f *filler) assign(results []result.Result) {
 	var class []gradesheet.Submission
 	for _, result := range slices.Concat(results, f.Ungraded) {
@@ -95,7 +96,8 @@ func authors(result result.Result) []gradesheet.Submission {
 	return members
 }
 
-// assignTo gives a result to the students that its author matched, and notes what the instructor should know.
+// assignTo gives the result r to the sheet's students in match, which is the match for the author with the given id. It warns
+// the instructor if no student matched, or if the match is doubtful.
 func (f *filler) assignTo(r result.Result, id string, match gradesheet.Match) {
 	label := result.Person{ID: id, Name: r.Name, Note: match.Note}.Label()
 	switch {

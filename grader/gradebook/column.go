@@ -15,7 +15,8 @@ import (
 var (
 	// canvasHeader matches the header of an assignment's column in Canvas, such as "Homework 1 (4711)".
 	canvasHeader = regexp.MustCompile(`^(.+) \(\d+\)$`)
-	// headerID matches the id that Canvas and Blackboard append to a header. It stays when the assignment is renamed.
+	// headerID matches the id that Canvas and Blackboard append to a column's header. The id stays the same when the
+	// assignment is renamed.
 	headerID = regexp.MustCompile(` \(\d+\)$|\|\d+$`)
 	// headerMaximum matches the maximum points that Blackboard and Brightspace put into a column's
 	// header.
@@ -85,7 +86,7 @@ func bestMatches(headers []string, name string) []string {
 // position, since its maximum, names and groups could not be checked.
 func (s *Sheet) checkLanguage(results []result.Result) error {
 	word := s.list.ParticipantPrefix() // "Participant" in the id "Participant 501", or its translation
-	// r.Program is the name in the download, which shows the platform.
+	// r.Program is the submission's file name in the platform's download. Moodle's names contain "_assignsubmission_".
 	fromMoodle := slices.ContainsFunc(results, func(r result.Result) bool { return strings.Contains(r.Program, "_assignsubmission_") })
 	if !fromMoodle || word == "" || strings.EqualFold(word, "Participant") || s.list.Worksheet.GradeColumn >= 0 {
 		return nil
@@ -98,7 +99,7 @@ func (s *Sheet) checkLanguage(results []result.Result) error {
 type maximum struct {
 	points       result.Points // 0 if the sheet has none
 	decimalComma bool          // the decimal separator is a comma
-	text         string        // as the sheet writes it, or ""
+	text         string        // the maximum as the sheet writes it, or ""
 }
 
 // findMaximum finds the maximum points of the column with the given index. Depending on the platform, they
@@ -139,8 +140,9 @@ func (s *Sheet) hasCommas(at int) bool {
 	})
 }
 
-// decimals returns the precision of a column, and reports whether all its grades are written with that many decimals.
-// Moodle writes the maximum with the assignment's decimals, but a spreadsheet drops those of a whole number.
+// decimals returns the largest number of decimals among a column's maximum and grades, and reports whether every grade has as
+// many decimals as the maximum. Moodle writes the maximum with the assignment's precision, but the grades must be examined
+// too, because a spreadsheet program that saves the sheet turns "100.00" into "100".
 func (s *Sheet) decimals(at int, sheetMax maximum) (most int, isUniform bool) {
 	if sheetMax.text == "" {
 		return 2, false

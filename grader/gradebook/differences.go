@@ -10,16 +10,16 @@ import (
 
 // A Difference is a student whose cell in the filled or verified sheet is not the final score.
 type Difference struct {
-	Student     string // the name and the id in the sheet or, without a row, in the results
-	Cell, Score string // "" for an empty cell, and for a student without a score
+	Student     string // the student's name and id, from the sheet or, if it has no such row, from the results
+	Cell, Score string // the cell's text and the final score; "" for an empty cell, or for no score
 	Why         string
 
-	ID        string // by which "isrgrade decide" knows the student
+	ID        string // the id that names the student in "isrgrade decide"
 	NoRow     bool   // the sheet does not have the student
 	CanFill   bool   // filling the sheet corrects the cell
 	CanAccept bool   // the student has handed in again, and "isrgrade decide --accept" keeps the score of the old files
 
-	SheetID string // by which Options.Accept and Options.Replace know the student
+	SheetID string // the id that names the student in Options.Accept and Options.Replace
 	// IsChanged is set if the cell was changed on the platform, and Known is then what it held before.
 	IsChanged bool
 	Known     string
@@ -28,15 +28,18 @@ type Difference struct {
 	PlatformMayBeRight, CanReplace bool
 	// IsConflict is set if the cell was changed on the platform, and Score was never uploaded.
 	IsConflict bool
-	// WasAccepted is set if this cell was accepted for another score. The platform may then be right even in a conflict.
+	// WasAccepted is set if the user has accepted this cell's grade before (see Options.Accept), when the student had another
+	// final score. PlatformMayBeRight is then set too, even if IsConflict is.
 	WasAccepted bool
-	// LateDeduction is the instructor's deduction from a late student whose cell is lower still, so that the lateness may have
-	// cost points twice. It is 0 for any other student.
+	// LateDeduction is the number of points that the instructor has deducted from a late submission, if the cell is even lower
+	// than the resulting score. The platform's late policy may then have punished the lateness a second time. It is 0 for any
+	// other student.
 	LateDeduction result.Points
 }
 
-// compare records the cell of a student, as it is after filling, and a difference unless it equals the final score or
-// was accepted. It looks only at the cell and the results, so that no rule for filling can hide a difference.
+// compare compares a student's cell, as it is after filling, with the final score. It records the row, and adds a [Difference]
+// unless the two agree or the user has accepted the cell. It does not rely on the decision whether to fill the cell, so a
+// mistake in that decision cannot hide a difference.
 func (f *filler) compare(r *row) error {
 	cell := cmp.Or(r.written, r.cell)
 	grade := f.grade(cell)
@@ -86,7 +89,8 @@ func (f *filler) compare(r *row) error {
 	return nil
 }
 
-// addAccepted records an accepted row, unless there was nothing to accept.
+// addAccepted adds to Filling.Accepted a row about which the user has said that the platform is right. It skips the row if
+// there was nothing to accept: the cell agrees with the score, and the platform has no ungraded files.
 func (f *filler) addAccepted(d Difference, agrees, hasUngradedFiles bool) {
 	d.Why = ""
 	if hasUngradedFiles {

@@ -16,21 +16,21 @@ import (
 // sheet's list of students.
 type filler struct {
 	Options
-	verifies           bool // no cell changes
+	verifies           bool // set for Sheet.Verify, which changes no cell
 	sheet              *Sheet
-	ids                map[int][]string                // the ids by which the class knows each student
+	ids                map[int][]string                // the ids that each student has in the results
 	column             int                             // the index of the column to fill
-	columnID           string                          // see [uploaded.Row]
+	columnID           string                          // the platform's id of that column, or ""
 	sheetMax           maximum                         // the column's maximum points and decimal separator
-	step               result.Points                   // see [uploaded.Grade]
-	known              func(uploaded.Row) uploaded.Row // adds what earlier sheets have shown
+	step               result.Points                   // the unit to which Moodle rounds grades; 0 for other sheets
+	known              func(uploaded.Row) uploaded.Row // completes a row with what earlier sheets have shown
 	accepted, replaced map[int]bool                    // the students that Options.Accept and Options.Replace name
 	results            map[int][]result.Result         // the submissions of each student
 	ungraded           map[int]result.Result           // the submission of each student who has no current result
-	withoutProgram     map[int]bool                    // who may have handed in something that the class knows to have no program
+	withoutProgram     map[int]bool                    // the students who may be in Options.NoProgram
 	noZeroReason       map[int]string                  // for each student, why a zero for a missing submission might be wrong
 	noZeroForAll       string                          // if set, why such a zero might be wrong for every student
-	filling            Filling                         // the result so far
+	filling            Filling                         // the result of the call so far
 }
 
 // fill copies the sheet's text, replacing the cells whose points change.
@@ -57,7 +57,8 @@ func (f *filler) fill() (Filling, error) {
 	return f.filling, nil
 }
 
-// decide sets what is written into a row's cell, or else why nothing is.
+// decide decides whether to write the score into a student's cell. If so, it sets r.written to the new text. If something
+// prevents that, it sets r.why to the reason.
 func (f *filler) decide(r *row) error {
 	change, why, err := f.changeFor(r)
 	r.why = why
@@ -92,11 +93,12 @@ func (f *filler) changeFor(r *row) (Change, string, error) {
 	at, student, results := r.at, r.Student, r.results
 	change := Change{Line: student.Row.Line, Student: student.DisplayID, Name: student.Name}
 	person := result.Person{ID: student.DisplayID, Name: student.Name}
-	if waiting, found := f.ungraded[at]; found && len(results) == 0 { // the class lists it
+	// An ungraded submission needs no warning from here, because the class's reports already list it.
+	if waiting, found := f.ungraded[at]; found && len(results) == 0 {
 		f.identify(at, waiting.ID)
 		return change, noCurrentResult, nil
 	}
-	if len(results) == 0 && student.IsTest { // it is not missing, and gets no zero
+	if len(results) == 0 && student.IsTest { // Canvas's test student is not listed as missing, and gets no zero
 		f.identify(at, f.absentID(student))
 		return change, noSubmission, nil
 	}
@@ -119,7 +121,9 @@ func (f *filler) changeFor(r *row) (Change, string, error) {
 		f.list(report.Entry{Kind: report.KindNoSubmission, ID: results[0].ID, Text: person.Label(), Stays: true})
 		person.Note = ""
 	}
-	if len(results[0].Members) == 0 || change.Name == "" { // a group's name is that of its members when it was graded
+	// Prefer the name in the result, except for a group: its name lists the members at the time of grading, so the student's
+	// name in the sheet is better.
+	if len(results[0].Members) == 0 || change.Name == "" {
 		change.Name = cmp.Or(results[0].Name, student.Name)
 	}
 	why := f.whyNotFilled(r)
@@ -137,22 +141,24 @@ func (f *filler) changeFor(r *row) (Change, string, error) {
 		change.New = ""
 		f.filling.Unsure = append(f.filling.Unsure, Unsure{person.Label(), why})
 	}
-	if why != "" && why != graderFailed && !r.isAccepted { // the class lists that itself
+	// A failure of the grader needs no warning from here, because the class's reports already list it.
+	if why != "" && why != graderFailed && !r.isAccepted {
 		text := person.Label() + ": " + why
 		f.list(report.Entry{Kind: report.KindUnfilled, ID: results[0].ID, Text: text, Detail: text})
 	}
 	return change, why, nil
 }
 
-// isNotDownloaded reports whether the sheet shows a submission of a student of whom the class knows none. No decision
-// settles that.
+// isNotDownloaded is for a student who has no graded submission. It reports whether the sheet says that the student has handed
+// in something, which must then be missing from the downloaded submissions. No decision of the instructor removes the warning
+// about such a student.
 func (f *filler) isNotDownloaded(at int, student gradesheet.Student) bool {
 	return student.HandedIn && !student.Reopened && !f.withoutProgram[at]
 }
 
 func (f *filler) list(entry report.Entry) { f.filling.Entries = append(f.filling.Entries, entry) }
 
-// identify records an id by which the class knows a student.
+// identify records that the sheet's student with the index at has the given id in the results.
 func (f *filler) identify(at int, id string) {
 	f.ids[at] = append(f.ids[at], id)
 	f.filling.Students = append(f.filling.Students, identity(id, f.sheet.list.Students[at]))
@@ -162,8 +168,8 @@ func identity(id string, student gradesheet.Student) result.Result {
 	return result.Result{ID: id, Name: student.Name, Email: student.Email, Keys: student.Keys}
 }
 
-// preferDecided returns the one of a student's results for which the instructor has set points, if there is exactly one.
-// Otherwise it returns them all.
+// preferDecided chooses among the results of a student who has several submissions. If the instructor has set the points of
+// exactly one, it returns only that result. Otherwise it returns them all.
 func (f *filler) preferDecided(results []result.Result, person result.Person) []result.Result {
 	isDecided := func(r result.Result) bool { return r.PointsSet }
 	at := slices.IndexFunc(results, isDecided)
@@ -171,7 +177,9 @@ func (f *filler) preferDecided(results []result.Result, person result.Person) []
 	if at < 0 || len(others) == 0 || len(others) < len(results)-1 {
 		return results
 	}
-	if results[at].Program != "" { // the instructor saw both, unlike a submission that came after the points
+	// If the points were set for a real submission, the instructor chose it over the others, so no warning is needed.
+	// Otherwise they were set for a student without a submission, and the instructor may not know that one has arrived.
+	if results[at].Program != "" {
 		return results[at : at+1]
 	}
 	person.Note = fmt.Sprintf("the %s points that you set for %s count, and not the %s of the submission %s", results[at].Score, results[at].ID, others[0].Score, others[0].ID)
@@ -186,7 +194,7 @@ func (f *filler) listMissing(r *row, person result.Person) {
 	f.identify(at, id)
 	f.filling.Missing = append(f.filling.Missing, person.Label())
 	if r.isAccepted || f.hasPoints(student.Row, "0") && !student.HandedIn && student.Extension == "" && f.noZeroReason[at] == "" {
-		return // the instructor knows, or has already given the zero
+		return // no warning is needed: the instructor has accepted the row, or has already given a zero
 	}
 	entry := report.Entry{Kind: report.KindNoSubmission, ID: id, Text: person.Label(), Detail: person.Note}
 	if f.isNotDownloaded(at, student) {
@@ -210,7 +218,7 @@ func (f *filler) score(result result.Result) (result.Points, error) {
 
 const noSubmission = "there is no submission"
 
-// These reasons for leaving a cell unchanged include their remedy.
+// These are reasons for leaving a cell unchanged. Unlike the other reasons, their texts also tell the user what to do.
 const (
 	graderFailed    = "the grader failed, not the program: grade it again"
 	noCurrentResult = "the submission has no current result; run batch"
@@ -226,7 +234,7 @@ func (f *filler) whyNotFilled(r *row) string {
 			ids = append(ids, submission.ID)
 		}
 		return "several submissions: " + strings.Join(ids, ", ")
-	case results[0].Verdict == result.JudgeError && results[0].GradedScore == nil: // and the instructor set no points
+	case results[0].Verdict == result.JudgeError && results[0].GradedScore == nil: // the grader failed, and the instructor set no points
 		return graderFailed
 	case f.grade(r.cell).Text != "" && !r.isReplaced:
 		return fmt.Sprintf("the sheet says %q", r.cell)

@@ -102,25 +102,30 @@ type Filling struct {
 	// Late maps the id of each submission that Moodle's worksheet marks as late to the text, such as
 	// "2 hours late".
 	Late map[string]string
-	// Entries has the texts of Unknown, Missing, Unsure and Notes, each with the id by which to decide it.
+	// Entries holds the warnings of Unknown, Missing, Unsure and Notes as entries for the list "Needs your attention". Each
+	// has the id that names its student in "isrgrade decide".
 	Entries []report.Entry
-	// Students are those of the sheet, with the same ids: a member of a group has the group's. Only the fields that
-	// identify a student are set.
+	// Students lists the sheet's students under the ids that they have in the results, so a member of a group has the group's
+	// id. Only the fields that identify a student are set.
 	Students []result.Result
-	// Rows are the same students, each with the cell that Text has.
+	// Rows lists the same students as Students, each with the grade that the student's cell has in Text.
 	Rows []report.SheetRow
-	// Excused lists the cells with Canvas's EX. Only [Sheet.Verify] sets it; otherwise they are among Differences.
+	// Excused lists the students whose cell has EX, Canvas's mark for an excused student. Only [Sheet.Verify] sets it; after
+	// filling, these students are among Differences.
 	Excused []Difference
-	// Accepted lists the rows that differ, and about which the platform is right.
+	// Accepted lists the rows that differ from the results, but about which the user has said that the platform is right (see
+	// Options.Accept).
 	Accepted []Difference
 	Count    int // the number of students in the sheet
-	// OtherColumns has the headers of the columns that have had more of these results than Column has.
+	// OtherColumns has the headers of other columns that held more of these final scores than Column did, according to earlier
+	// sheets. If there are any, Column may belong to another assignment.
 	OtherColumns []string
 	// IsMoodle is set for Moodle's worksheet.
 	IsMoodle bool
-	// HasExportedNumbers is set if every grade of the sheet has the decimals of its maximum, as in a platform's export.
+	// HasExportedNumbers is set if every grade in the column is written with as many decimals as the column's maximum, as in a
+	// platform's export. It helps to tell a download from a file that isrgrade has filled.
 	HasExportedNumbers bool
-	// File is the name under which the caller has written Text, if it has.
+	// File is set by the caller to the name of the file to which it has written Text, if any.
 	File string
 }
 
@@ -136,17 +141,19 @@ type Options struct {
 	NoProgram []result.Person
 	// Gone lists the students whose submission was graded earlier, and has left the class's folder. They get no zero either.
 	Gone []result.Person
-	// AbsentID returns the id by which the class knows a student without a submission. It may be nil.
+	// AbsentID returns the id that the class's reports use for a student of the sheet who has no submission. If it is nil, the
+	// student's first id in the sheet is used.
 	AbsentID func(result.Result) string
-	// Resubmission says why the graded files of a row are out of date, or returns "". It may be nil.
+	// Resubmission returns a warning if a row shows that the student's submission has changed on the platform since it was
+	// graded, and otherwise "". It may be nil.
 	Resubmission func(report.SheetRow) string
-	// Known holds what earlier sheets have shown.
+	// Known holds the rows remembered from earlier sheets. They show which cells have since been changed on the platform.
 	Known []report.SheetRow
-	// WasFilled is set if this very download was filled before.
+	// WasFilled is set if a sheet with exactly this content was filled before, so that it may be an outdated download.
 	WasFilled bool
-	// Accept names the students about whom the platform is right. Replace names those who get the final score, even if their
-	// cell was changed on the platform. A name is one in the sheet, or else one for which FindID, which may be nil, returns
-	// the id of a submission.
+	// Accept names the students whose cell is to count as right, although it differs from the results. Replace names those who
+	// get the final score even if their cell was changed on the platform. Each name is looked up in the sheet first. If that
+	// fails and FindID is not nil, FindID is asked for the id of the submission with that name.
 	Accept, Replace []string
 	FindID          func(name string) (string, error)
 }

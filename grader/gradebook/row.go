@@ -11,14 +11,14 @@ import (
 	"isrgrade/grader/result"
 )
 
-// A row is one student on the way through [filler.fill].
+// A row holds what [filler.fill] knows and decides about one student of the sheet.
 type row struct {
 	gradesheet.Student
 	at      int             // the index among the sheet's students
-	results []result.Result // those that count
-	person  uploaded.Row    // with what is known from earlier sheets, and this sheet's state of the submission
+	results []result.Result // the student's results; see preferDecided
+	person  uploaded.Row    // what earlier sheets have shown of the student, with this sheet's submission status
 
-	cell, written string // the cell in the download, and its new text or ""
+	cell, written string // the cell's text in the downloaded sheet, and its new text ("" if it is not written)
 	why           string // why the cell cannot take a score, or ""
 	state         state
 	isAccepted    bool
@@ -50,7 +50,8 @@ func (f *filler) personOf(student gradesheet.Student) uploaded.Row {
 	return person
 }
 
-// acceptance returns what accepting the row would be about.
+// acceptance returns what is stored when the user accepts a row: its cell, final scores and status. The acceptance lasts only
+// while these stay the same.
 func (f *filler) acceptance(r *row) uploaded.Acceptance {
 	a := uploaded.Acceptance{Cell: f.grade(r.cell)}
 	for _, scored := range r.scored() {
@@ -65,7 +66,8 @@ func (r *row) scored() []result.Result {
 	return slices.DeleteFunc(slices.Clone(r.results), func(r result.Result) bool { return r.Verdict == result.JudgeError && r.GradedScore == nil })
 }
 
-// remember records a row under each id that its student has. It returns why the graded files are out of date, or "".
+// remember adds a student's row, with the given grade, to Filling.Rows, once for each id that the student has in the results.
+// It returns a warning if the submission has changed on the platform since it was graded, and otherwise "".
 func (f *filler) remember(r *row, grade uploaded.Grade) (resubmission string) {
 	person := f.personOf(r.Student)
 	person.Grade, person.Base = &grade, f.nextBase(r)
@@ -84,7 +86,9 @@ func (f *filler) remember(r *row, grade uploaded.Grade) (resubmission string) {
 	return resubmission
 }
 
-// otherColumns returns the headers of the columns that are known to have had more of the rows' scores than this one.
+// otherColumns detects that the user may be filling the wrong column. For each column, it counts the students whose final
+// score an earlier fill or verification left in that column. It returns the headers of the columns with a higher count than
+// the column being filled.
 func (f *filler) otherColumns(rows []*row) (titles []string) {
 	scores := map[string]int{} // by the id of the column
 	for _, r := range rows {
@@ -112,7 +116,8 @@ func (r *row) scoreIs(base uploaded.Base) bool {
 
 func columnID(title string) string { return strings.Trim(headerID.FindString(title), " (|)") }
 
-// rowsNamed returns the students whom the values of a flag mean.
+// rowsNamed returns the indices of the students who are named in the values of --accept or --replace. The flag argument is
+// used in errors.
 func (f *filler) rowsNamed(flag string, names []string) (map[int]bool, error) {
 	groups, err := students.SplitNames(names, f.rowsOfName)
 	if err != nil {
@@ -125,7 +130,8 @@ func (f *filler) rowsNamed(flag string, names []string) (map[int]bool, error) {
 	return rows, nil
 }
 
-// rowsOfName returns the one student whom the sheet knows by a name, or else all rows of the submission with that name.
+// rowsOfName returns the index of the student who has the given name or id in the sheet. If there is no such student, it looks
+// the name up among the submissions, and returns the indices of all authors of that submission.
 func (f *filler) rowsOfName(name string) ([]int, error) {
 	var people []students.Student
 	for _, student := range f.sheet.list.Students {
@@ -136,7 +142,7 @@ func (f *filler) rowsOfName(name string) ([]int, error) {
 		return f.rowsWhere(func(at int) bool { return people[at].ID == person.ID }), nil
 	}
 	if f.FindID != nil {
-		id, _ := f.FindID(name) // the sheet's error is the more helpful
+		id, _ := f.FindID(name) // if this fails too, the error of the lookup in the sheet is more helpful
 		rows := f.rowsWhere(func(at int) bool { return id != "" && slices.Contains(f.idsOf(at), id) })
 		if rows != nil {
 			return rows, nil
@@ -157,7 +163,7 @@ func (f *filler) rowsWhere(matches func(at int) bool) (rows []int) {
 	return rows
 }
 
-// idsOf returns the ids by which the class knows a student, who need not have a result.
+// idsOf returns the ids that the class's reports use for the sheet's student with the index at, who need not have a result.
 func (f *filler) idsOf(at int) []string {
 	if waiting, found := f.ungraded[at]; found {
 		return append(slices.Clip(f.ids[at]), waiting.ID)

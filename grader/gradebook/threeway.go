@@ -9,33 +9,35 @@ import (
 	"isrgrade/grader/result"
 )
 
-// This file has the three-way rule. It compares our final score and the platform's cell with their base, which is the grade that was
-// last written or seen to agree; see [uploaded.Base].
+// This file decides what to do about a cell that differs from the final score, in the manner of a three-way merge. It compares
+// both the score ("ours") and the platform's cell ("theirs") with their base: the grade that isrgrade last wrote into the
+// cell, or last saw there while it agreed with the score. See [uploaded.Base].
 
-// A state says which side has changed since the base.
+// A state says whether the final score, the platform's cell or both have changed since they last agreed.
 type state int
 
 const (
-	neitherChanged state = iota // the cell is the final score
-	noBase                      // it is not, and no earlier sheet has shown it
-	oursChanged                 // the cell is the base or empty, and the score is another
-	undone                      // the score was written again, and the cell is as before
-	theirsChanged               // the score is the base, and the cell is another
-	bothChanged                 // the cell has changed, and the score was never uploaded
+	neitherChanged state = iota // the cell equals the final score
+	noBase                      // the cell differs from the score, and no earlier sheet gave it a base
+	oursChanged                 // the cell is empty or unchanged on the platform, but differs from the score
+	undone                      // the score was written a second time, but the cell still has its old grade
+	theirsChanged               // the score still equals the base, but the cell was changed on the platform
+	bothChanged                 // the cell was changed on the platform, and the present score was never uploaded
 )
 
-// A remedy is the command that the user is given for a cell that is not the final score.
+// A remedy is what the user is advised to do about a cell that differs from the final score.
 type remedy int
 
 const (
 	fillIt remedy = iota
 	acceptOrReplace
-	replaceIt // to accept the cell would lose a score that the platform has never seen
+	replaceIt // accepting the cell is not offered, because that would lose a score that was never uploaded
 )
 
-// rules says what each state means for a cell that can take the score.
+// rules says, for each state, whether the cell may be overwritten, and what to tell the user. It applies to cells that could
+// otherwise be filled with the score.
 var rules = [...]struct {
-	isProtected bool // fill leaves the cell, unless it is told to replace it
+	isProtected bool // the cell is overwritten only if Options.Replace names the student
 	remedy      remedy
 	why         string
 }{
@@ -47,7 +49,8 @@ var rules = [...]struct {
 	bothChanged:    {true, replaceIt, "that score was never uploaded, and the cell was changed on the platform"},
 }
 
-// stateOf returns the state of a row in the download, given whether its cell agrees with the results.
+// stateOf compares a student's cell in the downloaded sheet and the final score with their base, and returns which of them has
+// changed. The argument agrees says whether the cell equals the score.
 func (f *filler) stateOf(r *row, agrees bool) state {
 	base, cell, scored := r.person.Base, f.grade(r.cell), r.scored()
 	if agrees {
@@ -69,21 +72,26 @@ func (f *filler) stateOf(r *row, agrees bool) state {
 	return oursChanged
 }
 
-// nextBase returns the base to remember for a row. It moves only when the two sides meet.
+// nextBase returns the base (see [uploaded.Base]) with which the student's cell in the next sheet will be compared. In
+// general, the base changes only when the score is written into the cell, or when the cell is seen to agree with the score.
 func (f *filler) nextBase(r *row) uploaded.Base {
 	base, cell := r.person.Base, f.grade(r.cell)
 	if r.written != "" && f.WasFilled && !r.isReplaced && !base.Has(cell) {
-		return append(slices.Clip(base), f.grade(r.written)) // a newer download has been seen, so this file may well be discarded
+		// This download was filled before, and a newer one has been seen since. The user may well discard the filled file, so
+		// add the written grade to the base instead of replacing the base.
+		return append(slices.Clip(base), f.grade(r.written))
 	}
 	if r.written != "" {
 		return uploaded.Base{f.grade(r.written), cell}
 	}
-	// The sheet of a fill may be an old download, so it does not displace a base that has its cell.
+	// A sheet that is being filled may be an old download. Its cell therefore becomes the new base only if there is no base
+	// yet, or if the cell has a grade that the base lacks. A sheet that is being verified is taken to be current.
 	isNews := f.verifies || len(base) == 0 || base.IsChanged(cell)
 	switch {
 	case r.state == neitherChanged && isNews && cell.Text == "":
 		return uploaded.Base{cell}
-	case r.state == noBase && f.verifies && r.why == "" && !r.isAccepted: // the first fill replaces it
+	// Make the cell the base, so that it does not count as changed on the platform, and the first fill overwrites it.
+	case r.state == noBase && f.verifies && r.why == "" && !r.isAccepted:
 		return uploaded.Base{cell}
 	case r.state != neitherChanged && r.isAccepted, len(base) == 0:
 		return base.Protected(cell)
@@ -91,7 +99,9 @@ func (f *filler) nextBase(r *row) uploaded.Base {
 	return base
 }
 
-// isRepeated reports whether the last write of a row was a second attempt to give the platform its score.
+// isRepeated reports whether the latest write of a student's cell was a second attempt to get the score onto the platform,
+// because the grade there survived the first attempt or was changed afterwards. If the old grade then appears again, the row
+// has the state undone.
 func (f *filler) isRepeated(r *row) bool {
 	hasSurvived := r.person.Base.HasSurvived(f.grade(r.cell))
 	if r.written == "" {
@@ -100,7 +110,7 @@ func (f *filler) isRepeated(r *row) bool {
 	return hasSurvived || r.isReplaced && r.state != bothChanged
 }
 
-// advise says what can be done about a cell that is not the final score.
+// advise fills in the fields of d that tell the user why a cell differs from the final score, and what can be done about it.
 func (f *filler) advise(d *Difference, r *row) {
 	rule, scored := rules[r.state], r.scored()
 	canWrite := len(scored) == 1 && f.whySkipped(r.Student, uploaded.Scale(scored[0].Score, scored[0].MaxScore, f.sheetMax.points)) == ""
@@ -125,7 +135,8 @@ func (f *filler) advise(d *Difference, r *row) {
 	}
 }
 
-// earlierAcceptance says for which other score the cell of a row was accepted, or returns "" if it was not.
+// earlierAcceptance returns a message if the user has accepted the cell's present grade before, when the student had another
+// final score. The message gives that score. Otherwise earlierAcceptance returns "".
 func (f *filler) earlierAcceptance(r *row) string {
 	last, now := r.person.LastAccepted, f.acceptance(r)
 	if !last.IsAbout(now.Cell) || slices.Equal(last.Scores, now.Scores) {

@@ -29,14 +29,14 @@ type List struct {
 // Student is a row that has an id.
 type Student struct {
 	Row              table.Row
-	DisplayID        string   // the first of the student's ids, as the table writes it
+	DisplayID        string   // the first of the student's ids, exactly as the table writes it
 	Keys             []string // ids, logins and email addresses
 	Name, Email      string
 	Identifier, Late string // the cells in the columns titled "Identifier" and "Late"
 	IsTest           bool   // the account that Canvas adds when an instructor opens the Student View
 	// The remaining fields come from Moodle's grading worksheet.
 	Status       string
-	NoSubmission bool   // the status is known to say that nothing was handed in
+	NoSubmission bool   // the status is a known phrase for "nothing was handed in"
 	Draft        bool   // files were uploaded and never submitted
 	HandedIn     bool   // there is a draft or a submission
 	Reopened     bool   // an earlier attempt was handed in, and the new one is still empty
@@ -67,7 +67,8 @@ func FromCSV(text []byte) (*List, *Problem) {
 		}
 		_, known := findHeader(rows)
 		if known == 0 && problem == nil {
-			if _, listProblem := FromRows(rows); listProblem == nil { // a Moodle worksheet in an unknown language
+			// No title is recognized, but the rows still form a list if they are a Moodle worksheet in an unknown language.
+			if _, listProblem := FromRows(rows); listProblem == nil {
 				known = 1
 			}
 		}

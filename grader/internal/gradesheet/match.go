@@ -20,8 +20,9 @@ type Submission struct {
 	IsGroupMember bool // whether ID identifies one member of a group
 }
 
-// withoutSection returns the submission as its platform names it. If the class was downloaded in several sections,
-// DownloadName has the section as a prefix, such as "tue/". An id that occurs in several sections has that prefix too.
+// withoutSection removes the name of a section (a teaching group) from the submission, to get the names that the platform gave
+// it. If the class was downloaded in several sections, DownloadName starts with the section, as in "tue/". An id that occurs
+// in several sections has that prefix too.
 func (s Submission) withoutSection() Submission {
 	section, name := path.Split(s.DownloadName)
 	s.ID, s.DownloadName = strings.TrimPrefix(s.ID, section), name
@@ -120,7 +121,7 @@ func (m Matcher) lookup(columns []keyColumn, keys []string) Match {
 	type candidate struct {
 		row   int
 		keys  int // how many of the keys match the row
-		votes int // the highest Matcher.idCounts among the matching columns
+		votes int // how many of the class's ids occur in the matching column; the highest count if several match
 		kind  keyKind
 	}
 	var all []candidate

@@ -86,10 +86,11 @@ func compareWords(given, listed []string) similarity {
 	case oneWord && listedUsed >= 2,
 		len(given) >= 2 && containsAll(listed, given),
 		len(listed) >= 2 && containsAll(given, listed):
-		return nameExtends // "lovelaceada" or "Ada Lovelace", and "Ada King Lovelace"
+		// For example, "lovelaceada" or "Ada Lovelace" is given, and the list has "Ada King Lovelace".
+		return nameExtends
 	case oneWord && len(listed) == 2 && strings.Contains(givenText, listed[0]) &&
 		strings.Contains(strings.Replace(givenText, listed[0], " ", 1), listed[1]):
-		return nameUndecided // a middle name, or another person whose name contains this one
+		return nameUndecided // the extra letters may be a middle name, or belong to another person's name
 	case len(listed) == 1 && slices.Contains(given, listedText),
 		len(listed) == 1 && oneWord && (strings.HasPrefix(givenText, listedText) || strings.HasSuffix(givenText, listedText)):
 		return nameUndecided // the list has only "Ada", and the given name is "Ada Lovelace" or "lovelaceada"
@@ -121,8 +122,8 @@ func containsAll(whole, part []string) bool {
 	return !slices.ContainsFunc(part, func(word string) bool { return !slices.Contains(whole, word) })
 }
 
-// mayBe reports whether a name could be a short or informal form of one in a list. It is enough that
-// their first variants, those without accents, share a word.
+// mayBe reports whether n could be a short or informal form of a name in a list. It is more lenient than compare: it is enough
+// that the two names, written without accents, share one word.
 func (n personName) mayBe(listed personName) bool {
 	return len(n) > 0 && len(listed) > 0 && (n.compare(listed) != nameDiffers || slices.ContainsFunc(n[0], func(word string) bool {
 		return len(word) >= minSharedWord && slices.Contains(listed[0], word)

@@ -23,15 +23,19 @@ const (
 	reopened
 )
 
-// statusWords has the words of one language, from the file assign.php of Moodle's language pack. A "|" separates the
-// texts of several versions of a pack, and "" stands for a text that is not known.
+// statusWords holds the phrases that Moodle uses for a submission's status in one language. They come from the file assign.php
+// of Moodle's language pack. A "|" separates the texts of different versions of the pack, and "" means that we do not know the
+// text.
 type statusWords struct {
-	language string // Moodle's code
-	// none is the string submissionstatus_. It allows a zero, so it is complete and must match exactly.
+	language string // Moodle's code for the language
+	// none is Moodle's string "submissionstatus_", which means "no submission". A student with this status may get a zero, so
+	// the whole text is given here, and must match exactly.
 	none string
-	// These are the first words of submissionstatus_draft, submissionstatus_submitted and submissionstatus_reopened.
+	// These are the first words of Moodle's strings submissionstatus_draft, submissionstatus_submitted and
+	// submissionstatus_reopened.
 	draft, submitted, reopened string
-	// followUp is the second part of gradedfollowupsubmit.
+	// followUp is the part after " - " of Moodle's string gradedfollowupsubmit, which says that the student has handed in
+	// again after being graded.
 	followUp string
 }
 
@@ -55,7 +59,7 @@ func moodleLanguages() []statusWords {
 	}
 }
 
-// knownPhrases holds the normalized words of all languages.
+// knownPhrases holds the phrases of all languages in moodleLanguages by meaning, normalized with NormalizeTitle.
 type knownPhrases struct{ none, draft, submitted, reopened, followUp []string }
 
 var phrases = sync.OnceValue(func() (all knownPhrases) {
@@ -93,8 +97,8 @@ func stateOf(status string) state {
 
 func isKnownStatus(status string) bool { return stateOf(status) != unknownState }
 
-// isFollowUp reports whether a status says that the submission is newer than the grade. In other languages, only the
-// date shows that.
+// isFollowUp reports whether a status says that the submission is newer than the grade. It returns false in a language whose
+// phrase for that is unknown; a resubmission then shows only in the submission's date.
 func isFollowUp(status string) bool {
 	return slices.ContainsFunc(strings.Split(status, statusSeparator), func(part string) bool { return startsWith(part, phrases().followUp) })
 }

@@ -29,8 +29,9 @@ type Worksheet struct {
 // HasStatus reports whether there is a status column, which marks uploads that were never submitted.
 func (w Worksheet) HasStatus() bool { return w.statusColumn >= 0 }
 
-// IsWorksheet reports whether the list is Moodle's grading worksheet, whether or not its status can be read. Other tables
-// may have one of the three signs, such as ids like "student7".
+// IsWorksheet reports whether the list is Moodle's grading worksheet, whether or not its status can be read. There are three
+// signs of a worksheet: ids like "Participant 501", a column with the maximum, and a status column. Two are required, because
+// another table may have one by chance, such as ids like "student7".
 func (l *List) IsWorksheet() bool {
 	hasParticipants, hasMaximum := l.participantPrefix != "", l.Worksheet.MaximumColumn >= 0
 	return hasParticipants && hasMaximum || l.Worksheet.HasStatus() && (hasParticipants || hasMaximum)
@@ -48,7 +49,8 @@ func participantWord(text string) string {
 // findWorksheetHeader returns the index of the row above the first one that starts with an id like
 // "Participant 501", or 0 if there is none.
 func findWorksheetHeader(rows []table.Row) int {
-	word := "" // taken from the last row, which cannot be a title or the header
+	// word is the text before the number in the ids. It is taken from the last row, which cannot be a title or the header.
+	word := ""
 	for _, row := range rows {
 		if row.Text(0) != "" {
 			word = participantWord(row.Text(0))
@@ -57,7 +59,8 @@ func findWorksheetHeader(rows []table.Row) int {
 	return max(0, slices.IndexFunc(rows, func(row table.Row) bool { return participantWord(row.Text(0)) == word })-1)
 }
 
-// findWorksheet finds the columns by title or, if the title is unknown, by position.
+// findWorksheet sets l.Worksheet. It finds each column of Moodle's worksheet by its title or, if the title is in an unknown
+// language, by its position.
 func (l *List) findWorksheet() {
 	find := func(known ...string) int {
 		return slices.IndexFunc(l.Header.Texts(), func(text string) bool { return slices.Contains(known, NormalizeTitle(text)) })
@@ -68,7 +71,9 @@ func (l *List) findWorksheet() {
 		ScaleColumn:   -1, statusColumn: -1, foreignStatusColumn: -1, editableColumn: find("grade can be changed"),
 		DateColumn: find("last modified (submission)"),
 	}
-	if w.GradeColumn < 0 && w.MaximumColumn >= 0 && w.MaximumColumn != find("maximum grade") { // only in a translated sheet: in English, "Note" does not mean a grade
+	// Look for translations of "Grade" only if the maximum's title is translated too. "Note" means a grade in French, but not
+	// in an English sheet.
+	if w.GradeColumn < 0 && w.MaximumColumn >= 0 && w.MaximumColumn != find("maximum grade") {
 		w.GradeColumn = find("bewertung", "note", "calificación", "valutazione", "nota", "cijfer")
 	}
 	if rows := l.participantRows(); len(rows) > 0 {
@@ -103,7 +108,7 @@ func (l *List) findByPosition(w *Worksheet, rows []table.Row) {
 	// group and grade columns, which come before it, may look like that too. It is the third column at the earliest.
 	for at := len(l.Header.Cells) - 1; at >= 2 && w.MaximumColumn < 0 && w.ScaleColumn < 0; at-- {
 		switch {
-		case w.GradeColumn >= 0 && at != w.GradeColumn+1: // it must follow the grade
+		case w.GradeColumn >= 0 && at != w.GradeColumn+1: // the maximum or scale must directly follow the grade
 		case isMaximum(rows, at):
 			w.MaximumColumn = at
 		case isScale(rows, at):
@@ -118,8 +123,9 @@ func (l *List) findByPosition(w *Worksheet, rows []table.Row) {
 	if w.GradeColumn < 0 {
 		w.GradeColumn = limitColumn - 1
 	}
-	for at := limitColumn + 1; at <= limitColumn+2 && w.editableColumn < 0; at++ { // the workflow state may come first
-		if anyCell(rows, at, isNo) { // "grade can be changed"
+	// "Grade can be changed" follows the maximum or scale, but the column of the workflow state may lie between them.
+	for at := limitColumn + 1; at <= limitColumn+2 && w.editableColumn < 0; at++ {
+		if anyCell(rows, at, isNo) { // some grade cannot be changed
 			w.editableColumn = at
 		}
 	}
@@ -156,7 +162,8 @@ func (w *Worksheet) findForeignStatus(rows []table.Row) {
 	}
 }
 
-// findByPosition adds the columns of a worksheet whose titles are not known.
+// findByPosition finds the columns of the id, the name and the group by their positions, for a Moodle worksheet whose titles
+// are in an unknown language.
 func (c *columns) findByPosition(w Worksheet, rows []table.Row) {
 	if !slices.ContainsFunc(c.keys, func(key keyColumn) bool { return key.index == 0 }) {
 		c.keys = slices.Insert(c.keys, 0, keyColumn{0, "identifier", idKey, map[string]int{}})
@@ -235,7 +242,8 @@ var (
 	// of day.
 	durationPattern = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`\d(\pZ\pL|[^\x00-\x7f])`) })
 	deadlinePattern = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`\d{4}|[:：]`) })
-	// In every language, only an extension has a date.
+	// extensionPattern matches a status that mentions an extension of the deadline. It recognizes one in any language by the
+	// year, because no other status contains a date.
 	extensionPattern = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`\d{4}|(?i:extension)`) })
 )
 

@@ -26,9 +26,9 @@ func (a attempt) candidates() []Candidate {
 	return candidates
 }
 
-// candidates returns the programs of the part (a file, folder or unpacked archive) or, if renamed is true, those
-// of its copy without .txt extensions. A renamed program is reported as leader.py.txt only if the student also
-// handed in leader.py.
+// candidates returns the programs of the part (a file, folder or unpacked archive). If renamed is true, it searches instead
+// the part's copy in which files such as leader.py.txt have lost their .txt. A program from that copy is reported as
+// leader.py, or as leader.py.txt if the student also handed in a leader.py.
 func (p Part) candidates(renamed bool) []Candidate {
 	original := p.Path
 	if renamed {
@@ -39,14 +39,16 @@ func (p Part) candidates(renamed bool) []Candidate {
 	for _, program := range append(programs, toolchain.Fallbacks(p.Path, programs)...) {
 		candidate := Candidate{Part: p, Upload: p.upload, Submission: toolchain.Submission{Path: p.Path, Program: &program}, renamed: renamed}
 		name := program.Name
-		if withoutTxt(name) != name { // it will be found in the renamed copy
+		if withoutTxt(name) != name { // leader.py.txt is listed as leader.py, from the copy without .txt
 			continue
 		}
 		switch {
 		case !renamed || !exists(filepath.Join(original, name)):
 		case exists(filepath.Join(original, name+".txt")):
 			name += ".txt"
-		default: // it is listed already, and differs only if it uses a renamed file
+		// The original part has this program too. The copy behaves differently only if it uses a file that has lost its .txt,
+		// so it is unlikely to be the solution.
+		default:
 			program.Minor = true
 		}
 		// If the file was uploaded on its own, find the index of that upload.
@@ -90,14 +92,16 @@ func isEmptyFile(file string) bool {
 // isMinor reports whether the candidate is probably a test, a module or a helper script.
 func (c Candidate) isMinor() bool { return c.Submission.Program != nil && c.Submission.Program.Minor }
 
-// IsOwn reports whether the candidate's name and place are those of the student's own program.
+// IsOwn reports whether the candidate is probably the student's own solution, rather than a test or a helper, judging by its
+// name and place: it is a project, or a source named main or leader, at the top of its folder.
 func (c Candidate) IsOwn() bool { return c.Submission.Program != nil && c.Submission.Program.Own }
 
 func (c Candidate) isTestOrBackup() bool {
 	return c.Submission.Program != nil && c.Submission.Program.TestOrBackup
 }
 
-// IsPrebuilt reports whether the candidate is a binary, or may use one that was handed in.
+// IsPrebuilt reports whether the candidate is a binary that the student handed in, or is built in a way that may use such a
+// binary.
 func (c Candidate) IsPrebuilt() bool {
 	return c.Submission.Program != nil && c.Submission.Program.Prebuilt
 }

@@ -87,11 +87,13 @@ func (n canvasNames) parse(item dirItem) (downloadname.Item, nameMatch) {
 	switch {
 	case len(parses) == 0:
 		return downloadname.Item{}, noMatch
-	// Accept the only interpretation, or the only one left if the first was dropped for its repeated upload number.
+	// Accept a name that has only one interpretation. Also accept the only remaining interpretation if the first one was
+	// dropped because another file has the same upload number.
 	case count == 1, len(parses) == 1 && n.uploads[uploadOf(downloadname.Canvas(item.name)[0])] > 1:
 		return parses[0], uniqueMatch
 	}
-	// The uploads of one assignment have numbers close to one another: within a factor of two.
+	// The uploads of one assignment have similar numbers. Drop the interpretations whose upload number is more than a factor
+	// of two outside the range seen in the unambiguous names.
 	parses = slices.DeleteFunc(parses, func(parsed downloadname.Item) bool {
 		return !parsed.NoFile && (parsed.UploadID < n.minUpload/2 || parsed.UploadID/2 > n.maxUpload)
 	})

@@ -16,15 +16,15 @@ import (
 // (executables or main classes), the best of those counts.
 
 const (
-	maxTried    = 16 // programs that are built from source, and likewise binaries
-	maxProducts = 9  // products of one build that are run
-	maxDoubts   = 10 // warnings for the instructor
+	maxTried    = 16 // how many source programs are tried, and separately how many binaries
+	maxProducts = 9  // how many executables or main classes of one build are run
+	maxDoubts   = 10 // how many warnings the instructor gets about one submission
 )
 
 // Trial is the outcome of building and running a candidate.
 type Trial struct {
 	Answers   bool          // the program prints replies, whether right or wrong
-	IsStarter bool          // its replies are those of the starter
+	IsStarter bool          // its replies are those of the unchanged starter code that students are given
 	Score     result.Points // the score on the visible cases, if scoring was requested
 	Right     bool          // it passes every visible case, if scoring was requested
 	Fails     bool          // it does not build, or a run did not end normally
@@ -34,16 +34,17 @@ type Trial struct {
 	Unsupported string
 
 	tried bool
-	// If the candidate's build makes several products and one answers, this is the trial of the best product.
-	// productScores is then as in [Choice].
+	// If the candidate's build makes several products (executables or main classes) and at least one prints replies, the Trial
+	// describes the best product, and product names it. productScores is then the value for Choice.ProductScores.
 	product       string
 	productScores []result.Points
 }
 
-// showsWork reports whether the program answers, and is not just the starter.
+// showsWork reports whether the program prints replies that differ from those of the starter code.
 func (t Trial) showsWork() bool { return t.Answers && !t.IsStarter }
 
-// mayBeOwn reports whether the program can count as the student's own. It cannot if it ends normally and shows no work.
+// mayBeOwn reports whether the trial is consistent with the program being the student's solution. A program that fails, or
+// that cannot run here, may be a solution. One that ends normally, but prints no replies or only the starter's, is not.
 func (t Trial) mayBeOwn() bool { return t.showsWork() || t.Fails || t.Unsupported != "" }
 
 // A Tester builds and runs candidates.
@@ -63,25 +64,30 @@ type Choice struct {
 	Doubts []result.Doubt
 	// Problems has a sentence for each other program that prints no replies, which says why it was not graded.
 	Problems []string
-	// Rivals lists the other programs that may be as good on the visible cases, and so better on hidden ones.
+	// Rivals lists the other programs that tied with the chosen one on the visible cases, or were not tried because the chosen
+	// one passed them all. One of them might do better on the hidden cases.
 	Rivals []Candidate
-	// Own reports whether it is the student's own program.
+	// Own reports whether the chosen program is also the one that looks like the student's solution by its name and place (see
+	// [Candidate.IsOwn]).
 	Own bool
-	// ProductScores holds the scores on the visible cases of the chosen build's products, if it makes
-	// several and the best is not the student's own. It omits the starter and the products that do not answer.
+	// ProductScores holds the score on the visible cases of each product (executable or main class) of the chosen program's
+	// build. It is set only if there are several products, and the best is not the default product of the student's own
+	// program. It omits the products that print no replies, or only the starter's.
 	ProductScores []result.Points
 
 	failsBesideStarter *Candidate // if the starter was chosen, the likeliest program that crashes or does not build
 }
 
-// FirstMaySuffice reports whether there are other programs with sources, none of which need be tried if the first is
-// fully right.
+// FirstMaySuffice reports whether the caller can save time by running the first candidate on all cases before calling
+// [Staged.Choose]: if it passes them all, [Staged.First] is the choice. That requires other source programs, whose trials
+// would be saved. Also, the first must look like the student's own solution, or all others like tests or modules.
 func (s Staged) FirstMaySuffice() bool {
 	rivals := slices.DeleteFunc(slices.Clone(s.Candidates[1:]), Candidate.IsPrebuilt)
 	return len(rivals) > 0 && (s.Candidates[0].IsOwn() || !slices.ContainsFunc(rivals, func(c Candidate) bool { return !c.isMinor() }))
 }
 
-// First returns the choice of the first candidate, which is fully right.
+// First returns the [Choice] of the first candidate, without trying the others. The caller must have seen that candidate pass
+// every case; see [Staged.FirstMaySuffice].
 func (s Staged) First() Choice {
 	trials := make([]Trial, len(s.Candidates))
 	trials[0] = Trial{Answers: true, Right: true}
@@ -116,8 +122,10 @@ func (s Staged) Choose(ctx context.Context, tester Tester) (Choice, error) {
 	return s.choice(best, trials), nil
 }
 
-// preferFailing returns the first program that does not build or crashes, if the best is the starter or a silent
-// script. Its errors say more. Otherwise it returns best.
+// preferFailing picks the program to grade when none prints replies. It returns the index of the first likely solution that
+// crashes, does not build or cannot run here, because its errors tell the student more than a script that silently does
+// nothing. It returns best if that program itself fails or looks like the student's own solution, or if no likely solution
+// fails.
 func preferFailing(candidates []Candidate, trials []Trial, best int) int {
 	if trials[best].mayBeOwn() || !trials[best].Answers && candidates[best].IsOwn() {
 		return best
@@ -130,10 +138,11 @@ func preferFailing(candidates []Candidate, trials []Trial, best int) int {
 	return best
 }
 
-// ownProgram returns the index of the student's own program, or -1.
+// ownProgram returns the index of the first candidate that looks like the student's solution, both by its name and place and
+// by its trial. It returns -1 if there is none.
 func (s Staged) ownProgram(trials []Trial) int {
 	for i, c := range s.Candidates {
-		if c.IsOwn() && (trials[i].mayBeOwn() || len(trials) == 1) { // a single program is not tried
+		if c.IsOwn() && (trials[i].mayBeOwn() || len(trials) == 1) { // a sole candidate may not have been run, so its trial is ignored
 			return i
 		}
 	}
@@ -181,13 +190,16 @@ func tryProducts(ctx context.Context, tester Tester, c Candidate) (Trial, error)
 		return Trial{}, nil
 	}
 	best := trials[bestTrial(trials)]
-	if best.product != products[0] || !c.IsOwn() { // otherwise the entry point is the best, and nothing is in doubt
+	// Keep the scores, so that the instructor can be told of the choice among the products. There is nothing to tell if the
+	// best one is the default product of the student's own program.
+	if best.product != products[0] || !c.IsOwn() {
 		best.productScores = scores
 	}
 	return best, nil
 }
 
-// tryAll returns a Trial for each candidate. It tries the binaries only if no source shows work.
+// tryAll returns a Trial for each candidate. It tries the prebuilt binaries only if no program built from source prints
+// replies that differ from the starter's.
 func (s Staged) tryAll(ctx context.Context, tester Tester, score bool) ([]Trial, error) {
 	sources := slices.DeleteFunc(slices.Clone(s.Candidates), Candidate.IsPrebuilt)
 	binaries := s.Candidates[len(sources):]
@@ -199,8 +211,10 @@ func (s Staged) tryAll(ctx context.Context, tester Tester, score bool) ([]Trial,
 	return append(trials, more...), err
 }
 
-// tryEach tries the candidates, but no test, module or backup once one is fully right. If score is false, it stops
-// when one shows work. Scoring runs every case, so it begins only when a second candidate shows work.
+// tryEach tries the candidates in order, and returns a Trial for each. Once a candidate passes every visible case, it skips
+// those that look like tests, modules or backups. If score is false, it stops at the first candidate that shows work (see
+// Trial.showsWork). Scoring runs every case and is slow, so that first candidate is scored only if a second one shows work
+// too.
 func tryEach(ctx context.Context, tester Tester, candidates []Candidate, score bool) ([]Trial, error) {
 	trials := make([]Trial, len(candidates))
 	var working []int // the indexes of the candidates that show work
@@ -226,7 +240,8 @@ func tryEach(ctx context.Context, tester Tester, candidates []Candidate, score b
 	return trials, nil
 }
 
-// try returns the trial of a candidate, or of its best product.
+// try builds and runs a candidate. If the build makes several products (executables or main classes) and one of them prints
+// replies, try returns the trial of the best product.
 func try(ctx context.Context, tester Tester, c Candidate, score bool) (Trial, error) {
 	trial, err := tryProducts(ctx, tester, c)
 	if err == nil && !trial.Answers {
@@ -236,7 +251,8 @@ func try(ctx context.Context, tester Tester, c Candidate, score bool) (Trial, er
 	return trial, err
 }
 
-// choice describes the choice of one candidate, and what became of the others.
+// choice returns the [Choice] of the candidate with the index best, including the reasons why the other candidates were not
+// chosen. trials has one element for each candidate.
 func (s Staged) choice(best int, trials []Trial) Choice {
 	winner := trials[best]
 	choice := Choice{Candidate: s.Candidates[best], ProductScores: winner.productScores}
@@ -260,8 +276,9 @@ func (s Staged) choice(best int, trials []Trial) Choice {
 	return choice
 }
 
-// WithSource returns the choice under the name of the source that has run, which is relative to its part. A project is
-// named after one of its main files, but may run the class of another.
+// WithSource renames the choice c after the source file that was actually run, so that reports name the right file. This is
+// needed because a project with several main files is named after one of them, but its build may run the class of another. The
+// path source is relative to c.Part. If it names no other candidate, c is returned unchanged.
 func (s Staged) WithSource(c Choice, source string) Choice {
 	name := path.Join(c.Part.Label, source)
 	if source == "" || name == c.Name || !slices.ContainsFunc(s.Candidates, func(other Candidate) bool { return other.Name == name }) {
@@ -277,8 +294,9 @@ func (s Staged) WithSource(c Choice, source string) Choice {
 	return c
 }
 
-// addOther records why a candidate was not chosen. A test or a module is expected to print nothing, or the
-// same as the program, and is then not mentioned. A program that the student's own has beaten raises no doubt.
+// addOther records why a candidate was not chosen. A test or a module is not mentioned if it prints nothing or scores the same
+// as the chosen program, since that is expected. If the chosen program is the student's own, a candidate that was tried and
+// lost causes no warning for the instructor.
 func (c *Choice) addOther(other Candidate, trial, winner Trial) {
 	doubt := result.Doubt{Kind: result.DoubtUnused, Program: other.Name}
 	switch {

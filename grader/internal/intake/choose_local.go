@@ -5,8 +5,10 @@ import (
 	"slices"
 )
 
-// ChooseLocal picks the program that a user who checks a folder is working on. That is the user's own program, even
-// if it crashes. Without one, it is the best program that is no test, backup or starter, or else one that fails.
+// ChooseLocal is like [Staged.Choose] for a user who checks a folder on their own machine, and wants to see the program that
+// they are working on. It picks the program that looks like the user's own solution (see [Candidate.IsOwn]), even if it
+// crashes. If there is none, it picks the best program that is not a test or a backup. If that is only the starter, it prefers
+// a program that crashes or does not build.
 func (s Staged) ChooseLocal(ctx context.Context, tester Tester) (Choice, error) {
 	if len(s.Candidates) == 1 && len(tester.Products(ctx, s.Candidates[0])) == 0 {
 		return s.localChoice(s.Candidates[0], ""), nil
@@ -32,13 +34,14 @@ func (s Staged) ChooseLocal(ctx context.Context, tester Tester) (Choice, error) 
 		candidates = s.Candidates
 	}
 	best, err := Staged{Candidates: candidates}.Choose(ctx, tester)
-	if best.failsBesideStarter != nil { // its errors are what the user needs to see
+	if best.failsBesideStarter != nil { // the best is only the starter, so show the errors of the failing program
 		return s.localChoice(*best.failsBesideStarter, ""), err
 	}
 	return s.localChoice(best.Candidate, best.Product), err
 }
 
-// localChoice describes the choice of a candidate. Modules and helper scripts are not among the other programs.
+// localChoice returns the [Choice] of the given candidate and product for [Staged.ChooseLocal]. Its list of other programs
+// omits modules and helper scripts.
 func (s Staged) localChoice(chosen Candidate, product string) Choice {
 	choice := Choice{Candidate: chosen}
 	choice.Product = product

@@ -15,9 +15,9 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// cleanCopy removes from the copy of a part the links that lead nowhere or out of it, and restores the
-// permission to execute, which many ways of packing lose. It returns the relative paths of the part's
-// archives, and of its sources that are named like leader.py.txt.
+// cleanCopy prepares the copy of a part (an uploaded folder or unpacked archive) for building. It removes links that are
+// broken or lead outside the copy, and restores the permission to execute, which many archive tools lose. It returns the
+// relative paths of the archives in the part, and of the sources that are named like leader.py.txt.
 func (u *unpacker) cleanCopy(part Part) (archives, txtSources []string, err error) {
 	root, err := os.OpenRoot(part.Path)
 	if err != nil {
@@ -42,7 +42,9 @@ func (u *unpacker) cleanCopy(part Part) (archives, txtSources []string, err erro
 			archives = append(archives, name)
 		case withoutTxt(name) != name:
 			txtSources = append(txtSources, name)
-			return os.Chmod(file, 0o644) // it is no program under this name
+			// Clear the permission to execute, so that the file counts as a program only in the copy where it has lost its
+			// .txt.
+			return os.Chmod(file, 0o644)
 		default:
 			return restorePermission(file)
 		}
@@ -60,7 +62,7 @@ func restorePermission(file string) error {
 	defer in.Close()
 	const script, elf, machO = "#!", "\x7fELF", "\xcf\xfa\xed\xfe"
 	head := make([]byte, len(elf))
-	_, _ = in.Read(head) // a short file is neither
+	_, _ = in.Read(head) // a file that is too short simply matches no signature
 	for _, magic := range []string{script, elf, machO} {
 		if bytes.HasPrefix(head, []byte(magic)) {
 			return os.Chmod(file, 0o755)
@@ -69,7 +71,7 @@ func restorePermission(file string) error {
 	return nil
 }
 
-// leaveOut records a file that cannot be part of the copy.
+// leaveOut records that a file of the submission, such as an unsafe link, was not copied, and adds a note for the student.
 func (u *unpacker) leaveOut(part Part, name string, reason *archive.RefusedError) {
 	if len(u.leftOut) < maxListed {
 		u.notes = append(u.notes, "A file was left out: "+reason.What+".")
@@ -77,14 +79,14 @@ func (u *unpacker) leaveOut(part Part, name string, reason *archive.RefusedError
 	u.leftOut = append(u.leftOut, refusal{path.Join(part.Label, name), reason})
 }
 
-// copyRenamed returns a copy of the folder root in which each of the given files has lost its .txt, and
-// replaces any file of that name.
+// copyRenamed copies the folder root, and returns the path of the copy. In the copy, each file in txtSources loses its .txt
+// extension: leader.py.txt becomes leader.py, and replaces any existing file of that name.
 func (u *unpacker) copyRenamed(root string, txtSources []string) (string, error) {
 	target, err := u.newFolder(filepath.Base(root))
 	if err != nil {
 		return "", err
 	}
-	var copier unpacker // these files have already counted against the limits
+	var copier unpacker // a new unpacker, because these files have already counted against u's limits
 	err = filepath.WalkDir(root, func(file string, entry fs.DirEntry, err error) error {
 		if err != nil {
 			return err

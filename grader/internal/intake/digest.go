@@ -27,7 +27,8 @@ func Digest(uploads []Upload, choice string) (string, error) {
 	return digest(uploads, choice, true /* folderNames */)
 }
 
-// DigestWithoutFolderNames returns the digest that release 1.2.0 computed.
+// DigestWithoutFolderNames is like [Digest], but ignores the names of uploaded folders, as release 1.2.0 did. It is used to
+// recognize unchanged submissions in that release's output folders.
 func DigestWithoutFolderNames(uploads []Upload, choice string) (string, error) {
 	return digest(uploads, choice, false /* folderNames */)
 }
@@ -56,7 +57,8 @@ func digest(uploads []Upload, choice string, folderNames bool) (string, error) {
 // folder except .git.
 func OldDigest(uploads []Upload, leftOut []string) (string, error) {
 	uploads = slices.DeleteFunc(slices.Clone(uploads), func(upload Upload) bool {
-		// An upload to which the platform may add a version number (Numbered) was listed by the student's name.
+		// If the platform adds version numbers to file names (Numbered), leftOut has the student's name for the upload (As)
+		// instead of its name in the download (Item).
 		return slices.Contains(leftOut, upload.Item) || upload.Numbered && slices.Contains(leftOut, upload.As)
 	})
 	slices.SortFunc(uploads, func(a, b Upload) int { return strings.Compare(a.Item, b.Item) })
@@ -121,8 +123,9 @@ func WithNeutralFileName(uploads []Upload) []Upload {
 // neutralFolder is the name under which an uploaded folder is graded, unless its own name matters.
 const neutralFolder = "program"
 
-// folderName returns the name for the copy of an upload that is a folder. A Python package needs its own
-// name, and so does a folder that reports must tell from other uploads of the same attempt.
+// folderName returns the name for the copy of uploads[i], if that is a folder. Usually this is neutralFolder, so that
+// identical submissions get identical results. The folder keeps its name if it is a Python package that imports itself by that
+// name, or if the reports must distinguish it from other uploads of the same attempt.
 func folderName(uploads []Upload, i int) string {
 	upload := uploads[i]
 	if info, err := os.Lstat(upload.Path); err != nil || !info.IsDir() {
@@ -165,7 +168,7 @@ func neutralName(name, extension string) string {
 	if packed := archive.Extension(name); packed != "" {
 		return "archive" + packed
 	}
-	if filepath.Base(extension) == extension { // it is not empty, and has no path separator
+	if filepath.Base(extension) == extension { // the extension is not empty, and has no path separator
 		return "program" + extension
 	}
 	return "program"

@@ -17,9 +17,9 @@ const (
 	maxDownloadItems    = 1_000_000
 )
 
-// Unpack unpacks the download of a whole class into a temporary folder, which [Class.Remove] deletes. It
-// leaves out links and other unsafe items, with a note. They are not refused, so that one submission does
-// not prevent the others from being graded.
+// Unpack unpacks the download of a whole class into a temporary folder, which [Class.Remove] deletes. It leaves out links and
+// other unsafe items, and returns a note that names them. It does not refuse the archive because of them, so that one
+// submission cannot prevent the others from being graded.
 func (c *Class) Unpack(file string) (folder string, notes []string, err error) {
 	scratch, err := toolchain.NewTempFolder("", "class")
 	if err != nil {
@@ -51,6 +51,6 @@ func (c *Class) Unpack(file string) (folder string, notes []string, err error) {
 // Remove deletes the unpacked copies of downloads.
 func (c Class) Remove() {
 	for _, remove := range c.removals {
-		_ = remove() // if this fails, the next build removes the leftovers
+		_ = remove() // if this fails, the next build of a program removes the leftover folder
 	}
 }

@@ -96,7 +96,7 @@ func folderFilter(root string) *fileFilter {
 		}
 		return nil
 	})
-	f.tooLarge = errors.Is(err, errTooLarge) // other errors recur when the folder is read
+	f.tooLarge = errors.Is(err, errTooLarge) // any other error is reported later, when the folder is copied or hashed
 	return f
 }
 

@@ -17,7 +17,7 @@ type Class struct {
 	Notes          []string
 	// OneFolder reports whether the only submission is a plain folder.
 	OneFolder bool
-	Sections  []string // if the class was downloaded in several sections, their names in Folder
+	Sections  []string // if the class was downloaded in sections (teaching groups), the name of each download in Folder
 
 	removals []func() error // each deletes a temporary folder
 }
@@ -52,11 +52,11 @@ func Find(folder string, skip SkipFunc) (Class, error) {
 	return inner, nil
 }
 
-// readClass reads the items as one download, or as the downloads of several sections. Up to maxStrays items
-// beside those downloads may be ordinary submissions.
+// readClass reads the items of a folder as one download from a platform, or as the downloads of several sections (teaching
+// groups). In the second case, up to half of the items may be ordinary submissions that lie beside the downloads.
 func readClass(folder string, items []dirItem, skip SkipFunc) (Class, error) {
 	class, err := readLayout(folder, items)
-	maxStrays := len(items) / 2       // with more, the folder is likelier to be a plain class
+	maxStrays := len(items) / 2       // with more items that are not downloads, the folder is probably a plain class
 	if class.Layout == canvasLayout { // sections named like CS_101_2026_tue are easily mistaken for Canvas files
 		maxStrays = 0
 	} else if class.Layout != PlainLayout {

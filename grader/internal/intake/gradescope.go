@@ -17,7 +17,8 @@ import (
 // folder.
 const gradescopeMetadata = "submission_metadata.yml"
 
-// gradescopeRecord is the part of the metadata that is used. Its keys start with a colon.
+// gradescopeRecord holds the fields that we use of one submission's entry in submission_metadata.yml. Gradescope's keys start
+// with a colon.
 type gradescopeRecord struct {
 	Submitters []gradescopeSubmitter `yaml:":submitters"`
 }

@@ -34,7 +34,8 @@ const (
 	classroomLayout = "GitHub Classroom"
 )
 
-// layouts lists the known platforms, the most distinctive first.
+// layouts lists the layouts of the known platforms in the order in which they are tried. Those that are least likely to match
+// by chance come first.
 func layouts() []layout {
 	return []layout{
 		{"Gradescope", readGradescope},
@@ -72,14 +73,15 @@ func readMoodle(folder string, items []dirItem) (layoutResult, error) {
 		if ambiguous {
 			return parsed, ambiguousMatch
 		}
-		return parsed, matchIf(ok && item.isDir == (parsed.FileName == "")) // only the name of a folder has no file name in it
+		// In Moodle's download, a file's name ends with the name that the student gave it, and a folder's name does not.
+		return parsed, matchIf(ok && item.isDir == (parsed.FileName == ""))
 	}), nil
 }
 
 // parsedItem is a file or folder, together with the information parsed from its name.
 type parsedItem struct {
 	downloadname.Item
-	fullName string // as in the class's folder
+	fullName string // the item's whole name in the class's folder
 }
 
 // groupByStudent reads a layout in which each item's name identifies its student. More than half of the items
@@ -157,7 +159,7 @@ func withoutFiles(items []dirItem, files ...string) []dirItem {
 	return slices.DeleteFunc(slices.Clone(items), func(item dirItem) bool { return !item.isDir && slices.Contains(files, item.name) })
 }
 
-// maxStrayNames is how many names a note lists.
+// maxStrayNames is how many file names a warning about unrecognized or unsafe items lists.
 const maxStrayNames = 5
 
 // strayNotes returns a note on the names that do not match the platform's layout.

@@ -69,7 +69,8 @@ func readSakai(folder string, items []dirItem) (layoutResult, error) {
 	return result.withStrays("Sakai", folder, others), nil
 }
 
-// hasSakaiFolder reports whether a folder is a student's, whatever its name.
+// hasSakaiFolder reports whether a folder contains Sakai's subfolder for a submission or for feedback. That identifies it as a
+// student's folder even if its own name cannot be parsed.
 func hasSakaiFolder(folder string) bool {
 	inside, _ := os.ReadDir(folder) // an unreadable folder counts as empty
 	return slices.ContainsFunc(inside, func(e os.DirEntry) bool {
@@ -96,12 +97,15 @@ func (r *layoutResult) addSakaiStudent(folder string, student Submission) {
 			unknown = append(unknown, name)
 		}
 	}
-	if len(submitted) == 0 && feedback && len(unknown) == 1 { // it is not the feedback, so it is the submission
+	// Sakai makes at most two subfolders. If one is the feedback, the other must be the submission, even if its name is
+	// unknown.
+	if len(submitted) == 0 && feedback && len(unknown) == 1 {
 		submitted, unknown = unknown, nil
 	}
 	switch {
 	case len(submitted) == 1 && !isEmptyFolder(filepath.Join(folder, submitted[0])):
-		student.Uploads = []Upload{{Path: filepath.Join(folder, submitted[0]), As: student.DownloadName, Item: student.DownloadName}} // named after the student's folder
+		// The subfolder has the same name for every student, so name the upload after the student's folder.
+		student.Uploads = []Upload{{Path: filepath.Join(folder, submitted[0]), As: student.DownloadName, Item: student.DownloadName}}
 		r.submissions = append(r.submissions, student)
 	case len(submitted) > 1 || len(submitted) == 0 && len(unknown) > 0:
 		student.Note = `not graded, because the student's folder cannot be told from the teacher's; rename it to "Submission attachment(s)"`
@@ -135,7 +139,8 @@ func readFlatSakai(folder string, items []dirItem) (layoutResult, error) {
 	return result.withStrays("Sakai", folder, others), nil
 }
 
-// addSakaiFiles adds a student, of whose files only those that are marked as the submission are graded.
+// addSakaiFiles adds the student who has the given files in a Sakai download without folders. Only the files whose names mark
+// them as the submission are graded, never the teacher's feedback.
 func (r *layoutResult) addSakaiFiles(folder string, files []parsedItem) {
 	var submitted []parsedItem
 	var unknown, typed bool

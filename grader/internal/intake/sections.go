@@ -16,17 +16,18 @@ import (
 // A large course is often downloaded section by section. This file reads a folder of such downloads as one
 // class. An item that fits no download is called a stray, and is graded as a submission of its own.
 
-// section is an item of a class's folder that holds a platform's download.
+// section is a folder or zip file in the class's folder that holds a platform's download for one teaching group.
 type section struct {
 	dirItem
-	download Class  // its Layout names the platform; "" if there is no download, or it is still packed
+	download Class  // the download's submissions; its Layout is "" if there is no download, or it is still zipped
 	zip      string // the path of a packed download
 	err      error  // why the download cannot be read
 }
 
-// readSections reads a folder whose items are downloads, packed or not, as one class. At most maxStrays
-// other submissions may lie beside them, so that a student cannot pose as a section. The class has no
-// layout if the items are not sections.
+// readSections reads a folder whose items are the downloads of several sections, zipped or not, as one class. It accepts at
+// most maxStrays other items beside the downloads. Without that limit, one student in a plain class could hand in something
+// that looks like a download, and have it read as a section. If the items are not sections, the returned Class has an empty
+// Layout.
 func readSections(folder string, items []dirItem, maxStrays int, skip SkipFunc) (Class, error) {
 	var sections []section
 	var strays []dirItem
@@ -35,7 +36,7 @@ func readSections(folder string, items []dirItem, maxStrays int, skip SkipFunc) 
 		switch found := findDownload(file, item, skip); {
 		case found.zip != "" || found.download.Layout != "":
 			sections = append(sections, found)
-		case item.isDir && isEmptyFolder(file), !item.isDir && IsDocument(item.name): // such as a grade sheet
+		case item.isDir && isEmptyFolder(file), !item.isDir && IsDocument(item.name): // ignore empty folders, and documents such as a grade sheet
 		case len(strays) == maxStrays:
 			return Class{}, nil
 		default:
@@ -60,7 +61,8 @@ func readSections(folder string, items []dirItem, maxStrays int, skip SkipFunc) 
 			class.addSection(item.name, item.download)
 		}
 	}
-	// Give up if the strays outnumber the sections, or are as many as the sections' students.
+	// The folder is not a set of sections if the items that are not downloads (strays) outnumber the sections, if they are at
+	// least as many as the students in the sections, or if the sections are more likely single students.
 	if ids := class.separateSharedIDs(); len(class.Sections) < len(strays) || ids <= len(strays) || class.areLikelyStudents(ids) {
 		class.Remove()
 		return Class{}, nil
@@ -103,8 +105,9 @@ func holdsStudentClones(class Class) bool {
 	return class.Layout == classroomLayout && !slices.ContainsFunc(class.Submissions, func(student Submission) bool { return student.ID != student.DownloadName })
 }
 
-// isPackedDownload reports whether a file is a zip archive in which most names, at the top or below the
-// wrapping folders, are a platform's. Students' own archives are thus not unpacked here.
+// isPackedDownload reports whether a file is a zip archive of a platform's download: most of its names, at the top level or
+// below a few enclosing folders, follow a platform's pattern. It only lists the archive, so that a student's own zip file is
+// not unpacked as a section.
 func isPackedDownload(file string) bool {
 	if !strings.EqualFold(filepath.Ext(file), ".zip") {
 		return false
@@ -143,7 +146,8 @@ func (c *Class) unpack(packed section, skip SkipFunc) section {
 	return found
 }
 
-// addSection adds the students of a download. Their files are named with the section, as in "tue/NAME".
+// addSection adds the students of one section's download to the class. It prefixes the names of their uploads with the name of
+// the section, as in "tue/NAME".
 func (c *Class) addSection(name string, download Class) {
 	c.Sections = append(c.Sections, name)
 	if !strings.Contains(c.Layout, download.Layout) {
@@ -162,16 +166,16 @@ func (c *Class) addSection(name string, download Class) {
 	c.WithoutProgram = append(c.WithoutProgram, download.WithoutProgram...)
 }
 
-// areLikelyStudents reports whether the sections, which have the given number of distinct ids, are more
-// likely students. If each student's folder holds hw_1_2_leader.c, it looks like a download from Canvas,
-// but all have the same id.
+// areLikelyStudents reports whether the folders that were read as sections are more likely the folders of single students. The
+// argument ids is the number of distinct student ids found in them. For example, if each student's folder holds
+// hw_1_2_leader.c, each looks like a download from Canvas, but all of them yield the same id.
 func (c Class) areLikelyStudents(ids int) bool {
 	return (c.Layout == canvasLayout || c.Layout == classroomLayout) && 2*ids <= max(2, len(c.Submissions))
 }
 
-// separateSharedIDs handles ids that occur in several sections. The same files count once. Different
-// files are all graded, under ids such as "tue/501", because only the instructor knows which count.
-// It returns the number of distinct ids.
+// separateSharedIDs handles student ids that occur in several sections. If the student has the same files in each, one
+// submission is kept. If the files differ, all are graded, under ids such as "tue/501", because only the instructor knows
+// which submission counts. separateSharedIDs returns the number of distinct ids.
 func (c *Class) separateSharedIDs() int {
 	byID := map[string][]Submission{}
 	c.Submissions = slices.DeleteFunc(c.Submissions, func(student Submission) bool {
@@ -196,7 +200,7 @@ func (c *Class) separateSharedIDs() int {
 	return len(byID)
 }
 
-// sameAs reports whether two sections hold the same download of a student.
+// sameAs reports whether two submissions from different sections have the same file name and content.
 func (s Submission) sameAs(other Submission) bool {
 	digest, err := Digest(s.Uploads, "")
 	otherDigest, otherErr := Digest(other.Uploads, "")

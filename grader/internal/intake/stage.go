@@ -28,7 +28,7 @@ type Candidate struct {
 	// [Stage].
 	Upload int
 
-	renamed bool // the program is in the copy without .txt extensions
+	renamed bool // the program is in Part.renamedPath, the copy in which leader.py.txt became leader.py
 }
 
 // Staged is an unpacked copy of the attempt that will be graded, ready to be built. An attempt is the

@@ -14,8 +14,10 @@ import (
 
 // Submission is all that one student or group handed in.
 type Submission struct {
-	ID           string   // unique in its class
-	SharedID     string   // the student's id, if ID also has a section's name because the student is in several
+	ID string // unique in its class
+	// SharedID is set if the student has different submissions in several sections of the class. ID then starts with the
+	// section's name, as in "tue/501", and SharedID is the plain id, "501".
+	SharedID     string
 	Name         string   // "" if the platform's download does not give it
 	Email        string   // "" if the platform's download does not give it
 	Members      []Member // the group's members, if the platform names them
@@ -36,14 +38,14 @@ type Upload struct {
 	Path    string `json:"-"`
 	As      string `json:"-"`                 // the name that the student gave it
 	Item    string `json:"item"`              // its name in the class's folder
-	Attempt int    `json:"attempt,omitempty"` // numbers the sets of uploads handed in together, from the earliest
+	Attempt int    `json:"attempt,omitempty"` // the attempt's number, from 0; an attempt is the uploads handed in together
 	Late    bool   `json:"late,omitempty"`
-	// Numbered reports whether the platform may have added a version number to the file name in
-	// [UploadID.As], as in leader-1.py.
+	// Numbered reports whether the platform may have added a version number to the file name in [Upload.As], as in
+	// leader-1.py.
 	Numbered bool `json:"-"`
 }
 
-// maxSmallFile limits the bytes read of a file that is only inspected.
+// maxSmallFile is how many bytes readFileStart reads of a file whose text is only searched, such as for an import.
 const maxSmallFile = 4 << 20
 
 // readFileStart reads the start of a regular file. It refuses links and pipes.

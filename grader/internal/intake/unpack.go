@@ -13,7 +13,7 @@ import (
 	"isrgrade/grader/internal/intake/archive"
 )
 
-// Limits on the archives of one submission.
+// These limit how deeply the archives of one submission may be nested, and how many of them are opened.
 const (
 	maxNesting  = 4
 	maxArchives = 20
@@ -41,8 +41,8 @@ type refusal struct {
 // attempt is an unpacked copy of the files that a student handed in at one time.
 type attempt struct {
 	parts    []Part
-	unopened []refusal // whole uploads and archives
-	leftOut  []refusal // single files of an archive or a folder
+	unopened []refusal // the uploads and archives that were refused as a whole
+	leftOut  []refusal // the single files that were left out of an archive or a folder
 	notes    []string
 }
 
@@ -52,13 +52,13 @@ type unpacker struct {
 	lister, extractor *archive.Unpacker // separate, so that listing does not count against the limits of extracting
 	numOpened         int
 	budget            // counts the files and bytes copied
-	attempt           // the one being copied
+	attempt           // the attempt that is being copied
 }
 
 func newUnpacker(scratch string) *unpacker {
 	limits := archive.DefaultLimits()
 	u := &unpacker{scratch: scratch, lister: archive.NewUnpacker(limits), extractor: archive.NewUnpacker(limits)}
-	u.lister.OnBadItem = func(string, *archive.RefusedError) {} // recorded when the archive is unpacked
+	u.lister.OnBadItem = func(string, *archive.RefusedError) {} // ignore bad items when listing; unpacking records them
 	return u
 }
 
@@ -210,7 +210,8 @@ func (u *unpacker) copyFile(source, target, name string) error {
 	return nil
 }
 
-// openArchive unpacks an archive as a part. The depth is 1 unless it lies in another archive.
+// openArchive unpacks an archive into a new folder, and records that as a [Part]. The depth is 1 for an uploaded archive, and
+// one more for each archive around it.
 func (u *unpacker) openArchive(file string, part Part, depth int) error {
 	if depth > maxNesting {
 		return archive.Refuse("the archive", "pack the source files once", "it holds more than %d archives inside one another", maxNesting)

@@ -40,13 +40,15 @@ func (a attempt) doubts() []result.Doubt {
 		a.unusedFiles(isUnnamedSource, "looks like source code, but its name has no language's extension"))
 }
 
-// sourcesWithoutProgram returns notes on the headers and other sources of attempts that have no program.
-// The student may have meant to add them to an earlier attempt.
+// sourcesWithoutProgram is called on the attempts that are newer than the graded one and contain no program. It returns a note
+// for the instructor on each source file in them, such as a header, because the student may have meant to add that file to the
+// graded attempt.
 func (a attempt) sourcesWithoutProgram() []result.Doubt {
 	return a.unusedFiles(func(file string) bool { return toolchain.IsSource(withoutTxt(file)) }, "was not used: it is in a later attempt, which has no program")
 }
 
-// unusedFiles returns a note on each of the first few files of each part that match.
+// unusedFiles returns a note for the instructor on each file of the attempt for which match returns true, but at most
+// maxListed for each folder or archive. The note is the file's name followed by reason.
 func (a attempt) unusedFiles(match func(file string) bool, reason string) []result.Doubt {
 	var doubts []result.Doubt
 	for _, part := range a.parts {
@@ -86,8 +88,9 @@ func isUnsupportedSource(file string) bool {
 	return slices.Contains(strings.Fields(wellKnown), strings.ToLower(filepath.Ext(file))) && !toolchain.IsSource(file)
 }
 
-// isUnnamedSource reports whether a file without an extension, or with .txt, looks like source code.
-// Build files are code too, but never the program. A script with a #! line can be run as it is.
+// isUnnamedSource reports whether a file without an extension, or with only .txt, looks like source code. It returns false for
+// build files such as Makefile, which are never the program, and for scripts with a #! line, which can be run without an
+// extension.
 func isUnnamedSource(file string) bool {
 	name := strings.ToLower(filepath.Base(file))
 	if filepath.Ext(strings.TrimSuffix(name, ".txt")) != "" || strings.HasSuffix(name, "file") || name == "cmakelists.txt" {
@@ -97,8 +100,8 @@ func isUnnamedSource(file string) bool {
 	return err == nil && bytes.IndexByte(text, 0) < 0 && !bytes.HasPrefix(text, []byte("#!")) && looksLikeCode(text)
 }
 
-// looksLikeCode reports whether at least a third of the lines end as statements and blocks do.
-// Few lines of prose do, and no line of a trace.
+// looksLikeCode reports whether text has at least ten non-empty lines, and at least a third of them end in punctuation typical
+// of code, such as ";" or "{". Few lines of prose end that way, and no line of a trace (a program's input).
 func looksLikeCode(text []byte) bool {
 	const minLines = 10
 	all, code := 0, 0

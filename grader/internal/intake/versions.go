@@ -42,7 +42,8 @@ func withoutReplaced(uploads []Upload) (kept []Upload, replaced []string) {
 	return kept, replaced
 }
 
-// LatestVersion returns the upload that has replaced the dropped upload with the given name. The uploads are those that were kept.
+// LatestVersion returns the upload that is the latest version of the replaced file with the given name, such as leader-2.py
+// for leader.py. It returns the zero Upload if uploads has no version of that file.
 func LatestVersion(uploads []Upload, replaced string) Upload {
 	for _, upload := range slices.Backward(uploads) {
 		if withoutVersion(upload.As) == withoutVersion(replaced) {

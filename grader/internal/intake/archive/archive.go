@@ -45,7 +45,7 @@ const (
 type format struct {
 	name       string
 	extensions []string
-	magic      string                                             // the first bytes of such a file, or ""
+	magic      string                                             // the bytes that a file of this format starts with, or ""
 	unpack     func(u *Unpacker, file *os.File, size int64) error // nil if unsupported
 }
 

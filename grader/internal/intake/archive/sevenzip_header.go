@@ -24,7 +24,7 @@ const (
 	idStreamCount, idEncodedHeader          = 0x0d, 0x17
 )
 
-// The methods of coders, from Methods.txt.
+// The ids of the compression methods and filters ("coders") that a 7z header can name, from Methods.txt of the LZMA SDK.
 const (
 	methodCopy, methodLZMA, methodLZMA2     = "\x00", "\x03\x01\x01", "\x21"
 	methodPPMd, methodAES, methodDelta      = "\x03\x04\x01", "\x06\xf1\x07\x01", "\x03"
@@ -32,17 +32,18 @@ const (
 	methodBCJ, methodBCJ2                   = "\x03\x03\x01\x03", "\x03\x03\x01\x1b"
 )
 
-// The bits in the first byte of a coder.
+// These are masks for the flags byte that starts the description of a coder (a compression method or filter).
 const coderMethodSize, coderHasStreamCounts, coderHasProperties = 0x0f, 0x10, 0x20
 
-// An archive starts with a signature of signatureSize bytes. It has a CRC of the header's offset and
-// length, which come last.
+// A 7z archive starts with a signature block of signatureSize bytes. The other constants are positions in that block. It ends
+// with the offset and the length of the archive's header, which are preceded by a CRC of both.
 const signatureSize, crcAt, offsetAt, lengthAt = 32, 8, 12, 20
 
-const maxCoders, maxPropertyBytes = 8, 64 // per block and per coder
+// maxCoders limits the compression methods and filters of one block, and maxPropertyBytes the size of the parameters of each.
+const maxCoders, maxPropertyBytes = 8, 64
 
-// maxDictionaries bounds the total memory that the decoders of an archive may need for their
-// dictionaries. Its unit is the default limit on the unpacked size.
+// maxDictionaries bounds the total memory that the decoders of an archive may need for their dictionaries, as a multiple of
+// DefaultLimits().Unpacked.
 const maxDictionaries = 16
 
 var errHeader = errors.New("invalid 7z header")
@@ -56,7 +57,7 @@ func (u *Unpacker) check7z(file io.ReaderAt, size int64) error {
 		crc32.ChecksumIEEE(start[offsetAt:]) != binary.LittleEndian.Uint32(start[crcAt:]) {
 		return u.damaged(errHeader)
 	}
-	maxHeader := uint64(u.limits.maxListed()) * maxZipEntry // as many bytes per item as a zip may use
+	maxHeader := uint64(u.limits.maxListed()) * maxZipEntry // allow as many header bytes per item as in a zip archive
 	offset, length := binary.LittleEndian.Uint64(start[offsetAt:]), binary.LittleEndian.Uint64(start[lengthAt:])
 	if offset > uint64(size) || length > maxHeader {
 		return u.damaged(errHeader)
@@ -172,7 +173,7 @@ func (s *headerScanner) boundedNumber(limit int, err error) int {
 	return int(n)
 }
 
-// count reads a number of items.
+// count reads a number that counts files or blocks, and fails if it exceeds the limit on the items of an archive.
 func (s *headerScanner) count() int { return s.boundedNumber(s.u.limits.maxListed(), s.u.tooMany()) }
 
 func (s *headerScanner) skipNumbers(n int) {

@@ -81,7 +81,7 @@ func unpackTarStream(u *Unpacker, stream io.Reader) error {
 }
 
 func unpackTarItem(u *Unpacker, header *tar.Header, content io.Reader) error {
-	if header.Typeflag == tar.TypeXGlobalHeader { // git archive writes one
+	if header.Typeflag == tar.TypeXGlobalHeader { // not a file, but metadata such as "git archive" writes
 		return nil
 	}
 	name, keep, err := u.admit(Item{header.Name, header.Size, header.Typeflag == tar.TypeSymlink || header.Typeflag == tar.TypeLink})

@@ -71,7 +71,8 @@ func (u *Unpacker) skipBadItem(name string, err error) error {
 	return err
 }
 
-// countItem counts a file or a folder before it is made.
+// countItem counts a file or folder that is about to be created, and returns an error if that exceeds the limit on their
+// number.
 func (u *Unpacker) countItem() error {
 	u.items++
 	if u.items > u.limits.Items {

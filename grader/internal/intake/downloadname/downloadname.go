@@ -176,8 +176,9 @@ func Sakai(name string) (Item, bool) {
 	return Item{ID: cmp.Or(m[2], name), Name: m[1]}, true
 }
 
-// SakaiFile parses "Lovelace, Ada(ada)_Submission attachment(s)_leader.c", a file of the download
-// without folders. FileName is all that follows the student.
+// SakaiFile parses a name like "Lovelace, Ada(ada)_Submission attachment(s)_leader.c", from the kind of Sakai download that
+// has no folders. The returned FileName is everything after the student's name and id, here "Submission
+// attachment(s)_leader.c".
 func SakaiFile(name string) (Item, bool) {
 	m := sakaiFile().FindStringSubmatch(name)
 	if m == nil {
@@ -194,5 +195,6 @@ func IsDownloadName(name string) bool {
 		func(pattern func() *regexp.Regexp) bool { return pattern().MatchString(name) })
 }
 
-// IsDefaultGroup reports whether a name in Moodle's download is that of the group of all students who are in no other.
+// IsDefaultGroup reports whether a file name in Moodle's download belongs to the default group, in which Moodle puts all
+// students who are in no other group.
 func IsDefaultGroup(name string) bool { return moodleDefaultGroup().MatchString(name) }
